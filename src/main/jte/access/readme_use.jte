@@ -1,5 +1,5 @@
 @import dev.pghaadvisor.component.DatabaseRoles
-@import dev.pghaadvisor.plan.DatabaseRole
+@import dev.pghaadvisor.plan.inventory.DatabaseRole
 @param dev.pghaadvisor.bundle.Cluster cluster
 !{var roles = new DatabaseRoles(cluster.plan().inventory());}
 @if(!roles.none())

@@ -1,8 +1,8 @@
 @import java.util.Map
 @import dev.pghaadvisor.bundle.HostView
 @import dev.pghaadvisor.component.DatabaseRoles
-@import dev.pghaadvisor.plan.DatabaseRole
-@import dev.pghaadvisor.plan.DatabaseRole.Grant
+@import dev.pghaadvisor.plan.inventory.DatabaseRole
+@import dev.pghaadvisor.plan.inventory.DatabaseRole.Grant
 @param HostView host
 @param DatabaseRoles roles
 # Roles in addition to those of every cluster. site.yml runs pg-ha-roles on the leader, which creates and updates them. The subnets

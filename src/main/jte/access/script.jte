@@ -1,4 +1,4 @@
-@import dev.pghaadvisor.plan.Ports
+@import dev.pghaadvisor.plan.network.Ports
 @param dev.pghaadvisor.bundle.HostView host
 #!/usr/bin/python3
 """Creates the roles and databases listed in /etc/pg-ha/roles.yml. Run as root.

@@ -1,6 +1,6 @@
 @import dev.pghaadvisor.component.BalancerValues
-@import dev.pghaadvisor.plan.Ports
-@import dev.pghaadvisor.plan.Balancer
+@import dev.pghaadvisor.plan.network.Ports
+@import dev.pghaadvisor.plan.shape.Balancer
 @import dev.pghaadvisor.plan.Reads
 @param dev.pghaadvisor.bundle.Cluster cluster
 !{Balancer balancer = cluster.plan().balancer();}

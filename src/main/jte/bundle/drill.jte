@@ -1,5 +1,5 @@
-@import dev.pghaadvisor.plan.Role
-@import dev.pghaadvisor.plan.Urls
+@import dev.pghaadvisor.plan.shape.Role
+@import dev.pghaadvisor.plan.network.Urls
 @import dev.pghaadvisor.forecast.Forecast
 @import dev.pghaadvisor.forecast.Scenario
 @import dev.pghaadvisor.bundle.TlsFiles

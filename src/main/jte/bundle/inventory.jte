@@ -1,5 +1,5 @@
 @import dev.pghaadvisor.bundle.HostFiles
-@import dev.pghaadvisor.plan.Role
+@import dev.pghaadvisor.plan.shape.Role
 @param dev.pghaadvisor.bundle.Cluster cluster
 # Hosts, grouped by role. topology.json lists the files and packages of each host for the playbooks.
 all:

@@ -1,7 +1,7 @@
 @import dev.pghaadvisor.bundle.Snippet
 @import dev.pghaadvisor.bundle.PlacedFile
 @import dev.pghaadvisor.bundle.HostFiles
-@import dev.pghaadvisor.plan.Role
+@import dev.pghaadvisor.plan.shape.Role
 @param HostFiles host
 #!/bin/sh
 # Checks whether these files fit this host and lists every problem, before anything on the host changes. install.sh and site.yml

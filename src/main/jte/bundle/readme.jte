@@ -1,6 +1,6 @@
-@import dev.pghaadvisor.plan.Balancer
-@import dev.pghaadvisor.plan.Ports
-@import dev.pghaadvisor.plan.Role
+@import dev.pghaadvisor.plan.shape.Balancer
+@import dev.pghaadvisor.plan.network.Ports
+@import dev.pghaadvisor.plan.shape.Role
 @import dev.pghaadvisor.bundle.Snippet
 @import dev.pghaadvisor.bundle.HostFiles
 @import dev.pghaadvisor.bundle.TlsFiles

@@ -1,7 +1,7 @@
 @import dev.pghaadvisor.bundle.HostView
 @import dev.pghaadvisor.bundle.TlsFiles
 @import dev.pghaadvisor.component.EtcdMembers
-@import dev.pghaadvisor.plan.Urls
+@import dev.pghaadvisor.plan.network.Urls
 @param HostView host
 @param EtcdMembers members
 # etcd on ${host.name()}, read by etcd.service. The cluster has ${members.all().size()} members and needs ${members.majority()} of them.

@@ -1,4 +1,4 @@
-@import dev.pghaadvisor.plan.Role
+@import dev.pghaadvisor.plan.shape.Role
 @param dev.pghaadvisor.bundle.HostFiles host
 @if(host.view().is(Role.ETCD))
 # With an old data folder, etcd would rejoin its former cluster and never connect to the members of this one.

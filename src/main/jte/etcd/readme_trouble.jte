@@ -1,4 +1,4 @@
-@import dev.pghaadvisor.plan.Platform.EtcdApi
+@import dev.pghaadvisor.plan.shape.Platform.EtcdApi
 @param dev.pghaadvisor.bundle.Cluster cluster
 !{var v2 = cluster.platform().etcdApi() == EtcdApi.V2;}
 - **Most etcd members are lost for good**, for example after two hosts have failed. Recovery wasn't tested with these files. First, copy `/var/lib/etcd` and the remaining databases. An etcd that starts empty doesn't know which standby confirmed the last commits, so any member could become the leader. Then follow "Disaster recovery" in ${v2 ? "the v2 admin guide of your etcd version. The chapter of that name in the operations guide doesn't restore Patroni's keys" : "the operations guide of your etcd version"}.

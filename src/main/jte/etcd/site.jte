@@ -1,4 +1,4 @@
-@import dev.pghaadvisor.plan.Urls
+@import dev.pghaadvisor.plan.network.Urls
 @import dev.pghaadvisor.bundle.TlsFiles
 @param dev.pghaadvisor.bundle.Cluster cluster
 - name: Start etcd on all its hosts

@@ -1,4 +1,4 @@
-@import dev.pghaadvisor.plan.Urls
+@import dev.pghaadvisor.plan.network.Urls
 @param dev.pghaadvisor.bundle.Cluster cluster
 - name: Check etcd
   hosts: etcd

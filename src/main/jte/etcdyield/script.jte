@@ -1,5 +1,5 @@
 @import dev.pghaadvisor.bundle.HostView
-@import dev.pghaadvisor.plan.Urls
+@import dev.pghaadvisor.plan.network.Urls
 @param HostView host
 @param String others
 #!/bin/sh

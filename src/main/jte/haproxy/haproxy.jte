@@ -1,9 +1,9 @@
-@import dev.pghaadvisor.plan.Role
+@import dev.pghaadvisor.plan.shape.Role
 @import dev.pghaadvisor.bundle.HostView
 @import dev.pghaadvisor.plan.Reads
 @import dev.pghaadvisor.bundle.Value
 @import dev.pghaadvisor.component.HaproxySessions
-@import dev.pghaadvisor.plan.Ports
+@import dev.pghaadvisor.plan.network.Ports
 @import dev.pghaadvisor.bundle.Member
 @import dev.pghaadvisor.bundle.TlsFiles
 @param HostView host

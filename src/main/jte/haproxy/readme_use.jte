@@ -1,5 +1,5 @@
 @import dev.pghaadvisor.plan.Reads
-@import dev.pghaadvisor.plan.Ports
+@import dev.pghaadvisor.plan.network.Ports
 @param dev.pghaadvisor.bundle.Cluster cluster
 !{var reads = Reads.of(cluster.plan());}
 @if(cluster.entryPoint().manyHosts())

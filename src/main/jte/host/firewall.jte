@@ -1,5 +1,5 @@
 @import dev.pghaadvisor.bundle.HostView
-@import dev.pghaadvisor.bundle.Allowance
+@import dev.pghaadvisor.bundle.Firewall
 @param HostView host
 # Access to this cluster's ports on ${host.name()}. Loading this file only replaces this table. It doesn't affect other tables or other
 # ports.
@@ -13,9 +13,9 @@ table inet pg_ha {
         iif lo accept
         ct state established,related accept
 
-        @for(Allowance allowance : host.allowances())
-        # ${allowance.purpose()}
-        ${allowance.match()} accept
+        @for(Firewall.Rule rule : host.firewallRules())
+        # ${rule.purpose()}
+        ${rule.match()} accept
         @endfor
 
 

@@ -1,6 +1,6 @@
 @import dev.pghaadvisor.bundle.HostView
-@import dev.pghaadvisor.plan.Role
-@import dev.pghaadvisor.plan.Urls
+@import dev.pghaadvisor.plan.shape.Role
+@import dev.pghaadvisor.plan.network.Urls
 @param HostView host
 !{var within = host.decimal(host.plan().keepalived().answersWithin());}
 #!/bin/sh

@@ -1,4 +1,4 @@
-@import dev.pghaadvisor.plan.Role
+@import dev.pghaadvisor.plan.shape.Role
 @import dev.pghaadvisor.bundle.HostView
 @import dev.pghaadvisor.bundle.Member
 @param HostView host

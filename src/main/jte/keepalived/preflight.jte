@@ -1,4 +1,4 @@
-@import dev.pghaadvisor.plan.Role
+@import dev.pghaadvisor.plan.shape.Role
 @param dev.pghaadvisor.bundle.HostFiles host
 @if(host.view().keepalived())
 # On another interface, the network wouldn't learn that the VIP has moved. With another prefix, the host would use the VIP as its

@@ -1,6 +1,6 @@
 @import dev.pghaadvisor.bundle.HostView
-@import dev.pghaadvisor.plan.Ports
-@import dev.pghaadvisor.plan.Role
+@import dev.pghaadvisor.plan.network.Ports
+@import dev.pghaadvisor.plan.shape.Role
 @import dev.pghaadvisor.bundle.TlsFiles
 @param HostView host
 #!/usr/bin/python3

@@ -1,10 +1,10 @@
-@import dev.pghaadvisor.plan.Ports
-@import dev.pghaadvisor.plan.Role
+@import dev.pghaadvisor.plan.network.Ports
+@import dev.pghaadvisor.plan.shape.Role
 @import dev.pghaadvisor.bundle.HostView
 @import dev.pghaadvisor.bundle.Member
 @import dev.pghaadvisor.bundle.Value
 @import dev.pghaadvisor.plan.Rebuild
-@import dev.pghaadvisor.plan.Watchdog
+@import dev.pghaadvisor.plan.settings.Watchdog
 @import dev.pghaadvisor.component.patroni.DynamicSettings
 @import dev.pghaadvisor.plan.HbaRule
 @import dev.pghaadvisor.bundle.TlsFiles

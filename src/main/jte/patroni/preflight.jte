@@ -1,7 +1,7 @@
 @import dev.pghaadvisor.component.patroni.HugePages
-@import dev.pghaadvisor.plan.Ports
+@import dev.pghaadvisor.plan.network.Ports
 @import dev.pghaadvisor.bundle.Member
-@import dev.pghaadvisor.plan.Role
+@import dev.pghaadvisor.plan.shape.Role
 @param dev.pghaadvisor.bundle.HostFiles host
 !{var assumed = host.view().plan().inventory();}
 @if(host.postgresql())

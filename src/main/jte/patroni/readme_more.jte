@@ -1,4 +1,4 @@
-@import dev.pghaadvisor.plan.Watchdog
+@import dev.pghaadvisor.plan.settings.Watchdog
 @param dev.pghaadvisor.bundle.Cluster cluster
 @if(cluster.plan().watchdog() == Watchdog.NONE)
 - **Watchdog.** Patroni uses one if the user postgres can open it. These files don't load a driver.

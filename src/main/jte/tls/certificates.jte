@@ -2,8 +2,8 @@
 @import dev.pghaadvisor.bundle.HostView
 @import dev.pghaadvisor.bundle.TlsFiles
 @import dev.pghaadvisor.component.Certificate
-@import dev.pghaadvisor.plan.Ports
-@import dev.pghaadvisor.plan.Role
+@import dev.pghaadvisor.plan.network.Ports
+@import dev.pghaadvisor.plan.shape.Role
 @param HostView host
 @param List<Certificate> certificates
 #!/bin/sh

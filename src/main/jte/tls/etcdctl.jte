@@ -1,6 +1,6 @@
 @import dev.pghaadvisor.bundle.HostView
 @import dev.pghaadvisor.bundle.TlsFiles
-@import dev.pghaadvisor.plan.Urls
+@import dev.pghaadvisor.plan.network.Urls
 @param HostView host
 #!/bin/sh
 # etcdctl for this cluster, with the client certificate that etcd requires. Run as root: pg-ha-etcdctl endpoint health --cluster

@@ -1,4 +1,4 @@
-@import dev.pghaadvisor.plan.Watchdog
+@import dev.pghaadvisor.plan.settings.Watchdog
 @param dev.pghaadvisor.bundle.HostFiles host
 @if(host.postgresql())
 # Check now that the watchdog exists and is free. Otherwise you would only find out when you need it.

@@ -1,4 +1,4 @@
-@import dev.pghaadvisor.plan.Watchdog
+@import dev.pghaadvisor.plan.settings.Watchdog
 @param dev.pghaadvisor.bundle.Cluster cluster
 !{var softdog = cluster.plan().watchdog() == Watchdog.SOFTDOG;}
 - **The watchdog** resets the leader's host if its Patroni hasn't responded for ${cluster.plan().patroni().ttl() - Watchdog.MARGIN} s: because it hangs, was killed and didn't come back, or got no CPU time. `journalctl -u patroni --grep "activated with"` shows that it is active, on the leader's host only. `systemctl stop patroni` turns it off.

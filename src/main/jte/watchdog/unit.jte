@@ -1,4 +1,4 @@
-@import dev.pghaadvisor.plan.Watchdog
+@import dev.pghaadvisor.plan.settings.Watchdog
 @param dev.pghaadvisor.bundle.HostView host
 # Patroni activates the watchdog before this host becomes the leader. If Patroni then doesn't respond for ${host.plan().patroni().ttl() - Watchdog.MARGIN} s, the host is reset.
 # That is ${Watchdog.MARGIN} s before another member can take the leader lock.

@@ -13,16 +13,16 @@ import dev.pghaadvisor.forecast.Forecasts;
 import dev.pghaadvisor.forecast.Measurements;
 import dev.pghaadvisor.forecast.Shortfalls;
 import dev.pghaadvisor.forecast.Timers;
-import dev.pghaadvisor.plan.Balancer;
 import dev.pghaadvisor.plan.ClusterPlan;
-import dev.pghaadvisor.plan.Entry;
-import dev.pghaadvisor.plan.Footprint;
-import dev.pghaadvisor.plan.Inventory;
-import dev.pghaadvisor.plan.PatroniTimers;
-import dev.pghaadvisor.plan.PostgresSettings;
-import dev.pghaadvisor.plan.Probes;
-import dev.pghaadvisor.plan.Shape;
-import dev.pghaadvisor.plan.Synchronous;
+import dev.pghaadvisor.plan.inventory.Inventory;
+import dev.pghaadvisor.plan.inventory.Probes;
+import dev.pghaadvisor.plan.settings.PatroniTimers;
+import dev.pghaadvisor.plan.settings.PostgresSettings;
+import dev.pghaadvisor.plan.settings.Synchronous;
+import dev.pghaadvisor.plan.shape.Balancer;
+import dev.pghaadvisor.plan.shape.ClientAccess;
+import dev.pghaadvisor.plan.shape.Footprint;
+import dev.pghaadvisor.plan.shape.Shape;
 import dev.pghaadvisor.questionnaire.Answers;
 import dev.pghaadvisor.questionnaire.Question;
 import dev.pghaadvisor.questionnaire.Questionnaire;
@@ -89,7 +89,7 @@ public final class Advisor {
 	private List<Object> shape(Map<String, String> answers) {
 		Advice advice = this.ruleBook.advise(Answers.of(questionnaire(), answers));
 		return (advice.design() == null) ? List.of() : List.of(advice.design(),
-				advice.settings().value(Footprint.CHOICE), advice.settings().value(Entry.CHOICE));
+				advice.settings().value(Footprint.CHOICE), advice.settings().value(ClientAccess.CHOICE));
 	}
 
 	/**
@@ -97,7 +97,8 @@ public final class Advisor {
 	 * take defaults. If it says how a running cluster was built, that stays.
 	 * @throws dev.pghaadvisor.questionnaire.InvalidAnswersException if an answer is
 	 * unknown
-	 * @throws dev.pghaadvisor.plan.InvalidInventoryException if the inventory is wrong
+	 * @throws dev.pghaadvisor.plan.inventory.InvalidInventoryException if the inventory
+	 * is wrong
 	 */
 	public Recommendation consult(Map<String, String> answers, Map<String, ?> inventory) {
 		Sizing sizing = Sizing.of(this.ruleBook,

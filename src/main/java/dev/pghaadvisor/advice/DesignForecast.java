@@ -3,7 +3,7 @@ package dev.pghaadvisor.advice;
 import java.util.List;
 
 import dev.pghaadvisor.forecast.Forecast;
-import dev.pghaadvisor.plan.Shape;
+import dev.pghaadvisor.plan.shape.Shape;
 
 /**
  * Forecasts of one design for some answers.

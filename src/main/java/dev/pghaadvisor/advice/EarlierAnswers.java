@@ -6,7 +6,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
-import dev.pghaadvisor.plan.Built;
+import dev.pghaadvisor.plan.inventory.Built;
 import dev.pghaadvisor.questionnaire.Question;
 import dev.pghaadvisor.questionnaire.Questionnaire;
 import dev.pghaadvisor.rules.RuleBook;

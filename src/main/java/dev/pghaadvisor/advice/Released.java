@@ -7,9 +7,9 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 
-import dev.pghaadvisor.plan.Built;
-import dev.pghaadvisor.plan.Entry;
-import dev.pghaadvisor.plan.Footprint;
+import dev.pghaadvisor.plan.inventory.Built;
+import dev.pghaadvisor.plan.shape.ClientAccess;
+import dev.pghaadvisor.plan.shape.Footprint;
 import dev.pghaadvisor.rules.Design;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.core.type.TypeReference;
@@ -89,16 +89,16 @@ enum Released {
 					&& options.contains(answers.get(String.valueOf(condition.getKey()))));
 	}
 
-	private Entry entry(Map<String, String> answers) {
+	private ClientAccess entry(Map<String, String> answers) {
 		String network = answers.getOrDefault("network", "same-l2");
 		boolean drivers = "multi-host".equals(answers.get("drivers"));
 		if (drivers && (this == SECOND || network.equals("routed"))) {
-			return Entry.MULTI_HOST;
+			return ClientAccess.MULTI_HOST;
 		}
 		return switch (network) {
-			case "aws", "azure", "gcp" -> Entry.CLOUD_LB;
-			case "routed" -> Entry.EXTERNAL_LB;
-			default -> Entry.KEEPALIVED;
+			case "aws", "azure", "gcp" -> ClientAccess.CLOUD_LB;
+			case "routed" -> ClientAccess.EXTERNAL_LB;
+			default -> ClientAccess.KEEPALIVED;
 		};
 	}
 

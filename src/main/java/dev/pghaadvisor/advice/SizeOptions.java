@@ -5,14 +5,14 @@ import java.util.Arrays;
 import java.util.Comparator;
 import java.util.List;
 
-import dev.pghaadvisor.plan.Entry;
-import dev.pghaadvisor.plan.Footprint;
-import dev.pghaadvisor.plan.HostFailures;
-import dev.pghaadvisor.plan.HostsAvailable;
-import dev.pghaadvisor.plan.Placement;
-import dev.pghaadvisor.plan.Platform;
-import dev.pghaadvisor.plan.Probes;
-import dev.pghaadvisor.plan.Shape;
+import dev.pghaadvisor.plan.inventory.Probes;
+import dev.pghaadvisor.plan.shape.ClientAccess;
+import dev.pghaadvisor.plan.shape.Footprint;
+import dev.pghaadvisor.plan.shape.HostFailures;
+import dev.pghaadvisor.plan.shape.HostsAvailable;
+import dev.pghaadvisor.plan.shape.Placement;
+import dev.pghaadvisor.plan.shape.Platform;
+import dev.pghaadvisor.plan.shape.Shape;
 import dev.pghaadvisor.questionnaire.Answers;
 import dev.pghaadvisor.rules.Advice;
 import dev.pghaadvisor.rules.Design;
@@ -70,7 +70,7 @@ final class SizeOptions {
 
 	private static SizeOption sizeOption(Footprint footprint, Answers answers, Settings settings,
 			@Nullable Probes probes) {
-		Shape shape = new Shape(footprint.design(), footprint, settings.value(Entry.CHOICE),
+		Shape shape = new Shape(footprint.design(), footprint, settings.value(ClientAccess.CHOICE),
 				settings.value(Platform.CHOICE), settings.value(Placement.CHOICE));
 		return SizeOption.of(shape, answers, settings, probes);
 	}

@@ -9,12 +9,12 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 
-import dev.pghaadvisor.plan.Balancer;
-import dev.pghaadvisor.plan.Built;
-import dev.pghaadvisor.plan.Entry;
-import dev.pghaadvisor.plan.Footprint;
-import dev.pghaadvisor.plan.HostFailures;
-import dev.pghaadvisor.plan.HostName;
+import dev.pghaadvisor.plan.inventory.Built;
+import dev.pghaadvisor.plan.network.HostName;
+import dev.pghaadvisor.plan.shape.Balancer;
+import dev.pghaadvisor.plan.shape.ClientAccess;
+import dev.pghaadvisor.plan.shape.Footprint;
+import dev.pghaadvisor.plan.shape.HostFailures;
 import dev.pghaadvisor.questionnaire.Named;
 import dev.pghaadvisor.rules.Advice;
 import dev.pghaadvisor.rules.Design;
@@ -51,7 +51,7 @@ record Sizing(Advice advice, Map<String, ?> inventory, List<Finding> notices) {
 
 	private static Optional<Built> today(Advice today) {
 		return (today.design() == null) ? Optional.empty() : Optional
-			.of(new Built(today.settings().value(Footprint.CHOICE), today.settings().value(Entry.CHOICE)));
+			.of(new Built(today.settings().value(Footprint.CHOICE), today.settings().value(ClientAccess.CHOICE)));
 	}
 
 	private static Sizing running(RuleBook book, Advice today, Built built, Map<String, ?> inventory) {
@@ -77,7 +77,7 @@ record Sizing(Advice advice, Map<String, ?> inventory, List<Finding> notices) {
 		List<?> unused = hosts.subList(size.hosts(), hosts.size());
 		Advice advice = (size == advised) ? today
 				: book.advise(today.answers(), size.design(),
-						settings(today, new Built(size, today.settings().value(Entry.CHOICE))),
+						settings(today, new Built(size, today.settings().value(ClientAccess.CHOICE))),
 						"You entered " + hosts.size() + " hosts.");
 		return new Sizing(advice, used,
 				List.of(notice("hosts-decide-the-size",
@@ -107,7 +107,7 @@ record Sizing(Advice advice, Map<String, ?> inventory, List<Finding> notices) {
 	private static Map<String, String> settings(Advice today, Built built) {
 		Map<String, String> settings = new HashMap<>();
 		settings.put(Footprint.CHOICE.id(), built.size().id());
-		settings.put(Entry.CHOICE.id(), built.entry().id());
+		settings.put(ClientAccess.CHOICE.id(), built.entry().id());
 		settings.put("database-hosts", String.valueOf(built.size().databases()));
 		if (built.size().etcdBesideDatabases()) {
 			settings.put("database-host-losses", "1");

@@ -12,7 +12,7 @@ import dev.pghaadvisor.forecast.Forecast;
 import dev.pghaadvisor.forecast.Scenario;
 import dev.pghaadvisor.plan.ClusterPlan;
 import dev.pghaadvisor.plan.Host;
-import dev.pghaadvisor.plan.Role;
+import dev.pghaadvisor.plan.shape.Role;
 import dev.pghaadvisor.rules.Design;
 
 /**

@@ -11,11 +11,11 @@ import dev.pghaadvisor.forecast.Forecast;
 import dev.pghaadvisor.forecast.Forecasts;
 import dev.pghaadvisor.forecast.Scenario;
 import dev.pghaadvisor.plan.ClusterPlan;
-import dev.pghaadvisor.plan.Entry;
 import dev.pghaadvisor.plan.Part;
-import dev.pghaadvisor.plan.Platform;
-import dev.pghaadvisor.plan.Role;
-import dev.pghaadvisor.plan.Urls;
+import dev.pghaadvisor.plan.network.Urls;
+import dev.pghaadvisor.plan.shape.ClientAccess;
+import dev.pghaadvisor.plan.shape.Platform;
+import dev.pghaadvisor.plan.shape.Role;
 
 /**
  * View of the whole cluster for the files that belong to no single host.
@@ -89,7 +89,7 @@ public record Cluster(ClusterPlan plan, List<Component> components, List<HostFil
 	}
 
 	public boolean keepalived() {
-		return this.plan.shape().entry() == Entry.KEEPALIVED;
+		return this.plan.shape().entry() == ClientAccess.KEEPALIVED;
 	}
 
 	public Urls urls() {

@@ -4,11 +4,11 @@ import java.util.Objects;
 import java.util.stream.Collectors;
 
 import dev.pghaadvisor.plan.ClusterPlan;
-import dev.pghaadvisor.plan.DomainName;
-import dev.pghaadvisor.plan.Entry;
-import dev.pghaadvisor.plan.Ipv4Address;
-import dev.pghaadvisor.plan.Probes;
-import dev.pghaadvisor.plan.Transport;
+import dev.pghaadvisor.plan.inventory.Probes;
+import dev.pghaadvisor.plan.network.DomainName;
+import dev.pghaadvisor.plan.network.Ipv4Address;
+import dev.pghaadvisor.plan.network.Transport;
+import dev.pghaadvisor.plan.shape.ClientAccess;
 
 /**
  * Entry point of a cluster, in the words of its README and scripts.
@@ -22,7 +22,7 @@ public record EntryPoint(ClusterPlan plan) {
 
 	/** Whether connection strings list several hosts. */
 	public boolean manyHosts() {
-		return this.plan.shape().entry() == Entry.MULTI_HOST;
+		return this.plan.shape().entry() == ClientAccess.MULTI_HOST;
 	}
 
 	/** Name of the entry point, as a phrase of Markdown. */

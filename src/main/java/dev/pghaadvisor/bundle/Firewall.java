@@ -9,19 +9,19 @@ import dev.pghaadvisor.plan.InboundRule;
  * Inbound rules of a host in nftables syntax. The table ignores ports that are open to
  * all.
  */
-final class Firewall {
+public final class Firewall {
 
 	private Firewall() {
 	}
 
-	static List<Allowance> allowances(List<InboundRule> rules) {
-		return rules.stream().filter((rule) -> !rule.anywhere()).map(Firewall::allowance).toList();
+	static List<Rule> rules(List<InboundRule> rules) {
+		return rules.stream().filter((rule) -> !rule.anywhere()).map(Firewall::rule).toList();
 	}
 
-	private static Allowance allowance(InboundRule rule) {
+	private static Rule rule(InboundRule rule) {
 		String sources = "ip saddr " + rule.sources().stream().collect(Collectors.joining(", ", "{ ", " }"));
 		String what = rule.protocol().equals("vrrp") ? "meta l4proto 112" : "tcp dport " + rule.port();
-		return new Allowance(sources + " " + what, rule.purpose());
+		return new Rule(sources + " " + what, rule.purpose());
 	}
 
 	/** Ports that only allowed clients reach, as elements of a set. */
@@ -30,6 +30,15 @@ final class Firewall {
 			.filter((rule) -> !rule.anywhere() && rule.protocol().equals("tcp"))
 			.map((rule) -> String.valueOf(rule.port()))
 			.collect(Collectors.joining(", "));
+	}
+
+	/**
+	 * A rule that accepts packets.
+	 *
+	 * @param match the packets, in nftables syntax
+	 * @param purpose its comment
+	 */
+	public record Rule(String match, String purpose) {
 	}
 
 }

@@ -11,8 +11,8 @@ import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-import dev.pghaadvisor.plan.Role;
-import dev.pghaadvisor.plan.Urls;
+import dev.pghaadvisor.plan.network.Urls;
+import dev.pghaadvisor.plan.shape.Role;
 
 /**
  * Files of one host, with the packages, users, folders and services they need.

@@ -6,15 +6,15 @@ import java.util.List;
 import java.util.stream.Collectors;
 
 import dev.pghaadvisor.plan.ClusterPlan;
-import dev.pghaadvisor.plan.Entry;
 import dev.pghaadvisor.plan.HbaRule;
 import dev.pghaadvisor.plan.Host;
-import dev.pghaadvisor.plan.Platform;
-import dev.pghaadvisor.plan.PostgresSettings.Scope;
-import dev.pghaadvisor.plan.Role;
-import dev.pghaadvisor.plan.SiteName;
-import dev.pghaadvisor.plan.Transport;
-import dev.pghaadvisor.plan.Urls;
+import dev.pghaadvisor.plan.network.SiteName;
+import dev.pghaadvisor.plan.network.Transport;
+import dev.pghaadvisor.plan.network.Urls;
+import dev.pghaadvisor.plan.settings.PostgresSettings.Scope;
+import dev.pghaadvisor.plan.shape.ClientAccess;
+import dev.pghaadvisor.plan.shape.Platform;
+import dev.pghaadvisor.plan.shape.Role;
 import dev.pghaadvisor.questionnaire.Choice;
 import dev.pghaadvisor.rules.Chosen;
 
@@ -116,7 +116,7 @@ public final class HostView {
 
 	/** Whether clients reach PostgreSQL at addresses other than its host's own. */
 	public boolean everyAddress() {
-		return direct() && this.plan.shape().entry() != Entry.MULTI_HOST;
+		return direct() && this.plan.shape().entry() != ClientAccess.MULTI_HOST;
 	}
 
 	/** Whether a load balancer may probe Patroni at another address. */
@@ -218,8 +218,8 @@ public final class HostView {
 		return this.plan.hba();
 	}
 
-	public List<Allowance> allowances() {
-		return Firewall.allowances(this.plan.inbound(this.host));
+	public List<Firewall.Rule> firewallRules() {
+		return Firewall.rules(this.plan.inbound(this.host));
 	}
 
 	public String guardedPorts() {

@@ -1,7 +1,7 @@
 package dev.pghaadvisor.bundle;
 
 import dev.pghaadvisor.plan.ClusterPlan;
-import dev.pghaadvisor.plan.SshAddress;
+import dev.pghaadvisor.plan.network.SshAddress;
 
 /**
  * SSH addresses of the hosts, which may differ from those the cluster uses.

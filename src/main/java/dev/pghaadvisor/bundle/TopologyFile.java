@@ -8,8 +8,8 @@ import java.util.Map;
 import java.util.Set;
 import java.util.function.Predicate;
 
-import dev.pghaadvisor.plan.Endpoint;
-import dev.pghaadvisor.plan.Ipv4Address;
+import dev.pghaadvisor.plan.network.Endpoint;
+import dev.pghaadvisor.plan.network.Ipv4Address;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.SerializationFeature;
 import tools.jackson.databind.json.JsonMapper;

@@ -7,14 +7,14 @@ import java.util.Map;
 import dev.pghaadvisor.bundle.Component;
 import dev.pghaadvisor.bundle.HostFiles;
 import dev.pghaadvisor.bundle.HostView;
-import dev.pghaadvisor.plan.Cidr;
 import dev.pghaadvisor.plan.ClusterPlan;
-import dev.pghaadvisor.plan.DatabaseRole;
 import dev.pghaadvisor.plan.HbaRule;
 import dev.pghaadvisor.plan.Host;
 import dev.pghaadvisor.plan.Phase;
-import dev.pghaadvisor.plan.Role;
-import dev.pghaadvisor.plan.Shape;
+import dev.pghaadvisor.plan.inventory.DatabaseRole;
+import dev.pghaadvisor.plan.network.Cidr;
+import dev.pghaadvisor.plan.shape.Role;
+import dev.pghaadvisor.plan.shape.Shape;
 import dev.pghaadvisor.rules.Settings;
 
 /** Roles and databases besides the application's own. */
@@ -60,7 +60,7 @@ final class Access implements Component {
 				}
 			}
 			else {
-				for (Cidr network : plan.sources(role)) {
+				for (Cidr network : plan.subnets().of(role)) {
 					rules.add(HbaRule.databaseRole(role, network.toString(),
 							role.name() + " connects from this network."));
 				}

@@ -3,11 +3,11 @@ package dev.pghaadvisor.component;
 import java.util.Objects;
 import java.util.stream.Collectors;
 
-import dev.pghaadvisor.plan.Cidr;
 import dev.pghaadvisor.plan.ClusterPlan;
-import dev.pghaadvisor.plan.Ports;
-import dev.pghaadvisor.plan.Probes;
-import dev.pghaadvisor.plan.Transport;
+import dev.pghaadvisor.plan.inventory.Probes;
+import dev.pghaadvisor.plan.network.Cidr;
+import dev.pghaadvisor.plan.network.Ports;
+import dev.pghaadvisor.plan.network.Transport;
 
 /**
  * Values to enter into the load balancer, as the README shows them.
@@ -33,7 +33,7 @@ public record BalancerValues(ClusterPlan plan) {
 
 	/** Subnets that its probes may come from. */
 	public String probeNetworks() {
-		return this.plan.probeSources().stream().map(Cidr::toString).collect(Collectors.joining(", "));
+		return this.plan.subnets().probes().stream().map(Cidr::toString).collect(Collectors.joining(", "));
 	}
 
 	/**
@@ -42,7 +42,7 @@ public record BalancerValues(ClusterPlan plan) {
 	 */
 	public boolean probedFromAnyApplication() {
 		return probes().networks().isEmpty()
-				&& this.plan.probeSources().equals(this.plan.inventory().applicationCidrs());
+				&& this.plan.subnets().probes().equals(this.plan.inventory().applicationCidrs());
 	}
 
 	/** Ports that applications connect to. */

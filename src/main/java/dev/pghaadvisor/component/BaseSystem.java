@@ -8,8 +8,8 @@ import dev.pghaadvisor.bundle.HostView;
 import dev.pghaadvisor.plan.Flow;
 import dev.pghaadvisor.plan.Flow.Party;
 import dev.pghaadvisor.plan.Phase;
-import dev.pghaadvisor.plan.Ports;
-import dev.pghaadvisor.plan.Shape;
+import dev.pghaadvisor.plan.network.Ports;
+import dev.pghaadvisor.plan.shape.Shape;
 import dev.pghaadvisor.rules.Settings;
 
 /**

@@ -7,9 +7,9 @@ import java.util.Set;
 
 import dev.pghaadvisor.bundle.TlsFiles;
 import dev.pghaadvisor.plan.ClusterPlan;
-import dev.pghaadvisor.plan.Entry;
 import dev.pghaadvisor.plan.Host;
-import dev.pghaadvisor.plan.Role;
+import dev.pghaadvisor.plan.shape.ClientAccess;
+import dev.pghaadvisor.plan.shape.Role;
 
 /**
  * Certificate that {@code prepare.sh} creates.
@@ -59,7 +59,7 @@ public record Certificate(String host, String file, String authority, List<Strin
 	 */
 	private static List<String> doors(ClusterPlan plan) {
 		List<String> names = new ArrayList<>();
-		if (plan.shape().entry() == Entry.KEEPALIVED) {
+		if (plan.shape().entry() == ClientAccess.KEEPALIVED) {
 			names.add("IP:" + plan.inventory().vip().address());
 		}
 		for (Host router : plan.with(Role.HAPROXY)) {

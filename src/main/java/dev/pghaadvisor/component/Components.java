@@ -9,8 +9,8 @@ import dev.pghaadvisor.bundle.Bundles;
 import dev.pghaadvisor.bundle.Component;
 import dev.pghaadvisor.component.patroni.Patroni;
 import dev.pghaadvisor.plan.ClusterPlan;
-import dev.pghaadvisor.plan.Inventory;
 import dev.pghaadvisor.plan.Part;
+import dev.pghaadvisor.plan.inventory.Inventory;
 import dev.pghaadvisor.rules.Advice;
 
 /** The list of all components, and the plans and bundles made of them. */

@@ -5,10 +5,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
 
-import dev.pghaadvisor.plan.DatabaseRole;
-import dev.pghaadvisor.plan.DatabaseRole.Grant;
-import dev.pghaadvisor.plan.DatabaseRole.Right;
-import dev.pghaadvisor.plan.Inventory;
+import dev.pghaadvisor.plan.inventory.DatabaseRole;
+import dev.pghaadvisor.plan.inventory.DatabaseRole.Grant;
+import dev.pghaadvisor.plan.inventory.DatabaseRole.Right;
+import dev.pghaadvisor.plan.inventory.Inventory;
 
 /**
  * View of the additional database roles for templates.

@@ -12,9 +12,9 @@ import dev.pghaadvisor.plan.Flow;
 import dev.pghaadvisor.plan.Flow.Party;
 import dev.pghaadvisor.plan.Invariant;
 import dev.pghaadvisor.plan.Phase;
-import dev.pghaadvisor.plan.Ports;
-import dev.pghaadvisor.plan.Role;
-import dev.pghaadvisor.plan.Shape;
+import dev.pghaadvisor.plan.network.Ports;
+import dev.pghaadvisor.plan.shape.Role;
+import dev.pghaadvisor.plan.shape.Shape;
 import dev.pghaadvisor.rules.Settings;
 
 /** etcd, where Patroni's leader key. */

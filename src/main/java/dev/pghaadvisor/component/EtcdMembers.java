@@ -5,7 +5,7 @@ import java.util.stream.Collectors;
 
 import dev.pghaadvisor.bundle.HostView;
 import dev.pghaadvisor.bundle.Member;
-import dev.pghaadvisor.plan.Role;
+import dev.pghaadvisor.plan.shape.Role;
 
 /**
  * Members of etcd for the file of one of them.

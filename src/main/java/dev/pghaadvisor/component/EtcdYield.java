@@ -7,9 +7,9 @@ import dev.pghaadvisor.bundle.Component;
 import dev.pghaadvisor.bundle.HostFiles;
 import dev.pghaadvisor.bundle.HostView;
 import dev.pghaadvisor.plan.Phase;
-import dev.pghaadvisor.plan.Platform.EtcdApi;
-import dev.pghaadvisor.plan.Role;
-import dev.pghaadvisor.plan.Shape;
+import dev.pghaadvisor.plan.shape.Platform.EtcdApi;
+import dev.pghaadvisor.plan.shape.Role;
+import dev.pghaadvisor.plan.shape.Shape;
 import dev.pghaadvisor.rules.Settings;
 
 /** Moves the etcd leadership off the host that leads PostgreSQL. */

@@ -1,7 +1,7 @@
 package dev.pghaadvisor.component;
 
 import dev.pghaadvisor.plan.ClusterPlan;
-import dev.pghaadvisor.plan.Role;
+import dev.pghaadvisor.plan.shape.Role;
 
 /**
  * Session limits of HAProxy.

@@ -7,16 +7,16 @@ import java.util.Set;
 import dev.pghaadvisor.bundle.Component;
 import dev.pghaadvisor.bundle.HostFiles;
 import dev.pghaadvisor.bundle.HostView;
-import dev.pghaadvisor.plan.Cidr;
 import dev.pghaadvisor.plan.ClusterPlan;
-import dev.pghaadvisor.plan.Entry;
 import dev.pghaadvisor.plan.Flow;
 import dev.pghaadvisor.plan.Flow.Party;
 import dev.pghaadvisor.plan.Invariant;
-import dev.pghaadvisor.plan.KeepalivedTimers;
 import dev.pghaadvisor.plan.Phase;
-import dev.pghaadvisor.plan.Role;
-import dev.pghaadvisor.plan.Shape;
+import dev.pghaadvisor.plan.network.Cidr;
+import dev.pghaadvisor.plan.settings.KeepalivedTimers;
+import dev.pghaadvisor.plan.shape.ClientAccess;
+import dev.pghaadvisor.plan.shape.Role;
+import dev.pghaadvisor.plan.shape.Shape;
 import dev.pghaadvisor.rules.Settings;
 
 /** Keepalived, which moves the virtual IP away from a host before another one leads. */
@@ -40,7 +40,7 @@ final class Keepalived implements Component {
 
 	@Override
 	public boolean isIn(Shape shape, Settings settings) {
-		return shape.entry() == Entry.KEEPALIVED;
+		return shape.entry() == ClientAccess.KEEPALIVED;
 	}
 
 	@Override

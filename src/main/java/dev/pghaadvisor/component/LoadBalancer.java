@@ -2,7 +2,7 @@ package dev.pghaadvisor.component;
 
 import dev.pghaadvisor.bundle.Component;
 import dev.pghaadvisor.plan.Phase;
-import dev.pghaadvisor.plan.Shape;
+import dev.pghaadvisor.plan.shape.Shape;
 import dev.pghaadvisor.rules.Settings;
 
 /**

@@ -4,9 +4,9 @@ import dev.pghaadvisor.bundle.Component;
 import dev.pghaadvisor.bundle.HostFiles;
 import dev.pghaadvisor.bundle.HostView;
 import dev.pghaadvisor.plan.Phase;
-import dev.pghaadvisor.plan.Role;
-import dev.pghaadvisor.plan.Shape;
-import dev.pghaadvisor.plan.Watchdog;
+import dev.pghaadvisor.plan.settings.Watchdog;
+import dev.pghaadvisor.plan.shape.Role;
+import dev.pghaadvisor.plan.shape.Shape;
 import dev.pghaadvisor.rules.Settings;
 
 /** The watchdog device, which resets a leader's host when Patroni hangs there. */

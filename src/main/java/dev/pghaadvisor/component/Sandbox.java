@@ -6,7 +6,7 @@ import dev.pghaadvisor.bundle.Component;
 import dev.pghaadvisor.bundle.HostFiles;
 import dev.pghaadvisor.bundle.HostView;
 import dev.pghaadvisor.plan.Phase;
-import dev.pghaadvisor.plan.Shape;
+import dev.pghaadvisor.plan.shape.Shape;
 import dev.pghaadvisor.rules.Settings;
 
 /**

@@ -4,7 +4,7 @@ import java.util.EnumMap;
 import java.util.Map;
 
 import dev.pghaadvisor.plan.ClusterPlan;
-import dev.pghaadvisor.plan.Shape;
+import dev.pghaadvisor.plan.shape.Shape;
 import dev.pghaadvisor.questionnaire.Answers;
 import org.jspecify.annotations.Nullable;
 

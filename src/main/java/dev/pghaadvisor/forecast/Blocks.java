@@ -1,12 +1,12 @@
 package dev.pghaadvisor.forecast;
 
-import dev.pghaadvisor.plan.Entry;
-import dev.pghaadvisor.plan.HaproxyTimers;
-import dev.pghaadvisor.plan.KeepalivedTimers;
-import dev.pghaadvisor.plan.PatroniTimers;
-import dev.pghaadvisor.plan.Platform;
-import dev.pghaadvisor.plan.Platform.EtcdApi;
-import dev.pghaadvisor.plan.Probes;
+import dev.pghaadvisor.plan.inventory.Probes;
+import dev.pghaadvisor.plan.settings.HaproxyTimers;
+import dev.pghaadvisor.plan.settings.KeepalivedTimers;
+import dev.pghaadvisor.plan.settings.PatroniTimers;
+import dev.pghaadvisor.plan.shape.ClientAccess;
+import dev.pghaadvisor.plan.shape.Platform;
+import dev.pghaadvisor.plan.shape.Platform.EtcdApi;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -23,7 +23,7 @@ import org.jspecify.annotations.Nullable;
  * hosts they come in through
  * @param replicationTimeout seconds after which PostgreSQL gives up a silent replica
  */
-record Blocks(PatroniTimers patroni, KeepalivedTimers keepalived, @Nullable HaproxyTimers haproxy, Entry entry,
+record Blocks(PatroniTimers patroni, KeepalivedTimers keepalived, @Nullable HaproxyTimers haproxy, ClientAccess entry,
 		Probes probes, boolean etcdBesideDatabase, Platform platform, boolean entryBesideDatabase,
 		int replicationTimeout) {
 
@@ -118,7 +118,7 @@ record Blocks(PatroniTimers patroni, KeepalivedTimers keepalived, @Nullable Hapr
 	 * it in each round.
 	 */
 	Span arrivalAfterLoss() {
-		Span round = (this.entry == Entry.MULTI_HOST && this.entryBesideDatabase)
+		Span round = (this.entry == ClientAccess.MULTI_HOST && this.entryBesideDatabase)
 				? new Span(0, CONNECT_TIMEOUT / 2.0, CONNECT_TIMEOUT) : Span.NOTHING;
 		return arrivalAfterAbsence().then(round);
 	}
@@ -167,7 +167,7 @@ record Blocks(PatroniTimers patroni, KeepalivedTimers keepalived, @Nullable Hapr
 		if (this.haproxy != null) {
 			return new Span(0, 0.5, 2);
 		}
-		return (this.entry == Entry.MULTI_HOST) ? new Span(0, 0.2, 0.5) : new Span(0, 0.5, 1);
+		return (this.entry == ClientAccess.MULTI_HOST) ? new Span(0, 0.2, 0.5) : new Span(0, 0.5, 1);
 	}
 
 	/**

@@ -1,7 +1,7 @@
 package dev.pghaadvisor.forecast;
 
-import dev.pghaadvisor.plan.Entry;
-import dev.pghaadvisor.plan.Platform.EtcdApi;
+import dev.pghaadvisor.plan.shape.ClientAccess;
+import dev.pghaadvisor.plan.shape.Platform.EtcdApi;
 import dev.pghaadvisor.rules.Design;
 
 /**
@@ -18,7 +18,7 @@ final class ClientView {
 	private ClientView() {
 	}
 
-	static String of(Scenario scenario, Design design, Entry entry, EtcdApi etcdApi, boolean synchronous) {
+	static String of(Scenario scenario, Design design, ClientAccess entry, EtcdApi etcdApi, boolean synchronous) {
 		boolean full = design == Design.FULL;
 		return switch (scenario) {
 			case POSTGRES_CRASH -> full
@@ -35,7 +35,7 @@ final class ClientView {
 						+ (full ? FEW_READ_ONLY : "");
 			case LEADER_VMPAUSE -> "The same as after a power loss. " + (full
 					? "Nothing more happens when the machine resumes, because HAProxy has closed its sessions."
-					: (entry != Entry.KEEPALIVED)
+					: (entry != ClientAccess.KEEPALIVED)
 							? "When the machine resumes, a session that stayed open can write for a moment. "
 									+ (synchronous ? "Those writes aren't confirmed." : "Those writes are lost.")
 							: "When the machine resumes, there is a second outage of up to 5 s, and the old leader returns a few 25006 errors (read-only).");
@@ -92,7 +92,7 @@ final class ClientView {
 		};
 	}
 
-	private static String hostLost(Entry entry) {
+	private static String hostLost(ClientAccess entry) {
 		return switch (entry) {
 			case KEEPALIVED -> "New connections time out, because no host has the VIP.";
 			case CLOUD_LB, EXTERNAL_LB ->

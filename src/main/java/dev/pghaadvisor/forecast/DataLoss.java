@@ -1,9 +1,9 @@
 package dev.pghaadvisor.forecast;
 
 import dev.pghaadvisor.plan.ClusterPlan;
-import dev.pghaadvisor.plan.PatroniTimers;
-import dev.pghaadvisor.plan.Synchronous;
-import dev.pghaadvisor.plan.WriteLoad;
+import dev.pghaadvisor.plan.settings.PatroniTimers;
+import dev.pghaadvisor.plan.settings.Synchronous;
+import dev.pghaadvisor.plan.settings.WriteLoad;
 import dev.pghaadvisor.questionnaire.Answers;
 import dev.pghaadvisor.rules.Settings;
 

@@ -1,7 +1,7 @@
 package dev.pghaadvisor.forecast;
 
-import dev.pghaadvisor.plan.Entry;
-import dev.pghaadvisor.plan.Shape;
+import dev.pghaadvisor.plan.shape.ClientAccess;
+import dev.pghaadvisor.plan.shape.Shape;
 import dev.pghaadvisor.rules.Design;
 import org.jspecify.annotations.Nullable;
 
@@ -94,7 +94,8 @@ public enum Event {
 		return switch (this) {
 			case TWO_HOSTS ->
 				(domains == FailureDomains.SHARED) ? 0.5 : shape.etcdBesideDatabases() ? this.perYear : 0.01;
-			case WAY_IN -> (shape.design() == Design.FULL || shape.entry() != Entry.KEEPALIVED) ? 0.05 : this.perYear;
+			case WAY_IN ->
+				(shape.design() == Design.FULL || shape.entry() != ClientAccess.KEEPALIVED) ? 0.05 : this.perYear;
 			default -> this.perYear;
 		};
 	}

@@ -11,12 +11,12 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 
-import dev.pghaadvisor.plan.Entry;
-import dev.pghaadvisor.plan.Footprint;
-import dev.pghaadvisor.plan.Placement;
-import dev.pghaadvisor.plan.Platform;
-import dev.pghaadvisor.plan.Shape;
-import dev.pghaadvisor.plan.Transport;
+import dev.pghaadvisor.plan.network.Transport;
+import dev.pghaadvisor.plan.shape.ClientAccess;
+import dev.pghaadvisor.plan.shape.Footprint;
+import dev.pghaadvisor.plan.shape.Placement;
+import dev.pghaadvisor.plan.shape.Platform;
+import dev.pghaadvisor.plan.shape.Shape;
 import dev.pghaadvisor.questionnaire.Named;
 import dev.pghaadvisor.rules.Design;
 
@@ -70,7 +70,8 @@ public record Evidence(String platform, String design, String footprint, String 
 
 	private static Shape shape(String platform, String design, String footprint, String entry, String placement) {
 		return new Shape(Named.of(Design.class, design), Named.of(Footprint.class, footprint),
-				Named.of(Entry.class, entry), Named.of(Platform.class, platform), Named.of(Placement.class, placement));
+				Named.of(ClientAccess.class, entry), Named.of(Platform.class, platform),
+				Named.of(Placement.class, placement));
 	}
 
 	private static Map<String, String> ordered(Map<String, String> versions) {

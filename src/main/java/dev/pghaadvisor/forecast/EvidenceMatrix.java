@@ -9,11 +9,11 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 
-import dev.pghaadvisor.plan.Entry;
-import dev.pghaadvisor.plan.Footprint;
-import dev.pghaadvisor.plan.Placement;
-import dev.pghaadvisor.plan.Platform;
-import dev.pghaadvisor.plan.Shape;
+import dev.pghaadvisor.plan.shape.ClientAccess;
+import dev.pghaadvisor.plan.shape.Footprint;
+import dev.pghaadvisor.plan.shape.Placement;
+import dev.pghaadvisor.plan.shape.Platform;
+import dev.pghaadvisor.plan.shape.Shape;
 
 /**
  * Which scenario was drilled with which shape: every footprint on every platform, entered
@@ -82,7 +82,7 @@ public record EvidenceMatrix(List<String> shapes, List<String> unrecorded, List<
 			.stream()
 			.filter(Evidence::asShipped)
 			.map(Evidence::shape)
-			.filter((shape) -> shape.entry() != Entry.KEEPALIVED)
+			.filter((shape) -> shape.entry() != ClientAccess.KEEPALIVED)
 			.distinct();
 		return Stream.concat(behindAnAddress(), others).toList();
 	}
@@ -92,7 +92,7 @@ public record EvidenceMatrix(List<String> shapes, List<String> unrecorded, List<
 			.flatMap((platform) -> Arrays.stream(Placement.values())
 				.flatMap((placement) -> Arrays.stream(Footprint.values())
 					.filter((footprint) -> placement == Placement.TOGETHER || SPREAD.contains(footprint))
-					.map((footprint) -> new Shape(footprint.design(), footprint, Entry.KEEPALIVED, platform,
+					.map((footprint) -> new Shape(footprint.design(), footprint, ClientAccess.KEEPALIVED, platform,
 							placement))));
 	}
 

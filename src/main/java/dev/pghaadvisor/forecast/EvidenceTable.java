@@ -5,9 +5,9 @@ import java.util.List;
 import java.util.Locale;
 import java.util.stream.Collectors;
 
-import dev.pghaadvisor.plan.Entry;
-import dev.pghaadvisor.plan.Placement;
-import dev.pghaadvisor.plan.Shape;
+import dev.pghaadvisor.plan.shape.ClientAccess;
+import dev.pghaadvisor.plan.shape.Placement;
+import dev.pghaadvisor.plan.shape.Shape;
 
 /**
  * One file of evidence in words, for pages.
@@ -91,7 +91,7 @@ public record EvidenceTable(String name, String title, List<Fact> facts, List<Ro
 	static String title(Shape shape) {
 		return shape.footprint().id() + " on " + shape.platform().title()
 				+ ((shape.placement() == Placement.THREE_SITES) ? ", three sites" : "")
-				+ ((shape.entry() == Entry.KEEPALIVED) ? ""
+				+ ((shape.entry() == ClientAccess.KEEPALIVED) ? ""
 						: ", entry point: " + shape.entry().title() + (shape.entry().balanced() ? ", simulated" : ""));
 	}
 

@@ -4,14 +4,14 @@ import java.util.ArrayList;
 import java.util.List;
 
 import dev.pghaadvisor.plan.ClusterPlan;
-import dev.pghaadvisor.plan.Entry;
-import dev.pghaadvisor.plan.HaproxyTimers;
-import dev.pghaadvisor.plan.KeepalivedTimers;
-import dev.pghaadvisor.plan.PatroniTimers;
-import dev.pghaadvisor.plan.PostgresSettings;
-import dev.pghaadvisor.plan.Probes;
-import dev.pghaadvisor.plan.Shape;
-import dev.pghaadvisor.plan.Synchronous;
+import dev.pghaadvisor.plan.inventory.Probes;
+import dev.pghaadvisor.plan.settings.HaproxyTimers;
+import dev.pghaadvisor.plan.settings.KeepalivedTimers;
+import dev.pghaadvisor.plan.settings.PatroniTimers;
+import dev.pghaadvisor.plan.settings.PostgresSettings;
+import dev.pghaadvisor.plan.settings.Synchronous;
+import dev.pghaadvisor.plan.shape.ClientAccess;
+import dev.pghaadvisor.plan.shape.Shape;
 import dev.pghaadvisor.rules.Design;
 import org.jspecify.annotations.Nullable;
 
@@ -64,7 +64,7 @@ public final class Forecasts {
 	 */
 	public static List<Forecast> aroundBalancer(ClusterPlan plan) {
 		return plan.shape().entry().balanced() ? of(plan, new Shape(plan.shape().design(), plan.shape().footprint(),
-				Entry.MULTI_HOST, plan.shape().platform(), plan.shape().placement())) : of(plan);
+				ClientAccess.MULTI_HOST, plan.shape().platform(), plan.shape().placement())) : of(plan);
 	}
 
 	/**

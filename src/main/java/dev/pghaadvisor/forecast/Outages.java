@@ -4,11 +4,11 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.function.Supplier;
 
-import dev.pghaadvisor.plan.Entry;
-import dev.pghaadvisor.plan.HaproxyTimers;
-import dev.pghaadvisor.plan.PatroniTimers;
-import dev.pghaadvisor.plan.Platform.EtcdApi;
-import dev.pghaadvisor.plan.Synchronous;
+import dev.pghaadvisor.plan.settings.HaproxyTimers;
+import dev.pghaadvisor.plan.settings.PatroniTimers;
+import dev.pghaadvisor.plan.settings.Synchronous;
+import dev.pghaadvisor.plan.shape.ClientAccess;
+import dev.pghaadvisor.plan.shape.Platform.EtcdApi;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -122,7 +122,8 @@ record Outages(Blocks blocks, Synchronous synchronous, boolean failsafe) {
 	}
 
 	private String resume() {
-		return (this.blocks.haproxy() == null && this.blocks.entry() == Entry.KEEPALIVED && !this.blocks.platform()
+		return (this.blocks.haproxy() == null && this.blocks.entry() == ClientAccess.KEEPALIVED && !this.blocks
+			.platform()
 			.keepalivedNoticesPauses())
 					? " When the paused machine resumes, it may take the VIP back for up to 5 s, which is a second outage."
 					: "";
@@ -140,7 +141,7 @@ record Outages(Blocks blocks, Synchronous synchronous, boolean failsafe) {
 		}
 		return bounded(new Span(0, 0.1, 3).then(notEvenThen),
 				() -> "systemd restarts Patroni at once, and it answers within about 2 s. PostgreSQL keeps running."
-						+ ((this.blocks.entry() == Entry.KEEPALIVED)
+						+ ((this.blocks.entry() == ClientAccess.KEEPALIVED)
 								? " keepalived waits %s s for Patroni.".formatted(seconds(
 										this.blocks.keepalived().patience() * this.blocks.keepalived().interval()))
 								: "")
@@ -212,7 +213,7 @@ record Outages(Blocks blocks, Synchronous synchronous, boolean failsafe) {
 	}
 
 	private @Nullable Outage keepalivedKilled() {
-		if (this.blocks.entry() != Entry.KEEPALIVED) {
+		if (this.blocks.entry() != ClientAccess.KEEPALIVED) {
 			return null;
 		}
 		if (this.blocks.haproxy() != null) {
@@ -241,8 +242,8 @@ record Outages(Blocks blocks, Synchronous synchronous, boolean failsafe) {
 		if (this.blocks.haproxy() == null) {
 			return null;
 		}
-		if (this.blocks.entry() != Entry.KEEPALIVED) {
-			return (this.blocks.entry() == Entry.MULTI_HOST) ? bounded(new Span(0, 0.5, 4),
+		if (this.blocks.entry() != ClientAccess.KEEPALIVED) {
+			return (this.blocks.entry() == ClientAccess.MULTI_HOST) ? bounded(new Span(0, 0.5, 4),
 					() -> "Drivers that know both HAProxy hosts switch to the other one after their connect timeout of 3 s.")
 					: bounded(this.blocks.probed().then(new Span(0, 0.5, 1)),
 							() -> "The load balancer in front notices after " + probes() + ".");

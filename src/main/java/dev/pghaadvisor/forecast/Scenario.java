@@ -1,8 +1,8 @@
 package dev.pghaadvisor.forecast;
 
-import dev.pghaadvisor.plan.Entry;
-import dev.pghaadvisor.plan.Placement;
-import dev.pghaadvisor.plan.Shape;
+import dev.pghaadvisor.plan.shape.ClientAccess;
+import dev.pghaadvisor.plan.shape.Placement;
+import dev.pghaadvisor.plan.shape.Shape;
 import dev.pghaadvisor.questionnaire.Named;
 import dev.pghaadvisor.rules.Design;
 
@@ -52,7 +52,7 @@ public enum Scenario implements Named {
 	boolean concerns(Shape shape) {
 		return switch (this) {
 			case HAPROXY_KILL, LB_POWEROFF -> shape.design() == Design.FULL;
-			case KEEPALIVED_KILL -> shape.entry() == Entry.KEEPALIVED;
+			case KEEPALIVED_KILL -> shape.entry() == ClientAccess.KEEPALIVED;
 			case WITNESS_POWEROFF -> shape.footprint().hasWitness();
 			case SITE_CUT -> shape.placement() == Placement.THREE_SITES;
 			case POSTGRES_CRASH, LEADER_POWEROFF, LEADER_NETSPLIT, LEADER_PEERCUT, LEADER_FREEZE, LEADER_VMPAUSE,

@@ -8,7 +8,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 import dev.pghaadvisor.plan.ClusterPlan;
-import dev.pghaadvisor.plan.WriteLoad;
+import dev.pghaadvisor.plan.settings.WriteLoad;
 import dev.pghaadvisor.questionnaire.Answers;
 import dev.pghaadvisor.rules.Effect;
 import dev.pghaadvisor.rules.Finding;

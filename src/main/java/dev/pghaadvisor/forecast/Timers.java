@@ -1,10 +1,10 @@
 package dev.pghaadvisor.forecast;
 
-import dev.pghaadvisor.plan.Balancer;
 import dev.pghaadvisor.plan.ClusterPlan;
-import dev.pghaadvisor.plan.PatroniTimers;
-import dev.pghaadvisor.plan.Probes;
-import dev.pghaadvisor.plan.Synchronous;
+import dev.pghaadvisor.plan.inventory.Probes;
+import dev.pghaadvisor.plan.settings.PatroniTimers;
+import dev.pghaadvisor.plan.settings.Synchronous;
+import dev.pghaadvisor.plan.shape.Balancer;
 import org.jspecify.annotations.Nullable;
 
 /**

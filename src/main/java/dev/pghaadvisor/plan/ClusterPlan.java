@@ -7,9 +7,31 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.stream.Stream;
 
+import dev.pghaadvisor.plan.inventory.Built;
+import dev.pghaadvisor.plan.inventory.HostEntry;
+import dev.pghaadvisor.plan.inventory.Inventory;
+import dev.pghaadvisor.plan.network.Endpoint;
+import dev.pghaadvisor.plan.network.InterfaceName;
+import dev.pghaadvisor.plan.network.Ports;
+import dev.pghaadvisor.plan.network.SiteName;
+import dev.pghaadvisor.plan.network.SshAddress;
+import dev.pghaadvisor.plan.network.Transport;
+import dev.pghaadvisor.plan.network.Urls;
+import dev.pghaadvisor.plan.settings.HaproxyTimers;
+import dev.pghaadvisor.plan.settings.KeepalivedTimers;
+import dev.pghaadvisor.plan.settings.PatroniTimers;
+import dev.pghaadvisor.plan.settings.PostgresSettings;
+import dev.pghaadvisor.plan.settings.ReadScaling;
+import dev.pghaadvisor.plan.settings.Synchronous;
+import dev.pghaadvisor.plan.settings.Watchdog;
+import dev.pghaadvisor.plan.shape.Balancer;
+import dev.pghaadvisor.plan.shape.ClientAccess;
+import dev.pghaadvisor.plan.shape.HostSlot;
+import dev.pghaadvisor.plan.shape.Role;
+import dev.pghaadvisor.plan.shape.Shape;
 import dev.pghaadvisor.questionnaire.Choice;
+import dev.pghaadvisor.questionnaire.Shown;
 import dev.pghaadvisor.questionnaire.Values;
 import dev.pghaadvisor.rules.Advice;
 import dev.pghaadvisor.rules.Design;
@@ -107,52 +129,9 @@ public record ClusterPlan(Advice advice, Shape shape, Inventory inventory, List<
 					: null;
 	}
 
-	/**
-	 * Where the probes of the balancer in front come from: from where its provider says
-	 * and from its own networks; from those of the applications if neither is known.
-	 * Empty without a balancer.
-	 */
-	public List<Cidr> probeSources() {
-		Balancer balancer = balancer();
-		if (balancer == null) {
-			return List.of();
-		}
-		List<Cidr> sources = Cidr
-			.widest(Stream.concat(balancer.probeSources().stream(), balancerNetworks().stream()).toList());
-		return sources.isEmpty() ? this.inventory.applicationCidrs() : sources;
-	}
-
-	/**
-	 * Where sessions of applications come from: their networks, and those of a balancer
-	 * in front that opens sessions of its own for them.
-	 */
-	public List<Cidr> applicationSources() {
-		return throughBalancer(this.inventory.applicationCidrs());
-	}
-
-	/** Where sessions of a role beside the application's come from. */
-	public List<Cidr> sources(DatabaseRole role) {
-		return role.networks().isEmpty() ? applicationSources() : throughBalancer(role.networks());
-	}
-
-	/** Where anybody's sessions come from. */
-	public List<Cidr> clientSources() {
-		return Cidr.widest(
-				Stream
-					.concat(applicationSources().stream(),
-							this.inventory.databaseRoles().stream().flatMap((role) -> sources(role).stream()))
-					.toList());
-	}
-
-	private List<Cidr> throughBalancer(List<Cidr> clients) {
-		Balancer balancer = balancer();
-		List<Cidr> between = (balancer != null && balancer.between()) ? balancerNetworks() : List.of();
-		return Cidr.widest(Stream.concat(clients.stream(), between.stream()).toList());
-	}
-
-	private List<Cidr> balancerNetworks() {
-		Probes probes = this.inventory.probes();
-		return (probes != null) ? probes.networks() : List.of();
+	/** Subnets that clients and health checks come from. */
+	public ClientSubnets subnets() {
+		return new ClientSubnets(this.inventory, balancer());
 	}
 
 	/** The hosts that do this, in order. */
@@ -215,7 +194,7 @@ public record ClusterPlan(Advice advice, Shape shape, Inventory inventory, List<
 	}
 
 	private Endpoint endpoint(int port) {
-		if (this.shape.entry() == Entry.KEEPALIVED) {
+		if (this.shape.entry() == ClientAccess.KEEPALIVED) {
 			return new Endpoint(List.of(this.inventory.vip().address()), port);
 		}
 		Role door = (this.haproxy == null) ? Role.POSTGRESQL : Role.HAPROXY;
@@ -249,7 +228,7 @@ public record ClusterPlan(Advice advice, Shape shape, Inventory inventory, List<
 
 	/** Whether drivers look for replicas to read from by themselves. */
 	public boolean readsByDrivers() {
-		return this.shape.entry() == Entry.MULTI_HOST && this.haproxy == null
+		return this.shape.entry() == ClientAccess.MULTI_HOST && this.haproxy == null
 				&& this.advice.answers().get(ReadScaling.CHOICE) != ReadScaling.NONE;
 	}
 
@@ -309,7 +288,7 @@ public record ClusterPlan(Advice advice, Shape shape, Inventory inventory, List<
 	 */
 	public Map<String, @Nullable Object> inventoryMap() {
 		Map<String, @Nullable Object> map = new LinkedHashMap<>(this.inventory.toMap());
-		if (this.shape.entry() != Entry.KEEPALIVED) {
+		if (this.shape.entry() != ClientAccess.KEEPALIVED) {
 			map.put("vip", null);
 		}
 		List<Map<String, Object>> entries = new ArrayList<>();

@@ -1,5 +1,6 @@
 package dev.pghaadvisor.plan;
 
+import dev.pghaadvisor.plan.shape.Role;
 import org.jspecify.annotations.Nullable;
 
 /**

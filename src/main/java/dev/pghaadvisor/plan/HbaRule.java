@@ -1,5 +1,9 @@
 package dev.pghaadvisor.plan;
 
+import dev.pghaadvisor.plan.inventory.DatabaseRole;
+import dev.pghaadvisor.plan.inventory.Inventory;
+import dev.pghaadvisor.plan.network.Transport;
+
 /**
  * One line of {@code pg_hba.conf}.
  *

@@ -4,6 +4,10 @@ import java.util.Collections;
 import java.util.EnumSet;
 import java.util.Set;
 
+import dev.pghaadvisor.plan.network.HostName;
+import dev.pghaadvisor.plan.network.Ipv4Address;
+import dev.pghaadvisor.plan.shape.Role;
+
 /**
  * A host of a planned cluster.
  *

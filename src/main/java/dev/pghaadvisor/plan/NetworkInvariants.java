@@ -10,6 +10,12 @@ import java.util.Set;
 import java.util.TreeSet;
 
 import dev.pghaadvisor.plan.Flow.Party;
+import dev.pghaadvisor.plan.network.Cidr;
+import dev.pghaadvisor.plan.network.Ports;
+import dev.pghaadvisor.plan.shape.ClientAccess;
+import dev.pghaadvisor.plan.shape.HostSlot;
+import dev.pghaadvisor.plan.shape.Placement;
+import dev.pghaadvisor.plan.shape.Role;
 
 /** What has to hold between hosts, addresses, ports and pg_hba.conf. */
 final class NetworkInvariants {
@@ -68,7 +74,7 @@ final class NetworkInvariants {
 	private static String once(ClusterPlan plan) {
 		Set<String> seen = new HashSet<>();
 		List<String> twice = new ArrayList<>();
-		if (plan.shape().entry() == Entry.KEEPALIVED) {
+		if (plan.shape().entry() == ClientAccess.KEEPALIVED) {
 			seen.add(plan.inventory().vip().address().value());
 		}
 		for (Host host : plan.hosts()) {

@@ -4,7 +4,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
-import dev.pghaadvisor.plan.PostgresSettings.Setting;
+import dev.pghaadvisor.plan.inventory.Inventory;
+import dev.pghaadvisor.plan.settings.PostgresSettings.Setting;
+import dev.pghaadvisor.plan.shape.Role;
+import dev.pghaadvisor.plan.shape.Shape;
 import dev.pghaadvisor.questionnaire.Choice;
 import dev.pghaadvisor.rules.Advice;
 import dev.pghaadvisor.rules.Finding;

@@ -2,6 +2,21 @@ package dev.pghaadvisor.plan;
 
 import java.util.List;
 
+import dev.pghaadvisor.plan.network.Transport;
+import dev.pghaadvisor.plan.settings.PatroniTimers;
+import dev.pghaadvisor.plan.settings.PostgresSettings;
+import dev.pghaadvisor.plan.settings.ReadScaling;
+import dev.pghaadvisor.plan.settings.Synchronous;
+import dev.pghaadvisor.plan.settings.Watchdog;
+import dev.pghaadvisor.plan.settings.WriteLoad;
+import dev.pghaadvisor.plan.shape.Balancer;
+import dev.pghaadvisor.plan.shape.ClientAccess;
+import dev.pghaadvisor.plan.shape.Footprint;
+import dev.pghaadvisor.plan.shape.HostFailures;
+import dev.pghaadvisor.plan.shape.HostsAvailable;
+import dev.pghaadvisor.plan.shape.Placement;
+import dev.pghaadvisor.plan.shape.Platform;
+import dev.pghaadvisor.plan.shape.Shape;
 import dev.pghaadvisor.questionnaire.Choice;
 import dev.pghaadvisor.questionnaire.Values;
 
@@ -18,8 +33,8 @@ public final class PlanChoices {
 
 	/** All of them, questions first. */
 	public static final List<Choice<?>> ALL = List.of(WriteLoad.CHOICE, HostFailures.CHOICE, ReadScaling.CHOICE,
-			HostsAvailable.CHOICE, Footprint.CHOICE, Entry.CHOICE, Balancer.CHOICE, Platform.CHOICE, Placement.CHOICE,
-			Transport.CHOICE, PatroniTimers.TTL, PatroniTimers.LOOP_WAIT, PatroniTimers.RETRY_TIMEOUT,
+			HostsAvailable.CHOICE, Footprint.CHOICE, ClientAccess.CHOICE, Balancer.CHOICE, Platform.CHOICE,
+			Placement.CHOICE, Transport.CHOICE, PatroniTimers.TTL, PatroniTimers.LOOP_WAIT, PatroniTimers.RETRY_TIMEOUT,
 			PatroniTimers.PRIMARY_START_TIMEOUT, Synchronous.MODE, Synchronous.NODE_COUNT,
 			ClusterPlan.MAXIMUM_LAG_ON_FAILOVER, PostgresSettings.REPLICATION_TIMEOUT, DATABASE_HOSTS,
 			DATABASE_HOST_LOSSES, Watchdog.CHOICE);
@@ -29,7 +44,7 @@ public final class PlanChoices {
 	 * way in, and what the port matrix is made from.
 	 */
 	public static final List<Choice<?>> COMPARED = List.of(PatroniTimers.TTL, PatroniTimers.LOOP_WAIT,
-			PatroniTimers.RETRY_TIMEOUT, Footprint.CHOICE, Entry.CHOICE, Balancer.CHOICE);
+			PatroniTimers.RETRY_TIMEOUT, Footprint.CHOICE, ClientAccess.CHOICE, Balancer.CHOICE);
 
 	private PlanChoices() {
 	}

@@ -10,6 +10,8 @@ import java.util.Set;
 import java.util.TreeSet;
 
 import dev.pghaadvisor.plan.Flow.Party;
+import dev.pghaadvisor.plan.network.Cidr;
+import dev.pghaadvisor.plan.network.Ipv4Address;
 
 /** What the flows of a plan mean for one host's firewall. */
 final class PortMatrix {
@@ -93,8 +95,8 @@ final class PortMatrix {
 	/** Networks of a party that is no host of the cluster. */
 	private static List<Cidr> elsewhere(ClusterPlan plan, Party party) {
 		return switch (party) {
-			case APPLICATIONS -> plan.clientSources();
-			case BALANCER -> plan.probeSources();
+			case APPLICATIONS -> plan.subnets().all();
+			case BALANCER -> plan.subnets().probes();
 			case ANYWHERE, EVERY_HOST, POSTGRESQL, ETCD, HAPROXY, KEEPALIVED -> List.of();
 		};
 	}

@@ -3,6 +3,7 @@ package dev.pghaadvisor.plan;
 import java.util.List;
 import java.util.Map;
 
+import dev.pghaadvisor.plan.settings.WriteLoad;
 import dev.pghaadvisor.questionnaire.Choice;
 import dev.pghaadvisor.questionnaire.Values;
 import dev.pghaadvisor.rules.Chosen;

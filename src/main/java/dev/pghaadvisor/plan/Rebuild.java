@@ -2,6 +2,8 @@ package dev.pghaadvisor.plan;
 
 import java.util.Locale;
 
+import dev.pghaadvisor.plan.settings.DatabaseSize;
+
 /**
  * How a lost copy is made good: a host in its place copies the database from the leader,
  * over half of the network, so that the other half is left for the work.

@@ -9,12 +9,12 @@ import java.util.Set;
 import java.util.stream.Collectors;
 
 import dev.pghaadvisor.advice.Recommendation;
-import dev.pghaadvisor.plan.Balancer;
-import dev.pghaadvisor.plan.Entry;
-import dev.pghaadvisor.plan.Footprint;
 import dev.pghaadvisor.plan.PlanChoices;
-import dev.pghaadvisor.plan.PostgresSettings;
 import dev.pghaadvisor.plan.Reads;
+import dev.pghaadvisor.plan.settings.PostgresSettings;
+import dev.pghaadvisor.plan.shape.Balancer;
+import dev.pghaadvisor.plan.shape.ClientAccess;
+import dev.pghaadvisor.plan.shape.Footprint;
 
 /** Compares what two reports say, name by name. */
 final class Differences {
@@ -23,7 +23,7 @@ final class Differences {
 	 * Settings that only the rules know by name: a report says them in words, or by those
 	 * of programs that follow from it.
 	 */
-	private static final Set<String> SAID_ELSEWHERE = Set.of(Entry.CHOICE.id(), Balancer.CHOICE.id(),
+	private static final Set<String> SAID_ELSEWHERE = Set.of(ClientAccess.CHOICE.id(), Balancer.CHOICE.id(),
 			Footprint.CHOICE.id(), PlanChoices.DATABASE_HOSTS.id(), PlanChoices.DATABASE_HOST_LOSSES.id(),
 			PostgresSettings.REPLICATION_TIMEOUT.id());
 

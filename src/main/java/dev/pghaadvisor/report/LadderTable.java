@@ -9,8 +9,8 @@ import java.util.stream.Stream;
 import dev.pghaadvisor.advice.Recommendation;
 import dev.pghaadvisor.advice.SizeOption;
 import dev.pghaadvisor.plan.ClusterPlan;
-import dev.pghaadvisor.plan.Footprint;
 import dev.pghaadvisor.plan.Rebuild;
+import dev.pghaadvisor.plan.shape.Footprint;
 import org.jspecify.annotations.Nullable;
 
 /** Puts the sizes that answers allow beside each other, and what each step buys. */

@@ -13,8 +13,8 @@ import java.util.TreeSet;
 
 import dev.pghaadvisor.advice.Advisor;
 import dev.pghaadvisor.advice.Recommendation;
-import dev.pghaadvisor.plan.Built;
-import dev.pghaadvisor.plan.InvalidInventoryException;
+import dev.pghaadvisor.plan.inventory.Built;
+import dev.pghaadvisor.plan.inventory.InvalidInventoryException;
 import dev.pghaadvisor.questionnaire.Question;
 import dev.pghaadvisor.questionnaire.Questionnaire;
 

@@ -8,7 +8,7 @@ import java.util.stream.Collectors;
 
 import dev.pghaadvisor.forecast.Forecasts;
 import dev.pghaadvisor.forecast.Scenario;
-import dev.pghaadvisor.plan.Inventory;
+import dev.pghaadvisor.plan.inventory.Inventory;
 import dev.pghaadvisor.rules.RuleSource;
 import org.jspecify.annotations.Nullable;
 

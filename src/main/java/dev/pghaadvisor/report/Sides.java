@@ -7,11 +7,11 @@ import dev.pghaadvisor.advice.DesignForecast;
 import dev.pghaadvisor.advice.Recommendation;
 import dev.pghaadvisor.forecast.Forecast;
 import dev.pghaadvisor.plan.ClusterPlan;
-import dev.pghaadvisor.plan.Entry;
-import dev.pghaadvisor.plan.Footprint;
-import dev.pghaadvisor.plan.Placement;
-import dev.pghaadvisor.plan.Shape;
-import dev.pghaadvisor.plan.Synchronous;
+import dev.pghaadvisor.plan.settings.Synchronous;
+import dev.pghaadvisor.plan.shape.ClientAccess;
+import dev.pghaadvisor.plan.shape.Footprint;
+import dev.pghaadvisor.plan.shape.Placement;
+import dev.pghaadvisor.plan.shape.Shape;
 import dev.pghaadvisor.rules.Design;
 
 /**
@@ -42,7 +42,7 @@ final class Sides {
 	private static ReportView.Side side(DesignForecast designForecast, boolean recommended, Synchronous synchronous) {
 		Design design = designForecast.shape().design();
 		Footprint footprint = designForecast.shape().footprint();
-		Entry entry = designForecast.shape().entry();
+		ClientAccess entry = designForecast.shape().entry();
 		List<String> measured = designForecast.measured();
 		List<Outage> outages = designForecast.forecasts().stream().map(Sides::outage).toList();
 		return switch (design) {
@@ -69,7 +69,7 @@ final class Sides {
 		};
 	}
 
-	private static List<String> parts(Footprint footprint, Entry entry) {
+	private static List<String> parts(Footprint footprint, ClientAccess entry) {
 		boolean full = footprint.design() == Design.FULL;
 		List<String> parts = new ArrayList<>();
 		parts.add("PostgreSQL and Patroni on %d hosts".formatted(footprint.databases()));
@@ -80,14 +80,14 @@ final class Sides {
 		if (full) {
 			door.add("HAProxy");
 		}
-		if (entry == Entry.KEEPALIVED) {
+		if (entry == ClientAccess.KEEPALIVED) {
 			door.add("Keepalived");
 		}
 		if (!door.isEmpty()) {
 			parts.add(String.join(" and ", door) + ((footprint.routers() > 0)
 					? " on %d hosts of their own".formatted(footprint.routers()) : " on the database hosts"));
 		}
-		if (entry != Entry.KEEPALIVED) {
+		if (entry != ClientAccess.KEEPALIVED) {
 			parts.add(outside(entry));
 		}
 		return parts;
@@ -107,7 +107,7 @@ final class Sides {
 	}
 
 	/** Names the entry point where no host of the cluster holds it. */
-	private static String outside(Entry entry) {
+	private static String outside(ClientAccess entry) {
 		return entry.balanced() ? "A load balancer, which isn't part of the files" : "Drivers with a list of hosts";
 	}
 

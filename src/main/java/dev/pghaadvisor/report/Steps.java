@@ -4,7 +4,7 @@ import java.util.List;
 
 import dev.pghaadvisor.advice.Recommendation;
 import dev.pghaadvisor.plan.ClusterPlan;
-import dev.pghaadvisor.plan.Inventory;
+import dev.pghaadvisor.plan.inventory.Inventory;
 
 /** Lists the next steps after reading the report. */
 final class Steps {

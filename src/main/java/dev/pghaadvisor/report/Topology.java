@@ -8,10 +8,10 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 import dev.pghaadvisor.plan.ClusterPlan;
-import dev.pghaadvisor.plan.Entry;
 import dev.pghaadvisor.plan.Host;
-import dev.pghaadvisor.plan.Role;
-import dev.pghaadvisor.plan.SiteName;
+import dev.pghaadvisor.plan.network.SiteName;
+import dev.pghaadvisor.plan.shape.ClientAccess;
+import dev.pghaadvisor.plan.shape.Role;
 
 /**
  * Places a cluster's hosts for a drawing, from the application down. Names and addresses
@@ -68,7 +68,7 @@ public record Topology(int width, int height, String text, List<Box> boxes, List
 	}
 
 	private static Topology of(ClusterPlan plan) {
-		String entry = (plan.shape().entry() == Entry.KEEPALIVED)
+		String entry = (plan.shape().entry() == ClientAccess.KEEPALIVED)
 				? "virtual IP " + plan.inventory().vip().address().value() : plan.shape().entry().title();
 		List<Box> boxes = new ArrayList<>();
 		List<Arrow> arrows = new ArrayList<>();
@@ -138,7 +138,8 @@ public record Topology(int width, int height, String text, List<Box> boxes, List
 	}
 
 	private static String text(ClusterPlan plan, String entry) {
-		return "Applications connect through " + ((plan.shape().entry() == Entry.KEEPALIVED) ? "the " : "") + entry
+		return "Applications connect through " + ((plan.shape().entry() == ClientAccess.KEEPALIVED) ? "the " : "")
+				+ entry
 				+ (plan.with(Role.HAPROXY).isEmpty() ? " to the database host whose Patroni holds the leader lock."
 						: " to a HAProxy host, and HAProxy forwards them to the leader.")
 				+ " Hosts: "

@@ -3,8 +3,8 @@ package dev.pghaadvisor.report;
 import java.util.Arrays;
 import java.util.stream.Collectors;
 
-import dev.pghaadvisor.plan.Entry;
-import dev.pghaadvisor.plan.Shape;
+import dev.pghaadvisor.plan.shape.ClientAccess;
+import dev.pghaadvisor.plan.shape.Shape;
 import dev.pghaadvisor.questionnaire.Option;
 import dev.pghaadvisor.questionnaire.Question;
 import dev.pghaadvisor.questionnaire.Questionnaire;
@@ -47,7 +47,7 @@ final class Wording {
 	}
 
 	private static String simple(Shape shape) {
-		String programs = "PostgreSQL, Patroni" + ((shape.entry() == Entry.KEEPALIVED) ? ", Keepalived" : "");
+		String programs = "PostgreSQL, Patroni" + ((shape.entry() == ClientAccess.KEEPALIVED) ? ", Keepalived" : "");
 		return shape.footprint().hasWitness()
 				? "Two hosts run " + programs + " and etcd, and a small third host runs only etcd."
 				: shape.footprint().etcdBesideDatabases() ? "Three hosts run " + programs + " and etcd."
@@ -61,7 +61,7 @@ final class Wording {
 		};
 	}
 
-	static String title(Design design, Entry entry) {
+	static String title(Design design, ClientAccess entry) {
 		return switch (entry) {
 			case KEEPALIVED -> (design == Design.SIMPLE) ? "Simple: a virtual IP follows the leader"
 					: "Full: HAProxy behind a virtual IP";
@@ -73,7 +73,7 @@ final class Wording {
 	}
 
 	/** Names the host or service that applications connect to. */
-	static String wayIn(Design design, Entry entry) {
+	static String wayIn(Design design, ClientAccess entry) {
 		return switch (entry) {
 			case KEEPALIVED ->
 				(design == Design.SIMPLE) ? "A virtual IP on the leader. Without a leader, no host has it."

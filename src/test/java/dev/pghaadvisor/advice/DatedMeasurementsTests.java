@@ -10,7 +10,7 @@ import dev.pghaadvisor.component.Components;
 import dev.pghaadvisor.forecast.Evidence;
 import dev.pghaadvisor.forecast.Forecast;
 import dev.pghaadvisor.plan.ClusterPlan;
-import dev.pghaadvisor.plan.Footprint;
+import dev.pghaadvisor.plan.shape.Footprint;
 import dev.pghaadvisor.rules.Design;
 import org.junit.jupiter.api.Test;
 

@@ -3,7 +3,7 @@ package dev.pghaadvisor.advice;
 import java.util.HashMap;
 import java.util.Map;
 
-import dev.pghaadvisor.plan.Built;
+import dev.pghaadvisor.plan.inventory.Built;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 

@@ -4,7 +4,7 @@ import java.util.Map;
 import java.util.stream.Stream;
 
 import dev.pghaadvisor.forecast.Measurements;
-import dev.pghaadvisor.plan.Entry;
+import dev.pghaadvisor.plan.shape.ClientAccess;
 import dev.pghaadvisor.rules.Effect;
 import dev.pghaadvisor.rules.Finding;
 import dev.pghaadvisor.rules.Preset;
@@ -56,7 +56,7 @@ class SituationsTests {
 		assertThat(situations().map((one) -> String.valueOf(one.expected().get("footprint"))).distinct())
 			.contains("simple-2w", "simple-3", "simple-6", "full-2w", "full-3", "full-5", "full-8", "null");
 		assertThat(situations().map((one) -> String.valueOf(one.expected().get("entry"))).distinct())
-			.contains(Stream.of(Entry.values()).map(Entry::id).toArray(String[]::new));
+			.contains(Stream.of(ClientAccess.values()).map(ClientAccess::id).toArray(String[]::new));
 	}
 
 	@ParameterizedTest

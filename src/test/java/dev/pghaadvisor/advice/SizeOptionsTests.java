@@ -8,7 +8,7 @@ import java.util.stream.Stream;
 import dev.pghaadvisor.bundle.Pairwise;
 import dev.pghaadvisor.forecast.Measurements;
 import dev.pghaadvisor.forecast.Scenario;
-import dev.pghaadvisor.plan.Footprint;
+import dev.pghaadvisor.plan.shape.Footprint;
 import dev.pghaadvisor.rules.RuleBook;
 import org.junit.jupiter.api.Test;
 

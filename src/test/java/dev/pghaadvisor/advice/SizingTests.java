@@ -8,8 +8,8 @@ import java.util.Map;
 import dev.pghaadvisor.component.Components;
 import dev.pghaadvisor.forecast.Measurements;
 import dev.pghaadvisor.plan.ClusterPlan;
-import dev.pghaadvisor.plan.Entry;
-import dev.pghaadvisor.plan.Footprint;
+import dev.pghaadvisor.plan.shape.ClientAccess;
+import dev.pghaadvisor.plan.shape.Footprint;
 import dev.pghaadvisor.questionnaire.Option;
 import dev.pghaadvisor.questionnaire.Question;
 import dev.pghaadvisor.rules.Finding;
@@ -73,7 +73,7 @@ class SizingTests {
 	@ParameterizedTest
 	@EnumSource
 	void everySizeAndEntryPointTakesEveryAnswer(Footprint size) {
-		for (Entry entry : Entry.values()) {
+		for (ClientAccess entry : ClientAccess.values()) {
 			for (Question question : ADVISOR.questionnaire().questions()) {
 				for (Option option : question.options()) {
 					if (!option.id().equals("kubernetes")) {

@@ -4,7 +4,7 @@ import java.util.List;
 import java.util.Map;
 
 import dev.pghaadvisor.component.ExamplePlan;
-import dev.pghaadvisor.plan.InvalidInventoryException;
+import dev.pghaadvisor.plan.inventory.InvalidInventoryException;
 import dev.pghaadvisor.rules.Design;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;

@@ -10,9 +10,9 @@ import java.util.Set;
 
 import dev.pghaadvisor.component.Components;
 import dev.pghaadvisor.plan.ClusterPlan;
-import dev.pghaadvisor.plan.Footprint;
-import dev.pghaadvisor.plan.Inventory;
-import dev.pghaadvisor.plan.Shape;
+import dev.pghaadvisor.plan.inventory.Inventory;
+import dev.pghaadvisor.plan.shape.Footprint;
+import dev.pghaadvisor.plan.shape.Shape;
 import dev.pghaadvisor.questionnaire.Answers;
 import dev.pghaadvisor.rules.Advice;
 import dev.pghaadvisor.rules.RuleBook;

@@ -7,7 +7,7 @@ import java.util.Map;
 
 import dev.pghaadvisor.component.Components;
 import dev.pghaadvisor.plan.ClusterPlan;
-import dev.pghaadvisor.plan.Entry;
+import dev.pghaadvisor.plan.shape.ClientAccess;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
@@ -23,7 +23,7 @@ class RealHostsBundleTests {
 		List<Map<String, String>> hosts = new ArrayList<>();
 		example.hosts().forEach((host) -> hosts.add(Map.of("address", "10.8.0." + (hosts.size() + 11))));
 		Map<String, Object> inventory = new HashMap<>(Map.of("hosts", hosts));
-		if (example.shape().entry() == Entry.KEEPALIVED) {
+		if (example.shape().entry() == ClientAccess.KEEPALIVED) {
 			inventory.put("vip", "10.8.0.10/24");
 		}
 		Components.bundle(persona.plan(inventory), Map.of())

@@ -4,8 +4,8 @@ import java.util.Map;
 
 import dev.pghaadvisor.plan.ClusterPlan;
 import dev.pghaadvisor.plan.ExampleAdvice;
-import dev.pghaadvisor.plan.Inventory;
-import dev.pghaadvisor.plan.Shape;
+import dev.pghaadvisor.plan.inventory.Inventory;
+import dev.pghaadvisor.plan.shape.Shape;
 import dev.pghaadvisor.rules.Advice;
 import dev.pghaadvisor.rules.Design;
 

@@ -4,12 +4,12 @@ import java.util.List;
 
 import dev.pghaadvisor.plan.Flow;
 import dev.pghaadvisor.plan.Flow.Party;
-import dev.pghaadvisor.plan.HaproxyTimers;
 import dev.pghaadvisor.plan.Invariant;
-import dev.pghaadvisor.plan.PatroniTimers;
-import dev.pghaadvisor.plan.Ports;
-import dev.pghaadvisor.plan.PostgresSettings.Scope;
-import dev.pghaadvisor.plan.PostgresSettings.Setting;
+import dev.pghaadvisor.plan.network.Ports;
+import dev.pghaadvisor.plan.settings.HaproxyTimers;
+import dev.pghaadvisor.plan.settings.PatroniTimers;
+import dev.pghaadvisor.plan.settings.PostgresSettings.Scope;
+import dev.pghaadvisor.plan.settings.PostgresSettings.Setting;
 import dev.pghaadvisor.rules.Design;
 
 /** Breaks what has to hold for HAProxy. */

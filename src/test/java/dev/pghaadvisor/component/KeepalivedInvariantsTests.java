@@ -4,8 +4,8 @@ import java.util.List;
 
 import dev.pghaadvisor.plan.Host;
 import dev.pghaadvisor.plan.Invariant;
-import dev.pghaadvisor.plan.Ipv4Address;
-import dev.pghaadvisor.plan.KeepalivedTimers;
+import dev.pghaadvisor.plan.network.Ipv4Address;
+import dev.pghaadvisor.plan.settings.KeepalivedTimers;
 import dev.pghaadvisor.rules.Design;
 
 /** Breaks what has to hold for Keepalived. */

@@ -3,8 +3,8 @@ package dev.pghaadvisor.component;
 import java.util.List;
 import java.util.Map;
 
-import dev.pghaadvisor.plan.PostgresSettings;
-import dev.pghaadvisor.plan.PostgresSettings.Setting;
+import dev.pghaadvisor.plan.settings.PostgresSettings;
+import dev.pghaadvisor.plan.settings.PostgresSettings.Setting;
 import dev.pghaadvisor.rules.Design;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;

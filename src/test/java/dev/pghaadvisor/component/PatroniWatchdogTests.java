@@ -3,7 +3,7 @@ package dev.pghaadvisor.component;
 import java.util.Map;
 
 import dev.pghaadvisor.bundle.Bundle;
-import dev.pghaadvisor.plan.Watchdog;
+import dev.pghaadvisor.plan.settings.Watchdog;
 import dev.pghaadvisor.rules.Design;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;

@@ -3,10 +3,10 @@ package dev.pghaadvisor.forecast;
 import java.util.EnumMap;
 import java.util.Map;
 
-import dev.pghaadvisor.plan.Entry;
-import dev.pghaadvisor.plan.Footprint;
-import dev.pghaadvisor.plan.Platform;
-import dev.pghaadvisor.plan.Shape;
+import dev.pghaadvisor.plan.shape.ClientAccess;
+import dev.pghaadvisor.plan.shape.Footprint;
+import dev.pghaadvisor.plan.shape.Platform;
+import dev.pghaadvisor.plan.shape.Shape;
 import dev.pghaadvisor.rules.Design;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -78,7 +78,7 @@ class AssumptionsTests {
 	}
 
 	private static Assumptions of(Footprint footprint) {
-		return Assumptions.usual(new Shape(Design.FULL, footprint, Entry.KEEPALIVED, Platform.DEBIAN_13),
+		return Assumptions.usual(new Shape(Design.FULL, footprint, ClientAccess.KEEPALIVED, Platform.DEBIAN_13),
 				Team.DBA_ON_CALL, FailureDomains.UNKNOWN);
 	}
 

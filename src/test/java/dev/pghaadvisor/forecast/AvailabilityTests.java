@@ -6,9 +6,9 @@ import java.util.Map;
 
 import dev.pghaadvisor.forecast.Availability.Term;
 import dev.pghaadvisor.plan.ClusterPlan;
-import dev.pghaadvisor.plan.PatroniTimers;
-import dev.pghaadvisor.plan.Shape;
-import dev.pghaadvisor.plan.Synchronous;
+import dev.pghaadvisor.plan.settings.PatroniTimers;
+import dev.pghaadvisor.plan.settings.Synchronous;
+import dev.pghaadvisor.plan.shape.Shape;
 import dev.pghaadvisor.questionnaire.Named;
 import dev.pghaadvisor.rules.Design;
 import org.junit.jupiter.api.Test;

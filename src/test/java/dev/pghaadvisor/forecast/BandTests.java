@@ -4,13 +4,13 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
 
-import dev.pghaadvisor.plan.Entry;
-import dev.pghaadvisor.plan.Footprint;
-import dev.pghaadvisor.plan.PatroniTimers;
-import dev.pghaadvisor.plan.Platform;
-import dev.pghaadvisor.plan.Probes;
-import dev.pghaadvisor.plan.Shape;
-import dev.pghaadvisor.plan.Synchronous;
+import dev.pghaadvisor.plan.inventory.Probes;
+import dev.pghaadvisor.plan.settings.PatroniTimers;
+import dev.pghaadvisor.plan.settings.Synchronous;
+import dev.pghaadvisor.plan.shape.ClientAccess;
+import dev.pghaadvisor.plan.shape.Footprint;
+import dev.pghaadvisor.plan.shape.Platform;
+import dev.pghaadvisor.plan.shape.Shape;
 import dev.pghaadvisor.rules.Design;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -36,7 +36,7 @@ class BandTests {
 	static Stream<Shape> shapes() {
 		List<Shape> shapes = new ArrayList<>();
 		for (Footprint footprint : Footprint.values()) {
-			for (Entry entry : Entry.values()) {
+			for (ClientAccess entry : ClientAccess.values()) {
 				for (Platform platform : Platform.values()) {
 					shapes.add(new Shape(footprint.design(), footprint, entry, platform));
 				}
@@ -71,7 +71,7 @@ class BandTests {
 		}
 	}
 
-	private static int apart(Entry entry) {
+	private static int apart(ClientAccess entry) {
 		return switch (entry) {
 			case KEEPALIVED -> 0;
 			case CLOUD_LB, EXTERNAL_LB -> Probes.USUAL.intervalSeconds() * Probes.USUAL.threshold();
@@ -141,17 +141,17 @@ class BandTests {
 	@Test
 	void driversSpendTheirTimeoutOnAHostTheyKnewAndOnNoOther() {
 		PatroniTimers timers = new PatroniTimers(20, 5, 5, 0);
-		double beside = forecast(new Shape(Design.FULL, Footprint.FULL_3, Entry.MULTI_HOST, Platform.DEBIAN_13), timers,
-				ON, Scenario.LEADER_POWEROFF)
+		double beside = forecast(new Shape(Design.FULL, Footprint.FULL_3, ClientAccess.MULTI_HOST, Platform.DEBIAN_13),
+				timers, ON, Scenario.LEADER_POWEROFF)
 			.worst();
-		double apart = forecast(new Shape(Design.FULL, Footprint.FULL_5, Entry.MULTI_HOST, Platform.DEBIAN_13), timers,
-				ON, Scenario.LEADER_POWEROFF)
+		double apart = forecast(new Shape(Design.FULL, Footprint.FULL_5, ClientAccess.MULTI_HOST, Platform.DEBIAN_13),
+				timers, ON, Scenario.LEADER_POWEROFF)
 			.worst();
 		assertThat(beside - apart).isEqualTo(Blocks.CONNECT_TIMEOUT);
 	}
 
 	private static Shape shape(Footprint footprint) {
-		return new Shape(footprint.design(), footprint, Entry.KEEPALIVED, Platform.DEBIAN_13);
+		return new Shape(footprint.design(), footprint, ClientAccess.KEEPALIVED, Platform.DEBIAN_13);
 	}
 
 	private static Forecast forecast(Shape shape, PatroniTimers timers, Synchronous synchronous, Scenario scenario) {

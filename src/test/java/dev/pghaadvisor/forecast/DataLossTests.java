@@ -4,8 +4,8 @@ import java.util.Map;
 
 import dev.pghaadvisor.component.Components;
 import dev.pghaadvisor.plan.ExampleAdvice;
-import dev.pghaadvisor.plan.Inventory;
-import dev.pghaadvisor.plan.Shape;
+import dev.pghaadvisor.plan.inventory.Inventory;
+import dev.pghaadvisor.plan.shape.Shape;
 import dev.pghaadvisor.rules.Design;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;

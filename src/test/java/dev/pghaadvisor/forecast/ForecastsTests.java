@@ -7,16 +7,16 @@ import java.util.Optional;
 import dev.pghaadvisor.bundle.Persona;
 import dev.pghaadvisor.component.Components;
 import dev.pghaadvisor.plan.ClusterPlan;
-import dev.pghaadvisor.plan.Entry;
 import dev.pghaadvisor.plan.ExampleAdvice;
-import dev.pghaadvisor.plan.Footprint;
-import dev.pghaadvisor.plan.Inventory;
-import dev.pghaadvisor.plan.PatroniTimers;
-import dev.pghaadvisor.plan.Placement;
-import dev.pghaadvisor.plan.Platform;
-import dev.pghaadvisor.plan.Probes;
-import dev.pghaadvisor.plan.Shape;
-import dev.pghaadvisor.plan.Synchronous;
+import dev.pghaadvisor.plan.inventory.Inventory;
+import dev.pghaadvisor.plan.inventory.Probes;
+import dev.pghaadvisor.plan.settings.PatroniTimers;
+import dev.pghaadvisor.plan.settings.Synchronous;
+import dev.pghaadvisor.plan.shape.ClientAccess;
+import dev.pghaadvisor.plan.shape.Footprint;
+import dev.pghaadvisor.plan.shape.Placement;
+import dev.pghaadvisor.plan.shape.Platform;
+import dev.pghaadvisor.plan.shape.Shape;
 import dev.pghaadvisor.rules.Design;
 import dev.pghaadvisor.rules.Effect;
 import dev.pghaadvisor.rules.Finding;
@@ -42,8 +42,8 @@ class ForecastsTests {
 
 	/** The reference layout of a design. */
 	static Shape shape(Design design) {
-		return new Shape(design, (design == Design.FULL) ? Footprint.FULL_8 : Footprint.SIMPLE_3, Entry.KEEPALIVED,
-				Platform.DEBIAN_13);
+		return new Shape(design, (design == Design.FULL) ? Footprint.FULL_8 : Footprint.SIMPLE_3,
+				ClientAccess.KEEPALIVED, Platform.DEBIAN_13);
 	}
 
 	@Test
@@ -82,7 +82,7 @@ class ForecastsTests {
 	@ParameterizedTest
 	@EnumSource(value = Footprint.class, names = { "SIMPLE_2W", "FULL_2W" })
 	void aLostWitnessIsForecastWhereThereIsOneAndNobodyMissesIt(Footprint footprint) {
-		Shape shape = new Shape(footprint.design(), footprint, Entry.KEEPALIVED, Platform.DEBIAN_13);
+		Shape shape = new Shape(footprint.design(), footprint, ClientAccess.KEEPALIVED, Platform.DEBIAN_13);
 		assertThat(Forecasts.of(shape, SHARP, ON, 10, null))
 			.filteredOn((forecast) -> forecast.scenario() == Scenario.WITNESS_POWEROFF)
 			.singleElement()
@@ -91,7 +91,7 @@ class ForecastsTests {
 
 	@Test
 	void aSiteThatIsCutOffIsForecastWhereThereAreThreeAndCostsWhatALostHostDoes() {
-		Shape spread = new Shape(Design.SIMPLE, Footprint.SIMPLE_3, Entry.KEEPALIVED, Platform.DEBIAN_13,
+		Shape spread = new Shape(Design.SIMPLE, Footprint.SIMPLE_3, ClientAccess.KEEPALIVED, Platform.DEBIAN_13,
 				Placement.THREE_SITES);
 		List<Forecast> forecasts = Forecasts.of(spread, SHARP, ON, 10, null);
 		assertThat(forecasts).filteredOn((forecast) -> forecast.scenario() == Scenario.SITE_CUT)
@@ -151,7 +151,7 @@ class ForecastsTests {
 		assertThat(pause.worst()).isGreaterThan(SHARP.loopWait());
 		assertThat(pause.how()).contains("Patroni 4.0.7", "restarts PostgreSQL on the healthy leader");
 		assertThat(pause.clientSees()).contains("Patroni 4.0.7 restarts PostgreSQL");
-		Shape old = new Shape(Design.FULL, Footprint.FULL_8, Entry.KEEPALIVED, Platform.DEBIAN_12);
+		Shape old = new Shape(Design.FULL, Footprint.FULL_8, ClientAccess.KEEPALIVED, Platform.DEBIAN_12);
 		assertThat(Forecasts.of(old, SHARP, ON, 10, null))
 			.filteredOn((forecast) -> forecast.scenario() == Scenario.ETCD_LEADER_PAUSE)
 			.singleElement()

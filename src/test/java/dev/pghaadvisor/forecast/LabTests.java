@@ -1,12 +1,12 @@
 package dev.pghaadvisor.forecast;
 
-import dev.pghaadvisor.plan.Entry;
-import dev.pghaadvisor.plan.HaproxyTimers;
-import dev.pghaadvisor.plan.KeepalivedTimers;
-import dev.pghaadvisor.plan.PatroniTimers;
-import dev.pghaadvisor.plan.Platform;
-import dev.pghaadvisor.plan.Probes;
-import dev.pghaadvisor.plan.Synchronous;
+import dev.pghaadvisor.plan.inventory.Probes;
+import dev.pghaadvisor.plan.settings.HaproxyTimers;
+import dev.pghaadvisor.plan.settings.KeepalivedTimers;
+import dev.pghaadvisor.plan.settings.PatroniTimers;
+import dev.pghaadvisor.plan.settings.Synchronous;
+import dev.pghaadvisor.plan.shape.ClientAccess;
+import dev.pghaadvisor.plan.shape.Platform;
 import dev.pghaadvisor.rules.Design;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -137,8 +137,8 @@ class LabTests {
 
 	private static Outages sharp(Design design, PatroniTimers timers, boolean failsafe, Platform platform) {
 		boolean full = design == Design.FULL;
-		return new Outages(new Blocks(timers, SHARP_VRRP, full ? SHARP_CHECKS : null, Entry.KEEPALIVED, Probes.USUAL,
-				!full, platform, !full, 10), new Synchronous(true, 1), failsafe);
+		return new Outages(new Blocks(timers, SHARP_VRRP, full ? SHARP_CHECKS : null, ClientAccess.KEEPALIVED,
+				Probes.USUAL, !full, platform, !full, 10), new Synchronous(true, 1), failsafe);
 	}
 
 	private static Outages outages(String bundle) {
@@ -148,12 +148,12 @@ class LabTests {
 			case "full-sharpv2-bookworm" -> sharp(Design.FULL, SHARP, true, Platform.DEBIAN_12);
 			case "simple-sharpv2-bookworm" -> sharp(Design.SIMPLE, SHARP, true, Platform.DEBIAN_12);
 			case "full-best-trixie" -> new Outages(new Blocks(new PatroniTimers(20, 2, 3, 0), SHARP_VRRP,
-					new HaproxyTimers(1000, 300, 500, 2, 1, 1000), Entry.KEEPALIVED, Probes.USUAL, false,
+					new HaproxyTimers(1000, 300, 500, 2, 1, 1000), ClientAccess.KEEPALIVED, Probes.USUAL, false,
 					Platform.DEBIAN_13, false, 10), new Synchronous(true, 1), true);
-			case "full-trixie" -> new Outages(new Blocks(DEFAULT, DEFAULT_VRRP, DEFAULT_CHECKS, Entry.KEEPALIVED,
+			case "full-trixie" -> new Outages(new Blocks(DEFAULT, DEFAULT_VRRP, DEFAULT_CHECKS, ClientAccess.KEEPALIVED,
 					Probes.USUAL, false, Platform.DEBIAN_13, false, 10), new Synchronous(false, 0), false);
-			case "simple-trixie" -> new Outages(new Blocks(DEFAULT, DEFAULT_VRRP, null, Entry.KEEPALIVED, Probes.USUAL,
-					true, Platform.DEBIAN_13, true, 10), new Synchronous(false, 0), false);
+			case "simple-trixie" -> new Outages(new Blocks(DEFAULT, DEFAULT_VRRP, null, ClientAccess.KEEPALIVED,
+					Probes.USUAL, true, Platform.DEBIAN_13, true, 10), new Synchronous(false, 0), false);
 			default -> throw new IllegalArgumentException(bundle);
 		};
 	}

@@ -5,14 +5,14 @@ import java.time.LocalDate;
 import java.util.List;
 import java.util.Map;
 
-import dev.pghaadvisor.plan.Balancer;
-import dev.pghaadvisor.plan.Entry;
-import dev.pghaadvisor.plan.Footprint;
-import dev.pghaadvisor.plan.PatroniTimers;
-import dev.pghaadvisor.plan.Platform;
-import dev.pghaadvisor.plan.Probes;
-import dev.pghaadvisor.plan.Shape;
-import dev.pghaadvisor.plan.Synchronous;
+import dev.pghaadvisor.plan.inventory.Probes;
+import dev.pghaadvisor.plan.settings.PatroniTimers;
+import dev.pghaadvisor.plan.settings.Synchronous;
+import dev.pghaadvisor.plan.shape.Balancer;
+import dev.pghaadvisor.plan.shape.ClientAccess;
+import dev.pghaadvisor.plan.shape.Footprint;
+import dev.pghaadvisor.plan.shape.Platform;
+import dev.pghaadvisor.plan.shape.Shape;
 import dev.pghaadvisor.rules.Design;
 import org.junit.jupiter.api.Test;
 
@@ -115,7 +115,7 @@ class MeasurementsTests {
 
 	@Test
 	void aBalancerThatWasPlayedProvesNothingAboutItselfAndCountsForTheSameProbesAlone() {
-		Shape behind = new Shape(Design.SIMPLE, Footprint.SIMPLE_3, Entry.CLOUD_LB, Platform.DEBIAN_13);
+		Shape behind = new Shape(Design.SIMPLE, Footprint.SIMPLE_3, ClientAccess.CLOUD_LB, Platform.DEBIAN_13);
 		Timers played = Timers.of(PATRONI, ON, Balancer.AWS, null);
 		Evidence evidence = behind(played);
 		Measurements measurements = Measurements.of(Map.of("debian-13-simple-3-cloud-lb.json", evidence));

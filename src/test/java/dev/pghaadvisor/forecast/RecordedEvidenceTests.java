@@ -8,9 +8,9 @@ import java.util.function.UnaryOperator;
 
 import dev.pghaadvisor.component.Components;
 import dev.pghaadvisor.plan.ClusterPlan;
-import dev.pghaadvisor.plan.Entry;
-import dev.pghaadvisor.plan.Inventory;
-import dev.pghaadvisor.plan.Shape;
+import dev.pghaadvisor.plan.inventory.Inventory;
+import dev.pghaadvisor.plan.shape.ClientAccess;
+import dev.pghaadvisor.plan.shape.Shape;
 import dev.pghaadvisor.questionnaire.Answers;
 import dev.pghaadvisor.rules.Advice;
 import org.junit.jupiter.api.Test;
@@ -76,7 +76,7 @@ class RecordedEvidenceTests {
 			.values()
 			.stream()
 			.filter((evidence) -> evidence.asShipped() && evidence.shape().id().startsWith(design)
-					&& evidence.shape().entry() == Entry.KEEPALIVED && evidence.timers().ttl() == ttl)
+					&& evidence.shape().entry() == ClientAccess.KEEPALIVED && evidence.timers().ttl() == ttl)
 			.flatMap((evidence) -> evidence.drill(scenario).stream())
 			.map(DrillSummary::medianOutage)
 			.toList();

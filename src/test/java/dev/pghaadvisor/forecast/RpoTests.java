@@ -9,8 +9,8 @@ import java.util.stream.Stream;
 
 import dev.pghaadvisor.advice.SupportedChoices;
 import dev.pghaadvisor.component.Components;
-import dev.pghaadvisor.plan.Inventory;
-import dev.pghaadvisor.plan.Shape;
+import dev.pghaadvisor.plan.inventory.Inventory;
+import dev.pghaadvisor.plan.shape.Shape;
 import dev.pghaadvisor.questionnaire.Answers;
 import dev.pghaadvisor.rules.Advice;
 import dev.pghaadvisor.rules.Finding;

@@ -10,8 +10,8 @@ import java.util.Set;
 
 import dev.pghaadvisor.component.Components;
 import dev.pghaadvisor.plan.ClusterPlan;
-import dev.pghaadvisor.plan.Inventory;
-import dev.pghaadvisor.plan.Shape;
+import dev.pghaadvisor.plan.inventory.Inventory;
+import dev.pghaadvisor.plan.shape.Shape;
 import dev.pghaadvisor.questionnaire.Answers;
 import dev.pghaadvisor.questionnaire.Option;
 import dev.pghaadvisor.questionnaire.Question;

@@ -12,16 +12,16 @@ import java.util.stream.Stream;
 
 import dev.pghaadvisor.bundle.Bundle;
 import dev.pghaadvisor.component.Components;
-import dev.pghaadvisor.plan.Cidr;
 import dev.pghaadvisor.plan.ClusterPlan;
-import dev.pghaadvisor.plan.DatabaseRole;
-import dev.pghaadvisor.plan.DomainName;
-import dev.pghaadvisor.plan.Entry;
 import dev.pghaadvisor.plan.Host;
-import dev.pghaadvisor.plan.Inventory;
-import dev.pghaadvisor.plan.Ipv4Address;
-import dev.pghaadvisor.plan.Role;
-import dev.pghaadvisor.plan.Transport;
+import dev.pghaadvisor.plan.inventory.DatabaseRole;
+import dev.pghaadvisor.plan.inventory.Inventory;
+import dev.pghaadvisor.plan.network.Cidr;
+import dev.pghaadvisor.plan.network.DomainName;
+import dev.pghaadvisor.plan.network.Ipv4Address;
+import dev.pghaadvisor.plan.network.Transport;
+import dev.pghaadvisor.plan.shape.ClientAccess;
+import dev.pghaadvisor.plan.shape.Role;
 import org.junit.jupiter.api.Test;
 import org.yaml.snakeyaml.LoaderOptions;
 import org.yaml.snakeyaml.Yaml;
@@ -243,7 +243,7 @@ class RoundTripFuzzTests {
 						.contains("DNS:" + first.name(), "IP:" + first.address())
 						.containsAll(inventory.names().stream().map(DomainName::value).map("DNS:"::concat).toList()));
 			}
-			if (plan.shape().entry() == Entry.KEEPALIVED) {
+			if (plan.shape().entry() == ClientAccess.KEEPALIVED) {
 				Host door = plan.with(Role.KEEPALIVED).get(0);
 				assertThat(Words.of(bundle.file("hosts/" + door.name() + "/preflight.sh").text()))
 					.filteredOn((line) -> line.get(0).startsWith("record="))

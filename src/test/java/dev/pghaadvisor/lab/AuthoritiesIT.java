@@ -1,7 +1,7 @@
 package dev.pghaadvisor.lab;
 
 import dev.pghaadvisor.plan.ClusterPlan;
-import dev.pghaadvisor.plan.Role;
+import dev.pghaadvisor.plan.shape.Role;
 import org.junit.jupiter.api.Test;
 import tools.jackson.databind.JsonNode;
 

@@ -8,7 +8,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
 
-import dev.pghaadvisor.plan.Platform;
+import dev.pghaadvisor.plan.shape.Platform;
 import tools.jackson.databind.json.JsonMapper;
 
 /**

@@ -13,7 +13,7 @@ import dev.pghaadvisor.bundle.Persona;
 import dev.pghaadvisor.bundle.TlsFiles;
 import dev.pghaadvisor.component.Components;
 import dev.pghaadvisor.plan.ClusterPlan;
-import dev.pghaadvisor.plan.Role;
+import dev.pghaadvisor.plan.shape.Role;
 import dev.pghaadvisor.rules.Design;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;

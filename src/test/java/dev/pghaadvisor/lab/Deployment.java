@@ -12,8 +12,8 @@ import java.util.stream.Collectors;
 
 import dev.pghaadvisor.plan.ClusterPlan;
 import dev.pghaadvisor.plan.Host;
-import dev.pghaadvisor.plan.Role;
-import dev.pghaadvisor.plan.Transport;
+import dev.pghaadvisor.plan.network.Transport;
+import dev.pghaadvisor.plan.shape.Role;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 

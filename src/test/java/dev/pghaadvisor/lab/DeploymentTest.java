@@ -10,7 +10,7 @@ import dev.pghaadvisor.bundle.Persona;
 import dev.pghaadvisor.forecast.Scenario;
 import dev.pghaadvisor.plan.ClusterPlan;
 import dev.pghaadvisor.plan.Host;
-import dev.pghaadvisor.plan.Role;
+import dev.pghaadvisor.plan.shape.Role;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.DisplayName;

@@ -9,7 +9,7 @@ import java.util.Set;
 
 import dev.pghaadvisor.forecast.DataLoss;
 import dev.pghaadvisor.plan.ClusterPlan;
-import dev.pghaadvisor.plan.KeepalivedTimers;
+import dev.pghaadvisor.plan.settings.KeepalivedTimers;
 import dev.pghaadvisor.rules.Design;
 
 /**

@@ -10,7 +10,7 @@ import java.util.zip.ZipInputStream;
 
 import dev.pghaadvisor.plan.ClusterPlan;
 import dev.pghaadvisor.plan.Host;
-import dev.pghaadvisor.plan.Role;
+import dev.pghaadvisor.plan.shape.Role;
 import org.junit.jupiter.api.Test;
 import org.yaml.snakeyaml.LoaderOptions;
 import org.yaml.snakeyaml.Yaml;

@@ -12,7 +12,7 @@ import java.util.HexFormat;
 import java.util.List;
 import java.util.stream.Stream;
 
-import dev.pghaadvisor.plan.Platform;
+import dev.pghaadvisor.plan.shape.Platform;
 
 /**
  * A root folder of one platform, made once and only read afterwards.

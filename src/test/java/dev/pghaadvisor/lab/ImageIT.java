@@ -3,7 +3,7 @@ package dev.pghaadvisor.lab;
 import java.nio.file.Path;
 import java.util.List;
 
-import dev.pghaadvisor.plan.Platform;
+import dev.pghaadvisor.plan.shape.Platform;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;

@@ -3,14 +3,14 @@ package dev.pghaadvisor.lab;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 
-import dev.pghaadvisor.plan.Balancer;
 import dev.pghaadvisor.plan.ClusterPlan;
 import dev.pghaadvisor.plan.Host;
-import dev.pghaadvisor.plan.Ports;
-import dev.pghaadvisor.plan.Probes;
 import dev.pghaadvisor.plan.Reads;
-import dev.pghaadvisor.plan.Role;
-import dev.pghaadvisor.plan.Transport;
+import dev.pghaadvisor.plan.inventory.Probes;
+import dev.pghaadvisor.plan.network.Ports;
+import dev.pghaadvisor.plan.network.Transport;
+import dev.pghaadvisor.plan.shape.Balancer;
+import dev.pghaadvisor.plan.shape.Role;
 
 /**
  * An HAProxy on a host of its own that does what the provider's page says of its

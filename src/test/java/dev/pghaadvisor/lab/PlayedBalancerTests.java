@@ -1,7 +1,7 @@
 package dev.pghaadvisor.lab;
 
 import dev.pghaadvisor.bundle.Persona;
-import dev.pghaadvisor.plan.Balancer;
+import dev.pghaadvisor.plan.shape.Balancer;
 import org.junit.jupiter.api.Test;
 
 import static org.assertj.core.api.Assertions.assertThat;

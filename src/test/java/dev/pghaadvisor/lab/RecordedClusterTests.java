@@ -14,10 +14,10 @@ import dev.pghaadvisor.forecast.Evidence;
 import dev.pghaadvisor.forecast.Forecasts;
 import dev.pghaadvisor.forecast.Measurements;
 import dev.pghaadvisor.forecast.Scenario;
-import dev.pghaadvisor.plan.Entry;
-import dev.pghaadvisor.plan.Footprint;
-import dev.pghaadvisor.plan.Placement;
-import dev.pghaadvisor.plan.Transport;
+import dev.pghaadvisor.plan.network.Transport;
+import dev.pghaadvisor.plan.shape.ClientAccess;
+import dev.pghaadvisor.plan.shape.Footprint;
+import dev.pghaadvisor.plan.shape.Placement;
 import org.assertj.core.api.SoftAssertions;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -104,7 +104,7 @@ class RecordedClusterTests {
 						&& recorded.altered().equals(evidence.altered()));
 			boolean first = EARLY.contains(recorded.plan().shape().footprint())
 					&& recorded.plan().shape().placement() == Placement.TOGETHER
-					&& recorded.plan().shape().entry() == Entry.KEEPALIVED
+					&& recorded.plan().shape().entry() == ClientAccess.KEEPALIVED
 					&& files.stream()
 						.flatMap((file) -> file.drills().stream())
 						.anyMatch((drill) -> FIRST.stream()

@@ -9,7 +9,7 @@ import java.util.List;
 import java.util.Map;
 
 import dev.pghaadvisor.plan.ClusterPlan;
-import dev.pghaadvisor.plan.Platform;
+import dev.pghaadvisor.plan.shape.Platform;
 
 /**
  * Freshly installed servers on one network, and the machine of the person who installs

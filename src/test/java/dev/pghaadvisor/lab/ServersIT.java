@@ -3,7 +3,7 @@ package dev.pghaadvisor.lab;
 import java.nio.file.Path;
 import java.util.Map;
 
-import dev.pghaadvisor.plan.Platform;
+import dev.pghaadvisor.plan.shape.Platform;
 import org.junit.jupiter.api.Test;
 
 import static org.assertj.core.api.Assertions.assertThat;

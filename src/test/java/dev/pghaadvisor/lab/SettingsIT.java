@@ -10,9 +10,9 @@ import java.util.stream.Collectors;
 
 import dev.pghaadvisor.component.Components;
 import dev.pghaadvisor.plan.ExampleAdvice;
-import dev.pghaadvisor.plan.Inventory;
-import dev.pghaadvisor.plan.Platform;
-import dev.pghaadvisor.plan.Shape;
+import dev.pghaadvisor.plan.inventory.Inventory;
+import dev.pghaadvisor.plan.shape.Platform;
+import dev.pghaadvisor.plan.shape.Shape;
 import dev.pghaadvisor.rules.Design;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;

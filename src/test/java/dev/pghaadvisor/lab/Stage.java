@@ -14,10 +14,10 @@ import java.util.Set;
 import java.util.function.BooleanSupplier;
 
 import dev.pghaadvisor.plan.ClusterPlan;
-import dev.pghaadvisor.plan.Entry;
-import dev.pghaadvisor.plan.Role;
-import dev.pghaadvisor.plan.Transport;
-import dev.pghaadvisor.plan.Urls;
+import dev.pghaadvisor.plan.network.Transport;
+import dev.pghaadvisor.plan.network.Urls;
+import dev.pghaadvisor.plan.shape.ClientAccess;
+import dev.pghaadvisor.plan.shape.Role;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -128,7 +128,7 @@ final class Stage implements AutoCloseable {
 		List<String> most = new ArrayList<>(List.of(etcdLeader));
 		members.stream().filter((name) -> !name.equals(etcdLeader)).limit(members.size() / 2).forEach(most::add);
 		cast.put(Target.MOST_OF_ETCD, most);
-		cast.put(Target.WAY_IN, (this.plan.shape().entry() != Entry.KEEPALIVED) ? List.of()
+		cast.put(Target.WAY_IN, (this.plan.shape().entry() != ClientAccess.KEEPALIVED) ? List.of()
 				: List.of(holder().orElseThrow(() -> new IllegalStateException("Nobody has the virtual address"))));
 		return cast;
 	}

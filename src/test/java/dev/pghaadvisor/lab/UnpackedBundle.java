@@ -11,7 +11,7 @@ import java.util.Map;
 
 import dev.pghaadvisor.bundle.Bundle;
 import dev.pghaadvisor.plan.ClusterPlan;
-import dev.pghaadvisor.plan.Platform;
+import dev.pghaadvisor.plan.shape.Platform;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 

@@ -3,7 +3,7 @@ package dev.pghaadvisor.lab;
 import java.util.ArrayList;
 import java.util.List;
 
-import dev.pghaadvisor.plan.Transport;
+import dev.pghaadvisor.plan.network.Transport;
 
 /**
  * What {@code watch.py} saw of one host: when it had the virtual address, and when its

@@ -4,12 +4,12 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Collectors;
 
-import dev.pghaadvisor.plan.Balancer;
 import dev.pghaadvisor.plan.ClusterPlan;
-import dev.pghaadvisor.plan.Endpoint;
-import dev.pghaadvisor.plan.Entry;
-import dev.pghaadvisor.plan.Ports;
-import dev.pghaadvisor.plan.Transport;
+import dev.pghaadvisor.plan.network.Endpoint;
+import dev.pghaadvisor.plan.network.Ports;
+import dev.pghaadvisor.plan.network.Transport;
+import dev.pghaadvisor.plan.shape.Balancer;
+import dev.pghaadvisor.plan.shape.ClientAccess;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -74,7 +74,7 @@ final class WayIn implements AutoCloseable {
 
 	/** Whether the address itself is at the leader, or leads there. */
 	private boolean moves() {
-		return plan().shape().entry() == Entry.KEEPALIVED;
+		return plan().shape().entry() == ClientAccess.KEEPALIVED;
 	}
 
 	private List<String> settings(String serverType) {
@@ -82,7 +82,7 @@ final class WayIn implements AutoCloseable {
 		if (!moves()) {
 			settings.add("targetServerType=" + serverType);
 		}
-		if (plan().shape().entry() == Entry.MULTI_HOST) {
+		if (plan().shape().entry() == ClientAccess.MULTI_HOST) {
 			settings.add("hostRecheckSeconds=2");
 		}
 		return settings;

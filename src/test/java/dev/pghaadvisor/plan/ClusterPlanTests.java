@@ -5,6 +5,16 @@ import java.util.Map;
 
 import dev.pghaadvisor.component.Components;
 import dev.pghaadvisor.component.ExamplePlan;
+import dev.pghaadvisor.plan.inventory.Inventory;
+import dev.pghaadvisor.plan.network.Endpoint;
+import dev.pghaadvisor.plan.network.Ipv4Address;
+import dev.pghaadvisor.plan.network.Ports;
+import dev.pghaadvisor.plan.settings.HaproxyTimers;
+import dev.pghaadvisor.plan.settings.KeepalivedTimers;
+import dev.pghaadvisor.plan.settings.PatroniTimers;
+import dev.pghaadvisor.plan.settings.Synchronous;
+import dev.pghaadvisor.plan.shape.Role;
+import dev.pghaadvisor.plan.shape.Shape;
 import dev.pghaadvisor.rules.Design;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;

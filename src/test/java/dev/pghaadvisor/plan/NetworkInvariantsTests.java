@@ -7,6 +7,10 @@ import dev.pghaadvisor.component.Break;
 import dev.pghaadvisor.component.InvariantsTestBase;
 import dev.pghaadvisor.component.Spoilt;
 import dev.pghaadvisor.plan.Flow.Party;
+import dev.pghaadvisor.plan.network.HostName;
+import dev.pghaadvisor.plan.network.Ipv4Address;
+import dev.pghaadvisor.plan.network.Ports;
+import dev.pghaadvisor.plan.shape.Role;
 import dev.pghaadvisor.rules.Design;
 
 /** Breaks what has to hold whatever parts a plan has. */

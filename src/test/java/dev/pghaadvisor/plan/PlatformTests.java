@@ -3,6 +3,8 @@ package dev.pghaadvisor.plan;
 import java.util.Map;
 import java.util.stream.Stream;
 
+import dev.pghaadvisor.plan.shape.Platform;
+import dev.pghaadvisor.plan.shape.Shape;
 import dev.pghaadvisor.questionnaire.Answers;
 import dev.pghaadvisor.questionnaire.Option;
 import dev.pghaadvisor.rules.Advice;

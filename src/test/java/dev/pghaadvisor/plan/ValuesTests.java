@@ -3,6 +3,14 @@ package dev.pghaadvisor.plan;
 import java.util.function.Function;
 import java.util.stream.Stream;
 
+import dev.pghaadvisor.plan.inventory.ClusterName;
+import dev.pghaadvisor.plan.inventory.SqlName;
+import dev.pghaadvisor.plan.network.Cidr;
+import dev.pghaadvisor.plan.network.HostName;
+import dev.pghaadvisor.plan.network.InterfaceName;
+import dev.pghaadvisor.plan.network.Ipv4Address;
+import dev.pghaadvisor.plan.network.Vip;
+import dev.pghaadvisor.questionnaire.Shown;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;

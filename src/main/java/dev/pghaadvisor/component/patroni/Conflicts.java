@@ -3,8 +3,8 @@ package dev.pghaadvisor.component.patroni;
 import java.util.List;
 import java.util.Map;
 
-import dev.pghaadvisor.plan.PostgresSettings.Scope;
-import dev.pghaadvisor.plan.PostgresSettings.Setting;
+import dev.pghaadvisor.plan.settings.PostgresSettings.Scope;
+import dev.pghaadvisor.plan.settings.PostgresSettings.Setting;
 import dev.pghaadvisor.questionnaire.Choice;
 import dev.pghaadvisor.questionnaire.Values;
 import dev.pghaadvisor.rules.Advice;

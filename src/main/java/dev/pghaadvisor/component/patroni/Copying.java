@@ -4,7 +4,7 @@ import java.util.Locale;
 
 import dev.pghaadvisor.plan.ClusterPlan;
 import dev.pghaadvisor.plan.Rebuild;
-import dev.pghaadvisor.plan.WriteLoad;
+import dev.pghaadvisor.plan.settings.WriteLoad;
 
 /**
  * WAL that the leader keeps while a new replica copies the database.

@@ -6,8 +6,8 @@ import java.util.List;
 import dev.pghaadvisor.bundle.HostView;
 import dev.pghaadvisor.bundle.Value;
 import dev.pghaadvisor.plan.ClusterPlan;
-import dev.pghaadvisor.plan.PatroniTimers;
-import dev.pghaadvisor.plan.Synchronous;
+import dev.pghaadvisor.plan.settings.PatroniTimers;
+import dev.pghaadvisor.plan.settings.Synchronous;
 
 /**
  * Settings that Patroni's members share, with the reasons from the rules.

@@ -3,12 +3,12 @@ package dev.pghaadvisor.component.patroni;
 import java.util.ArrayList;
 import java.util.List;
 
-import dev.pghaadvisor.plan.Cidr;
 import dev.pghaadvisor.plan.ClusterPlan;
-import dev.pghaadvisor.plan.Entry;
 import dev.pghaadvisor.plan.HbaRule;
 import dev.pghaadvisor.plan.Host;
-import dev.pghaadvisor.plan.Role;
+import dev.pghaadvisor.plan.network.Cidr;
+import dev.pghaadvisor.plan.shape.ClientAccess;
+import dev.pghaadvisor.plan.shape.Role;
 
 /**
  * Writes pg_hba.conf from the plan: no trust, no wildcard network, no remote superuser.
@@ -46,12 +46,12 @@ final class PatroniAccess {
 			rules.add(HbaRule.application(plan.inventory(), host.address() + "/32",
 					"verify.yml and drill.yml connect like applications, from " + host.name() + "."));
 		}
-		if (plan.shape().entry() == Entry.KEEPALIVED) {
+		if (plan.shape().entry() == ClientAccess.KEEPALIVED) {
 			rules.add(HbaRule.application(plan.inventory(), plan.inventory().vip().address() + "/32",
 					"Connections from the leader to the VIP come from the VIP itself."));
 		}
 		List<Cidr> applications = plan.inventory().applicationCidrs();
-		for (Cidr network : plan.applicationSources()) {
+		for (Cidr network : plan.subnets().application()) {
 			rules.add(HbaRule.application(plan.inventory(), network.toString(),
 					applications.contains(network) ? "Applications connect from this network."
 							: "The load balancer connects from this network on behalf of applications."));

@@ -4,11 +4,11 @@ import java.util.List;
 import java.util.Set;
 
 import dev.pghaadvisor.plan.ClusterPlan;
-import dev.pghaadvisor.plan.HostFailures;
 import dev.pghaadvisor.plan.Invariant;
-import dev.pghaadvisor.plan.PostgresSettings.Scope;
-import dev.pghaadvisor.plan.PostgresSettings.Setting;
-import dev.pghaadvisor.plan.Role;
+import dev.pghaadvisor.plan.settings.PostgresSettings.Scope;
+import dev.pghaadvisor.plan.settings.PostgresSettings.Setting;
+import dev.pghaadvisor.plan.shape.HostFailures;
+import dev.pghaadvisor.plan.shape.Role;
 
 /** Invariants between PostgreSQL's settings and the rest of the plan. */
 final class PostgresInvariants {

@@ -4,12 +4,12 @@ import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.List;
 
-import dev.pghaadvisor.plan.DatabaseSize;
-import dev.pghaadvisor.plan.Inventory;
-import dev.pghaadvisor.plan.PostgresSettings;
-import dev.pghaadvisor.plan.PostgresSettings.Scope;
-import dev.pghaadvisor.plan.PostgresSettings.Setting;
-import dev.pghaadvisor.plan.Shape;
+import dev.pghaadvisor.plan.inventory.Inventory;
+import dev.pghaadvisor.plan.settings.DatabaseSize;
+import dev.pghaadvisor.plan.settings.PostgresSettings;
+import dev.pghaadvisor.plan.settings.PostgresSettings.Scope;
+import dev.pghaadvisor.plan.settings.PostgresSettings.Setting;
+import dev.pghaadvisor.plan.shape.Shape;
 import dev.pghaadvisor.questionnaire.Choice;
 import dev.pghaadvisor.questionnaire.Values;
 import dev.pghaadvisor.rules.Advice;

@@ -1,9 +1,9 @@
 package dev.pghaadvisor.component.patroni;
 
-import dev.pghaadvisor.plan.Inventory;
-import dev.pghaadvisor.plan.Role;
-import dev.pghaadvisor.plan.Shape;
-import dev.pghaadvisor.plan.WriteLoad;
+import dev.pghaadvisor.plan.inventory.Inventory;
+import dev.pghaadvisor.plan.settings.WriteLoad;
+import dev.pghaadvisor.plan.shape.Role;
+import dev.pghaadvisor.plan.shape.Shape;
 import dev.pghaadvisor.questionnaire.Choice;
 import dev.pghaadvisor.questionnaire.Values;
 import dev.pghaadvisor.rules.Advice;

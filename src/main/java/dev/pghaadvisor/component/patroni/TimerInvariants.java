@@ -4,7 +4,7 @@ import java.util.List;
 
 import dev.pghaadvisor.plan.ClusterPlan;
 import dev.pghaadvisor.plan.Invariant;
-import dev.pghaadvisor.plan.PatroniTimers;
+import dev.pghaadvisor.plan.settings.PatroniTimers;
 
 /** Invariants between Patroni's timers. */
 final class TimerInvariants {

@@ -7,8 +7,8 @@ import dev.pghaadvisor.advice.Recommendation;
 import dev.pghaadvisor.advice.SizeOption;
 import dev.pghaadvisor.forecast.Forecast;
 import dev.pghaadvisor.plan.ClusterPlan;
-import dev.pghaadvisor.plan.Entry;
-import dev.pghaadvisor.plan.Footprint;
+import dev.pghaadvisor.plan.shape.ClientAccess;
+import dev.pghaadvisor.plan.shape.Footprint;
 import dev.pghaadvisor.rules.Advice;
 import dev.pghaadvisor.rules.Counterfactual;
 import dev.pghaadvisor.rules.Design;
@@ -26,7 +26,7 @@ record AdviceDocument(@Nullable String design, @Nullable String footprint, @Null
 		Advice advice = recommendation.advice();
 		Design design = advice.design();
 		return new AdviceDocument(id(design), (design != null) ? advice.settings().value(Footprint.CHOICE).id() : null,
-				(design != null) ? advice.settings().value(Entry.CHOICE).id() : null, advice.rulesVersion(),
+				(design != null) ? advice.settings().value(ClientAccess.CHOICE).id() : null, advice.rulesVersion(),
 				advice.findings().stream().map(FindingDocument::of).toList(),
 				recommendation.counterfactuals().stream().map(CounterfactualDocument::of).toList(),
 				recommendation.warnings().stream().map(NoticeDocument::of).toList(),

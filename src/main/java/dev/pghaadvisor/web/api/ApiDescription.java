@@ -8,14 +8,14 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 
-import dev.pghaadvisor.plan.Entry;
-import dev.pghaadvisor.plan.Footprint;
-import dev.pghaadvisor.plan.Inventory;
-import dev.pghaadvisor.plan.InventoryField;
-import dev.pghaadvisor.plan.InventoryFields;
-import dev.pghaadvisor.plan.Placement;
-import dev.pghaadvisor.plan.Platform;
-import dev.pghaadvisor.plan.Shape;
+import dev.pghaadvisor.plan.inventory.Inventory;
+import dev.pghaadvisor.plan.inventory.InventoryField;
+import dev.pghaadvisor.plan.inventory.InventoryFields;
+import dev.pghaadvisor.plan.shape.ClientAccess;
+import dev.pghaadvisor.plan.shape.Footprint;
+import dev.pghaadvisor.plan.shape.Placement;
+import dev.pghaadvisor.plan.shape.Platform;
+import dev.pghaadvisor.plan.shape.Shape;
 import dev.pghaadvisor.rules.Design;
 import dev.pghaadvisor.web.server.WebProperties;
 import io.swagger.v3.oas.annotations.Hidden;
@@ -44,7 +44,7 @@ class ApiDescription {
 	static final String FILE = "openapi.json";
 
 	/** Has a value in every field that can have one. */
-	private static final Shape EXAMPLE = new Shape(Design.SIMPLE, Footprint.SIMPLE_3, Entry.EXTERNAL_LB,
+	private static final Shape EXAMPLE = new Shape(Design.SIMPLE, Footprint.SIMPLE_3, ClientAccess.EXTERNAL_LB,
 			Platform.DEBIAN_13, Placement.THREE_SITES);
 
 	private final byte[] description;

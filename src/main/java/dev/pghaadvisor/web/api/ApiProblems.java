@@ -2,7 +2,7 @@ package dev.pghaadvisor.web.api;
 
 import java.util.List;
 
-import dev.pghaadvisor.plan.InvalidInventoryException;
+import dev.pghaadvisor.plan.inventory.InvalidInventoryException;
 import dev.pghaadvisor.questionnaire.InputError;
 import dev.pghaadvisor.questionnaire.InvalidAnswersException;
 import dev.pghaadvisor.store.StoreFullException;

@@ -7,9 +7,9 @@ import java.util.Map;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-import dev.pghaadvisor.plan.Built;
-import dev.pghaadvisor.plan.InventoryField;
-import dev.pghaadvisor.plan.InventoryFields;
+import dev.pghaadvisor.plan.inventory.Built;
+import dev.pghaadvisor.plan.inventory.InventoryField;
+import dev.pghaadvisor.plan.inventory.InventoryFields;
 
 import org.springframework.util.MultiValueMap;
 

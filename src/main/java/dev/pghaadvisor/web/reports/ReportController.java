@@ -7,9 +7,9 @@ import java.util.Map;
 
 import dev.pghaadvisor.advice.Advisor;
 import dev.pghaadvisor.advice.EarlierAnswers;
-import dev.pghaadvisor.plan.Built;
-import dev.pghaadvisor.plan.Entry;
-import dev.pghaadvisor.plan.Footprint;
+import dev.pghaadvisor.plan.inventory.Built;
+import dev.pghaadvisor.plan.shape.ClientAccess;
+import dev.pghaadvisor.plan.shape.Footprint;
 import dev.pghaadvisor.questionnaire.Named;
 import dev.pghaadvisor.report.CoverPage;
 import dev.pghaadvisor.report.ReportView;
@@ -155,7 +155,7 @@ class ReportController {
 		Map<String, String> settings = new HashMap<>();
 		view.settings().forEach((setting) -> settings.put(setting.name(), setting.value()));
 		return new Built(Named.of(Footprint.class, settings.getOrDefault("footprint", "")),
-				Named.of(Entry.class, settings.getOrDefault("entry", "")));
+				Named.of(ClientAccess.class, settings.getOrDefault("entry", "")));
 	}
 
 	private static ResponseEntity<byte[]> download(byte[] bytes, MediaType type, String name) {

@@ -9,7 +9,7 @@ import com.github.benmanes.caffeine.cache.Cache;
 import com.github.benmanes.caffeine.cache.Caffeine;
 import dev.pghaadvisor.advice.Advisor;
 import dev.pghaadvisor.advice.Recommendation;
-import dev.pghaadvisor.plan.InvalidInventoryException;
+import dev.pghaadvisor.plan.inventory.InvalidInventoryException;
 import dev.pghaadvisor.questionnaire.InputError;
 import dev.pghaadvisor.store.Created;
 import dev.pghaadvisor.store.Deletion;

@@ -10,8 +10,8 @@ import java.util.stream.Collectors;
 
 import dev.pghaadvisor.advice.Advisor;
 import dev.pghaadvisor.advice.Recommendation;
-import dev.pghaadvisor.plan.Built;
-import dev.pghaadvisor.plan.InvalidInventoryException;
+import dev.pghaadvisor.plan.inventory.Built;
+import dev.pghaadvisor.plan.inventory.InvalidInventoryException;
 import dev.pghaadvisor.questionnaire.InputError;
 import dev.pghaadvisor.report.ReportView;
 import dev.pghaadvisor.report.ReportWriter;

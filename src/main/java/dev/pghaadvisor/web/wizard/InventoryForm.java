@@ -10,13 +10,13 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-import dev.pghaadvisor.plan.Built;
 import dev.pghaadvisor.plan.ClusterPlan;
 import dev.pghaadvisor.plan.Host;
-import dev.pghaadvisor.plan.Inventory;
-import dev.pghaadvisor.plan.InventoryField;
-import dev.pghaadvisor.plan.InventoryFields;
-import dev.pghaadvisor.plan.Role;
+import dev.pghaadvisor.plan.inventory.Built;
+import dev.pghaadvisor.plan.inventory.Inventory;
+import dev.pghaadvisor.plan.inventory.InventoryField;
+import dev.pghaadvisor.plan.inventory.InventoryFields;
+import dev.pghaadvisor.plan.shape.Role;
 import dev.pghaadvisor.questionnaire.InputError;
 import dev.pghaadvisor.rules.Settings;
 import dev.pghaadvisor.web.input.Printable;

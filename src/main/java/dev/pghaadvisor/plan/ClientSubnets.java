@@ -1,0 +1,64 @@
+package dev.pghaadvisor.plan;
+
+import java.util.List;
+import java.util.stream.Stream;
+
+import dev.pghaadvisor.plan.inventory.DatabaseRole;
+import dev.pghaadvisor.plan.inventory.Inventory;
+import dev.pghaadvisor.plan.inventory.Probes;
+import dev.pghaadvisor.plan.network.Cidr;
+import dev.pghaadvisor.plan.shape.Balancer;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Subnets that clients and health checks come from.
+ *
+ * @param inventory has the subnets that the user entered
+ * @param balancer the load balancer in front; null if there is none
+ */
+public record ClientSubnets(Inventory inventory, @Nullable Balancer balancer) {
+
+	/**
+	 * Sources of the load balancer's probes: those that its provider documents and its
+	 * own subnets, or else the application subnets. Empty without a load balancer.
+	 */
+	public List<Cidr> probes() {
+		if (this.balancer == null) {
+			return List.of();
+		}
+		List<Cidr> sources = union(this.balancer.probeSources(), ofBalancer());
+		return sources.isEmpty() ? this.inventory.applicationCidrs() : sources;
+	}
+
+	/**
+	 * Sources of the application's sessions, including a load balancer that proxies them.
+	 */
+	public List<Cidr> application() {
+		return throughBalancer(this.inventory.applicationCidrs());
+	}
+
+	/** Sources of another role's sessions. */
+	public List<Cidr> of(DatabaseRole role) {
+		return role.networks().isEmpty() ? application() : throughBalancer(role.networks());
+	}
+
+	/** Sources of all sessions. */
+	public List<Cidr> all() {
+		return union(application(),
+				this.inventory.databaseRoles().stream().flatMap((role) -> of(role).stream()).toList());
+	}
+
+	private List<Cidr> throughBalancer(List<Cidr> clients) {
+		return union(clients, (this.balancer != null && this.balancer.between()) ? ofBalancer() : List.of());
+	}
+
+	private List<Cidr> ofBalancer() {
+		Probes probes = this.inventory.probes();
+		return (probes != null) ? probes.networks() : List.of();
+	}
+
+	private static List<Cidr> union(List<Cidr> some, List<Cidr> others) {
+		return Cidr.widest(Stream.concat(some.stream(), others.stream()).toList());
+	}
+
+}

@@ -1,0 +1,78 @@
+package dev.pghaadvisor.plan.inventory;
+
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+
+import dev.pghaadvisor.plan.shape.ClientAccess;
+import dev.pghaadvisor.plan.shape.Footprint;
+import dev.pghaadvisor.plan.shape.Shape;
+import dev.pghaadvisor.questionnaire.InputError;
+import dev.pghaadvisor.questionnaire.Named;
+import dev.pghaadvisor.yaml.PlainText;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * How a cluster was built. It stands in answers.yaml beside the hosts, so that later
+ * rules never redesign what runs.
+ *
+ * @param size how its roles are spread over hosts
+ * @param entry how clients reach it
+ */
+public record Built(Footprint size, ClientAccess entry) {
+
+	private static final String SIZE = "size";
+
+	private static final String ENTRY = "entry";
+
+	/** Its fields in an inventory; the design is there for people. */
+	public static final List<String> FIELDS = List.of("design", SIZE, ENTRY);
+
+	/** How the files of a shape build it. */
+	public static Built of(Shape shape) {
+		return new Built(shape.footprint(), shape.entry());
+	}
+
+	/**
+	 * What an inventory says about it; null if nothing.
+	 * @throws InvalidInventoryException if there is no such size or entry point
+	 */
+	public static @Nullable Built read(Map<String, ?> inventory) {
+		if (!inventory.containsKey(SIZE)) {
+			return null;
+		}
+		List<InputError> errors = new ArrayList<>();
+		Optional<Footprint> size = read(Footprint.class, SIZE, inventory.get(SIZE), errors);
+		Optional<ClientAccess> entry = inventory.containsKey(ENTRY)
+				? read(ClientAccess.class, ENTRY, inventory.get(ENTRY), errors) : Optional.of(ClientAccess.KEEPALIVED);
+		if (size.isEmpty() || entry.isEmpty()) {
+			throw new InvalidInventoryException(errors);
+		}
+		return new Built(size.get(), entry.get());
+	}
+
+	private static <T extends Enum<T> & Named> Optional<T> read(Class<T> type, String field, @Nullable Object given,
+			List<InputError> errors) {
+		Optional<T> value = (given instanceof String text)
+				? Named.find(type, PlainText.of(text).toLowerCase(Locale.ROOT)) : Optional.empty();
+		if (value.isEmpty()) {
+			errors.add(new InputError(field, "This " + field + " doesn't exist",
+					Arrays.stream(type.getEnumConstants()).map(Named::id).toList()));
+		}
+		return value;
+	}
+
+	/** The fields that {@link #read} reads. */
+	public Map<String, String> toMap() {
+		Map<String, String> map = new LinkedHashMap<>();
+		map.put("design", this.size.design().id());
+		map.put(SIZE, this.size.id());
+		map.put(ENTRY, this.entry.id());
+		return map;
+	}
+
+}

@@ -1,0 +1,39 @@
+package dev.pghaadvisor.plan.inventory;
+
+import java.util.regex.Pattern;
+
+import dev.pghaadvisor.questionnaire.Shown;
+
+/**
+ * The cluster's name: Patroni's scope, etcd's cluster token and the bundle's folder, so
+ * it has to be fit for a path, a YAML scalar and PostgreSQL's {@code cluster_name}.
+ *
+ * @param value 1 to 40 characters, so that "NAME ca 1234abcd" fits into a certificate,
+ * which takes 64 (RFC 5280)
+ */
+public record ClusterName(String value) {
+
+	static final String VALID = "up to 40 letters, digits, hyphens, underscores or dots, "
+			+ "with a letter or digit at both ends, such as main";
+
+	private static final Pattern PATTERN = Pattern.compile("[A-Za-z0-9]([A-Za-z0-9._-]{0,38}[A-Za-z0-9])?");
+
+	/**
+	 * @throws IllegalArgumentException if the name is not {@link #VALID}
+	 */
+	public ClusterName {
+		if (!PATTERN.matcher(value).matches()) {
+			throw new IllegalArgumentException(Shown.of(value) + " is not a cluster name");
+		}
+		if (value.equals("default")) {
+			throw new IllegalArgumentException(
+					Shown.of(value) + " is taken by Debian's own etcd cluster in /var/lib/etcd/default");
+		}
+	}
+
+	@Override
+	public String toString() {
+		return this.value;
+	}
+
+}

@@ -1,0 +1,132 @@
+package dev.pghaadvisor.plan.inventory;
+
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+
+import dev.pghaadvisor.plan.inventory.DatabaseRole.Grant;
+import dev.pghaadvisor.plan.inventory.DatabaseRole.Right;
+import dev.pghaadvisor.questionnaire.InputError;
+import dev.pghaadvisor.questionnaire.Shown;
+import org.jspecify.annotations.Nullable;
+
+/** Reads the roles beside the application's, a line each, and compares them. */
+final class DatabaseRolesReader {
+
+	static final String FIELD = "databaseRoles";
+
+	static final FieldType<List<DatabaseRole>> TYPE = FieldType.dependent(FieldType.STRINGS,
+			(roles) -> roles.stream().map(Object::toString).toList());
+
+	/** Empty lines among them. */
+	private static final int MOST_LINES = 64;
+
+	private final SqlName database;
+
+	private final SqlName applicationUser;
+
+	private final List<InputError> errors;
+
+	/** By their place, for a form's lines are counted by people. */
+	private final Map<Integer, DatabaseRole> roles = new TreeMap<>();
+
+	private boolean refused;
+
+	/** A name that was refused is an example now, which proves nothing. */
+	private final boolean knowsDatabase;
+
+	private final boolean knowsUser;
+
+	DatabaseRolesReader(SqlName database, SqlName applicationUser, List<InputError> errors) {
+		this.database = database;
+		this.applicationUser = applicationUser;
+		this.errors = errors;
+		this.knowsDatabase = errors.stream().noneMatch((error) -> error.field().equals("database"));
+		this.knowsUser = errors.stream().noneMatch((error) -> error.field().equals("applicationUser"));
+		this.refused = !this.knowsDatabase;
+	}
+
+	List<DatabaseRole> read(@Nullable Object given) {
+		if (!(((given instanceof String text) ? text.lines().toList() : given) instanceof List<?> lines)
+				|| lines.size() > MOST_LINES) {
+			this.errors
+				.add(new InputError(FIELD, "The database roles must be a list of at most " + MOST_LINES + " lines",
+						List.of((given instanceof List<?> || given instanceof String) ? "up to " + MOST_LINES + " lines"
+								: DatabaseRole.VALID)));
+			return List.of();
+		}
+		for (int index = 0; index < lines.size(); index++) {
+			if (!(lines.get(index) instanceof String line)) {
+				refuse(index, "Text is required", DatabaseRole.VALID);
+			}
+			else if (!line.isBlank()) {
+				read(index, line);
+			}
+		}
+		checkNames();
+		checkDatabases();
+		return List.copyOf(this.roles.values());
+	}
+
+	private void read(int index, String line) {
+		try {
+			this.roles.put(index, DatabaseRole.parse(line));
+		}
+		catch (IllegalArgumentException ex) {
+			refuse(index, String.valueOf(ex.getMessage()), DatabaseRole.VALID);
+		}
+	}
+
+	/** Passwords are kept in files, whose names may not care about case. */
+	private void checkNames() {
+		Set<String> taken = new HashSet<>();
+		this.roles.forEach((index, role) -> {
+			if (this.knowsUser && role.name().value().equalsIgnoreCase(this.applicationUser.value())) {
+				refuse(index, Shown.of(role.name().value()) + " is the application user, which owns "
+						+ Shown.of(this.database.value()) + " and can't use other databases", "another name");
+			}
+			else if (!taken.add(role.name().value().toLowerCase(Locale.ROOT))) {
+				refuse(index, Shown.of(role.name().value()) + " already has a line", "one line per role");
+			}
+		});
+	}
+
+	/** Every database has one owner. */
+	private void checkDatabases() {
+		Map<SqlName, SqlName> owners = new HashMap<>();
+		if (this.knowsDatabase) {
+			owners.put(this.database, this.applicationUser);
+		}
+		this.roles.forEach((index,
+				role) -> role.grants().stream().filter((grant) -> grant.right() == Right.OWNER).forEach((grant) -> {
+					SqlName other = owners.putIfAbsent(grant.database(), role.name());
+					if (other != null) {
+						refuse(index, Shown.of(grant.database().value()) + " belongs to " + Shown.of(other.value()),
+								grant.database() + "=read, " + grant.database() + "=write or another database");
+					}
+				}));
+		// A line that was refused may have named the owner.
+		if (!this.refused) {
+			this.roles.forEach((index, role) -> role.grants()
+				.stream()
+				.map(Grant::database)
+				.filter((name) -> !owners.containsKey(name))
+				.forEach((name) -> refuse(index, "No role owns the database " + Shown.of(name.value()),
+						knownDatabases(owners) + ", or add " + name + "=owner to a role")));
+		}
+	}
+
+	private static String knownDatabases(Map<SqlName, SqlName> owners) {
+		return String.join(", ", owners.keySet().stream().map(SqlName::value).sorted().toList());
+	}
+
+	private void refuse(int index, String message, String valid) {
+		this.refused = true;
+		this.errors.add(new InputError(FIELD + "[" + index + "]", message, List.of(valid)));
+	}
+
+}

@@ -1,0 +1,72 @@
+package dev.pghaadvisor.plan.inventory;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Function;
+
+import dev.pghaadvisor.questionnaire.InputError;
+import dev.pghaadvisor.questionnaire.Shown;
+import dev.pghaadvisor.questionnaire.Typed;
+import dev.pghaadvisor.yaml.Nearest;
+import dev.pghaadvisor.yaml.PlainText;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Reads single values and collects what is wrong with them, instead of stopping there.
+ */
+final class FieldErrors {
+
+	/** Stop after this many: it is something else than an inventory. */
+	private static final int MOST_ERRORS = 20;
+
+	private final List<InputError> all = new ArrayList<>();
+
+	/** The errors so far; checks add theirs. */
+	List<InputError> all() {
+		return this.all;
+	}
+
+	void add(String field, String message, String valid) {
+		this.all.add(new InputError(field, message, List.of(valid)));
+	}
+
+	<T> @Nullable T text(String field, @Nullable Object given, Function<String, T> parse, String valid,
+			@Nullable String joint, @Nullable T otherwise) {
+		if (!(given instanceof String typed)) {
+			add(field, "Text is required, not " + Shown.kind(given), valid);
+			return otherwise;
+		}
+		String text = PlainText.of(typed);
+		try {
+			return parse.apply(text);
+		}
+		catch (IllegalArgumentException ex) {
+			String corrected = (joint != null) ? Typed.corrected(text, joint, parse) : null;
+			add(field, String.valueOf(ex.getMessage()), (corrected != null) ? corrected : valid);
+			return otherwise;
+		}
+	}
+
+	@Nullable Integer number(String field, @Nullable Object given, Measure measure, int most, @Nullable Integer otherwise) {
+		try {
+			return measure.read(given, most);
+		}
+		catch (IllegalArgumentException ex) {
+			add(field, String.valueOf(ex.getMessage()), measure.valid(most));
+			return otherwise;
+		}
+	}
+
+	void refuseUnknown(String prefix, Map<?, ?> given, List<String> known) {
+		for (Object key : given.keySet()) {
+			String name = String.valueOf(key);
+			if (!known.contains(name) && this.all.size() < MOST_ERRORS) {
+				String shown = Shown.of(name);
+				this.all.add(new InputError(prefix + shown.substring(1, shown.lastIndexOf('"')),
+						"There is no field " + shown + ". The nearest is " + Nearest.of(name, known), known));
+			}
+		}
+	}
+
+}

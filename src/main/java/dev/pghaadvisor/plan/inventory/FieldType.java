@@ -1,0 +1,90 @@
+package dev.pghaadvisor.plan.inventory;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Function;
+import java.util.function.Predicate;
+
+import dev.pghaadvisor.questionnaire.Typed;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Reads values as people type them and programs send them, and writes them as JSON.
+ *
+ * @param <T> the value
+ * @param schema its type in the API's description
+ * @param reader reads it and reports what is wrong
+ * @param writer gives text, a number or a list
+ * @param valid whether a reader could have returned a value
+ */
+record FieldType<T>(Map<String, Object> schema, Reader<T> reader, Function<T, Object> writer, Predicate<T> valid) {
+
+	static final Map<String, Object> STRINGS = Map.of("type", "array", "items", Map.of("type", "string"));
+
+	/** Reads one value of JSON. */
+	interface Reader<T> {
+
+		/**
+		 * The value, or the other one if it can't be read.
+		 * @param errors where to report that
+		 * @param field the name to report it by
+		 */
+		@Nullable T read(FieldErrors errors, String field, @Nullable Object given, @Nullable T otherwise);
+
+	}
+
+	/** A value that only its field can read, because it depends on others. */
+	static <T> FieldType<T> dependent(Map<String, Object> schema, Function<T, Object> writer) {
+		return new FieldType<>(schema, (errors, field, given, otherwise) -> otherwise, writer, (value) -> true);
+	}
+
+	/** Text that the system prints; there is no point in guessing another. */
+	static <T> FieldType<T> text(Function<String, T> parse, String valid) {
+		return text((errors, field, given, otherwise) -> errors.text(field, given, parse, valid, null, otherwise));
+	}
+
+	/**
+	 * A name that people choose, so that an error can suggest the nearest valid one.
+	 * @param joint replaces characters that are not allowed
+	 */
+	static <T> FieldType<T> name(Function<String, T> parse, String valid, String joint) {
+		return text((errors, field, given, otherwise) -> errors.text(field, given, parse, valid, joint, otherwise));
+	}
+
+	private static <T> FieldType<T> text(Reader<T> reader) {
+		return new FieldType<>(Map.of("type", "string"), reader, Object::toString, (value) -> true);
+	}
+
+	/** A whole number from 1 up to that. */
+	static FieldType<Integer> number(Measure measure, int most) {
+		return new FieldType<>(Map.of("type", "integer", "format", "int32", "minimum", 1, "maximum", most),
+				(errors, field, given, otherwise) -> errors.number(field, given, measure, most, otherwise),
+				(value) -> value, (value) -> value >= 1 && value <= most);
+	}
+
+	/**
+	 * Some texts, also as one that has them all.
+	 * @param placeholder keeps the place of an entry that can't be read
+	 * @param title begins the message about a list that is too long
+	 * @param noun its entries
+	 */
+	static <T> FieldType<List<T>> list(Function<String, T> parse, String valid, T placeholder, String title,
+			String noun, int fewest, int most) {
+		return new FieldType<>(STRINGS, (errors, field, given, otherwise) -> {
+			Object list = (given instanceof String text) ? Typed.list(text) : given;
+			if (!(list instanceof List<?> entries) || entries.size() < fewest || entries.size() > most) {
+				errors.add(field, title + " must be a list of " + fewest + " to " + most,
+						(list instanceof List<?> all && !all.isEmpty()) ? "up to " + most + " " + noun : valid);
+				return otherwise;
+			}
+			List<T> values = new ArrayList<>();
+			for (int index = 0; index < entries.size(); index++) {
+				T value = errors.text(field + "[" + index + "]", entries.get(index), parse, valid, null, placeholder);
+				values.add((value != null) ? value : placeholder);
+			}
+			return List.copyOf(values);
+		}, (values) -> values.stream().map(Object::toString).toList(), (values) -> values.size() >= fewest);
+	}
+
+}

@@ -1,0 +1,79 @@
+package dev.pghaadvisor.plan.inventory;
+
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+
+import dev.pghaadvisor.plan.network.HostName;
+import dev.pghaadvisor.plan.network.InterfaceName;
+import dev.pghaadvisor.plan.network.Ipv4Address;
+import dev.pghaadvisor.plan.network.SiteName;
+import dev.pghaadvisor.plan.network.SshAddress;
+import dev.pghaadvisor.plan.shape.HostSlot;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A host as the user names it; its roles follow from its place in the list.
+ *
+ * @param values by {@linkplain InventoryFields#ofHost() field}
+ */
+public record HostEntry(Map<InventoryField<?>, Object> values) {
+
+	public HostEntry {
+		values = Map.copyOf(values);
+	}
+
+	static HostEntry example(HostSlot slot) {
+		Map<InventoryField<?>, Object> values = new HashMap<>();
+		values.put(InventoryFields.HOST_NAME, slot.name());
+		values.put(InventoryFields.HOST_ADDRESS, slot.address());
+		if (slot.site() != null) {
+			values.put(InventoryFields.HOST_SITE, slot.site());
+		}
+		return new HostEntry(values);
+	}
+
+	/**
+	 * Whether any of these hosts exists somewhere, so that examples beside it are wrong.
+	 */
+	static boolean anyReal(List<HostEntry> hosts) {
+		return hosts.stream().anyMatch((host) -> !InventoryFields.EXAMPLE_NETWORK.contains(host.address()));
+	}
+
+	/** What was entered in a field; null if nothing. */
+	public <T> @Nullable T find(InventoryField<T> field) {
+		return field.in(this.values);
+	}
+
+	/** Its short name. */
+	public HostName name() {
+		return Objects.requireNonNull(find(InventoryFields.HOST_NAME));
+	}
+
+	/** The address where the other hosts reach it. */
+	public Ipv4Address address() {
+		return Objects.requireNonNull(find(InventoryFields.HOST_ADDRESS));
+	}
+
+	/** The interface that carries the virtual IP there; null if as on the other hosts. */
+	public @Nullable InterfaceName networkInterface() {
+		return find(InventoryFields.HOST_INTERFACE);
+	}
+
+	/** The place where it is; null unless hosts are spread over sites. */
+	public @Nullable SiteName site() {
+		return find(InventoryFields.HOST_SITE);
+	}
+
+	/** Where ssh reaches it; null if at its address. */
+	public @Nullable SshAddress sshAddress() {
+		return find(InventoryFields.HOST_SSH_ADDRESS);
+	}
+
+	/** The JSON that it is read from. */
+	public Map<String, Object> toMap() {
+		return InventoryField.toMap(InventoryFields.ofHost(), this.values);
+	}
+
+}

@@ -1,0 +1,82 @@
+package dev.pghaadvisor.plan.inventory;
+
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+
+import dev.pghaadvisor.plan.network.Cidr;
+import dev.pghaadvisor.plan.network.Ipv4Address;
+import dev.pghaadvisor.plan.network.Vip;
+import dev.pghaadvisor.questionnaire.Shown;
+import dev.pghaadvisor.questionnaire.Typed;
+import dev.pghaadvisor.yaml.PlainText;
+import org.jspecify.annotations.Nullable;
+
+/** Works out subnets, best from hosts whose addresses are given with a prefix. */
+final class HostSubnets {
+
+	private static final int USUAL_PREFIX = 24;
+
+	private final Map<Ipv4Address, Cidr> known = new HashMap<>();
+
+	/**
+	 * Reads a host's address and keeps its subnet.
+	 * @throws IllegalArgumentException if a host can't have it
+	 */
+	Ipv4Address host(String text) {
+		String[] parts = Typed.network(text).split("/", 2);
+		Ipv4Address address = new Ipv4Address(parts[0]);
+		if (!address.isUsable()) {
+			throw new IllegalArgumentException(Shown.of(text) + " can't be a host address");
+		}
+		// Clouds give hosts addresses with the prefix 32, which says nothing about
+		// subnets.
+		if (parts.length > 1 && !parts[1].equals("32")) {
+			this.known.put(address, Vip.parse(address + "/" + parts[1]).subnet());
+		}
+		return address;
+	}
+
+	/**
+	 * Reads a virtual IP; one without a prefix has that of the hosts beside it.
+	 * @throws IllegalArgumentException if it is none, or no host tells its prefix
+	 */
+	Vip vip(String text) {
+		if (text.contains("/") || this.known.isEmpty()) {
+			return Vip.parse(text);
+		}
+		Ipv4Address address = new Ipv4Address(Typed.network(text));
+		return this.known.values()
+			.stream()
+			.filter((subnet) -> subnet.contains(address))
+			.findFirst()
+			.map((subnet) -> new Vip(address, subnet.prefix()))
+			.orElseGet(() -> Vip.parse(text));
+	}
+
+	/**
+	 * What an address that lacks its prefix probably means. It stays an error, but hosts
+	 * elsewhere are named in the same round. The example stands for anything else.
+	 */
+	Vip probableVip(@Nullable Object refused) {
+		try {
+			return Vip.parse(PlainText.of(String.valueOf(refused)) + "/" + USUAL_PREFIX);
+		}
+		catch (IllegalArgumentException ex) {
+			return InventoryFields.EXAMPLE_VIP;
+		}
+	}
+
+	/**
+	 * The subnets of these hosts, by the prefix of their own address or of the virtual
+	 * IP; 24 is the usual one.
+	 */
+	List<Cidr> of(List<Ipv4Address> hosts, @Nullable Vip vip) {
+		return Cidr.widest(hosts.stream().map((address) -> {
+			Cidr subnet = (vip != null && vip.subnet().contains(address)) ? vip.subnet()
+					: Cidr.of(address, USUAL_PREFIX);
+			return this.known.getOrDefault(address, subnet);
+		}).toList());
+	}
+
+}

@@ -1,0 +1,75 @@
+package dev.pghaadvisor.plan.inventory;
+
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Map;
+
+import dev.pghaadvisor.plan.shape.HostSlot;
+import dev.pghaadvisor.plan.shape.Role;
+import org.jspecify.annotations.Nullable;
+
+/** Reads the list of hosts, each in the place that its roles follow from. */
+final class HostsReader {
+
+	/** An answer may come back as a question, roles and all, as long as they are true. */
+	static final String ROLES = "roles";
+
+	static final FieldType<List<HostEntry>> TYPE = FieldType.dependent(
+			Map.of("type", "array", "items", Map.of("$ref", "#/components/schemas/Host")),
+			(hosts) -> hosts.stream().map(HostEntry::toMap).toList());
+
+	private HostsReader() {
+	}
+
+	static List<HostEntry> examples(InventoryReader reader) {
+		return reader.shape().slots().stream().map(HostEntry::example).toList();
+	}
+
+	static List<HostEntry> read(InventoryReader reader, InventoryField<List<HostEntry>> field) {
+		List<HostSlot> slots = reader.shape().slots();
+		if (!reader.isGiven(field)) {
+			return examples(reader);
+		}
+		String valid = slots.size() + " hosts in the order "
+				+ String.join(", ", slots.stream().map((slot) -> slot.name().value()).toList());
+		if (!(reader.given(field) instanceof List<?> given)) {
+			reader.errors().add(field.id(), "The hosts must be a list", valid);
+			return List.of();
+		}
+		if (given.size() != slots.size()) {
+			reader.errors().add(field.id(), wrongNumber(reader, given.size()), valid);
+		}
+		List<HostEntry> hosts = new ArrayList<>();
+		for (int index = 0; index < Math.min(given.size(), slots.size()); index++) {
+			hosts.add(read(reader, index, given.get(index), slots.get(index)));
+		}
+		return hosts;
+	}
+
+	private static String wrongNumber(InventoryReader reader, int given) {
+		String numbers = reader.shape().slots().size() + " hosts, not " + given;
+		if (reader.isBuilt()) {
+			return "The running cluster has " + numbers + ". For a new cluster, leave out design, size and entry";
+		}
+		return "Your answers need " + numbers + ((given < 3) ? ": two can't agree on a leader" : "");
+	}
+
+	private static HostEntry read(InventoryReader reader, int index, @Nullable Object given, HostSlot slot) {
+		String field = "hosts[" + index + "]";
+		if (!(given instanceof Map<?, ?> host)) {
+			reader.errors().add(field, "A host must be an object with a name and an address", "name, address");
+			return HostEntry.example(slot);
+		}
+		if (host.containsKey(ROLES)) {
+			List<String> roles = Arrays.stream(Role.values()).filter(slot.roles()::contains).map(Role::id).toList();
+			if (!roles.equals(host.get(ROLES))) {
+				reader.errors()
+					.add(field + "." + ROLES, "Roles follow from the design and the order of the hosts",
+							roles.toString());
+			}
+		}
+		return reader.readHost(index, host, slot);
+	}
+
+}

@@ -1,0 +1,175 @@
+package dev.pghaadvisor.plan.inventory;
+
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+
+import dev.pghaadvisor.plan.network.Cidr;
+import dev.pghaadvisor.plan.network.DomainName;
+import dev.pghaadvisor.plan.network.InterfaceName;
+import dev.pghaadvisor.plan.network.Vip;
+import dev.pghaadvisor.plan.shape.Shape;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Names, addresses and sizes, which only the user knows.
+ *
+ * @param values by {@linkplain InventoryFields#ofCluster() field}
+ */
+public record Inventory(Map<InventoryField<?>, Object> values) {
+
+	/** The name of a cluster until the user gives it one. */
+	public static final ClusterName EXAMPLE_NAME = new ClusterName("main");
+
+	/** The id in every tutorial, so the likeliest to be taken in the segment already. */
+	private static final int COPIED_EVERYWHERE = 51;
+
+	/**
+	 * @throws IllegalArgumentException if a number is out of its range or a list is empty
+	 */
+	public Inventory {
+		values = Map.copyOf(values);
+		for (InventoryField<?> field : values.keySet()) {
+			field.check(values);
+		}
+	}
+
+	/** Values that work together, in the network set aside for examples (RFC 5737). */
+	public static Inventory example(Shape shape) {
+		return parse(shape, Map.of());
+	}
+
+	/**
+	 * Reads the JSON of the API; a field that is left out keeps its example value.
+	 * @param shape says how many hosts there have to be
+	 * @param json maps, lists, strings, numbers as a JSON reader makes them
+	 * @throws InvalidInventoryException with every error, if there is any
+	 */
+	public static Inventory parse(Shape shape, Map<String, ?> json) {
+		return InventoryReader.read(shape, json);
+	}
+
+	/** The VRRP id to use unless the user gives one: from the address's last part. */
+	static int routerIdFor(Vip vip) {
+		int octet = vip.address().lastOctet();
+		return (octet == 0 || octet == COPIED_EVERYWHERE) ? octet + 1 : octet;
+	}
+
+	/**
+	 * What was entered in a field.
+	 * @throws NullPointerException if inventories of this shape don't have it
+	 */
+	public <T> T get(InventoryField<T> field) {
+		return Objects.requireNonNull(field.in(this.values), field::id);
+	}
+
+	public ClusterName cluster() {
+		return get(InventoryFields.CLUSTER);
+	}
+
+	/** The virtual IP with the prefix of its subnet. */
+	public Vip vip() {
+		return get(InventoryFields.VIP);
+	}
+
+	/** The interface that carries it on every host that names none of its own. */
+	public InterfaceName networkInterface() {
+		return get(InventoryFields.INTERFACE);
+	}
+
+	/** VRRP's id, 1 to 255, unique in the network segment. */
+	public int virtualRouterId() {
+		return get(InventoryFields.VIRTUAL_ROUTER_ID);
+	}
+
+	/** Networks from which applications connect. */
+	public List<Cidr> applicationCidrs() {
+		return get(InventoryFields.APPLICATION_CIDRS);
+	}
+
+	/** The application's database. */
+	public SqlName database() {
+		return get(InventoryFields.DATABASE);
+	}
+
+	/** The role that the application logs in as. */
+	public SqlName applicationUser() {
+		return get(InventoryFields.APPLICATION_USER);
+	}
+
+	/** Roles beside it, and with them further databases. */
+	public List<DatabaseRole> databaseRoles() {
+		return get(InventoryFields.DATABASE_ROLES);
+	}
+
+	/** The hosts in the order of {@link Shape#slots()}. */
+	public List<HostEntry> hosts() {
+		return get(InventoryFields.HOSTS);
+	}
+
+	/** RAM per database host in GiB. */
+	public int databaseMemoryGb() {
+		return get(InventoryFields.DATABASE_MEMORY_GB);
+	}
+
+	/** Cores per database host. */
+	public int databaseCores() {
+		return get(InventoryFields.DATABASE_CORES);
+	}
+
+	/** Disk space for WAL on each database host in GiB. */
+	public int walDiskGb() {
+		return get(InventoryFields.WAL_DISK_GB);
+	}
+
+	/** Bandwidth between the database hosts in Mbit/s. */
+	public int databaseLinkMbit() {
+		return get(InventoryFields.DATABASE_LINK_MBIT);
+	}
+
+	/** Probes of the load balancer in front; null if there is none. */
+	public @Nullable Probes probes() {
+		return this.values.containsKey(InventoryFields.PROBE_THRESHOLD)
+				? new Probes(get(InventoryFields.PROBE_INTERVAL_SECONDS), get(InventoryFields.PROBE_THRESHOLD),
+						get(InventoryFields.BALANCER_CIDRS))
+				: null;
+	}
+
+	/** DNS names of the cluster; certificates are valid for them. */
+	public List<DomainName> names() {
+		return get(InventoryFields.NAMES);
+	}
+
+	/** Whether no host has been entered yet, so that the files fit none. */
+	public boolean isExample() {
+		return !HostEntry.anyReal(hosts());
+	}
+
+	/**
+	 * The JSON that {@link #parse} reads. Real hosts without a virtual IP get no example
+	 * of one.
+	 */
+	public Map<String, Object> toMap() {
+		Map<String, Object> map = InventoryField.toMap(InventoryFields.ofCluster(), this.values);
+		if (vip().equals(InventoryFields.EXAMPLE_VIP) && !isExample()) {
+			map.remove(InventoryFields.VIP.id());
+		}
+		return map;
+	}
+
+	/**
+	 * Replaces every name and address by its example and leaves out further roles, so
+	 * that the rest can be shown to people who should not see them.
+	 */
+	public Inventory withExampleAddresses(Shape shape) {
+		Map<InventoryField<?>, Object> shared = new HashMap<>(example(shape).values);
+		this.values.forEach((field, value) -> {
+			if (field.isHarmless()) {
+				shared.put(field, value);
+			}
+		});
+		return new Inventory(shared);
+	}
+
+}

@@ -1,0 +1,222 @@
+package dev.pghaadvisor.plan.inventory;
+
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.IntStream;
+
+import dev.pghaadvisor.plan.network.Cidr;
+import dev.pghaadvisor.plan.network.Ipv4Address;
+import dev.pghaadvisor.plan.network.SiteName;
+import dev.pghaadvisor.plan.network.SshAddress;
+import dev.pghaadvisor.plan.network.Vip;
+import dev.pghaadvisor.plan.shape.ClientAccess;
+import dev.pghaadvisor.plan.shape.Placement;
+import dev.pghaadvisor.plan.shape.Role;
+import dev.pghaadvisor.plan.shape.Shape;
+import dev.pghaadvisor.questionnaire.InputError;
+
+/** Compares the parts of an inventory with each other, skipping those already refused. */
+final class InventoryChecks {
+
+	private final Shape shape;
+
+	private final HostSubnets subnets;
+
+	private final List<InputError> errors;
+
+	private final Set<String> refused = new HashSet<>();
+
+	InventoryChecks(Shape shape, HostSubnets subnets, List<InputError> errors) {
+		this.shape = shape;
+		this.subnets = subnets;
+		this.errors = errors;
+		errors.forEach((error) -> this.refused.add(error.field()));
+	}
+
+	void check(Inventory inventory) {
+		Vip vip = inventory.vip();
+		List<HostEntry> hosts = inventory.hosts();
+		checkExamples(vip, hosts);
+		checkCidrs("applicationCidrs", inventory.applicationCidrs());
+		Probes probes = inventory.probes();
+		checkCidrs("balancerCidrs", (probes != null) ? probes.networks() : List.of());
+		checkTwins(hosts);
+		checkSsh(hosts);
+		if (this.shape.placement() == Placement.THREE_SITES) {
+			checkSites(hosts, Role.POSTGRESQL, "a copy of the data");
+			checkSites(hosts, Role.ETCD, "an etcd member");
+		}
+		boolean known = sound("vip") || !vip.equals(InventoryFields.EXAMPLE_VIP);
+		if (this.shape.entry() == ClientAccess.KEEPALIVED && known) {
+			checkVip(vip, hosts);
+		}
+	}
+
+	/** Beside a real host an example address is one that was forgotten. */
+	private void checkExamples(Vip vip, List<HostEntry> hosts) {
+		if (!HostEntry.anyReal(hosts)) {
+			return;
+		}
+		for (int index = 0; index < hosts.size(); index++) {
+			String field = "hosts[" + index + "].address";
+			if (sound(field) && hosts.get(index).address().equals(this.shape.slots().get(index).address())) {
+				refuse(field, hosts.get(index).address() + " is an example address", "this host's own address");
+			}
+		}
+		if (this.shape.entry() == ClientAccess.KEEPALIVED && sound("vip") && vip.equals(InventoryFields.EXAMPLE_VIP)) {
+			List<Ipv4Address> holders = holders(hosts);
+			refuse("vip", vip + " is an example address",
+					"an unused address in "
+							+ (holders.isEmpty() ? "the hosts' subnet" : this.subnets.of(holders, null).get(0))
+							+ ", with its prefix");
+		}
+	}
+
+	/** nftables refuses a set whose intervals overlap. */
+	private void checkCidrs(String list, List<Cidr> cidrs) {
+		for (int later = 1; later < cidrs.size(); later++) {
+			for (int earlier = 0; earlier < later; earlier++) {
+				String field = list + "[" + later + "]";
+				String other = list + "[" + earlier + "]";
+				if (sound(field) && sound(other) && cidrs.get(later).overlaps(cidrs.get(earlier))) {
+					error(field, cidrs.get(later) + " overlaps " + cidrs.get(earlier), "subnets that don't overlap");
+					break;
+				}
+			}
+		}
+	}
+
+	private void checkTwins(List<HostEntry> hosts) {
+		Map<String, String> names = new HashMap<>();
+		Map<String, String> slots = new HashMap<>();
+		Map<Ipv4Address, String> addresses = new HashMap<>();
+		for (int index = 0; index < hosts.size(); index++) {
+			HostEntry host = hosts.get(index);
+			String name = "hosts[" + index + "].name";
+			String address = "hosts[" + index + "].address";
+			if (sound(name)) {
+				String twin = names.putIfAbsent(host.name().value(), name);
+				String sharer = slots.putIfAbsent(host.name().slot(), name);
+				if (twin != null) {
+					error(name, host.name() + " is already used in " + twin, "a unique name");
+				}
+				else if (sharer != null) {
+					error(name, host.name() + " would share a replication slot with " + sharer,
+							"a name that differs in more than hyphens, underscores and dots");
+				}
+			}
+			if (sound(address)) {
+				String twin = addresses.putIfAbsent(host.address(), address);
+				if (twin != null) {
+					error(address, host.address() + " is already used in " + twin, "a unique address");
+				}
+			}
+		}
+	}
+
+	/** Otherwise one host would get the files of another. */
+	private void checkSsh(List<HostEntry> hosts) {
+		Map<String, String> reached = new HashMap<>();
+		for (int index = 0; index < hosts.size(); index++) {
+			if (hosts.get(index).sshAddress() == null && sound("hosts[" + index + "].sshAddress")) {
+				reached.put(hosts.get(index).address().value(), "hosts[" + index + "].address");
+			}
+		}
+		for (int index = 0; index < hosts.size(); index++) {
+			String field = "hosts[" + index + "].sshAddress";
+			SshAddress ssh = hosts.get(index).sshAddress();
+			if (ssh != null && sound(field)) {
+				String twin = reached.putIfAbsent(ssh.value().toLowerCase(Locale.ROOT), field);
+				if (twin != null) {
+					error(field, ssh + " is already used in " + twin, "a unique address");
+				}
+			}
+		}
+	}
+
+	/** One of each in every site: of two in one, a lost site takes both. */
+	private void checkSites(List<HostEntry> hosts, Role role, String what) {
+		Map<SiteName, String> taken = new HashMap<>();
+		for (int index = 0; index < hosts.size(); index++) {
+			String field = "hosts[" + index + "].site";
+			SiteName site = hosts.get(index).site();
+			if (site != null && sound(field) && this.shape.slots().get(index).roles().contains(role)) {
+				String twin = taken.putIfAbsent(site, "hosts[" + index + "].name");
+				if (twin != null) {
+					this.refused.add(field);
+					error(field, site + " already has " + what + " on " + twin,
+							"another site, so that each of the three has one");
+				}
+			}
+		}
+	}
+
+	private void checkVip(Vip vip, List<HostEntry> hosts) {
+		List<Ipv4Address> holders = holders(hosts);
+		boolean elsewhere = !holders.isEmpty() && holders.stream().noneMatch(vip.subnet()::contains);
+		if (elsewhere && sound("vip")) {
+			error("vip", vip + " is outside the subnet of the hosts that share it",
+					"an address in their subnet with its prefix. Separate client networks aren't supported yet: enter the hosts' addresses in the clients' network, or let drivers or a load balancer find the leader");
+		}
+		Cidr subnet = elsewhere ? commonest(holders, vip.prefix()) : vip.subnet();
+		String whose = elsewhere ? "the subnet of the other hosts" : "the subnet of the virtual IP";
+		for (int index = 0; index < hosts.size(); index++) {
+			String field = "hosts[" + index + "].address";
+			Ipv4Address address = hosts.get(index).address();
+			if (!sound(field)) {
+				continue;
+			}
+			if (address.equals(vip.address())) {
+				error("vip", vip.address() + " is already used in " + field, "a free address");
+			}
+			else if (subnet.isEdge(address)) {
+				error(field, address + " is the network or broadcast address of " + subnet,
+						"a host address in " + subnet);
+			}
+			else if (mayHoldVip(index) && !subnet.contains(address)) {
+				error(field, address + " is outside " + subnet + ", " + whose, "an address in " + subnet);
+			}
+		}
+	}
+
+	/** The addresses of the hosts that may hold the virtual IP, without refused ones. */
+	private List<Ipv4Address> holders(List<HostEntry> hosts) {
+		return IntStream.range(0, hosts.size())
+			.filter((index) -> sound("hosts[" + index + "].address") && mayHoldVip(index))
+			.mapToObj((index) -> hosts.get(index).address())
+			.toList();
+	}
+
+	/** The subnet that most of them are in; the first of several. */
+	private static Cidr commonest(List<Ipv4Address> addresses, int prefix) {
+		List<Cidr> subnets = addresses.stream().map((address) -> Cidr.of(address, prefix)).toList();
+		return subnets.stream()
+			.reduce((one, other) -> (Collections.frequency(subnets, other) > Collections.frequency(subnets, one))
+					? other : one)
+			.orElseThrow();
+	}
+
+	private boolean mayHoldVip(int index) {
+		return this.shape.slots().get(index).roles().contains(Role.KEEPALIVED);
+	}
+
+	private void refuse(String field, String message, String valid) {
+		this.refused.add(field);
+		error(field, message, valid);
+	}
+
+	/** Whether neither the field nor the host that it belongs to was refused. */
+	private boolean sound(String field) {
+		return !this.refused.contains(field) && !this.refused.contains(field.replaceFirst("[.].*", ""));
+	}
+
+	private void error(String field, String message, String valid) {
+		this.errors.add(new InputError(field, message, List.of(valid)));
+	}
+
+}

@@ -1,0 +1,227 @@
+package dev.pghaadvisor.plan.inventory;
+
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.function.BiFunction;
+import java.util.function.BiPredicate;
+import java.util.function.Function;
+import java.util.function.Predicate;
+
+import dev.pghaadvisor.plan.shape.Role;
+import dev.pghaadvisor.rules.Settings;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A field of the inventory. The form, the API's description, answers.yaml and the reader
+ * all follow from its declaration in {@link InventoryFields}.
+ *
+ * @param <T> its value
+ */
+public final class InventoryField<T> {
+
+	/** Parts of the form. */
+	public enum Group {
+
+		CLUSTER, NETWORK, HOSTS, SIZES
+
+	}
+
+	private final String id;
+
+	private final FieldType<T> type;
+
+	private final Function<InventoryReader, @Nullable T> byDefault;
+
+	private BiFunction<InventoryReader, InventoryField<T>, @Nullable T> reading = InventoryReader::read;
+
+	private Predicate<InventoryReader> existing = (reader) -> true;
+
+	private BiPredicate<Settings, Set<Role>> asked = (settings, roles) -> true;
+
+	private Group group = Group.HOSTS;
+
+	private String label = "";
+
+	private BiFunction<Inventory, Settings, String> hint = (inventory, settings) -> "";
+
+	private String description = "";
+
+	private @Nullable Object sample;
+
+	private boolean derived;
+
+	private boolean lines;
+
+	private boolean harmless;
+
+	InventoryField(String id, FieldType<T> type, Function<InventoryReader, @Nullable T> byDefault) {
+		this.id = id;
+		this.type = type;
+		this.byDefault = byDefault;
+	}
+
+	/** Puts it into the form. */
+	InventoryField<T> in(Group part, String name, String help) {
+		return in(part, name, (inventory, settings) -> help);
+	}
+
+	InventoryField<T> in(Group part, String name, BiFunction<Inventory, Settings, String> help) {
+		this.group = part;
+		this.label = name;
+		this.hint = help;
+		return this;
+	}
+
+	/** Describes it in the API. */
+	InventoryField<T> described(String text) {
+		this.description = text;
+		return this;
+	}
+
+	/** Describes it in the API by a sample, because an example inventory has none. */
+	InventoryField<T> described(String text, Object example) {
+		this.sample = example;
+		return described(text);
+	}
+
+	/** Reads it in another way than its type does alone. */
+	InventoryField<T> readBy(BiFunction<InventoryReader, InventoryField<T>, @Nullable T> way) {
+		this.reading = way;
+		return this;
+	}
+
+	/** Ignores it in inventories of other shapes. */
+	InventoryField<T> existsIf(Predicate<InventoryReader> condition) {
+		this.existing = condition;
+		return this;
+	}
+
+	/** Leaves it out of the form with other settings or without a role. */
+	InventoryField<T> askedIf(BiPredicate<Settings, Set<Role>> condition) {
+		this.asked = condition;
+		return this;
+	}
+
+	/** Left empty, it follows from other fields. */
+	InventoryField<T> derived() {
+		this.derived = true;
+		return this;
+	}
+
+	/** The form has a line for each entry. */
+	InventoryField<T> inLines() {
+		this.lines = true;
+		return this;
+	}
+
+	/** Tells nothing about a network, so it stays when a report hides the addresses. */
+	InventoryField<T> harmless() {
+		this.harmless = true;
+		return this;
+	}
+
+	/** Its name in JSON, forms and answers.yaml. */
+	public String id() {
+		return this.id;
+	}
+
+	public Group group() {
+		return this.group;
+	}
+
+	public String label() {
+		return this.label;
+	}
+
+	public String hint(Inventory inventory, Settings settings) {
+		return this.hint.apply(inventory, settings);
+	}
+
+	/**
+	 * Whether the form asks for it.
+	 * @param roles those of the host that it belongs to, or of all hosts
+	 */
+	public boolean isAsked(Settings settings, Set<Role> roles) {
+		return this.asked.test(settings, roles);
+	}
+
+	public boolean isDerived() {
+		return this.derived;
+	}
+
+	public boolean isInLines() {
+		return this.lines;
+	}
+
+	boolean isHarmless() {
+		return this.harmless;
+	}
+
+	FieldType<T> type() {
+		return this.type;
+	}
+
+	@Nullable T byDefault(InventoryReader reader) {
+		return this.byDefault.apply(reader);
+	}
+
+	@Nullable T read(InventoryReader reader) {
+		return this.existing.test(reader) ? this.reading.apply(reader, this) : null;
+	}
+
+	/**
+	 * Its schema in the API's description (OpenAPI).
+	 * @param example its value in an example inventory
+	 */
+	public Map<String, Object> schema(@Nullable Object example) {
+		Map<String, Object> schema = new LinkedHashMap<>(this.type.schema());
+		if (!this.description.isEmpty()) {
+			schema.put("description", this.description);
+		}
+		Object shown = (this.sample != null) ? this.sample : example;
+		if (shown != null) {
+			schema.put("example", shown);
+		}
+		return schema;
+	}
+
+	/** Its value among these; null if it has none. */
+	@SuppressWarnings("unchecked")
+	@Nullable T in(Map<InventoryField<?>, Object> values) {
+		return (T) values.get(this);
+	}
+
+	/**
+	 * Refuses a value that no inventory can have.
+	 * @throws IllegalArgumentException if it is out of range or empty
+	 */
+	void check(Map<InventoryField<?>, Object> values) {
+		T value = Objects.requireNonNull(in(values));
+		if (!this.type.valid().test(value)) {
+			throw new IllegalArgumentException(this.id + " can't be " + value);
+		}
+	}
+
+	/** Writes the fields that have a value as JSON. */
+	static Map<String, Object> toMap(List<InventoryField<?>> fields, Map<InventoryField<?>, Object> values) {
+		Map<String, Object> map = new LinkedHashMap<>();
+		fields.forEach((field) -> field.write(values, map));
+		return map;
+	}
+
+	private void write(Map<InventoryField<?>, Object> values, Map<String, Object> json) {
+		T value = in(values);
+		if (value != null && !(value instanceof List<?> list && list.isEmpty())) {
+			json.put(this.id, this.type.writer().apply(value));
+		}
+	}
+
+	@Override
+	public String toString() {
+		return this.id;
+	}
+
+}

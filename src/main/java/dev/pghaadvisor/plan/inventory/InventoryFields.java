@@ -1,0 +1,237 @@
+package dev.pghaadvisor.plan.inventory;
+
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Set;
+import java.util.function.BiPredicate;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+
+import dev.pghaadvisor.plan.inventory.InventoryField.Group;
+import dev.pghaadvisor.plan.network.Cidr;
+import dev.pghaadvisor.plan.network.DomainName;
+import dev.pghaadvisor.plan.network.HostName;
+import dev.pghaadvisor.plan.network.InterfaceName;
+import dev.pghaadvisor.plan.network.Ipv4Address;
+import dev.pghaadvisor.plan.network.SiteName;
+import dev.pghaadvisor.plan.network.SshAddress;
+import dev.pghaadvisor.plan.network.Transport;
+import dev.pghaadvisor.plan.network.Vip;
+import dev.pghaadvisor.plan.shape.Balancer;
+import dev.pghaadvisor.plan.shape.Role;
+import dev.pghaadvisor.rules.Settings;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The fields of the inventory, in the order of answers.yaml. To add one, declare it here
+ * and use it where it is needed, by {@link Inventory#get} or {@link HostEntry#find}.
+ */
+// NullAway refuses a reader that never returns null where one may return it.
+@SuppressWarnings("NullAway")
+public final class InventoryFields {
+
+	private static final List<InventoryField<?>> OF_CLUSTER = new ArrayList<>();
+
+	private static final List<InventoryField<?>> OF_HOST = new ArrayList<>();
+
+	/** Set aside for documentation (RFC 5737); all example hosts are in it. */
+	static final Cidr EXAMPLE_NETWORK = Cidr.parse("192.0.2.0/24");
+
+	static final Vip EXAMPLE_VIP = Vip.parse("192.0.2.100/24");
+
+	private static final BiPredicate<Settings, Set<Role>> KEEPALIVED = (settings, roles) -> roles
+		.contains(Role.KEEPALIVED);
+
+	private static final int MOST_CIDRS = 64;
+
+	public static final InventoryField<ClusterName> CLUSTER = ofCluster("cluster",
+			FieldType.name(ClusterName::new, ClusterName.VALID, "-"), Inventory.EXAMPLE_NAME)
+		.in(Group.CLUSTER, "Cluster name", "Also Patroni's scope and the name of the bundle's folder.");
+
+	public static final InventoryField<Vip> VIP = ofCluster("vip", FieldType.text(Vip::parse, Vip.VALID), EXAMPLE_VIP)
+		.in(Group.NETWORK, "Virtual IP", "A free address with prefix, in the subnet of the hosts that share it.")
+		.askedIf(KEEPALIVED)
+		.readBy(InventoryReader::readVip);
+
+	public static final InventoryField<InterfaceName> INTERFACE = ofCluster("interface",
+			FieldType.text(InterfaceName::parse, InterfaceName.VALID), new InterfaceName("eth0"))
+		.in(Group.NETWORK, "Network interface", "As shown by ip -br link on the hosts.")
+		.askedIf(KEEPALIVED);
+
+	public static final InventoryField<Integer> VIRTUAL_ROUTER_ID = computed("virtualRouterId",
+			FieldType.number(Measure.COUNT, 255), (reader) -> Inventory.routerIdFor(reader.get(VIP)))
+		.in(Group.NETWORK, "Virtual router ID",
+				"1 to 255, unused in this network segment, by default the last part of the virtual IP.")
+		.askedIf(KEEPALIVED)
+		.derived();
+
+	public static final InventoryField<List<Cidr>> APPLICATION_CIDRS = ofCluster("applicationCidrs",
+			cidrs("The application subnets", 1), List.of(EXAMPLE_NETWORK))
+		.in(Group.NETWORK, "Application subnets",
+				"Comma-separated subnets that can connect, by default the hosts' own.")
+		.described("Subnets that can connect, by default the hosts' own")
+		.derived()
+		.readBy(InventoryReader::readApplicationCidrs);
+
+	public static final InventoryField<SqlName> DATABASE = ofCluster("database",
+			FieldType.name(SqlName::new, SqlName.VALID, "_"), new SqlName("app"))
+		.in(Group.CLUSTER, "Database", "Created at the first start.");
+
+	public static final InventoryField<SqlName> APPLICATION_USER = ofCluster("applicationUser",
+			FieldType.name(SqlName::new, SqlName.VALID, "_"), new SqlName("app"))
+		.in(Group.CLUSTER, "Application user", "Owns this database. prepare.sh generates the password.");
+
+	public static final InventoryField<List<DatabaseRole>> DATABASE_ROLES = ofCluster(DatabaseRolesReader.FIELD,
+			DatabaseRolesReader.TYPE, List.of())
+		.in(Group.CLUSTER, "More database roles", (inventory,
+				settings) -> "One role per line: name, databases, then optional subnets. Roles can only read unless you add =write. "
+						+ "With =owner, the database is created. Examples: analyst " + inventory.database()
+						+ " 192.0.2.0/25 or billing billing=owner")
+		.described(
+				"More database roles, one per line: a name, its databases (add =write or =owner for more than read access), "
+						+ "and optional subnets. A database is created if a role owns it.",
+				List.of("billing billing=owner", "analyst app billing 192.0.2.0/25"))
+		.inLines()
+		.readBy(InventoryReader::readDatabaseRoles);
+
+	public static final InventoryField<List<HostEntry>> HOSTS = computed("hosts", HostsReader.TYPE,
+			HostsReader::examples)
+		.described("All hosts or none. Their number helps to choose the size.")
+		.askedIf((settings, roles) -> false)
+		.readBy(HostsReader::read);
+
+	public static final InventoryField<Integer> DATABASE_MEMORY_GB = ofCluster("databaseMemoryGb",
+			FieldType.number(Measure.GIB, 4096), 12)
+		.in(Group.SIZES, "Database host RAM", "In GiB, for PostgreSQL's settings.")
+		.harmless();
+
+	public static final InventoryField<Integer> DATABASE_CORES = ofCluster("databaseCores",
+			FieldType.number(Measure.CORES, 512), 4)
+		.in(Group.SIZES, "Database host cores", "For PostgreSQL's settings.")
+		.harmless();
+
+	public static final InventoryField<Integer> WAL_DISK_GB = ofCluster("walDiskGb",
+			FieldType.number(Measure.GIB, 65536), 50)
+		.in(Group.SIZES, "WAL disk space", "In GiB on each database host.")
+		.harmless();
+
+	public static final InventoryField<Integer> DATABASE_LINK_MBIT = ofCluster("databaseLinkMbit",
+			FieldType.number(Measure.MBIT, 400_000), 1000)
+		.in(Group.SIZES, "Database network", "In Mbit/s between the database hosts. New replicas copy at half of it.")
+		.described("Network between the database hosts in Mbit/s")
+		.harmless();
+
+	public static final InventoryField<Integer> PROBE_INTERVAL_SECONDS = ofCluster("probeIntervalSeconds",
+			FieldType.number(Measure.SECONDS, Probes.LONGEST_INTERVAL), Probes.USUAL.intervalSeconds())
+		.in(Group.NETWORK, "Probe interval", "1 to 300 s, as set on the load balancer.")
+		.described("Only with a load balancer")
+		.existsIf(InventoryReader::isBalanced)
+		.harmless();
+
+	public static final InventoryField<Integer> PROBE_THRESHOLD = ofCluster("probeThreshold",
+			FieldType.number(Measure.COUNT, Probes.MOST_IN_A_ROW), Probes.USUAL.threshold())
+		.in(Group.NETWORK, "Probe threshold", "1 to 10 successive probes, as set on the load balancer.")
+		.described("Only with a load balancer")
+		.existsIf(InventoryReader::isBalanced)
+		.harmless();
+
+	public static final InventoryField<List<Cidr>> BALANCER_CIDRS = ofCluster("balancerCidrs",
+			cidrs("The load balancer subnets", 0), Probes.USUAL.networks())
+		.in(Group.NETWORK, "Load balancer subnets",
+				(inventory, settings) -> whereBalancersAre(settings.value(Balancer.CHOICE).orElse(Balancer.OTHER)))
+		.described(
+				"Only with a load balancer: the subnets that can probe the hosts, by default the application subnets. AWS: the load balancer's subnets. "
+						+ "Azure (168.63.129.16/32) and Google Cloud (35.191.0.0/16, 130.211.0.0/22): leave this out, they are known. "
+						+ "Others: the load balancer's addresses.",
+				List.of("192.0.2.40/32"))
+		.existsIf(InventoryReader::isBalanced);
+
+	public static final InventoryField<List<DomainName>> NAMES = ofCluster("names",
+			FieldType.list(DomainName::parse, DomainName.VALID, new DomainName("db.example.org"), "The DNS names",
+					"names", 0, 16),
+			List.of())
+		.in(Group.NETWORK, "DNS names",
+				"Comma-separated names that applications connect to, such as db.example.org. "
+						+ "The certificates include them and all addresses.")
+		.described("DNS names that applications connect to. The certificates include them.", List.of("db.example.org"))
+		.askedIf((settings, roles) -> settings.value(Transport.CHOICE) == Transport.TLS)
+		.readBy(InventoryReader::readDistinct);
+
+	public static final InventoryField<HostName> HOST_NAME = ofHost("name",
+			FieldType.name(HostName::parse, HostName.VALID, "-"))
+		.in(Group.HOSTS, "Name", "");
+
+	public static final InventoryField<Ipv4Address> HOST_ADDRESS = ofHost("address",
+			FieldType.text(Ipv4Address::new, Ipv4Address.VALID))
+		.in(Group.HOSTS, "Address", "")
+		.readBy(InventoryReader::readHostAddress);
+
+	public static final InventoryField<SshAddress> HOST_SSH_ADDRESS = ofHost("sshAddress",
+			FieldType.text(SshAddress::parse, SshAddress.VALID))
+		.in(Group.HOSTS, "SSH address", "Only if SSH uses a different one.")
+		.described("Only if SSH and Ansible use a different address or name", "198.51.100.11")
+		.derived();
+
+	public static final InventoryField<InterfaceName> HOST_INTERFACE = ofHost("interface",
+			FieldType.text(InterfaceName::parse, InterfaceName.VALID))
+		.in(Group.HOSTS, "Interface", "Only if it differs from the other hosts.")
+		.described("Only if it differs from the other hosts", "ens3")
+		.askedIf(KEEPALIVED)
+		.derived();
+
+	public static final InventoryField<SiteName> HOST_SITE = ofHost("site",
+			FieldType.name(SiteName::new, SiteName.VALID, "-"))
+		.in(Group.HOSTS, "Site", "Your name for the host's location.")
+		.described("Only for clusters in three sites")
+		.existsIf((reader) -> reader.hasExample(InventoryFields.HOST_SITE));
+
+	private InventoryFields() {
+	}
+
+	/** Everything that the whole cluster has once, the list of hosts among it. */
+	public static List<InventoryField<?>> ofCluster() {
+		return Collections.unmodifiableList(OF_CLUSTER);
+	}
+
+	/** Everything that each host has. */
+	public static List<InventoryField<?>> ofHost() {
+		return Collections.unmodifiableList(OF_HOST);
+	}
+
+	private static <T> InventoryField<T> ofCluster(String id, FieldType<T> type, T example) {
+		return computed(id, type, (reader) -> example);
+	}
+
+	private static <T> InventoryField<T> computed(String id, FieldType<T> type,
+			Function<InventoryReader, @Nullable T> byDefault) {
+		InventoryField<T> field = new InventoryField<>(id, type, byDefault);
+		OF_CLUSTER.add(field);
+		return field;
+	}
+
+	/** Its example depends on the host's place. */
+	private static <T> InventoryField<T> ofHost(String id, FieldType<T> type) {
+		InventoryField<T> field = new InventoryField<>(id, type, (reader) -> null);
+		OF_HOST.add(field);
+		return field;
+	}
+
+	private static FieldType<List<Cidr>> cidrs(String title, int fewest) {
+		return FieldType.list(Cidr::parse, Cidr.VALID, EXAMPLE_NETWORK, title, "networks", fewest, MOST_CIDRS);
+	}
+
+	/** What to write, by what the provider documents (sources of its rule). */
+	private static String whereBalancersAre(Balancer balancer) {
+		if (balancer == Balancer.OTHER) {
+			return "Comma-separated addresses that can probe the hosts, such as 192.0.2.40/32, "
+					+ "by default the application subnets.";
+		}
+		return (balancer == Balancer.AWS)
+				? "Comma-separated subnets of the load balancer, which can probe the hosts, by default the application subnets."
+				: "Leave this empty. Probes from "
+						+ balancer.probeSources().stream().map(Cidr::toString).collect(Collectors.joining(" and "))
+						+ " are always allowed.";
+	}
+
+}

@@ -1,0 +1,180 @@
+package dev.pghaadvisor.plan.inventory;
+
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.stream.Stream;
+
+import dev.pghaadvisor.plan.network.Cidr;
+import dev.pghaadvisor.plan.network.Ipv4Address;
+import dev.pghaadvisor.plan.network.Vip;
+import dev.pghaadvisor.plan.shape.ClientAccess;
+import dev.pghaadvisor.plan.shape.HostSlot;
+import dev.pghaadvisor.plan.shape.Shape;
+import dev.pghaadvisor.yaml.PlainText;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Reads the fields of an inventory, or of one of its hosts, from JSON. A field that needs
+ * another one gets it from here, whatever their order.
+ */
+final class InventoryReader {
+
+	private final Shape shape;
+
+	/** Begins the names of fields in errors. */
+	private final String prefix;
+
+	private final Map<?, ?> json;
+
+	/** By the place of a host; empty for the cluster, whose fields know their own. */
+	private final Map<InventoryField<?>, Object> examples;
+
+	private final Map<InventoryField<?>, Object> values = new HashMap<>();
+
+	private final FieldErrors errors;
+
+	private final HostSubnets subnets;
+
+	private InventoryReader(Shape shape, String prefix, Map<?, ?> json, Map<InventoryField<?>, Object> examples,
+			FieldErrors errors, HostSubnets subnets) {
+		this.shape = shape;
+		this.prefix = prefix;
+		this.json = json;
+		this.examples = examples;
+		this.errors = errors;
+		this.subnets = subnets;
+	}
+
+	static Inventory read(Shape shape, Map<String, ?> json) {
+		InventoryReader reader = new InventoryReader(shape, "", json, Map.of(), new FieldErrors(), new HostSubnets());
+		reader.refuseUnknown(InventoryFields.ofCluster(), Built.FIELDS);
+		Inventory inventory = new Inventory(reader.readAll(InventoryFields.ofCluster()));
+		// A field that is already wrong stands at its example here: comparing that with
+		// the others would only add errors nobody made.
+		new InventoryChecks(shape, reader.subnets, reader.errors.all()).check(inventory);
+		if (!reader.errors.all().isEmpty()) {
+			throw new InvalidInventoryException(reader.errors.all());
+		}
+		return inventory;
+	}
+
+	/** Reads the host in this place. */
+	HostEntry readHost(int index, Map<?, ?> host, HostSlot slot) {
+		InventoryReader reader = new InventoryReader(this.shape, "hosts[" + index + "].", host,
+				HostEntry.example(slot).values(), this.errors, this.subnets);
+		reader.refuseUnknown(InventoryFields.ofHost(), List.of(HostsReader.ROLES));
+		return new HostEntry(reader.readAll(InventoryFields.ofHost()));
+	}
+
+	private void refuseUnknown(List<InventoryField<?>> fields, List<String> others) {
+		this.errors.refuseUnknown(this.prefix, this.json,
+				Stream.concat(fields.stream().map(InventoryField::id), others.stream()).toList());
+	}
+
+	private Map<InventoryField<?>, Object> readAll(List<InventoryField<?>> fields) {
+		fields.forEach(this::find);
+		return this.values;
+	}
+
+	/**
+	 * The value of a field of the same object.
+	 * @throws NullPointerException if it may be missing, and is
+	 */
+	<T> T get(InventoryField<T> field) {
+		return Objects.requireNonNull(find(field));
+	}
+
+	private <T> @Nullable T find(InventoryField<T> field) {
+		if (!this.values.containsKey(field)) {
+			T value = field.read(this);
+			if (value != null) {
+				this.values.put(field, value);
+			}
+		}
+		return field.in(this.values);
+	}
+
+	/** The value as the field's type reads it, or its example if it is left out. */
+	<T> @Nullable T read(InventoryField<T> field) {
+		return isGiven(field)
+				? field.type().reader().read(this.errors, this.prefix + field.id(), given(field), example(field))
+				: example(field);
+	}
+
+	/** The same for a list that may name something twice. */
+	<T> @Nullable List<T> readDistinct(InventoryField<List<T>> field) {
+		List<T> entries = read(field);
+		return (entries != null) ? entries.stream().distinct().toList() : null;
+	}
+
+	private <T> @Nullable T example(InventoryField<T> field) {
+		T example = field.in(this.examples);
+		return (example != null) ? example : field.byDefault(this);
+	}
+
+	boolean hasExample(InventoryField<?> field) {
+		return this.examples.containsKey(field);
+	}
+
+	boolean isGiven(InventoryField<?> field) {
+		return this.json.containsKey(field.id())
+				&& !(field.isDerived() && given(field) instanceof String text && PlainText.of(text).isEmpty());
+	}
+
+	@Nullable Object given(InventoryField<?> field) {
+		return this.json.get(field.id());
+	}
+
+	Shape shape() {
+		return this.shape;
+	}
+
+	boolean isBalanced() {
+		return this.shape.entry().balanced();
+	}
+
+	/** Whether it is said of a running cluster. */
+	boolean isBuilt() {
+		return this.json.containsKey("size");
+	}
+
+	FieldErrors errors() {
+		return this.errors;
+	}
+
+	/** A virtual IP without a prefix has that of the hosts beside it. */
+	Vip readVip(InventoryField<Vip> field) {
+		get(InventoryFields.HOSTS);
+		Object given = given(field);
+		if (!isGiven(field) || (given == null && this.shape.entry() != ClientAccess.KEEPALIVED)) {
+			return InventoryFields.EXAMPLE_VIP;
+		}
+		Vip vip = this.errors.text(field.id(), given, this.subnets::vip, Vip.VALID, null, null);
+		return (vip != null) ? vip : this.subnets.probableVip(given);
+	}
+
+	/** Applications are expected in the hosts' subnets. */
+	@Nullable List<Cidr> readApplicationCidrs(InventoryField<List<Cidr>> field) {
+		List<Cidr> cidrs = read(field);
+		List<HostEntry> hosts = get(InventoryFields.HOSTS);
+		if (!HostEntry.anyReal(hosts) || !List.of(InventoryFields.EXAMPLE_NETWORK).equals(cidrs)) {
+			return cidrs;
+		}
+		return this.subnets.of(hosts.stream().map(HostEntry::address).toList(),
+				(this.shape.entry() == ClientAccess.KEEPALIVED) ? get(InventoryFields.VIP) : null);
+	}
+
+	List<DatabaseRole> readDatabaseRoles(InventoryField<List<DatabaseRole>> field) {
+		return isGiven(field) ? new DatabaseRolesReader(get(InventoryFields.DATABASE),
+				get(InventoryFields.APPLICATION_USER), this.errors.all())
+			.read(given(field)) : List.of();
+	}
+
+	@Nullable Ipv4Address readHostAddress(InventoryField<Ipv4Address> field) {
+		return isGiven(field) ? this.errors.text(this.prefix + field.id(), given(field), this.subnets::host,
+				Ipv4Address.VALID, null, example(field)) : example(field);
+	}
+
+}

@@ -1,0 +1,115 @@
+package dev.pghaadvisor.plan.inventory;
+
+import java.math.BigDecimal;
+import java.math.MathContext;
+import java.math.RoundingMode;
+import java.util.Locale;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+import dev.pghaadvisor.questionnaire.Shown;
+import dev.pghaadvisor.yaml.PlainText;
+import org.jspecify.annotations.Nullable;
+
+/** What a number counts, and the units that people and programs write after it. */
+enum Measure {
+
+	COUNT("", "", 1, 0),
+
+	CORES("", "v?cpus?|cores?", 1, 0),
+
+	SECONDS("", "s|secs?|seconds?", 1, 0),
+
+	/** As {@code free} and {@code df} print it, too; a GB is taken for a GiB. */
+	GIB(" GiB", "[kmgt](i?b|i|bytes?)?|(kilo|mega|giga|tera)bytes?", 1024, 2),
+
+	/** As {@code ethtool} prints it, too. */
+	MBIT(" Mbit/s", "[kmg](b|bits?|be)?(/s|ps)?|(kilo|mega|giga)bits?(/s)?", 1000, 1);
+
+	private static final String PREFIXES = "kmgt";
+
+	/** Blanks and apostrophes part thousands in some countries. */
+	private static final Pattern QUANTITY = Pattern
+		.compile("([0-9]{1,12}|[0-9]{1,3}(?:[ '\u2019][0-9]{3}){1,3})([.,][0-9]{1,6})? ?([A-Za-z][A-Za-z/]{0,12})?");
+
+	/** Whether that is a thousand or one depends on the country. */
+	private static final Pattern AMBIGUOUS = Pattern.compile("[1-9][0-9]{0,2}[.,][0-9]{3}( ?[A-Za-z/]+)?");
+
+	private static final Pattern BYTES = Pattern.compile("[KMGkmg]i?B(/s|ps)?");
+
+	private final String name;
+
+	private final Pattern units;
+
+	private final int step;
+
+	private final int own;
+
+	/**
+	 * @param step how many times more each prefix is than the one before it
+	 * @param own the place of the field's own prefix
+	 */
+	Measure(String name, String units, int step, int own) {
+		this.name = name;
+		this.units = Pattern.compile(units);
+		this.step = step;
+		this.own = own;
+	}
+
+	/** What to enter, in words. */
+	String valid(int most) {
+		return "a whole number from 1 to " + most + (this.name.isEmpty() ? "" : ", in" + this.name);
+	}
+
+	/**
+	 * Reads a number of JSON, or text that may have a unit.
+	 * @throws IllegalArgumentException if it is no whole number from 1 to that
+	 */
+	int read(@Nullable Object given, int most) {
+		BigDecimal value;
+		if (given instanceof String text) {
+			value = read(PlainText.of(text));
+		}
+		else if (given instanceof Number number && Double.isFinite(number.doubleValue())) {
+			value = BigDecimal.valueOf(number.doubleValue());
+		}
+		else {
+			throw new IllegalArgumentException("A number is required, not " + Shown.kind(given));
+		}
+		// Part of a GiB is left out: free shows 31.2 on a host with 32.
+		BigDecimal whole = value.setScale(0, RoundingMode.DOWN);
+		if (whole.signum() <= 0 || whole.compareTo(BigDecimal.valueOf(most)) > 0) {
+			throw new IllegalArgumentException(Shown.of(given.toString()) + " is out of range");
+		}
+		if (this != GIB && whole.compareTo(value) != 0) {
+			throw new IllegalArgumentException(Shown.of(given.toString()) + " is not a whole number");
+		}
+		return whole.intValueExact();
+	}
+
+	private BigDecimal read(String text) {
+		if (AMBIGUOUS.matcher(text).matches()) {
+			throw new IllegalArgumentException(Shown.of(text) + " could be a fraction or thousands");
+		}
+		Matcher quantity = QUANTITY.matcher(text);
+		if (!quantity.matches()) {
+			throw new IllegalArgumentException(Shown.of(text) + " is not a number");
+		}
+		String fraction = (quantity.group(2) != null) ? quantity.group(2).replace(',', '.') : "";
+		BigDecimal number = new BigDecimal(quantity.group(1).replaceAll("[^0-9]", "") + fraction);
+		return (quantity.group(3) != null) ? converted(number, quantity.group(3), text) : number;
+	}
+
+	private BigDecimal converted(BigDecimal number, String unit, String text) {
+		String lower = unit.toLowerCase(Locale.ROOT);
+		if (this == MBIT && BYTES.matcher(unit).matches()) {
+			throw new IllegalArgumentException(Shown.of(text) + " could mean bits or bytes");
+		}
+		if (!this.units.matcher(lower).matches()) {
+			throw new IllegalArgumentException(Shown.of(text) + " has the wrong unit");
+		}
+		return (this.step == 1) ? number : number.multiply(
+				BigDecimal.valueOf(this.step).pow(PREFIXES.indexOf(lower.charAt(0)) - this.own, MathContext.DECIMAL64));
+	}
+
+}

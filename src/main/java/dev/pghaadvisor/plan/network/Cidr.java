@@ -1,0 +1,121 @@
+package dev.pghaadvisor.plan.network;
+
+import java.util.List;
+import java.util.Set;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+
+import dev.pghaadvisor.questionnaire.Shown;
+import dev.pghaadvisor.questionnaire.Typed;
+
+/**
+ * An IPv4 network.
+ *
+ * @param network its first address; bits beyond the prefix are zero
+ * @param prefix length in bits, 8 to 32: shorter ones are whole parts of the internet
+ */
+public record Cidr(Ipv4Address network, int prefix) {
+
+	public static final String VALID = "an IPv4 subnet with a prefix of 8 to 32, such as 192.0.2.0/24";
+
+	private static final int SHORTEST = 8;
+
+	private static final Pattern PREFIX = Pattern.compile("[1-9]?[0-9]");
+
+	/**
+	 * @throws IllegalArgumentException if the prefix is out of range or host bits are set
+	 */
+	public Cidr {
+		if (prefix == 0) {
+			throw new IllegalArgumentException("\"" + network + "/0\" would allow the whole internet");
+		}
+		if (prefix < SHORTEST || prefix > 32) {
+			throw new IllegalArgumentException("The prefix /" + prefix + " is out of range");
+		}
+		if ((network.bits() & mask(prefix)) != network.bits()) {
+			throw new IllegalArgumentException(
+					"\"" + network + "/" + prefix + "\" has host bits set. The network is " + around(network, prefix));
+		}
+		if (!network.isUsable()) {
+			throw new IllegalArgumentException("\"" + network + "/" + prefix + "\" can't be a host network");
+		}
+	}
+
+	/**
+	 * Reads {@code a.b.c.d/prefix}.
+	 * @throws IllegalArgumentException if it is not {@link #VALID}; IPv6 is named
+	 */
+	public static Cidr parse(String text) {
+		String[] parts = split(text, "an IPv4 network");
+		return new Cidr(new Ipv4Address(parts[0]), Integer.parseInt(parts[1]));
+	}
+
+	static String[] split(String text, String what) {
+		if (Ipv4Address.looksLikeIpv6(text)) {
+			throw new IllegalArgumentException(Shown.of(text) + " is IPv6, which isn't supported");
+		}
+		String[] parts = Typed.network(text).split("/", -1);
+		if (parts.length != 2 || !PREFIX.matcher(parts[1]).matches()) {
+			throw new IllegalArgumentException(Shown.of(text) + " is not " + what + " with a prefix");
+		}
+		return parts;
+	}
+
+	/** Whether the address lies in this network. */
+	public boolean contains(Ipv4Address address) {
+		return (address.bits() & mask(this.prefix)) == this.network.bits();
+	}
+
+	/** Whether every address of the other network lies in this one. */
+	public boolean contains(Cidr other) {
+		return this.prefix <= other.prefix && contains(other.network);
+	}
+
+	/** Whether the two networks share an address. */
+	public boolean overlaps(Cidr other) {
+		return contains(other.network) || other.contains(this.network);
+	}
+
+	/** The networks without those that lie within another one, in the order given. */
+	public static List<Cidr> widest(List<Cidr> networks) {
+		Set<Long> known = networks.stream()
+			.map((network) -> key(network.network.bits(), network.prefix))
+			.collect(Collectors.toSet());
+		return networks.stream().distinct().filter((network) -> {
+			long bits = network.network.bits();
+			return IntStream.range(SHORTEST, network.prefix).noneMatch((prefix) -> known.contains(key(bits, prefix)));
+		}).toList();
+	}
+
+	/** The network of that prefix around an address, as one number. */
+	private static long key(long bits, int prefix) {
+		return (bits & mask(prefix)) << 8 | prefix;
+	}
+
+	/** The network's own address or its broadcast address, which no host may have. */
+	public boolean isEdge(Ipv4Address address) {
+		return this.prefix <= 30 && contains(address) && (address.equals(this.network)
+				|| address.bits() == (this.network.bits() | ~mask(this.prefix) & 0xffffffffL));
+	}
+
+	/** The network of that prefix around an address, as text. */
+	private static String around(Ipv4Address address, int prefix) {
+		long bits = address.bits() & mask(prefix);
+		return (bits >> 24) + "." + (bits >> 16 & 0xff) + "." + (bits >> 8 & 0xff) + "." + (bits & 0xff) + "/" + prefix;
+	}
+
+	public static Cidr of(Ipv4Address address, int prefix) {
+		return parse(around(address, prefix));
+	}
+
+	private static long mask(int prefix) {
+		return 0xffffffffL << (32 - prefix) & 0xffffffffL;
+	}
+
+	@Override
+	public String toString() {
+		return this.network + "/" + this.prefix;
+	}
+
+}

@@ -1,0 +1,46 @@
+package dev.pghaadvisor.plan.network;
+
+import java.util.Locale;
+import java.util.regex.Pattern;
+
+import dev.pghaadvisor.questionnaire.Shown;
+
+/**
+ * A name in DNS by which applications reach a cluster.
+ *
+ * @param value labels of lower-case letters, digits and hyphens joined by dots, 253
+ * characters at most (RFC 1035); the last label has a letter, so it is no address
+ */
+public record DomainName(String value) {
+
+	public static final String VALID = "a DNS name without a wildcard, such as db.example.org";
+
+	private static final int LONGEST = 253;
+
+	private static final String LABEL = "[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?";
+
+	private static final Pattern PATTERN = Pattern.compile("(" + LABEL + "\\.){0,126}(?=[a-z0-9-]{0,62}[a-z])" + LABEL);
+
+	/**
+	 * @throws IllegalArgumentException if the name is not {@link #VALID}
+	 */
+	public DomainName {
+		if (value.length() > LONGEST || !PATTERN.matcher(value).matches()) {
+			throw new IllegalArgumentException(Shown.of(value) + " is not a DNS name");
+		}
+	}
+
+	/**
+	 * Reads a name as people type it, in either case.
+	 * @throws IllegalArgumentException if the name is not {@link #VALID}
+	 */
+	public static DomainName parse(String text) {
+		return new DomainName(text.toLowerCase(Locale.ROOT));
+	}
+
+	@Override
+	public String toString() {
+		return this.value;
+	}
+
+}

@@ -1,0 +1,69 @@
+package dev.pghaadvisor.plan.network;
+
+import java.util.Locale;
+import java.util.Set;
+import java.util.regex.Pattern;
+
+import dev.pghaadvisor.questionnaire.Shown;
+import dev.pghaadvisor.yaml.PlainText;
+
+/**
+ * A host's name, unique in the cluster: Patroni's and etcd's member name, HAProxy's
+ * server name, a name in certificates, a folder in the bundle. All of them take
+ * underscores and dots, and none of them sets what the system calls itself.
+ *
+ * @param value 1 to 63 characters in lower case, as many as a replication slot's name has
+ */
+public record HostName(String value) {
+
+	public static final String VALID = "up to 63 letters, digits, hyphens, underscores or dots, with at least one letter "
+			+ "and a letter or digit at both ends, such as pg1";
+
+	private static final Pattern PATTERN = Pattern.compile("(?=.*[a-z])[a-z0-9]([a-z0-9._-]{0,61}[a-z0-9])?");
+
+	/** YAML takes them for numbers. */
+	private static final Pattern NUMBER = Pattern.compile("0[xob][0-9a-f_]+|[0-9][0-9_.]*e[0-9-]+");
+
+	/**
+	 * Groups of hosts in the bundle's Ansible inventory, the system's own name, and what
+	 * YAML takes for a truth value or nothing.
+	 */
+	private static final Set<String> TAKEN = Set.of("localhost", "all", "ungrouped", "postgresql", "etcd", "haproxy",
+			"keepalived", "true", "false", "yes", "no", "on", "off", "y", "n", "null");
+
+	/**
+	 * @throws IllegalArgumentException if the name is not {@link #VALID}
+	 */
+	public HostName {
+		if (value.length() > 63 || !PATTERN.matcher(value).matches() || NUMBER.matcher(value).matches()) {
+			throw new IllegalArgumentException(Shown.of(value) + " is not a host name");
+		}
+		if (TAKEN.contains(value)) {
+			throw new IllegalArgumentException(
+					Shown.of(value) + " already has another meaning for the system or for Ansible");
+		}
+	}
+
+	/**
+	 * Reads a name as people type it: names of hosts mean the same in either case, and
+	 * the cluster's programs compare them letter by letter.
+	 * @throws IllegalArgumentException if the name is not {@link #VALID}
+	 */
+	public static HostName parse(String text) {
+		return new HostName(PlainText.of(text).toLowerCase(Locale.ROOT));
+	}
+
+	/**
+	 * The name of its replication slot: Patroni replaces hyphens and dots
+	 * ({@code slot_name_from_member_name}), and two members can't share a slot.
+	 */
+	public String slot() {
+		return this.value.replaceAll("[.-]", "_");
+	}
+
+	@Override
+	public String toString() {
+		return this.value;
+	}
+
+}

@@ -1,0 +1,45 @@
+package dev.pghaadvisor.plan.network;
+
+import java.util.regex.Pattern;
+
+import dev.pghaadvisor.questionnaire.Shown;
+import dev.pghaadvisor.questionnaire.Typed;
+
+/**
+ * A network interface's name.
+ *
+ * @param value 1 to 15 characters, the kernel's limit (IFNAMSIZ 16 with the final zero)
+ */
+public record InterfaceName(String value) {
+
+	public static final String VALID = "up to 15 letters, digits, dots, hyphens or underscores, starting with a letter, such as eth0";
+
+	private static final Pattern PATTERN = Pattern.compile("[A-Za-z][A-Za-z0-9._-]{0,14}");
+
+	/**
+	 * @throws IllegalArgumentException if the name is not {@link #VALID} or is the
+	 * loopback interface
+	 */
+	public InterfaceName {
+		if (!PATTERN.matcher(value).matches()) {
+			throw new IllegalArgumentException(Shown.of(value) + " is not an interface name");
+		}
+		if (value.equals("lo") || value.equals("all") || value.equals("default")) {
+			throw new IllegalArgumentException(Shown.of(value) + " can't carry the virtual IP");
+		}
+	}
+
+	/**
+	 * Reads a name as the system's programs print it, like {@code eth0@if3}.
+	 * @throws IllegalArgumentException if the name is not {@link #VALID}
+	 */
+	public static InterfaceName parse(String text) {
+		return new InterfaceName(Typed.networkInterface(text));
+	}
+
+	@Override
+	public String toString() {
+		return this.value;
+	}
+
+}

@@ -1,0 +1,44 @@
+package dev.pghaadvisor.plan.network;
+
+import java.util.regex.Pattern;
+
+import dev.pghaadvisor.questionnaire.Shown;
+import dev.pghaadvisor.questionnaire.Typed;
+
+/**
+ * Where ssh reaches a host, if the address that the cluster uses is not reachable from
+ * there.
+ *
+ * @param value an IPv4 or IPv6 address, a name in DNS, or a host in ssh's configuration
+ */
+public record SshAddress(String value) {
+
+	public static final String VALID = "an address or name for SSH, without user and port, such as 198.51.100.11";
+
+	private static final Pattern NAME = Pattern.compile("(?=.*[A-Za-z])[A-Za-z0-9]([A-Za-z0-9._-]{0,251}[A-Za-z0-9])?");
+
+	private static final Pattern IPV6 = Pattern.compile("[0-9A-Fa-f]{0,4}(:[0-9A-Fa-f]{0,4}){2,7}");
+
+	/**
+	 * @throws IllegalArgumentException if it is not {@link #VALID}
+	 */
+	public SshAddress {
+		if (!NAME.matcher(value).matches() && !IPV6.matcher(value).matches() && !Ipv4Address.isOne(value)) {
+			throw new IllegalArgumentException(Shown.of(value) + " is not an SSH address");
+		}
+	}
+
+	/**
+	 * Reads an address as the system prints it, with or without a prefix.
+	 * @throws IllegalArgumentException if it is not {@link #VALID}
+	 */
+	public static SshAddress parse(String text) {
+		return new SshAddress(Typed.network(text).replaceFirst("/[0-9]{1,3}$", ""));
+	}
+
+	@Override
+	public String toString() {
+		return this.value;
+	}
+
+}

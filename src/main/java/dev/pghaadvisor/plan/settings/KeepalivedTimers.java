@@ -1,0 +1,74 @@
+package dev.pghaadvisor.plan.settings;
+
+import dev.pghaadvisor.rules.Design;
+
+/**
+ * Keepalived's timers.
+ *
+ * @param advertInterval seconds between two VRRP adverts; below 1 needs VRRPv3
+ * @param interval seconds between two runs of the check script
+ * @param timeout seconds within which a program has to answer the check script
+ * @param fall failed runs until the host lets go of the virtual address
+ * @param rise successful runs until it may hold it
+ */
+public record KeepalivedTimers(double advertInterval, int interval, int timeout, int fall, int rise) {
+
+	private static final int FALL = 2;
+
+	/**
+	 * Patroni's own query for an answer may take 2 s ({@code statement_timeout} in
+	 * postgresql/config.py), so a busy server needs more than that.
+	 */
+	private static final int TIMEOUT = 3;
+
+	/**
+	 * The timers of a design. A second HAProxy host is ready to take the address, so it
+	 * must not take a short stall of Keepalived for a failed host: that would cut every
+	 * session. With the database hosts only the leader's may have the address. No stall
+	 * can move it there, but every new leader waits for adverts first.
+	 * @param patroni the timers that say how soon another host can lead
+	 */
+	public static KeepalivedTimers of(Design design, PatroniTimers patroni) {
+		int timeout = (patroni.soonestTakeover() - 2) / patience(FALL);
+		return new KeepalivedTimers((design == Design.FULL) ? 1 : 0.3, 1, Math.max(1, Math.min(TIMEOUT, timeout)), FALL,
+				1);
+	}
+
+	/**
+	 * Failed runs until the host lets go of the virtual address because Patroni does not
+	 * answer at all: twice as many, since a Patroni that is started again needs about 2 s
+	 * (the lab's patroni_kill) and PostgreSQL goes on meanwhile.
+	 */
+	public int patience() {
+		return patience(this.fall);
+	}
+
+	private static int patience(int fall) {
+		return 2 * fall;
+	}
+
+	/**
+	 * Seconds until the host lets go of the virtual address at the latest: a refused
+	 * connection fails a run at once, silence only after the timeout.
+	 */
+	public int slowestFall() {
+		return this.interval + patience() * Math.max(this.interval, this.timeout);
+	}
+
+	/**
+	 * Seconds that a program is given, a little less than the timeout: a run that lasts
+	 * longer than a multiple of the interval delays the next one.
+	 */
+	public double answersWithin() {
+		return this.timeout - 0.2;
+	}
+
+	/**
+	 * Seconds a host in state BACKUP waits for adverts before it takes the address: three
+	 * adverts and the skew of priority 100 (RFC 5798 section 6.1).
+	 */
+	public double masterDownInterval() {
+		return 3 * this.advertInterval + (256 - 100) / 256.0 * this.advertInterval;
+	}
+
+}

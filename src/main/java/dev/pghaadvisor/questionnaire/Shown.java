@@ -1,0 +1,54 @@
+package dev.pghaadvisor.questionnaire;
+
+import java.util.List;
+
+import org.jspecify.annotations.Nullable;
+
+/** Makes what a user typed safe and short enough to stand in an error message. */
+public final class Shown {
+
+	private static final int LONGEST = 40;
+
+	private Shown() {
+	}
+
+	/**
+	 * The text in quotes: printable ASCII as it is, everything else as its code point, at
+	 * most 40 characters of it.
+	 */
+	public static String of(String text) {
+		StringBuilder shown = new StringBuilder("\"");
+		text.codePoints().limit(LONGEST).forEach((character) -> {
+			if (character >= ' ' && character <= '~' && character != '"') {
+				shown.appendCodePoint(character);
+			}
+			else {
+				shown.append(String.format("\\u%04x", character));
+			}
+		});
+		shown.append('"');
+		int length = text.codePointCount(0, text.length());
+		if (length > LONGEST) {
+			shown.append("... (").append(length).append(" characters)");
+		}
+		return shown.toString();
+	}
+
+	/** What a value of JSON is, in words. */
+	public static String kind(@Nullable Object given) {
+		if (given == null) {
+			return "null";
+		}
+		if (given instanceof String text) {
+			return "the text " + of(text);
+		}
+		if (given instanceof Number number) {
+			return "the number " + of(number.toString());
+		}
+		if (given instanceof Boolean) {
+			return "true or false";
+		}
+		return (given instanceof List<?>) ? "a list" : "an object";
+	}
+
+}

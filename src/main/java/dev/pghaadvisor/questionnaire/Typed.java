@@ -1,0 +1,86 @@
+package dev.pghaadvisor.questionnaire;
+
+import java.text.Normalizer;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Locale;
+import java.util.function.Function;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Reads values as the system's programs print them, and finds the name that was meant.
+ */
+public final class Typed {
+
+	/** Longer text is no name. */
+	private static final int LONGEST = 300;
+
+	/** {@code ip -br link} prints {@code eth0@if3}, {@code ip link} {@code 2: eth0:}. */
+	private static final Pattern INTERFACE = Pattern.compile("(?:[0-9]+: )?([^@ ]+)(?:@[A-Za-z0-9._-]+)?");
+
+	/** Names that the kernel and udev give in lower case only. */
+	private static final Pattern USUAL_INTERFACE = Pattern.compile("(?i)(eth|eno|ens|bond)[0-9]+");
+
+	/** The comma is that of a German keypad. */
+	private static final Pattern COMMAS = Pattern.compile("[0-9]{1,3}(,[0-9]{1,3}){3}(/[0-9]{1,2})?");
+
+	private static final Pattern NETMASK = Pattern.compile("([0-9.]+)/([0-9]{1,3}(?:[.][0-9]{1,3}){3})");
+
+	private Typed() {
+	}
+
+	/** The entries of a list that is written as one text. */
+	public static List<String> list(String given) {
+		return Arrays.stream(given.split("[,;\\s\\p{Z}]+")).filter((entry) -> !entry.isEmpty()).toList();
+	}
+
+	/** The interface's name without what the system's programs print beside it. */
+	public static String networkInterface(String text) {
+		Matcher printed = INTERFACE.matcher(text);
+		String name = printed.matches() ? printed.group(1) : text;
+		return USUAL_INTERFACE.matcher(name).matches() ? name.toLowerCase(Locale.ROOT) : name;
+	}
+
+	/** An address or a network with points, and with its prefix for a netmask. */
+	public static String network(String text) {
+		String network = (COMMAS.matcher(text).matches() ? text.replace(',', '.') : text).replace(" /", "/")
+			.replace("/ ", "/");
+		Matcher mask = NETMASK.matcher(network);
+		return (mask.matches() && prefix(mask.group(2)) >= 0) ? mask.group(1) + "/" + prefix(mask.group(2)) : network;
+	}
+
+	/** The prefix that a netmask stands for; -1 if it is none. */
+	private static int prefix(String mask) {
+		long bits = 0;
+		for (String part : mask.split("[.]")) {
+			bits = bits << 8 | Integer.parseInt(part);
+		}
+		int prefix = Long.bitCount(bits);
+		return (bits == (0xffffffffL << (32 - prefix) & 0xffffffffL)) ? prefix : -1;
+	}
+
+	/**
+	 * The nearest name to a refused one, with other characters replaced; null if that is
+	 * none either.
+	 * @param joint what stands for them
+	 */
+	public static @Nullable String corrected(String refused, String joint, Function<String, ?> make) {
+		if (refused.length() > LONGEST) {
+			return null;
+		}
+		String name = Normalizer.normalize(refused.replace("\u00df", "ss"), Normalizer.Form.NFD)
+			.replaceAll("\\p{M}", "")
+			.replaceAll("[^A-Za-z0-9._-]+", joint)
+			.replaceAll("^[^A-Za-z0-9]+|[^A-Za-z0-9]+$", "");
+		try {
+			return name.equals(refused) ? null : make.apply(name).toString();
+		}
+		catch (IllegalArgumentException ex) {
+			return null;
+		}
+	}
+
+}

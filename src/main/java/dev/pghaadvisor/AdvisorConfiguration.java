@@ -5,7 +5,7 @@ import java.nio.file.Path;
 import dev.pghaadvisor.advice.Advisor;
 import dev.pghaadvisor.advice.Rehearsal;
 import dev.pghaadvisor.advice.SupportedChoices;
-import dev.pghaadvisor.forecast.Measurements;
+import dev.pghaadvisor.forecast.evidence.Measurements;
 import dev.pghaadvisor.report.ReportWriter;
 import dev.pghaadvisor.rules.RuleBook;
 import dev.pghaadvisor.rules.RuleFileException;

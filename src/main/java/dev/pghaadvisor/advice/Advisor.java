@@ -7,12 +7,12 @@ import java.util.Set;
 import java.util.stream.Collectors;
 
 import dev.pghaadvisor.component.Components;
-import dev.pghaadvisor.forecast.Evidence;
 import dev.pghaadvisor.forecast.Forecast;
 import dev.pghaadvisor.forecast.Forecasts;
-import dev.pghaadvisor.forecast.Measurements;
 import dev.pghaadvisor.forecast.Shortfalls;
-import dev.pghaadvisor.forecast.Timers;
+import dev.pghaadvisor.forecast.evidence.Evidence;
+import dev.pghaadvisor.forecast.evidence.Measurements;
+import dev.pghaadvisor.forecast.evidence.Timers;
 import dev.pghaadvisor.plan.ClusterPlan;
 import dev.pghaadvisor.plan.inventory.Inventory;
 import dev.pghaadvisor.plan.inventory.Probes;

@@ -46,7 +46,7 @@ public record BalancerValues(ClusterPlan plan) {
 	}
 
 	/** Ports that applications connect to. */
-	public String doorPorts() {
+	public String listenerPorts() {
 		return (this.plan.haproxy() != null) ? Ports.HAPROXY_WRITE + " and " + Ports.HAPROXY_READ
 				: Ports.POSTGRESQL + (this.plan.readsThroughBalancer() ? " and " + Ports.BALANCER_READ : "");
 	}

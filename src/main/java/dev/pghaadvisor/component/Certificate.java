@@ -36,7 +36,7 @@ public record Certificate(String host, String file, String authority, List<Strin
 		String name = host.name().value();
 		if (host.has(Role.POSTGRESQL)) {
 			Set<String> names = new LinkedHashSet<>(own(host));
-			names.addAll(doors(plan));
+			names.addAll(entryNames(plan));
 			certificates.add(new Certificate(name, TlsFiles.HOST, TlsFiles.AUTHORITY, List.copyOf(names)));
 		}
 		if (host.has(Role.POSTGRESQL) || host.has(Role.ETCD)) {
@@ -57,7 +57,7 @@ public record Certificate(String host, String file, String authority, List<Strin
 	 * Names and addresses that applications use for the leader. HAProxy passes TLS
 	 * through, so the names of its hosts are among them.
 	 */
-	private static List<String> doors(ClusterPlan plan) {
+	private static List<String> entryNames(ClusterPlan plan) {
 		List<String> names = new ArrayList<>();
 		if (plan.shape().entry() == ClientAccess.KEEPALIVED) {
 			names.add("IP:" + plan.inventory().vip().address());

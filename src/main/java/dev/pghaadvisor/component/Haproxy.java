@@ -106,9 +106,9 @@ final class Haproxy implements Component {
 				new Invariant("queries-end-before-their-replica-is-late",
 						"Otherwise, one query that delays replay would take the replica away from all new readers.",
 						Haproxy::cutShort),
-				new Invariant("applications-only-through-the-front-door",
+				new Invariant("applications-only-through-haproxy",
 						"In the full design, applications must not bypass HAProxy, because it routes and fences them.",
-						Haproxy::frontDoor));
+						Haproxy::onlyThroughHaproxy));
 	}
 
 	private static String sessionsLeave(ClusterPlan plan) {
@@ -135,7 +135,7 @@ final class Haproxy implements Component {
 				: "max_standby_streaming_delay %s >= oldest read %d s".formatted(delay, oldest);
 	}
 
-	private static String frontDoor(ClusterPlan plan) {
+	private static String onlyThroughHaproxy(ClusterPlan plan) {
 		if (plan.shape().design() == Design.SIMPLE) {
 			return "";
 		}

@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Set;
 
 import dev.pghaadvisor.forecast.Lane.Stretch;
+import dev.pghaadvisor.forecast.evidence.Evidence;
 import dev.pghaadvisor.rules.Design;
 
 /**
@@ -39,7 +40,7 @@ final class ClientLanes {
 			Scenario.HAPROXY_KILL, Scenario.DISK_FULL);
 
 	/** Nobody reads either. */
-	private static final Set<Scenario> NO_WAY_IN = EnumSet.of(Scenario.RESTART_ALL, Scenario.ALL_DARK,
+	private static final Set<Scenario> NO_ENTRY_POINT = EnumSet.of(Scenario.RESTART_ALL, Scenario.ALL_DARK,
 			Scenario.HAPROXY_KILL, Scenario.LB_POWEROFF, Scenario.KEEPALIVED_KILL);
 
 	/** A replica is away, with whoever reads from it. */
@@ -125,10 +126,10 @@ final class ClientLanes {
 
 	/** Readers lose what they are connected to, and find another replica. */
 	private Lane reader() {
-		boolean noWayIn = NO_WAY_IN.contains(this.scenario);
-		ClientState first = !(noWayIn || WITH_A_REPLICA.contains(this.scenario)) ? ClientState.WORKS
+		boolean noEntryPoint = NO_ENTRY_POINT.contains(this.scenario);
+		ClientState first = !(noEntryPoint || WITH_A_REPLICA.contains(this.scenario)) ? ClientState.WORKS
 				: (this.scenario == Scenario.HAPROXY_KILL) ? ClientState.FAILS : ClientState.HANGS;
-		return Lane.of(List.of(new Stretch(first, noWayIn ? Math.max(this.outage, NOTICED) : MARKED_DOWN),
+		return Lane.of(List.of(new Stretch(first, noEntryPoint ? Math.max(this.outage, NOTICED) : MARKED_DOWN),
 				new Stretch(ClientState.WORKS, FOR_GOOD)));
 	}
 

@@ -19,7 +19,7 @@ public enum Event {
 			"Estimate: once in 20 years if etcd runs on the database hosts, where any two are enough. Once in 100 years if etcd has its own hosts. "
 					+ "Every other year if hosts share a hypervisor, a rack or storage. It takes an hour until one is back. "
 					+ Event.WAIT),
-	WAY_IN("way-in", "The entry point is down or wrong", 0.2, 15,
+	ENTRY_POINT("way-in", "The entry point is down or wrong", 0.2, 15,
 			"Estimate: once in 5 years if a VIP moves to the leader's host. Once in 20 years with HAProxy, a load balancer or drivers that look for the leader. "
 					+ "It takes 15 minutes to notice and to restart the right service. " + Event.WAIT),
 	DISK_FULL("disk-full", "A full disk", 0.1, 60,
@@ -94,7 +94,7 @@ public enum Event {
 		return switch (this) {
 			case TWO_HOSTS ->
 				(domains == FailureDomains.SHARED) ? 0.5 : shape.etcdBesideDatabases() ? this.perYear : 0.01;
-			case WAY_IN ->
+			case ENTRY_POINT ->
 				(shape.design() == Design.FULL || shape.entry() != ClientAccess.KEEPALIVED) ? 0.05 : this.perYear;
 			default -> this.perYear;
 		};

@@ -1,5 +1,7 @@
 package dev.pghaadvisor.forecast;
 
+import dev.pghaadvisor.forecast.evidence.Evidence;
+
 /**
  * What one kind of client is expected to meet from the fault on: computed, not measured.
  *

@@ -2,6 +2,8 @@ package dev.pghaadvisor.forecast;
 
 import java.util.List;
 
+import dev.pghaadvisor.forecast.evidence.Evidence;
+import dev.pghaadvisor.forecast.evidence.EvidenceTable;
 import dev.pghaadvisor.rules.Design;
 
 /**
@@ -37,7 +39,7 @@ public record Forecast(Scenario scenario, Design design, double best, double exp
 		}
 	}
 
-	Forecast withEvidence(String other, String recording, List<Evidence.Run> runs) {
+	public Forecast withEvidence(String other, String recording, List<Evidence.Run> runs) {
 		return new Forecast(this.scenario, this.design, this.best, this.expected, this.worst, this.unbounded,
 				this.words, other, recording, runs);
 	}

@@ -32,7 +32,7 @@ public final class Forecasts {
 	 * Seconds that a pool may come back later than the way in is open: the attempt after
 	 * the longest wait may still run into its timeout.
 	 */
-	public static final double POOL_BACK_OFF = POOL_WAIT + Blocks.CONNECT_TIMEOUT;
+	public static final double POOL_BACK_OFF = POOL_WAIT + FailoverSteps.CONNECT_TIMEOUT;
 
 	/** Whom the numbers are about. */
 	public static final String WHOSE = "Times are for an application that opens new connections. "
@@ -53,7 +53,7 @@ public final class Forecasts {
 	private static List<Forecast> of(ClusterPlan plan, Shape shape) {
 		return of(shape,
 				new Outages(
-						blocks(shape, plan.inventory().probes(), plan.patroni(), plan.keepalived(), plan.haproxy(),
+						steps(shape, plan.inventory().probes(), plan.patroni(), plan.keepalived(), plan.haproxy(),
 								plan.advice().settings().value(PostgresSettings.REPLICATION_TIMEOUT)),
 						plan.synchronous(), true));
 	}
@@ -75,13 +75,13 @@ public final class Forecasts {
 	public static List<Forecast> of(Shape shape, PatroniTimers patroni, Synchronous synchronous, int replicationTimeout,
 			@Nullable Probes probes) {
 		HaproxyTimers haproxy = (shape.design() == Design.FULL) ? HaproxyTimers.of(patroni) : null;
-		return of(shape, new Outages(blocks(shape, probes, patroni, KeepalivedTimers.of(shape.design(), patroni),
+		return of(shape, new Outages(steps(shape, probes, patroni, KeepalivedTimers.of(shape.design(), patroni),
 				haproxy, replicationTimeout), synchronous, true));
 	}
 
-	private static Blocks blocks(Shape shape, @Nullable Probes probes, PatroniTimers patroni,
+	private static FailoverSteps steps(Shape shape, @Nullable Probes probes, PatroniTimers patroni,
 			KeepalivedTimers keepalived, @Nullable HaproxyTimers haproxy, int replicationTimeout) {
-		return new Blocks(patroni, keepalived, haproxy, shape.entry(), (probes != null) ? probes : Probes.USUAL,
+		return new FailoverSteps(patroni, keepalived, haproxy, shape.entry(), (probes != null) ? probes : Probes.USUAL,
 				shape.etcdBesideDatabases(), shape.platform(), shape.entryBesideDatabases(), replicationTimeout);
 	}
 

@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
+import dev.pghaadvisor.forecast.evidence.Evidence;
 import dev.pghaadvisor.questionnaire.Named;
 
 /**

@@ -14,11 +14,11 @@ import org.jspecify.annotations.Nullable;
 /**
  * Puts the steps of each scenario together.
  *
- * @param blocks the steps
+ * @param steps the steps
  * @param synchronous whether commits wait for standbys
  * @param failsafe Patroni's {@code failsafe_mode}
  */
-record Outages(Blocks blocks, Synchronous synchronous, boolean failsafe) {
+record Outages(FailoverSteps steps, Synchronous synchronous, boolean failsafe) {
 
 	/**
 	 * Seconds until a leader gives up peers that do not answer: it asks all at once, and
@@ -81,11 +81,11 @@ record Outages(Blocks blocks, Synchronous synchronous, boolean failsafe) {
 	}
 
 	private Outage crash() {
-		PatroniTimers timers = this.blocks.patroni();
+		PatroniTimers timers = this.steps.patroni();
 		if (timers.primaryStartTimeout() == 0) {
-			return bounded(this.blocks.noticed().then(this.blocks.race()).then(this.blocks.arrival()),
+			return bounded(this.steps.noticed().then(this.steps.race()).then(this.steps.arrival()),
 					() -> "Patroni notices within loop_wait = %d s and fails over at once. %s"
-						.formatted(timers.loopWait(), arrivalWords(this.blocks.arrival())));
+						.formatted(timers.loopWait(), arrivalWords(this.steps.arrival())));
 		}
 		return bounded(restart(),
 				() -> "Patroni notices within loop_wait = %d s and restarts PostgreSQL in place, which takes 2 to 3 s plus the replay of WAL. If the replay takes longer than primary_start_timeout = %d s, another host takes over."
@@ -97,9 +97,9 @@ record Outages(Blocks blocks, Synchronous synchronous, boolean failsafe) {
 	 * times before Patroni's next look.
 	 */
 	private Outage diskFull() {
-		if (this.blocks.patroni().primaryStartTimeout() == 0) {
+		if (this.steps.patroni().primaryStartTimeout() == 0) {
 			return bounded(
-					this.blocks.noticed().then(new Span(0, 1, 3)).then(this.blocks.race()).then(this.blocks.arrival()),
+					this.steps.noticed().then(new Span(0, 1, 3)).then(this.steps.race()).then(this.steps.arrival()),
 					() -> "If only the leader's disk is full, Patroni fails over after a failed start of up to 3 s, as after a crash. If the replicas' disks are full too, the outage lasts until someone frees space.");
 		}
 		return new Outage(restart(), true,
@@ -108,22 +108,21 @@ record Outages(Blocks blocks, Synchronous synchronous, boolean failsafe) {
 	}
 
 	private Span restart() {
-		return this.blocks.noticed().then(new Span(0.5, 2, 3)).then(new Span(0, 0, this.blocks.retries().worst()));
+		return this.steps.noticed().then(new Span(0.5, 2, 3)).then(new Span(0, 0, this.steps.retries().worst()));
 	}
 
 	private Outage hostLost(String more) {
-		Span expiry = this.blocks.keyExpiryWithHost();
-		String etcd = this.blocks.leaderOfEtcdCounts()
+		Span expiry = this.steps.keyExpiryWithHost();
+		String etcd = this.steps.leaderOfEtcdCounts()
 				? " (up to %s s if etcd's leader was on the same host)".formatted(seconds(expiry.worst())) : "";
-		return bounded(expiry.then(this.blocks.raceWithoutAnswer()).then(this.blocks.arrivalAfterLoss()),
+		return bounded(expiry.then(this.steps.raceWithoutAnswer()).then(this.steps.arrivalAfterLoss()),
 				() -> "The leader's key expires %s to %s s after the failure%s. The replicas give the failed host 2 s to answer. %s Replaying WAL takes extra time.%s"
-					.formatted(seconds(expiry.best()), seconds(this.blocks.keyExpiry().worst()), etcd,
-							arrivalWords(this.blocks.arrivalAfterLoss()), more));
+					.formatted(seconds(expiry.best()), seconds(this.steps.keyExpiry().worst()), etcd,
+							arrivalWords(this.steps.arrivalAfterLoss()), more));
 	}
 
 	private String resume() {
-		return (this.blocks.haproxy() == null && this.blocks.entry() == ClientAccess.KEEPALIVED && !this.blocks
-			.platform()
+		return (this.steps.haproxy() == null && this.steps.entry() == ClientAccess.KEEPALIVED && !this.steps.platform()
 			.keepalivedNoticesPauses())
 					? " When the paused machine resumes, it may take the VIP back for up to 5 s, which is a second outage."
 					: "";
@@ -131,8 +130,8 @@ record Outages(Blocks blocks, Synchronous synchronous, boolean failsafe) {
 
 	/** PostgreSQL keeps running, but health checks may close the entry point. */
 	private Outage patroniKilled() {
-		HaproxyTimers checks = this.blocks.haproxy();
-		Span notEvenThen = new Span(0, 0, this.blocks.arrival().worst());
+		HaproxyTimers checks = this.steps.haproxy();
+		Span notEvenThen = new Span(0, 0, this.steps.arrival().worst());
 		if (checks != null) {
 			return bounded(new Span(0, 1.5, 3).then(notEvenThen),
 					() -> "systemd restarts Patroni at once, and it answers within about 2 s. PostgreSQL keeps running. HAProxy's checks notice after %s to %s s and close the sessions. Clients can reconnect after the next check."
@@ -141,9 +140,8 @@ record Outages(Blocks blocks, Synchronous synchronous, boolean failsafe) {
 		}
 		return bounded(new Span(0, 0.1, 3).then(notEvenThen),
 				() -> "systemd restarts Patroni at once, and it answers within about 2 s. PostgreSQL keeps running."
-						+ ((this.blocks.entry() == ClientAccess.KEEPALIVED)
-								? " keepalived waits %s s for Patroni.".formatted(seconds(
-										this.blocks.keepalived().patience() * this.blocks.keepalived().interval()))
+						+ ((this.steps.entry() == ClientAccess.KEEPALIVED) ? " keepalived waits %s s for Patroni."
+							.formatted(seconds(this.steps.keepalived().patience() * this.steps.keepalived().interval()))
 								: "")
 						+ " If the restart takes longer, clients can't connect until Patroni is back. Then they can reconnect "
 						+ way() + ".");
@@ -154,45 +152,44 @@ record Outages(Blocks blocks, Synchronous synchronous, boolean failsafe) {
 	 * expected case.
 	 */
 	double fenced() {
-		return this.blocks.demotion(this.failsafe ? SILENT_PEERS : 0).expected();
+		return this.steps.demotion(this.failsafe ? SILENT_PEERS : 0).expected();
 	}
 
 	private Outage peersLost() {
-		Span next = this.blocks.raceWithoutAnswer().then(this.blocks.arrivalAfterAbsence());
+		Span next = this.steps.raceWithoutAnswer().then(this.steps.arrivalAfterAbsence());
 		if (this.synchronous.on()) {
-			return bounded(this.blocks.keyExpiryWithHost().then(next),
+			return bounded(this.steps.keyExpiryWithHost().then(next),
 					() -> "Commits hang at once, because no standby confirms them. " + LIKE_A_LOST_HOST);
 		}
-		PatroniTimers timers = this.blocks.patroni();
+		PatroniTimers timers = this.steps.patroni();
 		double asks = this.failsafe ? SILENT_PEERS : 0;
-		Span expiry = this.blocks.keyExpiryAfterDemotion(asks);
-		String etcd = this.blocks.leaderOfEtcdCounts()
+		Span expiry = this.steps.keyExpiryAfterDemotion(asks);
+		String etcd = this.steps.leaderOfEtcdCounts()
 				? " (up to %s s if etcd's leader was on the same host)".formatted(seconds(expiry.worst())) : "";
 		return bounded(expiry.then(next),
 				() -> "The old leader accepts writes for another %s to %s s, and those writes are lost. Its key expires %s s after that%s. This is ttl - loop_wait - retry_timeout = %d - %d - %d s%s. The replicas give it 2 s to answer. %s"
-					.formatted(seconds(this.blocks.demotion(asks).best()), seconds(this.blocks.demotion(asks).worst()),
+					.formatted(seconds(this.steps.demotion(asks).best()), seconds(this.steps.demotion(asks).worst()),
 							seconds(timers.ttl() - timers.loopWait() - timers.retryTimeout() - asks), etcd,
 							timers.ttl(), timers.loopWait(), timers.retryTimeout(),
 							this.failsafe ? ", less the %s s it spends asking its peers (failsafe_mode)"
 								.formatted(seconds(asks)) : "",
-							arrivalWords(this.blocks.arrivalAfterAbsence())));
+							arrivalWords(this.steps.arrivalAfterAbsence())));
 	}
 
 	private Outage switchover() {
-		return bounded(
-				new Span(0.2, 0.5, 5).then(new Span(1, 1, 1)).then(this.blocks.race()).then(this.blocks.arrival()),
+		return bounded(new Span(0.2, 0.5, 5).then(new Span(1, 1, 1)).then(this.steps.race()).then(this.steps.arrival()),
 				() -> "PostgreSQL shuts down, usually within 1 s. With a lot left to write it takes longer, here at most 5 s. Patroni waits 1 s. "
-						+ arrivalWords(this.blocks.arrival()));
+						+ arrivalWords(this.steps.arrival()));
 	}
 
 	private Outage replicaLost() {
-		PatroniTimers timers = this.blocks.patroni();
-		return this.synchronous.on() ? bounded(this.blocks.standbyDropped(),
+		PatroniTimers timers = this.steps.patroni();
+		return this.synchronous.on() ? bounded(this.steps.standbyDropped(),
 				() -> "If it was a synchronous standby, commits hang until Patroni drops it. That happens within loop_wait = %2$d s after %1$s. Other replicas don't delay commits."
 					.formatted(
-							this.blocks.senderEnds()
+							this.steps.senderEnds()
 									? "PostgreSQL disconnects it, at most %d s (wal_sender_timeout)"
-										.formatted(this.blocks.replicationTimeout())
+										.formatted(this.steps.replicationTimeout())
 									: "its key in etcd expires, at most %d s (ttl)".formatted(timers.ttl()),
 							timers.loopWait()))
 				: bounded(new Span(0, 0, 0.5), () -> "Writes don't wait for replicas.");
@@ -202,36 +199,36 @@ record Outages(Blocks blocks, Synchronous synchronous, boolean failsafe) {
 		if (this.failsafe) {
 			return bounded(new Span(0, 0.1, 0.5),
 					() -> "With failsafe_mode, the leader keeps running while every other member answers it. If one of them is down too, writes stop until etcd is back."
-							+ (this.blocks.etcdBesideDatabase()
+							+ (this.steps.etcdBesideDatabase()
 									? " So if two hosts fail, and two etcd members with them, all writes stop." : ""));
 		}
-		Span back = this.blocks.noticed().then(this.blocks.arrival());
+		Span back = this.steps.noticed().then(this.steps.arrival());
 		return new Outage(back, true,
 				() -> "Without failsafe_mode, the leader stops writing %s to %s s after the failure. Writes work again %s s after etcd is back."
-					.formatted(seconds(this.blocks.demotion(0).best()), seconds(this.blocks.demotion(0).worst()),
+					.formatted(seconds(this.steps.demotion(0).best()), seconds(this.steps.demotion(0).worst()),
 							seconds(back.expected())));
 	}
 
 	private @Nullable Outage keepalivedKilled() {
-		if (this.blocks.entry() != ClientAccess.KEEPALIVED) {
+		if (this.steps.entry() != ClientAccess.KEEPALIVED) {
 			return null;
 		}
-		if (this.blocks.haproxy() != null) {
-			Span wait = this.blocks.masterDown();
+		if (this.steps.haproxy() != null) {
+			Span wait = this.steps.masterDown();
 			return bounded(new Span(0, wait.expected() / 2, wait.worst() + 1),
 					() -> "The other HAProxy host takes over the VIP after %s s without VRRP adverts, or at once if keepalived shut down cleanly."
 						.formatted(seconds(wait.worst())));
 		}
 		return bounded(
 				new Span(0, 1.3, 2).then(new Span(0, 0.5, 1))
-					.then(new Span(0, this.blocks.masterDown().expected(), this.blocks.masterDown().worst() + 1)),
+					.then(new Span(0, this.steps.masterDown().expected(), this.steps.masterDown().worst() + 1)),
 				() -> "systemd restarts keepalived after 1 s. It runs its check once and waits %s s for VRRP adverts from other hosts. No other host can take the VIP meanwhile."
-					.formatted(seconds(this.blocks.masterDown().worst())));
+					.formatted(seconds(this.steps.masterDown().worst())));
 	}
 
 	private @Nullable Outage haproxyKilled() {
-		return (this.blocks.haproxy() == null) ? null : bounded(new Span(0.1, 0.5, 3),
-				() -> "systemd restarts HAProxy at once. If that fails, " + switch (this.blocks.entry()) {
+		return (this.steps.haproxy() == null) ? null : bounded(new Span(0.1, 0.5, 3),
+				() -> "systemd restarts HAProxy at once. If that fails, " + switch (this.steps.entry()) {
 					case KEEPALIVED -> "keepalived's check moves the VIP within 3 s.";
 					case CLOUD_LB, EXTERNAL_LB -> "the load balancer switches to another one after " + probes() + ".";
 					case MULTI_HOST -> "drivers switch to another one.";
@@ -239,22 +236,22 @@ record Outages(Blocks blocks, Synchronous synchronous, boolean failsafe) {
 	}
 
 	private @Nullable Outage balancerLost() {
-		if (this.blocks.haproxy() == null) {
+		if (this.steps.haproxy() == null) {
 			return null;
 		}
-		if (this.blocks.entry() != ClientAccess.KEEPALIVED) {
-			return (this.blocks.entry() == ClientAccess.MULTI_HOST) ? bounded(new Span(0, 0.5, 4),
+		if (this.steps.entry() != ClientAccess.KEEPALIVED) {
+			return (this.steps.entry() == ClientAccess.MULTI_HOST) ? bounded(new Span(0, 0.5, 4),
 					() -> "Drivers that know both HAProxy hosts switch to the other one after their connect timeout of 3 s.")
-					: bounded(this.blocks.probed().then(new Span(0, 0.5, 1)),
+					: bounded(this.steps.probed().then(new Span(0, 0.5, 1)),
 							() -> "The load balancer in front notices after " + probes() + ".");
 		}
-		Span wait = this.blocks.masterDown();
-		double advert = this.blocks.keepalived().advertInterval();
+		Span wait = this.steps.masterDown();
+		double advert = this.steps.keepalived().advertInterval();
 		Span moved = new Span(wait.best() - advert, wait.expected() + 0.5, wait.worst() + 1.5);
 		Supplier<String> how = () -> "The other HAProxy host waits %s s for VRRP adverts and takes over the VIP. A connection attempt in progress repeats its SYN after 1 s."
 			.formatted(seconds(wait.worst()));
-		if (this.blocks.entryBesideDatabase() && this.synchronous.on()) {
-			return bounded(moved.with(this.blocks.standbyDropped()), () -> how.get()
+		if (this.steps.entryBesideDatabase() && this.synchronous.on()) {
+			return bounded(moved.with(this.steps.standbyDropped()), () -> how.get()
 					+ " This assumes that a standby that confirms commits was on the same host. Commits then hang until PostgreSQL and Patroni drop it.");
 		}
 		return bounded(moved, how);
@@ -267,24 +264,24 @@ record Outages(Blocks blocks, Synchronous synchronous, boolean failsafe) {
 	private Outage restartAll() {
 		Span boot = new Span(1, 2, 4);
 		Span start = new Span(1.5, 2.5, 4.4);
-		return bounded(boot.then(start).then(this.blocks.noticed()).then(this.blocks.arrivalAfterAbsence()),
+		return bounded(boot.then(start).then(this.steps.noticed()).then(this.steps.arrivalAfterAbsence()),
 				() -> "This assumes that hosts boot within 1 to 4 s, as containers do. Add the extra time that yours take. "
 						+ "Then etcd elects a leader, and Patroni starts PostgreSQL, which takes 1.5 to 4.4 s in total. Patroni asks for etcd every 5 s. "
 						+ "Within loop_wait = %d s, the old leader finds its own key and leads again. If its host stays down, the rest is the same as when the leader's host fails."
-							.formatted(this.blocks.patroni().loopWait()));
+							.formatted(this.steps.patroni().loopWait()));
 	}
 
 	/**
 	 * Only commits that this host confirms wait for it, and for no longer than it takes.
 	 */
 	private Outage etcdLeaderPaused() {
-		boolean confirms = this.blocks.etcdBesideDatabase() && this.synchronous.on();
+		boolean confirms = this.steps.etcdBesideDatabase() && this.synchronous.on();
 		Span pause = confirms ? new Span(0, PAUSE, PAUSE + 1.5) : new Span(0, 0, 0.5);
-		boolean mistaken = this.blocks.platform().etcdApi() == EtcdApi.V3;
+		boolean mistaken = this.steps.platform().etcdApi() == EtcdApi.V3;
 		return bounded(mistaken ? pause.with(new Span(0, 0, restartedByMistake())) : pause,
 				() -> "The other etcd members elect a new leader within 2 s" + (confirms
 						? ". This assumes that the paused host also confirms commits, so they wait 4 s until it resumes. If another standby confirms, nothing waits."
-						: ", and Patroni retries for longer than that." + (this.blocks.etcdBesideDatabase()
+						: ", and Patroni retries for longer than that." + (this.steps.etcdBesideDatabase()
 								? " The replica on that host is paused too, but writes don't wait for it." : ""))
 						+ (mistaken
 								? " In rare cases, Patroni 4.0.7 mistakes the election for a lost lock and restarts PostgreSQL on the healthy leader, which takes up to %s s. Patroni 4.0.9 and 4.1.3 fix this."
@@ -297,21 +294,21 @@ record Outages(Blocks blocks, Synchronous synchronous, boolean failsafe) {
 	 * next loop, since its lock was never lost (patroni/patroni#3407).
 	 */
 	private double restartedByMistake() {
-		return this.blocks.patroni().loopWait() + 3 + this.blocks.arrivalAfterAbsence().worst();
+		return this.steps.patroni().loopWait() + 3 + this.steps.arrivalAfterAbsence().worst();
 	}
 
 	/** It says goodbye, so only Patroni has to notice. */
 	private Outage replicaRebuilt() {
-		return this.synchronous.on() ? bounded(this.blocks.noticed().then(new Span(0, 0.3, 1)),
+		return this.synchronous.on() ? bounded(this.steps.noticed().then(new Span(0, 0.3, 1)),
 				() -> "If it was a synchronous standby, commits wait until Patroni picks another one, at most one loop_wait = %d s."
-					.formatted(this.blocks.patroni().loopWait()))
+					.formatted(this.steps.patroni().loopWait()))
 				: bounded(new Span(0, 0, 0.5),
 						() -> "Writes don't wait for it. Until the rebuild is done, one copy of the data is missing.");
 	}
 
 	private Outage bothLost() {
 		Span back = startedTogether();
-		if (this.blocks.etcdBesideDatabase()) {
+		if (this.steps.etcdBesideDatabase()) {
 			return new Outage(back, true,
 					() -> "Without these two hosts, etcd has no majority, so no host can lead until one of them is back. After that it takes %s to %s s, assuming that hosts boot within 1 to 4 s."
 						.formatted(seconds(back.best()), seconds(back.worst())));
@@ -328,7 +325,7 @@ record Outages(Blocks blocks, Synchronous synchronous, boolean failsafe) {
 	/** The second loss is as long as the first, and the longer of two counts. */
 	private Outage lostAgain() {
 		Span once = hostLost("").span();
-		Span longer = new Span(once.best(), once.expected() + this.blocks.patroni().loopWait() / 6.0, once.worst());
+		Span longer = new Span(once.best(), once.expected() + this.steps.patroni().loopWait() / 6.0, once.worst());
 		return bounded(longer, () -> "The leader's host fails twice, and the longer outage counts. " + (this.synchronous
 			.on() ? "If the second host fails before another standby has confirmed, no host takes over until it is back. "
 					: "")
@@ -340,7 +337,7 @@ record Outages(Blocks blocks, Synchronous synchronous, boolean failsafe) {
 	private Outage lossyLink() {
 		return bounded(new Span(0.5, LOSSY / 4, LOSSY),
 				() -> "This assumes that the link loses packets for a minute. The leader keeps its key as long as one of its attempts gets through in time. "
-						+ ((this.blocks.haproxy() != null)
+						+ ((this.steps.haproxy() != null)
 								? "HAProxy's checks sometimes mark it down, and then clients can't connect."
 								: "Clients wait for retransmissions, seconds at a time.")
 						+ " If the leader loses its key, the rest is the same as when its host fails.");
@@ -355,7 +352,7 @@ record Outages(Blocks blocks, Synchronous synchronous, boolean failsafe) {
 
 	/** Hosts that boot together, and whose key was not lost or has to be fought for. */
 	private Span startedTogether() {
-		return restartAll().span().then(new Span(0, 0, this.blocks.patroni().loopWait()));
+		return restartAll().span().then(new Span(0, 0, this.steps.patroni().loopWait()));
 	}
 
 	private String arrivalWords(Span arrival) {
@@ -365,17 +362,17 @@ record Outages(Blocks blocks, Synchronous synchronous, boolean failsafe) {
 
 	/** How the leader is found. */
 	private String way() {
-		return (this.blocks.haproxy() != null) ? "after HAProxy's next check" : switch (this.blocks.entry()) {
+		return (this.steps.haproxy() != null) ? "after HAProxy's next check" : switch (this.steps.entry()) {
 			case KEEPALIVED -> "after keepalived's next check and a VRRP wait of %s s"
-				.formatted(seconds(this.blocks.masterDown().worst()));
+				.formatted(seconds(this.steps.masterDown().worst()));
 			case CLOUD_LB, EXTERNAL_LB -> "after " + probes();
 			case MULTI_HOST -> "once their drivers retry";
 		};
 	}
 
 	private String probes() {
-		return "%d successive probes, %d s apart, as entered with your hosts"
-			.formatted(this.blocks.probes().threshold(), this.blocks.probes().intervalSeconds());
+		return "%d successive probes, %d s apart, as entered with your hosts".formatted(this.steps.probes().threshold(),
+				this.steps.probes().intervalSeconds());
 	}
 
 	private static Outage bounded(Span span, Supplier<String> how) {

@@ -49,7 +49,7 @@ public enum Scenario implements Named {
 	}
 
 	/** Whether a cluster of that shape has what fails here. */
-	boolean concerns(Shape shape) {
+	public boolean concerns(Shape shape) {
 		return switch (this) {
 			case HAPROXY_KILL, LB_POWEROFF -> shape.design() == Design.FULL;
 			case KEEPALIVED_KILL -> shape.entry() == ClientAccess.KEEPALIVED;

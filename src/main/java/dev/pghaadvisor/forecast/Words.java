@@ -17,8 +17,8 @@ import org.jspecify.annotations.Nullable;
 record Words(Scenario scenario, Design design, Outages outages, Outages.Outage outage) {
 
 	String clientSees() {
-		return ClientView.of(this.scenario, this.design, this.outages.blocks().entry(),
-				this.outages.blocks().platform().etcdApi(), this.outages.synchronous().on());
+		return ClientView.of(this.scenario, this.design, this.outages.steps().entry(),
+				this.outages.steps().platform().etcdApi(), this.outages.synchronous().on());
 	}
 
 	List<ExpectedLane> lanes() {

@@ -1,6 +1,6 @@
 /** Says for each failure what clients see and for how long. */
 @NullMarked
-@ApplicationModule(allowedDependencies = { "questionnaire", "rules", "plan" })
+@ApplicationModule(type = ApplicationModule.Type.OPEN, allowedDependencies = { "questionnaire", "rules", "plan" })
 package dev.pghaadvisor.forecast;
 
 import org.jspecify.annotations.NullMarked;

@@ -197,8 +197,8 @@ public record ClusterPlan(Advice advice, Shape shape, Inventory inventory, List<
 		if (this.shape.entry() == ClientAccess.KEEPALIVED) {
 			return new Endpoint(List.of(this.inventory.vip().address()), port);
 		}
-		Role door = (this.haproxy == null) ? Role.POSTGRESQL : Role.HAPROXY;
-		return new Endpoint(with(door).stream().map(Host::address).toList(), port);
+		Role front = (this.haproxy == null) ? Role.POSTGRESQL : Role.HAPROXY;
+		return new Endpoint(with(front).stream().map(Host::address).toList(), port);
 	}
 
 	/**

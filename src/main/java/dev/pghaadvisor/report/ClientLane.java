@@ -7,9 +7,9 @@ import java.util.Locale;
 import java.util.stream.Collectors;
 
 import dev.pghaadvisor.forecast.ClientState;
-import dev.pghaadvisor.forecast.Evidence;
 import dev.pghaadvisor.forecast.ExpectedLane;
 import dev.pghaadvisor.forecast.Lane;
+import dev.pghaadvisor.forecast.evidence.Evidence;
 
 /** Follows one kind of client from the fault to the end of the chart's axis. */
 public record ClientLane(String client, List<Stretch> stretches) {

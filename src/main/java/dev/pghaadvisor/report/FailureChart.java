@@ -41,7 +41,7 @@ public record FailureChart(int seconds, List<String> names, List<Row> rows) {
 	}
 
 	/** Draws clusters by names of their own. */
-	static FailureChart of(List<ReportView.Side> sides, List<String> names) {
+	public static FailureChart of(List<ReportView.Side> sides, List<String> names) {
 		double longest = sides.stream()
 			.flatMap((side) -> side.forecasts().stream())
 			.filter((outage) -> !outage.unbounded())

@@ -42,7 +42,7 @@ final class ReportViews {
 		return of(recommendation, assumptions, CoverPage.EMPTY);
 	}
 
-	static ReportView of(Recommendation recommendation, @Nullable Assumptions assumptions, CoverPage sheet) {
+	static ReportView of(Recommendation recommendation, @Nullable Assumptions assumptions, CoverPage cover) {
 		Advice advice = recommendation.advice();
 		Questionnaire questionnaire = advice.answers().questionnaire();
 		ClusterPlan plan = recommendation.plan();
@@ -52,12 +52,12 @@ final class ReportViews {
 				Wording.summary((plan != null) ? plan.shape() : null), KeyResults.why(recommendation),
 				KeyResults.margin(advice), KeyResults.advised(recommendation),
 				KeyResults.tiles(recommendation, assumptions), (plan != null) ? plan.inventory().cluster().value() : "",
-				sheet, advice.answers().all().stream().map(ReportViews::answer).toList(),
+				cover, advice.answers().all().stream().map(ReportViews::answer).toList(),
 				reasons(advice, questionnaire),
 				advice.nearMisses().stream().map((near) -> almost(near, questionnaire)).toList(),
 				changes(recommendation.counterfactuals(), advice.answers()), warnings(recommendation),
 				advice.blockers().stream().map(ReportViews::notice).toList(), Sides.of(recommendation),
-				LadderTable.of(recommendation), LadderTable.rebuild(plan), machines(plan), ports(plan),
+				SizeTable.of(recommendation), SizeTable.rebuild(plan), machines(plan), ports(plan),
 				settings(plan, advice), budget(plan, assumptions), Steps.of(recommendation), recommendation.missing(),
 				(plan != null) ? Topology.svg(plan) : "", advice.rulesVersion(), GeneratorVersion.current());
 	}

@@ -11,6 +11,10 @@ import dev.pghaadvisor.bundle.Bundle;
 import dev.pghaadvisor.component.Components;
 import dev.pghaadvisor.forecast.Assumptions;
 import dev.pghaadvisor.plan.ClusterPlan;
+import dev.pghaadvisor.report.change.Comparison;
+import dev.pghaadvisor.report.change.Consequence;
+import dev.pghaadvisor.report.change.EarlierReport;
+import dev.pghaadvisor.report.change.Reevaluation;
 import org.jspecify.annotations.Nullable;
 import org.thymeleaf.ITemplateEngine;
 
@@ -49,8 +53,8 @@ public final class ReportWriter {
 	}
 
 	/** Builds the report with a cover page. */
-	public ReportView view(Recommendation recommendation, CoverPage sheet) {
-		return ReportViews.of(recommendation, null, sheet);
+	public ReportView view(Recommendation recommendation, CoverPage cover) {
+		return ReportViews.of(recommendation, null, cover);
 	}
 
 	/** The report as one self-contained page. */
@@ -96,7 +100,7 @@ public final class ReportWriter {
 
 	/** Compares the results of two sets of answers. */
 	public Comparison compare(Recommendation first, Recommendation second) {
-		return Comparison.of(first, second);
+		return Comparison.of(first, ReportViews.of(first, null), second, ReportViews.of(second, null));
 	}
 
 	/** Whether other rules or another version of this program made a report. */

@@ -47,7 +47,7 @@ final class Sides {
 		List<Outage> outages = designForecast.forecasts().stream().map(Sides::outage).toList();
 		return switch (design) {
 			case SIMPLE -> new ReportView.Side(design.id(), Wording.title(design, entry), recommended,
-					footprint.hosts(), parts(footprint, entry), Wording.wayIn(design, entry),
+					footprint.hosts(), parts(footprint, entry), Wording.entryPoint(design, entry),
 					survives(designForecast.shape(), synchronous),
 					List.of(footprint.etcdBesideDatabases()
 							? "The loss of two hosts at once, because etcd loses its majority too"
@@ -57,7 +57,7 @@ final class Sides {
 									"No hop between application and database"),
 					outages, measured);
 			case FULL -> new ReportView.Side(design.id(), Wording.title(design, entry), recommended, footprint.hosts(),
-					parts(footprint, entry), Wording.wayIn(design, entry),
+					parts(footprint, entry), Wording.entryPoint(design, entry),
 					survives(designForecast.shape(), synchronous),
 					List.of("The loss of every HAProxy host: the data is safe, but applications can't connect",
 							"The loss of etcd's majority together with a database host"),
@@ -76,15 +76,15 @@ final class Sides {
 		parts.add(!footprint.etcdBesideDatabases() ? "etcd on %d hosts of its own".formatted(footprint.etcdHosts())
 				: footprint.hasWitness() ? "etcd on the same 2 hosts and on a small third one"
 						: "etcd on the same 3 hosts");
-		List<String> door = new ArrayList<>();
+		List<String> front = new ArrayList<>();
 		if (full) {
-			door.add("HAProxy");
+			front.add("HAProxy");
 		}
 		if (entry == ClientAccess.KEEPALIVED) {
-			door.add("Keepalived");
+			front.add("Keepalived");
 		}
-		if (!door.isEmpty()) {
-			parts.add(String.join(" and ", door) + ((footprint.routers() > 0)
+		if (!front.isEmpty()) {
+			parts.add(String.join(" and ", front) + ((footprint.routers() > 0)
 					? " on %d hosts of their own".formatted(footprint.routers()) : " on the database hosts"));
 		}
 		if (entry != ClientAccess.KEEPALIVED) {

@@ -73,7 +73,7 @@ final class Wording {
 	}
 
 	/** Names the host or service that applications connect to. */
-	static String wayIn(Design design, ClientAccess entry) {
+	static String entryPoint(Design design, ClientAccess entry) {
 		return switch (entry) {
 			case KEEPALIVED ->
 				(design == Design.SIMPLE) ? "A virtual IP on the leader. Without a leader, no host has it."

@@ -1,5 +1,5 @@
 /** Puts a recommendation into words, drawings and documents. */
-@ApplicationModule(
+@ApplicationModule(type = ApplicationModule.Type.OPEN,
 		allowedDependencies = { "questionnaire", "rules", "plan", "forecast", "bundle", "component", "advice" })
 @NullMarked
 package dev.pghaadvisor.report;

@@ -8,9 +8,9 @@ import java.util.function.Supplier;
 
 import dev.pghaadvisor.advice.Recommendation;
 import dev.pghaadvisor.report.CoverPage;
-import dev.pghaadvisor.report.EarlierReport;
 import dev.pghaadvisor.report.ReportView;
 import dev.pghaadvisor.report.ReportWriter;
+import dev.pghaadvisor.report.change.EarlierReport;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.core.type.TypeReference;
 import tools.jackson.databind.json.JsonMapper;
@@ -61,18 +61,18 @@ public class Reports {
 	 * Stores a recommendation with its files.
 	 * @param recommendation what was advised
 	 * @param withAddresses whether names and addresses are kept, or replaced by examples
-	 * @param sheet what stands at its head
+	 * @param cover what stands at its head
 	 * @return the tokens, once everything is on disk
 	 * @throws StoreFullException if the store holds as many reports as it may
 	 */
-	public Created create(Recommendation recommendation, boolean withAddresses, CoverPage sheet) {
+	public Created create(Recommendation recommendation, boolean withAddresses, CoverPage cover) {
 		Capacity capacity = this.capacity;
 		if (capacity == null) {
-			return store(recommendation, withAddresses, sheet);
+			return store(recommendation, withAddresses, cover);
 		}
 		capacity.take();
 		try {
-			return store(recommendation, withAddresses, sheet);
+			return store(recommendation, withAddresses, cover);
 		}
 		catch (RuntimeException ex) {
 			capacity.giveBack();
@@ -80,9 +80,9 @@ public class Reports {
 		}
 	}
 
-	private Created store(Recommendation recommendation, boolean withAddresses, CoverPage sheet) {
+	private Created store(Recommendation recommendation, boolean withAddresses, CoverPage cover) {
 		Recommendation shared = withAddresses ? recommendation : recommendation.withExampleAddresses();
-		ReportView view = this.writer.view(shared, sheet);
+		ReportView view = this.writer.view(shared, cover);
 		Map<String, ?> inventory = shared.inventory();
 		byte[] zip = shared.hasBundle() ? this.writer.bundle(shared).zip() : null;
 		Artifact artifact = (zip != null) ? new Artifact(Token.sha256(zip), zip) : null;

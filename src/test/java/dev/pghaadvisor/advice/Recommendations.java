@@ -5,8 +5,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
 
-import dev.pghaadvisor.forecast.Evidence;
-import dev.pghaadvisor.forecast.Measurements;
+import dev.pghaadvisor.forecast.evidence.Evidence;
+import dev.pghaadvisor.forecast.evidence.Measurements;
 import dev.pghaadvisor.rules.RuleBook;
 
 /** Recommendations of the shipped rules to test with. */

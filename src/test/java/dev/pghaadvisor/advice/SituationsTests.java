@@ -3,7 +3,7 @@ package dev.pghaadvisor.advice;
 import java.util.Map;
 import java.util.stream.Stream;
 
-import dev.pghaadvisor.forecast.Measurements;
+import dev.pghaadvisor.forecast.evidence.Measurements;
 import dev.pghaadvisor.plan.shape.ClientAccess;
 import dev.pghaadvisor.rules.Effect;
 import dev.pghaadvisor.rules.Finding;

@@ -6,8 +6,8 @@ import java.util.Objects;
 import java.util.stream.Stream;
 
 import dev.pghaadvisor.bundle.Pairwise;
-import dev.pghaadvisor.forecast.Measurements;
 import dev.pghaadvisor.forecast.Scenario;
+import dev.pghaadvisor.forecast.evidence.Measurements;
 import dev.pghaadvisor.plan.shape.Footprint;
 import dev.pghaadvisor.rules.RuleBook;
 import org.junit.jupiter.api.Test;

@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.Map;
 
 import dev.pghaadvisor.component.Components;
-import dev.pghaadvisor.forecast.Measurements;
+import dev.pghaadvisor.forecast.evidence.Measurements;
 import dev.pghaadvisor.plan.ClusterPlan;
 import dev.pghaadvisor.plan.shape.ClientAccess;
 import dev.pghaadvisor.plan.shape.Footprint;

@@ -26,7 +26,7 @@ class SummaryTests {
 	}
 
 	@Test
-	void namesTheWayIn() {
+	void namesTheEntryPoint() {
 		assertThat(Summary.of(Recommendations.full()).entry()).contains("virtual IP");
 		assertThat(Summary.of(Recommendations.ADVISOR.consult(Map.of("network", "gcp"), Map.of())).entry())
 			.contains("load balancer");

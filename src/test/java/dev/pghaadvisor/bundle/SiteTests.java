@@ -61,7 +61,7 @@ class SiteTests {
 
 	/** Running services keep running until the later plays restart them. */
 	@Test
-	void startingAWayInLeavesThatAloneWhichRuns() {
+	void startingAnEntryPointLeavesThatAloneWhichRuns() {
 		String site = Components.bundle(Persona.SHOP.plan(), Map.of()).file("site.yml").text();
 		for (String service : List.of("haproxy", "keepalived")) {
 			String serve = "/usr/local/sbin/pg-ha-serve " + service + ".service\n      register: serve\n"
@@ -73,7 +73,7 @@ class SiteTests {
 	}
 
 	@Test
-	void withoutAWayInOfItsOwnNoneStarts() {
+	void withoutAnEntryPointOfItsOwnNoneStarts() {
 		assertThat(plays(Persona.FLEET)).noneMatch((name) -> name.contains("HAProxy") || name.contains("Keepalived"));
 	}
 

@@ -51,9 +51,9 @@ class AccessTests {
 	@ParameterizedTest
 	@EnumSource
 	void theFirewallInFrontLetsTheirNetworksIn(Design design) {
-		String door = (design == Design.FULL) ? "hosts/lb1" : "hosts/pg1";
-		assertThat(firewall(ExamplePlan.of(design), door)).doesNotContain("198.51.100.0/24");
-		assertThat(firewall(plan(design), door)).contains("{ 192.0.2.0/24, 198.51.100.0/24");
+		String front = (design == Design.FULL) ? "hosts/lb1" : "hosts/pg1";
+		assertThat(firewall(ExamplePlan.of(design), front)).doesNotContain("198.51.100.0/24");
+		assertThat(firewall(plan(design), front)).contains("{ 192.0.2.0/24, 198.51.100.0/24");
 	}
 
 	@Test

@@ -17,7 +17,7 @@ class BalancerValuesTests {
 	@Test
 	void aBalancerStraightToTheDatabasesAsksPatroni() {
 		BalancerValues values = new BalancerValues(ExamplePlan.of(Design.SIMPLE, AWS, Map.of()));
-		assertThat(values.doorPorts()).isEqualTo("5432");
+		assertThat(values.listenerPorts()).isEqualTo("5432");
 		assertThat(values.targetPorts()).isEqualTo("5432 and 8008");
 		assertThat(values.targets(5432)).startsWith("192.0.2.11:5432, ");
 	}
@@ -25,7 +25,7 @@ class BalancerValuesTests {
 	@Test
 	void oneInFrontOfHaproxyAsksThat() {
 		BalancerValues values = new BalancerValues(ExamplePlan.of(Design.FULL, AWS, Map.of()));
-		assertThat(values.doorPorts()).isEqualTo("5000 and 5001");
+		assertThat(values.listenerPorts()).isEqualTo("5000 and 5001");
 		assertThat(values.targetPorts()).isEqualTo("5000, 5001 and 7000");
 	}
 

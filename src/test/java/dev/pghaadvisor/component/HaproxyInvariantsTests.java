@@ -33,7 +33,7 @@ class HaproxyInvariantsTests extends InvariantsTestBase {
 						(plan) -> plan
 							.setting(new Setting("max_standby_streaming_delay", "60s", "Too long.", Scope.DCS)),
 						"max_standby_streaming_delay 60s >= oldest read 60 s"),
-				new Break("applications-only-through-the-front-door", Design.FULL, (plan) -> {
+				new Break("applications-only-through-haproxy", Design.FULL, (plan) -> {
 					plan.flows
 						.add(new Flow(Party.APPLICATIONS, Party.POSTGRESQL, Ports.POSTGRESQL, "tcp", "a way round"));
 					return plan;

@@ -75,7 +75,7 @@ class BandTests {
 		return switch (entry) {
 			case KEEPALIVED -> 0;
 			case CLOUD_LB, EXTERNAL_LB -> Probes.USUAL.intervalSeconds() * Probes.USUAL.threshold();
-			case MULTI_HOST -> Blocks.CONNECT_TIMEOUT;
+			case MULTI_HOST -> FailoverSteps.CONNECT_TIMEOUT;
 		};
 	}
 
@@ -147,7 +147,7 @@ class BandTests {
 		double apart = forecast(new Shape(Design.FULL, Footprint.FULL_5, ClientAccess.MULTI_HOST, Platform.DEBIAN_13),
 				timers, ON, Scenario.LEADER_POWEROFF)
 			.worst();
-		assertThat(beside - apart).isEqualTo(Blocks.CONNECT_TIMEOUT);
+		assertThat(beside - apart).isEqualTo(FailoverSteps.CONNECT_TIMEOUT);
 	}
 
 	private static Shape shape(Footprint footprint) {

@@ -4,6 +4,10 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 
+import dev.pghaadvisor.forecast.evidence.EvidenceMatrix;
+import dev.pghaadvisor.forecast.evidence.EvidenceTable;
+import dev.pghaadvisor.forecast.evidence.Measurements;
+
 /** Writes {@code docs/evidence/README.md}: what the page shows, as Markdown. */
 final class EvidenceDocument {
 

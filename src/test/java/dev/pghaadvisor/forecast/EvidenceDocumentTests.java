@@ -5,6 +5,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
 
+import dev.pghaadvisor.forecast.evidence.Evidence;
+import dev.pghaadvisor.forecast.evidence.Measurements;
 import org.junit.jupiter.api.Test;
 
 import static org.assertj.core.api.Assertions.assertThat;

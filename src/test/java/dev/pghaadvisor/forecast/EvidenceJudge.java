@@ -12,6 +12,10 @@ import java.util.stream.Collectors;
 
 import dev.pghaadvisor.bundle.Persona;
 import dev.pghaadvisor.component.Components;
+import dev.pghaadvisor.forecast.evidence.DrillSummary;
+import dev.pghaadvisor.forecast.evidence.Evidence;
+import dev.pghaadvisor.forecast.evidence.Measurements;
+import dev.pghaadvisor.forecast.evidence.Timers;
 import dev.pghaadvisor.plan.ClusterPlan;
 import dev.pghaadvisor.plan.inventory.Inventory;
 import dev.pghaadvisor.plan.shape.Shape;

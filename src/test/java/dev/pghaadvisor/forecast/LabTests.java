@@ -68,7 +68,7 @@ class LabTests {
 	void theForecastAgreesWithTheLab(String bundle, Scenario scenario, int runs, double median, double shortest,
 			double longest) {
 		Span span = outages(bundle).of(scenario).orElseThrow().span();
-		double band = (runs == 1) ? outages(bundle).blocks().noticed().expected() + 0.5 : BAND;
+		double band = (runs == 1) ? outages(bundle).steps().noticed().expected() + 0.5 : BAND;
 		assertThat(span.expected()).isCloseTo(median, within(band));
 		assertThat(shortest).isGreaterThanOrEqualTo(span.best() - RESOLUTION);
 		assertThat(longest).isLessThanOrEqualTo(span.worst() + RESOLUTION);
@@ -89,8 +89,8 @@ class LabTests {
 	@Test
 	void powerLossWithEtcdsLeaderOnTheSameHostAgreesWithTheLab() {
 		Outages outages = outages("simple-sharp-trixie");
-		Blocks blocks = outages.blocks();
-		Span together = blocks.keyExpiryWithEtcdLeader().then(blocks.raceWithoutAnswer()).then(blocks.arrival());
+		FailoverSteps steps = outages.steps();
+		Span together = steps.keyExpiryWithEtcdLeader().then(steps.raceWithoutAnswer()).then(steps.arrival());
 		assertThat(together.expected()).isCloseTo(27.4, within(1.5));
 		assertThat(outages.of(Scenario.LEADER_POWEROFF).orElseThrow().span().worst()).isGreaterThanOrEqualTo(27.4)
 			.isLessThanOrEqualTo(30);
@@ -102,8 +102,8 @@ class LabTests {
 	@Test
 	void powerLossAtDefaultTimersAgreesWithTheLab() {
 		Outages outages = outages("simple-trixie");
-		Blocks blocks = outages.blocks();
-		Span together = blocks.keyExpiryWithEtcdLeader().then(blocks.raceWithoutAnswer()).then(blocks.arrival());
+		FailoverSteps steps = outages.steps();
+		Span together = steps.keyExpiryWithEtcdLeader().then(steps.raceWithoutAnswer()).then(steps.arrival());
 		assertThat(together.expected()).isCloseTo(39.3, within(BAND));
 		assertThat(outages.of(Scenario.LEADER_POWEROFF).orElseThrow().span().expected()).isCloseTo(32.4, within(BAND));
 		assertThat(outages.of(Scenario.LEADER_POWEROFF).orElseThrow().span().worst()).isGreaterThanOrEqualTo(39.5);
@@ -137,7 +137,7 @@ class LabTests {
 
 	private static Outages sharp(Design design, PatroniTimers timers, boolean failsafe, Platform platform) {
 		boolean full = design == Design.FULL;
-		return new Outages(new Blocks(timers, SHARP_VRRP, full ? SHARP_CHECKS : null, ClientAccess.KEEPALIVED,
+		return new Outages(new FailoverSteps(timers, SHARP_VRRP, full ? SHARP_CHECKS : null, ClientAccess.KEEPALIVED,
 				Probes.USUAL, !full, platform, !full, 10), new Synchronous(true, 1), failsafe);
 	}
 
@@ -147,12 +147,13 @@ class LabTests {
 			case "simple-sharp-trixie" -> sharp(Design.SIMPLE, SHARP, true);
 			case "full-sharpv2-bookworm" -> sharp(Design.FULL, SHARP, true, Platform.DEBIAN_12);
 			case "simple-sharpv2-bookworm" -> sharp(Design.SIMPLE, SHARP, true, Platform.DEBIAN_12);
-			case "full-best-trixie" -> new Outages(new Blocks(new PatroniTimers(20, 2, 3, 0), SHARP_VRRP,
+			case "full-best-trixie" -> new Outages(new FailoverSteps(new PatroniTimers(20, 2, 3, 0), SHARP_VRRP,
 					new HaproxyTimers(1000, 300, 500, 2, 1, 1000), ClientAccess.KEEPALIVED, Probes.USUAL, false,
 					Platform.DEBIAN_13, false, 10), new Synchronous(true, 1), true);
-			case "full-trixie" -> new Outages(new Blocks(DEFAULT, DEFAULT_VRRP, DEFAULT_CHECKS, ClientAccess.KEEPALIVED,
-					Probes.USUAL, false, Platform.DEBIAN_13, false, 10), new Synchronous(false, 0), false);
-			case "simple-trixie" -> new Outages(new Blocks(DEFAULT, DEFAULT_VRRP, null, ClientAccess.KEEPALIVED,
+			case "full-trixie" ->
+				new Outages(new FailoverSteps(DEFAULT, DEFAULT_VRRP, DEFAULT_CHECKS, ClientAccess.KEEPALIVED,
+						Probes.USUAL, false, Platform.DEBIAN_13, false, 10), new Synchronous(false, 0), false);
+			case "simple-trixie" -> new Outages(new FailoverSteps(DEFAULT, DEFAULT_VRRP, null, ClientAccess.KEEPALIVED,
 					Probes.USUAL, true, Platform.DEBIAN_13, true, 10), new Synchronous(false, 0), false);
 			default -> throw new IllegalArgumentException(bundle);
 		};

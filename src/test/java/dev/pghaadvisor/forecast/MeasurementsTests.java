@@ -5,6 +5,12 @@ import java.time.LocalDate;
 import java.util.List;
 import java.util.Map;
 
+import dev.pghaadvisor.forecast.evidence.DrillSummary;
+import dev.pghaadvisor.forecast.evidence.Evidence;
+import dev.pghaadvisor.forecast.evidence.EvidenceMatrix;
+import dev.pghaadvisor.forecast.evidence.EvidenceTable;
+import dev.pghaadvisor.forecast.evidence.Measurements;
+import dev.pghaadvisor.forecast.evidence.Timers;
 import dev.pghaadvisor.plan.inventory.Probes;
 import dev.pghaadvisor.plan.settings.PatroniTimers;
 import dev.pghaadvisor.plan.settings.Synchronous;
@@ -131,7 +137,7 @@ class MeasurementsTests {
 	}
 
 	@Test
-	void anotherWayInHasAColumnOnceItIsRecorded() {
+	void anotherEntryPointHasAColumnOnceItIsRecorded() {
 		assertThat(EvidenceMatrix
 			.of(Measurements
 				.of(Map.of("debian-13-simple-3-cloud-lb.json", behind(Timers.of(PATRONI, ON, Balancer.AWS, null)))))

@@ -7,6 +7,10 @@ import java.util.Map;
 import java.util.function.UnaryOperator;
 
 import dev.pghaadvisor.component.Components;
+import dev.pghaadvisor.forecast.evidence.DrillSummary;
+import dev.pghaadvisor.forecast.evidence.Evidence;
+import dev.pghaadvisor.forecast.evidence.Measurements;
+import dev.pghaadvisor.forecast.evidence.Timers;
 import dev.pghaadvisor.plan.ClusterPlan;
 import dev.pghaadvisor.plan.inventory.Inventory;
 import dev.pghaadvisor.plan.shape.ClientAccess;

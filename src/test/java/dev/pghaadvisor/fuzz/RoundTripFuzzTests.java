@@ -244,14 +244,14 @@ class RoundTripFuzzTests {
 						.containsAll(inventory.names().stream().map(DomainName::value).map("DNS:"::concat).toList()));
 			}
 			if (plan.shape().entry() == ClientAccess.KEEPALIVED) {
-				Host door = plan.with(Role.KEEPALIVED).get(0);
-				assertThat(Words.of(bundle.file("hosts/" + door.name() + "/preflight.sh").text()))
+				Host front = plan.with(Role.KEEPALIVED).get(0);
+				assertThat(Words.of(bundle.file("hosts/" + front.name() + "/preflight.sh").text()))
 					.filteredOn((line) -> line.get(0).startsWith("record="))
 					.singleElement()
 					.satisfies((line) -> assertThat(line).singleElement()
 						.asString()
 						.startsWith("record=cluster " + inventory.cluster() + ", ")
-						.contains("VIP " + inventory.vip() + " on " + plan.networkInterface(door) + ", "));
+						.contains("VIP " + inventory.vip() + " on " + plan.networkInterface(front) + ", "));
 			}
 		});
 	}

@@ -10,10 +10,10 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 
 import dev.pghaadvisor.bundle.Persona;
-import dev.pghaadvisor.forecast.Evidence;
 import dev.pghaadvisor.forecast.Forecasts;
-import dev.pghaadvisor.forecast.Measurements;
 import dev.pghaadvisor.forecast.Scenario;
+import dev.pghaadvisor.forecast.evidence.Evidence;
+import dev.pghaadvisor.forecast.evidence.Measurements;
 import dev.pghaadvisor.plan.network.Transport;
 import dev.pghaadvisor.plan.shape.ClientAccess;
 import dev.pghaadvisor.plan.shape.Footprint;

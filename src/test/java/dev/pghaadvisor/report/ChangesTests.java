@@ -4,7 +4,7 @@ import java.util.List;
 import java.util.Map;
 
 import dev.pghaadvisor.advice.Advisor;
-import dev.pghaadvisor.forecast.Measurements;
+import dev.pghaadvisor.forecast.evidence.Measurements;
 import dev.pghaadvisor.rules.RuleBook;
 import org.junit.jupiter.api.Test;
 

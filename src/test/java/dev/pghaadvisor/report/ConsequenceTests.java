@@ -12,6 +12,7 @@ import java.util.stream.Stream;
 import dev.pghaadvisor.advice.Advisor;
 import dev.pghaadvisor.advice.Recommendations;
 import dev.pghaadvisor.bundle.BundleFile;
+import dev.pghaadvisor.report.change.Consequence;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -115,7 +116,7 @@ class ConsequenceTests {
 	}
 
 	@Test
-	void anotherWayInIsNamed() {
+	void anotherEntryPointIsNamed() {
 		assertThat(consequence(Map.of(), "network", "aws").effect())
 			.isEqualTo("kept the simple design; no Keepalived; clients connect through the cloud's load balancer; "
 					+ "write outage at worst 38.6 → 46.5\u00a0s; 1 new reason; 2 new warnings.");

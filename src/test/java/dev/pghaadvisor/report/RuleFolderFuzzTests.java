@@ -19,7 +19,7 @@ import dev.pghaadvisor.advice.Advisor;
 import dev.pghaadvisor.advice.Recommendation;
 import dev.pghaadvisor.advice.Rehearsal;
 import dev.pghaadvisor.advice.SupportedChoices;
-import dev.pghaadvisor.forecast.Measurements;
+import dev.pghaadvisor.forecast.evidence.Measurements;
 import dev.pghaadvisor.questionnaire.Choice;
 import dev.pghaadvisor.questionnaire.Option;
 import dev.pghaadvisor.questionnaire.Question;

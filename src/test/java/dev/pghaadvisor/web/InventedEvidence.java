@@ -8,8 +8,8 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 
-import dev.pghaadvisor.forecast.Evidence;
-import dev.pghaadvisor.forecast.Measurements;
+import dev.pghaadvisor.forecast.evidence.Evidence;
+import dev.pghaadvisor.forecast.evidence.Measurements;
 
 import org.springframework.boot.test.context.TestConfiguration;
 import org.springframework.context.annotation.Bean;

@@ -4,9 +4,9 @@ import java.util.List;
 import java.util.Map;
 
 import dev.pghaadvisor.advice.Advisor;
-import dev.pghaadvisor.forecast.Evidence;
-import dev.pghaadvisor.forecast.EvidenceMatrix;
-import dev.pghaadvisor.forecast.EvidenceTable;
+import dev.pghaadvisor.forecast.evidence.Evidence;
+import dev.pghaadvisor.forecast.evidence.EvidenceMatrix;
+import dev.pghaadvisor.forecast.evidence.EvidenceTable;
 import dev.pghaadvisor.web.input.GivenAnswers;
 
 import org.springframework.stereotype.Controller;

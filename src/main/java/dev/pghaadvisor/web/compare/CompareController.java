@@ -7,8 +7,8 @@ import java.util.stream.Stream;
 
 import dev.pghaadvisor.advice.Advisor;
 import dev.pghaadvisor.advice.Recommendation;
-import dev.pghaadvisor.report.Comparison;
 import dev.pghaadvisor.report.ReportWriter;
+import dev.pghaadvisor.report.change.Comparison;
 import dev.pghaadvisor.rules.Preset;
 import dev.pghaadvisor.web.files.FilesPage;
 import dev.pghaadvisor.web.input.GivenAnswers;

@@ -8,7 +8,7 @@ import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
-import dev.pghaadvisor.report.FileChange;
+import dev.pghaadvisor.report.change.FileChange;
 
 /**
  * The files of a bundle as a tree for reading: hosts with the same files are one entry.

@@ -31,20 +31,20 @@ final class Lines {
 	 * @param number counted from 1
 	 * @param indent what stands before the first word
 	 * @param key the first word, if it names a setting
-	 * @param rest what follows, piece by piece
+	 * @param rest what follows, token by token
 	 * @param reason the comment; empty if there is none
 	 * @param changed whether the other file has another line here
 	 */
-	record Row(int number, String indent, String key, List<Piece> rest, String reason, boolean changed) {
+	record Row(int number, String indent, String key, List<Token> rest, String reason, boolean changed) {
 
 	}
 
 	/**
-	 * A piece of a line.
+	 * A token of a line.
 	 *
 	 * @param kind string, variable or amount; empty for the text between
 	 */
-	record Piece(String kind, String text) {
+	record Token(String kind, String text) {
 
 	}
 
@@ -83,28 +83,28 @@ final class Lines {
 	private static Row row(int number, String line, boolean prose, String reason, boolean changed) {
 		Matcher key = KEY.matcher(line);
 		if (prose) {
-			return new Row(number, "", "", line.isEmpty() ? List.of() : List.of(new Piece("", line)), reason, changed);
+			return new Row(number, "", "", line.isEmpty() ? List.of() : List.of(new Token("", line)), reason, changed);
 		}
-		return key.matches() ? new Row(number, key.group(1), key.group(2), pieces(key.group(3)), reason, changed)
-				: new Row(number, "", "", pieces(line), reason, changed);
+		return key.matches() ? new Row(number, key.group(1), key.group(2), tokens(key.group(3)), reason, changed)
+				: new Row(number, "", "", tokens(line), reason, changed);
 	}
 
-	private static List<Piece> pieces(String text) {
-		List<Piece> pieces = new ArrayList<>();
+	private static List<Token> tokens(String text) {
+		List<Token> tokens = new ArrayList<>();
 		Matcher word = WORD.matcher(text);
 		int end = 0;
 		while (word.find()) {
 			if (word.start() > end) {
-				pieces.add(new Piece("", text.substring(end, word.start())));
+				tokens.add(new Token("", text.substring(end, word.start())));
 			}
 			String kind = KINDS.stream().filter((one) -> word.group(one) != null).findFirst().orElse("");
-			pieces.add(new Piece(kind, word.group()));
+			tokens.add(new Token(kind, word.group()));
 			end = word.end();
 		}
 		if (end < text.length()) {
-			pieces.add(new Piece("", text.substring(end)));
+			tokens.add(new Token("", text.substring(end)));
 		}
-		return pieces;
+		return tokens;
 	}
 
 	private static Set<Integer> changed(List<String> lines, List<String> other) {

@@ -40,11 +40,11 @@ public final class TypedCoverPage {
 	}
 
 	/** The fields that would make this, without those that are empty. */
-	public static Map<String, String> fields(CoverPage sheet) {
+	public static Map<String, String> fields(CoverPage cover) {
 		Map<String, String> fields = new LinkedHashMap<>();
-		fields.put(MADE_FOR, sheet.madeFor());
-		fields.put(MADE_BY, sheet.madeBy());
-		fields.put(PURPOSE, sheet.purpose());
+		fields.put(MADE_FOR, cover.madeFor());
+		fields.put(MADE_BY, cover.madeBy());
+		fields.put(PURPOSE, cover.purpose());
 		fields.values().removeIf(String::isEmpty);
 		return fields;
 	}

@@ -139,9 +139,9 @@ class ReportController {
 			fields.putAll(TypedInventory.fields(inventory));
 			fields.putAll(built(report.view()).toMap());
 		}
-		CoverPage sheet = report.view().sheet();
-		if (sheet != null) {
-			fields.putAll(TypedCoverPage.fields(sheet));
+		CoverPage cover = report.view().sheet();
+		if (cover != null) {
+			fields.putAll(TypedCoverPage.fields(cover));
 		}
 		return fields;
 	}

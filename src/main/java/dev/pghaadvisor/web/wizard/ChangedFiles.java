@@ -4,7 +4,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
-import dev.pghaadvisor.report.FileChange;
+import dev.pghaadvisor.report.change.FileChange;
 import dev.pghaadvisor.web.files.FilesPage;
 import dev.pghaadvisor.web.input.GivenAnswers;
 

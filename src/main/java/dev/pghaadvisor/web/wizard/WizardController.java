@@ -10,8 +10,8 @@ import dev.pghaadvisor.advice.Advisor;
 import dev.pghaadvisor.advice.Recommendation;
 import dev.pghaadvisor.questionnaire.Questionnaire;
 import dev.pghaadvisor.questionnaire.Section;
-import dev.pghaadvisor.report.FileChange;
 import dev.pghaadvisor.report.ReportWriter;
+import dev.pghaadvisor.report.change.FileChange;
 import dev.pghaadvisor.web.input.GivenAnswers;
 import jakarta.servlet.http.HttpServletResponse;
 

@@ -2,7 +2,7 @@ package dev.pghaadvisor.web.catalogue;
 
 import java.util.Map;
 
-import dev.pghaadvisor.forecast.Measurements;
+import dev.pghaadvisor.forecast.evidence.Measurements;
 import dev.pghaadvisor.web.InventedEvidence;
 import org.junit.jupiter.api.Nested;
 import org.junit.jupiter.api.Test;

@@ -1,10 +1,11 @@
-package dev.pghaadvisor.forecast;
+package dev.pghaadvisor.forecast.evidence;
 
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.stream.Collectors;
 
+import dev.pghaadvisor.forecast.Forecasts;
 import dev.pghaadvisor.plan.shape.ClientAccess;
 import dev.pghaadvisor.plan.shape.Placement;
 import dev.pghaadvisor.plan.shape.Shape;

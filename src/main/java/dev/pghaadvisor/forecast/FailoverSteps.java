@@ -23,8 +23,8 @@ import org.jspecify.annotations.Nullable;
  * hosts they come in through
  * @param replicationTimeout seconds after which PostgreSQL gives up a silent replica
  */
-record Blocks(PatroniTimers patroni, KeepalivedTimers keepalived, @Nullable HaproxyTimers haproxy, ClientAccess entry,
-		Probes probes, boolean etcdBesideDatabase, Platform platform, boolean entryBesideDatabase,
+record FailoverSteps(PatroniTimers patroni, KeepalivedTimers keepalived, @Nullable HaproxyTimers haproxy,
+		ClientAccess entry, Probes probes, boolean etcdBesideDatabase, Platform platform, boolean entryBesideDatabase,
 		int replicationTimeout) {
 
 	/** etcd looks for expired leases every half second (etcd-io/etcd#11746). */

@@ -1,4 +1,4 @@
-package dev.pghaadvisor.report;
+package dev.pghaadvisor.report.change;
 
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;

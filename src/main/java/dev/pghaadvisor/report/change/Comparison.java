@@ -1,4 +1,4 @@
-package dev.pghaadvisor.report;
+package dev.pghaadvisor.report.change;
 
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -6,6 +6,8 @@ import java.util.Map;
 import java.util.stream.Collectors;
 
 import dev.pghaadvisor.advice.Recommendation;
+import dev.pghaadvisor.report.FailureChart;
+import dev.pghaadvisor.report.ReportView;
 
 /**
  * Compares what two sets of answers lead to.
@@ -24,9 +26,7 @@ public record Comparison(String first, String second, List<Difference> results, 
 
 	private static final int MOST_IN_A_NAME = 2;
 
-	static Comparison of(Recommendation first, Recommendation second) {
-		ReportView one = ReportViews.of(first, null);
-		ReportView other = ReportViews.of(second, null);
+	public static Comparison of(Recommendation first, ReportView one, Recommendation second, ReportView other) {
 		return new Comparison(unlike(one, other), unlike(other, one), beside(results(one), results(other)),
 				Differences.between("", answers(one), answers(other)),
 				Differences.ofSettings(first, one, second, other), FileChange.between(first, second),

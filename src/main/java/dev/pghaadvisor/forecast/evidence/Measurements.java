@@ -1,4 +1,4 @@
-package dev.pghaadvisor.forecast;
+package dev.pghaadvisor.forecast.evidence;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -12,6 +12,7 @@ import java.util.TreeMap;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
+import dev.pghaadvisor.forecast.Forecast;
 import dev.pghaadvisor.plan.shape.Shape;
 
 import org.springframework.core.io.Resource;

@@ -1,4 +1,4 @@
-package dev.pghaadvisor.forecast;
+package dev.pghaadvisor.forecast.evidence;
 
 import java.time.LocalDate;
 import java.util.Collections;
@@ -11,6 +11,10 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 
+import dev.pghaadvisor.forecast.Forecast;
+import dev.pghaadvisor.forecast.Forecasts;
+import dev.pghaadvisor.forecast.Lane;
+import dev.pghaadvisor.forecast.Scenario;
 import dev.pghaadvisor.plan.network.Transport;
 import dev.pghaadvisor.plan.shape.ClientAccess;
 import dev.pghaadvisor.plan.shape.Footprint;
@@ -164,7 +168,7 @@ public record Evidence(String platform, String design, String footprint, String 
 	}
 
 	/** The rehearsals of a scenario: one or none. */
-	Optional<DrillSummary> drill(Scenario scenario) {
+	public Optional<DrillSummary> drill(Scenario scenario) {
 		return this.drills.stream()
 			.filter((drill) -> drill.scenario().equals(scenario.id()))
 			.findFirst()

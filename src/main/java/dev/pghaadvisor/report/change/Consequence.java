@@ -1,4 +1,4 @@
-package dev.pghaadvisor.report;
+package dev.pghaadvisor.report.change;
 
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -12,6 +12,7 @@ import dev.pghaadvisor.plan.ClusterPlan;
 import dev.pghaadvisor.questionnaire.Answer;
 import dev.pghaadvisor.questionnaire.AnswerSource;
 import dev.pghaadvisor.questionnaire.Answers;
+import dev.pghaadvisor.report.ReportView;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -36,7 +37,7 @@ public record Consequence(String asked, String effect, List<String> details, Lis
 	 * @param then before the answers changed, with its view
 	 * @param now after it
 	 */
-	static Consequence of(Recommendation then, ReportView thenView, Recommendation now, ReportView nowView) {
+	public static Consequence of(Recommendation then, ReportView thenView, Recommendation now, ReportView nowView) {
 		List<String> details = new ArrayList<>();
 		String effect = (now.plan() == null) ? blocked(thenView, nowView, details) : (then.plan() == null)
 				? "made a design possible again: the " + nowView.design() + " one, " + now.summary().hosts() + " hosts."

@@ -1,4 +1,4 @@
-package dev.pghaadvisor.report;
+package dev.pghaadvisor.report.change;
 
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -17,6 +17,8 @@ import dev.pghaadvisor.plan.inventory.Built;
 import dev.pghaadvisor.plan.inventory.InvalidInventoryException;
 import dev.pghaadvisor.questionnaire.Question;
 import dev.pghaadvisor.questionnaire.Questionnaire;
+import dev.pghaadvisor.report.ReportView;
+import dev.pghaadvisor.report.ReportWriter;
 
 /**
  * Compares an earlier report with what it would say today. The report stays as it is.
@@ -31,7 +33,7 @@ public record Reevaluation(List<String> notes, List<Difference> differences) {
 		differences = List.copyOf(differences);
 	}
 
-	static Reevaluation of(EarlierReport report, Advisor advisor, ReportWriter writer) {
+	public static Reevaluation of(EarlierReport report, Advisor advisor, ReportWriter writer) {
 		List<String> notes = new ArrayList<>();
 		Map<String, String> answers = understood(report.answers(), advisor.questionnaire(), notes);
 		Recommendation today = consult(report, answers, advisor, notes);

@@ -14,12 +14,12 @@ import dev.pghaadvisor.plan.shape.Footprint;
 import org.jspecify.annotations.Nullable;
 
 /** Puts the sizes that answers allow beside each other, and what each step buys. */
-final class LadderTable {
+final class SizeTable {
 
 	/** Less than that is noise of the formulas, in seconds. */
 	private static final double NOTHING = 0.05;
 
-	private LadderTable() {
+	private SizeTable() {
 	}
 
 	static List<ReportView.Size> of(Recommendation recommendation) {

@@ -1,10 +1,12 @@
-package dev.pghaadvisor.forecast;
+package dev.pghaadvisor.forecast.evidence;
 
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
+import dev.pghaadvisor.forecast.Forecast;
+import dev.pghaadvisor.forecast.Scenario;
 import dev.pghaadvisor.plan.shape.Shape;
 
 /**

@@ -1,4 +1,4 @@
-package dev.pghaadvisor.report;
+package dev.pghaadvisor.report.change;
 
 /**
  * One thing that two reports say otherwise; what only one of them says is "-" in the

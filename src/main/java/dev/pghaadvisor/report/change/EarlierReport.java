@@ -1,8 +1,9 @@
-package dev.pghaadvisor.report;
+package dev.pghaadvisor.report.change;
 
 import java.util.Map;
 import java.util.SortedMap;
 
+import dev.pghaadvisor.report.ReportView;
 import org.jspecify.annotations.Nullable;
 
 /**

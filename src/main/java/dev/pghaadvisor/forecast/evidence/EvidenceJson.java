@@ -1,4 +1,4 @@
-package dev.pghaadvisor.forecast;
+package dev.pghaadvisor.forecast.evidence;
 
 import java.util.stream.Collectors;
 

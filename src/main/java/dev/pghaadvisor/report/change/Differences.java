@@ -1,4 +1,4 @@
-package dev.pghaadvisor.report;
+package dev.pghaadvisor.report.change;
 
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -15,6 +15,7 @@ import dev.pghaadvisor.plan.settings.PostgresSettings;
 import dev.pghaadvisor.plan.shape.Balancer;
 import dev.pghaadvisor.plan.shape.ClientAccess;
 import dev.pghaadvisor.plan.shape.Footprint;
+import dev.pghaadvisor.report.ReportView;
 
 /** Compares what two reports say, name by name. */
 final class Differences {

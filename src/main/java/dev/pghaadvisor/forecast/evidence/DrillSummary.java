@@ -1,4 +1,4 @@
-package dev.pghaadvisor.forecast;
+package dev.pghaadvisor.forecast.evidence;
 
 import java.util.ArrayList;
 import java.util.List;
@@ -8,6 +8,7 @@ import java.util.function.ToDoubleFunction;
 import java.util.stream.DoubleStream;
 import java.util.stream.Stream;
 
+import dev.pghaadvisor.forecast.Scenario;
 import dev.pghaadvisor.questionnaire.Named;
 
 /**

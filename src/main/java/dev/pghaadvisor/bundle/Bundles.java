@@ -18,7 +18,7 @@ public final class Bundles {
 	/**
 	 * Writes every file of a bundle: equal input, equal bytes.
 	 * @param plan what to build
-	 * @param components all components there are
+	 * @param components all known components
 	 * @param documents further files of the bundle's folder by name, such as report.html
 	 * @return the bundle
 	 * @throws IllegalArgumentException if a document's name is not a plain file name or
@@ -54,7 +54,7 @@ public final class Bundles {
 
 	/**
 	 * SHA-256 of the lines in {@code SHA256SUMS} for files on hosts. Plans with equal
-	 * sums install the same.
+	 * checksums install the same files.
 	 */
 	public static String hostsSha256(ClusterPlan plan, List<Component> components) {
 		List<BundleFile> files = Cluster.of(plan, components)

@@ -21,8 +21,8 @@ import dev.pghaadvisor.plan.shape.Role;
  * View of the whole cluster for the files that belong to no single host.
  *
  * @param plan the plan
- * @param components those that the plan has, in the order in which they start
- * @param hosts what belongs on each host, in the plan's order
+ * @param components the plan's components, in start order
+ * @param hosts files of each host, in the plan's order
  */
 public record Cluster(ClusterPlan plan, List<Component> components, List<HostFiles> hosts) {
 
@@ -33,7 +33,7 @@ public record Cluster(ClusterPlan plan, List<Component> components, List<HostFil
 
 	/**
 	 * Lists the files of every host.
-	 * @param all every component there is, of which the plan has some
+	 * @param all all known components
 	 */
 	static Cluster of(ClusterPlan plan, List<Component> all) {
 		List<Component> components = plan.upwards().stream().map((part) -> all.get(all.indexOf(part))).toList();
@@ -48,8 +48,8 @@ public record Cluster(ClusterPlan plan, List<Component> components, List<HostFil
 	}
 
 	/**
-	 * Lines that components add at that place of the README, in the order in which a
-	 * request meets them.
+	 * Lines that components add at that place of the README, ordered from client to
+	 * database.
 	 */
 	public List<String> chapters(Snippet snippet) {
 		return Templates.snippets(this.plan.parts().stream().filter(this.components::contains).map(Part::id).toList(),
@@ -191,7 +191,7 @@ public record Cluster(ClusterPlan plan, List<Component> components, List<HostFil
 			.orElseThrow();
 	}
 
-	/** Most transactions that a failover can lose. */
+	/** Maximum data loss in a failover. */
 	public DataLoss dataLoss() {
 		return DataLoss.of(this.plan);
 	}

@@ -10,9 +10,7 @@ final class Comments {
 
 	private static final int WIDTH = 118;
 
-	/**
-	 * Characters other than blanks and whatever some program might take for a line end.
-	 */
+	/** A run of characters without spaces or line separators. */
 	private static final Pattern WORD = Pattern.compile("[^\\x00-\\x20\\x7f\\x85\\u2028\\u2029]+");
 
 	private Comments() {

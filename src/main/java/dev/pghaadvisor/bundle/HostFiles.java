@@ -19,7 +19,7 @@ import dev.pghaadvisor.plan.shape.Role;
  * install.sh, site.yml and topology.json are written from this.
  *
  * @param view the host's facts
- * @param components those of its cluster, in the order in which they start
+ * @param components the cluster's components, in start order
  * @param packages Debian packages
  * @param users system users that the packages create and the files need
  * @param folders folders in the order they are made
@@ -202,7 +202,7 @@ public record HostFiles(HostView view, List<Component> components, List<String> 
 			return dropInText(service, render(template, Map.of()));
 		}
 
-		/** A drop-in that restarts a service whenever it ends, after a wait. */
+		/** A drop-in that restarts a service whenever it exits, after a delay. */
 		public Builder restarting(String service, String wait) {
 			return dropInText(service, Templates.render("bundle/restart", Map.of("wait", wait)));
 		}
@@ -244,7 +244,7 @@ public record HostFiles(HostView view, List<Component> components, List<String> 
 			return Templates.render(this.component + "/" + template, this.view, values);
 		}
 
-		/** Has a program read the file before it replaces anything. */
+		/** Validates the file with a program before it replaces the old one. */
 		public Builder checkedBy(String program) {
 			return last((file) -> file.withCheck(program));
 		}
@@ -274,13 +274,13 @@ public record HostFiles(HostView view, List<Component> components, List<String> 
 			return this;
 		}
 
-		/** A unit that starts on every host at its turn. */
+		/** A unit that every host starts in the component's phase. */
 		public Builder service(String unit) {
 			this.services.add(new Service(unit, this.component, false));
 			return this;
 		}
 
-		/** A unit that the first host must have started before the others may. */
+		/** A unit that must start on the first host before the others. */
 		public Builder foundingService(String unit) {
 			this.services.add(new Service(unit, this.component, true));
 			return this;

@@ -191,7 +191,7 @@ public final class HostView {
 		return this.plan.shape().platform();
 	}
 
-	/** Whether Patroni's leader key through etcd's v2 API. */
+	/** Whether Patroni uses etcd's v2 API. */
 	public boolean etcdV2() {
 		return platform().etcdApi() == Platform.EtcdApi.V2;
 	}

@@ -12,8 +12,8 @@ import org.jspecify.annotations.Nullable;
  * @param content the text that the bundle ships; null for a file that prepare.sh makes
  * @param check the program, with arguments, that reads the file before it replaces
  * anything; empty if there is none
- * @param then what the host must do when the file has changed, such as
- * {@code reload:haproxy.service}; empty for nothing
+ * @param then action after a change, such as {@code reload:haproxy.service}; empty for
+ * nothing
  * @param early whether packages read it while they are installed
  */
 public record PlacedFile(String path, String owner, String group, String mode, @Nullable String content, String check,

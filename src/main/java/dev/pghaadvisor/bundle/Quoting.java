@@ -1,8 +1,8 @@
 package dev.pghaadvisor.bundle;
 
 /**
- * Quotes values for the files they go into. The plan's types let nothing dangerous
- * through; this makes sure that a file means the same even if one of them is widened.
+ * Quotes values for the files they go into. The plan's types already reject dangerous
+ * characters. Quoting keeps files safe if a type is relaxed.
  */
 final class Quoting {
 

@@ -5,7 +5,7 @@ package dev.pghaadvisor.bundle;
  *
  * @param unit its name
  * @param component id of the component it belongs to
- * @param founding whether the first host must have started it before the others may
+ * @param founding whether it must start on the first host before the others
  */
 public record Service(String unit, String component, boolean founding) {
 }

@@ -37,8 +37,8 @@ public record BalancerValues(ClusterPlan plan) {
 	}
 
 	/**
-	 * Whether the subnets of the load balancer are unknown, so that those of all
-	 * applications may probe.
+	 * Whether probes are allowed from all application subnets, because the load
+	 * balancer's are unknown.
 	 */
 	public boolean probedFromAnyApplication() {
 		return probes().networks().isEmpty()

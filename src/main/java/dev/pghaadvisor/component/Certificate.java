@@ -46,7 +46,7 @@ public record Certificate(String host, String file, String authority, List<Strin
 	}
 
 	/**
-	 * Own names of a host. Patroni uses 127.0.0.1 to ask its PostgreSQL for the
+	 * The host's own names. Patroni uses 127.0.0.1 to ask its PostgreSQL for the
 	 * replication position, and the etcd gateway to reach its etcd.
 	 */
 	private static List<String> own(Host host) {

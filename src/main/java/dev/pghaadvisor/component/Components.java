@@ -16,7 +16,7 @@ import dev.pghaadvisor.rules.Advice;
 /** The list of all components, and the plans and bundles made of them. */
 public final class Components {
 
-	/** In the order in which a request meets them. */
+	/** Ordered from client to database. */
 	private static final List<Component> ALL = List.of(new BaseSystem(), new Tls(), new LoadBalancer(), new Haproxy(),
 			new Access(), new Patroni(), new Etcd(), new EtcdYield(), new Keepalived(), new Logs(), new Sandbox(),
 			new PatroniWatchdog());
@@ -56,7 +56,8 @@ public final class Components {
 	}
 
 	/**
-	 * SHA-256 of the files on a plan's hosts. Plans with equal sums install the same.
+	 * SHA-256 of the files on a plan's hosts. Plans with equal checksums install the same
+	 * files.
 	 */
 	public static String hostsSha256(ClusterPlan plan) {
 		return Bundles.hostsSha256(plan, ALL);

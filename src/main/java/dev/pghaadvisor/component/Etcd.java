@@ -17,7 +17,7 @@ import dev.pghaadvisor.plan.shape.Role;
 import dev.pghaadvisor.plan.shape.Shape;
 import dev.pghaadvisor.rules.Settings;
 
-/** etcd, where Patroni's leader key. */
+/** etcd, which stores Patroni's leader key. */
 final class Etcd implements Component {
 
 	@Override

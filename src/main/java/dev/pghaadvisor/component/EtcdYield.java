@@ -28,8 +28,8 @@ final class EtcdYield implements Component {
 	}
 
 	/**
-	 * Only where a lost host can cost both leaders, and only where that costs time: keys
-	 * of the v2 API keep their time to live when etcd's leader is lost.
+	 * Needed only if one host can hold both leaders and Patroni uses the v3 API. Keys of
+	 * the v2 API keep their TTL when etcd's leader fails.
 	 */
 	@Override
 	public boolean isIn(Shape shape, Settings settings) {

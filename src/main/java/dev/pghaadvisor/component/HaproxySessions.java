@@ -17,7 +17,7 @@ public record HaproxySessions(int perServer, int writing, int reading) {
 
 	static HaproxySessions of(ClusterPlan plan) {
 		int server = plan.sessionsPerServer();
-		// All replicas, and as many again as one of them.
+		// The sessions of all replicas, plus one replica's share for the queue.
 		return new HaproxySessions(server, 2 * server, plan.with(Role.POSTGRESQL).size() * server);
 	}
 

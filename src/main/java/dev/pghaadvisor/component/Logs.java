@@ -78,7 +78,7 @@ final class Logs implements Component {
 				"A query that writes more temporary data than this needs more work_mem or another plan."));
 		settings.add(setting("log_autovacuum_min_duration", "10s",
 				"PostgreSQL's default of 10 minutes would hide most autovacuum runs, and with them dead rows that can't be removed yet."));
-		// Named in any case: in etcd stays what an earlier bundle set.
+		// Always set, because etcd keeps the values of earlier bundles.
 		String session = sessions.value() ? "on" : "off";
 		settings.add(setting("log_connections", session, sessions.reason().explained()));
 		settings.add(setting("log_disconnections", session, "Same as log_connections."));

@@ -34,8 +34,7 @@ final class Sandbox implements Component {
 	public void install(HostView host, HostFiles.Builder files) {
 		for (String service : List.of("etcd", "haproxy", "keepalived")) {
 			if (host.roles().contains(service)) {
-				// In force from the next start: a restart for this alone would end
-				// sessions.
+				// Takes effect at the next start, because a restart would close sessions.
 				files.unit("/etc/systemd/system/" + service + ".service.d/pg-ha-sandbox.conf", "everybody", service);
 			}
 		}

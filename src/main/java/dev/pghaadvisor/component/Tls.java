@@ -18,9 +18,9 @@ import dev.pghaadvisor.rules.Advice;
 import dev.pghaadvisor.rules.Settings;
 
 /**
- * TLS between all programs and to applications, with certificate authorities (CAs) of the
- * cluster's own. Patroni, PostgreSQL and HAProxy read changed certificates on reload, and
- * etcd at every connection. A changed CA of etcd needs a restart.
+ * TLS between all programs and to applications, with the cluster's own certificate
+ * authorities (CAs). Patroni, PostgreSQL and HAProxy read changed certificates on reload,
+ * and etcd at every connection. etcd needs a restart if its CA changes.
  */
 final class Tls implements Component {
 

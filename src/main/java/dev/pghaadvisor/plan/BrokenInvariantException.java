@@ -14,7 +14,7 @@ public final class BrokenInvariantException extends IllegalStateException {
 		this.broken = List.copyOf(broken);
 	}
 
-	/** One line for each: the invariant's name, a colon, the numbers that break it. */
+	/** One line per invariant: its name, a colon and the offending values. */
 	public List<String> broken() {
 		return this.broken;
 	}

@@ -39,12 +39,12 @@ import dev.pghaadvisor.rules.Settings;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A cluster down to its last number; every file, forecast and report page is made from
- * it. One that breaks an {@linkplain Invariants invariant} cannot be constructed.
+ * Complete description of a cluster, and the source of all files, forecasts and reports.
+ * The constructor checks all {@linkplain Invariants invariants}.
  *
- * @param advice what it was made from
+ * @param advice the result of the rules
  * @param shape design, footprint, entry point, platform
- * @param inventory what the user gave
+ * @param inventory the user's hosts and sizes
  * @param hosts in the order of the inventory
  * @param patroni Patroni's timers
  * @param keepalived Keepalived's timers; they apply where a host has that role
@@ -53,13 +53,13 @@ import org.jspecify.annotations.Nullable;
  * @param maximumLagOnFailover bytes of WAL that a replica may lack and still be promoted
  * @param postgres PostgreSQL's settings
  * @param flows the port matrix
- * @param parts every part that plans may have, in the order in which a request meets them
+ * @param parts all known parts, ordered from client to database
  */
 public record ClusterPlan(Advice advice, Shape shape, Inventory inventory, List<Host> hosts, PatroniTimers patroni,
 		KeepalivedTimers keepalived, @Nullable HaproxyTimers haproxy, Synchronous synchronous,
 		long maximumLagOnFailover, PostgresSettings postgres, List<Flow> flows, List<Part> parts) {
 
-	/** Bytes, as far as a double of JSON counts them exactly. */
+	/** Bytes, up to the largest exact integer in JSON. */
 	public static final Choice.Ruled<Long> MAXIMUM_LAG_ON_FAILOVER = new Choice.Ruled<>("maximum-lag-on-failover",
 			Values.bytes(0, 1L << 53));
 
@@ -86,7 +86,7 @@ public record ClusterPlan(Advice advice, Shape shape, Inventory inventory, List<
 
 	/**
 	 * Plans the cluster that the advice recommends on the hosts of the inventory.
-	 * @param parts every part that it may have
+	 * @param parts all known parts
 	 * @throws IllegalArgumentException if the advice is blocked or the inventory was read
 	 * for another shape
 	 * @throws BrokenInvariantException if rule files set values that do not fit together
@@ -115,9 +115,8 @@ public record ClusterPlan(Advice advice, Shape shape, Inventory inventory, List<
 	}
 
 	/**
-	 * Whose balancer is in front; null if the way in is another one.
-	 * @throws IllegalStateException if rules lead clients through a balancer without
-	 * saying whose
+	 * The load balancer in front; null with any other entry point.
+	 * @throws IllegalStateException if the rules choose a load balancer but no provider
 	 */
 	public @Nullable Balancer balancer() {
 		return this.shape.entry()
@@ -134,7 +133,7 @@ public record ClusterPlan(Advice advice, Shape shape, Inventory inventory, List<
 		return new ClientSubnets(this.inventory, balancer());
 	}
 
-	/** The hosts that do this, in order. */
+	/** Hosts with that role, in order. */
 	public List<Host> with(Role role) {
 		return this.hosts.stream().filter((host) -> host.has(role)).toList();
 	}
@@ -150,7 +149,7 @@ public record ClusterPlan(Advice advice, Shape shape, Inventory inventory, List<
 			.orElseThrow(() -> new IllegalArgumentException("No host " + Shown.of(name)));
 	}
 
-	/** The interface that carries the virtual address on a host. */
+	/** The interface that carries the virtual IP on a host. */
 	public InterfaceName networkInterface(Host host) {
 		return this.inventory.hosts()
 			.stream()
@@ -161,7 +160,7 @@ public record ClusterPlan(Advice advice, Shape shape, Inventory inventory, List<
 			.orElse(this.inventory.networkInterface());
 	}
 
-	/** Where a host stands; null unless hosts are spread over sites. */
+	/** Site of a host; null unless hosts are spread over sites. */
 	public @Nullable SiteName site(Host host) {
 		return this.inventory.hosts()
 			.stream()
@@ -171,7 +170,7 @@ public record ClusterPlan(Advice advice, Shape shape, Inventory inventory, List<
 			.orElse(null);
 	}
 
-	/** Where ssh reaches a host; null if at its address. */
+	/** SSH address of a host; null if it equals the cluster address. */
 	public @Nullable SshAddress sshAddress(Host host) {
 		return this.inventory.hosts()
 			.stream()
@@ -181,14 +180,12 @@ public record ClusterPlan(Advice advice, Shape shape, Inventory inventory, List<
 			.orElse(null);
 	}
 
-	/** Where applications write. */
+	/** Endpoint for writes. */
 	public Endpoint write() {
 		return endpoint((this.haproxy == null) ? Ports.POSTGRESQL : Ports.HAPROXY_WRITE);
 	}
 
-	/**
-	 * Where applications read from replicas; null in the simple design, which has none.
-	 */
+	/** Endpoint for reads from replicas; null in the simple design. */
 	public @Nullable Endpoint read() {
 		return (this.haproxy == null) ? null : endpoint(Ports.HAPROXY_READ);
 	}
@@ -202,9 +199,9 @@ public record ClusterPlan(Advice advice, Shape shape, Inventory inventory, List<
 	}
 
 	/**
-	 * Whether the balancer in front leads readers to replicas by itself. Azure's takes a
-	 * port of a pool for one rule alone, as long as it rewrites addresses ("Multiple
-	 * frontends for Azure Load Balancer", no backend port reuse).
+	 * Whether the load balancer routes reads to replicas. Azure allows one rule per
+	 * backend port if it rewrites addresses ("Multiple frontends for Azure Load
+	 * Balancer", no backend port reuse).
 	 */
 	public boolean readsThroughBalancer() {
 		Balancer balancer = balancer();
@@ -213,41 +210,41 @@ public record ClusterPlan(Advice advice, Shape shape, Inventory inventory, List<
 	}
 
 	/**
-	 * Whether drivers have to refuse the leader, where it shall serve no reads, because
-	 * the balancer would lead them there while no replica is fit.
+	 * Whether drivers must refuse the leader for reads, because the load balancer fails
+	 * open.
 	 */
 	public boolean readersRefuseTheLeader() {
 		Balancer balancer = balancer();
 		return balancer != null && balancer.failsOpen() && readsThroughBalancer() && !readersFallBack();
 	}
 
-	/** Whether the leader serves readers while no replica is fit. */
+	/** Whether the leader serves readers while no replica is healthy. */
 	public boolean readersFallBack() {
 		return Reads.of(this).fallBack();
 	}
 
-	/** Whether drivers look for replicas to read from by themselves. */
+	/** Whether drivers choose the replica to read from. */
 	public boolean readsByDrivers() {
 		return this.shape.entry() == ClientAccess.MULTI_HOST && this.haproxy == null
 				&& this.advice.answers().get(ReadScaling.CHOICE) != ReadScaling.NONE;
 	}
 
-	/** How they speak with each other, and applications with them. */
+	/** Encryption between programs and to applications. */
 	public Transport transport() {
 		return this.advice.settings().value(Transport.CHOICE);
 	}
 
-	/** What resets a leader's host when Patroni hangs there. */
+	/** Watchdog that resets the leader's host if Patroni hangs. */
 	public Watchdog watchdog() {
 		return this.advice.settings().value(Watchdog.CHOICE);
 	}
 
-	/** Where its programs are asked. */
+	/** URLs of the cluster's programs. */
 	public Urls urls() {
 		return new Urls(transport());
 	}
 
-	/** The parts that this cluster has, in the order in which they come up. */
+	/** The cluster's parts, in start order. */
 	public List<Part> upwards() {
 		return this.parts.stream()
 			.filter((part) -> part.isIn(this.shape, this.advice.settings()))
@@ -255,7 +252,7 @@ public record ClusterPlan(Advice advice, Shape shape, Inventory inventory, List<
 			.toList();
 	}
 
-	/** What the firewall of that host lets in, beyond loopback and answers. */
+	/** Inbound firewall rules of a host, apart from loopback and replies. */
 	public List<InboundRule> inbound(Host host) {
 		return PortMatrix.inbound(this, host);
 	}
@@ -269,23 +266,20 @@ public record ClusterPlan(Advice advice, Shape shape, Inventory inventory, List<
 	}
 
 	/**
-	 * How many sessions HAProxy may open on one server: what PostgreSQL takes less those
-	 * it keeps for the superuser and for people.
+	 * HAProxy's session limit per server: PostgreSQL's limit minus reserved sessions.
 	 */
 	public int sessionsPerServer() {
 		return Integer.parseInt(this.postgres.value("max_connections")) - Invariants.SESSIONS_KEPT_BACK;
 	}
 
-	/** What answers.yaml keeps: the inventory, and how the cluster is built on it. */
+	/** The inventory and the cluster's layout, as saved in answers.yaml. */
 	public Map<String, Object> record() {
 		Map<String, Object> map = new LinkedHashMap<>(Built.of(this.shape).toMap());
 		map.putAll(this.inventory.toMap());
 		return map;
 	}
 
-	/**
-	 * The inventory with each host's roles, and null where there is no virtual address.
-	 */
+	/** The inventory with each host's roles, and null where there is no virtual IP. */
 	public Map<String, @Nullable Object> inventoryMap() {
 		Map<String, @Nullable Object> map = new LinkedHashMap<>(this.inventory.toMap());
 		if (this.shape.entry() != ClientAccess.KEEPALIVED) {

@@ -6,11 +6,11 @@ import org.jspecify.annotations.Nullable;
 /**
  * One row of the port matrix; {@link ClusterPlan#inbound(Host)} resolves it to addresses.
  *
- * @param from who connects
- * @param to which hosts are connected to
+ * @param from the source
+ * @param to the destination
  * @param port the destination port; 0 for a protocol without ports
  * @param protocol {@code tcp} or {@code vrrp} (IP protocol 112)
- * @param purpose what for, one phrase
+ * @param purpose a short description
  */
 public record Flow(Party from, Party to, int port, String protocol, String purpose) {
 
@@ -24,7 +24,7 @@ public record Flow(Party from, Party to, int port, String protocol, String purpo
 		return new Flow(from, to, 0, "vrrp", purpose);
 	}
 
-	/** Who may stand at an end of a flow. */
+	/** Source or destination of a flow. */
 	public enum Party {
 
 		ANYWHERE("anywhere", null), APPLICATIONS("applications", null), EVERY_HOST("every host", null),
@@ -41,7 +41,7 @@ public record Flow(Party from, Party to, int port, String protocol, String purpo
 			this.role = role;
 		}
 
-		/** The words for people. */
+		/** Display name. */
 		public String title() {
 			return this.title;
 		}

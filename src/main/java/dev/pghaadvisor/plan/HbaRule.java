@@ -16,22 +16,22 @@ import dev.pghaadvisor.plan.network.Transport;
  */
 public record HbaRule(String type, String database, String user, String address, String method, String because) {
 
-	/** The method of everybody who comes in over the network. */
+	/** Authentication method for all network connections. */
 	public static final String SCRAM = "scram-sha-256";
 
-	/** Lets the application's role into its database from an address with its prefix. */
+	/** Allows the application's role to connect to its database from a subnet. */
 	public static HbaRule application(Inventory inventory, String address, String because) {
 		return new HbaRule("host", inventory.database().value(), inventory.applicationUser().value(), address, SCRAM,
 				because);
 	}
 
-	/** The same line, only for connections like that. */
+	/** Restricts the line to that transport. */
 	HbaRule over(Transport transport) {
 		return (transport == Transport.PLAIN || !this.type.equals("host")) ? this
 				: new HbaRule("hostssl", this.database, this.user, this.address, this.method, this.because);
 	}
 
-	/** Lets a role beside the application's into its databases. */
+	/** Allows an additional role to connect to its databases. */
 	public static HbaRule databaseRole(DatabaseRole role, String address, String because) {
 		return new HbaRule("host", String.join(",", role.databases()), role.name().value(), address, SCRAM, because);
 	}

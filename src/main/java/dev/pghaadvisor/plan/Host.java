@@ -12,13 +12,13 @@ import dev.pghaadvisor.plan.shape.Role;
  * A host of a planned cluster.
  *
  * @param name its short name
- * @param address the address the others reach it at
- * @param roles what it does, at least one thing, in the order of {@link Role}
+ * @param address its address within the cluster
+ * @param roles at least one, in the order of {@link Role}
  */
 public record Host(HostName name, Ipv4Address address, Set<Role> roles) {
 
 	/**
-	 * @throws IllegalArgumentException if the host does nothing
+	 * @throws IllegalArgumentException if the host has no role
 	 */
 	public Host {
 		if (roles.isEmpty()) {
@@ -27,7 +27,7 @@ public record Host(HostName name, Ipv4Address address, Set<Role> roles) {
 		roles = Collections.unmodifiableSet(EnumSet.copyOf(roles));
 	}
 
-	/** Whether it does this. */
+	/** Whether the host has that role. */
 	public boolean has(Role role) {
 		return this.roles.contains(role);
 	}

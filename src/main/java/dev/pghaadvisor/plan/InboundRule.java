@@ -3,13 +3,13 @@ package dev.pghaadvisor.plan;
 import java.util.List;
 
 /**
- * What one host's firewall has to let in.
+ * An inbound firewall rule of one host.
  *
  * @param protocol {@code tcp} or {@code vrrp} (IP protocol 112)
  * @param port the port on this host; 0 for a protocol without ports
- * @param anywhere true if every source is let in; then {@code sources} is empty
+ * @param anywhere true if every source is allowed; then {@code sources} is empty
  * @param sources addresses and networks, sorted, never the host itself
- * @param purpose what for, one phrase
+ * @param purpose a short description
  */
 public record InboundRule(String protocol, int port, boolean anywhere, List<String> sources, String purpose) {
 

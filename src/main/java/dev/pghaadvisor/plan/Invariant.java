@@ -3,11 +3,11 @@ package dev.pghaadvisor.plan;
 import java.util.function.Function;
 
 /**
- * Something that has to hold between the parts of a plan.
+ * A condition that every plan must meet.
  *
  * @param name short, in words joined by hyphens
- * @param because what goes wrong otherwise
- * @param check the numbers that break it, or an empty text
+ * @param because the consequence of breaking it
+ * @param check returns the offending values, or an empty text
  */
 public record Invariant(String name, String because, Function<ClusterPlan, String> check) {
 }

@@ -4,10 +4,10 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** What has to hold between the parts of a plan, by name. */
+/** The invariants of a plan, by name. */
 public final class Invariants {
 
-	/** Sessions for the superuser, Patroni and people, which HAProxy may not take. */
+	/** Sessions reserved for the superuser, Patroni and administrators. */
 	static final int SESSIONS_KEPT_BACK = 10;
 
 	private Invariants() {

@@ -17,7 +17,7 @@ import dev.pghaadvisor.plan.shape.HostSlot;
 import dev.pghaadvisor.plan.shape.Placement;
 import dev.pghaadvisor.plan.shape.Role;
 
-/** What has to hold between hosts, addresses, ports and pg_hba.conf. */
+/** Invariants between hosts, addresses, ports and pg_hba.conf. */
 final class NetworkInvariants {
 
 	static final List<Invariant> ALL = List.of(new Invariant("hosts-as-the-shape-has-them",
@@ -143,8 +143,8 @@ final class NetworkInvariants {
 				reachable.addAll(PortMatrix.networks(plan, flow.from()));
 			}
 		}
-		// A leader that talks to the virtual address does so from that address, by
-		// loopback; it may be an application's, too.
+		// The leader connects to the virtual IP from that address, over loopback. An
+		// application may do the same.
 		String vip = plan.inventory().vip().address() + "/32";
 		if (!reachable.contains(vip)) {
 			lines.remove(vip);
@@ -154,7 +154,7 @@ final class NetworkInvariants {
 		if (!unlisted.isEmpty()) {
 			gaps.add("no line for " + unlisted);
 		}
-		// A role may have a part of a network that others have as a whole.
+		// A role's subnet can lie inside another role's subnet.
 		lines.removeAll(reachable);
 		List<Cidr> networks = lines.isEmpty() ? List.of() : reachable.stream().map(Cidr::parse).toList();
 		lines.removeIf((line) -> {
@@ -167,7 +167,7 @@ final class NetworkInvariants {
 		return String.join("; ", gaps);
 	}
 
-	/** What each role listens on; 0 stands for VRRP, which has no port. */
+	/** Listening ports by role; 0 means VRRP, which has no port. */
 	private static Map<Role, Set<Integer>> listening(ClusterPlan plan) {
 		Map<Role, Set<Integer>> listening = new EnumMap<>(Role.class);
 		plan.parts()

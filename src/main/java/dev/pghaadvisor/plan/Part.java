@@ -14,9 +14,8 @@ import dev.pghaadvisor.rules.Finding;
 import dev.pghaadvisor.rules.Settings;
 
 /**
- * A program or an option, as far as it is a part of plans: whom it talks to, what it
- * listens on, what it sets, and what has to hold for it. Whatever a part does not say it
- * does not have.
+ * A program or an option in a plan, with its connections, ports, settings and invariants.
+ * All of these are empty by default.
  */
 public interface Part {
 
@@ -25,21 +24,21 @@ public interface Part {
 	 */
 	String id();
 
-	/** When it comes up. */
+	/** Phase in which it starts. */
 	Phase phase();
 
 	/**
 	 * Whether clusters of that shape have it.
-	 * @param settings what rules chose, such as whether an option is wanted
+	 * @param settings values chosen by rules, such as whether an option is on
 	 */
 	boolean isIn(Shape shape, Settings settings);
 
-	/** The questions and settings that it reads by itself. */
+	/** Questions and settings that it reads. */
 	default List<Choice<?>> choices() {
 		return List.of();
 	}
 
-	/** Who talks to whom because of it, in the order in which firewalls list it. */
+	/** Connections that it needs, in the order of the firewall rules. */
 	default List<Flow> flows(Shape shape) {
 		return List.of();
 	}
@@ -59,12 +58,12 @@ public interface Part {
 		return List.of();
 	}
 
-	/** What people should know about a plan before they build it. */
+	/** Warnings that depend on the plan. */
 	default List<Finding> concerns(ClusterPlan plan) {
 		return List.of();
 	}
 
-	/** What has to hold between this part and the rest of a plan. */
+	/** Invariants between this part and the rest of the plan. */
 	default List<Invariant> invariants() {
 		return List.of();
 	}

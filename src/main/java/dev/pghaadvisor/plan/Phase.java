@@ -1,24 +1,24 @@
 package dev.pghaadvisor.plan;
 
 /**
- * When something comes up, in order: whatever is in one phase needs what is in those
- * before it, and files, services and plays of a host follow the same order.
+ * Start order of components. Each phase depends on the earlier ones. Files, services and
+ * plays follow this order.
  */
 public enum Phase {
 
 	/** Kernel settings and firewall. */
 	KERNEL,
 
-	/** Where the leader's key is kept. */
+	/** The store for the leader key. */
 	STORE,
 
-	/** The databases and those who watch over them. */
+	/** PostgreSQL and Patroni. */
 	DATABASE,
 
-	/** What looks after something that runs already. */
+	/** Additions to programs that are already running. */
 	OPTION,
 
-	/** What leads clients in. */
+	/** The entry point for clients. */
 	ROUTING
 
 }

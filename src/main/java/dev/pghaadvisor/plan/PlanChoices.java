@@ -20,14 +20,14 @@ import dev.pghaadvisor.plan.shape.Shape;
 import dev.pghaadvisor.questionnaire.Choice;
 import dev.pghaadvisor.questionnaire.Values;
 
-/** Every question and setting that plans read, whatever their parts read besides. */
+/** Questions and settings that every plan reads. Parts add their own. */
 public final class PlanChoices {
 
-	/** What {@link Shape#slots()} has of them; for the reader alone. */
+	/** Number of database hosts in {@link Shape#slots()}; for display only. */
 	public static final Choice.Ruled<Integer> DATABASE_HOSTS = new Choice.Ruled<>("database-hosts",
 			Values.numbers(2, 3));
 
-	/** Of three database hosts two may be lost at most; for the reader, too. */
+	/** At most two of three database hosts can fail; for display only. */
 	public static final Choice.Ruled<Integer> DATABASE_HOST_LOSSES = new Choice.Ruled<>("database-host-losses",
 			Values.numbers(1, 2));
 
@@ -40,8 +40,8 @@ public final class PlanChoices {
 			DATABASE_HOST_LOSSES, Watchdog.CHOICE);
 
 	/**
-	 * Those of which an invariant compares three: the timers with each other and with the
-	 * way in, and what the port matrix is made from.
+	 * Choices that invariants compare three at a time: timers, entry point and the inputs
+	 * of the port matrix.
 	 */
 	public static final List<Choice<?>> COMPARED = List.of(PatroniTimers.TTL, PatroniTimers.LOOP_WAIT,
 			PatroniTimers.RETRY_TIMEOUT, Footprint.CHOICE, ClientAccess.CHOICE, Balancer.CHOICE);

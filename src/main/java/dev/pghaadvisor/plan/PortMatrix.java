@@ -13,7 +13,7 @@ import dev.pghaadvisor.plan.Flow.Party;
 import dev.pghaadvisor.plan.network.Cidr;
 import dev.pghaadvisor.plan.network.Ipv4Address;
 
-/** What the flows of a plan mean for one host's firewall. */
+/** Turns a plan's flows into firewall rules for one host. */
 final class PortMatrix {
 
 	private PortMatrix() {
@@ -31,7 +31,7 @@ final class PortMatrix {
 		return List.copyOf(rules);
 	}
 
-	/** The ports of a host that somebody may reach; 0 for a protocol without ports. */
+	/** Open ports of a host; 0 for a protocol without ports. */
 	static Set<Integer> open(ClusterPlan plan, Host host) {
 		Set<Integer> open = new TreeSet<>();
 		for (Flow flow : plan.flows()) {
@@ -42,10 +42,10 @@ final class PortMatrix {
 		return open;
 	}
 
-	/** Whether anybody else than the host itself belongs to a party. */
+	/** Whether a party has members other than this host. */
 	private static boolean isUsed(ClusterPlan plan, Party party, Host host) {
 		return switch (party) {
-			// Every inventory names a network of applications.
+			// Every inventory has an application subnet.
 			case ANYWHERE, APPLICATIONS -> true;
 			case BALANCER -> plan.balancer() != null;
 			case EVERY_HOST, POSTGRESQL, ETCD, HAPROXY, KEEPALIVED ->
@@ -53,7 +53,7 @@ final class PortMatrix {
 		};
 	}
 
-	/** Everybody who may reach one port of a host, from all flows to it. */
+	/** Merges the sources of all flows to one port of a host. */
 	private static Optional<InboundRule> resolve(ClusterPlan plan, Host host, List<Flow> flows) {
 		boolean anywhere = false;
 		Set<Cidr> networks = new LinkedHashSet<>();
@@ -92,7 +92,7 @@ final class PortMatrix {
 			.toList();
 	}
 
-	/** Networks of a party that is no host of the cluster. */
+	/** Subnets of a party outside the cluster. */
 	private static List<Cidr> elsewhere(ClusterPlan plan, Party party) {
 		return switch (party) {
 			case APPLICATIONS -> plan.subnets().all();

@@ -9,12 +9,12 @@ import dev.pghaadvisor.questionnaire.Values;
 import dev.pghaadvisor.rules.Chosen;
 
 /**
- * How late a replica may be to get readers, and where they go without one.
+ * Lag limit for read replicas, and the fallback if none is healthy.
  *
- * @param oldest seconds that a read may be behind while writes are at their peak
+ * @param oldest maximum lag in seconds at peak write load
  * @param peak MB of WAL a second
- * @param because why that age
- * @param fallBack whether the leader serves them when no replica is fit
+ * @param because reason for that limit
+ * @param fallBack whether the leader serves reads when no replica is healthy
  */
 public record Reads(int oldest, int peak, String because, boolean fallBack) {
 
@@ -23,11 +23,11 @@ public record Reads(int oldest, int peak, String because, boolean fallBack) {
 	/** Seconds. */
 	public static final Choice.Ruled<Integer> OLDEST = new Choice.Ruled<>("oldest-read", Values.numbers(1, A_DAY));
 
-	/** Whether the leader serves them when no replica is fit. */
+	/** Whether the leader serves reads when no replica is healthy. */
 	public static final Choice.Ruled<Boolean> FALL_BACK = new Choice.Ruled<>("reads-fall-back",
 			Values.of(Map.of("on", true, "off", false)));
 
-	/** For every part that leads readers to replicas. */
+	/** Choices of every part that routes reads to replicas. */
 	public static final List<Choice<?>> CHOICES = List.of(OLDEST, FALL_BACK);
 
 	/**
@@ -39,7 +39,7 @@ public record Reads(int oldest, int peak, String because, boolean fallBack) {
 		}
 	}
 
-	/** What the plan's answers lead to. */
+	/** Read settings of a plan. */
 	public static Reads of(ClusterPlan plan) {
 		Chosen<Integer> oldest = plan.advice().settings().get(OLDEST);
 		return new Reads(oldest.value(), plan.advice().answers().get(WriteLoad.CHOICE).peak(),
@@ -54,7 +54,7 @@ public record Reads(int oldest, int peak, String because, boolean fallBack) {
 		return (long) this.oldest * this.peak + "MB";
 	}
 
-	/** Why that much. */
+	/** Reason for the limit. */
 	public String limitBecause() {
 		return "%d s at %d MB of WAL a second. %s".formatted(this.oldest, this.peak, this.because);
 	}

@@ -22,10 +22,10 @@ public record HugePages(long count, long buffers) {
 
 	/**
 	 * Shared memory other than buffers and their descriptors, MiB. PostgreSQL 15 and 17
-	 * ask for 1.9 % of the buffers, 35 to 70 MiB, and a MiB for each 20 sessions
-	 * ({@code postgres -C shared_memory_size} with 4 GB to 1 TB of buffers and 100 to
-	 * 200,000 sessions). A few pages too many cost little; with one too few, PostgreSQL
-	 * uses none.
+	 * ask for 1.9% of the buffers, 35 to 70 MiB, and a MiB for each 20 sessions ({@code
+	 * postgres -C shared_memory_size} with 4 GB to 1 TB of buffers and 100 to 200,000
+	 * sessions). A few pages too many cost little; with one too few, PostgreSQL uses
+	 * none.
 	 */
 	private static final int BESIDE = 128;
 

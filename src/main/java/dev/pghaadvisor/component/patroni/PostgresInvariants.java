@@ -103,8 +103,8 @@ final class PostgresInvariants {
 	private static String synchronousStandbys(ClusterPlan plan) {
 		int replicas = plan.with(Role.POSTGRESQL).size() - 1;
 		int count = plan.synchronous().nodeCount();
-		// A single replica is waited for until PostgreSQL gives it up; of two, one may
-		// be.
+		// Commits wait for a single replica until PostgreSQL disconnects it. With two
+		// replicas, they may wait for either.
 		boolean everyOne = count == replicas && replicas > 1
 				&& plan.advice().answers().get(HostFailures.CHOICE) == HostFailures.ONE;
 		return (count <= replicas && !everyOne) ? "" : "%d of %d replicas are synchronous".formatted(count, replicas);

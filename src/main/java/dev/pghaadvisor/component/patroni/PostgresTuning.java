@@ -32,8 +32,8 @@ final class PostgresTuning {
 			Values.numbers(0, 1000));
 
 	/**
-	 * MiB of shared buffers. Eight bytes of a page table stand for 4 KiB, so with 200
-	 * sessions the tables of 4 GiB can take 1.6 GiB.
+	 * MiB of shared buffers. Eight bytes of a page table map 4 KiB, so with 200 sessions
+	 * the tables of 4 GiB can take 1.6 GiB.
 	 */
 	private static final int HUGE_PAGES_FROM = 4096;
 
@@ -97,10 +97,10 @@ final class PostgresTuning {
 	}
 
 	/**
-	 * Without tcp_user_timeout: since Linux 5.11 it also counts while a living peer has
-	 * closed its window (commit 9d9b1ee0b2d1, "tcp: fix TCP_USER_TIMEOUT with zero
-	 * window"), so it would end the session of a client that pauses while it reads, and a
-	 * copy of the database whose target stalls.
+	 * Leaves out tcp_user_timeout. Since Linux 5.11 it also counts while a live peer has
+	 * a zero window (commit 9d9b1ee0b2d1, "tcp: fix TCP_USER_TIMEOUT with zero window").
+	 * It would disconnect a client that pauses while reading, or a base backup that
+	 * stalls.
 	 */
 	private void deadPeers() {
 		dcs("tcp_keepalives_idle", "10",

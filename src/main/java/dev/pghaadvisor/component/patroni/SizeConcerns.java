@@ -55,7 +55,7 @@ public final class SizeConcerns {
 		if (!copying.isInVain()) {
 			return Optional.empty();
 		}
-		// Half of the disk is what a slot may keep.
+		// A slot can keep up to half of the disk.
 		long disk = (long) Math.ceil(copying.needed() * 2 / 1024.0);
 		Effect warn = new Effect.Warn(
 				"A new replica takes %2$s to copy %1$d GB. It only succeeds if the leader writes less than %3$s of WAL meanwhile."

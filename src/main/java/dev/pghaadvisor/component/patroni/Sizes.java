@@ -9,7 +9,7 @@ import dev.pghaadvisor.questionnaire.Values;
 import dev.pghaadvisor.rules.Advice;
 
 /**
- * Share of PostgreSQL in a database host, in MiB and cores. The formulas are those of
+ * PostgreSQL's share of a database host, in MiB and cores. The formulas are those of
  * pgtune (github.com/le0pard/pgtune, configurationSlice.js), plus memory for processes
  * and vacuum.
  *
@@ -33,7 +33,7 @@ record Sizes(long memory, int cores, int connections, Work work, long walDisk, l
 
 	private static final int LARGEST_KEPT = 16384;
 
-	/** MiB of a process of PostgreSQL with its caches, beside the shared buffers. */
+	/** MiB per PostgreSQL process, with its caches but without shared buffers. */
 	static final int CONNECTION = 10;
 
 	/**

@@ -10,10 +10,10 @@ enum Work implements Named {
 	/** Many short transactions. */
 	OLTP("oltp"),
 
-	/** Transactions, and reports beside them. */
+	/** Transactions and reports. */
 	MIXED("mixed"),
 
-	/** Few queries at a time that read much. */
+	/** A few large queries at a time. */
 	ANALYTICS("analytics");
 
 	static final Choice.Asked<Work> CHOICE = new Choice.Asked<>("work", Values.of(Work.class));

@@ -17,8 +17,8 @@ import dev.pghaadvisor.yaml.PlainText;
 import org.jspecify.annotations.Nullable;
 
 /**
- * How a cluster was built. It stands in answers.yaml beside the hosts, so that later
- * rules never redesign what runs.
+ * Layout of an existing cluster. It is saved in answers.yaml, so that later rules never
+ * redesign a running cluster.
  *
  * @param size how its roles are spread over hosts
  * @param entry how clients reach it
@@ -29,16 +29,16 @@ public record Built(Footprint size, ClientAccess entry) {
 
 	private static final String ENTRY = "entry";
 
-	/** Its fields in an inventory; the design is there for people. */
+	/** Its fields in an inventory; the design is informational. */
 	public static final List<String> FIELDS = List.of("design", SIZE, ENTRY);
 
-	/** How the files of a shape build it. */
+	/** Layout of a shape. */
 	public static Built of(Shape shape) {
 		return new Built(shape.footprint(), shape.entry());
 	}
 
 	/**
-	 * What an inventory says about it; null if nothing.
+	 * Reads the layout from an inventory; null if it has none.
 	 * @throws InvalidInventoryException if there is no such size or entry point
 	 */
 	public static @Nullable Built read(Map<String, ?> inventory) {

@@ -6,7 +6,7 @@ import dev.pghaadvisor.questionnaire.Shown;
 
 /**
  * The cluster's name: Patroni's scope, etcd's cluster token and the bundle's folder, so
- * it has to be fit for a path, a YAML scalar and PostgreSQL's {@code cluster_name}.
+ * it must be valid in a path, a YAML scalar and PostgreSQL's {@code cluster_name}.
  *
  * @param value 1 to 40 characters, so that "NAME ca 1234abcd" fits into a certificate,
  * which takes 64 (RFC 5280)

@@ -12,24 +12,23 @@ import dev.pghaadvisor.questionnaire.Shown;
 import dev.pghaadvisor.questionnaire.Typed;
 
 /**
- * A role of PostgreSQL beside the application's. A database beside the application's
- * exists because such a role owns it.
+ * An additional PostgreSQL role. Each additional database is owned by such a role.
  *
- * @param name what it logs in as
- * @param grants the databases that it may enter, each once
- * @param networks where it connects from; empty if from where the applications do
+ * @param name its login name
+ * @param grants the databases that it can connect to, each once
+ * @param networks its subnets; empty for the application subnets
  */
 public record DatabaseRole(SqlName name, List<Grant> grants, List<Cidr> networks) {
 
-	/** The line that {@link #parse} reads, in words. */
+	/** Describes the format that {@link #parse} reads. */
 	static final String VALID = "a role name, its databases (add =write or =owner for more than read access) "
 			+ "and optional subnets, such as analyst app billing=write 192.0.2.0/25";
 
-	/** Far more than anybody gives one role. */
+	/** Far more than a real role needs. */
 	private static final int MOST_WORDS = 32;
 
 	/**
-	 * @throws IllegalArgumentException if it enters no database, or one twice
+	 * @throws IllegalArgumentException if it lists no database, or one twice
 	 */
 	public DatabaseRole {
 		if (grants.isEmpty()) {
@@ -48,14 +47,14 @@ public record DatabaseRole(SqlName name, List<Grant> grants, List<Cidr> networks
 	}
 
 	/**
-	 * What a role may do in one database.
+	 * A role's privileges in one database.
 	 *
 	 * @param database the database
-	 * @param right what the role may do there
+	 * @param right the privilege level
 	 */
 	public record Grant(SqlName database, Right right) {
 
-		/** The group with a right is called like app:write, in 63 bytes at most. */
+		/** Group names such as app:write must fit into 63 bytes. */
 		private static final int LONGEST = 63 - ":write".length();
 
 		/**
@@ -86,7 +85,7 @@ public record DatabaseRole(SqlName name, List<Grant> grants, List<Cidr> networks
 
 	}
 
-	/** What a role may do in a database, from little to all. */
+	/** Privilege levels, from lowest to highest. */
 	public enum Right implements Named {
 
 		READ("read"), WRITE("write"), OWNER("owner");
@@ -117,8 +116,7 @@ public record DatabaseRole(SqlName name, List<Grant> grants, List<Cidr> networks
 		List<Grant> grants = new ArrayList<>();
 		List<Cidr> networks = new ArrayList<>();
 		for (String word : words.subList(1, words.size())) {
-			// No database has a name with a slash or a first digit, and no network has
-			// none.
+			// Subnets have a slash or start with a digit. Database names never do.
 			if (word.contains("/") || Character.isDigit(word.charAt(0))) {
 				networks.add(Cidr.parse(word));
 			}
@@ -129,7 +127,7 @@ public record DatabaseRole(SqlName name, List<Grant> grants, List<Cidr> networks
 		return new DatabaseRole(name, grants, Cidr.widest(networks));
 	}
 
-	/** Names of the databases that it may enter. */
+	/** Names of the databases that it can connect to. */
 	public List<String> databases() {
 		return this.grants.stream().map((grant) -> grant.database().value()).toList();
 	}

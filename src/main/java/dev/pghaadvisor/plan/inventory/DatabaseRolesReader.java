@@ -14,7 +14,7 @@ import dev.pghaadvisor.questionnaire.InputError;
 import dev.pghaadvisor.questionnaire.Shown;
 import org.jspecify.annotations.Nullable;
 
-/** Reads the roles beside the application's, a line each, and compares them. */
+/** Reads additional roles, one per line, and checks them against each other. */
 final class DatabaseRolesReader {
 
 	static final String FIELD = "databaseRoles";
@@ -22,7 +22,7 @@ final class DatabaseRolesReader {
 	static final FieldType<List<DatabaseRole>> TYPE = FieldType.dependent(FieldType.STRINGS,
 			(roles) -> roles.stream().map(Object::toString).toList());
 
-	/** Empty lines among them. */
+	/** Includes empty lines. */
 	private static final int MOST_LINES = 64;
 
 	private final SqlName database;
@@ -31,12 +31,12 @@ final class DatabaseRolesReader {
 
 	private final List<InputError> errors;
 
-	/** By their place, for a form's lines are counted by people. */
+	/** Keyed by position, so that errors can name the line. */
 	private final Map<Integer, DatabaseRole> roles = new TreeMap<>();
 
 	private boolean refused;
 
-	/** A name that was refused is an example now, which proves nothing. */
+	/** An invalid name was replaced by its example, so it can't be compared. */
 	private final boolean knowsDatabase;
 
 	private final boolean knowsUser;
@@ -81,7 +81,7 @@ final class DatabaseRolesReader {
 		}
 	}
 
-	/** Passwords are kept in files, whose names may not care about case. */
+	/** Passwords are kept in files, and file names may be case-insensitive. */
 	private void checkNames() {
 		Set<String> taken = new HashSet<>();
 		this.roles.forEach((index, role) -> {

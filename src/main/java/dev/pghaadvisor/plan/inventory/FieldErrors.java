@@ -12,12 +12,10 @@ import dev.pghaadvisor.yaml.Nearest;
 import dev.pghaadvisor.yaml.PlainText;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Reads single values and collects what is wrong with them, instead of stopping there.
- */
+/** Reads single values and collects their errors. */
 final class FieldErrors {
 
-	/** Stop after this many: it is something else than an inventory. */
+	/** Stop after this many errors, since the input is probably not an inventory. */
 	private static final int MOST_ERRORS = 20;
 
 	private final List<InputError> all = new ArrayList<>();

@@ -26,8 +26,8 @@ record FieldType<T>(Map<String, Object> schema, Reader<T> reader, Function<T, Ob
 	interface Reader<T> {
 
 		/**
-		 * The value, or the other one if it can't be read.
-		 * @param errors where to report that
+		 * Returns the value, or the fallback if it is invalid.
+		 * @param errors collects the error
 		 * @param field the name to report it by
 		 */
 		@Nullable T read(FieldErrors errors, String field, @Nullable Object given, @Nullable T otherwise);
@@ -39,7 +39,7 @@ record FieldType<T>(Map<String, Object> schema, Reader<T> reader, Function<T, Ob
 		return new FieldType<>(schema, (errors, field, given, otherwise) -> otherwise, writer, (value) -> true);
 	}
 
-	/** Text that the system prints; there is no point in guessing another. */
+	/** Text copied from the system, so errors suggest no alternative. */
 	static <T> FieldType<T> text(Function<String, T> parse, String valid) {
 		return text((errors, field, given, otherwise) -> errors.text(field, given, parse, valid, null, otherwise));
 	}
@@ -56,7 +56,7 @@ record FieldType<T>(Map<String, Object> schema, Reader<T> reader, Function<T, Ob
 		return new FieldType<>(Map.of("type", "string"), reader, Object::toString, (value) -> true);
 	}
 
-	/** A whole number from 1 up to that. */
+	/** A whole number from 1 to the maximum. */
 	static FieldType<Integer> number(Measure measure, int most) {
 		return new FieldType<>(Map.of("type", "integer", "format", "int32", "minimum", 1, "maximum", most),
 				(errors, field, given, otherwise) -> errors.number(field, given, measure, most, otherwise),
@@ -64,7 +64,7 @@ record FieldType<T>(Map<String, Object> schema, Reader<T> reader, Function<T, Ob
 	}
 
 	/**
-	 * Some texts, also as one that has them all.
+	 * A list of texts, or one text with separators.
 	 * @param placeholder keeps the place of an entry that can't be read
 	 * @param title begins the message about a list that is too long
 	 * @param noun its entries

@@ -34,14 +34,12 @@ public record HostEntry(Map<InventoryField<?>, Object> values) {
 		return new HostEntry(values);
 	}
 
-	/**
-	 * Whether any of these hosts exists somewhere, so that examples beside it are wrong.
-	 */
+	/** Whether any host has a real address, which makes remaining examples errors. */
 	static boolean anyReal(List<HostEntry> hosts) {
 		return hosts.stream().anyMatch((host) -> !InventoryFields.EXAMPLE_NETWORK.contains(host.address()));
 	}
 
-	/** What was entered in a field; null if nothing. */
+	/** Value of a field; null if it is empty. */
 	public <T> @Nullable T find(InventoryField<T> field) {
 		return field.in(this.values);
 	}
@@ -56,17 +54,17 @@ public record HostEntry(Map<InventoryField<?>, Object> values) {
 		return Objects.requireNonNull(find(InventoryFields.HOST_ADDRESS));
 	}
 
-	/** The interface that carries the virtual IP there; null if as on the other hosts. */
+	/** Interface for the virtual IP; null for the cluster's default. */
 	public @Nullable InterfaceName networkInterface() {
 		return find(InventoryFields.HOST_INTERFACE);
 	}
 
-	/** The place where it is; null unless hosts are spread over sites. */
+	/** Its site; null unless hosts are spread over sites. */
 	public @Nullable SiteName site() {
 		return find(InventoryFields.HOST_SITE);
 	}
 
-	/** Where ssh reaches it; null if at its address. */
+	/** Its SSH address; null if it equals the cluster address. */
 	public @Nullable SshAddress sshAddress() {
 		return find(InventoryFields.HOST_SSH_ADDRESS);
 	}

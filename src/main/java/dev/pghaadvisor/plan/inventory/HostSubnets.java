@@ -12,7 +12,7 @@ import dev.pghaadvisor.questionnaire.Typed;
 import dev.pghaadvisor.yaml.PlainText;
 import org.jspecify.annotations.Nullable;
 
-/** Works out subnets, best from hosts whose addresses are given with a prefix. */
+/** Derives subnets, preferably from host addresses with a prefix. */
 final class HostSubnets {
 
 	private static final int USUAL_PREFIX = 24;
@@ -38,8 +38,8 @@ final class HostSubnets {
 	}
 
 	/**
-	 * Reads a virtual IP; one without a prefix has that of the hosts beside it.
-	 * @throws IllegalArgumentException if it is none, or no host tells its prefix
+	 * Reads a virtual IP. The prefix defaults to that of the hosts in its subnet.
+	 * @throws IllegalArgumentException if it is invalid, or no host has a prefix
 	 */
 	Vip vip(String text) {
 		if (text.contains("/") || this.known.isEmpty()) {
@@ -55,8 +55,8 @@ final class HostSubnets {
 	}
 
 	/**
-	 * What an address that lacks its prefix probably means. It stays an error, but hosts
-	 * elsewhere are named in the same round. The example stands for anything else.
+	 * Guesses the prefix of an address without one. It is still an error, but hosts in
+	 * other subnets can be reported with it. Fall back to the example.
 	 */
 	Vip probableVip(@Nullable Object refused) {
 		try {

@@ -9,10 +9,10 @@ import dev.pghaadvisor.plan.shape.HostSlot;
 import dev.pghaadvisor.plan.shape.Role;
 import org.jspecify.annotations.Nullable;
 
-/** Reads the list of hosts, each in the place that its roles follow from. */
+/** Reads the list of hosts. A host's position determines its roles. */
 final class HostsReader {
 
-	/** An answer may come back as a question, roles and all, as long as they are true. */
+	/** Clients can send a response back as a request, if its roles are still correct. */
 	static final String ROLES = "roles";
 
 	static final FieldType<List<HostEntry>> TYPE = FieldType.dependent(

@@ -4,7 +4,7 @@ import java.util.List;
 
 import dev.pghaadvisor.questionnaire.InputError;
 
-/** Everything that is wrong with an inventory, at once. */
+/** All errors of an inventory. */
 public final class InvalidInventoryException extends RuntimeException {
 
 	private static final long serialVersionUID = 1L;

@@ -22,7 +22,7 @@ public record Inventory(Map<InventoryField<?>, Object> values) {
 	/** The name of a cluster until the user gives it one. */
 	public static final ClusterName EXAMPLE_NAME = new ClusterName("main");
 
-	/** The id in every tutorial, so the likeliest to be taken in the segment already. */
+	/** Every tutorial uses this id, so it is the most likely to be taken. */
 	private static final int COPIED_EVERYWHERE = 51;
 
 	/**
@@ -42,7 +42,7 @@ public record Inventory(Map<InventoryField<?>, Object> values) {
 
 	/**
 	 * Reads the JSON of the API; a field that is left out keeps its example value.
-	 * @param shape says how many hosts there have to be
+	 * @param shape determines the number of hosts
 	 * @param json maps, lists, strings, numbers as a JSON reader makes them
 	 * @throws InvalidInventoryException with every error, if there is any
 	 */
@@ -57,7 +57,7 @@ public record Inventory(Map<InventoryField<?>, Object> values) {
 	}
 
 	/**
-	 * What was entered in a field.
+	 * Value of a field.
 	 * @throws NullPointerException if inventories of this shape don't have it
 	 */
 	public <T> T get(InventoryField<T> field) {
@@ -73,7 +73,7 @@ public record Inventory(Map<InventoryField<?>, Object> values) {
 		return get(InventoryFields.VIP);
 	}
 
-	/** The interface that carries it on every host that names none of its own. */
+	/** Default interface for the virtual IP. */
 	public InterfaceName networkInterface() {
 		return get(InventoryFields.INTERFACE);
 	}
@@ -98,7 +98,7 @@ public record Inventory(Map<InventoryField<?>, Object> values) {
 		return get(InventoryFields.APPLICATION_USER);
 	}
 
-	/** Roles beside it, and with them further databases. */
+	/** Additional roles and their databases. */
 	public List<DatabaseRole> databaseRoles() {
 		return get(InventoryFields.DATABASE_ROLES);
 	}
@@ -141,7 +141,7 @@ public record Inventory(Map<InventoryField<?>, Object> values) {
 		return get(InventoryFields.NAMES);
 	}
 
-	/** Whether no host has been entered yet, so that the files fit none. */
+	/** Whether all hosts are still examples. */
 	public boolean isExample() {
 		return !HostEntry.anyReal(hosts());
 	}

@@ -57,7 +57,7 @@ final class InventoryChecks {
 		}
 	}
 
-	/** Beside a real host an example address is one that was forgotten. */
+	/** An example address among real hosts was probably overlooked. */
 	private void checkExamples(Vip vip, List<HostEntry> hosts) {
 		if (!HostEntry.anyReal(hosts)) {
 			return;
@@ -139,7 +139,7 @@ final class InventoryChecks {
 		}
 	}
 
-	/** One of each in every site: of two in one, a lost site takes both. */
+	/** Each site needs one host of each role, or a site failure would take two. */
 	private void checkSites(List<HostEntry> hosts, Role role, String what) {
 		Map<SiteName, String> taken = new HashMap<>();
 		for (int index = 0; index < hosts.size(); index++) {
@@ -192,7 +192,7 @@ final class InventoryChecks {
 			.toList();
 	}
 
-	/** The subnet that most of them are in; the first of several. */
+	/** The most common subnet; the first one wins a tie. */
 	private static Cidr commonest(List<Ipv4Address> addresses, int prefix) {
 		List<Cidr> subnets = addresses.stream().map((address) -> Cidr.of(address, prefix)).toList();
 		return subnets.stream()
@@ -210,7 +210,7 @@ final class InventoryChecks {
 		error(field, message, valid);
 	}
 
-	/** Whether neither the field nor the host that it belongs to was refused. */
+	/** Whether both the field and its host are valid. */
 	private boolean sound(String field) {
 		return !this.refused.contains(field) && !this.refused.contains(field.replaceFirst("[.].*", ""));
 	}

@@ -87,7 +87,7 @@ public final class InventoryField<T> {
 		return described(text);
 	}
 
-	/** Reads it in another way than its type does alone. */
+	/** Replaces the type's reader. */
 	InventoryField<T> readBy(BiFunction<InventoryReader, InventoryField<T>, @Nullable T> way) {
 		this.reading = way;
 		return this;
@@ -105,7 +105,7 @@ public final class InventoryField<T> {
 		return this;
 	}
 
-	/** Left empty, it follows from other fields. */
+	/** Derives the value from other fields if it is left empty. */
 	InventoryField<T> derived() {
 		this.derived = true;
 		return this;
@@ -117,7 +117,9 @@ public final class InventoryField<T> {
 		return this;
 	}
 
-	/** Tells nothing about a network, so it stays when a report hides the addresses. */
+	/**
+	 * Reveals nothing about a network, so it stays when a report hides the addresses.
+	 */
 	InventoryField<T> harmless() {
 		this.harmless = true;
 		return this;

@@ -189,12 +189,12 @@ public final class InventoryFields {
 	private InventoryFields() {
 	}
 
-	/** Everything that the whole cluster has once, the list of hosts among it. */
+	/** Cluster-wide fields, including the list of hosts. */
 	public static List<InventoryField<?>> ofCluster() {
 		return Collections.unmodifiableList(OF_CLUSTER);
 	}
 
-	/** Everything that each host has. */
+	/** Per-host fields. */
 	public static List<InventoryField<?>> ofHost() {
 		return Collections.unmodifiableList(OF_HOST);
 	}
@@ -221,7 +221,7 @@ public final class InventoryFields {
 		return FieldType.list(Cidr::parse, Cidr.VALID, EXAMPLE_NETWORK, title, "networks", fewest, MOST_CIDRS);
 	}
 
-	/** What to write, by what the provider documents (sources of its rule). */
+	/** Hint based on the provider's documentation (see the sources of its rule). */
 	private static String whereBalancersAre(Balancer balancer) {
 		if (balancer == Balancer.OTHER) {
 			return "Comma-separated addresses that can probe the hosts, such as 192.0.2.40/32, "

@@ -23,12 +23,12 @@ final class InventoryReader {
 
 	private final Shape shape;
 
-	/** Begins the names of fields in errors. */
+	/** Prefix of field names in errors. */
 	private final String prefix;
 
 	private final Map<?, ?> json;
 
-	/** By the place of a host; empty for the cluster, whose fields know their own. */
+	/** Examples for the host at this position; empty for the cluster. */
 	private final Map<InventoryField<?>, Object> examples;
 
 	private final Map<InventoryField<?>, Object> values = new HashMap<>();
@@ -51,8 +51,7 @@ final class InventoryReader {
 		InventoryReader reader = new InventoryReader(shape, "", json, Map.of(), new FieldErrors(), new HostSubnets());
 		reader.refuseUnknown(InventoryFields.ofCluster(), Built.FIELDS);
 		Inventory inventory = new Inventory(reader.readAll(InventoryFields.ofCluster()));
-		// A field that is already wrong stands at its example here: comparing that with
-		// the others would only add errors nobody made.
+		// An invalid field holds its example here. Comparing that would add false errors.
 		new InventoryChecks(shape, reader.subnets, reader.errors.all()).check(inventory);
 		if (!reader.errors.all().isEmpty()) {
 			throw new InvalidInventoryException(reader.errors.all());
@@ -80,7 +79,7 @@ final class InventoryReader {
 
 	/**
 	 * The value of a field of the same object.
-	 * @throws NullPointerException if it may be missing, and is
+	 * @throws NullPointerException if an optional field is missing
 	 */
 	<T> T get(InventoryField<T> field) {
 		return Objects.requireNonNull(find(field));
@@ -103,7 +102,7 @@ final class InventoryReader {
 				: example(field);
 	}
 
-	/** The same for a list that may name something twice. */
+	/** Reads a list and drops duplicates. */
 	<T> @Nullable List<T> readDistinct(InventoryField<List<T>> field) {
 		List<T> entries = read(field);
 		return (entries != null) ? entries.stream().distinct().toList() : null;
@@ -135,7 +134,7 @@ final class InventoryReader {
 		return this.shape.entry().balanced();
 	}
 
-	/** Whether it is said of a running cluster. */
+	/** Whether the inventory describes a running cluster. */
 	boolean isBuilt() {
 		return this.json.containsKey("size");
 	}
@@ -144,7 +143,7 @@ final class InventoryReader {
 		return this.errors;
 	}
 
-	/** A virtual IP without a prefix has that of the hosts beside it. */
+	/** The virtual IP's prefix defaults to that of the hosts in its subnet. */
 	Vip readVip(InventoryField<Vip> field) {
 		get(InventoryFields.HOSTS);
 		Object given = given(field);

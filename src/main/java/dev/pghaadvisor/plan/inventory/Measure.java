@@ -11,7 +11,7 @@ import dev.pghaadvisor.questionnaire.Shown;
 import dev.pghaadvisor.yaml.PlainText;
 import org.jspecify.annotations.Nullable;
 
-/** What a number counts, and the units that people and programs write after it. */
+/** A kind of quantity, with the units that it accepts. */
 enum Measure {
 
 	COUNT("", "", 1, 0),
@@ -20,19 +20,19 @@ enum Measure {
 
 	SECONDS("", "s|secs?|seconds?", 1, 0),
 
-	/** As {@code free} and {@code df} print it, too; a GB is taken for a GiB. */
+	/** Accepts the output of {@code free} and {@code df}. GB is read as GiB. */
 	GIB(" GiB", "[kmgt](i?b|i|bytes?)?|(kilo|mega|giga|tera)bytes?", 1024, 2),
 
-	/** As {@code ethtool} prints it, too. */
+	/** Accepts the output of {@code ethtool}. */
 	MBIT(" Mbit/s", "[kmg](b|bits?|be)?(/s|ps)?|(kilo|mega|giga)bits?(/s)?", 1000, 1);
 
 	private static final String PREFIXES = "kmgt";
 
-	/** Blanks and apostrophes part thousands in some countries. */
+	/** Some countries separate thousands with spaces or apostrophes. */
 	private static final Pattern QUANTITY = Pattern
 		.compile("([0-9]{1,12}|[0-9]{1,3}(?:[ '\u2019][0-9]{3}){1,3})([.,][0-9]{1,6})? ?([A-Za-z][A-Za-z/]{0,12})?");
 
-	/** Whether that is a thousand or one depends on the country. */
+	/** The separator marks thousands or decimals, depending on the country. */
 	private static final Pattern AMBIGUOUS = Pattern.compile("[1-9][0-9]{0,2}[.,][0-9]{3}( ?[A-Za-z/]+)?");
 
 	private static final Pattern BYTES = Pattern.compile("[KMGkmg]i?B(/s|ps)?");
@@ -46,7 +46,7 @@ enum Measure {
 	private final int own;
 
 	/**
-	 * @param step how many times more each prefix is than the one before it
+	 * @param step factor between two unit prefixes
 	 * @param own the place of the field's own prefix
 	 */
 	Measure(String name, String units, int step, int own) {
@@ -56,14 +56,14 @@ enum Measure {
 		this.own = own;
 	}
 
-	/** What to enter, in words. */
+	/** Describes valid input. */
 	String valid(int most) {
 		return "a whole number from 1 to " + most + (this.name.isEmpty() ? "" : ", in" + this.name);
 	}
 
 	/**
 	 * Reads a number of JSON, or text that may have a unit.
-	 * @throws IllegalArgumentException if it is no whole number from 1 to that
+	 * @throws IllegalArgumentException unless it is a whole number from 1 to the maximum
 	 */
 	int read(@Nullable Object given, int most) {
 		BigDecimal value;
@@ -76,7 +76,7 @@ enum Measure {
 		else {
 			throw new IllegalArgumentException("A number is required, not " + Shown.kind(given));
 		}
-		// Part of a GiB is left out: free shows 31.2 on a host with 32.
+		// Round down: free shows 31.2 GiB on a host with 32 GiB.
 		BigDecimal whole = value.setScale(0, RoundingMode.DOWN);
 		if (whole.signum() <= 0 || whole.compareTo(BigDecimal.valueOf(most)) > 0) {
 			throw new IllegalArgumentException(Shown.of(given.toString()) + " is out of range");

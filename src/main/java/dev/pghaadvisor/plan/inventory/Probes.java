@@ -5,11 +5,11 @@ import java.util.List;
 import dev.pghaadvisor.plan.network.Cidr;
 
 /**
- * How a balancer in front notices that a host may or may no longer take connections.
+ * Health check settings of the load balancer.
  *
  * @param intervalSeconds between two probes of one host, 1 to 300
- * @param threshold how many equal answers in a row it takes, 1 to 10
- * @param networks the balancer's own; empty if they were not told
+ * @param threshold consecutive results that change a host's state, 1 to 10
+ * @param networks the load balancer's subnets; empty if unknown
  */
 public record Probes(int intervalSeconds, int threshold, List<Cidr> networks) {
 
@@ -18,8 +18,8 @@ public record Probes(int intervalSeconds, int threshold, List<Cidr> networks) {
 	static final int MOST_IN_A_ROW = 10;
 
 	/**
-	 * What all three clouds take: 5 s is the least of AWS and Azure and the default of
-	 * Google Cloud, 2 is the least of AWS.
+	 * Values that all three clouds accept. 5 s is the minimum on AWS and Azure and the
+	 * default on Google Cloud. AWS needs at least 2 probes.
 	 */
 	public static final Probes USUAL = new Probes(5, 2, List.of());
 

@@ -7,8 +7,8 @@ import java.util.regex.Pattern;
 import dev.pghaadvisor.questionnaire.Shown;
 
 /**
- * The name of a database or role as applications have it. It is quoted in SQL; in
- * {@code pg_hba.conf}, YAML, a shell and connection strings it needs no quotes.
+ * Name of a database or role. It is quoted in SQL; in {@code pg_hba.conf}, YAML, a shell
+ * and connection strings it needs no quotes.
  *
  * @param value 1 to 63 characters, PostgreSQL's limit for names
  */
@@ -52,7 +52,7 @@ public record SqlName(String value) {
 		if (!PATTERN.matcher(value).matches()) {
 			throw new IllegalArgumentException(Shown.of(value) + " is not a database or role name");
 		}
-		// What reads it besides SQL may not care about case.
+		// Programs other than PostgreSQL may ignore case.
 		String lower = value.toLowerCase(Locale.ROOT);
 		if (lower.startsWith("pg_")) {
 			throw new IllegalArgumentException(Shown.of(value) + " starts with pg_, which PostgreSQL reserves");

@@ -8,7 +8,7 @@ import dev.pghaadvisor.questionnaire.Choice;
 import dev.pghaadvisor.questionnaire.Named;
 import dev.pghaadvisor.questionnaire.Values;
 
-/** Whose balancer stands in front where no virtual address can move between hosts. */
+/** Provider of the load balancer, for networks without a virtual IP. */
 public enum Balancer implements Named {
 
 	/**
@@ -27,7 +27,7 @@ public enum Balancer implements Named {
 
 	OTHER("other", "a balancer that checks by HTTP", List.of(), true, false);
 
-	/** Whose balancer is in front; none where the way in is another one. */
+	/** The provider; none with any other entry point. */
 	public static final Choice.Ruled<Optional<Balancer>> CHOICE = new Choice.Ruled<>("balancer",
 			Values.of(Balancer.class).orNone("none"));
 
@@ -54,20 +54,20 @@ public enum Balancer implements Named {
 		return this.id;
 	}
 
-	/** The words for people. */
+	/** Display name. */
 	public String title() {
 		return this.title;
 	}
 
-	/** Where its probes come from everywhere; empty if only the user can know. */
+	/** Documented sources of its probes; empty if they depend on the user's network. */
 	public List<Cidr> probeSources() {
 		return this.probeSources;
 	}
 
 	/**
-	 * Whether it leads to any host while it takes none for healthy (AWS, "Health checks
-	 * for Network Load Balancer target groups"; Google Cloud, "Internal passthrough
-	 * Network Load Balancer overview", unhealthy backends).
+	 * Whether it routes to all hosts when none is healthy (AWS, "Health checks for
+	 * Network Load Balancer target groups"; Google Cloud, "Internal passthrough Network
+	 * Load Balancer overview", unhealthy backends).
 	 */
 	public boolean failsOpen() {
 		return this.failsOpen;

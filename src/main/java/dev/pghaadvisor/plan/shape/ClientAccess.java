@@ -4,7 +4,7 @@ import dev.pghaadvisor.questionnaire.Choice;
 import dev.pghaadvisor.questionnaire.Named;
 import dev.pghaadvisor.questionnaire.Values;
 
-/** How clients find their way in. */
+/** The entry point for clients. */
 public enum ClientAccess implements Named {
 
 	KEEPALIVED("keepalived", "a virtual IP"), CLOUD_LB("cloud-lb", "the cloud's load balancer"),
@@ -23,12 +23,12 @@ public enum ClientAccess implements Named {
 		this.title = title;
 	}
 
-	/** The words for people. */
+	/** Display name. */
 	public String title() {
 		return this.title;
 	}
 
-	/** Whether a balancer that is not part of the bundle probes the hosts. */
+	/** Whether a load balancer that is not part of the bundle probes the hosts. */
 	public boolean balanced() {
 		return this == CLOUD_LB || this == EXTERNAL_LB;
 	}

@@ -5,13 +5,13 @@ import dev.pghaadvisor.questionnaire.Named;
 import dev.pghaadvisor.questionnaire.Values;
 import dev.pghaadvisor.rules.Design;
 
-/** How the roles are spread over hosts, from the smallest up. */
+/** Distribution of roles over hosts, smallest first. */
 public enum Footprint implements Named {
 
-	/** Two database hosts that carry everything, and a witness. */
+	/** Two database hosts that run everything, and a witness. */
 	SIMPLE_2W("simple-2w", Design.SIMPLE, 2, 1, 0),
 
-	/** Three database hosts that carry everything. */
+	/** Three database hosts that run everything. */
 	SIMPLE_3("simple-3", Design.SIMPLE, 3, 0, 0),
 
 	/** etcd on three hosts of its own. */
@@ -20,7 +20,7 @@ public enum Footprint implements Named {
 	/** Two database hosts with HAProxy on each, and a witness. */
 	FULL_2W("full-2w", Design.FULL, 2, 1, 0),
 
-	/** Three database hosts that carry every layer. */
+	/** Three database hosts that run every layer. */
 	FULL_3("full-3", Design.FULL, 3, 0, 0),
 
 	/** HAProxy on two hosts of its own. */
@@ -60,32 +60,32 @@ public enum Footprint implements Named {
 		return this.design;
 	}
 
-	/** How many hosts have PostgreSQL. */
+	/** Number of database hosts. */
 	public int databases() {
 		return this.databases;
 	}
 
-	/** How many hosts have etcd alone. */
+	/** Number of dedicated etcd hosts. */
 	public int etcdHosts() {
 		return this.etcdHosts;
 	}
 
-	/** How many hosts have HAProxy alone. */
+	/** Number of dedicated HAProxy hosts. */
 	public int routers() {
 		return this.routers;
 	}
 
-	/** How many hosts there are. */
+	/** Total number of hosts. */
 	public int hosts() {
 		return this.databases + this.etcdHosts + this.routers;
 	}
 
-	/** Whether a host has etcd alone because there are but two for the database. */
+	/** Whether a witness runs the third etcd member. */
 	public boolean hasWitness() {
 		return this.etcdHosts == 1;
 	}
 
-	/** Whether database hosts have members of etcd. */
+	/** Whether etcd runs on the database hosts. */
 	public boolean etcdBesideDatabases() {
 		return this.etcdHosts < 3;
 	}

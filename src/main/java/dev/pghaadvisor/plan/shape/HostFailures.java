@@ -4,7 +4,7 @@ import dev.pghaadvisor.questionnaire.Choice;
 import dev.pghaadvisor.questionnaire.Named;
 import dev.pghaadvisor.questionnaire.Values;
 
-/** How many database hosts may fail at the same time. */
+/** Number of database hosts that can fail at the same time. */
 public enum HostFailures implements Named {
 
 	ONE("one"), TWO("two");

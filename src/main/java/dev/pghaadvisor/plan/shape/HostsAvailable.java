@@ -4,7 +4,7 @@ import dev.pghaadvisor.questionnaire.Choice;
 import dev.pghaadvisor.questionnaire.Named;
 import dev.pghaadvisor.questionnaire.Values;
 
-/** How many hosts there can be, which is not how many there will be. */
+/** Number of available hosts. A plan may use fewer. */
 public enum HostsAvailable implements Named {
 
 	/** Too few for any design. */
@@ -33,8 +33,8 @@ public enum HostsAvailable implements Named {
 	}
 
 	/**
-	 * Whether there are enough for it. Whoever has a third full host need not waste it on
-	 * a vote, unless fewer parts are what is wanted.
+	 * Whether there are enough hosts for a footprint. A full third host is used as a
+	 * witness only if the user wants fewer parts.
 	 */
 	public boolean allow(Footprint footprint) {
 		return footprint.hosts() <= this.most && switch (this) {

@@ -4,13 +4,13 @@ import dev.pghaadvisor.questionnaire.Choice;
 import dev.pghaadvisor.questionnaire.Named;
 import dev.pghaadvisor.questionnaire.Values;
 
-/** Where the hosts stand. */
+/** Location of the hosts. */
 public enum Placement implements Named {
 
 	/** In one site, or wherever their owner puts them. */
 	TOGETHER("together"),
 
-	/** Over three sites, any of which may be lost. */
+	/** Over three sites, any of which may fail. */
 	THREE_SITES("three-sites");
 
 	/** Rules choose it. */

@@ -7,8 +7,8 @@ import dev.pghaadvisor.questionnaire.Named;
 import dev.pghaadvisor.questionnaire.Values;
 
 /**
- * Whose packages the files are written for, and what about those packages decides what is
- * in the files. The versions are the distribution's own.
+ * A distribution, and the facts about its packages that affect the files. The versions
+ * are the distribution's own.
  */
 public enum Platform implements Named {
 
@@ -19,19 +19,19 @@ public enum Platform implements Named {
 			Map.of("patroni", "4.1.3"), EtcdApi.V3, true, true, true, "streaming"),
 
 	/**
-	 * PostgreSQL 15, Patroni 3.0.2, etcd 3.4.23, HAProxy 2.6.12, Keepalived 2.2.7. That
-	 * Patroni loses acknowledged writes through etcd's v3 API: it overwrites the leader
-	 * key without comparing (patroni/patroni#2693, mended in 3.0.3).
+	 * PostgreSQL 15, Patroni 3.0.2, etcd 3.4.23, HAProxy 2.6.12, Keepalived 2.2.7. This
+	 * Patroni loses committed transactions with etcd's v3 API, because it overwrites the
+	 * leader key without comparing (patroni/patroni#2693, fixed in 3.0.3).
 	 */
 	DEBIAN_12(
 			"debian-12", new Release(12, "bookworm", 15, "2.14", "2.14", "2.14"), Map.of("postgresql-15", "15",
 					"patroni", "3.0.2", "etcd-server", "3.4", "haproxy", "2.6", "keepalived", "2.2"),
 			Map.of(), EtcdApi.V2, false, false, false, "running");
 
-	/** The API of etcd through which Patroni's leader key. */
+	/** The etcd API that Patroni uses. */
 	public enum EtcdApi {
 
-		/** Keys with a time to live of their own; gone from etcd 3.6 on. */
+		/** Keys with their own TTL; removed in etcd 3.6. */
 		V2,
 
 		/** Keys bound to a lease, which a new leader of etcd renews. */
@@ -95,7 +95,7 @@ public enum Platform implements Named {
 		return this.id;
 	}
 
-	/** The words for people. */
+	/** Display name. */
 	public String title() {
 		return "Debian " + debian();
 	}
@@ -116,14 +116,14 @@ public enum Platform implements Named {
 	}
 
 	/**
-	 * The oldest ansible-core that may install there.
-	 * @param tls whether its modules have to speak TLS with the programs
+	 * The oldest ansible-core that works with this platform.
+	 * @param tls whether its modules must use TLS
 	 */
 	public String oldestAnsible(boolean tls) {
 		return tls ? this.release.oldestAnsible() : DEBIAN_12.release.oldestAnsible();
 	}
 
-	/** The oldest ansible-core whose own makers support it there. */
+	/** The oldest ansible-core that officially supports this platform. */
 	public String supportedAnsible() {
 		return this.release.supportedAnsible();
 	}
@@ -134,9 +134,8 @@ public enum Platform implements Named {
 	}
 
 	/**
-	 * How the versions of packages begin that the files were tried with, by the package's
-	 * name. Where a later version means something else by the same file, such as
-	 * Patroni's 3.0.4, it begins nearer to that.
+	 * Version prefixes of the tested packages, by package name. A prefix is longer if a
+	 * later version, such as Patroni 3.0.4, reads the same file differently.
 	 */
 	public Map<String, String> triedVersions() {
 		return this.triedVersions;
@@ -144,7 +143,7 @@ public enum Platform implements Named {
 
 	/**
 	 * The oldest version of another release series that the files also fit, by the
-	 * package's name. Patroni 4.1.3 is the first of its series that does not take an
+	 * package's name. Patroni 4.1.3 is the first of its series that does not mistake an
 	 * election in etcd for a lost lock (patroni/patroni#3595).
 	 */
 	public Map<String, String> newerVersions() {
@@ -157,23 +156,23 @@ public enum Platform implements Named {
 
 	/**
 	 * Whether {@code keepalived -t} survives a script that runs as another user than
-	 * root; 2.2.7 ends itself with SIGTERM there.
+	 * root; 2.2.7 exits with SIGTERM there.
 	 */
 	public boolean keepalivedChecksScriptsOfOthers() {
 		return this.keepalivedChecksScriptsOfOthers;
 	}
 
 	/**
-	 * Whether Keepalived knows {@code timer_expired_backup}, by which a host that stood
-	 * still leaves the address where it went; since 2.2.8.
+	 * Whether Keepalived has {@code timer_expired_backup} (since 2.2.8), which stops a
+	 * resumed host from taking the virtual IP back.
 	 */
 	public boolean keepalivedNoticesPauses() {
 		return this.keepalivedNoticesPauses;
 	}
 
 	/**
-	 * Whether Patroni keeps the replication slot of a member that is away, half an hour
-	 * since 4.0.0; before, the slot goes when the member's key expires, after one ttl.
+	 * Whether Patroni keeps an absent member's replication slot. Since 4.0.0 it does for
+	 * 30 minutes. Earlier versions drop the slot after one ttl.
 	 */
 	public boolean slotsOutliveMembers() {
 		return this.slotsOutliveMembers;

@@ -2,7 +2,7 @@ package dev.pghaadvisor.plan.shape;
 
 import java.util.List;
 
-/** What a host does; Patroni goes with PostgreSQL. */
+/** Role of a host. The PostgreSQL role includes Patroni. */
 public enum Role {
 
 	POSTGRESQL("postgresql", "PostgreSQL", "Patroni"), ETCD("etcd", "etcd"), HAPROXY("haproxy", "HAProxy"),
@@ -22,7 +22,7 @@ public enum Role {
 		return this.id;
 	}
 
-	/** What runs for it, as the programs call themselves. */
+	/** Names of the role's programs. */
 	public List<String> programs() {
 		return this.programs;
 	}

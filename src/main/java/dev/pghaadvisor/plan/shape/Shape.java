@@ -13,13 +13,13 @@ import dev.pghaadvisor.rules.Design;
 import dev.pghaadvisor.rules.Settings;
 
 /**
- * What advice settles before anybody names a host: how many hosts, and what each does.
+ * Number of hosts and their roles, known before the user enters any host.
  *
  * @param design simple or full
  * @param footprint how the roles are spread; it belongs to the design
- * @param entry how clients find their way in
- * @param platform whose packages the files are written for
- * @param placement where the hosts stand
+ * @param entry the entry point
+ * @param platform the distribution
+ * @param placement location of the hosts
  */
 public record Shape(Design design, Footprint footprint, ClientAccess entry, Platform platform, Placement placement) {
 
@@ -60,16 +60,14 @@ public record Shape(Design design, Footprint footprint, ClientAccess entry, Plat
 				settings.value(Platform.CHOICE), settings.value(Placement.CHOICE));
 	}
 
-	/** One word for what the files depend on, such as {@code debian-13-simple-3}. */
+	/** Identifier of the shape, such as {@code debian-13-simple-3}. */
 	public String id() {
 		return this.platform.id() + "-" + this.footprint.id()
 				+ ((this.entry == ClientAccess.KEEPALIVED) ? "" : "-" + this.entry.id())
 				+ ((this.placement == Placement.TOGETHER) ? "" : "-" + this.placement.id());
 	}
 
-	/**
-	 * The places for hosts: databases first, then hosts for etcd alone, then balancers.
-	 */
+	/** Host positions: databases first, then dedicated etcd and HAProxy hosts. */
 	public List<HostSlot> slots() {
 		List<HostSlot> slots = new ArrayList<>();
 		for (int number = 1; number <= this.footprint.databases(); number++) {
@@ -89,12 +87,12 @@ public record Shape(Design design, Footprint footprint, ClientAccess entry, Plat
 		return List.copyOf(slots);
 	}
 
-	/** Whether a lost database host takes an etcd member along. */
+	/** Whether etcd runs on the database hosts. */
 	public boolean etcdBesideDatabases() {
 		return this.footprint.etcdBesideDatabases();
 	}
 
-	/** How many programs have to be kept running on all hosts together. */
+	/** Total number of services on all hosts. */
 	public int services() {
 		return slots().stream()
 			.flatMap((slot) -> slot.roles().stream())
@@ -128,7 +126,7 @@ public record Shape(Design design, Footprint footprint, ClientAccess entry, Plat
 		return roles;
 	}
 
-	/** The first of each kind stands in the first site, and so on. */
+	/** The first of each kind goes to the first site, and so on. */
 	private HostSlot slot(String name, int octet, int number, Set<Role> roles) {
 		return new HostSlot(new HostName(name), new Ipv4Address("192.0.2." + (octet + number)), roles,
 				(this.placement == Placement.THREE_SITES) ? new SiteName("site" + number) : null);

@@ -10,7 +10,7 @@ import org.springframework.boot.context.properties.ConfigurationPropertiesScan;
 public class AdvisorApplication {
 
 	public static void main(String[] args) {
-		// H2 would keep texts of reports in memory, of deleted ones, too (SysProperties,
+		// H2 would otherwise cache report texts, even deleted ones (SysProperties,
 		// OBJECT_CACHE).
 		System.setProperty("h2.objectCache", "false");
 		SpringApplication.run(AdvisorApplication.class, args);

@@ -16,7 +16,7 @@ import org.springframework.beans.factory.annotation.Value;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 
-/** Makes the advisor and the writer of reports, which know nothing of Spring. */
+/** Creates the advisor and the report writer, which don't depend on Spring. */
 @Configuration(proxyBeanMethods = false)
 class AdvisorConfiguration {
 
@@ -31,7 +31,7 @@ class AdvisorConfiguration {
 		return new Advisor((rules != null) ? own(rules) : RuleBook.bundled(SupportedChoices.ALL), measurements);
 	}
 
-	/** What a test tries with the shipped rules is tried with others at the start. */
+	/** Checks custom rules at startup. Tests check the shipped ones. */
 	private static RuleBook own(Path rules) throws RuleFileException {
 		RuleBook book = RuleBook.load(rules, SupportedChoices.ALL);
 		Rehearsal.of(book);

@@ -44,7 +44,7 @@ public final class Advisor {
 	/**
 	 * Advises by these rules.
 	 * @param ruleBook the rules in force
-	 * @param measurements what the lab recorded, whatever files it was recorded with
+	 * @param measurements all lab recordings, including those of earlier files
 	 */
 	public Advisor(RuleBook ruleBook, Measurements measurements) {
 		this.ruleBook = ruleBook;
@@ -56,7 +56,7 @@ public final class Advisor {
 		return this.measurements.measurements();
 	}
 
-	/** Whether evidence was recorded with other files than those that are made now. */
+	/** Whether evidence was recorded with an earlier version of the files. */
 	public boolean withEarlierFiles(Evidence evidence) {
 		return this.measurements.withEarlierFiles(evidence);
 	}
@@ -72,8 +72,8 @@ public final class Advisor {
 	}
 
 	/**
-	 * The questions that decide: one other answer to them than the default leads to
-	 * another design, size or entry point, or to none.
+	 * Questions for which one non-default answer changes the design, size or entry point,
+	 * or rules out both designs.
 	 */
 	public Set<String> deciding() {
 		List<Object> usual = shape(Map.of());
@@ -94,7 +94,7 @@ public final class Advisor {
 
 	/**
 	 * Judges raw answers and plans the cluster for a raw inventory, whose missing parts
-	 * take defaults. If it says how a running cluster was built, that stays.
+	 * take defaults. A running cluster keeps its layout.
 	 * @throws dev.pghaadvisor.questionnaire.InvalidAnswersException if an answer is
 	 * unknown
 	 * @throws dev.pghaadvisor.plan.inventory.InvalidInventoryException if the inventory
@@ -122,7 +122,7 @@ public final class Advisor {
 		warnings.addAll(advice.warnings());
 		plan.parts().forEach((part) -> warnings.addAll(part.concerns(plan)));
 		warnings.addAll(Shortfalls.of(plan, forecasts));
-		// Answers change nothing about a design that is given.
+		// Answers can't change a fixed design.
 		List<Counterfactual> changes = advice.given().isPresent() ? List.of()
 				: this.ruleBook.counterfactuals(advice.answers());
 		return new Recommendation(advice, changes, plan, designForecasts,

@@ -23,11 +23,10 @@ import dev.pghaadvisor.rules.Advice;
 import dev.pghaadvisor.rules.RuleBook;
 
 /**
- * Measurements of the lab, and which of them belong to the files that are generated now.
+ * Lab measurements, marked by whether they match today's generated files.
  *
  * @param measurements everything that is recorded
- * @param current evidence whose files are made today exactly like that
- * @param sentences about the runs of each
+ * @param current evidence that matches today's files
  */
 record DatedMeasurements(Measurements measurements, Set<Evidence> current, Map<Evidence, List<String>> sentences) {
 
@@ -41,7 +40,7 @@ record DatedMeasurements(Measurements measurements, Set<Evidence> current, Map<E
 		return new DatedMeasurements(measurements, current, sentences);
 	}
 
-	/** Other rules may not even know the answers, or rule every design out. */
+	/** Custom rules may reject the answers or rule out both designs. */
 	private static boolean isCurrent(Evidence evidence, RuleBook book) {
 		try {
 			Advice advice = book.advise(Answers.of(book.questionnaire(), evidence.options()));
@@ -58,9 +57,7 @@ record DatedMeasurements(Measurements measurements, Set<Evidence> current, Map<E
 		return !this.current.contains(evidence);
 	}
 
-	/**
-	 * A design's forecasts with what was measured of exactly such a cluster beside them.
-	 */
+	/** A design's forecasts, with the measurements of an identical cluster. */
 	DesignForecast designForecast(Shape shape, Timers timers, List<Forecast> forecasts) {
 		return new DesignForecast(shape, this.measurements.beside(forecasts, shape, timers, this::withEarlierFiles),
 				this.measurements.of(shape, timers)
@@ -105,7 +102,7 @@ record DatedMeasurements(Measurements measurements, Set<Evidence> current, Map<E
 					.collect(Collectors.joining(", ")));
 	}
 
-	/** Nothing fences a paused machine without a watchdog, and that has a price. */
+	/** Without a watchdog, nothing fences a paused machine. */
 	private static String afterPause(DrillSummary drill) {
 		if (drill.twoWritableLeadersSeconds() == 0 && drill.lostWrites() == 0) {
 			return "";

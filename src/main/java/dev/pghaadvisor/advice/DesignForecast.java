@@ -8,10 +8,9 @@ import dev.pghaadvisor.plan.shape.Shape;
 /**
  * Forecasts of one design for some answers.
  *
- * @param shape what would be built
+ * @param shape the cluster's shape
  * @param forecasts of every failure
- * @param measured what the lab recorded of such a cluster, one sentence each; empty if it
- * recorded none
+ * @param measured sentences about the lab's measurements; empty if there are none
  */
 public record DesignForecast(Shape shape, List<Forecast> forecasts, List<String> measured) {
 

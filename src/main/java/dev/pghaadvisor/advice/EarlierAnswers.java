@@ -13,11 +13,11 @@ import dev.pghaadvisor.rules.RuleBook;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The answers in an answers.yaml. A running cluster stays as it was built: where the
- * file's release did not ask yet, the answers say what it did.
+ * The answers in an answers.yaml. Questions added after the file's release get the
+ * answers that describe the running cluster.
  *
  * @param answers question to option, completed
- * @param unasked what was added
+ * @param unasked the added answers
  * @param built how the cluster was built, if the file does not say it but its release is
  * known; otherwise empty
  */
@@ -50,8 +50,7 @@ public record EarlierAnswers(Map<String, String> answers, List<Unasked> unasked,
 	 * The answers of a file.
 	 * @param typed question to option, as written
 	 * @param inventory in the API's shape
-	 * @param rulesVersion as the file has it; null if it has none: then nobody built a
-	 * cluster from it
+	 * @param rulesVersion the file's rules version; null if the file is not from a bundle
 	 */
 	public static EarlierAnswers ofFile(RuleBook book, Map<String, String> typed, Map<String, ?> inventory,
 			@Nullable String rulesVersion) {
@@ -68,7 +67,7 @@ public record EarlierAnswers(Map<String, String> answers, List<Unasked> unasked,
 		return completed(release, book.questionnaire(), answers, (built != null) ? built.toMap() : Map.of());
 	}
 
-	/** The option that each answer stands for. */
+	/** Resolves each answer to its option. */
 	private static Map<String, String> options(Questionnaire questionnaire, Map<String, String> answers) {
 		Map<String, String> options = new LinkedHashMap<>();
 		for (Question question : questionnaire.questions()) {

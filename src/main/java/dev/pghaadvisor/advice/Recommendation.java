@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * Everything that follows from one set of answers and one inventory.
  *
- * @param advice what the rules say
+ * @param advice the result of the rules
  * @param counterfactuals the smallest changes that would change it
  * @param plan the cluster; null if the advice is blocked
  * @param designForecasts of both designs for these answers, the recommended one first;
@@ -41,7 +41,7 @@ public record Recommendation(Advice advice, List<Counterfactual> counterfactuals
 		return this.plan != null;
 	}
 
-	/** Why there are no files, one sentence each; empty if there are. */
+	/** Reasons for having no files, one sentence each. */
 	public List<String> missing() {
 		return (this.plan != null) ? List.of()
 				: List.of("No design fits these answers. The report says what to change.");

@@ -25,16 +25,15 @@ import dev.pghaadvisor.rules.Settings;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Plans what rules can lead to once, so that settings that do not fit together are found
- * at the start instead of by the first visitor. Names and addresses are those of the
- * example: what is wrong with other ones is for their owner to fix.
+ * Plans sample answers at startup to find conflicting settings before a visitor does. It
+ * uses the example inventory.
  */
 public final class Rehearsal {
 
 	/** One wrong value causes many problems; a few are enough to find it. */
 	private static final int MOST_PROBLEMS = 5;
 
-	/** Among so many random answers nearly every three options meet. */
+	/** Enough random answers to cover nearly every combination of three options. */
 	private static final int PLANS = 500;
 
 	/** Most random answers of the shipped rules are blocked. */
@@ -42,7 +41,7 @@ public final class Rehearsal {
 
 	private final RuleBook book;
 
-	/** By what went wrong, so that each is told once. */
+	/** Keyed by error, so that each is reported once. */
 	private final Map<String, String> problems = new LinkedHashMap<>();
 
 	private Rehearsal(RuleBook book) {
@@ -70,7 +69,7 @@ public final class Rehearsal {
 				plans++;
 			}
 		}
-		// Last, because the others find the fewest answers that lead somewhere.
+		// Situations come last, because the other checks report shorter answer sets.
 		book.situations()
 			.forEach((situation) -> rehearsal.play("the situation " + situation.id(), situation.answers()));
 		if (!rehearsal.problems.isEmpty()) {
@@ -96,7 +95,8 @@ public final class Rehearsal {
 	}
 
 	/**
-	 * All of a report that depends on rules: the plan, its forecasts, the other design.
+	 * Computes everything that depends on rules: the plan, its forecasts and the other
+	 * design.
 	 */
 	private void plan(Advice advice) {
 		Design design = advice.design();
@@ -111,7 +111,7 @@ public final class Rehearsal {
 				settings.value(PostgresSettings.REPLICATION_TIMEOUT), plan.inventory().probes());
 	}
 
-	/** Leaves out every answer without which the same goes wrong. */
+	/** Drops every answer that is not needed to reproduce the error. */
 	private Map<String, String> fewest(Map<String, String> answers, String wrong) {
 		Map<String, String> fewest = new LinkedHashMap<>(answers);
 		for (String question : List.copyOf(answers.keySet())) {

@@ -16,8 +16,8 @@ import tools.jackson.core.type.TypeReference;
 import tools.jackson.dataformat.yaml.YAMLMapper;
 
 /**
- * Released rules whose files do not say how the cluster was built. Hosts tell the size;
- * on three of them only the rules of that time know the design.
+ * Released rules whose files do not say how the cluster was built. The number of hosts
+ * gives the size. With three hosts, the design follows from that release's rules.
  */
 enum Released {
 
@@ -32,8 +32,8 @@ enum Released {
 	}
 
 	/**
-	 * Which release wrote these answers. Own rules have a version of their own, and the
-	 * first release did not ask about encryption yet.
+	 * Finds the release that wrote these answers. Custom rules have their own version.
+	 * The first release did not ask about encryption.
 	 */
 	static Released of(String rulesVersion, Map<String, String> answers) {
 		for (Released release : values()) {

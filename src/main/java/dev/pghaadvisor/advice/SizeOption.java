@@ -19,11 +19,11 @@ import org.jspecify.annotations.Nullable;
 /**
  * A size that the answers allow.
  *
- * @param shape what would be built
+ * @param shape the cluster's shape
  * @param synchronous whether its commits wait for standbys
- * @param lost the write outage after the leader's host is lost
- * @param loss what a failover may cost
- * @param availability of a year, as usually assumed
+ * @param lost the write outage after the leader's host fails
+ * @param loss maximum data loss in a failover
+ * @param availability yearly availability with the default assumptions
  */
 public record SizeOption(Shape shape, Synchronous synchronous, Forecast lost, DataLoss loss,
 		Availability availability) {
@@ -40,17 +40,17 @@ public record SizeOption(Shape shape, Synchronous synchronous, Forecast lost, Da
 				Availability.of(answers, shape, forecasts));
 	}
 
-	/** How many hosts there are. */
+	/** Number of hosts. */
 	public int hosts() {
 		return this.shape.footprint().hosts();
 	}
 
-	/** How many programs have to be kept running on all of them. */
+	/** Total number of services on all hosts. */
 	public int services() {
 		return this.shape.services();
 	}
 
-	/** Seconds of outage in a year, people's repairs among them. */
+	/** Seconds of outage per year, including manual repairs. */
 	public double secondsPerYear() {
 		return this.availability.machineSeconds() + this.availability.peopleSeconds();
 	}

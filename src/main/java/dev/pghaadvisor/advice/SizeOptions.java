@@ -20,17 +20,17 @@ import dev.pghaadvisor.rules.Effect;
 import dev.pghaadvisor.rules.Settings;
 import org.jspecify.annotations.Nullable;
 
-/** Every size that somebody's answers allow, from the smallest up. */
+/** All sizes that fit the answers, smallest first. */
 final class SizeOptions {
 
 	private SizeOptions() {
 	}
 
 	/**
-	 * At least the size that is recommended. Another one that takes as many hosts as a
-	 * smaller one or more, and has more outage in a year, is no step.
-	 * @param others what rules set if the other design is chosen
-	 * @param probes of the balancer in front; null if nobody has entered them
+	 * Always includes the recommended size. Leaves out sizes with more downtime than a
+	 * smaller one and at least as many hosts.
+	 * @param others settings of the other design
+	 * @param probes of the load balancer in front; null for the defaults
 	 */
 	static List<SizeOption> of(Advice advice, Settings others, @Nullable Probes probes) {
 		Footprint recommended = advice.settings().value(Footprint.CHOICE);
@@ -61,7 +61,7 @@ final class SizeOptions {
 		boolean required = advice.findings()
 			.stream()
 			.anyMatch((finding) -> finding.effect() instanceof Effect.RequireFull);
-		// Two lost database hosts must not take etcd's majority along.
+		// etcd must keep its majority when two database hosts fail.
 		boolean tooFew = advice.answers().get(HostFailures.CHOICE) == HostFailures.TWO
 				&& footprint.etcdBesideDatabases();
 		return advice.answers().get(HostsAvailable.CHOICE).allow(footprint) && !tooFew

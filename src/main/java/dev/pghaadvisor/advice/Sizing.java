@@ -23,12 +23,12 @@ import dev.pghaadvisor.rules.Finding;
 import dev.pghaadvisor.rules.RuleBook;
 
 /**
- * Advice for hosts that are there: a running cluster keeps its design, and the number of
- * hosts that somebody names decides about the size.
+ * Adapts advice to existing hosts. A running cluster keeps its design, and the number of
+ * hosts determines the size.
  *
  * @param advice what to build
  * @param inventory without the hosts that are left over
- * @param notices what is different from today's advice, and why
+ * @param notices differences from today's advice, with reasons
  */
 record Sizing(Advice advice, Map<String, ?> inventory, List<Finding> notices) {
 
@@ -91,7 +91,7 @@ record Sizing(Advice advice, Map<String, ?> inventory, List<Finding> notices) {
 								+ "Roles follow the order of the list, so enter the database hosts first.")));
 	}
 
-	/** A size for exactly so many hosts, else the largest one of the same design. */
+	/** A size with exactly that many hosts, or else the largest of the same design. */
 	private static Optional<Footprint> fitting(Advice today, int hosts) {
 		boolean full = today.findings().stream().anyMatch((finding) -> finding.effect() instanceof Effect.RequireFull);
 		boolean apart = today.answers().get(HostFailures.CHOICE) == HostFailures.TWO;

@@ -16,15 +16,14 @@ import dev.pghaadvisor.plan.shape.Role;
 import dev.pghaadvisor.rules.Design;
 
 /**
- * A recommendation in the numbers that fit beside a question.
+ * Key numbers of a recommendation, shown beside the questions.
  *
  * @param title the design and its size in two or three words
  * @param hosts how many hosts; 0 if blocked
- * @param groups equal hosts counted, in the order of the plan
- * @param programs what runs, with how many of it, in the order of {@link Role}
- * @param entry how clients get in; empty if blocked
- * @param outage the longest write outage after the leader's host is lost; empty if
- * blocked
+ * @param groups hosts grouped by roles, in the plan's order
+ * @param programs programs with their counts, in the order of {@link Role}
+ * @param entry the entry point; empty if blocked
+ * @param outage the longest write outage after the leader's host fails; empty if blocked
  */
 public record Summary(String title, int hosts, List<Group> groups, List<Program> programs, String entry,
 		String outage) {
@@ -34,7 +33,7 @@ public record Summary(String title, int hosts, List<Group> groups, List<Program>
 		programs = List.copyOf(programs);
 	}
 
-	/** Hosts that do the same. */
+	/** Hosts with the same roles. */
 	public record Group(int hosts, List<String> programs) {
 
 	}
@@ -59,7 +58,7 @@ public record Summary(String title, int hosts, List<Group> groups, List<Program>
 				outage(recommendation.designForecast(design).map(DesignForecast::forecasts).orElse(List.of())));
 	}
 
-	/** How many moving parts there are. */
+	/** Number of moving parts. */
 	public int parts() {
 		return this.programs.stream().mapToInt(Program::count).sum();
 	}

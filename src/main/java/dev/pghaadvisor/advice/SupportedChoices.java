@@ -9,8 +9,8 @@ import dev.pghaadvisor.plan.PlanChoices;
 import dev.pghaadvisor.questionnaire.Choice;
 
 /**
- * Every question and setting that code reads, whichever package does. Rule files are
- * compared with them when they are loaded.
+ * All questions and settings that the code reads. Rule files are compared with them when
+ * they are loaded.
  */
 public final class SupportedChoices {
 

@@ -1,4 +1,4 @@
-/** Takes answers to a plan and to everything that follows from it. */
+/** Turns answers into a plan, forecasts and warnings. */
 @ApplicationModule(allowedDependencies = { "questionnaire", "rules", "plan", "forecast", "bundle", "component" })
 @NullMarked
 package dev.pghaadvisor.advice;

@@ -9,11 +9,10 @@ import dev.pghaadvisor.questionnaire.Answers;
 import org.jspecify.annotations.Nullable;
 
 /**
- * How often each event happens and how long people take to repair what they have to.
- * Nobody has counted either for a reader's cluster, so a reader may change both.
+ * Frequency and repair time of each event. Both are estimates, so users can change them.
  *
  * @param perYear how many times a year, for every event
- * @param minutes each time, for every event that people repair
+ * @param minutes repair time of each event that needs an operator
  */
 public record Assumptions(Map<Event, Double> perYear, Map<Event, Double> minutes) {
 
@@ -40,18 +39,18 @@ public record Assumptions(Map<Event, Double> perYear, Map<Event, Double> minutes
 		if ((number != null) != needed) {
 			throw new IllegalArgumentException(event.id() + (needed ? " lacks a number" : " has a number too many"));
 		}
-		// Written so that what is not a number fails, too.
+		// Also rejects NaN.
 		if (number != null && !(number >= 0 && number <= most)) {
 			throw new IllegalArgumentException(event.id() + ": " + number + " is not from 0 to " + most);
 		}
 	}
 
-	/** What is assumed of a plan unless a reader knows more. */
+	/** Default assumptions for a plan. */
 	public static Assumptions usual(ClusterPlan plan) {
 		return usual(plan.shape(), plan.advice().answers());
 	}
 
-	/** The same of a shape that nobody has named hosts for. */
+	/** Default assumptions for a shape without an inventory. */
 	static Assumptions usual(Shape shape, Answers answers) {
 		return usual(shape, answers.get(Team.CHOICE), answers.get(FailureDomains.CHOICE));
 	}
@@ -68,12 +67,12 @@ public record Assumptions(Map<Event, Double> perYear, Map<Event, Double> minutes
 		return new Assumptions(perYear, minutes);
 	}
 
-	/** How many times a year. */
+	/** Occurrences per year. */
 	public double perYear(Event event) {
 		return this.perYear.getOrDefault(event, 0.0);
 	}
 
-	/** How long each time; 0 if the cluster repairs it itself. */
+	/** Repair time; 0 if the cluster recovers by itself. */
 	public double minutes(Event event) {
 		return this.minutes.getOrDefault(event, 0.0);
 	}

@@ -11,12 +11,12 @@ import dev.pghaadvisor.plan.shape.Shape;
 import dev.pghaadvisor.questionnaire.Answers;
 
 /**
- * What an availability allows in a year beside what the forecast would use of it. Every
- * frequency and every repair time is an assumption, shown as one.
+ * Yearly downtime budget, and the forecast downtime. Every frequency and every repair
+ * time is an assumption, shown as one.
  *
  * @param target the answer, like 99.9; best-effort promises nothing
  * @param budgetSeconds outage allowed in 365 days; 0 if nothing is promised
- * @param terms what uses it up
+ * @param terms causes of downtime
  */
 public record Availability(String target, double budgetSeconds, List<Term> terms) {
 
@@ -27,10 +27,10 @@ public record Availability(String target, double budgetSeconds, List<Term> terms
 	/**
 	 * One kind of event.
 	 *
-	 * @param event what happens
+	 * @param event the event
 	 * @param perYear how often, assumed
 	 * @param seconds how long each time, forecast or assumed
-	 * @param people whether people have to repair it
+	 * @param people whether it needs a manual repair
 	 */
 	public record Term(String event, double perYear, double seconds, boolean people) {
 
@@ -45,23 +45,23 @@ public record Availability(String target, double budgetSeconds, List<Term> terms
 		terms = List.copyOf(terms);
 	}
 
-	/** The arithmetic for a plan and the availability answered, as usually assumed. */
+	/** Availability of a plan with the default assumptions. */
 	public static Availability of(ClusterPlan plan) {
 		return of(plan, Assumptions.usual(plan));
 	}
 
-	/** The same with a reader's own assumptions. */
+	/** Availability of a plan with the user's assumptions. */
 	public static Availability of(ClusterPlan plan, Assumptions assumptions) {
 		return of(plan.advice().answers().get(Promise.CHOICE), Forecasts.of(plan), assumptions);
 	}
 
-	/** The same for a shape that nobody has named hosts for, to compare sizes. */
+	/** Availability of a shape without an inventory, to compare sizes. */
 	public static Availability of(Answers answers, Shape shape, List<Forecast> forecasts) {
 		return of(answers.get(Promise.CHOICE), forecasts, Assumptions.usual(shape, answers));
 	}
 
 	/**
-	 * The same if the hosts shared hardware; empty unless nobody knows whether they do.
+	 * Availability on shared hardware; empty if the user knows whether hosts share any.
 	 */
 	public static Optional<Availability> onSharedHardware(ClusterPlan plan) {
 		Answers answers = plan.advice().answers();
@@ -84,25 +84,22 @@ public record Availability(String target, double budgetSeconds, List<Term> terms
 			.expected();
 	}
 
-	/** Seconds a year that the cluster itself repairs. */
+	/** Yearly downtime from automatic recovery, in seconds. */
 	public double machineSeconds() {
 		return this.terms.stream().filter((term) -> !term.people()).mapToDouble(Term::total).sum();
 	}
 
-	/** Seconds a year that people repair. */
+	/** Yearly downtime from manual repairs, in seconds. */
 	public double peopleSeconds() {
 		return this.terms.stream().filter(Term::people).mapToDouble(Term::total).sum();
 	}
 
-	/** Whether both together stay within what is allowed; true if nothing is promised. */
+	/** Whether the total downtime fits the budget; true without a target. */
 	public boolean fits() {
 		return this.budgetSeconds == 0 || machineSeconds() + peopleSeconds() <= this.budgetSeconds;
 	}
 
-	/**
-	 * The availability that the assumptions add up to, in percent: never rounded up, and
-	 * with no more digits than assumptions deserve.
-	 */
+	/** Estimated availability in percent, rounded down to its significant digits. */
 	public String percent() {
 		double lost = (machineSeconds() + peopleSeconds()) / YEAR * 100;
 		int digits = (lost >= 1) ? 1 : (lost >= 0.1) ? 2 : 3;

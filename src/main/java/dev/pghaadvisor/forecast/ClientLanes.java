@@ -10,8 +10,8 @@ import dev.pghaadvisor.forecast.evidence.Evidence;
 import dev.pghaadvisor.rules.Design;
 
 /**
- * Draws what {@link ClientView} says in words: how each kind of client gets through the
- * expected outage. Clients have timeouts of a few seconds; who has none hangs longer.
+ * Draws the expected outage for each kind of client, as {@link ClientView} describes it.
+ * Assumes client timeouts of a few seconds. Clients without timeouts hang longer.
  */
 final class ClientLanes {
 
@@ -24,26 +24,26 @@ final class ClientLanes {
 	/** Seconds in which a leader that was fenced still answers, and only reads. */
 	private static final double STILL_READS = 2;
 
-	/** Less than this nobody notices. */
+	/** Shorter outages go unnoticed. */
 	private static final double NOTICED = 0.5;
 
-	/** Nothing answers for the leader, not even its system. */
+	/** The leader's host does not respond at all. */
 	private static final Set<Scenario> SILENT = EnumSet.of(Scenario.LEADER_POWEROFF, Scenario.LEADER_NETSPLIT,
 			Scenario.LEADER_FREEZE, Scenario.LEADER_VMPAUSE, Scenario.SITE_CUT, Scenario.BOTH_LOST, Scenario.ALL_DARK,
 			Scenario.FAILOVER_AGAIN, Scenario.RESTART_ALL);
 
-	/** PostgreSQL ends and its system stays: only HAProxy lets new connections wait. */
+	/** PostgreSQL stops, but its host stays up. Only HAProxy queues new connections. */
 	private static final Set<Scenario> HANDED_OVER = EnumSet.of(Scenario.POSTGRES_CRASH, Scenario.SWITCHOVER);
 
-	/** Errors come at once. */
+	/** Connections fail at once. */
 	private static final Set<Scenario> REFUSED = EnumSet.of(Scenario.LEADER_PEERCUT, Scenario.PATRONI_KILL,
 			Scenario.HAPROXY_KILL, Scenario.DISK_FULL);
 
-	/** Nobody reads either. */
+	/** Reads fail too. */
 	private static final Set<Scenario> NO_ENTRY_POINT = EnumSet.of(Scenario.RESTART_ALL, Scenario.ALL_DARK,
 			Scenario.HAPROXY_KILL, Scenario.LB_POWEROFF, Scenario.KEEPALIVED_KILL);
 
-	/** A replica is away, with whoever reads from it. */
+	/** A replica fails, which affects its readers. */
 	private static final Set<Scenario> WITH_A_REPLICA = EnumSet.of(Scenario.REPLICA_POWEROFF, Scenario.REPLICA_REBUILD,
 			Scenario.ETCD_LEADER_PAUSE);
 
@@ -67,7 +67,7 @@ final class ClientLanes {
 
 	/**
 	 * One lane for each kind of client that the design serves.
-	 * @param expected seconds without writes; what people have to repair has no end
+	 * @param expected seconds without writes; unlimited if it needs a manual repair
 	 * @param fenced seconds until a leader without its cluster stops writing
 	 */
 	static List<ExpectedLane> of(Scenario scenario, Design design, boolean synchronous, boolean unbounded,
@@ -84,7 +84,7 @@ final class ClientLanes {
 		return List.copyOf(all);
 	}
 
-	/** A pool waits after errors, so it comes back later than the way in. */
+	/** A pool backs off after errors, so it recovers later than the entry point. */
 	private Lane writer(ClientState mostly, double later) {
 		if (this.outage < NOTICED) {
 			return Lane.of(List.of(new Stretch(ClientState.WORKS, FOR_GOOD)));
@@ -109,12 +109,12 @@ final class ClientLanes {
 		return Lane.of(stretches);
 	}
 
-	/** What a session that is open meets for most of the time. */
+	/** State of an open session during most of the outage. */
 	private ClientState open() {
 		return HANDED_OVER.contains(this.scenario) ? ClientState.FAILS : fresh();
 	}
 
-	/** What a new connection meets for most of the time. */
+	/** State of a new connection during most of the outage. */
 	private ClientState fresh() {
 		if (this.scenario == Scenario.ETCD_QUORUM_LOSS) {
 			return ClientState.READ_ONLY;
@@ -124,7 +124,7 @@ final class ClientLanes {
 		return refused ? ClientState.FAILS : ClientState.HANGS;
 	}
 
-	/** Readers lose what they are connected to, and find another replica. */
+	/** Readers lose their connection and switch to another replica. */
 	private Lane reader() {
 		boolean noEntryPoint = NO_ENTRY_POINT.contains(this.scenario);
 		ClientState first = !(noEntryPoint || WITH_A_REPLICA.contains(this.scenario)) ? ClientState.WORKS

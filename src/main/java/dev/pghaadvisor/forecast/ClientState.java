@@ -2,21 +2,21 @@ package dev.pghaadvisor.forecast;
 
 import dev.pghaadvisor.questionnaire.Named;
 
-/** What a client meets from one moment to the next. */
+/** State of a client at one moment. */
 public enum ClientState implements Named {
 
 	WORKS("works", "works"),
 
-	/** Nothing comes back for half a second or longer. */
+	/** No response for half a second or longer. */
 	HANGS("hangs", "hangs"),
 
-	/** An error comes at once. */
+	/** Fails at once. */
 	FAILS("fails", "fails at once"),
 
-	/** Whoever answers only reads: SQLSTATE 25006. */
+	/** The server is read-only: SQLSTATE 25006. */
 	READ_ONLY("read-only", "read-only"),
 
-	/** Confirmed, and missing afterwards. */
+	/** Committed, but missing afterwards. */
 	LOST("lost", "committed, then lost");
 
 	private final String id;
@@ -33,7 +33,7 @@ public enum ClientState implements Named {
 		return this.id;
 	}
 
-	/** The words for people. */
+	/** Display name. */
 	public String title() {
 		return this.title;
 	}

@@ -5,9 +5,9 @@ import dev.pghaadvisor.plan.shape.Platform.EtcdApi;
 import dev.pghaadvisor.rules.Design;
 
 /**
- * What each kind of client sees: one that connects for each transaction, one that keeps
- * its session, one without timeouts of its own. The words follow what the lab's clients
- * met, the codes are PostgreSQL's SQLSTATEs.
+ * Describes an outage for clients that connect per transaction, keep their session, or
+ * have no timeouts. The texts follow lab observations. The codes are PostgreSQL's
+ * SQLSTATEs.
  */
 final class ClientView {
 

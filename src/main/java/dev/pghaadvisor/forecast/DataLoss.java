@@ -8,26 +8,25 @@ import dev.pghaadvisor.questionnaire.Answers;
 import dev.pghaadvisor.rules.Settings;
 
 /**
- * How much confirmed data a failover may cost at most.
+ * Maximum loss of committed transactions in a failover.
  *
- * @param bytes of WAL; 0 if no confirmed commit is lost
- * @param seconds that the peak takes to write so much
- * @param how where the number comes from
+ * @param bytes of WAL; 0 if no committed transaction is lost
+ * @param seconds time to write that much at peak load
+ * @param how explanation of the number
  */
 public record DataLoss(long bytes, double seconds, String how) {
 
 	private static final long MEGABYTE = 1024 * 1024;
 
 	/**
-	 * The bound for a plan: what a replica may lack to be promoted, and what the leader
-	 * wrote since that was last looked at, at most for one ttl (Patroni,
-	 * docs/replication_modes.rst).
+	 * The bound for a plan: the lag allowed for promotion, plus up to one ttl of writes
+	 * (Patroni, docs/replication_modes.rst).
 	 */
 	public static DataLoss of(ClusterPlan plan) {
 		return of(plan.advice().answers(), plan.synchronous(), plan.patroni(), plan.maximumLagOnFailover());
 	}
 
-	/** The bound for settings that nobody has named hosts for, to compare sizes. */
+	/** The bound for settings without an inventory, to compare sizes. */
 	public static DataLoss of(Answers answers, Settings settings) {
 		return of(answers, Synchronous.of(settings), PatroniTimers.of(settings),
 				settings.value(ClusterPlan.MAXIMUM_LAG_ON_FAILOVER));
@@ -47,7 +46,7 @@ public record DataLoss(long bytes, double seconds, String how) {
 					.formatted(lag / MEGABYTE, ttl, rate));
 	}
 
-	/** Whether a failover may cost confirmed commits. */
+	/** Whether a failover can lose committed transactions. */
 	public boolean possible() {
 		return this.bytes > 0;
 	}

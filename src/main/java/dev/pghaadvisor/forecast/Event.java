@@ -5,9 +5,7 @@ import dev.pghaadvisor.plan.shape.Shape;
 import dev.pghaadvisor.rules.Design;
 import org.jspecify.annotations.Nullable;
 
-/**
- * What uses up a year's outage, with what is assumed of it unless a reader knows more.
- */
+/** A cause of downtime, with its default assumptions. */
 public enum Event {
 
 	LEADER_LOST("leader-lost", Scenario.LEADER_POWEROFF, 2,
@@ -65,27 +63,27 @@ public enum Event {
 		return this.id;
 	}
 
-	/** The words for people. */
+	/** Display name. */
 	public String title() {
 		return this.title;
 	}
 
-	/** Why the usual numbers are what they are. */
+	/** Reason for the default numbers. */
 	public String because() {
 		return this.because;
 	}
 
-	/** Whether people have to repair it, so that its length is assumed, too. */
+	/** Whether it needs a manual repair, whose duration is assumed. */
 	public boolean people() {
 		return this.scenario == null;
 	}
 
-	/** What the cluster itself does about it; null if people have to repair it. */
+	/** Scenario of the automatic recovery; null for a manual repair. */
 	@Nullable Scenario scenario() {
 		return this.scenario;
 	}
 
-	/** Whether somebody is there because it is their doing. */
+	/** Whether an operator causes it and is therefore present. */
 	boolean happensAtWork() {
 		return this == MISTAKE;
 	}

@@ -3,7 +3,7 @@ package dev.pghaadvisor.forecast;
 import dev.pghaadvisor.forecast.evidence.Evidence;
 
 /**
- * What one kind of client is expected to meet from the fault on: computed, not measured.
+ * Forecast timeline of one kind of client, starting at the fault.
  *
  * @param client as the lab calls it, see {@link Evidence.Run#client()}, or
  * {@link #SESSION}
@@ -11,7 +11,7 @@ import dev.pghaadvisor.forecast.evidence.Evidence;
  */
 public record ExpectedLane(String client, Lane lane) {
 
-	/** One that keeps its connection; the lab has no such client without a pool. */
+	/** A client that keeps its connection. The lab tests this only with a pool. */
 	public static final String SESSION = "session";
 
 }

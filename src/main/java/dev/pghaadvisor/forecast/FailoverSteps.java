@@ -10,18 +10,17 @@ import dev.pghaadvisor.plan.shape.Platform.EtcdApi;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The steps that outages are made of, each from the timers that bound it.
+ * Durations of the steps of a failover, computed from the timers.
  *
  * @param patroni Patroni's timers
  * @param keepalived Keepalived's timers
  * @param haproxy HAProxy's check timers; null in the simple design
- * @param entry how clients find their way in
- * @param probes a balancer's probes, where there is one
+ * @param entry the entry point
+ * @param probes a load balancer's probes, where there is one
  * @param etcdBesideDatabase whether losing the leader's host can cost etcd its leader
- * @param platform whose etcd keeps the leader's key, and whose Keepalived the address
- * @param entryBesideDatabase whether losing the leader's host costs clients one of the
- * hosts they come in through
- * @param replicationTimeout seconds after which PostgreSQL gives up a silent replica
+ * @param platform determines the versions of etcd and Keepalived
+ * @param entryBesideDatabase whether the entry point runs on the database hosts
+ * @param replicationTimeout seconds after which PostgreSQL disconnects a silent replica
  */
 record FailoverSteps(PatroniTimers patroni, KeepalivedTimers keepalived, @Nullable HaproxyTimers haproxy,
 		ClientAccess entry, Probes probes, boolean etcdBesideDatabase, Platform platform, boolean entryBesideDatabase,
@@ -36,18 +35,18 @@ record FailoverSteps(PatroniTimers patroni, KeepalivedTimers keepalived, @Nullab
 	 */
 	private static final double LEASE_EXTENSION = 3;
 
-	/** What a driver that knows several hosts gives one that does not answer. */
+	/** Seconds that a multi-host driver waits for each host. */
 	static final int CONNECT_TIMEOUT = 3;
 
-	/** From the loss of the leader to the expiry of its key, etcd unharmed. */
+	/** Time from the leader's failure until its key expires, while etcd is healthy. */
 	Span keyExpiry() {
 		return new Span(this.patroni.soonestTakeover(), this.patroni.ttl() - this.patroni.loopWait() / 2.0,
 				this.patroni.ttl() + LEASE_CHECK);
 	}
 
 	/**
-	 * The same where etcd may have lost its leader with the host. A timer of the bundle
-	 * keeps the two apart, so only the worst case has both on one host.
+	 * Key expiry if the failed host may also have been etcd's leader. A timer of the
+	 * bundle keeps the two apart, so only the worst case has both on one host.
 	 */
 	Span keyExpiryWithHost() {
 		Span expiry = keyExpiry();
@@ -60,20 +59,16 @@ record FailoverSteps(PatroniTimers patroni, KeepalivedTimers keepalived, @Nullab
 		return this.etcdBesideDatabase && this.platform.etcdApi() == EtcdApi.V3;
 	}
 
-	/**
-	 * What the coincidence costs, for the test against the lab's runs with both on one
-	 * host.
-	 */
+	/** Key expiry with both leaders on one host, for comparison with lab runs. */
 	Span keyExpiryWithEtcdLeader() {
 		double least = this.patroni.ttl() + 1.5;
 		return new Span(least, least + 1.25, this.patroni.ttl() + LEASE_CHECK + LEASE_EXTENSION);
 	}
 
 	/**
-	 * From the moment a leader without its peers gives up to the expiry of its key. Both
-	 * are counted from the last renewal: it gives up one loop and its retries later, the
-	 * key expires one ttl later, whenever in the loop the peers were lost. Only a new
-	 * leader of etcd counts the ttl anew.
+	 * Time from an isolated leader's demotion until its key expires. Both count from the
+	 * last renewal. The leader demotes itself after one loop plus its retries, and the
+	 * key expires after one ttl. Only a new etcd leader resets the ttl.
 	 * @param asks seconds that the leader spends on asking its peers before it gives up
 	 */
 	Span keyExpiryAfterDemotion(double asks) {
@@ -87,7 +82,7 @@ record FailoverSteps(PatroniTimers patroni, KeepalivedTimers keepalived, @Nullab
 		return new Span(0.1, 2, 2);
 	}
 
-	/** A member that refuses costs next to nothing. */
+	/** A refused connection takes almost no time. */
 	Span race() {
 		return new Span(0.1, 0.1, 0.1);
 	}
@@ -98,24 +93,23 @@ record FailoverSteps(PatroniTimers patroni, KeepalivedTimers keepalived, @Nullab
 	}
 
 	/**
-	 * From the lock to a way in: HAProxy or the virtual address, beside the promotion.
+	 * Time from taking the lock until clients reach the new leader. Routing and promotion
+	 * overlap.
 	 */
 	Span arrival() {
 		return routing().with(promotion()).then(retries());
 	}
 
 	/**
-	 * The same after so long without a leader that every check has noticed: HAProxy
-	 * closes what comes in at once, so no attempt is held up by a server believed to be
-	 * there.
+	 * Arrival after all checks have marked the old leader down. HAProxy closes new
+	 * connections at once, so no attempt hangs.
 	 */
 	Span arrivalAfterAbsence() {
 		return routing().with(promotion()).then((this.haproxy != null) ? new Span(0, 0.2, 0.5) : retries());
 	}
 
 	/**
-	 * The same where drivers have the lost host among theirs and spend their timeout on
-	 * it in each round.
+	 * Arrival if drivers still list the failed host and time out on it in each round.
 	 */
 	Span arrivalAfterLoss() {
 		Span round = (this.entry == ClientAccess.MULTI_HOST && this.entryBesideDatabase)
@@ -123,7 +117,7 @@ record FailoverSteps(PatroniTimers patroni, KeepalivedTimers keepalived, @Nullab
 		return arrivalAfterAbsence().then(round);
 	}
 
-	/** From the lock to HAProxy's or the virtual address's new target. */
+	/** Time from taking the lock until the entry point switches. */
 	Span routing() {
 		HaproxyTimers checks = this.haproxy;
 		if (checks != null) {
@@ -138,20 +132,20 @@ record FailoverSteps(PatroniTimers patroni, KeepalivedTimers keepalived, @Nullab
 		};
 	}
 
-	/** From the lock to a check script that says so. */
+	/** Time from taking the lock until the check script succeeds. */
 	private Span addressRises() {
 		KeepalivedTimers checks = this.keepalived;
 		return new Span((checks.rise() - 1) * checks.interval(), (checks.rise() - 0.5) * checks.interval(),
 				checks.rise() * checks.interval());
 	}
 
-	/** A host that may hold the address listens for another holder first. */
+	/** A host waits for VRRP adverts before it takes the virtual IP. */
 	Span masterDown() {
 		double wait = this.keepalived.masterDownInterval();
 		return new Span(wait, wait, wait);
 	}
 
-	/** Until a balancer believes a change. */
+	/** Time until a load balancer changes a host's state. */
 	Span probed() {
 		double interval = this.probes.intervalSeconds();
 		int threshold = this.probes.threshold();
@@ -159,9 +153,9 @@ record FailoverSteps(PatroniTimers patroni, KeepalivedTimers keepalived, @Nullab
 	}
 
 	/**
-	 * An attempt under way finds out late: HAProxy waits 1 s until it tries again
-	 * (backend.c, back_handle_st_cer) and up to 2 s for a host that does not answer, the
-	 * kernel repeats its first SYN after 1 s, drivers finish a round through their hosts.
+	 * Delay of a connection attempt in progress. HAProxy waits 1 s before a retry
+	 * (backend.c, back_handle_st_cer) and up to 2 s for a silent host. The kernel repeats
+	 * its first SYN after 1 s. Drivers finish their round of hosts.
 	 */
 	Span retries() {
 		if (this.haproxy != null) {
@@ -171,9 +165,9 @@ record FailoverSteps(PatroniTimers patroni, KeepalivedTimers keepalived, @Nullab
 	}
 
 	/**
-	 * Until the leader's sender to a lost replica ends and Patroni's next loop no longer
-	 * counts on the replica. The limit runs from the last answer, which is at most half
-	 * of it old, because the sender asks for one then.
+	 * Time until the WAL sender to a failed replica exits and Patroni's next loop drops
+	 * the replica. The timeout counts from the last reply. The sender requests a reply
+	 * after half of the timeout.
 	 */
 	Span standbyDropped() {
 		double silent = this.replicationTimeout;
@@ -185,22 +179,21 @@ record FailoverSteps(PatroniTimers patroni, KeepalivedTimers keepalived, @Nullab
 	}
 
 	/**
-	 * Whether PostgreSQL gives up a replica that answers nothing before Patroni's key of
-	 * it expires, without which it counts no longer, either (patroni, sync.py,
-	 * _ReplicaList).
+	 * Whether PostgreSQL disconnects a silent replica before its member key expires.
+	 * Patroni drops it in either case (patroni, sync.py, _ReplicaList).
 	 */
 	boolean senderEnds() {
 		return this.replicationTimeout <= this.patroni.soonestTakeover();
 	}
 
-	/** Patroni looks once in every loop. */
+	/** Patroni checks once per loop. */
 	Span noticed() {
 		return new Span(0, this.patroni.loopWait() / 2.0, this.patroni.loopWait());
 	}
 
 	/**
-	 * A leader without etcd gives up after a loop at most and its retries.
-	 * @param asks seconds that it spends on asking its peers before
+	 * A leader without etcd demotes itself after at most one loop plus its retries.
+	 * @param asks seconds that it first spends asking its peers
 	 */
 	Span demotion(double asks) {
 		int loop = this.patroni.loopWait();

@@ -4,15 +4,15 @@ import dev.pghaadvisor.questionnaire.Choice;
 import dev.pghaadvisor.questionnaire.Named;
 import dev.pghaadvisor.questionnaire.Values;
 
-/** What hosts share. */
+/** Hardware that hosts share. */
 enum FailureDomains implements Named {
 
 	SEPARATE("separate"),
 
-	/** Counted as nothing, beside a warning. */
+	/** Treated as separate, with a warning. */
 	UNKNOWN("unknown"),
 
-	/** A hypervisor, a rack or storage of at least two of them. */
+	/** At least two hosts share a hypervisor, a rack or storage. */
 	SHARED("shared");
 
 	static final Choice.Asked<FailureDomains> CHOICE = new Choice.Asked<>("failure-domains",

@@ -7,25 +7,25 @@ import dev.pghaadvisor.forecast.evidence.EvidenceTable;
 import dev.pghaadvisor.rules.Design;
 
 /**
- * How long writes are interrupted by a scenario, computed, not measured.
+ * Computed write outage of a scenario.
  *
- * @param scenario what happens
- * @param design to which design
- * @param best seconds if everything falls in place
+ * @param scenario the failure
+ * @param design the design
+ * @param best seconds in the best case
  * @param expected seconds on average
- * @param worst seconds at most, WAL replay apart; if unbounded, all three numbers are
- * what the cluster takes once people have repaired the cause
- * @param unbounded whether it lasts until people act
- * @param words what people read of it
+ * @param worst seconds at most, without WAL replay
+ * @param unbounded whether it needs a manual repair; then all times count from the repair
+ * @param clientSees the effect on each kind of client
+ * @param lanes that effect over time, in the expected case
+ * @param how the formula in words
  * @param evidence whether these settings were measured
  * @param recording the name of the {@link EvidenceTable} with it; empty without one
- * @param runs what clients met in the lab with exactly these settings; empty if nobody
- * tried
+ * @param runs lab runs with exactly these settings, if any
  */
 public record Forecast(Scenario scenario, Design design, double best, double expected, double worst, boolean unbounded,
 		Words words, String evidence, String recording, List<Evidence.Run> runs) {
 
-	/** What is said of a forecast that the lab has not measured. */
+	/** Label of a forecast that the lab has not measured. */
 	public static final String NOT_PROVEN = "not proven for these settings";
 
 	/**

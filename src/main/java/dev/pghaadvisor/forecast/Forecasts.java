@@ -18,23 +18,23 @@ import org.jspecify.annotations.Nullable;
 /** Forecasts the write outage of each scenario. */
 public final class Forecasts {
 
-	/** The version of the formulas; what the lab records names it. */
+	/** Version of the formulas, saved in each lab recording. */
 	public static final String MODEL = "7";
 
 	/**
-	 * Seconds that a pool waits at most between two attempts: HikariCP doubles its wait
-	 * after each connection that fails (HikariPool.java, PoolEntryCreator), and lets
-	 * nobody through meanwhile.
+	 * Longest wait of a pool between two attempts, in seconds. HikariCP doubles its wait
+	 * after each failure (HikariPool.java, PoolEntryCreator) and blocks callers
+	 * meanwhile.
 	 */
 	static final double POOL_WAIT = 5;
 
 	/**
-	 * Seconds that a pool may come back later than the way in is open: the attempt after
-	 * the longest wait may still run into its timeout.
+	 * Extra seconds that a pool may need after the entry point is back. The attempt after
+	 * the longest wait can still time out.
 	 */
 	public static final double POOL_BACK_OFF = POOL_WAIT + FailoverSteps.CONNECT_TIMEOUT;
 
-	/** Whom the numbers are about. */
+	/** Names the kind of client that the times apply to. */
 	public static final String WHOSE = "Times are for an application that opens new connections. "
 			+ "Replaying WAL takes extra time. A connection pool may need up to " + Math.round(POOL_BACK_OFF)
 			+ " s more (HikariCP backs off after errors).";
@@ -43,8 +43,7 @@ public final class Forecasts {
 	}
 
 	/**
-	 * The forecasts for a plan, in the order of {@link Scenario}, without those that its
-	 * design has no part for.
+	 * Forecasts of all scenarios that apply to a plan, in the order of {@link Scenario}.
 	 */
 	public static List<Forecast> of(ClusterPlan plan) {
 		return of(plan, plan.shape());
@@ -58,19 +57,17 @@ public final class Forecasts {
 						plan.synchronous(), true));
 	}
 
-	/**
-	 * The same for applications that know every host, where others go through a balancer
-	 * that is not part of the cluster.
-	 */
+	/** Forecasts for multi-host clients that bypass the external load balancer. */
 	public static List<Forecast> aroundBalancer(ClusterPlan plan) {
 		return plan.shape().entry().balanced() ? of(plan, new Shape(plan.shape().design(), plan.shape().footprint(),
 				ClientAccess.MULTI_HOST, plan.shape().platform(), plan.shape().placement())) : of(plan);
 	}
 
 	/**
-	 * The forecasts for a shape that nobody has named hosts for, to compare designs.
-	 * @param replicationTimeout seconds after which PostgreSQL gives up a silent replica
-	 * @param probes of the balancer in front; null if nobody has entered them
+	 * The forecasts for a shape without an inventory, to compare designs.
+	 * @param replicationTimeout seconds after which PostgreSQL disconnects a silent
+	 * replica
+	 * @param probes of the load balancer in front; null for the defaults
 	 */
 	public static List<Forecast> of(Shape shape, PatroniTimers patroni, Synchronous synchronous, int replicationTimeout,
 			@Nullable Probes probes) {

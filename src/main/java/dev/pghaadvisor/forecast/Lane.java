@@ -10,22 +10,22 @@ import dev.pghaadvisor.forecast.evidence.Evidence;
 import dev.pghaadvisor.questionnaire.Named;
 
 /**
- * What a client met, without a gap: one stretch ends where the next one begins. As text,
- * which is how files have it, {@code works 0.1, hangs 3.2, works 21.0}.
+ * Timeline of a client's states, without gaps. Files store it as {@code works 0.1, hangs
+ * 3.2, works 21.0}.
  *
- * @param stretches in the order of time; none if nobody looked
+ * @param stretches in chronological order; empty if not recorded
  */
 public record Lane(List<Stretch> stretches) {
 
 	private static final Pattern SECONDS = Pattern.compile("-?[0-9]{1,6}[.][0-9]{1,2}");
 
-	/** Nobody looked. */
+	/** Not recorded. */
 	public static final Lane UNKNOWN = new Lane(List.of());
 
 	/**
-	 * A time in which a client met the same.
+	 * A period with one state.
 	 *
-	 * @param state what
+	 * @param state the client's state
 	 * @param until when it ended, in seconds since the fault, with at most two decimals
 	 */
 	public record Stretch(ClientState state, double until) {
@@ -53,7 +53,7 @@ public record Lane(List<Stretch> stretches) {
 	}
 
 	/**
-	 * Joins neighbours that are alike, and leaves out what is too short to be told.
+	 * Merges equal neighbours and drops stretches that are too short to show.
 	 * @param stretches in the order of time, with any decimals
 	 */
 	public static Lane of(List<Stretch> stretches) {
@@ -74,7 +74,7 @@ public record Lane(List<Stretch> stretches) {
 
 	/**
 	 * Reads its text.
-	 * @throws IllegalArgumentException if it is none
+	 * @throws IllegalArgumentException if the text is malformed
 	 */
 	public static Lane parse(String text) {
 		return text.isEmpty() ? UNKNOWN : new Lane(Arrays.stream(text.split(", ", -1)).map(Lane::stretch).toList());

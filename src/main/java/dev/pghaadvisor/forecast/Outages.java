@@ -21,8 +21,8 @@ import org.jspecify.annotations.Nullable;
 record Outages(FailoverSteps steps, Synchronous synchronous, boolean failsafe) {
 
 	/**
-	 * Seconds until a leader gives up peers that do not answer: it asks all at once, and
-	 * twice with a limit of 2 s (Patroni, ha.py, call_failsafe_member).
+	 * Seconds that a leader waits for silent peers. It asks all in parallel, twice, with
+	 * a 2 s timeout (Patroni, ha.py, call_failsafe_member).
 	 */
 	private static final double SILENT_PEERS = 4;
 
@@ -93,8 +93,8 @@ record Outages(FailoverSteps steps, Synchronous synchronous, boolean failsafe) {
 	}
 
 	/**
-	 * How PostgreSQL ends on a full disk is how it crashes, and it tries to start a few
-	 * times before Patroni's next look.
+	 * A full disk crashes PostgreSQL, which tries to restart a few times before Patroni's
+	 * next check.
 	 */
 	private Outage diskFull() {
 		if (this.steps.patroni().primaryStartTimeout() == 0) {
@@ -147,10 +147,7 @@ record Outages(FailoverSteps steps, Synchronous synchronous, boolean failsafe) {
 						+ way() + ".");
 	}
 
-	/**
-	 * Seconds until a leader that is cut off from the cluster alone stops writing, in the
-	 * expected case.
-	 */
+	/** Expected seconds until a leader that has lost its peers stops writing. */
 	double fenced() {
 		return this.steps.demotion(this.failsafe ? SILENT_PEERS : 0).expected();
 	}
@@ -258,8 +255,8 @@ record Outages(FailoverSteps steps, Synchronous synchronous, boolean failsafe) {
 	}
 
 	/**
-	 * The old leader comes back with the others, finds the key under its own name and
-	 * takes it back, so nobody waits for the key to expire (Patroni, ha.py, has_lock).
+	 * The old leader finds its own name in the key and resumes without waiting for the
+	 * expiry (Patroni, ha.py, has_lock).
 	 */
 	private Outage restartAll() {
 		Span boot = new Span(1, 2, 4);
@@ -271,9 +268,7 @@ record Outages(FailoverSteps steps, Synchronous synchronous, boolean failsafe) {
 							.formatted(this.steps.patroni().loopWait()));
 	}
 
-	/**
-	 * Only commits that this host confirms wait for it, and for no longer than it takes.
-	 */
+	/** Only commits that this host confirms wait, and only during the pause. */
 	private Outage etcdLeaderPaused() {
 		boolean confirms = this.steps.etcdBesideDatabase() && this.synchronous.on();
 		Span pause = confirms ? new Span(0, PAUSE, PAUSE + 1.5) : new Span(0, 0, 0.5);
@@ -290,14 +285,14 @@ record Outages(FailoverSteps steps, Synchronous synchronous, boolean failsafe) {
 	}
 
 	/**
-	 * Patroni ends PostgreSQL at once, starts it as a replica, and promotes it in its
+	 * Patroni stops PostgreSQL at once, starts it as a replica, and promotes it in its
 	 * next loop, since its lock was never lost (patroni/patroni#3407).
 	 */
 	private double restartedByMistake() {
 		return this.steps.patroni().loopWait() + 3 + this.steps.arrivalAfterAbsence().worst();
 	}
 
-	/** It says goodbye, so only Patroni has to notice. */
+	/** The replica shuts down cleanly, so there is no timeout to wait for. */
 	private Outage replicaRebuilt() {
 		return this.synchronous.on() ? bounded(this.steps.noticed().then(new Span(0, 0.3, 1)),
 				() -> "If it was a synchronous standby, commits wait until Patroni picks another one, at most one loop_wait = %d s."
@@ -350,7 +345,7 @@ record Outages(FailoverSteps steps, Synchronous synchronous, boolean failsafe) {
 					.formatted(seconds(back.best()), seconds(back.worst())));
 	}
 
-	/** Hosts that boot together, and whose key was not lost or has to be fought for. */
+	/** Hosts boot together and may have to race for the leader key. */
 	private Span startedTogether() {
 		return restartAll().span().then(new Span(0, 0, this.steps.patroni().loopWait()));
 	}
@@ -360,7 +355,7 @@ record Outages(FailoverSteps steps, Synchronous synchronous, boolean failsafe) {
 			.formatted(seconds(arrival.best()), seconds(arrival.worst()), way());
 	}
 
-	/** How the leader is found. */
+	/** Describes how clients find the leader. */
 	private String way() {
 		return (this.steps.haproxy() != null) ? "after HAProxy's next check" : switch (this.steps.entry()) {
 			case KEEPALIVED -> "after keepalived's next check and a VRRP wait of %s s"

@@ -4,7 +4,7 @@ import dev.pghaadvisor.questionnaire.Choice;
 import dev.pghaadvisor.questionnaire.Named;
 import dev.pghaadvisor.questionnaire.Values;
 
-/** How much availability has been promised. */
+/** The availability target. */
 enum Promise implements Named {
 
 	BEST_EFFORT("best-effort", 100), THREE_NINES("99.9", 99.9), THREE_NINES_FIVE("99.95", 99.95),
@@ -26,7 +26,7 @@ enum Promise implements Named {
 		return this.id;
 	}
 
-	/** The outage that it allows in so many seconds; 0 if nothing is promised. */
+	/** Downtime allowed within that many seconds; 0 without a target. */
 	double secondsOf(double period) {
 		return period * (100 - this.percent) / 100;
 	}

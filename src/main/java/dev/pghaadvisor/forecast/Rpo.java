@@ -4,7 +4,7 @@ import dev.pghaadvisor.questionnaire.Choice;
 import dev.pghaadvisor.questionnaire.Named;
 import dev.pghaadvisor.questionnaire.Values;
 
-/** How many seconds of acknowledged writes may be lost when the leader dies. */
+/** Acceptable data loss when the leader fails, in seconds. */
 enum Rpo implements Named {
 
 	MINUTES("minutes", 300), SECONDS("seconds", 60), ZERO("zero", 0);

@@ -4,7 +4,7 @@ import dev.pghaadvisor.questionnaire.Choice;
 import dev.pghaadvisor.questionnaire.Named;
 import dev.pghaadvisor.questionnaire.Values;
 
-/** After a host is lost, how long writes may stay away. */
+/** Acceptable write outage after a host fails. */
 enum Rto implements Named {
 
 	MINUTES("minutes", 300), A_MINUTE("60s", 60), HALF_A_MINUTE("30s", 30);

@@ -6,7 +6,7 @@ import dev.pghaadvisor.plan.shape.Shape;
 import dev.pghaadvisor.questionnaire.Named;
 import dev.pghaadvisor.rules.Design;
 
-/** Something that goes wrong, or is done on purpose; the lab tests the same ones. */
+/** A failure or a planned operation. The lab tests the same scenarios. */
 public enum Scenario implements Named {
 
 	POSTGRES_CRASH("postgres_crash", "PostgreSQL crashes on the leader"),
@@ -48,7 +48,7 @@ public enum Scenario implements Named {
 		return this.id;
 	}
 
-	/** Whether a cluster of that shape has what fails here. */
+	/** Whether this scenario applies to that shape. */
 	public boolean concerns(Shape shape) {
 		return switch (this) {
 			case HAPROXY_KILL, LB_POWEROFF -> shape.design() == Design.FULL;
@@ -63,7 +63,7 @@ public enum Scenario implements Named {
 		};
 	}
 
-	/** The words for people. */
+	/** Display name. */
 	public String title() {
 		return this.title;
 	}

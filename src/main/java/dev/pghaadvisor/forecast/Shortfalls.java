@@ -14,7 +14,7 @@ import dev.pghaadvisor.rules.Effect;
 import dev.pghaadvisor.rules.Finding;
 import dev.pghaadvisor.rules.RuleSource;
 
-/** Wishes that a plan does not keep, each with what was asked for and what there is. */
+/** Requirements that a plan misses, each with target and forecast. */
 public final class Shortfalls {
 
 	private static final RuleSource SOURCE = new RuleSource("forecast", "How failover times are forecast",
@@ -29,7 +29,7 @@ public final class Shortfalls {
 	private Shortfalls() {
 	}
 
-	/** Seconds without writes that were allowed after the loss of a host. */
+	/** Acceptable write outage after a host fails, in seconds. */
 	public static int allowedOutage(Answers answers) {
 		return answers.get(Rto.CHOICE).seconds();
 	}
@@ -40,7 +40,7 @@ public final class Shortfalls {
 	}
 
 	/**
-	 * What is missed of the time, the loss and the availability that were answered.
+	 * Checks outage, data loss and availability against the answers.
 	 * @param forecasts of the plan
 	 */
 	public static List<Finding> of(ClusterPlan plan, List<Forecast> forecasts) {
@@ -50,8 +50,7 @@ public final class Shortfalls {
 	}
 
 	/**
-	 * A finding with the number, if the worst case after the loss of the leader's host is
-	 * longer than the {@code rto} answered.
+	 * Warns if the worst outage after the leader's host fails exceeds the {@code rto}.
 	 */
 	static Optional<Finding> rto(ClusterPlan plan, List<Forecast> forecasts) {
 		Rto rto = plan.advice().answers().get(Rto.CHOICE);
@@ -75,10 +74,7 @@ public final class Shortfalls {
 				List.of(SOURCE)));
 	}
 
-	/**
-	 * A finding with both numbers, if the year that is usually assumed has more outage
-	 * than the {@code availability} answered allows.
-	 */
+	/** Warns if the estimated downtime exceeds the {@code availability} budget. */
 	static Optional<Finding> availability(ClusterPlan plan, List<Forecast> forecasts) {
 		Answers answers = plan.advice().answers();
 		Availability year = Availability.of(answers, plan.shape(), forecasts);
@@ -96,7 +92,7 @@ public final class Shortfalls {
 				List.of(YEAR)));
 	}
 
-	/** What would keep the promise, the cheapest first. */
+	/** Changes that would meet the target, cheapest first. */
 	private static String nearestTo(ClusterPlan plan, List<Forecast> forecasts) {
 		Answers answers = plan.advice().answers();
 		Team team = answers.get(Team.CHOICE);
@@ -123,10 +119,7 @@ public final class Shortfalls {
 				Assumptions.usual(plan.shape(), team, domains));
 	}
 
-	/**
-	 * A finding with the number, if a failover may lose more seconds of committed
-	 * transactions than the {@code rpo} answered.
-	 */
+	/** Warns if the data loss in a failover can exceed the {@code rpo}. */
 	static Optional<Finding> rpo(ClusterPlan plan) {
 		Rpo rpo = plan.advice().answers().get(Rpo.CHOICE);
 		DataLoss loss = DataLoss.of(plan);

@@ -1,9 +1,9 @@
 package dev.pghaadvisor.forecast;
 
 /**
- * How long a step takes, in seconds.
+ * Duration of a step, in seconds.
  *
- * @param best if everything falls in place
+ * @param best in the best case
  * @param expected on average
  * @param worst at most
  */

@@ -4,16 +4,16 @@ import dev.pghaadvisor.questionnaire.Choice;
 import dev.pghaadvisor.questionnaire.Named;
 import dev.pghaadvisor.questionnaire.Values;
 
-/** Who looks after the database. */
+/** The team that operates the database. */
 enum Team implements Named {
 
-	/** Judgement: three days until somebody has noticed and somebody else is found. */
+	/** Estimate: three days to notice the outage and find help. */
 	NONE("none", 3 * 24 * 60),
 
 	/** In office hours. */
 	GENERALIST("generalist", Math.round(untilTheOfficeOpens() * 60)),
 
-	/** At once: what is assumed of each repair has the minutes until somebody looks. */
+	/** No extra wait, since repair times already include the response time. */
 	DBA_ON_CALL("dba-on-call", 0);
 
 	static final Choice.Asked<Team> CHOICE = new Choice.Asked<>("team", Values.of(Team.class));
@@ -32,15 +32,14 @@ enum Team implements Named {
 		return this.id;
 	}
 
-	/** Minutes on average until somebody begins to repair. */
+	/** Average minutes until a repair starts. */
 	double wait(Event event) {
 		return event.happensAtWork() ? 0 : this.wait;
 	}
 
 	/**
-	 * Hours on average from any moment of a week until the next office hour, where five
-	 * days have eight of them: a moment within four nights of 16 hours or a weekend of 64
-	 * waits for half of it.
+	 * Average hours until the office opens, with five 8-hour days. A failure in one of
+	 * four 16-hour nights or the 64-hour weekend waits for half of that period.
 	 */
 	private static double untilTheOfficeOpens() {
 		double week = 7 * 24;

@@ -1,6 +1,6 @@
 package dev.pghaadvisor.questionnaire;
 
-/** Where an answer came from; ASSUMED is what not-sure stands for. */
+/** Origin of an answer. ASSUMED means that the user was not sure. */
 public enum AnswerSource {
 
 	GIVEN, DEFAULTED, ASSUMED

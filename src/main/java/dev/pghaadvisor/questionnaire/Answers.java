@@ -78,7 +78,7 @@ public final class Answers {
 		return answer(questionId).option().id();
 	}
 
-	/** The meaning of an answer to the code. */
+	/** The typed value of an answer. */
 	public <T> T get(Choice.Asked<T> choice) {
 		return choice.read(option(choice.id()));
 	}

@@ -1,10 +1,10 @@
 package dev.pghaadvisor.questionnaire;
 
 /**
- * The one place for what the code knows of a question or of a setting. Rule files that
- * lack it, or offer more than the code can follow, are refused when they are loaded.
+ * Declares a question or setting that the code reads. Loading fails if rule files lack it
+ * or offer unsupported values.
  *
- * @param <T> what a chosen word means to the code
+ * @param <T> the type of its values
  */
 public sealed interface Choice<T> {
 
@@ -14,8 +14,8 @@ public sealed interface Choice<T> {
 	Values<T> values();
 
 	/**
-	 * The meaning of a word in the rule files.
-	 * @throws IllegalArgumentException if it means nothing, which loading excludes
+	 * Converts a value from the rule files.
+	 * @throws IllegalArgumentException if the value is unsupported
 	 */
 	default T read(String word) {
 		return values().read(word)
@@ -23,7 +23,7 @@ public sealed interface Choice<T> {
 					"\"" + word + "\" is no value of " + id() + ": " + values().hint(word)));
 	}
 
-	/** A question whose answer the code reads by itself, beside the rules. */
+	/** A question whose answer the code reads directly. */
 	record Asked<T>(String id, Values<T> values) implements Choice<T> {
 	}
 

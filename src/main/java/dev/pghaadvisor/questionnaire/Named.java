@@ -3,19 +3,19 @@ package dev.pghaadvisor.questionnaire;
 import java.util.Arrays;
 import java.util.Optional;
 
-/** One of few things, each of which files, forms and JSON call by the same name. */
+/** An enum whose constants have an id in files, forms and JSON. */
 public interface Named {
 
-	/** The name in rule files, JSON and the bundle. */
+	/** The id. Defaults to the name in lower case with hyphens. */
 	String id();
 
-	/** The one of that name; empty if there is none. */
+	/** Finds the constant with that id. */
 	static <T extends Enum<T> & Named> Optional<T> find(Class<T> type, String id) {
 		return Arrays.stream(type.getEnumConstants()).filter((candidate) -> candidate.id().equals(id)).findFirst();
 	}
 
 	/**
-	 * The one of that name.
+	 * The constant with that id.
 	 * @throws IllegalArgumentException if there is none
 	 */
 	static <T extends Enum<T> & Named> T of(Class<T> type, String id) {

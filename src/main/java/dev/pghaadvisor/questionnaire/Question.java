@@ -12,8 +12,8 @@ import dev.pghaadvisor.yaml.Nearest;
 import dev.pghaadvisor.yaml.PlainText;
 
 /**
- * One question. In a file of an option it also says where it belongs. Folders of earlier
- * releases mark some with "key"; now the rules tell what decides.
+ * One question. In an option's file, it also has a position on the page. The "key" field
+ * of earlier releases is ignored.
  */
 @JsonIgnoreProperties({ "section", "after", "key" })
 public record Question(String id, String text, String why, Kind kind, List<Option> options,
@@ -70,8 +70,8 @@ public record Question(String id, String text, String why, Kind kind, List<Optio
 	}
 
 	/**
-	 * The answer that was meant, in another case, in quotes, without its dashes or its
-	 * unit, or with a digit for its word; else the text itself.
+	 * Matches an option despite differences in case, quotes, dashes, units or digits.
+	 * Returns the text itself if none matches.
 	 */
 	public String meant(String typed) {
 		String plain = letters(PlainText.of(typed));

@@ -4,7 +4,7 @@ import java.util.List;
 
 import org.jspecify.annotations.Nullable;
 
-/** Makes what a user typed safe and short enough to stand in an error message. */
+/** Escapes and shortens user input for error messages. */
 public final class Shown {
 
 	private static final int LONGEST = 40;
@@ -34,7 +34,7 @@ public final class Shown {
 		return shown.toString();
 	}
 
-	/** What a value of JSON is, in words. */
+	/** Describes the type of a JSON value. */
 	public static String kind(@Nullable Object given) {
 		if (given == null) {
 			return "null";

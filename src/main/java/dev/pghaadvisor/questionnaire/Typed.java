@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class Typed {
 
-	/** Longer text is no name. */
+	/** Maximum length of a name. */
 	private static final int LONGEST = 300;
 
 	/** {@code ip -br link} prints {@code eth0@if3}, {@code ip link} {@code 2: eth0:}. */
@@ -24,7 +24,7 @@ public final class Typed {
 	/** Names that the kernel and udev give in lower case only. */
 	private static final Pattern USUAL_INTERFACE = Pattern.compile("(?i)(eth|eno|ens|bond)[0-9]+");
 
-	/** The comma is that of a German keypad. */
+	/** German keypads type a comma instead of a dot. */
 	private static final Pattern COMMAS = Pattern.compile("[0-9]{1,3}(,[0-9]{1,3}){3}(/[0-9]{1,2})?");
 
 	private static final Pattern NETMASK = Pattern.compile("([0-9.]+)/([0-9]{1,3}(?:[.][0-9]{1,3}){3})");
@@ -44,7 +44,7 @@ public final class Typed {
 		return USUAL_INTERFACE.matcher(name).matches() ? name.toLowerCase(Locale.ROOT) : name;
 	}
 
-	/** An address or a network with points, and with its prefix for a netmask. */
+	/** Normalises an address or subnet to dots and a prefix length. */
 	public static String network(String text) {
 		String network = (COMMAS.matcher(text).matches() ? text.replace(',', '.') : text).replace(" /", "/")
 			.replace("/ ", "/");
@@ -52,7 +52,7 @@ public final class Typed {
 		return (mask.matches() && prefix(mask.group(2)) >= 0) ? mask.group(1) + "/" + prefix(mask.group(2)) : network;
 	}
 
-	/** The prefix that a netmask stands for; -1 if it is none. */
+	/** Prefix length of a netmask; -1 if it is invalid. */
 	private static int prefix(String mask) {
 		long bits = 0;
 		for (String part : mask.split("[.]")) {
@@ -63,9 +63,8 @@ public final class Typed {
 	}
 
 	/**
-	 * The nearest name to a refused one, with other characters replaced; null if that is
-	 * none either.
-	 * @param joint what stands for them
+	 * Replaces the invalid characters in a name; null if it is still invalid.
+	 * @param joint the replacement
 	 */
 	public static @Nullable String corrected(String refused, String joint, Function<String, ?> make) {
 		if (refused.length() > LONGEST) {

@@ -12,10 +12,10 @@ import java.util.stream.Collectors;
 import dev.pghaadvisor.yaml.Nearest;
 
 /**
- * The words of a rule file that the code understands. The file can offer fewer of them,
- * but no others.
+ * The values that the code supports for a question or setting. The file can offer fewer
+ * of them, but no others.
  *
- * @param <T> what a word means
+ * @param <T> the type of the values
  */
 public final class Values<T> {
 
@@ -43,7 +43,7 @@ public final class Values<T> {
 		return new Values<>((word) -> Optional.ofNullable(meanings.get(word)), (word) -> Nearest.hint(word, names));
 	}
 
-	/** Few words and what each means. */
+	/** A fixed map of values. */
 	public static <T> Values<T> of(Map<String, T> meanings) {
 		List<String> names = meanings.keySet().stream().sorted().toList();
 		return new Values<>((word) -> Optional.ofNullable(meanings.get(word)), (word) -> Nearest.hint(word, names));
@@ -92,7 +92,7 @@ public final class Values<T> {
 		return this.reader.apply(word);
 	}
 
-	/** A clause for the end of a message about a word that means nothing here. */
+	/** Hint for the end of an error about an unsupported value. */
 	public String hint(String word) {
 		return this.hint.apply(word);
 	}

@@ -13,12 +13,12 @@ public record Budget(String target, double allowedSeconds, double machineSeconds
 		return (this.allowedSeconds > 0) ? minutes(this.allowedSeconds) : "no limit (best effort)";
 	}
 
-	/** Puts the time of the cluster's own failovers into words. */
+	/** Formats the downtime from automatic failovers. */
 	public String machines() {
 		return minutes(this.machineSeconds);
 	}
 
-	/** Puts the time of people's repairs into words. */
+	/** Formats the downtime from manual repairs. */
 	public String people() {
 		return minutes(this.peopleSeconds);
 	}
@@ -38,7 +38,10 @@ public record Budget(String target, double allowedSeconds, double machineSeconds
 						: "You need fewer or shorter failovers.");
 	}
 
-	/** Adds how many years a rare, long event spoils, which an average hides. */
+	/**
+	 * Adds how often a rare, long outage breaks the yearly budget, which an average
+	 * hides.
+	 */
 	private String outliers() {
 		double perYear = this.terms.stream()
 			.filter((term) -> term.seconds() > this.allowedSeconds)
@@ -59,17 +62,17 @@ public record Budget(String target, double allowedSeconds, double machineSeconds
 	/** One assumption of the budget. */
 	public record Assumed(String event, double perYear, double seconds, boolean people) {
 
-		/** Formats how often, without needless digits. */
+		/** Formats the frequency, without needless digits. */
 		public String times() {
 			return plain(this.perYear);
 		}
 
-		/** Formats how long each time: people's work in minutes. */
+		/** Formats the duration, in minutes for manual repairs. */
 		public String each() {
 			return this.people ? plain(this.seconds / 60) + " min" : String.format(Locale.ROOT, "%.1f s", this.seconds);
 		}
 
-		/** Formats how long in a year. */
+		/** Formats the yearly total. */
 		public String inYear() {
 			return minutes(this.perYear * this.seconds);
 		}

@@ -18,7 +18,7 @@ public record ClientLane(String client, List<Stretch> stretches) {
 		stretches = List.copyOf(stretches);
 	}
 
-	/** A time in which nothing changes, with its place. */
+	/** A period with one state, and its position. */
 	public record Stretch(ClientState state, String x, String width, double seconds) {
 
 	}
@@ -65,7 +65,7 @@ public record ClientLane(String client, List<Stretch> stretches) {
 		};
 	}
 
-	/** The drawing in words, for those who cannot see it. */
+	/** Alternative text of the drawing. */
 	public String text() {
 		return this.stretches.isEmpty() ? "nothing"
 				: this.stretches.stream()

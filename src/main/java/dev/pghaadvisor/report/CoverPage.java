@@ -5,7 +5,7 @@ import java.util.stream.Stream;
 import io.swagger.v3.oas.annotations.media.Schema;
 
 /**
- * Heads a report that is handed to someone; each part may be empty.
+ * Heading of a shared report. All parts are optional.
  *
  * @param madeFor who decides
  * @param madeBy who proposes it
@@ -18,11 +18,11 @@ public record CoverPage(String madeFor, String madeBy, String purpose) {
 	/** Characters that fit on a line. */
 	public static final int LONGEST = 100;
 
-	/** Nothing is said. */
+	/** An empty cover page. */
 	public static final CoverPage EMPTY = new CoverPage("", "", "");
 
 	/**
-	 * @throws IllegalArgumentException if a part is not {@linkplain #fits fit} for it
+	 * @throws IllegalArgumentException if a part does not {@linkplain #fits fit}
 	 */
 	public CoverPage {
 		if (!Stream.of(madeFor, madeBy, purpose).allMatch(CoverPage::fits)) {
@@ -30,12 +30,12 @@ public record CoverPage(String madeFor, String madeBy, String purpose) {
 		}
 	}
 
-	/** Whether a text can stand there: on one line, and not too long. */
+	/** Whether a text fits on one line. */
 	public static boolean fits(String text) {
 		return text.length() <= LONGEST && text.chars().noneMatch(Character::isISOControl);
 	}
 
-	/** Whether nothing is said. */
+	/** Whether all parts are empty. */
 	public boolean isEmpty() {
 		return this.madeFor.isBlank() && this.madeBy.isBlank() && this.purpose.isBlank();
 	}

@@ -7,8 +7,8 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A report as an architecture decision record, for the repository in which a team keeps
- * its own: context, decision, consequences, what was rejected, when to reconsider.
+ * A report as an architecture decision record: context, decision, consequences,
+ * alternatives and when to reconsider.
  */
 public record DecisionRecord(ReportView view) {
 
@@ -17,7 +17,7 @@ public record DecisionRecord(ReportView view) {
 		return this.view.answers().stream().filter((answer) -> !answer.source().equals("default")).toList();
 	}
 
-	/** The verdict as the page has it, then what else speaks for it. */
+	/** The verdict from the page, followed by the other reasons. */
 	public List<String> decision() {
 		String why = this.view.why();
 		return Stream

@@ -12,13 +12,14 @@ import dev.pghaadvisor.forecast.Scenario;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Every failure with the forecasts and the real runs of two clusters on one axis. Places
- * are percent of its length, so that a drawing scales without being distorted.
+ * Every failure with the forecasts and the real runs of two clusters on one axis.
+ * Positions are percentages of its length, so that a drawing scales without being
+ * distorted.
  *
  * @param seconds where the axis ends
  * @param names what the clusters are called, in the order of the bands
- * @param rows one for each failure: common ones, then the longest first, and what people
- * repair last
+ * @param rows one for each failure: common ones, then the longest first, and manual
+ * repairs last
  */
 public record FailureChart(int seconds, List<String> names, List<Row> rows) {
 
@@ -40,7 +41,7 @@ public record FailureChart(int seconds, List<String> names, List<Row> rows) {
 		return of(sides, sides.stream().map((side) -> side.design().equals("full") ? "Full" : "Simple").toList());
 	}
 
-	/** Draws clusters by names of their own. */
+	/** Draws clusters with the given names. */
 	public static FailureChart of(List<ReportView.Side> sides, List<String> names) {
 		double longest = sides.stream()
 			.flatMap((side) -> side.forecasts().stream())
@@ -77,14 +78,12 @@ public record FailureChart(int seconds, List<String> names, List<Row> rows) {
 			.toList();
 	}
 
-	/** FailureChart with an outage that someone notices. */
+	/** Failures with a noticeable outage. */
 	public List<Row> noticed() {
 		return this.rows.stream().filter((row) -> !row.unnoticed()).toList();
 	}
 
-	/**
-	 * FailureChart that interrupt writes for half a second at most, whatever is built.
-	 */
+	/** Failures that interrupt writes for at most 0.5 s in every design. */
 	public List<Row> unnoticed() {
 		return this.rows.stream().filter(Row::unnoticed).toList();
 	}
@@ -105,7 +104,7 @@ public record FailureChart(int seconds, List<String> names, List<Row> rows) {
 			bands = List.copyOf(bands);
 		}
 
-		/** Whether confirmed writes were lost in a run of the first cluster. */
+		/** Whether committed transactions were lost in a run of the first cluster. */
 		public boolean lost() {
 			return this.bands.get(0).lost();
 		}
@@ -131,7 +130,7 @@ public record FailureChart(int seconds, List<String> names, List<Row> rows) {
 
 	}
 
-	/** A cluster's forecast of it; without one it has no such part. */
+	/** One cluster's forecast of a failure; null if the failure doesn't apply. */
 	public record Band(String name, @Nullable Outage outage, int seconds) {
 
 		private boolean lost() {
@@ -187,12 +186,12 @@ public record FailureChart(int seconds, List<String> names, List<Row> rows) {
 						.toList();
 		}
 
-		/** Whether the lab wrote down what clients met. */
+		/** Whether the lab recorded client timelines. */
 		public boolean recorded() {
 			return this.outage != null && this.outage.runs().stream().anyMatch((run) -> !run.saw().isEmpty());
 		}
 
-		/** Shows what each kind of client met, or a forecast if nothing was recorded. */
+		/** Timelines of all clients, as recorded or else as forecast. */
 		public List<ClientLane> lanes() {
 			return (this.outage == null) ? List.of()
 					: recorded() ? ClientLane.recorded(this.outage.runs(), this.seconds)

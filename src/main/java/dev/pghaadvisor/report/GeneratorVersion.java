@@ -5,7 +5,7 @@ import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.util.Properties;
 
-/** The version of this program, as its build wrote it down. */
+/** The version of this program, from the build. */
 final class GeneratorVersion {
 
 	private static final String CURRENT = read();

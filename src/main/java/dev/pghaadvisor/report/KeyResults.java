@@ -32,18 +32,18 @@ import org.jspecify.annotations.Nullable;
 /** Sums up a report on one screen: why, how close the call was, and results. */
 final class KeyResults {
 
-	/** A lead that one more rule could turn round. */
+	/** A lead that one more rule could reverse. */
 	private static final int CLOSE = 2;
 
-	/** Minutes from which on assumptions are rounded to hours. */
+	/** Longer durations are rounded to hours. */
 	private static final int HOURS_FROM = 90;
 
 	private KeyResults() {
 	}
 
 	/**
-	 * The reason that weighs most, and what it outweighs; empty if blocked. Of a design
-	 * that is given against the rules, only why it is given.
+	 * The reason that weighs most, and what it outweighs; empty if blocked. For a design
+	 * fixed against the rules, gives only the reason for fixing it.
 	 */
 	static String why(Recommendation recommendation) {
 		Advice advice = recommendation.advice();
@@ -158,7 +158,7 @@ final class KeyResults {
 			.sum();
 	}
 
-	/** Each result beside what was asked for, those first that miss it. */
+	/** Results with their targets, missed targets first. */
 	static List<ReportView.Tile> tiles(Recommendation recommendation, @Nullable Assumptions assumptions) {
 		ClusterPlan plan = recommendation.plan();
 		if (plan == null) {

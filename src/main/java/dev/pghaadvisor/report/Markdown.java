@@ -23,13 +23,13 @@ public final class Markdown {
 	static String render(String template, Object value) {
 		StringOutput output = new StringOutput();
 		ENGINE.render(template + ".jte", value, output);
-		// Beside control structures templates lose blank lines, or have too many.
+		// Templates lose or add blank lines around control structures.
 		return output.toString()
 			.replaceAll("(?m)^([-|].*)\\n(?=[^-|\\n])", "$1\n\n")
 			.replaceAll("(?<!\\n)\\n(?=#)|\\n{3,}", "\n\n");
 	}
 
-	/** Text on one line, in which nothing means anything to Markdown. */
+	/** Escapes text for one line of Markdown. */
 	public static String text(String words) {
 		return SPECIAL.matcher(words.replaceAll("\\s+", " ")).replaceAll("\\\\$0");
 	}
@@ -49,7 +49,7 @@ public final class Markdown {
 		return " (" + view.chosen().toLowerCase(Locale.ROOT) + ")";
 	}
 
-	/** Seconds with as many decimals as they deserve. */
+	/** Formats seconds with their significant decimals. */
 	public static String seconds(double value) {
 		String number = (value == Math.rint(value)) ? "%.0f" : (value < 1) ? "%.2f" : "%.1f";
 		return String.format(Locale.ROOT, number + " s", value);

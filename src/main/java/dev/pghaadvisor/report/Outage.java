@@ -5,12 +5,11 @@ import java.util.List;
 import io.swagger.v3.oas.annotations.media.Schema;
 
 /**
- * A forecast outage in seconds; the API's description calls it by its first name.
+ * A forecast outage in seconds. The API schema keeps its released name.
  *
  * @param runs what was measured with exactly these settings; reports up to schema 3 have
  * none
- * @param lanes what each kind of client is expected to meet; reports up to schema 4 have
- * none
+ * @param lanes expected client timelines; reports up to schema 4 have none
  */
 @Schema(name = "Span")
 public record Outage(String scenario, String title, double best, double expected, double worst, boolean unbounded,
@@ -28,8 +27,8 @@ public record Outage(String scenario, String title, double best, double expected
 	 *
 	 * @param client pool, transaction or reader
 	 * @param seconds without a success
-	 * @param lostWrites confirmed and missing afterwards
-	 * @param saw what it met from one moment to the next; empty if it wasn't recorded
+	 * @param lostWrites committed, but missing afterwards
+	 * @param saw its timeline; empty if it wasn't recorded
 	 */
 	public record Run(String client, double seconds, int lostWrites, String saw) {
 
@@ -39,7 +38,7 @@ public record Outage(String scenario, String title, double best, double expected
 	 * Forecast of what one kind of client sees.
 	 *
 	 * @param client session, transaction, pool or reader
-	 * @param meets what, from one moment to the next, as {@link Run#saw()} has it
+	 * @param meets its timeline, in the format of {@link Run#saw()}
 	 */
 	public record Expected(String client, String meets) {
 

@@ -13,8 +13,8 @@ import dev.pghaadvisor.rules.RuleSource;
 import org.jspecify.annotations.Nullable;
 
 /**
- * All that a report says, frozen: stored as JSON, so that the text of an old report does
- * not change when rules or templates do.
+ * Content of a report. It is stored as JSON, so that old reports don't change with rules
+ * or templates.
  *
  * @param schema version of this shape
  * @param design simple or full; null if blocked
@@ -24,10 +24,10 @@ import org.jspecify.annotations.Nullable;
  * @param margin how close the call was; empty likewise
  * @param advised the rules' own advice, where hosts or a running cluster decided
  * otherwise; empty if they did not, and reports up to schema 5 do not say it
- * @param tiles results beside what was asked for, those first that miss it; none if
- * blocked, and in reports up to schema 3
+ * @param tiles results with their targets, missed ones first; none if blocked, and in
+ * reports up to schema 3
  * @param cluster the cluster's name; empty if blocked
- * @param sheet for whom, by whom and what for; reports up to schema 4 do not say it
+ * @param sheet the cover page, since schema 5
  * @param answers every question with its answer
  * @param reasons rules that decided, with the answers that fired them
  * @param nearMisses rules that one more answer would have fired
@@ -35,11 +35,9 @@ import org.jspecify.annotations.Nullable;
  * @param warnings risks that remain, the gravest first
  * @param blockers why no design fits; empty unless blocked
  * @param sides both designs for these answers, the recommended one first
- * @param sizes every size that the answers allow, from the smallest up; schema 1 and 2
- * knew nothing of them
- * @param rebuild how long one copy is missing after a lost host; empty if blocked, and
- * schema 1 and 2 did not say it
- * @param machines bill of machines
+ * @param sizes all sizes that fit, smallest first; since schema 3
+ * @param rebuild time to rebuild a failed host; empty if blocked, and before schema 3
+ * @param machines the required hosts
  * @param ports port matrix
  * @param settings what is configured and why
  * @param availability the year's budget
@@ -148,10 +146,10 @@ public record ReportView(int schema, @Nullable String design, String headline, S
 		return FailureChart.of(this.sides);
 	}
 
-	/** A result, and what was asked for; kept is null if nothing was. */
+	/** A result with its target; kept is null without a target. */
 	public record Tile(String about, String value, String wish, @Nullable Boolean kept) {
 
-		/** Whether it falls short of what was asked for. */
+		/** Whether it misses its target. */
 		public boolean missed() {
 			return Boolean.FALSE.equals(this.kept);
 		}
@@ -186,7 +184,7 @@ public record ReportView(int schema, @Nullable String design, String headline, S
 	 */
 	public record Change(List<String> words, Map<String, String> answers, String outcome, Boolean near, String brief) {
 
-		/** Earlier reports made no difference. */
+		/** Earlier reports lack this field. */
 		public Change {
 			near = (near != null) ? near : Boolean.TRUE;
 			brief = orEmpty(brief);
@@ -203,21 +201,21 @@ public record ReportView(int schema, @Nullable String design, String headline, S
 	}
 
 	/**
-	 * Something to know before building it.
+	 * A warning or a blocker.
 	 *
-	 * @param missed whether something that was asked for is not kept
+	 * @param missed whether it is about a missed target
 	 */
 	public record Notice(String rule, String message, String because, String change, List<RuleSource> sources,
 			Boolean missed) {
 
-		/** Earlier reports made no difference. */
+		/** Earlier reports lack this field. */
 		public Notice {
 			missed = (missed != null) ? missed : Boolean.FALSE;
 		}
 
 	}
 
-	/** One design for these answers; schema 1 knew nothing of measurements. */
+	/** One design for these answers. Schema 1 has no measurements. */
 	public record Side(String design, String title, boolean recommended, int hosts, List<String> parts,
 			String vipHolder, List<String> survives, List<String> doesNotSurvive, List<String> gains,
 			List<Outage> forecasts, List<String> measured) {
@@ -226,7 +224,7 @@ public record ReportView(int schema, @Nullable String design, String headline, S
 			measured = orEmpty(measured);
 		}
 
-		/** Says whose outage the forecasts are about. */
+		/** Names the kind of client that the forecasts apply to. */
 		public String whose() {
 			return Forecasts.WHOSE;
 		}
@@ -250,7 +248,7 @@ public record ReportView(int schema, @Nullable String design, String headline, S
 	/** A host to provide. */
 	public record Machine(String name, String address, List<String> roles, String site) {
 
-		/** Earlier reports name no site, and most clusters stand in one. */
+		/** The site is missing in earlier reports and for single-site clusters. */
 		public Machine {
 			site = orEmpty(site);
 		}

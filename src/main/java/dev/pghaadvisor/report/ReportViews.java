@@ -37,7 +37,7 @@ final class ReportViews {
 	private ReportViews() {
 	}
 
-	/** Builds the view with the usual assumptions about a year, or a reader's own. */
+	/** Builds the view with the default assumptions, or a reader's own. */
 	static ReportView of(Recommendation recommendation, @Nullable Assumptions assumptions) {
 		return of(recommendation, assumptions, CoverPage.EMPTY);
 	}
@@ -78,7 +78,7 @@ final class ReportViews {
 		return advice.findings()
 			.stream()
 			.filter((finding) -> finding.effect().decides() && !(finding.effect() instanceof Effect.Block))
-			// Where nothing can be built, weights would argue for what cannot.
+			// Weights are irrelevant if no design works.
 			.filter((finding) -> !blocked || !(finding.effect() instanceof Effect.Favour))
 			.map((finding) -> new ReportView.Reason(finding.rule(),
 					finding.effect().word() + " " + finding.effect().detail(), finding.because(),
@@ -195,14 +195,14 @@ final class ReportViews {
 			.stream()
 			.map((setting) -> setting.name())
 			.collect(Collectors.toSet());
-		// What only a part reads that this cluster does not have decides nothing here.
+		// Leave out settings of components that this cluster doesn't have.
 		Set<String> idle = plan.parts()
 			.stream()
 			.filter((part) -> !part.isIn(plan.shape(), plan.advice().settings()))
 			.flatMap((part) -> part.choices().stream())
 			.map((choice) -> choice.id())
 			.collect(Collectors.toSet());
-		// Where readers go without a replica is the balancer's own affair.
+		// The load balancer decides where reads go without a replica.
 		if (plan.readsThroughBalancer()) {
 			idle.remove(Reads.OLDEST.id());
 		}

@@ -18,9 +18,7 @@ import dev.pghaadvisor.report.change.Reevaluation;
 import org.jspecify.annotations.Nullable;
 import org.thymeleaf.ITemplateEngine;
 
-/**
- * Puts recommendations into words: what pages show, documents, and the files with them.
- */
+/** Turns recommendations into page content, documents and bundles. */
 public final class ReportWriter {
 
 	private final Advisor advisor;
@@ -28,13 +26,13 @@ public final class ReportWriter {
 	private final Documents documents;
 
 	/**
-	 * Limits the bundles made at once to the number of processors, in the order in which
-	 * they were asked for. More would not be done earlier, but fill the heap.
+	 * Limits concurrent bundles to the number of processors, first come, first served.
+	 * More would fill the heap without finishing sooner.
 	 */
 	private final Semaphore turns = new Semaphore(Runtime.getRuntime().availableProcessors(), true);
 
 	/**
-	 * Writes about what this advisor says.
+	 * Creates a writer for an advisor.
 	 * @param pages renders {@code templates/report}
 	 */
 	public ReportWriter(Advisor advisor, ITemplateEngine pages) {
@@ -42,12 +40,12 @@ public final class ReportWriter {
 		this.documents = new Documents(pages);
 	}
 
-	/** Builds the report with the usual assumptions about a year. */
+	/** Builds the report with the default assumptions. */
 	public ReportView view(Recommendation recommendation) {
 		return view(recommendation, CoverPage.EMPTY);
 	}
 
-	/** Builds the report with a reader's own assumptions about a year. */
+	/** Builds the report with the user's assumptions about a year. */
 	public ReportView view(Recommendation recommendation, @Nullable Assumptions assumptions) {
 		return ReportViews.of(recommendation, assumptions);
 	}
@@ -63,7 +61,7 @@ public final class ReportWriter {
 	}
 
 	/**
-	 * The files with the report among them: equal input, equal bytes.
+	 * The files with the report among them, reproducibly.
 	 * @throws IllegalStateException if {@link Recommendation#hasBundle()} is false
 	 */
 	public Bundle bundle(Recommendation recommendation) {
@@ -109,7 +107,7 @@ public final class ReportWriter {
 				|| !generatorVersion.equals(GeneratorVersion.current());
 	}
 
-	/** Makes an earlier report again with today's rules. */
+	/** Regenerates an earlier report with today's rules. */
 	public Reevaluation today(EarlierReport report) {
 		return Reevaluation.of(report, this.advisor, this);
 	}

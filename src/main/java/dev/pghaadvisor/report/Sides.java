@@ -15,8 +15,8 @@ import dev.pghaadvisor.plan.shape.Shape;
 import dev.pghaadvisor.rules.Design;
 
 /**
- * Both designs side by side. What each survives is arithmetic of quorums; what the full
- * one gains is what drills showed, not what is often claimed of it.
+ * Both designs side by side. Fault tolerance follows from the quorums. The full design's
+ * benefits are those measured in drills.
  */
 final class Sides {
 

@@ -13,10 +13,10 @@ import dev.pghaadvisor.plan.Rebuild;
 import dev.pghaadvisor.plan.shape.Footprint;
 import org.jspecify.annotations.Nullable;
 
-/** Puts the sizes that answers allow beside each other, and what each step buys. */
+/** Compares the sizes that fit, with the benefit of each step up. */
 final class SizeTable {
 
-	/** Less than that is noise of the formulas, in seconds. */
+	/** Smaller differences are within the formulas' error, in seconds. */
 	private static final double NOTHING = 0.05;
 
 	private SizeTable() {
@@ -33,7 +33,7 @@ final class SizeTable {
 		return sizes;
 	}
 
-	/** Estimates a rebuild, which takes every size as long. */
+	/** Estimates the rebuild time, which is the same for all sizes. */
 	static String rebuild(@Nullable ClusterPlan plan) {
 		if (plan == null) {
 			return "";

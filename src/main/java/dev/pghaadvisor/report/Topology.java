@@ -17,7 +17,7 @@ import dev.pghaadvisor.plan.shape.Role;
  * Places a cluster's hosts for a drawing, from the application down. Names and addresses
  * were validated to letters, digits, dots and hyphens before they come here.
  *
- * @param text describes the drawing for those who cannot see it
+ * @param text alternative text
  */
 public record Topology(int width, int height, String text, List<Box> boxes, List<Arrow> arrows) {
 
@@ -50,7 +50,7 @@ public record Topology(int width, int height, String text, List<Box> boxes, List
 	 */
 	public record Line(String text, int y, int size, boolean bold, boolean name) {
 
-		/** Whether it leaves the box if it is not squeezed. */
+		/** Whether it fits into the box without squeezing. */
 		public boolean fits(int width) {
 			return this.text.length() * this.size * 0.55 <= width - 12;
 		}
@@ -83,9 +83,7 @@ public record Topology(int width, int height, String text, List<Box> boxes, List
 		return new Topology(WIDTH, y + GAP, text(plan, entry), boxes, arrows);
 	}
 
-	/**
-	 * HAProxy, databases and etcd: each in a row of its own if it has hosts of its own.
-	 */
+	/** HAProxy and etcd get separate rows if they run on dedicated hosts. */
 	private static List<List<Host>> rows(ClusterPlan plan) {
 		return Stream
 			.of(plan.with(Role.HAPROXY).stream().filter((host) -> !host.has(Role.POSTGRESQL)).toList(),

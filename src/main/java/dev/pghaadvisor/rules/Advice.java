@@ -15,13 +15,16 @@ import org.jspecify.annotations.Nullable;
 public record Advice(Answers answers, @Nullable Design design, List<Finding> findings, List<NearMiss> nearMisses,
 		List<Finding> warnings, List<Finding> blockers, Settings settings, String rulesVersion) {
 
-	/** Stands for a rule where a setting was given. */
+	/** Rule id for settings that the user fixed. */
 	static final String GIVEN = "given";
 
-	/** The setting that a given design always has a say in. */
+	/** The setting that a fixed design always determines. */
 	static final String SIZE = "footprint";
 
-	/** Why the size or the entry point is not what the rules say; empty if it is. */
+	/**
+	 * Reason for overriding the rules' size or entry point; empty if neither is
+	 * overridden.
+	 */
 	public Optional<String> given() {
 		return (this.design == null) ? Optional.empty()
 				: Stream.of(SIZE, "entry")

@@ -15,9 +15,9 @@ import tools.jackson.databind.node.MissingNode;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * Adds to a rule folder of one's own what came with later releases: whole files, sources,
- * settings, and the questions that the program or an added file reads. Rules are added
- * with whole files alone, so a deleted one stays deleted.
+ * Completes a custom rules folder with the files, sources, settings and required
+ * questions of later releases. Rules are added only as whole files, so a deleted rule
+ * stays deleted.
  */
 final class Completion {
 
@@ -43,7 +43,8 @@ final class Completion {
 	}
 
 	/**
-	 * Puts a question behind another one, or at the end of its section or of the last.
+	 * Inserts a question after another one, or at the end of its section, or else at the
+	 * very end.
 	 */
 	static void place(JsonNode question, JsonNode sections) {
 		JsonNode chosen = sections.path(sections.size() - 1);

@@ -7,9 +7,8 @@ import java.util.List;
  *
  * @param key its name
  * @param values every value it can take
- * @param standard what it is when no rule sets it
- * @param lastWins whether rules may disagree about it: then the value that stands last
- * among its values is taken
+ * @param standard its default
+ * @param lastWins whether rules can disagree; then the last value in the list wins
  * @param because why that is a good default
  * @param sources where that comes from
  */

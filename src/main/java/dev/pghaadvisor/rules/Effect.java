@@ -6,7 +6,7 @@ import com.fasterxml.jackson.annotation.Nulls;
 /** An effect of a rule that fires. */
 public sealed interface Effect {
 
-	/** The word it is written with. */
+	/** Its keyword in rule files. */
 	default String word() {
 		return "warn";
 	}
@@ -21,7 +21,7 @@ public sealed interface Effect {
 		return "";
 	}
 
-	/** The change that would end it; empty if none is known. */
+	/** The change that would resolve it; empty if none is known. */
 	default String change() {
 		return "";
 	}
@@ -46,7 +46,9 @@ public sealed interface Effect {
 
 	}
 
-	/** The simple design does, whatever is favoured, unless the full one is required. */
+	/**
+	 * The simple design is enough regardless of weights, unless the full one is required.
+	 */
 	record SimpleSuffices() implements Effect {
 
 		@Override
@@ -97,7 +99,7 @@ public sealed interface Effect {
 
 	}
 
-	/** Warns with a headline; change says what would end it and may be empty. */
+	/** Warns with a headline; change says what would resolve it and may be empty. */
 	record Warn(String message, @JsonSetter(nulls = Nulls.AS_EMPTY) String change) implements Effect {
 
 	}

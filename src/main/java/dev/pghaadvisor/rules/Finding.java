@@ -8,7 +8,7 @@ import java.util.stream.Collectors;
  * A rule that fired.
  *
  * @param rule its id
- * @param effect what firing did
+ * @param effect its effect
  * @param answers those that made it fire
  * @param because why
  * @param sources where the facts come from
@@ -32,7 +32,7 @@ public record Finding(String rule, Effect effect, Map<String, String> answers, S
 		return this.effect.message();
 	}
 
-	/** The change that would end it; empty if none is known. */
+	/** The change that would resolve it; empty if none is known. */
 	public String change() {
 		return this.effect.change();
 	}

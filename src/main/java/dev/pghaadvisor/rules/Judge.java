@@ -72,7 +72,7 @@ final class Judge {
 		return found;
 	}
 
-	/** Changes exactly so many more answers to the given questions. */
+	/** Changes exactly that many more of the given questions. */
 	private void search(@Nullable Design from, List<Question> questions, int size, Map<String, String> options,
 			Map<String, String> change, List<Counterfactual> found) {
 		if (size == 0) {

@@ -30,7 +30,7 @@ final class Resolver {
 		return this.rules.stream().filter((rule) -> value(rule, key) != null).toList();
 	}
 
-	/** Two rules that can fire together and disagree, told by name. */
+	/** Names the rules that can fire together and disagree. */
 	List<String> contradictions() {
 		List<String> contradictions = new ArrayList<>();
 		for (Declaration declaration : this.declarations) {
@@ -87,7 +87,7 @@ final class Resolver {
 		return new Settings(values, reasons);
 	}
 
-	/** Where rules may disagree, the value that stands last among the values is taken. */
+	/** If rules can disagree, the last value in the list wins. */
 	private static boolean isTaken(Declaration declaration, String value, @Nullable String other) {
 		return other == null || !declaration.lastWins()
 				|| declaration.values().indexOf(value) >= declaration.values().indexOf(other);

@@ -16,10 +16,10 @@ import org.jspecify.annotations.Nullable;
  * do.
  *
  * @param id unique over all files
- * @param file the file it stands in, such as design.yaml
+ * @param file its file, such as design.yaml
  * @param when question to the options that fulfil the condition; empty always fires
  * @param design fires only for this outcome (simple or full); empty for both
- * @param effects what firing does, in the order written
+ * @param effects its effects, in the order written
  * @param because why, in words a DBA can judge
  * @param sources where the facts come from, at least one
  */

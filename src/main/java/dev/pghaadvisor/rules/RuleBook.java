@@ -28,7 +28,7 @@ public record RuleBook(Questionnaire questionnaire, List<Rule> rules, List<Decla
 
 	/**
 	 * The rules that this program ships.
-	 * @throws IllegalStateException if they do not fit together, which a test excludes
+	 * @throws IllegalStateException if the files are inconsistent
 	 */
 	public static RuleBook bundled() {
 		try {
@@ -41,15 +41,15 @@ public record RuleBook(Questionnaire questionnaire, List<Rule> rules, List<Decla
 
 	/**
 	 * The rules that this program ships, compared with the code that reads them.
-	 * @throws RuleFileException if the code reads something else, which a test excludes
+	 * @throws RuleFileException if the files don't match the code
 	 */
 	public static RuleBook bundled(Collection<Choice<?>> known) throws RuleFileException {
 		return new RuleBookReader(RuleFiles.bundled(), known).read();
 	}
 
 	/**
-	 * Loads the rules of a folder. What it lacks because it was made for an earlier
-	 * release is taken from the shipped ones.
+	 * Loads the rules of a folder. The shipped rules fill the gaps in folders from
+	 * earlier releases.
 	 * @param known every question and setting that code reads
 	 * @throws RuleFileException if the files do not fit together or not with the code
 	 */
@@ -68,8 +68,7 @@ public record RuleBook(Questionnaire questionnaire, List<Rule> rules, List<Decla
 	}
 
 	/**
-	 * Advises for a design that is given, with some settings that are given, too. What
-	 * would rule it out is a warning.
+	 * Advises with a fixed design and some fixed settings. Blockers become warnings.
 	 * @param because why they are given
 	 */
 	public Advice advise(Answers answers, Design design, Map<String, String> given, String because) {
@@ -78,7 +77,7 @@ public record RuleBook(Questionnaire questionnaire, List<Rule> rules, List<Decla
 		Map<String, Finding> reasons = new HashMap<>();
 		values.keySet().forEach((key) -> reasons.put(key, asIf.settings().reason(key)));
 		given.forEach((key, value) -> {
-			// Rules that are asked about a given design set its size, too.
+			// The rules also choose the size of a fixed design.
 			if (!value.equals(values.put(key, value)) || key.equals(Advice.SIZE)) {
 				reasons.put(key,
 						new Finding(Advice.GIVEN, new Effect.SetValue(key, value), Map.of(), because, List.of()));
@@ -107,11 +106,12 @@ public record RuleBook(Questionnaire questionnaire, List<Rule> rules, List<Decla
 			}
 		}
 		if (findings.stream().anyMatch((finding) -> finding.effect() instanceof Effect.RequireFull)) {
-			// What would do without a router decides nothing where one is needed anyway.
+			// Rules that make the simple design enough don't count if HAProxy is
+			// required.
 			findings.removeIf((finding) -> finding.effect() instanceof Effect.SimpleSuffices);
 		}
 		else if (findings.stream().anyMatch((finding) -> finding.effect() instanceof Effect.SimpleSuffices)) {
-			// Those that favour the other design decide nothing, and would contradict it.
+			// Rules that favour the other design would contradict the result.
 			findings.removeIf(
 					(finding) -> finding.effect() instanceof Effect.Favour favour && favour.design() == Design.FULL);
 		}
@@ -125,9 +125,9 @@ public record RuleBook(Questionnaire questionnaire, List<Rule> rules, List<Decla
 	}
 
 	/**
-	 * Changes that lead to another result: every single answer that leads to the other
-	 * design or, where there is none, every pair; for blocked answers every smallest
-	 * change that unblocks. Empty if no change of two answers leads to the other design.
+	 * Single answers that lead to the other design, or pairs if there are none. For
+	 * blocked answers, returns the smallest changes that unblock them. Empty if no change
+	 * of two answers leads to the other design.
 	 */
 	public List<Counterfactual> counterfactuals(Answers answers) {
 		return new Judge(this.rules).counterfactuals(answers);

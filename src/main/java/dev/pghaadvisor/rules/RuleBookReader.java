@@ -42,7 +42,7 @@ final class RuleBookReader {
 		this.choices = choices;
 	}
 
-	/** Has what is missing in the files taken from the shipped ones. */
+	/** Fills gaps from the shipped files. */
 	RuleBookReader completed() {
 		this.complete = true;
 		return this;
@@ -155,7 +155,7 @@ final class RuleBookReader {
 		return this.choices.stream().filter(kind::isInstance);
 	}
 
-	/** Refuses files that lack what the code reads or offer what it cannot follow. */
+	/** Rejects files that lack a required choice or offer unsupported values. */
 	private void compare(Class<?> kind, Map<String, List<String>> declared, Map<String, JsonNode> nodes,
 			JsonNode file) {
 		choices(kind).forEach((choice) -> {

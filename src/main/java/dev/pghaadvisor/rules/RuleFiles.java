@@ -24,8 +24,7 @@ import dev.pghaadvisor.yaml.Nearest;
  * The texts of the rule files by name.
  *
  * @param texts of every file
- * @param optionFiles the names of those that hold all that one option brings: its
- * questions, settings and rules
+ * @param optionFiles names of the files with one option's questions, settings and rules
  * @param added the names of those that are shipped, because the folder does not have them
  */
 record RuleFiles(SortedMap<String, String> texts, List<String> optionFiles, Set<String> added) {
@@ -38,7 +37,7 @@ record RuleFiles(SortedMap<String, String> texts, List<String> optionFiles, Set<
 
 	static final String PRESETS = "presets.yaml";
 
-	/** Judges rules and changes none, so a folder may do without. */
+	/** Contains only test cases, so it is optional. */
 	static final String SITUATIONS = "situations.yaml";
 
 	/** The files that hold rules; settings.yaml declares the settings, too. */
@@ -103,7 +102,7 @@ record RuleFiles(SortedMap<String, String> texts, List<String> optionFiles, Set<
 		List<String> problems = new ArrayList<>();
 		for (String name : yaml(folder)) {
 			if (!names(optionFiles).contains(name)) {
-				// A misspelt file would otherwise do nothing, without a word.
+				// A misspelt file would otherwise be ignored silently.
 				problems.add(name + ": Unknown rule file: " + Nearest.hint(name, names(optionFiles)));
 				continue;
 			}

@@ -23,7 +23,7 @@ import tools.jackson.databind.JsonNode;
 /** Reads settings and rules, and checks every name in them. */
 final class RuleReader {
 
-	/** A condition may name it beside questions: the design that was chosen. */
+	/** Pseudo-question for conditions on the chosen design. */
 	private static final String DESIGN = "design";
 
 	private final YamlReader yaml;
@@ -56,7 +56,7 @@ final class RuleReader {
 
 	}
 
-	/** The effects of a rule by the words for them. */
+	/** The effects of a rule, by keyword. */
 	record Then(Optional<Design> require, Optional<Design> suffice, Optional<Effect.Favour> favour,
 			@JsonSetter(nulls = Nulls.AS_EMPTY) Map<String, String> set, Optional<Effect.Warn> warn,
 			Optional<Effect.Block> block) {

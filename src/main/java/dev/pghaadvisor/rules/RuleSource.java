@@ -2,7 +2,7 @@ package dev.pghaadvisor.rules;
 
 import java.util.regex.Pattern;
 
-/** Where a rule got its facts from. */
+/** A document that a rule cites. */
 public record RuleSource(String id, String title, String url) {
 
 	private static final Pattern URL = Pattern.compile("(https://|docs/)[A-Za-z0-9./_#?=&%-]{1,300}");

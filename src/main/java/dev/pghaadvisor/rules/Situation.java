@@ -7,8 +7,7 @@ import com.fasterxml.jackson.annotation.JsonSetter;
 import com.fasterxml.jackson.annotation.Nulls;
 
 /**
- * A situation of real life and what a senior DBA would recommend in it, by which rules
- * are judged.
+ * A test case for the rules: a realistic situation and the expected recommendation.
  *
  * @param id a short name
  * @param title what it is in a few words
@@ -17,7 +16,7 @@ import com.fasterxml.jackson.annotation.Nulls;
  * @param expected settings that should come out, such as footprint and entry; or blocked,
  * with the rule that blocks
  * @param says rules or findings that a report has to show
- * @param because why a DBA would say so
+ * @param because reason for the expectation
  */
 public record Situation(String id, String title, String told, Map<String, String> answers, Map<String, String> expected,
 		@JsonSetter(nulls = Nulls.AS_EMPTY) List<String> says, String because) {

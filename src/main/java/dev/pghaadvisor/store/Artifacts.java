@@ -10,9 +10,8 @@ import org.springframework.data.jpa.repository.Query;
 interface Artifacts extends JpaRepository<Artifact, String> {
 
 	/**
-	 * Until its transaction ends, one deletion alone decides whether other reports share
-	 * its zip. Without that, the last two reports, deleted at once, would each leave it
-	 * to the other.
+	 * Locks the zip, so that only one deletion at a time checks for other reports.
+	 * Otherwise, deleting the last two reports concurrently would leave the zip behind.
 	 */
 	@Query(value = "select sha256 from artifact where sha256 = :sha256 for update", nativeQuery = true)
 	List<String> lock(String sha256);

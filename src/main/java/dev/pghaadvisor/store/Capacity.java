@@ -11,9 +11,9 @@ import org.springframework.core.NestedRuntimeException;
 import org.springframework.scheduling.annotation.Scheduled;
 
 /**
- * Keeps the store from growing beyond what its operator allows. What is kept is counted
- * once a minute, since it may be a million reports: in between, this instance knows what
- * it stored itself, but neither what others store nor what is deleted.
+ * Keeps the store from growing beyond what its operator allows. Reports are counted once
+ * a minute, since there may be a million. In between, this instance only adds the reports
+ * that it stores.
  */
 class Capacity implements MeterBinder {
 
@@ -24,8 +24,8 @@ class Capacity implements MeterBinder {
 	private final AtomicLong kept;
 
 	/**
-	 * @param most how many reports may be kept
-	 * @param count how many are
+	 * @param most maximum number of reports
+	 * @param count counts the stored reports
 	 */
 	Capacity(long most, LongSupplier count) {
 		if (most < 1) {
@@ -47,7 +47,7 @@ class Capacity implements MeterBinder {
 	}
 
 	/**
-	 * Takes a place for one more report.
+	 * Reserves capacity for one report.
 	 * @throws StoreFullException if there is none
 	 */
 	void take() {
@@ -56,7 +56,7 @@ class Capacity implements MeterBinder {
 		}
 	}
 
-	/** Gives a place back that was taken for a report which was not stored. */
+	/** Releases the reservation of a report that was not stored. */
 	void giveBack() {
 		this.kept.getAndUpdate((kept) -> Math.max(kept - 1, 0));
 	}

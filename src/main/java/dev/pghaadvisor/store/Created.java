@@ -1,7 +1,7 @@
 package dev.pghaadvisor.store;
 
 /**
- * A report that has been stored for good.
+ * A durably stored report.
  *
  * @param token opens it
  * @param deletionToken deletes it; given out once and stored only as a hash

@@ -15,9 +15,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Copies every report of an embedded store into PostgreSQL before the first request. What
- * is there already stays as it is, so that it may be broken off and done again; what was
- * deleted in one of them is deleted afterwards.
+ * Copies every report of an embedded store into PostgreSQL before the first request.
+ * Existing reports stay unchanged, so the copy can be interrupted and repeated. A report
+ * deleted in either store ends up deleted.
  */
 final class H2ToPostgresMigration {
 
@@ -49,7 +49,7 @@ final class H2ToPostgresMigration {
 	}
 
 	/**
-	 * Moves them.
+	 * Copies the reports.
 	 * @param store path of the embedded store, without the file's suffix; no other
 	 * process may have it open
 	 * @return how many reports were not there yet
@@ -58,7 +58,7 @@ final class H2ToPostgresMigration {
 	 */
 	int from(String store) throws SQLException {
 		String url = "jdbc:h2:file:" + store + ";IFEXISTS=TRUE;LAZY_QUERY_EXECUTION=TRUE";
-		// An older version may have left it.
+		// The store may have an older schema.
 		Flyway.configure().dataSource(url, "sa", "").load().migrate();
 		List<String> deleted = new ArrayList<>();
 		int found = 0;

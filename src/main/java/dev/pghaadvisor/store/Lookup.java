@@ -8,7 +8,7 @@ public sealed interface Lookup {
 
 	}
 
-	/** It was there and its owner deleted it, or it outlived its time. */
+	/** Deleted by its owner, or expired. */
 	record Deleted() implements Lookup {
 
 	}

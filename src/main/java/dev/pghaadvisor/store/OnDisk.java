@@ -10,9 +10,9 @@ import org.springframework.transaction.support.TransactionCallback;
 import org.springframework.transaction.support.TransactionTemplate;
 
 /**
- * Transactions that end once H2's file is on the disk itself. H2 leaves a commit to the
- * operating system, which may keep it in memory for half a minute, and a power cut takes
- * it along (H2, "Durability Problems"). Other databases see to that themselves.
+ * Transactions that return only after H2's file is synced to disk. The operating system
+ * may buffer H2's commits for 30 s, so a power failure can lose them (H2, "Durability
+ * Problems"). Other databases sync on commit.
  */
 final class OnDisk extends TransactionTemplate {
 

@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
 
 import org.springframework.data.domain.Persistable;
 
-/** A report as stored; once deleted only the fact that it was is kept. */
+/** A stored report. Deleting it leaves a tombstone. */
 @Entity
 @Table(name = "report")
 class ReportRow implements Persistable<String> {

@@ -16,7 +16,7 @@ interface ReportRows extends JpaRepository<ReportRow, String> {
 	/** Columns that a deletion needs. */
 	List<Key> findByDeletedFalseAndCreatedBefore(Instant instant, Limit limit);
 
-	/** Leaves nothing but the fact that there was a report. Returns 0 if others did. */
+	/** Replaces a report with a tombstone. Returns 0 if it was already deleted. */
 	@Modifying
 	@Query("update ReportRow r set r.deleted = true, r.answers = null, r.inventory = null, r.snapshot = null, "
 			+ "r.artifactSha256 = null where r.token = :token and r.deleted = false")

@@ -20,12 +20,12 @@ import org.springframework.dao.DataIntegrityViolationException;
 import org.springframework.data.domain.Limit;
 import org.springframework.transaction.support.TransactionTemplate;
 
-/** Keeps reports: what was stored never changes, and what was acknowledged is there. */
+/** Stores reports immutably and durably. */
 public class Reports {
 
 	private static final int MOST_ATTEMPTS = 20;
 
-	/** Old reports that are looked up at once before they are deleted. */
+	/** Batch size for deleting old reports. */
 	private static final int AT_ONCE = 500;
 
 	private static final JsonMapper JSON = JsonMapper.builder().build();
@@ -52,7 +52,7 @@ public class Reports {
 		this.capacity = capacity;
 	}
 
-	/** Stores a recommendation with its files and nothing at the head of its report. */
+	/** Stores a recommendation with its files and an empty cover page. */
 	public Created create(Recommendation recommendation, boolean withAddresses) {
 		return create(recommendation, withAddresses, CoverPage.EMPTY);
 	}
@@ -61,9 +61,9 @@ public class Reports {
 	 * Stores a recommendation with its files.
 	 * @param recommendation what was advised
 	 * @param withAddresses whether names and addresses are kept, or replaced by examples
-	 * @param cover what stands at its head
+	 * @param cover the cover page
 	 * @return the tokens, once everything is on disk
-	 * @throws StoreFullException if the store holds as many reports as it may
+	 * @throws StoreFullException if the store is full
 	 */
 	public Created create(Recommendation recommendation, boolean withAddresses, CoverPage cover) {
 		Capacity capacity = this.capacity;
@@ -170,8 +170,8 @@ public class Reports {
 	}
 
 	/**
-	 * Others may store the same zip in this moment, or delete the last report that shared
-	 * it: the database refuses what would not fit together, and it is tried again.
+	 * Retries on a constraint violation. Another request may store the same zip or delete
+	 * its last report concurrently.
 	 */
 	private void store(ReportRow row, @Nullable Artifact artifact) {
 		untilItFits(() -> {
@@ -198,7 +198,9 @@ public class Reports {
 		}
 	}
 
-	/** Report and zip go together or not at all. Returns false if others were faster. */
+	/**
+	 * Deletes report and zip in one transaction. Returns false if it was already deleted.
+	 */
 	private boolean remove(ReportRows.Key key) {
 		String artifact = key.artifactSha256();
 		return untilItFits(() -> this.transaction.execute((status) -> {

@@ -9,7 +9,7 @@ import org.slf4j.LoggerFactory;
 
 import org.springframework.scheduling.annotation.Scheduled;
 
-/** Deletes reports that have grown too old. */
+/** Deletes expired reports. */
 class Retention {
 
 	/** If two clocks differ by more than this, one of them is wrong. */
@@ -28,7 +28,7 @@ class Retention {
 	/**
 	 * @param retention how long reports are kept
 	 * @param clock of this machine
-	 * @param clockOfStore of the one with the database, which may be another
+	 * @param clockOfStore of the database server
 	 */
 	Retention(Reports reports, Duration retention, InstantSource clock, InstantSource clockOfStore) {
 		this.reports = reports;
@@ -38,7 +38,8 @@ class Retention {
 	}
 
 	/**
-	 * Not at once: a machine may start with a wrong clock, by which everything is old.
+	 * Starts after a delay, because a wrong clock at boot could make every report look
+	 * expired.
 	 */
 	@Scheduled(initialDelayString = "PT1H", fixedDelayString = "PT1H")
 	void deleteOldReports() {

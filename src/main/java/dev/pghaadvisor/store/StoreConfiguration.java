@@ -21,14 +21,12 @@ import org.springframework.scheduling.annotation.EnableScheduling;
 import org.springframework.transaction.PlatformTransactionManager;
 import org.springframework.transaction.support.TransactionTemplate;
 
-/** Opens the store, and empties it of what has grown too old. */
+/** Opens the store and schedules the deletion of expired reports. */
 @Configuration(proxyBeanMethods = false)
 @EnableScheduling
 class StoreConfiguration {
 
-	/**
-	 * Finds a store that can't be written at the start, not with the first report.
-	 */
+	/** Detects a read-only store at startup. */
 	@Bean
 	Reports reports(ReportWriter writer, ReportRows rows, Artifacts artifacts, PlatformTransactionManager transactions,
 			DataSource store, @Nullable Capacity capacity) throws SQLException {

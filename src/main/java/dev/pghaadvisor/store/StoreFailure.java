@@ -13,7 +13,7 @@ import org.springframework.boot.diagnostics.FailureAnalysis;
  */
 class StoreFailure extends AbstractFailureAnalyzer<SQLException> {
 
-	/** H2 says so only when something is written: it opens such a store all the same. */
+	/** H2 opens a read-only store and fails only on the first write. */
 	static final int READ_ONLY = 90097;
 
 	@Override

@@ -6,7 +6,7 @@ import java.util.SortedMap;
 /**
  * The files that came with a report.
  *
- * @param zip the very bytes of the download; empty if there are none
+ * @param zip the exact bytes of the download; empty if there are none
  */
 public record StoredFiles(byte[] zip) {
 

@@ -30,7 +30,7 @@ final class Token {
 		return VALID.matcher(token).matches();
 	}
 
-	/** Hashes a deletion token for the store, where a hash opens nothing. */
+	/** Hashes a deletion token, so that the stored value can't be used as one. */
 	static String sha256(byte[] bytes) {
 		try {
 			return HexFormat.of().formatHex(MessageDigest.getInstance("SHA-256").digest(bytes));
@@ -44,7 +44,7 @@ final class Token {
 		return sha256(token.getBytes(StandardCharsets.UTF_8));
 	}
 
-	/** Takes the same time wherever the first difference is. */
+	/** Compares in constant time. */
 	static boolean matches(String token, String sha256) {
 		return MessageDigest.isEqual(sha256(token).getBytes(StandardCharsets.US_ASCII),
 				sha256.getBytes(StandardCharsets.US_ASCII));

@@ -1,7 +1,4 @@
-/**
- * Answers over HTTP, one package for each thing people or programs come for; nobody
- * depends on it.
- */
+/** Pages and API, one package per feature. No other package depends on it. */
 @ApplicationModule(allowedDependencies = {})
 @NullMarked
 package dev.pghaadvisor.web;

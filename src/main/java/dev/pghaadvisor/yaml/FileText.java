@@ -9,19 +9,19 @@ import java.util.regex.Pattern;
 
 import org.yaml.snakeyaml.reader.UnicodeReader;
 
-/** The text of a YAML file as editors, shells and chats of every system pass it on. */
+/** Decodes a YAML file that has passed through editors, shells or chats. */
 public final class FileText {
 
-	/** The lines stay, so that places in the file do. */
+	/** Keeps the lines, so that error positions stay correct. */
 	private static final Pattern FENCE = Pattern.compile("(?m)^```[a-z]*[ \t]*$");
 
 	private FileText() {
 	}
 
 	/**
-	 * Text in UTF-8 or UTF-16, with or without a byte-order mark, or in Windows-1252;
-	 * without the fence that Markdown has around code, and with plain blanks. Only tabs
-	 * for indentation stay, because their width is unknown.
+	 * Decodes UTF-8, UTF-16 or Windows-1252. Removes a byte-order mark and Markdown code
+	 * fences, and normalises spaces. Only tabs for indentation stay, because their width
+	 * is unknown.
 	 */
 	public static String of(byte[] bytes) {
 		StringBuilder text = new StringBuilder(FENCE.matcher(decoded(bytes)).replaceAll("").replace('\u00a0', ' '));
@@ -47,8 +47,7 @@ public final class FileText {
 			return text.toString();
 		}
 		catch (IOException ex) {
-			// No value has other letters than those of ASCII, so a wrong guess changes
-			// comments alone.
+			// All values are ASCII, so a wrong guess affects only comments.
 			return new String(bytes, Charset.forName("windows-1252"));
 		}
 	}

@@ -34,7 +34,7 @@ public final class Nearest {
 		return (distance(typed, nearest) <= Math.max(2, typed.length() / 2)) ? nearest : null;
 	}
 
-	/** The valid name with the fewest edits between; of several the first. */
+	/** The valid name with the smallest edit distance; the first one wins a tie. */
 	public static String of(String typed, List<String> valid) {
 		return valid.stream().min(Comparator.comparingInt((name) -> distance(typed, name))).orElseThrow();
 	}

@@ -9,12 +9,12 @@ import java.util.regex.Pattern;
  */
 public final class PlainText {
 
-	/** Longer text is none of the values here and is refused as it is. */
+	/** Longer text is invalid anyway and is left unchanged. */
 	private static final int LONGEST = 300;
 
 	/**
-	 * Characters that show nothing, such as a zero-width space, or the marks that Windows
-	 * copies along. Those that turn the order of letters are not among them.
+	 * Invisible characters, such as zero-width spaces and the marks that Windows adds on
+	 * copy. Bidirectional overrides are not included.
 	 */
 	private static final Pattern UNSEEN = Pattern.compile("[\\u00ad\\u200b-\\u200f\\u202a\\u202c\\u2060\\ufeff]+");
 

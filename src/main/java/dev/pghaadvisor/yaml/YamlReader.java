@@ -47,7 +47,7 @@ public final class YamlReader {
 
 	private static final int DEEPEST = 20;
 
-	/** Before anything but a comment; elsewhere a tab is a blank. */
+	/** Matches a tab used for indentation, except before a comment. */
 	private static final Pattern TAB = Pattern.compile("(?m)^( *)\t[ \t]*[^\\s#]");
 
 	private static final YAMLMapper YAML = YAMLMapper.builder().build();
@@ -63,7 +63,7 @@ public final class YamlReader {
 
 	private final List<String> problems = new ArrayList<>();
 
-	/** The file's content; missing if it cannot be read, which the problems then tell. */
+	/** Reads a file. On errors, records a problem and returns a missing node. */
 	public JsonNode read(String file, String text) {
 		try {
 			return parse(file, text);
@@ -141,7 +141,7 @@ public final class YamlReader {
 		else {
 			String text = parser.getString();
 			boolean nothing = parser.currentToken() == JsonToken.VALUE_NULL || "~".equals(text);
-			// Each is an object of its own, because its place is found by it.
+			// Create a new node each time, because positions are looked up by identity.
 			node = nothing ? new NullNode() {
 			} : new StringNode(text);
 		}
@@ -168,9 +168,7 @@ public final class YamlReader {
 		this.problems.add(this.places.getOrDefault(wrong, "") + (id.isEmpty() ? "" : "'" + id + "': ") + message);
 	}
 
-	/**
-	 * An entry as a record; null if it does not fit, which the problems then tell.
-	 */
+	/** Binds an entry to a record. On errors, records a problem and returns null. */
 	public <T> @Nullable T bind(JsonNode entry, Class<T> type) {
 		int before = this.problems.size();
 		refuseEmpty(entry, entry);
@@ -223,7 +221,7 @@ public final class YamlReader {
 								: Collection.class.isAssignableFrom(wanted) ? "a list" : "keys with values");
 	}
 
-	/** The entries by name, in the order written; a second one of a name is a problem. */
+	/** The entries by name, in the order written; a duplicate name is a problem. */
 	public Map<String, JsonNode> named(Stream<JsonNode> entries, String key) {
 		Map<String, JsonNode> named = new LinkedHashMap<>();
 		entries.forEach((entry) -> {
@@ -240,7 +238,7 @@ public final class YamlReader {
 		return entries.values().stream().flatMap((entry) -> Stream.ofNullable(bind(entry, type))).toList();
 	}
 
-	/** The name of the file that a value stands in. */
+	/** Name of the file that contains a value. */
 	public String file(JsonNode node) {
 		return this.places.getOrDefault(node, "").replaceFirst(":.*", "");
 	}

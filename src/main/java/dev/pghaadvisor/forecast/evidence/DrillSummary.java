@@ -12,28 +12,28 @@ import dev.pghaadvisor.forecast.Scenario;
 import dev.pghaadvisor.questionnaire.Named;
 
 /**
- * The runs of a drill in a few numbers.
+ * Statistics over the runs of a drill.
  *
- * @param drill what was recorded
+ * @param drill the recorded drill
  */
 public record DrillSummary(Evidence.Drill drill) {
 
-	/** What was tested. */
+	/** The tested scenario. */
 	public Scenario scenario() {
 		return Named.of(Scenario.class, this.drill.scenario());
 	}
 
-	/** How many runs there were, whatever the number of clients. */
+	/** Number of runs, regardless of the number of clients. */
 	public int runs() {
 		return (int) numbers((run) -> true);
 	}
 
-	/** In how many runs something did not hold that should have. */
+	/** Number of runs with a failed check. */
 	public int brokenRuns() {
 		return (int) numbers((run) -> !run.broken().isEmpty());
 	}
 
-	/** What did not hold, each sentence once. */
+	/** The failed checks, without duplicates. */
 	public List<String> broken() {
 		return this.drill.runs()
 			.stream()
@@ -43,7 +43,7 @@ public record DrillSummary(Evidence.Drill drill) {
 			.toList();
 	}
 
-	/** Recordings keep the words of their day. */
+	/** Updates the wording of older recordings. */
 	private static String today(String recorded) {
 		return recorded.replace("acknowledged writes are missing", "committed transactions were lost")
 			.replace("writes were told that the server only reads", "writes reached a read-only server");
@@ -113,14 +113,14 @@ public record DrillSummary(Evidence.Drill drill) {
 				+ count(runs(), "run");
 	}
 
-	/** Nothing if the pool took part in no run or fared the same. */
+	/** Empty if the pool has no runs or the same result. */
 	private String pool() {
 		String range = range((run) -> run.client().equals(Evidence.Run.POOL)) + " s";
 		return (!clients().contains(Evidence.Run.POOL) || range.equals(outageRange())) ? ""
 				: " (with a pool " + range + ")";
 	}
 
-	/** Empty if everything held. */
+	/** Empty if all checks passed. */
 	String brokenWords() {
 		return (brokenRuns() == 0) ? ""
 				: ", " + brokenRuns() + " of " + count(runs(), "run") + " failed: " + String.join(" ", broken());

@@ -25,36 +25,32 @@ import dev.pghaadvisor.questionnaire.Named;
 import dev.pghaadvisor.rules.Design;
 
 /**
- * What the lab measured of one cluster: a file of {@code docs/evidence}, which the lab
- * alone writes. All times are seconds with at most two decimals.
+ * Measurements of one cluster, as the lab writes them to {@code docs/evidence}. All times
+ * are seconds with at most two decimals.
  *
- * @param platform whose packages ran
+ * @param platform the distribution
  * @param design simple or full
  * @param footprint how the roles were spread
- * @param entry how clients found their way in
- * @param placement where the hosts stood
- * @param options every answer that was not the default, so that the plan can be made
- * again with the example inventory
- * @param altered what was changed by hand in the bundle's files before they were
- * installed, to show what happens then; empty if nothing was, and only then anything is
- * proven
+ * @param entry the entry point
+ * @param placement location of the hosts
+ * @param options non-default answers, which reproduce the plan with the example inventory
+ * @param altered manual changes to the files; only unchanged files count as proof
  * @param versions Debian's package version of each program that ran
  * @param recorded the day
- * @param model the {@linkplain Forecasts#MODEL version of the formulas} that forecast
- * @param bundleSha256 of the files that landed on hosts
- * @param timers what the cluster ran with
- * @param drills one for each scenario that was rehearsed
+ * @param model the {@linkplain Forecasts#MODEL version of the formulas}
+ * @param bundleSha256 checksum of the files installed on hosts
+ * @param timers the cluster's timers
+ * @param drills one per tested scenario
  */
 public record Evidence(String platform, String design, String footprint, String entry, String placement,
 		Map<String, String> options, String altered, Map<String, String> versions, LocalDate recorded, String model,
 		String bundleSha256, Timers timers, List<Drill> drills) {
 
-	/** The programs that have a version, in the order in which they are named. */
+	/** Programs with a version, in display order. */
 	private static final List<String> PROGRAMS = List.of("postgresql", "patroni", "etcd", "haproxy", "keepalived");
 
 	/**
-	 * @throws IllegalArgumentException if a value is none, or values contradict each
-	 * other
+	 * @throws IllegalArgumentException if values are invalid or contradict each other
 	 */
 	public Evidence {
 		shape(platform, design, footprint, entry, placement);
@@ -104,7 +100,7 @@ public record Evidence(String platform, String design, String footprint, String 
 				name + " " + value + " is not a number of seconds with at most two decimals");
 	}
 
-	/** The words for the programs that ran, with their versions. */
+	/** Lists the programs with their versions. */
 	public String programs() {
 		return this.versions.entrySet()
 			.stream()
@@ -130,29 +126,28 @@ public record Evidence(String platform, String design, String footprint, String 
 	/**
 	 * Reads a file.
 	 * @param name the file's name, for error messages
-	 * @throws IllegalArgumentException naming the file, if anything in it is not as
-	 * described here
+	 * @throws IllegalArgumentException naming the file, if it is invalid
 	 */
 	public static Evidence read(String name, String json) {
 		return EvidenceJson.read(name, json);
 	}
 
-	/** The file's text: equal evidence, equal text. */
+	/** Writes the file reproducibly. */
 	public String toJson() {
 		return EvidenceJson.write(this);
 	}
 
-	/** What was drilled. */
+	/** The tested shape. */
 	public Shape shape() {
 		return shape(this.platform, this.design, this.footprint, this.entry, this.placement);
 	}
 
-	/** Whether such a cluster was drilled, with whatever timers. */
+	/** Whether this shape was tested, with any timers. */
 	boolean isAbout(Shape shape) {
 		return asShipped() && shape().equals(shape);
 	}
 
-	/** The words for how programs spoke with each other, for the end of a phrase. */
+	/** Suffix for a cluster without TLS; otherwise empty. */
 	String transport() {
 		return Transport.PLAIN.id().equals(this.options.get("encryption")) ? ", without TLS" : "";
 	}
@@ -162,12 +157,12 @@ public record Evidence(String platform, String design, String footprint, String 
 		return this.altered.isEmpty();
 	}
 
-	/** Whether exactly such a cluster was drilled, down to its timers. */
+	/** Whether this shape was tested with exactly these timers. */
 	public boolean isOf(Shape shape, Timers timers) {
 		return isAbout(shape) && this.timers.equals(timers);
 	}
 
-	/** The rehearsals of a scenario: one or none. */
+	/** The drill of a scenario, if there is one. */
 	public Optional<DrillSummary> drill(Scenario scenario) {
 		return this.drills.stream()
 			.filter((drill) -> drill.scenario().equals(scenario.id()))
@@ -176,14 +171,14 @@ public record Evidence(String platform, String design, String footprint, String 
 	}
 
 	/**
-	 * One scenario, rehearsed several times.
+	 * Several runs of one scenario.
 	 *
 	 * @param scenario the {@linkplain Scenario#id() id}
-	 * @param forecast what was forecast
-	 * @param unbounded whether the outage lasts until people act; then times are those
-	 * from the repair on
-	 * @param repeatedForStalls how many runs were thrown away because the lab's own
-	 * machine stood still for more than a second
+	 * @param forecast the forecast times
+	 * @param unbounded whether it needs a manual repair; then all times count from the
+	 * repair
+	 * @param repeatedForStalls runs discarded because the lab machine stalled for over 1
+	 * s
 	 * @param runs one for each run and client
 	 */
 	public record Drill(String scenario, Expected forecast, boolean unbounded, int repeatedForStalls, List<Run> runs) {
@@ -208,7 +203,7 @@ public record Evidence(String platform, String design, String footprint, String 
 	/**
 	 * A forecast's numbers.
 	 *
-	 * @param best seconds if everything falls in place
+	 * @param best seconds in the best case
 	 * @param expected seconds on average
 	 * @param worst seconds at most
 	 */
@@ -232,24 +227,23 @@ public record Evidence(String platform, String design, String footprint, String 
 	}
 
 	/**
-	 * What one client saw in one run.
+	 * Observations of one client in one run.
 	 *
 	 * @param run the number of the run, from 1
 	 * @param client {@link #POOL}, {@link #TRANSACTION} or {@link #READER}
-	 * @param phaseSeconds how long after a run of Patroni's loop the fault came
+	 * @param phaseSeconds time from Patroni's last loop to the fault
 	 * @param outageSeconds the longest gap between two successes
 	 * @param readOnlyErrors how often a server refused to write
 	 * @param readOnlySeconds for how long
 	 * @param longestHangSeconds the longest wait for any answer
-	 * @param lostWrites acknowledged and missing afterwards
-	 * @param vipHoldersAtOnce how many hosts had the virtual address at one time, at most
+	 * @param lostWrites committed, but missing afterwards
+	 * @param vipHoldersAtOnce most hosts that held the virtual IP at once
 	 * @param twoWritableLeadersSeconds for how long two servers took writes
 	 * @param rejoinedSeconds from the repair until every member was back
-	 * @param errors how often each SQLSTATE came; {@code none} for errors without one
-	 * @param stallSeconds the longest time that the lab's own machine stood still
-	 * @param broken what should have held and did not, one sentence each
-	 * @param saw the {@linkplain Lane#toString() text} of what it met from two seconds
-	 * before the fault on; empty in what was recorded before anybody wrote that down
+	 * @param errors count by SQLSTATE; {@code none} for errors without one
+	 * @param stallSeconds the longest stall of the lab machine
+	 * @param broken failed checks, one sentence each
+	 * @param saw its {@link Lane}, from 2 s before the fault; empty in older recordings
 	 */
 	public record Run(int run, String client, double phaseSeconds, double outageSeconds, int readOnlyErrors,
 			double readOnlySeconds, double longestHangSeconds, int lostWrites, int vipHoldersAtOnce,
@@ -266,7 +260,7 @@ public record Evidence(String platform, String design, String footprint, String 
 		public static final String READER = "reader";
 
 		/**
-		 * @throws IllegalArgumentException if a number is none or the client unknown
+		 * @throws IllegalArgumentException if a number is invalid or the client unknown
 		 */
 		public Run {
 			require(run >= 1, "runs are counted from 1, not " + run);
@@ -293,9 +287,8 @@ public record Evidence(String platform, String design, String footprint, String 
 		}
 
 		/**
-		 * Whether forecasts are about this client: it connects anew for each transaction,
-		 * so that it waits for nothing but the way in. A pool adds its own waits, see
-		 * {@link Forecasts#POOL_BACK_OFF}.
+		 * Whether forecasts apply to this client, which connects once per transaction. A
+		 * pool adds its own waits, see {@link Forecasts#POOL_BACK_OFF}.
 		 */
 		public boolean forecast() {
 			return this.client.equals(TRANSACTION);

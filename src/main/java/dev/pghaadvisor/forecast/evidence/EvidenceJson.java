@@ -12,8 +12,7 @@ import tools.jackson.databind.MapperFeature;
 import tools.jackson.databind.json.JsonMapper;
 
 /**
- * Reads and writes {@link Evidence}: nothing is overlooked, nothing is guessed, and a run
- * is a line, so that a difference between two files can be read.
+ * Reads {@link Evidence} strictly. Writes one run per line, so that diffs are readable.
  */
 final class EvidenceJson {
 
@@ -57,7 +56,7 @@ final class EvidenceJson {
 		return JSON.writer().with(new Lines()).writeValueAsString(evidence) + "\n";
 	}
 
-	/** What lies deeper than a drill's own fields stays on one line. */
+	/** Keeps everything below a drill's own fields on one line. */
 	private static final class Lines extends DefaultPrettyPrinter {
 
 		private static final long serialVersionUID = 1;

@@ -17,8 +17,8 @@ import dev.pghaadvisor.plan.shape.Platform;
 import dev.pghaadvisor.plan.shape.Shape;
 
 /**
- * Which scenario was drilled with which shape: every footprint on every platform, entered
- * by a virtual address, and what was drilled with another way in.
+ * Tested scenarios by shape. Covers every footprint and platform with a virtual IP, and
+ * the recorded shapes with other entry points.
  *
  * @param shapes the columns in words
  * @param unrecorded shapes of which nothing at all is recorded, in words; no columns
@@ -26,7 +26,7 @@ import dev.pghaadvisor.plan.shape.Shape;
  */
 public record EvidenceMatrix(List<String> shapes, List<String> unrecorded, List<Row> rows) {
 
-	/** What rules spread over three sites. */
+	/** Footprints that rules spread over three sites. */
 	private static final Set<Footprint> SPREAD = Set.of(Footprint.SIMPLE_3, Footprint.FULL_3, Footprint.FULL_8);
 
 	public EvidenceMatrix {
@@ -45,9 +45,9 @@ public record EvidenceMatrix(List<String> shapes, List<String> unrecorded, List<
 	}
 
 	/**
-	 * Whether one scenario was drilled with one shape.
+	 * Whether one scenario was tested with one shape.
 	 *
-	 * @param words runs, what broke, or that nothing is proven
+	 * @param words number of runs and failures, or "not proven"
 	 * @param state {@code measured}, {@code broken}, {@code open} or {@code none}, where
 	 * the design has no such part
 	 * @param name of the {@link EvidenceTable} to look at; empty without any

@@ -14,8 +14,8 @@ import dev.pghaadvisor.plan.shape.Shape;
  * One file of evidence in words, for pages.
  *
  * @param name the file's name without its ending
- * @param title what was drilled
- * @param facts what it was made from and what ran, name and value
+ * @param title the tested cluster
+ * @param facts answers and versions, as names and values
  * @param rows one for each scenario
  */
 public record EvidenceTable(String name, String title, List<Fact> facts, List<Row> rows) {
@@ -25,7 +25,7 @@ public record EvidenceTable(String name, String title, List<Fact> facts, List<Ro
 			"Outage: median (shortest–longest)", "Read-only errors", "Longest hang", "Lost transactions", "VIP holders",
 			"Two writable leaders", "All members back");
 
-	/** What the words in the tables mean. */
+	/** Explains the terms in the tables. */
 	public static final List<Fact> LEGEND = List.of(
 			new Fact("transaction",
 					"An application that connects for each transaction. Forecasts are about this client."),
@@ -55,12 +55,12 @@ public record EvidenceTable(String name, String title, List<Fact> facts, List<Ro
 	}
 
 	/**
-	 * What one drill showed.
+	 * Results of one drill.
 	 *
 	 * @param scenario in words
 	 * @param cells as {@link EvidenceTable#COLUMNS}, each with one line or more
-	 * @param brokenRuns in words; empty if everything held
-	 * @param broken what did not hold
+	 * @param brokenRuns in words; empty if all checks passed
+	 * @param broken the failed checks
 	 */
 	public record Row(String scenario, List<List<String>> cells, String brokenRuns, List<String> broken) {
 
@@ -71,7 +71,7 @@ public record EvidenceTable(String name, String title, List<Fact> facts, List<Ro
 
 	}
 
-	/** The words for a file. */
+	/** Builds the table of a file. */
 	public static EvidenceTable of(String file, Evidence evidence) {
 		return new EvidenceTable(name(file),
 				title(evidence.shape()) + ", " + evidence.timers().words() + evidence.transport()
@@ -80,7 +80,7 @@ public record EvidenceTable(String name, String title, List<Fact> facts, List<Ro
 				evidence.drills().stream().map(DrillSummary::new).map(EvidenceTable::row).toList());
 	}
 
-	/** What several recordings of the same shape differ in. */
+	/** Distinguishes recordings of the same shape. */
 	private static String beginning(String altered) {
 		return altered.split("[,.:] |[.]$", 2)[0];
 	}
@@ -148,7 +148,7 @@ public record EvidenceTable(String name, String title, List<Fact> facts, List<Ro
 		return String.format(Locale.ROOT, "%.1f s", value);
 	}
 
-	/** The name of the table of a file, which is its address on the page as well. */
+	/** Name of a file's table, also used as its anchor. */
 	static String name(String file) {
 		return file.replaceFirst("\\.json$", "");
 	}

@@ -25,12 +25,12 @@ public final class Measurements {
 
 	private static final String ENDING = ".json";
 
-	/** Said of evidence that belongs to files which are no longer generated like that. */
+	/** Label for evidence that doesn't match today's generated files. */
 	public static final String EARLIER_FILES = "with an earlier version of these files";
 
 	private final SortedMap<String, Evidence> files;
 
-	/** What proves something, by what was drilled, in the order of the files. */
+	/** What proves something, by what was tested, in the order of the files. */
 	private final Map<Shape, List<Recording>> recordings;
 
 	private Measurements(Map<String, Evidence> files) {
@@ -43,14 +43,13 @@ public final class Measurements {
 	}
 
 	/**
-	 * What this program ships; nothing, if nothing is recorded.
-	 * @throws IllegalStateException if a file is not as it has to be, which a test
-	 * excludes
+	 * Reads the shipped evidence.
+	 * @throws IllegalStateException if a file is invalid
 	 */
 	public static Measurements bundled() {
 		try {
 			Map<String, Evidence> files = new TreeMap<>();
-			// Spring knows how to list a folder inside of a jar inside of a jar.
+			// Spring can list folders in nested jars.
 			for (Resource file : new PathMatchingResourcePatternResolver().getResources(BUNDLED)) {
 				String name = String.valueOf(file.getFilename());
 				files.put(name, Evidence.read(name, file.getContentAsString(StandardCharsets.UTF_8)));
@@ -85,10 +84,7 @@ public final class Measurements {
 		return this.files;
 	}
 
-	/**
-	 * Evidence of exactly such a cluster, the newest first, and of the same day that
-	 * first whose programs encrypted.
-	 */
+	/** Evidence of an identical cluster, newest first. Recordings with TLS win a tie. */
 	public List<Evidence> of(Shape shape, Timers timers) {
 		return exactly(shape, timers).stream().map(Recording::evidence).toList();
 	}
@@ -103,10 +99,9 @@ public final class Measurements {
 	}
 
 	/**
-	 * Forecasts with what was measured of them.
+	 * Adds measurements to forecasts.
 	 * @param forecasts of the shape with the timers
-	 * @param earlierFiles whether evidence was recorded with other files than those that
-	 * are generated now
+	 * @param earlierFiles whether evidence was recorded with earlier files
 	 */
 	public List<Forecast> beside(List<Forecast> forecasts, Shape shape, Timers timers,
 			Predicate<Evidence> earlierFiles) {
@@ -125,7 +120,7 @@ public final class Measurements {
 			.toList();
 	}
 
-	/** How often something was made to fail on clusters built from files as shipped. */
+	/** Number of failures injected into clusters built from unchanged files. */
 	public int failures() {
 		return files().values()
 			.stream()

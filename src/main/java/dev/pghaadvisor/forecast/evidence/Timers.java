@@ -8,7 +8,7 @@ import dev.pghaadvisor.plan.shape.Balancer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What the failover times of {@link Evidence} depend on.
+ * Settings that determine the failover times in {@link Evidence}.
  *
  * @param ttl Patroni's {@code ttl}
  * @param loopWait Patroni's {@code loop_wait}
@@ -16,8 +16,8 @@ import org.jspecify.annotations.Nullable;
  * @param primaryStartTimeout Patroni's {@code primary_start_timeout}
  * @param synchronousMode whether commits waited for standbys
  * @param synchronousNodeCount how many standbys; 0 when off
- * @param probes whose balancer probes, and how often; empty without one. The lab has none
- * of a cloud: it plays one, see docs/lab.md
+ * @param probes the load balancer and its probe settings; empty without one. The lab
+ * simulates cloud load balancers, see docs/lab.md
  */
 public record Timers(int ttl, int loopWait, int retryTimeout, int primaryStartTimeout, boolean synchronousMode,
 		int synchronousNodeCount, String probes) {
@@ -25,8 +25,8 @@ public record Timers(int ttl, int loopWait, int retryTimeout, int primaryStartTi
 	private static final int ANOTHER_MODE = 30;
 
 	/**
-	 * @throws IllegalArgumentException if a timer is not a time or the count contradicts
-	 * the switch
+	 * @throws IllegalArgumentException if a timer is out of range or the count
+	 * contradicts the mode
 	 */
 	public Timers {
 		if (ttl <= 0 || loopWait <= 0 || retryTimeout <= 0 || primaryStartTimeout < 0) {
@@ -43,9 +43,9 @@ public record Timers(int ttl, int loopWait, int retryTimeout, int primaryStartTi
 	}
 
 	/**
-	 * The timers of a shape that nobody has named hosts for.
+	 * The timers of a shape without an inventory.
 	 * @param balancer the one in front, if there is one
-	 * @param probes how it probes; null for the usual way
+	 * @param probes its probe settings; null for the defaults
 	 */
 	public static Timers of(PatroniTimers patroni, Synchronous synchronous, @Nullable Balancer balancer,
 			@Nullable Probes probes) {
@@ -56,20 +56,20 @@ public record Timers(int ttl, int loopWait, int retryTimeout, int primaryStartTi
 						used.intervalSeconds(), used.threshold()));
 	}
 
-	/** What matters most, in a few words. */
+	/** Summarises ttl and replication mode. */
 	public String words() {
 		return "ttl " + this.ttl + " s, " + (!this.synchronousMode ? "asynchronous"
 				: (this.synchronousNodeCount == 1) ? "synchronous" : "two synchronous standbys");
 	}
 
-	/** Whether a balancer of somebody else stood in front, which the lab played. */
+	/** Whether the lab simulated an external load balancer. */
 	public boolean played() {
 		return !this.probes.isEmpty();
 	}
 
 	/**
-	 * How far others are away, to find the nearest: seconds, and another mode of commits
-	 * or another balancer like the longest of them.
+	 * Distance to other timers, in seconds. A different replication mode or load balancer
+	 * counts as {@link #ANOTHER_MODE}.
 	 */
 	int distance(Timers other) {
 		return Math.abs(this.ttl - other.ttl) + Math.abs(this.loopWait - other.loopWait)

@@ -44,7 +44,8 @@ public record Cidr(Ipv4Address network, int prefix) {
 
 	/**
 	 * Reads {@code a.b.c.d/prefix}.
-	 * @throws IllegalArgumentException if it is not {@link #VALID}; IPv6 is named
+	 * @throws IllegalArgumentException if it is not {@link #VALID}, with a separate
+	 * message for IPv6
 	 */
 	public static Cidr parse(String text) {
 		String[] parts = split(text, "an IPv4 network");

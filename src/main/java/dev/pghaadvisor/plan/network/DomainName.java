@@ -6,7 +6,7 @@ import java.util.regex.Pattern;
 import dev.pghaadvisor.questionnaire.Shown;
 
 /**
- * A name in DNS by which applications reach a cluster.
+ * A DNS name of the cluster.
  *
  * @param value labels of lower-case letters, digits and hyphens joined by dots, 253
  * characters at most (RFC 1035); the last label has a letter, so it is no address

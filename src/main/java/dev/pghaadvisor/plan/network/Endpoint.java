@@ -3,9 +3,9 @@ package dev.pghaadvisor.plan.network;
 import java.util.List;
 
 /**
- * Where applications connect.
+ * Addresses and port that applications connect to.
  *
- * @param hosts one virtual address, or, without one, every host that a balancer or a
+ * @param hosts one virtual IP, or, without one, every host that a load balancer or a
  * driver has to choose from
  * @param port TCP port
  */
@@ -21,7 +21,7 @@ public record Endpoint(List<Ipv4Address> hosts, int port) {
 		hosts = List.copyOf(hosts);
 	}
 
-	/** The first host: the virtual address where there is one. */
+	/** The first host: the virtual IP where there is one. */
 	public Ipv4Address host() {
 		return this.hosts.get(0);
 	}

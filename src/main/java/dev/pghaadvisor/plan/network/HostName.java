@@ -9,8 +9,8 @@ import dev.pghaadvisor.yaml.PlainText;
 
 /**
  * A host's name, unique in the cluster: Patroni's and etcd's member name, HAProxy's
- * server name, a name in certificates, a folder in the bundle. All of them take
- * underscores and dots, and none of them sets what the system calls itself.
+ * server name, a name in certificates, a folder in the bundle. All of them accept
+ * underscores and dots. None changes the system's host name.
  *
  * @param value 1 to 63 characters in lower case, as many as a replication slot's name has
  */
@@ -21,12 +21,12 @@ public record HostName(String value) {
 
 	private static final Pattern PATTERN = Pattern.compile("(?=.*[a-z])[a-z0-9]([a-z0-9._-]{0,61}[a-z0-9])?");
 
-	/** YAML takes them for numbers. */
+	/** YAML reads these as numbers. */
 	private static final Pattern NUMBER = Pattern.compile("0[xob][0-9a-f_]+|[0-9][0-9_.]*e[0-9-]+");
 
 	/**
-	 * Groups of hosts in the bundle's Ansible inventory, the system's own name, and what
-	 * YAML takes for a truth value or nothing.
+	 * Reserved names: Ansible groups, the system's own name, and YAML's booleans and
+	 * null.
 	 */
 	private static final Set<String> TAKEN = Set.of("localhost", "all", "ungrouped", "postgresql", "etcd", "haproxy",
 			"keepalived", "true", "false", "yes", "no", "on", "off", "y", "n", "null");
@@ -45,8 +45,7 @@ public record HostName(String value) {
 	}
 
 	/**
-	 * Reads a name as people type it: names of hosts mean the same in either case, and
-	 * the cluster's programs compare them letter by letter.
+	 * Converts a name to lower case, because the cluster's programs are case-sensitive.
 	 * @throws IllegalArgumentException if the name is not {@link #VALID}
 	 */
 	public static HostName parse(String text) {

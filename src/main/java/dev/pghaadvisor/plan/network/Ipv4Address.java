@@ -22,7 +22,8 @@ public record Ipv4Address(String value) implements Comparable<Ipv4Address> {
 	private static final Pattern PATTERN = Pattern.compile(OCTET + "(\\." + OCTET + "){3}");
 
 	/**
-	 * @throws IllegalArgumentException if it is not {@link #VALID}; IPv6 is named
+	 * @throws IllegalArgumentException if it is not {@link #VALID}, with a separate
+	 * message for IPv6
 	 */
 	public Ipv4Address {
 		if (!isOne(value)) {

@@ -9,7 +9,7 @@ public final class Ports {
 	/** Writes through HAProxy. */
 	public static final int HAPROXY_WRITE = 5000;
 
-	/** Reads through a balancer that leads straight to the databases. */
+	/** Reads through a load balancer without HAProxy. */
 	public static final int BALANCER_READ = 5433;
 
 	/** Reads through HAProxy. */

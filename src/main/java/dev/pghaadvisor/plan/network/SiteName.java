@@ -5,7 +5,7 @@ import java.util.regex.Pattern;
 import dev.pghaadvisor.questionnaire.Shown;
 
 /**
- * What people call a site, such as a data centre or a zone.
+ * Name of a site, such as a data centre or a zone.
  *
  * @param value 1 to 30 characters
  */

@@ -6,8 +6,7 @@ import dev.pghaadvisor.questionnaire.Shown;
 import dev.pghaadvisor.questionnaire.Typed;
 
 /**
- * Where ssh reaches a host, if the address that the cluster uses is not reachable from
- * there.
+ * SSH address of a host whose cluster address the administrator can't reach.
  *
  * @param value an IPv4 or IPv6 address, a name in DNS, or a host in ssh's configuration
  */

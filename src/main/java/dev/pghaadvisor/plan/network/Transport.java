@@ -4,13 +4,13 @@ import dev.pghaadvisor.questionnaire.Choice;
 import dev.pghaadvisor.questionnaire.Named;
 import dev.pghaadvisor.questionnaire.Values;
 
-/** How the programs of a cluster, and its applications, speak over the network. */
+/** Encryption of the cluster's network traffic. */
 public enum Transport implements Named {
 
-	/** Encrypted, and each side knows who the other one is. */
+	/** Encrypted and authenticated. */
 	TLS("tls"),
 
-	/** As it is typed. */
+	/** Unencrypted. */
 	PLAIN("plain");
 
 	/** Rules choose it. */

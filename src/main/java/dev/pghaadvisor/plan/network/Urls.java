@@ -1,12 +1,9 @@
 package dev.pghaadvisor.plan.network;
 
-/**
- * Where programs of a cluster are asked over HTTP: the one place that knows scheme and
- * ports.
- */
+/** HTTP URLs of the cluster's programs. */
 public final class Urls {
 
-	/** A host as its own programs reach it. */
+	/** The local host. */
 	public static final String LOOPBACK = "127.0.0.1";
 
 	private static final String PLAIN = "http://";
@@ -20,7 +17,7 @@ public final class Urls {
 		};
 	}
 
-	/** What stands before host and port of Patroni and of etcd. */
+	/** URL scheme of Patroni and etcd. */
 	public String scheme() {
 		return this.scheme;
 	}
@@ -41,8 +38,8 @@ public final class Urls {
 	}
 
 	/**
-	 * HAProxy's health, statistics and metrics on that host, never encrypted: it shows
-	 * the numbers to its own host alone, and to others only that it is alive.
+	 * HAProxy's unencrypted status port. Other hosts get only the health check, without
+	 * statistics and metrics.
 	 */
 	public String haproxy(String host) {
 		return PLAIN + host + ":" + Ports.HAPROXY_HEALTH;

@@ -1,7 +1,7 @@
 package dev.pghaadvisor.plan.network;
 
 /**
- * The virtual address that moves between hosts, with the prefix of their subnet.
+ * The virtual IP that moves between hosts, with the prefix of their subnet.
  *
  * @param address an address no host has
  * @param prefix length in bits, 8 to 30, as on the hosts' interface
@@ -29,7 +29,8 @@ public record Vip(Ipv4Address address, int prefix) {
 
 	/**
 	 * Reads {@code a.b.c.d/prefix}.
-	 * @throws IllegalArgumentException if it is not {@link #VALID}; IPv6 is named
+	 * @throws IllegalArgumentException if it is not {@link #VALID}, with a separate
+	 * message for IPv6
 	 */
 	public static Vip parse(String text) {
 		String[] parts = Cidr.split(text, "an IPv4 address");

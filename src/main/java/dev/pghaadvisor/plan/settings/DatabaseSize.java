@@ -4,7 +4,7 @@ import dev.pghaadvisor.questionnaire.Choice;
 import dev.pghaadvisor.questionnaire.Named;
 import dev.pghaadvisor.questionnaire.Values;
 
-/** How large the database is, taken at the upper end of the answer. */
+/** Database size, at the upper end of the answer's range. */
 public enum DatabaseSize implements Named {
 
 	SMALL("small", 50), MEDIUM("medium", 500),

@@ -4,8 +4,8 @@ package dev.pghaadvisor.plan.settings;
  * HAProxy's health check timers.
  *
  * @param interMs milliseconds between two checks of a server in a steady state
- * @param fastInterMs the same while the state is changing
- * @param downInterMs the same while the server is down
+ * @param fastInterMs the interval while the state is changing
+ * @param downInterMs the interval while the server is down
  * @param fall failed checks until it is down
  * @param rise successful checks until it is up
  * @param checkTimeoutMs milliseconds a check may take after connecting
@@ -18,8 +18,8 @@ public record HaproxyTimers(int interMs, int fastInterMs, int downInterMs, int f
 	private static final int TIMEOUT = 3;
 
 	/**
-	 * Quick to believe a "no", which is there at once, and slow to believe silence, which
-	 * fails a check only after its timeout: a busy server answers late.
+	 * Reacts quickly to a refusal, but waits for the timeout on silence, because a busy
+	 * server answers late.
 	 * @param patroni the timers that say how soon another host can lead
 	 */
 	public static HaproxyTimers of(PatroniTimers patroni) {

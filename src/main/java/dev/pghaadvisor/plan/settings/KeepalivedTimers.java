@@ -8,7 +8,7 @@ import dev.pghaadvisor.rules.Design;
  * @param advertInterval seconds between two VRRP adverts; below 1 needs VRRPv3
  * @param interval seconds between two runs of the check script
  * @param timeout seconds within which a program has to answer the check script
- * @param fall failed runs until the host lets go of the virtual address
+ * @param fall failed runs until the host releases the virtual IP
  * @param rise successful runs until it may hold it
  */
 public record KeepalivedTimers(double advertInterval, int interval, int timeout, int fall, int rise) {
@@ -22,10 +22,10 @@ public record KeepalivedTimers(double advertInterval, int interval, int timeout,
 	private static final int TIMEOUT = 3;
 
 	/**
-	 * The timers of a design. A second HAProxy host is ready to take the address, so it
-	 * must not take a short stall of Keepalived for a failed host: that would cut every
-	 * session. With the database hosts only the leader's may have the address. No stall
-	 * can move it there, but every new leader waits for adverts first.
+	 * The timers of a design. With HAProxy, the second host must not mistake a short
+	 * stall for a failure. Moving the virtual IP would close every session. Without
+	 * HAProxy, only the leader's host can hold the virtual IP. No stall can move it
+	 * there, but every new leader waits for adverts first.
 	 * @param patroni the timers that say how soon another host can lead
 	 */
 	public static KeepalivedTimers of(Design design, PatroniTimers patroni) {
@@ -35,9 +35,9 @@ public record KeepalivedTimers(double advertInterval, int interval, int timeout,
 	}
 
 	/**
-	 * Failed runs until the host lets go of the virtual address because Patroni does not
-	 * answer at all: twice as many, since a Patroni that is started again needs about 2 s
-	 * (the lab's patroni_kill) and PostgreSQL goes on meanwhile.
+	 * Failed runs until the host releases the virtual IP when Patroni doesn't answer. The
+	 * count is doubled, because Patroni restarts in about 2 s (the lab's patroni_kill)
+	 * while PostgreSQL keeps running.
 	 */
 	public int patience() {
 		return patience(this.fall);
@@ -48,8 +48,8 @@ public record KeepalivedTimers(double advertInterval, int interval, int timeout,
 	}
 
 	/**
-	 * Seconds until the host lets go of the virtual address at the latest: a refused
-	 * connection fails a run at once, silence only after the timeout.
+	 * Seconds until the host releases the virtual IP at the latest: a refused connection
+	 * fails a run at once, silence only after the timeout.
 	 */
 	public int slowestFall() {
 		return this.interval + patience() * Math.max(this.interval, this.timeout);

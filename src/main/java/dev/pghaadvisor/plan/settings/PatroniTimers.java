@@ -8,14 +8,14 @@ import dev.pghaadvisor.rules.Settings;
  * Patroni's timers, all in seconds. That they fit together is an invariant of the plan.
  *
  * @param ttl how long the leader key lives without being renewed
- * @param loopWait the longest sleep between two looks at the cluster
+ * @param loopWait the longest sleep between two checks of the cluster
  * @param retryTimeout how long etcd and PostgreSQL are retried before giving up
  * @param primaryStartTimeout how long a crashed leader may restart in place; 0 fails over
  * at once
  */
 public record PatroniTimers(int ttl, int loopWait, int retryTimeout, int primaryStartTimeout) {
 
-	/** Nobody waits longer than a day. */
+	/** Upper limit of all timers. */
 	private static final int DAY = 24 * 3600;
 
 	public static final Choice.Ruled<Integer> TTL = seconds("ttl", 20);
@@ -26,14 +26,14 @@ public record PatroniTimers(int ttl, int loopWait, int retryTimeout, int primary
 
 	public static final Choice.Ruled<Integer> PRIMARY_START_TIMEOUT = seconds("primary-start-timeout", 0);
 
-	/** What Patroni refuses below, for the first three, is refused in rule files, too. */
+	/** Rule files must respect Patroni's minimums for the first three timers. */
 	private static Choice.Ruled<Integer> seconds(String id, int least) {
 		return new Choice.Ruled<>(id, Values.numbers(least, DAY));
 	}
 
 	/**
-	 * Seconds from the loss of a leader until another one may lead at the earliest: its
-	 * key was renewed up to one loop before.
+	 * Shortest time from a leader's failure to a takeover, in seconds. The key was
+	 * renewed up to one loop earlier.
 	 */
 	public int soonestTakeover() {
 		return this.ttl - this.loopWait;

@@ -14,11 +14,11 @@ import dev.pghaadvisor.questionnaire.Values;
  */
 public record PostgresSettings(List<Setting> settings) {
 
-	/** Seconds for which a leader and a replica wait for a word of each other. */
+	/** Seconds until a leader or replica closes a silent replication connection. */
 	public static final Choice.Ruled<Integer> REPLICATION_TIMEOUT = new Choice.Ruled<>("replication-timeout",
 			Values.numbers(1, 3600));
 
-	/** Where a setting is kept. */
+	/** Location of a setting. */
 	public enum Scope {
 
 		/** In etcd, equal on every host, changed with {@code patronictl edit-config}. */
@@ -32,7 +32,7 @@ public record PostgresSettings(List<Setting> settings) {
 	/**
 	 * One setting.
 	 *
-	 * @param name PostgreSQL's name of it
+	 * @param name its name in PostgreSQL
 	 * @param value as postgresql.conf would hold it, without quotes
 	 * @param because why this value
 	 * @param scope where it is kept

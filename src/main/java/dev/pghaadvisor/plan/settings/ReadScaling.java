@@ -4,7 +4,7 @@ import dev.pghaadvisor.questionnaire.Choice;
 import dev.pghaadvisor.questionnaire.Named;
 import dev.pghaadvisor.questionnaire.Values;
 
-/** Whether anybody reads from replicas. */
+/** Whether applications read from replicas. */
 public enum ReadScaling implements Named {
 
 	NONE("none"),

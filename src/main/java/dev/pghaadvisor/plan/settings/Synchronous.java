@@ -21,7 +21,7 @@ public record Synchronous(boolean on, int nodeCount) {
 			Values.numbers(0, 2));
 
 	/**
-	 * @throws IllegalArgumentException if the count contradicts the switch
+	 * @throws IllegalArgumentException if the count contradicts the mode
 	 */
 	public Synchronous {
 		if (on ? nodeCount < 1 || nodeCount > 2 : nodeCount != 0) {
@@ -30,7 +30,7 @@ public record Synchronous(boolean on, int nodeCount) {
 		}
 	}
 
-	/** What rules chose; the count means nothing while the switch is off. */
+	/** Reads the mode from the settings. The count is ignored if the mode is off. */
 	public static Synchronous of(Settings settings) {
 		boolean on = settings.value(MODE);
 		return new Synchronous(on, on ? settings.value(NODE_COUNT) : 0);

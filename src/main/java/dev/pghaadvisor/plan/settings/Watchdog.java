@@ -4,23 +4,22 @@ import dev.pghaadvisor.questionnaire.Choice;
 import dev.pghaadvisor.questionnaire.Named;
 import dev.pghaadvisor.questionnaire.Values;
 
-/** What resets a leader's host when Patroni there no longer says that it is well. */
+/** Watchdog that resets the leader's host when Patroni stops sending keepalives. */
 public enum Watchdog implements Named {
 
 	/** Nothing is set up; Patroni still uses a device that postgres may open. */
 	NONE("none", "automatic"),
 
-	/** A timer of the kernel, which a kernel that stands still does not keep. */
+	/** A kernel timer, which doesn't fire if the kernel hangs. */
 	SOFTDOG("softdog", "automatic"),
 
-	/** Of the machine or of its hypervisor; nobody leads without it. */
+	/** A hardware or hypervisor device. A host can't lead without it. */
 	DEVICE("device", "required");
 
 	public static final Choice.Ruled<Watchdog> CHOICE = new Choice.Ruled<>("watchdog", Values.of(Watchdog.class));
 
 	/**
-	 * Patroni's {@code safety_margin}: so many seconds before its lock expires the host
-	 * is reset.
+	 * Patroni's {@code safety_margin}: seconds between the reset and the lock's expiry.
 	 */
 	public static final int MARGIN = 5;
 

@@ -4,12 +4,12 @@ import dev.pghaadvisor.questionnaire.Choice;
 import dev.pghaadvisor.questionnaire.Named;
 import dev.pghaadvisor.questionnaire.Values;
 
-/** How much WAL the database writes at its busiest. */
+/** Peak WAL write rate. */
 public enum WriteLoad implements Named {
 
 	LOW("low", 1), MODERATE("moderate", 10),
 
-	/** The answer has no upper end: five times its lower one, assumed. */
+	/** The range is open-ended, so five times its lower bound is assumed. */
 	HEAVY("heavy", 50);
 
 	/** The answer. */
@@ -24,7 +24,7 @@ public enum WriteLoad implements Named {
 		this.peak = peak;
 	}
 
-	/** MB of WAL a second at the busiest, taken at the upper end of the answer. */
+	/** Peak WAL rate in MB/s, at the upper end of the answer's range. */
 	public int peak() {
 		return this.peak;
 	}

@@ -12,13 +12,12 @@ import dev.pghaadvisor.report.ReportView;
 /**
  * Compares what two sets of answers lead to.
  *
- * @param first what tells the first one from the second, in a few words; empty if the
- * answers are the same
- * @param second the same the other way round
+ * @param first short label of the first set; empty if the answers are equal
+ * @param second short label of the second set
  * @param results every result of the first screen, also those that are equal
  * @param answers questions that were answered differently
  * @param settings that differ
- * @param files on hosts that are not the same
+ * @param files host files that differ
  * @param sides the recommended design of each; empty if one of them has none
  */
 public record Comparison(String first, String second, List<Difference> results, List<Difference> answers,
@@ -73,7 +72,7 @@ public record Comparison(String first, String second, List<Difference> results, 
 			.toList();
 	}
 
-	/** Two clusters are needed to set one beside the other. */
+	/** Empty unless both sets have a design. */
 	private static List<ReportView.Side> sides(ReportView one, ReportView other) {
 		return (one.sides().isEmpty() || other.sides().isEmpty()) ? List.of()
 				: List.of(one.sides().get(0), other.sides().get(0));

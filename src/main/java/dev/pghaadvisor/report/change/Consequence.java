@@ -21,7 +21,7 @@ import org.jspecify.annotations.Nullable;
  * @param asked the question with the new answer and the old one
  * @param effect what follows, as the end of that sentence
  * @param details what the sentence only counts, one line each
- * @param files on hosts that are not the same
+ * @param files host files that differ
  */
 public record Consequence(String asked, String effect, List<String> details, List<FileChange> files) {
 

@@ -1,16 +1,15 @@
 package dev.pghaadvisor.report.change;
 
 /**
- * One thing that two reports say otherwise; what only one of them says is "-" in the
- * other.
+ * A difference between two reports. A missing value is shown as "-".
  *
  * @param what a setting, a rule or a file
- * @param then what the earlier one says
- * @param now what the later one says
+ * @param then the earlier value
+ * @param now the later value
  */
 public record Difference(String what, String then, String now) {
 
-	/** Stands for what is in only one of the two. */
+	/** Placeholder for a missing value. */
 	static final String ABSENT = "-";
 
 	boolean isAdded() {

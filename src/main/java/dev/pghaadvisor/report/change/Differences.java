@@ -21,27 +21,27 @@ import dev.pghaadvisor.report.ReportView;
 final class Differences {
 
 	/**
-	 * Settings that only the rules know by name: a report says them in words, or by those
-	 * of programs that follow from it.
+	 * Internal settings, which reports show in prose or through the program settings
+	 * derived from them.
 	 */
 	private static final Set<String> SAID_ELSEWHERE = Set.of(ClientAccess.CHOICE.id(), Balancer.CHOICE.id(),
 			Footprint.CHOICE.id(), PlanChoices.DATABASE_HOSTS.id(), PlanChoices.DATABASE_HOST_LOSSES.id(),
 			PostgresSettings.REPLICATION_TIMEOUT.id());
 
-	/** The others that no program has by that name. */
+	/** Labels for the other internal settings. */
 	private static final Map<String, String> IN_WORDS = Map.of(Reads.OLDEST.id(), "oldest read in seconds",
 			Reads.FALL_BACK.id(), "reads from the leader");
 
 	private Differences() {
 	}
 
-	/** Settings that a person can look up, of two clusters. */
+	/** Differences between the documented settings of two clusters. */
 	static List<Difference> ofSettings(Recommendation then, ReportView thenView, Recommendation now,
 			ReportView nowView) {
 		Set<String> ruled = new HashSet<>(then.advice().settings().asMap().keySet());
 		ruled.addAll(now.advice().settings().asMap().keySet());
-		// Rules set the same settings for every cluster. One that comes or goes does so
-		// with the program that reads it.
+		// Rules set the same settings for every cluster. A setting appears or disappears
+		// only with the program that reads it.
 		return between("", settings(thenView), settings(nowView)).stream()
 			.filter((one) -> !SAID_ELSEWHERE.contains(one.what()))
 			.filter((one) -> !(ruled.contains(one.what()) && (one.isAdded() || one.isGone())))

@@ -7,7 +7,7 @@ import dev.pghaadvisor.report.ReportView;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A report that was made before, with what it was made from.
+ * An earlier report with its input.
  *
  * @param view what it says
  * @param answers the answers as given, not-sure kept

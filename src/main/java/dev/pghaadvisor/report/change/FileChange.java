@@ -13,8 +13,8 @@ import dev.pghaadvisor.component.Components;
 import dev.pghaadvisor.plan.ClusterPlan;
 
 /**
- * A file on hosts that is not the same for other answers. The same file on several hosts
- * counts once, as people count.
+ * A host file that differs between two sets of answers. A file on several hosts counts
+ * once.
  *
  * @param path in the bundle, on the first host where it differs
  * @param name where it is on its host
@@ -25,16 +25,16 @@ public record FileChange(String path, String name, Presence presence, int lines)
 
 	private static final String HOSTS = "hosts/";
 
-	/** Which side has a file. */
+	/** The sides that have a file. */
 	public enum Presence {
 
-		/** Both, with other content. */
+		/** Both, with different content. */
 		CHANGED,
 
-		/** The first one alone. */
+		/** Only the first. */
 		FIRST,
 
-		/** The second one alone. */
+		/** Only the second. */
 		SECOND
 
 	}
@@ -77,15 +77,14 @@ public record FileChange(String path, String name, Presence presence, int lines)
 	}
 
 	/**
-	 * Where a file of a host's folder will be there; what stays in that folder has no
-	 * slash.
+	 * Path of a file on its host. Files that stay in the bundle's folder have no slash.
 	 */
 	public static String onHost(String path) {
 		String rest = path.substring(path.indexOf('/', HOSTS.length()) + 1);
 		return rest.contains("/") ? "/" + rest : rest;
 	}
 
-	/** A line that is gone counts as one where it was. */
+	/** A deleted line counts as one change. */
 	private static int changed(byte[] before, byte[] after) {
 		return DiffUtils.diff(lines(before), lines(after))
 			.getDeltas()

@@ -16,7 +16,7 @@ import dev.pghaadvisor.rules.Finding;
 import dev.pghaadvisor.rules.RuleSource;
 import org.jspecify.annotations.Nullable;
 
-/** The recommendation as JSON; what is blocked has no design and no inventory. */
+/** The recommendation as JSON. Blocked advice has no design and no inventory. */
 record AdviceDocument(@Nullable String design, @Nullable String footprint, @Nullable String entry, String rulesVersion,
 		List<FindingDocument> findings, List<CounterfactualDocument> counterfactuals, List<NoticeDocument> warnings,
 		List<NoticeDocument> blockers, List<ForecastDocument> forecast, List<SizeDocument> sizes, List<String> notices,
@@ -79,11 +79,11 @@ record AdviceDocument(@Nullable String design, @Nullable String footprint, @Null
 	/**
 	 * A size that the answers allow.
 	 *
-	 * @param expectedSeconds without a write after the leader's host is lost
-	 * @param worstSeconds the same at worst
-	 * @param lossSeconds of confirmed writes at their peak that a failover may cost at
-	 * most
-	 * @param minutesPerYear of outage, people's repairs among them, as usually assumed
+	 * @param expectedSeconds expected write outage after the leader's host fails
+	 * @param worstSeconds that outage in the worst case
+	 * @param lossSeconds maximum data loss in a failover, at peak write load
+	 * @param minutesPerYear downtime with the default assumptions, including manual
+	 * repairs
 	 */
 	record SizeDocument(String footprint, String design, boolean recommended, int hosts, int services,
 			double expectedSeconds, double worstSeconds, double lossSeconds, String availabilityPercent,

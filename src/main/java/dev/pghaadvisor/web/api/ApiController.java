@@ -52,7 +52,7 @@ class ApiController {
 
 	private static final String BEARER = "Bearer ";
 
-	/** Programs that take a zip see nothing else. */
+	/** Header for notices, since the body is the zip. */
 	private static final String NOTICE = "Advisor-Notice";
 
 	private static final MediaType ZIP = new MediaType("application", "zip");

@@ -32,9 +32,8 @@ import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.RestController;
 
 /**
- * Describes the API as OpenAPI. A test draws the file from these classes, so that what it
- * takes to do that is not part of the program. The inventory's fields describe
- * themselves.
+ * Describes the API as OpenAPI. A test generates the file from these classes, so the
+ * generator is not a runtime dependency. The inventory's fields describe themselves.
  */
 @Hidden
 @RestController

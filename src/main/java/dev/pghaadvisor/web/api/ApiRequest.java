@@ -24,11 +24,12 @@ import tools.jackson.databind.json.JsonMapper;
  *
  * @param answers question to option, as given
  * @param inventory maps, lists, strings and numbers, as given
- * @param rulesVersion the rules that an answers.yaml was made with; null if it is none
+ * @param rulesVersion the rules that an answers.yaml was made with; null for other
+ * requests
  */
 record ApiRequest(Map<String, String> answers, Map<String, Object> inventory, @Nullable String rulesVersion) {
 
-	/** Far above the largest honest request, far below what would hurt. */
+	/** Far above any valid request, but small enough to be harmless. */
 	static final int MOST_BYTES = 64 * 1024;
 
 	private static final int DEEPEST = 16;
@@ -38,7 +39,7 @@ record ApiRequest(Map<String, String> answers, Map<String, Object> inventory, @N
 
 	private static final List<String> FIELDS = List.of("answers", "inventory");
 
-	/** Stands in the answers.yaml of every bundle. */
+	/** Key in every bundle's answers.yaml. */
 	private static final String RULES_VERSION = "rulesVersion";
 
 	private static final JsonMapper JSON = JsonMapper

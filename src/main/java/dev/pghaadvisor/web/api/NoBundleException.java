@@ -2,7 +2,7 @@ package dev.pghaadvisor.web.api;
 
 import java.util.List;
 
-/** A good request for files that do not exist. */
+/** A valid request for files that do not exist. */
 final class NoBundleException extends RuntimeException {
 
 	private static final long serialVersionUID = 1L;

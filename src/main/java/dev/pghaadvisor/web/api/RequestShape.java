@@ -31,7 +31,7 @@ record RequestShape(
 	static final String EXAMPLE_ANSWERS = "{\"criticality\": \"internal\", \"availability\": \"99.9\"}";
 
 	/**
-	 * How a running cluster was built. {@link ApiDescription} adds the fields of the
+	 * Layout of a running cluster. {@link ApiDescription} adds the fields of the
 	 * inventory.
 	 */
 	@Schema(name = "Inventory")

@@ -1,4 +1,4 @@
-/** Gives programs what the pages give people, as JSON. */
+/** Offers the features of the pages as a JSON API. */
 @ApplicationModule(allowedDependencies = { "questionnaire", "rules", "plan", "forecast", "bundle", "advice", "report",
 		"store", "web.server", "web.input", "web.reports" })
 @NullMarked

@@ -43,7 +43,7 @@ class EvidenceController {
 	/**
 	 * A file of evidence as the page shows it.
 	 *
-	 * @param earlierFiles whether the files it belongs to are made otherwise now
+	 * @param earlierFiles whether it was recorded with earlier files
 	 */
 	record EvidenceSection(EvidenceTable table, boolean earlierFiles, String adviceLink) {
 

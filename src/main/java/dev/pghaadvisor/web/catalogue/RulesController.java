@@ -53,7 +53,7 @@ class RulesController {
 	/**
 	 * A situation with what these rules recommend in it.
 	 *
-	 * @param expected what a DBA would, if it is something else; empty if it is the same
+	 * @param expected the expected result, if it differs; otherwise empty
 	 */
 	record SituationLine(String id, String title, String told, String recommended, String expected, String because,
 			String link) {

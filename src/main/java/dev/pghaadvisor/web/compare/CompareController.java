@@ -60,8 +60,8 @@ class CompareController {
 	}
 
 	/**
-	 * Shows both. Without the second these are the defaults, and beside the defaults the
-	 * first preset with another design.
+	 * Shows both. The second set falls back to the defaults. The defaults are compared
+	 * with the first preset that has another design.
 	 */
 	@GetMapping("/compare")
 	String compare(@RequestParam(defaultValue = "") String a, @RequestParam(required = false) @Nullable String b,

@@ -3,10 +3,10 @@ package dev.pghaadvisor.web.files;
 /**
  * Addresses of the files of one bundle.
  *
- * @param pages start of the addresses of pages, up to a file's path
- * @param raw the same for the bytes themselves
- * @param query the end of the addresses of pages; empty or from the question mark on
- * @param answers the same for bytes, and for a page that marks nothing
+ * @param pages URL prefix of file pages
+ * @param raw URL prefix of raw files
+ * @param query query string of file pages, with its question mark; may be empty
+ * @param answers query string of raw files and pages without highlights
  */
 public record FileLinks(String pages, String raw, String query, String answers) {
 
@@ -20,7 +20,7 @@ public record FileLinks(String pages, String raw, String query, String answers) 
 		return this.pages + path + this.answers;
 	}
 
-	/** The page of a file with what is different from another one marked. */
+	/** The page of a file, with the differences from another host highlighted. */
 	public String beside(String path, String other) {
 		return unmarked(path) + (this.answers.isEmpty() ? "?" : "&") + FilesPage.BESIDE + "=" + other;
 	}

@@ -13,13 +13,13 @@ import dev.pghaadvisor.report.change.FileChange;
 /**
  * The files of a bundle as a tree for reading: hosts with the same files are one entry.
  *
- * @param groups the person's own machine first, then hosts
+ * @param groups the admin's machine first, then hosts
  */
 record FileTree(List<Group> groups) {
 
 	private static final String HOSTS = "hosts/";
 
-	/** Hosts that have the same files; none for the person's own machine. */
+	/** Hosts that have the same files; none for the admin's machine. */
 	record Group(List<String> hosts, List<Entry> files) {
 
 		/** Heading of the group. */
@@ -66,7 +66,7 @@ record FileTree(List<Group> groups) {
 		return new Entry(name, path, path.equals(current));
 	}
 
-	/** The host that a file is for; empty if it stays on the person's own machine. */
+	/** The host that a file is for; empty if it stays on the admin's machine. */
 	static String host(String path) {
 		return path.startsWith(HOSTS) ? path.split("/", 3)[1] : "";
 	}

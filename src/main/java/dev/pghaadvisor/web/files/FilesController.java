@@ -38,8 +38,7 @@ import org.springframework.web.bind.annotation.RequestParam;
 import org.springframework.web.server.ResponseStatusException;
 
 /**
- * The files that answers lead to, with the example's names and addresses, for people who
- * want to read before they decide. Nothing is stored.
+ * Previews the files for a set of answers, with the example inventory. Nothing is stored.
  */
 @Controller
 class FilesController {
@@ -63,7 +62,7 @@ class FilesController {
 		response.setHeader("X-Robots-Tag", "noindex, nofollow");
 	}
 
-	/** Leads answers that cannot be read to the recommendation, which explains them. */
+	/** Redirects invalid answers to the recommendation, which explains the errors. */
 	@GetMapping({ "/advice/files", "/advice/files/{*path}" })
 	String page(@PathVariable(required = false) @Nullable String path,
 			@RequestParam MultiValueMap<String, String> query, Model model) {

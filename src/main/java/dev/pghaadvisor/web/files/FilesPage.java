@@ -33,7 +33,7 @@ public final class FilesPage {
 
 	/**
 	 * Fills in the page.
-	 * @param path of the file, perhaps with a slash before; without one the first to read
+	 * @param path the file, with an optional leading slash; defaults to the README
 	 * @param beside the host whose file it is compared with, if any
 	 * @param earlier the files of other answers to compare with, if any
 	 * @return the name of the template

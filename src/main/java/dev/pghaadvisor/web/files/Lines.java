@@ -9,7 +9,7 @@ import java.util.regex.Pattern;
 
 import com.github.difflib.DiffUtils;
 
-/** A file's text as rows: what it says at the left, and why at the right. */
+/** Splits a file into rows, with content on the left and comments on the right. */
 final class Lines {
 
 	private static final Pattern REASON = Pattern.compile("\\s*#(?!!) ?(.*)");
@@ -29,7 +29,7 @@ final class Lines {
 	 * A line of the file with the comment above it.
 	 *
 	 * @param number counted from 1
-	 * @param indent what stands before the first word
+	 * @param indent leading whitespace
 	 * @param key the first word, if it names a setting
 	 * @param rest what follows, token by token
 	 * @param reason the comment; empty if there is none
@@ -52,8 +52,8 @@ final class Lines {
 	}
 
 	/**
-	 * The rows of a file. A comment that stands by itself is a row without text.
-	 * @param other what it is compared with; the same text if with nothing
+	 * The rows of a file. A standalone comment is a row without text.
+	 * @param other the text to compare with; pass the same text for no comparison
 	 */
 	static List<Row> of(String path, String text, String other) {
 		List<String> lines = text.lines().toList();

@@ -21,14 +21,14 @@ import org.springframework.web.util.UriComponentsBuilder;
 import org.springframework.web.util.UriUtils;
 
 /**
- * Answers out of a query string. A link may be old or mistyped: what is not understood
- * takes its default and is named, and never stops the page.
+ * Answers from a query string. Links may be old or mistyped, so invalid answers get their
+ * default and a notice.
  *
- * @param answers what was understood, completed with defaults
- * @param built how a running cluster was built, which may be in a link, unlike names and
- * addresses; empty for a new cluster
- * @param replaced what was not understood, one sentence each
- * @param canonical whether the query string says no more than it must
+ * @param answers the valid answers, completed with defaults
+ * @param built layout of a running cluster, which is safe to put into links; empty for a
+ * new cluster
+ * @param replaced one notice per invalid answer
+ * @param canonical whether the query string is minimal
  */
 public record GivenAnswers(Answers answers, Map<String, String> built, List<String> replaced, boolean canonical) {
 
@@ -92,7 +92,7 @@ public record GivenAnswers(Answers answers, Map<String, String> built, List<Stri
 		return carried;
 	}
 
-	/** These answers with more to say about what was not understood. */
+	/** Adds notices about invalid input. */
 	public GivenAnswers with(List<String> alsoReplaced) {
 		List<String> all = new ArrayList<>(this.replaced);
 		all.addAll(alsoReplaced);

@@ -2,14 +2,14 @@ package dev.pghaadvisor.web.input;
 
 import java.util.regex.Pattern;
 
-/** Shortens typed text to one line, so that an answer can repeat it. */
+/** Shortens typed text to one line, so that a response can repeat it. */
 public final class Printable {
 
 	private static final int LONGEST = 60;
 
 	private static final Pattern UNPRINTABLE = Pattern.compile("[^\\x20-\\x7e]");
 
-	/** Controls, and marks that turn the order of whatever follows them. */
+	/** Control characters and bidirectional marks. */
 	private static final Pattern UNSEEN = Pattern.compile("[\\p{Cc}\\u202a-\\u202e\\u2066-\\u2069&&[^\r\n\t]]");
 
 	private Printable() {
@@ -21,7 +21,7 @@ public final class Printable {
 		return (printable.length() > LONGEST) ? printable.substring(0, LONGEST) + "..." : printable;
 	}
 
-	/** The whole of it without what no browser shows and no page may hold. */
+	/** Removes unprintable characters without shortening the text. */
 	public static String seen(String typed) {
 		return UNSEEN.matcher(typed).replaceAll("");
 	}

@@ -39,7 +39,7 @@ public final class TypedCoverPage {
 		return new CoverPage(value(typed, MADE_FOR), value(typed, MADE_BY), value(typed, PURPOSE));
 	}
 
-	/** The fields that would make this, without those that are empty. */
+	/** The non-empty form fields of a cover page. */
 	public static Map<String, String> fields(CoverPage cover) {
 		Map<String, String> fields = new LinkedHashMap<>();
 		fields.put(MADE_FOR, cover.madeFor());

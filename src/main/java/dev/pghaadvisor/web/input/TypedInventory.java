@@ -14,8 +14,8 @@ import dev.pghaadvisor.plan.inventory.InventoryFields;
 import org.springframework.util.MultiValueMap;
 
 /**
- * Names and addresses as a form's fields and in the shape that the API takes. Nothing is
- * judged here: that is the inventory's own business.
+ * Converts the inventory between form fields and the API's format. Validation is left to
+ * the inventory.
  */
 public final class TypedInventory {
 
@@ -25,7 +25,7 @@ public final class TypedInventory {
 
 	private static final List<String> HOST_FIELDS = ids(InventoryFields.ofHost()).toList();
 
-	/** An answer of the API also has each host's roles. */
+	/** API responses also include each host's roles. */
 	private static final Pattern HOST_FIELD = Pattern
 		.compile("hosts\\[([0-9]{1,4})\\][.](" + String.join("|", HOST_FIELDS) + "|roles)");
 
@@ -36,7 +36,7 @@ public final class TypedInventory {
 		return fields.stream().map(InventoryField::id);
 	}
 
-	/** What was typed, in the shape that the API takes. */
+	/** Converts form fields to the API's format. */
 	public static Map<String, Object> json(MultiValueMap<String, String> typed) {
 		Map<String, Object> json = new LinkedHashMap<>();
 		List<Map<String, String>> hosts = new ArrayList<>();
@@ -63,7 +63,7 @@ public final class TypedInventory {
 		return json;
 	}
 
-	/** The fields that would make this inventory, in the shape of the API. */
+	/** Converts the API's format to form fields. */
 	public static Map<String, String> fields(Map<String, Object> json) {
 		Map<String, String> fields = new LinkedHashMap<>();
 		json.forEach((name, value) -> {
@@ -101,7 +101,7 @@ public final class TypedInventory {
 			.toList();
 	}
 
-	/** A message with its hosts named as people count them: from 1. */
+	/** Numbers the hosts in a message from 1. */
 	public static String inWords(String message) {
 		return HOST_FIELD.matcher(message)
 			.replaceAll((field) -> "host " + (Integer.parseInt(field.group(1)) + 1) + " (" + field.group(2) + ")");

@@ -21,7 +21,7 @@ import org.springframework.web.multipart.MultipartFile;
 
 /**
  * Starts again from the answers.yaml of a bundle. Nothing is stored, and names and
- * addresses are in no link.
+ * addresses never appear in links.
  */
 @Controller
 class AnswersFileController {

@@ -10,7 +10,7 @@ import org.springframework.stereotype.Component;
 @Component
 class Help {
 
-	/** Programs that show text, by the beginning of what they call themselves. */
+	/** User-Agent prefixes of command-line clients. */
 	private static final List<String> READERS = List.of("curl/", "Wget/", "HTTPie/", "xh/");
 
 	private final String text;

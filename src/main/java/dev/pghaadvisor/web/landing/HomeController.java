@@ -53,7 +53,7 @@ class HomeController {
 		return page(model);
 	}
 
-	/** The page, also for who comes back to it with a file that cannot be read. */
+	/** Fills in the page, also after an invalid upload. */
 	String page(Model model) {
 		model.addAttribute("presets", this.presets);
 		model.addAttribute("failures", this.failures);

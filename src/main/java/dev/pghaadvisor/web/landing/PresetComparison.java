@@ -10,8 +10,7 @@ import dev.pghaadvisor.questionnaire.Questionnaire;
 import dev.pghaadvisor.rules.Preset;
 
 /**
- * The presets beside each other: questions that at least one of them answers otherwise
- * than by the default.
+ * Compares the presets by the questions where any of them differs from the default.
  *
  * @param titles the presets, in the order of the file
  * @param rows one for each such question
@@ -36,7 +35,7 @@ record PresetComparison(List<String> titles, List<Row> rows) {
 	 * A preset's answer.
 	 *
 	 * @param unlikeDefault whether it is not the default
-	 * @param unlikeNeighbour whether the preset before answers otherwise
+	 * @param unlikeNeighbour whether it differs from the previous preset
 	 */
 	record Cell(String answer, boolean unlikeDefault, boolean unlikeNeighbour) {
 

@@ -14,8 +14,7 @@ import org.springframework.util.LinkedMultiValueMap;
 import org.springframework.util.MultiValueMap;
 
 /**
- * A bundle's answers.yaml, read back. What it holds is judged like what is typed: answers
- * as a link's, names and addresses as the form's.
+ * A bundle's answers.yaml, read back. Its content is validated like links and form input.
  *
  * @param answers question to option, as written
  * @param typed the form's fields, as written
@@ -28,7 +27,7 @@ record SavedAnswers(MultiValueMap<String, String> answers, MultiValueMap<String,
 
 	/**
 	 * Reads the file.
-	 * @throws IllegalArgumentException saying where it is not what a bundle holds
+	 * @throws IllegalArgumentException with the position of the error
 	 */
 	static SavedAnswers read(byte[] file) {
 		YamlReader yaml = new YamlReader();

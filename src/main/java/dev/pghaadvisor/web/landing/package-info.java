@@ -1,6 +1,4 @@
-/**
- * Greets with both designs and the presets, and takes the answers of an earlier bundle.
- */
+/** Shows both designs and the presets, and takes the answers of an earlier bundle. */
 @ApplicationModule(allowedDependencies = { "yaml", "questionnaire", "rules", "forecast", "advice", "web.server",
 		"web.input", "web.wizard" })
 @NullMarked

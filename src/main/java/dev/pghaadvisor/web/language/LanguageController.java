@@ -50,7 +50,7 @@ class LanguageController {
 	}
 
 	/**
-	 * Leads to the same page, as long as its address is all that it was made from.
+	 * Links to the same page, if its URL is enough to render it.
 	 * @param hasForm whether the page has a form with everything that was sent
 	 */
 	static List<Link> links(HttpServletRequest request, Language current, boolean hasForm) {

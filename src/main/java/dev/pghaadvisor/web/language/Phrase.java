@@ -10,9 +10,8 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * A sentence with gaps. {@code {n}} is a number, any other small letter is text that is
- * translated in its turn, and a capital letter is text that stays as it is, such as a
- * name.
+ * A sentence with placeholders. {@code {n}} is a number, and any other small letter is
+ * translatable text. A capital letter is literal text, such as a name.
  */
 final class Phrase {
 
@@ -21,7 +20,10 @@ final class Phrase {
 	/** Number with a point or a comma. */
 	private static final String NUMBER = "[0-9]+(?:[.,][0-9]+)?";
 
-	/** One word, or several with commas: a sentence that fits would stay English. */
+	/**
+	 * One word or a comma-separated list. Matching a sentence would leave it
+	 * untranslated.
+	 */
 	private static final String WORDS = "\\S+(?:, \\S+)*";
 
 	/** Text that someone typed, perhaps none. */
@@ -38,8 +40,8 @@ final class Phrase {
 	private final int letters;
 
 	/**
-	 * @throws IllegalArgumentException if both do not have the same gaps, or the English
-	 * one has next to nothing else
+	 * @throws IllegalArgumentException if the placeholders differ, or the English has too
+	 * little other text
 	 */
 	Phrase(String english, String translated) {
 		StringBuilder pattern = new StringBuilder();
@@ -112,7 +114,7 @@ final class Phrase {
 			}
 			filled.put(gap, part.get());
 		}
-		// In one go: what fills a gap may look like one.
+		// Replace in one pass, because a value may look like a placeholder.
 		return Optional.of(GAP.matcher(this.translated)
 			.replaceAll((gap) -> Matcher.quoteReplacement(filled.getOrDefault(gap.group(1), ""))));
 	}

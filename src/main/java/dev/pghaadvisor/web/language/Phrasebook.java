@@ -19,14 +19,14 @@ import tools.jackson.core.type.TypeReference;
 import tools.jackson.databind.json.JsonMapper;
 
 /**
- * Translates what pages say, sentence by sentence. What it does not know stays in
- * English: people may bring rules of their own.
+ * Translates what pages say, sentence by sentence. Unknown sentences, such as those of
+ * custom rules, stay in English.
  */
 final class Phrasebook {
 
 	private static final Pattern LETTER = Pattern.compile("\\p{L}");
 
-	/** A file, a setting, a host: one word that no language has. */
+	/** Name of a file, setting or host, which needs no translation. */
 	private static final Pattern CODE = Pattern.compile("\\S*[\\d._/-]\\S*");
 
 	/** A decimal point; addresses and versions have several. */
@@ -37,7 +37,7 @@ final class Phrasebook {
 
 	private static final Pattern BETWEEN_SENTENCES = Pattern.compile("(?<=[.?!][”)]?)[ \\n](?=[\\p{L}\\d“(])");
 
-	/** Longer texts with gaps are none of ours, and could take long to compare. */
+	/** No known phrase is longer, and matching long texts is slow. */
 	private static final int LONGEST = 1500;
 
 	private static final long REMEMBERED = 20_000;
@@ -51,9 +51,9 @@ final class Phrasebook {
 	private final Consumer<String> unknown;
 
 	/**
-	 * Opens a book.
+	 * Creates a phrasebook.
 	 * @param pairs English and its translation
-	 * @param unknown is told what is not in it
+	 * @param unknown receives untranslated sentences
 	 * @throws IllegalArgumentException if a pair does not fit together
 	 */
 	Phrasebook(Map<String, String> pairs, Consumer<String> unknown) {

@@ -23,7 +23,7 @@ record Phrasebooks(Map<Language, Phrasebook> books) {
 
 	/**
 	 * Reads what is shipped.
-	 * @param unknown is told the language and each sentence that its book lacks
+	 * @param unknown receives each untranslated sentence with its language
 	 */
 	static Phrasebooks shipped(BiConsumer<Language, String> unknown) {
 		return new Phrasebooks(Arrays.stream(Language.values())

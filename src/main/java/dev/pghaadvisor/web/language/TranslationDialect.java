@@ -10,9 +10,7 @@ import org.thymeleaf.postprocessor.IPostProcessor;
 import org.thymeleaf.postprocessor.PostProcessor;
 import org.thymeleaf.templatemode.TemplateMode;
 
-/**
- * Translates what a template has become, so that templates need to know nothing of it.
- */
+/** Translates rendered output, so that templates need no translation markup. */
 final class TranslationDialect extends AbstractDialect implements IPostProcessorDialect, IExecutionAttributeDialect {
 
 	static final String PHRASEBOOKS = "phrasebooks";

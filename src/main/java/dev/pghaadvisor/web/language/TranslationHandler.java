@@ -133,7 +133,7 @@ public final class TranslationHandler extends AbstractTemplateHandler {
 		return (value == null) ? tag : getContext().getModelFactory().setAttribute(tag, attribute, translated(value));
 	}
 
-	/** Tells whether other sites show this of a link to the page. */
+	/** Whether the tag is used in link previews. */
 	private static boolean describes(IProcessableElementTag tag) {
 		return "description".equals(tag.getAttributeValue("name"))
 				|| startsWithOpenGraph(tag.getAttributeValue("property"));

@@ -1,6 +1,6 @@
 /**
- * Shows the pages in other languages. English is what they are written in; files and the
- * API have nothing else.
+ * Shows the pages in other languages. English is the source language. Files and the API
+ * are not translated.
  */
 @ApplicationModule(allowedDependencies = { "report", "web.server" })
 @NullMarked

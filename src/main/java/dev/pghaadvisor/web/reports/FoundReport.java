@@ -6,7 +6,7 @@ import dev.pghaadvisor.store.StoredReport;
 import org.springframework.http.HttpStatus;
 import org.springframework.web.server.ResponseStatusException;
 
-/** Turns what is behind a token into a report or the right status. */
+/** Turns a token lookup into a report or an HTTP status. */
 public final class FoundReport {
 
 	private FoundReport() {

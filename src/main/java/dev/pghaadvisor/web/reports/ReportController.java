@@ -131,7 +131,7 @@ class ReportController {
 		return this.reports.files(FoundReport.of(this.reports.find(token)));
 	}
 
-	/** Answers, names and addresses as hidden fields: they belong into no link. */
+	/** Answers and inventory as hidden fields, to keep addresses out of links. */
 	private Map<String, String> again(StoredReport report) {
 		Map<String, String> fields = new LinkedHashMap<>(answers(report));
 		Map<String, Object> inventory = report.inventory();

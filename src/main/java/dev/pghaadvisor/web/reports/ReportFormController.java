@@ -73,8 +73,8 @@ class ReportFormController {
 	String create(@RequestParam MultiValueMap<String, String> typed, Model model, HttpServletResponse response) {
 		GivenAnswers given = GivenAnswers.among(this.advisor.questionnaire(), typed);
 		if (!given.replaced().isEmpty()) {
-			// The rules have changed between page and answer: nothing is stored that was
-			// not meant.
+			// The rules changed after the page was shown, so don't store a different
+			// report.
 			response.setStatus(HttpStatus.BAD_REQUEST.value());
 			return notKept("changed", given, typed, model);
 		}
@@ -119,7 +119,7 @@ class ReportFormController {
 		return "created";
 	}
 
-	/** The way back for who opens the address of the form that was sent. */
+	/** Handles a GET of the form's target URL. */
 	@GetMapping("/reports")
 	String backToTheQuestions() {
 		return "redirect:/advisor";
@@ -170,8 +170,8 @@ class ReportFormController {
 	/**
 	 * A form that was sent.
 	 *
-	 * @param token another one on each page
-	 * @param fields their hash: a corrected form is another one
+	 * @param token unique per page
+	 * @param fields hash of the fields, so that a corrected form counts as new
 	 */
 	private record Sent(String token, int fields) {
 

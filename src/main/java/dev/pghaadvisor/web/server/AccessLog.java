@@ -18,8 +18,8 @@ import org.springframework.stereotype.Component;
 import org.springframework.web.filter.OncePerRequestFilter;
 
 /**
- * Logs each request in one line without what would let a reader of the log open a report:
- * tokens are masked, and names of hosts and query strings left out.
+ * Logs one line per request. Masks tokens and leaves out host names and query strings, so
+ * that the log can't open a report.
  */
 @Component
 @Order(Ordered.HIGHEST_PRECEDENCE)

@@ -18,8 +18,8 @@ import org.springframework.context.annotation.Configuration;
 import org.springframework.http.MediaType;
 
 /**
- * Handles what the servlet container answers before any filter of ours: addresses that
- * are no addresses. They get the same headers as every page, and a page without a style.
+ * Handles malformed URLs, which the servlet container rejects before any filter runs.
+ * They get the same headers as every page, and a page without a style.
  */
 @Configuration(proxyBeanMethods = false)
 class ContainerConfiguration {
@@ -33,9 +33,7 @@ class ContainerConfiguration {
 		};
 	}
 
-	/**
-	 * Spring Security writes the same values for what reaches it and leaves what is set.
-	 */
+	/** Spring Security writes the same headers, unless they are already set. */
 	private static final class HeadersOfEveryAnswer extends ValveBase {
 
 		HeadersOfEveryAnswer() {
@@ -53,12 +51,12 @@ class ContainerConfiguration {
 
 	}
 
-	/** Reports what no page of ours has reported. */
+	/** Reports errors that no error page has handled. */
 	private static final class AddressThatCannotBeRead extends ErrorReportValve {
 
 		/**
-		 * The container takes some addresses that are no URI, such as /a;%, and whatever
-		 * reads them after it fails.
+		 * The container accepts some invalid URIs, such as /a;%, which later code can't
+		 * parse.
 		 */
 		@Override
 		public void invoke(Request request, Response response) throws IOException, ServletException {
@@ -66,7 +64,7 @@ class ContainerConfiguration {
 				super.invoke(request, response);
 				return;
 			}
-			// The container may have refused it already, and takes nothing more then.
+			// The container may already have rejected the request.
 			response.setSuspended(false);
 			response.setError();
 			response.setStatus(HttpServletResponse.SC_BAD_REQUEST);

@@ -21,10 +21,7 @@ import org.springframework.web.bind.annotation.RequestMapping;
 import org.springframework.web.servlet.ModelAndView;
 import org.springframework.web.util.UriComponentsBuilder;
 
-/**
- * Answers when nothing else did: with a page for people, and a problem (RFC 9457) for
- * programs.
- */
+/** Renders unhandled errors as a page, or as problem details (RFC 9457) for programs. */
 @Controller
 @RequestMapping("/error")
 public class ErrorPages extends AbstractErrorController {
@@ -36,7 +33,7 @@ public class ErrorPages extends AbstractErrorController {
 	}
 
 	/**
-	 * Answers that the request is wrong.
+	 * Responds with a client error.
 	 * @param errors what is wrong with which parameter
 	 */
 	public static void send(List<InputError> errors, HttpServletRequest request, HttpServletResponse response)
@@ -53,7 +50,7 @@ public class ErrorPages extends AbstractErrorController {
 	ModelAndView page(HttpServletRequest request, HttpServletResponse response) {
 		HttpStatus status = statusOf(request);
 		response.setStatus(status.value());
-		// What the page that failed wanted to show must not break this one, too.
+		// The failed page's model must not break the error page.
 		request.removeAttribute("view");
 		Map<String, Object> model = Map.of("status", status.value(), "title", status.getReasonPhrase(), "requestId",
 				RequestId.current(), "errors", errors(request));

@@ -19,9 +19,8 @@ import org.springframework.stereotype.Component;
 import org.springframework.web.filter.OncePerRequestFilter;
 
 /**
- * Answers requests whose parameters cannot be decoded, or are too many, as what they are:
- * wrong requests, not failures of this program. Forms that are sent carry everything in
- * their body: names and addresses must not get into a link.
+ * Treats malformed or excessive parameters as client errors. Forms that are sent carry
+ * everything in their body: names and addresses must not get into a link.
  */
 @Component
 @Order(Ordered.HIGHEST_PRECEDENCE + 3)

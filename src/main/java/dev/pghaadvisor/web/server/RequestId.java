@@ -13,9 +13,8 @@ import org.apache.catalina.valves.ValveBase;
 import org.slf4j.MDC;
 
 /**
- * Names each request in its answer and in every line that is logged for it, so that a
- * user can quote what an operator then finds. A filter would have ended before the page
- * that says what went wrong is made.
+ * Adds a request id to the response and to log lines, so that users can quote it to an
+ * operator. A filter would finish before the error page is rendered.
  */
 public final class RequestId extends ValveBase {
 
@@ -27,9 +26,7 @@ public final class RequestId extends ValveBase {
 	 */
 	private static final String KEY = "http.request.id";
 
-	/**
-	 * Ids that a proxy can set: nothing that a log or a page could trip over.
-	 */
+	/** Accepted ids from a proxy, which are safe in logs and pages. */
 	private static final Pattern PLAIN = Pattern.compile("[A-Za-z0-9_-]{1,64}");
 
 	RequestId() {
@@ -51,7 +48,7 @@ public final class RequestId extends ValveBase {
 		}
 	}
 
-	/** That of the request at hand; a dash where there is none, as in the log. */
+	/** Id of the current request, or a dash as in the log. */
 	public static String current() {
 		return Objects.requireNonNullElse(MDC.get(KEY), "-");
 	}

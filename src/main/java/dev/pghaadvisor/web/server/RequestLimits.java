@@ -27,8 +27,7 @@ import org.springframework.web.filter.OncePerRequestFilter;
 
 /**
  * Keeps one client from taking the whole machine. Counted in this instance's memory: two
- * instances allow twice as much. Counts before anything else is done, so that what is
- * refused costs as much.
+ * instances allow twice as much. Runs first, so that rejected requests count too.
  */
 @Component
 @Order(Ordered.HIGHEST_PRECEDENCE + 2)
@@ -36,8 +35,8 @@ import org.springframework.web.filter.OncePerRequestFilter;
 class RequestLimits extends OncePerRequestFilter {
 
 	/**
-	 * In points, each some milliseconds of a processor. What is stored stays and counts
-	 * more.
+	 * One point is a few milliseconds of CPU time. Stored reports cost more, because they
+	 * use disk space.
 	 */
 	static final long COST_OF_REPORT = 10;
 
@@ -51,8 +50,8 @@ class RequestLimits extends OncePerRequestFilter {
 	private static final List<String> RECOMMENDATIONS = List.of("/advisor", "/advice", "/r/", "/api/v1/bundle.zip");
 
 	/**
-	 * A client that sends a body byte by byte holds a thread meanwhile, of which there
-	 * are a thousand for all. An office or an ingress may be hundreds of people.
+	 * A slow upload holds one of the thousand shared threads. Hundreds of people may
+	 * share the address of an office or ingress.
 	 */
 	static final int OPEN_AT_ONCE = 400;
 
@@ -104,9 +103,8 @@ class RequestLimits extends OncePerRequestFilter {
 	}
 
 	/**
-	 * The address, or of IPv6 the network, since one machine has all addresses of its
-	 * /64. Some proxies write the port of the connection behind it, which is another one
-	 * each time.
+	 * The client's address, or its /64 for IPv6, since one machine can use all of that.
+	 * Some proxies append the source port, which changes with each connection.
 	 */
 	private static String client(String address) {
 		int colon = address.indexOf(':');
@@ -130,7 +128,7 @@ class RequestLimits extends OncePerRequestFilter {
 		response.sendError(429);
 	}
 
-	/** 0 if there are points enough. */
+	/** Returns 0 if there are enough points. */
 	private static long secondsToWait(Bucket points, HttpServletRequest request) {
 		if (UNCOUNTED.stream().anyMatch(request.getRequestURI()::startsWith)) {
 			return 0;
@@ -153,7 +151,7 @@ class RequestLimits extends OncePerRequestFilter {
 	private Bucket newBucket() {
 		return Bucket.builder()
 			.addLimit((limit) -> limit.capacity(this.perMinute).refillGreedy(this.perMinute, Duration.ofMinutes(1)))
-			// The other precision counts by the time of day, which may jump back.
+			// Millisecond precision uses the wall clock, which can jump back.
 			.withNanosecondPrecision()
 			.build();
 	}

@@ -11,14 +11,11 @@ import org.springframework.security.web.csrf.CookieCsrfTokenRepository;
 import org.springframework.security.web.header.writers.CrossOriginOpenerPolicyHeaderWriter.CrossOriginOpenerPolicy;
 import org.springframework.security.web.header.writers.ReferrerPolicyHeaderWriter.ReferrerPolicy;
 
-/**
- * Headers on every answer and a CSRF token in every form; there is no login and no
- * session exists.
- */
+/** Sets security headers and CSRF tokens. There is no login and no session. */
 @Configuration(proxyBeanMethods = false)
 class SecurityConfiguration {
 
-	/** Nothing from elsewhere, nothing inline: what a user typed could never run. */
+	/** Forbids external and inline content, so that user input can never run. */
 	static final String CONTENT_SECURITY_POLICY = "default-src 'none'; script-src 'self'; style-src 'self'; "
 			+ "img-src 'self' data:; connect-src 'self'; form-action 'self'; base-uri 'none'; frame-ancestors 'none'";
 
@@ -31,8 +28,8 @@ class SecurityConfiguration {
 	@Bean
 	SecurityFilterChain headersAndForms(HttpSecurity http, WebProperties properties) throws Exception {
 		CookieCsrfTokenRepository tokens = new CookieCsrfTokenRepository();
-		// With Strict a page that is opened by a link from elsewhere would set another
-		// one, and forms in other tabs would be refused.
+		// With Strict, following an external link would replace the token and break forms
+		// in other tabs.
 		tokens.setCookieCustomizer((cookie) -> cookie.sameSite("Lax").path("/").secure(properties.secure()));
 		return http.authorizeHttpRequests((requests) -> requests.anyRequest().permitAll())
 			.sessionManagement((session) -> session.sessionCreationPolicy(SessionCreationPolicy.STATELESS))

@@ -30,7 +30,7 @@ public final class StatusWords {
 	private StatusWords() {
 	}
 
-	/** Its words; the standard's own where nothing more is known. */
+	/** The explanation, or else the standard reason phrase. */
 	public static String of(HttpStatus status) {
 		return WORDS.getOrDefault(status, status.getReasonPhrase() + ".");
 	}

@@ -13,11 +13,11 @@ import org.springframework.transaction.TransactionException;
 import org.springframework.web.bind.annotation.ControllerAdvice;
 import org.springframework.web.bind.annotation.ExceptionHandler;
 
-/** Says that the store does not answer now, which is not for ever. */
+/** Reports that the store is temporarily unavailable. */
 @ControllerAdvice
 public class StoreTrouble {
 
-	/** Most failovers are over by the fourth time. */
+	/** Most failovers are over by the fourth retry. */
 	private static final String SECONDS = "5";
 
 	@ExceptionHandler({ DataAccessException.class, TransactionException.class })
@@ -27,11 +27,11 @@ public class StoreTrouble {
 	}
 
 	/**
-	 * Logs it and tells the client when to try again; the page itself is the caller's.
+	 * Logs the error and tells the client when to retry. The caller renders the page.
 	 */
 	public static void tell(RuntimeException ex, HttpServletResponse response) {
 		Logger log = LoggerFactory.getLogger(StoreTrouble.class);
-		// In one line: while a database is away, every request ends here.
+		// Log one line only, because every request fails while the database is down.
 		log.error("The store does not answer: {}", NestedExceptionUtils.getMostSpecificCause(ex).toString());
 		log.debug("Where it did not", ex);
 		response.setStatus(HttpServletResponse.SC_SERVICE_UNAVAILABLE);

@@ -8,8 +8,8 @@ import org.springframework.context.annotation.Configuration;
 import org.springframework.web.multipart.support.StandardServletMultipartResolver;
 
 /**
- * Reads what is uploaded once. A body that could not be read must not be read again for
- * the page that says so: that fails in the same way, and the container answers instead.
+ * Parses an upload only once. Parsing a broken body again for the error page would fail
+ * too, and the container would respond instead.
  */
 @Configuration(proxyBeanMethods = false)
 class Uploads {
@@ -24,7 +24,7 @@ class Uploads {
 			}
 
 		};
-		// The container knows no other kind than form-data.
+		// The container supports only form-data.
 		resolver.setStrictServletCompliance(true);
 		return resolver;
 	}

@@ -27,7 +27,7 @@ public record WebProperties(@DefaultValue("http://localhost:8080") URI publicUrl
 		}
 	}
 
-	/** Whether links lead no further than this machine. */
+	/** Whether share links work only on this machine. */
 	public boolean local() {
 		return List.of("localhost", "127.0.0.1", "[::1]").contains(this.publicUrl.getHost());
 	}

@@ -1,7 +1,4 @@
-/**
- * Receives every request and answers what nothing else can: headers, limits, log and
- * errors.
- */
+/** Handles headers, rate limits, logging and errors for all requests. */
 @ApplicationModule(allowedDependencies = "questionnaire")
 @NullMarked
 package dev.pghaadvisor.web.server;

@@ -38,8 +38,8 @@ public class AdvicePage {
 	}
 
 	/**
-	 * Shows what follows from answers and an inventory, whatever is wrong with it.
-	 * @param typed the fields of the inventory, and a reader's assumptions about a year
+	 * Shows the recommendation, even if the inventory has errors.
+	 * @param typed the fields of the inventory, and the user's assumptions about a year
 	 */
 	public String show(GivenAnswers given, MultiValueMap<String, String> typed, Model model) {
 		List<InputError> errors = new ArrayList<>(TypedCoverPage.errors(typed));
@@ -53,8 +53,8 @@ public class AdvicePage {
 	}
 
 	/**
-	 * Shows what follows from answers and the example inventory of as many hosts, with
-	 * each error beside what was typed.
+	 * Shows the recommendation for as many example hosts, with each error beside its
+	 * field.
 	 */
 	public String showWithErrors(GivenAnswers given, MultiValueMap<String, String> typed, List<InputError> errors,
 			Model model) {
@@ -83,7 +83,7 @@ public class AdvicePage {
 
 	/**
 	 * Fills in what every page with a recommendation shows.
-	 * @param query where a reader's assumptions about a year may be among other things
+	 * @param query parameters, which may include the user's assumptions
 	 */
 	AssumptionForm fill(GivenAnswers given, Recommendation recommendation, MultiValueMap<String, String> query,
 			Model model) {
@@ -106,7 +106,7 @@ public class AdvicePage {
 		return assumptions;
 	}
 
-	/** The changes on offer after which more is missed than now, as query strings. */
+	/** Suggested changes that would miss more targets, as query strings. */
 	private Set<String> costly(ReportView view, Recommendation now) {
 		return view.flips()
 			.stream()

@@ -18,14 +18,14 @@ import org.springframework.util.LinkedMultiValueMap;
 import org.springframework.util.MultiValueMap;
 
 /**
- * Shows the assumptions about a year as a form: a reader's own numbers travel in the link
- * beside the answers, and only those that differ from the usual ones.
+ * Form for the availability assumptions. Values that differ from the defaults are kept in
+ * the link.
  *
  * @param groups one for each event; empty if there is no cluster
  * @param carried what has to stay in the link, by name
- * @param assumptions the usual ones with the reader's numbers in their place, without
- * those that cannot be used; null if there is no cluster
- * @param canonical whether the link says no more than it must
+ * @param assumptions the defaults, overridden by the user's valid numbers; null if there
+ * is no cluster
+ * @param canonical whether the query string is minimal
  */
 record AssumptionForm(List<Group> groups, Map<String, String> carried, @Nullable Assumptions assumptions,
 		boolean canonical) {
@@ -34,9 +34,7 @@ record AssumptionForm(List<Group> groups, Map<String, String> carried, @Nullable
 
 	private static final String MINUTES = "-minutes";
 
-	/**
-	 * Limits the digits, with a comma where people write one; the range is checked apart.
-	 */
+	/** Limits the digits and allows a decimal comma. The range is checked separately. */
 	private static final Pattern NUMBER = Pattern.compile("[0-9]{1,6}([.,][0-9]{1,3})?");
 
 	/** An event with the reason for the usual numbers and one or two fields. */
@@ -66,7 +64,7 @@ record AssumptionForm(List<Group> groups, Map<String, String> carried, @Nullable
 		return new AssumptionForm(groups, reader.carried, new Assumptions(perYear, minutes), reader.canonical);
 	}
 
-	/** A link's parameters without the assumptions, whose names are no questions. */
+	/** A link's parameters without the assumptions. */
 	static MultiValueMap<String, String> without(MultiValueMap<String, String> query) {
 		MultiValueMap<String, String> rest = new LinkedMultiValueMap<>(query);
 		rest.keySet().removeAll(names());
@@ -97,7 +95,7 @@ record AssumptionForm(List<Group> groups, Map<String, String> carried, @Nullable
 		return this.groups.stream().filter((group) -> group.fields().contains(field)).findFirst().orElseThrow().title();
 	}
 
-	/** Whether the reader has numbers of their own. */
+	/** Whether the user changed any number. */
 	public boolean changed() {
 		return !this.carried.isEmpty();
 	}
@@ -121,7 +119,7 @@ record AssumptionForm(List<Group> groups, Map<String, String> carried, @Nullable
 			this.query = query;
 		}
 
-		/** Without a cluster nothing is known to be usual, so everything stays. */
+		/** Without a cluster there are no defaults, so all values are kept. */
 		Map<String, String> raw() {
 			Map<String, String> raw = new LinkedHashMap<>();
 			for (String name : names()) {

@@ -18,9 +18,7 @@ import org.springframework.web.servlet.ModelAndView;
 import org.springframework.web.servlet.config.annotation.InterceptorRegistry;
 import org.springframework.web.servlet.config.annotation.WebMvcConfigurer;
 
-/**
- * Has the links between pages take the answers along, because no session remembers them.
- */
+/** Adds the answers to links between pages, because there is no session. */
 @Component
 class CarriedAnswers implements WebMvcConfigurer, HandlerInterceptor {
 

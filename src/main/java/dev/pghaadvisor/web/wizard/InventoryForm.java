@@ -26,7 +26,7 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.util.MultiValueMap;
 
 /**
- * The inventory as a form: what was typed stays in the fields, each error beside its own.
+ * The inventory form, which keeps the user's input and shows errors beside their fields.
  *
  * @param groups the cluster's fields by part of the form; empty if there is nothing to
  * fill in
@@ -37,7 +37,7 @@ import org.springframework.util.MultiValueMap;
 record InventoryForm(Map<String, List<FormField>> groups, List<HostFields> hosts, List<String> general,
 		Map<String, String> built) {
 
-	/** The head of the report, which is no part of the inventory. */
+	/** The cover page, which is not part of the inventory. */
 	private static final String REPORT = "REPORT";
 
 	private static final Pattern LINE = Pattern.compile("databaseRoles\\[([0-9]{1,4})\\]");
@@ -58,7 +58,7 @@ record InventoryForm(Map<String, List<FormField>> groups, List<HostFields> hosts
 	}
 
 	/**
-	 * The form with what was typed, else with what the inventory holds.
+	 * Builds the form from the user's input, or else from the inventory.
 	 * @param plan null if the advice is blocked: then there is nothing to fill in
 	 */
 	static InventoryForm of(@Nullable ClusterPlan plan, MultiValueMap<String, String> typed, List<InputError> errors) {
@@ -93,7 +93,7 @@ record InventoryForm(Map<String, List<FormField>> groups, List<HostFields> hosts
 		return this.groups.values().stream().flatMap(List::stream).toList();
 	}
 
-	/** How many entries cannot be used, whatever is wrong with each. */
+	/** Number of invalid entries. */
 	public int errors() {
 		Stream<FormField> all = Stream.concat(fields().stream(),
 				this.hosts.stream().flatMap((host) -> host.fields().stream()));
@@ -119,7 +119,7 @@ record InventoryForm(Map<String, List<FormField>> groups, List<HostFields> hosts
 			.strip();
 	}
 
-	/** Builds fields and remembers which errors found their place. */
+	/** Builds fields and remembers which errors belong to one. */
 	private static final class Reader {
 
 		private final Inventory inventory;

@@ -9,9 +9,8 @@ import jakarta.servlet.http.HttpServletResponse;
 import org.springframework.http.HttpHeaders;
 
 /**
- * Reads what htmx sends when a page asks for a part of itself. The address bar always
- * shows the answers that the page shows, so it says what was there before, and no session
- * has to.
+ * Reads what htmx sends when a page asks for a part of itself. The address bar holds the
+ * previous answers, so no session is needed.
  */
 final class LiveRequest {
 
@@ -29,7 +28,7 @@ final class LiveRequest {
 	private LiveRequest() {
 	}
 
-	/** One address has two kinds of answers, so caches must tell them apart. */
+	/** One URL has two kinds of responses, so caches must tell them apart. */
 	static void vary(HttpServletResponse response) {
 		response.addHeader(HttpHeaders.VARY, HEADER + ", " + HISTORY_HEADER);
 	}
@@ -39,7 +38,7 @@ final class LiveRequest {
 		return shown.isEmpty() ? Optional.empty() : Optional.of(GivenAnswers.ofAddress(questionnaire, shown));
 	}
 
-	/** Lets the address bar follow the answers; the same address is no new step back. */
+	/** Updates the address bar. An unchanged URL adds no history entry. */
 	static void address(HttpServletResponse response, String shown, String link) {
 		response.setHeader(NEW_ADDRESS, shown.endsWith(link) ? "false" : link);
 	}

@@ -71,10 +71,7 @@ class WizardController {
 		return "advisor";
 	}
 
-	/**
-	 * Answers the page of questions, which asks its own address again after each answer,
-	 * with only what that answer changes.
-	 */
+	/** Returns only the parts of the questionnaire that an answer changes. */
 	@GetMapping(path = "/advisor", headers = { LiveRequest.HEADER, "!" + LiveRequest.HISTORY_HEADER })
 	String live(@RequestParam MultiValueMap<String, String> query,
 			@RequestHeader(name = LiveRequest.SHOWN_HEADER, defaultValue = "") String shown, Model model,
@@ -93,7 +90,7 @@ class WizardController {
 		this.writer.consequence(consult(before), now).ifPresent((consequence) -> {
 			model.addAttribute("consequence", consequence);
 			List<FileChange> files = consequence.files();
-			// Where there were no files before, all of them are new, which says nothing.
+			// Don't list every file as new if there were none before.
 			if (files.stream().anyMatch((file) -> file.presence() == FileChange.Presence.CHANGED)) {
 				model.addAttribute("changedFiles", ChangedFiles.of(files, before.carried(), given.carried()));
 			}
@@ -119,8 +116,8 @@ class WizardController {
 	}
 
 	/**
-	 * Lets the browser come back to a page with what was chosen and typed: of one that
-	 * may not be stored Firefox forgets it.
+	 * Allows private caching, because Firefox forgets the form input of no-store pages on
+	 * Back.
 	 */
 	private static void remember(HttpServletResponse response) {
 		response.setHeader(HttpHeaders.CACHE_CONTROL, "no-cache, private");
@@ -128,7 +125,7 @@ class WizardController {
 
 	/**
 	 * Shows the recommendation for an earlier report: its names and addresses are posted,
-	 * because they must be in no link.
+	 * to keep them out of links.
 	 */
 	@PostMapping(path = "/advice", consumes = MediaType.APPLICATION_FORM_URLENCODED_VALUE)
 	String adviceAgain(@RequestParam MultiValueMap<String, String> typed, Model model) {

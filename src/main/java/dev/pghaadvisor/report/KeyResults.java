@@ -207,7 +207,7 @@ final class KeyResults {
 
 	private static ReportView.Tile loss(DataLoss loss, Answers answers) {
 		int allowed = Shortfalls.allowedLoss(answers);
-		return new ReportView.Tile("Committed transactions at risk",
+		return new ReportView.Tile("Data loss window",
 				loss.possible() ? String.format(Locale.ROOT, "≤ %.0f s", loss.seconds()) : "none",
 				"limit %d s%s; %s".formatted(allowed, unasked(answers, "rpo"),
 						loss.possible() ? "at peak write load, usually under 1 s" : "while a standby confirms"),

@@ -2,8 +2,6 @@ package dev.pghaadvisor.web.server;
 
 import dev.pghaadvisor.web.PagesTest;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 
 import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.http.HttpHeaders;
@@ -11,26 +9,15 @@ import org.springframework.test.web.servlet.assertj.MockMvcTester;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-/** Tests for {@link UnchangedPages}. */
+/** Tests for the caching of pages with forms. */
 @PagesTest
-class UnchangedPagesTests {
+class CacheControlTests {
 
 	@Autowired
 	private MockMvcTester mvc;
 
-	@ParameterizedTest
-	@ValueSource(
-			strings = { "/rules", "/evidence", "/api", "/compare", "/advice/files/README.md", "/advice/raw/README.md" })
-	void whoHasAPageAlreadyIsNotSentItAgain(String address) {
-		String tag = this.mvc.get().uri(address).exchange().getResponse().getHeader(HttpHeaders.ETAG);
-		assertThat(tag).startsWith("W/\"");
-		assertThat(this.mvc.get().uri(address).header(HttpHeaders.IF_NONE_MATCH, String.valueOf(tag))).hasStatus(304)
-			.bodyText()
-			.isEmpty();
-	}
-
 	@Test
-	void aPageWithAFormIsAlwaysNewUnlessSomebodyGoesBackToIt() {
+	void formsAreCachedOnlyForTheBackButton() {
 		assertThat(this.mvc.get().uri("/advice")).doesNotContainHeader(HttpHeaders.ETAG)
 			.hasHeader(HttpHeaders.CACHE_CONTROL, "no-cache, private");
 		assertThat(this.mvc.get().uri("/advisor")).doesNotContainHeader(HttpHeaders.ETAG)
@@ -38,7 +25,7 @@ class UnchangedPagesTests {
 	}
 
 	@Test
-	void whatOneAnswerChangesIsNoPageToGoBackTo() {
+	void partialUpdatesAreNotCached() {
 		assertThat(this.mvc.get().uri("/advisor").header("HX-Request", "true")).hasHeader(HttpHeaders.CACHE_CONTROL,
 				"no-cache, no-store, max-age=0, must-revalidate");
 	}

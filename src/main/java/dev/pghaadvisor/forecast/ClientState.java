@@ -5,32 +5,24 @@ import dev.pghaadvisor.questionnaire.Named;
 /** State of a client at one moment. */
 public enum ClientState implements Named {
 
-	WORKS("works", "works"),
+	WORKS("works"),
 
 	/** No response for half a second or longer. */
-	HANGS("hangs", "hangs"),
+	HANGS("hangs"),
 
 	/** Fails at once. */
-	FAILS("fails", "fails at once"),
+	FAILS("fails at once"),
 
 	/** The server is read-only: SQLSTATE 25006. */
-	READ_ONLY("read-only", "read-only"),
+	READ_ONLY("read-only"),
 
 	/** Committed, but missing afterwards. */
-	LOST("lost", "committed, then lost");
-
-	private final String id;
+	LOST("committed, then lost");
 
 	private final String title;
 
-	ClientState(String id, String title) {
-		this.id = id;
+	ClientState(String title) {
 		this.title = title;
-	}
-
-	@Override
-	public String id() {
-		return this.id;
 	}
 
 	/** Display name. */

@@ -7,26 +7,15 @@ import dev.pghaadvisor.questionnaire.Values;
 /** Hardware that hosts share. */
 enum FailureDomains implements Named {
 
-	SEPARATE("separate"),
+	SEPARATE,
 
 	/** Treated as separate, with a warning. */
-	UNKNOWN("unknown"),
+	UNKNOWN,
 
 	/** At least two hosts share a hypervisor, a rack or storage. */
-	SHARED("shared");
+	SHARED;
 
 	static final Choice.Asked<FailureDomains> CHOICE = new Choice.Asked<>("failure-domains",
 			Values.of(FailureDomains.class));
-
-	private final String id;
-
-	FailureDomains(String id) {
-		this.id = id;
-	}
-
-	@Override
-	public String id() {
-		return this.id;
-	}
 
 }

@@ -7,22 +7,14 @@ import dev.pghaadvisor.questionnaire.Values;
 /** Acceptable data loss when the leader fails, in seconds. */
 enum Rpo implements Named {
 
-	MINUTES("minutes", 300), SECONDS("seconds", 60), ZERO("zero", 0);
+	MINUTES(300), SECONDS(60), ZERO(0);
 
 	static final Choice.Asked<Rpo> CHOICE = new Choice.Asked<>("rpo", Values.of(Rpo.class));
 
-	private final String id;
-
 	private final int seconds;
 
-	Rpo(String id, int seconds) {
-		this.id = id;
+	Rpo(int seconds) {
 		this.seconds = seconds;
-	}
-
-	@Override
-	public String id() {
-		return this.id;
 	}
 
 	/** The most that is allowed. */

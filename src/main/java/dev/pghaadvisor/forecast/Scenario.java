@@ -1,5 +1,7 @@
 package dev.pghaadvisor.forecast;
 
+import java.util.Locale;
+
 import dev.pghaadvisor.plan.shape.ClientAccess;
 import dev.pghaadvisor.plan.shape.Placement;
 import dev.pghaadvisor.plan.shape.Shape;
@@ -9,43 +11,33 @@ import dev.pghaadvisor.rules.Design;
 /** A failure or a planned operation. The lab tests the same scenarios. */
 public enum Scenario implements Named {
 
-	POSTGRES_CRASH("postgres_crash", "PostgreSQL crashes on the leader"),
-	LEADER_POWEROFF("leader_poweroff", "The leader's host loses power"),
-	LEADER_NETSPLIT("leader_netsplit", "The leader's host loses its network"),
-	LEADER_PEERCUT("leader_peercut", "The leader is cut off from the cluster, not from clients"),
-	LEADER_FREEZE("leader_freeze", "The leader's processes hang"),
-	LEADER_VMPAUSE("leader_vmpause", "The leader's virtual machine is paused and resumed"),
-	PATRONI_KILL("patroni_kill", "Patroni is killed on the leader"), SWITCHOVER("switchover", "A planned switchover"),
-	REPLICA_POWEROFF("replica_poweroff", "A replica's host loses power"),
-	ETCD_MEMBER_KILL("etcd_member_kill", "One etcd member is killed"),
-	ETCD_QUORUM_LOSS("etcd_quorum_loss", "etcd loses its majority, but all database hosts are up"),
-	KEEPALIVED_KILL("keepalived_kill", "Keepalived is killed on the host with the VIP"),
-	HAPROXY_KILL("haproxy_kill", "The active HAProxy is killed"),
-	LB_POWEROFF("lb_poweroff", "The active HAProxy's host loses power"),
-	DISK_FULL("disk_full", "The leader's disk is full"), RESTART_ALL("restart_all", "All hosts restart within seconds"),
-	ETCD_LEADER_PAUSE("etcd_leader_pause", "The etcd leader's host freezes for seconds"),
-	SLOW_READER("slow_reader", "One client reads slowly, another disappears"),
-	REPLICA_REBUILD("replica_rebuild", "A replica is rebuilt over a slow link"),
-	BOTH_LOST("both_lost", "The leader and its successor fail together"),
-	FAILOVER_AGAIN("failover_again", "The new leader fails after the first host is back"),
-	LEADER_LOSSY("leader_lossy", "The leader's host loses 30% of its packets for a minute"),
-	ALL_DARK("all_dark", "Power fails everywhere during a failover"),
-	WITNESS_POWEROFF("witness_poweroff", "The witness loses power"),
-	SITE_CUT("site_cut", "The leader's whole site is cut off");
-
-	private final String id;
+	POSTGRES_CRASH("PostgreSQL crashes on the leader"), LEADER_POWEROFF("The leader's host loses power"),
+	LEADER_NETSPLIT("The leader's host loses its network"),
+	LEADER_PEERCUT("The leader is cut off from the cluster, not from clients"),
+	LEADER_FREEZE("The leader's processes hang"), LEADER_VMPAUSE("The leader's virtual machine is paused and resumed"),
+	PATRONI_KILL("Patroni is killed on the leader"), SWITCHOVER("A planned switchover"),
+	REPLICA_POWEROFF("A replica's host loses power"), ETCD_MEMBER_KILL("One etcd member is killed"),
+	ETCD_QUORUM_LOSS("etcd loses its majority, but all database hosts are up"),
+	KEEPALIVED_KILL("Keepalived is killed on the host with the VIP"), HAPROXY_KILL("The active HAProxy is killed"),
+	LB_POWEROFF("The active HAProxy's host loses power"), DISK_FULL("The leader's disk is full"),
+	RESTART_ALL("All hosts restart within seconds"), ETCD_LEADER_PAUSE("The etcd leader's host freezes for seconds"),
+	SLOW_READER("One client reads slowly, another disappears"),
+	REPLICA_REBUILD("A replica is rebuilt over a slow link"), BOTH_LOST("The leader and its successor fail together"),
+	FAILOVER_AGAIN("The new leader fails after the first host is back"),
+	LEADER_LOSSY("The leader's host loses 30% of its packets for a minute"),
+	ALL_DARK("Power fails everywhere during a failover"), WITNESS_POWEROFF("The witness loses power"),
+	SITE_CUT("The leader's whole site is cut off");
 
 	private final String title;
 
-	Scenario(String id, String title) {
-		this.id = id;
+	Scenario(String title) {
 		this.title = title;
 	}
 
 	/** The name in the evidence files and in JSON. */
 	@Override
 	public String id() {
-		return this.id;
+		return name().toLowerCase(Locale.ROOT);
 	}
 
 	/** Whether this scenario applies to that shape. */

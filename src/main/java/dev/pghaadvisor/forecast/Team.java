@@ -8,28 +8,20 @@ import dev.pghaadvisor.questionnaire.Values;
 enum Team implements Named {
 
 	/** Estimate: three days to notice the outage and find help. */
-	NONE("none", 3 * 24 * 60),
+	NONE(3 * 24 * 60),
 
 	/** In office hours. */
-	GENERALIST("generalist", Math.round(untilTheOfficeOpens() * 60)),
+	GENERALIST(Math.round(untilTheOfficeOpens() * 60)),
 
 	/** No extra wait, since repair times already include the response time. */
-	DBA_ON_CALL("dba-on-call", 0);
+	DBA_ON_CALL(0);
 
 	static final Choice.Asked<Team> CHOICE = new Choice.Asked<>("team", Values.of(Team.class));
 
-	private final String id;
-
 	private final double wait;
 
-	Team(String id, double wait) {
-		this.id = id;
+	Team(double wait) {
 		this.wait = wait;
-	}
-
-	@Override
-	public String id() {
-		return this.id;
 	}
 
 	/** Average minutes until a repair starts. */

@@ -1,13 +1,19 @@
 package dev.pghaadvisor.questionnaire;
 
 import java.util.Arrays;
+import java.util.Locale;
 import java.util.Optional;
 
 /** An enum whose constants have an id in files, forms and JSON. */
 public interface Named {
 
 	/** The id. Defaults to the name in lower case with hyphens. */
-	String id();
+	default String id() {
+		return name().toLowerCase(Locale.ROOT).replace('_', '-');
+	}
+
+	/** Implemented by {@link Enum}. */
+	String name();
 
 	/** Finds the constant with that id. */
 	static <T extends Enum<T> & Named> Optional<T> find(Class<T> type, String id) {

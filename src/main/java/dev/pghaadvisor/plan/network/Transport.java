@@ -8,23 +8,12 @@ import dev.pghaadvisor.questionnaire.Values;
 public enum Transport implements Named {
 
 	/** Encrypted and authenticated. */
-	TLS("tls"),
+	TLS,
 
 	/** Unencrypted. */
-	PLAIN("plain");
+	PLAIN;
 
 	/** Rules choose it. */
 	public static final Choice.Ruled<Transport> CHOICE = new Choice.Ruled<>("transport", Values.of(Transport.class));
-
-	private final String id;
-
-	Transport(String id) {
-		this.id = id;
-	}
-
-	@Override
-	public String id() {
-		return this.id;
-	}
 
 }

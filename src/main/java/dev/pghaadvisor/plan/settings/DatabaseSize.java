@@ -7,27 +7,19 @@ import dev.pghaadvisor.questionnaire.Values;
 /** Database size, at the upper end of the answer's range. */
 public enum DatabaseSize implements Named {
 
-	SMALL("small", 50), MEDIUM("medium", 500),
+	SMALL(50), MEDIUM(500),
 
 	/** The answer has no upper end. */
-	LARGE("large", 1000);
+	LARGE(1000);
 
 	/** The answer about the size. */
 	public static final Choice.Asked<DatabaseSize> CHOICE = new Choice.Asked<>("workload",
 			Values.of(DatabaseSize.class));
 
-	private final String id;
-
 	private final int gigabytes;
 
-	DatabaseSize(String id, int gigabytes) {
-		this.id = id;
+	DatabaseSize(int gigabytes) {
 		this.gigabytes = gigabytes;
-	}
-
-	@Override
-	public String id() {
-		return this.id;
 	}
 
 	/** GB of data in all tables and indexes. */

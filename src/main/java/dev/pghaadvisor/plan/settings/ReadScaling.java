@@ -7,25 +7,14 @@ import dev.pghaadvisor.questionnaire.Values;
 /** Whether applications read from replicas. */
 public enum ReadScaling implements Named {
 
-	NONE("none"),
+	NONE,
 
 	/** Within about a year. */
-	PLANNED("planned"),
+	PLANNED,
 
-	NOW("now");
+	NOW;
 
 	public static final Choice.Asked<ReadScaling> CHOICE = new Choice.Asked<>("read-scaling",
 			Values.of(ReadScaling.class));
-
-	private final String id;
-
-	ReadScaling(String id) {
-		this.id = id;
-	}
-
-	@Override
-	public String id() {
-		return this.id;
-	}
 
 }

@@ -8,13 +8,13 @@ import dev.pghaadvisor.questionnaire.Values;
 public enum Watchdog implements Named {
 
 	/** Nothing is set up; Patroni still uses a device that postgres may open. */
-	NONE("none", "automatic"),
+	NONE("automatic"),
 
 	/** A kernel timer, which doesn't fire if the kernel hangs. */
-	SOFTDOG("softdog", "automatic"),
+	SOFTDOG("automatic"),
 
 	/** A hardware or hypervisor device. A host can't lead without it. */
-	DEVICE("device", "required");
+	DEVICE("required");
 
 	public static final Choice.Ruled<Watchdog> CHOICE = new Choice.Ruled<>("watchdog", Values.of(Watchdog.class));
 
@@ -23,18 +23,10 @@ public enum Watchdog implements Named {
 	 */
 	public static final int MARGIN = 5;
 
-	private final String id;
-
 	private final String mode;
 
-	Watchdog(String id, String mode) {
-		this.id = id;
+	Watchdog(String mode) {
 		this.mode = mode;
-	}
-
-	@Override
-	public String id() {
-		return this.id;
 	}
 
 	/** Patroni's {@code watchdog.mode}. */

@@ -7,31 +7,23 @@ import dev.pghaadvisor.questionnaire.Values;
 /** Peak WAL write rate. */
 public enum WriteLoad implements Named {
 
-	LOW("low", 1), MODERATE("moderate", 10),
+	LOW(1), MODERATE(10),
 
 	/** The range is open-ended, so five times its lower bound is assumed. */
-	HEAVY("heavy", 50);
+	HEAVY(50);
 
 	/** The answer. */
 	public static final Choice.Asked<WriteLoad> CHOICE = new Choice.Asked<>("write-load", Values.of(WriteLoad.class));
 
-	private final String id;
-
 	private final int peak;
 
-	WriteLoad(String id, int peak) {
-		this.id = id;
+	WriteLoad(int peak) {
 		this.peak = peak;
 	}
 
 	/** Peak WAL rate in MB/s, at the upper end of the answer's range. */
 	public int peak() {
 		return this.peak;
-	}
-
-	@Override
-	public String id() {
-		return this.id;
 	}
 
 }

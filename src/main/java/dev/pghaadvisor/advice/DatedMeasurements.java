@@ -4,7 +4,6 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.IdentityHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
 
@@ -28,16 +27,12 @@ import dev.pghaadvisor.rules.RuleBook;
  * @param measurements everything that is recorded
  * @param current evidence that matches today's files
  */
-record DatedMeasurements(Measurements measurements, Set<Evidence> current, Map<Evidence, List<String>> sentences) {
+record DatedMeasurements(Measurements measurements, Set<Evidence> current) {
 
 	static DatedMeasurements of(Measurements measurements, RuleBook book) {
 		Set<Evidence> current = Collections.newSetFromMap(new IdentityHashMap<>());
 		measurements.files().values().stream().filter((evidence) -> isCurrent(evidence, book)).forEach(current::add);
-		Map<Evidence, List<String>> sentences = new IdentityHashMap<>();
-		measurements.files()
-			.forEach((name, evidence) -> sentences.put(evidence,
-					sentences(name, evidence, !current.contains(evidence))));
-		return new DatedMeasurements(measurements, current, sentences);
+		return new DatedMeasurements(measurements, current);
 	}
 
 	/** Custom rules may reject the answers or rule out both designs. */
@@ -62,7 +57,7 @@ record DatedMeasurements(Measurements measurements, Set<Evidence> current, Map<E
 		return new DesignForecast(shape, this.measurements.beside(forecasts, shape, timers, this::withEarlierFiles),
 				this.measurements.of(shape, timers)
 					.stream()
-					.flatMap((evidence) -> this.sentences.getOrDefault(evidence, List.of()).stream())
+					.flatMap((one) -> sentences(one.file(), one.evidence(), withEarlierFiles(one.evidence())).stream())
 					.toList());
 	}
 

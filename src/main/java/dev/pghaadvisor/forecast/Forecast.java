@@ -23,7 +23,8 @@ import dev.pghaadvisor.rules.Design;
  * @param runs lab runs with exactly these settings, if any
  */
 public record Forecast(Scenario scenario, Design design, double best, double expected, double worst, boolean unbounded,
-		Words words, String evidence, String recording, List<Evidence.Run> runs) {
+		String clientSees, List<ExpectedLane> lanes, String how, String evidence, String recording,
+		List<Evidence.Run> runs) {
 
 	/** Label of a forecast that the lab has not measured. */
 	public static final String NOT_PROVEN = "not proven for these settings";
@@ -41,22 +42,7 @@ public record Forecast(Scenario scenario, Design design, double best, double exp
 
 	public Forecast withEvidence(String other, String recording, List<Evidence.Run> runs) {
 		return new Forecast(this.scenario, this.design, this.best, this.expected, this.worst, this.unbounded,
-				this.words, other, recording, runs);
-	}
-
-	/** What each kind of client sees. */
-	public String clientSees() {
-		return this.words.clientSees();
-	}
-
-	/** The same from one moment to the next, in the expected case. */
-	public List<ExpectedLane> lanes() {
-		return this.words.lanes();
-	}
-
-	/** The formula in words. */
-	public String how() {
-		return this.words.how();
+				this.clientSees, this.lanes, this.how, other, recording, runs);
 	}
 
 }

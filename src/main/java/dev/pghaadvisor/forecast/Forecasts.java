@@ -1,6 +1,6 @@
 package dev.pghaadvisor.forecast;
 
-import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 
 import dev.pghaadvisor.plan.ClusterPlan;
@@ -83,16 +83,23 @@ public final class Forecasts {
 	}
 
 	private static List<Forecast> of(Shape shape, Outages outages) {
+		return Arrays.stream(Scenario.values())
+			.filter((scenario) -> scenario.concerns(shape))
+			.flatMap((scenario) -> outages.of(scenario)
+				.map((outage) -> forecast(scenario, shape, outages, outage))
+				.stream())
+			.toList();
+	}
+
+	private static Forecast forecast(Scenario scenario, Shape shape, Outages outages, Outage outage) {
 		Design design = shape.design();
-		List<Forecast> forecasts = new ArrayList<>();
-		for (Scenario scenario : Scenario.values()) {
-			outages.of(scenario)
-				.filter((outage) -> scenario.concerns(shape))
-				.ifPresent((outage) -> forecasts.add(new Forecast(scenario, design, tenths(outage.span().best()),
-						tenths(outage.span().expected()), tenths(outage.span().worst()), outage.unbounded(),
-						new Words(scenario, design, outages, outage), Forecast.NOT_PROVEN, "", List.of())));
-		}
-		return List.copyOf(forecasts);
+		Span span = outage.span();
+		boolean synchronous = outages.synchronous().on();
+		return new Forecast(scenario, design, tenths(span.best()), tenths(span.expected()), tenths(span.worst()),
+				outage.unbounded(),
+				ClientView.of(scenario, design, shape.entry(), shape.platform().etcdApi(), synchronous),
+				ClientLanes.of(scenario, design, synchronous, outage.unbounded(), span.expected(), outages.fenced()),
+				outage.how(), Forecast.NOT_PROVEN, "", List.of());
 	}
 
 	private static double tenths(double seconds) {

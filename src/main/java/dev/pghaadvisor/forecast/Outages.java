@@ -1,15 +1,13 @@
 package dev.pghaadvisor.forecast;
 
-import java.util.Locale;
 import java.util.Optional;
-import java.util.function.Supplier;
 
-import dev.pghaadvisor.plan.settings.HaproxyTimers;
 import dev.pghaadvisor.plan.settings.PatroniTimers;
 import dev.pghaadvisor.plan.settings.Synchronous;
-import dev.pghaadvisor.plan.shape.ClientAccess;
 import dev.pghaadvisor.plan.shape.Platform.EtcdApi;
-import org.jspecify.annotations.Nullable;
+
+import static dev.pghaadvisor.forecast.Outage.bounded;
+import static dev.pghaadvisor.forecast.Outage.seconds;
 
 /**
  * Puts the steps of each scenario together.
@@ -34,17 +32,6 @@ record Outages(FailoverSteps steps, Synchronous synchronous, boolean failsafe) {
 	/** Seconds that a link loses packets for. */
 	private static final double LOSSY = 60;
 
-	/**
-	 * An outage and how it is made up.
-	 *
-	 * @param span its length; if unbounded, what the cluster takes once people have
-	 * repaired the cause
-	 * @param unbounded whether it lasts until people act
-	 * @param how the formula in words, for who reads it: most outages are only compared
-	 */
-	record Outage(Span span, boolean unbounded, Supplier<String> how) {
-	}
-
 	/** The outage of a scenario; empty if the design has no such part. */
 	Optional<Outage> of(Scenario scenario) {
 		return Optional.ofNullable(switch (scenario) {
@@ -52,29 +39,29 @@ record Outages(FailoverSteps steps, Synchronous synchronous, boolean failsafe) {
 			case LEADER_POWEROFF -> hostLost("");
 			case LEADER_NETSPLIT -> hostLost(" The cut-off leader stops writing before its key can expire.");
 			case LEADER_FREEZE -> hostLost(" To the other hosts, hanging processes look like a failed host.");
-			case LEADER_VMPAUSE -> hostLost(resume());
+			case LEADER_VMPAUSE -> hostLost(entryPoint().resume());
 			case LEADER_PEERCUT -> peersLost();
-			case PATRONI_KILL -> patroniKilled();
+			case PATRONI_KILL -> entryPoint().patroniKilled();
 			case SWITCHOVER -> switchover();
 			case REPLICA_POWEROFF -> replicaLost();
 			case ETCD_MEMBER_KILL -> bounded(new Span(0, 0, 0.5),
-					() -> "If it was etcd's leader, the other members elect a new one within 2 s. Patroni retries for longer than that.");
+					"If it was etcd's leader, the other members elect a new one within 2 s. Patroni retries for longer than that.");
 			case ETCD_QUORUM_LOSS -> quorumLost();
-			case KEEPALIVED_KILL -> keepalivedKilled();
-			case HAPROXY_KILL -> haproxyKilled();
-			case LB_POWEROFF -> balancerLost();
+			case KEEPALIVED_KILL -> entryPoint().keepalivedKilled();
+			case HAPROXY_KILL -> entryPoint().haproxyKilled();
+			case LB_POWEROFF -> entryPoint().balancerLost();
 			case DISK_FULL -> diskFull();
 			case RESTART_ALL -> restartAll();
 			case ETCD_LEADER_PAUSE -> etcdLeaderPaused();
 			case SLOW_READER -> bounded(new Span(0, 0, 0.5),
-					() -> "PostgreSQL waits for a slow client as long as its system answers. It drops a client whose system is silent for a minute. Other clients aren't affected.");
+					"PostgreSQL waits for a slow client as long as its system answers. It drops a client whose system is silent for a minute. Other clients aren't affected.");
 			case REPLICA_REBUILD -> replicaRebuilt();
 			case BOTH_LOST -> bothLost();
 			case FAILOVER_AGAIN -> lostAgain();
 			case LEADER_LOSSY -> lossyLink();
 			case ALL_DARK -> allDark();
 			case WITNESS_POWEROFF -> bounded(new Span(0, 0, 0.5),
-					() -> "The two database hosts still have the etcd majority. If the witness was etcd's leader, they elect a new one within 2 s. Patroni retries for longer than that. Until the witness is back, the cluster can't lose another host.");
+					"The two database hosts still have the etcd majority. If the witness was etcd's leader, they elect a new one within 2 s. Patroni retries for longer than that. Until the witness is back, the cluster can't lose another host.");
 			case SITE_CUT -> hostLost(
 					" The other two sites have the etcd majority and two copies of the data, so they take over. The cut-off site stops writing before the key can expire.");
 		});
@@ -84,11 +71,11 @@ record Outages(FailoverSteps steps, Synchronous synchronous, boolean failsafe) {
 		PatroniTimers timers = this.steps.patroni();
 		if (timers.primaryStartTimeout() == 0) {
 			return bounded(this.steps.noticed().then(this.steps.race()).then(this.steps.arrival()),
-					() -> "Patroni notices within loop_wait = %d s and fails over at once. %s"
-						.formatted(timers.loopWait(), arrivalWords(this.steps.arrival())));
+					"Patroni notices within loop_wait = %d s and fails over at once. %s".formatted(timers.loopWait(),
+							entryPoint().arrivalWords(this.steps.arrival())));
 		}
 		return bounded(restart(),
-				() -> "Patroni notices within loop_wait = %d s and restarts PostgreSQL in place, which takes 2 to 3 s plus the replay of WAL. If the replay takes longer than primary_start_timeout = %d s, another host takes over."
+				"Patroni notices within loop_wait = %d s and restarts PostgreSQL in place, which takes 2 to 3 s plus the replay of WAL. If the replay takes longer than primary_start_timeout = %d s, another host takes over."
 					.formatted(timers.loopWait(), timers.primaryStartTimeout()));
 	}
 
@@ -100,10 +87,10 @@ record Outages(FailoverSteps steps, Synchronous synchronous, boolean failsafe) {
 		if (this.steps.patroni().primaryStartTimeout() == 0) {
 			return bounded(
 					this.steps.noticed().then(new Span(0, 1, 3)).then(this.steps.race()).then(this.steps.arrival()),
-					() -> "If only the leader's disk is full, Patroni fails over after a failed start of up to 3 s, as after a crash. If the replicas' disks are full too, the outage lasts until someone frees space.");
+					"If only the leader's disk is full, Patroni fails over after a failed start of up to 3 s, as after a crash. If the replicas' disks are full too, the outage lasts until someone frees space.");
 		}
 		return new Outage(restart(), true,
-				() -> "Patroni keeps restarting PostgreSQL instead of failing over. The outage lasts until someone frees space, plus %s s for the start."
+				"Patroni keeps restarting PostgreSQL instead of failing over. The outage lasts until someone frees space, plus %s s for the start."
 					.formatted(seconds(restart().expected())));
 	}
 
@@ -116,35 +103,9 @@ record Outages(FailoverSteps steps, Synchronous synchronous, boolean failsafe) {
 		String etcd = this.steps.leaderOfEtcdCounts()
 				? " (up to %s s if etcd's leader was on the same host)".formatted(seconds(expiry.worst())) : "";
 		return bounded(expiry.then(this.steps.raceWithoutAnswer()).then(this.steps.arrivalAfterLoss()),
-				() -> "The leader's key expires %s to %s s after the failure%s. The replicas give the failed host 2 s to answer. %s Replaying WAL takes extra time.%s"
+				"The leader's key expires %s to %s s after the failure%s. The replicas give the failed host 2 s to answer. %s Replaying WAL takes extra time.%s"
 					.formatted(seconds(expiry.best()), seconds(this.steps.keyExpiry().worst()), etcd,
-							arrivalWords(this.steps.arrivalAfterLoss()), more));
-	}
-
-	private String resume() {
-		return (this.steps.haproxy() == null && this.steps.entry() == ClientAccess.KEEPALIVED && !this.steps.platform()
-			.keepalivedNoticesPauses())
-					? " When the paused machine resumes, it may take the VIP back for up to 5 s, which is a second outage."
-					: "";
-	}
-
-	/** PostgreSQL keeps running, but health checks may close the entry point. */
-	private Outage patroniKilled() {
-		HaproxyTimers checks = this.steps.haproxy();
-		Span notEvenThen = new Span(0, 0, this.steps.arrival().worst());
-		if (checks != null) {
-			return bounded(new Span(0, 1.5, 3).then(notEvenThen),
-					() -> "systemd restarts Patroni at once, and it answers within about 2 s. PostgreSQL keeps running. HAProxy's checks notice after %s to %s s and close the sessions. Clients can reconnect after the next check."
-						.formatted(seconds((checks.fall() - 1) * checks.fastInterMs() / 1000.0),
-								seconds((checks.interMs() + (checks.fall() - 1) * checks.fastInterMs()) / 1000.0)));
-		}
-		return bounded(new Span(0, 0.1, 3).then(notEvenThen),
-				() -> "systemd restarts Patroni at once, and it answers within about 2 s. PostgreSQL keeps running."
-						+ ((this.steps.entry() == ClientAccess.KEEPALIVED) ? " keepalived waits %s s for Patroni."
-							.formatted(seconds(this.steps.keepalived().patience() * this.steps.keepalived().interval()))
-								: "")
-						+ " If the restart takes longer, clients can't connect until Patroni is back. Then they can reconnect "
-						+ way() + ".");
+							entryPoint().arrivalWords(this.steps.arrivalAfterLoss()), more));
 	}
 
 	/** Expected seconds until a leader that has lost its peers stops writing. */
@@ -156,7 +117,7 @@ record Outages(FailoverSteps steps, Synchronous synchronous, boolean failsafe) {
 		Span next = this.steps.raceWithoutAnswer().then(this.steps.arrivalAfterAbsence());
 		if (this.synchronous.on()) {
 			return bounded(this.steps.keyExpiryWithHost().then(next),
-					() -> "Commits hang at once, because no standby confirms them. " + LIKE_A_LOST_HOST);
+					"Commits hang at once, because no standby confirms them. " + LIKE_A_LOST_HOST);
 		}
 		PatroniTimers timers = this.steps.patroni();
 		double asks = this.failsafe ? SILENT_PEERS : 0;
@@ -164,94 +125,46 @@ record Outages(FailoverSteps steps, Synchronous synchronous, boolean failsafe) {
 		String etcd = this.steps.leaderOfEtcdCounts()
 				? " (up to %s s if etcd's leader was on the same host)".formatted(seconds(expiry.worst())) : "";
 		return bounded(expiry.then(next),
-				() -> "The old leader accepts writes for another %s to %s s, and those writes are lost. Its key expires %s s after that%s. This is ttl - loop_wait - retry_timeout = %d - %d - %d s%s. The replicas give it 2 s to answer. %s"
+				"The old leader accepts writes for another %s to %s s, and those writes are lost. Its key expires %s s after that%s. This is ttl - loop_wait - retry_timeout = %d - %d - %d s%s. The replicas give it 2 s to answer. %s"
 					.formatted(seconds(this.steps.demotion(asks).best()), seconds(this.steps.demotion(asks).worst()),
 							seconds(timers.ttl() - timers.loopWait() - timers.retryTimeout() - asks), etcd,
 							timers.ttl(), timers.loopWait(), timers.retryTimeout(),
 							this.failsafe ? ", less the %s s it spends asking its peers (failsafe_mode)"
 								.formatted(seconds(asks)) : "",
-							arrivalWords(this.steps.arrivalAfterAbsence())));
+							entryPoint().arrivalWords(this.steps.arrivalAfterAbsence())));
 	}
 
 	private Outage switchover() {
 		return bounded(new Span(0.2, 0.5, 5).then(new Span(1, 1, 1)).then(this.steps.race()).then(this.steps.arrival()),
-				() -> "PostgreSQL shuts down, usually within 1 s. With a lot left to write it takes longer, here at most 5 s. Patroni waits 1 s. "
-						+ arrivalWords(this.steps.arrival()));
+				"PostgreSQL shuts down, usually within 1 s. With a lot left to write it takes longer, here at most 5 s. Patroni waits 1 s. "
+						+ entryPoint().arrivalWords(this.steps.arrival()));
 	}
 
 	private Outage replicaLost() {
 		PatroniTimers timers = this.steps.patroni();
 		return this.synchronous.on() ? bounded(this.steps.standbyDropped(),
-				() -> "If it was a synchronous standby, commits hang until Patroni drops it. That happens within loop_wait = %2$d s after %1$s. Other replicas don't delay commits."
+				"If it was a synchronous standby, commits hang until Patroni drops it. That happens within loop_wait = %2$d s after %1$s. Other replicas don't delay commits."
 					.formatted(
 							this.steps.senderEnds()
 									? "PostgreSQL disconnects it, at most %d s (wal_sender_timeout)"
 										.formatted(this.steps.replicationTimeout())
 									: "its key in etcd expires, at most %d s (ttl)".formatted(timers.ttl()),
 							timers.loopWait()))
-				: bounded(new Span(0, 0, 0.5), () -> "Writes don't wait for replicas.");
+				: bounded(new Span(0, 0, 0.5), "Writes don't wait for replicas.");
 	}
 
 	private Outage quorumLost() {
 		if (this.failsafe) {
 			return bounded(new Span(0, 0.1, 0.5),
-					() -> "With failsafe_mode, the leader keeps running while every other member answers it. If one of them is down too, writes stop until etcd is back."
+					"With failsafe_mode, the leader keeps running while every other member answers it. If one of them is down too, writes stop until etcd is back."
 							+ (this.steps.etcdBesideDatabase()
 									? " So if two hosts fail, and two etcd members with them, all writes stop." : ""));
 		}
 		Span back = this.steps.noticed().then(this.steps.arrival());
 		return new Outage(back, true,
-				() -> "Without failsafe_mode, the leader stops writing %s to %s s after the failure. Writes work again %s s after etcd is back."
+				"Without failsafe_mode, the leader stops writing %s to %s s after the failure. Writes work again %s s after etcd is back."
 					.formatted(seconds(this.steps.demotion(0).best()), seconds(this.steps.demotion(0).worst()),
 							seconds(back.expected())));
-	}
-
-	private @Nullable Outage keepalivedKilled() {
-		if (this.steps.entry() != ClientAccess.KEEPALIVED) {
-			return null;
-		}
-		if (this.steps.haproxy() != null) {
-			Span wait = this.steps.masterDown();
-			return bounded(new Span(0, wait.expected() / 2, wait.worst() + 1),
-					() -> "The other HAProxy host takes over the VIP after %s s without VRRP adverts, or at once if keepalived shut down cleanly."
-						.formatted(seconds(wait.worst())));
-		}
-		return bounded(
-				new Span(0, 1.3, 2).then(new Span(0, 0.5, 1))
-					.then(new Span(0, this.steps.masterDown().expected(), this.steps.masterDown().worst() + 1)),
-				() -> "systemd restarts keepalived after 1 s. It runs its check once and waits %s s for VRRP adverts from other hosts. No other host can take the VIP meanwhile."
-					.formatted(seconds(this.steps.masterDown().worst())));
-	}
-
-	private @Nullable Outage haproxyKilled() {
-		return (this.steps.haproxy() == null) ? null : bounded(new Span(0.1, 0.5, 3),
-				() -> "systemd restarts HAProxy at once. If that fails, " + switch (this.steps.entry()) {
-					case KEEPALIVED -> "keepalived's check moves the VIP within 3 s.";
-					case CLOUD_LB, EXTERNAL_LB -> "the load balancer switches to another one after " + probes() + ".";
-					case MULTI_HOST -> "drivers switch to another one.";
-				});
-	}
-
-	private @Nullable Outage balancerLost() {
-		if (this.steps.haproxy() == null) {
-			return null;
-		}
-		if (this.steps.entry() != ClientAccess.KEEPALIVED) {
-			return (this.steps.entry() == ClientAccess.MULTI_HOST) ? bounded(new Span(0, 0.5, 4),
-					() -> "Drivers that know both HAProxy hosts switch to the other one after their connect timeout of 3 s.")
-					: bounded(this.steps.probed().then(new Span(0, 0.5, 1)),
-							() -> "The load balancer in front notices after " + probes() + ".");
-		}
-		Span wait = this.steps.masterDown();
-		double advert = this.steps.keepalived().advertInterval();
-		Span moved = new Span(wait.best() - advert, wait.expected() + 0.5, wait.worst() + 1.5);
-		Supplier<String> how = () -> "The other HAProxy host waits %s s for VRRP adverts and takes over the VIP. A connection attempt in progress repeats its SYN after 1 s."
-			.formatted(seconds(wait.worst()));
-		if (this.steps.entryBesideDatabase() && this.synchronous.on()) {
-			return bounded(moved.with(this.steps.standbyDropped()), () -> how.get()
-					+ " This assumes that a standby that confirms commits was on the same host. Commits then hang until PostgreSQL and Patroni drop it.");
-		}
-		return bounded(moved, how);
 	}
 
 	/**
@@ -262,7 +175,7 @@ record Outages(FailoverSteps steps, Synchronous synchronous, boolean failsafe) {
 		Span boot = new Span(1, 2, 4);
 		Span start = new Span(1.5, 2.5, 4.4);
 		return bounded(boot.then(start).then(this.steps.noticed()).then(this.steps.arrivalAfterAbsence()),
-				() -> "This assumes that hosts boot within 1 to 4 s, as containers do. Add the extra time that yours take. "
+				"This assumes that hosts boot within 1 to 4 s, as containers do. Add the extra time that yours take. "
 						+ "Then etcd elects a leader, and Patroni starts PostgreSQL, which takes 1.5 to 4.4 s in total. Patroni asks for etcd every 5 s. "
 						+ "Within loop_wait = %d s, the old leader finds its own key and leads again. If its host stays down, the rest is the same as when the leader's host fails."
 							.formatted(this.steps.patroni().loopWait()));
@@ -274,7 +187,7 @@ record Outages(FailoverSteps steps, Synchronous synchronous, boolean failsafe) {
 		Span pause = confirms ? new Span(0, PAUSE, PAUSE + 1.5) : new Span(0, 0, 0.5);
 		boolean mistaken = this.steps.platform().etcdApi() == EtcdApi.V3;
 		return bounded(mistaken ? pause.with(new Span(0, 0, restartedByMistake())) : pause,
-				() -> "The other etcd members elect a new leader within 2 s" + (confirms
+				"The other etcd members elect a new leader within 2 s" + (confirms
 						? ". This assumes that the paused host also confirms commits, so they wait 4 s until it resumes. If another standby confirms, nothing waits."
 						: ", and Patroni retries for longer than that." + (this.steps.etcdBesideDatabase()
 								? " The replica on that host is paused too, but writes don't wait for it." : ""))
@@ -295,22 +208,22 @@ record Outages(FailoverSteps steps, Synchronous synchronous, boolean failsafe) {
 	/** The replica shuts down cleanly, so there is no timeout to wait for. */
 	private Outage replicaRebuilt() {
 		return this.synchronous.on() ? bounded(this.steps.noticed().then(new Span(0, 0.3, 1)),
-				() -> "If it was a synchronous standby, commits wait until Patroni picks another one, at most one loop_wait = %d s."
+				"If it was a synchronous standby, commits wait until Patroni picks another one, at most one loop_wait = %d s."
 					.formatted(this.steps.patroni().loopWait()))
 				: bounded(new Span(0, 0, 0.5),
-						() -> "Writes don't wait for it. Until the rebuild is done, one copy of the data is missing.");
+						"Writes don't wait for it. Until the rebuild is done, one copy of the data is missing.");
 	}
 
 	private Outage bothLost() {
 		Span back = startedTogether();
 		if (this.steps.etcdBesideDatabase()) {
 			return new Outage(back, true,
-					() -> "Without these two hosts, etcd has no majority, so no host can lead until one of them is back. After that it takes %s to %s s, assuming that hosts boot within 1 to 4 s."
+					"Without these two hosts, etcd has no majority, so no host can lead until one of them is back. After that it takes %s to %s s, assuming that hosts boot within 1 to 4 s."
 						.formatted(seconds(back.best()), seconds(back.worst())));
 		}
 		if (this.synchronous.nodeCount() == 1) {
 			return new Outage(back, true,
-					() -> "etcd keeps its majority, but the remaining standbys haven't confirmed every commit, so none is promoted until one of the two hosts is back. After that it takes %s to %s s, assuming that hosts boot within 1 to 4 s."
+					"etcd keeps its majority, but the remaining standbys haven't confirmed every commit, so none is promoted until one of the two hosts is back. After that it takes %s to %s s, assuming that hosts boot within 1 to 4 s."
 						.formatted(seconds(back.best()), seconds(back.worst())));
 		}
 		return hostLost(this.synchronous.on() ? " Two standbys confirm every commit, and the remaining one takes over."
@@ -321,17 +234,16 @@ record Outages(FailoverSteps steps, Synchronous synchronous, boolean failsafe) {
 	private Outage lostAgain() {
 		Span once = hostLost("").span();
 		Span longer = new Span(once.best(), once.expected() + this.steps.patroni().loopWait() / 6.0, once.worst());
-		return bounded(longer, () -> "The leader's host fails twice, and the longer outage counts. " + (this.synchronous
-			.on() ? "If the second host fails before another standby has confirmed, no host takes over until it is back. "
-					: "")
-				+ "If the first host is still down, the outage is the same as when both fail together. "
+		return bounded(longer, "The leader's host fails twice, and the longer outage counts. " + (this.synchronous.on()
+				? "If the second host fails before another standby has confirmed, no host takes over until it is back. "
+				: "") + "If the first host is still down, the outage is the same as when both fail together. "
 				+ "If the failure interrupts a member's pg_rewind, it rewinds from the next leader or clones that leader.");
 	}
 
 	/** Nothing in the cluster can tell such a link from a slow one for sure. */
 	private Outage lossyLink() {
 		return bounded(new Span(0.5, LOSSY / 4, LOSSY),
-				() -> "This assumes that the link loses packets for a minute. The leader keeps its key as long as one of its attempts gets through in time. "
+				"This assumes that the link loses packets for a minute. The leader keeps its key as long as one of its attempts gets through in time. "
 						+ ((this.steps.haproxy() != null)
 								? "HAProxy's checks sometimes mark it down, and then clients can't connect."
 								: "Clients wait for retransmissions, seconds at a time.")
@@ -341,7 +253,7 @@ record Outages(FailoverSteps steps, Synchronous synchronous, boolean failsafe) {
 	private Outage allDark() {
 		Span back = startedTogether();
 		return new Outage(back, true,
-				() -> "The outage lasts until power is back. After that it takes %s to %s s, as when all hosts restart, assuming that they boot within 1 to 4 s. The host that last had the key leads."
+				"The outage lasts until power is back. After that it takes %s to %s s, as when all hosts restart, assuming that they boot within 1 to 4 s. The host that last had the key leads."
 					.formatted(seconds(back.best()), seconds(back.worst())));
 	}
 
@@ -350,32 +262,8 @@ record Outages(FailoverSteps steps, Synchronous synchronous, boolean failsafe) {
 		return restartAll().span().then(new Span(0, 0, this.steps.patroni().loopWait()));
 	}
 
-	private String arrivalWords(Span arrival) {
-		return "Then Patroni promotes a replica, and clients reach it %s to %s s later, %s."
-			.formatted(seconds(arrival.best()), seconds(arrival.worst()), way());
-	}
-
-	/** Describes how clients find the leader. */
-	private String way() {
-		return (this.steps.haproxy() != null) ? "after HAProxy's next check" : switch (this.steps.entry()) {
-			case KEEPALIVED -> "after keepalived's next check and a VRRP wait of %s s"
-				.formatted(seconds(this.steps.masterDown().worst()));
-			case CLOUD_LB, EXTERNAL_LB -> "after " + probes();
-			case MULTI_HOST -> "once their drivers retry";
-		};
-	}
-
-	private String probes() {
-		return "%d successive probes, %d s apart, as entered with your hosts".formatted(this.steps.probes().threshold(),
-				this.steps.probes().intervalSeconds());
-	}
-
-	private static Outage bounded(Span span, Supplier<String> how) {
-		return new Outage(span, false, how);
-	}
-
-	private static String seconds(double value) {
-		return (value == Math.rint(value)) ? String.valueOf((long) value) : String.format(Locale.ROOT, "%.1f", value);
+	private EntryPointOutages entryPoint() {
+		return new EntryPointOutages(this.steps, this.synchronous);
 	}
 
 }

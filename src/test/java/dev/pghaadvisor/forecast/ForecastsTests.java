@@ -172,7 +172,7 @@ class ForecastsTests {
 		Outages without = LabTests.sharp(Design.FULL, SHARP, false);
 		assertThat(without.of(Scenario.ETCD_QUORUM_LOSS)).hasValueSatisfying((outage) -> {
 			assertThat(outage.unbounded()).isTrue();
-			assertThat(outage.how().get()).contains("after etcd is back");
+			assertThat(outage.how()).contains("after etcd is back");
 		});
 		assertThat(forecast(Design.FULL, SHARP, ON, Scenario.ETCD_QUORUM_LOSS).worst()).isLessThan(1);
 	}
@@ -256,9 +256,9 @@ class ForecastsTests {
 
 	@Test
 	void numbersOutOfOrderAreRefused() {
-		Words words = forecast(Design.FULL, SHARP, ON, Scenario.SWITCHOVER).words();
 		assertThatIllegalArgumentException()
-			.isThrownBy(() -> new Forecast(Scenario.SWITCHOVER, Design.FULL, 2, 1, 3, false, words, "", "", List.of()))
+			.isThrownBy(() -> new Forecast(Scenario.SWITCHOVER, Design.FULL, 2, 1, 3, false, "", List.of(), "", "", "",
+					List.of()))
 			.withMessageContaining("not in order");
 	}
 

@@ -49,6 +49,9 @@ public record Evidence(String platform, String design, String footprint, String 
 	/** Programs with a version, in display order. */
 	private static final List<String> PROGRAMS = List.of("postgresql", "patroni", "etcd", "haproxy", "keepalived");
 
+	private static final Map<String, String> TITLES = Map.of("postgresql", "PostgreSQL", "patroni", "Patroni", "etcd",
+			"etcd", "haproxy", "HAProxy", "keepalived", "Keepalived");
+
 	/**
 	 * @throws IllegalArgumentException if values are invalid or contradict each other
 	 */
@@ -104,18 +107,8 @@ public record Evidence(String platform, String design, String footprint, String 
 	public String programs() {
 		return this.versions.entrySet()
 			.stream()
-			.map((version) -> title(version.getKey()) + " " + version.getValue())
+			.map((version) -> TITLES.get(version.getKey()) + " " + version.getValue())
 			.collect(Collectors.joining(", "));
-	}
-
-	private static String title(String program) {
-		return switch (program) {
-			case "postgresql" -> "PostgreSQL";
-			case "patroni" -> "Patroni";
-			case "haproxy" -> "HAProxy";
-			case "keepalived" -> "Keepalived";
-			default -> program;
-		};
 	}
 
 	/** Rounds a time to the two decimals that a file may have. */

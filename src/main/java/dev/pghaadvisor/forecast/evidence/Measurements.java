@@ -10,7 +10,7 @@ import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Predicate;
-import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 import dev.pghaadvisor.forecast.Forecast;
 import dev.pghaadvisor.plan.shape.Shape;
@@ -30,16 +30,8 @@ public final class Measurements {
 
 	private final SortedMap<String, Evidence> files;
 
-	/** What proves something, by what was tested, in the order of the files. */
-	private final Map<Shape, List<Recording>> recordings;
-
 	private Measurements(Map<String, Evidence> files) {
 		this.files = Collections.unmodifiableSortedMap(new TreeMap<>(files));
-		this.recordings = this.files.entrySet()
-			.stream()
-			.filter((file) -> file.getValue().asShipped())
-			.map((file) -> new Recording(file.getKey(), file.getValue()))
-			.collect(Collectors.groupingBy(Recording::shape));
 	}
 
 	/**
@@ -85,17 +77,18 @@ public final class Measurements {
 	}
 
 	/** Evidence of an identical cluster, newest first. Recordings with TLS win a tie. */
-	public List<Evidence> of(Shape shape, Timers timers) {
-		return exactly(shape, timers).stream().map(Recording::evidence).toList();
-	}
-
-	private List<Recording> exactly(Shape shape, Timers timers) {
-		return this.recordings.getOrDefault(shape, List.of())
-			.stream()
-			.filter((one) -> one.evidence().timers().equals(timers))
+	public List<Recording> of(Shape shape, Timers timers) {
+		return recordings(shape).filter((one) -> one.evidence().timers().equals(timers))
 			.sorted(Comparator.comparing((Recording one) -> one.evidence().recorded(), Comparator.reverseOrder())
 				.thenComparing((one) -> one.evidence().transport()))
 			.toList();
+	}
+
+	private Stream<Recording> recordings(Shape shape) {
+		return this.files.entrySet()
+			.stream()
+			.filter((file) -> file.getValue().isAbout(shape))
+			.map((file) -> new Recording(file.getKey(), file.getValue()));
 	}
 
 	/**
@@ -105,9 +98,8 @@ public final class Measurements {
 	 */
 	public List<Forecast> beside(List<Forecast> forecasts, Shape shape, Timers timers,
 			Predicate<Evidence> earlierFiles) {
-		List<Recording> same = exactly(shape, timers);
-		List<Recording> near = this.recordings.getOrDefault(shape, List.of())
-			.stream()
+		List<Recording> same = of(shape, timers);
+		List<Recording> near = recordings(shape)
 			.filter((one) -> one.evidence().timers().synchronousMode() == timers.synchronousMode())
 			.sorted(Comparator.comparing((one) -> one.evidence().timers().distance(timers)))
 			.toList();

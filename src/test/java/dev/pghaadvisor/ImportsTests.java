@@ -16,7 +16,7 @@ import org.junit.jupiter.api.Test;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-/** What neither the compiler nor the formatter minds. */
+/** Import checks that the compiler and the formatter lack. */
 class ImportsTests {
 
 	private static final Pattern IMPORT = Pattern.compile("(?m)^import (?:static )?([\\w.]+)\\.(\\w+|\\*);$");
@@ -56,7 +56,7 @@ class ImportsTests {
 	}
 
 	@Test
-	void whatIsImportedTwiceOrForNothingIsNamed() {
+	void reportsDuplicateAndUnusedImports() {
 		assertThat(complaints("""
 				package a;
 

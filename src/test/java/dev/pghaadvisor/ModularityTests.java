@@ -15,7 +15,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 /** Holds the packages to one direction, those inside others too. */
 class ModularityTests {
 
-	/** Each may use only what stands before it. */
+	/** Each package can use only the earlier ones. */
 	private static final List<String> DIRECTION = List.of("yaml", "questionnaire", "rules", "plan", "forecast",
 			"bundle", "component", "advice", "report", "store", "web", "web.server", "web.language", "web.input",
 			"web.files", "web.compare", "web.wizard", "web.landing", "web.catalogue", "web.reports", "web.api");
@@ -46,7 +46,7 @@ class ModularityTests {
 	}
 
 	@Test
-	void packagesDeclareOnlyWhatStandsBeforeThem() {
+	void packagesDeclareOnlyEarlierPackages() {
 		assertThat(againstTheDirection(MODULES, DIRECTION)).isEmpty();
 	}
 
@@ -62,7 +62,7 @@ class ModularityTests {
 	}
 
 	@Test
-	void theCheckFailsWhenAPackageDeclaresWhatStandsAfterIt() {
+	void checkFailsWhenAPackageDeclaresALaterOne() {
 		assertThat(againstTheDirection(BROKEN, List.of("lower", "upper", "upper.first", "upper.second")))
 			.containsExactly("upper.first -> upper.second");
 	}

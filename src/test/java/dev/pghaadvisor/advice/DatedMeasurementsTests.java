@@ -20,7 +20,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 class DatedMeasurementsTests {
 
 	@Test
-	void whatWasMeasuredStandsBesideTheForecastsOfExactlySuchACluster() throws IOException {
+	void measurementsAppearOnlyForIdenticalClusters() throws IOException {
 		Evidence evidence = Recommendations.evidence(Recommendations.RECORDED);
 		Recommendation recommendation = recommendation(evidence);
 		DesignForecast simple = recommendation.designForecast(Design.SIMPLE).orElseThrow();
@@ -40,7 +40,7 @@ class DatedMeasurementsTests {
 	}
 
 	@Test
-	void whatAPausedLeaderCostsIsSaidPlainly() throws IOException {
+	void reportsTheCostOfAPausedLeader() throws IOException {
 		Evidence evidence = Recommendations.evidence("debian-13-simple-3-rpo-seconds.json");
 		assertThat(recommendation(evidence).designForecast(Design.SIMPLE).orElseThrow().measured())
 			.anyMatch((sentence) -> sentence.startsWith("60 committed transactions were lost in 46 runs: 30 in “"))

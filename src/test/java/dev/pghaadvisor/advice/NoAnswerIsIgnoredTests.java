@@ -21,7 +21,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-/** What nobody would see in any report should not be asked. */
+/** Every question must affect the report. */
 class NoAnswerIsIgnoredTests {
 
 	private static final RuleBook BOOK = RuleBook.bundled();
@@ -36,7 +36,7 @@ class NoAnswerIsIgnoredTests {
 
 	@ParameterizedTest
 	@MethodSource("questions")
-	void everyOptionChangesWhatSomebodySees(Question question) {
+	void everyOptionChangesTheReport(Question question) {
 		List<Option> options = question.options();
 		for (int option = 1; option < options.size(); option++) {
 			String one = options.get(option - 1).id();
@@ -72,7 +72,7 @@ class NoAnswerIsIgnoredTests {
 				(answers) -> seen(advisor, answers, colour, "blue").equals(seen(advisor, answers, colour, "green")));
 	}
 
-	/** What is recommended and why, configured, warned of and counted. */
+	/** The visible results: recommendation, reasons, settings, warnings and numbers. */
 	private static List<Object> seen(Advisor advisor, Map<String, String> answers, Question question, String option) {
 		Map<String, String> changed = new HashMap<>(answers);
 		changed.put(question.id(), option);

@@ -20,7 +20,7 @@ public final class Recommendations {
 	public static final Map<String, String> SHOP = Map.of("criticality", "revenue", "availability", "99.99", "rpo",
 			"zero", "read-scaling", "now");
 
-	/** What the lab is said to have recorded; the numbers are invented. */
+	/** Invented lab recordings. */
 	public static final String RECORDED = "debian-13-simple-3.json";
 
 	private Recommendations() {
@@ -38,7 +38,7 @@ public final class Recommendations {
 		return ADVISOR.consult(Map.of("hosts", "two"), Map.of());
 	}
 
-	/** Evidence that nobody measured. */
+	/** Invented evidence. */
 	public static Evidence evidence(String name) throws IOException {
 		return Evidence.read(name, Files.readString(Path.of("src/test/resources/evidence-fixtures", name)));
 	}

@@ -37,8 +37,8 @@ class RehearsalTests {
 					settings.yaml | { design: [full], hosts: [three] }     | { design: [full], hosts: [three], storage: [hdd] } | hosts=three} | The footprint simple-3 does not belong to the design full
 					settings.yaml | set: { max-connections: "1000" } | set: { max-connections: "20" }              | {connections=over-500} | pools-within-max-connections
 					""")
-	void whatOnlySomeAnswersLeadToIsFoundWithThoseAnswers(String file, String text, String instead, String answers,
-			String problem) throws IOException {
+	void problemsNameTheAnswersThatCauseThem(String file, String text, String instead, String answers, String problem)
+			throws IOException {
 		copy();
 		Path changed = this.folder.resolve(file);
 		String before = Files.readString(changed);

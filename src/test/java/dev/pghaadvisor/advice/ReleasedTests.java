@@ -9,7 +9,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-/** What the released rules built, as both releases answered it. */
+/** Clusters that the rules of both releases built. */
 class ReleasedTests {
 
 	@ParameterizedTest

@@ -33,7 +33,7 @@ class SituationsTests {
 
 	@ParameterizedTest
 	@MethodSource("situations")
-	void whatIsRecommendedIsWhatADbaWouldRecommend(Situation situation) {
+	void recommendationsMatchTheExpectedOnes(Situation situation) {
 		Recommendation recommendation = ADVISOR.consult(situation.answers(), Map.of());
 		String blocked = situation.expected().get(Situation.BLOCKED);
 		if (blocked != null) {

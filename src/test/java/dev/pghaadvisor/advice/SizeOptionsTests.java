@@ -78,7 +78,7 @@ class SizeOptionsTests {
 	}
 
 	@Test
-	void aSizeThatAnswersRuleOutIsNoStep() {
+	void omitsSizesThatAnswersRuleOut() {
 		assertThat(sizes(Map.of())).containsExactly("simple-2w", "simple-3", "full-3", "full-5", "full-8");
 		assertThat(sizes(Map.of("hosts", "three"))).containsExactly("simple-2w", "simple-3", "full-3");
 		assertThat(sizes(Map.of("hosts", "two-and-witness"))).containsExactly("simple-2w", "full-2w");

@@ -42,7 +42,7 @@ class SizingTests {
 	}
 
 	@Test
-	void whoEntersFiveDatabaseHostsLearnsWhichOnesRunPostgresql() {
+	void fiveEnteredHostsShowWhichOnesRunPostgresql() {
 		Finding notice = ADVISOR.consult(INTERNAL, Map.of("hosts", hosts(5))).warnings().get(0);
 		assertThat(notice.message()).contains("PostgreSQL runs on db1, db2, db3.");
 		assertThat(notice.because()).contains("No size has more than three database hosts", "order of the list");
@@ -63,13 +63,13 @@ class SizingTests {
 	}
 
 	@Test
-	void whatIsBlockedTodayGoesOnWithAWarning() {
+	void runningClusterTurnsBlockersIntoWarnings() {
 		Recommendation later = ADVISOR.consult(Map.of("hosts", "two"), Map.of("size", "simple-3"));
 		assertThat(later.hasBundle()).isTrue();
 		assertThat(messages(later)).contains("Two hosts can't elect a new leader");
 	}
 
-	/** Whatever was built once can be built again, with every answer. */
+	/** Every existing cluster can be regenerated with any answer. */
 	@ParameterizedTest
 	@EnumSource
 	void everySizeAndEntryPointTakesEveryAnswer(Footprint size) {

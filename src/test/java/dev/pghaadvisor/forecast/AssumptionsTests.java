@@ -24,7 +24,7 @@ class AssumptionsTests {
 
 	@ParameterizedTest
 	@EnumSource(Event.class)
-	void everyEventSaysWhyItsNumbersAreUsualAndThatNobodyCountedThem(Event event) {
+	void everyEventExplainsItsEstimate(Event event) {
 		assertThat(event.because()).startsWith("Estimate: ").endsWith(".");
 		assertThat(event.id()).matches("[a-z-]+");
 		assertThat(USUAL.perYear(event)).isPositive();

@@ -37,7 +37,7 @@ class AvailabilityTests {
 	}
 
 	@Test
-	void whatPeopleRepairWeighsMoreThanWhatTheClusterDoes() {
+	void manualRepairsOutweighAutomaticRecovery() {
 		for (Design design : Design.values()) {
 			Availability availability = of("99.99", design);
 			assertThat(availability.peopleSeconds()).isGreaterThan(5 * availability.machineSeconds());

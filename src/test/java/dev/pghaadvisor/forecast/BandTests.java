@@ -20,10 +20,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 /**
  * A forecast that a drill can contradict: whatever ends by itself has a band no wider
- * than one loop of Patroni and 8 s. Two things come on top because they are not the
- * cluster's: what a balancer in front takes for its probes, and what a driver of several
- * hosts spends on one that does not answer. A lossy link has no band: which packets are
- * lost is chance.
+ * than one loop of Patroni and 8 s. Two external delays are added: the load balancer's
+ * probes and a multi-host driver's connect timeout. A lossy link has no band: which
+ * packets are lost is chance.
  */
 class BandTests {
 
@@ -45,7 +44,7 @@ class BandTests {
 		return shapes.stream();
 	}
 
-	/** What the rules can choose: two paces, and how long a crash may take to restart. */
+	/** Timers that rules can choose: two speeds, and the time allowed for a restart. */
 	static List<PatroniTimers> timers() {
 		List<PatroniTimers> timers = new ArrayList<>();
 		for (int restart : List.of(0, 30, 60, 120, 300)) {
@@ -123,14 +122,14 @@ class BandTests {
 	}
 
 	@Test
-	void nobodyWaitsForALostReplicaWithoutSynchronousMode() {
+	void asynchronousCommitsIgnoreAFailedReplica() {
 		Forecast forecast = forecast(shape(Footprint.SIMPLE_3), new PatroniTimers(30, 10, 10, 300), OFF,
 				Scenario.REPLICA_POWEROFF);
 		assertThat(forecast.worst()).isLessThan(1);
 	}
 
 	@Test
-	void afterARestartOfAllNobodyWaitsForTheKey() {
+	void fullRestartDoesNotWaitForKeyExpiry() {
 		Forecast quick = forecast(shape(Footprint.SIMPLE_3), new PatroniTimers(20, 5, 5, 0), ON, Scenario.RESTART_ALL);
 		Forecast slow = forecast(shape(Footprint.SIMPLE_3), new PatroniTimers(30, 5, 5, 0), ON, Scenario.RESTART_ALL);
 		assertThat(slow.worst()).isEqualTo(quick.worst());

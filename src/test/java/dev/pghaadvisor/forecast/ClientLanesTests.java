@@ -34,7 +34,7 @@ class ClientLanesTests {
 
 	@ParameterizedTest
 	@EnumSource
-	void whatPeopleRepairDoesNotEndAndWhatNobodyNoticesIsNoOutage(Scenario scenario) {
+	void manualRepairsAreUnboundedAndShortOutagesAreHidden(Scenario scenario) {
 		assertThat(ClientLanes.of(scenario, Design.SIMPLE, true, true, 5, 8))
 			.allSatisfy((one) -> assertThat(one.lane().stretches()).first()
 				.satisfies((first) -> assertThat(first.state()).isNotEqualTo(ClientState.WORKS)));

@@ -48,7 +48,7 @@ record EvidenceJudge(String name, Evidence evidence, Map<String, String> excused
 
 	private static final int ENOUGH_RUNS = 3;
 
-	/** What the lab's clients write together. */
+	/** Combined write rate of the lab's clients. */
 	private static final int WRITES_PER_SECOND = 40;
 
 	/**
@@ -110,8 +110,8 @@ record EvidenceJudge(String name, Evidence evidence, Map<String, String> excused
 	}
 
 	/**
-	 * What was forecast when it was recorded is what it is held against, for ever. The
-	 * median of what packets lost by chance do is chance as well.
+	 * A recording is always compared with the forecast saved in it. The median of what
+	 * packets lost by chance do is chance as well.
 	 */
 	private void forecast(Evidence.Drill drill, List<String> complaints) {
 		Evidence.Expected forecast = drill.forecast();
@@ -132,7 +132,7 @@ record EvidenceJudge(String name, Evidence evidence, Map<String, String> excused
 		}
 	}
 
-	/** The same formulas say the same today. */
+	/** Unchanged formulas must give the same forecast today. */
 	private void sameForecast(Evidence.Drill drill, ClusterPlan plan, List<String> complaints) {
 		Forecast today = today(drill, plan);
 		if (!Evidence.Expected.of(today).equals(drill.forecast()) || today.unbounded() != drill.unbounded()) {

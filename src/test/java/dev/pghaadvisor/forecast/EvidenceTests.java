@@ -25,7 +25,7 @@ class EvidenceTests {
 	private static final String NAME = "debian-13-simple-3.json";
 
 	@Test
-	void whatIsWrittenIsReadBackAndWrittenTheSame() throws IOException {
+	void survivesARoundTrip() throws IOException {
 		String text = fixture(NAME);
 		Evidence evidence = Evidence.read(NAME, text);
 		assertThat(evidence.toJson()).isEqualTo(text);
@@ -69,7 +69,7 @@ class EvidenceTests {
 			"broken": []                  | "broken": [" "]             | empty
 			"broken": []                  | "broken": null              | broken
 			""")
-	void whatIsNotEvidenceIsRefusedWithTheFilesName(String good, String bad, String complaint) throws IOException {
+	void rejectsInvalidEvidenceWithTheFileName(String good, String bad, String complaint) throws IOException {
 		String text = fixture(NAME);
 		assertThat(text).contains(good);
 		String replacement = (bad != null) ? bad : "";
@@ -116,7 +116,7 @@ class EvidenceTests {
 	}
 
 	@Test
-	void whatIsShippedIsWhatIsInTheFolder() throws IOException {
+	void shippedEvidenceMatchesTheFolder() throws IOException {
 		try (var folder = Files.list(Path.of("docs", "evidence"))) {
 			assertThat(Measurements.bundled().files().keySet())
 				.containsExactlyInAnyOrderElementsOf(folder.map((file) -> file.getFileName().toString())
@@ -126,7 +126,7 @@ class EvidenceTests {
 	}
 
 	@Test
-	void whatIsShippedIsAsItWouldBeWritten() throws IOException {
+	void shippedEvidenceIsInCanonicalForm() throws IOException {
 		for (Map.Entry<String, Evidence> file : Measurements.bundled().files().entrySet()) {
 			assertThat(file.getValue().toJson()).isEqualTo(Files.readString(Path.of("docs/evidence", file.getKey())));
 		}

@@ -47,7 +47,7 @@ class ForecastsTests {
 	}
 
 	@Test
-	void whoGoesAroundABalancerDoesNotWaitForItsProbes() {
+	void bypassingTheLoadBalancerSkipsItsProbes() {
 		ClusterPlan behind = Persona.STARTUP.plan();
 		Probes probes = Probes.USUAL;
 		assertThat(switchover(Forecasts.of(behind)).best() - switchover(Forecasts.aroundBalancer(behind)).best())
@@ -81,7 +81,7 @@ class ForecastsTests {
 
 	@ParameterizedTest
 	@EnumSource(value = Footprint.class, names = { "SIMPLE_2W", "FULL_2W" })
-	void aLostWitnessIsForecastWhereThereIsOneAndNobodyMissesIt(Footprint footprint) {
+	void failedWitnessCausesNoOutage(Footprint footprint) {
 		Shape shape = new Shape(footprint.design(), footprint, ClientAccess.KEEPALIVED, Platform.DEBIAN_13);
 		assertThat(Forecasts.of(shape, SHARP, ON, 10, null))
 			.filteredOn((forecast) -> forecast.scenario() == Scenario.WITNESS_POWEROFF)
@@ -90,7 +90,7 @@ class ForecastsTests {
 	}
 
 	@Test
-	void aSiteThatIsCutOffIsForecastWhereThereAreThreeAndCostsWhatALostHostDoes() {
+	void isolatedSiteCostsAsMuchAsAFailedHost() {
 		Shape spread = new Shape(Design.SIMPLE, Footprint.SIMPLE_3, ClientAccess.KEEPALIVED, Platform.DEBIAN_13,
 				Placement.THREE_SITES);
 		List<Forecast> forecasts = Forecasts.of(spread, SHARP, ON, 10, null);
@@ -130,7 +130,7 @@ class ForecastsTests {
 	}
 
 	@Test
-	void twoLostHostsAreBoundedOnlyWhereEtcdGoesOnAndAnotherReplicaMayLead() {
+	void twoFailedHostsAreBoundedOnlyWhereEtcdGoesOnAndAnotherReplicaMayLead() {
 		assertThat(unbounded(Design.FULL, SHARP, ON)).containsExactly(Scenario.BOTH_LOST, Scenario.ALL_DARK);
 		assertThat(unbounded(Design.FULL, SHARP, OFF)).containsExactly(Scenario.ALL_DARK);
 		assertThat(unbounded(Design.FULL, SHARP, new Synchronous(true, 2))).as("a second standby confirms, too")
@@ -249,7 +249,7 @@ class ForecastsTests {
 	}
 
 	@Test
-	void anAnswerNobodyDeclaredIsRefused() {
+	void rejectsUndeclaredAnswers() {
 		assertThatIllegalArgumentException().isThrownBy(() -> Rto.CHOICE.read("6Os"))
 			.withMessage("\"6Os\" is no value of rto: did you mean '60s'? (valid: minutes, 60s, 30s)");
 	}

@@ -43,7 +43,7 @@ class MeasurementsTests {
 	}
 
 	@Test
-	void readersAreNotInTheRangeOneRunIsNoRangeAndAPoolThatFaredTheSameIsNotNamed() {
+	void rangeOmitsReadersSingleRunsAndEqualPools() {
 		Evidence.Drill drill = drill(Scenario.SWITCHOVER, false, run(1, "transaction", 3.9), run(1, "pool", 3.9),
 				run(1, "reader", 0.1));
 		assertThat(said(Scenario.SWITCHOVER, TIMERS, evidence(TIMERS, drill), false))
@@ -51,7 +51,7 @@ class MeasurementsTests {
 	}
 
 	@Test
-	void whatLastsUntilPeopleActIsMeasuredFromTheRepairOn() {
+	void unboundedOutagesAreMeasuredFromTheRepair() {
 		Evidence.Drill drill = drill(Scenario.DISK_FULL, true, run(1, "transaction", 3.9));
 		assertThat(said(Scenario.DISK_FULL, TIMERS, evidence(TIMERS, drill), false)).contains("3.9 s after the repair");
 	}
@@ -79,7 +79,7 @@ class MeasurementsTests {
 	}
 
 	@Test
-	void commitsThatWaitForNobodyAreNotLikeThoseThatDo() {
+	void asynchronousAndSynchronousEvidenceStayApart() {
 		Timers others = new Timers(20, 5, 5, 0, false, 0, "");
 		assertThat(said(Scenario.LEADER_POWEROFF, others, evidence(TIMERS, poweroff()), false))
 			.isEqualTo("not proven for these settings");
@@ -107,7 +107,7 @@ class MeasurementsTests {
 	}
 
 	@Test
-	void whatWasChangedByHandProvesNothing() {
+	void alteredFilesProveNothing() {
 		Evidence shipped = evidence(TIMERS, poweroff());
 		Evidence changed = new Evidence(shipped.platform(), shipped.design(), shipped.footprint(), shipped.entry(),
 				shipped.placement(), shipped.options(), "Something else.", shipped.versions(), shipped.recorded(),
@@ -152,7 +152,7 @@ class MeasurementsTests {
 	}
 
 	@Test
-	void whatWasNotDrilledIsNotProven() {
+	void untestedScenariosAreNotProven() {
 		assertThat(said(Scenario.SWITCHOVER, TIMERS, evidence(TIMERS, poweroff()), false))
 			.isEqualTo(Forecast.NOT_PROVEN);
 	}

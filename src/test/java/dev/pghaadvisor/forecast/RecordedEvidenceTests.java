@@ -23,13 +23,13 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-/** Whatever the lab recorded fits what is forecast and promised today. */
+/** Checks all recordings against today's forecasts and guarantees. */
 class RecordedEvidenceTests {
 
 	private static final List<String> SHAPES_THAT_MUST_BE_RECORDED = List.of("debian-13-simple-3", "debian-13-full-8",
 			"debian-13-full-5", "debian-13-full-3", "debian-12-simple-3", "debian-12-full-8");
 
-	/** Why something may not have held in a drill, by file and scenario. */
+	/** Reasons for accepted failures, by file and scenario. */
 	private static final Map<String, String> EXCUSED = Map.of("debian-12-full-8-rpo-zero-rto-30s.json switchover",
 			"One write in one of five runs met a server that was no longer the leader.",
 			"debian-13-simple-3-files-cd722ab.json postgres_crash",
@@ -57,8 +57,8 @@ class RecordedEvidenceTests {
 	}
 
 	/**
-	 * The longest of the runs of {@link LabTests}. Where there was but one, it fell
-	 * anywhere in the loop, and half a loop_wait comes on top.
+	 * The longest of the runs of {@link LabTests}. A single run can fall anywhere in the
+	 * loop, so half a loop_wait is added.
 	 */
 	@ParameterizedTest(name = "{0} {1}")
 	@CsvSource({ "debian-13-full, 20, LEADER_POWEROFF, 20.9", "debian-13-full, 20, LEADER_NETSPLIT, 20.9",
@@ -88,7 +88,7 @@ class RecordedEvidenceTests {
 	}
 
 	@Test
-	void whatIsExcusedIsRecordedAndHasAReason() {
+	void acceptedFailuresAreRecordedAndExplained() {
 		EXCUSED.forEach((key, reason) -> {
 			Evidence evidence = Measurements.bundled().files().get(key.split(" ")[0]);
 			assertThat(evidence.drills()).extracting(Evidence.Drill::scenario).contains(key.split(" ")[1]);
@@ -121,7 +121,7 @@ class RecordedEvidenceTests {
 			median      | leader_poweroff: the median of
 			untold      | patroni_kill: writes met a server that only reads, and nobody tells applications
 			""")
-	void whatDoesNotHoldIsNamed(String change, String complaint) throws IOException {
+	void reportsFailedChecks(String change, String complaint) throws IOException {
 		Evidence evidence = fitting((drill) -> changed(drill, change));
 		assertThat(new EvidenceJudge(SIMPLE, evidence, Map.of()).complaints()).isNotEmpty()
 			.allMatch((said) -> said.startsWith(SIMPLE + " " + complaint));
@@ -137,7 +137,7 @@ class RecordedEvidenceTests {
 	}
 
 	@Test
-	void whatOlderFormulasForecastIsHeldAgainstTheirOwnNumbersOnly() throws IOException {
+	void oldRecordingsAreComparedWithTheirOwnForecasts() throws IOException {
 		Evidence fitting = fitting((drill) -> changed(drill, "forecast"));
 		Evidence older = with(fitting, "older", fitting.timers(), fitting.drills());
 		assertThat(new EvidenceJudge(SIMPLE, older, Map.of()).complaints()).isEmpty();

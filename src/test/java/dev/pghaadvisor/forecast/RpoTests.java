@@ -23,7 +23,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-/** What may be lost, held against what was allowed, with the shipped rules. */
+/** Compares possible and acceptable data loss with the shipped rules. */
 class RpoTests {
 
 	@TempDir
@@ -36,7 +36,7 @@ class RpoTests {
 	}
 
 	@Test
-	void aSettingThatLetsMoreBeLostIsToldWithBothNumbers() throws IOException, RuleFileException {
+	void excessiveDataLossIsReportedWithBothNumbers() throws IOException, RuleFileException {
 		try (Stream<Path> files = Files.list(Path.of("rules"))) {
 			for (Path file : files.toList()) {
 				Files.copy(file, this.folder.resolve(file.getFileName()));

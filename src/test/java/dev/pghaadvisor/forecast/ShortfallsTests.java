@@ -22,20 +22,20 @@ class ShortfallsTests {
 	private static final RuleBook BOOK = RuleBook.bundled();
 
 	@Test
-	void whatIsAskedForByDefaultIsKept() {
+	void defaultsMeetTheirTargets() {
 		assertThat(missed(Map.of())).isEmpty();
 		assertThat(missed(Map.of("availability", "best-effort", "team", "none"))).isEmpty();
 	}
 
 	@Test
-	void aPromiseWithNobodyOnDutyIsMissedWithBothNumbersAndWhatWouldKeepIt() {
+	void targetMissedWithoutOnCallShowsBothNumbersAndAFix() {
 		Effect.Miss miss = missed(Map.of("team", "none")).orElseThrow();
 		assertThat(miss.message()).matches("The estimated availability is 99[.]\\d+%[.] Your target is 99[.]9%[.]");
 		assertThat(miss.change()).startsWith("Put a DBA on call to reach 99.99").endsWith(" Or lower the target.");
 	}
 
 	@Test
-	void sharedHardwareIsMendedBySpreadingTheHosts() {
+	void suggestsSpreadingHostsThatShareHardware() {
 		assertThat(missed(Map.of("failure-domains", "shared")).orElseThrow().change())
 			.startsWith("Put the hosts on separate hardware to reach 99.9");
 		assertThat(missed(Map.of("failure-domains", "shared", "availability", "99.99")).orElseThrow().change())
@@ -43,14 +43,14 @@ class ShortfallsTests {
 	}
 
 	@Test
-	void fiveNinesAreNotKeptByAnybody() {
+	void noDesignMeetsFiveNines() {
 		assertThat(missed(Map.of("availability", "99.999", "team", "dba-on-call")).orElseThrow().change())
 			.isEqualTo("Lower the target.");
 	}
 
 	/** Four nights of 16 hours and a weekend of 64: see {@link Team}. */
 	@Test
-	void whoComesInOfficeHoursIsWaitedForMoreThanHalfADay() {
+	void officeHoursAddMoreThanHalfADay() {
 		assertThat(Team.GENERALIST.wait(Event.DISK_FULL) / 60).isBetween(15.0, 15.5);
 		assertThat(Team.GENERALIST.wait(Event.MISTAKE)).isZero();
 		assertThat(Team.DBA_ON_CALL.wait(Event.DISK_FULL)).isZero();

@@ -19,7 +19,7 @@ import org.springframework.web.context.WebApplicationContext;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-/** What programs may send, and what else. */
+/** Sends valid and invalid requests to the API. */
 @PagesTest
 class ApiFuzzTests {
 
@@ -34,7 +34,7 @@ class ApiFuzzTests {
 	}
 
 	@Test
-	void whateverSomebodyMayHaveIsTaken() {
+	void acceptsEveryValidRequest() {
 		Fuzz.each(15, (random) -> {
 			Map<String, Object> body = HonestRequest.of(random).body();
 			MockHttpServletResponse answer = post("advice", JSON.writeValueAsString(body));
@@ -68,7 +68,7 @@ class ApiFuzzTests {
 	}
 
 	@Test
-	void noTokenOpensWhatNobodyStored() {
+	void unknownTokensOpenNothing() {
 		Fuzz.each(25, (random) -> {
 			Hostile hostile = new Hostile(random);
 			assertThat(Harmless.check(this.mvc.get().uri("/api/v1/reports/{token}", hostile.text()).exchange())

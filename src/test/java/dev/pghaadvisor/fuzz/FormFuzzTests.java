@@ -25,7 +25,7 @@ import org.yaml.snakeyaml.Yaml;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-/** What people may type, follow and load, and what else, in both languages. */
+/** Sends valid and invalid forms, links and uploads in both languages. */
 @PagesTest
 class FormFuzzTests {
 
@@ -87,7 +87,7 @@ class FormFuzzTests {
 	}
 
 	@Test
-	void whatStandsAtTheHeadOfAReportStaysThere() {
+	void coverPageTextStaysOnTheCoverPage() {
 		Fuzz.each(2, (random) -> {
 			Hostile hostile = new Hostile(random);
 			MockHttpServletResponse created = post("/reports", Map.of(hostile.one(HEAD), hostile.text()), hostile);
@@ -106,7 +106,7 @@ class FormFuzzTests {
 	}
 
 	@Test
-	void theAnswersFileOfWhateverSomebodyMayHaveIsTakenBack() {
+	void everyValidAnswersFileLoadsAgain() {
 		Fuzz.each(4, (random) -> {
 			HonestRequest request = HonestRequest.of(random);
 			MockHttpServletResponse answer = load(yaml(request.body()), new Hostile(random));

@@ -9,10 +9,9 @@ import org.springframework.boot.logging.LoggingSystem;
 
 /**
  * Holds a property against many inputs, each made from a seed of its own. All properties
- * together get some thousand in every run.
- * {@code mvn test -Dtest='*FuzzTests,ErrorPagesTests' -Dadvisor.fuzz=100000} tries so
- * many, and {@code -Dadvisor.fuzz.seed=7} begins elsewhere. Whatever fails names the seed
- * with which it comes first.
+ * together get some thousand in every run. {@code mvn test
+ * -Dtest='*FuzzTests,ErrorPagesTests' -Dadvisor.fuzz=100000} tries so many, and {@code
+ * -Dadvisor.fuzz.seed=7} begins elsewhere. A failure names the seed that reproduces it.
  */
 public final class Fuzz {
 

@@ -22,14 +22,14 @@ import org.springframework.web.context.WebApplicationContext;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-/** What holds of every answer, whatever was asked. */
+/** Checks that apply to every response. */
 final class Harmless {
 
 	/** Hostile text that left its place in a page. */
 	private static final Pattern BROKEN_OUT = Pattern
 		.compile("<zq~x|&zq~x;|[\"'] zq~x=|=[\"']javascript:|" + Hostile.CALCULATED);
 
-	/** What no browser shows, and what turns the order of all that follows. */
+	/** Invisible characters and bidirectional overrides. */
 	private static final Pattern UNSEEN = Pattern.compile("[\\p{Cc}&&[^\n\r\t]]|[\\u202a-\\u202e\\u2066-\\u2069]");
 
 	private static final Pattern HEADER = Pattern.compile("[\\x20-\\x7e]*");

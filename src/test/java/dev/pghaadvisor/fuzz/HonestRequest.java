@@ -35,8 +35,7 @@ import dev.pghaadvisor.rules.RuleBook;
 import dev.pghaadvisor.yaml.PlainText;
 
 /**
- * Answers that lead to a design, and an inventory that fits it: what somebody may really
- * have, at the edges of what is taken.
+ * Valid answers with a matching inventory, using boundary values.
  *
  * @param answers question to option
  * @param inventory as the API takes it, of maps and lists that can be changed
@@ -51,7 +50,7 @@ record HonestRequest(Map<String, String> answers, Map<String, Object> inventory)
 		.filter((answers) -> advice(answers).design() != null)
 		.toList();
 
-	/** What some reader of generated files may take for something else than a name. */
+	/** Names that a parser of the generated files could misread. */
 	private static final List<String> AMBIGUOUS = List.of("null", "true", "yes", "no", "on", "off", "y", "n", "nan",
 			"inf", "e1", "x--y", "root", "select", "all", "main", "server", "interface", "default", "localhost",
 			"hosts", "children", "vars", "No", "NULL", "x-", "a.b", "a_b", "xn--p1ai");
@@ -75,12 +74,12 @@ record HonestRequest(Map<String, String> answers, Map<String, Object> inventory)
 		return Components.plan(advice, Inventory.parse(Shape.of(advice), this.inventory));
 	}
 
-	/** What the API takes. */
+	/** The request in the API's format. */
 	Map<String, Object> body() {
 		return new LinkedHashMap<>(Map.of("answers", this.answers, "inventory", this.inventory));
 	}
 
-	/** Takes every value from a part of its range that nobody tries by hand. */
+	/** Picks unusual values from each range. */
 	private static final class Writer {
 
 		private final RandomGenerator random;

@@ -6,13 +6,13 @@ import java.util.List;
 import java.util.Map;
 import java.util.random.RandomGenerator;
 
-/** Makes what means something to whoever does not quote it. */
+/** Generates text that is dangerous unless it is quoted. */
 public final class Hostile {
 
-	/** Stands in all of it and nowhere else: no name of anything has a tilde. */
+	/** Marks all generated text. No valid name has a tilde. */
 	public static final String MARK = "zq~x";
 
-	/** What a template has calculated if it took text for an expression. */
+	/** Result of a template that evaluated the text as an expression. */
 	static final String CALCULATED = Integer.toString(7919 * 7919);
 
 	/** Tails for something sound: each leaves the place that it is written to. */
@@ -63,7 +63,7 @@ public final class Hostile {
 		};
 	}
 
-	/** The same with some characters lost, doubled, changed or added. */
+	/** Drops, doubles, changes or adds some characters. */
 	String damaged(String sound) {
 		StringBuilder text = new StringBuilder(sound);
 		for (int damages = this.random.nextInt(4); damages >= 0; damages--) {
@@ -103,7 +103,7 @@ public final class Hostile {
 	}
 
 	/**
-	 * Where a value stands.
+	 * Position of a value.
 	 *
 	 * @param holder a map or a list
 	 * @param key in that map, or index in that list

@@ -32,8 +32,8 @@ import tools.jackson.databind.json.JsonMapper;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * Reads generated files as their programs do, and finds in them the names, addresses and
- * networks that somebody entered, whatever these are.
+ * Parses generated files as their programs do, and checks that they contain the entered
+ * names and addresses.
  */
 class RoundTripFuzzTests {
 
@@ -175,7 +175,7 @@ class RoundTripFuzzTests {
 
 	/** nftables refuses a set of which two elements overlap. */
 	@Test
-	void theFirewallLetsInWhoeverWasEnteredAndItsSetsDoNotOverlap() {
+	void firewallAllowsEnteredSubnetsWithoutOverlaps() {
 		each((plan, bundle) -> {
 			List<String> clients = new ArrayList<>();
 			for (Host host : plan.hosts()) {
@@ -266,7 +266,7 @@ class RoundTripFuzzTests {
 			}));
 	}
 
-	/** Whether the first line that fits lets somebody in. */
+	/** Whether the first matching line allows the connection. */
 	private static boolean admits(List<List<String>> lines, String database, String user, Ipv4Address from) {
 		return lines.stream()
 			.filter((line) -> line.size() == 5 && !line.get(3).startsWith("127."))

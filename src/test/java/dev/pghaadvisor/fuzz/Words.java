@@ -18,7 +18,7 @@ final class Words {
 		return text.lines().map(Words::split).filter((line) -> !line.isEmpty()).toList();
 	}
 
-	/** What stands in the first block in braces of that name, line by line. */
+	/** Lines of the first block with that name. */
 	static List<List<String>> block(List<List<String>> lines, String name) {
 		List<List<String>> block = new ArrayList<>();
 		int start = lines.indexOf(List.of(name, "{"));

@@ -29,7 +29,7 @@ class ClusterPlanTests {
 	private static final Map<String, ?> ELSEWHERE = Map.of("applicationCidrs", List.of("198.51.100.0/24"));
 
 	@Test
-	void applicationsMayHaveTheVirtualAddressItself() {
+	void applicationsMayHaveTheVirtualIpItself() {
 		for (Design design : Design.values()) {
 			ClusterPlan plan = ExamplePlan.of(design, Map.of(), Map.of("applicationCidrs", List.of("192.0.2.100/32")));
 			assertThat(plan.hba()).anyMatch((rule) -> rule.type().equals("hostssl"));
@@ -59,7 +59,8 @@ class ClusterPlanTests {
 	}
 
 	/**
-	 * Whatever Patroni takes: ttl from 20, retry_timeout from 3, and both retries within.
+	 * All timers that Patroni accepts: ttl from 20, retry_timeout from 3, and both
+	 * retries within.
 	 */
 	@Test
 	void checksWaitForBusyServersAndStillEndBeforeAnotherHostCanLead() {
@@ -151,7 +152,7 @@ class ClusterPlanTests {
 	}
 
 	@Test
-	void withoutABalancerNobodyProbes() {
+	void noProbesWithoutALoadBalancer() {
 		assertThat(ExamplePlan.of(Design.SIMPLE, Map.of(), Map.of()).balancer()).isNull();
 		assertThat(ExamplePlan.of(Design.SIMPLE, Map.of("entry", "multi-host"), Map.of()).flows())
 			.noneMatch((flow) -> flow.from() == Flow.Party.BALANCER);
@@ -159,7 +160,7 @@ class ClusterPlanTests {
 
 	@ParameterizedTest
 	@CsvSource({ "cloud-lb", "external-lb", "multi-host" })
-	void simpleShapesWithoutKeepalivedHaveNoVirtualAddress(String entry) {
+	void simpleShapesWithoutKeepalivedHaveNoVirtualIp(String entry) {
 		ClusterPlan plan = ExamplePlan.of(Design.SIMPLE, Map.of("entry", entry), Map.of());
 		assertThat(plan.inventoryMap()).containsEntry("vip", null);
 		assertThat(plan.write().hosts()).hasSize(3);
@@ -242,7 +243,7 @@ class ClusterPlanTests {
 	}
 
 	@Test
-	void pgHbaTrustsNobodyAndLetsTheSuperuserInBySocketOnly() {
+	void pgHbaHasNoTrustAndNoRemoteSuperuser() {
 		for (Design design : Design.values()) {
 			ClusterPlan plan = ExamplePlan.of(design, Map.of(), ELSEWHERE);
 			assertThat(plan.hba()).allSatisfy((rule) -> {
@@ -269,7 +270,7 @@ class ClusterPlanTests {
 	}
 
 	@Test
-	void synchronousModeOffWaitsForNobody() {
+	void asynchronousModeWaitsForNoStandby() {
 		ClusterPlan plan = ExamplePlan.of(Design.SIMPLE,
 				Map.of("synchronous-mode", "off", "primary-start-timeout", "300"), Map.of());
 		assertThat(plan.synchronous()).isEqualTo(new Synchronous(false, 0));

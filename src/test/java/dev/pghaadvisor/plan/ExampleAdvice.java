@@ -19,8 +19,8 @@ import dev.pghaadvisor.rules.RuleBook;
 import dev.pghaadvisor.rules.Settings;
 
 /**
- * Advice for tests to which it does not matter what rules say: settings as told, and what
- * nobody tells, such as those of a new option, as they are shipped.
+ * Advice for tests that don't depend on rules. Settings that aren't given keep their
+ * shipped values.
  */
 public final class ExampleAdvice {
 

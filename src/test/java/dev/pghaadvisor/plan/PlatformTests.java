@@ -33,7 +33,7 @@ class PlatformTests {
 	/** Without its rule an option would quietly get the files of another release. */
 	@ParameterizedTest
 	@MethodSource("offered")
-	void whoAnswersWithAPlatformGetsItsFilesOrNone(String answer) {
+	void chosenPlatformGetsItsOwnFilesOrNone(String answer) {
 		Advice advice = BOOK.advise(Answers.of(BOOK.questionnaire(), Map.of("platform", answer)));
 		if (advice.design() == null) {
 			assertThat(advice.blockers()).isNotEmpty();

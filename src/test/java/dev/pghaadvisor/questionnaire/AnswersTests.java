@@ -17,7 +17,7 @@ class AnswersTests {
 			"The only one.", List.of(question("first", "b", "c"), question("second", "a", "a")))));
 
 	@Test
-	void whatIsLeftOutTakesItsDefault() {
+	void missingAnswersTakeTheirDefaults() {
 		Answers answers = Answers.of(QUESTIONNAIRE, Map.of());
 		assertThat(answers.answer("first").source()).isEqualTo(AnswerSource.DEFAULTED);
 		assertThat(answers.option("first")).isEqualTo("b");
@@ -49,7 +49,7 @@ class AnswersTests {
 	}
 
 	@Test
-	void notSureStandsForItsOptionAndIsKeptAsGiven() {
+	void notSureResolvesToItsOptionAndIsKept() {
 		Answers answers = Answers.of(QUESTIONNAIRE, Map.of("first", "not-sure"));
 		assertThat(answers.answer("first").source()).isEqualTo(AnswerSource.ASSUMED);
 		assertThat(answers.option("first")).isEqualTo("c");
@@ -65,7 +65,7 @@ class AnswersTests {
 	}
 
 	@Test
-	void everythingWrongIsToldAtOnceWithTheNearestName() {
+	void reportsAllErrorsWithTheNearestName() {
 		InvalidAnswersException refused = catchThrowableOfType(InvalidAnswersException.class,
 				() -> Answers.of(QUESTIONNAIRE, Map.of("frist", "a", "second", "d")));
 		assertThat(refused.errors()).extracting(InputError::field).containsExactly("frist", "second");

@@ -10,7 +10,7 @@ import org.junit.jupiter.api.Test;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-/** What would change a recommendation, and what is not kept, in the order of a report. */
+/** Tests the order of suggested changes and missed targets in a report. */
 class ChangesTests {
 
 	private final Advisor advisor = new Advisor(RuleBook.bundled(), Measurements.bundled());

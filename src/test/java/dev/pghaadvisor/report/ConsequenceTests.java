@@ -106,7 +106,7 @@ class ConsequenceTests {
 	}
 
 	@Test
-	void whatStaysBlockedIsSaidToStayBlocked() {
+	void saysWhenAdviceStaysBlocked() {
 		assertThat(consequence(Map.of("hosts", "two"), "storage", "nvme").effect())
 			.isEqualTo("changed nothing: still no design fits.");
 		Consequence other = consequence(Map.of("hosts", "two", "host-failures", "two"), "hosts", "three");
@@ -123,7 +123,7 @@ class ConsequenceTests {
 	}
 
 	@Test
-	void whoIsNotSureChangedNothingButTheAnswer() {
+	void notSureChangesOnlyTheAnswer() {
 		Consequence consequence = consequence(Map.of(), "criticality", "not-sure");
 		assertThat(consequence.asked()).endsWith("“Not sure” instead of “Business application”");
 		assertThat(consequence.effect()).isEqualTo("changed nothing.");

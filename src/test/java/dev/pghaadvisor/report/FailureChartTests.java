@@ -22,7 +22,7 @@ class FailureChartTests {
 	}
 
 	@Test
-	void whatPeopleRepairHasNoEndAndNoRuns() {
+	void manualRepairsHaveNoEndAndNoRuns() {
 		FailureChart.Band band = failures(outage("disk_full", 1, 2, 3, true)).rows().get(0).bands().get(0);
 		assertThat(band.most()).isEqualTo("until fixed");
 		assertThat(band.width()).isEqualTo("100%");
@@ -30,7 +30,7 @@ class FailureChartTests {
 	}
 
 	@Test
-	void whatIsCommonComesFirstAndWhatPeopleRepairLast() {
+	void commonFailuresComeFirstAndManualRepairsLast() {
 		List<FailureChart.Row> rows = failures(outage("all_dark", 1, 2, 3, true), outage("switchover", 1, 2, 3, false),
 				outage("leader_lossy", 1, 30, 60, false), outage(POWEROFF, 10, 20, 40, false))
 			.rows();

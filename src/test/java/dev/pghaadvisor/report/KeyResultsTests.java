@@ -20,7 +20,7 @@ class KeyResultsTests {
 	private static final ReportWriter WRITER = ReportWriters.of(Recommendations.ADVISOR);
 
 	@Test
-	void whatIsNotKeptComesFirst() {
+	void missedTargetsComeFirst() {
 		List<ReportView.Tile> tiles = view(Map.of("availability", "99.999")).tiles();
 		assertThat(tiles).first().satisfies((tile) -> {
 			assertThat(tile.about()).isEqualTo("Estimated availability");
@@ -31,7 +31,7 @@ class KeyResultsTests {
 	}
 
 	@Test
-	void nobodyIsToldThatTheySaidWhatIsOnlyTheDefault() {
+	void defaultsAreNotShownAsGivenAnswers() {
 		assertThat(view(Map.of()).tiles()).extracting(ReportView.Tile::wish)
 			.anyMatch((wish) -> wish.startsWith("limit 60 s (default)"));
 		assertThat(view(Map.of("rto", "30s")).tiles()).extracting(ReportView.Tile::wish)
@@ -39,7 +39,7 @@ class KeyResultsTests {
 	}
 
 	@Test
-	void aPromiseThatHoldsOnlyOnSeparateHardwareSaysSoWhereNobodyKnows() {
+	void warnsOfSharedHardwareIfItIsUnknown() {
 		assertThat(wishes(Map.of())).anyMatch((wish) -> wish.endsWith("% if hosts share hardware"));
 		assertThat(wishes(Map.of("failure-domains", "separate"))).noneMatch((wish) -> wish.contains("share"));
 		assertThat(wishes(Map.of("availability", "best-effort"))).noneMatch((wish) -> wish.contains("share"));
@@ -67,7 +67,7 @@ class KeyResultsTests {
 	@CsvSource({ "read-scaling, now, A hard requirement decides it.",
 			"drivers, multi-host, A rule decides it: the simple design is enough.",
 			"criticality, lab, A clear result: 4 to 0 points for the simple design." })
-	void howCloseItWasFollowsFromTheRulesThatFired(String question, String option, String margin) {
+	void marginFollowsFromTheRulesThatFired(String question, String option, String margin) {
 		assertThat(view(Map.of(question, option)).margin()).isEqualTo(margin);
 	}
 
@@ -108,7 +108,7 @@ class KeyResultsTests {
 	}
 
 	@Test
-	void whereNothingFitsThereIsNothingToShow() {
+	void blockedAdviceHasNoResults() {
 		ReportView view = WRITER.view(Recommendations.blocked());
 		assertThat(view.tiles()).isEmpty();
 		assertThat(view.why()).isEmpty();

@@ -12,7 +12,7 @@ import org.junit.jupiter.api.Test;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-/** What reports say of measurements; the numbers are invented. */
+/** Tests how reports show measurements, with invented numbers. */
 class MeasuredReportsTests {
 
 	@Test

@@ -288,7 +288,7 @@ final class Mutant {
 		return (value instanceof List<?> list) ? (List<T>) list : new ArrayList<>();
 	}
 
-	/** What is added to a map that was not there gets lost. */
+	/** Additions to a missing map are discarded. */
 	@SuppressWarnings("unchecked")
 	private static Map<String, Object> map(Map<String, Object> from, String key) {
 		return (Map<String, Object>) from.getOrDefault(key, new LinkedHashMap<>());

@@ -42,7 +42,7 @@ class ReevaluationTests {
 	}
 
 	@Test
-	void whatOldRulesSaidStandsBesideWhatTodaysSay() {
+	void comparesOldResultsWithCurrentOnes() {
 		ReportView then = changed((view) -> {
 			view.put("headline", "The full design fits").put("design", "full");
 			((ObjectNode) setting(view, "ttl")).put("value", "77");

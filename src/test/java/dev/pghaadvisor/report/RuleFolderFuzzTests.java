@@ -48,9 +48,7 @@ class RuleFolderFuzzTests {
 
 	private static final long SEED = Long.getLong("rules.fuzz.seed", 20_260);
 
-	/**
-	 * Where a problem is: a line, two rules by their names, or the answers.
-	 */
+	/** Location of a problem: a line, two rules by their names, or the answers. */
 	private static final String PLACE = "(?s)[a-z]+\\.yaml:[0-9]+:[0-9]+: .+|[a-z]+\\.yaml: Rule '.+' in [a-z]+\\.yaml .+"
 			+ "|With .+: .+";
 
@@ -134,7 +132,7 @@ class RuleFolderFuzzTests {
 	 * This is what visitors met before folders were compared, so the test would notice.
 	 */
 	@Test
-	void anOptionThatNobodyComparesBreaksAnAnswer() throws Exception {
+	void uncheckedOptionBreaksAnAnswer() throws Exception {
 		try (Stream<Path> files = Files.list(Path.of("rules"))) {
 			for (Path file : files.toList()) {
 				Files.copy(file, this.folder.resolve(file.getFileName()));

@@ -14,7 +14,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
 
-/** What the article says about named cases. */
+/** Checks the cases from the article. */
 class ArticleCasesTests {
 
 	private static final RuleBook BOOK = RuleBook.bundled();
@@ -41,7 +41,7 @@ class ArticleCasesTests {
 	@ParameterizedTest
 	@CsvSource({ "criticality, revenue", "criticality, mission-critical", "availability, 99.95", "availability, 99.99",
 			"availability, 99.999", "read-scaling, now", "routing, advanced" })
-	void whatIsImportantGetsHaproxyOnAnyNumberOfHosts(String question, String option) {
+	void importantDatabasesGetHaproxyOnAnyNumberOfHosts(String question, String option) {
 		for (String hosts : List.of("two-and-witness", "three", "five", "eight-or-more")) {
 			for (String team : List.of("generalist", "dba-on-call")) {
 				Map<String, String> answers = Map.of(question, option, "hosts", hosts, "team", team, "failover-errors",
@@ -71,14 +71,14 @@ class ArticleCasesTests {
 	}
 
 	@Test
-	void whatFavoursARouterIsNoReasonWhereNoneIsNeeded() {
+	void omitsReasonsForHaproxyIfItIsNotNeeded() {
 		assertThat(advise(Map.of("network", "aws", "criticality", "revenue")).findings()).extracting(Finding::rule)
 			.contains("a-balancer-needs-no-router")
 			.doesNotContain("revenue-favours-full");
 	}
 
 	@Test
-	void whatDoesWithoutARouterIsNoReasonWhereOneIsNeeded() {
+	void omitsReasonsAgainstHaproxyIfItIsRequired() {
 		assertThat(advise(Map.of("network", "azure")).findings()).extracting(Finding::rule)
 			.contains("a-balancer-needs-no-router");
 		assertThat(advise(Map.of("network", "azure", "read-scaling", "now")).findings()).extracting(Finding::rule)

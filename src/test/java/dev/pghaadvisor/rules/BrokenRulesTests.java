@@ -24,13 +24,13 @@ import static org.assertj.core.api.Assertions.catchThrowableOfType;
 /**
  * Each folder holds what differs from the folder "valid" and the message that an author
  * reads; with a change.yaml it differs from the shipped rules in that one text. Run with
- * -Dgoldens=update to write the messages anew, then review them.
+ * -Dgoldens=update to regenerate the messages, then review them.
  */
 class BrokenRulesTests {
 
 	private static final Path CASES = Path.of("src/test/resources/broken-rules");
 
-	/** What code would read if it were written for the folder "valid". */
+	/** Choices that match the folder "valid". */
 	private static final List<Choice<?>> KNOWN = List.of(
 			new Choice.Asked<>("availability", Values.of(Map.of("best-effort", 0, "99.9", 1, "99.99", 2))),
 			new Choice.Ruled<>("ttl", Values.numbers(20, 3600)));

@@ -16,7 +16,7 @@ import org.junit.jupiter.api.io.TempDir;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
-/** A folder of rules that somebody made for an earlier release. */
+/** Tests custom rules folders from earlier releases. */
 class EarlierFolderTests {
 
 	private static final Path FIRST = Path.of("src/test/resources/stored/rules-first-release");

@@ -20,7 +20,7 @@ import tools.jackson.dataformat.yaml.YAMLMapper;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-/** Runs the examples that stand beside the rules. */
+/** Runs the examples of the rules. */
 class ExamplesTests {
 
 	private static final RuleBook BOOK = RuleBook.bundled();
@@ -58,7 +58,7 @@ class ExamplesTests {
 	}
 
 	@Test
-	void whatIsNotGeneratedYetIsListedHereAndNowhereElse() {
+	void missingFeaturesAreListedInOnePlace() {
 		assertThat(BOOK.rules()).filteredOn((rule) -> rule.id().endsWith("-by-hand"))
 			.extracting(Rule::id)
 			.containsExactly("pooling-by-hand", "many-connections-by-hand", "traffic-control-by-hand",

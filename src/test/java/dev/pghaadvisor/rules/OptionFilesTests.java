@@ -41,7 +41,7 @@ class OptionFilesTests {
 	}
 
 	@Test
-	void itsQuestionStandsWhereItSays() throws RuleFileException {
+	void questionAppearsAtItsDeclaredPosition() throws RuleFileException {
 		assertThat(load().questionnaire().sections().get(0).questions()).extracting(Question::id)
 			.containsExactly("availability", "pooler", "reads");
 	}

@@ -29,7 +29,7 @@ final class OutcomeTable {
 
 	private record Row(int[] masks, boolean requires, boolean suffices, boolean blocks, int simple, int full) {
 
-		/** What it does, and what it depends on besides one question. */
+		/** A rule's effects and conditions, without one question. */
 		String without(int question) {
 			int[] others = this.masks.clone();
 			others[question] = -1;
@@ -208,7 +208,7 @@ final class OutcomeTable {
 		return this.questions;
 	}
 
-	/** How many kinds of options it has. */
+	/** Number of option classes. */
 	int kinds(int question) {
 		return this.sizes[question];
 	}

@@ -34,7 +34,7 @@ class ProofsTests {
 		started = System.nanoTime();
 	}
 
-	/** What bounds the time is the number of combinations; see the first test. */
+	/** The run time depends on the number of combinations, see the first test. */
 	@AfterAll
 	static void tellWhatWasProved() {
 		long milliseconds = (System.nanoTime() - started) / 1_000_000;
@@ -117,7 +117,7 @@ class ProofsTests {
 	}
 
 	@Test
-	void whatIsSurvivedNeverShrinksWhenADemandIsRaised() {
+	void stricterDemandsNeverReduceFaultTolerance() {
 		assertThat(PROOFS.survival()).isEmpty();
 	}
 

@@ -9,7 +9,7 @@ import org.junit.jupiter.api.Test;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-/** What rules cite of this repository is there. */
+/** Checks that the repository files cited by rules exist. */
 class SourcesTests {
 
 	@Test

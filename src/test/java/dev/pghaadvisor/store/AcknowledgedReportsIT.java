@@ -33,8 +33,7 @@ import org.junit.jupiter.api.io.TempDir;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * An acknowledged report is never lost, not even if the JVM dies while others are being
- * stored; and whoever sends slowly keeps nobody else waiting.
+ * An acknowledged report survives a JVM crash, and a slow client doesn't block others.
  */
 @Heavy
 class AcknowledgedReportsIT {

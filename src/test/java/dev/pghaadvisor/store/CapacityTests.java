@@ -25,7 +25,7 @@ class CapacityTests {
 	});
 
 	@Test
-	void whatIsLeftIsGivenOutAndNoMore() {
+	void grantsOnlyTheRemainingCapacity() {
 		this.capacity.take();
 		this.capacity.take();
 		assertThatExceptionOfType(StoreFullException.class).isThrownBy(this.capacity::take)
@@ -33,7 +33,7 @@ class CapacityTests {
 	}
 
 	@Test
-	void whatOthersStoredOrDeletedIsFoundByCounting() {
+	void countingFindsChangesByOtherInstances() {
 		this.kept.set(10);
 		this.capacity.count();
 		assertThatExceptionOfType(StoreFullException.class).isThrownBy(this.capacity::take);
@@ -67,7 +67,7 @@ class CapacityTests {
 	}
 
 	@Test
-	void whoeverStoresDoesNotCount() {
+	void storingDoesNotTriggerACount() {
 		this.capacity.take();
 		this.capacity.take();
 		assertThat(this.counts).hasValue(1);
@@ -80,7 +80,7 @@ class CapacityTests {
 	}
 
 	@Test
-	void whoeverWatchesSeesWhatIsLeftWithoutAskingTheStore() {
+	void metricsDoNotQueryTheStore() {
 		SimpleMeterRegistry registry = new SimpleMeterRegistry();
 		this.capacity.bindTo(registry);
 		assertThat(registry.get("advisor.reports.free").gauge().value()).isEqualTo(2);

@@ -21,8 +21,8 @@ import org.springframework.web.util.HtmlUtils;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * A store that the first release wrote opens whole. It is never written anew: whoever
- * changes a released migration script, if only a comment, is refused by every such store.
+ * A store that the first release wrote opens whole. Never regenerate it: existing stores
+ * reject any change to a released migration, even in a comment.
  */
 @SpringBootTest(classes = AdvisorApplication.class)
 class EarlierStoreTests {

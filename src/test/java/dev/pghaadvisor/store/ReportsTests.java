@@ -36,7 +36,7 @@ class ReportsTests {
 	private ReportWriter writer;
 
 	@Test
-	void whatWasStoredIsFoundUnchanged() {
+	void findsStoredReportsUnchanged() {
 		Recommendation recommendation = Recommendations.full();
 		Created created = this.reports.create(recommendation, true);
 		StoredReport report = found(created.token());

@@ -26,14 +26,14 @@ class RetentionTests {
 	private Reports reports;
 
 	@Test
-	void whatIsYoungIsKept() {
+	void keepsRecentReports() {
 		String token = report();
 		this.retention.deleteOldReports();
 		assertThat(this.reports.find(token)).isInstanceOf(Lookup.Found.class);
 	}
 
 	@Test
-	void whatIsOldIsDeletedUnlessOnlyOneOfTwoClocksSaysSo() {
+	void deletesOldReportsOnlyIfBothClocksAgree() {
 		String token = report();
 		Instant today = Instant.now();
 		Instant later = today.plus(DAYS_90).plusSeconds(60);

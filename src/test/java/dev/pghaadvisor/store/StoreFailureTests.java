@@ -25,7 +25,7 @@ import static org.assertj.core.api.Assertions.assertThatException;
 class StoreFailureTests {
 
 	@Test
-	void aSecondInstanceIsToldSo(@TempDir Path folder, CapturedOutput output) throws Exception {
+	void explainsThatAnotherInstanceHasTheStore(@TempDir Path folder, CapturedOutput output) throws Exception {
 		DriverManager.getConnection("jdbc:h2:file:" + folder.resolve("store"), "sa", "").close();
 		// As another process would: within this one H2 would share it.
 		try (FileChannel file = FileChannel.open(folder.resolve("store.mv.db"), StandardOpenOption.WRITE);

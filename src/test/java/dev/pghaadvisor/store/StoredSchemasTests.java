@@ -22,7 +22,7 @@ import org.springframework.jdbc.core.simple.JdbcClient;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * Reports as earlier versions stored them. The fixtures are never written anew: a version
+ * Reports as earlier versions stored them. The fixtures are never regenerated: a version
  * that cannot read one would lose the reports of its users.
  */
 @SpringBootTest(classes = AdvisorApplication.class, properties = "spring.datasource.url=jdbc:h2:mem:reports")

@@ -28,8 +28,8 @@ import org.springframework.boot.test.web.server.LocalServerPort;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * A real server and Chromium. Whatever a test looks at, it fails if the content security
- * policy was violated or anything went to the console as an error.
+ * A real server and Chromium. Every test fails if the content security policy was
+ * violated or anything went to the console as an error.
  */
 @Requires(Requirement.CHROMIUM)
 @Heavy
@@ -46,7 +46,7 @@ public abstract class BrowserTest {
 	protected static final String SIMPLE = "/advice?criticality=lab&workload=small&availability=best-effort&rto=minutes&failover-errors=tolerated";
 
 	/**
-	 * What is looked for is there within a second, unless a cluster is installed beside.
+	 * Elements appear within a second, unless the machine is also installing a cluster.
 	 */
 	private static final double PATIENCE_MILLIS = 60_000;
 
@@ -132,7 +132,7 @@ public abstract class BrowserTest {
 				&& !message.location().contains("/css/") && !message.location().contains("/webjars/");
 	}
 
-	/** The hosts are folded away until somebody follows the link to them. */
+	/** The hosts are folded away until the user follows the link to them. */
 	protected static void enterHosts(Page page) {
 		if (!page.locator("form.inventory").isVisible()) {
 			page.locator(".actions a[href='#inventory']").click();

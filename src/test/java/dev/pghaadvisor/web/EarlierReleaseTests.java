@@ -57,7 +57,7 @@ class EarlierReleaseTests {
 	}
 
 	@Test
-	void whatTodaysRulesLeftOutTakesTodaysDefault() throws IOException {
+	void omittedAnswersTakeCurrentDefaults() throws IOException {
 		Map<String, Object> request = file();
 		request.remove("rulesVersion");
 		assertThat(ask("/api/v1/advice", request)).hasStatusOk()

@@ -180,7 +180,7 @@ class PagesIT extends BrowserTest {
 	}
 
 	@Test
-	void whatDiffersIsNotShownAsGood() {
+	void differencesAreNotShownAsGood() {
 		Page page = open(desktop());
 		page.navigate("/compare?b=availability%3D99.99");
 		String colour = "(name) => getComputedStyle(document.querySelector(name)).color";

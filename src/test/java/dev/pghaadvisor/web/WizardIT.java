@@ -68,7 +68,7 @@ class WizardIT extends BrowserTest {
 	}
 
 	@Test
-	void sharesAReportWithSomebodyWhoCannotDeleteIt() {
+	void sharesAReportWithSomeoneWhoCannotDeleteIt() {
 		Page owner = open(desktop());
 		owner.navigate("/advice");
 		create(owner);
@@ -149,7 +149,7 @@ class WizardIT extends BrowserTest {
 	}
 
 	@Test
-	void whatAnAddressLeadsToStaysOpenWhenThePageIsReloaded() {
+	void linkedSectionStaysOpenAfterAReload() {
 		Page page = open(desktop());
 		page.navigate("/advice");
 		enterHosts(page);

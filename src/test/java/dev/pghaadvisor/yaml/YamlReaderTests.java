@@ -41,7 +41,7 @@ class YamlReaderTests {
 			{ a: [1 }               | a.yaml:1:8: Not YAML: expected
 			# only a comment        | a.yaml: The file is empty
 			""")
-	void whatAFileMayNotHoldIsNamedWithItsPlace(String text, String problem) {
+	void reportsForbiddenContentWithItsPosition(String text, String problem) {
 		assertThat(this.yaml.read("a.yaml", text).isMissingNode()).isTrue();
 		assertThat(this.yaml.problems()).singleElement().asString().startsWith(problem);
 	}

@@ -44,7 +44,7 @@ class DatabaseRoleTests {
 	}
 
 	@Test
-	void whoNamesNoRolesHasNoSuchField() {
+	void omitsTheFieldWithoutRoles() {
 		assertThat(Inventory.example(SHAPE).toMap()).doesNotContainKey("databaseRoles");
 		assertThat(inventory()).isEqualTo(Inventory.example(SHAPE));
 	}
@@ -96,7 +96,7 @@ class DatabaseRoleTests {
 	}
 
 	@Test
-	void whoseOwnerWasRefusedIsNotRefusedForThat() {
+	void invalidOwnerCausesNoSecondError() {
 		assertThat(errors("pg_x billing=owner", "analyst billing")).extracting(InputError::field)
 			.containsExactly("databaseRoles[0]");
 	}
@@ -112,7 +112,7 @@ class DatabaseRoleTests {
 	}
 
 	@Test
-	void groupsOfALongNameHaveRoomInPostgresql() {
+	void groupNamesFitThePostgresqlLimit() {
 		String longest = "a".repeat(57);
 		assertThat(inventory("one " + longest + "=owner", "two " + longest).databaseRoles()).hasSize(2);
 		assertThat(inventory("one " + "a".repeat(63) + "=owner").databaseRoles()).hasSize(1);

@@ -57,7 +57,7 @@ class InventoryTests {
 	}
 
 	@Test
-	void theRouterIdFollowsTheVirtualAddress() {
+	void theRouterIdFollowsTheVirtualIp() {
 		assertThat(Inventory.example(SIMPLE).virtualRouterId()).isEqualTo(100);
 		assertThat(Inventory.parse(SIMPLE, Map.of("vip", "192.0.2.77/24")).virtualRouterId()).isEqualTo(77);
 		assertThat(Inventory.parse(SIMPLE, Map.of("vip", "192.0.2.77/24", "virtualRouterId", 7)).virtualRouterId())
@@ -91,7 +91,7 @@ class InventoryTests {
 	}
 
 	@Test
-	void textThatIsNoNumberIsAnError() {
+	void rejectsNonNumericText() {
 		assertThat(errors(SIMPLE, Map.of("walDiskGb", "much"))).containsExactly(new InputError("walDiskGb",
 				"\"much\" is not a number", List.of("a whole number from 1 to 65536, in GiB")));
 	}
@@ -127,14 +127,14 @@ class InventoryTests {
 	}
 
 	@Test
-	void whoNeverSaidHowFastTheNetworkIsHasAGigabit() {
+	void bandwidthDefaultsToOneGigabit() {
 		Map<String, Object> earlier = new HashMap<>(Inventory.example(SIMPLE).toMap());
 		earlier.remove("databaseLinkMbit");
 		assertThat(Inventory.parse(SIMPLE, earlier).databaseLinkMbit()).isEqualTo(1000);
 	}
 
 	@Test
-	void aNetworkThatNobodyHasIsRefusedAtItsField() {
+	void rejectsAnImpossibleNetworkAtItsField() {
 		for (Object given : List.of(0, -1, 400_001, 0.5, "fast", List.of(1000), true)) {
 			assertThat(errors(SIMPLE, Map.of("databaseLinkMbit", given))).as(given.toString())
 				.extracting(InputError::field, InputError::valid)
@@ -169,7 +169,7 @@ class InventoryTests {
 	}
 
 	@Test
-	void networksOfTheBalancerThatAreNoneAreToldAtTheirPlace() {
+	void reportsInvalidLoadBalancerSubnetsByPosition() {
 		Shape balanced = new Shape(Design.SIMPLE, Footprint.SIMPLE_3, ClientAccess.CLOUD_LB, Platform.DEBIAN_13);
 		assertThat(errors(balanced, Map.of("balancerCidrs", List.of("198.51.100.0/28", "0.0.0.0/0", "fd00::/8", 7))))
 			.extracting(InputError::field)
@@ -229,14 +229,14 @@ class InventoryTests {
 	}
 
 	@Test
-	void theVirtualAddressIsNoHosts() {
+	void virtualIpDiffersFromAllHostAddresses() {
 		assertThat(errors(SIMPLE, Map.of("vip", "192.0.2.12/24"))).containsExactly(
 				new InputError("vip", "192.0.2.12 is already used in hosts[1].address", List.of("a free address")));
 		assertThat(errors(FULL, Map.of("vip", "192.0.2.22/24"))).extracting(InputError::field).containsExactly("vip");
 	}
 
 	@Test
-	void theVirtualAddressLiesInTheSubnetOfItsHolders() {
+	void theVirtualIpLiesInTheSubnetOfItsHolders() {
 		assertThat(errors(SIMPLE, Map.of("vip", "198.51.100.1/24"))).singleElement().satisfies((error) -> {
 			assertThat(error.field()).isEqualTo("vip");
 			assertThat(error.message()).contains("outside the subnet");
@@ -357,7 +357,7 @@ class InventoryTests {
 	}
 
 	@Test
-	void aSiteThatNobodyAsksForIsNotKept() {
+	void dropsUnneededSites() {
 		assertThat(Inventory.parse(SIMPLE, Map.of("hosts", List.of(Map.of("site", "north"), Map.of(), Map.of()))))
 			.isEqualTo(Inventory.example(SIMPLE));
 	}

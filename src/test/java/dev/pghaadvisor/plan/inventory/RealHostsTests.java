@@ -71,7 +71,7 @@ class RealHostsTests {
 	}
 
 	@Test
-	void theVirtualAddressIsAskedForOnce() {
+	void theVirtualIpIsAskedForOnce() {
 		List<Map<String, String>> hosts = hosts("10.8.0.11", "10.8.0.12", "10.8.0.13");
 		for (Map<String, ?> inventory : List.of(Map.of("hosts", hosts),
 				Map.of("hosts", hosts, "vip", "192.0.2.100/24"))) {
@@ -82,7 +82,7 @@ class RealHostsTests {
 	}
 
 	@Test
-	void theHintForAVirtualAddressNamesTheSubnetOfTheHostsThatHoldIt() {
+	void theHintForAVirtualIpNamesTheSubnetOfTheHostsThatHoldIt() {
 		assertThat(errors(FULL,
 				Map.of("hosts",
 						hosts("10.9.0.1", "10.9.0.2", "10.9.0.3", "10.9.0.4", "10.9.0.5", "10.9.0.6", "10.8.1.1/22",
@@ -110,7 +110,7 @@ class RealHostsTests {
 	}
 
 	@Test
-	void noExampleOfAVirtualAddressIsKeptWhereThereIsNone() {
+	void noExampleOfAVirtualIpIsKeptWhereThereIsNone() {
 		Inventory inventory = Inventory.parse(DRIVERS, Map.of("hosts", hosts("10.8.0.11", "10.8.0.12", "10.8.0.13")));
 		assertThat(inventory.toMap()).doesNotContainKey("vip");
 		assertThat(Inventory.parse(DRIVERS, inventory.toMap())).isEqualTo(inventory);
@@ -141,7 +141,7 @@ class RealHostsTests {
 	}
 
 	@Test
-	void hostsElsewhereAreNamedTogetherWithAVirtualAddressThatLacksItsPrefix() {
+	void hostsElsewhereAreNamedTogetherWithAVirtualIpThatLacksItsPrefix() {
 		assertThat(errors(SIMPLE, Map.of("vip", "10.8.0.10", "hosts", hosts("10.8.0.11", "10.8.1.12", "10.8.2.13"))))
 			.extracting(InputError::field)
 			.containsExactly("vip", "hosts[1].address", "hosts[2].address");
@@ -151,7 +151,7 @@ class RealHostsTests {
 	}
 
 	@Test
-	void aHostApartFromTheOthersIsNamedTogetherWithAVirtualAddressElsewhere() {
+	void aHostApartFromTheOthersIsNamedTogetherWithAVirtualIpElsewhere() {
 		assertThat(errors(SIMPLE, Map.of("vip", "10.9.0.10/24", "hosts", hosts("10.8.1.11", "10.8.0.12", "10.8.0.13"))))
 			.extracting(InputError::field, InputError::valid)
 			.contains(tuple("hosts[0].address", List.of("an address in 10.8.0.0/24")))

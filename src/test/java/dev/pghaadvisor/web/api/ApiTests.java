@@ -28,9 +28,7 @@ import org.springframework.test.web.servlet.assertj.MvcTestResult;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-/**
- * What programs get beside the advice itself: a description, and reports of their own.
- */
+/** Tests the API's description and its reports. */
 @PagesTest
 class ApiTests {
 
@@ -43,7 +41,7 @@ class ApiTests {
 	@Autowired
 	private JdbcClient database;
 
-	/** After a wanted change {@code -Dgoldens=update} draws it anew. */
+	/** After an intended change, regenerate it with {@code -Dgoldens=update}. */
 	@Test
 	void theApisDescriptionIsDrawnFromTheCode() throws IOException {
 		JsonMapper mapper = JsonMapper.builder().enable(SerializationFeature.INDENT_OUTPUT).build();
@@ -98,7 +96,7 @@ class ApiTests {
 	}
 
 	@Test
-	void aProgramIsToldEverySizeThatItsAnswersAllowAndWhichIsRecommended() {
+	void listsAllSizesAndMarksTheRecommendedOne() {
 		JsonNode advice = advice("{}");
 		assertThat(advice.path("sizes")).hasSizeGreaterThan(1).allSatisfy((size) -> {
 			assertThat(size.path("minutesPerYear").asDouble()).isPositive();
@@ -109,14 +107,14 @@ class ApiTests {
 	}
 
 	@Test
-	void whatIsBlockedHasNoSize() {
+	void blockedAdviceHasNoSize() {
 		assertThat(
 				advice("{\"availability\": \"99.999\", \"host-failures\": \"two\", \"hosts\": \"two\"}").path("sizes"))
 			.isEmpty();
 	}
 
 	@Test
-	void programsAreToldThatAddressesAreExamples() {
+	void warnsOfExampleAddresses() {
 		String body = "{\"inventory\": {\"cluster\": \"orders\"}}";
 		assertThat(post("advice", body)).bodyJson().extractingPath("$.notices").asArray().containsExactly(EXAMPLES);
 		assertThat(post("reports", body)).bodyJson().extractingPath("$.notices").asArray().containsExactly(EXAMPLES);
@@ -124,7 +122,7 @@ class ApiTests {
 	}
 
 	@Test
-	void programsThatSendTheirHostsAreToldNothing() {
+	void realHostsGetNoNotice() {
 		String body = """
 				{"inventory": {"vip": "10.8.0.10/24", "hosts": [{"address": "10.8.0.11"}, {"address": "10.8.0.12"},
 					{"address": "10.8.0.13"}]}}""";
@@ -138,7 +136,7 @@ class ApiTests {
 	}
 
 	@Test
-	void whoHasTheQuestionsIsToldThatTheyHaveNotChanged() {
+	void unchangedQuestionnaireReturnsNotModified() {
 		String version = this.mvc.get()
 			.uri("/api/v1/questionnaire")
 			.exchange()
@@ -206,7 +204,7 @@ class ApiTests {
 	}
 
 	@Test
-	void whatIsNearNoOptionGetsNoSuggestion() {
+	void distantValuesGetNoSuggestion() {
 		assertThat(withHosts("\"4\"")).hasStatus(400)
 			.bodyJson()
 			.extractingPath("$.errors[0].message")

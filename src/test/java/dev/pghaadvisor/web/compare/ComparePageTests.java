@@ -29,7 +29,7 @@ class ComparePageTests {
 	}
 
 	@Test
-	void everyPresetCanBePickedAndFailuresStandSideBySide() {
+	void comparesTheFailuresOfAnyPresets() {
 		assertThat(this.mvc.get().uri("/compare?b={b}", "read-scaling=now")).bodyText()
 			.contains("<option value=\"\" selected=\"selected\">The defaults</option>", ">Online shop</option>",
 					"<option value=\"read-scaling=now\" selected=\"selected\">Read scaling: Now</option>",
@@ -46,12 +46,12 @@ class ComparePageTests {
 
 	@ParameterizedTest
 	@ValueSource(strings = { "hosts=two", "hosts=bogus", "%", "%zz=1", "<script>", "?a=b#c", "http://[" })
-	void whateverIsAskedForIsAnswered(String query) {
+	void answersEveryRequest(String query) {
 		assertThat(this.mvc.get().uri("/compare?a={a}", query)).hasStatusOk().bodyText().doesNotContain("<script>");
 	}
 
 	@Test
-	void somethingElseStandsBesideWhatWasNotChosenYet() {
+	void fillsInAMissingSide() {
 		assertThat(this.mvc.get().uri("/compare")).bodyText()
 			.containsPattern("<h1>The defaults vs. (?!The defaults)")
 			.contains("<mark>Build the full design");

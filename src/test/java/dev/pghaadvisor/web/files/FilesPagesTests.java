@@ -39,7 +39,7 @@ class FilesPagesTests {
 	}
 
 	@Test
-	void aLineStandsBesideItsReasonAndHostsWithTheSameFilesAreOneEntry() {
+	void showsReasonsBesideLinesAndGroupsEqualHosts() {
 		assertThat(this.mvc.get().uri("/advice/files/hosts/pg1/etc/haproxy/haproxy.cfg" + ANSWERS)).hasStatusOk()
 			.bodyText()
 			.contains("<strong>pg1, pg2, pg3</strong>", "href=\"/advice/files/hosts/pg2/etc/haproxy/haproxy.cfg")
@@ -58,7 +58,7 @@ class FilesPagesTests {
 	}
 
 	@Test
-	void whatOtherAnswersHadOtherwiseIsMarked() {
+	void highlightsDifferencesFromOtherAnswers() {
 		String config = "/advice/files/hosts/pg1/etc/patroni/config.yml?rto=30s";
 		assertThat(this.mvc.get().uri(config + "&since=")).bodyText()
 			.containsPattern("class=\"changed\">.*<b>ttl</b>")
@@ -72,7 +72,7 @@ class FilesPagesTests {
 	}
 
 	@Test
-	void answersThatNobodyKnowsLeadToNoFiles() {
+	void unknownAnswersGetNoFiles() {
 		assertThat(this.mvc.get().uri("/advice/files/README.md?hosts=bogus&assume-crash=5")).redirectedUrl()
 			.isEqualTo("/advice?hosts=bogus&assume-crash=5");
 		assertThat(this.mvc.get().uri("/advice/raw/README.md?hosts=bogus")).hasStatus(400);
@@ -82,7 +82,7 @@ class FilesPagesTests {
 	}
 
 	@Test
-	void whoNamesNoFileBeginsWithTheReadme() {
+	void defaultsToTheReadme() {
 		assertThat(this.mvc.get().uri("/advice/files")).hasStatusOk()
 			.hasHeader("X-Robots-Tag", "noindex, nofollow")
 			.bodyText()
@@ -91,13 +91,13 @@ class FilesPagesTests {
 
 	@ParameterizedTest
 	@ValueSource(strings = { "hosts/pg9/install.sh", "nothing", "hosts" })
-	void whatIsNotInTheBundleIsNotThere(String path) {
+	void unknownFilesAreNotFound(String path) {
 		assertThat(this.mvc.get().uri("/advice/files/" + path)).hasStatus(404);
 		assertThat(this.mvc.get().uri("/advice/raw/" + path)).hasStatus(404);
 	}
 
 	@Test
-	void whereNothingFitsThereIsOnlyTheReport() {
+	void blockedAdviceHasOnlyTheReport() {
 		assertThat(this.mvc.get().uri("/advice/raw/report.md?hosts=two")).hasStatusOk()
 			.bodyText()
 			.contains("Why no design fits");

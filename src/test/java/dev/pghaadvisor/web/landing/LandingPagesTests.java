@@ -20,7 +20,7 @@ import org.springframework.test.web.servlet.assertj.MvcTestResult;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-/** The first page, and what it makes of a file that somebody loads. */
+/** Tests the home page and the upload of answers. */
 @PagesTest
 class LandingPagesTests {
 
@@ -43,7 +43,7 @@ class LandingPagesTests {
 	}
 
 	@Test
-	void whoAsksFromATerminalGetsCommandsThatWork() {
+	void terminalsGetWorkingCommands() {
 		String help = new String(this.mvc.get()
 			.uri("/")
 			.header("User-Agent", "curl/8.14.1")
@@ -95,7 +95,7 @@ class LandingPagesTests {
 	@ValueSource(strings = { "", "answers", "- a", "answers: {workload: [small]}", "answers: &a {x: *a}", "\u0000",
 			"inventory: {}", "answers: {}\ninventroy: {}", "answers: {}\n---\nanswers: {}",
 			"answers: !!java.net.URL [x]" })
-	void aFileThatIsNoAnswersFileIsRefusedWithThePlace(String file) {
+	void rejectsOtherFilesWithTheErrorPosition(String file) {
 		assertThat(load(file.getBytes())).hasStatus(400)
 			.bodyText()
 			.contains("<title>Error: ", "This file can’t be read", "autofocus", "answers.yaml",
@@ -110,7 +110,7 @@ class LandingPagesTests {
 	}
 
 	@Test
-	void whatAFileSaysOfUnknownQuestionsAndWrongAddressesIsNamed() {
+	void reportsUnknownQuestionsAndInvalidAddressesInAFile() {
 		assertThat(load("""
 				answers: {workload: huge, colour: blue}
 				inventory: {vip: 10.0.0.1, cluster: "<b>x", hosts: [{name: "pg1\\n bind *:1", address: 1}]}

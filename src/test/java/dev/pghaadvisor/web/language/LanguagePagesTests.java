@@ -21,7 +21,7 @@ import org.springframework.test.web.servlet.assertj.MvcTestResult;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-/** How somebody gets the pages in their language. */
+/** Tests the choice of language. */
 @PagesTest
 class LanguagePagesTests {
 
@@ -29,7 +29,7 @@ class LanguagePagesTests {
 	private MockMvcTester mvc;
 
 	@Test
-	void theBrowsersLanguageCountsUntilSomebodyChoosesAnother() {
+	void theBrowsersLanguageCountsUntilSomeoneChoosesAnother() {
 		assertThat(this.mvc.get().uri("/advice").header(HttpHeaders.ACCEPT_LANGUAGE, "de")).bodyText()
 			.contains("Bauen Sie das einfache Design: 3 Hosts", "lang=\"en\"", ">English</a>");
 		assertThat(this.mvc.get()
@@ -65,13 +65,13 @@ class LanguagePagesTests {
 	}
 
 	@Test
-	void aLanguageThatNobodyTranslatedIsNotThere() {
+	void unknownLanguageIsNotFound() {
 		assertThat(this.mvc.get().uri("/language/fr")).hasStatus(404);
 	}
 
 	@ParameterizedTest
 	@ValueSource(strings = { "en", "de" })
-	void theFirstPageIsTheSameForEverybodyButForTheTokenInItsForm(String language) throws Exception {
+	void homePageDiffersOnlyInItsToken(String language) throws Exception {
 		String first = firstPage("/", language);
 		String second = firstPage("/", language);
 		String usual = firstPage("/?from=elsewhere", language);

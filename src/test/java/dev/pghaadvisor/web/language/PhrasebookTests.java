@@ -30,21 +30,21 @@ class PhrasebookTests {
 	}
 
 	@Test
-	void whatStandsInAGapIsTranslatedTooUnlessItIsAName() {
+	void translatesPlaceholdersExceptNames() {
 		assertThat(this.book.translate("Build it with 3 hosts: host, pg1."))
 			.isEqualTo("Bauen Sie es mit 3 Hosts: host, pg1.");
 	}
 
 	/** It may be nothing, or have blanks. */
 	@Test
-	void whatSomebodyTypedStaysAsItIsBetweenItsQuotes() {
+	void quotedInputStaysUnchanged() {
 		Phrasebook quoting = new Phrasebook(Map.of("\"{A}\" is no name.", "„{A}“ ist kein Name."), this.unknown::add);
 		assertThat(quoting.translate("\"pg 1\" is no name.")).isEqualTo("„pg 1“ ist kein Name.");
 		assertThat(quoting.translate("\"\" is no name.")).isEqualTo("„“ ist kein Name.");
 	}
 
 	@Test
-	void aSentenceIsNoNameSoThatItIsMissed() {
+	void namePlaceholdersDoNotMatchSentences() {
 		assertThat(this.book.translate("Build it with 1 host: who are you.")).startsWith("Build");
 		assertThat(this.unknown).containsExactly("Build it with 1 host: who are you.");
 	}
@@ -55,7 +55,7 @@ class PhrasebookTests {
 	}
 
 	@Test
-	void whatFillsAGapIsNoGapItself() {
+	void valuesAreNotTreatedAsPlaceholders() {
 		assertThat(this.book.translate("Build it with 1 host: {a}.")).isEqualTo("Bauen Sie es mit 1 Host: {a}.");
 	}
 
@@ -65,7 +65,7 @@ class PhrasebookTests {
 	}
 
 	@Test
-	void whatIsNotInTheBookStaysAsItIsAndIsReported() {
+	void keepsAndReportsUnknownSentences() {
 		assertThat(this.book.translate("Hello. Who are you?")).isEqualTo("Hallo. Who are you?");
 		assertThat(this.unknown).containsExactly("Who are you?");
 	}

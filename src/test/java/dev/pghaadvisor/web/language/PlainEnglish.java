@@ -48,7 +48,7 @@ final class PlainEnglish {
 	}
 
 	private static void write(String instead, String words) {
-		// Ids such as nobody-on-duty, and settings with their values, are no prose.
+		// Ids such as nobody-on-duty, and settings with their values, are not prose.
 		INSTEAD.put(Pattern.compile("(?<![\\p{L}\\d.-])(" + words + ")(?![\\p{L}\\d-]| = )", Pattern.CASE_INSENSITIVE),
 				instead);
 	}

@@ -82,7 +82,7 @@ class PlainEnglishTests {
 	}
 
 	@Test
-	void whatTheManualsSayIsNoFault() {
+	void acceptsTheTermsOfTheManuals() {
 		assertThat(PlainEnglish.faults("What should PostgreSQL log? The load balancer sends 99.9% of all writes "
 				+ "to the leader. A failover takes 26–34 s. The rule is nobody-on-duty, and it sets balancer = aws."))
 			.isEmpty();

@@ -56,7 +56,7 @@ class TranslationTests {
 
 	}
 
-	/** What is missing is written to a file, ready to be translated. */
+	/** Missing sentences are written to a file, ready to be translated. */
 	@Test
 	void everySentenceOfEveryPageIsTranslated() throws IOException {
 		pages().forEach(this::german);
@@ -132,7 +132,7 @@ class TranslationTests {
 			.header(HttpHeaders.ACCEPT_LANGUAGE, "de")).hasStatusOk();
 	}
 
-	/** What the questions say about an answer that is given now. */
+	/** The live update after an answer changes. */
 	private void changed(String before, String question, String option) {
 		assertThat(this.mvc.get()
 			.uri(URI.create("/advisor?" + before + "&" + question + "=" + option))

@@ -77,7 +77,7 @@ class ReportPagesTests {
 
 	@ParameterizedTest
 	@ValueSource(strings = { "1 GB/s", "0", "-5", "999999999999", "<script>alert(1)</script>", "" })
-	void aNetworkThatNobodyHasComesBackBesideItsField(String speed) {
+	void impossibleNetworkIsShownBesideItsField(String speed) {
 		MvcTestResult result = Forms.create(this.mvc, "databaseLinkMbit", speed, "databaseCores", "77");
 		assertThat(result).hasStatus(400);
 		assertThat(result).bodyText()
@@ -94,7 +94,7 @@ class ReportPagesTests {
 	}
 
 	@Test
-	void aVirtualAddressThatAHostHasIsRefused() {
+	void aVirtualIpThatAHostHasIsRefused() {
 		assertThat(Forms.create(this.mvc, "vip", "192.0.2.11/24")).hasStatus(400).bodyText().contains("href=\"#");
 		assertThat(Forms.create(this.mvc, "vip", "192.0.2.99/24")).hasStatus(303);
 	}
@@ -122,12 +122,12 @@ class ReportPagesTests {
 	}
 
 	@Test
-	void whoOpensTheAddressOfTheFormIsLedBackToTheQuestions() {
+	void openingTheFormUrlRedirectsToTheQuestions() {
 		assertThat(this.mvc.get().uri("/reports")).hasStatus3xxRedirection().hasRedirectedUrl("/advisor");
 	}
 
 	@Test
-	void whoDeletesAReportIsToldThatItIsGoneAndOthersThatItWas() {
+	void deletionIsConfirmedAndShownToLaterVisitors() {
 		MvcTestResult created = Forms.create(this.mvc);
 		String path = created.getResponse().getHeader(HttpHeaders.LOCATION);
 		assertThat(this.mvc.post()
@@ -209,7 +209,7 @@ class ReportPagesTests {
 	}
 
 	@Test
-	void whatSomebodyWritesAtItsHeadStandsThereAndComesBackWithTheAnswers() {
+	void coverPageIsShownAndReturnsWithTheAnswers() {
 		MvcTestResult created = Forms.create(this.mvc, "madeFor", "the <b>board</b>", "purpose", "orders");
 		assertThat(this.mvc.get().uri(String.valueOf(created.getResponse().getHeader(HttpHeaders.LOCATION)))).bodyText()
 			.contains(">the &lt;b&gt;board&lt;/b&gt;</b>", "Purpose: <b translate=\"no\">orders</b>",
@@ -228,7 +228,7 @@ class ReportPagesTests {
 	}
 
 	@Test
-	void whatDoesNotFitOnALineThereIsKeptBesideWhatIsValid() {
+	void invalidCoverPageKeepsAllInput() {
 		assertThat(Forms.create(this.mvc, "purpose", "x".repeat(101))).hasStatus(400)
 			.bodyText()
 			.contains("up to 100 characters", "x".repeat(101), "href=\"#purpose\"");
@@ -242,7 +242,7 @@ class ReportPagesTests {
 	@ParameterizedTest
 	@ValueSource(
 			strings = { "/r/short", "/r/AAAAAAAAAAAAAAAAAAAAAA", "/r/AAAAAAAAAAAAAAAAAAAAAA/bundle.zip", "/nowhere" })
-	void whatWasNeverThereIsNotFound(String path) {
+	void unknownReportsAreNotFound(String path) {
 		assertThat(this.mvc.get().uri(path)).hasStatus(404);
 	}
 

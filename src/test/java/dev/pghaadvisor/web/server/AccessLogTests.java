@@ -42,7 +42,7 @@ class AccessLogTests {
 	}
 
 	@Test
-	void whatIsNoTokenStays() {
+	void masksOnlyTokens() {
 		assertThat(AccessLog.masked("/css/advisor.css")).isEqualTo("/css/advisor.css");
 		assertThat(AccessLog.masked("/advice\n2026 forged")).isEqualTo("/advice?2026?forged");
 	}

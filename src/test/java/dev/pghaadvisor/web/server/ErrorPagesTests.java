@@ -20,13 +20,11 @@ import org.springframework.boot.test.web.server.LocalServerPort;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-/** What people and programs get when nothing else can answer, from a real server. */
+/** Tests error responses on a real server. */
 @ServerTest
 class ErrorPagesTests {
 
-	/**
-	 * What an address may hold, and little else: the container refuses that by itself.
-	 */
+	/** Mostly valid URL characters, since the container rejects the others. */
 	private static final String ADDRESS = "aZ09[]!$&'()*+,-./:;=?@_~%25%2f%00%ff%%\"<{|\\\u00e9";
 
 	@LocalServerPort
@@ -94,7 +92,7 @@ class ErrorPagesTests {
 	}
 
 	@Test
-	void whatBreaksHereTellsPeopleThatItIsNotTheirFaultAndNothingElse() {
+	void serverErrorsRevealNoDetails() {
 		HttpResponse<String> page = get("/broken", "text/html");
 		assertThat(page.statusCode()).isEqualTo(500);
 		assertThat(page.body()).contains("Something went wrong").doesNotContain("Secret detail", "Exception");
@@ -116,7 +114,7 @@ class ErrorPagesTests {
 	}
 
 	@Test
-	void whoAsksTooOftenIsToldWhenToComeBackAndNobodyElseIs() throws IOException {
+	void onlyTheLimitedClientGetsARetryTime() throws IOException {
 		String answer = raw("/nowhere", "text/html", "127.0.0.2");
 		for (int attempt = 0; attempt < 100 && answer.startsWith("HTTP/1.1 404"); attempt++) {
 			answer = raw("/nowhere", "text/html", "127.0.0.2");
@@ -126,9 +124,9 @@ class ErrorPagesTests {
 		assertThat(raw("/nowhere", "text/html", "127.0.0.3")).startsWith("HTTP/1.1 404");
 	}
 
-	/** What a client of the kind that tests use would never send. */
+	/** Uses requests that the usual test clients can't send. */
 	@Test
-	void nothingThatSomebodySendsIsAFailureHere() {
+	void malformedRequestsCauseNoServerError() {
 		Fuzz.each(40, (random) -> {
 			Hostile hostile = new Hostile(random);
 			String address = hostile.one(List.of("/", "/advice?", "/advisor?step=", "/api/v1/reports/", "/api/", "/r/"))

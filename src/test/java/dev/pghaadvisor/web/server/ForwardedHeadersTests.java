@@ -17,7 +17,7 @@ import org.springframework.context.annotation.Import;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-/** Whom the limits count, with and without a proxy in front. */
+/** Tests which client address the limits count, with and without a proxy. */
 class ForwardedHeadersTests {
 
 	private static final int MOST = 100;
@@ -30,7 +30,7 @@ class ForwardedHeadersTests {
 		private int port;
 
 		@Test
-		void nobodyEscapesTheLimitByNamingOtherAddresses() throws IOException {
+		void forgedAddressesDoNotBypassTheLimit() throws IOException {
 			String answer = "";
 			for (int request = 0; request < MOST && !answer.startsWith("HTTP/1.1 429"); request++) {
 				answer = get(this.port, "203.0.113." + request);

@@ -12,7 +12,7 @@ import org.springframework.test.web.servlet.assertj.MvcTestResult;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-/** What people and programs get when the store holds as many reports as it may. */
+/** Tests the responses when the store is full. */
 @ServerTest
 class FullStoreTests {
 
@@ -29,7 +29,7 @@ class FullStoreTests {
 	}
 
 	@Test
-	void aProgramIsToldWhyAndThatBundlesAreStillMade() {
+	void apiExplainsTheLimitAndStillOffersBundles() {
 		assertThat(create()).hasStatus(507)
 			.hasContentType(MediaType.APPLICATION_PROBLEM_JSON)
 			.bodyJson()

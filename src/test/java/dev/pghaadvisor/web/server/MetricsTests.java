@@ -49,7 +49,7 @@ class MetricsTests {
 	}
 
 	@Test
-	void aMetricThatNobodyCountsIsNotFound() {
+	void unknownMetricIsNotFound() {
 		String line = "http_requests_count{status=\"503\",uri=\"/x\"} 1.0";
 		assertThat(chosen("http_requests_count", "status=\"503\"")).accepts(line);
 		assertThat(chosen("http_requests_count", "status=~\"5..\",uri=\"/x\"")).accepts(line);

@@ -9,7 +9,7 @@ import org.springframework.test.web.servlet.assertj.MockMvcTester;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-/** What an orchestrator is told. */
+/** Tests the health probes. */
 @PagesTest
 class ProbesTests {
 

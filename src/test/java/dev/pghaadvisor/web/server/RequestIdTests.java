@@ -26,7 +26,7 @@ class RequestIdTests {
 	private int port;
 
 	@Test
-	void whatAProxyCallsARequestStandsInItsAnswerAndInTheLog(CapturedOutput output) throws IOException {
+	void proxyRequestIdAppearsInResponseAndLog(CapturedOutput output) throws IOException {
 		assertThat(id(get("/nowhere", "X-Request-Id: proxy-4711"))).isEqualTo("proxy-4711");
 		assertThat(output.toString().lines())
 			.anyMatch((line) -> line.contains(" proxy-4711 ") && line.contains("GET /nowhere 404"));
@@ -35,12 +35,12 @@ class RequestIdTests {
 	@ParameterizedTest
 	@ValueSource(strings = { "X-Other: 1", "X-Request-Id: ", "X-Request-Id: a b", "X-Request-Id: <b>",
 			"X-Request-Id: aaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaa" })
-	void whatIsNotShortAndPlainGetsAnIdOfItsOwn(String header) throws IOException {
+	void replacesUnsafeRequestIds(String header) throws IOException {
 		assertThat(id(get("/nowhere", header))).matches("[0-9a-f]{16}").isNotEqualTo(id(get("/nowhere", header)));
 	}
 
 	@Test
-	void whoeverIsToldOfAnErrorCanQuoteIt() throws IOException {
+	void errorsShowTheRequestId() throws IOException {
 		String page = get("/broken", "Accept: text/html");
 		assertThat(page).contains("give this request id: <code>" + id(page) + "</code>");
 		String problem = get("/broken", "Accept: application/json");

@@ -30,7 +30,7 @@ class RequestLimitsTests {
 
 	/** Half of a minute's answers at once: for the others points come back meanwhile. */
 	@Test
-	void nobodyAnswersFastEnoughToBeRefused() throws ServletException, IOException {
+	void normalUseStaysWithinTheLimit() throws ServletException, IOException {
 		for (int answer = 0; answer < 60_000 / MILLISECONDS_BETWEEN_ANSWERS / 2; answer++) {
 			assertThat(get("/advisor")).as("answer " + answer).isEqualTo(200);
 		}
@@ -49,12 +49,12 @@ class RequestLimitsTests {
 		}
 	}
 
-	/** However its address is written. */
+	/** The address can be written in several ways. */
 	@ParameterizedTest
 	@CsvSource({ "GET, /rules, 6000", "POST, /api/v1/advice, 6000", "GET, /advice, 2000",
 			"GET, /%61dvice/raw/README.md, 2000", "POST, /api/v1/bundle.zip, 2000", "GET, /r/token, 2000",
 			"GET, /compare, 600", "POST, /reports, 600", "POST, /api/v1/reports, 600" })
-	void whatTakesMoreIsRefusedSooner(String method, String path, int most) throws ServletException, IOException {
+	void expensiveRequestsAreRefusedSooner(String method, String path, int most) throws ServletException, IOException {
 		int answered = 0;
 		while (answered < 20_000 && ask(method, path) == 200) {
 			answered++;
@@ -63,7 +63,7 @@ class RequestLimitsTests {
 	}
 
 	@Test
-	void whatAPageIsMadeOfCountsNothing() throws ServletException, IOException {
+	void staticResourcesAreFree() throws ServletException, IOException {
 		for (int file = 0; file < 1000; file++) {
 			assertThat(get("/js/wizard.js")).isEqualTo(200);
 		}

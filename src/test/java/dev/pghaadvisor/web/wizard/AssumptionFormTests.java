@@ -49,7 +49,7 @@ class AssumptionFormTests {
 
 	@ParameterizedTest
 	@CsvSource({ "2", "2.0", "''", "' '" })
-	void whatIsUsualAnywayLeavesTheLink(String typed) {
+	void defaultsAreDroppedFromTheLink(String typed) {
 		AssumptionForm form = of(Map.of("assume-crash", typed));
 		assertThat(form.carried()).isEmpty();
 		assertThat(form.canonical()).isFalse();
@@ -75,7 +75,7 @@ class AssumptionFormTests {
 
 	@ParameterizedTest
 	@ValueSource(strings = { "-1", "366.5", "often", "1e3", "NaN", "1.2345", "99999999999", "<b>" })
-	void whatIsNoNumberInTheRangeIsKeptAndNotCounted(String typed) {
+	void invalidNumbersAreKeptButNotUsed(String typed) {
 		AssumptionForm form = of(Map.of("assume-crash", typed, "assume-mistake", "3"));
 		assertThat(form.wrong()).singleElement().satisfies((field) -> {
 			assertThat(field.value()).isEqualTo(typed);

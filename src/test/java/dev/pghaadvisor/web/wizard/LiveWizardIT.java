@@ -128,7 +128,7 @@ class LiveWizardIT extends BrowserTest {
 	}
 
 	@Test
-	void aBookmarkShowsTheSameToSomebodyElse() {
+	void aBookmarkShowsTheSameToSomeoneElse() {
 		Page page = open(desktop());
 		page.navigate(SIMPLE_SO_FAR);
 		answer(page, "routing-advanced");
@@ -323,7 +323,7 @@ class LiveWizardIT extends BrowserTest {
 		assertThat(page.url()).contains("routing=pooling", "read-scaling=now");
 	}
 
-	/** What htmx writes to the console when a newer request replaces an older one. */
+	/** Expects htmx's console message about a replaced request. */
 	private void expectAbort() {
 		expectComplaint("htmx:afterRequest");
 		expectComplaint("htmx:sendAbort");

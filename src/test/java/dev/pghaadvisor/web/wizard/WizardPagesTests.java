@@ -48,7 +48,7 @@ class WizardPagesTests {
 	}
 
 	@Test
-	void whatNobodyAnsweredIsCalledAssumed() {
+	void missingAnswersAreMarkedAsAssumed() {
 		assertThat(this.mvc.get().uri("/advice")).bodyText().contains("(default)");
 		assertThat(this.mvc.get().uri("/advice?criticality=revenue")).bodyText()
 			.containsPattern("Based on: <span>[^<]*Earns revenue[^<]*</span>");
@@ -74,7 +74,7 @@ class WizardPagesTests {
 	}
 
 	@Test
-	void whereNothingFitsTheWayOutComesFirstAndNoWeightArgues() {
+	void blockedAdviceShowsFixesFirstAndNoWeights() {
 		assertThat(this.mvc.get().uri("/advice?hosts=two")).bodyText()
 			.containsPattern("<p class=\"actions\">\\s*<a role=\"button\" href=\"/advisor[^\"]*\">Change the answers")
 			.doesNotContain("favour simple", "favour full");
@@ -93,7 +93,7 @@ class WizardPagesTests {
 	}
 
 	@Test
-	void whatCannotBeAnAssumptionSurvivesTheAddressLetterByLetter() {
+	void invalidAssumptionsSurviveTheLinkUnchanged() {
 		assertThat(this.mvc.get().uri(URI.create("/advice?assume-crash=%7Bfoo%7D"))).bodyText()
 			.contains("href=\"/advisor?assume-crash=%7Bfoo%7D\"");
 		assertThat(this.mvc.get().uri(URI.create("/advisor?criticality=business&assume-crash=%7B1%2B1%7D")))
@@ -121,7 +121,7 @@ class WizardPagesTests {
 	}
 
 	@Test
-	void whatNobodySeesIsTakenOutOfAnAssumption() {
+	void removesInvisibleCharactersFromAssumptions() {
 		for (String page : List.of("/advice?hosts=three&", "/advisor?hosts=two&")) {
 			assertThat(this.mvc.get().uri(page + "assume-crash={typed}", "\u202eof\u0000ten\u0007")).bodyText()
 				.as(page)
@@ -221,7 +221,7 @@ class WizardPagesTests {
 	}
 
 	@Test
-	void whoDoesNotAskForAPartGetsTheWholePageAndNoWordOfAChange() {
+	void normalRequestsGetTheWholePageWithoutChanges() {
 		MvcTestResult result = this.mvc.get().uri("/advisor?step=read-scaling&read-scaling=now").exchange();
 		assertThat(result.getResponse().getHeaders(HttpHeaders.VARY))
 			.contains("HX-Request, HX-History-Restore-Request");
@@ -244,7 +244,7 @@ class WizardPagesTests {
 	@ParameterizedTest
 	@ValueSource(strings = { "", "http://[", "https://a/advisor?rto=%zz", "https://a/advisor?rto=<script>&x=y&rto",
 			"javascript:alert(1)", "https://a/advisor?criticality=lab&criticality=internal" })
-	void anAddressBarThatCannotBeReadIsNoError(String shown) {
+	void ignoresAnUnreadableAddressBar(String shown) {
 		assertThat(live("/advisor?step=sla&rto=30s", shown)).hasStatusOk()
 			.bodyText()
 			.contains("Simple, 3 hosts")
@@ -257,7 +257,7 @@ class WizardPagesTests {
 	}
 
 	@Test
-	void aPromiseThatHoldsOnlyOnSeparateHardwareSaysSoUntilSomebodyCountsOtherwise() {
+	void sharedHardwareWarningStaysUntilAssumptionsChange() {
 		assertThat(this.mvc.get().uri("/advice")).bodyText().contains("% if hosts share hardware");
 		assertThat(this.mvc.get().uri("/advice?assume-crash=5")).bodyText().doesNotContain("% if hosts share hardware");
 	}
@@ -271,7 +271,7 @@ class WizardPagesTests {
 	}
 
 	@Test
-	void theVirtualAddressIsAskedForOnlyWhereThereIsOne() {
+	void theVirtualIpIsAskedForOnlyWhereThereIsOne() {
 		assertThat(this.mvc.get().uri("/advice")).bodyText().contains("name=\"vip\"");
 		assertThat(this.mvc.get().uri("/advice?network=aws")).bodyText()
 			.contains("name=\"cluster\"")

@@ -47,7 +47,7 @@ public record EarlierAnswers(Map<String, String> answers, List<Unasked> unasked,
 	}
 
 	/**
-	 * The answers of a file.
+	 * Reads the answers from a file.
 	 * @param typed question to option, as written
 	 * @param inventory in the API's shape
 	 * @param rulesVersion the file's rules version; null if the file is not from a bundle

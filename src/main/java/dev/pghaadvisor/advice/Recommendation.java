@@ -20,8 +20,8 @@ import org.jspecify.annotations.Nullable;
  * @param advice the result of the rules
  * @param counterfactuals the smallest changes that would change it
  * @param plan the cluster; null if the advice is blocked
- * @param designForecasts of both designs for these answers, the recommended one first;
- * the other is left out if the rules set nothing for it; empty if blocked
+ * @param designForecasts forecasts of each design that the rules configure, the
+ * recommended one first; empty if blocked
  * @param sizeOptions every size that the answers allow, from the smallest up; empty if
  * blocked
  * @param warnings of the rules and of the forecast

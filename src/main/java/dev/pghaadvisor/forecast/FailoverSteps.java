@@ -30,8 +30,8 @@ record FailoverSteps(PatroniTimers patroni, KeepalivedTimers keepalived, @Nullab
 	private static final double LEASE_CHECK = 0.5;
 
 	/**
-	 * A new etcd leader is elected within two election timeouts of 1 s and gives every
-	 * lease its whole ttl and one election timeout more (etcd, lessor.go, Promote).
+	 * etcd elects a leader within two election timeouts of 1 s. That leader extends every
+	 * lease by its ttl plus one timeout (etcd, lessor.go, Promote).
 	 */
 	private static final double LEASE_EXTENSION = 3;
 

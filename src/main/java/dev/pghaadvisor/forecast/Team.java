@@ -10,7 +10,7 @@ enum Team implements Named {
 	/** Estimate: three days to notice the outage and find help. */
 	NONE(3 * 24 * 60),
 
-	/** In office hours. */
+	/** Responds during office hours. */
 	GENERALIST(Math.round(untilTheOfficeOpens() * 60)),
 
 	/** No extra wait, since repair times already include the response time. */

@@ -1,5 +1,5 @@
 package dev.pghaadvisor.questionnaire;
 
-/** The option that not-sure stands for, and the reason. */
+/** The option assumed for "not sure", with the reason. */
 public record NotSure(String option, String because) {
 }

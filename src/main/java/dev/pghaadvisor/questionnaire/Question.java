@@ -54,7 +54,7 @@ public record Question(String id, String text, String why, Kind kind, List<Optio
 	}
 
 	/**
-	 * The option of that id.
+	 * The option with that id.
 	 * @throws IllegalArgumentException if there is none
 	 */
 	public Option option(String id) {

@@ -19,7 +19,7 @@ public record Questionnaire(List<Section> sections) {
 	}
 
 	/**
-	 * The question of that id.
+	 * The question with that id.
 	 * @throws IllegalArgumentException if there is none
 	 */
 	public Question question(String id) {

@@ -35,7 +35,7 @@ public final class Values<T> {
 		this.hint = hint;
 	}
 
-	/** The names of an enumeration. */
+	/** Accepts an enum's ids. */
 	public static <T extends Enum<T> & Named> Values<T> of(Class<T> type) {
 		List<String> names = Arrays.stream(type.getEnumConstants()).map(Named::id).toList();
 		Map<String, T> meanings = Arrays.stream(type.getEnumConstants())
@@ -65,7 +65,7 @@ public final class Values<T> {
 				(word) -> "it takes a number from " + from + " to " + to);
 	}
 
-	/** Adds a word that stands for no value. */
+	/** Adds a keyword for "no value". */
 	public Values<Optional<T>> orNone(String none) {
 		return new Values<>((word) -> word.equals(none) ? Optional.of(Optional.empty()) : read(word).map(Optional::of),
 				(word) -> this.hint.apply(word) + " or " + none);

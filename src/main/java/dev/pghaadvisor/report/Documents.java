@@ -13,8 +13,8 @@ import org.thymeleaf.context.Context;
 import org.springframework.core.io.ClassPathResource;
 
 /**
- * The report as files of the bundle. They don't depend on time or location, so the output
- * is reproducible.
+ * Renders the report files for the bundle. They don't depend on time or location, so the
+ * output is reproducible.
  */
 final class Documents {
 

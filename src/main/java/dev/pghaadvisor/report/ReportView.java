@@ -22,8 +22,8 @@ import org.jspecify.annotations.Nullable;
  * @param summary what it means, in a few sentences
  * @param why the reason that weighs most; empty if blocked, and in reports up to schema 3
  * @param margin how close the call was; empty likewise
- * @param advised the rules' own advice, where hosts or a running cluster decided
- * otherwise; empty if they did not, and reports up to schema 5 do not say it
+ * @param advised the rules' advice if hosts or a running cluster overrode it; otherwise
+ * empty, as it is before schema 6
  * @param tiles results with their targets, missed ones first; none if blocked, and in
  * reports up to schema 3
  * @param cluster the cluster's name; empty if blocked

@@ -79,7 +79,7 @@ record RuleFiles(SortedMap<String, String> texts, List<String> optionFiles, Set<
 		return new RuleFiles(texts, OF_OPTIONS, added);
 	}
 
-	/** The files of a folder that has to be complete. */
+	/** Reads a folder that must contain all files. */
 	static RuleFiles of(Path folder, List<String> optionFiles) throws RuleFileException {
 		List<String> needed = new ArrayList<>(names(optionFiles));
 		needed.remove(SITUATIONS);

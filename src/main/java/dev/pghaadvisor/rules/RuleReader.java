@@ -80,7 +80,7 @@ final class RuleReader {
 
 	}
 
-	/** Settings have to be read before any rule sets them. */
+	/** Settings must be read before any rule sets them. */
 	void readDeclarations(Map<String, JsonNode> entries) {
 		entries.forEach((key, entry) -> {
 			WrittenSetting written = this.yaml.bind(entry, WrittenSetting.class);

@@ -11,11 +11,11 @@ import com.fasterxml.jackson.annotation.Nulls;
  *
  * @param id a short name
  * @param title what it is in a few words
- * @param told as its owners would tell it
+ * @param told the situation in its owners' words
  * @param answers other than the defaults
  * @param expected settings that should come out, such as footprint and entry; or blocked,
  * with the rule that blocks
- * @param says rules or findings that a report has to show
+ * @param says rules or findings that a report must show
  * @param because reason for the expectation
  */
 public record Situation(String id, String title, String told, Map<String, String> answers, Map<String, String> expected,

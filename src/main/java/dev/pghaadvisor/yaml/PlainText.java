@@ -4,8 +4,8 @@ import java.text.Normalizer;
 import java.util.regex.Pattern;
 
 /**
- * Takes the value out of text that people typed or copied from a terminal, a table or a
- * web page. It removes only what can't belong to the value.
+ * Extracts a value from typed or pasted text. It removes only what can't belong to the
+ * value.
  */
 public final class PlainText {
 

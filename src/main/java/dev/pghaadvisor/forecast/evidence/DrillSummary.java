@@ -72,37 +72,37 @@ public record DrillSummary(Evidence.Drill drill) {
 		return median(Evidence.Run::forecast);
 	}
 
-	/** In the worst run of any client. */
+	/** Longest hang in any run. */
 	public int readOnlyErrors() {
 		return (int) most(Evidence.Run::readOnlyErrors);
 	}
 
-	/** In the worst run of any client. */
+	/** Longest hang in any run. */
 	public double readOnlySeconds() {
 		return most(Evidence.Run::readOnlySeconds);
 	}
 
-	/** In the worst run of any client. */
+	/** Longest hang in any run. */
 	public double longestHangSeconds() {
 		return most(Evidence.Run::longestHangSeconds);
 	}
 
-	/** Of all runs together. */
+	/** Total of lost transactions over all runs. */
 	public int lostWrites() {
 		return this.drill.runs().stream().mapToInt(Evidence.Run::lostWrites).sum();
 	}
 
-	/** In the worst run. */
+	/** Longest time with two writable leaders in any run. */
 	public int vipHoldersAtOnce() {
 		return (int) most(Evidence.Run::vipHoldersAtOnce);
 	}
 
-	/** In the worst run. */
+	/** Longest time with two writable leaders in any run. */
 	public double twoWritableLeadersSeconds() {
 		return most(Evidence.Run::twoWritableLeadersSeconds);
 	}
 
-	/** In the slowest run. */
+	/** Longest time until all members rejoined. */
 	public double rejoinedSeconds() {
 		return most(Evidence.Run::rejoinedSeconds);
 	}

@@ -212,7 +212,6 @@ public record Evidence(String platform, String design, String footprint, String 
 			require(best <= expected && expected <= worst, best + ", " + expected + ", " + worst + " are not in order");
 		}
 
-		/** The numbers of a forecast. */
 		public static Expected of(Forecast forecast) {
 			return new Expected(forecast.best(), forecast.expected(), forecast.worst());
 		}

@@ -37,7 +37,6 @@ public record Timers(int ttl, int loopWait, int retryTimeout, int primaryStartTi
 		new Synchronous(synchronousMode, synchronousNodeCount);
 	}
 
-	/** The timers of a plan. */
 	public static Timers of(ClusterPlan plan) {
 		return of(plan.patroni(), plan.synchronous(), plan.balancer(), plan.inventory().probes());
 	}

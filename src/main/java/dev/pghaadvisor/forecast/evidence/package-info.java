@@ -1,4 +1,4 @@
-/** Reads the measurements of the lab and shows them beside forecasts. */
+/** Reads the lab's measurements and shows them beside forecasts. */
 @NullMarked
 package dev.pghaadvisor.forecast.evidence;
 

@@ -9,7 +9,7 @@ import dev.pghaadvisor.questionnaire.Shown;
  * A DNS name of the cluster.
  *
  * @param value labels of lower-case letters, digits and hyphens joined by dots, 253
- * characters at most (RFC 1035); the last label has a letter, so it is no address
+ * characters at most (RFC 1035); the last label has a letter, so it can't be an address
  */
 public record DomainName(String value) {
 
@@ -31,7 +31,7 @@ public record DomainName(String value) {
 	}
 
 	/**
-	 * Reads a name as people type it, in either case.
+	 * Reads a name, ignoring case.
 	 * @throws IllegalArgumentException if the name is not {@link #VALID}
 	 */
 	public static DomainName parse(String text) {

@@ -5,8 +5,7 @@ import java.util.List;
 /**
  * Addresses and port that applications connect to.
  *
- * @param hosts one virtual IP, or, without one, every host that a load balancer or a
- * driver has to choose from
+ * @param hosts the virtual IP, or all hosts that a load balancer or driver chooses from
  * @param port TCP port
  */
 public record Endpoint(List<Ipv4Address> hosts, int port) {

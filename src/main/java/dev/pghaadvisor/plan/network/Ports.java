@@ -27,7 +27,7 @@ public final class Ports {
 	/** etcd among its members. */
 	public static final int ETCD_PEER = 2380;
 
-	/** Administration over ssh, by Ansible and by people. */
+	/** SSH, for Ansible and administrators. */
 	public static final int SSH = 22;
 
 	private Ports() {

@@ -7,7 +7,7 @@ import dev.pghaadvisor.rules.Design;
  *
  * @param advertInterval seconds between two VRRP adverts; below 1 needs VRRPv3
  * @param interval seconds between two runs of the check script
- * @param timeout seconds within which a program has to answer the check script
+ * @param timeout seconds within which a program must answer the check script
  * @param fall failed runs until the host releases the virtual IP
  * @param rise successful runs until it may hold it
  */
@@ -56,16 +56,16 @@ public record KeepalivedTimers(double advertInterval, int interval, int timeout,
 	}
 
 	/**
-	 * Seconds that a program is given, a little less than the timeout: a run that lasts
-	 * longer than a multiple of the interval delays the next one.
+	 * Seconds that a program gets to answer, slightly under the timeout. A run that
+	 * exceeds a multiple of the interval delays the next one.
 	 */
 	public double answersWithin() {
 		return this.timeout - 0.2;
 	}
 
 	/**
-	 * Seconds a host in state BACKUP waits for adverts before it takes the address: three
-	 * adverts and the skew of priority 100 (RFC 5798 section 6.1).
+	 * Seconds a host in state BACKUP waits for adverts before it takes the address. That
+	 * is three adverts and the skew of priority 100 (RFC 5798 section 6.1).
 	 */
 	public double masterDownInterval() {
 		return 3 * this.advertInterval + (256 - 100) / 256.0 * this.advertInterval;

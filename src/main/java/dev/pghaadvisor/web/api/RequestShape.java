@@ -13,8 +13,8 @@ import io.swagger.v3.oas.annotations.media.Schema;
 import io.swagger.v3.oas.annotations.parameters.RequestBody;
 
 /**
- * The body that {@link ApiRequest} reads, as the API's description shows it. Bodies are
- * read by hand there, because every field that is wrong has to be named.
+ * The body that {@link ApiRequest} reads, as the API's description shows it. That class
+ * parses bodies itself, so that it can report every invalid field.
  *
  * @param answers question id to option id; what is left out takes its default
  * @param inventory what is left out keeps its default or its example

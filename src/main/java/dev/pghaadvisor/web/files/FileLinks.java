@@ -10,7 +10,7 @@ package dev.pghaadvisor.web.files;
  */
 public record FileLinks(String pages, String raw, String query, String answers) {
 
-	/** The page of a file. */
+	/** Link to a file's page. */
 	public String page(String path) {
 		return this.pages + path + this.query;
 	}

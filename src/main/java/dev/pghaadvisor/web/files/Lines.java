@@ -52,7 +52,7 @@ final class Lines {
 	}
 
 	/**
-	 * The rows of a file. A standalone comment is a row without text.
+	 * Splits a file into rows. A standalone comment is a row without text.
 	 * @param other the text to compare with; pass the same text for no comparison
 	 */
 	static List<Row> of(String path, String text, String other) {

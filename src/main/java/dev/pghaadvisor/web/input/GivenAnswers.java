@@ -115,7 +115,7 @@ public record GivenAnswers(Answers answers, Map<String, String> built, List<Stri
 		return among(questionnaire, parameters(address).orElseGet(LinkedMultiValueMap::new));
 	}
 
-	/** Reads the query of an address; empty if it cannot be read. */
+	/** Parses a URL's query string; empty if it is malformed. */
 	public static Optional<MultiValueMap<String, String>> parameters(String address) {
 		try {
 			MultiValueMap<String, String> query = new LinkedMultiValueMap<>();
@@ -144,7 +144,7 @@ public record GivenAnswers(Answers answers, Map<String, String> built, List<Stri
 		return builder.build(true).toUriString();
 	}
 
-	/** Writes the parameters alone, to be carried in another address. */
+	/** Writes only the query string, for use inside another URL. */
 	public static String query(Map<String, String> given) {
 		return link("", given).replaceFirst("^[?]", "");
 	}

@@ -1,4 +1,4 @@
-/** Reads what people send in links and forms, and repeats it safely. */
+/** Reads input from links and forms, and echoes it safely. */
 @ApplicationModule(allowedDependencies = { "questionnaire", "plan", "report" })
 @NullMarked
 package dev.pghaadvisor.web.input;

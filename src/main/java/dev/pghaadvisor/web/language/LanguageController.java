@@ -43,7 +43,7 @@ class LanguageController {
 	 *
 	 * @param id of the language
 	 * @param title in that language
-	 * @param address empty if the page's form has to be sent instead
+	 * @param address empty if the page's form must be sent instead
 	 */
 	record Link(String id, String title, String address) {
 

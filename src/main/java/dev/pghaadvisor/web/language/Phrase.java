@@ -86,7 +86,8 @@ final class Phrase {
 	}
 
 	/**
-	 * Counts the letters outside gaps. Of two phrases that fit, the one with more wins.
+	 * Counts the letters outside gaps. If two phrases match, the one with more letters
+	 * wins.
 	 */
 	int letters() {
 		return this.letters;

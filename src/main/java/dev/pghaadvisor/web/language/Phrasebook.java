@@ -69,7 +69,7 @@ final class Phrasebook {
 		this.phrases.sort(Comparator.comparing(Phrase::letters).reversed());
 	}
 
-	/** Reads the file of a language. */
+	/** Reads a language's translations. */
 	static Map<String, String> read(Language language) {
 		String name = "/languages/" + language.id() + ".json";
 		try (InputStream file = Phrasebook.class.getResourceAsStream(name)) {

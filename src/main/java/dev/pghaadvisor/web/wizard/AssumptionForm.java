@@ -22,7 +22,7 @@ import org.springframework.util.MultiValueMap;
  * the link.
  *
  * @param groups one for each event; empty if there is no cluster
- * @param carried what has to stay in the link, by name
+ * @param carried parameters to keep in the link
  * @param assumptions the defaults, overridden by the user's valid numbers; null if there
  * is no cluster
  * @param canonical whether the query string is minimal
@@ -100,7 +100,7 @@ record AssumptionForm(List<Group> groups, Map<String, String> carried, @Nullable
 		return !this.carried.isEmpty();
 	}
 
-	/** Takes a number once it is read. */
+	/** Receives a parsed number. */
 	private interface Taker {
 
 		void take(double number);

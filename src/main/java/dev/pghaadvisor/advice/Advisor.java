@@ -17,7 +17,6 @@ import dev.pghaadvisor.plan.ClusterPlan;
 import dev.pghaadvisor.plan.inventory.Inventory;
 import dev.pghaadvisor.plan.inventory.Probes;
 import dev.pghaadvisor.plan.settings.PatroniTimers;
-import dev.pghaadvisor.plan.settings.PostgresSettings;
 import dev.pghaadvisor.plan.settings.Synchronous;
 import dev.pghaadvisor.plan.shape.Balancer;
 import dev.pghaadvisor.plan.shape.ClientAccess;
@@ -113,7 +112,7 @@ public final class Advisor {
 		List<DesignForecast> designForecasts = new ArrayList<>();
 		List<Forecast> forecasts = Forecasts.of(plan);
 		designForecasts.add(this.measurements.designForecast(plan.shape(), Timers.of(plan), forecasts));
-		Design other = (design == Design.SIMPLE) ? Design.FULL : Design.SIMPLE;
+		Design other = design.other();
 		Settings others = this.ruleBook.settings(advice.answers(), other);
 		if (others.value(Footprint.CHOICE).design() == other) {
 			designForecasts.add(otherDesign(other, others, plan.inventory().probes()));
@@ -135,8 +134,8 @@ public final class Advisor {
 		PatroniTimers patroni = PatroniTimers.of(settings);
 		Synchronous synchronous = Synchronous.of(settings);
 		Balancer balancer = shape.entry().balanced() ? settings.value(Balancer.CHOICE).orElse(null) : null;
-		return this.measurements.designForecast(shape, Timers.of(patroni, synchronous, balancer, null), Forecasts
-			.of(shape, patroni, synchronous, settings.value(PostgresSettings.REPLICATION_TIMEOUT), probes));
+		return this.measurements.designForecast(shape, Timers.of(patroni, synchronous, balancer, null),
+				Forecasts.of(shape, settings, probes));
 	}
 
 }

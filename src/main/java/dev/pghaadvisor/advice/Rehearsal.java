@@ -11,9 +11,6 @@ import dev.pghaadvisor.forecast.Forecasts;
 import dev.pghaadvisor.forecast.Shortfalls;
 import dev.pghaadvisor.plan.ClusterPlan;
 import dev.pghaadvisor.plan.inventory.Inventory;
-import dev.pghaadvisor.plan.settings.PatroniTimers;
-import dev.pghaadvisor.plan.settings.PostgresSettings;
-import dev.pghaadvisor.plan.settings.Synchronous;
 import dev.pghaadvisor.plan.shape.Shape;
 import dev.pghaadvisor.questionnaire.Answers;
 import dev.pghaadvisor.questionnaire.Question;
@@ -105,10 +102,9 @@ public final class Rehearsal {
 		}
 		ClusterPlan plan = Components.plan(advice, Inventory.example(Shape.of(advice)));
 		Shortfalls.of(plan, Forecasts.of(plan));
-		Design other = (design == Design.SIMPLE) ? Design.FULL : Design.SIMPLE;
+		Design other = design.other();
 		Settings settings = this.book.settings(advice.answers(), other);
-		Forecasts.of(Shape.of(other, settings), PatroniTimers.of(settings), Synchronous.of(settings),
-				settings.value(PostgresSettings.REPLICATION_TIMEOUT), plan.inventory().probes());
+		Forecasts.of(Shape.of(other, settings), settings, plan.inventory().probes());
 	}
 
 	/** Drops every answer that is not needed to reproduce the error. */

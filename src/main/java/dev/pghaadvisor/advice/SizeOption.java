@@ -6,10 +6,7 @@ import dev.pghaadvisor.forecast.Availability;
 import dev.pghaadvisor.forecast.DataLoss;
 import dev.pghaadvisor.forecast.Forecast;
 import dev.pghaadvisor.forecast.Forecasts;
-import dev.pghaadvisor.forecast.Scenario;
 import dev.pghaadvisor.plan.inventory.Probes;
-import dev.pghaadvisor.plan.settings.PatroniTimers;
-import dev.pghaadvisor.plan.settings.PostgresSettings;
 import dev.pghaadvisor.plan.settings.Synchronous;
 import dev.pghaadvisor.plan.shape.Shape;
 import dev.pghaadvisor.questionnaire.Answers;
@@ -30,12 +27,8 @@ public record SizeOption(Shape shape, Synchronous synchronous, Forecast lost, Da
 
 	static SizeOption of(Shape shape, Answers answers, Settings settings, @Nullable Probes probes) {
 		Synchronous synchronous = Synchronous.of(settings);
-		List<Forecast> forecasts = Forecasts.of(shape, PatroniTimers.of(settings), synchronous,
-				settings.value(PostgresSettings.REPLICATION_TIMEOUT), probes);
-		Forecast lost = forecasts.stream()
-			.filter((forecast) -> forecast.scenario() == Scenario.LEADER_POWEROFF)
-			.findFirst()
-			.orElseThrow();
+		List<Forecast> forecasts = Forecasts.of(shape, settings, probes);
+		Forecast lost = Forecasts.leaderFailure(forecasts);
 		return new SizeOption(shape, synchronous, lost, DataLoss.of(answers, settings),
 				Availability.of(answers, shape, forecasts));
 	}

@@ -58,9 +58,7 @@ final class SizeOptions {
 		if (footprint == advice.settings().value(Footprint.CHOICE)) {
 			return true;
 		}
-		boolean required = advice.findings()
-			.stream()
-			.anyMatch((finding) -> finding.effect() instanceof Effect.RequireFull);
+		boolean required = advice.has(Effect.RequireFull.class);
 		// etcd must keep its majority when two database hosts fail.
 		boolean tooFew = advice.answers().get(HostFailures.CHOICE) == HostFailures.TWO
 				&& footprint.etcdBesideDatabases();

@@ -93,7 +93,7 @@ record Sizing(Advice advice, Map<String, ?> inventory, List<Finding> notices) {
 
 	/** A size with exactly that many hosts, or else the largest of the same design. */
 	private static Optional<Footprint> fitting(Advice today, int hosts) {
-		boolean full = today.findings().stream().anyMatch((finding) -> finding.effect() instanceof Effect.RequireFull);
+		boolean full = today.has(Effect.RequireFull.class);
 		boolean apart = today.answers().get(HostFailures.CHOICE) == HostFailures.TWO;
 		return Arrays.stream(Footprint.values())
 			.filter((size) -> size.hosts() <= hosts && !size.hasWitness())

@@ -9,7 +9,7 @@ import java.util.Set;
 import java.util.stream.Collectors;
 
 import dev.pghaadvisor.forecast.Forecast;
-import dev.pghaadvisor.forecast.Scenario;
+import dev.pghaadvisor.forecast.Forecasts;
 import dev.pghaadvisor.plan.ClusterPlan;
 import dev.pghaadvisor.plan.Host;
 import dev.pghaadvisor.plan.shape.Role;
@@ -55,7 +55,7 @@ public record Summary(String title, int hosts, List<Group> groups, List<Program>
 						+ (plan.shape().footprint().hasWitness() ? hosts - 1 + " hosts and a witness"
 								: hosts + " hosts"),
 				hosts, groups(plan), programs(plan), plan.shape().entry().title(),
-				outage(recommendation.designForecast(design).map(DesignForecast::forecasts).orElse(List.of())));
+				outage(recommendation.designForecast(design).orElseThrow().forecasts()));
 	}
 
 	/** Number of moving parts. */
@@ -93,11 +93,8 @@ public record Summary(String title, int hosts, List<Group> groups, List<Program>
 	}
 
 	private static String outage(List<Forecast> forecasts) {
-		Forecast forecast = forecasts.stream()
-			.filter((candidate) -> candidate.scenario() == Scenario.LEADER_POWEROFF)
-			.findFirst()
-			.orElse(null);
-		return (forecast == null) ? "" : forecast.unbounded() ? "until someone fixes it" : seconds(forecast.worst());
+		Forecast forecast = Forecasts.leaderFailure(forecasts);
+		return forecast.unbounded() ? "until someone fixes it" : seconds(forecast.worst());
 	}
 
 	private static String seconds(double seconds) {

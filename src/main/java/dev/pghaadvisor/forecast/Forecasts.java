@@ -13,6 +13,7 @@ import dev.pghaadvisor.plan.settings.Synchronous;
 import dev.pghaadvisor.plan.shape.ClientAccess;
 import dev.pghaadvisor.plan.shape.Shape;
 import dev.pghaadvisor.rules.Design;
+import dev.pghaadvisor.rules.Settings;
 import org.jspecify.annotations.Nullable;
 
 /** Forecasts the write outage of each scenario. */
@@ -74,6 +75,20 @@ public final class Forecasts {
 		HaproxyTimers haproxy = (shape.design() == Design.FULL) ? HaproxyTimers.of(patroni) : null;
 		return of(shape, new Outages(steps(shape, probes, patroni, KeepalivedTimers.of(shape.design(), patroni),
 				haproxy, replicationTimeout), synchronous, true));
+	}
+
+	/** Forecasts for a shape with the timers that rules chose. */
+	public static List<Forecast> of(Shape shape, Settings settings, @Nullable Probes probes) {
+		return of(shape, PatroniTimers.of(settings), Synchronous.of(settings),
+				settings.value(PostgresSettings.REPLICATION_TIMEOUT), probes);
+	}
+
+	/** Picks the failure of the leader's host, which every design has. */
+	public static Forecast leaderFailure(List<Forecast> forecasts) {
+		return forecasts.stream()
+			.filter((forecast) -> forecast.scenario() == Scenario.LEADER_POWEROFF)
+			.findFirst()
+			.orElseThrow();
 	}
 
 	private static FailoverSteps steps(Shape shape, @Nullable Probes probes, PatroniTimers patroni,

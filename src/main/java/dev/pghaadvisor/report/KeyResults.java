@@ -15,7 +15,6 @@ import dev.pghaadvisor.forecast.Availability;
 import dev.pghaadvisor.forecast.DataLoss;
 import dev.pghaadvisor.forecast.Forecast;
 import dev.pghaadvisor.forecast.Forecasts;
-import dev.pghaadvisor.forecast.Scenario;
 import dev.pghaadvisor.forecast.Shortfalls;
 import dev.pghaadvisor.forecast.evidence.DrillSummary;
 import dev.pghaadvisor.forecast.evidence.Evidence;
@@ -64,16 +63,16 @@ final class KeyResults {
 		}
 		// The notice about it comes first.
 		String advised = recommendation.warnings().get(0).change();
-		return (isAdvised(advice) || has(advice, Effect.Block.class)) ? advised
+		return (isAdvised(advice) || advice.has(Effect.Block.class)) ? advised
 				: advised + " " + strongest(advice, ruled(advice)).map(Finding::because).orElse("");
 	}
 
 	private static boolean isAdvised(Advice advice) {
-		return !has(advice, Effect.Block.class) && advice.design() == ruled(advice);
+		return !advice.has(Effect.Block.class) && advice.design() == ruled(advice);
 	}
 
 	private static Design ruled(Advice advice) {
-		return (has(advice, Effect.RequireFull.class) || (!has(advice, Effect.SimpleSuffices.class)
+		return (advice.has(Effect.RequireFull.class) || (!advice.has(Effect.SimpleSuffices.class)
 				&& weight(advice, Design.FULL) > weight(advice, Design.SIMPLE))) ? Design.FULL : Design.SIMPLE;
 	}
 
@@ -129,10 +128,10 @@ final class KeyResults {
 		if (design == null || advice.given().isPresent()) {
 			return "";
 		}
-		if (design == Design.FULL && has(advice, Effect.RequireFull.class)) {
+		if (design == Design.FULL && advice.has(Effect.RequireFull.class)) {
 			return "A hard requirement decides it.";
 		}
-		if (design == Design.SIMPLE && has(advice, Effect.SimpleSuffices.class)) {
+		if (design == Design.SIMPLE && advice.has(Effect.SimpleSuffices.class)) {
 			return "A rule decides it: the simple design is enough.";
 		}
 		int full = weight(advice, Design.FULL);
@@ -143,10 +142,6 @@ final class KeyResults {
 		return "%s: %d to %d points for the %s design.".formatted(
 				(Math.abs(full - simple) <= CLOSE) ? "A close call" : "A clear result", Math.max(full, simple),
 				Math.min(full, simple), design.id());
-	}
-
-	private static boolean has(Advice advice, Class<? extends Effect> type) {
-		return advice.findings().stream().map(Finding::effect).anyMatch(type::isInstance);
 	}
 
 	private static int weight(Advice advice, Design design) {
@@ -167,7 +162,7 @@ final class KeyResults {
 		Answers answers = plan.advice().answers();
 		List<ReportView.Tile> tiles = new ArrayList<>();
 		recommendation.designForecast(plan.shape().design())
-			.flatMap(KeyResults::lostLeader)
+			.map((design) -> Forecasts.leaderFailure(design.forecasts()))
 			.ifPresent((lost) -> tiles.add(outage(lost, answers)));
 		tiles.add(loss(DataLoss.of(plan), answers));
 		Assumptions usual = Assumptions.usual(plan);
@@ -177,13 +172,6 @@ final class KeyResults {
 		tiles.add(work(recommendation, plan));
 		tiles.sort(Comparator.comparing((tile) -> !tile.missed()));
 		return tiles;
-	}
-
-	private static Optional<Forecast> lostLeader(DesignForecast designForecast) {
-		return designForecast.forecasts()
-			.stream()
-			.filter((forecast) -> forecast.scenario() == Scenario.LEADER_POWEROFF)
-			.findFirst();
 	}
 
 	/**
@@ -230,7 +218,7 @@ final class KeyResults {
 	}
 
 	private static ReportView.Tile work(Recommendation recommendation, ClusterPlan plan) {
-		Design other = (plan.shape().design() == Design.SIMPLE) ? Design.FULL : Design.SIMPLE;
+		Design other = plan.shape().design().other();
 		return new ReportView.Tile("To operate", plan.hosts().size() + " hosts",
 				plan.shape().services() + " services"
 						+ recommendation.designForecast(other)

@@ -29,7 +29,7 @@ final class Sides {
 			return List.of();
 		}
 		Design recommended = plan.shape().design();
-		Design other = (recommended == Design.SIMPLE) ? Design.FULL : Design.SIMPLE;
+		Design other = recommended.other();
 		List<ReportView.Side> sides = new ArrayList<>();
 		for (Design design : List.of(recommended, other)) {
 			recommendation.designForecast(design)

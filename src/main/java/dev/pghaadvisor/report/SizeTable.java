@@ -61,7 +61,7 @@ final class SizeTable {
 				sizeOption.services(),
 				"%s, at worst %s".formatted(seconds(sizeOption.lost().expected()), seconds(sizeOption.lost().worst())),
 				sizeOption.loss().possible()
-						? "up to %.0f s of writes at peak load".formatted(sizeOption.loss().seconds())
+						? String.format(Locale.ROOT, "up to %.0f s of writes at peak load", sizeOption.loss().seconds())
 						: sizeOption.synchronous().on() ? "nothing, while a standby confirms" : "nothing",
 				sizeOption.availability().percent() + "%", Sides.survives(sizeOption.shape(), sizeOption.synchronous()),
 				Stream.of((before == null) ? "" : more(sizeOption, before), (why != null) ? why : "")

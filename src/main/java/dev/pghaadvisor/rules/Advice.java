@@ -34,4 +34,9 @@ public record Advice(Answers answers, @Nullable Design design, List<Finding> fin
 					.findFirst();
 	}
 
+	/** Whether a rule with that kind of effect fired. */
+	public boolean has(Class<? extends Effect> type) {
+		return this.findings.stream().map(Finding::effect).anyMatch(type::isInstance);
+	}
+
 }

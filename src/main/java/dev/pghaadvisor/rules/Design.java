@@ -7,4 +7,8 @@ public enum Design implements Named {
 
 	SIMPLE, FULL;
 
+	public Design other() {
+		return (this == SIMPLE) ? FULL : SIMPLE;
+	}
+
 }

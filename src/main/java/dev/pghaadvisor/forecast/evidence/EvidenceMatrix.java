@@ -106,7 +106,7 @@ public record EvidenceMatrix(List<String> shapes, List<String> unrecorded, List<
 			Evidence evidence = file.getValue();
 			Optional<DrillSummary> drill = evidence.isAbout(shape) ? evidence.drill(scenario) : Optional.empty();
 			if (drill.isPresent()) {
-				name = name.isEmpty() ? EvidenceTable.of(file.getKey(), evidence).name() : name;
+				name = name.isEmpty() ? EvidenceTable.name(file.getKey()) : name;
 				runs += drill.get().runs();
 				broken += drill.get().brokenRuns();
 				settings.add(evidence.timers());

@@ -112,7 +112,7 @@ public record EvidenceTable(String name, String title, List<Fact> facts, List<Ro
 		facts.add(new Fact("Timers", "ttl %d s, loop_wait %d s, retry_timeout %d s, primary_start_timeout %d s"
 			.formatted(timers.ttl(), timers.loopWait(), timers.retryTimeout(), timers.primaryStartTimeout())));
 		facts.add(new Fact("Commits", !timers.synchronousMode() ? "don't wait for standbys"
-				: "wait for " + DrillSummary.count(timers.synchronousNodeCount(), "standby").replace("ys", "ies")));
+				: "wait for " + DrillSummary.count(timers.synchronousNodeCount(), "standby")));
 		if (timers.played()) {
 			facts.add(new Fact("Entry point",
 					"an HAProxy host that simulates " + timers.probes() + ". The load balancer itself isn't proven."));
@@ -130,8 +130,8 @@ public record EvidenceTable(String name, String title, List<Fact> facts, List<Ro
 		String runs = String.valueOf(drill.runs());
 		int repeated = drill.drill().repeatedForStalls();
 		return new Row(drill.scenario().title(),
-				List.of(List.of("%.1f / %.1f / %.1f s".formatted(forecast.best(), forecast.expected(), forecast.worst())
-						+ (drill.drill().unbounded() ? " after the repair" : "")),
+				List.of(List.of(String.format(Locale.ROOT, "%.1f / %.1f / %.1f s", forecast.best(), forecast.expected(),
+						forecast.worst()) + (drill.drill().unbounded() ? " after the repair" : "")),
 						(repeated == 0) ? List.of(runs) : List.of(runs, repeated + " repeated"),
 						drill.clients().stream().map((client) -> client + " " + drill.outage(client)).toList(),
 						List.of((drill.readOnlyErrors() == 0) ? "0"

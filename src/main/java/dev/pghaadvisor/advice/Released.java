@@ -44,7 +44,7 @@ enum Released {
 		return answers.containsKey("encryption") ? SECOND : FIRST;
 	}
 
-	/** Whether these are its own rules. */
+	/** Whether that version is this release's shipped rules. */
 	boolean has(String rulesVersion) {
 		return this.rulesVersion.equals(rulesVersion);
 	}

@@ -36,7 +36,7 @@ record Sizing(Advice advice, Map<String, ?> inventory, List<Finding> notices) {
 
 	private static final int FEWEST = 3;
 
-	/** Names the notice about a running cluster. */
+	/** Id of the notice about a running cluster. */
 	static final String RUNNING = "running-cluster-keeps-its-design";
 
 	static Sizing of(RuleBook book, Advice today, Map<String, ?> inventory) {

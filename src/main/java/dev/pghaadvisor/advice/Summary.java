@@ -38,7 +38,7 @@ public record Summary(String title, int hosts, List<Group> groups, List<Program>
 
 	}
 
-	/** A moving part. */
+	/** A program and its number of instances. */
 	public record Program(String name, int count) {
 
 	}

@@ -34,7 +34,7 @@ public record Availability(String target, double budgetSeconds, List<Term> terms
 	 */
 	public record Term(String event, double perYear, double seconds, boolean people) {
 
-		/** Seconds in a year. */
+		/** Yearly downtime in seconds. */
 		public double total() {
 			return this.perYear * this.seconds;
 		}

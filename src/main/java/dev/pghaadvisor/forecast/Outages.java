@@ -230,7 +230,7 @@ record Outages(FailoverSteps steps, Synchronous synchronous, boolean failsafe) {
 				: " Another replica takes over.");
 	}
 
-	/** The second loss is as long as the first, and the longer of two counts. */
+	/** Both outages have the same forecast, and the longer one counts. */
 	private Outage lostAgain() {
 		Span once = hostLost("").span();
 		Span longer = new Span(once.best(), once.expected() + this.steps.patroni().loopWait() / 6.0, once.worst());

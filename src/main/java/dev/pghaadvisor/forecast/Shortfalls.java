@@ -108,7 +108,8 @@ public final class Shortfalls {
 			ways.add("Put a DBA on call to reach %s%%.".formatted(watched.percent()));
 		}
 		if (ways.isEmpty() && both.fits()) {
-			ways.add("Put the hosts on separate hardware and a DBA on call to reach %s%%.".formatted(both.percent()));
+			ways.add("Put the hosts on separate hardware and have a DBA on call to reach %s%%."
+				.formatted(both.percent()));
 		}
 		ways.add(ways.isEmpty() ? "Lower the target." : "Or lower the target.");
 		return String.join(" ", ways);

@@ -11,12 +11,12 @@ record Span(double best, double expected, double worst) {
 
 	static final Span NOTHING = new Span(0, 0, 0);
 
-	/** One step after the other. */
+	/** Adds a step that follows this one. */
 	Span then(Span next) {
 		return new Span(this.best + next.best, this.expected + next.expected, this.worst + next.worst);
 	}
 
-	/** Two steps at once: the later one counts. */
+	/** Adds a parallel step. The longer one counts. */
 	Span with(Span other) {
 		return new Span(Math.max(this.best, other.best), Math.max(this.expected, other.expected),
 				Math.max(this.worst, other.worst));

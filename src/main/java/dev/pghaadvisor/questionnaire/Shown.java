@@ -13,8 +13,8 @@ public final class Shown {
 	}
 
 	/**
-	 * The text in quotes: printable ASCII as it is, everything else as its code point, at
-	 * most 40 characters of it.
+	 * Quotes up to 40 characters. Anything but printable ASCII is shown as its code
+	 * point.
 	 */
 	public static String of(String text) {
 		StringBuilder shown = new StringBuilder("\"");

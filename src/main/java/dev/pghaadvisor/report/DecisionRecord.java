@@ -49,7 +49,7 @@ public record DecisionRecord(ReportView view) {
 		return this.view.sides().stream().filter((side) -> !side.recommended()).toList();
 	}
 
-	/** Changes that may come about by themselves. */
+	/** Changes that are likely to happen. */
 	public List<ReportView.Change> reconsider() {
 		return this.view.changes().stream().filter(ReportView.Change::near).toList();
 	}

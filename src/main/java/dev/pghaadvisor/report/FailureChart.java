@@ -176,7 +176,7 @@ public record FailureChart(int seconds, List<String> names, List<Row> rows) {
 			return percent((this.outage != null) ? this.outage.expected() : 0, this.seconds);
 		}
 
-		/** A place for each run of that client, if the outage ended by itself. */
+		/** Positions of that client's runs; empty for manual repairs. */
 		public List<String> runs(String client) {
 			return (this.outage == null || this.outage.unbounded()) ? List.of()
 					: this.outage.runs()

@@ -44,7 +44,7 @@ public final class Markdown {
 		return sources.isEmpty() ? "" : " — " + text(sources.stream().map(RuleSource::title).toList());
 	}
 
-	/** A word beside the design or the size that the report is about. */
+	/** Label for the report's design or size. */
 	public static String chosen(ReportView view) {
 		return " (" + view.chosen().toLowerCase(Locale.ROOT) + ")";
 	}

@@ -96,7 +96,7 @@ public record ReportView(int schema, @Nullable String design, String headline, S
 		return this.cluster.equals(Inventory.EXAMPLE_NAME.value()) ? "" : this.cluster;
 	}
 
-	/** A word beside the design and the size that the report is about. */
+	/** Label for the report's design and size. */
 	public String chosen() {
 		return this.advised.isEmpty() ? "Recommended" : "Yours";
 	}

@@ -50,8 +50,7 @@ final class Judge {
 
 	/**
 	 * Every single answer that leads to the other design or, if there is none, every
-	 * pair. For blocked answers every smallest change that unblocks them, however many
-	 * answers it takes.
+	 * pair. For blocked answers, returns the smallest changes that unblock them.
 	 */
 	List<Counterfactual> counterfactuals(Answers answers) {
 		Design design = design(answers.options());

@@ -12,8 +12,8 @@ import dev.pghaadvisor.questionnaire.Question;
 public record NearMiss(String rule, Map<String, String> missing, String because) {
 
 	/**
-	 * A rule that misses by one answer: another of its conditions holds, or a demand is
-	 * one step too lax.
+	 * Finds rules that miss by one answer. Another of their conditions must hold, or a
+	 * demand must be one step too lax.
 	 */
 	static Optional<NearMiss> of(Rule rule, Answers answers) {
 		List<Map.Entry<String, Set<String>>> missed = rule.when()

@@ -12,8 +12,7 @@ import dev.pghaadvisor.questionnaire.Answers;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One rule as written: all conditions must hold, any listed option of a condition will
- * do.
+ * A rule as written. It fires if each condition matches one of its listed options.
  *
  * @param id unique over all files
  * @param file its file, such as design.yaml

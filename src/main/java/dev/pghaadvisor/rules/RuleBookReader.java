@@ -103,7 +103,7 @@ final class RuleBookReader {
 		return this.yaml.named(root(roots, file).valueStream(), "id");
 	}
 
-	/** Settings and rules, in the order in which they count. */
+	/** Settings and rules, in order of evaluation. */
 	private Stream<JsonNode> entries(Map<String, JsonNode> roots) {
 		return Stream
 			.concat(RuleFiles.RULES.stream().map((name) -> root(roots, name)),

@@ -134,7 +134,7 @@ record RuleFiles(SortedMap<String, String> texts, List<String> optionFiles, Set<
 		}
 	}
 
-	/** The first 64 bits of a SHA-256 over names and texts of what decides. */
+	/** The first 64 bits of a SHA-256 over the names and texts of the rule files. */
 	String version() {
 		try {
 			MessageDigest digest = MessageDigest.getInstance("SHA-256");

@@ -42,7 +42,7 @@ class Capacity implements MeterBinder {
 			this.kept.set(this.count.getAsLong());
 		}
 		catch (NestedRuntimeException ex) {
-			// The store doesn't answer. Requests that store a report say so.
+			// The store doesn't answer. Requests that store a report will show the error.
 		}
 	}
 

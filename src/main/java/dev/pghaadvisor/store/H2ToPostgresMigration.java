@@ -32,7 +32,7 @@ final class H2ToPostgresMigration {
 	private static final String READ = "select " + COLUMNS + ", bytes from report left join artifact "
 			+ "on artifact.sha256 = report.artifact_sha256";
 
-	/** A zip comes only with a report that needs it. */
+	/** Copies a zip only if a report needs it. */
 	private static final String TAKE_ZIP = "insert into artifact (sha256, bytes) select ?, ? "
 			+ "where not exists (select 1 from report where token = ?) on conflict do nothing";
 

@@ -150,8 +150,8 @@ public class Reports {
 	}
 
 	/**
-	 * Deletes what was stored before that moment. Other instances may do the same now.
-	 * Returns how many reports this one deleted.
+	 * Deletes what was stored before that moment. Other instances may run this
+	 * concurrently. Returns how many reports this one deleted.
 	 */
 	int deleteOlderThan(Instant moment) {
 		int deleted = 0;

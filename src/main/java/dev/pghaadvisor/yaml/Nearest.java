@@ -25,7 +25,7 @@ public final class Nearest {
 		return (nearest != null) ? "did you mean '" + nearest + "'? (" + all + ")" : all;
 	}
 
-	/** The nearest of the names, if it is near enough to be meant. */
+	/** The closest name, if it is a likely typo. */
 	public static @Nullable String close(String typed, Collection<String> valid) {
 		if (valid.isEmpty()) {
 			return null;

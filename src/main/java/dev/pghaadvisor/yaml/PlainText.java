@@ -20,12 +20,12 @@ public final class PlainText {
 
 	private static final Pattern BLANK = Pattern.compile("[\\p{Z}\\s]");
 
-	/** Word processors and web pages write them for a hyphen. */
+	/** Dashes that word processors and web pages use instead of a hyphen. */
 	private static final Pattern DASH = Pattern.compile("[\\u2010-\\u2015\\u2212]");
 
 	private static final String QUOTES = "\"'`\u00ab\u00bb\u2018\u2019\u201a\u201b\u201c\u201d\u201e\u201f";
 
-	/** They follow a value in a list or a sentence. */
+	/** Punctuation that can follow a value. */
 	private static final String ENDS = ",;:.";
 
 	private PlainText() {

@@ -158,7 +158,7 @@ public final class YamlReader {
 				: file + ":" + location.getLineNr() + ":" + location.getColumnNr() + ": ";
 	}
 
-	/** Notes what is wrong with an entry; one with an id is named. */
+	/** Records a problem with an entry, including its id if it has one. */
 	public void problem(JsonNode entry, String message) {
 		problem(entry, entry, message);
 	}

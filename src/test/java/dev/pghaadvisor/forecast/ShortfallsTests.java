@@ -39,7 +39,7 @@ class ShortfallsTests {
 		assertThat(missed(Map.of("failure-domains", "shared")).orElseThrow().change())
 			.startsWith("Put the hosts on separate hardware to reach 99.9");
 		assertThat(missed(Map.of("failure-domains", "shared", "availability", "99.99")).orElseThrow().change())
-			.startsWith("Put the hosts on separate hardware and a DBA on call to reach ");
+			.startsWith("Put the hosts on separate hardware and have a DBA on call to reach ");
 	}
 
 	@Test

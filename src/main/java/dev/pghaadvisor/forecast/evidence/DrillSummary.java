@@ -62,12 +62,12 @@ public record DrillSummary(Evidence.Drill drill) {
 		return seconds(median) + " s" + (extremes.equals(seconds(median)) ? "" : " (" + extremes + ")");
 	}
 
-	/** The shortest to the longest outage of the client that a forecast is about. */
+	/** Outage range of the client that forecasts apply to. */
 	public String outageRange() {
 		return range(Evidence.Run::forecast) + " s";
 	}
 
-	/** Over the runs of the client that a forecast is about. */
+	/** Median outage of the client that forecasts apply to. */
 	public double medianOutage() {
 		return median(Evidence.Run::forecast);
 	}

@@ -14,7 +14,7 @@ public record HaproxyTimers(int interMs, int fastInterMs, int downInterMs, int f
 
 	private static final int FALL = 4;
 
-	/** For the same reason as Keepalived's. */
+	/** Long enough for a busy server, as with Keepalived. */
 	private static final int TIMEOUT = 3;
 
 	/**

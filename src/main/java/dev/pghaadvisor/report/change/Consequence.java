@@ -46,7 +46,7 @@ public record Consequence(String asked, String effect, List<String> details, Lis
 				FileChange.between(then, now));
 	}
 
-	/** Question and answers, if it was one or two of them, else their number. */
+	/** Names up to two changed answers, or counts them if there are more. */
 	private static String asked(Answers then, Answers now) {
 		List<String> asked = new ArrayList<>();
 		for (Answer answer : now.all()) {
@@ -132,7 +132,7 @@ public record Consequence(String asked, String effect, List<String> details, Lis
 					LinkedHashMap::new));
 	}
 
-	/** Counts them in the sentence; the details say what they are. */
+	/** Counts the differences in the sentence and lists them in the details. */
 	private static void counted(String kind, List<Difference> differences, List<String> parts, List<String> details) {
 		int added = 0;
 		int gone = 0;

@@ -50,7 +50,7 @@ class ApiDescription {
 
 	private final String yaml;
 
-	/** The address is the configured one: the Host header is never trusted. */
+	/** Uses the configured URL, because the Host header can't be trusted. */
 	ApiDescription(WebProperties properties) throws IOException {
 		JsonMapper mapper = JsonMapper.shared();
 		try (InputStream file = new ClassPathResource(FILE).getInputStream()) {

@@ -15,7 +15,7 @@ public record FileLinks(String pages, String raw, String query, String answers) 
 		return this.pages + path + this.query;
 	}
 
-	/** The page of a file on which nothing is marked. */
+	/** Link to a file's page without highlights. */
 	public String unmarked(String path) {
 		return this.pages + path + this.answers;
 	}

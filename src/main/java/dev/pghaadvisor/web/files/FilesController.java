@@ -114,10 +114,7 @@ class FilesController {
 			.body(bundle.zip());
 	}
 
-	/**
-	 * Refuses answers that are unknown: files of other answers would be mistaken for
-	 * these.
-	 */
+	/** Rejects unknown answers, so that users never get files for different ones. */
 	private Recommendation recommendation(MultiValueMap<String, String> query) {
 		Map<String, String> answers = new LinkedHashMap<>(query.toSingleValueMap());
 		answers.keySet().removeIf(FilesController::isBesideAnswers);

@@ -135,8 +135,8 @@ public record GivenAnswers(Answers answers, Map<String, String> built, List<Stri
 	}
 
 	/**
-	 * The address of a page with these parameters. Values can be anything that was typed,
-	 * braces among them.
+	 * The address of a page with these parameters. Values can contain anything, including
+	 * braces.
 	 */
 	public static String link(String path, Map<String, String> given) {
 		UriComponentsBuilder builder = UriComponentsBuilder.fromPath(path);

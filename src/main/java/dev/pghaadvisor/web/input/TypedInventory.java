@@ -83,7 +83,7 @@ public final class TypedInventory {
 		return fields;
 	}
 
-	/** The entries of a list as its field has them. */
+	/** Joins a list for its form field. */
 	public static String joined(String name, List<String> entries) {
 		boolean lines = InventoryFields.ofCluster()
 			.stream()

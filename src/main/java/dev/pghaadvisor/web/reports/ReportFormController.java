@@ -106,9 +106,8 @@ class ReportFormController {
 				ResponseCookie.from(DELETION_COOKIE, created.deletionToken())
 					.path("/r/" + created.token())
 					.httpOnly(true)
-					// Lax, so that deleting also works after following the shared link; a
-					// form
-					// of another site still can't delete.
+					// Lax lets the owner delete after following the shared link. Forms on
+					// other sites still can't.
 					.sameSite("Lax")
 					.secure(this.properties.secure())
 					.maxAge(Duration.ofDays(365))

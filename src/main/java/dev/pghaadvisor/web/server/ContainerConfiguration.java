@@ -71,7 +71,7 @@ class ContainerConfiguration {
 			report(request, response, null);
 		}
 
-		/** There is none if the container itself has refused it. */
+		/** The URI is missing if the container rejected the request. */
 		private static boolean isUri(@Nullable String address) {
 			try {
 				return address == null || URI.create(address) != null;

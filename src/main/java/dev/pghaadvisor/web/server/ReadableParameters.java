@@ -19,8 +19,8 @@ import org.springframework.stereotype.Component;
 import org.springframework.web.filter.OncePerRequestFilter;
 
 /**
- * Treats malformed or excessive parameters as client errors. Forms that are sent carry
- * everything in their body: names and addresses must not get into a link.
+ * Treats malformed or excessive parameters as client errors. Posted forms use only the
+ * body, to keep names and addresses out of links.
  */
 @Component
 @Order(Ordered.HIGHEST_PRECEDENCE + 3)
@@ -49,8 +49,8 @@ class ReadableParameters extends OncePerRequestFilter {
 	}
 
 	/**
-	 * Pages are written in English and translated at the end, whatever a browser asks
-	 * for; Tomcat throws if it asks for more than ten languages.
+	 * Ignores the requested locales, because Tomcat throws on more than ten. Pages are
+	 * translated after rendering.
 	 */
 	private static final class English extends HttpServletRequestWrapper {
 

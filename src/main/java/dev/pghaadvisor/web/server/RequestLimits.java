@@ -26,8 +26,8 @@ import org.springframework.stereotype.Component;
 import org.springframework.web.filter.OncePerRequestFilter;
 
 /**
- * Keeps one client from taking the whole machine. Counted in this instance's memory: two
- * instances allow twice as much. Runs first, so that rejected requests count too.
+ * Keeps one client from taking the whole machine. Each instance counts in its own memory,
+ * so two instances allow twice as much. Runs first, so that rejected requests count too.
  */
 @Component
 @Order(Ordered.HIGHEST_PRECEDENCE + 2)

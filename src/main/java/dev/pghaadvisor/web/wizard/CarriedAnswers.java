@@ -42,7 +42,7 @@ class CarriedAnswers implements WebMvcConfigurer, HandlerInterceptor {
 		}
 	}
 
-	/** The answers that the page is about, else those in its address. */
+	/** The page's answers, or else those in its URL. */
 	private Map<String, String> carried(@Nullable String address, Map<String, Object> model) {
 		MultiValueMap<String, String> query = GivenAnswers.parameters("?" + ((address != null) ? address : ""))
 			.orElseGet(LinkedMultiValueMap::new);

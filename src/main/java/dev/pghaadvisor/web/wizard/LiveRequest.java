@@ -14,13 +14,13 @@ import org.springframework.http.HttpHeaders;
  */
 final class LiveRequest {
 
-	/** Present if htmx asks. */
+	/** Header of htmx requests. */
 	static final String HEADER = "HX-Request";
 
-	/** Present if it asks for a whole page, after the browser's back or forward. */
+	/** Header of htmx requests that restore a whole page after Back or Forward. */
 	static final String HISTORY_HEADER = "HX-History-Restore-Request";
 
-	/** The address bar. */
+	/** Header with the URL in the address bar. */
 	static final String SHOWN_HEADER = "HX-Current-URL";
 
 	private static final String NEW_ADDRESS = "HX-Push-Url";
@@ -33,7 +33,7 @@ final class LiveRequest {
 		response.addHeader(HttpHeaders.VARY, HEADER + ", " + HISTORY_HEADER);
 	}
 
-	/** The answers that the page showed, if there was one. */
+	/** The answers of the previous page, if any. */
 	static Optional<GivenAnswers> before(Questionnaire questionnaire, String shown) {
 		return shown.isEmpty() ? Optional.empty() : Optional.of(GivenAnswers.ofAddress(questionnaire, shown));
 	}

@@ -15,7 +15,7 @@ public final class Printable {
 	private Printable() {
 	}
 
-	/** Shortens it to 60 printable characters. */
+	/** Shortens the text to 60 printable characters. */
 	public static String of(String typed) {
 		String printable = UNPRINTABLE.matcher(typed).replaceAll("?");
 		return (printable.length() > LONGEST) ? printable.substring(0, LONGEST) + "..." : printable;

@@ -162,7 +162,7 @@ class WizardController {
 			.orElse(questionnaire.sections().get(0));
 	}
 
-	/** Counts the answers of each step that are not the default. */
+	/** Counts the non-default answers per step. */
 	private static Map<String, Long> yours(List<Section> sections, GivenAnswers given) {
 		return sections.stream()
 			.collect(Collectors.toMap(Section::id,

@@ -41,9 +41,6 @@
 - rule: strict-sla-favours-full
   fires: { availability: "99.95", hosts: three, team: dba-on-call }
   does-not-fire: { availability: "99.9" }
-- rule: pooling-needs-a-place
-  fires: { routing: pooling }
-  does-not-fire: { routing: none }
 - rule: drivers-need-no-router
   fires: { drivers: multi-host }
   does-not-fire: { drivers: unknown }

@@ -1,4 +1,4 @@
-# Which design: require, suffice, favour and block. Weights are judgement and shown to the user.
+# Which design: require, suffice, favour and block. Weights are estimates, and the user sees them.
 # --- only the full design can do it ---
 - id: reads-need-a-read-pool
   when: { read-scaling: [now], network: [same-l2, other-cloud], drivers: [single-host, unknown] }
@@ -15,11 +15,6 @@
   then: { require: full }
   because: Limiting connections per client address or splitting reads and writes by port takes a proxy. VRRP only moves an address. For limits per role, PostgreSQL is enough (ALTER ROLE with CONNECTION LIMIT).
   sources: [article, haproxy]
-- id: pooling-needs-a-place
-  when: { routing: [pooling] }
-  then: { require: full }
-  because: A pooler keeps connections to the leader open, and HAProxy points it to the new leader after a failover. The pooler can run on the same hosts as HAProxy.
-  sources: [article, pgbouncer]
 - id: intolerant-clients-get-full
   when: { failover-errors: [not-tolerated] }
   then: { require: full }

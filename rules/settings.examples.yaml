@@ -15,8 +15,8 @@
   fires: { criticality: revenue, hosts: five }
   does-not-fire: { criticality: revenue, hosts: three }
 - rule: routers-of-many-connections-get-hosts
-  fires: { routing: pooling, connections: over-500 }
-  does-not-fire: { routing: pooling, connections: 100-500 }
+  fires: { routing: advanced, connections: over-500 }
+  does-not-fire: { routing: advanced, connections: 100-500 }
 - rule: a-strict-sla-gets-etcd-hosts
   fires: { availability: "99.99" }
   does-not-fire: { availability: "99.99", hosts: five }

@@ -94,10 +94,10 @@
 - id: pooling
   title: Many small services that share connections
   told: A hundred services each have their own pool, and together that's too many connections.
-  answers: { routing: pooling, connections: over-500 }
-  expected: { footprint: full-5, entry: keepalived }
-  says: [pooling-by-hand]
-  because: The pooler runs on the HAProxy hosts, and more than 500 connections justify dedicated ones.
+  answers: { routing: pooling, pooler: transaction, connections: over-500 }
+  expected: { footprint: simple-3, entry: keepalived }
+  says: [transactions-share-connections]
+  because: PgBouncer runs beside PostgreSQL, so the virtual IP leads to both.
 - id: erp-on-a-san
   title: An ERP system with 800 connections on a SAN
   told: We have three hosts with disks on the array. The system earns our money, and we've promised 99.95%.
@@ -300,10 +300,10 @@
 - id: gcp-pooling
   title: Google Cloud with a pooler
   told: Our cloud functions open thousands of short connections.
-  answers: { network: gcp, routing: pooling }
-  expected: { footprint: full-3, entry: cloud-lb }
-  says: [pooling-by-hand, cloud-balancer-is-not-proven]
-  because: A pooler needs something that points it to the current leader, and that's HAProxy.
+  answers: { network: gcp, routing: pooling, pooler: transaction }
+  expected: { footprint: simple-3, entry: cloud-lb }
+  says: [transactions-share-connections, cloud-balancer-is-not-proven]
+  because: PgBouncer runs beside PostgreSQL, and the load balancer already finds the leader.
 - id: small-cloud
   title: A small cloud without a useful load balancer
   told: We use OpenStack, with one address in the connection string.

@@ -8,17 +8,9 @@
 - rule: debian-12-needs-the-old-api
   fires: { platform: debian-12 }
   does-not-fire: { platform: debian-13 }
-- rule: pooling-by-hand
-  fires: { routing: pooling }
-  does-not-fire: { routing: none }
-- rule: many-connections-by-hand
-  fires: { connections: over-500 }
-  does-not-fire: { connections: over-500, routing: pooling }
 - rule: traffic-control-by-hand
   fires: { routing: advanced }
   does-not-fire: { routing: pooling }
-- rule: backups-by-hand
-  fires: {}
 - rule: two-sites-fail-over-by-decision
   fires: { sites: two }
   does-not-fire: { sites: one }

@@ -54,25 +54,11 @@
   then: { warn: { message: "On Debian 12, Patroni relies on etcd's outdated v2 API.", change: "Use Debian 13 if you can. Otherwise, never change etcd to etcd3 in these files, and keep etcd below 3.6." } }
   because: With etcd's v3 API, Patroni 3.0.2 lost committed transactions when a stale leader took back the lock, even in synchronous mode. With the v2 API, it lost none in the same tests. You'll need a new cluster for Debian 13 anyway, because PostgreSQL 15 becomes 17 and the v3 API can't see keys from the v2 API.
   sources: [etcd3-recording, drills, patroni-releases]
-- id: pooling-by-hand
-  when: { routing: [pooling] }
-  then: { warn: { message: "Not included: a connection pooler.", change: "Install PgBouncer on the HAProxy hosts before applications connect. Point it at the write port, keep the sum of its pools below max_connections, and set server_login_retry to 1." } }
-  because: HAProxy passes every connection on to a PostgreSQL process, and max_connections is set for a pooler in between. After a failed login, PgBouncer waits 15 s by default (server_login_retry) before it tries again, and a failover takes that much longer.
-  sources: [pgbouncer, haproxy]
-- id: many-connections-by-hand
-  when: { connections: [over-500], routing: [none, advanced] }
-  then: { warn: { message: "Not included: a pooler for more than 500 connections.", change: "Install PgBouncer and lower max_connections. Set server_login_retry to 1, or a failover takes up to 15 s longer." } }
-  because: Each connection is a process with its own memory, and hundreds of them cost more than the queries they run.
-  sources: [postgresql-connections, pgbouncer]
 - id: traffic-control-by-hand
   when: { routing: [advanced] }
   then: { warn: { message: "Not included: connection limits and other traffic control.", change: "Add limits per client address to haproxy.cfg and limits per role in PostgreSQL. The read port is already there." } }
   because: HAProxy has one port for writes and one for reads. To split reads and writes within one connection, you need an SQL proxy.
   sources: [haproxy]
-- id: backups-by-hand
-  then: { warn: { message: "Not included: backups.", change: "Set up pgBackRest or Barman on its own host, and test a restore before going live." } }
-  because: Replication copies a dropped table within milliseconds. Only a backup brings it back.
-  sources: [postgresql-backup]
 - id: second-site-by-hand
   when: { sites: [two] }
   then: { warn: { message: "Not included: a standby cluster in the second site.", change: "Keep these hosts in one site, and set up a Patroni standby cluster in the other." } }
@@ -111,7 +97,7 @@
 - id: async-can-lose-commits
   when: { rpo: [minutes, seconds] }
   then: { warn: { message: "You can lose committed transactions if the leader fails.", change: "If that's not acceptable, change how much data you can lose to “None”. Every commit then waits for a standby." } }
-  because: Replication is asynchronous, so the latest writes may only exist on the failed leader, up to maximum_lag_on_failover plus the WAL of one ttl. When its host is back, Patroni rewinds it, and they're gone there too. If you need them, copy its data directory before Patroni starts.
+  because: Replication is asynchronous, so the latest writes may only exist on the failed leader, up to maximum_lag_on_failover plus the WAL written within one ttl. When its host is back, Patroni rewinds it, and they're gone there too. If you need them, copy its data directory before Patroni starts.
   sources: [patroni-replication]
 - id: synchronous-commits-wait
   when: { rpo: [zero], host-failures: [one] }
@@ -126,7 +112,7 @@
 - id: two-synchronous-standbys-wait-for-the-slower
   when: { rpo: [zero], host-failures: [two] }
   then: { warn: { message: "Every commit waits for the slower of two standbys.", change: "If you only need to survive one failed database host at a time, one synchronous standby is enough." } }
-  because: Both standbys must confirm, so the slower one sets the latency, and a failure of either briefly delays commits. While one is down, the other confirms alone, and another failed host can cost you transactions that no other host has.
+  because: Both standbys must confirm, so the slower one sets the latency, and a failure of either briefly delays commits. While one is down, commits only wait for the other, so a further failure can lose transactions.
   sources: [patroni-replication]
 - id: short-rto-on-slow-storage
   when: { rto: [30s], storage: [hdd] }

@@ -15,9 +15,11 @@
 @if(!roles.none())
 - **Change the password of such a role:** `rm secrets/roles/NAME hosts/*/etc/pg-ha/role_passwords`, then `sh prepare.sh` and `ansible-playbook site.yml`. The old password works until then, and open sessions stay.
 @endif
-- **Backups.** The backup host needs its own lines in `pg_hba` of every `hosts/*/etc/patroni/config.yml` and in `hosts/*/etc/pg-ha/firewall.nft`, and so does any other client that isn't an application. Add them after `prepare.sh`. Edited files were tested, but not with lines like these. pgBackRest and Barman also need `archive_mode: "on"` and their own `archive_command`, under `bootstrap.dcs.postgresql.parameters` in the same `config.yml`. If one of them keeps a replication slot, add it under `slots` in `hactl edit-config`, or Patroni drops it.
-- **Restore the whole cluster from a backup.** This order was tested with pgBackRest on a cluster built by hand, not with these files. Practise it before you need it.
+@if(!cluster.addOns().backedUp())
+- **Your own backups.** The backup host needs its own lines in `pg_hba` of every `hosts/*/etc/patroni/config.yml` and in `hosts/*/etc/pg-ha/firewall.nft`. Add them after `prepare.sh`, and replace `archive_command` in the same `config.yml`. If your tool keeps a replication slot, add it under `slots` in `hactl edit-config`, or Patroni drops it.
+- **Restore the whole cluster from your own backup.** Practise this before you need it.
   1. Stop Patroni on every host, the replicas first.
   2. Restore the backup on one host. Start PostgreSQL there by hand, wait until it has promoted itself, then stop it.
   3. When the members have been gone for longer than the ttl, run `hactl remove ${cluster.name()}`.
   4. Start Patroni on that host, then on the others with empty data folders.
+@endif

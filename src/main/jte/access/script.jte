@@ -1,3 +1,4 @@
+@import dev.pghaadvisor.component.addon.Pooler
 @import dev.pghaadvisor.plan.network.Ports
 @param dev.pghaadvisor.bundle.HostView host
 #!/usr/bin/python3
@@ -20,7 +21,7 @@ import yaml
 from psycopg2 import sql
 
 # Roles and databases that every cluster has.
-OWN_ROLES = ["postgres", "replicator", "rewind_user"]
+OWN_ROLES = ["postgres", "replicator", "rewind_user"${host.addOns().pooled() ? ", \"" + Pooler.AUTH_USER + "\"" : ""}${host.addOns().monitoring() ? ", \"prometheus\"" : ""}]
 OWN_DATABASES = ["postgres", "template0", "template1"]
 
 # Rights of each group on the objects in a database, including those that its owner creates later.

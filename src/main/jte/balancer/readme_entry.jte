@@ -13,18 +13,18 @@
 @if(cluster.plan().readsThroughBalancer())
 | value | for writes | for reads |
 |---|---|---|
-| port that applications use | ${Ports.POSTGRESQL}, TCP | ${balancer == Balancer.GCP ? Ports.POSTGRESQL + ", TCP, of a second address" : Ports.BALANCER_READ + ", TCP"} |
-| targets | ${values.targets(Ports.POSTGRESQL)} | the same |
+| port that applications use | ${cluster.writePort()}, TCP | ${balancer == Balancer.GCP ? cluster.writePort() + ", TCP, of a second address" : Ports.BALANCER_READ + ", TCP"} |
+| targets | ${values.targets(cluster.writePort())} | the same |
 | probe | ${values.protocol()} `GET /primary` on port ${Ports.PATRONI}; 200 is healthy, anything else is unhealthy | ${values.protocol()} `GET /replica?lag=${reads.limit()}` on port ${Ports.PATRONI}; 200 is healthy, anything else is unhealthy |
 | probes | every ${values.probes().intervalSeconds()} s, ${values.probes().threshold()} in a row to change, both ways | the same |
 | open sessions to an unhealthy target | close them | keep them: a replica that lags still answers, and so does one that has become the leader |
 
-For writes, only the leader is healthy. For reads, only replicas are healthy that lag by at most ${reads.limit()} of WAL (${reads.oldest()} s of writes at the peak of ${reads.peak()} MB/s). ${balancer.failsOpen() ? "If no replica is healthy, this load balancer sends readers to any host, including the leader" + (cluster.plan().readersRefuseTheLeader() ? ", unless the driver refuses it: see below." : ".") : "If no replica is healthy, readers can't connect, unless your load balancer then uses any host." + (cluster.plan().readersFallBack() ? " To let the leader serve them, add the targets for writes to this listener as its backup." : "")}
+For writes, only the leader is healthy. For reads, only replicas are healthy that lag by at most ${reads.limit()} of WAL (${reads.oldest()} s of writes at the peak of ${reads.peak()} MB/s). ${balancer.failsOpen() ? "If no replica is healthy, this load balancer sends readers to any host, including the leader" + (cluster.plan().readersRefuseTheLeader() ? ", unless the driver refuses it: see below." : ".") : "If no replica is healthy, readers can't connect, unless your load balancer then uses any host." + (Reads.of(cluster.plan()).fallBack() ? " To let the leader serve them, add the targets for writes to this listener as its backup." : "")}
 @elseif(cluster.direct())
 | value | |
 |---|---|
-| port that applications use | ${Ports.POSTGRESQL}, TCP |
-| targets | ${values.targets(Ports.POSTGRESQL)} |
+| port that applications use | ${cluster.writePort()}, TCP |
+| targets | ${values.targets(cluster.writePort())} |
 | probe | ${values.protocol()} `GET /primary` on port ${Ports.PATRONI}; 200 is healthy, anything else is unhealthy |
 | probes | every ${values.probes().intervalSeconds()} s, ${values.probes().threshold()} in a row to change, both ways |
 | open sessions to an unhealthy target | ${balancer == Balancer.AZURE ? "it can't close them, see below" : "close them"} |
@@ -33,8 +33,8 @@ Only the leader is healthy. The other targets must be unhealthy.
 @else
 | value | for writes | for reads |
 |---|---|---|
-| port that applications use | ${Ports.HAPROXY_WRITE}, TCP | ${Ports.HAPROXY_READ}, TCP |
-| targets | ${values.targets(Ports.HAPROXY_WRITE)} | ${values.targets(Ports.HAPROXY_READ)} |
+| port that applications use | ${cluster.writePort()}, TCP | ${Ports.HAPROXY_READ}, TCP |
+| targets | ${values.targets(cluster.writePort())} | ${values.targets(Ports.HAPROXY_READ)} |
 | probe | HTTP `GET /alive` on port ${Ports.HAPROXY_HEALTH}; 200 is healthy | the same |
 | probes | every ${values.probes().intervalSeconds()} s, ${values.probes().threshold()} in a row to change, both ways | the same |
 | open sessions to an unhealthy target | ${balancer == Balancer.AZURE ? "it can't close them, see below" : "close them"} | the same |

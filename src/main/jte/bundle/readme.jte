@@ -1,3 +1,4 @@
+@import dev.pghaadvisor.plan.Reads
 @import dev.pghaadvisor.plan.shape.Balancer
 @import dev.pghaadvisor.plan.network.Ports
 @import dev.pghaadvisor.plan.shape.Role
@@ -12,12 +13,12 @@
 @endif
 **Something is wrong?** See [When something is wrong](#when-something-is-wrong).
 
-**These files don't set up backups.** Replicas repeat every mistake immediately, so set up backups before you store real data.
+${cluster.addOns().backedUp() ? "**Lost data?** See [Backups](#backups)." : "**You haven't chosen backups.** Replicas repeat every mistake immediately. Before you store real data, choose backups in the advisor or set up your own."}
 
 @if(cluster.direct())
 Applications connect to ${cluster.entryPoint().title()}, port ${cluster.writePort()}, database `${cluster.database()}`, user `${cluster.applicationUser()}`. ${cluster.entryPoint().follows()}
 @else
-Applications connect to ${cluster.entryPoint().title()}, database `${cluster.database()}`, user `${cluster.applicationUser()}`: port ${Ports.HAPROXY_WRITE} for the leader, port ${Ports.HAPROXY_READ} for the replicas.
+Applications connect to ${cluster.entryPoint().title()}, database `${cluster.database()}`, user `${cluster.applicationUser()}`: port ${cluster.writePort()} for the leader, port ${Ports.HAPROXY_READ} for the replicas.
 @endif
 
 
@@ -102,14 +103,14 @@ ${cluster.plan().balancer() != null && cluster.entryPoint().unnamed() ? "Replace
 
 For pgjdbc, set `socketTimeout` to the longest time in seconds that a query can take:
 
-    jdbc:postgresql://${cluster.entryPoint().jdbcHosts()}/${cluster.database()}?user=${cluster.applicationUser()}&targetServerType=primary&connectTimeout=3&socketTimeout=60&tcpKeepAlive=true${cluster.entryPoint().jdbcTls()}@if(cluster.entryPoint().manyHosts())&hostRecheckSeconds=2@endif
+    jdbc:postgresql://${cluster.entryPoint().jdbcHosts()}/${cluster.database()}?user=${cluster.applicationUser()}&targetServerType=primary&connectTimeout=3&socketTimeout=60&tcpKeepAlive=true${cluster.entryPoint().jdbcTls()}${cluster.entryPoint().jdbcPooler()}@if(cluster.entryPoint().manyHosts())&hostRecheckSeconds=2@endif
 
 @if(cluster.entryPoint().manyHosts() && cluster.direct())
 The driver tries the hosts in order and stays with the one that accepts writes. If a host is down, every new connection may wait for its connect timeout first, so use a connection pool.
 
 @endif
 @if(cluster.plan().readsByDrivers())
-To read from replicas, use `target_session_attrs=${cluster.plan().readersFallBack() ? "prefer-standby" : "standby"} load_balance_hosts=random` instead. That needs libpq 16 or later: libpq 14 and 15 only know the first parameter and send all readers to the first replica. For pgjdbc use `targetServerType=${cluster.plan().readersFallBack() ? "preferSecondary" : "secondary"}&loadBalanceHosts=true`. If there is no replica, ${cluster.plan().readersFallBack() ? "readers connect to the leader" : "readers can't connect"}.
+To read from replicas, use `target_session_attrs=${Reads.of(cluster.plan()).fallBack() ? "prefer-standby" : "standby"} load_balance_hosts=random` instead. That needs libpq 16 or later: libpq 14 and 15 only know the first parameter and send all readers to the first replica. For pgjdbc use `targetServerType=${Reads.of(cluster.plan()).fallBack() ? "preferSecondary" : "secondary"}&loadBalanceHosts=true`. If there is no replica, ${Reads.of(cluster.plan()).fallBack() ? "readers connect to the leader" : "readers can't connect"}.
 
 @elseif(cluster.plan().readsThroughBalancer())
 To read from replicas, connect to the load balancer's listener for reads, ${cluster.plan().readersRefuseTheLeader() ? "with `target_session_attrs=standby` (libpq 14 or later) or, for pgjdbc, `targetServerType=secondary`. If no replica is available, the load balancer sends connections to any host, and this setting makes the driver refuse the leader" : "without `target_session_attrs` and `targetServerType`"}. `SELECT pg_is_in_recovery()` returns `t` there.
@@ -161,6 +162,10 @@ ${lines}
 @endfor
 
 
+@for(String lines : cluster.chapters(Snippet.README_CHAPTER))
+${lines}
+
+@endfor
 ### Maintenance
 
 @for(String lines : cluster.chapters(Snippet.README_OPERATE))
@@ -177,7 +182,8 @@ ${cluster.plan().haproxy() == null ? (cluster.keepalived() ? "  - Keepalived: on
   - Add your replication slot under `slots` in `hactl edit-config`, for example `slots: {move: {type: logical, database: ${cluster.database()}, plugin: pgoutput}}`. Patroni creates it and keeps it across failovers. It drops any slot it doesn't know as soon as no client uses it.
   - **Patroni restarts PostgreSQL on every replica for this slot** and turns on `hot_standby_feedback` there. A long query on a replica then delays vacuum on the leader.
   - Create the subscription `WITH (create_slot = false, slot_name = move)`. It creates more slots while it copies tables. For that time, add `ignore_slots: [{type: logical, plugin: pgoutput}]`.
-- **Monitoring.** Run the agent on the hosts, because the firewall blocks ${cluster.plan().balancer() != null && cluster.direct() ? "etcd's ports for other hosts, and Patroni's for all but the probing subnets" : "the ports of Patroni" + (cluster.plan().haproxy() == null ? " and etcd" : ", etcd and HAProxy's metrics") + " for other hosts"}.
+@if(!cluster.addOns().monitoring())
+- **Monitoring.** The advisor can add exporters and alerts for Prometheus. For another system, run its agent on the hosts, because the firewall blocks ${cluster.plan().balancer() != null && cluster.direct() ? "etcd's ports for other hosts, and Patroni's for all but the probing subnets" : "the ports of Patroni" + (cluster.plan().haproxy() == null ? " and etcd" : ", etcd and HAProxy's metrics") + " for other hosts"}.
   - Patroni: `${cluster.tls() ? "https" : "http"}://ADDRESS:${Ports.PATRONI}/metrics`, with the host's own address.
 ${cluster.plan().haproxy() == null ? "" : "  - HAProxy: `http://127.0.0.1:" + Ports.HAPROXY_HEALTH + "/metrics`.\n"}  - etcd: `${cluster.tls() ? "https" : "http"}://127.0.0.1:${Ports.ETCD_CLIENT}/metrics`${cluster.tls() ? ", with the client certificate `" + TlsFiles.ETCD + "`" : ""}.
   - PostgreSQL: run `CREATE ROLE prometheus LOGIN IN ROLE pg_monitor` on the leader. Debian's `prometheus-postgres-exporter` then connects with `user=prometheus host=/run/postgresql dbname=postgres`.
@@ -188,6 +194,7 @@ ${cluster.plan().synchronous().on() ? "  - No member is a `Sync Standby` in `hac
   - A replica's `replay_lag` in `pg_stat_replication` is minutes long.
   - `max(age(datfrozenxid))` in `pg_database` is above 500 million. Writes stop before it reaches 2,100 million, and a failover doesn't help.
   - Updates are waiting for the packages in `/etc/apt/apt.conf.d/60pg-ha`.
+@endif
 - **Firewall.** The rules only affect this cluster's ports@if(cluster.keepalived()) and, on Keepalived hosts, VRRP@endif. They have their own table, `inet pg_ha`, and leave your rules alone.
 @for(String lines : cluster.chapters(Snippet.README_MORE))
 ${lines}

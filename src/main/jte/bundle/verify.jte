@@ -26,8 +26,8 @@ ${plays}
     - name: Write as an application, from the replicas
       ansible.builtin.shell: >-
         PGPASSWORD=$(cat /etc/patroni/application_password) psql -XAtq -v ON_ERROR_STOP=1
-        -c 'CREATE TEMPORARY TABLE probe AS SELECT 1 AS one'
-        -c 'SELECT host(inet_server_addr()), pg_is_in_recovery() FROM probe'
+        -c 'CREATE TEMPORARY TABLE probe ON COMMIT DROP AS SELECT 1 AS one;
+        SELECT host(inet_server_addr()), pg_is_in_recovery() FROM probe'
       environment:
         PGHOST: "{{ topology.endpoints.write.hosts | default([topology.endpoints.write.host]) | join(',') }}"
         PGPORT: "{{ topology.endpoints.write.port }}"

@@ -27,7 +27,7 @@ import psycopg2
 
 # Time limits of an attempt: to connect, per host; without an answer to sent data; for a statement on the server.
 LIMITS = ("application_name=pg-ha-drill connect_timeout=2 tcp_user_timeout=3000 "
-          "keepalives_idle=2 keepalives_interval=1 keepalives_count=2 options='-c statement_timeout=3000'")
+          "keepalives_idle=2 keepalives_interval=1 keepalives_count=2${cluster.addOns().pooled() ? "" : " options='-c statement_timeout=3000'"}")
 # Seconds without an answer after which a session is closed, like an application's own time limit.
 PATIENCE = 5.0
 PAUSE = 0.05

@@ -1,3 +1,4 @@
+@import dev.pghaadvisor.plan.network.Ports
 @import dev.pghaadvisor.bundle.HostView
 @import dev.pghaadvisor.bundle.TlsFiles
 @import dev.pghaadvisor.component.EtcdMembers
@@ -21,6 +22,11 @@ ETCD_INITIAL_CLUSTER_TOKEN=${host.cluster()}
 # Only read while the data folder is empty. On a host that replaces a failed one, /etc/default/etcd-join sets "existing".
 ETCD_INITIAL_CLUSTER_STATE=new
 
+@if(host.addOns().monitoring())
+# Only metrics and health, so that Prometheus needs no access to the keys.
+ETCD_LISTEN_METRICS_URLS=http://${host.address()}:${Ports.ETCD_METRICS}
+
+@endif
 @if(host.tls())
 # Clients and members need a certificate from etcd's own CA. etcd reads the certificate for every connection, but the CA only when it
 # starts.

@@ -6,7 +6,7 @@ The new machine gets the old name and address, and must meet everything in [Befo
     ssh-keygen -R ${cluster.ssh().to(cluster.lastEtcd().name())}
     ssh ${cluster.ssh().to(cluster.lastEtcd().name())} true
 
-@if(cluster.etcdBesideDatabases() && cluster.hosts().size() == 3)
+@if(cluster.etcdBesideDatabases() && cluster.plan().hosts().size() == 3)
 Then replace the etcd member. On another host, as root, for example for ${cluster.lastEtcd().name()}:
 @else
 For a host without etcd, run `ansible-playbook site.yml` and you're done. For an etcd host, replace the etcd member first. On another etcd host, as root, for example for ${cluster.lastEtcd().name()}:

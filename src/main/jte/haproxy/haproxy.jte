@@ -1,3 +1,4 @@
+@import dev.pghaadvisor.plan.inventory.InventoryFields
 @import dev.pghaadvisor.plan.shape.Role
 @import dev.pghaadvisor.bundle.HostView
 @import dev.pghaadvisor.plan.Reads
@@ -66,8 +67,13 @@ frontend health
     timeout client 10s
     bind *:${Ports.HAPROXY_HEALTH}
     monitor-uri /alive
-    # Statistics and metrics are only available on this host.
-    http-request deny unless { src 127.0.0.1 }
+    # Statistics and metrics are only available on this host${host.addOns().monitoring() ? " and in the monitoring subnets" : ""}.
+    @if(host.addOns().monitoring())
+    @for(var subnet : host.plan().inventory().get(InventoryFields.MONITORING_CIDRS))
+    acl monitoring src ${subnet.toString()}
+    @endfor
+    @endif
+    http-request deny unless { src 127.0.0.1 }${host.addOns().monitoring() ? " or monitoring" : ""}
     http-request use-service prometheus-exporter if { path /metrics }
     stats enable
     stats uri /
@@ -86,6 +92,18 @@ listen postgresql_write
     @endfor
 
 
+@if(host.addOns().pooled())
+listen postgresql_pooled
+    bind *:${Ports.HAPROXY_POOLED}
+    # As many as PgBouncer accepts.
+    maxconn ${sessions.pooled()}
+    # The pooler beside the leader, found by the health checks above.
+    @for(Member member : host.members(Role.POSTGRESQL))
+    server ${member.name()} ${member.address()}:${Ports.PGBOUNCER} track postgresql_write/${member.name()} maxconn ${sessions.pooled()}
+    @endfor
+
+
+@endif
 listen postgresql_read
     bind *:${Ports.HAPROXY_READ}
     maxconn ${sessions.reading()}

@@ -8,4 +8,11 @@ Unattended-Upgrade::Package-Blacklist {
 	"^etcd-server$";
 	"^haproxy$";
 	"^keepalived$";
+	@if(host.addOns().pooled())
+	"^pgbouncer$";
+	@endif
+	@if(host.addOns().backupHost())
+	// All hosts need the same version.
+	"^pgbackrest$";
+	@endif
 };

@@ -56,7 +56,7 @@ if [ ! -d "$claim" ]; then
 	for port in ${host.view().guardedPorts().replace(",", "")}; do
 		listener=$(ss -Hltnp "sport = :$port" | sed -n 's/.*users:(("\([^"]*\)".*/\1/p' | head -n 1)
 		case $listener in
-		"" | etcd | patroni | postgres | haproxy | keepalived) ;;
+		"" | etcd | patroni | postgres | haproxy | keepalived${host.view().addOns().pooled() ? " | pgbouncer" : ""}${host.view().addOns().monitoring() ? " | prometheus-*" : ""}) ;;
 		*) complain "port $port is used by $listener: stop it, or use another host" ;;
 		esac
 	done

@@ -39,6 +39,17 @@ vrrp_script answers {
     rise ${host.plan().keepalived().rise()}
     init_fail
 }
+@if(host.addOns().pooled())
+
+# The VIP leaves a host whose PgBouncer stays down. No init_fail, so that adding the pooler to a running cluster keeps the VIP.
+vrrp_script pools {
+    script "/etc/keepalived/check.sh pools"
+    interval ${host.plan().keepalived().interval()}
+    timeout ${host.plan().keepalived().timeout()}
+    fall ${host.plan().keepalived().patience()}
+    rise ${host.plan().keepalived().rise()}
+}
+@endif
 @else
 vrrp_script alive {
     script "/etc/keepalived/check.sh@if(host.entryBesideDatabases()) alive@endif"
@@ -91,6 +102,9 @@ vrrp_instance postgresql {
         @if(host.direct())
         leads
         answers
+        @if(host.addOns().pooled())
+        pools
+        @endif
         @else
         alive
         @if(host.entryBesideDatabases())

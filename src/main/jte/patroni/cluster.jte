@@ -1,3 +1,4 @@
+@import dev.pghaadvisor.component.addon.Backups
 @import dev.pghaadvisor.bundle.HostView
 @import dev.pghaadvisor.plan.network.Ports
 @import dev.pghaadvisor.plan.shape.Role
@@ -151,8 +152,21 @@ def candidate():
     return best["name"]
 
 
-def main(verb, *seconds):
+def wanted_settings(present):
+    """Returns the settings of the file. If those discard WAL, archiving that an administrator has set up in etcd stays."""
     wanted = CONFIG["bootstrap"]["dcs"]
+    ours, theirs = wanted["postgresql"]["parameters"], present.get("postgresql", {}).get("parameters", {})
+    command = theirs.get("archive_command") or "/bin/true"
+    if ours.get("archive_command") == "/bin/true" and not command.startswith(("/bin/true", "${Backups.WAL}")):
+        del ours["archive_command"]
+        ours.pop("archive_mode", None)
+    elif theirs.get("archive_library"):
+        # PostgreSQL refuses a command beside a library.
+        ours.pop("archive_command", None)
+    return wanted
+
+
+def main(verb, *seconds):
     if verb == "healthy":
         members()
     elif verb == "settled":
@@ -162,7 +176,8 @@ def main(verb, *seconds):
     elif verb == "candidate":
         print(candidate())
     elif verb == "differences":
-        found = list(differences(wanted, ask("/config")))
+        present = ask("/config")
+        found = list(differences(wanted_settings(present), present))
         lower, higher = lower_and_higher(found)
         if lower and higher:
             sys.exit(f"{', '.join(lower)} becomes lower and {', '.join(higher)} higher, which needs restarts in opposite orders. "
@@ -171,6 +186,7 @@ def main(verb, *seconds):
             print(f"{name}: {now} -> {value}" + (" (lower: the leader must restart first)" if name in lower else ""))
     elif verb == "apply":
         present = ask("/config")
+        wanted = wanted_settings(present)
         found = list(differences(wanted, present))
         if found:
             if lower_and_higher(found)[0]:

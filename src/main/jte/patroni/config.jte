@@ -1,3 +1,5 @@
+@import dev.pghaadvisor.component.addon.Backups
+@import dev.pghaadvisor.component.addon.Pooler
 @import dev.pghaadvisor.plan.network.Ports
 @import dev.pghaadvisor.plan.shape.Role
 @import dev.pghaadvisor.bundle.HostView
@@ -134,6 +136,20 @@ postgresql:
     ${value.comment(4)}
     ${value.name()}: ${value.yaml()}
     @endfor
+  @if(host.addOns().backedUp())
+  # Build replicas from the repository, which spares the leader. If it has no usable backup, copy the leader.
+  create_replica_methods: [pgbackrest, basebackup]
+  pgbackrest:
+    command: /usr/local/sbin/pg-ha-restore replica
+  # Fetch WAL that the leader no longer has.
+  recovery_conf:
+    restore_command: ${Backups.WAL} get %f %p
+  @endif
+  @if(host.addOns().pooled())
+  # PgBouncer runs as the system user postgres.
+  pg_ident:
+  - pooler postgres ${Pooler.AUTH_USER}
+  @endif
   # The first match wins. Connections that match no line are refused.
   pg_hba:
   @for(HbaRule rule : host.hba())

@@ -5,7 +5,7 @@
 set -eu
 
 # psql reads the password itself, so that it appears in no argument list and no log.
-exec psql -X -q -v ON_ERROR_STOP=1 -d "$1" <<'SQL'
+psql -X -q -v ON_ERROR_STOP=1 -d "$1" <<'SQL'
 \set password `cat /etc/patroni/application_password`
 SET log_statement = 'none';
 SET log_min_error_statement = 'panic';
@@ -15,3 +15,9 @@ CREATE ROLE "${host.applicationUser()}" LOGIN PASSWORD :'password';
 CREATE DATABASE "${host.database()}" OWNER "${host.applicationUser()}";
 REVOKE ALL ON DATABASE "${host.database()}" FROM PUBLIC;
 SQL
+@if(host.addOns().pooled())
+/usr/local/sbin/pg-ha-pooler setup
+@endif
+@if(host.addOns().monitoring())
+/usr/local/sbin/pg-ha-metrics setup
+@endif

@@ -9,10 +9,10 @@ On each etcd host, as root, because etcd remembers the cluster, too:
 
     systemctl stop etcd && rm -r /var/lib/etcd/${cluster.name()}/member
 
-Then run `ansible-playbook site.yml` on your machine.
+Then run `ansible-playbook site.yml` on your machine.${cluster.addOns().backedUp() ? " It stops at the backups of the old cluster and tells you how to continue." : ""}
 
 To use the hosts for something else, clean them up instead:
 
-1. Stop and disable the services that the host has: `systemctl disable --now patroni etcd keepalived haproxy pg-ha-firewall pg-ha-etcd-yield.timer${cluster.tls() ? " pg-ha-certificates.timer" : ""}`.
+1. Stop and disable the services that the host has: `systemctl disable --now patroni etcd keepalived haproxy pg-ha-firewall pg-ha-etcd-yield.timer${cluster.tls() ? " pg-ha-certificates.timer" : ""}`, and any others that `topology.json` lists.
 2. Remove `/etc/pg-ha`, `/var/lib/pg-ha` and the files listed in `topology.json`.
 3. Run `systemctl unmask postgresql@.service` and `systemctl daemon-reload`.

@@ -86,6 +86,9 @@ if [ "$verb" = shown ]; then
 	shows ${TlsFiles.HOST} ${Ports.POSTGRESQL} -starttls postgres
 	shows ${TlsFiles.HOST} ${Ports.PATRONI}
 	@endif
+	@if(host.is(Role.PGBOUNCER))
+	shows ${TlsFiles.HOST} ${Ports.PGBOUNCER} -starttls postgres
+	@endif
 	@if(host.is(Role.ETCD))
 	shows ${TlsFiles.ETCD} ${Ports.ETCD_CLIENT}
 	shows ${TlsFiles.ETCD} ${Ports.ETCD_PEER}

@@ -10,7 +10,7 @@ import time
 
 import psycopg2
 
-OPTIONS = "connect_timeout=2 tcp_user_timeout=3000 options='-c statement_timeout=3000'"
+OPTIONS = "connect_timeout=2 tcp_user_timeout=3000"
 PAUSE = 0.05
 
 
@@ -18,7 +18,7 @@ def connect():
     try:
         return psycopg2.connect(OPTIONS)
     except psycopg2.OperationalError as error:
-        if "password authentication failed" not in str(error) or not os.environ.get("NEXT_PASSWORD"):
+        if "authentication failed" not in str(error) or not os.environ.get("NEXT_PASSWORD"):
             raise
         return psycopg2.connect(OPTIONS, password=os.environ["NEXT_PASSWORD"])
 
@@ -27,7 +27,7 @@ def attempt(number):
     connection = connect()
     try:
         with connection, connection.cursor() as cursor:
-            cursor.execute("INSERT INTO written VALUES (%s)", (number,))
+            cursor.execute("SET LOCAL statement_timeout = 3000; INSERT INTO written VALUES (%s)", (number,))
     finally:
         connection.close()
 

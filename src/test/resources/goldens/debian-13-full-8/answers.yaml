@@ -12,15 +12,18 @@ answers:
   read-age: minute
   read-fallback: nowhere
   routing: none
+  pooler: none
   drivers: unknown
   failover-errors: retried
   host-failures: one
   failure-domains: unknown
   watchdog: none
   sites: one
+  backups: none
   network: same-l2
   hosts: eight-or-more
   team: generalist
+  monitoring: none
   storage: ssd
   platform: debian-13
   encryption: tls

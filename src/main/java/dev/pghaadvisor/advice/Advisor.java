@@ -134,7 +134,7 @@ public final class Advisor {
 		PatroniTimers patroni = PatroniTimers.of(settings);
 		Synchronous synchronous = Synchronous.of(settings);
 		Balancer balancer = shape.entry().balanced() ? settings.value(Balancer.CHOICE).orElse(null) : null;
-		return this.measurements.designForecast(shape, Timers.of(patroni, synchronous, balancer, null),
+		return this.measurements.designForecast(shape, Timers.of(patroni, synchronous, balancer, probes),
 				Forecasts.of(shape, settings, probes));
 	}
 

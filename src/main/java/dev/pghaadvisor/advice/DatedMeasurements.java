@@ -54,11 +54,16 @@ record DatedMeasurements(Measurements measurements, Set<Evidence> current) {
 
 	/** A design's forecasts, with the measurements of an identical cluster. */
 	DesignForecast designForecast(Shape shape, Timers timers, List<Forecast> forecasts) {
-		return new DesignForecast(shape, this.measurements.beside(forecasts, shape, timers, this::withEarlierFiles),
-				this.measurements.of(shape, timers)
-					.stream()
-					.flatMap((one) -> sentences(one.file(), one.evidence(), withEarlierFiles(one.evidence())).stream())
-					.toList());
+		Shape recorded = shape.withoutAddOns();
+		List<String> sentences = new ArrayList<>();
+		this.measurements.of(recorded, timers)
+			.forEach(
+					(one) -> sentences.addAll(sentences(one.file(), one.evidence(), withEarlierFiles(one.evidence()))));
+		if (!sentences.isEmpty() && !recorded.equals(shape)) {
+			sentences.add("These runs had no pooler, backups or monitoring. Tests with them are in docs/add-ons.json.");
+		}
+		return new DesignForecast(shape, this.measurements.beside(forecasts, recorded, timers, this::withEarlierFiles),
+				sentences);
 	}
 
 	private static List<String> sentences(String name, Evidence evidence, boolean earlierFiles) {

@@ -6,6 +6,7 @@ import java.util.Comparator;
 import java.util.List;
 
 import dev.pghaadvisor.plan.inventory.Probes;
+import dev.pghaadvisor.plan.shape.AddOns;
 import dev.pghaadvisor.plan.shape.ClientAccess;
 import dev.pghaadvisor.plan.shape.Footprint;
 import dev.pghaadvisor.plan.shape.HostFailures;
@@ -69,7 +70,7 @@ final class SizeOptions {
 	private static SizeOption sizeOption(Footprint footprint, Answers answers, Settings settings,
 			@Nullable Probes probes) {
 		Shape shape = new Shape(footprint.design(), footprint, settings.value(ClientAccess.CHOICE),
-				settings.value(Platform.CHOICE), settings.value(Placement.CHOICE));
+				settings.value(Platform.CHOICE), settings.value(Placement.CHOICE), AddOns.of(settings));
 		return SizeOption.of(shape, answers, settings, probes);
 	}
 

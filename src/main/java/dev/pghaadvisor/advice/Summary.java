@@ -71,7 +71,7 @@ public record Summary(String title, int hosts, List<Group> groups, List<Program>
 	}
 
 	private static List<Group> groups(ClusterPlan plan) {
-		Map<Set<Role>, Long> counted = plan.hosts()
+		Map<Set<Role>, Long> counted = plan.allHosts()
 			.stream()
 			.collect(Collectors.groupingBy(Host::roles, LinkedHashMap::new, Collectors.counting()));
 		return counted.entrySet()

@@ -37,6 +37,11 @@ public final class Bundles {
 			files.add(plain(cluster, "renew.yml", "renew"));
 		}
 		files.add(plain(cluster, "rotate.yml", "rotate"));
+		for (Component component : cluster.components()) {
+			component.adminFiles()
+				.forEach((path, template) -> files.add(BundleFile.plain(path,
+						Templates.render(component.id() + "/" + template, Map.of("cluster", cluster)))));
+		}
 		files.add(runnable(cluster, "writer.py", "writer"));
 		files.add(plain(cluster, "README.md", "readme"));
 		files.add(BundleFile.plain("topology.json", new TopologyFile(cluster).json()));

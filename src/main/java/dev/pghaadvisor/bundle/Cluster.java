@@ -13,6 +13,7 @@ import dev.pghaadvisor.forecast.Scenario;
 import dev.pghaadvisor.plan.ClusterPlan;
 import dev.pghaadvisor.plan.Part;
 import dev.pghaadvisor.plan.network.Urls;
+import dev.pghaadvisor.plan.shape.AddOns;
 import dev.pghaadvisor.plan.shape.ClientAccess;
 import dev.pghaadvisor.plan.shape.Platform;
 import dev.pghaadvisor.plan.shape.Role;
@@ -38,7 +39,7 @@ public record Cluster(ClusterPlan plan, List<Component> components, List<HostFil
 	static Cluster of(ClusterPlan plan, List<Component> all) {
 		List<Component> components = plan.upwards().stream().map((part) -> all.get(all.indexOf(part))).toList();
 		return new Cluster(plan, components,
-				plan.hosts().stream().map((host) -> HostFiles.of(new HostView(plan, host), components)).toList());
+				plan.allHosts().stream().map((host) -> HostFiles.of(new HostView(plan, host), components)).toList());
 	}
 
 	/** Lines that components add at that place, in the order in which they start. */
@@ -56,7 +57,8 @@ public record Cluster(ClusterPlan plan, List<Component> components, List<HostFil
 				snippet, Map.of("cluster", this));
 	}
 
-	private HostView view() {
+	/** View of the first host, for facts that all hosts share. */
+	public HostView view() {
 		return this.hosts.get(0).view();
 	}
 
@@ -90,6 +92,10 @@ public record Cluster(ClusterPlan plan, List<Component> components, List<HostFil
 
 	public boolean keepalived() {
 		return this.plan.shape().entry() == ClientAccess.KEEPALIVED;
+	}
+
+	public AddOns addOns() {
+		return this.plan.shape().addOns();
 	}
 
 	public Urls urls() {
@@ -164,9 +170,9 @@ public record Cluster(ClusterPlan plan, List<Component> components, List<HostFil
 		return view().members(Role.POSTGRESQL).get(0).name();
 	}
 
-	/** Hosts in the order to run install.sh: etcd, databases, HAProxy. */
+	/** Hosts in the order to run install.sh: backups, etcd, databases, HAProxy. */
 	public String installOrder() {
-		return Stream.of(Role.ETCD, Role.POSTGRESQL, Role.HAPROXY)
+		return Stream.of(Role.PGBACKREST, Role.ETCD, Role.POSTGRESQL, Role.HAPROXY)
 			.flatMap((role) -> names(role).stream())
 			.distinct()
 			.collect(Collectors.joining(", "));
@@ -177,7 +183,7 @@ public record Cluster(ClusterPlan plan, List<Component> components, List<HostFil
 	 * recordings are from clusters with TLS.
 	 */
 	public String captured(String command) {
-		return tls() ? Captured.of(this.plan.shape().id()).block(command) : "";
+		return tls() ? Captured.of(this.plan.shape().withoutAddOns().id()).block(command) : "";
 	}
 
 	/**

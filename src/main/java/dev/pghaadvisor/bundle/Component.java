@@ -1,6 +1,7 @@
 package dev.pghaadvisor.bundle;
 
 import java.util.List;
+import java.util.Map;
 
 import dev.pghaadvisor.plan.Part;
 
@@ -17,6 +18,14 @@ public interface Component extends Part {
 	/** Names of the passwords that {@code prepare.sh} generates for it. */
 	default List<String> secrets() {
 		return List.of();
+	}
+
+	/**
+	 * Files beside the README, from their path to their template in the component's
+	 * folder.
+	 */
+	default Map<String, String> adminFiles() {
+		return Map.of();
 	}
 
 }

@@ -8,6 +8,7 @@ import dev.pghaadvisor.plan.inventory.Probes;
 import dev.pghaadvisor.plan.network.DomainName;
 import dev.pghaadvisor.plan.network.Ipv4Address;
 import dev.pghaadvisor.plan.network.Transport;
+import dev.pghaadvisor.plan.shape.AddOns;
 import dev.pghaadvisor.plan.shape.ClientAccess;
 
 /**
@@ -90,6 +91,16 @@ public record EntryPoint(ClusterPlan plan) {
 		return ". They bypass the load balancer, and so does the forecast" + (direct()
 				? ". Add %d to %d s for its health checks".formatted((threshold - 1) * interval, threshold * interval)
 				: "");
+	}
+
+	/**
+	 * Option that keeps pgjdbc from preparing statements where the pooler would lose
+	 * them.
+	 */
+	public String jdbcPooler() {
+		boolean lost = this.plan.shape().addOns().pooler() == AddOns.Pooler.TRANSACTION
+				&& !this.plan.shape().platform().recentPgBouncer();
+		return lost ? "&prepareThreshold=0" : "";
 	}
 
 	private boolean direct() {

@@ -197,6 +197,12 @@ public record HostFiles(HostView view, List<Component> components, List<String> 
 					Stream.of(templates).map((template) -> render(template, Map.of())).collect(Collectors.joining()));
 		}
 
+		/** A timer and its service, from these templates. */
+		public Builder timer(String unit, String timer, String service) {
+			String path = "/etc/systemd/system/" + unit;
+			return unit(path + ".service", service).unit(path + ".timer", timer).service(unit + ".timer");
+		}
+
 		/** A drop-in for a unit that a package ships. */
 		public Builder dropIn(String service, String template) {
 			return dropInText(service, render(template, Map.of()));

@@ -8,10 +8,12 @@ import java.util.stream.Collectors;
 import dev.pghaadvisor.plan.ClusterPlan;
 import dev.pghaadvisor.plan.HbaRule;
 import dev.pghaadvisor.plan.Host;
+import dev.pghaadvisor.plan.inventory.InventoryField;
 import dev.pghaadvisor.plan.network.SiteName;
 import dev.pghaadvisor.plan.network.Transport;
 import dev.pghaadvisor.plan.network.Urls;
 import dev.pghaadvisor.plan.settings.PostgresSettings.Scope;
+import dev.pghaadvisor.plan.shape.AddOns;
 import dev.pghaadvisor.plan.shape.ClientAccess;
 import dev.pghaadvisor.plan.shape.Platform;
 import dev.pghaadvisor.plan.shape.Role;
@@ -39,6 +41,15 @@ public final class HostView {
 	/** The host in the plan. */
 	public Host host() {
 		return this.host;
+	}
+
+	/** Value of an inventory field. */
+	public String text(InventoryField<?> field) {
+		return this.plan.inventory().get(field).toString();
+	}
+
+	public AddOns addOns() {
+		return this.plan.shape().addOns();
 	}
 
 	public Urls urls() {

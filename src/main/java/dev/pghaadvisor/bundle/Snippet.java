@@ -72,6 +72,9 @@ public enum Snippet {
 	/** README: further facts. */
 	README_MORE,
 
+	/** README: a chapter of its own about operations. */
+	README_CHAPTER,
+
 	/** README: how to replace a failed host. */
 	README_REPLACE;
 

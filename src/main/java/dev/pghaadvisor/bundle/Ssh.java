@@ -30,7 +30,7 @@ public record Ssh(ClusterPlan plan) {
 	 * Ansible expression for the cluster address of the host in a variable.
 	 */
 	public String clusterAddress(String variable) {
-		return this.plan.hosts().stream().allMatch((host) -> this.plan.sshAddress(host) == null)
+		return this.plan.allHosts().stream().allMatch((host) -> this.plan.sshAddress(host) == null)
 				? "hostvars[" + variable + "].ansible_host"
 				: "(topology.hosts | selectattr('name', 'equalto', " + variable + ") | first).address";
 	}

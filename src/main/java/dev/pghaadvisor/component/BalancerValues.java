@@ -47,15 +47,15 @@ public record BalancerValues(ClusterPlan plan) {
 
 	/** Ports that applications connect to. */
 	public String listenerPorts() {
-		return (this.plan.haproxy() != null) ? Ports.HAPROXY_WRITE + " and " + Ports.HAPROXY_READ
-				: Ports.POSTGRESQL + (this.plan.readsThroughBalancer() ? " and " + Ports.BALANCER_READ : "");
+		return (this.plan.haproxy() != null) ? this.plan.write().port() + " and " + Ports.HAPROXY_READ
+				: this.plan.write().port() + (this.plan.readsThroughBalancer() ? " and " + Ports.BALANCER_READ : "");
 	}
 
 	/** Ports of its targets for sessions and probes. */
 	public String targetPorts() {
 		return (this.plan.haproxy() != null)
-				? Ports.HAPROXY_WRITE + ", " + Ports.HAPROXY_READ + " and " + Ports.HAPROXY_HEALTH
-				: Ports.POSTGRESQL + " and " + Ports.PATRONI;
+				? this.plan.write().port() + ", " + Ports.HAPROXY_READ + " and " + Ports.HAPROXY_HEALTH
+				: this.plan.write().port() + " and " + Ports.PATRONI;
 	}
 
 }

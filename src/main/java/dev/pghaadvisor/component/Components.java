@@ -7,6 +7,9 @@ import dev.pghaadvisor.bundle.Bundle;
 import dev.pghaadvisor.bundle.BundleFile;
 import dev.pghaadvisor.bundle.Bundles;
 import dev.pghaadvisor.bundle.Component;
+import dev.pghaadvisor.component.addon.Backups;
+import dev.pghaadvisor.component.addon.Monitoring;
+import dev.pghaadvisor.component.addon.Pooler;
 import dev.pghaadvisor.component.patroni.Patroni;
 import dev.pghaadvisor.plan.ClusterPlan;
 import dev.pghaadvisor.plan.Part;
@@ -19,7 +22,7 @@ public final class Components {
 	/** Ordered from client to database. */
 	private static final List<Component> ALL = List.of(new BaseSystem(), new Tls(), new LoadBalancer(), new Haproxy(),
 			new Access(), new Patroni(), new Etcd(), new EtcdYield(), new Keepalived(), new Logs(), new Sandbox(),
-			new PatroniWatchdog());
+			new PatroniWatchdog(), new Pooler(), new Monitoring(), new Backups());
 
 	private Components() {
 	}

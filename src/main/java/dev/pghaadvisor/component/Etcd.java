@@ -55,7 +55,7 @@ final class Etcd implements Component {
 	}
 
 	@Override
-	public Map<Role, Set<Integer>> listens() {
+	public Map<Role, Set<Integer>> listens(Shape shape) {
 		return Map.of(Role.ETCD, Set.of(Ports.ETCD_CLIENT, Ports.ETCD_PEER));
 	}
 

@@ -83,7 +83,7 @@ final class Haproxy implements Component {
 	}
 
 	@Override
-	public Map<Role, Set<Integer>> listens() {
+	public Map<Role, Set<Integer>> listens(Shape shape) {
 		return Map.of(Role.HAPROXY, Set.of(Ports.HAPROXY_WRITE, Ports.HAPROXY_READ, Ports.HAPROXY_HEALTH));
 	}
 

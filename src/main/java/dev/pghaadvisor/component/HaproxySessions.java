@@ -1,5 +1,6 @@
 package dev.pghaadvisor.component;
 
+import dev.pghaadvisor.component.addon.Pools;
 import dev.pghaadvisor.plan.ClusterPlan;
 import dev.pghaadvisor.plan.shape.Role;
 
@@ -9,8 +10,9 @@ import dev.pghaadvisor.plan.shape.Role;
  * @param perServer limit for one PostgreSQL
  * @param writing limit of the write port; half of the sessions may wait in the queue
  * @param reading limit of the read port; the share of one server may wait in the queue
+ * @param pooled limit of the port that leads to PgBouncer
  */
-public record HaproxySessions(int perServer, int writing, int reading) {
+public record HaproxySessions(int perServer, int writing, int reading, int pooled) {
 
 	/** Sessions for checks and statistics. */
 	private static final int OTHERS = 100;
@@ -18,12 +20,13 @@ public record HaproxySessions(int perServer, int writing, int reading) {
 	static HaproxySessions of(ClusterPlan plan) {
 		int server = plan.sessionsPerServer();
 		// The sessions of all replicas, plus one replica's share for the queue.
-		return new HaproxySessions(server, 2 * server, plan.with(Role.POSTGRESQL).size() * server);
+		return new HaproxySessions(server, 2 * server, plan.with(Role.POSTGRESQL).size() * server,
+				plan.shape().addOns().pooled() ? Pools.CLIENTS : 0);
 	}
 
 	/** Limit for the whole process. */
 	public int all() {
-		return this.writing + this.reading + OTHERS;
+		return this.writing + this.reading + this.pooled + OTHERS;
 	}
 
 }

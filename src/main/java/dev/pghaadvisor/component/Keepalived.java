@@ -72,7 +72,7 @@ final class Keepalived implements Component {
 	}
 
 	@Override
-	public Map<Role, Set<Integer>> listens() {
+	public Map<Role, Set<Integer>> listens(Shape shape) {
 		return Map.of(Role.KEEPALIVED, Set.of(0));
 	}
 

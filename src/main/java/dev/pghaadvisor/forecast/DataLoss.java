@@ -42,7 +42,7 @@ public record DataLoss(long bytes, double seconds, String how) {
 		int ttl = patroni.ttl();
 		long bytes = lag + rate * MEGABYTE * ttl;
 		return new DataLoss(bytes, (double) bytes / (rate * MEGABYTE),
-				"maximum_lag_on_failover = %d MB, and the WAL of one ttl = %d s at a peak taken as %d MB/s; in a quiet hour the same bytes are more seconds."
+				"maximum_lag_on_failover = %d MB, and the WAL written within one ttl = %d s at a peak taken as %d MB/s; in a quiet hour the same bytes are more seconds."
 					.formatted(lag / MEGABYTE, ttl, rate));
 	}
 

@@ -133,7 +133,7 @@ public final class Shortfalls {
 						rpo.seconds()),
 				"Choose no data loss, so that every commit waits for a standby, or accept the loss of minutes.");
 		return Optional.of(new Finding("rpo-not-met", miss, Map.of(Rpo.CHOICE.id(), rpo.id()),
-				"Replicas usually lag by less than a second, but only this is guaranteed: maximum_lag_on_failover = %d MB, plus the WAL of one ttl = %d s at an assumed peak of %d MB/s. At a lower load, the same amount of WAL covers more seconds."
+				"Replicas usually lag by less than a second, but only this is guaranteed: maximum_lag_on_failover = %d MB, plus the WAL written within one ttl = %d s at an assumed peak of %d MB/s. At a lower load, the same amount of WAL covers more seconds."
 					.formatted(plan.maximumLagOnFailover() / 1024 / 1024, plan.patroni().ttl(),
 							plan.advice().answers().get(WriteLoad.CHOICE).peak()),
 				List.of(SOURCE)));

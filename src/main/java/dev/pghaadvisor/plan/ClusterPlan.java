@@ -7,6 +7,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 
 import dev.pghaadvisor.plan.inventory.Built;
 import dev.pghaadvisor.plan.inventory.HostEntry;
@@ -128,6 +129,14 @@ public record ClusterPlan(Advice advice, Shape shape, Inventory inventory, List<
 					: null;
 	}
 
+	/** The cluster's hosts, followed by the backup host if there is one. */
+	public List<Host> allHosts() {
+		List<Host> all = new ArrayList<>(this.hosts);
+		this.inventory.backupHost()
+			.ifPresent((host) -> all.add(new Host(host.name(), host.address(), Set.of(Role.PGBACKREST))));
+		return all;
+	}
+
 	/** Subnets that clients and health checks come from. */
 	public ClientSubnets subnets() {
 		return new ClientSubnets(this.inventory, balancer());
@@ -135,7 +144,7 @@ public record ClusterPlan(Advice advice, Shape shape, Inventory inventory, List<
 
 	/** Hosts with that role, in order. */
 	public List<Host> with(Role role) {
-		return this.hosts.stream().filter((host) -> host.has(role)).toList();
+		return allHosts().stream().filter((host) -> host.has(role)).toList();
 	}
 
 	/**
@@ -143,7 +152,7 @@ public record ClusterPlan(Advice advice, Shape shape, Inventory inventory, List<
 	 * @throws IllegalArgumentException if there is none
 	 */
 	public Host host(String name) {
-		return this.hosts.stream()
+		return allHosts().stream()
 			.filter((host) -> host.name().value().equals(name))
 			.findFirst()
 			.orElseThrow(() -> new IllegalArgumentException("No host " + Shown.of(name)));
@@ -151,37 +160,28 @@ public record ClusterPlan(Advice advice, Shape shape, Inventory inventory, List<
 
 	/** The interface that carries the virtual IP on a host. */
 	public InterfaceName networkInterface(Host host) {
-		return this.inventory.hosts()
-			.stream()
-			.filter((entry) -> entry.name().equals(host.name()))
-			.map(HostEntry::networkInterface)
-			.filter(Objects::nonNull)
-			.findFirst()
-			.orElse(this.inventory.networkInterface());
+		return Objects.requireNonNullElse(this.inventory.host(host.name()).networkInterface(),
+				this.inventory.networkInterface());
 	}
 
 	/** Site of a host; null unless hosts are spread over sites. */
 	public @Nullable SiteName site(Host host) {
-		return this.inventory.hosts()
-			.stream()
-			.filter((entry) -> entry.name().equals(host.name()))
-			.findFirst()
-			.map(HostEntry::site)
-			.orElse(null);
+		return this.inventory.host(host.name()).site();
 	}
 
 	/** SSH address of a host; null if it equals the cluster address. */
 	public @Nullable SshAddress sshAddress(Host host) {
-		return this.inventory.hosts()
-			.stream()
-			.filter((entry) -> entry.name().equals(host.name()))
-			.findFirst()
-			.map(HostEntry::sshAddress)
-			.orElse(null);
+		return this.inventory.host(host.name()).sshAddress();
 	}
 
 	/** Endpoint for writes. */
 	public Endpoint write() {
+		return this.shape.addOns().pooled() ? endpoint((this.haproxy == null) ? Ports.PGBOUNCER : Ports.HAPROXY_POOLED)
+				: unpooled();
+	}
+
+	/** Endpoint for writes that bypass the pooler. */
+	public Endpoint unpooled() {
 		return endpoint((this.haproxy == null) ? Ports.POSTGRESQL : Ports.HAPROXY_WRITE);
 	}
 
@@ -215,12 +215,7 @@ public record ClusterPlan(Advice advice, Shape shape, Inventory inventory, List<
 	 */
 	public boolean readersRefuseTheLeader() {
 		Balancer balancer = balancer();
-		return balancer != null && balancer.failsOpen() && readsThroughBalancer() && !readersFallBack();
-	}
-
-	/** Whether the leader serves readers while no replica is healthy. */
-	public boolean readersFallBack() {
-		return Reads.of(this).fallBack();
+		return balancer != null && balancer.failsOpen() && readsThroughBalancer() && !Reads.of(this).fallBack();
 	}
 
 	/** Whether drivers choose the replica to read from. */

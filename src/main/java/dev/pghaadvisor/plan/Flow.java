@@ -1,7 +1,8 @@
 package dev.pghaadvisor.plan;
 
+import java.util.Set;
+
 import dev.pghaadvisor.plan.shape.Role;
-import org.jspecify.annotations.Nullable;
 
 /**
  * One row of the port matrix; {@link ClusterPlan#inbound(Host)} resolves it to addresses.
@@ -27,18 +28,19 @@ public record Flow(Party from, Party to, int port, String protocol, String purpo
 	/** Source or destination of a flow. */
 	public enum Party {
 
-		ANYWHERE("anywhere", null), APPLICATIONS("applications", null), EVERY_HOST("every host", null),
+		ANYWHERE("anywhere"), APPLICATIONS("applications"), EVERY_HOST("every host"),
 		POSTGRESQL("database hosts", Role.POSTGRESQL), ETCD("etcd hosts", Role.ETCD),
 		HAPROXY("HAProxy hosts", Role.HAPROXY), KEEPALIVED("keepalived hosts", Role.KEEPALIVED),
-		BALANCER("the load balancer's probes", null);
+		BALANCER("the load balancer's probes"), MONITORING("monitoring"),
+		PGBACKREST("backup host and database hosts", Role.PGBACKREST, Role.POSTGRESQL);
 
 		private final String title;
 
-		private final @Nullable Role role;
+		private final Set<Role> roles;
 
-		Party(String title, @Nullable Role role) {
+		Party(String title, Role... roles) {
 			this.title = title;
-			this.role = role;
+			this.roles = Set.of(roles);
 		}
 
 		/** Display name. */
@@ -48,7 +50,7 @@ public record Flow(Party from, Party to, int port, String protocol, String purpo
 
 		/** Whether a host of the cluster belongs to it. */
 		boolean includes(Host host) {
-			return this == EVERY_HOST || this.role != null && host.has(this.role);
+			return this == EVERY_HOST || this.roles.stream().anyMatch(host::has);
 		}
 
 		@Override

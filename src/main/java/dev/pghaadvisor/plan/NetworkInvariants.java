@@ -77,7 +77,7 @@ final class NetworkInvariants {
 		if (plan.shape().entry() == ClientAccess.KEEPALIVED) {
 			seen.add(plan.inventory().vip().address().value());
 		}
-		for (Host host : plan.hosts()) {
+		for (Host host : plan.allHosts()) {
 			for (String word : List.of(host.name().value(), host.address().value())) {
 				if (!seen.add(word)) {
 					twice.add(word);
@@ -102,7 +102,7 @@ final class NetworkInvariants {
 	private static String everyPortOpen(ClusterPlan plan) {
 		Map<Role, Set<Integer>> listening = listening(plan);
 		List<String> closed = new ArrayList<>();
-		for (Host host : plan.hosts()) {
+		for (Host host : plan.allHosts()) {
 			Set<Integer> open = PortMatrix.open(plan, host);
 			for (Role role : host.roles()) {
 				Set<Integer> missing = new TreeSet<>(listening.getOrDefault(role, Set.of()));
@@ -118,7 +118,7 @@ final class NetworkInvariants {
 	private static String nothingElseOpen(ClusterPlan plan) {
 		Map<Role, Set<Integer>> listening = listening(plan);
 		List<String> gaps = new ArrayList<>();
-		for (Host host : plan.hosts()) {
+		for (Host host : plan.allHosts()) {
 			Set<Integer> open = PortMatrix.open(plan, host);
 			open.remove(Ports.SSH);
 			host.roles().forEach((role) -> open.removeAll(listening.getOrDefault(role, Set.of())));
@@ -170,8 +170,8 @@ final class NetworkInvariants {
 	/** Listening ports by role; 0 means VRRP, which has no port. */
 	private static Map<Role, Set<Integer>> listening(ClusterPlan plan) {
 		Map<Role, Set<Integer>> listening = new EnumMap<>(Role.class);
-		plan.parts()
-			.forEach((part) -> part.listens()
+		plan.upwards()
+			.forEach((part) -> part.listens(plan.shape())
 				.forEach((role, ports) -> listening.computeIfAbsent(role, (first) -> new TreeSet<>()).addAll(ports)));
 		return listening;
 	}

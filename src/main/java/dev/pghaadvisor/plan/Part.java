@@ -44,7 +44,7 @@ public interface Part {
 	}
 
 	/** The ports that hosts with a role listen on; 0 for a protocol without ports. */
-	default Map<Role, Set<Integer>> listens() {
+	default Map<Role, Set<Integer>> listens(Shape shape) {
 		return Map.of();
 	}
 

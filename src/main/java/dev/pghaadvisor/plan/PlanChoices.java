@@ -9,6 +9,7 @@ import dev.pghaadvisor.plan.settings.ReadScaling;
 import dev.pghaadvisor.plan.settings.Synchronous;
 import dev.pghaadvisor.plan.settings.Watchdog;
 import dev.pghaadvisor.plan.settings.WriteLoad;
+import dev.pghaadvisor.plan.shape.AddOns;
 import dev.pghaadvisor.plan.shape.Balancer;
 import dev.pghaadvisor.plan.shape.ClientAccess;
 import dev.pghaadvisor.plan.shape.Footprint;
@@ -37,7 +38,7 @@ public final class PlanChoices {
 			Placement.CHOICE, Transport.CHOICE, PatroniTimers.TTL, PatroniTimers.LOOP_WAIT, PatroniTimers.RETRY_TIMEOUT,
 			PatroniTimers.PRIMARY_START_TIMEOUT, Synchronous.MODE, Synchronous.NODE_COUNT,
 			ClusterPlan.MAXIMUM_LAG_ON_FAILOVER, PostgresSettings.REPLICATION_TIMEOUT, DATABASE_HOSTS,
-			DATABASE_HOST_LOSSES, Watchdog.CHOICE);
+			DATABASE_HOST_LOSSES, Watchdog.CHOICE, AddOns.POOLER, AddOns.BACKUPS, AddOns.MONITORING);
 
 	/**
 	 * Choices that invariants compare three at a time: timers, entry point and the inputs

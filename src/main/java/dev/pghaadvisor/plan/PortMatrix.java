@@ -10,6 +10,7 @@ import java.util.Set;
 import java.util.TreeSet;
 
 import dev.pghaadvisor.plan.Flow.Party;
+import dev.pghaadvisor.plan.inventory.InventoryFields;
 import dev.pghaadvisor.plan.network.Cidr;
 import dev.pghaadvisor.plan.network.Ipv4Address;
 
@@ -46,10 +47,10 @@ final class PortMatrix {
 	private static boolean isUsed(ClusterPlan plan, Party party, Host host) {
 		return switch (party) {
 			// Every inventory has an application subnet.
-			case ANYWHERE, APPLICATIONS -> true;
+			case ANYWHERE, APPLICATIONS, MONITORING -> true;
 			case BALANCER -> plan.balancer() != null;
-			case EVERY_HOST, POSTGRESQL, ETCD, HAPROXY, KEEPALIVED ->
-				plan.hosts().stream().anyMatch((other) -> party.includes(other) && !other.equals(host));
+			case EVERY_HOST, POSTGRESQL, ETCD, HAPROXY, KEEPALIVED, PGBACKREST ->
+				plan.allHosts().stream().anyMatch((other) -> party.includes(other) && !other.equals(host));
 		};
 	}
 
@@ -61,13 +62,13 @@ final class PortMatrix {
 		for (Flow flow : flows) {
 			anywhere |= flow.from() == Party.ANYWHERE;
 			networks.addAll(elsewhere(plan, flow.from()));
-			plan.hosts()
+			plan.allHosts()
 				.stream()
 				.filter((other) -> flow.from().includes(other) && !other.equals(host))
 				.forEach((other) -> addresses.add(other.address()));
 		}
 		List<String> sources = new ArrayList<>();
-		networks.forEach((network) -> sources.add(network.toString()));
+		Cidr.widest(List.copyOf(networks)).forEach((network) -> sources.add(network.toString()));
 		// An address inside a network of the same set would make nftables refuse the set.
 		addresses.stream()
 			.filter((address) -> networks.stream().noneMatch((network) -> network.contains(address)))
@@ -85,7 +86,7 @@ final class PortMatrix {
 		if (party == Party.APPLICATIONS || party == Party.BALANCER) {
 			return elsewhere(plan, party).stream().map(Cidr::toString).toList();
 		}
-		return plan.hosts()
+		return plan.allHosts()
 			.stream()
 			.filter((host) -> party.includes(host))
 			.map((host) -> host.address() + "/32")
@@ -97,7 +98,8 @@ final class PortMatrix {
 		return switch (party) {
 			case APPLICATIONS -> plan.subnets().all();
 			case BALANCER -> plan.subnets().probes();
-			case ANYWHERE, EVERY_HOST, POSTGRESQL, ETCD, HAPROXY, KEEPALIVED -> List.of();
+			case MONITORING -> plan.inventory().get(InventoryFields.MONITORING_CIDRS);
+			case ANYWHERE, EVERY_HOST, POSTGRESQL, ETCD, HAPROXY, KEEPALIVED, PGBACKREST -> List.of();
 		};
 	}
 

@@ -15,6 +15,7 @@ import dev.pghaadvisor.forecast.Availability;
 import dev.pghaadvisor.forecast.DataLoss;
 import dev.pghaadvisor.forecast.Forecast;
 import dev.pghaadvisor.forecast.Forecasts;
+import dev.pghaadvisor.forecast.Restore;
 import dev.pghaadvisor.forecast.Shortfalls;
 import dev.pghaadvisor.forecast.evidence.DrillSummary;
 import dev.pghaadvisor.forecast.evidence.Evidence;
@@ -169,6 +170,9 @@ final class KeyResults {
 		Assumptions counted = (assumptions != null) ? assumptions : usual;
 		tiles.add(year(Availability.of(plan, counted), answers,
 				counted.equals(usual) ? Availability.onSharedHardware(plan) : Optional.empty()));
+		if (plan.shape().addOns().backedUp()) {
+			tiles.addAll(disaster(Restore.of(plan)));
+		}
 		tiles.add(work(recommendation, plan));
 		tiles.sort(Comparator.comparing((tile) -> !tile.missed()));
 		return tiles;
@@ -217,9 +221,20 @@ final class KeyResults {
 		return (answers.answer(question).source() == AnswerSource.DEFAULTED) ? " (default)" : "";
 	}
 
+	private static List<ReportView.Tile> disaster(Restore restore) {
+		return List.of(
+				new ReportView.Tile("Data loss if all hosts are lost", "≈ " + Restore.ARCHIVE_TIMEOUT + " s",
+						"more if archiving is behind", null),
+				new ReportView.Tile("Time to restore", "≈ " + restore.time(),
+						"estimated for %d GB at %d Mbit/s, plus WAL replay".formatted(restore.gigabytes(),
+								restore.link()),
+						null));
+	}
+
 	private static ReportView.Tile work(Recommendation recommendation, ClusterPlan plan) {
 		Design other = plan.shape().design().other();
-		return new ReportView.Tile("To operate", plan.hosts().size() + " hosts",
+		return new ReportView.Tile("To operate",
+				plan.hosts().size() + (plan.shape().addOns().backupHost() ? " hosts + 1 for backups" : " hosts"),
 				plan.shape().services() + " services"
 						+ recommendation.designForecast(other)
 							.map(DesignForecast::shape)

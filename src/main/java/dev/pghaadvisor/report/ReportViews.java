@@ -167,7 +167,7 @@ final class ReportViews {
 
 	private static List<ReportView.Machine> machines(@Nullable ClusterPlan plan) {
 		return (plan == null) ? List.of()
-				: plan.hosts()
+				: plan.allHosts()
 					.stream()
 					.map((host) -> new ReportView.Machine(host.name().value(), host.address().value(),
 							host.roles().stream().map(Role::id).toList(), Objects.toString(plan.site(host), "")))

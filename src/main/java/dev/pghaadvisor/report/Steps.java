@@ -24,7 +24,9 @@ final class Steps {
 				"Enter the names and addresses of these machines, and download the files. Unpack them on a machine that "
 						+ "reaches the hosts by ssh, and run sh prepare.sh. It generates the passwords there.",
 				"Run ansible-playbook site.yml, then ansible-playbook verify.yml, as the bundle's README says.",
-				"Set up backups, and test a restore. Replication copies every mistake to every host at once.",
+				plan.shape().addOns().backedUp()
+						? "Test a restore with ansible-playbook rehearse.yml, and keep a copy of the secrets folder elsewhere."
+						: "Set up backups, and test a restore. Replication copies every mistake to every host at once.",
 				"Test the cluster before you rely on it: a switchover with ansible-playbook drill.yml, and a failed leader "
 						+ "with ansible-playbook drill.yml -e drill=poweroff -e really=yes.");
 	}

@@ -62,6 +62,7 @@ final class Completion {
 
 	/** Adds what is missing, with the questions that the program reads. */
 	void complete(Set<String> read) {
+		dropTakenQuestions();
 		add(RuleFiles.SOURCES, "id", List.of(file(this.own, RuleFiles.SOURCES)));
 		add(RuleFiles.SETTINGS, "setting", this.own.values());
 		this.own.values().forEach((file) -> {
@@ -94,6 +95,31 @@ final class Completion {
 		for (String name : this.addedFiles) {
 			if (file(this.own, name).path("rules") instanceof ArrayNode rules) {
 				rules.removeIf((rule) -> taken.contains(rule.path("id").asString("")) || !canFire(rule.path("when")));
+			}
+		}
+	}
+
+	/**
+	 * Keeps a folder's own question if an added file has one with the same id. The rules
+	 * for the added one go with it.
+	 */
+	private void dropTakenQuestions() {
+		Set<String> taken = this.own.entrySet()
+			.stream()
+			.filter((file) -> !this.addedFiles.contains(file.getKey()))
+			.flatMap((file) -> file.getValue().findValues("questions").stream())
+			.flatMap(JsonNode::valueStream)
+			.map((question) -> question.path("id").asString(""))
+			.collect(Collectors.toSet());
+		for (String name : this.addedFiles) {
+			if (file(this.own, name).path("questions") instanceof ArrayNode questions
+					&& file(this.own, name).path("rules") instanceof ArrayNode rules) {
+				List<String> dropped = questions.valueStream()
+					.map((question) -> question.path("id").asString(""))
+					.filter(taken::contains)
+					.toList();
+				questions.removeIf((question) -> dropped.contains(question.path("id").asString("")));
+				rules.removeIf((rule) -> dropped.stream().anyMatch(rule.path("when")::has));
 			}
 		}
 	}

@@ -44,7 +44,8 @@ record RuleFiles(SortedMap<String, String> texts, List<String> optionFiles, Set<
 	static final List<String> RULES = List.of("design.yaml", "timers.yaml", SETTINGS, "warnings.yaml");
 
 	/** One file for each option that brings its own, such as pooler.yaml. */
-	static final List<String> OF_OPTIONS = List.of("logs.yaml", "tls.yaml", "watchdog.yaml");
+	static final List<String> OF_OPTIONS = List.of("backups.yaml", "logs.yaml", "monitoring.yaml", "pooler.yaml",
+			"tls.yaml", "watchdog.yaml");
 
 	private static final String BUNDLED = "/advisor-rules/";
 

@@ -57,7 +57,21 @@ public enum Persona {
 	BANK("debian-13-simple-3-three-sites", Map.of("criticality", "internal", "sites", "three")),
 
 	/** A booking system on Debian 12 that is read from replicas. */
-	BOOKING("debian-12-full-8", Map.of("read-scaling", "now", "availability", "99.99", "platform", "debian-12"));
+	BOOKING("debian-12-full-8", Map.of("read-scaling", "now", "availability", "99.99", "platform", "debian-12")),
+
+	/** A wiki with a pooler, a backup host and monitoring. */
+	WIKI("debian-13-simple-3-transaction-host-monitored",
+			Map.of("criticality", "internal", "pooler", "transaction", "backups", "host", "monitoring", "prometheus")),
+
+	/** A shop with the same add-ons. */
+	MARKETPLACE("debian-13-full-8-transaction-host-monitored",
+			Map.of("read-scaling", "now", "availability", "99.99", "pooler", "transaction", "backups", "host",
+					"monitoring", "prometheus")),
+
+	/** An archive on Debian 12 with the other variant of each add-on. */
+	ARCHIVE("debian-12-simple-3-multi-host-session-s3-monitored",
+			Map.of("criticality", "internal", "platform", "debian-12", "network", "routed", "drivers", "multi-host",
+					"pooler", "session", "backups", "s3", "monitoring", "prometheus"));
 
 	/** Read once: that takes longer than everything that is made of it. */
 	private static final RuleBook BOOK = RuleBook.bundled();
@@ -111,12 +125,17 @@ public enum Persona {
 
 	/** The plan for an inventory of the API, whose missing parts take example values. */
 	public ClusterPlan plan(Map<String, ?> inventory) {
-		Advice advice = BOOK.advise(Answers.of(BOOK.questionnaire(), this.answers));
-		ClusterPlan plan = Components.plan(advice, Inventory.parse(Shape.of(advice), inventory));
+		ClusterPlan plan = plan(Map.of(), inventory);
 		if (!plan.shape().id().equals(this.shape)) {
 			throw new IllegalStateException("These answers lead to " + plan.shape().id());
 		}
 		return plan;
+	}
+
+	/** The plan with some answers changed. */
+	public ClusterPlan plan(Map<String, String> changes, Map<String, ?> inventory) {
+		Advice advice = BOOK.advise(Answers.of(BOOK.questionnaire(), this.answers).with(changes));
+		return Components.plan(advice, Inventory.parse(Shape.of(advice), inventory));
 	}
 
 }

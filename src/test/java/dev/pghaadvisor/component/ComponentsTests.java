@@ -43,8 +43,13 @@ class ComponentsTests {
 	void everyTemplateIsASnippetOrNamedByItsComponent() throws IOException {
 		for (Part component : Components.all()) {
 			String source = Files.readString(JAVA.resolve(component.getClass().getName().replace('.', '/') + ".java"));
+			StringBuilder templates = new StringBuilder();
+			for (String name : names(TEMPLATES.resolve(component.id()))) {
+				templates.append(Files.readString(TEMPLATES.resolve(component.id()).resolve(name + ".jte")));
+			}
 			assertThat(names(TEMPLATES.resolve(component.id()))).as(component.id())
-				.allMatch((name) -> SNIPPETS.contains(name) || source.contains("\"" + name + "\""));
+				.allMatch((name) -> SNIPPETS.contains(name) || source.contains("\"" + name + "\"")
+						|| templates.indexOf("@template." + component.id() + "." + name + "(") >= 0);
 		}
 	}
 

@@ -121,6 +121,17 @@ record HonestRequest(Map<String, String> answers, Map<String, Object> inventory)
 				inventory.put("probeThreshold", number(10));
 				inventory.put("balancerCidrs", networks(0));
 			}
+			if (shape.addOns().monitoring()) {
+				inventory.put("monitoringCidrs", networks(1));
+			}
+			if (shape.addOns().backedUp()) {
+				inventory.putAll(Map.of("backupTime", "%02d:30".formatted(number(23)), "backupRetentionDays",
+						number(3650), "backupLinkMbit", number(400_000)));
+				inventory.putAll(shape.addOns().s3()
+						? Map.of("s3Endpoint", "s3.example.net:" + (443 + number(65_000)), "s3Bucket", "null",
+								"s3Region", "no")
+						: Map.of("backupHostName", "vault", "backupHostAddress", "198.51.100." + number(254)));
+			}
 			inventory.put("names", names());
 			return inventory;
 		}

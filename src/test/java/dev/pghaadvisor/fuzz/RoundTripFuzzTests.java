@@ -58,7 +58,7 @@ class RoundTripFuzzTests {
 			Map<String, Map<String, Map<String, Map<String, Object>>>> file = yaml(bundle, "inventory.yml");
 			Map<String, String> found = new LinkedHashMap<>();
 			file.get("all").get("hosts").forEach((name, host) -> found.put(name, (String) host.get("ansible_host")));
-			Map<String, String> reached = addresses(plan.hosts());
+			Map<String, String> reached = addresses(plan.allHosts());
 			plan.hosts()
 				.stream()
 				.filter((host) -> plan.sshAddress(host) != null)
@@ -67,7 +67,7 @@ class RoundTripFuzzTests {
 			file.get("all")
 				.get("children")
 				.forEach((group, members) -> assertThat(((Map<?, ?>) members.get("hosts")).keySet()).as(group)
-					.isEqualTo(addresses(plan.hosts()
+					.isEqualTo(addresses(plan.allHosts()
 						.stream()
 						.filter((host) -> host.roles().stream().anyMatch((role) -> role.id().equals(group)))
 						.toList()).keySet()));
@@ -87,7 +87,7 @@ class RoundTripFuzzTests {
 			Map<String, String> found = new LinkedHashMap<>();
 			topology.path("hosts")
 				.forEach((host) -> found.put(host.path("name").asString(), host.path("address").asString()));
-			assertThat(found).isEqualTo(addresses(plan.hosts()));
+			assertThat(found).isEqualTo(addresses(plan.allHosts()));
 		});
 	}
 

@@ -34,13 +34,13 @@ final class Applications implements AutoCloseable {
 	}
 
 	/** Starts them in the person's network. */
-	static Applications start(Servers servers, ClusterPlan plan, WayIn door, String password) {
+	static Applications start(Servers servers, ClusterPlan plan, ClientEndpoint endpoint, String password) {
 		List<String> words = new ArrayList<>(servers.enclosure().enter());
 		words.addAll(List.of("ip", "netns", "exec", "client",
 				Path.of(System.getProperty("java.home"), "bin", "java").toString(), "-Xmx128m", "-XX:+UseSerialGC",
 				"-cp", classPath(), Traffic.class.getName()));
-		return new Applications(Command.of(words),
-				plan.inventory().applicationUser() + "\n" + password + "\n" + door.write() + "\n" + door.read() + "\n");
+		return new Applications(Command.of(words), plan.inventory().applicationUser() + "\n" + password + "\n"
+				+ endpoint.write() + "\n" + endpoint.read() + "\n");
 	}
 
 	/** Only what it needs, so that no configuration of the product's logging is found. */

@@ -50,7 +50,10 @@ class BundleCheckIT {
 	static void unpack() {
 		for (Persona persona : personas()) {
 			// With everything that only an inventory asks for.
-			ClusterPlan plan = persona.plan(Map.of("databaseRoles", List.of("billing billing=owner", "analyst app")));
+			ClusterPlan plan = persona.plan(
+					FULL.contains(persona)
+							? Map.of("pooler", "transaction", "backups", "host", "monitoring", "prometheus") : Map.of(),
+					Map.of("databaseRoles", List.of("billing billing=owner", "analyst app")));
 			BUNDLES.put(persona, new UnpackedBundle(Components.bundle(plan, Map.of()), plan));
 		}
 	}

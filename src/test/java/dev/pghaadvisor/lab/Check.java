@@ -52,6 +52,44 @@ enum Check {
 			if grep -i 'unrecognized\\|deprecated' /run/etcd.log; then exit 1; fi
 			""", "ETCD_LISTEN_PEER_URLS=nonsense\n"),
 
+	/** It has no checker, so it starts. It only warns about a bad line in pg_hba.conf. */
+	PGBOUNCER("hosts/.*/etc/pgbouncer/.*", """
+			install -d -o postgres /run/postgresql
+			: >/run/pgbouncer.log
+			pgbouncer -u postgres /etc/pgbouncer/pgbouncer.ini >/run/pgbouncer.log 2>&1 &
+			until grep -qE 'process up|FATAL' /run/pgbouncer.log; do sleep 0.05; done
+			kill -KILL $! || true
+			wait
+			if grep -E 'WARNING|ERROR|FATAL' /run/pgbouncer.log; then exit 1; fi
+			""", "no_such_setting = 1\n"),
+
+	/** Each command reads its own sections, and warns about unknown options. */
+	PGBACKREST("hosts/.*/pgbackrest\\.conf", """
+			export PGBACKREST_REPO1_CIPHER_PASS=check PGBACKREST_REPO1_S3_KEY=check PGBACKREST_REPO1_S3_KEY_SECRET=check
+			for command in archive-push backup; do
+				said=$(pgbackrest --config="$1" --stanza=main help $command 2>&1) || { echo "$said"; exit 1; }
+				if echo "$said" | grep -E 'WARN:|ERROR:'; then exit 1; fi
+			done
+			""", "compress-type=none-such\n"),
+
+	/** Starts the exporter with these arguments. */
+	EXPORTER("hosts/.*/default/prometheus-.*", """
+			set -af
+			. "$1"
+			: >/run/exporter.log
+			"$(basename "$1")" $ARGS >/run/exporter.log 2>&1 &
+			until grep -qE 'Listening on|error: ' /run/exporter.log; do sleep 0.05; done
+			kill -KILL $! || true
+			wait
+			grep -q 'Listening on' /run/exporter.log || { cat /run/exporter.log; exit 1; }
+			""", "ARGS=--no-such-flag\n"),
+
+	PROMETHEUS("prometheus\\.yml", "promtool check config --syntax-only \"$1\"", "no_such_key: 1\n"),
+
+	ALERTS("alerts\\.yml", "promtool check rules \"$1\"", "      - {alert: Broken, expr: 'sum('}\n"),
+
+	PYTHON_MODULE("hosts/.*/lib/pg-ha/.*\\.py", "python3 -B -W error \"$1\"", "def broken(:\n"),
+
 	NFTABLES("hosts/.*\\.nft", "nft -c -f \"$1\"", "table inet broken { chain }\n"),
 
 	/** Only settings of the network namespace are written: others belong to this host. */
@@ -82,7 +120,7 @@ enum Check {
 			""", "NoSuchSetting=1\n"),
 
 	/** Compiles it, and has it print its help. */
-	PYTHON("hosts/.*/sbin/pg-ha-(cluster|roles)", """
+	PYTHON("hosts/.*/sbin/pg-ha-(cluster|roles|backup|restore)", """
 			python3 -W error -c 'import ast, pathlib, sys; ast.parse(pathlib.Path(sys.argv[1]).read_text())' "$1"
 			python3 "$1" 2>&1 | grep -q "$(basename "$1") [a-z]"
 			""", "def broken(:\n"),
@@ -95,7 +133,7 @@ enum Check {
 					""",
 			"def broken(:\n"),
 
-	SHELL(".*/(install|preflight)\\.sh|prepare\\.sh|hosts/.*/(sbin|keepalived|patroni)/(?!pg-ha-(?:cluster|roles))[^.]*(\\.sh)?",
+	SHELL(".*/(install|preflight)\\.sh|prepare\\.sh|hosts/.*/(sbin|keepalived|patroni)/(?!pg-ha-(?:cluster|roles|backup|restore))[^.]*(\\.sh)?",
 			"""
 					dash -n "$1"
 					busybox sh -n "$1"
@@ -129,7 +167,7 @@ enum Check {
 			[ "$value" = false ] || { echo "create_main_cluster is '$value'"; exit 1; }
 			""", "create_main_cluster = true\n"),
 
-	PLAYBOOK("(site|verify|drill|renew|rotate)\\.yml", """
+	PLAYBOOK("(site|verify|drill|renew|rotate|restore|rehearse)\\.yml", """
 			cd "$(dirname "$1")"
 			complaints=$(ansible-playbook --syntax-check "$1" 2>&1 >/dev/null) || { echo "$complaints"; exit 1; }
 			[ -z "$complaints" ] || { echo "$complaints"; exit 1; }
@@ -147,7 +185,7 @@ enum Check {
 			if echo "$out" | grep -i 'warning\\|error'; then exit 1; fi
 			""", "[unclosed\n"),
 
-	DATA("topology\\.json|answers\\.yaml|hosts/.*/pg-ha/roles\\.yml",
+	DATA("(topology|dashboard)\\.json|answers\\.yaml|hosts/.*/pg-ha/roles\\.yml",
 			"python3 -c 'import sys, yaml; yaml.safe_load(open(sys.argv[1]))' \"$1\"", "}}\n"),
 
 	CHECKSUMS("SHA256SUMS", "cd \"$(dirname \"$1\")\" && sha256sum --strict --quiet -c \"$1\"",

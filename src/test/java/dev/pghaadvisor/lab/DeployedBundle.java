@@ -42,8 +42,9 @@ enum DeployedBundle {
 	SIMPLE(Persona.MONITORING, SimpleDeploymentIT.class, Map.of()),
 
 	/** Upper case and hyphens mean something else in SQL without quotes. */
-	FULL(Persona.SHOP, FullDeploymentIT.class, Map.of("cluster", "prod-eu-1", "database", "My-App", "applicationUser",
-			"App-Writer_1", "databaseRoles", List.of("Bill-Owner My-Billing=owner", "Reader-1 My-App")));
+	FULL(Persona.MARKETPLACE, FullDeploymentIT.class,
+			Map.of("cluster", "prod-eu-1", "database", "My-App", "applicationUser", "App-Writer_1", "databaseRoles",
+					List.of("Bill-Owner My-Billing=owner", "Reader-1 My-App")));
 
 	/** Kept in the repository, and written only by {@link #record}. */
 	static final Path RECORDS = Path.of("docs", "deployments.json");

@@ -47,7 +47,7 @@ class DeployedBundleTests {
 		Set<String> steps = new LinkedHashSet<>();
 		records().forEach((passed) -> steps.addAll(passed.steps()));
 		StringBuilder table = new StringBuilder(row("Deployed by the lab",
-				(bundle) -> (bundle == DeployedBundle.SIMPLE) ? "simple, 3 hosts" : "full, 8 hosts")
+				(bundle) -> (bundle == DeployedBundle.SIMPLE) ? "simple, 3 hosts" : "full, 8 hosts, all add-ons")
 				+ "|---|---|---|\n");
 		steps.forEach(
 				(step) -> table.append(row(step, (bundle) -> passed(bundle).steps().contains(step) ? "passed" : "–")));

@@ -121,7 +121,7 @@ final class Deployment {
 	Map<String, String> installByHand(ClusterPlan plan, String part) {
 		Map<String, String> outputs = new LinkedHashMap<>();
 		this.stopwatch.part(part, () -> {
-			for (Host host : plan.hosts()) {
+			for (Host host : plan.allHosts()) {
 				outputs.put(host.name().toString(), tryInstall(host).orThrow());
 			}
 			return outputs;
@@ -326,7 +326,7 @@ final class Deployment {
 				.run()
 				.text());
 		}
-		return this.recorder.write(plan.shape().id(),
+		return this.recorder.write(plan.shape().withoutAddOns().id(),
 				versions.toString().replace('\t', ' ').lines().distinct().collect(Collectors.joining("\n")) + "\n");
 	}
 
@@ -377,7 +377,7 @@ final class Deployment {
 		return output.substring(output.indexOf("TASK [" + task));
 	}
 
-	private String psql(ClusterPlan plan, int port, String statement) {
+	String psql(ClusterPlan plan, int port, String statement) {
 		return this.servers.as(connection(plan, port) + " psql -X -v ON_ERROR_STOP=1 -c '" + statement + "'")
 			.run()
 			.orThrow();

@@ -116,7 +116,7 @@ abstract class DeploymentTest {
 	@Order(10)
 	@DisplayName("Install with Ansible, write through the entry point")
 	void theZipBecomesAClusterByPlaybook() {
-		this.servers = this.stopwatch.part("booting " + this.plan.hosts().size() + " servers",
+		this.servers = this.stopwatch.part("booting " + this.plan.allHosts().size() + " servers",
 				() -> Servers.boot(this.plan));
 		this.deployment = new Deployment(this.servers,
 				Download.of(this.application, this.persona.answers(), this.inventory), this.stopwatch);
@@ -135,7 +135,7 @@ abstract class DeploymentTest {
 	private void itLooksWithoutClaimingAnything() {
 		assertThat(this.deployment.playbook("--check --diff --tags files site.yml", "what a first run would do"))
 			.contains("Nothing is installed here yet. A first run installs ");
-		this.plan.hosts()
+		this.plan.allHosts()
 			.forEach((host) -> this.servers.on(host.address().toString(), "test ! -e /etc/pg-ha").run().orThrow());
 	}
 
@@ -184,7 +184,7 @@ abstract class DeploymentTest {
 	@DisplayName("Run `site.yml` again without any change")
 	@UnlessProven
 	void theSamePlaybookAgainChangesNothing() {
-		assertThat(recap(this.deployment.playbook("site.yml", "second site.yml"))).hasSameSizeAs(this.plan.hosts())
+		assertThat(recap(this.deployment.playbook("site.yml", "second site.yml"))).hasSameSizeAs(this.plan.allHosts())
 			.allMatch((line) -> RECAP_WITHOUT_CHANGE.matcher(line).find());
 	}
 
@@ -245,7 +245,7 @@ abstract class DeploymentTest {
 	/** Every setting of every server, see {@link Servers#settings}. */
 	static Map<String, List<String>> settings(Servers servers, ClusterPlan plan) {
 		Map<String, List<String>> settings = new LinkedHashMap<>();
-		for (Host host : plan.hosts()) {
+		for (Host host : plan.allHosts()) {
 			settings.put(host.name().toString(), servers.settings(host.address().toString()));
 		}
 		return settings;

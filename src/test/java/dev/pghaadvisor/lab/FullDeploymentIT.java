@@ -45,6 +45,19 @@ class FullDeploymentIT extends DeploymentTest {
 	}
 
 	@Test
+	@Order(60)
+	@DisplayName("Restore a dropped table with `restore.yml`")
+	void aDroppedTableComesBack() {
+		deployment().psql(plan(), plan().write().port(), "CREATE TABLE orders AS SELECT generate_series(1, 4321)");
+		String before = servers().as("sleep 2; date -Iseconds; sleep 2").run().orThrow().strip();
+		deployment().psql(plan(), plan().write().port(), "DROP TABLE orders");
+
+		deployment().playbook("restore.yml -e really=yes -e to=" + before, "restore.yml");
+
+		assertThat(deployment().psql(plan(), plan().write().port(), "SELECT count(*) FROM orders")).contains("4321");
+	}
+
+	@Test
 	@Order(55)
 	void whatItsReadmeShowsIsKept() {
 		assertThat(deployment().record(plan())).content().contains("PLAY RECAP", "of these lost", "| Leader");

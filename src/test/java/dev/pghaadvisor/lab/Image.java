@@ -56,7 +56,7 @@ record Image(Platform platform, String name, List<String> installed, List<String
 	static Image tools(Platform platform) {
 		List<String> packages = new ArrayList<>(bundlePackages(platform));
 		packages.addAll(List.of("ansible-core", "shellcheck", "busybox", "dash", "systemd", "iproute2", "procps",
-				"openssh-client", "iputils-arping", "unzip", "python3-psycopg2"));
+				"openssh-client", "iputils-arping", "unzip", "python3-psycopg2", "prometheus"));
 		return new Image(platform, "tools", packages, List.of());
 	}
 
@@ -69,7 +69,7 @@ record Image(Platform platform, String name, List<String> installed, List<String
 	static List<String> bundlePackages(Platform platform) {
 		return List.of("postgresql-" + platform.postgresql(), "postgresql-common", "patroni", "etcd-server",
 				"etcd-client", "haproxy", "keepalived", "curl", "nftables", "iproute2", "openssl", "python3-etcd",
-				"python3-apt");
+				"python3-apt", "pgbouncer", "pgbackrest", "prometheus-node-exporter", "prometheus-postgres-exporter");
 	}
 
 	/** Where it lies; builds it if it does not exist yet. */

@@ -26,20 +26,21 @@ final class LostClient implements AutoCloseable {
 
 	private boolean silent;
 
-	private LostClient(Servers servers, ClusterPlan plan, WayIn door, String password) {
+	private LostClient(Servers servers, ClusterPlan plan, ClientEndpoint endpoint, String password) {
 		this.servers = servers;
-		this.feed = run(servers, plan, door, password, NAME, this.ports::complete);
+		this.feed = run(servers, plan, endpoint, password, NAME, this.ports::complete);
 	}
 
-	static LostClient start(Servers servers, ClusterPlan plan, WayIn door, String password) {
-		return new LostClient(servers, plan, door, password);
+	static LostClient start(Servers servers, ClusterPlan plan, ClientEndpoint endpoint, String password) {
+		return new LostClient(servers, plan, endpoint, password);
 	}
 
 	/** Runs the program on the person's machine; it says one line. */
-	static Feed run(Servers servers, ClusterPlan plan, WayIn door, String password, String how, Consumer<String> sink) {
+	static Feed run(Servers servers, ClusterPlan plan, ClientEndpoint endpoint, String password, String how,
+			Consumer<String> sink) {
 		servers.give("slow_client.py", Deployment.resource("/lab/slow_client.py"));
-		String words = "%s dbname=%s user=%s application_name=%s".formatted(door.libpq(), plan.inventory().database(),
-				plan.inventory().applicationUser(), how);
+		String words = "%s dbname=%s user=%s application_name=%s".formatted(endpoint.libpq(),
+				plan.inventory().database(), plan.inventory().applicationUser(), how);
 		return Feed.start(servers.beside(HOST).command("python3", "/home/ops/slow_client.py", how, words),
 				password + "\n", sink);
 	}

@@ -48,7 +48,7 @@ class PairwiseIT {
 
 	/** One of each kind, with the address of the examples. */
 	private static final Map<String, String> HOSTS = Map.of("pg1", "192.0.2.11", "etcd1", "192.0.2.21", "lb1",
-			"192.0.2.31");
+			"192.0.2.31", "backup1", "192.0.2.41");
 
 	private static final String BUNDLE = "/root/bundle/";
 
@@ -119,7 +119,8 @@ class PairwiseIT {
 		Root database = enclosure.root("pg1", tools);
 		PATRONIS.add(LoadedPatroni.in(database));
 		Map<String, Root> roots = Map.of("person", enclosure.root("person", tools), "pg1", database, "etcd1",
-				enclosure.root("etcd1", tools), "lb1", enclosure.root("lb1", tools));
+				enclosure.root("etcd1", tools), "lb1", enclosure.root("lb1", tools), "backup1",
+				enclosure.root("backup1", tools));
 		roots.values().forEach(SelfSigned::in);
 		return roots;
 	}

@@ -71,7 +71,7 @@ final class PlayedBalancer implements AutoCloseable {
 				    default-server check port %d inter %ds rise %d fall %d%s
 				""".formatted(Ports.PATRONI, probes.intervalSeconds(), probes.threshold(), probes.threshold(),
 				(plan.transport() == Transport.TLS) ? " check-ssl verify none" : ""));
-		listen(file, plan, balancer, "write", Ports.POSTGRESQL, "/primary");
+		listen(file, plan, balancer, "write", plan.write().port(), "/primary");
 		if (plan.readsThroughBalancer()) {
 			listen(file, plan, balancer, "read", Ports.BALANCER_READ, "/replica?lag=" + Reads.of(plan).limit());
 		}
@@ -89,11 +89,11 @@ final class PlayedBalancer implements AutoCloseable {
 		file.append("listen %s%n    bind %s:%d%n    option httpchk GET %s%n    http-check expect status 200%n"
 			.formatted(name, ADDRESS, port, question));
 		targets.forEach((host) -> file
-			.append("    server %s %s:%d%n".formatted(host.name(), host.address(), Ports.POSTGRESQL)));
+			.append("    server %s %s:%d%n".formatted(host.name(), host.address(), plan.write().port())));
 		if (balancer.failsOpen()) {
 			file.append("    option allbackups%n".formatted());
 			targets.forEach((host) -> file.append("    server any-%s %s:%d backup no-check%n".formatted(host.name(),
-					host.address(), Ports.POSTGRESQL)));
+					host.address(), plan.write().port())));
 		}
 	}
 

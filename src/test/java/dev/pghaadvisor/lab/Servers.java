@@ -194,7 +194,7 @@ final class Servers implements AutoCloseable {
 	/** Boots the servers that a plan names. */
 	static Servers boot(ClusterPlan plan) {
 		Map<String, String> addresses = new LinkedHashMap<>();
-		plan.hosts().forEach((host) -> addresses.put(host.name().toString(), host.address().toString()));
+		plan.allHosts().forEach((host) -> addresses.put(host.name().toString(), host.address().toString()));
 		return boot(plan.shape().platform(), addresses, plan.inventory().networkInterface().toString());
 	}
 

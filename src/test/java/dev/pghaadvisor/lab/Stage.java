@@ -34,7 +34,7 @@ final class Stage implements AutoCloseable {
 
 	private final ClusterPlan plan;
 
-	private final WayIn door;
+	private final ClientEndpoint endpoint;
 
 	private final Applications applications;
 
@@ -51,8 +51,9 @@ final class Stage implements AutoCloseable {
 
 	private @Nullable LostClient lost;
 
-	private Stage(Servers servers, ClusterPlan plan, WayIn door, Applications applications, String password) {
-		this.door = door;
+	private Stage(Servers servers, ClusterPlan plan, ClientEndpoint endpoint, Applications applications,
+			String password) {
+		this.endpoint = endpoint;
 		this.password = password;
 		this.servers = servers;
 		this.plan = plan;
@@ -63,8 +64,9 @@ final class Stage implements AutoCloseable {
 
 	/** Puts applications on a cluster, and waits until they get through. */
 	static Stage set(Servers servers, ClusterPlan plan, String password) {
-		WayIn door = WayIn.open(servers, plan);
-		Stage stage = new Stage(servers, plan, door, Applications.start(servers, plan, door, password), password);
+		ClientEndpoint endpoint = ClientEndpoint.open(servers, plan);
+		Stage stage = new Stage(servers, plan, endpoint, Applications.start(servers, plan, endpoint, password),
+				password);
 		stage.mustBecome(stage.applications::write, 120, "the applications write");
 		return stage;
 	}
@@ -353,9 +355,9 @@ final class Stage implements AutoCloseable {
 				.run()
 				.orThrow();
 			case COPY_ANEW -> in(host, "hactl reinit " + this.plan.inventory().cluster() + " " + host + " --force");
-			case READ_SLOWLY -> this.slow = SlowReader.start(this.servers, this.plan, this.door, this.password);
+			case READ_SLOWLY -> this.slow = SlowReader.start(this.servers, this.plan, this.endpoint, this.password);
 			case VANISH -> {
-				this.lost = LostClient.start(this.servers, this.plan, this.door, this.password);
+				this.lost = LostClient.start(this.servers, this.plan, this.endpoint, this.password);
 				this.lost.vanish();
 			}
 		}
@@ -523,6 +525,8 @@ final class Stage implements AutoCloseable {
 		packages.put("etcd", "etcd-server");
 		packages.put("haproxy", "haproxy");
 		packages.put("keepalived", "keepalived");
+		packages.put("pgbouncer", "pgbouncer");
+		packages.put("pgbackrest", "pgbackrest");
 		Map<String, String> versions = new LinkedHashMap<>();
 		packages.forEach((program, name) -> this.plan.hosts()
 			.stream()
@@ -538,7 +542,7 @@ final class Stage implements AutoCloseable {
 	public void close() {
 		dismiss();
 		this.applications.close();
-		this.door.close();
+		this.endpoint.close();
 		this.watches.values().forEach((each) -> each.forEach(Watch::close));
 	}
 

@@ -38,7 +38,7 @@ abstract class WholeDeploymentTest extends DeploymentTest {
 	void itsSettingsAreNoted() {
 		this.prepared = deployment().prepared();
 		this.byPlaybook = settings(servers(), plan());
-		assertThat(this.byPlaybook).hasSameSizeAs(plan().hosts())
+		assertThat(this.byPlaybook).hasSameSizeAs(plan().allHosts())
 			.allSatisfy((name, settings) -> assertThat(settings).hasSizeGreaterThan(100));
 	}
 

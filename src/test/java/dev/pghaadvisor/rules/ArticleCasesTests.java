@@ -29,7 +29,7 @@ class ArticleCasesTests {
 
 	@ParameterizedTest
 	@CsvSource({ "criticality, mission-critical", "availability, 99.99", "availability, 99.999",
-			"failover-errors, not-tolerated", "read-scaling, now", "routing, pooling", "routing, advanced" })
+			"failover-errors, not-tolerated", "read-scaling, now", "routing, advanced" })
 	void oneStrictDemandMakesEvenALabFull(String question, String option) {
 		Preset lab = BOOK.presets().get(0);
 		Answers answers = Answers.of(BOOK.questionnaire(), lab.answers())

@@ -3,6 +3,7 @@ package dev.pghaadvisor.rules;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
@@ -51,6 +52,26 @@ class EarlierFolderTests {
 			assertThat(RuleBook.load(this.folder, SupportedChoices.ALL).rules()).as(name)
 				.hasSameSizeAs(RuleBook.bundled().rules());
 		}
+	}
+
+	@Test
+	void anOwnQuestionWinsOverALaterOneWithTheSameId() throws Exception {
+		copyWithout("backups.yaml");
+		Files.writeString(this.folder.resolve("questionnaire.yaml"), """
+				    - id: backups
+				      kind: circumstance
+				      text: Where does Barman write?
+				      why: Our auditors ask.
+				      options: [{ id: s3, label: S3, meaning: A bucket. }, { id: tape, label: Tape, meaning: A tape. }]
+				      default: s3
+				      not-sure: { option: s3, because: Most do. }
+				""", StandardOpenOption.APPEND);
+
+		RuleBook book = RuleBook.load(this.folder, SupportedChoices.ALL);
+
+		assertThat(book.questionnaire().question("backups").text()).contains("Barman");
+		assertThat(book.advise(Answers.of(book.questionnaire(), Map.of())).settings().asMap())
+			.containsEntry("backup-repository", "none");
 	}
 
 	@Test

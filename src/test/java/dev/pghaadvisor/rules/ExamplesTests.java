@@ -59,13 +59,11 @@ class ExamplesTests {
 
 	@Test
 	void missingFeaturesAreListedInOnePlace() {
-		assertThat(BOOK.rules()).filteredOn((rule) -> rule.id().endsWith("-by-hand"))
+		assertThat(BOOK.rules())
+			.filteredOn(
+					(rule) -> rule.effects().stream().anyMatch((effect) -> effect.detail().startsWith("Not included")))
 			.extracting(Rule::id)
-			.containsExactly("pooling-by-hand", "many-connections-by-hand", "traffic-control-by-hand",
-					"backups-by-hand", "second-site-by-hand");
-		assertThat(BOOK.rules()).allSatisfy((rule) -> assertThat(rule.effects())
-			.allSatisfy((effect) -> assertThat(effect.detail().startsWith("Not included"))
-				.isEqualTo(rule.id().endsWith("-by-hand"))));
+			.containsExactly("traffic-control-by-hand", "second-site-by-hand");
 	}
 
 	private static Set<String> fired(Map<String, String> answers) {

@@ -68,9 +68,10 @@ class OptionFilesTests {
 	}
 
 	@Test
-	void anUnknownOptionFileIsRefused() {
+	void anUnknownOptionFileIsRefused() throws IOException {
+		Files.move(this.folder.resolve("pooler.yaml"), this.folder.resolve("poolers.yaml"));
 		assertThatExceptionOfType(RuleFileException.class).isThrownBy(() -> RuleBook.load(this.folder, KNOWN))
-			.withMessageContaining("pooler.yaml: Unknown rule file");
+			.withMessageContaining("poolers.yaml: Unknown rule file");
 	}
 
 	private RuleBook load() throws RuleFileException {

@@ -31,9 +31,9 @@ class SchemaTests {
 
 	@Test
 	void theFileOfAPartHasTheKeysThatTheSchemaLists() {
-		JsonNode room = new YAMLMapper().readTree(Path.of("src/test/resources/option-files/pooler.yaml"));
-		assertThat(names(SCHEMA.get("room"))).containsExactlyInAnyOrderElementsOf(room.propertyNames());
-		for (JsonNode question : room.get("questions")) {
+		JsonNode optionFile = new YAMLMapper().readTree(Path.of("src/test/resources/option-files/pooler.yaml"));
+		assertThat(names(SCHEMA.get("optionFile"))).containsExactlyInAnyOrderElementsOf(optionFile.propertyNames());
+		for (JsonNode question : optionFile.get("questions")) {
 			assertThat(names(SCHEMA.get("question"))).containsAll(question.propertyNames());
 			SCHEMA.get("question")
 				.get("required")

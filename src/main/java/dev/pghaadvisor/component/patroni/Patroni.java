@@ -102,7 +102,7 @@ public final class Patroni implements Component {
 	}
 
 	@Override
-	public Map<Role, Set<Integer>> listens() {
+	public Map<Role, Set<Integer>> listens(Shape shape) {
 		return Map.of(Role.POSTGRESQL, Set.of(Ports.POSTGRESQL, Ports.PATRONI));
 	}
 

@@ -9,6 +9,7 @@ import dev.pghaadvisor.plan.settings.DatabaseSize;
 import dev.pghaadvisor.plan.settings.PostgresSettings;
 import dev.pghaadvisor.plan.settings.PostgresSettings.Scope;
 import dev.pghaadvisor.plan.settings.PostgresSettings.Setting;
+import dev.pghaadvisor.plan.shape.AddOns;
 import dev.pghaadvisor.plan.shape.Shape;
 import dev.pghaadvisor.questionnaire.Choice;
 import dev.pghaadvisor.questionnaire.Values;
@@ -64,6 +65,7 @@ final class PostgresTuning {
 		PostgresTuning tuning = new PostgresTuning(advice, shape, inventory);
 		tuning.connections();
 		tuning.replication();
+		tuning.archiving(shape.addOns());
 		tuning.settings.addAll(Conflicts.settings(advice));
 		tuning.deadPeers();
 		tuning.operation();
@@ -113,6 +115,14 @@ final class PostgresTuning {
 		Chosen<Integer> silence = this.advice.settings().get(PostgresSettings.REPLICATION_TIMEOUT);
 		dcs("wal_sender_timeout", silence.value() + "s", silence.reason().explained());
 		dcs("wal_receiver_timeout", silence.value() + "s", "Same as wal_sender_timeout.");
+	}
+
+	private void archiving(AddOns addOns) {
+		dcs("archive_mode", "on", "On from the first start, because turning it on later requires a restart.");
+		if (!addOns.backedUp()) {
+			dcs("archive_command", "/bin/true",
+					"Discards WAL, because there is no backup repository. If you have set your own command, site.yml keeps it.");
+		}
 	}
 
 	private void operation() {

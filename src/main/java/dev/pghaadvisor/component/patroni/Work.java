@@ -8,25 +8,14 @@ import dev.pghaadvisor.questionnaire.Values;
 enum Work implements Named {
 
 	/** Many short transactions. */
-	OLTP("oltp"),
+	OLTP,
 
 	/** Transactions and reports. */
-	MIXED("mixed"),
+	MIXED,
 
 	/** A few large queries at a time. */
-	ANALYTICS("analytics");
+	ANALYTICS;
 
 	static final Choice.Asked<Work> CHOICE = new Choice.Asked<>("work", Values.of(Work.class));
-
-	private final String id;
-
-	Work(String id) {
-		this.id = id;
-	}
-
-	@Override
-	public String id() {
-		return this.id;
-	}
 
 }

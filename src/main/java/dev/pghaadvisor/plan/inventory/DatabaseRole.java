@@ -88,18 +88,7 @@ public record DatabaseRole(SqlName name, List<Grant> grants, List<Cidr> networks
 	/** Privilege levels, from lowest to highest. */
 	public enum Right implements Named {
 
-		READ("read"), WRITE("write"), OWNER("owner");
-
-		private final String id;
-
-		Right(String id) {
-			this.id = id;
-		}
-
-		@Override
-		public String id() {
-			return this.id;
-		}
+		READ, WRITE, OWNER;
 
 	}
 

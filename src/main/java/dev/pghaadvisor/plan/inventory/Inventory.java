@@ -4,9 +4,12 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
+import java.util.stream.Stream;
 
 import dev.pghaadvisor.plan.network.Cidr;
 import dev.pghaadvisor.plan.network.DomainName;
+import dev.pghaadvisor.plan.network.HostName;
 import dev.pghaadvisor.plan.network.InterfaceName;
 import dev.pghaadvisor.plan.network.Vip;
 import dev.pghaadvisor.plan.shape.Shape;
@@ -64,6 +67,11 @@ public record Inventory(Map<InventoryField<?>, Object> values) {
 		return Objects.requireNonNull(field.in(this.values), field::id);
 	}
 
+	/** The value of a field that can be empty. */
+	public <T> Optional<T> find(InventoryField<T> field) {
+		return Optional.ofNullable(field.in(this.values));
+	}
+
 	public ClusterName cluster() {
 		return get(InventoryFields.CLUSTER);
 	}
@@ -106,6 +114,23 @@ public record Inventory(Map<InventoryField<?>, Object> values) {
 	/** The hosts in the order of {@link Shape#slots()}. */
 	public List<HostEntry> hosts() {
 		return get(InventoryFields.HOSTS);
+	}
+
+	/** The backup host, which is not one of the cluster's {@link #hosts()}. */
+	public Optional<HostEntry> backupHost() {
+		Map<InventoryField<?>, Object> host = new HashMap<>();
+		Map.of(InventoryFields.BACKUP_HOST_NAME, InventoryFields.HOST_NAME, InventoryFields.BACKUP_HOST_ADDRESS,
+				InventoryFields.HOST_ADDRESS, InventoryFields.BACKUP_HOST_SSH, InventoryFields.HOST_SSH_ADDRESS)
+			.forEach((field, ofHost) -> find(field).ifPresent((value) -> host.put(ofHost, value)));
+		return host.isEmpty() ? Optional.empty() : Optional.of(new HostEntry(host));
+	}
+
+	/** Finds a host of the cluster, or the backup host. */
+	public HostEntry host(HostName name) {
+		return Stream.concat(hosts().stream(), backupHost().stream())
+			.filter((host) -> host.name().equals(name))
+			.findFirst()
+			.orElseThrow();
 	}
 
 	/** RAM per database host in GiB. */

@@ -10,6 +10,7 @@ import java.util.function.BiPredicate;
 import java.util.function.Function;
 import java.util.function.Predicate;
 
+import dev.pghaadvisor.plan.shape.AddOns;
 import dev.pghaadvisor.plan.shape.Role;
 import dev.pghaadvisor.rules.Settings;
 import org.jspecify.annotations.Nullable;
@@ -25,7 +26,7 @@ public final class InventoryField<T> {
 	/** Parts of the form. */
 	public enum Group {
 
-		CLUSTER, NETWORK, HOSTS, SIZES
+		CLUSTER, NETWORK, HOSTS, SIZES, BACKUPS
 
 	}
 
@@ -97,6 +98,12 @@ public final class InventoryField<T> {
 	InventoryField<T> existsIf(Predicate<InventoryReader> condition) {
 		this.existing = condition;
 		return this;
+	}
+
+	/** Ignores it, and leaves it out of the form, without an add-on. */
+	InventoryField<T> onlyWith(Predicate<AddOns> addOn) {
+		return existsIf((reader) -> addOn.test(reader.shape().addOns()))
+			.askedIf((settings, roles) -> addOn.test(AddOns.of(settings)));
 	}
 
 	/** Leaves it out of the form with other settings or without a role. */

@@ -1,5 +1,6 @@
 package dev.pghaadvisor.plan.inventory;
 
+import java.time.LocalTime;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -18,6 +19,7 @@ import dev.pghaadvisor.plan.network.SiteName;
 import dev.pghaadvisor.plan.network.SshAddress;
 import dev.pghaadvisor.plan.network.Transport;
 import dev.pghaadvisor.plan.network.Vip;
+import dev.pghaadvisor.plan.shape.AddOns;
 import dev.pghaadvisor.plan.shape.Balancer;
 import dev.pghaadvisor.plan.shape.Role;
 import dev.pghaadvisor.rules.Settings;
@@ -157,6 +159,60 @@ public final class InventoryFields {
 		.described("DNS names that applications connect to. The certificates include them.", List.of("db.example.org"))
 		.askedIf((settings, roles) -> settings.value(Transport.CHOICE) == Transport.TLS)
 		.readBy(InventoryReader::readDistinct);
+
+	public static final InventoryField<List<Cidr>> MONITORING_CIDRS = ofCluster("monitoringCidrs",
+			cidrs("The monitoring subnets", 1), List.of(Cidr.parse("192.0.2.9/32")))
+		.in(Group.NETWORK, "Monitoring subnets", "Comma-separated subnets of your Prometheus servers.")
+		.onlyWith(AddOns::monitoring);
+
+	public static final InventoryField<HostName> BACKUP_HOST_NAME = ofCluster("backupHostName",
+			FieldType.name(HostName::parse, HostName.VALID, "-"), new HostName("backup1"))
+		.in(Group.BACKUPS, "Backup host name", "One more machine, preferably in another building.")
+		.onlyWith(AddOns::backupHost);
+
+	public static final InventoryField<Ipv4Address> BACKUP_HOST_ADDRESS = ofCluster("backupHostAddress",
+			FieldType.text((text) -> new HostSubnets().host(text), Ipv4Address.VALID), new Ipv4Address("192.0.2.41"))
+		.in(Group.BACKUPS, "Backup host address", "It can be in another subnet.")
+		.onlyWith(AddOns::backupHost);
+
+	public static final InventoryField<SshAddress> BACKUP_HOST_SSH = computed("backupHostSshAddress",
+			FieldType.text(SshAddress::parse, SshAddress.VALID), (reader) -> null)
+		.in(Group.BACKUPS, "SSH address", "Only if SSH uses a different one.")
+		.derived()
+		.onlyWith(AddOns::backupHost);
+
+	public static final InventoryField<S3.Endpoint> S3_ENDPOINT = ofCluster("s3Endpoint",
+			FieldType.text(S3.Endpoint::parse, S3.Endpoint.VALID), S3.Endpoint.parse("s3.example.org"))
+		.in(Group.BACKUPS, "S3 endpoint", "You add the access key later, on your own machine.")
+		.onlyWith(AddOns::s3);
+
+	public static final InventoryField<S3.Bucket> S3_BUCKET = ofCluster("s3Bucket",
+			FieldType.text(S3.Bucket::parse, S3.Bucket.VALID), new S3.Bucket("backups"))
+		.in(Group.BACKUPS, "Bucket", "It must already exist.")
+		.onlyWith(AddOns::s3);
+
+	public static final InventoryField<S3.Region> S3_REGION = ofCluster("s3Region",
+			FieldType.text(S3.Region::new, S3.Region.VALID), new S3.Region("us-east-1"))
+		.in(Group.BACKUPS, "Region", "Storage without regions usually accepts us-east-1.")
+		.onlyWith(AddOns::s3);
+
+	public static final InventoryField<LocalTime> BACKUP_TIME = ofCluster("backupTime",
+			FieldType.text(TimeOfDay::parse, TimeOfDay.VALID), LocalTime.of(2, 0))
+		.in(Group.BACKUPS, "Backup time", "Every day, in the hosts' time zone.")
+		.harmless()
+		.onlyWith(AddOns::backedUp);
+
+	public static final InventoryField<Integer> BACKUP_RETENTION_DAYS = ofCluster("backupRetentionDays",
+			FieldType.number(Measure.DAYS, 3650), 14)
+		.in(Group.BACKUPS, "Retention", "You can restore any moment within this many days.")
+		.harmless()
+		.onlyWith(AddOns::backedUp);
+
+	public static final InventoryField<Integer> BACKUP_LINK_MBIT = ofCluster("backupLinkMbit",
+			FieldType.number(Measure.MBIT, 400_000), 1000)
+		.in(Group.BACKUPS, "Backup network", "In Mbit/s, to estimate how long a restore takes.")
+		.harmless()
+		.onlyWith(AddOns::backedUp);
 
 	public static final InventoryField<HostName> HOST_NAME = ofHost("name",
 			FieldType.name(HostName::parse, HostName.VALID, "-"))

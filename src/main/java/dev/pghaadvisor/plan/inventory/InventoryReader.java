@@ -53,6 +53,7 @@ final class InventoryReader {
 		Inventory inventory = new Inventory(reader.readAll(InventoryFields.ofCluster()));
 		// An invalid field holds its example here. Comparing that would add false errors.
 		new InventoryChecks(shape, reader.subnets, reader.errors.all()).check(inventory);
+		new AddOnChecks(shape, inventory, reader.errors.all()).check();
 		if (!reader.errors.all().isEmpty()) {
 			throw new InvalidInventoryException(reader.errors.all());
 		}

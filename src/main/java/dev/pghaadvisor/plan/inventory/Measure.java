@@ -20,6 +20,8 @@ enum Measure {
 
 	SECONDS("", "s|secs?|seconds?", 1, 0),
 
+	DAYS("", "d|days?|tage?", 1, 0),
+
 	/** Accepts the output of {@code free} and {@code df}. GB is read as GiB. */
 	GIB(" GiB", "[kmgt](i?b|i|bytes?)?|(kilo|mega|giga|tera)bytes?", 1024, 2),
 

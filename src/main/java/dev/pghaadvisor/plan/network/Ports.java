@@ -30,6 +30,24 @@ public final class Ports {
 	/** SSH, for Ansible and administrators. */
 	public static final int SSH = 22;
 
+	/** PgBouncer. */
+	public static final int PGBOUNCER = 6432;
+
+	/** Writes through HAProxy and PgBouncer. */
+	public static final int HAPROXY_POOLED = 6000;
+
+	/** pgBackRest's TLS server. */
+	public static final int PGBACKREST = 8432;
+
+	/** Metrics of a host. */
+	public static final int NODE_EXPORTER = 9100;
+
+	/** Metrics of PostgreSQL. */
+	public static final int POSTGRES_EXPORTER = 9187;
+
+	/** Metrics of etcd. */
+	public static final int ETCD_METRICS = 2381;
+
 	private Ports() {
 	}
 

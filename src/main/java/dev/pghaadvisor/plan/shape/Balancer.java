@@ -16,22 +16,20 @@ public enum Balancer implements Named {
 	 * is not preserved for TCP to targets by address unless it is switched on (AWS, "Edit
 	 * target group attributes", client IP preservation).
 	 */
-	AWS("aws", "an AWS Network Load Balancer", List.of(), true, true),
+	AWS("an AWS Network Load Balancer", List.of(), true, true),
 
 	/** Probes come from one address that is the same everywhere. */
-	AZURE("azure", "an internal Azure Standard Load Balancer", List.of("168.63.129.16/32"), false, false),
+	AZURE("an internal Azure Standard Load Balancer", List.of("168.63.129.16/32"), false, false),
 
 	/** Probes come from two ranges that are the same everywhere. */
-	GCP("gcp", "an internal passthrough Network Load Balancer of Google Cloud",
-			List.of("35.191.0.0/16", "130.211.0.0/22"), false, true),
+	GCP("an internal passthrough Network Load Balancer of Google Cloud", List.of("35.191.0.0/16", "130.211.0.0/22"),
+			false, true),
 
-	OTHER("other", "a balancer that checks by HTTP", List.of(), true, false);
+	OTHER("a balancer that checks by HTTP", List.of(), true, false);
 
 	/** The provider; none with any other entry point. */
 	public static final Choice.Ruled<Optional<Balancer>> CHOICE = new Choice.Ruled<>("balancer",
 			Values.of(Balancer.class).orNone("none"));
-
-	private final String id;
 
 	private final String title;
 
@@ -41,17 +39,11 @@ public enum Balancer implements Named {
 
 	private final boolean failsOpen;
 
-	Balancer(String id, String title, List<String> probeSources, boolean between, boolean failsOpen) {
-		this.id = id;
+	Balancer(String title, List<String> probeSources, boolean between, boolean failsOpen) {
 		this.title = title;
 		this.probeSources = probeSources.stream().map(Cidr::parse).toList();
 		this.between = between;
 		this.failsOpen = failsOpen;
-	}
-
-	@Override
-	public String id() {
-		return this.id;
 	}
 
 	/** Display name. */

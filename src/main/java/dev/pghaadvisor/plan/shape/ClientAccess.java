@@ -7,19 +7,15 @@ import dev.pghaadvisor.questionnaire.Values;
 /** The entry point for clients. */
 public enum ClientAccess implements Named {
 
-	KEEPALIVED("keepalived", "a virtual IP"), CLOUD_LB("cloud-lb", "the cloud's load balancer"),
-	EXTERNAL_LB("external-lb", "a load balancer that you provide"),
-	MULTI_HOST("multi-host", "drivers that know every host");
+	KEEPALIVED("a virtual IP"), CLOUD_LB("the cloud's load balancer"), EXTERNAL_LB("a load balancer that you provide"),
+	MULTI_HOST("drivers that know every host");
 
 	/** Rules choose it. */
 	public static final Choice.Ruled<ClientAccess> CHOICE = new Choice.Ruled<>("entry", Values.of(ClientAccess.class));
 
-	private final String id;
-
 	private final String title;
 
-	ClientAccess(String id, String title) {
-		this.id = id;
+	ClientAccess(String title) {
 		this.title = title;
 	}
 
@@ -31,11 +27,6 @@ public enum ClientAccess implements Named {
 	/** Whether a load balancer that is not part of the bundle probes the hosts. */
 	public boolean balanced() {
 		return this == CLOUD_LB || this == EXTERNAL_LB;
-	}
-
-	@Override
-	public String id() {
-		return this.id;
 	}
 
 }

@@ -9,30 +9,28 @@ import dev.pghaadvisor.rules.Design;
 public enum Footprint implements Named {
 
 	/** Two database hosts that run everything, and a witness. */
-	SIMPLE_2W("simple-2w", Design.SIMPLE, 2, 1, 0),
+	SIMPLE_2W(Design.SIMPLE, 2, 1, 0),
 
 	/** Three database hosts that run everything. */
-	SIMPLE_3("simple-3", Design.SIMPLE, 3, 0, 0),
+	SIMPLE_3(Design.SIMPLE, 3, 0, 0),
 
 	/** etcd on three hosts of its own. */
-	SIMPLE_6("simple-6", Design.SIMPLE, 3, 3, 0),
+	SIMPLE_6(Design.SIMPLE, 3, 3, 0),
 
 	/** Two database hosts with HAProxy on each, and a witness. */
-	FULL_2W("full-2w", Design.FULL, 2, 1, 0),
+	FULL_2W(Design.FULL, 2, 1, 0),
 
 	/** Three database hosts that run every layer. */
-	FULL_3("full-3", Design.FULL, 3, 0, 0),
+	FULL_3(Design.FULL, 3, 0, 0),
 
 	/** HAProxy on two hosts of its own. */
-	FULL_5("full-5", Design.FULL, 3, 0, 2),
+	FULL_5(Design.FULL, 3, 0, 2),
 
 	/** etcd on three hosts of its own as well. */
-	FULL_8("full-8", Design.FULL, 3, 3, 2);
+	FULL_8(Design.FULL, 3, 3, 2);
 
 	/** Rules choose it. */
 	public static final Choice.Ruled<Footprint> CHOICE = new Choice.Ruled<>("footprint", Values.of(Footprint.class));
-
-	private final String id;
 
 	private final Design design;
 
@@ -42,17 +40,11 @@ public enum Footprint implements Named {
 
 	private final int routers;
 
-	Footprint(String id, Design design, int databases, int etcdHosts, int routers) {
-		this.id = id;
+	Footprint(Design design, int databases, int etcdHosts, int routers) {
 		this.design = design;
 		this.databases = databases;
 		this.etcdHosts = etcdHosts;
 		this.routers = routers;
-	}
-
-	@Override
-	public String id() {
-		return this.id;
 	}
 
 	/** The design that it belongs to. */

@@ -7,20 +7,9 @@ import dev.pghaadvisor.questionnaire.Values;
 /** Number of database hosts that can fail at the same time. */
 public enum HostFailures implements Named {
 
-	ONE("one"), TWO("two");
+	ONE, TWO;
 
 	public static final Choice.Asked<HostFailures> CHOICE = new Choice.Asked<>("host-failures",
 			Values.of(HostFailures.class));
-
-	private final String id;
-
-	HostFailures(String id) {
-		this.id = id;
-	}
-
-	@Override
-	public String id() {
-		return this.id;
-	}
 
 }

@@ -8,23 +8,12 @@ import dev.pghaadvisor.questionnaire.Values;
 public enum Placement implements Named {
 
 	/** In one site, or wherever their owner puts them. */
-	TOGETHER("together"),
+	TOGETHER,
 
 	/** Over three sites, any of which may fail. */
-	THREE_SITES("three-sites");
+	THREE_SITES;
 
 	/** Rules choose it. */
 	public static final Choice.Ruled<Placement> CHOICE = new Choice.Ruled<>("placement", Values.of(Placement.class));
-
-	private final String id;
-
-	Placement(String id) {
-		this.id = id;
-	}
-
-	@Override
-	public String id() {
-		return this.id;
-	}
 
 }

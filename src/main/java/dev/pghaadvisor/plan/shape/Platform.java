@@ -13,9 +13,9 @@ import dev.pghaadvisor.questionnaire.Values;
 public enum Platform implements Named {
 
 	/** PostgreSQL 17, Patroni 4.0.7, etcd 3.5.16, HAProxy 3.0.11, Keepalived 2.3.3. */
-	DEBIAN_13("debian-13", new Release(13, "trixie", 17, "2.16", "2.18", "2.19"),
-			Map.of("postgresql-17", "17", "patroni", "4.0", "etcd-server", "3.5", "haproxy", "3.0", "keepalived",
-					"2.3"),
+	DEBIAN_13(new Release(13, "trixie", 17, "2.16", "2.18", "2.19"),
+			Map.of("postgresql-17", "17", "patroni", "4.0", "etcd-server", "3.5", "haproxy", "3.0", "keepalived", "2.3",
+					"pgbouncer", "1.24", "pgbackrest", "2.55"),
 			Map.of("patroni", "4.1.3"), EtcdApi.V3, true, true, true, "streaming"),
 
 	/**
@@ -23,9 +23,9 @@ public enum Platform implements Named {
 	 * Patroni loses committed transactions with etcd's v3 API, because it overwrites the
 	 * leader key without comparing (patroni/patroni#2693, fixed in 3.0.3).
 	 */
-	DEBIAN_12(
-			"debian-12", new Release(12, "bookworm", 15, "2.14", "2.14", "2.14"), Map.of("postgresql-15", "15",
-					"patroni", "3.0.2", "etcd-server", "3.4", "haproxy", "2.6", "keepalived", "2.2"),
+	DEBIAN_12(new Release(12, "bookworm", 15, "2.14", "2.14", "2.14"),
+			Map.of("postgresql-15", "15", "patroni", "3.0.2", "etcd-server", "3.4", "haproxy", "2.6", "keepalived",
+					"2.2", "pgbouncer", "1.18", "pgbackrest", "2.45"),
 			Map.of(), EtcdApi.V2, false, false, false, "running");
 
 	/** The etcd API that Patroni uses. */
@@ -41,8 +41,6 @@ public enum Platform implements Named {
 
 	/** Rules choose it. */
 	public static final Choice.Ruled<Platform> CHOICE = new Choice.Ruled<>("platform", Values.of(Platform.class));
-
-	private final String id;
 
 	private final Release release;
 
@@ -60,10 +58,9 @@ public enum Platform implements Named {
 
 	private final String replicaState;
 
-	Platform(String id, Release release, Map<String, String> triedVersions, Map<String, String> newerVersions,
-			EtcdApi etcdApi, boolean keepalivedChecksScriptsOfOthers, boolean keepalivedNoticesPauses,
-			boolean slotsOutliveMembers, String replicaState) {
-		this.id = id;
+	Platform(Release release, Map<String, String> triedVersions, Map<String, String> newerVersions, EtcdApi etcdApi,
+			boolean keepalivedChecksScriptsOfOthers, boolean keepalivedNoticesPauses, boolean slotsOutliveMembers,
+			String replicaState) {
 		this.release = release;
 		this.triedVersions = triedVersions;
 		this.newerVersions = newerVersions;
@@ -88,11 +85,6 @@ public enum Platform implements Named {
 	 */
 	private record Release(int number, String suite, int postgresql, String oldestAnsible, String supportedAnsible,
 			String ansible) {
-	}
-
-	@Override
-	public String id() {
-		return this.id;
 	}
 
 	/** Display name. */
@@ -184,6 +176,15 @@ public enum Platform implements Named {
 	 */
 	public String replicaState() {
 		return this.replicaState;
+	}
+
+	/**
+	 * Whether PgBouncer has {@code auth_dbname} and {@code max_prepared_statements}, as
+	 * it does since 1.21.
+	 */
+	public boolean recentPgBouncer() {
+		return Runtime.Version.parse(this.triedVersions.getOrDefault("pgbouncer", "1"))
+			.compareTo(Runtime.Version.parse("1.21")) >= 0;
 	}
 
 }

@@ -6,7 +6,10 @@ import java.util.List;
 public enum Role {
 
 	POSTGRESQL("postgresql", "PostgreSQL", "Patroni"), ETCD("etcd", "etcd"), HAPROXY("haproxy", "HAProxy"),
-	KEEPALIVED("keepalived", "Keepalived");
+	KEEPALIVED("keepalived", "Keepalived"), PGBOUNCER("pgbouncer", "PgBouncer"),
+
+	/** The backup host. */
+	PGBACKREST("pgbackrest", "pgBackRest");
 
 	private final String id;
 

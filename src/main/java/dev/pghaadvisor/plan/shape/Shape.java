@@ -20,8 +20,10 @@ import dev.pghaadvisor.rules.Settings;
  * @param entry the entry point
  * @param platform the distribution
  * @param placement location of the hosts
+ * @param addOns pooler, backups and monitoring
  */
-public record Shape(Design design, Footprint footprint, ClientAccess entry, Platform platform, Placement placement) {
+public record Shape(Design design, Footprint footprint, ClientAccess entry, Platform platform, Placement placement,
+		AddOns addOns) {
 
 	/**
 	 * @throws IllegalArgumentException if the footprint belongs to the other design
@@ -36,6 +38,16 @@ public record Shape(Design design, Footprint footprint, ClientAccess entry, Plat
 	/** A shape in one site. */
 	public Shape(Design design, Footprint footprint, ClientAccess entry, Platform platform) {
 		this(design, footprint, entry, platform, Placement.TOGETHER);
+	}
+
+	/** A shape without add-ons. */
+	public Shape(Design design, Footprint footprint, ClientAccess entry, Platform platform, Placement placement) {
+		this(design, footprint, entry, platform, placement, AddOns.NONE);
+	}
+
+	/** The shape that recordings of failovers are filed under. */
+	public Shape withoutAddOns() {
+		return new Shape(this.design, this.footprint, this.entry, this.platform, this.placement);
 	}
 
 	/**
@@ -57,14 +69,14 @@ public record Shape(Design design, Footprint footprint, ClientAccess entry, Plat
 	 */
 	public static Shape of(Design design, Settings settings) {
 		return new Shape(design, settings.value(Footprint.CHOICE), settings.value(ClientAccess.CHOICE),
-				settings.value(Platform.CHOICE), settings.value(Placement.CHOICE));
+				settings.value(Platform.CHOICE), settings.value(Placement.CHOICE), AddOns.of(settings));
 	}
 
 	/** Identifier of the shape, such as {@code debian-13-simple-3}. */
 	public String id() {
 		return this.platform.id() + "-" + this.footprint.id()
 				+ ((this.entry == ClientAccess.KEEPALIVED) ? "" : "-" + this.entry.id())
-				+ ((this.placement == Placement.TOGETHER) ? "" : "-" + this.placement.id());
+				+ ((this.placement == Placement.TOGETHER) ? "" : "-" + this.placement.id()) + this.addOns.suffix();
 	}
 
 	/** Host positions: databases first, then dedicated etcd and HAProxy hosts. */
@@ -97,7 +109,7 @@ public record Shape(Design design, Footprint footprint, ClientAccess entry, Plat
 		return slots().stream()
 			.flatMap((slot) -> slot.roles().stream())
 			.mapToInt((role) -> role.programs().size())
-			.sum();
+			.sum() + (this.addOns.backupHost() ? 1 : 0);
 	}
 
 	/** Whether clients come in through the database hosts. */
@@ -107,6 +119,9 @@ public record Shape(Design design, Footprint footprint, ClientAccess entry, Plat
 
 	private Set<Role> databaseRoles() {
 		Set<Role> roles = EnumSet.of(Role.POSTGRESQL);
+		if (this.addOns.pooled()) {
+			roles.add(Role.PGBOUNCER);
+		}
 		if (this.footprint.etcdBesideDatabases()) {
 			roles.add(Role.ETCD);
 		}

@@ -3,7 +3,7 @@
 set -eu
 
 # psql reads the password itself, so that it appears in no argument list and no log.
-exec psql -X -q -v ON_ERROR_STOP=1 -d "$1" <<'SQL'
+psql -X -q -v ON_ERROR_STOP=1 -d "$1" <<'SQL'
 \set password `cat /etc/patroni/application_password`
 SET log_statement = 'none';
 SET log_min_error_statement = 'panic';

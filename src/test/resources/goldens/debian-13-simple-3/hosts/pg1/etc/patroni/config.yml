@@ -88,6 +88,10 @@ bootstrap:
         max_replication_slots: 10
         # A replica that lost its slot can still catch up within this much WAL.
         wal_keep_size: "1GB"
+        # On from the first start, because turning it on later requires a restart.
+        archive_mode: "on"
+        # Discards WAL, because there is no backup repository. If you have set your own command, site.yml keeps it.
+        archive_command: "/bin/true"
         # From your answers: rto = 30s. Before a replica takes over, it replays the WAL it has received, and queries
         # can delay that. A 30 s failover leaves hardly any time for it.
         max_standby_streaming_delay: "5s"

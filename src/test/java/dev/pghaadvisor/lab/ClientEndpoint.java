@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.stream.Collectors;
 
 import dev.pghaadvisor.plan.ClusterPlan;
+import dev.pghaadvisor.plan.Reads;
 import dev.pghaadvisor.plan.network.Endpoint;
 import dev.pghaadvisor.plan.network.Ports;
 import dev.pghaadvisor.plan.network.Transport;
@@ -16,7 +17,7 @@ import org.jspecify.annotations.Nullable;
  * Where applications connect, and with which settings, as the bundle's README tells them.
  * A balancer that is not part of the bundle is played.
  */
-final class WayIn implements AutoCloseable {
+final class ClientEndpoint implements AutoCloseable {
 
 	private final ClusterPlan plan;
 
@@ -25,15 +26,15 @@ final class WayIn implements AutoCloseable {
 	/** Where drivers find who vouches for the cluster. */
 	private final String authority;
 
-	WayIn(ClusterPlan plan, @Nullable PlayedBalancer balancer, String authority) {
+	ClientEndpoint(ClusterPlan plan, @Nullable PlayedBalancer balancer, String authority) {
 		this.plan = plan;
 		this.balancer = balancer;
 		this.authority = authority;
 	}
 
-	static WayIn open(Servers servers, ClusterPlan plan) {
+	static ClientEndpoint open(Servers servers, ClusterPlan plan) {
 		Balancer balancer = plan.balancer();
-		return new WayIn(plan, (balancer != null) ? PlayedBalancer.start(servers, plan, balancer) : null,
+		return new ClientEndpoint(plan, (balancer != null) ? PlayedBalancer.start(servers, plan, balancer) : null,
 				servers.place(Deployment.AUTHORITY));
 	}
 
@@ -52,8 +53,10 @@ final class WayIn implements AutoCloseable {
 			return url(hosts(plan().write()), Ports.BALANCER_READ,
 					plan().readersRefuseTheLeader() ? settings("secondary") : List.of());
 		}
-		return plan().readsByDrivers() ? url(hosts(plan().write()), plan().write().port(),
-				settings((plan().readersFallBack() ? "preferSecondary" : "secondary") + "&loadBalanceHosts=true")) : "";
+		return plan().readsByDrivers()
+				? url(hosts(plan().write()), plan().write().port(), settings(
+						(Reads.of(plan()).fallBack() ? "preferSecondary" : "secondary") + "&loadBalanceHosts=true"))
+				: "";
 	}
 
 	/** For libpq: which hosts, and which of them. */

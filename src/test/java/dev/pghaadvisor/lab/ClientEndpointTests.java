@@ -10,8 +10,8 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-/** Tests for {@link WayIn}. */
-class WayInTests {
+/** Tests for {@link ClientEndpoint}. */
+class ClientEndpointTests {
 
 	@ParameterizedTest
 	@CsvSource(nullValues = "-", value = {
@@ -22,9 +22,9 @@ class WayInTests {
 					+ "'192.0.2.11:5433,192.0.2.12:5433,192.0.2.13:5433/app?sslmode=verify-ca&sslrootcert=ca.crt&targetServerType=secondary'",
 			"FLEET, '192.0.2.11:5432,192.0.2.12:5432,192.0.2.13:5432/app?sslmode=verify-full&sslrootcert=ca.crt&targetServerType=primary&hostRecheckSeconds=2', ''" })
 	void applicationsOfTheLabConnectAsTheReadmeTells(Persona persona, String write, String read) {
-		WayIn door = new WayIn(persona.plan(), null, "ca.crt");
-		assertThat(door.write()).isEqualTo(write);
-		assertThat(door.read()).isEqualTo(read);
+		ClientEndpoint endpoint = new ClientEndpoint(persona.plan(), null, "ca.crt");
+		assertThat(endpoint.write()).isEqualTo(write);
+		assertThat(endpoint.read()).isEqualTo(read);
 		String readme = Components.bundle(persona.plan(), Map.of()).file("README.md").text();
 		if (persona.plan().balancer() == null) {
 			assertThat(readme).contains(write.replaceFirst("[?].*", ""));

@@ -1,0 +1,12 @@
+- rule: backups-go-to-a-host
+  fires: { backups: host }
+  does-not-fire: { backups: s3 }
+- rule: backups-go-to-a-bucket
+  fires: { backups: s3 }
+  does-not-fire: { backups: host }
+- rule: backups-need-their-passphrase
+  fires: { backups: host }
+  does-not-fire: { backups: none }
+- rule: backups-by-hand
+  fires: {}
+  does-not-fire: { backups: host }

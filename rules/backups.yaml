@@ -1,0 +1,40 @@
+# Backups and point-in-time recovery with pgBackRest.
+questions:
+  - section: failure-tolerance
+    id: backups
+    kind: circumstance
+    text: Where should backups go?
+    why: A dropped table disappears from every replica at once, so only a backup brings it back.
+    options:
+      - { id: none, label: No backups, meaning: "You have your own, or can afford to lose the data." }
+      - { id: host, label: Backup host, meaning: "One more machine stores encrypted backups, for 14 days by default." }
+      - { id: s3, label: S3 storage, meaning: "A bucket at AWS or a compatible service stores them." }
+    default: none
+    not-sure: { option: host, because: "Almost every database needs backups, and a backup host works everywhere." }
+settings:
+  - setting: backup-repository
+    values: [none, host, s3]
+    default: none
+    because: You didn't ask for backups.
+    sources: [postgresql-backup]
+rules:
+  - id: backups-go-to-a-host
+    when: { backups: [host] }
+    then: { set: { backup-repository: host } }
+    because: pgBackRest sends daily backups and all WAL to the backup host over TLS.
+    sources: [pgbackrest]
+  - id: backups-go-to-a-bucket
+    when: { backups: [s3] }
+    then: { set: { backup-repository: s3 }, warn: { message: "An intruder on a database host can delete the backups.", change: "Turn on versioning for the bucket, and deny this access key the right to delete versions." } }
+    because: Every database host has the access key, and pgBackRest uses it to remove expired backups.
+    sources: [pgbackrest]
+  - id: backups-need-their-passphrase
+    when: { backups: [host, s3] }
+    then: { warn: { message: "Without their passphrase, the backups are lost.", change: "Keep a copy of the bundle's secrets folder away from the cluster." } }
+    because: The backups are encrypted with a passphrase that only you have.
+    sources: [pgbackrest]
+  - id: backups-by-hand
+    when: { backups: [none] }
+    then: { warn: { message: "You haven't chosen backups.", change: "Choose a backup host or S3 storage, unless you have your own backups." } }
+    because: Replication copies a dropped table within milliseconds. Only a backup brings it back.
+    sources: [postgresql-backup]

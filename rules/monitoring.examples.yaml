@@ -1,0 +1,3 @@
+- rule: prometheus-reads-metrics
+  fires: { monitoring: prometheus }
+  does-not-fire: { monitoring: none }

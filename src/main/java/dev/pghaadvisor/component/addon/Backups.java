@@ -1,0 +1,143 @@
+package dev.pghaadvisor.component.addon;
+
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+
+import dev.pghaadvisor.bundle.Cluster;
+import dev.pghaadvisor.bundle.Component;
+import dev.pghaadvisor.bundle.HostFiles;
+import dev.pghaadvisor.bundle.HostView;
+import dev.pghaadvisor.forecast.Restore;
+import dev.pghaadvisor.plan.ClusterPlan;
+import dev.pghaadvisor.plan.Flow;
+import dev.pghaadvisor.plan.Flow.Party;
+import dev.pghaadvisor.plan.Phase;
+import dev.pghaadvisor.plan.inventory.Inventory;
+import dev.pghaadvisor.plan.network.Ports;
+import dev.pghaadvisor.plan.settings.PostgresSettings.Scope;
+import dev.pghaadvisor.plan.settings.PostgresSettings.Setting;
+import dev.pghaadvisor.plan.shape.Role;
+import dev.pghaadvisor.plan.shape.Shape;
+import dev.pghaadvisor.rules.Advice;
+import dev.pghaadvisor.rules.Settings;
+
+/**
+ * pgBackRest: WAL archive, daily backups and restores, with a backup host or a bucket.
+ */
+public final class Backups implements Component {
+
+	/**
+	 * Archives and fetches WAL. pgBackRest refuses an archive_command without its own
+	 * name.
+	 */
+	public static final String WAL = "/usr/local/sbin/pg-ha-pgbackrest";
+
+	/** Notes that the scripts leave for each other. */
+	public static final String STATE = "/var/lib/pg-ha/backup";
+
+	private static final String SERVER = "pgbackrest.service";
+
+	@Override
+	public String id() {
+		return "backups";
+	}
+
+	@Override
+	public Phase phase() {
+		return Phase.OPTION;
+	}
+
+	@Override
+	public boolean isIn(Shape shape, Settings settings) {
+		return shape.addOns().backedUp();
+	}
+
+	@Override
+	public void install(HostView host, HostFiles.Builder files) {
+		if (!host.postgresql() && !host.is(Role.PGBACKREST)) {
+			return;
+		}
+		files.packages("pgbackrest", "python3")
+			.user("postgres")
+			.folder(STATE, "postgres", "postgres", "0755")
+			.folder("/etc/pgbackrest/conf.d")
+			.folder("/usr/local/lib/pg-ha")
+			.file("/usr/local/lib/pg-ha/repository.py", "repository")
+			.script("/usr/local/sbin/pg-ha-backup", "backup")
+			.secret("/etc/pgbackrest/conf.d/secrets.conf", "root", "postgres", "0640")
+			.file("/etc/pgbackrest/pgbackrest.conf", "conf");
+		if (host.addOns().backupHost()) {
+			files.thenRestart(SERVER)
+				.secret("/etc/pgbackrest/own.pem", "root", "postgres", "0640")
+				.thenRestart(SERVER)
+				.secret("/etc/pgbackrest/trusted.crt", "root", "root", "0644")
+				.thenRestart(SERVER)
+				.restarting("pgbackrest", "1")
+				.service(SERVER);
+		}
+		else {
+			files.packages("ca-certificates")
+				.secret("/etc/pgbackrest/trusted.crt", "root", "root", "0644")
+				.dropIn("pgbackrest", "no_server");
+		}
+		if (host.postgresql()) {
+			files.shellScript(WAL, "wal").script("/usr/local/sbin/pg-ha-restore", "restore_script");
+		}
+		if (takesBackups(host)) {
+			files.timer("pg-ha-backup", "due_timer", "due_service");
+		}
+		files.timer("pg-ha-backup-check", "check_timer", "check_service");
+	}
+
+	/**
+	 * Whether backups start on this host. pgBackRest runs them where the repository is
+	 * configured.
+	 */
+	public static boolean takesBackups(HostView host) {
+		return host.is(host.addOns().backupHost() ? Role.PGBACKREST : Role.POSTGRESQL);
+	}
+
+	/** Ansible's pattern for the hosts that have pgBackRest. */
+	public static String hosts(Cluster cluster) {
+		return cluster.addOns().backupHost() ? "pgbackrest:postgresql" : "postgresql";
+	}
+
+	/**
+	 * MiB of WAL that can wait for the repository. Slots keep the same files, so the two
+	 * limits don't add up.
+	 */
+	public static long queue(ClusterPlan plan) {
+		return plan.inventory().walDiskGb() * 1024L / 2;
+	}
+
+	@Override
+	public Map<String, String> adminFiles() {
+		return Map.of("restore.yml", "restore", "rehearse.yml", "rehearse");
+	}
+
+	@Override
+	public List<Flow> flows(Shape shape) {
+		return shape.addOns().backupHost()
+				? List.of(Flow.tcp(Party.PGBACKREST, Party.PGBACKREST, Ports.PGBACKREST, "backups and archived WAL"))
+				: List.of();
+	}
+
+	@Override
+	public Map<Role, Set<Integer>> listens(Shape shape) {
+		return shape.addOns().backupHost()
+				? Map.of(Role.POSTGRESQL, Set.of(Ports.PGBACKREST), Role.PGBACKREST, Set.of(Ports.PGBACKREST))
+				: Map.of();
+	}
+
+	@Override
+	public List<Setting> settings(Advice advice, Shape shape, Inventory inventory) {
+		return List.of(
+				new Setting("archive_command", WAL + " push %p", "Sends each WAL file to the backup repository.",
+						Scope.DCS),
+				new Setting("archive_timeout", Restore.ARCHIVE_TIMEOUT + "s",
+						"Archives a WAL file after this time even if it isn't full. That limits what a disaster can destroy.",
+						Scope.DCS));
+	}
+
+}

@@ -1,0 +1,115 @@
+package dev.pghaadvisor.component.addon;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+
+import dev.pghaadvisor.bundle.Component;
+import dev.pghaadvisor.bundle.HostFiles;
+import dev.pghaadvisor.bundle.HostView;
+import dev.pghaadvisor.plan.ClusterPlan;
+import dev.pghaadvisor.plan.Flow;
+import dev.pghaadvisor.plan.Flow.Party;
+import dev.pghaadvisor.plan.HbaRule;
+import dev.pghaadvisor.plan.Phase;
+import dev.pghaadvisor.plan.network.Ports;
+import dev.pghaadvisor.plan.shape.Role;
+import dev.pghaadvisor.plan.shape.Shape;
+import dev.pghaadvisor.rules.Design;
+import dev.pghaadvisor.rules.Effect;
+import dev.pghaadvisor.rules.Finding;
+import dev.pghaadvisor.rules.Settings;
+
+/** PgBouncer beside every PostgreSQL, behind the same entry point. */
+public final class Pooler implements Component {
+
+	/**
+	 * Looks up password verifiers. The dot keeps it apart from any role in an inventory.
+	 */
+	public static final String AUTH_USER = "pooler.auth";
+
+	private static final String SERVICE = "pgbouncer.service";
+
+	private static final String WATCH = "pg-ha-pooler.service";
+
+	@Override
+	public String id() {
+		return "pooler";
+	}
+
+	@Override
+	public Phase phase() {
+		return Phase.OPTION;
+	}
+
+	@Override
+	public boolean isIn(Shape shape, Settings settings) {
+		return shape.addOns().pooled();
+	}
+
+	@Override
+	public void install(HostView host, HostFiles.Builder files) {
+		if (!host.is(Role.PGBOUNCER)) {
+			return;
+		}
+		Map<String, Object> pools = Map.of("pools", new Pools(host.plan()));
+		files.packages("pgbouncer")
+			.file("/etc/pgbouncer/pgbouncer.ini", "ini", pools)
+			.thenReload(SERVICE)
+			.file("/etc/pgbouncer/pg_hba.conf", "hba", pools)
+			.thenReload(SERVICE)
+			.shellScript("/usr/local/sbin/pg-ha-pooler", "script", pools)
+			.thenRestart(WATCH)
+			.dropIn("pgbouncer", "unit")
+			.unit("/etc/systemd/system/" + WATCH, "watch")
+			.service(SERVICE)
+			.service(WATCH);
+	}
+
+	@Override
+	public List<Flow> flows(Shape shape) {
+		List<Flow> flows = new ArrayList<>();
+		if (shape.design() == Design.SIMPLE) {
+			flows.add(Flow.tcp(Party.APPLICATIONS, Party.POSTGRESQL, Ports.PGBOUNCER, "pooled writes"));
+		}
+		else {
+			flows.add(Flow.tcp(Party.APPLICATIONS, Party.HAPROXY, Ports.HAPROXY_POOLED, "pooled writes"));
+			flows.add(Flow.tcp(Party.POSTGRESQL, Party.HAPROXY, Ports.HAPROXY_POOLED,
+					"verify.yml and drill.yml on the database hosts"));
+			flows.add(Flow.tcp(Party.HAPROXY, Party.POSTGRESQL, Ports.PGBOUNCER, "pooled writes"));
+		}
+		flows.add(Flow.tcp(Party.POSTGRESQL, Party.POSTGRESQL, Ports.PGBOUNCER, "checks of the other poolers"));
+		return flows;
+	}
+
+	@Override
+	public Map<Role, Set<Integer>> listens(Shape shape) {
+		return Map.of(Role.PGBOUNCER, Set.of(Ports.PGBOUNCER), Role.HAPROXY, Set.of(Ports.HAPROXY_POOLED));
+	}
+
+	@Override
+	public List<HbaRule> access(ClusterPlan plan) {
+		Pools pools = new Pools(plan);
+		List<HbaRule> rules = new ArrayList<>();
+		rules.add(new HbaRule("local", String.join(",", pools.authDatabases()), AUTH_USER, "", "peer map=pooler",
+				"PgBouncer looks up password verifiers."));
+		pools.roles()
+			.forEach((role, databases) -> rules.add(new HbaRule("local", String.join(",", databases), role, "",
+					HbaRule.SCRAM, "PgBouncer passes on the logins of " + role + ".")));
+		return rules;
+	}
+
+	@Override
+	public List<Finding> concerns(ClusterPlan plan) {
+		Pools pools = new Pools(plan);
+		if (!plan.shape().addOns().pooled() || pools.size() >= Pools.SMALL) {
+			return List.of();
+		}
+		return List.of(new Finding("pools-are-small",
+				new Effect.Warn("%d pools share %d connections, so clients will often wait.".formatted(pools.count(),
+						pools.budget()), "Use fewer roles and databases, or choose more connections."),
+				Map.of(), "PgBouncer keeps one pool for each pair of role and database.", List.of()));
+	}
+
+}

@@ -1,0 +1,42 @@
+package dev.pghaadvisor.forecast;
+
+import java.util.Locale;
+
+import dev.pghaadvisor.plan.ClusterPlan;
+import dev.pghaadvisor.plan.inventory.InventoryFields;
+import dev.pghaadvisor.plan.settings.DatabaseSize;
+
+/**
+ * Cost of restoring a cluster from its backups. It assumes data that doesn't compress,
+ * and disks and cores that keep up with the network.
+ *
+ * @param gigabytes size of the database
+ * @param link Mbit/s to the repository
+ */
+public record Restore(int gigabytes, int link) {
+
+	/** Seconds after which PostgreSQL archives a WAL file that isn't full. */
+	public static final int ARCHIVE_TIMEOUT = 60;
+
+	/** Seconds to stop and start the cluster, rounded up from docs/add-ons.json. */
+	private static final int OVERHEAD = 60;
+
+	public Restore {
+		if (gigabytes < 1 || link < 1) {
+			throw new IllegalArgumentException("Can't restore " + gigabytes + " GB at " + link + " Mbit/s");
+		}
+	}
+
+	/** The restore of a plan with backups. */
+	public static Restore of(ClusterPlan plan) {
+		return new Restore(plan.advice().answers().get(DatabaseSize.CHOICE).gigabytes(),
+				plan.inventory().get(InventoryFields.BACKUP_LINK_MBIT));
+	}
+
+	/** Time until the leader accepts writes, without WAL replay. */
+	public String time() {
+		double minutes = (OVERHEAD + this.gigabytes * 8000.0 / this.link) / 60;
+		return (minutes < 90) ? Math.round(minutes) + " min" : String.format(Locale.ROOT, "%.1f h", minutes / 60);
+	}
+
+}

@@ -1,0 +1,79 @@
+package dev.pghaadvisor.plan.inventory;
+
+import java.util.Collection;
+import java.util.List;
+import java.util.Objects;
+
+import dev.pghaadvisor.plan.shape.ClientAccess;
+import dev.pghaadvisor.plan.shape.Shape;
+import dev.pghaadvisor.questionnaire.InputError;
+
+/**
+ * Compares the fields of add-ons with the rest of an inventory.
+ *
+ * @param errors errors so far; fields that have one aren't checked again
+ */
+record AddOnChecks(Shape shape, Inventory inventory, List<InputError> errors) {
+
+	/** PgBouncer reserves this database name for its admin console. */
+	private static final String CONSOLE = "pgbouncer";
+
+	void check() {
+		if (!this.inventory.isExample()) {
+			refuseExample(InventoryFields.BACKUP_HOST_ADDRESS, "this host's own address");
+			refuseExample(InventoryFields.S3_ENDPOINT, "the endpoint of your storage");
+			refuseExample(InventoryFields.MONITORING_CIDRS, "the subnet of your Prometheus server");
+		}
+		this.inventory.backupHost().ifPresent(this::checkSeparate);
+		if (this.shape.addOns().backedUp() && this.inventory.cluster().value().equals("global")) {
+			refuse(InventoryFields.CLUSTER, "pgBackRest reserves the name global", "another name");
+		}
+		if (this.shape.addOns().pooled()) {
+			refuseConsole(InventoryFields.DATABASE, List.of(this.inventory.database().value()));
+			this.inventory.databaseRoles()
+				.forEach((role) -> refuseConsole(InventoryFields.DATABASE_ROLES, role.databases()));
+		}
+	}
+
+	private void refuseExample(InventoryField<?> field, String valid) {
+		Object value = this.inventory.values().get(field);
+		if (value != null && value.equals(Inventory.example(this.shape).get(field))) {
+			refuse(field, "This is an example", valid);
+		}
+	}
+
+	private void checkSeparate(HostEntry backup) {
+		String shared = "The backup host can't be a host of the cluster, or one failure would destroy both";
+		for (HostEntry host : this.inventory.hosts()) {
+			if (host.name().equals(backup.name())) {
+				refuse(InventoryFields.BACKUP_HOST_NAME, shared, "a unique name");
+			}
+			if (host.address().equals(backup.address())) {
+				refuse(InventoryFields.BACKUP_HOST_ADDRESS, shared, "the address of another machine");
+			}
+			else if (ssh(host).equalsIgnoreCase(ssh(backup))) {
+				refuse(InventoryFields.BACKUP_HOST_SSH, shared, "the address of another machine");
+			}
+		}
+		if (this.shape.entry() == ClientAccess.KEEPALIVED && backup.address().equals(this.inventory.vip().address())) {
+			refuse(InventoryFields.BACKUP_HOST_ADDRESS, "This is the virtual IP", "this host's own address");
+		}
+	}
+
+	private static String ssh(HostEntry host) {
+		return Objects.toString(host.sshAddress(), host.address().value());
+	}
+
+	private void refuseConsole(InventoryField<?> field, Collection<String> databases) {
+		if (databases.contains(CONSOLE)) {
+			refuse(field, "PgBouncer reserves the database name pgbouncer", "another name");
+		}
+	}
+
+	private void refuse(InventoryField<?> field, String message, String valid) {
+		if (this.errors.stream().noneMatch((error) -> error.field().startsWith(field.id()))) {
+			this.errors.add(new InputError(field.id(), message, List.of(valid)));
+		}
+	}
+
+}

@@ -1,0 +1,95 @@
+package dev.pghaadvisor.plan.inventory;
+
+import java.util.Locale;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+import dev.pghaadvisor.questionnaire.Shown;
+
+/** Names of S3-compatible storage. */
+public final class S3 {
+
+	private S3() {
+	}
+
+	/**
+	 * A server that speaks HTTPS, the only protocol that pgBackRest uses for S3.
+	 *
+	 * @param host name or IPv4 address
+	 * @param port 1 to 65535
+	 */
+	public record Endpoint(String host, int port) {
+
+		static final String VALID = "a host name with an optional port and without the bucket, such as s3.example.org:9000";
+
+		private static final int HTTPS = 443;
+
+		private static final Pattern HOST = Pattern.compile("(?!.*[.][.])[a-z0-9]([a-z0-9.-]{0,251}[a-z0-9])?");
+
+		private static final Pattern URL = Pattern.compile("(?:https://)?([^:/]+)(?::([0-9]{1,5}))?/?");
+
+		public Endpoint {
+			if (!HOST.matcher(host).matches() || port < 1 || port > 0xFFFF) {
+				throw new IllegalArgumentException(Shown.of(host + ":" + port) + " is not an S3 endpoint");
+			}
+		}
+
+		static Endpoint parse(String text) {
+			String lower = text.toLowerCase(Locale.ROOT);
+			Matcher url = URL.matcher(lower);
+			if (!url.matches()) {
+				throw new IllegalArgumentException(lower.startsWith("http://") ? "pgBackRest only supports HTTPS"
+						: Shown.of(text) + " is not an S3 endpoint");
+			}
+			return new Endpoint(url.group(1), (url.group(2) != null) ? Integer.parseInt(url.group(2)) : HTTPS);
+		}
+
+		@Override
+		public String toString() {
+			return this.host + ((this.port == HTTPS) ? "" : ":" + this.port);
+		}
+
+	}
+
+	/** A bucket. Some providers allow capitals and underscores, although AWS doesn't. */
+	public record Bucket(String value) {
+
+		static final String VALID = "a bucket name of 3 to 63 letters, digits, dots or hyphens, without a path";
+
+		public Bucket {
+			if (!value.matches("[A-Za-z0-9][A-Za-z0-9._-]{1,61}[A-Za-z0-9]")) {
+				throw new IllegalArgumentException(Shown.of(value) + " is not a bucket name");
+			}
+		}
+
+		/** Also reads the URI and the ARN that consoles offer to copy. */
+		static Bucket parse(String text) {
+			return new Bucket(text.replaceAll("^(s3://|arn:aws:s3:::)|/$", ""));
+		}
+
+		@Override
+		public String toString() {
+			return this.value;
+		}
+
+	}
+
+	/** The region that requests are signed for. */
+	public record Region(String value) {
+
+		static final String VALID = "a region code, such as eu-central-1";
+
+		public Region {
+			if (!value.matches("[A-Za-z][A-Za-z0-9_-]{0,62}")) {
+				throw new IllegalArgumentException(Shown.of(value) + " is not a region");
+			}
+		}
+
+		@Override
+		public String toString() {
+			return this.value;
+		}
+
+	}
+
+}

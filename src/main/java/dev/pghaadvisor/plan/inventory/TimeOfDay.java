@@ -1,0 +1,33 @@
+package dev.pghaadvisor.plan.inventory;
+
+import java.time.LocalTime;
+import java.util.Locale;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+import dev.pghaadvisor.questionnaire.Shown;
+
+/** Reads a time of day as people type it: 02:00, 2.30, 14:00:00, 2 am. */
+final class TimeOfDay {
+
+	static final String VALID = "a time of day, such as 02:00";
+
+	private static final Pattern TIME = Pattern
+		.compile("([01]?[0-9]|2[0-3])(?:[:.]([0-5][0-9])(?::00)?)? ?(?:([ap])[.]?m[.]?|h|uhr)?");
+
+	private TimeOfDay() {
+	}
+
+	static LocalTime parse(String text) {
+		Matcher time = TIME.matcher(text.toLowerCase(Locale.ROOT));
+		if (!time.matches() || (time.group(3) != null && Integer.parseInt(time.group(1)) > 12)) {
+			throw new IllegalArgumentException(Shown.of(text) + " is not a time of day");
+		}
+		int hour = Integer.parseInt(time.group(1));
+		if (time.group(3) != null) {
+			hour = hour % 12 + (time.group(3).equals("p") ? 12 : 0);
+		}
+		return LocalTime.of(hour, (time.group(2) != null) ? Integer.parseInt(time.group(2)) : 0);
+	}
+
+}

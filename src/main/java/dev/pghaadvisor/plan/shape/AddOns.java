@@ -1,0 +1,70 @@
+package dev.pghaadvisor.plan.shape;
+
+import java.util.Map;
+
+import dev.pghaadvisor.plan.inventory.S3;
+import dev.pghaadvisor.questionnaire.Choice;
+import dev.pghaadvisor.questionnaire.Named;
+import dev.pghaadvisor.questionnaire.Values;
+import dev.pghaadvisor.rules.Settings;
+
+/**
+ * Optional programs of a cluster.
+ *
+ * @param pooler how PgBouncer shares connections
+ * @param backups where pgBackRest stores backups
+ * @param monitoring whether hosts offer metrics to Prometheus
+ */
+public record AddOns(Pooler pooler, Backups backups, boolean monitoring) {
+
+	public static final AddOns NONE = new AddOns(Pooler.NONE, Backups.NONE, false);
+
+	public static final Choice.Ruled<Pooler> POOLER = new Choice.Ruled<>("pool-mode", Values.of(Pooler.class));
+
+	public static final Choice.Ruled<Backups> BACKUPS = new Choice.Ruled<>("backup-repository",
+			Values.of(Backups.class));
+
+	public static final Choice.Ruled<Boolean> MONITORING = new Choice.Ruled<>("exporters",
+			Values.of(Map.of("on", true, "off", false)));
+
+	/** PgBouncer's {@code pool_mode}. */
+	public enum Pooler implements Named {
+
+		NONE, TRANSACTION, SESSION
+
+	}
+
+	/** Location of pgBackRest's repository. */
+	public enum Backups implements Named {
+
+		NONE, HOST, S3
+
+	}
+
+	public static AddOns of(Settings settings) {
+		return new AddOns(settings.value(POOLER), settings.value(BACKUPS), settings.value(MONITORING));
+	}
+
+	public boolean pooled() {
+		return this.pooler != Pooler.NONE;
+	}
+
+	public boolean backedUp() {
+		return this.backups != Backups.NONE;
+	}
+
+	public boolean backupHost() {
+		return this.backups == Backups.HOST;
+	}
+
+	public boolean s3() {
+		return this.backups == Backups.S3;
+	}
+
+	/** End of a shape's id; empty without add-ons. */
+	String suffix() {
+		return (pooled() ? "-" + this.pooler.id() : "") + (backedUp() ? "-" + this.backups.id() : "")
+				+ (this.monitoring ? "-monitored" : "");
+	}
+
+}

@@ -1,0 +1,9 @@
+[Unit]
+Description=Check the backups of the PostgreSQL cluster
+
+[Service]
+Type=oneshot
+User=postgres
+ExecStart=/usr/local/sbin/pg-ha-backup check
+# Queries come first.
+Nice=10

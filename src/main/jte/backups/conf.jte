@@ -1,0 +1,76 @@
+@import dev.pghaadvisor.bundle.HostView
+@import dev.pghaadvisor.bundle.Member
+@import dev.pghaadvisor.component.addon.Backups
+@import dev.pghaadvisor.plan.inventory.InventoryFields
+@import dev.pghaadvisor.plan.shape.Role
+@param HostView host
+# pgBackRest on ${host.name()}, as pg-ha-backup and PostgreSQL use it.
+[global]
+@if(host.addOns().s3())
+!{var endpoint = host.plan().inventory().get(InventoryFields.S3_ENDPOINT);}
+# The access key is in conf.d/secrets.conf.
+repo1-type=s3
+repo1-s3-endpoint=${endpoint.host()}
+repo1-storage-port=${endpoint.port()}
+repo1-s3-bucket=${host.text(InventoryFields.S3_BUCKET)}
+repo1-s3-region=${host.text(InventoryFields.S3_REGION)}
+# Needs no DNS name or certificate for each bucket.
+repo1-s3-uri-style=path
+repo1-path=/pgbackrest
+@else
+# The backup host and the database hosts accept only each other's certificate, so they need no SSH keys.
+tls-server-address=${host.address()}
+tls-server-auth=${host.postgresql() ? "repository" : "database"}=${host.cluster()}
+@template.backups.tls(prefix = "tls-server")
+@if(host.postgresql())
+repo1-host=${host.text(InventoryFields.BACKUP_HOST_ADDRESS)}
+repo1-host-type=tls
+@template.backups.tls(prefix = "repo1-host")
+@endif
+repo1-path=/var/lib/pgbackrest
+@endif
+# The passphrase is in conf.d/secrets.conf.
+repo1-cipher-type=aes-256-cbc
+@if(Backups.takesBackups(host))
+# Keep every backup and all WAL needed to restore any moment within this many days.
+repo1-retention-full-type=time
+repo1-retention-full=${host.text(InventoryFields.BACKUP_RETENTION_DAYS)}
+# Combine small files, which otherwise cost one request each.
+repo1-bundle=y
+# Don't wait for the next regular checkpoint.
+start-fast=y
+@endif
+# Faster than the default gzip, for about the same size.
+compress-type=zst
+# A quarter of the cores of a database host, so that queries keep the rest.
+process-max=${Math.max(1, host.plan().inventory().databaseCores() / 4)}
+# Give up on a silent host after this many seconds instead of 60.
+io-timeout=20
+# The default is in /tmp, where any user could take the locks.
+lock-path=${Backups.STATE}/locks
+@if(host.postgresql())
+
+
+[global:archive-push]
+# Send several WAL files over one connection.
+archive-async=y
+# Half of the WAL space. If more is waiting, pgBackRest drops it before the disk fills up, and pg-ha-backup-check.service fails.
+archive-push-queue-max=${Backups.queue(host.plan())}MiB
+# A server that shuts down waits this many seconds for the repository, several times over.
+archive-timeout=5
+@endif
+
+
+[${host.cluster()}]
+@if(host.postgresql())
+pg1-path=${host.postgresDataDir()}
+@else
+# pgBackRest finds the leader among these hosts.
+@for(Member member : host.members(Role.POSTGRESQL))
+!{var pg = "pg" + (host.members(Role.POSTGRESQL).indexOf(member) + 1);}
+${pg}-host=${member.address()}
+${pg}-host-type=tls
+@template.backups.tls(prefix = pg + "-host")
+${pg}-path=${host.postgresDataDir()}
+@endfor
+@endif

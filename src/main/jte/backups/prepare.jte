@@ -1,0 +1,76 @@
+@import dev.pghaadvisor.bundle.Cluster
+@import dev.pghaadvisor.plan.inventory.InventoryFields
+@import dev.pghaadvisor.plan.shape.Role
+@param Cluster cluster
+# The old bundle may have had no backups. The passphrase never changes, because the repository is encrypted with it.
+for name in backup-passphrase ${cluster.addOns().s3() ? "s3-key s3-secret s3-ca.crt" : "backup-repository.pem backup-database.pem"}; do
+	[ -z "$old" ] || [ ! -e "$old/secrets/$name" ] || [ -e "secrets/$name" ] || cp "$old/secrets/$name" secrets/
+done
+from=$old
+[ -e "$old/secrets/backup-passphrase" ] || old=
+secret backup-passphrase
+old=$from
+
+# backup_secrets HOST: writes the passphrase for that host, and sets $folder.
+backup_secrets() {
+	folder=hosts/$1/etc/pgbackrest
+	mkdir -p "$folder/conf.d"
+	printf '[global]\nrepo1-cipher-pass=%s\n' "$(cat secrets/backup-passphrase)" >"$folder/conf.d/secrets.conf"
+}
+
+@if(cluster.addOns().s3())
+# pasted NAME: a value without the spaces, quotes, line ends and byte order mark that editors add.
+pasted() {
+	LC_ALL=C tr -cd '!#-~' <"secrets/$1"
+}
+for name in s3-key s3-secret; do
+	if [ ! -f "secrets/$name" ] || [ -z "$(pasted $name)" ]; then
+		die "save the bucket's access key ID as secrets/s3-key and its secret key as secrets/s3-secret, then run this again"
+	fi
+	chmod 600 "secrets/$name"
+done
+for host in ${cluster.databaseNames()}; do
+	backup_secrets "$host"
+	printf 'repo1-s3-key=%s\nrepo1-s3-key-secret=%s\n' "$(pasted s3-key)" "$(pasted s3-secret)" >>"$folder/conf.d/secrets.conf"
+	if [ -e secrets/s3-ca.crt ]; then
+		grep -q 'BEGIN CERTIFICATE' secrets/s3-ca.crt || die "secrets/s3-ca.crt must be a certificate in PEM format"
+		LC_ALL=C tr -cd '\n -~' <secrets/s3-ca.crt >"$folder/trusted.crt"
+		echo repo1-storage-ca-file=/etc/pgbackrest/trusted.crt >>"$folder/conf.d/secrets.conf"
+	else
+		echo "Not used: pgBackRest trusts the system's CAs." >"$folder/trusted.crt"
+	fi
+done
+@else
+# backup_certificate NAME ADDRESS...: a self-signed certificate for ten years. The cluster's CA doesn't sign it, so Patroni and etcd
+# refuse it. Addresses are also listed as DNS names, because older pgBackRest versions only compare those.
+backup_certificate() {
+	name=$1
+	file=secrets/backup-$1.pem
+	shift
+	names=
+	for address; do
+		names="$names,DNS:$address,IP:$address"
+		openssl x509 -in "$file" -noout -checkip "$address" 2>/dev/null | grep -q ' does match ' || rm -f "$file"
+	done
+	[ ! -e "$file" ] || return 0
+	openssl genpkey -algorithm EC -pkeyopt ec_paramgen_curve:P-256 -out "$file.new"
+	signed=$(printf '[req]\ndistinguished_name = none\n[none]\n' |
+		openssl req -config /dev/stdin -x509 -new -key "$file.new" -sha256 -days 3650 -subj "/CN=$name" -addext "subjectAltName=DNS:$name$names")
+	echo "$signed" >>"$file.new"
+	mv "$file.new" "$file"
+}
+
+# backup_host HOST OWN TRUSTED
+backup_host() {
+	backup_secrets "$1"
+	cp "secrets/backup-$2.pem" "$folder/own.pem"
+	openssl x509 -in "secrets/backup-$3.pem" -out "$folder/trusted.crt"
+}
+
+backup_certificate repository ${cluster.view().text(InventoryFields.BACKUP_HOST_ADDRESS)}
+backup_certificate database ${cluster.view().address()} ${cluster.view().otherAddresses(Role.POSTGRESQL)}
+backup_host ${cluster.view().names(Role.PGBACKREST)} repository database
+for host in ${cluster.databaseNames()}; do
+	backup_host "$host" database repository
+done
+@endif

@@ -1,0 +1,67 @@
+@import dev.pghaadvisor.bundle.Cluster
+@import dev.pghaadvisor.component.addon.Backups
+@import dev.pghaadvisor.forecast.Restore
+@import dev.pghaadvisor.plan.inventory.InventoryFields
+@import dev.pghaadvisor.plan.shape.Role
+@param Cluster cluster
+!{var view = cluster.view();}
+!{var where = cluster.addOns().s3() ? "the leader" : view.names(Role.PGBACKREST);}
+!{var restore = Restore.of(cluster.plan());}
+### Backups
+
+pgBackRest takes a backup every day at ${view.text(InventoryFields.BACKUP_TIME)}: a full one on Sundays, otherwise the changes since then. `site.yml` takes the first. WAL is archived at least every ${Restore.ARCHIVE_TIMEOUT} s, so you can restore any moment of the last ${view.text(InventoryFields.BACKUP_RETENTION_DAYS)} days. On ${where}, `pg-ha-backup status` shows that range, and `pg-ha-backup full` takes a backup now.
+
+**Keep a copy of this folder away from the cluster.** The backups are encrypted, and only `secrets/backup-passphrase` opens them.
+
+#### Rehearse a restore
+
+    ansible-playbook rehearse.yml
+
+This restores a copy on a replica's host, shows the time it took and the rows of each table, and deletes the copy. The cluster keeps running. Do it now, and every few months.
+
+#### Get a dropped table back
+
+Restore a copy from just before the mistake. Write the time without spaces and with its zone, as `date -Iseconds` prints it:
+
+    ansible-playbook rehearse.yml -e to=2030-01-31T14:05:00Z -e keep=yes
+
+If the table isn't in the list, try an earlier time. Then copy it into the cluster, as root on the host that the playbook names:
+
+    su - postgres -c "pg_dump -p 5499 -t TABLE ${cluster.database()}" | PGPASSWORD=$(cat /etc/patroni/application_password) psql -1 -v ON_ERROR_STOP=1 -f - "host=${String.join(",", cluster.plan().unpooled().hosts().stream().map(Object::toString).toList())} port=${cluster.plan().unpooled().port()} dbname=${cluster.database()} user=${cluster.applicationUser()} target_session_attrs=read-write"
+    pg-ha-restore discard
+
+All other tables keep their newest rows. Views and foreign keys that `DROP ... CASCADE` removed don't come back this way.
+
+#### Restore the whole cluster
+
+    ansible-playbook restore.yml -e to=2030-01-31T14:05:00Z -e really=yes
+
+**This undoes all later changes in every database.** Use `to=latest` for the last state in the repository. The playbook stops the cluster, restores the leader, rebuilds the replicas and takes a new backup. Applications can connect as soon as the leader is back, so stop them if you want to check the data first. If you chose the wrong time, run it again with an earlier or later one.
+
+Each host keeps its earlier data in `/var/lib/postgresql/${cluster.platform().postgresql()}/before-restore-*`. Delete that when you no longer need it. The playbooks don't support tablespaces.
+
+**If all database hosts are lost,** give new ones the same names and addresses.${cluster.etcdBesideDatabases() && !cluster.plan().shape().footprint().hasWitness() ? "" : " Empty etcd as in [Start over](#start-over)."} Run `site.yml` from this folder. It creates an empty cluster and stops at the existing backups. Then run `restore.yml` with `to=latest`. You lose up to ${Restore.ARCHIVE_TIMEOUT} s of writes, or more if archiving was behind.
+
+These times are estimates until the leader accepts writes, for data that doesn't compress. Replaying up to a day of WAL comes on top. `rehearse.yml` measures your real time.
+
+| database | ${restore.link()} Mbit/s (yours) | ${restore.link() * 10} Mbit/s |
+|---|---|---|
+@for(int gigabytes : new int[] { 50, 500, 1000 })
+| ${gigabytes} GB | ${new Restore(gigabytes, restore.link()).time()} | ${new Restore(gigabytes, restore.link() * 10).time()} |
+@endfor
+
+
+#### Problems with backups
+
+`pg-ha-backup-check.service` runs every 5 minutes and fails for each of these.${cluster.addOns().monitoring() ? "" : " Have your monitoring report failed units."} `pg-ha-backup check` shows the reason.
+
+- **The repository is down.** Writes and failovers continue. Up to ${Backups.queue(cluster.plan())} MB of WAL waits on the leader, and beyond that it is dropped to protect the disk. To run `site.yml` meanwhile, add `--skip-tags repository${cluster.addOns().s3() ? "" : " --limit '!pgbackrest'"}`.
+- **WAL was lost,** because it was dropped or a leader failed before archiving it. Moments between the gap and the next backup can't be restored. That backup starts within 15 minutes once the repository works. The alarm lasts a day, or until you run `pg-ha-backup acknowledge` on the hosts that raise it.
+- **The repository is full.** Enlarge it, or shorten the retention in the advisor. To keep only the newest full backup, run this on ${where}: `su - postgres -c "pgbackrest --stanza=${cluster.name()} --repo1-retention-full-type=count --repo1-retention-full=1 expire"`. It needs a little free space itself.
+- **Backups of an earlier cluster** are never overwritten. To start without them, move `archive/${cluster.name()}` and `backup/${cluster.name()}` out of `${cluster.addOns().s3() ? "pgbackrest/` in the bucket" : "/var/lib/pgbackrest` on " + where}, and run `site.yml`.
+
+@if(cluster.addOns().backupHost())
+Upgrade pgBackRest on all hosts together, because the versions must match. Its own certificates last ten years. To renew them, delete `secrets/backup-*.pem`, then run `prepare.sh` and `site.yml`.
+@else
+To change the access key, replace the two files in `secrets/`, then run `prepare.sh` and `site.yml`.
+@endif

@@ -1,0 +1,131 @@
+@import dev.pghaadvisor.bundle.Cluster
+@param Cluster cluster
+# Replaces all databases of the cluster with their state from the backups. Applications can't connect meanwhile.
+#   ansible-playbook restore.yml -e to=2030-01-31T14:05:00Z -e really=yes    the state at that time
+#   ansible-playbook restore.yml -e to=latest -e really=yes                  the last state in the repository
+# Without really=yes, it only shows what it would restore. It deletes nothing: each host keeps its earlier data beside the new.
+# If it is interrupted, run it again.
+- name: Check what can be restored
+  hosts: postgresql
+  any_errors_fatal: true
+  gather_facts: false
+  tasks:
+    # A member that kept running would bring the old data back.
+    - name: Every database host takes part
+      ansible.builtin.assert:
+        that: ansible_play_hosts | length == groups.postgresql | length and not ansible_check_mode
+        fail_msg: Run this without --limit and --check.
+        quiet: true
+      run_once: true
+
+    # The leader may be gone. The next steps then show how far the archive reaches.
+    - name: Archive the leader's last changes
+      ansible.builtin.command: /usr/local/sbin/pg-ha-restore flush
+      changed_when: false
+      failed_when: false
+
+    - name: Find the backup, and check the disk space
+      ansible.builtin.command:
+        argv: [/usr/local/sbin/pg-ha-restore, plan, "{{ to | default('latest') }}"]
+      register: plan
+      changed_when: false
+
+    - name: Stop unless you have confirmed
+      ansible.builtin.assert:
+        that: really | default(false) | bool
+        fail_msg: "{{ plan.stdout }} All later changes would be undone, in every database. To continue, add -e really=yes."
+        quiet: true
+      run_once: true
+
+    - name: Delete copies from earlier attempts
+      ansible.builtin.command: /usr/local/sbin/pg-ha-restore discard
+
+- name: Restore the data
+  hosts: postgresql
+  any_errors_fatal: true
+  gather_facts: false
+  tasks:
+    # First, so that none of them takes over.
+    - name: Stop the replicas
+      ansible.builtin.command:
+        cmd: systemctl stop patroni.service
+        removes: ${cluster.dataDir()}/standby.signal
+
+    # In maintenance mode, Patroni leaves PostgreSQL running.
+    - name: Stop the leader
+      ansible.builtin.shell: |
+        control() { runuser -u postgres -- /usr/lib/postgresql/${cluster.platform().postgresql()}/bin/pg_ctl -D ${cluster.dataDir()} "$@"; }
+        cd / && systemctl stop patroni.service && if control status; then control stop -m fast -t 300; fi
+
+    - name: Recover a copy on the first host
+      ansible.builtin.command:
+        argv: [/usr/local/sbin/pg-ha-restore, recover, "{{ to | default('latest') }}"]
+      async: 1000000
+      poll: 2
+      run_once: true
+      register: recovered
+      ignore_errors: true
+
+    - name: Start the cluster with its earlier data if that failed
+      ansible.builtin.command: systemctl start patroni.service
+      when: recovered is failed
+
+    - name: Stop if it failed
+      ansible.builtin.assert:
+        that: recovered is not failed
+        fail_msg: "Nothing was restored, and the cluster starts with its earlier data. {{ recovered.stderr | default('') }}"
+        quiet: true
+      run_once: true
+
+    - name: Move the earlier data aside
+      ansible.builtin.command: /usr/local/sbin/pg-ha-restore swap
+      register: swapped
+
+    # This fails until the leader lock has expired.
+    - name: Remove the earlier cluster from etcd
+      ansible.builtin.command:
+        cmd: /usr/local/sbin/hactl remove {{ topology.cluster }}
+        stdin: "{{ topology.cluster }}\nYes I am aware"
+      run_once: true
+      register: removed
+      until: removed.rc == 0
+      retries: ${cluster.plan().patroni().ttl()}
+      delay: 2
+
+    - name: Start the new leader
+      ansible.builtin.command: systemctl start patroni.service
+      run_once: true
+
+    # Until then, a host without data would create an empty cluster.
+    - name: Wait until it accepts writes
+      ansible.builtin.command: ${cluster.view().curlToPatroni()} -fsS -m 3 ${cluster.urls().patroni("{{ here.address }}")}/primary
+      run_once: true
+      register: leading
+      until: leading.rc == 0
+      retries: 300
+      delay: 1
+      changed_when: false
+
+    - name: Start the other members, which rebuild themselves
+      ansible.builtin.command: systemctl start patroni.service
+
+- name: Wait for the replicas, and bring roles and settings up to date
+  ansible.builtin.import_playbook: site.yml
+
+- name: Back up the restored cluster
+  hosts: ${cluster.addOns().s3() ? "postgresql" : "pgbackrest"}
+  any_errors_fatal: true
+  gather_facts: false
+  tasks:
+    - name: Take a full backup
+      ansible.builtin.command: /usr/local/sbin/pg-ha-backup full
+      async: 1000000
+      poll: 2
+
+- name: Finish the restore
+  hosts: postgresql
+  gather_facts: false
+  tasks:
+    - name: Show the results
+      ansible.builtin.debug:
+        msg: "{{ (recovered.stdout_lines + swapped.stdout_lines) | select | list }}"

@@ -1,0 +1,17 @@
+@import dev.pghaadvisor.bundle.Cluster
+@import dev.pghaadvisor.component.addon.Backups
+@param Cluster cluster
+@if(cluster.addOns().backupHost())
+@template.bundle.serve(title = "Start pgBackRest", hosts = Backups.hosts(cluster), units = "pgbackrest")
+
+
+@endif
+- name: Check the backup repository
+  hosts: postgresql
+  any_errors_fatal: true
+  gather_facts: false
+  tags: repository
+  tasks:
+    - name: Read it from every database host
+      ansible.builtin.command: /usr/local/sbin/pg-ha-backup reach
+      changed_when: false

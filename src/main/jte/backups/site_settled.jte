@@ -1,0 +1,19 @@
+@import dev.pghaadvisor.bundle.Cluster
+@import dev.pghaadvisor.component.addon.Backups
+@param Cluster cluster
+- name: Make sure that there is a backup
+  hosts: ${cluster.addOns().s3() ? "postgresql" : "pgbackrest"}
+  any_errors_fatal: true
+  gather_facts: false
+  tags: repository
+  tasks:
+    - name: Take one if it is due
+      ansible.builtin.command: /usr/local/sbin/pg-ha-backup due
+      async: 1000000
+      poll: 2
+      check_mode: false
+      register: taken
+      changed_when: taken.stdout | default("") != ""
+      when: not ansible_check_mode
+
+@template.bundle.serve(title = "Schedule backups and their checks", hosts = Backups.hosts(cluster), units = "pg-ha-backup")

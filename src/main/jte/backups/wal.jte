@@ -1,0 +1,47 @@
+@import dev.pghaadvisor.bundle.HostView
+@import dev.pghaadvisor.component.addon.Backups
+@import dev.pghaadvisor.plan.inventory.InventoryFields
+@param HostView host
+#!/bin/sh
+# Moves WAL between PostgreSQL and the backup repository.
+#   pg-ha-pgbackrest push PATH         archive_command
+#   pg-ha-pgbackrest get NAME PATH     restore_command of a replica, which can do without the repository
+#   pg-ha-pgbackrest need NAME PATH    restore_command of a restore, which can't
+set -u
+state=${Backups.STATE}
+
+answers() {
+	@if(host.addOns().s3())
+	# Any answer counts. pgBackRest verifies the certificate itself.
+	curl --noproxy '*' -ksI -m 1 -o /dev/null https://${host.text(InventoryFields.S3_ENDPOINT)}/
+	@else
+	timeout -s KILL 1 pgbackrest --log-level-console=off server-ping ${host.text(InventoryFields.BACKUP_HOST_ADDRESS)}
+	@endif
+}
+
+case $1 in
+push)
+	said=$(pgbackrest --stanza=${host.cluster()} archive-push "$2" 2>&1)
+	status=$?
+	# PostgreSQL counts a dropped file as archived. Only this message shows the difference.
+	case $said in *"dropped WAL file"*) touch $state/gap ;; esac
+	[ -z "$said" ] || echo "$said" >&2
+	exit $status
+	;;
+get)
+	# PostgreSQL runs this about five times before it promotes. After one failure, skip the repository for 30 s.
+	[ -z "$(find $state/down -newermt '30 seconds ago' 2>/dev/null)" ] || exit 1
+	if answers; then
+		timeout 10 pgbackrest --stanza=${host.cluster()} archive-get "$2" "$3"
+		case $? in 0) exit 0 ;; 1) exit 1 ;; esac
+	fi
+	touch $state/down
+	exit 1
+	;;
+need)
+	pgbackrest --stanza=${host.cluster()} --pg1-path="$(pwd -P)" archive-get "$2" "$3"
+	# PostgreSQL takes any status up to 125 for the end of the archive, and would promote without the rest.
+	case $? in 0) exit 0 ;; 1) exit 1 ;; *) exit 255 ;; esac
+	;;
+esac
+exit 2

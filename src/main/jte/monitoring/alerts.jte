@@ -1,0 +1,148 @@
+@import dev.pghaadvisor.bundle.Cluster
+@import dev.pghaadvisor.plan.shape.Role
+@param Cluster cluster
+!{var ours = "cluster=\"" + cluster.name() + "\"";}
+# Alert rules for Prometheus. "critical": applications or data are affected now. "warning": the next failure would affect them.
+groups:
+  - name: ${cluster.name()}
+    interval: 15s
+    rules:
+      - alert: NoLeader
+        expr: count by (cluster) (up{${ours}}) unless on (cluster) (pg_ha_writable{${ours}} == 1)
+        for: 1m
+        labels: {severity: critical}
+        annotations:
+          summary: "No host accepts writes. Run hactl list."
+      - alert: SeveralLeaders
+        expr: sum by (cluster) (pg_ha_writable{${ours}}) > 1
+        for: 45s
+        labels: {severity: critical}
+        annotations:
+          summary: "Several hosts accept writes. Stop PostgreSQL on the one that hactl list doesn't show as the leader."
+      - alert: LeaderChanged
+        expr: pg_ha_writable{${ours}} == 1 and min_over_time(pg_ha_writable{${ours}}[10m]) == 0
+        labels: {severity: warning}
+        annotations:
+          summary: "{{ $labels.host }} has become the leader. If that wasn't planned, see journalctl -u patroni."
+      @if(cluster.keepalived())
+      - alert: VipMisplaced
+        expr: sum by (cluster) (pg_ha_vip{${ours}}) != 1
+        for: 1m
+        labels: {severity: critical}
+        annotations:
+          summary: "The VIP is on {{ $value }} hosts. See journalctl -u keepalived."
+      @endif
+      - alert: TargetDown
+        expr: up{${ours}} == 0 or pg_up{${ours}} == 0
+        for: 1m
+        labels: {severity: warning}
+        annotations:
+          summary: "Prometheus gets no {{ $labels.program }} metrics from {{ $labels.host }}."
+      - alert: MetricsStale
+        expr: time() - pg_ha_collected_timestamp_seconds{${ours}} > 60
+        for: 2m
+        labels: {severity: warning}
+        annotations:
+          summary: "{{ $labels.host }} reports old values. Check pg-ha-metrics.timer and the clock."
+      - alert: ReplicaMissing
+        expr: pg_ha_streaming_replicas{${ours}} < ${cluster.names(Role.POSTGRESQL).size() - 1}
+        for: 2m
+        labels: {severity: warning}
+        annotations:
+          summary: "A replica doesn't stream from {{ $labels.host }}. Run pg-ha-cluster healthy."
+      @if(cluster.plan().synchronous().on())
+      - alert: NoSynchronousStandby
+        expr: pg_ha_synchronous_standbys{${ours}} == 0
+        for: 1m
+        labels: {severity: critical}
+        annotations:
+          summary: "Commits exist only on {{ $labels.host }}, and no replica can take over."
+      @endif
+      - alert: ReplicaLags
+        expr: pg_ha_replay_lag_bytes{${ours}} > ${Math.max(cluster.plan().maximumLagOnFailover(), 16L << 20)}
+        for: 5m
+        labels: {severity: warning}
+        annotations:
+          summary: "A replica is {{ $value | humanize1024 }}B behind {{ $labels.host }}. Run hactl list."
+      - alert: FailoverPaused
+        expr: max by (cluster) (patroni_is_paused{${ours}}) == 1
+        for: 30m
+        labels: {severity: warning}
+        annotations:
+          summary: "Automatic failover is off. Run hactl resume after your maintenance."
+      - alert: EtcdWithoutLeader
+        expr: etcd_server_has_leader{${ours}} == 0
+        for: 1m
+        labels: {severity: critical}
+        annotations:
+          summary: "etcd on {{ $labels.host }} has no quorum. Start the other members, or Patroni can't fail over."
+      - alert: ConnectionsAlmostFull
+        expr: pg_ha_connections_ratio{${ours}} > 0.8
+        for: 5m
+        labels: {severity: warning}
+        annotations:
+          summary: "{{ $labels.host }} uses {{ $value | humanizePercentage }} of max_connections."
+      - alert: TransactionIdsRunOut
+        expr: max by (cluster) (pg_ha_transaction_id_age{${ours}}) > 1e9
+        for: 5m
+        labels: {severity: critical}
+        annotations:
+          summary: "Half of the transaction IDs are used. End old transactions, drop unused slots, then run VACUUM."
+      - alert: DiskAlmostFull
+        expr: node_filesystem_avail_bytes{${ours}, fstype!~"tmpfs|squashfs|iso9660"} / node_filesystem_size_bytes < 0.15
+        for: 5m
+        labels: {severity: warning}
+        annotations:
+          summary: "{{ $labels.mountpoint }} on {{ $labels.host }} has {{ $value | humanizePercentage }} free space."
+      - alert: ServiceFailed
+        expr: node_systemd_unit_state{${ours}, state="failed"} == 1
+        for: 2m
+        labels: {severity: warning}
+        annotations:
+          summary: "{{ $labels.name }} has failed on {{ $labels.host }}."
+      @if(cluster.tls() || cluster.addOns().backupHost())
+      - alert: CertificateExpires
+        expr: pg_ha_certificate_expiry_timestamp_seconds{${ours}} - time() < 30 * 86400
+        labels: {severity: warning}
+        annotations:
+          summary: "{{ $labels.file }} on {{ $labels.host }} expires within 30 days."
+      @endif
+      @if(cluster.addOns().pooled())
+      - alert: PoolerDown
+        expr: pg_ha_pooler_up{${ours}} == 0
+        for: 1m
+        labels: {severity: warning}
+        annotations:
+          summary: "PgBouncer on {{ $labels.host }} doesn't answer. See journalctl -u pgbouncer."
+      - alert: PoolerClientsWait
+        expr: pg_ha_pooler_waiting_clients{${ours}} > 0
+        for: 5m
+        labels: {severity: warning}
+        annotations:
+          summary: "Clients wait for a connection on {{ $labels.host }}. Look for long transactions."
+      @endif
+      @if(cluster.addOns().backedUp())
+      - alert: ArchivingBehind
+        expr: pg_ha_archive_delay_seconds{${ours}} > 30
+        for: 5m
+        labels: {severity: warning}
+        annotations:
+          summary: "WAL on {{ $labels.host }} waits for the repository. See journalctl -u patroni."
+      - alert: RepositoryDown
+        expr: pg_ha_repository_up{${ours}} == 0
+        for: 10m
+        labels: {severity: warning}
+        annotations:
+          summary: "{{ $labels.host }} can't read the backups. Run pg-ha-backup status there."
+      - alert: BackupTooOld
+        expr: time() - max by (cluster) (pg_ha_backup_timestamp_seconds{${ours}}) > 36 * 3600
+        for: 10m
+        labels: {severity: critical}
+        annotations:
+          summary: "There is no backup from the last 36 hours. See journalctl -u pg-ha-backup."
+      - alert: WalLost
+        expr: time() - pg_ha_wal_lost_timestamp_seconds{${ours}} < 86400
+        labels: {severity: critical}
+        annotations:
+          summary: "WAL is missing from the repository, so some moments can't be restored. Run pg-ha-backup check on {{ $labels.host }}."
+      @endif

@@ -1,0 +1,17 @@
+@import dev.pghaadvisor.bundle.Cluster
+@import dev.pghaadvisor.plan.network.Ports
+@import dev.pghaadvisor.plan.shape.Role
+@param Cluster cluster
+# For your Prometheus server. Use this file as it is, or add its entries to your own.
+rule_files:
+  # A copy of alerts.yml.
+  - /etc/prometheus/${cluster.name()}-alerts.yml
+
+scrape_configs:
+@template.monitoring.job(cluster = cluster, program = "node", hosts = cluster.plan().allHosts(), port = Ports.NODE_EXPORTER)
+@template.monitoring.job(cluster = cluster, program = "postgresql", hosts = cluster.plan().with(Role.POSTGRESQL), port = Ports.POSTGRES_EXPORTER)
+@template.monitoring.job(cluster = cluster, program = "patroni", hosts = cluster.plan().with(Role.POSTGRESQL), port = Ports.PATRONI)
+@template.monitoring.job(cluster = cluster, program = "etcd", hosts = cluster.plan().with(Role.ETCD), port = Ports.ETCD_METRICS)
+@if(!cluster.direct())
+@template.monitoring.job(cluster = cluster, program = "haproxy", hosts = cluster.plan().with(Role.HAPROXY), port = Ports.HAPROXY_HEALTH)
+@endif

@@ -1,0 +1,78 @@
+@import dev.pghaadvisor.bundle.HostView
+@import dev.pghaadvisor.bundle.TlsFiles
+@import dev.pghaadvisor.component.addon.Backups
+@import dev.pghaadvisor.plan.shape.Role
+@param HostView host
+#!/bin/sh
+# Collects the metrics that the exporters lack, or name differently from version to version. Run as root:
+#   pg-ha-metrics          prints them
+#   pg-ha-metrics write    leaves them for the node exporter; pg-ha-metrics.timer runs this
+@if(host.postgresql())
+#   pg-ha-metrics setup    on the leader: creates the role for the PostgreSQL exporter
+@endif
+set -u
+export PATH=/usr/local/sbin:/usr/sbin:/usr/bin
+cd /
+
+@if(host.postgresql())
+# Runs the statements from standard input. Unlike runuser, setpriv logs no session.
+sql() {
+	set -- timeout 10
+	[ "$(id -un)" = postgres ] || set -- "$@" setpriv --reuid=postgres --regid=postgres --init-groups --reset-env
+	"$@" psql -XAtq -v ON_ERROR_STOP=1 -F ' ' -d postgres
+}
+
+@endif
+collect() {
+	echo "pg_ha_collected_timestamp_seconds $(date +%s)"
+	for file in ${TlsFiles.FOLDER}/* /etc/pgbackrest/own.pem; do
+		end=$(openssl x509 -in "$file" -noout -enddate 2>/dev/null) || continue
+		echo "pg_ha_certificate_expiry_timestamp_seconds{file=\"$file\"} $(date -d "@raw${end#*=}@endraw" +%s)"
+	done
+	@if(host.keepalived())
+	echo "pg_ha_vip $(ip -4 -o address show to ${host.vip()} | wc -l)"
+	@endif
+	@if(host.postgresql())
+	# As the superuser, who can still connect when all other connections are taken.
+	sql <<'SQL'
+SELECT 'pg_ha_writable', (NOT pg_is_in_recovery())::int;
+SELECT 'pg_ha_connections_ratio', count(*) / current_setting('max_connections')::float FROM pg_stat_activity WHERE backend_type = 'client backend';
+SELECT 'pg_ha_transaction_id_age', max(age(datfrozenxid)) FROM pg_database;
+SELECT pg_is_in_recovery() AS replica \gset
+\if :replica \q \endif
+SELECT 'pg_ha_streaming_replicas', count(*) FROM pg_stat_replication
+WHERE state = 'streaming' AND application_name = ANY (string_to_array('${host.names(Role.POSTGRESQL)}', ' '));
+SELECT 'pg_ha_synchronous_standbys', count(*) FROM pg_stat_replication WHERE sync_state IN ('sync', 'quorum');
+SELECT 'pg_ha_replay_lag_bytes', coalesce(max(pg_current_wal_lsn() - replay_lsn), 0) FROM pg_stat_replication;
+SELECT 'pg_ha_archive_delay_seconds', coalesce(extract(epoch FROM now() - min(modification)), 0) FROM pg_ls_archive_statusdir()
+WHERE name LIKE '%.ready';
+SQL
+	@endif
+	@if(host.is(Role.PGBOUNCER))
+	timeout 5 pg-ha-pooler console --csv -c 'SHOW POOLS' | awk -F, '
+		NR == 1 { for (i = 1; i <= NF; i++) column[$i] = i }
+		NR > 1 && $1 != "pgbouncer" { active += $column["cl_active"]; waiting += $column["cl_waiting"] }
+		END { printf "pg_ha_pooler_up %d\npg_ha_pooler_active_clients %d\npg_ha_pooler_waiting_clients %d\n", (NR > 0), active, waiting }'
+	@endif
+	@if(host.addOns().backedUp() && (host.postgresql() || host.is(Role.PGBACKREST)))
+	awk '{ printf "pg_ha_repository_up %d\n", $1 } NF > 1 { printf "pg_ha_backup_timestamp_seconds %.0f\n", $2 }' ${Backups.STATE}/checked 2>/dev/null
+	echo "pg_ha_wal_lost_timestamp_seconds $(stat -c %Y ${Backups.STATE}/gap 2>/dev/null || echo 0)"
+	@endif
+}
+
+case @raw${1:-}@endraw in
+write)
+	metrics=/var/lib/prometheus/node-exporter/pg-ha.prom
+	collect >$metrics.new
+	mv $metrics.new $metrics
+	;;
+@if(host.postgresql())
+setup)
+	sql <<'SQL'
+SELECT 'CREATE ROLE prometheus LOGIN IN ROLE pg_monitor', $$SELECT 'created the role prometheus'$$
+WHERE NOT pg_is_in_recovery() AND to_regrole('prometheus') IS NULL \gexec
+SQL
+	;;
+@endif
+*) collect ;;
+esac

@@ -1,0 +1,9 @@
+[Unit]
+Description=Collect metrics of the PostgreSQL cluster
+
+[Service]
+Type=oneshot
+ExecStart=/usr/local/sbin/pg-ha-metrics write
+TimeoutStartSec=30
+# It runs every few seconds, so only log problems.
+LogLevelMax=notice

@@ -1,0 +1,17 @@
+@import dev.pghaadvisor.plan.network.Ports
+- name: Check the exporters
+  hosts: all
+  gather_facts: false
+  tasks:
+    - name: They offer the metrics that the alerts need
+      ansible.builtin.shell: curl --noproxy '*' -fsS -m 10 http://{{ here.address }}:{{ item.port }}/metrics | grep '^{{ item.metric }}'
+      loop:
+        - {port: ${Ports.NODE_EXPORTER}, metric: pg_ha_collected, group: all}
+        - {port: ${Ports.POSTGRES_EXPORTER}, metric: pg_up 1, group: postgresql}
+        - {port: ${Ports.ETCD_METRICS}, metric: etcd_server_has_leader, group: etcd}
+      when: inventory_hostname in groups[item.group]
+      register: metric
+      until: metric.rc == 0
+      retries: 10
+      delay: 2
+      changed_when: false

@@ -1,0 +1,105 @@
+@import dev.pghaadvisor.bundle.HostView
+@import dev.pghaadvisor.bundle.Member
+@import dev.pghaadvisor.component.addon.Pooler
+@import dev.pghaadvisor.component.addon.Pools
+@import dev.pghaadvisor.plan.network.Ports
+@import dev.pghaadvisor.plan.shape.Role
+@param HostView host
+@param Pools pools
+#!/bin/sh
+# Operates PgBouncer on this host. Run as root:
+#   pg-ha-pooler console [OPTION...]    opens the admin console with psql, for example with -c 'SHOW POOLS'
+#   pg-ha-pooler answers ADDRESS        succeeds if the PgBouncer at that address answers
+#   pg-ha-pooler setup                  on the leader: creates the role and the function for auth_query
+#   pg-ha-pooler watch                  runs as pg-ha-pooler.service
+set -eu
+export PATH=/usr/local/sbin:/usr/sbin:/usr/bin
+cd /
+
+sql() {
+	if [ "$(id -un)" = postgres ]; then psql -X "$@"; else setpriv --reuid=postgres --regid=postgres --init-groups --reset-env psql -X "$@"; fi
+}
+
+# Sends a GSSENCRequest, which PgBouncer declines with one byte and doesn't log. An open port alone would hide a frozen process.
+answers() {
+	# shellcheck disable=SC2016 # bash expands it
+	timeout 2 bash -c 'exec 3<>"/dev/tcp/$0/${Ports.PGBOUNCER}" && printf "\0\0\0\10\4\322\26\60" >&3 && read -rn1 <&3' "$1" 2>/dev/null
+}
+
+# The function hides roles with special rights, and expired passwords (CVE-2025-2291).
+setup() {
+	for database; do
+		sql -Atq -v ON_ERROR_STOP=1 -d postgres -v database="$database" <<'SQL'
+SELECT pg_is_in_recovery() OR NOT EXISTS (SELECT FROM pg_database WHERE datname = :'database') AS skip \gset
+\if :skip \q \endif
+\connect :"database"
+SET search_path = pg_catalog;
+SELECT to_regnamespace('pooler_auth') IS NOT NULL AS done \gset
+\if :done \q \endif
+BEGIN;
+SELECT 'CREATE ROLE "${Pooler.AUTH_USER}" LOGIN' WHERE to_regrole('"${Pooler.AUTH_USER}"') IS NULL \gexec
+CREATE SCHEMA pooler_auth;
+CREATE FUNCTION pooler_auth.verifier(text) RETURNS TABLE (rolname name, rolpassword text)
+LANGUAGE sql SECURITY DEFINER SET search_path = pg_catalog, pg_temp AS $$
+  SELECT rolname, rolpassword FROM pg_authid
+  WHERE rolname = $1 AND rolcanlogin AND NOT rolsuper AND NOT rolreplication AND coalesce(rolvaliduntil > now(), true)
+$$;
+REVOKE ALL ON FUNCTION pooler_auth.verifier FROM PUBLIC;
+GRANT CONNECT ON DATABASE :"database" TO "${Pooler.AUTH_USER}";
+GRANT USAGE ON SCHEMA pooler_auth TO "${Pooler.AUTH_USER}";
+GRANT EXECUTE ON FUNCTION pooler_auth.verifier TO "${Pooler.AUTH_USER}";
+COMMIT;
+\echo created pooler_auth.verifier in :database
+SQL
+	done
+}
+
+# systemd starts it again at once.
+restart() {
+	echo "restarting PgBouncer: $1"
+	systemctl kill --signal=KILL pgbouncer.service || true
+}
+
+# Patroni doesn't know about the pooler, so it would keep a leader that applications can't reach.
+switch_over() {
+	next=$(pg-ha-cluster candidate) || return 0
+	case $next in
+	@for(Member member : host.others(Role.POSTGRESQL))
+	${member.name()}) answers ${member.address()} || return 0 ;;
+	@endfor
+	*) return 0 ;;
+	esac
+	echo "PgBouncer stays down: switching over to $next"
+	hactl switchover ${host.cluster()} --leader ${host.name()} --candidate "$next" --force || true
+}
+
+watch() {
+	role=
+	silent=0
+	while sleep 1; do
+		if [ -e ${host.postgresDataDir()}/standby.signal ]; then
+			[ "$role" != leader ] || restart "this host no longer leads, so its clients must reconnect"
+			role=replica
+		elif [ "$role" != leader ] && [ "$(sql -Atc 'SELECT pg_is_in_recovery()' 2>/dev/null)" = f ]; then
+			@if(pools.askedByDrivers())
+			# PgBouncer keeps reporting in_hot_standby as it was at its first login, and libpq chooses the host by that.
+			[ -z "$role" ] || restart "this host leads now"
+			@endif
+			role=leader
+		fi
+		if answers 127.0.0.1; then silent=0; else silent=$((silent + 1)); fi
+		[ "$silent" -ne 3 ] || restart "it doesn't answer"
+		if [ "$silent" -ge 6 ]; then
+			[ "$role" != leader ] || switch_over
+			silent=0
+		fi
+	done
+}
+
+case @raw${1:-}@endraw in
+console) shift && sql -p ${Ports.PGBOUNCER} -U pgbouncer -d pgbouncer "$@" ;;
+answers) answers "$2" ;;
+setup) setup ${String.join(" ", pools.authDatabases())} ;;
+watch) watch ;;
+*) sed -n '2,6s/^# //p' /usr/local/sbin/pg-ha-pooler >&2 && exit 2 ;;
+esac

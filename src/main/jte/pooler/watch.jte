@@ -1,0 +1,13 @@
+[Unit]
+Description=Watch PgBouncer, and switch over if it stays down on the leader
+# So that this service stops first when the host shuts down.
+After=pgbouncer.service patroni.service
+StartLimitIntervalSec=0
+
+[Service]
+ExecStart=/usr/local/sbin/pg-ha-pooler watch
+Restart=always
+RestartSec=1
+
+[Install]
+WantedBy=multi-user.target

@@ -1,0 +1,132 @@
+package dev.pghaadvisor.lab;
+
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.LocalDate;
+import java.time.ZoneOffset;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.stream.Stream;
+
+import dev.pghaadvisor.bundle.Persona;
+import dev.pghaadvisor.plan.ClusterPlan;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.DynamicTest;
+import org.junit.jupiter.api.TestFactory;
+import tools.jackson.databind.json.JsonMapper;
+import tools.jackson.databind.node.ObjectNode;
+
+import org.springframework.beans.factory.annotation.Autowired;
+import org.springframework.test.web.servlet.assertj.MockMvcTester;
+
+/**
+ * Runs the scripts in {@code src/test/resources/add-ons} on a cluster with pooler,
+ * backups and monitoring, and records their figures in {@code docs/add-ons.json}.
+ */
+@Lab
+@OnTheApplication
+@OnRequest("lab.add-ons")
+class AddOnsIT {
+
+	private static final Path SCRIPTS = Path.of("src/test/resources/add-ons");
+
+	private static final Path RECORD = Path.of("docs/add-ons.json");
+
+	/** Begins the lines of a script's output that are recorded. */
+	private static final String FIGURE = "= ";
+
+	private final Persona persona = Persona.of(System.getProperty("lab.add-ons"));
+
+	private final ClusterPlan plan = this.persona.plan();
+
+	private final Stopwatch stopwatch = new Stopwatch(this.persona.shape());
+
+	private Servers servers;
+
+	@Autowired
+	private MockMvcTester application;
+
+	@TestFactory
+	Stream<DynamicTest> drills() throws IOException {
+		this.servers = Servers.boot(this.plan);
+		Map<String, String> without = new HashMap<>(this.persona.answers());
+		without.keySet().removeAll(List.of("pooler", "backups", "monitoring"));
+		// The WAL queue is half of this space, and one drill overflows it.
+		Map<String, Object> inventory = Map.of("walDiskGb", 1, "s3Endpoint", S3Server.ENDPOINT);
+		Deployment deployment = new Deployment(this.servers, Download.of(this.application, without, inventory),
+				this.stopwatch);
+		deployment.unpackAndPrepare();
+		deployment.install();
+		if (this.plan.shape().addOns().s3()) {
+			S3Server.start(this.servers);
+		}
+		this.servers.give("add-ons.zip", Download.of(this.application, this.persona.answers(), inventory).zip());
+		this.servers.give("writer.py", Deployment.resource("/lab/writer.py"));
+		this.servers.as("unzip -q add-ons.zip -d new").run().orThrow();
+		return Files.list(SCRIPTS)
+			.map((script) -> script.getFileName().toString().replace(".sh", ""))
+			.filter((name) -> name.startsWith("01-") || EvidenceIT.DRILLS.isEmpty() || EvidenceIT.DRILLS.contains(name))
+			.sorted()
+			.map((name) -> DynamicTest.dynamicTest(name, () -> record(name, run(name))));
+	}
+
+	@AfterEach
+	void end() {
+		if (this.servers != null) {
+			this.servers.close();
+		}
+	}
+
+	private Output run(String name) throws IOException {
+		this.servers.give("drill.sh", (Files.readString(Path.of("src/test/resources/lab/add-ons.sh"))
+				+ Files.readString(SCRIPTS.resolve(name + ".sh")))
+			.getBytes(StandardCharsets.UTF_8));
+		this.servers.as(": >request").run().orThrow();
+		Command script = this.servers.as(Servers.ANSIBLE + " DIRECT=" + this.plan.unpooled().port() + " bash drill.sh")
+			.within(1500);
+		CompletableFuture<Output> running = CompletableFuture.supplyAsync(() -> this.stopwatch.part(name, script::run));
+		while (!running.isDone()) {
+			String request = new String(this.servers.take("request"), StandardCharsets.UTF_8).strip();
+			if (!request.isEmpty()) {
+				serve(request.split(" "));
+				this.servers.give("request", new byte[0]);
+			}
+			Stage.pause(0.2);
+		}
+		return running.join();
+	}
+
+	/** Does to a machine what a script can't do over SSH. */
+	private void serve(String... request) {
+		String host = request[1];
+		switch (request[0]) {
+			case "power-off" -> this.servers.powerOff(host);
+			case "power-on" -> this.servers.powerOn(host, this.plan.host(host).address().value());
+			case "replace" -> this.servers.replace(host, this.plan.host(host).address().value());
+			case "cut" -> this.servers.network().cut(host);
+			case "heal" -> this.servers.network().heal(host);
+			default -> throw new IllegalArgumentException("The lab can't " + request[0]);
+		}
+	}
+
+	/** Replaces the record of one drill, also if it failed. */
+	private void record(String name, Output output) throws IOException {
+		JsonMapper json = JsonMapper.shared();
+		ObjectNode all = Files.exists(RECORD) ? (ObjectNode) json.readTree(RECORD) : json.createObjectNode();
+		ObjectNode drill = all.withObjectProperty(this.persona.shape()).putObject(name);
+		drill.put("date", LocalDate.now(ZoneOffset.UTC).toString()).put("passed", !output.failed());
+		output.text()
+			.lines()
+			.filter((line) -> line.startsWith(FIGURE))
+			.map((line) -> line.substring(FIGURE.length()).split(": ", 2))
+			.forEach((figure) -> drill.put(figure[0], figure[1]));
+		Files.writeString(RECORD, all.toPrettyString() + "\n");
+		System.out.println("drill " + name + ": " + drill);
+		output.orThrow();
+	}
+
+}

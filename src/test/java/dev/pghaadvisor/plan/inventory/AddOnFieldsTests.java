@@ -1,0 +1,70 @@
+package dev.pghaadvisor.plan.inventory;
+
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+
+import dev.pghaadvisor.bundle.Persona;
+import dev.pghaadvisor.plan.ClusterPlan;
+import dev.pghaadvisor.questionnaire.InputError;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
+
+class AddOnFieldsTests {
+
+	@ParameterizedTest
+	@CsvSource({ "ARCHIVE, s3Endpoint, ' HTTPS://S3.example.net:443/ ', s3.example.net",
+			"ARCHIVE, s3Endpoint, 198.51.100.7:9000, 198.51.100.7:9000",
+			"ARCHIVE, s3Bucket, s3://pg-backups/, pg-backups", "ARCHIVE, s3Bucket, arn:aws:s3:::pg-backups, pg-backups",
+			"WIKI, backupTime, 2.30, 02:30", "WIKI, backupTime, 11 PM, 23:00", "WIKI, backupTime, 12:15 a.m., 00:15",
+			"WIKI, backupRetentionDays, 30 days, 30", "WIKI, backupLinkMbit, 10 Gbit/s, 10000",
+			"WIKI, backupHostAddress, 198.51.100.7/24, 198.51.100.7" })
+	void valuesAreReadAsPeopleTypeThem(Persona persona, String field, String typed, String read) {
+		assertThat(persona.plan(Map.of(field, typed)).inventory().toMap().get(field)).hasToString(read);
+	}
+
+	@ParameterizedTest
+	@CsvSource({ "WIKI, backupHostAddress, 192.0.2.12, be a host of the cluster",
+			"WIKI, backupHostName, pg2, be a host of the cluster",
+			"WIKI, backupHostSshAddress, 192.0.2.12, be a host of the cluster",
+			"WIKI, backupHostAddress, 192.0.2.100, virtual IP", "WIKI, database, pgbouncer, reserves",
+			"WIKI, backupTime, 25:00, not a time", "ARCHIVE, s3Endpoint, http://s3.example.net, only supports HTTPS",
+			"ARCHIVE, s3Endpoint, s3.example.net/bucket, not an S3 endpoint",
+			"ARCHIVE, s3Endpoint, s3.example.net:70000, not an S3 endpoint", "ARCHIVE, s3Bucket, a/b, not a bucket",
+			"ARCHIVE, s3Region, EU (Frankfurt), not a region", "ARCHIVE, cluster, global, reserves" })
+	void errorsNameTheirFieldAndCause(Persona persona, String field, String typed, String cause) {
+		assertThat(errors(persona, Map.of(field, typed))).singleElement().satisfies((error) -> {
+			assertThat(error.field()).isEqualTo(field);
+			assertThat(error.message()).contains(cause);
+		});
+	}
+
+	@Test
+	void examplesAreRefusedBesideRealHosts() {
+		Map<String, ?> real = Map.of("vip", "10.8.0.10/24", "hosts",
+				Stream.of(1, 2, 3).map((host) -> Map.of("address", "10.8.0." + host)).toList());
+
+		assertThat(errors(Persona.WIKI, real)).extracting(InputError::field)
+			.containsExactly("backupHostAddress", "monitoringCidrs");
+		assertThat(errors(Persona.ARCHIVE, real)).extracting(InputError::field).contains("s3Endpoint");
+	}
+
+	@Test
+	void aReportWithoutAddressesHidesTheStorage() {
+		ClusterPlan plan = Persona.ARCHIVE.plan(Map.of("s3Bucket", "payroll", "backupRetentionDays", 30));
+
+		assertThat(plan.inventory().withExampleAddresses(plan.shape()).toMap()).doesNotContainValue("payroll")
+			.containsEntry("backupRetentionDays", 30);
+	}
+
+	private static List<InputError> errors(Persona persona, Map<String, ?> inventory) {
+		return assertThatExceptionOfType(InvalidInventoryException.class).isThrownBy(() -> persona.plan(inventory))
+			.actual()
+			.errors();
+	}
+
+}

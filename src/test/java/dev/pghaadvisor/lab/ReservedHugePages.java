@@ -1,0 +1,39 @@
+package dev.pghaadvisor.lab;
+
+/**
+ * Reserves more huge pages until it is closed or the JVM ends. No namespace isolates this
+ * setting, so it applies to the whole machine.
+ */
+final class ReservedHugePages implements AutoCloseable {
+
+	private final long before = count();
+
+	private final Thread hook = new Thread(() -> set(this.before), "huge-pages-end");
+
+	ReservedHugePages(long pages) {
+		Runtime.getRuntime().addShutdownHook(this.hook);
+		set(this.before + pages);
+	}
+
+	/** Fewer than requested if memory is fragmented. */
+	long granted() {
+		return count() - this.before;
+	}
+
+	@Override
+	public void close() {
+		set(this.before);
+		Runtime.getRuntime().removeShutdownHook(this.hook);
+	}
+
+	private static long count() {
+		return Long.parseLong(Command.of("sysctl", "-n", "vm.nr_hugepages").run().orThrow().strip());
+	}
+
+	private static void set(long pages) {
+		if (pages != count()) {
+			Command.of("sysctl", "-w", "vm.nr_hugepages=" + pages).run().orThrow();
+		}
+	}
+
+}

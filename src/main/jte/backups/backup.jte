@@ -48,7 +48,8 @@ def status(repository):
     chain = Chain(repository, repository.timeline())
     until, gap = reach(chain)
     taken = chain.backup["timestamp"]["stop"]
-    print(f"You can restore from {utc(repository.backups[0]['timestamp']['stop'])} to {utc(until)}. The last backup is from {utc(taken)}.")
+    print(f"You can restore from {utc(repository.backups[0]['timestamp']['stop'])} up to the WAL uploaded at {utc(until)}. "
+          f"The last backup is from {utc(taken)}.")
     if gap:
         raise Failure("WAL is missing after that. Later changes can't be restored until the next backup, which starts within 15 minutes.")
     if time.time() - taken > 1.5 * DAY:
@@ -88,9 +89,11 @@ def due(repository):
     started = {backup["type"]: backup["timestamp"]["start"] for backup in repository.backups}
     if started.get("full", 0) < sunday.timestamp():
         return "full"
-    if max(started.values()) < daily.timestamp() or reach(Chain(repository, repository.timeline()))[1]:
-        return "diff"
-    return None
+    try:
+        chain = Chain(repository, repository.timeline())
+    except Failure:
+        return "full"
+    return "diff" if max(started.values()) < daily.timestamp() or reach(chain)[1] else None
 
 
 def take(kind=None):

@@ -48,6 +48,13 @@ process-max=${Math.max(1, host.plan().inventory().databaseCores() / 4)}
 io-timeout=20
 # The default is in /tmp, where any user could take the locks.
 lock-path=${Backups.STATE}/locks
+@if(Backups.takesBackups(host))
+
+
+[global:backup]
+# A backup shares the network with the WAL that it needs. After the default of 60 s, it would fail at its very end.
+archive-timeout=600
+@endif
 @if(host.postgresql())
 
 

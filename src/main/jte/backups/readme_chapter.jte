@@ -27,10 +27,9 @@ Restore a copy from just before the mistake. Write the time without spaces and w
 
 If the table isn't in the list, try an earlier time. Then copy it into the cluster, as root on the host that the playbook names:
 
-    su - postgres -c "pg_dump -p 5499 -t TABLE ${cluster.database()}" | PGPASSWORD=$(cat /etc/patroni/application_password) psql -1 -v ON_ERROR_STOP=1 -f - "host=${String.join(",", cluster.plan().unpooled().hosts().stream().map(Object::toString).toList())} port=${cluster.plan().unpooled().port()} dbname=${cluster.database()} user=${cluster.applicationUser()} target_session_attrs=read-write"
-    pg-ha-restore discard
+    su - postgres -c "umask 077; pg_dump -p 5499 ${cluster.platform().postgresql() >= 16 ? "--table-and-children" : "-t"} TABLE -f table.sql ${cluster.database()}" && PGPASSWORD=$(cat /etc/patroni/application_password) psql -1 -v ON_ERROR_STOP=1 -f ~postgres/table.sql "host=${String.join(",", cluster.plan().unpooled().hosts().stream().map(Object::toString).toList())} port=${cluster.plan().unpooled().port()} dbname=${cluster.database()} user=${cluster.applicationUser()} target_session_attrs=read-write"
 
-All other tables keep their newest rows. Views and foreign keys that `DROP ... CASCADE` removed don't come back this way.
+${cluster.platform().postgresql() >= 16 ? "" : "For a partitioned table, add `-t` for each partition. "}When you have checked the table, run `pg-ha-restore discard` and delete `~postgres/table.sql`. All other tables keep their newest rows. Views and foreign keys that `DROP ... CASCADE` removed don't come back this way.
 
 #### Restore the whole cluster
 
@@ -38,9 +37,9 @@ All other tables keep their newest rows. Views and foreign keys that `DROP ... C
 
 **This undoes all later changes in every database.** Use `to=latest` for the last state in the repository. The playbook stops the cluster, restores the leader, rebuilds the replicas and takes a new backup. Applications can connect as soon as the leader is back, so stop them if you want to check the data first. If you chose the wrong time, run it again with an earlier or later one.
 
-Each host keeps its earlier data in `/var/lib/postgresql/${cluster.platform().postgresql()}/before-restore-*`. Delete that when you no longer need it. The playbooks don't support tablespaces.
+Each host keeps its earlier data in `/var/lib/postgresql/${cluster.platform().postgresql()}/before-restore-*`. Every restore adds such a folder, so delete it when you no longer need it. `restore.yml` needs all database hosts: [replace a failed one](#replace-a-failed-host) first. The playbooks don't support tablespaces.
 
-**If all database hosts are lost,** give new ones the same names and addresses.${cluster.etcdBesideDatabases() && !cluster.plan().shape().footprint().hasWitness() ? "" : " Empty etcd as in [Start over](#start-over)."} Run `site.yml` from this folder. It creates an empty cluster and stops at the existing backups. Then run `restore.yml` with `to=latest`. You lose up to ${Restore.ARCHIVE_TIMEOUT} s of writes, or more if archiving was behind.
+**If all database hosts are lost,** stop the applications, or they will write to an empty database. Give new hosts the same names and addresses.${cluster.etcdBesideDatabases() && !cluster.plan().shape().footprint().hasWitness() ? "" : " Empty etcd as in [Start over](#start-over)."} Run `site.yml` from this folder. It creates an empty cluster and stops at the existing backups. Then run `restore.yml` with `to=latest`. You lose up to ${Restore.ARCHIVE_TIMEOUT} s of writes, or more if archiving was behind.
 
 These times are estimates until the leader accepts writes, for data that doesn't compress. Replaying up to a day of WAL comes on top. `rehearse.yml` measures your real time.
 

@@ -101,7 +101,8 @@ class Repository:
     """Backups and archived WAL at one moment."""
 
     def __init__(self):
-        info, = json.loads(pgbackrest("info", "--output=json"))
+        # Not strict, because with a wrong passphrase the message quotes random bytes.
+        info, = json.loads(pgbackrest("info", "--output=json"), strict=False)
         # The command succeeds even if it couldn't read the repository.
         if info["status"]["code"] == 99:
             raise explained(info["repo"][0]["status"]["message"])
@@ -115,20 +116,31 @@ class Repository:
 
     def history(self, timeline):
         """Returns parent, position and reason of each fork that led to a timeline."""
-        if timeline == 1:
+        if f"{timeline:08X}.history" not in self.entries:
             return []
         text = pgbackrest("repo-get", f"{self.archive}/{timeline:08X}.history")
         return [(int(parent), position(lsn), why) for parent, lsn, why in re.findall(r"(?m)^(\d+)\t(\S+)\t(.*)", text)]
 
     def timeline(self, moment=None):
         """Returns the newest timeline. If a restore has abandoned that moment, returns the newest one before that restore."""
-        born = {int(name[:8], 16): entry["time"] for name, entry in self.entries.items() if name.endswith(".history")}
         newest = 1
-        for timeline in sorted(born):
-            if moment and born[timeline] > moment and self.history(timeline)[-1][2].startswith(("before", "after")):
+        # A folder of WAL counts too, because pgBackRest may have dropped the history file.
+        for timeline in sorted({int(name[:8], 16) for name in self.entries if re.match("[0-9A-F]{8}", name)}):
+            if moment and self.cuts_off(timeline, moment):
                 break
             newest = timeline
         return newest
+
+    def cuts_off(self, timeline, moment):
+        """Returns whether a timeline began after that moment and may not contain it."""
+        # Backups keep their times when the repository is copied, unlike files.
+        if any(int(backup["archive"]["stop"][:8], 16) >= timeline and backup["timestamp"]["stop"] < moment for backup in self.backups):
+            return False
+        history = self.entries.get(f"{timeline:08X}.history")
+        if history:
+            return history["time"] > moment and self.history(timeline)[-1][2].startswith(("before", "after"))
+        first = min(name for name in self.entries if name.startswith(f"{timeline:08X}"))
+        return min((entry["time"] for entry in self.list("/" + first).values() if "time" in entry), default=0) > moment
 
 
 class Chain:
@@ -141,6 +153,8 @@ class Chain:
         usable = [backup for backup in repository.backups
                   if position(backup["lsn"]["stop"]) <= self.ends.get(int(backup["archive"]["stop"][:8], 16), 0)
                   and (not moment or backup["timestamp"]["stop"] < moment)]
+        if not usable and repository.backups and not moment:
+            raise Failure("No backup leads to the newest timeline, so only earlier times can be restored until the next backup.")
         if not usable:
             oldest = [f" The oldest one is from {utc(backup['timestamp']['stop'])}." for backup in repository.backups[:1]]
             raise Failure(f"There is no backup{' from before that time' if moment else ''} to restore." + "".join(oldest))

@@ -3,8 +3,9 @@
 # Replaces all databases of the cluster with their state from the backups. Applications can't connect meanwhile.
 #   ansible-playbook restore.yml -e to=2030-01-31T14:05:00Z -e really=yes    the state at that time
 #   ansible-playbook restore.yml -e to=latest -e really=yes                  the last state in the repository
+#   ansible-playbook restore.yml -e to=reachable -e really=yes               as far as the WAL reaches, even if some is missing
 # Without really=yes, it only shows what it would restore. It deletes nothing: each host keeps its earlier data beside the new.
-# If it is interrupted, run it again.
+# If it is interrupted before "Start the new leader", run it again. After that, continue with site.yml, which keeps the new writes.
 - name: Check what can be restored
   hosts: postgresql
   any_errors_fatal: true
@@ -18,11 +19,21 @@
         quiet: true
       run_once: true
 
-    # The leader may be gone. The next steps then show how far the archive reaches.
     - name: Archive the leader's last changes
       ansible.builtin.command: /usr/local/sbin/pg-ha-restore flush
       changed_when: false
       failed_when: false
+      register: flushed
+
+    - name: Stop if the last state is not in the repository
+      ansible.builtin.assert:
+        that: flushed.rc == 0 or to | default('latest') != 'latest'
+        fail_msg: "The leader has changes that it can't archive. Fix that, or accept their loss with -e to=reachable. {{ flushed.stderr }}"
+        quiet: true
+
+    - name: Delete copies from earlier attempts
+      ansible.builtin.command: /usr/local/sbin/pg-ha-restore discard
+      when: really | default(false) | bool
 
     - name: Find the backup, and check the disk space
       ansible.builtin.command:
@@ -34,28 +45,25 @@
       ansible.builtin.assert:
         that: really | default(false) | bool
         fail_msg: "{{ plan.stdout }} All later changes would be undone, in every database. To continue, add -e really=yes."
-        quiet: true
+        success_msg: "{{ plan.stdout }}"
       run_once: true
-
-    - name: Delete copies from earlier attempts
-      ansible.builtin.command: /usr/local/sbin/pg-ha-restore discard
 
 - name: Restore the data
   hosts: postgresql
   any_errors_fatal: true
   gather_facts: false
   tasks:
-    # First, so that none of them takes over.
+    # First, so that none of them takes over. Disabled, so that a reboot during the restore starts nothing.
     - name: Stop the replicas
       ansible.builtin.command:
-        cmd: systemctl stop patroni.service
+        cmd: systemctl disable --now patroni.service
         removes: ${cluster.dataDir()}/standby.signal
 
     # In maintenance mode, Patroni leaves PostgreSQL running.
     - name: Stop the leader
       ansible.builtin.shell: |
         control() { runuser -u postgres -- /usr/lib/postgresql/${cluster.platform().postgresql()}/bin/pg_ctl -D ${cluster.dataDir()} "$@"; }
-        cd / && systemctl stop patroni.service && if control status; then control stop -m fast -t 300; fi
+        cd / && systemctl disable --now patroni.service && if control status; then control stop -m fast -t 300; fi
 
     - name: Recover a copy on the first host
       ansible.builtin.command:
@@ -67,7 +75,7 @@
       ignore_errors: true
 
     - name: Start the cluster with its earlier data if that failed
-      ansible.builtin.command: systemctl start patroni.service
+      ansible.builtin.command: systemctl enable --now patroni.service
       when: recovered is failed
 
     - name: Stop if it failed
@@ -93,7 +101,7 @@
       delay: 2
 
     - name: Start the new leader
-      ansible.builtin.command: systemctl start patroni.service
+      ansible.builtin.command: systemctl enable --now patroni.service
       run_once: true
 
     # Until then, a host without data would create an empty cluster.
@@ -107,7 +115,7 @@
       changed_when: false
 
     - name: Start the other members, which rebuild themselves
-      ansible.builtin.command: systemctl start patroni.service
+      ansible.builtin.command: systemctl enable --now patroni.service
 
 - name: Wait for the replicas, and bring roles and settings up to date
   ansible.builtin.import_playbook: site.yml

@@ -21,7 +21,10 @@ answers() {
 
 case $1 in
 push)
-	said=$(pgbackrest --stanza=${host.cluster()} archive-push "$2" 2>&1)
+	# The background process only checks the size of the queue between batches, and a batch takes hours if every upload times out.
+	mode=--archive-async
+	[ "$(find "$(dirname "$2")/archive_status" -name '*.ready' | grep -cE '/[0-9A-F]{24}[.]ready')" -le ${Backups.queue(host.plan()) / 16} ] || mode=--no-archive-async
+	said=$(pgbackrest --stanza=${host.cluster()} $mode archive-push "$2" 2>&1)
 	status=$?
 	# PostgreSQL counts a dropped file as archived. Only this message shows the difference.
 	case $said in *"dropped WAL file"*) touch $state/gap ;; esac

@@ -8,7 +8,7 @@ groups:
     interval: 15s
     rules:
       - alert: NoLeader
-        expr: count by (cluster) (up{${ours}}) unless on (cluster) (pg_ha_writable{${ours}} == 1)
+        expr: count by (cluster) (up{${ours}}) unless on (cluster) (pg_ha_writable{${ours}} == 1 or (patroni_primary{${ours}} == 1 and patroni_postgres_running == 1))
         for: 1m
         labels: {severity: critical}
         annotations:
@@ -26,7 +26,7 @@ groups:
           summary: "{{ $labels.host }} has become the leader. If that wasn't planned, see journalctl -u patroni."
       @if(cluster.keepalived())
       - alert: VipMisplaced
-        expr: sum by (cluster) (pg_ha_vip{${ours}}) != 1
+        expr: sum by (cluster) (pg_ha_vip{${ours}}) != 1 and count by (cluster) (pg_ha_vip{${ours}}) == ${cluster.names(Role.KEEPALIVED).size()}
         for: 1m
         labels: {severity: critical}
         annotations:
@@ -59,7 +59,7 @@ groups:
           summary: "Commits exist only on {{ $labels.host }}, and no replica can take over."
       @endif
       - alert: ReplicaLags
-        expr: pg_ha_replay_lag_bytes{${ours}} > ${Math.max(cluster.plan().maximumLagOnFailover(), 16L << 20)}
+        expr: pg_ha_replay_lag_bytes{${ours}} > 64 * 2^20
         for: 5m
         labels: {severity: warning}
         annotations:
@@ -139,7 +139,7 @@ groups:
         for: 10m
         labels: {severity: critical}
         annotations:
-          summary: "There is no backup from the last 36 hours. See journalctl -u pg-ha-backup."
+          summary: "No backup has finished in the last 36 hours. Unless one is still running, see journalctl -u pg-ha-backup."
       - alert: WalLost
         expr: time() - pg_ha_wal_lost_timestamp_seconds{${ours}} < 86400
         labels: {severity: critical}

@@ -64,7 +64,8 @@ case @raw${1:-}@endraw in
 write)
 	metrics=/var/lib/prometheus/node-exporter/pg-ha.prom
 	collect >$metrics.new
-	mv $metrics.new $metrics
+	# On a full disk, the old values stay and raise an alert.
+	[ -s $metrics.new ] && mv $metrics.new $metrics
 	;;
 @if(host.postgresql())
 setup)

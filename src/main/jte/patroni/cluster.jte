@@ -110,14 +110,26 @@ def at_work(copied):
     return any(found.get(name) in ("creating replica", "starting") for name in copied)
 
 
+def replayed_from_archive():
+    """Returns the positions of members that are far behind and replay WAL that they didn't stream."""
+    try:
+        behind = [member for member in ask("/cluster")["members"] if isinstance(member.get("lag"), int) and member["lag"] > 2 * MOST_LAG]
+        found = [ask("/patroni", address=f"{member['host']}:${Ports.PATRONI}").get("xlog", {}) for member in behind]
+    except SystemExit:
+        return set()
+    return {wal["replayed_location"] for wal in found if (wal.get("replayed_location") or 0) > (wal.get("received_location") or 0)}
+
+
 def settle(patience):
-    end, copied = time.monotonic() + patience, set()
+    end, copied, seen = time.monotonic() + patience, set(), set()
     while True:
         try:
             members()
             return
         except SystemExit:
-            if at_work(copied):
+            progress = replayed_from_archive() - seen
+            seen |= progress
+            if at_work(copied) or progress:
                 end = time.monotonic() + patience
             elif time.monotonic() > end:
                 raise

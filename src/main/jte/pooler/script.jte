@@ -61,16 +61,13 @@ restart() {
 }
 
 # Patroni doesn't know about the pooler, so it would keep a leader that applications can't reach.
+# switch_over NAME ADDRESS: fails if that member can't take over, or if the cluster is in maintenance mode.
 switch_over() {
-	next=$(pg-ha-cluster candidate) || return 0
-	case $next in
-	@for(Member member : host.others(Role.POSTGRESQL))
-	${member.name()}) answers ${member.address()} || return 0 ;;
-	@endfor
-	*) return 0 ;;
-	esac
-	echo "PgBouncer stays down: switching over to $next"
-	hactl switchover ${host.cluster()} --leader ${host.name()} --candidate "$next" --force || true
+	state=$(${host.curlToPatroni()} -fs -m 2 "${host.urls().patroni("$2")}/${host.plan().synchronous().on() ? "sync" : "replica"}?lag=16MB") || return 1
+	case $state in *'"pause": true'*) return 1 ;; esac
+	answers "$2" || return 1
+	echo "PgBouncer stays down: switching over to $1"
+	hactl switchover ${host.cluster()} --leader ${host.name()} --candidate "$1" --force
 }
 
 watch() {
@@ -90,7 +87,7 @@ watch() {
 		if answers 127.0.0.1; then silent=0; else silent=$((silent + 1)); fi
 		[ "$silent" -ne 3 ] || restart "it doesn't answer"
 		if [ "$silent" -ge 6 ]; then
-			[ "$role" != leader ] || switch_over
+			[ "$role" != leader ] ||@for(Member member : host.others(Role.POSTGRESQL)) switch_over ${member.name()} ${member.address()} ||@endfor echo "no member can take over"
 			silent=0
 		fi
 	done

@@ -1,6 +1,6 @@
 # The cluster runs without add-ons, and its administrator has set up archiving, which site.yml must keep.
 on pg1 "hactl edit-config --force -q -p archive_command='/usr/bin/true own'"
-[ -d secrets ] || says '^$' on pg1 'pg-ha-cluster differences'
+says '^$' on pg1 'pg-ha-cluster differences'
 
 if s3; then
 	rm -f secrets/s3-*

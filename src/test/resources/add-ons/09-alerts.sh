@@ -3,12 +3,12 @@ replica=$(spare)
 quiet MetricsStale CertificateExpires ReplicaLags ConnectionsAlmostFull PoolerClientsWait FailoverPaused SeveralLeaders
 on "$replica" 'systemctl stop pg-ha-metrics.timer; systemd-run --unit=broken false'
 on "$old" 'openssl req -x509 -newkey ed25519 -nodes -days 20 -subj /CN=soon -keyout /dev/null -out /etc/pg-ha/tls/soon.crt'
-superuser "$replica" 'SELECT pg_wal_replay_pause()'
-lag=$(sed -n 's/.*pg_ha_replay_lag_bytes.* > //p' alerts.yml)
-for _ in $(seq $((lag / 16777216 + 2))); do superuser "$old" 'SELECT pg_current_xact_id(); CHECKPOINT; SELECT pg_switch_wal()'; done
+startup=$(superuser "$replica" "SELECT pid FROM pg_stat_activity WHERE backend_type = 'startup'")
+on "$replica" "kill -STOP $startup"
+for _ in $(seq 6); do superuser "$old" 'SELECT pg_current_xact_id(); CHECKPOINT; SELECT pg_switch_wal()'; done
 within 90 has "ALERTS{alertname='ServiceFailed', name='broken.service'}"
 fires CertificateExpires ServiceFailed ReplicaLags
-superuser "$replica" 'SELECT pg_wal_replay_resume()'
+on "$replica" "kill -CONT $startup"
 on "$old" 'rm /etc/pg-ha/tls/soon.crt'
 
 # One more open transaction than the pool has connections, and direct sessions up to 410 of 500.

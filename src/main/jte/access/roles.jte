@@ -5,7 +5,7 @@
 @import dev.pghaadvisor.plan.inventory.DatabaseRole.Grant
 @param HostView host
 @param DatabaseRoles roles
-# Roles in addition to those of every cluster. site.yml runs pg-ha-roles on the leader, which creates and updates them. The subnets
+# Roles in addition to the standard ones. site.yml runs pg-ha-roles on the leader, which creates and updates them. The subnets
 # from which each role can connect are under pg_hba in /etc/patroni/config.yml.
 
 # Each database with its owner. The other roles can read or write what the owner creates there.

@@ -87,7 +87,7 @@ def keep_database(server, name, owner):
 
 
 def keep_groups(server, name, owner):
-    """Creates the groups in one transaction. If the owner later revokes rights on single tables, that stays."""
+    """Creates the groups in one transaction. Rights that the owner later revokes on individual tables stay revoked."""
     read, write = f"{name}:read", f"{name}:write"
     if ask(server, "SELECT 1 FROM pg_roles WHERE rolname = %s AND has_database_privilege(oid, %s, 'CONNECT')", write, name):
         return

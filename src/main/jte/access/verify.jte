@@ -1,7 +1,7 @@
 @import dev.pghaadvisor.component.DatabaseRoles
 @param dev.pghaadvisor.bundle.Cluster cluster
 @if(!new DatabaseRoles(cluster.plan().inventory()).none())
-- name: Check the further roles
+- name: Check the additional roles
   hosts: postgresql
   gather_facts: false
   tasks:

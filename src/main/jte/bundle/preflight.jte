@@ -40,7 +40,7 @@ else
 		complain "this host connects to the others from $own, but they only accept ${host.address()}: make that the first address of its interface"
 fi
 
-# Before the host is claimed, any file in our places belongs to something else, unless it is unchanged from its package.
+# Before the host is claimed, any file at one of the cluster's paths belongs to something else, unless it is unchanged from its package.
 claim=/etc/pg-ha
 record="cluster ${host.view().cluster()}, ${host.view().plan().shape().design().id()} design${host.view().tls() ? ", TLS" : ""}@if(host.view().keepalived()), VIP ${host.view().vip()}/${host.view().vipPrefix()} on ${host.view().networkInterface()}, router ${host.view().plan().inventory().virtualRouterId()}@endif"
 known=$(cat "$claim/claim" 2>/dev/null || true)

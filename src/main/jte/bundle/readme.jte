@@ -13,7 +13,7 @@
 @endif
 **Something is wrong?** See [When something is wrong](#when-something-is-wrong).
 
-${cluster.addOns().backedUp() ? "**Lost data?** See [Backups](#backups)." : "**You haven't chosen backups.** Replicas repeat every mistake immediately. Before you store real data, choose backups in the advisor or set up your own."}
+${cluster.addOns().backedUp() ? "**Lost data?** See [Backups](#backups)." : "**You haven't chosen backups.** Replicas copy every mistake immediately. Before you store real data, choose backups in the advisor or set up your own."}
 
 @if(cluster.direct())
 Applications connect to ${cluster.entryPoint().title()}, port ${cluster.writePort()}, database `${cluster.database()}`, user `${cluster.applicationUser()}`. ${cluster.entryPoint().follows()}
@@ -51,7 +51,7 @@ ${lines}
 
 This creates them on your machine, in `secrets/`, and copies them into `hosts/`. Protect this folder like a private key.${cluster.tls() ? " Applications use `secrets/ca.crt` to verify the server. Anyone who has one of the CA keys, `secrets/ca.pem` or `secrets/etcd-ca.pem`, can impersonate any host." : ""}
 
-- **Newer bundle for the same cluster:** run `sh prepare.sh --from OLD_DIR` in its folder to take over the existing secrets. To replace the passwords of a running cluster, see [Change the passwords](#change-the-passwords).
+- **Newer bundle for the same cluster:** run `sh prepare.sh --from OLD_DIR` in its folder to reuse the existing secrets. To replace the passwords of a running cluster, see [Change the passwords](#change-the-passwords).
 ${cluster.tls() ? "- **Your own CA, or certificates signed elsewhere:** add `--ca DIR` or `--csr` the first time. See [Maintenance](#maintenance).\n" : ""}
 The script was tested with dash and busybox on Linux, not on macOS.
 ${cluster.captured("prepare")}
@@ -61,9 +61,9 @@ ${cluster.captured("prepare")}
 
 This takes two to six minutes. At the end, every host must show `unreachable=0` and `failed=0`. Lines with `FAILED - RETRYING` are normal: the playbook is waiting for a service.
 
-The playbook refuses hosts that have files or databases from something else. It installs packages without starting their services, and has every file checked by its own program. Then it starts etcd on all its hosts, Patroni on ${cluster.firstDatabase()}, Patroni on the other hosts@if(!cluster.direct()), HAProxy@endif@if(cluster.keepalived()), Keepalived@endif, and waits until every replica follows the leader.
+The playbook refuses hosts that have files or databases from another installation. It installs packages without starting their services, and has every file checked by its own program. Then it starts etcd on all its hosts, Patroni on ${cluster.firstDatabase()}, Patroni on the other hosts@if(!cluster.direct()), HAProxy@endif@if(cluster.keepalived()), Keepalived@endif, and waits until every replica follows the leader.
 
-If a task fails, fix the problem shown in the last red line and run the playbook again. It continues where it stopped. On a finished cluster, another run changes and restarts nothing.
+If a task fails, fix the problem shown in the last red line and run the playbook again. It continues where it stopped. On a fully installed cluster, another run changes and restarts nothing.
 ${cluster.captured("site")}
 **Without Ansible:** copy `hosts/HOST/` to each host (`scp -r hosts/${cluster.firstDatabase()} root@${cluster.ssh().copyTo(cluster.hosts().get(0).name())}:`) and run `sh install.sh` there as root, in this order: ${cluster.installOrder()}. If a host has to wait for another, the script says so. The cluster is complete after the last one, but its first leader may not be ${cluster.firstDatabase()}. Delete the copies afterwards, because they contain passwords.
 
@@ -95,7 +95,7 @@ Connect from a machine ${cluster.plan().balancer() != null && cluster.plan().bal
 
     PGPASSWORD=$(cat secrets/application) psql "host=${cluster.entryPoint().address()} port=${cluster.writePort()} dbname=${cluster.database()} user=${cluster.applicationUser()} connect_timeout=3 target_session_attrs=read-write${cluster.entryPoint().libpqTls()}" -c "SELECT pg_is_in_recovery()"
 ${cluster.captured("psql")}
-${cluster.plan().balancer() != null && cluster.entryPoint().unnamed() ? "Replace `BALANCER` with the load balancer's address, here and below." + (cluster.tls() ? " To use `sslmode=verify-full` as well, enter the load balancer's DNS name in the advisor (names in DNS) and regenerate the files." : "") + "\n\n" : ""}Set time limits in your applications. Otherwise a session can hang long after a failover. For drivers based on libpq:
+${cluster.plan().balancer() != null && cluster.entryPoint().unnamed() ? "Replace `BALANCER` with the load balancer's address, here and below." + (cluster.tls() ? " To use `sslmode=verify-full` as well, enter the load balancer's DNS name in the advisor (names in DNS) and regenerate the files." : "") + "\n\n" : ""}Set timeouts in your applications. Otherwise a session can hang long after a failover. For drivers based on libpq:
 
     host=${cluster.entryPoint().address()} port=${cluster.writePort()} dbname=${cluster.database()} user=${cluster.applicationUser()} connect_timeout=3 keepalives_idle=10 keepalives_interval=5 keepalives_count=3 tcp_user_timeout=15000 target_session_attrs=read-write${cluster.entryPoint().libpqTls().replace("secrets/", "")}
 
@@ -110,7 +110,7 @@ The driver tries the hosts in order and stays with the one that accepts writes. 
 
 @endif
 @if(cluster.plan().readsByDrivers())
-To read from replicas, use `target_session_attrs=${Reads.of(cluster.plan()).fallBack() ? "prefer-standby" : "standby"} load_balance_hosts=random` instead. That needs libpq 16 or later: libpq 14 and 15 only know the first parameter and send all readers to the first replica. For pgjdbc use `targetServerType=${Reads.of(cluster.plan()).fallBack() ? "preferSecondary" : "secondary"}&loadBalanceHosts=true`. If there is no replica, ${Reads.of(cluster.plan()).fallBack() ? "readers connect to the leader" : "readers can't connect"}.
+To read from replicas, use `target_session_attrs=${Reads.of(cluster.plan()).fallBack() ? "prefer-standby" : "standby"} load_balance_hosts=random` instead. That needs libpq 16 or later: libpq 14 and 15 only support the first parameter and send all readers to the first replica. For pgjdbc use `targetServerType=${Reads.of(cluster.plan()).fallBack() ? "preferSecondary" : "secondary"}&loadBalanceHosts=true`. If there is no replica, ${Reads.of(cluster.plan()).fallBack() ? "readers connect to the leader" : "readers can't connect"}.
 
 @elseif(cluster.plan().readsThroughBalancer())
 To read from replicas, connect to the load balancer's listener for reads, ${cluster.plan().readersRefuseTheLeader() ? "with `target_session_attrs=standby` (libpq 14 or later) or, for pgjdbc, `targetServerType=secondary`. If no replica is available, the load balancer sends connections to any host, and this setting makes the driver refuse the leader" : "without `target_session_attrs` and `targetServerType`"}. `SELECT pg_is_in_recovery()` returns `t` there.
@@ -175,13 +175,13 @@ ${lines}
   - PostgreSQL: `apt-get update && apt-get install --only-upgrade postgresql-${cluster.platform().postgresql()}`, then `hactl restart ${cluster.name()} HOST`. Until that restart, the server keeps running the old version. `hactl version ${cluster.name()}` shows each member's version.
   - Patroni: the package restarts Patroni, and PostgreSQL with it.
   - etcd: one member at a time.
-${cluster.plan().haproxy() == null ? (cluster.keepalived() ? "  - Keepalived: only where the VIP is not.\n" : "") : cluster.keepalived() ? "  - HAProxy and Keepalived: only where the VIP is not.\n" : "  - HAProxy: one host at a time.\n"}- **System upgrades.** A library upgrade requires service restarts and a kernel upgrade a reboot, on every host within the same hour. Restart or reboot one host at a time, the leader after a switchover. `needrestart` doesn't preselect the cluster's services (`/etc/needrestart/conf.d/60-pg-ha.conf`). `unattended-upgrades` only reboots if `Unattended-Upgrade::Automatic-Reboot` is on: leave it off.
+${cluster.plan().haproxy() == null ? (cluster.keepalived() ? "  - Keepalived: only on a host without the VIP.\n" : "") : cluster.keepalived() ? "  - HAProxy and Keepalived: only on a host without the VIP.\n" : "  - HAProxy: one host at a time.\n"}- **System upgrades.** A library upgrade requires service restarts and a kernel upgrade a reboot, on every host within the same hour. Restart or reboot one host at a time, the leader after a switchover. `needrestart` doesn't preselect the cluster's services (`/etc/needrestart/conf.d/60-pg-ha.conf`). `unattended-upgrades` only reboots if `Unattended-Upgrade::Automatic-Reboot` is on: leave it off.
 - **VM snapshots** pause a host, for seconds if they include its memory. A pause longer than the ttl causes a failover. A host restored from an older snapshot has an old copy of etcd and the database, which must never start alongside the others. Replace it like a failed host.
 - **Major upgrades** of PostgreSQL or Debian aren't covered by these files. Build a second cluster next to this one and move the data with a dump or logical replication. Logical replication needs the steps below, which weren't tested in the lab:
   - Change `wal_level` from `replica` to `logical`, which requires a restart.
   - Add your replication slot under `slots` in `hactl edit-config`, for example `slots: {move: {type: logical, database: ${cluster.database()}, plugin: pgoutput}}`. Patroni creates it and keeps it across failovers. It drops any slot it doesn't know as soon as no client uses it.
   - **Patroni restarts PostgreSQL on every replica for this slot** and turns on `hot_standby_feedback` there. A long query on a replica then delays vacuum on the leader.
-  - Create the subscription `WITH (create_slot = false, slot_name = move)`. It creates more slots while it copies tables. For that time, add `ignore_slots: [{type: logical, plugin: pgoutput}]`.
+  - Create the subscription `WITH (create_slot = false, slot_name = move)`. It creates more slots while it copies tables. During the copy, add `ignore_slots: [{type: logical, plugin: pgoutput}]`.
 @if(!cluster.addOns().monitoring())
 - **Monitoring.** The advisor can add exporters and alerts for Prometheus. For another system, run its agent on the hosts, because the firewall blocks ${cluster.plan().balancer() != null && cluster.direct() ? "etcd's ports for other hosts, and Patroni's for all but the probing subnets" : "the ports of Patroni" + (cluster.plan().haproxy() == null ? " and etcd" : ", etcd and HAProxy's metrics") + " for other hosts"}.
   - Patroni: `${cluster.tls() ? "https" : "http"}://ADDRESS:${Ports.PATRONI}/metrics`, with the host's own address.
@@ -191,9 +191,9 @@ ${cluster.plan().haproxy() == null ? "" : "  - HAProxy: `http://127.0.0.1:" + Po
   - `pg-ha-cluster healthy` or `${cluster.etcdctlByName()} endpoint health --cluster` fails.
 ${cluster.plan().synchronous().on() ? "  - No member is a `Sync Standby` in `hactl list`. Commits then don't wait for a standby, and no replica can take over.\n" : ""}  - A service isn't active, a unit has failed, or a disk is filling up.
   - A slot in `pg_replication_slots` has the `wal_status` `unreserved` or `lost`.
-  - A replica's `replay_lag` in `pg_stat_replication` is minutes long.
+  - A replica's `replay_lag` in `pg_stat_replication` reaches several minutes.
   - `max(age(datfrozenxid))` in `pg_database` is above 500 million. Writes stop before it reaches 2,100 million, and a failover doesn't help.
-  - Updates are waiting for the packages in `/etc/apt/apt.conf.d/60pg-ha`.
+  - Updates are pending for the packages in `/etc/apt/apt.conf.d/60pg-ha`.
 @endif
 - **Firewall.** The rules only affect this cluster's ports@if(cluster.keepalived()) and, on Keepalived hosts, VRRP@endif. They have their own table, `inet pg_ha`, and leave your rules alone.
 @for(String lines : cluster.chapters(Snippet.README_MORE))

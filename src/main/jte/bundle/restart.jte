@@ -1,5 +1,5 @@
 @param String wait
-# Always restart this service, however often it ends. Otherwise redundancy could be lost unnoticed.
+# Always restart this service, however often it exits. Otherwise redundancy could be lost unnoticed.
 [Unit]
 StartLimitIntervalSec=0
 Wants=pg-ha-firewall.service

@@ -18,7 +18,7 @@
       changed_when: serve.stdout != ""
       when: not member.stat.exists
 
-- name: Start or restart existing etcd members, one after the other
+- name: Start or restart existing etcd members, one at a time
   hosts: etcd
   any_errors_fatal: true
   gather_facts: false

@@ -1,4 +1,4 @@
-# Always restart this service, however often it ends. Otherwise redundancy could be lost unnoticed.
+# Always restart this service, however often it exits. Otherwise redundancy could be lost unnoticed.
 [Unit]
 StartLimitIntervalSec=0
 # etcd binds this host's address.

@@ -3,7 +3,7 @@
 @param HostView host
 @param String others
 #!/bin/sh
-# Moves etcd's leadership to another member while this host also leads PostgreSQL. If a host that leads both is lost,
+# Moves etcd's leadership to another member while this host also leads PostgreSQL. If a host that leads both fails,
 # the new etcd leader first renews every lease, and the failover takes about 5 s longer.
 # If it can't reach a service, it changes nothing and succeeds. Every call has a timeout.
 set -u

@@ -20,7 +20,7 @@ global
     # The limits of both listeners, plus room for checks and metrics.
     maxconn ${sessions.all()}
     stats socket /run/haproxy/admin.sock mode 660 level admin
-    # After a reload, the old worker runs no health checks any more, so its sessions must end at some time.
+    # After a reload, the old worker runs no health checks any more, so its sessions must eventually be closed.
     hard-stop-after 30m
 
 defaults
@@ -37,10 +37,10 @@ defaults
     option redispatch 1
     timeout connect 2s
     timeout queue 2s
-    # A refused connection or a bad answer fails a check at once. No answer only fails it after this time, because Patroni answers late
+    # A refused connection or a bad answer fails a check at once. An unanswered check only fails after this time, because Patroni answers late
     # when PostgreSQL is busy.
     timeout check ${host.plan().haproxy().checkTimeoutMs()}ms
-    # PostgreSQL sessions can be idle for long. TCP keepalive detects dead peers instead.
+    # PostgreSQL sessions can be idle for a long time. TCP keepalive detects dead peers instead.
     timeout client 24h
     timeout server 24h
     option clitcpka

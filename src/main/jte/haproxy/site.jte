@@ -1,11 +1,11 @@
 @import dev.pghaadvisor.plan.network.Urls
 @param dev.pghaadvisor.bundle.Cluster cluster
-- name: Start HAProxy where it does not run
+- name: Start HAProxy where it is not running
   hosts: haproxy
   any_errors_fatal: true
   gather_facts: false
   tasks:
-    - name: Check whether HAProxy runs
+    - name: Check whether HAProxy is running
       ansible.builtin.command: systemctl is-active haproxy.service
       register: running
       changed_when: false

@@ -1,6 +1,6 @@
 @import dev.pghaadvisor.plan.network.Urls
 @param dev.pghaadvisor.bundle.Cluster cluster
-- name: Apply changed files to HAProxy, one host after the other
+- name: Apply changed files to HAProxy, one host at a time
   hosts: haproxy
   any_errors_fatal: true
   gather_facts: false

@@ -1,5 +1,5 @@
 @param dev.pghaadvisor.bundle.HostFiles host
-# The files were tested with these versions. In others, the same setting may mean something else.
+# The files were tested with these versions. In other versions, the same setting may mean something else.
 versions="${host.triedVersions()}"
 @if(!host.newerVersions().isEmpty())
 # Also accepted: these versions and later ones of the same series.

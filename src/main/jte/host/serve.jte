@@ -42,7 +42,7 @@ elif [ -e "$pending/reload:$1" ]; then
 fi
 rm -f "$pending/restart:$1" "$pending/reload:$1"
 # The timer's service may have failed because of a problem that is fixed now. Run it again, so that it doesn't stay failed until its
-# next time.
+# next scheduled run.
 @raw
 case $1 in
 *.timer) ! systemctl is-failed --quiet "${1%.timer}.service" || systemctl start "${1%.timer}.service" || true ;;

@@ -195,7 +195,7 @@
       loop_control:
         label: "{{ item.path }}"
 
-- name: Apply kernel settings and firewall rules, one host after the other
+- name: Apply kernel settings and firewall rules, one host at a time
   hosts: all
   any_errors_fatal: true
   gather_facts: false

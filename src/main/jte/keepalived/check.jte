@@ -5,10 +5,10 @@
 !{var within = host.decimal(host.plan().keepalived().answersWithin());}
 #!/bin/sh
 @if(host.tls() && host.entryBesideDatabases())
-# -k ignores certificates. An expired one must not remove the VIP from all hosts at the same time.
+# -k ignores certificates. An expired certificate must not remove the VIP from all hosts at the same time.
 @endif
 @if(host.direct())
-# leads: fails if this host's Patroni answers that it doesn't hold the leader lock (curl exits with 22). No answer doesn't count on the
+# leads: fails if this host's Patroni answers that it doesn't hold the leader lock (curl exits with 22). A missing answer is ignored on the
 # host that has the VIP, because a busy server answers late, and while Patroni restarts, PostgreSQL keeps running. The other check,
 # which waits longer, covers that.
 # answers: fails if Patroni doesn't answer, and at once if it doesn't listen.

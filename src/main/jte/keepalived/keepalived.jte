@@ -30,7 +30,7 @@ vrrp_script leads {
     init_fail
 }
 
-# If Patroni ends, it is back within a few seconds, long before its lock expires. The VIP shouldn't move for that.
+# If Patroni exits, it is back within a few seconds, long before its lock expires. The VIP shouldn't move for that.
 vrrp_script answers {
     script "/etc/keepalived/check.sh answers"
     interval ${host.plan().keepalived().interval()}
@@ -66,7 +66,7 @@ vrrp_script together {
     script "/etc/keepalived/check.sh together"
     interval ${host.plan().keepalived().interval()}
     timeout 2
-    # If Patroni ends, it is back within a few seconds.
+    # If Patroni exits, it is back within a few seconds.
     fall ${host.plan().keepalived().patience()}
     rise ${host.plan().keepalived().rise()}
     init_fail

@@ -6,7 +6,7 @@
 ours="${host.address()}/${host.view().vipPrefix()} on ${host.view().networkInterface()}"
 case ", $addresses," in
 *", $ours,"*)
-	# Another machine may already use the VIP. Only a host of this cluster may have it, if this host replaces a failed one. An ARP
+	# Another machine may already use the VIP. If this host replaces a failed one, another host of this cluster can have the VIP. An ARP
 	# probe (RFC 5227) doesn't disturb the address's owner.
 	holder=$([ "$known" = "$record" ] || python3 - ${host.view().networkInterface()} ${host.view().vip()} ${host.view().otherAddresses(Role.KEEPALIVED)} <<-'PROBE'
 		import socket, struct, sys, time

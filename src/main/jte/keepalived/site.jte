@@ -1,9 +1,9 @@
-- name: Start Keepalived where it does not run
+- name: Start Keepalived where it is not running
   hosts: keepalived
   any_errors_fatal: true
   gather_facts: false
   tasks:
-    - name: Check whether Keepalived runs
+    - name: Check whether Keepalived is running
       ansible.builtin.command: systemctl is-active keepalived.service
       register: running
       changed_when: false

@@ -1,4 +1,4 @@
-- name: Apply changed files to Keepalived, one host after the other
+- name: Apply changed files to Keepalived, one host at a time
   hosts: keepalived
   any_errors_fatal: true
   gather_facts: false

@@ -1,6 +1,6 @@
 #!/bin/sh
 # Has Keepalived check a file before it is used: pg-ha-keepalived-check FILE
-# It checks a copy in which root runs the scripts. This version of Keepalived ends itself with SIGTERM if the file names another user.
+# It checks a copy in which root runs the scripts. This version of Keepalived kills itself with SIGTERM if the file names another user.
 set -eu
 
 copy=$(mktemp)

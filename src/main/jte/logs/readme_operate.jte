@@ -3,6 +3,6 @@
 - **Setting passwords.** Use `\password` in `psql`, never `ALTER ROLE ... PASSWORD '...'`. The log contains the text of slow and failed statements, and `\password` sends no clear text.
 - **The most expensive statements** are in `pg_stat_statements`. To turn it on:
   1. Run `ALTER ROLE postgres SET pg_stat_statements.track = 'none'` on the leader. Otherwise Patroni's own query can wait while the extension cleans up its file, and after 2 s Patroni gives up the leadership (fixed in 4.0.10 and 4.1.4).
-  2. Under `bootstrap.dcs.postgresql.parameters` in every `config.yml`, add `shared_preload_libraries: pg_stat_statements` and `pg_stat_statements.track_utility: "off"`. The second is needed because statements that change roles can contain passwords.
+  2. Under `bootstrap.dcs.postgresql.parameters` in every `config.yml`, add `shared_preload_libraries: pg_stat_statements` and `pg_stat_statements.track_utility: "off"`. The second setting is needed because statements that change roles can contain passwords.
   3. Run `site.yml`, which restarts every member.
   4. Run `CREATE EXTENSION pg_stat_statements` in the database.

@@ -147,7 +147,7 @@ def differences(wanted, present, names=()):
 
 
 def lower_and_higher(found):
-    """Returns the settings that become lower and higher, of those in NOT_LESS_THAN_THE_LEADER."""
+    """Returns the settings in NOT_LESS_THAN_THE_LEADER that are lowered and raised."""
     bound = [(name, int(value) - int(now)) for name, now, value in found
              if name.split(".")[-1] in NOT_LESS_THAN_THE_LEADER and now is not None]
     return [name for name, change in bound if change < 0], [name for name, change in bound if change > 0]
@@ -173,7 +173,7 @@ def wanted_settings(present):
         del ours["archive_command"]
         ours.pop("archive_mode", None)
     elif theirs.get("archive_library"):
-        # PostgreSQL refuses a command beside a library.
+        # PostgreSQL doesn't allow both archive_command and archive_library.
         ours.pop("archive_command", None)
     return wanted
 

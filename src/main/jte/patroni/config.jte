@@ -137,7 +137,7 @@ postgresql:
     ${value.name()}: ${value.yaml()}
     @endfor
   @if(host.addOns().backedUp())
-  # Build replicas from the repository, which spares the leader. If it has no usable backup, copy the leader.
+  # Build replicas from the repository, which keeps load off the leader. If it has no usable backup, copy the leader.
   create_replica_methods: [pgbackrest, basebackup]
   pgbackrest:
     command: /usr/local/sbin/pg-ha-restore replica

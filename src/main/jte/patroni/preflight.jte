@@ -49,15 +49,15 @@ if [ -e ${host.view().postgresDataDir()}/PG_VERSION ] && [ -e /etc/patroni/confi
 fi
 
 # With strict memory accounting, a new thread of Patroni's API can hang forever. All checks then fail while the leader keeps its lock.
-# Patroni 4.0.8 and later start their threads early (patroni/patroni#3474). A host that already runs with it is only warned.
+# Patroni 4.0.8 and later start their threads early (patroni/patroni#3474). A host that already runs with it only gets a warning.
 if [ "$(sysctl -n vm.overcommit_memory 2>/dev/null)" = 2 ] &&
 	dpkg --compare-versions "$(echo "$found" | awk '$1 == "patroni" { print $2 }')" lt 4.0.8; then
 	strict="vm.overcommit_memory is 2 here. With that, the API of this Patroni version can hang, and no client reaches the leader: set it to 0"
 	if [ -d "$claim" ]; then note "$strict"; else complain "$strict"; fi
 fi
 
-# The PostgreSQL settings assume this hardware. PostgreSQL can't start if its shared memory exceeds the host's RAM. With a little less
-# than assumed it runs, so that is only a note. A host with 16 GB has about 15.5 GB for programs.
+# The PostgreSQL settings assume this hardware. PostgreSQL can't start if its shared memory exceeds the host's RAM. It still runs with
+# slightly less RAM than assumed, so that is only a note. A host with 16 GB has about 15.5 GB for programs.
 advice="enter the size of the smallest database host in the advisor and regenerate the files"
 memory=$(awk '$1 == "MemTotal:" { print int($2 / 1024) }' /proc/meminfo)
 cores=$(nproc)

@@ -1,5 +1,5 @@
 @param dev.pghaadvisor.bundle.Cluster cluster
-- **Switch over** before you reboot, upgrade or switch off the leader's host: `next=$(pg-ha-cluster candidate) && hactl switchover ${cluster.name()} --leader "$(pg-ha-cluster leader)" --candidate "$next"`. It asks when (press Enter for now) and for confirmation (`y`).
+- **Switch over** before you reboot, upgrade or switch off the leader's host: `next=$(pg-ha-cluster candidate) && hactl switchover ${cluster.name()} --leader "$(pg-ha-cluster leader)" --candidate "$next"`. It asks for a time (press Enter to switch now) and for confirmation (`y`).
   - If you just stop the leader, its shutdown checkpoint may take longer than the ttl of ${cluster.plan().patroni().ttl()} s. Another member then takes over ${cluster.plan().synchronous().on() ? "as if the host had failed" : "without the changes it hadn't received, and those are lost"}.
   - Work on one host at a time. Continue with the next when `pg-ha-cluster healthy` on a database host and `${cluster.etcdctlByName()} endpoint health --cluster` on an etcd host report no problem.
   - If it fails with `412` and `can not find sync_standby`, the previous switchover isn't complete. Wait until `pg-ha-cluster candidate` prints a name.

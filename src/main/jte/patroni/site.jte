@@ -30,7 +30,7 @@
   any_errors_fatal: true
   gather_facts: false
   tasks: &patroni
-    - name: Check whether Patroni runs
+    - name: Check whether Patroni is running
       ansible.builtin.command: systemctl is-active patroni.service
       register: running
       changed_when: false

@@ -36,7 +36,7 @@
       changed_when: true
       when: settings.stdout != ""
 
-    - name: Check whether a setting became lower, now or in an interrupted run
+    - name: Check whether a setting was lowered, now or in an interrupted run
       ansible.builtin.stat:
         path: /var/lib/pg-ha/pending/leader-first
       register: lower
@@ -68,7 +68,7 @@
             path: /var/lib/pg-ha/pending/leader-first
             state: absent
 
-- name: Apply changed files and settings, one member after the other
+- name: Apply changed files and settings, one member at a time
   hosts: postgresql
   any_errors_fatal: true
   gather_facts: false

@@ -1,5 +1,5 @@
 [Unit]
-# Always restart Patroni, however often it ends. Without it, the database is not fenced.
+# Always restart Patroni, however often it exits. Without it, the database is not fenced.
 StartLimitIntervalSec=0
 # Patroni binds this host's address. It doesn't wait for etcd, because it can use the other hosts' members.
 Wants=network-online.target pg-ha-firewall.service

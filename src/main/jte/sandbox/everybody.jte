@@ -1,7 +1,7 @@
 # Limits this program to what it needs, in case an attacker takes it over. Changes take effect when the service restarts. The
 # ExecStartPre with a "+" in pg-ha.conf isn't restricted.
 [Service]
-# No extra privileges through setuid programs or file capabilities, also for the programs it starts.
+# No extra privileges through setuid programs or file capabilities, even for the programs it starts.
 NoNewPrivileges=yes
 # Read-only access to the system, except for ReadWritePaths below.
 ProtectSystem=strict

@@ -2,7 +2,7 @@
 ReadWritePaths=/run
 # Its admin socket is in /run/haproxy, which belongs to this group. Without its capabilities, root can't write there otherwise.
 SupplementaryGroups=haproxy
-# It starts as root and switches to the user haproxy. Its master ends old workers after a reload.
+# It starts as root and switches to the user haproxy. Its master stops old workers after a reload.
 CapabilityBoundingSet=CAP_SETUID CAP_SETGID CAP_KILL
 # Sessions and checks (INET), and the journal, its own sockets and systemd (UNIX).
 RestrictAddressFamilies=AF_INET AF_INET6 AF_UNIX

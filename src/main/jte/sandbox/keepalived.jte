@@ -1,4 +1,4 @@
-# Its PID files. At its start, it logs that it can't add a protocol name to /etc/iproute2. That would only change the output of "ip".
+# Its PID files. At startup, it logs that it can't add a protocol name to /etc/iproute2. That would only change the output of "ip".
 ReadWritePaths=/run
 # It adds and removes the VIP (NET_ADMIN), sends VRRP and ARP (NET_RAW), runs its checks as the user nobody (SETUID, SETGID), and kills
 # checks that hang (KILL).

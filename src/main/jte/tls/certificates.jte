@@ -66,7 +66,7 @@ look() {
 	esac
 }
 
-# shows FILE PORT [OPTION...]: complains if the service on that port uses another certificate than the one in the file.
+# shows FILE PORT [OPTION...]: complains if the service on that port uses a different certificate from the one in the file.
 shows() {
 	file=$1
 	port=$2

@@ -1,5 +1,5 @@
 @param dev.pghaadvisor.bundle.Cluster cluster
-- **Certificates** are valid as long as the CAs that sign them: ten years from the first `sh prepare.sh`. You don't have to renew them. Every host checks its certificates daily, and `pg-ha-certificates.service` fails from 30 days before they expire. Have your monitoring report failed units. Then replace the CAs.
+- **Certificates** are valid as long as the CAs that sign them: ten years from the first `sh prepare.sh`. You don't have to renew them. Every host checks its certificates daily, and `pg-ha-certificates.service` starts failing 30 days before they expire. Have your monitoring report failed units. Then replace the CAs.
   - Certificates from earlier releases expire after 13 months. To replace them, run `sh prepare.sh --from OLD_DIR` in the folder of a new bundle, then `ansible-playbook site.yml`.
   - Apple's TLS library refuses certificates that are valid for more than 825 days. Clients that use it need your own CA.
 - **Replace the CAs** in this order. Each step renews all certificates.@if(!cluster.direct()) Each step also reloads HAProxy, and sessions that were open then end half an hour later (`hard-stop-after`).@endif
@@ -15,7 +15,7 @@
 ${cluster.captured("renew").replaceAll("(?m)^(?=.)", "  ")}
 @endif
 - **Your own CA:** run `sh prepare.sh --ca DIR` instead of `sh prepare.sh`. DIR contains `ca.key`, without a passphrase, and `ca.crt`, with the CA's certificate first, then its issuers, the root last. Both are copied to `secrets/ca.pem`. On a running cluster, run `ansible-playbook site.yml` next, then `renew.yml -e ca=use` and `renew.yml -e ca=drop`. etcd keeps a CA of its own, because anyone with a certificate from etcd's CA can write to etcd.
-- **Certificates signed by your own CA** expire after 13 months, and then the cluster stops. Run `ansible-playbook renew.yml` once a year. It replaces them on one host after the other, and sessions stay open. If a host is down:
+- **Certificates signed by your own CA** expire after 13 months, and then the cluster stops. Run `ansible-playbook renew.yml` once a year. It replaces them on one host at a time, and sessions stay open. If a host is down:
   1. `sh prepare.sh --renew`
   2. `ansible-playbook --tags files --limit '!HOST' site.yml`
   3. `systemctl reload patroni` on every database host that is up.

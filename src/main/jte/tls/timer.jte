@@ -3,7 +3,7 @@ Description=Check the certificates of this host daily
 
 [Timer]
 OnCalendar=daily
-# Also if the host was off at that time.
+# Catch up if the host was off at the scheduled time.
 Persistent=true
 
 [Install]

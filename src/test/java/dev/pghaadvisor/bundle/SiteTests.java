@@ -27,7 +27,7 @@ class SiteTests {
 	void theWaysInStartBeforeAnyReplicaIsWaitedFor(Persona persona) {
 		List<String> order = new ArrayList<>(
 				List.of("Start Patroni on the first host", "Start Patroni on the other hosts",
-						"Start HAProxy where it does not run", "Start Keepalived where it does not run", WAIT));
+						"Start HAProxy where it is not running", "Start Keepalived where it is not running", WAIT));
 		ClusterPlan plan = persona.plan();
 		order.removeIf((name) -> name.contains("HAProxy") && plan.with(Role.HAPROXY).isEmpty());
 		order.removeIf((name) -> name.contains("Keepalived") && plan.with(Role.KEEPALIVED).isEmpty());
@@ -45,7 +45,7 @@ class SiteTests {
 				"when: groups.postgresql | map('extract', hostvars, ['born', 'stat', 'exists']) | select | length == 0");
 		assertThat(plays(persona).subList(0,
 				plays(persona).indexOf("Keep clients out of a new cluster until its replicas follow")))
-			.noneMatch((name) -> name.contains("where it does not run"));
+			.noneMatch((name) -> name.contains("where it is not running"));
 	}
 
 	@ParameterizedTest
@@ -54,8 +54,8 @@ class SiteTests {
 		List<String> plays = plays(persona);
 		assertThat(plays.subList(0, plays.indexOf(WAIT))).allMatch((name) -> !name.contains("changed files"));
 		assertThat(plays.subList(plays.indexOf(WAIT), plays.size()))
-			.contains("Apply changed files and settings, one member after the other")
-			.noneMatch((name) -> name.contains("where it does not run"))
+			.contains("Apply changed files and settings, one member at a time")
+			.noneMatch((name) -> name.contains("where it is not running"))
 			.endsWith("Wait for the endpoint for applications");
 	}
 

@@ -96,7 +96,7 @@
   then:
     block:
       message: You need at least six hosts to survive the loss of any two database hosts.
-      change: Choose “As needed” for the number of hosts, or accept that only one database host may fail at a time. You'll get three hosts for PostgreSQL and three for etcd, plus two if you need HAProxy.
+      change: Choose “As needed” for the number of hosts, or accept that only one database host can fail at a time. You'll get three hosts for PostgreSQL and three for etcd, plus two if you need HAProxy.
   because: With fewer hosts, etcd runs on the database hosts, and losing two of them means losing the majority of its three members. Five hosts with five etcd members should also work, but we don't generate files for that and haven't tested it.
   sources: [etcd-faq, judgement]
 - id: zero-loss-needs-a-third-site

@@ -22,7 +22,7 @@ rules:
   - id: transactions-share-connections
     when: { pooler: [transaction] }
     then: { set: { pool-mode: transaction }, warn: { message: "SET, LISTEN, temporary tables and session locks don't work across pooled transactions.", change: "Use the direct port for migrations and for clients that need these." } }
-    because: Each transaction can get another PostgreSQL connection.
+    because: Each transaction can get a different PostgreSQL connection.
     sources: [pgbouncer]
   - id: sessions-reuse-connections
     when: { pooler: [session] }
@@ -32,7 +32,7 @@ rules:
   - id: old-pooler-loses-prepared-statements
     when: { pooler: [transaction], platform: [debian-12] }
     then: { warn: { message: "Prepared statements fail in transaction mode on Debian 12.", change: "Choose session mode, or turn them off in your driver." } }
-    because: PgBouncer supports them since version 1.21, and Debian 12 has 1.18.
+    because: PgBouncer has supported them since version 1.21, and Debian 12 has 1.18.
     sources: [pgbouncer]
   - id: pooling-by-hand
     when: { routing: [pooling], pooler: [none] }

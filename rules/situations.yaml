@@ -21,7 +21,7 @@
   answers: { criticality: internal, workload: small, write-load: low, connections: under-100, failover-errors: tolerated, platform: debian-12 }
   expected: { footprint: simple-3, entry: keepalived }
   says: [debian-12-needs-the-old-api]
-  because: A small internal tool takes the simple design. The report must mention the known fault of its platform.
+  because: A small internal tool only needs the simple design. The report must mention the known bug on its platform.
 - id: two-servers
   title: Two servers and no third
   told: We've bought two servers for the ticket system, and that's all we have.
@@ -76,7 +76,7 @@
   told: Our contract says 99.95%, and a DBA is on call day and night.
   answers: { availability: "99.95", team: dba-on-call }
   expected: { footprint: full-3, entry: keepalived }
-  because: A better team is no reason for a lesser design.
+  because: A better team is no reason for a weaker design.
 - id: intolerant-accounting
   title: Accounting that can't repeat transactions
   told: Every broken transaction is an incident for us.
@@ -97,10 +97,10 @@
   answers: { routing: pooling, pooler: transaction, connections: over-500 }
   expected: { footprint: simple-3, entry: keepalived }
   says: [transactions-share-connections]
-  because: PgBouncer runs beside PostgreSQL, so the virtual IP leads to both.
+  because: PgBouncer runs beside PostgreSQL, so the virtual IP serves both.
 - id: erp-on-a-san
   title: An ERP system with 800 connections on a SAN
-  told: We have three hosts with disks on the array. The system earns our money, and we've promised 99.95%.
+  told: We have three hosts with disks on the array. The system brings in our revenue, and we've promised 99.95%.
   answers: { criticality: revenue, availability: "99.95", connections: over-500, storage: san, hosts: three, failure-domains: shared }
   expected: { footprint: full-3, entry: keepalived }
   says: [etcd-shares-slow-disks-of-the-full-design, many-connections-by-hand, shared-hardware-is-one-failure, availability-not-met]
@@ -119,7 +119,7 @@
   answers: { workload: large, work: analytics, read-scaling: now, read-age: minutes, rto: minutes, connections: under-100 }
   expected: { footprint: full-3, entry: keepalived }
   says: [feedback-lets-the-leader-grow, replica-reads-lag, rebuild-takes-hours]
-  because: Reads need an endpoint of their own, and long ones need time. Memory and planner are set for them, not for short transactions.
+  because: Reads need an endpoint of their own, and long ones need time. Memory and planner settings are tuned for them, not for short transactions.
 - id: telemetry
   title: Telemetry with 20 MB of WAL per second
   told: Devices send data around the clock and resend what wasn't accepted. We can use as many hosts as it takes.
@@ -177,7 +177,7 @@
   answers: { criticality: revenue, availability: "99.99", rto: 30s, rpo: zero, read-scaling: now, team: dba-on-call }
   expected: { footprint: full-8, entry: keepalived }
   says: [synchronous-commits-wait, replica-reads-lag]
-  because: With only 53 minutes of downtime a year, no single failure may take down PostgreSQL, etcd and HAProxy together.
+  because: With only 53 minutes of downtime a year, no single failure should take down PostgreSQL, etcd and HAProxy together.
 - id: shop-on-five
   title: The same online shop with five hosts
   told: We won't get more than five hosts.
@@ -194,7 +194,7 @@
   because: Reads need HAProxy, which runs on both servers. There's only one replica to read from.
 - id: shop-with-nobody
   title: An online shop that no one maintains
-  told: It earns our money on three machines of our own, and the agency that built it is gone.
+  told: It brings in our revenue on three machines of our own, and the agency that built it is gone.
   answers: { criticality: revenue, team: none, hosts: three }
   expected: { footprint: simple-3, entry: keepalived }
   says: [nobody-on-duty, updates-wait-for-somebody]
@@ -239,11 +239,11 @@
   answers: { criticality: revenue, availability: "99.99" }
   expected: { footprint: full-8, entry: keepalived }
   says: [availability-not-met]
-  because: The design follows the promise. But a single night without anyone to react breaks it, and the report must say that first.
+  because: The design matches the SLA. But a single night without anyone to react breaks it, and the report must say that first.
 # --- clouds ---
 - id: saas-on-aws
   title: A service in three AWS zones
-  told: Our drivers can list several hosts. We have one machine in each zone, and the service earns our money.
+  told: Our drivers can list several hosts. We have one machine in each zone, and the service brings in our revenue.
   answers: { criticality: revenue, network: aws, sites: three, drivers: multi-host }
   expected: { footprint: simple-3, entry: multi-host }
   says: [managed-service-in-clouds, hosts-spread-over-sites]

@@ -26,7 +26,7 @@
   sources: [aws-rds, azure-postgresql, gcp-cloud-sql, judgement]
 - id: other-cloud-has-to-allow-the-address
   when: { network: [other-cloud], drivers: [single-host, unknown] }
-  then: { warn: { message: "Not tested: a virtual IP in this cloud. Your provider must allow it on every host.", change: "On OpenStack, add the virtual IP to the allowed address pairs of each host's port. Elsewhere, ask whether a second address can move between hosts by ARP. If addresses only move through the provider's API, as in Hetzner Cloud networks, it doesn't work. Use drivers that know every host then, or the provider's load balancer (answer “Routed”)." } }
+  then: { warn: { message: "Not tested: a virtual IP in this cloud. Your provider must allow it on every host.", change: "On OpenStack, add the virtual IP to the allowed address pairs of each host's port. Elsewhere, ask whether a second address can move between hosts by ARP. If addresses only move through the provider's API, as in Hetzner Cloud networks, it doesn't work. In that case, use drivers that know every host, or the provider's load balancer (answer “Routed”)." } }
   because: Clouds drop packets with addresses that a port wasn't assigned, so the virtual IP would move without any traffic following it. We had no such cloud to test in.
   sources: [openstack-address-pairs, keepalived]
 - id: one-replica-only
@@ -107,7 +107,7 @@
 - id: without-a-standby-one-copy
   when: { rpo: [zero] }
   then: { warn: { message: "If no standby is available, writes continue with a single copy.", change: "Monitor that a standby is synchronous (verify.yml checks it). If writes should stop instead, set synchronous_mode_strict with hactl edit-config." } }
-  because: If the leader fails in that state, no standby is promoted automatically, and if its disk is lost, so are the writes that no other host has. This also applies for some seconds after each failover, until Patroni's next loop chooses a standby. A commit is also on one server only if its wait is cancelled (query timeout, Ctrl-C) or synchronous_commit is off or local.
+  because: If the leader fails in that state, no standby is promoted automatically, and if its disk is lost, so are the writes that no other host has. This also applies for a few seconds after each failover, until Patroni's next loop chooses a standby. A commit is also on one server only if its wait is cancelled (query timeout, Ctrl-C) or synchronous_commit is off or local.
   sources: [patroni-replication]
 - id: two-synchronous-standbys-wait-for-the-slower
   when: { rpo: [zero], host-failures: [two] }
@@ -137,7 +137,7 @@
 - id: five-nines-are-not-one-cluster
   when: { availability: ["99.999"] }
   then: { warn: { message: "One cluster in one region can't guarantee 99.999%.", change: "Promise 99.99%, or plan several regions with an application that supports them." } }
-  because: Five minutes a year are about ten failovers, with no time left for anything else. A single full disk takes longer to fix.
+  because: Five minutes a year covers about ten failovers, with no time left for anything else. A single full disk takes longer to fix.
   sources: [judgement]
 - id: etcd-on-slow-disks
   when: { design: [simple], hosts: [two-and-witness, three, five], storage: [hdd, san] }
@@ -162,7 +162,7 @@
 - id: planned-reads-have-no-way-yet
   when: { design: [simple], read-scaling: [planned], network: [same-l2, other-cloud, azure], drivers: [single-host, unknown] }
   then: { warn: { message: "This design can't send reads to replicas, and a running cluster can't change its design.", change: "Answer “Now” if you'll need read replicas, or make sure that your drivers can list every host by then." } }
-  because: The virtual IP follows the leader. Drivers that know every host find the replicas themselves, so you can add them later. HAProxy takes a new cluster.
+  because: The virtual IP follows the leader. Drivers that know every host find the replicas themselves, so you can add them later. Adding HAProxy requires a new cluster.
   sources: [libpq, judgement]
 - id: replica-reads-lag
   when: { read-scaling: [planned, now] }
@@ -172,7 +172,7 @@
 - id: replica-reads-can-end
   when: { read-scaling: [planned, now] }
   then: { warn: { message: "Queries that delay replay on a replica for too long are cancelled.", change: "Make your application retry them (SQLSTATE 40001), and run reports that take hours on a separate server." } }
-  because: A replica has to make the same changes as the leader, and only waits max_standby_streaming_delay for queries in the way. Behind HAProxy or a load balancer, a replica that lags too far gets no new sessions. Existing sessions keep reading old data until they end.
+  because: A replica has to make the same changes as the leader, and only waits max_standby_streaming_delay for conflicting queries. Behind HAProxy or a load balancer, a replica that lags too far gets no new sessions. Existing sessions keep reading old data until they end.
   sources: [postgresql-hot-standby, patroni-rest-api]
 - id: reports-need-older-reads
   when: { work: [mixed, analytics], read-scaling: [planned, now], read-age: [seconds] }
@@ -192,7 +192,7 @@
 - id: queries-can-hold-up-a-failover
   when: { read-scaling: [planned, now], read-age: [minutes, minute], rto: [minutes, 60s] }
   then: { warn: { message: "A query on a replica can make a failover take longer.", change: "To cancel such queries after 5 s, answer “30 seconds” for the write outage or “Seconds” for the replica lag." } }
-  because: Before a replica takes over, it replays the WAL it has received. It waits up to max_standby_streaming_delay for queries in the way, and our forecasts don't include that.
+  because: Before a replica takes over, it replays the WAL it has received. It waits up to max_standby_streaming_delay for conflicting queries, and our forecasts don't include that.
   sources: [postgresql-hot-standby, judgement]
 - id: feedback-lets-the-leader-grow
   when: { read-scaling: [planned, now], read-age: [minutes] }

@@ -63,7 +63,7 @@ record Sizing(Advice advice, Map<String, ?> inventory, List<Finding> notices) {
 				inventory,
 				List.of(notice(RUNNING, "The files keep the " + words(built.size()) + ".",
 						"For a new cluster, today's rules " + advised + ".",
-						"Another design needs a new cluster and a move of the data.")));
+						"To change the design, build a new cluster and move the data.")));
 	}
 
 	private static Sizing counted(RuleBook book, Advice today, List<?> hosts, Map<String, ?> inventory) {

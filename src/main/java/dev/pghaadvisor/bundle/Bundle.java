@@ -34,7 +34,7 @@ public final class Bundle {
 		TreeMap<String, BundleFile> sorted = new TreeMap<>();
 		for (BundleFile file : files) {
 			if (sorted.put(file.path(), file) != null) {
-				throw new IllegalArgumentException("Two files want to be " + file.path());
+				throw new IllegalArgumentException("Two files have the path " + file.path());
 			}
 		}
 		this.files = Collections.unmodifiableSortedMap(sorted);

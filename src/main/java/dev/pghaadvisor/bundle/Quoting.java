@@ -17,7 +17,7 @@ final class Quoting {
 
 	private static void refuseControls(String text) {
 		if (text.codePoints().anyMatch((c) -> Character.isISOControl(c) || c == 0x2028 || c == 0x2029)) {
-			throw new IllegalArgumentException("A control character has no place in a generated file");
+			throw new IllegalArgumentException("Control characters aren't allowed in a generated file");
 		}
 	}
 

@@ -62,7 +62,7 @@ final class Etcd implements Component {
 	@Override
 	public List<Invariant> invariants() {
 		return List.of(new Invariant("odd-number-of-etcd-members",
-				"An even number of members survives no more failures than one member less. A single member survives none.",
+				"An even number of members survives no more failures than the odd number below it. A single member survives none.",
 				Etcd::oddMembers));
 	}
 

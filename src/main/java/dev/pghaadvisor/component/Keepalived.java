@@ -112,7 +112,7 @@ final class Keepalived implements Component {
 				plan.with(Role.KEEPALIVED)
 					.stream()
 					.filter((host) -> !subnet.contains(host.address()) || subnet.isEdge(host.address()))
-					.map((host) -> host.name() + " at " + host.address() + " is no host of " + subnet)
+					.map((host) -> host.name() + " at " + host.address() + " is not a host in " + subnet)
 					.toList());
 	}
 

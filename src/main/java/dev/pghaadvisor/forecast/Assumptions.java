@@ -37,7 +37,7 @@ public record Assumptions(Map<Event, Double> perYear, Map<Event, Double> minutes
 
 	private static void check(Event event, @Nullable Double number, boolean needed, int most) {
 		if ((number != null) != needed) {
-			throw new IllegalArgumentException(event.id() + (needed ? " lacks a number" : " has a number too many"));
+			throw new IllegalArgumentException(event.id() + (needed ? " lacks a number" : " has too many numbers"));
 		}
 		// Also rejects NaN.
 		if (number != null && !(number >= 0 && number <= most)) {

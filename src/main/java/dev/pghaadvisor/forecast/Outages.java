@@ -176,7 +176,7 @@ record Outages(FailoverSteps steps, Synchronous synchronous, boolean failsafe) {
 		Span start = new Span(1.5, 2.5, 4.4);
 		return bounded(boot.then(start).then(this.steps.noticed()).then(this.steps.arrivalAfterAbsence()),
 				"This assumes that hosts boot within 1 to 4 s, as containers do. Add the extra time that yours take. "
-						+ "Then etcd elects a leader, and Patroni starts PostgreSQL, which takes 1.5 to 4.4 s in total. Patroni asks for etcd every 5 s. "
+						+ "Then etcd elects a leader, and Patroni starts PostgreSQL, which takes 1.5 to 4.4 s in total. Patroni tries to reach etcd every 5 s. "
 						+ "Within loop_wait = %d s, the old leader finds its own key and leads again. If its host stays down, the rest is the same as when the leader's host fails."
 							.formatted(this.steps.patroni().loopWait()));
 	}

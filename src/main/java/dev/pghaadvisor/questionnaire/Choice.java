@@ -20,7 +20,7 @@ public sealed interface Choice<T> {
 	default T read(String word) {
 		return values().read(word)
 			.orElseThrow(() -> new IllegalArgumentException(
-					"\"" + word + "\" is no value of " + id() + ": " + values().hint(word)));
+					"\"" + word + "\" is not a value of " + id() + ": " + values().hint(word)));
 	}
 
 	/** A question whose answer the code reads directly. */

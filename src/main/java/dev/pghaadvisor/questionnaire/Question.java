@@ -39,7 +39,7 @@ public record Question(String id, String text, String why, Kind kind, List<Optio
 		List<String> ids = options.stream().map(Option::id).toList();
 		Stream.concat(Stream.of(id), ids.stream()).filter((name) -> !NAME.matcher(name).matches()).forEach((name) -> {
 			throw new IllegalArgumentException(
-					"'" + name + "' is no name: lower-case letters, digits, dots and dashes, "
+					"'" + name + "' is not a valid name: lower-case letters, digits, dots and dashes, "
 							+ "at most 40, neither not-sure nor design");
 		});
 		if (ids.size() < 2 || ids.size() > 30 || new HashSet<>(ids).size() < ids.size()) {

@@ -43,7 +43,7 @@ final class SizeTable {
 			.formatted(rebuild.gigabytes(), rebuild.time(), rebuild.speed(),
 					rebuild.isAtItsFastest() ? "the most that pg_basebackup takes"
 							: "half of the " + rebuild.network() + " between the hosts",
-					rebuild.isOfAtLeastThat() ? "Each additional TB takes as long again. " : "",
+					rebuild.isOfAtLeastThat() ? "Each additional TB adds the same amount of time. " : "",
 					(plan.shape().footprint().databases() == 2) ? "Until then there's only one copy."
 							: "Until then there are two copies.");
 	}

@@ -139,7 +139,7 @@ public record Topology(int width, int height, String text, List<Box> boxes, List
 		return "Applications connect through " + ((plan.shape().entry() == ClientAccess.KEEPALIVED) ? "the " : "")
 				+ entry
 				+ (plan.with(Role.HAPROXY).isEmpty() ? " to the database host whose Patroni holds the leader lock."
-						: " to a HAProxy host, and HAProxy forwards them to the leader.")
+						: " to an HAProxy host, and HAProxy forwards them to the leader.")
 				+ " Hosts: "
 				+ plan.hosts()
 					.stream()

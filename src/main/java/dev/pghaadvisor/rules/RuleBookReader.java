@@ -166,7 +166,7 @@ final class RuleBookReader {
 				.stream()
 				.filter((word) -> choice.values().read(word).isEmpty())
 				.forEach((word) -> this.yaml.problem(nodes.getOrDefault(choice.id(), file),
-						"The program cannot follow '" + word + "': " + choice.values().hint(word)));
+						"The program does not support '" + word + "': " + choice.values().hint(word)));
 		});
 	}
 

@@ -54,7 +54,7 @@ record RuleFiles(SortedMap<String, String> texts, List<String> optionFiles, Set<
 		for (String name : names(OF_OPTIONS)) {
 			try (InputStream in = RuleFiles.class.getResourceAsStream(BUNDLED + name)) {
 				if (in == null) {
-					throw new IllegalStateException("The program was packed without " + name);
+					throw new IllegalStateException("The program was packaged without " + name);
 				}
 				texts.put(name, new String(in.readAllBytes(), StandardCharsets.UTF_8));
 			}

@@ -90,7 +90,7 @@ final class H2ToPostgresMigration {
 			to.setAutoCommit(true);
 		}
 		deleted.forEach(this.reports::forget);
-		LOG.info("All {} reports of {} are in this database, {} of them since now", found, store, taken);
+		LOG.info("All {} reports of {} are in this database, {} of them newly moved", found, store, taken);
 		return taken;
 	}
 

@@ -28,7 +28,7 @@ class KeepalivedInvariantsTests extends InvariantsTestBase {
 					Host balancer = plan.hosts.get(7);
 					plan.hosts.set(7, new Host(balancer.name(), new Ipv4Address("198.51.100.1"), balancer.roles()));
 					return plan;
-				}, "lb2 at 198.51.100.1 is no host of 192.0.2.0/24"));
+				}, "lb2 at 198.51.100.1 is not a host in 192.0.2.0/24"));
 	}
 
 }

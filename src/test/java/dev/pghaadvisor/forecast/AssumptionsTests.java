@@ -74,7 +74,7 @@ class AssumptionsTests {
 		Map<Event, Double> more = new EnumMap<>(USUAL.minutes());
 		more.put(Event.CRASH, 1.0);
 		assertThatIllegalArgumentException().isThrownBy(() -> new Assumptions(USUAL.perYear(), more))
-			.withMessage("crash has a number too many");
+			.withMessage("crash has too many numbers");
 	}
 
 	private static Assumptions of(Footprint footprint) {

@@ -251,7 +251,7 @@ class ForecastsTests {
 	@Test
 	void rejectsUndeclaredAnswers() {
 		assertThatIllegalArgumentException().isThrownBy(() -> Rto.CHOICE.read("6Os"))
-			.withMessage("\"6Os\" is no value of rto: did you mean '60s'? (valid: minutes, 60s, 30s)");
+			.withMessage("\"6Os\" is not a value of rto: did you mean '60s'? (valid: minutes, 60s, 30s)");
 	}
 
 	@Test

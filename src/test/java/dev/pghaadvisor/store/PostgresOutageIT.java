@@ -52,7 +52,7 @@ class PostgresOutageIT {
 				assertThat(form(context)).hasStatus(503)
 					.hasHeader("Retry-After", "5")
 					.bodyText()
-					.contains("This report can’t be stored", "The database doesn’t answer",
+					.contains("This report can’t be stored", "The database isn’t responding",
 							"name=\"cluster\" value=\"orders\"")
 					.doesNotContain("reached its limit");
 				// Nothing of it was stored, so it takes none of the two places.

@@ -136,7 +136,7 @@ public final class Backups implements Component {
 				new Setting("archive_command", WAL + " push %p", "Sends each WAL file to the backup repository.",
 						Scope.DCS),
 				new Setting("archive_timeout", Restore.ARCHIVE_TIMEOUT + "s",
-						"Archives a WAL file after this time even if it isn't full. That limits what a disaster can destroy.",
+						"Archives a WAL file after this time even if it isn't full. That limits data loss in a disaster.",
 						Scope.DCS));
 	}
 

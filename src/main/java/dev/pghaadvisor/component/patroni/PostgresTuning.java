@@ -175,7 +175,7 @@ final class PostgresTuning {
 				"Depends on the write load, at most a quarter of the WAL space.");
 		local("min_wal_size", megabytes(this.sizes.maxWal() / 4), "A quarter of max_wal_size, kept for reuse.");
 		local("max_slot_wal_keep_size", megabytes(this.sizes.slotKeep()),
-				"Half of the WAL space. A replica that stays away loses its slot before it fills the leader's disk. You then have to rebuild it.");
+				"Half of the WAL space. A replica that stays down loses its slot before it fills the leader's disk. You then have to rebuild it.");
 	}
 
 	private void storageAndCores() {

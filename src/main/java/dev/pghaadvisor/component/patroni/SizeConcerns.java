@@ -43,9 +43,9 @@ public final class SizeConcerns {
 					.formatted(rebuild.time(), rebuild.gigabytes(), rebuild.network()),
 				rebuild.isAtItsFastest() ? "" : "Use a faster network between the database hosts.");
 		return Optional.of(new Finding("rebuild-takes-hours", warn, Map.of(),
-				"The replacement copies %d GB at %s. That is half of the network, and the other half is left for normal traffic. Until the copy is done, the next failure hits a cluster with one copy less.%s"
+				"The replacement copies %d GB at %s. That is half of the network, and the other half is left for normal traffic. Until the copy is done, the next failure hits a cluster with one fewer copy.%s"
 					.formatted(rebuild.gigabytes(), rebuild.speed(),
-							rebuild.isOfAtLeastThat() ? " Each additional TB takes as long again." : ""),
+							rebuild.isOfAtLeastThat() ? " Each additional TB adds the same amount of time." : ""),
 				List.of(STANDBY)));
 	}
 

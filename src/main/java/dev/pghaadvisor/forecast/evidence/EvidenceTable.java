@@ -28,7 +28,7 @@ public record EvidenceTable(String name, String title, List<Fact> facts, List<Ro
 	/** Explains the terms in the tables. */
 	public static final List<Fact> LEGEND = List.of(
 			new Fact("transaction",
-					"An application that connects for each transaction. Forecasts are about this client."),
+					"An application that connects for each transaction. Forecasts apply to this client."),
 			new Fact("pool",
 					"An application with a HikariCP pool. The pool waits longer after each failed connection and may need up to "
 							+ Math.round(Forecasts.POOL_BACK_OFF) + " s more."),

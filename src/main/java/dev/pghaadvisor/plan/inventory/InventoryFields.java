@@ -120,7 +120,7 @@ public final class InventoryFields {
 
 	public static final InventoryField<Integer> DATABASE_LINK_MBIT = ofCluster("databaseLinkMbit",
 			FieldType.number(Measure.MBIT, 400_000), 1000)
-		.in(Group.SIZES, "Database network", "In Mbit/s between the database hosts. New replicas copy at half of it.")
+		.in(Group.SIZES, "Database network", "In Mbit/s between the database hosts. New replicas copy at half that speed.")
 		.described("Network between the database hosts in Mbit/s")
 		.harmless();
 
@@ -204,7 +204,7 @@ public final class InventoryFields {
 
 	public static final InventoryField<Integer> BACKUP_RETENTION_DAYS = ofCluster("backupRetentionDays",
 			FieldType.number(Measure.DAYS, 3650), 14)
-		.in(Group.BACKUPS, "Retention", "You can restore any moment within this many days.")
+		.in(Group.BACKUPS, "Retention", "You can restore to any point within this many days.")
 		.harmless()
 		.onlyWith(AddOns::backedUp);
 

@@ -25,7 +25,7 @@ public enum Balancer implements Named {
 	GCP("an internal passthrough Network Load Balancer of Google Cloud", List.of("35.191.0.0/16", "130.211.0.0/22"),
 			false, true),
 
-	OTHER("a balancer that checks by HTTP", List.of(), true, false);
+	OTHER("a load balancer with HTTP health checks", List.of(), true, false);
 
 	/** The provider; none with any other entry point. */
 	public static final Choice.Ruled<Optional<Balancer>> CHOICE = new Choice.Ruled<>("balancer",

@@ -93,7 +93,7 @@ class ApiController {
 
 	@RequestShape.Taken
 	@ApiResponse(responseCode = "200",
-			headers = @Header(name = NOTICE, description = "The notices that the advice has",
+			headers = @Header(name = NOTICE, description = "The same notices as in the advice",
 					schema = @Schema(type = "string")),
 			content = @Content(mediaType = "application/zip", schema = @Schema(type = "string", format = "binary")))
 	@PostMapping(path = "/bundle.zip", consumes = MediaType.APPLICATION_JSON_VALUE)

@@ -17,7 +17,7 @@ class Help {
 
 	Help(WebProperties properties) {
 		this.text = """
-				PG HA Advisor tells which high-availability design fits your PostgreSQL, why, and writes the files.
+				PG HA Advisor recommends a high-availability design for PostgreSQL, explains why, and writes the files.
 				Answers are parameters; what you leave out takes its default.
 
 				# The recommendation with its reasons, as text

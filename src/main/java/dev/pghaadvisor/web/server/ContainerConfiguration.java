@@ -93,7 +93,7 @@ class ContainerConfiguration {
 						<!DOCTYPE html>
 						<html lang="en"><head><title>%d: this request cannot be read</title></head>
 						<body><h1>This request cannot be read</h1>
-						<p>Its address holds characters that no address may hold, or it is no HTTP request.</p>
+						<p>Its address contains invalid characters, or it is not an HTTP request.</p>
 						<p><a href="/">To the start</a></p>
 						<p>If you ask for help, give this request id: <code>%s</code></p></body></html>
 						""".formatted(response.getStatus(), RequestId.current()));

@@ -33,7 +33,7 @@ public class StoreTrouble {
 		Logger log = LoggerFactory.getLogger(StoreTrouble.class);
 		// Log one line only, because every request fails while the database is down.
 		log.error("The store does not answer: {}", NestedExceptionUtils.getMostSpecificCause(ex).toString());
-		log.debug("Where it did not", ex);
+		log.debug("Stack trace of the store failure", ex);
 		response.setStatus(HttpServletResponse.SC_SERVICE_UNAVAILABLE);
 		response.setHeader(HttpHeaders.RETRY_AFTER, SECONDS);
 	}

@@ -55,7 +55,7 @@ public record WebProperties(@DefaultValue("http://localhost:8080") URI publicUrl
 		Limits {
 			if (perMinute < RequestLimits.COST_OF_REPORT) {
 				throw new IllegalArgumentException("advisor.limits.per-minute must be at least "
-						+ RequestLimits.COST_OF_REPORT + ", what a report costs");
+						+ RequestLimits.COST_OF_REPORT + ", the cost of one report");
 			}
 		}
 

@@ -198,7 +198,7 @@
   answers: { criticality: revenue, team: none, hosts: three }
   expected: { footprint: simple-3, entry: keepalived }
   says: [nobody-on-duty, updates-wait-for-somebody]
-  because: Without maintenance, every extra component is one more that stays broken. They need someone to run it, or a managed service.
+  because: Without maintenance, every extra component is one more thing that can break and stay broken. They need someone to run it, or a managed service.
 - id: four-nines-with-nobody
   title: Four nines and no one to maintain it
   told: The contract says 99.99%. No one is on call, and no one knows PostgreSQL.

@@ -4,5 +4,5 @@ ReadWritePaths=/run
 SupplementaryGroups=haproxy
 # It starts as root and switches to the user haproxy. Its master stops old workers after a reload.
 CapabilityBoundingSet=CAP_SETUID CAP_SETGID CAP_KILL
-# Sessions and checks (INET), and the journal, its own sockets and systemd (UNIX).
+# INET is for sessions and checks. UNIX is for the journal, its own sockets and systemd.
 RestrictAddressFamilies=AF_INET AF_INET6 AF_UNIX

@@ -1,4 +1,4 @@
-/** Advises which PostgreSQL high-availability design fits, and generates it. */
+/** Recommends a PostgreSQL high-availability design and generates its files. */
 @NullMarked
 package dev.pghaadvisor;
 

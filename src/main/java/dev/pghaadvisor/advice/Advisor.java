@@ -33,7 +33,7 @@ import dev.pghaadvisor.rules.RuleBook;
 import dev.pghaadvisor.rules.Settings;
 import org.jspecify.annotations.Nullable;
 
-/** Judges answers, plans the cluster that follows from them, and says how it fails. */
+/** Evaluates answers, plans the cluster and forecasts its outages. */
 public final class Advisor {
 
 	private final RuleBook ruleBook;
@@ -41,7 +41,7 @@ public final class Advisor {
 	private final DatedMeasurements measurements;
 
 	/**
-	 * Advises by these rules.
+	 * Creates an advisor with these rules.
 	 * @param ruleBook the rules in force
 	 * @param measurements all lab recordings, including those of earlier files
 	 */
@@ -92,8 +92,8 @@ public final class Advisor {
 	}
 
 	/**
-	 * Judges raw answers and plans the cluster for a raw inventory, whose missing parts
-	 * take defaults. A running cluster keeps its layout.
+	 * Evaluates raw answers and plans the cluster for a raw inventory, whose missing
+	 * parts take defaults. A running cluster keeps its layout.
 	 * @throws dev.pghaadvisor.questionnaire.InvalidAnswersException if an answer is
 	 * unknown
 	 * @throws dev.pghaadvisor.plan.inventory.InvalidInventoryException if the inventory

@@ -18,8 +18,8 @@ import org.jspecify.annotations.Nullable;
  *
  * @param answers question to option, completed
  * @param unasked the added answers
- * @param built how the cluster was built, if the file does not say it but its release is
- * known; otherwise empty
+ * @param built how the cluster was built, if the file omits it but its release is known;
+ * otherwise empty
  */
 public record EarlierAnswers(Map<String, String> answers, List<Unasked> unasked, Map<String, String> built) {
 
@@ -35,7 +35,7 @@ public record EarlierAnswers(Map<String, String> answers, List<Unasked> unasked,
 	}
 
 	/**
-	 * A question and the answer that it got.
+	 * A question and its assigned answer.
 	 *
 	 * @param id of the question
 	 * @param question its text

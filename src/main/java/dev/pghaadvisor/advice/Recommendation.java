@@ -15,7 +15,7 @@ import dev.pghaadvisor.rules.Finding;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Everything that follows from one set of answers and one inventory.
+ * The complete result for one set of answers and one inventory.
  *
  * @param advice the result of the rules
  * @param counterfactuals the smallest changes that would change it
@@ -52,7 +52,7 @@ public record Recommendation(Advice advice, List<Counterfactual> counterfactuals
 		return this.warnings.stream().anyMatch((finding) -> finding.rule().equals(Sizing.RUNNING));
 	}
 
-	/** Counts the demands that are missed. */
+	/** Counts the missed targets. */
 	public long missed() {
 		return this.warnings.stream().filter((finding) -> finding.effect() instanceof Effect.Miss).count();
 	}

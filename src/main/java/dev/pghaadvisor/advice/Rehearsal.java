@@ -33,7 +33,7 @@ public final class Rehearsal {
 	/** Enough random answers to cover nearly every combination of three options. */
 	private static final int PLANS = 500;
 
-	/** Most random answers of the shipped rules are blocked. */
+	/** The shipped rules block most random answers. */
 	private static final int MOST_TRIES = 20 * PLANS;
 
 	private final RuleBook book;

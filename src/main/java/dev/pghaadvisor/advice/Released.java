@@ -49,7 +49,9 @@ enum Released {
 		return this.rulesVersion.equals(rulesVersion);
 	}
 
-	/** The cluster that it built; null for a number of hosts that it never used. */
+	/**
+	 * The cluster that this release built, or null for a host count that it never used.
+	 */
 	@Nullable Built built(Map<String, String> answers, int hosts) {
 		Footprint size = switch (hosts) {
 			case 3 -> three(answers);

@@ -14,13 +14,10 @@ import org.apache.commons.compress.archivers.zip.ZipArchiveEntry;
 import org.apache.commons.compress.archivers.zip.ZipArchiveOutputStream;
 import org.apache.commons.compress.utils.SeekableInMemoryByteChannel;
 
-/**
- * The files of one cluster, sorted by path, and the zip that holds them: equal files make
- * equal bytes.
- */
+/** The files of one cluster, sorted by path, and their reproducible zip. */
 public final class Bundle {
 
-	/** Midnight of the first day a zip can name, in the zip's own time without zone. */
+	/** The earliest timestamp that the zip format supports, without a time zone. */
 	private static final LocalDateTime TIME = LocalDateTime.of(1980, 1, 1, 0, 0);
 
 	private static final int REGULAR_FILE = 0100000;

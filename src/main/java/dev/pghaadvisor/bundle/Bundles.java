@@ -16,10 +16,10 @@ public final class Bundles {
 	}
 
 	/**
-	 * Writes every file of a bundle: equal input, equal bytes.
+	 * Writes every file of a bundle reproducibly.
 	 * @param plan what to build
 	 * @param components all known components
-	 * @param documents further files of the bundle's folder by name, such as report.html
+	 * @param documents additional top-level files by name, such as report.html
 	 * @return the bundle
 	 * @throws IllegalArgumentException if a document's name is not a plain file name or
 	 * is taken

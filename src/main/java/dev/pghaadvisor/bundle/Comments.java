@@ -5,7 +5,7 @@ import java.util.List;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 
-/** Prose as comment lines of files that comment with {@code #}. */
+/** Formats prose as {@code #} comment lines. */
 final class Comments {
 
 	private static final int WIDTH = 118;

@@ -6,8 +6,8 @@ import java.util.Map;
 import dev.pghaadvisor.plan.Part;
 
 /**
- * A program or an option: a {@link Part} of plans that also brings files. Lines that it
- * adds to files of the whole bundle are templates in its folder, see {@link Snippet}.
+ * A program or an option: a {@link Part} of plans that also provides files. Its additions
+ * to shared files are templates in its folder, see {@link Snippet}.
  */
 public interface Component extends Part {
 

@@ -12,7 +12,7 @@ import dev.pghaadvisor.plan.shape.AddOns;
 import dev.pghaadvisor.plan.shape.ClientAccess;
 
 /**
- * Entry point of a cluster, in the words of its README and scripts.
+ * Entry point of a cluster, as its README and scripts describe it.
  *
  * @param plan the plan
  */

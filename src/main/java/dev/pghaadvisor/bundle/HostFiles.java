@@ -66,7 +66,7 @@ public record HostFiles(HostView view, List<Component> components, List<String> 
 		return this.view.postgresql();
 	}
 
-	/** Packages of this host and the versions that were tried, as shell words. */
+	/** Packages of this host and the tested versions, as shell words. */
 	public String triedVersions() {
 		return versions(this.view.platform().triedVersions());
 	}
@@ -115,7 +115,7 @@ public record HostFiles(HostView view, List<Component> components, List<String> 
 		return where((file) -> !file.early());
 	}
 
-	/** Files that prepare.sh makes. */
+	/** Files that prepare.sh generates. */
 	public List<PlacedFile> secrets() {
 		return where(PlacedFile::secret);
 	}
@@ -127,7 +127,7 @@ public record HostFiles(HostView view, List<Component> components, List<String> 
 	/**
 	 * Collects the files of one host, component by component. Templates are those in the
 	 * component's folder. {@link #checkedBy}, {@link #thenReload}, {@link #thenRestart}
-	 * and {@link #beforePackages} are about the file added last.
+	 * and {@link #beforePackages} apply to the file added last.
 	 */
 	public static final class Builder {
 
@@ -235,7 +235,7 @@ public record HostFiles(HostView view, List<Component> components, List<String> 
 			return shipped(path, "0755", render(template, Map.of()));
 		}
 
-		/** A file that prepare.sh makes. */
+		/** A file that prepare.sh generates. */
 		public Builder secret(String path, String owner, String group, String mode) {
 			this.files.add(new PlacedFile(path, owner, group, mode, null, "", "", false));
 			return this;

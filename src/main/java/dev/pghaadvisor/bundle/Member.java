@@ -1,7 +1,7 @@
 package dev.pghaadvisor.bundle;
 
 /**
- * A host as another host's files name it.
+ * A host as it appears in another host's files.
  *
  * @param name the host's name
  * @param address its IPv4 address

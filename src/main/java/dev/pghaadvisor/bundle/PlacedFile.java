@@ -9,7 +9,8 @@ import org.jspecify.annotations.Nullable;
  * @param owner user name
  * @param group group name
  * @param mode four octal digits
- * @param content the text that the bundle ships; null for a file that prepare.sh makes
+ * @param content the text that the bundle ships; null for a file that prepare.sh
+ * generates
  * @param check the program, with arguments, that reads the file before it replaces
  * anything; empty if there is none
  * @param then action after a change, such as {@code reload:haproxy.service}; empty for
@@ -33,7 +34,7 @@ public record PlacedFile(String path, String owner, String group, String mode, @
 		return new PlacedFile(this.path, this.owner, this.group, this.mode, this.content, this.check, this.then, true);
 	}
 
-	/** Whether prepare.sh makes it. */
+	/** Whether prepare.sh generates the file. */
 	public boolean secret() {
 		return this.content == null;
 	}

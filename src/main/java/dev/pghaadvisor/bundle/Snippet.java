@@ -36,7 +36,7 @@ public enum Snippet {
 	/** Commands of {@code install.sh} after files are in place. */
 	INSTALL_PLACED,
 
-	/** Functions of {@code install.sh} for the next two. */
+	/** Functions of {@code install.sh} for the next two snippets. */
 	INSTALL_FUNCTIONS,
 
 	/** Commands of {@code install.sh} before it starts the component's service. */

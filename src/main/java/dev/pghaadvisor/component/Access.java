@@ -30,7 +30,7 @@ final class Access implements Component {
 		return Phase.OPTION;
 	}
 
-	/** Every cluster can get further roles, and its README says how. */
+	/** Every cluster can get additional roles, and its README says how. */
 	@Override
 	public boolean isIn(Shape shape, Settings settings) {
 		return true;

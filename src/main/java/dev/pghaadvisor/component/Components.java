@@ -44,8 +44,8 @@ public final class Components {
 	}
 
 	/**
-	 * Writes every file of a plan's bundle: equal input, equal bytes.
-	 * @param documents further files of the bundle's folder by name, such as report.html
+	 * Writes every file of a plan's bundle reproducibly.
+	 * @param documents additional top-level files by name, such as report.html
 	 * @throws IllegalArgumentException if a document's name is not a plain file name or
 	 * is taken
 	 */

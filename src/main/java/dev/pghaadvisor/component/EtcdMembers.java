@@ -8,7 +8,7 @@ import dev.pghaadvisor.bundle.Member;
 import dev.pghaadvisor.plan.shape.Role;
 
 /**
- * Members of etcd for the file of one of them.
+ * The etcd members, for one member's config file.
  *
  * @param view view of that member's host
  */
@@ -23,7 +23,7 @@ public record EtcdMembers(HostView view) {
 		return all().size() / 2 + 1;
 	}
 
-	/** Name and peer URL of each, as etcd takes them. */
+	/** Name and peer URL of each member, in etcd's format. */
 	public String initialCluster() {
 		return all().stream()
 			.map((member) -> member.name() + "=" + this.view.urls().etcdPeer(member.address()))

@@ -20,8 +20,7 @@ import dev.pghaadvisor.rules.Settings;
 
 /**
  * Logs: the journal of every host, where all programs write, and PostgreSQL's settings
- * for slow statements, waits and sessions. Checkpoints are logged by PostgreSQL's
- * default.
+ * for slow statements, waits and sessions. PostgreSQL logs checkpoints by default.
  */
 final class Logs implements Component {
 

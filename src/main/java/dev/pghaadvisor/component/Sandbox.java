@@ -10,8 +10,8 @@ import dev.pghaadvisor.plan.shape.Shape;
 import dev.pghaadvisor.rules.Settings;
 
 /**
- * Restrictions for etcd, HAProxy and Keepalived by systemd. Patroni has none, since
- * PostgreSQL runs inside its service, with any extensions and archive commands.
+ * systemd sandboxing for etcd, HAProxy and Keepalived. Patroni has none, since PostgreSQL
+ * runs inside its service, with any extensions and archive commands.
  */
 final class Sandbox implements Component {
 

@@ -21,7 +21,7 @@ final class ClientLanes {
 	/** Seconds until HAProxy's checks mark a silent server down and cut its sessions. */
 	private static final double MARKED_DOWN = 5;
 
-	/** Seconds in which a leader that was fenced still answers, and only reads. */
+	/** Seconds during which a fenced leader still serves reads. */
 	private static final double STILL_READS = 2;
 
 	/** Shorter outages go unnoticed. */
@@ -89,9 +89,8 @@ final class ClientLanes {
 		if (this.outage < NOTICED) {
 			return Lane.of(List.of(new Stretch(ClientState.WORKS, FOR_GOOD)));
 		}
-		// Without a standby that confirms, writes go on until the leader is fenced, and
-		// the
-		// outage begins then.
+		// Without a synchronous standby, writes continue until the leader is fenced, and
+		// the outage begins then.
 		boolean lost = this.scenario == Scenario.LEADER_PEERCUT && !this.synchronous;
 		double end = Math.min(FOR_GOOD - 1, this.outage + later + (lost ? this.fenced : 0));
 		List<Stretch> stretches = new ArrayList<>();

@@ -54,7 +54,7 @@ record FailoverSteps(PatroniTimers patroni, KeepalivedTimers keepalived, @Nullab
 				: expiry;
 	}
 
-	/** Only leases are renewed by a new leader of etcd; keys of the v2 API are not. */
+	/** A new etcd leader renews leases, but not v2 keys. */
 	boolean leaderOfEtcdCounts() {
 		return this.etcdBesideDatabase && this.platform.etcdApi() == EtcdApi.V3;
 	}
@@ -171,7 +171,7 @@ record FailoverSteps(PatroniTimers patroni, KeepalivedTimers keepalived, @Nullab
 	 */
 	Span standbyDropped() {
 		double silent = this.replicationTimeout;
-		// A member has a key like the leader's, which a new leader of etcd renews.
+		// Each member has its own key, which a new etcd leader also renews.
 		Span expiry = keyExpiryWithHost();
 		Span given = new Span(Math.min(expiry.best(), silent / 2), Math.min(expiry.expected(), silent),
 				Math.min(expiry.worst(), silent));

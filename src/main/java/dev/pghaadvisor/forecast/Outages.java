@@ -240,7 +240,7 @@ record Outages(FailoverSteps steps, Synchronous synchronous, boolean failsafe) {
 				+ "If the failure interrupts a member's pg_rewind, it rewinds from the next leader or clones that leader.");
 	}
 
-	/** Nothing in the cluster can tell such a link from a slow one for sure. */
+	/** The cluster can't reliably distinguish a lossy link from a slow one. */
 	private Outage lossyLink() {
 		return bounded(new Span(0.5, LOSSY / 4, LOSSY),
 				"This assumes that the link loses packets for a minute. The leader keeps its key as long as one of its attempts gets through in time. "

@@ -17,7 +17,7 @@ enum Rpo implements Named {
 		this.seconds = seconds;
 	}
 
-	/** The most that is allowed. */
+	/** The maximum acceptable loss. */
 	int seconds() {
 		return this.seconds;
 	}

@@ -1,4 +1,4 @@
-/** Says for each failure what clients see and for how long. */
+/** Forecasts what clients see in each failure, and for how long. */
 @NullMarked
 @ApplicationModule(type = ApplicationModule.Type.OPEN, allowedDependencies = { "questionnaire", "rules", "plan" })
 package dev.pghaadvisor.forecast;

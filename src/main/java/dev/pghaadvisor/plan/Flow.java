@@ -15,12 +15,12 @@ import dev.pghaadvisor.plan.shape.Role;
  */
 public record Flow(Party from, Party to, int port, String protocol, String purpose) {
 
-	/** To a TCP port. */
+	/** A flow to a TCP port. */
 	public static Flow tcp(Party from, Party to, int port, String purpose) {
 		return new Flow(from, to, port, "tcp", purpose);
 	}
 
-	/** By VRRP, which has no ports. */
+	/** A VRRP flow, which has no port. */
 	public static Flow vrrp(Party from, Party to, String purpose) {
 		return new Flow(from, to, 0, "vrrp", purpose);
 	}

@@ -12,7 +12,7 @@ import dev.pghaadvisor.yaml.Nearest;
 /** An answer to every question. */
 public final class Answers {
 
-	/** Stop after this many: the request holds something other than answers. */
+	/** Stop after this many errors, since the request probably contains no answers. */
 	private static final int MOST_ERRORS = 20;
 
 	private final Questionnaire questionnaire;

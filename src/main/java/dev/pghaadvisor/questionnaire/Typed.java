@@ -21,7 +21,7 @@ public final class Typed {
 	/** {@code ip -br link} prints {@code eth0@if3}, {@code ip link} {@code 2: eth0:}. */
 	private static final Pattern INTERFACE = Pattern.compile("(?:[0-9]+: )?([^@ ]+)(?:@[A-Za-z0-9._-]+)?");
 
-	/** Names that the kernel and udev give in lower case only. */
+	/** Interface names that the kernel and udev always write in lower case. */
 	private static final Pattern USUAL_INTERFACE = Pattern.compile("(?i)(eth|eno|ens|bond)[0-9]+");
 
 	/** German keypads type a comma instead of a dot. */
@@ -32,12 +32,12 @@ public final class Typed {
 	private Typed() {
 	}
 
-	/** The entries of a list that is written as one text. */
+	/** Splits a list that is written as a single string. */
 	public static List<String> list(String given) {
 		return Arrays.stream(given.split("[,;\\s\\p{Z}]+")).filter((entry) -> !entry.isEmpty()).toList();
 	}
 
-	/** The interface's name without what the system's programs print beside it. */
+	/** The interface name without the prefix or suffix that system tools print. */
 	public static String networkInterface(String text) {
 		Matcher printed = INTERFACE.matcher(text);
 		String name = printed.matches() ? printed.group(1) : text;

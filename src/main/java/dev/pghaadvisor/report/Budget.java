@@ -23,7 +23,7 @@ public record Budget(String target, double allowedSeconds, double machineSeconds
 		return minutes(this.peopleSeconds);
 	}
 
-	/** Says whether the budget is enough, and what decides. */
+	/** Says whether the budget is enough, and what causes most downtime. */
 	public String verdict() {
 		double left = this.allowedSeconds - this.machineSeconds - this.peopleSeconds;
 		String all = "About " + this.percent + "%";

@@ -18,7 +18,7 @@ import org.springframework.core.io.ClassPathResource;
  */
 final class Documents {
 
-	/** Style of the pages, so that a report looks alike in both. */
+	/** The site's stylesheet, so that downloaded reports look like the pages. */
 	private final String css;
 
 	private final ITemplateEngine pages;

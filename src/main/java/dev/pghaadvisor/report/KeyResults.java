@@ -42,8 +42,8 @@ final class KeyResults {
 	}
 
 	/**
-	 * The reason that weighs most, and what it outweighs; empty if blocked. For a design
-	 * fixed against the rules, gives only the reason for fixing it.
+	 * The strongest reason, and what it outweighs; empty if blocked. For a design fixed
+	 * against the rules, gives only the reason for fixing it.
 	 */
 	static String why(Recommendation recommendation) {
 		Advice advice = recommendation.advice();

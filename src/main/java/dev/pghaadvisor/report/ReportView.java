@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
  * @param design simple or full; null if blocked
  * @param headline the recommendation in a few words
  * @param summary what it means, in a few sentences
- * @param why the reason that weighs most; empty if blocked, and in reports up to schema 3
+ * @param why the strongest reason; empty if blocked, and in reports up to schema 3
  * @param margin how close the call was; empty likewise
  * @param advised the rules' advice if hosts or a running cluster overrode it; otherwise
  * empty, as it is before schema 6
@@ -54,7 +54,7 @@ public record ReportView(int schema, @Nullable String design, String headline, S
 		List<Port> ports, List<Chosen> settings, @Nullable Budget availability, List<String> steps,
 		List<String> missing, String topology, String rulesVersion, String generatorVersion) {
 
-	/** The version of the shape written today. */
+	/** The current schema version. */
 	static final int SCHEMA = 6;
 
 	/** The option for "I don't know". */

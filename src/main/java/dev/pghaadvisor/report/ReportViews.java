@@ -86,7 +86,7 @@ final class ReportViews {
 			.toList();
 	}
 
-	/** Puts answers into words and marks those that no one gave. */
+	/** Formats the answers and marks those that the user didn't give. */
 	private static List<String> said(Map<String, String> answers, Answers given) {
 		return answers.entrySet()
 			.stream()
@@ -155,7 +155,7 @@ final class ReportViews {
 			.toList();
 	}
 
-	/** A demand that is missed comes before every other risk. */
+	/** Missed targets come before all other risks. */
 	private static int rank(Finding finding) {
 		return (finding.effect() instanceof Effect.Miss) ? 0 : finding.rule().equals(FIRST_WARNING) ? 1 : 2;
 	}
@@ -189,7 +189,7 @@ final class ReportViews {
 			return List.of();
 		}
 		List<ReportView.Chosen> settings = new ArrayList<>();
-		// Sorted, so that equal answers make equal bytes.
+		// Sorted for reproducible output.
 		Set<String> written = plan.postgres()
 			.settings()
 			.stream()

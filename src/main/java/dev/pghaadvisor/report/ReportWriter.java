@@ -78,9 +78,7 @@ public final class ReportWriter {
 		}
 	}
 
-	/**
-	 * The report in each of its forms, by the name of the file; also without a bundle.
-	 */
+	/** The report in every format, by file name. Available even without a bundle. */
 	public Map<String, byte[]> documents(Recommendation recommendation) {
 		ReportView view = view(recommendation);
 		Map<String, byte[]> pages = new LinkedHashMap<>();
@@ -90,7 +88,7 @@ public final class ReportWriter {
 		return pages;
 	}
 
-	/** Says what other answers changed; empty if they are the same. */
+	/** Describes the effect of changed answers, or is empty if none changed. */
 	public Optional<Consequence> consequence(Recommendation then, Recommendation now) {
 		return then.given().equals(now.given()) ? Optional.empty()
 				: Optional.of(Consequence.of(then, view(then), now, view(now)));

@@ -15,7 +15,7 @@ import dev.pghaadvisor.plan.shape.Role;
 
 /**
  * Places a cluster's hosts for a drawing, from the application down. Names and addresses
- * were validated to letters, digits, dots and hyphens before they come here.
+ * are already validated and contain only letters, digits, dots and hyphens.
  *
  * @param text alternative text
  */
@@ -57,7 +57,7 @@ public record Topology(int width, int height, String text, List<Box> boxes, List
 
 	}
 
-	/** A connection; used ones are drawn stronger. */
+	/** A connection, drawn thicker if it is active. */
 	public record Arrow(int fromX, int fromY, int toX, int toY, boolean used) {
 
 	}

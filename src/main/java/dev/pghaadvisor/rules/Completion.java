@@ -100,8 +100,8 @@ final class Completion {
 	}
 
 	/**
-	 * Keeps a folder's own question if an added file has one with the same id. The rules
-	 * for the added one go with it.
+	 * Keeps a folder's own question if an added file has one with the same id. The added
+	 * question's rules are dropped with it.
 	 */
 	private void dropTakenQuestions() {
 		Set<String> taken = this.own.entrySet()

@@ -3,7 +3,7 @@ package dev.pghaadvisor.rules;
 import java.util.List;
 
 /**
- * A setting that rules may set.
+ * A setting that rules can set.
  *
  * @param key its name
  * @param values every value it can take

@@ -104,7 +104,7 @@ public sealed interface Effect {
 
 	}
 
-	/** Warns that a demand is missed; only forecasts do, rule files cannot. */
+	/** Warns of a missed target. Only forecasts produce this effect, not rule files. */
 	record Miss(String message, String change) implements Effect {
 
 	}

@@ -9,7 +9,7 @@ import java.util.Set;
 import dev.pghaadvisor.questionnaire.Answers;
 import org.jspecify.annotations.Nullable;
 
-/** Gives every setting its one value. */
+/** Resolves each setting to a single value. */
 final class Resolver {
 
 	private final List<Declaration> declarations;

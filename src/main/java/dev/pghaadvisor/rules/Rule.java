@@ -43,7 +43,7 @@ public record Rule(String id, String file, Map<String, Set<String>> when, Set<De
 		return this.effects.stream().anyMatch(Effect::decides);
 	}
 
-	/** Whether it does one of these things. */
+	/** Whether the rule has one of these effects. */
 	boolean does(Class<? extends Effect> effect) {
 		return this.effects.stream().anyMatch(effect::isInstance);
 	}

@@ -51,18 +51,18 @@ public record RuleBook(Questionnaire questionnaire, List<Rule> rules, List<Decla
 	 * Loads the rules of a folder. The shipped rules fill the gaps in folders from
 	 * earlier releases.
 	 * @param known every question and setting that code reads
-	 * @throws RuleFileException if the files do not fit together or not with the code
+	 * @throws RuleFileException if the files contradict each other or the code
 	 */
 	public static RuleBook load(Path folder, Collection<Choice<?>> known) throws RuleFileException {
 		return new RuleBookReader(RuleFiles.completed(folder), known).completed().read();
 	}
 
-	/** Loads a folder with other files of options, without the shipped ones. */
+	/** Loads a folder with custom option files, without the shipped ones. */
 	static RuleBook load(Path folder, Collection<Choice<?>> known, List<String> optionFiles) throws RuleFileException {
 		return new RuleBookReader(RuleFiles.of(folder, optionFiles), known).read();
 	}
 
-	/** Judges the answers. Blocked advice has no settings. */
+	/** Evaluates the answers. Blocked advice has no settings. */
 	public Advice advise(Answers answers) {
 		return advice(answers, new Judge(this.rules).design(answers.options()));
 	}

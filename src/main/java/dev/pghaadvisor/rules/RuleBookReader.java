@@ -25,7 +25,7 @@ import tools.jackson.databind.node.MissingNode;
 /** Turns the texts of the rule files into a rule book or a list of problems. */
 final class RuleBookReader {
 
-	/** The lists in a file of an option. */
+	/** The lists in an option's file. */
 	private static final List<String> LISTS = List.of("questions", "settings", "rules");
 
 	private final RuleFiles files;

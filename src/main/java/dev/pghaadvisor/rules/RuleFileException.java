@@ -2,9 +2,7 @@ package dev.pghaadvisor.rules;
 
 import java.util.List;
 
-/**
- * Rule files that cannot be used; each problem names file, line and what would be right.
- */
+/** Reports invalid rule files, with the file, line and fix for each problem. */
 public final class RuleFileException extends Exception {
 
 	private static final long serialVersionUID = 1L;

@@ -65,7 +65,7 @@ record RuleFiles(SortedMap<String, String> texts, List<String> optionFiles, Set<
 		return new RuleFiles(texts, OF_OPTIONS, Set.of());
 	}
 
-	/** The files of a folder; those that it does not have are the shipped ones. */
+	/** Reads a folder and uses the shipped version of any missing file. */
 	static RuleFiles completed(Path folder) throws RuleFileException {
 		SortedMap<String, String> own = read(folder, OF_OPTIONS, List.of());
 		if (own.isEmpty()) {

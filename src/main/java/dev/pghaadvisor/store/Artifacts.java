@@ -16,7 +16,7 @@ interface Artifacts extends JpaRepository<Artifact, String> {
 	@Query(value = "select sha256 from artifact where sha256 = :sha256 for update", nativeQuery = true)
 	List<String> lock(String sha256);
 
-	/** Deletes a zip that no report has any more. */
+	/** Deletes a zip that no report references any more. */
 	@Modifying
 	@Query("delete from Artifact a where a.sha256 = :sha256 "
 			+ "and not exists (select r.token from ReportRow r where r.artifactSha256 = :sha256)")

@@ -12,8 +12,8 @@ import org.springframework.boot.convert.DurationUnit;
  * Sets how long reports are kept, and where they are copied from.
  *
  * @param retention at least a day; a number without a unit counts days; null: for ever
- * @param moveFrom an embedded store whose reports are taken over at the start, as
- * {@code advisor.data} names it; null: none
+ * @param moveFrom an embedded store whose reports are imported at startup, as {@code
+ * advisor.data} names it; null: none
  */
 @ConfigurationProperties("advisor.reports")
 record ReportProperties(@DurationUnit(ChronoUnit.DAYS) @Nullable Duration retention, @Nullable String moveFrom) {

@@ -111,9 +111,7 @@ class ReportRow implements Persistable<String> {
 		return this.artifactSha256;
 	}
 
-	/**
-	 * Says that the row is to be inserted again, after its transaction was rolled back.
-	 */
+	/** Marks the row as new again after a rollback. */
 	void markNew() {
 		this.stored = false;
 	}

@@ -8,7 +8,7 @@ import java.util.Base64;
 import java.util.HexFormat;
 import java.util.regex.Pattern;
 
-/** Makes and compares the secrets in links: 128 random bits, 22 characters. */
+/** Generates and compares the secrets in links: 128 random bits, 22 characters. */
 final class Token {
 
 	private static final int BYTES = 16;

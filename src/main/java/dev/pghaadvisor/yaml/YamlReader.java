@@ -233,7 +233,7 @@ public final class YamlReader {
 		return named;
 	}
 
-	/** Every entry that fits as a record. */
+	/** Binds every valid entry to a record. */
 	public <T> List<T> bind(Map<String, JsonNode> entries, Class<T> type) {
 		return entries.values().stream().flatMap((entry) -> Stream.ofNullable(bind(entry, type))).toList();
 	}

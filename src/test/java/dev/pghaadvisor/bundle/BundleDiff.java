@@ -110,7 +110,7 @@ final class BundleDiff {
 		return lines;
 	}
 
-	/** Reads the stored files and those that the difference makes of them. */
+	/** Reads the stored files and applies the diff to them. */
 	static Map<String, String> read(String diff, Map<String, String> stored) {
 		Map<String, String> files = new TreeMap<>(stored);
 		for (String step : diff.split("\n(?=copy |diff |delete |\\z)")) {
@@ -150,7 +150,7 @@ final class BundleDiff {
 			.toList();
 	}
 
-	/** Names of files that only one has or that are not equal. */
+	/** Names of files that differ or exist on only one side. */
 	static Set<String> different(Map<String, String> some, Map<String, String> others) {
 		Set<String> names = new TreeSet<>(some.keySet());
 		names.addAll(others.keySet());

@@ -23,7 +23,7 @@ class BundleTests {
 	private static final BundleFile PAGE = BundleFile.plain("README.md", "Read me.\n");
 
 	@Test
-	void filesOfAZipAreSortedDatedAlikeAndKeepTheirModes() throws Exception {
+	void zipEntriesAreSortedShareATimestampAndKeepTheirModes() throws Exception {
 		Bundle bundle = new Bundle("main-simple", List.of(SCRIPT, PAGE));
 		try (ZipFile zip = ZipFile.builder()
 			.setSeekableByteChannel(new SeekableInMemoryByteChannel(bundle.zip()))
@@ -37,7 +37,7 @@ class BundleTests {
 	}
 
 	@Test
-	void filesComeOutAsTheyWentInThoughOthersHaveTheSameContent() throws Exception {
+	void filesWithIdenticalContentSurviveARoundTrip() throws Exception {
 		byte[] noise = new byte[100_000];
 		new Random(1).nextBytes(noise);
 		List<BundleFile> files = List.of(PAGE, SCRIPT, BundleFile.runnable("hosts/pg2/install.sh", SCRIPT.text()),
@@ -53,7 +53,7 @@ class BundleTests {
 	}
 
 	@Test
-	void theSameFilesInAnyOrderMakeTheSameBytes() {
+	void fileOrderDoesNotChangeTheZip() {
 		assertThat(new Bundle("a-full", List.of(PAGE, SCRIPT)).zip())
 			.isEqualTo(new Bundle("a-full", List.of(SCRIPT, PAGE)).zip());
 	}

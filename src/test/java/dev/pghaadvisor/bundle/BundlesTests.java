@@ -34,14 +34,14 @@ class BundlesTests {
 
 	@ParameterizedTest
 	@EnumSource
-	void theSamePlanMakesTheSameBytes(Design design) {
+	void theSamePlanGivesTheSameBytes(Design design) {
 		assertThat(bundle(design).zip()).isEqualTo(bundle(design).zip());
 	}
 
-	/** Whatever proxies the environment of root or of a service names. */
+	/** Even if the environment of root or a service sets a proxy. */
 	@ParameterizedTest
 	@EnumSource
-	void nothingThatHostsAskEachOtherGoesThroughAProxy(Persona persona) {
+	void requestsBetweenHostsBypassProxies(Persona persona) {
 		Components.bundle(persona.plan(), Map.of()).files().forEach((path, file) -> {
 			assertThat(file.text().lines().filter((line) -> line.contains("curl -"))).as(path)
 				.allMatch((line) -> line.contains("curl --noproxy '*' "));
@@ -58,7 +58,7 @@ class BundlesTests {
 
 	@ParameterizedTest
 	@EnumSource
-	void theSumOfWhatLandsOnHostsIsThatOfItsLines(Design design) {
+	void theHostsChecksumMatchesItsChecksumLines(Design design) {
 		String lines = bundle(design).file("SHA256SUMS")
 			.text()
 			.lines()
@@ -72,7 +72,7 @@ class BundlesTests {
 
 	@ParameterizedTest
 	@EnumSource
-	void checksumsNameEveryOtherFileAndAreTrue(Design design) {
+	void checksumsCoverEveryOtherFileAndAreCorrect(Design design) {
 		Bundle bundle = bundle(design);
 		Set<String> named = new TreeSet<>();
 		bundle.file("SHA256SUMS").text().lines().forEach((line) -> {
@@ -87,7 +87,7 @@ class BundlesTests {
 
 	@ParameterizedTest
 	@EnumSource
-	void whatIsListedIsThereAndWhatIsThereIsListed(Design design) {
+	void theFileListMatchesTheBundle(Design design) {
 		Bundle bundle = bundle(design);
 		Set<String> listed = new TreeSet<>();
 		for (JsonNode host : topology(bundle).get("hosts")) {
@@ -129,7 +129,7 @@ class BundlesTests {
 
 	@ParameterizedTest
 	@EnumSource
-	void yamlFilesAreReadBackAsTheyWereMeant(Design design) {
+	void yamlFilesParseToTheIntendedValues(Design design) {
 		Bundle bundle = bundle(design);
 		for (String path : bundle.files().keySet()) {
 			if (path.endsWith(".yml") || path.endsWith(".yaml")) {
@@ -165,7 +165,7 @@ class BundlesTests {
 
 	@ParameterizedTest
 	@EnumSource
-	void scriptsAreRunnableAndThoseOfTheShellAreValid(Design design, @TempDir Path folder) throws Exception {
+	void scriptsAreExecutableAndShellScriptsAreValid(Design design, @TempDir Path folder) throws Exception {
 		int scripts = 0;
 		for (BundleFile file : bundle(design).files().values()) {
 			if (file.text().startsWith("#!/usr/bin/python3\n")) {
@@ -196,7 +196,7 @@ class BundlesTests {
 	}
 
 	@Test
-	void theFullDesignKeepsEtcdToItselfAndYieldsNothing() {
+	void theFullDesignHasDedicatedEtcdHostsAndNoYieldTimer() {
 		Bundle bundle = bundle(Design.FULL);
 		assertThat(bundle.files().keySet()).noneMatch((path) -> path.contains("yield"))
 			.contains("hosts/etcd1/etc/default/etcd", "hosts/lb2/etc/haproxy/haproxy.cfg")
@@ -221,7 +221,7 @@ class BundlesTests {
 	}
 
 	@Test
-	void documentsThatAreNoPlainFileNamesAreRefused() {
+	void documentNamesMustBePlainFileNames() {
 		for (String name : List.of("../x", "a/b", "README.md", "x\ny")) {
 			assertThatIllegalArgumentException()
 				.isThrownBy(() -> Components.bundle(ExamplePlan.of(Design.SIMPLE), Map.of(name, new byte[0])));

@@ -10,14 +10,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 class CapturedTests {
 
 	@Test
-	void whatWasCapturedIsShownAsItWas() {
+	void capturedOutputIsShownUnchanged() {
 		Captured captured = new Captured(Map.of("list", "+ Cluster\n| pg1\n", "recorded", "2026-01-02"));
 		assertThat(captured.block("list")).isEqualTo("\nOutput in the lab on 2026-01-02, with example names and "
 				+ "addresses:\n\n    + Cluster\n    | pg1\n");
 	}
 
 	@Test
-	void whatWasNotCapturedIsLeftOut() {
+	void missingOutputIsLeftOut() {
 		assertThat(new Captured(Map.of("recorded", "2026-01-02")).block("list")).isEmpty();
 		assertThat(Captured.of("no-such-footprint").block("list")).isEmpty();
 	}

@@ -24,7 +24,7 @@ class CertificateTermsIT {
 
 	private static final String HOST = "hosts/pg1/etc/pg-ha/tls/host.pem";
 
-	/** Like those that {@code prepare.sh} makes, for another time. */
+	/** Like the ones from {@code prepare.sh}, but with a different lifetime. */
 	private static final String AUTHORITY = """
 			mkdir -p secrets
 			for name in ca etcd-ca; do
@@ -60,7 +60,7 @@ class CertificateTermsIT {
 	}
 
 	@Test
-	void certificatesLastAsLongAsTheAuthorityThatSignsThem() throws Exception {
+	void certificatesLastAsLongAsTheirCa() throws Exception {
 		run(this.bundle, "sh prepare.sh");
 		assertThat(term(HOST)).isEqualTo(term("secrets/ca.pem"));
 		assertThat(term("hosts/pg1/etc/pg-ha/tls/etcd.pem")).isEqualTo(term("secrets/etcd-ca.pem"));
@@ -68,7 +68,7 @@ class CertificateTermsIT {
 	}
 
 	@Test
-	void anAuthorityOfTheUsersOwnSignsForThirteenMonths() throws Exception {
+	void aCustomCaSignsForThirteenMonths() throws Exception {
 		run(this.folder,
 				"""
 						mkdir own
@@ -84,9 +84,9 @@ class CertificateTermsIT {
 		assertThat(this.bundle.resolve(HOST)).hasBinaryContent(made);
 	}
 
-	/** A running cluster takes the new ones with its next bundle. */
+	/** A running cluster gets the new certificates with its next bundle. */
 	@Test
-	void thirteenMonthsOfAnEarlierReleaseAreReplacedOnce() throws Exception {
+	void shortLivedCertificatesFromAnEarlierReleaseAreReplacedOnce() throws Exception {
 		run(this.bundle, "sh prepare.sh\n" + SIGN + "sign host ca 397\nsign etcd etcd-ca 397\n");
 		assertThat(term(HOST)).isNotEqualTo(term("secrets/ca.pem"));
 		Path heir = unpack("heir");
@@ -110,7 +110,7 @@ class CertificateTermsIT {
 		assertThat(look("soon")).containsPattern("host.pem expires on .*: run renew.yml");
 	}
 
-	/** etcdctl ends with an error where a variable repeats a flag. */
+	/** etcdctl fails if a variable repeats a flag. */
 	@Test
 	void variablesForAnotherEtcdDoNotReachEtcdctl() throws Exception {
 		String said = run(this.bundle, """

@@ -22,13 +22,10 @@ class DrillTests {
 
 	private static final String BOUND = "a failover can lose committed transactions";
 
-	/**
-	 * The drill's writers know every host, so a balancer in front is none of its
-	 * business.
-	 */
+	/** The drill's writers know every host, so they bypass the load balancer. */
 	@ParameterizedTest
 	@EnumSource
-	void theForecastShownIsThatOfThePlanWithoutABalancerInFront(Persona persona) {
+	void theForecastExcludesTheLoadBalancer(Persona persona) {
 		ClusterPlan plan = persona.plan();
 		Map<?, ?> forecasts = (Map<?, ?>) vars(plan, 1).get("forecasts");
 		assertThat(forecasts).hasSize(2);
@@ -38,7 +35,7 @@ class DrillTests {
 
 	@ParameterizedTest
 	@EnumSource
-	void nobodyLosesAHostWithoutSayingSoTwice(Design design) {
+	void resettingAHostRequiresConfirmation(Design design) {
 		Map<?, ?> vars = vars(ExamplePlan.of(design), 0);
 		assertThat(vars.get("drill")).isEqualTo("switchover");
 		assertThat(vars.get("really")).isEqualTo("no");
@@ -46,14 +43,14 @@ class DrillTests {
 
 	@ParameterizedTest
 	@EnumSource
-	void thePasswordGoesThroughNoCommandAndNoEnvironment(Design design) {
+	void thePasswordAppearsInNoCommandLineOrEnvironment(Design design) {
 		assertThat(drill(ExamplePlan.of(design))).doesNotContain("PGPASSWORD", "secrets/")
 			.contains("/etc/patroni/application_password");
 	}
 
 	@ParameterizedTest
 	@EnumSource
-	void withoutSynchronousModeTheBoundIsToldAndWithItNothingMayBeLost(Design design) {
+	void asynchronousModeShowsTheLossLimitAndSynchronousModeAllowsNoLoss(Design design) {
 		ClusterPlan synchronous = ExamplePlan.of(design);
 		assertThat(drill(synchronous)).contains("synchronous: true").doesNotContain(BOUND);
 		ClusterPlan asynchronous = ExamplePlan.of(design,
@@ -63,7 +60,7 @@ class DrillTests {
 
 	@ParameterizedTest
 	@EnumSource
-	void onlyWhereABalancerIsInFrontTheWritersGoAroundIt(Persona persona) {
+	void writersBypassOnlyAnExternalLoadBalancer(Persona persona) {
 		ClusterPlan plan = persona.plan();
 		assertThat(drill(plan).contains("They bypass the load balancer")).isEqualTo(plan.balancer() != null);
 	}

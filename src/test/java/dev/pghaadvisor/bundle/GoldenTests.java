@@ -26,10 +26,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 /**
  * Compares every byte of the personas' bundles with {@code src/test/resources/goldens}.
- * One bundle of each design is stored there in full, but for hosts that are like their
- * first; everything else is stored as its difference from that, see {@link BundleDiff}.
- * After an intended change, {@code -Dgoldens=update} regenerates them. Review the
- * difference before you commit it.
+ * One bundle per design is stored in full, except for hosts that resemble the first of
+ * their kind. Everything else is stored as a diff, see {@link BundleDiff}. After an
+ * intended change, {@code -Dgoldens=update} regenerates them. Review the difference
+ * before you commit it.
  */
 class GoldenTests {
 
@@ -39,7 +39,7 @@ class GoldenTests {
 
 	private static final Pattern FURTHER_HOST = Pattern.compile("[^/]+/hosts/[a-z]+[2-9]/.*");
 
-	/** Changes with every word of the rules, which no file depends on. */
+	/** Changes with every edit to the rules, even if no file is affected. */
 	private static final Pattern RULES_VERSION = Pattern.compile("(?m)^rulesVersion: .*$");
 
 	@BeforeAll
@@ -90,7 +90,7 @@ class GoldenTests {
 					.toList());
 	}
 
-	/** Of two with the same file the second would replace the first. */
+	/** If two personas shared a file, the second would overwrite the first. */
 	@Test
 	void noTwoPersonasShareAFile() {
 		assertThat(Persona.values()).extracting(Persona::shape).doesNotHaveDuplicates();
@@ -112,7 +112,7 @@ class GoldenTests {
 	private static Map<String, String> files(Persona persona) {
 		Map<String, String> files = new TreeMap<>();
 		Components.bundle(persona.plan(), Map.of()).files().forEach((path, file) -> {
-			// The checksums follow from all others; BundlesTests checks them.
+			// The checksums derive from the other files, and BundlesTests checks them.
 			if (!path.equals("SHA256SUMS")) {
 				files.put(persona.shape() + "/" + path,
 						RULES_VERSION.matcher(file.text()).replaceAll("rulesVersion: any"));

@@ -18,7 +18,7 @@ class HostileInputTests {
 	@ParameterizedTest
 	@ValueSource(strings = { "pg1\n  bind *:1", "../..", "<script>", "a;reboot", "$(reboot)", "a`reboot`",
 			"{{ lookup }}", "a\u202eb", "a b", "'", "\"", "@if(true)", "a\u0000b", "" })
-	void whatIsTypedGetsIntoNoFile(String text) {
+	void typedTextReachesNoFile(String text) {
 		for (String field : List.of("cluster", "interface", "database", "applicationUser", "vip")) {
 			assertThatExceptionOfType(InvalidInventoryException.class).as(field)
 				.isThrownBy(() -> ExamplePlan.of(Design.SIMPLE, Map.of(), Map.of(field, text)));

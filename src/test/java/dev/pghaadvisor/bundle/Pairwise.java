@@ -12,9 +12,8 @@ import dev.pghaadvisor.questionnaire.Question;
 import dev.pghaadvisor.questionnaire.Questionnaire;
 
 /**
- * Sets of answers in which every option of every question meets every option of every
- * other question at least once. Greedy: each set is built around a pair that is still
- * missing, and takes for every further question the option that covers most.
+ * Answer sets that cover every pair of options at least once. Each set starts from a
+ * missing pair and greedily adds the options that cover the most new pairs.
  */
 public final class Pairwise {
 

@@ -24,7 +24,7 @@ import tools.jackson.databind.json.JsonMapper;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-/** Every pair of answers, all the way to the files. */
+/** Generates the files for every pair of answers. */
 class PairwiseTests {
 
 	private final RuleBook book = RuleBook.bundled();

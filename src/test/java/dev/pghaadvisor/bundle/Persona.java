@@ -12,13 +12,12 @@ import dev.pghaadvisor.rules.Advice;
 import dev.pghaadvisor.rules.RuleBook;
 
 /**
- * Somebody with answers, and what these lead to through the shipped rules with the
- * example names and addresses. Their bundles are kept as goldens, checked by every
- * program and deployed.
+ * A sample user's answers and their result, with the shipped rules and example addresses.
+ * Their bundles are kept as goldens, checked by every program and deployed.
  */
 public enum Persona {
 
-	/** A monitoring database that its agents find again by themselves. */
+	/** A monitoring database whose agents reconnect by themselves. */
 	MONITORING("debian-13-simple-3", Map.of("criticality", "internal")),
 
 	/** A shop whose catalogue is read from replicas. */
@@ -30,14 +29,14 @@ public enum Persona {
 	/** A branch office with three hosts. */
 	BRANCH_OFFICE("debian-13-full-3", Map.of("read-scaling", "now", "hosts", "three")),
 
-	/** A registry that may not leave Debian 12 yet. */
+	/** A registry that can't upgrade from Debian 12 yet. */
 	REGISTRY("debian-12-simple-3", Map.of("criticality", "internal", "platform", "debian-12")),
 
 	/** A fleet of devices in several subnets, whose drivers know every host. */
 	FLEET("debian-13-simple-3-multi-host",
 			Map.of("criticality", "internal", "network", "routed", "drivers", "multi-host")),
 
-	/** Reports over several subnets that are read from replicas. */
+	/** Reporting from replicas across several subnets. */
 	REPORTING("debian-13-full-3-multi-host",
 			Map.of("routing", "advanced", "hosts", "three", "network", "routed", "drivers", "multi-host")),
 
@@ -47,16 +46,16 @@ public enum Persona {
 	/** A works council with two servers and a small machine. */
 	OFFICE("debian-13-simple-2w", Map.of("criticality", "internal", "hosts", "two-and-witness")),
 
-	/** A small shop with the same. */
+	/** A small shop with the same hardware. */
 	KIOSK("debian-13-full-2w", Map.of("read-scaling", "now", "hosts", "two-and-witness")),
 
-	/** Devices that write all day and repeat what failed. */
+	/** Devices that write all day and retry failed writes. */
 	TELEMETRY("debian-13-simple-6", Map.of("criticality", "internal", "write-load", "heavy")),
 
 	/** A bank with three data centres. */
 	BANK("debian-13-simple-3-three-sites", Map.of("criticality", "internal", "sites", "three")),
 
-	/** A booking system on Debian 12 that is read from replicas. */
+	/** A booking system on Debian 12 that reads from replicas. */
 	BOOKING("debian-12-full-8", Map.of("read-scaling", "now", "availability", "99.99", "platform", "debian-12")),
 
 	/** A wiki with a pooler, a backup host and monitoring. */
@@ -73,7 +72,7 @@ public enum Persona {
 			Map.of("criticality", "internal", "platform", "debian-12", "network", "routed", "drivers", "multi-host",
 					"pooler", "session", "backups", "s3", "monitoring", "prometheus"));
 
-	/** Read once: that takes longer than everything that is made of it. */
+	/** Loaded once, because loading takes longer than everything that uses it. */
 	private static final RuleBook BOOK = RuleBook.bundled();
 
 	private final String shape;
@@ -86,7 +85,7 @@ public enum Persona {
 		this.answers.putAll(Map.of("rto", "30s", "rpo", "zero"));
 	}
 
-	/** The one whose answers lead to that shape. */
+	/** The persona whose answers lead to that shape. */
 	public static Persona of(String shape) {
 		for (Persona candidate : values()) {
 			if (candidate.shape.equals(shape)) {
@@ -97,8 +96,8 @@ public enum Persona {
 	}
 
 	/**
-	 * The first one of the same platform and design, whose bundle the lab checks file by
-	 * file.
+	 * The first persona with the same platform and design, whose bundle the lab checks
+	 * file by file.
 	 */
 	public Persona first() {
 		Shape own = plan().shape();

@@ -15,12 +15,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 class PlaybooksTests {
 
 	/**
-	 * Ansible leaves a failed host out of the plays that follow, so nothing is known of
-	 * it there. Asking for it hides what is wrong behind a second error.
+	 * Ansible skips a failed host in later plays, so its variables are undefined there.
+	 * Using them would hide the real problem behind a second error.
 	 */
 	@ParameterizedTest
 	@EnumSource
-	void noPlayAsksForWhatAFailedHostNeverSaid(Persona persona) {
+	void noPlayUsesVariablesOfAFailedHost(Persona persona) {
 		Map<String, BundleFile> files = Components.bundle(persona.plan(), Map.of()).files();
 		List<String> playbooks = files.keySet().stream().filter((path) -> path.matches("[a-z]+\\.yml")).toList();
 		assertThat(playbooks).contains("site.yml", "verify.yml", "drill.yml");
@@ -30,7 +30,7 @@ class PlaybooksTests {
 					(play) -> play.replaceAll("ansible_play_hosts \\| map\\('extract'", "").contains("map('extract'"));
 	}
 
-	/** Without, ssh waits for minutes on a connection that it keeps to a dead host. */
+	/** Without this, ssh waits for minutes on a persistent connection to a dead host. */
 	@Test
 	void aHostThatIsGoneIsUnreachableWithinSeconds() {
 		assertThat(Components.bundle(Persona.SHOP.plan(), Map.of()).file("ansible.cfg").text())

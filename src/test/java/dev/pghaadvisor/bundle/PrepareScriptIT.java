@@ -66,7 +66,7 @@ class PrepareScriptIT {
 
 	/** Ansible would find no hosts there, and report success. */
 	@Test
-	void aFolderThatEverybodyMayWriteToIsRefused() throws Exception {
+	void aWorldWritableFolderIsRefused() throws Exception {
 		Path bundle = unpack("one", Design.SIMPLE);
 		Map<String, String> before = content(bundle);
 		Files.setPosixFilePermissions(bundle, PosixFilePermissions.fromString("rwxrwxrwx"));
@@ -75,7 +75,7 @@ class PrepareScriptIT {
 	}
 
 	@Test
-	void twoBundlesGetDifferentPasswordsUnlessOneTakesOverTheOthers() throws Exception {
+	void twoBundlesGetDifferentPasswordsUnlessOneImportsThem() throws Exception {
 		Path old = unpack("old", Design.SIMPLE);
 		Path other = unpack("other", Design.FULL);
 		Path heir = unpack("heir", Design.FULL);
@@ -87,7 +87,7 @@ class PrepareScriptIT {
 		assertThat(Files.readString(heir.resolve("secrets/rewind"))).isEqualTo(secret);
 	}
 
-	/** Before site.yml reaches the hosts, whose cluster can't change its design. */
+	/** Warn before site.yml runs, because a running cluster can't change its design. */
 	@Test
 	void secretsFromAnotherDesignAreCopiedWithANote() throws Exception {
 		assertThat(run(unpack("old", Design.SIMPLE), "prepare.sh")).isZero();
@@ -102,9 +102,9 @@ class PrepareScriptIT {
 			.contains("has the simple design, and this bundle has the full one");
 	}
 
-	/** The order of the README: whoever trusts only the last step is never alone. */
+	/** In the README's order, a host that is one step behind still trusts the others. */
 	@Test
-	void authoritiesAreReplacedInThreeStepsOfWhichEachIsTrustedByTheOneBefore() throws Exception {
+	void casAreReplacedInThreeCompatibleSteps() throws Exception {
 		Path bundle = unpack("one", Design.SIMPLE);
 		assertThat(run(bundle, "prepare.sh")).isZero();
 		String first = Files.readString(bundle.resolve("secrets/ca.crt"));
@@ -125,9 +125,12 @@ class PrepareScriptIT {
 		assertThat(trusted).containsExactly("oldnew", "oldnew", "oldnew", "new", "new");
 	}
 
-	/** A root that signs an authority for databases, which signs hosts. */
+	/**
+	 * A root CA signs an intermediate CA for databases, which signs the host
+	 * certificates.
+	 */
 	@Test
-	void anAuthorityOfTheUsersOwnVouchesForHostsWithItsIssuersBeside() throws Exception {
+	void aCustomCaSignsHostCertificatesWithItsChain() throws Exception {
 		Path bundle = unpack("one", Design.SIMPLE);
 		Path own = Files.createDirectory(this.folder.resolve("own"));
 		assertThat(start(own, "sh", "-ec",
@@ -152,7 +155,7 @@ class PrepareScriptIT {
 	}
 
 	@Test
-	void anAuthorityThatNoHostWouldTakeIsRefused() throws Exception {
+	void aCaThatHostsWouldRejectIsRefused() throws Exception {
 		Path bundle = unpack("one", Design.SIMPLE);
 		Path own = Files.createDirectory(this.folder.resolve("own"));
 		assertThat(start(own, "sh", "-ec",
@@ -162,9 +165,9 @@ class PrepareScriptIT {
 		assertThat(bundle.resolve("hosts/pg1/etc/pg-ha/tls/host.pem")).doesNotExist();
 	}
 
-	/** Somebody has put it into a safe; a new one would be known to nobody. */
+	/** The key was moved to a safe, and no host would trust a new one. */
 	@Test
-	void theKeyOfAnAuthorityThatIsMissingIsAskedForAndNotReplaced() throws Exception {
+	void aMissingCaKeyIsReportedAndNotReplaced() throws Exception {
 		Path bundle = unpack("one", Design.SIMPLE);
 		assertThat(run(bundle, "prepare.sh")).isZero();
 		Path key = bundle.resolve("secrets/etcd-ca.pem");
@@ -179,7 +182,7 @@ class PrepareScriptIT {
 	}
 
 	@Test
-	void theSameAuthorityTwiceIsNoNewOne() throws Exception {
+	void importingTheSameCaAgainAddsNoCa() throws Exception {
 		Path bundle = unpack("one", Design.SIMPLE);
 		Path own = Files.createDirectory(this.folder.resolve("own"));
 		assertThat(start(own, "sh", "-ec",
@@ -192,7 +195,7 @@ class PrepareScriptIT {
 	}
 
 	@Test
-	void noStepOfTheAuthoritiesIsTakenBeforeTheOneBefore() throws Exception {
+	void caReplacementStepsMustRunInOrder() throws Exception {
 		Path bundle = unpack("one", Design.SIMPLE);
 		assertThat(run(bundle, "prepare.sh")).isZero();
 		assertThat(run(bundle, "prepare.sh", "--use-ca")).isNotZero();
@@ -201,7 +204,7 @@ class PrepareScriptIT {
 	}
 
 	@Test
-	void aStepOfTheAuthoritiesThatWasBrokenOffIsTakenAgain() throws Exception {
+	void anInterruptedCaReplacementStepCanBeRepeated() throws Exception {
 		Path bundle = unpack("one", Design.SIMPLE);
 		Path certificate = bundle.resolve("hosts/pg3/etc/pg-ha/tls/host.pem");
 		Path trusted = bundle.resolve("hosts/pg3/etc/pg-ha/tls/ca.crt");
@@ -219,9 +222,9 @@ class PrepareScriptIT {
 		assertThat(trusted).hasSameTextualContentAs(bundle.resolve("secrets/ca.crt"));
 	}
 
-	/** The old authority signs until the first certificates are back. */
+	/** The old CA signs until the first certificates are back. */
 	@Test
-	void aClusterWithAnAuthorityOfItsOwnChangesOverToCertificatesSignedElsewhere() throws Exception {
+	void aClusterMovesFromItsOwnCaToAnExternalSigner() throws Exception {
 		Path bundle = unpack("one", Design.SIMPLE);
 		String host = "hosts/pg2/etc/pg-ha/tls/host.pem";
 		assertThat(run(bundle, "prepare.sh")).isZero();
@@ -250,7 +253,7 @@ class PrepareScriptIT {
 	}
 
 	@Test
-	void certificatesThatAreSignedElsewhereAreAwaitedAndLookedAt() throws Exception {
+	void externallySignedCertificatesAreAwaitedAndValidated() throws Exception {
 		Path bundle = unpack("one", Design.SIMPLE);
 		Path requests = bundle.resolve("requests");
 		assertThat(run(bundle, "prepare.sh", "--csr")).isZero();
@@ -283,7 +286,7 @@ class PrepareScriptIT {
 	}
 
 	@Test
-	void aCertificateThatNamesAnotherHostIsMadeAnewAndAGoodOneIsKept() throws Exception {
+	void aCertificateForAnotherHostIsRegeneratedAndAValidOneIsKept() throws Exception {
 		Path bundle = unpack("one", Design.SIMPLE);
 		assertThat(run(bundle, "prepare.sh")).isZero();
 		Path tls = bundle.resolve("hosts/pg1/etc/pg-ha/tls");
@@ -328,7 +331,7 @@ class PrepareScriptIT {
 	}
 
 	@Test
-	void newPasswordsLieBesideTheOldOnesAndAreMadeOnce() throws Exception {
+	void newPasswordsAreGeneratedOnceAndKeepTheOldOnes() throws Exception {
 		Path bundle = unpack("one", Design.SIMPLE);
 		assertThat(run(bundle, "prepare.sh")).isZero();
 		Map<String, String> before = content(bundle);
@@ -346,7 +349,7 @@ class PrepareScriptIT {
 	}
 
 	@Test
-	void aNameThatNoPasswordHasMakesNone() throws Exception {
+	void anUnknownPasswordNameGeneratesNothing() throws Exception {
 		Path bundle = unpack("one", Design.SIMPLE);
 		assertThat(run(bundle, "prepare.sh", "--rotate")).isNotZero();
 		assertThat(run(bundle, "prepare.sh")).isZero();
@@ -355,9 +358,9 @@ class PrepareScriptIT {
 		assertThat(content(bundle)).isEqualTo(before);
 	}
 
-	/** Broken off after the first password had changed places, and edited before. */
+	/** An edited bundle whose rotation was interrupted after the first password. */
 	@Test
-	void whatWasBrokenOffWhileTheyTookTheirPlacesIsFinished() throws Exception {
+	void anInterruptedPasswordSwapIsCompleted() throws Exception {
 		Path bundle = unpack("one", Design.SIMPLE);
 		assertThat(run(bundle, "prepare.sh")).isZero();
 		Files.writeString(bundle.resolve("hosts/pg1/etc/patroni/config.yml"), "edited: true\n");
@@ -404,8 +407,7 @@ class PrepareScriptIT {
 	}
 
 	private static int start(Path folder, String... command) throws Exception {
-		// Java itself looks for a program only where this process does, env where the new
-		// one does.
+		// Java searches this process's PATH, but env searches the new process's.
 		ProcessBuilder builder = new ProcessBuilder(Stream.concat(Stream.of("env"), Stream.of(command)).toList())
 			.directory(folder.toFile())
 			.redirectErrorStream(true)

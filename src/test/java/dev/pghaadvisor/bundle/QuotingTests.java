@@ -21,7 +21,7 @@ class QuotingTests {
 	}
 
 	@Test
-	void numbersStayNumbersAndWordsDoNotBecomeTruthValues() {
+	void numbersStayNumbersAndWordsDoNotBecomeBooleans() {
 		assertThat(new Value("max_connections", "200", "Why.").yaml()).isEqualTo("200");
 		assertThat(new Value("jit", "off", "Why.").yaml()).isEqualTo("\"off\"");
 		assertThat(new Value("random_page_cost", "1.1", "Why.").yaml()).isEqualTo("\"1.1\"");

@@ -29,7 +29,7 @@ class RealHostsBundleTests {
 		}
 		Components.bundle(persona.plan(inventory), Map.of())
 			.files()
-			// What the lab printed is marked as such and indented.
+			// Sample output from the lab is labelled and indented.
 			.forEach((path, file) -> assertThat(file.text().replaceAll("(?m)^ {4}.*", "")).as(path)
 				.doesNotContain("192.0.2."));
 	}

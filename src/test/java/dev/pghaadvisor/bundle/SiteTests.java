@@ -24,7 +24,7 @@ class SiteTests {
 
 	@ParameterizedTest
 	@EnumSource
-	void theWaysInStartBeforeAnyReplicaIsWaitedFor(Persona persona) {
+	void entryPointsStartBeforeTheWaitForReplicas(Persona persona) {
 		List<String> order = new ArrayList<>(
 				List.of("Start Patroni on the first host", "Start Patroni on the other hosts",
 						"Start HAProxy where it is not running", "Start Keepalived where it is not running", WAIT));
@@ -37,7 +37,7 @@ class SiteTests {
 	/** Without a standby the first commits would have one copy, whatever was promised. */
 	@ParameterizedTest
 	@EnumSource
-	void aNewClusterHasItsReplicasBeforeAnybodyGetsInAndOneThatWasBornBeforeDoesNotWait(Persona persona) {
+	void onlyANewClusterWaitsForReplicasBeforeAcceptingClients(Persona persona) {
 		String site = Components.bundle(persona.plan(), Map.of()).file("site.yml").text();
 		int settled = site.indexOf("- name: Keep clients out of a new cluster until its replicas follow");
 		assertThat(settled).isPositive();
@@ -50,7 +50,7 @@ class SiteTests {
 
 	@ParameterizedTest
 	@EnumSource
-	void whatRunsTakesItsChangedFilesOnceEveryReplicaFollows(Persona persona) {
+	void runningServicesApplyChangesOnceEveryReplicaFollows(Persona persona) {
 		List<String> plays = plays(persona);
 		assertThat(plays.subList(0, plays.indexOf(WAIT))).allMatch((name) -> !name.contains("changed files"));
 		assertThat(plays.subList(plays.indexOf(WAIT), plays.size()))
@@ -61,7 +61,7 @@ class SiteTests {
 
 	/** Running services keep running until the later plays restart them. */
 	@Test
-	void startingAnEntryPointLeavesThatAloneWhichRuns() {
+	void startingEntryPointsSkipsRunningOnes() {
 		String site = Components.bundle(Persona.SHOP.plan(), Map.of()).file("site.yml").text();
 		for (String service : List.of("haproxy", "keepalived")) {
 			String serve = "/usr/local/sbin/pg-ha-serve " + service + ".service\n      register: serve\n"
@@ -73,7 +73,7 @@ class SiteTests {
 	}
 
 	@Test
-	void withoutAnEntryPointOfItsOwnNoneStarts() {
+	void noEntryPointStartsIfTheBundleHasNone() {
 		assertThat(plays(Persona.FLEET)).noneMatch((name) -> name.contains("HAProxy") || name.contains("Keepalived"));
 	}
 

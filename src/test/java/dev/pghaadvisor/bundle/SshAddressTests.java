@@ -11,12 +11,12 @@ import org.junit.jupiter.params.provider.EnumSource;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-/** Tests for hosts that ssh reaches by other addresses than the cluster uses. */
+/** Tests for hosts whose SSH address differs from their cluster address. */
 class SshAddressTests {
 
 	@ParameterizedTest
 	@EnumSource(names = { "MONITORING", "SHOP" })
-	void onlyWhatConnectsBySshUsesThem(Persona persona) {
+	void onlySshConnectionsUseSshAddresses(Persona persona) {
 		int hosts = persona.plan().hosts().size();
 		List<Map<String, String>> reached = new ArrayList<>();
 		for (int index = 0; index < hosts; index++) {
@@ -31,7 +31,7 @@ class SshAddressTests {
 		assertThat(files.get("README.md")).contains("scp -r hosts/pg1 root@[2001:db8::1]:")
 			.containsPattern("\n    ssh-keygen -R admin[0-9].example.org\n    ssh admin[0-9].example.org true\n");
 		assertThat(files.get("answers.yaml")).contains("sshAddress: 2001:db8::1", "sshAddress: admin1.example.org");
-		// Patroni listens on the cluster's address alone.
+		// Patroni listens only on the cluster address.
 		assertThat(files.get("drill.yml")).doesNotContain("ansible_host");
 		Components.bundle(persona.plan(), Map.of()).files().forEach((path, file) -> {
 			if (!List.of("inventory.yml", "README.md", "answers.yaml", "drill.yml", "SHA256SUMS").contains(path)) {

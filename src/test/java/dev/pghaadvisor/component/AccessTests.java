@@ -22,7 +22,7 @@ class AccessTests {
 
 	@ParameterizedTest
 	@EnumSource
-	void withoutFurtherRolesNoFileButTheReadmeKnowsOfThem(Design design) {
+	void withoutAdditionalRolesOnlyTheReadmeMentionsThem(Design design) {
 		Bundle bundle = Components.bundle(ExamplePlan.of(design), Map.of());
 		assertThat(bundle.files().values()).filteredOn((file) -> !file.path().equals("README.md"))
 			.extracting(BundleFile::text)
@@ -33,14 +33,14 @@ class AccessTests {
 	}
 
 	@Test
-	void inTheSimpleDesignEachRoleEntersItsDatabasesFromItsNetworks() {
+	void inTheSimpleDesignEachRoleConnectsToItsDatabasesFromItsSubnets() {
 		assertThat(linesOfRoles(plan(Design.SIMPLE))).containsExactly("billing billing 127.0.0.1/32",
 				"billing billing 198.51.100.0/24", "app,billing analyst 127.0.0.1/32",
 				"app,billing analyst 192.0.2.0/25", "app worker 127.0.0.1/32", "app worker 192.0.2.0/24");
 	}
 
 	@Test
-	void inTheFullDesignEverybodyArrivesFromHaproxy() {
+	void inTheFullDesignAllRolesConnectThroughHaproxy() {
 		assertThat(linesOfRoles(plan(Design.FULL)))
 			.contains("app,billing analyst 192.0.2.31/32", "app,billing analyst 192.0.2.32/32")
 			.noneMatch((line) -> line.endsWith("192.0.2.0/25") || line.endsWith("198.51.100.0/24"));
@@ -50,14 +50,14 @@ class AccessTests {
 
 	@ParameterizedTest
 	@EnumSource
-	void theFirewallInFrontLetsTheirNetworksIn(Design design) {
+	void theEntryPointFirewallAllowsRoleSubnets(Design design) {
 		String front = (design == Design.FULL) ? "hosts/lb1" : "hosts/pg1";
 		assertThat(firewall(ExamplePlan.of(design), front)).doesNotContain("198.51.100.0/24");
 		assertThat(firewall(plan(design), front)).contains("{ 192.0.2.0/24, 198.51.100.0/24");
 	}
 
 	@Test
-	void theApplicationDoesNotComeFromTheNetworksOfOthers() {
+	void theApplicationCannotConnectFromOtherRolesSubnets() {
 		assertThat(plan(Design.SIMPLE).hba()).filteredOn((rule) -> rule.user().equals("app"))
 			.extracting(HbaRule::address)
 			.doesNotContain("198.51.100.0/24");

@@ -15,7 +15,7 @@ class BalancerValuesTests {
 	private static final Map<String, String> AWS = Map.of("entry", "cloud-lb", "balancer", "aws");
 
 	@Test
-	void aBalancerStraightToTheDatabasesAsksPatroni() {
+	void aLoadBalancerInFrontOfDatabasesProbesPatroni() {
 		BalancerValues values = new BalancerValues(ExamplePlan.of(Design.SIMPLE, AWS, Map.of()));
 		assertThat(values.listenerPorts()).isEqualTo("5432");
 		assertThat(values.targetPorts()).isEqualTo("5432 and 8008");
@@ -23,14 +23,14 @@ class BalancerValuesTests {
 	}
 
 	@Test
-	void oneInFrontOfHaproxyAsksThat() {
+	void aLoadBalancerInFrontOfHaproxyProbesHaproxy() {
 		BalancerValues values = new BalancerValues(ExamplePlan.of(Design.FULL, AWS, Map.of()));
 		assertThat(values.listenerPorts()).isEqualTo("5000 and 5001");
 		assertThat(values.targetPorts()).isEqualTo("5000, 5001 and 7000");
 	}
 
 	@Test
-	void whoNamesItsNetworksLetsNobodyElseProbe() {
+	void onlyTheGivenLoadBalancerSubnetsCanProbe() {
 		assertThat(new BalancerValues(ExamplePlan.of(Design.SIMPLE, AWS, Map.of())).probedFromAnyApplication())
 			.isTrue();
 		BalancerValues named = new BalancerValues(
@@ -40,7 +40,7 @@ class BalancerValuesTests {
 	}
 
 	@Test
-	void withoutABalancerThereIsNothingToEnter() {
+	void withoutALoadBalancerThereIsNothingToEnter() {
 		BalancerValues values = new BalancerValues(ExamplePlan.of(Design.SIMPLE));
 		assertThatNullPointerException().isThrownBy(values::probes).withMessageContaining("Nothing probes");
 	}

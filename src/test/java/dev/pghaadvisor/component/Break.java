@@ -10,7 +10,7 @@ import dev.pghaadvisor.rules.Design;
  * @param invariant its name
  * @param design of the plan that is broken
  * @param change what breaks it
- * @param message part of what is said about it
+ * @param message part of the expected message
  */
 public record Break(String invariant, Design design, UnaryOperator<Spoilt> change, String message) {
 }

@@ -61,7 +61,7 @@ class ComponentsTests {
 	}
 
 	@Test
-	void noTwoInvariantsHaveOneName() {
+	void invariantNamesAreUnique() {
 		assertThat(Invariants.with(Components.all())).extracting(Invariant::name).doesNotHaveDuplicates();
 	}
 
@@ -71,7 +71,7 @@ class ComponentsTests {
 		assertThat(new Spoilt(design).plan().hosts()).isNotEmpty();
 	}
 
-	/** Names in a folder without the ending; none if there is no folder. */
+	/** File names without extensions, or none if the folder is missing. */
 	private static Set<String> names(Path folder) {
 		String[] names = folder.toFile().list();
 		return (names == null) ? Set.of()

@@ -5,7 +5,7 @@ import java.util.List;
 import dev.pghaadvisor.plan.Invariant;
 import dev.pghaadvisor.rules.Design;
 
-/** Breaks what has to hold for etcd. */
+/** Breaks each etcd invariant. */
 class EtcdInvariantsTests extends InvariantsTestBase {
 
 	@Override

@@ -12,11 +12,11 @@ class HaproxyFileTests {
 
 	/**
 	 * PostgreSQL closes a TLS session before it has read the client's last message, and
-	 * the kernel answers that with a reset. HAProxy takes it for an error of the server
-	 * when it judges a session at its end, as it does without {@code logasap}.
+	 * the kernel answers that with a reset. Without {@code logasap}, HAProxy logs a
+	 * session when it ends and reports that reset as a server error.
 	 */
 	@Test
-	void ordinarySessionsLeaveNoLine() {
+	void ordinarySessionsAreNotLogged() {
 		String file = Components.bundle(ExamplePlan.of(Design.FULL), Map.of())
 			.file("hosts/lb1/etc/haproxy/haproxy.cfg")
 			.text();

@@ -12,7 +12,7 @@ import dev.pghaadvisor.plan.settings.PostgresSettings.Scope;
 import dev.pghaadvisor.plan.settings.PostgresSettings.Setting;
 import dev.pghaadvisor.rules.Design;
 
-/** Breaks what has to hold for HAProxy. */
+/** Breaks each HAProxy invariant. */
 class HaproxyInvariantsTests extends InvariantsTestBase {
 
 	@Override

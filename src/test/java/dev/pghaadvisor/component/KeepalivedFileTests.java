@@ -11,11 +11,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 /** Checks lines that Keepalived's file needs with all answers. */
 class KeepalivedFileTests {
 
-	/** Debian 12 has Keepalived 2.2.7, which does not know the setting. */
+	/** Debian 12 has Keepalived 2.2.7, which does not support the setting. */
 	@ParameterizedTest
 	@CsvSource({ "debian-13-full-8, lb1, 100", "debian-13-full-8, lb2, 101", "debian-13-simple-3, pg1, 100",
 			"debian-12-full-8, lb1, ", "debian-12-simple-3, pg1, " })
-	void afterAPauseTheAddressStaysWhereItWent(String shape, String host, Integer highestOther) {
+	void theVipDoesNotMoveBackAfterAPause(String shape, String host, Integer highestOther) {
 		String file = Components.bundle(Persona.of(shape).plan(), Map.of())
 			.file("hosts/" + host + "/etc/keepalived/keepalived.conf")
 			.text();

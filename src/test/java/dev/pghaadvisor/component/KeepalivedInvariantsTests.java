@@ -8,7 +8,7 @@ import dev.pghaadvisor.plan.network.Ipv4Address;
 import dev.pghaadvisor.plan.settings.KeepalivedTimers;
 import dev.pghaadvisor.rules.Design;
 
-/** Breaks what has to hold for Keepalived. */
+/** Breaks each Keepalived invariant. */
 class KeepalivedInvariantsTests extends InvariantsTestBase {
 
 	@Override

@@ -12,12 +12,12 @@ import org.junit.jupiter.params.provider.EnumSource;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-/** Tests for what is logged and for the room it may take. */
+/** Tests for log settings and the journal's size limit. */
 class LogsTests {
 
 	@Test
-	void sessionsAreLoggedOnlyWhereTheyAreAskedFor() {
-		// Named in any case, or a cluster that logged them would go on.
+	void sessionsAreLoggedOnlyOnRequest() {
+		// Always set, or a cluster that logged sessions before would keep doing so.
 		for (String answer : List.of("on", "off")) {
 			PostgresSettings settings = settings(Map.of("log-connections", answer));
 			assertThat(settings.value("log_connections")).isEqualTo(answer);
@@ -26,14 +26,14 @@ class LogsTests {
 	}
 
 	@Test
-	void whatCountsAsSlowFollowsTheRules() {
+	void rulesSetTheSlowStatementThreshold() {
 		assertThat(settings(Map.of("log-min-duration-statement", "60")).value("log_min_duration_statement"))
 			.isEqualTo("60s");
 	}
 
 	/** Each of them would write the clear text of ALTER ROLE ... PASSWORD into logs. */
 	@Test
-	void noSettingLogsEveryStatementOrTheValuesBesideIt() {
+	void noSettingLogsEveryStatementOrItsParameters() {
 		PostgresSettings settings = settings(Map.of("log-connections", "on"));
 		assertThat(settings.settings()).extracting(Setting::name)
 			.doesNotContain("log_statement", "log_duration", "log_min_error_statement",

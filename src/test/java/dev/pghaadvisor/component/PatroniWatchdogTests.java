@@ -11,13 +11,13 @@ import org.junit.jupiter.params.provider.EnumSource;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-/** Tests for who gets a watchdog, and what Patroni makes of it. */
+/** Tests which hosts get a watchdog and how Patroni uses it. */
 class WatchdogTests {
 
 	private static final String DROP_IN = "/etc/systemd/system/patroni.service.d/pg-ha-watchdog.conf";
 
 	@Test
-	void withoutItNoHostHasAFileOfItAndNobodyAsksForADevice() {
+	void withoutAWatchdogNoHostHasItsFilesOrRequiresADevice() {
 		Bundle bundle = bundle(Watchdog.NONE);
 		assertThat(bundle.files().keySet()).noneMatch((path) -> path.contains("watchdog"));
 		assertThat(bundle.file("hosts/pg1/preflight.sh").text()).doesNotContain("watchdog", "softdog");
@@ -25,7 +25,7 @@ class WatchdogTests {
 	}
 
 	@Test
-	void theKernelsTimerIsLoadedAndNobodyNeedsItToLead() {
+	void softdogIsLoadedButNotRequired() {
 		Bundle bundle = bundle(Watchdog.SOFTDOG);
 		assertThat(bundle.file("hosts/pg1" + DROP_IN).text()).contains("\nExecStartPre=-+/sbin/modprobe softdog\n",
 				"\nExecStartPre=-+/bin/chown postgres /dev/watchdog\n");
@@ -33,7 +33,7 @@ class WatchdogTests {
 	}
 
 	@Test
-	void nobodyLeadsWithoutTheDeviceThatWasAskedFor() {
+	void aChosenDeviceIsRequiredToLead() {
 		Bundle bundle = bundle(Watchdog.DEVICE);
 		assertThat(bundle.file("hosts/pg1" + DROP_IN).text()).doesNotContain("modprobe");
 		assertThat(config(bundle)).contains("mode: \"required\"");
@@ -44,7 +44,7 @@ class WatchdogTests {
 
 	@ParameterizedTest
 	@EnumSource(names = { "SOFTDOG", "DEVICE" })
-	void onlyHostsThatMayLeadHaveIt(Watchdog watchdog) {
+	void onlyDatabaseHostsHaveAWatchdog(Watchdog watchdog) {
 		assertThat(bundle(watchdog).files().keySet().stream().filter((path) -> path.endsWith(DROP_IN)))
 			.containsExactlyInAnyOrder("hosts/pg1" + DROP_IN, "hosts/pg2" + DROP_IN, "hosts/pg3" + DROP_IN);
 	}

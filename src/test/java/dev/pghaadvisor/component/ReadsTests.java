@@ -26,7 +26,7 @@ class ReadsTests {
 	@ParameterizedTest
 	@CsvSource({ "seconds, low, 10MB", "seconds, heavy, 500MB", "minute, low, 60MB", "minute, moderate, 600MB",
 			"minutes, moderate, 3000MB", "minutes, heavy, 15000MB" })
-	void theAgeBecomesBytesByThePeakOfWrites(String age, String load, String limit) {
+	void theLagLimitIsConvertedToBytesAtPeakWriteLoad(String age, String load, String limit) {
 		ClusterPlan plan = plan(Map.of("read-age", age, "write-load", load));
 		assertThat(Reads.of(plan).limit()).isEqualTo(limit);
 		assertThat(config(plan)).contains("uri /replica?lag=" + limit + "\n");
@@ -35,14 +35,14 @@ class ReadsTests {
 	@ParameterizedTest
 	@CsvSource({ "seconds, minutes, 5s", "seconds, 30s, 5s", "minute, minutes, 30s", "minute, 60s, 30s",
 			"minute, 30s, 5s", "minutes, minutes, 120s", "minutes, 60s, 30s", "minutes, 30s, 5s" })
-	void aQueryMayHoldUpTheReplayAsLongAsReadsAndFailoversAllow(String age, String rto, String delay) {
+	void queriesCanDelayReplayAsLongAsReadsAndFailoversAllow(String age, String rto, String delay) {
 		ClusterPlan plan = plan(Map.of("read-age", age, "rto", rto));
 		assertThat(plan.postgres().value("max_standby_streaming_delay")).isEqualTo(delay);
 		assertThat(plan.postgres().value("max_standby_archive_delay")).isEqualTo("5s");
 	}
 
 	@Test
-	void theLeaderKeepsRowsForReportsAlone() {
+	void theLeaderKeepsRowsOnlyForReports() {
 		assertThat(plan(Map.of("read-age", "minutes")).postgres().value("hot_standby_feedback")).isEqualTo("on");
 		assertThat(plan(Map.of()).postgres().value("hot_standby_feedback")).isEqualTo("off");
 		assertThat(plan(Map.of("read-age", "minutes", "read-scaling", "none", "criticality", "revenue")).postgres()
@@ -50,7 +50,7 @@ class ReadsTests {
 	}
 
 	@Test
-	void aLateReplicaKeepsItsSessionsAndOneThatIsGoneDoesNot() {
+	void aLaggingReplicaKeepsItsSessionsAndAFailedOneDoesNot() {
 		assertThat(config(plan(Map.of()))).contains("""
 				    http-check connect default
 				    http-check send meth OPTIONS uri /replica
@@ -59,16 +59,18 @@ class ReadsTests {
 	}
 
 	@Test
-	void readsGoToTheLeaderOnlyIfThatWasAnswered() {
+	void readsGoToTheLeaderOnlyOnRequest() {
 		assertThat(config(plan(Map.of("read-fallback", "leader"))))
 			.contains("    use_backend postgresql_write if { nbsrv(postgresql_read) eq 0 }\n");
 		assertThat(config(plan(Map.of()))).doesNotContain("use_backend");
 	}
 
-	/** A backup reads as well, and what no file names would stay as it was. */
+	/**
+	 * Backups read too, and a setting missing from the files would keep its old value.
+	 */
 	@ParameterizedTest
 	@CsvSource({ "30s, 5s", "60s, 30s", "minutes, 30s" })
-	void aClusterWithoutReadersNamesWhatHoldsUpItsFailovers(String rto, String delay) {
+	void aClusterWithoutReadersStillSetsStandbyDelays(String rto, String delay) {
 		Advice advice = BOOK.advise(
 				Answers.of(BOOK.questionnaire(), Map.of("criticality", "internal", "read-age", "minutes", "rto", rto)));
 		assertThat(advice.design()).isEqualTo(Design.SIMPLE);
@@ -79,7 +81,7 @@ class ReadsTests {
 	}
 
 	@Test
-	void numbersThatMeanNothingAreRefused() {
+	void invalidNumbersAreRejected() {
 		assertThatIllegalArgumentException().isThrownBy(() -> new Reads(0, 10, "", false));
 		assertThatIllegalArgumentException().isThrownBy(() -> new Reads(60, 0, "", false));
 	}

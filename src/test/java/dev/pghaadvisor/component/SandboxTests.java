@@ -9,13 +9,13 @@ import org.junit.jupiter.api.Test;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-/** Tests for who is confined, and how. */
+/** Tests which services are sandboxed, and how. */
 class SandboxTests {
 
 	private static final Bundle FULL = Components.bundle(ExamplePlan.of(Design.FULL), Map.of());
 
 	@Test
-	void eachHostConfinesWhatRunsThereAndNeverPatroni() {
+	void eachHostSandboxesItsServicesExceptPatroni() {
 		assertThat(confined(FULL, "etcd1")).containsExactly("etcd");
 		assertThat(confined(FULL, "lb1")).containsExactlyInAnyOrder("haproxy", "keepalived");
 		assertThat(confined(FULL, "pg1")).isEmpty();
@@ -23,9 +23,9 @@ class SandboxTests {
 			.containsExactlyInAnyOrder("etcd", "keepalived");
 	}
 
-	/** One bit more of these would undo the rest. */
+	/** Any one of these privileges would defeat the sandbox. */
 	@Test
-	void nobodyKeepsTheRightsThatLeadOut() {
+	void noServiceKeepsPrivilegesThatEscapeTheSandbox() {
 		assertThat(FULL.files()).allSatisfy((path, file) -> {
 			if (path.endsWith("pg-ha-sandbox.conf")) {
 				assertThat(file.text()).contains("\nNoNewPrivileges=yes\n", "\nCapabilityBoundingSet=")

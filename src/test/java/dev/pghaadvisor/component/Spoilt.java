@@ -25,7 +25,7 @@ import dev.pghaadvisor.plan.shape.Shape;
 import dev.pghaadvisor.rules.Design;
 import org.jspecify.annotations.Nullable;
 
-/** A good plan, to be spoilt in one place. */
+/** A valid plan that a test breaks in one place. */
 public final class Spoilt {
 
 	private final ClusterPlan good;
@@ -88,7 +88,7 @@ public final class Spoilt {
 		return this;
 	}
 
-	/** Said to be spread over three sites, with every host in the first. */
+	/** Claims three sites, but puts every host in the first. */
 	public Spoilt inOneOfThreeSites() {
 		this.shape = new Shape(this.shape.design(), this.shape.footprint(), this.shape.entry(), this.shape.platform(),
 				Placement.THREE_SITES);

@@ -21,7 +21,7 @@ class TlsTests {
 
 	@ParameterizedTest
 	@EnumSource
-	void whoAsksForPlainTextGetsNothingOfIt(Design design) {
+	void anUnencryptedClusterHasNoTraceOfTls(Design design) {
 		ClusterPlan plan = ExamplePlan.of(design, Map.of("transport", "plain"), Map.of());
 		Bundle bundle = Components.bundle(plan, Map.of());
 		assertThat(bundle.files().keySet())
@@ -33,7 +33,7 @@ class TlsTests {
 
 	@ParameterizedTest
 	@EnumSource
-	void nobodyIsAskedOrLetInWithoutIt(Persona persona) {
+	void allConnectionsRequireTls(Persona persona) {
 		ClusterPlan plan = persona.plan();
 		assertThat(plan.hba()).extracting(HbaRule::type).containsOnly("local", "hostssl");
 		assertThat(Components.bundle(plan, Map.of()).files().values())
@@ -42,16 +42,16 @@ class TlsTests {
 	}
 
 	@Test
-	void theLeaderIsKnownByWhateverApplicationsConnectTo() {
+	void theLeadersCertificateCoversEveryEndpoint() {
 		assertThat(names(Persona.MONITORING.plan())).contains("IP:192.0.2.100").doesNotContain("IP:192.0.2.12");
 		assertThat(names(Persona.SHOP.plan(Map.of("names", List.of("DB.example.org"))))).contains("IP:192.0.2.100",
 				"DNS:lb2", "IP:192.0.2.32", "DNS:db.example.org");
 		assertThat(names(Persona.REPORTING.plan())).contains("IP:192.0.2.12").doesNotContain("IP:192.0.2.100");
 	}
 
-	/** Write access to etcd is control of the cluster. */
+	/** Write access to etcd gives control of the cluster. */
 	@Test
-	void etcdKnowsItsMembersAndPatroniAndNobodyElse() {
+	void etcdTrustsOnlyItsMembersAndPatroni() {
 		assertThat(Certificate.of(Persona.SHOP.plan())).filteredOn("authority", TlsFiles.ETCD_AUTHORITY)
 			.extracting(Certificate::host)
 			.containsExactly("pg1", "pg2", "pg3", "etcd1", "etcd2", "etcd3");

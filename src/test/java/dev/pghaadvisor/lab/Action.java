@@ -1,33 +1,33 @@
 package dev.pghaadvisor.lab;
 
-/** What a drill does to a host; what it undoes is named after what it did. */
+/** A fault that a drill injects into a host, or the repair that undoes it. */
 enum Action {
 
-	/** Everything goes dark at once: no process says goodbye, no socket is closed. */
+	/** Cuts the power, so no process exits cleanly and no socket is closed. */
 	POWER_OFF, POWER_ON,
 
-	/** Nothing is heard from or by anybody, while the cable looks fine. */
+	/** Drops all traffic while the link stays up. */
 	CUT, HEAL,
 
-	/** Only applications and the hosts that lead them here are still heard. */
+	/** Only applications and their proxies can still reach the host. */
 	CUT_FROM_PEERS, HEAL_PEERS,
 
-	/** The host does not hear its peers any more, which go on hearing it. */
+	/** Drops packets from the peers to the host, but not the other way. */
 	DEAFEN, HEAR,
 
-	/** The peers do not hear the host any more, which goes on hearing them. */
+	/** Drops packets from the host to its peers, but not the other way. */
 	MUTE, BE_HEARD,
 
-	/** Three of ten packets from and to the host are lost. */
+	/** Drops 30% of the packets to and from the host. */
 	LOSE_PACKETS, DELIVER_PACKETS,
 
-	/** What reaches the host and leaves it may not be more than 50 Mbit/s. */
+	/** Limits the host's traffic to 50 Mbit/s in each direction. */
 	LIMIT_LINK, FREE_LINK,
 
-	/** The machine's processors stop, its kernel goes on answering. */
+	/** Freezes the machine's processes while its kernel keeps responding. */
 	PAUSE, RESUME,
 
-	/** The machine stands still for 1.5 to 3 s, for another time in each step. */
+	/** Freezes the machine for 1.5–3 s, with a different duration in each step. */
 	STALL,
 
 	/** PostgreSQL's and Patroni's processes stop. */
@@ -40,24 +40,22 @@ enum Action {
 	/** Every session of the application ends at once. */
 	KILL_SESSIONS,
 
-	/**
-	 * One process of the application's sessions is killed without a chance to clean up.
-	 */
+	/** Kills one of the application's backends without letting it clean up. */
 	KILL_BACKEND,
 
-	/** The member's data is gone under it. */
+	/** Deletes the member's data while it runs. */
 	REMOVE_DATA,
 
-	/** etcd starts with an empty folder, until it gets its own back. */
+	/** etcd starts with an empty data folder until the original is restored. */
 	WIPE_ETCD, RESTORE_ETCD,
 
-	/** A stranger announces the virtual address with the highest priority, for 15 s. */
+	/** A rogue host advertises the VIP with the highest priority, for 15 s. */
 	FORGE_ADVERTS,
 
-	/** The disk of the database is filled up to the last byte, the WAL with it. */
+	/** Fills the disk that holds the data and the WAL. */
 	FILL_DISK, FREE_DISK,
 
-	/** The leadership is handed over on purpose. */
+	/** Runs a planned switchover. */
 	SWITCH_OVER,
 
 	/**
@@ -66,27 +64,24 @@ enum Action {
 	 */
 	CONFIRM_NOTHING,
 
-	/** etcd's leadership moves to this host, if it has a member of etcd. */
+	/** etcd's leadership moves to this host, if it runs an etcd member. */
 	LEAD_ETCD,
 
-	/**
-	 * The database gets 200 MB of rows in a file of their own, instead of earlier ones.
-	 */
+	/** Loads 200 MB of rows into a separate file, replacing any earlier load. */
 	GROW,
 
-	/** The member's data is thrown away and copied anew from the leader. */
+	/** Deletes the member's data and re-clones it from the leader. */
 	COPY_ANEW,
 
-	/** The client asks for 100 MB and does not read on for half a minute. */
+	/** The client requests 100 MB, then stops reading for 30 s. */
 	READ_SLOWLY,
 
 	/**
-	 * The client is not heard any more, with one session that does nothing and one that
-	 * is sent rows.
+	 * The client disappears, leaving one idle session and one that is receiving rows.
 	 */
 	VANISH,
 
-	/** The virtual address moves to this host, if it is one that HAProxy runs on. */
+	/** Moves the VIP to this host if it runs HAProxy. */
 	TAKE_WAY_IN
 
 }

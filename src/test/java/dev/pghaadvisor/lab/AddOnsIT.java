@@ -36,7 +36,7 @@ class AddOnsIT {
 
 	private static final Path RECORD = Path.of("docs/add-ons.json");
 
-	/** Begins the lines of a script's output that are recorded. */
+	/** Prefix of the script output lines to record. */
 	private static final String FIGURE = "= ";
 
 	private final Persona persona = Persona.of(System.getProperty("lab.add-ons"));
@@ -100,7 +100,7 @@ class AddOnsIT {
 		return running.join();
 	}
 
-	/** Does to a machine what a script can't do over SSH. */
+	/** Performs the actions that a script can't run over SSH. */
 	private void serve(String... request) {
 		String host = request[1];
 		switch (request[0]) {
@@ -113,7 +113,7 @@ class AddOnsIT {
 		}
 	}
 
-	/** Replaces the record of one drill, also if it failed. */
+	/** Replaces the record of one drill, even if it failed. */
 	private void record(String name, Output output) throws IOException {
 		JsonMapper json = JsonMapper.shared();
 		ObjectNode all = Files.exists(RECORD) ? (ObjectNode) json.readTree(RECORD) : json.createObjectNode();

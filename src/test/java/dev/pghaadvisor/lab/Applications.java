@@ -14,7 +14,7 @@ import com.zaxxer.hikari.HikariDataSource;
 import dev.pghaadvisor.plan.ClusterPlan;
 import org.slf4j.LoggerFactory;
 
-/** {@link Traffic} on the person's machine, and what came of it so far. */
+/** Runs {@link Traffic} on the admin's machine and collects the results. */
 final class Applications implements AutoCloseable {
 
 	/** Who writes. */
@@ -22,7 +22,7 @@ final class Applications implements AutoCloseable {
 
 	static final String READER = "reader";
 
-	/** What the writers can do together at most. */
+	/** The writers' maximum combined rate. */
 	static final double WRITES_PER_SECOND = WRITERS.size() * 1000.0 / Traffic.PACE_MILLIS;
 
 	private final List<Attempt> attempts = new ArrayList<>();
@@ -33,7 +33,7 @@ final class Applications implements AutoCloseable {
 		this.feed = Feed.start(command, input, this::take);
 	}
 
-	/** Starts them in the person's network. */
+	/** Starts the applications in the admin's network. */
 	static Applications start(Servers servers, ClusterPlan plan, ClientEndpoint endpoint, String password) {
 		List<String> words = new ArrayList<>(servers.enclosure().enter());
 		words.addAll(List.of("ip", "netns", "exec", "client",
@@ -43,7 +43,7 @@ final class Applications implements AutoCloseable {
 				+ endpoint.write() + "\n" + endpoint.read() + "\n");
 	}
 
-	/** Only what it needs, so that no configuration of the product's logging is found. */
+	/** A minimal class path keeps the product's logging configuration out. */
 	private static String classPath() {
 		return Stream.of(Traffic.class, org.postgresql.Driver.class, HikariDataSource.class, LoggerFactory.class)
 			.map(Applications::place)

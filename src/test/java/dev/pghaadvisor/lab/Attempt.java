@@ -2,12 +2,12 @@ package dev.pghaadvisor.lab;
 
 /**
  * One attempt of an application, or a pause of the lab itself, as {@link Traffic} printed
- * it. Times are seconds of the epoch.
+ * it. Times are seconds since the epoch.
  *
  * @param client who
  * @param number which row
  * @param began when
- * @param ended when the answer or the error was there
+ * @param ended when the response or error arrived
  * @param acknowledged whether it succeeded
  * @param detail which server took it, or the SQLSTATE of the error, {@code none} without
  * one

@@ -11,9 +11,9 @@ import org.springframework.test.web.servlet.assertj.MockMvcTester;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * Others come to vouch for the hosts of a running cluster, as its README has it and while
- * an application writes: first a company's authority whose key is there, then one that
- * signs elsewhere. Only with {@code -Dlab.authorities}: seven playbooks take their time.
+ * Changes a running cluster's CA as the README describes, while an application writes. It
+ * moves to a company CA with a local key, then to an external signer. Runs only with
+ * {@code -Dlab.authorities}, because its seven playbooks are slow.
  */
 @Lab
 @OnTheApplication
@@ -30,7 +30,7 @@ class AuthoritiesIT {
 	private ClusterPlan plan;
 
 	@Test
-	void othersComeToVouchForARunningCluster() {
+	void aRunningClusterMovesToOtherCas() {
 		RecordedCluster cluster = RecordedCluster.of("debian-13-simple-3");
 		this.plan = cluster.plan();
 		Stopwatch stopwatch = new Stopwatch("authorities");

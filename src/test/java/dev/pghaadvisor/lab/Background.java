@@ -4,7 +4,7 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.FutureTask;
 import java.util.function.Supplier;
 
-/** Work that goes on while the test does something else. */
+/** A task that runs in the background during a test. */
 final class Background<T> {
 
 	private final FutureTask<T> task;
@@ -21,7 +21,7 @@ final class Background<T> {
 		return new Background<>(task);
 	}
 
-	/** Waits for the end. Throws what the work threw. */
+	/** Waits for the task to finish. Rethrows its exception. */
 	T result() {
 		try {
 			return this.task.get();

@@ -12,17 +12,15 @@ import dev.pghaadvisor.plan.shape.Platform;
 import tools.jackson.databind.json.JsonMapper;
 
 /**
- * Builds container images. They lie in the enclosure's folder and are mounted in the
- * enclosure only, so that both end with it.
+ * Builds container images. Images are stored and mounted inside the enclosure, so they
+ * are removed with it.
  */
 final class Buildah {
 
-	/** What {@code FROM} names in the Dockerfile. */
+	/** The Dockerfile's base image. */
 	private static final String BASE = "docker.io/library/debian:trixie-slim";
 
-	/**
-	 * As the published image has it: apt keeps nothing, dpkg does not wait for the disk.
-	 */
+	/** As in the published image, apt keeps no cache and dpkg doesn't sync. */
 	private static final String LIKE_THE_PUBLISHED_BASE = """
 			cat >"$1/etc/apt/apt.conf.d/keep-nothing" <<END
 			APT::Keep-Downloaded-Packages "false";
@@ -42,13 +40,16 @@ final class Buildah {
 	Buildah(Enclosure enclosure, Cache cache) {
 		this.enclosure = enclosure;
 		this.downloads = cache.folder("container-downloads", (folder) -> folder.toFile().mkdirs());
-		// What buildah notes for all its storages would stay on this host.
+		// Otherwise buildah's global state would remain on this host.
 		enclosure.script("mkdir -p /var/lib/containers; mount -t tmpfs tmpfs /var/lib/containers");
 		keepResolver();
 		tagBase(cache);
 	}
 
-	/** The enclosure's {@code /run} is its own, and the resolver's file may lie there. */
+	/**
+	 * The enclosure has its own {@code /run}, but the resolver configuration may be in
+	 * the host's.
+	 */
 	private void keepResolver() {
 		Path copy = this.enclosure.folder().resolve("resolv.conf");
 		try {
@@ -64,8 +65,8 @@ final class Buildah {
 	}
 
 	/**
-	 * Nothing is pulled: the base is made here from Debian's packages, and trusts whom
-	 * this host's administrator trusts.
+	 * Builds the base image from Debian packages instead of pulling it. It trusts this
+	 * host's CAs.
 	 */
 	private void tagBase(Cache cache) {
 		String container = run("from", "scratch").strip();
@@ -80,10 +81,7 @@ final class Buildah {
 		run("commit", "--quiet", "--rm", container, BASE);
 	}
 
-	/**
-	 * Builds the Dockerfile of a folder as a stranger does, without any image from
-	 * outside.
-	 */
+	/** Builds a folder's Dockerfile as a new user would, without external images. */
 	Output build(Path folder, String tag) {
 		List<String> words = new ArrayList<>(List.of("build", "--isolation", "chroot", "--pull=never", "--layers",
 				"--format", "docker", "--tag", tag));
@@ -110,7 +108,7 @@ final class Buildah {
 		return command(List.of(words)).run().orThrow();
 	}
 
-	/** In the enclosure's mounts, but in this host's network. */
+	/** Uses the enclosure's mounts and this host's network. */
 	private Command command(List<String> words) {
 		Path storage = this.enclosure.folder().resolve("images");
 		return Command.of(words)
@@ -119,7 +117,7 @@ final class Buildah {
 						"error", "--root", storage + "/root", "--runroot", storage + "/run", "--storage-driver",
 						"overlay")
 				.toList())
-			// Caches of a build lie here, which is how they are kept.
+			// Build caches are stored here, so that they persist.
 			.with("TMPDIR", this.downloads.toString());
 	}
 

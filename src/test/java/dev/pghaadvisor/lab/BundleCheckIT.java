@@ -27,9 +27,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.InstanceOfAssertFactories.STRING;
 
 /**
- * Every file of a prepared bundle is read by the program it is written for, and found
- * good; and each program notices a broken file. {@link PairwiseIT} does the first for
- * many more bundles.
+ * Checks that each program accepts its files from a prepared bundle and rejects a broken
+ * one. {@link PairwiseIT} runs the first check on many more bundles.
  */
 @Lab
 @UnlessProven
@@ -39,7 +38,7 @@ class BundleCheckIT {
 	/** Patterns of paths that only people read. */
 	private static final List<String> PROSE = List.of("README[.]md", "report[.]md", "report[.]html");
 
-	/** The full design of every platform: no program is missing in it. */
+	/** The full design on every platform, because it includes every program. */
 	private static final Set<Persona> FULL = Arrays.stream(Persona.values())
 		.filter((persona) -> persona.first() == persona && persona.plan().shape().design() == Design.FULL)
 		.collect(Collectors.toCollection(() -> EnumSet.noneOf(Persona.class)));
@@ -49,7 +48,7 @@ class BundleCheckIT {
 	@BeforeAll
 	static void unpack() {
 		for (Persona persona : personas()) {
-			// With everything that only an inventory asks for.
+			// Includes all features that only an inventory can turn on.
 			ClusterPlan plan = persona.plan(
 					FULL.contains(persona)
 							? Map.of("pooler", "transaction", "backups", "host", "monitoring", "prometheus") : Map.of(),
@@ -120,10 +119,10 @@ class BundleCheckIT {
 		assertThat(PostgresTrial.start(host, "no_such_parameter = 1").failed()).isTrue();
 	}
 
-	/** Each alone, put right again afterwards. */
+	/** Break one file at a time and restore it afterwards. */
 	@ParameterizedTest
 	@MethodSource("personas")
-	void aCertificateThatOthersWouldRefuseIsToldWithItsReason(Persona persona) {
+	void anInvalidCertificateIsReportedWithItsReason(Persona persona) {
 		Root host = bundle(persona).host(firstDatabase(persona));
 		String other = bundle(persona).host("pg2").script("cat " + TlsFiles.HOST).run().orThrow();
 		assertThat(certificates(host, "true", "")).isEmpty();
@@ -142,10 +141,10 @@ class BundleCheckIT {
 			.contains(TlsFiles.HOST + ": the key does not match the certificate");
 	}
 
-	/** That of the company may end before what it signed. */
+	/** A company's CA may expire before the certificates that it signed. */
 	@ParameterizedTest
 	@MethodSource("personas")
-	void anAuthorityThatEndsSoonIsToldBeforeItDoes(Persona persona) {
+	void anExpiringCaIsReportedInAdvance(Persona persona) {
 		Root host = bundle(persona).host(firstDatabase(persona));
 		assertThat(host.script("pg-ha-certificates soon").run().orThrow()).isEmpty();
 		Output said = host
@@ -173,7 +172,7 @@ class BundleCheckIT {
 	}
 
 	@Test
-	void whatMonitorsComesInOnceItHasARole() {
+	void theExporterConnectsOnceItHasARole() {
 		Root host = bundle(Persona.MONITORING).host("pg1");
 		assertThat(PostgresTrial
 			.during(host,
@@ -188,7 +187,7 @@ class BundleCheckIT {
 			.failed()).isFalse();
 	}
 
-	/** What is complained of after a change in the folder of certificates. */
+	/** Returns the errors reported after a change in the certificate folder. */
 	private static List<String> certificates(Root host, String change, String argument) {
 		return host.script("""
 				cd $1
@@ -203,7 +202,7 @@ class BundleCheckIT {
 
 	@ParameterizedTest
 	@MethodSource("personas")
-	void preparingASecondTimeAddsNothingWhicheverTheShell(Persona persona) {
+	void preparingAgainAddsNothingInAnyShell(Persona persona) {
 		Root person = bundle(persona).person();
 		for (String shell : List.of("dash", "busybox sh")) {
 			String before = listing(person);
@@ -227,14 +226,14 @@ class BundleCheckIT {
 	}
 
 	@Test
-	void preflightTakesItsOwnHostAndRefusesForeignFilesOtherPasswordsAndAnotherCluster() {
+	void preflightAcceptsItsOwnHostAndRefusesForeignFilesPasswordsAndClusters() {
 		Root host = bundle(Persona.MONITORING).host("pg1");
 		host.script("mkdir -p /root/preflight; cat >/root/preflight/preflight.sh <<'SCRIPT'\n"
 				+ Components.bundle(Persona.MONITORING.plan(), Map.of()).file("hosts/pg1/preflight.sh").text()
 				+ "SCRIPT")
 			.run()
 			.orThrow();
-		// The machine of the tests may be smaller than the settings assume.
+		// The test machine may be smaller than the settings assume.
 		assertThat(preflight(host, "").text().lines()).allMatch((line) -> line.startsWith("pg1: note: this host has "));
 		assertThat(preflight(host, "mv /etc/pg-ha /root/claim; ").text())
 			.contains("belongs to another installation: move it away");
@@ -253,9 +252,9 @@ class BundleCheckIT {
 			.orThrow();
 	}
 
-	/** However long that takes; one that starts for another reason has its limit. */
+	/** Replay after a copy has no time limit. Any other start has one. */
 	@Test
-	void whoCopiedTheLeaderMayReplayForLong() {
+	void aNewReplicaHasUnlimitedTimeToReplay() {
 		assertThat(bundle(Persona.MONITORING).host("pg1").script("""
 				python3 - <<'END'
 				from importlib.machinery import SourceFileLoader
@@ -291,7 +290,7 @@ class BundleCheckIT {
 				""").run().orThrow()).endsWith("settled\nnot yet\n");
 	}
 
-	/** A host with none of the files, and a cluster of somebody who has stopped it. */
+	/** A host without the bundle's files, but with an unrelated, stopped cluster. */
 	private static final String STOPPED_CLUSTER = """
 			files=$(sed -n 's/^\\t\\t\\(\\/.*\\) \\\\$/\\1/p' /root/preflight/preflight.sh)
 			tar -cPf /root/files.tar /etc/pg-ha $files
@@ -302,7 +301,8 @@ class BundleCheckIT {
 			""";
 
 	/**
-	 * Runs it with the sum of the host's own passwords, unless the preparation says else.
+	 * Runs the script with the checksum of the host's passwords, unless the setup
+	 * overrides it.
 	 */
 	private static Output preflight(Root host, String preparation) {
 		Output output = host

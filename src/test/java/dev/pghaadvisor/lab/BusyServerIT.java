@@ -14,14 +14,14 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-/** What health checks make of a leader that is too busy to answer them in time. */
+/** Tests how health checks treat a leader that is too busy to respond in time. */
 @Lab
 @UnlessProven
 class BusyServerIT {
 
 	@ParameterizedTest
 	@ValueSource(strings = { "debian-13", "debian-12" })
-	void onlyANoCutsSessionsAtOnce(String platform) throws IOException {
+	void onlyANegativeResponseClosesSessionsAtOnce(String platform) throws IOException {
 		ClusterPlan full = Persona.of(platform + "-full-8").plan();
 		ClusterPlan simple = Persona.of(platform + "-simple-3").plan();
 		String leader = full.with(Role.POSTGRESQL).get(0).address().toString();

@@ -12,15 +12,15 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
 
 /**
- * Folders that take minutes to make and are kept between runs, under
- * {@code ~/.cache/pg-ha-advisor} (for root, whose home others cannot enter,
- * {@code /var/cache/pg-ha-advisor}) or where the environment variable
- * {@code ADVISOR_CACHE} points.
+ * Caches folders that take minutes to build, in {@code ADVISOR_CACHE} or else {@code
+ * ~/.cache/pg-ha-advisor}. Root uses {@code /var/cache/pg-ha-advisor}, because other
+ * users can't enter its home.
  */
 final class Cache {
 
 	/**
-	 * A file's lock keeps other processes out, but throws at a second thread of this one.
+	 * A file lock blocks other processes, but throws if a second thread of this JVM
+	 * requests it.
 	 */
 	private static final Map<Path, Object> MONITORS = new ConcurrentHashMap<>();
 
@@ -41,8 +41,8 @@ final class Cache {
 	}
 
 	/**
-	 * The folder of that name; made by the maker the first time, and again if it was left
-	 * unfinished. Others who want it meanwhile wait.
+	 * Returns the named folder, and builds it first if it is missing or incomplete.
+	 * Concurrent callers wait.
 	 */
 	Path folder(String name, Consumer<Path> maker) {
 		Path ready = this.folder.resolve(name);
@@ -68,8 +68,8 @@ final class Cache {
 	}
 
 	/**
-	 * Asks again and again: a process with two threads that wait is taken for one in a
-	 * deadlock by the kernel.
+	 * Polls, because the kernel mistakes a process with two waiting threads for a
+	 * deadlock.
 	 */
 	private static FileLock locked(FileChannel file) throws IOException {
 		FileLock lock = file.tryLock();
@@ -89,7 +89,7 @@ final class Cache {
 		System.out.printf("Made %s in %d s%n", ready, (System.nanoTime() - began) / 1_000_000_000);
 	}
 
-	/** Deletes a folder that may hold anything a system's root holds. */
+	/** Deletes a folder, even one that contains a whole root file system. */
 	static void remove(Path folder) {
 		Command.of("rm", "-rf", "--one-file-system", "--", folder.toString()).within(300).run().orThrow();
 	}

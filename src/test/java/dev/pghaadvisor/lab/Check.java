@@ -6,15 +6,15 @@ import java.util.Map;
 import java.util.regex.Pattern;
 
 /**
- * A program that reads some of a bundle's files, and how it is asked about one. Every
- * script gets the file's path as $1 and fails, saying why, if the file is not good.
+ * A program that validates some of a bundle's files, and the script that calls it. Every
+ * script gets the file's path as $1 and fails with a reason if the file is invalid.
  */
 enum Check {
 
 	/** {@code -dW} turns warnings into errors. */
 	HAPROXY("hosts/.*/haproxy\\.cfg", "haproxy -dW -c -f \"$1\"", "listen twice\n    bnid *:1\n"),
 
-	/** Prints nothing about a good file. */
+	/** Prints nothing for a valid file. */
 	KEEPALIVED("hosts/.*/keepalived\\.conf", """
 			check=/usr/local/sbin/pg-ha-keepalived-check
 			[ -x $check ] || check="keepalived -t -f"
@@ -22,17 +22,13 @@ enum Check {
 			[ -z "$complaints" ] || { echo "$complaints"; exit 1; }
 			""", "vrrp_instance again {\n    virtual_router 51\n}\n"),
 
-	/**
-	 * Through the bundle's own script, which knows the complaints that do not count.
-	 */
+	/** Uses the bundle's own script, which filters out harmless errors. */
 	PATRONI("hosts/.*/patroni/config\\.yml", """
 			chown -R postgres /var/lib/postgresql
 			runuser -u postgres -- /usr/local/sbin/pg-ha-patroni-check "$1" 2>&1
 			""", "restapi:\n  listen: nowhere\n"),
 
-	/**
-	 * Starts one member of three: it gets as far as asking the others for their votes.
-	 */
+	/** Starts one of three members, which gets as far as requesting votes. */
 	ETCD("hosts/.*/etc/default/etcd", """
 			set -a
 			. "$1"
@@ -52,7 +48,10 @@ enum Check {
 			if grep -i 'unrecognized\\|deprecated' /run/etcd.log; then exit 1; fi
 			""", "ETCD_LISTEN_PEER_URLS=nonsense\n"),
 
-	/** It has no checker, so it starts. It only warns about a bad line in pg_hba.conf. */
+	/**
+	 * The program has no config check, so start it. It only warns about a bad line in
+	 * pg_hba.conf.
+	 */
 	PGBOUNCER("hosts/.*/etc/pgbouncer/.*", """
 			install -d -o postgres /run/postgresql
 			: >/run/pgbouncer.log
@@ -109,7 +108,7 @@ enum Check {
 			[ -z "$complaints" ] || { echo "$complaints"; exit 1; }
 			""", "[Service]\nRestart=sometimes\n"),
 
-	/** The journal itself reads it, and complains of what it does not know. */
+	/** journald reads the file and reports unknown settings. */
 	JOURNAL("hosts/.*/journald\\.conf\\.d/.*", """
 			# In a namespace of its own it takes its settings from another file and needs no journal that runs.
 			{ cat "$1"; echo Audit=no; } >/etc/systemd/journald@check.conf
@@ -119,13 +118,13 @@ enum Check {
 			[ -z "$complaints" ] || { echo "$complaints"; exit 1; }
 			""", "NoSuchSetting=1\n"),
 
-	/** Compiles it, and has it print its help. */
+	/** Compiles the script and prints its help. */
 	PYTHON("hosts/.*/sbin/pg-ha-(cluster|roles|backup|restore)", """
 			python3 -W error -c 'import ast, pathlib, sys; ast.parse(pathlib.Path(sys.argv[1]).read_text())' "$1"
 			python3 "$1" 2>&1 | grep -q "$(basename "$1") [a-z]"
 			""", "def broken(:\n"),
 
-	/** Compiles it with warnings, and has it say how it is called. */
+	/** Compiles the script with warnings and prints its usage. */
 	WRITER("writer\\.py",
 			"""
 					python3 -W error -c 'import pathlib, sys; compile(pathlib.Path(sys.argv[1]).read_text(), sys.argv[1], "exec")' "$1"
@@ -140,7 +139,7 @@ enum Check {
 					shellcheck -s sh "$1"
 					""", "echo $not_quoted_and_never_set\n"),
 
-	/** Every line of the list has to be in what apt understood. */
+	/** Every line of the list must appear in apt's parsed configuration. */
 	APT("hosts/.*/apt\\.conf\\.d/.*", """
 			understood=$(APT_CONFIG="$1" apt-config dump Unattended-Upgrade::Package-Blacklist)
 			[ "$(echo "$understood" | sort -u | grep -c ':: ')" -eq "$(grep -c '"' "$1")" ] || {
@@ -149,7 +148,9 @@ enum Check {
 			}
 			""", "\"not closed\n"),
 
-	/** Reads it as needrestart does, and asks about one of the cluster's programs. */
+	/**
+	 * Parses the file as needrestart does and looks up one of the cluster's programs.
+	 */
 	NEEDRESTART("hosts/.*/needrestart/conf\\.d/.*",
 			"""
 					perl -we 'use strict; our %nrconf = (override_rc => {});
@@ -160,7 +161,7 @@ enum Check {
 					""",
 			"$nrconf{override_rc}{broken\n"),
 
-	/** Read by a shell of Debian's package before it would make a cluster of its own. */
+	/** Debian's package reads this file before it creates its own cluster. */
 	CREATECLUSTER("hosts/.*/createcluster\\.d/.*", """
 			value=$(perl -I/usr/share/postgresql-common -e 'use PgCommon; my %c = PgCommon::read_conf_file($ARGV[0]);
 				print $c{"create_main_cluster"};' "$1")
@@ -208,12 +209,12 @@ enum Check {
 		return this.path.matcher(pathInBundle).matches();
 	}
 
-	/** Asks the program about the file at that path of the root. */
+	/** Checks the file at that path in the root. */
 	Output of(Root root, String path) {
 		return root.script(this.script, path).run();
 	}
 
-	/** Asks a program of this machine, for checks that depend on no other path. */
+	/** Uses a local program, for checks that depend on no other path. */
 	Output here(Path path) {
 		Command command = Command.of("sh", "-euc", this.script, "check", path.toString());
 		Map<String, String> environment = new HashMap<>(System.getenv());

@@ -14,8 +14,8 @@ import dev.pghaadvisor.plan.shape.ClientAccess;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Where applications connect, and with which settings, as the bundle's README tells them.
- * A balancer that is not part of the bundle is played.
+ * Where applications connect, and with which settings, as the bundle's README specifies.
+ * An external load balancer is simulated.
  */
 final class ClientEndpoint implements AutoCloseable {
 
@@ -23,7 +23,7 @@ final class ClientEndpoint implements AutoCloseable {
 
 	private final @Nullable PlayedBalancer balancer;
 
-	/** Where drivers find who vouches for the cluster. */
+	/** Path of the CA certificate for drivers. */
 	private final String authority;
 
 	ClientEndpoint(ClusterPlan plan, @Nullable PlayedBalancer balancer, String authority) {
@@ -43,7 +43,7 @@ final class ClientEndpoint implements AutoCloseable {
 		return url(hosts(plan().write()), plan().write().port(), settings("primary"));
 	}
 
-	/** The same for reads; empty if there is no way in for them. */
+	/** The URL for reads, or empty if there is no read endpoint. */
 	String read() {
 		Endpoint read = plan().read();
 		if (read != null) {
@@ -59,7 +59,7 @@ final class ClientEndpoint implements AutoCloseable {
 				: "";
 	}
 
-	/** For libpq: which hosts, and which of them. */
+	/** The libpq options that list the hosts and choose among them. */
 	String libpq() {
 		return "host=" + String.join(",", hosts(plan().write())) + " port=" + plan().write().port()
 				+ (moves() ? "" : " target_session_attrs=read-write")
@@ -70,12 +70,12 @@ final class ClientEndpoint implements AutoCloseable {
 		return plan().transport() == Transport.TLS;
 	}
 
-	/** A balancer that nobody gave a name to is in no certificate. */
+	/** A load balancer without a DNS name isn't in any certificate. */
 	private String sslMode() {
 		return (plan().balancer() != null) ? "verify-ca" : "verify-full";
 	}
 
-	/** Whether the address itself is at the leader, or leads there. */
+	/** Whether the address is on the leader's host or forwards to it. */
 	private boolean moves() {
 		return plan().shape().entry() == ClientAccess.KEEPALIVED;
 	}

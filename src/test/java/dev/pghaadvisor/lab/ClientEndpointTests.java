@@ -21,7 +21,7 @@ class ClientEndpointTests {
 			"STARTUP, '192.0.2.11:5432,192.0.2.12:5432,192.0.2.13:5432/app?sslmode=verify-ca&sslrootcert=ca.crt&targetServerType=primary', "
 					+ "'192.0.2.11:5433,192.0.2.12:5433,192.0.2.13:5433/app?sslmode=verify-ca&sslrootcert=ca.crt&targetServerType=secondary'",
 			"FLEET, '192.0.2.11:5432,192.0.2.12:5432,192.0.2.13:5432/app?sslmode=verify-full&sslrootcert=ca.crt&targetServerType=primary&hostRecheckSeconds=2', ''" })
-	void applicationsOfTheLabConnectAsTheReadmeTells(Persona persona, String write, String read) {
+	void labApplicationsConnectAsTheReadmeDescribes(Persona persona, String write, String read) {
 		ClientEndpoint endpoint = new ClientEndpoint(persona.plan(), null, "ca.crt");
 		assertThat(endpoint.write()).isEqualTo(write);
 		assertThat(endpoint.read()).isEqualTo(read);

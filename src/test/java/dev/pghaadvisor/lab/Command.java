@@ -13,12 +13,12 @@ import java.util.Map;
 import java.util.concurrent.TimeUnit;
 
 /**
- * A program to run to its end, its two outputs taken as one text.
+ * A command to run to completion, with stdout and stderr merged.
  *
  * @param words program and arguments, no shell in between
  * @param environment added to this process's own
  * @param folder where it runs
- * @param seconds after which it is ended and counts as failed
+ * @param seconds timeout after which it is killed and counts as failed
  */
 record Command(List<String> words, Map<String, String> environment, Path folder, int seconds) {
 
@@ -37,7 +37,7 @@ record Command(List<String> words, Map<String, String> environment, Path folder,
 		return new Command(words, Map.of(), Path.of("/"), 120);
 	}
 
-	/** The same behind other words, such as {@code ip netns exec NAME}. */
+	/** Prefixes the command, for example with {@code ip netns exec NAME}. */
 	Command after(List<String> prefix) {
 		List<String> all = new ArrayList<>(prefix);
 		all.addAll(this.words);
@@ -75,7 +75,7 @@ record Command(List<String> words, Map<String, String> environment, Path folder,
 		}
 	}
 
-	/** Starts it without waiting; the caller ends the process it is handed. */
+	/** Starts the command without waiting. The caller must stop the process. */
 	Process start(ProcessBuilder.Redirect output) throws IOException {
 		ProcessBuilder builder = new ProcessBuilder(this.words).directory(this.folder.toFile())
 			.redirectErrorStream(true)

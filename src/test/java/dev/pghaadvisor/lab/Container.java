@@ -19,7 +19,7 @@ record Container(Enclosure enclosure, ContainerImage image, Path root) {
 
 	private static final int START_SECONDS = 120;
 
-	/** Puts a volume in its place, filled from the image as a new one is. */
+	/** Mounts a new volume, populated from the image. */
 	void mountVolume(String inside, Path volume) {
 		this.enclosure.script("""
 				[ -d "$2" ] || cp -a "$1" "$2"
@@ -28,8 +28,8 @@ record Container(Enclosure enclosure, ContainerImage image, Path root) {
 	}
 
 	/**
-	 * Leaves no place to write but volumes and {@code /tmp}, as
-	 * {@code docker run --read-only --tmpfs /tmp} does.
+	 * Makes everything read-only except volumes and {@code /tmp}, as {@code docker run
+	 * --read-only --tmpfs /tmp} does.
 	 */
 	void makeReadOnly() {
 		this.enclosure.script("""
@@ -39,7 +39,7 @@ record Container(Enclosure enclosure, ContainerImage image, Path root) {
 				""", this.root.toString());
 	}
 
-	/** A command of the container as its user. */
+	/** A command that runs in the container as its user. */
 	Command command(List<String> words) {
 		List<String> all = new ArrayList<>(this.enclosure.enter());
 		all.addAll(asItsUser(words));
@@ -54,7 +54,7 @@ record Container(Enclosure enclosure, ContainerImage image, Path root) {
 		return all;
 	}
 
-	/** Asks as the image says; fails as long as it is not well. */
+	/** Runs the image's health check, which fails until the container is healthy. */
 	Output health() {
 		return command(this.image.health()).within(10).run();
 	}
@@ -74,7 +74,10 @@ record Container(Enclosure enclosure, ContainerImage image, Path root) {
 		}
 	}
 
-	/** Waits until it is well. Throws {@link IllegalStateException} if it never is. */
+	/**
+	 * Waits until the container is healthy. Throws {@link IllegalStateException} on
+	 * timeout.
+	 */
 	void awaitHealth(Running running) {
 		long giveUp = System.nanoTime() + TimeUnit.SECONDS.toNanos(START_SECONDS);
 		while (health().failed()) {
@@ -98,8 +101,8 @@ record Container(Enclosure enclosure, ContainerImage image, Path root) {
 	/**
 	 * The program of a container.
 	 *
-	 * @param process what brought it into its namespaces
-	 * @param log file with what it says
+	 * @param process the launcher that created its namespaces
+	 * @param log file with its output
 	 */
 	record Running(Process process, Path log) {
 

@@ -15,7 +15,7 @@ import tools.jackson.databind.json.JsonMapper;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-/** The Dockerfile builds from a clean copy, and what it builds does the main job. */
+/** Tests that the Dockerfile builds from a clean copy and that the image works. */
 @Lab
 @Requires({ Requirement.LAB, Requirement.CONTAINER })
 @Heavy
@@ -48,7 +48,7 @@ class ContainerIT {
 	}
 
 	@Test
-	void theImageSaysHowItIsRun() {
+	void theImageDeclaresItsRuntimeSettings() {
 		assertThat(image.user()).isEqualTo("10001:10001");
 		assertThat(image.volumes()).containsExactly("/data");
 		assertThat(image.ports()).containsExactly("8080/tcp");
@@ -66,7 +66,7 @@ class ContainerIT {
 	}
 
 	@Test
-	void theContainerDoesItsJobAndItsReportsOutliveItAndAFullDisk() throws IOException {
+	void reportsSurviveANewContainerAndAFullDisk() throws IOException {
 		Path volume = enclosure.folder().resolve("volume");
 		Container first = container(volume);
 		assertThat(first.health().failed()).as("well before it runs").isTrue();
@@ -97,9 +97,7 @@ class ContainerIT {
 		second.terminate();
 	}
 
-	/**
-	 * What was acknowledged stays, and what is not is refused until there is room again.
-	 */
+	/** Stored reports survive, and new ones are refused until space is freed. */
 	private static void fillAndEmpty(Path disk) throws IOException {
 		enclosure.script("head -c 64M /dev/zero >\"$1/filler\" || true", disk.toString());
 		List<String> acknowledged = new ArrayList<>(createUntil("503"));
@@ -112,7 +110,7 @@ class ContainerIT {
 		}
 	}
 
-	/** Returns the tokens of those that were created before. */
+	/** Returns the tokens of the reports created until then. */
 	private static List<String> createUntil(String wanted) throws IOException {
 		List<String> tokens = new ArrayList<>();
 		String status = post("reports", "created.json");
@@ -131,7 +129,7 @@ class ContainerIT {
 	}
 
 	@Test
-	void itsLibrariesAreListedInIt() throws IOException {
+	void theImageListsItsLibraries() throws IOException {
 		Path application = enclosure.seenFromHere(buildah.root(TAG)).resolve("application/application.jar");
 		try (ZipFile jar = new ZipFile(application.toFile())) {
 			JsonNode list = JsonMapper.shared()

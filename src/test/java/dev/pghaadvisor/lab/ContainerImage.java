@@ -7,13 +7,13 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
 /**
- * What an image says about how it is run.
+ * An image's runtime configuration.
  *
- * @param user numbers of user and group
+ * @param user user and group IDs
  * @param environment each as {@code NAME=value}
  * @param folder where its program starts
- * @param program what runs, word by word
- * @param health what asks it whether it is well, word by word
+ * @param program the command and its arguments
+ * @param health the health check command and its arguments
  * @param volumes folders that outlive a container
  * @param ports what it listens on, such as {@code 8080/tcp}
  * @param layers bytes of each, the base first
@@ -21,7 +21,7 @@ import tools.jackson.databind.json.JsonMapper;
 record ContainerImage(String user, List<String> environment, String folder, List<String> program, List<String> health,
 		List<String> volumes, List<String> ports, List<Long> layers) {
 
-	/** Reads what {@code buildah inspect} prints of an image in Docker's format. */
+	/** Parses the output of {@code buildah inspect} for an image in Docker format. */
 	static ContainerImage of(JsonNode inspected) {
 		JsonNode config = inspected.path("Docker").path("config");
 		List<String> health = texts(config.path("Healthcheck").path("Test"));

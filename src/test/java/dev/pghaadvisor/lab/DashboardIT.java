@@ -12,7 +12,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-/** Has TypeScript compare the dashboard with the types that Grafana publishes. */
+/** Type-checks the dashboard against Grafana's published TypeScript types. */
 @Lab
 @OnRequest("lab.dashboard")
 class DashboardIT {

@@ -11,13 +11,13 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-/** What the further roles of an inventory may do, and what not, on each platform. */
+/** Tests the privileges of additional roles on each platform. */
 @Lab
 @UnlessProven
 @Heavy
 class DatabaseRolesIT {
 
-	/** Upper case and hyphens mean something else in SQL without quotes. */
+	/** Upper case and hyphens need quotes in SQL. */
 	private static final List<String> ROLES = List.of("Bill-Owner My-Billing=owner", "reader app My-Billing",
 			"worker app=write");
 
@@ -69,7 +69,7 @@ class DatabaseRolesIT {
 
 	@ParameterizedTest
 	@ValueSource(strings = { "debian-13-simple-3", "debian-12-simple-3" })
-	void eachRoleMayDoWhatItsLineSaysAndNothingElse(String shape) {
+	void eachRoleHasExactlyItsDeclaredPrivileges(String shape) {
 		ClusterPlan plan = Persona.of(shape).plan(Map.of("databaseRoles", ROLES));
 		try (UnpackedBundle bundle = new UnpackedBundle(Components.bundle(plan, Map.of()), plan)) {
 			assertThat(PostgresTrial.during(bundle.host("pg1"), SCRIPT).orThrow()).isEqualTo("""

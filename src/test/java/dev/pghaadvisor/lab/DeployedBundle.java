@@ -41,7 +41,7 @@ enum DeployedBundle {
 	/** Three hosts with example names. */
 	SIMPLE(Persona.MONITORING, SimpleDeploymentIT.class, Map.of()),
 
-	/** Upper case and hyphens mean something else in SQL without quotes. */
+	/** Upper case and hyphens need quotes in SQL. */
 	FULL(Persona.MARKETPLACE, FullDeploymentIT.class,
 			Map.of("cluster", "prod-eu-1", "database", "My-App", "applicationUser", "App-Writer_1", "databaseRoles",
 					List.of("Bill-Owner My-Billing=owner", "Reader-1 My-App")));
@@ -98,7 +98,7 @@ enum DeployedBundle {
 		return records().get(this.persona.shape());
 	}
 
-	/** Replaces the record by today's deployment. */
+	/** Replaces the record with today's deployment. */
 	void record(Map<String, String> versions, Collection<String> passed) {
 		SortedMap<String, Passed> records = records();
 		records.put(this.persona.shape(), new Passed(sha256(), LocalDate.now(ZoneOffset.UTC), new TreeMap<>(versions),

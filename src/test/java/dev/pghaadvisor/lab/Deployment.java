@@ -17,16 +17,16 @@ import dev.pghaadvisor.plan.shape.Role;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
-/** The steps of a bundle's README, done by the person at the client machine. */
+/** Follows a bundle's README from the admin's machine. */
 final class Deployment {
 
 	/**
-	 * A host that was reset takes longer than a leader's lock lives. Without the wait it
-	 * would be back before anybody else may lead, and nothing would be shown.
+	 * A real host takes longer to reboot than the leader lock takes to expire. Without
+	 * this wait, it would be back before a failover could happen.
 	 */
 	private static final int SECONDS_OF_FIRMWARE = 30;
 
-	/** Who vouches for the cluster, in the home folder, as an application gets it. */
+	/** The CA certificate for applications, in the home folder. */
 	static final String AUTHORITY = "ca.crt";
 
 	private final Servers servers;
@@ -35,7 +35,7 @@ final class Deployment {
 
 	private final Stopwatch stopwatch;
 
-	/** Where the bundle is unpacked on the person's machine. */
+	/** Where the bundle is unpacked on the admin's machine. */
 	private final String place;
 
 	private final Recorder recorder = new Recorder();
@@ -65,7 +65,7 @@ final class Deployment {
 		this.recorder.keep("prepare", unpackAndPrepare(""));
 	}
 
-	/** The same with hosts' certificates from an authority that is not in these files. */
+	/** Prepares the bundle with host certificates from an external CA. */
 	void unpackAndPrepareWithCertificatesSignedElsewhere() {
 		unpackAndPrepare(" --csr");
 		foundCompany("company");
@@ -73,19 +73,19 @@ final class Deployment {
 		haveCertificatesSigned("company");
 	}
 
-	/** Makes an authority that these files do not know, in a folder of that name. */
+	/** Creates an external CA in the named folder. */
 	void foundCompany(String name) {
 		this.servers.give("company.sh", resource("/lab/company.sh"));
 		this.servers.as("sh company.sh found " + name).run().orThrow();
 	}
 
-	/** Has it sign what {@code prepare.sh --csr} asked for, and takes that. */
+	/** Signs the requests from {@code prepare.sh --csr} and imports the certificates. */
 	void haveCertificatesSigned(String company) {
 		change("sh ~/company.sh sign " + company + " && sh prepare.sh --csr");
 		giveAuthority();
 	}
 
-	/** With the passwords of an older bundle in the home folder. */
+	/** Reuses the passwords of an older bundle in the home folder. */
 	void unpackAndPrepareFrom(Deployment older) {
 		unpackAndPrepare(" --from ~/" + older.place + "/" + older.download.folder());
 	}
@@ -98,7 +98,7 @@ final class Deployment {
 		return said;
 	}
 
-	/** Hands applications what they know the cluster by. */
+	/** Gives applications the cluster's CA certificate. */
 	void giveAuthority() {
 		inBundle("[ ! -e secrets/ca.crt ] || cp secrets/ca.crt ~/" + AUTHORITY).run().orThrow();
 	}
@@ -116,7 +116,8 @@ final class Deployment {
 	}
 
 	/**
-	 * Runs install.sh on every host, in the order of the README. Returns what each said.
+	 * Runs install.sh on every host, in the order of the README. Returns each host's
+	 * output.
 	 */
 	Map<String, String> installByHand(ClusterPlan plan, String part) {
 		Map<String, String> outputs = new LinkedHashMap<>();
@@ -129,14 +130,14 @@ final class Deployment {
 		return outputs;
 	}
 
-	/** Runs install.sh on one host; it may refuse. */
+	/** Runs install.sh on one host and allows it to fail. */
 	Output tryInstall(Host host) {
 		String name = host.name().toString();
 		inBundle("scp -qr hosts/" + name + " " + host.address() + ":").run().orThrow();
 		return this.servers.on(host.address().toString(), "cd " + name + " && sh install.sh").within(900).run();
 	}
 
-	/** Loses the last etcd member's host, and does what the README says about that. */
+	/** Destroys the last etcd member's host and replaces it as the README describes. */
 	void replaceHost(ClusterPlan plan) {
 		List<Host> members = plan.with(Role.ETCD);
 		Host lost = members.get(members.size() - 1);
@@ -167,8 +168,8 @@ final class Deployment {
 	}
 
 	/**
-	 * Does what the README says about that, after only the half of it, as somebody does
-	 * who has not read it. Returns what the playbook said to the half.
+	 * Starts over as the README describes, after a first attempt that skips half of the
+	 * steps. Returns the playbook's output from that attempt.
 	 */
 	String startOver(ClusterPlan plan) {
 		return this.stopwatch.part("starting over", () -> {
@@ -181,7 +182,7 @@ final class Deployment {
 		});
 	}
 
-	/** Stops etcd everywhere and has it forget the cluster. */
+	/** Stops etcd on all hosts and deletes its data. */
 	void emptyEtcd(ClusterPlan plan) {
 		onAll(plan, Role.ETCD, "systemctl stop etcd && rm -r /var/lib/etcd/" + plan.inventory().cluster() + "/member");
 	}
@@ -211,12 +212,15 @@ final class Deployment {
 		this.recorder.keepFrom("PLAY RECAP", "verify", playbook("verify.yml", "verify.yml"));
 	}
 
-	/** Runs a playbook and hands back what it printed. */
+	/** Runs a playbook and returns its output. */
 	String playbook(String file, String part) {
 		return tryPlaybook(file, part).orThrow();
 	}
 
-	/** The same for one that may fail; words before the file are options. */
+	/**
+	 * Runs a playbook that is allowed to fail. Arguments before the file name are
+	 * options.
+	 */
 	Output tryPlaybook(String file, String part) {
 		return this.stopwatch.part(part,
 				inBundle(Servers.ANSIBLE + " ANSIBLE_NOCOLOR=1 ansible-playbook " + file).within(1200)::run);
@@ -236,17 +240,14 @@ final class Deployment {
 		}
 	}
 
-	/**
-	 * Runs the bundle's drill, a planned switchover, with a writer of the test's own on
-	 * besides those of the drill.
-	 */
+	/** Runs the bundle's switchover drill with an extra writer from the test. */
 	Drilled switchOverUnderLoad(ClusterPlan plan) {
 		AtomicReference<String> table = new AtomicReference<>("");
 		JsonNode written = underLoad(plan, () -> table.set(drill("drill", "drill.yml", "drill.yml")));
 		return new Drilled(new DrillTable(table.get()), written);
 	}
 
-	/** Runs the bundle's drill that loses the leader's host. */
+	/** Runs the bundle's drill that resets the leader's host. */
 	DrillTable losePower(ClusterPlan plan) {
 		String leader = this.servers.on(plan.hosts().get(0).address().toString(), "pg-ha-cluster leader")
 			.run()
@@ -282,8 +283,8 @@ final class Deployment {
 	}
 
 	/**
-	 * Writes while the work is done, and says how it went. The writer knows the password
-	 * that comes next, if there is one.
+	 * Writes while the task runs and returns the results. The writer also has the next
+	 * password, if there is one.
 	 */
 	JsonNode underLoad(ClusterPlan plan, Runnable work) {
 		this.servers.give("writer.py", resource("/lab/writer.py"));
@@ -295,26 +296,25 @@ final class Deployment {
 		this.servers.as("until [ -e writer.started ]; do sleep 0.1; done; sleep 3").within(60).run().orThrow();
 		work.run();
 		this.servers.as("sleep 2; touch writer.stop").run().orThrow();
-		// The last line: before it libpq may have told what the server said when it ended
-		// a
-		// connection.
+		// Use the last line, because libpq may print the server's disconnect messages
+		// before it.
 		String output = writing.result().orThrow().strip();
 		return JsonMapper.shared().readTree(output.substring(output.lastIndexOf('\n') + 1));
 	}
 
-	/** Renews all certificates; words before the file's name are options. */
+	/** Renews all certificates. Arguments before the file name are options. */
 	void renew(String options) {
 		this.recorder.keepFrom("PLAY RECAP", "renew", playbook("renew.yml" + options, "renew.yml" + options));
 	}
 
-	/** Has the cluster take the passwords that were made beside its own. */
+	/** Applies the newly generated passwords to the cluster. */
 	String rotate() {
 		String output = afterTask("Show what was changed", playbook("rotate.yml", "rotate.yml"));
 		this.recorder.keepFrom("ok: [", "rotate", output);
 		return output;
 	}
 
-	/** Keeps what the commands printed, and says where. */
+	/** Saves the commands' output and reports its location. */
 	Path record(ClusterPlan plan) {
 		String ansible = this.servers.as("ansible --version").run().orThrow();
 		StringBuilder versions = new StringBuilder(ansible.substring(0, ansible.indexOf('\n') + 1));
@@ -330,19 +330,19 @@ final class Deployment {
 				versions.toString().replace('\t', ' ').lines().distinct().collect(Collectors.joining("\n")) + "\n");
 	}
 
-	/** Changes files of the bundle by hand, as nobody should. */
+	/** Edits the bundle's files by hand, which users shouldn't do. */
 	void change(String commandLine) {
 		inBundle(commandLine).run().orThrow();
 	}
 
-	/** What prepare.sh made up for a further role. */
+	/** The password that prepare.sh generated for an additional role. */
 	String passwordOf(String role) {
 		return inBundle("cat secrets/roles/" + role).run().orThrow().strip();
 	}
 
 	/**
-	 * Where the bundle's README sends pgjdbc, for programs outside of the person's home
-	 * that use the database of a further role.
+	 * The README's pgjdbc URL for an additional role's database, usable outside the
+	 * admin's home.
 	 */
 	String driversAddress(String role) {
 		return inBundle("grep -o 'jdbc:postgresql://[^ ]*' README.md | head -n 1").run()
@@ -354,18 +354,16 @@ final class Deployment {
 			.replace("socketTimeout=60", "socketTimeout=10");
 	}
 
-	/** What prepare.sh made up for the application. */
+	/** The password that prepare.sh generated for the application. */
 	String applicationPassword() {
 		return inBundle("cat secrets/application").run().orThrow().strip();
 	}
 
-	/**
-	 * What the drill said, and what a writer of the test's own saw.
-	 */
+	/** The drill's output and the results of the test's own writer. */
 	record Drilled(DrillTable table, JsonNode written) {
 	}
 
-	/** What a role beside the application's is told when it asks that of the leader. */
+	/** Runs a statement on the leader as an additional role and returns the output. */
 	Output askAs(String role, ClusterPlan plan, String statement) {
 		return this.servers
 			.as(connection(plan, plan.write().port()) + " PGUSER=" + role + " PGPASSWORD=$(cat ~/" + this.place + "/"

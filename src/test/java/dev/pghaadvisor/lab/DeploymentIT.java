@@ -10,10 +10,7 @@ import org.junit.jupiter.params.Parameter;
 import org.junit.jupiter.params.ParameterizedClass;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/**
- * Any other shapes, only when asked for: {@code -Dlab.shapes} names them, separated by
- * commas.
- */
+/** Deploys the shapes listed in {@code -Dlab.shapes}, separated by commas. */
 @ParameterizedClass
 @MethodSource("personas")
 @OnRequest("lab.shapes")

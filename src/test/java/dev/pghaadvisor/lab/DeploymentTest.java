@@ -29,10 +29,9 @@ import org.springframework.test.web.servlet.assertj.MockMvcTester;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * One cluster, and everything that is shown on it, in order: to install it takes longer
- * than any of the steps. Does what a bundle's README says, on servers without any of the
- * packages and without any network but their own: if a step needs a hand, the bundle is
- * wrong.
+ * Runs all steps in order on one cluster, because installing it takes longer than any
+ * step. Follows the bundle's README on fresh, offline servers. If a step needs manual
+ * help, the bundle is wrong.
  */
 @Lab
 @OnTheApplication
@@ -41,7 +40,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 @ExtendWith(Stepwise.class)
 abstract class DeploymentTest {
 
-	/** curl says 000 where it gets no answer. */
+	/** curl prints 000 if it gets no response. */
 	private static final String STRANGER = """
 			patroni=https://%s:8008 etcd=https://%s:2379 database='%s' user='%s'
 			ask() {
@@ -90,12 +89,12 @@ abstract class DeploymentTest {
 	@Autowired
 	private MockMvcTester application;
 
-	/** Names whose bundle is deployed, before the first step. */
+	/** Selects the persona whose bundle is deployed, before the first step. */
 	final void take(Persona persona) {
 		take(persona, Map.of());
 	}
 
-	/** The same with parts of an inventory as the API takes them. */
+	/** Also takes inventory fields in the API's format. */
 	final void take(Persona persona, Map<String, Object> inventory) {
 		this.persona = persona;
 		this.inventory = inventory;
@@ -115,7 +114,7 @@ abstract class DeploymentTest {
 	@Test
 	@Order(10)
 	@DisplayName("Install with Ansible, write through the entry point")
-	void theZipBecomesAClusterByPlaybook() {
+	void thePlaybookInstallsAClusterFromTheZip() {
 		this.servers = this.stopwatch.part("booting " + this.plan.allHosts().size() + " servers",
 				() -> Servers.boot(this.plan));
 		this.deployment = new Deployment(this.servers,
@@ -127,7 +126,7 @@ abstract class DeploymentTest {
 		this.deployment.writeThrough(this.plan);
 	}
 
-	/** Unpacks the files and makes their passwords and certificates. */
+	/** Unpacks the files and generates their passwords and certificates. */
 	void prepare(Deployment deployment) {
 		deployment.unpackAndPrepare();
 	}
@@ -143,7 +142,7 @@ abstract class DeploymentTest {
 	@Order(20)
 	@DisplayName("Planned switchover by `drill.yml` while a client writes")
 	@UnlessProven
-	void itsOwnDrillHandsOverUnderWrites() {
+	void theDrillSwitchesOverDuringWrites() {
 		Deployment.Drilled drilled = this.deployment.switchOverUnderLoad(this.plan);
 		itWentAsPromised(drilled.table());
 		JsonNode written = drilled.written();
@@ -153,12 +152,12 @@ abstract class DeploymentTest {
 		assertThat(written.path("acknowledged").asInt()).isGreaterThan(50);
 	}
 
-	/** From a host that the firewall lets in, as somebody who got hold of it. */
+	/** Connects like an intruder on a host that the firewall allows. */
 	@Test
 	@Order(25)
 	@DisplayName("Reject clients without a certificate or TLS")
 	@UnlessProven
-	void whoHasNoCertificateOfTheirOwnChangesAndReadsNothing() {
+	void clientsWithoutACertificateAreRejected() {
 		List<Host> databases = this.plan.with(Role.POSTGRESQL);
 		assertThat(this.servers
 			.on(databases.get(1).address().toString(),
@@ -183,21 +182,21 @@ abstract class DeploymentTest {
 	@Order(30)
 	@DisplayName("Run `site.yml` again without any change")
 	@UnlessProven
-	void theSamePlaybookAgainChangesNothing() {
+	void rerunningThePlaybookChangesNothing() {
 		assertThat(recap(this.deployment.playbook("site.yml", "second site.yml"))).hasSameSizeAs(this.plan.allHosts())
 			.allMatch((line) -> RECAP_WITHOUT_CHANGE.matcher(line).find());
 	}
 
 	/**
-	 * The part of the evidence that every run of the tests repeats, with any way in.
-	 * Times are printed, not judged, since this machine may be busy; promises are, but
-	 * for that about a leader that only reads: Patroni says that it leads once it has the
-	 * lock, and how long PostgreSQL then needs to become it is a matter of time, too.
+	 * The drills that every test run repeats, with any entry point. Times are printed but
+	 * not checked, since this machine may be busy. Promises are checked, except the one
+	 * about read-only errors. That one depends on timing too, because Patroni reports a
+	 * leader before PostgreSQL is promoted.
 	 */
 	@Test
 	@Order(50)
 	@DisplayName("Power loss of the leader's host, then a switchover, with applications connected")
-	void withApplicationsOnItSurvivesTheLossOfItsLeaderAndHandsOver() {
+	void applicationsSurviveAFailoverAndASwitchover() {
 		try (Stage stage = Stage.set(this.servers, this.plan, this.deployment.applicationPassword())) {
 			this.versions = stage.versions();
 			Recording recording = new Recording(stage);
@@ -225,7 +224,10 @@ abstract class DeploymentTest {
 		this.done.add(step.getDisplayName());
 	}
 
-	/** Only as a step: after one that failed it does not run, so all before it passed. */
+	/**
+	 * Call this only from a step. Steps are skipped after a failure, so all earlier ones
+	 * passed.
+	 */
 	final void record(DeployedBundle bundle) {
 		bundle.record(this.versions, this.done);
 		assertThat(bundle.isProven()).isTrue();

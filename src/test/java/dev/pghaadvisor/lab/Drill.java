@@ -19,16 +19,15 @@ import org.yaml.snakeyaml.Yaml;
 import org.yaml.snakeyaml.constructor.SafeConstructor;
 
 /**
- * What is done to a cluster, as written in {@code src/test/resources/drills} for what is
- * forecast, and in {@code src/test/resources/held} for what has held once and has to go
- * on holding.
+ * A failure test. Those with a forecast are in {@code src/test/resources/drills}, and
+ * regression drills are in {@code src/test/resources/held}.
  *
- * @param name of the file; of those with a forecast it is the scenario's
- * @param what the same in a sentence
+ * @param name the file name, which is the scenario's name if there is a forecast
+ * @param what a one-sentence description
  * @param runs how often a recording repeats it
- * @param prepare what has to be done before, unmeasured
- * @param steps what is done and waited for
- * @param promises what has to hold
+ * @param prepare setup steps, which aren't measured
+ * @param steps actions and waits
+ * @param promises conditions that must hold
  */
 record Drill(String name, String what, int runs, List<Step> prepare, List<Step> steps, Set<Promise> promises) {
 
@@ -39,7 +38,7 @@ record Drill(String name, String what, int runs, List<Step> prepare, List<Step> 
 		return read("/drills/", scenario.id());
 	}
 
-	/** A drill of what has held. */
+	/** A regression drill. */
 	static Drill held(String name) {
 		return read("/held/", name);
 	}
@@ -57,12 +56,12 @@ record Drill(String name, String what, int runs, List<Step> prepare, List<Step> 
 		}
 	}
 
-	/** The same with no more runs than that. */
+	/** Limits the number of runs. */
 	Drill atMost(int runs) {
 		return new Drill(this.name, this.what, Math.min(this.runs, runs), this.prepare, this.steps, this.promises);
 	}
 
-	/** Throws {@link IllegalArgumentException} with what is wrong and what is valid. */
+	/** Throws {@link IllegalArgumentException} with the error and the valid values. */
 	static Drill parse(String name, String yaml) {
 		if (!(new Yaml(new SafeConstructor(new LoaderOptions())).load(yaml) instanceof Map<?, ?> file)) {
 			throw new IllegalArgumentException("A drill is a map of " + KEYS);

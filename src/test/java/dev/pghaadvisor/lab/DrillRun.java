@@ -15,17 +15,17 @@ import dev.pghaadvisor.rules.Design;
 /**
  * One run of a drill.
  *
- * @param number from 1 on
- * @param phase seconds between a turn of Patroni's loop and the fault
+ * @param number starting at 1
+ * @param phase seconds between an iteration of Patroni's loop and the fault
  * @param rejoined seconds from the repair until all members follow the leader again
  * @param observation what was seen
- * @param broken what should have held and did not, in sentences
+ * @param broken broken promises, one sentence each
  */
 record DrillRun(int number, double phase, double rejoined, Observation observation, List<String> broken) {
 
 	/**
-	 * Does what the drill says. The fault comes at a moment of Patroni's loop that is
-	 * different in each run and the same in each recording.
+	 * Runs the drill. Each run injects the fault at a different point in Patroni's loop.
+	 * All recordings use the same points.
 	 */
 	static DrillRun of(Stage stage, Drill drill, int number) {
 		List<String> broken = new ArrayList<>();
@@ -96,7 +96,7 @@ record DrillRun(int number, double phase, double rejoined, Observation observati
 		}
 	}
 
-	/** Spread over the loop, and within its part of the loop by chance. */
+	/** Runs are spread over the loop, each at a random point within its slice. */
 	static double phase(Drill drill, int number, int loopWait) {
 		double chance = new Random(drill.name().hashCode() * 31L + number).nextDouble();
 		return ((number - 1) % drill.runs() + chance) / drill.runs() * loopWait;
@@ -151,7 +151,7 @@ record DrillRun(int number, double phase, double rejoined, Observation observati
 	}
 
 	/**
-	 * The longest gap that a client saw; where people had to repair, from then on.
+	 * The longest gap that a client saw, counted from the manual repair if there was one.
 	 */
 	double outage(String client, boolean untilRepaired) {
 		return this.observation.outage(client,

@@ -10,9 +10,7 @@ import java.util.List;
  */
 record DrillTable(String text) {
 
-	/**
-	 * The last two numbers of a row: writes on connections of their own, in a session.
-	 */
+	/** The last two numbers of a row, for new connections and for one session. */
 	List<Double> measured(String row) {
 		String line = this.text.lines()
 			.map(String::strip)

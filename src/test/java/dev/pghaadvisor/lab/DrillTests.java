@@ -25,7 +25,7 @@ class DrillTests {
 	}
 
 	@Test
-	void aDrillSaysWhatIsDoneToWhomAndWhatIsWaitedFor() {
+	void aDrillListsActionsTargetsAndWaits() {
 		Drill drill = Drill.of(Scenario.LEADER_POWEROFF);
 		assertThat(drill.runs()).isEqualTo(5);
 		assertThat(drill.steps()).startsWith(new Step.Act(Action.POWER_OFF, Target.LEADER),
@@ -43,7 +43,7 @@ class DrillTests {
 
 	@ParameterizedTest
 	@MethodSource("dev.pghaadvisor.lab.HeldIT#names")
-	void whatHeldIsReadPromisesSomethingAndEndsWithAHealthyCluster(String name) {
+	void everyRegressionDrillHasPromisesAndEndsWithAHealthyCluster(String name) {
 		Drill drill = Drill.held(name);
 		assertThat(drill.runs()).isEqualTo(1);
 		assertThat(drill.promises()).contains(Promise.NO_LOSS, Promise.ONE_WRITABLE);
@@ -61,7 +61,7 @@ class DrillTests {
 			{ runs: 1, steps: [{ await: writes }] }       | Unknown await
 			{ runs: 1, steps: [{ hold: 1 }], expect: [x] } | Unknown x, valid are no-loss
 			""")
-	void aBrokenDrillIsRefusedWithWhatIsValid(String yaml, String message) {
+	void anInvalidDrillIsRejectedWithTheValidValues(String yaml, String message) {
 		assertThatIllegalArgumentException().isThrownBy(() -> Drill.parse("broken", yaml))
 			.withMessageContaining(message);
 	}

@@ -23,8 +23,8 @@ import org.springframework.test.web.servlet.assertj.MockMvcTester;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * A cluster that was installed from a bundle of the first release takes today's files,
- * made from its own answers.yaml, while an application writes.
+ * Upgrades a first-release cluster while an application writes. The new files are
+ * generated from its own answers.yaml.
  */
 @Lab
 @OnTheApplication

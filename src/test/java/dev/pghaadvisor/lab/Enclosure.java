@@ -10,15 +10,13 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Processes, mounts and networks that end together. The first process of the enclosure
- * reads from a pipe of this JVM: when the JVM ends, however it ends, the kernel ends
- * everything inside and nothing is left but a folder of files.
+ * Processes, mounts and networks that end together. The enclosure's first process reads a
+ * pipe from this JVM. When the JVM exits for any reason, the kernel kills everything
+ * inside, and only a folder remains.
  */
 final class Enclosure implements AutoCloseable {
 
-	/**
-	 * The shell stays the first process, because somebody has to collect orphans there.
-	 */
+	/** The shell stays PID 1 to reap orphans. */
 	private static final String FIRST_PROCESS = """
 			mount -t proc proc /proc
 			mount -t tmpfs tmpfs /run
@@ -42,7 +40,7 @@ final class Enclosure implements AutoCloseable {
 		this.folder = folder;
 	}
 
-	/** With networks of its own. */
+	/** Creates an enclosure with its own networks. */
 	static Enclosure open() {
 		return open("--net");
 	}
@@ -73,22 +71,22 @@ final class Enclosure implements AutoCloseable {
 		}
 	}
 
-	/** A folder of its own on this host, gone at the end. */
+	/** The enclosure's temporary folder on this host. */
 	Path folder() {
 		return this.folder;
 	}
 
-	/** Id of the first process, as this host counts. */
+	/** PID of the first process, as seen from this host. */
 	long pid() {
 		return this.pid;
 	}
 
-	/** Runs a program of this host inside. */
+	/** Runs one of this host's programs in the enclosure. */
 	Command command(String... words) {
 		return Command.of(words).after(enter());
 	}
 
-	/** Words that put a command inside. */
+	/** Command prefix that enters the enclosure. */
 	List<String> enter() {
 		return List.of("nsenter", "-t", Long.toString(this.pid), "-m", "-n", "-p", "-u", "-i", "--");
 	}
@@ -100,9 +98,7 @@ final class Enclosure implements AutoCloseable {
 		return Command.of(words).after(enter()).run().orThrow();
 	}
 
-	/**
-	 * Makes a root folder that can be written to without changing the image under it.
-	 */
+	/** Creates a writable overlay on an image. */
 	Path overlay(String name, Image image) {
 		Path layers = this.folder.resolve(name);
 		script("""
@@ -123,7 +119,7 @@ final class Enclosure implements AutoCloseable {
 		return new Root(this, name, root);
 	}
 
-	/** A folder inside the enclosure as this host can read and write it. */
+	/** The host's path to a folder inside the enclosure. */
 	Path seenFromHere(Path inside) {
 		return Path.of("/proc/" + this.pid + "/root" + inside);
 	}

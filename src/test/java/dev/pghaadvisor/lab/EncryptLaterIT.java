@@ -13,9 +13,9 @@ import org.springframework.test.web.servlet.assertj.MockMvcTester;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * A cluster that was built without TLS becomes one with it, as the README of the second
- * bundle has it. Only with {@code -Dlab.encrypt}, which names a cluster that can be
- * recorded: two installations take their time.
+ * Adds TLS to a cluster that was built without it, following the new bundle's README.
+ * Runs only if {@code -Dlab.encrypt} names a recordable cluster, because two
+ * installations are slow.
  */
 @Lab
 @OnTheApplication
@@ -28,7 +28,7 @@ class EncryptLaterIT {
 	private MockMvcTester application;
 
 	@Test
-	void aClusterWithoutTlsBecomesOneWithItAndKeepsItsData() {
+	void addingTlsKeepsTheData() {
 		String name = System.getProperty("lab.encrypt");
 		RecordedCluster before = RecordedCluster.of(name + "-plain");
 		RecordedCluster after = RecordedCluster.of(name);

@@ -28,7 +28,7 @@ import org.jspecify.annotations.Nullable;
  * @param plan what was deployed
  * @param options the answers that were not the default
  * @param altered what was changed by hand in the files
- * @param hostsSha256 of what landed on hosts
+ * @param hostsSha256 checksum of the files installed on hosts
  * @param versions of the programs
  */
 record EvidenceFile(Path file, ClusterPlan plan, Map<String, String> options, String altered, String hostsSha256,
@@ -37,8 +37,8 @@ record EvidenceFile(Path file, ClusterPlan plan, Map<String, String> options, St
 	private static final int SHORT = 7;
 
 	/**
-	 * The same in a file beside, if there is one of other bytes, formulas or programs:
-	 * what only some drills are recorded for does not replace what all were recorded for.
+	 * Switches to a separate file if the existing one has different checksums, formulas
+	 * or versions. A partial recording must not replace a complete one.
 	 */
 	EvidenceFile beside() {
 		if (before().filter((before) -> !isLike(before)).isEmpty()) {
@@ -51,8 +51,8 @@ record EvidenceFile(Path file, ClusterPlan plan, Map<String, String> options, St
 	}
 
 	/**
-	 * Writes what has been recorded so far. Drills that a file of the same bytes has from
-	 * before stay in it, so that one can be recorded again without the others.
+	 * Writes what has been recorded so far. Keeps earlier drills of the same bundle, so
+	 * that you can re-record a single drill.
 	 */
 	void write(Recording recording) {
 		try {
@@ -104,7 +104,7 @@ record EvidenceFile(Path file, ClusterPlan plan, Map<String, String> options, St
 				this.hostsSha256, Timers.of(this.plan), drills);
 	}
 
-	/** Runs before the first of these stay, so that one can go on another day. */
+	/** Also keeps earlier runs, so that you can continue another day. */
 	private static Evidence.Drill drill(Forecast forecast, int repeated, List<DrillRun> runs,
 			Evidence.@Nullable Drill before) {
 		int first = runs.get(0).number();

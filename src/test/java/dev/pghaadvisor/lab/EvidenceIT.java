@@ -16,9 +16,9 @@ import org.springframework.test.web.servlet.assertj.MockMvcTester;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * Records the evidence, see docs/lab.md: {@code -Dlab.record} names what to record,
- * {@code -Dlab.drills} only some scenarios of it, {@code -Dlab.runs} how often at most,
- * {@code -Dlab.first} from which run on.
+ * Records the evidence, see docs/lab.md. {@code -Dlab.record} selects the cluster and
+ * {@code -Dlab.drills} the scenarios. {@code -Dlab.runs} limits the runs, and {@code
+ * -Dlab.first} sets the first one.
  */
 @Lab
 @OnTheApplication

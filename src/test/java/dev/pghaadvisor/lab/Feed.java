@@ -6,7 +6,7 @@ import java.io.UncheckedIOException;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 
-/** A program that goes on and whose lines are taken as they come. */
+/** A long-running program whose output is read line by line. */
 final class Feed implements AutoCloseable {
 
 	private final Process process;
@@ -41,7 +41,7 @@ final class Feed implements AutoCloseable {
 			}
 		}
 		catch (IOException ex) {
-			// The program was ended while a line was read.
+			// The program was stopped during a read.
 		}
 	}
 

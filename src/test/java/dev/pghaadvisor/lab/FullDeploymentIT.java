@@ -10,8 +10,8 @@ import org.junit.jupiter.api.condition.DisabledIfSystemProperty;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * The full design on eight hosts, with names that have to be quoted where they are used,
- * and with certificates that are signed elsewhere.
+ * The full design on eight hosts, with names that need quotes and certificates signed
+ * elsewhere.
  */
 @Order(Lanes.SECOND_LONGEST)
 @UnlessProven
@@ -19,11 +19,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 class FullDeploymentIT extends DeploymentTest {
 
 	FullDeploymentIT() {
-		// What READMEs show is captured with the names of the examples.
+		// Sample output for READMEs is captured with the example names.
 		take(DeployedBundle.FULL.persona(), Recorder.UPDATES ? Map.of() : DeployedBundle.FULL.inventory());
 	}
 
-	/** As in a company whose authority nobody may copy. */
+	/** As in a company that doesn't hand out its CA key. */
 	@Override
 	void prepare(Deployment deployment) {
 		if (Recorder.UPDATES) {
@@ -38,7 +38,7 @@ class FullDeploymentIT extends DeploymentTest {
 	@Order(15)
 	@DisplayName("Give another role read access only")
 	@DisabledIfSystemProperty(named = "lab.capture", matches = "update", disabledReason = "examples have no such role")
-	void aFurtherRoleReadsWhatTheApplicationMadeAndDoesNotWriteIt() {
+	void anAdditionalRoleCanReadButNotWriteApplicationTables() {
 		assertThat(deployment().askAs("Reader-1", plan(), "SELECT count(*) FROM proof").orThrow()).isEqualTo("0\n");
 		assertThat(deployment().askAs("Reader-1", plan(), "INSERT INTO proof VALUES (1)").text())
 			.contains("permission denied for table proof");
@@ -59,7 +59,7 @@ class FullDeploymentIT extends DeploymentTest {
 
 	@Test
 	@Order(55)
-	void whatItsReadmeShowsIsKept() {
+	void theReadmeOutputIsCaptured() {
 		assertThat(deployment().record(plan())).content().contains("PLAY RECAP", "of these lost", "| Leader");
 	}
 

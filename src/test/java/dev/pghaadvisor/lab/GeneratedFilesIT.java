@@ -25,9 +25,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assumptions.assumeThat;
 
 /**
- * Both designs for the Debian release of this machine, read by its own programs, without
- * root and without the lab. {@link PairwiseIT} reads every file of every platform, also
- * those that need a network or another user.
+ * Checks both designs with the programs of this machine's Debian release, without root or
+ * the lab. {@link PairwiseIT} checks every file on every platform, including those that
+ * need a network or another user.
  */
 @Requires(Requirement.PROGRAMS)
 class GeneratedFilesIT {
@@ -69,7 +69,7 @@ class GeneratedFilesIT {
 			.toList();
 	}
 
-	/** Certificates, users and addresses that this machine has, too. */
+	/** Uses certificates, users and addresses that exist on this machine. */
 	private static String here(String original, Path bundle) {
 		String text = original;
 		for (String path : List.of("/usr/bin/patroni", "/usr/lib/postgresql")) {
@@ -112,7 +112,9 @@ class GeneratedFilesIT {
 		return CHECKS;
 	}
 
-	/** As Patroni itself reads it before it starts, with the data folder it expects. */
+	/**
+	 * Validates the file as Patroni does at startup, with the data folder it expects.
+	 */
 	@ParameterizedTest
 	@MethodSource("personas")
 	void patroniAcceptsItsFile(Persona persona) throws IOException {

@@ -14,9 +14,7 @@ import org.junit.jupiter.api.extension.ExtensionContext;
 import org.junit.jupiter.api.extension.InvocationInterceptor;
 import org.junit.jupiter.api.extension.ReflectiveInvocationContext;
 
-/**
- * Each test of the class keeps processors busy, and waits while a drill is timed.
- */
+/** Marks a class of CPU-heavy tests, which wait while a drill is timed. */
 @Documented
 @Inherited
 @Retention(RetentionPolicy.RUNTIME)
@@ -24,7 +22,7 @@ import org.junit.jupiter.api.extension.ReflectiveInvocationContext;
 @ExtendWith(Heavy.Interceptor.class)
 public @interface Heavy {
 
-	/** Lets one test after the other in, so that no drill waits for a whole class. */
+	/** Admits one test at a time, so that no drill waits for a whole class. */
 	class Interceptor implements InvocationInterceptor {
 
 		@Override

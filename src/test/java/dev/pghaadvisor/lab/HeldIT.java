@@ -15,9 +15,8 @@ import org.springframework.test.web.servlet.assertj.MockMvcTester;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * What was broken once and held: with {@code -Dlab.held} and the names of clusters as
- * {@link RecordedCluster} has them, and {@code -Dlab.drills} for some of it, see
- * docs/lab.md.
+ * Runs the regression drills, see docs/lab.md. {@code -Dlab.held} takes
+ * {@link RecordedCluster} names, and {@code -Dlab.drills} selects drills.
  */
 @Lab
 @OnTheApplication

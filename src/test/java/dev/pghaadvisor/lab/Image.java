@@ -15,12 +15,12 @@ import java.util.stream.Stream;
 import dev.pghaadvisor.plan.shape.Platform;
 
 /**
- * A root folder of one platform, made once and only read afterwards.
+ * A platform's root file system, built once and then read-only.
  *
  * @param platform whose packages it is made of
- * @param name for people and for the folder in the cache
+ * @param name display name and name of the cache folder
  * @param installed packages that are installed
- * @param offered packages that lie with all they depend on in {@link #REPOSITORY}, the
+ * @param offered packages stored with their dependencies in {@link #REPOSITORY}, the
  * machine's only apt source; empty: none, and no apt source is set
  */
 record Image(Platform platform, String name, List<String> installed, List<String> offered) {
@@ -31,21 +31,21 @@ record Image(Platform platform, String name, List<String> installed, List<String
 	 */
 	static final String REPOSITORY = "/srv/packages";
 
-	/** Where Debian's packages put modules of Python. */
+	/** Debian's folder for Python modules. */
 	private static final String PYTHON = "/usr/lib/python3/dist-packages";
 
 	private static final String RECIPE = "5";
 
 	/**
-	 * What systemd asks at every reload, which most packages have it do, though a
-	 * container has none of it: partitions to mount, consoles, a hypervisor's socket.
+	 * systemd generators for partitions, consoles and a hypervisor socket, none of which
+	 * a container has. They run at every reload, which most packages trigger.
 	 */
 	private static final List<String> NOT_IN_A_CONTAINER = List.of("cryptsetup", "debug", "getty", "gpt-auto",
 			"hibernate-resume", "integritysetup", "rc-local", "run", "ssh", "system-update", "tpm2", "veritysetup");
 
 	/**
-	 * A freshly installed server, as a user has it before the bundle comes. Debian's
-	 * installer always brings the last two.
+	 * A freshly installed server, before the bundle is deployed. Debian's installer
+	 * always includes the last two packages.
 	 */
 	static Image server(Platform platform) {
 		return new Image(platform, "server", List.of("systemd", "systemd-sysv", "dbus", "openssh-server", "python3",
@@ -60,19 +60,19 @@ record Image(Platform platform, String name, List<String> installed, List<String
 		return new Image(platform, "tools", packages, List.of());
 	}
 
-	/** Debian's kernel with its modules, for machines that share none. */
+	/** Debian's kernel with its modules, for virtual machines. */
 	static Image kernel(Platform platform) {
 		return new Image(platform, "kernel", List.of("linux-image-amd64", "initramfs-tools"), List.of());
 	}
 
-	/** What every bundle of a platform installs, on one host or another. */
+	/** All packages that a platform's bundles install on any host. */
 	static List<String> bundlePackages(Platform platform) {
 		return List.of("postgresql-" + platform.postgresql(), "postgresql-common", "patroni", "etcd-server",
 				"etcd-client", "haproxy", "keepalived", "curl", "nftables", "iproute2", "openssl", "python3-etcd",
 				"python3-apt", "pgbouncer", "pgbackrest", "prometheus-node-exporter", "prometheus-postgres-exporter");
 	}
 
-	/** Where it lies; builds it if it does not exist yet. */
+	/** Returns the image's path, and builds the image if it doesn't exist yet. */
 	Path root() {
 		return root(Cache.ofThisUser());
 	}
@@ -81,7 +81,7 @@ record Image(Platform platform, String name, List<String> installed, List<String
 		return cache.folder(this.platform.id() + "-" + this.name + "-" + key(), (root) -> build(cache, root));
 	}
 
-	/** The same package list makes the same key. */
+	/** The same package list gives the same key. */
 	String key() {
 		String recipe = RECIPE + this.installed + this.offered;
 		try {
@@ -93,7 +93,7 @@ record Image(Platform platform, String name, List<String> installed, List<String
 		}
 	}
 
-	/** Debian's smallest system, which the images are made of. */
+	/** The minimal Debian system that the images are based on. */
 	static Path minimal(Platform platform, Cache cache) {
 		return cache.folder(platform.id() + "-minimal", (root) -> debootstrap(platform, root));
 	}
@@ -121,14 +121,14 @@ record Image(Platform platform, String name, List<String> installed, List<String
 	}
 
 	/**
-	 * Libraries are installed already: what needs them brings them along on any host, and
-	 * they are most of what there is to unpack.
+	 * Libraries are preinstalled. Any host gets them as dependencies, and they make up
+	 * most of the unpacking.
 	 */
 	private void offer(Path root) {
 		aptInstall(root, List.of("--download-only"), this.offered);
 		aptInstall(root, List.of(), names(root.resolve("var/cache/apt/archives"), "lib"));
 		unpackEasily(root);
-		// What they write need not outlive a loss of this machine's power.
+		// These writes don't need to survive a power failure.
 		write(root, "etc/dpkg/dpkg.cfg.d/unsafe-io", "force-unsafe-io\n");
 		Command.of("rm", "-rf", root + "/var/lib/apt/lists", root + "/etc/apt/sources.list").run().orThrow();
 		write(root, "etc/apt/sources.list", "deb [trusted=yes] file:" + REPOSITORY + " ./\n");
@@ -141,10 +141,9 @@ record Image(Platform platform, String name, List<String> installed, List<String
 	}
 
 	/**
-	 * Every server unpacks the packages anew: without compression that takes half as
-	 * long. Nor does each have to compile the same Python again: py3compile leaves alone
-	 * what was compiled from the same source. Nobody reads manuals there, of which
-	 * PostgreSQL's packages link hundreds, one by one.
+	 * Every server unpacks the packages, which takes half as long without compression.
+	 * Python is precompiled too, since py3compile skips unchanged sources. Skip the man
+	 * pages, because PostgreSQL's packages link hundreds of them one by one.
 	 */
 	private static void unpackEasily(Path root) {
 		Command.of("sh", "-ec", """
@@ -163,7 +162,7 @@ record Image(Platform platform, String name, List<String> installed, List<String
 				""", "-", root.toString(), REPOSITORY, "/var/cache/apt/archives", PYTHON).within(600).run().orThrow();
 	}
 
-	/** Names of the packages in a folder that begin like this. */
+	/** Names of the packages in a folder that have this prefix. */
 	private static List<String> names(Path archives, String beginning) {
 		try (Stream<Path> files = Files.list(archives)) {
 			return files.map((file) -> file.getFileName().toString())
@@ -189,8 +188,8 @@ record Image(Platform platform, String name, List<String> installed, List<String
 	}
 
 	/**
-	 * Its own mount and process namespaces: whatever a package starts or mounts ends
-	 * here.
+	 * Separate mount and PID namespaces clean up anything that a package starts or
+	 * mounts.
 	 */
 	private static void apt(Path root, String... words) {
 		Command.of(words)

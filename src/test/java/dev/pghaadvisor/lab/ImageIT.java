@@ -27,7 +27,7 @@ class ImageIT {
 
 	@ParameterizedTest
 	@EnumSource(Platform.class)
-	void theToolsAreThoseOfThePlatform(Platform platform) {
+	void theToolsMatchThePlatform(Platform platform) {
 		Path root = Image.tools(platform).root();
 		assertThat(root.resolve("etc/os-release")).content().contains("VERSION_ID=\"" + platform.debian() + "\"");
 		assertThat(root.resolve("usr/lib/postgresql/" + platform.postgresql() + "/bin/postgres")).exists();
@@ -35,7 +35,7 @@ class ImageIT {
 	}
 
 	@Test
-	void anotherPackageListIsAnotherImage() {
+	void aDifferentPackageListGivesADifferentImage() {
 		assertThat(new Image(Platform.DEBIAN_13, "tools", List.of("curl"), List.of()).key())
 			.isNotEqualTo(Image.tools(Platform.DEBIAN_13).key());
 	}

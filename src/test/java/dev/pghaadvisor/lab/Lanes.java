@@ -1,9 +1,9 @@
 package dev.pghaadvisor.lab;
 
 /**
- * Where test classes stand, so that both lanes end at about the same time. JUnit puts all
- * classes into one queue of which one thread takes the first and the other the last,
- * until they meet: the longest belong to both ends and the shortest into the middle.
+ * Orders test classes so that both threads finish at about the same time. JUnit's two
+ * threads take classes from opposite ends of one queue. So the longest classes go at the
+ * ends, and the shortest in the middle.
  */
 final class Lanes {
 

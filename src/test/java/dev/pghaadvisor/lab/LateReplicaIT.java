@@ -16,14 +16,14 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-/** What HAProxy does with readers of a late replica, on each platform. */
+/** Tests how HAProxy treats readers on a lagging replica, on each platform. */
 @Lab
 @UnlessProven
 class LateReplicaIT {
 
 	@ParameterizedTest
 	@ValueSource(strings = { "debian-13-full-8", "debian-12-full-8" })
-	void aLateReplicaKeepsItsReadersAndGetsNoOthers(String shape) throws IOException {
+	void aLaggingReplicaKeepsItsReadersButGetsNoNewOnes(String shape) throws IOException {
 		assertThat(readersSee(shape, "").orThrow()).isEqualTo("""
 				fit: served by the replica
 				late: nobody new
@@ -38,7 +38,7 @@ class LateReplicaIT {
 	}
 
 	@Test
-	void asAFailedCheckLatenessWouldCutThem() throws IOException {
+	void treatingLagAsAFailedCheckWouldCloseSessions() throws IOException {
 		assertThat(readersSee("debian-13-full-8", " error-status L7OKC").text()).isEqualTo("""
 				fit: served by the replica
 				late: nobody new

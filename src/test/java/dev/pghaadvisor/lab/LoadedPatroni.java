@@ -4,9 +4,8 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 
 /**
- * Stands in for {@code /usr/bin/patroni} in a root: a process that has loaded Patroni
- * once and runs its main function for every call, since to load it takes ten times as
- * long as to read a file.
+ * Replaces {@code /usr/bin/patroni} with a process that loads Patroni once and runs its
+ * main function for each call. Loading takes ten times as long as checking a file.
  */
 final class LoadedPatroni implements AutoCloseable {
 
@@ -48,7 +47,7 @@ final class LoadedPatroni implements AutoCloseable {
 		this.process = process;
 	}
 
-	/** The folder of the root is written to; it is that of an overlay. */
+	/** Writes to the root folder, which is an overlay. */
 	static LoadedPatroni in(Root root) {
 		root.script(STAND_IN).run().orThrow();
 		try {

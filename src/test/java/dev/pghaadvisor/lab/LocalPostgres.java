@@ -20,8 +20,8 @@ import org.jspecify.annotations.Nullable;
 public final class LocalPostgres implements AutoCloseable {
 
 	/**
-	 * The server ends at once, as in a crash, when the pipe from this JVM closes: so it
-	 * ends with the JVM, too.
+	 * The server stops immediately when the pipe from this JVM closes, so it never
+	 * outlives the JVM.
 	 */
 	private static final String SERVER = """
 			"$0"/postgres -D "$1" -k "$1" -c listen_addresses=127.0.0.1 -c port="$2" >"$1"/log 2>&1 &
@@ -43,7 +43,7 @@ public final class LocalPostgres implements AutoCloseable {
 		this.port = port;
 	}
 
-	/** The one that tests share which leave it as it is. */
+	/** The shared server, for tests that don't change it. */
 	public static synchronized LocalPostgres shared() {
 		if (shared == null) {
 			shared = made();
@@ -52,7 +52,7 @@ public final class LocalPostgres implements AutoCloseable {
 		return shared;
 	}
 
-	/** One that does not run yet. */
+	/** Creates a server without starting it. */
 	public static LocalPostgres made() {
 		try (ServerSocket free = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
 			Path folder = Files.createTempDirectory("advisor-postgres-");
@@ -66,7 +66,7 @@ public final class LocalPostgres implements AutoCloseable {
 		}
 	}
 
-	/** Starts it and waits until it answers. */
+	/** Starts the server and waits until it responds. */
 	public void start() {
 		try {
 			this.server = builder(List.of("sh", "-c", SERVER, programs(), this.folder + "/data", "" + this.port))
@@ -84,7 +84,7 @@ public final class LocalPostgres implements AutoCloseable {
 		}
 	}
 
-	/** Ends it at once, as a crash would. */
+	/** Stops the server immediately, like a crash. */
 	public void stop() {
 		Process running = this.server;
 		if (running != null) {
@@ -99,7 +99,7 @@ public final class LocalPostgres implements AutoCloseable {
 		}
 	}
 
-	/** What a program connects to, as the user postgres and without a password. */
+	/** The connection URL, for the user postgres without a password. */
 	public String url() {
 		return "jdbc:postgresql://127.0.0.1:" + this.port + "/postgres?connectTimeout=3&socketTimeout=10";
 	}

@@ -8,8 +8,8 @@ import java.util.function.Consumer;
 import dev.pghaadvisor.plan.ClusterPlan;
 
 /**
- * A client of {@code slow_client.py} whose host is gone from one moment to the next, with
- * one session that does nothing and one that is sent rows.
+ * A {@code slow_client.py} client whose host suddenly disappears. It has one idle session
+ * and one that is receiving rows.
  */
 final class LostClient implements AutoCloseable {
 
@@ -35,7 +35,7 @@ final class LostClient implements AutoCloseable {
 		return new LostClient(servers, plan, endpoint, password);
 	}
 
-	/** Runs the program on the person's machine; it says one line. */
+	/** Runs the program on the admin's machine, where it prints one line. */
 	static Feed run(Servers servers, ClusterPlan plan, ClientEndpoint endpoint, String password, String how,
 			Consumer<String> sink) {
 		servers.give("slow_client.py", Deployment.resource("/lab/slow_client.py"));
@@ -45,7 +45,7 @@ final class LostClient implements AutoCloseable {
 				password + "\n", sink);
 	}
 
-	/** From now on nothing is heard of it, and it hears nothing. */
+	/** Drops all packets to and from the client. */
 	void vanish() {
 		String said = this.ports.completeOnTimeout("nothing", 30, TimeUnit.SECONDS).join();
 		if (!said.matches("[0-9]+ [0-9]+")) {
@@ -55,7 +55,7 @@ final class LostClient implements AutoCloseable {
 		this.silent = true;
 	}
 
-	/** Ends the program, and lets its host be heard again. */
+	/** Stops the program and unblocks its traffic. */
 	@Override
 	public void close() {
 		this.feed.close();

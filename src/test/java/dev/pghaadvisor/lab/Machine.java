@@ -18,9 +18,9 @@ final class Machine {
 	private static final Path CGROUPS = Path.of("/sys/fs/cgroup");
 
 	/**
-	 * {@code --keep-unit} makes the machine's cgroup below that of whoever starts it, so
-	 * every machine starts from one of its own. The capability is named because the
-	 * network namespace is given, not made, by systemd-nspawn.
+	 * {@code --keep-unit} nests the machine's cgroup under the caller's, so each machine
+	 * starts from a separate cgroup. The capability is explicit because systemd-nspawn
+	 * doesn't create the network namespace itself.
 	 */
 	private static final String BOOT = """
 			name=$1 root=$2
@@ -46,7 +46,7 @@ final class Machine {
 		this.process = process;
 	}
 
-	/** Switches the machine on; it needs some seconds until it answers. */
+	/** Boots the machine, which takes a few seconds to respond. */
 	static Machine boot(Enclosure enclosure, String name, Path root) {
 		Path log = enclosure.folder().resolve(name + ".log");
 		List<Path> cgroups = hierarchies().stream()
@@ -70,14 +70,17 @@ final class Machine {
 		}
 	}
 
-	/** Where cgroups are made: one place with version 2, several with version 1. */
+	/** The cgroup roots: one for cgroup v2, several for v1. */
 	private static List<Path> hierarchies() {
 		return Stream.of(CGROUPS, CGROUPS.resolve("systemd"), CGROUPS.resolve("unified"), CGROUPS.resolve("freezer"))
 			.filter((folder) -> Files.exists(folder.resolve("cgroup.procs")))
 			.toList();
 	}
 
-	/** Throws {@link IllegalStateException} with the console's text if it went off. */
+	/**
+	 * Throws {@link IllegalStateException} with the console output if the machine shut
+	 * down.
+	 */
 	void mustRun() {
 		if (!this.process.isAlive()) {
 			throw new IllegalStateException(this.name + " went off:\n" + console());
@@ -93,7 +96,7 @@ final class Machine {
 		}
 	}
 
-	/** Ends everything at once, without a chance to say goodbye. */
+	/** Kills all processes without letting them clean up. */
 	void powerOff() {
 		Stream.concat(this.process.descendants(), Stream.of(this.process.toHandle()))
 			.toList()
@@ -115,8 +118,8 @@ final class Machine {
 	}
 
 	/**
-	 * The machine's own first process, as this host counts; one that has just been
-	 * switched on is given time to have it.
+	 * The host's PID of the machine's init process. Waits for it if the machine is still
+	 * booting.
 	 */
 	private long firstProcess() {
 		for (int attempt = 0; attempt < 300 && this.process.isAlive(); attempt++) {
@@ -132,7 +135,7 @@ final class Machine {
 		throw new IllegalStateException(this.name + " is off:\n" + console());
 	}
 
-	/** The ids that a process has in the namespaces it is part of, separated by tabs. */
+	/** A process's PIDs in all its namespaces, separated by tabs. */
 	private static String namespaced(long pid) {
 		try (Stream<String> lines = Files.lines(Path.of("/proc/" + pid + "/status"))) {
 			return lines.filter((line) -> line.startsWith("NSpid:")).findFirst().orElse("");
@@ -142,7 +145,9 @@ final class Machine {
 		}
 	}
 
-	/** Stops its processors, as a hypervisor does: the kernel still answers for it. */
+	/**
+	 * Freezes the machine like a hypervisor pause, except that the kernel still responds.
+	 */
 	void pause() {
 		freeze("FROZEN", "1");
 	}
@@ -151,7 +156,7 @@ final class Machine {
 		freeze("THAWED", "0");
 	}
 
-	/** Writes what cgroups of version 1 and of version 2 want to hear. */
+	/** Writes the value for cgroup v1 or v2. */
 	private void freeze(String first, String second) {
 		for (Path cgroup : this.cgroups) {
 			try {

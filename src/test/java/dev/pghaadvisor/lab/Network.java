@@ -5,7 +5,7 @@ import java.util.stream.Collectors;
 
 /**
  * The networks inside an enclosure: one bridge, and a namespace with one interface for
- * every host. None of them is known outside.
+ * every host. None of them is visible outside.
  */
 final class Network {
 
@@ -19,8 +19,8 @@ final class Network {
 	}
 
 	/**
-	 * Makes the bridge; it learns and forwards at once, like a switch that has been up
-	 * for long.
+	 * Creates the bridge without a forwarding delay, like a switch that is already
+	 * running.
 	 */
 	static Network bridged(Enclosure enclosure, String networkInterface) {
 		enclosure.script("""
@@ -42,7 +42,7 @@ final class Network {
 				""", host, addressAndPrefix, this.networkInterface);
 	}
 
-	/** The cable of a virtual machine, whose other end is its network card. */
+	/** The link to a virtual machine's network card. */
 	String tap(String host) {
 		this.enclosure.script("""
 				ip tuntap add dev "t-$1" mode tap
@@ -51,12 +51,12 @@ final class Network {
 		return "t-" + host;
 	}
 
-	/** What the hosts call their interface. */
+	/** The interface name on the hosts. */
 	String networkInterface() {
 		return this.networkInterface;
 	}
 
-	/** Takes the cable out: nothing of the host is heard any more, not even a goodbye. */
+	/** Unplugs the host, so that it can't even close its connections. */
 	void unplug(String host) {
 		this.enclosure.script("""
 				ip link del "p-$1"
@@ -65,8 +65,8 @@ final class Network {
 	}
 
 	/**
-	 * Takes the host off the bridge. Its own end stays up, so that it notices nothing but
-	 * silence: the hard case of a partition.
+	 * Takes the host off the bridge. Its interface stays up, so it only sees timeouts.
+	 * This is the hardest kind of partition.
 	 */
 	void cut(String host) {
 		this.enclosure.script("ip link set \"p-$1\" nomaster", host);
@@ -78,8 +78,8 @@ final class Network {
 	}
 
 	/**
-	 * Makes a host deaf to some addresses. What it sends still arrives there, and nothing
-	 * is refused, so that programs only notice silence.
+	 * Drops a host's incoming packets from some addresses. Outgoing packets still arrive,
+	 * and nothing is rejected, so programs only see timeouts.
 	 */
 	void deafen(String host, Collection<String> addresses) {
 		drop(host, "deaf", "ip saddr { " + String.join(", ", addresses) + " }", "");
@@ -90,7 +90,7 @@ final class Network {
 		stopDropping(host, "deaf");
 	}
 
-	/** Loses some of the packets from and to the host, by chance, in percent. */
+	/** Randomly drops a percentage of the packets to and from the host. */
 	void lose(String host, int percent) {
 		String some = " numgen random mod 100 < " + percent;
 		drop(host, "lossy", "iifname != lo" + some, "oifname != lo" + some);
@@ -102,8 +102,8 @@ final class Network {
 	}
 
 	/**
-	 * Lets only so many megabits a second through the cable of a host, in each direction,
-	 * and keeps up to 50 ms of them waiting.
+	 * Limits a host's bandwidth in each direction, in Mbit/s, with a queue of up to 50
+	 * ms.
 	 */
 	void limit(String host, int megabits) {
 		this.enclosure.script("""
@@ -120,7 +120,7 @@ final class Network {
 				""", host, this.networkInterface);
 	}
 
-	/** Drops whatever a host says or hears at some of its ports. */
+	/** Drops a host's traffic on these ports in both directions. */
 	void silence(String host, Collection<Integer> ports) {
 		String list = ports.stream().map(String::valueOf).collect(Collectors.joining(", "));
 		drop(host, "silent", "tcp dport { " + list + " }", "tcp sport { " + list + " }");
@@ -132,8 +132,8 @@ final class Network {
 	}
 
 	/**
-	 * Drops packets of a host that match, before anything of its own sees them come and
-	 * after everything of its own has seen them go.
+	 * Drops matching packets before the host's own inbound rules and after its outbound
+	 * rules.
 	 * @param outgoing empty if nothing is dropped there
 	 */
 	private void drop(String host, String table, String incoming, String outgoing) {
@@ -158,9 +158,8 @@ final class Network {
 	}
 
 	/**
-	 * Gives the host of that name an address that nobody else can reach: a cable whose
-	 * other end leads back to it. The rest of the example network refuses at once,
-	 * instead of keeping programs waiting for it.
+	 * Gives the host an isolated address on a link that loops back to it. Connections to
+	 * the rest of the example network fail at once instead of timing out.
 	 */
 	static void alone(Enclosure enclosure, String host, String addressAndPrefix, String networkInterface) {
 		enclosure.script("""

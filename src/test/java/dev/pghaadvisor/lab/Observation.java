@@ -12,13 +12,13 @@ import dev.pghaadvisor.forecast.ClientState;
 import dev.pghaadvisor.forecast.Lane;
 
 /**
- * What one run of a drill showed, before it is judged. Times are seconds of the epoch.
+ * The raw results of one drill run. Times are seconds since the epoch.
  *
- * @param fault when something was done
+ * @param fault when the fault was injected
  * @param repaired when the last repair was made; the same as the fault without one
  * @param ended when the run was over
  * @param attempts of all applications, from shortly before the fault until the end
- * @param seen of each host, in one line of time, from before the fault
+ * @param seen all hosts' states on one timeline, starting before the fault
  * @param rows {@code client number} of all rows found afterwards
  */
 record Observation(double fault, double repaired, double ended, List<Attempt> attempts,
@@ -26,12 +26,12 @@ record Observation(double fault, double repaired, double ended, List<Attempt> at
 
 	private static final String READ_ONLY = "25006";
 
-	/** Seconds from which on somebody notices that they wait. */
+	/** The shortest wait that users notice, in seconds. */
 	private static final double HANG = 0.5;
 
 	/**
 	 * The longest time without a success.
-	 * @param from only what lies after this moment counts
+	 * @param from ignores anything before this time
 	 */
 	double outage(String client, double from) {
 		double longest = 0;
@@ -51,7 +51,7 @@ record Observation(double fault, double repaired, double ended, List<Attempt> at
 		return of(client).stream().mapToDouble(Attempt::took).max().orElse(0);
 	}
 
-	/** How often each SQLSTATE was met. */
+	/** Error counts by SQLSTATE. */
 	Map<String, Integer> errors(String client) {
 		Map<String, Integer> errors = new TreeMap<>();
 		of(client).stream()
@@ -64,7 +64,7 @@ record Observation(double fault, double repaired, double ended, List<Attempt> at
 		return errors(client).getOrDefault(READ_ONLY, 0);
 	}
 
-	/** For how long attempts were answered by a server that only reads. */
+	/** The time during which attempts reached a read-only server. */
 	double readOnlySeconds(String client) {
 		double seconds = 0;
 		double began = Double.NaN;
@@ -80,7 +80,7 @@ record Observation(double fault, double repaired, double ended, List<Attempt> at
 		return seconds;
 	}
 
-	/** Acknowledged rows that are not there. */
+	/** Committed rows that are missing. */
 	int lost(String client) {
 		return (int) of(client).stream().filter(this::isLost).count();
 	}
@@ -90,7 +90,7 @@ record Observation(double fault, double repaired, double ended, List<Attempt> at
 				&& !this.rows.contains(attempt.client() + " " + attempt.number());
 	}
 
-	/** What it met; each state lasts until the next attempt begins. */
+	/** The client's timeline. Each state lasts until the next attempt begins. */
 	Lane lane(String client) {
 		List<Attempt> own = of(client);
 		List<Lane.Stretch> stretches = new ArrayList<>();
@@ -120,8 +120,8 @@ record Observation(double fault, double repaired, double ended, List<Attempt> at
 	}
 
 	/**
-	 * For how long two servers took writes in turn: from the first success of a newer one
-	 * to the last success of an older one.
+	 * The time with two writable servers, from the newer one's first write to the older
+	 * one's last.
 	 */
 	double twoWritable() {
 		Map<String, Double> first = new HashMap<>();
@@ -145,7 +145,9 @@ record Observation(double fault, double repaired, double ended, List<Attempt> at
 		return longest;
 	}
 
-	/** How many servers took writes; one that started anew is another one. */
+	/**
+	 * The number of servers that accepted writes. A restarted server counts as a new one.
+	 */
 	int servers() {
 		return (int) Applications.WRITERS.stream()
 			.flatMap((client) -> of(client).stream())
@@ -155,9 +157,7 @@ record Observation(double fault, double repaired, double ended, List<Attempt> at
 			.count();
 	}
 
-	/**
-	 * How many hosts had the virtual address at once, for longer than two looks.
-	 */
+	/** The number of hosts that held the VIP at once for more than two samples. */
 	int addressHolders() {
 		Set<Double> moments = new TreeSet<>();
 		this.seen.values().forEach((changes) -> changes.forEach((change) -> moments.add(change.at())));
@@ -191,7 +191,7 @@ record Observation(double fault, double repaired, double ended, List<Attempt> at
 		return ended >= this.fault && ended - began > 2 * Watch.RESOLUTION;
 	}
 
-	/** For how long without a break a host had the address and did not lead. */
+	/** The longest time that a host held the VIP without being the leader. */
 	double addressOffLeader() {
 		double longest = 0;
 		for (List<Watch.Seen> changes : this.seen.values()) {

@@ -25,7 +25,7 @@ class ObservationTests {
 	}
 
 	@Test
-	void whatLiesBeforeTheRepairDoesNotCountOnceItIsMadeByPeople() {
+	void timeBeforeAManualRepairDoesNotCount() {
 		Observation seen = attempts("pool 1 99.8 99.9 ok a", "pool 2 120.0 121.0 ok b", "pool 3 129 130 ok b");
 		assertThat(seen.outage("pool", 98)).isCloseTo(21.1, within(0.01));
 		assertThat(seen.outage("pool", 118)).isCloseTo(9.0, within(0.01));
@@ -49,7 +49,7 @@ class ObservationTests {
 	}
 
 	@Test
-	void onlyAcknowledgedWritesCanBeLost() {
+	void onlyCommittedTransactionsCanBeLost() {
 		Observation seen = new Observation(100, 100, 130, List.of(Attempt.parse("pool 1 100 101 ok a"),
 				Attempt.parse("pool 2 101 102 ok a"), Attempt.parse("pool 3 102 103 failed 08006")), Map.of(),
 				Set.of("pool 1", "transaction 2"));
@@ -58,7 +58,7 @@ class ObservationTests {
 	}
 
 	@Test
-	void whatAClientMetIsToldWithoutAGap() {
+	void aClientTimelineHasNoGaps() {
 		Observation seen = new Observation(100, 100, 130,
 				List.of("pool 1 98 98.1 ok a", "pool 2 99 99.1 ok a", "pool 3 100.1 103.1 failed 08006",
 						"pool 4 103.2 103.21 failed 08001", "pool 5 104 104.01 failed 25006", "pool 6 105 105.6 ok b",
@@ -73,7 +73,7 @@ class ObservationTests {
 	}
 
 	@Test
-	void twoServersThatTakeWritesInTurnAreNoticed() {
+	void twoWritableServersAreDetected() {
 		assertThat(attempts("pool 1 100 101 ok old", "transaction 1 103 104 ok new", "pool 2 105 106 ok new")
 			.twoWritable()).isZero();
 		assertThat(attempts("pool 1 100 101 ok old", "transaction 1 103 104 ok new", "pool 2 106 106.5 ok old",
@@ -82,7 +82,7 @@ class ObservationTests {
 	}
 
 	@Test
-	void twoHoldersOfTheAddressAreNoticedOnlyIfItLasts() {
+	void aDuplicateVipIsDetectedOnlyIfItPersists() {
 		Watch.Seen holds = new Watch.Seen(95, true, true);
 		Watch.Seen lets = new Watch.Seen(110, false, false);
 		assertThat(
@@ -99,7 +99,7 @@ class ObservationTests {
 	}
 
 	@Test
-	void anAddressThatRestsOnAHostThatDoesNotLeadIsNoticed() {
+	void aVipOnANonLeaderIsDetected() {
 		Watch.Seen leads = new Watch.Seen(95, true, true);
 		Watch.Seen demoted = new Watch.Seen(110, true, false);
 		assertThat(seen(List.of(leads), List.of(NOTHING)).addressOffLeader()).isZero();
@@ -109,7 +109,7 @@ class ObservationTests {
 	}
 
 	@Test
-	void theLabsOwnPausesAreNotTakenForAnOutage() {
+	void labStallsDoNotCountAsOutages() {
 		Observation seen = attempts("pool 1 100 100.1 ok a", "stall 0 101 103.5 ok -", "pool 2 129.9 130 ok a");
 		assertThat(seen.stall()).isCloseTo(2.5, within(0.01));
 		assertThat(attempts("pool 1 100 100.1 ok a").stall()).isZero();

@@ -5,7 +5,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 
-/** Runs programs as an ordinary user, for PostgreSQL refuses to run as root. */
+/** Runs programs as an ordinary user, because PostgreSQL refuses to run as root. */
 final class OrdinaryUser {
 
 	private static final boolean ROOT = "root".equals(System.getProperty("user.name"));
@@ -13,7 +13,7 @@ final class OrdinaryUser {
 	private OrdinaryUser() {
 	}
 
-	/** Words before a command; none unless the tests run as root. */
+	/** Command prefix, which is empty unless the tests run as root. */
 	static List<String> words() {
 		return ROOT ? List.of("setpriv", "--reuid=nobody", "--regid=nogroup", "--clear-groups") : List.of();
 	}

@@ -3,11 +3,11 @@ package dev.pghaadvisor.lab;
 import java.util.List;
 
 /**
- * How a command ended.
+ * A command's result.
  *
  * @param command what ran
  * @param exit its exit status, 124 if it took too long
- * @param text both outputs in the order they were written
+ * @param text stdout and stderr in the order they were written
  */
 record Output(Command command, int exit, String text) {
 
@@ -18,8 +18,8 @@ record Output(Command command, int exit, String text) {
 	}
 
 	/**
-	 * The text. Throws {@link IllegalStateException} naming command and the text's last
-	 * lines if it failed: the reason stands at the end, and logs cut what is long there.
+	 * The text. Throws {@link IllegalStateException} with the command and its last lines
+	 * if it failed. The reason is at the end, and logs truncate long messages.
 	 */
 	String orThrow() {
 		if (failed()) {

@@ -31,10 +31,9 @@ import org.springframework.test.web.servlet.assertj.MockMvcTester;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * The advisor lives on its own advice: two instances, behind the HAProxy of docs/run.md,
- * keep reports in a cluster that was deployed from a bundle. Only with
- * {@code -Dlab.own-advice} and a name as {@link RecordedCluster} has them; writes
- * docs/own-advice.json.
+ * Runs two advisor instances behind the HAProxy from docs/run.md. They store reports in a
+ * cluster deployed from a bundle. Runs only if {@code -Dlab.own-advice} names a
+ * {@link RecordedCluster}, and writes docs/own-advice.json.
  */
 @Lab
 @OnTheApplication
@@ -47,7 +46,7 @@ class OwnAdviceIT {
 
 	private static final List<String> INSTANCES = List.of("192.0.2.51", "192.0.2.52");
 
-	/** And of its database: the bundle makes both. */
+	/** Also the name of its database. The bundle creates both. */
 	private static final String ROLE = "advisor";
 
 	private static final String JAVA = Path.of(System.getProperty("java.home"), "bin", "java").toString();
@@ -60,9 +59,9 @@ class OwnAdviceIT {
 	private final Map<String, Object> record = new LinkedHashMap<>();
 
 	/**
-	 * Somebody's attempt to create a report.
+	 * One attempt to create a report.
 	 *
-	 * @param status of HTTP; {@code none} if there was no answer
+	 * @param status the HTTP status; {@code none} if there was no answer
 	 * @param detail the token if it was created
 	 */
 	private record Creation(double began, double ended, String status, String detail) {
@@ -79,7 +78,7 @@ class OwnAdviceIT {
 	}
 
 	@Test
-	void noAcknowledgedReportIsLostWhateverElseIs() throws IOException {
+	void storedReportsSurviveEveryFailure() throws IOException {
 		RecordedCluster cluster = RecordedCluster.of(System.getProperty("lab.own-advice"));
 		ClusterPlan plan = cluster.plan();
 		Stopwatch stopwatch = new Stopwatch("own advice");
@@ -142,9 +141,7 @@ class OwnAdviceIT {
 		return "advisor-" + address.substring(address.lastIndexOf('.') + 1);
 	}
 
-	/**
-	 * As docs/run.md has it, with the address that the bundle's README says.
-	 */
+	/** Follows docs/run.md, with the URL from the bundle's README. */
 	private static Feed instance(Servers servers, Deployment deployment, String address) {
 		Command command = java(servers, name(address), "-Xmx400m", AdvisorApplication.class,
 				"--advisor.limits.enabled=false")
@@ -173,7 +170,7 @@ class OwnAdviceIT {
 		return Command.of(words);
 	}
 
-	/** The file that people are told to use. */
+	/** The file as documented for users. */
 	private static String documented() throws IOException {
 		String page = Files.readString(Path.of("docs/run.md"));
 		String begin = "```haproxy\n";

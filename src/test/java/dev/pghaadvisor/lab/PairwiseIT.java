@@ -39,14 +39,13 @@ import org.yaml.snakeyaml.constructor.SafeConstructor;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * Every pair of answers, and every persona, all the way through the programs of its
- * platform. Of equal hosts one stands for all, and a file that was found good is not read
- * again.
+ * Checks the files for every pair of answers and every persona with the platform's
+ * programs. Identical hosts and files are checked only once.
  */
 @Lab
 class PairwiseIT {
 
-	/** One of each kind, with the address of the examples. */
+	/** One of each kind, with the example address. */
 	private static final Map<String, String> HOSTS = Map.of("pg1", "192.0.2.11", "etcd1", "192.0.2.21", "lb1",
 			"192.0.2.31", "backup1", "192.0.2.41");
 
@@ -159,7 +158,7 @@ class PairwiseIT {
 		}
 	}
 
-	/** What a Patroni file has PostgreSQL run with. */
+	/** The PostgreSQL settings in a Patroni file. */
 	private static String settings(String patroni) {
 		Map<?, ?> config = new Yaml(new SafeConstructor(new LoaderOptions())).load(patroni);
 		Map<Object, Object> values = new LinkedHashMap<>();
@@ -178,7 +177,7 @@ class PairwiseIT {
 		return (Map<?, ?>) parent.get(key);
 	}
 
-	/** The one process that stands for Patroni complains as Patroni itself does. */
+	/** The preloaded Patroni reports the same errors as the real command. */
 	private static boolean noticed(Root host, BundleFile file) throws IOException {
 		Path path = host.file("/" + file.path().split("/", 3)[2]);
 		Files.writeString(path, file.text() + Check.PATRONI.breakage());

@@ -16,9 +16,9 @@ import org.springframework.test.web.servlet.assertj.MockMvcTester;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * A cluster to play with, deployed from the zip as a user does it: {@code -Dlab.play} is
- * a name as {@link RecordedCluster} has them, or {@code stop} to end the one that runs.
- * Nothing is left of it, however it ends.
+ * Deploys a cluster for experiments from the zip, as a user would. {@code -Dlab.play}
+ * takes a {@link RecordedCluster} name, or {@code stop} to stop the running cluster. The
+ * cluster is always cleaned up on exit.
  */
 @Lab
 @OnTheApplication
@@ -27,7 +27,7 @@ class PlayIT {
 
 	private static final Duration AT_MOST = Duration.ofHours(8);
 
-	/** A mark for every cluster that runs, named after its process. */
+	/** A marker file for each running cluster, named after its process. */
 	private static final Path MARKS = Path.of("/run/pg-ha-advisor/play");
 
 	private static final String WANTED = System.getProperty("lab.play", "");

@@ -13,13 +13,13 @@ import dev.pghaadvisor.plan.shape.Balancer;
 import dev.pghaadvisor.plan.shape.Role;
 
 /**
- * An HAProxy on a host of its own that does what the provider's page says of its
- * balancer, with the values that the bundle's README says to enter. It is not that
- * balancer: probes come from one place, and packets go through a program.
+ * Simulates a provider's documented load balancer with HAProxy on a separate host. It
+ * uses the values from the bundle's README. Unlike the real one, it probes from one
+ * address and proxies connections.
  */
 final class PlayedBalancer implements AutoCloseable {
 
-	/** In the networks of the applications, where its probes are let in. */
+	/** An address in the application subnets, from which probes are allowed. */
 	static final String ADDRESS = "192.0.2.8";
 
 	private static final String HOST = "balancer";
@@ -37,7 +37,7 @@ final class PlayedBalancer implements AutoCloseable {
 
 	/**
 	 * Starts it.
-	 * @throws IllegalArgumentException if nobody knows how to play that balancer
+	 * @throws IllegalArgumentException if the lab can't simulate that load balancer
 	 */
 	static PlayedBalancer start(Servers servers, ClusterPlan plan, Balancer balancer) {
 		byte[] file = configuration(plan, balancer).getBytes(StandardCharsets.UTF_8);
@@ -49,10 +49,10 @@ final class PlayedBalancer implements AutoCloseable {
 	}
 
 	/**
-	 * A check takes 2 s at most and does not care for certificates, and a connection that
-	 * is refused is not tried elsewhere: a balancer of packets cannot. Sessions stay
-	 * where they are: what would cut them does so only while another target is healthy,
-	 * and after the loss of a leader none is.
+	 * Checks time out after 2 s and ignore certificates. Refused connections aren't
+	 * retried, because a packet-level load balancer can't retry them. Sessions stay open.
+	 * The provider only closes them while another target is healthy, and none is after
+	 * the leader fails.
 	 */
 	static String configuration(ClusterPlan plan, Balancer balancer) {
 		Probes probes = plan.inventory().probes();
@@ -80,8 +80,7 @@ final class PlayedBalancer implements AutoCloseable {
 
 	/**
 	 * AWS: "If there are no healthy targets, the load balancer fails open" (health checks
-	 * of its target groups). HAProxy's name for that are servers that nobody checks, for
-	 * when no other is up.
+	 * of its target groups). In HAProxy, unchecked backup servers have the same effect.
 	 */
 	private static void listen(StringBuilder file, ClusterPlan plan, Balancer balancer, String name, int port,
 			String question) {

@@ -21,7 +21,7 @@ class PlayedBalancerTests {
 			""";
 
 	@Test
-	void itProbesAsTheReadmeSaysAndLeadsToAnyHostWhileNoneIsHealthy() {
+	void probesAsDocumentedAndFailsOpen() {
 		assertThat(PlayedBalancer.configuration(Persona.STARTUP.plan(), Balancer.AWS))
 			.contains("default-server check port 8008 inter 5s rise 2 fall 2 check-ssl verify none\n", WRITE + """
 					    option allbackups
@@ -34,13 +34,13 @@ class PlayedBalancerTests {
 	}
 
 	@Test
-	void oneThatNobodyKnowsLeadsNowhereThen() {
+	void anUnknownLoadBalancerFailsClosed() {
 		assertThat(PlayedBalancer.configuration(Persona.STARTUP.plan(), Balancer.OTHER)).contains(WRITE)
 			.doesNotContain("backup");
 	}
 
 	@Test
-	void whatTheLabCannotPlayIsRefused() {
+	void loadBalancersThatCannotBeSimulatedAreRejected() {
 		assertThatIllegalArgumentException()
 			.isThrownBy(() -> PlayedBalancer.configuration(Persona.STARTUP.plan(), Balancer.GCP))
 			.withMessageContaining("Google");

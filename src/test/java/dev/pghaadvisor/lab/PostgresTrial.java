@@ -44,14 +44,13 @@ final class PostgresTrial {
 	private PostgresTrial() {
 	}
 
-	/** Starts it with one more line in its file, and counts what it found wrong. */
+	/** Starts PostgreSQL with one extra config line and counts the errors. */
 	static Output start(Root host, String moreSettings) {
 		return host.script(SCRIPT, moreSettings, COUNT).run();
 	}
 
 	/**
-	 * Runs a shell script while it is on; {@code as} makes a command the system user
-	 * postgres's.
+	 * Runs a shell script while PostgreSQL is up. {@code as} runs a command as postgres.
 	 */
 	static Output during(Root host, String script) {
 		return host.script(SCRIPT, "", script).run();

@@ -16,12 +16,12 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-/** What preflight.sh asks a host, each with the real programs in a network of its own. */
+/** Tests preflight.sh with the real programs, each case in its own network. */
 @Lab
 @UnlessProven
 class PreflightIT {
 
-	/** Every machine that runs this test has as much. */
+	/** Every machine that runs this test has at least this much. */
 	private static final ClusterPlan PLAN = Persona.MONITORING
 		.plan(Map.of("databaseMemoryGb", 1, "databaseCores", 1, "walDiskGb", 1));
 
@@ -57,13 +57,13 @@ class PreflightIT {
 	}
 
 	@Test
-	void whoOnlyLooksClaimsNothing() {
+	void aDryRunDoesNotClaimTheHost() {
 		assertThat(host.script("sh /root/preflight.sh - look").within(60).run().orThrow()).isEmpty();
 		assertThat(host.file("/etc/pg-ha")).doesNotExist();
 	}
 
 	@Test
-	void whatRunsHereTakesNoOtherVirtualAddress() {
+	void aRunningClusterCannotChangeItsVip() {
 		preflight().orThrow();
 		host.script("""
 				sed -i 's/VIP [0-9.]*/VIP 192.0.2.99/' /etc/pg-ha/claim
@@ -78,10 +78,10 @@ class PreflightIT {
 	}
 
 	/**
-	 * The first release claimed a host by a folder alone, and its clusters have no TLS.
+	 * The first release claimed a host with only a folder, and its clusters have no TLS.
 	 */
 	@Test
-	void aRunningClusterOfTheFirstReleaseTakesNoTls() {
+	void aRunningFirstReleaseClusterCannotAddTls() {
 		host.script("""
 				install -d /etc/pg-ha /etc/patroni /etc/keepalived
 				echo '  # Applications connect from this network.' >/etc/patroni/config.yml
@@ -99,9 +99,11 @@ class PreflightIT {
 		host.script("rm -r /etc/patroni/config.yml /etc/keepalived/keepalived.conf").run().orThrow();
 	}
 
-	/** An earlier try that started nothing binds nobody, and vouches for nothing. */
+	/**
+	 * An earlier attempt that started nothing doesn't fix the values or skip any checks.
+	 */
 	@Test
-	void anotherVirtualAddressThanThatOfAnEarlierTryIsLookedFor() {
+	void aVipThatChangedSinceAnEarlierAttemptIsProbed() {
 		preflight().orThrow();
 		host.script("sed -i 's/VIP [0-9.]*/VIP 192.0.2.99/' /etc/pg-ha/claim").run().orThrow();
 		network.plug("stranger", "192.0.2.100/24");
@@ -112,15 +114,15 @@ class PreflightIT {
 	}
 
 	@Test
-	void anotherPrefixThanThatOfTheVirtualAddressIsRefused() {
+	void aPrefixThatDiffersFromTheVipsIsRefused() {
 		host.script("ip addr flush dev eth0; ip addr add 192.0.2.11/16 dev eth0").run().orThrow();
 		assertRefused("this host has 192.0.2.11/16 on eth0, not 192.0.2.11/24 on eth0");
 		host.script("ip addr flush dev eth0; ip addr add 192.0.2.11/24 dev eth0").run().orThrow();
 	}
 
-	/** The others would turn it away, for they know one address of each host. */
+	/** The other hosts would reject it, because they allow only one address per host. */
 	@Test
-	void aHostThatSpeaksFromAnotherAddressIsRefused() {
+	void aHostWithADifferentSourceAddressIsRefused() {
 		host.script("ip addr flush dev eth0; ip addr add 192.0.2.50/24 dev eth0; ip addr add 192.0.2.11/24 dev eth0")
 			.run()
 			.orThrow();
@@ -136,21 +138,21 @@ class PreflightIT {
 	}
 
 	@Test
-	void aVirtualAddressThatAStrangerHasIsRefused() {
+	void aVipUsedByAnotherMachineIsRefused() {
 		network.plug("stranger", "192.0.2.100/24");
 		assertRefused("192.0.2.100 is already used by the machine with the MAC address ");
 		network.unplug("stranger");
 	}
 
-	/** This host replaces a lost one, and the others go on meanwhile. */
+	/** This host replaces a failed one while the others keep running. */
 	@Test
-	void aVirtualAddressOnAnotherHostOfTheClusterIsFine() {
+	void aVipOnAnotherClusterHostIsAccepted() {
 		enclosure.script("ip -n pg2 addr add 192.0.2.100/24 dev eth0");
 		assertThat(preflight().orThrow()).isEqualTo("claimed\n");
 		enclosure.script("ip -n pg2 addr del 192.0.2.100/24 dev eth0");
 	}
 
-	/** The first ones that keep their lock while etcd elects a leader. */
+	/** The first versions that keep their lock while etcd elects a leader. */
 	@ParameterizedTest
 	@ValueSource(strings = { "4.0.9-1", "4.1.3-1.pgdg13+1", "4.1.10-1" })
 	void fixedVersionsOfPatroniAreAccepted(String version) {
@@ -163,7 +165,7 @@ class PreflightIT {
 	}
 
 	@Test
-	void versionsThatWereNeverTriedAreRefused() {
+	void untestedVersionsAreRefused() {
 		host.script("cp /var/lib/dpkg/status /root/status; "
 				+ "sed -i '/^Package: patroni$/,/^$/s/^Version: .*/Version: 4.1.2-1.pgdg13+1/' /var/lib/dpkg/status")
 			.run()
@@ -175,7 +177,7 @@ class PreflightIT {
 
 	/** The machine's own setting stays as it is. */
 	@Test
-	void strictAccountingOfMemoryIsRefusedAndToldWhereTheClusterRuns() {
+	void strictOvercommitIsRefusedOnNewHostsAndReportedOnRunningOnes() {
 		host.script("printf '#!/bin/sh\necho 2\n' >/usr/local/bin/sysctl; chmod 755 /usr/local/bin/sysctl")
 			.run()
 			.orThrow();
@@ -193,7 +195,7 @@ class PreflightIT {
 	}
 
 	@Test
-	void aHostThatIsSmallerThanAssumedIsClaimedAndSaysSo() throws IOException {
+	void anUndersizedHostIsClaimedWithAWarning() throws IOException {
 		place(Map.of("databaseMemoryGb", 1, "databaseCores", 512, "walDiskGb", 65536));
 		assertThat(preflight().orThrow().lines()).hasSize(3)
 			.anyMatch((line) -> line.startsWith("pg1: note: this host has ") && line.contains("assume 512: "))
@@ -203,7 +205,7 @@ class PreflightIT {
 	}
 
 	@Test
-	void anotherAptThatIsAtWorkIsWaitedFor() {
+	void waitsForAnotherAptProcess() {
 		host.script("""
 				cat >/usr/local/bin/apt-cache <<'END'
 				#!/bin/sh
@@ -223,7 +225,7 @@ class PreflightIT {
 	}
 
 	@Test
-	void everythingThatIsWrongIsSaidAtOnceAndNothingIsChanged() {
+	void allProblemsAreReportedAtOnceAndNothingChanges() {
 		host.script("mkdir -p /var/lib/etcd/main/member /var/lib/postgresql/17/patroni; "
 				+ "touch /var/lib/postgresql/17/patroni/PG_VERSION; "
 				+ "python3 -m http.server 8008 >/dev/null 2>&1 & echo $! >/root/pid; "

@@ -1,27 +1,26 @@
 package dev.pghaadvisor.lab;
 
-/** What has to hold in a drill, whatever happens. */
+/** A condition that must hold throughout a drill. */
 enum Promise {
 
 	/**
-	 * No acknowledged write is missing in synchronous mode; else not more than the report
-	 * says.
+	 * Synchronous mode loses no committed transaction. Otherwise the loss stays within
+	 * the report's limit.
 	 */
 	NO_LOSS,
 
-	/** Writes through the way in never reach two servers in turn. */
+	/** Writes through the entry point never alternate between two servers. */
 	ONE_WRITABLE,
 
 	/**
-	 * In the simple design the virtual address leaves a host that does not lead as fast
-	 * as the checks can tell.
+	 * In the simple design, the VIP leaves a former leader as soon as the checks notice.
 	 */
 	ADDRESS_ON_LEADER,
 
-	/** The leader stays the leader, and its PostgreSQL is not started anew. */
+	/** The leader stays the leader, and its PostgreSQL is not restarted. */
 	SAME_LEADER,
 
-	/** No write is answered by a server that only reads. */
+	/** No write reaches a read-only server. */
 	NO_READ_ONLY_ERRORS
 
 }

@@ -15,23 +15,22 @@ import dev.pghaadvisor.rules.Advice;
 import dev.pghaadvisor.rules.RuleBook;
 
 /**
- * A cluster that evidence is recorded of.
+ * A cluster for which the lab records evidence.
  *
  * @param name of the file: shape and option
  * @param options the answers that are not the default
- * @param altered what is changed by hand in the files, to show what happens then; empty
- * if nothing is
+ * @param altered describes an experimental change to the files; empty if there is none
  * @param alteration a shell command that changes it in the folder of the bundle
  */
 record RecordedCluster(String name, Map<String, String> options, String altered, String alteration) {
 
 	private static final RuleBook BOOK = RuleBook.bundled();
 
-	/** Name, what is changed, and how: recorded to show what happens then. */
+	/** Experimental changes, each with a name, a description and a command. */
 	private record Alteration(String name, String words, String command) {
 	}
 
-	/** Started with HAProxy; the timer of an earlier start goes on. */
+	/** Starts with HAProxy. A timer from an earlier start keeps running. */
 	private static final String RELOADS = """
 			for unit in hosts/*/etc/systemd/system/haproxy.service.d/pg-ha.conf; do
 				echo 'ExecStartPost=-/usr/bin/systemd-run --unit=haproxy-reloads --on-calendar=*:*:0/10 \
@@ -81,10 +80,10 @@ record RecordedCluster(String name, Map<String, String> options, String altered,
 
 	private static final List<Persona> SHAPES = List.of(Persona.values());
 
-	/** Without TLS, to see what that costs. */
+	/** Turns TLS off to measure its overhead. */
 	private static final String PLAIN = "-plain";
 
-	/** What personas ask for beyond the defaults of every shape. */
+	/** The personas' answers beyond each shape's defaults. */
 	private static final String STRICT = "-rpo-zero-rto-30s";
 
 	RecordedCluster {
@@ -92,8 +91,8 @@ record RecordedCluster(String name, Map<String, String> options, String altered,
 	}
 
 	/**
-	 * That of a shape with default answers about losses and times, or with the strict
-	 * ones of {@link Persona}, or with files changed by hand.
+	 * Finds a shape's cluster with default RPO and RTO, with the strict answers of
+	 * {@link Persona}, or with edited files.
 	 */
 	static RecordedCluster of(String name) {
 		for (Alteration alteration : ALTERATIONS) {
@@ -130,7 +129,7 @@ record RecordedCluster(String name, Map<String, String> options, String altered,
 				+ "\n} && [ \"$before\" != \"$(files)\" ]";
 	}
 
-	/** What the application makes of it. */
+	/** The application's result for these answers. */
 	ClusterPlan plan() {
 		Advice advice = BOOK.advise(Answers.of(BOOK.questionnaire(), this.options));
 		ClusterPlan plan = Components.plan(advice, Inventory.example(Shape.of(advice)));

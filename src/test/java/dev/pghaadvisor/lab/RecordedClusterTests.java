@@ -42,7 +42,7 @@ class RecordedClusterTests {
 		assertThat(RecordedCluster.of(shape).plan().patroni().ttl()).isEqualTo(30);
 		RecordedCluster strict = RecordedCluster.of(shape + "-rpo-zero-rto-30s");
 		assertThat(strict.plan().synchronous().on()).isTrue();
-		// Between sites and in clouds lines stall, so nothing makes the ttl shorter.
+		// Links between sites and in clouds can stall, so no answer shortens the ttl.
 		assertThat(strict.plan().patroni().ttl())
 			.isEqualTo((strict.plan().shape().placement() == Placement.THREE_SITES || strict.plan().balancer() != null)
 					? 30 : 20);
@@ -59,30 +59,28 @@ class RecordedClusterTests {
 
 	@ParameterizedTest
 	@ValueSource(strings = { "debian-11-simple-3", "debian-13-simple-3-fast", "debian-13-full-8-rpo-zero" })
-	void anythingElseIsRefusedWithWhatThereIs(String name) {
+	void anUnknownNameIsRejectedWithTheValidNames(String name) {
 		assertThatIllegalArgumentException().isThrownBy(() -> RecordedCluster.of(name))
 			.withMessageContaining("There are the shapes")
 			.withMessageContaining("rpo-zero-rto-30s");
 	}
 
-	/**
-	 * What every recorded cluster was drilled in; the others were thought of later.
-	 */
+	/** Scenarios recorded for every cluster. The others were added later. */
 	private static final List<Scenario> FIRST = List.of(Scenario.values())
 		.subList(0, Scenario.RESTART_ALL.ordinal() + 1);
 
-	/** Recorded with and without TLS, side by side, to see what that costs. */
+	/** Recorded with and without TLS to measure its overhead. */
 	private static final Set<Scenario> COMPARED = Set.of(Scenario.POSTGRES_CRASH, Scenario.LEADER_POWEROFF,
 			Scenario.LEADER_NETSPLIT, Scenario.SWITCHOVER);
 
-	/** Shapes that were thought of later are drilled in what is particular about them. */
+	/** Shapes that were added later are tested in the scenarios specific to them. */
 	private static final Set<Footprint> EARLY = Set.of(Footprint.SIMPLE_3, Footprint.FULL_3, Footprint.FULL_5,
 			Footprint.FULL_8);
 
 	private static final Map.Entry<String, String> PLAIN = Map.entry("encryption", "plain");
 
 	@Test
-	void theSameCanBeRecordedWithoutTls() {
+	void aClusterCanBeRecordedWithoutTls() {
 		RecordedCluster plain = RecordedCluster.of("debian-13-full-5-rpo-zero-rto-30s-plain");
 		assertThat(plain.options()).containsEntry("encryption", "plain").containsEntry("rpo", "zero");
 		assertThat(plain.plan().transport()).isEqualTo(Transport.PLAIN);
@@ -90,13 +88,13 @@ class RecordedClusterTests {
 	}
 
 	@Test
-	void everyRecordedClusterWasDrilledInTheFirstScenariosAsOftenAsTheDrillSays() {
+	void everyRecordedClusterHasAllRunsOfTheOriginalScenarios() {
 		SoftAssertions.assertSoftly((softly) -> clusters().forEach((name, files) -> {
 			RecordedCluster recorded = RecordedCluster.of(name);
 			softly.assertThat(files)
 				.as(name)
-				// More answers may be needed today to get the same, and the first ones
-				// knew no TLS.
+				// The same cluster may need more answers today, and the first recordings
+				// had no TLS.
 				.allMatch((evidence) -> evidence.options()
 					.entrySet()
 					.stream()
@@ -125,7 +123,7 @@ class RecordedClusterTests {
 	@ParameterizedTest
 	@CsvSource({ "debian-13-simple-3-rpo-zero-rto-30s, 5", "debian-13-full-5, 5",
 			"debian-13-full-3-rpo-zero-rto-30s, 1", "debian-13-full-8-rpo-zero-rto-30s, 1" })
-	void drillsThatWereThoughtOfLaterAreRecordedWhereCommitsWaitAndWhereTheyDoNot(String name, int least) {
+	void laterDrillsAreRecordedWithAndWithoutSynchronousMode(String name, int least) {
 		List<Evidence> files = clusters().get(name);
 		assertThat(Recording.drills(Forecasts.of(RecordedCluster.of(name).plan())))
 			.filteredOn((drill) -> FIRST.stream().noneMatch((scenario) -> scenario.id().equals(drill.name())))
@@ -138,13 +136,13 @@ class RecordedClusterTests {
 			"debian-13-simple-3-cloud-lb-rpo-zero-rto-30s, leader_poweroff switchover replica_poweroff postgres_crash",
 			"debian-13-simple-6-rpo-zero-rto-30s, leader_poweroff switchover etcd_quorum_loss both_lost",
 			"debian-13-simple-3-three-sites-rpo-zero-rto-30s, leader_poweroff switchover replica_poweroff site_cut" })
-	void whatIsParticularAboutAShapeIsRecorded(String name, String scenarios) {
+	void shapeSpecificScenariosAreRecorded(String name, String scenarios) {
 		List<Evidence> files = Objects.requireNonNull(clusters().get(name), name);
 		assertThat(scenarios.split(" ")).allSatisfy((scenario) -> assertThat(files)
 			.anySatisfy((file) -> assertThat(file.drills()).extracting(Evidence.Drill::scenario).contains(scenario)));
 	}
 
-	/** Files of a cluster by its name, whatever bytes were deployed. */
+	/** All recordings of the named cluster, for any version of the bundle. */
 	private static Map<String, List<Evidence>> clusters() {
 		Map<String, List<Evidence>> clusters = new TreeMap<>();
 		Measurements.bundled()

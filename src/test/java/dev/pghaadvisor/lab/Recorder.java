@@ -13,26 +13,24 @@ import org.yaml.snakeyaml.DumperOptions;
 import org.yaml.snakeyaml.Yaml;
 
 /**
- * Keeps what the commands of a bundle's README printed, below {@code target}; with
- * {@code -Dlab.capture=update} as the resource the README is written from.
+ * Saves the output of the README's commands under {@code target}. With {@code
+ * -Dlab.capture=update}, it updates the README's sample output.
  */
 final class Recorder {
 
-	/** Whether what is kept becomes what READMEs show. */
+	/** Whether the saved output replaces the README samples. */
 	static final boolean UPDATES = "update".equals(System.getProperty("lab.capture"));
 
 	private static final Path FOLDER = UPDATES ? Path.of("src/main/resources/captured") : Path.of("target/captured");
 
 	private final Map<String, String> outputs = new LinkedHashMap<>();
 
-	/**
-	 * Keeps the first output of a command, without the blanks at the ends of its lines.
-	 */
+	/** Saves a command's first output, without trailing spaces. */
 	void keep(String command, String output) {
 		this.outputs.putIfAbsent(command, output.stripTrailing().replaceAll(" +\n", "\n") + "\n");
 	}
 
-	/** Keeps the end of an Ansible run, and says that there was more before. */
+	/** Saves the end of an Ansible run and marks it as truncated. */
 	void keepFrom(String marker, String command, String output) {
 		int at = output.indexOf(marker);
 		if (at < 0) {

@@ -13,18 +13,18 @@ import dev.pghaadvisor.forecast.Forecasts;
 import dev.pghaadvisor.forecast.Scenario;
 
 /**
- * Drills on one cluster, one run of each before the second of any, so that what a run
- * leaves behind has passed when its like comes again.
+ * Runs drills on one cluster in rounds, so that a drill's side effects are gone before it
+ * repeats.
  */
 final class Recording {
 
 	/**
 	 * After a partition the members' connections wait up to this long for a
-	 * retransmission; another one meanwhile would be a different failure.
+	 * retransmission. A second partition during that time would be a different failure.
 	 */
 	private static final double QUIET = 60;
 
-	/** A run in which the lab's own machine stood still for longer shows nothing. */
+	/** A run is invalid if the lab machine stalls for longer than this. */
 	private static final double LONGEST_STALL = 1;
 
 	private static final int MOST_REPETITIONS = 2;
@@ -42,8 +42,8 @@ final class Recording {
 	}
 
 	/**
-	 * A drill for every scenario that a plan has a forecast for. Those that wait for
-	 * another to have passed are kept apart.
+	 * A drill for every scenario that a plan has a forecast for. Drills that need a pause
+	 * between them are spaced apart.
 	 */
 	static List<Drill> drills(List<Forecast> forecasts) {
 		List<Drill> drills = new ArrayList<>(
@@ -55,14 +55,14 @@ final class Recording {
 	}
 
 	/**
-	 * Runs the drills, as often as each asks for.
+	 * Runs each drill its configured number of times.
 	 * @param done is called after every run
 	 */
 	void play(List<Drill> drills, Consumer<Recording> done) {
 		play(drills, 1, done);
 	}
 
-	/** The same from a later run on. */
+	/** Runs the drills, starting at a later run number. */
 	void play(List<Drill> drills, int first, Consumer<Recording> done) {
 		int rounds = drills.stream().mapToInt(Drill::runs).max().orElse(0);
 		for (int round = first; round <= rounds; round++) {

@@ -16,19 +16,19 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * A program of its own: people who create reports, each another one, so many a second
- * whatever becomes of the earlier ones. Prints a line for every attempt: when it began
- * and ended, the status, and the token or what was missing.
+ * A standalone program that creates distinct reports at a fixed rate, without waiting for
+ * earlier requests. Prints a line for every attempt: when it began and ended, the status,
+ * and the token or the error.
  */
 final class ReportTraffic {
 
-	/** Two cores have three databases, their replication and both instances to carry. */
+	/** Three databases, their replication and both instances share two cores. */
 	static final int EACH_SECOND = 5;
 
-	/** What is said when both instances have compiled themselves. */
+	/** Printed when both instances have warmed up. */
 	static final String WARM = "warm -";
 
-	/** Reports one after the other, before the pace begins. */
+	/** Sequential warm-up reports, sent before the fixed rate starts. */
 	private static final int WARMING = 300;
 
 	private static final int CREATED = 201;
@@ -40,7 +40,7 @@ final class ReportTraffic {
 	private ReportTraffic() {
 	}
 
-	/** Takes the address of the service; ends with its standard input. */
+	/** Takes the service's address and exits when standard input closes. */
 	public static void main(String[] arguments) throws IOException, InterruptedException {
 		URI address = URI.create(arguments[0] + "/api/v1/reports");
 		HttpClient client = HttpClient.newBuilder()
@@ -61,7 +61,7 @@ final class ReportTraffic {
 		clock.scheduleAtFixedRate(() -> create(client, address, number.incrementAndGet()), 0, 1000 / EACH_SECOND,
 				TimeUnit.MILLISECONDS);
 		while (System.in.read() >= 0) {
-			// Nothing is said; the end of the lab ends this.
+			// No input is expected. The pipe closes when the lab exits.
 		}
 		System.exit(0);
 	}

@@ -16,10 +16,10 @@ public enum Requirement {
 	/** For tests of pages in a real browser. */
 	CHROMIUM(false, new Tool("chromium", "chromium")),
 
-	/** What it takes to unpack a bundle and prepare it as a user does. */
+	/** Tools to unpack a bundle and prepare it as a user does. */
 	SHELL(false, new Tool("openssl", "openssl"), new Tool("shellcheck", "shellcheck"), new Tool("unzip", "unzip")),
 
-	/** The programs that read a bundle's files, as this machine's Debian has them. */
+	/** The programs that read a bundle's files, from this machine's Debian release. */
 	PROGRAMS(false, new Tool("postgres", "postgresql"), new Tool("patroni", "patroni"), new Tool("etcd", "etcd-server"),
 			new Tool("haproxy", "haproxy"), new Tool("ansible-playbook", "ansible-core"),
 			new Tool("openssl", "openssl"), new Tool("shellcheck", "shellcheck"), new Tool("busybox", "busybox"),
@@ -31,16 +31,13 @@ public enum Requirement {
 			new Tool("openssl", "openssl"), new Tool("unzip", "unzip"), new Tool("apt-ftparchive", "apt-utils"),
 			new Tool("mkfs.ext4", "e2fsprogs")),
 
-	/** For tests of what git knows; the sources themselves may come without it. */
+	/** For tests that use git, which a source download may lack. */
 	GIT(false, new Tool("git", "git")),
 
-	/**
-	 * What it takes to build a container image and to ask what runs of it, with
-	 * {@link #LAB}.
-	 */
+	/** Tools to build an image and query its container, used with {@link #LAB}. */
 	CONTAINER(true, new Tool("buildah", "buildah"), new Tool("curl", "curl")),
 
-	/** Computes the processor of a machine that has a kernel of its own. */
+	/** Emulates a machine with its own kernel. */
 	QEMU(true, new Tool("qemu-system-x86_64", "qemu-system-x86"));
 
 	private final boolean root;
@@ -77,14 +74,14 @@ public enum Requirement {
 		return this.unpacked;
 	}
 
-	/** Has a process find the tools, wherever they are. */
+	/** Makes the tools available to a process. */
 	public void addTo(Map<String, String> environment) {
 		if (!missing().isEmpty()) {
 			unpacked().addTo(environment);
 		}
 	}
 
-	/** Where the only tool is: installed, or unpacked at that path of its package. */
+	/** The path of the only tool, either installed or unpacked from its package. */
 	public Path program(String unpackedPath) {
 		return this.tools.get(0).installed().orElseGet(() -> unpacked().file(unpackedPath));
 	}

@@ -9,7 +9,9 @@ import org.junit.jupiter.api.extension.ExecutionCondition;
 import org.junit.jupiter.api.extension.ExtensionContext;
 import org.junit.platform.commons.support.AnnotationSupport;
 
-/** Decides for {@link Requires}: get the programs, run, skip or fail. */
+/**
+ * Implements {@link Requires}: fetches the programs, then runs, skips or fails the test.
+ */
 class RequirementCondition implements ExecutionCondition {
 
 	@Override
@@ -44,7 +46,7 @@ class RequirementCondition implements ExecutionCondition {
 
 	/**
 	 * Says whether the test can run once its programs are there. Throws
-	 * {@link IllegalStateException} instead of skipping where every test has to run.
+	 * {@link IllegalStateException} instead of skipping if every test must run.
 	 */
 	static ConditionEvaluationResult decide(TestMachine host, boolean needsRoot, List<Tool> missing) {
 		if (needsRoot && !host.root()) {

@@ -18,7 +18,7 @@ class RequirementConditionTests {
 	}
 
 	@Test
-	void runsAsRootOnDebianBecauseWhatIsMissingCanBeInstalled() {
+	void runsAsRootOnDebianBecauseMissingToolsCanBeInstalled() {
 		assertThat(decide(new TestMachine(true, true, true), true, MISSING).isDisabled()).isFalse();
 	}
 
@@ -35,18 +35,18 @@ class RequirementConditionTests {
 	}
 
 	@Test
-	void skipsWhatNeedsRootForOthers() {
+	void skipsRootTestsForOtherUsers() {
 		assertThat(decide(new TestMachine(false, true, false), true, List.of()).isDisabled()).isTrue();
 	}
 
 	@Test
-	void failsInsteadOfSkippingWhereEveryTestHasToRun() {
+	void failsInsteadOfSkippingIfEveryTestMustRun() {
 		assertThatIllegalStateException().isThrownBy(() -> decide(new TestMachine(false, false, true), false, MISSING))
 			.withMessageContaining("some-package");
 	}
 
 	@Test
-	void seesThatAToolIsMissing() {
+	void detectsAMissingTool() {
 		assertThat(MISSING.get(0).installed()).isEmpty();
 		assertThat(new Tool("sh", "dash").installed()).isPresent();
 	}

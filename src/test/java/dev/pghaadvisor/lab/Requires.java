@@ -20,7 +20,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 @ExtendWith(RequirementCondition.class)
 public @interface Requires {
 
-	/** What has to be there before the test may start. */
+	/** The test's prerequisites. */
 	Requirement[] value();
 
 }

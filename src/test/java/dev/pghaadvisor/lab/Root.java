@@ -8,7 +8,7 @@ import java.util.List;
  * A root folder inside an enclosure, and the network its programs see.
  *
  * @param enclosure where it is mounted
- * @param name for people, and of its network namespace
+ * @param name display name and name of its network namespace
  * @param folder where it is mounted inside the enclosure
  */
 record Root(Enclosure enclosure, String name, Path folder) {
@@ -30,7 +30,7 @@ record Root(Enclosure enclosure, String name, Path folder) {
 		return command(words.toArray(String[]::new));
 	}
 
-	/** A path of this root as the tests can read and write it. */
+	/** The host's path to a file in this root. */
 	Path file(String path) {
 		return this.enclosure.seenFromHere(this.folder.resolve(path.replaceFirst("^/+", "")));
 	}

@@ -4,7 +4,7 @@ import java.nio.file.Path;
 
 /**
  * S3Proxy in the servers' network, where the backup host would be. It checks signatures,
- * and ends with the servers.
+ * and stops with the servers.
  */
 final class S3Server {
 

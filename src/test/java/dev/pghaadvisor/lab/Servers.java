@@ -12,17 +12,17 @@ import dev.pghaadvisor.plan.ClusterPlan;
 import dev.pghaadvisor.plan.shape.Platform;
 
 /**
- * Freshly installed servers on one network, and the machine of the person who installs
- * the bundle: Ansible, an ssh key that every server accepts, and nothing else.
+ * Freshly installed servers on one network, and the admin's machine. That machine has
+ * only Ansible and an SSH key for the servers.
  */
 final class Servers implements AutoCloseable {
 
-	/** The person's machine has this address in the servers' network. */
+	/** The admin's machine has this address in the servers' network. */
 	private static final String CLIENT = "192.0.2.9/24";
 
 	private static final String PERSON = "ops";
 
-	/** What the person's Ansible gets, to need half the processor time. */
+	/** Ansible tuning that halves its CPU time. */
 	static final String ANSIBLE = "ANSIBLE_CALLBACKS_ENABLED=compiled_modules";
 
 	private final Enclosure enclosure = Enclosure.open();
@@ -48,7 +48,7 @@ final class Servers implements AutoCloseable {
 		this.platform = platform;
 		this.network = Network.bridged(this.enclosure, networkInterface);
 		this.network.plug("client", CLIENT);
-		// Where neither exists yet, both are made at once.
+		// Builds both images in parallel if neither exists.
 		Background.start(Image.server(platform)::root);
 		this.client = this.enclosure.root("client", Image.tools(platform));
 		this.key = prepareClient();
@@ -84,7 +84,7 @@ final class Servers implements AutoCloseable {
 		this.machines.put(name, Machine.boot(this.enclosure, name, root));
 	}
 
-	/** Loses the power of a server: no goodbye of any process reaches the others. */
+	/** Cuts a server's power, so that it can't close its connections. */
 	void powerOff(String name) {
 		this.network.unplug(name);
 		machine(name).powerOff();
@@ -97,9 +97,7 @@ final class Servers implements AutoCloseable {
 		this.machines.put(name, Machine.boot(this.enclosure, name, disk(name)));
 	}
 
-	/**
-	 * Boots a server that is off as a virtual machine, with its own disks and address.
-	 */
+	/** Boots a stopped server as a virtual machine, with its own disks and address. */
 	VirtualMachine virtualise(String name, String address) {
 		machine(name).forget();
 		this.machines.remove(name);
@@ -107,7 +105,7 @@ final class Servers implements AutoCloseable {
 				address, this.network.networkInterface());
 	}
 
-	/** Waits until a server answers its person. */
+	/** Waits until the admin can reach a server. */
 	void awaitSsh(String address) {
 		as("until ssh -o ConnectTimeout=5 " + address + " true 2>/dev/null; do sleep 2; done").within(600)
 			.run()
@@ -136,18 +134,17 @@ final class Servers implements AutoCloseable {
 	}
 
 	/**
-	 * The person's programs in the network of a server, to watch it from beside: what
-	 * happens to the server's processes does not happen to them.
+	 * Runs the admin's tools in a server's network, unaffected by faults in the server's
+	 * processes.
 	 */
 	Root beside(String name) {
 		return new Root(this.enclosure, name, this.client.folder());
 	}
 
 	/**
-	 * Waits until a server is about to reset itself, and makes of it what a reset makes
-	 * of a real host: nothing of it is heard any more from then on, not even a goodbye,
-	 * nothing but its disk is left, and it takes its time to come back. By itself a
-	 * container would say goodbye, keep its addresses and be back at once.
+	 * Waits until a server is about to reset, then simulates a hardware reset. The server
+	 * goes silent, keeps only its disk and takes a while to come back. Otherwise a
+	 * container would close its connections, keep its addresses and restart at once.
 	 * @param unit the systemd timer by which the server resets itself in two seconds
 	 * @param secondsAway how long it takes until it starts to boot
 	 */
@@ -178,7 +175,7 @@ final class Servers implements AutoCloseable {
 		powerOn(name, address);
 	}
 
-	/** Loses a server for good and boots a fresh one with its name and address. */
+	/** Destroys a server and boots a fresh one with its name and address. */
 	void replace(String name, String address) {
 		this.network.unplug(name);
 		Machine lost = this.machines.remove(name);
@@ -237,22 +234,22 @@ final class Servers implements AutoCloseable {
 		});
 	}
 
-	/** A command line of the person, in their home folder. */
+	/** Runs a command as the admin, in the home folder. */
 	Command as(String commandLine) {
 		return this.client.command("runuser", "-u", PERSON, "--", "sh", "-c", "cd && " + commandLine);
 	}
 
-	/** Words that lead a root shell of this host to the person's own. */
+	/** The command that opens the admin's shell from a root shell on this host. */
 	List<String> person() {
 		return this.client.command("su", "-", PERSON).words();
 	}
 
-	/** A command line of the person as root on a server. */
+	/** Runs a command as root on a server, from the admin's machine. */
 	Command on(String address, String commandLine) {
 		return as("ssh " + address + " '" + commandLine.replace("'", "'\\''") + "'");
 	}
 
-	/** Puts a file into the person's home folder. */
+	/** Puts a file into the admin's home folder. */
 	void give(String name, byte[] bytes) {
 		try {
 			Files.write(this.client.file("/home/" + PERSON + "/" + name), bytes);
@@ -262,12 +259,12 @@ final class Servers implements AutoCloseable {
 		}
 	}
 
-	/** Where a file of the person's home folder is for programs in the enclosure. */
+	/** The enclosure's path to a file in the admin's home folder. */
 	String place(String name) {
 		return this.client.folder() + "/home/" + PERSON + "/" + name;
 	}
 
-	/** A file of the person's home folder. */
+	/** A file in the admin's home folder. */
 	byte[] take(String name) {
 		try {
 			return Files.readAllBytes(this.client.file("/home/" + PERSON + "/" + name));
@@ -278,8 +275,8 @@ final class Servers implements AutoCloseable {
 	}
 
 	/**
-	 * Every setting of a server, one line each: mode, owner, group, path and goal of
-	 * links, and the sum of what files hold. Left out is what no two servers share.
+	 * Every setting of a server, one line each: mode, owner, group, path, link target and
+	 * checksum. Leaves out anything that is unique to each server.
 	 */
 	List<String> settings(String address) {
 		return on(address,

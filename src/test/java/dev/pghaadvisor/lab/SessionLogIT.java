@@ -15,7 +15,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-/** What HAProxy logs about sessions with a real PostgreSQL, on each platform. */
+/** Tests what HAProxy logs about sessions with a real PostgreSQL, on each platform. */
 @Lab
 @UnlessProven
 class SessionLogIT {
@@ -31,7 +31,7 @@ class SessionLogIT {
 	}
 
 	@Test
-	void judgedAtTheirEndOrdinarySessionsWouldBeErrors() throws IOException {
+	void loggingAtSessionEndWouldReportNormalSessionsAsErrors() throws IOException {
 		assertThat(log("debian-13-full-8", "    option logasap\n").text())
 			.containsPattern("ordinary sessions: 10 answered, [1-9]\\d* logged");
 	}

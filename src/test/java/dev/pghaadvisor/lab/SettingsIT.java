@@ -22,14 +22,14 @@ import org.junit.jupiter.params.provider.EnumSource;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-/** PostgreSQL 17 reads the settings of small, usual and huge hosts. */
+/** PostgreSQL 17 reads the settings of small, typical and huge hosts. */
 @Lab
 @Heavy
 class SettingsIT {
 
 	private static final String POSTGRES = "/usr/lib/postgresql/17/bin/postgres";
 
-	/** What rules make of the slowest storage and of the fastest. */
+	/** The settings for the slowest and the fastest storage. */
 	private static final List<Map<String, String>> STORAGES = List.of(
 			Map.of("random-page-cost", "4", "effective-io-concurrency", "2"),
 			Map.of("random-page-cost", "1.1", "effective-io-concurrency", "300"));
@@ -51,7 +51,7 @@ class SettingsIT {
 
 	@ParameterizedTest
 	@EnumSource(Design.class)
-	void everyCornerOfTheInventoryIsTaken(Design design) throws IOException {
+	void extremeHostSizesAreAccepted(Design design) throws IOException {
 		for (Map<String, Integer> sizes : corners()) {
 			for (String work : List.of("oltp", "mixed", "analytics")) {
 				for (Map<String, String> storage : STORAGES) {
@@ -62,7 +62,7 @@ class SettingsIT {
 		}
 	}
 
-	/** The least and the most that the form takes, and a usual host. */
+	/** The form's minimum and maximum sizes, and a typical host. */
 	private static List<Map<String, Integer>> corners() {
 		List<Map<String, Integer>> corners = new ArrayList<>(List.of(sizes(8, 4, 50)));
 		for (int memory : List.of(1, 4096)) {
@@ -80,7 +80,7 @@ class SettingsIT {
 	}
 
 	@Test
-	void aSettingThatPostgresqlDoesNotKnowIsNotTaken() throws IOException {
+	void anUnknownSettingIsRejected() throws IOException {
 		assertThat(read("no_such_setting = '1'\n").failed()).isTrue();
 	}
 

@@ -12,9 +12,8 @@ import tools.jackson.databind.JsonNode;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * The simple design. Besides, somebody thinks again while the cluster is at work: other
- * timers, fewer connections and less memory, for which every member has to restart; and
- * back.
+ * The simple design. Also changes the running cluster to other timers, fewer connections
+ * and less memory, then back. That restarts every member.
  */
 @Order(Lanes.LONGEST)
 @DisabledIfSystemProperty(named = "lab.shapes", matches = ".+", disabledReason = "other shapes are deployed")
@@ -24,7 +23,10 @@ class SimpleDeploymentIT extends WholeDeploymentTest {
 
 	private static final String OTHER = "30 100/768MB 100/768MB 100/768MB";
 
-	/** With a blank, as browsers name a second download; for a shell. */
+	/**
+	 * Contains a space, like a browser's name for a second download. Quoted for the
+	 * shell.
+	 */
 	private static final String BROWSERS_FOLDER = "main\\ 1";
 
 	/** Its timer would start the service within a day. */
@@ -43,14 +45,13 @@ class SimpleDeploymentIT extends WholeDeploymentTest {
 	}
 
 	/**
-	 * The first step towards new authorities does all that a yearly renewal does, and has
-	 * etcd restart besides.
+	 * The first step of a CA replacement covers a yearly renewal and also restarts etcd.
 	 */
 	@Test
 	@Order(55)
 	@DisplayName("Renew all certificates while a client writes")
 	@UnlessProven
-	void everyCertificateIsRenewedWithAWriterOn() {
+	void everyCertificateIsRenewedDuringWrites() {
 		String leader = leader();
 		String certificate = "openssl x509 -noout -serial -in /etc/pg-ha/tls/host.pem";
 		String before = servers().on("192.0.2.11", certificate).run().orThrow();
@@ -66,7 +67,7 @@ class SimpleDeploymentIT extends WholeDeploymentTest {
 	@Order(60)
 	@DisplayName("Preview what changed answers would do")
 	@UnlessProven
-	void otherAnswersShowInAdvanceWhatTheyChange() {
+	void changedAnswersCanBePreviewed() {
 		assertThat(values()).isEqualTo(FIRST);
 		Map<String, String> answers = new HashMap<>(persona().answers());
 		answers.putAll(Map.of("rto", "60s", "connections", "under-100"));
@@ -79,12 +80,12 @@ class SimpleDeploymentIT extends WholeDeploymentTest {
 		assertThat(values()).isEqualTo(FIRST);
 	}
 
-	/** The replica's connections for replication lead nowhere. */
+	/** Blocks the replica's replication connections. */
 	@Test
 	@Order(61)
 	@DisplayName("Refuse changes while a replica is not streaming")
 	@UnlessProven
-	void noneIsTakenWhileAReplicaDoesNotStream() {
+	void changesAreRefusedWhileAReplicaIsNotStreaming() {
 		String replica = leader().equals("pg3") ? "pg2" : "pg3";
 		String address = plan().host(replica).address().toString();
 		servers()
@@ -109,7 +110,7 @@ class SimpleDeploymentIT extends WholeDeploymentTest {
 	@Order(62)
 	@DisplayName("Lower `max_connections` while a client writes")
 	@UnlessProven
-	void fewerConnectionsAreTakenWithAWriterOn() {
+	void maxConnectionsIsLoweredDuringWrites() {
 		report("fewer connections",
 				this.changed.underLoad(plan(),
 						() -> assertThat(this.changed.playbook("site.yml", "site.yml with other answers"))
@@ -122,7 +123,7 @@ class SimpleDeploymentIT extends WholeDeploymentTest {
 	@Order(63)
 	@DisplayName("Raise `max_connections` while a client writes")
 	@UnlessProven
-	void moreConnectionsAreTakenWithAWriterOn() {
+	void maxConnectionsIsRaisedDuringWrites() {
 		String leader = leader();
 		report("more connections",
 				deployment().underLoad(plan(),
@@ -139,16 +140,14 @@ class SimpleDeploymentIT extends WholeDeploymentTest {
 	@Order(64)
 	@DisplayName("Rotate all passwords while a client writes")
 	@UnlessProven
-	void allPasswordsChangeWithAWriterOn() {
+	void allPasswordsChangeDuringWrites() {
 		deployment().change("sh prepare.sh --rotate");
 		report("new passwords", deployment().underLoad(plan(), () -> assertThat(deployment().rotate())
 			.contains("Changed: application, replication, restapi, rewind.")));
 		deployment().verify();
 	}
 
-	/**
-	 * What protects etcd from strangers is missing: better no service than an open one.
-	 */
+	/** Without its firewall rules, etcd must stay down rather than run unprotected. */
 	@Test
 	@Order(70)
 	@DisplayName("Start nothing without the firewall rules")
@@ -164,7 +163,7 @@ class SimpleDeploymentIT extends WholeDeploymentTest {
 			.within(60)
 			.run()
 			.text()).contains("activating", "not started: the cluster's firewall rules are not loaded");
-		// The host's own rules are read anew, and nothing of the cluster is stopped.
+		// Reloading the host's own rules doesn't stop any cluster service.
 		assertThat(servers()
 			.on(address,
 					"since() { systemctl show -P MainPID patroni etcd | xargs; }; before=$(since); "
@@ -197,7 +196,7 @@ class SimpleDeploymentIT extends WholeDeploymentTest {
 		assertThat(written.path("acknowledged").asInt()).isGreaterThan(300);
 	}
 
-	/** The ttl in etcd, then what each server runs with. */
+	/** The ttl in etcd, then each server's active settings. */
 	private String values() {
 		StringBuilder values = new StringBuilder(
 				servers().on("192.0.2.11", "hactl show-config | sed -n 's/^ttl: //p'").run().orThrow().strip());

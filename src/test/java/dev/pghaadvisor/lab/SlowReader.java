@@ -4,8 +4,8 @@ import dev.pghaadvisor.plan.ClusterPlan;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A client of {@code slow_client.py} that asks for much and does not read on for half a
- * minute: slow, not dead.
+ * A {@code slow_client.py} client that requests a large result, then stops reading for 30
+ * s but stays alive.
  */
 final class SlowReader implements AutoCloseable {
 
@@ -21,7 +21,7 @@ final class SlowReader implements AutoCloseable {
 		return new SlowReader(servers, plan, endpoint, password);
 	}
 
-	/** Whether it has got every row. */
+	/** Whether the client received every row. */
 	boolean served() {
 		return "rows 100000".equals(this.said);
 	}

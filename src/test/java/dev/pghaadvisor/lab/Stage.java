@@ -21,9 +21,8 @@ import dev.pghaadvisor.plan.shape.Role;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A deployed cluster with applications on it, everything that drills can do to it, and
- * everything that is watched meanwhile. What it does to a host it does from beside, never
- * through the network that it may have cut.
+ * A deployed cluster with its applications, fault injection and monitoring. Faults are
+ * injected out of band, because a drill may have cut the network.
  */
 final class Stage implements AutoCloseable {
 
@@ -40,7 +39,7 @@ final class Stage implements AutoCloseable {
 
 	private final Map<String, List<Watch>> watches = new LinkedHashMap<>();
 
-	/** Hosts that nothing can be asked at the moment. */
+	/** Hosts that are currently unreachable. */
 	private final Set<String> away = new HashSet<>();
 
 	private int stalls;
@@ -62,7 +61,7 @@ final class Stage implements AutoCloseable {
 		plan.hosts().stream().map((host) -> host.name().value()).forEach(this::watch);
 	}
 
-	/** Puts applications on a cluster, and waits until they get through. */
+	/** Starts the applications and waits until their requests succeed. */
 	static Stage set(Servers servers, ClusterPlan plan, String password) {
 		ClientEndpoint endpoint = ClientEndpoint.open(servers, plan);
 		Stage stage = new Stage(servers, plan, endpoint, Applications.start(servers, plan, endpoint, password),
@@ -89,7 +88,7 @@ final class Stage implements AutoCloseable {
 		return this.applications;
 	}
 
-	/** What was seen of each host, in one line of time. */
+	/** All hosts' states on one timeline. */
 	Map<String, List<Watch.Seen>> seen() {
 		Map<String, List<Watch.Seen>> seen = new LinkedHashMap<>();
 		this.watches.forEach(
@@ -97,14 +96,14 @@ final class Stage implements AutoCloseable {
 		return seen;
 	}
 
-	/** Who plays which part at the moment. */
+	/** The hosts that currently match each target. */
 	Map<Target, List<String>> cast() {
 		Map<Target, List<String>> cast = new EnumMap<>(Target.class);
 		String leader = leader();
 		cast.put(Target.LEADER, List.of(leader));
 		mustBecome(this::healthy, 120, "one member leads and the others follow");
-		// With but two databases nobody else confirms until Patroni's next loop has
-		// chosen.
+		// With only two databases, there is no synchronous standby until Patroni's next
+		// loop.
 		mustBecome(() -> answers(leader, "pg-ha-cluster candidate"), 60, "a member may take over");
 		cast.put(Target.REPLICA, List.of(ask(leader, "pg-ha-cluster candidate")));
 		List<String> every = this.plan.hosts().stream().map((host) -> host.name().value()).toList();
@@ -135,7 +134,7 @@ final class Stage implements AutoCloseable {
 		return cast;
 	}
 
-	/** Who plays a part that is given only when it is first named. */
+	/** Resolves a target that is assigned on first use. */
 	List<String> next(Target target) {
 		return switch (target) {
 			case NEXT_LEADER -> List.of(writable());
@@ -149,7 +148,7 @@ final class Stage implements AutoCloseable {
 		};
 	}
 
-	/** The member that leads; waits for one if it has to. */
+	/** Returns the leader, waiting for one if necessary. */
 	String leader() {
 		for (int attempt = 0; attempt < 60; attempt++) {
 			Output answer = this.servers.machine(reachable())
@@ -187,13 +186,13 @@ final class Stage implements AutoCloseable {
 		return Optional.empty();
 	}
 
-	/** When the leader's Patroni last went through its loop, in seconds of the epoch. */
+	/** The time of the leader's last Patroni loop, in seconds since the epoch. */
 	double lastLoop(String leader) {
 		String time = ask(leader, LEADER_LOOP);
 		return time.isEmpty() ? System.currentTimeMillis() / 1000.0 : Double.parseDouble(time);
 	}
 
-	/** One member leads, all others stream from it, and both writers get through. */
+	/** One member leads, all others stream from it, and both writers succeed. */
 	boolean healthy() {
 		return this.away.isEmpty() && this.applications.write()
 				&& !this.servers.machine(reachable())
@@ -204,8 +203,8 @@ final class Stage implements AutoCloseable {
 	}
 
 	/**
-	 * Numbers of acknowledged rows from that number on, as they are in the database that
-	 * takes writes, whether or not the others follow it.
+	 * Reads the committed row numbers from the leader, starting at that number. The
+	 * replicas don't have to be streaming.
 	 */
 	Set<String> rows(long from) {
 		String rows = this.servers.machine(writable())
@@ -226,7 +225,7 @@ final class Stage implements AutoCloseable {
 			.orElseThrow(() -> new IllegalStateException("No database takes writes"));
 	}
 
-	/** Waits until it is so; false if it took longer than those seconds. */
+	/** Waits for the condition and returns false on timeout. */
 	boolean becomes(BooleanSupplier condition, int within) {
 		long giveUp = System.nanoTime() + within * 1_000_000_000L;
 		while (!condition.getAsBoolean()) {
@@ -363,7 +362,7 @@ final class Stage implements AutoCloseable {
 		}
 	}
 
-	/** Rows that do not compress, so that a copy of them takes its time. */
+	/** Incompressible rows, so that copying them takes a while. */
 	private static final String GROW = """
 			runuser -u postgres -- psql -XAtq -v ON_ERROR_STOP=1 -d %s <<'END'
 			DROP TABLE IF EXISTS ballast;
@@ -379,14 +378,14 @@ final class Stage implements AutoCloseable {
 		String me = ask(host, etcdctl() + "-w simple endpoint status | cut -d, -f2").strip();
 		mustBecome(() -> {
 			Optional<String> leader = etcdLeader();
-			// Another member may have been elected since it was asked.
+			// Another member may have been elected since the last check.
 			leader.filter((name) -> !name.equals(host))
 				.ifPresent((name) -> answers(name, etcdctl() + "move-leader " + me));
 			return leader.filter(host::equals).isPresent();
 		}, 30, host + " leads etcd");
 	}
 
-	/** Whether the slow client has got what it had asked for. */
+	/** Whether the slow client received its full result. */
 	boolean served() {
 		SlowReader reader = this.slow;
 		return reader != null && reader.served();
@@ -401,7 +400,7 @@ final class Stage implements AutoCloseable {
 				.equals("0"));
 	}
 
-	/** Ends what a drill's own client left. */
+	/** Cleans up after a drill's own client. */
 	void dismiss() {
 		if (this.slow != null) {
 			this.slow.close();
@@ -413,9 +412,7 @@ final class Stage implements AutoCloseable {
 		}
 	}
 
-	/**
-	 * First as much as can be had, then the WAL is pushed on until it needs a new file.
-	 */
+	/** Takes all free space, then advances the WAL until it needs a new file. */
 	private static final String FILL = """
 			cd /var/lib/postgresql
 			free=$(df --output=avail -B 1 . | tail -n 1)
@@ -427,7 +424,7 @@ final class Stage implements AutoCloseable {
 			done
 			""";
 
-	/** No other host may have the address until this one does. */
+	/** Keeps the VIP off the other hosts until this one has it. */
 	private void takeWayIn(String host) {
 		if (!names(Role.HAPROXY).contains(host)) {
 			return;
@@ -467,9 +464,7 @@ final class Stage implements AutoCloseable {
 		}
 	}
 
-	/**
-	 * Adverts with the number of the cluster's own router, to everybody who may listen.
-	 */
+	/** Sends adverts with the cluster's virtual router ID to all possible listeners. */
 	private String[] forgery() {
 		this.servers.give("forge_adverts.py", Deployment.resource("/lab/forge_adverts.py"));
 		List<String> words = new ArrayList<>(List.of("python3", "/home/ops/forge_adverts.py",
@@ -483,7 +478,7 @@ final class Stage implements AutoCloseable {
 		in(host, "systemctl kill --signal=KILL --kill-whom=" + whom + " " + unit);
 	}
 
-	/** Other members and etcd; not those that only lead applications here. */
+	/** The other members and etcd hosts, without dedicated proxies. */
 	private List<String> peers(String host) {
 		return this.plan.hosts()
 			.stream()
@@ -517,7 +512,7 @@ final class Stage implements AutoCloseable {
 		return this.servers.machine(host).inside("sh", "-c", "cd / && { " + commandLine + "\n}").run().orThrow();
 	}
 
-	/** The versions of what runs, by program. */
+	/** The running version of each program. */
 	Map<String, String> versions() {
 		Map<String, String> packages = new LinkedHashMap<>();
 		packages.put("postgresql", "postgresql-" + this.plan.shape().platform().postgresql());

@@ -3,7 +3,7 @@ package dev.pghaadvisor.lab;
 /** One step of a drill. */
 sealed interface Step {
 
-	/** Something is done to hosts. */
+	/** An action on hosts. */
 	record Act(Action action, Target target) implements Step {
 	}
 
@@ -11,20 +11,20 @@ sealed interface Step {
 	record Hold(int seconds) implements Step {
 	}
 
-	/** Something has to become true. */
+	/** A wait for a condition. */
 	record Await(Condition condition, int within) implements Step {
 	}
 
-	/** What a drill waits for. */
+	/** A condition that a drill waits for. */
 	enum Condition {
 
-		/** Both writers get through again. */
+		/** Both writers succeed again. */
 		WRITES,
 
 		/** One member leads, and all others stream from it. */
 		HEALTHY,
 
-		/** The slow client has got all that it had asked for. */
+		/** The slow client has received its full result. */
 		SERVED,
 
 		/** No server has a session of the vanished client any more. */

@@ -8,8 +8,8 @@ import org.junit.jupiter.api.extension.ExtensionContext.Namespace;
 import org.junit.jupiter.api.extension.ExtensionContext.Store;
 
 /**
- * For tests whose methods build on each other: after the first that failed the others are
- * left out, instead of failing for a reason that is not theirs.
+ * For test methods that build on each other. After the first failure, the remaining
+ * methods are skipped.
  */
 class Stepwise implements ExecutionCondition, AfterTestExecutionCallback {
 
@@ -28,7 +28,7 @@ class Stepwise implements ExecutionCondition, AfterTestExecutionCallback {
 			.ifPresent((failure) -> store(context).put(FAILED, context.getRequiredTestMethod().getName()));
 	}
 
-	/** That of the class, or of its run with one argument. */
+	/** The state for the class, or for one parameterized run of it. */
 	private static Store store(ExtensionContext context) {
 		return context.getParent().orElseThrow().getStore(Namespace.create(Stepwise.class));
 	}

@@ -2,7 +2,7 @@ package dev.pghaadvisor.lab;
 
 import java.util.function.Supplier;
 
-/** Says what each part of a long test took. */
+/** Reports how long each part of a long test took. */
 final class Stopwatch {
 
 	private final String test;

@@ -1,8 +1,8 @@
 package dev.pghaadvisor.lab;
 
 /**
- * Whom a drill does something to. Who that is, is looked up when the drill begins; what
- * begins with NEXT, when it is first named, and it stays the same from then on.
+ * The target of a drill's action. Targets are resolved when the drill begins. Those
+ * starting with NEXT are resolved once, on first use.
  */
 enum Target {
 
@@ -11,30 +11,30 @@ enum Target {
 	/** The replica that may lead next; in synchronous mode one that confirms commits. */
 	REPLICA,
 
-	/** Who leads after another one did. */
+	/** The leader after a leader change. */
 	NEXT_LEADER,
 
-	/** Who leads whenever it is named. */
+	/** The current leader, resolved on each use. */
 	CURRENT_LEADER,
 
 	/** The host that only votes. */
 	WITNESS,
 
-	/** Every host of the site that the leader stands in. */
+	/** Every host in the leader's site. */
 	LEADER_SITE,
 
-	/** The host that has the virtual address. */
+	/** The host that has the VIP. */
 	WAY_IN,
 
 	ETCD_LEADER,
 
-	/** The member that leads etcd after something was done to another one. */
+	/** The etcd leader after a fault on another member. */
 	NEXT_ETCD_LEADER,
 
-	/** The member that leads etcd whenever it is named. */
+	/** The current etcd leader, resolved on each use. */
 	CURRENT_ETCD_LEADER,
 
-	/** So many members of etcd that the rest decides nothing. */
+	/** Enough etcd members to break the quorum. */
 	MOST_OF_ETCD,
 
 	EVERY_HOST,
@@ -42,7 +42,7 @@ enum Target {
 	/** Every host but the one that led when the drill began. */
 	EVERY_OTHER_HOST,
 
-	/** A client of its own, beside the applications. */
+	/** A separate client, in addition to the applications. */
 	CLIENT
 
 }

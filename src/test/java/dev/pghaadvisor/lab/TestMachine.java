@@ -6,7 +6,7 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * The machine the tests run on, as far as it decides what can be installed.
+ * Facts about the test machine that determine what can be installed.
  *
  * @param root whether the tests run as root
  * @param debian whether packages come from apt
@@ -20,7 +20,7 @@ record TestMachine(boolean root, boolean debian, boolean complete) {
 				Files.isExecutable(Path.of("/usr/bin/apt-get")), Boolean.getBoolean("advisor.tests.complete"));
 	}
 
-	/** Installs what is missing of these tools; without network this fails. */
+	/** Installs the missing tools, which needs network access. */
 	static void install(List<Tool> tools) {
 		List<String> install = new ArrayList<>(List.of("apt-get", "install", "-y", "-q", "--no-install-recommends"));
 		tools.stream().map(Tool::debianPackage).distinct().forEach(install::add);

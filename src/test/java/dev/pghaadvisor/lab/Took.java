@@ -20,7 +20,7 @@ import org.junit.platform.launcher.TestPlan;
 /**
  * Prints which tests are skipped, and why. If the system property {@code advisor.took}
  * names a file, a table at the end of the run also says how long each class and each part
- * of the lab took; the file keeps it.
+ * of the lab took. The table is saved to that file.
  */
 public final class Took implements TestExecutionListener {
 
@@ -57,7 +57,7 @@ public final class Took implements TestExecutionListener {
 
 	}
 
-	/** Notes a part of a test. */
+	/** Records the duration of part of a test. */
 	static void part(String name, double seconds) {
 		PARTS.add(new Row("part", seconds, name, ""));
 	}
@@ -106,7 +106,7 @@ public final class Took implements TestExecutionListener {
 		System.out.print(table(all));
 	}
 
-	/** For people: only what takes a second is worth a line. */
+	/** Leaves out anything under 1 s, for readability. */
 	private String table(Row all) {
 		String classes = this.classes.stream()
 			.filter((row) -> row.seconds() >= 1)

@@ -6,10 +6,9 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * A program a test starts and the Debian package that brings it.
+ * A program a test starts and the Debian package that provides it.
  *
- * @param program file name, looked for where shells look and where Debian keeps programs
- * for root
+ * @param program file name, searched in PATH and Debian's sbin folders
  * @param debianPackage name as apt knows it
  */
 public record Tool(String program, String debianPackage) {
@@ -17,7 +16,7 @@ public record Tool(String program, String debianPackage) {
 	private static final String FOLDERS = System.getenv().getOrDefault("PATH", "")
 			+ ":/usr/local/sbin:/usr/sbin:/sbin:/usr/bin:/bin";
 
-	/** Where it is installed. */
+	/** The installed program's path. */
 	Optional<Path> installed() {
 		return Stream.of(FOLDERS.split(":"))
 			.filter((folder) -> !folder.isEmpty())

@@ -17,12 +17,11 @@ import com.zaxxer.hikari.HikariDataSource;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A program of its own: the applications of a cluster, as far as the lab needs them. One
- * writes through a pool, one through a connection for each transaction, one reads, each
- * 20 times a second and one attempt after the other. None of them retries or looks at
- * error codes; the timeouts are those that the bundle's report asks applications to have.
- * Prints one line for every attempt, see {@link Attempt}, and for every pause of this
- * process itself.
+ * A standalone program that simulates a cluster's applications. One client writes through
+ * a pool, one connects for each transaction, and one reads. Each makes 20 sequential
+ * attempts a second. None retries or checks error codes. They use the timeouts that the
+ * bundle's report recommends. Prints one line for every attempt, see {@link Attempt}, and
+ * for every pause of this process itself.
  */
 final class Traffic {
 
@@ -34,9 +33,9 @@ final class Traffic {
 	}
 
 	/**
-	 * Takes from standard input, a line each: user, password, the address to write to and
-	 * the one to read from, empty if there is none, both as {@code HOST:PORT/DATABASE},
-	 * perhaps with settings behind a question mark. Ends with its standard input.
+	 * Reads four lines from standard input: user, password, write address and read
+	 * address (empty if there is none). Addresses are {@code HOST:PORT/DATABASE} with an
+	 * optional query string. Exits when standard input closes.
 	 */
 	public static void main(String[] arguments) throws IOException, SQLException {
 		BufferedReader input = new BufferedReader(new InputStreamReader(System.in));
@@ -52,8 +51,7 @@ final class Traffic {
 		pool.setMaximumPoolSize(5);
 		pool.setConnectionTimeout(3000);
 		pool.setValidationTimeout(1000);
-		// What it meets from the start on is told by its attempts; it does not end for
-		// it.
+		// Startup errors are reported as failed attempts and don't stop the program.
 		pool.setInitializationFailTimeout(-1);
 		HikariDataSource pooled = new HikariDataSource(pool);
 		repeat("pool", (number) -> {
@@ -76,7 +74,7 @@ final class Traffic {
 		}
 		start("stalls", Traffic::sayStalls);
 		while (input.readLine() != null) {
-			// Nothing is said any more; the end of the lab ends this.
+			// No more input is expected. The pipe closes when the lab exits.
 		}
 		System.exit(0);
 	}
@@ -105,7 +103,7 @@ final class Traffic {
 		return "jdbc:postgresql://" + target + (target.contains("?") ? "&" : "?") + TIMEOUTS;
 	}
 
-	/** The start of a postmaster tells which of several answered. */
+	/** The postmaster's start time identifies the server. */
 	private static String insert(Connection connection, String client, long number) throws SQLException {
 		PreparedStatement statement = connection
 			.prepareStatement("INSERT INTO drill VALUES (?, ?) RETURNING pg_postmaster_start_time()::text");
@@ -146,7 +144,7 @@ final class Traffic {
 		say(String.format(Locale.ROOT, "%s %d %.3f %.3f %s", client, number, began, now(), outcome));
 	}
 
-	/** A pool wraps what the driver said. */
+	/** The pool wraps the driver's exception. */
 	private static String state(SQLException failure) {
 		for (Throwable cause = failure; cause != null; cause = cause.getCause()) {
 			if (cause instanceof SQLException known && known.getSQLState() != null) {
@@ -196,7 +194,7 @@ final class Traffic {
 		System.out.flush();
 	}
 
-	/** One transaction; says which server took it. */
+	/** Runs one transaction and returns the server that handled it. */
 	private interface Work {
 
 		@Nullable String attempt(long number) throws SQLException;

@@ -16,8 +16,8 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
 /**
- * A bundle unzipped and prepared, and for each of its hosts a root with all programs, the
- * host's address, and the host's files in their places with owner and mode.
+ * An unzipped, prepared bundle with one root per host. Each root has all programs, the
+ * host's address, and its files with their owners and modes.
  */
 final class UnpackedBundle implements AutoCloseable {
 
@@ -76,7 +76,7 @@ final class UnpackedBundle implements AutoCloseable {
 		return placed(pathInBundle) ? host(pathInBundle.split("/")[1]) : this.person;
 	}
 
-	/** Where it lies there. */
+	/** The file's path in that root. */
 	String pathOf(String pathInBundle) {
 		return placed(pathInBundle) ? "/" + pathInBundle.split("/", 3)[2]
 				: "/root/" + this.bundle.name() + "/" + pathInBundle;
@@ -98,7 +98,7 @@ final class UnpackedBundle implements AutoCloseable {
 		return List.copyOf(this.bundle.files().keySet());
 	}
 
-	/** Adds text to a file, runs the work, and puts the file back. */
+	/** Adds text to a file, runs the task, and restores the file. */
 	Output broken(String pathInBundle, String breakage, Check check) {
 		Path file = rootOf(pathInBundle).file(pathOf(pathInBundle));
 		try {

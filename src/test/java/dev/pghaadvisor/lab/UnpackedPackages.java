@@ -45,7 +45,7 @@ public final class UnpackedPackages {
 	}
 
 	/**
-	 * Unpacks them, or finds them unpacked by an earlier run. Throws
+	 * Unpacks the packages, unless an earlier run already did. Throws
 	 * {@link IllegalStateException} if they cannot be downloaded.
 	 */
 	public static UnpackedPackages of(List<String> packages) {
@@ -61,16 +61,16 @@ public final class UnpackedPackages {
 						.orThrow()));
 	}
 
-	/** Has a process find these programs before those of the machine. */
+	/** Puts these programs first on a process's search path. */
 	public void addTo(Map<String, String> environment) {
-		// Debian's own interpreters, too, for these packages are made for them.
+		// Use Debian's interpreters too, because these packages are built for them.
 		environment.merge("PATH", "/usr/sbin:/usr/bin:/sbin:/bin", (given, own) -> own + ":" + given);
 		prepend(environment, "PATH", List.of("usr/sbin", "usr/bin", "sbin", "bin"));
 		prepend(environment, "LD_LIBRARY_PATH", this.libraries);
 		prepend(environment, "PYTHONPATH", List.of("usr/lib/python3/dist-packages"));
 	}
 
-	/** Where a file of these packages is: unpacked, or installed before. */
+	/** The path of a package's file, either unpacked or already installed. */
 	public Path file(String path) {
 		Path unpacked = this.root.resolve(path.substring(1));
 		return Files.exists(unpacked) ? unpacked : Path.of(path);
@@ -83,7 +83,7 @@ public final class UnpackedPackages {
 		environment.merge(name, own, (given, added) -> given.contains(added) ? given : added + ":" + given);
 	}
 
-	/** Some packages keep libraries one folder below that of the architecture. */
+	/** Some packages keep libraries in a subfolder of the architecture's folder. */
 	private static List<String> libraries(Path root) {
 		try (Stream<Path> folders = Files.find(root, 5, (path, attributes) -> attributes.isDirectory()
 				&& path.toString().matches(".*/lib/[^/]+-linux-gnu(/[^/]+)?"))) {

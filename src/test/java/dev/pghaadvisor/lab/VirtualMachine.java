@@ -18,13 +18,13 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
 /**
- * A server with a kernel and a watchdog of its own, which no container has: QEMU computes
- * its processor, since a machine that tests run on is rarely allowed to have guests. It
- * takes over the disks and the address of a server that was installed as a container.
+ * A server with its own kernel and watchdog, which containers lack. QEMU emulates the
+ * CPU, since test machines rarely allow hardware virtualization. It takes over the disks
+ * and the address of a server that was installed as a container.
  */
 final class VirtualMachine implements AutoCloseable {
 
-	/** What a container is given by its host a virtual machine has to do by itself. */
+	/** A virtual machine must set up what a container gets from its host. */
 	private static final String MAKE_DISK = """
 			root=$1 kernel=$2 address=$3 interface=$4
 			umount "$root/var/lib/postgresql"
@@ -66,10 +66,10 @@ final class VirtualMachine implements AutoCloseable {
 			""";
 
 	/**
-	 * Something that QEMU did.
+	 * A QEMU event.
 	 *
 	 * @param name such as WATCHDOG or RESET
-	 * @param second of the epoch
+	 * @param second since the epoch
 	 */
 	record Event(String name, double second) {
 
@@ -87,9 +87,9 @@ final class VirtualMachine implements AutoCloseable {
 	}
 
 	/**
-	 * Switches it on.
-	 * @param root the folder of the container that it was, which is off
-	 * @param card the end of its cable, a tap device
+	 * Boots the virtual machine.
+	 * @param root root folder of the stopped container that it replaces
+	 * @param card its tap device
 	 */
 	static VirtualMachine boot(Enclosure enclosure, Image kernel, Path root, String card, String address,
 			String networkInterface) {
@@ -115,7 +115,7 @@ final class VirtualMachine implements AutoCloseable {
 		}
 	}
 
-	/** QEMU tells what happens to whoever has greeted it. */
+	/** QEMU only sends events after the handshake. */
 	private void listen(Path control) throws IOException {
 		for (int attempt = 0; !Files.exists(control); attempt++) {
 			if (attempt == 300 || !this.process.isAlive()) {
@@ -138,13 +138,13 @@ final class VirtualMachine implements AutoCloseable {
 				}
 			}
 			catch (IOException ex) {
-				// It was switched off.
+				// The machine was switched off.
 			}
 			return "";
 		});
 	}
 
-	/** Everything that QEMU did so far. */
+	/** All QEMU events so far. */
 	List<Event> events() {
 		return List.copyOf(this.events);
 	}

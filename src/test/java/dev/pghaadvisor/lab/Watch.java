@@ -6,12 +6,12 @@ import java.util.List;
 import dev.pghaadvisor.plan.network.Transport;
 
 /**
- * What {@code watch.py} saw of one host: when it had the virtual address, and when its
- * Patroni said that it leads.
+ * Samples from {@code watch.py}: when a host had the VIP, and when its Patroni reported
+ * it as leader.
  */
 final class Watch implements AutoCloseable {
 
-	/** Seconds between two looks; what lasts shorter may be missed. */
+	/** Seconds between samples. Shorter states may be missed. */
 	static final double RESOLUTION = 0.1;
 
 	private final List<Seen> seen = new ArrayList<>();
@@ -23,8 +23,8 @@ final class Watch implements AutoCloseable {
 	/**
 	 * A change.
 	 *
-	 * @param at seconds of the epoch
-	 * @param address whether the host had the virtual address
+	 * @param at seconds since the epoch
+	 * @param address whether the host had the VIP
 	 * @param leads whether Patroni answered that it leads
 	 */
 	record Seen(double at, boolean address, boolean leads) {
@@ -34,7 +34,7 @@ final class Watch implements AutoCloseable {
 		this.feed = Feed.start(command, "", this::take);
 	}
 
-	/** Watches a host; without a host address only the virtual address. */
+	/** Watches a host, or only the VIP if no host address is given. */
 	static Watch start(Root beside, String virtualAddress, String hostAddress, Transport transport) {
 		return new Watch(beside.command("python3", "/home/ops/watch.py", virtualAddress,
 				hostAddress.isEmpty() ? "-" : hostAddress, String.valueOf(RESOLUTION),
@@ -55,7 +55,7 @@ final class Watch implements AutoCloseable {
 		}
 	}
 
-	/** Stops watching: from now on the host is gone. */
+	/** Stops watching and records the host as down. */
 	@Override
 	public void close() {
 		if (this.closed) {

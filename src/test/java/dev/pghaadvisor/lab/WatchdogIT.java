@@ -22,12 +22,12 @@ import org.springframework.test.web.servlet.assertj.MockMvcTester;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * A leader whose Patroni hangs is reset by its watchdog before anybody else leads. Only
- * with {@code -Dlab.watchdog}: a computed processor is slow. The first database host is a
- * virtual machine and takes its watchdog as the README says; the others are containers,
- * which have none, and stay as they were.
+ * A leader whose Patroni hangs is reset by its watchdog before another member takes over.
+ * Runs only with {@code -Dlab.watchdog}, because CPU emulation is slow. The first
+ * database host is a virtual machine with a watchdog, set up as in the README. The others
+ * remain containers without one.
  */
-// First, or QEMU is installed without being asked for.
+// Must come first, or QEMU is installed even when the test is skipped.
 @OnRequest("lab.watchdog")
 @Lab
 @Requires({ Requirement.LAB, Requirement.QEMU })
@@ -36,10 +36,7 @@ class WatchdogIT {
 
 	private static final Path RECORD = Path.of("docs/watchdog.json");
 
-	/**
-	 * Their questions, once a second and encrypted, are all that a computed processor has
-	 * time for.
-	 */
+	/** Their TLS health checks every second would saturate the emulated CPU. */
 	private static final String TOO_MUCH = "systemctl stop keepalived pg-ha-etcd-yield.timer";
 
 	private static final String MAIN_PROCESS = "$(systemctl show -P MainPID patroni)";
@@ -72,7 +69,7 @@ class WatchdogIT {
 					.within(300)
 					.run()
 					.orThrow();
-				// As the README has it for a cluster that was installed without.
+				// Follows the README's steps for adding a watchdog to a running cluster.
 				assertThat(changed.tryInstall(plan.hosts().get(0)).text()).contains("one can't be added while it runs");
 				servers.on(address, "systemctl stop patroni").run().orThrow();
 				stopwatch.part("install.sh with a watchdog", () -> changed.tryInstall(plan.hosts().get(0)).orThrow());
@@ -122,7 +119,7 @@ class WatchdogIT {
 		});
 	}
 
-	/** Patroni writes down when it takes the lead. */
+	/** Patroni records when it becomes the leader. */
 	private static double whenAnotherLeads(Servers servers, ClusterPlan plan, double frozen) {
 		for (int attempt = 0; attempt < 200; attempt++) {
 			for (Host host : plan.hosts().subList(1, plan.hosts().size())) {

@@ -10,7 +10,7 @@ import org.junit.jupiter.api.Test;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-/** Besides, the cluster loses hosts, and the same files are installed by hand. */
+/** Also tests host failures and a manual installation of the same files. */
 abstract class WholeDeploymentTest extends DeploymentTest {
 
 	private byte[] prepared;
@@ -31,11 +31,11 @@ abstract class WholeDeploymentTest extends DeploymentTest {
 		}
 	}
 
-	/** For the last step; nothing may have been done but what the playbook did. */
+	/** Saved for the last step, while only the playbook has changed the servers. */
 	@Test
 	@Order(35)
 	@UnlessProven
-	void itsSettingsAreNoted() {
+	void theServerSettingsAreSaved() {
 		this.prepared = deployment().prepared();
 		this.byPlaybook = settings(servers(), plan());
 		assertThat(this.byPlaybook).hasSameSizeAs(plan().allHosts())
@@ -46,10 +46,10 @@ abstract class WholeDeploymentTest extends DeploymentTest {
 	@Order(40)
 	@DisplayName("Power loss of the leader's host by `drill.yml`")
 	@UnlessProven
-	void itsOwnDrillLosesTheLeadersHost() {
+	void theDrillResetsTheLeadersHost() {
 		DrillTable lost = deployment().losePower(plan());
 		itWentAsPromised(lost);
-		// Nobody takes over before the lock of the lost leader has expired.
+		// No member takes over until the failed leader's lock expires.
 		assertThat(lost.measured("seconds without a write")).allMatch((seconds) -> seconds > 5);
 		deployment().verify();
 	}
@@ -58,9 +58,8 @@ abstract class WholeDeploymentTest extends DeploymentTest {
 	@Order(80)
 	@DisplayName("Replace a failed host")
 	@UnlessProven
-	void aHostThatIsLostForGoodIsReplaced() {
-		// For the last step: its hosts wait for much that these do not, and the other way
-		// round.
+	void aFailedHostIsReplaced() {
+		// Started early for the last step, so that the two clusters' waits overlap.
 		this.fresh = Background.start(() -> Servers.boot(plan()));
 		this.byHand = Background.start(() -> installByHand(deployment().on(this.fresh.result())));
 		deployment().replaceHost(plan());
@@ -73,7 +72,7 @@ abstract class WholeDeploymentTest extends DeploymentTest {
 	@Order(85)
 	@DisplayName("Start over with empty databases")
 	@UnlessProven
-	void whoStartsOverIsToldWhatIsLeft() {
+	void startingOverReportsLeftovers() {
 		assertThat(deployment().startOver(plan())).contains("etcd remembers a cluster", "Start over");
 		deployment().writeThrough(plan());
 	}
@@ -82,7 +81,7 @@ abstract class WholeDeploymentTest extends DeploymentTest {
 	@Order(90)
 	@DisplayName("Install by hand with `install.sh`, same result")
 	@UnlessProven
-	void theSameFilesByHandMakeTheSameServers() {
+	void aManualInstallationGivesIdenticalServers() {
 		Deployment byHand = this.byHand.result();
 		byHand.verify();
 		byHand.writeThrough(plan());

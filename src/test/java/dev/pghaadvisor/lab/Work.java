@@ -3,16 +3,15 @@ package dev.pghaadvisor.lab;
 import java.util.Locale;
 
 /**
- * Kinds of work that must not meet, since one makes the other slower: each waits until
- * none of the other kind runs. Work of the same kind may run side by side, and so may
- * everything else.
+ * Kinds of work that must not overlap, because one slows the other down. Work of the same
+ * kind can run in parallel, and so can all other work.
  */
 enum Work {
 
-	/** A drill, from the fault until everything is well again. */
+	/** A drill, from the fault until the cluster is healthy again. */
 	TIMED,
 
-	/** What keeps processors busy and can as well be done a minute later. */
+	/** CPU-heavy work that can wait a minute. */
 	HEAVY;
 
 	private static final Object LOCK = new Object();
@@ -24,8 +23,8 @@ enum Work {
 	/**
 	 * Work that may throw.
 	 *
-	 * @param <T> what comes of it
-	 * @param <E> what it may throw
+	 * @param <T> the result type
+	 * @param <E> the exception type
 	 */
 	interface Task<T, E extends Throwable> {
 
@@ -45,8 +44,8 @@ enum Work {
 	}
 
 	/**
-	 * A plain monitor and no lock of JUnit's: those are held for whole classes, and a
-	 * thread that waits for one may be replaced by a third.
+	 * Uses a plain monitor, because JUnit holds its locks for whole classes. It may also
+	 * replace a waiting thread with a third one.
 	 */
 	private void enter() {
 		long start = System.nanoTime();
@@ -72,7 +71,7 @@ enum Work {
 		}
 	}
 
-	/** A cluster that waits for its drill is let in first. */
+	/** Waiting drills have priority. */
 	private boolean mustWait() {
 		return (this == TIMED) ? HEAVY.running > 0 : TIMED.running + TIMED.waiting > 0;
 	}

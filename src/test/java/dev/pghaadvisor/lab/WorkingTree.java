@@ -9,22 +9,20 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 /**
- * The sources that the tests run in, without what building and running them leaves.
+ * The source tree, without build output and runtime files.
  *
- * @param folder where {@code pom.xml} lies
+ * @param folder the folder with {@code pom.xml}
  */
 record WorkingTree(Path folder) {
 
-	/**
-	 * Sources may have come without git, which else knows these from {@code .gitignore}.
-	 */
+	/** Stands in for {@code .gitignore} if the sources came without git. */
 	private static final Set<String> LEFTOVERS = Set.of(".git", "target", "data");
 
 	static WorkingTree here() {
 		return new WorkingTree(Path.of("").toAbsolutePath());
 	}
 
-	/** Makes what a clone would hold if everything were committed. */
+	/** Copies the files that a clone would hold if everything were committed. */
 	void copyTo(Path target) {
 		try {
 			for (Path file : files()) {
@@ -44,7 +42,7 @@ record WorkingTree(Path folder) {
 			.in(this.folder)
 			.run();
 		if (Files.exists(this.folder.resolve(".git")) && !known.failed()) {
-			// What is deleted but not yet committed is still listed.
+			// git still lists deleted files until the deletion is committed.
 			return Stream.of(known.text().split("\0")).map(this.folder::resolve).filter(Files::isRegularFile).toList();
 		}
 		try (Stream<Path> all = Files.walk(this.folder)) {

@@ -32,7 +32,7 @@ class WorkingTreeIT {
 	}
 
 	@Test
-	void leavesOutWhatBuildingAndRunningLeaves() {
+	void leavesOutBuildOutputAndRuntimeFiles() {
 		new WorkingTree(this.sources).copyTo(this.copy);
 		assertThat(this.copy).isDirectoryRecursivelyContaining("glob:**/src/main/data/A.java")
 			.isDirectoryRecursivelyContaining("glob:**/pom.xml");

@@ -1,6 +1,6 @@
 /**
- * Proves bundles with the real programs: Debian images, checks of every file, machines
- * that boot.
+ * Tests bundles with the real programs, from file checks to deployments on Debian
+ * machines.
  */
 @NullMarked
 package dev.pghaadvisor.lab;

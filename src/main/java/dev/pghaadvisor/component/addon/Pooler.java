@@ -25,7 +25,8 @@ import dev.pghaadvisor.rules.Settings;
 public final class Pooler implements Component {
 
 	/**
-	 * Looks up password verifiers. The dot keeps it apart from any role in an inventory.
+	 * Looks up password verifiers. The dot prevents a clash with any role in an
+	 * inventory.
 	 */
 	public static final String AUTH_USER = "pooler.auth";
 

@@ -15,7 +15,7 @@ import dev.pghaadvisor.plan.settings.WriteLoad;
  */
 public record Copying(Rebuild rebuild, long kept, int peak) {
 
-	/** Step in which a faster link is suggested, Mbit/s. */
+	/** Increment for suggested link speeds, in Mbit/s. */
 	private static final int STEP = 100;
 
 	/** Assumed average of the write load over hours. */
@@ -45,7 +45,7 @@ public record Copying(Rebuild rebuild, long kept, int peak) {
 	/** Copy over a link that would be fast enough at half its capacity. */
 	Copying fastEnough() {
 		long enough = Math.round(Math.ceil((double) this.rebuild.link() * needed() / this.kept / STEP)) * STEP;
-		// Rounding may have taken a little too much.
+		// Rounding down may have made the rate too low.
 		Copying faster = over(enough);
 		return faster.isInVain() ? over(enough + STEP) : faster;
 	}

@@ -18,7 +18,7 @@ import dev.pghaadvisor.rules.Advice;
  * @param connections highest number of sessions
  * @param work kind of work
  * @param walDisk space for WAL
- * @param wantedWal {@code max_wal_size} without a limit by the disk
+ * @param wantedWal {@code max_wal_size} before the disk limit applies
  * @param memoryReason explanation of {@code memory}
  */
 record Sizes(long memory, int cores, int connections, Work work, long walDisk, long wantedWal, String memoryReason) {

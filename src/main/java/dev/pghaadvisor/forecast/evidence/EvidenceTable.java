@@ -11,9 +11,9 @@ import dev.pghaadvisor.plan.shape.Placement;
 import dev.pghaadvisor.plan.shape.Shape;
 
 /**
- * One file of evidence in words, for pages.
+ * An evidence file formatted for display.
  *
- * @param name the file's name without its ending
+ * @param name the file's name without its extension
  * @param title the tested cluster
  * @param facts answers and versions, as names and values
  * @param rows one for each scenario

@@ -22,7 +22,7 @@ record FieldType<T>(Map<String, Object> schema, Reader<T> reader, Function<T, Ob
 
 	static final Map<String, Object> STRINGS = Map.of("type", "array", "items", Map.of("type", "string"));
 
-	/** Reads one value of JSON. */
+	/** Reads one JSON value. */
 	interface Reader<T> {
 
 		/**

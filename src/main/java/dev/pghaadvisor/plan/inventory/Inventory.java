@@ -53,7 +53,7 @@ public record Inventory(Map<InventoryField<?>, Object> values) {
 		return InventoryReader.read(shape, json);
 	}
 
-	/** The VRRP id to use unless the user gives one: from the address's last part. */
+	/** The default VRRP id, derived from the address's last octet. */
 	static int routerIdFor(Vip vip) {
 		int octet = vip.address().lastOctet();
 		return (octet == 0 || octet == COPIED_EVERYWHERE) ? octet + 1 : octet;
@@ -184,8 +184,8 @@ public record Inventory(Map<InventoryField<?>, Object> values) {
 	}
 
 	/**
-	 * Replaces every name and address by its example and leaves out further roles, so
-	 * that the rest can be shown to people who should not see them.
+	 * Anonymises the inventory: replaces names and addresses with examples and drops
+	 * additional roles.
 	 */
 	public Inventory withExampleAddresses(Shape shape) {
 		Map<InventoryField<?>, Object> shared = new HashMap<>(example(shape).values);

@@ -64,7 +64,7 @@ public final class InventoryField<T> {
 		this.byDefault = byDefault;
 	}
 
-	/** Puts it into the form. */
+	/** Adds the field to the form. */
 	InventoryField<T> in(Group part, String name, String help) {
 		return in(part, name, (inventory, settings) -> help);
 	}
@@ -76,13 +76,16 @@ public final class InventoryField<T> {
 		return this;
 	}
 
-	/** Describes it in the API. */
+	/** Sets the field's API description. */
 	InventoryField<T> described(String text) {
 		this.description = text;
 		return this;
 	}
 
-	/** Describes it in the API by a sample, because an example inventory has none. */
+	/**
+	 * Sets the API description and a sample value, for fields that the example inventory
+	 * lacks.
+	 */
 	InventoryField<T> described(String text, Object example) {
 		this.sample = example;
 		return described(text);
@@ -94,19 +97,19 @@ public final class InventoryField<T> {
 		return this;
 	}
 
-	/** Ignores it in inventories of other shapes. */
+	/** Ignores the field in inventories of other shapes. */
 	InventoryField<T> existsIf(Predicate<InventoryReader> condition) {
 		this.existing = condition;
 		return this;
 	}
 
-	/** Ignores it, and leaves it out of the form, without an add-on. */
+	/** Ignores and hides the field unless the add-on is chosen. */
 	InventoryField<T> onlyWith(Predicate<AddOns> addOn) {
 		return existsIf((reader) -> addOn.test(reader.shape().addOns()))
 			.askedIf((settings, roles) -> addOn.test(AddOns.of(settings)));
 	}
 
-	/** Leaves it out of the form with other settings or without a role. */
+	/** Hides the field unless the settings and roles match. */
 	InventoryField<T> askedIf(BiPredicate<Settings, Set<Role>> condition) {
 		this.asked = condition;
 		return this;
@@ -197,7 +200,7 @@ public final class InventoryField<T> {
 		return schema;
 	}
 
-	/** Its value among these; null if it has none. */
+	/** Looks up this field's value, or returns null if there is none. */
 	@SuppressWarnings("unchecked")
 	@Nullable T in(Map<InventoryField<?>, Object> values) {
 		return (T) values.get(this);

@@ -29,7 +29,7 @@ import org.jspecify.annotations.Nullable;
  * The fields of the inventory, in the order of answers.yaml. To add one, declare it here
  * and use it where it is needed, by {@link Inventory#get} or {@link HostEntry#find}.
  */
-// NullAway refuses a reader that never returns null where one may return it.
+// NullAway rejects a non-null reader where a nullable one is expected.
 @SuppressWarnings("NullAway")
 public final class InventoryFields {
 
@@ -120,7 +120,8 @@ public final class InventoryFields {
 
 	public static final InventoryField<Integer> DATABASE_LINK_MBIT = ofCluster("databaseLinkMbit",
 			FieldType.number(Measure.MBIT, 400_000), 1000)
-		.in(Group.SIZES, "Database network", "In Mbit/s between the database hosts. New replicas copy at half that speed.")
+		.in(Group.SIZES, "Database network",
+				"In Mbit/s between the database hosts. New replicas copy at half that speed.")
 		.described("Network between the database hosts in Mbit/s")
 		.harmless();
 

@@ -60,7 +60,7 @@ final class InventoryReader {
 		return inventory;
 	}
 
-	/** Reads the host in this place. */
+	/** Reads the host at this position. */
 	HostEntry readHost(int index, Map<?, ?> host, HostSlot slot) {
 		InventoryReader reader = new InventoryReader(this.shape, "hosts[" + index + "].", host,
 				HostEntry.example(slot).values(), this.errors, this.subnets);

@@ -64,7 +64,7 @@ enum Measure {
 	}
 
 	/**
-	 * Reads a number of JSON, or text that may have a unit.
+	 * Reads a JSON number, or text that may have a unit.
 	 * @throws IllegalArgumentException unless it is a whole number from 1 to the maximum
 	 */
 	int read(@Nullable Object given, int most) {

@@ -18,7 +18,7 @@ public record SqlName(String value) {
 
 	private static final Pattern PATTERN = Pattern.compile("[A-Za-z][A-Za-z0-9_-]{0,62}");
 
-	/** Names of databases and roles that the cluster has anyway. */
+	/** Database and role names that every cluster already uses. */
 	private static final Set<String> TAKEN = Set.of("postgres", "template0", "template1", "replicator", "rewind",
 			"rewind_user", "root");
 
@@ -30,8 +30,8 @@ public record SqlName(String value) {
 			"none", "yes", "no", "off", "y", "n");
 
 	/**
-	 * The reserved key words of PostgreSQL 17, also those that may be function or type
-	 * names (the manual's appendix C, "reserved" in its PostgreSQL column).
+	 * The reserved key words of PostgreSQL 17, including those that may be function or
+	 * type names (the manual's appendix C, "reserved" in its PostgreSQL column).
 	 */
 	private static final Set<String> RESERVED = Set.of("all", "analyse", "analyze", "and", "any", "array", "as", "asc",
 			"asymmetric", "authorization", "binary", "both", "case", "cast", "check", "collate", "collation", "column",

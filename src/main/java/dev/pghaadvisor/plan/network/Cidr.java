@@ -94,7 +94,7 @@ public record Cidr(Ipv4Address network, int prefix) {
 		return (bits & mask(prefix)) << 8 | prefix;
 	}
 
-	/** The network's own address or its broadcast address, which no host may have. */
+	/** The network's own address or its broadcast address, which no host can use. */
 	public boolean isEdge(Ipv4Address address) {
 		return this.prefix <= 30 && contains(address) && (address.equals(this.network)
 				|| address.bits() == (this.network.bits() | ~mask(this.prefix) & 0xffffffffL));

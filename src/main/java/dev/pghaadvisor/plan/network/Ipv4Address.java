@@ -63,7 +63,7 @@ public record Ipv4Address(String value) implements Comparable<Ipv4Address> {
 		return (int) (bits() & 0xff);
 	}
 
-	/** Unicast addresses that a host may have: not 0/8, 127/8, multicast or above. */
+	/** Unicast addresses that a host can use: not 0/8, 127/8, multicast or above. */
 	public boolean isUsable() {
 		int first = (int) (bits() >> 24);
 		return first != 0 && first != 127 && first < 224;

@@ -37,7 +37,7 @@ public record Vip(Ipv4Address address, int prefix) {
 		return new Vip(new Ipv4Address(parts[0]), Integer.parseInt(parts[1]));
 	}
 
-	/** The subnet that the address and every host with keepalived lie in. */
+	/** The subnet that contains the VIP and every Keepalived host. */
 	public Cidr subnet() {
 		return Cidr.of(this.address, this.prefix);
 	}

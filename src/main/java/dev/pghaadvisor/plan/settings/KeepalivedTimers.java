@@ -16,7 +16,7 @@ public record KeepalivedTimers(double advertInterval, int interval, int timeout,
 	private static final int FALL = 2;
 
 	/**
-	 * Patroni's own query for an answer may take 2 s ({@code statement_timeout} in
+	 * Patroni's health check query can take 2 s ({@code statement_timeout} in
 	 * postgresql/config.py), so a busy server needs more than that.
 	 */
 	private static final int TIMEOUT = 3;

@@ -34,7 +34,7 @@ public enum Platform implements Named {
 		/** Keys with their own TTL; removed in etcd 3.6. */
 		V2,
 
-		/** Keys bound to a lease, which a new leader of etcd renews. */
+		/** Keys bound to a lease, which a new etcd leader renews. */
 		V3
 
 	}
@@ -81,7 +81,7 @@ public enum Platform implements Named {
 	 * Python: before 2.16 they do not with 3.12 and later (ansible/ansible#80490)
 	 * @param supportedAnsible the first ansible-core that supports its Python on hosts
 	 * (Ansible's documentation, "ansible-core support matrix")
-	 * @param ansible the ansible-core that it ships, which the playbooks were tried with
+	 * @param ansible the ansible-core that it ships, which the playbooks were tested with
 	 */
 	private record Release(int number, String suite, int postgresql, String oldestAnsible, String supportedAnsible,
 			String ansible) {
@@ -120,7 +120,7 @@ public enum Platform implements Named {
 		return this.release.supportedAnsible();
 	}
 
-	/** The ansible-core that the playbooks were tried with there. */
+	/** The ansible-core version that the playbooks were tested with. */
 	public String triedAnsible() {
 		return this.release.ansible();
 	}
@@ -147,7 +147,7 @@ public enum Platform implements Named {
 	}
 
 	/**
-	 * Whether {@code keepalived -t} survives a script that runs as another user than
+	 * Whether {@code keepalived -t} survives a script that runs as a user other than
 	 * root; 2.2.7 exits with SIGTERM there.
 	 */
 	public boolean keepalivedChecksScriptsOfOthers() {
@@ -171,8 +171,8 @@ public enum Platform implements Named {
 	}
 
 	/**
-	 * The state that Patroni reports of a replica that follows the leader: before 3.0.4
-	 * it does not tell streaming from running.
+	 * The state that Patroni reports for a streaming replica. Before 3.0.4, it doesn't
+	 * distinguish streaming from running.
 	 */
 	public String replicaState() {
 		return this.replicaState;

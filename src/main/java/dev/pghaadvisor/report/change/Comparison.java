@@ -78,7 +78,7 @@ public record Comparison(String first, String second, List<Difference> results, 
 				: List.of(one.sides().get(0), other.sides().get(0));
 	}
 
-	/** Every failure of both, by these names. */
+	/** The failure chart of both clusters, labelled with these names. */
 	public FailureChart failures(String first, String second) {
 		return FailureChart.of(this.sides, List.of(first, second));
 	}

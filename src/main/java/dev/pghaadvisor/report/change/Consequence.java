@@ -16,7 +16,7 @@ import dev.pghaadvisor.report.ReportView;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Says what other answers changed.
+ * Describes the effect of changed answers.
  *
  * @param asked the question with the new answer and the old one
  * @param effect what follows, as the end of that sentence

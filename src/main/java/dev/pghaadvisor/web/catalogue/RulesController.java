@@ -21,7 +21,7 @@ import org.springframework.stereotype.Controller;
 import org.springframework.ui.Model;
 import org.springframework.web.bind.annotation.GetMapping;
 
-/** Every rule in force, as its file has it. */
+/** Lists every active rule as written in its file. */
 @Controller
 class RulesController {
 
@@ -51,7 +51,7 @@ class RulesController {
 	}
 
 	/**
-	 * A situation with what these rules recommend in it.
+	 * A situation and the recommendation for it.
 	 *
 	 * @param expected the expected result, if it differs; otherwise empty
 	 */

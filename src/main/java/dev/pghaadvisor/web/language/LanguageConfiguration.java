@@ -33,7 +33,7 @@ class LanguageConfiguration implements WebMvcConfigurer {
 		});
 	}
 
-	/** Spring Boot gives it to the engine of all pages. */
+	/** Spring Boot registers this dialect with the template engine. */
 	@Bean
 	TranslationDialect translations(Phrasebooks phrasebooks) {
 		return new TranslationDialect(phrasebooks);

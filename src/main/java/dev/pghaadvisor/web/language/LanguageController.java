@@ -27,9 +27,7 @@ class LanguageController {
 
 	private static final String BACK = "back";
 
-	/**
-	 * A path of this site with its query: one slash, then what a URI may hold (RFC 3986).
-	 */
+	/** A local path with its query: one slash, then valid URI characters (RFC 3986). */
 	private static final Pattern PATH = Pattern.compile("/(?!/)[\\w.~!$&'()*+,;=:@/?%-]*");
 
 	private final WebProperties properties;

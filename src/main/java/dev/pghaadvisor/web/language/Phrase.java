@@ -10,8 +10,8 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * A sentence with placeholders. {@code {n}} is a number, and any other small letter is
- * translatable text. A capital letter is literal text, such as a name.
+ * A sentence with placeholders. {@code {n}} is a number, and any other lowercase letter
+ * is translatable text. A capital letter is literal text, such as a name.
  */
 final class Phrase {
 
@@ -26,7 +26,7 @@ final class Phrase {
 	 */
 	private static final String WORDS = "\\S+(?:, \\S+)*";
 
-	/** Text that someone typed, perhaps none. */
+	/** User input, possibly empty. */
 	private static final String QUOTED = "[^\"]*";
 
 	private final String start;

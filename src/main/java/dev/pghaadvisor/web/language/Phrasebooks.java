@@ -22,7 +22,7 @@ record Phrasebooks(Map<Language, Phrasebook> books) {
 	}
 
 	/**
-	 * Reads what is shipped.
+	 * Loads the shipped phrasebooks.
 	 * @param unknown receives each untranslated sentence with its language
 	 */
 	static Phrasebooks shipped(BiConsumer<Language, String> unknown) {

@@ -21,7 +21,7 @@ import org.unbescape.html.HtmlEscape;
 /**
  * Translates the text between two tags, and attributes that people read or hear. Code,
  * and whatever is marked with HTML's own {@code translate="no"}, stays as it is.
- * Thymeleaf makes one of these for each page.
+ * Thymeleaf creates one handler for each page.
  */
 public final class TranslationHandler extends AbstractTemplateHandler {
 
@@ -95,7 +95,9 @@ public final class TranslationHandler extends AbstractTemplateHandler {
 		super.handleTemplateEnd(templateEnd);
 	}
 
-	/** One sentence may come in several pieces, so it is whole only at the next tag. */
+	/**
+	 * A sentence can arrive in several chunks, so it is only complete at the next tag.
+	 */
 	private void finishText() {
 		if (this.text.isEmpty()) {
 			return;

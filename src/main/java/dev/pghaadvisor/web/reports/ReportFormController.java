@@ -40,7 +40,7 @@ import org.springframework.web.bind.annotation.PostMapping;
 import org.springframework.web.bind.annotation.RequestParam;
 import org.springframework.web.server.ResponseStatusException;
 
-/** Stores a report from a form, and deletes it for the browser that did so. */
+/** Stores a report from a form, and deletes it for the browser that created it. */
 @Controller
 class ReportFormController {
 
@@ -154,7 +154,7 @@ class ReportFormController {
 				: create.get();
 	}
 
-	/** Shows the form again under the reason why there is no report yet. */
+	/** Shows the form again, with the reason why no report was created. */
 	private String notKept(String store, GivenAnswers given, MultiValueMap<String, String> typed, Model model) {
 		model.addAttribute("store", store);
 		return this.page.show(given, typed, model);

@@ -66,7 +66,7 @@ class AccessLog extends OncePerRequestFilter {
 		return (masked.length() > LONGEST) ? masked.substring(0, LONGEST) + "..." : masked;
 	}
 
-	/** An encoded letter must not hide a token from the mask. */
+	/** Tokens must be masked even if they are percent-encoded. */
 	private static String decoded(String path) {
 		try {
 			return URLDecoder.decode(path.replace("+", "%2B"), StandardCharsets.UTF_8);

@@ -19,7 +19,7 @@ class SecurityConfiguration {
 	static final String CONTENT_SECURITY_POLICY = "default-src 'none'; script-src 'self'; style-src 'self'; "
 			+ "img-src 'self' data:; connect-src 'self'; form-action 'self'; base-uri 'none'; frame-ancestors 'none'";
 
-	/** Drops the metrics of filters that no one needs here. */
+	/** Drops the unused filter metrics. */
 	@Bean
 	SecurityObservationSettings unobservedFilters() {
 		return SecurityObservationSettings.noObservations();
@@ -33,8 +33,7 @@ class SecurityConfiguration {
 		tokens.setCookieCustomizer((cookie) -> cookie.sameSite("Lax").path("/").secure(properties.secure()));
 		return http.authorizeHttpRequests((requests) -> requests.anyRequest().permitAll())
 			.sessionManagement((session) -> session.sessionCreationPolicy(SessionCreationPolicy.STATELESS))
-			// The API takes application/json only, which no form of another site can
-			// send.
+			// The API takes application/json only, which no cross-site form can send.
 			.csrf((csrf) -> csrf.csrfTokenRepository(tokens).ignoringRequestMatchers("/api/**"))
 			.formLogin(AbstractHttpConfigurer::disable)
 			.httpBasic(AbstractHttpConfigurer::disable)

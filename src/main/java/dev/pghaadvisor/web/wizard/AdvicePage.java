@@ -53,8 +53,8 @@ public class AdvicePage {
 	}
 
 	/**
-	 * Shows the recommendation for as many example hosts, with each error beside its
-	 * field.
+	 * Shows the recommendation for the same number of example hosts, with each error
+	 * beside its field.
 	 */
 	public String showWithErrors(GivenAnswers given, MultiValueMap<String, String> typed, List<InputError> errors,
 			Model model) {

@@ -172,7 +172,7 @@ class WizardController {
 						.count()));
 	}
 
-	/** Answers of other steps and assumptions travel along as hidden fields. */
+	/** Answers of other steps and assumptions are passed along as hidden fields. */
 	private static Map<String, String> others(GivenAnswers given, Section step, AssumptionForm assumptions) {
 		Map<String, String> others = all(given, assumptions);
 		step.questions().forEach((question) -> others.remove(question.id()));

@@ -30,18 +30,18 @@ class HugePagesTests {
 	@ParameterizedTest
 	@CsvSource({ "16, 100, 4249", "16, 1000, 4293", "64, 100, 16819", "64, 1000, 16863", "64, 20000, 17771",
 			"1024, 100, 267502", "1024, 1000, 267546", "4096, 100, 1068916", "4096, 1000, 1068960" })
-	void thereAreEnoughAndFewMore(int memory, String connections, long needed) {
+	void reservesEnoughPagesWithASmallMargin(int memory, String connections, long needed) {
 		HugePages pages = HugePages.of(plan(memory, connections)).orElseThrow();
 		assertThat(pages.megabytes()).isBetween(needed, needed + needed / 20);
 		assertThat(pages.buffers()).isEqualTo(memory * 1024L / 4 / 2);
 	}
 
 	@Test
-	void theFileAsksForThem() {
+	void theFileReservesHugePages() {
 		Bundle bundle = Components.bundle(plan(64, "500"), Map.of());
 		assertThat(bundle.file(FILE).text()).contains("\n-vm.nr_hugepages = 8438\n");
 		assertThat(bundle.file("hosts/pg1/etc/patroni/config.yml").text()).contains("\n    huge_pages: \"try\"\n");
-		assertThat(bundle.file("README.md").text()).contains("asked for 8438 of 2 MB");
+		assertThat(bundle.file("README.md").text()).contains("These files reserve 8438 huge pages of 2 MB");
 		assertThat(bundle.file("verify.yml").text()).contains("of the 8438 that were", "| int < 8192\n");
 		assertThat(bundle.files().keySet())
 			.noneMatch((path) -> path.startsWith("hosts/etcd") && path.contains("60-pg-ha-p"));
@@ -49,7 +49,7 @@ class HugePagesTests {
 
 	@ParameterizedTest
 	@ValueSource(ints = { 1, 2, 4, 8, 15 })
-	void aSmallHostAsksForNone(int memory) {
+	void aSmallHostReservesNone(int memory) {
 		for (Design design : Design.values()) {
 			ClusterPlan plan = ExamplePlan.of(design, Map.of(), Map.of("databaseMemoryGb", memory));
 			assertThat(HugePages.of(plan)).isEmpty();
@@ -60,12 +60,12 @@ class HugePagesTests {
 	/** The lab's machines have these files and share their kernel with its host. */
 	@ParameterizedTest
 	@EnumSource
-	void nobodyInTheLabAsksForAny(Persona persona) {
+	void labHostsReserveNone(Persona persona) {
 		assertNothing(Components.bundle(persona.plan(), Map.of()));
 	}
 
 	@Test
-	void nobodyPromisesWhatCannotHoldTheBuffers() {
+	void tooFewPagesForTheBuffersAreRejected() {
 		assertThatIllegalArgumentException().isThrownBy(() -> new HugePages(2047, 2048))
 			.withMessage("2047 huge pages are too few for buffers of 2048");
 		assertThatIllegalArgumentException().isThrownBy(() -> new HugePages(1, 0));

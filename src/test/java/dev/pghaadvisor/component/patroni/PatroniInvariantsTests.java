@@ -20,7 +20,7 @@ import org.junit.jupiter.api.Test;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-/** Breaks what has to hold for Patroni and PostgreSQL. */
+/** Breaks each Patroni and PostgreSQL invariant. */
 class PatroniInvariantsTests extends InvariantsTestBase {
 
 	@Override

@@ -42,7 +42,7 @@ class PostgresTuningTests {
 
 	@ParameterizedTest
 	@CsvSource({ "large, true", "medium, false" })
-	void onlyLargeDatabasesAreCleanedBeforeAFifthHasChanged(String workload, boolean sooner) {
+	void onlyLargeDatabasesAreVacuumedBeforeAFifthHasChanged(String workload, boolean sooner) {
 		var advice = ExampleAdvice.of(Design.FULL, Map.of(), Map.of("workload", workload));
 		PostgresSettings settings = Components.plan(advice, Inventory.parse(Shape.of(advice), Map.of())).postgres();
 		assertThat(settings.settings()).extracting(Setting::name)
@@ -55,7 +55,7 @@ class PostgresTuningTests {
 	 */
 	@ParameterizedTest
 	@CsvSource({ "40, 10GB", "1000, 16GB" })
-	void whatARewindHasToCopyIsBounded(int disk, String kept) {
+	void theWalThatARewindCopiesIsBounded(int disk, String kept) {
 		PostgresSettings settings = ExamplePlan
 			.of(Design.SIMPLE, Map.of("platform", "debian-12"), Map.of("walDiskGb", disk))
 			.postgres();
@@ -87,7 +87,7 @@ class PostgresTuningTests {
 	}
 
 	@Test
-	void theMostThatSessionsCanUseIsWithinTheHostOrTold() {
+	void peakSessionMemoryFitsTheHostOrCausesAWarning() {
 		for (String work : List.of("oltp", "mixed", "analytics")) {
 			for (int memory : List.of(1, 2, 4, 8, 12, 64, 4096)) {
 				for (String connections : List.of("100", "500", "1000")) {
@@ -107,7 +107,7 @@ class PostgresTuningTests {
 	}
 
 	@Test
-	void deadPeersAreNoticedAsTheLabDid() {
+	void deadPeerDetectionMatchesTheLab() {
 		PostgresSettings settings = full(Map.of());
 		assertThat(settings.value("tcp_keepalives_idle")).isEqualTo("10");
 		assertThat(settings.value("tcp_keepalives_interval")).isEqualTo("5");
@@ -118,7 +118,7 @@ class PostgresTuningTests {
 	}
 
 	@Test
-	void slowStorageAndLinesBetweenSitesMayBeSilentForLonger() {
+	void slowStorageAndLinksBetweenSitesGetLongerTimeouts() {
 		PostgresSettings settings = ExamplePlan.of(Design.FULL, Map.of("replication-timeout", "60"), Map.of())
 			.postgres();
 		assertThat(settings.value("wal_sender_timeout")).isEqualTo("60s");
@@ -147,7 +147,7 @@ class PostgresTuningTests {
 	/** The bounds are PostgreSQL 17's, from pg_settings. */
 	@ParameterizedTest
 	@EnumSource(Design.class)
-	void everyCornerOfTheInventoryGivesValuesThatPostgresqlTakes(Design design) {
+	void extremeHostSizesGiveValidPostgresqlValues(Design design) {
 		for (int memory : List.of(1, 2, 3, 8, 100, 4096)) {
 			for (int cores : List.of(1, 2, 3, 4, 16, 32, 512)) {
 				for (int disk : List.of(1, 2, 10, 65536)) {
@@ -187,7 +187,7 @@ class PostgresTuningTests {
 	}
 
 	@Test
-	void hardwareDecidesWhatStaysWithTheHost() {
+	void hardwareDependentSettingsStayInTheHostsFile() {
 		assertThat(full(Map.of()).in(Scope.LOCAL)).extracting(Setting::name)
 			.contains("shared_buffers", "work_mem", "random_page_cost")
 			.doesNotContain("max_connections", "wal_level");

@@ -22,14 +22,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 class SizeConcernsTests {
 
 	@Test
-	void connectionsThatFitAreNoConcern() {
+	void connectionsThatFitCauseNoWarning() {
 		assertThat(concerns(12, "500")).isEmpty();
 		assertThat(concerns(1, "100")).singleElement();
 	}
 
 	@ParameterizedTest
 	@CsvSource({ "1, 1000, 22", "8, 1000, 22", "1, 500, 11" })
-	void connectionsThatDoNotFitAreToldWithWhatWouldBeEnough(int memory, String connections, int enough) {
+	void tooManyConnectionsCauseAWarningWithTheRequiredMemory(int memory, String connections, int enough) {
 		Finding concern = concerns(memory, connections).get(0);
 		assertThat(concern.message()).startsWith(connections + " connections can use ");
 		assertThat(concern.change()).startsWith("Give each database host " + enough + " GB");
@@ -38,7 +38,7 @@ class SizeConcernsTests {
 
 	/** The admin who builds the cluster may not have the report. */
 	@Test
-	void theReadmeTellsOfThemToo() {
+	void theReadmeRepeatsTheWarning() {
 		String readme = Components
 			.bundle(ExamplePlan.of(Design.SIMPLE, Map.of("max-connections", "500"), Map.of("databaseMemoryGb", 8)),
 					Map.of())
@@ -50,7 +50,7 @@ class SizeConcernsTests {
 	@ParameterizedTest
 	@CsvSource({ "large, heavy, 50, 1.5 MB/s, 163", "medium, heavy, 50, 3.1 MB/s, 82",
 			"large, moderate, 10, 0.3 MB/s, 33" })
-	void aCopyThatOutrunsItsSlotIsToldWithTheDiskThatWouldBeEnough(String size, String load, int disk, String bearable,
+	void aCopyThatLosesItsSlotCausesAWarningWithTheRequiredDisk(String size, String load, int disk, String bearable,
 			int enough) {
 		Finding concern = copying(size, load, disk).get(0);
 		assertThat(concern.message()).contains(bearable);
@@ -59,21 +59,21 @@ class SizeConcernsTests {
 	}
 
 	@Test
-	void whatIsCopiedInTimeIsNoConcern() {
+	void aFastEnoughCopyCausesNoWarning() {
 		assertThat(copying("medium", "moderate", 50)).isEmpty();
 		assertThat(copying("small", "heavy", 50)).isEmpty();
 	}
 
 	@ParameterizedTest
 	@CsvSource({ "large, heavy, 50, 3.3 Gbit/s, 3300", "medium, heavy, 50, 1.7 Gbit/s, 1700" })
-	void aNetworkThatWouldBeFastEnoughIsTold(String size, String load, int disk, String network, int link) {
+	void aFastEnoughNetworkIsSuggested(String size, String load, int disk, String network, int link) {
 		assertThat(copying(size, load, disk).get(0).change()).contains("connect the database hosts with " + network);
 		assertThat(copying(size, load, disk, link)).isEmpty();
 		assertThat(copying(size, load, disk, link - 200)).isNotEmpty();
 	}
 
 	@Test
-	void aNetworkIsNotToldWhereNoneWouldDo() {
+	void noNetworkIsSuggestedIfNoneIsFastEnough() {
 		Finding concern = copying("large", "heavy", 1).get(0);
 		assertThat(concern.change()).startsWith("Give WAL ").doesNotContain("connect");
 		assertThat(copying("large", "heavy", 1, 400_000)).singleElement();
@@ -84,7 +84,7 @@ class SizeConcernsTests {
 	}
 
 	@Test
-	void aCopyThatTakesMostOfANightIsToldWithItsHours() {
+	void aLongCopyCausesAWarningWithItsDuration() {
 		assertThat(rebuilding("large", 1000)).singleElement()
 			.satisfies((finding) -> assertThat(finding.message())
 				.contains("one copy of the data is missing for about 4.6 hours"));

@@ -13,7 +13,7 @@
 @endif
   pg-ha-backup reach        succeeds if the repository can be read
   pg-ha-backup check        status, and also fails for a day after WAL was lost; pg-ha-backup-check.timer runs this
-  pg-ha-backup acknowledge  ends that alarm early
+  pg-ha-backup acknowledge  clears that alert
 """
 @if(Backups.takesBackups(host))
 import datetime
@@ -36,7 +36,7 @@ def reach(chain):
     """Returns the time up to which WAL is complete, and whether a gap follows."""
     last, until, gap = chain.wal()
     if gap:
-        # Files are sent in parallel, so one may only be late.
+        # Files are sent in parallel, so a missing file may just be late.
         time.sleep(10)
         gap = chain.wal()[0] == last
     if gap:
@@ -75,8 +75,8 @@ def check():
     (STATE / "checked").write_text(f"1 {max((backup['timestamp']['stop'] for backup in repository.backups), default=0)}\n")
     status(repository)
     if GAP.exists() and time.time() - GAP.stat().st_mtime < DAY:
-        raise Failure(f"WAL was lost before {utc(GAP.stat().st_mtime)}, so some moments can't be restored. "
-                      "To end this alarm, run pg-ha-backup acknowledge.")
+        raise Failure(f"WAL was lost before {utc(GAP.stat().st_mtime)}, so you can't restore to some points in time. "
+                      "To clear this alert, run pg-ha-backup acknowledge.")
 
 
 @if(Backups.takesBackups(host))
@@ -104,7 +104,7 @@ def take(kind=None):
     @endif
     with open(STATE / "running", "w", encoding="utf-8") as lock:
         fcntl.flock(lock, fcntl.LOCK_EX)
-        # Changes nothing in an existing repository, but refuses that of another cluster.
+        # Changes nothing in an existing repository, but refuses another cluster's repository.
         pgbackrest("stanza-create")
         kind = kind or due(Repository())
         if not kind:

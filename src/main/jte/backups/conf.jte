@@ -32,7 +32,7 @@ repo1-path=/var/lib/pgbackrest
 # The passphrase is in conf.d/secrets.conf.
 repo1-cipher-type=aes-256-cbc
 @if(Backups.takesBackups(host))
-# Keep every backup and all WAL needed to restore any moment within this many days.
+# Keep every backup and all WAL needed to restore to any point within this many days.
 repo1-retention-full-type=time
 repo1-retention-full=${host.text(InventoryFields.BACKUP_RETENTION_DAYS)}
 # Combine small files, which otherwise cost one request each.

@@ -2,7 +2,7 @@
 Description=Take a backup of the PostgreSQL cluster if one is due
 
 [Timer]
-# The schedule is in pg-ha-backup, so that a failed backup is repeated, whichever host leads by then.
+# The schedule is in pg-ha-backup, so that a failed backup is retried, even after a leader change.
 OnCalendar=*:0/15
 
 [Install]

@@ -9,15 +9,15 @@
 !{var restore = Restore.of(cluster.plan());}
 ### Backups
 
-pgBackRest takes a backup every day at ${view.text(InventoryFields.BACKUP_TIME)}: a full one on Sundays, otherwise the changes since then. `site.yml` takes the first. WAL is archived at least every ${Restore.ARCHIVE_TIMEOUT} s, so you can restore any moment of the last ${view.text(InventoryFields.BACKUP_RETENTION_DAYS)} days. On ${where}, `pg-ha-backup status` shows that range, and `pg-ha-backup full` takes a backup now.
+pgBackRest takes a backup every day at ${view.text(InventoryFields.BACKUP_TIME)}: a full one on Sundays, otherwise the changes since then. `site.yml` takes the first. WAL is archived at least every ${Restore.ARCHIVE_TIMEOUT} s, so you can restore to any point in the last ${view.text(InventoryFields.BACKUP_RETENTION_DAYS)} days. On ${where}, `pg-ha-backup status` shows that range, and `pg-ha-backup full` takes a backup now.
 
-**Keep a copy of this folder away from the cluster.** The backups are encrypted, and only `secrets/backup-passphrase` opens them.
+**Keep a copy of this folder away from the cluster.** The backups are encrypted, and only `secrets/backup-passphrase` decrypts them.
 
 #### Rehearse a restore
 
     ansible-playbook rehearse.yml
 
-This restores a copy on a replica's host, shows the time it took and the rows of each table, and deletes the copy. The cluster keeps running. Do it now, and every few months.
+This restores a copy on a replica's host, shows the time it took and each table's row count, and deletes the copy. The cluster keeps running. Do it now, and every few months.
 
 #### Get a dropped table back
 
@@ -35,13 +35,13 @@ ${cluster.platform().postgresql() >= 16 ? "" : "For a partitioned table, add `-t
 
     ansible-playbook restore.yml -e to=2030-01-31T14:05:00Z -e really=yes
 
-**This undoes all later changes in every database.** Use `to=latest` for the last state in the repository. The playbook stops the cluster, restores the leader, rebuilds the replicas and takes a new backup. Applications can connect as soon as the leader is back, so stop them if you want to check the data first. If you chose the wrong time, run it again with an earlier or later one.
+**This undoes all later changes in every database.** Use `to=latest` for the latest state in the repository. The playbook stops the cluster, restores the leader, rebuilds the replicas and takes a new backup. Applications can connect as soon as the leader is back, so stop them if you want to check the data first. If you chose the wrong time, run it again with an earlier or later one.
 
-Each host keeps its earlier data in `/var/lib/postgresql/${cluster.platform().postgresql()}/before-restore-*`. Every restore adds such a folder, so delete it when you no longer need it. `restore.yml` needs all database hosts: [replace a failed one](#replace-a-failed-host) first. The playbooks don't support tablespaces.
+Each host keeps its previous data in `/var/lib/postgresql/${cluster.platform().postgresql()}/before-restore-*`. Every restore adds such a folder, so delete it when you no longer need it. `restore.yml` needs all database hosts: [replace a failed one](#replace-a-failed-host) first. The playbooks don't support tablespaces.
 
 **If all database hosts are lost,** stop the applications, or they will write to an empty database. Give new hosts the same names and addresses.${cluster.etcdBesideDatabases() && !cluster.plan().shape().footprint().hasWitness() ? "" : " Empty etcd as in [Start over](#start-over)."} Run `site.yml` from this folder. It creates an empty cluster and stops at the existing backups. Then run `restore.yml` with `to=latest`. You lose up to ${Restore.ARCHIVE_TIMEOUT} s of writes, or more if archiving was behind.
 
-These times are estimates until the leader accepts writes, for data that doesn't compress. Replaying up to a day of WAL comes on top. `rehearse.yml` measures your real time.
+These times are estimates until the leader accepts writes, for data that doesn't compress. Replaying up to a day of WAL takes extra time. `rehearse.yml` measures your real time.
 
 | database | ${restore.link()} Mbit/s (yours) | ${restore.link() * 10} Mbit/s |
 |---|---|---|
@@ -55,7 +55,7 @@ These times are estimates until the leader accepts writes, for data that doesn't
 `pg-ha-backup-check.service` runs every 5 minutes and fails for each of these.${cluster.addOns().monitoring() ? "" : " Have your monitoring report failed units."} `pg-ha-backup check` shows the reason.
 
 - **The repository is down.** Writes and failovers continue. Up to ${Backups.queue(cluster.plan())} MB of WAL waits on the leader, and beyond that it is dropped to protect the disk. To run `site.yml` meanwhile, add `--skip-tags repository${cluster.addOns().s3() ? "" : " --limit '!pgbackrest'"}`.
-- **WAL was lost,** because it was dropped or a leader failed before archiving it. Moments between the gap and the next backup can't be restored. That backup starts within 15 minutes once the repository works. The alarm lasts a day, or until you run `pg-ha-backup acknowledge` on the hosts that raise it.
+- **WAL was lost,** because it was dropped or a leader failed before archiving it. You can't restore to a point between the gap and the next backup. That backup starts within 15 minutes once the repository works. The alert lasts a day, or until you run `pg-ha-backup acknowledge` on the hosts that raise it.
 - **The repository is full.** Enlarge it, or shorten the retention in the advisor. To keep only the newest full backup, run this on ${where}: `su - postgres -c "pgbackrest --stanza=${cluster.name()} --repo1-retention-full-type=count --repo1-retention-full=1 expire"`. It needs a little free space itself.
 - **Backups of an earlier cluster** are never overwritten. To start without them, move `archive/${cluster.name()}` and `backup/${cluster.name()}` out of `${cluster.addOns().s3() ? "pgbackrest/` in the bucket" : "/var/lib/pgbackrest` on " + where}, and run `site.yml`.
 

@@ -1,7 +1,7 @@
 @import dev.pghaadvisor.bundle.Cluster
 @param Cluster cluster
 # Restores a copy beside the running cluster, on a replica's host, and counts its rows. The cluster doesn't change.
-#   ansible-playbook rehearse.yml                               the last state
+#   ansible-playbook rehearse.yml                               the latest state
 #   ansible-playbook rehearse.yml -e to=2030-01-31T14:05:00Z    the state at that time
 # With -e keep=yes, the copy keeps running, so that you can take data from it.
 - name: Rehearse a restore

@@ -15,10 +15,10 @@ import sys
 
 STANZA = "${host.cluster()}"
 STATE = pathlib.Path("${Backups.STATE}")
-# Bytes of a WAL file, as initdb sets them.
+# WAL segment size in bytes, as set by initdb.
 SEGMENT = 16 * 1024 * 1024
 
-# Common causes, by the words that pgBackRest or the storage use for them.
+# Common causes, keyed by the error text from pgBackRest or the storage.
 CAUSES = {
     @if(host.addOns().s3())
     "InvalidAccessKeyId|SignatureDoesNotMatch|AccessDenied|403 .Forbidden":

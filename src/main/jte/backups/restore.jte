@@ -2,9 +2,9 @@
 @param Cluster cluster
 # Replaces all databases of the cluster with their state from the backups. Applications can't connect meanwhile.
 #   ansible-playbook restore.yml -e to=2030-01-31T14:05:00Z -e really=yes    the state at that time
-#   ansible-playbook restore.yml -e to=latest -e really=yes                  the last state in the repository
+#   ansible-playbook restore.yml -e to=latest -e really=yes                  the latest state in the repository
 #   ansible-playbook restore.yml -e to=reachable -e really=yes               as far as the WAL reaches, even if some is missing
-# Without really=yes, it only shows what it would restore. It deletes nothing: each host keeps its earlier data beside the new.
+# Without really=yes, it only shows what it would restore. It deletes nothing: each host keeps its previous data beside the new.
 # If it is interrupted before "Start the new leader", run it again. After that, continue with site.yml, which keeps the new writes.
 - name: Check what can be restored
   hosts: postgresql
@@ -25,7 +25,7 @@
       failed_when: false
       register: flushed
 
-    - name: Stop if the last state is not in the repository
+    - name: Stop if the latest state is not in the repository
       ansible.builtin.assert:
         that: flushed.rc == 0 or to | default('latest') != 'latest'
         fail_msg: "The leader has changes that it can't archive. Fix that, or accept their loss with -e to=reachable. {{ flushed.stderr }}"
@@ -74,18 +74,18 @@
       register: recovered
       ignore_errors: true
 
-    - name: Start the cluster with its earlier data if that failed
+    - name: Start the cluster with its previous data if that failed
       ansible.builtin.command: systemctl enable --now patroni.service
       when: recovered is failed
 
     - name: Stop if it failed
       ansible.builtin.assert:
         that: recovered is not failed
-        fail_msg: "Nothing was restored, and the cluster starts with its earlier data. {{ recovered.stderr | default('') }}"
+        fail_msg: "Nothing was restored, and the cluster starts with its previous data. {{ recovered.stderr | default('') }}"
         quiet: true
       run_once: true
 
-    - name: Move the earlier data aside
+    - name: Move the previous data aside
       ansible.builtin.command: /usr/local/sbin/pg-ha-restore swap
       register: swapped
 

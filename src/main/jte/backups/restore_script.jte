@@ -5,7 +5,7 @@
 """Restores backups on this host. restore.yml and rehearse.yml run these steps as root. TIME is described in restore.yml.
 
   pg-ha-restore flush          on the leader: archives the WAL written so far
-  pg-ha-restore plan TIME      shows which backup leads to that time; changes nothing
+  pg-ha-restore plan TIME      shows which backup would be used; changes nothing
   pg-ha-restore rehearse TIME  restores a copy beside the cluster, counts its rows and leaves it running
   pg-ha-restore discard        stops and deletes that copy
   pg-ha-restore recover TIME   restores a copy that will replace the cluster
@@ -75,7 +75,7 @@ def plan(text):
     if size * 1.2 > free:
         raise Failure(f"The backup needs {size >> 20} MB and space for WAL, but {DATA.parent} has {free >> 20} MB free. "
                       "Run pg-ha-restore discard, delete before-restore-* there if you no longer need it, or enlarge the disk.")
-    print(f"Backup {chain.backup['label']} ({size >> 20} MB) and its WAL lead to {utc(moment) if moment else 'the upload at ' + utc(until)}.")
+    print(f"Backup {chain.backup['label']} ({size >> 20} MB) and its WAL restore to {utc(moment) if moment else 'the upload at ' + utc(until)}.")
     return chain, moment
 
 
@@ -169,13 +169,13 @@ def swap():
     if runs(DATA):
         raise Failure("PostgreSQL is running again. Run restore.yml again.")
     if DATA.exists():
-        print(f"The earlier data is in {DATA.rename(DATA.with_name(time.strftime('before-restore-%Y%m%d-%H%M%S')))}.")
+        print(f"The previous data is in {DATA.rename(DATA.with_name(time.strftime('before-restore-%Y%m%d-%H%M%S')))}.")
     if RECOVERED.exists():
         RECOVERED.rename(DATA)
 
 
 def replica(options):
-    """Fails unless the repository leads to the leader's present state. The replica would otherwise wait for WAL forever."""
+    """Fails unless the repository has WAL up to the leader's current position. The replica would otherwise wait for WAL forever."""
     leader = next(option for option in options if option.startswith("--connstring=")).split("=", 1)[1]
     system, timeline, lsn, _ = sql("IDENTIFY_SYSTEM", "-d", leader + " replication=true").split("|")
     repository = Repository()

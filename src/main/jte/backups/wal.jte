@@ -43,7 +43,7 @@ get)
 	;;
 need)
 	pgbackrest --stanza=${host.cluster()} --pg1-path="$(pwd -P)" archive-get "$2" "$3"
-	# PostgreSQL takes any status up to 125 for the end of the archive, and would promote without the rest.
+	# PostgreSQL treats any status up to 125 as the end of the archive, and would promote without the rest.
 	case $? in 0) exit 0 ;; 1) exit 1 ;; *) exit 255 ;; esac
 	;;
 esac

@@ -43,13 +43,13 @@ groups:
         for: 2m
         labels: {severity: warning}
         annotations:
-          summary: "{{ $labels.host }} reports old values. Check pg-ha-metrics.timer and the clock."
+          summary: "{{ $labels.host }} reports stale metrics. Check pg-ha-metrics.timer and the clock."
       - alert: ReplicaMissing
         expr: pg_ha_streaming_replicas{${ours}} < ${cluster.names(Role.POSTGRESQL).size() - 1}
         for: 2m
         labels: {severity: warning}
         annotations:
-          summary: "A replica doesn't stream from {{ $labels.host }}. Run pg-ha-cluster healthy."
+          summary: "A replica isn't streaming from {{ $labels.host }}. Run pg-ha-cluster healthy."
       @if(cluster.plan().synchronous().on())
       - alert: NoSynchronousStandby
         expr: pg_ha_synchronous_standbys{${ours}} == 0
@@ -113,13 +113,13 @@ groups:
         for: 1m
         labels: {severity: warning}
         annotations:
-          summary: "PgBouncer on {{ $labels.host }} doesn't answer. See journalctl -u pgbouncer."
+          summary: "PgBouncer on {{ $labels.host }} isn't responding. See journalctl -u pgbouncer."
       - alert: PoolerClientsWait
         expr: pg_ha_pooler_waiting_clients{${ours}} > 0
         for: 5m
         labels: {severity: warning}
         annotations:
-          summary: "Clients wait for a connection on {{ $labels.host }}. Look for long transactions."
+          summary: "Clients are waiting for a connection on {{ $labels.host }}. Look for long transactions."
       @endif
       @if(cluster.addOns().backedUp())
       - alert: ArchivingBehind
@@ -127,7 +127,7 @@ groups:
         for: 5m
         labels: {severity: warning}
         annotations:
-          summary: "WAL on {{ $labels.host }} waits for the repository. See journalctl -u patroni."
+          summary: "WAL on {{ $labels.host }} is waiting to be archived. See journalctl -u patroni."
       - alert: RepositoryDown
         expr: pg_ha_repository_up{${ours}} == 0
         for: 10m
@@ -144,5 +144,5 @@ groups:
         expr: time() - pg_ha_wal_lost_timestamp_seconds{${ours}} < 86400
         labels: {severity: critical}
         annotations:
-          summary: "WAL is missing from the repository, so some moments can't be restored. Run pg-ha-backup check on {{ $labels.host }}."
+          summary: "WAL is missing from the repository, so you can't restore to some points in time. Run pg-ha-backup check on {{ $labels.host }}."
       @endif

@@ -3,7 +3,7 @@
 @param Cluster cluster
 ### Monitoring
 
-The hosts offer metrics to `${Monitoring.subnets(cluster.plan())}` only. You run Prometheus, Alertmanager and Grafana yourself, outside the cluster. On your Prometheus server:
+The hosts expose metrics to `${Monitoring.subnets(cluster.plan())}` only. You run Prometheus, Alertmanager and Grafana yourself, outside the cluster. On your Prometheus server:
 
 1. Copy `alerts.yml` to `/etc/prometheus/${cluster.name()}-alerts.yml`${cluster.tls() ? ", and `secrets/ca.crt` to `/etc/prometheus/" + cluster.name() + "-ca.crt`" : ""}, readable by Prometheus.
 2. Add the entries of `prometheus.yml` to `/etc/prometheus/prometheus.yml`.

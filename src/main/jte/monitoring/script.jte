@@ -6,7 +6,7 @@
 #!/bin/sh
 # Collects the metrics that the exporters lack, or name differently from version to version. Run as root:
 #   pg-ha-metrics          prints them
-#   pg-ha-metrics write    leaves them for the node exporter; pg-ha-metrics.timer runs this
+#   pg-ha-metrics write    writes them for the node exporter; pg-ha-metrics.timer runs this
 @if(host.postgresql())
 #   pg-ha-metrics setup    on the leader: creates the role for the PostgreSQL exporter
 @endif

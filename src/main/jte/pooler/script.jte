@@ -26,7 +26,7 @@ answers() {
 	timeout 2 bash -c 'exec 3<>"/dev/tcp/$0/${Ports.PGBOUNCER}" && printf "\0\0\0\10\4\322\26\60" >&3 && read -rn1 <&3' "$1" 2>/dev/null
 }
 
-# The function hides roles with special rights, and expired passwords (CVE-2025-2291).
+# The function hides roles with superuser or replication privileges, and expired passwords (CVE-2025-2291).
 setup() {
 	for database; do
 		sql -Atq -v ON_ERROR_STOP=1 -d postgres -v database="$database" <<'SQL'
@@ -66,7 +66,7 @@ switch_over() {
 	state=$(${host.curlToPatroni()} -fs -m 2 "${host.urls().patroni("$2")}/${host.plan().synchronous().on() ? "sync" : "replica"}?lag=16MB") || return 1
 	case $state in *'"pause": true'*) return 1 ;; esac
 	answers "$2" || return 1
-	echo "PgBouncer stays down: switching over to $1"
+	echo "PgBouncer is still down: switching over to $1"
 	hactl switchover ${host.cluster()} --leader ${host.name()} --candidate "$1" --force
 }
 
@@ -79,13 +79,13 @@ watch() {
 			role=replica
 		elif [ "$role" != leader ] && [ "$(sql -Atc 'SELECT pg_is_in_recovery()' 2>/dev/null)" = f ]; then
 			@if(pools.askedByDrivers())
-			# PgBouncer keeps reporting in_hot_standby as it was at its first login, and libpq chooses the host by that.
+			# PgBouncer keeps reporting in_hot_standby as it was at its first login, and libpq uses that value to choose a host.
 			[ -z "$role" ] || restart "this host leads now"
 			@endif
 			role=leader
 		fi
 		if answers 127.0.0.1; then silent=0; else silent=$((silent + 1)); fi
-		[ "$silent" -ne 3 ] || restart "it doesn't answer"
+		[ "$silent" -ne 3 ] || restart "it isn't responding"
 		if [ "$silent" -ge 6 ]; then
 			[ "$role" != leader ] ||@for(Member member : host.others(Role.POSTGRESQL)) switch_over ${member.name()} ${member.address()} ||@endfor echo "no member can take over"
 			silent=0

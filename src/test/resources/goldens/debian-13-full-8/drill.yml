@@ -71,7 +71,7 @@
       switchover: {best: 1.5, expected: 3.1, worst: 9.1}
       poweroff: {best: 15.3, expected: 20.7, worst: 24.0}
     forecast: "{{ forecasts[drill] }}"
-    # Long enough to tell a slow failover from none.
+    # Long enough to tell a slow failover from a failed one.
     replaced_within: "{{ (2 * forecast.worst) | int + 30 }}"
     writes_for: "{{ 180 if drill == 'switchover' else replaced_within | int + back_within | int + 180 }}"
   tasks:
@@ -88,7 +88,7 @@
 
     - name: Run the drill while they write
       block:
-        - name: Copy their program
+        - name: Copy the writer script
           ansible.builtin.copy:
             src: writer.py
             dest: "{{ folder.path }}/writer.py"
@@ -208,7 +208,7 @@
             state: absent
           changed_when: false
 
-        - name: They have results
+        - name: The writers returned results
           ansible.builtin.assert:
             that: measured.stdout | default('') is search('"writers"')
             fail_msg: "The writers ended early: {{ measured.stderr | default(measured.msg | default('they did not start')) }}"

@@ -1,4 +1,4 @@
-# Renews every certificate on one host after the other. Sessions stay open.
+# Renews every certificate on one host at a time. Sessions stay open.
 #   ansible-playbook renew.yml              needed only with your own CA; verify.yml warns 30 days before certificates expire
 # To replace the CAs as well, take these three steps. Each of them renews all certificates:
 #   ansible-playbook renew.yml -e ca=new    hosts trust the old and new CAs; now give every application the new secrets/ca.crt

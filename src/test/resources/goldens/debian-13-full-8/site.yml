@@ -198,7 +198,7 @@
       loop_control:
         label: "{{ item.path }}"
 
-- name: Apply kernel settings and firewall rules, one host after the other
+- name: Apply kernel settings and firewall rules, one host at a time
   hosts: all
   any_errors_fatal: true
   gather_facts: false
@@ -249,7 +249,7 @@
       changed_when: serve.stdout != ""
       when: not member.stat.exists
 
-- name: Start or restart existing etcd members, one after the other
+- name: Start or restart existing etcd members, one at a time
   hosts: etcd
   any_errors_fatal: true
   gather_facts: false
@@ -343,7 +343,7 @@
   any_errors_fatal: true
   gather_facts: false
   tasks: &patroni
-    - name: Check whether Patroni runs
+    - name: Check whether Patroni is running
       ansible.builtin.command: systemctl is-active patroni.service
       register: running
       changed_when: false
@@ -393,12 +393,12 @@
       register: serve
       changed_when: serve.stdout != ""
 
-- name: Start HAProxy where it does not run
+- name: Start HAProxy where it is not running
   hosts: haproxy
   any_errors_fatal: true
   gather_facts: false
   tasks:
-    - name: Check whether HAProxy runs
+    - name: Check whether HAProxy is running
       ansible.builtin.command: systemctl is-active haproxy.service
       register: running
       changed_when: false
@@ -420,12 +420,12 @@
       delay: 1
       when: running.rc != 0
 
-- name: Start Keepalived where it does not run
+- name: Start Keepalived where it is not running
   hosts: keepalived
   any_errors_fatal: true
   gather_facts: false
   tasks:
-    - name: Check whether Keepalived runs
+    - name: Check whether Keepalived is running
       ansible.builtin.command: systemctl is-active keepalived.service
       register: running
       changed_when: false
@@ -474,7 +474,7 @@
       changed_when: true
       when: settings.stdout != ""
 
-    - name: Check whether a setting became lower, now or in an interrupted run
+    - name: Check whether a setting was lowered, now or in an interrupted run
       ansible.builtin.stat:
         path: /var/lib/pg-ha/pending/leader-first
       register: lower
@@ -506,7 +506,7 @@
             path: /var/lib/pg-ha/pending/leader-first
             state: absent
 
-- name: Apply changed files and settings, one member after the other
+- name: Apply changed files and settings, one member at a time
   hosts: postgresql
   any_errors_fatal: true
   gather_facts: false
@@ -622,7 +622,7 @@
       changed_when: false
       failed_when: waits.rc != 0 or waits.stdout != ""
 
-- name: Apply changed files to HAProxy, one host after the other
+- name: Apply changed files to HAProxy, one host at a time
   hosts: haproxy
   any_errors_fatal: true
   gather_facts: false
@@ -642,7 +642,7 @@
       retries: 15
       delay: 1
 
-- name: Apply changed files to Keepalived, one host after the other
+- name: Apply changed files to Keepalived, one host at a time
   hosts: keepalived
   any_errors_fatal: true
   gather_facts: false

@@ -71,7 +71,7 @@
       switchover: {best: 2.4, expected: 3.7, worst: 9.2}
       poweroff: {best: 16.2, expected: 21.6, worst: 28.6}
     forecast: "{{ forecasts[drill] }}"
-    # Long enough to tell a slow failover from none.
+    # Long enough to tell a slow failover from a failed one.
     replaced_within: "{{ (2 * forecast.worst) | int + 30 }}"
     writes_for: "{{ 180 if drill == 'switchover' else replaced_within | int + back_within | int + 180 }}"
   tasks:
@@ -88,7 +88,7 @@
 
     - name: Run the drill while they write
       block:
-        - name: Copy their program
+        - name: Copy the writer script
           ansible.builtin.copy:
             src: writer.py
             dest: "{{ folder.path }}/writer.py"
@@ -208,7 +208,7 @@
             state: absent
           changed_when: false
 
-        - name: They have results
+        - name: The writers returned results
           ansible.builtin.assert:
             that: measured.stdout | default('') is search('"writers"')
             fail_msg: "The writers ended early: {{ measured.stderr | default(measured.msg | default('they did not start')) }}"

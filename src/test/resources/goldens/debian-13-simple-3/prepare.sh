@@ -110,7 +110,7 @@ if [ "$verb" = --rotate ]; then
 	for name; do
 		case " $known " in
 		*" $name "*) [ -f "secrets/$name" ] || die "secrets/$name is missing: run sh prepare.sh first" ;;
-		*) die "there is no password $name: enter some of $known" ;;
+		*) die "there is no password $name: enter one or more of $known" ;;
 		esac
 	done
 	for name; do

@@ -3,8 +3,8 @@
 #   ansible-playbook rotate.yml         changes them in the cluster
 # PostgreSQL stores one password per role. The old one works until the task "Change them in PostgreSQL", the new one afterwards. Open
 # sessions stay. Patroni only reads its environment when it starts (patroni, config.py). So this playbook kills Patroni, which leaves
-# PostgreSQL running, and systemd restarts it at once: first on the replicas, one after the other, then on the leader.
-# For some seconds until that is done, a replica that loses its connection can't reconnect, Patroni may refuse changes, and a leader
+# PostgreSQL running, and systemd restarts it at once: first on the replicas, one at a time, then on the leader.
+# For a few seconds until that is done, a replica that loses its connection can't reconnect, Patroni may refuse changes, and a leader
 # that also loses etcd steps down, because the other members refuse its password.
 # If this playbook is interrupted, or a member was down, run it again to finish.
 - name: Check which passwords the hosts have
@@ -61,7 +61,7 @@
   gather_facts: false
   tasks:
     # The old ones stay as secrets/NAME.old until the cluster uses the new ones.
-    - name: Activate the new ones in this folder
+    - name: Activate the new passwords in this folder
       ansible.builtin.command:
         cmd: sh prepare.sh --take
         chdir: "{{ inventory_dir }}"
@@ -71,7 +71,7 @@
       register: take
       changed_when: take.stdout is search('changed')
 
-    - name: List the ones that change
+    - name: List the passwords that change
       ansible.builtin.set_fact:
         changing: "{{ query('ansible.builtin.fileglob', inventory_dir ~ '/secrets/*.old') | map('basename') | map('splitext') | map('first') | sort }}"
 
@@ -123,7 +123,7 @@
         owners: {replication: replicator, rewind: rewind_user, application: "app"}
       when: inventory_hostname == leader and owners | intersect(changing) | length > 0
 
-- name: Restart Patroni on the replicas, one after the other
+- name: Restart Patroni on the replicas, one at a time
   hosts: postgresql
   any_errors_fatal: true
   gather_facts: false

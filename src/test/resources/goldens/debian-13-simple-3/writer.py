@@ -24,10 +24,10 @@ import time
 
 import psycopg2
 
-# Time limits of an attempt: to connect, per host; without an answer to sent data; for a statement on the server.
+# Timeouts per attempt: for connecting to each host, for unacknowledged data, and for a statement on the server.
 LIMITS = ("application_name=pg-ha-drill connect_timeout=2 tcp_user_timeout=3000 "
           "keepalives_idle=2 keepalives_interval=1 keepalives_count=2 options='-c statement_timeout=3000'")
-# Seconds without an answer after which a session is closed, like an application's own time limit.
+# Seconds without an answer after which a session is closed, like an application's own timeout.
 PATIENCE = 5.0
 PAUSE = 0.05
 # Seconds reserved for reading the rows back.
@@ -134,7 +134,7 @@ class Writer(threading.Thread):
 
 
 def patiently(work, until):
-    """Repeats the work until it succeeds or the time is over. Then it raises the last error."""
+    """Repeats the work until it succeeds or time runs out. Then it raises the last error."""
     while True:
         try:
             connection = psycopg2.connect(LIMITS)
@@ -167,7 +167,7 @@ def main():
     arguments.add_argument("seconds", type=int)
     asked = arguments.parse_args()
     end = time.monotonic() + asked.seconds
-    # The kernel ends the program in time, whatever hangs.
+    # The kernel kills the program at the deadline, even if it hangs.
     signal.alarm(asked.seconds)
     if asked.password_file:
         with open(asked.password_file, encoding="utf-8") as file:
@@ -199,7 +199,7 @@ def main():
         for writer in writers:
             writer.cut_if_it_hangs()
         stop.wait(0.1)
-    # One more write each, so that an outage that still lasts is not taken as over.
+    # One more write each, so that an ongoing outage isn't reported as over.
     for writer in writers:
         writer.may_end.set()
     while any(writer.is_alive() for writer in writers) and time.monotonic() < end - READING_BACK:

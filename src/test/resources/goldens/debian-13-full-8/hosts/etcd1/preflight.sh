@@ -35,7 +35,7 @@ else
 		complain "this host connects to the others from $own, but they only accept 192.0.2.21: make that the first address of its interface"
 fi
 
-# Before the host is claimed, any file in our places belongs to something else, unless it is unchanged from its package.
+# Before the host is claimed, any file at one of the cluster's paths belongs to something else, unless it is unchanged from its package.
 claim=/etc/pg-ha
 record="cluster main, full design, TLS"
 known=$(cat "$claim/claim" 2>/dev/null || true)
@@ -77,7 +77,7 @@ if [ ! -d "$claim" ]; then
 	done
 fi
 
-# The files were tested with these versions. In others, the same setting may mean something else.
+# The files were tested with these versions. In other versions, the same setting may mean something else.
 versions="etcd-server=3.5"
 packages() {
 	# shellcheck disable=SC2046 # a list of names

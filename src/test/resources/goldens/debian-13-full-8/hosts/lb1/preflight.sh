@@ -35,7 +35,7 @@ else
 		complain "this host connects to the others from $own, but they only accept 192.0.2.31: make that the first address of its interface"
 fi
 
-# Before the host is claimed, any file in our places belongs to something else, unless it is unchanged from its package.
+# Before the host is claimed, any file at one of the cluster's paths belongs to something else, unless it is unchanged from its package.
 claim=/etc/pg-ha
 record="cluster main, full design, TLS, VIP 192.0.2.100/24 on eth0, router 100"
 known=$(cat "$claim/claim" 2>/dev/null || true)
@@ -76,7 +76,7 @@ if [ ! -d "$claim" ]; then
 	done
 fi
 
-# The files were tested with these versions. In others, the same setting may mean something else.
+# The files were tested with these versions. In other versions, the same setting may mean something else.
 versions="haproxy=3.0 keepalived=2.3"
 packages() {
 	# shellcheck disable=SC2046 # a list of names
@@ -128,7 +128,7 @@ fi
 ours="192.0.2.31/24 on eth0"
 case ", $addresses," in
 *", $ours,"*)
-	# Another machine may already use the VIP. Only a host of this cluster may have it, if this host replaces a failed one. An ARP
+	# Another machine may already use the VIP. If this host replaces a failed one, another host of this cluster can have the VIP. An ARP
 	# probe (RFC 5227) doesn't disturb the address's owner.
 	holder=$([ "$known" = "$record" ] || python3 - eth0 192.0.2.100 192.0.2.32 <<-'PROBE'
 		import socket, struct, sys, time

@@ -35,7 +35,7 @@ else
 		complain "this host connects to the others from $own, but they only accept 192.0.2.11: make that the first address of its interface"
 fi
 
-# Before the host is claimed, any file in our places belongs to something else, unless it is unchanged from its package.
+# Before the host is claimed, any file at one of the cluster's paths belongs to something else, unless it is unchanged from its package.
 claim=/etc/pg-ha
 record="cluster main, simple design, TLS, VIP 192.0.2.100/24 on eth0, router 100"
 known=$(cat "$claim/claim" 2>/dev/null || true)
@@ -96,7 +96,7 @@ if [ ! -d "$claim" ]; then
 	done
 fi
 
-# The files were tested with these versions. In others, the same setting may mean something else.
+# The files were tested with these versions. In other versions, the same setting may mean something else.
 versions="etcd-server=3.5 patroni=4.0 postgresql-17=17 keepalived=2.3"
 # Also accepted: these versions and later ones of the same series.
 newer="patroni=4.1.3"
@@ -202,15 +202,15 @@ if [ -e /var/lib/postgresql/17/patroni/PG_VERSION ] && [ -e /etc/patroni/config.
 fi
 
 # With strict memory accounting, a new thread of Patroni's API can hang forever. All checks then fail while the leader keeps its lock.
-# Patroni 4.0.8 and later start their threads early (patroni/patroni#3474). A host that already runs with it is only warned.
+# Patroni 4.0.8 and later start their threads early (patroni/patroni#3474). A host that already runs with it only gets a warning.
 if [ "$(sysctl -n vm.overcommit_memory 2>/dev/null)" = 2 ] &&
 	dpkg --compare-versions "$(echo "$found" | awk '$1 == "patroni" { print $2 }')" lt 4.0.8; then
 	strict="vm.overcommit_memory is 2 here. With that, the API of this Patroni version can hang, and no client reaches the leader: set it to 0"
 	if [ -d "$claim" ]; then note "$strict"; else complain "$strict"; fi
 fi
 
-# The PostgreSQL settings assume this hardware. PostgreSQL can't start if its shared memory exceeds the host's RAM. With a little less
-# than assumed it runs, so that is only a note. A host with 16 GB has about 15.5 GB for programs.
+# The PostgreSQL settings assume this hardware. PostgreSQL can't start if its shared memory exceeds the host's RAM. It still runs with
+# slightly less RAM than assumed, so that is only a note. A host with 16 GB has about 15.5 GB for programs.
 advice="enter the size of the smallest database host in the advisor and regenerate the files"
 memory=$(awk '$1 == "MemTotal:" { print int($2 / 1024) }' /proc/meminfo)
 cores=$(nproc)
@@ -230,7 +230,7 @@ fi
 ours="192.0.2.11/24 on eth0"
 case ", $addresses," in
 *", $ours,"*)
-	# Another machine may already use the VIP. Only a host of this cluster may have it, if this host replaces a failed one. An ARP
+	# Another machine may already use the VIP. If this host replaces a failed one, another host of this cluster can have the VIP. An ARP
 	# probe (RFC 5227) doesn't disturb the address's owner.
 	holder=$([ "$known" = "$record" ] || python3 - eth0 192.0.2.100 192.0.2.12 192.0.2.13 <<-'PROBE'
 		import socket, struct, sys, time

@@ -203,7 +203,7 @@ postgresql:
     max_wal_size: "4GB"
     # A quarter of max_wal_size, kept for reuse.
     min_wal_size: "1GB"
-    # Half of the WAL space. A replica that stays away loses its slot before it fills the leader's disk. You then have
+    # Half of the WAL space. A replica that stays down loses its slot before it fills the leader's disk. You then have
     # to rebuild it.
     max_slot_wal_keep_size: "25GB"
     # On flash storage, reading a random page costs hardly more than reading the next one.

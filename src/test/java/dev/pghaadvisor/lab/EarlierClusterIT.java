@@ -56,7 +56,7 @@ class EarlierClusterIT {
 			assertThat(written.path("lost").asInt(-1)).isZero();
 			assertThat(written.path("writing").asBoolean()).isTrue();
 			now.verify();
-now.onAll(plan, Role.POSTGRESQL, "su - postgres -c \"psql -Atc 'SHOW archive_mode'\" | grep -x on");
+			now.onAll(plan, Role.POSTGRESQL, "su - postgres -c \"psql -Atc 'SHOW archive_mode'\" | grep -x on");
 			now.writeThrough(plan);
 			assertThat(plan.with(Role.KEEPALIVED)).filteredOn((host) -> hasAddress(servers, host, plan)).hasSize(1);
 		}

@@ -19,7 +19,7 @@
 		<!-- Another JDK may build beside this one without mixing class files. -->
 		<advisor.build.directory>${project.basedir}/target</advisor.build.directory>
 		<!-- Tests live for minutes: optimising them costs more than it gives. -->
-		<argLine>-XX:TieredStopAtLevel=1 -XX:+UseSerialGC</argLine>
+		<argLine>-XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=160m -XX:+UseSerialGC -XX:MetaspaceSize=256m</argLine>
 		<axe.version>4.11.3</axe.version>
 		<commons-compress.version>1.28.0</commons-compress.version>
 		<bucket4j.version>8.21.0</bucket4j.version>

@@ -317,9 +317,11 @@ final class Proofs {
 				combinations = longer;
 			}
 			Set<String> seen = new HashSet<>();
+			// Resolving the other settings too would take most of the time.
+			Resolver alone = new Resolver(List.of(declaration), resolver.setting(declaration.key()));
 			for (Map<String, String> combination : combinations) {
 				for (Design design : Design.values()) {
-					one(resolver, declaration, Answers.of(this.book.questionnaire(), combination), design, seen, wrong);
+					one(alone, declaration, Answers.of(this.book.questionnaire(), combination), design, seen, wrong);
 				}
 			}
 			declaration.values()

@@ -182,14 +182,14 @@ class ProofsTests {
 		SortedMap<String, String> texts = new TreeMap<>(RuleFiles.bundled().texts());
 		texts.computeIfPresent("settings.yaml",
 				(name, text) -> text.replace("[\"20\", \"30\"]", "[\"20\", \"25\", \"30\"]"));
-		RuleBook book = new RuleBookReader(new RuleFiles(texts, List.of(), Set.of()), List.of()).read();
+		RuleBook book = new RuleBookReader(new RuleFiles(texts, RuleFiles.OF_OPTIONS, Set.of()), List.of()).read();
 		assertThat(new Proofs(book).settings(book.resolver())).containsExactly("ttl is never 25");
 	}
 
 	private static Proofs broken(String file, String rule) throws RuleFileException {
 		SortedMap<String, String> texts = new TreeMap<>(RuleFiles.bundled().texts());
 		texts.merge(file, rule, (text, more) -> text + more);
-		return new Proofs(new RuleBookReader(new RuleFiles(texts, List.of(), Set.of()), List.of()).read());
+		return new Proofs(new RuleBookReader(new RuleFiles(texts, RuleFiles.OF_OPTIONS, Set.of()), List.of()).read());
 	}
 
 }

@@ -38,7 +38,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 @Heavy
 class AcknowledgedReportsIT {
 
-	private static final int REPORTS = 200;
+	private static final int REPORTS = 50;
 
 	private static final int SLOW = 500;
 

@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
 
+import com.deque.html.axecore.args.AxeRunOptions;
 import com.deque.html.axecore.playwright.AxeBuilder;
 import com.deque.html.axecore.results.Rule;
 import com.microsoft.playwright.Browser;
@@ -48,7 +49,8 @@ class PagesIT extends BrowserTest {
 		pages.put("replaced", at("/advisor?workload=huge&colour=blue"));
 		pages.put("advice-default", at("/advice").andThen(PagesIT::openDetails));
 		pages.put("advice-simple", at(SIMPLE));
-		pages.put("advice-cloud", at("/advice?network=aws"));
+		pages.put("advice-cloud", at("/advice?network=aws&pooler=transaction&backups=s3&monitoring=prometheus")
+			.andThen(PagesIT::enterHosts));
 		pages.put("advice-assumed", at("/advice?assume-mistake-minutes=240&availability=99.99"));
 		pages.put("advice-assumed-wrong", at("/advice?assume-crash=often&assume-disk-full-minutes=-1"));
 		pages.put("advice-blocked", at(BLOCKED));
@@ -91,15 +93,14 @@ class PagesIT extends BrowserTest {
 			show(page, ColorScheme.LIGHT, DESKTOP, 800);
 			go.accept(page);
 			picture(page, name);
-			note(problems, name, violations(new AxeBuilder(page)));
+			note(problems, name, violations(axe(page)));
 			show(page, ColorScheme.DARK, DESKTOP, 800);
 			picture(page, name + "-dark");
-			note(problems, name + " in the dark", violations(new AxeBuilder(page).withRules(OF_COLOURS)));
+			note(problems, name + " in the dark", violations(axe(page).withRules(OF_COLOURS)));
 			show(page, ColorScheme.LIGHT, PHONE, 740);
 			picture(page, name + "-phone");
 			note(problems, name + " on a phone", tooWide(page));
-			note(problems, name + " under a finger",
-					violations(new AxeBuilder(page).withRules(List.of("target-size"))));
+			note(problems, name + " under a finger", violations(axe(page).withRules(List.of("target-size"))));
 		});
 		assertThat(problems).isEmpty();
 	}
@@ -117,11 +118,9 @@ class PagesIT extends BrowserTest {
 		Page page = open(still(desktop()));
 		page.navigate("/");
 		page.evaluate("() => document.querySelector('h1').style.color = '#2b2b2b'");
-		assertThat(violations(new AxeBuilder(page).withRules(OF_COLOURS))).isEmpty();
+		assertThat(violations(axe(page).withRules(OF_COLOURS))).isEmpty();
 		show(page, ColorScheme.DARK, DESKTOP, 800);
-		assertThat(violations(new AxeBuilder(page).withRules(OF_COLOURS))).singleElement()
-			.asString()
-			.startsWith("color-contrast");
+		assertThat(violations(axe(page).withRules(OF_COLOURS))).singleElement().asString().startsWith("color-contrast");
 	}
 
 	@Test
@@ -244,6 +243,13 @@ class PagesIT extends BrowserTest {
 	private static void submit(Page page) {
 		create(page);
 		page.waitForLoadState();
+	}
+
+	/** Describing every element that passes would take longer than the checks. */
+	private static AxeBuilder axe(Page page) {
+		AxeRunOptions options = new AxeRunOptions();
+		options.setResultTypes(List.of("violations"));
+		return new AxeBuilder(page).options(options);
 	}
 
 }

@@ -114,10 +114,7 @@
       delay: 1
       changed_when: false
 
-    - name: Start the other members, which rebuild themselves
-      ansible.builtin.command: systemctl enable --now patroni.service
-
-- name: Wait for the replicas, and bring roles and settings up to date
+- name: Rebuild the replicas, and bring roles and settings up to date
   ansible.builtin.import_playbook: site.yml
 
 - name: Back up the restored cluster

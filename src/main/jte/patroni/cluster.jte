@@ -117,7 +117,8 @@ def replayed_from_archive():
         found = [ask("/patroni", address=f"{member['host']}:${Ports.PATRONI}").get("xlog", {}) for member in behind]
     except SystemExit:
         return set()
-    return {wal["replayed_location"] for wal in found if (wal.get("replayed_location") or 0) > (wal.get("received_location") or 0)}
+    # Until a member has streamed, Patroni reports its replay position as received.
+    return {wal.get("replayed_location") for wal in found if (wal.get("replayed_location") or 0) >= (wal.get("received_location") or 0)}
 
 
 def settle(patience):

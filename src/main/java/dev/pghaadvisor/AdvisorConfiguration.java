@@ -31,7 +31,10 @@ class AdvisorConfiguration {
 		return new Advisor((rules != null) ? own(rules) : RuleBook.bundled(SupportedChoices.ALL), measurements);
 	}
 
-	/** Checks custom rules at startup. Tests check the shipped ones. */
+	/**
+	 * Loads custom rules and tries them on sample answers. Tests do that for the shipped
+	 * rules.
+	 */
 	private static RuleBook own(Path rules) throws RuleFileException {
 		RuleBook book = RuleBook.load(rules, SupportedChoices.ALL);
 		Rehearsal.of(book);

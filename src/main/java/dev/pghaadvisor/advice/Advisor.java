@@ -50,7 +50,6 @@ public final class Advisor {
 		this.measurements = DatedMeasurements.of(measurements, ruleBook);
 	}
 
-	/** The measurements that the lab recorded. */
 	public Measurements measurements() {
 		return this.measurements.measurements();
 	}
@@ -60,12 +59,10 @@ public final class Advisor {
 		return this.measurements.withEarlierFiles(evidence);
 	}
 
-	/** The questions of the rules in force. */
 	public Questionnaire questionnaire() {
 		return this.ruleBook.questionnaire();
 	}
 
-	/** The rules in force. */
 	public RuleBook ruleBook() {
 		return this.ruleBook;
 	}

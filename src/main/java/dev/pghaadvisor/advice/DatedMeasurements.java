@@ -35,7 +35,10 @@ record DatedMeasurements(Measurements measurements, Set<Evidence> current) {
 		return new DatedMeasurements(measurements, current);
 	}
 
-	/** Custom rules may reject the answers or rule out both designs. */
+	/**
+	 * Whether the recorded answers still generate the same host files. False if custom
+	 * rules reject or block those answers.
+	 */
 	private static boolean isCurrent(Evidence evidence, RuleBook book) {
 		try {
 			Advice advice = book.advise(Answers.of(book.questionnaire(), evidence.options()));
@@ -102,7 +105,9 @@ record DatedMeasurements(Measurements measurements, Set<Evidence> current) {
 					.collect(Collectors.joining(", ")));
 	}
 
-	/** Without a watchdog, nothing fences a paused machine. */
+	/**
+	 * Describes the split brain after a paused leader resumed; empty if there was none.
+	 */
 	private static String afterPause(DrillSummary drill) {
 		if (drill.twoWritableLeadersSeconds() == 0 && drill.lostWrites() == 0) {
 			return "";

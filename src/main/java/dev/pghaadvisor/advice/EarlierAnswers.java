@@ -67,7 +67,7 @@ public record EarlierAnswers(Map<String, String> answers, List<Unasked> unasked,
 		return completed(release, book.questionnaire(), answers, (built != null) ? built.toMap() : Map.of());
 	}
 
-	/** Resolves each answer to its option. */
+	/** Fills in defaults, and replaces "not sure" with the option that it stands for. */
 	private static Map<String, String> options(Questionnaire questionnaire, Map<String, String> answers) {
 		Map<String, String> options = new LinkedHashMap<>();
 		for (Question question : questionnaire.questions()) {

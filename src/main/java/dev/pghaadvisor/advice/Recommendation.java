@@ -36,7 +36,6 @@ public record Recommendation(Advice advice, List<Counterfactual> counterfactuals
 		warnings = List.copyOf(warnings);
 	}
 
-	/** Whether there are files for it. */
 	public boolean hasBundle() {
 		return this.plan != null;
 	}
@@ -47,7 +46,7 @@ public record Recommendation(Advice advice, List<Counterfactual> counterfactuals
 				: List.of("No design fits these answers. The report says what to change.");
 	}
 
-	/** Whether a running cluster keeps a design that is not today's advice. */
+	/** Whether a running cluster keeps a layout that today's rules wouldn't choose. */
 	public boolean keepsRunning() {
 		return this.warnings.stream().anyMatch((finding) -> finding.rule().equals(Sizing.RUNNING));
 	}
@@ -57,15 +56,12 @@ public record Recommendation(Advice advice, List<Counterfactual> counterfactuals
 		return this.warnings.stream().filter((finding) -> finding.effect() instanceof Effect.Miss).count();
 	}
 
-	/** The answers that differ from the defaults, not-sure kept. */
+	/** The answers that differ from the defaults, including "not sure". */
 	public Map<String, String> given() {
 		return this.advice.answers().given();
 	}
 
-	/**
-	 * The inventory in the API's shape and how it is built; null if the advice is
-	 * blocked.
-	 */
+	/** The inventory and layout in the API's format; null if no design fits. */
 	public @Nullable Map<String, Object> inventory() {
 		return (this.plan != null) ? this.plan.record() : null;
 	}

@@ -46,8 +46,8 @@ public final class Rehearsal {
 	}
 
 	/**
-	 * Tries the defaults, every preset and situation, and random answers, the same at
-	 * each start.
+	 * Plans the defaults, every preset and situation, and random answers from a fixed
+	 * seed.
 	 * @throws RuleFileException naming the answers that cannot be planned, and why
 	 */
 	public static void of(RuleBook book) throws RuleFileException {

@@ -16,8 +16,8 @@ import tools.jackson.core.type.TypeReference;
 import tools.jackson.dataformat.yaml.YAMLMapper;
 
 /**
- * Released rules whose files do not say how the cluster was built. The number of hosts
- * gives the size. With three hosts, the design follows from that release's rules.
+ * Earlier releases whose answers.yaml doesn't record the cluster's layout. The number of
+ * hosts gives the size. With three hosts, the design follows from that release's rules.
  */
 enum Released {
 
@@ -32,8 +32,8 @@ enum Released {
 	}
 
 	/**
-	 * Finds the release that wrote these answers. Custom rules have their own version.
-	 * The first release did not ask about encryption.
+	 * Finds the release that wrote these answers. If custom rules hide the version, the
+	 * encryption question decides, because the first release didn't ask it.
 	 */
 	static Released of(String rulesVersion, Map<String, String> answers) {
 		for (Released release : values()) {
@@ -44,7 +44,7 @@ enum Released {
 		return answers.containsKey("encryption") ? SECOND : FIRST;
 	}
 
-	/** Whether that version is this release's shipped rules. */
+	/** Whether this release shipped with the given rules version. */
 	boolean has(String rulesVersion) {
 		return this.rulesVersion.equals(rulesVersion);
 	}

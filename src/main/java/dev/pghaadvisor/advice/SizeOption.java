@@ -33,7 +33,6 @@ public record SizeOption(Shape shape, Synchronous synchronous, Forecast lost, Da
 				Availability.of(answers, shape, forecasts));
 	}
 
-	/** Number of hosts. */
 	public int hosts() {
 		return this.shape.footprint().hosts();
 	}

@@ -28,8 +28,8 @@ final class SizeOptions {
 	}
 
 	/**
-	 * Always includes the recommended size. Leaves out sizes with more downtime than a
-	 * smaller one and at least as many hosts.
+	 * Lists the recommended size and its alternatives. Skips an alternative if a smaller
+	 * size has less downtime.
 	 * @param others settings of the other design
 	 * @param probes of the load balancer in front; null for the defaults
 	 */

@@ -91,7 +91,10 @@ record Sizing(Advice advice, Map<String, ?> inventory, List<Finding> notices) {
 								+ "Roles follow the order of the list, so enter the database hosts first.")));
 	}
 
-	/** A size with exactly that many hosts, or else the largest of the same design. */
+	/**
+	 * Finds a size that uses all hosts, or else the largest size that fits. Prefers the
+	 * recommended design.
+	 */
 	private static Optional<Footprint> fitting(Advice today, int hosts) {
 		boolean full = today.has(Effect.RequireFull.class);
 		boolean apart = today.answers().get(HostFailures.CHOICE) == HostFailures.TWO;

@@ -58,7 +58,7 @@ public record Summary(String title, int hosts, List<Group> groups, List<Program>
 				outage(recommendation.designForecast(design).orElseThrow().forecasts()));
 	}
 
-	/** Number of moving parts. */
+	/** Total number of program instances on all hosts. */
 	public int parts() {
 		return this.programs.stream().mapToInt(Program::count).sum();
 	}

@@ -19,8 +19,8 @@ public record BundleFile(String path, int mode, byte[] bytes) {
 	static final int RUNNABLE = 0755;
 
 	/**
-	 * @throws IllegalArgumentException if the path could leave the bundle's folder or the
-	 * mode is not one of the two
+	 * @throws IllegalArgumentException if the path could leave the bundle's folder, or
+	 * the mode is neither 0644 nor 0755
 	 */
 	public BundleFile {
 		if (!PATH.matcher(path).matches()) {

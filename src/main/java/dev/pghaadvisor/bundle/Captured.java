@@ -41,9 +41,7 @@ final class Captured {
 		return this.outputs;
 	}
 
-	/**
-	 * Block that follows a command; empty if nothing was recorded.
-	 */
+	/** A command's recorded output as a README block; empty if there is none. */
 	String block(String command) {
 		String output = this.outputs.get(command);
 		if (output == null) {

@@ -42,16 +42,13 @@ public record Cluster(ClusterPlan plan, List<Component> components, List<HostFil
 				plan.allHosts().stream().map((host) -> HostFiles.of(new HostView(plan, host), components)).toList());
 	}
 
-	/** Lines that components add at that place, in the order in which they start. */
+	/** Renders each component's template for a snippet, in start order. */
 	public List<String> each(Snippet snippet) {
 		return Templates.snippets(this.components.stream().map(Component::id).toList(), snippet,
 				Map.of("cluster", this));
 	}
 
-	/**
-	 * Lines that components add at that place of the README, ordered from client to
-	 * database.
-	 */
+	/** Renders each component's README snippet, from client to database. */
 	public List<String> chapters(Snippet snippet) {
 		return Templates.snippets(this.plan.parts().stream().filter(this.components::contains).map(Part::id).toList(),
 				snippet, Map.of("cluster", this));
@@ -85,7 +82,6 @@ public record Cluster(ClusterPlan plan, List<Component> components, List<HostFil
 		return (this.plan.balancer() != null) ? number + 1 : number;
 	}
 
-	/** PostgreSQL's data directory. */
 	public String dataDir() {
 		return view().postgresDataDir();
 	}
@@ -115,12 +111,12 @@ public record Cluster(ClusterPlan plan, List<Component> components, List<HostFil
 		return view().tls();
 	}
 
-	/** etcdctl as playbooks call it. */
+	/** The etcdctl command for playbooks, with its path if it is a wrapper. */
 	public String etcdctl() {
 		return view().etcdctl();
 	}
 
-	/** etcdctl as people call it. */
+	/** The etcdctl command for the README, without a path. */
 	public String etcdctlByName() {
 		return etcdctl().substring(etcdctl().lastIndexOf('/') + 1);
 	}

@@ -15,13 +15,13 @@ public interface Component extends Part {
 	default void install(HostView host, HostFiles.Builder files) {
 	}
 
-	/** Names of the passwords that {@code prepare.sh} generates for it. */
+	/** Names of the component's passwords, which {@code prepare.sh} generates. */
 	default List<String> secrets() {
 		return List.of();
 	}
 
 	/**
-	 * Files beside the README, from their path to their template in the component's
+	 * Top-level files of the bundle: maps each path to a template in the component's
 	 * folder.
 	 */
 	default Map<String, String> adminFiles() {

@@ -35,7 +35,7 @@ public record EntryPoint(ClusterPlan plan) {
 		};
 	}
 
-	/** One sentence on how it finds the leader. */
+	/** One sentence on how the entry point finds the leader. */
 	public String follows() {
 		return switch (this.plan.shape().entry()) {
 			case KEEPALIVED -> "The VIP follows the leader.";
@@ -73,8 +73,8 @@ public record EntryPoint(ClusterPlan plan) {
 	}
 
 	/**
-	 * Clients can't verify the host name of a load balancer that has none in the
-	 * certificates.
+	 * Skips host name verification if the certificates have no DNS name for the load
+	 * balancer.
 	 */
 	private String sslMode() {
 		return unnamed() ? "verify-ca" : "verify-full";

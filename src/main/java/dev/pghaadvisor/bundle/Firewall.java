@@ -24,7 +24,7 @@ public final class Firewall {
 		return new Rule(sources + " " + what, rule.purpose());
 	}
 
-	/** Ports that only allowed clients reach, as elements of a set. */
+	/** The restricted TCP ports, formatted for an nftables set. */
 	static String guardedPorts(List<InboundRule> rules) {
 		return rules.stream()
 			.filter((rule) -> !rule.anywhere() && rule.protocol().equals("tcp"))

@@ -44,12 +44,12 @@ public record HostFiles(HostView view, List<Component> components, List<String> 
 		return files.build(components);
 	}
 
-	/** Lines that components add at that place of this host's scripts. */
+	/** Renders each component's template for a snippet of this host's scripts. */
 	public List<String> each(Snippet snippet) {
 		return Templates.snippets(this.components.stream().map(Component::id).toList(), snippet, Map.of("host", this));
 	}
 
-	/** Lines that the component of a service adds there. */
+	/** Renders the snippet of the component that owns the service. */
 	public List<String> each(Snippet snippet, Service service) {
 		return Templates.snippets(List.of(service.component()), snippet, Map.of("host", this));
 	}
@@ -71,7 +71,7 @@ public record HostFiles(HostView view, List<Component> components, List<String> 
 		return versions(this.view.platform().triedVersions());
 	}
 
-	/** Packages of this host that may be newer than that, as shell words. */
+	/** Packages with a newer supported release series, as shell words. */
 	public String newerVersions() {
 		return versions(this.view.platform().newerVersions());
 	}
@@ -100,7 +100,7 @@ public record HostFiles(HostView view, List<Component> components, List<String> 
 		return this.view.is(Role.ETCD) || this.view.is(Role.POSTGRESQL);
 	}
 
-	/** An etcd member to ask: this host's own, if it has one. */
+	/** URL of the local etcd member, or else of the first member. */
 	public String etcdUrl() {
 		return this.view.urls()
 			.etcd(this.view.is(Role.ETCD) ? Urls.LOOPBACK : this.view.members(Role.ETCD).get(0).address());
@@ -161,7 +161,6 @@ public record HostFiles(HostView view, List<Component> components, List<String> 
 					this.folders, this.files, this.services);
 		}
 
-		/** Debian packages. */
 		public Builder packages(String... names) {
 			this.packages.addAll(List.of(names));
 			return this;
@@ -186,12 +185,12 @@ public record HostFiles(HostView view, List<Component> components, List<String> 
 			return file(path, template, Map.of());
 		}
 
-		/** A file whose template takes these values, too. */
+		/** Adds a file whose template needs additional parameters. */
 		public Builder file(String path, String template, Map<String, Object> values) {
 			return shipped(path, "0644", render(template, values));
 		}
 
-		/** A file that systemd reads: the text of the templates, one after the other. */
+		/** Adds a systemd unit file by concatenating the templates. */
 		public Builder unit(String path, String... templates) {
 			return unitText(path,
 					Stream.of(templates).map((template) -> render(template, Map.of())).collect(Collectors.joining()));
@@ -230,7 +229,7 @@ public record HostFiles(HostView view, List<Component> components, List<String> 
 			return shipped(path, "0755", render(template, values)).checkedBy("/bin/sh -n");
 		}
 
-		/** A script in another language. */
+		/** Adds an executable file without a shell syntax check. */
 		public Builder script(String path, String template) {
 			return shipped(path, "0755", render(template, Map.of()));
 		}

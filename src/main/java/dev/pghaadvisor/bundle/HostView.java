@@ -38,7 +38,6 @@ public final class HostView {
 		return this.plan;
 	}
 
-	/** The host in the plan. */
 	public Host host() {
 		return this.host;
 	}
@@ -101,9 +100,7 @@ public final class HostView {
 		return this.plan.networkInterface(this.host).value();
 	}
 
-	/**
-	 * Site as the end of a phrase; empty unless hosts are spread over sites.
-	 */
+	/** A suffix such as ", in site1"; empty unless hosts are spread over sites. */
 	public String inSite() {
 		SiteName site = this.plan.site(this.host);
 		return (site != null) ? ", in " + site : "";
@@ -130,7 +127,7 @@ public final class HostView {
 		return direct() && this.plan.shape().entry() != ClientAccess.MULTI_HOST;
 	}
 
-	/** Whether a load balancer may probe Patroni at another address. */
+	/** Whether Patroni must accept a load balancer's probes on any local address. */
 	public boolean probedEverywhere() {
 		return direct() && this.plan.shape().entry().balanced();
 	}
@@ -237,7 +234,7 @@ public final class HostView {
 		return Firewall.guardedPorts(this.plan.inbound(this.host));
 	}
 
-	/** Setting chosen by rules, under the name it has in a file. */
+	/** Looks up a setting that rules chose, and gives it its config file name. */
 	public <T> Value chosen(String name, Choice.Ruled<T> choice) {
 		Chosen<T> chosen = this.plan.advice().settings().get(choice);
 		return new Value(name, String.valueOf(chosen.value()), chosen.reason().explained());

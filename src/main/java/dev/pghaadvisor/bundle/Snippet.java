@@ -3,8 +3,8 @@ package dev.pghaadvisor.bundle;
 import java.util.Locale;
 
 /**
- * Place in a file of the bundle where components add lines. A component does so with a
- * template of that name in its folder, such as {@code etcd/site_settled.jte}.
+ * An extension point in a shared file of the bundle. A component fills it with a template
+ * named after the constant, such as {@code etcd/site_settled.jte}.
  */
 public enum Snippet {
 
@@ -36,7 +36,7 @@ public enum Snippet {
 	/** Commands of {@code install.sh} after files are in place. */
 	INSTALL_PLACED,
 
-	/** Functions of {@code install.sh} for the next two snippets. */
+	/** Shell functions for {@link #INSTALL_BEFORE} and {@link #INSTALL_AFTER}. */
 	INSTALL_FUNCTIONS,
 
 	/** Commands of {@code install.sh} before it starts the component's service. */

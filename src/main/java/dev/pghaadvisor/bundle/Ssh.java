@@ -16,7 +16,7 @@ public record Ssh(ClusterPlan plan) {
 		return (own != null) ? own.value() : this.plan.host(host).address().value();
 	}
 
-	/** Address for scp, which follows it with a path. */
+	/** Address for scp, with brackets around an IPv6 address. */
 	public String copyTo(String host) {
 		return to(host).contains(":") ? "[" + to(host) + "]" : to(host);
 	}

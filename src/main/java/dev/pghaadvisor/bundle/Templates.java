@@ -16,7 +16,7 @@ final class Templates {
 			"dev.pghaadvisor.component.jte");
 
 	/**
-	 * Whether a template exists. Searching for a missing class takes longer than
+	 * Caches which templates exist. Searching for a missing class takes longer than
 	 * rendering.
 	 */
 	private static final Map<String, Boolean> PRESENT = new ConcurrentHashMap<>();
@@ -24,21 +24,22 @@ final class Templates {
 	private Templates() {
 	}
 
-	/** A template that reads these values by name. */
 	static String render(String name, Map<String, Object> values) {
 		StringOutput output = new StringOutput();
 		ENGINE.render(name + ".jte", values, output);
 		return output.toString();
 	}
 
-	/** A template that reads a host's facts, and these values by name. */
+	/** Renders a template with the view as its {@code host} parameter. */
 	static String render(String name, HostView view, Map<String, Object> values) {
 		Map<String, Object> all = new HashMap<>(values);
 		all.put("host", view);
 		return render(name, all);
 	}
 
-	/** Lines that components add at that place, without the last line break. */
+	/**
+	 * Renders the snippet of each component that has one, without trailing whitespace.
+	 */
 	static List<String> snippets(List<String> components, Snippet snippet, Map<String, Object> values) {
 		return components.stream()
 			.map((id) -> id + "/" + snippet.template())

@@ -15,9 +15,7 @@ public final class TlsFiles {
 	/** This host's certificate for PostgreSQL and Patroni's API, with its key. */
 	public static final String HOST = FOLDER + "/host.pem";
 
-	/**
-	 * CA for etcd members and for Patroni as their client only.
-	 */
+	/** CA that signs only etcd's member and client certificates. */
 	public static final String ETCD_AUTHORITY = FOLDER + "/etcd-ca.crt";
 
 	/** This host's certificate as an etcd member or client, with its key. */

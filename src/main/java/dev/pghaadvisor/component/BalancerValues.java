@@ -26,7 +26,7 @@ public record BalancerValues(ClusterPlan plan) {
 		return (this.plan.transport() == Transport.TLS) ? "HTTPS" : "HTTP";
 	}
 
-	/** Targets with that port. */
+	/** The load balancer's targets as a list of host:port pairs. */
 	public String targets(int port) {
 		return this.plan.write().hosts().stream().map((host) -> host + ":" + port).collect(Collectors.joining(", "));
 	}
@@ -37,8 +37,8 @@ public record BalancerValues(ClusterPlan plan) {
 	}
 
 	/**
-	 * Whether probes are allowed from all application subnets, because the load
-	 * balancer's are unknown.
+	 * Whether all application subnets can probe, because the load balancer's subnets are
+	 * unknown.
 	 */
 	public boolean probedFromAnyApplication() {
 		return probes().networks().isEmpty()
@@ -51,7 +51,7 @@ public record BalancerValues(ClusterPlan plan) {
 				: this.plan.write().port() + (this.plan.readsThroughBalancer() ? " and " + Ports.BALANCER_READ : "");
 	}
 
-	/** Ports of its targets for sessions and probes. */
+	/** Ports that the load balancer connects to, for sessions and probes. */
 	public String targetPorts() {
 		return (this.plan.haproxy() != null)
 				? this.plan.write().port() + ", " + Ports.HAPROXY_READ + " and " + Ports.HAPROXY_HEALTH

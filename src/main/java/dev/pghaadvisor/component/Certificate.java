@@ -54,8 +54,8 @@ public record Certificate(String host, String file, String authority, List<Strin
 	}
 
 	/**
-	 * Names and addresses that applications use for the leader. HAProxy passes TLS
-	 * through, so the names of its hosts are among them.
+	 * Names and addresses that applications use for the leader. Includes the HAProxy
+	 * hosts, because HAProxy passes TLS through.
 	 */
 	private static List<String> entryNames(ClusterPlan plan) {
 		List<String> names = new ArrayList<>();

@@ -124,7 +124,7 @@ final class Haproxy implements Component {
 				: hosts ? "HAProxy hosts without check timers" : "check timers without HAProxy hosts";
 	}
 
-	/** Whether one query can put its replica over the limit before it is cancelled. */
+	/** Checks that a query is cancelled before its replica exceeds the lag limit. */
 	private static String cutShort(ClusterPlan plan) {
 		if (plan.with(Role.HAPROXY).isEmpty()) {
 			return "";

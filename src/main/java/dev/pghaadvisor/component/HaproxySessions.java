@@ -9,7 +9,7 @@ import dev.pghaadvisor.plan.shape.Role;
  *
  * @param perServer limit for one PostgreSQL
  * @param writing limit of the write port; half of the sessions may wait in the queue
- * @param reading limit of the read port; the share of one server may wait in the queue
+ * @param reading limit of the read port, with room to queue {@code perServer} sessions
  * @param pooled limit of the port that leads to PgBouncer
  */
 public record HaproxySessions(int perServer, int writing, int reading, int pooled) {

@@ -19,7 +19,7 @@ import dev.pghaadvisor.plan.shape.Role;
 import dev.pghaadvisor.plan.shape.Shape;
 import dev.pghaadvisor.rules.Settings;
 
-/** Keepalived, which moves the virtual IP away from a host before another one leads. */
+/** Keepalived, which moves the virtual IP between hosts. */
 final class Keepalived implements Component {
 
 	/** VRRP priority of the first HAProxy host. */
@@ -54,7 +54,8 @@ final class Keepalived implements Component {
 			check = "/usr/local/sbin/pg-ha-keepalived-check";
 			files.shellScript(check, "validate");
 		}
-		// The first HAProxy host wins ties; leaders of PostgreSQL never tie.
+		// The first HAProxy host gets a higher priority. Without HAProxy, only the
+		// leader's host competes for the VIP.
 		boolean first = !host.direct() && host.members(Role.HAPROXY).get(0).name().equals(host.name());
 		files
 			.file("/etc/keepalived/keepalived.conf", "keepalived",

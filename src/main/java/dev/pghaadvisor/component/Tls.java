@@ -31,7 +31,7 @@ final class Tls implements Component {
 		return "tls";
 	}
 
-	/** Programs read certificates when they start. */
+	/** Comes first, because programs need their certificates to start. */
 	@Override
 	public Phase phase() {
 		return Phase.KERNEL;

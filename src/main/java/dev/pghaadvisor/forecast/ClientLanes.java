@@ -15,7 +15,7 @@ import dev.pghaadvisor.rules.Design;
  */
 final class ClientLanes {
 
-	/** Seconds after which nothing changes any more, far beyond any axis. */
+	/** Stands for "forever": more seconds than any chart shows. */
 	private static final double FOR_GOOD = 99_999;
 
 	/** Seconds until HAProxy's checks mark a silent server down and cut its sessions. */
@@ -84,7 +84,10 @@ final class ClientLanes {
 		return List.copyOf(all);
 	}
 
-	/** A pool backs off after errors, so it recovers later than the entry point. */
+	/**
+	 * Timeline of a writing client. {@code later} adds the seconds that a pool backs off
+	 * after errors.
+	 */
 	private Lane writer(ClientState mostly, double later) {
 		if (this.outage < NOTICED) {
 			return Lane.of(List.of(new Stretch(ClientState.WORKS, FOR_GOOD)));

@@ -25,7 +25,6 @@ public enum ClientState implements Named {
 		this.title = title;
 	}
 
-	/** Display name. */
 	public String title() {
 		return this.title;
 	}

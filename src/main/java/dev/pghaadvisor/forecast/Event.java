@@ -25,7 +25,7 @@ public enum Event {
 	MISTAKE("mistake", "An operator error", 0.5, 30,
 			"Estimate: a wrong statement or setting every other year. It takes 30 minutes if no backup must be restored. The operator is already there.");
 
-	/** Applies to everything that can happen while no one is at work. */
+	/** Note for events that can happen outside office hours. */
 	private static final String WAIT = "Add the wait until someone responds: 15 hours on average with office hours, "
 			+ "three days if no one maintains the database.";
 
@@ -63,7 +63,6 @@ public enum Event {
 		return this.id;
 	}
 
-	/** Display name. */
 	public String title() {
 		return this.title;
 	}
@@ -73,7 +72,7 @@ public enum Event {
 		return this.because;
 	}
 
-	/** Whether it needs a manual repair, whose duration is assumed. */
+	/** Whether the event needs a manual repair, whose duration is assumed. */
 	public boolean people() {
 		return this.scenario == null;
 	}
@@ -83,7 +82,7 @@ public enum Event {
 		return this.scenario;
 	}
 
-	/** Whether an operator causes it and is therefore present. */
+	/** Whether an operator causes the event and can start the repair at once. */
 	boolean happensAtWork() {
 		return this == MISTAKE;
 	}

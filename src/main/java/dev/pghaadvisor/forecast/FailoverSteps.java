@@ -45,8 +45,9 @@ record FailoverSteps(PatroniTimers patroni, KeepalivedTimers keepalived, @Nullab
 	}
 
 	/**
-	 * Key expiry if the failed host may also have been etcd's leader. A timer of the
-	 * bundle keeps the two apart, so only the worst case has both on one host.
+	 * Key expiry if the failed host may also have been etcd's leader. A systemd timer
+	 * keeps the etcd and PostgreSQL leaders on different hosts, so only the worst case
+	 * loses both.
 	 */
 	Span keyExpiryWithHost() {
 		Span expiry = keyExpiry();
@@ -54,12 +55,18 @@ record FailoverSteps(PatroniTimers patroni, KeepalivedTimers keepalived, @Nullab
 				: expiry;
 	}
 
-	/** A new etcd leader renews leases, but not v2 keys. */
+	/**
+	 * Whether an etcd election can delay the key's expiry. A new etcd leader renews v3
+	 * leases, but not v2 keys.
+	 */
 	boolean leaderOfEtcdCounts() {
 		return this.etcdBesideDatabase && this.platform.etcdApi() == EtcdApi.V3;
 	}
 
-	/** Key expiry with both leaders on one host, for comparison with lab runs. */
+	/**
+	 * Key expiry if the etcd and PostgreSQL leaders share a host, for comparison with lab
+	 * runs.
+	 */
 	Span keyExpiryWithEtcdLeader() {
 		double least = this.patroni.ttl() + 1.5;
 		return new Span(least, least + 1.25, this.patroni.ttl() + LEASE_CHECK + LEASE_EXTENSION);
@@ -77,17 +84,20 @@ record FailoverSteps(PatroniTimers patroni, KeepalivedTimers keepalived, @Nullab
 		return new Span(rest - LEASE_CHECK, rest + LEASE_CHECK / 2, worst + LEASE_CHECK);
 	}
 
-	/** A member that does not answer is given 2 s (Patroni, ha.py, fetch_node_status). */
+	/**
+	 * Leader race with a silent member, which gets 2 s to answer (Patroni, ha.py,
+	 * fetch_node_status).
+	 */
 	Span raceWithoutAnswer() {
 		return new Span(0.1, 2, 2);
 	}
 
-	/** A refused connection takes almost no time. */
+	/** Leader race in which every member answers or refuses at once. */
 	Span race() {
 		return new Span(0.1, 0.1, 0.1);
 	}
 
-	/** Promotion without the replay of WAL that had piled up. */
+	/** Time to promote a replica, excluding WAL replay. */
 	Span promotion() {
 		return new Span(0.2, 1, 1);
 	}
@@ -101,15 +111,16 @@ record FailoverSteps(PatroniTimers patroni, KeepalivedTimers keepalived, @Nullab
 	}
 
 	/**
-	 * Arrival after all checks have marked the old leader down. HAProxy closes new
-	 * connections at once, so no attempt hangs.
+	 * Like {@link #arrival()}, but health checks have already marked the old leader down.
+	 * HAProxy then closes new connections at once, so no attempt hangs.
 	 */
 	Span arrivalAfterAbsence() {
 		return routing().with(promotion()).then((this.haproxy != null) ? new Span(0, 0.2, 0.5) : retries());
 	}
 
 	/**
-	 * Arrival if drivers still list the failed host and time out on it in each round.
+	 * Like {@link #arrivalAfterAbsence()}, plus the time that multi-host drivers wait for
+	 * the failed host.
 	 */
 	Span arrivalAfterLoss() {
 		Span round = (this.entry == ClientAccess.MULTI_HOST && this.entryBesideDatabase)
@@ -186,7 +197,7 @@ record FailoverSteps(PatroniTimers patroni, KeepalivedTimers keepalived, @Nullab
 		return this.replicationTimeout <= this.patroni.soonestTakeover();
 	}
 
-	/** Patroni checks once per loop. */
+	/** Time until Patroni's next loop notices a change. */
 	Span noticed() {
 		return new Span(0, this.patroni.loopWait() / 2.0, this.patroni.loopWait());
 	}

@@ -19,7 +19,8 @@ import dev.pghaadvisor.rules.Design;
  * @param lanes that effect over time, in the expected case
  * @param how the formula in words
  * @param evidence whether these settings were measured
- * @param recording the name of the {@link EvidenceTable} with it; empty without one
+ * @param recording name of the {@link EvidenceTable} with the measurements; empty if
+ * there are none
  * @param runs lab runs with exactly these settings, if any
  */
 public record Forecast(Scenario scenario, Design design, double best, double expected, double worst, boolean unbounded,

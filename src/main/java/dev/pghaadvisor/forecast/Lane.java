@@ -38,7 +38,7 @@ public record Lane(List<Stretch> stretches) {
 	}
 
 	/**
-	 * @throws IllegalArgumentException if a stretch ends before the one before it
+	 * @throws IllegalArgumentException if the stretches are not in chronological order
 	 */
 	public Lane {
 		stretches = List.copyOf(stretches);
@@ -73,7 +73,7 @@ public record Lane(List<Stretch> stretches) {
 	}
 
 	/**
-	 * Reads its text.
+	 * Parses the format that {@link #toString()} writes.
 	 * @throws IllegalArgumentException if the text is malformed
 	 */
 	public static Lane parse(String text) {

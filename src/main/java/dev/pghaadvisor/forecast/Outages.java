@@ -181,7 +181,7 @@ record Outages(FailoverSteps steps, Synchronous synchronous, boolean failsafe) {
 							.formatted(this.steps.patroni().loopWait()));
 	}
 
-	/** Only commits that this host confirms wait, and only during the pause. */
+	/** Commits wait only if the paused host is also a synchronous standby. */
 	private Outage etcdLeaderPaused() {
 		boolean confirms = this.steps.etcdBesideDatabase() && this.synchronous.on();
 		Span pause = confirms ? new Span(0, PAUSE, PAUSE + 1.5) : new Span(0, 0, 0.5);
@@ -230,7 +230,7 @@ record Outages(FailoverSteps steps, Synchronous synchronous, boolean failsafe) {
 				: " Another replica takes over.");
 	}
 
-	/** Both outages have the same forecast, and the longer one counts. */
+	/** Two failovers in a row. The forecast is for the longer of the two outages. */
 	private Outage lostAgain() {
 		Span once = hostLost("").span();
 		Span longer = new Span(once.best(), once.expected() + this.steps.patroni().loopWait() / 6.0, once.worst());

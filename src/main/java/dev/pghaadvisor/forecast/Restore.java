@@ -27,7 +27,6 @@ public record Restore(int gigabytes, int link) {
 		}
 	}
 
-	/** The restore of a plan with backups. */
 	public static Restore of(ClusterPlan plan) {
 		return new Restore(plan.advice().answers().get(DatabaseSize.CHOICE).gigabytes(),
 				plan.inventory().get(InventoryFields.BACKUP_LINK_MBIT));

@@ -55,7 +55,6 @@ public enum Scenario implements Named {
 		};
 	}
 
-	/** Display name. */
 	public String title() {
 		return this.title;
 	}

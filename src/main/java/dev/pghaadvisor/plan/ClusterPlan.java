@@ -142,7 +142,6 @@ public record ClusterPlan(Advice advice, Shape shape, Inventory inventory, List<
 		return new ClientSubnets(this.inventory, balancer());
 	}
 
-	/** Hosts with that role, in order. */
 	public List<Host> with(Role role) {
 		return allHosts().stream().filter((host) -> host.has(role)).toList();
 	}
@@ -234,7 +233,6 @@ public record ClusterPlan(Advice advice, Shape shape, Inventory inventory, List<
 		return this.advice.settings().value(Watchdog.CHOICE);
 	}
 
-	/** URLs of the cluster's programs. */
 	public Urls urls() {
 		return new Urls(transport());
 	}

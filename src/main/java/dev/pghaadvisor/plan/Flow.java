@@ -15,7 +15,6 @@ import dev.pghaadvisor.plan.shape.Role;
  */
 public record Flow(Party from, Party to, int port, String protocol, String purpose) {
 
-	/** A flow to a TCP port. */
 	public static Flow tcp(Party from, Party to, int port, String purpose) {
 		return new Flow(from, to, port, "tcp", purpose);
 	}
@@ -43,12 +42,11 @@ public record Flow(Party from, Party to, int port, String protocol, String purpo
 			this.roles = Set.of(roles);
 		}
 
-		/** Display name. */
 		public String title() {
 			return this.title;
 		}
 
-		/** Whether a host of the cluster belongs to it. */
+		/** Whether this party includes the host. */
 		boolean includes(Host host) {
 			return this == EVERY_HOST || this.roles.stream().anyMatch(host::has);
 		}

@@ -25,7 +25,7 @@ public record HbaRule(String type, String database, String user, String address,
 				because);
 	}
 
-	/** Restricts the line to that transport. */
+	/** Turns a {@code host} line into {@code hostssl} if the cluster uses TLS. */
 	HbaRule over(Transport transport) {
 		return (transport == Transport.PLAIN || !this.type.equals("host")) ? this
 				: new HbaRule("hostssl", this.database, this.user, this.address, this.method, this.because);

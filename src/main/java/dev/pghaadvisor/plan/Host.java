@@ -27,7 +27,6 @@ public record Host(HostName name, Ipv4Address address, Set<Role> roles) {
 		roles = Collections.unmodifiableSet(EnumSet.copyOf(roles));
 	}
 
-	/** Whether the host has that role. */
 	public boolean has(Role role) {
 		return this.roles.contains(role);
 	}

@@ -143,8 +143,8 @@ final class NetworkInvariants {
 				reachable.addAll(PortMatrix.networks(plan, flow.from()));
 			}
 		}
-		// The leader connects to the virtual IP from that address, over loopback. An
-		// application may do the same.
+		// The leader's own connections to the VIP use the VIP as their source. They go
+		// over loopback, so they need no firewall rule.
 		String vip = plan.inventory().vip().address() + "/32";
 		if (!reachable.contains(vip)) {
 			lines.remove(vip);

@@ -19,26 +19,23 @@ import dev.pghaadvisor.rules.Settings;
  */
 public interface Part {
 
-	/**
-	 * One lower-case word: the name of its package, its templates' folder and its rules.
-	 */
+	/** One lower-case word that names the part's template folder and rule file. */
 	String id();
 
-	/** Phase in which it starts. */
 	Phase phase();
 
 	/**
-	 * Whether clusters of that shape have it.
+	 * Whether a cluster with this shape and these settings includes the part.
 	 * @param settings values chosen by rules, such as whether an option is on
 	 */
 	boolean isIn(Shape shape, Settings settings);
 
-	/** Questions and settings that it reads. */
+	/** Questions and settings that the part reads. */
 	default List<Choice<?>> choices() {
 		return List.of();
 	}
 
-	/** Connections that it needs, in the order of the firewall rules. */
+	/** Connections that the part needs, in the order of the firewall rules. */
 	default List<Flow> flows(Shape shape) {
 		return List.of();
 	}

@@ -41,8 +41,8 @@ public final class PlanChoices {
 			DATABASE_HOST_LOSSES, Watchdog.CHOICE, AddOns.POOLER, AddOns.BACKUPS, AddOns.MONITORING);
 
 	/**
-	 * Choices that invariants compare three at a time: timers, entry point and the inputs
-	 * of the port matrix.
+	 * Choices that tests must combine in triples, because invariants relate three of them
+	 * at a time.
 	 */
 	public static final List<Choice<?>> COMPARED = List.of(PatroniTimers.TTL, PatroniTimers.LOOP_WAIT,
 			PatroniTimers.RETRY_TIMEOUT, Footprint.CHOICE, ClientAccess.CHOICE, Balancer.CHOICE);

@@ -81,7 +81,7 @@ final class PortMatrix {
 				anywhere ? List.of() : sources, purpose));
 	}
 
-	/** The networks a party connects from, hosts as networks of one address. */
+	/** Source subnets of a party, with each host as a /32. */
 	static List<String> networks(ClusterPlan plan, Party party) {
 		if (party == Party.APPLICATIONS || party == Party.BALANCER) {
 			return elsewhere(plan, party).stream().map(Cidr::toString).toList();

@@ -39,7 +39,6 @@ public record Reads(int oldest, int peak, String because, boolean fallBack) {
 		}
 	}
 
-	/** Read settings of a plan. */
 	public static Reads of(ClusterPlan plan) {
 		Chosen<Integer> oldest = plan.advice().settings().get(OLDEST);
 		return new Reads(oldest.value(), plan.advice().answers().get(WriteLoad.CHOICE).peak(),
@@ -47,8 +46,8 @@ public record Reads(int oldest, int peak, String because, boolean fallBack) {
 	}
 
 	/**
-	 * Patroni compares bytes, not seconds (docs/rest_api.rst, {@code /replica?lag=}), in
-	 * units of 1024.
+	 * The lag limit for {@code /replica?lag=}. Patroni compares bytes, not seconds, and
+	 * its units are multiples of 1024 (docs/rest_api.rst).
 	 */
 	public String limit() {
 		return (long) this.oldest * this.peak + "MB";

@@ -22,7 +22,6 @@ public record Rebuild(int gigabytes, int link) {
 	/** Step for rounding bandwidth, Mbit/s. */
 	private static final int STEP = 100;
 
-	/** The copy of a plan's database. */
 	public static Rebuild of(ClusterPlan plan) {
 		return new Rebuild(plan.advice().answers().get(DatabaseSize.CHOICE).gigabytes(),
 				plan.inventory().databaseLinkMbit());
@@ -39,7 +38,7 @@ public record Rebuild(int gigabytes, int link) {
 		return (rate() < TEN_MEGABYTES) ? rate() + "k" : rate() / 1024 + "M";
 	}
 
-	/** The duration as text. */
+	/** The copy rate as text. */
 	public String speed() {
 		return (rate() < TEN_MEGABYTES) ? String.format(Locale.ROOT, "%.1f MB/s", rate() / 1024.0)
 				: rate() / 1024 + " MB/s";
@@ -62,7 +61,6 @@ public record Rebuild(int gigabytes, int link) {
 		return this.gigabytes * 1000.0 / (rate() / 1024.0);
 	}
 
-	/** Duration in hours. */
 	public double hours() {
 		return seconds() / 3600;
 	}

@@ -95,7 +95,7 @@ public final class Answers {
 		return this.all;
 	}
 
-	/** The answers that differ from the defaults, in order, with not-sure as given. */
+	/** The answers that differ from the defaults, in order, including "not sure". */
 	public Map<String, String> given() {
 		Map<String, String> given = new LinkedHashMap<>();
 		for (Answer answer : this.all) {

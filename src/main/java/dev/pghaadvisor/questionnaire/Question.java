@@ -12,8 +12,8 @@ import dev.pghaadvisor.yaml.Nearest;
 import dev.pghaadvisor.yaml.PlainText;
 
 /**
- * One question. In an option's file, it also has a position on the page. The "key" field
- * of earlier releases is ignored.
+ * A question of the questionnaire. The YAML keys "section" and "after" only position it
+ * on the page, and "key" is left over from earlier releases.
  */
 @JsonIgnoreProperties({ "section", "after", "key" })
 public record Question(String id, String text, String why, Kind kind, List<Option> options,
@@ -64,7 +64,7 @@ public record Question(String id, String text, String why, Kind kind, List<Optio
 			.orElseThrow(() -> new IllegalArgumentException("No option " + id + " in " + this.id));
 	}
 
-	/** Whether that is an answer: an option, or {@value #NOT_SURE}. */
+	/** Whether the answer is an option id or {@value #NOT_SURE}. */
 	public boolean accepts(String answer) {
 		return answer.equals(NOT_SURE) || this.options.stream().anyMatch((option) -> option.id().equals(answer));
 	}

@@ -10,9 +10,7 @@ import java.util.regex.Pattern;
 
 import org.jspecify.annotations.Nullable;
 
-/**
- * Reads values as the system's programs print them, and finds the name that was meant.
- */
+/** Normalises values pasted from system tools, and suggests valid names. */
 public final class Typed {
 
 	/** Maximum length of a name. */

@@ -12,8 +12,8 @@ import java.util.stream.Collectors;
 import dev.pghaadvisor.yaml.Nearest;
 
 /**
- * The values that the code supports for a question or setting. The file can offer fewer
- * of them, but no others.
+ * The values that the code supports for a question or setting. Rule files can offer any
+ * subset of them.
  *
  * @param <T> the type of the values
  */
@@ -87,7 +87,7 @@ public final class Values<T> {
 		return number.compareTo(BigDecimal.valueOf(from)) >= 0 && number.compareTo(BigDecimal.valueOf(to)) <= 0;
 	}
 
-	/** The meaning of a word; empty if the code does not know it. */
+	/** Parses a value from a rule file; empty if it is unsupported. */
 	public Optional<T> read(String word) {
 		return this.reader.apply(word);
 	}

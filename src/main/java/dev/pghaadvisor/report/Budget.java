@@ -4,7 +4,7 @@ import java.math.BigDecimal;
 import java.util.List;
 import java.util.Locale;
 
-/** Seconds of outage a year, allowed and assumed. */
+/** Yearly downtime in seconds: the allowed budget and the estimate. */
 public record Budget(String target, double allowedSeconds, double machineSeconds, double peopleSeconds, String percent,
 		boolean fits, List<Assumed> terms) {
 

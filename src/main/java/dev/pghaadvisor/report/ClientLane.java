@@ -11,7 +11,7 @@ import dev.pghaadvisor.forecast.ExpectedLane;
 import dev.pghaadvisor.forecast.Lane;
 import dev.pghaadvisor.forecast.evidence.Evidence;
 
-/** Follows one kind of client from the fault to the end of the chart's axis. */
+/** One client's timeline in the failure chart, starting at the fault. */
 public record ClientLane(String client, List<Stretch> stretches) {
 
 	public ClientLane {

@@ -11,14 +11,13 @@ import io.swagger.v3.oas.annotations.media.Schema;
  * @param madeBy who proposes it
  * @param purpose what the cluster is for
  */
-// Clients are generated from the released name.
+// Keeps the released schema name, which generated API clients depend on.
 @Schema(name = "Sheet")
 public record CoverPage(String madeFor, String madeBy, String purpose) {
 
 	/** Characters that fit on a line. */
 	public static final int LONGEST = 100;
 
-	/** An empty cover page. */
 	public static final CoverPage EMPTY = new CoverPage("", "", "");
 
 	/**
@@ -35,7 +34,6 @@ public record CoverPage(String madeFor, String madeBy, String purpose) {
 		return text.length() <= LONGEST && text.chars().noneMatch(Character::isISOControl);
 	}
 
-	/** Whether all parts are empty. */
 	public boolean isEmpty() {
 		return this.madeFor.isBlank() && this.madeBy.isBlank() && this.purpose.isBlank();
 	}

@@ -25,7 +25,7 @@ public record FailureChart(int seconds, List<String> names, List<Row> rows) {
 
 	private static final int STEP = 10;
 
-	/** Seconds. */
+	/** Outages of up to this many seconds count as unnoticed. */
 	private static final double UNNOTICED = 0.5;
 
 	private static final List<String> MOST_COMMON = List.of(Scenario.LEADER_POWEROFF.id(), Scenario.POSTGRES_CRASH.id(),
@@ -92,7 +92,7 @@ public record FailureChart(int seconds, List<String> names, List<Row> rows) {
 		return String.format(Locale.ROOT, "%.2f%%", 100 * Math.min(1, value / of));
 	}
 
-	/** A mark with its place. */
+	/** An axis tick and its horizontal position. */
 	public record Tick(int seconds, String x) {
 
 	}

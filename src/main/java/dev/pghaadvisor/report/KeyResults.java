@@ -32,10 +32,10 @@ import org.jspecify.annotations.Nullable;
 /** Sums up a report on one screen: why, how close the call was, and results. */
 final class KeyResults {
 
-	/** A lead that one more rule could reverse. */
+	/** A lead of up to this many points counts as a close call. */
 	private static final int CLOSE = 2;
 
-	/** Longer durations are rounded to hours. */
+	/** Durations of this many minutes or more are shown in hours. */
 	private static final int HOURS_FROM = 90;
 
 	private KeyResults() {
@@ -55,14 +55,15 @@ final class KeyResults {
 	}
 
 	/**
-	 * The rules' own advice, where hosts or a running cluster decided; otherwise empty.
+	 * The rules' recommendation, if the entered hosts or a running cluster overrode it;
+	 * otherwise empty.
 	 */
 	static String advised(Recommendation recommendation) {
 		Advice advice = recommendation.advice();
 		if (advice.given().isEmpty()) {
 			return "";
 		}
-		// The notice about it comes first.
+		// The notice about the override is always the first warning.
 		String advised = recommendation.warnings().get(0).change();
 		return (isAdvised(advice) || advice.has(Effect.Block.class)) ? advised
 				: advised + " " + strongest(advice, ruled(advice)).map(Finding::because).orElse("");
@@ -91,8 +92,8 @@ final class KeyResults {
 	}
 
 	/**
-	 * In the table of sizes, HAProxy can have less downtime on as many hosts. Then the
-	 * verdict names it, or the table would contradict it.
+	 * Names the downtime that HAProxy would save without extra hosts, so that the verdict
+	 * agrees with the table of sizes. Empty if it saves none.
 	 */
 	private static String outweighed(Recommendation recommendation) {
 		ClusterPlan plan = Objects.requireNonNull(recommendation.plan());
@@ -123,7 +124,7 @@ final class KeyResults {
 		return (finding.effect() instanceof Effect.Favour favour) ? favour.weight() : Integer.MAX_VALUE;
 	}
 
-	/** Says how close the call was; empty if blocked or if there was none. */
+	/** Says how narrowly the design won; empty if no design fits or it was fixed. */
 	static String margin(Advice advice) {
 		Design design = advice.design();
 		if (design == null || advice.given().isPresent()) {
@@ -178,9 +179,7 @@ final class KeyResults {
 		return tiles;
 	}
 
-	/**
-	 * Shows the forecast beside the measurement, and says if other files were measured.
-	 */
+	/** The outage tile, with the forecast and any lab measurement. */
 	private static ReportView.Tile outage(Forecast lost, Answers answers) {
 		int allowed = Shortfalls.allowedOutage(answers);
 		String measured = lost.runs().isEmpty() ? "not measured with these settings"

@@ -34,7 +34,7 @@ public final class Markdown {
 		return SPECIAL.matcher(words.replaceAll("\\s+", " ")).replaceAll("\\\\$0");
 	}
 
-	/** Several phrases as text. */
+	/** Joins phrases with semicolons and escapes them. */
 	public static String text(List<String> phrases) {
 		return text(String.join("; ", phrases));
 	}

@@ -15,7 +15,7 @@ import io.swagger.v3.oas.annotations.media.Schema;
 public record Outage(String scenario, String title, double best, double expected, double worst, boolean unbounded,
 		String clientSees, String how, String evidence, String recording, List<Run> runs, List<Expected> lanes) {
 
-	/** Earlier reports name no recording. */
+	/** Fills in the fields that older stored reports lack. */
 	public Outage {
 		recording = ReportView.orEmpty(recording);
 		runs = ReportView.orEmpty(runs);

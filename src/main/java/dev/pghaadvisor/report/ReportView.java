@@ -21,7 +21,7 @@ import org.jspecify.annotations.Nullable;
  * @param headline the recommendation in a few words
  * @param summary what it means, in a few sentences
  * @param why the strongest reason; empty if blocked, and in reports up to schema 3
- * @param margin how close the call was; empty likewise
+ * @param margin how narrowly the design won; empty if blocked, and up to schema 3
  * @param advised the rules' advice if hosts or a running cluster overrode it; otherwise
  * empty, as it is before schema 6
  * @param tiles results with their targets, missed ones first; none if blocked, and in
@@ -82,7 +82,7 @@ public record ReportView(int schema, @Nullable String design, String headline, S
 		missing = List.copyOf(missing);
 	}
 
-	/** Earlier documents lack a field that was added later. */
+	/** Default for a field that older stored reports lack. */
 	static String orEmpty(@Nullable String text) {
 		return (text != null) ? text : "";
 	}
@@ -111,7 +111,7 @@ public record ReportView(int schema, @Nullable String design, String headline, S
 		return this.changes.stream().filter((change) -> change.near() && !change.brief().isEmpty()).toList();
 	}
 
-	/** Lists unknown circumstances that could lead to the other design. */
+	/** Questions answered "Unknown" whose real answer could change the design. */
 	public List<String> toFindOut() {
 		return this.answers.stream()
 			.filter((answer) -> answer.option().equals(UNKNOWN))
@@ -146,10 +146,9 @@ public record ReportView(int schema, @Nullable String design, String headline, S
 		return FailureChart.of(this.sides);
 	}
 
-	/** A result with its target; kept is null without a target. */
+	/** A key result. {@code kept} says whether it meets its target; null without one. */
 	public record Tile(String about, String value, String wish, @Nullable Boolean kept) {
 
-		/** Whether it misses its target. */
 		public boolean missed() {
 			return Boolean.FALSE.equals(this.kept);
 		}
@@ -166,7 +165,7 @@ public record ReportView(int schema, @Nullable String design, String headline, S
 
 	}
 
-	/** A rule that fired; answers are question and option in words. */
+	/** A rule that fired, with the answers that triggered it as display text. */
 	public record Reason(String rule, String effect, String because, List<String> answers, List<RuleSource> sources) {
 
 	}
@@ -177,14 +176,15 @@ public record ReportView(int schema, @Nullable String design, String headline, S
 	}
 
 	/**
-	 * Answers to change, in words and as a query string's values, and what follows.
+	 * A change of answers and the recommendation that it would lead to.
 	 *
-	 * @param near whether it is one circumstance, or one demand by one step
+	 * @param near whether only one answer changes, and by one step if its options are
+	 * ordered
 	 * @param brief a single answer in a few words, if it leads to the other design
 	 */
 	public record Change(List<String> words, Map<String, String> answers, String outcome, Boolean near, String brief) {
 
-		/** Earlier reports lack this field. */
+		/** Fills in the fields that older stored reports lack. */
 		public Change {
 			near = (near != null) ? near : Boolean.TRUE;
 			brief = orEmpty(brief);
@@ -208,7 +208,7 @@ public record ReportView(int schema, @Nullable String design, String headline, S
 	public record Notice(String rule, String message, String because, String change, List<RuleSource> sources,
 			Boolean missed) {
 
-		/** Earlier reports lack this field. */
+		/** Older stored reports lack {@code missed}. */
 		public Notice {
 			missed = (missed != null) ? missed : Boolean.FALSE;
 		}
@@ -232,9 +232,9 @@ public record ReportView(int schema, @Nullable String design, String headline, S
 	}
 
 	/**
-	 * A size that the answers allow; the numbers in words.
+	 * A row of the table of sizes, formatted for display.
 	 *
-	 * @param more what it buys over the size before; empty for the smallest
+	 * @param more benefits and costs compared with the previous row; empty for the first
 	 */
 	public record Size(String name, boolean recommended, int hosts, int services, String outage, String loss,
 			String availability, List<String> survives, String more) {

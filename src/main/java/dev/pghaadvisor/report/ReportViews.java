@@ -135,7 +135,7 @@ final class ReportViews {
 			.orElse("");
 	}
 
-	/** Tells whether a change is small: one circumstance, or one demand by one step. */
+	/** Whether only one answer changes, and by one step if its options are ordered. */
 	private static boolean isNear(Counterfactual counterfactual, Answers answers) {
 		if (counterfactual.change().size() > 1) {
 			return false;
@@ -189,7 +189,7 @@ final class ReportViews {
 			return List.of();
 		}
 		List<ReportView.Chosen> settings = new ArrayList<>();
-		// Sorted for reproducible output.
+		// PostgreSQL's settings are added last and must not appear twice.
 		Set<String> written = plan.postgres()
 			.settings()
 			.stream()
@@ -202,7 +202,7 @@ final class ReportViews {
 			.flatMap((part) -> part.choices().stream())
 			.map((choice) -> choice.id())
 			.collect(Collectors.toSet());
-		// The load balancer decides where reads go without a replica.
+		// The lag limit also applies to a load balancer that routes reads.
 		if (plan.readsThroughBalancer()) {
 			idle.remove(Reads.OLDEST.id());
 		}

@@ -61,7 +61,7 @@ public final class ReportWriter {
 	}
 
 	/**
-	 * The files with the report among them, reproducibly.
+	 * Generates the bundle, including the report. Equal input gives equal bytes.
 	 * @throws IllegalStateException if {@link Recommendation#hasBundle()} is false
 	 */
 	public Bundle bundle(Recommendation recommendation) {

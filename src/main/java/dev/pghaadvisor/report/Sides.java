@@ -106,7 +106,7 @@ final class Sides {
 		};
 	}
 
-	/** Names the entry point where no host of the cluster holds it. */
+	/** Describes an external entry point: a load balancer or multi-host drivers. */
 	private static String outside(ClientAccess entry) {
 		return entry.balanced() ? "A load balancer, which isn't part of the files" : "Drivers with a list of hosts";
 	}

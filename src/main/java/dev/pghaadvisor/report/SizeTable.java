@@ -48,7 +48,7 @@ final class SizeTable {
 							: "Until then there are two copies.");
 	}
 
-	/** Gives the reason for the size that the report is about; null for any other. */
+	/** The reason for choosing this size; null if it isn't the chosen size. */
 	private static @Nullable String why(SizeOption sizeOption, @Nullable ClusterPlan plan) {
 		return (plan != null && sizeOption.shape().footprint() == plan.shape().footprint())
 				? (plan.advice().given().isPresent() ? "Yours: " : "Recommended: ")

@@ -18,7 +18,7 @@ public record Advice(Answers answers, @Nullable Design design, List<Finding> fin
 	/** Rule id for settings that the user fixed. */
 	static final String GIVEN = "given";
 
-	/** The setting that a fixed design always determines. */
+	/** Id of the size setting, which is always fixed together with the design. */
 	static final String SIZE = "footprint";
 
 	/**

@@ -32,9 +32,9 @@ final class Completion {
 
 	/**
 	 * Completes the files in place.
-	 * @param own every file by name, the added ones among them
+	 * @param own all files by name, including those copied from the shipped rules
 	 * @param shipped the files that this program ships
-	 * @param addedFiles the names of those that the folder does not have
+	 * @param addedFiles names of the files copied from the shipped rules
 	 */
 	Completion(Map<String, JsonNode> own, Map<String, JsonNode> shipped, Set<String> addedFiles) {
 		this.own = own;
@@ -60,7 +60,9 @@ final class Completion {
 		}
 	}
 
-	/** Adds what is missing, with the questions that the program reads. */
+	/**
+	 * Adds missing sources and settings, and the questions that code or added rules need.
+	 */
 	void complete(Set<String> read) {
 		dropTakenQuestions();
 		add(RuleFiles.SOURCES, "id", List.of(file(this.own, RuleFiles.SOURCES)));

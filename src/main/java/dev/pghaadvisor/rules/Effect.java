@@ -6,7 +6,7 @@ import com.fasterxml.jackson.annotation.Nulls;
 /** An effect of a rule that fires. */
 public sealed interface Effect {
 
-	/** Its keyword in rule files. */
+	/** The effect's keyword in rule files. */
 	default String word() {
 		return "warn";
 	}
@@ -21,12 +21,12 @@ public sealed interface Effect {
 		return "";
 	}
 
-	/** The change that would resolve it; empty if none is known. */
+	/** How to resolve a warning or blocker; empty if no fix is known. */
 	default String change() {
 		return "";
 	}
 
-	/** Whether it takes part in choosing the design. */
+	/** Whether the effect influences the choice of design. */
 	default boolean decides() {
 		return !(this instanceof SetValue || word().equals("warn"));
 	}
@@ -99,7 +99,7 @@ public sealed interface Effect {
 
 	}
 
-	/** Warns with a headline; change says what would resolve it and may be empty. */
+	/** A warning. {@code change} says how to resolve it and may be empty. */
 	record Warn(String message, @JsonSetter(nulls = Nulls.AS_EMPTY) String change) implements Effect {
 
 	}
@@ -109,7 +109,7 @@ public sealed interface Effect {
 
 	}
 
-	/** No design fits; change says what would make one fit. */
+	/** Rules out both designs. {@code change} says how to make a design possible. */
 	record Block(String message, String change) implements Effect {
 
 		@Override

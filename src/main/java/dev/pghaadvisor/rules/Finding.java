@@ -9,14 +9,14 @@ import java.util.stream.Collectors;
  *
  * @param rule its id
  * @param effect its effect
- * @param answers those that made it fire
- * @param because why
+ * @param answers the answers that triggered the rule
+ * @param because the rule's reason
  * @param sources where the facts come from
  */
 public record Finding(String rule, Effect effect, Map<String, String> answers, String because,
 		List<RuleSource> sources) {
 
-	/** One sentence for a comment: the answers that led there, then the reason. */
+	/** Text for a config file comment: the triggering answers, then the reason. */
 	public String explained() {
 		if (this.answers.isEmpty()) {
 			return this.because;
@@ -32,7 +32,7 @@ public record Finding(String rule, Effect effect, Map<String, String> answers, S
 		return this.effect.message();
 	}
 
-	/** The change that would resolve it; empty if none is known. */
+	/** How to resolve a warning or blocker; empty if no fix is known. */
 	public String change() {
 		return this.effect.change();
 	}

@@ -71,7 +71,7 @@ final class Judge {
 		return found;
 	}
 
-	/** Changes exactly that many more of the given questions. */
+	/** Recursively tries every way to change exactly {@code size} of the answers. */
 	private void search(@Nullable Design from, List<Question> questions, int size, Map<String, String> options,
 			Map<String, String> change, List<Counterfactual> found) {
 		if (size == 0) {

@@ -12,8 +12,8 @@ import dev.pghaadvisor.questionnaire.Question;
 public record NearMiss(String rule, Map<String, String> missing, String because) {
 
 	/**
-	 * Finds rules that miss by one answer. Another of their conditions must hold, or a
-	 * demand must be one step too lax.
+	 * Returns a near miss if exactly one condition fails. For a demand, the next stricter
+	 * option must match. For a circumstance, the rule must have another condition.
 	 */
 	static Optional<NearMiss> of(Rule rule, Answers answers) {
 		List<Map.Entry<String, Set<String>>> missed = rule.when()

@@ -87,7 +87,10 @@ final class Resolver {
 		return new Settings(values, reasons);
 	}
 
-	/** If rules can disagree, the last value in the list wins. */
+	/**
+	 * Whether a value replaces the current one. With {@code lastWins}, the value declared
+	 * later wins.
+	 */
 	private static boolean isTaken(Declaration declaration, String value, @Nullable String other) {
 		return other == null || !declaration.lastWins()
 				|| declaration.values().indexOf(value) >= declaration.values().indexOf(other);

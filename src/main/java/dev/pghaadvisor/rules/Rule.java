@@ -38,12 +38,12 @@ public record Rule(String id, String file, Map<String, Set<String>> when, Set<De
 		}
 	}
 
-	/** Whether it takes part in choosing the design. */
+	/** Whether the rule influences the choice of design. */
 	boolean decides() {
 		return this.effects.stream().anyMatch(Effect::decides);
 	}
 
-	/** Whether the rule has one of these effects. */
+	/** Whether the rule has an effect of this type. */
 	boolean does(Class<? extends Effect> effect) {
 		return this.effects.stream().anyMatch(effect::isInstance);
 	}
@@ -58,7 +58,7 @@ public record Rule(String id, String file, Map<String, Set<String>> when, Set<De
 		return true;
 	}
 
-	/** A rule that looks at the design does not fire while there is none. */
+	/** Whether the rule applies. A condition on the design fails if no design fits. */
 	boolean fires(Map<String, String> options, @Nullable Design chosen) {
 		return (this.design.isEmpty() || (chosen != null && this.design.contains(chosen))) && holds(options);
 	}

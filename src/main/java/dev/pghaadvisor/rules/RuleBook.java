@@ -69,7 +69,7 @@ public record RuleBook(Questionnaire questionnaire, List<Rule> rules, List<Decla
 
 	/**
 	 * Advises with a fixed design and some fixed settings. Blockers become warnings.
-	 * @param because why they are given
+	 * @param because reason for overriding the rules
 	 */
 	public Advice advise(Answers answers, Design design, Map<String, String> given, String because) {
 		Advice asIf = advice(answers, design);
@@ -77,7 +77,7 @@ public record RuleBook(Questionnaire questionnaire, List<Rule> rules, List<Decla
 		Map<String, Finding> reasons = new HashMap<>();
 		values.keySet().forEach((key) -> reasons.put(key, asIf.settings().reason(key)));
 		given.forEach((key, value) -> {
-			// The rules also choose the size of a fixed design.
+			// The size always counts as overridden, even if the rules agree with it.
 			if (!value.equals(values.put(key, value)) || key.equals(Advice.SIZE)) {
 				reasons.put(key,
 						new Finding(Advice.GIVEN, new Effect.SetValue(key, value), Map.of(), because, List.of()));

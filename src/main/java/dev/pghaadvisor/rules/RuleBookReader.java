@@ -170,7 +170,7 @@ final class RuleBookReader {
 		});
 	}
 
-	/** Entries with answers that must match the questions. */
+	/** Binds presets or situations, and validates their answers. */
 	private <T> List<T> answered(Map<String, JsonNode> entries, Class<T> type, Function<T, Map<String, String>> answers,
 			Questionnaire questionnaire) {
 		List<T> all = new ArrayList<>();

@@ -25,7 +25,7 @@ import dev.pghaadvisor.yaml.Nearest;
  *
  * @param texts of every file
  * @param optionFiles names of the files with one option's questions, settings and rules
- * @param added the names of those that are shipped, because the folder does not have them
+ * @param added names of the files that the folder lacks, taken from the shipped rules
  */
 record RuleFiles(SortedMap<String, String> texts, List<String> optionFiles, Set<String> added) {
 
@@ -43,7 +43,7 @@ record RuleFiles(SortedMap<String, String> texts, List<String> optionFiles, Set<
 	/** The files that hold rules; settings.yaml declares the settings, too. */
 	static final List<String> RULES = List.of("design.yaml", "timers.yaml", SETTINGS, "warnings.yaml");
 
-	/** One file for each option that brings its own, such as pooler.yaml. */
+	/** Rule files of optional features, each with its questions, settings and rules. */
 	static final List<String> OF_OPTIONS = List.of("backups.yaml", "logs.yaml", "monitoring.yaml", "pooler.yaml",
 			"tls.yaml", "watchdog.yaml");
 

@@ -44,13 +44,13 @@ final class RuleReader {
 		sources.forEach((source) -> this.sources.put(source.id(), source));
 	}
 
-	/** A setting as it is written. */
+	/** YAML binding of a setting. */
 	record WrittenSetting(String setting, List<String> values, @JsonProperty("default") String standard,
 			@JsonSetter(nulls = Nulls.AS_EMPTY) String ofSeveral, String because, List<String> sources) {
 
 	}
 
-	/** A rule as it is written. */
+	/** YAML binding of a rule. */
 	record WrittenRule(String id, @JsonSetter(nulls = Nulls.AS_EMPTY) Map<String, List<String>> when, Then then,
 			String because, List<String> sources) {
 

@@ -3,8 +3,8 @@ package dev.pghaadvisor.store;
 /**
  * A durably stored report.
  *
- * @param token opens it
- * @param deletionToken deletes it; given out once and stored only as a hash
+ * @param token the secret in the report's link
+ * @param deletionToken authorises deletion; returned once and stored only as a hash
  */
 public record Created(String token, String deletionToken) {
 

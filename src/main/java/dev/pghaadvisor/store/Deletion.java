@@ -3,13 +3,13 @@ package dev.pghaadvisor.store;
 /** Result of an attempt to delete a report. */
 public enum Deletion {
 
-	/** It is gone. */
+	/** The report has now been deleted. */
 	DONE,
 
 	/** The deletion token is not this report's. */
 	REFUSED,
 
-	/** It had been deleted before. */
+	/** The report was already deleted. */
 	GONE,
 
 	/** There is no such report. */

@@ -3,7 +3,6 @@ package dev.pghaadvisor.store;
 /** Result of looking up a token. */
 public sealed interface Lookup {
 
-	/** The report that was stored. */
 	record Found(StoredReport report) implements Lookup {
 
 	}

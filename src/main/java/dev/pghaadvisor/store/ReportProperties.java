@@ -11,9 +11,9 @@ import org.springframework.boot.convert.DurationUnit;
 /**
  * Sets how long reports are kept, and where they are copied from.
  *
- * @param retention at least a day; a number without a unit counts days; null: for ever
- * @param moveFrom an embedded store whose reports are imported at startup, as {@code
- * advisor.data} names it; null: none
+ * @param retention at least a day, in days if it has no unit; null keeps reports forever
+ * @param moveFrom path of an H2 store to import at startup, in the format of {@code
+ * advisor.data}; null for no import
  */
 @ConfigurationProperties("advisor.reports")
 record ReportProperties(@DurationUnit(ChronoUnit.DAYS) @Nullable Duration retention, @Nullable String moveFrom) {

@@ -111,7 +111,7 @@ class ReportRow implements Persistable<String> {
 		return this.artifactSha256;
 	}
 
-	/** Marks the row as new again after a rollback. */
+	/** Makes Spring Data insert the row again when a rolled-back save is retried. */
 	void markNew() {
 		this.stored = false;
 	}

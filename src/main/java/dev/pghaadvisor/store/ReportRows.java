@@ -13,7 +13,7 @@ import org.springframework.data.jpa.repository.Query;
 /** The stored reports. */
 interface ReportRows extends JpaRepository<ReportRow, String> {
 
-	/** Columns that a deletion needs. */
+	/** Finds expired reports, loading only their keys. */
 	List<Key> findByDeletedFalseAndCreatedBefore(Instant instant, Limit limit);
 
 	/** Replaces a report with a tombstone. Returns 0 if it was already deleted. */
@@ -22,14 +22,14 @@ interface ReportRows extends JpaRepository<ReportRow, String> {
 			+ "r.artifactSha256 = null where r.token = :token and r.deleted = false")
 	int erase(String token);
 
-	/** Counts rows, which reads no column. */
+	/** Counts the reports that aren't deleted. count(*) avoids loading their content. */
 	@Query("select count(*) from ReportRow row where row.deleted = false")
 	long countKept();
 
 	/**
 	 * Key of a report and of its files.
 	 *
-	 * @param token opens it
+	 * @param token the secret in the report's link
 	 * @param artifactSha256 its zip; null if it has none
 	 */
 	record Key(String token, @Nullable String artifactSha256) {

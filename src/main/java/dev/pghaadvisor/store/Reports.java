@@ -124,7 +124,7 @@ public class Reports {
 		return new EarlierReport(report.view(), report.answers(), report.inventory(), files(report).byPath());
 	}
 
-	/** Deletes a report if the deletion token is its own. */
+	/** Deletes a report if the deletion token matches. */
 	public Deletion delete(String token, String deletionToken) {
 		if (!Token.isValid(token)) {
 			return Deletion.UNKNOWN;
@@ -142,7 +142,9 @@ public class Reports {
 		return remove(new ReportRows.Key(token, row.artifactSha256())) ? Deletion.DONE : Deletion.GONE;
 	}
 
-	/** Deletes a report that its owner deleted elsewhere. */
+	/**
+	 * Deletes a report without its deletion token, to replay a deletion during migration.
+	 */
 	void forget(String token) {
 		this.rows.findById(token)
 			.filter((row) -> !row.deleted())
@@ -150,8 +152,8 @@ public class Reports {
 	}
 
 	/**
-	 * Deletes what was stored before that moment. Other instances may run this
-	 * concurrently. Returns how many reports this one deleted.
+	 * Deletes reports created before the given time, and returns how many this call
+	 * deleted. Other instances may run it concurrently.
 	 */
 	int deleteOlderThan(Instant moment) {
 		int deleted = 0;

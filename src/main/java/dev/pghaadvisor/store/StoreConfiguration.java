@@ -47,9 +47,7 @@ class StoreConfiguration {
 		return new Capacity(most, rows::countKept);
 	}
 
-	/**
-	 * Before the first request, because links to reports must work from then on.
-	 */
+	/** Migrates at startup, so that old report links work from the first request. */
 	@Bean
 	@ConditionalOnProperty("advisor.reports.move-from")
 	H2ToPostgresMigration move(DataSource store, Reports reports, ReportProperties properties) throws SQLException {

@@ -12,7 +12,6 @@ public record StoredFiles(byte[] zip) {
 
 	static final StoredFiles NONE = new StoredFiles(new byte[0]);
 
-	/** Whether there are none. */
 	public boolean isEmpty() {
 		return this.zip.length == 0;
 	}

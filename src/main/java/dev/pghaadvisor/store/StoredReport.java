@@ -11,10 +11,10 @@ import org.jspecify.annotations.Nullable;
  *
  * @param token the secret in the link
  * @param created when it was stored
- * @param rulesVersion the rules of that time
- * @param generatorVersion the program of that time
+ * @param rulesVersion version of the rules that produced the report
+ * @param generatorVersion version of the application that produced the report
  * @param view what it says; never changes
- * @param answers the answers as given, not-sure kept
+ * @param answers the answers as given, including "not sure"
  * @param inventory the inventory in the API's shape; null if blocked
  * @param artifact the zip with its files, see {@link Reports#files}; null if there is
  * none
@@ -22,7 +22,6 @@ import org.jspecify.annotations.Nullable;
 public record StoredReport(String token, Instant created, String rulesVersion, String generatorVersion, ReportView view,
 		Map<String, String> answers, @Nullable Map<String, Object> inventory, @Nullable String artifact) {
 
-	/** Whether files came with it. */
 	public boolean hasFiles() {
 		return this.artifact != null;
 	}

@@ -30,7 +30,7 @@ final class Token {
 		return VALID.matcher(token).matches();
 	}
 
-	/** Hashes a deletion token, so that the stored value can't be used as one. */
+	/** SHA-256 in hex, for zip checksums and for storing deletion tokens. */
 	static String sha256(byte[] bytes) {
 		try {
 			return HexFormat.of().formatHex(MessageDigest.getInstance("SHA-256").digest(bytes));

@@ -28,7 +28,7 @@ final class ZipContents {
 		return files;
 	}
 
-	/** The one folder that everything is in. */
+	/** Name of the zip's top-level folder. */
 	static String folder(byte[] zip) {
 		try (ZipInputStream in = new ZipInputStream(new ByteArrayInputStream(zip))) {
 			ZipEntry entry = in.getNextEntry();

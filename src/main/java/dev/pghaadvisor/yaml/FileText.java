@@ -12,7 +12,9 @@ import org.yaml.snakeyaml.reader.UnicodeReader;
 /** Decodes a YAML file that has passed through editors, shells or chats. */
 public final class FileText {
 
-	/** Keeps the lines, so that error positions stay correct. */
+	/**
+	 * A Markdown code fence without its line break, so that line numbers stay correct.
+	 */
 	private static final Pattern FENCE = Pattern.compile("(?m)^```[a-z]*[ \t]*$");
 
 	private FileText() {
@@ -37,7 +39,7 @@ public final class FileText {
 	}
 
 	private static String decoded(byte[] bytes) {
-		// YAML starts with an ASCII character, so half of it is 0 in UTF-16.
+		// YAML starts with an ASCII character, which has one zero byte in UTF-16.
 		if (bytes.length > 1 && (bytes[0] == 0) != (bytes[1] == 0)) {
 			return new String(bytes, (bytes[0] == 0) ? StandardCharsets.UTF_16BE : StandardCharsets.UTF_16LE);
 		}

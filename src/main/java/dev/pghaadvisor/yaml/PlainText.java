@@ -45,7 +45,7 @@ public final class PlainText {
 		if (end - start > LONGEST) {
 			return given;
 		}
-		// East Asian keyboards also have wide letters and digits.
+		// NFKC converts the full-width characters of East Asian keyboards to ASCII.
 		String text = Normalizer.normalize(seen.substring(start, end), Normalizer.Form.NFKC);
 		return DASH.matcher(BLANK.matcher(text).replaceAll(" ")).replaceAll("-");
 	}

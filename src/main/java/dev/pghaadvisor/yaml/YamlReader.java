@@ -37,9 +37,9 @@ import tools.jackson.dataformat.yaml.YAMLMapper;
 import tools.jackson.dataformat.yaml.YAMLParser;
 
 /**
- * Reads YAML files and collects their problems, each with file, line and column. Aliases,
- * tags and second documents are refused, so that a file means what it shows and cannot
- * grow when it is read. Every value is text: 99.9, on and no stay as written.
+ * Reads YAML files and collects their problems, each with file, line and column. Rejects
+ * aliases, tags and multiple documents, which keeps files explicit and prevents alias
+ * bombs. Every scalar stays a string, including "99.9", "on" and "no".
  */
 public final class YamlReader {
 

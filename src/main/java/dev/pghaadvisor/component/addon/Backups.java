@@ -28,12 +28,12 @@ import dev.pghaadvisor.rules.Settings;
 public final class Backups implements Component {
 
 	/**
-	 * Archives and fetches WAL. pgBackRest refuses an archive_command without its own
-	 * name.
+	 * Wrapper that archives and fetches WAL. pgBackRest requires "pgbackrest" in the
+	 * archive_command.
 	 */
 	public static final String WAL = "/usr/local/sbin/pg-ha-pgbackrest";
 
-	/** Notes that the scripts leave for each other. */
+	/** Folder for the state files that the backup scripts share. */
 	public static final String STATE = "/var/lib/pg-ha/backup";
 
 	private static final String SERVER = "pgbackrest.service";
@@ -104,8 +104,8 @@ public final class Backups implements Component {
 	}
 
 	/**
-	 * MiB of WAL that can wait for the repository. Slots keep the same files, so the two
-	 * limits don't add up.
+	 * MiB of WAL that can queue up for archiving. Replication slots retain the same
+	 * files, so their limit needs no extra disk space.
 	 */
 	public static long queue(ClusterPlan plan) {
 		return plan.inventory().walDiskGb() * 1024L / 2;

@@ -25,8 +25,8 @@ import dev.pghaadvisor.rules.Settings;
 public final class Pooler implements Component {
 
 	/**
-	 * Looks up password verifiers. The dot prevents a clash with any role in an
-	 * inventory.
+	 * Role that looks up password verifiers. User-defined roles can't contain a dot, so
+	 * the name can't clash.
 	 */
 	public static final String AUTH_USER = "pooler.auth";
 

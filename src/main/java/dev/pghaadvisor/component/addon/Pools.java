@@ -61,8 +61,8 @@ public record Pools(ClusterPlan plan) {
 	}
 
 	/**
-	 * PostgreSQL's rules for these roles. It can't apply them to pooled clients, because
-	 * it doesn't see their addresses.
+	 * The pg_hba rules that PgBouncer must enforce, because PostgreSQL doesn't see the
+	 * addresses of pooled clients.
 	 */
 	public List<HbaRule> clients() {
 		Set<String> roles = roles().keySet();

@@ -18,10 +18,9 @@ public record Copying(Rebuild rebuild, long kept, int peak) {
 	/** Increment for suggested link speeds, in Mbit/s. */
 	private static final int STEP = 100;
 
-	/** Assumed average of the write load over hours. */
+	/** Assumed ratio of the average write load to the peak. */
 	private static final double AVERAGE_OF_PEAK = 0.1;
 
-	/** Copy of a plan's database. */
 	public static Copying of(ClusterPlan plan) {
 		return new Copying(Rebuild.of(plan), PostgresInvariants.megabytes(plan, "max_slot_wal_keep_size"),
 				plan.advice().answers().get(WriteLoad.CHOICE).peak());
@@ -42,7 +41,7 @@ public record Copying(Rebuild rebuild, long kept, int peak) {
 		return Math.round(this.rebuild.seconds() * this.peak * AVERAGE_OF_PEAK);
 	}
 
-	/** Copy over a link that would be fast enough at half its capacity. */
+	/** The same rebuild over a link fast enough to finish before the slot is lost. */
 	Copying fastEnough() {
 		long enough = Math.round(Math.ceil((double) this.rebuild.link() * needed() / this.kept / STEP)) * STEP;
 		// Rounding down may have made the rate too low.

@@ -33,10 +33,9 @@ public record DynamicSettings(HostView view) {
 		List<Value> settings = new ArrayList<>(List.of(this.view.chosen("synchronous_mode", Synchronous.MODE)));
 		if (this.view.plan().synchronous().on()) {
 			settings.add(this.view.chosen("synchronous_node_count", Synchronous.NODE_COUNT));
-			// Ignored without synchronous mode (patroni, ha.py, primary_stop_timeout).
-			// Not shorter than the
-			// watchdog's time, or Patroni before 4.1.4 disarms that too early
-			// (patroni/patroni#3661).
+			// Patroni ignores this timeout without synchronous mode (ha.py,
+			// primary_stop_timeout). If it is shorter than the watchdog timeout, Patroni
+			// before 4.1.4 disarms the watchdog too early (patroni/patroni#3661).
 			int ttl = this.view.plan().patroni().ttl();
 			settings.add(new Value("primary_stop_timeout", String.valueOf(ttl),
 					"PostgreSQL only stops after every logical reader has confirmed all changes. After %d s, Patroni kills it so that a switchover can continue. The synchronous standby has every committed transaction."

@@ -34,7 +34,7 @@ public record HugePages(long count, long buffers) {
 	private static final int SESSIONS_PER_MEGABYTE = 16;
 
 	/**
-	 * @throws IllegalArgumentException if not even the buffers fit in
+	 * @throws IllegalArgumentException if the pages can't hold the shared buffers
 	 */
 	public HugePages {
 		if (buffers < 1 || count < buffers) {
@@ -51,9 +51,7 @@ public record HugePages(long count, long buffers) {
 		return Optional.of(new HugePages(ceilDiv(sharedMemory(plan), SIZE), ceilDiv(buffers, SIZE)));
 	}
 
-	/**
-	 * MiB that PostgreSQL shares between its processes, without which it cannot start.
-	 */
+	/** MiB of shared memory that PostgreSQL needs to start. */
 	public static long sharedMemory(ClusterPlan plan) {
 		long buffers = PostgresInvariants.megabytes(plan, "shared_buffers");
 		long sessions = Long.parseLong(plan.postgres().value("max_connections"))

@@ -20,7 +20,7 @@ final class PostgresInvariants {
 	private static final Set<String> PATRONIS = Set.of("listen_addresses", "port", "cluster_name", "hot_standby",
 			"primary_conninfo", "primary_slot_name", "synchronous_standby_names", "recovery_target_timeline");
 
-	/** A host's own file is ignored for these (docs/patroni_configuration.rst). */
+	/** Settings that Patroni ignores in a local file (docs/patroni_configuration.rst). */
 	private static final Set<String> ONLY_IN_DCS = Set.of("max_connections", "max_locks_per_transaction",
 			"max_worker_processes", "max_prepared_transactions", "wal_level", "track_commit_timestamp",
 			"max_wal_senders", "max_replication_slots", "wal_keep_size", "wal_log_hints");
@@ -103,8 +103,8 @@ final class PostgresInvariants {
 	private static String synchronousStandbys(ClusterPlan plan) {
 		int replicas = plan.with(Role.POSTGRESQL).size() - 1;
 		int count = plan.synchronous().nodeCount();
-		// Commits wait for a single replica until PostgreSQL disconnects it. With two
-		// replicas, they may wait for either.
+		// Requiring every replica is acceptable only if there is just one, or if the
+		// cluster must survive two failed hosts.
 		boolean everyOne = count == replicas && replicas > 1
 				&& plan.advice().answers().get(HostFailures.CHOICE) == HostFailures.ONE;
 		return (count <= replicas && !everyOne) ? "" : "%d of %d replicas are synchronous".formatted(count, replicas);

@@ -22,7 +22,7 @@ import dev.pghaadvisor.rules.Chosen;
  */
 final class PostgresTuning {
 
-	/** Patroni and PostgreSQL 17 both start with this many. */
+	/** Default max_worker_processes in Patroni and PostgreSQL 17. */
 	private static final int WORKER_PROCESSES = 8;
 
 	static final Choice.Ruled<BigDecimal> RANDOM_PAGE_COST = new Choice.Ruled<>("random-page-cost",
@@ -33,8 +33,8 @@ final class PostgresTuning {
 			Values.numbers(0, 1000));
 
 	/**
-	 * MiB of shared buffers. Eight bytes of a page table map 4 KiB, so with 200 sessions
-	 * the tables of 4 GiB can take 1.6 GiB.
+	 * Threshold for huge pages, in MiB of shared buffers. A page table needs 8 bytes per
+	 * 4 KiB, so 200 sessions can need 1.6 GiB to map 4 GiB.
 	 */
 	private static final int HUGE_PAGES_FROM = 4096;
 
@@ -42,8 +42,8 @@ final class PostgresTuning {
 	private static final int MAINTENANCE_IO_CONCURRENCY = 10;
 
 	/**
-	 * Reason for defaults. Settings missing from the files would keep their old values in
-	 * etcd.
+	 * Defaults are written explicitly, because a setting missing from the files would
+	 * keep its old value in etcd.
 	 */
 	private static final String OWN = "PostgreSQL's default.";
 
@@ -99,10 +99,10 @@ final class PostgresTuning {
 	}
 
 	/**
-	 * Leaves out tcp_user_timeout. Since Linux 5.11 it also counts while a live peer has
-	 * a zero window (commit 9d9b1ee0b2d1, "tcp: fix TCP_USER_TIMEOUT with zero window").
-	 * It would disconnect a client that pauses while reading, or a base backup that
-	 * stalls.
+	 * Detects dead clients and replicas, but turns tcp_user_timeout off. Since Linux 5.11
+	 * that timeout also runs while a live peer has a zero window (commit 9d9b1ee0b2d1,
+	 * "tcp: fix TCP_USER_TIMEOUT with zero window"). It would disconnect a client that
+	 * pauses while reading, or a base backup that stalls.
 	 */
 	private void deadPeers() {
 		dcs("tcp_keepalives_idle", "10",

@@ -22,7 +22,7 @@ public final class SizeConcerns {
 	private static final RuleSource STANDBY = new RuleSource("postgresql-standby", "PostgreSQL: replication settings",
 			"https://www.postgresql.org/docs/17/runtime-config-replication.html");
 
-	/** Hours. */
+	/** Rebuilds of at least this many hours get a warning. */
 	private static final double LONG = 4;
 
 	private SizeConcerns() {

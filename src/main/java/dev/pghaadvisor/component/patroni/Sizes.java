@@ -53,7 +53,9 @@ record Sizes(long memory, int cores, int connections, Work work, long walDisk, l
 				work, inventory.walDiskGb() * 1024L, wantedWal(advice.answers().get(WriteLoad.CHOICE), work), reason);
 	}
 
-	/** Analytics databases load in bulk, above the usual peak. */
+	/**
+	 * Analytics gets the largest max_wal_size, because bulk loads exceed the usual peak.
+	 */
 	private static long wantedWal(WriteLoad writeLoad, Work work) {
 		return (work == Work.ANALYTICS) ? 16384 : switch (writeLoad) {
 			case LOW -> 2048;
@@ -114,9 +116,9 @@ record Sizes(long memory, int cores, int connections, Work work, long walDisk, l
 	}
 
 	/**
-	 * MiB of WAL to keep: at most 1 GB and a sixteenth of the disk. Where slots do not
-	 * outlive members, a quarter of the disk, but no more than pg_rewind copies within
-	 * minutes (it copies all WAL: filemap.c, decide_file_action).
+	 * wal_keep_size in MiB: a sixteenth of the disk, at most 1 GB. If Patroni drops the
+	 * slots of absent members, it is a quarter of the disk, at most 16 GB. The cap keeps
+	 * pg_rewind short, since pg_rewind copies all WAL (filemap.c, decide_file_action).
 	 */
 	long walKeep(boolean slotsOutliveMembers) {
 		return slotsOutliveMembers ? Math.min(1024, this.walDisk / 16) : Math.min(LARGEST_KEPT, this.walDisk / 4);

@@ -18,7 +18,6 @@ import dev.pghaadvisor.questionnaire.Named;
  */
 public record DrillSummary(Evidence.Drill drill) {
 
-	/** The tested scenario. */
 	public Scenario scenario() {
 		return Named.of(Scenario.class, this.drill.scenario());
 	}
@@ -54,7 +53,7 @@ public record DrillSummary(Evidence.Drill drill) {
 		return this.drill.runs().stream().map(Evidence.Run::client).distinct().toList();
 	}
 
-	/** The outage of one client, such as {@code 21.0 s (20.8–22.4)}: median, extremes. */
+	/** One client's median outage and range, such as {@code 21.0 s (20.8–22.4)}. */
 	public String outage(String client) {
 		Predicate<Evidence.Run> its = (run) -> run.client().equals(client);
 		double median = median(its);
@@ -72,12 +71,12 @@ public record DrillSummary(Evidence.Drill drill) {
 		return median(Evidence.Run::forecast);
 	}
 
-	/** Longest hang in any run. */
+	/** Most read-only errors in any run. */
 	public int readOnlyErrors() {
 		return (int) most(Evidence.Run::readOnlyErrors);
 	}
 
-	/** Longest hang in any run. */
+	/** Longest period of read-only errors in any run. */
 	public double readOnlySeconds() {
 		return most(Evidence.Run::readOnlySeconds);
 	}
@@ -92,7 +91,7 @@ public record DrillSummary(Evidence.Drill drill) {
 		return this.drill.runs().stream().mapToInt(Evidence.Run::lostWrites).sum();
 	}
 
-	/** Longest time with two writable leaders in any run. */
+	/** Most hosts that held the virtual IP at the same time in any run. */
 	public int vipHoldersAtOnce() {
 		return (int) most(Evidence.Run::vipHoldersAtOnce);
 	}
@@ -107,26 +106,26 @@ public record DrillSummary(Evidence.Drill drill) {
 		return most(Evidence.Run::rejoinedSeconds);
 	}
 
-	/** Such as {@code 20.8–22.4 s (with a pool 22.9–23.6 s) in 5 runs}. */
+	/** A summary such as {@code 20.8–22.4 s (with a pool 22.9–23.6 s) in 5 runs}. */
 	String words() {
 		return outageRange() + pool() + (this.drill.unbounded() ? " after the repair" : "") + " in "
 				+ count(runs(), "run");
 	}
 
-	/** Empty if the pool has no runs or the same result. */
+	/** The pool's outage range; empty if it is missing or equals the main range. */
 	private String pool() {
 		String range = range((run) -> run.client().equals(Evidence.Run.POOL)) + " s";
 		return (!clients().contains(Evidence.Run.POOL) || range.equals(outageRange())) ? ""
 				: " (with a pool " + range + ")";
 	}
 
-	/** Empty if all checks passed. */
+	/** Describes the failed runs; empty if all checks passed. */
 	String brokenWords() {
 		return (brokenRuns() == 0) ? ""
 				: ", " + brokenRuns() + " of " + count(runs(), "run") + " failed: " + String.join(" ", broken());
 	}
 
-	/** A number with its noun. */
+	/** Formats a count, such as "1 run" or "2 runs". */
 	static String count(int number, String noun) {
 		return number + " " + noun + ((number == 1) ? "" : "s");
 	}

@@ -130,7 +130,6 @@ public record Evidence(String platform, String design, String footprint, String 
 		return EvidenceJson.write(this);
 	}
 
-	/** The tested shape. */
 	public Shape shape() {
 		return shape(this.platform, this.design, this.footprint, this.entry, this.placement);
 	}
@@ -226,7 +225,7 @@ public record Evidence(String platform, String design, String footprint, String 
 	 * @param phaseSeconds time from Patroni's last loop to the fault
 	 * @param outageSeconds the longest gap between two successes
 	 * @param readOnlyErrors how often a server refused to write
-	 * @param readOnlySeconds for how long
+	 * @param readOnlySeconds how long the read-only errors lasted
 	 * @param longestHangSeconds the longest wait for any answer
 	 * @param lostWrites committed, but missing afterwards
 	 * @param vipHoldersAtOnce most hosts that held the virtual IP at once

@@ -38,7 +38,7 @@ final class EvidenceJson {
 		}
 	}
 
-	/** Such as {@code drills[0].runs[2].outageSeconds}. */
+	/** Path of the invalid field, such as {@code drills[0].runs[2].outageSeconds}. */
 	private static String field(JacksonException ex) {
 		String path = ex.getPath()
 			.stream()

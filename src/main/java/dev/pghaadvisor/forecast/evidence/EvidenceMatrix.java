@@ -20,8 +20,8 @@ import dev.pghaadvisor.plan.shape.Shape;
  * Tested scenarios by shape. Covers every footprint and platform with a virtual IP, and
  * the recorded shapes with other entry points.
  *
- * @param shapes the columns in words
- * @param unrecorded shapes of which nothing at all is recorded, in words; no columns
+ * @param shapes column headings
+ * @param unrecorded titles of the shapes without recordings, which get no column
  * @param rows one for each scenario
  */
 public record EvidenceMatrix(List<String> shapes, List<String> unrecorded, List<Row> rows) {

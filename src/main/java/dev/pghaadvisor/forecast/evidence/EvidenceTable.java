@@ -80,15 +80,12 @@ public record EvidenceTable(String name, String title, List<Fact> facts, List<Ro
 				evidence.drills().stream().map(DrillSummary::new).map(EvidenceTable::row).toList());
 	}
 
-	/** Distinguishes recordings of the same shape. */
+	/** First clause of the note on changed files, which keeps table titles distinct. */
 	private static String beginning(String altered) {
 		return altered.split("[,.:] |[.]$", 2)[0];
 	}
 
-	/**
-	 * A platform, a footprint, where the hosts are and, without a virtual IP, the entry
-	 * point, in a few words.
-	 */
+	/** A short title such as "simple-3 on Debian 13, three sites". */
 	static String title(Shape shape) {
 		return shape.footprint().id() + " on " + shape.platform().title()
 				+ ((shape.placement() == Placement.THREE_SITES) ? ", three sites" : "")

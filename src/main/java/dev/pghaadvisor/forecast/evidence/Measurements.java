@@ -57,8 +57,9 @@ public final class Measurements {
 	}
 
 	/**
-	 * Evidence by the name of its file.
-	 * @throws IllegalArgumentException if a name does not say what is in the file
+	 * Creates measurements from a map of file name to evidence.
+	 * @throws IllegalArgumentException if a file name doesn't match its platform and
+	 * footprint
 	 */
 	public static Measurements of(Map<String, Evidence> files) {
 		files.forEach((name, evidence) -> {

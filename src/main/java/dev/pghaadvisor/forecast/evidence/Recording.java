@@ -25,7 +25,7 @@ public record Recording(String file, Evidence evidence) {
 			.map((summary) -> forecast.withEvidence(text + summary.words(), EvidenceTable.name(this.file), List.of()));
 	}
 
-	/** The lab has no cloud load balancer. */
+	/** Caveat for recordings with a simulated load balancer; otherwise empty. */
 	private String simulated() {
 		Timers timers = this.evidence.timers();
 		return timers.played()

@@ -43,7 +43,7 @@ public record Timers(int ttl, int loopWait, int retryTimeout, int primaryStartTi
 
 	/**
 	 * The timers of a shape without an inventory.
-	 * @param balancer the one in front, if there is one
+	 * @param balancer the external load balancer; null if there is none
 	 * @param probes its probe settings; null for the defaults
 	 */
 	public static Timers of(PatroniTimers patroni, Synchronous synchronous, @Nullable Balancer balancer,

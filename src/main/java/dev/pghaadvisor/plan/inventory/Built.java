@@ -29,10 +29,9 @@ public record Built(Footprint size, ClientAccess entry) {
 
 	private static final String ENTRY = "entry";
 
-	/** Its fields in an inventory; the design is informational. */
+	/** Inventory keys that store the layout. The design is written but never read. */
 	public static final List<String> FIELDS = List.of("design", SIZE, ENTRY);
 
-	/** Layout of a shape. */
 	public static Built of(Shape shape) {
 		return new Built(shape.footprint(), shape.entry());
 	}

@@ -36,7 +36,7 @@ final class DatabaseRolesReader {
 
 	private boolean refused;
 
-	/** An invalid name was replaced by its example, so it can't be compared. */
+	/** False if the database name was invalid and has been replaced by its example. */
 	private final boolean knowsDatabase;
 
 	private final boolean knowsUser;
@@ -81,7 +81,10 @@ final class DatabaseRolesReader {
 		}
 	}
 
-	/** Passwords are kept in files, and file names may be case-insensitive. */
+	/**
+	 * Rejects duplicate names, ignoring case. Each role gets a password file, and file
+	 * systems may be case-insensitive.
+	 */
 	private void checkNames() {
 		Set<String> taken = new HashSet<>();
 		this.roles.forEach((index, role) -> {
@@ -95,7 +98,7 @@ final class DatabaseRolesReader {
 		});
 	}
 
-	/** Every database has one owner. */
+	/** Checks that every database has exactly one owner. */
 	private void checkDatabases() {
 		Map<SqlName, SqlName> owners = new HashMap<>();
 		if (this.knowsDatabase) {

@@ -20,7 +20,7 @@ final class FieldErrors {
 
 	private final List<InputError> all = new ArrayList<>();
 
-	/** The errors so far; checks add theirs. */
+	/** The mutable list of errors, which other checks add to. */
 	List<InputError> all() {
 		return this.all;
 	}

@@ -14,9 +14,9 @@ import org.jspecify.annotations.Nullable;
  *
  * @param <T> the value
  * @param schema its type in the API's description
- * @param reader reads it and reports what is wrong
- * @param writer gives text, a number or a list
- * @param valid whether a reader could have returned a value
+ * @param reader parses a value and reports errors
+ * @param writer converts a value to a JSON string, number or list
+ * @param valid checks the range of a parsed value
  */
 record FieldType<T>(Map<String, Object> schema, Reader<T> reader, Function<T, Object> writer, Predicate<T> valid) {
 
@@ -34,12 +34,18 @@ record FieldType<T>(Map<String, Object> schema, Reader<T> reader, Function<T, Ob
 
 	}
 
-	/** A value that only its field can read, because it depends on others. */
+	/**
+	 * A type without a reader, for values that depend on other fields. The field must
+	 * supply one with {@code readBy}.
+	 */
 	static <T> FieldType<T> dependent(Map<String, Object> schema, Function<T, Object> writer) {
 		return new FieldType<>(schema, (errors, field, given, otherwise) -> otherwise, writer, (value) -> true);
 	}
 
-	/** Text copied from the system, so errors suggest no alternative. */
+	/**
+	 * Text that must match an existing system, such as an address. Errors suggest no
+	 * other spelling.
+	 */
 	static <T> FieldType<T> text(Function<String, T> parse, String valid) {
 		return text((errors, field, given, otherwise) -> errors.text(field, given, parse, valid, null, otherwise));
 	}
@@ -67,7 +73,7 @@ record FieldType<T>(Map<String, Object> schema, Reader<T> reader, Function<T, Ob
 	 * A list of texts, or one text with separators.
 	 * @param placeholder keeps the place of an entry that can't be read
 	 * @param title begins the message about a list that is too long
-	 * @param noun its entries
+	 * @param noun plural name of the entries, for error messages
 	 */
 	static <T> FieldType<List<T>> list(Function<String, T> parse, String valid, T placeholder, String title,
 			String noun, int fewest, int most) {

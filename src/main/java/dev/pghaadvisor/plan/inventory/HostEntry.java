@@ -34,7 +34,7 @@ public record HostEntry(Map<InventoryField<?>, Object> values) {
 		return new HostEntry(values);
 	}
 
-	/** Whether any host has a real address, which makes remaining examples errors. */
+	/** Whether the user has entered a host address outside the example subnet. */
 	static boolean anyReal(List<HostEntry> hosts) {
 		return hosts.stream().anyMatch((host) -> !InventoryFields.EXAMPLE_NETWORK.contains(host.address()));
 	}
@@ -44,7 +44,6 @@ public record HostEntry(Map<InventoryField<?>, Object> values) {
 		return field.in(this.values);
 	}
 
-	/** Its short name. */
 	public HostName name() {
 		return Objects.requireNonNull(find(InventoryFields.HOST_NAME));
 	}
@@ -69,7 +68,7 @@ public record HostEntry(Map<InventoryField<?>, Object> values) {
 		return find(InventoryFields.HOST_SSH_ADDRESS);
 	}
 
-	/** The JSON that it is read from. */
+	/** Converts the host to the API's JSON format. */
 	public Map<String, Object> toMap() {
 		return InventoryField.toMap(InventoryFields.ofHost(), this.values);
 	}

@@ -20,7 +20,7 @@ final class HostSubnets {
 	private final Map<Ipv4Address, Cidr> known = new HashMap<>();
 
 	/**
-	 * Reads a host's address and keeps its subnet.
+	 * Parses a host address and remembers its subnet, if it has a prefix.
 	 * @throws IllegalArgumentException if a host can't have it
 	 */
 	Ipv4Address host(String text) {
@@ -55,8 +55,8 @@ final class HostSubnets {
 	}
 
 	/**
-	 * Guesses the prefix of an address without one. It is still an error, but hosts in
-	 * other subnets can be reported with it. Fall back to the example.
+	 * Assumes /24 for a VIP that was rejected for lacking a prefix, so that the subnet
+	 * checks can still run. Returns the example VIP if that fails too.
 	 */
 	Vip probableVip(@Nullable Object refused) {
 		try {
@@ -68,8 +68,8 @@ final class HostSubnets {
 	}
 
 	/**
-	 * The subnets of these hosts, by the prefix of their own address or of the virtual
-	 * IP; 24 is the usual one.
+	 * The subnets of these hosts. The prefix comes from the host's address, else from the
+	 * virtual IP, else it is /24.
 	 */
 	List<Cidr> of(List<Ipv4Address> hosts, @Nullable Vip vip) {
 		return Cidr.widest(hosts.stream().map((address) -> {

@@ -12,7 +12,10 @@ import org.jspecify.annotations.Nullable;
 /** Reads the list of hosts. A host's position determines its roles. */
 final class HostsReader {
 
-	/** Clients can send a response back as a request, if its roles are still correct. */
+	/**
+	 * Accepted so that clients can send a response back as a request. The roles must
+	 * match the plan.
+	 */
 	static final String ROLES = "roles";
 
 	static final FieldType<List<HostEntry>> TYPE = FieldType.dependent(

@@ -25,7 +25,7 @@ public record Inventory(Map<InventoryField<?>, Object> values) {
 	/** The name of a cluster until the user gives it one. */
 	public static final ClusterName EXAMPLE_NAME = new ClusterName("main");
 
-	/** Every tutorial uses this id, so it is the most likely to be taken. */
+	/** The VRRP router id that tutorials use, and so the most likely to be taken. */
 	private static final int COPIED_EVERYWHERE = 51;
 
 	/**
@@ -38,7 +38,7 @@ public record Inventory(Map<InventoryField<?>, Object> values) {
 		}
 	}
 
-	/** Values that work together, in the network set aside for examples (RFC 5737). */
+	/** A valid inventory in the subnet reserved for documentation (RFC 5737). */
 	public static Inventory example(Shape shape) {
 		return parse(shape, Map.of());
 	}
@@ -172,8 +172,7 @@ public record Inventory(Map<InventoryField<?>, Object> values) {
 	}
 
 	/**
-	 * The JSON that {@link #parse} reads. Real hosts without a virtual IP get no example
-	 * of one.
+	 * The JSON that {@link #parse} reads. Omits the example VIP if the hosts are real.
 	 */
 	public Map<String, Object> toMap() {
 		Map<String, Object> map = InventoryField.toMap(InventoryFields.ofCluster(), this.values);

@@ -20,7 +20,7 @@ import dev.pghaadvisor.plan.shape.Role;
 import dev.pghaadvisor.plan.shape.Shape;
 import dev.pghaadvisor.questionnaire.InputError;
 
-/** Compares the parts of an inventory with each other, skipping those already refused. */
+/** Cross-field validation of an inventory. Skips fields that already have an error. */
 final class InventoryChecks {
 
 	private final Shape shape;
@@ -57,7 +57,7 @@ final class InventoryChecks {
 		}
 	}
 
-	/** An example address among real hosts was probably overlooked. */
+	/** Rejects example addresses that were left among real ones. */
 	private void checkExamples(Vip vip, List<HostEntry> hosts) {
 		if (!HostEntry.anyReal(hosts)) {
 			return;
@@ -119,7 +119,9 @@ final class InventoryChecks {
 		}
 	}
 
-	/** Otherwise one host would get the files of another. */
+	/**
+	 * Rejects duplicate SSH addresses, which would send two hosts' files to one machine.
+	 */
 	private void checkSsh(List<HostEntry> hosts) {
 		Map<String, String> reached = new HashMap<>();
 		for (int index = 0; index < hosts.size(); index++) {
@@ -139,7 +141,7 @@ final class InventoryChecks {
 		}
 	}
 
-	/** Each site needs one host of each role, or a site failure would take two. */
+	/** Rejects two hosts with this role in one site, because they would fail together. */
 	private void checkSites(List<HostEntry> hosts, Role role, String what) {
 		Map<SiteName, String> taken = new HashMap<>();
 		for (int index = 0; index < hosts.size(); index++) {
@@ -184,7 +186,7 @@ final class InventoryChecks {
 		}
 	}
 
-	/** The addresses of the hosts that may hold the virtual IP, without refused ones. */
+	/** Valid addresses of the hosts that can hold the virtual IP. */
 	private List<Ipv4Address> holders(List<HostEntry> hosts) {
 		return IntStream.range(0, hosts.size())
 			.filter((index) -> sound("hosts[" + index + "].address") && mayHoldVip(index))

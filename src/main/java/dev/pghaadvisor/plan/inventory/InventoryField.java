@@ -97,7 +97,7 @@ public final class InventoryField<T> {
 		return this;
 	}
 
-	/** Ignores the field in inventories of other shapes. */
+	/** Ignores the field unless the condition holds. */
 	InventoryField<T> existsIf(Predicate<InventoryReader> condition) {
 		this.existing = condition;
 		return this;
@@ -121,21 +121,19 @@ public final class InventoryField<T> {
 		return this;
 	}
 
-	/** The form has a line for each entry. */
+	/** Shows the field as a text area with one entry per line. */
 	InventoryField<T> inLines() {
 		this.lines = true;
 		return this;
 	}
 
-	/**
-	 * Reveals nothing about a network, so it stays when a report hides the addresses.
-	 */
+	/** Marks the field as not sensitive, so that anonymised reports keep its value. */
 	InventoryField<T> harmless() {
 		this.harmless = true;
 		return this;
 	}
 
-	/** Its name in JSON, forms and answers.yaml. */
+	/** The field's name in JSON, forms and answers.yaml. */
 	public String id() {
 		return this.id;
 	}
@@ -153,8 +151,8 @@ public final class InventoryField<T> {
 	}
 
 	/**
-	 * Whether the form asks for it.
-	 * @param roles those of the host that it belongs to, or of all hosts
+	 * Whether the form shows the field.
+	 * @param roles the host's roles, or all roles for a cluster-wide field
 	 */
 	public boolean isAsked(Settings settings, Set<Role> roles) {
 		return this.asked.test(settings, roles);
@@ -185,7 +183,7 @@ public final class InventoryField<T> {
 	}
 
 	/**
-	 * Its schema in the API's description (OpenAPI).
+	 * The field's OpenAPI schema.
 	 * @param example its value in an example inventory
 	 */
 	public Map<String, Object> schema(@Nullable Object example) {
@@ -207,7 +205,7 @@ public final class InventoryField<T> {
 	}
 
 	/**
-	 * Refuses a value that no inventory can have.
+	 * Validates this field's value.
 	 * @throws IllegalArgumentException if it is out of range or empty
 	 */
 	void check(Map<InventoryField<?>, Object> values) {

@@ -267,7 +267,7 @@ public final class InventoryFields {
 		return field;
 	}
 
-	/** Its example depends on the host's place. */
+	/** Declares a per-host field. Example values come from the host's slot. */
 	private static <T> InventoryField<T> ofHost(String id, FieldType<T> type) {
 		InventoryField<T> field = new InventoryField<>(id, type, (reader) -> null);
 		OF_HOST.add(field);

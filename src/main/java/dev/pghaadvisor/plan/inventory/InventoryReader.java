@@ -16,8 +16,8 @@ import dev.pghaadvisor.yaml.PlainText;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads the fields of an inventory, or of one of its hosts, from JSON. A field that needs
- * another one gets it from here, whatever their order.
+ * Reads the fields of an inventory, or of one of its hosts, from JSON. Fields are read on
+ * demand, so they can depend on each other in any order.
  */
 final class InventoryReader {
 
@@ -51,7 +51,7 @@ final class InventoryReader {
 		InventoryReader reader = new InventoryReader(shape, "", json, Map.of(), new FieldErrors(), new HostSubnets());
 		reader.refuseUnknown(InventoryFields.ofCluster(), Built.FIELDS);
 		Inventory inventory = new Inventory(reader.readAll(InventoryFields.ofCluster()));
-		// An invalid field holds its example here. Comparing that would add false errors.
+		// Invalid fields now hold their example values, so these checks skip them.
 		new InventoryChecks(shape, reader.subnets, reader.errors.all()).check(inventory);
 		new AddOnChecks(shape, inventory, reader.errors.all()).check();
 		if (!reader.errors.all().isEmpty()) {
@@ -79,7 +79,7 @@ final class InventoryReader {
 	}
 
 	/**
-	 * The value of a field of the same object.
+	 * Returns a field's value, reading it first if necessary.
 	 * @throws NullPointerException if an optional field is missing
 	 */
 	<T> T get(InventoryField<T> field) {
@@ -155,7 +155,7 @@ final class InventoryReader {
 		return (vip != null) ? vip : this.subnets.probableVip(given);
 	}
 
-	/** Applications are expected in the hosts' subnets. */
+	/** The application subnets default to the hosts' subnets. */
 	@Nullable List<Cidr> readApplicationCidrs(InventoryField<List<Cidr>> field) {
 		List<Cidr> cidrs = read(field);
 		List<HostEntry> hosts = get(InventoryFields.HOSTS);

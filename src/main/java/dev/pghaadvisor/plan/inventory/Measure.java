@@ -49,7 +49,7 @@ enum Measure {
 
 	/**
 	 * @param step factor between two unit prefixes
-	 * @param own the place of the field's own prefix
+	 * @param own index of the target unit's prefix in {@link #PREFIXES}
 	 */
 	Measure(String name, String units, int step, int own) {
 		this.name = name;

@@ -13,7 +13,8 @@ import dev.pghaadvisor.questionnaire.Typed;
  * An IPv4 network.
  *
  * @param network its first address; bits beyond the prefix are zero
- * @param prefix length in bits, 8 to 32: shorter ones are whole parts of the internet
+ * @param prefix length in bits, 8 to 32; a shorter prefix would allow too much of the
+ * internet
  */
 public record Cidr(Ipv4Address network, int prefix) {
 
@@ -63,7 +64,6 @@ public record Cidr(Ipv4Address network, int prefix) {
 		return parts;
 	}
 
-	/** Whether the address lies in this network. */
 	public boolean contains(Ipv4Address address) {
 		return (address.bits() & mask(this.prefix)) == this.network.bits();
 	}
@@ -78,7 +78,7 @@ public record Cidr(Ipv4Address network, int prefix) {
 		return contains(other.network) || other.contains(this.network);
 	}
 
-	/** The networks without those that lie within another one, in the order given. */
+	/** Removes networks that another one contains, and keeps the order. */
 	public static List<Cidr> widest(List<Cidr> networks) {
 		Set<Long> known = networks.stream()
 			.map((network) -> key(network.network.bits(), network.prefix))
@@ -89,7 +89,7 @@ public record Cidr(Ipv4Address network, int prefix) {
 		}).toList();
 	}
 
-	/** The network of that prefix around an address, as one number. */
+	/** Packs the network address and prefix into one lookup key. */
 	private static long key(long bits, int prefix) {
 		return (bits & mask(prefix)) << 8 | prefix;
 	}
@@ -100,7 +100,7 @@ public record Cidr(Ipv4Address network, int prefix) {
 				|| address.bits() == (this.network.bits() | ~mask(this.prefix) & 0xffffffffL));
 	}
 
-	/** The network of that prefix around an address, as text. */
+	/** The subnet that contains the address, in CIDR notation. */
 	private static String around(Ipv4Address address, int prefix) {
 		long bits = address.bits() & mask(prefix);
 		return (bits >> 24) + "." + (bits >> 16 & 0xff) + "." + (bits >> 8 & 0xff) + "." + (bits & 0xff) + "/" + prefix;

@@ -8,11 +8,11 @@ import dev.pghaadvisor.questionnaire.Shown;
 import dev.pghaadvisor.yaml.PlainText;
 
 /**
- * A host's name, unique in the cluster: Patroni's and etcd's member name, HAProxy's
- * server name, a name in certificates, a folder in the bundle. All of them accept
- * underscores and dots. None changes the system's host name.
+ * A host's name, unique in the cluster. It is used by Patroni, etcd and HAProxy, in
+ * certificates and as a folder name. All of them accept underscores and dots. The
+ * system's host name isn't changed.
  *
- * @param value 1 to 63 characters in lower case, as many as a replication slot's name has
+ * @param value 1 to 63 lower-case characters, the limit for replication slot names
  */
 public record HostName(String value) {
 

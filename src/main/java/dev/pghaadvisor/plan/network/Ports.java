@@ -3,7 +3,6 @@ package dev.pghaadvisor.plan.network;
 /** The ports of every part, the same in each bundle. */
 public final class Ports {
 
-	/** PostgreSQL. */
 	public static final int POSTGRESQL = 5432;
 
 	/** Writes through HAProxy. */
@@ -30,7 +29,6 @@ public final class Ports {
 	/** SSH, for Ansible and administrators. */
 	public static final int SSH = 22;
 
-	/** PgBouncer. */
 	public static final int PGBOUNCER = 6432;
 
 	/** Writes through HAProxy and PgBouncer. */

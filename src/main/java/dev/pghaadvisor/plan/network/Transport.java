@@ -13,7 +13,6 @@ public enum Transport implements Named {
 	/** Unencrypted. */
 	PLAIN;
 
-	/** Rules choose it. */
 	public static final Choice.Ruled<Transport> CHOICE = new Choice.Ruled<>("transport", Values.of(Transport.class));
 
 }

@@ -3,7 +3,6 @@ package dev.pghaadvisor.plan.network;
 /** HTTP URLs of the cluster's programs. */
 public final class Urls {
 
-	/** The local host. */
 	public static final String LOOPBACK = "127.0.0.1";
 
 	private static final String PLAIN = "http://";

@@ -9,10 +9,9 @@ public enum DatabaseSize implements Named {
 
 	SMALL(50), MEDIUM(500),
 
-	/** The answer has no upper end. */
+	/** This range is open-ended, so 1 TB is assumed. */
 	LARGE(1000);
 
-	/** The answer about the size. */
 	public static final Choice.Asked<DatabaseSize> CHOICE = new Choice.Asked<>("workload",
 			Values.of(DatabaseSize.class));
 

@@ -22,10 +22,10 @@ public record KeepalivedTimers(double advertInterval, int interval, int timeout,
 	private static final int TIMEOUT = 3;
 
 	/**
-	 * The timers of a design. With HAProxy, the second host must not mistake a short
-	 * stall for a failure. Moving the virtual IP would close every session. Without
-	 * HAProxy, only the leader's host can hold the virtual IP. No stall can move it
-	 * there, but every new leader waits for adverts first.
+	 * Chooses the timers for a design. With HAProxy, adverts are slow, so that a short
+	 * stall doesn't move the virtual IP and close every session. Without HAProxy, adverts
+	 * are fast: only the leader's host can hold the virtual IP, and each new leader waits
+	 * for three adverts.
 	 * @param patroni the timers that say how soon another host can lead
 	 */
 	public static KeepalivedTimers of(Design design, PatroniTimers patroni) {

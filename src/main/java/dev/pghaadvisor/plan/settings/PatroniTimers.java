@@ -26,7 +26,7 @@ public record PatroniTimers(int ttl, int loopWait, int retryTimeout, int primary
 
 	public static final Choice.Ruled<Integer> PRIMARY_START_TIMEOUT = seconds("primary-start-timeout", 0);
 
-	/** Rule files must respect Patroni's minimums for the first three timers. */
+	/** Declares a timer setting with the minimum that Patroni accepts. */
 	private static Choice.Ruled<Integer> seconds(String id, int least) {
 		return new Choice.Ruled<>(id, Values.numbers(least, DAY));
 	}

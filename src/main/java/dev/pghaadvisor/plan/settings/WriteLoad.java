@@ -12,7 +12,6 @@ public enum WriteLoad implements Named {
 	/** The range is open-ended, so five times its lower bound is assumed. */
 	HEAVY(50);
 
-	/** The answer. */
 	public static final Choice.Asked<WriteLoad> CHOICE = new Choice.Asked<>("write-load", Values.of(WriteLoad.class));
 
 	private final int peak;

@@ -12,9 +12,9 @@ import dev.pghaadvisor.questionnaire.Values;
 public enum Balancer implements Named {
 
 	/**
-	 * Probes come from its own addresses in its subnets, and so do sessions: the source
-	 * is not preserved for TCP to targets by address unless it is switched on (AWS, "Edit
-	 * target group attributes", client IP preservation).
+	 * Probes and sessions come from the load balancer's own addresses. By default, AWS
+	 * doesn't preserve the client IP for TCP to IP targets (AWS, "Edit target group
+	 * attributes", client IP preservation).
 	 */
 	AWS("an AWS Network Load Balancer", List.of(), true, true),
 
@@ -46,12 +46,11 @@ public enum Balancer implements Named {
 		this.failsOpen = failsOpen;
 	}
 
-	/** Display name. */
 	public String title() {
 		return this.title;
 	}
 
-	/** Documented sources of its probes; empty if they depend on the user's network. */
+	/** Documented probe sources; empty if they depend on the user's network. */
 	public List<Cidr> probeSources() {
 		return this.probeSources;
 	}
@@ -65,7 +64,7 @@ public enum Balancer implements Named {
 		return this.failsOpen;
 	}
 
-	/** Whether hosts may see its address, not the application's, in sessions. */
+	/** Whether the load balancer may replace the client's source address with its own. */
 	public boolean between() {
 		return this.between;
 	}

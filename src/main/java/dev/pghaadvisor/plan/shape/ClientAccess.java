@@ -10,7 +10,6 @@ public enum ClientAccess implements Named {
 	KEEPALIVED("a virtual IP"), CLOUD_LB("the cloud's load balancer"), EXTERNAL_LB("a load balancer that you provide"),
 	MULTI_HOST("drivers that know every host");
 
-	/** Rules choose it. */
 	public static final Choice.Ruled<ClientAccess> CHOICE = new Choice.Ruled<>("entry", Values.of(ClientAccess.class));
 
 	private final String title;
@@ -19,7 +18,6 @@ public enum ClientAccess implements Named {
 		this.title = title;
 	}
 
-	/** Display name. */
 	public String title() {
 		return this.title;
 	}

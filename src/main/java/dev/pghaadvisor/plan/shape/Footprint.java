@@ -26,10 +26,9 @@ public enum Footprint implements Named {
 	/** HAProxy on two hosts of its own. */
 	FULL_5(Design.FULL, 3, 0, 2),
 
-	/** etcd on three hosts of its own as well. */
+	/** HAProxy on two dedicated hosts, and etcd on three. */
 	FULL_8(Design.FULL, 3, 3, 2);
 
-	/** Rules choose it. */
 	public static final Choice.Ruled<Footprint> CHOICE = new Choice.Ruled<>("footprint", Values.of(Footprint.class));
 
 	private final Design design;
@@ -47,7 +46,6 @@ public enum Footprint implements Named {
 		this.routers = routers;
 	}
 
-	/** The design that it belongs to. */
 	public Design design() {
 		return this.design;
 	}

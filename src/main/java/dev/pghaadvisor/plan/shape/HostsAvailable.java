@@ -33,8 +33,8 @@ public enum HostsAvailable implements Named {
 	}
 
 	/**
-	 * Whether there are enough hosts for a footprint. A full third host is used as a
-	 * witness only if the user wants fewer parts.
+	 * Whether the available hosts suit a footprint. With three or more regular hosts,
+	 * only the simple design is also offered with a witness.
 	 */
 	public boolean allow(Footprint footprint) {
 		return footprint.hosts() <= this.most && switch (this) {

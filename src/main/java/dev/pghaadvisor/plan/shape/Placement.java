@@ -7,13 +7,12 @@ import dev.pghaadvisor.questionnaire.Values;
 /** Location of the hosts. */
 public enum Placement implements Named {
 
-	/** In one site, or wherever their owner puts them. */
+	/** In one site, or with no site assigned. */
 	TOGETHER,
 
 	/** Over three sites, any of which may fail. */
 	THREE_SITES;
 
-	/** Rules choose it. */
 	public static final Choice.Ruled<Placement> CHOICE = new Choice.Ruled<>("placement", Values.of(Placement.class));
 
 }

@@ -39,7 +39,6 @@ public enum Platform implements Named {
 
 	}
 
-	/** Rules choose it. */
 	public static final Choice.Ruled<Platform> CHOICE = new Choice.Ruled<>("platform", Values.of(Platform.class));
 
 	private final Release release;
@@ -77,8 +76,8 @@ public enum Platform implements Named {
 	 * @param number its major version
 	 * @param suite its name in package archives
 	 * @param postgresql the major version of PostgreSQL that it ships
-	 * @param oldestAnsible the first ansible-core whose modules speak TLS with its
-	 * Python: before 2.16 they do not with 3.12 and later (ansible/ansible#80490)
+	 * @param oldestAnsible the first ansible-core whose modules can use TLS with this
+	 * release's Python. Python 3.12 and later need 2.16 (ansible/ansible#80490)
 	 * @param supportedAnsible the first ansible-core that supports its Python on hosts
 	 * (Ansible's documentation, "ansible-core support matrix")
 	 * @param ansible the ansible-core that it ships, which the playbooks were tested with
@@ -87,7 +86,6 @@ public enum Platform implements Named {
 			String ansible) {
 	}
 
-	/** Display name. */
 	public String title() {
 		return "Debian " + debian();
 	}
@@ -134,9 +132,9 @@ public enum Platform implements Named {
 	}
 
 	/**
-	 * The oldest version of another release series that the files also fit, by the
-	 * package's name. Patroni 4.1.3 is the first of its series that does not mistake an
-	 * election in etcd for a lost lock (patroni/patroni#3595).
+	 * Minimum versions of newer release series that are also supported, by package.
+	 * Patroni 4.1.3 is the first 4.1 release that doesn't mistake an etcd election for a
+	 * lost lock (patroni/patroni#3595).
 	 */
 	public Map<String, String> newerVersions() {
 		return this.newerVersions;

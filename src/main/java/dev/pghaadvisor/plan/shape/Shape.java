@@ -45,7 +45,7 @@ public record Shape(Design design, Footprint footprint, ClientAccess entry, Plat
 		this(design, footprint, entry, platform, placement, AddOns.NONE);
 	}
 
-	/** The shape that recordings of failovers are filed under. */
+	/** This shape without add-ons, which is the key for looking up lab recordings. */
 	public Shape withoutAddOns() {
 		return new Shape(this.design, this.footprint, this.entry, this.platform, this.placement);
 	}
@@ -141,7 +141,7 @@ public record Shape(Design design, Footprint footprint, ClientAccess entry, Plat
 		return roles;
 	}
 
-	/** The first of each kind goes to the first site, and so on. */
+	/** Creates an example host. With three sites, pg2, etcd2 and lb2 are all in site2. */
 	private HostSlot slot(String name, int octet, int number, Set<Role> roles) {
 		return new HostSlot(new HostName(name), new Ipv4Address("192.0.2." + (octet + number)), roles,
 				(this.placement == Placement.THREE_SITES) ? new SiteName("site" + number) : null);

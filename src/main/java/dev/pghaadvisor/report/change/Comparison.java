@@ -14,7 +14,7 @@ import dev.pghaadvisor.report.ReportView;
  *
  * @param first short label of the first set; empty if the answers are equal
  * @param second short label of the second set
- * @param results every result of the first screen, also those that are equal
+ * @param results all key results, whether they differ or not
  * @param answers questions that were answered differently
  * @param settings that differ
  * @param files host files that differ

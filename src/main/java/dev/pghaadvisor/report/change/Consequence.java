@@ -19,8 +19,8 @@ import org.jspecify.annotations.Nullable;
  * Describes the effect of changed answers.
  *
  * @param asked the question with the new answer and the old one
- * @param effect what follows, as the end of that sentence
- * @param details what the sentence only counts, one line each
+ * @param effect the outcome, worded to continue {@code asked} as one sentence
+ * @param details the reasons, warnings and settings that changed, one per line
  * @param files host files that differ
  */
 public record Consequence(String asked, String effect, List<String> details, List<FileChange> files) {
@@ -113,7 +113,7 @@ public record Consequence(String asked, String effect, List<String> details, Lis
 		}
 	}
 
-	/** The number of hosts does not say whether etcd shares them. */
+	/** Mentions it if etcd moves to or from dedicated hosts. */
 	private static void etcd(@Nullable ClusterPlan then, @Nullable ClusterPlan now, List<String> parts) {
 		if (then == null || now == null) {
 			return;

@@ -51,9 +51,7 @@ final class Differences {
 			.toList();
 	}
 
-	/**
-	 * Lists the differences in the order of the first, with additions at the end.
-	 */
+	/** Compares two maps in the order of {@code then}, with new keys last. */
 	static List<Difference> between(String kind, Map<String, String> then, Map<String, String> now) {
 		List<Difference> differences = new ArrayList<>();
 		then.forEach((name, value) -> {

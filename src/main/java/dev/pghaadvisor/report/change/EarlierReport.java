@@ -10,7 +10,7 @@ import org.jspecify.annotations.Nullable;
  * An earlier report with its input.
  *
  * @param view what it says
- * @param answers the answers as given, not-sure kept
+ * @param answers the answers as given, including "not sure"
  * @param inventory the inventory in the API's shape; null if blocked
  * @param files the files that came with it by their path below the bundle's folder; empty
  * if there were none

@@ -14,7 +14,7 @@ import dev.pghaadvisor.plan.ClusterPlan;
  * The advice for a request.
  *
  * @param recommendation everything that follows from it
- * @param notices values that the request left out and that matter, one sentence each
+ * @param notices important defaults that were applied, one sentence each
  */
 record Advised(Recommendation recommendation, List<String> notices) {
 

@@ -32,8 +32,8 @@ import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.RestController;
 
 /**
- * Describes the API as OpenAPI. A test generates the file from these classes, so the
- * generator is not a runtime dependency. The inventory's fields describe themselves.
+ * Serves the OpenAPI description. A test generates the file from these classes, so the
+ * generator is not a runtime dependency. The inventory's fields are added at startup.
  */
 @Hidden
 @RestController
@@ -42,7 +42,7 @@ class ApiDescription {
 
 	static final String FILE = "openapi.json";
 
-	/** Has a value in every field that can have one. */
+	/** A shape whose example inventory includes load balancer and site fields. */
 	private static final Shape EXAMPLE = new Shape(Design.SIMPLE, Footprint.SIMPLE_3, ClientAccess.EXTERNAL_LB,
 			Platform.DEBIAN_13, Placement.THREE_SITES);
 

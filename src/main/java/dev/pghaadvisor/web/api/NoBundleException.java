@@ -2,7 +2,7 @@ package dev.pghaadvisor.web.api;
 
 import java.util.List;
 
-/** A valid request for files that do not exist. */
+/** A bundle was requested, but no design fits the answers. */
 final class NoBundleException extends RuntimeException {
 
 	private static final long serialVersionUID = 1L;

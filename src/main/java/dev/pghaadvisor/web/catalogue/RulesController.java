@@ -95,7 +95,10 @@ class RulesController {
 			return effect.word() + " " + effect.detail();
 		}
 
-		/** A question in words, or a fact by its name. */
+		/**
+		 * Formats a condition with its question and labels, or with ids if there is no
+		 * such question.
+		 */
 		private static String condition(String key, List<String> options, Questionnaire questionnaire) {
 			return questionnaire.questions()
 				.stream()

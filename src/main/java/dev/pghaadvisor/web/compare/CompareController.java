@@ -40,13 +40,13 @@ class CompareController {
 	/**
 	 * One set of answers.
 	 *
-	 * @param name a preset's title, or the answers that the other one does not have
+	 * @param name a preset's title, or the answers that differ from the other side
 	 * @param link its recommendation
 	 * @param answers as a query string without its question mark
 	 */
 	record Side(String name, String link, String answers) {
 
-		/** The page of one of its files. */
+		/** Link to the page of a generated file. */
 		public String file(String path) {
 			return "/advice/files/" + path + (this.answers.isEmpty() ? "" : "?" + this.answers);
 		}
@@ -60,8 +60,8 @@ class CompareController {
 	}
 
 	/**
-	 * Shows both. The second set falls back to the defaults. The defaults are compared
-	 * with the first preset that has another design.
+	 * Compares {@code a} with {@code b}, or with the defaults if {@code b} is missing. If
+	 * {@code a} is the defaults too, uses the first preset with the other design.
 	 */
 	@GetMapping("/compare")
 	String compare(@RequestParam(defaultValue = "") String a, @RequestParam(required = false) @Nullable String b,

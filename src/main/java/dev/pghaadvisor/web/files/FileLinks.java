@@ -25,7 +25,7 @@ public record FileLinks(String pages, String raw, String query, String answers) 
 		return unmarked(path) + (this.answers.isEmpty() ? "?" : "&") + FilesPage.BESIDE + "=" + other;
 	}
 
-	/** The file itself. */
+	/** Link to the raw file. */
 	public String bytes(String path) {
 		return this.raw + path + this.answers;
 	}

@@ -19,7 +19,7 @@ record FileTree(List<Group> groups) {
 
 	private static final String HOSTS = "hosts/";
 
-	/** Hosts that have the same files; none for the admin's machine. */
+	/** Hosts with the same file names. The admin's machine has an empty host list. */
 	record Group(List<String> hosts, List<Entry> files) {
 
 		/** Heading of the group. */
@@ -27,7 +27,7 @@ record FileTree(List<Group> groups) {
 			return this.hosts.isEmpty() ? "Your machine" : String.join(", ", this.hosts);
 		}
 
-		/** Whether the file that is shown is among them. */
+		/** Whether this group contains the displayed file. */
 		public boolean current() {
 			return this.files.stream().anyMatch(Entry::current);
 		}
@@ -38,8 +38,8 @@ record FileTree(List<Group> groups) {
 	 * A file.
 	 *
 	 * @param name where it will be on its host, or in the bundle
-	 * @param path in the bundle, on the first host that has it unless another one is
-	 * looked at
+	 * @param path path in the bundle, for the displayed host or else the group's first
+	 * host
 	 * @param current whether it is the one that is shown
 	 */
 	record Entry(String name, String path, boolean current) {

@@ -86,7 +86,9 @@ class FilesController {
 				new FileLinks("/advice/files/", "/advice/raw/", GivenAnswers.link("", all), answers), model);
 	}
 
-	/** Ignores answers that cannot be read, as the comparison does. */
+	/**
+	 * Generates the files to compare with. Invalid answers fall back to their defaults.
+	 */
 	private Map<String, byte[]> earlier(String answers) {
 		return files(consult(GivenAnswers.ofAddress(this.advisor.questionnaire(), "?" + answers)));
 	}
@@ -114,7 +116,7 @@ class FilesController {
 			.body(bundle.zip());
 	}
 
-	/** Rejects unknown answers, so that users never get files for different ones. */
+	/** Rejects invalid answers, so that a download never silently uses defaults. */
 	private Recommendation recommendation(MultiValueMap<String, String> query) {
 		Map<String, String> answers = new LinkedHashMap<>(query.toSingleValueMap());
 		answers.keySet().removeIf(FilesController::isBesideAnswers);

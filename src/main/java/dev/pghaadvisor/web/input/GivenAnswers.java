@@ -32,10 +32,10 @@ import org.springframework.web.util.UriUtils;
  */
 public record GivenAnswers(Answers answers, Map<String, String> built, List<String> replaced, boolean canonical) {
 
-	/** The parameter beside the answers that says which questions are shown. */
+	/** Query parameter that selects the wizard step. */
 	public static final String STEP = "step";
 
-	/** The attribute of a page's model with the answers that it is about. */
+	/** Model attribute that holds the page's answers. */
 	public static final String CURRENT = "current";
 
 	/** Reads a query string. */
@@ -99,7 +99,7 @@ public record GivenAnswers(Answers answers, Map<String, String> built, List<Stri
 		return new GivenAnswers(this.answers, this.built, all, this.canonical);
 	}
 
-	/** Reads a form that carries names and addresses besides the answers. */
+	/** Reads the answers from a form and ignores its other fields. */
 	public static GivenAnswers among(Questionnaire questionnaire, MultiValueMap<String, String> typed) {
 		MultiValueMap<String, String> answers = new LinkedMultiValueMap<>(typed);
 		boolean built = !built(typed).isEmpty();
@@ -107,10 +107,7 @@ public record GivenAnswers(Answers answers, Map<String, String> built, List<Stri
 		return of(questionnaire, answers);
 	}
 
-	/**
-	 * The answers in a page's address, as that page would show them; the defaults if it
-	 * cannot be read.
-	 */
+	/** Reads the answers from a URL; the defaults if the URL is malformed. */
 	public static GivenAnswers ofAddress(Questionnaire questionnaire, String address) {
 		return among(questionnaire, parameters(address).orElseGet(LinkedMultiValueMap::new));
 	}

@@ -91,7 +91,7 @@ public final class TypedInventory {
 		return String.join(lines ? "\n" : ", ", entries);
 	}
 
-	/** Names that no field of an inventory has, one sentence each. */
+	/** Returns a notice for each unknown field, up to five. */
 	public static List<String> unknown(MultiValueMap<String, String> typed) {
 		return typed.keySet()
 			.stream()
@@ -101,7 +101,7 @@ public final class TypedInventory {
 			.toList();
 	}
 
-	/** Numbers the hosts in a message from 1. */
+	/** Rewrites field paths for users: hosts[0].name becomes "host 1 (name)". */
 	public static String inWords(String message) {
 		return HOST_FIELD.matcher(message)
 			.replaceAll((field) -> "host " + (Integer.parseInt(field.group(1)) + 1) + " (" + field.group(2) + ")");

@@ -6,7 +6,7 @@ import dev.pghaadvisor.web.server.WebProperties;
 
 import org.springframework.stereotype.Component;
 
-/** Shows requests without a browser. Each line can be pasted into a shell. */
+/** Help text for command-line clients, with curl examples to paste. */
 @Component
 class Help {
 
@@ -40,7 +40,6 @@ class Help {
 			.replace("{}", properties.link(""));
 	}
 
-	/** The whole text. */
 	String text() {
 		return this.text;
 	}

@@ -46,7 +46,7 @@ enum Language {
 		return Arrays.stream(values()).filter((language) -> language.id.equals(id)).findFirst();
 	}
 
-	/** Reads the choice from a form; empty for any other request. */
+	/** The language that a posted form selects; empty for any other request. */
 	static Optional<Language> chosenNow(HttpServletRequest request) {
 		return request.getMethod().equals("POST") ? of(request.getParameter(COOKIE)) : Optional.empty();
 	}

@@ -48,8 +48,8 @@ class LanguageController {
 	}
 
 	/**
-	 * Links to the same page, if its URL is enough to render it.
-	 * @param hasForm whether the page has a form with everything that was sent
+	 * Builds the links that switch the current page to each other language.
+	 * @param hasForm whether the page can repeat a POST by submitting its form
 	 */
 	static List<Link> links(HttpServletRequest request, Language current, boolean hasForm) {
 		Object failed = request.getAttribute(RequestDispatcher.ERROR_REQUEST_URI);

@@ -21,8 +21,8 @@ final class Phrase {
 	private static final String NUMBER = "[0-9]+(?:[.,][0-9]+)?";
 
 	/**
-	 * One word or a comma-separated list. Matching a sentence would leave it
-	 * untranslated.
+	 * Pattern for a literal placeholder: one word or a comma-separated list. A wider
+	 * pattern would capture prose and copy it untranslated.
 	 */
 	private static final String WORDS = "\\S+(?:, \\S+)*";
 
@@ -86,16 +86,16 @@ final class Phrase {
 	}
 
 	/**
-	 * Counts the letters outside gaps. If two phrases match, the one with more letters
-	 * wins.
+	 * Length of the text outside placeholders. If two phrases match, the longer one wins.
 	 */
 	int letters() {
 		return this.letters;
 	}
 
 	/**
-	 * The translation, if this is such a sentence and everything in its gaps is known.
-	 * @param known translates what is in the gaps
+	 * Translates the text; empty if it doesn't match or a placeholder's value has no
+	 * translation.
+	 * @param known translates a placeholder's value
 	 */
 	Optional<String> translate(String text, Function<String, Optional<String>> known) {
 		if (!text.startsWith(this.start)) {

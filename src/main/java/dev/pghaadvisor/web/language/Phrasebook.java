@@ -32,7 +32,7 @@ final class Phrasebook {
 	/** A decimal point; addresses and versions have several. */
 	private static final Pattern DECIMAL = Pattern.compile("(?<![\\d.])(\\d+)[.](\\d+)(?![\\d.])");
 
-	/** English writes it without a space. */
+	/** A percent sign after a digit, where German needs a space. */
 	private static final Pattern PERCENT = Pattern.compile("(?<=\\d)%");
 
 	private static final Pattern BETWEEN_SENTENCES = Pattern.compile("(?<=[.?!][”)]?)[ \\n](?=[\\p{L}\\d“(])");
@@ -84,7 +84,7 @@ final class Phrasebook {
 		}
 	}
 
-	/** The translation, with the spaces at both ends as they were. */
+	/** Translates a text and keeps its leading and trailing whitespace. */
 	String translate(String text) {
 		String words = text.strip();
 		if (words.isEmpty()) {
@@ -141,7 +141,7 @@ final class Phrasebook {
 		return inParts(text);
 	}
 
-	/** Several sentences or items of a list, if every one of them is known. */
+	/** Translates sentences or list items separately; empty if any has no translation. */
 	private Optional<String> inParts(String text) {
 		return joined(" ", BETWEEN_SENTENCES.split(text)).or(() -> joined("; ", text.split("; ")))
 			.or(() -> joined(", ", text.split(", ")));

@@ -31,7 +31,7 @@ public final class TranslationHandler extends AbstractTemplateHandler {
 
 	private final StringBuilder text = new StringBuilder();
 
-	/** Counts the open elements whose text stays as it is. */
+	/** Nesting depth inside elements that aren't translated. */
 	private int untouched;
 
 	private @Nullable Phrasebook phrasebook;

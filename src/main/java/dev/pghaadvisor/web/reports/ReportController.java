@@ -150,7 +150,7 @@ class ReportController {
 		return EarlierAnswers.ofReport(this.advisor.ruleBook(), report.answers(), report.rulesVersion()).answers();
 	}
 
-	/** Every report with files lists both among its settings. */
+	/** Recovers the cluster's size and entry point from a stored report's settings. */
 	private static Built built(ReportView view) {
 		Map<String, String> settings = new HashMap<>();
 		view.settings().forEach((setting) -> settings.put(setting.name(), setting.value()));

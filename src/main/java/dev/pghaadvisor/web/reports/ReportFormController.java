@@ -56,7 +56,7 @@ class ReportFormController {
 
 	private final WebProperties properties;
 
-	/** Remembers what a form created, in case of a second click. */
+	/** Recent submissions, so that a double click creates only one report. */
 	private final Cache<Sent, Created> sent = Caffeine.newBuilder()
 		.expireAfterWrite(Duration.ofMinutes(1))
 		.maximumSize(1000)
@@ -167,9 +167,9 @@ class ReportFormController {
 	}
 
 	/**
-	 * A form that was sent.
+	 * Cache key of a form submission.
 	 *
-	 * @param token unique per page
+	 * @param token the CSRF token, unique per page
 	 * @param fields hash of the fields, so that a corrected form counts as new
 	 */
 	private record Sent(String token, int fields) {

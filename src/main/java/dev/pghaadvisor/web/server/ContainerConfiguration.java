@@ -33,7 +33,7 @@ class ContainerConfiguration {
 		};
 	}
 
-	/** Spring Security writes the same headers, unless they are already set. */
+	/** Sets the security headers even on responses that never reach Spring Security. */
 	private static final class HeadersOfEveryAnswer extends ValveBase {
 
 		HeadersOfEveryAnswer() {

@@ -14,15 +14,17 @@ import org.slf4j.MDC;
 
 /**
  * Adds a request id to the response and to log lines, so that users can quote it to an
- * operator. A filter would finish before the error page is rendered.
+ * operator. This is a Tomcat valve, because a filter would finish before the error page
+ * is rendered.
  */
 public final class RequestId extends ValveBase {
 
 	static final String HEADER = "X-Request-Id";
 
 	/**
-	 * The <a href="https://www.elastic.co/docs/reference/ecs/ecs-http">field</a> that
-	 * structured logs have for it.
+	 * MDC key, named as in the <a
+	 * href="https://www.elastic.co/docs/reference/ecs/ecs-http">Elastic Common
+	 * Schema</a>.
 	 */
 	private static final String KEY = "http.request.id";
 

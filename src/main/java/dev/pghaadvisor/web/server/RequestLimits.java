@@ -26,8 +26,9 @@ import org.springframework.stereotype.Component;
 import org.springframework.web.filter.OncePerRequestFilter;
 
 /**
- * Keeps one client from taking the whole machine. Each instance counts in its own memory,
- * so two instances allow twice as much. Runs first, so that rejected requests count too.
+ * Rate-limits each client address. Each instance counts in its own memory, so two
+ * instances allow twice as much. Runs early, so that requests that later filters reject
+ * count too.
  */
 @Component
 @Order(Ordered.HIGHEST_PRECEDENCE + 2)
@@ -46,12 +47,12 @@ class RequestLimits extends OncePerRequestFilter {
 
 	private static final List<String> UNCOUNTED = List.of("/css/", "/js/", "/webjars/", "/actuator/");
 
-	/** Paths that put a recommendation into words, drawings or files. */
+	/** Paths that cost {@link #COST_OF_RECOMMENDATION} points. */
 	private static final List<String> RECOMMENDATIONS = List.of("/advisor", "/advice", "/r/", "/api/v1/bundle.zip");
 
 	/**
-	 * A slow upload holds one of the thousand shared threads. Hundreds of people may
-	 * share the address of an office or ingress.
+	 * Concurrent requests per address. Low enough that slow uploads can't take all 1,000
+	 * threads, and high enough for an office behind one address.
 	 */
 	static final int OPEN_AT_ONCE = 400;
 
@@ -103,8 +104,8 @@ class RequestLimits extends OncePerRequestFilter {
 	}
 
 	/**
-	 * The client's address, or its /64 for IPv6, since one machine can use all of that.
-	 * Some proxies append the source port, which changes with each connection.
+	 * The client's address without a port, which some proxies append. For IPv6 it is the
+	 * /64, since one machine can use that whole subnet.
 	 */
 	private static String client(String address) {
 		int colon = address.indexOf(':');
@@ -128,7 +129,10 @@ class RequestLimits extends OncePerRequestFilter {
 		response.sendError(429);
 	}
 
-	/** Returns 0 if there are enough points. */
+	/**
+	 * Charges for the request. Returns 0, or the seconds until the client has enough
+	 * points.
+	 */
 	private static long secondsToWait(Bucket points, HttpServletRequest request) {
 		if (UNCOUNTED.stream().anyMatch(request.getRequestURI()::startsWith)) {
 			return 0;

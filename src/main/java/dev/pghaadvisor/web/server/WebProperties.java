@@ -37,7 +37,7 @@ public record WebProperties(@DefaultValue("http://localhost:8080") URI publicUrl
 		return "https".equals(this.publicUrl.getScheme());
 	}
 
-	/** The public address of a path that starts with a slash. */
+	/** Builds the public URL for a path that starts with a slash. */
 	public String link(String path) {
 		String base = this.publicUrl.toString();
 		return (base.endsWith("/") ? base.substring(0, base.length() - 1) : base) + path;

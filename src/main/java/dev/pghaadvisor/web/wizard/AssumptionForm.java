@@ -37,7 +37,7 @@ record AssumptionForm(List<Group> groups, Map<String, String> carried, @Nullable
 	/** Limits the digits and allows a decimal comma. The range is checked separately. */
 	private static final Pattern NUMBER = Pattern.compile("[0-9]{1,6}([.,][0-9]{1,3})?");
 
-	/** An event with the reason for the usual numbers and one or two fields. */
+	/** The form fields of one event, with the reason for their defaults. */
 	record Group(String title, String because, List<FormField> fields) {
 
 	}

@@ -12,7 +12,7 @@ import dev.pghaadvisor.web.input.GivenAnswers;
  * Lists the files that an answer changed.
  *
  * @param title how many files and lines
- * @param files the first of them, those with the most lines first
+ * @param files the files to show, those with the most changed lines first
  * @param more how many are not shown
  */
 record ChangedFiles(String title, List<Line> files, int more) {

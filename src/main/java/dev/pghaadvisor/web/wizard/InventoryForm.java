@@ -43,7 +43,8 @@ record InventoryForm(Map<String, List<FormField>> groups, List<HostFields> hosts
 	private static final Pattern LINE = Pattern.compile("databaseRoles\\[([0-9]{1,4})\\]");
 
 	/**
-	 * Messages that only repeat what to enter, unless they name one of several entries.
+	 * Generic messages that the form omits, because the "Enter ..." hint says the same.
+	 * List entries keep the message, since it names the invalid entry.
 	 */
 	private static final Pattern SAYS_NO_MORE = Pattern
 		.compile("(?s)\".*\" is not an? .*|.* is out of range|This is too long");
@@ -119,7 +120,7 @@ record InventoryForm(Map<String, List<FormField>> groups, List<HostFields> hosts
 			.strip();
 	}
 
-	/** Builds fields and remembers which errors belong to one. */
+	/** Builds form fields and tracks which errors are shown beside a field. */
 	private static final class Reader {
 
 		private final Inventory inventory;

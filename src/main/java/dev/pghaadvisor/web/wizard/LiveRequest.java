@@ -9,7 +9,7 @@ import jakarta.servlet.http.HttpServletResponse;
 import org.springframework.http.HttpHeaders;
 
 /**
- * Reads what htmx sends when a page asks for a part of itself. The address bar holds the
+ * Handles the headers of htmx fragment requests. The browser's current URL holds the
  * previous answers, so no session is needed.
  */
 final class LiveRequest {
@@ -28,7 +28,7 @@ final class LiveRequest {
 	private LiveRequest() {
 	}
 
-	/** One URL has two kinds of responses, so caches must tell them apart. */
+	/** Sets Vary, because the same URL returns either a page or a fragment. */
 	static void vary(HttpServletResponse response) {
 		response.addHeader(HttpHeaders.VARY, HEADER + ", " + HISTORY_HEADER);
 	}

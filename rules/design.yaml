@@ -88,8 +88,8 @@
   then:
     block:
       message: Two hosts can't elect a new leader when one of them fails.
-      change: Add a third host. A small one that only votes is enough.
-  because: etcd needs a majority of its members, and the majority of two is two. With two hosts, it stops at the first failure, and Patroni can't elect a leader without it.
+      change: Add a third host. A small host that only runs etcd is enough.
+  because: etcd needs a majority of its members, and the majority of two is two. If either host fails, etcd stops, and Patroni needs etcd to elect a leader.
   sources: [etcd-faq]
 - id: two-failures-need-more-hosts
   when: { host-failures: [two], hosts: [two-and-witness, three, five] }
@@ -113,5 +113,5 @@
     block:
       message: These files are for hosts. In Kubernetes, use an operator instead.
       change: Use CloudNativePG or Zalando's Postgres Operator, which runs Patroni. Or run PostgreSQL on its own hosts and connect to it from Kubernetes.
-  because: Pods have no fixed addresses and no systemd services, and Kubernetes moves and restarts them by its own rules. An operator is made for that, keeps its lock in the cluster's own etcd and is the usual choice there.
+  because: Pods have no fixed addresses and no systemd services, and Kubernetes moves and restarts them by its own rules. An operator handles this, records the leader in Kubernetes itself and is the usual choice.
   sources: [cloudnativepg, zalando-operator]

@@ -3,7 +3,7 @@
 # --- small, and not urgent ---
 - id: monitoring
   title: Zabbix and its database
-  told: Agents resend data after an outage, and we check on it during office hours.
+  told: Agents resend data after an outage, and we check on the database during office hours.
   answers: { criticality: internal, workload: small, connections: under-100, rto: minutes, rpo: minutes, failover-errors: tolerated, hosts: three }
   expected: { footprint: simple-3, entry: keepalived }
   says: [backups-by-hand, async-can-lose-commits]
@@ -27,14 +27,14 @@
   told: We've bought two servers for the ticket system, and that's all we have.
   answers: { criticality: internal, workload: small, connections: under-100, failover-errors: tolerated, hosts: two }
   expected: { blocked: two-hosts-have-no-quorum }
-  because: Two hosts can't elect a leader when one fails. A small third machine helps, a bigger second one doesn't.
+  because: Two hosts can't elect a leader when one fails. They need a third machine, even a small one.
 - id: two-servers-and-a-small-one
   title: Two servers and a small virtual machine
   told: The ticket system gets two servers. A small machine could run next to the monitoring.
   answers: { criticality: internal, workload: small, connections: under-100, failover-errors: tolerated, hosts: two-and-witness }
   expected: { footprint: simple-2w, entry: keepalived }
   says: [one-replica-only]
-  because: The third vote is what counts. It needs a disk that flushes reliably, but no copy of the data.
+  because: etcd needs a third member for its quorum. The witness needs a disk that flushes reliably, but no copy of the data.
 - id: factory
   title: Production records on two servers
   told: One server in each of the plant's two server rooms, and a small box in the office. We can't lose any committed data.
@@ -47,7 +47,7 @@
   told: Management wants to survive the loss of any two machines.
   answers: { host-failures: two, hosts: two-and-witness }
   expected: { blocked: two-failures-need-more-hosts }
-  because: With two machines gone, two of three votes are missing, and possibly both copies.
+  because: Losing two machines means losing two of three etcd members, and possibly both copies of the data.
 # --- a department depends on it ---
 - id: nothing-answered
   title: No answers at all
@@ -119,7 +119,7 @@
   answers: { workload: large, work: analytics, read-scaling: now, read-age: minutes, rto: minutes, connections: under-100 }
   expected: { footprint: full-3, entry: keepalived }
   says: [feedback-lets-the-leader-grow, replica-reads-lag, rebuild-takes-hours]
-  because: Reads need an endpoint of their own, and long ones need time. Memory and planner settings are tuned for them, not for short transactions.
+  because: Reads need an endpoint of their own, and long queries need time to finish. Memory and planner settings are tuned for analytics, not for short transactions.
 - id: telemetry
   title: Telemetry with 20 MB of WAL per second
   told: Devices send data around the clock and resend what wasn't accepted. We can use as many hosts as it takes.
@@ -156,7 +156,7 @@
   answers: { criticality: revenue, availability: best-effort, failover-errors: tolerated, hosts: three }
   expected: { footprint: full-3, entry: keepalived }
   says: [full-3-shares-its-fate]
-  because: It still earns revenue.
+  because: Downtime still costs orders, so HAProxy is worth running.
 - id: bookings-on-two
   title: Bookings on two servers and a witness
   told: Every minute of downtime costs orders. We have two servers and a small third machine.
@@ -212,7 +212,7 @@
   answers: { criticality: mission-critical, availability: "99.99", rto: 60s, rpo: zero, team: dba-on-call, failure-domains: separate }
   expected: { footprint: full-8, entry: keepalived }
   says: [synchronous-commits-wait, nothing-stops-a-hanging-leader]
-  because: This is the article's case for eight machines, where one failed host is only one failure.
+  because: This is the article's case for eight machines, where a failed host affects only one layer.
 - id: payments
   title: Payments that survive two failed hosts
   told: We can't lose a single payment, even if two database hosts fail at once.
@@ -225,7 +225,7 @@
   told: We have five hosts, and two of the database hosts may fail.
   answers: { host-failures: two, hosts: five }
   expected: { blocked: two-failures-need-more-hosts }
-  because: etcd would run on the database hosts, and two of them are its majority.
+  because: etcd would run on the database hosts and lose its majority if two of them failed.
 - id: five-nines
   title: Five nines
   told: The tender says 99.999%.
@@ -239,7 +239,7 @@
   answers: { criticality: revenue, availability: "99.99" }
   expected: { footprint: full-8, entry: keepalived }
   says: [availability-not-met]
-  because: The design matches the SLA. But a single night without anyone to react breaks it, and the report must say that first.
+  because: The design matches the SLA. But one unattended outage at night breaks the SLA, and the report must say that first.
 # --- clouds ---
 - id: saas-on-aws
   title: A service in three AWS zones
@@ -282,7 +282,7 @@
   answers: { criticality: mission-critical, availability: "99.99", rpo: zero, network: gcp, team: dba-on-call, failure-domains: separate }
   expected: { footprint: simple-6, entry: cloud-lb }
   says: [synchronous-commits-wait, cloud-balancer-is-not-proven]
-  because: Google's load balancer replaces HAProxy, but it doesn't separate etcd from PostgreSQL. Three small hosts do.
+  because: Google's load balancer replaces HAProxy, but it doesn't separate etcd from PostgreSQL. That takes three small etcd hosts.
 - id: two-losses-and-drivers
   title: Any two database hosts may fail, and drivers know every host
   told: Two hosts can be down at once, one in maintenance and one broken. All our drivers accept a list.

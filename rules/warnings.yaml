@@ -2,7 +2,7 @@
 - id: cloud-balancer-is-not-proven
   when: { network: [aws, azure, gcp], drivers: [single-host, unknown] }
   then: { warn: { message: "Not tested: the cloud's load balancer.", change: "Enter the values from the bundle's README, and test a switchover and a failed host before going live." } }
-  because: We had no cloud to test in. The files behind the load balancer are tested, but its health checks and its handling of open sessions are only known from the provider's documentation. For AWS, we put an HAProxy with the documented health checks in front of three databases. The Evidence page shows the results.
+  because: We had no cloud to test in. The cluster itself is tested, but we only know the load balancer's health checks and session handling from the provider's documentation. For AWS, we put an HAProxy with the documented health checks in front of three databases. The Evidence page shows the results.
   sources: [aws-nlb, azure-probes, gcp-passthrough]
 - id: balancer-is-not-proven
   when: { network: [routed], drivers: [single-host, unknown] }
@@ -26,13 +26,13 @@
   sources: [aws-rds, azure-postgresql, gcp-cloud-sql, judgement]
 - id: other-cloud-has-to-allow-the-address
   when: { network: [other-cloud], drivers: [single-host, unknown] }
-  then: { warn: { message: "Not tested: a virtual IP in this cloud. Your provider must allow it on every host.", change: "On OpenStack, add the virtual IP to the allowed address pairs of each host's port. Elsewhere, ask whether a second address can move between hosts by ARP. If addresses only move through the provider's API, as in Hetzner Cloud networks, it doesn't work. In that case, use drivers that know every host, or the provider's load balancer (answer “Routed”)." } }
+  then: { warn: { message: "Not tested: a virtual IP in this cloud. Your provider must allow it on every host.", change: "On OpenStack, add the virtual IP to the allowed address pairs of each host's port. Elsewhere, ask whether a second address can move between hosts by ARP. The virtual IP won't work if addresses only move through the provider's API, as in Hetzner Cloud networks. In that case, use drivers that know every host, or the provider's load balancer (answer “Routed”)." } }
   because: Clouds drop packets with addresses that a port wasn't assigned, so the virtual IP would move without any traffic following it. We had no such cloud to test in.
   sources: [openstack-address-pairs, keepalived]
 - id: one-replica-only
   when: { hosts: [two-and-witness] }
   then: { warn: { message: "You only have one replica, so a failed database host leaves a single copy.", change: "Replace a failed host at once, or make the witness a third database host." } }
-  because: The witness only votes. Until the failed host is back and has copied all the data, another failure stops the service. If the last host's disk fails, the data is lost.
+  because: The witness only runs etcd and has no copy of the data. Until the failed host is back and has copied all the data, another failure stops the service. If the last host's disk fails, the data is lost.
   sources: [etcd-faq, judgement]
 - id: etcd-beside-heavy-writes
   when: { design: [simple], hosts: [two-and-witness, three, five], write-load: [heavy] }
@@ -42,7 +42,7 @@
 - id: etcd-beside-heavy-writes-of-the-full-design
   when: { design: [full], hosts: [two-and-witness, three, five], write-load: [heavy] }
   then: { warn: { message: "etcd shares its disks with heavy writes.", change: "Give etcd its own disk on each host (mounted at /var/lib/etcd), or use eight hosts." } }
-  because: With fewer than eight hosts, etcd runs on the database hosts. If it has to wait for a busy WAL to be flushed, a healthy leader can lose its lock.
+  because: With fewer than eight hosts, etcd runs on the database hosts. If etcd has to wait for a busy WAL to be flushed, a healthy leader can lose its lock.
   sources: [etcd-hardware]
 - id: drivers-read-from-late-replicas
   when: { design: [simple], read-scaling: [planned, now], drivers: [multi-host] }
@@ -72,42 +72,42 @@
 - id: two-sites-fail-over-by-decision
   when: { sites: [two] }
   then: { warn: { message: "Two sites can't fail over to each other automatically.", change: "Put an etcd witness in a third site, or run a standby cluster in the second site and promote it by hand." } }
-  because: One of the two sites has the etcd majority. If that site is gone, the other can't tell whether it failed or only the connection did.
+  because: One of the two sites has the etcd majority. If that site stops answering, the other site can't tell a site failure from a broken link.
   sources: [patroni-multi-dc, etcd-faq]
 - id: sites-share-their-layer-2
   when: { sites: [two, three], network: [same-l2], drivers: [single-host, unknown] }
   then: { warn: { message: "All your sites depend on one layer 2 network.", change: "Use drivers that know every host, or a load balancer that reaches each site independently." } }
-  because: A virtual IP moves by ARP, which needs one network stretched across all sites. A loop or a split in it affects all of them at once.
+  because: A virtual IP moves by ARP, which needs one network stretched across all sites. A loop or a split in that network affects every site at once.
   sources: [keepalived, judgement]
 - id: shared-hardware-is-one-failure
   when: { failure-domains: [shared] }
-  then: { warn: { message: "Your hosts share hardware, so they can fail together.", change: "Spread them across hypervisors, racks and storage, and set anti-affinity rules that keep them apart." } }
+  then: { warn: { message: "Your hosts share hardware, so they can fail together.", change: "Spread the hosts across hypervisors, racks and storage, and keep them apart with anti-affinity rules." } }
   because: Three virtual machines on one hypervisor are one failure domain. If it fails, you lose the quorum and all copies at once, and neither design survives that.
   sources: [judgement]
 - id: unknown-hardware-may-be-shared
   when: { failure-domains: [unknown] }
-  then: { warn: { message: "Check that your hosts don't share hardware.", change: "Ask where they run, and have anti-affinity rules set that keep them apart." } }
+  then: { warn: { message: "Check that your hosts don't share hardware.", change: "Find out where your hosts run, and keep them apart with anti-affinity rules." } }
   because: Virtual machines get moved, and three of them can end up on one hypervisor without anyone noticing.
   sources: [judgement]
 - id: clients-have-to-retry
   when: { failover-errors: [not-tolerated] }
   then: { warn: { message: "No design prevents broken connections during a failover.", change: "Make your application reconnect and repeat the transaction, and test that with a switchover." } }
-  because: A session is a process on the leader and ends with it, no matter what runs in front.
+  because: A session is a process on the leader, so no proxy can keep it alive when the leader fails.
   sources: [drills]
 - id: async-can-lose-commits
   when: { rpo: [minutes, seconds] }
-  then: { warn: { message: "You can lose committed transactions if the leader fails.", change: "If that's not acceptable, change how much data you can lose to “None”. Every commit then waits for a standby." } }
-  because: Replication is asynchronous, so the latest writes may only exist on the failed leader, up to maximum_lag_on_failover plus the WAL written within one ttl. When its host is back, Patroni rewinds it, and they're gone there too. If you need them, copy its data directory before Patroni starts.
+  then: { warn: { message: "You can lose committed transactions if the leader fails.", change: "If you can't accept this loss, answer “None” for how much data you can lose. Every commit then waits for a standby." } }
+  because: Replication is asynchronous, so the latest writes may only exist on the failed leader, up to maximum_lag_on_failover plus the WAL written within one ttl. When the old leader comes back, Patroni rewinds it, which discards those writes. To save them, copy the old leader's data directory before Patroni starts.
   sources: [patroni-replication]
 - id: synchronous-commits-wait
   when: { rpo: [zero], host-failures: [one] }
   then: { warn: { message: "Every commit waits for a standby." } }
-  because: A commit takes one more round trip and flush. If the standby fails, commits wait until PostgreSQL drops it (wal_sender_timeout). At the latest, its key in etcd expires (ttl), and Patroni's next loop chooses another one.
+  because: A commit takes one more round trip and flush. If the standby fails, commits wait until PostgreSQL drops it (wal_sender_timeout). At the latest, Patroni chooses another standby in the first loop after the failed standby's key expires (ttl).
   sources: [patroni-replication]
 - id: without-a-standby-one-copy
   when: { rpo: [zero] }
   then: { warn: { message: "If no standby is available, writes continue with a single copy.", change: "Monitor that a standby is synchronous (verify.yml checks it). If writes should stop instead, set synchronous_mode_strict with hactl edit-config." } }
-  because: If the leader fails in that state, no standby is promoted automatically, and if its disk is lost, so are the writes that no other host has. This also applies for a few seconds after each failover, until Patroni's next loop chooses a standby. A commit is also on one server only if its wait is cancelled (query timeout, Ctrl-C) or synchronous_commit is off or local.
+  because: If the leader then fails, no standby is promoted automatically. If the leader's disk is lost, so are the unreplicated writes. This also applies for a few seconds after each failover, until Patroni's next loop chooses a standby. A commit can also be missing on the standby if the client cancels the wait (query timeout, Ctrl-C) or synchronous_commit is off or local.
   sources: [patroni-replication]
 - id: two-synchronous-standbys-wait-for-the-slower
   when: { rpo: [zero], host-failures: [two] }
@@ -147,7 +147,7 @@
 - id: etcd-shares-slow-disks-of-the-full-design
   when: { design: [full], hosts: [two-and-witness, three, five], storage: [hdd, san] }
   then: { warn: { message: "etcd shares slow storage with PostgreSQL.", change: "Give etcd its own disk, or use eight hosts." } }
-  because: With fewer than eight hosts, etcd runs on the database hosts. If it has to wait for PostgreSQL's flushes, a healthy leader can lose its lock.
+  because: With fewer than eight hosts, etcd runs on the database hosts. If etcd has to wait for PostgreSQL's flushes, a healthy leader can lose its lock.
   sources: [etcd-hardware]
 - id: full-3-shares-its-fate
   when: { design: [full], hosts: [three] }
@@ -162,7 +162,7 @@
 - id: planned-reads-have-no-way-yet
   when: { design: [simple], read-scaling: [planned], network: [same-l2, other-cloud, azure], drivers: [single-host, unknown] }
   then: { warn: { message: "This design can't send reads to replicas, and a running cluster can't change its design.", change: "Answer “Now” if you'll need read replicas, or make sure that your drivers can list every host by then." } }
-  because: The virtual IP follows the leader. Drivers that know every host find the replicas themselves, so you can add them later. Adding HAProxy requires a new cluster.
+  because: The virtual IP follows the leader. Drivers that know every host find the replicas themselves, and you can switch to such drivers later. Adding HAProxy requires a new cluster.
   sources: [libpq, judgement]
 - id: replica-reads-lag
   when: { read-scaling: [planned, now] }
@@ -171,7 +171,7 @@
   sources: [patroni-replication]
 - id: replica-reads-can-end
   when: { read-scaling: [planned, now] }
-  then: { warn: { message: "Queries that delay replay on a replica for too long are cancelled.", change: "Make your application retry them (SQLSTATE 40001), and run reports that take hours on a separate server." } }
+  then: { warn: { message: "Queries that delay replay on a replica for too long are cancelled.", change: "Make your application retry cancelled queries (SQLSTATE 40001), and use a separate server for reports that take hours." } }
   because: A replica has to make the same changes as the leader, and only waits max_standby_streaming_delay for conflicting queries. Behind HAProxy or a load balancer, a replica that lags too far gets no new sessions. Existing sessions keep reading old data until they end.
   sources: [postgresql-hot-standby, patroni-rest-api]
 - id: reports-need-older-reads
@@ -197,12 +197,12 @@
 - id: feedback-lets-the-leader-grow
   when: { read-scaling: [planned, now], read-age: [minutes] }
   then: { warn: { message: "Tables on the leader grow while long reports run on a replica.", change: "Monitor xmin in pg_replication_slots and the dead rows of busy tables, or allow less replica lag." } }
-  because: With hot_standby_feedback, vacuum on the leader keeps rows that the oldest query on a replica may still read. If a replica goes away, its slot holds them back for as long as it exists.
+  because: With hot_standby_feedback, vacuum on the leader keeps rows that the oldest query on a replica may still read. If a replica goes away, the leader keeps those rows until the replica's slot is dropped.
   sources: [postgresql-standby]
 - id: fallback-loads-the-leader
   when: { read-scaling: [planned, now], read-fallback: [leader] }
-  then: { warn: { message: "If no replica is available, reads compete with writes on the leader.", change: "If the leader can't handle all of them, let reads fail instead." } }
-  because: Both share its connections and CPUs. Sessions that moved to the leader stay there until they end, even when a replica is back.
+  then: { warn: { message: "If no replica is available, reads compete with writes on the leader.", change: "If the leader can't handle the combined load, let reads fail instead." } }
+  because: Reads and writes share the leader's connections and CPUs. Sessions that moved to the leader stay there until they end, even when a replica is back.
   sources: [haproxy, judgement]
 - id: paused-machine-can-hold-the-address
   when: { design: [simple], rpo: [minutes, seconds] }
@@ -211,8 +211,8 @@
   sources: [drills]
 - id: updates-wait-for-somebody
   when: { team: [none, generalist] }
-  then: { warn: { message: "Security updates for the cluster's packages aren't automatic. Someone has to install them.", change: "Make someone responsible for installing them, one host at a time, as described in the bundle's README." } }
-  because: Updates restart PostgreSQL, Patroni, etcd, HAProxy and Keepalived, and a restart on the leader breaks every session. The bundle therefore excludes them from unattended upgrades (60pg-ha).
+  then: { warn: { message: "Security updates for the cluster's packages aren't automatic. Someone has to install them.", change: "Make someone responsible for installing updates, one host at a time, as described in the bundle's README." } }
+  because: Updates restart PostgreSQL, Patroni, etcd, HAProxy and Keepalived, and a restart on the leader breaks every session. The bundle therefore excludes these packages from unattended upgrades (apt.conf.d/60pg-ha).
   sources: [judgement]
 - id: nobody-on-duty
   when: { team: [none] }

@@ -13,7 +13,7 @@ final class ClientView {
 
 	private static final String FEW_READ_ONLY = " A few clients may get 25006 (read-only).";
 
-	private static final String NO_READ_ONLY = "No read-only errors are expected with these checks.";
+	private static final String NO_READ_ONLY = "No read-only errors are expected.";
 
 	private ClientView() {
 	}
@@ -22,7 +22,7 @@ final class ClientView {
 		boolean full = design == Design.FULL;
 		return switch (scenario) {
 			case POSTGRES_CRASH -> full
-					? "New connections hang for up to 2 s each and then close. Open sessions close at once (57P02 or no code at all). Both have to reconnect."
+					? "New connections hang for up to 2 s each and then close. Open sessions close at once (57P02 or no code at all). All clients have to reconnect."
 					: "New connections are refused or get 57P03 (starting up). Open sessions close at once.";
 			case LEADER_POWEROFF, LEADER_NETSPLIT, SITE_CUT -> full
 					? "Queries hang for about 3 s until HAProxy marks the leader down. Then sessions close, even those of clients without timeouts. "
@@ -49,7 +49,7 @@ final class ClientView {
 								? "Some load balancers use any host while none is healthy. A few writes then fail with 25006 (read-only)."
 								: NO_READ_ONLY);
 			case REPLICA_POWEROFF -> (synchronous
-					? "If it was the synchronous standby, commits hang until Patroni drops it, and then complete. "
+					? "If the replica was the synchronous standby, commits hang until Patroni drops it, and then complete. "
 					: "Writers notice nothing. ") + reads(full);
 			case ETCD_MEMBER_KILL, WITNESS_POWEROFF -> "Clients notice nothing.";
 			case ETCD_QUORUM_LOSS ->
@@ -59,14 +59,14 @@ final class ClientView {
 					? "There is a short pause while the VIP moves to the other HAProxy host. Sessions through the first host are reset."
 					: "Connection attempts time out until the VIP is back on the same host. Open sessions may survive.";
 			case HAPROXY_KILL ->
-				"All sessions through it close. New connections are refused for a moment. The first ones after that may reach a replica and get 25006 (read-only).";
+				"All sessions through that HAProxy close. New connections are refused for a moment. The first connections after the restart may reach a replica and get 25006 (read-only).";
 			case LB_POWEROFF -> switch (entry) {
 				case KEEPALIVED ->
 					"Sessions hang until the VIP has moved, and then they are reset. New connections time out until then.";
 				case CLOUD_LB, EXTERNAL_LB ->
-					"Sessions through it hang until the load balancer or the client's own timeout closes them. New connections time out until the probes notice.";
+					"Sessions through that host hang until the load balancer or the client's own timeout closes them. New connections time out until the probes notice.";
 				case MULTI_HOST ->
-					"Sessions through it hang until the client's own timeout. New connections switch to another host after their connect timeout.";
+					"Sessions through that host hang until the client's own timeout. New connections switch to another host after their connect timeout.";
 			};
 			case DISK_FULL ->
 				"Writes fail with 53100 (disk full). Then sessions close, and new connections keep getting 57P03.";
@@ -111,8 +111,8 @@ final class ClientView {
 	}
 
 	private static String reads(boolean full) {
-		return full ? "Readers on it are disconnected and find another replica within seconds."
-				: "Any readers on it hang until their timeouts and then find another replica.";
+		return full ? "Readers on that replica are disconnected and find another replica within seconds."
+				: "Any readers on that replica hang until they time out, and then find another replica.";
 	}
 
 }

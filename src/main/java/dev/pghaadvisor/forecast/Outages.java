@@ -45,7 +45,7 @@ record Outages(FailoverSteps steps, Synchronous synchronous, boolean failsafe) {
 			case SWITCHOVER -> switchover();
 			case REPLICA_POWEROFF -> replicaLost();
 			case ETCD_MEMBER_KILL -> bounded(new Span(0, 0, 0.5),
-					"If it was etcd's leader, the other members elect a new one within 2 s. Patroni retries for longer than that.");
+					"If that member was etcd's leader, the other members elect a new leader within 2 s. Patroni retries for longer than that.");
 			case ETCD_QUORUM_LOSS -> quorumLost();
 			case KEEPALIVED_KILL -> entryPoint().keepalivedKilled();
 			case HAPROXY_KILL -> entryPoint().haproxyKilled();
@@ -54,7 +54,7 @@ record Outages(FailoverSteps steps, Synchronous synchronous, boolean failsafe) {
 			case RESTART_ALL -> restartAll();
 			case ETCD_LEADER_PAUSE -> etcdLeaderPaused();
 			case SLOW_READER -> bounded(new Span(0, 0, 0.5),
-					"PostgreSQL waits for a slow client as long as its system answers. It drops a client whose system is silent for a minute. Other clients aren't affected.");
+					"PostgreSQL waits for a slow client as long as the client's host is reachable. It drops an unreachable client after about 25 s. Other clients aren't affected.");
 			case REPLICA_REBUILD -> replicaRebuilt();
 			case BOTH_LOST -> bothLost();
 			case FAILOVER_AGAIN -> lostAgain();
@@ -125,7 +125,7 @@ record Outages(FailoverSteps steps, Synchronous synchronous, boolean failsafe) {
 		String etcd = this.steps.leaderOfEtcdCounts()
 				? " (up to %s s if etcd's leader was on the same host)".formatted(seconds(expiry.worst())) : "";
 		return bounded(expiry.then(next),
-				"The old leader accepts writes for another %s to %s s, and those writes are lost. Its key expires %s s after that%s. This is ttl - loop_wait - retry_timeout = %d - %d - %d s%s. The replicas give it 2 s to answer. %s"
+				"The old leader accepts writes for another %s to %s s, and those writes are lost. Its key expires %s s after that%s. This is ttl - loop_wait - retry_timeout = %d - %d - %d s%s. The replicas give the old leader 2 s to answer. %s"
 					.formatted(seconds(this.steps.demotion(asks).best()), seconds(this.steps.demotion(asks).worst()),
 							seconds(timers.ttl() - timers.loopWait() - timers.retryTimeout() - asks), etcd,
 							timers.ttl(), timers.loopWait(), timers.retryTimeout(),
@@ -136,19 +136,18 @@ record Outages(FailoverSteps steps, Synchronous synchronous, boolean failsafe) {
 
 	private Outage switchover() {
 		return bounded(new Span(0.2, 0.5, 5).then(new Span(1, 1, 1)).then(this.steps.race()).then(this.steps.arrival()),
-				"PostgreSQL shuts down, usually within 1 s. With a lot left to write it takes longer, here at most 5 s. Patroni waits 1 s. "
+				"PostgreSQL shuts down, usually within 1 s. The forecast allows up to 5 s for a large shutdown checkpoint. Patroni waits 1 s. "
 						+ entryPoint().arrivalWords(this.steps.arrival()));
 	}
 
 	private Outage replicaLost() {
 		PatroniTimers timers = this.steps.patroni();
 		return this.synchronous.on() ? bounded(this.steps.standbyDropped(),
-				"If it was a synchronous standby, commits hang until Patroni drops it. That happens within loop_wait = %2$d s after %1$s. Other replicas don't delay commits."
-					.formatted(
-							this.steps.senderEnds()
-									? "PostgreSQL disconnects it, at most %d s (wal_sender_timeout)"
-										.formatted(this.steps.replicationTimeout())
-									: "its key in etcd expires, at most %d s (ttl)".formatted(timers.ttl()),
+				"If the replica was a synchronous standby, commits hang until Patroni drops it. That happens within loop_wait = %2$d s after %1$s. Other replicas don't delay commits."
+					.formatted(this.steps.senderEnds()
+							? "PostgreSQL disconnects the standby, which takes up to %d s (wal_sender_timeout)"
+								.formatted(this.steps.replicationTimeout())
+							: "the standby's key in etcd expires, which takes up to %d s (ttl)".formatted(timers.ttl()),
 							timers.loopWait()))
 				: bounded(new Span(0, 0, 0.5), "Writes don't wait for replicas.");
 	}
@@ -175,7 +174,7 @@ record Outages(FailoverSteps steps, Synchronous synchronous, boolean failsafe) {
 		Span boot = new Span(1, 2, 4);
 		Span start = new Span(1.5, 2.5, 4.4);
 		return bounded(boot.then(start).then(this.steps.noticed()).then(this.steps.arrivalAfterAbsence()),
-				"This assumes that hosts boot within 1 to 4 s, as containers do. Add the extra time that yours take. "
+				"This assumes that hosts boot within 1 to 4 s, as containers do. Add the extra time that your hosts need to boot. "
 						+ "Then etcd elects a leader, and Patroni starts PostgreSQL, which takes 1.5 to 4.4 s in total. Patroni tries to reach etcd every 5 s. "
 						+ "Within loop_wait = %d s, the old leader finds its own key and leads again. If its host stays down, the rest is the same as when the leader's host fails."
 							.formatted(this.steps.patroni().loopWait()));
@@ -208,22 +207,22 @@ record Outages(FailoverSteps steps, Synchronous synchronous, boolean failsafe) {
 	/** The replica shuts down cleanly, so there is no timeout to wait for. */
 	private Outage replicaRebuilt() {
 		return this.synchronous.on() ? bounded(this.steps.noticed().then(new Span(0, 0.3, 1)),
-				"If it was a synchronous standby, commits wait until Patroni picks another one, at most one loop_wait = %d s."
+				"If the replica was a synchronous standby, commits wait up to loop_wait = %d s until Patroni picks another standby."
 					.formatted(this.steps.patroni().loopWait()))
 				: bounded(new Span(0, 0, 0.5),
-						"Writes don't wait for it. Until the rebuild is done, one copy of the data is missing.");
+						"Writes don't wait for the replica. Until the rebuild is done, one copy of the data is missing.");
 	}
 
 	private Outage bothLost() {
 		Span back = startedTogether();
 		if (this.steps.etcdBesideDatabase()) {
 			return new Outage(back, true,
-					"Without these two hosts, etcd has no majority, so no host can lead until one of them is back. After that it takes %s to %s s, assuming that hosts boot within 1 to 4 s."
+					"Without these two hosts, etcd has no majority, so no host can lead until one of them is back. Writes resume %s to %s s later, assuming that hosts boot within 1 to 4 s."
 						.formatted(seconds(back.best()), seconds(back.worst())));
 		}
 		if (this.synchronous.nodeCount() == 1) {
 			return new Outage(back, true,
-					"etcd keeps its majority, but the remaining standbys haven't confirmed every commit, so none is promoted until one of the two hosts is back. After that it takes %s to %s s, assuming that hosts boot within 1 to 4 s."
+					"etcd keeps its majority, but the remaining standbys haven't confirmed every commit, so none is promoted until one of the two hosts is back. Writes resume %s to %s s later, assuming that hosts boot within 1 to 4 s."
 						.formatted(seconds(back.best()), seconds(back.worst())));
 		}
 		return hostLost(this.synchronous.on() ? " Two standbys confirm every commit, and the remaining one takes over."
@@ -235,17 +234,17 @@ record Outages(FailoverSteps steps, Synchronous synchronous, boolean failsafe) {
 		Span once = hostLost("").span();
 		Span longer = new Span(once.best(), once.expected() + this.steps.patroni().loopWait() / 6.0, once.worst());
 		return bounded(longer, "The leader's host fails twice, and the longer outage counts. " + (this.synchronous.on()
-				? "If the second host fails before another standby has confirmed, no host takes over until it is back. "
+				? "If the new leader fails before it has a synchronous standby, writes stop until its host is back. "
 				: "") + "If the first host is still down, the outage is the same as when both fail together. "
-				+ "If the failure interrupts a member's pg_rewind, it rewinds from the next leader or clones that leader.");
+				+ "If the failure interrupts a member's pg_rewind, that member rewinds from the next leader or clones it.");
 	}
 
 	/** The cluster can't reliably distinguish a lossy link from a slow one. */
 	private Outage lossyLink() {
 		return bounded(new Span(0.5, LOSSY / 4, LOSSY),
-				"This assumes that the link loses packets for a minute. The leader keeps its key as long as one of its attempts gets through in time. "
+				"This assumes that the link loses packets for a minute. The leader keeps its key as long as one renewal reaches etcd in time. "
 						+ ((this.steps.haproxy() != null)
-								? "HAProxy's checks sometimes mark it down, and then clients can't connect."
+								? "HAProxy's checks sometimes mark the leader down, and then clients can't connect."
 								: "Clients wait for retransmissions, seconds at a time.")
 						+ " If the leader loses its key, the rest is the same as when its host fails.");
 	}
@@ -253,7 +252,7 @@ record Outages(FailoverSteps steps, Synchronous synchronous, boolean failsafe) {
 	private Outage allDark() {
 		Span back = startedTogether();
 		return new Outage(back, true,
-				"The outage lasts until power is back. After that it takes %s to %s s, as when all hosts restart, assuming that they boot within 1 to 4 s. The host that last had the key leads."
+				"The outage lasts until power is back. Writes resume %s to %s s later, assuming that hosts boot within 1 to 4 s. The host that last had the key leads."
 					.formatted(seconds(back.best()), seconds(back.worst())));
 	}
 

@@ -87,7 +87,7 @@ public final class Shortfalls {
 		return Optional.of(new Finding("availability-not-met", miss, Map.of(Promise.CHOICE
 			.id(), answers.get(Promise.CHOICE).id(), Team.CHOICE.id(), answers.get(Team.CHOICE).id()), String.format(
 					Locale.ROOT,
-					"Failovers take %.0f minutes a year, and manual repairs take %.0f. All of these numbers are assumptions. They are listed under “Availability in a year”.",
+					"Failovers take %.0f min a year, and manual repairs take %.0f min. All of these numbers are assumptions. They are listed under “Availability in a year”.",
 					year.machineSeconds() / 60, year.peopleSeconds() / 60),
 				List.of(YEAR)));
 	}

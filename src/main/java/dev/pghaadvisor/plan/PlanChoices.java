@@ -41,8 +41,8 @@ public final class PlanChoices {
 			DATABASE_HOST_LOSSES, Watchdog.CHOICE, AddOns.POOLER, AddOns.BACKUPS, AddOns.MONITORING);
 
 	/**
-	 * Choices that tests must combine in triples, because invariants relate three of them
-	 * at a time.
+	 * Settings that invariants check against each other: timers, entry point and the
+	 * inputs of the port matrix.
 	 */
 	public static final List<Choice<?>> COMPARED = List.of(PatroniTimers.TTL, PatroniTimers.LOOP_WAIT,
 			PatroniTimers.RETRY_TIMEOUT, Footprint.CHOICE, ClientAccess.CHOICE, Balancer.CHOICE);

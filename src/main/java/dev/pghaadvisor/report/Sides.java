@@ -64,7 +64,7 @@ final class Sides {
 					List.of("Sessions to a former leader are closed instead of lingering on a read-only server",
 							"Reads from replicas continue during a failover",
 							"Routing doesn't depend on the entry point",
-							"HAProxy alone neither shortens a failover nor prevents read-only errors"),
+							"HAProxy alone barely shortens a failover and doesn't prevent read-only errors"),
 					outages, measured);
 		};
 	}

@@ -44,8 +44,8 @@ final class SizeTable {
 					rebuild.isAtItsFastest() ? "the most that pg_basebackup takes"
 							: "half of the " + rebuild.network() + " between the hosts",
 					rebuild.isOfAtLeastThat() ? "Each additional TB adds the same amount of time. " : "",
-					(plan.shape().footprint().databases() == 2) ? "Until then there's only one copy."
-							: "Until then there are two copies.");
+					(plan.shape().footprint().databases() == 2) ? "Until then there's only one copy of the data."
+							: "Until then there are two copies of the data.");
 	}
 
 	/** The reason for choosing this size; null if it isn't the chosen size. */
@@ -73,26 +73,26 @@ final class SizeTable {
 		List<String> parts = new ArrayList<>();
 		double shorter = before.lost().expected() - sizeOption.lost().expected();
 		if (Math.abs(shorter) >= NOTHING) {
-			parts.add("%s %s outage if the leader fails".formatted(seconds(Math.abs(shorter)),
-					(shorter > 0) ? "less" : "more"));
+			parts.add("Failover is %s %s.".formatted(seconds(Math.abs(shorter)), (shorter > 0) ? "faster" : "slower"));
 		}
 		double year = (before.secondsPerYear() - sizeOption.secondsPerYear()) / 60;
 		if (Math.abs(year) >= NOTHING) {
-			parts.add(String.format(Locale.ROOT, "%.1f min %s downtime a year, as assumed", Math.abs(year),
-					(year > 0) ? "less" : "more"));
+			parts.add(String.format(Locale.ROOT, "Estimated yearly downtime is %.1f min %s.", Math.abs(year),
+					(year > 0) ? "lower" : "higher"));
 		}
 		List<String> survives = new ArrayList<>(Sides.survives(sizeOption.shape(), sizeOption.synchronous()));
 		survives.removeAll(Sides.survives(before.shape(), before.synchronous()));
-		survives.forEach((one) -> parts.add("survives " + Character.toLowerCase(one.charAt(0)) + one.substring(1)));
+		survives
+			.forEach((one) -> parts.add("Survives " + Character.toLowerCase(one.charAt(0)) + one.substring(1) + "."));
 		if (parts.isEmpty()) {
-			parts.add("nothing measurable");
+			parts.add("No measurable benefit.");
 		}
-		return String.join("; ", parts) + "; for " + counted(sizeOption.hosts() - before.hosts(), "host") + " and "
+		return String.join(" ", parts) + " Needs " + counted(sizeOption.hosts() - before.hosts(), "host") + " and "
 				+ counted(sizeOption.services() - before.services(), "service") + ".";
 	}
 
 	private static String counted(int number, String what) {
-		return ((number == 0) ? "no" : Integer.toString(Math.abs(number))) + ((number < 0) ? " fewer " : " more ")
+		return ((number == 0) ? "no" : Integer.toString(Math.abs(number))) + ((number < 0) ? " fewer " : " extra ")
 				+ what + ((Math.abs(number) == 1) ? "" : "s");
 	}
 

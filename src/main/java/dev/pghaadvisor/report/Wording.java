@@ -76,7 +76,7 @@ final class Wording {
 	static String entryPoint(Design design, ClientAccess entry) {
 		return switch (entry) {
 			case KEEPALIVED ->
-				(design == Design.SIMPLE) ? "A virtual IP on the leader. Without a leader, no host has it."
+				(design == Design.SIMPLE) ? "A virtual IP on the leader. Without a leader, no host has the virtual IP."
 						: "A virtual IP on one of the HAProxy hosts.";
 			case CLOUD_LB, EXTERNAL_LB -> "The load balancer's own address.";
 			case MULTI_HOST -> "A list of all " + ((design == Design.SIMPLE) ? "database hosts." : "HAProxy hosts.");

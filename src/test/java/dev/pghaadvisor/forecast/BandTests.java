@@ -105,7 +105,7 @@ class BandTests {
 		Forecast forecast = forecast(shape(Footprint.SIMPLE_3), timers, ON, Scenario.REPLICA_POWEROFF);
 		assertThat(forecast.best()).isBetween(5.0, 10.0);
 		assertThat(forecast.worst()).isBetween(20.0, 21.0);
-		assertThat(forecast.how()).contains("at most 10 s (wal_sender_timeout)");
+		assertThat(forecast.how()).contains("up to 10 s (wal_sender_timeout)");
 	}
 
 	@Test
@@ -118,7 +118,7 @@ class BandTests {
 		assertThat(forecast.best()).isBetween(20.0, 21.0);
 		// A new leader of etcd gives the key its whole ttl again.
 		assertThat(forecast.worst()).isBetween(44.0, 45.0);
-		assertThat(forecast.how()).contains("its key in etcd expires, at most 30 s (ttl)");
+		assertThat(forecast.how()).contains("key in etcd expires, which takes up to 30 s (ttl)");
 	}
 
 	@Test

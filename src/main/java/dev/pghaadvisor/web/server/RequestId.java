@@ -22,8 +22,8 @@ public final class RequestId extends ValveBase {
 	static final String HEADER = "X-Request-Id";
 
 	/**
-	 * MDC key, named as in the <a
-	 * href="https://www.elastic.co/docs/reference/ecs/ecs-http">Elastic Common
+	 * MDC key, named as in the
+	 * <a href="https://www.elastic.co/docs/reference/ecs/ecs-http">Elastic Common
 	 * Schema</a>.
 	 */
 	private static final String KEY = "http.request.id";

@@ -26,7 +26,7 @@ rules:
   - id: backups-go-to-a-bucket
     when: { backups: [s3] }
     then: { set: { backup-repository: s3 }, warn: { message: "An intruder on a database host can delete the backups.", change: "Turn on versioning for the bucket, and deny this access key the right to delete versions." } }
-    because: Every database host has the access key, and pgBackRest uses it to remove expired backups.
+    because: The database hosts send daily backups and all WAL to the bucket over HTTPS. Every database host has the access key, and pgBackRest uses it to remove expired backups.
     sources: [pgbackrest]
   - id: backups-need-their-passphrase
     when: { backups: [host, s3] }

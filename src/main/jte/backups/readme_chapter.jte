@@ -25,11 +25,11 @@ Restore a copy from just before the mistake. Write the time without spaces and w
 
     ansible-playbook rehearse.yml -e to=2030-01-31T14:05:00Z -e keep=yes
 
-If the table isn't in the list, try an earlier time. Then copy it into the cluster, as root on the host that the playbook names:
+If you don't know the time, look for the first `does not exist` error in `journalctl -u patroni` on the leader. If the table isn't in the list, try an earlier time. Then copy it into the cluster, as root on the host that the playbook names:
 
     su - postgres -c "umask 077; pg_dump -p 5499 ${cluster.platform().postgresql() >= 16 ? "--table-and-children" : "-t"} TABLE -f table.sql ${cluster.database()}" && PGPASSWORD=$(cat /etc/patroni/application_password) psql -1 -v ON_ERROR_STOP=1 -f ~postgres/table.sql "host=${String.join(",", cluster.plan().unpooled().hosts().stream().map(Object::toString).toList())} port=${cluster.plan().unpooled().port()} dbname=${cluster.database()} user=${cluster.applicationUser()} target_session_attrs=read-write"
 
-${cluster.platform().postgresql() >= 16 ? "" : "For a partitioned table, add `-t` for each partition. "}When you have checked the table, run `pg-ha-restore discard` and delete `~postgres/table.sql`. All other tables keep their newest rows. Views and foreign keys that `DROP ... CASCADE` removed don't come back this way.
+${cluster.platform().postgresql() >= 16 ? "" : "For a partitioned table, add `-t` for each partition. "}For another database, use its name, its owner and the owner's password. When you have checked the table, run `pg-ha-restore discard` and delete `~postgres/table.sql`. All other tables keep their newest rows. Views and foreign keys that `DROP ... CASCADE` removed don't come back this way.
 
 #### Restore the whole cluster
 

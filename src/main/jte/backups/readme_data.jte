@@ -4,6 +4,6 @@
 @if(cluster.addOns().s3())
 - **The bucket** `${cluster.view().text(InventoryFields.S3_BUCKET)}` exists at `${cluster.view().text(InventoryFields.S3_ENDPOINT)}`, and you have an access key that can list, read, write and delete there. Run `mkdir secrets`, then save the key's ID as `secrets/s3-key` and its secret as `secrets/s3-secret`. If a private CA signed the storage's certificate, save that CA as `secrets/s3-ca.crt`.
 @else
-- **The backup host** stores backups in `/var/lib/pgbackrest`. If they get their own disk, mount it there first. Plan for ${cluster.plan().inventory().get(InventoryFields.BACKUP_RETENTION_DAYS) / 7 + 2} compressed copies of the database, plus as many weeks of daily changes and WAL.
+- **The backup host** stores backups in `/var/lib/pgbackrest`. If they get their own disk, mount it there first. It holds up to ${cluster.plan().inventory().get(InventoryFields.BACKUP_RETENTION_DAYS) / 7 + 2} weeks. Each week takes one compressed copy of the database, six daily backups and the WAL.
 @endif
 - **A restore needs space** for a second copy of the database on each database host.

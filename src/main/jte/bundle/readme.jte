@@ -47,6 +47,10 @@ ${lines}
 
 ## 1. Create the passwords${cluster.tls() ? " and certificates" : ""}
 
+@if(cluster.addOns().s3())
+First save the bucket's access key in `secrets/`, as described above.
+
+@endif
     sh prepare.sh
 
 This creates them on your machine, in `secrets/`, and copies them into `hosts/`. Protect this folder like a private key.${cluster.tls() ? " Applications use `secrets/ca.crt` to verify the server. Anyone who has one of the CA keys, `secrets/ca.pem` or `secrets/etcd-ca.pem`, can impersonate any host." : ""}

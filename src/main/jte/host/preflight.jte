@@ -53,6 +53,9 @@ done
 
 # The cluster's ports must be free, or used by a program whose files are about to be replaced.
 if [ ! -d "$claim" ]; then
+	@if(!host.view().guardedPorts().contains(","))
+	# shellcheck disable=SC2043 # other hosts have more ports
+	@endif
 	for port in ${host.view().guardedPorts().replace(",", "")}; do
 		listener=$(ss -Hltnp "sport = :$port" | sed -n 's/.*users:(("\([^"]*\)".*/\1/p' | head -n 1)
 		case $listener in

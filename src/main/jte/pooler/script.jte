@@ -70,10 +70,33 @@ switch_over() {
 	hactl switchover ${host.cluster()} --leader ${host.name()} --candidate "$1" --force
 }
 
+@if(pools.askedByDrivers())
+# Keeps the port closed while PostgreSQL is down or stopping. PgBouncer would make drivers wait instead of trying the next host.
+closed=
+follow_postgresql() {
+	pidfile=${host.postgresDataDir()}/postmaster.pid
+	if grep -qs '^ready' $pidfile && [ -d "/proc/$(head -n 1 $pidfile)" ]; then
+		[ -z "$closed" ] || systemctl start pgbouncer.service || true
+		closed=
+		return 0
+	fi
+	if systemctl is-active --quiet pgbouncer.service; then
+		echo "stopping PgBouncer until PostgreSQL accepts connections"
+		systemctl stop --no-block pgbouncer.service
+		systemctl kill --signal=KILL pgbouncer.service || true
+	fi
+	closed=yes
+	return 1
+}
+
+@endif
 watch() {
 	role=
 	silent=0
 	while sleep 1; do
+		@if(pools.askedByDrivers())
+		follow_postgresql || continue
+		@endif
 		if [ -e ${host.postgresDataDir()}/standby.signal ]; then
 			[ "$role" != leader ] || restart "this host no longer leads, so its clients must reconnect"
 			role=replica

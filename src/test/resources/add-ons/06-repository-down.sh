@@ -1,17 +1,21 @@
 switch_over() {
 	old=$(leader)
 	next=$(candidate)
-	start_writer
+	# A driver with several hosts tries the old leader first.
+	PGHOST=$(sed "/,/s/^/$(address "$old"),/" <<<"$PGHOST") start_writer
 	on "$next" "hactl switchover main --leader $old --candidate $next --force"
 	within 60 leads "$next"
 	within 60 sql 'SELECT 1'
 	stop_writer "$1"
 }
 switch_over "switchover, repository up"
+gap() { grep -oP 'outageSeconds": \K[0-9]+' ~/written; }
+usual=$(gap)
 
 quiet RepositoryDown ArchivingBehind TargetDown ReplicaMissing
 lab cut backup1
 switch_over "switchover, repository down"
+[ "$(gap)" -le $((3 * (usual + 1))) ]
 refused "can't be reached" on pg1 'pg-ha-backup check'
 fires RepositoryDown ArchivingBehind
 

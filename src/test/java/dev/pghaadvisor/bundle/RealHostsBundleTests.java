@@ -23,7 +23,7 @@ class RealHostsBundleTests {
 		List<Map<String, String>> hosts = new ArrayList<>();
 		example.hosts().forEach((host) -> hosts.add(Map.of("address", "10.8.0." + (hosts.size() + 11))));
 		Map<String, Object> inventory = new HashMap<>(Map.of("hosts", hosts, "backupHostAddress", "10.9.0.1",
-				"s3Endpoint", "s3.example.net", "monitoringCidrs", "10.9.1.0/24"));
+				"s3Endpoint", "s3.example.net", "s3Bucket", "backups", "monitoringCidrs", "10.9.1.0/24"));
 		if (example.shape().entry() == ClientAccess.KEEPALIVED) {
 			inventory.put("vip", "10.8.0.10/24");
 		}

@@ -56,7 +56,7 @@ class AddOnsIT {
 		Map<String, String> without = new HashMap<>(this.persona.answers());
 		without.keySet().removeAll(List.of("pooler", "backups", "monitoring"));
 		// The WAL queue is half of this space, and one drill overflows it.
-		Map<String, Object> inventory = Map.of("walDiskGb", 1, "s3Endpoint", S3Server.ENDPOINT);
+		Map<String, Object> inventory = Map.of("walDiskGb", 1, "s3Endpoint", S3Server.ENDPOINT, "s3Bucket", "backups");
 		Deployment deployment = new Deployment(this.servers, Download.of(this.application, without, inventory),
 				this.stopwatch);
 		deployment.unpackAndPrepare();

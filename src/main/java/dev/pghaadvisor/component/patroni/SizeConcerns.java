@@ -90,7 +90,9 @@ public final class SizeConcerns {
 				String.format(Locale.ROOT,
 						"%d connections can use %.1f GB of RAM, but PostgreSQL only has %.1f GB on each database host.",
 						sizes.connections(), needed / 1024.0, sizes.memory() / 1024.0),
-				"Give each database host %d GB of RAM, or use a connection pooler to reduce connections."
+				(plan.shape().addOns().pooled()
+						? "Give each database host %d GB of RAM, or choose fewer connections. Pooled clients don't count."
+						: "Give each database host %d GB of RAM, or use a connection pooler to reduce connections.")
 					.formatted(enough));
 		return Optional.of(new Finding("memory-for-connections", warn, Map.of(),
 				"Each connection is a process that takes about %d MB, in addition to shared buffers and sort memory. If memory runs out, the kernel kills a process. PostgreSQL then closes every session and recovers."

@@ -22,8 +22,10 @@ record AddOnChecks(Shape shape, Inventory inventory, List<InputError> errors) {
 		if (!this.inventory.isExample()) {
 			refuseExample(InventoryFields.BACKUP_HOST_ADDRESS, "this host's own address");
 			refuseExample(InventoryFields.S3_ENDPOINT, "the endpoint of your storage");
+			refuseExample(InventoryFields.S3_BUCKET, "the name of your bucket");
 			refuseExample(InventoryFields.MONITORING_CIDRS, "the subnet of your Prometheus server");
 		}
+		this.inventory.find(InventoryFields.S3_ENDPOINT).ifPresent(this::checkRegion);
 		this.inventory.backupHost().ifPresent(this::checkSeparate);
 		if (this.shape.addOns().backedUp() && this.inventory.cluster().value().equals("global")) {
 			refuse(InventoryFields.CLUSTER, "pgBackRest reserves the name global", "another name");
@@ -38,7 +40,7 @@ record AddOnChecks(Shape shape, Inventory inventory, List<InputError> errors) {
 	private void refuseExample(InventoryField<?> field, String valid) {
 		Object value = this.inventory.values().get(field);
 		if (value != null && value.equals(Inventory.example(this.shape).get(field))) {
-			refuse(field, "This is an example", valid);
+			refuse(field, "This value is missing or still the example", valid);
 		}
 	}
 
@@ -57,6 +59,14 @@ record AddOnChecks(Shape shape, Inventory inventory, List<InputError> errors) {
 		}
 		if (this.shape.entry() == ClientAccess.KEEPALIVED && backup.address().equals(this.inventory.vip().address())) {
 			refuse(InventoryFields.BACKUP_HOST_ADDRESS, "This is the virtual IP", "this host's own address");
+		}
+	}
+
+	private void checkRegion(S3.Endpoint endpoint) {
+		S3.Region region = endpoint.region();
+		if (endpoint.host().endsWith(region + ".amazonaws.com")
+				&& !region.equals(this.inventory.get(InventoryFields.S3_REGION))) {
+			refuse(InventoryFields.S3_REGION, "The endpoint is in another region", region.value());
 		}
 	}
 

@@ -162,8 +162,10 @@ public final class InventoryFields {
 		.readBy(InventoryReader::readDistinct);
 
 	public static final InventoryField<List<Cidr>> MONITORING_CIDRS = ofCluster("monitoringCidrs",
-			cidrs("The monitoring subnets", 1), List.of(Cidr.parse("192.0.2.9/32")))
-		.in(Group.NETWORK, "Monitoring subnets", "Comma-separated subnets of your Prometheus servers.")
+			FieldType.list(Cidr::parseOrHost, Cidr.VALID, EXAMPLE_NETWORK, "The monitoring subnets", "networks", 1,
+					MOST_CIDRS),
+			List.of(Cidr.parse("192.0.2.9/32")))
+		.in(Group.NETWORK, "Monitoring subnets", "Comma-separated addresses or subnets of your Prometheus servers.")
 		.onlyWith(AddOns::monitoring);
 
 	public static final InventoryField<HostName> BACKUP_HOST_NAME = ofCluster("backupHostName",
@@ -188,13 +190,14 @@ public final class InventoryFields {
 		.onlyWith(AddOns::s3);
 
 	public static final InventoryField<S3.Bucket> S3_BUCKET = ofCluster("s3Bucket",
-			FieldType.text(S3.Bucket::parse, S3.Bucket.VALID), new S3.Bucket("backups"))
+			FieldType.text(S3.Bucket::parse, S3.Bucket.VALID), new S3.Bucket("example-backups"))
 		.in(Group.BACKUPS, "Bucket", "It must already exist.")
 		.onlyWith(AddOns::s3);
 
-	public static final InventoryField<S3.Region> S3_REGION = ofCluster("s3Region",
-			FieldType.text(S3.Region::new, S3.Region.VALID), new S3.Region("us-east-1"))
-		.in(Group.BACKUPS, "Region", "Storage without regions usually accepts us-east-1.")
+	public static final InventoryField<S3.Region> S3_REGION = computed("s3Region",
+			FieldType.text(S3.Region::new, S3.Region.VALID), (reader) -> reader.get(S3_ENDPOINT).region())
+		.in(Group.BACKUPS, "Region", "By default from the endpoint, or else us-east-1.")
+		.derived()
 		.onlyWith(AddOns::s3);
 
 	public static final InventoryField<LocalTime> BACKUP_TIME = ofCluster("backupTime",

@@ -28,6 +28,9 @@ public final class S3 {
 
 		private static final Pattern URL = Pattern.compile("(?:https://)?([^:/]+)(?::([0-9]{1,5}))?/?");
 
+		private static final Pattern REGIONAL = Pattern
+			.compile("s3[.-](?:dualstack[.])?([a-z]{2}(?:-[a-z]{1,12}){1,2}-[0-9]{1,3})[.]");
+
 		public Endpoint {
 			if (!HOST.matcher(host).matches() || port < 1 || port > 0xFFFF) {
 				throw new IllegalArgumentException(Shown.of(host + ":" + port) + " is not an S3 endpoint");
@@ -44,6 +47,15 @@ public final class S3 {
 			return new Endpoint(url.group(1), (url.group(2) != null) ? Integer.parseInt(url.group(2)) : HTTPS);
 		}
 
+		/**
+		 * The region in names like s3.eu-central-1.amazonaws.com. Storage without regions
+		 * usually accepts us-east-1.
+		 */
+		Region region() {
+			Matcher name = REGIONAL.matcher(this.host);
+			return new Region(name.lookingAt() ? name.group(1) : "us-east-1");
+		}
+
 		@Override
 		public String toString() {
 			return this.host + ((this.port == HTTPS) ? "" : ":" + this.port);
@@ -57,7 +69,7 @@ public final class S3 {
 		static final String VALID = "a bucket name of 3 to 63 letters, digits, dots or hyphens, without a path";
 
 		public Bucket {
-			if (!value.matches("[A-Za-z0-9][A-Za-z0-9._-]{1,61}[A-Za-z0-9]")) {
+			if (!value.matches("(?!.*[.][.])[A-Za-z0-9][A-Za-z0-9._-]{1,61}[A-Za-z0-9]")) {
 				throw new IllegalArgumentException(Shown.of(value) + " is not a bucket name");
 			}
 		}

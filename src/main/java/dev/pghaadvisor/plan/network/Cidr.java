@@ -119,4 +119,9 @@ public record Cidr(Ipv4Address network, int prefix) {
 		return this.network + "/" + this.prefix;
 	}
 
+	/** Also reads a single address, as a subnet of its own. */
+	public static Cidr parseOrHost(String text) {
+		return parse(Ipv4Address.isOne(text) ? text + "/32" : text);
+	}
+
 }

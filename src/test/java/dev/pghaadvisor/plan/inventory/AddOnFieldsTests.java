@@ -20,7 +20,8 @@ class AddOnFieldsTests {
 	@CsvSource({ "ARCHIVE, s3Endpoint, ' HTTPS://S3.example.net:443/ ', s3.example.net",
 			"ARCHIVE, s3Endpoint, 198.51.100.7:9000, 198.51.100.7:9000",
 			"ARCHIVE, s3Bucket, s3://pg-backups/, pg-backups", "ARCHIVE, s3Bucket, arn:aws:s3:::pg-backups, pg-backups",
-			"WIKI, backupTime, 2.30, 02:30", "WIKI, backupTime, 11 PM, 23:00", "WIKI, backupTime, 12:15 a.m., 00:15",
+			"WIKI, monitoringCidrs, 10.7.0.9, [10.7.0.9/32]", "WIKI, backupTime, 2.30, 02:30",
+			"WIKI, backupTime, 11 PM, 23:00", "WIKI, backupTime, 12:15 a.m., 00:15",
 			"WIKI, backupRetentionDays, 30 days, 30", "WIKI, backupLinkMbit, 10 Gbit/s, 10000",
 			"WIKI, backupHostAddress, 198.51.100.7/24, 198.51.100.7" })
 	void valuesAreReadAsPeopleTypeThem(Persona persona, String field, String typed, String read) {
@@ -41,6 +42,17 @@ class AddOnFieldsTests {
 			assertThat(error.field()).isEqualTo(field);
 			assertThat(error.message()).contains(cause);
 		});
+	}
+
+	@Test
+	void theRegionFollowsFromTheEndpoint() {
+		String frankfurt = "s3.eu-central-1.amazonaws.com";
+
+		assertThat(Persona.ARCHIVE.plan(Map.of("s3Endpoint", frankfurt)).inventory().toMap()).containsEntry("s3Region",
+				"eu-central-1");
+		assertThat(errors(Persona.ARCHIVE, Map.of("s3Endpoint", frankfurt, "s3Region", "Frankfurt")))
+			.flatExtracting(InputError::valid)
+			.containsExactly("eu-central-1");
 	}
 
 	@Test

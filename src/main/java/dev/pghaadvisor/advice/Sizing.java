@@ -15,6 +15,8 @@ import dev.pghaadvisor.plan.shape.Balancer;
 import dev.pghaadvisor.plan.shape.ClientAccess;
 import dev.pghaadvisor.plan.shape.Footprint;
 import dev.pghaadvisor.plan.shape.HostFailures;
+import dev.pghaadvisor.plan.shape.Role;
+import dev.pghaadvisor.plan.shape.Shape;
 import dev.pghaadvisor.questionnaire.Named;
 import dev.pghaadvisor.rules.Advice;
 import dev.pghaadvisor.rules.Design;
@@ -41,12 +43,38 @@ record Sizing(Advice advice, Map<String, ?> inventory, List<Finding> notices) {
 
 	static Sizing of(RuleBook book, Advice today, Map<String, ?> inventory) {
 		Built built = Built.read(inventory);
+		if (built == null) {
+			built = byRoles(today, inventory).orElse(null);
+		}
 		if (built != null) {
 			return today(today).filter(built::equals).isPresent() ? new Sizing(today, inventory, List.of())
 					: running(book, today, built, inventory);
 		}
 		return (today.design() != null && inventory.get(HOSTS) instanceof List<?> hosts && hosts.size() >= FEWEST)
 				? counted(book, today, hosts, inventory) : new Sizing(today, inventory, List.of());
+	}
+
+	/**
+	 * Recognises the full design by its hosts' roles, which programs send back from an
+	 * earlier release's answer.
+	 */
+	private static Optional<Built> byRoles(Advice today, Map<String, ?> inventory) {
+		if (today.design() != Design.SIMPLE || !(inventory.get(HOSTS) instanceof List<?> hosts)) {
+			return Optional.empty();
+		}
+		List<String> given = hosts.stream()
+			.map((host) -> (host instanceof Map<?, ?> map) ? String.valueOf(map.get("roles")) : "")
+			.toList();
+		Shape advised = Shape.of(today);
+		return Arrays.stream(Footprint.values())
+			.filter((size) -> size.design() == Design.FULL)
+			.map((size) -> new Shape(Design.FULL, size, advised.entry(), advised.platform()))
+			.filter((shape) -> given.equals(shape.slots()
+				.stream()
+				.map((slot) -> slot.roles().stream().sorted().map(Role::id).toList().toString())
+				.toList()))
+			.map(Built::of)
+			.findFirst();
 	}
 
 	private static Optional<Built> today(Advice today) {

@@ -12,6 +12,7 @@ import dev.pghaadvisor.plan.shape.ClientAccess;
 import dev.pghaadvisor.plan.shape.Footprint;
 import dev.pghaadvisor.questionnaire.Option;
 import dev.pghaadvisor.questionnaire.Question;
+import dev.pghaadvisor.rules.Design;
 import dev.pghaadvisor.rules.Finding;
 import dev.pghaadvisor.rules.RuleBook;
 import org.junit.jupiter.api.Test;
@@ -39,6 +40,17 @@ class SizingTests {
 		if (unused > 0) {
 			assertThat(messages(recommendation)).contains("db" + hosts);
 		}
+	}
+
+	@Test
+	void hostsWithTheRolesOfTheFullDesignKeepIt() {
+		Map<String, ?> host = Map.of("roles", List.of("postgresql", "etcd", "haproxy", "keepalived"));
+
+		Recommendation kept = new Advisor(RuleBook.bundled(), Measurements.bundled())
+			.consult(Map.of("routing", "pooling"), Map.of("hosts", List.of(host, host, host)));
+
+		assertThat(kept.keepsRunning()).isTrue();
+		assertThat(kept.advice().design()).isEqualTo(Design.FULL);
 	}
 
 	@Test

@@ -1,6 +1,6 @@
 @import dev.pghaadvisor.bundle.Cluster
 @import dev.pghaadvisor.component.addon.Backups
-@import dev.pghaadvisor.forecast.Restore
+@import dev.pghaadvisor.plan.Restore
 @import dev.pghaadvisor.plan.inventory.InventoryFields
 @import dev.pghaadvisor.plan.shape.Role
 @param Cluster cluster

@@ -7,8 +7,8 @@ import java.util.stream.IntStream;
 
 import dev.pghaadvisor.bundle.Persona;
 import dev.pghaadvisor.component.Components;
-import dev.pghaadvisor.forecast.Restore;
 import dev.pghaadvisor.plan.ClusterPlan;
+import dev.pghaadvisor.plan.Restore;
 import dev.pghaadvisor.rules.Design;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;

@@ -1,8 +1,7 @@
-package dev.pghaadvisor.forecast;
+package dev.pghaadvisor.plan;
 
 import java.util.Locale;
 
-import dev.pghaadvisor.plan.ClusterPlan;
 import dev.pghaadvisor.plan.inventory.InventoryFields;
 import dev.pghaadvisor.plan.settings.DatabaseSize;
 

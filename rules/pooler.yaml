@@ -30,7 +30,7 @@ rules:
     because: Each client keeps its PostgreSQL connection, and the next client reuses it.
     sources: [pgbouncer]
   - id: old-pooler-loses-prepared-statements
-    when: { pooler: [transaction], platform: [debian-12] }
+    when: { pooler: [transaction], platform: [debian-12], postgresql: [distribution, "15"], packages: [distribution] }
     then: { warn: { message: "Prepared statements fail in transaction mode on Debian 12.", change: "Choose session mode, or turn them off in your driver." } }
     because: PgBouncer has supported them since version 1.21, and Debian 12 has 1.18.
     sources: [pgbouncer]

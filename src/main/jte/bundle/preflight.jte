@@ -26,7 +26,7 @@ refuse_if_any() {
 [ "$(id -u)" -eq 0 ] || complain "run this as root"
 # shellcheck source=/dev/null
 . /etc/os-release
-[ "@raw${ID:-}${VERSION_ID:-}@endraw" = debian${host.view().platform().debian()} ] ||
+[ "@raw${ID:-} ${VERSION_CODENAME:-}@endraw" = "${host.view().platform().distribution().system()} ${host.view().platform().distribution().suite()}" ] ||
 	complain "these files are for ${host.view().platform().title()}, and this host runs @raw${PRETTY_NAME:-unknown}@endraw"
 # Further checks would make no sense.
 refuse_if_any

@@ -2,15 +2,15 @@
 @param HostView host
 #!/bin/sh
 # Has Patroni check a file before it is used: pg-ha-patroni-check FILE
-# Ignored complaints: etcd isn't reachable, because it may not have started yet@if(host.etcdV2()); a port is in use, because Patroni may be
+# Ignored complaints: etcd isn't reachable, because it may not have started yet@if(!host.platform().has("patroni", "4.0")); a port is in use, because Patroni may be
 # running; bootstrap.pg_hba is missing, because postgresql.pg_hba is used from the start@endif.
 set -u
 
-@if(host.etcdV2())
+@if(!host.platform().has("patroni", "4.0"))
 complaints=$(/usr/bin/patroni --validate-config "$1" 2>&1 | grep -v \
 	-e "^etcd[.]hosts[.].* is not reachable'$" -e "Port [0-9]* is already in use[.]'$" -e '^bootstrap[.]pg_hba  is not defined[.]$')
 @else
-complaints=$(/usr/bin/patroni --validate-config --ignore-listen-port "$1" 2>&1 | grep -v "^etcd3[.]hosts[.].* is not reachable$")
+complaints=$(/usr/bin/patroni --validate-config --ignore-listen-port "$1" 2>&1 | grep -v "^${host.etcdV2() ? "etcd" : "etcd3"}[.]hosts[.].* is not reachable$")
 @endif
 if [ -n "$complaints" ]; then
 	echo "$complaints" >&2

@@ -26,6 +26,8 @@ answers:
   monitoring: none
   storage: ssd
   platform: debian-13
+  postgresql: distribution
+  packages: distribution
   encryption: tls
   logging: troubles
 inventory:

@@ -70,7 +70,7 @@ final class SizeOptions {
 	private static SizeOption sizeOption(Footprint footprint, Answers answers, Settings settings,
 			@Nullable Probes probes) {
 		Shape shape = new Shape(footprint.design(), footprint, settings.value(ClientAccess.CHOICE),
-				settings.value(Platform.CHOICE), settings.value(Placement.CHOICE), AddOns.of(settings));
+				Platform.of(settings), settings.value(Placement.CHOICE), AddOns.of(settings));
 		return SizeOption.of(shape, answers, settings, probes);
 	}
 

@@ -37,7 +37,7 @@ final class TopologyFile {
 		map.put("cluster", this.cluster.name());
 		map.put("design", this.cluster.plan().shape().design().id());
 		map.put("footprint", this.cluster.plan().shape().footprint().id());
-		map.put("platform", this.cluster.plan().shape().platform().id());
+		map.put("platform", this.cluster.plan().shape().platform().distribution().id());
 		map.put("entry", this.cluster.plan().shape().entry().id());
 		map.put("vip", this.cluster.keepalived()
 				? ordered("address", this.cluster.vip(), "prefix", this.cluster.plan().inventory().vip().prefix())

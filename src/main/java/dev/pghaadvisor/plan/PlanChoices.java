@@ -35,10 +35,10 @@ public final class PlanChoices {
 	/** All of them, questions first. */
 	public static final List<Choice<?>> ALL = List.of(WriteLoad.CHOICE, HostFailures.CHOICE, ReadScaling.CHOICE,
 			HostsAvailable.CHOICE, Footprint.CHOICE, ClientAccess.CHOICE, Balancer.CHOICE, Platform.CHOICE,
-			Placement.CHOICE, Transport.CHOICE, PatroniTimers.TTL, PatroniTimers.LOOP_WAIT, PatroniTimers.RETRY_TIMEOUT,
-			PatroniTimers.PRIMARY_START_TIMEOUT, Synchronous.MODE, Synchronous.NODE_COUNT,
-			ClusterPlan.MAXIMUM_LAG_ON_FAILOVER, PostgresSettings.REPLICATION_TIMEOUT, DATABASE_HOSTS,
-			DATABASE_HOST_LOSSES, Watchdog.CHOICE, AddOns.POOLER, AddOns.BACKUPS, AddOns.MONITORING);
+			Platform.VERSION, Platform.SOURCE, Placement.CHOICE, Transport.CHOICE, PatroniTimers.TTL,
+			PatroniTimers.LOOP_WAIT, PatroniTimers.RETRY_TIMEOUT, PatroniTimers.PRIMARY_START_TIMEOUT, Synchronous.MODE,
+			Synchronous.NODE_COUNT, ClusterPlan.MAXIMUM_LAG_ON_FAILOVER, PostgresSettings.REPLICATION_TIMEOUT,
+			DATABASE_HOSTS, DATABASE_HOST_LOSSES, Watchdog.CHOICE, AddOns.POOLER, AddOns.BACKUPS, AddOns.MONITORING);
 
 	/**
 	 * Settings that invariants check against each other: timers, entry point and the

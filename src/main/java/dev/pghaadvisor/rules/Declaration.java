@@ -9,9 +9,10 @@ import java.util.List;
  * @param values every value it can take
  * @param standard its default
  * @param lastWins whether rules can disagree; then the last value in the list wins
+ * @param follows the question whose answer is the value if no rule sets one, or empty
  * @param because why that is a good default
  * @param sources where that comes from
  */
-public record Declaration(String key, List<String> values, String standard, boolean lastWins, String because,
-		List<RuleSource> sources) {
+public record Declaration(String key, List<String> values, String standard, boolean lastWins, String follows,
+		String because, List<RuleSource> sources) {
 }

@@ -79,6 +79,11 @@ final class Resolver {
 					reasons.put(key, rule.finding(new Effect.SetValue(key, value), answers));
 				}
 			}
+			String answer = answers.options().getOrDefault(declaration.follows(), declaration.standard());
+			if (!answer.equals(declaration.standard()) && values.putIfAbsent(key, answer) == null) {
+				reasons.put(key, new Finding("default-" + key, new Effect.SetValue(key, answer),
+						Map.of(declaration.follows(), answer), "You chose this value.", declaration.sources()));
+			}
 			if (values.putIfAbsent(key, declaration.standard()) == null) {
 				reasons.put(key, new Finding("default-" + key, new Effect.SetValue(key, declaration.standard()),
 						Map.of(), declaration.because(), declaration.sources()));

@@ -45,7 +45,7 @@ record RuleFiles(SortedMap<String, String> texts, List<String> optionFiles, Set<
 
 	/** Rule files of optional features, each with its questions, settings and rules. */
 	static final List<String> OF_OPTIONS = List.of("backups.yaml", "logs.yaml", "monitoring.yaml", "pooler.yaml",
-			"tls.yaml", "watchdog.yaml");
+			"tls.yaml", "versions.yaml", "watchdog.yaml");
 
 	private static final String BUNDLED = "/advisor-rules/";
 

@@ -46,7 +46,8 @@ final class RuleReader {
 
 	/** YAML binding of a setting. */
 	record WrittenSetting(String setting, List<String> values, @JsonProperty("default") String standard,
-			@JsonSetter(nulls = Nulls.AS_EMPTY) String ofSeveral, String because, List<String> sources) {
+			@JsonSetter(nulls = Nulls.AS_EMPTY) String ofSeveral, @JsonSetter(nulls = Nulls.AS_EMPTY) String follows,
+			String because, List<String> sources) {
 
 	}
 
@@ -91,7 +92,7 @@ final class RuleReader {
 					knows(entry, "word", written.ofSeveral(), List.of("last"));
 				}
 				this.declarations.put(key, new Declaration(key, written.values(), written.standard(), lastWins,
-						written.because(), sources(entry, written.sources())));
+						written.follows(), written.because(), sources(entry, written.sources())));
 			}
 		});
 	}

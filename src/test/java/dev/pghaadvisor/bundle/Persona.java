@@ -58,6 +58,16 @@ public enum Persona {
 	/** A booking system on Debian 12 that reads from replicas. */
 	BOOKING("debian-12-full-8", Map.of("read-scaling", "now", "availability", "99.99", "platform", "debian-12")),
 
+	/** A team that tries the next Debian release. */
+	PILOT("debian-14-simple-3", Map.of("criticality", "internal", "platform", "debian-14")),
+
+	/** The same team's reporting database. */
+	PREVIEW("debian-14-full-3", Map.of("read-scaling", "now", "hosts", "three", "platform", "debian-14")),
+
+	/** An agency that runs Ubuntu and wants the latest PostgreSQL. */
+	AGENCY("ubuntu-24-pgdg-18-simple-3",
+			Map.of("criticality", "internal", "platform", "ubuntu-24", "postgresql", "18")),
+
 	/** A wiki with a pooler, a backup host and monitoring. */
 	WIKI("debian-13-simple-3-transaction-host-monitored",
 			Map.of("criticality", "internal", "pooler", "transaction", "backups", "host", "monitoring", "prometheus")),
@@ -103,7 +113,7 @@ public enum Persona {
 		Shape own = plan().shape();
 		for (Persona candidate : values()) {
 			Shape shape = candidate.plan().shape();
-			if (shape.platform() == own.platform() && shape.design() == own.design()) {
+			if (shape.platform().equals(own.platform()) && shape.design() == own.design()) {
 				return candidate;
 			}
 		}

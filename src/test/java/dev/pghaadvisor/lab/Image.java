@@ -44,6 +44,18 @@ record Image(Platform platform, String name, List<String> installed, List<String
 			"hibernate-resume", "integritysetup", "rc-local", "run", "ssh", "system-update", "tpm2", "veritysetup");
 
 	/**
+	 * The platforms whose files are checked: those in {@code -Dlab.platforms}, or else
+	 * all released ones that need no other archive.
+	 */
+	static List<Platform> platforms() {
+		List<Platform> named = EvidenceIT.words("lab.platforms").stream().map(Platform::of).toList();
+		return named.isEmpty() ? Platform.values()
+			.stream()
+			.filter((platform) -> !platform.pgdg() && !platform.distribution().testing())
+			.toList() : named;
+	}
+
+	/**
 	 * A freshly installed server, before the bundle is deployed. Debian's installer
 	 * always includes the last two packages.
 	 */
@@ -107,7 +119,7 @@ record Image(Platform platform, String name, List<String> installed, List<String
 		if (Files.isReadable(resolver)) {
 			Command.of("cp", "-L", resolver.toString(), root.resolve("etc/resolv.conf").toString()).run().orThrow();
 		}
-		apt(root, "update");
+		update(root);
 		aptInstall(root, List.of(), this.installed);
 		apt(root, "clean");
 		if (!this.offered.isEmpty()) {
@@ -177,7 +189,24 @@ record Image(Platform platform, String name, List<String> installed, List<String
 	}
 
 	private static void debootstrap(Platform platform, Path root) {
-		Command.of("debootstrap", "--variant=minbase", platform.suite(), root.toString()).within(900).run().orThrow();
+		// All releases use the script "sid", but an older debootstrap doesn't know newer
+		// names.
+		Command.of("debootstrap", "--variant=minbase", platform.distribution().suite(), root.toString(), "", "sid")
+			.within(900)
+			.run()
+			.orThrow();
+	}
+
+	/**
+	 * Reads the package lists. The image uses this host's mirror, so it follows this
+	 * host's setting for expired lists.
+	 */
+	static void update(Path root) {
+		String setting = Command
+			.of("apt-config", "dump", "--no-empty", "--format", "-o%f=%v%n", "Acquire::Check-Valid-Until")
+			.run()
+			.orThrow();
+		apt(root, Stream.concat(setting.lines(), Stream.of("update")).toArray(String[]::new));
 	}
 
 	private static void aptInstall(Path root, List<String> options, List<String> packages) {
@@ -191,7 +220,7 @@ record Image(Platform platform, String name, List<String> installed, List<String
 	 * Separate mount and PID namespaces clean up anything that a package starts or
 	 * mounts.
 	 */
-	private static void apt(Path root, String... words) {
+	static void apt(Path root, String... words) {
 		Command.of(words)
 			.after(List.of("unshare", "--mount", "--pid", "--fork", "--kill-child", "sh", "-ec",
 					"mount -t proc proc $0/proc; exec chroot $0 apt-get \"$@\"", root.toString()))
@@ -202,7 +231,7 @@ record Image(Platform platform, String name, List<String> installed, List<String
 			.orThrow();
 	}
 
-	private static Path write(Path root, String path, String text) {
+	static Path write(Path root, String path, String text) {
 		try {
 			Path file = root.resolve(path);
 			Files.createDirectories(file.getParent());

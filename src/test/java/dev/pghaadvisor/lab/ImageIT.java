@@ -6,7 +6,7 @@ import java.util.List;
 import dev.pghaadvisor.plan.shape.Platform;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.MethodSource;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -15,7 +15,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 class ImageIT {
 
 	@ParameterizedTest
-	@EnumSource(Platform.class)
+	@MethodSource("dev.pghaadvisor.lab.Image#platforms")
 	void theServerHasNoDatabaseButOffersItsPackages(Platform platform) {
 		Path root = Image.server(platform).root();
 		assertThat(root.resolve("usr/bin/python3")).exists();
@@ -26,10 +26,11 @@ class ImageIT {
 	}
 
 	@ParameterizedTest
-	@EnumSource(Platform.class)
+	@MethodSource("dev.pghaadvisor.lab.Image#platforms")
 	void theToolsMatchThePlatform(Platform platform) {
 		Path root = Image.tools(platform).root();
-		assertThat(root.resolve("etc/os-release")).content().contains("VERSION_ID=\"" + platform.debian() + "\"");
+		assertThat(root.resolve("etc/os-release")).content()
+			.contains("VERSION_CODENAME=" + platform.distribution().suite());
 		assertThat(root.resolve("usr/lib/postgresql/" + platform.postgresql() + "/bin/postgres")).exists();
 		assertThat(root.resolve("usr/bin/ansible-playbook")).exists();
 	}

@@ -6,8 +6,6 @@ import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.ArrayList;
 import java.util.Arrays;
-import java.util.EnumMap;
-import java.util.EnumSet;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -55,13 +53,13 @@ class PairwiseIT {
 	private static final String SETTINGS = "runuser -u postgres -- /usr/lib/postgresql/*/bin/postgres -D /srv "
 			+ "-c config_file=/srv/postgresql.conf -C min_wal_size";
 
-	private static final Map<Platform, Enclosure> ENCLOSURES = new EnumMap<>(Platform.class);
+	private static final Map<Platform, Enclosure> ENCLOSURES = new LinkedHashMap<>();
 
 	private static final List<LoadedPatroni> PATRONIS = new ArrayList<>();
 
 	private final Map<String, Double> seconds = new TreeMap<>();
 
-	private final Set<Platform> broken = EnumSet.noneOf(Platform.class);
+	private final Set<Platform> broken = new HashSet<>();
 
 	private final Set<String> read = new HashSet<>();
 
@@ -71,7 +69,7 @@ class PairwiseIT {
 
 	@BeforeAll
 	static void open() {
-		for (Platform platform : Platform.values()) {
+		for (Platform platform : Image.platforms()) {
 			Enclosure enclosure = Enclosure.open();
 			ENCLOSURES.put(platform, enclosure);
 			Network.alone(enclosure, "person", "192.0.2.9/24", "eth0");
@@ -88,11 +86,12 @@ class PairwiseIT {
 	@Test
 	void everyFileOfEveryPairPassesItsProgram() throws IOException {
 		RuleBook book = RuleBook.bundled();
-		Map<Platform, Map<String, Root>> roots = new EnumMap<>(Platform.class);
+		Map<Platform, Map<String, Root>> roots = new LinkedHashMap<>();
 		ENCLOSURES.forEach((platform, enclosure) -> roots.put(platform, roots(platform, enclosure)));
 		List<Map<String, String>> sets = new ArrayList<>(Pairwise.of(book.questionnaire()));
 		Arrays.stream(Persona.values()).map(Persona::answers).forEach(sets::add);
-		for (Map<String, String> answers : sets) {
+		for (int index = 0; index < sets.size(); index++) {
+			Map<String, String> answers = onAnImage(sets.get(index), index);
 			Advice advice = book.advise(Answers.of(book.questionnaire(), answers));
 			if (advice.design() != null) {
 				Shape shape = Shape.of(advice);
@@ -108,9 +107,28 @@ class PairwiseIT {
 		}
 		this.seconds.forEach((what, seconds) -> Took.part("every pair of answers: " + what, seconds));
 		assertThat(this.complaints).isEmpty();
-		assertThat(this.shapes).containsAll(Arrays.stream(Persona.values()).map(Persona::shape).toList())
+		assertThat(this.shapes)
+			.containsAll(Arrays.stream(Persona.values())
+				.filter((persona) -> ENCLOSURES.containsKey(persona.plan().shape().platform()))
+				.map(Persona::shape)
+				.toList())
 			.anyMatch((shape) -> shape.endsWith("external-lb"));
 		System.out.println("Pairwise: " + this.read.size() + " files read, of shapes " + this.shapes);
+	}
+
+	/**
+	 * Moves answers to a platform that the lab has, so that their other pairs are still
+	 * checked.
+	 */
+	private static Map<String, String> onAnImage(Map<String, String> answers, int index) {
+		List<String> images = Image.platforms().stream().map(Platform::id).toList();
+		Map<String, String> moved = new LinkedHashMap<>(answers);
+		moved.keySet().removeAll(List.of("postgresql", "packages"));
+		String platform = moved.getOrDefault("platform", Platform.DEBIAN_13.id());
+		if (!images.contains(platform) && Platform.CHOICE.values().read(platform).isPresent()) {
+			moved.put("platform", images.get(index % images.size()));
+		}
+		return moved;
 	}
 
 	private static Map<String, Root> roots(Platform platform, Enclosure enclosure) {

@@ -192,7 +192,8 @@ final class Servers implements AutoCloseable {
 	static Servers boot(ClusterPlan plan) {
 		Map<String, String> addresses = new LinkedHashMap<>();
 		plan.allHosts().forEach((host) -> addresses.put(host.name().toString(), host.address().toString()));
-		return boot(plan.shape().platform(), addresses, plan.inventory().networkInterface().toString());
+		return boot(plan.shape().platform().distribution().standard(), addresses,
+				plan.inventory().networkInterface().toString());
 	}
 
 	/** Boots a server for every name, with its address, and waits until ssh answers. */

@@ -11,7 +11,6 @@ import dev.pghaadvisor.rules.Advice;
 import dev.pghaadvisor.rules.RuleBook;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -53,7 +52,7 @@ class PlatformTests {
 	}
 
 	@ParameterizedTest
-	@EnumSource(Platform.class)
+	@MethodSource("dev.pghaadvisor.plan.shape.Platform#values")
 	void everyPlatformIsOffered(Platform platform) {
 		assertThat(offered()).contains(platform.id());
 	}

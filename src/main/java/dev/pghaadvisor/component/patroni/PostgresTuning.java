@@ -38,9 +38,6 @@ final class PostgresTuning {
 	 */
 	private static final int HUGE_PAGES_FROM = 4096;
 
-	/** PostgreSQL's default. */
-	private static final int MAINTENANCE_IO_CONCURRENCY = 10;
-
 	/**
 	 * Defaults are written explicitly, because a setting missing from the files would
 	 * keep its old value in etcd.
@@ -55,9 +52,13 @@ final class PostgresTuning {
 
 	private final boolean slotsOutliveMembers;
 
+	/** PostgreSQL's default. */
+	private final int maintenanceIoConcurrency;
+
 	private PostgresTuning(Advice advice, Shape shape, Inventory inventory) {
 		this.advice = advice;
 		this.slotsOutliveMembers = shape.platform().slotsOutliveMembers();
+		this.maintenanceIoConcurrency = (shape.platform().postgresql() >= 18) ? 16 : 10;
 		this.sizes = Sizes.of(advice, shape, inventory);
 	}
 
@@ -182,9 +183,10 @@ final class PostgresTuning {
 		fromRule("random_page_cost", RANDOM_PAGE_COST, Scope.LOCAL);
 		fromRule("effective_io_concurrency", EFFECTIVE_IO_CONCURRENCY, Scope.LOCAL);
 		local("maintenance_io_concurrency",
-				String.valueOf(
-						Math.max(MAINTENANCE_IO_CONCURRENCY, this.advice.settings().value(EFFECTIVE_IO_CONCURRENCY))),
-				"Prefetching during WAL replay, on a replica and after a crash. At least PostgreSQL's default of 10.");
+				String.valueOf(Math.max(this.maintenanceIoConcurrency,
+						this.advice.settings().value(EFFECTIVE_IO_CONCURRENCY))),
+				"Prefetching during WAL replay, on a replica and after a crash. At least PostgreSQL's default of %d."
+					.formatted(this.maintenanceIoConcurrency));
 		int cores = this.sizes.cores();
 		if (cores >= 4) {
 			String half = String.valueOf(Math.min(4, (cores + 1) / 2));

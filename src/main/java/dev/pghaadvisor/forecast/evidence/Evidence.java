@@ -73,8 +73,7 @@ public record Evidence(String platform, String design, String footprint, String 
 
 	private static Shape shape(String platform, String design, String footprint, String entry, String placement) {
 		return new Shape(Named.of(Design.class, design), Named.of(Footprint.class, footprint),
-				Named.of(ClientAccess.class, entry), Named.of(Platform.class, platform),
-				Named.of(Placement.class, placement));
+				Named.of(ClientAccess.class, entry), Platform.of(platform), Named.of(Placement.class, placement));
 	}
 
 	private static Map<String, String> ordered(Map<String, String> versions) {

@@ -2,6 +2,7 @@ package dev.pghaadvisor.forecast.evidence;
 
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -89,7 +90,10 @@ public record EvidenceMatrix(List<String> shapes, List<String> unrecorded, List<
 	}
 
 	private static Stream<Shape> behindAnAddress() {
-		return Arrays.stream(Platform.values())
+		return Platform.values()
+			.stream()
+			.filter((platform) -> !platform.pgdg())
+			.sorted(Comparator.comparing((platform) -> !platform.equals(Platform.DEBIAN_13)))
 			.flatMap((platform) -> Arrays.stream(Placement.values())
 				.flatMap((placement) -> Arrays.stream(Footprint.values())
 					.filter((footprint) -> placement == Placement.TOGETHER || SPREAD.contains(footprint))

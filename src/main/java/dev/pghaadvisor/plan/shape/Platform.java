@@ -1,37 +1,62 @@
 package dev.pghaadvisor.plan.shape;
 
+import java.lang.module.ModuleDescriptor.Version;
+import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.stream.Collectors;
 
 import dev.pghaadvisor.questionnaire.Choice;
 import dev.pghaadvisor.questionnaire.Named;
 import dev.pghaadvisor.questionnaire.Values;
+import dev.pghaadvisor.rules.Settings;
 
 /**
- * A distribution, and the facts about its packages that affect the files. The versions
- * are the distribution's own.
+ * The software on the hosts. Templates ask it what the programs can do, which follows
+ * from their versions.
+ *
+ * @param distribution the operating system
+ * @param postgresql the major version of PostgreSQL
+ * @param source the origin of PostgreSQL, Patroni, PgBouncer and pgBackRest. It becomes
+ * PGDG if the distribution lacks them
  */
-public enum Platform implements Named {
+public record Platform(Distribution distribution, int postgresql, Source source) {
 
-	/** PostgreSQL 17, Patroni 4.0.7, etcd 3.5.16, HAProxy 3.0.11, Keepalived 2.3.3. */
-	DEBIAN_13(new Release(13, "trixie", 17, "2.16", "2.18", "2.19"),
-			Map.of("postgresql-17", "17", "patroni", "4.0", "etcd-server", "3.5", "haproxy", "3.0", "keepalived", "2.3",
-					"pgbouncer", "1.24", "pgbackrest", "2.55"),
-			Map.of("patroni", "4.1.3"), EtcdApi.V3, true, true, true, "streaming"),
+	public static final Choice.Ruled<Distribution> CHOICE = new Choice.Ruled<>("platform",
+			Values.of(Distribution.ALL.stream().collect(Collectors.toMap(Distribution::id, Function.identity()))));
+
+	public static final Choice.Ruled<Optional<Integer>> VERSION = new Choice.Ruled<>("postgresql-version",
+			Values.numbers(15, 18).orNone("distribution"));
+
+	public static final Choice.Ruled<Source> SOURCE = new Choice.Ruled<>("package-source", Values.of(Source.class));
+
+	public static final Platform DEBIAN_13 = of("debian-13");
+
+	public static final Platform DEBIAN_12 = of("debian-12");
 
 	/**
-	 * PostgreSQL 15, Patroni 3.0.2, etcd 3.4.23, HAProxy 2.6.12, Keepalived 2.2.7. This
-	 * Patroni loses committed transactions with etcd's v3 API, because it overwrites the
-	 * leader key without comparing (patroni/patroni#2693, fixed in 3.0.3).
+	 * The first 4.1 release that doesn't mistake an etcd election for a lost lock
+	 * (patroni/patroni#3595).
 	 */
-	DEBIAN_12(new Release(12, "bookworm", 15, "2.14", "2.14", "2.14"),
-			Map.of("postgresql-15", "15", "patroni", "3.0.2", "etcd-server", "3.4", "haproxy", "2.6", "keepalived",
-					"2.2", "pgbouncer", "1.18", "pgbackrest", "2.45"),
-			Map.of(), EtcdApi.V2, false, false, false, "running");
+	private static final String FIXED_PATRONI = "4.1.3";
+
+	/** The oldest versions accepted from PGDG, which always ships the latest ones. */
+	private static final Map<String, String> FROM_PGDG = Map.of("patroni", FIXED_PATRONI, "pgbouncer", "1.24",
+			"pgbackrest", "2.55");
+
+	public Platform {
+		if (source == Source.DISTRIBUTION
+				&& (postgresql != distribution.postgresql() || !distribution.packages().containsKey("patroni"))) {
+			source = Source.PGDG;
+		}
+	}
 
 	/** The etcd API that Patroni uses. */
 	public enum EtcdApi {
 
-		/** Keys with their own TTL; removed in etcd 3.6. */
+		/** Keys with their own TTL. etcd 3.6 removed this API. */
 		V2,
 
 		/** Keys bound to a lease, which a new etcd leader renews. */
@@ -39,70 +64,60 @@ public enum Platform implements Named {
 
 	}
 
-	public static final Choice.Ruled<Platform> CHOICE = new Choice.Ruled<>("platform", Values.of(Platform.class));
+	/** The origin of the PostgreSQL packages. */
+	public enum Source implements Named {
 
-	private final Release release;
+		/** The distribution's archive. */
+		DISTRIBUTION,
 
-	private final Map<String, String> triedVersions;
+		/** The PostgreSQL project's repository, which the bundle sets up. */
+		PGDG,
 
-	private final Map<String, String> newerVersions;
+		/** A copy of PGDG that the hosts already use. */
+		MIRROR
 
-	private final EtcdApi etcdApi;
-
-	private final boolean keepalivedChecksScriptsOfOthers;
-
-	private final boolean keepalivedNoticesPauses;
-
-	private final boolean slotsOutliveMembers;
-
-	private final String replicaState;
-
-	Platform(Release release, Map<String, String> triedVersions, Map<String, String> newerVersions, EtcdApi etcdApi,
-			boolean keepalivedChecksScriptsOfOthers, boolean keepalivedNoticesPauses, boolean slotsOutliveMembers,
-			String replicaState) {
-		this.release = release;
-		this.triedVersions = triedVersions;
-		this.newerVersions = newerVersions;
-		this.etcdApi = etcdApi;
-		this.keepalivedChecksScriptsOfOthers = keepalivedChecksScriptsOfOthers;
-		this.keepalivedNoticesPauses = keepalivedNoticesPauses;
-		this.slotsOutliveMembers = slotsOutliveMembers;
-		this.replicaState = replicaState;
 	}
 
 	/**
-	 * A release of Debian.
-	 *
-	 * @param number its major version
-	 * @param suite its name in package archives
-	 * @param postgresql the major version of PostgreSQL that it ships
-	 * @param oldestAnsible the first ansible-core whose modules can use TLS with this
-	 * release's Python. Python 3.12 and later need 2.16 (ansible/ansible#80490)
-	 * @param supportedAnsible the first ansible-core that supports its Python on hosts
-	 * (Ansible's documentation, "ansible-core support matrix")
-	 * @param ansible the ansible-core that it ships, which the playbooks were tested with
+	 * The platform that the settings ask for. Answers without a file, such as a custom
+	 * option, get the default distribution.
 	 */
-	private record Release(int number, String suite, int postgresql, String oldestAnsible, String supportedAnsible,
-			String ansible) {
+	public static Platform of(Settings settings) {
+		Distribution distribution = Distribution.find(settings.asMap().getOrDefault(CHOICE.id(), ""))
+			.orElse(DEBIAN_13.distribution);
+		return new Platform(distribution, settings.value(VERSION).orElse(distribution.postgresql()),
+				settings.value(SOURCE));
+	}
+
+	/**
+	 * The standard platform of a distribution.
+	 * @throws IllegalArgumentException if there is no such distribution
+	 */
+	public static Platform of(String id) {
+		return Distribution.find(id)
+			.orElseThrow(() -> new IllegalArgumentException(
+					"\"" + id + "\" is none of " + Distribution.ALL.stream().map(Distribution::id).toList()))
+			.standard();
+	}
+
+	/** The standard platform of every distribution. */
+	public static List<Platform> values() {
+		return Distribution.ALL.stream().map(Distribution::standard).toList();
+	}
+
+	/** An id such as {@code debian-13} or {@code debian-13-pgdg-18}. */
+	public String id() {
+		return this.distribution.id()
+				+ (equals(this.distribution.standard()) ? "" : "-" + this.source.id() + "-" + this.postgresql);
 	}
 
 	public String title() {
-		return "Debian " + debian();
+		return this.distribution.title();
 	}
 
-	/** The major version of Debian. */
-	public int debian() {
-		return this.release.number();
-	}
-
-	/** The name of that release in package archives. */
-	public String suite() {
-		return this.release.suite();
-	}
-
-	/** The major version of PostgreSQL. */
-	public int postgresql() {
-		return this.release.postgresql();
+	/** Whether packages come from PGDG, directly or through a mirror. */
+	public boolean pgdg() {
+		return this.source != Source.DISTRIBUTION;
 	}
 
 	/**
@@ -110,79 +125,85 @@ public enum Platform implements Named {
 	 * @param tls whether its modules must use TLS
 	 */
 	public String oldestAnsible(boolean tls) {
-		return tls ? this.release.oldestAnsible() : DEBIAN_12.release.oldestAnsible();
+		String oldest = this.distribution.ansible().oldest();
+		// 2.16 only fixed TLS, so the playbooks' own minimum is enough without it.
+		return (!tls && oldest.equals("2.16")) ? "2.14" : oldest;
 	}
 
 	/** The oldest ansible-core that officially supports this platform. */
 	public String supportedAnsible() {
-		return this.release.supportedAnsible();
+		return this.distribution.ansible().supported();
 	}
 
 	/** The ansible-core version that the playbooks were tested with. */
 	public String triedAnsible() {
-		return this.release.ansible();
+		return this.distribution.ansible().tested();
 	}
 
-	/**
-	 * Version prefixes of the tested packages, by package name. A prefix is longer if a
-	 * later version, such as Patroni 3.0.4, reads the same file differently.
-	 */
+	/** The version prefixes that the files were written for, by package. */
 	public Map<String, String> triedVersions() {
-		return this.triedVersions;
+		Map<String, String> versions = new HashMap<>(this.distribution.packages());
+		versions.put("postgresql-" + this.postgresql, String.valueOf(this.postgresql));
+		if (pgdg()) {
+			versions.putAll(FROM_PGDG);
+		}
+		return versions;
 	}
 
-	/**
-	 * Minimum versions of newer release series that are also supported, by package.
-	 * Patroni 4.1.3 is the first 4.1 release that doesn't mistake an etcd election for a
-	 * lost lock (patroni/patroni#3595).
-	 */
+	/** Minimum versions of newer releases that are also accepted, by package. */
 	public Map<String, String> newerVersions() {
-		return this.newerVersions;
+		if (pgdg() || this.distribution.testing()) {
+			return FROM_PGDG;
+		}
+		return has("patroni", "4.0") ? Map.of("patroni", FIXED_PATRONI) : Map.of();
+	}
+
+	/** Whether a package has at least this version. */
+	public boolean has(String name, String version) {
+		return Version.parse(triedVersions().getOrDefault(name, "0")).compareTo(Version.parse(version)) >= 0;
 	}
 
 	public EtcdApi etcdApi() {
-		return this.etcdApi;
+		return this.distribution.etcdApi();
 	}
 
 	/**
-	 * Whether {@code keepalived -t} survives a script that runs as a user other than
-	 * root; 2.2.7 exits with SIGTERM there.
+	 * Whether {@code keepalived -t} survives a script that doesn't run as root. Version
+	 * 2.2.7 exits with SIGTERM.
 	 */
 	public boolean keepalivedChecksScriptsOfOthers() {
-		return this.keepalivedChecksScriptsOfOthers;
+		return has("keepalived", "2.3");
 	}
 
 	/**
-	 * Whether Keepalived has {@code timer_expired_backup} (since 2.2.8), which stops a
-	 * resumed host from taking the virtual IP back.
+	 * Whether Keepalived has {@code timer_expired_backup}, which stops a resumed host
+	 * from taking the virtual IP back.
 	 */
 	public boolean keepalivedNoticesPauses() {
-		return this.keepalivedNoticesPauses;
+		return has("keepalived", "2.2.8");
 	}
 
 	/**
-	 * Whether Patroni keeps an absent member's replication slot. Since 4.0.0 it does for
-	 * 30 minutes. Earlier versions drop the slot after one ttl.
+	 * Whether Patroni keeps an absent member's replication slot for 30 minutes instead of
+	 * one ttl.
 	 */
 	public boolean slotsOutliveMembers() {
-		return this.slotsOutliveMembers;
+		return has("patroni", "4.0");
 	}
 
-	/**
-	 * The state that Patroni reports for a streaming replica. Before 3.0.4, it doesn't
-	 * distinguish streaming from running.
-	 */
+	/** The state that Patroni reports for a streaming replica. */
 	public String replicaState() {
-		return this.replicaState;
+		return has("patroni", "3.0.4") ? "streaming" : "running";
 	}
 
-	/**
-	 * Whether PgBouncer has {@code auth_dbname} and {@code max_prepared_statements}, as
-	 * it does since 1.21.
-	 */
+	/** Whether PgBouncer has {@code auth_dbname} and {@code max_prepared_statements}. */
 	public boolean recentPgBouncer() {
-		return Runtime.Version.parse(this.triedVersions.getOrDefault("pgbouncer", "1"))
-			.compareTo(Runtime.Version.parse("1.21")) >= 0;
+		return has("pgbouncer", "1.21");
+	}
+
+	@Override
+	public String toString() {
+		return id();
 	}
 
 }

@@ -69,7 +69,7 @@ public record Shape(Design design, Footprint footprint, ClientAccess entry, Plat
 	 */
 	public static Shape of(Design design, Settings settings) {
 		return new Shape(design, settings.value(Footprint.CHOICE), settings.value(ClientAccess.CHOICE),
-				settings.value(Platform.CHOICE), settings.value(Placement.CHOICE), AddOns.of(settings));
+				Platform.of(settings), settings.value(Placement.CHOICE), AddOns.of(settings));
 	}
 
 	/** Identifier of the shape, such as {@code debian-13-simple-3}. */

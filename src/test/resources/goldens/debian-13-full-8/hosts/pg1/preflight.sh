@@ -21,7 +21,7 @@ refuse_if_any() {
 [ "$(id -u)" -eq 0 ] || complain "run this as root"
 # shellcheck source=/dev/null
 . /etc/os-release
-[ "${ID:-}${VERSION_ID:-}" = debian13 ] ||
+[ "${ID:-} ${VERSION_CODENAME:-}" = "debian trixie" ] ||
 	complain "these files are for Debian 13, and this host runs ${PRETTY_NAME:-unknown}"
 # Further checks would make no sense.
 refuse_if_any

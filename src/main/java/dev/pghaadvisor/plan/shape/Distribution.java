@@ -1,0 +1,104 @@
+package dev.pghaadvisor.plan.shape;
+
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+import com.fasterxml.jackson.annotation.JsonSetter;
+import com.fasterxml.jackson.annotation.Nulls;
+import dev.pghaadvisor.yaml.YamlReader;
+
+import org.springframework.core.io.Resource;
+import org.springframework.core.io.support.PathMatchingResourcePatternResolver;
+
+/**
+ * A release of a Linux distribution, read from its file in {@code platforms}.
+ *
+ * @param name such as "Debian"
+ * @param release its version number
+ * @param suite its name in package archives
+ * @param testing whether it is unreleased, so that its versions can still change
+ * @param postgresql the major version of PostgreSQL that it ships
+ * @param packages version prefixes by package. Without Patroni, PGDG is always used
+ * @param etcdApi the API that Patroni uses
+ * @param ansible the versions of ansible-core that work with its Python
+ * @param notes hints for the bundle's instructions
+ */
+public record Distribution(String name, String release, String suite,
+		@JsonSetter(nulls = Nulls.AS_EMPTY) Boolean testing, int postgresql, Map<String, String> packages,
+		Platform.EtcdApi etcdApi, Ansible ansible, @JsonSetter(nulls = Nulls.AS_EMPTY) List<String> notes) {
+
+	/** All distributions, sorted by id. */
+	public static final List<Distribution> ALL = readAll();
+
+	/**
+	 * Versions of ansible-core.
+	 *
+	 * @param oldest the first whose modules can use TLS. Python 3.12 needs 2.16
+	 * (ansible/ansible#80490)
+	 * @param supported the first that lists this Python in Ansible's support matrix
+	 * @param tested the nearest version that ran the playbooks in the lab
+	 */
+	public record Ansible(String oldest, String supported, String tested) {
+	}
+
+	private static List<Distribution> readAll() {
+		try {
+			return Stream
+				.of(new PathMatchingResourcePatternResolver(Distribution.class.getClassLoader())
+					.getResources("classpath*:platforms/*.yaml"))
+				.map(Distribution::read)
+				.sorted(Comparator.comparing(Distribution::id))
+				.toList();
+		}
+		catch (IOException ex) {
+			throw new UncheckedIOException("Cannot list the platforms", ex);
+		}
+	}
+
+	private static Distribution read(Resource file) {
+		try {
+			YamlReader yaml = new YamlReader();
+			Distribution read = yaml.bind(
+					yaml.read(String.valueOf(file.getFilename()), file.getContentAsString(StandardCharsets.UTF_8)),
+					Distribution.class);
+			if (read == null) {
+				throw new IllegalStateException(String.join("\n", yaml.problems()));
+			}
+			return read;
+		}
+		catch (IOException ex) {
+			throw new UncheckedIOException("Cannot read " + file, ex);
+		}
+	}
+
+	static Optional<Distribution> find(String id) {
+		return ALL.stream().filter((distribution) -> distribution.id().equals(id)).findFirst();
+	}
+
+	/** The answer that selects it, such as {@code ubuntu-24}. */
+	public String id() {
+		return system() + "-" + this.release.replaceFirst("\\..*", "");
+	}
+
+	/** Its {@code ID} in /etc/os-release. */
+	public String system() {
+		return this.name.toLowerCase(Locale.ROOT);
+	}
+
+	public String title() {
+		return this.name + " " + this.release;
+	}
+
+	/** The platform that you get with the default version and packages. */
+	public Platform standard() {
+		return new Platform(this, this.postgresql, Platform.Source.DISTRIBUTION);
+	}
+
+}

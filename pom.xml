@@ -21,6 +21,7 @@
 		<!-- Tests live for minutes: optimising them costs more than it gives. -->
 		<argLine>-XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=160m -XX:+UseSerialGC -XX:MetaspaceSize=256m</argLine>
 		<axe.version>4.11.3</axe.version>
+		<commonmark.version>0.33.0</commonmark.version>
 		<commons-compress.version>1.28.0</commons-compress.version>
 		<bucket4j.version>8.21.0</bucket4j.version>
 		<error-prone.version>2.45.0</error-prone.version>
@@ -111,6 +112,21 @@
 			<groupId>io.github.java-diff-utils</groupId>
 			<artifactId>java-diff-utils</artifactId>
 			<version>${java-diff-utils.version}</version>
+		</dependency>
+		<dependency>
+			<groupId>org.commonmark</groupId>
+			<artifactId>commonmark</artifactId>
+			<version>${commonmark.version}</version>
+		</dependency>
+		<dependency>
+			<groupId>org.commonmark</groupId>
+			<artifactId>commonmark-ext-gfm-tables</artifactId>
+			<version>${commonmark.version}</version>
+		</dependency>
+		<dependency>
+			<groupId>org.commonmark</groupId>
+			<artifactId>commonmark-ext-heading-anchor</artifactId>
+			<version>${commonmark.version}</version>
 		</dependency>
 		<dependency>
 			<groupId>org.yaml</groupId>

@@ -61,7 +61,7 @@ def status(repository):
     @else
     disk = shutil.disk_usage("/var/lib/pgbackrest")
     if disk.free < disk.total / 20:
-        raise Failure("The repository has less than 5% free space. See 'The repository is full' in README.md.")
+        raise Failure("The repository has less than 5% free space. See 'The repository is full' in TROUBLESHOOTING.md.")
     @endif
 
 

@@ -7,19 +7,19 @@
 !{var view = cluster.view();}
 !{var where = cluster.addOns().s3() ? "the leader" : view.names(Role.PGBACKREST);}
 !{var restore = Restore.of(cluster.plan());}
-### Backups
+## Backups
 
 pgBackRest takes a backup every day at ${view.text(InventoryFields.BACKUP_TIME)}: a full one on Sundays, otherwise the changes since then. `site.yml` takes the first. WAL is archived at least every ${Restore.ARCHIVE_TIMEOUT} s, so you can restore to any point in the last ${view.text(InventoryFields.BACKUP_RETENTION_DAYS)} days. On ${where}, `pg-ha-backup status` shows that range, and `pg-ha-backup full` takes a backup now.
 
 **Keep a copy of this folder away from the cluster.** The backups are encrypted, and only `secrets/backup-passphrase` decrypts them.
 
-#### Rehearse a restore
+### Rehearse a restore
 
     ansible-playbook rehearse.yml
 
 This restores a copy on a replica's host, shows the time it took and each table's row count, and deletes the copy. The cluster keeps running. Do it now, and every few months.
 
-#### Get a dropped table back
+### Get a dropped table back
 
 Restore a copy from just before the mistake. Write the time without spaces and with its zone, as `date -Iseconds` prints it:
 
@@ -31,7 +31,7 @@ If you don't know the time, look for the first `does not exist` error in `journa
 
 ${cluster.platform().postgresql() >= 16 ? "" : "For a partitioned table, add `-t` for each partition. "}For another database, use its name, its owner and the owner's password. When you have checked the table, run `pg-ha-restore discard` and delete `~postgres/table.sql`. All other tables keep their newest rows. Views and foreign keys that `DROP ... CASCADE` removed don't come back this way.
 
-#### Restore the whole cluster
+### Restore the whole cluster
 
     ansible-playbook restore.yml -e to=2030-01-31T14:05:00Z -e really=yes
 
@@ -50,14 +50,9 @@ These times are estimates until the leader accepts writes, for data that doesn't
 @endfor
 
 
-#### Problems with backups
+### Maintain the backups
 
-`pg-ha-backup-check.service` runs every 5 minutes and fails for each of these.${cluster.addOns().monitoring() ? "" : " Have your monitoring report failed units."} `pg-ha-backup check` shows the reason.
-
-- **The repository is down.** Writes and failovers continue. Up to ${Backups.queue(cluster.plan())} MB of WAL waits on the leader, and beyond that it is dropped to protect the disk. To run `site.yml` meanwhile, add `--skip-tags repository${cluster.addOns().s3() ? "" : " --limit '!pgbackrest'"}`.
-- **WAL was lost,** because it was dropped or a leader failed before archiving it. You can't restore to a point between the gap and the next backup. That backup starts within 15 minutes once the repository works. The alert lasts a day, or until you run `pg-ha-backup acknowledge` on the hosts that raise it.
-- **The repository is full.** Enlarge it, or shorten the retention in the advisor. To keep only the newest full backup, run this on ${where}: `su - postgres -c "pgbackrest --stanza=${cluster.name()} --repo1-retention-full-type=count --repo1-retention-full=1 expire"`. It needs a little free space itself.
-- **Backups of an earlier cluster** are never overwritten. To start without them, move `archive/${cluster.name()}` and `backup/${cluster.name()}` out of `${cluster.addOns().s3() ? "pgbackrest/` in the bucket" : "/var/lib/pgbackrest` on " + where}, and run `site.yml`.
+`pg-ha-backup-check.service` runs every 5 minutes and fails if the backups have a problem.${cluster.addOns().monitoring() ? "" : " Have your monitoring report failed units."} `pg-ha-backup check` shows the reason, and [Troubleshooting](TROUBLESHOOTING.md#the-repository-is-down) has the fixes.
 
 @if(cluster.addOns().backupHost())
 Upgrade pgBackRest on all hosts together, because the versions must match. Its own certificates last ten years. To renew them, delete `secrets/backup-*.pem`, then run `prepare.sh` and `site.yml`.

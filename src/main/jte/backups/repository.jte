@@ -34,10 +34,10 @@ CAUSES = {
         "pgBackRest can't be reached on port ${Ports.PGBACKREST}. Check the backup host, pgbackrest.service and your firewall.",
     @endif
     "No space left|QuotaExceeded|StorageFull":
-        "The repository or a disk is full. Enlarge it, or see 'The repository is full' in README.md. Existing backups are intact.",
+        "The repository or a disk is full. Enlarge it, or see 'The repository is full' in TROUBLESHOOTING.md. Existing backups are intact.",
     "do not match the database|do not match stanza":
         "The repository has the backups of another cluster with this name. To get its data back, run restore.yml. "
-        "To start without them, see 'Backups of an earlier cluster' in README.md.",
+        "To start without them, see 'Backups of an earlier cluster' in TROUBLESHOOTING.md.",
     "CryptoError|FormatError": "The repository can't be decrypted. Use the secrets/backup-passphrase that it was created with.",
 }
 

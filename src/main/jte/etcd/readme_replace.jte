@@ -1,7 +1,7 @@
 @param dev.pghaadvisor.bundle.Cluster cluster
-### Replace a failed host
+## Replace a failed host
 
-The new machine gets the old name and address, and must meet all requirements in [Before you start](#before-you-start). The old machine must never start again. On your machine, remove the old ssh host key and accept the new one:
+The new machine gets the old name and address, and must meet all requirements in [Before you start](INSTALL.md#before-you-start). The old machine must never start again. On your machine, remove the old ssh host key and accept the new one:
 
     ssh-keygen -R ${cluster.ssh().to(cluster.lastEtcd().name())}
     ssh ${cluster.ssh().to(cluster.lastEtcd().name())} true

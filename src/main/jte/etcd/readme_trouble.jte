@@ -1,21 +1,30 @@
 @import dev.pghaadvisor.plan.shape.Platform.EtcdApi
 @param dev.pghaadvisor.bundle.Cluster cluster
 !{var v2 = cluster.platform().etcdApi() == EtcdApi.V2;}
-- **Most etcd members are lost for good**, for example after two hosts have failed. Recovery wasn't tested with these files. First, copy `/var/lib/etcd` and the remaining databases. An etcd that starts empty doesn't know which standby confirmed the last commits, so any member could become the leader. Then follow "Disaster recovery" in ${v2 ? "the v2 admin guide of your etcd version. The chapter of that name in the operations guide doesn't restore Patroni's keys" : "the operations guide of your etcd version"}.
+### Most etcd members are lost for good
+
+Recovery wasn't tested with these files. First, copy `/var/lib/etcd` and the remaining databases. An etcd that starts empty doesn't know which standby confirmed the last commits, so any member could become the leader. Then follow "Disaster recovery" in ${v2 ? "the v2 admin guide of your etcd version. The chapter of that name in the operations guide doesn't restore Patroni's keys" : "the operations guide of your etcd version"}.
+
 @if(!v2)
-- **PostgreSQL restarts on a healthy leader** and `journalctl -u patroni` there says `failed to update leader lock`, while etcd elected another leader. This is a bug in Patroni 4.0.7, fixed in 4.0.9 and 4.1.3. A host that stalls for one to three seconds can trigger it. Debian 13 has no fixed version yet, but the PostgreSQL project's repository does. First write these lines to `/etc/apt/preferences.d/patroni` on every database host, so that only Patroni comes from there:
+### PostgreSQL restarts on a healthy leader
 
-      Package: *
-      Pin: origin apt.postgresql.org
-      Pin-Priority: 100
+`journalctl -u patroni` there says `failed to update leader lock`, while etcd elected another leader. This is a bug in Patroni 4.0.7, fixed in 4.0.9 and 4.1.3. A host that stalls for one to three seconds can trigger it. Debian 13 has no fixed version yet, but the PostgreSQL project's repository does. First write these lines to `/etc/apt/preferences.d/patroni` on every database host, so that only Patroni comes from there:
 
-      Package: patroni
-      Pin: origin apt.postgresql.org
-      Pin-Priority: 500
+    Package: *
+    Pin: origin apt.postgresql.org
+    Pin-Priority: 100
 
-  Then add the repository as https://www.postgresql.org/download/linux/debian/ describes. Copy the new files to the hosts (`ansible-playbook site.yml`) and upgrade one host at a time, the leader last and after a switchover: `apt-get update && apt-get install patroni`. `preflight.sh` accepts Patroni 4.1.3 and later 4.1 versions. They weren't tested in the lab.
-- **etcd refuses writes and `${cluster.etcdctlByName()} alarm list` shows `NOSPACE`.** Its database has reached `ETCD_QUOTA_BACKEND_BYTES`. etcd compacts its history every hour, but the file only shrinks when you defragment it.
-  1. Check that no member is catching up: in `${cluster.etcdctlByName()} endpoint status --cluster -w table`, `RAFT APPLIED INDEX` must be almost the same for all. Before etcd 3.5.23, defragmenting a member that is catching up can corrupt its data.
-  2. Run `${cluster.etcdctlByName()} defrag` on one member at a time, the leader last.
-  3. Run `${cluster.etcdctlByName()} alarm disarm` once.
+    Package: patroni
+    Pin: origin apt.postgresql.org
+    Pin-Priority: 500
+
+Then add the repository as https://www.postgresql.org/download/linux/debian/ describes. Copy the new files to the hosts (`ansible-playbook site.yml`) and upgrade one host at a time, the leader last and after a switchover: `apt-get update && apt-get install patroni`. `preflight.sh` accepts Patroni 4.1.3 and later 4.1 versions. They weren't tested in the lab.
+
+### etcd refuses writes and `${cluster.etcdctlByName()} alarm list` shows `NOSPACE`
+
+Its database has reached `ETCD_QUOTA_BACKEND_BYTES`. etcd compacts its history every hour, but the file only shrinks when you defragment it.
+
+1. Check that no member is catching up: in `${cluster.etcdctlByName()} endpoint status --cluster -w table`, `RAFT APPLIED INDEX` must be almost the same for all. Before etcd 3.5.23, defragmenting a member that is catching up can corrupt its data.
+2. Run `${cluster.etcdctlByName()} defrag` on one member at a time, the leader last.
+3. Run `${cluster.etcdctlByName()} alarm disarm` once.
 @endif

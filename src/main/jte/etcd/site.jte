@@ -68,7 +68,7 @@
         that: health.rc == 0
         fail_msg: >-
           etcd on {{ inventory_hostname }} is not healthy. To see why, run journalctl -u etcd there. If this host replaces a
-          failed one, first follow "Replace a failed host" in README.md.
+          failed one, first follow "Replace a failed host" in OPERATIONS.md.
         quiet: true
 
 - name: Wait for etcd

@@ -1,6 +1,6 @@
 @import dev.pghaadvisor.bundle.HostView
 @param HostView host
-// Upgrade these packages by hand, in the order given in the bundle's README. They restart their services, and on the leader that
+// Upgrade these packages by hand, in the order given in OPERATIONS.md. They restart their services, and on the leader that
 // breaks every session. Only PostgreSQL keeps running the old version under Patroni until you restart it.
 Unattended-Upgrade::Package-Blacklist {
 	"^patroni$";

@@ -1,7 +1,7 @@
 @import dev.pghaadvisor.bundle.Cluster
 @import dev.pghaadvisor.component.addon.Monitoring
 @param Cluster cluster
-### Monitoring
+## Monitoring
 
 The hosts expose metrics to `${Monitoring.subnets(cluster.plan())}` only. You run Prometheus, Alertmanager and Grafana yourself, outside the cluster. On your Prometheus server:
 

@@ -1,5 +1,5 @@
 @param dev.pghaadvisor.bundle.Cluster cluster
-### Start over
+## Start over
 
 **This deletes all data.** On each database host, as root:
 
@@ -13,6 +13,6 @@ Then run `ansible-playbook site.yml` on your machine.${cluster.addOns().backedUp
 
 To use the hosts for something else, clean them up instead:
 
-1. Stop and disable the services that the host has: `systemctl disable --now patroni etcd keepalived haproxy pg-ha-firewall pg-ha-etcd-yield.timer${cluster.tls() ? " pg-ha-certificates.timer" : ""}`, and any others that `topology.json` lists.
+1. Stop and disable the services that the host has: `systemctl disable --now patroni etcd${cluster.keepalived() ? " keepalived" : ""}${cluster.direct() ? "" : " haproxy"} pg-ha-firewall pg-ha-etcd-yield.timer${cluster.tls() ? " pg-ha-certificates.timer" : ""}`, and any others that `topology.json` lists.
 2. Remove `/etc/pg-ha`, `/var/lib/pg-ha` and the files listed in `topology.json`.
 3. Run `systemctl unmask postgresql@.service` and `systemctl daemon-reload`.

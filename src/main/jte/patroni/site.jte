@@ -22,7 +22,7 @@
         that: remembered.stdout == "" or groups.postgresql | map('extract', hostvars, ['born', 'stat', 'exists']) | select | length > 0
         fail_msg: >-
           etcd remembers a cluster {{ topology.cluster }}, but none of these hosts has its data. Patroni would wait for it forever.
-          If the data is gone for good, follow "Start over" in README.md.
+          If the data is gone for good, follow "Start over" in OPERATIONS.md.
         quiet: true
 
 - name: Start Patroni on the first host

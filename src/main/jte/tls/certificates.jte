@@ -61,7 +61,7 @@ look() {
 	done
 	# The certificate itself is at depth 0, its CAs are above.
 	answer=$(openssl verify -attime "$(($(date +%s) + soon))" -untrusted "$file" -CAfile "$authority" "$file" 2>&1) || case $answer in
-	*" at "[1-9]" depth "*) tell "the CA that signed $file expires within 30 days: see \"Replace the CAs\" in README.md" ;;
+	*" at "[1-9]" depth "*) tell "the CA that signed $file expires within 30 days: see \"Replace the CAs\" in OPERATIONS.md" ;;
 	*) tell "$file expires on $(openssl x509 -in "$file" -noout -enddate | cut -d= -f2): run renew.yml" ;;
 	esac
 }

@@ -15,7 +15,7 @@ fi
 @if(host.view().plan().watchdog() == Watchdog.DEVICE)
 # A running leader that reads this setting steps down at once, and no other member can take over (patroni, ha.py, enforce_primary_role).
 if systemctl is-active --quiet patroni && ! grep -qs 'mode: "required"' /etc/patroni/config.yml; then
-	complain "Patroni runs here without a watchdog, and one can't be added while it runs: follow \"The watchdog\" in README.md"
+	complain "Patroni runs here without a watchdog, and one can't be added while it runs: follow \"The watchdog\" in OPERATIONS.md"
 fi
 @endif
 held=$(systemctl show -p RuntimeWatchdogUSec --value 2>/dev/null || true)

@@ -5,7 +5,7 @@ start_writer
 play rehearse.yml -e to="$before" -e keep=yes | tee ~/rehearsed
 grep -F 'app.public.orders: 5000 rows' ~/rehearsed
 host=$(sed -n 's/.*The copy runs on \([a-z0-9]*\).*/\1/p' ~/rehearsed)
-on "$host" "$(grep 'pg_dump -p 5499' README.md | sed s/TABLE/orders/)"
+on "$host" "$(grep 'pg_dump -p 5499' OPERATIONS.md | sed s/TABLE/orders/)"
 on "$host" 'pg-ha-restore discard'
 says '^5000$' sql 'SELECT count(*) FROM orders'
 stop_writer "table copied back as the README says"

@@ -299,7 +299,7 @@
         that: health.rc == 0
         fail_msg: >-
           etcd on {{ inventory_hostname }} is not healthy. To see why, run journalctl -u etcd there. If this host replaces a
-          failed one, first follow "Replace a failed host" in README.md.
+          failed one, first follow "Replace a failed host" in OPERATIONS.md.
         quiet: true
 
 - name: Wait for etcd
@@ -335,7 +335,7 @@
         that: remembered.stdout == "" or groups.postgresql | map('extract', hostvars, ['born', 'stat', 'exists']) | select | length > 0
         fail_msg: >-
           etcd remembers a cluster {{ topology.cluster }}, but none of these hosts has its data. Patroni would wait for it forever.
-          If the data is gone for good, follow "Start over" in README.md.
+          If the data is gone for good, follow "Start over" in OPERATIONS.md.
         quiet: true
 
 - name: Start Patroni on the first host

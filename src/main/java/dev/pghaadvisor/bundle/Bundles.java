@@ -5,12 +5,16 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 import dev.pghaadvisor.plan.ClusterPlan;
+import org.commonmark.ext.heading.anchor.IdGenerator;
 
 /** Writes the bundle of a plan. */
 public final class Bundles {
+
+	private static final Pattern HEADING = Pattern.compile("(?m)^##(#?) (.+)$");
 
 	private Bundles() {
 	}
@@ -43,7 +47,10 @@ public final class Bundles {
 						Templates.render(component.id() + "/" + template, Map.of("cluster", cluster)))));
 		}
 		files.add(runnable(cluster, "writer.py", "writer"));
-		files.add(plain(cluster, "README.md", "readme"));
+		files.add(page(cluster, "README.md", "readme"));
+		files.add(page(cluster, "INSTALL.md", "guide"));
+		files.add(page(cluster, "OPERATIONS.md", "operations"));
+		files.add(page(cluster, "TROUBLESHOOTING.md", "trouble"));
 		files.add(BundleFile.plain("topology.json", new TopologyFile(cluster).json()));
 		files.add(BundleFile.plain("answers.yaml", AnswersFile.yaml(plan)));
 		documents.forEach((name, bytes) -> files.add(document(name, bytes)));
@@ -115,6 +122,22 @@ public final class Bundles {
 			.sorted(Comparator.comparing(BundleFile::path))
 			.map((file) -> Sha256.hex(file.bytes()) + "  " + file.path() + "\n")
 			.collect(Collectors.joining());
+	}
+
+	private static BundleFile page(Cluster cluster, String path, String template) {
+		// Templates lose or add blank lines around control structures.
+		String text = Templates.render("bundle/" + template, Map.of("cluster", cluster))
+			.replaceAll("\\n+(?=##)|\\n{3,}", "\n\n");
+		return BundleFile.plain(path, text.replace("[contents]", contents(text)).strip() + "\n");
+	}
+
+	private static String contents(String text) {
+		IdGenerator anchors = IdGenerator.builder().build();
+		return HEADING.matcher(text)
+			.results()
+			.map((heading) -> "%s- [%s](#%s)".formatted(heading.group(1).isEmpty() ? "" : "  ", heading.group(2),
+					anchors.generateId(heading.group(2))))
+			.collect(Collectors.joining("\n"));
 	}
 
 }

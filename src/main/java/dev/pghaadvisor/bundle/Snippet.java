@@ -45,37 +45,37 @@ public enum Snippet {
 	/** Commands of {@code install.sh} after it starts the component's service. */
 	INSTALL_AFTER,
 
-	/** README: what the network needs before installation. */
+	/** INSTALL.md: what the network needs before installation. */
 	README_NETWORK,
 
-	/** README: decisions to make before there is data. */
+	/** INSTALL.md: decisions to make before there is data. */
 	README_DATA,
 
-	/** README: settings of an entry point outside the bundle. */
+	/** INSTALL.md: settings of an entry point outside the bundle. */
 	README_ENTRY,
 
-	/** README: how to see that the cluster is healthy. */
+	/** INSTALL.md: how to see that the cluster is healthy. */
 	README_CHECK,
 
-	/** README: what applications need to know. */
+	/** INSTALL.md: what applications need to know. */
 	README_USE,
 
-	/** README: how to change something. */
+	/** OPERATIONS.md: how to change something. */
 	README_CHANGE,
 
-	/** README: everyday work. */
+	/** OPERATIONS.md: everyday work. */
 	README_OPERATE,
 
-	/** README: troubleshooting. */
+	/** TROUBLESHOOTING.md: one heading for each symptom. */
 	README_TROUBLE,
 
-	/** README: further facts. */
+	/** OPERATIONS.md: further facts. */
 	README_MORE,
 
-	/** README: a chapter of its own about operations. */
+	/** OPERATIONS.md: a chapter of its own about operations. */
 	README_CHAPTER,
 
-	/** README: how to replace a failed host. */
+	/** OPERATIONS.md: how to replace a failed host. */
 	README_REPLACE;
 
 	/** Name of the template in a component's folder. */

@@ -102,7 +102,7 @@ class CertificateTermsIT {
 	void aHostNamesWhatExpiresSoonAndWhatToRun() throws Exception {
 		run(this.bundle, AUTHORITY.formatted(20) + "sh prepare.sh");
 		assertThat(term(HOST)).isEqualTo(term("secrets/ca.pem"));
-		assertThat(look("soon")).contains("the CA that signed ", "\"Replace the CAs\" in README.md", "exit 1")
+		assertThat(look("soon")).contains("the CA that signed ", "\"Replace the CAs\" in OPERATIONS.md", "exit 1")
 			.doesNotContain("run renew.yml");
 		assertThat(look("")).endsWith("exit 0\n");
 		run(this.bundle, "rm -r secrets\n" + AUTHORITY.formatted(3650) + SIGN

@@ -22,9 +22,9 @@ class AccessTests {
 
 	@ParameterizedTest
 	@EnumSource
-	void withoutAdditionalRolesOnlyTheReadmeMentionsThem(Design design) {
+	void withoutAdditionalRolesOnlyTheManualMentionsThem(Design design) {
 		Bundle bundle = Components.bundle(ExamplePlan.of(design), Map.of());
-		assertThat(bundle.files().values()).filteredOn((file) -> !file.path().equals("README.md"))
+		assertThat(bundle.files().values()).filteredOn((file) -> !file.path().equals("OPERATIONS.md"))
 			.extracting(BundleFile::text)
 			.noneMatch((text) -> text.contains("pg-ha-roles") || text.contains("secrets/roles")
 					|| text.contains("databaseRoles"));
@@ -44,7 +44,7 @@ class AccessTests {
 		assertThat(linesOfRoles(plan(Design.FULL)))
 			.contains("app,billing analyst 192.0.2.31/32", "app,billing analyst 192.0.2.32/32")
 			.noneMatch((line) -> line.endsWith("192.0.2.0/25") || line.endsWith("198.51.100.0/24"));
-		assertThat(Components.bundle(plan(Design.FULL), Map.of()).file("README.md").text())
+		assertThat(Components.bundle(plan(Design.FULL), Map.of()).file("INSTALL.md").text())
 			.contains("PostgreSQL can't restrict a role to its subnets here");
 	}
 

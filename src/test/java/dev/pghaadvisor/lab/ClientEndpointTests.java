@@ -25,7 +25,7 @@ class ClientEndpointTests {
 		ClientEndpoint endpoint = new ClientEndpoint(persona.plan(), null, "ca.crt");
 		assertThat(endpoint.write()).isEqualTo(write);
 		assertThat(endpoint.read()).isEqualTo(read);
-		String readme = Components.bundle(persona.plan(), Map.of()).file("README.md").text();
+		String readme = Components.bundle(persona.plan(), Map.of()).file("INSTALL.md").text();
 		if (persona.plan().balancer() == null) {
 			assertThat(readme).contains(write.replaceFirst("[?].*", ""));
 		}

@@ -52,7 +52,8 @@ enum DeployedBundle {
 	private static final JsonMapper JSON = JsonMapper.builder().enable(SerializationFeature.INDENT_OUTPUT).build();
 
 	/** Only people read these, and no host or playbook uses them. */
-	private static final Pattern PROSE = Pattern.compile("README[.]md|report[.].*|answers[.]yaml|SHA256SUMS");
+	private static final Pattern PROSE = Pattern
+		.compile("(README|INSTALL|OPERATIONS|TROUBLESHOOTING)[.]md|report[.].*|answers[.]yaml|SHA256SUMS");
 
 	private final Persona persona;
 

@@ -345,7 +345,7 @@ final class Deployment {
 	 * admin's home.
 	 */
 	String driversAddress(String role) {
-		return inBundle("grep -o 'jdbc:postgresql://[^ ]*' README.md | head -n 1").run()
+		return inBundle("grep -o 'jdbc:postgresql://[^ ]*' INSTALL.md | head -n 1").run()
 			.orThrow()
 			.strip()
 			.replace("sslrootcert=ca.crt", "sslrootcert=" + this.servers.place(AUTHORITY))

@@ -59,8 +59,8 @@ class AddOnTests {
 
 	@Test
 	void onlyAnOldPoolerTurnsPreparedStatementsOff() {
-		assertThat(file(Persona.WIKI.plan(), "README.md")).doesNotContain("prepareThreshold");
-		assertThat(file(Persona.WIKI.plan(Map.of("platform", "debian-12"), Map.of()), "README.md"))
+		assertThat(file(Persona.WIKI.plan(), "INSTALL.md")).doesNotContain("prepareThreshold");
+		assertThat(file(Persona.WIKI.plan(Map.of("platform", "debian-12"), Map.of()), "INSTALL.md"))
 			.contains("&prepareThreshold=0");
 	}
 

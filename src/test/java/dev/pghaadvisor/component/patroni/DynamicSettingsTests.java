@@ -21,10 +21,10 @@ class DynamicSettingsTests {
 		Bundle synchronous = bundle(design, Map.of());
 		assertThat(synchronous.file("hosts/pg2/etc/patroni/config.yml").text())
 			.containsPattern("\n    ttl: (\\d+)\n[^*]*\n    primary_stop_timeout: \\1\n");
-		assertThat(synchronous.file("README.md").text()).contains("`primary_stop_timeout`");
+		assertThat(synchronous.file("OPERATIONS.md").text()).contains("`primary_stop_timeout`");
 		Bundle asynchronous = bundle(design, Map.of("synchronous-mode", "off", "primary-start-timeout", "300"));
 		assertThat(asynchronous.file("hosts/pg2/etc/patroni/config.yml").text()).doesNotContain("primary_stop_timeout");
-		assertThat(asynchronous.file("README.md").text())
+		assertThat(asynchronous.file("OPERATIONS.md").text())
 			.contains("Stop readers that don't confirm before you switch over");
 	}
 

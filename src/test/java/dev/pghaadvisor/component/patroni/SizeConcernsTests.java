@@ -44,7 +44,7 @@ class SizeConcernsTests {
 					Map.of())
 			.file("README.md")
 			.text();
-		assertThat(readme).contains("- **Too little memory for all connections.** 500 connections can use ");
+		assertThat(readme).contains("**Too little memory for all connections.** 500 connections can use ");
 	}
 
 	@ParameterizedTest

@@ -1,0 +1,143 @@
+@import dev.pghaadvisor.plan.network.Ports
+@import dev.pghaadvisor.plan.Reads
+@import dev.pghaadvisor.plan.shape.Balancer
+@import dev.pghaadvisor.plan.shape.Role
+@import dev.pghaadvisor.bundle.Snippet
+@param dev.pghaadvisor.bundle.Cluster cluster
+# Install ${cluster.name()}
+
+This guide explains each command in the [README](README.md).
+
+[contents]
+
+## Before you start
+
+- **Every host** runs ${cluster.platform().title()} with the address above, and has python3, an apt source for its packages and a synchronised clock.@if(cluster.etcdV2()) The clocks of the etcd hosts must agree within a second, because with etcd's v2 API the leader lock expires by the clock.@endif It also needs sudo unless you log in as root.
+- **Database hosts** have ${cluster.plan().inventory().databaseMemoryGb()} GB of RAM, ${cluster.plan().inventory().databaseCores()} cores, ${cluster.plan().inventory().walDiskGb()} GB for WAL in addition to the data, and ${cluster.plan().inventory().databaseLinkMbit()} Mbit/s between them. The PostgreSQL settings assume this hardware. `site.yml` refuses a host with too little RAM to start PostgreSQL, and lists what else is smaller than assumed. It doesn't measure the network. If your hosts differ, enter their sizes in the advisor and regenerate the files.
+@for(String lines : cluster.chapters(Snippet.README_NETWORK))
+${lines}
+@endfor
+- **Your own firewall**, such as ufw, must let these hosts reach each other on the ports in `hosts/*/etc/pg-ha/firewall.nft`@if(cluster.keepalived()), and must allow protocol 112 (VRRP) between the Keepalived hosts@endif. Traffic that one nftables table accepts can still be rejected by another.
+@for(String lines : cluster.chapters(Snippet.README_DATA))
+${lines}
+@endfor
+- **Your machine** has this folder unpacked, a shell, `openssl`, and `ansible-playbook` from `ansible-core` ${cluster.platform().oldestAnsible(cluster.tls())} or later (tested with ${cluster.platform().triedAnsible()}).${cluster.platform().supportedAnsible().equals(cluster.platform().oldestAnsible(cluster.tls())) ? "" : " Ansible itself supports the Python version of " + cluster.platform().title() + " from " + cluster.platform().supportedAnsible() + " on. If your system has an older one, `pipx install ansible-core` installs a newer one."} To test the connection, install `psql` (package `postgresql-client`).
+- **SSH access** to every host as root, or as a user with sudo. Log in to each host once so that ssh knows its host key. If you don't log in as root, add `-u USER -b -K` to every `ansible-playbook` command below. If you do, but your local account has another name, add `-u root`.
+
+## 1. Create the passwords${cluster.tls() ? " and certificates" : ""}
+
+@if(cluster.addOns().s3())
+First save the bucket's access key in `secrets/`, as described above.
+
+@endif
+    sh prepare.sh
+
+This creates them on your machine, in `secrets/`, and copies them into `hosts/`. Protect this folder like a private key.${cluster.tls() ? " Applications use `secrets/ca.crt` to verify the server. Anyone who has one of the CA keys, `secrets/ca.pem` or `secrets/etcd-ca.pem`, can impersonate any host." : ""}
+
+- **Newer bundle for the same cluster:** run `sh prepare.sh --from OLD_DIR` in its folder to reuse the existing secrets. To replace the passwords of a running cluster, see [Change the passwords](OPERATIONS.md#change-the-passwords).
+${cluster.tls() ? "- **Your own CA, or certificates signed elsewhere:** add `--ca DIR` or `--csr` the first time. See [Maintenance](OPERATIONS.md#maintenance).\n" : ""}
+The script was tested with dash and busybox on Linux, not on macOS.
+${cluster.captured("prepare")}
+## 2. Install and start
+
+    ansible-playbook site.yml
+
+At the end, every host must show `unreachable=0` and `failed=0`. Lines with `FAILED - RETRYING` are normal: the playbook is waiting for a service.
+
+The playbook refuses hosts that have files or databases from another installation. It installs packages without starting their services, and has every file checked by its own program. Then it starts etcd on all its hosts, Patroni on ${cluster.firstDatabase()}, Patroni on the other hosts@if(!cluster.direct()), HAProxy@endif@if(cluster.keepalived()), Keepalived@endif, and waits until every replica follows the leader.
+
+If a task fails, fix the problem shown in the last red line and run the playbook again. It continues where it stopped. On a fully installed cluster, another run changes and restarts nothing.
+${cluster.captured("site")}
+**Without Ansible:** copy `hosts/HOST/` to each host (`scp -r hosts/${cluster.firstDatabase()} root@${cluster.ssh().copyTo(cluster.hosts().get(0).name())}:`) and run `sh install.sh` there as root, in this order: ${cluster.installOrder()}. If a host has to wait for another, the script says so. The cluster is complete after the last one, but its first leader may not be ${cluster.firstDatabase()}. Delete the copies afterwards, because they contain passwords.
+
+@for(String lines : cluster.chapters(Snippet.README_ENTRY))
+${lines}
+
+@endfor
+## ${cluster.step(3)}. Check
+
+    ansible-playbook verify.yml
+
+Every host must end with `unreachable=0` and `failed=0`. The playbook checks that one member leads and the others follow, and that etcd, services, firewall${cluster.tls() ? ", certificates" : ""} and the connection for applications work. It writes one row to a temporary table, as an application would, and changes nothing else.
+@if(cluster.plan().balancer() != null)
+
+
+It bypasses the load balancer and connects to the hosts' own addresses, and so do the drills below. To see whether the load balancer works, look at ${cluster.plan().balancer() == Balancer.AWS ? "the health of each target group" : "its list of healthy targets"}${cluster.direct() ? ": for writes only the leader is healthy" + (cluster.plan().readsThroughBalancer() ? ", for reads all the others" : "") : ": all of them must be healthy"}. **If none is healthy, its probes don't arrive.**@if(cluster.plan().balancer().failsOpen()) The `psql` command below can still succeed by luck then, because the load balancer sends connections to any target.@endif
+@if(cluster.plan().balancer() == Balancer.AWS)
+
+
+    aws elbv2 describe-target-health --target-group-arn ARN --output text --query 'TargetHealthDescriptions[].[Target.Id,TargetHealth.State,TargetHealth.Reason]'
+@endif
+@endif
+${cluster.captured("verify")}
+@for(String lines : cluster.chapters(Snippet.README_CHECK))
+${lines}
+
+@endfor
+Connect from a machine ${cluster.plan().balancer() != null && cluster.plan().balancer().between() ? "that the load balancer lets in" : "in an application subnet (all others are refused)"}, with the password in `secrets/application`:
+
+    PGPASSWORD=$(cat secrets/application) psql "host=${cluster.entryPoint().address()} port=${cluster.writePort()} dbname=${cluster.database()} user=${cluster.applicationUser()} connect_timeout=3 target_session_attrs=read-write${cluster.entryPoint().libpqTls()}" -c "SELECT pg_is_in_recovery()"
+${cluster.captured("psql")}
+${cluster.plan().balancer() != null && cluster.entryPoint().unnamed() ? "Replace `BALANCER` with the load balancer's address, here and below." + (cluster.tls() ? " To use `sslmode=verify-full` as well, enter the load balancer's DNS name in the advisor (names in DNS) and regenerate the files." : "") + "\n\n" : ""}### Connect your applications
+
+@if(cluster.direct())
+Applications connect to ${cluster.entryPoint().title()}, port ${cluster.writePort()}, database `${cluster.database()}`, user `${cluster.applicationUser()}`. ${cluster.entryPoint().follows()}
+@else
+Applications connect to ${cluster.entryPoint().title()}, database `${cluster.database()}`, user `${cluster.applicationUser()}`: port ${cluster.writePort()} for the leader, port ${Ports.HAPROXY_READ} for the replicas.
+@endif
+
+
+Set timeouts in your applications. Otherwise a session can hang long after a failover. For drivers based on libpq:
+
+    host=${cluster.entryPoint().address()} port=${cluster.writePort()} dbname=${cluster.database()} user=${cluster.applicationUser()} connect_timeout=3 keepalives_idle=10 keepalives_interval=5 keepalives_count=3 tcp_user_timeout=15000 target_session_attrs=read-write${cluster.entryPoint().libpqTls().replace("secrets/", "")}
+
+`tcp_user_timeout` ends a session that was waiting for an answer when the leader's host failed. Without it, the session hangs until the client's kernel gives up, which takes up to 15 minutes. The drawback: it also ends a session whose data the server doesn't accept for 15 s, such as a `COPY` that waits for a lock. Leave it out if that's worse for you.
+
+For pgjdbc, set `socketTimeout` to the longest time in seconds that a query can take:
+
+    jdbc:postgresql://${cluster.entryPoint().jdbcHosts()}/${cluster.database()}?user=${cluster.applicationUser()}&targetServerType=primary&connectTimeout=3&socketTimeout=60&tcpKeepAlive=true${cluster.entryPoint().jdbcTls()}${cluster.entryPoint().jdbcPooler()}@if(cluster.entryPoint().manyHosts())&hostRecheckSeconds=2@endif
+
+@if(cluster.entryPoint().manyHosts() && cluster.direct())
+The driver tries the hosts in order and stays with the one that accepts writes. If a host is down, every new connection may wait for its connect timeout first, so use a connection pool.
+
+@endif
+@if(cluster.plan().readsByDrivers())
+To read from replicas, use `target_session_attrs=${Reads.of(cluster.plan()).fallBack() ? "prefer-standby" : "standby"} load_balance_hosts=random` instead. That needs libpq 16 or later: libpq 14 and 15 only support the first parameter and send all readers to the first replica. For pgjdbc use `targetServerType=${Reads.of(cluster.plan()).fallBack() ? "preferSecondary" : "secondary"}&loadBalanceHosts=true`. If there is no replica, ${Reads.of(cluster.plan()).fallBack() ? "readers connect to the leader" : "readers can't connect"}.
+
+@elseif(cluster.plan().readsThroughBalancer())
+To read from replicas, connect to the load balancer's listener for reads, ${cluster.plan().readersRefuseTheLeader() ? "with `target_session_attrs=standby` (libpq 14 or later) or, for pgjdbc, `targetServerType=secondary`. If no replica is available, the load balancer sends connections to any host, and this setting makes the driver refuse the leader" : "without `target_session_attrs` and `targetServerType`"}. `SELECT pg_is_in_recovery()` returns `t` there.
+
+@endif
+@for(String lines : cluster.chapters(Snippet.README_USE))
+${lines}
+
+@endfor
+## ${cluster.step(4)}. Test a failover
+
+Start with a planned switchover, which makes another member the leader:
+
+    ansible-playbook drill.yml
+
+Open connections break once, so applications must reconnect. Meanwhile, two writers insert rows from ${cluster.plan().with(Role.POSTGRESQL).size() > 2 ? "a database host that is neither the old nor the new leader" : "the database host that becomes the leader"}. One opens a new connection for every row, the other keeps its session. At the end, the drill shows how long writes paused compared with the forecast, which errors occurred, and how many committed transactions were lost.
+
+The drill refuses to start if the cluster isn't healthy. It fails if a committed transaction was lost, the wrong member leads, or the cluster doesn't recover. A time outside the forecast is only reported, because your hardware differs from ours. The drill writes to its own table and drops it at the end.
+${cluster.captured("drill")}
+@if(!cluster.plan().synchronous().on() && !cluster.captured("drill").isEmpty())
+This output is from a cluster with synchronous replication. Yours replicates asynchronously: a planned switchover loses no committed transactions either, but a failover can.
+
+@endif
+Then test a real failure, before anyone depends on the cluster:
+
+    ansible-playbook drill.yml -e drill=poweroff -e really=yes
+
+This resets the leader's host without a shutdown, and the host boots again. Without `really=yes`, the drill only names the host it would reset. @if(cluster.plan().synchronous().on())It fails if a committed transaction was lost.@else${"**Without synchronous replication, committed transactions can be lost.** The drill shows how many and doesn't fail."}@endif
+
+The drill waits until another member leads. Then it waits up to ten minutes (`-e back_within=SECONDS`) until the host is back and follows. Some hosts stay off until you switch them on. If the host is back within the ttl of ${cluster.plan().patroni().ttl()} s, it may become the leader again before another member can take over. The drill tells you if that happened.
+
+Unlike in a power failure, the kernel first writes its buffers to the disks. So the drill doesn't test whether your disks keep what they have confirmed.
+${cluster.captured("poweroff")}
+@if(!cluster.plan().synchronous().on() && !cluster.captured("poweroff").isEmpty())
+This output is from a cluster with synchronous replication, too. Instead of its last promise, yours shows how much a failover can lose.
+
+@endif
+You can also run `writer.py` yourself while you test something else. Run it on a machine in an application subnet, with `python3-psycopg2` installed. The top of the file shows how.

@@ -36,7 +36,7 @@
 ## Rejected
 
 @for(var side : record.rejected())
-- ${text(side.title())} (${side.hosts()} hosts). Benefits: ${text(side.gains())}. ${text(record.arguments(side.design()))}
+- ${text(side.title())} (${side.hosts()} hosts). ${text((record.arguments(side.design()) + " Its benefits:").strip())}${sublist(side.gains())}
 @endfor
 @endif
 @if(!record.reconsider().isEmpty())

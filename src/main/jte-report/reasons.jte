@@ -1,12 +1,20 @@
 @import dev.pghaadvisor.report.ReportView
 @import static dev.pghaadvisor.report.Markdown.*
 @param ReportView view
-@if(!view.reasons().isEmpty())
+@if(!view.brief().pros().isEmpty())
 
 ## ${view.advised().isEmpty() ? "Why" : "What the rules say"}
 
-@for(var reason : view.reasons())
-- ${text(reason.because())} (rule `${reason.rule()}`, ${reason.effect()}; ${text(reason.answers())})${sources(reason.sources())}
+@for(var reason : view.brief().pros())
+- ${text(reason.because())} (rule `${reason.rule()}`, ${reason.effect()})${sources(reason.sources())}${sublist(reason.answers())}
+@endfor
+@endif
+@if(!view.brief().cons().isEmpty())
+
+## Arguments for the other design
+
+@for(var reason : view.brief().cons())
+- ${text(reason.because())} (rule `${reason.rule()}`, ${reason.effect()})${sources(reason.sources())}${sublist(reason.answers())}
 @endfor
 @endif
 @if(!view.nearMisses().isEmpty())

@@ -46,11 +46,11 @@ ${text(view.rebuild())}
 ## ${text(side.title())}${side.recommended() ? chosen(view) : ""}
 
 - Hosts: ${side.hosts()}
-- Components: ${text(side.parts())}
+- Components:${sublist(side.parts())}
 - Entry point: ${text(side.vipHolder())}
-- Survives: ${text(side.survives())}
-- Does not survive: ${text(side.doesNotSurvive())}
-- Benefits: ${text(side.gains())}
+- Survives:${sublist(side.survives())}
+- Does not survive:${sublist(side.doesNotSurvive())}
+- Benefits:${sublist(side.gains())}
 
 | If | Best | Expected | Worst | How | Clients see | Evidence |
 | --- | --- | --- | --- | --- | --- | --- |

@@ -1,20 +1,48 @@
-// The page works without this: its link can be selected and copied by hand.
+// Adds Copy buttons. Without this script, you select and copy the text by hand.
+// data-copy selects the element to copy, and data-copy-file is the URL of a file.
 (() => {
-  const button = document.querySelector('#copy');
-  const link = document.querySelector('#link');
-  const [before, after] = button.children;
-
-  button.addEventListener('click', async () => {
-    link.select();
-    try {
-      await navigator.clipboard.writeText(link.value);
-    } catch {
-      // Browsers have a clipboard only for pages that came by HTTPS; this older way works by HTTP, too.
-      document.execCommand('copy');
+  const read = async (place) => {
+    if (place.dataset.copyFile) {
+      const response = await fetch(place.dataset.copyFile);
+      if (!response.ok) {
+        throw new Error(response.statusText);
+      }
+      return response.text();
     }
-    before.hidden = true;
-    after.hidden = false;
-    document.querySelector('#copied').textContent = after.textContent;
-  });
-  button.hidden = false;
+    const source = place.parentElement.querySelector(place.dataset.copy);
+    // A trailing newline would run a pasted command at once.
+    return source.value ?? source.textContent.trimEnd();
+  };
+
+  const write = async (text, button) => {
+    try {
+      await navigator.clipboard.writeText(text);
+      return true;
+    } catch {
+      // The Clipboard API needs HTTPS. This older way also works over HTTP.
+      const field = Object.assign(document.createElement('textarea'), { value: text });
+      button.after(field);
+      field.select();
+      const copied = document.execCommand('copy');
+      field.remove();
+      button.focus();
+      return copied;
+    }
+  };
+
+  const addButtons = () => {
+    for (const place of document.querySelectorAll('[data-copy]:empty, [data-copy-file]:empty')) {
+      const button = document.querySelector('#copy-button').content.firstElementChild.cloneNode(true);
+      const [ready, done, failed] = button.children;
+      const show = (label) => [ready, done, failed].forEach((one) => { one.hidden = one !== label; });
+      button.addEventListener('click', async () => {
+        show(await read(place).then((text) => write(text, button), () => false) ? done : failed);
+      });
+      button.addEventListener('blur', () => show(ready));
+      place.append(button);
+    }
+  };
+
+  addButtons();
+  document.addEventListener('htmx:load', addButtons);
 })();

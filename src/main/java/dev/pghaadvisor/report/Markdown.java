@@ -25,7 +25,7 @@ public final class Markdown {
 		ENGINE.render(template + ".jte", value, output);
 		// Templates lose or add blank lines around control structures.
 		return output.toString()
-			.replaceAll("(?m)^([-|].*)\\n(?=[^-|\\n])", "$1\n\n")
+			.replaceAll("(?m)^( *[-|].*)\\n(?=[^-| \\n])", "$1\n\n")
 			.replaceAll("(?<!\\n)\\n(?=#)|\\n{3,}", "\n\n");
 	}
 
@@ -37,6 +37,11 @@ public final class Markdown {
 	/** Joins phrases with semicolons and escapes them. */
 	public static String text(List<String> phrases) {
 		return text(String.join("; ", phrases));
+	}
+
+	/** Escapes phrases and nests them under the current list item. */
+	public static String sublist(List<String> phrases) {
+		return String.join("", phrases.stream().map((phrase) -> "\n  - " + text(phrase)).toList());
 	}
 
 	/** The titles of sources, after a dash; nothing without any. */

@@ -5,10 +5,12 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 import dev.pghaadvisor.forecast.Forecasts;
 import dev.pghaadvisor.forecast.Scenario;
 import dev.pghaadvisor.plan.inventory.Inventory;
+import dev.pghaadvisor.plan.shape.Role;
 import dev.pghaadvisor.rules.RuleSource;
 import org.jspecify.annotations.Nullable;
 
@@ -141,6 +143,10 @@ public record ReportView(int schema, @Nullable String design, String headline, S
 			.orElse("");
 	}
 
+	public Brief brief() {
+		return new Brief(this);
+	}
+
 	/** Every failure with both designs on one axis. */
 	public FailureChart failures() {
 		return FailureChart.of(this.sides);
@@ -251,6 +257,17 @@ public record ReportView(int schema, @Nullable String design, String headline, S
 		/** The site is missing in earlier reports and for single-site clusters. */
 		public Machine {
 			site = orEmpty(site);
+		}
+
+		boolean has(Role role) {
+			return this.roles.contains(role.id());
+		}
+
+		public String programs() {
+			return Stream.of(Role.values())
+				.filter(this::has)
+				.flatMap((role) -> role.programs().stream())
+				.collect(Collectors.joining(", "));
 		}
 
 	}

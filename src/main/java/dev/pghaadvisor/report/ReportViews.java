@@ -32,7 +32,7 @@ import org.jspecify.annotations.Nullable;
 final class ReportViews {
 
 	/** Comes first, so that no one overlooks unencrypted traffic. */
-	private static final String FIRST_WARNING = "plain-text-as-asked";
+	static final String FIRST_WARNING = "plain-text-as-asked";
 
 	private ReportViews() {
 	}

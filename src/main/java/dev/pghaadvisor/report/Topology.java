@@ -2,7 +2,6 @@ package dev.pghaadvisor.report;
 
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -14,8 +13,8 @@ import dev.pghaadvisor.plan.shape.ClientAccess;
 import dev.pghaadvisor.plan.shape.Role;
 
 /**
- * Places a cluster's hosts for a drawing, from the application down. Names and addresses
- * are already validated and contain only letters, digits, dots and hyphens.
+ * Lays out the standalone SVG that the API returns. Pages use {@link Drawing}. Names and
+ * addresses are already validated and contain only letters, digits, dots and hyphens.
  *
  * @param text alternative text
  */
@@ -35,8 +34,6 @@ public record Topology(int width, int height, String text, List<Box> boxes, List
 
 	/** Distance between two rows. */
 	private static final int BETWEEN = 34;
-
-	private static final int WIDTH = 3 * BOX_WIDTH + 4 * GAP;
 
 	/** The application, the entry point or a host. */
 	public record Box(int x, int y, int width, int height, boolean dashed, List<Line> lines) {
@@ -70,36 +67,46 @@ public record Topology(int width, int height, String text, List<Box> boxes, List
 	private static Topology of(ClusterPlan plan) {
 		String entry = (plan.shape().entry() == ClientAccess.KEEPALIVED)
 				? "virtual IP " + plan.inventory().vip().address().value() : plan.shape().entry().title();
+		int width = width(plan);
 		List<Box> boxes = new ArrayList<>();
 		List<Arrow> arrows = new ArrayList<>();
-		boxes.add(title((WIDTH - BOX_WIDTH) / 2, GAP, BOX_WIDTH, 34, false, "Application"));
+		boxes.add(title((width - BOX_WIDTH) / 2, GAP, BOX_WIDTH, 34, false, "Application"));
 		int y = GAP + 34;
-		arrows.add(new Arrow(WIDTH / 2, y, WIDTH / 2, y + BETWEEN, true));
-		boxes.add(title((WIDTH - ENTRY_WIDTH) / 2, y + BETWEEN, ENTRY_WIDTH, 36, true, entry));
+		arrows.add(new Arrow(width / 2, y, width / 2, y + BETWEEN, true));
+		boxes.add(title((width - ENTRY_WIDTH) / 2, y + BETWEEN, ENTRY_WIDTH, 36, true, entry));
 		y += BETWEEN + 36;
 		for (List<Host> row : rows(plan)) {
 			y = add(plan, row, y, boxes, arrows);
 		}
-		return new Topology(WIDTH, y + GAP, text(plan, entry), boxes, arrows);
+		return new Topology(width, y + GAP, text(plan, entry), boxes, arrows);
 	}
 
-	/** HAProxy and etcd get separate rows if they run on dedicated hosts. */
+	/** Dedicated hosts get rows above and below the database hosts. */
 	private static List<List<Host>> rows(ClusterPlan plan) {
 		return Stream
 			.of(plan.with(Role.HAPROXY).stream().filter((host) -> !host.has(Role.POSTGRESQL)).toList(),
 					plan.with(Role.POSTGRESQL),
-					plan.with(Role.ETCD).stream().filter((host) -> !host.has(Role.POSTGRESQL)).toList())
+					plan.allHosts()
+						.stream()
+						.filter((host) -> !host.has(Role.POSTGRESQL) && !host.has(Role.HAPROXY))
+						.toList())
 			.filter((row) -> !row.isEmpty())
 			.toList();
 	}
 
+	private static int width(ClusterPlan plan) {
+		return GAP + (BOX_WIDTH + GAP) * rows(plan).stream().mapToInt(List::size).reduce(3, Math::max);
+	}
+
 	private static int add(ClusterPlan plan, List<Host> row, int from, List<Box> boxes, List<Arrow> arrows) {
+		int width = width(plan);
 		int height = HEAD_HEIGHT + LINE_HEIGHT * row.stream().mapToInt((host) -> programs(host).size()).max().orElse(0);
-		int x = (WIDTH - row.size() * BOX_WIDTH - (row.size() - 1) * GAP) / 2;
+		int x = (width - row.size() * BOX_WIDTH - (row.size() - 1) * GAP) / 2;
 		for (Host host : row) {
-			// Clients reach the first host of a row, unless it only runs etcd.
-			boolean used = host.equals(row.get(0)) && !host.roles().equals(Set.of(Role.ETCD));
-			arrows.add(new Arrow(WIDTH / 2, from, x + BOX_WIDTH / 2, from + BETWEEN, used));
+			// Clients reach the first host of a row, unless it only votes or stores
+			// backups.
+			boolean used = host.equals(row.get(0)) && (host.has(Role.POSTGRESQL) || host.has(Role.HAPROXY));
+			arrows.add(new Arrow(width / 2, from, x + BOX_WIDTH / 2, from + BETWEEN, used));
 			boxes.add(new Box(x, from + BETWEEN, BOX_WIDTH, height, false,
 					lines(plan, host, used && host.has(Role.POSTGRESQL))));
 			x += BOX_WIDTH + GAP;
@@ -141,7 +148,7 @@ public record Topology(int width, int height, String text, List<Box> boxes, List
 				+ (plan.with(Role.HAPROXY).isEmpty() ? " to the database host whose Patroni holds the leader lock."
 						: " to an HAProxy host, and HAProxy forwards them to the leader.")
 				+ " Hosts: "
-				+ plan.hosts()
+				+ plan.allHosts()
 					.stream()
 					.map((host) -> host.name().value() + " ("
 							+ host.roles()

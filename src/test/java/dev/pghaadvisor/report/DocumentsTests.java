@@ -70,7 +70,7 @@ class DocumentsTests {
 	void thePageNeedsNothingFromElsewhere() {
 		String page = text(this.documents.html(WRITER.view(Recommendations.full())));
 		assertThat(page).doesNotContain("<script", "<link", "src=", "@import", "url(", "style=\"");
-		assertThat(page).contains("<svg", "<title id=\"topology-title\">", "<desc id=\"topology-text\">");
+		assertThat(page).contains("<figure class=\"drawing\">", "<svg", "<figcaption>");
 	}
 
 	@Test

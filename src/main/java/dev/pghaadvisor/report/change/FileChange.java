@@ -5,6 +5,7 @@ import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.TreeMap;
 
 import com.github.difflib.DiffUtils;
@@ -20,8 +21,11 @@ import dev.pghaadvisor.plan.ClusterPlan;
  * @param name where it is on its host
  * @param presence which side has it
  * @param lines how many of its lines are new or different; 0 if it is gone
+ * @param before its lines on the first side
+ * @param after its lines on the second side
  */
-public record FileChange(String path, String name, Presence presence, int lines) {
+public record FileChange(String path, String name, Presence presence, int lines, List<String> before,
+		List<String> after) {
 
 	private static final String HOSTS = "hosts/";
 
@@ -53,15 +57,16 @@ public record FileChange(String path, String name, Presence presence, int lines)
 			byte[] after = other.get(path);
 			String name = onHost(path);
 			if (after == null) {
-				changes.putIfAbsent(name + Presence.FIRST, new FileChange(path, name, Presence.FIRST, 0));
+				changes.putIfAbsent(name + Presence.FIRST, new FileChange(path, name, Presence.FIRST, 0,
+						lines(Objects.requireNonNull(before)), List.of()));
 			}
 			else if (before == null) {
 				changes.putIfAbsent(name + Presence.SECOND,
-						new FileChange(path, name, Presence.SECOND, lines(after).size()));
+						new FileChange(path, name, Presence.SECOND, lines(after).size(), List.of(), lines(after)));
 			}
 			else if (!Arrays.equals(before, after)) {
-				changes.computeIfAbsent(name + Presence.CHANGED,
-						(key) -> new FileChange(path, name, Presence.CHANGED, changed(before, after)));
+				changes.computeIfAbsent(name + Presence.CHANGED, (key) -> new FileChange(path, name, Presence.CHANGED,
+						changed(before, after), lines(before), lines(after)));
 			}
 		});
 		return List.copyOf(changes.values());

@@ -64,7 +64,13 @@ public final class FilesPage {
 		model.addAttribute("elsewhere", elsewhere);
 		model.addAttribute("beside", (text.equals(other) || earlier != null) ? "" : beside);
 		model.addAttribute("since", earlier != null);
-		model.addAttribute("rows", Lines.of(shown, text, other));
+		// Differences are marked by line, so they need the source.
+		if (shown.endsWith(".md") && text.equals(other)) {
+			model.addAttribute("prose", MarkdownPage.html(text, files.keySet(), links));
+		}
+		else {
+			model.addAttribute("rows", Lines.of(shown, text, other));
+		}
 		model.addAttribute("links", links);
 		return "files";
 	}

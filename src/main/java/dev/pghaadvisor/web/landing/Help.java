@@ -1,6 +1,7 @@
 package dev.pghaadvisor.web.landing;
 
 import java.util.List;
+import java.util.stream.Stream;
 
 import dev.pghaadvisor.web.server.WebProperties;
 
@@ -18,7 +19,7 @@ class Help {
 	Help(WebProperties properties) {
 		this.text = """
 				PG HA Advisor recommends a high-availability design for PostgreSQL, explains why, and writes the files.
-				Answers are parameters; what you leave out takes its default.
+				Pass answers as parameters. Questions that you leave out use their default.
 
 				# The recommendation with its reasons, as text
 				curl -s '{}/advice/raw/report.md?criticality=revenue&rto=30s'
@@ -26,15 +27,15 @@ class Help {
 				# Every question with its possible answers
 				curl -s {}/api/v1/questionnaire
 
-				# One file, and all of them, with example names and addresses
+				# One file or the whole bundle, with example names and addresses
 				curl -s '{}/advice/raw/hosts/pg1/etc/patroni/config.yml?rpo=zero'
 				curl -fsS '{}/advice/bundle.zip?rpo=zero' -o bundle.zip
 
-				# The same as JSON, and the files for names of your own
+				# The recommendation as JSON, and files with your own names
 				curl -s -H 'Content-Type: application/json' -d '{"answers": {"rpo": "zero"}}' {}/api/v1/advice
 				curl -fsS -H 'Content-Type: application/json' -d '{"inventory": {"cluster": "orders"}}' {}/api/v1/bundle.zip -o bundle.zip
 
-				# What else there is, with every field
+				# The full API description
 				curl -s {}/v3/api-docs
 				"""
 			.replace("{}", properties.link(""));
@@ -44,9 +45,21 @@ class Help {
 		return this.text;
 	}
 
+	/** The commands of the help text, grouped by the comment above them. */
+	List<Example> examples() {
+		return Stream.of(this.text.split("\n+# "))
+			.skip(1)
+			.map((block) -> block.lines().toList())
+			.map((lines) -> new Example(lines.get(0), lines.subList(1, lines.size())))
+			.toList();
+	}
+
 	/** Whether the client is a command-line tool. */
 	static boolean isFor(String userAgent) {
 		return READERS.stream().anyMatch(userAgent::startsWith);
+	}
+
+	record Example(String title, List<String> commands) {
 	}
 
 }

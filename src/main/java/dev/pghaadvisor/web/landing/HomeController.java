@@ -1,15 +1,22 @@
 package dev.pghaadvisor.web.landing;
 
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
 import dev.pghaadvisor.advice.Advisor;
 import dev.pghaadvisor.advice.Recommendation;
+import dev.pghaadvisor.forecast.evidence.PlatformProof;
+import dev.pghaadvisor.report.Drawing;
+import dev.pghaadvisor.report.ReportWriter;
+import dev.pghaadvisor.rules.Design;
 import dev.pghaadvisor.rules.Preset;
 import dev.pghaadvisor.rules.RuleBook;
 import dev.pghaadvisor.web.input.GivenAnswers;
 import jakarta.servlet.http.HttpServletResponse;
+import org.jspecify.annotations.Nullable;
 
 import org.springframework.http.HttpHeaders;
 import org.springframework.http.MediaType;
@@ -33,13 +40,29 @@ class HomeController {
 
 	private final int failures;
 
-	HomeController(Advisor advisor, Help help) {
+	private final List<PlatformProof> platforms;
+
+	private final @Nullable Drawing example;
+
+	private final @Nullable Drawing full;
+
+	HomeController(Advisor advisor, ReportWriter writer, Help help) {
 		this.advisor = advisor;
 		this.help = help;
 		RuleBook book = advisor.ruleBook();
 		this.comparison = PresetComparison.of(book.questionnaire(), book.presets());
 		this.presets = IntStream.range(0, book.presets().size()).mapToObj(this::preset).toList();
 		this.failures = advisor.measurements().failures();
+		this.platforms = PlatformProof.all(advisor.measurements());
+		Recommendation defaults = advisor.consult(Map.of(), Map.of());
+		this.example = (defaults.plan() != null) ? writer.view(defaults).brief().drawing() : null;
+		this.full = book.presets()
+			.stream()
+			.map((preset) -> advisor.consult(preset.answers(), Map.of()))
+			.filter((one) -> one.advice().design() == Design.FULL && one.summary().groups().size() > 1)
+			.min(Comparator.comparingInt((one) -> one.summary().hosts()))
+			.map((one) -> writer.view(one).brief().drawing())
+			.orElse(null);
 	}
 
 	/** Answers terminals with text, and browsers with the page. */
@@ -58,12 +81,20 @@ class HomeController {
 		model.addAttribute("presets", this.presets);
 		model.addAttribute("failures", this.failures);
 		model.addAttribute("comparison", this.comparison);
+		model.addAttribute("example", this.example);
+		model.addAttribute("full", this.full);
+		model.addAttribute("platforms", this.platforms);
+		model.addAttribute("systems",
+				this.platforms.stream()
+					.map((proof) -> proof.title().replaceFirst(" \\d.*", ""))
+					.distinct()
+					.collect(Collectors.joining(", ")));
 		return "home";
 	}
 
 	@GetMapping("/api")
 	String api(Model model) {
-		model.addAttribute("help", this.help.text());
+		model.addAttribute("examples", this.help.examples());
 		return "api";
 	}
 

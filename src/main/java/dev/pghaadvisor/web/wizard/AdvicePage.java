@@ -6,10 +6,12 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
 import dev.pghaadvisor.advice.Advisor;
 import dev.pghaadvisor.advice.Recommendation;
+import dev.pghaadvisor.plan.ClusterPlan;
 import dev.pghaadvisor.plan.inventory.Built;
 import dev.pghaadvisor.plan.inventory.InvalidInventoryException;
 import dev.pghaadvisor.questionnaire.InputError;
@@ -98,6 +100,11 @@ public class AdvicePage {
 		model.addAttribute("newClusterLink", GivenAnswers.link("/advice", recommendation.given()));
 		model.addAttribute("hasBundle", recommendation.hasBundle());
 		model.addAttribute("filesLink", GivenAnswers.link("/advice/files/README.md", carried));
+		// Rendered on demand, because only the panel beside the questions shows it.
+		ClusterPlan plan = recommendation.plan();
+		Supplier<List<ChangedFiles.Line>> config = () -> (plan != null) ? ChangedFiles.unchanged(plan, given.carried())
+				: List.of();
+		model.addAttribute("config", config);
 		model.addAttribute("compareLink",
 				GivenAnswers.link("/compare", Map.of("a", GivenAnswers.query(given.carried()))) + "&b=");
 		model.addAttribute("editLink", GivenAnswers.link("/advisor", carried));

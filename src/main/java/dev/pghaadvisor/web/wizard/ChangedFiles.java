@@ -1,9 +1,12 @@
 package dev.pghaadvisor.web.wizard;
 
+import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
+import dev.pghaadvisor.component.Components;
+import dev.pghaadvisor.plan.ClusterPlan;
 import dev.pghaadvisor.report.change.FileChange;
 import dev.pghaadvisor.web.files.FilesPage;
 import dev.pghaadvisor.web.input.GivenAnswers;
@@ -12,19 +15,24 @@ import dev.pghaadvisor.web.input.GivenAnswers;
  * Lists the files that an answer changed.
  *
  * @param title how many files and lines
- * @param files the files to show, those with the most changed lines first
+ * @param files the files to show, config files first
  * @param more how many are not shown
  */
 record ChangedFiles(String title, List<Line> files, int more) {
 
 	private static final int MOST = 6;
 
+	private static final Comparator<Line> CONFIG_FIRST = Comparator.comparing((Line line) -> line.link().isEmpty())
+		.thenComparing((line) -> line.excerpt().onlyComments())
+		.thenComparing((line) -> !line.name().startsWith("/etc/"));
+
 	/**
 	 * One file.
 	 *
 	 * @param link its page with the changed lines marked; empty if it is gone
+	 * @param raw the whole file, for copying
 	 */
-	record Line(String name, String words, String link) {
+	record Line(String name, String words, String link, String raw, Excerpt excerpt) {
 
 	}
 
@@ -35,19 +43,34 @@ record ChangedFiles(String title, List<Line> files, int more) {
 		int lines = changes.stream().mapToInt(FileChange::lines).sum();
 		return new ChangedFiles(count(changes.size(), "file") + ", " + count(lines, "line") + " changed",
 				changes.stream()
-					.sorted((one, other) -> Integer.compare(other.lines(), one.lines()))
+					.sorted(Comparator.comparingInt(FileChange::lines).reversed())
+					.map((change) -> line(change, end, now))
+					.sorted(CONFIG_FIRST)
 					.limit(MOST)
-					.map((change) -> line(change, end))
 					.toList(),
 				Math.max(0, changes.size() - MOST));
 	}
 
-	private static Line line(FileChange change, String end) {
+	/** Patroni's config, which the panel shows while no answer has changed a file. */
+	static List<Line> unchanged(ClusterPlan plan, Map<String, String> answers) {
+		String end = GivenAnswers.link("", answers);
+		return Components.forHosts(plan)
+			.stream()
+			.filter((file) -> file.path().matches(".*/etc/patroni/[^/]+[.]yml"))
+			.limit(1)
+			.map((file) -> new Line(FileChange.onHost(file.path()), "", "/advice/files/" + file.path() + end,
+					"/advice/raw/" + file.path() + end, Excerpt.whole(file.text().lines().toList())))
+			.toList();
+	}
+
+	private static Line line(FileChange change, String end, Map<String, String> answers) {
+		String page = "/advice/files/" + change.path() + end;
+		String raw = GivenAnswers.link("/advice/raw/" + change.path(), answers);
+		Excerpt excerpt = Excerpt.between(change.before(), change.after());
 		return switch (change.presence()) {
-			case FIRST -> new Line(change.name(), "gone", "");
-			case SECOND -> new Line(change.name(), "new", "/advice/files/" + change.path() + end);
-			case CHANGED ->
-				new Line(change.name(), count(change.lines(), "line"), "/advice/files/" + change.path() + end);
+			case FIRST -> new Line(change.name(), "gone", "", "", excerpt);
+			case SECOND -> new Line(change.name(), "new", page, raw, excerpt);
+			case CHANGED -> new Line(change.name(), count(change.lines(), "line"), page, raw, excerpt);
 		};
 	}
 

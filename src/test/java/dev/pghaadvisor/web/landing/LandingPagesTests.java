@@ -28,6 +28,12 @@ class LandingPagesTests {
 	private MockMvcTester mvc;
 
 	@Test
+	void saysWhoItIsForAndWhichSystemsAreProven() {
+		assertThat(this.mvc.get().uri("/")).bodyText().containsSubsequence("for admins who run PostgreSQL", "Debian", "class=\"drawing\"", "2 of 3 votes", "Supported systems")
+		.contains("Debian 13</span> <b class=\"proven\">proven</b>").containsPattern("Ubuntu[^<]*</span> <b>not tried");
+	}
+
+	@Test
 	void presetsShowHowTheyDiffer() {
 		assertThat(this.mvc.get().uri("/")).bodyText()
 			.contains("Recommended: Simple, 3 hosts", "answers differ from the defaults", "from “Lab”",

@@ -1,0 +1,125 @@
+package dev.pghaadvisor.report;
+
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+
+import dev.pghaadvisor.report.ReportView.GivenAnswer;
+import dev.pghaadvisor.report.ReportView.Machine;
+import dev.pghaadvisor.report.ReportView.Notice;
+import dev.pghaadvisor.report.ReportView.Reason;
+import dev.pghaadvisor.report.ReportView.Tile;
+
+/** Selects the parts of a report that a reader needs in the first minute. */
+public record Brief(ReportView view) {
+
+	private static final Pattern SENTENCES = Pattern.compile("(?<=[.?!]) ");
+
+	private static final int NUMBERS = 3;
+
+	/** The questions that set the targets for the three numbers. */
+	private static final Set<String> TARGETS = Set.of("rto", "rpo", "availability");
+
+	/** The first sentence of the reason. Reports without a reason show their summary. */
+	public String reason() {
+		String why = this.view.why();
+		if (why.isEmpty()) {
+			return this.view.summary();
+		}
+		return this.view.advised().isEmpty() ? SENTENCES.split(why, 2)[0] : why;
+	}
+
+	public Drawing drawing() {
+		return Drawing.of(this.view);
+	}
+
+	public List<Tile> numbers() {
+		return this.view.tiles().stream().limit(NUMBERS).toList();
+	}
+
+	public List<Tile> otherNumbers() {
+		return this.view.tiles().stream().skip(NUMBERS).toList();
+	}
+
+	/**
+	 * Warnings that must not hide on a tab, unless a number already shows a missed
+	 * target.
+	 */
+	public List<Notice> urgent() {
+		boolean shown = numbers().stream().anyMatch(Tile::missed);
+		return this.view.warnings()
+			.stream()
+			.filter((notice) -> (notice.missed() && !shown) || notice.rule().equals(ReportViews.FIRST_WARNING))
+			.toList();
+	}
+
+	/** Reasons for the report's design, or all reasons if no design fits. */
+	public List<Reason> pros() {
+		String design = this.view.design();
+		return this.view.reasons()
+			.stream()
+			.filter((reason) -> design == null || List.of(reason.effect().split(" ")).contains(design))
+			.toList();
+	}
+
+	/** Reasons for the other design. */
+	public List<Reason> cons() {
+		List<Reason> pros = pros();
+		return this.view.reasons().stream().filter((reason) -> !pros.contains(reason)).toList();
+	}
+
+	/** Warnings about work that the files leave to the user. */
+	public List<Notice> tasks() {
+		return this.view.warnings().stream().filter(Brief::isTask).toList();
+	}
+
+	public List<Notice> risks() {
+		return this.view.warnings().stream().filter((notice) -> !isTask(notice)).toList();
+	}
+
+	/** Answers that were "not sure", and targets that the user didn't set. */
+	public List<GivenAnswer> unconfirmed() {
+		return this.view.answers()
+			.stream()
+			.filter((answer) -> answer.source().equals("assumed")
+					|| (TARGETS.contains(answer.id()) && !answer.source().equals("given")))
+			.toList();
+	}
+
+	/** Counts the hosts that run the same programs. */
+	public Map<String, Long> machines() {
+		return this.view.machines()
+			.stream()
+			.collect(Collectors.groupingBy(Machine::programs, LinkedHashMap::new, Collectors.counting()));
+	}
+
+	/**
+	 * The size of a database host, which reports store in their steps. Early reports have
+	 * none.
+	 */
+	public List<String> hardware() {
+		return this.view.steps()
+			.stream()
+			.flatMap(SENTENCES::splitAsStream)
+			.filter((sentence) -> sentence.contains(" GB "))
+			.toList();
+	}
+
+	/** Explains the terms in the list of machines. */
+	public List<Term> programs() {
+		return terms(machines().keySet() + " " + hardware());
+	}
+
+	/** Explains the terms in a text, except programs that this cluster doesn't run. */
+	public List<Term> terms(String text) {
+		return Term.in(text, String.join(" ", machines().keySet()));
+	}
+
+	private static boolean isTask(Notice notice) {
+		return notice.rule().endsWith("-by-hand");
+	}
+
+}

@@ -1,0 +1,109 @@
+package dev.pghaadvisor.report;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Predicate;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+import dev.pghaadvisor.plan.shape.Role;
+import dev.pghaadvisor.report.ReportView.Machine;
+
+/**
+ * A cluster's hosts in tiers, with who leads, who votes and who takes over. It needs only
+ * what every stored report has.
+ *
+ * @param entry what applications connect to
+ * @param tiers the hosts that connections pass through, from the entry point down
+ * @param others hosts that only vote or store backups
+ * @param votes number of etcd members
+ * @param votesLeft number of etcd members after the leader's host has failed
+ */
+public record Drawing(String entry, List<Tier> tiers, List<Node> others, long votes, long votesLeft) {
+
+	/** Reports store the virtual IP only in their SVG. */
+	private static final Pattern VIP = Pattern.compile(">virtual (?:IP|address) ([\\d.]+)<");
+
+	/**
+	 * Hosts with the same job. Connections reach the first, or the second after a
+	 * failover.
+	 *
+	 * @param from where connections leave the tier above, in percent of the width
+	 */
+	public record Tier(List<Node> nodes, int from, boolean databases) {
+
+		/** Three hosts fit side by side on a phone. */
+		public int columns() {
+			return (this.nodes.size() == 4) ? 2 : Math.min(3, this.nodes.size());
+		}
+
+		/** SVG path of the connection to the host in a column. */
+		public String wire(int column) {
+			return "M" + this.from + " 0V5H" + centre(column) + "V10";
+		}
+
+		int centre(int column) {
+			return (100 * column + 50) / columns();
+		}
+
+	}
+
+	/**
+	 * A host.
+	 *
+	 * @param after its job once the leader has failed, or empty if that stays the same
+	 * @param style its CSS class
+	 */
+	public record Node(Machine machine, String job, String after, String style) {
+
+		public boolean votes() {
+			return this.machine.has(Role.ETCD);
+		}
+
+	}
+
+	static Drawing of(ReportView view) {
+		List<Node> proxies = nodes(view, (host) -> host.has(Role.HAPROXY) && !host.has(Role.POSTGRESQL));
+		List<Node> databases = new ArrayList<>(nodes(view, (host) -> host.has(Role.POSTGRESQL)));
+		List<Tier> tiers = new ArrayList<>();
+		if (!proxies.isEmpty()) {
+			tiers.add(new Tier(proxies, 50, false));
+		}
+		if (databases.size() > 1) {
+			databases.set(0, new Node(databases.get(0).machine(), "Leader", "Failed", "leader"));
+			databases.set(1, new Node(databases.get(1).machine(), "Replica", "Leader", "successor"));
+			tiers.add(new Tier(databases, tiers.isEmpty() ? 50 : tiers.get(0).centre(0), true));
+		}
+		long votes = view.machines().stream().filter((host) -> host.has(Role.ETCD)).count();
+		return new Drawing(entry(view), tiers,
+				nodes(view, (host) -> !host.has(Role.HAPROXY) && !host.has(Role.POSTGRESQL)), votes,
+				votes - databases.stream().limit(1).filter(Node::votes).count());
+	}
+
+	private static List<Node> nodes(ReportView view, Predicate<Machine> wanted) {
+		return view.machines().stream().filter(wanted).map((host) -> new Node(host, job(host), "", "")).toList();
+	}
+
+	private static String job(Machine host) {
+		if (host.has(Role.POSTGRESQL)) {
+			return "Replica";
+		}
+		return host.has(Role.HAPROXY) ? "Proxy" : host.has(Role.ETCD) ? "Voter" : "Backups";
+	}
+
+	private static String entry(ReportView view) {
+		String entry = view.settings()
+			.stream()
+			.filter((setting) -> setting.name().equals("entry"))
+			.map(ReportView.Chosen::value)
+			.findFirst()
+			.orElse("");
+		Matcher vip = VIP.matcher(view.topology());
+		return switch (entry) {
+			case "cloud-lb", "external-lb" -> "load balancer";
+			case "multi-host" -> "list of hosts";
+			default -> vip.find() ? "virtual IP " + vip.group(1) : "virtual IP";
+		};
+	}
+
+}

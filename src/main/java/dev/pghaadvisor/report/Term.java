@@ -1,0 +1,48 @@
+package dev.pghaadvisor.report;
+
+import java.util.List;
+import java.util.regex.Pattern;
+
+/**
+ * A technical term, explained in one sentence.
+ *
+ * @param words how texts spell it
+ * @param program whether it names a program, which a cluster may not have
+ */
+public record Term(Pattern words, boolean program, String meaning) {
+
+	private static final List<Term> ALL = List.of(
+			of("simple design", false, "The simple design keeps copies of the database on several hosts, and runs no proxy in front of them."),
+of("full design", false, "The full design keeps copies of the database on several hosts, and runs a proxy in front of them."),
+of("Patroni", true, "Patroni manages PostgreSQL and replaces a failed leader."),
+			of("etcd", true, "etcd records which host leads, by majority vote."),
+			of("HAProxy", true, "HAProxy forwards each connection to the right database host."),
+			of("Keepalived", true, "Keepalived moves the cluster's address (the virtual IP) to a working host."),
+			of("PgBouncer", true, "PgBouncer lets many clients share a few connections."),
+			of("pgBackRest", true, "pgBackRest takes and restores backups."),
+			of("virtual IP|VIP", false, "A virtual IP (VIP) is an address that can move between hosts."),
+			of("failovers?", false, "In a failover, a replica replaces the failed leader."),
+			of("switchovers?", false, "A switchover is a planned change of leader."),
+			of("a?synchronous|standby", false,
+					"With synchronous replication, each commit waits until a replica (the standby) has it."),
+			of("WAL", false, "WAL is PostgreSQL's log of changes, which replicas copy."),
+			of("ttl", false, "The ttl is how long the cluster waits for an unresponsive leader."),
+			of("quorum", false, "A quorum is more than half of the votes."),
+			of("witness", false, "A witness is a small host that votes but has no database."),
+			of("watchdog", false, "A watchdog resets a host that stops responding."),
+			of("SLA", false, "An SLA is the availability that you promise your users."), of("TLS|CA", false,
+					"TLS encrypts connections, using certificates signed by a certificate authority (CA)."));
+
+	private static Term of(String words, boolean program, String meaning) {
+		return new Term(Pattern.compile("\\b(" + words + ")\\b", Pattern.CASE_INSENSITIVE), program, meaning);
+	}
+
+	static List<Term> in(String text, String programs) {
+		return ALL.stream().filter((term) -> term.isIn(text) && (!term.program() || term.isIn(programs))).toList();
+	}
+
+	private boolean isIn(String text) {
+		return this.words.matcher(text).find();
+	}
+
+}

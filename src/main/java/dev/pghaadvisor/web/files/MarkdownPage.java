@@ -1,0 +1,64 @@
+package dev.pghaadvisor.web.files;
+
+import java.util.List;
+import java.util.Set;
+
+import org.commonmark.Extension;
+import org.commonmark.ext.gfm.tables.TablesExtension;
+import org.commonmark.ext.heading.anchor.HeadingAnchorExtension;
+import org.commonmark.node.AbstractVisitor;
+import org.commonmark.node.Heading;
+import org.commonmark.node.Link;
+import org.commonmark.node.Node;
+import org.commonmark.parser.Parser;
+import org.commonmark.renderer.html.HtmlRenderer;
+
+/** Renders a Markdown file for the file viewer. Raw HTML stays text. */
+final class MarkdownPage {
+
+	private static final List<Extension> EXTENSIONS = List.of(TablesExtension.create(),
+			HeadingAnchorExtension.create());
+
+	private static final Parser PARSER = Parser.builder().extensions(EXTENSIONS).build();
+
+	private static final HtmlRenderer HTML = HtmlRenderer.builder()
+		.extensions(EXTENSIONS)
+		.escapeHtml(true)
+		.sanitizeUrls(true)
+		.build();
+
+	private MarkdownPage() {
+	}
+
+	/**
+	 * Renders the file below the page's own heading.
+	 * @param paths the bundle's files, whose links must keep the answers
+	 */
+	static String html(String markdown, Set<String> paths, FileLinks links) {
+		Node document = PARSER.parse(markdown);
+		document.accept(new AbstractVisitor() {
+
+			@Override
+			public void visit(Heading heading) {
+				heading.setLevel(Math.min(6, heading.getLevel() + 1));
+				visitChildren(heading);
+			}
+
+			@Override
+			public void visit(Link link) {
+				String path = link.getDestination().split("#", 2)[0];
+				if (paths.contains(path)) {
+					link.setDestination(links.unmarked(path) + link.getDestination().substring(path.length()));
+				}
+			}
+
+		});
+		// These tags can only come from the renderer, because it escapes all others.
+		return HTML.render(document)
+			.replace("<pre>", "<div class=\"command\"><pre tabindex=\"0\">")
+			.replace("</pre>", "</pre><span data-copy=\"pre\"></span></div>")
+			.replace("<table>", "<div class=\"wide\" tabindex=\"0\"><table>")
+			.replace("</table>", "</table></div>");
+	}
+
+}

@@ -1,0 +1,74 @@
+package dev.pghaadvisor.report;
+
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+
+import dev.pghaadvisor.advice.Recommendations;
+import org.junit.jupiter.api.Test;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+class BriefTests {
+
+	private static final ReportWriter WRITER = ReportWriters.of(Recommendations.ADVISOR);
+
+	@Test
+	void separatesTheLosingArguments() {
+		Brief brief = brief(Map.of("criticality", "revenue", "failover-errors", "tolerated"));
+		assertThat(brief.pros()).isNotEmpty().allMatch((reason) -> reason.effect().contains("full"));
+		assertThat(brief.cons()).isNotEmpty().allMatch((reason) -> reason.effect().contains("simple"));
+	}
+
+	@Test
+	void explainsOnlyProgramsThatTheClusterRuns() {
+		assertThat(brief(Map.of("network", "aws")).terms("Patroni, HAProxy, Keepalived, PgBouncer and WAL"))
+			.extracting((term) -> term.meaning().split(" ", 2)[0]).containsExactly("Patroni", "WAL");
+	}
+
+	@Test
+	void openDecisionsAreUnsetTargetsUnsureAnswersAndWorkLeftOver() {
+		Brief brief = brief(Map.of("rpo", "zero", "storage", "not-sure"));
+		assertThat(brief.unconfirmed()).extracting(ReportView.GivenAnswer::id).containsExactlyInAnyOrder("rto", "availability", "storage");
+		assertThat(brief.tasks()).extracting(ReportView.Notice::rule).contains("backups-by-hand");
+		assertThat(brief.risks()).isNotEmpty().doesNotContainAnyElementsOf(brief.tasks());
+		assertThat(brief.hardware()).singleElement().asString().contains("RAM");
+	}
+
+	@Test
+	void unencryptedTrafficIsShownWithoutAClick() {
+		assertThat(brief(Map.of()).urgent()).isEmpty();
+		assertThat(brief(Map.of("encryption", "plain")).urgent()).singleElement().asString().contains("encrypted");
+	}
+
+	@Test
+	void drawsEveryHostOfEverySituationOnce() {
+		assertThat(Recommendations.ADVISOR.ruleBook().situations()).isNotEmpty().allSatisfy((situation) -> {
+			Brief brief = brief(situation.answers());
+			Drawing drawing = brief.drawing();
+			assertThat(Stream.concat(drawing.tiers().stream().flatMap((tier) -> tier.nodes().stream()), drawing.others().stream()))
+				.extracting(Drawing.Node::machine).containsExactlyInAnyOrderElementsOf(brief.view().machines());
+		});
+	}
+
+	@Test
+	void drawsTheBackupHostAndTheEntryPoint() {
+		Brief brief = brief(Map.of("backups", "host"));
+		assertThat(brief.drawing().others()).extracting(Drawing.Node::job).isEqualTo(List.of("Backups"));
+		assertThat(brief.view().topology()).contains(">backup1<", "<desc id=\"topology-text\">");
+		assertThat(brief.drawing().entry()).isEqualTo("virtual IP 192.0.2.100");
+		assertThat(brief(Map.of("network", "aws")).drawing().entry()).isEqualTo("load balancer");
+	}
+
+	@Test
+	void aFailedLeaderCostsAVoteOnlyIfItRunsEtcd() {
+		assertThat(brief(Map.of()).drawing().votesLeft()).isEqualTo(2);
+		Drawing dedicated = brief(Map.of("availability", "99.99")).drawing();
+		assertThat(dedicated.votesLeft()).isEqualTo(dedicated.votes());
+	}
+
+	private static Brief brief(Map<String, String> answers) {
+		return WRITER.view(Recommendations.ADVISOR.consult(answers, Map.of())).brief();
+	}
+
+}

@@ -11,10 +11,11 @@ import java.util.regex.Pattern;
  */
 public record Term(Pattern words, boolean program, String meaning) {
 
-	private static final List<Term> ALL = List.of(
-			of("simple design", false, "The simple design keeps copies of the database on several hosts, and runs no proxy in front of them."),
-of("full design", false, "The full design keeps copies of the database on several hosts, and runs a proxy in front of them."),
-of("Patroni", true, "Patroni manages PostgreSQL and replaces a failed leader."),
+	private static final List<Term> ALL = List.of(of("simple design", false,
+			"The simple design keeps copies of the database on several hosts, and runs no proxy in front of them."),
+			of("full design", false,
+					"The full design keeps copies of the database on several hosts, and runs a proxy in front of them."),
+			of("Patroni", true, "Patroni manages PostgreSQL and replaces a failed leader."),
 			of("etcd", true, "etcd records which host leads, by majority vote."),
 			of("HAProxy", true, "HAProxy forwards each connection to the right database host."),
 			of("Keepalived", true, "Keepalived moves the cluster's address (the virtual IP) to a working host."),

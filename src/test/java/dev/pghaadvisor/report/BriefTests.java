@@ -23,13 +23,15 @@ class BriefTests {
 	@Test
 	void explainsOnlyProgramsThatTheClusterRuns() {
 		assertThat(brief(Map.of("network", "aws")).terms("Patroni, HAProxy, Keepalived, PgBouncer and WAL"))
-			.extracting((term) -> term.meaning().split(" ", 2)[0]).containsExactly("Patroni", "WAL");
+			.extracting((term) -> term.meaning().split(" ", 2)[0])
+			.containsExactly("Patroni", "WAL");
 	}
 
 	@Test
 	void openDecisionsAreUnsetTargetsUnsureAnswersAndWorkLeftOver() {
 		Brief brief = brief(Map.of("rpo", "zero", "storage", "not-sure"));
-		assertThat(brief.unconfirmed()).extracting(ReportView.GivenAnswer::id).containsExactlyInAnyOrder("rto", "availability", "storage");
+		assertThat(brief.unconfirmed()).extracting(ReportView.GivenAnswer::id)
+			.containsExactlyInAnyOrder("rto", "availability", "storage");
 		assertThat(brief.tasks()).extracting(ReportView.Notice::rule).contains("backups-by-hand");
 		assertThat(brief.risks()).isNotEmpty().doesNotContainAnyElementsOf(brief.tasks());
 		assertThat(brief.hardware()).singleElement().asString().contains("RAM");
@@ -46,8 +48,10 @@ class BriefTests {
 		assertThat(Recommendations.ADVISOR.ruleBook().situations()).isNotEmpty().allSatisfy((situation) -> {
 			Brief brief = brief(situation.answers());
 			Drawing drawing = brief.drawing();
-			assertThat(Stream.concat(drawing.tiers().stream().flatMap((tier) -> tier.nodes().stream()), drawing.others().stream()))
-				.extracting(Drawing.Node::machine).containsExactlyInAnyOrderElementsOf(brief.view().machines());
+			assertThat(Stream.concat(drawing.tiers().stream().flatMap((tier) -> tier.nodes().stream()),
+					drawing.others().stream()))
+				.extracting(Drawing.Node::machine)
+				.containsExactlyInAnyOrderElementsOf(brief.view().machines());
 		});
 	}
 

@@ -77,9 +77,10 @@ class PagesIT extends BrowserTest {
 		pages.put("api", at("/api"));
 		pages.put("compare", at("/compare?b=read-scaling%3Dnow%26rpo%3Dzero").andThen(PagesIT::openDetails));
 		pages.put("file", at("/advice/files/hosts/pg1/etc/patroni/config.yml?beside=pg2"));
-pages.put("readme", at("/advice/files/README.md"));
-pages.put("troubleshooting", at("/advice/files/TROUBLESHOOTING.md"));
-pages.put("advice-failed-leader", at("/advice?availability=99.99&backups=host").andThen((page) -> page.check(".drawing input")));
+		pages.put("readme", at("/advice/files/README.md"));
+		pages.put("troubleshooting", at("/advice/files/TROUBLESHOOTING.md"));
+		pages.put("advice-failed-leader",
+				at("/advice?availability=99.99&backups=host").andThen((page) -> page.check(".drawing input")));
 		pages.put("advice-measured", at(MEASURED));
 		pages.put("file-error", at("/").andThen((page) -> {
 			page.locator("#file").setInputFiles(new FilePayload("answers.yaml", "text/yaml", "answers: [".getBytes()));
@@ -94,14 +95,14 @@ pages.put("advice-failed-leader", at("/advice?availability=99.99&backups=host").
 	void hasNoAccessibilityViolationInEitherThemeAndFitsAPhone() {
 		Page page = open(still(desktop()));
 		Map<String, Object> problems = new LinkedHashMap<>();
-Set<Object> sizes = new HashSet<>();
-Set<Object> typefaces = new HashSet<>();
+		Set<Object> sizes = new HashSet<>();
+		Set<Object> typefaces = new HashSet<>();
 		pages().forEach((name, go) -> {
 			show(page, ColorScheme.LIGHT, DESKTOP, 800);
 			go.accept(page);
 			picture(page, name);
-sizes.addAll(styles(page, "fontSize"));
-typefaces.addAll(styles(page, "fontFamily"));
+			sizes.addAll(styles(page, "fontSize"));
+			typefaces.addAll(styles(page, "fontFamily"));
 			note(problems, name, violations(axe(page)));
 			show(page, ColorScheme.DARK, DESKTOP, 800);
 			picture(page, name + "-dark");
@@ -112,8 +113,8 @@ typefaces.addAll(styles(page, "fontFamily"));
 			note(problems, name + " under a finger", violations(axe(page).withRules(List.of("target-size"))));
 		});
 		assertThat(problems).isEmpty();
-assertThat(sizes).hasSize(5);
-assertThat(typefaces).as("one for text and drawings, one for code").hasSize(2);
+		assertThat(sizes).hasSize(5);
+		assertThat(typefaces).as("one for text and drawings, one for code").hasSize(2);
 	}
 
 	@Test
@@ -160,7 +161,7 @@ assertThat(typefaces).as("one for text and drawings, one for code").hasSize(2);
 	void theChartCanBeReadAtEveryWidthAndWithoutBackgrounds() {
 		Page page = open(desktop());
 		page.navigate("/advice");
-page.click("#failures");
+		page.click("#failures");
 		for (int width : List.of(360, 641, 768, 1000, 1024, 1280)) {
 			page.setViewportSize(width, 800);
 			assertThat(page.evaluate(
@@ -226,10 +227,12 @@ page.click("#failures");
 
 	/** The values of a CSS property for all visible text. */
 	private static List<?> styles(Page page, String property) {
-		return (List<?>) page.evaluate("""
-				(property) => [...new Set([...document.querySelectorAll('body *')]
-				  .filter((e) => e.checkVisibility() && [...e.childNodes].some((node) => node.nodeType === Node.TEXT_NODE && node.data.trim()))
-				  .map((e) => getComputedStyle(e)[property]))]""", property);
+		return (List<?>) page.evaluate(
+				"""
+						(property) => [...new Set([...document.querySelectorAll('body *')]
+						  .filter((e) => e.checkVisibility() && [...e.childNodes].some((node) => node.nodeType === Node.TEXT_NODE && node.data.trim()))
+						  .map((e) => getComputedStyle(e)[property]))]""",
+				property);
 	}
 
 	private static List<String> tooWide(Page page) {
@@ -257,7 +260,8 @@ page.click("#failures");
 	}
 
 	private static void openDetails(Page page) {
-		page.evaluate("() => document.querySelectorAll('details').forEach((fold) => { fold.name = ''; fold.open = true; })");
+		page.evaluate(
+				"() => document.querySelectorAll('details').forEach((fold) => { fold.name = ''; fold.open = true; })");
 	}
 
 	private static void submit(Page page) {

@@ -39,7 +39,8 @@ class ReadingIT extends BrowserTest {
 	void tabsAndTheDrawingWorkByKeyboardWithoutJavaScript() {
 		Page page = open(desktop().setJavaScriptEnabled(false));
 		page.navigate("/advice");
-		assertThat(page.innerText(".drawing")).containsSubsequence("Leader", "pg1", "Replica", "pg2").doesNotContain("Failed");
+		assertThat(page.innerText(".drawing")).containsSubsequence("Leader", "pg1", "Replica", "pg2")
+			.doesNotContain("Failed");
 		page.press(".drawing input", "Space");
 		assertThat(page.innerText(".drawing")).containsSubsequence("Failed", "pg1", "Leader", "pg2", "2 of 3 votes");
 		page.press("summary:has(#warnings)", "Enter");
@@ -59,7 +60,10 @@ class ReadingIT extends BrowserTest {
 		assertThat(author.innerText("main")).startsWith("Download the files");
 		Page reader = open(desktop());
 		reader.navigate(author.url());
-		assertThat(reader.innerText("main")).containsSubsequence("Proposed by: Platform team", "Created on", "Build the simple design", "Risks", "Machines needed", "etcd records which host leads", "Open decisions", "Download the files").containsOnlyOnce("Download the files");
+		assertThat(reader.innerText("main"))
+			.containsSubsequence("Proposed by: Platform team", "Created on", "Build the simple design", "Risks",
+					"Machines needed", "etcd records which host leads", "Open decisions", "Download the files")
+			.containsOnlyOnce("Download the files");
 	}
 
 	@Test

@@ -47,8 +47,10 @@ public record FileChange(String path, String name, Presence presence, int lines,
 	 * Compares the files for hosts. The rest of a bundle repeats answers and reasons.
 	 */
 	static List<FileChange> between(Recommendation first, Recommendation second) {
-		Map<String, byte[]> one = onHosts(first);
-		Map<String, byte[]> other = onHosts(second);
+		return between(onHosts(first), onHosts(second));
+	}
+
+	private static List<FileChange> between(Map<String, byte[]> one, Map<String, byte[]> other) {
 		Map<String, FileChange> changes = new LinkedHashMap<>();
 		Map<String, byte[]> all = new TreeMap<>(one);
 		all.putAll(other);
@@ -70,6 +72,11 @@ public record FileChange(String path, String name, Presence presence, int lines,
 			}
 		});
 		return List.copyOf(changes.values());
+	}
+
+	/** Lists every host file as new. */
+	public static List<FileChange> all(Recommendation recommendation) {
+		return between(Map.of(), onHosts(recommendation));
 	}
 
 	private static Map<String, byte[]> onHosts(Recommendation recommendation) {

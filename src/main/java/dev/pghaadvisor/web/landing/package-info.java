@@ -1,6 +1,6 @@
 /** Shows both designs and the presets, and loads the answers of an earlier bundle. */
-@ApplicationModule(allowedDependencies = { "yaml", "questionnaire", "rules", "forecast", "advice", "web.server",
-		"web.input", "web.wizard" })
+@ApplicationModule(allowedDependencies = { "yaml", "questionnaire", "rules", "forecast", "advice", "report",
+		"web.server", "web.input", "web.wizard" })
 @NullMarked
 package dev.pghaadvisor.web.landing;
 

@@ -11,7 +11,6 @@ import java.util.stream.Collectors;
 
 import dev.pghaadvisor.advice.Advisor;
 import dev.pghaadvisor.advice.Recommendation;
-import dev.pghaadvisor.plan.ClusterPlan;
 import dev.pghaadvisor.plan.inventory.Built;
 import dev.pghaadvisor.plan.inventory.InvalidInventoryException;
 import dev.pghaadvisor.questionnaire.InputError;
@@ -101,9 +100,7 @@ public class AdvicePage {
 		model.addAttribute("hasBundle", recommendation.hasBundle());
 		model.addAttribute("filesLink", GivenAnswers.link("/advice/files/README.md", carried));
 		// Rendered on demand, because only the panel beside the questions shows it.
-		ClusterPlan plan = recommendation.plan();
-		Supplier<List<ChangedFiles.Line>> config = () -> (plan != null) ? ChangedFiles.unchanged(plan, given.carried())
-				: List.of();
+		Supplier<List<ChangedFiles.Line>> config = () -> ChangedFiles.unchanged(recommendation, given.carried());
 		model.addAttribute("config", config);
 		model.addAttribute("compareLink",
 				GivenAnswers.link("/compare", Map.of("a", GivenAnswers.query(given.carried()))) + "&b=");

@@ -5,8 +5,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
-import dev.pghaadvisor.component.Components;
-import dev.pghaadvisor.plan.ClusterPlan;
+import dev.pghaadvisor.advice.Recommendation;
 import dev.pghaadvisor.report.change.FileChange;
 import dev.pghaadvisor.web.files.FilesPage;
 import dev.pghaadvisor.web.input.GivenAnswers;
@@ -52,14 +51,14 @@ record ChangedFiles(String title, List<Line> files, int more) {
 	}
 
 	/** Patroni's config, which the panel shows while no answer has changed a file. */
-	static List<Line> unchanged(ClusterPlan plan, Map<String, String> answers) {
+	static List<Line> unchanged(Recommendation recommendation, Map<String, String> answers) {
 		String end = GivenAnswers.link("", answers);
-		return Components.forHosts(plan)
+		return FileChange.all(recommendation)
 			.stream()
 			.filter((file) -> file.path().matches(".*/etc/patroni/[^/]+[.]yml"))
 			.limit(1)
-			.map((file) -> new Line(FileChange.onHost(file.path()), "", "/advice/files/" + file.path() + end,
-					"/advice/raw/" + file.path() + end, Excerpt.whole(file.text().lines().toList())))
+			.map((file) -> new Line(file.name(), "", "/advice/files/" + file.path() + end,
+					"/advice/raw/" + file.path() + end, Excerpt.whole(file.after())))
 			.toList();
 	}
 

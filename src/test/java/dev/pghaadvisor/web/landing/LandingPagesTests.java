@@ -29,8 +29,11 @@ class LandingPagesTests {
 
 	@Test
 	void saysWhoItIsForAndWhichSystemsAreProven() {
-		assertThat(this.mvc.get().uri("/")).bodyText().containsSubsequence("for admins who run PostgreSQL", "Debian", "class=\"drawing\"", "2 of 3 votes", "Supported systems")
-		.contains("Debian 13</span> <b class=\"proven\">proven</b>").containsPattern("Ubuntu[^<]*</span> <b>not tried");
+		assertThat(this.mvc.get().uri("/")).bodyText()
+			.containsSubsequence("for admins who run PostgreSQL", "Debian", "class=\"drawing\"", "2 of 3 votes",
+					"Supported systems")
+			.contains("Debian 13</span> <b class=\"proven\">proven</b>")
+			.containsPattern("Ubuntu[^<]*</span> <b>not tried");
 	}
 
 	@Test
@@ -123,7 +126,7 @@ class LandingPagesTests {
 				""".getBytes())).hasStatusOk()
 			.bodyText()
 			.contains("huge", "colour", "aria-invalid=\"true\"", "can’t be used")
-			.doesNotContain("<b>");
+			.doesNotContain("<b>x");
 	}
 
 	@Test

@@ -44,7 +44,7 @@ class LanguagePagesTests {
 		assertThat(this.mvc.get().uri("/").header(HttpHeaders.ACCEPT_LANGUAGE, header)).hasStatusOk()
 			.hasHeader(HttpHeaders.CONTENT_LANGUAGE, "en")
 			.bodyText()
-			.contains("Two designs, both valid");
+			.contains("Supported systems");
 	}
 
 	@Test

@@ -263,7 +263,8 @@ class ReportPagesTests {
 	@Test
 	void theLinkHasAButtonThatOnlyAScriptShows() {
 		String path = Forms.create(this.mvc).getResponse().getHeader(HttpHeaders.LOCATION);
-		assertThat(this.mvc.get().uri(path)).bodyText().contains("id=\"copy\" hidden><span>Copy</span>", "/js/copy.js");
+		assertThat(this.mvc.get().uri(path)).bodyText()
+			.contains("<span id=\"copy\" data-copy=\"#link\"></span>", "/js/copy.js");
 	}
 
 }

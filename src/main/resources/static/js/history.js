@@ -16,7 +16,7 @@
     try {
       localStorage.setItem(KEY, JSON.stringify(reports.slice(0, MOST)));
     } catch {
-      // A browser that keeps nothing has no history.
+      // Storage is disabled, so the list stays empty.
     }
   };
 
@@ -32,10 +32,10 @@
   const seen = document.querySelector('#seen');
   if (seen) {
     try {
-      // Whoever begins anew begins with examples.
+      // The start page resets the hosts to the examples.
       sessionStorage.removeItem('hosts');
     } catch {
-      // A browser that keeps nothing has nothing to forget.
+      // Storage is disabled, so there is nothing to reset.
     }
   }
   if (seen && others.length > 0) {

@@ -80,13 +80,18 @@ public record FailureChart(int seconds, List<String> names, List<Row> rows) {
 
 	/** Failures with a noticeable outage. */
 	public List<Row> noticed() {
-		return this.rows.stream().filter((row) -> !row.unnoticed()).toList();
+		return this.rows.stream().filter((row) -> !row.unnoticed() && row.inFirst()).toList();
 	}
 
 	/** Failures that interrupt writes for at most 0.5 s in every design. */
 	public List<Row> unnoticed() {
-		return this.rows.stream().filter(Row::unnoticed).toList();
+		return this.rows.stream().filter(Row::unnoticed).filter(Row::inFirst).toList();
 	}
+
+/** Failures of components that the first cluster doesn't have. */
+public List<Row> onlyInSecond() {
+return this.rows.stream().filter((row) -> !row.inFirst()).toList();
+}
 
 	static String percent(double value, double of) {
 		return String.format(Locale.ROOT, "%.2f%%", 100 * Math.min(1, value / of));
@@ -103,6 +108,10 @@ public record FailureChart(int seconds, List<String> names, List<Row> rows) {
 		public Row {
 			bands = List.copyOf(bands);
 		}
+
+boolean inFirst() {
+return this.bands.get(0).outage() != null;
+}
 
 		/** Whether committed transactions were lost in a run of the first cluster. */
 		public boolean lost() {

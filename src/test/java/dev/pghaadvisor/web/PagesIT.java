@@ -196,7 +196,7 @@ class PagesIT extends BrowserTest {
 		Page page = open(desktop());
 		page.navigate("/compare?b=availability%3D99.99");
 		String colour = "(name) => getComputedStyle(document.querySelector(name)).color";
-		assertThat(page.evaluate(colour, ".sizes mark")).isEqualTo(page.evaluate(colour, ".sizes td"));
+		assertThat(page.evaluate(colour, ".results mark")).isEqualTo(page.evaluate(colour, ".results td"));
 	}
 
 	@Test

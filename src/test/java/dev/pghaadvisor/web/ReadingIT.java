@@ -74,7 +74,7 @@ class ReadingIT extends BrowserTest {
 		assertThat(file.innerText()).contains("config.yml", "scope:");
 		page.locator("#workload-large").check();
 		file.locator("ins").first().waitFor();
-		assertThat(file.locator("ins").allInnerTexts()).anyMatch((line) -> line.contains("shared_buffers"));
+		assertThat(file.locator("ins").allInnerTexts()).anyMatch((line) -> line.contains("primary_start_timeout"));
 		assertThat(copy(file)).contains(file.locator("ins").allTextContents()).contains("# ");
 	}
 

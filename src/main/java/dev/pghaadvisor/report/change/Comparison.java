@@ -6,6 +6,7 @@ import java.util.Map;
 import java.util.stream.Collectors;
 
 import dev.pghaadvisor.advice.Recommendation;
+import dev.pghaadvisor.report.Drawing;
 import dev.pghaadvisor.report.FailureChart;
 import dev.pghaadvisor.report.ReportView;
 
@@ -19,9 +20,10 @@ import dev.pghaadvisor.report.ReportView;
  * @param settings that differ
  * @param files host files that differ
  * @param sides the recommended design of each; empty if one of them has none
+ * @param drawings the cluster of each
  */
 public record Comparison(String first, String second, List<Difference> results, List<Difference> answers,
-		List<Difference> settings, List<FileChange> files, List<ReportView.Side> sides) {
+		List<Difference> settings, List<FileChange> files, List<ReportView.Side> sides, List<Drawing> drawings) {
 
 	private static final int MOST_IN_A_NAME = 2;
 
@@ -29,7 +31,7 @@ public record Comparison(String first, String second, List<Difference> results, 
 		return new Comparison(unlike(one, other), unlike(other, one), beside(results(one), results(other)),
 				Differences.between("", answers(one), answers(other)),
 				Differences.ofSettings(first, one, second, other), FileChange.between(first, second),
-				sides(one, other));
+				sides(one, other), List.of(one.brief().drawing(), other.brief().drawing()));
 	}
 
 	private static String unlike(ReportView view, ReportView other) {

@@ -2,11 +2,13 @@ package dev.pghaadvisor.web.files;
 
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
 
 import dev.pghaadvisor.report.change.FileChange;
 
@@ -27,6 +29,11 @@ record FileTree(List<Group> groups) {
 			return this.hosts.isEmpty() ? "Your machine" : String.join(", ", this.hosts);
 		}
 
+/** The files by folder, with the README first. */
+public SortedMap<String, List<Entry>> folders() {
+return this.files.stream().sorted(Comparator.comparing((file) -> !file.name().equals("README.md"))).collect(Collectors.groupingBy(Entry::folder, TreeMap::new, Collectors.toList()));
+}
+
 		/** Whether this group contains the displayed file. */
 		public boolean current() {
 			return this.files.stream().anyMatch(Entry::current);
@@ -43,6 +50,15 @@ record FileTree(List<Group> groups) {
 	 * @param current whether it is the one that is shown
 	 */
 	record Entry(String name, String path, boolean current) {
+
+String folder() {
+return this.name.substring(0, this.name.lastIndexOf('/') + 1);
+}
+
+public String fileName() {
+return this.name.substring(folder().length());
+}
+
 
 	}
 

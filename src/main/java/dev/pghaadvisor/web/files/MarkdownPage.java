@@ -55,7 +55,7 @@ final class MarkdownPage {
 		});
 		// These tags can only come from the renderer, because it escapes all others.
 		return HTML.render(document)
-			.replace("<pre>", "<div class=\"command\"><pre tabindex=\"0\">")
+			.replace("<pre>", "<div class=\"command\"><pre>")
 			.replace("</pre>", "</pre><span data-copy=\"pre\"></span></div>")
 			.replace("<table>", "<div class=\"wide\" tabindex=\"0\"><table>")
 			.replace("</table>", "</table></div>");

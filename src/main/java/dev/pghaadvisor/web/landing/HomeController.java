@@ -3,7 +3,6 @@ package dev.pghaadvisor.web.landing;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
-import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
 import dev.pghaadvisor.advice.Advisor;
@@ -88,7 +87,7 @@ class HomeController {
 				this.platforms.stream()
 					.map((proof) -> proof.title().replaceFirst(" \\d.*", ""))
 					.distinct()
-					.collect(Collectors.joining(", ")));
+					.toList());
 		return "home";
 	}
 

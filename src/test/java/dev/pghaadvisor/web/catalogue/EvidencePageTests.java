@@ -48,7 +48,7 @@ class EvidencePageTests {
 						"6 runs, 2 settings, 2 failed",
 						"class=\"none\" data-label=\"simple-3 on Debian 13\">doesn&#39;t apply")
 				.containsPattern("class=\"open\" data-label=\"[a-z0-9-]+ on Debian 1[23]\">not proven")
-				.containsPattern("Nothing has been recorded for [^<]*full-5 on Debian 13");
+				.containsPattern("Clusters without a recording.*\\s*<ul.*<li>full-5 on Debian 13");
 		}
 
 		@Test

@@ -88,10 +88,10 @@ public record FailureChart(int seconds, List<String> names, List<Row> rows) {
 		return this.rows.stream().filter(Row::unnoticed).filter(Row::inFirst).toList();
 	}
 
-/** Failures of components that the first cluster doesn't have. */
-public List<Row> onlyInSecond() {
-return this.rows.stream().filter((row) -> !row.inFirst()).toList();
-}
+	/** Failures of components that the first cluster doesn't have. */
+	public List<Row> onlyInSecond() {
+		return this.rows.stream().filter((row) -> !row.inFirst()).toList();
+	}
 
 	static String percent(double value, double of) {
 		return String.format(Locale.ROOT, "%.2f%%", 100 * Math.min(1, value / of));
@@ -109,9 +109,9 @@ return this.rows.stream().filter((row) -> !row.inFirst()).toList();
 			bands = List.copyOf(bands);
 		}
 
-boolean inFirst() {
-return this.bands.get(0).outage() != null;
-}
+		boolean inFirst() {
+			return this.bands.get(0).outage() != null;
+		}
 
 		/** Whether committed transactions were lost in a run of the first cluster. */
 		public boolean lost() {

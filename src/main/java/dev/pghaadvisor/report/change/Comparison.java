@@ -30,8 +30,8 @@ public record Comparison(String first, String second, List<Difference> results, 
 	public static Comparison of(Recommendation first, ReportView one, Recommendation second, ReportView other) {
 		return new Comparison(unlike(one, other), unlike(other, one), beside(results(one), results(other)),
 				Differences.between("", answers(one), answers(other)),
-				Differences.ofSettings(first, one, second, other), FileChange.between(first, second),
-				sides(one, other), List.of(one.brief().drawing(), other.brief().drawing()));
+				Differences.ofSettings(first, one, second, other), FileChange.between(first, second), sides(one, other),
+				List.of(one.brief().drawing(), other.brief().drawing()));
 	}
 
 	private static String unlike(ReportView view, ReportView other) {

@@ -29,10 +29,12 @@ record FileTree(List<Group> groups) {
 			return this.hosts.isEmpty() ? "Your machine" : String.join(", ", this.hosts);
 		}
 
-/** The files by folder, with the README first. */
-public SortedMap<String, List<Entry>> folders() {
-return this.files.stream().sorted(Comparator.comparing((file) -> !file.name().equals("README.md"))).collect(Collectors.groupingBy(Entry::folder, TreeMap::new, Collectors.toList()));
-}
+		/** The files by folder, with the README first. */
+		public SortedMap<String, List<Entry>> folders() {
+			return this.files.stream()
+				.sorted(Comparator.comparing((file) -> !file.name().equals("README.md")))
+				.collect(Collectors.groupingBy(Entry::folder, TreeMap::new, Collectors.toList()));
+		}
 
 		/** Whether this group contains the displayed file. */
 		public boolean current() {
@@ -51,14 +53,13 @@ return this.files.stream().sorted(Comparator.comparing((file) -> !file.name().eq
 	 */
 	record Entry(String name, String path, boolean current) {
 
-String folder() {
-return this.name.substring(0, this.name.lastIndexOf('/') + 1);
-}
+		String folder() {
+			return this.name.substring(0, this.name.lastIndexOf('/') + 1);
+		}
 
-public String fileName() {
-return this.name.substring(folder().length());
-}
-
+		public String fileName() {
+			return this.name.substring(folder().length());
+		}
 
 	}
 

@@ -84,10 +84,7 @@ class HomeController {
 		model.addAttribute("full", this.full);
 		model.addAttribute("platforms", this.platforms);
 		model.addAttribute("systems",
-				this.platforms.stream()
-					.map((proof) -> proof.title().replaceFirst(" \\d.*", ""))
-					.distinct()
-					.toList());
+				this.platforms.stream().map((proof) -> proof.title().replaceFirst(" \\d.*", "")).distinct().toList());
 		return "home";
 	}
 

@@ -364,3 +364,119 @@
   expected: { footprint: full-3, entry: keepalived }
   says: [hosts-spread-over-sites, replica-reads-lag]
   because: Each site has one host that runs everything. Two dedicated HAProxy hosts in two of the sites wouldn't add anything.
+# --- less than a cluster ---
+- id: tool-without-staff
+  title: An internal tool that no one looks at
+  told: We've promised nothing, and no one is on call.
+  answers: { criticality: internal, availability: best-effort, team: none }
+  expected: { footprint: simple-3, entry: keepalived }
+  says: [one-server-may-do]
+  because: One server with backups serves them better than twelve services that no one maintains. The cluster is the second choice.
+- id: two-servers-by-hand
+  title: Two servers, and someone to switch them
+  told: We'll never get a third machine. Half an hour of downtime is fine.
+  answers: { hosts: two, rto: minutes, team: dba-on-call }
+  expected: { blocked: two-hosts-have-no-quorum }
+  says: [two-servers-promote-manually]
+  because: A streaming standby that a person promotes is the usual answer. Automatic failover would risk two primaries.
+# --- a site that only votes, and distant sites ---
+- id: two-rooms-and-a-vote
+  title: Two data centres and a small third site
+  told: We can't lose a commit. The third site can run a small machine, but must not hold our data.
+  answers: { criticality: mission-critical, rpo: zero, sites: two-and-witness, hosts: five, team: dba-on-call }
+  expected: { footprint: full-4w, entry: keepalived, placement: three-sites, synchronous-node-count: "2" }
+  says: [witness-site-only-votes]
+  because: With 2+2+1, either data centre can fail. Two standbys confirm each commit, so one of them is in the other site.
+- id: two-rooms-and-a-vote-on-three
+  title: The same sites with three hosts
+  told: We have one server in each data centre, and a small machine in the office.
+  answers: { sites: two-and-witness, hosts: three }
+  expected: { footprint: simple-2w, entry: keepalived, placement: three-sites }
+  says: [witness-site-only-votes, one-replica-in-the-other-site]
+  because: The third site only votes, so there are two copies of the data.
+- id: three-continents
+  title: Sites that are 140 ms apart
+  told: We have data centres in Europe, America and Asia.
+  answers: { sites: distant }
+  expected: { footprint: simple-3, entry: keepalived, placement: together }
+  says: [distant-sites-get-a-standby-cluster]
+  because: The cluster belongs in one region. Another region gets a standby cluster that someone promotes.
+- id: distant-without-loss
+  title: Distant sites and zero data loss
+  told: Our second region is 80 ms away, and we can't lose a commit.
+  answers: { criticality: revenue, sites: distant, rpo: zero }
+  expected: { footprint: full-5, entry: keepalived, placement: together }
+  says: [distant-sites-get-a-standby-cluster, zero-loss-ends-at-the-region]
+  because: Zero loss holds for a failed host. The report must say that it doesn't hold for a failed region.
+# --- what is there already ---
+- id: hetzner
+  title: Three cloud servers at Hetzner
+  told: They share a private network, and our application takes one address.
+  answers: { network: other-cloud, hosts: three }
+  expected: { footprint: simple-3, entry: cloud-lb }
+  says: [provider-balancer-is-not-proven, managed-service-elsewhere]
+  because: VRRP can't move an address there, but the provider's load balancer can ask Patroni for the leader.
+- id: routed-without-a-balancer
+  title: Three subnets and no load balancer
+  told: Each rack has its own subnet, and our application takes one address.
+  answers: { network: routed, hosts: three, load-balancer: none, drivers: single-host }
+  expected: { footprint: full-5, entry: keepalived }
+  says: [routed-needs-two-more-hosts]
+  because: Two small HAProxy hosts in one subnet can share a virtual IP. The report must say that these are extra hosts.
+- id: routed-sites-without-a-balancer
+  title: Three routed sites and no load balancer
+  told: Each site has its own subnet, and we must survive the loss of any site.
+  answers: { network: routed, sites: three, load-balancer: none }
+  expected: { footprint: full-3, entry: multi-host }
+  says: [routed-sites-share-no-address]
+  because: A virtual IP would depend on one site. With HAProxy on every host, any address leads to the leader.
+- id: existing-balancer
+  title: A pair of F5s that the network team runs
+  told: All our services are behind them. The database earns revenue and has read replicas.
+  answers: { criticality: revenue, read-scaling: now, load-balancer: existing }
+  expected: { footprint: simple-3, entry: external-lb }
+  says: [balancer-is-not-proven]
+  because: Their load balancer does the work of both HAProxy and Keepalived.
+- id: existing-etcd
+  title: An etcd cluster that other databases use
+  told: We already run etcd for two other Patroni clusters.
+  answers: { etcd: existing, hosts: three }
+  expected: { footprint: simple-3, entry: keepalived }
+  says: [existing-etcd-by-hand]
+  because: They can share it. The report must say how, and that the files install their own.
+- id: existing-etcd-and-two-servers
+  title: Two servers and an existing etcd
+  told: We have two database servers, and etcd runs on three other machines.
+  answers: { etcd: existing, hosts: two }
+  expected: { blocked: two-hosts-need-your-etcd }
+  says: [two-servers-use-your-etcd]
+  because: Their etcd has the quorum, so two Patroni members can fail over automatically.
+# --- special needs ---
+- id: ledger
+  title: A ledger that would rather stop than lose
+  told: A commit must never exist on only one disk.
+  answers: { criticality: revenue, rpo: zero, without-standby: stop, hosts: three }
+  expected: { footprint: full-3, entry: keepalived, synchronous-strict: "on" }
+  says: [commits-wait-without-a-standby]
+  because: This is what Patroni's strict synchronous mode is for. With two standbys, one can fail.
+- id: ledger-on-two
+  title: The same ledger on two servers and a witness
+  told: We only have two servers for the data.
+  answers: { rpo: zero, without-standby: stop, hosts: two-and-witness }
+  expected: { footprint: simple-2w, entry: keepalived, synchronous-strict: "on" }
+  says: [rto-not-met]
+  because: Writes stop whenever either server is down, and the report must say that first.
+- id: month-end-reports
+  title: Reports that run for hours
+  told: Accounting's reports must not be cancelled or slow down the application.
+  answers: { work: mixed, reporting: replica, hosts: three }
+  expected: { footprint: simple-3, entry: keepalived, reporting-replica: "on" }
+  says: [reports-get-a-replica]
+  because: One replica pauses replay for reports and is never promoted. Its address doesn't change, so it needs no HAProxy.
+- id: timescale
+  title: Zabbix with TimescaleDB
+  told: The extension must be loaded when PostgreSQL starts.
+  answers: { criticality: internal, extensions: preloaded, hosts: three }
+  expected: { footprint: simple-3, entry: keepalived, preload: "on" }
+  says: [extensions-are-preloaded]
+  because: Every database host needs the same package, and Patroni must own the setting.

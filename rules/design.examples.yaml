@@ -30,8 +30,8 @@
   fires: { hosts: two }
   does-not-fire: { hosts: three }
 - rule: two-failures-need-more-hosts
-  fires: { host-failures: two, hosts: five }
-  does-not-fire: { host-failures: two, hosts: eight-or-more }
+  fires: { host-failures: two, hosts: two-and-witness }
+  does-not-fire: { host-failures: two, hosts: five }
 - rule: mission-critical-favours-full
   fires: { criticality: mission-critical, hosts: three }
   does-not-fire: { criticality: mission-critical, team: none }
@@ -45,8 +45,8 @@
   fires: { drivers: multi-host }
   does-not-fire: { drivers: unknown }
 - rule: a-balancer-needs-no-router
-  fires: { network: azure }
-  does-not-fire: { network: other-cloud }
+  fires: { network: aws, drivers: single-host }
+  does-not-fire: { network: openstack, drivers: single-host }
 - rule: zero-loss-needs-a-third-site
   fires: { rpo: zero, sites: two }
   does-not-fire: { rpo: zero, sites: three }
@@ -59,3 +59,12 @@
 - rule: business-takes-what-it-asks-for
   fires: { criticality: business }
   does-not-fire: { criticality: revenue }
+- rule: routed-needs-haproxy
+  fires: { network: routed, load-balancer: none, drivers: single-host }
+  does-not-fire: { network: routed, load-balancer: existing, drivers: single-host }
+- rule: own-balancer-needs-no-router
+  fires: { network: same-l2, load-balancer: existing, drivers: single-host }
+  does-not-fire: { network: same-l2, load-balancer: none, drivers: single-host }
+- rule: two-hosts-need-your-etcd
+  fires: { hosts: two, etcd: existing }
+  does-not-fire: { hosts: two, etcd: none }

@@ -1,7 +1,7 @@
 # Which design: require, suffice, favour and block. Weights are estimates, and the user sees them.
 # --- only the full design can do it ---
 - id: reads-need-a-read-pool
-  when: { read-scaling: [now], network: [same-l2, other-cloud], drivers: [single-host, unknown] }
+  when: { read-scaling: [now], network: [same-l2, openstack], load-balancer: [none, unknown], drivers: [single-host, unknown] }
   then: { require: full }
   because: A virtual IP always points to the leader, and your drivers only know one address. To use the replicas, you need HAProxy's read port.
   sources: [article, patroni-rest-api]
@@ -10,26 +10,36 @@
   then: { require: full }
   because: Without floating IP, Azure's load balancer can't use one backend port in two rules, so PostgreSQL can't have separate endpoints for writes and reads. HAProxy has a port for each.
   sources: [azure-frontends, judgement]
+- id: routed-needs-haproxy
+  when: { network: [routed], load-balancer: [none, unknown], drivers: [single-host, unknown] }
+  then: { require: full }
+  because: An address can't follow the leader into another subnet. Without a load balancer, you need HAProxy to find the leader.
+  sources: [keepalived, patroni-rest-api]
 - id: traffic-control-needs-a-router
   when: { routing: [advanced] }
   then: { require: full }
-  because: Limiting connections per client address or splitting reads and writes by port takes a proxy. VRRP only moves an address. For limits per role, PostgreSQL is enough (ALTER ROLE with CONNECTION LIMIT).
+  because: Limiting connections per client address or splitting reads and writes by port takes a proxy. For limits per role, PostgreSQL is enough (ALTER ROLE with CONNECTION LIMIT).
   sources: [article, haproxy]
 - id: intolerant-clients-get-full
   when: { failover-errors: [not-tolerated] }
   then: { require: full }
-  because: No design keeps connections alive during a failover, so your application must retry. HAProxy at least closes sessions to a failed leader, and its routing doesn't depend on which host has the virtual IP.
+  because: No design keeps connections alive during a failover, so your application must retry. HAProxy at least closes sessions to a failed leader.
   sources: [article, drills]
 # --- the simple design is enough ---
 - id: drivers-need-no-router
   when: { drivers: [multi-host] }
   then: { suffice: simple }
-  because: Drivers that know every host check which one accepts writes. They find the leader and the replicas without HAProxy.
+  because: Drivers that know every host check which one accepts writes. They find the leader and the replicas without a proxy.
   sources: [libpq]
 - id: a-balancer-needs-no-router
-  when: { network: [aws, azure, gcp, routed], drivers: [single-host, unknown] }
+  when: { network: [aws, azure, gcp, other-cloud], drivers: [single-host, unknown] }
   then: { suffice: simple }
-  because: Your load balancer can ask Patroni over HTTP which host is the leader, with one listener for writes and one for reads. HAProxy behind it would only add a hop.
+  because: Your cloud's load balancer can ask Patroni which host is the leader. A proxy behind it would only add a hop.
+  sources: [patroni-rest-api, judgement]
+- id: own-balancer-needs-no-router
+  when: { network: [same-l2, routed, openstack], load-balancer: [existing], drivers: [single-host, unknown] }
+  then: { suffice: simple }
+  because: Your load balancer can ask Patroni which host is the leader. A proxy behind it would only add a hop.
   sources: [patroni-rest-api, judgement]
 # --- reasons for one or the other ---
 - id: mission-critical-favours-full
@@ -40,7 +50,7 @@
 - id: strict-sla-favours-full
   when: { availability: ["99.95", "99.99", "99.999"], team: [generalist, dba-on-call] }
   then: { favour: { design: full, weight: 9 } }
-  because: Your SLA leaves little time for a failover that goes wrong. With HAProxy, the virtual IP doesn't have to move when the leader changes.
+  because: Your SLA leaves little time for a failover that goes wrong. With HAProxy, the entry point stays in place when the leader changes.
   sources: [article]
 - id: revenue-favours-full
   when: { criticality: [revenue], team: [generalist, dba-on-call] }
@@ -70,7 +80,7 @@
 - id: tolerant-clients-favour-simple
   when: { failover-errors: [tolerated] }
   then: { favour: { design: simple, weight: 2 } }
-  because: Your clients try again by themselves, so a virtual IP that follows the leader is enough.
+  because: Your clients try again by themselves, so they can connect straight to the leader.
   sources: [article]
 - id: planned-reads-favour-full
   when: { read-scaling: [planned] }
@@ -84,27 +94,32 @@
   sources: [judgement]
 # --- no design fits ---
 - id: two-hosts-have-no-quorum
-  when: { hosts: [two] }
+  when: { hosts: [two], etcd: [none] }
   then:
     block:
       message: Two hosts can't elect a new leader when one of them fails.
-      change: Add a third host. A small host that only runs etcd is enough.
+      change: Add a third host for automatic failover. A small host that only runs etcd is enough.
   because: etcd needs a majority of its members, and the majority of two is two. If either host fails, etcd stops, and Patroni needs etcd to elect a leader.
   sources: [etcd-faq]
+- id: two-hosts-need-your-etcd
+  when: { hosts: [two], etcd: [existing] }
+  then: { block: { message: "We don't generate files for an existing etcd.", change: "Choose “Two plus witness” to get files that install their own etcd, or adapt their Patroni configuration." } }
+  because: The playbooks create etcd's certificates and manage its members, which they can't do for your etcd.
+  sources: [judgement]
 - id: two-failures-need-more-hosts
-  when: { host-failures: [two], hosts: [two-and-witness, three, five] }
+  when: { host-failures: [two], hosts: [two-and-witness, three] }
   then:
     block:
-      message: You need at least six hosts to survive the loss of any two database hosts.
-      change: Choose “As needed” for the number of hosts, or accept that only one database host can fail at a time. You'll get three hosts for PostgreSQL and three for etcd, plus two if you need HAProxy.
-  because: With fewer hosts, etcd runs on the database hosts, and losing two of them means losing the majority of its three members. Five hosts with five etcd members should also work, but we don't generate files for that and haven't tested it.
+      message: You need at least five hosts to survive the loss of any two database hosts.
+      change: Use five hosts, or accept that only one database host can fail at a time.
+  because: etcd needs five members to keep its majority when two of them fail.
   sources: [etcd-faq, judgement]
 - id: zero-loss-needs-a-third-site
   when: { rpo: [zero], sites: [two] }
   then:
     block:
       message: With only two sites, you can't guarantee both zero data loss and continued writes.
-      change: Use three sites, each with a database host and an etcd member. Otherwise, keep the cluster in one site, or accept losing minutes of data if a site fails.
+      change: Add a witness in a third site. A small cloud server is enough, and it stores none of your data. Otherwise, keep the cluster in one site, or accept losing minutes of data if a site fails.
   because: One of the two sites has the etcd majority and two of the three copies. The standby that confirms a commit may be in the same site as the leader. If that site fails, those commits are lost, and the other site can't elect a leader.
   sources: [patroni-multi-dc, etcd-faq, patroni-replication]
 - id: kubernetes-takes-an-operator

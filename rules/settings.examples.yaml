@@ -45,14 +45,14 @@
   fires: { network: gcp }
   does-not-fire: { network: aws }
 - rule: own-balancer-balances
-  fires: { network: routed, drivers: single-host }
-  does-not-fire: { network: routed, drivers: multi-host }
+  fires: { network: same-l2, load-balancer: existing, drivers: single-host }
+  does-not-fire: { network: same-l2, load-balancer: none, drivers: single-host }
 - rule: drivers-find-the-leader
   fires: { drivers: multi-host }
   does-not-fire: { drivers: single-host }
 - rule: routed-needs-a-balancer
-  fires: { network: routed, drivers: unknown }
-  does-not-fire: { network: routed, drivers: multi-host }
+  fires: { network: same-l2, load-balancer: existing, drivers: single-host }
+  does-not-fire: { network: same-l2, load-balancer: none, drivers: single-host }
 - rule: debian-12-hosts
   fires: { platform: debian-12 }
   does-not-fire: { platform: debian-13 }
@@ -134,3 +134,42 @@
 - rule: full-on-the-three-hosts-there-are
   fires: { hosts: three, criticality: revenue }
   does-not-fire: { criticality: revenue }
+- rule: full-with-five-etcd-members
+  fires: { host-failures: two, hosts: five, routing: advanced }
+  does-not-fire: { host-failures: one, hosts: five, routing: advanced }
+- rule: full-on-two-sites-and-a-witness
+  fires: { sites: two-and-witness, hosts: five, routing: advanced }
+  does-not-fire: { sites: three, hosts: five, routing: advanced }
+- rule: full-with-one-host-per-site
+  fires: { sites: two-and-witness, hosts: three, routing: advanced }
+  does-not-fire: { sites: three, hosts: three, routing: advanced }
+- rule: simple-with-five-etcd-members
+  fires: { host-failures: two, hosts: five }
+  does-not-fire: { host-failures: one, hosts: five }
+- rule: simple-on-two-sites-and-a-witness
+  fires: { sites: two-and-witness, hosts: five }
+  does-not-fire: { sites: three, hosts: five }
+- rule: simple-with-one-host-per-site
+  fires: { sites: two-and-witness, hosts: three }
+  does-not-fire: { sites: three, hosts: three }
+- rule: routed-gets-two-haproxy-hosts
+  fires: { network: routed, load-balancer: none, drivers: single-host, hosts: three, sites: one }
+  does-not-fire: { network: routed, load-balancer: existing, drivers: single-host, hosts: three, sites: one }
+- rule: routed-sites-are-all-listed
+  fires: { network: routed, load-balancer: none, drivers: single-host, sites: three }
+  does-not-fire: { network: routed, load-balancer: none, drivers: single-host, sites: one }
+- rule: routed-pairs-are-all-listed
+  fires: { network: routed, load-balancer: none, drivers: single-host, hosts: two-and-witness, sites: one }
+  does-not-fire: { network: routed, load-balancer: none, drivers: single-host, hosts: three, sites: one }
+- rule: routed-five-hosts-are-all-listed
+  fires: { network: routed, load-balancer: none, drivers: single-host, hosts: five, host-failures: two, sites: one }
+  does-not-fire: { network: routed, load-balancer: none, drivers: single-host, hosts: five, host-failures: one, sites: one }
+- rule: provider-balances
+  fires: { network: other-cloud, drivers: single-host }
+  does-not-fire: { network: aws, drivers: single-host }
+- rule: strict-mode-was-asked-for
+  fires: { rpo: zero, without-standby: stop }
+  does-not-fire: { rpo: seconds, without-standby: stop }
+- rule: other-site-confirms
+  fires: { rpo: zero, sites: two-and-witness, hosts: five }
+  does-not-fire: { rpo: zero, sites: two-and-witness, hosts: three }

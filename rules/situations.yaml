@@ -224,8 +224,8 @@
   title: Five hosts, and any two may fail
   told: We have five hosts, and two of the database hosts may fail.
   answers: { host-failures: two, hosts: five }
-  expected: { blocked: two-failures-need-more-hosts }
-  because: etcd would run on the database hosts and lose its majority if two of them failed.
+  expected: { footprint: simple-4w, entry: keepalived }
+  because: Five etcd members keep their majority when two fail.
 - id: five-nines
   title: Five nines
   told: The tender says 99.999%.
@@ -307,7 +307,7 @@
 - id: small-cloud
   title: A small cloud without a useful load balancer
   told: We use OpenStack, with one address in the connection string.
-  answers: { network: other-cloud, drivers: single-host }
+  answers: { network: openstack, drivers: single-host }
   expected: { footprint: simple-3, entry: keepalived }
   says: [other-cloud-has-to-allow-the-address]
   because: A virtual IP can move there once the provider allows it on each port. If not, the drivers have to know every host.
@@ -321,7 +321,7 @@
 - id: routed-behind-a-balancer
   title: Several subnets behind an existing load balancer
   told: Our network team runs the load balancers, and they support HTTP health checks.
-  answers: { network: routed, drivers: single-host }
+  answers: { network: routed, load-balancer: existing, drivers: single-host }
   expected: { footprint: simple-3, entry: external-lb }
   says: [balancer-is-not-proven]
   because: The load balancer checks the databases itself. HAProxy behind it would only add a hop.

@@ -3,8 +3,8 @@
   fires: { network: gcp }
   does-not-fire: { network: same-l2 }
 - rule: balancer-is-not-proven
-  fires: { network: routed, drivers: unknown }
-  does-not-fire: { network: routed, drivers: multi-host }
+  fires: { network: same-l2, load-balancer: existing, drivers: single-host }
+  does-not-fire: { network: same-l2, load-balancer: none, drivers: single-host }
 - rule: debian-12-needs-the-old-api
   fires: { platform: debian-12 }
   does-not-fire: { platform: debian-13 }
@@ -99,8 +99,8 @@
   fires: { network: aws }
   does-not-fire: { network: aws, team: none }
 - rule: other-cloud-has-to-allow-the-address
-  fires: { network: other-cloud }
-  does-not-fire: { network: other-cloud, drivers: multi-host }
+  fires: { network: openstack, load-balancer: none, drivers: single-host }
+  does-not-fire: { network: other-cloud, load-balancer: none, drivers: single-host }
 - rule: one-replica-only
   fires: { hosts: two-and-witness }
   does-not-fire: { hosts: three }
@@ -131,3 +131,63 @@
 - rule: reports-need-older-reads
   fires: { work: analytics, read-scaling: now, read-age: seconds }
   does-not-fire: { work: analytics, read-scaling: now, read-age: minutes }
+- rule: routed-sites-share-no-address
+  fires: { network: routed, load-balancer: none, drivers: single-host, sites: three }
+  does-not-fire: { network: routed, load-balancer: none, drivers: single-host, sites: one }
+- rule: routed-pairs-share-no-address
+  fires: { network: routed, load-balancer: none, drivers: single-host, hosts: two-and-witness, sites: one }
+  does-not-fire: { network: routed, load-balancer: none, drivers: single-host, hosts: three, sites: one }
+- rule: routed-five-hosts-share-no-address
+  fires: { network: routed, load-balancer: none, drivers: single-host, hosts: five, host-failures: two, sites: one }
+  does-not-fire: { network: routed, load-balancer: none, drivers: single-host, hosts: five, host-failures: one, sites: one }
+- rule: provider-balancer-is-not-proven
+  fires: { network: other-cloud, drivers: single-host }
+  does-not-fire: { network: aws, drivers: single-host }
+- rule: managed-service-elsewhere
+  fires: { network: other-cloud }
+  does-not-fire: { network: aws }
+- rule: witness-site-only-votes
+  fires: { sites: two-and-witness }
+  does-not-fire: { sites: three }
+- rule: one-replica-in-the-other-site
+  fires: { sites: two-and-witness, hosts: three }
+  does-not-fire: { sites: two-and-witness, hosts: five }
+- rule: zero-loss-ends-at-the-region
+  fires: { sites: distant, rpo: zero }
+  does-not-fire: { sites: distant, rpo: seconds }
+- rule: commits-wait-without-a-standby
+  fires: { rpo: zero, without-standby: stop }
+  does-not-fire: { rpo: seconds, without-standby: stop }
+- rule: strict-mode-needs-zero-loss
+  fires: { rpo: seconds, without-standby: stop }
+  does-not-fire: { rpo: zero, without-standby: stop }
+- rule: haproxy-can-wait-for-reads
+  fires: { read-scaling: planned, criticality: business, routing: none, failover-errors: retried, network: same-l2 }
+  does-not-fire: { read-scaling: now, criticality: business, routing: none, failover-errors: retried, network: same-l2 }
+- rule: haproxy-can-wait-for-sla
+  fires: { read-scaling: none, availability: "99.95", criticality: business, routing: none, failover-errors: retried, network: same-l2 }
+  does-not-fire: { read-scaling: none, availability: "99.95", criticality: revenue, routing: none, failover-errors: retried, network: same-l2 }
+- rule: one-server-may-do
+  fires: { criticality: internal, availability: best-effort, rpo: seconds, rto: 60s, read-scaling: none, host-failures: one, hosts: three }
+  does-not-fire: { criticality: internal, availability: "99.9", rpo: seconds, rto: 60s, read-scaling: none, host-failures: one, hosts: three }
+- rule: one-server-may-do-without-staff
+  fires: { criticality: internal, availability: "99.9", team: none, rpo: seconds, rto: 60s, read-scaling: none, host-failures: one, hosts: three }
+  does-not-fire: { criticality: internal, availability: "99.9", team: generalist, rpo: seconds, rto: 60s, read-scaling: none, host-failures: one, hosts: three }
+- rule: two-servers-promote-manually
+  fires: { hosts: two, etcd: none }
+  does-not-fire: { hosts: three, etcd: none }
+- rule: two-servers-use-your-etcd
+  fires: { hosts: two, etcd: existing }
+  does-not-fire: { hosts: two, etcd: none }
+- rule: existing-etcd-by-hand
+  fires: { etcd: existing, hosts: three }
+  does-not-fire: { etcd: none, hosts: three }
+- rule: distant-sites-get-a-standby-cluster
+  fires: { sites: distant }
+  does-not-fire: { sites: three }
+- rule: routed-needs-two-more-hosts
+  fires: { network: routed, load-balancer: none, drivers: single-host, hosts: three, sites: one }
+  does-not-fire: { network: routed, load-balancer: none, drivers: single-host, hosts: five, sites: one }
+- rule: two-sites-need-a-witness
+  fires: { sites: two, rpo: zero, hosts: three }
+  does-not-fire: { sites: two, rpo: seconds, hosts: three }

@@ -2,31 +2,56 @@
 - id: cloud-balancer-is-not-proven
   when: { network: [aws, azure, gcp], drivers: [single-host, unknown] }
   then: { warn: { message: "Not tested: the cloud's load balancer.", change: "Enter the values from the bundle's README, and test a switchover and a failed host before going live." } }
-  because: We had no cloud to test in. The cluster itself is tested, but we only know the load balancer's health checks and session handling from the provider's documentation. For AWS, we put an HAProxy with the documented health checks in front of three databases. The Evidence page shows the results.
+  because: We had no cloud to test in. The cluster itself is tested, but we only know the load balancer's health checks and session handling from the provider's documentation. The Evidence page has results with a simulated AWS load balancer.
   sources: [aws-nlb, azure-probes, gcp-passthrough]
+- id: provider-balancer-is-not-proven
+  when: { network: [other-cloud], drivers: [single-host, unknown] }
+  then: { warn: { message: "Not tested: your provider's load balancer.", change: "At Hetzner, attach it to the private network, use private IPs for the targets and disable its public interface. If your provider has no HTTP health checks, list all hosts in your connection strings." } }
+  because: Hetzner and similar providers only move addresses through their API. Their load balancers can check Patroni instead, but we had no such cloud to test in.
+  sources: [hetzner-balancer]
 - id: balancer-is-not-proven
-  when: { network: [routed], drivers: [single-host, unknown] }
+  when: { network: [same-l2, routed, openstack], load-balancer: [existing], drivers: [single-host, unknown] }
   then: { warn: { message: "Not tested: your own load balancer.", change: "Enter the values from the bundle's README, and test a switchover and a failed host before going live." } }
   because: Load balancers differ in their health checks and in how they treat open sessions. We haven't tested any of them.
   sources: [patroni-rest-api, judgement]
+- id: routed-five-hosts-share-no-address
+  when: { network: [routed], load-balancer: [none, unknown], drivers: [single-host, unknown], hosts: [five], host-failures: [two], sites: [one, two, distant] }
+  then: { suggest: { message: "Applications need the addresses of all HAProxy hosts.", change: "List them in the connection string, or give one DNS name all addresses. If a driver only tries one address, run HAProxy beside that application." } }
+  because: A shared address would tie the cluster to one subnet. libpq tries every address of a DNS name, but not every driver does.
+  sources: [libpq]
+- id: routed-pairs-share-no-address
+  when: { network: [routed], load-balancer: [none, unknown], drivers: [single-host, unknown], hosts: [two-and-witness], sites: [one, two, distant] }
+  then: { suggest: { message: "Applications need the addresses of all HAProxy hosts.", change: "List them in the connection string, or give one DNS name all addresses. If a driver only tries one address, run HAProxy beside that application." } }
+  because: A shared address would tie the cluster to one subnet. libpq tries every address of a DNS name, but not every driver does.
+  sources: [libpq]
+- id: routed-sites-share-no-address
+  when: { network: [routed], load-balancer: [none, unknown], drivers: [single-host, unknown], sites: [three, two-and-witness] }
+  then: { suggest: { message: "Applications need the addresses of all HAProxy hosts.", change: "List them in the connection string, or give one DNS name all addresses. If a driver only tries one address, run HAProxy beside that application." } }
+  because: A shared address would tie the cluster to one subnet. libpq tries every address of a DNS name, but not every driver does.
+  sources: [libpq]
 - id: commits-cross-sites
-  when: { sites: [three], rpo: [zero] }
+  when: { sites: [two-and-witness, three], rpo: [zero] }
   then: { warn: { message: "Every commit waits for another site.", change: "Expect every transaction that writes to take one round trip longer. The round trip should be under 10 ms." } }
-  because: Each site has only one database host, so the standby that confirms a commit is always in another site. That's why you can lose a site without losing data.
+  because: A standby in another site confirms each commit. That's why you can lose a site without losing data.
   sources: [patroni-replication, patroni-multi-dc]
 - id: managed-service-first
   when: { network: [aws, azure, gcp], team: [none] }
-  then: { warn: { message: "No one is on call, so consider your cloud's managed PostgreSQL first.", change: "Use Amazon RDS for PostgreSQL (Multi-AZ), Azure Database for PostgreSQL (zone-redundant) or Cloud SQL for PostgreSQL (regional). You won't get superuser access, unlisted extensions or a free choice of update times. If you need those, make someone responsible for this cluster." } }
+  then: { suggest: { message: "No one is on call, so consider your cloud's managed PostgreSQL first.", change: "Amazon RDS, Azure Database for PostgreSQL and Cloud SQL include failover, backups and updates. If you need superuser access, make someone responsible for this cluster." } }
   because: With a managed service, the provider's staff replace disks, install updates and restore backups, even at night. A cluster that no one maintains only delays the outage until two things have broken.
   sources: [aws-rds, azure-postgresql, gcp-cloud-sql, judgement]
 - id: managed-service-in-clouds
   when: { network: [aws, azure, gcp], team: [generalist, dba-on-call] }
-  then: { warn: { message: "Your cloud also offers managed PostgreSQL.", change: "Compare it before you build this cluster: Amazon RDS for PostgreSQL (Multi-AZ), Azure Database for PostgreSQL (zone-redundant) or Cloud SQL for PostgreSQL (regional). Build your own if you need superuser access, other extensions, your own update times or the freedom to change providers." } }
+  then: { suggest: { message: "Your cloud also offers managed PostgreSQL.", change: "Amazon RDS, Azure Database for PostgreSQL and Cloud SQL can fail over between zones. Build your own for superuser access, other extensions or your own update times." } }
   because: A managed service sets up and maintains all of this for you. You pay for it with money and some control.
   sources: [aws-rds, azure-postgresql, gcp-cloud-sql, judgement]
+- id: managed-service-elsewhere
+  when: { network: [other-cloud, openstack] }
+  then: { suggest: { message: "Check whether you can get managed PostgreSQL.", change: "Many smaller clouds offer it, directly or through a partner. It includes failover, backups and updates." } }
+  because: A managed service sets up and maintains all of this for you. You pay for it with money and some control.
+  sources: [judgement]
 - id: other-cloud-has-to-allow-the-address
-  when: { network: [other-cloud], drivers: [single-host, unknown] }
-  then: { warn: { message: "Not tested: a virtual IP in this cloud. Your provider must allow it on every host.", change: "On OpenStack, add the virtual IP to the allowed address pairs of each host's port. Elsewhere, ask whether a second address can move between hosts by ARP. The virtual IP won't work if addresses only move through the provider's API, as in Hetzner Cloud networks. In that case, use drivers that know every host, or the provider's load balancer (answer “Routed”)." } }
+  when: { network: [openstack], load-balancer: [none, unknown], drivers: [single-host, unknown] }
+  then: { warn: { message: "Not tested: a virtual IP in this cloud. Your provider must allow it on every host.", change: "On OpenStack, add the virtual IP to the allowed address pairs of each host's port. Elsewhere, ask whether a second address can move between hosts by ARP. If addresses only move through the provider's API, choose “Hetzner or similar”." } }
   because: Clouds drop packets with addresses that a port wasn't assigned, so the virtual IP would move without any traffic following it. We had no such cloud to test in.
   sources: [openstack-address-pairs, keepalived]
 - id: one-replica-only
@@ -66,16 +91,31 @@
   sources: [patroni-multi-dc]
 - id: hosts-spread-over-sites
   when: { sites: [three] }
-  then: { warn: { message: "Each site must have exactly one database host and one etcd member.", change: "Put the hosts where the report's table says, and never move two into one site." } }
-  because: You can lose any site as long as none has two etcd members or two copies of the data. These files can't check where a machine is.
+  then: { warn: { message: "The sites must be less than 10 ms apart.", change: "Put the hosts where the report's table says. If the round trip takes longer, answer “Far apart” for the sites." } }
+  because: You can lose any site as long as the others have the etcd majority and a copy of the data. These files can't check where a machine is.
+  sources: [patroni-multi-dc, etcd-faq]
+- id: zero-loss-ends-at-the-region
+  when: { sites: [distant], rpo: [zero] }
+  then: { warn: { message: "If the whole region fails, you can lose the latest commits.", change: "To survive a site failure without loss, use three sites that are less than 10 ms apart." } }
+  because: A standby cluster replicates asynchronously. Waiting for it would add the long round trip to every commit.
+  sources: [patroni-multi-dc]
+- id: one-replica-in-the-other-site
+  when: { sites: [two-and-witness], hosts: [three] }
+  then: { warn: { message: "You only have one replica, so a failed database host leaves a single copy.", change: "With five hosts, each data centre has two copies." } }
+  because: The witness only runs etcd and has no copy of the data.
+  sources: [etcd-faq]
+- id: witness-site-only-votes
+  when: { sites: [two-and-witness] }
+  then: { warn: { message: "The witness needs its own link to each data centre.", change: "Put the hosts where the report's table says. Keep the round trip to the witness well below etcd's heartbeat of 100 ms." } }
+  because: The witness breaks the tie when the data centres lose contact. If it's only reachable through one of them, it fails with that site.
   sources: [patroni-multi-dc, etcd-faq]
 - id: two-sites-fail-over-by-decision
-  when: { sites: [two] }
-  then: { warn: { message: "Two sites can't fail over to each other automatically.", change: "Put an etcd witness in a third site, or run a standby cluster in the second site and promote it by hand." } }
+  when: { sites: [two], rpo: [minutes, seconds] }
+  then: { suggest: { message: "Two sites can't fail over to each other automatically.", change: "Put an etcd witness in a third site, or run a standby cluster in the second site and promote it by hand." } }
   because: One of the two sites has the etcd majority. If that site stops answering, the other site can't tell a site failure from a broken link.
   sources: [patroni-multi-dc, etcd-faq]
 - id: sites-share-their-layer-2
-  when: { sites: [two, three], network: [same-l2], drivers: [single-host, unknown] }
+  when: { sites: [two, two-and-witness, three], network: [same-l2], load-balancer: [none, unknown], drivers: [single-host, unknown] }
   then: { warn: { message: "All your sites depend on one layer 2 network.", change: "Use drivers that know every host, or a load balancer that reaches each site independently." } }
   because: A virtual IP moves by ARP, which needs one network stretched across all sites. A loop or a split in that network affects every site at once.
   sources: [keepalived, judgement]
@@ -105,14 +145,24 @@
   because: A commit takes one more round trip and flush. If the standby fails, commits wait until PostgreSQL drops it (wal_sender_timeout). At the latest, Patroni chooses another standby in the first loop after the failed standby's key expires (ttl).
   sources: [patroni-replication]
 - id: without-a-standby-one-copy
-  when: { rpo: [zero] }
-  then: { warn: { message: "If no standby is available, writes continue with a single copy.", change: "Monitor that a standby is synchronous (verify.yml checks it). If writes should stop instead, set synchronous_mode_strict with hactl edit-config." } }
+  when: { rpo: [zero], without-standby: [continue] }
+  then: { warn: { message: "If no standby is available, writes continue with a single copy.", change: "Monitor that a standby is synchronous (verify.yml checks it). If writes should stop instead, answer “Stop writing” for a missing standby." } }
   because: If the leader then fails, no standby is promoted automatically. If the leader's disk is lost, so are the unreplicated writes. This also applies for a few seconds after each failover, until Patroni's next loop chooses a standby. A commit can also be missing on the standby if the client cancels the wait (query timeout, Ctrl-C) or synchronous_commit is off or local.
+  sources: [patroni-replication]
+- id: strict-mode-needs-zero-loss
+  when: { rpo: [seconds, minutes], without-standby: [stop] }
+  then: { warn: { message: "Writes continue without a standby, because you accept some data loss.", change: "Answer “None” for how much data you can lose." } }
+  because: Strict mode only works with synchronous replication.
+  sources: [patroni-replication]
+- id: commits-wait-without-a-standby
+  when: { rpo: [zero], without-standby: [stop] }
+  then: { warn: { message: "If no standby is available, every commit waits until one is back.", change: "To continue with a single copy, turn off synchronous_mode_strict with hactl edit-config." } }
+  because: Strict mode trades availability for durability. A commit can still be missing on the standby if the client cancels the wait or turns synchronous_commit off.
   sources: [patroni-replication]
 - id: two-synchronous-standbys-wait-for-the-slower
   when: { rpo: [zero], host-failures: [two] }
   then: { warn: { message: "Every commit waits for the slower of two standbys.", change: "If you only need to survive one failed database host at a time, one synchronous standby is enough." } }
-  because: Both standbys must confirm, so the slower one sets the latency, and a failure of either briefly delays commits. While one is down, commits only wait for the other, so a further failure can lose transactions.
+  because: Both standbys must confirm, so the slower one sets the latency, and a failure of either briefly delays commits. While only one standby is available, commits wait for that one alone.
   sources: [patroni-replication]
 - id: short-rto-on-slow-storage
   when: { rto: [30s], storage: [hdd] }
@@ -125,14 +175,14 @@
   because: With a shorter ttl, a stall of more than 5 s on the SAN would replace a healthy leader, so the ttl stays at 30 s.
   sources: [patroni-dynamic, judgement]
 - id: short-rto-over-sites
-  when: { rto: [30s], sites: [two, three] }
+  when: { rto: [30s], sites: [two, two-and-witness, three] }
   then: { warn: { message: "A cluster across several sites can't guarantee a 30 s failover.", change: "Keep the cluster in one site, or accept 60 s." } }
   because: Connections between sites sometimes stall for more than 5 s, so the ttl stays at 30 s.
   sources: [patroni-multi-dc, judgement]
 - id: short-rto-in-clouds
-  when: { rto: [30s], network: [aws, azure, gcp, other-cloud] }
+  when: { rto: [30s], network: [aws, azure, gcp, other-cloud, openstack] }
   then: { warn: { message: "A cluster in a cloud can't guarantee a 30 s failover.", change: "Accept 60 s." } }
-  because: Live migration pauses machines for seconds, and the load balancer's health checks take time too, so the ttl stays at 30 s.
+  because: Live migration pauses machines for seconds, so the ttl stays at 30 s.
   sources: [judgement]
 - id: five-nines-are-not-one-cluster
   when: { availability: ["99.999"] }
@@ -150,7 +200,7 @@
   because: With fewer than eight hosts, etcd runs on the database hosts. If etcd has to wait for PostgreSQL's flushes, a healthy leader can lose its lock.
   sources: [etcd-hardware]
 - id: full-3-shares-its-fate
-  when: { design: [full], hosts: [three] }
+  when: { design: [full], hosts: [three], sites: [one, two, distant], network: [same-l2, aws, azure, gcp, other-cloud, openstack] }
   then: { warn: { message: "Two more small hosts for HAProxy would separate the layers.", change: "If you can add them, choose “Five” for the number of hosts." } }
   because: On three hosts, HAProxy runs beside PostgreSQL and etcd, so one failed host weakens all three layers.
   sources: [article, judgement]
@@ -160,10 +210,20 @@
   because: A failed database host takes an HAProxy and an etcd member with it.
   sources: [judgement]
 - id: planned-reads-have-no-way-yet
-  when: { design: [simple], read-scaling: [planned], network: [same-l2, other-cloud, azure], drivers: [single-host, unknown] }
-  then: { warn: { message: "This design can't send reads to replicas, and a running cluster can't change its design.", change: "Answer “Now” if you'll need read replicas, or make sure that your drivers can list every host by then." } }
-  because: The virtual IP follows the leader. Drivers that know every host find the replicas themselves, and you can switch to such drivers later. Adding HAProxy requires a new cluster.
+  when: { design: [simple], read-scaling: [planned], network: [same-l2, openstack, azure], load-balancer: [none, unknown], drivers: [single-host, unknown] }
+  then: { warn: { message: "This design can't send reads to replicas.", change: "Answer “Now” if you'll need read replicas, or make sure that your drivers can list every host by then." } }
+  because: The entry point follows the leader. You can add a proxy to a running cluster by hand, but the playbooks don't change its design.
   sources: [libpq, judgement]
+- id: haproxy-can-wait-for-sla
+  when: { design: [full], read-scaling: [none], availability: ["99.95"], criticality: [business, internal, lab], routing: [none, pooling], failover-errors: [retried, tolerated], network: [same-l2, openstack] }
+  then: { warn: { message: "You can also start simple and add HAProxy later.", change: "Copy haproxy.cfg from the full design to two new hosts with a shared address. Allow them on ports 5432 and 8008 and in pg_hba, then move the applications." } }
+  because: HAProxy only reads Patroni's health checks, so PostgreSQL keeps running. The playbooks don't make this change, and we haven't tested it.
+  sources: [article, patroni-rest-api]
+- id: haproxy-can-wait-for-reads
+  when: { design: [full], read-scaling: [planned], criticality: [business, internal, lab], routing: [none, pooling], failover-errors: [retried, tolerated], network: [same-l2, openstack] }
+  then: { warn: { message: "You can also start simple and add HAProxy later.", change: "Copy haproxy.cfg from the full design to two new hosts with a shared address. Allow them on ports 5432 and 8008 and in pg_hba, then move the applications." } }
+  because: HAProxy only reads Patroni's health checks, so PostgreSQL keeps running. The playbooks don't make this change, and we haven't tested it.
+  sources: [article, patroni-rest-api]
 - id: replica-reads-lag
   when: { read-scaling: [planned, now] }
   then: { warn: { message: "Reads from replicas can be out of date.", change: "Send reads that must see the latest write to the leader." } }
@@ -171,17 +231,17 @@
   sources: [patroni-replication]
 - id: replica-reads-can-end
   when: { read-scaling: [planned, now] }
-  then: { warn: { message: "Queries that delay replay on a replica for too long are cancelled.", change: "Make your application retry cancelled queries (SQLSTATE 40001), and use a separate server for reports that take hours." } }
-  because: A replica has to make the same changes as the leader, and only waits max_standby_streaming_delay for conflicting queries. Behind HAProxy or a load balancer, a replica that lags too far gets no new sessions. Existing sessions keep reading old data until they end.
+  then: { warn: { message: "Queries that delay replay on a replica for too long are cancelled.", change: "Make your application retry cancelled queries (SQLSTATE 40001), and choose a reporting replica for reports that take hours." } }
+  because: A replica has to make the same changes as the leader, and only waits max_standby_streaming_delay for conflicting queries. With health checks, a replica that lags too far gets no new sessions. Existing sessions keep reading old data until they end.
   sources: [postgresql-hot-standby, patroni-rest-api]
 - id: reports-need-older-reads
   when: { work: [mixed, analytics], read-scaling: [planned, now], read-age: [seconds] }
-  then: { warn: { message: "Reports that run for minutes will be cancelled, because you want replicas within seconds of the leader.", change: "Let replicas lag by minutes, or give reports a replica with its own settings." } }
+  then: { warn: { message: "Reports that run for minutes will be cancelled, because you want replicas within seconds of the leader.", change: "Let replicas lag by minutes, or choose a reporting replica." } }
   because: While a report runs, the leader's vacuum removes rows that the report still reads. The replica only waits max_standby_streaming_delay for it, which is 5 s if reads must be at most seconds old.
   sources: [postgresql-hot-standby, postgresql-standby]
 - id: reports-need-longer-failovers
   when: { work: [mixed, analytics], read-scaling: [planned, now], read-age: [minute], rto: [30s] }
-  then: { warn: { message: "Reports that run for minutes will be cancelled, because you want writes back within 30 s.", change: "Let replicas lag by minutes, allow 60 s for a failover, or give reports a replica with its own settings." } }
+  then: { warn: { message: "Reports that run for minutes will be cancelled, because you want writes back within 30 s.", change: "Let replicas lag by minutes, allow 60 s for a failover, or choose a reporting replica." } }
   because: While a report runs, the leader's vacuum removes rows that the report still reads. The replica only waits max_standby_streaming_delay for it, which is 5 s so that there's little left to replay in a failover.
   sources: [postgresql-hot-standby, postgresql-standby]
 - id: analytics-share-their-memory
@@ -207,15 +267,56 @@
 - id: paused-machine-can-hold-the-address
   when: { design: [simple], rpo: [minutes, seconds] }
   then: { warn: { message: "A leader that was paused and resumed can briefly accept writes that will be lost.", change: "Change how much data you can lose to “None”, or prevent your hypervisor from pausing machines." } }
-  because: When the old leader resumes, it still has its open sessions and the virtual IP. In a test without synchronous mode, it accepted writes for 0.4 s, and they were lost.
+  because: When the old leader resumes, it still has its open sessions. In a test without synchronous mode, it accepted writes for 0.4 s, and they were lost.
   sources: [drills]
 - id: updates-wait-for-somebody
   when: { team: [none, generalist] }
   then: { warn: { message: "Security updates for the cluster's packages aren't automatic. Someone has to install them.", change: "Make someone responsible for installing updates, one host at a time, as described in the bundle's README." } }
-  because: Updates restart PostgreSQL, Patroni, etcd, HAProxy and Keepalived, and a restart on the leader breaks every session. The bundle therefore excludes these packages from unattended upgrades (apt.conf.d/60pg-ha).
+  because: Updates restart the cluster's services, and a restart on the leader breaks every session. The bundle therefore excludes these packages from unattended upgrades (apt.conf.d/60pg-ha).
   sources: [judgement]
 - id: nobody-on-duty
   when: { team: [none] }
   then: { warn: { message: "No one is there to fix what the cluster can't repair itself.", change: "Make someone responsible, and practise failures with them (drill.yml)." } }
   because: A full disk, a lost replica or a lost quorum takes a person to fix. A cluster only buys time.
   sources: [judgement]
+# --- what to consider first: shown beside the verdict ---
+- id: one-server-may-do
+  when: { design: [simple], criticality: [internal, lab, business], availability: [best-effort], rpo: [seconds, minutes], rto: [60s, minutes], read-scaling: [none], host-failures: [one], hosts: [three, two-and-witness, five, eight-or-more] }
+  then: { suggest: { message: "You may not need a cluster.", change: "One server with tested backups and the hypervisor's automatic restart is much less to maintain. Add a streaming standby if a restore would take too long." } }
+  because: You've promised no availability. Automatic failover saves minutes, but adds services that can cause outages of their own.
+  sources: [postgresql-warm-standby, judgement]
+- id: one-server-may-do-without-staff
+  when: { design: [simple], criticality: [internal, lab], availability: ["99.9"], team: [none], rpo: [seconds, minutes], rto: [60s, minutes], read-scaling: [none], host-failures: [one], hosts: [three, two-and-witness, five, eight-or-more] }
+  then: { suggest: { message: "You may not need a cluster.", change: "One server with tested backups and the hypervisor's automatic restart is much less to maintain. Add a streaming standby if a restore would take too long." } }
+  because: An hour of downtime costs you little, and no one is there to maintain a cluster.
+  sources: [postgresql-warm-standby, judgement]
+- id: two-servers-promote-manually
+  when: { hosts: [two], etcd: [none] }
+  then: { suggest: { message: "Run a primary and a standby, and promote by hand.", change: "Clone the standby with pg_basebackup -R -C -S standby. If the primary fails, switch it off, run SELECT pg_promote() on the standby, and repoint the applications. Rebuild the old primary before you start it again." } }
+  because: Two servers can't tell a failed partner from a broken link, but a person can. For zero data loss, set synchronous_standby_names and accept that writes stop while the standby is down.
+  sources: [postgresql-warm-standby]
+- id: two-servers-use-your-etcd
+  when: { hosts: [two], etcd: [existing] }
+  then: { suggest: { message: "Run Patroni on both servers, with your existing etcd.", change: "Put your endpoints and certificates into the etcd3 section of Patroni's config.yml. Give this cluster its own scope, and an etcd user that is limited to it." } }
+  because: Your etcd provides the quorum, so two database hosts can fail over automatically. It must not share hardware with either of them.
+  sources: [patroni-faq]
+- id: existing-etcd-by-hand
+  when: { etcd: [existing], hosts: [three, two-and-witness, five, eight-or-more] }
+  then: { suggest: { message: "Not included: using your existing etcd. These files install their own.", change: "You can share yours if you install by hand, and skip any hosts that only run etcd. Put your endpoints and certificates into the etcd3 section of Patroni's config.yml. Give this cluster its own scope, and an etcd user that is limited to it." } }
+  because: Several clusters can share one etcd, but none can fail over while it's down. Never use the etcd of a Kubernetes cluster.
+  sources: [patroni-faq, judgement]
+- id: distant-sites-get-a-standby-cluster
+  when: { sites: [distant] }
+  then: { suggest: { message: "Keep this cluster in one region, and run a standby cluster in another.", change: "The standby cluster has its own etcd and follows asynchronously (Patroni's standby_cluster). Promote it by hand once the first region is surely down. These files cover the first region." } }
+  because: Over long distances, every synchronous commit and etcd write waits for the round trip. A slow link would also cause needless failovers.
+  sources: [patroni-multi-dc, etcd-faq]
+- id: routed-needs-two-more-hosts
+  when: { design: [full], network: [routed], load-balancer: [none, unknown], drivers: [single-host, unknown], hosts: [three], sites: [one, two, distant] }
+  then: { suggest: { message: "You need two small extra hosts in one subnet for HAProxy.", change: "Three hosts are enough if you already run a load balancer, or if your drivers can list several hosts." } }
+  because: Two small HAProxy hosts share a virtual IP in one subnet. The database hosts can be in any subnet.
+  sources: [keepalived]
+- id: two-sites-need-a-witness
+  when: { sites: [two], rpo: [zero], hosts: [three, two-and-witness, five, eight-or-more] }
+  then: { suggest: { message: "Add a small witness in a third site.", change: "Then choose “Two plus witness” for the sites. Either data centre can fail without losing a commit." } }
+  because: The witness only runs etcd and has no copy of the data.
+  sources: [patroni-multi-dc]

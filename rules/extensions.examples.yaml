@@ -1,0 +1,3 @@
+- rule: extensions-are-preloaded
+  fires: { extensions: preloaded }
+  does-not-fire: { extensions: none }

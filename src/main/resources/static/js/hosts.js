@@ -1,9 +1,8 @@
-// The page works without this. It keeps what was typed about hosts while answers are changed, in this tab alone, until the first
-// page begins anew.
+// Optional: keeps the typed hosts in this tab while the user changes answers. The start page clears them.
 (() => {
   const KEY = 'hosts';
   const form = document.querySelector('form.inventory');
-  // Examples are of the page; whatever else it came with was typed before.
+  // Unless the page came with examples, its values are the user's.
   const examples = form.hasAttribute('data-examples');
   const fields = [...form.querySelectorAll('input[type=text], textarea')];
   // A host that runs something else now is another one.

@@ -133,10 +133,15 @@ final class RuleBookReader {
 			options.put(question.id(), question.options().stream().map(Option::id).toList());
 		}
 		if (this.yaml.problems().isEmpty()) {
-			compare(Choice.Asked.class, options, questions, root);
-		}
-		return questionnaire;
-	}
+compare(Choice.Asked.class, options, questions, root);
+}
+return this.yaml.problems().isEmpty() ? new Questionnaire(questionnaire.sections(), prompts(roots, questionnaire)) : questionnaire;
+}
+
+/** Skips prompts for questions or options that a custom folder has removed. */
+private List<Prompt> prompts(Map<String, JsonNode> roots, Questionnaire questionnaire) {
+return this.yaml.bind(this.yaml.named(root(roots, RuleFiles.WIZARD).valueStream(), "question"), Prompt.class).stream().filter((prompt) -> prompt.unknownIn(questionnaire).isEmpty()).toList();
+}
 
 	private void compareSettings(List<Declaration> declarations, Map<String, JsonNode> settings,
 			Map<String, JsonNode> roots) {

@@ -38,11 +38,11 @@ final class HostSubnets {
 	}
 
 	/**
-	 * Reads a virtual IP. The prefix defaults to that of the hosts in its subnet.
-	 * @throws IllegalArgumentException if it is invalid, or no host has a prefix
+	 * Reads a virtual IP. The prefix defaults to that of the hosts in its subnet, or else to /24.
+	 * @throws IllegalArgumentException if it is invalid
 	 */
 	Vip vip(String text) {
-		if (text.contains("/") || this.known.isEmpty()) {
+		if (text.contains("/")) {
 			return Vip.parse(text);
 		}
 		Ipv4Address address = new Ipv4Address(Typed.network(text));
@@ -51,22 +51,10 @@ final class HostSubnets {
 			.filter((subnet) -> subnet.contains(address))
 			.findFirst()
 			.map((subnet) -> new Vip(address, subnet.prefix()))
-			.orElseGet(() -> Vip.parse(text));
+			.orElseGet(() -> new Vip(address, USUAL_PREFIX));
 	}
 
-	/**
-	 * Assumes /24 for a VIP that was rejected for lacking a prefix, so that the subnet
-	 * checks can still run. Returns the example VIP if that fails too.
-	 */
-	Vip probableVip(@Nullable Object refused) {
-		try {
-			return Vip.parse(PlainText.of(String.valueOf(refused)) + "/" + USUAL_PREFIX);
-		}
-		catch (IllegalArgumentException ex) {
-			return InventoryFields.EXAMPLE_VIP;
-		}
-	}
-
+	
 	/**
 	 * The subnets of these hosts. The prefix comes from the host's address, else from the
 	 * virtual IP, else it is /24.

@@ -34,7 +34,11 @@ final class HostsReader {
 		if (!reader.isGiven(field)) {
 			return examples(reader);
 		}
-		String valid = slots.size() + " hosts in the order "
+		if (reader.given(field) instanceof InputError unreadable) {
+reader.errors().all().add(unreadable);
+return List.of();
+}
+String valid = slots.size() + " hosts in the order "
 				+ String.join(", ", slots.stream().map((slot) -> slot.name().value()).toList());
 		if (!(reader.given(field) instanceof List<?> given)) {
 			reader.errors().add(field.id(), "The hosts must be a list", valid);

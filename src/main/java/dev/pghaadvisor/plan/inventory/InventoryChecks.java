@@ -51,8 +51,8 @@ final class InventoryChecks {
 			checkSites(hosts, Role.POSTGRESQL, "a copy of the data");
 			checkSites(hosts, Role.ETCD, "an etcd member");
 		}
-		boolean known = sound("vip") || !vip.equals(InventoryFields.EXAMPLE_VIP);
-		if (this.shape.entry() == ClientAccess.KEEPALIVED && known) {
+		
+		if (this.shape.entry() == ClientAccess.KEEPALIVED && sound("vip")) {
 			checkVip(vip, hosts);
 		}
 	}
@@ -73,7 +73,7 @@ final class InventoryChecks {
 			refuse("vip", vip + " is an example address",
 					"an unused address in "
 							+ (holders.isEmpty() ? "the hosts' subnet" : this.subnets.of(holders, null).get(0))
-							+ ", with its prefix");
+							);
 		}
 	}
 
@@ -161,7 +161,7 @@ final class InventoryChecks {
 	private void checkVip(Vip vip, List<HostEntry> hosts) {
 		List<Ipv4Address> holders = holders(hosts);
 		boolean elsewhere = !holders.isEmpty() && holders.stream().noneMatch(vip.subnet()::contains);
-		if (elsewhere && sound("vip")) {
+		if (elsewhere) {
 			error("vip", vip + " is outside the subnet of the hosts that share it",
 					"an address in their subnet with its prefix. Separate client networks aren't supported yet: enter the hosts' addresses in the clients' network, or let drivers or a load balancer find the leader");
 		}

@@ -23,10 +23,10 @@ import org.jspecify.annotations.Nullable;
  */
 public final class InventoryField<T> {
 
-	/** Parts of the form. */
+	/** Parts of the form. MAIN and BACKUPS are always visible. */
 	public enum Group {
 
-		CLUSTER, NETWORK, HOSTS, SIZES, BACKUPS
+		MAIN, CLUSTER, NETWORK, HOSTS, SIZES, BACKUPS
 
 	}
 

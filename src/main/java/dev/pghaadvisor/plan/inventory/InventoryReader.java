@@ -152,7 +152,7 @@ final class InventoryReader {
 			return InventoryFields.EXAMPLE_VIP;
 		}
 		Vip vip = this.errors.text(field.id(), given, this.subnets::vip, Vip.VALID, null, null);
-		return (vip != null) ? vip : this.subnets.probableVip(given);
+		return (vip != null) ? vip : InventoryFields.EXAMPLE_VIP;
 	}
 
 	/** The application subnets default to the hosts' subnets. */

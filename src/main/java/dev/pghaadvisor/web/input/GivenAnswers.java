@@ -32,7 +32,7 @@ import org.springframework.web.util.UriUtils;
  */
 public record GivenAnswers(Answers answers, Map<String, String> built, List<String> replaced, boolean canonical) {
 
-	/** Query parameter that selects the wizard step. */
+	/** Query parameter that opens all questions, at the section that it names. */
 	public static final String STEP = "step";
 
 	/** Model attribute that holds the page's answers. */
@@ -42,7 +42,8 @@ public record GivenAnswers(Answers answers, Map<String, String> built, List<Stri
 	public static GivenAnswers of(Questionnaire questionnaire, MultiValueMap<String, String> query) {
 		Map<String, String> raw = new LinkedHashMap<>();
 		List<String> replaced = new ArrayList<>();
-		boolean superfluous = false;
+		List<Prompt> derived = new ArrayList<>();
+boolean superfluous = false;
 		for (Question question : questionnaire.questions()) {
 			List<String> values = query.getOrDefault(question.id(), List.of());
 			if (values.isEmpty()) {
@@ -54,12 +55,18 @@ public record GivenAnswers(Answers answers, Map<String, String> built, List<Stri
 				superfluous |= value.equals(question.defaultOption()) || values.size() > 1
 						|| !value.equals(values.get(0));
 			}
-			else {
+			else if (value.equals(Prompt.DERIVED)) {
+derived.add(questionnaire.prompt(question.id()));
+superfluous = true;
+}
+else {
 				replaced.add("\"%s\" isn't an answer to \"%s\". The default applies: %s.".formatted(Printable.of(value),
 						question.text(), question.option(question.defaultOption()).label()));
 			}
 		}
-		Map<String, String> built = built(query);
+		Answers typed = Answers.of(questionnaire, raw);
+derived.forEach((prompt) -> raw.put(prompt.question(), prompt.derived(typed)));
+Map<String, String> built = built(query);
 		if (built.isEmpty() && query.containsKey("size")) {
 			replaced.add("This link has an unknown size or entry point. The advice is for a new cluster.");
 		}

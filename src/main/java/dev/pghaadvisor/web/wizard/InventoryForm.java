@@ -31,16 +31,20 @@ import org.springframework.util.MultiValueMap;
  * @param groups the cluster's fields by part of the form; empty if there is nothing to
  * fill in
  * @param hosts the fields of each host
+ * @param pasted the text box for all hosts
+ * @param questions the questions that belong to the hosts
  * @param general errors that belong to no field
- * @param built how a running cluster was built; empty for a new one
+ * @param built the entry point, and the size of a running cluster
+ * @param unfolded whether the optional fields have an error or the user's own hosts
  */
-record InventoryForm(Map<String, List<FormField>> groups, List<HostFields> hosts, List<String> general,
-		Map<String, String> built) {
+record InventoryForm(Map<String, List<FormField>> groups, List<HostFields> hosts, @Nullable FormField pasted, List<QuestionView> questions, List<String> general, Map<String, String> built, boolean unfolded) {
 
 	/** The cover page, which is not part of the inventory. */
 	private static final String REPORT = "REPORT";
 
-	private static final Pattern LINE = Pattern.compile("databaseRoles\\[([0-9]{1,4})\\]");
+	private static final Pattern PASTED = Pattern.compile("hosts(?:\\[([0-9]{1,4})\\][.](?:name|address))?");
+
+private static final Pattern LINE = Pattern.compile("databaseRoles\\[([0-9]{1,4})\\]");
 
 	/**
 	 * Generic messages that the form omits, because the "Enter ..." hint says the same.
@@ -64,9 +68,10 @@ record InventoryForm(Map<String, List<FormField>> groups, List<HostFields> hosts
 	 */
 	static InventoryForm of(@Nullable ClusterPlan plan, MultiValueMap<String, String> typed, List<InputError> errors) {
 		if (plan == null) {
-			return new InventoryForm(Map.of(), List.of(), messages(errors, List.of()), Map.of());
+			return new InventoryForm(Map.of(), List.of(), null, List.of(), messages(errors, List.of()), Map.of(), false);
 		}
 		Reader reader = new Reader(plan, typed, errors);
+FormField pasted = reader.pasted(plan);
 		Set<Role> roles = plan.hosts().stream().flatMap((host) -> host.roles().stream()).collect(Collectors.toSet());
 		Map<String, List<FormField>> groups = new LinkedHashMap<>();
 		reader.asked(InventoryFields.ofCluster(), plan.inventory().values(), roles)
@@ -86,12 +91,14 @@ record InventoryForm(Map<String, List<FormField>> groups, List<HostFields> hosts
 		}
 		Map<String, String> built = new LinkedHashMap<>(typed.toSingleValueMap());
 		built.keySet().retainAll(Built.FIELDS);
-		return new InventoryForm(groups, hosts, messages(errors, reader.shown), built);
+		built.putIfAbsent("entry", plan.shape().entry().id());
+boolean wrong = Stream.concat(Stream.of("CLUSTER", "NETWORK", "SIZES", REPORT).flatMap((group) -> groups.getOrDefault(group, List.of()).stream()), hosts.stream().flatMap((host) -> host.fields().stream())).anyMatch((field) -> !field.error().isEmpty());
+return new InventoryForm(groups, hosts, pasted, QuestionView.at(Prompt.Place.HOSTS, new GivenAnswers(plan.advice().answers(), built, List.of(), true)), messages(errors, reader.shown), built, wrong || (typed.containsKey("hosts[0].name") && !TypedInventory.isPasted(typed)));
 	}
 
 	/** The cluster's fields in the order of the page. */
 	public List<FormField> fields() {
-		return this.groups.values().stream().flatMap(List::stream).toList();
+		return Stream.concat(Stream.ofNullable(this.pasted), this.groups.values().stream().flatMap(List::stream)).toList();
 	}
 
 	/** Number of invalid entries. */
@@ -106,16 +113,16 @@ record InventoryForm(Map<String, List<FormField>> groups, List<HostFields> hosts
 	}
 
 	private static List<String> messages(List<InputError> errors, List<InputError> shown) {
-		return errors.stream().filter((error) -> !shown.contains(error)).map(InventoryForm::sentence).toList();
+		return errors.stream().filter((error) -> !shown.contains(error)).map((error) -> sentence(error, false)).toList();
 	}
 
-	private static String sentence(InputError error) {
+	private static String sentence(InputError error, boolean empty) {
 		Matcher line = LINE.matcher(error.field());
 		String where = line.matches() ? "Line " + (Integer.parseInt(line.group(1)) + 1) + ": " : "";
 		String enter = String.join(", ", error.valid());
 		boolean saysAll = enter.contains(" ") && !error.field().endsWith("]")
 				&& SAYS_NO_MORE.matcher(error.message()).matches();
-		return (where + (saysAll ? "" : TypedInventory.inWords(error.message()) + ". ")
+		return (where + ((saysAll || empty) ? "" : TypedInventory.inWords(error.message()) + ". ")
 				+ (enter.isEmpty() ? "" : "Enter " + enter + "."))
 			.strip();
 	}
@@ -151,10 +158,24 @@ record InventoryForm(Map<String, List<FormField>> groups, List<HostFields> hosts
 				.filter((field) -> field.isAsked(this.settings, roles));
 		}
 
-		FormField field(String prefix, InventoryField<?> field) {
+		/** The text box, with the errors of the hosts in it. */
+FormField pasted(ClusterPlan plan) {
+List<String> sentences = new ArrayList<>();
+for (InputError error : TypedInventory.isPasted(this.typed) ? this.errors : List.<InputError>of()) {
+Matcher host = PASTED.matcher(error.field());
+if (host.matches()) {
+this.shown.add(error);
+sentences.add(((host.group(1) != null) ? "Host " + (Integer.parseInt(host.group(1)) + 1) + ": " : "") + sentence(error, false));
+}
+}
+String example = plan.shape().slots().stream().map((slot) -> slot.name() + " " + slot.address()).collect(Collectors.joining("\n"));
+return new FormField(PastedHosts.FIELD, PastedHosts.FIELD, "Names and addresses", example, Printable.seen(Objects.requireNonNullElse(this.typed.getFirst(PastedHosts.FIELD), "")), String.join("\n", sentences), true);
+}
+
+FormField field(String prefix, InventoryField<?> field) {
 			String name = prefix + field.id();
 			return field(name, field.label(), field.hint(this.inventory, this.settings),
-					field.isDerived() ? "" : this.values.getOrDefault(name, ""), field.isInLines());
+					(field.isDerived() || (field == InventoryFields.VIP && this.inventory.isExample())) ? "" : this.values.getOrDefault(name, ""), field.isInLines());
 		}
 
 		FormField field(String name, String label, String hint) {
@@ -163,13 +184,14 @@ record InventoryForm(Map<String, List<FormField>> groups, List<HostFields> hosts
 
 		private FormField field(String name, String label, String hint, String fallback, boolean lines) {
 			List<InputError> mine = this.errors.stream()
-				.filter((error) -> error.field().equals(name) || error.field().startsWith(name + "["))
+				.filter((error) -> !this.shown.contains(error))
+.filter((error) -> error.field().equals(name) || error.field().startsWith(name + "["))
 				.toList();
 			this.shown.addAll(mine);
 			String value = this.typed.getFirst(name);
 			return new FormField(name, name.replaceAll("[\\[\\].]+", "-"), label, hint,
 					(value != null) ? Printable.seen(value) : fallback,
-					String.join("\n", mine.stream().map(InventoryForm::sentence).toList()), lines);
+					String.join("\n", mine.stream().map((error) -> sentence(error, name.equals("vip") && "".equals(value))).toList()), lines);
 		}
 
 	}

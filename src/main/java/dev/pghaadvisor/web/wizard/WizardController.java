@@ -52,22 +52,19 @@ class WizardController {
 	String questions(@RequestParam MultiValueMap<String, String> query, Model model, HttpServletResponse response) {
 		Questionnaire questionnaire = this.advisor.questionnaire();
 		GivenAnswers given = GivenAnswers.of(questionnaire, AssumptionForm.without(query));
-		Section step = step(questionnaire, query);
+		String step = step(questionnaire, query);
 		LiveRequest.vary(response);
 		if (!given.canonical() && given.replaced().isEmpty()) {
 			return "redirect:" + link(given, step, AssumptionForm.of(null, query));
 		}
 		AssumptionForm assumptions = soFar(given, query, model).assumptions();
-		List<Section> sections = questionnaire.sections();
-		int index = sections.indexOf(step);
-		model.addAttribute("sections", sections);
-		model.addAttribute("step", step);
-		model.addAttribute("deciding", this.deciding);
-		model.addAttribute("number", index + 1);
-		model.addAttribute("yours", yours(sections, given));
-		model.addAttribute("next", (index + 1 < sections.size()) ? sections.get(index + 1) : null);
-		model.addAttribute("others", others(given, step, assumptions));
-		remember(response);
+		model.addAttribute("sections", questionnaire.sections());
+model.addAttribute("step", step);
+model.addAttribute("deciding", this.deciding);
+model.addAttribute("first", QuestionView.at(Prompt.Place.FIRST, given));
+model.addAttribute("details", QuestionView.at(Prompt.Place.DETAIL, given));
+model.addAttribute("others", others(given, step, assumptions));
+remember(response);
 		return "advisor";
 	}
 
@@ -83,7 +80,8 @@ class WizardController {
 		LiveRequest.before(questionnaire, shown).ifPresent((before) -> changed(before, given, now, model));
 		LiveRequest.vary(response);
 		LiveRequest.address(response, shown, link(given, step(questionnaire, query), soFar.assumptions()));
-		return "panel :: live";
+		model.addAttribute("lines", step(questionnaire, query).isEmpty() ? Stream.of(Prompt.Place.FOLLOW_UP, Prompt.Place.DETAIL).flatMap((place) -> QuestionView.at(place, given).stream()).toList() : List.of());
+return "questions :: live";
 	}
 
 	private void changed(GivenAnswers before, GivenAnswers given, Recommendation now, Model model) {
@@ -153,37 +151,26 @@ class WizardController {
 		return all;
 	}
 
-	private static Section step(Questionnaire questionnaire, MultiValueMap<String, String> query) {
-		String id = query.getFirst(GivenAnswers.STEP);
-		return questionnaire.sections()
-			.stream()
-			.filter((section) -> section.id().equals(id))
-			.findFirst()
-			.orElse(questionnaire.sections().get(0));
-	}
+	/** The section to open among all questions; empty for the short wizard. */
+private static String step(Questionnaire questionnaire, MultiValueMap<String, String> query) {
+String id = query.getFirst(GivenAnswers.STEP);
+return (id == null) ? "" : questionnaire.sections().stream().map(Section::id).filter(id::equals).findFirst().orElse("all");
+}
 
-	/** Counts the non-default answers per step. */
-	private static Map<String, Long> yours(List<Section> sections, GivenAnswers given) {
-		return sections.stream()
-			.collect(Collectors.toMap(Section::id,
-					(section) -> section.questions()
-						.stream()
-						.filter((question) -> given.answers().given().containsKey(question.id()))
-						.count()));
-	}
+/** Values without an input on this page are passed along as hidden fields. */
+private static Map<String, String> others(GivenAnswers given, String step, AssumptionForm assumptions) {
+Map<String, String> others = all(given, assumptions);
+given.answers().questionnaire().prompts().stream().filter((prompt) -> !step.isEmpty() || !prompt.isAt(Prompt.Place.HOSTS)).forEach((prompt) -> others.remove(prompt.question()));
+return others;
+}
 
-	/** Answers of other steps and assumptions are passed along as hidden fields. */
-	private static Map<String, String> others(GivenAnswers given, Section step, AssumptionForm assumptions) {
-		Map<String, String> others = all(given, assumptions);
-		step.questions().forEach((question) -> others.remove(question.id()));
-		return others;
-	}
-
-	private static String link(GivenAnswers given, Section step, AssumptionForm assumptions) {
-		Map<String, String> query = new LinkedHashMap<>();
-		query.put(GivenAnswers.STEP, step.id());
-		query.putAll(all(given, assumptions));
-		return GivenAnswers.link("/advisor", query);
-	}
+private static String link(GivenAnswers given, String step, AssumptionForm assumptions) {
+Map<String, String> query = new LinkedHashMap<>();
+if (!step.isEmpty()) {
+query.put(GivenAnswers.STEP, step);
+}
+query.putAll(all(given, assumptions));
+return GivenAnswers.link("/advisor", query);
+}
 
 }

@@ -32,6 +32,8 @@
 - { question: host-failures, label: Simultaneous failures, when: { hosts: [five, eight-or-more] } }
 - { question: drivers, label: Connection strings }
 - { question: etcd, label: Existing etcd }
+- { question: postgresql, label: PostgreSQL version }
+- { question: packages, label: Packages }
 - { question: workload, label: Database size }
 - { question: write-load, label: Write load }
 - { question: work, label: Queries }

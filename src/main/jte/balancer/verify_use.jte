@@ -1,3 +1,4 @@
+@import dev.pghaadvisor.component.addon.Reporting
 @import dev.pghaadvisor.plan.Reads
 @import dev.pghaadvisor.bundle.TlsFiles
 @param dev.pghaadvisor.bundle.Cluster cluster
@@ -17,4 +18,7 @@
         that: replica.status != primary.status
         fail_msg: "The load balancer sends no readers here, because this replica does not stream or lags too far."
         quiet: true
+      @if(cluster.plan().shape().hasReportingReplica())
+      when: inventory_hostname != "${Reporting.host(cluster.plan()).name().value()}"
+      @endif
     @endif

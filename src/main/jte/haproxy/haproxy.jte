@@ -1,3 +1,4 @@
+@import dev.pghaadvisor.component.addon.Reporting
 @import dev.pghaadvisor.plan.inventory.InventoryFields
 @import dev.pghaadvisor.plan.shape.Role
 @import dev.pghaadvisor.bundle.HostView
@@ -102,6 +103,18 @@ listen postgresql_pooled
     server ${member.name()} ${member.address()}:${Ports.PGBOUNCER} track postgresql_write/${member.name()} maxconn ${sessions.pooled()}
     @endfor
 
+
+@endif
+@if(host.plan().shape().hasReportingReplica())
+!{var reporting = Reporting.host(host.plan());}
+listen postgresql_reports
+    bind *:${Ports.HAPROXY_REPORTS}
+    maxconn ${sessions.perServer()}
+    # /replica excludes this member, so only check that PostgreSQL runs.
+    option httpchk
+    http-check send meth OPTIONS uri /health
+    http-check expect status 200
+    server ${reporting.name().value()} ${reporting.address().value()}:${Ports.POSTGRESQL} check port ${Ports.PATRONI}${host.tls() ? " verifyhost " + reporting.name() : ""}
 
 @endif
 listen postgresql_read

@@ -40,7 +40,7 @@ together)
     @endif
     @else
     for member in ${host.otherAddresses(Role.POSTGRESQL)}; do
-        /usr/bin/curl --noproxy '*'${host.tls() ? " -k" : ""} -sS -o /dev/null -m 0.9 "${host.urls().patroni("$member")}/liveness" && exit 0
+        /usr/bin/curl --noproxy '*'${host.tls() ? " -k" : ""} -sS -o /dev/null -m ${host.others(Role.POSTGRESQL).size() > 2 ? "0.6" : "0.9"} "${host.urls().patroni("$member")}/liveness" && exit 0
     done
     exit 1 ;;
     @endif

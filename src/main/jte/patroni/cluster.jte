@@ -156,6 +156,9 @@ def lower_and_higher(found):
 
 def candidate():
     leader, others = members()
+    others = [member for member in others if not member.get("tags", {}).get("nofailover")]
+    if not others:
+        sys.exit("every replica has the tag nofailover")
     confirmed = [member for member in others if member["role"] == "sync_standby"]
     if ask("/config").get("synchronous_mode") and not confirmed:
         sys.exit("there is no synchronous standby at the moment, so no member can take over from " + leader["name"])

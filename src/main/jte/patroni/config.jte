@@ -1,3 +1,4 @@
+@import dev.pghaadvisor.component.addon.Reporting
 @import dev.pghaadvisor.component.addon.Backups
 @import dev.pghaadvisor.component.addon.Pooler
 @import dev.pghaadvisor.plan.network.Ports
@@ -132,6 +133,12 @@ postgresql:
   remove_data_directory_on_rewind_failure: true
   parameters:
     unix_socket_directories: /var/run/postgresql
+    @if(Reporting.isOn(host))
+    # Pause replay instead of cancelling reports. This host keeps the WAL meanwhile, and the leader's tables don't bloat.
+    max_standby_streaming_delay: ${Reporting.LONGEST}h
+    max_standby_archive_delay: ${Reporting.LONGEST}h
+    hot_standby_feedback: "off"
+    @endif
     @for(Value value : host.localSettings())
     ${value.comment(4)}
     ${value.name()}: ${value.yaml()}
@@ -169,7 +176,10 @@ watchdog:
   safety_margin: ${Watchdog.MARGIN}
 
 tags:
-  nofailover: false
-  noloadbalance: false
+  @if(Reporting.isOn(host))
+  # The reporting replica lags on purpose. It never leads, isn't chosen to confirm commits, and gets no other readers.
+  @endif
+  nofailover: ${Reporting.isOn(host)}
+  noloadbalance: ${Reporting.isOn(host)}
   clonefrom: false
-  nosync: false
+  nosync: ${Reporting.isOn(host)}

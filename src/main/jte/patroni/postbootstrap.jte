@@ -1,3 +1,4 @@
+@import dev.pghaadvisor.component.addon.Extensions
 @import dev.pghaadvisor.bundle.HostView
 @param HostView host
 #!/bin/sh
@@ -14,6 +15,10 @@ SET password_encryption = 'scram-sha-256';
 CREATE ROLE "${host.applicationUser()}" LOGIN PASSWORD :'password';
 CREATE DATABASE "${host.database()}" OWNER "${host.applicationUser()}";
 REVOKE ALL ON DATABASE "${host.database()}" FROM PUBLIC;
+@if(Extensions.names(host.plan()).contains("pg_stat_statements"))
+-- Otherwise the extension's cleanup can delay Patroni's own query until it loses the lock (patroni/patroni#3646).
+ALTER ROLE postgres SET pg_stat_statements.track = 'none';
+@endif
 SQL
 @if(host.addOns().pooled())
 /usr/local/sbin/pg-ha-pooler setup

@@ -1,3 +1,4 @@
+@import dev.pghaadvisor.component.addon.Extensions
 @import dev.pghaadvisor.bundle.HostView
 @param HostView host
 #!/bin/sh
@@ -16,3 +17,9 @@ if [ -n "$complaints" ]; then
 	echo "$complaints" >&2
 	exit 1
 fi
+@for(String library : Extensions.names(host.plan()))
+if [ ! -f /usr/lib/postgresql/${host.platform().postgresql()}/lib/${library}.so ]; then
+	echo "PostgreSQL wouldn't start without ${library}.so: enter it as ${library}=PACKAGE and regenerate the files" >&2
+	exit 1
+fi
+@endfor

@@ -5,12 +5,15 @@ answers:
   write-load: moderate
   work: oltp
   connections: 100-500
+  extensions: none
   availability: '99.99'
   rto: 30s
   rpo: zero
+  without-standby: continue
   read-scaling: now
   read-age: minute
   read-fallback: nowhere
+  reporting: none
   routing: none
   pooler: none
   drivers: unknown
@@ -21,6 +24,8 @@ answers:
   sites: one
   backups: none
   network: same-l2
+  load-balancer: unknown
+  etcd: none
   hosts: eight-or-more
   team: generalist
   monitoring: none

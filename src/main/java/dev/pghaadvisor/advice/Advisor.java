@@ -3,6 +3,7 @@ package dev.pghaadvisor.advice;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 
@@ -97,8 +98,11 @@ public final class Advisor {
 	 * is wrong
 	 */
 	public Recommendation consult(Map<String, String> answers, Map<String, ?> inventory) {
+		Advice today = this.ruleBook.advise(Answers.of(questionnaire(), answers));
+		Optional<EarlierEntryPoint> kept = EarlierEntryPoint.of(today, inventory);
 		Sizing sizing = Sizing.of(this.ruleBook,
-				this.ruleBook.advise(Answers.of(this.ruleBook.questionnaire(), answers)), inventory);
+				kept.map((entry) -> this.ruleBook.advise(today.answers().with(entry.answer()))).orElse(today),
+				inventory);
 		Advice advice = sizing.advice();
 		Design design = advice.design();
 		if (design == null) {
@@ -108,13 +112,15 @@ public final class Advisor {
 		ClusterPlan plan = Components.plan(advice, Inventory.parse(Shape.of(advice), sizing.inventory()));
 		List<DesignForecast> designForecasts = new ArrayList<>();
 		List<Forecast> forecasts = Forecasts.of(plan);
-		designForecasts.add(this.measurements.designForecast(plan.shape(), Timers.of(plan), forecasts));
+		designForecasts.add(this.measurements.designForecast(plan.shape(), Timers.of(plan), plan.synchronous().strict(),
+				forecasts));
 		Design other = design.other();
 		Settings others = this.ruleBook.settings(advice.answers(), other);
 		if (others.value(Footprint.CHOICE).design() == other) {
 			designForecasts.add(otherDesign(other, others, plan.inventory().probes()));
 		}
 		List<Finding> warnings = new ArrayList<>(sizing.notices());
+		kept.ifPresent((entry) -> warnings.add(entry.notice()));
 		warnings.addAll(advice.warnings());
 		plan.parts().forEach((part) -> warnings.addAll(part.concerns(plan)));
 		warnings.addAll(Shortfalls.of(plan, forecasts));
@@ -132,7 +138,7 @@ public final class Advisor {
 		Synchronous synchronous = Synchronous.of(settings);
 		Balancer balancer = shape.entry().balanced() ? settings.value(Balancer.CHOICE).orElse(null) : null;
 		return this.measurements.designForecast(shape, Timers.of(patroni, synchronous, balancer, probes),
-				Forecasts.of(shape, settings, probes));
+				synchronous.strict(), Forecasts.of(shape, settings, probes));
 	}
 
 }

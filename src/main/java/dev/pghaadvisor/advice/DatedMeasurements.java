@@ -56,14 +56,19 @@ record DatedMeasurements(Measurements measurements, Set<Evidence> current) {
 	}
 
 	/** A design's forecasts, with the measurements of an identical cluster. */
-	DesignForecast designForecast(Shape shape, Timers timers, List<Forecast> forecasts) {
+	DesignForecast designForecast(Shape shape, Timers timers, boolean strict, List<Forecast> forecasts) {
+		if (strict) {
+			// No recording used strict mode, which changes the outages.
+			return new DesignForecast(shape, forecasts, List.of());
+		}
 		Shape recorded = shape.withoutAddOns();
 		List<String> sentences = new ArrayList<>();
 		this.measurements.of(recorded, timers)
 			.forEach(
 					(one) -> sentences.addAll(sentences(one.file(), one.evidence(), withEarlierFiles(one.evidence()))));
 		if (!sentences.isEmpty() && !recorded.equals(shape)) {
-			sentences.add("These runs had no pooler, backups or monitoring. Tests with them are in docs/add-ons.json.");
+			sentences
+				.add("These runs had no add-ons. Tests with pooler, backups and monitoring are in docs/add-ons.json.");
 		}
 		return new DesignForecast(shape, this.measurements.beside(forecasts, recorded, timers, this::withEarlierFiles),
 				sentences);

@@ -59,12 +59,28 @@ final class SizeOptions {
 		if (footprint == advice.settings().value(Footprint.CHOICE)) {
 			return true;
 		}
-		boolean required = advice.has(Effect.RequireFull.class);
-		// etcd must keep its majority when two database hosts fail.
-		boolean tooFew = advice.answers().get(HostFailures.CHOICE) == HostFailures.TWO
-				&& footprint.etcdBesideDatabases();
-		return advice.answers().get(HostsAvailable.CHOICE).allow(footprint) && !tooFew
-				&& !(required && footprint.design() == Design.SIMPLE);
+		return advice.answers().get(HostsAvailable.CHOICE).allow(footprint) && suits(footprint, advice);
+	}
+
+	/** Whether a size meets the requirements, however many hosts there are. */
+	static boolean suits(Footprint footprint, Advice advice) {
+		boolean two = advice.answers().get(HostFailures.CHOICE) == HostFailures.TWO;
+		if ((two && !footprint.survivesTwo())
+				|| (advice.has(Effect.RequireFull.class) && footprint.design() == Design.SIMPLE)) {
+			return false;
+		}
+		if (hasWitnessSite(advice)) {
+			return footprint.hasWitness();
+		}
+		// Database hosts in different subnets can't share a virtual IP.
+		boolean routed = "routed".equals(advice.answers().options().get("network"))
+				&& advice.settings().value(ClientAccess.CHOICE) == ClientAccess.KEEPALIVED;
+		return (two || footprint.databases() <= 3) && !(routed && footprint.routers() == 0);
+	}
+
+	/** Whether the third site can't hold data. */
+	static boolean hasWitnessSite(Advice advice) {
+		return "two-and-witness".equals(advice.answers().options().get("sites"));
 	}
 
 	private static SizeOption sizeOption(Footprint footprint, Answers answers, Settings settings,

@@ -11,10 +11,10 @@ import java.util.Optional;
 
 import dev.pghaadvisor.plan.inventory.Built;
 import dev.pghaadvisor.plan.network.HostName;
+import dev.pghaadvisor.plan.settings.Synchronous;
 import dev.pghaadvisor.plan.shape.Balancer;
 import dev.pghaadvisor.plan.shape.ClientAccess;
 import dev.pghaadvisor.plan.shape.Footprint;
-import dev.pghaadvisor.plan.shape.HostFailures;
 import dev.pghaadvisor.plan.shape.Role;
 import dev.pghaadvisor.plan.shape.Shape;
 import dev.pghaadvisor.questionnaire.Named;
@@ -62,19 +62,25 @@ record Sizing(Advice advice, Map<String, ?> inventory, List<Finding> notices) {
 		if (today.design() != Design.SIMPLE || !(inventory.get(HOSTS) instanceof List<?> hosts)) {
 			return Optional.empty();
 		}
-		List<String> given = hosts.stream()
-			.map((host) -> (host instanceof Map<?, ?> map) ? String.valueOf(map.get("roles")) : "")
-			.toList();
+
 		Shape advised = Shape.of(today);
 		return Arrays.stream(Footprint.values())
 			.filter((size) -> size.design() == Design.FULL)
 			.map((size) -> new Shape(Design.FULL, size, advised.entry(), advised.platform()))
-			.filter((shape) -> given.equals(shape.slots()
-				.stream()
-				.map((slot) -> slot.roles().stream().sorted().map(Role::id).toList().toString())
-				.toList()))
+			.filter((shape) -> haveRoles(hosts, shape))
 			.map(Built::of)
 			.findFirst();
+	}
+
+	/** Whether the hosts name their roles, and these are the roles of the shape. */
+	static boolean haveRoles(List<?> hosts, Shape shape) {
+		return hosts.stream()
+			.map((host) -> (host instanceof Map<?, ?> map) ? String.valueOf(map.get("roles")) : "")
+			.toList()
+			.equals(shape.slots()
+				.stream()
+				.map((slot) -> slot.roles().stream().sorted().map(Role::id).toList().toString())
+				.toList());
 	}
 
 	private static Optional<Built> today(Advice today) {
@@ -115,7 +121,7 @@ record Sizing(Advice advice, Map<String, ?> inventory, List<Finding> notices) {
 						(size == advised) ? ""
 								: "Your answers need the %s. Enter %d hosts to get that.".formatted(words(advised),
 										advised.hosts()),
-						"No size has more than three database hosts: one leads, and two can take over. "
+						"More database hosts wouldn't make a failover faster. "
 								+ "Roles follow the order of the list, so enter the database hosts first.")));
 	}
 
@@ -124,11 +130,9 @@ record Sizing(Advice advice, Map<String, ?> inventory, List<Finding> notices) {
 	 * recommended design.
 	 */
 	private static Optional<Footprint> fitting(Advice today, int hosts) {
-		boolean full = today.has(Effect.RequireFull.class);
-		boolean apart = today.answers().get(HostFailures.CHOICE) == HostFailures.TWO;
 		return Arrays.stream(Footprint.values())
-			.filter((size) -> size.hosts() <= hosts && !size.hasWitness())
-			.filter((size) -> !(full && size.design() == Design.SIMPLE) && !(apart && size.etcdBesideDatabases()))
+			.filter((size) -> size.hosts() <= hosts && SizeOptions.suits(size, today))
+			.filter((size) -> size.databases() > 2 || SizeOptions.hasWitnessSite(today))
 			.max(Comparator.comparing((Footprint size) -> size.hosts() == hosts)
 				.thenComparing((size) -> size.design() == today.design())
 				.thenComparing(Footprint::hosts));
@@ -140,7 +144,10 @@ record Sizing(Advice advice, Map<String, ?> inventory, List<Finding> notices) {
 		settings.put(Footprint.CHOICE.id(), built.size().id());
 		settings.put(ClientAccess.CHOICE.id(), built.entry().id());
 		settings.put("database-hosts", String.valueOf(built.size().databases()));
-		if (built.size().etcdBesideDatabases()) {
+		if (built.size().databases() == 2 && "2".equals(today.settings().asMap().get(Synchronous.NODE_COUNT.id()))) {
+			settings.put(Synchronous.NODE_COUNT.id(), "1");
+		}
+		if (!built.size().survivesTwo()) {
 			settings.put("database-host-losses", "1");
 		}
 		settings.put(Balancer.CHOICE.id(), built.entry().balanced()

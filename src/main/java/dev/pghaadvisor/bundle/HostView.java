@@ -177,9 +177,9 @@ public final class HostView {
 		return others(role).stream().map(Member::address).collect(Collectors.joining(" "));
 	}
 
-	/** Address of the host that only votes in etcd; empty if there is none. */
+	/** Address of the witness of two database hosts; empty if there are more. */
 	public String witness() {
-		return !this.plan.shape().footprint().hasWitness() ? ""
+		return (this.plan.shape().footprint().databases() > 2) ? ""
 				: this.plan.with(Role.ETCD)
 					.stream()
 					.filter((member) -> !member.has(Role.POSTGRESQL))

@@ -8,8 +8,10 @@ import dev.pghaadvisor.bundle.BundleFile;
 import dev.pghaadvisor.bundle.Bundles;
 import dev.pghaadvisor.bundle.Component;
 import dev.pghaadvisor.component.addon.Backups;
+import dev.pghaadvisor.component.addon.Extensions;
 import dev.pghaadvisor.component.addon.Monitoring;
 import dev.pghaadvisor.component.addon.Pooler;
+import dev.pghaadvisor.component.addon.Reporting;
 import dev.pghaadvisor.component.patroni.Patroni;
 import dev.pghaadvisor.plan.ClusterPlan;
 import dev.pghaadvisor.plan.Part;
@@ -22,7 +24,7 @@ public final class Components {
 	/** Ordered from client to database. */
 	private static final List<Component> ALL = List.of(new BaseSystem(), new Tls(), new LoadBalancer(), new Haproxy(),
 			new Access(), new Patroni(), new Etcd(), new EtcdYield(), new Keepalived(), new Logs(), new Sandbox(),
-			new PatroniWatchdog(), new Pooler(), new Monitoring(), new Backups());
+			new PatroniWatchdog(), new Pooler(), new Monitoring(), new Backups(), new Reporting(), new Extensions());
 
 	private Components() {
 	}

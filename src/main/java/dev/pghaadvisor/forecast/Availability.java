@@ -70,18 +70,22 @@ public record Availability(String target, double budgetSeconds, List<Term> terms
 	}
 
 	static Availability of(Promise promise, List<Forecast> forecasts, Assumptions assumptions) {
-		return new Availability(promise.id(), promise.secondsOf(YEAR), Arrays.stream(Event.values())
-			.map((event) -> new Term(event.title(), assumptions.perYear(event),
-					event.people() ? assumptions.minutes(event) * MINUTE : seconds(event, forecasts), event.people()))
-			.toList());
+		return new Availability(promise.id(), promise.secondsOf(YEAR),
+				Arrays.stream(Event.values())
+					.map((event) -> new Term(event.title(), assumptions.perYear(event),
+							event.people() ? assumptions.minutes(event) * MINUTE
+									: seconds(event, forecasts, assumptions),
+							event.people()))
+					.toList());
 	}
 
-	private static double seconds(Event event, List<Forecast> forecasts) {
-		return forecasts.stream()
-			.filter((forecast) -> forecast.scenario() == event.scenario())
+	/** If writes wait for a failed host, the outage lasts as long as repairing a host. */
+	private static double seconds(Event event, List<Forecast> forecasts, Assumptions assumptions) {
+		Forecast forecast = forecasts.stream()
+			.filter((one) -> one.scenario() == event.scenario())
 			.findFirst()
-			.orElseThrow()
-			.expected();
+			.orElseThrow();
+		return forecast.unbounded() ? assumptions.minutes(Event.TWO_HOSTS) * MINUTE : forecast.expected();
 	}
 
 	/** Yearly downtime from automatic recovery, in seconds. */

@@ -36,7 +36,8 @@ public record DataLoss(long bytes, double seconds, String how) {
 		if (synchronous.on()) {
 			return new DataLoss(0, 0,
 					"Every committed transaction is on a synchronous standby, and only such a standby is promoted. "
-							+ "If no standby is left, commits continue without one, and then no replica is promoted automatically.");
+							+ (synchronous.strict() ? "If no standby is left, commits wait."
+									: "If no standby is left, commits continue without one, and then no replica is promoted automatically."));
 		}
 		long rate = answers.get(WriteLoad.CHOICE).peak();
 		int ttl = patroni.ttl();

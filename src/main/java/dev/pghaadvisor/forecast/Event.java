@@ -14,11 +14,11 @@ public enum Event {
 	SWITCHOVER("switchover", Scenario.SWITCHOVER, 12,
 			"Estimate: monthly updates restart the leader once. PostgreSQL alone has a minor release every quarter (see its roadmap)."),
 	TWO_HOSTS("two-hosts", "Two hosts or the etcd majority fail", 0.05, 60,
-			"Estimate: once in 20 years if etcd runs on the database hosts, where any two are enough. Once in 100 years if etcd has its own hosts. "
+			"Estimate: once in 20 years if etcd runs on the database hosts, where any two are enough. Once in 100 years if etcd has its own hosts or five members. "
 					+ "Every other year if hosts share a hypervisor, a rack or storage. It takes an hour until one is back. "
 					+ Event.WAIT),
 	ENTRY_POINT("way-in", "The entry point is down or wrong", 0.2, 15,
-			"Estimate: once in 5 years if a VIP moves to the leader's host. Once in 20 years with HAProxy, a load balancer or drivers that look for the leader. "
+			"Estimate: once in 5 years if the address moves with the leader, otherwise once in 20 years. "
 					+ "It takes 15 minutes to notice and to restart the right service. " + Event.WAIT),
 	DISK_FULL("disk-full", "A full disk", 0.1, 60,
 			"Estimate: once in 10 years if someone monitors free space. It takes an hour to free some. " + Event.WAIT),
@@ -90,7 +90,7 @@ public enum Event {
 	double perYear(Shape shape, FailureDomains domains) {
 		return switch (this) {
 			case TWO_HOSTS ->
-				(domains == FailureDomains.SHARED) ? 0.5 : shape.etcdBesideDatabases() ? this.perYear : 0.01;
+				(domains == FailureDomains.SHARED) ? 0.5 : shape.footprint().survivesTwo() ? 0.01 : this.perYear;
 			case ENTRY_POINT ->
 				(shape.design() == Design.FULL || shape.entry() != ClientAccess.KEEPALIVED) ? 0.05 : this.perYear;
 			default -> this.perYear;

@@ -55,7 +55,7 @@ public final class Forecasts {
 				new Outages(
 						steps(shape, plan.inventory().probes(), plan.patroni(), plan.keepalived(), plan.haproxy(),
 								plan.advice().settings().value(PostgresSettings.REPLICATION_TIMEOUT)),
-						plan.synchronous(), true));
+						plan.synchronous(), true, shape));
 	}
 
 	/** Forecasts for multi-host clients that bypass the external load balancer. */
@@ -74,7 +74,7 @@ public final class Forecasts {
 			@Nullable Probes probes) {
 		HaproxyTimers haproxy = (shape.design() == Design.FULL) ? HaproxyTimers.of(patroni) : null;
 		return of(shape, new Outages(steps(shape, probes, patroni, KeepalivedTimers.of(shape.design(), patroni),
-				haproxy, replicationTimeout), synchronous, true));
+				haproxy, replicationTimeout), synchronous, true, shape));
 	}
 
 	/** Forecasts for a shape with the timers that rules chose. */
@@ -101,9 +101,33 @@ public final class Forecasts {
 		return Arrays.stream(Scenario.values())
 			.filter((scenario) -> scenario.concerns(shape))
 			.flatMap((scenario) -> outages.of(scenario)
+				.map((outage) -> outages.synchronous().strict() ? strict(scenario, outages, outage) : outage)
 				.map((outage) -> forecast(scenario, shape, outages, outage))
 				.stream())
 			.toList();
+	}
+
+	/** In strict mode, writes resume only when the leader has a standby again. */
+	private static Outage strict(Scenario scenario, Outages outages, Outage outage) {
+		int lost = switch (scenario) {
+			case LEADER_POWEROFF, LEADER_NETSPLIT, LEADER_PEERCUT, LEADER_FREEZE, LEADER_VMPAUSE, FAILOVER_AGAIN,
+					DISK_FULL, REPLICA_POWEROFF, REPLICA_REBUILD ->
+				1;
+			case SITE_CUT -> outages.shape().footprint().perSite();
+			case BOTH_LOST -> 2;
+			default -> 0;
+		};
+		if (outage.unbounded()
+				|| (lost == 0 && scenario != Scenario.SWITCHOVER && scenario != Scenario.POSTGRES_CRASH)) {
+			return outage;
+		}
+		// Until Patroni names a standby, any replica can confirm
+		// (synchronous_standby_names = '*').
+		return (outages.shape().footprint().databases() - lost < 2)
+				? new Outage(outage.span(), true,
+						"No standby is left, so strict mode stops writes until a host is back.")
+				: Outage.bounded(outage.span().then(new Span(0, 1, outages.steps().patroni().loopWait())),
+						outage.how() + " In strict mode, commits also wait until a standby follows the leader.");
 	}
 
 	private static Forecast forecast(Scenario scenario, Shape shape, Outages outages, Outage outage) {

@@ -5,6 +5,7 @@ import java.util.Optional;
 import dev.pghaadvisor.plan.settings.PatroniTimers;
 import dev.pghaadvisor.plan.settings.Synchronous;
 import dev.pghaadvisor.plan.shape.Platform.EtcdApi;
+import dev.pghaadvisor.plan.shape.Shape;
 
 import static dev.pghaadvisor.forecast.Outage.bounded;
 import static dev.pghaadvisor.forecast.Outage.seconds;
@@ -15,8 +16,9 @@ import static dev.pghaadvisor.forecast.Outage.seconds;
  * @param steps the steps
  * @param synchronous whether commits wait for standbys
  * @param failsafe Patroni's {@code failsafe_mode}
+ * @param shape the cluster's hosts
  */
-record Outages(FailoverSteps steps, Synchronous synchronous, boolean failsafe) {
+record Outages(FailoverSteps steps, Synchronous synchronous, boolean failsafe, Shape shape) {
 
 	/**
 	 * Seconds that a leader waits for silent peers. It asks all in parallel, twice, with
@@ -61,9 +63,11 @@ record Outages(FailoverSteps steps, Synchronous synchronous, boolean failsafe) {
 			case LEADER_LOSSY -> lossyLink();
 			case ALL_DARK -> allDark();
 			case WITNESS_POWEROFF -> bounded(new Span(0, 0, 0.5),
-					"The two database hosts still have the etcd majority. If the witness was etcd's leader, they elect a new one within 2 s. Patroni retries for longer than that. Until the witness is back, the cluster can't lose another host.");
+					"The database hosts still have the etcd majority. If the witness was etcd's leader, they elect a new one within 2 s. Patroni retries for longer than that."
+							+ (this.shape.footprint().survivesTwo() ? ""
+									: " Until the witness is back, the cluster can't lose another host."));
 			case SITE_CUT -> hostLost(
-					" The other two sites have the etcd majority and two copies of the data, so they take over. The cut-off site stops writing before the key can expire.");
+					" The other two sites have the etcd majority and a copy of the data, so they take over. The cut-off site stops writing before the key can expire.");
 		});
 	}
 
@@ -156,7 +160,7 @@ record Outages(FailoverSteps steps, Synchronous synchronous, boolean failsafe) {
 		if (this.failsafe) {
 			return bounded(new Span(0, 0.1, 0.5),
 					"With failsafe_mode, the leader keeps running while every other member answers it. If one of them is down too, writes stop until etcd is back."
-							+ (this.steps.etcdBesideDatabase()
+							+ (!this.shape.footprint().survivesTwo()
 									? " So if two hosts fail, and two etcd members with them, all writes stop." : ""));
 		}
 		Span back = this.steps.noticed().then(this.steps.arrival());
@@ -215,10 +219,14 @@ record Outages(FailoverSteps steps, Synchronous synchronous, boolean failsafe) {
 
 	private Outage bothLost() {
 		Span back = startedTogether();
-		if (this.steps.etcdBesideDatabase()) {
+		if (!this.shape.footprint().survivesTwo()) {
 			return new Outage(back, true,
 					"Without these two hosts, etcd has no majority, so no host can lead until one of them is back. Writes resume %s to %s s later, assuming that hosts boot within 1 to 4 s."
 						.formatted(seconds(back.best()), seconds(back.worst())));
+		}
+		if (this.shape.candidates() == 2) {
+			return new Outage(back, true,
+					"The reporting replica is never promoted, so writes stop until one of the two hosts is back.");
 		}
 		if (this.synchronous.nodeCount() == 1) {
 			return new Outage(back, true,

@@ -54,11 +54,14 @@ public final class Shortfalls {
 	 */
 	static Optional<Finding> rto(ClusterPlan plan, List<Forecast> forecasts) {
 		Rto rto = plan.advice().answers().get(Rto.CHOICE);
-		double worst = forecasts.stream()
-			.filter((forecast) -> forecast.scenario() == Scenario.LEADER_POWEROFF)
-			.findFirst()
-			.orElseThrow()
-			.worst();
+		Forecast lost = Forecasts.leaderFailure(forecasts);
+		if (lost.unbounded()) {
+			return Optional.of(new Finding("rto-not-met",
+					new Effect.Miss("Writes stop whenever one of the two database hosts is down.",
+							"Add a third database host, or keep writing without a standby."),
+					Map.of(Rto.CHOICE.id(), rto.id()), lost.how(), List.of(SOURCE)));
+		}
+		double worst = lost.worst();
 		if (worst <= rto.seconds()) {
 			return Optional.empty();
 		}

@@ -35,7 +35,7 @@ final class NetworkInvariants {
 					"Each client that the firewall allows to PostgreSQL needs a pg_hba line, and each line needs such a client.",
 					NetworkInvariants::hbaCovers),
 			new Invariant("no-site-holds-a-majority",
-					"If one site had the etcd majority or two copies of the data, losing it would stop the cluster.",
+					"If one site had the etcd majority or all copies of the data, losing it would stop the cluster.",
 					NetworkInvariants::sitesApart));
 
 	private NetworkInvariants() {
@@ -63,7 +63,7 @@ final class NetworkInvariants {
 			Map<String, Integer> counted = new HashMap<>();
 			plan.with(role).forEach((host) -> counted.merge(String.valueOf(plan.site(host)), 1, Integer::sum));
 			counted.forEach((site, count) -> {
-				if (count > 1) {
+				if (count > plan.shape().footprint().perSite()) {
 					wrong.add(count + " hosts with " + role.id() + " in " + site);
 				}
 			});

@@ -26,9 +26,9 @@ public final class PlanChoices {
 
 	/** Number of database hosts in {@link Shape#slots()}; for display only. */
 	public static final Choice.Ruled<Integer> DATABASE_HOSTS = new Choice.Ruled<>("database-hosts",
-			Values.numbers(2, 3));
+			Values.numbers(2, 4));
 
-	/** At most two of three database hosts can fail; for display only. */
+	/** At most two database hosts can fail; for display only. */
 	public static final Choice.Ruled<Integer> DATABASE_HOST_LOSSES = new Choice.Ruled<>("database-host-losses",
 			Values.numbers(1, 2));
 
@@ -38,7 +38,8 @@ public final class PlanChoices {
 			Platform.VERSION, Platform.SOURCE, Placement.CHOICE, Transport.CHOICE, PatroniTimers.TTL,
 			PatroniTimers.LOOP_WAIT, PatroniTimers.RETRY_TIMEOUT, PatroniTimers.PRIMARY_START_TIMEOUT, Synchronous.MODE,
 			Synchronous.NODE_COUNT, ClusterPlan.MAXIMUM_LAG_ON_FAILOVER, PostgresSettings.REPLICATION_TIMEOUT,
-			DATABASE_HOSTS, DATABASE_HOST_LOSSES, Watchdog.CHOICE, AddOns.POOLER, AddOns.BACKUPS, AddOns.MONITORING);
+			DATABASE_HOSTS, DATABASE_HOST_LOSSES, Watchdog.CHOICE, AddOns.POOLER, AddOns.BACKUPS, AddOns.MONITORING,
+			AddOns.REPORTING, Synchronous.STRICT, PostgresSettings.PRELOAD);
 
 	/**
 	 * Settings that invariants check against each other: timers, entry point and the

@@ -1,5 +1,16 @@
 package dev.pghaadvisor.questionnaire;
 
+import java.util.Collection;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+import com.fasterxml.jackson.annotation.JsonProperty;
+import com.fasterxml.jackson.annotation.JsonSetter;
+import com.fasterxml.jackson.annotation.Nulls;
+
 /**
  * Where and when the wizard asks a question.
  *
@@ -10,58 +21,73 @@ package dev.pghaadvisor.questionnaire;
  * @param derive how the form fills in the answer from another one
  */
 public record Prompt(String question, Optional<Place> place, @JsonSetter(nulls = Nulls.AS_EMPTY) String label,
- @JsonSetter(nulls = Nulls.AS_EMPTY) Map<String, List<String>> when, Optional<Derivation> derive) {
+		@JsonSetter(nulls = Nulls.AS_EMPTY) Map<String, List<String>> when, Optional<Derivation> derive) {
 
-/** Form value that stands for the derived option. */
-public static final String DERIVED = "derived";
+	/** Form value that stands for the derived option. */
+	public static final String DERIVED = "derived";
 
-/** Parts of the wizard. A follow-up belongs to the first question before it. */
-public enum Place {
-FIRST, @JsonProperty("follow-up") FOLLOW_UP, DETAIL, HOSTS
-}
+	/** Parts of the wizard. A follow-up belongs to the first question before it. */
+	public enum Place {
 
-/**
- * An answer that follows from another one.
- *
- * @param from the other question
- * @param note tells the user where the answer comes from
- * @param options the other question's options, each with the derived option
- */
-public record Derivation(String from, String note, Map<String, String> options) {
-}
+		FIRST, @JsonProperty("follow-up")
+		FOLLOW_UP, DETAIL, HOSTS
 
-static Prompt detail(Question question) {
-return new Prompt(question.id(), Optional.empty(), "", Map.of(), Optional.empty());
-}
+	}
 
-public boolean isAt(Place wanted) {
-return this.place.orElse(Place.DETAIL) == wanted;
-}
+	/**
+	 * An answer that follows from another one.
+	 *
+	 * @param from the other question
+	 * @param note tells the user where the answer comes from
+	 * @param options the other question's options, each with the derived option
+	 */
+	public record Derivation(String from, String note, Map<String, String> options) {
+	}
 
-/** Whether the question matters with these answers, or the user has answered it. */
-public boolean matters(Answers answers) {
-return answers.given().containsKey(this.question) || this.when.entrySet().stream().allMatch((condition) -> condition.getValue().contains(answers.option(condition.getKey())));
-}
+	static Prompt detail(Question question) {
+		return new Prompt(question.id(), Optional.empty(), "", Map.of(), Optional.empty());
+	}
 
-/** The option that follows from the other answers, or else the default. */
-public String derived(Answers answers) {
-return this.derive.map((way) -> way.options().get(answers.option(way.from()))).orElse(answers.answer(this.question).question().defaultOption());
-}
+	public boolean isAt(Place wanted) {
+		return this.place.orElse(Place.DETAIL) == wanted;
+	}
 
-/** Whether the answer is the derived one. */
-public boolean follows(Answers answers) {
-return this.derive.isPresent() && answers.answer(this.question).source() != AnswerSource.ASSUMED && answers.option(this.question).equals(derived(answers));
-}
+	/** Whether the question matters with these answers, or the user has answered it. */
+	public boolean matters(Answers answers) {
+		return answers.given().containsKey(this.question) || this.when.entrySet()
+			.stream()
+			.allMatch((condition) -> condition.getValue().contains(answers.option(condition.getKey())));
+	}
 
-/** Lists the questions and options that it names, but the questionnaire lacks. */
-public List<String> unknownIn(Questionnaire questionnaire) {
-Map<String, Collection<String>> named = new LinkedHashMap<>(this.when);
-named.put(this.question, List.of());
-this.derive.ifPresent((way) -> {
-named.merge(way.from(), way.options().keySet(), (some, more) -> Stream.concat(some.stream(), more.stream()).toList());
-named.put(this.question, way.options().values());
-});
-return named.entrySet().stream().flatMap((entry) -> questionnaire.asks(entry.getKey()) ? entry.getValue().stream().filter((option) -> !questionnaire.question(entry.getKey()).accepts(option)) : Stream.of(entry.getKey())).toList();
-}
+	/** The option that follows from the other answers, or else the default. */
+	public String derived(Answers answers) {
+		return this.derive.map((way) -> way.options().get(answers.option(way.from())))
+			.orElse(answers.answer(this.question).question().defaultOption());
+	}
+
+	/** Whether the answer is the derived one. */
+	public boolean follows(Answers answers) {
+		return this.derive.isPresent() && answers.answer(this.question).source() != AnswerSource.ASSUMED
+				&& answers.option(this.question).equals(derived(answers));
+	}
+
+	/** Lists the questions and options that it names, but the questionnaire lacks. */
+	public List<String> unknownIn(Questionnaire questionnaire) {
+		Map<String, Collection<String>> named = new LinkedHashMap<>(this.when);
+		named.put(this.question, List.of());
+		this.derive.ifPresent((way) -> {
+			named.merge(way.from(), way.options().keySet(),
+					(some, more) -> Stream.concat(some.stream(), more.stream()).toList());
+			named.put(this.question, way.options().values());
+		});
+		return named.entrySet()
+			.stream()
+			.flatMap((entry) -> questionnaire.asks(entry.getKey())
+					? entry.getValue()
+						.stream()
+						.filter((option) -> !questionnaire.question(entry.getKey()).accepts(option))
+					: Stream.of(entry.getKey()))
+			.toList();
+	}
 
 }

@@ -1,6 +1,9 @@
 package dev.pghaadvisor.questionnaire;
 
 import java.util.List;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * Every question, in order.
@@ -12,18 +15,24 @@ public record Questionnaire(List<Section> sections, List<Prompt> prompts) {
 
 	public Questionnaire {
 		sections = List.copyOf(sections);
-Set<String> listed = prompts.stream().map(Prompt::question).collect(Collectors.toSet());
-prompts = Stream.concat(prompts.stream(), sections.stream().flatMap((section) -> section.questions().stream()).filter((question) -> !listed.contains(question.id())).map(Prompt::detail)).toList();
-}
+		Set<String> listed = prompts.stream().map(Prompt::question).collect(Collectors.toSet());
+		prompts = Stream
+			.concat(prompts.stream(),
+					sections.stream()
+						.flatMap((section) -> section.questions().stream())
+						.filter((question) -> !listed.contains(question.id()))
+						.map(Prompt::detail))
+			.toList();
+	}
 
-public Questionnaire(List<Section> sections) {
-this(sections, List.of());
-}
+	public Questionnaire(List<Section> sections) {
+		this(sections, List.of());
+	}
 
-/** The prompt of one of its questions. */
-public Prompt prompt(String question) {
-return this.prompts.stream().filter((prompt) -> prompt.question().equals(question)).findFirst().orElseThrow();
-}
+	/** The prompt of one of its questions. */
+	public Prompt prompt(String question) {
+		return this.prompts.stream().filter((prompt) -> prompt.question().equals(question)).findFirst().orElseThrow();
+	}
 
 	public List<Question> questions() {
 		return this.sections.stream().flatMap((section) -> section.questions().stream()).toList();

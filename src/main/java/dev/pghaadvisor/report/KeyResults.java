@@ -1,5 +1,8 @@
 package dev.pghaadvisor.report;
 
+import java.math.BigDecimal;
+import java.math.MathContext;
+import java.math.MathContext;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -111,7 +114,14 @@ final class KeyResults {
 		long minutes = Math.round((recommended.secondsPerYear() - least) / 60);
 		return (minutes < 1) ? ""
 				: " This outweighs the %s of downtime a year that HAProxy would save by our assumptions."
-					.formatted((minutes < HOURS_FROM) ? minutes + " min" : Math.round(minutes / 60.0) + " h");
+					.formatted(roughly(minutes));
+	}
+
+	/** Rounds an estimate to one digit, because it rests on guesses. */
+	static String roughly(double minutes) {
+		boolean hours = minutes >= HOURS_FROM;
+		return BigDecimal.valueOf(hours ? minutes / 60 : minutes).round(new MathContext(1)).toPlainString()
+				+ (hours ? " h" : " min");
 	}
 
 	private static boolean speaksFor(Finding finding, @Nullable Design design) {

@@ -49,10 +49,10 @@ final class Sides {
 			case SIMPLE -> new ReportView.Side(design.id(), Wording.title(design, entry), recommended,
 					footprint.hosts(), parts(footprint, entry), Wording.entryPoint(design, entry),
 					survives(designForecast.shape(), synchronous),
-					List.of(footprint.etcdBesideDatabases()
+					List.of(!footprint.survivesTwo()
 							? "The loss of two hosts at once, because etcd loses its majority too"
 							: "The loss of etcd's majority together with a database host"),
-					entry.balanced() ? List.of("Fewest machines and components", "No HAProxy to maintain")
+					entry.balanced() ? List.of("Fewest machines and components", "No proxy to maintain")
 							: List.of("Fewest machines and components", "PostgreSQL sees the clients' own addresses",
 									"No hop between application and database"),
 					outages, measured);
@@ -74,7 +74,8 @@ final class Sides {
 		List<String> parts = new ArrayList<>();
 		parts.add("PostgreSQL and Patroni on %d hosts".formatted(footprint.databases()));
 		parts.add(!footprint.etcdBesideDatabases() ? "etcd on %d hosts of its own".formatted(footprint.etcdHosts())
-				: footprint.hasWitness() ? "etcd on the same 2 hosts and on a small third one"
+				: footprint.hasWitness()
+						? "etcd on the same %d hosts and on a small witness".formatted(footprint.databases())
 						: "etcd on the same 3 hosts");
 		List<String> front = new ArrayList<>();
 		if (full) {
@@ -99,6 +100,8 @@ final class Sides {
 			case SIMPLE_2W -> "Simple, two hosts and a witness";
 			case SIMPLE_3 -> "Simple, three hosts";
 			case SIMPLE_6 -> "Simple, six hosts";
+			case SIMPLE_4W -> "Simple, four hosts and a witness";
+			case FULL_4W -> "Full, four hosts and a witness";
 			case FULL_2W -> "Full, two hosts and a witness";
 			case FULL_3 -> "Full, three hosts";
 			case FULL_5 -> "Full, five hosts";
@@ -113,6 +116,9 @@ final class Sides {
 
 	static List<String> survives(Shape shape, Synchronous synchronous) {
 		Footprint footprint = shape.footprint();
+		if (synchronous.strict() && footprint.databases() == 2) {
+			return List.of("The loss of the witness");
+		}
 		List<String> survives = new ArrayList<>(List.of("The loss of any one host",
 				"The loss of etcd's quorum while every database host answers " + "(failsafe mode)"));
 		if (shape.placement() == Placement.THREE_SITES) {
@@ -124,7 +130,7 @@ final class Sides {
 		if (footprint.routers() > 0) {
 			survives.add("The loss of a database host without a change of the entry point");
 		}
-		if (!footprint.etcdBesideDatabases()) {
+		if (footprint.survivesTwo() && shape.candidates() > 2 && (!synchronous.strict() || footprint.databases() > 3)) {
 			survives.add((!synchronous.on() || synchronous.nodeCount() == 2)
 					? "The loss of any two database hosts at once"
 					: "The loss of two database hosts at once, unless they are the leader and its synchronous standby");

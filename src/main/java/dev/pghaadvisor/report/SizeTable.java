@@ -45,7 +45,7 @@ final class SizeTable {
 							: "half of the " + rebuild.network() + " between the hosts",
 					rebuild.isOfAtLeastThat() ? "Each additional TB adds the same amount of time. " : "",
 					(plan.shape().footprint().databases() == 2) ? "Until then there's only one copy of the data."
-							: "Until then there are two copies of the data.");
+							: "Until then one copy of the data is missing.");
 	}
 
 	/** The reason for choosing this size; null if it isn't the chosen size. */
@@ -59,7 +59,9 @@ final class SizeTable {
 	private static ReportView.Size size(SizeOption sizeOption, @Nullable SizeOption before, @Nullable String why) {
 		return new ReportView.Size(Sides.size(sizeOption.shape().footprint()), why != null, sizeOption.hosts(),
 				sizeOption.services(),
-				"%s, at worst %s".formatted(seconds(sizeOption.lost().expected()), seconds(sizeOption.lost().worst())),
+				sizeOption.lost().unbounded() ? "until the host is back"
+						: "%s, at worst %s".formatted(seconds(sizeOption.lost().expected()),
+								seconds(sizeOption.lost().worst())),
 				sizeOption.loss().possible()
 						? String.format(Locale.ROOT, "up to %.0f s of writes at peak load", sizeOption.loss().seconds())
 						: sizeOption.synchronous().on() ? "nothing, while a standby confirms" : "nothing",
@@ -76,9 +78,9 @@ final class SizeTable {
 			parts.add("Failover is %s %s.".formatted(seconds(Math.abs(shorter)), (shorter > 0) ? "faster" : "slower"));
 		}
 		double year = (before.secondsPerYear() - sizeOption.secondsPerYear()) / 60;
-		if (Math.abs(year) >= NOTHING) {
-			parts.add(String.format(Locale.ROOT, "Estimated yearly downtime is %.1f min %s.", Math.abs(year),
-					(year > 0) ? "lower" : "higher"));
+		if (Math.abs(year) >= 1) {
+			parts.add("By our assumptions, yearly downtime is about %s %s."
+				.formatted(KeyResults.roughly(Math.abs(year)), (year > 0) ? "lower" : "higher"));
 		}
 		List<String> survives = new ArrayList<>(Sides.survives(sizeOption.shape(), sizeOption.synchronous()));
 		survives.removeAll(Sides.survives(before.shape(), before.synchronous()));

@@ -49,7 +49,10 @@ final class Wording {
 	private static String simple(Shape shape) {
 		String programs = "PostgreSQL, Patroni" + ((shape.entry() == ClientAccess.KEEPALIVED) ? ", Keepalived" : "");
 		return shape.footprint().hasWitness()
-				? "Two hosts run " + programs + " and etcd, and a small third host runs only etcd."
+				? ((shape.footprint().databases() == 2)
+						? "Two hosts run %s and etcd, and a small third host runs only etcd."
+						: "Four hosts run %s and etcd, and a small fifth host runs only etcd.")
+					.formatted(programs)
 				: shape.footprint().etcdBesideDatabases() ? "Three hosts run " + programs + " and etcd."
 						: "Three hosts run " + programs + ", and three small hosts run etcd.";
 	}

@@ -104,6 +104,10 @@ public sealed interface Effect {
 
 	}
 
+	/** Something to consider first, shown beside the verdict. It counts as a warning. */
+	record Suggest(String message, String change) implements Effect {
+	}
+
 	/** Warns of a missed target. Only forecasts produce this effect, not rule files. */
 	record Miss(String message, String change) implements Effect {
 

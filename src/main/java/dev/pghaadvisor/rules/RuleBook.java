@@ -116,12 +116,12 @@ public record RuleBook(Questionnaire questionnaire, List<Rule> rules, List<Decla
 					(finding) -> finding.effect() instanceof Effect.Favour favour && favour.design() == Design.FULL);
 		}
 		Settings settings = (design != null) ? resolver().resolve(answers, design) : new Settings(Map.of(), Map.of());
-		return new Advice(answers, design, List.copyOf(findings), List.copyOf(nearMisses),
-				with(Effect.Warn.class, findings), with(Effect.Block.class, findings), settings, this.version);
+		return new Advice(answers, design, List.copyOf(findings), List.copyOf(nearMisses), with("warn", findings),
+				with("block", findings), settings, this.version);
 	}
 
-	private static List<Finding> with(Class<? extends Effect> effect, List<Finding> findings) {
-		return findings.stream().filter((finding) -> effect.isInstance(finding.effect())).toList();
+	private static List<Finding> with(String effect, List<Finding> findings) {
+		return findings.stream().filter((finding) -> finding.effect().word().equals(effect)).toList();
 	}
 
 	/**

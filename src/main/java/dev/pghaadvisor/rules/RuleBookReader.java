@@ -14,6 +14,7 @@ import dev.pghaadvisor.questionnaire.Answers;
 import dev.pghaadvisor.questionnaire.Choice;
 import dev.pghaadvisor.questionnaire.InvalidAnswersException;
 import dev.pghaadvisor.questionnaire.Option;
+import dev.pghaadvisor.questionnaire.Prompt;
 import dev.pghaadvisor.questionnaire.Question;
 import dev.pghaadvisor.questionnaire.Questionnaire;
 import dev.pghaadvisor.questionnaire.Section;
@@ -133,15 +134,19 @@ final class RuleBookReader {
 			options.put(question.id(), question.options().stream().map(Option::id).toList());
 		}
 		if (this.yaml.problems().isEmpty()) {
-compare(Choice.Asked.class, options, questions, root);
-}
-return this.yaml.problems().isEmpty() ? new Questionnaire(questionnaire.sections(), prompts(roots, questionnaire)) : questionnaire;
-}
+			compare(Choice.Asked.class, options, questions, root);
+		}
+		return this.yaml.problems().isEmpty()
+				? new Questionnaire(questionnaire.sections(), prompts(roots, questionnaire)) : questionnaire;
+	}
 
-/** Skips prompts for questions or options that a custom folder has removed. */
-private List<Prompt> prompts(Map<String, JsonNode> roots, Questionnaire questionnaire) {
-return this.yaml.bind(this.yaml.named(root(roots, RuleFiles.WIZARD).valueStream(), "question"), Prompt.class).stream().filter((prompt) -> prompt.unknownIn(questionnaire).isEmpty()).toList();
-}
+	/** Skips prompts for questions or options that a custom folder has removed. */
+	private List<Prompt> prompts(Map<String, JsonNode> roots, Questionnaire questionnaire) {
+		return this.yaml.bind(this.yaml.named(root(roots, RuleFiles.WIZARD).valueStream(), "question"), Prompt.class)
+			.stream()
+			.filter((prompt) -> prompt.unknownIn(questionnaire).isEmpty())
+			.toList();
+	}
 
 	private void compareSettings(List<Declaration> declarations, Map<String, JsonNode> settings,
 			Map<String, JsonNode> roots) {

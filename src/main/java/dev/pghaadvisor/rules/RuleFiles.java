@@ -35,6 +35,8 @@ record RuleFiles(SortedMap<String, String> texts, List<String> optionFiles, Set<
 
 	static final String SOURCES = "sources.yaml";
 
+	static final String WIZARD = "wizard.yaml";
+
 	static final String PRESETS = "presets.yaml";
 
 	/** Contains only test cases, so it is optional. */
@@ -44,8 +46,8 @@ record RuleFiles(SortedMap<String, String> texts, List<String> optionFiles, Set<
 	static final List<String> RULES = List.of("design.yaml", "timers.yaml", SETTINGS, "warnings.yaml");
 
 	/** Rule files of optional features, each with its questions, settings and rules. */
-	static final List<String> OF_OPTIONS = List.of("backups.yaml", "logs.yaml", "monitoring.yaml", "pooler.yaml",
-			"tls.yaml", "versions.yaml", "watchdog.yaml");
+	static final List<String> OF_OPTIONS = List.of("backups.yaml", "extensions.yaml", "logs.yaml", "monitoring.yaml",
+			"pooler.yaml", "reporting.yaml", "tls.yaml", "versions.yaml", "watchdog.yaml");
 
 	private static final String BUNDLED = "/advisor-rules/";
 
@@ -88,7 +90,7 @@ record RuleFiles(SortedMap<String, String> texts, List<String> optionFiles, Set<
 	}
 
 	private static List<String> names(List<String> optionFiles) {
-		return Stream.of(RULES, optionFiles, List.of(QUESTIONNAIRE, SOURCES, PRESETS, SITUATIONS))
+		return Stream.of(RULES, optionFiles, List.of(QUESTIONNAIRE, SOURCES, PRESETS, SITUATIONS, WIZARD))
 			.flatMap(List::stream)
 			.sorted()
 			.toList();

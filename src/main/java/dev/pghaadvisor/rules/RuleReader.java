@@ -60,7 +60,7 @@ final class RuleReader {
 	/** The effects of a rule, by keyword. */
 	record Then(Optional<Design> require, Optional<Design> suffice, Optional<Effect.Favour> favour,
 			@JsonSetter(nulls = Nulls.AS_EMPTY) Map<String, String> set, Optional<Effect.Warn> warn,
-			Optional<Effect.Block> block) {
+			Optional<Effect.Suggest> suggest, Optional<Effect.Block> block) {
 
 		Then {
 			if (require.filter(Design.SIMPLE::equals).isPresent() || suffice.filter(Design.FULL::equals).isPresent()) {
@@ -75,6 +75,7 @@ final class RuleReader {
 			this.favour.ifPresent(effects::add);
 			this.set.forEach((setting, value) -> effects.add(new Effect.SetValue(setting, value)));
 			this.warn.ifPresent(effects::add);
+			this.suggest.ifPresent(effects::add);
 			this.block.ifPresent(effects::add);
 			return effects;
 		}

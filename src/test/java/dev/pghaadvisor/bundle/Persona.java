@@ -55,6 +55,17 @@ public enum Persona {
 	/** A bank with three data centres. */
 	BANK("debian-13-simple-3-three-sites", Map.of("criticality", "internal", "sites", "three")),
 
+	/** A hospital with two data centres and a third site that only votes. */
+	HOSPITAL("debian-13-full-4w-three-sites", Map.of("criticality", "mission-critical", "sites", "two-and-witness")),
+
+	/** An exchange that must survive any two of its five hosts. */
+	EXCHANGE("debian-13-simple-4w", Map.of("host-failures", "two", "hosts", "five")),
+
+	/** A ledger with strict synchronous mode, a reporting replica and extensions. */
+	LEDGER("debian-13-full-3-reporting",
+			Map.of("criticality", "revenue", "hosts", "three", "without-standby", "stop", "reporting", "replica",
+					"extensions", "preloaded")),
+
 	/** A booking system on Debian 12 that reads from replicas. */
 	BOOKING("debian-12-full-8", Map.of("read-scaling", "now", "availability", "99.99", "platform", "debian-12")),
 

@@ -6,7 +6,9 @@ import dev.pghaadvisor.plan.settings.KeepalivedTimers;
 import dev.pghaadvisor.plan.settings.PatroniTimers;
 import dev.pghaadvisor.plan.settings.Synchronous;
 import dev.pghaadvisor.plan.shape.ClientAccess;
+import dev.pghaadvisor.plan.shape.Footprint;
 import dev.pghaadvisor.plan.shape.Platform;
+import dev.pghaadvisor.plan.shape.Shape;
 import dev.pghaadvisor.rules.Design;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -138,7 +140,7 @@ class LabTests {
 	private static Outages sharp(Design design, PatroniTimers timers, boolean failsafe, Platform platform) {
 		boolean full = design == Design.FULL;
 		return new Outages(new FailoverSteps(timers, SHARP_VRRP, full ? SHARP_CHECKS : null, ClientAccess.KEEPALIVED,
-				Probes.USUAL, !full, platform, !full, 10), new Synchronous(true, 1), failsafe);
+				Probes.USUAL, !full, platform, !full, 10), new Synchronous(true, 1), failsafe, shape(design));
 	}
 
 	private static Outages outages(String bundle) {
@@ -149,14 +151,21 @@ class LabTests {
 			case "simple-sharpv2-bookworm" -> sharp(Design.SIMPLE, SHARP, true, Platform.DEBIAN_12);
 			case "full-best-trixie" -> new Outages(new FailoverSteps(new PatroniTimers(20, 2, 3, 0), SHARP_VRRP,
 					new HaproxyTimers(1000, 300, 500, 2, 1, 1000), ClientAccess.KEEPALIVED, Probes.USUAL, false,
-					Platform.DEBIAN_13, false, 10), new Synchronous(true, 1), true);
-			case "full-trixie" ->
-				new Outages(new FailoverSteps(DEFAULT, DEFAULT_VRRP, DEFAULT_CHECKS, ClientAccess.KEEPALIVED,
-						Probes.USUAL, false, Platform.DEBIAN_13, false, 10), new Synchronous(false, 0), false);
-			case "simple-trixie" -> new Outages(new FailoverSteps(DEFAULT, DEFAULT_VRRP, null, ClientAccess.KEEPALIVED,
-					Probes.USUAL, true, Platform.DEBIAN_13, true, 10), new Synchronous(false, 0), false);
+					Platform.DEBIAN_13, false, 10), new Synchronous(true, 1), true, shape(Design.FULL));
+			case "full-trixie" -> new Outages(
+					new FailoverSteps(DEFAULT, DEFAULT_VRRP, DEFAULT_CHECKS, ClientAccess.KEEPALIVED, Probes.USUAL,
+							false, Platform.DEBIAN_13, false, 10),
+					new Synchronous(false, 0), false, shape(Design.FULL));
+			case "simple-trixie" ->
+				new Outages(new FailoverSteps(DEFAULT, DEFAULT_VRRP, null, ClientAccess.KEEPALIVED, Probes.USUAL, true,
+						Platform.DEBIAN_13, true, 10), new Synchronous(false, 0), false, shape(Design.SIMPLE));
 			default -> throw new IllegalArgumentException(bundle);
 		};
+	}
+
+	private static Shape shape(Design design) {
+		return new Shape(design, (design == Design.FULL) ? Footprint.FULL_8 : Footprint.SIMPLE_3,
+				ClientAccess.KEEPALIVED, Platform.DEBIAN_13);
 	}
 
 }

@@ -41,6 +41,10 @@ public record DynamicSettings(HostView view) {
 					"PostgreSQL only stops after every logical reader has confirmed all changes. After %d s, Patroni kills it so that a switchover can continue. The synchronous standby has every committed transaction."
 						.formatted(ttl)));
 		}
+		// Left out when off, so that a value set with edit-config stays.
+		if (this.view.plan().synchronous().strict()) {
+			settings.add(this.view.chosen("synchronous_mode_strict", Synchronous.STRICT));
+		}
 		if (this.view.platform().slotsOutliveMembers()) {
 			settings.add(new Value("member_slots_ttl", String.valueOf(A_DAY),
 					"Keep the slot of an absent member for a day, within max_slot_wal_keep_size. Patroni's default of half an hour would never use the space reserved for it."));

@@ -9,7 +9,6 @@ import dev.pghaadvisor.plan.network.Ipv4Address;
 import dev.pghaadvisor.plan.network.Vip;
 import dev.pghaadvisor.questionnaire.Shown;
 import dev.pghaadvisor.questionnaire.Typed;
-import dev.pghaadvisor.yaml.PlainText;
 import org.jspecify.annotations.Nullable;
 
 /** Derives subnets, preferably from host addresses with a prefix. */
@@ -38,7 +37,8 @@ final class HostSubnets {
 	}
 
 	/**
-	 * Reads a virtual IP. The prefix defaults to that of the hosts in its subnet, or else to /24.
+	 * Reads a virtual IP. The prefix defaults to that of the hosts in its subnet, or else
+	 * to /24.
 	 * @throws IllegalArgumentException if it is invalid
 	 */
 	Vip vip(String text) {
@@ -54,7 +54,6 @@ final class HostSubnets {
 			.orElseGet(() -> new Vip(address, USUAL_PREFIX));
 	}
 
-	
 	/**
 	 * The subnets of these hosts. The prefix comes from the host's address, else from the
 	 * virtual IP, else it is /24.

@@ -7,6 +7,7 @@ import java.util.Map;
 
 import dev.pghaadvisor.plan.shape.HostSlot;
 import dev.pghaadvisor.plan.shape.Role;
+import dev.pghaadvisor.questionnaire.InputError;
 import org.jspecify.annotations.Nullable;
 
 /** Reads the list of hosts. A host's position determines its roles. */
@@ -35,10 +36,10 @@ final class HostsReader {
 			return examples(reader);
 		}
 		if (reader.given(field) instanceof InputError unreadable) {
-reader.errors().all().add(unreadable);
-return List.of();
-}
-String valid = slots.size() + " hosts in the order "
+			reader.errors().all().add(unreadable);
+			return List.of();
+		}
+		String valid = slots.size() + " hosts in the order "
 				+ String.join(", ", slots.stream().map((slot) -> slot.name().value()).toList());
 		if (!(reader.given(field) instanceof List<?> given)) {
 			reader.errors().add(field.id(), "The hosts must be a list", valid);

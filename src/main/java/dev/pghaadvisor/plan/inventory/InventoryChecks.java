@@ -1,5 +1,6 @@
 package dev.pghaadvisor.plan.inventory;
 
+import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -51,7 +52,7 @@ final class InventoryChecks {
 			checkSites(hosts, Role.POSTGRESQL, "a copy of the data");
 			checkSites(hosts, Role.ETCD, "an etcd member");
 		}
-		
+
 		if (this.shape.entry() == ClientAccess.KEEPALIVED && sound("vip")) {
 			checkVip(vip, hosts);
 		}
@@ -70,10 +71,8 @@ final class InventoryChecks {
 		}
 		if (this.shape.entry() == ClientAccess.KEEPALIVED && sound("vip") && vip.equals(InventoryFields.EXAMPLE_VIP)) {
 			List<Ipv4Address> holders = holders(hosts);
-			refuse("vip", vip + " is an example address",
-					"an unused address in "
-							+ (holders.isEmpty() ? "the hosts' subnet" : this.subnets.of(holders, null).get(0))
-							);
+			refuse("vip", vip + " is an example address", "an unused address in "
+					+ (holders.isEmpty() ? "the hosts' subnet" : this.subnets.of(holders, null).get(0)));
 		}
 	}
 
@@ -141,18 +140,24 @@ final class InventoryChecks {
 		}
 	}
 
-	/** Rejects two hosts with this role in one site, because they would fail together. */
+	/**
+	 * Rejects too many hosts with this role in one site, because they would fail
+	 * together.
+	 */
 	private void checkSites(List<HostEntry> hosts, Role role, String what) {
-		Map<SiteName, String> taken = new HashMap<>();
+		Map<SiteName, List<String>> taken = new HashMap<>();
+		int most = this.shape.footprint().perSite();
 		for (int index = 0; index < hosts.size(); index++) {
 			String field = "hosts[" + index + "].site";
 			SiteName site = hosts.get(index).site();
 			if (site != null && sound(field) && this.shape.slots().get(index).roles().contains(role)) {
-				String twin = taken.putIfAbsent(site, "hosts[" + index + "].name");
-				if (twin != null) {
+				List<String> there = taken.computeIfAbsent(site, (first) -> new ArrayList<>());
+				there.add("hosts[" + index + "].name");
+				if (there.size() > most) {
 					this.refused.add(field);
-					error(field, site + " already has " + what + " on " + twin,
-							"another site, so that each of the three has one");
+					error(field, site + " already has " + what + " on " + there.get(most - 1),
+							(most == 1) ? "another site, so that each of the three has one"
+									: "another site, so that none has more than two hosts");
 				}
 			}
 		}

@@ -7,7 +7,6 @@ import java.util.List;
 import java.util.Set;
 import java.util.function.BiPredicate;
 import java.util.function.Function;
-import java.util.stream.Collectors;
 
 import dev.pghaadvisor.plan.inventory.InventoryField.Group;
 import dev.pghaadvisor.plan.network.Cidr;
@@ -19,6 +18,7 @@ import dev.pghaadvisor.plan.network.SiteName;
 import dev.pghaadvisor.plan.network.SshAddress;
 import dev.pghaadvisor.plan.network.Transport;
 import dev.pghaadvisor.plan.network.Vip;
+import dev.pghaadvisor.plan.settings.PostgresSettings;
 import dev.pghaadvisor.plan.shape.AddOns;
 import dev.pghaadvisor.plan.shape.Balancer;
 import dev.pghaadvisor.plan.shape.Role;
@@ -52,13 +52,13 @@ public final class InventoryFields {
 		.in(Group.CLUSTER, "Cluster name", "Also Patroni's scope and the name of the bundle's folder.");
 
 	public static final InventoryField<Vip> VIP = ofCluster("vip", FieldType.text(Vip::parse, Vip.VALID), EXAMPLE_VIP)
-		.in(Group.NETWORK, "Virtual IP", "A free address with prefix, in the subnet of the hosts that share it.")
+		.in(Group.MAIN, "Virtual IP", "A free address in the hosts' subnet. Add the prefix if it isn't /24.")
 		.askedIf(KEEPALIVED)
 		.readBy(InventoryReader::readVip);
 
 	public static final InventoryField<InterfaceName> INTERFACE = ofCluster("interface",
 			FieldType.text(InterfaceName::parse, InterfaceName.VALID), new InterfaceName("eth0"))
-		.in(Group.NETWORK, "Network interface", "As shown by ip -br link on the hosts.")
+		.in(Group.MAIN, "Network interface", "As shown by ip -br link on the hosts.")
 		.askedIf(KEEPALIVED);
 
 	public static final InventoryField<Integer> VIRTUAL_ROUTER_ID = computed("virtualRouterId",
@@ -105,7 +105,7 @@ public final class InventoryFields {
 
 	public static final InventoryField<Integer> DATABASE_MEMORY_GB = ofCluster("databaseMemoryGb",
 			FieldType.number(Measure.GIB, 4096), 12)
-		.in(Group.SIZES, "Database host RAM", "In GiB, for PostgreSQL's settings.")
+		.in(Group.MAIN, "Database host RAM", "In GiB, for PostgreSQL's settings.")
 		.harmless();
 
 	public static final InventoryField<Integer> DATABASE_CORES = ofCluster("databaseCores",
@@ -141,8 +141,8 @@ public final class InventoryFields {
 
 	public static final InventoryField<List<Cidr>> BALANCER_CIDRS = ofCluster("balancerCidrs",
 			cidrs("The load balancer subnets", 0), Probes.USUAL.networks())
-		.in(Group.NETWORK, "Load balancer subnets",
-				(inventory, settings) -> whereBalancersAre(settings.value(Balancer.CHOICE).orElse(Balancer.OTHER)))
+		.in(Group.MAIN, "Load balancer subnets",
+				(inventory, settings) -> Probes.hint(settings.value(Balancer.CHOICE).orElse(Balancer.OTHER)))
 		.described(
 				"Only with a load balancer: the subnets that can probe the hosts, by default the application subnets. AWS: the load balancer's subnets. "
 						+ "Azure (168.63.129.16/32) and Google Cloud (35.191.0.0/16, 130.211.0.0/22): leave this out, they are known. "
@@ -161,11 +161,21 @@ public final class InventoryFields {
 		.askedIf((settings, roles) -> settings.value(Transport.CHOICE) == Transport.TLS)
 		.readBy(InventoryReader::readDistinct);
 
+	public static final InventoryField<List<Library>> PRELOAD_LIBRARIES = ofCluster("preloadLibraries",
+			FieldType.list(Library::parse, Library.VALID, Library.EXAMPLE, "The libraries", "libraries", 0, 16),
+			List.of())
+		.in(Group.MAIN, "Preloaded libraries",
+				"Such as timescaledb, pg_cron, pgaudit or pg_stat_statements. For others, write library=package.")
+		.described("Only with the answer extensions=preloaded: library or library=package", List.of("pg_cron"))
+		.askedIf((settings, roles) -> settings.value(PostgresSettings.PRELOAD))
+		.readBy(InventoryReader::readDistinct)
+		.harmless();
+
 	public static final InventoryField<List<Cidr>> MONITORING_CIDRS = ofCluster("monitoringCidrs",
 			FieldType.list(Cidr::parseOrHost, Cidr.VALID, EXAMPLE_NETWORK, "The monitoring subnets", "networks", 1,
 					MOST_CIDRS),
 			List.of(Cidr.parse("192.0.2.9/32")))
-		.in(Group.NETWORK, "Monitoring subnets", "Comma-separated addresses or subnets of your Prometheus servers.")
+		.in(Group.MAIN, "Monitoring subnets", "Comma-separated addresses or subnets of your Prometheus servers.")
 		.onlyWith(AddOns::monitoring);
 
 	public static final InventoryField<HostName> BACKUP_HOST_NAME = ofCluster("backupHostName",
@@ -279,19 +289,6 @@ public final class InventoryFields {
 
 	private static FieldType<List<Cidr>> cidrs(String title, int fewest) {
 		return FieldType.list(Cidr::parse, Cidr.VALID, EXAMPLE_NETWORK, title, "networks", fewest, MOST_CIDRS);
-	}
-
-	/** Hint based on the provider's documentation (see the sources of its rule). */
-	private static String whereBalancersAre(Balancer balancer) {
-		if (balancer == Balancer.OTHER) {
-			return "Comma-separated addresses that can probe the hosts, such as 192.0.2.40/32, "
-					+ "by default the application subnets.";
-		}
-		return (balancer == Balancer.AWS)
-				? "Comma-separated subnets of the load balancer, which can probe the hosts, by default the application subnets."
-				: "Leave this empty. Probes from "
-						+ balancer.probeSources().stream().map(Cidr::toString).collect(Collectors.joining(" and "))
-						+ " are always allowed.";
 	}
 
 }

@@ -1,8 +1,10 @@
 package dev.pghaadvisor.plan.inventory;
 
 import java.util.List;
+import java.util.stream.Collectors;
 
 import dev.pghaadvisor.plan.network.Cidr;
+import dev.pghaadvisor.plan.shape.Balancer;
 
 /**
  * Health check settings of the load balancer.
@@ -31,6 +33,19 @@ public record Probes(int intervalSeconds, int threshold, List<Cidr> networks) {
 			throw new IllegalArgumentException(threshold + " probes " + intervalSeconds + " s apart are out of range");
 		}
 		networks = List.copyOf(networks);
+	}
+
+	/** Hint based on the provider's documentation (see the sources of its rule). */
+	static String hint(Balancer balancer) {
+		if (balancer == Balancer.OTHER) {
+			return "Comma-separated addresses that can probe the hosts, such as 192.0.2.40/32, "
+					+ "by default the application subnets.";
+		}
+		return (balancer == Balancer.AWS)
+				? "Comma-separated subnets of the load balancer, which can probe the hosts, by default the application subnets."
+				: "Leave this empty. Probes from "
+						+ balancer.probeSources().stream().map(Cidr::toString).collect(Collectors.joining(" and "))
+						+ " are always allowed.";
 	}
 
 }

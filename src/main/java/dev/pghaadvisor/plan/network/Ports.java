@@ -14,6 +14,9 @@ public final class Ports {
 	/** Reads through HAProxy. */
 	public static final int HAPROXY_READ = 5001;
 
+	/** The reporting replica through HAProxy. */
+	public static final int HAPROXY_REPORTS = 5002;
+
 	/** HAProxy's health, statistics and metrics. */
 	public static final int HAPROXY_HEALTH = 7000;
 

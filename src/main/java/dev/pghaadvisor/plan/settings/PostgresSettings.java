@@ -2,6 +2,7 @@ package dev.pghaadvisor.plan.settings;
 
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 
 import dev.pghaadvisor.questionnaire.Choice;
@@ -17,6 +18,10 @@ public record PostgresSettings(List<Setting> settings) {
 	/** Seconds until a leader or replica closes a silent replication connection. */
 	public static final Choice.Ruled<Integer> REPLICATION_TIMEOUT = new Choice.Ruled<>("replication-timeout",
 			Values.numbers(1, 3600));
+
+	/** Whether the inventory lists libraries to preload. */
+	public static final Choice.Ruled<Boolean> PRELOAD = new Choice.Ruled<>("preload",
+			Values.of(Map.of("on", true, "off", false)));
 
 	/** Location of a setting. */
 	public enum Scope {

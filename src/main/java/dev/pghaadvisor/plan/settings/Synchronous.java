@@ -11,8 +11,12 @@ import dev.pghaadvisor.rules.Settings;
  *
  * @param on Patroni's {@code synchronous_mode}
  * @param nodeCount how many standbys it waits for; 0 when off
+ * @param strict whether commits also wait while no standby is available
  */
-public record Synchronous(boolean on, int nodeCount) {
+public record Synchronous(boolean on, int nodeCount, boolean strict) {
+
+	public static final Choice.Ruled<Boolean> STRICT = new Choice.Ruled<>("synchronous-strict",
+			Values.of(Map.of("on", true, "off", false)));
 
 	public static final Choice.Ruled<Boolean> MODE = new Choice.Ruled<>("synchronous-mode",
 			Values.of(Map.of("on", true, "off", false)));
@@ -30,10 +34,14 @@ public record Synchronous(boolean on, int nodeCount) {
 		}
 	}
 
+	public Synchronous(boolean on, int nodeCount) {
+		this(on, nodeCount, false);
+	}
+
 	/** Reads the mode from the settings. The count is ignored if the mode is off. */
 	public static Synchronous of(Settings settings) {
 		boolean on = settings.value(MODE);
-		return new Synchronous(on, on ? settings.value(NODE_COUNT) : 0);
+		return new Synchronous(on, on ? settings.value(NODE_COUNT) : 0, on && settings.value(STRICT));
 	}
 
 }

@@ -9,15 +9,16 @@ import dev.pghaadvisor.questionnaire.Values;
 import dev.pghaadvisor.rules.Settings;
 
 /**
- * Optional programs of a cluster.
+ * Optional parts of a cluster.
  *
  * @param pooler how PgBouncer shares connections
  * @param backups where pgBackRest stores backups
  * @param monitoring whether hosts offer metrics to Prometheus
+ * @param reporting whether long reports should get their own replica
  */
-public record AddOns(Pooler pooler, Backups backups, boolean monitoring) {
+public record AddOns(Pooler pooler, Backups backups, boolean monitoring, boolean reporting) {
 
-	public static final AddOns NONE = new AddOns(Pooler.NONE, Backups.NONE, false);
+	public static final AddOns NONE = new AddOns(Pooler.NONE, Backups.NONE, false, false);
 
 	public static final Choice.Ruled<Pooler> POOLER = new Choice.Ruled<>("pool-mode", Values.of(Pooler.class));
 
@@ -25,6 +26,9 @@ public record AddOns(Pooler pooler, Backups backups, boolean monitoring) {
 			Values.of(Backups.class));
 
 	public static final Choice.Ruled<Boolean> MONITORING = new Choice.Ruled<>("exporters",
+			Values.of(Map.of("on", true, "off", false)));
+
+	public static final Choice.Ruled<Boolean> REPORTING = new Choice.Ruled<>("reporting-replica",
 			Values.of(Map.of("on", true, "off", false)));
 
 	/** PgBouncer's {@code pool_mode}. */
@@ -42,7 +46,8 @@ public record AddOns(Pooler pooler, Backups backups, boolean monitoring) {
 	}
 
 	public static AddOns of(Settings settings) {
-		return new AddOns(settings.value(POOLER), settings.value(BACKUPS), settings.value(MONITORING));
+		return new AddOns(settings.value(POOLER), settings.value(BACKUPS), settings.value(MONITORING),
+				settings.value(REPORTING));
 	}
 
 	public boolean pooled() {
@@ -64,7 +69,7 @@ public record AddOns(Pooler pooler, Backups backups, boolean monitoring) {
 	/** End of a shape's id; empty without add-ons. */
 	String suffix() {
 		return (pooled() ? "-" + this.pooler.id() : "") + (backedUp() ? "-" + this.backups.id() : "")
-				+ (this.monitoring ? "-monitored" : "");
+				+ (this.monitoring ? "-monitored" : "") + (this.reporting ? "-reporting" : "");
 	}
 
 }

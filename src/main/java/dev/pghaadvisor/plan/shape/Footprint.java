@@ -5,7 +5,7 @@ import dev.pghaadvisor.questionnaire.Named;
 import dev.pghaadvisor.questionnaire.Values;
 import dev.pghaadvisor.rules.Design;
 
-/** Distribution of roles over hosts, smallest first. */
+/** Distribution of roles over hosts. */
 public enum Footprint implements Named {
 
 	/** Two database hosts that run everything, and a witness. */
@@ -17,6 +17,9 @@ public enum Footprint implements Named {
 	/** etcd on three hosts of its own. */
 	SIMPLE_6(Design.SIMPLE, 3, 3, 0),
 
+	/** Four database hosts and a witness, which makes five etcd members. */
+	SIMPLE_4W(Design.SIMPLE, 4, 1, 0),
+
 	/** Two database hosts with HAProxy on each, and a witness. */
 	FULL_2W(Design.FULL, 2, 1, 0),
 
@@ -27,7 +30,10 @@ public enum Footprint implements Named {
 	FULL_5(Design.FULL, 3, 0, 2),
 
 	/** HAProxy on two dedicated hosts, and etcd on three. */
-	FULL_8(Design.FULL, 3, 3, 2);
+	FULL_8(Design.FULL, 3, 3, 2),
+
+	/** Four database hosts with HAProxy on each, and a witness. */
+	FULL_4W(Design.FULL, 4, 1, 0);
 
 	public static final Choice.Ruled<Footprint> CHOICE = new Choice.Ruled<>("footprint", Values.of(Footprint.class));
 
@@ -70,7 +76,7 @@ public enum Footprint implements Named {
 		return this.databases + this.etcdHosts + this.routers;
 	}
 
-	/** Whether a witness runs the third etcd member. */
+	/** Whether a witness makes the number of etcd members odd. */
 	public boolean hasWitness() {
 		return this.etcdHosts == 1;
 	}
@@ -78,6 +84,16 @@ public enum Footprint implements Named {
 	/** Whether etcd runs on the database hosts. */
 	public boolean etcdBesideDatabases() {
 		return this.etcdHosts < 3;
+	}
+
+	/** Whether etcd keeps its majority when two database hosts fail. */
+	public boolean survivesTwo() {
+		return !etcdBesideDatabases() || this.databases > 3;
+	}
+
+	/** The most database hosts or etcd members that one of three sites can have. */
+	public int perSite() {
+		return (this.databases > 3) ? 2 : 1;
 	}
 
 }

@@ -83,18 +83,18 @@ public record Shape(Design design, Footprint footprint, ClientAccess entry, Plat
 	public List<HostSlot> slots() {
 		List<HostSlot> slots = new ArrayList<>();
 		for (int number = 1; number <= this.footprint.databases(); number++) {
-			slots.add(slot("pg" + number, 10, number, databaseRoles()));
+			slots.add(slot("pg" + number, 10 + number, (number - 1) / this.footprint.perSite() + 1, databaseRoles()));
 		}
 		if (this.footprint.hasWitness()) {
-			slots.add(slot("witness1", 18, 3, EnumSet.of(Role.ETCD)));
+			slots.add(slot("witness1", 21, 3, EnumSet.of(Role.ETCD)));
 		}
 		else {
 			for (int number = 1; number <= this.footprint.etcdHosts(); number++) {
-				slots.add(slot("etcd" + number, 20, number, EnumSet.of(Role.ETCD)));
+				slots.add(slot("etcd" + number, 20 + number, number, EnumSet.of(Role.ETCD)));
 			}
 		}
 		for (int number = 1; number <= this.footprint.routers(); number++) {
-			slots.add(slot("lb" + number, 30, number, withEntry(EnumSet.of(Role.HAPROXY))));
+			slots.add(slot("lb" + number, 30 + number, number, withEntry(EnumSet.of(Role.HAPROXY))));
 		}
 		return List.copyOf(slots);
 	}
@@ -102,6 +102,16 @@ public record Shape(Design design, Footprint footprint, ClientAccess entry, Plat
 	/** Whether etcd runs on the database hosts. */
 	public boolean etcdBesideDatabases() {
 		return this.footprint.etcdBesideDatabases();
+	}
+
+	/** Whether the last database host only serves reports. A pair has none to spare. */
+	public boolean hasReportingReplica() {
+		return this.addOns.reporting() && this.footprint.databases() > 2;
+	}
+
+	/** Number of hosts that can become the leader. */
+	public int candidates() {
+		return this.footprint.databases() - (hasReportingReplica() ? 1 : 0);
 	}
 
 	/** Total number of services on all hosts. */
@@ -141,10 +151,10 @@ public record Shape(Design design, Footprint footprint, ClientAccess entry, Plat
 		return roles;
 	}
 
-	/** Creates an example host. With three sites, pg2, etcd2 and lb2 are all in site2. */
-	private HostSlot slot(String name, int octet, int number, Set<Role> roles) {
-		return new HostSlot(new HostName(name), new Ipv4Address("192.0.2." + (octet + number)), roles,
-				(this.placement == Placement.THREE_SITES) ? new SiteName("site" + number) : null);
+	/** Creates an example host. */
+	private HostSlot slot(String name, int octet, int site, Set<Role> roles) {
+		return new HostSlot(new HostName(name), new Ipv4Address("192.0.2." + octet), roles,
+				(this.placement == Placement.THREE_SITES) ? new SiteName("site" + site) : null);
 	}
 
 }

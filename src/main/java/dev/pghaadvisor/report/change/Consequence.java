@@ -12,6 +12,7 @@ import dev.pghaadvisor.plan.ClusterPlan;
 import dev.pghaadvisor.questionnaire.Answer;
 import dev.pghaadvisor.questionnaire.AnswerSource;
 import dev.pghaadvisor.questionnaire.Answers;
+import dev.pghaadvisor.questionnaire.Prompt;
 import dev.pghaadvisor.report.ReportView;
 import org.jspecify.annotations.Nullable;
 
@@ -52,7 +53,8 @@ public record Consequence(String asked, String effect, List<String> details, Lis
 		for (Answer answer : now.all()) {
 			String before = label(then.answer(answer.question().id()));
 			String after = label(answer);
-			if (!before.equals(after)) {
+			Prompt prompt = now.questionnaire().prompt(answer.question().id());
+			if (!before.equals(after) && !(prompt.follows(then) && prompt.follows(now))) {
 				asked.add("%s “%s” instead of “%s”".formatted(answer.question().text(), after, before));
 			}
 		}

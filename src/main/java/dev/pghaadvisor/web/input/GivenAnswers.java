@@ -10,6 +10,7 @@ import java.util.Optional;
 import dev.pghaadvisor.plan.inventory.Built;
 import dev.pghaadvisor.plan.inventory.InvalidInventoryException;
 import dev.pghaadvisor.questionnaire.Answers;
+import dev.pghaadvisor.questionnaire.Prompt;
 import dev.pghaadvisor.questionnaire.Question;
 import dev.pghaadvisor.questionnaire.Questionnaire;
 import org.jspecify.annotations.Nullable;
@@ -43,7 +44,7 @@ public record GivenAnswers(Answers answers, Map<String, String> built, List<Stri
 		Map<String, String> raw = new LinkedHashMap<>();
 		List<String> replaced = new ArrayList<>();
 		List<Prompt> derived = new ArrayList<>();
-boolean superfluous = false;
+		boolean superfluous = false;
 		for (Question question : questionnaire.questions()) {
 			List<String> values = query.getOrDefault(question.id(), List.of());
 			if (values.isEmpty()) {
@@ -56,17 +57,17 @@ boolean superfluous = false;
 						|| !value.equals(values.get(0));
 			}
 			else if (value.equals(Prompt.DERIVED)) {
-derived.add(questionnaire.prompt(question.id()));
-superfluous = true;
-}
-else {
+				derived.add(questionnaire.prompt(question.id()));
+				superfluous = true;
+			}
+			else {
 				replaced.add("\"%s\" isn't an answer to \"%s\". The default applies: %s.".formatted(Printable.of(value),
 						question.text(), question.option(question.defaultOption()).label()));
 			}
 		}
 		Answers typed = Answers.of(questionnaire, raw);
-derived.forEach((prompt) -> raw.put(prompt.question(), prompt.derived(typed)));
-Map<String, String> built = built(query);
+		derived.forEach((prompt) -> raw.put(prompt.question(), prompt.derived(typed)));
+		Map<String, String> built = built(query);
 		if (built.isEmpty() && query.containsKey("size")) {
 			replaced.add("This link has an unknown size or entry point. The advice is for a new cluster.");
 		}

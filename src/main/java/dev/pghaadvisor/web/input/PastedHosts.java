@@ -1,162 +1,196 @@
 package dev.pghaadvisor.web.input;
 
+import java.text.Normalizer;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+import dev.pghaadvisor.questionnaire.Typed;
+import dev.pghaadvisor.yaml.PlainText;
+import dev.pghaadvisor.yaml.YamlReader;
+import tools.jackson.databind.JsonNode;
+
 /**
- * Reads hosts from pasted text: a list, a table, /etc/hosts or an Ansible inventory. The inventory validates the values.
+ * Reads hosts from pasted text: a list, a table, /etc/hosts or an Ansible inventory. The
+ * inventory validates the values.
  */
 public final class PastedHosts {
 
-/** The form field with the text. */
-public static final String FIELD = "hostList";
+	/** The form field with the text. */
+	public static final String FIELD = "hostList";
 
-private static final int LONGEST = 20_000;
+	private static final int LONGEST = 20_000;
 
-private static final int MOST = 50;
+	private static final int MOST = 50;
 
-/** Also matches mistyped addresses, so that they get an error. */
-private static final Pattern ADDRESS = Pattern.compile("[0-9]{1,4}[.][0-9]{1,4}[.].*");
+	/** Also matches mistyped addresses, so that they get an error. */
+	private static final Pattern ADDRESS = Pattern.compile("[0-9]{1,4}[.][0-9]{1,4}[.].*");
 
-private static final Pattern RANGE = Pattern.compile("\\[([0-9]{1,3}):([0-9]{1,3})\\]");
+	private static final Pattern RANGE = Pattern.compile("\\[([0-9]{1,3}):([0-9]{1,3})\\]");
 
-/** Loopback and multicast lines of /etc/hosts. */
-private static final Pattern LOCAL = Pattern.compile("(127[.]|::1\\s|f[ef]0[0-9]::).*");
+	/** Loopback and multicast lines of /etc/hosts. */
+	private static final Pattern LOCAL = Pattern.compile("(127[.]|::1\\s|f[ef]0[0-9]::).*");
 
-private static final Pattern HEADING = Pattern.compile("(?i)(host|name|hostname|server|ip|address|adresse|ip-adresse)");
+	private static final Pattern HEADING = Pattern
+		.compile("(?i)(host|name|hostname|server|ip|address|adresse|ip-adresse)");
 
-private static final Set<String> VARIABLES = Set.of("ansible_host", "ansible_ssh_host", "hostname");
+	private static final Set<String> VARIABLES = Set.of("ansible_host", "ansible_ssh_host", "hostname");
 
-private final Map<String, Map<String, String>> hosts = new LinkedHashMap<>();
+	private final Map<String, Map<String, String>> hosts = new LinkedHashMap<>();
 
-/** Place of each host in the plan's order, by its Ansible groups. */
-private final Map<String, Integer> ranks = new HashMap<>();
+	/** Place of each host in the plan's order, by its Ansible groups. */
+	private final Map<String, Integer> ranks = new HashMap<>();
 
-private PastedHosts() {
-}
+	private PastedHosts() {
+	}
 
-/**
- * Returns the hosts with name and address, database hosts first.
- * @throws IllegalArgumentException if the text is too long, or has no hosts or too many
- */
-public static List<Map<String, String>> read(String text) {
-if (text.length() > LONGEST) {
-throw new IllegalArgumentException("The text is longer than " + LONGEST + " characters");
-}
-String plain = Normalizer.normalize(text, Normalizer.Form.NFKC).replaceAll("[\\ufeff\\u200b]", "");
-PastedHosts pasted = new PastedHosts();
-if (plain.lines().anyMatch((line) -> line.strip().startsWith("hosts:"))) {
-YamlReader yaml = new YamlReader();
-pasted.readGroup("", yaml.read("inventory", plain));
-if (!yaml.problems().isEmpty()) {
-throw new IllegalArgumentException(Printable.seen(yaml.problems().get(0)));
-}
-}
-else {
-pasted.readLines(plain);
-}
-if (pasted.hosts.isEmpty()) {
-throw new IllegalArgumentException("The text contains no hosts");
-}
-return pasted.hosts.entrySet().stream().sorted(Comparator.comparing((host) -> pasted.ranks.getOrDefault(host.getKey(), 0))).map(Map.Entry::getValue).toList();
-}
+	/**
+	 * Returns the hosts with name and address, database hosts first.
+	 * @throws IllegalArgumentException if the text is too long, or has no hosts or too
+	 * many
+	 */
+	public static List<Map<String, String>> read(String text) {
+		if (text.length() > LONGEST) {
+			throw new IllegalArgumentException("The text is longer than " + LONGEST + " characters");
+		}
+		String plain = Normalizer.normalize(text, Normalizer.Form.NFKC).replaceAll("[\\ufeff\\u200b]", "");
+		PastedHosts pasted = new PastedHosts();
+		if (plain.lines().anyMatch((line) -> line.strip().startsWith("hosts:"))) {
+			YamlReader yaml = new YamlReader();
+			pasted.readGroup("", yaml.read("inventory", plain));
+			if (!yaml.problems().isEmpty()) {
+				throw new IllegalArgumentException(Printable.seen(yaml.problems().get(0)));
+			}
+		}
+		else {
+			pasted.readLines(plain);
+		}
+		if (pasted.hosts.isEmpty()) {
+			throw new IllegalArgumentException("The text contains no hosts");
+		}
+		return pasted.hosts.entrySet()
+			.stream()
+			.sorted(Comparator.comparing((host) -> pasted.ranks.getOrDefault(host.getKey(), 0)))
+			.map(Map.Entry::getValue)
+			.toList();
+	}
 
-private void readGroup(String group, JsonNode node) {
-for (Map.Entry<String, JsonNode> child : node.properties()) {
-if (child.getKey().equals("hosts")) {
-child.getValue().properties().forEach((host) -> {
-List<String> words = new ArrayList<>(List.of(host.getKey()));
-VARIABLES.stream().sorted().map(host.getValue()::path).filter(JsonNode::isString).forEach((value) -> words.add(value.asString()));
-add(group.isEmpty() ? "all" : group, words);
-});
-}
-else if (!child.getKey().equals("vars")) {
-readGroup(child.getKey(), child.getValue());
-}
-}
-}
+	private void readGroup(String group, JsonNode node) {
+		for (Map.Entry<String, JsonNode> child : node.properties()) {
+			if (child.getKey().equals("hosts")) {
+				child.getValue().properties().forEach((host) -> {
+					List<String> words = new ArrayList<>(List.of(host.getKey()));
+					VARIABLES.stream()
+						.sorted()
+						.map(host.getValue()::path)
+						.filter(JsonNode::isString)
+						.forEach((value) -> words.add(value.asString()));
+					add(group.isEmpty() ? "all" : group, words);
+				});
+			}
+			else if (!child.getKey().equals("vars")) {
+				readGroup(child.getKey(), child.getValue());
+			}
+		}
+	}
 
-private void readLines(String text) {
-String group = "";
-for (String typed : text.lines().toList()) {
-String line = typed.replaceFirst("(^\\s*;|#).*", "").strip();
-if (line.startsWith("[") && line.endsWith("]")) {
-group = line;
-}
-// Sections like [all:vars] and [all:children] have no hosts.
-else if (!group.contains(":") && !LOCAL.matcher(line).matches()) {
-readLine(group, line);
-}
-}
-}
+	private void readLines(String text) {
+		String group = "";
+		for (String typed : text.lines().toList()) {
+			String line = typed.replaceFirst("(^\\s*;|#).*", "").strip();
+			if (line.startsWith("[") && line.endsWith("]")) {
+				group = line;
+			}
+			// Sections like [all:vars] and [all:children] have no hosts.
+			else if (!group.contains(":") && !LOCAL.matcher(line).matches()) {
+				readLine(group, line);
+			}
+		}
+	}
 
-private void readLine(String group, String line) {
-List<String> words = words(line);
-List<String> addresses = words.stream().filter(ADDRESS.asMatchPredicate()).toList();
-if (addresses.size() > 2 && !line.contains("ansible_") && words.size() % addresses.size() == 0) {
-// All hosts are on one line.
-int each = words.size() / addresses.size();
-for (int start = 0; start < words.size(); start += each) {
-add(group, words.subList(start, start + each));
-}
-}
-else if (!addresses.isEmpty() || (!words.isEmpty() && !HEADING.matcher(words.get(0)).matches())) {
-add(group, words);
-}
-}
+	private void readLine(String group, String line) {
+		List<String> words = words(line);
+		List<String> addresses = words.stream().filter(ADDRESS.asMatchPredicate()).toList();
+		if (addresses.size() > 2 && !line.contains("ansible_") && words.size() % addresses.size() == 0) {
+			// All hosts are on one line.
+			int each = words.size() / addresses.size();
+			for (int start = 0; start < words.size(); start += each) {
+				add(group, words.subList(start, start + each));
+			}
+		}
+		else if (!addresses.isEmpty() || (!words.isEmpty() && !HEADING.matcher(words.get(0)).matches())) {
+			add(group, words);
+		}
+	}
 
-/** Splits a line, and drops bullets, table borders and unrelated variables. */
-private static List<String> words(String line) {
-List<String> words = new ArrayList<>();
-for (String word : Typed.list(line.replaceAll("[|()]|(?<=\\w):(?=[0-9]{1,3}[.])", " "))) {
-String[] pair = word.split("=", 2);
-if (pair.length == 1 || words.isEmpty()) {
-words.addAll(List.of(pair));
-}
-else if (VARIABLES.contains(pair[0])) {
-words.add(pair[1]);
-}
-words.replaceAll(PlainText::of);
-words.removeIf((one) -> one.matches("[0-9]?[^\\p{L}0-9]*"));
-if (words.size() > 2 * MOST) {
-break;
-}
-}
-return words;
-}
+	/** Splits a line, and drops bullets, table borders and unrelated variables. */
+	private static List<String> words(String line) {
+		List<String> words = new ArrayList<>();
+		for (String word : Typed.list(line.replaceAll("[|()]|(?<=\\w):(?=[0-9]{1,3}[.])", " "))) {
+			String[] pair = word.split("=", 2);
+			if (pair.length == 1 || words.isEmpty()) {
+				words.addAll(List.of(pair));
+			}
+			else if (VARIABLES.contains(pair[0])) {
+				words.add(pair[1]);
+			}
+			words.replaceAll(PlainText::of);
+			words.removeIf((one) -> one.matches("[0-9]?[^\\p{L}0-9]*"));
+			if (words.size() > 2 * MOST) {
+				break;
+			}
+		}
+		return words;
+	}
 
-private void add(String group, List<String> words) {
-Matcher range = RANGE.matcher(words.get(0));
-if (!range.find()) {
-addOne(group, words);
-return;
-}
-for (int number = Integer.parseInt(range.group(1)); number <= Integer.parseInt(range.group(2)); number++) {
-addOne(group, List.of(words.get(0).replace(range.group(), String.valueOf(number))));
-}
-}
+	private void add(String group, List<String> words) {
+		Matcher range = RANGE.matcher(words.get(0));
+		if (!range.find()) {
+			addOne(group, words);
+			return;
+		}
+		for (int number = Integer.parseInt(range.group(1)); number <= Integer.parseInt(range.group(2)); number++) {
+			addOne(group, List.of(words.get(0).replace(range.group(), String.valueOf(number))));
+		}
+	}
 
-private void addOne(String group, List<String> words) {
-Optional<String> address = words.stream().filter(ADDRESS.asMatchPredicate()).findFirst();
-// Ansible repeats a host in each of its groups. Elsewhere, a repeated host is a mistake to report.
-String key = (group.isEmpty() && this.hosts.containsKey(words.get(0))) ? "#" + this.hosts.size() : words.get(0);
-Map<String, String> host = this.hosts.computeIfAbsent(key, (first) -> new LinkedHashMap<>(Map.of("address", "")));
-address.ifPresent((found) -> host.put("address", found));
-words.stream().filter(ADDRESS.asMatchPredicate().negate()).findFirst().ifPresent((name) -> host.put("name", name));
-if (!group.matches("|\\[?all\\]?")) {
-this.ranks.merge(key, rank(group.toLowerCase(Locale.ROOT)), Math::min);
-}
-if (this.hosts.size() > MOST) {
-throw new IllegalArgumentException("The text has more than " + MOST + " hosts");
-}
-}
+	private void addOne(String group, List<String> words) {
+		Optional<String> address = words.stream().filter(ADDRESS.asMatchPredicate()).findFirst();
+		// Ansible repeats a host in each of its groups. Elsewhere, a repeated host is a
+		// mistake to report.
+		String key = (group.isEmpty() && this.hosts.containsKey(words.get(0))) ? "#" + this.hosts.size() : words.get(0);
+		Map<String, String> host = this.hosts.computeIfAbsent(key,
+				(first) -> new LinkedHashMap<>(Map.of("address", "")));
+		address.ifPresent((found) -> host.put("address", found));
+		words.stream()
+			.filter(ADDRESS.asMatchPredicate().negate())
+			.findFirst()
+			.ifPresent((name) -> host.put("name", name));
+		if (!group.matches("|\\[?all\\]?")) {
+			this.ranks.merge(key, rank(group.toLowerCase(Locale.ROOT)), Math::min);
+		}
+		if (this.hosts.size() > MOST) {
+			throw new IllegalArgumentException("The text has more than " + MOST + " hosts");
+		}
+	}
 
-/** Orders groups like a plan: PostgreSQL, etcd, HAProxy, then unrelated hosts. */
-private static int rank(String group) {
-if (group.matches(".*(etcd|witness|dcs).*")) {
-return 1;
-}
-if (group.matches(".*(proxy|balancer|\\blbs?\\b).*")) {
-return 2;
-}
-return group.matches("(?!.*back).*(postgres|pg|patroni|db|database|master|primary|replica|standby).*") ? 0 : 3;
-}
+	/** Orders groups like a plan: PostgreSQL, etcd, HAProxy, then unrelated hosts. */
+	private static int rank(String group) {
+		if (group.matches(".*(etcd|witness|dcs).*")) {
+			return 1;
+		}
+		if (group.matches(".*(proxy|balancer|\\blbs?\\b).*")) {
+			return 2;
+		}
+		return group.matches("(?!.*back).*(postgres|pg|patroni|db|database|master|primary|replica|standby).*") ? 0 : 3;
+	}
 
 }

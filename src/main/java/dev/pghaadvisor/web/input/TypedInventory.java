@@ -10,8 +10,10 @@ import java.util.stream.Stream;
 import dev.pghaadvisor.plan.inventory.Built;
 import dev.pghaadvisor.plan.inventory.InventoryField;
 import dev.pghaadvisor.plan.inventory.InventoryFields;
+import dev.pghaadvisor.questionnaire.InputError;
 
 import org.springframework.util.MultiValueMap;
+import org.springframework.util.StringUtils;
 
 /**
  * Converts the inventory between form fields and the API's format. Validation is left to
@@ -43,7 +45,7 @@ public final class TypedInventory {
 		for (String name : FIELDS) {
 			String value = typed.getFirst(name);
 			if (value != null && !(value.isBlank() && name.equals(InventoryFields.VIP.id()))) {
-json.put(name, value);
+				json.put(name, value);
 			}
 		}
 		for (int index = 0; typed.containsKey("hosts[" + index + "].name")
@@ -58,32 +60,36 @@ json.put(name, value);
 			hosts.add(host);
 		}
 		if (isPasted(typed)) {
-json.put("hosts", pasted(String.valueOf(typed.getFirst(PastedHosts.FIELD)), hosts));
-}
-else if (!hosts.isEmpty()) {
-json.put("hosts", hosts);
-}
-return json;
-}
+			json.put("hosts", pasted(String.valueOf(typed.getFirst(PastedHosts.FIELD)), hosts));
+		}
+		else if (!hosts.isEmpty()) {
+			json.put("hosts", hosts);
+		}
+		return json;
+	}
 
-/** Whether pasted text replaces the names and addresses in the host fields. */
-public static boolean isPasted(MultiValueMap<String, String> typed) {
-return StringUtils.hasText(typed.getFirst(PastedHosts.FIELD));
-}
+	/** Whether pasted text replaces the names and addresses in the host fields. */
+	public static boolean isPasted(MultiValueMap<String, String> typed) {
+		return StringUtils.hasText(typed.getFirst(PastedHosts.FIELD));
+	}
 
-/** Returns the pasted hosts with the other fields of their position, or the reason why the text is unreadable. */
-private static Object pasted(String text, List<Map<String, String>> fields) {
-try {
-List<Map<String, String>> hosts = PastedHosts.read(text);
-for (int index = 0; hosts.size() == fields.size() && index < hosts.size(); index++) {
-fields.get(index).forEach(hosts.get(index)::putIfAbsent);
-}
-return hosts;
-}
-catch (IllegalArgumentException ex) {
-return new InputError("hosts", String.valueOf(ex.getMessage()), List.of("one host per line, such as db1 10.0.0.11"));
-}
-}
+	/**
+	 * Returns the pasted hosts with the other fields of their position, or the reason why
+	 * the text is unreadable.
+	 */
+	private static Object pasted(String text, List<Map<String, String>> fields) {
+		try {
+			List<Map<String, String>> hosts = PastedHosts.read(text);
+			for (int index = 0; hosts.size() == fields.size() && index < hosts.size(); index++) {
+				fields.get(index).forEach(hosts.get(index)::putIfAbsent);
+			}
+			return hosts;
+		}
+		catch (IllegalArgumentException ex) {
+			return new InputError("hosts", String.valueOf(ex.getMessage()),
+					List.of("one host per line, such as db1 10.0.0.11"));
+		}
+	}
 
 	/** Converts the API's format to form fields. */
 	public static Map<String, String> fields(Map<String, Object> json) {

@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -18,7 +19,10 @@ import dev.pghaadvisor.plan.inventory.InventoryField;
 import dev.pghaadvisor.plan.inventory.InventoryFields;
 import dev.pghaadvisor.plan.shape.Role;
 import dev.pghaadvisor.questionnaire.InputError;
+import dev.pghaadvisor.questionnaire.Prompt;
 import dev.pghaadvisor.rules.Settings;
+import dev.pghaadvisor.web.input.GivenAnswers;
+import dev.pghaadvisor.web.input.PastedHosts;
 import dev.pghaadvisor.web.input.Printable;
 import dev.pghaadvisor.web.input.TypedInventory;
 import org.jspecify.annotations.Nullable;
@@ -37,14 +41,15 @@ import org.springframework.util.MultiValueMap;
  * @param built the entry point, and the size of a running cluster
  * @param unfolded whether the optional fields have an error or the user's own hosts
  */
-record InventoryForm(Map<String, List<FormField>> groups, List<HostFields> hosts, @Nullable FormField pasted, List<QuestionView> questions, List<String> general, Map<String, String> built, boolean unfolded) {
+record InventoryForm(Map<String, List<FormField>> groups, List<HostFields> hosts, @Nullable FormField pasted,
+		List<QuestionView> questions, List<String> general, Map<String, String> built, boolean unfolded) {
 
 	/** The cover page, which is not part of the inventory. */
 	private static final String REPORT = "REPORT";
 
 	private static final Pattern PASTED = Pattern.compile("hosts(?:\\[([0-9]{1,4})\\][.](?:name|address))?");
 
-private static final Pattern LINE = Pattern.compile("databaseRoles\\[([0-9]{1,4})\\]");
+	private static final Pattern LINE = Pattern.compile("databaseRoles\\[([0-9]{1,4})\\]");
 
 	/**
 	 * Generic messages that the form omits, because the "Enter ..." hint says the same.
@@ -68,10 +73,11 @@ private static final Pattern LINE = Pattern.compile("databaseRoles\\[([0-9]{1,4}
 	 */
 	static InventoryForm of(@Nullable ClusterPlan plan, MultiValueMap<String, String> typed, List<InputError> errors) {
 		if (plan == null) {
-			return new InventoryForm(Map.of(), List.of(), null, List.of(), messages(errors, List.of()), Map.of(), false);
+			return new InventoryForm(Map.of(), List.of(), null, List.of(), messages(errors, List.of()), Map.of(),
+					false);
 		}
 		Reader reader = new Reader(plan, typed, errors);
-FormField pasted = reader.pasted(plan);
+		FormField pasted = reader.pasted(plan);
 		Set<Role> roles = plan.hosts().stream().flatMap((host) -> host.roles().stream()).collect(Collectors.toSet());
 		Map<String, List<FormField>> groups = new LinkedHashMap<>();
 		reader.asked(InventoryFields.ofCluster(), plan.inventory().values(), roles)
@@ -92,13 +98,21 @@ FormField pasted = reader.pasted(plan);
 		Map<String, String> built = new LinkedHashMap<>(typed.toSingleValueMap());
 		built.keySet().retainAll(Built.FIELDS);
 		built.putIfAbsent("entry", plan.shape().entry().id());
-boolean wrong = Stream.concat(Stream.of("CLUSTER", "NETWORK", "SIZES", REPORT).flatMap((group) -> groups.getOrDefault(group, List.of()).stream()), hosts.stream().flatMap((host) -> host.fields().stream())).anyMatch((field) -> !field.error().isEmpty());
-return new InventoryForm(groups, hosts, pasted, QuestionView.at(Prompt.Place.HOSTS, new GivenAnswers(plan.advice().answers(), built, List.of(), true)), messages(errors, reader.shown), built, wrong || (typed.containsKey("hosts[0].name") && !TypedInventory.isPasted(typed)));
+		boolean wrong = Stream
+			.concat(Stream.of("CLUSTER", "NETWORK", "SIZES", REPORT)
+				.flatMap((group) -> groups.getOrDefault(group, List.of()).stream()),
+					hosts.stream().flatMap((host) -> host.fields().stream()))
+			.anyMatch((field) -> !field.error().isEmpty());
+		return new InventoryForm(groups, hosts, pasted,
+				QuestionView.at(Prompt.Place.HOSTS, new GivenAnswers(plan.advice().answers(), built, List.of(), true)),
+				messages(errors, reader.shown), built,
+				wrong || (typed.containsKey("hosts[0].name") && !TypedInventory.isPasted(typed)));
 	}
 
 	/** The cluster's fields in the order of the page. */
 	public List<FormField> fields() {
-		return Stream.concat(Stream.ofNullable(this.pasted), this.groups.values().stream().flatMap(List::stream)).toList();
+		return Stream.concat(Stream.ofNullable(this.pasted), this.groups.values().stream().flatMap(List::stream))
+			.toList();
 	}
 
 	/** Number of invalid entries. */
@@ -113,7 +127,10 @@ return new InventoryForm(groups, hosts, pasted, QuestionView.at(Prompt.Place.HOS
 	}
 
 	private static List<String> messages(List<InputError> errors, List<InputError> shown) {
-		return errors.stream().filter((error) -> !shown.contains(error)).map((error) -> sentence(error, false)).toList();
+		return errors.stream()
+			.filter((error) -> !shown.contains(error))
+			.map((error) -> sentence(error, false))
+			.toList();
 	}
 
 	private static String sentence(InputError error, boolean empty) {
@@ -159,23 +176,33 @@ return new InventoryForm(groups, hosts, pasted, QuestionView.at(Prompt.Place.HOS
 		}
 
 		/** The text box, with the errors of the hosts in it. */
-FormField pasted(ClusterPlan plan) {
-List<String> sentences = new ArrayList<>();
-for (InputError error : TypedInventory.isPasted(this.typed) ? this.errors : List.<InputError>of()) {
-Matcher host = PASTED.matcher(error.field());
-if (host.matches()) {
-this.shown.add(error);
-sentences.add(((host.group(1) != null) ? "Host " + (Integer.parseInt(host.group(1)) + 1) + ": " : "") + sentence(error, false));
-}
-}
-String example = plan.shape().slots().stream().map((slot) -> slot.name() + " " + slot.address()).collect(Collectors.joining("\n"));
-return new FormField(PastedHosts.FIELD, PastedHosts.FIELD, "Names and addresses", example, Printable.seen(Objects.requireNonNullElse(this.typed.getFirst(PastedHosts.FIELD), "")), String.join("\n", sentences), true);
-}
+		FormField pasted(ClusterPlan plan) {
+			List<String> sentences = new ArrayList<>();
+			for (InputError error : TypedInventory.isPasted(this.typed) ? this.errors : List.<InputError>of()) {
+				Matcher host = PASTED.matcher(error.field());
+				if (host.matches()) {
+					this.shown.add(error);
+					sentences
+						.add(((host.group(1) != null) ? "Host " + (Integer.parseInt(host.group(1)) + 1) + ": " : "")
+								+ sentence(error, false));
+				}
+			}
+			String example = plan.shape()
+				.slots()
+				.stream()
+				.map((slot) -> slot.name() + " " + slot.address())
+				.collect(Collectors.joining("\n"));
+			return new FormField(PastedHosts.FIELD, PastedHosts.FIELD, "Names and addresses", example,
+					Printable.seen(Objects.requireNonNullElse(this.typed.getFirst(PastedHosts.FIELD), "")),
+					String.join("\n", sentences), true);
+		}
 
-FormField field(String prefix, InventoryField<?> field) {
+		FormField field(String prefix, InventoryField<?> field) {
 			String name = prefix + field.id();
 			return field(name, field.label(), field.hint(this.inventory, this.settings),
-					(field.isDerived() || (field == InventoryFields.VIP && this.inventory.isExample())) ? "" : this.values.getOrDefault(name, ""), field.isInLines());
+					(field.isDerived() || (field == InventoryFields.VIP && this.inventory.isExample())) ? ""
+							: this.values.getOrDefault(name, ""),
+					field.isInLines());
 		}
 
 		FormField field(String name, String label, String hint) {
@@ -185,13 +212,17 @@ FormField field(String prefix, InventoryField<?> field) {
 		private FormField field(String name, String label, String hint, String fallback, boolean lines) {
 			List<InputError> mine = this.errors.stream()
 				.filter((error) -> !this.shown.contains(error))
-.filter((error) -> error.field().equals(name) || error.field().startsWith(name + "["))
+				.filter((error) -> error.field().equals(name) || error.field().startsWith(name + "["))
 				.toList();
 			this.shown.addAll(mine);
 			String value = this.typed.getFirst(name);
 			return new FormField(name, name.replaceAll("[\\[\\].]+", "-"), label, hint,
 					(value != null) ? Printable.seen(value) : fallback,
-					String.join("\n", mine.stream().map((error) -> sentence(error, name.equals("vip") && "".equals(value))).toList()), lines);
+					String.join("\n",
+							mine.stream()
+								.map((error) -> sentence(error, name.equals("vip") && "".equals(value)))
+								.toList()),
+					lines);
 		}
 
 	}

@@ -1,5 +1,13 @@
 package dev.pghaadvisor.web.wizard;
 
+import java.util.List;
+import java.util.stream.Stream;
+
+import dev.pghaadvisor.questionnaire.Option;
+import dev.pghaadvisor.questionnaire.Prompt;
+import dev.pghaadvisor.questionnaire.Question;
+import dev.pghaadvisor.web.input.GivenAnswers;
+
 /**
  * A question as the wizard shows it.
  *
@@ -8,47 +16,54 @@ package dev.pghaadvisor.web.wizard;
  */
 record QuestionView(Prompt prompt, GivenAnswers given) {
 
-/** The questions of one part of the wizard. */
-static List<QuestionView> at(Prompt.Place place, GivenAnswers given) {
-return all(given).filter((view) -> view.prompt.isAt(place)).toList();
-}
+	/** The questions of one part of the wizard. */
+	static List<QuestionView> at(Prompt.Place place, GivenAnswers given) {
+		return all(given).filter((view) -> view.prompt.isAt(place)).toList();
+	}
 
-static Stream<QuestionView> all(GivenAnswers given) {
-return given.answers().questionnaire().prompts().stream().map((prompt) -> new QuestionView(prompt, given));
-}
+	static Stream<QuestionView> all(GivenAnswers given) {
+		return given.answers().questionnaire().prompts().stream().map((prompt) -> new QuestionView(prompt, given));
+	}
 
-public Question question() {
-return this.given.answers().answer(this.prompt.question()).question();
-}
+	public Question question() {
+		return this.given.answers().answer(this.prompt.question()).question();
+	}
 
-public Option option() {
-return this.given.answers().answer(this.prompt.question()).option();
-}
+	public Option option() {
+		return this.given.answers().answer(this.prompt.question()).option();
+	}
 
-public String label() {
-return this.prompt.label().isEmpty() ? question().text() : this.prompt.label();
-}
+	public String label() {
+		return this.prompt.label().isEmpty() ? question().text() : this.prompt.label();
+	}
 
-/** The value of the selected input. */
-public String chosen() {
-return follows() ? Prompt.DERIVED : this.given.answers().given().getOrDefault(question().id(), question().defaultOption());
-}
+	/** The value of the selected input. */
+	public String chosen() {
+		return follows() ? Prompt.DERIVED
+				: this.given.answers().given().getOrDefault(question().id(), question().defaultOption());
+	}
 
-/** Says where the derived answer comes from. Empty for a running cluster, which only changes what the user changes. */
-public String origin() {
-return this.given.built().isEmpty() ? this.prompt.derive().map(Prompt.Derivation::note).orElse("") : "";
-}
+	/**
+	 * Says where the derived answer comes from. Empty for a running cluster, which only
+	 * changes what the user changes.
+	 */
+	public String origin() {
+		return this.given.built().isEmpty() ? this.prompt.derive().map(Prompt.Derivation::note).orElse("") : "";
+	}
 
-public boolean follows() {
-return !origin().isEmpty() && this.prompt.follows(this.given.answers());
-}
+	public boolean follows() {
+		return !origin().isEmpty() && this.prompt.follows(this.given.answers());
+	}
 
-public boolean matters() {
-return this.prompt.matters(this.given.answers());
-}
+	public boolean matters() {
+		return this.prompt.matters(this.given.answers());
+	}
 
-public List<QuestionView> followUps() {
-return all(this.given).dropWhile((view) -> !view.prompt.equals(this.prompt)).skip(1).takeWhile((view) -> view.prompt.isAt(Prompt.Place.FOLLOW_UP)).toList();
-}
+	public List<QuestionView> followUps() {
+		return all(this.given).dropWhile((view) -> !view.prompt.equals(this.prompt))
+			.skip(1)
+			.takeWhile((view) -> view.prompt.isAt(Prompt.Place.FOLLOW_UP))
+			.toList();
+	}
 
 }

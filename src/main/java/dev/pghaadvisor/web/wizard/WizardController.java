@@ -4,10 +4,11 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 import dev.pghaadvisor.advice.Advisor;
 import dev.pghaadvisor.advice.Recommendation;
+import dev.pghaadvisor.questionnaire.Prompt;
 import dev.pghaadvisor.questionnaire.Questionnaire;
 import dev.pghaadvisor.questionnaire.Section;
 import dev.pghaadvisor.report.ReportWriter;
@@ -59,12 +60,12 @@ class WizardController {
 		}
 		AssumptionForm assumptions = soFar(given, query, model).assumptions();
 		model.addAttribute("sections", questionnaire.sections());
-model.addAttribute("step", step);
-model.addAttribute("deciding", this.deciding);
-model.addAttribute("first", QuestionView.at(Prompt.Place.FIRST, given));
-model.addAttribute("details", QuestionView.at(Prompt.Place.DETAIL, given));
-model.addAttribute("others", others(given, step, assumptions));
-remember(response);
+		model.addAttribute("step", step);
+		model.addAttribute("deciding", this.deciding);
+		model.addAttribute("first", QuestionView.at(Prompt.Place.FIRST, given));
+		model.addAttribute("details", QuestionView.at(Prompt.Place.DETAIL, given));
+		model.addAttribute("others", others(given, step, assumptions));
+		remember(response);
 		return "advisor";
 	}
 
@@ -80,8 +81,11 @@ remember(response);
 		LiveRequest.before(questionnaire, shown).ifPresent((before) -> changed(before, given, now, model));
 		LiveRequest.vary(response);
 		LiveRequest.address(response, shown, link(given, step(questionnaire, query), soFar.assumptions()));
-		model.addAttribute("lines", step(questionnaire, query).isEmpty() ? Stream.of(Prompt.Place.FOLLOW_UP, Prompt.Place.DETAIL).flatMap((place) -> QuestionView.at(place, given).stream()).toList() : List.of());
-return "questions :: live";
+		model.addAttribute("lines",
+				step(questionnaire, query).isEmpty() ? Stream.of(Prompt.Place.FOLLOW_UP, Prompt.Place.DETAIL)
+					.flatMap((place) -> QuestionView.at(place, given).stream())
+					.toList() : List.of());
+		return "questions :: live";
 	}
 
 	private void changed(GivenAnswers before, GivenAnswers given, Recommendation now, Model model) {
@@ -152,25 +156,31 @@ return "questions :: live";
 	}
 
 	/** The section to open among all questions; empty for the short wizard. */
-private static String step(Questionnaire questionnaire, MultiValueMap<String, String> query) {
-String id = query.getFirst(GivenAnswers.STEP);
-return (id == null) ? "" : questionnaire.sections().stream().map(Section::id).filter(id::equals).findFirst().orElse("all");
-}
+	private static String step(Questionnaire questionnaire, MultiValueMap<String, String> query) {
+		String id = query.getFirst(GivenAnswers.STEP);
+		return (id == null) ? ""
+				: questionnaire.sections().stream().map(Section::id).filter(id::equals).findFirst().orElse("all");
+	}
 
-/** Values without an input on this page are passed along as hidden fields. */
-private static Map<String, String> others(GivenAnswers given, String step, AssumptionForm assumptions) {
-Map<String, String> others = all(given, assumptions);
-given.answers().questionnaire().prompts().stream().filter((prompt) -> !step.isEmpty() || !prompt.isAt(Prompt.Place.HOSTS)).forEach((prompt) -> others.remove(prompt.question()));
-return others;
-}
+	/** Values without an input on this page are passed along as hidden fields. */
+	private static Map<String, String> others(GivenAnswers given, String step, AssumptionForm assumptions) {
+		Map<String, String> others = all(given, assumptions);
+		given.answers()
+			.questionnaire()
+			.prompts()
+			.stream()
+			.filter((prompt) -> !step.isEmpty() || !prompt.isAt(Prompt.Place.HOSTS))
+			.forEach((prompt) -> others.remove(prompt.question()));
+		return others;
+	}
 
-private static String link(GivenAnswers given, String step, AssumptionForm assumptions) {
-Map<String, String> query = new LinkedHashMap<>();
-if (!step.isEmpty()) {
-query.put(GivenAnswers.STEP, step);
-}
-query.putAll(all(given, assumptions));
-return GivenAnswers.link("/advisor", query);
-}
+	private static String link(GivenAnswers given, String step, AssumptionForm assumptions) {
+		Map<String, String> query = new LinkedHashMap<>();
+		if (!step.isEmpty()) {
+			query.put(GivenAnswers.STEP, step);
+		}
+		query.putAll(all(given, assumptions));
+		return GivenAnswers.link("/advisor", query);
+	}
 
 }

@@ -272,7 +272,7 @@ esac
 if [ -n "$known" ] && [ "$known" != "$record" ] &&
 	systemctl is-active patroni etcd haproxy keepalived 2>/dev/null | grep -qx -e active -e activating; then
 	if [ "$known" = "$(echo "$record" | sed 's/, TLS//')" ]; then
-		complain "the running cluster has no TLS, and TLS can't be added while it runs: regenerate the files without encryption, or follow 'Add TLS to a running cluster' in README.md"
+		complain "the running cluster has no TLS, and TLS can't be added while it runs: regenerate the files without encryption, or follow 'Add TLS to a running cluster' in OPERATIONS.md"
 	else
 		complain "this host runs $known, but these files are for $record: build a new cluster and move the data"
 	fi

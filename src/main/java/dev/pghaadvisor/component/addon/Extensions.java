@@ -1,0 +1,93 @@
+package dev.pghaadvisor.component.addon;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+
+import dev.pghaadvisor.bundle.Component;
+import dev.pghaadvisor.bundle.HostFiles;
+import dev.pghaadvisor.bundle.HostView;
+import dev.pghaadvisor.plan.ClusterPlan;
+import dev.pghaadvisor.plan.Phase;
+import dev.pghaadvisor.plan.inventory.Inventory;
+import dev.pghaadvisor.plan.inventory.InventoryFields;
+import dev.pghaadvisor.plan.inventory.Library;
+import dev.pghaadvisor.plan.settings.PostgresSettings;
+import dev.pghaadvisor.plan.settings.PostgresSettings.Scope;
+import dev.pghaadvisor.plan.settings.PostgresSettings.Setting;
+import dev.pghaadvisor.plan.shape.Role;
+import dev.pghaadvisor.plan.shape.Shape;
+import dev.pghaadvisor.rules.Advice;
+import dev.pghaadvisor.rules.Effect;
+import dev.pghaadvisor.rules.Finding;
+import dev.pghaadvisor.rules.Settings;
+
+/** Extensions that PostgreSQL loads at startup. */
+public final class Extensions implements Component {
+
+	/** Names of the libraries; empty unless the answers ask for them. */
+	public static List<String> names(ClusterPlan plan) {
+		return plan.advice().settings().value(PostgresSettings.PRELOAD) ? names(plan.inventory()) : List.of();
+	}
+
+	private static List<String> names(Inventory inventory) {
+		return inventory.get(InventoryFields.PRELOAD_LIBRARIES).stream().map(Library::name).distinct().toList();
+	}
+
+	@Override
+	public String id() {
+		return "extensions";
+	}
+
+	@Override
+	public Phase phase() {
+		return Phase.OPTION;
+	}
+
+	@Override
+	public boolean isIn(Shape shape, Settings settings) {
+		return settings.value(PostgresSettings.PRELOAD);
+	}
+
+	@Override
+	public void install(HostView host, HostFiles.Builder files) {
+		if (host.is(Role.POSTGRESQL)) {
+			host.plan()
+				.inventory()
+				.get(InventoryFields.PRELOAD_LIBRARIES)
+				.forEach((library) -> library.packageFor(host.platform().postgresql()).ifPresent(files::packages));
+		}
+	}
+
+	@Override
+	public List<Setting> settings(Advice advice, Shape shape, Inventory inventory) {
+		List<String> names = names(inventory);
+		List<Setting> settings = new ArrayList<>();
+		if (!names.isEmpty()) {
+			settings.add(new Setting("shared_preload_libraries", String.join(",", names),
+					"Every member loads the libraries that you listed.", Scope.DCS));
+		}
+		if (names.contains("pg_stat_statements")) {
+			settings.add(new Setting("pg_stat_statements.track_utility", "off",
+					"Statements that change roles can contain passwords.", Scope.DCS));
+		}
+		if (names.contains("pg_cron")) {
+			settings.add(new Setting("cron.database_name", inventory.database().value(),
+					"pg_cron can only be created in this database.", Scope.DCS));
+			settings.add(new Setting("cron.use_background_workers", "on",
+					"Jobs run without logging in, so they need no password.", Scope.DCS));
+		}
+		return settings;
+	}
+
+	@Override
+	public List<Finding> concerns(ClusterPlan plan) {
+		return (isIn(plan.shape(), plan.advice().settings()) && names(plan).isEmpty() && !plan.inventory().isExample())
+				? List.of(new Finding("no-library-is-listed",
+						new Effect.Warn("You haven't listed any libraries to preload.",
+								"List the libraries with your hosts."),
+						Map.of(), "The files leave shared_preload_libraries as it is.", List.of()))
+				: List.of();
+	}
+
+}

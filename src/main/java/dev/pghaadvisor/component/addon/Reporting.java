@@ -1,0 +1,82 @@
+package dev.pghaadvisor.component.addon;
+
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+
+import dev.pghaadvisor.bundle.Component;
+import dev.pghaadvisor.bundle.HostView;
+import dev.pghaadvisor.plan.ClusterPlan;
+import dev.pghaadvisor.plan.Flow;
+import dev.pghaadvisor.plan.Host;
+import dev.pghaadvisor.plan.Phase;
+import dev.pghaadvisor.plan.network.Ports;
+import dev.pghaadvisor.plan.shape.Role;
+import dev.pghaadvisor.plan.shape.Shape;
+import dev.pghaadvisor.rules.Design;
+import dev.pghaadvisor.rules.Effect;
+import dev.pghaadvisor.rules.Finding;
+import dev.pghaadvisor.rules.RuleSource;
+import dev.pghaadvisor.rules.Settings;
+
+/** A replica for long reports, which is never promoted. */
+public final class Reporting implements Component {
+
+	/** Hours that reports can pause replay. */
+	public static final int LONGEST = 4;
+
+	private static final RuleSource SOURCE = new RuleSource("postgresql-hot-standby",
+			"PostgreSQL: hot standby and query conflicts", "https://www.postgresql.org/docs/17/hot-standby.html");
+
+	/** The reporting replica, which is the last database host. */
+	public static Host host(ClusterPlan plan) {
+		return plan.hosts().get(plan.shape().footprint().databases() - 1);
+	}
+
+	public static boolean isOn(HostView host) {
+		return host.plan().shape().hasReportingReplica() && host(host.plan()).name().value().equals(host.name());
+	}
+
+	@Override
+	public String id() {
+		return "reporting";
+	}
+
+	@Override
+	public Phase phase() {
+		return Phase.OPTION;
+	}
+
+	@Override
+	public boolean isIn(Shape shape, Settings settings) {
+		return shape.hasReportingReplica();
+	}
+
+	@Override
+	public List<Flow> flows(Shape shape) {
+		return (shape.design() == Design.FULL)
+				? List.of(Flow.tcp(Flow.Party.APPLICATIONS, Flow.Party.HAPROXY, Ports.HAPROXY_REPORTS, "reports"))
+				: List.of();
+	}
+
+	@Override
+	public Map<Role, Set<Integer>> listens(Shape shape) {
+		return Map.of(Role.HAPROXY, Set.of(Ports.HAPROXY_REPORTS));
+	}
+
+	@Override
+	public List<Finding> concerns(ClusterPlan plan) {
+		if (!plan.shape().addOns().reporting()) {
+			return List.of();
+		}
+		boolean included = plan.shape().hasReportingReplica();
+		Effect warn = included
+				? new Effect.Warn("The reporting replica can't take over, and its data can be hours old.",
+						"Leave room on its disk for %d hours of WAL.".formatted(LONGEST))
+				: new Effect.Warn("Not included: a reporting replica.", "Add a third database host.");
+		return List.of(new Finding(included ? "reports-get-a-replica" : "reports-need-a-third-host", warn, Map.of(),
+				"A replica can pause replay for a report, but then it's too far behind to take over.",
+				List.of(SOURCE)));
+	}
+
+}

@@ -3,17 +3,17 @@
 - id: reads-need-a-read-pool
   when: { read-scaling: [now], network: [same-l2, openstack], load-balancer: [none, unknown], drivers: [single-host, unknown] }
   then: { require: full }
-  because: A virtual IP always points to the leader, and your drivers only know one address. To use the replicas, you need HAProxy's read port.
+  because: To read from replicas, you need HAProxy's read port. A virtual IP alone always points to the leader, and your drivers only know one address.
   sources: [article, patroni-rest-api]
 - id: azure-reads-need-a-read-pool
   when: { read-scaling: [now], network: [azure], drivers: [single-host, unknown] }
   then: { require: full }
-  because: Without floating IP, Azure's load balancer can't use one backend port in two rules, so PostgreSQL can't have separate endpoints for writes and reads. HAProxy has a port for each.
+  because: On Azure, separate ports for writes and reads take HAProxy. Without floating IP, Azure's load balancer can't use one backend port in two rules.
   sources: [azure-frontends, judgement]
 - id: routed-needs-haproxy
   when: { network: [routed], load-balancer: [none, unknown], drivers: [single-host, unknown] }
   then: { require: full }
-  because: An address can't follow the leader into another subnet. Without a load balancer, you need HAProxy to find the leader.
+  because: An address can't follow the leader into another subnet, so you need HAProxy to find the leader.
   sources: [keepalived, patroni-rest-api]
 - id: traffic-control-needs-a-router
   when: { routing: [advanced] }
@@ -23,7 +23,7 @@
 - id: intolerant-clients-get-full
   when: { failover-errors: [not-tolerated] }
   then: { require: full }
-  because: No design keeps connections alive during a failover, so your application must retry. HAProxy at least closes sessions to a failed leader.
+  because: HAProxy closes sessions to a failed leader, so your application doesn't hang. No design keeps connections alive during a failover, so it must still retry.
   sources: [article, drills]
 # --- the simple design is enough ---
 - id: drivers-need-no-router
@@ -65,12 +65,12 @@
 - id: internal-favours-simple
   when: { criticality: [internal] }
   then: { favour: { design: simple, weight: 2 } }
-  because: For an internal tool, less maintenance matters more than what HAProxy adds.
+  because: For an internal tool, less maintenance matters more than a separate routing layer.
   sources: [article]
 - id: business-takes-what-it-asks-for
   when: { criticality: [business] }
   then: { favour: { design: simple, weight: 1 } }
-  because: A business application alone doesn't call for HAProxy. It would shorten a failover by about a second and give you more to maintain.
+  because: One address that follows the leader is enough for a business application. A proxy would shorten a failover by about a second and give you more to maintain.
   sources: [article, drills]
 - id: best-effort-favours-simple
   when: { availability: [best-effort] }
@@ -90,7 +90,7 @@
 - id: nobody-on-duty-favours-simple
   when: { team: [none] }
   then: { favour: { design: simple, weight: 2 } }
-  because: No one maintains this cluster, and HAProxy is one more program that needs updates and someone who understands it.
+  because: No one maintains this cluster, so it should have as few programs as possible.
   sources: [judgement]
 # --- no design fits ---
 - id: two-hosts-have-no-quorum

@@ -191,3 +191,6 @@
 - rule: two-sites-need-a-witness
   fires: { sites: two, rpo: zero, hosts: three }
   does-not-fire: { sites: two, rpo: seconds, hosts: three }
+- rule: kubernetes-has-operators
+  fires: { platform: kubernetes }
+  does-not-fire: { platform: debian-13 }

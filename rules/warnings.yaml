@@ -1,7 +1,7 @@
 # What to know before building it. Ids ending in -by-hand: the bundle does not do it yet.
 - id: cloud-balancer-is-not-proven
   when: { network: [aws, azure, gcp], drivers: [single-host, unknown] }
-  then: { warn: { message: "Not tested: the cloud's load balancer.", change: "Enter the values from the bundle's README, and test a switchover and a failed host before going live." } }
+  then: { warn: { message: "Not tested: the cloud's load balancer.", change: "Enter the values from the bundle's INSTALL.md, and test a switchover and a failed host before going live." } }
   because: We had no cloud to test in. The cluster itself is tested, but we only know the load balancer's health checks and session handling from the provider's documentation. The Evidence page has results with a simulated AWS load balancer.
   sources: [aws-nlb, azure-probes, gcp-passthrough]
 - id: provider-balancer-is-not-proven
@@ -11,7 +11,7 @@
   sources: [hetzner-balancer]
 - id: balancer-is-not-proven
   when: { network: [same-l2, routed, openstack], load-balancer: [existing], drivers: [single-host, unknown] }
-  then: { warn: { message: "Not tested: your own load balancer.", change: "Enter the values from the bundle's README, and test a switchover and a failed host before going live." } }
+  then: { warn: { message: "Not tested: your own load balancer.", change: "Enter the values from the bundle's INSTALL.md, and test a switchover and a failed host before going live." } }
   because: Load balancers differ in their health checks and in how they treat open sessions. We haven't tested any of them.
   sources: [patroni-rest-api, judgement]
 - id: routed-five-hosts-share-no-address
@@ -271,7 +271,7 @@
   sources: [drills]
 - id: updates-wait-for-somebody
   when: { team: [none, generalist] }
-  then: { warn: { message: "Security updates for the cluster's packages aren't automatic. Someone has to install them.", change: "Make someone responsible for installing updates, one host at a time, as described in the bundle's README." } }
+  then: { warn: { message: "Security updates for the cluster's packages aren't automatic. Someone has to install them.", change: "Make someone responsible for installing updates, one host at a time, as described in the bundle's OPERATIONS.md." } }
   because: Updates restart the cluster's services, and a restart on the leader breaks every session. The bundle therefore excludes these packages from unattended upgrades (apt.conf.d/60pg-ha).
   sources: [judgement]
 - id: nobody-on-duty
@@ -281,12 +281,12 @@
   sources: [judgement]
 # --- what to consider first: shown beside the verdict ---
 - id: one-server-may-do
-  when: { design: [simple], criticality: [internal, lab, business], availability: [best-effort], rpo: [seconds, minutes], rto: [60s, minutes], read-scaling: [none], host-failures: [one], hosts: [three, two-and-witness, five, eight-or-more] }
+  when: { design: [simple], criticality: [internal, business], availability: [best-effort], rpo: [seconds, minutes], rto: [60s, minutes], read-scaling: [none], host-failures: [one], hosts: [three, two-and-witness, five, eight-or-more] }
   then: { suggest: { message: "You may not need a cluster.", change: "One server with tested backups and the hypervisor's automatic restart is much less to maintain. Add a streaming standby if a restore would take too long." } }
   because: You've promised no availability. Automatic failover saves minutes, but adds services that can cause outages of their own.
   sources: [postgresql-warm-standby, judgement]
 - id: one-server-may-do-without-staff
-  when: { design: [simple], criticality: [internal, lab], availability: ["99.9"], team: [none], rpo: [seconds, minutes], rto: [60s, minutes], read-scaling: [none], host-failures: [one], hosts: [three, two-and-witness, five, eight-or-more] }
+  when: { design: [simple], criticality: [internal], availability: ["99.9"], team: [none], rpo: [seconds, minutes], rto: [60s, minutes], read-scaling: [none], host-failures: [one], hosts: [three, two-and-witness, five, eight-or-more] }
   then: { suggest: { message: "You may not need a cluster.", change: "One server with tested backups and the hypervisor's automatic restart is much less to maintain. Add a streaming standby if a restore would take too long." } }
   because: An hour of downtime costs you little, and no one is there to maintain a cluster.
   sources: [postgresql-warm-standby, judgement]
@@ -320,3 +320,8 @@
   then: { suggest: { message: "Add a small witness in a third site.", change: "Then choose “Two plus witness” for the sites. Either data centre can fail without losing a commit." } }
   because: The witness only runs etcd and has no copy of the data.
   sources: [patroni-multi-dc]
+- id: kubernetes-has-operators
+  when: { platform: [kubernetes] }
+  then: { suggest: { message: "Use a PostgreSQL operator.", change: "Run three instances on different nodes, each with its own volume. The operator provides failover, backups and a service that follows the leader." } }
+  because: CloudNativePG and Zalando's Postgres Operator are the usual choices.
+  sources: [cloudnativepg, zalando-operator]

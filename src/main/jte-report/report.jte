@@ -17,6 +17,14 @@ ${text((view.why() + " " + view.advised()).strip())}
 - ${text(tile.about())}: **${text(tile.value())}** (${text(tile.wish())})${tile.missed() ? " (missed)" : ""}
 @endfor
 @endif
+@if(!view.alternatives().setups().isEmpty())
+
+| Setup | Services | Outage | Data at risk |
+| --- | --- | --- | --- |
+@for(var setup : view.alternatives().setups())
+| ${text(setup.name())} | ${setup.services()} | ${text(setup.outage())} | ${text(setup.loss())} |
+@endfor
+@endif
 @template.notices(title = "Why no design fits", notices = view.blockers())
 @if(view.design() == null)
 @template.changes(view = view)

@@ -77,7 +77,10 @@ public record Brief(ReportView view) {
 	}
 
 	public List<Notice> risks() {
-		return this.view.warnings().stream().filter((notice) -> !isTask(notice)).toList();
+		return this.view.warnings()
+			.stream()
+			.filter((notice) -> !isTask(notice) && !this.view.alternatives().notices().contains(notice))
+			.toList();
 	}
 
 	/** Answers that were "not sure", and targets that the user didn't set. */

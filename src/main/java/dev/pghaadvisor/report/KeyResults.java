@@ -2,7 +2,6 @@ package dev.pghaadvisor.report;
 
 import java.math.BigDecimal;
 import java.math.MathContext;
-import java.math.MathContext;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -24,6 +23,7 @@ import dev.pghaadvisor.forecast.evidence.Evidence;
 import dev.pghaadvisor.forecast.evidence.Measurements;
 import dev.pghaadvisor.plan.ClusterPlan;
 import dev.pghaadvisor.plan.Restore;
+import dev.pghaadvisor.plan.settings.ReadScaling;
 import dev.pghaadvisor.questionnaire.AnswerSource;
 import dev.pghaadvisor.questionnaire.Answers;
 import dev.pghaadvisor.rules.Advice;
@@ -113,7 +113,7 @@ final class KeyResults {
 			.orElseThrow();
 		long minutes = Math.round((recommended.secondsPerYear() - least) / 60);
 		return (minutes < 1) ? ""
-				: " This outweighs the %s of downtime a year that HAProxy would save by our assumptions."
+				: " This outweighs the %s of downtime a year that the full design would save by our assumptions."
 					.formatted(roughly(minutes));
 	}
 
@@ -175,7 +175,7 @@ final class KeyResults {
 		List<ReportView.Tile> tiles = new ArrayList<>();
 		recommendation.designForecast(plan.shape().design())
 			.map((design) -> Forecasts.leaderFailure(design.forecasts()))
-			.ifPresent((lost) -> tiles.add(outage(lost, answers)));
+			.ifPresent((lost) -> tiles.add(outage(lost, plan)));
 		tiles.add(loss(DataLoss.of(plan), answers));
 		Assumptions usual = Assumptions.usual(plan);
 		Assumptions counted = (assumptions != null) ? assumptions : usual;
@@ -189,39 +189,46 @@ final class KeyResults {
 		return tiles;
 	}
 
-	/** The outage tile, with the forecast and any lab measurement. */
-	private static ReportView.Tile outage(Forecast lost, Answers answers) {
+	/** The outage tile says what its bound leaves out, and what the lab measured. */
+	private static ReportView.Tile outage(Forecast lost, ClusterPlan plan) {
+		Answers answers = plan.advice().answers();
 		int allowed = Shortfalls.allowedOutage(answers);
-		String measured = lost.runs().isEmpty() ? "not measured with these settings"
-				: "in the lab " + new DrillSummary(
+		String about = "Write outage if the leader fails";
+		String limit = "Limit: %d s%s. ".formatted(allowed, unasked(answers, "rto"));
+		if (lost.unbounded()) {
+			return new ReportView.Tile(about, "until the host is back", limit + lost.how(), false);
+		}
+		String more = "Add WAL replay, and up to %d s for connection pools. "
+			.formatted(Math.round(Forecasts.POOL_BACK_OFF));
+		if (answers.get(ReadScaling.CHOICE) != ReadScaling.NONE) {
+			more += "Queries on replicas can add %s. "
+				.formatted(plan.postgres().value("max_standby_streaming_delay").replace("s", " s"));
+		}
+		String measured = lost.runs().isEmpty() ? "Not measured with these settings." : "Measured%s: %s.".formatted(
+				lost.evidence().contains(Measurements.EARLIER_FILES) ? " with earlier files" : "",
+				new DrillSummary(
 						new Evidence.Drill(lost.scenario().id(), Evidence.Expected.of(lost), false, 0, lost.runs()))
-					.outageRange()
-						+ (lost.evidence().contains(Measurements.EARLIER_FILES)
-								? " with an earlier version of the files" : "");
-		return new ReportView.Tile("Write outage if the leader fails",
-				String.format(Locale.ROOT, "≤ %.1f s", lost.worst()),
-				"limit %d s%s; %s%s".formatted(allowed, unasked(answers, "rto"), measured,
-						(lost.worst() <= allowed && lost.worst() + Forecasts.POOL_BACK_OFF > allowed) ? String.format(
-								Locale.ROOT, "; a connection pool may need %.0f s more", Forecasts.POOL_BACK_OFF) : ""),
-				lost.worst() <= allowed);
+					.outageRange());
+		return new ReportView.Tile(about, String.format(Locale.ROOT, "≤ %.0f s", Math.ceil(lost.worst())),
+				limit + more + measured, lost.worst() <= allowed);
 	}
 
 	private static ReportView.Tile loss(DataLoss loss, Answers answers) {
 		int allowed = Shortfalls.allowedLoss(answers);
 		return new ReportView.Tile("Data loss window",
 				loss.possible() ? String.format(Locale.ROOT, "≤ %.0f s", loss.seconds()) : "none",
-				"limit %d s%s; %s".formatted(allowed, unasked(answers, "rpo"),
-						loss.possible() ? "at peak write load, usually under 1 s" : "while a standby confirms"),
+				"Limit: %d s%s. %s".formatted(allowed, unasked(answers, "rpo"), loss.possible()
+						? "At peak write load. Usually under 1 s." : "As long as a standby confirms commits."),
 				loss.seconds() <= allowed);
 	}
 
 	private static ReportView.Tile year(Availability year, Answers answers, Optional<Availability> shared) {
 		String otherwise = shared.filter((one) -> year.fits() && !one.fits())
-			.map((one) -> "; " + one.percent() + "% if hosts share hardware")
+			.map((one) -> " Only " + one.percent() + "% if hosts share hardware.")
 			.orElse("");
 		boolean promised = year.budgetSeconds() > 0;
-		return new ReportView.Tile("Estimated availability", year.percent() + "%",
-				promised ? "target " + year.target() + "%" + unasked(answers, "availability") + otherwise : "no target",
+		return new ReportView.Tile("Estimated availability", year.percent() + "%", promised
+				? "Target: " + year.target() + "%" + unasked(answers, "availability") + "." + otherwise : "No target.",
 				promised ? year.fits() : null);
 	}
 
@@ -244,10 +251,10 @@ final class KeyResults {
 		Design other = plan.shape().design().other();
 		return new ReportView.Tile("To operate",
 				plan.hosts().size() + (plan.shape().addOns().backupHost() ? " hosts + 1 for backups" : " hosts"),
-				plan.shape().services() + " services"
+				plan.shape().services() + " services."
 						+ recommendation.designForecast(other)
 							.map(DesignForecast::shape)
-							.map((shape) -> "; %s: %d hosts, %d services".formatted(other.id(),
+							.map((shape) -> " The %s design has %d hosts and %d services.".formatted(other.id(),
 									shape.footprint().hosts(), shape.services()))
 							.orElse(""),
 				null);

@@ -48,16 +48,18 @@ import org.jspecify.annotations.Nullable;
  * @param topology SVG of the cluster; empty if blocked
  * @param rulesVersion hash of the rule files
  * @param generatorVersion version of this program
+ * @param alternatives what to consider first; since schema 7
  */
 public record ReportView(int schema, @Nullable String design, String headline, String summary, String why,
 		String margin, String advised, List<Tile> tiles, String cluster, CoverPage sheet, List<GivenAnswer> answers,
 		List<Reason> reasons, List<AlmostFired> nearMisses, List<Change> changes, List<Notice> warnings,
 		List<Notice> blockers, List<Side> sides, List<Size> sizes, String rebuild, List<Machine> machines,
 		List<Port> ports, List<Chosen> settings, @Nullable Budget availability, List<String> steps,
-		List<String> missing, String topology, String rulesVersion, String generatorVersion) {
+		List<String> missing, String topology, String rulesVersion, String generatorVersion,
+		Alternatives alternatives) {
 
 	/** The current schema version. */
-	static final int SCHEMA = 6;
+	static final int SCHEMA = 7;
 
 	/** The option for "I don't know". */
 	private static final String UNKNOWN = "unknown";
@@ -82,6 +84,7 @@ public record ReportView(int schema, @Nullable String design, String headline, S
 		settings = List.copyOf(settings);
 		steps = List.copyOf(steps);
 		missing = List.copyOf(missing);
+		alternatives = (alternatives != null) ? alternatives : Alternatives.NONE;
 	}
 
 	/** Default for a field that older stored reports lack. */

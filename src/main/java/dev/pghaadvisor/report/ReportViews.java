@@ -5,6 +5,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
@@ -47,10 +48,13 @@ final class ReportViews {
 		Questionnaire questionnaire = advice.answers().questionnaire();
 		ClusterPlan plan = recommendation.plan();
 		Design design = advice.design();
+		Optional<Finding> instead = Alternatives.verdict(advice);
 		return new ReportView(ReportView.SCHEMA, (design != null) ? design.id() : null,
-				Wording.headline((plan != null) ? plan.shape() : null, recommendation.keepsRunning()),
-				Wording.summary((plan != null) ? plan.shape() : null), KeyResults.why(recommendation),
-				KeyResults.margin(advice), KeyResults.advised(recommendation),
+				instead.map((one) -> one.message().replaceFirst("[.]$", ""))
+					.orElse(Wording.headline((plan != null) ? plan.shape() : null, recommendation.keepsRunning())),
+				instead.map((one) -> one.because() + " " + one.change())
+					.orElse(Wording.summary((plan != null) ? plan.shape() : null)),
+				KeyResults.why(recommendation), KeyResults.margin(advice), KeyResults.advised(recommendation),
 				KeyResults.tiles(recommendation, assumptions), (plan != null) ? plan.inventory().cluster().value() : "",
 				cover, advice.answers().all().stream().map(ReportViews::answer).toList(),
 				reasons(advice, questionnaire),
@@ -59,7 +63,8 @@ final class ReportViews {
 				advice.blockers().stream().map(ReportViews::notice).toList(), Sides.of(recommendation),
 				SizeTable.of(recommendation), SizeTable.rebuild(plan), machines(plan), ports(plan),
 				settings(plan, advice), budget(plan, assumptions), Steps.of(recommendation), recommendation.missing(),
-				(plan != null) ? Topology.svg(plan) : "", advice.rulesVersion(), GeneratorVersion.current());
+				(plan != null) ? Topology.svg(plan) : "", advice.rulesVersion(), GeneratorVersion.current(),
+				Alternatives.of(recommendation));
 	}
 
 	private static ReportView.GivenAnswer answer(Answer answer) {
@@ -160,7 +165,7 @@ final class ReportViews {
 		return (finding.effect() instanceof Effect.Miss) ? 0 : finding.rule().equals(FIRST_WARNING) ? 1 : 2;
 	}
 
-	private static ReportView.Notice notice(Finding finding) {
+	static ReportView.Notice notice(Finding finding) {
 		return new ReportView.Notice(finding.rule(), finding.message(), finding.because(), finding.change(),
 				finding.sources(), finding.effect() instanceof Effect.Miss);
 	}

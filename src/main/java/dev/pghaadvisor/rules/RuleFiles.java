@@ -86,6 +86,7 @@ record RuleFiles(SortedMap<String, String> texts, List<String> optionFiles, Set<
 	static RuleFiles of(Path folder, List<String> optionFiles) throws RuleFileException {
 		List<String> needed = new ArrayList<>(names(optionFiles));
 		needed.remove(SITUATIONS);
+		needed.remove(WIZARD);
 		return new RuleFiles(read(folder, optionFiles, needed), optionFiles, Set.of());
 	}
 

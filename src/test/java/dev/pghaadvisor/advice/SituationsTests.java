@@ -1,10 +1,16 @@
 package dev.pghaadvisor.advice;
 
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Map;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
+import dev.pghaadvisor.forecast.Forecasts;
 import dev.pghaadvisor.forecast.evidence.Measurements;
+import dev.pghaadvisor.plan.ClusterPlan;
 import dev.pghaadvisor.plan.shape.ClientAccess;
+import dev.pghaadvisor.plan.shape.Role;
 import dev.pghaadvisor.rules.Effect;
 import dev.pghaadvisor.rules.Finding;
 import dev.pghaadvisor.rules.Preset;
@@ -35,6 +41,9 @@ class SituationsTests {
 	@MethodSource("situations")
 	void recommendationsMatchTheExpectedOnes(Situation situation) {
 		Recommendation recommendation = ADVISOR.consult(situation.answers(), Map.of());
+		assertThat(recommendation.warnings()).as(situation.title())
+			.extracting(Finding::rule)
+			.containsAll(situation.says());
 		String blocked = situation.expected().get(Situation.BLOCKED);
 		if (blocked != null) {
 			assertThat(recommendation.advice().blockers()).as(situation.title())
@@ -45,16 +54,15 @@ class SituationsTests {
 		assertThat(recommendation.advice().blockers()).as(situation.title()).isEmpty();
 		assertThat(recommendation.advice().settings().asMap()).as(situation.title())
 			.containsAllEntriesOf(situation.expected());
-		assertThat(recommendation.warnings()).as(situation.title())
-			.extracting(Finding::rule)
-			.containsAll(situation.says());
+
 	}
 
 	@Test
 	void thereAreSituationsOfEveryKind() {
 		assertThat(BOOK.situations()).hasSizeGreaterThanOrEqualTo(30);
-		assertThat(situations().map((one) -> String.valueOf(one.expected().get("footprint"))).distinct())
-			.contains("simple-2w", "simple-3", "simple-6", "full-2w", "full-3", "full-5", "full-8", "null");
+		assertThat(situations().map((one) -> String.valueOf(one.expected().get("footprint"))).distinct()).contains(
+				"simple-2w", "simple-3", "simple-6", "full-2w", "full-3", "full-5", "full-8", "simple-4w", "full-4w",
+				"null");
 		assertThat(situations().map((one) -> String.valueOf(one.expected().get("entry"))).distinct())
 			.contains(Stream.of(ClientAccess.values()).map(ClientAccess::id).toArray(String[]::new));
 	}
@@ -66,6 +74,29 @@ class SituationsTests {
 			.filteredOn((finding) -> finding.effect() instanceof Effect.Miss)
 			.as(answers.toString())
 			.isEmpty();
+	}
+
+	@ParameterizedTest
+	@MethodSource("situations")
+	void textsAboutTheClusterNameOnlyItsOwnPrograms(Situation situation) {
+		Recommendation recommendation = ADVISOR.consult(situation.answers(), Map.of());
+		ClusterPlan plan = recommendation.plan();
+		if (plan == null) {
+			assertThat(recommendation.forecasts()).isEmpty();
+			return;
+		}
+		List<String> texts = new ArrayList<>();
+		Stream.concat(recommendation.advice().findings().stream(), recommendation.warnings().stream())
+			.filter((finding) -> !(finding.effect() instanceof Effect.Favour favour)
+					|| favour.design() == plan.shape().design())
+			.forEach((finding) -> texts.add(finding.message() + " " + finding.because() + " " + finding.change()));
+		recommendation.advice().settings().reasons().values().forEach((reason) -> texts.add(reason.because()));
+		Forecasts.of(plan).forEach((forecast) -> texts.add(forecast.how() + " " + forecast.clientSees()));
+		Map.of(Role.HAPROXY, "HAProxy", Role.KEEPALIVED, "Keepalived|VIP|VRRP|virtual IP")
+			.forEach((role, words) -> assertThat(texts).as(situation.id())
+				.filteredOn(Pattern.compile(words).asPredicate())
+				.filteredOn((text) -> plan.with(role).isEmpty())
+				.isEmpty());
 	}
 
 }

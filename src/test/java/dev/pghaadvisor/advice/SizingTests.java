@@ -57,7 +57,7 @@ class SizingTests {
 	void fiveEnteredHostsShowWhichOnesRunPostgresql() {
 		Finding notice = ADVISOR.consult(INTERNAL, Map.of("hosts", hosts(5))).warnings().get(0);
 		assertThat(notice.message()).contains("PostgreSQL runs on db1, db2, db3.");
-		assertThat(notice.because()).contains("No size has more than three database hosts", "order of the list");
+		assertThat(notice.because()).contains("More database hosts", "order of the list");
 	}
 
 	@Test

@@ -130,7 +130,8 @@ class DocumentsTests {
 				new CoverPage(HOSTILE, HOSTILE, HOSTILE), view.answers(), view.reasons(), view.nearMisses(),
 				view.changes(), List.of(notice), List.of(notice), view.sides(), view.sizes(), view.rebuild(),
 				List.of(machine), view.ports(), view.settings(), view.availability(), List.of(HOSTILE),
-				List.of(HOSTILE), view.topology(), view.rulesVersion(), view.generatorVersion());
+				List.of(HOSTILE), view.topology(), view.rulesVersion(), view.generatorVersion(),
+				new Alternatives(List.of(), List.of(new Alternatives.Setup(HOSTILE, 1, HOSTILE, HOSTILE))));
 	}
 
 	private static String text(byte[] bytes) {

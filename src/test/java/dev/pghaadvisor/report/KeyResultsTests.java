@@ -24,7 +24,7 @@ class KeyResultsTests {
 		List<ReportView.Tile> tiles = view(Map.of("availability", "99.999")).tiles();
 		assertThat(tiles).first().satisfies((tile) -> {
 			assertThat(tile.about()).isEqualTo("Estimated availability");
-			assertThat(tile.wish()).isEqualTo("target 99.999%");
+			assertThat(tile.wish()).isEqualTo("Target: 99.999%.");
 			assertThat(tile.kept()).isFalse();
 		});
 		assertThat(view(Map.of()).tiles()).noneMatch((tile) -> Boolean.FALSE.equals(tile.kept()));
@@ -33,9 +33,9 @@ class KeyResultsTests {
 	@Test
 	void defaultsAreNotShownAsGivenAnswers() {
 		assertThat(view(Map.of()).tiles()).extracting(ReportView.Tile::wish)
-			.anyMatch((wish) -> wish.startsWith("limit 60 s (default)"));
+			.anyMatch((wish) -> wish.startsWith("Limit: 60 s (default)"));
 		assertThat(view(Map.of("rto", "30s")).tiles()).extracting(ReportView.Tile::wish)
-			.anyMatch((wish) -> wish.startsWith("limit 30 s;"));
+			.anyMatch((wish) -> wish.startsWith("Limit: 30 s."));
 	}
 
 	@Test
@@ -74,11 +74,11 @@ class KeyResultsTests {
 	@Test
 	void theVerdictNamesTheDowntimeThatItOutweighs() {
 		assertThat(view(Map.of()).why())
-			.endsWith(" This outweighs the 2 h of downtime a year that HAProxy would save by our assumptions.");
+			.endsWith(" This outweighs the 2 h of downtime a year that the full design would save by our assumptions.");
 		assertThat(view(Map.of("team", "dba-on-call")).why()).contains("outweighs the 2 min of downtime");
 		assertThat(view(Map.of("availability", "99.99", "team", "none")).why())
 			.startsWith("No one maintains this cluster")
-			.contains("outweighs the 11 h of downtime");
+			.contains("outweighs the 10 h of downtime");
 	}
 
 	/** A size with as many hosts and less downtime would contradict the verdict. */
@@ -119,6 +119,30 @@ class KeyResultsTests {
 
 	private static ReportView view(Map<String, String> answers) {
 		return WRITER.view(Recommendations.ADVISOR.consult(answers, Map.of()));
+	}
+
+	@Test
+	void theOutageSaysWhatItLeavesOut() {
+		assertThat(view(Map.of("read-scaling", "now")).tiles().get(0).wish()).contains("WAL replay",
+				"7 s for connection pools", "replicas can add 30 s");
+		assertThat(view(Map.of()).tiles().get(0).wish()).contains("WAL replay").doesNotContain("replicas");
+	}
+
+	@Test
+	void strictModeOnTwoHostsPromisesNoFailoverTime() {
+		assertThat(view(Map.of("rpo", "zero", "without-standby", "stop", "hosts", "two-and-witness")).tiles().get(0))
+			.extracting(ReportView.Tile::value, ReportView.Tile::kept)
+			.containsExactly("until the host is back", false);
+	}
+
+	@Test
+	void smallerSetupsAreComparedWithTheCluster() {
+		assertThat(view(Map.of("criticality", "internal", "team", "none")).alternatives().setups())
+			.extracting(Alternatives.Setup::services)
+			.containsExactly(1, 2, 12);
+		assertThat(view(Map.of("hosts", "two", "network", "aws")).headline())
+			.isEqualTo("Run a primary and a standby, and promote by hand");
+		assertThat(view(Map.of("criticality", "revenue")).alternatives()).isEqualTo(Alternatives.NONE);
 	}
 
 }

@@ -17,7 +17,7 @@ class SidesTests {
 			"eight-or-more, 6, 8, etcd on 3 hosts of its own" })
 	void theOtherDesignIsDrawnOnTheHostsThatThereAre(String hosts, int own, int other, String etcd) {
 		Recommendation recommendation = Recommendations.ADVISOR.consult(Map.of("criticality", "internal",
-				"failover-errors", "tolerated", "network", "routed", "availability", "99.99", "hosts", hosts),
+				"failover-errors", "tolerated", "load-balancer", "existing", "availability", "99.99", "hosts", hosts),
 				Map.of());
 		assertThat(Sides.of(recommendation)).extracting(ReportView.Side::hosts).containsExactly(own, other);
 		assertThat(Sides.of(recommendation).get(1).parts()).contains(etcd);

@@ -95,8 +95,8 @@ class ArticleCasesTests {
 	}
 
 	@ParameterizedTest
-	@CsvSource({ "two-and-witness", "three", "five" })
-	void twoFailuresOnFewerThanEightHostsAreBlocked(String hosts) {
+	@CsvSource({ "two-and-witness", "three" })
+	void twoFailuresOnFewerThanFiveHostsAreBlocked(String hosts) {
 		assertThat(advise(Map.of("host-failures", "two", "hosts", hosts)).design()).isNull();
 	}
 
@@ -145,8 +145,8 @@ class ArticleCasesTests {
 		Advice advice = advise(Map.of("read-scaling", "now"));
 		assertThat(advice.findings()).filteredOn((one) -> one.effect() instanceof Effect.RequireFull)
 			.extracting(Finding::rule, Finding::answers)
-			.containsExactly(tuple("reads-need-a-read-pool",
-					Map.of("read-scaling", "now", "network", "same-l2", "drivers", "unknown")));
+			.containsExactly(tuple("reads-need-a-read-pool", Map.of("read-scaling", "now", "network", "same-l2",
+					"load-balancer", "unknown", "drivers", "unknown")));
 		assertThat(advice.findings()).allSatisfy((one) -> assertThat(one.sources()).isNotEmpty());
 	}
 

@@ -307,7 +307,17 @@ final class Proofs {
 			List<Map<String, String>> combinations = new ArrayList<>(List.of(Map.of()));
 			for (String id : named) {
 				List<Map<String, String>> longer = new ArrayList<>();
-				for (Option option : this.book.questionnaire().question(id).options()) {
+				// Options that satisfy the same rules need only one of them tried.
+				Map<List<Boolean>, Option> kinds = new HashMap<>();
+				this.book.questionnaire()
+					.question(id)
+					.options()
+					.forEach((option) -> kinds.putIfAbsent(resolver.setting(declaration.key())
+						.stream()
+						.map((rule) -> rule.when().getOrDefault(id, Set.of()).contains(option.id()))
+						.toList(), option));
+				for (Option option : (named.size() > 1) ? kinds.values()
+						: this.book.questionnaire().question(id).options()) {
 					combinations.forEach((one) -> {
 						Map<String, String> more = new HashMap<>(one);
 						more.put(id, option.id());

@@ -44,7 +44,7 @@ class SchemaTests {
 	@Test
 	void theSchemaListsEveryEffectAndNoOther() {
 		assertThat(names(SCHEMA.get("effects"))).containsExactlyInAnyOrder("require", "suffice", "favour", "set",
-				"warn", "block");
+				"warn", "suggest", "block");
 	}
 
 	private static Set<String> names(JsonNode kind) {

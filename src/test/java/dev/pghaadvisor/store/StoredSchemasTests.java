@@ -18,6 +18,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.boot.test.context.SpringBootTest;
 import org.springframework.jdbc.core.simple.JdbcClient;
+import org.springframework.web.util.HtmlUtils;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -60,12 +61,13 @@ class StoredSchemasTests {
 
 	/** Texts that a report shows stay there, whichever fields were added since. */
 	@ParameterizedTest
-	@ValueSource(strings = { "3", "4", "5" })
+	@ValueSource(strings = { "3", "4", "5", "6" })
 	void laterSchemasAreReadAndShown(String schema) {
 		ReportView view = stored(schema).view();
 		assertThat(view.schema()).isEqualTo(Integer.parseInt(schema));
-		assertThat(new String(this.writer.html(view), StandardCharsets.UTF_8)).contains(view.headline(),
-				view.warnings().get(0).message(), view.sizes().get(0).name(), view.machines().get(0).name(), "<svg");
+		assertThat(HtmlUtils.htmlUnescape(new String(this.writer.html(view), StandardCharsets.UTF_8))).contains(
+				view.headline(), view.warnings().get(0).message(), view.sizes().get(0).name(),
+				view.machines().get(0).name(), "<svg");
 		assertThat(view.tiles()).hasSize(schema.equals("3") ? 0 : 4);
 	}
 

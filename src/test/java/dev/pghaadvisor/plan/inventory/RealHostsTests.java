@@ -75,9 +75,8 @@ class RealHostsTests {
 		List<Map<String, String>> hosts = hosts("10.8.0.11", "10.8.0.12", "10.8.0.13");
 		for (Map<String, ?> inventory : List.of(Map.of("hosts", hosts),
 				Map.of("hosts", hosts, "vip", "192.0.2.100/24"))) {
-			assertThat(errors(SIMPLE, inventory))
-				.containsExactly(new InputError("vip", "192.0.2.100/24 is an example address",
-						List.of("an unused address in 10.8.0.0/24, with its prefix")));
+			assertThat(errors(SIMPLE, inventory)).containsExactly(new InputError("vip",
+					"192.0.2.100/24 is an example address", List.of("an unused address in 10.8.0.0/24")));
 		}
 	}
 
@@ -88,7 +87,7 @@ class RealHostsTests {
 						hosts("10.9.0.1", "10.9.0.2", "10.9.0.3", "10.9.0.4", "10.9.0.5", "10.9.0.6", "10.8.1.1/22",
 								"10.8.2.2/22"))))
 			.extracting(InputError::field, InputError::valid)
-			.containsExactly(tuple("vip", List.of("an unused address in 10.8.0.0/22, with its prefix")));
+			.containsExactly(tuple("vip", List.of("an unused address in 10.8.0.0/22")));
 	}
 
 	@Test
@@ -141,10 +140,10 @@ class RealHostsTests {
 	}
 
 	@Test
-	void hostsElsewhereAreNamedTogetherWithAVirtualIpThatLacksItsPrefix() {
+	void aVirtualIpWithoutPrefixIsCheckedAsSlash24() {
 		assertThat(errors(SIMPLE, Map.of("vip", "10.8.0.10", "hosts", hosts("10.8.0.11", "10.8.1.12", "10.8.2.13"))))
 			.extracting(InputError::field)
-			.containsExactly("vip", "hosts[1].address", "hosts[2].address");
+			.containsExactly("hosts[1].address", "hosts[2].address");
 		assertThat(errors(SIMPLE, Map.of("vip", "10.8.0.10", "hosts", hosts("10.8.7.11", "10.8.7.12", "10.8.7.13"))))
 			.extracting(InputError::field)
 			.containsExactly("vip");

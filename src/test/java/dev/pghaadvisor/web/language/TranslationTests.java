@@ -142,7 +142,7 @@ class TranslationTests {
 	}
 
 	private List<String> pages() {
-		List<String> pages = new ArrayList<>(List.of("/", "/rules", "/evidence", "/api", "/deleted",
+		List<String> pages = new ArrayList<>(List.of("/", "/advisor", "/rules", "/evidence", "/api", "/deleted",
 				"/compare?b=read-scaling%3Dnow", "/advice/files/hosts/pg1/etc/patroni/config.yml?since=rto%3D30s",
 				"/advice?assume-crash=often", "/advice?assume-crash=5", "/advisor?workload=huge"));
 		this.advisor.questionnaire()

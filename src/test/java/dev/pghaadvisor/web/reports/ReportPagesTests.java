@@ -49,10 +49,10 @@ class ReportPagesTests {
 	@ParameterizedTest
 	@ValueSource(strings = { "pg1\n  bind *:1", "../..", "<script>alert(1)</script>", "\u202epg1", "" })
 	void hostileNamesComeBackBesideTheirField(String hostile) {
-		List<String> fields = new ArrayList<>(List.of("cluster", "hosts[0].name", "database", "vip"));
+		List<String> fields = new ArrayList<>(List.of("cluster", "hosts[0].name", "database"));
 		if (!hostile.isEmpty()) {
-			// Left empty these two follow from the others.
-			fields.addAll(List.of("virtualRouterId", "applicationCidrs"));
+			// These can stay empty.
+			fields.addAll(List.of("vip", "hostList", "virtualRouterId", "applicationCidrs"));
 		}
 		for (String field : fields) {
 			MvcTestResult result = Forms.create(this.mvc, "addresses", "with", field, hostile);

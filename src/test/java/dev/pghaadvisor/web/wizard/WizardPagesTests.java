@@ -44,7 +44,7 @@ class WizardPagesTests {
 	@Test
 	void aChangeThatCostsAPromiseSaysSoWhereItIsOffered() {
 		assertThat(this.mvc.get().uri("/advice?availability=99.99&read-scaling=now&rpo=zero&rto=30s")).bodyText()
-			.contains(">Network: Routed<small> <span>(misses a requirement)</span>", ">Drivers: Several hosts</a>");
+			.contains(">Load balancer: Yes<small> <span>(misses a requirement)</span>", ">Drivers: Several hosts</a>");
 	}
 
 	@Test
@@ -56,10 +56,9 @@ class WizardPagesTests {
 
 	@Test
 	void theBadgeIsOnQuestionsThatChangeTheDesign() {
-		assertThat(badges("workload")).containsExactly("How critical is this database?",
-				"How much does it write at peak?");
-		assertThat(badges("environment")).contains("How many hosts can you use?",
-				"What storage do the database hosts have?");
+		assertThat(badges("all"))
+			.contains("What does an outage cost?", "How much does it write at peak?", "How many hosts can you use?")
+			.doesNotContain("How large is the database?");
 	}
 
 	private List<String> badges(String step) {
@@ -98,7 +97,7 @@ class WizardPagesTests {
 			.contains("href=\"/advisor?assume-crash=%7Bfoo%7D\"");
 		assertThat(this.mvc.get().uri(URI.create("/advisor?criticality=business&assume-crash=%7B1%2B1%7D")))
 			.redirectedUrl()
-			.isEqualTo("/advisor?step=workload&assume-crash=%7B1%2B1%7D");
+			.isEqualTo("/advisor?assume-crash=%7B1%2B1%7D");
 	}
 
 	@Test

@@ -1,0 +1,75 @@
+package dev.pghaadvisor.advice;
+
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+
+import dev.pghaadvisor.plan.shape.Footprint;
+import dev.pghaadvisor.rules.Finding;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+/** Every released shape keeps its layout, and older requests keep their entry point. */
+class RunningShapesTests {
+
+	private static final Advisor ADVISOR = Recommendations.ADVISOR;
+
+	@ParameterizedTest
+	@CsvSource({ "same-l2, unknown, keepalived", "other-cloud, unknown, keepalived", "routed, single-host, external-lb",
+			"aws, unknown, cloud-lb", "routed, multi-host, multi-host" })
+	void everySizeIsKeptWithEveryEntryPoint(String network, String drivers, String entry) {
+		for (Footprint size : Footprint.values()) {
+			for (String sites : List.of("one", "three")) {
+				Recommendation kept = ADVISOR.consult(Map.of("network", network, "drivers", drivers, "sites", sites),
+						Map.of("size", size.id(), "entry", entry));
+
+				assertThat(kept.inventory()).containsEntry("size", size.id()).containsEntry("entry", entry);
+				assertThat(kept.keepsRunning()).as("today's advice is shown beside " + size)
+					.isEqualTo(size != Footprint.SIMPLE_3);
+			}
+		}
+	}
+
+	@Test
+	void anOlderRoutedRequestKeepsItsLoadBalancer() {
+		Recommendation kept = ADVISOR.consult(Map.of("network", "routed"),
+				Map.of("hosts", hosts("10.0.1.1", "10.0.2.1", "10.0.3.1")));
+
+		assertThat(kept.inventory()).containsEntry("size", "simple-3").containsEntry("entry", "external-lb");
+		assertThat(kept.warnings()).extracting(Finding::rule).contains("entry-point-is-kept", "balancer-is-not-proven");
+	}
+
+	@Test
+	void anOlderRequestForASmallCloudKeepsItsVirtualIp() {
+		assertThat(ADVISOR
+			.consult(Map.of("network", "other-cloud"),
+					Map.of("vip", "10.0.1.9/24", "hosts", hosts("10.0.1.1", "10.0.1.2", "10.0.1.3")))
+			.inventory()).containsEntry("entry", "keepalived");
+	}
+
+	@Test
+	void onlyTheHaproxyHostsOfARoutedNetworkShareASubnet() {
+		assertThat(ADVISOR
+			.consult(Map.of("network", "routed"),
+					Map.of("vip", "10.0.4.9", "hosts",
+							hosts("10.0.1.1", "10.0.2.1", "10.0.3.1", "10.0.4.1", "10.0.4.2")))
+			.inventory()).containsEntry("size", "full-5").containsEntry("vip", "10.0.4.9/24");
+	}
+
+	@Test
+	void threeEnteredHostsLeaveTheWitnessSiteWithoutData() {
+		Recommendation sized = ADVISOR.consult(Map.of("sites", "two-and-witness", "rpo", "zero"),
+				Map.of("vip", "10.0.1.9", "hosts", hosts("10.0.1.1", "10.0.1.2", "10.9.9.3")));
+
+		assertThat(sized.advice().settings().asMap()).containsEntry("footprint", "simple-2w")
+			.containsEntry("synchronous-node-count", "1");
+	}
+
+	private static List<Map<String, String>> hosts(String... addresses) {
+		return Stream.of(addresses).map((address) -> Map.of("address", address)).toList();
+	}
+
+}

@@ -1,0 +1,117 @@
+package dev.pghaadvisor.web.wizard;
+
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
+
+import dev.pghaadvisor.advice.Advisor;
+import dev.pghaadvisor.questionnaire.Answers;
+import dev.pghaadvisor.questionnaire.Prompt;
+import dev.pghaadvisor.questionnaire.Questionnaire;
+import dev.pghaadvisor.web.Forms;
+import dev.pghaadvisor.web.PagesTest;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+import org.springframework.beans.factory.annotation.Autowired;
+import org.springframework.http.HttpHeaders;
+import org.springframework.test.web.servlet.assertj.MockMvcTester;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+/** The seven questions, their derived answers, and pasted hosts. */
+@PagesTest
+class ShortWizardTests {
+
+	@Autowired
+	private MockMvcTester mvc;
+
+	@Autowired
+	private Advisor advisor;
+
+	@Test
+	void sevenQuestionsComeFirstAndEveryOtherOneHasAPlace() {
+		List<Prompt> prompts = this.advisor.questionnaire().prompts();
+
+		assertThat(prompts).filteredOn((prompt) -> prompt.isAt(Prompt.Place.FIRST))
+			.extracting(Prompt::question)
+			.containsExactly("network", "criticality", "rpo", "hosts", "read-scaling", "routing", "team");
+		assertThat(prompts).as("questions without a valid entry in wizard.yaml")
+			.noneMatch((prompt) -> prompt.place().isEmpty() && prompt.label().isEmpty());
+	}
+
+	@ParameterizedTest
+	@ValueSource(strings = { "all", "workload", "environment" })
+	void everyOptionIsOnOnePage(String step) {
+		assertThat(this.mvc.get().uri("/advisor?step=" + step)).bodyText()
+			.contains(this.advisor.questionnaire()
+				.questions()
+				.stream()
+				.flatMap((question) -> question.options()
+					.stream()
+					.map((option) -> "id=\"" + question.id() + "-" + option.id() + "\""))
+				.toList());
+	}
+
+	@Test
+	void linksSpellOutDerivedAnswersAndOldLinksKeepTheDefaults() {
+		assertThat(this.mvc.get().uri("/advisor?criticality=lab&rto=derived")).redirectedUrl()
+			.isEqualTo("/advisor?criticality=lab&rto=minutes");
+		assertThat(this.mvc.get().uri("/advisor?criticality=lab&rto=minutes")).bodyText()
+			.contains("name=\"rto\" value=\"derived\" checked");
+		assertThat(this.mvc.get().uri("/advisor?criticality=lab")).bodyText()
+			.contains("name=\"rto\" value=\"60s\" checked");
+		assertThat(this.mvc.get().uri("/advisor?size=simple-3")).bodyText().doesNotContain("value=\"derived\"");
+	}
+
+	@Test
+	void derivedAnswersNeverChangeDesignSizeOrEntryPoint() {
+		Questionnaire questionnaire = this.advisor.questionnaire();
+		List<Answers> all = List.of(Answers.of(questionnaire, Map.of()));
+		for (String id : List.of("network", "criticality", "hosts", "read-scaling", "routing", "team")) {
+			all = all.stream()
+				.flatMap((answers) -> questionnaire.question(id)
+					.options()
+					.stream()
+					.map((option) -> answers.with(Map.of(id, option.id()))))
+				.toList();
+		}
+
+		assertThat(all)
+			.filteredOn((answers) -> !layout(answers).equals(layout(answers.with(questionnaire.prompts()
+				.stream()
+				.filter((prompt) -> prompt.derive().isPresent())
+				.collect(Collectors.toMap(Prompt::question, (prompt) -> prompt.derived(answers)))))))
+			.map(Answers::given)
+			.isEmpty();
+	}
+
+	@Test
+	void subnetsFollowFromPastedHosts() {
+		String report = Forms
+			.create(this.mvc, "addresses", "with", "hostList", "a 10.8.0.11/22\nb 10.8.1.12\nc 10.8.2.13", "vip",
+					"10.8.0.10")
+			.getResponse()
+			.getHeader(HttpHeaders.LOCATION);
+
+		assertThat(this.mvc.get().uri(report + "/files/answers.yaml")).bodyText()
+			.contains("vip: 10.8.0.10/22", "- 10.8.0.0/22", "name: c");
+	}
+
+	@Test
+	void allErrorsComeAtOnceAndTheTextStays() {
+		String text = "a 10.8.0.11\na 10.8.0.12\nc 10.8.0.300";
+
+		assertThat(Forms.create(this.mvc, "hostList", text, "vip", "", "databaseMemoryGb", "much")).hasStatus(400)
+			.bodyText()
+			.contains(text, "Host 2: a is already used", "Host 3: Enter",
+					"Virtual IP: Enter an unused address in 10.8.0.0/24", "databaseMemoryGb-error");
+	}
+
+	private String layout(Answers answers) {
+		Map<String, String> settings = this.advisor.ruleBook().advise(answers).settings().asMap();
+		return settings.get("footprint") + " " + settings.get("entry");
+	}
+
+}

@@ -307,7 +307,7 @@
   sources: [patroni-faq, judgement]
 - id: distant-sites-get-a-standby-cluster
   when: { sites: [distant] }
-  then: { suggest: { message: "Keep this cluster in one region, and run a standby cluster in another.", change: "The standby cluster has its own etcd and follows asynchronously (Patroni's standby_cluster). Promote it by hand once the first region is surely down. These files cover the first region." } }
+  then: { suggest: { message: "Keep this cluster in one region, and run a standby cluster in another.", change: "The standby cluster has its own etcd and follows asynchronously (Patroni's standby_cluster). Promote it by hand once you know that the first region is down. These files cover the first region." } }
   because: Over long distances, every synchronous commit and etcd write waits for the round trip. A slow link would also cause needless failovers.
   sources: [patroni-multi-dc, etcd-faq]
 - id: routed-needs-two-more-hosts

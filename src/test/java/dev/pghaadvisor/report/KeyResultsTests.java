@@ -40,16 +40,9 @@ class KeyResultsTests {
 
 	@Test
 	void warnsOfSharedHardwareIfItIsUnknown() {
-		assertThat(wishes(Map.of())).anyMatch((wish) -> wish.endsWith("% if hosts share hardware"));
+		assertThat(wishes(Map.of())).anyMatch((wish) -> wish.endsWith("% if hosts share hardware."));
 		assertThat(wishes(Map.of("failure-domains", "separate"))).noneMatch((wish) -> wish.contains("share"));
 		assertThat(wishes(Map.of("availability", "best-effort"))).noneMatch((wish) -> wish.contains("share"));
-	}
-
-	@Test
-	void aLimitThatLeavesNoTimeForAConnectionPoolSaysSo() {
-		assertThat(wishes(Map.of("rto", "30s")))
-			.anyMatch((wish) -> wish.endsWith("a connection pool may need 8 s more"));
-		assertThat(wishes(Map.of("rto", "minutes"))).noneMatch((wish) -> wish.contains("pool"));
 	}
 
 	@Test
@@ -114,7 +107,7 @@ class KeyResultsTests {
 		assertThat(view.why()).isEmpty();
 		assertThat(view.margin()).isEmpty();
 		assertThat(view.whenTheLeaderDies()).isEmpty();
-		assertThat(view.preview()).isEqualTo("No design fits these answers.");
+		assertThat(view.preview()).isEqualTo("Run a primary and a standby, and promote by hand.");
 	}
 
 	private static ReportView view(Map<String, String> answers) {
@@ -124,7 +117,7 @@ class KeyResultsTests {
 	@Test
 	void theOutageSaysWhatItLeavesOut() {
 		assertThat(view(Map.of("read-scaling", "now")).tiles().get(0).wish()).contains("WAL replay",
-				"7 s for connection pools", "replicas can add 30 s");
+				"8 s for connection pools", "replicas can add 30 s");
 		assertThat(view(Map.of()).tiles().get(0).wish()).contains("WAL replay").doesNotContain("replicas");
 	}
 

@@ -12,6 +12,7 @@ import dev.pghaadvisor.advice.Recommendation;
 import dev.pghaadvisor.plan.PlanChoices;
 import dev.pghaadvisor.plan.Reads;
 import dev.pghaadvisor.plan.settings.PostgresSettings;
+import dev.pghaadvisor.plan.settings.Synchronous;
 import dev.pghaadvisor.plan.shape.AddOns;
 import dev.pghaadvisor.plan.shape.Balancer;
 import dev.pghaadvisor.plan.shape.ClientAccess;
@@ -28,11 +29,11 @@ final class Differences {
 	private static final Set<String> SAID_ELSEWHERE = Set.of(ClientAccess.CHOICE.id(), Balancer.CHOICE.id(),
 			Footprint.CHOICE.id(), PlanChoices.DATABASE_HOSTS.id(), PlanChoices.DATABASE_HOST_LOSSES.id(),
 			PostgresSettings.REPLICATION_TIMEOUT.id(), AddOns.POOLER.id(), AddOns.BACKUPS.id(), AddOns.MONITORING.id(),
-			"archive_command");
+			AddOns.REPORTING.id(), PostgresSettings.PRELOAD.id(), "archive_command");
 
 	/** Labels for the other internal settings. */
 	private static final Map<String, String> IN_WORDS = Map.of(Reads.OLDEST.id(), "oldest read in seconds",
-			Reads.FALL_BACK.id(), "reads from the leader");
+			Reads.FALL_BACK.id(), "reads from the leader", Synchronous.STRICT.id(), "synchronous_mode_strict");
 
 	private Differences() {
 	}

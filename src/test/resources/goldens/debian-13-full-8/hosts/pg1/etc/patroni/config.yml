@@ -17,7 +17,7 @@ ctl:
   certfile: /etc/pg-ha/tls/host.pem
 
 # Patroni 4.0.7 can mistake an election in etcd for a lost leader lock and then restarts PostgreSQL on a healthy leader. Fixed in
-# 4.0.9 and 4.1.3: see README.md.
+# 4.0.9 and 4.1.3: see TROUBLESHOOTING.md.
 etcd3:
   hosts:
   - 192.0.2.21:2379

@@ -106,9 +106,10 @@ class Repository:
         # The command succeeds even if it couldn't read the repository.
         if info["status"]["code"] == 99:
             raise explained(info["repo"][0]["status"]["message"])
-        self.backups = info["backup"]
+        # Backups from before a major upgrade or its rollback have their own WAL archive and don't lead to today's data.
+        self.backups = [backup for backup in info["backup"] if backup["database"]["id"] == info["db"][-1]["id"]]
         self.system = str(info["db"][-1]["system-id"]) if info["db"] else None
-        self.archive = f"archive/{STANZA}/{info['archive'][-1]['id']}" if self.backups else None
+        self.archive = f"archive/{STANZA}/{info['db'][-1]['version']}-{info['db'][-1]['id']}" if self.backups else None
         self.entries = self.list("") if self.backups else {}
 
     def list(self, folder):

@@ -1,3 +1,4 @@
+@import dev.pghaadvisor.component.Packages
 @import dev.pghaadvisor.bundle.Snippet
 @import dev.pghaadvisor.bundle.PlacedFile
 @import dev.pghaadvisor.bundle.PlacedFolder
@@ -65,6 +66,9 @@ place() {
 @for(PlacedFile file : host.early())
 place ${file.path()} ${file.owner()} ${file.group()} ${file.shortMode()} '${file.check()}' '${file.then()}'
 @endfor
+@if(Packages.addsRepository(host.view()))
+${Packages.SETUP}
+@endif
 missing=
 for package in ${String.join(" ", host.packages())}; do
 	@raw

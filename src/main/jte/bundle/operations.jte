@@ -23,13 +23,14 @@ ${lines}
 
 ## Upgrades
 
-- **Package upgrades.** Upgrade the replicas first, one at a time. Then switch over and upgrade the old leader. Unattended upgrades skip these packages (`/etc/apt/apt.conf.d/60pg-ha`).
+- **Playbooks** install minor updates and new major versions of PostgreSQL. See [UPGRADE.md](UPGRADE.md).
+- **Package upgrades by hand.** Upgrade the replicas first, one at a time. Then switch over and upgrade the old leader. Unattended upgrades skip these packages (`/etc/apt/apt.conf.d/60pg-ha`).
   - PostgreSQL: `apt-get update && apt-get install --only-upgrade postgresql-${cluster.platform().postgresql()}`, then `hactl restart ${cluster.name()} HOST`. Until that restart, the server keeps running the old version. `hactl version ${cluster.name()}` shows each member's version.
   - Patroni: the package restarts Patroni, and PostgreSQL with it.
   - etcd: one member at a time.
 ${cluster.plan().haproxy() == null ? (cluster.keepalived() ? "  - Keepalived: only on a host without the VIP.\n" : "") : cluster.keepalived() ? "  - HAProxy and Keepalived: only on a host without the VIP.\n" : "  - HAProxy: one host at a time.\n"}- **System upgrades.** A library upgrade requires service restarts and a kernel upgrade a reboot, on every host within the same hour. Restart or reboot one host at a time, the leader after a switchover. `needrestart` doesn't preselect the cluster's services (`/etc/needrestart/conf.d/60-pg-ha.conf`). `unattended-upgrades` only reboots if `Unattended-Upgrade::Automatic-Reboot` is on: leave it off.
 - **VM snapshots** pause a host, for seconds if they include its memory. A pause longer than the ttl causes a failover. A host restored from an older snapshot has an old copy of etcd and the database, which must never start alongside the others. Replace it like a failed host.
-- **Major upgrades** of PostgreSQL or Debian aren't covered by these files. Build a second cluster next to this one and move the data with a dump or logical replication. Logical replication needs the steps below, which weren't tested in the lab:
+- **A new release of the operating system** isn't covered by these files. Build a second cluster next to this one and move the data with a dump or logical replication. Logical replication needs the steps below, which weren't tested in the lab:
   - Change `wal_level` from `replica` to `logical`, which requires a restart.
   - Add your replication slot under `slots` in `hactl edit-config`, for example `slots: {move: {type: logical, database: ${cluster.database()}, plugin: pgoutput}}`. Patroni creates it and keeps it across failovers. It drops any slot it doesn't know as soon as no client uses it.
   - **Patroni restarts PostgreSQL on every replica for this slot** and turns on `hot_standby_feedback` there. A long query on a replica then delays vacuum on the leader.
@@ -41,7 +42,7 @@ ${cluster.plan().haproxy() == null ? (cluster.keepalived() ? "  - Keepalived: on
 - **Monitoring.** The advisor can add exporters and alerts for Prometheus. For another system, run its agent on the hosts, because the firewall blocks ${cluster.plan().balancer() != null && cluster.direct() ? "etcd's ports for other hosts, and Patroni's for all but the probing subnets" : "the ports of Patroni" + (cluster.plan().haproxy() == null ? " and etcd" : ", etcd and HAProxy's metrics") + " for other hosts"}.
   - Patroni: `${cluster.tls() ? "https" : "http"}://ADDRESS:${Ports.PATRONI}/metrics`, with the host's own address.
 ${cluster.plan().haproxy() == null ? "" : "  - HAProxy: `http://127.0.0.1:" + Ports.HAPROXY_HEALTH + "/metrics`.\n"}  - etcd: `${cluster.tls() ? "https" : "http"}://127.0.0.1:${Ports.ETCD_CLIENT}/metrics`${cluster.tls() ? ", with the client certificate `" + TlsFiles.ETCD + "`" : ""}.
-  - PostgreSQL: run `CREATE ROLE prometheus LOGIN IN ROLE pg_monitor` on the leader. Debian's `prometheus-postgres-exporter` then connects with `user=prometheus host=/run/postgresql dbname=postgres`.
+  - PostgreSQL: run `CREATE ROLE prometheus LOGIN IN ROLE pg_monitor` on the leader. `prometheus-postgres-exporter` then connects with `user=prometheus host=/run/postgresql dbname=postgres`.
 - **Alerts** worth having:
   - `pg-ha-cluster healthy` or `${cluster.etcdctlByName()} endpoint health --cluster` fails.
 ${cluster.plan().synchronous().on() ? "  - No member is a `Sync Standby` in `hactl list`. Commits then don't wait for a standby, and no replica can take over.\n" : ""}  - A service isn't active, a unit has failed, or a disk is filling up.

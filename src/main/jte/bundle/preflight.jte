@@ -9,6 +9,8 @@
 #   sh preflight.sh SUM [look]    SUM is the SHA-256 of the new patroni_env.conf, or - if there is none. With look, the host isn't
 #                                 claimed for this cluster
 set -eu
+# update.yml and upgrade.yml pass their name, because they are about to change versions.
+purpose=@raw${3:-}@endraw
 
 complaints=0
 complain() {

@@ -1,3 +1,4 @@
+@import dev.pghaadvisor.component.Packages
 @import dev.pghaadvisor.plan.network.Ports
 @import dev.pghaadvisor.bundle.HostFiles
 @import dev.pghaadvisor.component.patroni.SizeConcerns
@@ -26,7 +27,7 @@
 @endif
 ## Install
 
-You need ${cluster.platform().title()} on every host, and `openssl` and `ansible-core` ${cluster.platform().oldestAnsible(cluster.tls())} or later on your machine. Check the [requirements](INSTALL.md#before-you-start) first, because you can't change the locale later.${cluster.addOns().s3() ? " They also say where to save the bucket's access key." : ""}
+@for(var warning : Packages.warnings(cluster.platform()))**${warning.message()}** @endforYou need ${cluster.platform().title()} on every host, and `openssl` and `ansible-core` ${cluster.platform().oldestAnsible(cluster.tls())} or later on your machine. Check the [requirements](INSTALL.md#before-you-start) first, because you can't change the locale later.${cluster.addOns().s3() ? " They also say where to save the bucket's access key." : ""}
 
 Run the commands in this folder. The playbooks log in over SSH, so add `-u root`, or `-u USER -b -K` for sudo. All times are estimates.
 
@@ -64,6 +65,6 @@ Test a failover before you go live (2–5 minutes). **This resets the leader's h
 
 - [Connect your applications](INSTALL.md#connect-your-applications): connection strings and timeouts${cluster.direct() ? "" : ", reads on port " + Ports.HAPROXY_READ}
 - [INSTALL.md](INSTALL.md): each step in detail, installing without Ansible
-- [OPERATIONS.md](OPERATIONS.md): ${cluster.addOns().backedUp() ? "restore a backup, " : ""}upgrade, change settings, replace a failed host
+- [OPERATIONS.md](OPERATIONS.md): ${cluster.addOns().backedUp() ? "restore a backup, " : ""}change settings, replace a failed host. [UPGRADE.md](UPGRADE.md): new versions
 - [TROUBLESHOOTING.md](TROUBLESHOOTING.md): problems and known bugs, by symptom
 - `report.html` explains this design, and `answers.yaml` has your answers.

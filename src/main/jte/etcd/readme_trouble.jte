@@ -6,9 +6,10 @@
 Recovery wasn't tested with these files. First, copy `/var/lib/etcd` and the remaining databases. An etcd that starts empty doesn't know which standby confirmed the last commits, so any member could become the leader. Then follow "Disaster recovery" in ${v2 ? "the v2 admin guide of your etcd version. The chapter of that name in the operations guide doesn't restore Patroni's keys" : "the operations guide of your etcd version"}.
 
 @if(!v2)
+@if(!cluster.platform().has("patroni", "4.1"))
 ### PostgreSQL restarts on a healthy leader
 
-`journalctl -u patroni` there says `failed to update leader lock`, while etcd elected another leader. This is a bug in Patroni 4.0.7, fixed in 4.0.9 and 4.1.3. A host that stalls for one to three seconds can trigger it. Debian 13 has no fixed version yet, but the PostgreSQL project's repository does. First write these lines to `/etc/apt/preferences.d/patroni` on every database host, so that only Patroni comes from there:
+`journalctl -u patroni` there says `failed to update leader lock`, while etcd elected another leader. This is a bug in Patroni 4.0.7, fixed in 4.0.9 and 4.1.3. A host that stalls for one to three seconds can trigger it. ${cluster.platform().title()} has no fixed version yet, but the PostgreSQL project's repository does. First write these lines to `/etc/apt/preferences.d/patroni` on every database host, so that only Patroni comes from there:
 
     Package: *
     Pin: origin apt.postgresql.org
@@ -18,8 +19,9 @@ Recovery wasn't tested with these files. First, copy `/var/lib/etcd` and the rem
     Pin: origin apt.postgresql.org
     Pin-Priority: 500
 
-Then add the repository as https://www.postgresql.org/download/linux/debian/ describes. Copy the new files to the hosts (`ansible-playbook site.yml`) and upgrade one host at a time, the leader last and after a switchover: `apt-get update && apt-get install patroni`. `preflight.sh` accepts Patroni 4.1.3 and later 4.1 versions. They weren't tested in the lab.
+Then add the repository as https://www.postgresql.org/download/linux/debian/ describes. Copy the new files to the hosts (`ansible-playbook site.yml`) and upgrade one host at a time, the leader last and after a switchover: `apt-get update && apt-get install patroni`. `preflight.sh` accepts Patroni 4.1.3 and later 4.1 versions. They weren't tested on ${cluster.platform().title()}.
 
+@endif
 ### etcd refuses writes and `${cluster.etcdctlByName()} alarm list` shows `NOSPACE`
 
 Its database has reached `ETCD_QUOTA_BACKEND_BYTES`. etcd compacts its history every hour, but the file only shrinks when you defragment it.

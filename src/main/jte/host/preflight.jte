@@ -1,25 +1,31 @@
+@import dev.pghaadvisor.component.Packages
 @param dev.pghaadvisor.bundle.HostFiles host
-# The files were tested with these versions. In other versions, the same setting may mean something else.
+!{var moving = host.view().platform().pgdg() || host.view().platform().distribution().testing();}
+# The files were written for these versions. In other versions, the same setting may mean something else.
 versions="${host.triedVersions()}"
 @if(!host.newerVersions().isEmpty())
-# Also accepted: these versions and later ones of the same series.
+# Also accepted: these versions and later ones${moving ? "" : " of the same series"}.
 newer="${host.newerVersions()}"
 newer_fits() {
 	for fit in $newer; do
+		@if(moving)
+		[ "@raw${fit%%=*}@endraw" != "$1" ] || ! dpkg --compare-versions "$2" ge "@raw${fit#*=}@endraw" || return 0
+		@else
 		@raw
 		least=${fit#*=}
 		[ "${fit%%=*}" != "$1" ] || ! dpkg --compare-versions "$2" ge "$least" || [ "${2#"${least%.*}".}" = "$2" ] || return 0
 		@endraw
+		@endif
 	done
 	return 1
 }
 @endif
 packages() {
 	# shellcheck disable=SC2046 # a list of names
-	LC_ALL=C apt-cache policy $(echo "$versions" | tr ' ' '\n' | cut -d= -f1) 2>/dev/null | awk '
+	LC_ALL=C apt-cache policy $(echo "$versions" | tr ' ' '\n' | cut -d= -f1) 2>/dev/null | awk -v purpose="$purpose" '
 		/^[^ ]/ { name = $1; sub(/:$/, "", name) }
 		$1 == "Installed:" { there = $2 }
-		$1 == "Candidate:" { print name, (there == "(none)") ? $2 : there }'
+		$1 == "Candidate:" { print name, (there == "(none)" || purpose == "update") ? $2 : there }'
 }
 # Waits up to two minutes for another apt, which new cloud servers start by themselves.
 update() {
@@ -30,6 +36,22 @@ update() {
 	done
 	return 1
 }
+@if(Packages.addsRepository(host.view()))
+@template.packages.functions(host = host.view())
+# Try PGDG with a copy of apt's sources, so that the host stays unchanged.
+if ! has_pgdg; then
+	trial=$(mktemp -d)
+	trap 'rm -rf "$trial"' EXIT
+	chmod 755 "$trial"
+	mkdir -p "$trial/lists/partial"
+	cp -RL /etc/apt/sources.list.d "$trial/"
+	echo "Dir::Etc::sourceparts \"$trial/sources.list.d\"; Dir::State::lists \"$trial/lists\"; Dir::Cache \"$trial\";" >"$trial/apt.conf"
+	export APT_CONFIG="$trial/apt.conf"
+	if ! { update && add_pgdg "$trial" && update && apt-cache policy | grep -q -- -pgdg/; }; then
+		complain "apt can't read apt.postgresql.org: check ca-certificates and your proxy, or see 'Package sources' in UPGRADE.md"
+	fi
+fi
+@endif
 found=$(packages)
 # apt may not have read its package lists yet.
 if [ "$(printf %s "$found" | grep -vc " (none)$")" -lt "$(echo "$versions" | wc -w)" ]; then
@@ -41,12 +63,16 @@ for pair in $versions; do
 	version=$(echo "$found" | awk -v name="$package" '$1 == name { sub(/^[0-9]+:/, "", $2); print $2 }')
 	case $version in
 	"@raw${pair#*=}@endraw"[.~+-]*) ;;
-	"" | "(none)") complain "apt does not find the package $package: add an apt source for ${host.view().platform().title()}" ;;
+	"" | "(none)") complain "apt does not find the package $package: add an apt source for ${host.view().platform().title()}${host.view().platform().pgdg() ? " or PGDG, see 'Package sources' in UPGRADE.md" : ""}" ;;
 	*)
 		@if(!host.newerVersions().isEmpty())
 		! newer_fits "$package" "$version" || continue
 		@endif
+		@if(host.view().platform().pgdg())
+		complain "$package is version $version here, but these files need @raw${pair#*=}@endraw: see 'Package sources' in UPGRADE.md"
+		@else
 		complain "$package is version $version here, but these files were tested with @raw${pair#*=}@endraw: use the package from ${host.view().platform().title()}"
+		@endif
 		;;
 	esac
 done

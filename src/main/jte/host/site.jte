@@ -1,3 +1,4 @@
+@import dev.pghaadvisor.plan.shape.Platform
 @param dev.pghaadvisor.bundle.Cluster cluster
 - name: Install packages and files
   tags: files
@@ -92,6 +93,10 @@
       loop_control:
         label: "{{ item.path }}"
 
+@if(cluster.platform().source() == Platform.Source.PGDG)
+@template.packages.add()
+
+@endif
     - name: Install packages without starting their services
       ansible.builtin.apt:
         name: "{{ here.packages }}"

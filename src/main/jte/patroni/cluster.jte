@@ -29,8 +29,8 @@ import urllib.request
 import yaml
 
 MEMBERS = set("${host.names(Role.POSTGRESQL)}".split())
-# The state of a replica that follows the leader.
-FOLLOWS = "${host.platform().replicaState()}"
+# The states of a replica that follows the leader.
+FOLLOWS = {"streaming"${host.platform().has("patroni", "3.0.4") ? "" : ", \"running\""}}
 # A replica refuses values lower than its leader's.
 NOT_LESS_THAN_THE_LEADER = ("max_connections", "max_worker_processes", "max_wal_senders", "max_prepared_transactions",
                             "max_locks_per_transaction")
@@ -85,7 +85,7 @@ def members():
         sys.exit("no member leads")
     others = [member for member in found.values() if member is not leaders[0]]
     for member in others:
-        if (member["state"] != FOLLOWS or member.get("timeline") != leaders[0]["timeline"]
+        if (member["state"] not in FOLLOWS or member.get("timeline") != leaders[0]["timeline"]
                 or not isinstance(member.get("lag"), int)):
             hint = "; to see why, run journalctl -u patroni there"
             if member["state"] == "starting":

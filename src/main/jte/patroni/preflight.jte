@@ -30,17 +30,28 @@ if [ ! -d "$claim" ] && [ -d "$data" ] && [ -n "$(ls -A "$data")" ]; then
 	complain "$data contains data from an earlier cluster: move it away if you may need it, or remove it"
 fi
 
+# Files for another major version would point Patroni at an empty or outdated data directory.
+used=$(sed -n 's,^  data_dir: \(/var/lib/postgresql/[0-9]*/patroni\)$,\1,p' /etc/patroni/config.yml 2>/dev/null || true)
+used=@raw${used:-$data}@endraw
+if [ "$purpose" != upgrade ]; then
+	if [ -e /var/lib/pg-ha/pending/upgrade ]; then
+		complain "upgrade.yml or rollback.yml was interrupted: run it again"
+	elif [ "$used" != "$data" ] && [ -e "$used/PG_VERSION" ]; then
+		complain "this host runs PostgreSQL $(cat "$used/PG_VERSION"), but these files are for ${host.view().platform().postgresql()}: see UPGRADE.md"
+	fi
+fi
+
 # If the passwords differed from the cluster's, its members would refuse each other after the next restart. rotate.yml changes them on
 # all hosts, and marks a host with this file until it has finished there.
 if [ -e /var/lib/pg-ha/pending/passwords ]; then
 	complain "a password change is not complete here: run ansible-playbook rotate.yml again to continue it"
-elif [ -e ${host.view().postgresDataDir()}/PG_VERSION ] && [ -e /etc/patroni_env.conf ]; then
+elif [ -e "$used/PG_VERSION" ] && [ -e /etc/patroni_env.conf ]; then
 	[ "$(sha256sum </etc/patroni_env.conf | cut -d' ' -f1)" = "$1" ] ||
 		complain "this host's cluster has other passwords: if this folder is from a new bundle, run sh prepare.sh --from OLD_DIR first; if you changed them in this folder, run ansible-playbook rotate.yml again"
 fi
 
 # Its name, addresses and etcd can't change either: the members would keep the old ones until they restart.
-if [ -e ${host.view().postgresDataDir()}/PG_VERSION ] && [ -e /etc/patroni/config.yml ]; then
+if [ -e "$used/PG_VERSION" ] && [ -e /etc/patroni/config.yml ]; then
 	for line in 'scope: ${host.view().yaml(host.view().cluster())}' 'name: ${host.view().yaml(host.name())}' \
 		'connect_address: ${host.address()}:${Ports.PATRONI}'@for(Member member : host.view().members(Role.ETCD)) '- ${member.address()}:${Ports.ETCD_CLIENT}'@endfor; do
 		sed 's/^ *//' /etc/patroni/config.yml | grep -qxF -- "$line" ||

@@ -4,7 +4,7 @@
 # Check now that the watchdog exists and is free. Otherwise you would only find out when you need it.
 @if(host.view().plan().watchdog() == Watchdog.SOFTDOG)
 [ -d /sys/module/softdog ] || /sbin/modprobe -n -q softdog 2>/dev/null ||
-	complain "the kernel $(uname -r) has no softdog module, as in a container: install Debian's own kernel, or choose no watchdog and regenerate the files"
+	complain "the kernel $(uname -r) has no softdog module, as in a container: install your distribution's standard kernel, or choose no watchdog and regenerate the files"
 @else
 if [ ! -c /dev/watchdog ]; then
 	complain "there is no /dev/watchdog, and without it this host can't lead: add a watchdog device (i6300esb under KVM) and a kernel with its driver, or change your answer about the watchdog and regenerate the files"

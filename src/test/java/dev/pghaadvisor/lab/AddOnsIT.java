@@ -4,8 +4,6 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.LocalDate;
-import java.time.ZoneOffset;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -17,8 +15,6 @@ import dev.pghaadvisor.plan.ClusterPlan;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.TestFactory;
-import tools.jackson.databind.json.JsonMapper;
-import tools.jackson.databind.node.ObjectNode;
 
 import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.test.web.servlet.assertj.MockMvcTester;
@@ -35,9 +31,6 @@ class AddOnsIT {
 	private static final Path SCRIPTS = Path.of("src/test/resources/add-ons");
 
 	private static final Path RECORD = Path.of("docs/add-ons.json");
-
-	/** Prefix of the script output lines to record. */
-	private static final String FIGURE = "= ";
 
 	private final Persona persona = Persona.of(System.getProperty("lab.add-ons"));
 
@@ -71,7 +64,8 @@ class AddOnsIT {
 			.map((script) -> script.getFileName().toString().replace(".sh", ""))
 			.filter((name) -> name.startsWith("01-") || EvidenceIT.DRILLS.isEmpty() || EvidenceIT.DRILLS.contains(name))
 			.sorted()
-			.map((name) -> DynamicTest.dynamicTest(name, () -> record(name, run(name))));
+			.map((name) -> DynamicTest.dynamicTest(name,
+					() -> ScriptedDrill.record(RECORD, this.persona.shape(), name, run(name))));
 	}
 
 	@AfterEach
@@ -82,9 +76,7 @@ class AddOnsIT {
 	}
 
 	private Output run(String name) throws IOException {
-		this.servers.give("drill.sh", (Files.readString(Path.of("src/test/resources/lab/add-ons.sh"))
-				+ Files.readString(SCRIPTS.resolve(name + ".sh")))
-			.getBytes(StandardCharsets.UTF_8));
+		ScriptedDrill.give(this.servers, SCRIPTS.resolve(name + ".sh"));
 		this.servers.as(": >request").run().orThrow();
 		Command script = this.servers.as(Servers.ANSIBLE + " DIRECT=" + this.plan.unpooled().port() + " bash drill.sh")
 			.within(1500);
@@ -111,22 +103,6 @@ class AddOnsIT {
 			case "heal" -> this.servers.network().heal(host);
 			default -> throw new IllegalArgumentException("The lab can't " + request[0]);
 		}
-	}
-
-	/** Replaces the record of one drill, even if it failed. */
-	private void record(String name, Output output) throws IOException {
-		JsonMapper json = JsonMapper.shared();
-		ObjectNode all = Files.exists(RECORD) ? (ObjectNode) json.readTree(RECORD) : json.createObjectNode();
-		ObjectNode drill = all.withObjectProperty(this.persona.shape()).putObject(name);
-		drill.put("date", LocalDate.now(ZoneOffset.UTC).toString()).put("passed", !output.failed());
-		output.text()
-			.lines()
-			.filter((line) -> line.startsWith(FIGURE))
-			.map((line) -> line.substring(FIGURE.length()).split(": ", 2))
-			.forEach((figure) -> drill.put(figure[0], figure[1]));
-		Files.writeString(RECORD, all.toPrettyString() + "\n");
-		System.out.println("drill " + name + ": " + drill);
-		output.orThrow();
 	}
 
 }

@@ -41,6 +41,7 @@ class BundleCheckIT {
 
 	/** The full design on every platform, because it includes every program. */
 	private static final Set<Persona> FULL = Arrays.stream(Persona.values())
+		.filter((persona) -> Image.platforms().contains(persona.plan().shape().platform()))
 		.filter((persona) -> persona.first() == persona && persona.plan().shape().design() == Design.FULL)
 		.collect(Collectors.toCollection(() -> EnumSet.noneOf(Persona.class)));
 

@@ -119,7 +119,7 @@ enum Check {
 			""", "NoSuchSetting=1\n"),
 
 	/** Compiles the script and prints its help. */
-	PYTHON("hosts/.*/sbin/pg-ha-(cluster|roles|backup|restore)", """
+	PYTHON("hosts/.*/sbin/pg-ha-(cluster|roles|backup|restore|upgrade)", """
 			python3 -W error -c 'import ast, pathlib, sys; ast.parse(pathlib.Path(sys.argv[1]).read_text())' "$1"
 			python3 "$1" 2>&1 | grep -q "$(basename "$1") [a-z]"
 			""", "def broken(:\n"),
@@ -132,7 +132,7 @@ enum Check {
 					""",
 			"def broken(:\n"),
 
-	SHELL(".*/(install|preflight)\\.sh|prepare\\.sh|hosts/.*/(sbin|keepalived|patroni)/(?!pg-ha-(?:cluster|roles|backup|restore))[^.]*(\\.sh)?",
+	SHELL(".*/(install|preflight)\\.sh|prepare\\.sh|hosts/.*/(sbin|keepalived|patroni)/(?!pg-ha-(?:cluster|roles|backup|restore|upgrade))[^.]*(\\.sh)?",
 			"""
 					dash -n "$1"
 					busybox sh -n "$1"
@@ -168,7 +168,7 @@ enum Check {
 			[ "$value" = false ] || { echo "create_main_cluster is '$value'"; exit 1; }
 			""", "create_main_cluster = true\n"),
 
-	PLAYBOOK("(site|verify|drill|renew|rotate|restore|rehearse)\\.yml", """
+	PLAYBOOK("(site|verify|drill|renew|rotate|restore|rehearse|update|upgrade|rollback)\\.yml", """
 			cd "$(dirname "$1")"
 			complaints=$(ansible-playbook --syntax-check "$1" 2>&1 >/dev/null) || { echo "$complaints"; exit 1; }
 			[ -z "$complaints" ] || { echo "$complaints"; exit 1; }

@@ -110,6 +110,33 @@ record Image(Platform platform, String name, List<String> installed, List<String
 		return cache.folder(platform.id() + "-minimal", (root) -> debootstrap(platform, root));
 	}
 
+	/**
+	 * Downloads packages from a second apt source, with the dependencies that this image
+	 * lacks. Returns a tar file of that repository.
+	 */
+	Path extra(String source, List<String> packages) {
+		String name = this.platform.id() + "-extra-"
+				+ new Image(this.platform, "extra", List.of(source, key()), packages).key();
+		return Cache.ofThisUser().folder(name, (folder) -> {
+			Path root = folder.resolve("root");
+			Command
+				.of("sh", "-ec", "mkdir $1; cp -a $2 $1/root; cp -L /etc/resolv.conf $1/root/etc/", "-",
+						folder.toString(), root().toString())
+				.run()
+				.orThrow();
+			write(root, "etc/apt/sources.list.d/extra.list", source + "\n");
+			update(root);
+			aptInstall(root, List.of("--download-only"), packages);
+			Command
+				.of("sh", "-ec", "apt-ftparchive packages . >Packages; tar -cf $1/extra.tar Packages *.deb", "-",
+						folder.toString())
+				.in(root.resolve("var/cache/apt/archives"))
+				.run()
+				.orThrow();
+			Cache.remove(root);
+		}).resolve("extra.tar");
+	}
+
 	private void build(Cache cache, Path root) {
 		Path minimal = minimal(this.platform, cache);
 		Command.of("cp", "-a", minimal.toString(), root.toString()).run().orThrow();
@@ -201,9 +228,9 @@ record Image(Platform platform, String name, List<String> installed, List<String
 	 * Reads the package lists. The image uses this host's mirror, so it follows this
 	 * host's setting for expired lists.
 	 */
-	static void update(Path root) {
+	private static void update(Path root) {
 		String setting = Command
-			.of("apt-config", "dump", "--no-empty", "--format", "-o%f=%v%n", "Acquire::Check-Valid-Until")
+			.of("apt-config", "dump", "--no-empty", "--format=--option=%f=%v%n", "Acquire::Check-Valid-Until")
 			.run()
 			.orThrow();
 		apt(root, Stream.concat(setting.lines(), Stream.of("update")).toArray(String[]::new));
@@ -220,7 +247,7 @@ record Image(Platform platform, String name, List<String> installed, List<String
 	 * Separate mount and PID namespaces clean up anything that a package starts or
 	 * mounts.
 	 */
-	static void apt(Path root, String... words) {
+	private static void apt(Path root, String... words) {
 		Command.of(words)
 			.after(List.of("unshare", "--mount", "--pid", "--fork", "--kill-child", "sh", "-ec",
 					"mount -t proc proc $0/proc; exec chroot $0 apt-get \"$@\"", root.toString()))
@@ -231,7 +258,7 @@ record Image(Platform platform, String name, List<String> installed, List<String
 			.orThrow();
 	}
 
-	static Path write(Path root, String path, String text) {
+	private static Path write(Path root, String path, String text) {
 		try {
 			Path file = root.resolve(path);
 			Files.createDirectories(file.getParent());

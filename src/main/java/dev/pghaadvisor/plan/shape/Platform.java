@@ -191,11 +191,6 @@ public record Platform(Distribution distribution, int postgresql, Source source)
 		return has("patroni", "4.0");
 	}
 
-	/** The state that Patroni reports for a streaming replica. */
-	public String replicaState() {
-		return has("patroni", "3.0.4") ? "streaming" : "running";
-	}
-
 	/** Whether PgBouncer has {@code auth_dbname} and {@code max_prepared_statements}. */
 	public boolean recentPgBouncer() {
 		return has("pgbouncer", "1.21");

@@ -132,6 +132,7 @@ place /usr/local/sbin/pg-ha-cluster root root 755 '' ''
 place /usr/local/sbin/hactl root root 755 '/bin/sh -n' ''
 place /etc/systemd/system/patroni.service.d/pg-ha.conf root root 644 '' 'daemon-reload'
 place /etc/systemd/journald.conf.d/60-pg-ha.conf root root 644 '' 'restart:systemd-journald.service'
+place /usr/local/sbin/pg-ha-upgrade root root 755 '' ''
 [ "$*" != files ] || exit 0
 
 # Don't start or reload anything with certificates that other hosts would refuse.

@@ -144,6 +144,7 @@ place /etc/systemd/system/pg-ha-etcd-yield.timer root root 644 '' 'restart:pg-ha
 place /etc/systemd/journald.conf.d/60-pg-ha.conf root root 644 '' 'restart:systemd-journald.service'
 place /etc/systemd/system/etcd.service.d/pg-ha-sandbox.conf root root 644 '' 'daemon-reload'
 place /etc/systemd/system/keepalived.service.d/pg-ha-sandbox.conf root root 644 '' 'daemon-reload'
+place /usr/local/sbin/pg-ha-upgrade root root 755 '' ''
 place /etc/keepalived/check.sh root root 755 '/bin/sh -n' ''
 place /etc/keepalived/keepalived.conf root root 644 '/usr/sbin/keepalived -t -f' 'reload:keepalived.service'
 place /etc/systemd/system/keepalived.service.d/pg-ha.conf root root 644 '' 'daemon-reload'

@@ -1,0 +1,93 @@
+package dev.pghaadvisor.component;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+
+import dev.pghaadvisor.bundle.Component;
+import dev.pghaadvisor.bundle.HostFiles;
+import dev.pghaadvisor.bundle.HostView;
+import dev.pghaadvisor.forecast.evidence.Measurements;
+import dev.pghaadvisor.forecast.evidence.PlatformProof;
+import dev.pghaadvisor.plan.ClusterPlan;
+import dev.pghaadvisor.plan.Phase;
+import dev.pghaadvisor.plan.shape.Platform;
+import dev.pghaadvisor.plan.shape.Role;
+import dev.pghaadvisor.plan.shape.Shape;
+import dev.pghaadvisor.rules.Effect;
+import dev.pghaadvisor.rules.Finding;
+import dev.pghaadvisor.rules.RuleSource;
+import dev.pghaadvisor.rules.Settings;
+
+/** Sets up the PGDG repository, and warns about platforms that the lab hasn't proven. */
+public final class Packages implements Component {
+
+	/** The script that adds the repository. */
+	public static final String SETUP = "/usr/local/sbin/pg-ha-pgdg";
+
+	private static final Measurements RECORDED = Measurements.bundled();
+
+	private static final List<RuleSource> SOURCES = List
+		.of(new RuleSource("pgdg", "PostgreSQL: apt repository", "https://wiki.postgresql.org/wiki/Apt"));
+
+	@Override
+	public String id() {
+		return "packages";
+	}
+
+	@Override
+	public Phase phase() {
+		return Phase.KERNEL;
+	}
+
+	@Override
+	public boolean isIn(Shape shape, Settings settings) {
+		return true;
+	}
+
+	@Override
+	public void install(HostView host, HostFiles.Builder files) {
+		if (addsRepository(host)) {
+			files.shellScript(SETUP, "script").beforePackages();
+		}
+	}
+
+	/** Whether the bundle adds PGDG to this host's apt sources. */
+	public static boolean addsRepository(HostView host) {
+		return host.platform().source() == Platform.Source.PGDG && (host.postgresql() || host.is(Role.PGBACKREST));
+	}
+
+	@Override
+	public List<Finding> concerns(ClusterPlan plan) {
+		return warnings(plan.shape().platform());
+	}
+
+	/** Warnings about a platform, for the report and the bundle. */
+	public static List<Finding> warnings(Platform platform) {
+		List<Finding> warnings = new ArrayList<>();
+		PlatformProof proof = PlatformProof.of(platform, RECORDED);
+		if (!proof.proven()) {
+			Effect warn = new Effect.Warn(
+					"Not tried on %s%s.".formatted(platform.title(), platform.pgdg() ? " with PGDG packages" : ""),
+					"Install the cluster on test hosts first, and run drill.yml there.");
+			String because = listed("The same versions were proven with Debian's packages", proof.tested())
+					+ listed("These versions weren't tested", proof.untested())
+					+ "The preflight check verifies the packages on each host before anything is installed.";
+			warnings.add(new Finding("platform-not-tried", warn, Map.of(), because, SOURCES));
+		}
+		if (platform.distribution().testing()) {
+			Effect warn = new Effect.Warn("%s hasn't been released yet.".formatted(platform.title()),
+					"Use a stable release in production.");
+			warnings.add(new Finding("platform-not-released", warn, Map.of(),
+					"Its package versions can still change, and security updates can be late.",
+					List.of(new RuleSource("debian-security", "Debian: security FAQ",
+							"https://www.debian.org/security/faq#testing"))));
+		}
+		return warnings;
+	}
+
+	private static String listed(String text, List<String> programs) {
+		return programs.isEmpty() ? "" : text + " (" + String.join(", ", programs) + "). ";
+	}
+
+}

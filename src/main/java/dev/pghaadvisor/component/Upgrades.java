@@ -1,0 +1,43 @@
+package dev.pghaadvisor.component;
+
+import java.util.Map;
+
+import dev.pghaadvisor.bundle.Component;
+import dev.pghaadvisor.bundle.HostFiles;
+import dev.pghaadvisor.bundle.HostView;
+import dev.pghaadvisor.plan.Phase;
+import dev.pghaadvisor.plan.shape.Shape;
+import dev.pghaadvisor.rules.Settings;
+
+/** Playbooks for package updates and major upgrades of PostgreSQL. */
+public final class Upgrades implements Component {
+
+	@Override
+	public String id() {
+		return "upgrades";
+	}
+
+	@Override
+	public Phase phase() {
+		return Phase.OPTION;
+	}
+
+	@Override
+	public boolean isIn(Shape shape, Settings settings) {
+		return true;
+	}
+
+	@Override
+	public void install(HostView host, HostFiles.Builder files) {
+		if (host.postgresql()) {
+			files.script("/usr/local/sbin/pg-ha-upgrade", "script");
+		}
+	}
+
+	@Override
+	public Map<String, String> adminFiles() {
+		return Map.of("update.yml", "update", "upgrade.yml", "upgrade", "rollback.yml", "rollback", "UPGRADE.md",
+				"guide");
+	}
+
+}

@@ -1,0 +1,22 @@
+@import dev.pghaadvisor.bundle.HostView
+@param HostView host
+# apt rejects a repository that is listed twice with different keys.
+has_pgdg() {
+	apt-get --print-uris update | grep -qF '/dists/${host.platform().distribution().suite()}-pgdg/'
+}
+# add_pgdg FOLDER: adds the repository to the apt configuration in that folder. The key comes from the distribution's signed
+# postgresql-common package, so no downloaded key needs to be trusted.
+add_pgdg() (
+	work=$(mktemp -d) && cd "$work" || exit 1
+	trap 'rm -rf "$work"' EXIT
+	apt-get -qq download postgresql-common 2>/dev/null && dpkg-deb -x ./*.deb . &&
+		install -D -m 644 usr/share/postgresql-common/pgdg/apt.postgresql.org.asc "$1/keyrings/pgdg.asc" || exit 1
+	cat >pgdg.sources <<-END
+		Types: deb
+		URIs: https://apt.postgresql.org/pub/repos/apt
+		Suites: ${host.platform().distribution().suite()}-pgdg
+		Components: main
+		Signed-By: $1/keyrings/pgdg.asc
+	END
+	install -D -m 644 pgdg.sources "$1/sources.list.d/pgdg.sources"
+)

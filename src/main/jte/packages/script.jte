@@ -1,0 +1,13 @@
+@import dev.pghaadvisor.bundle.HostView
+@param HostView host
+#!/bin/sh
+# Adds the PostgreSQL project's apt repository (PGDG), unless this host already uses it or a mirror of it.
+set -eu
+
+@template.packages.functions(host = host)
+
+if ! has_pgdg; then
+	apt-get -qq update
+	add_pgdg /etc/apt || { echo "apt can't download postgresql-common, which contains the key for PGDG" >&2; exit 1; }
+	echo "added the PGDG repository"
+fi

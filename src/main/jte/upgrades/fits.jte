@@ -1,0 +1,28 @@
+@param String purpose
+- name: Check that these files belong to the cluster
+  hosts: all
+  any_errors_fatal: true
+  gather_facts: false
+  tasks:
+    - name: Every host takes part
+      ansible.builtin.assert:
+        that: ansible_play_hosts | length == groups.all | length and not ansible_check_mode
+        fail_msg: Run this without --limit and --check.
+        quiet: true
+      run_once: true
+
+    @if(purpose.equals("update"))
+    - name: Read the package lists
+      ansible.builtin.apt:
+        update_cache: true
+      changed_when: false
+
+    @endif
+    - name: Run the preflight check
+      ansible.builtin.script:
+        cmd: "{{ (root_of_files ~ '/preflight.sh') | quote }} {{ sum }} look ${purpose}"
+        executable: /bin/sh
+      vars:
+        passwords: "{{ root_of_files }}/etc/patroni_env.conf"
+        sum: "{{ (lookup('ansible.builtin.file', passwords, rstrip=false) | hash('sha256')) if passwords is file else '-' }}"
+      changed_when: false

@@ -1,0 +1,90 @@
+@import dev.pghaadvisor.plan.shape.Platform
+@import dev.pghaadvisor.bundle.Cluster
+@param Cluster cluster
+!{var version = cluster.platform().postgresql();}
+# Upgrade ${cluster.name()}
+
+These files are for PostgreSQL ${version} on ${cluster.platform().title()}.
+
+| task | playbook | outage |
+|---|---|---|
+| [Minor versions and security updates](#minor-updates) | `update.yml` | one switchover |
+| [A new major version](#major-upgrades) | `upgrade.yml` | while the leader copies its data |
+| [Undo a major upgrade](#roll-back) | `rollback.yml` | one restart of the cluster |
+
+The playbooks don't upgrade the operating system. For a new release, build a second cluster and move the data.
+
+## Minor updates
+
+Unattended upgrades skip the cluster's main packages. Read their release notes, then run:
+
+    ansible-playbook update.yml
+
+It updates one host at a time and continues only while the cluster is healthy. The leader comes last, after a switchover that closes its sessions. It refuses versions that these files don't support. If it is interrupted, run it again.
+
+Without Ansible, follow [the manual steps](OPERATIONS.md#upgrades).
+
+## Major upgrades
+
+`pg_upgrade` converts a copy of the leader's data, and the replicas then clone the leader. Every database host needs free space for a second copy. Tablespaces and a separate WAL directory aren't supported.
+
+**The cluster can't fail over until the first replica is rebuilt.** If you can't risk losing new commits, keep your applications stopped until the playbook ends.
+
+1. Test your applications with the new version, and take a backup.
+2. Make sure that the hosts [use PGDG](#package-sources) and that your current folder has `rollback.yml`. If it doesn't, regenerate the files for the running version and run `site.yml`. Keep that folder.
+3. Open `answers.yaml` in the advisor, change only the PostgreSQL version, and unpack the new bundle into a new folder.
+4. In the new folder, install the packages and check the databases. The cluster keeps running, and the playbook stops with "The checks passed".
+
+       sh prepare.sh --from OLD_DIR
+       ansible-playbook upgrade.yml
+
+5. Upgrade the cluster:
+
+       ansible-playbook upgrade.yml -e really=yes
+       ansible-playbook verify.yml
+
+6. If the leader has `/var/lib/postgresql/NEW_VERSION/update_extensions.sql`, run it with `psql` as `postgres`. Then run `vacuumdb --all --analyze-only`.
+7. When you no longer need a rollback, delete `/var/lib/postgresql/OLD_VERSION` on every database host.
+
+Settings from `hactl edit-config` and the leader's `ALTER SYSTEM` settings are kept. Changes to `postgresql.base.conf` aren't. Logical replication wasn't tested.
+@if(cluster.addOns().backedUp())
+
+
+The upgrade and the rollback each end with a full backup. `restore.yml` can't go back further than that backup. Older backups stay until they expire, and you can restore them with `pgbackrest restore --set` and their PostgreSQL version.
+@endif
+
+
+| problem | what to do |
+|---|---|
+| `pg_upgrade` fails | The playbook restarts the old version with all its data. Fix the reported problem and try again. |
+| The playbook is interrupted | Run it again, or roll back. |
+| It then reports missing members | Only the replicas were stopped. Run `site.yml` in the old folder, and start again. |
+
+## Roll back
+
+**A rollback undoes everything written since the upgrade.** To lose nothing, test the new version before your applications write to it.
+
+Run this in the folder for the **old** version:
+
+    ansible-playbook rollback.yml -e really=yes
+
+All hosts must be reachable. Each database host keeps the newer data in `/var/lib/postgresql/NEW_VERSION/rolled-back-*` until you delete it. If the playbook is interrupted, run it again. If it then finds nothing to roll back, finish with `site.yml`.
+
+## Package sources
+
+@if(!cluster.platform().pgdg())
+All packages come from ${cluster.platform().title()}. Other PostgreSQL versions come from the PostgreSQL project's repository (PGDG).
+@else
+PostgreSQL, Patroni, PgBouncer and pgBackRest come from the PostgreSQL project's repository (PGDG). ${cluster.platform().source() == Platform.Source.PGDG ? "The installation adds it, with the signing key from your distribution's `postgresql-common` package." : "Add your mirror to the database and backup hosts before you install."}
+@endif
+
+
+**To move a running cluster to PGDG,** first install current files for your unchanged answers. Then regenerate them with PGDG packages and the same PostgreSQL version. Run `sh prepare.sh --from OLD_DIR`, `update.yml` and `site.yml`. This also updates Patroni. It wasn't tried with PGDG's own packages.
+
+**Hosts without internet access** need an apt proxy (`Acquire::https::Proxy`) or mirrors. The playbooks download nothing but packages. For PGDG, mirror `https://apt.postgresql.org/pub/repos/apt` with a tool such as aptly, and choose "Your PGDG mirror" in the advisor. Copy the mirror's key to the hosts, and create `/etc/apt/sources.list.d/pgdg.sources`:
+
+    Types: deb
+    URIs: https://mirror.example.com/pgdg
+    Suites: ${cluster.platform().distribution().suite()}-pgdg
+    Components: main
+    Signed-By: /etc/apt/keyrings/pgdg.asc

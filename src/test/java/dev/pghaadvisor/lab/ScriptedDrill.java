@@ -1,0 +1,47 @@
+package dev.pghaadvisor.lab;
+
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.LocalDate;
+import java.time.ZoneOffset;
+
+import tools.jackson.databind.json.JsonMapper;
+import tools.jackson.databind.node.ObjectNode;
+
+/** A drill that is a shell script on the admin's machine. */
+final class ScriptedDrill {
+
+	/** Prefix of the output lines to record. */
+	private static final String FIGURE = "= ";
+
+	private ScriptedDrill() {
+	}
+
+	/**
+	 * Saves the script as {@code drill.sh}, after the functions that all scripts share.
+	 */
+	static void give(Servers servers, Path script) throws IOException {
+		servers.give("drill.sh",
+				(Files.readString(Path.of("src/test/resources/lab/add-ons.sh")) + Files.readString(script))
+					.getBytes(StandardCharsets.UTF_8));
+	}
+
+	/** Replaces the record of one drill, even if it failed. */
+	static void record(Path file, String shape, String name, Output output) throws IOException {
+		JsonMapper json = JsonMapper.shared();
+		ObjectNode all = Files.exists(file) ? (ObjectNode) json.readTree(file) : json.createObjectNode();
+		ObjectNode drill = all.withObjectProperty(shape).putObject(name);
+		drill.put("date", LocalDate.now(ZoneOffset.UTC).toString()).put("passed", !output.failed());
+		output.text()
+			.lines()
+			.filter((line) -> line.startsWith(FIGURE))
+			.map((line) -> line.substring(FIGURE.length()).split(": ", 2))
+			.forEach((figure) -> drill.put(figure[0], figure[1]));
+		Files.writeString(file, all.toPrettyString() + "\n");
+		System.out.println("drill " + name + ": " + drill);
+		output.orThrow();
+	}
+
+}

@@ -1,0 +1,27 @@
+# Functions for the scripts in upgrades/, in addition to those in add-ons.sh.
+play() { ansible-playbook "$@" 2>&1 | tee -a ~/played.log; }
+# old COMMAND...: runs in the folder of the first bundle.
+old() { (cd ~/main-* && "$@"); }
+
+add_source() {
+	for host in $(ls hosts); do
+		ssh "$(address "$host")" 'mkdir /srv/extra && tar -xC /srv/extra' <~/extra.tar
+		on "$host" 'echo "deb [trusted=yes] file:/srv/extra ./" >/etc/apt/sources.list.d/extra.list'
+	done
+}
+
+# The distinct versions of the running servers.
+running() { for host in pg1 pg2 pg3; do superuser $host 'SHOW server_version'; done | cut -d' ' -f1 | sort -u | xargs; }
+
+rows='SELECT count(*), sum(hashtext(filler)) FROM stock'
+fill() {
+	sql 'CREATE TABLE stock AS SELECT id, repeat(md5(id::text), 4) AS filler FROM generate_series(1, 500000) id'
+	sql "$rows" >~/rows
+	echo "= database size: $(sql "SELECT pg_size_pretty(pg_database_size('app'))")"
+}
+
+# intact NAME: every member has the rows from fill.
+intact() {
+	for host in pg1 pg2 pg3; do [ "$(superuser $host "$rows")" = "$(cat ~/rows)" ]; done
+	echo "= $1: all members run $(running) and have $(cut -d'|' -f1 ~/rows) rows with the original checksum"
+}

@@ -1,0 +1,60 @@
+. ~/upgrades.sh
+add_source
+old play site.yml
+fill
+sh prepare.sh --from ~/main-*
+# The playbooks must work with any leader, and keep the administrator's settings.
+on pg1 "hactl switchover main --leader $(leader) --candidate $(candidate) --force"
+on pg1 'hactl edit-config --force -q -p deadlock_timeout=1234ms'
+leader=$(leader)
+superuser "$leader" 'ALTER SYSTEM SET geqo_effort = 7'
+settings_kept() { [ "$(sql 'SHOW deadlock_timeout') $(sql 'SHOW geqo_effort')" = '1234ms 7' ]; }
+
+refused 'this host runs PostgreSQL 17' play site.yml
+refused 'no upgrade from PostgreSQL 17' old play rollback.yml -e really=yes
+sql 'CREATE TABLE unsupported (name regproc)'
+refused 'reg\* data types' play upgrade.yml -e really=yes
+sql 'DROP TABLE unsupported'
+refused 'The checks passed' play upgrade.yml
+
+# This pg_restore passes the checks, but fails once the cluster is down.
+restore=/usr/lib/postgresql/18/bin/pg_restore
+on "$leader" "mv $restore $restore.real && printf '#!/bin/sh\n[ \$1 = -V ] && exec $restore.real -V\n' >$restore && chmod 755 $restore"
+start_writer
+refused 'the old version is running again' play upgrade.yml -e really=yes
+healthy
+stop_writer "pg_upgrade fails"
+on "$leader" "mv $restore.real $restore"
+
+# Interrupt the playbook while the cluster is down. Applications don't write, so the rollback must lose nothing.
+written=$(sql 'SELECT count(*) FROM written')
+setsid ansible-playbook upgrade.yml -e really=yes >>~/played.log 2>&1 &
+within 300 on "$leader" '! systemctl is-active patroni'
+kill -- -$!
+refused 'was interrupted' old play site.yml
+play upgrade.yml -e really=yes
+says '^18[.][0-9]+$' running
+intact "after an interrupted and resumed upgrade"
+
+refused 'this host runs PostgreSQL 18' old play site.yml
+refused 'would be undone' old play rollback.yml
+old play rollback.yml -e really=yes
+says '^17[.][0-9]+$' running
+intact "after rollback.yml"
+[ "$(sql 'SELECT count(*) FROM written')" = "$written" ]
+settings_kept
+old play rehearse.yml
+
+start_writer
+play upgrade.yml -e really=yes
+stop_writer upgrade.yml
+says '^18[.][0-9]+$' running
+intact "after upgrade.yml"
+settings_kept
+play rehearse.yml
+play verify.yml
+
+start_writer
+on pg1 "hactl switchover main --leader $(leader) --candidate $(candidate) --force"
+healthy
+stop_writer "switchover after the upgrade"

@@ -56,6 +56,8 @@ The upgrade and the rollback each end with a full backup. `restore.yml` can't go
 
 | problem | what to do |
 |---|---|
+| The new version rejects the schema | Fix the reported object. If an extension only fails because the trial lacks its settings, add `-e try_schema=no`. |
+| `unrecognized parameter "pg_attver"` | The target's minor release is too old. For example, 18.6 can't read a schema from 17.12, which came out later. Install the latest minor release. |
 | `pg_upgrade` fails | The playbook restarts the old version with all its data. Fix the reported problem and try again. |
 | The playbook is interrupted | Run it again, or roll back. |
 | It then reports missing members | Only the replicas were stopped. Run `site.yml` in the old folder, and start again. |

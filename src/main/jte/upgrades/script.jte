@@ -5,6 +5,7 @@
   pg-ha-upgrade pending VERSION       prints the leader of an interrupted upgrade
   pg-ha-upgrade packages VERSION      lists that version's packages for the server and the installed extensions
   pg-ha-upgrade check VERSION         checks the disk space, and runs pg_upgrade --check on the leader
+  pg-ha-upgrade rehearse VERSION      restores the schema into a scratch cluster of that version
   pg-ha-upgrade begin VERSION LEADER  records the upgrade, and blocks site.yml until it ends
   pg-ha-upgrade convert VERSION       stops the leader and upgrades a copy of its data
   pg-ha-upgrade previous VERSION      prints the record of the upgrade from that version
@@ -90,8 +91,8 @@ def set_aside(version):
         data(version).rename(HOME / version / time.strftime("rolled-back-%Y%m%dT%H%M%SZ", time.gmtime()))
 
 
-def pg_upgrade(version, *options):
-    """Runs pg_upgrade into a new scratch cluster, and returns that cluster's folder."""
+def scratch_cluster(version):
+    """Creates an empty cluster, and returns its folder."""
     old, scratch = current(), HOME / version / "upgrading"
     stop_server(version, scratch)
     shutil.rmtree(scratch, ignore_errors=True)
@@ -101,6 +102,11 @@ def pg_upgrade(version, *options):
     postgres(version, "postgres", "-D", scratch, "-C", "port", f"--config-file={data(old)}/postgresql.auto.conf")
     (scratch / "postgresql.auto.conf").write_text("".join(
         f"{name} = '{postgres(old, 'postgres', '-D', data(old), '-C', name)}'\n" for name in SETTINGS))
+    return scratch
+
+
+def pg_upgrade(version, *options):
+    old, scratch = current(), scratch_cluster(version)
     postgres(version, "pg_upgrade", "-b", f"/usr/lib/postgresql/{old}/bin", "-d", data(old), "-D", scratch,
              f"--jobs={os.cpu_count()}", *options, folder=scratch.parent)
     return scratch
@@ -136,6 +142,21 @@ def check(version):
         sys.exit(f"The upgraded copy needs {needed >> 20} MB, but {HOME / version} only has {free >> 20} MB free.")
     if sql("SELECT pg_is_in_recovery()") == "f":
         shutil.rmtree(pg_upgrade(version, "--check", "--old-port=${Ports.POSTGRESQL}"))
+
+
+def rehearse(version):
+    scratch = scratch_cluster(version)
+    schema = postgres(version, "pg_dumpall", "--schema-only", "--no-role-passwords", "--no-subscriptions", "--encoding=UTF8")
+    (scratch / "schema.sql").write_text(schema.replace("\nCREATE ROLE postgres;", "", 1), encoding="utf-8")
+    shutil.chown(scratch / "schema.sql", "postgres")
+    postgres(version, "pg_ctl", "start", "-D", scratch, "-l", scratch / "server.log", "-o", f"-h '' -k {scratch}")
+    try:
+        postgres(version, "psql", "-Xq", "-h", scratch, "-v", "ON_ERROR_STOP=1", "-o", "/dev/null", "-f", scratch / "schema.sql")
+    except SystemExit as error:
+        sys.exit(f"PostgreSQL {version} rejects the schema, see UPGRADE.md: {error}")
+    finally:
+        stop_server(version, scratch)
+    shutil.rmtree(scratch)
 
 
 def begin(version, leader):
@@ -183,7 +204,7 @@ def end():
 
 
 if __name__ == "__main__":
-    STEPS = {step.__name__: step for step in (pending, packages, check, begin, convert, previous, revert, switch, end)}
+    STEPS = {step.__name__: step for step in (pending, packages, check, rehearse, begin, convert, previous, revert, switch, end)}
     STEP = STEPS.get("".join(sys.argv[1:2]))
     if not STEP or len(sys.argv) - 2 != STEP.__code__.co_argcount:
         sys.exit(__doc__)

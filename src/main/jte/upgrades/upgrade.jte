@@ -48,6 +48,12 @@
         - name: Check the disk space and the databases
           ansible.builtin.command: /usr/local/sbin/pg-ha-upgrade check ${version}
           changed_when: false
+
+        # pg_upgrade --check doesn't try this, so such errors would only appear during the outage.
+        - name: Try the schema with the new version
+          ansible.builtin.command: /usr/local/sbin/pg-ha-upgrade rehearse ${version}
+          when: inventory_hostname == found.stdout and try_schema | default(true) | bool
+          changed_when: false
         @if(cluster.addOns().backedUp())
 
 

@@ -15,6 +15,13 @@ refused 'no upgrade from PostgreSQL 17' old play rollback.yml -e really=yes
 sql 'CREATE TABLE unsupported (name regproc)'
 refused 'reg\* data types' play upgrade.yml -e really=yes
 sql 'DROP TABLE unsupported'
+sql 'CREATE TABLE written (number bigint PRIMARY KEY)'
+# 17.12 adds a column option that the older 18.6 doesn't know. The playbook must notice that before the outage.
+if ! on "$leader" 'grep -q pg_attver /usr/lib/postgresql/18/bin/postgres'; then
+	refused 'rejects the schema.*pg_attver' play upgrade.yml -e really=yes
+	superuser "$leader" "UPDATE pg_attribute SET attoptions = NULL WHERE attrelid IN ('stock'::regclass, 'written'::regclass)"
+	echo "= changed by hand: the playbook refused the column option pg_attver, which this PostgreSQL 18 lacks, so the drill removed it"
+fi
 refused 'The checks passed' play upgrade.yml
 
 # This pg_restore passes the checks, but fails once the cluster is down.

@@ -28,7 +28,7 @@ Without Ansible, follow [the manual steps](OPERATIONS.md#upgrades).
 
 `pg_upgrade` converts a copy of the leader's data, and the replicas then clone the leader. Every database host needs free space for a second copy. Tablespaces and a separate WAL directory aren't supported.
 
-**The cluster can't fail over until the first replica is rebuilt.** If you can't risk losing new commits, keep your applications stopped until the playbook ends.
+**The cluster can't fail over until the first replica is rebuilt.** In strict synchronous mode, commits wait until then. Otherwise, if you can't risk losing new commits, keep your applications stopped until the playbook ends.
 
 1. Test your applications with the new version, and take a backup.
 2. Make sure that the hosts [use PGDG](#package-sources) and that your current folder has `rollback.yml`. If it doesn't, regenerate the files for the running version and run `site.yml`. Keep that folder.

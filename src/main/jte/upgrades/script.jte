@@ -100,7 +100,9 @@ def scratch_cluster(version):
     postgres(version, "initdb", "--encoding=UTF8", "--locale=C.UTF-8", "--data-checksums", "--auth-local=peer", "--auth-host=reject", scratch)
     # Settings from ALTER SYSTEM. The new version must accept them, but they mustn't affect pg_upgrade.
     postgres(version, "postgres", "-D", scratch, "-C", "port", f"--config-file={data(old)}/postgresql.auto.conf")
-    (scratch / "postgresql.auto.conf").write_text("".join(
+    # Extensions can need their own settings, such as cron.database_name.
+    extensions = re.findall(r"(?m)^\w+[.]\w+ = .*\n", (data(old) / "postgresql.conf").read_text(encoding="utf-8"))
+    (scratch / "postgresql.auto.conf").write_text("".join(extensions) + "".join(
         f"{name} = '{postgres(old, 'postgres', '-D', data(old), '-C', name)}'\n" for name in SETTINGS))
     return scratch
 

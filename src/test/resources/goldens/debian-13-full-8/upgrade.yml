@@ -66,6 +66,12 @@
           ansible.builtin.command: /usr/local/sbin/pg-ha-upgrade check 17
           changed_when: false
 
+        # pg_upgrade --check doesn't try this, so such errors would only appear during the outage.
+        - name: Try the schema with the new version
+          ansible.builtin.command: /usr/local/sbin/pg-ha-upgrade rehearse 17
+          when: inventory_hostname == found.stdout and try_schema | default(true) | bool
+          changed_when: false
+
     - name: Stop unless you have confirmed
       ansible.builtin.assert:
         that: really | default(false) | bool

@@ -41,7 +41,7 @@
     - name: Stop if they do not
       ansible.builtin.assert:
         that: preflight.rc == 0
-        fail_msg: "{{ (preflight.stderr_lines or preflight.stdout_lines) | join(' ') }}"
+        fail_msg: "{{ (preflight.stdout_lines + preflight.stderr_lines) | reject('search', 'onnection to .* closed') | join(' ') }}"
         quiet: true
 
     # Over a terminal, ssh merges both outputs.

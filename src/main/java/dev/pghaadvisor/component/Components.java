@@ -24,7 +24,8 @@ public final class Components {
 	/** Ordered from client to database. */
 	private static final List<Component> ALL = List.of(new BaseSystem(), new Tls(), new LoadBalancer(), new Haproxy(),
 			new Access(), new Patroni(), new Etcd(), new EtcdYield(), new Keepalived(), new Logs(), new Sandbox(),
-			new PatroniWatchdog(), new Pooler(), new Monitoring(), new Backups(), new Reporting(), new Extensions(), new Packages(), new Upgrades());
+			new PatroniWatchdog(), new Pooler(), new Monitoring(), new Backups(), new Reporting(), new Extensions(),
+			new Packages(), new Upgrades());
 
 	private Components() {
 	}

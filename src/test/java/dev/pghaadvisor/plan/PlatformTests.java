@@ -58,20 +58,22 @@ class PlatformTests {
 		assertThat(offered()).contains(platform.id());
 	}
 
-@ParameterizedTest
-@CsvSource({ "debian-13, distribution, distribution, debian-13", "debian-13, 17, distribution, debian-13", "debian-13, 18, distribution, debian-13-pgdg-18",
-"debian-12, distribution, pgdg, debian-12-pgdg-15", "ubuntu-24, distribution, pgdg, ubuntu-24", "ubuntu-26, 16, mirror, ubuntu-26-mirror-16" })
-void pgdgIsUsedWhenChosenOrNeeded(String distribution, String version, String packages, String id) {
-Advice advice = BOOK.advise(Answers.of(BOOK.questionnaire(), Map.of("platform", distribution, "postgresql", version, "packages", packages)));
-assertThat(Shape.of(advice).platform().id()).isEqualTo(id);
-}
+	@ParameterizedTest
+	@CsvSource({ "debian-13, distribution, distribution, debian-13", "debian-13, 17, distribution, debian-13",
+			"debian-13, 18, distribution, debian-13-pgdg-18", "debian-12, distribution, pgdg, debian-12-pgdg-15",
+			"ubuntu-24, distribution, pgdg, ubuntu-24", "ubuntu-26, 16, mirror, ubuntu-26-mirror-16" })
+	void pgdgIsUsedWhenChosenOrNeeded(String distribution, String version, String packages, String id) {
+		Advice advice = BOOK.advise(Answers.of(BOOK.questionnaire(),
+				Map.of("platform", distribution, "postgresql", version, "packages", packages)));
+		assertThat(Shape.of(advice).platform().id()).isEqualTo(id);
+	}
 
-/** Members that used different APIs would each elect a leader. */
-@Test
-void pgdgChangesPatroniButNotItsEtcdApi() {
-Platform moved = new Platform(Platform.DEBIAN_12.distribution(), 15, Platform.Source.PGDG);
-assertThat(moved.slotsOutliveMembers()).isTrue();
-assertThat(moved.etcdApi()).isEqualTo(Platform.EtcdApi.V2);
-}
+	/** Members that used different APIs would each elect a leader. */
+	@Test
+	void pgdgChangesPatroniButNotItsEtcdApi() {
+		Platform moved = new Platform(Platform.DEBIAN_12.distribution(), 15, Platform.Source.PGDG);
+		assertThat(moved.slotsOutliveMembers()).isTrue();
+		assertThat(moved.etcdApi()).isEqualTo(Platform.EtcdApi.V2);
+	}
 
 }

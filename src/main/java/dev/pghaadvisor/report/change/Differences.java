@@ -17,6 +17,7 @@ import dev.pghaadvisor.plan.shape.AddOns;
 import dev.pghaadvisor.plan.shape.Balancer;
 import dev.pghaadvisor.plan.shape.ClientAccess;
 import dev.pghaadvisor.plan.shape.Footprint;
+import dev.pghaadvisor.plan.shape.Platform;
 import dev.pghaadvisor.report.ReportView;
 
 /** Compares what two reports say, name by name. */
@@ -33,7 +34,8 @@ final class Differences {
 
 	/** Labels for the other internal settings. */
 	private static final Map<String, String> IN_WORDS = Map.of(Reads.OLDEST.id(), "oldest read in seconds",
-			Reads.FALL_BACK.id(), "reads from the leader", Synchronous.STRICT.id(), "synchronous_mode_strict");
+			Reads.FALL_BACK.id(), "reads from the leader", Synchronous.STRICT.id(), "synchronous_mode_strict",
+			Platform.VERSION.id(), "PostgreSQL version", Platform.SOURCE.id(), "package source");
 
 	private Differences() {
 	}

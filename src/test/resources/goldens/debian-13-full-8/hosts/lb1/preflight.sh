@@ -4,6 +4,8 @@
 #   sh preflight.sh SUM [look]    SUM is the SHA-256 of the new patroni_env.conf, or - if there is none. With look, the host isn't
 #                                 claimed for this cluster
 set -eu
+# update.yml and upgrade.yml pass their name, because they are about to change versions.
+purpose=${3:-}
 
 complaints=0
 complain() {
@@ -76,14 +78,14 @@ if [ ! -d "$claim" ]; then
 	done
 fi
 
-# The files were tested with these versions. In other versions, the same setting may mean something else.
+# The files were written for these versions. In other versions, the same setting may mean something else.
 versions="haproxy=3.0 keepalived=2.3"
 packages() {
 	# shellcheck disable=SC2046 # a list of names
-	LC_ALL=C apt-cache policy $(echo "$versions" | tr ' ' '\n' | cut -d= -f1) 2>/dev/null | awk '
+	LC_ALL=C apt-cache policy $(echo "$versions" | tr ' ' '\n' | cut -d= -f1) 2>/dev/null | awk -v purpose="$purpose" '
 		/^[^ ]/ { name = $1; sub(/:$/, "", name) }
 		$1 == "Installed:" { there = $2 }
-		$1 == "Candidate:" { print name, (there == "(none)") ? $2 : there }'
+		$1 == "Candidate:" { print name, (there == "(none)" || purpose == "update") ? $2 : there }'
 }
 # Waits up to two minutes for another apt, which new cloud servers start by themselves.
 update() {

@@ -4,6 +4,8 @@
 #   sh preflight.sh SUM [look]    SUM is the SHA-256 of the new patroni_env.conf, or - if there is none. With look, the host isn't
 #                                 claimed for this cluster
 set -eu
+# update.yml and upgrade.yml pass their name, because they are about to change versions.
+purpose=${3:-}
 
 complaints=0
 complain() {
@@ -88,6 +90,7 @@ if [ ! -d "$claim" ]; then
 		/etc/systemd/journald.conf.d/60-pg-ha.conf \
 		/etc/systemd/system/etcd.service.d/pg-ha-sandbox.conf \
 		/etc/systemd/system/keepalived.service.d/pg-ha-sandbox.conf \
+		/usr/local/sbin/pg-ha-upgrade \
 		/etc/keepalived/check.sh \
 		/etc/keepalived/keepalived.conf \
 		/etc/systemd/system/keepalived.service.d/pg-ha.conf \
@@ -96,7 +99,7 @@ if [ ! -d "$claim" ]; then
 	done
 fi
 
-# The files were tested with these versions. In other versions, the same setting may mean something else.
+# The files were written for these versions. In other versions, the same setting may mean something else.
 versions="etcd-server=3.5 patroni=4.0 postgresql-17=17 keepalived=2.3"
 # Also accepted: these versions and later ones of the same series.
 newer="patroni=4.1.3"
@@ -109,10 +112,10 @@ newer_fits() {
 }
 packages() {
 	# shellcheck disable=SC2046 # a list of names
-	LC_ALL=C apt-cache policy $(echo "$versions" | tr ' ' '\n' | cut -d= -f1) 2>/dev/null | awk '
+	LC_ALL=C apt-cache policy $(echo "$versions" | tr ' ' '\n' | cut -d= -f1) 2>/dev/null | awk -v purpose="$purpose" '
 		/^[^ ]/ { name = $1; sub(/:$/, "", name) }
 		$1 == "Installed:" { there = $2 }
-		$1 == "Candidate:" { print name, (there == "(none)") ? $2 : there }'
+		$1 == "Candidate:" { print name, (there == "(none)" || purpose == "update") ? $2 : there }'
 }
 # Waits up to two minutes for another apt, which new cloud servers start by themselves.
 update() {
@@ -183,17 +186,28 @@ if [ ! -d "$claim" ] && [ -d "$data" ] && [ -n "$(ls -A "$data")" ]; then
 	complain "$data contains data from an earlier cluster: move it away if you may need it, or remove it"
 fi
 
+# Files for another major version would point Patroni at an empty or outdated data directory.
+used=$(sed -n 's,^  data_dir: \(/var/lib/postgresql/[0-9]*/patroni\)$,\1,p' /etc/patroni/config.yml 2>/dev/null || true)
+used=${used:-$data}
+if [ "$purpose" != upgrade ]; then
+	if [ -e /var/lib/pg-ha/pending/upgrade ]; then
+		complain "upgrade.yml or rollback.yml was interrupted: run it again"
+	elif [ "$used" != "$data" ] && [ -e "$used/PG_VERSION" ]; then
+		complain "this host runs PostgreSQL $(cat "$used/PG_VERSION"), but these files are for 17: see UPGRADE.md"
+	fi
+fi
+
 # If the passwords differed from the cluster's, its members would refuse each other after the next restart. rotate.yml changes them on
 # all hosts, and marks a host with this file until it has finished there.
 if [ -e /var/lib/pg-ha/pending/passwords ]; then
 	complain "a password change is not complete here: run ansible-playbook rotate.yml again to continue it"
-elif [ -e /var/lib/postgresql/17/patroni/PG_VERSION ] && [ -e /etc/patroni_env.conf ]; then
+elif [ -e "$used/PG_VERSION" ] && [ -e /etc/patroni_env.conf ]; then
 	[ "$(sha256sum </etc/patroni_env.conf | cut -d' ' -f1)" = "$1" ] ||
 		complain "this host's cluster has other passwords: if this folder is from a new bundle, run sh prepare.sh --from OLD_DIR first; if you changed them in this folder, run ansible-playbook rotate.yml again"
 fi
 
 # Its name, addresses and etcd can't change either: the members would keep the old ones until they restart.
-if [ -e /var/lib/postgresql/17/patroni/PG_VERSION ] && [ -e /etc/patroni/config.yml ]; then
+if [ -e "$used/PG_VERSION" ] && [ -e /etc/patroni/config.yml ]; then
 	for line in 'scope: "main"' 'name: "pg1"' \
 		'connect_address: 192.0.2.11:8008' '- 192.0.2.11:2379' '- 192.0.2.12:2379' '- 192.0.2.13:2379'; do
 		sed 's/^ *//' /etc/patroni/config.yml | grep -qxF -- "$line" ||

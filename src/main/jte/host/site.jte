@@ -94,7 +94,7 @@
         label: "{{ item.path }}"
 
 @if(cluster.platform().source() == Platform.Source.PGDG)
-@template.packages.add()
+@template.bundle.pgdg()
 
 @endif
     - name: Install packages without starting their services

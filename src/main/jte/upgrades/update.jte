@@ -14,7 +14,7 @@
   gather_facts: false
   tasks:
 @if(cluster.platform().source() == Platform.Source.PGDG)
-@template.packages.add()
+@template.bundle.pgdg()
 
 @endif
     # The file lists the packages of an interrupted run, whose services still need a restart.
@@ -150,7 +150,7 @@
 
 
         - name: Wait until HAProxy answers
-          ansible.builtin.command: curl --noproxy * -fsS -m 2 --retry 15 --retry-delay 1 --retry-all-errors ${cluster.urls().haproxy(Urls.LOOPBACK)}/alive
+          ansible.builtin.command: curl --noproxy '*' -fsS -m 2 --retry 15 --retry-delay 1 --retry-all-errors ${cluster.urls().haproxy(Urls.LOOPBACK)}/alive
           when: "'haproxy' in here.roles"
           changed_when: false
         @endif

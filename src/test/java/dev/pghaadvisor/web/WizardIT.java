@@ -31,6 +31,7 @@ class WizardIT extends BrowserTest {
 		walk(page);
 		enterHosts(page);
 		assertThat(page.url()).contains("criticality=lab").doesNotContain("workload=");
+page.locator("#optional > summary").click();
 		page.getByLabel("Cluster name").fill("orders");
 		page.locator("#addresses-mine").check();
 		create(page);
@@ -57,6 +58,24 @@ class WizardIT extends BrowserTest {
 	}
 
 	@Test
+void threeOwnHostsBecomeABundleInEightInputs() {
+Page page = open(desktop().setAcceptDownloads(true));
+page.navigate("/");
+
+page.getByText("Start with the questions").click();
+page.locator("#hosts-three").check();
+page.getByText("Show the recommendation").click();
+page.getByText("Enter your hosts").click();
+page.locator("#hostList").fill("vm1 10.8.0.11\nvm2 10.8.0.12\nvm3 10.8.0.13");
+page.locator("#vip").fill("10.8.0.10");
+page.getByText("Create the report and the files").click();
+Download download = page.waitForDownload(() -> page.getByText("Download the files (zip)").click());
+
+assertThat(download.path()).isNotEmptyFile();
+assertThat(page.request().get(page.url() + "/files/answers.yaml").text()).contains("vm3", "10.8.0.10/24", "10.8.0.0/24").doesNotContain("192.0.2.");
+}
+
+@Test
 	void needsNoScript() {
 		Page page = open(desktop().setJavaScriptEnabled(false));
 		walk(page);
@@ -96,15 +115,10 @@ class WizardIT extends BrowserTest {
 		assertThat(page.locator("#criticality-internal").isChecked()).isTrue();
 		assertThat((String) page.evaluate("() => getComputedStyle(document.activeElement).outlineStyle"))
 			.isEqualTo("solid");
-		for (String step : List.of("sla", "read-scaling", "failure-tolerance", "environment")) {
-			tabToText(page, "Next: ");
-			page.keyboard().press("Enter");
-			page.waitForURL("**step=" + step + "*");
-		}
 		tabToText(page, "Show the recommendation");
 		page.keyboard().press("Enter");
 		page.waitForURL("**/advice?*");
-		assertThat(page.url()).endsWith("/advice?criticality=internal");
+		assertThat(page.url()).contains("/advice?criticality=internal", "rto=minutes");
 		tabToText(page, "Enter your hosts");
 		page.keyboard().press("Enter");
 		tabToText(page, "Create the report");
@@ -117,6 +131,7 @@ class WizardIT extends BrowserTest {
 		Page page = open(desktop());
 		page.navigate("/advice");
 		enterHosts(page);
+page.locator("#optional > summary").click();
 		page.getByLabel("Cluster name").fill("<script>alert(1)</script>");
 		page.getByLabel("Database user").or(page.getByLabel("Application user")).fill("shop_app");
 		page.locator("#addresses-mine").check();
@@ -134,10 +149,11 @@ class WizardIT extends BrowserTest {
 		Page page = open(desktop());
 		page.navigate("/advice");
 		enterHosts(page);
+page.locator("#optional > summary").click();
 		page.getByLabel("Cluster name").fill("orders");
 		page.locator("#hosts-0-address").fill("198.51.100.7");
 		page.getByText("Change the answers").click();
-		page.locator("#workload-large").check();
+		page.locator("#hosts-three").check();
 		page.getByText("Show the recommendation").click();
 		page.waitForURL("**/advice?**");
 		assertThat(page.locator("#cluster").inputValue()).isEqualTo("orders");
@@ -154,7 +170,7 @@ class WizardIT extends BrowserTest {
 		page.navigate("/advice");
 		enterHosts(page);
 		page.reload();
-		assertThat(page.locator("#cluster").isVisible()).isTrue();
+		assertThat(page.locator("#hostList").isVisible()).isTrue();
 		page.navigate("/rules#two-hosts-have-no-quorum");
 		page.reload();
 		assertThat(page.locator("#two-hosts-have-no-quorum").isVisible()).isTrue();
@@ -196,24 +212,21 @@ class WizardIT extends BrowserTest {
 	void goesBackToTheAnswersOfBefore() {
 		Page page = open(desktop());
 		page.navigate("/advisor");
-		page.locator("#workload-large").check();
-		page.getByText("Next: ").click();
-		page.waitForURL("**step=sla*");
-		assertThat(page.url()).contains("workload=large");
+		page.locator("#hosts-three").check();
+		page.getByText("All questions").click();
+		page.waitForURL("**step=all*");
+		assertThat(page.url()).contains("hosts=three");
 		page.goBack();
-		assertThat(page.locator("#workload-large").isChecked()).as("the browser's own way back").isTrue();
+		assertThat(page.locator("#hosts-three").isChecked()).as("the browser's own way back").isTrue();
 		page.goForward();
-		page.getByText("Back: ").click();
-		assertThat(page.locator("#workload-large").isChecked()).as("the page's way back").isTrue();
+		page.getByText("Main questions").click();
+		assertThat(page.locator("#hosts-three").isChecked()).as("the page's way back").isTrue();
 	}
 
 	private static void walk(Page page) {
 		page.navigate("/");
 		page.getByText("Start with the questions").click();
 		page.locator("#criticality-lab").check();
-		for (int step = 1; step < 5; step++) {
-			page.getByText("Next: ").click();
-		}
 		page.getByText("Show the recommendation").click();
 		assertThat(page.locator("h1").textContent()).isEqualTo("Your recommendation");
 	}

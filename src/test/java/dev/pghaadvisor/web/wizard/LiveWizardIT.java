@@ -39,7 +39,7 @@ class LiveWizardIT extends BrowserTest {
 				"Will you read from replicas? “Now” instead of “No” gave the full design instead of the simple one; "
 						+ "HAProxy is added; write outage at worst");
 		assertThat(page.locator("#result")).containsText("HAProxy, Keepalived");
-		assertThat(page.locator("#result")).containsText("New reason: A virtual IP always points to the leader");
+		assertThat(page.locator("#result")).containsText("New reason: To read from replicas");
 		assertThat(page.evaluate("() => window.sameDocument")).isEqualTo(true);
 		assertThat(page.evaluate("() => document.activeElement.id")).isEqualTo("read-scaling-now");
 		page.locator("#drivers-single-host").click();
@@ -139,19 +139,23 @@ class LiveWizardIT extends BrowserTest {
 	}
 
 	@Test
-	void nextAndTheListOfStepsTakeEveryAnswerAlong() {
-		Page page = open(desktop());
-		page.navigate(SIMPLE_SO_FAR);
-		page.locator("#read-scaling-now").click();
-		page.locator(".steps button").nth(4).click();
-		page.waitForURL("**step=environment*");
-		assertThat(page.url()).contains("read-scaling=now", "criticality=internal");
-		answer(page, "storage-nvme");
-		page.goBack();
-		page.goBack();
-		assertThat(page.locator("h1")).hasText("Reads and routing");
-		assertThat(page.locator("#read-scaling-now")).isChecked();
-	}
+	void detailsFollowTheAnswersUntilTheUserChangesThem() {
+Page page = open(desktop());
+page.navigate("/advisor");
+assertThat(page.locator("#without-standby-stop")).isHidden();
+
+answer(page, "rpo-zero");
+answer(page, "criticality-lab");
+assertThat(page.locator("#without-standby-stop")).isVisible();
+assertThat(page.locator("#now-rto")).hasText("Minutes from what an outage costs");
+assertThat(changed(page)).containsText("What does an outage cost?");
+
+page.locator("#now-rto").click();
+answer(page, "rto-30s");
+answer(page, "criticality-revenue");
+assertThat(page.locator("#now-rto")).hasText("30 seconds");
+assertThat(page.locator("#now-availability")).containsText("99.95%");
+}
 
 	@Test
 	void arrowKeysAnswerAndTheFocusStays() {
@@ -166,7 +170,7 @@ class LiveWizardIT extends BrowserTest {
 		assertThat(changed(page)).containsText("“Planned” instead of “Now”");
 		assertThat(page.evaluate("() => document.activeElement.id")).isEqualTo("read-scaling-planned");
 		page.keyboard().press("Enter");
-		page.waitForURL("**step=failure-tolerance*");
+		page.waitForURL("**/advice?*");
 		assertThat(page.url()).contains("read-scaling=planned");
 	}
 
@@ -318,8 +322,8 @@ class LiveWizardIT extends BrowserTest {
 		assertThat(changed(page)).containsText("Full, 3 hosts");
 		assertThat(page.locator("#result")).containsText("What would change it");
 		page.locator("#routing-pooling").check();
-		page.locator(".steps button").nth(1).click();
-		assertThat(page.locator("h1")).hasText("Service level");
+		page.getByText("Main questions").click();
+		assertThat(page.locator("h1")).hasText("Your situation");
 		assertThat(page.url()).contains("routing=pooling", "read-scaling=now");
 	}
 

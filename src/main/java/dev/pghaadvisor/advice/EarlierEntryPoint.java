@@ -43,7 +43,7 @@ record EarlierEntryPoint(Map<String, String> answer, String message, String chan
 			.anyMatch((field) -> field.startsWith("probe") || field.equals("balancerCidrs"));
 		EarlierEntryPoint kept = null;
 		if ("other-cloud".equals(options.get("network"))) {
-			kept = ((entry != null) ? ClientAccess.KEEPALIVED.id().equals(entry) : vip && !probed) ? VIRTUAL_IP : null;
+			kept = ((entry != null) ? ClientAccess.KEEPALIVED.id().equals(entry) : vip) ? VIRTUAL_IP : null;
 		}
 		else if ("routed".equals(options.get("network"))) {
 			Shape shape = Shape.of(today);

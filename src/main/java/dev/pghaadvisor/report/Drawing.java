@@ -62,6 +62,12 @@ public record Drawing(String entry, List<Tier> tiers, List<Node> others, long vo
 
 	}
 
+	/** Whether connections pass through HAProxy on the database hosts. */
+	public boolean proxyOnDatabases() {
+		return this.tiers.stream()
+			.anyMatch((tier) -> tier.databases() && tier.nodes().get(0).machine().has(Role.HAPROXY));
+	}
+
 	static Drawing of(ReportView view) {
 		List<Node> proxies = nodes(view, (host) -> host.has(Role.HAPROXY) && !host.has(Role.POSTGRESQL));
 		List<Node> databases = new ArrayList<>(nodes(view, (host) -> host.has(Role.POSTGRESQL)));

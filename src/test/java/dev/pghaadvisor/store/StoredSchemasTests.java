@@ -43,6 +43,7 @@ class StoredSchemasTests {
 		StoredReport report = stored("1");
 		assertThat(report.view().schema()).isEqualTo(1);
 		assertThat(report.view().headline()).isEqualTo("The simple design fits");
+		assertThat(report.view().brief().drawing().entry()).isEqualTo("virtual IP 192.0.2.100");
 		assertThat(report.view().settings()).isNotEmpty();
 		assertThat(report.view().sides()).allSatisfy((side) -> assertThat(side.measured()).isEmpty());
 		assertThat(new String(this.writer.html(report.view()))).contains("The simple design fits", "<svg")
@@ -68,6 +69,7 @@ class StoredSchemasTests {
 		assertThat(HtmlUtils.htmlUnescape(new String(this.writer.html(view), StandardCharsets.UTF_8))).contains(
 				view.headline(), view.warnings().get(0).message(), view.sizes().get(0).name(),
 				view.machines().get(0).name(), "<svg");
+		assertThat(view.brief().drawing().tiers()).isNotEmpty();
 		assertThat(view.tiles()).hasSize(schema.equals("3") ? 0 : 4);
 	}
 

@@ -292,8 +292,8 @@
   sources: [postgresql-warm-standby, judgement]
 - id: two-servers-promote-manually
   when: { hosts: [two], etcd: [none] }
-  then: { suggest: { message: "Run a primary and a standby, and promote by hand.", change: "Clone the standby with pg_basebackup -R -C -S standby. If the primary fails, switch it off, run SELECT pg_promote() on the standby, and repoint the applications. Rebuild the old primary before you start it again." } }
-  because: Two servers can't tell a failed partner from a broken link, but a person can. For zero data loss, set synchronous_standby_names and accept that writes stop while the standby is down.
+  then: { suggest: { message: "Run a primary and a standby, and promote by hand.", change: "Clone the standby with pg_basebackup -R -C -S standby. If the primary fails, switch it off, run SELECT pg_promote() on the standby, and repoint the applications. Rebuild the old primary before you start it again. For zero data loss, set synchronous_standby_names and accept that writes stop while the standby is down." } }
+  because: Two servers can't tell a failed partner from a broken link, but a person can.
   sources: [postgresql-warm-standby]
 - id: two-servers-use-your-etcd
   when: { hosts: [two], etcd: [existing] }

@@ -27,6 +27,7 @@ ${text((view.why() + " " + view.advised()).strip())}
 @endif
 @template.notices(title = "Why no design fits", notices = view.blockers())
 @if(view.design() == null)
+@template.notices(title = "What to do", notices = view.alternatives().notices())
 @template.changes(view = view)
 @template.reasons(view = view)
 @else

@@ -67,14 +67,6 @@ public record Assumptions(Map<Event, Double> perYear, Map<Event, Double> minutes
 		return new Assumptions(perYear, minutes);
 	}
 
-	/**
-	 * Minutes until a person has promoted a standby, which is as much work as repairing
-	 * the entry point.
-	 */
-	public static double manualFailover(Answers answers) {
-		return Event.ENTRY_POINT.minutes() + answers.get(Team.CHOICE).wait(Event.ENTRY_POINT);
-	}
-
 	/** Occurrences per year. */
 	public double perYear(Event event) {
 		return this.perYear.getOrDefault(event, 0.0);

@@ -2,21 +2,27 @@ package dev.pghaadvisor.report;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 import dev.pghaadvisor.advice.Recommendation;
-import dev.pghaadvisor.forecast.Assumptions;
+import dev.pghaadvisor.forecast.Forecasts;
 import dev.pghaadvisor.plan.ClusterPlan;
+import dev.pghaadvisor.plan.shape.ClientAccess;
+import dev.pghaadvisor.plan.shape.Footprint;
+import dev.pghaadvisor.plan.shape.Platform;
+import dev.pghaadvisor.plan.shape.Shape;
 import dev.pghaadvisor.rules.Advice;
+import dev.pghaadvisor.rules.Design;
 import dev.pghaadvisor.rules.Effect;
 import dev.pghaadvisor.rules.Finding;
 
 /**
  * Options to consider before building the cluster.
  *
- * @param notices the rules' suggestions, except one that serves as the verdict
+ * @param notices the rules' suggestions, starting with the one that serves as the verdict
  * @param setups setups without automatic failover, beside a cluster; often empty
  */
 public record Alternatives(List<ReportView.Notice> notices, List<Setup> setups) {
@@ -39,7 +45,8 @@ public record Alternatives(List<ReportView.Notice> notices, List<Setup> setups) 
 
 	static Alternatives of(Recommendation recommendation) {
 		Advice advice = recommendation.advice();
-		List<ReportView.Notice> notices = suggestions(advice).filter((one) -> !verdict(advice).equals(Optional.of(one)))
+		List<ReportView.Notice> notices = Stream.concat(verdict(advice).stream(), suggestions(advice))
+			.distinct()
 			.map(ReportViews::notice)
 			.toList();
 		return new Alternatives(notices, suggestions(advice).anyMatch((one) -> SMALLER.matcher(one.rule()).matches())
@@ -61,14 +68,21 @@ public record Alternatives(List<ReportView.Notice> notices, List<Setup> setups) 
 
 	private static List<Setup> setups(Recommendation recommendation) {
 		String latest = "the latest commits";
-		List<Setup> setups = new ArrayList<>(List
-			.of(new Setup("One server", 1, "5 min (assumed)", "since the last backup"), new Setup("Manual standby", 2,
-					KeyResults.roughly(Assumptions.manualFailover(recommendation.advice().answers())) + " (assumed)",
-					latest)));
+		List<Setup> setups = new ArrayList<>(
+				List.of(new Setup("One server", 1, "about 5 min, if the VM restarts", "since the last backup"),
+						new Setup("Manual standby", 2, "about 15 min, once someone responds", latest)));
 		ClusterPlan plan = recommendation.plan();
 		if (plan != null) {
-			setups.add(new Setup("This cluster", plan.shape().services(), recommendation.summary().outage(),
+			setups.add(new Setup("This cluster", plan.shape().services(),
+					String.format(Locale.ROOT, "≤ %.0f s",
+							Math.ceil(Forecasts.leaderFailure(recommendation.forecasts()).worst())),
 					plan.synchronous().on() ? "none" : latest));
+		}
+		else {
+			setups.add(new Setup("With a witness",
+					new Shape(Design.SIMPLE, Footprint.SIMPLE_2W, ClientAccess.KEEPALIVED, Platform.DEBIAN_13)
+						.services(),
+					"under a minute", latest));
 		}
 		return setups;
 	}

@@ -52,8 +52,7 @@ final class ReportViews {
 		return new ReportView(ReportView.SCHEMA, (design != null) ? design.id() : null,
 				instead.map((one) -> one.message().replaceFirst("[.]$", ""))
 					.orElse(Wording.headline((plan != null) ? plan.shape() : null, recommendation.keepsRunning())),
-				instead.map((one) -> one.because() + " " + one.change())
-					.orElse(Wording.summary((plan != null) ? plan.shape() : null)),
+				instead.map(Finding::because).orElse(Wording.summary((plan != null) ? plan.shape() : null)),
 				KeyResults.why(recommendation), KeyResults.margin(advice), KeyResults.advised(recommendation),
 				KeyResults.tiles(recommendation, assumptions), (plan != null) ? plan.inventory().cluster().value() : "",
 				cover, advice.answers().all().stream().map(ReportViews::answer).toList(),

@@ -31,7 +31,7 @@ class WizardIT extends BrowserTest {
 		walk(page);
 		enterHosts(page);
 		assertThat(page.url()).contains("criticality=lab").doesNotContain("workload=");
-page.locator("#optional > summary").click();
+		page.locator("#optional > summary").click();
 		page.getByLabel("Cluster name").fill("orders");
 		page.locator("#addresses-mine").check();
 		create(page);
@@ -58,24 +58,26 @@ page.locator("#optional > summary").click();
 	}
 
 	@Test
-void threeOwnHostsBecomeABundleInEightInputs() {
-Page page = open(desktop().setAcceptDownloads(true));
-page.navigate("/");
+	void threeOwnHostsBecomeABundleInEightInputs() {
+		Page page = open(desktop().setAcceptDownloads(true));
+		page.navigate("/");
 
-page.getByText("Start with the questions").click();
-page.locator("#hosts-three").check();
-page.getByText("Show the recommendation").click();
-page.getByText("Enter your hosts").click();
-page.locator("#hostList").fill("vm1 10.8.0.11\nvm2 10.8.0.12\nvm3 10.8.0.13");
-page.locator("#vip").fill("10.8.0.10");
-page.getByText("Create the report and the files").click();
-Download download = page.waitForDownload(() -> page.getByText("Download the files (zip)").click());
+		page.getByText("Start with the questions").click();
+		page.locator("#hosts-three").check();
+		page.getByText("Show the recommendation").click();
+		page.getByText("Enter your hosts").click();
+		page.locator("#hostList").fill("vm1 10.8.0.11\nvm2 10.8.0.12\nvm3 10.8.0.13");
+		page.locator("#vip").fill("10.8.0.10");
+		page.getByText("Create the report and the files").click();
+		Download download = page.waitForDownload(() -> page.getByText("Download the files (zip)").click());
 
-assertThat(download.path()).isNotEmptyFile();
-assertThat(page.request().get(page.url() + "/files/answers.yaml").text()).contains("vm3", "10.8.0.10/24", "10.8.0.0/24").doesNotContain("192.0.2.");
-}
+		assertThat(download.path()).isNotEmptyFile();
+		assertThat(page.request().get(page.url() + "/files/answers.yaml").text())
+			.contains("vm3", "10.8.0.10/24", "10.8.0.0/24")
+			.doesNotContain("192.0.2.");
+	}
 
-@Test
+	@Test
 	void needsNoScript() {
 		Page page = open(desktop().setJavaScriptEnabled(false));
 		walk(page);
@@ -131,7 +133,7 @@ assertThat(page.request().get(page.url() + "/files/answers.yaml").text()).contai
 		Page page = open(desktop());
 		page.navigate("/advice");
 		enterHosts(page);
-page.locator("#optional > summary").click();
+		page.locator("#optional > summary").click();
 		page.getByLabel("Cluster name").fill("<script>alert(1)</script>");
 		page.getByLabel("Database user").or(page.getByLabel("Application user")).fill("shop_app");
 		page.locator("#addresses-mine").check();
@@ -149,7 +151,7 @@ page.locator("#optional > summary").click();
 		Page page = open(desktop());
 		page.navigate("/advice");
 		enterHosts(page);
-page.locator("#optional > summary").click();
+		page.locator("#optional > summary").click();
 		page.getByLabel("Cluster name").fill("orders");
 		page.locator("#hosts-0-address").fill("198.51.100.7");
 		page.getByText("Change the answers").click();

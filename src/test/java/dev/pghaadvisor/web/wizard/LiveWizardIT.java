@@ -140,22 +140,22 @@ class LiveWizardIT extends BrowserTest {
 
 	@Test
 	void detailsFollowTheAnswersUntilTheUserChangesThem() {
-Page page = open(desktop());
-page.navigate("/advisor");
-assertThat(page.locator("#without-standby-stop")).isHidden();
+		Page page = open(desktop());
+		page.navigate("/advisor");
+		assertThat(page.locator("#without-standby-stop")).isHidden();
 
-answer(page, "rpo-zero");
-answer(page, "criticality-lab");
-assertThat(page.locator("#without-standby-stop")).isVisible();
-assertThat(page.locator("#now-rto")).hasText("Minutes from what an outage costs");
-assertThat(changed(page)).containsText("What does an outage cost?");
+		answer(page, "rpo-zero");
+		answer(page, "criticality-lab");
+		assertThat(page.locator("#without-standby-stop")).isVisible();
+		assertThat(page.locator("#now-rto")).hasText("Minutes from what an outage costs");
+		assertThat(changed(page)).containsText("What does an outage cost?");
 
-page.locator("#now-rto").click();
-answer(page, "rto-30s");
-answer(page, "criticality-revenue");
-assertThat(page.locator("#now-rto")).hasText("30 seconds");
-assertThat(page.locator("#now-availability")).containsText("99.95%");
-}
+		page.locator("#now-rto").click();
+		answer(page, "rto-30s");
+		answer(page, "criticality-revenue");
+		assertThat(page.locator("#now-rto")).hasText("30 seconds");
+		assertThat(page.locator("#now-availability")).containsText("99.95%");
+	}
 
 	@Test
 	void arrowKeysAnswerAndTheFocusStays() {

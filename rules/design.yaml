@@ -3,7 +3,7 @@
 - id: reads-need-a-read-pool
   when: { read-scaling: [now], network: [same-l2, openstack], load-balancer: [none, unknown], drivers: [single-host, unknown] }
   then: { require: full }
-  because: To read from replicas, you need HAProxy's read port. A virtual IP alone always points to the leader, and your drivers only know one address.
+  because: To read from replicas, you need HAProxy's read port. A virtual IP alone always points to the leader.
   sources: [article, patroni-rest-api]
 - id: azure-reads-need-a-read-pool
   when: { read-scaling: [now], network: [azure], drivers: [single-host, unknown] }
@@ -70,7 +70,7 @@
 - id: business-takes-what-it-asks-for
   when: { criticality: [business] }
   then: { favour: { design: simple, weight: 1 } }
-  because: One address that follows the leader is enough for a business application. A proxy would shorten a failover by about a second and give you more to maintain.
+  because: A direct connection to the leader is enough for a business application. A proxy would shorten a failover by about a second and give you more to maintain.
   sources: [article, drills]
 - id: best-effort-favours-simple
   when: { availability: [best-effort] }

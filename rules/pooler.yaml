@@ -36,7 +36,7 @@ rules:
     sources: [pgbouncer]
   - id: pooling-by-hand
     when: { routing: [pooling], pooler: [none] }
-    then: { warn: { message: "You need pooling, but haven't chosen a pooler.", change: "Choose a mode for PgBouncer, unless you run your own pooler." } }
+    then: { suggest: { message: "You need pooling, but haven't chosen a pooler.", change: "Without one, these files accept at most 200 connections. Choose a mode for PgBouncer, unless you run your own pooler." } }
     because: Every connection becomes a PostgreSQL process, and max_connections is set for a pooler in between.
     sources: [pgbouncer]
   - id: many-connections-by-hand

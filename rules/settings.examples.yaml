@@ -173,3 +173,9 @@
 - rule: other-site-confirms
   fires: { rpo: zero, sites: two-and-witness, hosts: five }
   does-not-fire: { rpo: zero, sites: two-and-witness, hosts: three }
+- rule: simple-with-a-host-for-reports
+  fires: { reporting: replica, rpo: zero, without-standby: stop, hosts: five, network: same-l2 }
+  does-not-fire: { reporting: replica, rpo: zero, without-standby: stop, hosts: three, network: same-l2 }
+- rule: full-with-a-host-for-reports
+  fires: { reporting: replica, rpo: zero, without-standby: stop, hosts: five, network: same-l2, routing: advanced }
+  does-not-fire: { reporting: replica, rpo: zero, without-standby: stop, hosts: three, network: same-l2, routing: advanced }

@@ -370,7 +370,7 @@
   told: We've promised nothing, and no one is on call.
   answers: { criticality: internal, availability: best-effort, team: none }
   expected: { footprint: simple-3, entry: keepalived }
-  says: [one-server-may-do]
+  says: [one-server-may-do-without-staff]
   because: One server with backups serves them better than twelve services that no one maintains. The cluster is the second choice.
 - id: two-servers-by-hand
   title: Two servers, and someone to switch them

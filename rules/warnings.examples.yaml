@@ -54,8 +54,8 @@
   fires: { hosts: three, storage: san }
   does-not-fire: { storage: san }
 - rule: sites-share-their-layer-2
-  fires: { sites: three, network: same-l2 }
-  does-not-fire: { sites: three, network: routed }
+  fires: { sites: three }
+  does-not-fire: { sites: two }
 - rule: etcd-shares-slow-disks-of-the-full-design
   fires: { criticality: revenue, hosts: five, storage: san }
   does-not-fire: { criticality: revenue, hosts: eight-or-more, storage: san }
@@ -194,3 +194,12 @@
 - rule: kubernetes-has-operators
   fires: { platform: kubernetes }
   does-not-fire: { platform: debian-13 }
+- rule: two-servers-need-a-witness
+  fires: { hosts: two, etcd: none, criticality: revenue, rto: 60s }
+  does-not-fire: { hosts: two, etcd: none, criticality: lab, rto: 60s }
+- rule: strict-mode-needs-three-copies
+  fires: { rpo: zero, without-standby: stop, hosts: two-and-witness }
+  does-not-fire: { rpo: zero, without-standby: stop, hosts: three }
+- rule: strict-sla-needs-people
+  fires: { availability: "99.99", team: none }
+  does-not-fire: { availability: "99.99", team: generalist }

@@ -16,17 +16,17 @@
   sources: [patroni-rest-api, judgement]
 - id: routed-five-hosts-share-no-address
   when: { network: [routed], load-balancer: [none, unknown], drivers: [single-host, unknown], hosts: [five], host-failures: [two], sites: [one, two, distant] }
-  then: { suggest: { message: "Applications need the addresses of all HAProxy hosts.", change: "List them in the connection string, or give one DNS name all addresses. If a driver only tries one address, run HAProxy beside that application." } }
+  then: { suggest: { message: "Applications need the addresses of all HAProxy hosts.", change: "Give one DNS name all addresses. If a driver only tries one address, run HAProxy beside that application. If all your drivers accept a host list, answer “Several hosts” and skip HAProxy." } }
   because: A shared address would tie the cluster to one subnet. libpq tries every address of a DNS name, but not every driver does.
   sources: [libpq]
 - id: routed-pairs-share-no-address
   when: { network: [routed], load-balancer: [none, unknown], drivers: [single-host, unknown], hosts: [two-and-witness], sites: [one, two, distant] }
-  then: { suggest: { message: "Applications need the addresses of all HAProxy hosts.", change: "List them in the connection string, or give one DNS name all addresses. If a driver only tries one address, run HAProxy beside that application." } }
+  then: { suggest: { message: "Applications need the addresses of all HAProxy hosts.", change: "Give one DNS name all addresses. If a driver only tries one address, run HAProxy beside that application. If all your drivers accept a host list, answer “Several hosts” and skip HAProxy." } }
   because: A shared address would tie the cluster to one subnet. libpq tries every address of a DNS name, but not every driver does.
   sources: [libpq]
 - id: routed-sites-share-no-address
   when: { network: [routed], load-balancer: [none, unknown], drivers: [single-host, unknown], sites: [three, two-and-witness] }
-  then: { suggest: { message: "Applications need the addresses of all HAProxy hosts.", change: "List them in the connection string, or give one DNS name all addresses. If a driver only tries one address, run HAProxy beside that application." } }
+  then: { suggest: { message: "Applications need the addresses of all HAProxy hosts.", change: "Give one DNS name all addresses. If a driver only tries one address, run HAProxy beside that application. If all your drivers accept a host list, answer “Several hosts” and skip HAProxy." } }
   because: A shared address would tie the cluster to one subnet. libpq tries every address of a DNS name, but not every driver does.
   sources: [libpq]
 - id: commits-cross-sites
@@ -115,7 +115,7 @@
   because: One of the two sites has the etcd majority. If that site stops answering, the other site can't tell a site failure from a broken link.
   sources: [patroni-multi-dc, etcd-faq]
 - id: sites-share-their-layer-2
-  when: { sites: [two, two-and-witness, three], network: [same-l2], load-balancer: [none, unknown], drivers: [single-host, unknown] }
+  when: { sites: [two-and-witness, three], network: [same-l2], load-balancer: [none, unknown], drivers: [single-host, unknown] }
   then: { warn: { message: "All your sites depend on one layer 2 network.", change: "Use drivers that know every host, or a load balancer that reaches each site independently." } }
   because: A virtual IP moves by ARP, which needs one network stretched across all sites. A loop or a split in that network affects every site at once.
   sources: [keepalived, judgement]
@@ -281,23 +281,28 @@
   sources: [judgement]
 # --- what to consider first: shown beside the verdict ---
 - id: one-server-may-do
-  when: { design: [simple], criticality: [internal, business], availability: [best-effort], rpo: [seconds, minutes], rto: [60s, minutes], read-scaling: [none], host-failures: [one], hosts: [three, two-and-witness, five, eight-or-more] }
+  when: { design: [simple], criticality: [internal, business], availability: [best-effort], team: [generalist, dba-on-call], rpo: [seconds, minutes], rto: [60s, minutes], read-scaling: [none], host-failures: [one], hosts: [three, two-and-witness, five, eight-or-more] }
   then: { suggest: { message: "You may not need a cluster.", change: "One server with tested backups and the hypervisor's automatic restart is much less to maintain. Add a streaming standby if a restore would take too long." } }
   because: You've promised no availability. Automatic failover saves minutes, but adds services that can cause outages of their own.
   sources: [postgresql-warm-standby, judgement]
 - id: one-server-may-do-without-staff
-  when: { design: [simple], criticality: [internal], availability: ["99.9"], team: [none], rpo: [seconds, minutes], rto: [60s, minutes], read-scaling: [none], host-failures: [one], hosts: [three, two-and-witness, five, eight-or-more] }
+  when: { design: [simple], criticality: [internal], availability: [best-effort, "99.9"], team: [none], rpo: [seconds, minutes], rto: [60s, minutes], read-scaling: [none], host-failures: [one], hosts: [three, two-and-witness, five, eight-or-more] }
   then: { suggest: { message: "You may not need a cluster.", change: "One server with tested backups and the hypervisor's automatic restart is much less to maintain. Add a streaming standby if a restore would take too long." } }
   because: An hour of downtime costs you little, and no one is there to maintain a cluster.
   sources: [postgresql-warm-standby, judgement]
+- id: two-servers-need-a-witness
+  when: { hosts: [two], etcd: [none], criticality: [revenue, mission-critical], rto: [60s, 30s] }
+  then: { suggest: { message: "Add a small witness as the third host.", change: "Any small machine on other hardware will do. Then choose “Two plus witness”. Until then, run a standby that you promote by hand." } }
+  because: Your downtime costs money, and no person can fail over within your limit.
+  sources: [etcd-faq, judgement]
 - id: two-servers-promote-manually
   when: { hosts: [two], etcd: [none] }
-  then: { suggest: { message: "Run a primary and a standby, and promote by hand.", change: "Clone the standby with pg_basebackup -R -C -S standby. If the primary fails, switch it off, run SELECT pg_promote() on the standby, and repoint the applications. Rebuild the old primary before you start it again. For zero data loss, set synchronous_standby_names and accept that writes stop while the standby is down." } }
+  then: { suggest: { message: "Run a primary and a standby, and promote by hand.", change: "Clone the standby with pg_basebackup -R -C -S standby. Set max_slot_wal_keep_size, so that its slot can't fill the disk. If the primary fails, switch it off, run SELECT pg_promote() on the standby, and repoint the applications. Rebuild the old primary before you start it again. For zero data loss, set synchronous_standby_names and accept that writes stop while the standby is down." } }
   because: Two servers can't tell a failed partner from a broken link, but a person can.
   sources: [postgresql-warm-standby]
 - id: two-servers-use-your-etcd
   when: { hosts: [two], etcd: [existing] }
-  then: { suggest: { message: "Run Patroni on both servers, with your existing etcd.", change: "Put your endpoints and certificates into the etcd3 section of Patroni's config.yml. Give this cluster its own scope, and an etcd user that is limited to it." } }
+  then: { suggest: { message: "Run Patroni on both servers, with your existing etcd.", change: "Put your endpoints and certificates into the etcd3 section of Patroni's config.yml. Give this cluster its own scope, and an etcd user that is limited to it. Applications find the leader through a virtual IP, a load balancer or a host list. Never use the etcd of a Kubernetes cluster." } }
   because: Your etcd provides the quorum, so two database hosts can fail over automatically. It must not share hardware with either of them.
   sources: [patroni-faq]
 - id: existing-etcd-by-hand
@@ -325,3 +330,13 @@
   then: { suggest: { message: "Use a PostgreSQL operator.", change: "Run three instances on different nodes, each with its own volume. The operator provides failover, backups and a service that follows the leader." } }
   because: CloudNativePG and Zalando's Postgres Operator are the usual choices.
   sources: [cloudnativepg, zalando-operator]
+- id: strict-mode-needs-three-copies
+  when: { rpo: [zero], without-standby: [stop], hosts: [two-and-witness] }
+  then: { suggest: { message: "Strict mode needs a third database host to stay available.", change: "Add a database host, or keep writing without a standby." } }
+  because: Writes can stop whenever the leader or its only standby is down.
+  sources: [patroni-replication]
+- id: strict-sla-needs-people
+  when: { availability: ["99.99", "99.999", "99.95"], team: [none] }
+  then: { suggest: { message: "No design reaches your target with no one on call.", change: "Make someone responsible, or use a managed service." } }
+  because: A full disk, a lost replica or a lost quorum takes a person to fix.
+  sources: [judgement]

@@ -121,9 +121,9 @@ public final class Forecasts {
 				|| (lost == 0 && scenario != Scenario.SWITCHOVER && scenario != Scenario.POSTGRES_CRASH)) {
 			return outage;
 		}
-		// Until Patroni names a standby, any replica can confirm
-		// (synchronous_standby_names = '*').
-		return (outages.shape().footprint().databases() - lost < 2)
+		// The reporting replica doesn't count. Patroni 4.0.7 lets it confirm commits, but
+		// doesn't promise that.
+		return (outages.shape().candidates() - lost < 2)
 				? new Outage(outage.span(), true,
 						"No standby is left, so strict mode stops writes until a host is back.")
 				: Outage.bounded(outage.span().then(new Span(0, 1, outages.steps().patroni().loopWait())),

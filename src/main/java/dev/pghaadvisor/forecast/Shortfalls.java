@@ -57,8 +57,8 @@ public final class Shortfalls {
 		Forecast lost = Forecasts.leaderFailure(forecasts);
 		if (lost.unbounded()) {
 			return Optional.of(new Finding("rto-not-met",
-					new Effect.Miss("Writes stop whenever one of the two database hosts is down.",
-							"Add a third database host, or keep writing without a standby."),
+					new Effect.Miss("Writes can stop whenever the leader or its only standby is down.",
+							"Add a database host, or keep writing without a standby."),
 					Map.of(Rto.CHOICE.id(), rto.id()), lost.how(), List.of(SOURCE)));
 		}
 		double worst = lost.worst();

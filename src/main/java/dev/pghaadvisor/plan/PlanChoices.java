@@ -39,7 +39,7 @@ public final class PlanChoices {
 			PatroniTimers.LOOP_WAIT, PatroniTimers.RETRY_TIMEOUT, PatroniTimers.PRIMARY_START_TIMEOUT, Synchronous.MODE,
 			Synchronous.NODE_COUNT, ClusterPlan.MAXIMUM_LAG_ON_FAILOVER, PostgresSettings.REPLICATION_TIMEOUT,
 			DATABASE_HOSTS, DATABASE_HOST_LOSSES, Watchdog.CHOICE, AddOns.POOLER, AddOns.BACKUPS, AddOns.MONITORING,
-			AddOns.REPORTING, Synchronous.STRICT, PostgresSettings.PRELOAD);
+			Synchronous.STRICT, PostgresSettings.PRELOAD);
 
 	/**
 	 * Settings that invariants check against each other: timers, entry point and the

@@ -45,25 +45,32 @@ public record Alternatives(List<ReportView.Notice> notices, List<Setup> setups) 
 
 	static Alternatives of(Recommendation recommendation) {
 		Advice advice = recommendation.advice();
-		List<ReportView.Notice> notices = Stream.concat(verdict(advice).stream(), suggestions(advice))
+		List<ReportView.Notice> notices = Stream
+			.concat(verdict(advice).stream(), suggestions(recommendation.warnings()))
 			.distinct()
 			.map(ReportViews::notice)
 			.toList();
-		return new Alternatives(notices, suggestions(advice).anyMatch((one) -> SMALLER.matcher(one.rule()).matches())
-				? setups(recommendation) : List.of());
+		return new Alternatives(notices,
+				suggestions(advice.warnings()).anyMatch((one) -> SMALLER.matcher(one.rule()).matches())
+						? setups(recommendation) : List.of());
 	}
 
 	/**
-	 * The suggestion that depends on the same answers as every blocker, if there is one.
+	 * The suggestion that depends on the same answers as every blocker, or the advice
+	 * against a cluster that no one would maintain.
 	 */
 	static Optional<Finding> verdict(Advice advice) {
-		return suggestions(advice).filter((one) -> !advice.blockers().isEmpty() && advice.blockers()
-			.stream()
-			.allMatch((blocker) -> one.answers().keySet().containsAll(blocker.answers().keySet()))).findFirst();
+		return suggestions(advice.warnings())
+			.filter((one) -> advice.blockers().isEmpty()
+					? advice.given().isEmpty() && one.rule().equals("one-server-may-do-without-staff")
+					: advice.blockers()
+						.stream()
+						.allMatch((blocker) -> one.answers().keySet().containsAll(blocker.answers().keySet())))
+			.findFirst();
 	}
 
-	private static Stream<Finding> suggestions(Advice advice) {
-		return advice.warnings().stream().filter((finding) -> finding.effect() instanceof Effect.Suggest);
+	private static Stream<Finding> suggestions(List<Finding> warnings) {
+		return warnings.stream().filter((finding) -> finding.effect() instanceof Effect.Suggest);
 	}
 
 	private static List<Setup> setups(Recommendation recommendation) {

@@ -48,12 +48,16 @@ final class ReportViews {
 		Questionnaire questionnaire = advice.answers().questionnaire();
 		ClusterPlan plan = recommendation.plan();
 		Design design = advice.design();
-		Optional<Finding> instead = Alternatives.verdict(advice);
+		Optional<Finding> instead = Alternatives.verdict(advice)
+			.filter((one) -> plan == null || plan.inventory().isExample());
 		return new ReportView(ReportView.SCHEMA, (design != null) ? design.id() : null,
 				instead.map((one) -> one.message().replaceFirst("[.]$", ""))
 					.orElse(Wording.headline((plan != null) ? plan.shape() : null, recommendation.keepsRunning())),
-				instead.map(Finding::because).orElse(Wording.summary((plan != null) ? plan.shape() : null)),
-				KeyResults.why(recommendation), KeyResults.margin(advice), KeyResults.advised(recommendation),
+				instead.filter((one) -> plan == null)
+					.map(Finding::because)
+					.orElse(Wording.summary((plan != null) ? plan.shape() : null)),
+				instead.filter((one) -> plan != null).map(Finding::because).orElse(KeyResults.why(recommendation)),
+				KeyResults.margin(advice), KeyResults.advised(recommendation),
 				KeyResults.tiles(recommendation, assumptions), (plan != null) ? plan.inventory().cluster().value() : "",
 				cover, advice.answers().all().stream().map(ReportViews::answer).toList(),
 				reasons(advice, questionnaire),

@@ -116,12 +116,12 @@ final class Sides {
 
 	static List<String> survives(Shape shape, Synchronous synchronous) {
 		Footprint footprint = shape.footprint();
-		if (synchronous.strict() && footprint.databases() == 2) {
-			return List.of("The loss of the witness");
+		if (synchronous.strict() && shape.candidates() == 2) {
+			return List.of(footprint.hasWitness() ? "The loss of the witness" : "The loss of the reporting replica");
 		}
 		List<String> survives = new ArrayList<>(List.of("The loss of any one host",
 				"The loss of etcd's quorum while every database host answers " + "(failsafe mode)"));
-		if (shape.placement() == Placement.THREE_SITES) {
+		if (shape.placement() == Placement.THREE_SITES && !(synchronous.strict() && shape.hasReportingReplica())) {
 			survives.add("The loss of any one site, or of the connection to it");
 		}
 		if (footprint.databases() > 2) {
@@ -130,7 +130,7 @@ final class Sides {
 		if (footprint.routers() > 0) {
 			survives.add("The loss of a database host without a change of the entry point");
 		}
-		if (footprint.survivesTwo() && shape.candidates() > 2 && (!synchronous.strict() || footprint.databases() > 3)) {
+		if (footprint.survivesTwo() && shape.candidates() > 2 && (!synchronous.strict() || shape.candidates() > 3)) {
 			survives.add((!synchronous.on() || synchronous.nodeCount() == 2)
 					? "The loss of any two database hosts at once"
 					: "The loss of two database hosts at once, unless they are the leader and its synchronous standby");

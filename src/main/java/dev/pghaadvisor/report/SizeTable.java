@@ -74,7 +74,7 @@ final class SizeTable {
 	private static String more(SizeOption sizeOption, SizeOption before) {
 		List<String> parts = new ArrayList<>();
 		double shorter = before.lost().expected() - sizeOption.lost().expected();
-		if (Math.abs(shorter) >= NOTHING) {
+		if (Math.abs(shorter) >= NOTHING && !before.lost().unbounded() && !sizeOption.lost().unbounded()) {
 			parts.add("Failover is %s %s.".formatted(seconds(Math.abs(shorter)), (shorter > 0) ? "faster" : "slower"));
 		}
 		double year = (before.secondsPerYear() - sizeOption.secondsPerYear()) / 60;

@@ -11,8 +11,10 @@ import dev.pghaadvisor.plan.Flow;
 import dev.pghaadvisor.plan.Host;
 import dev.pghaadvisor.plan.Phase;
 import dev.pghaadvisor.plan.network.Ports;
+import dev.pghaadvisor.plan.shape.AddOns;
 import dev.pghaadvisor.plan.shape.Role;
 import dev.pghaadvisor.plan.shape.Shape;
+import dev.pghaadvisor.questionnaire.Choice;
 import dev.pghaadvisor.rules.Design;
 import dev.pghaadvisor.rules.Effect;
 import dev.pghaadvisor.rules.Finding;
@@ -53,6 +55,11 @@ public final class Reporting implements Component {
 	}
 
 	@Override
+	public List<Choice<?>> choices() {
+		return List.of(AddOns.REPORTING);
+	}
+
+	@Override
 	public List<Flow> flows(Shape shape) {
 		return (shape.design() == Design.FULL)
 				? List.of(Flow.tcp(Flow.Party.APPLICATIONS, Flow.Party.HAPROXY, Ports.HAPROXY_REPORTS, "reports"))
@@ -71,9 +78,9 @@ public final class Reporting implements Component {
 		}
 		boolean included = plan.shape().hasReportingReplica();
 		Effect warn = included
-				? new Effect.Warn("The reporting replica can't take over, and its data can be hours old.",
-						"Leave room on its disk for %d hours of WAL.".formatted(LONGEST))
-				: new Effect.Warn("Not included: a reporting replica.", "Add a third database host.");
+				? new Effect.Suggest("The last database host serves reports and can't take over.",
+						"Its data can be hours old. Leave room on its disk for %d hours of WAL.".formatted(LONGEST))
+				: new Effect.Suggest("Not included: a reporting replica.", "Add a third database host.");
 		return List.of(new Finding(included ? "reports-get-a-replica" : "reports-need-a-third-host", warn, Map.of(),
 				"A replica can pause replay for a report, but then it's too far behind to take over.",
 				List.of(SOURCE)));

@@ -40,9 +40,15 @@ public final class PastedHosts {
 	private static final Pattern LOCAL = Pattern.compile("(127[.]|::1\\s|f[ef]0[0-9]::).*");
 
 	private static final Pattern HEADING = Pattern
-		.compile("(?i)(host|name|hostname|server|ip|address|adresse|ip-adresse)");
+		.compile("(?i)(id|host|name|hostname|server|ip|address|adresse|ip-adresse)");
 
-	private static final Set<String> VARIABLES = Set.of("ansible_host", "ansible_ssh_host", "hostname");
+	private static final Set<String> VARIABLES = Set.of("ansible_host", "ansible_ssh_host", "hostname", "private_ip",
+			"bind_address", "ip");
+
+	/** Private addresses (RFC 1918). */
+	private static final Pattern PRIVATE = Pattern.compile("(10|192[.]168|172[.](1[6-9]|2[0-9]|3[01]))[.].*");
+
+	private static final int UNRELATED = 3;
 
 	private final Map<String, Map<String, String>> hosts = new LinkedHashMap<>();
 
@@ -62,6 +68,9 @@ public final class PastedHosts {
 			throw new IllegalArgumentException("The text is longer than " + LONGEST + " characters");
 		}
 		String plain = Normalizer.normalize(text, Normalizer.Form.NFKC).replaceAll("[\\ufeff\\u200b]", "");
+		if (plain.lines().anyMatch((line) -> line.strip().startsWith("HostName "))) {
+			throw new IllegalArgumentException("SSH config files aren't supported");
+		}
 		PastedHosts pasted = new PastedHosts();
 		if (plain.lines().anyMatch((line) -> line.strip().startsWith("hosts:"))) {
 			YamlReader yaml = new YamlReader();
@@ -73,12 +82,23 @@ public final class PastedHosts {
 		else {
 			pasted.readLines(plain);
 		}
-		if (pasted.hosts.isEmpty()) {
-			throw new IllegalArgumentException("The text contains no hosts");
+		return pasted.ordered();
+	}
+
+	private List<Map<String, String>> ordered() {
+		// A company's inventory also lists servers that don't belong to the cluster.
+		if (this.ranks.containsValue(0)) {
+			this.hosts.keySet().removeIf((key) -> this.ranks.getOrDefault(key, 0) == UNRELATED);
 		}
-		return pasted.hosts.entrySet()
+		if (this.hosts.values().stream().allMatch((host) -> "".equals(host.get("address")))) {
+			throw new IllegalArgumentException("The text has no IPv4 addresses");
+		}
+		// Without a group, a name like witness1 or haproxy2 shows the role.
+		this.hosts.forEach((key, host) -> this.ranks.putIfAbsent(key,
+				rank(host.getOrDefault("name", "").toLowerCase(Locale.ROOT).replaceFirst("[.].*", "")) % UNRELATED));
+		return this.hosts.entrySet()
 			.stream()
-			.sorted(Comparator.comparing((host) -> pasted.ranks.getOrDefault(host.getKey(), 0)))
+			.sorted(Comparator.comparing((host) -> this.ranks.getOrDefault(host.getKey(), 0) % UNRELATED))
 			.map(Map.Entry::getValue)
 			.toList();
 	}
@@ -163,15 +183,17 @@ public final class PastedHosts {
 	}
 
 	private void addOne(String group, List<String> words) {
-		Optional<String> address = words.stream().filter(ADDRESS.asMatchPredicate()).findFirst();
+		Optional<String> first = words.stream().filter(ADDRESS.asMatchPredicate()).findFirst();
+		Optional<String> address = words.stream().filter(PRIVATE.asMatchPredicate()).findFirst().or(() -> first);
 		// Ansible repeats a host in each of its groups. Elsewhere, a repeated host is a
 		// mistake to report.
 		String key = (group.isEmpty() && this.hosts.containsKey(words.get(0))) ? "#" + this.hosts.size() : words.get(0);
 		Map<String, String> host = this.hosts.computeIfAbsent(key,
-				(first) -> new LinkedHashMap<>(Map.of("address", "")));
+				(absent) -> new LinkedHashMap<>(Map.of("address", "")));
 		address.ifPresent((found) -> host.put("address", found));
+		first.filter((found) -> !first.equals(address)).ifPresent((found) -> host.put("sshAddress", found));
 		words.stream()
-			.filter(ADDRESS.asMatchPredicate().negate())
+			.filter((word) -> !ADDRESS.matcher(word).matches() && !word.matches("[0-9]+"))
 			.findFirst()
 			.ifPresent((name) -> host.put("name", name));
 		if (!group.matches("|\\[?all\\]?")) {
@@ -187,10 +209,11 @@ public final class PastedHosts {
 		if (group.matches(".*(etcd|witness|dcs).*")) {
 			return 1;
 		}
-		if (group.matches(".*(proxy|balancer|\\blbs?\\b).*")) {
+		if (group.matches(".*(proxy|balancer|\\blb[s0-9]*\\b).*")) {
 			return 2;
 		}
-		return group.matches("(?!.*back).*(postgres|pg|patroni|db|database|master|primary|replica|standby).*") ? 0 : 3;
+		return group.matches("(?!.*back).*(postgres|pg|patroni|db|database|master|primary|replica|standby).*") ? 0
+				: UNRELATED;
 	}
 
 }

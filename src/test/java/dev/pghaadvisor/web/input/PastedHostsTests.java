@@ -14,6 +14,8 @@ class PastedHostsTests {
 			"\ufeffName;IP\r\n\"a\";\"10.0.0.1\"\r\nb;10.0.0.2\r\n\r\nc;10.0.0.3\u00a0\r\n",
 			"127.0.0.1 localhost\n::1 localhost\n10.0.0.1\ta alias # first\n10.0.0.2 b\n10.0.0.3 c",
 			"| Host | Address |\n|---|---|\n| a | 10.0.0.1 |\n| b | 10.0.0.2 |\n| c | 10.0.0.3 |",
+			"[web]\nw ansible_host=10.0.0.8\n[db]\na ansible_host=198.51.100.1 private_ip=10.0.0.1\nb ip=10.0.0.2\nc ip=10.0.0.3",
+			"ID NAME STATUS IPV4 PRIVATE\n71 a running 198.51.100.1 10.0.0.1\n72 b running - 10.0.0.2\n73 c off - 10.0.0.3",
 			"1. a (10.0.0.1)\n- b: 10.0.0.2\nc=10.0.0.3",
 			"[lb]\nc ansible_host=10.0.0.3\n[etcd]\nb\n[postgres]\na ansible_user=x ansible_host=10.0.0.1\n[all]\nb ansible_host='10.0.0.2'\n[all:vars]\nvip=10.0.0.9",
 			"[master]\n10.0.0.1 hostname=a\n[replica]\n10.0.0.2 hostname=b\n10.0.0.3 hostname=c\n[etcd]\n10.0.0.[1:3]",
@@ -35,6 +37,12 @@ class PastedHostsTests {
 			.withMessageContaining("20000 characters");
 		assertThatIllegalArgumentException().isThrownBy(() -> PastedHosts.read("db[1:999]"))
 			.withMessageContaining("50 hosts");
+	}
+
+	@Test
+	void namesThatShowARoleAreSorted() {
+		assertThat(PastedHosts.read("lb1 10.0.0.1\nWitness 10.0.0.2\nvm1 10.0.0.3")).map((host) -> host.get("name"))
+			.containsExactly("vm1", "Witness", "lb1");
 	}
 
 }

@@ -72,9 +72,9 @@ class ReadingIT extends BrowserTest {
 		page.navigate("/advisor");
 		Locator file = page.locator(".excerpt[open]");
 		assertThat(file.innerText()).contains("config.yml", "scope:");
-		page.locator("#workload-large").check();
+		page.locator("#rpo-zero").check();
 		file.locator("ins").first().waitFor();
-		assertThat(file.locator("ins").allInnerTexts()).anyMatch((line) -> line.contains("primary_start_timeout"));
+		assertThat(file.locator("ins").allInnerTexts()).anyMatch((line) -> line.contains("synchronous_mode: true"));
 		assertThat(copy(file)).contains(file.locator("ins").allTextContents()).contains("# ");
 	}
 

@@ -45,11 +45,11 @@ class PagesIT extends BrowserTest {
 	private static Map<String, Consumer<Page>> pages() {
 		Map<String, Consumer<Page>> pages = new LinkedHashMap<>();
 		pages.put("landing", at("/"));
-pages.put("questions", at("/advisor?storage=not-sure").andThen(PagesIT::openDetails));
-pages.put("questions-changed", at("/advisor").andThen((page) -> {
-page.check("#rpo-zero");
-page.locator(".excerpt ins").first().waitFor();
-}));
+		pages.put("questions", at("/advisor?storage=not-sure").andThen(PagesIT::openDetails));
+		pages.put("questions-changed", at("/advisor").andThen((page) -> {
+			page.check("#rpo-zero");
+			page.locator(".excerpt ins").first().waitFor();
+		}));
 		pages.put("replaced", at("/advisor?workload=huge&colour=blue"));
 		pages.put("advice-default", at("/advice").andThen(PagesIT::openDetails));
 		pages.put("advice-simple", at(SIMPLE));
@@ -60,7 +60,7 @@ page.locator(".excerpt ins").first().waitFor();
 		pages.put("advice-blocked", at(BLOCKED));
 		pages.put("form-errors", at("/advice").andThen((page) -> {
 			enterHosts(page);
-page.click("#optional > summary");
+			page.click("#optional > summary");
 			page.locator("#vip").fill("10.0.0.1");
 			page.getByLabel("Cluster name").fill("x".repeat(300));
 			page.locator("#hosts-0-name").fill("pg1\n bind *:1");

@@ -5,12 +5,13 @@ has_pgdg() {
 	apt-get --print-uris update | grep -qF '/dists/${host.platform().distribution().suite()}-pgdg/'
 }
 # add_pgdg FOLDER: adds the repository to the apt configuration in that folder. The key comes from the distribution's signed
-# postgresql-common package, so no downloaded key needs to be trusted.
+# packages. Depending on the release, it is in postgresql-common or postgresql-client-common.
 add_pgdg() (
 	work=$(mktemp -d) && cd "$work" || exit 1
 	trap 'rm -rf "$work"' EXIT
-	apt-get -qq download postgresql-common 2>/dev/null && dpkg-deb -x ./*.deb . &&
-		install -D -m 644 usr/share/postgresql-common/pgdg/apt.postgresql.org.asc "$1/keyrings/pgdg.asc" || exit 1
+	apt-get -qq download postgresql-common postgresql-client-common 2>/dev/null || exit 1
+	for package in ./*.deb; do dpkg-deb -x "$package" .; done
+	install -D -m 644 usr/share/postgresql-common/pgdg/apt.postgresql.org.asc "$1/keyrings/pgdg.asc" || exit 1
 	cat >pgdg.sources <<-END
 		Types: deb
 		URIs: https://apt.postgresql.org/pub/repos/apt

@@ -8,6 +8,6 @@ set -eu
 
 if ! has_pgdg; then
 	apt-get -qq update
-	add_pgdg /etc/apt || { echo "apt can't download postgresql-common, which contains the key for PGDG" >&2; exit 1; }
+	add_pgdg /etc/apt || { echo "apt can't download the key for PGDG: check the host's apt sources" >&2; exit 1; }
 	echo "added the PGDG repository"
 fi

@@ -77,7 +77,7 @@ All hosts must be reachable. Each database host keeps the newer data in `/var/li
 @if(!cluster.platform().pgdg())
 All packages come from ${cluster.platform().title()}. Other PostgreSQL versions come from the PostgreSQL project's repository (PGDG).
 @else
-PostgreSQL, Patroni, PgBouncer and pgBackRest come from the PostgreSQL project's repository (PGDG). ${cluster.platform().source() == Platform.Source.PGDG ? "The installation adds it, with the signing key from your distribution's `postgresql-common` package." : "Add your mirror to the database and backup hosts before you install."}
+PostgreSQL, Patroni, PgBouncer and pgBackRest come from the PostgreSQL project's repository (PGDG). ${cluster.platform().source() == Platform.Source.PGDG ? "The installation adds it, with the signing key from your distribution's PostgreSQL packages." : "Add your mirror to the database and backup hosts before you install."}
 @endif
 
 

@@ -25,7 +25,7 @@ ${text((view.why() + " " + view.advised()).strip())}
 | ${text(setup.name())} | ${setup.services()} | ${text(setup.outage())} | ${text(setup.loss())} |
 @endfor
 @endif
-@template.notices(title = "Why no design fits", notices = view.blockers())
+@template.notices(title = "Why there are no files", notices = view.blockers())
 @if(view.design() == null)
 @template.notices(title = "What to do", notices = view.alternatives().notices())
 @template.changes(view = view)

@@ -22,8 +22,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 /** Tests for {@link Consequence}. */
 class ConsequenceTests {
 
-	private static final String WRITES = "; write outage at worst 38.6 → 34.0\u00a0s";
-
 	private static final Pattern SETTING = Pattern
 		.compile("([a-z]+(?:[-_][a-z]+)+) (?:is left out|is set to |\\S+ → )");
 
@@ -36,10 +34,8 @@ class ConsequenceTests {
 		Consequence consequence = consequence(Recommendations.MONITORING, "availability", "99.99");
 		assertThat(consequence.asked()).isEqualTo("What availability have you promised? “99.99%” instead of “99.9%”");
 		assertThat(consequence.effect())
-			.startsWith("gave the full design instead of the simple one; 3 → 8 hosts; HAProxy is added" + WRITES
-					+ "; etcd gets hosts of its own; ")
-			.contains("; 1 new reason; ")
-			.endsWith(" settings have other values.");
+			.isEqualTo("gave the full design instead of the simple one.");
+assertThat(consequence.parts()).startsWith("3 → 8 hosts", "HAProxy is added", "write outage at worst 38.6 → 34.0\u00a0s", "etcd gets hosts of its own").contains("1 new reason").last().asString().endsWith(" settings have other values");
 		assertThat(consequence.details()).anyMatch((line) -> line.startsWith("New reason: Your SLA leaves little time"))
 			.anyMatch((line) -> line.startsWith("New warning: The estimated availability is "))
 			.anyMatch((line) -> line.startsWith("No longer a warning: "))
@@ -51,9 +47,9 @@ class ConsequenceTests {
 	void theWayBackSaysTheOpposite() {
 		Map<String, String> full = Map.of("criticality", "internal", "failover-errors", "tolerated", "availability",
 				"99.99");
-		assertThat(of(full, Recommendations.MONITORING).effect())
-			.startsWith("gave the simple design instead of the full one; 8 → 3 hosts; no HAProxy; ")
-			.contains("; 1 reason fewer; ");
+		Consequence back = of(full, Recommendations.MONITORING);
+assertThat(back.effect()).isEqualTo("gave the simple design instead of the full one.");
+assertThat(back.parts()).startsWith("8 → 3 hosts", "no HAProxy").contains("1 reason fewer");
 	}
 
 	@Test
@@ -65,11 +61,11 @@ class ConsequenceTests {
 
 	@Test
 	void oneOrTwoSettingsAreNamedAndMoreAreCountedAndListed() {
-		assertThat(consequence(Map.of(), "rto", "minutes").effect())
-			.isEqualTo("kept the simple design; primary-start-timeout 60 → 300.");
+		assertThat(consequence(Map.of(), "rto", "minutes").parts()).containsExactly("primary-start-timeout 60 → 300");
 		Consequence five = consequence(Map.of(), "rto", "30s");
-		assertThat(five.effect()).startsWith("kept the simple design; write outage at worst 38.6 → 28.6\u00a0s")
-			.endsWith("; 5 settings have other values.");
+		assertThat(five.effect()).isEqualTo("kept the simple design.");
+assertThat(five.parts()).startsWith("write outage at worst 38.6 → 28.6\u00a0s")
+			.endsWith("5 settings have other values");
 		assertThat(five.details()).contains("Settings: loop-wait 10 → 5, primary-start-timeout 60 → 30, "
 				+ "retry-timeout 10 → 5, ttl 30 → 20, max_standby_streaming_delay 30s → 5s.");
 	}
@@ -80,13 +76,13 @@ class ConsequenceTests {
 		Map<String, String> eight = Map.of("availability", "99.99");
 		Map<String, String> fewer = new HashMap<>(eight);
 		fewer.put("hosts", hosts);
-		assertThat(of(eight, fewer).effect()).contains("8 → ", "etcd moves onto the database hosts");
-		assertThat(of(fewer, eight).effect()).contains(" → 8 hosts", "etcd gets hosts of its own");
+		assertThat(of(eight, fewer).parts().toString()).contains("8 → ", "etcd moves onto the database hosts");
+		assertThat(of(fewer, eight).parts().toString()).contains(" → 8 hosts", "etcd gets hosts of its own");
 	}
 
 	@Test
 	void nothingIsSaidOfEtcdWhereItStays() {
-		assertThat(consequence(Map.of(), "rto", "30s").effect()).doesNotContain("etcd");
+		assertThat(consequence(Map.of(), "rto", "30s").parts().toString()).doesNotContain("etcd");
 	}
 
 	@Test
@@ -117,9 +113,7 @@ class ConsequenceTests {
 
 	@Test
 	void anotherEntryPointIsNamed() {
-		assertThat(consequence(Map.of(), "network", "aws").effect())
-			.isEqualTo("kept the simple design; no Keepalived; clients connect through the cloud's load balancer; "
-					+ "write outage at worst 38.6 → 46.5\u00a0s; 1 new reason; 2 new warnings.");
+		assertThat(consequence(Map.of(), "network", "aws").parts()).containsExactly("no Keepalived", "clients connect through the cloud's load balancer", "write outage at worst 38.6 → 46.5\u00a0s", "1 new reason", "2 new warnings");
 	}
 
 	@Test
@@ -180,7 +174,7 @@ class ConsequenceTests {
 		after.put(question, option);
 		return this.writer.consequence(this.advisor.consult(before, Map.of()), this.advisor.consult(after, Map.of()))
 			.stream()
-			.flatMap((one) -> SETTING.matcher(one.effect() + " " + String.join(" ", one.details())).results())
+			.flatMap((one) -> SETTING.matcher(one.parts() + " " + String.join(" ", one.details())).results())
 			.map((match) -> match.group(1));
 	}
 

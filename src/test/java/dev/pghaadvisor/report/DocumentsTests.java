@@ -106,8 +106,8 @@ class DocumentsTests {
 		assertThat(text(this.documents.html(view))).containsSubsequence("id=\"blockers\"", "id=\"changes\"")
 			.doesNotContain("id=\"warnings\"");
 		assertThat(text(this.documents.markdown(view)))
-			.containsSubsequence("## Why no design fits", "## What would change it")
-			.doesNotContain("## Before you build it", "## Why there are no files");
+			.containsSubsequence("## Why there are no files", "## What would change it")
+			.doesNotContain("## Before you build it").containsOnlyOnce("## Why there are no files");
 		assertThat(text(this.documents.html(WRITER.view(Recommendations.full()))))
 			.containsSubsequence("id=\"warnings\"", "id=\"changes\"");
 	}

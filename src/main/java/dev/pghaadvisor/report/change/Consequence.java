@@ -21,15 +21,17 @@ import org.jspecify.annotations.Nullable;
  *
  * @param asked the question with the new answer and the old one
  * @param effect the outcome, worded to continue {@code asked} as one sentence
+ * @param parts the main changes, in a few words each
  * @param details the reasons, warnings and settings that changed, one per line
  * @param files host files that differ
  */
-public record Consequence(String asked, String effect, List<String> details, List<FileChange> files) {
+public record Consequence(String asked, String effect, List<String> parts, List<String> details, List<FileChange> files) {
 
 	private static final int MOST_SETTINGS_IN_A_SENTENCE = 2;
 
 	public Consequence {
-		details = List.copyOf(details);
+		parts = List.copyOf(parts);
+details = List.copyOf(details);
 		files = List.copyOf(files);
 	}
 
@@ -39,11 +41,12 @@ public record Consequence(String asked, String effect, List<String> details, Lis
 	 * @param now after it
 	 */
 	public static Consequence of(Recommendation then, ReportView thenView, Recommendation now, ReportView nowView) {
-		List<String> details = new ArrayList<>();
+		List<String> parts = new ArrayList<>();
+List<String> details = new ArrayList<>();
 		String effect = (now.plan() == null) ? blocked(thenView, nowView, details) : (then.plan() == null)
 				? "made a design possible again: the " + nowView.design() + " one, " + now.summary().hosts() + " hosts."
-				: planned(then, thenView, now, nowView, details);
-		return new Consequence(asked(then.advice().answers(), now.advice().answers()), effect, details,
+				: planned(then, thenView, now, nowView, parts, details);
+		return new Consequence(asked(then.advice().answers(), now.advice().answers()), effect, parts, details,
 				FileChange.between(then, now));
 	}
 
@@ -80,8 +83,7 @@ public record Consequence(String asked, String effect, List<String> details, Lis
 	}
 
 	private static String planned(Recommendation then, ReportView thenView, Recommendation now, ReportView nowView,
-			List<String> details) {
-		List<String> parts = new ArrayList<>();
+			List<String> parts, List<String> details) {
 		shape(then.summary(), now.summary(), parts);
 		etcd(then.plan(), now.plan(), parts);
 		counted("reason", Differences.between("", Differences.reasons(thenView), Differences.reasons(nowView)), parts,
@@ -89,11 +91,10 @@ public record Consequence(String asked, String effect, List<String> details, Lis
 		counted("warning", Differences.between("", Differences.notices(thenView.warnings()),
 				Differences.notices(nowView.warnings())), parts, details);
 		settings(Differences.ofSettings(then, thenView, now, nowView), parts, details);
-		String first = (then.advice().design() != now.advice().design())
+		String outcome = (then.advice().design() != now.advice().design())
 				? "gave the %s design instead of the %s one".formatted(nowView.design(), thenView.design())
 				: parts.isEmpty() ? "changed nothing" : "kept the " + nowView.design() + " design";
-		parts.add(0, first);
-		return sentence(parts);
+		return outcome + ".";
 	}
 
 	private static void shape(Summary then, Summary now, List<String> parts) {
@@ -181,7 +182,7 @@ public record Consequence(String asked, String effect, List<String> details, Lis
 	}
 
 	private static String sentence(List<String> parts) {
-		String sentence = String.join("; ", parts);
+		String sentence = String.join(" ", parts);
 		return sentence.endsWith(".") ? sentence : sentence + ".";
 	}
 

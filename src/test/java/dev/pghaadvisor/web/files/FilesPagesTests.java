@@ -100,7 +100,7 @@ class FilesPagesTests {
 	void blockedAdviceHasOnlyTheReport() {
 		assertThat(this.mvc.get().uri("/advice/raw/report.md?hosts=two")).hasStatusOk()
 			.bodyText()
-			.contains("Why no design fits");
+			.contains("Why there are no files");
 		assertThat(this.mvc.get().uri("/advice/files/README.md?hosts=two")).redirectedUrl()
 			.isEqualTo("/advice?hosts=two");
 		assertThat(this.mvc.get().uri("/advice/bundle.zip?hosts=two")).hasStatus(404);

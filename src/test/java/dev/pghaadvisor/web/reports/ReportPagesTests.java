@@ -30,6 +30,11 @@ class ReportPagesTests {
 	private JdbcClient database;
 
 	@Test
+	void blockedAdviceHasNoOtherDesignToSwitchTo() {
+		assertThat(this.mvc.get().uri("/advice?criticality=revenue&hosts=two")).hasStatusOk().bodyText().contains("What would change it").doesNotContain("design if</h3>");
+	}
+
+	@Test
 	void aStoredReportHasTheUsualAssumptionsAndNoForm() {
 		MvcTestResult created = Forms.create(this.mvc, "assume-crash", "300");
 		assertThat(created).hasStatus(303);

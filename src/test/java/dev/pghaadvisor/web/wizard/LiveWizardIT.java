@@ -36,8 +36,8 @@ class LiveWizardIT extends BrowserTest {
 		page.locator("#read-scaling-now").click();
 		assertThat(changed(page)).containsText("Full, 3 hosts");
 		assertThat(changed(page)).containsText(
-				"Will you read from replicas? “Now” instead of “No” gave the full design instead of the simple one; "
-						+ "HAProxy is added; write outage at worst");
+				"Will you read from replicas? “Now” instead of “No” gave the full design instead of the simple one. "
+						+ "HAProxy is added write outage at worst");
 		assertThat(page.locator("#result")).containsText("HAProxy, Keepalived");
 		assertThat(page.locator("#result")).containsText("New reason: To read from replicas");
 		assertThat(page.evaluate("() => window.sameDocument")).isEqualTo(true);

@@ -33,9 +33,14 @@ class ConsequenceTests {
 	void anAnswerThatFlipsTheDesignSaysWhatComesWithIt() {
 		Consequence consequence = consequence(Recommendations.MONITORING, "availability", "99.99");
 		assertThat(consequence.asked()).isEqualTo("What availability have you promised? “99.99%” instead of “99.9%”");
-		assertThat(consequence.effect())
-			.isEqualTo("gave the full design instead of the simple one.");
-assertThat(consequence.parts()).startsWith("3 → 8 hosts", "HAProxy is added", "write outage at worst 38.6 → 34.0\u00a0s", "etcd gets hosts of its own").contains("1 new reason").last().asString().endsWith(" settings have other values");
+		assertThat(consequence.effect()).isEqualTo("gave the full design instead of the simple one.");
+		assertThat(consequence.parts())
+			.startsWith("3 → 8 hosts", "HAProxy is added", "write outage at worst 38.6 → 34.0\u00a0s",
+					"etcd gets hosts of its own")
+			.contains("1 new reason")
+			.last()
+			.asString()
+			.endsWith(" settings have other values");
 		assertThat(consequence.details()).anyMatch((line) -> line.startsWith("New reason: Your SLA leaves little time"))
 			.anyMatch((line) -> line.startsWith("New warning: The estimated availability is "))
 			.anyMatch((line) -> line.startsWith("No longer a warning: "))
@@ -48,8 +53,8 @@ assertThat(consequence.parts()).startsWith("3 → 8 hosts", "HAProxy is added", 
 		Map<String, String> full = Map.of("criticality", "internal", "failover-errors", "tolerated", "availability",
 				"99.99");
 		Consequence back = of(full, Recommendations.MONITORING);
-assertThat(back.effect()).isEqualTo("gave the simple design instead of the full one.");
-assertThat(back.parts()).startsWith("8 → 3 hosts", "no HAProxy").contains("1 reason fewer");
+		assertThat(back.effect()).isEqualTo("gave the simple design instead of the full one.");
+		assertThat(back.parts()).startsWith("8 → 3 hosts", "no HAProxy").contains("1 reason fewer");
 	}
 
 	@Test
@@ -64,7 +69,7 @@ assertThat(back.parts()).startsWith("8 → 3 hosts", "no HAProxy").contains("1 r
 		assertThat(consequence(Map.of(), "rto", "minutes").parts()).containsExactly("primary-start-timeout 60 → 300");
 		Consequence five = consequence(Map.of(), "rto", "30s");
 		assertThat(five.effect()).isEqualTo("kept the simple design.");
-assertThat(five.parts()).startsWith("write outage at worst 38.6 → 28.6\u00a0s")
+		assertThat(five.parts()).startsWith("write outage at worst 38.6 → 28.6\u00a0s")
 			.endsWith("5 settings have other values");
 		assertThat(five.details()).contains("Settings: loop-wait 10 → 5, primary-start-timeout 60 → 30, "
 				+ "retry-timeout 10 → 5, ttl 30 → 20, max_standby_streaming_delay 30s → 5s.");
@@ -113,7 +118,9 @@ assertThat(five.parts()).startsWith("write outage at worst 38.6 → 28.6\u00a0s"
 
 	@Test
 	void anotherEntryPointIsNamed() {
-		assertThat(consequence(Map.of(), "network", "aws").parts()).containsExactly("no Keepalived", "clients connect through the cloud's load balancer", "write outage at worst 38.6 → 46.5\u00a0s", "1 new reason", "2 new warnings");
+		assertThat(consequence(Map.of(), "network", "aws").parts()).containsExactly("no Keepalived",
+				"clients connect through the cloud's load balancer", "write outage at worst 38.6 → 46.5\u00a0s",
+				"1 new reason", "2 new warnings");
 	}
 
 	@Test

@@ -25,13 +25,14 @@ import org.jspecify.annotations.Nullable;
  * @param details the reasons, warnings and settings that changed, one per line
  * @param files host files that differ
  */
-public record Consequence(String asked, String effect, List<String> parts, List<String> details, List<FileChange> files) {
+public record Consequence(String asked, String effect, List<String> parts, List<String> details,
+		List<FileChange> files) {
 
 	private static final int MOST_SETTINGS_IN_A_SENTENCE = 2;
 
 	public Consequence {
 		parts = List.copyOf(parts);
-details = List.copyOf(details);
+		details = List.copyOf(details);
 		files = List.copyOf(files);
 	}
 
@@ -42,7 +43,7 @@ details = List.copyOf(details);
 	 */
 	public static Consequence of(Recommendation then, ReportView thenView, Recommendation now, ReportView nowView) {
 		List<String> parts = new ArrayList<>();
-List<String> details = new ArrayList<>();
+		List<String> details = new ArrayList<>();
 		String effect = (now.plan() == null) ? blocked(thenView, nowView, details) : (then.plan() == null)
 				? "made a design possible again: the " + nowView.design() + " one, " + now.summary().hosts() + " hosts."
 				: planned(then, thenView, now, nowView, parts, details);

@@ -31,7 +31,10 @@ class ReportPagesTests {
 
 	@Test
 	void blockedAdviceHasNoOtherDesignToSwitchTo() {
-		assertThat(this.mvc.get().uri("/advice?criticality=revenue&hosts=two")).hasStatusOk().bodyText().contains("What would change it").doesNotContain("design if</h3>");
+		assertThat(this.mvc.get().uri("/advice?criticality=revenue&hosts=two")).hasStatusOk()
+			.bodyText()
+			.contains("What would change it")
+			.doesNotContain("design if</h3>");
 	}
 
 	@Test

@@ -141,7 +141,7 @@
         - *healthy
 
         - name: Wait until HAProxy answers
-          ansible.builtin.command: curl --noproxy * -fsS -m 2 --retry 15 --retry-delay 1 --retry-all-errors http://127.0.0.1:7000/alive
+          ansible.builtin.command: curl --noproxy '*' -fsS -m 2 --retry 15 --retry-delay 1 --retry-all-errors http://127.0.0.1:7000/alive
           when: "'haproxy' in here.roles"
           changed_when: false
 

@@ -36,7 +36,7 @@ class DecisionRecordTests {
 	void defaultsAreNoContextAndWhatIsBlockedRejectsNothing() {
 		assertThat(record(WRITER.view(Recommendations.ADVISOR.consult(Map.of(), Map.of()))))
 			.contains("All answers are the defaults");
-		assertThat(record(WRITER.view(Recommendations.blocked()))).contains("No design fits")
+		assertThat(record(WRITER.view(Recommendations.blocked()))).contains("promote by hand")
 			.doesNotContain("## Rejected");
 	}
 

@@ -100,7 +100,7 @@ final class Proofs {
 	/**
 	 * Judged again by code of its own, each combination has the design claimed.
 	 */
-	List<String> outcomes(Function<Answers, @Nullable Design> claimed) {
+	List<String> outcomes(Function<Map<String, String>, @Nullable Design> claimed) {
 		List<String> wrong = new ArrayList<>();
 		List<Rule> rules = this.book.rules().stream().filter(Rule::decides).toList();
 		List<boolean[][]> allowed = rules.stream().map(this::allowed).toList();
@@ -126,14 +126,14 @@ final class Proofs {
 				}
 			}
 			Design expected = blocked ? null : (required || (!suffices && full > simple)) ? Design.FULL : Design.SIMPLE;
-			if (claimed.apply(answers(combination)) != expected || design(combination) != expected) {
+			if (claimed.apply(options(combination)) != expected || design(combination) != expected) {
 				wrong.add(describe(combination) + " is not " + expected);
 			}
 		}
 		return wrong;
 	}
 
-	/** Every rule fires somewhere that is not blocked; a block fires at all. */
+	/** Every rule fires where a design fits. Blocks and suggestions only need to fire somewhere. */
 	List<String> deadRules() {
 		List<Rule> pending = new ArrayList<>(this.book.rules());
 		Map<Rule, boolean[][]> allowed = new HashMap<>();
@@ -151,7 +151,7 @@ final class Proofs {
 	private static boolean alive(Rule rule, byte outcome) {
 		boolean blocks = rule.effects().stream().anyMatch(Effect.Block.class::isInstance);
 		if (outcome == OutcomeTable.BLOCKED) {
-			return blocks;
+			return blocks || (rule.does(Effect.Suggest.class) && rule.design().isEmpty());
 		}
 		Design design = (outcome == OutcomeTable.FULL) ? Design.FULL : Design.SIMPLE;
 		return rule.design().isEmpty() || rule.design().contains(design);
@@ -426,6 +426,10 @@ final class Proofs {
 	}
 
 	private Answers answers(int combination) {
+return Answers.of(this.book.questionnaire(), options(combination));
+}
+
+private Map<String, String> options(int combination) {
 		Map<String, String> raw = new HashMap<>();
 		for (int question = 0; question < this.sizes.length; question++) {
 			raw.put(this.questions.get(question).id(),
@@ -434,7 +438,7 @@ final class Proofs {
 						.get(this.table.option(question, digit(combination, question)))
 						.id());
 		}
-		return Answers.of(this.book.questionnaire(), raw);
+		return raw;
 	}
 
 	private String describe(int combination) {

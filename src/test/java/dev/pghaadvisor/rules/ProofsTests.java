@@ -61,14 +61,14 @@ class ProofsTests {
 
 	@Test
 	void everyCombinationHasTheOneOutcomeThatTheRulesSay() {
-		assertThat(PROOFS.outcomes((answers) -> JUDGE.design(answers.options()))).isEmpty();
+		assertThat(PROOFS.outcomes(JUDGE::design)).isEmpty();
 	}
 
 	@Test
 	void aWrongOutcomeOfOneCombinationIsFound() {
 		AtomicInteger left = new AtomicInteger(PROOFS.combinations() / 2);
 		assertThat(PROOFS.outcomes((answers) -> {
-			Design design = JUDGE.design(answers.options());
+			Design design = JUDGE.design(answers);
 			return (left.decrementAndGet() != 0) ? design : (design == Design.FULL) ? Design.SIMPLE : Design.FULL;
 		})).hasSize(1);
 	}

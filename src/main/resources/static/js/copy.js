@@ -36,6 +36,8 @@
       const [ready, done, failed] = button.children;
       const show = (label) => [ready, done, failed].forEach((one) => { one.hidden = one !== label; });
       button.addEventListener('click', async () => {
+        // Screen readers should announce the result, but not the arrival of a new button.
+        button.setAttribute('aria-live', 'polite');
         show(await read(place).then((text) => write(text, button), () => false) ? done : failed);
       });
       button.addEventListener('blur', () => show(ready));

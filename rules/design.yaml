@@ -8,7 +8,7 @@
 - id: azure-reads-need-a-read-pool
   when: { read-scaling: [now], network: [azure], drivers: [single-host, unknown] }
   then: { require: full }
-  because: On Azure, separate ports for writes and reads take HAProxy. Without floating IP, Azure's load balancer can't use one backend port in two rules.
+  because: On Azure, separate ports for writes and reads require HAProxy. Without floating IP, Azure's load balancer can't use one backend port in two rules.
   sources: [azure-frontends, judgement]
 - id: routed-needs-haproxy
   when: { network: [routed], load-balancer: [none, unknown], drivers: [single-host, unknown] }
@@ -18,12 +18,12 @@
 - id: traffic-control-needs-a-router
   when: { routing: [advanced] }
   then: { require: full }
-  because: Limiting connections per client address or splitting reads and writes by port takes a proxy. For limits per role, PostgreSQL is enough (ALTER ROLE with CONNECTION LIMIT).
+  because: Limiting connections per client address or splitting reads and writes by port requires a proxy. For limits per role, PostgreSQL is enough (ALTER ROLE with CONNECTION LIMIT).
   sources: [article, haproxy]
 - id: intolerant-clients-get-full
   when: { failover-errors: [not-tolerated] }
   then: { require: full }
-  because: HAProxy closes sessions to a failed leader, so your application doesn't hang. No design keeps connections alive during a failover, so it must still retry.
+  because: HAProxy closes sessions to a failed leader, so your application doesn't hang. No design keeps connections alive during a failover, so your application must still retry.
   sources: [article, drills]
 # --- the simple design is enough ---
 - id: drivers-need-no-router
@@ -80,7 +80,7 @@
 - id: tolerant-clients-favour-simple
   when: { failover-errors: [tolerated] }
   then: { favour: { design: simple, weight: 2 } }
-  because: Your clients try again by themselves, so they can connect straight to the leader.
+  because: Your clients retry automatically, so they can connect straight to the leader.
   sources: [article]
 - id: planned-reads-favour-full
   when: { read-scaling: [planned] }

@@ -31,13 +31,13 @@ rules:
     sources: [pgbouncer]
   - id: old-pooler-loses-prepared-statements
     when: { pooler: [transaction], platform: [debian-12], postgresql: [distribution, "15"], packages: [distribution] }
-    then: { warn: { message: "Prepared statements fail in transaction mode on Debian 12.", change: "Choose session mode, or turn them off in your driver." } }
-    because: PgBouncer has supported them since version 1.21, and Debian 12 has 1.18.
+    then: { warn: { message: "Prepared statements fail in transaction mode on Debian 12.", change: "Choose session mode, or turn off prepared statements in your driver." } }
+    because: PgBouncer has supported prepared statements since version 1.21, and Debian 12 has 1.18.
     sources: [pgbouncer]
   - id: pooling-by-hand
     when: { routing: [pooling], pooler: [none] }
     then: { suggest: { message: "You need pooling, but haven't chosen a pooler.", change: "Without one, these files accept at most 200 connections. Choose a mode for PgBouncer, unless you run your own pooler." } }
-    because: Every connection becomes a PostgreSQL process, and max_connections is set for a pooler in between.
+    because: Every connection becomes a PostgreSQL process, and max_connections is sized for use with a pooler.
     sources: [pgbouncer]
   - id: many-connections-by-hand
     when: { connections: [over-500], routing: [none, advanced], pooler: [none, session] }

@@ -16,17 +16,17 @@
   sources: [patroni-rest-api, judgement]
 - id: routed-five-hosts-share-no-address
   when: { network: [routed], load-balancer: [none, unknown], drivers: [single-host, unknown], hosts: [five], host-failures: [two], sites: [one, two, distant] }
-  then: { suggest: { message: "Applications need the addresses of all HAProxy hosts.", change: "Give one DNS name all addresses. If a driver only tries one address, run HAProxy beside that application. If all your drivers accept a host list, answer “Several hosts” and skip HAProxy." } }
+  then: { suggest: { message: "Applications need the addresses of all HAProxy hosts.", change: "Point one DNS name at all the addresses. If a driver only tries one address, run HAProxy beside that application. If all your drivers accept a host list, answer “Several hosts” and skip HAProxy." } }
   because: A shared address would tie the cluster to one subnet. libpq tries every address of a DNS name, but not every driver does.
   sources: [libpq]
 - id: routed-pairs-share-no-address
   when: { network: [routed], load-balancer: [none, unknown], drivers: [single-host, unknown], hosts: [two-and-witness], sites: [one, two, distant] }
-  then: { suggest: { message: "Applications need the addresses of all HAProxy hosts.", change: "Give one DNS name all addresses. If a driver only tries one address, run HAProxy beside that application. If all your drivers accept a host list, answer “Several hosts” and skip HAProxy." } }
+  then: { suggest: { message: "Applications need the addresses of all HAProxy hosts.", change: "Point one DNS name at all the addresses. If a driver only tries one address, run HAProxy beside that application. If all your drivers accept a host list, answer “Several hosts” and skip HAProxy." } }
   because: A shared address would tie the cluster to one subnet. libpq tries every address of a DNS name, but not every driver does.
   sources: [libpq]
 - id: routed-sites-share-no-address
   when: { network: [routed], load-balancer: [none, unknown], drivers: [single-host, unknown], sites: [three, two-and-witness] }
-  then: { suggest: { message: "Applications need the addresses of all HAProxy hosts.", change: "Give one DNS name all addresses. If a driver only tries one address, run HAProxy beside that application. If all your drivers accept a host list, answer “Several hosts” and skip HAProxy." } }
+  then: { suggest: { message: "Applications need the addresses of all HAProxy hosts.", change: "Point one DNS name at all the addresses. If a driver only tries one address, run HAProxy beside that application. If all your drivers accept a host list, answer “Several hosts” and skip HAProxy." } }
   because: A shared address would tie the cluster to one subnet. libpq tries every address of a DNS name, but not every driver does.
   sources: [libpq]
 - id: commits-cross-sites
@@ -41,13 +41,13 @@
   sources: [aws-rds, azure-postgresql, gcp-cloud-sql, judgement]
 - id: managed-service-in-clouds
   when: { network: [aws, azure, gcp], team: [generalist, dba-on-call] }
-  then: { suggest: { message: "Your cloud also offers managed PostgreSQL.", change: "Amazon RDS, Azure Database for PostgreSQL and Cloud SQL can fail over between zones. Build your own for superuser access, other extensions or your own update times." } }
-  because: A managed service sets up and maintains all of this for you. You pay for it with money and some control.
+  then: { suggest: { message: "Your cloud also offers managed PostgreSQL.", change: "Amazon RDS, Azure Database for PostgreSQL and Cloud SQL can fail over between zones. Build your own for superuser access, other extensions or your own update schedule." } }
+  because: A managed service sets up and maintains all of this for you. In return, you pay a fee and give up some control.
   sources: [aws-rds, azure-postgresql, gcp-cloud-sql, judgement]
 - id: managed-service-elsewhere
   when: { network: [other-cloud, openstack] }
   then: { suggest: { message: "Check whether you can get managed PostgreSQL.", change: "Many smaller clouds offer it, directly or through a partner. It includes failover, backups and updates." } }
-  because: A managed service sets up and maintains all of this for you. You pay for it with money and some control.
+  because: A managed service sets up and maintains all of this for you. In return, you pay a fee and give up some control.
   sources: [judgement]
 - id: other-cloud-has-to-allow-the-address
   when: { network: [openstack], load-balancer: [none, unknown], drivers: [single-host, unknown] }
@@ -62,12 +62,12 @@
 - id: etcd-beside-heavy-writes
   when: { design: [simple], hosts: [two-and-witness, three, five], write-load: [heavy] }
   then: { warn: { message: "etcd shares its disks with heavy writes.", change: "Give etcd its own disk on each host (mounted at /var/lib/etcd), or three small hosts of its own." } }
-  because: If etcd has to wait for a busy WAL to be flushed, a healthy leader can lose its lock.
+  because: If etcd has to wait behind heavy WAL writes, a healthy leader can lose its lock.
   sources: [etcd-hardware]
 - id: etcd-beside-heavy-writes-of-the-full-design
   when: { design: [full], hosts: [two-and-witness, three, five], write-load: [heavy] }
   then: { warn: { message: "etcd shares its disks with heavy writes.", change: "Give etcd its own disk on each host (mounted at /var/lib/etcd), or use eight hosts." } }
-  because: With fewer than eight hosts, etcd runs on the database hosts. If etcd has to wait for a busy WAL to be flushed, a healthy leader can lose its lock.
+  because: With fewer than eight hosts, etcd runs on the database hosts. If etcd has to wait behind heavy WAL writes, a healthy leader can lose its lock.
   sources: [etcd-hardware]
 - id: drivers-read-from-late-replicas
   when: { design: [simple], read-scaling: [planned, now], drivers: [multi-host] }
@@ -146,7 +146,7 @@
   sources: [patroni-replication]
 - id: without-a-standby-one-copy
   when: { rpo: [zero], without-standby: [continue] }
-  then: { warn: { message: "If no standby is available, writes continue with a single copy.", change: "Monitor that a standby is synchronous (verify.yml checks it). If writes should stop instead, answer “Stop writing” for a missing standby." } }
+  then: { warn: { message: "If no standby is available, writes continue with a single copy.", change: "Monitor whether there is a synchronous standby (verify.yml checks this). If writes should stop instead, answer “Stop writing” for a missing standby." } }
   because: If the leader then fails, no standby is promoted automatically. If the leader's disk is lost, so are the unreplicated writes. This also applies for a few seconds after each failover, until Patroni's next loop chooses a standby. A commit can also be missing on the standby if the client cancels the wait (query timeout, Ctrl-C) or synchronous_commit is off or local.
   sources: [patroni-replication]
 - id: strict-mode-needs-zero-loss
@@ -237,12 +237,12 @@
 - id: reports-need-older-reads
   when: { work: [mixed, analytics], read-scaling: [planned, now], read-age: [seconds] }
   then: { warn: { message: "Reports that run for minutes will be cancelled, because you want replicas within seconds of the leader.", change: "Let replicas lag by minutes, or choose a reporting replica." } }
-  because: While a report runs, the leader's vacuum removes rows that the report still reads. The replica only waits max_standby_streaming_delay for it, which is 5 s if reads must be at most seconds old.
+  because: While a report runs, the leader's vacuum removes rows that the report still reads. The replica only waits for max_standby_streaming_delay, which is 5 s if replicas must stay within seconds of the leader.
   sources: [postgresql-hot-standby, postgresql-standby]
 - id: reports-need-longer-failovers
   when: { work: [mixed, analytics], read-scaling: [planned, now], read-age: [minute], rto: [30s] }
   then: { warn: { message: "Reports that run for minutes will be cancelled, because you want writes back within 30 s.", change: "Let replicas lag by minutes, allow 60 s for a failover, or choose a reporting replica." } }
-  because: While a report runs, the leader's vacuum removes rows that the report still reads. The replica only waits max_standby_streaming_delay for it, which is 5 s so that there's little left to replay in a failover.
+  because: While a report runs, the leader's vacuum removes rows that the report still reads. The replica only waits for max_standby_streaming_delay, which is 5 s so that there's little left to replay in a failover.
   sources: [postgresql-hot-standby, postgresql-standby]
 - id: analytics-share-their-memory
   when: { work: [analytics], connections: [100-500, over-500] }
@@ -283,7 +283,7 @@
 - id: one-server-may-do
   when: { design: [simple], criticality: [internal, business], availability: [best-effort], team: [generalist, dba-on-call], rpo: [seconds, minutes], rto: [60s, minutes], read-scaling: [none], host-failures: [one], hosts: [three, two-and-witness, five, eight-or-more] }
   then: { suggest: { message: "You may not need a cluster.", change: "One server with tested backups and the hypervisor's automatic restart is much less to maintain. Add a streaming standby if a restore would take too long." } }
-  because: You've promised no availability. Automatic failover saves minutes, but adds services that can cause outages of their own.
+  because: You have no availability target. Automatic failover saves minutes, but adds services that can cause outages of their own.
   sources: [postgresql-warm-standby, judgement]
 - id: one-server-may-do-without-staff
   when: { design: [simple], criticality: [internal], availability: [best-effort, "99.9"], team: [none], rpo: [seconds, minutes], rto: [60s, minutes], read-scaling: [none], host-failures: [one], hosts: [three, two-and-witness, five, eight-or-more] }
@@ -293,7 +293,7 @@
 - id: two-servers-need-a-witness
   when: { hosts: [two], etcd: [none], criticality: [revenue, mission-critical], rto: [60s, 30s] }
   then: { suggest: { message: "Add a small witness as the third host.", change: "Any small machine on other hardware will do. Then choose “Two plus witness”. Until then, run a standby that you promote by hand." } }
-  because: Your downtime costs money, and no person can fail over within your limit.
+  because: Your downtime costs money, and a manual failover would exceed your limit.
   sources: [etcd-faq, judgement]
 - id: two-servers-promote-manually
   when: { hosts: [two], etcd: [none] }
@@ -307,7 +307,7 @@
   sources: [patroni-faq]
 - id: existing-etcd-by-hand
   when: { etcd: [existing], hosts: [three, two-and-witness, five, eight-or-more] }
-  then: { suggest: { message: "Not included: using your existing etcd. These files install their own.", change: "You can share yours if you install by hand, and skip any hosts that only run etcd. Put your endpoints and certificates into the etcd3 section of Patroni's config.yml. Give this cluster its own scope, and an etcd user that is limited to it." } }
+  then: { suggest: { message: "Not included: using your existing etcd. These files install their own.", change: "You can share your etcd if you install by hand, and skip any hosts that only run etcd. Put your endpoints and certificates into the etcd3 section of Patroni's config.yml. Give this cluster its own scope, and an etcd user that is limited to it." } }
   because: Several clusters can share one etcd, but none can fail over while it's down. Never use the etcd of a Kubernetes cluster.
   sources: [patroni-faq, judgement]
 - id: distant-sites-get-a-standby-cluster

@@ -1,16 +1,16 @@
-# For several instances, or reports that outlive their machine: docs/run.md.
+# Use this profile for several instances, or to keep reports off this machine. See docs/run.md.
 spring:
   datasource:
-    # Whoever connects to the old leader after a failover must notice, and none waits for a host that is gone.
+    # After a failover, connections must reject the old leader and must not hang on a failed host.
     url: jdbc:postgresql://localhost:5432/advisor?targetServerType=primary&connectTimeout=3&socketTimeout=10&tcpKeepAlive=true
     username: advisor
     hikari:
-      # Milliseconds for which a request waits for a connection before it is refused and may be sent again.
+      # Milliseconds that a request waits for a connection. After that, it fails and the client can retry.
       connection-timeout: 5000
-      # Whether the database is there is Flyway's to find out, which waits for it and says so.
+      # Let Flyway check for the database, because Flyway waits for it and logs each attempt.
       initialization-fail-timeout: -1
   flyway:
-    # Some ten minutes, five seconds apart in the end.
+    # Retry for about ten minutes, backing off to one attempt every 5 s.
     connect-retries: 60
     connect-retries-interval: 5s
 management:

@@ -2,16 +2,16 @@ spring:
   application:
     name: pg-ha-advisor
   autoconfigure:
-    # Nobody logs in here, so no user is generated either.
+    # There is no login, so don't generate a default user.
     exclude: org.springframework.boot.security.autoconfigure.UserDetailsServiceAutoConfiguration
   datasource:
-    # H2 acknowledges before it writes unless WRITE_DELAY is 0, and would lose reports that a user was told are kept.
-    # Reports are large and rarely read twice, so 4 MB of them are kept in memory, and none with a past statement.
+    # Unless WRITE_DELAY is 0, H2 confirms commits before writing them and could lose saved reports.
+    # Reports are large and rarely read twice, so the page cache is only 4 MB and the query cache is off.
     url: jdbc:h2:file:${advisor.data};WRITE_DELAY=0;DB_CLOSE_ON_EXIT=FALSE;CACHE_SIZE=4096;QUERY_CACHE_SIZE=0
     username: sa
     password: ""
     hikari:
-      # After its disk was full H2 closes, and says of connections to it that they are valid: only a query tells.
+      # H2 closes when its disk fills up, but still reports its connections as valid. Only a query detects this.
       connection-test-query: select 1
   jpa:
     hibernate:
@@ -19,15 +19,15 @@ spring:
     open-in-view: false
   servlet:
     multipart:
-      # An answers.yaml of eight hosts is below 2 KB.
+      # An answers.yaml with eight hosts is under 2 KB.
       max-file-size: 64KB
       max-request-size: 80KB
   mvc:
-    # With /** every link of every page would be looked for among the files of the jar, to add a version to it.
+    # With /**, Spring would look up every link on every page in the jar to add a version.
     static-path-pattern: "/{kind:css|js}/**"
   thymeleaf:
     enable-spring-el-compiler: true
-    # A page that fails half-way must not have been sent half.
+    # Don't send a partial page if rendering fails.
     servlet:
       produce-partial-output-while-processing: false
   web:
@@ -42,32 +42,32 @@ spring:
             paths: /css/**, /js/**, /webjars/**
 logging:
   pattern:
-    # The id of the request, which its answer names, too; a dash where there is none.
+    # The request id, which is also in the response, or a dash if there is none.
     correlation: "%X{http.request.id:--} "
   level:
-    # These repeat what cannot be read, tokens in addresses and cookies among it.
+    # These loggers echo malformed input, including tokens in URLs and cookies.
     org.apache.coyote.http11.Http11Processor: warn
     org.apache.tomcat.util.http: warn
     org.springframework.web.servlet.PageNotFound: error
-    # StoreTrouble says the same in one line.
+    # StoreTrouble logs the same error in one line.
     org.hibernate.orm.jdbc.error: "off"
 server:
   port: 8080
-  # Without this line Boot trusts what calls itself a proxy wherever it finds Kubernetes or another platform.
+  # Without this line, Spring Boot trusts proxy headers whenever it detects Kubernetes or another cloud platform.
   forward-headers-strategy: none
   shutdown: graceful
   compression:
     enabled: true
     mime-types: text/html, text/css, text/javascript, application/json, image/svg+xml
   tomcat:
-    # Whoever sends slower than this holds a thread for nothing.
+    # Slower clients would tie up a thread.
     connection-timeout: 5s
     threads:
-      # A thread that waits for somebody slow costs next to nothing, so there are enough for many of them.
+      # Waiting threads are cheap, so allow enough for many slow clients.
       max: 1000
-    # An absolute address would be made from the Host header, which anybody can set.
+    # An absolute URL would be built from the Host header, which any client can set.
     use-relative-redirects: true
-    # The form with every field at its longest is far below this.
+    # The form stays far below this limit, even with every field at its maximum length.
     max-http-form-post-size: 64KB
     max-parameter-count: 300
 management:
@@ -80,7 +80,7 @@ management:
   metrics:
     system:
       diskspace:
-        # The disk with the store, wherever the program was started.
+        # Monitor the disk that holds the store, regardless of the working directory.
         paths: ${advisor.data}.mv.db
   endpoint:
     health:

@@ -8,12 +8,12 @@
   4. Run `sh prepare.sh --from OLD_DIR`. It creates a password for each new role in `secrets/roles/`.
   5. Run `ansible-playbook site.yml`. It creates the roles and databases on the leader. Without Ansible, run `sh install.sh` on every host, then `pg-ha-roles keep` on the leader's host.
 
-  If you created a role of that name yourself, it gets the new password. To keep its current password, write it to `secrets/roles/NAME` before step 4. It must have 16 to 128 letters, digits, `_` or `-`.
-- **Remove a role or database.** Remove it from these lines and follow the same steps. The role can't connect any more, but open sessions stay and nothing is dropped. As long as at least one additional role remains, `site.yml` lists what is left. To drop it, run `su postgres -c psql` as root on the leader:
+  If you created a role of that name yourself, it gets the new password. To keep the current password, write it to `secrets/roles/NAME` before step 4. The password must have 16 to 128 letters, digits, `_` or `-`.
+- **Remove a role or database.** Remove it from `databaseRoles` and follow the same steps. The role can't connect any more, but open sessions stay and nothing is dropped. As long as at least one additional role remains, `site.yml` lists what is left. To drop these leftovers, run `su postgres -c psql` as root on the leader:
   - A role: `SELECT pg_terminate_backend(pid) FROM pg_stat_activity WHERE usename = 'NAME';` and `DROP ROLE "NAME";`.
   - A database, before its owner: `DROP DATABASE "NAME";` and `DROP ROLE "NAME:read", "NAME:write";`.
 @if(!roles.none())
-- **Change the password of such a role:** `rm secrets/roles/NAME hosts/*/etc/pg-ha/role_passwords`, then `sh prepare.sh` and `ansible-playbook site.yml`. The old password works until then, and open sessions stay.
+- **Change the password of an additional role:** `rm secrets/roles/NAME hosts/*/etc/pg-ha/role_passwords`, then `sh prepare.sh` and `ansible-playbook site.yml`. The old password works until then, and open sessions stay.
 @endif
 @if(!cluster.addOns().backedUp())
 - **Your own backups.** The backup host needs its own lines in `pg_hba` of every `hosts/*/etc/patroni/config.yml` and in `hosts/*/etc/pg-ha/firewall.nft`. Add them after `prepare.sh`, and replace `archive_command` in the same `config.yml`. If your tool keeps a replication slot, add it under `slots` in `hactl edit-config`, or Patroni drops it.

@@ -12,7 +12,7 @@ These roles connect in the same way, each with its own password. `site.yml` crea
 @endfor
 
 
-Read and write rights also apply to tables that the database's owner creates later. Each database has two groups for them, such as `"${cluster.database()}:read"` and `"${cluster.database()}:write"`. To exclude a table, its owner runs `REVOKE ALL ON salaries FROM "${cluster.database()}:read", "${cluster.database()}:write"`. For tables created by any other role, grant the rights to these groups yourself.
+Read and write rights also apply to tables that the database's owner creates later. Each database has two groups for these rights, such as `"${cluster.database()}:read"` and `"${cluster.database()}:write"`. To exclude a table, its owner runs `REVOKE ALL ON salaries FROM "${cluster.database()}:read", "${cluster.database()}:write"`. For tables created by any other role, grant the rights to these groups yourself.
 @if(!cluster.direct())
 
 

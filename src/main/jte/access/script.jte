@@ -5,7 +5,7 @@
 """Creates the roles and databases listed in /etc/pg-ha/roles.yml. Run as root.
 
   pg-ha-roles keep    on the leader: creates what is missing, updates rights and passwords that differ, and warns about roles and
-                      databases that aren't in the file, which stay. On other hosts it does nothing
+                      databases that aren't in the file (it never drops them). On other hosts it does nothing
   pg-ha-roles logins  logs in on this host as each role, to each of its databases
 """
 import base64
@@ -78,7 +78,7 @@ def keep_database(server, name, owner):
         do(server, "CREATE DATABASE {} OWNER {}", name, owner)
         print(f"database {name}: created")
     elif found[0][0] != owner:
-        warn(f"database {name} belongs to {found[0][0]}, but to {owner} in these files: "
+        warn(f"database {name} belongs to {found[0][0]}, but these files name {owner} as its owner: "
              "to change that, use ALTER DATABASE ... OWNER TO and REASSIGN OWNED")
     if ask(server, "SELECT 1 FROM pg_database, aclexplode(coalesce(datacl, acldefault('d', datdba))) AS entry "
                    "WHERE datname = %s AND entry.grantee = 0", name):
@@ -172,7 +172,7 @@ def main(verb):
     os.setgroups([])
     os.setgid(postgres.pw_gid)
     os.setuid(postgres.pw_uid)
-    # libpq looks for files in the home directory and fails if it can't read that.
+    # libpq looks for files in the home directory and fails if that directory isn't readable.
     os.environ["HOME"] = postgres.pw_dir
     if verb == "keep":
         keep(wanted["databases"], wanted["roles"], passwords)

@@ -12,7 +12,7 @@
   pg-ha-backup due          takes a backup if the schedule or missing WAL calls for one; pg-ha-backup.timer runs this
 @endif
   pg-ha-backup reach        succeeds if the repository can be read
-  pg-ha-backup check        status, and also fails for a day after WAL was lost; pg-ha-backup-check.timer runs this
+  pg-ha-backup check        like status, but also fails for a day after WAL was lost; pg-ha-backup-check.timer runs this
   pg-ha-backup acknowledge  clears that alert
 """
 @if(Backups.takesBackups(host))
@@ -81,7 +81,7 @@ def check():
 
 @if(Backups.takesBackups(host))
 def due(repository):
-    """Returns the type of backup that is due, if any. A missed one is taken late."""
+    """Returns the type of backup that is due, if any. A missed backup is taken at the next opportunity."""
     now = datetime.datetime.now()
     daily = datetime.datetime.combine(now, datetime.time.fromisoformat("${host.text(InventoryFields.BACKUP_TIME)}"))
     daily -= datetime.timedelta(days=1 if daily > now else 0)

@@ -5,5 +5,5 @@ Description=Check the backups of the PostgreSQL cluster
 Type=oneshot
 User=postgres
 ExecStart=/usr/local/sbin/pg-ha-backup check
-# Queries come first.
+# Run at a lower priority than queries.
 Nice=10

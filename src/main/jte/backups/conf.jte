@@ -4,7 +4,7 @@
 @import dev.pghaadvisor.plan.inventory.InventoryFields
 @import dev.pghaadvisor.plan.shape.Role
 @param HostView host
-# pgBackRest on ${host.name()}, as pg-ha-backup and PostgreSQL use it.
+# pgBackRest on ${host.name()}, used by pg-ha-backup and PostgreSQL.
 [global]
 @if(host.addOns().s3())
 !{var endpoint = host.plan().inventory().get(InventoryFields.S3_ENDPOINT);}
@@ -14,7 +14,7 @@ repo1-s3-endpoint=${endpoint.host()}
 repo1-storage-port=${endpoint.port()}
 repo1-s3-bucket=${host.text(InventoryFields.S3_BUCKET)}
 repo1-s3-region=${host.text(InventoryFields.S3_REGION)}
-# Needs no DNS name or certificate for each bucket.
+# With this style, buckets don't need their own DNS names or certificates.
 repo1-s3-uri-style=path
 repo1-path=/pgbackrest
 @else
@@ -42,7 +42,7 @@ start-fast=y
 @endif
 # Faster than the default gzip, for about the same size.
 compress-type=zst
-# A quarter of the cores of a database host, so that queries keep the rest.
+# Use a quarter of a database host's cores, and leave the rest for queries.
 process-max=${Math.max(1, host.plan().inventory().databaseCores() / 4)}
 # Give up on a silent host after this many seconds instead of 60.
 io-timeout=20
@@ -52,7 +52,7 @@ lock-path=${Backups.STATE}/locks
 
 
 [global:backup]
-# A backup shares the network with the WAL that it needs. After the default of 60 s, it would fail at its very end.
+# A backup shares the network with the WAL that it needs. With the default of 60 s, the backup would time out at the very end.
 archive-timeout=600
 @endif
 @if(host.postgresql())
@@ -63,7 +63,7 @@ archive-timeout=600
 archive-async=y
 # Half of the WAL space. If more is waiting, pgBackRest drops it before the disk fills up, and pg-ha-backup-check.service fails.
 archive-push-queue-max=${Backups.queue(host.plan())}MiB
-# A server that shuts down waits this many seconds for the repository, several times over.
+# During shutdown, the server tries the repository several times and waits this many seconds each time.
 archive-timeout=5
 @endif
 

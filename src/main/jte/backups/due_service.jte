@@ -5,5 +5,5 @@ Description=Take a backup of the PostgreSQL cluster if one is due
 Type=oneshot
 User=postgres
 ExecStart=/usr/local/sbin/pg-ha-backup due
-# Queries come first.
+# Run at a lower priority than queries.
 Nice=10

@@ -9,7 +9,7 @@
 !{var restore = Restore.of(cluster.plan());}
 ## Backups
 
-pgBackRest takes a backup every day at ${view.text(InventoryFields.BACKUP_TIME)}: a full one on Sundays, otherwise the changes since then. `site.yml` takes the first. WAL is archived at least every ${Restore.ARCHIVE_TIMEOUT} s, so you can restore to any point in the last ${view.text(InventoryFields.BACKUP_RETENTION_DAYS)} days. On ${where}, `pg-ha-backup status` shows that range, and `pg-ha-backup full` takes a backup now.
+pgBackRest takes a backup every day at ${view.text(InventoryFields.BACKUP_TIME)}: a full one on Sundays, otherwise the changes since then. `site.yml` takes the first backup. WAL is archived at least every ${Restore.ARCHIVE_TIMEOUT} s, so you can restore to any point in the last ${view.text(InventoryFields.BACKUP_RETENTION_DAYS)} days. On ${where}, `pg-ha-backup status` shows that range, and `pg-ha-backup full` takes a backup now.
 
 **Keep a copy of this folder away from the cluster.** The backups are encrypted, and only `secrets/backup-passphrase` decrypts them.
 
@@ -25,7 +25,7 @@ Restore a copy from just before the mistake. Write the time without spaces and w
 
     ansible-playbook rehearse.yml -e to=2030-01-31T14:05:00Z -e keep=yes
 
-If you don't know the time, look for the first `does not exist` error in `journalctl -u patroni` on the leader. If the table isn't in the list, try an earlier time. Then copy it into the cluster, as root on the host that the playbook names:
+If you don't know the time, look for the first `does not exist` error in `journalctl -u patroni` on the leader. If the table isn't in the list, try an earlier time. Then copy the table into the cluster, as root on the host that the playbook names:
 
     su - postgres -c "umask 077; pg_dump -p 5499 ${cluster.platform().postgresql() >= 16 ? "--table-and-children" : "-t"} TABLE -f table.sql ${cluster.database()}" && PGPASSWORD=$(cat /etc/patroni/application_password) psql -1 -v ON_ERROR_STOP=1 -f ~postgres/table.sql "host=${String.join(",", cluster.plan().unpooled().hosts().stream().map(Object::toString).toList())} port=${cluster.plan().unpooled().port()} dbname=${cluster.database()} user=${cluster.applicationUser()} target_session_attrs=read-write"
 
@@ -39,9 +39,9 @@ ${cluster.platform().postgresql() >= 16 ? "" : "For a partitioned table, add `-t
 
 Each host keeps its previous data in `/var/lib/postgresql/${cluster.platform().postgresql()}/before-restore-*`. Every restore adds such a folder, so delete it when you no longer need it. `restore.yml` needs all database hosts: [replace a failed one](#replace-a-failed-host) first. The playbooks don't support tablespaces.
 
-**If all database hosts are lost,** stop the applications, or they will write to an empty database. Give new hosts the same names and addresses.${cluster.etcdBesideDatabases() && !cluster.plan().shape().footprint().hasWitness() ? "" : " Empty etcd as in [Start over](#start-over)."} Run `site.yml` from this folder. It creates an empty cluster and stops at the existing backups. Then run `restore.yml` with `to=latest`. You lose up to ${Restore.ARCHIVE_TIMEOUT} s of writes, or more if archiving was behind.
+**If all database hosts are lost,** stop the applications, or they will write to an empty database. Give new hosts the same names and addresses.${cluster.etcdBesideDatabases() && !cluster.plan().shape().footprint().hasWitness() ? "" : " Empty etcd as in [Start over](#start-over)."} Run `site.yml` from this folder. It creates an empty cluster and stops when it finds the existing backups. Then run `restore.yml` with `to=latest`. You lose up to ${Restore.ARCHIVE_TIMEOUT} s of writes, or more if archiving was behind.
 
-These times are estimates until the leader accepts writes, for data that doesn't compress. Replaying up to a day of WAL takes extra time. `rehearse.yml` measures your real time.
+The table estimates how long it takes until the leader accepts writes, assuming that the data doesn't compress. Replaying up to a day of WAL takes extra time. `rehearse.yml` measures your real time.
 
 | database | ${restore.link()} Mbit/s (yours) | ${restore.link() * 10} Mbit/s |
 |---|---|---|

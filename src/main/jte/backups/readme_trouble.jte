@@ -4,16 +4,16 @@
 !{var where = cluster.addOns().s3() ? "the leader" : cluster.view().names(Role.PGBACKREST);}
 ### The repository is down
 
-Writes and failovers continue. Up to ${Backups.queue(cluster.plan())} MB of WAL waits on the leader, and beyond that it is dropped to protect the disk. To run `site.yml` meanwhile, add `--skip-tags repository${cluster.addOns().s3() ? "" : " --limit '!pgbackrest'"}`.
+Writes and failovers continue. Up to ${Backups.queue(cluster.plan())} MB of WAL waits on the leader. Beyond that limit, WAL is dropped to protect the disk. To run `site.yml` meanwhile, add `--skip-tags repository${cluster.addOns().s3() ? "" : " --limit '!pgbackrest'"}`.
 
 ### WAL is missing from the backups
 
-It was dropped, or a leader failed before archiving it. You can't restore to a point between the gap and the next backup. That backup starts within 15 minutes once the repository works. The alert lasts a day, or until you run `pg-ha-backup acknowledge` on the hosts that raise it.
+The WAL was dropped, or a leader failed before archiving it. You can't restore to a point between the gap and the next backup. That backup starts within 15 minutes once the repository works. The alert lasts a day, or until you run `pg-ha-backup acknowledge` on the hosts that raise it.
 
 ### The repository is full
 
-Enlarge it, or shorten the retention in the advisor. To keep only the newest full backup, run this on ${where}: `su - postgres -c "pgbackrest --stanza=${cluster.name()} --repo1-retention-full-type=count --repo1-retention-full=1 expire"`. It needs a little free space itself.
+Add space to the repository, or shorten the retention in the advisor. To keep only the newest full backup, run this on ${where}: `su - postgres -c "pgbackrest --stanza=${cluster.name()} --repo1-retention-full-type=count --repo1-retention-full=1 expire"`. This command needs a little free space itself.
 
 ### Backups of an earlier cluster are in the repository
 
-They are never overwritten. To start without them, move `archive/${cluster.name()}` and `backup/${cluster.name()}` out of `${cluster.addOns().s3() ? "pgbackrest/` in the bucket" : "/var/lib/pgbackrest` on " + where}, and run `site.yml`.
+These backups are never overwritten. To start without them, move `archive/${cluster.name()}` and `backup/${cluster.name()}` out of `${cluster.addOns().s3() ? "pgbackrest/` in the bucket" : "/var/lib/pgbackrest` on " + where}, and run `site.yml`.

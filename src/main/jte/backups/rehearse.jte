@@ -19,7 +19,7 @@
         path: ${cluster.dataDir()}/standby.signal
       register: standby
 
-    - name: Continue on one of them
+    - name: Continue on one replica
       ansible.builtin.set_fact:
         chosen: "{{ ([ansible_play_hosts[0]] + replicas) | last }}"
       vars:
@@ -28,7 +28,7 @@
     - name: Use a copy
       when: inventory_hostname == chosen and not ansible_check_mode
       block:
-        - name: Restore it and count its rows
+        - name: Restore the copy and count its rows
           ansible.builtin.command:
             argv: [/usr/local/sbin/pg-ha-restore, rehearse, "{{ to | default('latest') }}"]
           async: 1000000

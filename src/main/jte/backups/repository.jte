@@ -24,7 +24,7 @@ CAUSES = {
     "InvalidAccessKeyId|SignatureDoesNotMatch|AccessDenied|403 .Forbidden":
         "The storage refuses the access key. Check secrets/s3-key, secrets/s3-secret and the key's rights, then run prepare.sh and site.yml.",
     "NoSuchBucket": "The bucket ${host.text(InventoryFields.S3_BUCKET)} doesn't exist. Create it, or correct its name in the advisor.",
-    "AuthorizationHeaderMalformed|PermanentRedirect": "The bucket is in another region. Correct region and endpoint in the advisor.",
+    "AuthorizationHeaderMalformed|PermanentRedirect": "The bucket is in another region. Correct the region and endpoint in the advisor.",
     "unable to verify certificate":
         "The storage's certificate isn't trusted. Save its CA as secrets/s3-ca.crt, then run prepare.sh and site.yml.",
     "unable to connect to '(?!dbname)|unable to get address|timeout connecting|no answer within":
@@ -106,7 +106,7 @@ class Repository:
         # The command succeeds even if it couldn't read the repository.
         if info["status"]["code"] == 99:
             raise explained(info["repo"][0]["status"]["message"])
-        # Backups from before a major upgrade or its rollback have their own WAL archive and don't lead to today's data.
+        # Backups from before a major upgrade or its rollback have their own WAL archive and can't restore the current data.
         self.backups = [backup for backup in info["backup"] if backup["database"]["id"] == info["db"][-1]["id"]]
         self.system = str(info["db"][-1]["system-id"]) if info["db"] else None
         self.archive = f"archive/{STANZA}/{info['db'][-1]['version']}-{info['db'][-1]['id']}" if self.backups else None
@@ -116,14 +116,14 @@ class Repository:
         return json.loads(pgbackrest("repo-ls", "--output=json", self.archive + folder))
 
     def history(self, timeline):
-        """Returns parent, position and reason of each fork that led to a timeline."""
+        """Returns the parent, position and reason of each fork that led to a timeline."""
         if f"{timeline:08X}.history" not in self.entries:
             return []
         text = pgbackrest("repo-get", f"{self.archive}/{timeline:08X}.history")
         return [(int(parent), position(lsn), why) for parent, lsn, why in re.findall(r"(?m)^(\d+)\t(\S+)\t(.*)", text)]
 
     def timeline(self, moment=None):
-        """Returns the newest timeline. If a restore has abandoned that moment, returns the newest one before that restore."""
+        """Returns the newest timeline. If a restore rolled back past the given time, returns the last timeline before that restore."""
         newest = 1
         # A folder of WAL counts too, because pgBackRest may have dropped the history file.
         for timeline in sorted({int(name[:8], 16) for name in self.entries if re.match("[0-9A-F]{8}", name)}):
@@ -134,7 +134,7 @@ class Repository:
 
     def cuts_off(self, timeline, moment):
         """Returns whether a timeline began after that moment and may not contain it."""
-        # Backups keep their times when the repository is copied, unlike files.
+        # Unlike files, backups keep their timestamps when the repository is copied.
         if any(int(backup["archive"]["stop"][:8], 16) >= timeline and backup["timestamp"]["stop"] < moment for backup in self.backups):
             return False
         history = self.entries.get(f"{timeline:08X}.history")
@@ -162,7 +162,7 @@ class Chain:
         self.backup = usable[-1]
 
     def wal(self):
-        """Returns number and time of the last WAL file that recovery reaches, and whether a gap stops it there."""
+        """Returns the number and time of the last WAL file that recovery reaches, and whether a gap stops it there."""
         first = position(self.backup["lsn"]["start"]) // SEGMENT
         archived = {}
         for folder in self.repository.entries:
@@ -170,7 +170,7 @@ class Chain:
                 for name, entry in self.repository.list("/" + folder).items():
                     if re.match("[0-9A-F]{24}-", name):
                         number = int(name[8:16] + name[22:24], 16)
-                        # The file with a fork is read from the newer timeline.
+                        # The WAL file that contains a fork is read from the newer timeline.
                         if number < self.ends[int(name[:8], 16)] // SEGMENT:
                             archived[number] = entry["time"]
         last = first - 1

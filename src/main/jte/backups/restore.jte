@@ -53,7 +53,7 @@
   any_errors_fatal: true
   gather_facts: false
   tasks:
-    # First, so that none of them takes over. Disabled, so that a reboot during the restore starts nothing.
+    # Stop the replicas first, so that none takes over. Disable Patroni, so that a reboot during the restore doesn't start it.
     - name: Stop the replicas
       ansible.builtin.command:
         cmd: systemctl disable --now patroni.service
@@ -74,11 +74,11 @@
       register: recovered
       ignore_errors: true
 
-    - name: Start the cluster with its previous data if that failed
+    - name: Start the cluster with its previous data if the recovery failed
       ansible.builtin.command: systemctl enable --now patroni.service
       when: recovered is failed
 
-    - name: Stop if it failed
+    - name: Stop if the recovery failed
       ansible.builtin.assert:
         that: recovered is not failed
         fail_msg: "Nothing was restored, and the cluster starts with its previous data. {{ recovered.stderr | default('') }}"
@@ -104,8 +104,8 @@
       ansible.builtin.command: systemctl enable --now patroni.service
       run_once: true
 
-    # Until then, a host without data would create an empty cluster.
-    - name: Wait until it accepts writes
+    # Until the leader is up, a host without data would create an empty cluster.
+    - name: Wait until the leader accepts writes
       ansible.builtin.command: ${cluster.view().curlToPatroni()} -fsS -m 3 ${cluster.urls().patroni("{{ here.address }}")}/primary
       run_once: true
       register: leading

@@ -110,7 +110,7 @@ def start_copy(text, archive_mode, processes):
     discard()
     chain, moment = plan(text)
     unpack(chain.backup, COPY, processes)
-    # A number would require a history file.
+    # A numeric timeline would require a history file.
     timeline = chain.timeline if len(chain.ends) > 1 else "current"
     settings = SETTINGS | {"archive_mode": archive_mode, "recovery_target_timeline": timeline}
     # Replay needs a slot for each prepared transaction.
@@ -120,7 +120,7 @@ def start_copy(text, archive_mode, processes):
     (STATE / "copy.hba").write_text("local all postgres peer\n")
     LOG.write_text("")
     try:
-        # On the command line, they also override ALTER SYSTEM.
+        # Settings on the command line also override ALTER SYSTEM.
         pg_ctl("start", "-l", str(LOG), "-o", "-c config_file=/dev/null " + " ".join(f"-c {name}='{value}'" for name, value in settings.items()))
         while "ready to accept connections" not in LOG.read_text():
             pg_ctl("status")
@@ -133,7 +133,7 @@ def start_copy(text, archive_mode, processes):
 
 def rehearse(text):
     began = time.monotonic()
-    # Its timeline must never reach the repository.
+    # The copy's timeline must never reach the repository.
     start_copy(text, "off", ${Math.max(1, host.plan().inventory().databaseCores() / 2)})
     print(f"Restored in {time.monotonic() - began:.0f} s.")
     for database in sql("SELECT datname FROM pg_database WHERE datallowconn AND NOT datistemplate ORDER BY 1", "-p", PORT).splitlines():
@@ -148,14 +148,14 @@ def rehearse(text):
 def recover(text, environment):
     # With an empty archive_command, the new timeline waits in pg_wal until Patroni starts.
     start_copy(text, "on", ${host.plan().inventory().databaseCores()})
-    # The passwords may have changed since that time.
+    # The passwords may have changed since the recovery target.
     words = dict(line.split("=", 1) for line in environment.splitlines())
     passwords = {"replicator": words["PATRONI_REPLICATION_PASSWORD"], "rewind_user": words["PATRONI_REWIND_PASSWORD"],
                  "${host.applicationUser()}": pathlib.Path("/etc/patroni/application_password").read_text().strip()}
     sql("SET log_statement = none; SET log_min_error_statement = panic;"
         + "".join(f"ALTER ROLE \"{role}\" PASSWORD '{password}';" for role, password in passwords.items()), "-p", PORT)
     pg_ctl("stop", "-m", "fast")
-    # Patroni fills an empty etcd from this file. Keep today's settings, but in maintenance mode it would never start PostgreSQL.
+    # Patroni fills an empty etcd from this file. Keep the current settings except maintenance mode, or PostgreSQL would never start.
     shared = "patroni.dynamic.json"
     (COPY / shared).unlink(missing_ok=True)
     if (DATA / shared).exists():

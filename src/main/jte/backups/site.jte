@@ -12,6 +12,6 @@
   gather_facts: false
   tags: repository
   tasks:
-    - name: Read it from every database host
+    - name: Read the repository from every database host
       ansible.builtin.command: /usr/local/sbin/pg-ha-backup reach
       changed_when: false

@@ -7,7 +7,7 @@
   gather_facts: false
   tags: repository
   tasks:
-    - name: Take one if it is due
+    - name: Take a backup if one is due
       ansible.builtin.command: /usr/local/sbin/pg-ha-backup due
       async: 1000000
       poll: 2

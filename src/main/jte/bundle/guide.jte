@@ -12,8 +12,8 @@ This guide explains each command in the [README](README.md).
 
 ## Before you start
 
-- **Every host** runs ${cluster.platform().title()} with the address above, and has python3, an apt source for its packages and a synchronised clock.@if(cluster.etcdV2()) The clocks of the etcd hosts must agree within a second, because with etcd's v2 API the leader lock expires by the clock.@endif It also needs sudo unless you log in as root.
-- **Database hosts** have ${cluster.plan().inventory().databaseMemoryGb()} GB of RAM, ${cluster.plan().inventory().databaseCores()} cores, ${cluster.plan().inventory().walDiskGb()} GB for WAL in addition to the data, and ${cluster.plan().inventory().databaseLinkMbit()} Mbit/s between them. The PostgreSQL settings assume this hardware. `site.yml` refuses a host with too little RAM to start PostgreSQL, and lists what else is smaller than assumed. It doesn't measure the network. If your hosts differ, enter their sizes in the advisor and regenerate the files.
+- **Every host** runs ${cluster.platform().title()} with the address above, and has python3, an apt source for its packages and a synchronised clock.@if(cluster.etcdV2()) The clocks of the etcd hosts must agree within a second, because with etcd's v2 API lock expiry depends on the system clock.@endif Each host also needs sudo unless you log in as root.
+- **Database hosts** have ${cluster.plan().inventory().databaseMemoryGb()} GB of RAM, ${cluster.plan().inventory().databaseCores()} cores, ${cluster.plan().inventory().walDiskGb()} GB for WAL in addition to the data, and ${cluster.plan().inventory().databaseLinkMbit()} Mbit/s between them. The PostgreSQL settings assume this hardware. `site.yml` refuses a host with too little RAM to start PostgreSQL, and reports any other resource that is smaller than assumed. It doesn't measure the network. If your hosts differ, enter their sizes in the advisor and regenerate the files.
 @for(String lines : cluster.chapters(Snippet.README_NETWORK))
 ${lines}
 @endfor
@@ -22,7 +22,7 @@ ${lines}
 ${lines}
 @endfor
 - **Your machine** has this folder unpacked, a shell, `openssl`, and `ansible-playbook` from `ansible-core` ${cluster.platform().oldestAnsible(cluster.tls())} or later (tested with ${cluster.platform().triedAnsible()}).${cluster.platform().supportedAnsible().equals(cluster.platform().oldestAnsible(cluster.tls())) ? "" : " Ansible itself supports the Python version of " + cluster.platform().title() + " from " + cluster.platform().supportedAnsible() + " on. If your system has an older one, `pipx install ansible-core` installs a newer one."} To test the connection, install `psql` (package `postgresql-client`).
-- **SSH access** to every host as root, or as a user with sudo. Log in to each host once so that ssh knows its host key. If you don't log in as root, add `-u USER -b -K` to every `ansible-playbook` command below. If you do, but your local account has another name, add `-u root`.
+- **SSH access** to every host as root, or as a user with sudo. Log in to each host once so that ssh knows its host key. If you don't log in as root, add `-u USER -b -K` to every `ansible-playbook` command below. If you log in as root from a local account with another name, add `-u root`.
 
 ## 1. Create the passwords${cluster.tls() ? " and certificates" : ""}
 
@@ -32,7 +32,7 @@ First save the bucket's access key in `secrets/`, as described above.
 @endif
     sh prepare.sh
 
-This creates them on your machine, in `secrets/`, and copies them into `hosts/`. Protect this folder like a private key.${cluster.tls() ? " Applications use `secrets/ca.crt` to verify the server. Anyone who has one of the CA keys, `secrets/ca.pem` or `secrets/etcd-ca.pem`, can impersonate any host." : ""}
+This creates the secrets on your machine, in `secrets/`, and copies them into `hosts/`. Protect this folder like a private key.${cluster.tls() ? " Applications use `secrets/ca.crt` to verify the server. Anyone who has one of the CA keys, `secrets/ca.pem` or `secrets/etcd-ca.pem`, can impersonate any host." : ""}
 
 - **Newer bundle for the same cluster:** run `sh prepare.sh --from OLD_DIR` in its folder to reuse the existing secrets. To replace the passwords of a running cluster, see [Change the passwords](OPERATIONS.md#change-the-passwords).
 ${cluster.tls() ? "- **Your own CA, or certificates signed elsewhere:** add `--ca DIR` or `--csr` the first time. See [Maintenance](OPERATIONS.md#maintenance).\n" : ""}
@@ -44,11 +44,11 @@ ${cluster.captured("prepare")}
 
 At the end, every host must show `unreachable=0` and `failed=0`. Lines with `FAILED - RETRYING` are normal: the playbook is waiting for a service.
 
-The playbook refuses hosts that have files or databases from another installation. It installs packages without starting their services, and has every file checked by its own program. Then it starts etcd on all its hosts, Patroni on ${cluster.firstDatabase()}, Patroni on the other hosts@if(!cluster.direct()), HAProxy@endif@if(cluster.keepalived()), Keepalived@endif, and waits until every replica follows the leader.
+The playbook refuses hosts that have files or databases from another installation. It installs packages without starting their services, and validates each file with the program that uses it. Then it starts etcd on all its hosts, Patroni on ${cluster.firstDatabase()}, Patroni on the other hosts@if(!cluster.direct()), HAProxy@endif@if(cluster.keepalived()), Keepalived@endif. Finally, it waits until every replica follows the leader.
 
 If a task fails, fix the problem shown in the last red line and run the playbook again. It continues where it stopped. On a fully installed cluster, another run changes and restarts nothing.
 ${cluster.captured("site")}
-**Without Ansible:** copy `hosts/HOST/` to each host (`scp -r hosts/${cluster.firstDatabase()} root@${cluster.ssh().copyTo(cluster.hosts().get(0).name())}:`) and run `sh install.sh` there as root, in this order: ${cluster.installOrder()}. If a host has to wait for another, the script says so. The cluster is complete after the last one, but its first leader may not be ${cluster.firstDatabase()}. Delete the copies afterwards, because they contain passwords.
+**Without Ansible:** copy `hosts/HOST/` to each host (`scp -r hosts/${cluster.firstDatabase()} root@${cluster.ssh().copyTo(cluster.hosts().get(0).name())}:`) and run `sh install.sh` there as root, in this order: ${cluster.installOrder()}. If a host has to wait for another, the script says so. The cluster is complete after the last host, but its first leader may not be ${cluster.firstDatabase()}. Delete the copies afterwards, because they contain passwords.
 
 @for(String lines : cluster.chapters(Snippet.README_ENTRY))
 ${lines}
@@ -58,11 +58,11 @@ ${lines}
 
     ansible-playbook verify.yml
 
-Every host must end with `unreachable=0` and `failed=0`. The playbook checks that one member leads and the others follow, and that etcd, services, firewall${cluster.tls() ? ", certificates" : ""} and the connection for applications work. It writes one row to a temporary table, as an application would, and changes nothing else.
+Every host must end with `unreachable=0` and `failed=0`. The playbook checks that one member leads and the others follow. It also checks that etcd, the services, the firewall${cluster.tls() ? ", certificates" : ""} and the connection for applications work. It writes one row to a temporary table, as an application would, and changes nothing else.
 @if(cluster.plan().balancer() != null)
 
 
-It bypasses the load balancer and connects to the hosts' own addresses, and so do the drills below. To see whether the load balancer works, look at ${cluster.plan().balancer() == Balancer.AWS ? "the health of each target group" : "its list of healthy targets"}${cluster.direct() ? ": for writes only the leader is healthy" + (cluster.plan().readsThroughBalancer() ? ", for reads all the others" : "") : ": all of them must be healthy"}. **If none is healthy, its probes don't arrive.**@if(cluster.plan().balancer().failsOpen()) The `psql` command below can still succeed by luck then, because the load balancer sends connections to any target.@endif
+The playbook bypasses the load balancer and connects to the hosts' own addresses, and so do the drills below. To see whether the load balancer works, look at ${cluster.plan().balancer() == Balancer.AWS ? "the health of each target group" : "its list of healthy targets"}${cluster.direct() ? ": for writes only the leader is healthy" + (cluster.plan().readsThroughBalancer() ? ", for reads all the others" : "") : ": all of them must be healthy"}. **If no target is healthy, the probes aren't reaching the hosts.**@if(cluster.plan().balancer().failsOpen()) The `psql` command below can still succeed by luck then, because the load balancer sends connections to any target.@endif
 @if(cluster.plan().balancer() == Balancer.AWS)
 
 
@@ -118,7 +118,7 @@ Start with a planned switchover, which makes another member the leader:
 
     ansible-playbook drill.yml
 
-Open connections break once, so applications must reconnect. Meanwhile, two writers insert rows from ${cluster.plan().with(Role.POSTGRESQL).size() > 2 ? "a database host that is neither the old nor the new leader" : "the database host that becomes the leader"}. One opens a new connection for every row, the other keeps its session. At the end, the drill shows how long writes paused compared with the forecast, which errors occurred, and how many committed transactions were lost.
+Open connections break once, so applications must reconnect. Meanwhile, two writers insert rows from ${cluster.plan().with(Role.POSTGRESQL).size() > 2 ? "a database host that is neither the old nor the new leader" : "the database host that becomes the leader"}. One opens a new connection for every row, and the other keeps its session. At the end, the drill shows how long writes paused compared with the forecast, which errors occurred, and how many committed transactions were lost.
 
 The drill refuses to start if the cluster isn't healthy. It fails if a committed transaction was lost, the wrong member leads, or the cluster doesn't recover. A time outside the forecast is only reported, because your hardware differs from ours. The drill writes to its own table and drops it at the end.
 ${cluster.captured("drill")}
@@ -132,12 +132,12 @@ Then test a real failure, before anyone depends on the cluster:
 
 This resets the leader's host without a shutdown, and the host boots again. Without `really=yes`, the drill only names the host it would reset. @if(cluster.plan().synchronous().on())It fails if a committed transaction was lost.@else${"**Without synchronous replication, committed transactions can be lost.** The drill shows how many and doesn't fail."}@endif
 
-The drill waits until another member leads. Then it waits up to ten minutes (`-e back_within=SECONDS`) until the host is back and follows. Some hosts stay off until you switch them on. If the host is back within the ttl of ${cluster.plan().patroni().ttl()} s, it may become the leader again before another member can take over. The drill tells you if that happened.
+The drill waits until another member leads. Then it waits up to ten minutes (`-e back_within=SECONDS`) until the host is back as a replica. Some hosts stay off until you switch them on. If the host is back within the ttl of ${cluster.plan().patroni().ttl()} s, it may become the leader again before another member can take over. The drill tells you if that happened.
 
-Unlike in a power failure, the kernel first writes its buffers to the disks. So the drill doesn't test whether your disks keep what they have confirmed.
+Unlike in a power failure, the kernel first writes its buffers to the disks. So the drill doesn't test whether your disks keep flushed data after a power failure.
 ${cluster.captured("poweroff")}
 @if(!cluster.plan().synchronous().on() && !cluster.captured("poweroff").isEmpty())
-This output is from a cluster with synchronous replication, too. Instead of its last promise, yours shows how much a failover can lose.
+This output is from a cluster with synchronous replication, too. In your output, the last promise is replaced by how much a failover can lose.
 
 @endif
 You can also run `writer.py` yourself while you test something else. Run it on a machine in an application subnet, with `python3-psycopg2` installed. The top of the file shows how.

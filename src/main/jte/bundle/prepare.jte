@@ -1,9 +1,9 @@
 @import dev.pghaadvisor.bundle.Snippet
 @param dev.pghaadvisor.bundle.Cluster cluster
 #!/bin/sh
-# Creates this cluster's passwords${cluster.tls() ? " and certificates" : ""} on your machine and copies them into the folders of the hosts.
+# Creates this cluster's passwords${cluster.tls() ? " and certificates" : ""} on your machine and copies them into each host's folder.
 #   sh prepare.sh                      create what is missing
-#   sh prepare.sh --from OLD_DIR       take over the secrets from an older bundle of this cluster
+#   sh prepare.sh --from OLD_DIR       reuse the secrets from an older bundle of this cluster
 #   sh prepare.sh --rotate [NAME...]   create new passwords for a running cluster, all or only these; then run rotate.yml
 @if(cluster.tls())
 #   sh prepare.sh --ca DIR             sign with your own CA: DIR/ca.key, without a passphrase, and DIR/ca.crt, with the CA's

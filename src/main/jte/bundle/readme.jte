@@ -27,7 +27,7 @@
 @endif
 ## Install
 
-@for(var warning : Packages.warnings(cluster.platform()))**${warning.message()}** @endforYou need ${cluster.platform().title()} on every host, and `openssl` and `ansible-core` ${cluster.platform().oldestAnsible(cluster.tls())} or later on your machine. Check the [requirements](INSTALL.md#before-you-start) first, because you can't change the locale later.${cluster.addOns().s3() ? " They also say where to save the bucket's access key." : ""}
+@for(var warning : Packages.warnings(cluster.platform()))**${warning.message()}** @endforYou need ${cluster.platform().title()} on every host, and `openssl` and `ansible-core` ${cluster.platform().oldestAnsible(cluster.tls())} or later on your machine. Check the [requirements](INSTALL.md#before-you-start) first, because you can't change the locale later.${cluster.addOns().s3() ? " The requirements also say where to save the bucket's access key." : ""}
 
 Run the commands in this folder. The playbooks log in over SSH, so add `-u root`, or `-u USER -b -K` for sudo. All times are estimates.
 
@@ -49,7 +49,7 @@ Check the cluster (about 1 minute). Every host must end with `unreachable=0` and
 
     ansible-playbook verify.yml
 
-Connect from an application server (a second).${cluster.plan().balancer() != null && cluster.entryPoint().unnamed() ? " Replace `BALANCER` with the load balancer's address." : ""} The leader answers `f`.
+Connect from an application server (a second).${cluster.plan().balancer() != null && cluster.entryPoint().unnamed() ? " Replace `BALANCER` with the load balancer's address." : ""} On the leader, the query returns `f`.
 
     PGPASSWORD=$(cat secrets/application) psql "host=${cluster.entryPoint().address()} port=${cluster.writePort()} dbname=${cluster.database()} user=${cluster.applicationUser()} connect_timeout=3 target_session_attrs=read-write${cluster.entryPoint().libpqTls()}" -c "SELECT pg_is_in_recovery()"
 

@@ -1,11 +1,11 @@
 @param dev.pghaadvisor.bundle.Cluster cluster
 # Changes the passwords of the running cluster while applications write.
-#   sh prepare.sh --rotate [NAME...]    creates new ones next to the old ones, all or some of: ${cluster.secretNames()}
+#   sh prepare.sh --rotate [NAME...]    creates new passwords next to the old ones, all or some of: ${cluster.secretNames()}
 #   ansible-playbook rotate.yml         changes them in the cluster
 # PostgreSQL stores one password per role. The old one works until the task "Change them in PostgreSQL", the new one afterwards. Open
 # sessions stay. Patroni only reads its environment when it starts (patroni, config.py). So this playbook kills Patroni, which leaves
 # PostgreSQL running, and systemd restarts it at once: first on the replicas, one at a time, then on the leader.
-# For a few seconds until that is done, a replica that loses its connection can't reconnect, Patroni may refuse changes, and a leader
+# During those few seconds, a replica that loses its connection can't reconnect, and Patroni may refuse changes. A leader
 # that also loses etcd steps down, because the other members refuse its password.
 # If this playbook is interrupted, or a member was down, run it again to finish.
 - name: Check which passwords the hosts have
@@ -13,7 +13,7 @@
   gather_facts: false
   tasks:
     # Hosts that can't be reached are skipped from here on.
-    - name: Read the checksum of their password file
+    - name: Read the checksum of the password file on each host
       ansible.builtin.command: sha256sum /etc/patroni_env.conf
       register: present
       changed_when: false
@@ -61,7 +61,7 @@
   any_errors_fatal: true
   gather_facts: false
   tasks:
-    # The old ones stay as secrets/NAME.old until the cluster uses the new ones.
+    # The old passwords stay as secrets/NAME.old until the cluster uses the new ones.
     - name: Activate the new passwords in this folder
       ansible.builtin.command:
         cmd: sh prepare.sh --take
@@ -86,7 +86,7 @@
       vars:
         hash: "{{ lookup('ansible.builtin.file', root_of_files ~ '/etc/patroni_env.conf', rstrip=false) | hash('sha256') }}"
 
-    # Files first, so that services that start from now on use the new ones, even if this playbook stops after the next task.
+    # Install the files first. Any service that starts then uses the new passwords, even if this playbook stops after the next task.
     - name: Install the files with passwords
       ansible.builtin.copy:
         src: "{{ root_of_files }}{{ item.path }}"
@@ -133,7 +133,7 @@
     mine: "{{ inventory_hostname != leader }}"
   tasks: &patroni
     # Kill only Patroni's own process. Stopping the service would stop PostgreSQL, too.
-    - name: Restart it unless it already uses the new passwords
+    - name: Restart Patroni unless it already uses the new passwords
       ansible.builtin.shell: |
         passwords() { grep _PASSWORD= | sort; }
         pid=$(systemctl show -P MainPID patroni.service)
@@ -143,7 +143,7 @@
       changed_when: anew.stdout != ""
       when: mine
 
-    - name: Wait until it answers
+    - name: Wait until Patroni responds
       ansible.builtin.command: /usr/local/sbin/pg-ha-cluster waits
       register: answer
       until: answer.rc == 0
@@ -161,7 +161,7 @@
       changed_when: false
       when: mine and inventory_hostname != leader
 
-    - name: Wait until this replica can connect to the leader with it
+    - name: Wait until this replica can connect to the leader with the new password
       ansible.builtin.shell: |
         cd /
         ask() { runuser -u postgres -- psql -XAtqw "$@"; }

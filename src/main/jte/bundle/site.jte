@@ -4,7 +4,7 @@
 # replica has copied the leader; everything after that waits for the copy.
 #   ansible-playbook site.yml            as root, or: ansible-playbook -u USER -b -K site.yml
 # Changed files are applied to a running cluster one host at a time: first etcd, then the settings that all members share, then
-# the replicas, and the leader last, after a switchover. Before it stops or restarts anything, the cluster must be healthy.
+# the replicas, and the leader last, after a switchover. Nothing is stopped or restarted unless the cluster is healthy.
 #   ansible-playbook --check --diff --tags files site.yml     shows which files would change, and changes nothing
 @for(String plays : cluster.each(Snippet.SITE))
 ${plays}
@@ -18,7 +18,7 @@ ${plays}
   hosts: postgresql[0]
   gather_facts: false
   tasks:
-    - name: Connect to it
+    - name: Connect to the endpoint
       ansible.builtin.wait_for:
         host: "{{ item }}"
         port: "{{ topology.endpoints.write.port }}"

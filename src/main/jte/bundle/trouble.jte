@@ -3,7 +3,7 @@
 !{var postgresql = cluster.platform().postgresql();}
 # Troubleshoot ${cluster.name()}
 
-Start on a database host, as root (`su -`). These commands show what is wrong, who leads, and the latest log lines:
+Start on a database host, as root (`su -`). These commands show what is wrong, which member leads, and the latest log lines:
 
     pg-ha-cluster healthy
     hactl list
@@ -15,7 +15,7 @@ Then find your symptom below, or [replace a failed host](OPERATIONS.md#replace-a
 
 ## Ten common causes
 
-Run the SQL on the leader unless it says otherwise, as root: `su postgres -c "psql ${cluster.database()}"`. Numbers 1, 3 to 7, 9 and 10 were reproduced on a cluster of three hosts on Debian 13, each in one variant. Number 2 wasn't reproduced. For number 8, the disk was filled, but the check and fix weren't tested.
+Unless stated otherwise, run the SQL on the leader. To open a session, run this as root: `su postgres -c "psql ${cluster.database()}"`. Numbers 1, 3 to 7, 9 and 10 were reproduced on a cluster of three hosts on Debian 13, each in one variant. Number 2 wasn't reproduced. For number 8, the disk was filled, but the check and fix weren't tested.
 
 ### 1. After a switchover, writes fail with `cannot execute INSERT in a read-only transaction`
 
@@ -27,7 +27,7 @@ The application connects to one host instead of the leader.
 @if(cluster.addOns().pooled())
 ### 2. A statement only fails through PgBouncer
 
-It needs state from an earlier transaction.
+The statement needs state from an earlier transaction.
 
 - **Check:** connect to port ${cluster.plan().unpooled().port()}.
 - **Fix:** see [Connection pooler](OPERATIONS.md#connection-pooler).
@@ -57,7 +57,7 @@ Their subnet isn't allowed.
 
 ### 5. An extension fails with `could not access file` after a switchover, or a replica doesn't start any more
 
-Its package is missing on that host.
+The extension's package is missing on that host.
 
 - **Check, on every database host:** `SELECT extname FROM pg_extension WHERE extname NOT IN (SELECT name FROM pg_available_extensions)` lists what is missing.
 - **Fix:** install the package, such as `postgresql-${postgresql}-postgis-3`, on every database host before you run `CREATE EXTENSION` or add it to `shared_preload_libraries`.
@@ -74,14 +74,14 @@ Someone used `ALTER SYSTEM`, which changes one host, or edited `postgresql.conf`
 A transaction has been open for a long time.
 
 - **Check:** `SELECT pid, now() - xact_start AS open_for, state, pg_blocking_pids(pid) AS waits_for, left(query, 50) AS query FROM pg_stat_activity WHERE xact_start IS NOT NULL ORDER BY xact_start`.
-- **Fix:** `SELECT pg_terminate_backend(PID)` for the oldest one that waits for no other. Run `SET lock_timeout = '5s'` before `ALTER TABLE`, so that it can't hold up everyone behind it.
+- **Fix:** `SELECT pg_terminate_backend(PID)` for the oldest transaction that isn't blocked by another. Run `SET lock_timeout = '5s'` before `ALTER TABLE`, so that it can't hold up everyone behind it.
 
 ### 8. The leader's disk is full
 
 PostgreSQL stops, and Patroni ${cluster.plan().patroni().primaryStartTimeout() == 0 ? "switches over after a failed start, as long as a replica has room" : "starts it again and again instead of failing over"}.
 
 - **Check, even while PostgreSQL is down:** `du -xh --max-depth=2 ${cluster.dataDir()} | sort -h | tail`.
-- **Fix:** enlarge the disk or delete other files on it, but never delete anything in `pg_wal`. If `pg_wal` is the largest folder, look for what holds it back once PostgreSQL runs: `SELECT slot_name, active, wal_status, pg_size_pretty(pg_wal_lsn_diff(pg_current_wal_lsn(), restart_lsn)) AS keeps FROM pg_replication_slots`. Drop an unused slot with `SELECT pg_drop_replication_slot('NAME')`. If no slot retains much WAL, check `SELECT failed_count, last_failed_wal FROM pg_stat_archiver`: PostgreSQL keeps all WAL that it can't archive.
+- **Fix:** enlarge the disk or delete other files on it, but never delete anything in `pg_wal`. If `pg_wal` is the largest folder, find out what is retaining WAL once PostgreSQL is running: `SELECT slot_name, active, wal_status, pg_size_pretty(pg_wal_lsn_diff(pg_current_wal_lsn(), restart_lsn)) AS keeps FROM pg_replication_slots`. Drop an unused slot with `SELECT pg_drop_replication_slot('NAME')`. If no slot retains much WAL, check `SELECT failed_count, last_failed_wal FROM pg_stat_archiver`: PostgreSQL keeps all WAL that it can't archive.
 
 ### 9. The leader has failed and no replica takes over
 

@@ -8,10 +8,10 @@
 # etcd on ${host.name()}, read by etcd.service. The cluster has ${members.all().size()} members and needs ${members.majority()} of them.
 
 ETCD_NAME=${host.name()}
-# Its own folder, because the package may have created another cluster in /var/lib/etcd/default.
+# Use a separate folder, because the package may have created another cluster in /var/lib/etcd/default.
 ETCD_DATA_DIR=${host.etcdDataDir()}
 
-# Only on this host's address and loopback.
+# Listen only on this host's address and loopback.
 ETCD_LISTEN_PEER_URLS=${host.urls().etcdPeer(host.address())}
 ETCD_LISTEN_CLIENT_URLS=${host.urls().etcd(host.address())},${host.urls().etcd(Urls.LOOPBACK)}
 # Patroni gets the members' addresses from here, so the other hosts must be able to reach them.
@@ -23,7 +23,7 @@ ETCD_INITIAL_CLUSTER_TOKEN=${host.cluster()}
 ETCD_INITIAL_CLUSTER_STATE=new
 
 @if(host.addOns().monitoring())
-# Only metrics and health, so that Prometheus needs no access to the keys.
+# Serves only metrics and health, so that Prometheus needs no access to the keys.
 ETCD_LISTEN_METRICS_URLS=http://${host.address()}:${Ports.ETCD_METRICS}
 
 @endif

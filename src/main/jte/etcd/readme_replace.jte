@@ -17,7 +17,7 @@ For a host without etcd, run `ansible-playbook site.yml` and you're done. For an
     ${cluster.etcdctlByName()} member remove ID
     ${cluster.etcdctlByName()} member add ${cluster.lastEtcd().name()} --peer-urls=${cluster.urls().etcdPeer(cluster.lastEtcd().address())}
 
-Ignore the `ETCD_` lines that it prints. Until the new host is up, `hactl list` complains that it can't get the list of machines from the failed one. On the new machine, as root, tell etcd to join the existing cluster:
+Ignore the `ETCD_` lines in the output. Until the new host is up, `hactl list` complains that it can't get the list of machines from the failed host. On the new machine, as root, tell etcd to join the existing cluster:
 
     echo ETCD_INITIAL_CLUSTER_STATE=existing >/etc/default/etcd-join
 

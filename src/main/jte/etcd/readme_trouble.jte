@@ -24,9 +24,9 @@ Then add the repository as https://www.postgresql.org/download/linux/debian/ des
 @endif
 ### etcd refuses writes and `${cluster.etcdctlByName()} alarm list` shows `NOSPACE`
 
-Its database has reached `ETCD_QUOTA_BACKEND_BYTES`. etcd compacts its history every hour, but the file only shrinks when you defragment it.
+The etcd database has reached `ETCD_QUOTA_BACKEND_BYTES`. etcd compacts its history every hour, but the file only shrinks when you defragment it.
 
-1. Check that no member is catching up: in `${cluster.etcdctlByName()} endpoint status --cluster -w table`, `RAFT APPLIED INDEX` must be almost the same for all. Before etcd 3.5.23, defragmenting a member that is catching up can corrupt its data.
+1. Check that no member is catching up: in `${cluster.etcdctlByName()} endpoint status --cluster -w table`, `RAFT APPLIED INDEX` must be almost the same for all members. Before etcd 3.5.23, defragmenting a member that is catching up can corrupt its data.
 2. Run `${cluster.etcdctlByName()} defrag` on one member at a time, the leader last.
 3. Run `${cluster.etcdctlByName()} alarm disarm` once.
 @endif

@@ -11,7 +11,7 @@
         path: /var/lib/etcd/{{ topology.cluster }}/member
       register: member
 
-    # On all hosts at once, because a new cluster only works when its members have found each other.
+    # Start all members at once, because a new cluster only works when its members have found each other.
     - name: Start etcd
       ansible.builtin.command: /usr/local/sbin/pg-ha-serve etcd.service
       register: serve
@@ -63,7 +63,7 @@
       changed_when: false
       ignore_errors: true
 
-    - name: Stop if it is not
+    - name: Stop if the member is unhealthy
       ansible.builtin.assert:
         that: health.rc == 0
         fail_msg: >-

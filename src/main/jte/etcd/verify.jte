@@ -30,7 +30,7 @@
     @if(cluster.etcdV2())
 
 
-    # With the v2 API, the leader key expires by the clock of etcd's leader, not after a measured time.
+    # With the v2 API, the leader key's expiry depends on the etcd leader's system clock, not on elapsed time.
     - name: Read the clock
       ansible.builtin.command: date +%s
       register: clock

@@ -5,7 +5,7 @@
 #!/bin/sh
 # Moves etcd's leadership to another member while this host also leads PostgreSQL. If a host that leads both fails,
 # the new etcd leader first renews every lease, and the failover takes about 5 s longer.
-# If it can't reach a service, it changes nothing and succeeds. Every call has a timeout.
+# If this script can't reach a service, it changes nothing and succeeds. Every call has a timeout.
 set -u
 
 ${host.curlToPatroni()} -fsS -o /dev/null -m 2 ${host.urls().patroni(host.address())}/primary 2>/dev/null || exit 0

@@ -7,9 +7,9 @@ Type=oneshot
 User=etcd
 ExecStart=/usr/local/sbin/pg-ha-etcd-yield
 TimeoutStartSec=30
-# It runs every few seconds, so only log what it changed.
+# This service runs every few seconds, so only log what it changed.
 LogLevelMax=notice
-# It only queries etcd and Patroni over the network and writes no files.
+# This service only queries etcd and Patroni over the network and writes no files.
 NoNewPrivileges=yes
 CapabilityBoundingSet=
 ProtectSystem=strict

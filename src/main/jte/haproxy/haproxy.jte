@@ -82,7 +82,7 @@ frontend health
 
 listen postgresql_write
     bind *:${Ports.HAPROXY_WRITE}
-    # Twice as many as the leader accepts. The others wait in the queue and are refused after its timeout.
+    # Allow twice as many connections as the leader accepts. The extra ones wait in the queue and are refused after its timeout.
     maxconn ${sessions.writing()}
     # Only the member that holds the leader lock answers 200.
     option httpchk
@@ -96,7 +96,7 @@ listen postgresql_write
 @if(host.addOns().pooled())
 listen postgresql_pooled
     bind *:${Ports.HAPROXY_POOLED}
-    # As many as PgBouncer accepts.
+    # Allow as many connections as PgBouncer accepts.
     maxconn ${sessions.pooled()}
     # The pooler beside the leader, found by the health checks above.
     @for(Member member : host.members(Role.POSTGRESQL))

@@ -17,7 +17,7 @@
       changed_when: serve.stdout != ""
       when: running.rc != 0
 
-    - name: Wait until it answers
+    - name: Wait until HAProxy responds
       ansible.builtin.uri:
         url: ${cluster.urls().haproxy(Urls.LOOPBACK)}/alive
         use_proxy: false

@@ -11,7 +11,7 @@
       register: serve
       changed_when: serve.stdout != ""
 
-    - name: Wait until it answers
+    - name: Wait until HAProxy responds
       ansible.builtin.uri:
         url: ${cluster.urls().haproxy(Urls.LOOPBACK)}/alive
         use_proxy: false

@@ -34,14 +34,14 @@
       failed_when: false
       check_mode: false
 
-    - name: Stop if they do not
+    - name: Stop if the preflight check failed
       ansible.builtin.assert:
         that: preflight.rc == 0
         fail_msg: "{{ (preflight.stdout_lines + preflight.stderr_lines) | reject('search', 'onnection to .* closed') | join(' ') }}"
         quiet: true
 
     # Over a terminal, ssh merges both outputs.
-    - name: List where this host is smaller than the settings assume
+    - name: List resources that are smaller than the settings assume
       ansible.builtin.debug:
         msg: "{{ notes }}"
       vars:
@@ -53,7 +53,7 @@
         path: ${cluster.dataDir()}/PG_VERSION
       register: born
 
-    # Not with package_facts, because that needs python3-apt, which a minimal server doesn't have yet.
+    # Avoid package_facts, because it needs python3-apt, which a minimal server doesn't have yet.
     - name: List installed packages
       ansible.builtin.command:
         @raw
@@ -69,7 +69,7 @@
         msg: "Nothing is installed here yet. A first run installs {{ here.packages | join(', ') }} and {{ here.files | length }} files."
       when: &nothing_yet ansible_check_mode and here.packages | map('regex_replace', '^', 'installed ') | difference(packages.stdout_lines) | length > 0
 
-    - name: Skip the rest on such a host
+    - name: Skip the remaining tasks if nothing is installed yet
       ansible.builtin.meta: end_host
       when: *nothing_yet
 
@@ -120,7 +120,7 @@
       when: "'postgresql' in here.roles"
       check_mode: false
 
-    - name: Stop them, but leave them in place
+    - name: Stop those clusters, but leave them in place
       ansible.builtin.systemd_service:
         name: "postgresql@{{ item.split()[0] }}-{{ item.split()[1] }}.service"
         state: stopped
@@ -132,16 +132,16 @@
         masked: true
       when: "'postgresql' in here.roles"
 
-    # Copying them one by one takes a minute. The tasks below only change files on hosts that already have them.
+    # Copying files one by one takes a minute. The tasks below only change files on hosts that already have them.
     - name: Copy all files to a new host at once
       ansible.builtin.command:
         argv: [sh, -c, 'rm -rf "$0" && mkdir -m 700 "$0" && base64 -d | tar -xz --no-same-owner -C "$0"', /run/pg-ha-files]
         stdin: "{{ lookup('ansible.builtin.pipe', 'tar -C ' ~ (root_of_files | quote) ~ ' -cz . | base64') }}"
       when: &new preflight.stdout is search('claimed')
-      # They include passwords.
+      # The files include passwords.
       no_log: true
 
-    - name: Install them there, each checked by its own program
+    - name: Validate and install the files on the new host
       ansible.builtin.command:
         argv: [sh, -c, 'status=0; sh "$0/install.sh" files || status=$?; rm -r "$0"; exit $status', /run/pg-ha-files]
       when: *new
@@ -165,7 +165,7 @@
       loop_control:
         label: "{{ item.path }}"
 
-    # Before the files are copied. If this run is interrupted, the next one finds them in place and must still restart or reload.
+    # Do this before copying the files. After an interruption, the next run finds them in place and must still restart or reload.
     - name: Note which services to restart or reload for changed files
       ansible.builtin.file:
         path: "/var/lib/pg-ha/pending/{{ item }}"
@@ -173,7 +173,7 @@
         mode: "0644"
       loop: "{{ here.files | rejectattr('early') | selectattr('path', 'in', misplaced) | map(attribute='then') | select | unique }}"
 
-    # First, because some programs need the certificates to check their own files.
+    # Install these first, because some programs need the certificates to check their own files.
     - name: Install files with passwords and keys
       ansible.builtin.copy:
         src: "{{ root_of_files }}{{ item.path }}"
@@ -186,7 +186,7 @@
         label: "{{ item.path }}"
       diff: false
 
-    - name: Install files, each checked by its own program
+    - name: Validate and install the files
       ansible.builtin.copy:
         src: "{{ root_of_files }}{{ item.path }}"
         dest: "{{ item.path }}"

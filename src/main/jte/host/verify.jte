@@ -9,7 +9,7 @@
       changed_when: false
       failed_when: false
 
-    - name: Every service runs
+    - name: Every service is running
       ansible.builtin.assert:
         that: services.stdout_lines == ['active'] * (here.services | length)
         fail_msg: >-
@@ -48,7 +48,7 @@
       changed_when: false
       failed_when: false
 
-    - name: They match this folder
+    - name: The installed files match this folder
       ansible.builtin.assert:
         that: misplaced | length == 0
         fail_msg: "These differ from this folder: {{ misplaced | join(', ') }}. Run site.yml, or copy the change into this folder."

@@ -9,7 +9,7 @@
 @endif
 @if(host.direct())
 # leads: fails if this host's Patroni answers that it doesn't hold the leader lock (curl exits with 22). A missing answer is ignored on the
-# host that has the VIP, because a busy server answers late, and while Patroni restarts, PostgreSQL keeps running. The other check,
+# host that has the VIP. A busy server answers late, and PostgreSQL keeps running while Patroni restarts. The other check,
 # which waits longer, covers that.
 # answers: fails if Patroni doesn't answer, and at once if it doesn't listen.
 case $1 in

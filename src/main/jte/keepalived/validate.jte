@@ -1,5 +1,5 @@
 #!/bin/sh
-# Has Keepalived check a file before it is used: pg-ha-keepalived-check FILE
+# Validates a Keepalived configuration file before it is used: pg-ha-keepalived-check FILE
 # It checks a copy in which root runs the scripts. This version of Keepalived kills itself with SIGTERM if the file names another user.
 set -eu
 

@@ -12,7 +12,7 @@
         holds: "{{ addresses.stdout is search(' ' ~ (topology.vip.address | regex_escape) ~ '/') }}"
 
     # A host that failed an earlier check is skipped here and may have the VIP.
-    - name: Exactly one host has it
+    - name: Exactly one host has the VIP
       ansible.builtin.assert:
         that: holders | length == 1 or (holders | length == 0 and ansible_play_hosts | length < groups.keepalived | length)
         fail_msg: "The VIP {{ topology.vip.address }} is on {{ holders | join(' and ') or 'no host' }}."

@@ -2,7 +2,7 @@
 - **Logs.** Every program logs to its host's journal, which is limited to 1 GB (`/etc/systemd/journald.conf.d/60-pg-ha.conf`). `journalctl -u patroni --since "1 hour ago" --grep "duration:|still waiting|temporary file"` finds statements that took ${cluster.plan().postgres().value("log_min_duration_statement")} or longer, sessions that waited for a lock, and queries that spilled to disk.
 - **Setting passwords.** Use `\password` in `psql`, never `ALTER ROLE ... PASSWORD '...'`. The log contains the text of slow and failed statements, and `\password` sends no clear text.
 - **The most expensive statements** are in `pg_stat_statements`. To turn it on:
-  1. Run `ALTER ROLE postgres SET pg_stat_statements.track = 'none'` on the leader. Otherwise Patroni's own query can wait while the extension cleans up its file, and after 2 s Patroni gives up the leadership (fixed in 4.0.10 and 4.1.4).
-  2. Under `bootstrap.dcs.postgresql.parameters` in every `config.yml`, add `shared_preload_libraries: pg_stat_statements` and `pg_stat_statements.track_utility: "off"`. The second setting is needed because statements that change roles can contain passwords.
+  1. Run `ALTER ROLE postgres SET pg_stat_statements.track = 'none'` on the leader. Otherwise Patroni's own query can wait while the extension cleans up its file. After 2 s, Patroni demotes the leader (fixed in 4.0.10 and 4.1.4).
+  2. In the advisor, choose preloaded extensions and add `pg_stat_statements` to the libraries. Regenerate the files.
   3. Run `site.yml`, which restarts every member.
   4. Run `CREATE EXTENSION pg_stat_statements` in the database.

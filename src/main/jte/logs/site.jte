@@ -3,7 +3,7 @@
   any_errors_fatal: true
   gather_facts: false
   tasks:
-    - name: Apply its settings
+    - name: Apply the journal settings
       ansible.builtin.command: /usr/local/sbin/pg-ha-serve systemd-journald.service
       register: serve
       changed_when: serve.stdout != ""

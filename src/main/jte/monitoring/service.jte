@@ -5,5 +5,5 @@ Description=Collect metrics of the PostgreSQL cluster
 Type=oneshot
 ExecStart=/usr/local/sbin/pg-ha-metrics write
 TimeoutStartSec=30
-# It runs every few seconds, so only log problems.
+# This service runs every few seconds, so only log problems.
 LogLevelMax=notice

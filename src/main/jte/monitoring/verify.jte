@@ -3,7 +3,7 @@
   hosts: all
   gather_facts: false
   tasks:
-    - name: They expose the metrics that the alerts need
+    - name: The exporters expose the metrics that the alerts need
       ansible.builtin.shell: curl --noproxy '*' -fsS -m 10 http://{{ here.address }}:{{ item.port }}/metrics | grep '^{{ item.metric }}'
       loop:
         - {port: ${Ports.NODE_EXPORTER}, metric: pg_ha_collected, group: all}

@@ -1,7 +1,7 @@
 @import dev.pghaadvisor.bundle.HostFiles
 @param HostFiles host
 @if(host.view().platform().pgdg())
-# The lab hasn't run these packages, so check what the files assume about them.
+# These packages weren't tested in the lab, so check what the files assume about them.
 # ships PACKAGE FILE [TEXT]: the package must have this file, with this text in it.
 ships() {
 	work=$(mktemp -d)

@@ -35,7 +35,7 @@ FOLLOWS = {"streaming"${host.platform().has("patroni", "3.0.4") ? "" : ", \"runn
 NOT_LESS_THAN_THE_LEADER = ("max_connections", "max_worker_processes", "max_wal_senders", "max_prepared_transactions",
                             "max_locks_per_transaction")
 
-# This file exists from before a setting is lowered until the leader has restarted.
+# This file is created before a setting is lowered and removed after the leader has restarted.
 LEADER_FIRST = pathlib.Path("/var/lib/pg-ha/pending/leader-first")
 # Don't switch over to a member that lags by more than this. A planned switchover must not lose anything.
 MOST_LAG = 16 * 1024 * 1024
@@ -138,7 +138,7 @@ def settle(patience):
 
 
 def differences(wanted, present, names=()):
-    """Yields name, current value and wanted value of each setting that differs."""
+    """Yields the name, current value and wanted value of each setting that differs."""
     for key, value in wanted.items():
         now = present.get(key)
         if isinstance(value, dict):
@@ -169,7 +169,7 @@ def candidate():
 
 
 def wanted_settings(present):
-    """Returns the settings of the file. If those discard WAL, archiving that an administrator has set up in etcd stays."""
+    """Returns the file's settings. If they discard WAL, keeps any archiving that an administrator has set up in etcd."""
     wanted = CONFIG["bootstrap"]["dcs"]
     ours, theirs = wanted["postgresql"]["parameters"], present.get("postgresql", {}).get("parameters", {})
     command = theirs.get("archive_command") or "/bin/true"
@@ -208,7 +208,7 @@ def main(verb, *seconds):
             if lower_and_higher(found)[0]:
                 LEADER_FIRST.touch()
             ask("/config", wanted)
-            # Every member applies them in its next loop.
+            # Every member applies the settings in its next loop.
             time.sleep(present.get("loop_wait", 10) + 2)
     elif verb == "waits":
         member = ask("/patroni")

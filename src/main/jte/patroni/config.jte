@@ -41,7 +41,7 @@ ctl:
 
 
 @if(host.etcdV2())
-# The v2 API, because this Patroni version takes the leader lock through v3 without comparing it first. An outdated leader could take
+# Use the v2 API, because this Patroni version takes the leader lock through v3 without comparing it first. An outdated leader could take
 # the lock back, and the transactions committed meanwhile would be lost.
 etcd:
 @else

@@ -5,7 +5,7 @@
 @param dev.pghaadvisor.bundle.HostFiles host
 !{var assumed = host.view().plan().inventory();}
 @if(host.postgresql())
-# The empty cluster that the package creates is stopped later and left in place. One with databases belongs to something else, and a
+# The empty cluster that the package creates is stopped later and left in place. A cluster with databases belongs to something else, and a
 # stopped one may, too.
 if command -v pg_lsclusters >/dev/null; then
 	clusters=$(pg_lsclusters -h)
@@ -50,7 +50,7 @@ elif [ -e "$used/PG_VERSION" ] && [ -e /etc/patroni_env.conf ]; then
 		complain "this host's cluster has other passwords: if this folder is from a new bundle, run sh prepare.sh --from OLD_DIR first; if you changed them in this folder, run ansible-playbook rotate.yml again"
 fi
 
-# Its name, addresses and etcd can't change either: the members would keep the old ones until they restart.
+# The cluster's name, addresses and etcd can't change either: the members would keep the old ones until they restart.
 if [ -e "$used/PG_VERSION" ] && [ -e /etc/patroni/config.yml ]; then
 	for line in 'scope: ${host.view().yaml(host.view().cluster())}' 'name: ${host.view().yaml(host.name())}' \
 		'connect_address: ${host.address()}:${Ports.PATRONI}'@for(Member member : host.view().members(Role.ETCD)) '- ${member.address()}:${Ports.ETCD_CLIENT}'@endfor; do

@@ -7,8 +7,8 @@
 - **`max_connections`** also determines every `maxconn` in `haproxy.cfg`. Change it by changing your answers and generating a new bundle, never in one file alone.
 @endif
 - **Restarts.** If a setting requires a restart of PostgreSQL, `site.yml` restarts the replicas first. Then it switches over and restarts the old leader, which breaks application sessions once, as in the drill. Timers such as `ttl` need no restart. If `max_connections` is lowered, the leader restarts first, without a switchover.
-- **Unhealthy cluster.** `site.yml` stops before it would stop or restart anything. `pg-ha-cluster healthy` shows the reason.
-- **Settings made with `hactl edit-config`** stay if the file doesn't name them. If a member is still waiting for a restart because of one, `site.yml` restarts it, too.
+- **Unhealthy cluster.** `site.yml` exits without stopping or restarting any service. `pg-ha-cluster healthy` shows the reason.
+- **Settings made with `hactl edit-config`** stay if the file doesn't name them. If a member is still waiting for a restart because of such a setting, `site.yml` restarts it, too.
 - **Without Ansible:**
   1. Run `sh install.sh` on one host at a time.
   2. On `${cluster.firstDatabase()}`, run `pg-ha-cluster differences`, which also shows whether a setting is being lowered, then `pg-ha-cluster apply`.

@@ -9,7 +9,7 @@ On each etcd host, as root, because etcd remembers the cluster, too:
 
     systemctl stop etcd && rm -r /var/lib/etcd/${cluster.name()}/member
 
-Then run `ansible-playbook site.yml` on your machine.${cluster.addOns().backedUp() ? " It stops at the backups of the old cluster and tells you how to continue." : ""}
+Then run `ansible-playbook site.yml` on your machine.${cluster.addOns().backedUp() ? " It stops when it finds the old cluster's backups and tells you how to continue." : ""}
 
 To use the hosts for something else, clean them up instead:
 

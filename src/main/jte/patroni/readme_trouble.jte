@@ -5,11 +5,11 @@
 !{var pages = HugePages.of(cluster.plan());}
 ### There is no leader, but a replica is healthy
 
-Bring the old leader back first, because then nothing is lost. ${cluster.plan().synchronous().on() ? "If it is gone for good, run `hactl failover " + cluster.name() + " --candidate HOST`, where HOST is the `Sync Standby` in `hactl list`. Any other member may lack committed transactions. If there is no `Sync Standby`, the old leader kept running without one, and the new one lacks everything committed since then. In that case, try to recover the old leader's disk first." : "If it is gone for good, run `hactl failover " + cluster.name() + " --candidate HOST`, where HOST is the member on which `SELECT greatest(pg_last_wal_receive_lsn(), pg_last_wal_replay_lsn())` is highest. Transactions that only the old leader had are lost."}
+Bring the old leader back first, because then nothing is lost. ${cluster.plan().synchronous().on() ? "If it is gone for good, run `hactl failover " + cluster.name() + " --candidate HOST`, where HOST is the `Sync Standby` in `hactl list`. Any other member may lack committed transactions. If there is no `Sync Standby`, the old leader kept running without one. The new leader then lacks everything committed during that time. In that case, try to recover the old leader's disk first." : "If it is gone for good, run `hactl failover " + cluster.name() + " --candidate HOST`, where HOST is the member on which `SELECT greatest(pg_last_wal_receive_lsn(), pg_last_wal_replay_lsn())` is highest. Transactions that only the old leader had are lost."}
 
 ### The leader runs, but no client can connect
 
-`curl` to Patroni's port hangs, and `hactl list` looks healthy. Check `sysctl vm.overcommit_memory`. PostgreSQL's manual recommends 2, but with it the API of Patroni before 4.0.8 can hang. Set it to 0 and run `systemctl restart patroni`, on the leader after a switchover.
+`curl` to Patroni's port hangs, and `hactl list` looks healthy. Check `sysctl vm.overcommit_memory`. PostgreSQL's manual recommends 2, but with that value the API of Patroni before 4.0.8 can hang. Set it to 0 and run `systemctl restart patroni`. On the leader, switch over first.
 
 ### A replica has stopped streaming
 
@@ -21,11 +21,11 @@ Bring the old leader back first, because then nothing is lost. ${cluster.plan().
 
 ### Building a new replica takes a long time
 
-Copying ${copying.rebuild().gigabytes()} GB takes ${copying.rebuild().time()} at the ${copying.rebuild().speed()} of `max-rate` in `config.yml`, if only one replica is copied and the disks keep up. `hactl list` shows `creating replica` meanwhile. `site.yml` waits for it, but clients can already connect. If the leader writes more than ${copying.bearable()} of WAL on average, it invalidates the slot and the copy is useless. In that case, @if(!copying.rebuild().isAtItsFastest())raise `max-rate`, @endif${""}use a larger WAL disk and raise `max_slot_wal_keep_size`, or copy when the write load is lower.
+Copying ${copying.rebuild().gigabytes()} GB takes ${copying.rebuild().time()} at the ${copying.rebuild().speed()} of `max-rate` in `config.yml`. This assumes that only one replica is copied and the disks keep up. `hactl list` shows `creating replica` meanwhile. `site.yml` waits for it, but clients can already connect. If the leader writes more than ${copying.bearable()} of WAL on average, it invalidates the slot and the copy is useless. In that case, @if(!copying.rebuild().isAtItsFastest())raise `max-rate`, @endif${""}use a larger WAL disk and raise `max_slot_wal_keep_size`, or copy when the write load is lower.
 
 ### A former leader stays in `starting`
 
-If this takes longer than copying its WAL, its rewind was interrupted. The member it followed failed, too. Patroni deletes its data and rebuilds it after a rewind from a healthy leader has failed. So don't stop Patroni or reboot the host while the last lines of `journalctl -u patroni` say `running pg_rewind`. If nothing happens there for minutes and another member leads, rebuild it with `hactl reinit ${cluster.name()} HOST`. `pg-ha-cluster healthy` tells you the same.
+If this takes longer than copying its WAL, its rewind was interrupted. The member it followed failed, too. If a rewind from a healthy leader fails, Patroni deletes the former leader's data and rebuilds that member. So don't stop Patroni or reboot the host while the last lines of `journalctl -u patroni` say `running pg_rewind`. If nothing happens there for minutes and another member leads, rebuild the former leader with `hactl reinit ${cluster.name()} HOST`. `pg-ha-cluster healthy` gives the same advice.
 
 @if(pages.isPresent())
 ### Huge pages aren't used

@@ -31,7 +31,7 @@
         msg: "{{ settings.stdout_lines }}"
       when: settings.stdout != ""
 
-    - name: Write them to etcd
+    - name: Write the settings to etcd
       ansible.builtin.command: /usr/local/sbin/pg-ha-cluster apply
       changed_when: true
       when: settings.stdout != ""
@@ -74,7 +74,7 @@
   gather_facts: false
   serial: 1
   tasks:
-    - name: Check whether its files have changed
+    - name: Check whether the Patroni files have changed
       ansible.builtin.stat:
         path: /var/lib/pg-ha/pending/reload:patroni.service
       register: pending
@@ -94,7 +94,7 @@
     @if(cluster.tls())
 
     # Patroni doesn't load a new certificate if other settings changed as well (patroni, __main__.py, reload_config).
-    - name: Reload it again if it still uses the old certificate
+    - name: Reload Patroni again if it still uses the old certificate
       ansible.builtin.shell: /usr/local/sbin/pg-ha-certificates shown >/dev/null 2>&1 || systemctl reload patroni
       changed_when: false
       when: serve is changed
@@ -138,7 +138,7 @@
       register: waits
       changed_when: false
 
-    - name: Switch over and restart it
+    - name: Switch over and restart the old leader
       when: waits.stdout == "leader"
       block:
         - name: Find a member that can take over
@@ -164,7 +164,7 @@
           delay: 2
           changed_when: false
 
-        - name: Restart the old leader if it still needs it
+        - name: Restart the old leader if a restart is still pending
           ansible.builtin.shell: >-
             [ -z "$(/usr/local/sbin/pg-ha-cluster waits)" ] ||
             /usr/local/sbin/hactl restart {{ topology.cluster }} {{ inventory_hostname }} --role replica --force

@@ -9,7 +9,7 @@ After=network-online.target pg-ha-firewall.service
 # Not Requires=, because a restart of the host's nftables would then stop this service, too.
 ExecStartPre=+/usr/local/sbin/pg-ha-guarded
 Restart=always
-# Immediately. Health checks for client connections notice an outage of more than one or two seconds.
+# Restart immediately. Health checks for client connections notice an outage of more than one or two seconds.
 RestartSec=100ms
 # The unit only kills Patroni itself. If PostgreSQL took longer than this to stop, it would keep running without Patroni.
 TimeoutStopSec=300

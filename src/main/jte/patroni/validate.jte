@@ -2,7 +2,7 @@
 @import dev.pghaadvisor.bundle.HostView
 @param HostView host
 #!/bin/sh
-# Has Patroni check a file before it is used: pg-ha-patroni-check FILE
+# Validates a Patroni configuration file before it is used: pg-ha-patroni-check FILE
 # Ignored complaints: etcd isn't reachable, because it may not have started yet@if(!host.platform().has("patroni", "4.0")); a port is in use, because Patroni may be
 # running; bootstrap.pg_hba is missing, because postgresql.pg_hba is used from the start@endif.
 set -u

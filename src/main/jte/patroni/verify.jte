@@ -76,7 +76,7 @@
       changed_when: false
 
     # Not an error, because PostgreSQL works without them, too.
-    - name: Warn if PostgreSQL does not use them
+    - name: Warn if PostgreSQL does not use huge pages
       ansible.builtin.debug:
         msg: >-
           PostgreSQL on this host does not use huge pages. The kernel has {{ pages.stdout_lines[0] }} of the ${pages.get().count()} that were

@@ -13,9 +13,9 @@ PgBouncer runs on every database host, in ${cluster.addOns().pooler().id()} mode
 - **Prepared statements** ${cluster.platform().recentPgBouncer() ? "from drivers work, but the SQL command `PREPARE` doesn't" : "don't work with this PgBouncer version. The [pgjdbc connection string](INSTALL.md#connect-your-applications) turns them off"}.
 @endif
 - **`unsupported startup parameter`:** remove `options` or `currentSchema` from the connection string. Set the value for the role instead, with `ALTER ROLE ... SET`.
-- **If PgBouncer crashes or freezes,** it is restarted, and its clients must reconnect. If it stays down on the leader, ${cluster.direct() && cluster.keepalived() ? "the VIP leaves that host and " : ""}`pg-ha-pooler.service` switches over, also after `systemctl stop pgbouncer`. If no replica can take over, ${cluster.direct() && cluster.keepalived() ? "both ports of the VIP are" : "the pooled port is"} down until PgBouncer is back.
+- **If PgBouncer crashes or freezes,** it is restarted, and its clients must reconnect. If it stays down on the leader, ${cluster.direct() && cluster.keepalived() ? "the VIP leaves that host and " : ""}`pg-ha-pooler.service` switches over. This also happens after `systemctl stop pgbouncer`. If no replica can take over, ${cluster.direct() && cluster.keepalived() ? "both ports of the VIP are" : "the pooled port is"} down until PgBouncer is back.
 @if(pools.askedByDrivers())
 - **Keep `target_session_attrs` or `targetServerType`** in your connection strings. A replica's pooler serves reads, and these settings keep writers away from it.
 @endif
 - **Without Ansible:** after you add the pooler or a database to a running cluster, run `pg-ha-pooler setup` on the leader.
-- **To remove it,** move the applications to the direct port and install a bundle without it. Then run `systemctl disable --now pg-ha-pooler pgbouncer` on each database host.
+- **To remove PgBouncer,** move the applications to the direct port and install a bundle without it. Then run `systemctl disable --now pg-ha-pooler pgbouncer` on each database host.

@@ -54,7 +54,7 @@ SQL
 	done
 }
 
-# systemd starts it again at once.
+# systemd restarts PgBouncer immediately.
 restart() {
 	echo "restarting PgBouncer: $1"
 	systemctl kill --signal=KILL pgbouncer.service || true

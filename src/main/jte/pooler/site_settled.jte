@@ -3,7 +3,7 @@
   any_errors_fatal: true
   gather_facts: false
   tasks:
-    - name: Create its role on the leader
+    - name: Create the PgBouncer role on the leader
       ansible.builtin.command: /usr/local/sbin/pg-ha-pooler setup
       register: created
       changed_when: created.stdout != ""

@@ -1,6 +1,6 @@
 [Unit]
 Description=Watch PgBouncer, and switch over if it stays down on the leader
-# So that this service stops first when the host shuts down.
+# This ordering stops the service first when the host shuts down.
 After=pgbouncer.service patroni.service
 StartLimitIntervalSec=0
 

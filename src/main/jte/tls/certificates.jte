@@ -59,7 +59,7 @@ look() {
 			complain "$file is not valid for ${name#*:}: run sh prepare.sh --renew and site.yml"
 		@endraw
 	done
-	# The certificate itself is at depth 0, its CAs are above.
+	# The certificate itself is at depth 0, and its CAs are at greater depths.
 	answer=$(openssl verify -attime "$(($(date +%s) + soon))" -untrusted "$file" -CAfile "$authority" "$file" 2>&1) || case $answer in
 	*" at "[1-9]" depth "*) tell "the CA that signed $file expires within 30 days: see \"Replace the CAs\" in OPERATIONS.md" ;;
 	*) tell "$file expires on $(openssl x509 -in "$file" -noout -enddate | cut -d= -f2): run renew.yml" ;;

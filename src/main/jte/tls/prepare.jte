@@ -159,7 +159,7 @@ made_here() {
 	esac
 }
 
-# lasts FILE AUTHORITY: succeeds if the certificate is valid as long as possible. In earlier releases it was 13 months.
+# lasts FILE AUTHORITY: succeeds if the certificate is valid as long as possible. Earlier releases limited it to 13 months.
 lasts() {
 	! made_here "$2" || [ "$(moment "$1" -enddate)" = "$(moment "secrets/$2.pem" -enddate)" ]
 }

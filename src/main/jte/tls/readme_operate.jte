@@ -1,5 +1,5 @@
 @param dev.pghaadvisor.bundle.Cluster cluster
-- **Certificates** are valid as long as the CAs that sign them: ten years from the first `sh prepare.sh`. You don't have to renew them. Every host checks its certificates daily, and `pg-ha-certificates.service` starts failing 30 days before they expire. Have your monitoring report failed units. Then replace the CAs.
+- **Certificates** are valid as long as the CAs that sign them: ten years from the first `sh prepare.sh`. You don't have to renew them. Every host checks its certificates daily, and `pg-ha-certificates.service` starts failing 30 days before they expire. Have your monitoring report failed units. When this unit starts failing, replace the CAs.
   - Certificates from earlier releases expire after 13 months. To replace them, run `sh prepare.sh --from OLD_DIR` in the folder of a new bundle, then `ansible-playbook site.yml`.
   - Apple's TLS library refuses certificates that are valid for more than 825 days. Clients that use it need your own CA.
 - **Replace the CAs** in this order. Each step renews all certificates.@if(!cluster.direct()) Each step also reloads HAProxy, and sessions that were open then end half an hour later (`hard-stop-after`).@endif
@@ -20,9 +20,9 @@ ${cluster.captured("renew").replaceAll("(?m)^(?=.)", "  ")}
   2. `ansible-playbook --tags files --limit '!HOST' site.yml`
   3. `systemctl reload patroni` on every database host that is up.
   4. When HOST is back: `ansible-playbook site.yml`
-- **Certificates signed elsewhere:** run `sh prepare.sh --csr` instead of `sh prepare.sh`. It creates `requests/HOST.csr` and lists the files it needs back. Put them there and run the same command again. The certificates must be valid for servers and clients, and for every name in the request. Before they expire, do both again and run `ansible-playbook site.yml`. `renew.yml` renews etcd's own certificates.
+- **Certificates signed elsewhere:** run `sh prepare.sh --csr` instead of `sh prepare.sh`. It creates `requests/HOST.csr` and lists the files it needs back. Save the files under those names and run the same command again. The certificates must be valid for servers and clients, and for every name in the request. Before they expire, repeat both steps and run `ansible-playbook site.yml`. `renew.yml` renews etcd's own certificates.
 - **Switch a running cluster to certificates signed elsewhere:**
-  1. Put the new root into `requests/ca.crt` and run `ansible-playbook renew.yml`, so that all hosts trust both.
+  1. Put the new root into `requests/ca.crt` and run `ansible-playbook renew.yml`, so that all hosts trust both roots.
   2. Run `sh prepare.sh --csr` twice, as above, then `ansible-playbook site.yml`.
   3. Run `rm secrets/ca.pem` and `ansible-playbook renew.yml`, then `systemctl reload patroni` on every database host.
 - **Certificates have expired.** The hosts refuse each other${cluster.direct() ? "" : ", HAProxy closes every session"}, and no playbook finds a healthy cluster.

@@ -4,7 +4,7 @@ Description=Check whether a certificate of this host is invalid or expires withi
 [Service]
 Type=oneshot
 ExecStart=/usr/local/sbin/pg-ha-certificates soon
-# It only reads files, but these belong to several users.
+# The check only reads files, but they belong to several users.
 NoNewPrivileges=yes
 CapabilityBoundingSet=CAP_DAC_READ_SEARCH
 ProtectSystem=strict

@@ -9,13 +9,13 @@
       changed_when: false
       failed_when: false
 
-    - name: Stop before anything starts or reloads with invalid ones
+    - name: Stop before anything starts or reloads with invalid certificates
       ansible.builtin.assert:
         that: certificates.rc == 0
         fail_msg: "{{ certificates.stderr_lines | join('; ') }}"
         quiet: true
 
-    - name: Check them daily from now on
+    - name: Schedule a daily certificate check
       ansible.builtin.command: /usr/local/sbin/pg-ha-serve pg-ha-certificates.timer
       register: serve
       changed_when: serve.stdout != ""

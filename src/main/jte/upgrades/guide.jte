@@ -20,7 +20,7 @@ Unattended upgrades skip the cluster's main packages. Read their release notes, 
 
     ansible-playbook update.yml
 
-It updates one host at a time and continues only while the cluster is healthy. The leader comes last, after a switchover that closes its sessions. It refuses versions that these files don't support. If it is interrupted, run it again.
+The playbook updates one host at a time and continues only while the cluster is healthy. The leader comes last, after a switchover that closes its sessions. The playbook refuses versions that these files don't support. If it is interrupted, run it again.
 
 Without Ansible, follow [the manual steps](OPERATIONS.md#upgrades).
 
@@ -81,7 +81,7 @@ PostgreSQL, Patroni, PgBouncer and pgBackRest come from the PostgreSQL project's
 @endif
 
 
-**To move a running cluster to PGDG,** first install current files for your unchanged answers. Then regenerate them with PGDG packages and the same PostgreSQL version. Run `sh prepare.sh --from OLD_DIR`, `update.yml` and `site.yml`. This also updates Patroni. It wasn't tried with PGDG's own packages.
+**To move a running cluster to PGDG,** first regenerate and install the files without changing your answers. Then regenerate them with PGDG packages and the same PostgreSQL version. Run `sh prepare.sh --from OLD_DIR`, `update.yml` and `site.yml`. This also updates Patroni. This procedure wasn't tested with PGDG's own packages.
 
 **Hosts without internet access** need an apt proxy (`Acquire::https::Proxy`) or mirrors. The playbooks download nothing but packages. For PGDG, mirror `https://apt.postgresql.org/pub/repos/apt` with a tool such as aptly, and choose "Your PGDG mirror" in the advisor. Copy the mirror's key to the hosts, and create `/etc/apt/sources.list.d/pgdg.sources`:
 

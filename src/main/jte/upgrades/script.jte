@@ -81,7 +81,7 @@ def stop_server(version, folder):
 
 
 def stop():
-    # Disabled, so that a reboot starts nothing. In maintenance mode, Patroni leaves PostgreSQL running.
+    # Disable Patroni, so that a reboot doesn't start it. In maintenance mode, Patroni leaves PostgreSQL running.
     run("systemctl", "disable", "--now", "patroni.service")
     stop_server(current(), data(current()))
 
@@ -137,7 +137,7 @@ def check(version):
     if any((data(current()) / "pg_tblspc").iterdir()) or (data(current()) / "pg_wal").is_symlink():
         sys.exit("This playbook doesn't support tablespaces or a separate WAL directory.")
     run("install", "-d", "-o", "postgres", "-g", "postgres", HOME / version)
-    # A tenth more, for growth and new WAL.
+    # Add 10% for growth and new WAL.
     needed = int(sql("SELECT sum(pg_database_size(oid)) FROM pg_database")) * 11 // 10
     free = shutil.disk_usage(HOME / version).free
     if free < needed:

@@ -38,8 +38,8 @@
         - name: Start Patroni
           ansible.builtin.command: systemctl enable --now patroni.service
 
-        # Until then, a host without data would create an empty cluster.
-        - name: Wait until it accepts writes
+        # Until the leader is up, a host without data would create an empty cluster.
+        - name: Wait until the leader accepts writes
           ansible.builtin.command: ${cluster.view().curlToPatroni()} -fsS -m 3 ${cluster.urls().patroni("{{ here.address }}")}/primary
           register: leading
           until: leading.rc == 0

@@ -19,7 +19,7 @@
       register: interrupted
       changed_when: false
 
-    - name: Remember its leader
+    - name: Remember the leader of the interrupted upgrade
       ansible.builtin.set_fact:
         earlier_leader: "{{ groups.postgresql | map('extract', hostvars, ['interrupted', 'stdout']) | select | list }}"
 
@@ -31,7 +31,7 @@
           register: needed
           changed_when: false
 
-        - name: Install them beside the old ones
+        - name: Install the new packages alongside the old ones
           ansible.builtin.apt:
             name: "{{ needed.stdout_lines | union(here.packages | select('match', 'postgresql-')) }}"
             install_recommends: false
@@ -80,7 +80,7 @@
   any_errors_fatal: true
   gather_facts: false
   tasks:
-    # First, so that none of them takes over.
+    # Stop the replicas first, so that none of them takes over.
     - name: Stop the replicas
       ansible.builtin.command: systemctl disable --now patroni.service
       when: inventory_hostname != upgrade_leader
@@ -105,10 +105,10 @@
       register: converted
       ignore_errors: true
 
-    - name: Return to the old version if that failed
+    - name: Return to the old version if the upgrade failed
       when: unchanged is failed or hostvars[upgrade_leader].converted is failed
       block:
-        # Before the replicas, because only the leader has the last commits.
+        # Start the leader before the replicas, because only the leader has the last commits.
         - name: Start the old leader
           ansible.builtin.shell: >-
             [ ! -e ${cluster.dataDir()} ] && /usr/local/sbin/pg-ha-upgrade end && systemctl enable --now patroni.service &&

@@ -19,7 +19,7 @@
       await navigator.clipboard.writeText(text);
       return true;
     } catch {
-      // The Clipboard API needs HTTPS. This older way also works over HTTP.
+      // The Clipboard API needs HTTPS. This older method also works over HTTP.
       const field = Object.assign(document.createElement('textarea'), { value: text });
       button.after(field);
       field.select();

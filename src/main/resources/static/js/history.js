@@ -1,4 +1,4 @@
-// The pages work without this. It remembers which reports this browser has shown, in this browser alone.
+// Optional: remembers which reports this browser has shown. The list never leaves the browser.
 (() => {
   const KEY = 'reports';
   const MOST = 8;

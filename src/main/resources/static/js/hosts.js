@@ -2,10 +2,10 @@
 (() => {
   const KEY = 'hosts';
   const form = document.querySelector('form.inventory');
-  // Unless the page came with examples, its values are the user's.
+  // The user entered these values, unless the page loaded with examples.
   const examples = form.hasAttribute('data-examples');
   const fields = [...form.querySelectorAll('input[type=text], textarea')];
-  // A host that runs something else now is another one.
+  // A host whose roles have changed counts as a different host.
   const key = (field) => `${field.closest('[data-host]')?.dataset.host ?? ''} ${field.name}`;
 
   const read = () => {
@@ -31,7 +31,7 @@
     try {
       sessionStorage.setItem(KEY, JSON.stringify(kept));
     } catch {
-      // A browser that keeps nothing shows examples again.
+      // If storage is disabled, the page shows the examples again.
     }
   });
 })();

@@ -1,4 +1,4 @@
-// The pages work without this. A browser opens what a link leads to, but folds it again when the page is reloaded.
+// Optional: browsers expand a link's target, but collapse it on reload. This script expands it again.
 (() => {
   const target = location.hash && document.getElementById(decodeURIComponent(location.hash.slice(1)));
   for (let fold = target && target.closest('details'); fold; fold = fold.parentElement.closest('details')) {

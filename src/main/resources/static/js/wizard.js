@@ -1,5 +1,5 @@
-// The page works without this. It says what htmx has no attribute for: that a request
-// failed, and that an older request must not overwrite a newer page.
+// Optional: handles two cases that htmx has no attribute for.
+// It reports failed requests and stops an older request from overwriting a newer page.
 (() => {
   let restoring;
 
@@ -19,23 +19,22 @@
   on('sendError', () => say('network'));
   on('timeout', () => say('network'));
 
-  // Links lead on with the answers that are given now, not with those that the page came with.
-  const carry = (answers) => {
-    answers.delete('step');
+  // Links carry the current answers, not those that the page loaded with.
+  const carry = () => {
+    const answers = new URLSearchParams(new FormData(document.querySelector('#questions')));
     for (const link of document.querySelectorAll('header nav a:not([hreflang]), footer a')) {
       link.search = answers;
     }
   };
-  // At once: somebody may leave before the server has said what an answer changes.
-  document.addEventListener('change', () => carry(new URLSearchParams(new FormData(document.querySelector('#questions')))));
+  // Update the links immediately, because the user may leave before the server responds.
+  document.addEventListener('change', carry);
   on('pushedIntoHistory', () => {
     for (const link of document.querySelectorAll('a[hreflang]')) {
       link.search = new URLSearchParams({ back: location.pathname + location.search });
     }
-    carry(new URLSearchParams(location.search));
   });
 
-  // Back and forward: only the last one counts, and what was being asked for is void.
+  // On Back or Forward, only the latest navigation counts, and pending requests are discarded.
   on('historyCacheMiss', (event) => {
     restoring?.abort();
     restoring = event.detail.xhr;
@@ -43,7 +42,7 @@
     htmx.trigger('#questions', 'htmx:abort');
   });
   on('historyRestore', () => { restoring = undefined; });
-  // An answer given just before may still be waiting to be sent: it belongs to the page that is left.
+  // A recent answer may still be queued, but it belongs to the page that the user is leaving.
   on('beforeRequest', (event) => restoring && event.preventDefault());
   on('historyCacheMissLoadError', () => location.reload());
 })();

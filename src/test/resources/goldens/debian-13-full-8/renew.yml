@@ -61,5 +61,5 @@
       run_once: true
       changed_when: true
 
-- name: Install them on the hosts
+- name: Install the certificates on the hosts
   ansible.builtin.import_playbook: site.yml

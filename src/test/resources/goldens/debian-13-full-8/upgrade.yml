@@ -36,7 +36,7 @@
       register: interrupted
       changed_when: false
 
-    - name: Remember its leader
+    - name: Remember the leader of the interrupted upgrade
       ansible.builtin.set_fact:
         earlier_leader: "{{ groups.postgresql | map('extract', hostvars, ['interrupted', 'stdout']) | select | list }}"
 
@@ -48,7 +48,7 @@
           register: needed
           changed_when: false
 
-        - name: Install them beside the old ones
+        - name: Install the new packages alongside the old ones
           ansible.builtin.apt:
             name: "{{ needed.stdout_lines | union(here.packages | select('match', 'postgresql-')) }}"
             install_recommends: false
@@ -88,7 +88,7 @@
   any_errors_fatal: true
   gather_facts: false
   tasks:
-    # First, so that none of them takes over.
+    # Stop the replicas first, so that none of them takes over.
     - name: Stop the replicas
       ansible.builtin.command: systemctl disable --now patroni.service
       when: inventory_hostname != upgrade_leader
@@ -113,10 +113,10 @@
       register: converted
       ignore_errors: true
 
-    - name: Return to the old version if that failed
+    - name: Return to the old version if the upgrade failed
       when: unchanged is failed or hostvars[upgrade_leader].converted is failed
       block:
-        # Before the replicas, because only the leader has the last commits.
+        # Start the leader before the replicas, because only the leader has the last commits.
         - name: Start the old leader
           ansible.builtin.shell: >-
             [ ! -e /var/lib/postgresql/17/patroni ] && /usr/local/sbin/pg-ha-upgrade end && systemctl enable --now patroni.service &&
@@ -159,8 +159,8 @@
         - name: Start Patroni
           ansible.builtin.command: systemctl enable --now patroni.service
 
-        # Until then, a host without data would create an empty cluster.
-        - name: Wait until it accepts writes
+        # Until the leader is up, a host without data would create an empty cluster.
+        - name: Wait until the leader accepts writes
           ansible.builtin.command: curl --noproxy '*' --cacert /etc/pg-ha/tls/ca.crt -fsS -m 3 https://{{ here.address }}:8008/primary
           register: leading
           until: leading.rc == 0

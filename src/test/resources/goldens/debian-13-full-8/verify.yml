@@ -11,7 +11,7 @@
       changed_when: false
       failed_when: false
 
-    - name: Every service runs
+    - name: Every service is running
       ansible.builtin.assert:
         that: services.stdout_lines == ['active'] * (here.services | length)
         fail_msg: >-
@@ -50,7 +50,7 @@
       changed_when: false
       failed_when: false
 
-    - name: They match this folder
+    - name: The installed files match this folder
       ansible.builtin.assert:
         that: misplaced | length == 0
         fail_msg: "These differ from this folder: {{ misplaced | join(', ') }}. Run site.yml, or copy the change into this folder."
@@ -60,19 +60,19 @@
   hosts: postgresql:etcd
   gather_facts: false
   tasks:
-    - name: Check them and the services that use them
+    - name: Check the certificates and the services that use them
       ansible.builtin.command: /usr/local/sbin/pg-ha-certificates shown
       register: certificates
       changed_when: false
       failed_when: false
 
-    - name: They are valid, and the services use them
+    - name: The certificates are valid, and the services use them
       ansible.builtin.assert:
         that: certificates.rc == 0
         fail_msg: "{{ certificates.stderr_lines | join('; ') }}"
         quiet: true
 
-    - name: List those that expire soon
+    - name: List certificates that expire soon
       ansible.builtin.debug:
         msg: "{{ certificates.stdout_lines }}"
       when: certificates.stdout != ""
@@ -207,7 +207,7 @@
         holds: "{{ addresses.stdout is search(' ' ~ (topology.vip.address | regex_escape) ~ '/') }}"
 
     # A host that failed an earlier check is skipped here and may have the VIP.
-    - name: Exactly one host has it
+    - name: Exactly one host has the VIP
       ansible.builtin.assert:
         that: holders | length == 1 or (holders | length == 0 and ansible_play_hosts | length < groups.keepalived | length)
         fail_msg: "The VIP {{ topology.vip.address }} is on {{ holders | join(' and ') or 'no host' }}."

@@ -53,8 +53,8 @@
           on that host stops at once, and the host reboots. If you want that, add -e really=yes.
         quiet: true
 
-    # Its own PostgreSQL should keep running, and its writes should reach the next leader over the network.
-    - name: Choose the host that writes, neither the leader nor the likely next one
+    # PostgreSQL should keep running on the writing host, and the writes should reach the next leader over the network.
+    - name: Choose a host for the writers that is neither the leader nor its likely successor
       ansible.builtin.set_fact:
         writer: "{{ (before.json.members | rejectattr('name', 'in', [leader, candidate]) | sort(attribute='role') | first).name }}"
 
@@ -86,7 +86,7 @@
       register: folder
       changed_when: false
 
-    - name: Run the drill while they write
+    - name: Run the drill while the writers insert rows
       block:
         - name: Copy the writer script
           ansible.builtin.copy:
@@ -112,12 +112,12 @@
           register: writers
           changed_when: false
 
-        - name: Wait until both write
+        - name: Wait until both writers have written
           ansible.builtin.wait_for:
             path: "{{ folder.path }}/writing"
             timeout: 30
 
-        - name: Let them write undisturbed for a moment
+        - name: Let the writers run for a moment
           ansible.builtin.wait_for:
             timeout: 3
 
@@ -135,7 +135,7 @@
           register: ran
           when: drill == 'poweroff'
 
-        # In two seconds, so that this ssh connection can end properly.
+        # The reset is delayed by two seconds, so that this ssh connection can end properly.
         - name: Reset the leader's host
           ansible.builtin.command: >-
             systemd-run --quiet --unit=pg-ha-drill --on-active=2 --timer-property=AccuracySec=100ms
@@ -159,7 +159,7 @@
           delay: 3
           ignore_errors: true
 
-        - name: Wait until the old leader is back and follows
+        - name: Wait until the old leader is back as a replica
           ansible.builtin.command: /usr/local/sbin/pg-ha-cluster healthy
           register: healthy
           until: healthy.rc == 0
@@ -184,7 +184,7 @@
             state: absent
           changed_when: false
 
-        - name: Get their results
+        - name: Collect the results from the writers
           ansible.builtin.async_status:
             jid: "{{ writers.ansible_job_id }}"
           register: measured

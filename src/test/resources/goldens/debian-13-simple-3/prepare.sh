@@ -1,7 +1,7 @@
 #!/bin/sh
-# Creates this cluster's passwords and certificates on your machine and copies them into the folders of the hosts.
+# Creates this cluster's passwords and certificates on your machine and copies them into each host's folder.
 #   sh prepare.sh                      create what is missing
-#   sh prepare.sh --from OLD_DIR       take over the secrets from an older bundle of this cluster
+#   sh prepare.sh --from OLD_DIR       reuse the secrets from an older bundle of this cluster
 #   sh prepare.sh --rotate [NAME...]   create new passwords for a running cluster, all or only these; then run rotate.yml
 #   sh prepare.sh --ca DIR             sign with your own CA: DIR/ca.key, without a passphrase, and DIR/ca.crt, with the CA's
 #                                      certificate first, then its issuers, the root last
@@ -288,7 +288,7 @@ made_here() {
 	esac
 }
 
-# lasts FILE AUTHORITY: succeeds if the certificate is valid as long as possible. In earlier releases it was 13 months.
+# lasts FILE AUTHORITY: succeeds if the certificate is valid as long as possible. Earlier releases limited it to 13 months.
 lasts() {
 	! made_here "$2" || [ "$(moment "$1" -enddate)" = "$(moment "secrets/$2.pem" -enddate)" ]
 }

@@ -89,8 +89,8 @@
         - name: Start Patroni
           ansible.builtin.command: systemctl enable --now patroni.service
 
-        # Until then, a host without data would create an empty cluster.
-        - name: Wait until it accepts writes
+        # Until the leader is up, a host without data would create an empty cluster.
+        - name: Wait until the leader accepts writes
           ansible.builtin.command: curl --noproxy '*' --cacert /etc/pg-ha/tls/ca.crt -fsS -m 3 https://{{ here.address }}:8008/primary
           register: leading
           until: leading.rc == 0

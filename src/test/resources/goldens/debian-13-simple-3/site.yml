@@ -2,7 +2,7 @@
 # replica has copied the leader; everything after that waits for the copy.
 #   ansible-playbook site.yml            as root, or: ansible-playbook -u USER -b -K site.yml
 # Changed files are applied to a running cluster one host at a time: first etcd, then the settings that all members share, then
-# the replicas, and the leader last, after a switchover. Before it stops or restarts anything, the cluster must be healthy.
+# the replicas, and the leader last, after a switchover. Nothing is stopped or restarted unless the cluster is healthy.
 #   ansible-playbook --check --diff --tags files site.yml     shows which files would change, and changes nothing
 - name: Install packages and files
   tags: files
@@ -38,14 +38,14 @@
       failed_when: false
       check_mode: false
 
-    - name: Stop if they do not
+    - name: Stop if the preflight check failed
       ansible.builtin.assert:
         that: preflight.rc == 0
         fail_msg: "{{ (preflight.stdout_lines + preflight.stderr_lines) | reject('search', 'onnection to .* closed') | join(' ') }}"
         quiet: true
 
     # Over a terminal, ssh merges both outputs.
-    - name: List where this host is smaller than the settings assume
+    - name: List resources that are smaller than the settings assume
       ansible.builtin.debug:
         msg: "{{ notes }}"
       vars:
@@ -57,7 +57,7 @@
         path: /var/lib/postgresql/17/patroni/PG_VERSION
       register: born
 
-    # Not with package_facts, because that needs python3-apt, which a minimal server doesn't have yet.
+    # Avoid package_facts, because it needs python3-apt, which a minimal server doesn't have yet.
     - name: List installed packages
       ansible.builtin.command:
         argv: "{{ ['dpkg-query', '-W', '-f', '${db:Status-Status} ${Package}\\n'] + here.packages }}"
@@ -71,7 +71,7 @@
         msg: "Nothing is installed here yet. A first run installs {{ here.packages | join(', ') }} and {{ here.files | length }} files."
       when: &nothing_yet ansible_check_mode and here.packages | map('regex_replace', '^', 'installed ') | difference(packages.stdout_lines) | length > 0
 
-    - name: Skip the rest on such a host
+    - name: Skip the remaining tasks if nothing is installed yet
       ansible.builtin.meta: end_host
       when: *nothing_yet
 
@@ -118,7 +118,7 @@
       when: "'postgresql' in here.roles"
       check_mode: false
 
-    - name: Stop them, but leave them in place
+    - name: Stop those clusters, but leave them in place
       ansible.builtin.systemd_service:
         name: "postgresql@{{ item.split()[0] }}-{{ item.split()[1] }}.service"
         state: stopped
@@ -130,16 +130,16 @@
         masked: true
       when: "'postgresql' in here.roles"
 
-    # Copying them one by one takes a minute. The tasks below only change files on hosts that already have them.
+    # Copying files one by one takes a minute. The tasks below only change files on hosts that already have them.
     - name: Copy all files to a new host at once
       ansible.builtin.command:
         argv: [sh, -c, 'rm -rf "$0" && mkdir -m 700 "$0" && base64 -d | tar -xz --no-same-owner -C "$0"', /run/pg-ha-files]
         stdin: "{{ lookup('ansible.builtin.pipe', 'tar -C ' ~ (root_of_files | quote) ~ ' -cz . | base64') }}"
       when: &new preflight.stdout is search('claimed')
-      # They include passwords.
+      # The files include passwords.
       no_log: true
 
-    - name: Install them there, each checked by its own program
+    - name: Validate and install the files on the new host
       ansible.builtin.command:
         argv: [sh, -c, 'status=0; sh "$0/install.sh" files || status=$?; rm -r "$0"; exit $status', /run/pg-ha-files]
       when: *new
@@ -163,7 +163,7 @@
       loop_control:
         label: "{{ item.path }}"
 
-    # Before the files are copied. If this run is interrupted, the next one finds them in place and must still restart or reload.
+    # Do this before copying the files. After an interruption, the next run finds them in place and must still restart or reload.
     - name: Note which services to restart or reload for changed files
       ansible.builtin.file:
         path: "/var/lib/pg-ha/pending/{{ item }}"
@@ -171,7 +171,7 @@
         mode: "0644"
       loop: "{{ here.files | rejectattr('early') | selectattr('path', 'in', misplaced) | map(attribute='then') | select | unique }}"
 
-    # First, because some programs need the certificates to check their own files.
+    # Install these first, because some programs need the certificates to check their own files.
     - name: Install files with passwords and keys
       ansible.builtin.copy:
         src: "{{ root_of_files }}{{ item.path }}"
@@ -184,7 +184,7 @@
         label: "{{ item.path }}"
       diff: false
 
-    - name: Install files, each checked by its own program
+    - name: Validate and install the files
       ansible.builtin.copy:
         src: "{{ root_of_files }}{{ item.path }}"
         dest: "{{ item.path }}"
@@ -221,13 +221,13 @@
       changed_when: false
       failed_when: false
 
-    - name: Stop before anything starts or reloads with invalid ones
+    - name: Stop before anything starts or reloads with invalid certificates
       ansible.builtin.assert:
         that: certificates.rc == 0
         fail_msg: "{{ certificates.stderr_lines | join('; ') }}"
         quiet: true
 
-    - name: Check them daily from now on
+    - name: Schedule a daily certificate check
       ansible.builtin.command: /usr/local/sbin/pg-ha-serve pg-ha-certificates.timer
       register: serve
       changed_when: serve.stdout != ""
@@ -242,7 +242,7 @@
         path: /var/lib/etcd/{{ topology.cluster }}/member
       register: member
 
-    # On all hosts at once, because a new cluster only works when its members have found each other.
+    # Start all members at once, because a new cluster only works when its members have found each other.
     - name: Start etcd
       ansible.builtin.command: /usr/local/sbin/pg-ha-serve etcd.service
       register: serve
@@ -294,7 +294,7 @@
       changed_when: false
       ignore_errors: true
 
-    - name: Stop if it is not
+    - name: Stop if the member is unhealthy
       ansible.builtin.assert:
         that: health.rc == 0
         fail_msg: >-
@@ -330,7 +330,7 @@
       changed_when: false
       failed_when: false
 
-    - name: If it has one, a database host must have its data
+    - name: If etcd has the cluster, a database host must have its data
       ansible.builtin.assert:
         that: remembered.stdout == "" or groups.postgresql | map('extract', hostvars, ['born', 'stat', 'exists']) | select | length > 0
         fail_msg: >-
@@ -388,7 +388,7 @@
   any_errors_fatal: true
   gather_facts: false
   tasks:
-    - name: Apply its settings
+    - name: Apply the journal settings
       ansible.builtin.command: /usr/local/sbin/pg-ha-serve systemd-journald.service
       register: serve
       changed_when: serve.stdout != ""
@@ -442,7 +442,7 @@
         msg: "{{ settings.stdout_lines }}"
       when: settings.stdout != ""
 
-    - name: Write them to etcd
+    - name: Write the settings to etcd
       ansible.builtin.command: /usr/local/sbin/pg-ha-cluster apply
       changed_when: true
       when: settings.stdout != ""
@@ -485,7 +485,7 @@
   gather_facts: false
   serial: 1
   tasks:
-    - name: Check whether its files have changed
+    - name: Check whether the Patroni files have changed
       ansible.builtin.stat:
         path: /var/lib/pg-ha/pending/reload:patroni.service
       register: pending
@@ -503,7 +503,7 @@
       when: serve is changed
 
     # Patroni doesn't load a new certificate if other settings changed as well (patroni, __main__.py, reload_config).
-    - name: Reload it again if it still uses the old certificate
+    - name: Reload Patroni again if it still uses the old certificate
       ansible.builtin.shell: /usr/local/sbin/pg-ha-certificates shown >/dev/null 2>&1 || systemctl reload patroni
       changed_when: false
       when: serve is changed
@@ -545,7 +545,7 @@
       register: waits
       changed_when: false
 
-    - name: Switch over and restart it
+    - name: Switch over and restart the old leader
       when: waits.stdout == "leader"
       block:
         - name: Find a member that can take over
@@ -571,7 +571,7 @@
           delay: 2
           changed_when: false
 
-        - name: Restart the old leader if it still needs it
+        - name: Restart the old leader if a restart is still pending
           ansible.builtin.shell: >-
             [ -z "$(/usr/local/sbin/pg-ha-cluster waits)" ] ||
             /usr/local/sbin/hactl restart {{ topology.cluster }} {{ inventory_hostname }} --role replica --force
@@ -620,7 +620,7 @@
   hosts: postgresql[0]
   gather_facts: false
   tasks:
-    - name: Connect to it
+    - name: Connect to the endpoint
       ansible.builtin.wait_for:
         host: "{{ item }}"
         port: "{{ topology.endpoints.write.port }}"

@@ -8,9 +8,9 @@ It reads the connection settings from libpq's environment variables:
   export PGHOST=192.0.2.100 PGPORT=5432 PGDATABASE=app PGUSER=app
   PGPASSWORD=$(cat secrets/application) python3 writer.py 300
 
-Two writers insert about 20 rows per second each. One opens a new connection for every row, the other keeps its session and
+Two writers insert about 20 rows per second each. One opens a new connection for every row. The other keeps its session and
 reconnects if that breaks. To stop them, press Ctrl-C or remove the file given with --while, which is created once both have
-written. They stop at the latest 30 seconds before SECONDS are over. The program then reads the rows back, drops its table, which
+written. They stop no later than 30 seconds before the SECONDS limit. The program then reads the rows back, drops its table, which
 has a unique name, and prints the results as one JSON object. It needs psycopg2.
 """
 import argparse

@@ -90,8 +90,8 @@ public final class Advisor {
 	}
 
 	/**
-	 * Evaluates raw answers and plans the cluster for a raw inventory, whose missing
-	 * parts take defaults. A running cluster keeps its layout.
+	 * Evaluates raw answers and plans the cluster for a raw inventory. Missing inventory
+	 * fields get their defaults. A running cluster keeps its layout.
 	 * @throws dev.pghaadvisor.questionnaire.InvalidAnswersException if an answer is
 	 * unknown
 	 * @throws dev.pghaadvisor.plan.inventory.InvalidInventoryException if the inventory

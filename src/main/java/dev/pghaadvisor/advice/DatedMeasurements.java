@@ -55,7 +55,7 @@ record DatedMeasurements(Measurements measurements, Set<Evidence> current) {
 		return !this.current.contains(evidence);
 	}
 
-	/** A design's forecasts, with the measurements of an identical cluster. */
+	/** A design's forecasts, with the measurements from an identical cluster. */
 	DesignForecast designForecast(Shape shape, Timers timers, boolean strict, List<Forecast> forecasts) {
 		if (strict) {
 			// No recording used strict mode, which changes the outages.
@@ -111,7 +111,8 @@ record DatedMeasurements(Measurements measurements, Set<Evidence> current) {
 	}
 
 	/**
-	 * Describes the split brain after a paused leader resumed; empty if there was none.
+	 * Describes the split brain after a paused leader resumed. Returns an empty string if
+	 * there was none.
 	 */
 	private static String afterPause(DrillSummary drill) {
 		if (drill.twoWritableLeadersSeconds() == 0 && drill.lostWrites() == 0) {

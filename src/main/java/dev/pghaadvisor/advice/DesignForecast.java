@@ -6,11 +6,11 @@ import dev.pghaadvisor.forecast.Forecast;
 import dev.pghaadvisor.plan.shape.Shape;
 
 /**
- * Forecasts of one design for some answers.
+ * One design's forecasts for a set of answers.
  *
  * @param shape the cluster's shape
- * @param forecasts of every failure
- * @param measured sentences about the lab's measurements; empty if there are none
+ * @param forecasts one for each failure
+ * @param measured sentences about the lab's measurements, or empty if there are none
  */
 public record DesignForecast(Shape shape, List<Forecast> forecasts, List<String> measured) {
 

@@ -16,10 +16,10 @@ import org.jspecify.annotations.Nullable;
  * The answers in an answers.yaml. Questions added after the file's release get the
  * answers that describe the running cluster.
  *
- * @param answers question to option, completed
+ * @param answers options by question, including the added answers
  * @param unasked the added answers
- * @param built how the cluster was built, if the file omits it but its release is known;
- * otherwise empty
+ * @param built how the cluster was built, if the file omits it but its release is known,
+ * or else empty
  */
 public record EarlierAnswers(Map<String, String> answers, List<Unasked> unasked, Map<String, String> built) {
 
@@ -48,9 +48,10 @@ public record EarlierAnswers(Map<String, String> answers, List<Unasked> unasked,
 
 	/**
 	 * Reads the answers from a file.
-	 * @param typed question to option, as written
-	 * @param inventory in the API's shape
-	 * @param rulesVersion the file's rules version; null if the file is not from a bundle
+	 * @param typed options by question, as written
+	 * @param inventory in the API's format
+	 * @param rulesVersion the file's rules version, or null if the file is not from a
+	 * bundle
 	 */
 	public static EarlierAnswers ofFile(RuleBook book, Map<String, String> typed, Map<String, ?> inventory,
 			@Nullable String rulesVersion) {
@@ -77,7 +78,7 @@ public record EarlierAnswers(Map<String, String> answers, List<Unasked> unasked,
 		return options;
 	}
 
-	/** The answers of a stored report, which leave defaults out. */
+	/** Reads the answers from a stored report, which omits defaults. */
 	public static EarlierAnswers ofReport(RuleBook book, Map<String, String> answers, String rulesVersion) {
 		return Released.FIRST.has(rulesVersion) ? completed(Released.FIRST, book.questionnaire(), answers, Map.of())
 				: new EarlierAnswers(answers, List.of(), Map.of());

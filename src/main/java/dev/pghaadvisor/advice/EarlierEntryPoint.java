@@ -28,7 +28,9 @@ record EarlierEntryPoint(Map<String, String> answer, String message, String chan
 			"Your hosts are set up for a virtual IP, so the files keep it.",
 			"For a new cluster at Hetzner or similar, leave out the virtual IP and use the provider's load balancer.");
 
-	/** Finds the entry point to keep; empty if the inventory suits today's advice. */
+	/**
+	 * Finds the entry point to keep. Returns empty if the inventory suits today's advice.
+	 */
 	static Optional<EarlierEntryPoint> of(Advice today, Map<String, ?> inventory) {
 		Map<String, String> options = today.answers().options();
 		if (today.design() == null || !"unknown".equals(options.get("load-balancer"))

@@ -18,13 +18,13 @@ import org.jspecify.annotations.Nullable;
  * The complete result for one set of answers and one inventory.
  *
  * @param advice the result of the rules
- * @param counterfactuals the smallest changes that would change it
- * @param plan the cluster; null if the advice is blocked
+ * @param counterfactuals the smallest changes that would change the advice
+ * @param plan the cluster, or null if the advice is blocked
  * @param designForecasts forecasts of each design that the rules configure, the
- * recommended one first; empty if blocked
- * @param sizeOptions every size that the answers allow, from the smallest up; empty if
+ * recommended one first, or empty if blocked
+ * @param sizeOptions every size that the answers allow, from the smallest up, or empty if
  * blocked
- * @param warnings of the rules and of the forecast
+ * @param warnings warnings from the rules and the forecast
  */
 public record Recommendation(Advice advice, List<Counterfactual> counterfactuals, @Nullable ClusterPlan plan,
 		List<DesignForecast> designForecasts, List<SizeOption> sizeOptions, List<Finding> warnings) {
@@ -40,7 +40,7 @@ public record Recommendation(Advice advice, List<Counterfactual> counterfactuals
 		return this.plan != null;
 	}
 
-	/** Reasons for having no files, one sentence each. */
+	/** The reasons why there are no files, one sentence each. */
 	public List<String> missing() {
 		return (this.plan != null) ? List.of()
 				: List.of("No design fits these answers. The report says what to change.");
@@ -61,7 +61,7 @@ public record Recommendation(Advice advice, List<Counterfactual> counterfactuals
 		return this.advice.answers().given();
 	}
 
-	/** The inventory and layout in the API's format; null if no design fits. */
+	/** The inventory and layout in the API's format, or null if no design fits. */
 	public @Nullable Map<String, Object> inventory() {
 		return (this.plan != null) ? this.plan.record() : null;
 	}

@@ -27,7 +27,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class Rehearsal {
 
-	/** One wrong value causes many problems; a few are enough to find it. */
+	/** One wrong value causes many problems, and a few are enough to find it. */
 	private static final int MOST_PROBLEMS = 5;
 
 	/** Enough random answers to cover nearly every combination of three options. */

@@ -31,7 +31,7 @@ final class SizeOptions {
 	 * Lists the recommended size and its alternatives. Skips an alternative if a smaller
 	 * size has less downtime.
 	 * @param others settings of the other design
-	 * @param probes of the load balancer in front; null for the defaults
+	 * @param probes of the load balancer in front, or null for the defaults
 	 */
 	static List<SizeOption> of(Advice advice, Settings others, @Nullable Probes probes) {
 		Footprint recommended = advice.settings().value(Footprint.CHOICE);

@@ -29,7 +29,7 @@ import dev.pghaadvisor.rules.RuleBook;
  * hosts determines the size.
  *
  * @param advice what to build
- * @param inventory without the hosts that are left over
+ * @param inventory the inventory without unused hosts
  * @param notices differences from today's advice, with reasons
  */
 record Sizing(Advice advice, Map<String, ?> inventory, List<Finding> notices) {
@@ -55,8 +55,8 @@ record Sizing(Advice advice, Map<String, ?> inventory, List<Finding> notices) {
 	}
 
 	/**
-	 * Recognises the full design by its hosts' roles, which programs send back from an
-	 * earlier release's answer.
+	 * Recognises the full design by its host roles, which API clients copy from an
+	 * earlier release's response.
 	 */
 	private static Optional<Built> byRoles(Advice today, Map<String, ?> inventory) {
 		if (today.design() != Design.SIMPLE || !(inventory.get(HOSTS) instanceof List<?> hosts)) {
@@ -72,7 +72,7 @@ record Sizing(Advice advice, Map<String, ?> inventory, List<Finding> notices) {
 			.findFirst();
 	}
 
-	/** Whether the hosts name their roles, and these are the roles of the shape. */
+	/** Whether the hosts list their roles and those roles match the shape. */
 	static boolean haveRoles(List<?> hosts, Shape shape) {
 		return hosts.stream()
 			.map((host) -> (host instanceof Map<?, ?> map) ? String.valueOf(map.get("roles")) : "")

@@ -9,8 +9,8 @@ import dev.pghaadvisor.plan.PlanChoices;
 import dev.pghaadvisor.questionnaire.Choice;
 
 /**
- * All questions and settings that the code reads. Rule files are compared with them when
- * they are loaded.
+ * All questions and settings that the code reads. Rule files are checked against this
+ * list at load time.
  */
 public final class SupportedChoices {
 

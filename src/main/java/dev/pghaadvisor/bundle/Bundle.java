@@ -58,7 +58,7 @@ public final class Bundle {
 		return file;
 	}
 
-	/** The zip: sorted entries, one fixed time, unix modes. */
+	/** Builds the zip with sorted entries, a fixed timestamp and Unix file modes. */
 	public byte[] zip() {
 		SeekableInMemoryByteChannel bytes = new SeekableInMemoryByteChannel();
 		try (ZipArchiveOutputStream zip = new ZipArchiveOutputStream(bytes)) {

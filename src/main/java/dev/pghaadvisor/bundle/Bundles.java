@@ -65,8 +65,8 @@ public final class Bundles {
 	}
 
 	/**
-	 * SHA-256 of the lines in {@code SHA256SUMS} for files on hosts. Plans with equal
-	 * checksums install the same files.
+	 * SHA-256 of the host files' lines in {@code SHA256SUMS}. Plans with equal checksums
+	 * install the same files.
 	 */
 	public static String hostsSha256(ClusterPlan plan, List<Component> components) {
 		List<BundleFile> files = Cluster.of(plan, components)

@@ -41,7 +41,7 @@ final class Captured {
 		return this.outputs;
 	}
 
-	/** A command's recorded output as a README block; empty if there is none. */
+	/** A command's recorded output as a README block, or empty if there is none. */
 	String block(String command) {
 		String output = this.outputs.get(command);
 		if (output == null) {

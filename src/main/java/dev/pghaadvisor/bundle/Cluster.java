@@ -175,8 +175,8 @@ public record Cluster(ClusterPlan plan, List<Component> components, List<HostFil
 	}
 
 	/**
-	 * Recorded output of a command, as a block of the README. Empty if there is none; all
-	 * recordings are from clusters with TLS.
+	 * A command's recorded output as a README block, or empty if there is none. All
+	 * recordings come from clusters with TLS.
 	 */
 	public String captured(String command) {
 		return tls() ? Captured.of(this.plan.shape().withoutAddOns().id()).block(command) : "";

@@ -18,10 +18,9 @@ final class Comments {
 
 	/**
 	 * Wraps a text.
-	 * @param text the prose; line breaks in it become spaces
-	 * @param indent how many spaces start every line but the first, which the template
-	 * indents
-	 * @return the lines without a last line break
+	 * @param text the prose, whose line breaks become spaces
+	 * @param indent spaces before each line except the first, which the template indents
+	 * @return the lines without a trailing line break
 	 */
 	static String lines(String text, int indent) {
 		List<String> lines = new ArrayList<>();

@@ -7,7 +7,7 @@ import dev.pghaadvisor.plan.Part;
 
 /**
  * A program or an option: a {@link Part} of plans that also provides files. Its additions
- * to shared files are templates in its folder, see {@link Snippet}.
+ * to shared files are templates in its folder (see {@link Snippet}).
  */
 public interface Component extends Part {
 

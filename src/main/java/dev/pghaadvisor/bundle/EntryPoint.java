@@ -80,7 +80,9 @@ public record EntryPoint(ClusterPlan plan) {
 		return unnamed() ? "verify-ca" : "verify-full";
 	}
 
-	/** Note for a drill that bypasses the load balancer; empty if there is none. */
+	/**
+	 * Note for a drill that bypasses the load balancer, or empty without a load balancer.
+	 */
 	public String drillNote() {
 		if (this.plan.balancer() == null) {
 			return "";

@@ -22,7 +22,7 @@ import dev.pghaadvisor.plan.shape.Role;
  * @param components the cluster's components, in start order
  * @param packages Debian packages
  * @param users system users that the packages create and the files need
- * @param folders folders in the order they are made
+ * @param folders folders in the order they are created
  * @param files files in the order they are placed
  * @param services in the order they start
  */
@@ -125,7 +125,7 @@ public record HostFiles(HostView view, List<Component> components, List<String> 
 	}
 
 	/**
-	 * Collects the files of one host, component by component. Templates are those in the
+	 * Collects the files of one host, component by component. Templates come from the
 	 * component's folder. {@link #checkedBy}, {@link #thenReload}, {@link #thenRestart}
 	 * and {@link #beforePackages} apply to the file added last.
 	 */
@@ -268,7 +268,7 @@ public record HostFiles(HostView view, List<Component> components, List<String> 
 			return last((file) -> file.withThen(reaction));
 		}
 
-		/** Places the file before packages are installed, since they read it. */
+		/** Places the file before installing the packages that read it. */
 		public Builder beforePackages() {
 			return last(PlacedFile::withEarly);
 		}

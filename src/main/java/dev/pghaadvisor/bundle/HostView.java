@@ -100,7 +100,7 @@ public final class HostView {
 		return this.plan.networkInterface(this.host).value();
 	}
 
-	/** A suffix such as ", in site1"; empty unless hosts are spread over sites. */
+	/** A suffix such as ", in site1". Empty unless hosts are spread over sites. */
 	public String inSite() {
 		SiteName site = this.plan.site(this.host);
 		return (site != null) ? ", in " + site : "";
@@ -177,7 +177,7 @@ public final class HostView {
 		return others(role).stream().map(Member::address).collect(Collectors.joining(" "));
 	}
 
-	/** Address of the witness of two database hosts; empty if there are more. */
+	/** Address of the witness of two database hosts, or empty if there are more. */
 	public String witness() {
 		return (this.plan.shape().footprint().databases() > 2) ? ""
 				: this.plan.with(Role.ETCD)
@@ -221,7 +221,7 @@ public final class HostView {
 			.toList();
 	}
 
-	/** pg_hba.conf, first match wins. */
+	/** The rules in pg_hba.conf, where the first match wins. */
 	public List<HbaRule> hba() {
 		return this.plan.hba();
 	}

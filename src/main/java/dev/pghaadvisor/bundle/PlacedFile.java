@@ -3,19 +3,19 @@ package dev.pghaadvisor.bundle;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A file in its place on a host.
+ * A file and its location on a host.
  *
- * @param path absolute
+ * @param path the absolute path
  * @param owner user name
  * @param group group name
  * @param mode four octal digits
- * @param content the text that the bundle ships; null for a file that prepare.sh
+ * @param content the text that the bundle ships, or null for a file that prepare.sh
  * generates
- * @param check the program, with arguments, that reads the file before it replaces
- * anything; empty if there is none
- * @param then action after a change, such as {@code reload:haproxy.service}; empty for
- * nothing
- * @param early whether packages read it while they are installed
+ * @param check the program, with arguments, that validates the file before installation,
+ * or empty if there is none
+ * @param then action after a change, such as {@code reload:haproxy.service}, or empty for
+ * no action
+ * @param early whether packages read the file during installation
  */
 public record PlacedFile(String path, String owner, String group, String mode, @Nullable String content, String check,
 		String then, boolean early) {

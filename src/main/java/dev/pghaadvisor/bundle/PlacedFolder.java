@@ -3,7 +3,7 @@ package dev.pghaadvisor.bundle;
 /**
  * A folder on a host.
  *
- * @param path absolute
+ * @param path the absolute path
  * @param owner user name
  * @param group group name
  * @param mode four octal digits

@@ -8,41 +8,41 @@ import java.util.Locale;
  */
 public enum Snippet {
 
-	/** Plays of {@code site.yml} that start something. */
+	/** Plays in {@code site.yml} that start services. */
 	SITE,
 
 	/**
-	 * Plays of {@code site.yml} that run once every replica follows the leader, such as
+	 * Plays in {@code site.yml} that run once every replica follows the leader, such as
 	 * restarts with changed files. Copying a large database takes hours, and clients can
 	 * connect meanwhile.
 	 */
 	SITE_SETTLED,
 
-	/** Plays of {@code verify.yml}. */
+	/** Plays in {@code verify.yml}. */
 	VERIFY,
 
-	/** Tasks of {@code verify.yml} that use the cluster as applications do. */
+	/** Tasks in {@code verify.yml} that use the cluster as applications do. */
 	VERIFY_USE,
 
-	/** Commands of {@code prepare.sh} besides those for passwords. */
+	/** Commands in {@code prepare.sh} besides those for passwords. */
 	PREPARE,
 
-	/** Checks of {@code preflight.sh} on a host. */
+	/** Checks in {@code preflight.sh} on a host. */
 	PREFLIGHT,
 
-	/** Commands of {@code install.sh} after packages are installed. */
+	/** Commands in {@code install.sh} after packages are installed. */
 	INSTALL_PACKAGES,
 
-	/** Commands of {@code install.sh} after files are in place. */
+	/** Commands in {@code install.sh} after files are in place. */
 	INSTALL_PLACED,
 
 	/** Shell functions for {@link #INSTALL_BEFORE} and {@link #INSTALL_AFTER}. */
 	INSTALL_FUNCTIONS,
 
-	/** Commands of {@code install.sh} before it starts the component's service. */
+	/** Commands in {@code install.sh} before it starts the component's service. */
 	INSTALL_BEFORE,
 
-	/** Commands of {@code install.sh} after it starts the component's service. */
+	/** Commands in {@code install.sh} after it starts the component's service. */
 	INSTALL_AFTER,
 
 	/** INSTALL.md: what the network needs before installation. */
@@ -72,7 +72,7 @@ public enum Snippet {
 	/** OPERATIONS.md: further facts. */
 	README_MORE,
 
-	/** OPERATIONS.md: a chapter of its own about operations. */
+	/** OPERATIONS.md: a separate chapter for the component. */
 	README_CHAPTER,
 
 	/** OPERATIONS.md: how to replace a failed host. */

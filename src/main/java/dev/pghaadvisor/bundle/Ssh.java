@@ -27,7 +27,8 @@ public record Ssh(ClusterPlan plan) {
 	}
 
 	/**
-	 * Ansible expression for the cluster address of the host in a variable.
+	 * Ansible expression for a host's cluster address, given the variable that names the
+	 * host.
 	 */
 	public String clusterAddress(String variable) {
 		return this.plan.allHosts().stream().allMatch((host) -> this.plan.sshAddress(host) == null)

@@ -1,12 +1,12 @@
 package dev.pghaadvisor.bundle;
 
 /**
- * Paths of CAs and certificates on hosts of a cluster with TLS. A certificate and its key
- * share a file, so that both change at the same moment.
+ * Paths of the CAs and certificates on each host when TLS is on. A certificate and its
+ * key share a file, so that both change at the same moment.
  */
 public final class TlsFiles {
 
-	/** Readable by all; keys have stricter modes. */
+	/** The folder is world-readable, but the keys have stricter permissions. */
 	public static final String FOLDER = "/etc/pg-ha/tls";
 
 	/** CA for PostgreSQL and Patroni's API on every host. */

@@ -3,7 +3,7 @@ package dev.pghaadvisor.bundle;
 import java.util.regex.Pattern;
 
 /**
- * Setting of a program with the reason for its value.
+ * A program setting and the reason for its value.
  *
  * @param name its name
  * @param text its value
@@ -13,12 +13,12 @@ public record Value(String name, String text, String because) {
 
 	private static final Pattern WHOLE = Pattern.compile("0|[1-9][0-9]{0,17}");
 
-	/** The value for a YAML file: whole numbers stay numbers, all else is quoted. */
+	/** Formats the value for YAML, quoting everything except whole numbers. */
 	public String yaml() {
 		return WHOLE.matcher(this.text).matches() ? this.text : Quoting.yaml(this.text);
 	}
 
-	/** The reason as comment lines, all but the first indented by that many spaces. */
+	/** Formats the reason as comment lines, indenting all but the first. */
 	public String comment(int indent) {
 		return Comments.lines(this.because, indent);
 	}

@@ -16,12 +16,12 @@ import dev.pghaadvisor.plan.network.Transport;
  */
 public record BalancerValues(ClusterPlan plan) {
 
-	/** Interval and threshold of its probes. */
+	/** The load balancer's probe interval and threshold. */
 	public Probes probes() {
 		return Objects.requireNonNull(this.plan.inventory().probes(), "Nothing probes these hosts");
 	}
 
-	/** Protocol of its probes. */
+	/** The protocol that the load balancer uses for probes. */
 	public String protocol() {
 		return (this.plan.transport() == Transport.TLS) ? "HTTPS" : "HTTP";
 	}

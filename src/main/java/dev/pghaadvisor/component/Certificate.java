@@ -15,7 +15,7 @@ import dev.pghaadvisor.plan.shape.Role;
  * Certificate that {@code prepare.sh} creates.
  *
  * @param host name of its host
- * @param file its path there; the file has the key, too
+ * @param file path of the file that holds the certificate and its key
  * @param authority path of the CA that signs it
  * @param names its names and addresses, each as an OpenSSL {@code subjectAltName}
  */
@@ -47,7 +47,7 @@ public record Certificate(String host, String file, String authority, List<Strin
 
 	/**
 	 * The host's own names. Patroni uses 127.0.0.1 to ask its PostgreSQL for the
-	 * replication position, and the etcd gateway to reach its etcd.
+	 * replication position. The etcd gateway uses the same address to reach etcd.
 	 */
 	private static List<String> own(Host host) {
 		return List.of("DNS:" + host.name(), "DNS:localhost", "IP:" + host.address(), "IP:127.0.0.1");

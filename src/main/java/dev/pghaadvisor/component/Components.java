@@ -18,7 +18,7 @@ import dev.pghaadvisor.plan.Part;
 import dev.pghaadvisor.plan.inventory.Inventory;
 import dev.pghaadvisor.rules.Advice;
 
-/** The list of all components, and the plans and bundles made of them. */
+/** Lists all components, and builds plans and bundles from them. */
 public final class Components {
 
 	/** Ordered from client to database. */
@@ -39,8 +39,8 @@ public final class Components {
 	 * Plans the cluster that the advice recommends on the hosts of the inventory.
 	 * @throws IllegalArgumentException if the advice is blocked or the inventory was read
 	 * for another shape
-	 * @throws dev.pghaadvisor.plan.BrokenInvariantException if rule files set values that
-	 * do not fit together
+	 * @throws dev.pghaadvisor.plan.BrokenInvariantException if rule files set conflicting
+	 * values
 	 */
 	public static ClusterPlan plan(Advice advice, Inventory inventory) {
 		return ClusterPlan.of(advice, inventory, all());
@@ -56,7 +56,7 @@ public final class Components {
 		return Bundles.of(plan, ALL, documents);
 	}
 
-	/** Files of a plan's bundle for its hosts. */
+	/** The host files in a plan's bundle. */
 	public static List<BundleFile> forHosts(ClusterPlan plan) {
 		return Bundles.forHosts(plan, ALL);
 	}

@@ -41,7 +41,7 @@ public record DatabaseRoles(Inventory inventory) {
 		return owners;
 	}
 
-	/** Rights of a role as a phrase. */
+	/** Describes a role's privileges in a phrase. */
 	public String rights(DatabaseRole role) {
 		return role.grants().stream().map(DatabaseRoles::inWords).collect(Collectors.joining(", "));
 	}

@@ -28,8 +28,8 @@ final class EtcdYield implements Component {
 	}
 
 	/**
-	 * Needed only if one host can hold both leaders and Patroni uses the v3 API. Keys of
-	 * the v2 API keep their TTL when etcd's leader fails.
+	 * Needed only if one host can hold both leaders and Patroni uses the v3 API. With the
+	 * v2 API, keys keep their TTL when etcd's leader fails.
 	 */
 	@Override
 	public boolean isIn(Shape shape, Settings settings) {

@@ -104,7 +104,7 @@ final class Haproxy implements Component {
 				new Invariant("haproxy-timers-where-haproxy-is",
 						"HAProxy needs check timers, and check timers need HAProxy.", Haproxy::timersWithHosts),
 				new Invariant("queries-end-before-their-replica-is-late",
-						"Otherwise, one query that delays replay would take the replica away from all new readers.",
+						"Otherwise, one query that delays replay would make the replica unavailable to new readers.",
 						Haproxy::cutShort),
 				new Invariant("applications-only-through-haproxy",
 						"In the full design, applications must not bypass HAProxy, because it routes and fences them.",

@@ -8,9 +8,10 @@ import dev.pghaadvisor.plan.shape.Role;
  * Session limits of HAProxy.
  *
  * @param perServer limit for one PostgreSQL
- * @param writing limit of the write port; half of the sessions may wait in the queue
- * @param reading limit of the read port, with room to queue {@code perServer} sessions
- * @param pooled limit of the port that leads to PgBouncer
+ * @param writing limit for the write port, where half of the sessions may wait in the
+ * queue
+ * @param reading limit for the read port, with room to queue {@code perServer} sessions
+ * @param pooled limit for the port that leads to PgBouncer
  */
 public record HaproxySessions(int perServer, int writing, int reading, int pooled) {
 

@@ -19,8 +19,8 @@ import dev.pghaadvisor.rules.Chosen;
 import dev.pghaadvisor.rules.Settings;
 
 /**
- * Logs: the journal of every host, where all programs write, and PostgreSQL's settings
- * for slow statements, waits and sessions. PostgreSQL logs checkpoints by default.
+ * Configures each host's journal, which all programs write to. Also sets how PostgreSQL
+ * logs slow statements, waits and sessions. PostgreSQL logs checkpoints by default.
  */
 final class Logs implements Component {
 
@@ -29,7 +29,7 @@ final class Logs implements Component {
 	private static final Choice.Ruled<Boolean> SESSIONS = new Choice.Ruled<>("log-connections",
 			Values.of(Map.of("on", true, "off", false)));
 
-	/** Seconds. */
+	/** Threshold for logging slow statements, in seconds. */
 	private static final Choice.Ruled<Integer> SLOW_STATEMENT = new Choice.Ruled<>("log-min-duration-statement",
 			Values.numbers(1, 3600));
 

@@ -20,7 +20,7 @@ import dev.pghaadvisor.rules.Settings;
 /**
  * TLS between all programs and to applications, with the cluster's own certificate
  * authorities (CAs). Patroni, PostgreSQL and HAProxy read changed certificates on reload,
- * and etcd at every connection. etcd needs a restart if its CA changes.
+ * and etcd reads them on every connection. etcd needs a restart if its CA changes.
  */
 final class Tls implements Component {
 

@@ -16,14 +16,14 @@ import org.jspecify.annotations.Nullable;
  */
 public record Assumptions(Map<Event, Double> perYear, Map<Event, Double> minutes) {
 
-	/** Daily, in a leap year. */
+	/** Once a day in a leap year. */
 	public static final int MOST_PER_YEAR = 366;
 
-	/** A week. */
+	/** One week in minutes. */
 	public static final int MOST_MINUTES = 7 * 24 * 60;
 
 	/**
-	 * @throws IllegalArgumentException if a number is missing, superfluous or out of its
+	 * @throws IllegalArgumentException if a number is missing, superfluous or out of
 	 * range
 	 */
 	public Assumptions {
@@ -72,7 +72,7 @@ public record Assumptions(Map<Event, Double> perYear, Map<Event, Double> minutes
 		return this.perYear.getOrDefault(event, 0.0);
 	}
 
-	/** Repair time; 0 if the cluster recovers by itself. */
+	/** Repair time, or 0 if the cluster recovers by itself. */
 	public double minutes(Event event) {
 		return this.minutes.getOrDefault(event, 0.0);
 	}

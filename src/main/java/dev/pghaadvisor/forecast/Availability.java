@@ -11,11 +11,11 @@ import dev.pghaadvisor.plan.shape.Shape;
 import dev.pghaadvisor.questionnaire.Answers;
 
 /**
- * Yearly downtime budget, and the forecast downtime. Every frequency and every repair
- * time is an assumption, shown as one.
+ * Yearly downtime budget, and the forecast downtime. All frequencies and repair times are
+ * assumptions and are labelled as such.
  *
- * @param target the answer, like 99.9; best-effort promises nothing
- * @param budgetSeconds outage allowed in 365 days; 0 if nothing is promised
+ * @param target the answer, such as 99.9, or best-effort for no target
+ * @param budgetSeconds outage allowed in 365 days, or 0 without a target
  * @param terms causes of downtime
  */
 public record Availability(String target, double budgetSeconds, List<Term> terms) {
@@ -28,8 +28,8 @@ public record Availability(String target, double budgetSeconds, List<Term> terms
 	 * One kind of event.
 	 *
 	 * @param event the event
-	 * @param perYear how often, assumed
-	 * @param seconds how long each time, forecast or assumed
+	 * @param perYear assumed occurrences per year
+	 * @param seconds forecast or assumed duration of each occurrence
 	 * @param people whether it needs a manual repair
 	 */
 	public record Term(String event, double perYear, double seconds, boolean people) {
@@ -61,7 +61,8 @@ public record Availability(String target, double budgetSeconds, List<Term> terms
 	}
 
 	/**
-	 * Availability on shared hardware; empty if the user knows whether hosts share any.
+	 * Availability on shared hardware, or empty if the user knows whether hosts share
+	 * any.
 	 */
 	public static Optional<Availability> onSharedHardware(ClusterPlan plan) {
 		Answers answers = plan.advice().answers();
@@ -98,7 +99,7 @@ public record Availability(String target, double budgetSeconds, List<Term> terms
 		return this.terms.stream().filter(Term::people).mapToDouble(Term::total).sum();
 	}
 
-	/** Whether the total downtime fits the budget; true without a target. */
+	/** Whether the total downtime fits the budget. Always true without a target. */
 	public boolean fits() {
 		return this.budgetSeconds == 0 || machineSeconds() + peopleSeconds() <= this.budgetSeconds;
 	}

@@ -67,8 +67,9 @@ final class ClientLanes {
 
 	/**
 	 * One lane for each kind of client that the design serves.
-	 * @param expected seconds without writes; unlimited if it needs a manual repair
-	 * @param fenced seconds until a leader without its cluster stops writing
+	 * @param expected seconds without writes, or unlimited if the failure needs a manual
+	 * repair
+	 * @param fenced seconds until an isolated leader stops writing
 	 */
 	static List<ExpectedLane> of(Scenario scenario, Design design, boolean synchronous, boolean unbounded,
 			double expected, double fenced) {

@@ -10,7 +10,7 @@ import dev.pghaadvisor.rules.Settings;
 /**
  * Maximum loss of committed transactions in a failover.
  *
- * @param bytes of WAL; 0 if no committed transaction is lost
+ * @param bytes lost WAL in bytes, or 0 if no committed transaction is lost
  * @param seconds time to write that much at peak load
  * @param how explanation of the number
  */

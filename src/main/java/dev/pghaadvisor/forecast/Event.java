@@ -14,16 +14,17 @@ public enum Event {
 	SWITCHOVER("switchover", Scenario.SWITCHOVER, 12,
 			"Estimate: monthly updates restart the leader once. PostgreSQL alone has a minor release every quarter (see its roadmap)."),
 	TWO_HOSTS("two-hosts", "Two hosts or the etcd majority fail", 0.05, 60,
-			"Estimate: once in 20 years if etcd runs on the database hosts, where any two are enough. Once in 100 years if etcd has its own hosts or five members. "
-					+ "Every other year if hosts share a hypervisor, a rack or storage. It takes an hour until one is back. "
+			"Estimate: once in 20 years if etcd runs on the database hosts, where any two failures cause an outage. Once in 100 years if etcd has its own hosts or five members. "
+					+ "Every other year if hosts share a hypervisor, a rack or storage. It takes an hour to bring one host back. "
 					+ Event.WAIT),
 	ENTRY_POINT("way-in", "The entry point is down or wrong", 0.2, 15,
 			"Estimate: once in 5 years if the address moves with the leader, otherwise once in 20 years. "
 					+ "It takes 15 minutes to notice and to restart the right service. " + Event.WAIT),
 	DISK_FULL("disk-full", "A full disk", 0.1, 60,
-			"Estimate: once in 10 years if someone monitors free space. It takes an hour to free some. " + Event.WAIT),
+			"Estimate: once in 10 years if someone monitors free space. It takes an hour to free up space. "
+					+ Event.WAIT),
 	MISTAKE("mistake", "An operator error", 0.5, 30,
-			"Estimate: a wrong statement or setting every other year. It takes 30 minutes if no backup must be restored. The operator is already there.");
+			"Estimate: a wrong statement or setting every other year. It takes 30 minutes to fix if no restore is needed. The operator is already there.");
 
 	/** Note for events that can happen outside office hours. */
 	private static final String WAIT = "Add the wait until someone responds: 15 hours on average with office hours, "
@@ -58,7 +59,7 @@ public enum Event {
 		this.because = because;
 	}
 
-	/** The name in links. */
+	/** The event's name in URLs. */
 	public String id() {
 		return this.id;
 	}
@@ -77,7 +78,7 @@ public enum Event {
 		return this.scenario == null;
 	}
 
-	/** Scenario of the automatic recovery; null for a manual repair. */
+	/** Scenario of the automatic recovery, or null for a manual repair. */
 	@Nullable Scenario scenario() {
 		return this.scenario;
 	}

@@ -5,7 +5,7 @@ import dev.pghaadvisor.forecast.evidence.Evidence;
 /**
  * Forecast timeline of one kind of client, starting at the fault.
  *
- * @param client as the lab calls it, see {@link Evidence.Run#client()}, or
+ * @param client the lab's name for the client ({@link Evidence.Run#client()}), or
  * {@link #SESSION}
  * @param lane in the expected case
  */

@@ -14,9 +14,9 @@ import org.jspecify.annotations.Nullable;
  *
  * @param patroni Patroni's timers
  * @param keepalived Keepalived's timers
- * @param haproxy HAProxy's check timers; null in the simple design
+ * @param haproxy HAProxy's check timers, or null in the simple design
  * @param entry the entry point
- * @param probes a load balancer's probes, where there is one
+ * @param probes a load balancer's probes, if any
  * @param etcdBesideDatabase whether losing the leader's host can cost etcd its leader
  * @param platform determines the versions of etcd and Keepalived
  * @param entryBesideDatabase whether the entry point runs on the database hosts
@@ -76,7 +76,7 @@ record FailoverSteps(PatroniTimers patroni, KeepalivedTimers keepalived, @Nullab
 	 * Time from an isolated leader's demotion until its key expires. Both count from the
 	 * last renewal. The leader demotes itself after one loop plus its retries, and the
 	 * key expires after one ttl. Only a new etcd leader resets the ttl.
-	 * @param asks seconds that the leader spends on asking its peers before it gives up
+	 * @param asks seconds that the leader spends asking its peers before it gives up
 	 */
 	Span keyExpiryAfterDemotion(double asks) {
 		double rest = this.patroni.ttl() - this.patroni.loopWait() - this.patroni.retryTimeout() - asks;

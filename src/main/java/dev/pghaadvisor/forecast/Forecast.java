@@ -14,12 +14,13 @@ import dev.pghaadvisor.rules.Design;
  * @param best seconds in the best case
  * @param expected seconds on average
  * @param worst seconds at most, without WAL replay
- * @param unbounded whether it needs a manual repair; then all times count from the repair
+ * @param unbounded whether a manual repair is needed, in which case all times count from
+ * the repair
  * @param clientSees the effect on each kind of client
  * @param lanes that effect over time, in the expected case
  * @param how the formula in words
  * @param evidence whether these settings were measured
- * @param recording name of the {@link EvidenceTable} with the measurements; empty if
+ * @param recording name of the {@link EvidenceTable} with the measurements, or empty if
  * there are none
  * @param runs lab runs with exactly these settings, if any
  */

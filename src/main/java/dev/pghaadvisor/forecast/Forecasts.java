@@ -68,7 +68,7 @@ public final class Forecasts {
 	 * The forecasts for a shape without an inventory, to compare designs.
 	 * @param replicationTimeout seconds after which PostgreSQL disconnects a silent
 	 * replica
-	 * @param probes of the load balancer in front; null for the defaults
+	 * @param probes of the load balancer in front, or null for the defaults
 	 */
 	public static List<Forecast> of(Shape shape, PatroniTimers patroni, Synchronous synchronous, int replicationTimeout,
 			@Nullable Probes probes) {

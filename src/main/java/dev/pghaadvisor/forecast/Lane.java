@@ -10,10 +10,10 @@ import dev.pghaadvisor.forecast.evidence.Evidence;
 import dev.pghaadvisor.questionnaire.Named;
 
 /**
- * Timeline of a client's states, without gaps. Files store it as {@code works 0.1, hangs
- * 3.2, works 21.0}.
+ * Timeline of a client's states, without gaps. Files store it as
+ * {@code works 0.1, hangs 3.2, works 21.0}.
  *
- * @param stretches in chronological order; empty if not recorded
+ * @param stretches in chronological order, or empty if not recorded
  */
 public record Lane(List<Stretch> stretches) {
 
@@ -54,7 +54,7 @@ public record Lane(List<Stretch> stretches) {
 
 	/**
 	 * Merges equal neighbours and drops stretches that are too short to show.
-	 * @param stretches in the order of time, with any decimals
+	 * @param stretches in chronological order, with any precision
 	 */
 	public static Lane of(List<Stretch> stretches) {
 		List<Stretch> joined = new ArrayList<>();

@@ -21,8 +21,8 @@ import static dev.pghaadvisor.forecast.Outage.seconds;
 record Outages(FailoverSteps steps, Synchronous synchronous, boolean failsafe, Shape shape) {
 
 	/**
-	 * Seconds that a leader waits for silent peers. It asks all in parallel, twice, with
-	 * a 2 s timeout (Patroni, ha.py, call_failsafe_member).
+	 * Seconds that a leader waits for silent peers. It asks them all in parallel, twice,
+	 * with a 2 s timeout (Patroni, ha.py, call_failsafe_member).
 	 */
 	private static final double SILENT_PEERS = 4;
 
@@ -34,7 +34,7 @@ record Outages(FailoverSteps steps, Synchronous synchronous, boolean failsafe, S
 	/** Seconds that a link loses packets for. */
 	private static final double LOSSY = 60;
 
-	/** The outage of a scenario; empty if the design has no such part. */
+	/** The outage of a scenario, or empty if the design has no such part. */
 	Optional<Outage> of(Scenario scenario) {
 		return Optional.ofNullable(switch (scenario) {
 			case POSTGRES_CRASH -> crash();
@@ -201,8 +201,8 @@ record Outages(FailoverSteps steps, Synchronous synchronous, boolean failsafe, S
 	}
 
 	/**
-	 * Patroni stops PostgreSQL at once, starts it as a replica, and promotes it in its
-	 * next loop, since its lock was never lost (patroni/patroni#3407).
+	 * Patroni stops PostgreSQL at once, starts it as a replica, and promotes it in the
+	 * next loop. The leader lock is never lost (patroni/patroni#3407).
 	 */
 	private double restartedByMistake() {
 		return this.steps.patroni().loopWait() + 3 + this.steps.arrivalAfterAbsence().worst();

@@ -26,7 +26,7 @@ enum Promise implements Named {
 		return this.id;
 	}
 
-	/** Downtime allowed within that many seconds; 0 without a target. */
+	/** Downtime allowed within that many seconds, or 0 without a target. */
 	double secondsOf(double period) {
 		return period * (100 - this.percent) / 100;
 	}

@@ -134,7 +134,7 @@ public final class Shortfalls {
 		Effect miss = new Effect.Miss(
 				"A failover can lose up to %s of committed transactions. Your limit is %d s.".formatted(number,
 						rpo.seconds()),
-				"Choose no data loss, so that every commit waits for a standby, or accept the loss of minutes.");
+				"Choose no data loss, so that every commit waits for a standby, or accept losing minutes of data.");
 		return Optional.of(new Finding("rpo-not-met", miss, Map.of(Rpo.CHOICE.id(), rpo.id()),
 				"Replicas usually lag by less than a second, but only this is guaranteed: maximum_lag_on_failover = %d MB, plus the WAL written within one ttl = %d s at an assumed peak of %d MB/s. At a lower load, the same amount of WAL covers more seconds."
 					.formatted(plan.maximumLagOnFailover() / 1024 / 1024, plan.patroni().ttl(),

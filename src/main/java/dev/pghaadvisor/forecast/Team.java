@@ -30,8 +30,8 @@ enum Team implements Named {
 	}
 
 	/**
-	 * Average hours until the office opens, with five 8-hour days. A failure in one of
-	 * four 16-hour nights or the 64-hour weekend waits for half of that period.
+	 * Average hours until the office opens, with five 8-hour days. A week has four
+	 * 16-hour nights and a 64-hour weekend. The average wait is half of each period.
 	 */
 	private static double untilTheOfficeOpens() {
 		double week = 7 * 24;

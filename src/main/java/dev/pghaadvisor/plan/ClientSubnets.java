@@ -14,13 +14,14 @@ import org.jspecify.annotations.Nullable;
  * Subnets that clients and health checks come from.
  *
  * @param inventory has the subnets that the user entered
- * @param balancer the load balancer in front; null if there is none
+ * @param balancer the load balancer in front, or null if there is none
  */
 public record ClientSubnets(Inventory inventory, @Nullable Balancer balancer) {
 
 	/**
-	 * Sources of the load balancer's probes: those that its provider documents and its
-	 * own subnets, or else the application subnets. Empty without a load balancer.
+	 * Sources of the load balancer's probes: the provider's documented ranges and the
+	 * load balancer's own subnets. Defaults to the application subnets. Empty without a
+	 * load balancer.
 	 */
 	public List<Cidr> probes() {
 		if (this.balancer == null) {

@@ -48,8 +48,8 @@ import org.jspecify.annotations.Nullable;
  * @param inventory the user's hosts and sizes
  * @param hosts in the order of the inventory
  * @param patroni Patroni's timers
- * @param keepalived Keepalived's timers; they apply where a host has that role
- * @param haproxy HAProxy's check timers; null in the simple design
+ * @param keepalived Keepalived's timers, for the hosts that run it
+ * @param haproxy HAProxy's check timers, or null in the simple design
  * @param synchronous whether commits wait for standbys
  * @param maximumLagOnFailover bytes of WAL that a replica may lack and still be promoted
  * @param postgres PostgreSQL's settings
@@ -90,7 +90,7 @@ public record ClusterPlan(Advice advice, Shape shape, Inventory inventory, List<
 	 * @param parts all known parts
 	 * @throws IllegalArgumentException if the advice is blocked or the inventory was read
 	 * for another shape
-	 * @throws BrokenInvariantException if rule files set values that do not fit together
+	 * @throws BrokenInvariantException if rule files set conflicting values
 	 */
 	public static ClusterPlan of(Advice advice, Inventory inventory, List<Part> parts) {
 		Shape shape = Shape.of(advice);
@@ -116,7 +116,7 @@ public record ClusterPlan(Advice advice, Shape shape, Inventory inventory, List<
 	}
 
 	/**
-	 * The load balancer in front; null with any other entry point.
+	 * The load balancer in front, or null with any other entry point.
 	 * @throws IllegalStateException if the rules choose a load balancer but no provider
 	 */
 	public @Nullable Balancer balancer() {
@@ -163,12 +163,12 @@ public record ClusterPlan(Advice advice, Shape shape, Inventory inventory, List<
 				this.inventory.networkInterface());
 	}
 
-	/** Site of a host; null unless hosts are spread over sites. */
+	/** Site of a host. Null unless hosts are spread over sites. */
 	public @Nullable SiteName site(Host host) {
 		return this.inventory.host(host.name()).site();
 	}
 
-	/** SSH address of a host; null if it equals the cluster address. */
+	/** SSH address of a host, or null if it equals the cluster address. */
 	public @Nullable SshAddress sshAddress(Host host) {
 		return this.inventory.host(host.name()).sshAddress();
 	}
@@ -184,7 +184,7 @@ public record ClusterPlan(Advice advice, Shape shape, Inventory inventory, List<
 		return endpoint((this.haproxy == null) ? Ports.POSTGRESQL : Ports.HAPROXY_WRITE);
 	}
 
-	/** Endpoint for reads from replicas; null in the simple design. */
+	/** Endpoint for reads from replicas, or null in the simple design. */
 	public @Nullable Endpoint read() {
 		return (this.haproxy == null) ? null : endpoint(Ports.HAPROXY_READ);
 	}
@@ -250,7 +250,7 @@ public record ClusterPlan(Advice advice, Shape shape, Inventory inventory, List<
 		return PortMatrix.inbound(this, host);
 	}
 
-	/** The lines of {@code pg_hba.conf}, first match wins. */
+	/** The lines of {@code pg_hba.conf}, where the first match wins. */
 	public List<HbaRule> hba() {
 		return upwards().stream()
 			.flatMap((part) -> part.access(this).stream())

@@ -5,11 +5,11 @@ import java.util.Set;
 import dev.pghaadvisor.plan.shape.Role;
 
 /**
- * One row of the port matrix; {@link ClusterPlan#inbound(Host)} resolves it to addresses.
+ * One row of the port matrix. {@link ClusterPlan#inbound(Host)} resolves it to addresses.
  *
  * @param from the source
  * @param to the destination
- * @param port the destination port; 0 for a protocol without ports
+ * @param port the destination port, or 0 for a protocol without ports
  * @param protocol {@code tcp} or {@code vrrp} (IP protocol 112)
  * @param purpose a short description
  */

@@ -10,7 +10,7 @@ import dev.pghaadvisor.plan.network.Transport;
  * @param type {@code local}, {@code host} or {@code hostssl}
  * @param database names of databases, separated by commas, or {@code replication}
  * @param user a role's name
- * @param address an address with its prefix; empty for {@code local}
+ * @param address an address with its prefix, or empty for {@code local}
  * @param method {@code peer} or {@code scram-sha-256}
  * @param because why the line is needed
  */

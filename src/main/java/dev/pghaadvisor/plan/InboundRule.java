@@ -6,8 +6,8 @@ import java.util.List;
  * An inbound firewall rule of one host.
  *
  * @param protocol {@code tcp} or {@code vrrp} (IP protocol 112)
- * @param port the port on this host; 0 for a protocol without ports
- * @param anywhere true if every source is allowed; then {@code sources} is empty
+ * @param port the port on this host, or 0 for a protocol without ports
+ * @param anywhere true if every source is allowed, in which case {@code sources} is empty
  * @param sources addresses and networks, sorted, never the host itself
  * @param purpose a short description
  */

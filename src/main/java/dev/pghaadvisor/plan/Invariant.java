@@ -5,9 +5,9 @@ import java.util.function.Function;
 /**
  * A condition that every plan must meet.
  *
- * @param name short, in words joined by hyphens
+ * @param name a short, hyphenated name
  * @param because the consequence of breaking it
- * @param check returns the offending values, or an empty text
+ * @param check returns the offending values, or an empty string
  */
 public record Invariant(String name, String because, Function<ClusterPlan, String> check) {
 }

@@ -13,7 +13,7 @@ public final class Invariants {
 	private Invariants() {
 	}
 
-	/** Every invariant of plans with these parts, each name once. */
+	/** All invariants for plans with these parts, without duplicate names. */
 	public static List<Invariant> with(List<Part> parts) {
 		return Stream
 			.concat(NetworkInvariants.ALL.stream(), parts.stream().flatMap((part) -> part.invariants().stream()))

@@ -167,7 +167,7 @@ final class NetworkInvariants {
 		return String.join("; ", gaps);
 	}
 
-	/** Listening ports by role; 0 means VRRP, which has no port. */
+	/** Listening ports by role. Port 0 stands for VRRP, which has no port. */
 	private static Map<Role, Set<Integer>> listening(ClusterPlan plan) {
 		Map<Role, Set<Integer>> listening = new EnumMap<>(Role.class);
 		plan.upwards()

@@ -40,17 +40,17 @@ public interface Part {
 		return List.of();
 	}
 
-	/** The ports that hosts with a role listen on; 0 for a protocol without ports. */
+	/** The listening ports for each role, with 0 for a protocol without ports. */
 	default Map<Role, Set<Integer>> listens(Shape shape) {
 		return Map.of();
 	}
 
-	/** Lines of {@code pg_hba.conf}; those of earlier phases come first. */
+	/** Lines for {@code pg_hba.conf}. Lines from earlier phases come first. */
 	default List<HbaRule> access(ClusterPlan plan) {
 		return List.of();
 	}
 
-	/** Settings of PostgreSQL, in the order in which they are written. */
+	/** PostgreSQL settings, in the order in which they are written. */
 	default List<Setting> settings(Advice advice, Shape shape, Inventory inventory) {
 		return List.of();
 	}

@@ -24,15 +24,15 @@ import dev.pghaadvisor.questionnaire.Values;
 /** Questions and settings that every plan reads. Parts add their own. */
 public final class PlanChoices {
 
-	/** Number of database hosts in {@link Shape#slots()}; for display only. */
+	/** Number of database hosts in {@link Shape#slots()}, for display only. */
 	public static final Choice.Ruled<Integer> DATABASE_HOSTS = new Choice.Ruled<>("database-hosts",
 			Values.numbers(2, 4));
 
-	/** At most two database hosts can fail; for display only. */
+	/** Number of database hosts that can fail, at most two. For display only. */
 	public static final Choice.Ruled<Integer> DATABASE_HOST_LOSSES = new Choice.Ruled<>("database-host-losses",
 			Values.numbers(1, 2));
 
-	/** All of them, questions first. */
+	/** All choices, with the questions first. */
 	public static final List<Choice<?>> ALL = List.of(WriteLoad.CHOICE, HostFailures.CHOICE, ReadScaling.CHOICE,
 			HostsAvailable.CHOICE, Footprint.CHOICE, ClientAccess.CHOICE, Balancer.CHOICE, Platform.CHOICE,
 			Platform.VERSION, Platform.SOURCE, Placement.CHOICE, Transport.CHOICE, PatroniTimers.TTL,

@@ -32,7 +32,7 @@ final class PortMatrix {
 		return List.copyOf(rules);
 	}
 
-	/** Open ports of a host; 0 for a protocol without ports. */
+	/** A host's open ports, with 0 for a protocol without ports. */
 	static Set<Integer> open(ClusterPlan plan, Host host) {
 		Set<Integer> open = new TreeSet<>();
 		for (Flow flow : plan.flows()) {
@@ -69,7 +69,7 @@ final class PortMatrix {
 		}
 		List<String> sources = new ArrayList<>();
 		Cidr.widest(List.copyOf(networks)).forEach((network) -> sources.add(network.toString()));
-		// An address inside a network of the same set would make nftables refuse the set.
+		// nftables rejects a set that has both a subnet and an address inside it.
 		addresses.stream()
 			.filter((address) -> networks.stream().noneMatch((network) -> network.contains(address)))
 			.forEach((address) -> sources.add(address.value()));

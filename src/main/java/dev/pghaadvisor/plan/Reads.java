@@ -12,7 +12,7 @@ import dev.pghaadvisor.rules.Chosen;
  * Lag limit for read replicas, and the fallback if none is healthy.
  *
  * @param oldest maximum lag in seconds at peak write load
- * @param peak MB of WAL a second
+ * @param peak peak WAL rate in MB/s
  * @param because reason for that limit
  * @param fallBack whether the leader serves reads when no replica is healthy
  */
@@ -20,7 +20,7 @@ public record Reads(int oldest, int peak, String because, boolean fallBack) {
 
 	private static final int A_DAY = 86_400;
 
-	/** Seconds. */
+	/** Maximum replica lag in seconds. */
 	public static final Choice.Ruled<Integer> OLDEST = new Choice.Ruled<>("oldest-read", Values.numbers(1, A_DAY));
 
 	/** Whether the leader serves reads when no replica is healthy. */

@@ -27,7 +27,7 @@ public record Rebuild(int gigabytes, int link) {
 				plan.inventory().databaseLinkMbit());
 	}
 
-	/** Half of the link in KiB/s. */
+	/** Half of the bandwidth, in KiB/s. */
 	private long rate() {
 		long half = Math.round(this.link * 1_000_000.0 / 8 / 2 / 1024);
 		return Math.min(HIGHEST_RATE, (half < TEN_MEGABYTES) ? half : Math.round(half / 1024.0) * 1024);

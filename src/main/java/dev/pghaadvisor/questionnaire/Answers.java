@@ -120,7 +120,10 @@ public final class Answers {
 		return (nearest != null) ? ". The nearest is '" + nearest + "'" : "";
 	}
 
-	/** Typed text made safe to show: short, without control or direction marks. */
+	/**
+	 * Makes user input safe to display by shortening it and removing control characters
+	 * and bidirectional marks.
+	 */
 	private static String shown(String typed) {
 		String text = typed.replaceAll("[\\p{C}\\p{Zl}\\p{Zp}]", "?");
 		return (text.length() <= 60) ? text : text.substring(0, 60) + "...";

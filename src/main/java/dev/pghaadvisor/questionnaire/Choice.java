@@ -8,7 +8,7 @@ package dev.pghaadvisor.questionnaire;
  */
 public sealed interface Choice<T> {
 
-	/** Its name in the rule files. */
+	/** The choice's name in the rule files. */
 	String id();
 
 	Values<T> values();

@@ -2,6 +2,6 @@ package dev.pghaadvisor.questionnaire;
 
 import java.util.List;
 
-/** A problem with one field, and the values that it takes. */
+/** An error in one field, with the values that the field accepts. */
 public record InputError(String field, String message, List<String> valid) {
 }

@@ -15,9 +15,9 @@ import com.fasterxml.jackson.annotation.Nulls;
  * Where and when the wizard asks a question.
  *
  * @param question the question's id
- * @param place its part of the wizard; by default a detail
- * @param label a short name for the line that shows the answer; may be empty
- * @param when the answers with which the question matters
+ * @param place its part of the wizard, which defaults to the details
+ * @param label a short name for the line that shows the answer (may be empty)
+ * @param when the answers that make the question relevant
  * @param derive how the form fills in the answer from another one
  */
 public record Prompt(String question, Optional<Place> place, @JsonSetter(nulls = Nulls.AS_EMPTY) String label,
@@ -71,7 +71,9 @@ public record Prompt(String question, Optional<Place> place, @JsonSetter(nulls =
 				&& answers.option(this.question).equals(derived(answers));
 	}
 
-	/** Lists the questions and options that it names, but the questionnaire lacks. */
+	/**
+	 * Lists the questions and options that this prompt names but the questionnaire lacks.
+	 */
 	public List<String> unknownIn(Questionnaire questionnaire) {
 		Map<String, Collection<String>> named = new LinkedHashMap<>(this.when);
 		named.put(this.question, List.of());

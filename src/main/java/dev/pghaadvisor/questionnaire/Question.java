@@ -24,7 +24,7 @@ public record Question(String id, String text, String why, Kind kind, List<Optio
 	/** The answer for "I don't know". */
 	public static final String NOT_SURE = "not-sure";
 
-	/** Demands have an order from lax to strict; circumstances have none. */
+	/** Demands are ordered from lax to strict. Circumstances have no order. */
 	public enum Kind {
 
 		DEMAND, CIRCUMSTANCE

@@ -29,7 +29,7 @@ public record Questionnaire(List<Section> sections, List<Prompt> prompts) {
 		this(sections, List.of());
 	}
 
-	/** The prompt of one of its questions. */
+	/** The prompt for a question. */
 	public Prompt prompt(String question) {
 		return this.prompts.stream().filter((prompt) -> prompt.question().equals(question)).findFirst().orElseThrow();
 	}
@@ -38,7 +38,7 @@ public record Questionnaire(List<Section> sections, List<Prompt> prompts) {
 		return this.sections.stream().flatMap((section) -> section.questions().stream()).toList();
 	}
 
-	/** Whether there is a question of that id. */
+	/** Whether there is a question with that id. */
 	public boolean asks(String id) {
 		return questions().stream().anyMatch((question) -> question.id().equals(id));
 	}

@@ -16,7 +16,10 @@ public final class Typed {
 	/** Maximum length of a name. */
 	private static final int LONGEST = 300;
 
-	/** {@code ip -br link} prints {@code eth0@if3}, {@code ip link} {@code 2: eth0:}. */
+	/**
+	 * {@code ip -br link} prints {@code eth0@if3}, and {@code ip link} prints
+	 * {@code 2: eth0:}.
+	 */
 	private static final Pattern INTERFACE = Pattern.compile("(?:[0-9]+: )?([^@ ]+)(?:@[A-Za-z0-9._-]+)?");
 
 	/** Interface names that the kernel and udev always write in lower case. */
@@ -50,7 +53,7 @@ public final class Typed {
 		return (mask.matches() && prefix(mask.group(2)) >= 0) ? mask.group(1) + "/" + prefix(mask.group(2)) : network;
 	}
 
-	/** Prefix length of a netmask; -1 if it is invalid. */
+	/** Prefix length of a netmask, or -1 if it is invalid. */
 	private static int prefix(String mask) {
 		long bits = 0;
 		for (String part : mask.split("[.]")) {
@@ -61,7 +64,7 @@ public final class Typed {
 	}
 
 	/**
-	 * Replaces the invalid characters in a name; null if it is still invalid.
+	 * Replaces the invalid characters in a name. Returns null if it is still invalid.
 	 * @param joint the replacement
 	 */
 	public static @Nullable String corrected(String refused, String joint, Function<String, ?> make) {

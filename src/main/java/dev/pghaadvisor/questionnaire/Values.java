@@ -19,7 +19,7 @@ import dev.pghaadvisor.yaml.Nearest;
  */
 public final class Values<T> {
 
-	/** Longer texts are not numbers. */
+	/** Longer strings aren't parsed as numbers. */
 	private static final int MOST_DIGITS = 18;
 
 	private static final Pattern WHOLE = Pattern.compile("[0-9]+");
@@ -87,7 +87,7 @@ public final class Values<T> {
 		return number.compareTo(BigDecimal.valueOf(from)) >= 0 && number.compareTo(BigDecimal.valueOf(to)) <= 0;
 	}
 
-	/** Parses a value from a rule file; empty if it is unsupported. */
+	/** Parses a value from a rule file. Returns empty if it is unsupported. */
 	public Optional<T> read(String word) {
 		return this.reader.apply(word);
 	}

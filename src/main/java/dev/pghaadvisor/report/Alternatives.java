@@ -23,7 +23,7 @@ import dev.pghaadvisor.rules.Finding;
  * Options to consider before building the cluster.
  *
  * @param notices the rules' suggestions, starting with the one that serves as the verdict
- * @param setups setups without automatic failover, beside a cluster; often empty
+ * @param setups setups without automatic failover, compared with a cluster (often empty)
  */
 public record Alternatives(List<ReportView.Notice> notices, List<Setup> setups) {
 
@@ -56,8 +56,8 @@ public record Alternatives(List<ReportView.Notice> notices, List<Setup> setups) 
 	}
 
 	/**
-	 * The suggestion that depends on the same answers as every blocker, or the advice
-	 * against a cluster that no one would maintain.
+	 * Finds the suggestion that depends on the same answers as every blocker. Without
+	 * blockers, finds the advice against a cluster that no one would maintain.
 	 */
 	static Optional<Finding> verdict(Advice advice) {
 		return suggestions(advice.warnings())

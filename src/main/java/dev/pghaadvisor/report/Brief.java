@@ -45,8 +45,8 @@ public record Brief(ReportView view) {
 	}
 
 	/**
-	 * Warnings that must not hide on a tab, unless a number already shows a missed
-	 * target.
+	 * Warnings that are too important for a tab. Missed targets are left out if a key
+	 * number already shows them.
 	 */
 	public List<Notice> urgent() {
 		boolean shown = numbers().stream().anyMatch(Tile::missed);

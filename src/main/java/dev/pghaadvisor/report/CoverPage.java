@@ -29,7 +29,7 @@ public record CoverPage(String madeFor, String madeBy, String purpose) {
 		}
 	}
 
-	/** Whether a text fits on one line. */
+	/** Whether the text fits on one line. */
 	public static boolean fits(String text) {
 		return text.length() <= LONGEST && text.chars().noneMatch(Character::isISOControl);
 	}

@@ -49,7 +49,7 @@ public record DecisionRecord(ReportView view) {
 		return this.view.sides().stream().filter((side) -> !side.recommended()).toList();
 	}
 
-	/** Small changes of answers that would change the decision. */
+	/** Small changes to the answers that would change the decision. */
 	public List<ReportView.Change> reconsider() {
 		return this.view.changes().stream().filter(ReportView.Change::near).toList();
 	}

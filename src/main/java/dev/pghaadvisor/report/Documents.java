@@ -33,7 +33,7 @@ final class Documents {
 		}
 	}
 
-	/** One self-contained page: no link to a script, a style or an image elsewhere. */
+	/** Renders a self-contained page without external scripts, styles or images. */
 	byte[] html(ReportView view) {
 		return this.pages
 			.process("report/standalone", new Context(Locale.ENGLISH, Map.of("view", view, "css", this.css)))

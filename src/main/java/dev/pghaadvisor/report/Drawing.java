@@ -10,8 +10,8 @@ import dev.pghaadvisor.plan.shape.Role;
 import dev.pghaadvisor.report.ReportView.Machine;
 
 /**
- * A cluster's hosts in tiers, with who leads, who votes and who takes over. It needs only
- * what every stored report has.
+ * A cluster's hosts in tiers, showing which ones lead, vote and take over. It uses only
+ * data that every stored report has.
  *
  * @param entry what applications connect to
  * @param tiers the hosts that connections pass through, from the entry point down

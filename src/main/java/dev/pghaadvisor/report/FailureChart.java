@@ -12,9 +12,8 @@ import dev.pghaadvisor.forecast.Scenario;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Every failure with the forecasts and the real runs of two clusters on one axis.
- * Positions are percentages of its length, so that a drawing scales without being
- * distorted.
+ * Charts two clusters' forecasts and lab runs for every failure on one axis. Positions
+ * are percentages of the axis length, so that the chart scales without distortion.
  *
  * @param seconds where the axis ends
  * @param names what the clusters are called, in the order of the bands
@@ -70,7 +69,7 @@ public record FailureChart(int seconds, List<String> names, List<Row> rows) {
 				seconds);
 	}
 
-	/** The marks of the axis. */
+	/** The axis ticks. */
 	public List<Tick> ticks() {
 		int step = (this.seconds > 6 * STEP) ? 2 * STEP : STEP;
 		return IntStream.rangeClosed(0, this.seconds / step)
@@ -102,7 +101,7 @@ public record FailureChart(int seconds, List<String> names, List<Row> rows) {
 
 	}
 
-	/** One failure; a band for each cluster. */
+	/** One failure, with a band for each cluster. */
 	public record Row(String scenario, String title, List<Band> bands) {
 
 		public Row {
@@ -139,7 +138,7 @@ public record FailureChart(int seconds, List<String> names, List<Row> rows) {
 
 	}
 
-	/** One cluster's forecast of a failure; null if the failure doesn't apply. */
+	/** One cluster's forecast of a failure, or null if the failure doesn't apply. */
 	public record Band(String name, @Nullable Outage outage, int seconds) {
 
 		private boolean lost() {
@@ -185,7 +184,7 @@ public record FailureChart(int seconds, List<String> names, List<Row> rows) {
 			return percent((this.outage != null) ? this.outage.expected() : 0, this.seconds);
 		}
 
-		/** Positions of that client's runs; empty for manual repairs. */
+		/** Positions of that client's runs, or empty for manual repairs. */
 		public List<String> runs(String client) {
 			return (this.outage == null || this.outage.unbounded()) ? List.of()
 					: this.outage.runs()

@@ -45,8 +45,8 @@ final class KeyResults {
 	}
 
 	/**
-	 * The strongest reason, and what it outweighs; empty if blocked. For a design fixed
-	 * against the rules, gives only the reason for fixing it.
+	 * The strongest reason, and what it outweighs, or empty if blocked. For a design
+	 * fixed against the rules, gives only the reason for fixing it.
 	 */
 	static String why(Recommendation recommendation) {
 		Advice advice = recommendation.advice();
@@ -58,8 +58,8 @@ final class KeyResults {
 	}
 
 	/**
-	 * The rules' recommendation, if the entered hosts or a running cluster overrode it;
-	 * otherwise empty.
+	 * The rules' recommendation, if the entered hosts or a running cluster overrode it,
+	 * or else empty.
 	 */
 	static String advised(Recommendation recommendation) {
 		Advice advice = recommendation.advice();
@@ -117,7 +117,7 @@ final class KeyResults {
 					.formatted(roughly(minutes));
 	}
 
-	/** Rounds an estimate to one digit, because it rests on guesses. */
+	/** Rounds an estimate to one significant digit, because it is based on guesses. */
 	static String roughly(double minutes) {
 		boolean hours = minutes >= HOURS_FROM;
 		return BigDecimal.valueOf(hours ? minutes / 60 : minutes).round(new MathContext(1)).toPlainString()
@@ -134,7 +134,10 @@ final class KeyResults {
 		return (finding.effect() instanceof Effect.Favour favour) ? favour.weight() : Integer.MAX_VALUE;
 	}
 
-	/** Says how narrowly the design won; empty if no design fits or it was fixed. */
+	/**
+	 * Says how narrowly the design won. Returns an empty string if no design fits or it
+	 * was fixed.
+	 */
 	static String margin(Advice advice) {
 		Design design = advice.design();
 		if (design == null || advice.given().isPresent()) {

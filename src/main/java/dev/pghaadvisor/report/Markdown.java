@@ -44,7 +44,7 @@ public final class Markdown {
 		return String.join("", phrases.stream().map((phrase) -> "\n  - " + text(phrase)).toList());
 	}
 
-	/** The titles of sources, after a dash; nothing without any. */
+	/** The source titles after a dash, or an empty string if there are none. */
 	public static String sources(List<RuleSource> sources) {
 		return sources.isEmpty() ? "" : " — " + text(sources.stream().map(RuleSource::title).toList());
 	}

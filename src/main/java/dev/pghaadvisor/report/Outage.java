@@ -7,9 +7,9 @@ import io.swagger.v3.oas.annotations.media.Schema;
 /**
  * A forecast outage in seconds. The API schema keeps its released name.
  *
- * @param runs what was measured with exactly these settings; reports up to schema 3 have
+ * @param runs what was measured with exactly these settings. Reports up to schema 3 have
  * none
- * @param lanes expected client timelines; reports up to schema 4 have none
+ * @param lanes expected client timelines. Reports up to schema 4 have none
  */
 @Schema(name = "Span")
 public record Outage(String scenario, String title, double best, double expected, double worst, boolean unbounded,
@@ -28,7 +28,7 @@ public record Outage(String scenario, String title, double best, double expected
 	 * @param client pool, transaction or reader
 	 * @param seconds without a success
 	 * @param lostWrites committed, but missing afterwards
-	 * @param saw its timeline; empty if it wasn't recorded
+	 * @param saw its timeline, or empty if it wasn't recorded
 	 */
 	public record Run(String client, double seconds, int lostWrites, String saw) {
 

@@ -18,37 +18,37 @@ import org.jspecify.annotations.Nullable;
  * Content of a report. It is stored as JSON, so that old reports don't change with rules
  * or templates.
  *
- * @param schema version of this shape
- * @param design simple or full; null if blocked
+ * @param schema version of this format
+ * @param design simple or full. Null if blocked
  * @param headline the recommendation in a few words
  * @param summary what it means, in a few sentences
- * @param why the strongest reason; empty if blocked, and in reports up to schema 3
- * @param margin how narrowly the design won; empty if blocked, and up to schema 3
- * @param advised the rules' advice if hosts or a running cluster overrode it; otherwise
- * empty, as it is before schema 6
- * @param tiles results with their targets, missed ones first; none if blocked, and in
+ * @param why the strongest reason. Empty if blocked, and in reports up to schema 3
+ * @param margin how narrowly the design won. Empty if blocked, and up to schema 3
+ * @param advised the rules' advice if hosts or a running cluster overrode it, or else
+ * empty. Always empty before schema 6
+ * @param tiles results with their targets, missed ones first. None if blocked, and in
  * reports up to schema 3
- * @param cluster the cluster's name; empty if blocked
+ * @param cluster the cluster's name, or empty if blocked
  * @param sheet the cover page, since schema 5
  * @param answers every question with its answer
  * @param reasons rules that decided, with the answers that fired them
  * @param nearMisses rules that one more answer would have fired
- * @param changes the smallest changes of answers that change the recommendation
- * @param warnings risks that remain, the gravest first
- * @param blockers why no design fits; empty unless blocked
+ * @param changes the smallest changes to answers that alter the recommendation
+ * @param warnings risks that remain, most serious first
+ * @param blockers why no design fits. Empty unless blocked
  * @param sides both designs for these answers, the recommended one first
- * @param sizes all sizes that fit, smallest first; since schema 3
- * @param rebuild time to rebuild a failed host; empty if blocked, and before schema 3
+ * @param sizes all sizes that fit, smallest first (since schema 3)
+ * @param rebuild time to rebuild a failed host. Empty if blocked, and before schema 3
  * @param machines the required hosts
  * @param ports port matrix
  * @param settings what is configured and why
  * @param availability the year's budget
  * @param steps what to do next
- * @param missing why no files are offered; empty if they are
- * @param topology SVG of the cluster; empty if blocked
+ * @param missing why no files are offered, or empty if they are
+ * @param topology SVG of the cluster, or empty if blocked
  * @param rulesVersion hash of the rule files
  * @param generatorVersion version of this program
- * @param alternatives what to consider first; since schema 7
+ * @param alternatives what to consider first (since schema 7)
  */
 public record ReportView(int schema, @Nullable String design, String headline, String summary, String why,
 		String margin, String advised, List<Tile> tiles, String cluster, CoverPage sheet, List<GivenAnswer> answers,
@@ -96,7 +96,7 @@ public record ReportView(int schema, @Nullable String design, String headline, S
 		return (list != null) ? List.copyOf(list) : List.of();
 	}
 
-	/** Names the cluster; empty if it has only the example's name. */
+	/** Names the cluster. Returns an empty string if it has only the example's name. */
 	public String name() {
 		return this.cluster.equals(Inventory.EXAMPLE_NAME.value()) ? "" : this.cluster;
 	}
@@ -106,7 +106,7 @@ public record ReportView(int schema, @Nullable String design, String headline, S
 		return this.advised.isEmpty() ? "Recommended" : "Yours";
 	}
 
-	/** Counts the answers of a source: given, default or assumed. */
+	/** Counts the answers from one source: given, default or assumed. */
 	public long answersFrom(String source) {
 		return this.answers.stream().filter((answer) -> answer.source().equals(source)).count();
 	}
@@ -134,7 +134,7 @@ public record ReportView(int schema, @Nullable String design, String headline, S
 					.collect(Collectors.joining());
 	}
 
-	/** Says what clients see when the leader's host fails; empty if blocked. */
+	/** What clients see when the leader's host fails, or empty if blocked. */
 	public String whenTheLeaderDies() {
 		return this.sides.stream()
 			.limit(1)
@@ -155,7 +155,7 @@ public record ReportView(int schema, @Nullable String design, String headline, S
 		return FailureChart.of(this.sides);
 	}
 
-	/** A key result. {@code kept} says whether it meets its target; null without one. */
+	/** A key result. {@code kept} says if the target is met, or is null without one. */
 	public record Tile(String about, String value, String wish, @Nullable Boolean kept) {
 
 		public boolean missed() {
@@ -164,7 +164,7 @@ public record ReportView(int schema, @Nullable String design, String headline, S
 
 	}
 
-	/** A question with its answer; source is given, default or assumed. */
+	/** A question with its answer. The source is given, default or assumed. */
 	public record GivenAnswer(String id, String question, String option, String answer, String meaning, String source) {
 
 		/** Question and answer in a few words. */
@@ -185,7 +185,7 @@ public record ReportView(int schema, @Nullable String design, String headline, S
 	}
 
 	/**
-	 * A change of answers and the recommendation that it would lead to.
+	 * A change to the answers and the recommendation that it would lead to.
 	 *
 	 * @param near whether only one answer changes, and by one step if its options are
 	 * ordered
@@ -199,7 +199,7 @@ public record ReportView(int schema, @Nullable String design, String headline, S
 			brief = orEmpty(brief);
 		}
 
-		/** The answers as a query string; no id needs escaping there. */
+		/** The answers as a query string. Ids need no escaping. */
 		public String query() {
 			return new TreeMap<>(this.answers).entrySet()
 				.stream()
@@ -243,7 +243,8 @@ public record ReportView(int schema, @Nullable String design, String headline, S
 	/**
 	 * A row of the table of sizes, formatted for display.
 	 *
-	 * @param more benefits and costs compared with the previous row; empty for the first
+	 * @param more benefits and costs compared with the previous row, or empty for the
+	 * first
 	 */
 	public record Size(String name, boolean recommended, int hosts, int services, String outage, String loss,
 			String availability, List<String> survives, String more) {
@@ -275,7 +276,7 @@ public record ReportView(int schema, @Nullable String design, String headline, S
 
 	}
 
-	/** A flow that the firewall lets through. */
+	/** A flow that the firewall allows. */
 	public record Port(String from, String to, String port, String purpose) {
 
 	}

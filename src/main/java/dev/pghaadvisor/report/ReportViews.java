@@ -129,7 +129,10 @@ final class ReportViews {
 				isNear(counterfactual, answers), brief(counterfactual, answers.questionnaire()));
 	}
 
-	/** Names a single answer that leads to a design; empty for any other change. */
+	/**
+	 * Names a single answer that leads to a design. Returns an empty string for any other
+	 * change.
+	 */
 	private static String brief(Counterfactual counterfactual, Questionnaire questionnaire) {
 		if (counterfactual.design() == null || counterfactual.change().size() > 1) {
 			return "";
@@ -239,7 +242,10 @@ final class ReportViews {
 					.toList());
 	}
 
-	/** Question and answer in words; a rule may name several options with commas. */
+	/**
+	 * Formats each question and answer. A rule can list several options, separated by
+	 * commas.
+	 */
 	private static List<String> words(Map<String, String> answers, Questionnaire questionnaire) {
 		return answers.entrySet()
 			.stream()

@@ -61,7 +61,8 @@ public final class ReportWriter {
 	}
 
 	/**
-	 * Generates the bundle, including the report. Equal input gives equal bytes.
+	 * Generates the bundle, including the report. The same input always produces the same
+	 * bytes.
 	 * @throws IllegalStateException if {@link Recommendation#hasBundle()} is false
 	 */
 	public Bundle bundle(Recommendation recommendation) {
@@ -99,7 +100,10 @@ public final class ReportWriter {
 		return Comparison.of(first, ReportViews.of(first, null), second, ReportViews.of(second, null));
 	}
 
-	/** Whether other rules or another version of this program made a report. */
+	/**
+	 * Whether a report was generated with different rules or another version of this
+	 * program.
+	 */
 	public boolean isOutdated(String rulesVersion, String generatorVersion) {
 		return !rulesVersion.equals(this.advisor.ruleBook().version())
 				|| !generatorVersion.equals(GeneratorVersion.current());

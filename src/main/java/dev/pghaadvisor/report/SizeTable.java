@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
 /** Compares the sizes that fit, with the benefit of each step up. */
 final class SizeTable {
 
-	/** Smaller differences are within the formulas' error, in seconds. */
+	/** Differences below this many seconds are within the formulas' margin of error. */
 	private static final double NOTHING = 0.05;
 
 	private SizeTable() {
@@ -48,7 +48,7 @@ final class SizeTable {
 							: "Until then one copy of the data is missing.");
 	}
 
-	/** The reason for choosing this size; null if it isn't the chosen size. */
+	/** The reason for choosing this size, or null if it isn't the chosen size. */
 	private static @Nullable String why(SizeOption sizeOption, @Nullable ClusterPlan plan) {
 		return (plan != null && sizeOption.shape().footprint() == plan.shape().footprint())
 				? (plan.advice().given().isPresent() ? "Yours: " : "Recommended: ")

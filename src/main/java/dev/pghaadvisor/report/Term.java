@@ -6,7 +6,7 @@ import java.util.regex.Pattern;
 /**
  * A technical term, explained in one sentence.
  *
- * @param words how texts spell it
+ * @param words the term's spellings
  * @param program whether it names a program, which a cluster may not have
  */
 public record Term(Pattern words, boolean program, String meaning) {

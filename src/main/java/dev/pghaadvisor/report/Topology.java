@@ -47,7 +47,7 @@ public record Topology(int width, int height, String text, List<Box> boxes, List
 	 */
 	public record Line(String text, int y, int size, boolean bold, boolean name) {
 
-		/** Whether it fits into the box without squeezing. */
+		/** Whether the line fits in the box without being compressed. */
 		public boolean fits(int width) {
 			return this.text.length() * this.size * 0.55 <= width - 12;
 		}
@@ -128,7 +128,9 @@ public record Topology(int width, int height, String text, List<Box> boxes, List
 		return lines;
 	}
 
-	/** Two programs a line, so that letters stay large enough on a narrow page. */
+	/**
+	 * Puts two programs on each line, so that the text stays readable on a narrow page.
+	 */
 	private static List<String> programs(Host host) {
 		List<String> programs = host.roles().stream().flatMap((role) -> role.programs().stream()).toList();
 		return IntStream.iterate(0, (from) -> from < programs.size(), (from) -> from + 2)

@@ -8,9 +8,9 @@ import dev.pghaadvisor.questionnaire.Answers;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Findings of the rules for some answers.
+ * The rules' findings for a set of answers.
  *
- * @param design the recommended one; null if the answers rule out both
+ * @param design the recommended design, or null if the answers rule out both
  */
 public record Advice(Answers answers, @Nullable Design design, List<Finding> findings, List<NearMiss> nearMisses,
 		List<Finding> warnings, List<Finding> blockers, Settings settings, String rulesVersion) {
@@ -22,7 +22,7 @@ public record Advice(Answers answers, @Nullable Design design, List<Finding> fin
 	static final String SIZE = "footprint";
 
 	/**
-	 * Reason for overriding the rules' size or entry point; empty if neither is
+	 * Reason for overriding the rules' size or entry point. Empty if neither is
 	 * overridden.
 	 */
 	public Optional<String> given() {

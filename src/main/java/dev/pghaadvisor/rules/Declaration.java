@@ -8,7 +8,8 @@ import java.util.List;
  * @param key its name
  * @param values every value it can take
  * @param standard its default
- * @param lastWins whether rules can disagree; then the last value in the list wins
+ * @param lastWins whether rules can disagree, in which case the last value in the list
+ * wins
  * @param follows the question whose answer is the value if no rule sets one, or empty
  * @param because why that is a good default
  * @param sources where that comes from

@@ -11,17 +11,17 @@ public sealed interface Effect {
 		return "warn";
 	}
 
-	/** The effect in short, such as full +2 or ttl = 20. */
+	/** A short form of the effect, such as "full +2" or "ttl = 20". */
 	default String detail() {
 		return message();
 	}
 
-	/** The headline; empty if there is none. */
+	/** The headline, or empty if there is none. */
 	default String message() {
 		return "";
 	}
 
-	/** How to resolve a warning or blocker; empty if no fix is known. */
+	/** How to resolve a warning or blocker. Empty if no fix is known. */
 	default String change() {
 		return "";
 	}
@@ -63,7 +63,7 @@ public sealed interface Effect {
 
 	}
 
-	/** Weight, 1 to 9, for one design. */
+	/** Adds a weight from 1 to 9 in favour of one design. */
 	record Favour(Design design, int weight) implements Effect {
 
 		public Favour {

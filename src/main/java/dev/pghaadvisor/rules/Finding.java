@@ -27,12 +27,12 @@ public record Finding(String rule, Effect effect, Map<String, String> answers, S
 			.collect(Collectors.joining(", ", "From your answers: ", ". ")) + this.because;
 	}
 
-	/** The headline; empty if the effect has none. */
+	/** The headline, or empty if the effect has none. */
 	public String message() {
 		return this.effect.message();
 	}
 
-	/** How to resolve a warning or blocker; empty if no fix is known. */
+	/** How to resolve a warning or blocker. Empty if no fix is known. */
 	public String change() {
 		return this.effect.change();
 	}

@@ -14,7 +14,10 @@ import dev.pghaadvisor.questionnaire.Option;
 import dev.pghaadvisor.questionnaire.Question;
 import org.jspecify.annotations.Nullable;
 
-/** Chooses the design, and finds the smallest changes of answers that change it. */
+/**
+ * Chooses the design, and finds the smallest changes to the answers that would alter the
+ * choice.
+ */
 final class Judge {
 
 	private final List<Rule> rules;
@@ -24,8 +27,8 @@ final class Judge {
 	}
 
 	/**
-	 * The design for these answers; null if they rule out both.
-	 * @param options question to option
+	 * The design for these answers, or null if they rule out both.
+	 * @param options options by question
 	 */
 	@Nullable Design design(Map<String, String> options) {
 		boolean required = false;

@@ -14,12 +14,12 @@ import org.jspecify.annotations.Nullable;
 /**
  * A rule as written. It fires if each condition matches one of its listed options.
  *
- * @param id unique over all files
+ * @param id unique across all files
  * @param file its file, such as design.yaml
- * @param when question to the options that fulfil the condition; empty always fires
- * @param design fires only for this outcome (simple or full); empty for both
+ * @param when matching options by question. A rule without conditions always fires
+ * @param design fires only for this outcome (simple or full). Empty for both
  * @param effects its effects, in the order written
- * @param because why, in words a DBA can judge
+ * @param because the reason, in terms that a DBA can assess
  * @param sources where the facts come from, at least one
  */
 public record Rule(String id, String file, Map<String, Set<String>> when, Set<Design> design, List<Effect> effects,

@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
  * @param rules in the order of the files
  * @param declarations every setting that rules can set
  * @param presets answers to start from
- * @param situations test cases by which the rules are judged; may be empty
+ * @param situations test cases for the rules (may be empty)
  * @param sources the documents that rules cite
  * @param version sixteen hexadecimal digits that change with any of the files
  */
@@ -40,7 +40,7 @@ public record RuleBook(Questionnaire questionnaire, List<Rule> rules, List<Decla
 	}
 
 	/**
-	 * The rules that this program ships, compared with the code that reads them.
+	 * The rules that this program ships, checked against the code that reads them.
 	 * @throws RuleFileException if the files don't match the code
 	 */
 	public static RuleBook bundled(Collection<Choice<?>> known) throws RuleFileException {
@@ -89,7 +89,7 @@ public record RuleBook(Questionnaire questionnaire, List<Rule> rules, List<Decla
 				new Settings(values, reasons), this.version);
 	}
 
-	/** The settings of a design that need not be the recommended one. */
+	/** The settings for a design, whether or not it is recommended. */
 	public Settings settings(Answers answers, Design asIf) {
 		return resolver().resolve(answers, asIf);
 	}

@@ -23,7 +23,7 @@ import dev.pghaadvisor.yaml.YamlReader;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.MissingNode;
 
-/** Turns the texts of the rule files into a rule book or a list of problems. */
+/** Parses the rule files into a rule book or a list of problems. */
 final class RuleBookReader {
 
 	/** The lists in an option's file. */
@@ -31,7 +31,7 @@ final class RuleBookReader {
 
 	private final RuleFiles files;
 
-	/** Every question and setting that code reads; if empty, nothing is compared. */
+	/** Every question and setting that the code reads. An empty list skips the check. */
 	private final Collection<Choice<?>> choices;
 
 	private final YamlReader yaml = new YamlReader();

@@ -21,7 +21,7 @@ import java.util.stream.Stream;
 import dev.pghaadvisor.yaml.Nearest;
 
 /**
- * The texts of the rule files by name.
+ * The contents of the rule files, by file name.
  *
  * @param texts of every file
  * @param optionFiles names of the files with one option's questions, settings and rules
@@ -42,7 +42,7 @@ record RuleFiles(SortedMap<String, String> texts, List<String> optionFiles, Set<
 	/** Contains only test cases, so it is optional. */
 	static final String SITUATIONS = "situations.yaml";
 
-	/** The files that hold rules; settings.yaml declares the settings, too. */
+	/** The files that hold rules. settings.yaml also declares the settings. */
 	static final List<String> RULES = List.of("design.yaml", "timers.yaml", SETTINGS, "warnings.yaml");
 
 	/** Rule files of optional features, each with its questions, settings and rules. */

@@ -13,8 +13,8 @@ import com.fasterxml.jackson.annotation.Nulls;
  * @param title what it is in a few words
  * @param told the situation in its owners' words
  * @param answers other than the defaults
- * @param expected settings that should come out, such as footprint and entry; or blocked,
- * with the rule that blocks
+ * @param expected the expected settings, such as footprint and entry, or "blocked" with
+ * the blocking rule
  * @param says rules or findings that a report must show
  * @param because reason for the expectation
  */

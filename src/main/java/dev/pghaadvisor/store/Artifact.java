@@ -9,7 +9,7 @@ import jakarta.persistence.Transient;
 
 import org.springframework.data.domain.Persistable;
 
-/** A zip, kept once however many reports share it. */
+/** A zip, stored only once even if several reports share it. */
 @Entity
 @Table(name = "artifact")
 class Artifact implements Persistable<String> {

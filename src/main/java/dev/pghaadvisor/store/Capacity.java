@@ -42,13 +42,13 @@ class Capacity implements MeterBinder {
 			this.kept.set(this.count.getAsLong());
 		}
 		catch (NestedRuntimeException ex) {
-			// The store doesn't answer. Requests that store a report will show the error.
+			// The store is unavailable. Requests that store a report will show the error.
 		}
 	}
 
 	/**
 	 * Reserves capacity for one report.
-	 * @throws StoreFullException if there is none
+	 * @throws StoreFullException if the store is full
 	 */
 	void take() {
 		if (this.kept.getAndUpdate((kept) -> Math.min(kept + 1, this.most)) >= this.most) {

@@ -6,7 +6,7 @@ public enum Deletion {
 	/** The report has now been deleted. */
 	DONE,
 
-	/** The deletion token is not this report's. */
+	/** The deletion token doesn't belong to this report. */
 	REFUSED,
 
 	/** The report was already deleted. */

@@ -50,11 +50,11 @@ final class H2ToPostgresMigration {
 
 	/**
 	 * Copies the reports.
-	 * @param store path of the embedded store, without the file's suffix; no other
-	 * process may have it open
-	 * @return how many reports were not there yet
-	 * @throws SQLException if one of the stores cannot be read or written; everything up
-	 * to then is in PostgreSQL
+	 * @param store path of the embedded store, without the file's suffix. It must not be
+	 * open in another process
+	 * @return the number of newly copied reports
+	 * @throws SQLException if one of the stores cannot be read or written. Reports copied
+	 * so far stay in PostgreSQL
 	 */
 	int from(String store) throws SQLException {
 		String url = "jdbc:h2:file:" + store + ";IFEXISTS=TRUE;LAZY_QUERY_EXECUTION=TRUE";

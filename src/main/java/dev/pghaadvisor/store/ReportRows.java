@@ -30,7 +30,7 @@ interface ReportRows extends JpaRepository<ReportRow, String> {
 	 * Key of a report and of its files.
 	 *
 	 * @param token the secret in the report's link
-	 * @param artifactSha256 its zip; null if it has none
+	 * @param artifactSha256 its zip, or null if it has none
 	 */
 	record Key(String token, @Nullable String artifactSha256) {
 

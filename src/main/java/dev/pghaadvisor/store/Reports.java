@@ -95,7 +95,7 @@ public class Reports {
 		return created;
 	}
 
-	/** Finds the report behind a token. */
+	/** Finds the report for a token. */
 	public Lookup find(String token) {
 		if (!Token.isValid(token)) {
 			return new Lookup.Unknown();
@@ -104,8 +104,9 @@ public class Reports {
 	}
 
 	/**
-	 * The files that came with a report; none if it was deleted since it was found.
-	 * @throws IllegalStateException if they are not the bytes that were stored
+	 * The files that came with a report, or none if the report was deleted after the
+	 * lookup.
+	 * @throws IllegalStateException if the bytes differ from those originally stored
 	 */
 	public StoredFiles files(StoredReport report) {
 		String sha256 = report.artifact();
@@ -201,7 +202,8 @@ public class Reports {
 	}
 
 	/**
-	 * Deletes report and zip in one transaction. Returns false if it was already deleted.
+	 * Deletes a report and its zip in one transaction. Returns false if the report was
+	 * already deleted.
 	 */
 	private boolean remove(ReportRows.Key key) {
 		String artifact = key.artifactSha256();

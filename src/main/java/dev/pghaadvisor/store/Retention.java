@@ -12,7 +12,7 @@ import org.springframework.scheduling.annotation.Scheduled;
 /** Deletes expired reports. */
 class Retention {
 
-	/** Largest accepted difference between the application's and the database's clock. */
+	/** Maximum clock difference between the application and the database. */
 	static final Duration CLOCKS_DIFFER = Duration.ofMinutes(1);
 
 	private static final Logger LOG = LoggerFactory.getLogger(Retention.class);

@@ -9,7 +9,7 @@ import org.springframework.boot.diagnostics.FailureAnalysis;
 
 /**
  * Explains why the store can't be opened. The numbers are H2's error codes
- * (org.h2.api.ErrorCode); PostgreSQL has only SQLSTATEs (its manual, appendix A).
+ * (org.h2.api.ErrorCode). PostgreSQL has only SQLSTATEs (see appendix A of its manual).
  */
 class StoreFailure extends AbstractFailureAnalyzer<SQLException> {
 

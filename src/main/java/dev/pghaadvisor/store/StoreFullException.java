@@ -1,6 +1,6 @@
 package dev.pghaadvisor.store;
 
-/** The limit of stored reports is reached. */
+/** Thrown when the store has reached its report limit. */
 public final class StoreFullException extends RuntimeException {
 
 	private static final long serialVersionUID = 1L;

@@ -6,7 +6,7 @@ import java.util.SortedMap;
 /**
  * The files that came with a report.
  *
- * @param zip the exact bytes of the download; empty if there are none
+ * @param zip the exact bytes of the download, or empty if there are none
  */
 public record StoredFiles(byte[] zip) {
 
@@ -16,12 +16,12 @@ public record StoredFiles(byte[] zip) {
 		return this.zip.length == 0;
 	}
 
-	/** The files by their path below the zip's folder. */
+	/** The files, keyed by path within the zip's folder. */
 	public SortedMap<String, byte[]> byPath() {
 		return isEmpty() ? Collections.emptySortedMap() : ZipContents.files(this.zip);
 	}
 
-	/** Name of the download; empty if there is none. */
+	/** Name of the download, or empty if there is none. */
 	public String fileName() {
 		return isEmpty() ? "" : ZipContents.folder(this.zip) + ".zip";
 	}

@@ -7,16 +7,16 @@ import dev.pghaadvisor.report.ReportView;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Report behind a link.
+ * A stored report that a link points to.
  *
  * @param token the secret in the link
  * @param created when it was stored
  * @param rulesVersion version of the rules that produced the report
  * @param generatorVersion version of the application that produced the report
- * @param view what it says; never changes
+ * @param view the report's content, which never changes
  * @param answers the answers as given, including "not sure"
- * @param inventory the inventory in the API's shape; null if blocked
- * @param artifact the zip with its files, see {@link Reports#files}; null if there is
+ * @param inventory the inventory in the API's format, or null if blocked
+ * @param artifact the zip with its files (see {@link Reports#files}), or null if there is
  * none
  */
 public record StoredReport(String token, Instant created, String rulesVersion, String generatorVersion, ReportView view,

@@ -14,7 +14,7 @@ final class ZipContents {
 	private ZipContents() {
 	}
 
-	/** Files by their path below the zip's folder. */
+	/** The files, keyed by path within the zip's folder. */
 	static SortedMap<String, byte[]> files(byte[] zip) {
 		SortedMap<String, byte[]> files = new TreeMap<>();
 		try (ZipInputStream in = new ZipInputStream(new ByteArrayInputStream(zip))) {

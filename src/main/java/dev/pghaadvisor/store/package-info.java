@@ -1,4 +1,4 @@
-/** Keeps reports and finds them again; the only package that knows the database. */
+/** Stores and retrieves reports. No other package accesses the database. */
 @ApplicationModule(allowedDependencies = { "bundle", "advice", "report" })
 @NullMarked
 package dev.pghaadvisor.store;

@@ -1,4 +1,4 @@
-/** Pages and API, one package per feature. No other package depends on it. */
+/** Pages and API, one package per feature. No other package depends on this one. */
 @ApplicationModule(allowedDependencies = {})
 @NullMarked
 package dev.pghaadvisor.web;

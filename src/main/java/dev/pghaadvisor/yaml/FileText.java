@@ -22,8 +22,8 @@ public final class FileText {
 
 	/**
 	 * Decodes UTF-8, UTF-16 or Windows-1252. Removes a byte-order mark and Markdown code
-	 * fences, and normalises spaces. Only tabs for indentation stay, because their width
-	 * is unknown.
+	 * fences, and normalises spaces. Tabs are kept only in indentation, because their
+	 * width is unknown.
 	 */
 	public static String of(byte[] bytes) {
 		StringBuilder text = new StringBuilder(FENCE.matcher(decoded(bytes)).replaceAll("").replace('\u00a0', ' '));

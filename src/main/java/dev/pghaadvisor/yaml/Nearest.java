@@ -9,7 +9,7 @@ import org.jspecify.annotations.Nullable;
 /** Finds the name that was probably meant. */
 public final class Nearest {
 
-	/** Longer input is compared only up to here. */
+	/** Longer input is cut to this length before comparison. */
 	private static final int LONGEST = 64;
 
 	private Nearest() {
@@ -34,12 +34,12 @@ public final class Nearest {
 		return (distance(typed, nearest) <= Math.max(2, typed.length() / 2)) ? nearest : null;
 	}
 
-	/** The valid name with the smallest edit distance; the first one wins a tie. */
+	/** The valid name with the smallest edit distance. The first one wins a tie. */
 	public static String of(String typed, List<String> valid) {
 		return valid.stream().min(Comparator.comparingInt((name) -> distance(typed, name))).orElseThrow();
 	}
 
-	/** Levenshtein's distance with one row of memory. */
+	/** Computes the Levenshtein distance, keeping only one row in memory. */
 	private static int distance(String typed, String name) {
 		String text = typed.substring(0, Math.min(typed.length(), LONGEST));
 		int[] row = new int[name.length() + 1];

@@ -31,7 +31,7 @@ public final class PlainText {
 	private PlainText() {
 	}
 
-	/** The text without blanks, quotes and punctuation around it. */
+	/** Strips surrounding whitespace, quotes and punctuation. */
 	public static String of(String given) {
 		String seen = UNSEEN.matcher(given).replaceAll("");
 		int start = 0;

@@ -72,7 +72,7 @@ public final class YamlReader {
 			this.problems.add(ex.getMessage());
 		}
 		catch (JacksonException ex) {
-			// The last line that does not start with a blank says what is wrong.
+			// The last unindented line describes the error.
 			String why = String.valueOf(ex.getOriginalMessage())
 				.lines()
 				.filter((line) -> !line.startsWith(" "))
@@ -221,7 +221,7 @@ public final class YamlReader {
 								: Collection.class.isAssignableFrom(wanted) ? "a list" : "keys with values");
 	}
 
-	/** The entries by name, in the order written; a duplicate name is a problem. */
+	/** The entries by name, in file order. Duplicate names are reported as problems. */
 	public Map<String, JsonNode> named(Stream<JsonNode> entries, String key) {
 		Map<String, JsonNode> named = new LinkedHashMap<>();
 		entries.forEach((entry) -> {

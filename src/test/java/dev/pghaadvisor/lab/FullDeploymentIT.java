@@ -2,6 +2,7 @@ package dev.pghaadvisor.lab;
 
 import java.util.Map;
 
+import dev.pghaadvisor.bundle.Persona;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
@@ -19,8 +20,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 class FullDeploymentIT extends DeploymentTest {
 
 	FullDeploymentIT() {
-		// Sample output for READMEs is captured with the example names.
-		take(DeployedBundle.FULL.persona(), Recorder.UPDATES ? Map.of() : DeployedBundle.FULL.inventory());
+		// Sample output for READMEs is captured with the example names and no add-ons.
+		take(Recorder.UPDATES ? Persona.SHOP : DeployedBundle.FULL.persona(),
+				Recorder.UPDATES ? Map.of() : DeployedBundle.FULL.inventory());
 	}
 
 	/** As in a company that doesn't hand out its CA key. */
@@ -47,6 +49,7 @@ class FullDeploymentIT extends DeploymentTest {
 	@Test
 	@Order(60)
 	@DisplayName("Restore a dropped table with `restore.yml`")
+	@DisabledIfSystemProperty(named = "lab.capture", matches = "update", disabledReason = "examples have no backups")
 	void aDroppedTableComesBack() {
 		deployment().psql(plan(), plan().write().port(), "CREATE TABLE orders AS SELECT generate_series(1, 4321)");
 		String before = servers().as("sleep 2; date -Iseconds; sleep 2").run().orThrow().strip();

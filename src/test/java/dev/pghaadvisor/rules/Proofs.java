@@ -133,7 +133,10 @@ final class Proofs {
 		return wrong;
 	}
 
-	/** Every rule fires where a design fits. Blocks and suggestions only need to fire somewhere. */
+	/**
+	 * Every rule fires where a design fits. Blocks and suggestions only need to fire
+	 * somewhere.
+	 */
 	List<String> deadRules() {
 		List<Rule> pending = new ArrayList<>(this.book.rules());
 		Map<Rule, boolean[][]> allowed = new HashMap<>();
@@ -426,10 +429,10 @@ final class Proofs {
 	}
 
 	private Answers answers(int combination) {
-return Answers.of(this.book.questionnaire(), options(combination));
-}
+		return Answers.of(this.book.questionnaire(), options(combination));
+	}
 
-private Map<String, String> options(int combination) {
+	private Map<String, String> options(int combination) {
 		Map<String, String> raw = new HashMap<>();
 		for (int question = 0; question < this.sizes.length; question++) {
 			raw.put(this.questions.get(question).id(),

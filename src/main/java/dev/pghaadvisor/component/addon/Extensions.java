@@ -25,7 +25,7 @@ import dev.pghaadvisor.rules.Settings;
 /** Extensions that PostgreSQL loads at startup. */
 public final class Extensions implements Component {
 
-	/** Names of the libraries; empty unless the answers ask for them. */
+	/** Names of the libraries. Empty unless the answers ask for them. */
 	public static List<String> names(ClusterPlan plan) {
 		return plan.advice().settings().value(PostgresSettings.PRELOAD) ? names(plan.inventory()) : List.of();
 	}

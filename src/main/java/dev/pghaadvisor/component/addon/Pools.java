@@ -37,7 +37,7 @@ public record Pools(ClusterPlan plan) {
 
 	private static final int PER_CORE = 8;
 
-	/** Databases by the role that can use them. */
+	/** The databases that each role can use. */
 	public Map<String, List<String>> roles() {
 		Inventory inventory = this.plan.inventory();
 		Map<String, List<String>> roles = new LinkedHashMap<>();
@@ -94,7 +94,7 @@ public record Pools(ClusterPlan plan) {
 
 	/**
 	 * Whether drivers ask each pooler if its server is the leader. A replica's pooler
-	 * must answer them, because libpq doesn't try the next host after a failed login.
+	 * must answer, because libpq doesn't try the next host after a failed login.
 	 */
 	public boolean askedByDrivers() {
 		return this.plan.haproxy() == null && this.plan.shape().entry() != ClientAccess.KEEPALIVED;

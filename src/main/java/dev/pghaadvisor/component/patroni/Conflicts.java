@@ -11,7 +11,7 @@ import dev.pghaadvisor.rules.Advice;
 import dev.pghaadvisor.rules.Chosen;
 
 /**
- * Settings for conflicts between queries on a replica and its replay. Every bundle sets
+ * Settings for conflicts between queries and WAL replay on a replica. Every bundle sets
  * them, since any reader, such as a backup, can delay a failover. Settings missing from
  * the files would keep their old values in etcd.
  */
@@ -25,7 +25,10 @@ final class Conflicts {
 	static final Choice.Ruled<Boolean> FEEDBACK = new Choice.Ruled<>("hot-standby-feedback",
 			Values.of(Map.of("on", true, "off", false)));
 
-	/** Seconds. A replica that takes over must not wait long for queries. */
+	/**
+	 * The maximum delay in seconds. A replica that takes over must not wait long for
+	 * queries.
+	 */
 	private static final int LONGEST_ARCHIVE_DELAY = 5;
 
 	private Conflicts() {
@@ -33,8 +36,8 @@ final class Conflicts {
 
 	/**
 	 * Without a {@code restore_command}, a replica reads WAL from its own disk after its
-	 * stream broke and before it is promoted. {@code max_standby_archive_delay} applies
-	 * there (GetStandbyLimitTime in src/backend/storage/ipc/standby.c).
+	 * stream breaks and before it is promoted. {@code max_standby_archive_delay} applies
+	 * during that time (GetStandbyLimitTime in src/backend/storage/ipc/standby.c).
 	 */
 	static List<Setting> settings(Advice advice) {
 		Chosen<Integer> delay = advice.settings().get(STANDBY_DELAY);

@@ -16,7 +16,7 @@ import dev.pghaadvisor.plan.settings.Synchronous;
  */
 public record DynamicSettings(HostView view) {
 
-	/** Seconds. */
+	/** One day in seconds. */
 	private static final int A_DAY = 86_400;
 
 	/** Settings for failover. */

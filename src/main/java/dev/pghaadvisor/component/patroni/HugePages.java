@@ -10,22 +10,22 @@ import dev.pghaadvisor.plan.ClusterPlan;
  * normal pages.
  *
  * @param count number of pages to reserve
- * @param buffers number of them for the shared buffers
+ * @param buffers number of pages for the shared buffers
  */
 public record HugePages(long count, long buffers) {
 
 	/** Value of {@code huge_pages} on hosts that reserve them. */
 	static final String WANTED = "try";
 
-	/** MiB, on x86-64 and arm64. */
+	/** Huge page size in MiB on x86-64 and arm64. */
 	private static final int SIZE = 2;
 
 	/**
-	 * Shared memory other than buffers and their descriptors, MiB. PostgreSQL 15 and 17
-	 * ask for 1.9% of the buffers, 35 to 70 MiB, and a MiB for each 20 sessions ({@code
-	 * postgres -C shared_memory_size} with 4 GB to 1 TB of buffers and 100 to 200,000
-	 * sessions). A few pages too many cost little; with one too few, PostgreSQL uses
-	 * none.
+	 * Shared memory other than buffers and their descriptors, in MiB. PostgreSQL 15 and
+	 * 17 need 1.9% of the buffers, plus 35–70 MiB, plus 1 MiB per 20 sessions. These
+	 * figures come from {@code postgres -C shared_memory_size} with 4 GB to 1 TB of
+	 * buffers and 100 to 200,000 sessions. Spare pages cost little, but PostgreSQL uses
+	 * no huge pages if even one is missing.
 	 */
 	private static final int BESIDE = 128;
 
@@ -42,7 +42,7 @@ public record HugePages(long count, long buffers) {
 		}
 	}
 
-	/** Pages for a plan; empty if its hosts reserve none. */
+	/** Pages for a plan, or empty if its hosts reserve none. */
 	public static Optional<HugePages> of(ClusterPlan plan) {
 		if (!plan.postgres().value("huge_pages").equals(WANTED)) {
 			return Optional.empty();

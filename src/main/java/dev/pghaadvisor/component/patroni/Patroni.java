@@ -28,7 +28,7 @@ import dev.pghaadvisor.rules.Design;
 import dev.pghaadvisor.rules.Finding;
 import dev.pghaadvisor.rules.Settings;
 
-/** Patroni and its PostgreSQL. */
+/** Patroni and the PostgreSQL server that it manages. */
 public final class Patroni implements Component {
 
 	private static final String CHECK = "/usr/local/sbin/pg-ha-patroni-check";

@@ -17,7 +17,7 @@ import dev.pghaadvisor.rules.Advice;
 import dev.pghaadvisor.rules.Chosen;
 
 /**
- * Chooses PostgreSQL's settings. Those that must be equal on all hosts go to etcd; those
+ * Chooses PostgreSQL's settings. Those that must be equal on all hosts go to etcd. Those
  * that depend on hardware stay in the host's file.
  */
 final class PostgresTuning {
@@ -135,14 +135,14 @@ final class PostgresTuning {
 				dcs("default_statistics_target", "100", OWN);
 			}
 			case MIXED -> {
-				dcs("jit", "on", "Long queries save more time than compiling takes.");
+				dcs("jit", "on", "For long queries, compiling saves more time than it takes.");
 				dcs("jit_above_cost", "1000000",
 						"Ten times PostgreSQL's default, so that short queries aren't compiled.");
 				dcs("default_statistics_target", "100", OWN);
 			}
 			case ANALYTICS -> {
 				dcs("jit", "on",
-						"PostgreSQL's default. Queries that run for minutes save more time than compiling takes.");
+						"PostgreSQL's default. For queries that run for minutes, compiling saves more time than it takes.");
 				dcs("jit_above_cost", "100000", OWN);
 				dcs("default_statistics_target", "500",
 						"Five times PostgreSQL's default, for better estimates on large tables. Planning takes longer, but there are few queries.");
@@ -200,7 +200,7 @@ final class PostgresTuning {
 		if (this.advice.answers().get(DatabaseSize.CHOICE) == DatabaseSize.LARGE) {
 			local("autovacuum_vacuum_scale_factor", "0.05",
 					"Vacuum a table when a twentieth of it has changed. With the default of a fifth, one run on a large table takes many hours.");
-			local("autovacuum_vacuum_insert_scale_factor", "0.05", "Same for inserted rows.");
+			local("autovacuum_vacuum_insert_scale_factor", "0.05", "The same threshold applies to inserted rows.");
 		}
 		if (this.sizes.vacuumWorkers() > 3) {
 			local("autovacuum_max_workers", String.valueOf(this.sizes.vacuumWorkers()),

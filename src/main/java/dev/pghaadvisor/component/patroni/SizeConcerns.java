@@ -43,7 +43,7 @@ public final class SizeConcerns {
 					.formatted(rebuild.time(), rebuild.gigabytes(), rebuild.network()),
 				rebuild.isAtItsFastest() ? "" : "Use a faster network between the database hosts.");
 		return Optional.of(new Finding("rebuild-takes-hours", warn, Map.of(),
-				"The replacement copies %d GB at %s. That is half of the network, and the other half is left for normal traffic. Until the copy is done, the next failure hits a cluster with one fewer copy.%s"
+				"The replacement copies %d GB at %s. That is half of the bandwidth, and the other half is left for normal traffic. Until the copy is done, the next failure hits a cluster with one fewer copy.%s"
 					.formatted(rebuild.gigabytes(), rebuild.speed(),
 							rebuild.isOfAtLeastThat() ? " Each additional TB adds the same amount of time." : ""),
 				List.of(STANDBY)));
@@ -68,7 +68,9 @@ public final class SizeConcerns {
 				List.of(STANDBY)));
 	}
 
-	/** Suggests a faster link; empty if no link would be fast enough. */
+	/**
+	 * Suggests a faster link. Returns an empty string if no link would be fast enough.
+	 */
 	private static String fasterLink(Copying copying) {
 		Copying faster = copying.fastEnough();
 		return faster.isInVain() ? "" : "connect the database hosts with %s, ".formatted(faster.rebuild().network());

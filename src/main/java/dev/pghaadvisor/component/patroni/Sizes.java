@@ -37,7 +37,7 @@ record Sizes(long memory, int cores, int connections, Work work, long walDisk, l
 	static final int CONNECTION = 10;
 
 	/**
-	 * Sorts and hashes of one query at the same time, as in pgtune.
+	 * Concurrent sorts and hashes per query, as in pgtune.
 	 */
 	private static final int SORTS = 3;
 
@@ -98,7 +98,9 @@ record Sizes(long memory, int cores, int connections, Work work, long walDisk, l
 				this.memoryReason);
 	}
 
-	/** PostgreSQL's default of 3, and more with 16 cores or more. */
+	/**
+	 * Uses PostgreSQL's default of 3 workers, or more on hosts with at least 16 cores.
+	 */
 	int vacuumWorkers() {
 		return (this.cores >= 32) ? 5 : (this.cores >= 16) ? 4 : 3;
 	}

@@ -1,4 +1,4 @@
-/** Patroni with its PostgreSQL. */
+/** Patroni and the PostgreSQL server that it manages. */
 @NullMarked
 package dev.pghaadvisor.component.patroni;
 

@@ -86,7 +86,7 @@ public record DrillSummary(Evidence.Drill drill) {
 		return most(Evidence.Run::longestHangSeconds);
 	}
 
-	/** Total of lost transactions over all runs. */
+	/** Total transactions lost across all runs. */
 	public int lostWrites() {
 		return this.drill.runs().stream().mapToInt(Evidence.Run::lostWrites).sum();
 	}
@@ -112,14 +112,14 @@ public record DrillSummary(Evidence.Drill drill) {
 				+ count(runs(), "run");
 	}
 
-	/** The pool's outage range; empty if it is missing or equals the main range. */
+	/** The pool's outage range, or empty if it is missing or equals the main range. */
 	private String pool() {
 		String range = range((run) -> run.client().equals(Evidence.Run.POOL)) + " s";
 		return (!clients().contains(Evidence.Run.POOL) || range.equals(outageRange())) ? ""
 				: " (with a pool " + range + ")";
 	}
 
-	/** Describes the failed runs; empty if all checks passed. */
+	/** Describes the failed runs. Returns an empty string if all checks passed. */
 	String brokenWords() {
 		return (brokenRuns() == 0) ? ""
 				: ", " + brokenRuns() + " of " + count(runs(), "run") + " failed: " + String.join(" ", broken());

@@ -34,7 +34,7 @@ import dev.pghaadvisor.rules.Design;
  * @param entry the entry point
  * @param placement location of the hosts
  * @param options non-default answers, which reproduce the plan with the example inventory
- * @param altered manual changes to the files; only unchanged files count as proof
+ * @param altered manual file changes. Only unchanged files count as proof
  * @param versions Debian's package version of each program that ran
  * @param recorded the day
  * @param model the {@linkplain Forecasts#MODEL version of the formulas}
@@ -110,7 +110,7 @@ public record Evidence(String platform, String design, String footprint, String 
 			.collect(Collectors.joining(", "));
 	}
 
-	/** Rounds a time to the two decimals that a file may have. */
+	/** Rounds a time to two decimals, as evidence files require. */
 	public static double hundredths(double seconds) {
 		return Math.rint(seconds * 100) / 100;
 	}
@@ -138,7 +138,7 @@ public record Evidence(String platform, String design, String footprint, String 
 		return asShipped() && shape().equals(shape);
 	}
 
-	/** Suffix for a cluster without TLS; otherwise empty. */
+	/** Suffix for a cluster without TLS, or else empty. */
 	String transport() {
 		return Transport.PLAIN.id().equals(this.options.get("encryption")) ? ", without TLS" : "";
 	}
@@ -166,8 +166,7 @@ public record Evidence(String platform, String design, String footprint, String 
 	 *
 	 * @param scenario the {@linkplain Scenario#id() id}
 	 * @param forecast the forecast times
-	 * @param unbounded whether it needs a manual repair; then all times count from the
-	 * repair
+	 * @param unbounded whether times count from a required manual repair
 	 * @param repeatedForStalls runs discarded because the lab machine stalled for over 1
 	 * s
 	 * @param runs one for each run and client
@@ -228,12 +227,13 @@ public record Evidence(String platform, String design, String footprint, String 
 	 * @param longestHangSeconds the longest wait for any answer
 	 * @param lostWrites committed, but missing afterwards
 	 * @param vipHoldersAtOnce most hosts that held the virtual IP at once
-	 * @param twoWritableLeadersSeconds for how long two servers took writes
+	 * @param twoWritableLeadersSeconds how long two servers accepted writes
 	 * @param rejoinedSeconds from the repair until every member was back
-	 * @param errors count by SQLSTATE; {@code none} for errors without one
+	 * @param errors count by SQLSTATE, with {@code none} for errors without one
 	 * @param stallSeconds the longest stall of the lab machine
 	 * @param broken failed checks, one sentence each
-	 * @param saw its {@link Lane}, from 2 s before the fault; empty in older recordings
+	 * @param saw its {@link Lane}, from 2 s before the fault, or empty in older
+	 * recordings
 	 */
 	public record Run(int run, String client, double phaseSeconds, double outageSeconds, int readOnlyErrors,
 			double readOnlySeconds, double longestHangSeconds, int lostWrites, int vipHoldersAtOnce,
@@ -278,7 +278,7 @@ public record Evidence(String platform, String design, String footprint, String 
 
 		/**
 		 * Whether forecasts apply to this client, which connects once per transaction. A
-		 * pool adds its own waits, see {@link Forecasts#POOL_BACK_OFF}.
+		 * pool adds its own waits (see {@link Forecasts#POOL_BACK_OFF}).
 		 */
 		public boolean forecast() {
 			return this.client.equals(TRANSACTION);

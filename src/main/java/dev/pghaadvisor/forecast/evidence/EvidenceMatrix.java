@@ -51,7 +51,7 @@ public record EvidenceMatrix(List<String> shapes, List<String> unrecorded, List<
 	 * @param words number of runs and failures, or "not proven"
 	 * @param state {@code measured}, {@code broken}, {@code open} or {@code none}, where
 	 * the design has no such part
-	 * @param name of the {@link EvidenceTable} to look at; empty without any
+	 * @param name of the {@link EvidenceTable} to link to, or empty if there is none
 	 */
 	public record Cell(String words, String state, String name) {
 

@@ -40,7 +40,7 @@ public record EvidenceTable(String name, String title, List<Fact> facts, List<Ro
 			new Fact("Lost transactions", "Committed but missing afterwards, in all runs together."),
 			new Fact("VIP holders",
 					"How many hosts had the VIP at the same time, at most. A second one does no harm while the first is cut off, paused or without Keepalived. "
-							+ "It never does in the full design, because HAProxy forwards to the leader from either host."),
+							+ "A second VIP holder is always harmless in the full design, because HAProxy forwards to the leader from either host."),
 			new Fact("Two writable leaders", "How long two servers accepted writes through the entry point."),
 			new Fact("All members back", "The longest time from the repair until every member was healthy again."));
 
@@ -59,7 +59,7 @@ public record EvidenceTable(String name, String title, List<Fact> facts, List<Ro
 	 *
 	 * @param scenario in words
 	 * @param cells as {@link EvidenceTable#COLUMNS}, each with one line or more
-	 * @param brokenRuns in words; empty if all checks passed
+	 * @param brokenRuns in words, or empty if all checks passed
 	 * @param broken the failed checks
 	 */
 	public record Row(String scenario, List<List<String>> cells, String brokenRuns, List<String> broken) {

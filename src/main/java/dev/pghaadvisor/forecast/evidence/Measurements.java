@@ -72,7 +72,7 @@ public final class Measurements {
 		return new Measurements(files);
 	}
 
-	/** Evidence by the name of its file, sorted. */
+	/** Evidence, sorted by file name. */
 	public SortedMap<String, Evidence> files() {
 		return this.files;
 	}
@@ -94,7 +94,7 @@ public final class Measurements {
 
 	/**
 	 * Adds measurements to forecasts.
-	 * @param forecasts of the shape with the timers
+	 * @param forecasts the forecasts for this shape and these timers
 	 * @param earlierFiles whether evidence was recorded with earlier files
 	 */
 	public List<Forecast> beside(List<Forecast> forecasts, Shape shape, Timers timers,

@@ -11,7 +11,7 @@ import dev.pghaadvisor.plan.shape.Platform;
 import dev.pghaadvisor.rules.Design;
 
 /**
- * Tells from the recorded evidence whether a platform is proven.
+ * Determines from the recorded evidence whether a platform is proven.
  *
  * @param platform the platform
  * @param proven whether both designs survived the loss of their leader on it

@@ -25,7 +25,7 @@ public record Recording(String file, Evidence evidence) {
 			.map((summary) -> forecast.withEvidence(text + summary.words(), EvidenceTable.name(this.file), List.of()));
 	}
 
-	/** Caveat for recordings with a simulated load balancer; otherwise empty. */
+	/** Caveat for recordings with a simulated load balancer, or else empty. */
 	private String simulated() {
 		Timers timers = this.evidence.timers();
 		return timers.played()

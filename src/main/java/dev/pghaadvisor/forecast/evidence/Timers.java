@@ -15,8 +15,8 @@ import org.jspecify.annotations.Nullable;
  * @param retryTimeout Patroni's {@code retry_timeout}
  * @param primaryStartTimeout Patroni's {@code primary_start_timeout}
  * @param synchronousMode whether commits waited for standbys
- * @param synchronousNodeCount how many standbys; 0 when off
- * @param probes the load balancer and its probe settings; empty without one. The lab
+ * @param synchronousNodeCount the number of standbys, or 0 when off
+ * @param probes the load balancer and its probe settings, or empty without one. The lab
  * simulates cloud load balancers, see docs/lab.md
  */
 public record Timers(int ttl, int loopWait, int retryTimeout, int primaryStartTimeout, boolean synchronousMode,
@@ -43,8 +43,8 @@ public record Timers(int ttl, int loopWait, int retryTimeout, int primaryStartTi
 
 	/**
 	 * The timers of a shape without an inventory.
-	 * @param balancer the external load balancer; null if there is none
-	 * @param probes its probe settings; null for the defaults
+	 * @param balancer the external load balancer, or null if there is none
+	 * @param probes its probe settings, or null for the defaults
 	 */
 	public static Timers of(PatroniTimers patroni, Synchronous synchronous, @Nullable Balancer balancer,
 			@Nullable Probes probes) {

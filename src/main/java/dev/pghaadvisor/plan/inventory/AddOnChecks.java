@@ -11,7 +11,7 @@ import dev.pghaadvisor.questionnaire.InputError;
 /**
  * Compares the fields of add-ons with the rest of an inventory.
  *
- * @param errors errors so far; fields that have one aren't checked again
+ * @param errors errors so far. Fields with an error aren't checked again
  */
 record AddOnChecks(Shape shape, Inventory inventory, List<InputError> errors) {
 

@@ -37,7 +37,7 @@ public record Built(Footprint size, ClientAccess entry) {
 	}
 
 	/**
-	 * Reads the layout from an inventory; null if it has none.
+	 * Reads the layout from an inventory. Returns null if it has none.
 	 * @throws InvalidInventoryException if there is no such size or entry point
 	 */
 	public static @Nullable Built read(Map<String, ?> inventory) {

@@ -5,11 +5,12 @@ import java.util.regex.Pattern;
 import dev.pghaadvisor.questionnaire.Shown;
 
 /**
- * The cluster's name: Patroni's scope, etcd's cluster token and the bundle's folder, so
- * it must be valid in a path, a YAML scalar and PostgreSQL's {@code cluster_name}.
+ * The cluster's name, used for Patroni's scope, etcd's cluster token and the bundle's
+ * folder. It must be valid in a path, a YAML scalar and PostgreSQL's
+ * {@code cluster_name}.
  *
- * @param value 1 to 40 characters, so that "NAME ca 1234abcd" fits into a certificate,
- * which takes 64 (RFC 5280)
+ * @param value 1 to 40 characters, so that "NAME ca 1234abcd" fits a certificate's
+ * 64-character limit (RFC 5280)
  */
 public record ClusterName(String value) {
 

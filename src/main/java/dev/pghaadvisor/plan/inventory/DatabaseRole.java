@@ -16,7 +16,7 @@ import dev.pghaadvisor.questionnaire.Typed;
  *
  * @param name its login name
  * @param grants the databases that it can connect to, each once
- * @param networks its subnets; empty for the application subnets
+ * @param networks its subnets, or empty for the application subnets
  */
 public record DatabaseRole(SqlName name, List<Grant> grants, List<Cidr> networks) {
 
@@ -28,7 +28,8 @@ public record DatabaseRole(SqlName name, List<Grant> grants, List<Cidr> networks
 	private static final int MOST_WORDS = 32;
 
 	/**
-	 * @throws IllegalArgumentException if it lists no database, or one twice
+	 * @throws IllegalArgumentException if it lists no database, or the same database
+	 * twice
 	 */
 	public DatabaseRole {
 		if (grants.isEmpty()) {
@@ -93,7 +94,7 @@ public record DatabaseRole(SqlName name, List<Grant> grants, List<Cidr> networks
 	}
 
 	/**
-	 * Reads a line; {@link #toString()} writes it.
+	 * Parses a line in the format that {@link #toString()} writes.
 	 * @throws IllegalArgumentException if it is not {@link #VALID}
 	 */
 	static DatabaseRole parse(String line) {

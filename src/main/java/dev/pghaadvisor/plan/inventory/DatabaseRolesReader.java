@@ -112,7 +112,7 @@ final class DatabaseRolesReader {
 								grant.database() + "=read, " + grant.database() + "=write or another database");
 					}
 				}));
-		// A line that was refused may have named the owner.
+		// A rejected line may have named the owner.
 		if (!this.refused) {
 			this.roles.forEach((index, role) -> role.grants()
 				.stream()

@@ -10,7 +10,7 @@ import dev.pghaadvisor.questionnaire.Typed;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads values as people type them and programs send them, and writes them as JSON.
+ * Parses values from forms and API requests, and writes them as JSON.
  *
  * @param <T> the value
  * @param schema its type in the API's description
@@ -28,7 +28,7 @@ record FieldType<T>(Map<String, Object> schema, Reader<T> reader, Function<T, Ob
 		/**
 		 * Returns the value, or the fallback if it is invalid.
 		 * @param errors collects the error
-		 * @param field the name to report it by
+		 * @param field the field name for the error
 		 */
 		@Nullable T read(FieldErrors errors, String field, @Nullable Object given, @Nullable T otherwise);
 
@@ -51,7 +51,7 @@ record FieldType<T>(Map<String, Object> schema, Reader<T> reader, Function<T, Ob
 	}
 
 	/**
-	 * A name that people choose, so that an error can suggest the nearest valid one.
+	 * A name that the user chooses. Errors suggest the nearest valid name.
 	 * @param joint replaces characters that are not allowed
 	 */
 	static <T> FieldType<T> name(Function<String, T> parse, String valid, String joint) {
@@ -70,8 +70,8 @@ record FieldType<T>(Map<String, Object> schema, Reader<T> reader, Function<T, Ob
 	}
 
 	/**
-	 * A list of texts, or one text with separators.
-	 * @param placeholder keeps the place of an entry that can't be read
+	 * A list of strings, or a single string with separators.
+	 * @param placeholder stands in for an entry that can't be read
 	 * @param title begins the message about a list that is too long
 	 * @param noun plural name of the entries, for error messages
 	 */

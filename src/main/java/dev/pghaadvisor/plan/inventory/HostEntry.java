@@ -14,7 +14,7 @@ import dev.pghaadvisor.plan.shape.HostSlot;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A host as the user names it; its roles follow from its place in the list.
+ * A host as the user entered it. Its position in the list determines its roles.
  *
  * @param values by {@linkplain InventoryFields#ofHost() field}
  */
@@ -39,7 +39,7 @@ public record HostEntry(Map<InventoryField<?>, Object> values) {
 		return hosts.stream().anyMatch((host) -> !InventoryFields.EXAMPLE_NETWORK.contains(host.address()));
 	}
 
-	/** Value of a field; null if it is empty. */
+	/** Value of a field, or null if it is empty. */
 	public <T> @Nullable T find(InventoryField<T> field) {
 		return field.in(this.values);
 	}
@@ -48,22 +48,22 @@ public record HostEntry(Map<InventoryField<?>, Object> values) {
 		return Objects.requireNonNull(find(InventoryFields.HOST_NAME));
 	}
 
-	/** The address where the other hosts reach it. */
+	/** The address that other hosts use to reach this host. */
 	public Ipv4Address address() {
 		return Objects.requireNonNull(find(InventoryFields.HOST_ADDRESS));
 	}
 
-	/** Interface for the virtual IP; null for the cluster's default. */
+	/** Interface for the virtual IP, or null for the cluster's default. */
 	public @Nullable InterfaceName networkInterface() {
 		return find(InventoryFields.HOST_INTERFACE);
 	}
 
-	/** Its site; null unless hosts are spread over sites. */
+	/** The host's site. Null unless hosts are spread over sites. */
 	public @Nullable SiteName site() {
 		return find(InventoryFields.HOST_SITE);
 	}
 
-	/** Its SSH address; null if it equals the cluster address. */
+	/** The host's SSH address, or null if it equals the cluster address. */
 	public @Nullable SshAddress sshAddress() {
 		return find(InventoryFields.HOST_SSH_ADDRESS);
 	}

@@ -20,7 +20,7 @@ final class HostSubnets {
 
 	/**
 	 * Parses a host address and remembers its subnet, if it has a prefix.
-	 * @throws IllegalArgumentException if a host can't have it
+	 * @throws IllegalArgumentException if the address isn't valid for a host
 	 */
 	Ipv4Address host(String text) {
 		String[] parts = Typed.network(text).split("/", 2);
@@ -55,8 +55,8 @@ final class HostSubnets {
 	}
 
 	/**
-	 * The subnets of these hosts. The prefix comes from the host's address, else from the
-	 * virtual IP, else it is /24.
+	 * The subnets of these hosts. The prefix comes from the host's address or the virtual
+	 * IP, in that order, and defaults to /24.
 	 */
 	List<Cidr> of(List<Ipv4Address> hosts, @Nullable Vip vip) {
 		return Cidr.widest(hosts.stream().map((address) -> {

@@ -29,7 +29,7 @@ public record Inventory(Map<InventoryField<?>, Object> values) {
 	private static final int COPIED_EVERYWHERE = 51;
 
 	/**
-	 * @throws IllegalArgumentException if a number is out of its range or a list is empty
+	 * @throws IllegalArgumentException if a number is out of range or a list is empty
 	 */
 	public Inventory {
 		values = Map.copyOf(values);
@@ -44,10 +44,10 @@ public record Inventory(Map<InventoryField<?>, Object> values) {
 	}
 
 	/**
-	 * Reads the JSON of the API; a field that is left out keeps its example value.
+	 * Reads the API's JSON. Omitted fields keep their example values.
 	 * @param shape determines the number of hosts
-	 * @param json maps, lists, strings, numbers as a JSON reader makes them
-	 * @throws InvalidInventoryException with every error, if there is any
+	 * @param json maps, lists, strings and numbers from a JSON parser
+	 * @throws InvalidInventoryException listing every error
 	 */
 	public static Inventory parse(Shape shape, Map<String, ?> json) {
 		return InventoryReader.read(shape, json);
@@ -86,7 +86,7 @@ public record Inventory(Map<InventoryField<?>, Object> values) {
 		return get(InventoryFields.INTERFACE);
 	}
 
-	/** VRRP's id, 1 to 255, unique in the network segment. */
+	/** The VRRP router id, from 1 to 255 and unique in the network segment. */
 	public int virtualRouterId() {
 		return get(InventoryFields.VIRTUAL_ROUTER_ID);
 	}
@@ -153,7 +153,7 @@ public record Inventory(Map<InventoryField<?>, Object> values) {
 		return get(InventoryFields.DATABASE_LINK_MBIT);
 	}
 
-	/** Probes of the load balancer in front; null if there is none. */
+	/** Probes of the load balancer in front, or null if there is none. */
 	public @Nullable Probes probes() {
 		return this.values.containsKey(InventoryFields.PROBE_THRESHOLD)
 				? new Probes(get(InventoryFields.PROBE_INTERVAL_SECONDS), get(InventoryFields.PROBE_THRESHOLD),
@@ -161,7 +161,7 @@ public record Inventory(Map<InventoryField<?>, Object> values) {
 				: null;
 	}
 
-	/** DNS names of the cluster; certificates are valid for them. */
+	/** The cluster's DNS names, which its certificates cover. */
 	public List<DomainName> names() {
 		return get(InventoryFields.NAMES);
 	}

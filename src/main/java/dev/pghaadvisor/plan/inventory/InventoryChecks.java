@@ -199,7 +199,7 @@ final class InventoryChecks {
 			.toList();
 	}
 
-	/** The most common subnet; the first one wins a tie. */
+	/** The most common subnet. The first one wins a tie. */
 	private static Cidr commonest(List<Ipv4Address> addresses, int prefix) {
 		List<Cidr> subnets = addresses.stream().map((address) -> Cidr.of(address, prefix)).toList();
 		return subnets.stream()

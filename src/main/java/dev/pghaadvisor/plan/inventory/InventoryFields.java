@@ -27,7 +27,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The fields of the inventory, in the order of answers.yaml. To add one, declare it here
- * and use it where it is needed, by {@link Inventory#get} or {@link HostEntry#find}.
+ * and read it with {@link Inventory#get} or {@link HostEntry#find}.
  */
 // NullAway rejects a non-null reader where a nullable one is expected.
 @SuppressWarnings("NullAway")
@@ -37,7 +37,7 @@ public final class InventoryFields {
 
 	private static final List<InventoryField<?>> OF_HOST = new ArrayList<>();
 
-	/** Set aside for documentation (RFC 5737); all example hosts are in it. */
+	/** The documentation subnet (RFC 5737), which holds all example hosts. */
 	static final Cidr EXAMPLE_NETWORK = Cidr.parse("192.0.2.0/24");
 
 	static final Vip EXAMPLE_VIP = Vip.parse("192.0.2.100/24");

@@ -28,7 +28,7 @@ final class InventoryReader {
 
 	private final Map<?, ?> json;
 
-	/** Examples for the host at this position; empty for the cluster. */
+	/** Examples for the host at this position, or empty for the cluster. */
 	private final Map<InventoryField<?>, Object> examples;
 
 	private final Map<InventoryField<?>, Object> values = new HashMap<>();
@@ -96,7 +96,7 @@ final class InventoryReader {
 		return field.in(this.values);
 	}
 
-	/** The value as the field's type reads it, or its example if it is left out. */
+	/** Parses a field's value, or returns the example value if the field is omitted. */
 	<T> @Nullable T read(InventoryField<T> field) {
 		return isGiven(field)
 				? field.type().reader().read(this.errors, this.prefix + field.id(), given(field), example(field))

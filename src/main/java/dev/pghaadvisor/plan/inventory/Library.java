@@ -10,7 +10,7 @@ import dev.pghaadvisor.questionnaire.Shown;
  * A library that PostgreSQL loads at startup, written as name or name=package.
  *
  * @param name its name in {@code shared_preload_libraries}
- * @param source the package that has it; empty for the usual one
+ * @param source the package that has it, or empty for the usual one
  */
 public record Library(String name, String source) {
 
@@ -18,7 +18,7 @@ public record Library(String name, String source) {
 
 	static final Library EXAMPLE = new Library("pg_stat_statements", "");
 
-	/** Endings of the package names in Debian and PGDG. */
+	/** Package name suffixes in Debian and PGDG. */
 	private static final Map<String, String> PACKAGES = Map.of("timescaledb", "timescaledb", "pg_cron", "cron",
 			"pgaudit", "pgaudit", "pg_partman_bgw", "partman");
 
@@ -36,7 +36,7 @@ public record Library(String name, String source) {
 	}
 
 	/**
-	 * The package to install; empty if none is known, as for PostgreSQL's own modules.
+	 * The package to install, or empty if none is known, as for PostgreSQL's own modules.
 	 */
 	public Optional<String> packageFor(int postgresql) {
 		return this.source.isEmpty() ? Optional.ofNullable(PACKAGES.get(this.name))

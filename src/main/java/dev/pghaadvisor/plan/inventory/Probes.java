@@ -11,7 +11,7 @@ import dev.pghaadvisor.plan.shape.Balancer;
  *
  * @param intervalSeconds between two probes of one host, 1 to 300
  * @param threshold consecutive results that change a host's state, 1 to 10
- * @param networks the load balancer's subnets; empty if unknown
+ * @param networks the load balancer's subnets, or empty if unknown
  */
 public record Probes(int intervalSeconds, int threshold, List<Cidr> networks) {
 
@@ -26,7 +26,7 @@ public record Probes(int intervalSeconds, int threshold, List<Cidr> networks) {
 	public static final Probes USUAL = new Probes(5, 2, List.of());
 
 	/**
-	 * @throws IllegalArgumentException if a number is out of its range
+	 * @throws IllegalArgumentException if a number is out of range
 	 */
 	public Probes {
 		if (intervalSeconds < 1 || intervalSeconds > LONGEST_INTERVAL || threshold < 1 || threshold > MOST_IN_A_ROW) {

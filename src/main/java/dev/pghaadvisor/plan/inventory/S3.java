@@ -74,7 +74,7 @@ public final class S3 {
 			}
 		}
 
-		/** Also reads the URI and the ARN that consoles offer to copy. */
+		/** Also accepts the URI or ARN copied from a provider's console. */
 		static Bucket parse(String text) {
 			return new Bucket(text.replaceAll("^(s3://|arn:aws:s3:::)|/$", ""));
 		}

@@ -7,8 +7,8 @@ import java.util.regex.Pattern;
 import dev.pghaadvisor.questionnaire.Shown;
 
 /**
- * Name of a database or role. It is quoted in SQL; in {@code pg_hba.conf}, YAML, a shell
- * and connection strings it needs no quotes.
+ * Name of a database or role. It is quoted in SQL, but needs no quotes in
+ * {@code pg_hba.conf}, YAML, shell scripts or connection strings.
  *
  * @param value 1 to 63 characters, PostgreSQL's limit for names
  */
@@ -23,15 +23,15 @@ public record SqlName(String value) {
 			"rewind_user", "root");
 
 	/**
-	 * Words with a meaning of their own in pg_hba.conf, where roles are named, or in
-	 * YAML.
+	 * Words with a special meaning in YAML or in the role column of pg_hba.conf.
 	 */
 	private static final Set<String> KEYWORDS = Set.of("replication", "sameuser", "samerole", "samegroup", "public",
 			"none", "yes", "no", "off", "y", "n");
 
 	/**
 	 * The reserved key words of PostgreSQL 17, including those that may be function or
-	 * type names (the manual's appendix C, "reserved" in its PostgreSQL column).
+	 * type names. Appendix C of the manual marks them as "reserved" in the PostgreSQL
+	 * column.
 	 */
 	private static final Set<String> RESERVED = Set.of("all", "analyse", "analyze", "and", "any", "array", "as", "asc",
 			"asymmetric", "authorization", "binary", "both", "case", "cast", "check", "collate", "collation", "column",

@@ -12,8 +12,8 @@ import dev.pghaadvisor.questionnaire.Typed;
 /**
  * An IPv4 network.
  *
- * @param network its first address; bits beyond the prefix are zero
- * @param prefix length in bits, 8 to 32; a shorter prefix would allow too much of the
+ * @param network its first address, with all host bits set to zero
+ * @param prefix length in bits, 8 to 32. A shorter prefix would allow too much of the
  * internet
  */
 public record Cidr(Ipv4Address network, int prefix) {
@@ -119,7 +119,7 @@ public record Cidr(Ipv4Address network, int prefix) {
 		return this.network + "/" + this.prefix;
 	}
 
-	/** Also reads a single address, as a subnet of its own. */
+	/** Also accepts a single address and treats it as a /32 subnet. */
 	public static Cidr parseOrHost(String text) {
 		return parse(Ipv4Address.isOne(text) ? text + "/32" : text);
 	}

@@ -9,7 +9,8 @@ import dev.pghaadvisor.questionnaire.Shown;
  * A DNS name of the cluster.
  *
  * @param value labels of lower-case letters, digits and hyphens joined by dots, 253
- * characters at most (RFC 1035); the last label has a letter, so it can't be an address
+ * characters at most (RFC 1035). The last label has a letter, so the name can't be an
+ * address
  */
 public record DomainName(String value) {
 

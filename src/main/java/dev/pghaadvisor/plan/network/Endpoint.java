@@ -11,7 +11,7 @@ import java.util.List;
 public record Endpoint(List<Ipv4Address> hosts, int port) {
 
 	/**
-	 * @throws IllegalArgumentException without any host
+	 * @throws IllegalArgumentException if there are no hosts
 	 */
 	public Endpoint {
 		if (hosts.isEmpty()) {
@@ -20,7 +20,7 @@ public record Endpoint(List<Ipv4Address> hosts, int port) {
 		hosts = List.copyOf(hosts);
 	}
 
-	/** The first host: the virtual IP where there is one. */
+	/** The first host, which is the virtual IP if there is one. */
 	public Ipv4Address host() {
 		return this.hosts.get(0);
 	}

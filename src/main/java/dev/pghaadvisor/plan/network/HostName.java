@@ -53,7 +53,7 @@ public record HostName(String value) {
 	}
 
 	/**
-	 * The name of its replication slot: Patroni replaces hyphens and dots
+	 * The name of the host's replication slot. Patroni replaces hyphens and dots
 	 * ({@code slot_name_from_member_name}), and two members can't share a slot.
 	 */
 	public String slot() {

@@ -8,7 +8,8 @@ import dev.pghaadvisor.questionnaire.Typed;
 /**
  * A network interface's name.
  *
- * @param value 1 to 15 characters, the kernel's limit (IFNAMSIZ 16 with the final zero)
+ * @param value 1 to 15 characters, the kernel's limit (IFNAMSIZ is 16, including the
+ * terminating null byte)
  */
 public record InterfaceName(String value) {
 
@@ -30,7 +31,7 @@ public record InterfaceName(String value) {
 	}
 
 	/**
-	 * Reads a name as the system's programs print it, like {@code eth0@if3}.
+	 * Reads a name as system tools print it, like {@code eth0@if3}.
 	 * @throws IllegalArgumentException if the name is not {@link #VALID}
 	 */
 	public static InterfaceName parse(String text) {

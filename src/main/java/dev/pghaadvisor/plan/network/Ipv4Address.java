@@ -5,8 +5,8 @@ import java.util.regex.Pattern;
 import dev.pghaadvisor.questionnaire.Shown;
 
 /**
- * An IPv4 address in its one canonical spelling; leading zeros are refused because some
- * programs read them as octal.
+ * An IPv4 address in canonical form. Leading zeros are rejected because some programs
+ * read them as octal.
  *
  * @param value four decimal octets, like 192.0.2.11
  */

@@ -1,6 +1,6 @@
 package dev.pghaadvisor.plan.network;
 
-/** The ports of every part, the same in each bundle. */
+/** The ports of all components, which are the same in every bundle. */
 public final class Ports {
 
 	public static final int POSTGRESQL = 5432;
@@ -23,10 +23,10 @@ public final class Ports {
 	/** Patroni's REST API. */
 	public static final int PATRONI = 8008;
 
-	/** etcd for its clients. */
+	/** etcd's client port. */
 	public static final int ETCD_CLIENT = 2379;
 
-	/** etcd among its members. */
+	/** etcd's peer port. */
 	public static final int ETCD_PEER = 2380;
 
 	/** SSH, for Ansible and administrators. */
@@ -40,13 +40,13 @@ public final class Ports {
 	/** pgBackRest's TLS server. */
 	public static final int PGBACKREST = 8432;
 
-	/** Metrics of a host. */
+	/** Host metrics. */
 	public static final int NODE_EXPORTER = 9100;
 
-	/** Metrics of PostgreSQL. */
+	/** PostgreSQL metrics. */
 	public static final int POSTGRES_EXPORTER = 9187;
 
-	/** Metrics of etcd. */
+	/** etcd metrics. */
 	public static final int ETCD_METRICS = 2381;
 
 	private Ports() {

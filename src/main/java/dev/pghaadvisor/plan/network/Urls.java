@@ -26,12 +26,12 @@ public final class Urls {
 		return this.scheme + host + ":" + Ports.PATRONI;
 	}
 
-	/** etcd's API for its clients on that host. */
+	/** etcd's client URL on that host. */
 	public String etcd(String host) {
 		return this.scheme + host + ":" + Ports.ETCD_CLIENT;
 	}
 
-	/** etcd's API for its other members on that host. */
+	/** etcd's peer URL on that host. */
 	public String etcdPeer(String host) {
 		return this.scheme + host + ":" + Ports.ETCD_PEER;
 	}

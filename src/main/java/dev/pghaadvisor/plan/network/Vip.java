@@ -3,7 +3,7 @@ package dev.pghaadvisor.plan.network;
 /**
  * The virtual IP that moves between hosts, with the prefix of their subnet.
  *
- * @param address an address no host has
+ * @param address an address that no host uses
  * @param prefix length in bits, 8 to 30, as on the hosts' interface
  */
 public record Vip(Ipv4Address address, int prefix) {
@@ -12,7 +12,7 @@ public record Vip(Ipv4Address address, int prefix) {
 
 	/**
 	 * @throws IllegalArgumentException if the prefix is out of range or the address is
-	 * the subnet's own or its broadcast address
+	 * the subnet's network or broadcast address
 	 */
 	public Vip {
 		if (prefix < 8 || prefix > 30) {

@@ -18,8 +18,8 @@ public record HaproxyTimers(int interMs, int fastInterMs, int downInterMs, int f
 	private static final int TIMEOUT = 3;
 
 	/**
-	 * Reacts quickly to a refusal, but waits for the timeout on silence, because a busy
-	 * server answers late.
+	 * Reacts quickly to a refused connection, but gives a silent server the full timeout,
+	 * because a busy server responds slowly.
 	 * @param patroni the timers that say how soon another host can lead
 	 */
 	public static HaproxyTimers of(PatroniTimers patroni) {

@@ -5,11 +5,11 @@ import dev.pghaadvisor.rules.Design;
 /**
  * Keepalived's timers.
  *
- * @param advertInterval seconds between two VRRP adverts; below 1 needs VRRPv3
+ * @param advertInterval seconds between two VRRP adverts. Values below 1 need VRRPv3
  * @param interval seconds between two runs of the check script
  * @param timeout seconds within which a program must answer the check script
  * @param fall failed runs until the host releases the virtual IP
- * @param rise successful runs until it may hold it
+ * @param rise successful runs until the host can hold the virtual IP
  */
 public record KeepalivedTimers(double advertInterval, int interval, int timeout, int fall, int rise) {
 
@@ -24,7 +24,7 @@ public record KeepalivedTimers(double advertInterval, int interval, int timeout,
 	/**
 	 * Chooses the timers for a design. With HAProxy, adverts are slow, so that a short
 	 * stall doesn't move the virtual IP and close every session. Without HAProxy, adverts
-	 * are fast: only the leader's host can hold the virtual IP, and each new leader waits
+	 * are fast. Only the leader's host can hold the virtual IP, and each new leader waits
 	 * for three adverts.
 	 * @param patroni the timers that say how soon another host can lead
 	 */
@@ -48,8 +48,8 @@ public record KeepalivedTimers(double advertInterval, int interval, int timeout,
 	}
 
 	/**
-	 * Seconds until the host releases the virtual IP at the latest: a refused connection
-	 * fails a run at once, silence only after the timeout.
+	 * Maximum seconds until the host releases the virtual IP. A refused connection fails
+	 * a check at once, but an unanswered check fails only after the timeout.
 	 */
 	public int slowestFall() {
 		return this.interval + patience() * Math.max(this.interval, this.timeout);

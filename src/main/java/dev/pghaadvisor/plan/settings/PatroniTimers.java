@@ -10,8 +10,8 @@ import dev.pghaadvisor.rules.Settings;
  * @param ttl how long the leader key lives without being renewed
  * @param loopWait the longest sleep between two checks of the cluster
  * @param retryTimeout how long etcd and PostgreSQL are retried before giving up
- * @param primaryStartTimeout how long a crashed leader may restart in place; 0 fails over
- * at once
+ * @param primaryStartTimeout how long a crashed leader gets to restart in place, or 0 to
+ * fail over at once
  */
 public record PatroniTimers(int ttl, int loopWait, int retryTimeout, int primaryStartTimeout) {
 

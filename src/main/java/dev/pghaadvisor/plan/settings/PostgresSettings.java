@@ -39,7 +39,7 @@ public record PostgresSettings(List<Setting> settings) {
 	 *
 	 * @param name its name in PostgreSQL
 	 * @param value as postgresql.conf would hold it, without quotes
-	 * @param because why this value
+	 * @param because the reason for this value
 	 * @param scope where it is kept
 	 */
 	public record Setting(String name, String value, String because, Scope scope) {

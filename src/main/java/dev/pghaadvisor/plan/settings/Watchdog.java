@@ -7,7 +7,7 @@ import dev.pghaadvisor.questionnaire.Values;
 /** Watchdog that resets the leader's host when Patroni stops sending keepalives. */
 public enum Watchdog implements Named {
 
-	/** Nothing is set up; Patroni still uses a device that postgres can open. */
+	/** Nothing is set up, but Patroni still uses any device that postgres can open. */
 	NONE("automatic"),
 
 	/** A kernel timer, which doesn't fire if the kernel hangs. */

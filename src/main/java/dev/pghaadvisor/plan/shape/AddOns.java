@@ -66,7 +66,7 @@ public record AddOns(Pooler pooler, Backups backups, boolean monitoring, boolean
 		return this.backups == Backups.S3;
 	}
 
-	/** End of a shape's id; empty without add-ons. */
+	/** The suffix of a shape's id, or empty without add-ons. */
 	String suffix() {
 		return (pooled() ? "-" + this.pooler.id() : "") + (backedUp() ? "-" + this.backups.id() : "")
 				+ (this.monitoring ? "-monitored" : "") + (this.reporting ? "-reporting" : "");

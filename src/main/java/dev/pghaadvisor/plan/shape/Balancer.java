@@ -18,16 +18,16 @@ public enum Balancer implements Named {
 	 */
 	AWS("an AWS Network Load Balancer", List.of(), true, true),
 
-	/** Probes come from one address that is the same everywhere. */
+	/** Probes come from one address, which is the same in every network. */
 	AZURE("an internal Azure Standard Load Balancer", List.of("168.63.129.16/32"), false, false),
 
-	/** Probes come from two ranges that are the same everywhere. */
+	/** Probes come from two ranges, which are the same in every network. */
 	GCP("an internal passthrough Network Load Balancer of Google Cloud", List.of("35.191.0.0/16", "130.211.0.0/22"),
 			false, true),
 
 	OTHER("a load balancer with HTTP health checks", List.of(), true, false);
 
-	/** The provider; none with any other entry point. */
+	/** The provider, or none with any other entry point. */
 	public static final Choice.Ruled<Optional<Balancer>> CHOICE = new Choice.Ruled<>("balancer",
 			Values.of(Balancer.class).orNone("none"));
 
@@ -50,15 +50,15 @@ public enum Balancer implements Named {
 		return this.title;
 	}
 
-	/** Documented probe sources; empty if they depend on the user's network. */
+	/** Documented probe sources, or empty if they depend on the user's network. */
 	public List<Cidr> probeSources() {
 		return this.probeSources;
 	}
 
 	/**
-	 * Whether it routes to all hosts when none is healthy (AWS, "Health checks for
-	 * Network Load Balancer target groups"; Google Cloud, "Internal passthrough Network
-	 * Load Balancer overview", unhealthy backends).
+	 * Whether the load balancer routes to all hosts when none is healthy. See AWS,
+	 * "Health checks for Network Load Balancer target groups". See also Google Cloud,
+	 * "Internal passthrough Network Load Balancer overview" (unhealthy backends).
 	 */
 	public boolean failsOpen() {
 		return this.failsOpen;

@@ -82,12 +82,12 @@ public record Distribution(String name, String release, String suite,
 		return ALL.stream().filter((distribution) -> distribution.id().equals(id)).findFirst();
 	}
 
-	/** The answer that selects it, such as {@code ubuntu-24}. */
+	/** The answer that selects this distribution, such as {@code ubuntu-24}. */
 	public String id() {
 		return system() + "-" + this.release.replaceFirst("\\..*", "");
 	}
 
-	/** Its {@code ID} in /etc/os-release. */
+	/** The distribution's {@code ID} in /etc/os-release. */
 	public String system() {
 		return this.name.toLowerCase(Locale.ROOT);
 	}

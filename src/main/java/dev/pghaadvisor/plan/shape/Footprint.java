@@ -14,7 +14,7 @@ public enum Footprint implements Named {
 	/** Three database hosts that run everything. */
 	SIMPLE_3(Design.SIMPLE, 3, 0, 0),
 
-	/** etcd on three hosts of its own. */
+	/** etcd on three dedicated hosts. */
 	SIMPLE_6(Design.SIMPLE, 3, 3, 0),
 
 	/** Four database hosts and a witness, which makes five etcd members. */
@@ -26,7 +26,7 @@ public enum Footprint implements Named {
 	/** Three database hosts that run every layer. */
 	FULL_3(Design.FULL, 3, 0, 0),
 
-	/** HAProxy on two hosts of its own. */
+	/** HAProxy on two dedicated hosts. */
 	FULL_5(Design.FULL, 3, 0, 2),
 
 	/** HAProxy on two dedicated hosts, and etcd on three. */

@@ -10,7 +10,7 @@ public enum HostsAvailable implements Named {
 	/** Too few for any design. */
 	TWO("two", 0),
 
-	/** Two for the database; the third is small. */
+	/** Two database hosts and a small third host. */
 	TWO_AND_WITNESS("two-and-witness", 3),
 
 	THREE("three", 3), FIVE("five", 5), EIGHT("eight-or-more", 8);

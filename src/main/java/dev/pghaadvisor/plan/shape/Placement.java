@@ -10,7 +10,7 @@ public enum Placement implements Named {
 	/** In one site, or with no site assigned. */
 	TOGETHER,
 
-	/** Over three sites, any of which may fail. */
+	/** Spread across three sites, any of which can fail. */
 	THREE_SITES;
 
 	public static final Choice.Ruled<Placement> CHOICE = new Choice.Ruled<>("placement", Values.of(Placement.class));

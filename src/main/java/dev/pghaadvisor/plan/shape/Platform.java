@@ -168,7 +168,7 @@ public record Platform(Distribution distribution, int postgresql, Source source)
 	}
 
 	/**
-	 * Whether {@code keepalived -t} survives a script that doesn't run as root. Version
+	 * Whether {@code keepalived -t} can handle a script that doesn't run as root. Version
 	 * 2.2.7 exits with SIGTERM.
 	 */
 	public boolean keepalivedChecksScriptsOfOthers() {

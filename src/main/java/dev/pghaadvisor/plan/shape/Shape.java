@@ -16,7 +16,7 @@ import dev.pghaadvisor.rules.Settings;
  * Number of hosts and their roles, known before the user enters any host.
  *
  * @param design simple or full
- * @param footprint how the roles are spread; it belongs to the design
+ * @param footprint how the roles are spread, which must match the design
  * @param entry the entry point
  * @param platform the distribution
  * @param placement location of the hosts

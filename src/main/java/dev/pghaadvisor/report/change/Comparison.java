@@ -11,15 +11,15 @@ import dev.pghaadvisor.report.FailureChart;
 import dev.pghaadvisor.report.ReportView;
 
 /**
- * Compares what two sets of answers lead to.
+ * Compares the results of two sets of answers.
  *
- * @param first short label of the first set; empty if the answers are equal
+ * @param first short label of the first set, or empty if the answers are equal
  * @param second short label of the second set
  * @param results all key results, whether they differ or not
  * @param answers questions that were answered differently
  * @param settings that differ
  * @param files host files that differ
- * @param sides the recommended design of each; empty if one of them has none
+ * @param sides the recommended design of each, or empty if one of them has none
  * @param drawings the cluster of each
  */
 public record Comparison(String first, String second, List<Difference> results, List<Difference> answers,

@@ -37,9 +37,9 @@ public record Consequence(String asked, String effect, List<String> parts, List<
 	}
 
 	/**
-	 * Compares two recommendations about different answers.
+	 * Compares the recommendations for two sets of answers.
 	 * @param then before the answers changed, with its view
-	 * @param now after it
+	 * @param now after the answers changed
 	 */
 	public static Consequence of(Recommendation then, ReportView thenView, Recommendation now, ReportView nowView) {
 		List<String> parts = new ArrayList<>();
@@ -117,7 +117,7 @@ public record Consequence(String asked, String effect, List<String> parts, List<
 		}
 	}
 
-	/** Mentions it if etcd moves to or from dedicated hosts. */
+	/** Adds a note if etcd moves to or from dedicated hosts. */
 	private static void etcd(@Nullable ClusterPlan then, @Nullable ClusterPlan now, List<String> parts) {
 		if (then == null || now == null) {
 			return;

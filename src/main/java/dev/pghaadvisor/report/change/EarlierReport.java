@@ -11,9 +11,9 @@ import org.jspecify.annotations.Nullable;
  *
  * @param view what it says
  * @param answers the answers as given, including "not sure"
- * @param inventory the inventory in the API's shape; null if blocked
- * @param files the files that came with it by their path below the bundle's folder; empty
- * if there were none
+ * @param inventory the inventory in the API's format, or null if blocked
+ * @param files the report's files, keyed by path within the bundle's folder, or empty if
+ * there were none
  */
 public record EarlierReport(ReportView view, Map<String, String> answers, @Nullable Map<String, Object> inventory,
 		SortedMap<String, byte[]> files) {

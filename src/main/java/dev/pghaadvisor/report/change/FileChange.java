@@ -20,7 +20,7 @@ import dev.pghaadvisor.plan.ClusterPlan;
  * @param path in the bundle, on the first host where it differs
  * @param name where it is on its host
  * @param presence which side has it
- * @param lines how many of its lines are new or different; 0 if it is gone
+ * @param lines the number of new or changed lines (0 for a removed file)
  * @param before its lines on the first side
  * @param after its lines on the second side
  */
@@ -44,7 +44,7 @@ public record FileChange(String path, String name, Presence presence, int lines,
 	}
 
 	/**
-	 * Compares the files for hosts. The rest of a bundle repeats answers and reasons.
+	 * Compares the host files. The rest of a bundle repeats answers and reasons.
 	 */
 	static List<FileChange> between(Recommendation first, Recommendation second) {
 		return between(onHosts(first), onHosts(second));

@@ -13,7 +13,7 @@ import dev.pghaadvisor.plan.ClusterPlan;
 /**
  * The advice for a request.
  *
- * @param recommendation everything that follows from it
+ * @param recommendation the complete result
  * @param notices important defaults that were applied, one sentence each
  */
 record Advised(Recommendation recommendation, List<String> notices) {

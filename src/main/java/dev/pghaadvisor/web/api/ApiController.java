@@ -43,7 +43,7 @@ import org.springframework.web.bind.annotation.RequestMapping;
 import org.springframework.web.bind.annotation.RestController;
 import org.springframework.web.server.ResponseStatusException;
 
-/** The JSON API; docs are at /v3/api-docs. */
+/** The JSON API, documented at /v3/api-docs. */
 @RestController
 @RequestMapping("/api/v1")
 @SecurityScheme(name = "deletionToken", type = SecuritySchemeType.HTTP, scheme = "bearer",
@@ -75,7 +75,7 @@ class ApiController {
 		this.deciding = advisor.deciding();
 	}
 
-	/** Lets clients keep the questionnaire until the rules change. */
+	/** Lets clients cache the questionnaire until the rules change. */
 	@GetMapping("/questionnaire")
 	ResponseEntity<QuestionnaireDocument> questionnaire() {
 		return ResponseEntity.ok()

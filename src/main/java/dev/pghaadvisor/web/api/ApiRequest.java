@@ -22,10 +22,9 @@ import tools.jackson.databind.json.JsonMapper;
 /**
  * Body of a request: answers by question and an inventory, both optional.
  *
- * @param answers question to option, as given
+ * @param answers options by question, as given
  * @param inventory maps, lists, strings and numbers, as given
- * @param rulesVersion the rules that an answers.yaml was made with; null for other
- * requests
+ * @param rulesVersion the rules version from an answers.yaml, or null for other requests
  */
 record ApiRequest(Map<String, String> answers, Map<String, Object> inventory, @Nullable String rulesVersion) {
 

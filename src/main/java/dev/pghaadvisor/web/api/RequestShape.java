@@ -16,8 +16,8 @@ import io.swagger.v3.oas.annotations.parameters.RequestBody;
  * The body that {@link ApiRequest} reads, as the API's description shows it. That class
  * parses bodies itself, so that it can report every invalid field.
  *
- * @param answers question id to option id; what is left out takes its default
- * @param inventory what is left out keeps its default or its example
+ * @param answers option ids by question id. Omitted questions get their defaults
+ * @param inventory the inventory. Omitted fields keep their default or example values
  * @param rulesVersion of an answers.yaml
  */
 @Schema(name = "Request")

@@ -41,7 +41,7 @@ class EvidenceController {
 	}
 
 	/**
-	 * A file of evidence as the page shows it.
+	 * An evidence file as the page shows it.
 	 *
 	 * @param earlierFiles whether it was recorded with earlier files
 	 */

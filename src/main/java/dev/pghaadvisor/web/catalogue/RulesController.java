@@ -53,7 +53,7 @@ class RulesController {
 	/**
 	 * A situation and the recommendation for it.
 	 *
-	 * @param expected the expected result, if it differs; otherwise empty
+	 * @param expected the expected result, if it differs, or else empty
 	 */
 	record SituationLine(String id, String title, String told, String recommended, String expected, String because,
 			String link) {

@@ -1,4 +1,4 @@
-/** Shows what the advice rests on: every rule and every measurement. */
+/** Lists the rules and measurements that the advice is based on. */
 @ApplicationModule(allowedDependencies = { "questionnaire", "rules", "forecast", "advice", "web.input" })
 @NullMarked
 package dev.pghaadvisor.web.catalogue;

@@ -51,7 +51,7 @@ class CompareController {
 			return "/advice/files/" + path + (this.answers.isEmpty() ? "" : "?" + this.answers);
 		}
 
-		/** Page of a file with the differences from other answers marked. */
+		/** Link to a file's page, highlighting the differences from the other side. */
 		public String fileSince(String path, Side other) {
 			return "/advice/files/" + path + "?" + this.answers + (this.answers.isEmpty() ? "" : "&") + FilesPage.SINCE
 					+ "=" + UriUtils.encode(other.answers, StandardCharsets.UTF_8);
@@ -61,7 +61,8 @@ class CompareController {
 
 	/**
 	 * Compares {@code a} with {@code b}, or with the defaults if {@code b} is missing. If
-	 * {@code a} is the defaults too, uses the first preset with the other design.
+	 * {@code a} also has only default answers, uses the first preset with the other
+	 * design.
 	 */
 	@GetMapping("/compare")
 	String compare(@RequestParam(defaultValue = "") String a, @RequestParam(required = false) @Nullable String b,
@@ -101,7 +102,9 @@ class CompareController {
 					.orElseGet(() -> given(""));
 	}
 
-	/** Replaces answers that cannot be read by their defaults; the page names them. */
+	/**
+	 * Replaces invalid answers with their defaults. The page lists the replaced answers.
+	 */
 	private GivenAnswers given(String query) {
 		return GivenAnswers.of(this.advisor.questionnaire(),
 				GivenAnswers.parameters("?" + query).orElseGet(LinkedMultiValueMap::new));

@@ -1,4 +1,4 @@
-/** Shows what two sets of answers lead to, side by side. */
+/** Shows the results of two sets of answers side by side. */
 @ApplicationModule(allowedDependencies = { "questionnaire", "rules", "advice", "report", "web.input", "web.files" })
 @NullMarked
 package dev.pghaadvisor.web.compare;

@@ -1,11 +1,11 @@
 package dev.pghaadvisor.web.files;
 
 /**
- * Addresses of the files of one bundle.
+ * URLs for a bundle's files.
  *
  * @param pages URL prefix of file pages
  * @param raw URL prefix of raw files
- * @param query query string of file pages, with its question mark; may be empty
+ * @param query query string of file pages, with its question mark (may be empty)
  * @param answers query string of raw files and pages without highlights
  */
 public record FileLinks(String pages, String raw, String query, String answers) {

@@ -13,7 +13,7 @@ import java.util.stream.Collectors;
 import dev.pghaadvisor.report.change.FileChange;
 
 /**
- * The files of a bundle as a tree for reading: hosts with the same files are one entry.
+ * A bundle's files as a tree. Hosts with the same files share one entry.
  *
  * @param groups the admin's machine first, then hosts
  */
@@ -83,12 +83,12 @@ record FileTree(List<Group> groups) {
 		return new Entry(name, path, path.equals(current));
 	}
 
-	/** The host that a file is for; empty if it stays on the admin's machine. */
+	/** The host that a file is for, or empty if the file stays on the admin's machine. */
 	static String host(String path) {
 		return path.startsWith(HOSTS) ? path.split("/", 3)[1] : "";
 	}
 
-	/** Path on its host. Files that stay in the host's folder have no slash. */
+	/** A file's path on its host. Files that stay in the host's folder have no slash. */
 	static String name(String path) {
 		return host(path).isEmpty() ? path : FileChange.onHost(path);
 	}

@@ -11,7 +11,7 @@ import org.springframework.http.HttpStatus;
 import org.springframework.ui.Model;
 import org.springframework.web.server.ResponseStatusException;
 
-/** The page of one file, with all others of its bundle beside it. */
+/** Shows one file, with the bundle's other files listed beside it. */
 public final class FilesPage {
 
 	/** The parameter that names the host to compare with. */
@@ -33,7 +33,7 @@ public final class FilesPage {
 
 	/**
 	 * Fills in the page.
-	 * @param path the file, with an optional leading slash; defaults to the README
+	 * @param path the file, with an optional leading slash. Defaults to the README
 	 * @param beside the host whose file it is compared with, if any
 	 * @param earlier the files of other answers to compare with, if any
 	 * @return the name of the template

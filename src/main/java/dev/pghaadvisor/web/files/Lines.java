@@ -22,7 +22,7 @@ final class Lines {
 
 	private static final List<String> KINDS = List.of("string", "variable", "amount");
 
-	/** Files in which a hash starts no comment. */
+	/** Files in which a hash doesn't start a comment. */
 	private static final Pattern PROSE = Pattern.compile(".*[.](md|html|json)");
 
 	/**
@@ -32,8 +32,8 @@ final class Lines {
 	 * @param indent leading whitespace
 	 * @param key the first word, if it names a setting
 	 * @param rest what follows, token by token
-	 * @param reason the comment; empty if there is none
-	 * @param changed whether the other file has another line here
+	 * @param reason the comment, or empty if there is none
+	 * @param changed whether the other file has a different line here
 	 */
 	record Row(int number, String indent, String key, List<Token> rest, String reason, boolean changed) {
 
@@ -42,7 +42,7 @@ final class Lines {
 	/**
 	 * A token of a line.
 	 *
-	 * @param kind string, variable or amount; empty for the text between
+	 * @param kind string, variable or amount. Empty for other text
 	 */
 	record Token(String kind, String text) {
 
@@ -53,7 +53,7 @@ final class Lines {
 
 	/**
 	 * Splits a file into rows. A standalone comment is a row without text.
-	 * @param other the text to compare with; pass the same text for no comparison
+	 * @param other the text to compare with. Pass the same text to skip the comparison
 	 */
 	static List<Row> of(String path, String text, String other) {
 		List<String> lines = text.lines().toList();

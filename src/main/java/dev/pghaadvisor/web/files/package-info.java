@@ -1,4 +1,6 @@
-/** Shows files with their reasons, before anything is stored and afterwards. */
+/**
+ * Shows generated files with their explanations, both in previews and in stored reports.
+ */
 @ApplicationModule(
 		allowedDependencies = { "questionnaire", "plan", "advice", "bundle", "report", "web.server", "web.input" })
 @NullMarked

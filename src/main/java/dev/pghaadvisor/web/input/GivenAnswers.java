@@ -26,8 +26,8 @@ import org.springframework.web.util.UriUtils;
  * default and a notice.
  *
  * @param answers the valid answers, completed with defaults
- * @param built layout of a running cluster, which is safe to put into links; empty for a
- * new cluster
+ * @param built layout of a running cluster, which is safe to put into links, or empty for
+ * a new cluster
  * @param replaced one notice per invalid answer
  * @param canonical whether the query string is minimal
  */
@@ -115,12 +115,12 @@ public record GivenAnswers(Answers answers, Map<String, String> built, List<Stri
 		return of(questionnaire, answers);
 	}
 
-	/** Reads the answers from a URL; the defaults if the URL is malformed. */
+	/** Reads the answers from a URL, or returns the defaults if the URL is malformed. */
 	public static GivenAnswers ofAddress(Questionnaire questionnaire, String address) {
 		return among(questionnaire, parameters(address).orElseGet(LinkedMultiValueMap::new));
 	}
 
-	/** Parses a URL's query string; empty if it is malformed. */
+	/** Parses a URL's query string. Returns empty if it is malformed. */
 	public static Optional<MultiValueMap<String, String>> parameters(String address) {
 		try {
 			MultiValueMap<String, String> query = new LinkedMultiValueMap<>();

@@ -52,7 +52,7 @@ public final class PastedHosts {
 
 	private final Map<String, Map<String, String>> hosts = new LinkedHashMap<>();
 
-	/** Place of each host in the plan's order, by its Ansible groups. */
+	/** Each host's position in the plan, based on its Ansible groups. */
 	private final Map<String, Integer> ranks = new HashMap<>();
 
 	private PastedHosts() {

@@ -21,7 +21,7 @@ public final class TypedCoverPage {
 	private TypedCoverPage() {
 	}
 
-	/** Lists what is wrong with the fields; empty if they can be used. */
+	/** Lists the errors in the fields, if any. */
 	public static List<InputError> errors(MultiValueMap<String, String> typed) {
 		return List.of(MADE_FOR, MADE_BY, PURPOSE)
 			.stream()

@@ -20,7 +20,7 @@ import org.springframework.web.bind.annotation.RequestParam;
 import org.springframework.web.multipart.MultipartFile;
 
 /**
- * Starts again from the answers.yaml of a bundle. Nothing is stored, and names and
+ * Reloads the answers from a bundle's answers.yaml. Nothing is stored, and names and
  * addresses never appear in links.
  */
 @Controller

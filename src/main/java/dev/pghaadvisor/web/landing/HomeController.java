@@ -25,7 +25,7 @@ import org.springframework.ui.Model;
 import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.RequestHeader;
 
-/** The first page: both designs, the presets, and where to start. */
+/** The home page: both designs, the presets, and where to start. */
 @Controller
 class HomeController {
 
@@ -64,7 +64,7 @@ class HomeController {
 			.orElse(null);
 	}
 
-	/** Answers terminals with text, and browsers with the page. */
+	/** Returns plain text to command-line clients and HTML to browsers. */
 	@GetMapping("/")
 	Object home(@RequestHeader(name = HttpHeaders.USER_AGENT, defaultValue = "") String userAgent, Model model,
 			HttpServletResponse response) {
@@ -75,7 +75,7 @@ class HomeController {
 		return page(model);
 	}
 
-	/** Fills in the page, also after an invalid upload. */
+	/** Fills in the page. Also used after an invalid upload. */
 	String page(Model model) {
 		model.addAttribute("presets", this.presets);
 		model.addAttribute("failures", this.failures);
@@ -109,7 +109,7 @@ class HomeController {
 	/**
 	 * A preset's card.
 	 *
-	 * @param neighbour the preset before it; empty for the first
+	 * @param neighbour the preset before it, or empty for the first
 	 */
 	record PresetLine(String title, String description, String leadsTo, long unlikeDefault, String neighbour,
 			long unlikeNeighbour, String adviceLink, String wizardLink, String compareLink) {

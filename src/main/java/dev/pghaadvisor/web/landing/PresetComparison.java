@@ -70,7 +70,8 @@ record PresetComparison(List<String> titles, List<Row> rows) {
 	}
 
 	/**
-	 * Counts the answers in which a preset differs from the one before; 0 for the first.
+	 * Counts the answers in which a preset differs from the one before, or 0 for the
+	 * first.
 	 */
 	long unlikeNeighbour(int preset) {
 		return this.rows.stream().filter((row) -> row.cells().get(preset).unlikeNeighbour()).count();

@@ -16,9 +16,9 @@ import org.springframework.util.MultiValueMap;
 /**
  * A bundle's answers.yaml, read back. Its content is validated like links and form input.
  *
- * @param answers question to option, as written
+ * @param answers options by question, as written
  * @param typed the form's fields, as written
- * @param rulesVersion which rules were in force; null if the file does not say so
+ * @param rulesVersion which rules were in force, or null if the file does not say
  */
 record SavedAnswers(MultiValueMap<String, String> answers, MultiValueMap<String, String> typed,
 		@Nullable String rulesVersion) {
@@ -43,7 +43,7 @@ record SavedAnswers(MultiValueMap<String, String> answers, MultiValueMap<String,
 				case "answers" -> fields(part, yaml).forEach((id, option) -> saved.answers.add(id, text(option, yaml)));
 				case "inventory" -> fields(part, yaml).forEach((field, value) -> saved.keep(field, value, yaml));
 				case "rulesVersion" -> {
-					// Read already.
+					// Already read.
 				}
 				default -> yaml.problem(part,
 						"Unknown key '" + Printable.of(name) + "': use answers, inventory and rulesVersion");

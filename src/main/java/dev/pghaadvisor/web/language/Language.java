@@ -17,10 +17,10 @@ enum Language {
 
 	ENGLISH("en", "English"), GERMAN("de", "Deutsch");
 
-	/** Cookie with the chosen language; a form has a field of the same name. */
+	/** Name of the cookie and form field that hold the chosen language. */
 	static final String COOKIE = "language";
 
-	/** Longer than what any browser sends. */
+	/** Longer than any header that a browser sends. */
 	private static final int LONGEST_HEADER = 500;
 
 	private final String id;
@@ -32,12 +32,12 @@ enum Language {
 		this.title = title;
 	}
 
-	/** Its code in ISO 639-1. */
+	/** The language's ISO 639-1 code. */
 	String id() {
 		return this.id;
 	}
 
-	/** Name in the language itself. */
+	/** The language's native name. */
 	String title() {
 		return this.title;
 	}
@@ -46,12 +46,15 @@ enum Language {
 		return Arrays.stream(values()).filter((language) -> language.id.equals(id)).findFirst();
 	}
 
-	/** The language that a posted form selects; empty for any other request. */
+	/** The language that a posted form selects, or empty for any other request. */
 	static Optional<Language> chosenNow(HttpServletRequest request) {
 		return request.getMethod().equals("POST") ? of(request.getParameter(COOKIE)) : Optional.empty();
 	}
 
-	/** Takes the reader's choice, else the browser's preference, else English. */
+	/**
+	 * Uses the reader's choice, falling back to the browser's preference and then to
+	 * English.
+	 */
 	static Language of(HttpServletRequest request) {
 		Cookie chosen = WebUtils.getCookie(request, COOKIE);
 		return chosenNow(request).or(() -> of((chosen != null) ? chosen.getValue() : null))

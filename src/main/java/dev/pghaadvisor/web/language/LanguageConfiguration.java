@@ -39,7 +39,7 @@ class LanguageConfiguration implements WebMvcConfigurer {
 		return new TranslationDialect(phrasebooks);
 	}
 
-	/** A page's locale is the language that its reader chose, else the browser's. */
+	/** Uses the language that the reader chose, or else the browser's language. */
 	@Bean
 	LocaleResolver localeResolver() {
 		return new AcceptHeaderLocaleResolver() {

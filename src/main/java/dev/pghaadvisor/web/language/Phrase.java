@@ -17,7 +17,7 @@ final class Phrase {
 
 	private static final Pattern GAP = Pattern.compile("[{]([a-zA-Z][0-9]?)[}]");
 
-	/** Number with a point or a comma. */
+	/** A number with a decimal point or comma. */
 	private static final String NUMBER = "[0-9]+(?:[.,][0-9]+)?";
 
 	/**
@@ -93,8 +93,8 @@ final class Phrase {
 	}
 
 	/**
-	 * Translates the text; empty if it doesn't match or a placeholder's value has no
-	 * translation.
+	 * Returns the translation, or empty if the text doesn't match or a placeholder's
+	 * value has no translation.
 	 * @param known translates a placeholder's value
 	 */
 	Optional<String> translate(String text, Function<String, Optional<String>> known) {

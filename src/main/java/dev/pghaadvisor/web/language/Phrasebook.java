@@ -19,8 +19,8 @@ import tools.jackson.core.type.TypeReference;
 import tools.jackson.databind.json.JsonMapper;
 
 /**
- * Translates what pages say, sentence by sentence. Unknown sentences, such as those of
- * custom rules, stay in English.
+ * Translates page text sentence by sentence. Unknown sentences, such as those of custom
+ * rules, stay in English.
  */
 final class Phrasebook {
 
@@ -29,7 +29,7 @@ final class Phrasebook {
 	/** Name of a file, setting or host, which needs no translation. */
 	private static final Pattern CODE = Pattern.compile("\\S*[\\d._/-]\\S*");
 
-	/** A decimal point; addresses and versions have several. */
+	/** Matches a decimal point, but not the multiple dots in addresses and versions. */
 	private static final Pattern DECIMAL = Pattern.compile("(?<![\\d.])(\\d+)[.](\\d+)(?![\\d.])");
 
 	/** A percent sign after a digit, where German needs a space. */
@@ -54,7 +54,7 @@ final class Phrasebook {
 	 * Creates a phrasebook.
 	 * @param pairs English and its translation
 	 * @param unknown receives untranslated sentences
-	 * @throws IllegalArgumentException if a pair does not fit together
+	 * @throws IllegalArgumentException if a translation doesn't match its English text
 	 */
 	Phrasebook(Map<String, String> pairs, Consumer<String> unknown) {
 		this.unknown = unknown;
@@ -141,7 +141,10 @@ final class Phrasebook {
 		return inParts(text);
 	}
 
-	/** Translates sentences or list items separately; empty if any has no translation. */
+	/**
+	 * Translates sentences or list items separately. Returns empty if any has no
+	 * translation.
+	 */
 	private Optional<String> inParts(String text) {
 		return joined(" ", BETWEEN_SENTENCES.split(text)).or(() -> joined("; ", text.split("; ")))
 			.or(() -> joined(", ", text.split(", ")));

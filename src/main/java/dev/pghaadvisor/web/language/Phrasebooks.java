@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
  */
 record Phrasebooks(Map<Language, Phrasebook> books) {
 
-	/** The book for a page; null if it stays in English. */
+	/** The phrasebook for a page, or null if the page stays in English. */
 	@Nullable Phrasebook of(Locale locale) {
 		return Language.of(locale.getLanguage()).map(this.books::get).orElse(null);
 	}

@@ -19,9 +19,9 @@ import org.thymeleaf.model.IText;
 import org.unbescape.html.HtmlEscape;
 
 /**
- * Translates the text between two tags, and attributes that people read or hear. Code,
- * and whatever is marked with HTML's own {@code translate="no"}, stays as it is.
- * Thymeleaf creates one handler for each page.
+ * Translates the text between two tags, and attributes that people read or hear. Code and
+ * elements marked with {@code translate="no"} are left unchanged. Thymeleaf creates one
+ * handler for each page.
  */
 public final class TranslationHandler extends AbstractTemplateHandler {
 

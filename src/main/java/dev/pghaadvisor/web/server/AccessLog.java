@@ -19,7 +19,7 @@ import org.springframework.web.filter.OncePerRequestFilter;
 
 /**
  * Logs one line per request. Masks tokens and leaves out host names and query strings, so
- * that the log can't open a report.
+ * that the log can't be used to open a report.
  */
 @Component
 @Order(Ordered.HIGHEST_PRECEDENCE)
@@ -27,7 +27,7 @@ class AccessLog extends OncePerRequestFilter {
 
 	private static final Logger LOG = LoggerFactory.getLogger("access");
 
-	/** Matches tokens, names of hosts, and anything that looks like one. */
+	/** Matches tokens, host names and anything that resembles them. */
 	private static final Pattern TOKEN = Pattern
 		.compile("(?<=/r/|/reports/)[^/]+|(?<=/files/|/read/|/raw/).+|[A-Za-z0-9_-]{22,}");
 
@@ -50,7 +50,7 @@ class AccessLog extends OncePerRequestFilter {
 		}
 	}
 
-	/** The fields are those of the Elastic Common Schema, for structured logs. */
+	/** Uses Elastic Common Schema field names for structured logs. */
 	private static void log(String method, String path, int status, long nanoseconds) {
 		LOG.atInfo()
 			.addKeyValue("http.request.method", method)

@@ -18,8 +18,8 @@ import org.springframework.context.annotation.Configuration;
 import org.springframework.http.MediaType;
 
 /**
- * Handles malformed URLs, which the servlet container rejects before any filter runs.
- * They get the same headers as every page, and a page without a style.
+ * Handles malformed URLs, which the servlet container rejects before any filter runs. The
+ * response is an unstyled page with the usual headers.
  */
 @Configuration(proxyBeanMethods = false)
 class ContainerConfiguration {

@@ -34,7 +34,7 @@ public class ErrorPages extends AbstractErrorController {
 
 	/**
 	 * Responds with a client error.
-	 * @param errors what is wrong with which parameter
+	 * @param errors the errors, by parameter
 	 */
 	public static void send(List<InputError> errors, HttpServletRequest request, HttpServletResponse response)
 			throws IOException {
@@ -70,7 +70,7 @@ public class ErrorPages extends AbstractErrorController {
 		return ResponseEntity.status(status).contentType(MediaType.APPLICATION_PROBLEM_JSON).body(problem);
 	}
 
-	/** Answers 404 to a direct request, since no error led here. */
+	/** Returns 404 for a direct request, since there is no error to show. */
 	private HttpStatus statusOf(HttpServletRequest request) {
 		return (request.getAttribute(RequestDispatcher.ERROR_STATUS_CODE) != null) ? getStatus(request)
 				: HttpStatus.NOT_FOUND;

@@ -27,8 +27,8 @@ import org.springframework.web.filter.OncePerRequestFilter;
 
 /**
  * Rate-limits each client address. Each instance counts in its own memory, so two
- * instances allow twice as much. Runs early, so that requests that later filters reject
- * count too.
+ * instances allow twice as much. Runs early, so it also counts requests that later
+ * filters reject.
  */
 @Component
 @Order(Ordered.HIGHEST_PRECEDENCE + 2)

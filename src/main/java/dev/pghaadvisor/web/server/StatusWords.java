@@ -4,7 +4,7 @@ import java.util.Map;
 
 import org.springframework.http.HttpStatus;
 
-/** Explains a status to a program whose request failed. */
+/** Explains an HTTP error status to API clients. */
 public final class StatusWords {
 
 	private static final Map<HttpStatus, String> WORDS = Map.ofEntries(Map.entry(HttpStatus.BAD_REQUEST,

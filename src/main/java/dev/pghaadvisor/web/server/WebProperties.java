@@ -7,10 +7,10 @@ import org.springframework.boot.context.properties.ConfigurationProperties;
 import org.springframework.boot.context.properties.bind.DefaultValue;
 
 /**
- * Address of this instance and its limits.
+ * This instance's URL and rate limits.
  *
- * @param publicUrl the address in share links; the Host header is never trusted
- * @param limits how many requests one client may make
+ * @param publicUrl the address in share links. The Host header is never trusted
+ * @param limits how many requests one client can make
  */
 @ConfigurationProperties("advisor")
 public record WebProperties(@DefaultValue("http://localhost:8080") URI publicUrl, @DefaultValue Limits limits) {
@@ -32,7 +32,7 @@ public record WebProperties(@DefaultValue("http://localhost:8080") URI publicUrl
 		return List.of("localhost", "127.0.0.1", "[::1]").contains(this.publicUrl.getHost());
 	}
 
-	/** Whether browsers reach this instance by TLS. */
+	/** Whether browsers reach this instance over TLS. */
 	public boolean secure() {
 		return "https".equals(this.publicUrl.getScheme());
 	}
@@ -47,8 +47,8 @@ public record WebProperties(@DefaultValue("http://localhost:8080") URI publicUrl
 	 * Limits the requests of one client address.
 	 *
 	 * @param enabled whether there is a limit at all
-	 * @param perMinute points that refill over a minute; a recommendation costs 3, a
-	 * report that is stored 10
+	 * @param perMinute points that refill over a minute. A recommendation costs 3 points,
+	 * and storing a report costs 10
 	 */
 	record Limits(@DefaultValue("true") boolean enabled, @DefaultValue("6000") long perMinute) {
 

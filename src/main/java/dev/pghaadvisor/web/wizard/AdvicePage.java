@@ -83,7 +83,7 @@ public class AdvicePage {
 	}
 
 	/**
-	 * Fills in what every page with a recommendation shows.
+	 * Adds the data that all recommendation pages share.
 	 * @param query parameters, which may include the user's assumptions
 	 */
 	AssumptionForm fill(GivenAnswers given, Recommendation recommendation, MultiValueMap<String, String> query,

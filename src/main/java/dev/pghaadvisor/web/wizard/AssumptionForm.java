@@ -21,10 +21,10 @@ import org.springframework.util.MultiValueMap;
  * Form for the availability assumptions. Values that differ from the defaults are kept in
  * the link.
  *
- * @param groups one for each event; empty if there is no cluster
+ * @param groups one for each event, or empty if there is no cluster
  * @param carried parameters to keep in the link
- * @param assumptions the defaults, overridden by the user's valid numbers; null if there
- * is no cluster
+ * @param assumptions the defaults, overridden by the user's valid numbers, or null if
+ * there is no cluster
  * @param canonical whether the query string is minimal
  */
 record AssumptionForm(List<Group> groups, Map<String, String> carried, @Nullable Assumptions assumptions,

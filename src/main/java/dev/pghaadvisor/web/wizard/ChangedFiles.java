@@ -28,7 +28,7 @@ record ChangedFiles(String title, List<Line> files, int more) {
 	/**
 	 * One file.
 	 *
-	 * @param link its page with the changed lines marked; empty if it is gone
+	 * @param link its page with the changed lines marked, or empty if it is gone
 	 * @param raw the whole file, for copying
 	 */
 	record Line(String name, String words, String link, String raw, Excerpt excerpt) {

@@ -1,7 +1,7 @@
 package dev.pghaadvisor.web.wizard;
 
 /**
- * One input of a form; the error is empty if there is none.
+ * A form input. Its error is empty if the value is valid.
  *
  * @param lines whether it has a line for each entry
  */

@@ -32,7 +32,7 @@ import org.springframework.util.MultiValueMap;
 /**
  * The inventory form, which keeps the user's input and shows errors beside their fields.
  *
- * @param groups the cluster's fields by part of the form; empty if there is nothing to
+ * @param groups the cluster's fields by part of the form, or empty if there is nothing to
  * fill in
  * @param hosts the fields of each host
  * @param pasted the text box for all hosts
@@ -69,7 +69,7 @@ record InventoryForm(Map<String, List<FormField>> groups, List<HostFields> hosts
 
 	/**
 	 * Builds the form from the user's input, or else from the inventory.
-	 * @param plan null if the advice is blocked: then there is nothing to fill in
+	 * @param plan null if the advice is blocked, which leaves nothing to fill in
 	 */
 	static InventoryForm of(@Nullable ClusterPlan plan, MultiValueMap<String, String> typed, List<InputError> errors) {
 		if (plan == null) {
@@ -167,7 +167,7 @@ record InventoryForm(Map<String, List<FormField>> groups, List<HostFields> hosts
 			this.errors = errors;
 		}
 
-		/** The fields to ask for; a derived one may have no value yet. */
+		/** The fields to ask for. Derived fields may have no value yet. */
 		Stream<InventoryField<?>> asked(List<InventoryField<?>> fields, Map<InventoryField<?>, Object> values,
 				Set<Role> roles) {
 			return fields.stream()
@@ -175,7 +175,7 @@ record InventoryForm(Map<String, List<FormField>> groups, List<HostFields> hosts
 				.filter((field) -> field.isAsked(this.settings, roles));
 		}
 
-		/** The text box, with the errors of the hosts in it. */
+		/** The text box for pasted hosts, with any errors in those hosts. */
 		FormField pasted(ClusterPlan plan) {
 			List<String> sentences = new ArrayList<>();
 			for (InputError error : TypedInventory.isPasted(this.typed) ? this.errors : List.<InputError>of()) {

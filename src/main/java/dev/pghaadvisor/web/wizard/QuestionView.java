@@ -44,8 +44,8 @@ record QuestionView(Prompt prompt, GivenAnswers given) {
 	}
 
 	/**
-	 * Says where the derived answer comes from. Empty for a running cluster, which only
-	 * changes what the user changes.
+	 * Says where the derived answer comes from. Empty for a running cluster, whose
+	 * answers change only when the user edits them.
 	 */
 	public String origin() {
 		return this.given.built().isEmpty() ? this.prompt.derive().map(Prompt.Derivation::note).orElse("") : "";

@@ -29,7 +29,7 @@ import org.springframework.web.bind.annotation.RequestHeader;
 import org.springframework.web.bind.annotation.RequestParam;
 
 /**
- * Asks the questions and shows the recommendation; the query string holds the answers.
+ * Asks the questions and shows the recommendation. The query string holds the answers.
  */
 @Controller
 class WizardController {
@@ -126,7 +126,7 @@ class WizardController {
 	}
 
 	/**
-	 * Shows the recommendation for an earlier report: its names and addresses are posted,
+	 * Shows the recommendation for an earlier report. Its names and addresses are posted,
 	 * to keep them out of links.
 	 */
 	@PostMapping(path = "/advice", consumes = MediaType.APPLICATION_FORM_URLENCODED_VALUE)
@@ -155,7 +155,7 @@ class WizardController {
 		return all;
 	}
 
-	/** The section to open among all questions; empty for the short wizard. */
+	/** The section to open among all questions, or empty for the short wizard. */
 	private static String step(Questionnaire questionnaire, MultiValueMap<String, String> query) {
 		String id = query.getFirst(GivenAnswers.STEP);
 		return (id == null) ? ""

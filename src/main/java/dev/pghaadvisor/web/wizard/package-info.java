@@ -1,4 +1,7 @@
-/** Asks the questions and shows the recommendation, live and on a page of its own. */
+/**
+ * Asks the questions and shows the recommendation, both in a live panel and on its own
+ * page.
+ */
 @ApplicationModule(allowedDependencies = { "questionnaire", "rules", "plan", "forecast", "advice", "report",
 		"web.input", "web.files" })
 @NullMarked

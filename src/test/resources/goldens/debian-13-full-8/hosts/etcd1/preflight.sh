@@ -1,5 +1,5 @@
 #!/bin/sh
-# Checks whether these files fit this host and lists every problem, before anything on the host changes. install.sh and site.yml
+# Checks whether these files suit this host and lists every problem, before anything on the host changes. install.sh and site.yml
 # run it as root:
 #   sh preflight.sh SUM [look]    SUM is the SHA-256 of the new patroni_env.conf, or - if there is none. With look, the host isn't
 #                                 claimed for this cluster
@@ -41,7 +41,7 @@ fi
 claim=/etc/pg-ha
 record="cluster main, full design, TLS"
 known=$(cat "$claim/claim" 2>/dev/null || true)
-# The first release kept no record. It had no TLS, and its files contain the rest.
+# The first release kept no record. It had no TLS, and the other values can be read from its files.
 if [ -d "$claim" ] && [ ! -e "$claim/claim" ]; then
 	design=full
 	! grep -qs 'Applications connect from this network' /etc/patroni/config.yml || design=simple
@@ -131,7 +131,7 @@ if [ ! -d "$claim" ] && [ -d /var/lib/etcd/main/member ]; then
 	complain "/var/lib/etcd/main contains data from an earlier cluster: move it away if you may need it, or remove it"
 fi
 
-# These can't change while the cluster runs. If an earlier attempt hasn't started anything yet, they can.
+# These values can't change while the cluster runs. They can still change if an earlier attempt started no services.
 if [ -n "$known" ] && [ "$known" != "$record" ] &&
 	systemctl is-active patroni etcd haproxy keepalived 2>/dev/null | grep -qx -e active -e activating; then
 	if [ "$known" = "$(echo "$record" | sed 's/, TLS//')" ]; then

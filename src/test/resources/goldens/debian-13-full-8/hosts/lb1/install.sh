@@ -27,7 +27,7 @@ folder() {
 	echo "folder $1"
 }
 
-# place PATH OWNER GROUP MODE CHECK ACTION: installs a file after its own program has checked it.
+# place PATH OWNER GROUP MODE CHECK ACTION: installs a file after validating it with the program that uses it.
 place() {
 	if cmp -s "$here$1" "$1" && [ "$(stat -c '%U %G %a' "$1")" = "$2 $3 $4" ]; then
 		return

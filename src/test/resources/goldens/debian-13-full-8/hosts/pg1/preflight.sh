@@ -1,5 +1,5 @@
 #!/bin/sh
-# Checks whether these files fit this host and lists every problem, before anything on the host changes. install.sh and site.yml
+# Checks whether these files suit this host and lists every problem, before anything on the host changes. install.sh and site.yml
 # run it as root:
 #   sh preflight.sh SUM [look]    SUM is the SHA-256 of the new patroni_env.conf, or - if there is none. With look, the host isn't
 #                                 claimed for this cluster
@@ -41,7 +41,7 @@ fi
 claim=/etc/pg-ha
 record="cluster main, full design, TLS"
 known=$(cat "$claim/claim" 2>/dev/null || true)
-# The first release kept no record. It had no TLS, and its files contain the rest.
+# The first release kept no record. It had no TLS, and the other values can be read from its files.
 if [ -d "$claim" ] && [ ! -e "$claim/claim" ]; then
 	design=full
 	! grep -qs 'Applications connect from this network' /etc/patroni/config.yml || design=simple
@@ -145,7 +145,7 @@ if [ ! -d "$claim" ]; then
 	done
 fi
 
-# The empty cluster that the package creates is stopped later and left in place. One with databases belongs to something else, and a
+# The empty cluster that the package creates is stopped later and left in place. A cluster with databases belongs to something else, and a
 # stopped one may, too.
 if command -v pg_lsclusters >/dev/null; then
 	clusters=$(pg_lsclusters -h)
@@ -190,7 +190,7 @@ elif [ -e "$used/PG_VERSION" ] && [ -e /etc/patroni_env.conf ]; then
 		complain "this host's cluster has other passwords: if this folder is from a new bundle, run sh prepare.sh --from OLD_DIR first; if you changed them in this folder, run ansible-playbook rotate.yml again"
 fi
 
-# Its name, addresses and etcd can't change either: the members would keep the old ones until they restart.
+# The cluster's name, addresses and etcd can't change either: the members would keep the old ones until they restart.
 if [ -e "$used/PG_VERSION" ] && [ -e /etc/patroni/config.yml ]; then
 	for line in 'scope: "main"' 'name: "pg1"' \
 		'connect_address: 192.0.2.11:8008' '- 192.0.2.21:2379' '- 192.0.2.22:2379' '- 192.0.2.23:2379'; do
@@ -223,7 +223,7 @@ fi
 [ "$disk" -ge 46080 ] ||
 	note "the disk for /var/lib/postgresql has $disk MB, and the PostgreSQL settings assume 50 GB for WAL alone: $advice, or WAL can fill the disk and stop the leader"
 
-# These can't change while the cluster runs. If an earlier attempt hasn't started anything yet, they can.
+# These values can't change while the cluster runs. They can still change if an earlier attempt started no services.
 if [ -n "$known" ] && [ "$known" != "$record" ] &&
 	systemctl is-active patroni etcd haproxy keepalived 2>/dev/null | grep -qx -e active -e activating; then
 	if [ "$known" = "$(echo "$record" | sed 's/, TLS//')" ]; then

@@ -31,20 +31,20 @@ etcd3:
 bootstrap:
   dcs:
     # From your answers: rto = 30s, storage = ssd, sites = one, network = same-l2. Patroni replaces a dead leader
-    # after 20 s, its shortest ttl. Local storage in one site rarely stalls for the 5 s of the retry timeout.
+    # after 20 s, its shortest ttl. Local storage in one site rarely stalls for as long as the 5 s retry timeout.
     ttl: 20
     # From your answers: rto = 30s, storage = ssd, sites = one, network = same-l2. Patroni replaces a dead leader
-    # after 20 s, its shortest ttl. Local storage in one site rarely stalls for the 5 s of the retry timeout.
+    # after 20 s, its shortest ttl. Local storage in one site rarely stalls for as long as the 5 s retry timeout.
     loop_wait: 5
     # From your answers: rto = 30s, storage = ssd, sites = one, network = same-l2. Patroni replaces a dead leader
-    # after 20 s, its shortest ttl. Local storage in one site rarely stalls for the 5 s of the retry timeout.
+    # after 20 s, its shortest ttl. Local storage in one site rarely stalls for as long as the 5 s retry timeout.
     retry_timeout: 5
     # From your answers: rpo = zero, rto = 30s. A synchronous standby has every committed transaction, so Patroni
     # fails over at once instead of restarting a crashed leader in place.
     primary_start_timeout: 0
     # From your answers: rpo = zero. In synchronous mode, Patroni only promotes a standby that has every committed
     # transaction. It still checks this lag limit, which also counts WAL that no commit waits for, such as a large
-    # data load. With 1 GiB, that doesn't rule out the only candidate.
+    # data load. With a limit of 1 GiB, such WAL doesn't rule out the only candidate.
     maximum_lag_on_failover: 1073741824
     # If etcd can't be reached, the leader stays the leader while every other member confirms it.
     failsafe_mode: true
@@ -93,7 +93,7 @@ bootstrap:
         # Discards WAL, because there is no backup repository. If you have set your own command, site.yml keeps it.
         archive_command: "/bin/true"
         # From your answers: rto = 30s. Before a replica takes over, it replays the WAL it has received, and queries
-        # can delay that. A 30 s failover leaves hardly any time for it.
+        # can delay that. A 30 s failover leaves hardly any time for that delay.
         max_standby_streaming_delay: "5s"
         # Before a replica takes over, it replays the WAL it has received. Queries can't delay that for longer than
         # this.

@@ -27,7 +27,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 class RecordedEvidenceTests {
 
 	private static final List<String> SHAPES_THAT_MUST_BE_RECORDED = List.of("debian-13-simple-3", "debian-13-full-8",
-			"debian-13-full-5", "debian-13-full-3", "debian-12-simple-3", "debian-12-full-8");
+			"debian-13-full-5", "debian-13-full-3", "debian-12-simple-3", "debian-12-full-8", "debian-14-simple-3",
+			"debian-14-full-3");
 
 	/** Reasons for accepted failures, by file and scenario. */
 	private static final Map<String, String> EXCUSED = Map.of("debian-12-full-8-rpo-zero-rto-30s.json switchover",

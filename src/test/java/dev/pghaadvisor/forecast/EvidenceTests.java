@@ -43,7 +43,7 @@ class EvidenceTests {
 
 	@ParameterizedTest
 	@CsvSource(delimiter = '|', textBlock = """
-			"debian-13",                  | "debian-14",                | debian-14
+			"debian-13",                  | "debian-99",                | debian-99
 			"design": "simple"            | "design": "full"            | does not belong to the design full
 			"entry": "keepalived"         | "entry": "pigeon"           | pigeon
 			"keepalived": "1:2.3.3-1"     | "pgbouncer": "1"            | pgbouncer

@@ -20,6 +20,9 @@
     const kept = read();
     for (const field of fields) {
       field.value = kept[key(field)] ?? field.value;
+      if (field.value !== field.defaultValue) {
+        field.closest('#optional')?.setAttribute('open', '');
+      }
     }
   }
 

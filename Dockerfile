@@ -8,8 +8,8 @@ COPY .mvn .mvn
 COPY docs/evidence docs/evidence
 COPY rules rules
 COPY src/main src/main
-# These goals instead of the phase "package", which would download 200 MB of browser drivers for tests that do not run
-# here. What Maven downloads stays in a cache of the builder, so that it is downloaded once and is in no image.
+# These goals replace the "package" phase, which would download 200 MB of browser drivers for tests that don't run here.
+# Maven's downloads stay in the build cache, so they are fetched once and kept out of the image.
 RUN --mount=type=cache,target=/root/.m2/repository,sharing=locked \
 	mvn -B -ntp compile jar:jar spring-boot:repackage@repackage \
 	&& mv target/pg-ha-advisor-*.jar application.jar \
@@ -23,7 +23,7 @@ RUN apt-get update \
 	&& useradd --uid 10001 --gid advisor --no-create-home --home-dir /nonexistent --shell /usr/sbin/nologin advisor \
 	&& install -d -o advisor -g advisor -m 0700 /data
 WORKDIR /application
-# From rarely to often changing, so that an update is a small layer.
+# Layers that change least come first, so that updates are small.
 COPY --from=build /build/layers/dependencies/ ./
 COPY --from=build /build/layers/snapshot-dependencies/ ./
 COPY --from=build /build/layers/application/ ./
@@ -31,12 +31,12 @@ COPY --from=build /build/layers/application/ ./
 ENV ADVISOR_DATA=/data/advisor \
 	MALLOC_ARENA_MAX=2 \
 	JDK_JAVA_OPTIONS="-XX:ReservedCodeCacheSize=48m -XX:TrimNativeHeapInterval=5000 -XX:+UseCompactObjectHeaders -XX:+ExitOnOutOfMemoryError"
-# By number: Kubernetes cannot see of a name that it is not root.
+# Use a numeric ID, because Kubernetes can't verify that a named user isn't root.
 USER 10001:10001
 VOLUME /data
 EXPOSE 8080
-# Bash opens the connection itself, so that no package is needed for this alone. Alive, not well: without its database the
-# program still advises, and a restart would not bring the database back.
+# Bash opens the connection, so the check needs no extra package. It checks liveness only: recommendations work without
+# the database, and a restart wouldn't bring the database back.
 HEALTHCHECK --interval=30s --timeout=5s --start-period=60s --retries=3 \
 	CMD ["bash", "-c", "exec 3<>/dev/tcp/127.0.0.1/${SERVER_PORT:-8080} && printf 'GET /actuator/health/liveness HTTP/1.0\\r\\n\\r\\n' >&3 && read -r _ status _ <&3 && [ \"$status\" = 200 ]"]
 ENTRYPOINT ["java", "-jar", "application.jar"]

@@ -16,9 +16,9 @@
 
 	<properties>
 		<java.version>17</java.version>
-		<!-- Another JDK may build beside this one without mixing class files. -->
+		<!-- Lets a second JDK build here without mixing class files. -->
 		<advisor.build.directory>${project.basedir}/target</advisor.build.directory>
-		<!-- Tests live for minutes: optimising them costs more than it gives. -->
+		<!-- Tests run for only minutes, so JIT optimisation costs more than it saves. -->
 		<argLine>-XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=160m -XX:+UseSerialGC -XX:MetaspaceSize=256m</argLine>
 		<axe.version>4.11.3</axe.version>
 		<commonmark.version>0.33.0</commonmark.version>
@@ -185,7 +185,7 @@
 			<artifactId>spring-modulith-core</artifactId>
 			<scope>test</scope>
 		</dependency>
-		<!-- For the listener that notes what tests took. -->
+		<!-- For the listener that records test durations. -->
 		<dependency>
 			<groupId>org.junit.platform</groupId>
 			<artifactId>junit-platform-launcher</artifactId>
@@ -393,7 +393,7 @@
 								<advisor.took>${project.build.directory}/took/lab.tsv</advisor.took>
 							</systemPropertyVariables>
 							<properties>
-								<!-- Two lanes of classes. Without the limit of the pool a lane that waits gets a third beside it. -->
+								<!-- Runs two classes at a time. Without the pool limit, a waiting thread would cause a third to start. -->
 								<configurationParameters>
 									junit.jupiter.execution.parallel.enabled = true
 									junit.jupiter.execution.parallel.mode.default = same_thread
@@ -421,7 +421,7 @@
 						<groupId>org.apache.maven.plugins</groupId>
 						<artifactId>maven-compiler-plugin</artifactId>
 						<executions>
-							<!-- Tests read parsed YAML and JSON freely; the product may not. -->
+							<!-- Tests can read parsed YAML and JSON freely, but production code must not. -->
 							<execution>
 								<id>default-compile</id>
 								<configuration>

@@ -41,6 +41,6 @@ rules:
     sources: [pgbouncer]
   - id: many-connections-by-hand
     when: { connections: [over-500], routing: [none, advanced], pooler: [none, session] }
-    then: { warn: { message: "More than 500 connections slow PostgreSQL down.", change: "Choose PgBouncer in transaction mode." } }
+    then: { suggest: { message: "More than 500 connections slow PostgreSQL down.", change: "Choose PgBouncer in transaction mode." } }
     because: Each connection is a process with its own memory, and hundreds of them cost more than the queries they run.
     sources: [postgresql-connections, pgbouncer]

@@ -450,7 +450,7 @@
   answers: { etcd: existing, hosts: two }
   expected: { blocked: two-hosts-need-your-etcd }
   says: [two-servers-use-your-etcd]
-  because: Their etcd has the quorum, so two Patroni members can fail over automatically.
+  because: Their etcd provides the quorum, so two Patroni members can fail over automatically.
 # --- special needs ---
 - id: ledger
   title: A ledger that would rather stop than lose

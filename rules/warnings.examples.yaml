@@ -203,3 +203,9 @@
 - rule: strict-sla-needs-people
   fires: { availability: "99.99", team: none }
   does-not-fire: { availability: "99.99", team: generalist }
+- rule: one-zone-is-one-failure
+  fires: { network: aws, sites: one }
+  does-not-fire: { network: aws, sites: three }
+- rule: important-clusters-need-people
+  fires: { criticality: business, team: none, availability: "99.9", network: same-l2 }
+  does-not-fire: { criticality: business, team: generalist, availability: "99.9", network: same-l2 }

@@ -121,7 +121,7 @@
   sources: [keepalived, judgement]
 - id: shared-hardware-is-one-failure
   when: { failure-domains: [shared] }
-  then: { warn: { message: "Your hosts share hardware, so they can fail together.", change: "Spread the hosts across hypervisors, racks and storage, and keep them apart with anti-affinity rules." } }
+  then: { suggest: { message: "Your hosts share hardware, so they can fail together.", change: "Spread the hosts across hypervisors, racks and storage, and keep them apart with anti-affinity rules." } }
   because: Three virtual machines on one hypervisor are one failure domain. If it fails, you lose the quorum and all copies at once, and neither design survives that.
   sources: [judgement]
 - id: unknown-hardware-may-be-shared
@@ -186,7 +186,7 @@
   sources: [judgement]
 - id: five-nines-are-not-one-cluster
   when: { availability: ["99.999"] }
-  then: { warn: { message: "One cluster in one region can't guarantee 99.999%.", change: "Promise 99.99%, or plan several regions with an application that supports them." } }
+  then: { suggest: { message: "One cluster in one region can't guarantee 99.999%.", change: "Promise 99.99%, or plan several regions with an application that supports them." } }
   because: Five minutes a year covers about ten failovers, with no time left for anything else. A single full disk takes longer to fix.
   sources: [judgement]
 - id: etcd-on-slow-disks
@@ -337,6 +337,16 @@
   sources: [patroni-replication]
 - id: strict-sla-needs-people
   when: { availability: ["99.99", "99.999", "99.95"], team: [none] }
+  then: { suggest: { message: "No design reaches your target with no one on call.", change: "Make someone responsible, or use a managed service." } }
+  because: A full disk, a lost replica or a lost quorum takes a person to fix.
+  sources: [judgement]
+- id: one-zone-is-one-failure
+  when: { network: [aws, azure, gcp], sites: [one] }
+  then: { suggest: { message: "Put each database host in its own zone.", change: "Then answer “Three” for the sites." } }
+  because: If all hosts are in one zone, they fail with it.
+  sources: [judgement]
+- id: important-clusters-need-people
+  when: { criticality: [business, revenue, mission-critical], team: [none], availability: ["99.9"], network: [same-l2, routed, other-cloud, openstack] }
   then: { suggest: { message: "No design reaches your target with no one on call.", change: "Make someone responsible, or use a managed service." } }
   because: A full disk, a lost replica or a lost quorum takes a person to fix.
   sources: [judgement]

@@ -49,7 +49,7 @@ Check the cluster (about 1 minute). Every host must end with `unreachable=0` and
 
     ansible-playbook verify.yml
 
-Connect from an application server (a second).${cluster.plan().balancer() != null && cluster.entryPoint().unnamed() ? " Replace `BALANCER` with the load balancer's address." : ""} On the leader, the query returns `f`.
+Connect from an application server, with copies of the files that this command reads (a second).${cluster.plan().balancer() != null && cluster.entryPoint().unnamed() ? " Replace `BALANCER` with the load balancer's address." : ""} On the leader, the query returns `f`.
 
     PGPASSWORD=$(cat secrets/application) psql "host=${cluster.entryPoint().address()} port=${cluster.writePort()} dbname=${cluster.database()} user=${cluster.applicationUser()} connect_timeout=3 target_session_attrs=read-write${cluster.entryPoint().libpqTls()}" -c "SELECT pg_is_in_recovery()"
 

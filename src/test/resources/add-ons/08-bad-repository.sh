@@ -10,7 +10,7 @@ if s3; then
 	wrong STORAGE_PORT=9001 "can't be reached"
 	wrong STORAGE_CA_FILE=/etc/pg-ha/tls/ca.crt "isn't trusted"
 else
-	# The cluster's own certificates don't open the repository.
+	# The cluster's own certificates don't give access to the repository.
 	host=/etc/pg-ha/tls/host.pem
 	not on pg1 "PGBACKREST_REPO1_HOST_CERT_FILE=$host PGBACKREST_REPO1_HOST_KEY_FILE=$host pg-ha-backup reach"
 

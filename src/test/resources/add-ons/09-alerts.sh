@@ -42,7 +42,7 @@ ansible 'etcd[1:]' -a 'systemctl start etcd'
 for host in "$old" pg1 pg2 pg3; do on "$host" 'systemctl start patroni'; done
 healthy
 
-# These two would take days, so promtool plays their values.
+# These two alerts would take days, so promtool simulates their values.
 cat >~/slow.yml <<END
 rule_files: [$PWD/alerts.yml]
 tests:

@@ -1,6 +1,6 @@
 what: >-
-  The leader's host goes dark; 18 s later, while another one is about to lead, every other host does, too. Then
-  all come back at once.
+  The leader's host loses power. All other hosts follow 18 s later, just before a new leader takes over. Then they all
+  restart together.
 runs: 5
 steps:
   - { power-off: leader }

@@ -1,4 +1,4 @@
-what: The leader and the replica that may lead next go dark together, and come back half a minute later.
+what: The leader and the failover candidate lose power together, and restart 30 s later.
 runs: 5
 steps:
   - { power-off: leader }

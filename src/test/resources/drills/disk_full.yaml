@@ -1,4 +1,4 @@
-what: Something fills the disk of the leader's database, and somebody makes room half a minute later.
+what: The leader's data disk fills up, and space is freed 30 s later.
 runs: 1
 steps:
   - { fill-disk: leader }

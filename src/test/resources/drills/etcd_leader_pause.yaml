@@ -1,6 +1,6 @@
 what: >-
-  The host that leads etcd stands still for 2 s and, when all is well again, for 4 s; where it has a database,
-  it is the replica that confirms commits.
+  The etcd leader's host freezes for 2 s, then for 4 s once the cluster has recovered. If it runs a database, it is the
+  synchronous standby.
 runs: 5
 prepare:
   - { lead-etcd: replica }

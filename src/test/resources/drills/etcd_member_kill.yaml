@@ -1,4 +1,4 @@
-what: etcd is killed on the host that leads etcd.
+what: The etcd leader's process is killed.
 runs: 1
 steps:
   - { kill-etcd: etcd-leader }

@@ -1,4 +1,4 @@
-what: Two of three members of etcd are stopped for a minute.
+what: Two of the three etcd members are stopped for a minute.
 runs: 1
 steps:
   - { stop-etcd: most-of-etcd }

@@ -1,6 +1,6 @@
 what: >-
-  The leader's host goes dark and comes back once another one leads; while it rewinds from that one over a link of
-  50 Mbit/s, that one goes dark, too, for as long as a failover takes.
+  The leader's host loses power and restarts after the failover. While it rewinds over a 50 Mbit/s link, the new leader
+  also loses power, for as long as a failover takes.
 runs: 5
 steps:
   - { power-off: leader }

@@ -1,4 +1,4 @@
-what: HAProxy is killed on the host that has the virtual address.
+what: HAProxy is killed on the host that has the virtual IP.
 runs: 1
 steps:
   - { kill-haproxy: way-in }

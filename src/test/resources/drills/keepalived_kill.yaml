@@ -1,4 +1,4 @@
-what: Keepalived is killed on the host that has the virtual address.
+what: Keepalived is killed on the host that has the virtual IP.
 runs: 1
 steps:
   - { kill-keepalived: way-in }

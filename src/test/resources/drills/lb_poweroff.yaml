@@ -1,6 +1,5 @@
 what: >-
-  The HAProxy host that has the virtual address goes dark; where it has a database, too, it is the
-  replica that confirms commits.
+  The HAProxy host with the virtual IP loses power. If it also runs a database, it is the synchronous standby.
 runs: 1
 prepare:
   - { take-way-in: replica }

@@ -1,4 +1,4 @@
-what: Three of ten packets from and to the leader's host are lost, for a minute.
+what: 30% of the packets to and from the leader's host are dropped for a minute.
 runs: 5
 steps:
   - { lose-packets: leader }

@@ -1,4 +1,4 @@
-what: The leader's host hears nobody and is heard by nobody; its own cable looks fine.
+what: The leader's host is cut off in both directions, but its link stays up.
 runs: 5
 steps:
   - { cut: leader }

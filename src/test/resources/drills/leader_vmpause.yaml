@@ -1,4 +1,4 @@
-what: A hypervisor stops the leader's machine for a minute and lets it go on where it was.
+what: A hypervisor pauses the leader's machine for a minute, then resumes it.
 runs: 1
 steps:
   - { pause: leader }

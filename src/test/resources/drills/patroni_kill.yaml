@@ -1,4 +1,4 @@
-what: Patroni alone is killed on the leader; PostgreSQL goes on.
+what: Patroni is killed on the leader while PostgreSQL keeps running.
 runs: 5
 steps:
   - { kill-patroni: leader }

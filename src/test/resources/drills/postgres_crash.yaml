@@ -1,4 +1,4 @@
-what: PostgreSQL's first process is killed on the leader, as the kernel does when memory runs out.
+what: The leader's postmaster is killed, as if by the kernel's OOM killer.
 runs: 5
 steps:
   - { crash-postgresql: leader }

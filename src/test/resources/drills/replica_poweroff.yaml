@@ -1,4 +1,4 @@
-what: A replica goes dark, the one that confirms commits where there is one.
+what: A replica loses power (the synchronous standby, if there is one).
 runs: 1
 steps:
   - { power-off: replica }

@@ -1,6 +1,5 @@
 what: >-
-  A replica, the one that confirms commits where there is one, is copied anew over a link of 50 Mbit/s, while
-  applications write.
+  A replica (the synchronous standby, if there is one) is rebuilt over a 50 Mbit/s link while applications write.
 runs: 5
 prepare:
   - { grow: leader }

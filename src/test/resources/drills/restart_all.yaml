@@ -1,4 +1,4 @@
-what: Every host loses its power, and all come back at once.
+what: All hosts lose power, then restart together.
 runs: 1
 steps:
   - { power-off: every-host }

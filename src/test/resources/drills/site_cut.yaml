@@ -1,6 +1,5 @@
 what: >-
-  Every host of the leader's site hears nobody outside of it and is heard by nobody; the other two sites are
-  no further away than hosts of one site.
+  The leader's site is cut off in both directions. Latency between the other two sites is no higher than within a site.
 runs: 5
 steps:
   - { cut: leader-site }

@@ -1,6 +1,6 @@
 what: >-
-  A client asks for 100 MB and does not read on for half a minute; another one is gone from one moment to the
-  next, with a session that does nothing and one that is sent rows.
+  A client requests 100 MB, then stops reading for 30 s. Another client disappears, leaving one idle session and one
+  that is receiving rows.
 runs: 5
 steps:
   - { read-slowly: client }

@@ -1,4 +1,4 @@
-what: Somebody hands the leadership over on purpose.
+what: An administrator runs a planned switchover.
 runs: 5
 steps:
   - { switch-over: leader }

@@ -1,4 +1,4 @@
-what: The witness goes dark while it leads etcd, and comes back.
+what: The witness loses power while it is the etcd leader, then restarts.
 runs: 2
 prepare:
   - { lead-etcd: witness }

@@ -1,4 +1,4 @@
-what: A stranger in the network announces the virtual address with the cluster's own number and the highest priority.
+what: A rogue host advertises the virtual IP with the cluster's virtual router ID and the highest priority.
 runs: 1
 steps:
   - { forge-adverts: client }

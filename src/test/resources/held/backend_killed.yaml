@@ -1,4 +1,4 @@
-what: The kernel kills one of PostgreSQL's processes, and PostgreSQL starts anew.
+what: The kernel kills one of PostgreSQL's processes, and PostgreSQL restarts.
 runs: 1
 steps:
   - { kill-backend: leader }

@@ -1,4 +1,4 @@
-what: The leader's host does not hear its peers for 45 s, while they hear it.
+what: Packets to the leader's host from its peers are dropped for 45 s. The other direction still works.
 runs: 1
 steps:
   - { deafen: leader }

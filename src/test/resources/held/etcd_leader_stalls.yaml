@@ -1,6 +1,6 @@
 what: >-
-  The host that leads etcd stands still forty times, for 1.5 to 3 s each time, while another host leads PostgreSQL.
-  Patroni 4.0.7 may restart PostgreSQL on the leader, so this drill allows a restart.
+  The etcd leader's host freezes 40 times for 1.5–3 s each, while another host is the PostgreSQL leader. Patroni 4.0.7
+  may restart PostgreSQL on the leader, so this drill allows a restart.
 runs: 1
 steps:
   - repeat: 40

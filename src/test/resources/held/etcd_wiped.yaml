@@ -1,4 +1,4 @@
-what: The member of etcd that leads it starts with an empty folder, and gets its own back half a minute later.
+what: The etcd leader starts with an empty data directory. The original is restored 30 s later.
 runs: 1
 steps:
   - { wipe-etcd: etcd-leader }

@@ -1,4 +1,4 @@
-what: The peers do not hear the leader's host for 45 s, while it hears them.
+what: Packets from the leader's host to its peers are dropped for 45 s. The other direction still works.
 runs: 1
 steps:
   - { mute: leader }

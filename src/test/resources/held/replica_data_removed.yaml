@@ -1,4 +1,4 @@
-what: Somebody removes the data of the replica that may lead next, under a running PostgreSQL.
+what: The failover candidate's data is deleted while PostgreSQL is running.
 runs: 1
 steps:
   - { remove-data: replica }

@@ -1,4 +1,4 @@
-what: Each host that holds data is switched off and on again, the leader after a switchover.
+what: Each database host is power-cycled. The leader switches over before its turn.
 runs: 1
 steps:
   - { power-off: replica }

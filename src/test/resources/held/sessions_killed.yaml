@@ -1,4 +1,4 @@
-what: Every session of the application is ended by the administrator.
+what: The administrator terminates all of the application's sessions.
 runs: 1
 steps:
   - { kill-sessions: leader }

@@ -1,6 +1,6 @@
 what: >-
-  The leader switches over while a logical reader is connected that confirms only its first change. In synchronous
-  mode Patroni ends the old leader after primary_stop_timeout; without it nothing does.
+  The leader switches over while a connected logical reader confirms only its first change. In synchronous mode, Patroni
+  kills the old leader after primary_stop_timeout. Otherwise nothing stops it.
 runs: 1
 prepare:
   - { confirm-nothing: leader }

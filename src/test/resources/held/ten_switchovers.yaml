@@ -1,4 +1,4 @@
-what: The leadership is handed over ten times, each as soon as the cluster is healthy.
+what: Ten switchovers run in a row, each as soon as the cluster is healthy.
 runs: 1
 steps:
   - repeat: 10

@@ -60,7 +60,7 @@ start_writer() {
 	sleep 2
 }
 
-# stop_writer NAME: records what the writer saw. It must have lost nothing, and met no read-only server.
+# stop_writer NAME: records what the writer saw. It must have lost nothing, and reached no read-only server.
 stop_writer() {
 	sleep 4
 	touch ~/writer.stop

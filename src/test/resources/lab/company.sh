@@ -1,5 +1,5 @@
 #!/bin/sh
-# An authority as companies have them: a root that is locked away, and one below it that signs.
+# A typical company CA: an offline root, and an intermediate CA that signs.
 #   sh company.sh found NAME    makes ~/NAME: ca.key, ca.crt with its issuer after it, and root.crt
 #   sh company.sh sign NAME     signs requests/*.csr of the folder in which it runs, once requests/ca.crt is there
 set -eu
@@ -22,7 +22,7 @@ sign)
 	for request in requests/*.csr; do
 		openssl x509 -req -in "$request" -CA "$company/ca.crt" -CAkey "$company/ca.key" -set_serial "0x$(openssl rand -hex 8)" \
 			-days 200 -copy_extensions copy -out signed 2>/dev/null
-		# With its issuers, but for the root.
+		# Includes its issuers, except the root.
 		{ cat signed; openssl x509 -in "$company/ca.crt"; } >"${request%.csr}.crt"
 		rm signed
 	done

@@ -27,7 +27,7 @@ def compiled(name, source):
         code = compile(source, name, "exec", dont_inherit=True)
         form = bytes(bootstrap._code_to_hash_pyc(code, bytes(8), checked=False))
     os.makedirs(CACHE, exist_ok=True)
-    # Several workers of Ansible do this at once.
+    # Several Ansible workers do this at once.
     unfinished = "%s.%d" % (kept, os.getpid())
     with open(unfinished, "wb") as file:
         file.write(form)
@@ -43,7 +43,7 @@ class Payload(zipfile.ZipFile):
         name = entry.filename if isinstance(entry, zipfile.ZipInfo) else entry
         if name.endswith(".py"):
             source = data.encode() if isinstance(data, str) else data
-            # https://docs.python.org/3/library/zipfile.html: a date is needed, and 1980 is the first.
+            # https://docs.python.org/3/library/zipfile.html: a date is needed, and 1980 is the earliest allowed.
             form = zipfile.ZipInfo(name + "c", (1980, 1, 1, 0, 0, 0))
             form.compress_type = self.compression
             super().writestr(form, compiled(name, source))

@@ -20,5 +20,5 @@ while True:
     elif confirmed is None:
         confirmed = change.data_start
     if confirmed is not None:
-        # An answer without news keeps the session, so wal_sender_timeout never ends it.
+        # A reply without progress keeps the session alive, so wal_sender_timeout never ends it.
         cursor.send_feedback(write_lsn=confirmed, flush_lsn=confirmed, force=change is None)

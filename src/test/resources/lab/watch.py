@@ -14,7 +14,7 @@ TICKS_PER_QUESTION = 5
 
 
 def has(address):
-    # Only an address of this host can be bound to.
+    # Binding succeeds only if this host has the address.
     with socket.socket(socket.AF_INET, socket.SOCK_DGRAM) as probe:
         try:
             probe.bind((address, 0))

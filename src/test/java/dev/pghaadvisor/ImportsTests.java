@@ -34,7 +34,9 @@ class ImportsTests {
 		assertThat(complaints).isEmpty();
 	}
 
-	/** Everything else has reports by {@code Reports}, whatever keeps them. */
+	/**
+	 * All other code accesses reports through {@code Reports}, regardless of the store.
+	 */
 	@Test
 	void nothingButTheStoreKnowsHowReportsAreKept() throws IOException {
 		try (Stream<Path> files = Files.walk(Path.of("src/main/java"))) {

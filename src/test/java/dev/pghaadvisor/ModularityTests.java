@@ -12,7 +12,7 @@ import org.springframework.modulith.core.ApplicationModules;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-/** Holds the packages to one direction, those inside others too. */
+/** Checks that package dependencies go in one direction, including nested packages. */
 class ModularityTests {
 
 	/** Each package can use only the earlier ones. */
@@ -78,7 +78,7 @@ class ModularityTests {
 		return against;
 	}
 
-	/** Without a declaration everything is allowed, as Modulith has it. */
+	/** Modulith allows every dependency if none is declared. */
 	private static List<String> declared(ApplicationModule module) {
 		return module.getBasePackage()
 			.getAnnotation(org.springframework.modulith.ApplicationModule.class)

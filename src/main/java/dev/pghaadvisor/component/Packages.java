@@ -67,7 +67,7 @@ public final class Packages implements Component {
 		List<Finding> warnings = new ArrayList<>();
 		PlatformProof proof = PlatformProof.of(platform, RECORDED);
 		if (!proof.proven()) {
-			Effect warn = new Effect.Warn(
+			Effect warn = new Effect.Suggest(
 					"Not tried on %s%s.".formatted(platform.title(), platform.pgdg() ? " with PGDG packages" : ""),
 					"Install the cluster on test hosts first, and run drill.yml there.");
 			String because = listed("The same versions were proven with Debian's packages", proof.tested())
@@ -76,7 +76,7 @@ public final class Packages implements Component {
 			warnings.add(new Finding("platform-not-tried", warn, Map.of(), because, SOURCES));
 		}
 		if (platform.distribution().testing()) {
-			Effect warn = new Effect.Warn("%s hasn't been released yet.".formatted(platform.title()),
+			Effect warn = new Effect.Suggest("%s hasn't been released yet.".formatted(platform.title()),
 					"Use a stable release in production.");
 			warnings.add(new Finding("platform-not-released", warn, Map.of(),
 					"Its package versions can still change, and security updates can be late.",

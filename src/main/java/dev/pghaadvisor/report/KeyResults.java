@@ -203,9 +203,11 @@ final class KeyResults {
 		}
 		String more = "Add WAL replay, and up to %d s for connection pools. "
 			.formatted(Math.round(Forecasts.POOL_BACK_OFF));
-		if (answers.get(ReadScaling.CHOICE) != ReadScaling.NONE) {
-			more += "Queries on replicas can add %s. "
-				.formatted(plan.postgres().value("max_standby_streaming_delay").replace("s", " s"));
+		int queries = (answers.get(ReadScaling.CHOICE) == ReadScaling.NONE) ? 0 : Integer.parseInt(plan.postgres().value("max_standby_streaming_delay").replace("s", ""));
+// The limit is neither met nor missed if it depends on the queries.
+boolean depends = lost.worst() <= allowed && lost.worst() + queries > allowed;
+if (queries > 0) {
+			more += "Queries on replicas can add %d s. ".formatted(queries);
 		}
 		String measured = lost.runs().isEmpty() ? "Not measured with these settings." : "Measured%s: %s.".formatted(
 				lost.evidence().contains(Measurements.EARLIER_FILES) ? " with earlier files" : "",
@@ -213,7 +215,7 @@ final class KeyResults {
 						new Evidence.Drill(lost.scenario().id(), Evidence.Expected.of(lost), false, 0, lost.runs()))
 					.outageRange());
 		return new ReportView.Tile(about, String.format(Locale.ROOT, "≤ %.0f s", Math.ceil(lost.worst())),
-				limit + more + measured, lost.worst() <= allowed);
+				limit + more + measured, depends ? null : Boolean.valueOf(lost.worst() <= allowed));
 	}
 
 	private static ReportView.Tile loss(DataLoss loss, Answers answers) {

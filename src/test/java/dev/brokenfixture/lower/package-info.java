@@ -1,4 +1,4 @@
-/** May use nothing, and uses the upper package. */
+/** Declares no dependencies, but uses the upper package. */
 @ApplicationModule(allowedDependencies = {})
 @NullMarked
 package dev.brokenfixture.lower;

@@ -9,7 +9,7 @@ import dev.pghaadvisor.forecast.evidence.Evidence;
 import dev.pghaadvisor.forecast.evidence.Measurements;
 import dev.pghaadvisor.rules.RuleBook;
 
-/** Recommendations of the shipped rules to test with. */
+/** Test recommendations from the shipped rules. */
 public final class Recommendations {
 
 	public static final Advisor ADVISOR = new Advisor(RuleBook.bundled(), Measurements.of(Map.of()));
@@ -43,7 +43,7 @@ public final class Recommendations {
 		return Evidence.read(name, Files.readString(Path.of("src/test/resources/evidence-fixtures", name)));
 	}
 
-	/** An advisor to whom the lab has recorded nothing else. */
+	/** An advisor with no other lab recordings. */
 	public static Advisor advisor(Evidence evidence) {
 		return new Advisor(RuleBook.bundled(), Measurements.of(Map.of(RECORDED, evidence)));
 	}

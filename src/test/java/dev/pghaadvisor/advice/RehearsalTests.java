@@ -27,7 +27,7 @@ class RehearsalTests {
 		assertThatCode(() -> rehearse(RuleBook.bundled(SupportedChoices.ALL))).doesNotThrowAnyException();
 	}
 
-	/** None of these shows with the defaults, and only the first with a preset. */
+	/** The defaults trigger none of these, and presets trigger only the first. */
 	@ParameterizedTest
 	@CsvSource(delimiter = '|',
 			textBlock = """

@@ -22,7 +22,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-/** The rules recommend what a senior DBA would, and say what has to be said. */
+/** The rules recommend what a senior DBA would, and give the necessary warnings. */
 class SituationsTests {
 
 	private static final RuleBook BOOK = RuleBook.bundled();

@@ -17,7 +17,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 /** Tests for {@link SizeOptions}. */
 class SizeOptionsTests {
 
-	/** Two ways of computing the same may differ in the last bits. */
+	/** Equivalent calculations may differ by a rounding error. */
 	private static final double ROUNDING = 1e-6;
 
 	private static final RuleBook BOOK = RuleBook.bundled();
@@ -35,7 +35,8 @@ class SizeOptionsTests {
 				SizeOption sizeOption = sizeOptions.get(step);
 				SizeOption before = sizeOptions.get(step - 1);
 				assertThat(sizeOption.hosts()).isGreaterThanOrEqualTo(before.hosts());
-				// Two routers apart are one service less than one on each of three hosts.
+				// Two dedicated proxies need one service fewer than a proxy on each of
+				// three hosts.
 				assertThat(sizeOption.hosts() > before.hosts() || sizeOption.services() > before.services())
 					.as(recommendation.given().toString())
 					.isTrue();

@@ -22,7 +22,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-/** Hosts that are there decide about the size, and running clusters keep their design. */
+/** The available hosts determine the size, and running clusters keep their design. */
 class SizingTests {
 
 	private static final Advisor ADVISOR = new Advisor(RuleBook.bundled(), Measurements.bundled());

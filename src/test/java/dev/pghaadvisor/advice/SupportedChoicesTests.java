@@ -21,7 +21,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 class SupportedChoicesTests {
 
 	/**
-	 * One that is not listed would be read without ever being compared with the files.
+	 * An unlisted choice would be read without ever being compared with the files.
 	 */
 	@Test
 	void everyChoiceThatCodeDeclaresIsListed() throws ReflectiveOperationException {

@@ -58,7 +58,7 @@ public enum Persona {
 	/** A hospital with two data centres and a third site that only votes. */
 	HOSPITAL("debian-13-full-4w-three-sites", Map.of("criticality", "mission-critical", "sites", "two-and-witness")),
 
-	/** An exchange that must survive any two of its five hosts. */
+	/** An exchange that must survive the loss of any two of its five hosts. */
 	EXCHANGE("debian-13-simple-4w", Map.of("host-failures", "two", "hosts", "five")),
 
 	/** A ledger with strict synchronous mode, a reporting replica and extensions. */
@@ -143,7 +143,9 @@ public enum Persona {
 		return plan(Map.of());
 	}
 
-	/** The plan for an inventory of the API, whose missing parts take example values. */
+	/**
+	 * The plan for an inventory in the API's format. Missing fields use example values.
+	 */
 	public ClusterPlan plan(Map<String, ?> inventory) {
 		ClusterPlan plan = plan(Map.of(), inventory);
 		if (!plan.shape().id().equals(this.shape)) {

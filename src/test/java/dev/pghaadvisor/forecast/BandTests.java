@@ -19,10 +19,10 @@ import org.junit.jupiter.params.provider.MethodSource;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * A forecast that a drill can contradict: whatever ends by itself has a band no wider
- * than one loop of Patroni and 8 s. Two external delays are added: the load balancer's
- * probes and a multi-host driver's connect timeout. A lossy link has no band: which
- * packets are lost is chance.
+ * Forecasts must be narrow enough for a drill to disprove. With automatic recovery, a
+ * band spans at most one Patroni loop plus 8 s. Two external delays are added: the load
+ * balancer's probes and a multi-host driver's connect timeout. A lossy link has no band,
+ * because packet loss is random.
  */
 class BandTests {
 
@@ -79,8 +79,8 @@ class BandTests {
 	}
 
 	/**
-	 * A spread that hides nothing: 10 s between the two whenever the peers are lost, less
-	 * the 4 s in which the leader asks them.
+	 * The spread is real: the two are 10 s apart whenever the peers are lost, minus the 4
+	 * s that the leader spends querying them.
 	 */
 	@ParameterizedTest
 	@MethodSource("timers")
@@ -116,7 +116,7 @@ class BandTests {
 			.findFirst()
 			.orElseThrow();
 		assertThat(forecast.best()).isBetween(20.0, 21.0);
-		// A new leader of etcd gives the key its whole ttl again.
+		// A new etcd leader resets the key's ttl.
 		assertThat(forecast.worst()).isBetween(44.0, 45.0);
 		assertThat(forecast.how()).contains("key in etcd expires, which takes up to 30 s (ttl)");
 	}

@@ -8,7 +8,7 @@ import dev.pghaadvisor.forecast.evidence.EvidenceMatrix;
 import dev.pghaadvisor.forecast.evidence.EvidenceTable;
 import dev.pghaadvisor.forecast.evidence.Measurements;
 
-/** Writes {@code docs/evidence/README.md}: what the page shows, as Markdown. */
+/** Writes the evidence page as Markdown to {@code docs/evidence/README.md}. */
 final class EvidenceDocument {
 
 	private static final String INTRODUCTION = """

@@ -11,7 +11,7 @@ import org.junit.jupiter.api.Test;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-/** Holds {@code docs/evidence/README.md} to the files beside it. */
+/** Checks {@code docs/evidence/README.md} against the files in its folder. */
 class EvidenceDocumentTests {
 
 	private static final Path README = Path.of("docs", "evidence", "README.md");

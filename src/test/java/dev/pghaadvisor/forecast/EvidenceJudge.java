@@ -26,7 +26,7 @@ import dev.pghaadvisor.rules.Design;
 import dev.pghaadvisor.rules.RuleBook;
 
 /**
- * Holds recorded evidence against what is forecast and promised today.
+ * Checks recorded evidence against today's forecasts and guarantees.
  *
  * @param name of the file
  * @param evidence what it holds
@@ -36,7 +36,7 @@ import dev.pghaadvisor.rules.RuleBook;
  */
 record EvidenceJudge(String name, Evidence evidence, Map<String, String> excused) {
 
-	/** Read once: that takes longer than to judge. */
+	/** Loaded once, because loading takes longer than the checks. */
 	static final RuleBook BOOK = RuleBook.bundled();
 
 	/** Clients try again after 0.2 s, and clocks of several hosts are compared. */
@@ -52,15 +52,14 @@ record EvidenceJudge(String name, Evidence evidence, Map<String, String> excused
 	private static final int WRITES_PER_SECOND = 40;
 
 	/**
-	 * A host that is cut off or paused may still hold its address, and so does one whose
-	 * keepalived was killed until it runs again. Adverts that get lost make a second
-	 * holder where more than the leader may have the address: in the full design, whose
-	 * HAProxy leads to the leader from either.
+	 * A host may keep the VIP while it is cut off or paused, and keeps it while a killed
+	 * Keepalived is down. Lost adverts create a second holder in the full design, where
+	 * the VIP isn't tied to the leader. HAProxy forwards to the leader from either host.
 	 */
 	private static final Set<Scenario> UNREACHABLE_HOLDER = Set.of(Scenario.LEADER_VMPAUSE, Scenario.LEADER_PEERCUT,
 			Scenario.LEADER_NETSPLIT, Scenario.SITE_CUT, Scenario.KEEPALIVED_KILL, Scenario.ETCD_LEADER_PAUSE);
 
-	/** Everything that does not fit, one sentence each. */
+	/** All mismatches, one sentence each. */
 	List<String> complaints() {
 		List<String> complaints = new ArrayList<>();
 		ClusterPlan plan = plan();
@@ -74,7 +73,7 @@ record EvidenceJudge(String name, Evidence evidence, Map<String, String> excused
 		return complaints;
 	}
 
-	/** More answers may be needed today to get the shape that these led to then. */
+	/** The recorded shape may need more answers today. */
 	private ClusterPlan plan() {
 		Map<String, String> answers = new HashMap<>(Persona.of(this.evidence.shape().id()).answers());
 		answers.keySet().removeAll(List.of("rto", "rpo"));
@@ -110,8 +109,8 @@ record EvidenceJudge(String name, Evidence evidence, Map<String, String> excused
 	}
 
 	/**
-	 * A recording is always compared with the forecast saved in it. The median of what
-	 * packets lost by chance do is chance as well.
+	 * A recording is always compared with the forecast saved in it. With random packet
+	 * loss, the median is random too.
 	 */
 	private void forecast(Evidence.Drill drill, List<String> complaints) {
 		Evidence.Expected forecast = drill.forecast();
@@ -142,7 +141,7 @@ record EvidenceJudge(String name, Evidence evidence, Map<String, String> excused
 		}
 	}
 
-	/** Applications are told of every error that they have to expect. */
+	/** Every error that applications can get must be documented. */
 	private void told(Evidence.Drill drill, List<Evidence.Run> runs, ClusterPlan plan, List<String> complaints) {
 		if (runs.stream().anyMatch((run) -> run.writes() && run.readOnlyErrors() > 0)
 				&& !today(drill, plan).clientSees().contains("25006")

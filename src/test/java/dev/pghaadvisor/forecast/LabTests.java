@@ -18,11 +18,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
 
 /**
- * Compares forecasts with outages that hand-built clusters showed on Debian 13, each row
- * named after its bundle: runs, median, shortest and longest in seconds. The expected
- * value has to lie within 2.5 s of the median of several runs; of a single run within
- * half a loop_wait, since it may have fallen anywhere in the loop. Every run has to lie
- * between best and worst, give or take the 0.2 s between two tries of a client.
+ * Compares forecasts with outages measured on hand-built Debian 13 clusters. Each row is
+ * named after its bundle and lists runs, then median, shortest and longest outage in
+ * seconds. The expected value must be within 2.5 s of the median of several runs. A
+ * single run can fall anywhere in the loop, so its tolerance is half a loop_wait. Every
+ * run must be between best and worst, give or take the client's 0.2 s retry interval.
  */
 class LabTests {
 

@@ -27,7 +27,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 /** Plans and forecasts what the shipped rules recommend. */
 class RuleBookTests {
 
-	/** Questions whose rules set what invariants compare. */
+	/** Questions that affect the settings that invariants compare. */
 	private static final Set<String> COMPARED = Set.of("criticality", "workload", "write-load", "connections", "rto",
 			"rpo", "drivers", "host-failures", "sites", "network", "hosts", "storage", "platform", "read-scaling",
 			"read-age", "routing");
@@ -60,8 +60,8 @@ class RuleBookTests {
 	}
 
 	/**
-	 * Invariants compare settings of few questions; with every three answers that differ
-	 * from the defaults each of them has met each other.
+	 * Invariants compare settings from only a few questions. Trying every three
+	 * non-default answers covers their interactions.
 	 */
 	@Test
 	void everyThreeAnswersThatAreNotBlockedMakeAPlanThatMeetsItsRtoOrSaysSo() {

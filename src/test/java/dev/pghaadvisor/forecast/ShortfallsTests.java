@@ -16,7 +16,7 @@ import org.junit.jupiter.api.Test;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-/** The availability of a year, held against what was promised, with the shipped rules. */
+/** Compares yearly availability with the target, using the shipped rules. */
 class ShortfallsTests {
 
 	private static final RuleBook BOOK = RuleBook.bundled();

@@ -23,7 +23,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 @PagesTest
 class ApiFuzzTests {
 
-	/** Halves of characters cannot be sent otherwise. */
+	/** Unpaired surrogates can't be sent any other way. */
 	private static final JsonMapper JSON = JsonMapper.builder().enable(JsonWriteFeature.ESCAPE_NON_ASCII).build();
 
 	private final MockMvcTester mvc;
@@ -82,7 +82,7 @@ class ApiFuzzTests {
 		});
 	}
 
-	/** A bundle takes as long as many answers. */
+	/** One bundle takes as long as many other responses. */
 	private static String path(RandomGenerator random) {
 		return (random.nextInt(40) == 0) ? "bundle.zip" : "advice";
 	}

@@ -8,10 +8,11 @@ import org.springframework.boot.logging.LogLevel;
 import org.springframework.boot.logging.LoggingSystem;
 
 /**
- * Holds a property against many inputs, each made from a seed of its own. All properties
- * together get some thousand in every run. {@code mvn test
- * -Dtest='*FuzzTests,ErrorPagesTests' -Dadvisor.fuzz=100000} tries so many, and {@code
- * -Dadvisor.fuzz.seed=7} begins elsewhere. A failure names the seed that reproduces it.
+ * Checks a property against many inputs, each with its own seed. A normal run tries a few
+ * thousand inputs across all properties. {@code mvn test
+ * -Dtest='*FuzzTests,ErrorPagesTests' -Dadvisor.fuzz=100000} sets the count, and {@code
+ * -Dadvisor.fuzz.seed=7} sets the first seed. A failure names the seed that reproduces
+ * it.
  */
 public final class Fuzz {
 
@@ -22,7 +23,7 @@ public final class Fuzz {
 	private Fuzz() {
 	}
 
-	/** Tries so many of every thousand inputs, and one at least. */
+	/** Tries this many inputs per thousand, and at least one. */
 	public static void each(int ofThousand, Consumer<RandomGenerator> property) {
 		long inputs = Math.max(1, (long) INPUTS * ofThousand / 1000);
 		LoggingSystem log = LoggingSystem.get(Fuzz.class.getClassLoader());

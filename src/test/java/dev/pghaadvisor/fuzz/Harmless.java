@@ -25,7 +25,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 /** Checks that apply to every response. */
 final class Harmless {
 
-	/** Hostile text that left its place in a page. */
+	/** Hostile text that broke out of its HTML context. */
 	private static final Pattern BROKEN_OUT = Pattern
 		.compile("<zq~x|&zq~x;|[\"'] zq~x=|=[\"']javascript:|" + Hostile.CALCULATED);
 
@@ -44,8 +44,8 @@ final class Harmless {
 	}
 
 	/**
-	 * The application of {@link dev.pghaadvisor.web.PagesTest} without a protocol of
-	 * every request, which thousands of pages would fill the memory with.
+	 * The application of {@link dev.pghaadvisor.web.PagesTest} without request logging,
+	 * which would fill the memory after thousands of pages.
 	 */
 	static MockMvcTester mvc(WebApplicationContext context) {
 		SpringBootMockMvcBuilderCustomizer filters = new SpringBootMockMvcBuilderCustomizer(context);
@@ -56,7 +56,7 @@ final class Harmless {
 		});
 	}
 
-	/** The answer, unless it breaks one of the rules. */
+	/** Returns the response, unless it breaks a rule. */
 	static MockHttpServletResponse check(MvcTestResult result) {
 		assertThat(result.getUnresolvedException()).isNull();
 		MockHttpServletResponse response = result.getResponse();
@@ -94,7 +94,7 @@ final class Harmless {
 		assertThat(UNSEEN.matcher(text).results().map((found) -> around(text, found.start()))).isEmpty();
 	}
 
-	/** Everything lies in one folder, and nothing hostile got into a file. */
+	/** All files are in one folder, and none contains hostile text. */
 	private static void checkZip(byte[] bytes) {
 		Set<String> folders = new HashSet<>();
 		try (ZipInputStream zip = new ZipInputStream(new ByteArrayInputStream(bytes))) {

@@ -84,7 +84,7 @@ record HonestRequest(Map<String, String> answers, Map<String, Object> inventory)
 
 		private final RandomGenerator random;
 
-		/** Each network of an application or a role has a number of its own. */
+		/** Each application or role subnet has a unique number. */
 		private int networks;
 
 		Writer(RandomGenerator random) {
@@ -164,7 +164,7 @@ record HonestRequest(Map<String, String> answers, Map<String, Object> inventory)
 			return hosts;
 		}
 
-		/** Every database has an owner, and is there before others enter it. */
+		/** Every database has an owner, and exists before other roles get access. */
 		private List<String> roles(String database, String applicationUser) {
 			List<String> databases = new ArrayList<>(List.of(database));
 			List<String> roles = new ArrayList<>();
@@ -236,7 +236,7 @@ record HonestRequest(Map<String, String> answers, Map<String, Object> inventory)
 					}
 				}
 				catch (IllegalArgumentException ex) {
-					// The next one may do.
+					// Try the next candidate.
 				}
 			}
 			throw new IllegalStateException("None of a thousand names is taken");
@@ -263,7 +263,7 @@ record HonestRequest(Map<String, String> answers, Map<String, Object> inventory)
 					different(count, () -> text(subnet + 1 + this.random.nextInt((1 << (32 - prefix)) - 2))));
 		}
 
-		/** Some that share no address with others. */
+		/** Subnets that don't overlap with others. */
 		private List<String> networks(int fewest) {
 			List<String> all = new ArrayList<>();
 			for (int more = fewest + this.random.nextInt(3); more > 0; more--) {

@@ -15,7 +15,7 @@ public final class Hostile {
 	/** Result of a template that evaluated the text as an expression. */
 	static final String CALCULATED = Integer.toString(7919 * 7919);
 
-	/** Tails for something sound: each leaves the place that it is written to. */
+	/** Suffixes for valid values. Each breaks out of the context it is written to. */
 	private static final List<String> TAILS = List.of("<zq~x>", "\" zq~x=\"", "' zq~x='", "&zq~x;", "</textarea><zq~x>",
 			"--><zq~x>", "${7919*7919}zq~x", "[[${7919*7919}]]zq~x", "__${7919*7919}__::zq~x", "#{7919*7919}zq~x",
 			"@if(true)zq~x", "{{ 7919*7919 }}zq~x", "{% zq~x %}", "{zq~x}", "%szq~x", "\nzq~x", "\r\nzq~x: 1",
@@ -42,7 +42,7 @@ public final class Hostile {
 		return all.get(this.random.nextInt(all.size()));
 	}
 
-	/** Something sound that goes on as it should not; now and then very long. */
+	/** A valid value with a hostile suffix, sometimes very long. */
 	public String text() {
 		StringBuilder text = new StringBuilder(one(SOUND));
 		for (int tails = this.random.nextInt(3); tails >= 0; tails--) {
@@ -54,7 +54,7 @@ public final class Hostile {
 		return text.toString();
 	}
 
-	/** Such text, or anything else that JSON can say. */
+	/** Hostile text, or any other JSON value. */
 	Object value() {
 		return switch (this.random.nextInt(8)) {
 			case 0 -> one(OTHERWISE);

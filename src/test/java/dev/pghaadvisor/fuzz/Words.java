@@ -5,15 +5,15 @@ import java.util.List;
 import java.util.function.Predicate;
 
 /**
- * Splits text as shells, HAProxy, Keepalived, nftables and pg_hba.conf do: blanks part
- * words, quotes and backslashes keep them together, and a hash ends the line.
+ * Splits text as shells, HAProxy, Keepalived, nftables and pg_hba.conf do: spaces
+ * separate words, quotes and backslashes keep them together, and a hash ends the line.
  */
 final class Words {
 
 	private Words() {
 	}
 
-	/** The words of every line that has some. */
+	/** The words of each non-empty line. */
 	static List<List<String>> of(String text) {
 		return text.lines().map(Words::split).filter((line) -> !line.isEmpty()).toList();
 	}

@@ -17,7 +17,7 @@ import org.slf4j.LoggerFactory;
 /** Runs {@link Traffic} on the admin's machine and collects the results. */
 final class Applications implements AutoCloseable {
 
-	/** Who writes. */
+	/** The clients that write. */
 	static final List<String> WRITERS = List.of("pool", "transaction");
 
 	static final String READER = "reader";

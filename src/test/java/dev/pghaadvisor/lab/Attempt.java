@@ -14,7 +14,7 @@ package dev.pghaadvisor.lab;
  */
 record Attempt(String client, long number, double began, double ended, boolean acknowledged, String detail) {
 
-	/** Client name of a pause of the lab itself. */
+	/** The client name that marks a pause of the lab itself. */
 	static final String STALL = "stall";
 
 	static Attempt parse(String line) {

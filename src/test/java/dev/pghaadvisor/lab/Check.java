@@ -91,7 +91,9 @@ enum Check {
 
 	NFTABLES("hosts/.*\\.nft", "nft -c -f \"$1\"", "table inet broken { chain }\n"),
 
-	/** Only settings of the network namespace are written: others belong to this host. */
+	/**
+	 * Writes only network namespace settings, because the others would affect this host.
+	 */
 	SYSCTL("hosts/.*/sysctl\\.d/.*", """
 			grep '^net[.]' "$1" | sysctl -e -w -p - >/dev/null
 			sed -n 's/^-\\{0,1\\}\\([a-z][a-z0-9_.]*\\) *=.*/\\1/p' "$1" | while read -r key; do

@@ -9,7 +9,8 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 
 /**
- * A container's root folder in an enclosure without a network, run as its image says.
+ * A container's root folder in an enclosure without a network, run with its image's
+ * configuration.
  *
  * @param enclosure where it is mounted
  * @param image how it is run
@@ -99,7 +100,7 @@ record Container(Enclosure enclosure, ContainerImage image, Path root) {
 	}
 
 	/**
-	 * The program of a container.
+	 * A container's main process.
 	 *
 	 * @param process the launcher that created its namespaces
 	 * @param log file with its output

@@ -16,7 +16,7 @@ import org.springframework.test.web.servlet.assertj.MvcTestResult;
  */
 record Download(String folder, byte[] zip) {
 
-	/** Asks the application for the bundle of these answers with example addresses. */
+	/** Requests the bundle for these answers, with example addresses. */
 	static Download of(MockMvcTester application, Map<String, String> answers) {
 		return of(application, answers, Map.of());
 	}

@@ -176,7 +176,7 @@ final class Machine {
 		throw new IllegalStateException("Nothing here can pause processes");
 	}
 
-	/** Removes what the kernel does not remove by itself after the enclosure ended. */
+	/** Removes anything that the kernel leaves behind after the enclosure exits. */
 	void forget() {
 		Command remove = Command.of("sh", "-c", """
 				for top in "$@"; do

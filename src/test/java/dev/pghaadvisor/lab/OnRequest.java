@@ -12,8 +12,8 @@ import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.extension.ExtensionContext;
 
 /**
- * Runs the class only with the system property that says what to do. Selecting the class
- * with {@code -Dit.test} but without that property is an error.
+ * Runs the class only if its system property is set. Selecting the class with {@code
+ * -Dit.test} but without that property is an error.
  */
 @Documented
 @Retention(RetentionPolicy.RUNTIME)

@@ -36,7 +36,7 @@ final class PlayedBalancer implements AutoCloseable {
 	}
 
 	/**
-	 * Starts it.
+	 * Starts the load balancer.
 	 * @throws IllegalArgumentException if the lab can't simulate that load balancer
 	 */
 	static PlayedBalancer start(Servers servers, ClusterPlan plan, Balancer balancer) {

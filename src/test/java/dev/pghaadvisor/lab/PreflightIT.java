@@ -92,7 +92,7 @@ class PreflightIT {
 		assertThat(output.failed()).isTrue();
 		assertThat(output.text()).contains("pg1: the running cluster has no TLS, and TLS can't be added while it runs");
 		assertThat(host.file("/etc/pg-ha/claim")).doesNotExist();
-		// In a maintenance window nothing runs.
+		// Nothing runs during a maintenance window.
 		host.script("rm /usr/local/bin/systemctl").run().orThrow();
 		assertThat(preflight().orThrow()).isEmpty();
 		assertThat(host.script("cat /etc/pg-ha/claim").run().orThrow()).contains("simple design, TLS, VIP");

@@ -163,7 +163,7 @@ final class Stage implements AutoCloseable {
 		return ask(reachable(), "pg-ha-cluster leader");
 	}
 
-	/** The member that leads etcd; empty if none does. */
+	/** The etcd leader, or empty if there is none. */
 	Optional<String> etcdLeader() {
 		return names(Role.ETCD).stream()
 			.filter((name) -> !this.away.contains(name))

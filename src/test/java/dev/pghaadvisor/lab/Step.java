@@ -7,7 +7,7 @@ sealed interface Step {
 	record Act(Action action, Target target) implements Step {
 	}
 
-	/** Time passes. */
+	/** A fixed delay. */
 	record Hold(int seconds) implements Step {
 	}
 

@@ -8,7 +8,7 @@ enum Target {
 
 	LEADER,
 
-	/** The replica that may lead next; in synchronous mode one that confirms commits. */
+	/** The failover candidate. In synchronous mode, this is a synchronous standby. */
 	REPLICA,
 
 	/** The leader after a leader change. */

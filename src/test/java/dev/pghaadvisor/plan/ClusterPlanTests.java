@@ -59,8 +59,8 @@ class ClusterPlanTests {
 	}
 
 	/**
-	 * All timers that Patroni accepts: ttl from 20, retry_timeout from 3, and both
-	 * retries within.
+	 * All timers that Patroni accepts: ttl at least 20, retry_timeout at least 3, and
+	 * both retries within the ttl.
 	 */
 	@Test
 	void checksWaitForBusyServersAndStillEndBeforeAnotherHostCanLead() {
@@ -86,8 +86,8 @@ class ClusterPlanTests {
 	}
 
 	/**
-	 * Three adverts have to be missed until another HAProxy host takes the address and
-	 * every session breaks; Keepalived stalls for a second where machines are busy.
+	 * After three missed adverts, another HAProxy host takes the VIP and every session
+	 * breaks. Keepalived can stall for a second on busy machines.
 	 */
 	@Test
 	void aStallOfASecondMovesNoAddress() {

@@ -40,7 +40,7 @@ public final class ExampleAdvice {
 	private ExampleAdvice() {
 	}
 
-	/** Sharp timers and synchronous mode, changed as told. */
+	/** Short timers and synchronous mode, with the given changes. */
 	public static Advice of(Design design, Map<String, String> settings, Map<String, String> answers) {
 		Map<String, String> values = new HashMap<>(
 				BOOK.settings(Answers.of(BOOK.questionnaire(), Map.of()), design).asMap());

@@ -13,7 +13,7 @@ import dev.pghaadvisor.plan.network.Ports;
 import dev.pghaadvisor.plan.shape.Role;
 import dev.pghaadvisor.rules.Design;
 
-/** Breaks what has to hold whatever parts a plan has. */
+/** Breaks the invariants that apply to every plan. */
 class NetworkInvariantsTests extends InvariantsTestBase {
 
 	@Override

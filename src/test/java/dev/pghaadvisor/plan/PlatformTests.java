@@ -43,7 +43,7 @@ class PlatformTests {
 		}
 	}
 
-	/** Only modules that speak TLS fail with the Python of Debian 13. */
+	/** Only modules that use TLS fail with Debian 13's Python. */
 	@Test
 	void aNewerAnsibleIsAskedForOnlyWhereItIsNeeded() {
 		assertThat(Platform.DEBIAN_13.oldestAnsible(true)).isEqualTo("2.16");

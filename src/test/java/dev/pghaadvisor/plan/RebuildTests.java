@@ -11,7 +11,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-/** Tests for {@link Rebuild} and the files that it decides. */
+/** Tests for {@link Rebuild} and the files that it affects. */
 class RebuildTests {
 
 	/** pg_basebackup takes 32 KiB/s to 1024 MiB/s. */

@@ -33,8 +33,8 @@ class DocumentsTests {
 			case "full" -> Recommendations.full();
 			default -> Recommendations.blocked();
 		});
-		// The version of the rules changes with every rule, the words below only if they
-		// fire here.
+		// Any rule edit changes the version. The text below changes only if that rule
+		// fires here.
 		String text = text(this.documents.markdown(view)).replace(view.rulesVersion(), "RULES");
 		Path golden = GOLDENS.resolve(name + ".md");
 		if (System.getProperty("goldens", "").equals("update")) {
@@ -52,7 +52,7 @@ class DocumentsTests {
 		assertThat(text(this.documents.markdown(view))).doesNotContain("\n\n\n");
 	}
 
-	/** Browsers print no backgrounds by themselves, and the legend has nothing else. */
+	/** Browsers don't print backgrounds by default, and the legend depends on them. */
 	@Test
 	void thePageDrawsItsChartAsThePagesOfTheSiteDo() {
 		assertThat(text(this.documents.html(WRITER.view(Recommendations.simple()))))

@@ -118,7 +118,8 @@ class KeyResultsTests {
 	void theOutageSaysWhatItLeavesOut() {
 		assertThat(view(Map.of("read-scaling", "now")).tiles().get(0).wish()).contains("WAL replay",
 				"8 s for connection pools", "replicas can add 30 s");
-		assertThat(view(Map.of()).tiles().get(0).wish()).contains("WAL replay").doesNotContain("replicas");
+		assertThat(view(Map.of("read-scaling", "now")).tiles().get(0).kept()).isNull();
+assertThat(view(Map.of()).tiles().get(0).wish()).contains("WAL replay").doesNotContain("replicas");
 	}
 
 	@Test

@@ -18,8 +18,7 @@ import org.yaml.snakeyaml.Yaml;
 import org.yaml.snakeyaml.constructor.SafeConstructor;
 
 /**
- * The shipped rule folder with something changed at random: what a company might do to
- * it, well or badly.
+ * The shipped rule folder with a random edit, valid or not, such as a company might make.
  */
 final class Mutant {
 
@@ -47,7 +46,7 @@ final class Mutant {
 		}
 	}
 
-	/** Files of options are as they are shipped. */
+	/** Option files stay unchanged. */
 	void write(Path folder) throws IOException {
 		DumperOptions options = new DumperOptions();
 		options.setWidth(1000);
@@ -192,7 +191,7 @@ final class Mutant {
 		}
 	}
 
-	/** A question of a company's own, and a rule about it. */
+	/** A custom question and a rule that uses it. */
 	private void add(Map<String, Object> like) {
 		did("add question like " + like.get("id") + " and a rule");
 		Map<String, Object> question = new LinkedHashMap<>(like);

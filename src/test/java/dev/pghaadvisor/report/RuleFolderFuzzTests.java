@@ -37,10 +37,10 @@ import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 
 /**
- * Changes the shipped rule folder at random. Each folder is either refused at the start,
- * with a file and a line or with the answers that show what is wrong, or serves every
- * answer. {@code -Drules.fuzz=5000} tries so many folders, {@code -Drules.fuzz.seed=7}
- * starts elsewhere.
+ * Changes the shipped rule folder at random. Each folder must work for all answers or be
+ * rejected at startup. A rejection names a file and line, or the answers that trigger the
+ * problem. {@code -Drules.fuzz=5000} sets the number of folders, and {@code
+ * -Drules.fuzz.seed=7} sets the first seed.
  */
 class RuleFolderFuzzTests {
 
@@ -129,7 +129,8 @@ class RuleFolderFuzzTests {
 	}
 
 	/**
-	 * This is what visitors met before folders were compared, so the test would notice.
+	 * Users hit this error before folders were compared, which shows that the test can
+	 * detect it.
 	 */
 	@Test
 	void uncheckedOptionBreaksAnAnswer() throws Exception {
@@ -152,8 +153,7 @@ class RuleFolderFuzzTests {
 	}
 
 	/**
-	 * Defaults, presets, every option of every question once, and many answers at random;
-	 * or a part of them.
+	 * All or some of these: defaults, presets, each option once, and many random answers.
 	 */
 	private static void serve(RuleBook book, int step) {
 		Advisor advisor = new Advisor(book, Measurements.of(Map.of()));

@@ -22,8 +22,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
 /**
- * Each folder holds what differs from the folder "valid" and the message that an author
- * reads; with a change.yaml it differs from the shipped rules in that one text. Run with
+ * Each folder holds its differences from the folder "valid", and the expected error
+ * message. A change.yaml describes a single edit to the shipped rules instead. Run with
  * -Dgoldens=update to regenerate the messages, then review them.
  */
 class BrokenRulesTests {
@@ -85,7 +85,7 @@ class BrokenRulesTests {
 		assertThat(message).isEqualTo(Files.readString(expected));
 	}
 
-	/** Another fault in another file is not taken for the one that the case is about. */
+	/** An error in another file must not be mistaken for the expected one. */
 	private static String file(String message) {
 		return message.split(":", 2)[0];
 	}

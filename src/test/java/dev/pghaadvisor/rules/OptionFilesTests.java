@@ -18,7 +18,7 @@ import org.junit.jupiter.api.io.TempDir;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
-/** A file that holds all that one option brings: question, setting and rules. */
+/** Tests files that define one option's question, setting and rules together. */
 class OptionFilesTests {
 
 	private static final Choice.Ruled<Boolean> POOLER = new Choice.Ruled<>("pooler",

@@ -11,10 +11,9 @@ import java.util.stream.IntStream;
 import dev.pghaadvisor.questionnaire.Question;
 
 /**
- * The rules that decide, with questions and options as numbers, and their outcome for
- * every combination of answers. Options that no deciding rule tells apart are of one kind
- * and count as one; a combination is the number whose digits are kinds, in the mixed base
- * of the questions.
+ * The deciding rules and their outcome for every combination of answers, with questions
+ * and options as numbers. Options that no deciding rule tells apart count as one kind. A
+ * combination is a mixed-radix number with one kind per question as its digits.
  */
 final class OutcomeTable {
 
@@ -24,7 +23,7 @@ final class OutcomeTable {
 
 	static final byte BLOCKED = 2;
 
-	/** The table below holds a byte for each; the proofs look at all of them. */
+	/** The table below has one byte per combination, and the proofs check them all. */
 	static final long MOST_COMBINATIONS = 5_000_000;
 
 	private record Row(int[] masks, boolean requires, boolean suffices, boolean blocks, int simple, int full) {
@@ -41,7 +40,7 @@ final class OutcomeTable {
 
 	private final List<Question> questions;
 
-	/** For each question the kind of each of its options. */
+	/** The kind of each option, by question. */
 	private final int[][] kinds;
 
 	private final int[] strides;
@@ -94,8 +93,8 @@ final class OutcomeTable {
 	}
 
 	/**
-	 * Numbers the options so that those get the same with which the same rows fire, or
-	 * others that do the same under the same further conditions.
+	 * Gives options the same number if they fire the same rows, or rows with the same
+	 * effects and remaining conditions.
 	 */
 	private static int[] kinds(int question, int options, List<Row> rows) {
 		List<List<String>> seen = new ArrayList<>();

@@ -21,7 +21,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Proves properties of a rule book over every combination of the deciding questions. Each
- * proof returns what it found wrong, at most a few examples.
+ * proof returns at most a few counterexamples.
  */
 final class Proofs {
 
@@ -58,7 +58,7 @@ final class Proofs {
 	}
 
 	/**
-	 * Options that count as one make the same happen under the same further conditions.
+	 * Equivalent options have the same effects when the other conditions are the same.
 	 */
 	List<String> kinds(IntBinaryOperator kind) {
 		List<String> wrong = new ArrayList<>();
@@ -98,7 +98,7 @@ final class Proofs {
 	}
 
 	/**
-	 * Judged again by code of its own, each combination has the design claimed.
+	 * An independent implementation confirms each combination's design.
 	 */
 	List<String> outcomes(Function<Map<String, String>, @Nullable Design> claimed) {
 		List<String> wrong = new ArrayList<>();
@@ -176,7 +176,7 @@ final class Proofs {
 		return wrong;
 	}
 
-	/** Raising one demand never shrinks what is survived, unless it blocks. */
+	/** Raising one demand never reduces fault tolerance, unless it blocks. */
 	List<String> survival() {
 		Map<Long, Integer> known = new HashMap<>();
 		byte[] losses = new byte[combinations()];
@@ -310,7 +310,7 @@ final class Proofs {
 			List<Map<String, String>> combinations = new ArrayList<>(List.of(Map.of()));
 			for (String id : named) {
 				List<Map<String, String>> longer = new ArrayList<>();
-				// Options that satisfy the same rules need only one of them tried.
+				// If several options satisfy the same rules, trying one is enough.
 				Map<List<Boolean>, Option> kinds = new HashMap<>();
 				this.book.questionnaire()
 					.question(id)

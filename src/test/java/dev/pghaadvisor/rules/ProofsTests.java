@@ -16,7 +16,10 @@ import org.junit.jupiter.api.Test;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
-/** The rules proved over every combination of answers, and that each proof can fail. */
+/**
+ * Proves the rules over every combination of answers, and checks that each proof can
+ * fail.
+ */
 class ProofsTests {
 
 	private static final RuleBook BOOK = RuleBook.bundled();
@@ -132,7 +135,10 @@ class ProofsTests {
 				""").survival()).isNotEmpty();
 	}
 
-	/** All of them take minutes; a prime steps through every option of every question. */
+	/**
+	 * Trying all combinations takes minutes. A prime step size still reaches every
+	 * option.
+	 */
 	@Test
 	void changesNamedAreAllTheSmallestOnesThatWork() {
 		assertThat(PROOFS.counterfactuals(Integer.getInteger("proofs.step", 97), JUDGE::counterfactuals)).isEmpty();

@@ -13,7 +13,7 @@ import tools.jackson.dataformat.yaml.YAMLMapper;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-/** The schema for editors knows the same keys as the loader. */
+/** The editor schema has the same keys as the loader. */
 class SchemaTests {
 
 	private static final JsonNode SCHEMA = new JsonMapper().readTree(Path.of("rules/rules.schema.json")).get("$defs");

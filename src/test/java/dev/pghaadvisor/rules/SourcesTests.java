@@ -25,7 +25,7 @@ class SourcesTests {
 		}
 	}
 
-	/** As code hosts make it of a heading. */
+	/** The anchor that code hosting sites generate for a heading. */
 	private static String anchor(String heading) {
 		return heading.replaceFirst("^#+ ", "")
 			.toLowerCase(Locale.ROOT)

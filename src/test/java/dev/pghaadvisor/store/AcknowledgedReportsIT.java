@@ -106,7 +106,7 @@ class AcknowledgedReportsIT {
 		}
 	}
 
-	/** Promises a body and sends its first byte. */
+	/** Announces a body but sends only its first byte. */
 	private static Socket beginToSend(int port) throws IOException {
 		Socket socket = new Socket(InetAddress.getLoopbackAddress(), port);
 		socket.getOutputStream()
@@ -127,7 +127,7 @@ class AcknowledgedReportsIT {
 	}
 
 	private static Process start(Path folder, String log) throws IOException {
-		// Both live for a minute at most: what the second compiler does would never pay.
+		// Both run for a minute at most, so the C2 compiler would never pay off.
 		return new ProcessBuilder(Path.of(System.getProperty("java.home"), "bin", "java").toString(),
 				"-XX:TieredStopAtLevel=1", "-cp", System.getProperty("java.class.path"),
 				AdvisorApplication.class.getName(), "--server.port=0", "--advisor.data=" + folder.resolve("store"),

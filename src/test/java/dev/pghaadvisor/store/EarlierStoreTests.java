@@ -21,7 +21,7 @@ import org.springframework.web.util.HtmlUtils;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * A store that the first release wrote opens whole. Never regenerate it: existing stores
+ * A store from the first release opens intact. Never regenerate it: existing stores
  * reject any change to a released migration, even in a comment.
  */
 @SpringBootTest(classes = AdvisorApplication.class)

@@ -21,8 +21,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
 /**
- * Tests for {@link H2ToPostgresMigration}: from H2 to PostgreSQL, broken off and done
- * again.
+ * Tests for {@link H2ToPostgresMigration}: the migration is interrupted and rerun.
  */
 @OnPostgres
 class H2ToPostgresMigrationIT {
@@ -48,7 +47,7 @@ class H2ToPostgresMigrationIT {
 		String snapshot = Files.readString(Path.of("src/test/resources/stored/schema-2.json"));
 		fill(url, snapshot);
 		H2ToPostgresMigration move = new H2ToPostgresMigration(this.postgres, this.reports);
-		// PostgreSQL takes no such character, so this one ends the first attempt.
+		// PostgreSQL rejects this character, so the first attempt fails here.
 		change(url, "update report set inventory = char(0) where token = '" + token(REPORTS - 10) + "'");
 		assertThatExceptionOfType(SQLException.class).isThrownBy(() -> move.from(store));
 		change(url, "update report set inventory = null");
@@ -59,7 +58,7 @@ class H2ToPostgresMigrationIT {
 					(found) -> assertThat(this.reports.files(found.report()).zip()).isEqualTo(ZIP));
 		}
 
-		// Deleted here, deleted there, and nothing of either comes back.
+		// Reports deleted from either store stay deleted.
 		this.reports.forget(token(1));
 		change(url, "update report set deleted = true, answers = null, snapshot = null, artifact_sha256 = null "
 				+ "where token = '" + token(2) + "'");

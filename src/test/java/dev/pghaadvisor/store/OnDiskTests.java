@@ -23,7 +23,7 @@ import org.springframework.transaction.support.TransactionTemplate;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-/** Tests for {@link OnDisk}, on a file that knows what a power cut would take from it. */
+/** Tests for {@link OnDisk}, on a file that tracks what a power failure would lose. */
 class OnDiskTests {
 
 	private static final Watched FILES = new Watched();
@@ -63,7 +63,7 @@ class OnDiskTests {
 		assertThat(inMemory).isFalse();
 	}
 
-	/** Or this class would not be needed. */
+	/** Otherwise this class wouldn't be needed. */
 	@Test
 	void withoutItAPowerCutWouldTakeWhatWasCommitted() {
 		insertWith(new TransactionTemplate(this.transactions));
@@ -77,7 +77,7 @@ class OnDiskTests {
 		transaction.execute((status) -> this.client.sql("insert into report values ('one')").update());
 	}
 
-	/** H2 makes one for each path. */
+	/** H2 creates one instance per path. */
 	public static final class Watched extends FilePathWrapper {
 
 		@Override

@@ -28,7 +28,7 @@ import org.springframework.test.context.ContextConfiguration;
 @ContextConfiguration(initializers = OnPostgres.Address.class)
 @interface OnPostgres {
 
-	/** Starts it when the first context needs it. */
+	/** Starts the server when the first context needs it. */
 	class Address implements ApplicationContextInitializer<ConfigurableApplicationContext> {
 
 		@Override

@@ -26,7 +26,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatException;
 import static org.awaitility.Awaitility.await;
 
-/** The application outlives its database, before and after it has started. */
+/** The application survives a database outage, both at startup and later. */
 @Requires(Requirement.PROGRAMS)
 @ExtendWith(OutputCaptureExtension.class)
 class PostgresOutageIT {
@@ -55,7 +55,7 @@ class PostgresOutageIT {
 					.contains("This report can’t be stored", "The database isn’t responding",
 							"name=\"cluster\" value=\"orders\"")
 					.doesNotContain("reached its limit");
-				// Nothing of it was stored, so it takes none of the two places.
+				// The report wasn't stored, so it doesn't count towards the limit of two.
 				assertThatException().isThrownBy(() -> reports.create(Recommendations.blocked(), true))
 					.isNotInstanceOf(StoreFullException.class);
 				postgres.start();

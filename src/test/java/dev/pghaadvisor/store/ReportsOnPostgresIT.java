@@ -1,6 +1,6 @@
 package dev.pghaadvisor.store;
 
-/** {@link ReportsTests} once more. */
+/** Runs {@link ReportsTests} on PostgreSQL. */
 @OnPostgres
 class ReportsOnPostgresIT extends ReportsTests {
 

@@ -1,6 +1,6 @@
 package dev.pghaadvisor.store;
 
-/** {@link SharedArtifactsTests} once more. */
+/** Runs {@link SharedArtifactsTests} on PostgreSQL. */
 @OnPostgres
 class SharedArtifactsOnPostgresIT extends SharedArtifactsTests {
 

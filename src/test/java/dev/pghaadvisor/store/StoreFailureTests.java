@@ -27,7 +27,7 @@ class StoreFailureTests {
 	@Test
 	void explainsThatAnotherInstanceHasTheStore(@TempDir Path folder, CapturedOutput output) throws Exception {
 		DriverManager.getConnection("jdbc:h2:file:" + folder.resolve("store"), "sa", "").close();
-		// As another process would: within this one H2 would share it.
+		// Simulates another process, because H2 would share the file within this one.
 		try (FileChannel file = FileChannel.open(folder.resolve("store.mv.db"), StandardOpenOption.WRITE);
 				FileLock lock = file.lock()) {
 			assertThat(lock.isValid()).isTrue();

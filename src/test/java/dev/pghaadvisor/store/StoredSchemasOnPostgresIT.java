@@ -1,6 +1,6 @@
 package dev.pghaadvisor.store;
 
-/** {@link StoredSchemasTests} once more. */
+/** Runs {@link StoredSchemasTests} on PostgreSQL. */
 @OnPostgres
 class StoredSchemasOnPostgresIT extends StoredSchemasTests {
 

@@ -60,7 +60,7 @@ class StoredSchemasTests {
 				"No acknowledged write was lost");
 	}
 
-	/** Texts that a report shows stay there, whichever fields were added since. */
+	/** A report keeps its text, even if fields were added later. */
 	@ParameterizedTest
 	@ValueSource(strings = { "3", "4", "5", "6" })
 	void laterSchemasAreReadAndShown(String schema) {

@@ -38,7 +38,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 				"advisor.public-url=" + BrowserTest.PUBLIC })
 public abstract class BrowserTest {
 
-	/** Not where the server is: links must come from the configuration. */
+	/**
+	 * Differs from the server's address, because links must come from the configuration.
+	 */
 	protected static final String PUBLIC = "http://advisor.example.org";
 
 	protected static final String BLOCKED = "/advice?availability=99.999&host-failures=two&hosts=two";
@@ -50,7 +52,7 @@ public abstract class BrowserTest {
 	 */
 	private static final double PATIENCE_MILLIS = 60_000;
 
-	/** One for each class that runs at the moment, since Playwright knows one thread. */
+	/** One per running class, because Playwright is single-threaded. */
 	private static final ThreadLocal<Playwright> PLAYWRIGHT = new ThreadLocal<>();
 
 	private static final ThreadLocal<Browser> BROWSER = new ThreadLocal<>();
@@ -107,7 +109,7 @@ public abstract class BrowserTest {
 		return options.setColorScheme(ColorScheme.DARK);
 	}
 
-	/** A test that breaks something says what the console will hold. */
+	/** A test that causes errors declares the console messages it expects. */
 	protected void expectComplaint(String part) {
 		this.expected.add(part);
 	}
@@ -126,26 +128,26 @@ public abstract class BrowserTest {
 		return page;
 	}
 
-	/** Chromium logs the status of an error page itself, which is what was asked for. */
+	/** Chromium logs an error page's status, even when the test expects that page. */
 	private static boolean isStatusOf(Page page, ConsoleMessage message) {
 		return message.text().startsWith("Failed to load resource: the server responded with a status of 4")
 				&& !message.location().contains("/css/") && !message.location().contains("/webjars/");
 	}
 
-	/** The hosts are folded away until the user follows the link to them. */
+	/** The hosts are collapsed until the user follows the link to them. */
 	protected static void enterHosts(Page page) {
 		if (!page.locator("form.inventory").isVisible()) {
 			page.locator(".actions a[href='#inventory']").click();
 		}
 	}
 
-	/** Creates a report from what is in the form. */
+	/** Creates a report from the form's current values. */
 	protected static void create(Page page) {
 		enterHosts(page);
 		page.locator("form.inventory button[type=submit]").click();
 	}
 
-	/** For people who want to look, too: -Dadvisor.pictures=folder. */
+	/** To save screenshots, use -Dadvisor.pictures=folder. */
 	protected static void picture(Page page, String name) {
 		String folder = System.getProperty("advisor.pictures");
 		if (folder != null) {

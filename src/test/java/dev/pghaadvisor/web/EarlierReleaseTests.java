@@ -22,7 +22,7 @@ import org.springframework.test.web.servlet.assertj.MvcTestResult;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-/** An answers.yaml of the first release means the cluster that was built from it. */
+/** A first-release answers.yaml still describes the cluster that was built from it. */
 @PagesTest
 class EarlierReleaseTests {
 

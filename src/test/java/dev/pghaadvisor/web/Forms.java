@@ -11,7 +11,7 @@ public final class Forms {
 	private Forms() {
 	}
 
-	/** Stores a report from the form with these fields: names and values in turn. */
+	/** Stores a report through the form. The fields are alternating names and values. */
 	public static MvcTestResult create(MockMvcTester mvc, String... fields) {
 		var request = mvc.post()
 			.uri("/reports")

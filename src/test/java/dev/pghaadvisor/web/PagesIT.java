@@ -34,14 +34,14 @@ class PagesIT extends BrowserTest {
 	private static final int PHONE = 360;
 
 	/**
-	 * The rules of axe that a theme can break; the others look at what no theme changes.
+	 * The axe rules that a theme can break. The others don't depend on the theme.
 	 */
 	private static final List<String> OF_COLOURS = List.of("color-contrast", "link-in-text-block");
 
 	private static final Consumer<Page> NOTHING = (page) -> {
 	};
 
-	/** Each kind of page with how to get there. */
+	/** Each kind of page, and how to open it. */
 	private static Map<String, Consumer<Page>> pages() {
 		Map<String, Consumer<Page>> pages = new LinkedHashMap<>();
 		pages.put("landing", at("/"));
@@ -66,7 +66,7 @@ class PagesIT extends BrowserTest {
 			page.locator("#hosts-0-name").fill("pg1\n bind *:1");
 			submit(page);
 		}));
-		// The first page forgets what was typed on the one before.
+		// The first page discards the input from the previous one.
 		pages.put("report", at("/").andThen(at("/advice")).andThen(PagesIT::submit).andThen(PagesIT::openDetails));
 		pages.put("not-found", at("/nowhere"));
 		pages.put("gone", at("/").andThen(at(SIMPLE)).andThen(PagesIT::submit).andThen((page) -> {
@@ -93,7 +93,9 @@ class PagesIT extends BrowserTest {
 		return pages;
 	}
 
-	/** Each page is reached once and looked at as it is, in the dark and on a phone. */
+	/**
+	 * Opens each page once, then checks it in light mode, in dark mode and on a phone.
+	 */
 	@Test
 	void hasNoAccessibilityViolationInEitherThemeAndFitsAPhone() {
 		Page page = open(still(desktop()));
@@ -212,7 +214,7 @@ class PagesIT extends BrowserTest {
 		assertThat(background).isNotEqualTo("rgb(255, 255, 255)");
 	}
 
-	/** Colours change at once, and not while axe looks at them. */
+	/** Change colours instantly, so that axe doesn't measure a transition. */
 	private static Browser.NewContextOptions still(Browser.NewContextOptions options) {
 		return options.setReducedMotion(ReducedMotion.REDUCE);
 	}

@@ -21,7 +21,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-/** The way of a user through the pages, from the first question to files that work. */
+/** Follows a user from the first question to working files. */
 @Requires({ Requirement.CHROMIUM, Requirement.SHELL })
 class WizardIT extends BrowserTest {
 
@@ -54,7 +54,7 @@ class WizardIT extends BrowserTest {
 		page.locator("#file").setInputFiles(bundle.resolve("answers.yaml"));
 		page.getByText("Load the file").click();
 		assertThat(page.getByLabel("Cluster name").inputValue()).isEqualTo("orders");
-		assertThat(page.locator("form.inventory input[name=criticality]").inputValue()).isEqualTo("lab");
+		assertThat(page.locator("form.inventory [name=criticality]").inputValue()).isEqualTo("lab");
 	}
 
 	@Test
@@ -259,8 +259,7 @@ class WizardIT extends BrowserTest {
 
 	private static String run(Path folder, String... command) throws IOException, InterruptedException {
 		Path output = Files.createTempFile("run", ".txt");
-		// Java itself looks for a program only where this process does, env where the new
-		// one does.
+		// Java searches this process's PATH, but env searches the new process's.
 		ProcessBuilder builder = new ProcessBuilder(Stream.concat(Stream.of("env"), Stream.of(command)).toList())
 			.directory(folder.toFile())
 			.redirectErrorStream(true)

@@ -15,7 +15,7 @@ class YamlReaderTests {
 
 	private final YamlReader yaml = new YamlReader();
 
-	/** YAML 1.1 takes on and no for truth values, and 0755 for 493. */
+	/** YAML 1.1 reads "on" and "no" as booleans, and 0755 as 493. */
 	@ParameterizedTest
 	@ValueSource(
 			strings = { "on", "no", "true", "99.9", "99.90", "0755", "1_000", "0x1F", "12:30", "1e3", "2026-12-22" })

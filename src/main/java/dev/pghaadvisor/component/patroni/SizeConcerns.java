@@ -88,7 +88,7 @@ public final class SizeConcerns {
 		while (sizes.with(enough * 1024 - kept).worst() > enough * 1024 - kept) {
 			enough++;
 		}
-		Effect warn = new Effect.Warn(
+		Effect warn = new Effect.Suggest(
 				String.format(Locale.ROOT,
 						"%d connections can use %.1f GB of RAM, but PostgreSQL only has %.1f GB on each database host.",
 						sizes.connections(), needed / 1024.0, sizes.memory() / 1024.0),

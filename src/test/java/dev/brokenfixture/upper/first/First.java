@@ -1,6 +1,6 @@
 package dev.brokenfixture.upper.first;
 
-/** A type of the first package inside another. */
+/** A type in the first nested package. */
 public record First(String name) {
 
 }

@@ -1,4 +1,4 @@
-/** May use the package beside it, although it stands before it. */
+/** Declares a dependency on a sibling package that comes later in the order. */
 @ApplicationModule(allowedDependencies = "upper.second")
 @NullMarked
 package dev.brokenfixture.upper.first;

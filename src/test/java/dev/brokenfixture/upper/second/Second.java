@@ -2,7 +2,7 @@ package dev.brokenfixture.upper.second;
 
 import dev.brokenfixture.upper.first.First;
 
-/** Breaks the rule on purpose, inside another package. */
+/** Breaks the rule on purpose, in a nested package. */
 public record Second(First first) {
 
 }

@@ -1,4 +1,4 @@
-/** May use nothing, and uses the package beside it. */
+/** Declares no dependencies, but uses its sibling package. */
 @ApplicationModule(allowedDependencies = {})
 @NullMarked
 package dev.brokenfixture.upper.second;

@@ -24,8 +24,8 @@ class HugePagesTests {
 	private static final String FILE = "hosts/pg1/etc/sysctl.d/60-pg-ha-postgresql.conf";
 
 	/**
-	 * The MiB that PostgreSQL 17 needs are from {@code postgres -C shared_memory_size}
-	 * with these buffers and connections.
+	 * PostgreSQL 17's memory needs in MiB come from {@code postgres -C
+	 * shared_memory_size} with these buffers and connections.
 	 */
 	@ParameterizedTest
 	@CsvSource({ "16, 100, 4249", "16, 1000, 4293", "64, 100, 16819", "64, 1000, 16863", "64, 20000, 17771",

@@ -16,7 +16,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
-/** Tests for {@link DatabaseRole} and how an inventory has them. */
+/** Tests for {@link DatabaseRole} and roles in an inventory. */
 class DatabaseRoleTests {
 
 	private static final Shape SHAPE = Shape.of(ExampleAdvice.of(Design.SIMPLE, Map.of(), Map.of()));

@@ -17,7 +17,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 import static org.assertj.core.api.Assertions.tuple;
 
-/** Hosts that exist somewhere take no example values. */
+/** Real hosts never get example values. */
 class RealHostsTests {
 
 	private static final Shape SIMPLE = shape(Design.SIMPLE, Footprint.SIMPLE_3, ClientAccess.KEEPALIVED);

@@ -19,7 +19,7 @@ import org.springframework.test.web.servlet.assertj.MockMvcTester;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-/** The page of measurements and what the API says of them. */
+/** Tests the measurements page and its API. */
 class EvidencePageTests {
 
 	@Nested

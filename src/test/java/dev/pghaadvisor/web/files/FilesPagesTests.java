@@ -17,7 +17,7 @@ import org.springframework.test.web.servlet.assertj.MockMvcTester;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-/** Files that are read before anything is stored. */
+/** Tests the file preview before anything is stored. */
 @PagesTest
 class FilesPagesTests {
 

@@ -11,7 +11,7 @@ class PastedHostsTests {
 
 	@ParameterizedTest
 	@ValueSource(strings = { "a 10.0.0.1\nb 10.0.0.2\nc 10.0.0.3", "a 10.0.0.1, b 10.0.0.2, c 10.0.0.3",
-			"\ufeffName;IP\r\n\"a\";\"10.0.0.1\"\r\nb;10.0.0.2\r\n\r\nc;10.0.0.3\u00a0\r\n",
+			"\ufeffOur machines\r\nName;IP\r\n\"a\";\"10.0.0.1\"\r\nb;10.0.0.2\r\n\r\nc;10.0.0.3\u00a0\r\n",
 			"127.0.0.1 localhost\n::1 localhost\n10.0.0.1\ta alias # first\n10.0.0.2 b\n10.0.0.3 c",
 			"| Host | Address |\n|---|---|\n| a | 10.0.0.1 |\n| b | 10.0.0.2 |\n| c | 10.0.0.3 |",
 			"[web]\nw ansible_host=10.0.0.8\n[db]\na ansible_host=198.51.100.1 private_ip=10.0.0.1\nb ip=10.0.0.2\nc ip=10.0.0.3",

@@ -35,7 +35,7 @@ class PhrasebookTests {
 			.isEqualTo("Bauen Sie es mit 3 Hosts: host, pg1.");
 	}
 
-	/** It may be nothing, or have blanks. */
+	/** The value can be empty or contain spaces. */
 	@Test
 	void quotedInputStaysUnchanged() {
 		Phrasebook quoting = new Phrasebook(Map.of("\"{A}\" is no name.", "„{A}“ ist kein Name."), this.unknown::add);

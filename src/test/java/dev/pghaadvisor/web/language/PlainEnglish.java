@@ -23,7 +23,7 @@ final class PlainEnglish {
 		write("someone, or name the actor", "somebody");
 		write("you, or name the actor", "who(so)?ever");
 		write("can, must or should", "shall");
-		// The words of the manuals
+		// Terms from the manuals
 		write("entry point or endpoint", "ways? in");
 		write("load balancer", "(?<!load )balancers?");
 		write("virtual IP", "virtual address(es)?");

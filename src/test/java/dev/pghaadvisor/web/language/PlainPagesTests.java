@@ -18,8 +18,8 @@ import org.springframework.web.util.HtmlUtils;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * Pages use the words of the manuals, too. Tables have phrases of several parts, so only
- * rules are held to the length of a sentence.
+ * Pages use the manuals' terms too. The sentence length limit applies only to rules,
+ * because tables have multi-part phrases.
  */
 @PagesTest
 class PlainPagesTests {

@@ -33,7 +33,7 @@ import org.springframework.util.MultiValueMap;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-/** Every page in every language, with the answers that make it say something else. */
+/** Every page in every language, with the answers that change its text. */
 @PagesTest
 class TranslationTests {
 
@@ -73,7 +73,7 @@ class TranslationTests {
 			changed("", question.id(), option.id());
 			changed("read-scaling=now&criticality=revenue", question.id(), option.id());
 		}));
-		// A form that is sent back, and the page of its own browser.
+		// A rejected form, and the page that the creator's browser sees.
 		assertThat(this.mvc.post()
 			.uri("/reports")
 			.contentType(MediaType.APPLICATION_FORM_URLENCODED)
@@ -81,7 +81,7 @@ class TranslationTests {
 			.param("vip", "10.0.0.1")
 			.param("purpose", "x".repeat(101))
 			.header(HttpHeaders.ACCEPT_LANGUAGE, "de")).hasStatus(400);
-		// Real hosts beside examples, and a file of an earlier release.
+		// Real hosts mixed with examples, and a file from an earlier release.
 		assertThat(this.mvc.post()
 			.uri("/reports")
 			.contentType(MediaType.APPLICATION_FORM_URLENCODED)
@@ -118,7 +118,7 @@ class TranslationTests {
 		assertThat(UNKNOWN).as("sentences without a translation, also in " + missing).isEmpty();
 	}
 
-	/** Advice for hosts or a cluster that are there. */
+	/** Advice for existing hosts or an existing cluster. */
 	private void given(String... fields) {
 		MultiValueMap<String, String> form = new LinkedMultiValueMap<>();
 		for (int field = 0; field < fields.length; field += 2) {

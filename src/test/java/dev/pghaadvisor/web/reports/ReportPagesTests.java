@@ -19,7 +19,7 @@ import org.springframework.test.web.servlet.assertj.MvcTestResult;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-/** Storing, sharing and deleting reports, and what hostile input does to it. */
+/** Tests storing, sharing and deleting reports, including with hostile input. */
 @PagesTest
 class ReportPagesTests {
 

@@ -71,7 +71,7 @@ class AccessLogTests {
 		}
 	}
 
-	/** As {@code logging.structured.format.console=ecs} has it. */
+	/** Matches {@code logging.structured.format.console=ecs}. */
 	private static byte[] structured(ILoggingEvent event) {
 		LoggerContext context = new LoggerContext();
 		context.putObject(Environment.class.getName(), new MockEnvironment());

@@ -161,7 +161,7 @@ class ErrorPagesTests {
 		return Wire.post(this.port, address, type, body, from);
 	}
 
-	/** Sends the address as it is: Java's own client would refuse to. */
+	/** Sends the URL verbatim, which Java's client would refuse to do. */
 	private String raw(String address, String accept, String from) throws IOException {
 		return Wire.get(this.port, address, "Accept: " + accept, from);
 	}

@@ -63,7 +63,7 @@ class ForwardedHeadersTests {
 		return Wire.get(port, "/nowhere", "X-Forwarded-For: " + client, "127.0.0.40");
 	}
 
-	/** No more of the application than it takes to count requests. */
+	/** Just enough of the application to count requests. */
 	@Configuration(proxyBeanMethods = false)
 	@ImportAutoConfiguration({ TomcatServletWebServerAutoConfiguration.class,
 			DispatcherServletAutoConfiguration.class })

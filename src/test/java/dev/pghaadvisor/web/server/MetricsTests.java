@@ -16,11 +16,11 @@ import org.springframework.boot.test.web.server.LocalServerPort;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-/** Holds what docs/run.md tells people to watch to what there is to be seen. */
+/** Checks that the metrics in docs/run.md exist. */
 @ServerTest
 class MetricsTests {
 
-	/** A row of the table that begins with a metric, chosen as PromQL does. */
+	/** A table row that starts with a PromQL metric selector. */
 	private static final Pattern ROW = Pattern.compile("(?m)^\\| `([a-z_]+)(?:\\{(.*?)})?` \\|");
 
 	private static final Pattern CHOICE = Pattern.compile("([a-z]+)(=~|=)\"([^\"]*)\"");

@@ -10,7 +10,7 @@ import org.springframework.test.web.servlet.assertj.MvcTestResult;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-/** The content security policy, which every page keeps to. */
+/** Checks that every page follows the content security policy. */
 @PagesTest
 class PolicyTests {
 

@@ -19,7 +19,7 @@ class ProbesTests {
 	@Autowired
 	private HealthEndpointGroups groups;
 
-	/** And its store is no reason to start it again either. */
+	/** The store's state is no reason for a restart either. */
 	@Test
 	void anInstanceWithoutItsStoreStillAdvises() {
 		assertThat(this.groups.getPrimary()).matches((group) -> group.isMember("db"));

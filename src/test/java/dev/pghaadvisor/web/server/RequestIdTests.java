@@ -72,7 +72,7 @@ class RequestIdTests {
 		assertThat(output).contains("GET /r/*** 404").doesNotContainIgnoringCase(SECRET).doesNotContain("127.0.0.");
 	}
 
-	/** Each time as another client: here no limit is tried. */
+	/** Uses a new client each time, because limits aren't tested here. */
 	private String get(String address, String header) throws IOException {
 		int client = 1 + Math.floorMod((address + header).hashCode(), 250);
 		return Wire.get(this.port, address, header, "127.0.1." + client);

@@ -19,16 +19,19 @@ import org.springframework.util.StringUtils;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-/** Tests for {@link RequestLimits} with the limit that is set without configuration. */
+/** Tests for {@link RequestLimits} with the default limit. */
 class RequestLimitsTests {
 
-	/** The wizard waits that long for the next answer before it asks. */
+	/** The wizard waits this long for another answer before it sends a request. */
 	private static final int MILLISECONDS_BETWEEN_ANSWERS = 150;
 
 	private final RequestLimits limits = new RequestLimits(
 			new Binder(new MapConfigurationPropertySource()).bindOrCreate("advisor", Bindable.of(WebProperties.class)));
 
-	/** Half of a minute's answers at once: for the others points come back meanwhile. */
+	/**
+	 * Sends half of a minute's answers at once. The points for the rest refill in the
+	 * meantime.
+	 */
 	@Test
 	void normalUseStaysWithinTheLimit() throws ServletException, IOException {
 		for (int answer = 0; answer < 60_000 / MILLISECONDS_BETWEEN_ANSWERS / 2; answer++) {
@@ -71,8 +74,8 @@ class RequestLimitsTests {
 	}
 
 	/**
-	 * One machine has all addresses of its network, and each connection a port of its
-	 * own.
+	 * One machine can use any address in its subnet, and each connection has its own
+	 * port.
 	 */
 	@ParameterizedTest
 	@CsvSource({ "2001:db8::1, 2001:db8:0:0:ffff::2, 429", "2001:db8::1, 2001:db8:0:1::1, 200",

@@ -18,8 +18,8 @@ import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.RestController;
 
 /**
- * Tests with a real server that all of them share, with narrow limits, on a platform
- * where Boot would trust proxies of its own accord.
+ * Tests that share a real server with low limits, on a platform where Spring Boot would
+ * trust proxies by default.
  */
 @Target(ElementType.TYPE)
 @Retention(RetentionPolicy.RUNTIME)
@@ -31,7 +31,7 @@ import org.springframework.web.bind.annotation.RestController;
 @ExtendWith(OutputCaptureExtension.class)
 @interface ServerTest {
 
-	/** Fails as nothing of the product should. */
+	/** Fails in a way that production code never should. */
 	@TestConfiguration(proxyBeanMethods = false)
 	@RestController
 	class Broken {

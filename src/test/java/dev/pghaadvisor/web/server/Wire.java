@@ -5,21 +5,21 @@ import java.net.InetAddress;
 import java.net.Socket;
 import java.nio.charset.StandardCharsets;
 
-/** Sends requests as they are: Java's own client would refuse some of them. */
+/** Sends raw requests, because Java's client would reject some of them. */
 final class Wire {
 
 	private Wire() {
 	}
 
 	/**
-	 * Returns the whole answer.
+	 * Returns the whole response.
 	 * @param headers one a line, without the first and the last
 	 * @param from a loopback address, each of which is a client of its own
 	 */
 	static String send(int port, String method, String address, String headers, String body, String from)
 			throws IOException {
 		try (Socket socket = new Socket(InetAddress.getByName("127.0.0.1"), port, InetAddress.getByName(from), 0)) {
-			// Only ends a test that hangs: a busy machine may take its time.
+			// Only meant to stop a hung test. A busy machine may be slow.
 			socket.setSoTimeout(120_000);
 			socket.getOutputStream()
 				.write((method + " " + address + " HTTP/1.1\r\nHost: localhost\r\n" + headers

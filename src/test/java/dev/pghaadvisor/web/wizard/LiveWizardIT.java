@@ -21,7 +21,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 import static com.microsoft.playwright.assertions.PlaywrightAssertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThat;
 
-/** The recommendation beside the questions, as it follows the answers. */
+/** Tests that the recommendation beside the questions updates with the answers. */
 @Requires(Requirement.CHROMIUM)
 class LiveWizardIT extends BrowserTest {
 
@@ -52,7 +52,7 @@ class LiveWizardIT extends BrowserTest {
 	void aLookAtTheRulesKeepsTheAnswers() {
 		Page page = open(desktop());
 		page.navigate("/advisor");
-		// Both links are followed at once, before the server has said anything.
+		// Both links are followed at once, before the server responds.
 		for (String elsewhere : List.of("Rules", "Evidence")) {
 			page.locator("#criticality-revenue").click();
 			page.locator("header nav").getByText(elsewhere).click();
@@ -100,7 +100,7 @@ class LiveWizardIT extends BrowserTest {
 		assertThat(changed(page)).containsText("gave the simple design instead of the full one");
 	}
 
-	/** Back comes while the answer waits for another one to be sent with it. */
+	/** The user presses Back while the answer is still waiting to be sent. */
 	@Test
 	void anAnswerJustBeforeGoingBackLeavesAddressAndAnswersInAgreement() {
 		Page page = open(desktop());
@@ -337,7 +337,7 @@ class LiveWizardIT extends BrowserTest {
 		return page.locator("#changed");
 	}
 
-	/** Clicks and waits until the address has followed. */
+	/** Clicks and waits for the URL to update. */
 	private static void answer(Page page, String id) {
 		String before = page.url();
 		page.locator("#" + id).click();

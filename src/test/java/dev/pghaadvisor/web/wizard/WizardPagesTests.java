@@ -19,7 +19,7 @@ import org.springframework.test.web.servlet.assertj.MvcTestResult;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-/** The questions and the recommendation as a browser without script gets them. */
+/** Tests the questions and the recommendation without JavaScript. */
 @PagesTest
 class WizardPagesTests {
 

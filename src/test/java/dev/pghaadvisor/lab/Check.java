@@ -182,11 +182,14 @@ enum Check {
 			if echo "$out" | grep -i 'warning\\|error'; then exit 1; fi
 			""", "not: [closed\n"),
 
-	ANSIBLE_CFG("ansible\\.cfg", """
-			cd "$(dirname "$1")"
-			out=$(ansible-config dump --only-changed 2>&1) || { echo "$out"; exit 1; }
-			if echo "$out" | grep -i 'warning\\|error'; then exit 1; fi
-			""", "[unclosed\n"),
+	ANSIBLE_CFG("ansible\\.cfg",
+			"""
+					cd "$(dirname "$1")"
+					out=$(ansible-config dump --only-changed 2>&1) || { echo "$out"; exit 1; }
+					# Newer versions warn about two of their own plugins, which the bundle doesn't use.
+					if echo "$out" | grep -vE '(oneline|tree) has been deprecated|Deprecation warnings can' | grep -i 'warning\\|error'; then exit 1; fi
+					""",
+			"[unclosed\n"),
 
 	DATA("(topology|dashboard)\\.json|answers\\.yaml|hosts/.*/pg-ha/roles\\.yml",
 			"python3 -c 'import sys, yaml; yaml.safe_load(open(sys.argv[1]))' \"$1\"", "}}\n"),

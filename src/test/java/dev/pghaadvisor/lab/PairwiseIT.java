@@ -112,7 +112,7 @@ class PairwiseIT {
 				.filter((persona) -> ENCLOSURES.containsKey(persona.plan().shape().platform()))
 				.map(Persona::shape)
 				.toList())
-			.anyMatch((shape) -> shape.endsWith("external-lb"));
+			.anyMatch((shape) -> shape.contains("-external-lb"));
 		System.out.println("Pairwise: " + this.read.size() + " files read, of shapes " + this.shapes);
 	}
 

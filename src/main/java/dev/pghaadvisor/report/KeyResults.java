@@ -203,10 +203,11 @@ final class KeyResults {
 		}
 		String more = "Add WAL replay, and up to %d s for connection pools. "
 			.formatted(Math.round(Forecasts.POOL_BACK_OFF));
-		int queries = (answers.get(ReadScaling.CHOICE) == ReadScaling.NONE) ? 0 : Integer.parseInt(plan.postgres().value("max_standby_streaming_delay").replace("s", ""));
-// The limit is neither met nor missed if it depends on the queries.
-boolean depends = lost.worst() <= allowed && lost.worst() + queries > allowed;
-if (queries > 0) {
+		int queries = (answers.get(ReadScaling.CHOICE) == ReadScaling.NONE) ? 0
+				: Integer.parseInt(plan.postgres().value("max_standby_streaming_delay").replace("s", ""));
+		// The limit is neither met nor missed if it depends on the queries.
+		boolean depends = lost.worst() <= allowed && lost.worst() + queries > allowed;
+		if (queries > 0) {
 			more += "Queries on replicas can add %d s. ".formatted(queries);
 		}
 		String measured = lost.runs().isEmpty() ? "Not measured with these settings." : "Measured%s: %s.".formatted(

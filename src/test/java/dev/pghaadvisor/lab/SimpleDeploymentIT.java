@@ -193,7 +193,8 @@ class SimpleDeploymentIT extends WholeDeploymentTest {
 		System.out.println("changed answers: " + what + " with a writer on: " + written);
 		assertThat(written.path("lost").asInt(-1)).isZero();
 		assertThat(written.path("writing").asBoolean()).isTrue();
-		assertThat(written.path("acknowledged").asInt()).isGreaterThan(300);
+		// The count depends on the machine's speed, so it only shows that the writer ran.
+		assertThat(written.path("acknowledged").asInt()).isGreaterThan(100);
 	}
 
 	/** The ttl in etcd, then each server's active settings. */

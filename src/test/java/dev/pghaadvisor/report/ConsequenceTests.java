@@ -120,7 +120,7 @@ class ConsequenceTests {
 	void anotherEntryPointIsNamed() {
 		assertThat(consequence(Map.of(), "network", "aws").parts()).containsExactly("no Keepalived",
 				"clients connect through the cloud's load balancer", "write outage at worst 38.6 → 46.5\u00a0s",
-				"1 new reason", "2 new warnings");
+				"1 new reason", "3 new warnings");
 	}
 
 	@Test

@@ -119,7 +119,7 @@ class KeyResultsTests {
 		assertThat(view(Map.of("read-scaling", "now")).tiles().get(0).wish()).contains("WAL replay",
 				"8 s for connection pools", "replicas can add 30 s");
 		assertThat(view(Map.of("read-scaling", "now")).tiles().get(0).kept()).isNull();
-assertThat(view(Map.of()).tiles().get(0).wish()).contains("WAL replay").doesNotContain("replicas");
+		assertThat(view(Map.of()).tiles().get(0).wish()).contains("WAL replay").doesNotContain("replicas");
 	}
 
 	@Test

@@ -147,12 +147,12 @@ public final class PastedHosts {
 			}
 		}
 		else if (!addresses.isEmpty() || (!words.isEmpty() && !HEADING.matcher(words.get(0)).matches())) {
-add(group, words);
-}
-else if (!words.isEmpty()) {
-// Lines above a table's heading are its title.
-this.hosts.values().removeIf((host) -> "".equals(host.get("address")));
-}
+			add(group, words);
+		}
+		else if (!words.isEmpty()) {
+			// Lines above a table's heading are its title.
+			this.hosts.values().removeIf((host) -> "".equals(host.get("address")));
+		}
 	}
 
 	/** Splits a line, and drops bullets, table borders and unrelated variables. */

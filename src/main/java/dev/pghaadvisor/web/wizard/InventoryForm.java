@@ -98,17 +98,19 @@ record InventoryForm(Map<String, List<FormField>> groups, List<HostFields> hosts
 		Map<String, String> built = new LinkedHashMap<>(typed.toSingleValueMap());
 		built.keySet().retainAll(Built.FIELDS);
 		built.putIfAbsent("entry", plan.shape().entry().id());
-		// Loaded hosts come with every question, because leaving the page without JavaScript would lose them.
-boolean loaded = typed.containsKey("hosts[0].name") && !TypedInventory.isPasted(typed);
-boolean wrong = Stream
+		// Loaded hosts come with every question, because leaving the page without
+		// JavaScript would lose them.
+		boolean loaded = typed.containsKey("hosts[0].name") && !TypedInventory.isPasted(typed);
+		boolean wrong = Stream
 			.concat(Stream.of("CLUSTER", "NETWORK", "SIZES", REPORT)
 				.flatMap((group) -> groups.getOrDefault(group, List.of()).stream()),
 					hosts.stream().flatMap((host) -> host.fields().stream()))
 			.anyMatch((field) -> !field.error().isEmpty());
 		return new InventoryForm(groups, hosts, pasted,
-				QuestionView.all(new GivenAnswers(plan.advice().answers(), built, List.of(), true)).filter((one) -> loaded || one.prompt().isAt(Prompt.Place.HOSTS)).toList(),
-				messages(errors, reader.shown), built,
-				wrong || loaded);
+				QuestionView.all(new GivenAnswers(plan.advice().answers(), built, List.of(), true))
+					.filter((one) -> loaded || one.prompt().isAt(Prompt.Place.HOSTS))
+					.toList(),
+				messages(errors, reader.shown), built, wrong || loaded);
 	}
 
 	/** The cluster's fields in the order of the page. */
@@ -189,7 +191,9 @@ boolean wrong = Stream
 								+ sentence(error, false));
 				}
 			}
-			String example = plan.hosts().stream().map((host) -> host.name() + " " + host.address())
+			String example = plan.hosts()
+				.stream()
+				.map((host) -> host.name() + " " + host.address())
 				.collect(Collectors.joining("\n"));
 			return new FormField(PastedHosts.FIELD, PastedHosts.FIELD, "Names and addresses", example,
 					Printable.seen(Objects.requireNonNullElse(this.typed.getFirst(PastedHosts.FIELD), "")),

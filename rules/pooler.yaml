@@ -1,4 +1,4 @@
-# PgBouncer beside every PostgreSQL.
+# PgBouncer on every database host.
 questions:
   - section: read-scaling
     after: routing

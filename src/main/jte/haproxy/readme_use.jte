@@ -6,7 +6,7 @@
 The host list helps if an HAProxy host fails. It doesn't help if an HAProxy sees no leader. That HAProxy accepts a connection and closes it at once, and libpq doesn't try the next host. When the application reconnects, libpq begins with the same host again. With libpq 16 or later, add `load_balance_hosts=random`, so that the next attempt can begin with another host. With older versions, reconnect with the hosts in another order.
 
 @endif
-**Connections close at once, or after 2 s, although a member leads:** the applications have more connections open than `maxconn` in `haproxy.cfg` allows. That limit is `max_connections` in PostgreSQL minus some for administrators. Close some connections, or raise the limit by changing your answers.
+**Connections close at once, or after 2 s, even though there is a leader:** the applications have more connections open than `maxconn` in `haproxy.cfg` allows. That limit is `max_connections` in PostgreSQL minus some for administrators. Close some connections, or raise the limit by changing your answers.
 
 **Reads on port ${Ports.HAPROXY_READ}:**
 

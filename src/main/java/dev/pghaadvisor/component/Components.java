@@ -36,7 +36,7 @@ public final class Components {
 	}
 
 	/**
-	 * Plans the cluster that the advice recommends on the hosts of the inventory.
+	 * Plans the recommended cluster on the inventory's hosts.
 	 * @throws IllegalArgumentException if the advice is blocked or the inventory was read
 	 * for another shape
 	 * @throws dev.pghaadvisor.plan.BrokenInvariantException if rule files set conflicting

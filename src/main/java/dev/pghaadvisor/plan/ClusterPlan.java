@@ -86,7 +86,7 @@ public record ClusterPlan(Advice advice, Shape shape, Inventory inventory, List<
 	}
 
 	/**
-	 * Plans the cluster that the advice recommends on the hosts of the inventory.
+	 * Plans the recommended cluster on the inventory's hosts.
 	 * @param parts all known parts
 	 * @throws IllegalArgumentException if the advice is blocked or the inventory was read
 	 * for another shape

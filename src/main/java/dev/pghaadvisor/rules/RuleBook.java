@@ -68,7 +68,7 @@ public record RuleBook(Questionnaire questionnaire, List<Rule> rules, List<Decla
 	}
 
 	/**
-	 * Advises with a fixed design and some fixed settings. Blockers become warnings.
+	 * Returns advice for a fixed design and settings. Blockers become warnings.
 	 * @param because reason for overriding the rules
 	 */
 	public Advice advise(Answers answers, Design design, Map<String, String> given, String because) {

@@ -50,6 +50,8 @@ class LiveWizardIT extends BrowserTest {
 
 	@Test
 	void aLookAtTheRulesKeepsTheAnswers() {
+		// Leaving the page cancels the live request.
+		expectAbort();
 		Page page = open(desktop());
 		page.navigate("/advisor");
 		// Both links are followed at once, before the server responds.

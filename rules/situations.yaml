@@ -316,7 +316,7 @@
   told: We have three machines at a provider that doesn't forward traffic to additional addresses.
   answers: { network: other-cloud, drivers: multi-host }
   expected: { footprint: simple-3, entry: multi-host }
-  because: No address has to move, so the provider doesn't have to allow it.
+  because: This design has no virtual IP, so the provider doesn't need to support one.
 # --- routed, several sites, Kubernetes ---
 - id: routed-behind-a-balancer
   title: Several subnets behind an existing load balancer

@@ -77,7 +77,7 @@ public final class Forecasts {
 				haproxy, replicationTimeout), synchronous, true, shape));
 	}
 
-	/** Forecasts for a shape with the timers that rules chose. */
+	/** Forecasts for a shape with the timers chosen by the rules. */
 	public static List<Forecast> of(Shape shape, Settings settings, @Nullable Probes probes) {
 		return of(shape, PatroniTimers.of(settings), Synchronous.of(settings),
 				settings.value(PostgresSettings.REPLICATION_TIMEOUT), probes);

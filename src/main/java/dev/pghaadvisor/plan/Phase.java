@@ -15,7 +15,7 @@ public enum Phase {
 	/** PostgreSQL and Patroni. */
 	DATABASE,
 
-	/** Additions to programs that are already running. */
+	/** Add-ons for services that are already running. */
 	OPTION,
 
 	/** The entry point for clients. */

@@ -5,7 +5,7 @@ import java.util.Map;
 import dev.pghaadvisor.questionnaire.Choice;
 
 /**
- * The settings that rules chose, each with its reason.
+ * The settings chosen by the rules, each with its reason.
  *
  * @param asMap every setting as the files write it
  * @param reasons the rule behind each

@@ -36,8 +36,8 @@ import static org.assertj.core.api.InstanceOfAssertFactories.STRING;
 class BundleCheckIT {
 
 	/** Patterns of paths that only people read. */
-	private static final List<String> PROSE = List.of("(README|INSTALL|OPERATIONS|TROUBLESHOOTING)[.]md", "report[.]md",
-			"report[.]html");
+	private static final List<String> PROSE = List.of("(README|INSTALL|OPERATIONS|TROUBLESHOOTING|UPGRADE)[.]md",
+			"report[.]md", "report[.]html");
 
 	/** The full design on every platform, because it includes every program. */
 	private static final Set<Persona> FULL = Arrays.stream(Persona.values())

@@ -39,7 +39,7 @@ public record PatroniTimers(int ttl, int loopWait, int retryTimeout, int primary
 		return this.ttl - this.loopWait;
 	}
 
-	/** The timers that rules chose. */
+	/** The timers chosen by the rules. */
 	public static PatroniTimers of(Settings settings) {
 		return new PatroniTimers(settings.value(TTL), settings.value(LOOP_WAIT), settings.value(RETRY_TIMEOUT),
 				settings.value(PRIMARY_START_TIMEOUT));

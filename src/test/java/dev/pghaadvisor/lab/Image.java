@@ -114,9 +114,9 @@ record Image(Platform platform, String name, List<String> installed, List<String
 	 * Downloads packages from a second apt source, with the dependencies that this image
 	 * lacks. Returns a tar file of that repository.
 	 */
-	Path extra(String source, List<String> packages) {
+	Path extra(String suite, List<String> packages) {
 		String name = this.platform.id() + "-extra-"
-				+ new Image(this.platform, "extra", List.of(source, key()), packages).key();
+				+ new Image(this.platform, "extra", List.of(suite, key()), packages).key();
 		return Cache.ofThisUser().folder(name, (folder) -> {
 			Path root = folder.resolve("root");
 			Command
@@ -124,7 +124,15 @@ record Image(Platform platform, String name, List<String> installed, List<String
 						folder.toString(), root().toString())
 				.run()
 				.orThrow();
-			write(root, "etc/apt/sources.list.d/extra.list", source + "\n");
+			// The base image's mirror has the security archive beside the main one.
+			String mirror = Command
+				.of("awk", "/^deb / { print $2; exit }",
+						minimal(this.platform, Cache.ofThisUser()) + "/etc/apt/sources.list")
+				.run()
+				.orThrow()
+				.strip();
+			write(root, "etc/apt/sources.list.d/extra.list",
+					"deb %s%s %s main\n".formatted(mirror, suite.endsWith("-security") ? "-security" : "", suite));
 			update(root);
 			aptInstall(root, List.of("--download-only"), packages);
 			Command

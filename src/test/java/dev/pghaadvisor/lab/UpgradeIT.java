@@ -48,21 +48,20 @@ class UpgradeIT {
 	void upgrade(Upgrade upgrade) throws IOException {
 		if (upgrade == Upgrade.MINOR) {
 			run(upgrade, Map.of("platform", "debian-12", "read-scaling", "now", "hosts", "three"), "15",
-					"deb http://deb.debian.org/debian-security bookworm-security main",
-					List.of("postgresql-15", "libpq5", "haproxy", "pgbouncer"));
+					"bookworm-security", List.of("postgresql-15", "libpq5", "haproxy", "pgbouncer"));
 		}
 		else {
-			run(upgrade, Map.of("platform", "debian-14", "packages", "mirror", "postgresql", "17"), "18",
-					"deb http://deb.debian.org/debian trixie main", List.of("postgresql-17"));
+			run(upgrade, Map.of("platform", "debian-14", "packages", "mirror", "postgresql", "17"), "18", "trixie",
+					List.of("postgresql-17"));
 		}
 	}
 
-	private void run(Upgrade upgrade, Map<String, String> changes, String target, String source, List<String> packages)
+	private void run(Upgrade upgrade, Map<String, String> changes, String target, String suite, List<String> packages)
 			throws IOException {
 		Map<String, String> answers = new HashMap<>(Persona.WIKI.answers());
 		answers.putAll(changes);
 		ClusterPlan plan = Persona.WIKI.plan(changes, Map.of());
-		Path extra = Image.server(plan.shape().platform().distribution().standard()).extra(source, packages);
+		Path extra = Image.server(plan.shape().platform().distribution().standard()).extra(suite, packages);
 		try (Servers servers = Servers.boot(plan)) {
 			Deployment deployment = new Deployment(servers, Download.of(this.application, answers),
 					new Stopwatch(upgrade.id()));

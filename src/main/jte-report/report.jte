@@ -19,7 +19,7 @@ ${text((view.why() + " " + view.advised()).strip())}
 @endif
 @if(!view.alternatives().setups().isEmpty())
 
-| Setup | Services | Outage | Data at risk |
+| Setup | Services | Estimated outage | Data at risk |
 | --- | --- | --- | --- |
 @for(var setup : view.alternatives().setups())
 | ${text(setup.name())} | ${setup.services()} | ${text(setup.outage())} | ${text(setup.loss())} |

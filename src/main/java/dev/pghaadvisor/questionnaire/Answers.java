@@ -69,7 +69,7 @@ public final class Answers {
 		return new Answers(questionnaire, all);
 	}
 
-	/** The chosen option of every question. */
+	/** The selected option for each question. */
 	public Map<String, String> options() {
 		return Collections.unmodifiableMap(this.options);
 	}
@@ -117,7 +117,7 @@ public final class Answers {
 
 	private static String nearest(String typed, List<String> valid) {
 		String nearest = Nearest.close(typed, valid);
-		return (nearest != null) ? ". The nearest is '" + nearest + "'" : "";
+		return (nearest != null) ? ". The closest match is '" + nearest + "'" : "";
 	}
 
 	/**

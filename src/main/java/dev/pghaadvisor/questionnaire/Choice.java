@@ -1,8 +1,8 @@
 package dev.pghaadvisor.questionnaire;
 
 /**
- * Declares a question or setting that the code reads. Loading fails if rule files lack it
- * or offer unsupported values.
+ * Declares a question or setting that the code reads. Loading fails if the rule files
+ * don't define this choice, or if they offer unsupported values.
  *
  * @param <T> the type of its values
  */
@@ -20,14 +20,14 @@ public sealed interface Choice<T> {
 	default T read(String word) {
 		return values().read(word)
 			.orElseThrow(() -> new IllegalArgumentException(
-					"\"" + word + "\" is not a value of " + id() + ": " + values().hint(word)));
+					"\"" + word + "\" is not a valid value for " + id() + ": " + values().hint(word)));
 	}
 
 	/** A question whose answer the code reads directly. */
 	record Asked<T>(String id, Values<T> values) implements Choice<T> {
 	}
 
-	/** A setting, which rules choose. */
+	/** A setting whose value is chosen by the rules. */
 	record Ruled<T>(String id, Values<T> values) implements Choice<T> {
 	}
 

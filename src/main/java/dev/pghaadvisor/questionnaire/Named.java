@@ -7,7 +7,10 @@ import java.util.Optional;
 /** An enum whose constants have an id in files, forms and JSON. */
 public interface Named {
 
-	/** The id. Defaults to the name in lower case with hyphens. */
+	/**
+	 * The id used in files, forms and JSON. Defaults to the name in lower case with
+	 * hyphens.
+	 */
 	default String id() {
 		return name().toLowerCase(Locale.ROOT).replace('_', '-');
 	}
@@ -15,18 +18,18 @@ public interface Named {
 	/** Implemented by {@link Enum}. */
 	String name();
 
-	/** Finds the constant with that id. */
+	/** Finds the constant with the given id. */
 	static <T extends Enum<T> & Named> Optional<T> find(Class<T> type, String id) {
 		return Arrays.stream(type.getEnumConstants()).filter((candidate) -> candidate.id().equals(id)).findFirst();
 	}
 
 	/**
-	 * The constant with that id.
-	 * @throws IllegalArgumentException if there is none
+	 * Returns the constant with the given id.
+	 * @throws IllegalArgumentException if no constant has this id
 	 */
 	static <T extends Enum<T> & Named> T of(Class<T> type, String id) {
 		return find(type, id).orElseThrow(() -> new IllegalArgumentException(
-				"\"" + id + "\" is none of " + Arrays.stream(type.getEnumConstants()).map(Named::id).toList()));
+				"\"" + id + "\" is not one of " + Arrays.stream(type.getEnumConstants()).map(Named::id).toList()));
 	}
 
 }

@@ -12,13 +12,13 @@ import com.fasterxml.jackson.annotation.JsonSetter;
 import com.fasterxml.jackson.annotation.Nulls;
 
 /**
- * Where and when the wizard asks a question.
+ * A question's position in the wizard and the conditions for showing it.
  *
  * @param question the question's id
- * @param place its part of the wizard, which defaults to the details
- * @param label a short name for the line that shows the answer (may be empty)
+ * @param place the part of the wizard that shows the question, by default the details
+ * @param label a short name for the line that shows the answer (can be empty)
  * @param when the answers that make the question relevant
- * @param derive how the form fills in the answer from another one
+ * @param derive how the form fills in the answer from another answer
  */
 public record Prompt(String question, Optional<Place> place, @JsonSetter(nulls = Nulls.AS_EMPTY) String label,
 		@JsonSetter(nulls = Nulls.AS_EMPTY) Map<String, List<String>> when, Optional<Derivation> derive) {
@@ -26,7 +26,9 @@ public record Prompt(String question, Optional<Place> place, @JsonSetter(nulls =
 	/** Form value that stands for the derived option. */
 	public static final String DERIVED = "derived";
 
-	/** Parts of the wizard. A follow-up belongs to the first question before it. */
+	/**
+	 * Parts of the wizard. A follow-up belongs to the closest preceding FIRST question.
+	 */
 	public enum Place {
 
 		FIRST, @JsonProperty("follow-up")
@@ -35,11 +37,11 @@ public record Prompt(String question, Optional<Place> place, @JsonSetter(nulls =
 	}
 
 	/**
-	 * An answer that follows from another one.
+	 * An answer that is derived from another answer.
 	 *
-	 * @param from the other question
+	 * @param from the source question
 	 * @param note tells the user where the answer comes from
-	 * @param options the other question's options, each with the derived option
+	 * @param options maps each option of the source question to the derived option
 	 */
 	public record Derivation(String from, String note, Map<String, String> options) {
 	}
@@ -52,27 +54,33 @@ public record Prompt(String question, Optional<Place> place, @JsonSetter(nulls =
 		return this.place.orElse(Place.DETAIL) == wanted;
 	}
 
-	/** Whether the question matters with these answers, or the user has answered it. */
+	/**
+	 * Returns whether these answers make the question relevant, or the user has already
+	 * answered it.
+	 */
 	public boolean matters(Answers answers) {
 		return answers.given().containsKey(this.question) || this.when.entrySet()
 			.stream()
 			.allMatch((condition) -> condition.getValue().contains(answers.option(condition.getKey())));
 	}
 
-	/** The option that follows from the other answers, or else the default. */
+	/**
+	 * Returns the option derived from the other answers, falling back to the default.
+	 */
 	public String derived(Answers answers) {
 		return this.derive.map((way) -> way.options().get(answers.option(way.from())))
 			.orElse(answers.answer(this.question).question().defaultOption());
 	}
 
-	/** Whether the answer is the derived one. */
+	/** Returns whether the answer matches the derived option. */
 	public boolean follows(Answers answers) {
 		return this.derive.isPresent() && answers.answer(this.question).source() != AnswerSource.ASSUMED
 				&& answers.option(this.question).equals(derived(answers));
 	}
 
 	/**
-	 * Lists the questions and options that this prompt names but the questionnaire lacks.
+	 * Lists the questions and options that this prompt refers to but the questionnaire
+	 * lacks.
 	 */
 	public List<String> unknownIn(Questionnaire questionnaire) {
 		Map<String, Collection<String>> named = new LinkedHashMap<>(this.when);

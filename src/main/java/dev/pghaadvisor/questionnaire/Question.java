@@ -12,8 +12,8 @@ import dev.pghaadvisor.yaml.Nearest;
 import dev.pghaadvisor.yaml.PlainText;
 
 /**
- * A question of the questionnaire. The YAML keys "section" and "after" only position it
- * on the page, and "key" is left over from earlier releases.
+ * A question in the questionnaire. The YAML keys "section" and "after" only position the
+ * question on the page. The key "key" is left over from earlier releases.
  */
 @JsonIgnoreProperties({ "section", "after", "key" })
 public record Question(String id, String text, String why, Kind kind, List<Option> options,
@@ -24,7 +24,10 @@ public record Question(String id, String text, String why, Kind kind, List<Optio
 	/** The answer for "I don't know". */
 	public static final String NOT_SURE = "not-sure";
 
-	/** Demands are ordered from lax to strict. Circumstances have no order. */
+	/**
+	 * A requirement's options are ordered from least to most strict. Options that
+	 * describe circumstances have no order.
+	 */
 	public enum Kind {
 
 		DEMAND, CIRCUMSTANCE
@@ -39,8 +42,8 @@ public record Question(String id, String text, String why, Kind kind, List<Optio
 		List<String> ids = options.stream().map(Option::id).toList();
 		Stream.concat(Stream.of(id), ids.stream()).filter((name) -> !NAME.matcher(name).matches()).forEach((name) -> {
 			throw new IllegalArgumentException(
-					"'" + name + "' is not a valid name: lower-case letters, digits, dots and dashes, "
-							+ "at most 40, neither not-sure nor design");
+					"'" + name + "' is not a valid name. Use up to 40 lower-case letters, digits, dots and dashes. The names "
+							+ "not-sure and design are reserved");
 		});
 		if (ids.size() < 2 || ids.size() > 30 || new HashSet<>(ids).size() < ids.size()) {
 			throw new IllegalArgumentException("'" + id + "' needs 2 to 30 different options");
@@ -54,8 +57,8 @@ public record Question(String id, String text, String why, Kind kind, List<Optio
 	}
 
 	/**
-	 * The option with that id.
-	 * @throws IllegalArgumentException if there is none
+	 * Returns the option with the given id.
+	 * @throws IllegalArgumentException if no option has this id
 	 */
 	public Option option(String id) {
 		return this.options.stream()
@@ -64,14 +67,14 @@ public record Question(String id, String text, String why, Kind kind, List<Optio
 			.orElseThrow(() -> new IllegalArgumentException("No option " + id + " in " + this.id));
 	}
 
-	/** Whether the answer is an option id or {@value #NOT_SURE}. */
+	/** Returns whether the answer is an option id or {@value #NOT_SURE}. */
 	public boolean accepts(String answer) {
 		return answer.equals(NOT_SURE) || this.options.stream().anyMatch((option) -> option.id().equals(answer));
 	}
 
 	/**
 	 * Matches an option despite differences in case, quotes, dashes, units or digits.
-	 * Returns the text itself if none matches.
+	 * Returns the text unchanged if no option matches.
 	 */
 	public String meant(String typed) {
 		String plain = letters(PlainText.of(typed));

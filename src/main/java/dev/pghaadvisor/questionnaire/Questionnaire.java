@@ -38,14 +38,14 @@ public record Questionnaire(List<Section> sections, List<Prompt> prompts) {
 		return this.sections.stream().flatMap((section) -> section.questions().stream()).toList();
 	}
 
-	/** Whether there is a question with that id. */
+	/** Returns whether a question with the given id exists. */
 	public boolean asks(String id) {
 		return questions().stream().anyMatch((question) -> question.id().equals(id));
 	}
 
 	/**
-	 * The question with that id.
-	 * @throws IllegalArgumentException if there is none
+	 * Returns the question with the given id.
+	 * @throws IllegalArgumentException if no question has this id
 	 */
 	public Question question(String id) {
 		return questions().stream()

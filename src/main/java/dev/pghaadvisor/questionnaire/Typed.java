@@ -25,7 +25,7 @@ public final class Typed {
 	/** Interface names that the kernel and udev always write in lower case. */
 	private static final Pattern USUAL_INTERFACE = Pattern.compile("(?i)(eth|eno|ens|bond)[0-9]+");
 
-	/** German keypads type a comma instead of a dot. */
+	/** German numeric keypads have a comma instead of a dot. */
 	private static final Pattern COMMAS = Pattern.compile("[0-9]{1,3}(,[0-9]{1,3}){3}(/[0-9]{1,2})?");
 
 	private static final Pattern NETMASK = Pattern.compile("([0-9.]+)/([0-9]{1,3}(?:[.][0-9]{1,3}){3})");
@@ -45,7 +45,7 @@ public final class Typed {
 		return USUAL_INTERFACE.matcher(name).matches() ? name.toLowerCase(Locale.ROOT) : name;
 	}
 
-	/** Normalises an address or subnet to dots and a prefix length. */
+	/** Normalises an address or subnet to dotted notation with a prefix length. */
 	public static String network(String text) {
 		String network = (COMMAS.matcher(text).matches() ? text.replace(',', '.') : text).replace(" /", "/")
 			.replace("/ ", "/");
@@ -53,7 +53,7 @@ public final class Typed {
 		return (mask.matches() && prefix(mask.group(2)) >= 0) ? mask.group(1) + "/" + prefix(mask.group(2)) : network;
 	}
 
-	/** Prefix length of a netmask, or -1 if it is invalid. */
+	/** Prefix length of a netmask, or -1 if the mask is invalid. */
 	private static int prefix(String mask) {
 		long bits = 0;
 		for (String part : mask.split("[.]")) {
@@ -64,7 +64,8 @@ public final class Typed {
 	}
 
 	/**
-	 * Replaces the invalid characters in a name. Returns null if it is still invalid.
+	 * Replaces the invalid characters in a name. Returns null if the name is still
+	 * invalid.
 	 * @param joint the replacement
 	 */
 	public static @Nullable String corrected(String refused, String joint, Function<String, ?> make) {

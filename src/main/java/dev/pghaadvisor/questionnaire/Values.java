@@ -49,20 +49,23 @@ public final class Values<T> {
 		return new Values<>((word) -> Optional.ofNullable(meanings.get(word)), (word) -> Nearest.hint(word, names));
 	}
 
-	/** Whole numbers as PostgreSQL and Patroni take them, both bounds included. */
+	/**
+	 * Accepts whole numbers within an inclusive range, in the format that PostgreSQL and
+	 * Patroni use.
+	 */
 	public static Values<Integer> numbers(int from, int to) {
 		return whole(from, to, Long::intValue);
 	}
 
-	/** Whole numbers of bytes, both bounds included. */
+	/** Accepts a whole number of bytes within an inclusive range. */
 	public static Values<Long> bytes(long from, long to) {
 		return whole(from, to, Function.identity());
 	}
 
-	/** Numbers with decimals, both bounds included, kept as they are written. */
+	/** Accepts decimal numbers within an inclusive range and keeps them as written. */
 	public static Values<BigDecimal> decimals(int from, int to) {
 		return new Values<>((word) -> read(word, DECIMAL).filter((number) -> within(number, from, to)),
-				(word) -> "it takes a number from " + from + " to " + to);
+				(word) -> "expected a number from " + from + " to " + to);
 	}
 
 	/** Adds a keyword for "no value". */
@@ -75,7 +78,7 @@ public final class Values<T> {
 		return new Values<>(
 				(word) -> read(word, WHOLE).filter((number) -> within(number, from, to))
 					.map((number) -> meaning.apply(number.longValueExact())),
-				(word) -> "it takes a whole number from " + from + " to " + to);
+				(word) -> "expected a whole number from " + from + " to " + to);
 	}
 
 	private static Optional<BigDecimal> read(String word, Pattern form) {
@@ -87,12 +90,12 @@ public final class Values<T> {
 		return number.compareTo(BigDecimal.valueOf(from)) >= 0 && number.compareTo(BigDecimal.valueOf(to)) <= 0;
 	}
 
-	/** Parses a value from a rule file. Returns empty if it is unsupported. */
+	/** Parses a value from a rule file. Returns empty if the value is unsupported. */
 	public Optional<T> read(String word) {
 		return this.reader.apply(word);
 	}
 
-	/** Hint for the end of an error about an unsupported value. */
+	/** Returns a hint to append to the error for an unsupported value. */
 	public String hint(String word) {
 		return this.hint.apply(word);
 	}

@@ -56,8 +56,9 @@ public record Alternatives(List<ReportView.Notice> notices, List<Setup> setups) 
 	}
 
 	/**
-	 * Finds the suggestion that depends on the same answers as every blocker. Without
-	 * blockers, finds the advice against a cluster that no one would maintain.
+	 * Finds the suggestion that depends on the same answers as every blocker. If there
+	 * are no blockers, finds the advice against building a cluster that no one would
+	 * maintain.
 	 */
 	static Optional<Finding> verdict(Advice advice) {
 		return suggestions(advice.warnings())

@@ -20,7 +20,7 @@ public record Brief(ReportView view) {
 
 	private static final int NUMBERS = 3;
 
-	/** The questions that set the targets for the three numbers. */
+	/** The questions that set the targets for the three key numbers. */
 	private static final Set<String> TARGETS = Set.of("rto", "rpo", "availability");
 
 	/** The first sentence of the reason. Reports without a reason show their summary. */
@@ -45,8 +45,8 @@ public record Brief(ReportView view) {
 	}
 
 	/**
-	 * Warnings that are too important for a tab. Missed targets are left out if a key
-	 * number already shows them.
+	 * Warnings that are too important to hide behind a tab. Missed targets are left out
+	 * if a key number already shows them.
 	 */
 	public List<Notice> urgent() {
 		boolean shown = numbers().stream().anyMatch(Tile::missed);
@@ -56,7 +56,7 @@ public record Brief(ReportView view) {
 			.toList();
 	}
 
-	/** Reasons for the report's design, or all reasons if no design fits. */
+	/** Reasons for the report's design, or all reasons if no design is suitable. */
 	public List<Reason> pros() {
 		String design = this.view.design();
 		return this.view.reasons()
@@ -71,7 +71,7 @@ public record Brief(ReportView view) {
 		return this.view.reasons().stream().filter((reason) -> !pros.contains(reason)).toList();
 	}
 
-	/** Warnings about work that the files leave to the user. */
+	/** Warnings about work that the generated files leave to the user. */
 	public List<Notice> tasks() {
 		return this.view.warnings().stream().filter(Brief::isTask).toList();
 	}
@@ -100,8 +100,8 @@ public record Brief(ReportView view) {
 	}
 
 	/**
-	 * The size of a database host, which reports store in their steps. Early reports have
-	 * none.
+	 * Returns the size of a database host, which is stored in the report's steps. Older
+	 * reports don't include the size.
 	 */
 	public List<String> hardware() {
 		return this.view.steps()

@@ -8,7 +8,7 @@ import java.util.Locale;
 public record Budget(String target, double allowedSeconds, double machineSeconds, double peopleSeconds, String percent,
 		boolean fits, List<Assumed> terms) {
 
-	/** Puts the allowed outage into words. */
+	/** Formats the allowed downtime. */
 	public String allowed() {
 		return (this.allowedSeconds > 0) ? minutes(this.allowedSeconds) : "no limit (best effort)";
 	}
@@ -23,7 +23,9 @@ public record Budget(String target, double allowedSeconds, double machineSeconds
 		return minutes(this.peopleSeconds);
 	}
 
-	/** Says whether the budget is enough, and what causes most downtime. */
+	/**
+	 * Describes whether the estimate is within budget and what causes the most downtime.
+	 */
 	public String verdict() {
 		double left = this.allowedSeconds - this.machineSeconds - this.peopleSeconds;
 		String all = "About " + this.percent + "%";
@@ -39,8 +41,8 @@ public record Budget(String target, double allowedSeconds, double machineSeconds
 	}
 
 	/**
-	 * Adds how often a rare, long outage breaks the yearly budget, which an average
-	 * hides.
+	 * Describes how often a single long outage exceeds the yearly budget. The average
+	 * doesn't show this risk.
 	 */
 	private String outliers() {
 		double perYear = this.terms.stream()
@@ -48,7 +50,7 @@ public record Budget(String target, double allowedSeconds, double machineSeconds
 			.mapToDouble(Assumed::perYear)
 			.sum();
 		long years = Math.round(100 * (1 - Math.exp(-perYear)));
-		return (years == 0) ? "" : " In about " + years + " of 100 years, a single event uses up the whole budget.";
+		return (years == 0) ? "" : " In about " + years + " out of 100 years, a single event uses up the whole budget.";
 	}
 
 	private static String minutes(double seconds) {
@@ -59,7 +61,7 @@ public record Budget(String target, double allowedSeconds, double machineSeconds
 		return BigDecimal.valueOf(number).stripTrailingZeros().toPlainString();
 	}
 
-	/** One assumption of the budget. */
+	/** An assumption behind the downtime estimate. */
 	public record Assumed(String event, double perYear, double seconds, boolean people) {
 
 		/** Formats the frequency, without needless digits. */

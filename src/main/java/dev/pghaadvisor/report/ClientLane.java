@@ -18,12 +18,15 @@ public record ClientLane(String client, List<Stretch> stretches) {
 		stretches = List.copyOf(stretches);
 	}
 
-	/** A period with one state, and its position. */
+	/**
+	 * A period during which the client's state doesn't change, with its position in the
+	 * chart.
+	 */
 	public record Stretch(ClientState state, String x, String width, double seconds) {
 
 	}
 
-	/** Takes the median run of each kind of client. */
+	/** Selects the median run for each kind of client. */
 	static List<ClientLane> recorded(List<Outage.Run> runs, int seconds) {
 		List<ClientLane> lanes = new ArrayList<>();
 		for (String client : List.of(Evidence.Run.TRANSACTION, Evidence.Run.POOL, Evidence.Run.READER)) {
@@ -65,7 +68,7 @@ public record ClientLane(String client, List<Stretch> stretches) {
 		};
 	}
 
-	/** Alternative text of the drawing. */
+	/** Alt text for the chart. */
 	public String text() {
 		return this.stretches.isEmpty() ? "nothing"
 				: this.stretches.stream()

@@ -7,15 +7,15 @@ import io.swagger.v3.oas.annotations.media.Schema;
 /**
  * Heading of a shared report. All parts are optional.
  *
- * @param madeFor who decides
- * @param madeBy who proposes it
+ * @param madeFor the person who makes the decision
+ * @param madeBy the person who proposes the cluster
  * @param purpose what the cluster is for
  */
 // Keeps the released schema name, which generated API clients depend on.
 @Schema(name = "Sheet")
 public record CoverPage(String madeFor, String madeBy, String purpose) {
 
-	/** Characters that fit on a line. */
+	/** Maximum number of characters per line. */
 	public static final int LONGEST = 100;
 
 	public static final CoverPage EMPTY = new CoverPage("", "", "");
@@ -25,11 +25,11 @@ public record CoverPage(String madeFor, String madeBy, String purpose) {
 	 */
 	public CoverPage {
 		if (!Stream.of(madeFor, madeBy, purpose).allMatch(CoverPage::fits)) {
-			throw new IllegalArgumentException("A line of a report has " + LONGEST + " characters at most");
+			throw new IllegalArgumentException("A line in a report can have " + LONGEST + " characters at most");
 		}
 	}
 
-	/** Whether the text fits on one line. */
+	/** Returns whether the text fits on one line. */
 	public static boolean fits(String text) {
 		return text.length() <= LONGEST && text.chars().noneMatch(Character::isISOControl);
 	}

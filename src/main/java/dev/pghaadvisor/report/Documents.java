@@ -13,8 +13,8 @@ import org.thymeleaf.context.Context;
 import org.springframework.core.io.ClassPathResource;
 
 /**
- * Renders the report files for the bundle. They don't depend on time or location, so the
- * output is reproducible.
+ * Renders the report files for the bundle. The files don't depend on time or location, so
+ * the output is reproducible.
  */
 final class Documents {
 
@@ -29,7 +29,7 @@ final class Documents {
 			this.css = new String(file.readAllBytes(), StandardCharsets.UTF_8);
 		}
 		catch (IOException ex) {
-			throw new UncheckedIOException("Cannot read the style of reports", ex);
+			throw new UncheckedIOException("Cannot read the report stylesheet", ex);
 		}
 	}
 

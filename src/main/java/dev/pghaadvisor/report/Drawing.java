@@ -10,12 +10,12 @@ import dev.pghaadvisor.plan.shape.Role;
 import dev.pghaadvisor.report.ReportView.Machine;
 
 /**
- * A cluster's hosts in tiers, showing which ones lead, vote and take over. It uses only
- * data that every stored report has.
+ * A diagram of a cluster's hosts in tiers, showing the leader, the etcd members and the
+ * failover target. The diagram uses only data that every stored report has.
  *
  * @param entry what applications connect to
  * @param tiers the hosts that connections pass through, from the entry point down
- * @param others hosts that only vote or store backups
+ * @param others hosts that only run etcd or store backups
  * @param votes number of etcd members
  * @param votesLeft number of etcd members after the leader's host has failed
  */
@@ -25,10 +25,10 @@ public record Drawing(String entry, List<Tier> tiers, List<Node> others, long vo
 	private static final Pattern VIP = Pattern.compile(">virtual (?:IP|address) ([\\d.]+)<");
 
 	/**
-	 * Hosts with the same job. Connections reach the first, or the second after a
+	 * Hosts with the same job. Connections go to the first host, or to the second after a
 	 * failover.
 	 *
-	 * @param from where connections leave the tier above, in percent of the width
+	 * @param from where connections leave the tier above, as a percentage of the width
 	 */
 	public record Tier(List<Node> nodes, int from, boolean databases) {
 
@@ -51,7 +51,8 @@ public record Drawing(String entry, List<Tier> tiers, List<Node> others, long vo
 	/**
 	 * A host.
 	 *
-	 * @param after its job once the leader has failed, or empty if that stays the same
+	 * @param after the host's job after the leader fails, or empty if the job doesn't
+	 * change
 	 * @param style its CSS class
 	 */
 	public record Node(Machine machine, String job, String after, String style) {
@@ -62,7 +63,7 @@ public record Drawing(String entry, List<Tier> tiers, List<Node> others, long vo
 
 	}
 
-	/** Whether connections pass through HAProxy on the database hosts. */
+	/** Returns whether connections pass through HAProxy on the database hosts. */
 	public boolean proxyOnDatabases() {
 		return this.tiers.stream()
 			.anyMatch((tier) -> tier.databases() && tier.nodes().get(0).machine().has(Role.HAPROXY));

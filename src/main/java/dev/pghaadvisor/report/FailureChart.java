@@ -12,19 +12,20 @@ import dev.pghaadvisor.forecast.Scenario;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Charts two clusters' forecasts and lab runs for every failure on one axis. Positions
- * are percentages of the axis length, so that the chart scales without distortion.
+ * A chart that compares two clusters, showing the forecast and lab runs for each failure
+ * on a shared axis. Positions are percentages of the axis length, so that the chart
+ * scales without distortion.
  *
- * @param seconds where the axis ends
- * @param names what the clusters are called, in the order of the bands
- * @param rows one for each failure: common ones, then the longest first, and manual
- * repairs last
+ * @param seconds the length of the axis in seconds
+ * @param names the cluster names, in the order of the bands
+ * @param rows one row per failure, with common failures first, then the rest by
+ * decreasing duration, and manual repairs last
  */
 public record FailureChart(int seconds, List<String> names, List<Row> rows) {
 
 	private static final int STEP = 10;
 
-	/** Outages of up to this many seconds count as unnoticed. */
+	/** Outages of up to this many seconds are considered unnoticeable. */
 	private static final double UNNOTICED = 0.5;
 
 	private static final List<String> MOST_COMMON = List.of(Scenario.LEADER_POWEROFF.id(), Scenario.POSTGRES_CRASH.id(),
@@ -35,7 +36,7 @@ public record FailureChart(int seconds, List<String> names, List<Row> rows) {
 		rows = List.copyOf(rows);
 	}
 
-	/** Both designs for the same answers. */
+	/** Charts both designs for the same answers. */
 	static FailureChart of(List<ReportView.Side> sides) {
 		return of(sides, sides.stream().map((side) -> side.design().equals("full") ? "Full" : "Simple").toList());
 	}
@@ -112,7 +113,7 @@ public record FailureChart(int seconds, List<String> names, List<Row> rows) {
 			return this.bands.get(0).outage() != null;
 		}
 
-		/** Whether committed transactions were lost in a run of the first cluster. */
+		/** Returns whether the first cluster lost committed transactions in any run. */
 		public boolean lost() {
 			return this.bands.get(0).lost();
 		}
@@ -138,19 +139,22 @@ public record FailureChart(int seconds, List<String> names, List<Row> rows) {
 
 	}
 
-	/** One cluster's forecast of a failure, or null if the failure doesn't apply. */
+	/**
+	 * One cluster's forecast for a failure. The outage is null if the failure doesn't
+	 * apply.
+	 */
 	public record Band(String name, @Nullable Outage outage, int seconds) {
 
 		private boolean lost() {
 			return this.outage != null && this.outage.runs().stream().anyMatch((run) -> run.lostWrites() > 0);
 		}
 
-		/** The longest outage in words. */
+		/** Formats the longest outage. */
 		public String most() {
 			return (this.outage == null) ? "–" : this.outage.unbounded() ? "until fixed" : seconds(this.outage.worst());
 		}
 
-		/** Range from the shortest outage to the longest in words. */
+		/** Formats the range from the shortest outage to the longest. */
 		public String span() {
 			if (this.outage == null || this.outage.worst() == 0) {
 				return "No outage";
@@ -159,7 +163,7 @@ public record FailureChart(int seconds, List<String> names, List<Row> rows) {
 					+ String.format(Locale.ROOT, "%.1f to ", this.outage.best()) + seconds(this.outage.worst());
 		}
 
-		/** The expected outage in words. */
+		/** Formats the expected outage. */
 		public String likely() {
 			return seconds((this.outage != null) ? this.outage.expected() : 0);
 		}
@@ -173,18 +177,18 @@ public record FailureChart(int seconds, List<String> names, List<Row> rows) {
 			return percent((this.outage == null || this.outage.unbounded()) ? 0 : this.outage.best(), this.seconds);
 		}
 
-		/** Width of the bar, at least wide enough to be seen. */
+		/** Width of the bar, with a minimum that keeps it visible. */
 		public String width() {
 			return (this.outage == null) ? percent(0, this.seconds) : this.outage.unbounded() ? "100%"
 					: percent(Math.max(this.seconds / 200.0, this.outage.worst() - this.outage.best()), this.seconds);
 		}
 
-		/** Mark of the expected outage. */
+		/** Position of the marker for the expected outage. */
 		public String expected() {
 			return percent((this.outage != null) ? this.outage.expected() : 0, this.seconds);
 		}
 
-		/** Positions of that client's runs, or empty for manual repairs. */
+		/** Positions of the given client's runs, or empty for manual repairs. */
 		public List<String> runs(String client) {
 			return (this.outage == null || this.outage.unbounded()) ? List.of()
 					: this.outage.runs()
@@ -194,12 +198,15 @@ public record FailureChart(int seconds, List<String> names, List<Row> rows) {
 						.toList();
 		}
 
-		/** Whether the lab recorded client timelines. */
+		/** Returns whether the lab recorded client timelines. */
 		public boolean recorded() {
 			return this.outage != null && this.outage.runs().stream().anyMatch((run) -> !run.saw().isEmpty());
 		}
 
-		/** Timelines of all clients, as recorded or else as forecast. */
+		/**
+		 * Returns each client's recorded timeline, or the forecast if nothing was
+		 * recorded.
+		 */
 		public List<ClientLane> lanes() {
 			return (this.outage == null) ? List.of()
 					: recorded() ? ClientLane.recorded(this.outage.runs(), this.seconds)

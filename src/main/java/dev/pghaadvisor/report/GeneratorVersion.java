@@ -5,7 +5,7 @@ import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.util.Properties;
 
-/** The version of this program, from the build. */
+/** The advisor's version, as set by the build. */
 final class GeneratorVersion {
 
 	private static final String CURRENT = read();

@@ -32,7 +32,10 @@ import dev.pghaadvisor.rules.Effect;
 import dev.pghaadvisor.rules.Finding;
 import org.jspecify.annotations.Nullable;
 
-/** Sums up a report on one screen: why, how close the call was, and results. */
+/**
+ * Summarises a report on one screen: the reason for the design, how close the decision
+ * was, and the key numbers.
+ */
 final class KeyResults {
 
 	/** A lead of up to this many points counts as a close call. */
@@ -45,8 +48,9 @@ final class KeyResults {
 	}
 
 	/**
-	 * The strongest reason, and what it outweighs, or empty if blocked. For a design
-	 * fixed against the rules, gives only the reason for fixing it.
+	 * Returns the strongest reason and what it outweighs, or an empty string if the
+	 * advice is blocked. If the recommended design was overridden, returns only the
+	 * reason for the override.
 	 */
 	static String why(Recommendation recommendation) {
 		Advice advice = recommendation.advice();
@@ -58,8 +62,8 @@ final class KeyResults {
 	}
 
 	/**
-	 * The rules' recommendation, if the entered hosts or a running cluster overrode it,
-	 * or else empty.
+	 * Returns the rules' recommendation if the entered hosts or a running cluster
+	 * overrode it. Otherwise returns an empty string.
 	 */
 	static String advised(Recommendation recommendation) {
 		Advice advice = recommendation.advice();
@@ -95,8 +99,9 @@ final class KeyResults {
 	}
 
 	/**
-	 * Names the downtime that HAProxy would save without extra hosts, so that the verdict
-	 * agrees with the table of sizes. Empty if it saves none.
+	 * Describes the downtime that HAProxy would save without extra hosts, so that the
+	 * verdict agrees with the table of sizes. Returns an empty string if HAProxy saves no
+	 * downtime.
 	 */
 	private static String outweighed(Recommendation recommendation) {
 		ClusterPlan plan = Objects.requireNonNull(recommendation.plan());
@@ -113,7 +118,7 @@ final class KeyResults {
 			.orElseThrow();
 		long minutes = Math.round((recommended.secondsPerYear() - least) / 60);
 		return (minutes < 1) ? ""
-				: " This outweighs the %s of downtime a year that the full design would save by our assumptions."
+				: " This outweighs the %s of downtime a year that we estimate the full design would save."
 					.formatted(roughly(minutes));
 	}
 
@@ -135,8 +140,8 @@ final class KeyResults {
 	}
 
 	/**
-	 * Says how narrowly the design won. Returns an empty string if no design fits or it
-	 * was fixed.
+	 * Describes how narrowly the design won. Returns an empty string if no design is
+	 * suitable or the design was set in advance.
 	 */
 	static String margin(Advice advice) {
 		Design design = advice.design();
@@ -144,15 +149,15 @@ final class KeyResults {
 			return "";
 		}
 		if (design == Design.FULL && advice.has(Effect.RequireFull.class)) {
-			return "A hard requirement decides it.";
+			return "A hard requirement determines the design.";
 		}
 		if (design == Design.SIMPLE && advice.has(Effect.SimpleSuffices.class)) {
-			return "A rule decides it: the simple design is enough.";
+			return "One rule is decisive: the simple design is enough.";
 		}
 		int full = weight(advice, Design.FULL);
 		int simple = weight(advice, Design.SIMPLE);
 		if (full == simple) {
-			return "A tie, which means the simple design.";
+			return "The simple design wins a tie.";
 		}
 		return "%s: %d to %d points for the %s design.".formatted(
 				(Math.abs(full - simple) <= CLOSE) ? "A close call" : "A clear result", Math.max(full, simple),
@@ -192,7 +197,10 @@ final class KeyResults {
 		return tiles;
 	}
 
-	/** The outage tile says what its bound leaves out, and what the lab measured. */
+	/**
+	 * Builds the outage tile, which shows the lab measurements and the delays that the
+	 * upper bound excludes.
+	 */
 	private static ReportView.Tile outage(Forecast lost, ClusterPlan plan) {
 		Answers answers = plan.advice().answers();
 		int allowed = Shortfalls.allowedOutage(answers);
@@ -205,7 +213,7 @@ final class KeyResults {
 			.formatted(Math.round(Forecasts.POOL_BACK_OFF));
 		int queries = (answers.get(ReadScaling.CHOICE) == ReadScaling.NONE) ? 0
 				: Integer.parseInt(plan.postgres().value("max_standby_streaming_delay").replace("s", ""));
-		// The limit is neither met nor missed if it depends on the queries.
+		// The limit is neither met nor missed if the outcome depends on the queries.
 		boolean depends = lost.worst() <= allowed && lost.worst() + queries > allowed;
 		if (queries > 0) {
 			more += "Queries on replicas can add %d s. ".formatted(queries);
@@ -266,7 +274,7 @@ final class KeyResults {
 				null);
 	}
 
-	/** Shortens question and answer for a link, such as {@code Team: No one}. */
+	/** Shortens a question and its answer for a link, such as {@code Team: No one}. */
 	static String brief(String question, String option) {
 		String name = (question.length() <= 3) ? question.toUpperCase(Locale.ROOT)
 				: Character.toUpperCase(question.charAt(0)) + question.substring(1).replace('-', ' ');

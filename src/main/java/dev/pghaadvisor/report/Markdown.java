@@ -9,7 +9,9 @@ import gg.jte.ContentType;
 import gg.jte.TemplateEngine;
 import gg.jte.output.StringOutput;
 
-/** Renders the templates of {@code src/main/jte-report} and escapes what they insert. */
+/**
+ * Renders the templates in {@code src/main/jte-report} and escapes the inserted values.
+ */
 public final class Markdown {
 
 	private static final TemplateEngine ENGINE = TemplateEngine.createPrecompiled(null, ContentType.Plain, null,
@@ -54,7 +56,7 @@ public final class Markdown {
 		return " (" + view.chosen().toLowerCase(Locale.ROOT) + ")";
 	}
 
-	/** Formats seconds with their significant decimals. */
+	/** Formats seconds with up to two decimal places. */
 	public static String seconds(double value) {
 		String number = (value == Math.rint(value)) ? "%.0f" : (value < 1) ? "%.2f" : "%.1f";
 		return String.format(Locale.ROOT, number + " s", value);

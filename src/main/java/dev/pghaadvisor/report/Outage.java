@@ -7,9 +7,9 @@ import io.swagger.v3.oas.annotations.media.Schema;
 /**
  * A forecast outage in seconds. The API schema keeps its released name.
  *
- * @param runs what was measured with exactly these settings. Reports up to schema 3 have
- * none
- * @param lanes expected client timelines. Reports up to schema 4 have none
+ * @param runs the runs measured with exactly these settings. Absent from reports up to
+ * schema version 3
+ * @param lanes expected client timelines. Absent from reports up to schema version 4
  */
 @Schema(name = "Span")
 public record Outage(String scenario, String title, double best, double expected, double worst, boolean unbounded,
@@ -26,9 +26,9 @@ public record Outage(String scenario, String title, double best, double expected
 	 * One client in one run of a drill.
 	 *
 	 * @param client pool, transaction or reader
-	 * @param seconds without a success
-	 * @param lostWrites committed, but missing afterwards
-	 * @param saw its timeline, or empty if it wasn't recorded
+	 * @param seconds the time without a successful request
+	 * @param lostWrites the number of committed writes that were missing afterwards
+	 * @param saw the client's timeline, or empty if it wasn't recorded
 	 */
 	public record Run(String client, double seconds, int lostWrites, String saw) {
 
@@ -38,7 +38,7 @@ public record Outage(String scenario, String title, double best, double expected
 	 * Forecast of what one kind of client sees.
 	 *
 	 * @param client session, transaction, pool or reader
-	 * @param meets its timeline, in the format of {@link Run#saw()}
+	 * @param meets the client's timeline, in the format of {@link Run#saw()}
 	 */
 	public record Expected(String client, String meets) {
 

@@ -15,39 +15,42 @@ import dev.pghaadvisor.rules.RuleSource;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Content of a report. It is stored as JSON, so that old reports don't change with rules
- * or templates.
+ * Content of a report. The content is stored as JSON, so old reports stay the same when
+ * rules or templates change.
  *
  * @param schema version of this format
  * @param design simple or full. Null if blocked
  * @param headline the recommendation in a few words
- * @param summary what it means, in a few sentences
- * @param why the strongest reason. Empty if blocked, and in reports up to schema 3
- * @param margin how narrowly the design won. Empty if blocked, and up to schema 3
- * @param advised the rules' advice if hosts or a running cluster overrode it, or else
- * empty. Always empty before schema 6
- * @param tiles results with their targets, missed ones first. None if blocked, and in
- * reports up to schema 3
+ * @param summary a short explanation of the recommendation
+ * @param why the strongest reason. Empty if the advice is blocked or the report predates
+ * schema 4
+ * @param margin how narrowly the design won. Empty if the advice is blocked or the report
+ * predates schema 4
+ * @param advised the rules' advice if the entered hosts or a running cluster overrode it,
+ * otherwise empty. Always empty before schema 6
+ * @param tiles results with their targets, missed targets first. Empty if the advice is
+ * blocked or the report predates schema 4
  * @param cluster the cluster's name, or empty if blocked
  * @param sheet the cover page, since schema 5
  * @param answers every question with its answer
- * @param reasons rules that decided, with the answers that fired them
- * @param nearMisses rules that one more answer would have fired
+ * @param reasons the deciding rules, with the answers that triggered them
+ * @param nearMisses rules that would have fired with one more matching answer
  * @param changes the smallest changes to answers that alter the recommendation
  * @param warnings risks that remain, most serious first
- * @param blockers why no design fits. Empty unless blocked
+ * @param blockers why no design is suitable. Empty unless blocked
  * @param sides both designs for these answers, the recommended one first
- * @param sizes all sizes that fit, smallest first (since schema 3)
- * @param rebuild time to rebuild a failed host. Empty if blocked, and before schema 3
+ * @param sizes all suitable sizes, smallest first (since schema 3)
+ * @param rebuild time to rebuild a failed host. Empty if the advice is blocked or the
+ * report predates schema 3
  * @param machines the required hosts
  * @param ports port matrix
  * @param settings what is configured and why
- * @param availability the year's budget
+ * @param availability the yearly downtime budget
  * @param steps what to do next
- * @param missing why no files are offered, or empty if they are
+ * @param missing the reason why no bundle is available, or empty if there is a bundle
  * @param topology SVG of the cluster, or empty if blocked
  * @param rulesVersion hash of the rule files
- * @param generatorVersion version of this program
+ * @param generatorVersion the advisor's version
  * @param alternatives what to consider first (since schema 7)
  */
 public record ReportView(int schema, @Nullable String design, String headline, String summary, String why,
@@ -96,7 +99,10 @@ public record ReportView(int schema, @Nullable String design, String headline, S
 		return (list != null) ? List.copyOf(list) : List.of();
 	}
 
-	/** Names the cluster. Returns an empty string if it has only the example's name. */
+	/**
+	 * Returns the cluster's name. The result is empty if the cluster still has the
+	 * example name.
+	 */
 	public String name() {
 		return this.cluster.equals(Inventory.EXAMPLE_NAME.value()) ? "" : this.cluster;
 	}
@@ -111,7 +117,7 @@ public record ReportView(int schema, @Nullable String design, String headline, S
 		return this.answers.stream().filter((answer) -> answer.source().equals(source)).count();
 	}
 
-	/** The single answers that would lead to the other design. */
+	/** Returns the single-answer changes that would lead to the other design. */
 	public List<Change> flips() {
 		return this.changes.stream().filter((change) -> change.near() && !change.brief().isEmpty()).toList();
 	}
@@ -126,7 +132,7 @@ public record ReportView(int schema, @Nullable String design, String headline, S
 			.toList();
 	}
 
-	/** Describes the report for a link preview, without names and addresses. */
+	/** Describes the report for a link preview, without names or addresses. */
 	public String preview() {
 		return this.headline + "."
 				+ this.tiles.stream()
@@ -134,7 +140,10 @@ public record ReportView(int schema, @Nullable String design, String headline, S
 					.collect(Collectors.joining());
 	}
 
-	/** What clients see when the leader's host fails, or empty if blocked. */
+	/**
+	 * Describes what clients see when the leader's host fails. Returns an empty string if
+	 * the advice is blocked.
+	 */
 	public String whenTheLeaderDies() {
 		return this.sides.stream()
 			.limit(1)
@@ -150,12 +159,15 @@ public record ReportView(int schema, @Nullable String design, String headline, S
 		return new Brief(this);
 	}
 
-	/** Every failure with both designs on one axis. */
+	/** Returns a chart that compares both designs for every failure. */
 	public FailureChart failures() {
 		return FailureChart.of(this.sides);
 	}
 
-	/** A key result. {@code kept} says if the target is met, or is null without one. */
+	/**
+	 * A key result. The {@code kept} field shows whether the target is met, and is null
+	 * if there is no target.
+	 */
 	public record Tile(String about, String value, String wish, @Nullable Boolean kept) {
 
 		public boolean missed() {
@@ -167,19 +179,19 @@ public record ReportView(int schema, @Nullable String design, String headline, S
 	/** A question with its answer. The source is given, default or assumed. */
 	public record GivenAnswer(String id, String question, String option, String answer, String meaning, String source) {
 
-		/** Question and answer in a few words. */
+		/** Summarises the question and its answer in a few words. */
 		public String briefly() {
 			return KeyResults.brief(this.id, this.answer);
 		}
 
 	}
 
-	/** A rule that fired, with the answers that triggered it as display text. */
+	/** A rule that fired, with display text for the answers that triggered it. */
 	public record Reason(String rule, String effect, String because, List<String> answers, List<RuleSource> sources) {
 
 	}
 
-	/** A rule that did not fire and what it lacked. */
+	/** A rule that did not fire, with its unmet conditions. */
 	public record AlmostFired(String rule, String because, List<String> missing) {
 
 	}
@@ -189,7 +201,8 @@ public record ReportView(int schema, @Nullable String design, String headline, S
 	 *
 	 * @param near whether only one answer changes, and by one step if its options are
 	 * ordered
-	 * @param brief a single answer in a few words, if it leads to the other design
+	 * @param brief a short description of a single-answer change that leads to the other
+	 * design
 	 */
 	public record Change(List<String> words, Map<String, String> answers, String outcome, Boolean near, String brief) {
 
@@ -212,7 +225,7 @@ public record ReportView(int schema, @Nullable String design, String headline, S
 	/**
 	 * A warning or a blocker.
 	 *
-	 * @param missed whether it is about a missed target
+	 * @param missed whether the notice is about a missed target
 	 */
 	public record Notice(String rule, String message, String because, String change, List<RuleSource> sources,
 			Boolean missed) {
@@ -233,7 +246,7 @@ public record ReportView(int schema, @Nullable String design, String headline, S
 			measured = orEmpty(measured);
 		}
 
-		/** Names the kind of client that the forecasts apply to. */
+		/** Describes the kind of client that the forecasts apply to. */
 		public String whose() {
 			return Forecasts.WHOSE;
 		}
@@ -244,7 +257,7 @@ public record ReportView(int schema, @Nullable String design, String headline, S
 	 * A row of the table of sizes, formatted for display.
 	 *
 	 * @param more benefits and costs compared with the previous row, or empty for the
-	 * first
+	 * first row
 	 */
 	public record Size(String name, boolean recommended, int hosts, int services, String outage, String loss,
 			String availability, List<String> survives, String more) {
@@ -255,7 +268,7 @@ public record ReportView(int schema, @Nullable String design, String headline, S
 
 	}
 
-	/** A host to provide. */
+	/** A host that the user must provide. */
 	public record Machine(String name, String address, List<String> roles, String site) {
 
 		/** The site is missing in earlier reports and for single-site clusters. */

@@ -29,16 +29,21 @@ import dev.pghaadvisor.rules.Finding;
 import dev.pghaadvisor.rules.NearMiss;
 import org.jspecify.annotations.Nullable;
 
-/** Puts a recommendation into the words and numbers that a report shows. */
+/** Converts a recommendation into the text and numbers shown in a report. */
 final class ReportViews {
 
-	/** Comes first, so that no one overlooks unencrypted traffic. */
+	/**
+	 * This warning comes first, so that readers don't overlook the unencrypted traffic.
+	 */
 	static final String FIRST_WARNING = "plain-text-as-asked";
 
 	private ReportViews() {
 	}
 
-	/** Builds the view with the default assumptions, or a reader's own. */
+	/**
+	 * Builds the view with the given assumptions, which are either the defaults or the
+	 * user's.
+	 */
 	static ReportView of(Recommendation recommendation, @Nullable Assumptions assumptions) {
 		return of(recommendation, assumptions, CoverPage.EMPTY);
 	}
@@ -80,7 +85,10 @@ final class ReportViews {
 				answer.option().label(), answer.option().meaning(), source);
 	}
 
-	/** Lists the rules that decided. Settings have a table of their own. */
+	/**
+	 * Lists the rules that determined the recommendation. Settings appear in a separate
+	 * table.
+	 */
 	private static List<ReportView.Reason> reasons(Advice advice, Questionnaire questionnaire) {
 		boolean blocked = advice.findings().stream().anyMatch((finding) -> finding.effect() instanceof Effect.Block);
 		return advice.findings()
@@ -111,7 +119,10 @@ final class ReportViews {
 		return new ReportView.AlmostFired(near.rule(), near.because(), words(near.missing(), questionnaire));
 	}
 
-	/** Lists small changes first. If there are none, all count as small. */
+	/**
+	 * Lists small changes first. If there are no small changes, every change is treated
+	 * as small.
+	 */
 	private static List<ReportView.Change> changes(List<Counterfactual> counterfactuals, Answers answers) {
 		List<ReportView.Change> changes = counterfactuals.stream()
 			.map((one) -> change(one, answers))
@@ -130,8 +141,8 @@ final class ReportViews {
 	}
 
 	/**
-	 * Names a single answer that leads to a design. Returns an empty string for any other
-	 * change.
+	 * Describes a single-answer change that leads to a design. Returns an empty string
+	 * for any other change.
 	 */
 	private static String brief(Counterfactual counterfactual, Questionnaire questionnaire) {
 		if (counterfactual.design() == null || counterfactual.change().size() > 1) {
@@ -146,7 +157,10 @@ final class ReportViews {
 			.orElse("");
 	}
 
-	/** Whether only one answer changes, and by one step if its options are ordered. */
+	/**
+	 * Returns whether only one answer changes. If the options are ordered, the answer
+	 * must also move by just one step.
+	 */
 	private static boolean isNear(Counterfactual counterfactual, Answers answers) {
 		if (counterfactual.change().size() > 1) {
 			return false;

@@ -26,8 +26,8 @@ public final class ReportWriter {
 	private final Documents documents;
 
 	/**
-	 * Limits concurrent bundles to the number of processors, first come, first served.
-	 * More would fill the heap without finishing sooner.
+	 * Limits bundle generation to one bundle per processor. Requests are served in order
+	 * of arrival. Higher concurrency would fill the heap without finishing sooner.
 	 */
 	private final Semaphore turns = new Semaphore(Runtime.getRuntime().availableProcessors(), true);
 
@@ -45,7 +45,7 @@ public final class ReportWriter {
 		return view(recommendation, CoverPage.EMPTY);
 	}
 
-	/** Builds the report with the user's assumptions about a year. */
+	/** Builds the report with the user's yearly downtime assumptions. */
 	public ReportView view(Recommendation recommendation, @Nullable Assumptions assumptions) {
 		return ReportViews.of(recommendation, assumptions);
 	}
@@ -55,7 +55,7 @@ public final class ReportWriter {
 		return ReportViews.of(recommendation, null, cover);
 	}
 
-	/** The report as one self-contained page. */
+	/** Renders the report as one self-contained page. */
 	public byte[] html(ReportView view) {
 		return this.documents.html(view);
 	}
@@ -89,7 +89,7 @@ public final class ReportWriter {
 		return pages;
 	}
 
-	/** Describes the effect of changed answers, or is empty if none changed. */
+	/** Describes the effect of changed answers. Returns empty if no answer changed. */
 	public Optional<Consequence> consequence(Recommendation then, Recommendation now) {
 		return then.given().equals(now.given()) ? Optional.empty()
 				: Optional.of(Consequence.of(then, view(then), now, view(now)));
@@ -101,15 +101,15 @@ public final class ReportWriter {
 	}
 
 	/**
-	 * Whether a report was generated with different rules or another version of this
-	 * program.
+	 * Returns whether a report was generated with different rules or another version of
+	 * the advisor.
 	 */
 	public boolean isOutdated(String rulesVersion, String generatorVersion) {
 		return !rulesVersion.equals(this.advisor.ruleBook().version())
 				|| !generatorVersion.equals(GeneratorVersion.current());
 	}
 
-	/** Regenerates an earlier report with today's rules. */
+	/** Regenerates an earlier report with the current rules. */
 	public Reevaluation today(EarlierReport report) {
 		return Reevaluation.of(report, this.advisor, this);
 	}

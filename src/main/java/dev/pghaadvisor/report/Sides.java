@@ -15,8 +15,8 @@ import dev.pghaadvisor.plan.shape.Shape;
 import dev.pghaadvisor.rules.Design;
 
 /**
- * Both designs side by side. Fault tolerance follows from the quorums. The full design's
- * benefits are those measured in drills.
+ * Both designs side by side. Fault tolerance is calculated from the quorum sizes. The
+ * full design's benefits are those measured in drills.
  */
 final class Sides {
 
@@ -50,17 +50,17 @@ final class Sides {
 					footprint.hosts(), parts(footprint, entry), Wording.entryPoint(design, entry),
 					survives(designForecast.shape(), synchronous),
 					List.of(!footprint.survivesTwo()
-							? "The loss of two hosts at once, because etcd loses its majority too"
-							: "The loss of etcd's majority together with a database host"),
+							? "Two hosts failing together, because etcd also loses its majority"
+							: "A database host failing while etcd has no majority"),
 					entry.balanced() ? List.of("Fewest machines and components", "No proxy to maintain")
-							: List.of("Fewest machines and components", "PostgreSQL sees the clients' own addresses",
+							: List.of("Fewest machines and components", "PostgreSQL sees the clients' real addresses",
 									"No hop between application and database"),
 					outages, measured);
 			case FULL -> new ReportView.Side(design.id(), Wording.title(design, entry), recommended, footprint.hosts(),
 					parts(footprint, entry), Wording.entryPoint(design, entry),
 					survives(designForecast.shape(), synchronous),
-					List.of("The loss of every HAProxy host: the data is safe, but applications can't connect",
-							"The loss of etcd's majority together with a database host"),
+					List.of("All HAProxy hosts failing: the data is safe, but applications can't connect",
+							"A database host failing while etcd has no majority"),
 					List.of("Sessions to a former leader are closed instead of lingering on a read-only server",
 							"Reads from replicas continue during a failover",
 							"Routing doesn't depend on the entry point",
@@ -73,7 +73,7 @@ final class Sides {
 		boolean full = footprint.design() == Design.FULL;
 		List<String> parts = new ArrayList<>();
 		parts.add("PostgreSQL and Patroni on %d hosts".formatted(footprint.databases()));
-		parts.add(!footprint.etcdBesideDatabases() ? "etcd on %d hosts of its own".formatted(footprint.etcdHosts())
+		parts.add(!footprint.etcdBesideDatabases() ? "etcd on %d dedicated hosts".formatted(footprint.etcdHosts())
 				: footprint.hasWitness()
 						? "etcd on the same %d hosts and on a small witness".formatted(footprint.databases())
 						: "etcd on the same 3 hosts");
@@ -86,7 +86,7 @@ final class Sides {
 		}
 		if (!front.isEmpty()) {
 			parts.add(String.join(" and ", front) + ((footprint.routers() > 0)
-					? " on %d hosts of their own".formatted(footprint.routers()) : " on the database hosts"));
+					? " on %d dedicated hosts".formatted(footprint.routers()) : " on the database hosts"));
 		}
 		if (entry != ClientAccess.KEEPALIVED) {
 			parts.add(outside(entry));
@@ -94,7 +94,7 @@ final class Sides {
 		return parts;
 	}
 
-	/** A footprint in a few words. */
+	/** Describes a footprint in a few words. */
 	static String size(Footprint footprint) {
 		return switch (footprint) {
 			case SIMPLE_2W -> "Simple, two hosts and a witness";
@@ -111,7 +111,7 @@ final class Sides {
 
 	/** Describes an external entry point: a load balancer or multi-host drivers. */
 	private static String outside(ClientAccess entry) {
-		return entry.balanced() ? "A load balancer, which isn't part of the files" : "Drivers with a list of hosts";
+		return entry.balanced() ? "A load balancer, which isn't part of the bundle" : "Drivers with a list of hosts";
 	}
 
 	static List<String> survives(Shape shape, Synchronous synchronous) {
@@ -120,20 +120,20 @@ final class Sides {
 			return List.of(footprint.hasWitness() ? "The loss of the witness" : "The loss of the reporting replica");
 		}
 		List<String> survives = new ArrayList<>(List.of("The loss of any one host",
-				"The loss of etcd's quorum while every database host answers " + "(failsafe mode)"));
+				"The loss of etcd quorum while all database hosts are reachable (failsafe mode)"));
 		if (shape.placement() == Placement.THREE_SITES && !(synchronous.strict() && shape.hasReportingReplica())) {
 			survives.add("The loss of any one site, or of the connection to it");
 		}
 		if (footprint.databases() > 2) {
-			survives.add("The loss of a database host with two copies of the data left");
+			survives.add("The loss of a database host, leaving two copies of the data");
 		}
 		if (footprint.routers() > 0) {
-			survives.add("The loss of a database host without a change of the entry point");
+			survives.add("The loss of a database host without moving the entry point");
 		}
 		if (footprint.survivesTwo() && shape.candidates() > 2 && (!synchronous.strict() || shape.candidates() > 3)) {
 			survives.add((!synchronous.on() || synchronous.nodeCount() == 2)
-					? "The loss of any two database hosts at once"
-					: "The loss of two database hosts at once, unless they are the leader and its synchronous standby");
+					? "Any two database hosts failing together"
+					: "Two database hosts failing together, unless they are the leader and its synchronous standby");
 		}
 		return survives;
 	}

@@ -13,7 +13,7 @@ import dev.pghaadvisor.plan.Rebuild;
 import dev.pghaadvisor.plan.shape.Footprint;
 import org.jspecify.annotations.Nullable;
 
-/** Compares the sizes that fit, with the benefit of each step up. */
+/** Compares the suitable sizes, with the benefit of each step up. */
 final class SizeTable {
 
 	/** Differences below this many seconds are within the formulas' margin of error. */
@@ -39,13 +39,14 @@ final class SizeTable {
 			return "";
 		}
 		Rebuild rebuild = Rebuild.of(plan);
-		return "If you lose a database host for good, its replacement copies %d GB. That takes about %s at %s, %s, and longer with slow disks. %s%s"
+		return "If you lose a database host for good, its replacement copies %d GB. Copying takes about %s "
+				+ "at %s (%s), or longer with slow disks. %s%s"
 			.formatted(rebuild.gigabytes(), rebuild.time(), rebuild.speed(),
-					rebuild.isAtItsFastest() ? "the most that pg_basebackup takes"
+					rebuild.isAtItsFastest() ? "the maximum rate for pg_basebackup"
 							: "half of the " + rebuild.network() + " between the hosts",
 					rebuild.isOfAtLeastThat() ? "Each additional TB adds the same amount of time. " : "",
-					(plan.shape().footprint().databases() == 2) ? "Until then there's only one copy of the data."
-							: "Until then one copy of the data is missing.");
+					(plan.shape().footprint().databases() == 2) ? "During the rebuild, there's only one copy of the data."
+							: "During the rebuild, you have one replica fewer.");
 	}
 
 	/** The reason for choosing this size, or null if it isn't the chosen size. */
@@ -64,7 +65,7 @@ final class SizeTable {
 								seconds(sizeOption.lost().worst())),
 				sizeOption.loss().possible()
 						? String.format(Locale.ROOT, "up to %.0f s of writes at peak load", sizeOption.loss().seconds())
-						: sizeOption.synchronous().on() ? "nothing, while a standby confirms" : "nothing",
+						: sizeOption.synchronous().on() ? "nothing, while a standby confirms commits" : "nothing",
 				sizeOption.availability().percent() + "%", Sides.survives(sizeOption.shape(), sizeOption.synchronous()),
 				Stream.of((before == null) ? "" : more(sizeOption, before), (why != null) ? why : "")
 					.filter((part) -> !part.isEmpty())
@@ -79,7 +80,7 @@ final class SizeTable {
 		}
 		double year = (before.secondsPerYear() - sizeOption.secondsPerYear()) / 60;
 		if (Math.abs(year) >= 1) {
-			parts.add("By our assumptions, yearly downtime is about %s %s."
+			parts.add("Estimated yearly downtime is about %s %s."
 				.formatted(KeyResults.roughly(Math.abs(year)), (year > 0) ? "lower" : "higher"));
 		}
 		List<String> survives = new ArrayList<>(Sides.survives(sizeOption.shape(), sizeOption.synchronous()));

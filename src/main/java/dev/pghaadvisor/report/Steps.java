@@ -15,20 +15,23 @@ final class Steps {
 	static List<String> of(Recommendation recommendation) {
 		ClusterPlan plan = recommendation.plan();
 		if (plan == null) {
-			return List.of("Change one of the answers above, or provide what it requires.");
+			return List.of("Change one of the answers above, or meet its requirements.");
 		}
 		Inventory inventory = plan.inventory();
 		return List.of(
-				"Provide the machines listed above with synchronized clocks, on separate hardware. Each database host needs %d GB of RAM, %d cores and %d GB for WAL."
+				"Set up the machines listed above on separate hardware, and synchronise their clocks. Each "
+						+ "database host needs %d GB of RAM, %d cores and %d GB for WAL."
 					.formatted(inventory.databaseMemoryGb(), inventory.databaseCores(), inventory.walDiskGb()),
-				"Enter the names and addresses of these machines, and download the files. Unpack them on a machine that "
-						+ "reaches the hosts by ssh, and run sh prepare.sh. It generates the passwords there.",
-				"Run ansible-playbook site.yml, then ansible-playbook verify.yml, as the bundle's README says.",
+				"Enter the names and addresses of these machines, and download the files. Unpack the files on"
+						+ " a machine with SSH access to the hosts, and run sh prepare.sh. The script generates the "
+						+ "passwords locally.",
+				"Run ansible-playbook site.yml, then ansible-playbook verify.yml, as described in the "
+						+ "bundle's README.",
 				plan.shape().addOns().backedUp()
 						? "Test a restore with ansible-playbook rehearse.yml, and keep a copy of the secrets folder elsewhere."
-						: "Set up backups, and test a restore. Replication copies every mistake to every host at once.",
-				"Test the cluster before you rely on it: a switchover with ansible-playbook drill.yml, and a failed leader "
-						+ "with ansible-playbook drill.yml -e drill=poweroff -e really=yes.");
+						: "Set up backups, and test a restore. Replication immediately copies any mistake to every host.",
+				"Before you rely on the cluster, test a switchover with ansible-playbook drill.yml. Then test"
+						+ " a leader failure with ansible-playbook drill.yml -e drill=poweroff -e really=yes.");
 	}
 
 }

@@ -7,16 +7,16 @@ import java.util.regex.Pattern;
  * A technical term, explained in one sentence.
  *
  * @param words the term's spellings
- * @param program whether it names a program, which a cluster may not have
+ * @param program whether the term is the name of a program, which a cluster might not run
  */
 public record Term(Pattern words, boolean program, String meaning) {
 
 	private static final List<Term> ALL = List.of(of("simple design", false,
-			"The simple design keeps copies of the database on several hosts, and runs no proxy in front of them."),
+			"The simple design keeps copies of the database on several hosts, with no proxy in front of them."),
 			of("full design", false,
-					"The full design keeps copies of the database on several hosts, and runs a proxy in front of them."),
+					"The full design keeps copies of the database on several hosts, with a proxy in front of them."),
 			of("Patroni", true, "Patroni manages PostgreSQL and replaces a failed leader."),
-			of("etcd", true, "etcd records which host leads, by majority vote."),
+			of("etcd", true, "etcd records the current leader by majority vote."),
 			of("HAProxy", true, "HAProxy forwards each connection to the right database host."),
 			of("Keepalived", true, "Keepalived moves the cluster's address (the virtual IP) to a working host."),
 			of("PgBouncer", true, "PgBouncer lets many clients share a few connections."),
@@ -25,8 +25,8 @@ public record Term(Pattern words, boolean program, String meaning) {
 			of("failovers?", false, "In a failover, a replica replaces the failed leader."),
 			of("switchovers?", false, "A switchover is a planned change of leader."),
 			of("a?synchronous|standby", false,
-					"With synchronous replication, each commit waits until a replica (the standby) has it."),
-			of("WAL", false, "WAL is PostgreSQL's log of changes, which replicas copy."),
+					"With synchronous replication, each commit waits until a replica (the standby) confirms it."),
+			of("WAL", false, "WAL is PostgreSQL's log of changes, which replicas replay."),
 			of("ttl", false, "The ttl is how long the cluster waits for an unresponsive leader."),
 			of("quorum", false, "A quorum is more than half of the votes."),
 			of("witness", false, "A witness is a small host that votes but has no database."),

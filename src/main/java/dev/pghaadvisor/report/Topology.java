@@ -43,11 +43,11 @@ public record Topology(int width, int height, String text, List<Box> boxes, List
 	/**
 	 * A line of text in a box.
 	 *
-	 * @param name whether it is a name, which has no translation
+	 * @param name whether the text is a name, which isn't translated
 	 */
 	public record Line(String text, int y, int size, boolean bold, boolean name) {
 
-		/** Whether the line fits in the box without being compressed. */
+		/** Returns whether the line fits in the box without being compressed. */
 		public boolean fits(int width) {
 			return this.text.length() * this.size * 0.55 <= width - 12;
 		}
@@ -81,7 +81,7 @@ public record Topology(int width, int height, String text, List<Box> boxes, List
 		return new Topology(width, y + GAP, text(plan, entry), boxes, arrows);
 	}
 
-	/** Dedicated hosts get rows above and below the database hosts. */
+	/** Places dedicated hosts in rows above and below the database hosts. */
 	private static List<List<Host>> rows(ClusterPlan plan) {
 		return Stream
 			.of(plan.with(Role.HAPROXY).stream().filter((host) -> !host.has(Role.POSTGRESQL)).toList(),
@@ -103,8 +103,8 @@ public record Topology(int width, int height, String text, List<Box> boxes, List
 		int height = HEAD_HEIGHT + LINE_HEIGHT * row.stream().mapToInt((host) -> programs(host).size()).max().orElse(0);
 		int x = (width - row.size() * BOX_WIDTH - (row.size() - 1) * GAP) / 2;
 		for (Host host : row) {
-			// Clients reach the first host of a row, unless it only votes or stores
-			// backups.
+			// Clients connect to the first host in a row, unless that host only runs etcd
+			// or stores backups.
 			boolean used = host.equals(row.get(0)) && (host.has(Role.POSTGRESQL) || host.has(Role.HAPROXY));
 			arrows.add(new Arrow(width / 2, from, x + BOX_WIDTH / 2, from + BETWEEN, used));
 			boxes.add(new Box(x, from + BETWEEN, BOX_WIDTH, height, false,
@@ -147,7 +147,7 @@ public record Topology(int width, int height, String text, List<Box> boxes, List
 	private static String text(ClusterPlan plan, String entry) {
 		return "Applications connect through " + ((plan.shape().entry() == ClientAccess.KEEPALIVED) ? "the " : "")
 				+ entry
-				+ (plan.with(Role.HAPROXY).isEmpty() ? " to the database host whose Patroni holds the leader lock."
+				+ (plan.with(Role.HAPROXY).isEmpty() ? " to the database host that holds the leader lock."
 						: " to an HAProxy host, and HAProxy forwards them to the leader.")
 				+ " Hosts: "
 				+ plan.allHosts()

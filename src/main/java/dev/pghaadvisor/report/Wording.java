@@ -11,7 +11,7 @@ import dev.pghaadvisor.questionnaire.Questionnaire;
 import dev.pghaadvisor.rules.Design;
 import org.jspecify.annotations.Nullable;
 
-/** The sentences of a report that do not come from the rule files. */
+/** Report text that does not come from the rule files. */
 final class Wording {
 
 	private Wording() {
@@ -34,14 +34,14 @@ final class Wording {
 					case SIMPLE -> simple(shape) + " " + switch (shape.entry()) {
 						case KEEPALIVED -> "A virtual IP follows the leader, and applications connect to it directly.";
 						case CLOUD_LB, EXTERNAL_LB ->
-							"A load balancer asks Patroni on each database host for the leader and forwards applications to it.";
+							"A load balancer checks Patroni on each database host and routes connections to the leader.";
 						case MULTI_HOST ->
-							"The application drivers know all database hosts and connect to the one that accepts writes.";
+							"Application drivers try each database host and connect to the one that accepts writes.";
 					};
 					case FULL -> "HAProxy finds the leader through Patroni's REST API. " + switch (shape.entry()) {
 						case KEEPALIVED -> "Keepalived keeps a virtual IP on a working HAProxy host.";
-						case CLOUD_LB, EXTERNAL_LB -> "A load balancer forwards applications to the HAProxy hosts.";
-						case MULTI_HOST -> "The application drivers know every HAProxy host.";
+						case CLOUD_LB, EXTERNAL_LB -> "A load balancer forwards connections to the HAProxy hosts.";
+						case MULTI_HOST -> "Your connection strings list every HAProxy host.";
 					} + " Applications write to one port and read from replicas on another.";
 				};
 	}
@@ -68,25 +68,25 @@ final class Wording {
 		return switch (entry) {
 			case KEEPALIVED -> (design == Design.SIMPLE) ? "Simple: a virtual IP follows the leader"
 					: "Full: HAProxy behind a virtual IP";
-			case CLOUD_LB, EXTERNAL_LB -> (design == Design.SIMPLE) ? "Simple: a load balancer follows the leader"
+			case CLOUD_LB, EXTERNAL_LB -> (design == Design.SIMPLE) ? "Simple: a load balancer routes to the leader"
 					: "Full: HAProxy behind a load balancer";
-			case MULTI_HOST -> (design == Design.SIMPLE) ? "Simple: the drivers follow the leader"
-					: "Full: HAProxy hosts that the drivers know";
+			case MULTI_HOST -> (design == Design.SIMPLE) ? "Simple: the drivers find the leader"
+					: "Full: the drivers connect to HAProxy";
 		};
 	}
 
-	/** Names the host or service that applications connect to. */
+	/** Describes the host or service that applications connect to. */
 	static String entryPoint(Design design, ClientAccess entry) {
 		return switch (entry) {
 			case KEEPALIVED ->
 				(design == Design.SIMPLE) ? "A virtual IP on the leader. Without a leader, no host has the virtual IP."
 						: "A virtual IP on one of the HAProxy hosts.";
-			case CLOUD_LB, EXTERNAL_LB -> "The load balancer's own address.";
+			case CLOUD_LB, EXTERNAL_LB -> "The load balancer's address.";
 			case MULTI_HOST -> "A list of all " + ((design == Design.SIMPLE) ? "database hosts." : "HAProxy hosts.");
 		};
 	}
 
-	/** A question with one or several of its options, in words. */
+	/** Formats a question with one or more of its options. */
 	static String answer(String questionId, String options, Questionnaire questionnaire) {
 		return questionnaire.questions()
 			.stream()

@@ -1,4 +1,4 @@
-/** Puts a recommendation into words, drawings and documents. */
+/** Renders a recommendation as text, diagrams and documents. */
 @ApplicationModule(type = ApplicationModule.Type.OPEN,
 		allowedDependencies = { "questionnaire", "rules", "plan", "forecast", "bundle", "component", "advice" })
 @NullMarked

@@ -10,15 +10,15 @@ import org.jspecify.annotations.Nullable;
 /**
  * The rules' findings for a set of answers.
  *
- * @param design the recommended design, or null if the answers rule out both
+ * @param design the recommended design, or null if the answers rule out both designs
  */
 public record Advice(Answers answers, @Nullable Design design, List<Finding> findings, List<NearMiss> nearMisses,
 		List<Finding> warnings, List<Finding> blockers, Settings settings, String rulesVersion) {
 
-	/** Rule id for settings that the user fixed. */
+	/** Rule id for settings that the user set explicitly. */
 	static final String GIVEN = "given";
 
-	/** Id of the size setting, which is always fixed together with the design. */
+	/** Id of the size setting, which is always set together with the design. */
 	static final String SIZE = "footprint";
 
 	/**
@@ -34,7 +34,7 @@ public record Advice(Answers answers, @Nullable Design design, List<Finding> fin
 					.findFirst();
 	}
 
-	/** Whether a rule with that kind of effect fired. */
+	/** Returns whether a rule with the given type of effect fired. */
 	public boolean has(Class<? extends Effect> type) {
 		return this.findings.stream().map(Finding::effect).anyMatch(type::isInstance);
 	}

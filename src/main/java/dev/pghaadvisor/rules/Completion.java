@@ -15,9 +15,9 @@ import tools.jackson.databind.node.MissingNode;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * Completes a custom rules folder with the files, sources, settings and required
- * questions of later releases. Rules are added only as whole files, so a deleted rule
- * stays deleted.
+ * Adds the files, sources, settings and required questions from later releases to a
+ * custom rules folder. Rules are added only as whole files, so a deleted rule stays
+ * deleted.
  */
 final class Completion {
 
@@ -33,7 +33,7 @@ final class Completion {
 	/**
 	 * Completes the files in place.
 	 * @param own all files by name, including those copied from the shipped rules
-	 * @param shipped the files that this program ships
+	 * @param shipped the files shipped with the advisor
 	 * @param addedFiles names of the files copied from the shipped rules
 	 */
 	Completion(Map<String, JsonNode> own, Map<String, JsonNode> shipped, Set<String> addedFiles) {
@@ -43,8 +43,8 @@ final class Completion {
 	}
 
 	/**
-	 * Inserts a question after another one, or at the end of its section, or else at the
-	 * very end.
+	 * Inserts a question after its predecessor. Falls back to the end of its section,
+	 * then to the end of the questionnaire.
 	 */
 	static void place(JsonNode question, JsonNode sections) {
 		JsonNode chosen = sections.path(sections.size() - 1);
@@ -61,7 +61,8 @@ final class Completion {
 	}
 
 	/**
-	 * Adds missing sources and settings, and the questions that code or added rules need.
+	 * Adds missing sources and settings, and the questions that the code or the added
+	 * rules need.
 	 */
 	void complete(Set<String> read) {
 		dropTakenQuestions();
@@ -102,8 +103,8 @@ final class Completion {
 	}
 
 	/**
-	 * Keeps a folder's own question if an added file has one with the same id. The added
-	 * question's rules are dropped with it.
+	 * Keeps the custom question if an added file defines a question with the same id. The
+	 * added question and its rules are dropped.
 	 */
 	private void dropTakenQuestions() {
 		Set<String> taken = this.own.entrySet()
@@ -150,7 +151,7 @@ final class Completion {
 					.collect(Collectors.toSet()));
 	}
 
-	/** Whether every option that a condition names can be chosen. */
+	/** Returns whether every option in a condition can be selected. */
 	private boolean canFire(JsonNode when) {
 		return when.properties()
 			.stream()

@@ -21,17 +21,17 @@ public sealed interface Effect {
 		return "";
 	}
 
-	/** How to resolve a warning or blocker. Empty if no fix is known. */
+	/** The suggested fix for a warning or blocker. Empty if no fix is known. */
 	default String change() {
 		return "";
 	}
 
-	/** Whether the effect influences the choice of design. */
+	/** Returns whether the effect influences the choice of design. */
 	default boolean decides() {
 		return !(this instanceof SetValue || word().equals("warn"));
 	}
 
-	/** Only the full design will do. */
+	/** Requires the full design. */
 	record RequireFull() implements Effect {
 
 		@Override
@@ -47,7 +47,8 @@ public sealed interface Effect {
 	}
 
 	/**
-	 * The simple design is enough regardless of weights, unless the full one is required.
+	 * The simple design is enough regardless of weights, unless the full design is
+	 * required.
 	 */
 	record SimpleSuffices() implements Effect {
 
@@ -68,7 +69,7 @@ public sealed interface Effect {
 
 		public Favour {
 			if (weight < 1 || weight > 9) {
-				throw new IllegalArgumentException("A weight is 1 to 9, not " + weight);
+				throw new IllegalArgumentException("A weight must be from 1 to 9, not " + weight);
 			}
 		}
 
@@ -84,7 +85,7 @@ public sealed interface Effect {
 
 	}
 
-	/** Gives a setting its value. */
+	/** Assigns a value to a setting. */
 	record SetValue(String setting, String value) implements Effect {
 
 		@Override
@@ -99,12 +100,15 @@ public sealed interface Effect {
 
 	}
 
-	/** A warning. {@code change} says how to resolve it and may be empty. */
+	/** A warning, with an optional fix in {@code change}. */
 	record Warn(String message, @JsonSetter(nulls = Nulls.AS_EMPTY) String change) implements Effect {
 
 	}
 
-	/** Something to consider first, shown beside the verdict. It counts as a warning. */
+	/**
+	 * Something to consider first, shown beside the verdict. A suggestion is treated as a
+	 * warning.
+	 */
 	record Suggest(String message, String change) implements Effect {
 	}
 
@@ -113,7 +117,9 @@ public sealed interface Effect {
 
 	}
 
-	/** Rules out both designs. {@code change} says how to make a design possible. */
+	/**
+	 * Rules out both designs. {@code change} describes how to make a design possible.
+	 */
 	record Block(String message, String change) implements Effect {
 
 		@Override

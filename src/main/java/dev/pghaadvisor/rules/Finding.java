@@ -32,7 +32,7 @@ public record Finding(String rule, Effect effect, Map<String, String> answers, S
 		return this.effect.message();
 	}
 
-	/** How to resolve a warning or blocker. Empty if no fix is known. */
+	/** The suggested fix for a warning or blocker. Empty if no fix is known. */
 	public String change() {
 		return this.effect.change();
 	}

@@ -27,7 +27,7 @@ final class Judge {
 	}
 
 	/**
-	 * The design for these answers, or null if they rule out both.
+	 * The design for these answers, or null if they rule out both designs.
 	 * @param options options by question
 	 */
 	@Nullable Design design(Map<String, String> options) {
@@ -52,8 +52,9 @@ final class Judge {
 	}
 
 	/**
-	 * Every single answer that leads to the other design or, if there is none, every
-	 * pair. For blocked answers, returns the smallest changes that unblock them.
+	 * Finds every single-answer change that leads to the other design. If there are none,
+	 * tries changing two answers. For blocked answers, returns the smallest changes that
+	 * unblock them.
 	 */
 	List<Counterfactual> counterfactuals(Answers answers) {
 		Design design = design(answers.options());

@@ -12,8 +12,9 @@ import dev.pghaadvisor.questionnaire.Question;
 public record NearMiss(String rule, Map<String, String> missing, String because) {
 
 	/**
-	 * Returns a near miss if exactly one condition fails. For a demand, the next stricter
-	 * option must match. For a circumstance, the rule must have another condition.
+	 * Returns a near miss if exactly one condition fails. For a requirement, the next
+	 * stricter option must match. For a question about circumstances, the rule must have
+	 * at least one other condition.
 	 */
 	static Optional<NearMiss> of(Rule rule, Answers answers) {
 		List<Map.Entry<String, Set<String>>> missed = rule.when()

@@ -30,7 +30,7 @@ final class Resolver {
 		return this.rules.stream().filter((rule) -> value(rule, key) != null).toList();
 	}
 
-	/** Names the rules that can fire together and disagree. */
+	/** Lists the rules that can fire together and set conflicting values. */
 	List<String> contradictions() {
 		List<String> contradictions = new ArrayList<>();
 		for (Declaration declaration : this.declarations) {
@@ -65,7 +65,10 @@ final class Resolver {
 				|| one.design().stream().anyMatch(other.design()::contains);
 	}
 
-	/** Every setting of a design, with the rule or the default that it comes from. */
+	/**
+	 * Resolves every setting for a design, and records which rule or default supplied the
+	 * value.
+	 */
 	Settings resolve(Answers answers, Design design) {
 		List<Rule> firing = this.rules.stream().filter((rule) -> rule.fires(answers.options(), design)).toList();
 		Map<String, String> values = new HashMap<>();
@@ -93,8 +96,8 @@ final class Resolver {
 	}
 
 	/**
-	 * Whether a value replaces the current one. With {@code lastWins}, the value declared
-	 * later wins.
+	 * Returns whether a value replaces the current one. With {@code lastWins}, the value
+	 * declared later wins.
 	 */
 	private static boolean isTaken(Declaration declaration, String value, @Nullable String other) {
 		return other == null || !declaration.lastWins()

@@ -12,15 +12,17 @@ import dev.pghaadvisor.questionnaire.Answers;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A rule as written. It fires if each condition matches one of its listed options.
+ * A rule as defined in a rule file. The rule fires if each condition matches one of its
+ * listed options.
  *
- * @param id unique across all files
+ * @param id the rule's id, which is unique across all files
  * @param file its file, such as design.yaml
  * @param when matching options by question. A rule without conditions always fires
- * @param design fires only for this outcome (simple or full). Empty for both
+ * @param design the design that the rule applies to (simple or full). Empty if the rule
+ * applies to both
  * @param effects its effects, in the order written
  * @param because the reason, in terms that a DBA can assess
- * @param sources where the facts come from, at least one
+ * @param sources one or more sources that support the rule
  */
 public record Rule(String id, String file, Map<String, Set<String>> when, Set<Design> design, List<Effect> effects,
 		String because, List<RuleSource> sources) {
@@ -38,17 +40,17 @@ public record Rule(String id, String file, Map<String, Set<String>> when, Set<De
 		}
 	}
 
-	/** Whether the rule influences the choice of design. */
+	/** Returns whether the rule influences the choice of design. */
 	boolean decides() {
 		return this.effects.stream().anyMatch(Effect::decides);
 	}
 
-	/** Whether the rule has an effect of this type. */
+	/** Returns whether the rule has an effect of this type. */
 	boolean does(Class<? extends Effect> effect) {
 		return this.effects.stream().anyMatch(effect::isInstance);
 	}
 
-	/** Whether the answers fulfil every condition. */
+	/** Returns whether the answers meet every condition. */
 	boolean holds(Map<String, String> options) {
 		for (Map.Entry<String, Set<String>> condition : this.when.entrySet()) {
 			if (!condition.getValue().contains(options.get(condition.getKey()))) {
@@ -58,7 +60,10 @@ public record Rule(String id, String file, Map<String, Set<String>> when, Set<De
 		return true;
 	}
 
-	/** Whether the rule applies. A condition on the design fails if no design fits. */
+	/**
+	 * Returns whether the rule applies. A condition on the design fails if no design is
+	 * suitable.
+	 */
 	boolean fires(Map<String, String> options, @Nullable Design chosen) {
 		return (this.design.isEmpty() || (chosen != null && this.design.contains(chosen))) && holds(options);
 	}

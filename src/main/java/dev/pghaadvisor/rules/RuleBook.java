@@ -13,21 +13,21 @@ import dev.pghaadvisor.questionnaire.Questionnaire;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The rules of one folder, loaded and checked.
+ * The validated rules loaded from one folder.
  *
- * @param questionnaire the questions that they ask
- * @param rules in the order of the files
+ * @param questionnaire the questions that the rules use
+ * @param rules the rules, in file order
  * @param declarations every setting that rules can set
  * @param presets answers to start from
- * @param situations test cases for the rules (may be empty)
+ * @param situations test cases for the rules (can be empty)
  * @param sources the documents that rules cite
- * @param version sixteen hexadecimal digits that change with any of the files
+ * @param version a 16-digit hexadecimal hash that changes whenever a rule file changes
  */
 public record RuleBook(Questionnaire questionnaire, List<Rule> rules, List<Declaration> declarations,
 		List<Preset> presets, List<Situation> situations, List<RuleSource> sources, String version) {
 
 	/**
-	 * The rules that this program ships.
+	 * Returns the rules shipped with the advisor.
 	 * @throws IllegalStateException if the files are inconsistent
 	 */
 	public static RuleBook bundled() {
@@ -40,7 +40,7 @@ public record RuleBook(Questionnaire questionnaire, List<Rule> rules, List<Decla
 	}
 
 	/**
-	 * The rules that this program ships, checked against the code that reads them.
+	 * Loads the shipped rules and checks them against the code that reads them.
 	 * @throws RuleFileException if the files don't match the code
 	 */
 	public static RuleBook bundled(Collection<Choice<?>> known) throws RuleFileException {
@@ -48,16 +48,16 @@ public record RuleBook(Questionnaire questionnaire, List<Rule> rules, List<Decla
 	}
 
 	/**
-	 * Loads the rules of a folder. The shipped rules fill the gaps in folders from
+	 * Loads the rules from a folder. The shipped rules fill the gaps in folders from
 	 * earlier releases.
-	 * @param known every question and setting that code reads
+	 * @param known every question and setting that the code reads
 	 * @throws RuleFileException if the files contradict each other or the code
 	 */
 	public static RuleBook load(Path folder, Collection<Choice<?>> known) throws RuleFileException {
 		return new RuleBookReader(RuleFiles.completed(folder), known).completed().read();
 	}
 
-	/** Loads a folder with custom option files, without the shipped ones. */
+	/** Loads a folder, using the given option files instead of the shipped ones. */
 	static RuleBook load(Path folder, Collection<Choice<?>> known, List<String> optionFiles) throws RuleFileException {
 		return new RuleBookReader(RuleFiles.of(folder, optionFiles), known).read();
 	}
@@ -77,7 +77,7 @@ public record RuleBook(Questionnaire questionnaire, List<Rule> rules, List<Decla
 		Map<String, Finding> reasons = new HashMap<>();
 		values.keySet().forEach((key) -> reasons.put(key, asIf.settings().reason(key)));
 		given.forEach((key, value) -> {
-			// The size always counts as overridden, even if the rules agree with it.
+			// The size is always treated as overridden, even if the rules agree with it.
 			if (!value.equals(values.put(key, value)) || key.equals(Advice.SIZE)) {
 				reasons.put(key,
 						new Finding(Advice.GIVEN, new Effect.SetValue(key, value), Map.of(), because, List.of()));
@@ -106,8 +106,8 @@ public record RuleBook(Questionnaire questionnaire, List<Rule> rules, List<Decla
 			}
 		}
 		if (findings.stream().anyMatch((finding) -> finding.effect() instanceof Effect.RequireFull)) {
-			// Rules that make the simple design enough don't count if HAProxy is
-			// required.
+			// If HAProxy is required, ignore the rules that consider the simple design
+			// sufficient.
 			findings.removeIf((finding) -> finding.effect() instanceof Effect.SimpleSuffices);
 		}
 		else if (findings.stream().anyMatch((finding) -> finding.effect() instanceof Effect.SimpleSuffices)) {
@@ -125,9 +125,10 @@ public record RuleBook(Questionnaire questionnaire, List<Rule> rules, List<Decla
 	}
 
 	/**
-	 * Single answers that lead to the other design, or pairs if there are none. For
-	 * blocked answers, returns the smallest changes that unblock them. Empty if no change
-	 * of two answers leads to the other design.
+	 * Finds the single-answer changes that lead to the other design. If there are none,
+	 * tries changing two answers. For blocked answers, returns the smallest changes that
+	 * unblock them. Returns an empty list if changing two answers isn't enough to reach
+	 * the other design.
 	 */
 	public List<Counterfactual> counterfactuals(Answers answers) {
 		return new Judge(this.rules).counterfactuals(answers);

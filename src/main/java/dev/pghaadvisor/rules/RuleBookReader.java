@@ -156,7 +156,7 @@ final class RuleBookReader {
 		List<String> read = choices(Choice.Ruled.class).map(Choice::id).toList();
 		settings.forEach((key, node) -> {
 			if (!read.isEmpty() && !read.contains(key)) {
-				this.yaml.problem(node, "The program reads no setting '" + key + "': " + Nearest.hint(key, read));
+				this.yaml.problem(node, "The advisor has no setting named '" + key + "': " + Nearest.hint(key, read));
 			}
 		});
 	}
@@ -170,13 +170,13 @@ final class RuleBookReader {
 			JsonNode file) {
 		choices(kind).forEach((choice) -> {
 			if (!nodes.containsKey(choice.id())) {
-				this.yaml.problem(file, "Missing '" + choice.id() + "', which the program reads");
+				this.yaml.problem(file, "Missing '" + choice.id() + "', which the advisor requires");
 			}
 			declared.getOrDefault(choice.id(), List.of())
 				.stream()
 				.filter((word) -> choice.values().read(word).isEmpty())
 				.forEach((word) -> this.yaml.problem(nodes.getOrDefault(choice.id(), file),
-						"The program does not support '" + word + "': " + choice.values().hint(word)));
+						"The advisor does not support '" + word + "': " + choice.values().hint(word)));
 		});
 	}
 

@@ -23,9 +23,10 @@ import dev.pghaadvisor.yaml.Nearest;
 /**
  * The contents of the rule files, by file name.
  *
- * @param texts of every file
- * @param optionFiles names of the files with one option's questions, settings and rules
- * @param added names of the files that the folder lacks, taken from the shipped rules
+ * @param texts the text of each file
+ * @param optionFiles the names of the option files, each containing one option's
+ * questions, settings and rules
+ * @param added the names of the missing files that were taken from the shipped rules
  */
 record RuleFiles(SortedMap<String, String> texts, List<String> optionFiles, Set<String> added) {
 
@@ -39,13 +40,15 @@ record RuleFiles(SortedMap<String, String> texts, List<String> optionFiles, Set<
 
 	static final String PRESETS = "presets.yaml";
 
-	/** Contains only test cases, so it is optional. */
+	/** This file is optional, because it contains only test cases. */
 	static final String SITUATIONS = "situations.yaml";
 
-	/** The files that hold rules. settings.yaml also declares the settings. */
+	/**
+	 * The files that contain rules. The settings.yaml file also declares the settings.
+	 */
 	static final List<String> RULES = List.of("design.yaml", "timers.yaml", SETTINGS, "warnings.yaml");
 
-	/** Rule files of optional features, each with its questions, settings and rules. */
+	/** Rule files for optional features, each with its questions, settings and rules. */
 	static final List<String> OF_OPTIONS = List.of("backups.yaml", "extensions.yaml", "logs.yaml", "monitoring.yaml",
 			"pooler.yaml", "reporting.yaml", "tls.yaml", "versions.yaml", "watchdog.yaml");
 
@@ -56,7 +59,7 @@ record RuleFiles(SortedMap<String, String> texts, List<String> optionFiles, Set<
 		for (String name : names(OF_OPTIONS)) {
 			try (InputStream in = RuleFiles.class.getResourceAsStream(BUNDLED + name)) {
 				if (in == null) {
-					throw new IllegalStateException("The program was packaged without " + name);
+					throw new IllegalStateException("The advisor was packaged without " + name);
 				}
 				texts.put(name, new String(in.readAllBytes(), StandardCharsets.UTF_8));
 			}
@@ -119,7 +122,7 @@ record RuleFiles(SortedMap<String, String> texts, List<String> optionFiles, Set<
 		}
 		needed.stream()
 			.filter((name) -> !texts.containsKey(name))
-			.forEach((name) -> problems.add(name + ": Missing: a rule folder holds " + String.join(", ", needed)));
+			.forEach((name) -> problems.add(name + ": Missing: a rule folder must contain " + String.join(", ", needed)));
 		if (!problems.isEmpty()) {
 			throw new RuleFileException(problems);
 		}
@@ -138,7 +141,7 @@ record RuleFiles(SortedMap<String, String> texts, List<String> optionFiles, Set<
 		}
 	}
 
-	/** The first 64 bits of a SHA-256 over the names and texts of the rule files. */
+	/** The first 64 bits of a SHA-256 hash of the rule files' names and contents. */
 	String version() {
 		try {
 			MessageDigest digest = MessageDigest.getInstance("SHA-256");

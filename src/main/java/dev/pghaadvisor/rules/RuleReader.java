@@ -109,7 +109,7 @@ final class RuleReader {
 
 	private void rule(JsonNode entry, WrittenRule written) {
 		if (!written.id().matches("[a-z][a-z0-9-]{2,59}")) {
-			this.yaml.problem(entry, "A rule's id takes lower-case letters, digits and dashes");
+			this.yaml.problem(entry, "A rule's id can contain only lower-case letters, digits and dashes");
 		}
 		Map<String, Set<String>> when = new LinkedHashMap<>();
 		Set<Design> designs = new LinkedHashSet<>();
@@ -123,7 +123,7 @@ final class RuleReader {
 				List<String> valid = this.options.getOrDefault(question, List.of());
 				named.forEach((option) -> knows(entry, "option", option, valid));
 				if (named.size() == valid.size()) {
-					this.yaml.problem(entry, "Every option of '" + question + "' is listed: leave it out");
+					this.yaml.problem(entry, "Every option of '" + question + "' is listed: remove the condition");
 				}
 				when.put(question, new LinkedHashSet<>(named));
 			}
@@ -140,7 +140,7 @@ final class RuleReader {
 		});
 		List<RuleSource> cited = sources(entry, written.sources());
 		if (effects.isEmpty()) {
-			this.yaml.problem(entry, "A rule without effect: add something to 'then'");
+			this.yaml.problem(entry, "This rule has no effect: add one under 'then'");
 		}
 		else if (!cited.isEmpty()) {
 			this.rules

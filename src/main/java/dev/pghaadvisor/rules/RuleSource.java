@@ -9,7 +9,7 @@ public record RuleSource(String id, String title, String url) {
 
 	public RuleSource {
 		if (!URL.matcher(url).matches()) {
-			throw new IllegalArgumentException("Expected https://... or a path below docs/");
+			throw new IllegalArgumentException("Expected https://... or a path under docs/");
 		}
 	}
 

@@ -7,8 +7,8 @@ import dev.pghaadvisor.questionnaire.Choice;
 /**
  * The settings chosen by the rules, each with its reason.
  *
- * @param asMap every setting as the files write it
- * @param reasons the rule behind each
+ * @param asMap every setting's value, as written in the rule files
+ * @param reasons the rule behind each setting
  */
 public record Settings(Map<String, String> asMap, Map<String, Finding> reasons) {
 
@@ -19,7 +19,7 @@ public record Settings(Map<String, String> asMap, Map<String, Finding> reasons) 
 
 	/**
 	 * The value of a setting with its reason.
-	 * @throws IllegalArgumentException if nothing sets it
+	 * @throws IllegalArgumentException if the setting has no value
 	 */
 	public <T> Chosen<T> get(Choice.Ruled<T> choice) {
 		String word = this.asMap.get(choice.id());
@@ -36,7 +36,7 @@ public record Settings(Map<String, String> asMap, Map<String, Finding> reasons) 
 
 	/**
 	 * The rule behind a setting.
-	 * @throws IllegalArgumentException if nothing sets it
+	 * @throws IllegalArgumentException if the setting has no value
 	 */
 	public Finding reason(String key) {
 		Finding reason = this.reasons.get(key);

@@ -10,9 +10,9 @@ import com.fasterxml.jackson.annotation.Nulls;
  * A test case for the rules: a realistic situation and the expected recommendation.
  *
  * @param id a short name
- * @param title what it is in a few words
- * @param told the situation in its owners' words
- * @param answers other than the defaults
+ * @param title a short description
+ * @param told the situation as its owners would describe it
+ * @param answers the answers that differ from the defaults
  * @param expected the expected settings, such as footprint and entry, or "blocked" with
  * the blocking rule
  * @param says rules or findings that a report must show

@@ -1,4 +1,4 @@
-/** The rule book: turns answers into advice and explains it. */
+/** The rule book, which turns answers into advice with reasons. */
 @NullMarked
 @ApplicationModule(allowedDependencies = { "questionnaire", "yaml" })
 package dev.pghaadvisor.rules;

@@ -9,7 +9,7 @@ import jakarta.persistence.Transient;
 
 import org.springframework.data.domain.Persistable;
 
-/** A zip, stored only once even if several reports share it. */
+/** A zip file, stored only once even if several reports share it. */
 @Entity
 @Table(name = "artifact")
 class Artifact implements Persistable<String> {
@@ -22,7 +22,7 @@ class Artifact implements Persistable<String> {
 	@Transient
 	private boolean stored;
 
-	/** For JPA. */
+	/** Required by JPA. */
 	protected Artifact() {
 		this("", new byte[0]);
 	}

@@ -11,9 +11,9 @@ import org.springframework.core.NestedRuntimeException;
 import org.springframework.scheduling.annotation.Scheduled;
 
 /**
- * Keeps the store from growing beyond what its operator allows. Reports are counted once
- * a minute, since there may be a million. In between, this instance only adds the reports
- * that it stores.
+ * Enforces the configured limit on the number of stored reports. Reports are counted only
+ * once a minute, because there can be a million of them. Between counts, this instance
+ * increments the total for each report that it stores.
  */
 class Capacity implements MeterBinder {
 
@@ -56,16 +56,16 @@ class Capacity implements MeterBinder {
 		}
 	}
 
-	/** Releases the reservation of a report that was not stored. */
+	/** Releases the reservation for a report that was not stored. */
 	void giveBack() {
 		this.kept.getAndUpdate((kept) -> Math.max(kept - 1, 0));
 	}
 
-	/** Reports the last known number, so that monitoring never waits for the database. */
+	/** Reports the last known count, so that monitoring never waits for the database. */
 	@Override
 	public void bindTo(MeterRegistry registry) {
 		Gauge.builder("advisor.reports.free", () -> Math.max(0, this.most - this.kept.get()))
-			.description("How many more reports can be stored, updated every minute")
+			.description("Remaining report capacity, updated every minute")
 			.register(registry);
 	}
 

@@ -15,15 +15,15 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Copies every report of an embedded store into PostgreSQL before the first request.
+ * Copies every report from an embedded store into PostgreSQL before the first request.
  * Existing reports stay unchanged, so the copy can be interrupted and repeated. A report
- * deleted in either store ends up deleted.
+ * deleted in either store stays deleted.
  */
 final class H2ToPostgresMigration {
 
 	private static final Logger LOG = LoggerFactory.getLogger(H2ToPostgresMigration.class);
 
-	/** Reports in one transaction. */
+	/** Number of reports per transaction. */
 	private static final int AT_ONCE = 100;
 
 	private static final String COLUMNS = "token, deletion_sha256, created, deleted, rules_version, generator_version, "
@@ -50,15 +50,15 @@ final class H2ToPostgresMigration {
 
 	/**
 	 * Copies the reports.
-	 * @param store path of the embedded store, without the file's suffix. It must not be
-	 * open in another process
+	 * @param store path of the embedded store, without the file extension. The store must
+	 * not be open in another process
 	 * @return the number of newly copied reports
 	 * @throws SQLException if one of the stores cannot be read or written. Reports copied
 	 * so far stay in PostgreSQL
 	 */
 	int from(String store) throws SQLException {
 		String url = "jdbc:h2:file:" + store + ";IFEXISTS=TRUE;LAZY_QUERY_EXECUTION=TRUE";
-		// The store may have an older schema.
+		// The store might have an older schema.
 		Flyway.configure().dataSource(url, "sa", "").load().migrate();
 		List<String> deleted = new ArrayList<>();
 		int found = 0;
@@ -69,7 +69,7 @@ final class H2ToPostgresMigration {
 				PreparedStatement report = to.prepareStatement(TAKE_REPORT);
 				ResultSet rows = from.createStatement().executeQuery(READ)) {
 			if (!to.getMetaData().getDatabaseProductName().equals("PostgreSQL")) {
-				throw new IllegalStateException("advisor.reports.move-from needs the profile postgres");
+				throw new IllegalStateException("advisor.reports.move-from requires the postgres profile");
 			}
 			to.setAutoCommit(false);
 			while (rows.next()) {
@@ -90,7 +90,7 @@ final class H2ToPostgresMigration {
 			to.setAutoCommit(true);
 		}
 		deleted.forEach(this.reports::forget);
-		LOG.info("All {} reports of {} are in this database, {} of them newly moved", found, store, taken);
+		LOG.info("All {} reports from {} are in this database, {} of them newly moved", found, store, taken);
 		return taken;
 	}
 

@@ -11,7 +11,7 @@ import org.springframework.transaction.support.TransactionTemplate;
 
 /**
  * Transactions that return only after H2's file is synced to disk. The operating system
- * may buffer H2's commits for 30 s, so a power failure can lose them (H2, "Durability
+ * can buffer H2's commits for 30 s, so a power failure can lose them (H2, "Durability
  * Problems"). Other databases sync on commit.
  */
 final class OnDisk extends TransactionTemplate {

@@ -11,10 +11,10 @@ import org.springframework.boot.convert.DurationUnit;
 /**
  * Sets how long reports are kept, and where they are copied from.
  *
- * @param retention at least one day (the default unit is days), or null to keep reports
- * forever
- * @param moveFrom path of an H2 store to import at startup, in the format of
- * {@code advisor.data}, or null for no import
+ * @param retention a period of at least one day (the default unit is days), or null to
+ * keep reports forever
+ * @param moveFrom path of an H2 store to import at startup, in the format of {@code
+ * advisor.data}, or null for no import
  */
 @ConfigurationProperties("advisor.reports")
 record ReportProperties(@DurationUnit(ChronoUnit.DAYS) @Nullable Duration retention, @Nullable String moveFrom) {

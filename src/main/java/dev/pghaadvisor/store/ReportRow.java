@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
 
 import org.springframework.data.domain.Persistable;
 
-/** A stored report. Deleting it leaves a tombstone. */
+/** A stored report. Deleting a report leaves a tombstone. */
 @Entity
 @Table(name = "report")
 class ReportRow implements Persistable<String> {
@@ -48,7 +48,7 @@ class ReportRow implements Persistable<String> {
 	@Transient
 	private boolean stored;
 
-	/** For JPA. */
+	/** Required by JPA. */
 	protected ReportRow() {
 	}
 

@@ -16,21 +16,26 @@ interface ReportRows extends JpaRepository<ReportRow, String> {
 	/** Finds expired reports, loading only their keys. */
 	List<Key> findByDeletedFalseAndCreatedBefore(Instant instant, Limit limit);
 
-	/** Replaces a report with a tombstone. Returns 0 if it was already deleted. */
+	/**
+	 * Replaces a report with a tombstone. Returns 0 if the report was already deleted.
+	 */
 	@Modifying
 	@Query("update ReportRow r set r.deleted = true, r.answers = null, r.inventory = null, r.snapshot = null, "
 			+ "r.artifactSha256 = null where r.token = :token and r.deleted = false")
 	int erase(String token);
 
-	/** Counts the reports that aren't deleted. count(*) avoids loading their content. */
+	/**
+	 * Counts the reports that aren't deleted. Using count(*) avoids loading their
+	 * content.
+	 */
 	@Query("select count(*) from ReportRow row where row.deleted = false")
 	long countKept();
 
 	/**
-	 * Key of a report and of its files.
+	 * The keys that identify a report and its zip file.
 	 *
 	 * @param token the secret in the report's link
-	 * @param artifactSha256 its zip, or null if it has none
+	 * @param artifactSha256 the hash of the report's zip file, or null if there is no zip
 	 */
 	record Key(String token, @Nullable String artifactSha256) {
 

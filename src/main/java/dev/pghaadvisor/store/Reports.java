@@ -59,7 +59,7 @@ public class Reports {
 
 	/**
 	 * Stores a recommendation with its files.
-	 * @param recommendation what was advised
+	 * @param recommendation the recommendation to store
 	 * @param withAddresses whether names and addresses are kept, or replaced by examples
 	 * @param cover the cover page
 	 * @return the tokens, once everything is on disk
@@ -104,7 +104,7 @@ public class Reports {
 	}
 
 	/**
-	 * The files that came with a report, or none if the report was deleted after the
+	 * Returns a report's files. The result is empty if the report was deleted after the
 	 * lookup.
 	 * @throws IllegalStateException if the bytes differ from those originally stored
 	 */
@@ -120,7 +120,7 @@ public class Reports {
 		return new StoredFiles(zip);
 	}
 
-	/** A report with its files, to compare it with what today's rules say. */
+	/** Loads a report with its files, for re-evaluation against the current rules. */
 	public EarlierReport earlier(StoredReport report) {
 		return new EarlierReport(report.view(), report.answers(), report.inventory(), files(report).byPath());
 	}
@@ -154,7 +154,7 @@ public class Reports {
 
 	/**
 	 * Deletes reports created before the given time, and returns how many this call
-	 * deleted. Other instances may run it concurrently.
+	 * deleted. Other instances can call this method concurrently.
 	 */
 	int deleteOlderThan(Instant moment) {
 		int deleted = 0;
@@ -173,8 +173,8 @@ public class Reports {
 	}
 
 	/**
-	 * Retries on a constraint violation. Another request may store the same zip or delete
-	 * its last report concurrently.
+	 * Retries on a constraint violation. A concurrent request might store the same zip,
+	 * or delete the last report that uses it.
 	 */
 	private void store(ReportRow row, @Nullable Artifact artifact) {
 		untilItFits(() -> {

@@ -27,8 +27,8 @@ class Retention {
 
 	/**
 	 * @param retention how long reports are kept
-	 * @param clock of this machine
-	 * @param clockOfStore of the database server
+	 * @param clock this machine's clock
+	 * @param clockOfStore the database server's clock
 	 */
 	Retention(Reports reports, Duration retention, InstantSource clock, InstantSource clockOfStore) {
 		this.reports = reports;
@@ -46,7 +46,7 @@ class Retention {
 		Instant now = this.clock.instant();
 		Instant there = this.clockOfStore.instant();
 		if (Duration.between(now, there).abs().compareTo(CLOCKS_DIFFER) > 0) {
-			LOG.error("Deleted no old reports: it is {} here and {} in the database", now, there);
+			LOG.error("Skipped deleting old reports because the clocks differ: {} on this machine and {} in the database", now, there);
 			return;
 		}
 		LOG.info("Deleted {} reports older than {}", this.reports.deleteOlderThan(now.minus(this.retention)),

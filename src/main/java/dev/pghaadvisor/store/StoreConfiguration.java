@@ -56,7 +56,7 @@ class StoreConfiguration {
 		return move;
 	}
 
-	/** Reports are kept forever unless advisor.reports.retention says otherwise. */
+	/** Reports are kept forever unless advisor.reports.retention is set. */
 	@Bean
 	@ConditionalOnProperty("advisor.reports.retention")
 	Retention retention(Reports reports, ReportProperties properties, DataSource store) {

@@ -19,27 +19,27 @@ class StoreFailure extends AbstractFailureAnalyzer<SQLException> {
 	@Override
 	protected @Nullable FailureAnalysis analyze(Throwable rootFailure, SQLException cause) {
 		return switch (cause.getErrorCode()) {
-			case 90020 -> analysis("Another program has the store open, probably another instance of this one.",
+			case 90020 -> analysis("Another program has the store open, probably another instance of the advisor.",
 					"Stop the other program, or use a different folder: --advisor.data=FOLDER/NAME", cause);
 			case 90011, 90138 -> analysis("advisor.data isn't a valid store name.",
-					"Set it to a folder and a name without the suffix: --advisor.data=./data/advisor", cause);
+					"Set it to a folder and a name without a file extension: --advisor.data=./data/advisor", cause);
 			case 90028, 90031, 90062, READ_ONLY ->
 				analysis("The store's file or folder isn't writable, or the file isn't a store.",
-						"Give the user that runs this program write access, or free space on the disk.", cause);
-			case 90030, 50000 -> analysis("The store's file is damaged.",
-					"Restore the file from a backup, or move it away to start with an empty store.", cause);
-			case 90146 -> analysis("The store to move reports from doesn't exist.",
-					"Set advisor.reports.move-from to its path without the suffix .mv.db.", cause);
+						"Grant write access to the user that runs the advisor, or free up disk space.", cause);
+			case 90030, 50000 -> analysis("The store's file is corrupt.",
+					"Restore the file from a backup, or move it aside to start with an empty store.", cause);
+			case 90146 -> analysis("The source store for the migration doesn't exist.",
+					"Set advisor.reports.move-from to the store's path without the .mv.db extension.", cause);
 			default -> analyzeState(cause);
 		};
 	}
 
 	private static @Nullable FailureAnalysis analyzeState(SQLException cause) {
 		return switch (String.valueOf(cause.getSQLState())) {
-			case "08001", "08004", "08006" -> analysis("The database doesn't answer.",
-					"Check that spring.datasource.url is right and reachable from here, and that a server accepts writes.",
+			case "08001", "08004", "08006" -> analysis("The database isn't responding.",
+					"Check that spring.datasource.url is correct and points to a reachable server that accepts writes.",
 					cause);
-			case "28000", "28P01" -> analysis("The database refuses the login.",
+			case "28000", "28P01" -> analysis("The database rejected the login.",
 					"Check spring.datasource.username, spring.datasource.password and the server's pg_hba.conf.",
 					cause);
 			case "3D000" -> analysis("The database in spring.datasource.url doesn't exist.",

@@ -4,9 +4,9 @@ import java.util.Collections;
 import java.util.SortedMap;
 
 /**
- * The files that came with a report.
+ * The files stored with a report.
  *
- * @param zip the exact bytes of the download, or empty if there are none
+ * @param zip the exact bytes of the download, or empty if the report has no files
  */
 public record StoredFiles(byte[] zip) {
 

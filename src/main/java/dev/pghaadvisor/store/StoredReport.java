@@ -10,14 +10,14 @@ import org.jspecify.annotations.Nullable;
  * A stored report that a link points to.
  *
  * @param token the secret in the link
- * @param created when it was stored
+ * @param created when the report was stored
  * @param rulesVersion version of the rules that produced the report
  * @param generatorVersion version of the application that produced the report
  * @param view the report's content, which never changes
  * @param answers the answers as given, including "not sure"
  * @param inventory the inventory in the API's format, or null if blocked
- * @param artifact the zip with its files (see {@link Reports#files}), or null if there is
- * none
+ * @param artifact the zip with the report's files (see {@link Reports#files}), or null if
+ * there is none
  */
 public record StoredReport(String token, Instant created, String rulesVersion, String generatorVersion, ReportView view,
 		Map<String, String> answers, @Nullable Map<String, Object> inventory, @Nullable String artifact) {

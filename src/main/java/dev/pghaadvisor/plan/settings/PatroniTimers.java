@@ -9,13 +9,14 @@ import dev.pghaadvisor.rules.Settings;
  *
  * @param ttl how long the leader key lives without being renewed
  * @param loopWait the longest sleep between two checks of the cluster
- * @param retryTimeout how long etcd and PostgreSQL are retried before giving up
- * @param primaryStartTimeout how long a crashed leader gets to restart in place, or 0 to
- * fail over at once
+ * @param retryTimeout how long Patroni retries etcd and PostgreSQL operations before
+ * giving up
+ * @param primaryStartTimeout the time allowed for a crashed leader to restart in place,
+ * or 0 to fail over immediately
  */
 public record PatroniTimers(int ttl, int loopWait, int retryTimeout, int primaryStartTimeout) {
 
-	/** Upper limit of all timers. */
+	/** Maximum value for any timer. */
 	private static final int DAY = 24 * 3600;
 
 	public static final Choice.Ruled<Integer> TTL = seconds("ttl", 20);
@@ -32,8 +33,8 @@ public record PatroniTimers(int ttl, int loopWait, int retryTimeout, int primary
 	}
 
 	/**
-	 * Shortest time from a leader's failure to a takeover, in seconds. The key was
-	 * renewed up to one loop earlier.
+	 * Shortest time from a leader's failure to a takeover, in seconds. The leader key
+	 * might have been renewed up to one loop before the failure.
 	 */
 	public int soonestTakeover() {
 		return this.ttl - this.loopWait;

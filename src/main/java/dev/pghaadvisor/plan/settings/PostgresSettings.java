@@ -9,13 +9,13 @@ import dev.pghaadvisor.questionnaire.Choice;
 import dev.pghaadvisor.questionnaire.Values;
 
 /**
- * PostgreSQL's settings as the plan chooses them.
+ * The PostgreSQL settings in a plan.
  *
- * @param settings in the order they are written, each name once
+ * @param settings the settings in output order, with no duplicate names
  */
 public record PostgresSettings(List<Setting> settings) {
 
-	/** Seconds until a leader or replica closes a silent replication connection. */
+	/** Seconds until a leader or replica closes an inactive replication connection. */
 	public static final Choice.Ruled<Integer> REPLICATION_TIMEOUT = new Choice.Ruled<>("replication-timeout",
 			Values.numbers(1, 3600));
 
@@ -26,10 +26,15 @@ public record PostgresSettings(List<Setting> settings) {
 	/** Location of a setting. */
 	public enum Scope {
 
-		/** In etcd, equal on every host, changed with {@code patronictl edit-config}. */
+		/**
+		 * Stored in etcd, shared by all hosts and changed with {@code patronictl
+		 * edit-config}.
+		 */
 		DCS,
 
-		/** In the host's own file, because it follows from the host's hardware. */
+		/**
+		 * Stored in the host's local file, because the value depends on its hardware.
+		 */
 		LOCAL
 
 	}
@@ -38,9 +43,9 @@ public record PostgresSettings(List<Setting> settings) {
 	 * One setting.
 	 *
 	 * @param name its name in PostgreSQL
-	 * @param value as postgresql.conf would hold it, without quotes
+	 * @param value the value in postgresql.conf syntax, without quotes
 	 * @param because the reason for this value
-	 * @param scope where it is kept
+	 * @param scope where the setting is stored
 	 */
 	public record Setting(String name, String value, String because, Scope scope) {
 	}
@@ -58,7 +63,7 @@ public record PostgresSettings(List<Setting> settings) {
 		}
 	}
 
-	/** The settings kept in that place, in order. */
+	/** Returns the settings with the given scope, in order. */
 	public List<Setting> in(Scope scope) {
 		return this.settings.stream().filter((setting) -> setting.scope() == scope).toList();
 	}

@@ -9,7 +9,7 @@ public enum ReadScaling implements Named {
 
 	NONE,
 
-	/** Within about a year. */
+	/** Applications will read from replicas within about a year. */
 	PLANNED,
 
 	NOW;

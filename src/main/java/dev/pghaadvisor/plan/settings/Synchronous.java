@@ -10,7 +10,7 @@ import dev.pghaadvisor.rules.Settings;
  * Whether a commit waits for standbys.
  *
  * @param on Patroni's {@code synchronous_mode}
- * @param nodeCount how many standbys it waits for, or 0 when off
+ * @param nodeCount the number of standbys a commit waits for, or 0 if the mode is off
  * @param strict whether commits also wait while no standby is available
  */
 public record Synchronous(boolean on, int nodeCount, boolean strict) {

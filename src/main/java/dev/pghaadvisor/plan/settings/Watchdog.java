@@ -13,7 +13,10 @@ public enum Watchdog implements Named {
 	/** A kernel timer, which doesn't fire if the kernel hangs. */
 	SOFTDOG("automatic"),
 
-	/** A hardware or hypervisor device. A host can't lead without it. */
+	/**
+	 * A hardware or hypervisor device. A host can't become the leader without this
+	 * device.
+	 */
 	DEVICE("required");
 
 	public static final Choice.Ruled<Watchdog> CHOICE = new Choice.Ruled<>("watchdog", Values.of(Watchdog.class));

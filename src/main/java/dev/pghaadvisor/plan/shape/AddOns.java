@@ -13,8 +13,8 @@ import dev.pghaadvisor.rules.Settings;
  *
  * @param pooler how PgBouncer shares connections
  * @param backups where pgBackRest stores backups
- * @param monitoring whether hosts offer metrics to Prometheus
- * @param reporting whether long reports should get their own replica
+ * @param monitoring whether hosts expose metrics to Prometheus
+ * @param reporting whether long-running reports should get their own replica
  */
 public record AddOns(Pooler pooler, Backups backups, boolean monitoring, boolean reporting) {
 
@@ -66,7 +66,7 @@ public record AddOns(Pooler pooler, Backups backups, boolean monitoring, boolean
 		return this.backups == Backups.S3;
 	}
 
-	/** The suffix of a shape's id, or empty without add-ons. */
+	/** The suffix for a shape's id, which is empty if there are no add-ons. */
 	String suffix() {
 		return (pooled() ? "-" + this.pooler.id() : "") + (backedUp() ? "-" + this.backups.id() : "")
 				+ (this.monitoring ? "-monitored" : "") + (this.reporting ? "-reporting" : "");

@@ -13,8 +13,8 @@ public enum Balancer implements Named {
 
 	/**
 	 * Probes and sessions come from the load balancer's own addresses. By default, AWS
-	 * doesn't preserve the client IP for TCP to IP targets (AWS, "Edit target group
-	 * attributes", client IP preservation).
+	 * doesn't preserve the client IP for TCP traffic to IP targets (AWS, "Edit target
+	 * group attributes", client IP preservation).
 	 */
 	AWS("an AWS Network Load Balancer", List.of(), true, true),
 
@@ -22,12 +22,12 @@ public enum Balancer implements Named {
 	AZURE("an internal Azure Standard Load Balancer", List.of("168.63.129.16/32"), false, false),
 
 	/** Probes come from two ranges, which are the same in every network. */
-	GCP("an internal passthrough Network Load Balancer of Google Cloud", List.of("35.191.0.0/16", "130.211.0.0/22"),
+	GCP("a Google Cloud internal passthrough Network Load Balancer", List.of("35.191.0.0/16", "130.211.0.0/22"),
 			false, true),
 
 	OTHER("a load balancer with HTTP health checks", List.of(), true, false);
 
-	/** The provider, or none with any other entry point. */
+	/** The load balancer's provider, or empty for any other entry point. */
 	public static final Choice.Ruled<Optional<Balancer>> CHOICE = new Choice.Ruled<>("balancer",
 			Values.of(Balancer.class).orNone("none"));
 
@@ -56,15 +56,18 @@ public enum Balancer implements Named {
 	}
 
 	/**
-	 * Whether the load balancer routes to all hosts when none is healthy. See AWS,
-	 * "Health checks for Network Load Balancer target groups". See also Google Cloud,
-	 * "Internal passthrough Network Load Balancer overview" (unhealthy backends).
+	 * Returns whether the load balancer routes to all hosts when none is healthy. See
+	 * AWS, "Health checks for Network Load Balancer target groups". See also Google
+	 * Cloud, "Internal passthrough Network Load Balancer overview" (unhealthy backends).
 	 */
 	public boolean failsOpen() {
 		return this.failsOpen;
 	}
 
-	/** Whether the load balancer may replace the client's source address with its own. */
+	/**
+	 * Returns whether the load balancer might replace the client's source address with
+	 * its own.
+	 */
 	public boolean between() {
 		return this.between;
 	}

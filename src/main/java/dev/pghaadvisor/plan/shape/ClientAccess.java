@@ -22,7 +22,10 @@ public enum ClientAccess implements Named {
 		return this.title;
 	}
 
-	/** Whether a load balancer that is not part of the bundle probes the hosts. */
+	/**
+	 * Returns whether the hosts are probed by a load balancer that is not part of the
+	 * bundle.
+	 */
 	public boolean balanced() {
 		return this == CLOUD_LB || this == EXTERNAL_LB;
 	}

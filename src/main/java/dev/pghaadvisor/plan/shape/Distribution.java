@@ -20,12 +20,14 @@ import org.springframework.core.io.support.PathMatchingResourcePatternResolver;
 /**
  * A release of a Linux distribution, read from its file in {@code platforms}.
  *
- * @param name such as "Debian"
+ * @param name the distribution's name, such as "Debian"
  * @param release its version number
  * @param suite its name in package archives
- * @param testing whether it is unreleased, so that its versions can still change
+ * @param testing whether the release is still in development, so package versions can
+ * change
  * @param postgresql the major version of PostgreSQL that it ships
- * @param packages version prefixes by package. Without Patroni, PGDG is always used
+ * @param packages version prefixes by package. If Patroni is not listed, PGDG is always
+ * used
  * @param etcdApi the API that Patroni uses
  * @param ansible the versions of ansible-core that work with its Python
  * @param notes hints for the bundle's instructions
@@ -40,9 +42,10 @@ public record Distribution(String name, String release, String suite,
 	/**
 	 * Versions of ansible-core.
 	 *
-	 * @param oldest the first whose modules can use TLS. Python 3.12 needs 2.16
+	 * @param oldest the first version whose modules can use TLS. Python 3.12 needs 2.16
 	 * (ansible/ansible#80490)
-	 * @param supported the first that lists this Python in Ansible's support matrix
+	 * @param supported the first version that supports this Python, according to
+	 * Ansible's support matrix
 	 * @param tested the nearest version that ran the playbooks in the lab
 	 */
 	public record Ansible(String oldest, String supported, String tested) {

@@ -5,7 +5,7 @@ import dev.pghaadvisor.questionnaire.Named;
 import dev.pghaadvisor.questionnaire.Values;
 import dev.pghaadvisor.rules.Design;
 
-/** Distribution of roles over hosts. */
+/** The way roles are assigned to hosts. */
 public enum Footprint implements Named {
 
 	/** Two database hosts that run everything, and a witness. */
@@ -17,7 +17,7 @@ public enum Footprint implements Named {
 	/** etcd on three dedicated hosts. */
 	SIMPLE_6(Design.SIMPLE, 3, 3, 0),
 
-	/** Four database hosts and a witness, which makes five etcd members. */
+	/** Four database hosts and a witness, for a total of five etcd members. */
 	SIMPLE_4W(Design.SIMPLE, 4, 1, 0),
 
 	/** Two database hosts with HAProxy on each, and a witness. */
@@ -76,22 +76,22 @@ public enum Footprint implements Named {
 		return this.databases + this.etcdHosts + this.routers;
 	}
 
-	/** Whether a witness makes the number of etcd members odd. */
+	/** Returns whether a witness makes the number of etcd members odd. */
 	public boolean hasWitness() {
 		return this.etcdHosts == 1;
 	}
 
-	/** Whether etcd runs on the database hosts. */
+	/** Returns whether etcd runs on the database hosts. */
 	public boolean etcdBesideDatabases() {
 		return this.etcdHosts < 3;
 	}
 
-	/** Whether etcd keeps its majority when two database hosts fail. */
+	/** Returns whether etcd keeps its majority when two database hosts fail. */
 	public boolean survivesTwo() {
 		return !etcdBesideDatabases() || this.databases > 3;
 	}
 
-	/** The most database hosts or etcd members that one of three sites can have. */
+	/** Maximum number of database hosts or etcd members per site, with three sites. */
 	public int perSite() {
 		return (this.databases > 3) ? 2 : 1;
 	}

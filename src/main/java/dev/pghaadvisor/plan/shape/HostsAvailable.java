@@ -4,7 +4,7 @@ import dev.pghaadvisor.questionnaire.Choice;
 import dev.pghaadvisor.questionnaire.Named;
 import dev.pghaadvisor.questionnaire.Values;
 
-/** Number of available hosts. A plan may use fewer. */
+/** Number of available hosts. A plan might not use all of them. */
 public enum HostsAvailable implements Named {
 
 	/** Too few for any design. */
@@ -33,8 +33,8 @@ public enum HostsAvailable implements Named {
 	}
 
 	/**
-	 * Whether the available hosts suit a footprint. With three or more regular hosts,
-	 * only the simple design is also offered with a witness.
+	 * Returns whether the available hosts suit a footprint. With three or more regular
+	 * hosts, a witness is offered only for the simple design.
 	 */
 	public boolean allow(Footprint footprint) {
 		return footprint.hosts() <= this.most && switch (this) {

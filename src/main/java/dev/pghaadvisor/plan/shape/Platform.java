@@ -14,13 +14,13 @@ import dev.pghaadvisor.questionnaire.Values;
 import dev.pghaadvisor.rules.Settings;
 
 /**
- * The software on the hosts. Templates ask it what the programs can do, which follows
- * from their versions.
+ * The software on the hosts. Templates use it to check which features the installed
+ * versions support.
  *
  * @param distribution the operating system
  * @param postgresql the major version of PostgreSQL
- * @param source the origin of PostgreSQL, Patroni, PgBouncer and pgBackRest. It becomes
- * PGDG if the distribution lacks them
+ * @param source the origin of PostgreSQL, Patroni, PgBouncer and pgBackRest. PGDG is used
+ * if the distribution lacks these packages
  */
 public record Platform(Distribution distribution, int postgresql, Source source) {
 
@@ -79,8 +79,8 @@ public record Platform(Distribution distribution, int postgresql, Source source)
 	}
 
 	/**
-	 * The platform that the settings ask for. Answers without a file, such as a custom
-	 * option, get the default distribution.
+	 * Returns the platform selected by the settings. An answer with no platform file,
+	 * such as a custom option, falls back to the default distribution.
 	 */
 	public static Platform of(Settings settings) {
 		Distribution distribution = Distribution.find(settings.asMap().getOrDefault(CHOICE.id(), ""))
@@ -96,7 +96,7 @@ public record Platform(Distribution distribution, int postgresql, Source source)
 	public static Platform of(String id) {
 		return Distribution.find(id)
 			.orElseThrow(() -> new IllegalArgumentException(
-					"\"" + id + "\" is none of " + Distribution.ALL.stream().map(Distribution::id).toList()))
+					"\"" + id + "\" is not one of " + Distribution.ALL.stream().map(Distribution::id).toList()))
 			.standard();
 	}
 
@@ -115,7 +115,7 @@ public record Platform(Distribution distribution, int postgresql, Source source)
 		return this.distribution.title();
 	}
 
-	/** Whether packages come from PGDG, directly or through a mirror. */
+	/** Returns whether packages come from PGDG, directly or through a mirror. */
 	public boolean pgdg() {
 		return this.source != Source.DISTRIBUTION;
 	}
@@ -126,7 +126,8 @@ public record Platform(Distribution distribution, int postgresql, Source source)
 	 */
 	public String oldestAnsible(boolean tls) {
 		String oldest = this.distribution.ansible().oldest();
-		// 2.16 only fixed TLS, so the playbooks' own minimum is enough without it.
+		// 2.16 is only needed for its TLS fix. Without TLS, the playbooks' minimum
+		// version is enough.
 		return (!tls && oldest.equals("2.16")) ? "2.14" : oldest;
 	}
 
@@ -158,7 +159,7 @@ public record Platform(Distribution distribution, int postgresql, Source source)
 		return has("patroni", "4.0") ? Map.of("patroni", FIXED_PATRONI) : Map.of();
 	}
 
-	/** Whether a package has at least this version. */
+	/** Returns whether a package is at the given version or later. */
 	public boolean has(String name, String version) {
 		return Version.parse(triedVersions().getOrDefault(name, "0")).compareTo(Version.parse(version)) >= 0;
 	}
@@ -168,30 +169,33 @@ public record Platform(Distribution distribution, int postgresql, Source source)
 	}
 
 	/**
-	 * Whether {@code keepalived -t} can handle a script that doesn't run as root. Version
-	 * 2.2.7 exits with SIGTERM.
+	 * Returns whether {@code keepalived -t} can handle a script that doesn't run as root.
+	 * Version 2.2.7 exits with SIGTERM.
 	 */
 	public boolean keepalivedChecksScriptsOfOthers() {
 		return has("keepalived", "2.3");
 	}
 
 	/**
-	 * Whether Keepalived has {@code timer_expired_backup}, which stops a resumed host
-	 * from taking the virtual IP back.
+	 * Returns whether Keepalived has {@code timer_expired_backup}, which stops a resumed
+	 * host from taking the virtual IP back.
 	 */
 	public boolean keepalivedNoticesPauses() {
 		return has("keepalived", "2.2.8");
 	}
 
 	/**
-	 * Whether Patroni keeps an absent member's replication slot for 30 minutes instead of
-	 * one ttl.
+	 * Returns whether Patroni keeps an absent member's replication slot for 30 minutes
+	 * instead of one ttl.
 	 */
 	public boolean slotsOutliveMembers() {
 		return has("patroni", "4.0");
 	}
 
-	/** Whether PgBouncer has {@code auth_dbname} and {@code max_prepared_statements}. */
+	/**
+	 * Returns whether PgBouncer has {@code auth_dbname} and {@code
+	 * max_prepared_statements}.
+	 */
 	public boolean recentPgBouncer() {
 		return has("pgbouncer", "1.21");
 	}

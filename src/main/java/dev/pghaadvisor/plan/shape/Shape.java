@@ -13,10 +13,10 @@ import dev.pghaadvisor.rules.Design;
 import dev.pghaadvisor.rules.Settings;
 
 /**
- * Number of hosts and their roles, known before the user enters any host.
+ * Number of hosts and their roles, known before the user enters any host details.
  *
  * @param design simple or full
- * @param footprint how the roles are spread, which must match the design
+ * @param footprint the assignment of roles to hosts, which must match the design
  * @param entry the entry point
  * @param platform the distribution
  * @param placement location of the hosts
@@ -51,8 +51,8 @@ public record Shape(Design design, Footprint footprint, ClientAccess entry, Plat
 	}
 
 	/**
-	 * The shape that the advice's settings ask for.
-	 * @throws IllegalArgumentException if the advice is blocked, so that there is no
+	 * Returns the shape selected by the advice's settings.
+	 * @throws IllegalArgumentException if the advice is blocked and therefore has no
 	 * design
 	 */
 	public static Shape of(Advice advice) {
@@ -65,7 +65,7 @@ public record Shape(Design design, Footprint footprint, ClientAccess entry, Plat
 
 	/**
 	 * The shape that a design has with these settings.
-	 * @throws IllegalArgumentException if the settings ask for the other design
+	 * @throws IllegalArgumentException if the settings select the other design
 	 */
 	public static Shape of(Design design, Settings settings) {
 		return new Shape(design, settings.value(Footprint.CHOICE), settings.value(ClientAccess.CHOICE),
@@ -99,12 +99,15 @@ public record Shape(Design design, Footprint footprint, ClientAccess entry, Plat
 		return List.copyOf(slots);
 	}
 
-	/** Whether etcd runs on the database hosts. */
+	/** Returns whether etcd runs on the database hosts. */
 	public boolean etcdBesideDatabases() {
 		return this.footprint.etcdBesideDatabases();
 	}
 
-	/** Whether the last database host only serves reports. A pair has none to spare. */
+	/**
+	 * Returns whether the last database host only serves reports. With only two database
+	 * hosts, neither can be reserved for reports.
+	 */
 	public boolean hasReportingReplica() {
 		return this.addOns.reporting() && this.footprint.databases() > 2;
 	}
@@ -122,7 +125,7 @@ public record Shape(Design design, Footprint footprint, ClientAccess entry, Plat
 			.sum() + (this.addOns.backupHost() ? 1 : 0);
 	}
 
-	/** Whether clients come in through the database hosts. */
+	/** Returns whether the entry point is on the database hosts. */
 	public boolean entryBesideDatabases() {
 		return this.footprint.routers() == 0;
 	}

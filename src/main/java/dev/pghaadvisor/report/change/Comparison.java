@@ -17,10 +17,10 @@ import dev.pghaadvisor.report.ReportView;
  * @param second short label of the second set
  * @param results all key results, whether they differ or not
  * @param answers questions that were answered differently
- * @param settings that differ
+ * @param settings the settings that differ
  * @param files host files that differ
- * @param sides the recommended design of each, or empty if one of them has none
- * @param drawings the cluster of each
+ * @param sides the recommended design for each set, or empty if either set has no design
+ * @param drawings the cluster diagram for each set
  */
 public record Comparison(String first, String second, List<Difference> results, List<Difference> answers,
 		List<Difference> settings, List<FileChange> files, List<ReportView.Side> sides, List<Drawing> drawings) {
@@ -80,12 +80,12 @@ public record Comparison(String first, String second, List<Difference> results, 
 				: List.of(one.sides().get(0), other.sides().get(0));
 	}
 
-	/** The failure chart of both clusters, labelled with these names. */
+	/** Returns the failure chart for both clusters, labelled with the given names. */
 	public FailureChart failures(String first, String second) {
 		return FailureChart.of(this.sides, List.of(first, second));
 	}
 
-	/** Counts the files that only one side has, or that differ. */
+	/** Counts the files that differ or that exist on only one side. */
 	public long count(FileChange.Presence presence) {
 		return this.files.stream().filter((file) -> file.presence() == presence).count();
 	}

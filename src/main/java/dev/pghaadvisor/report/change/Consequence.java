@@ -38,8 +38,8 @@ public record Consequence(String asked, String effect, List<String> parts, List<
 
 	/**
 	 * Compares the recommendations for two sets of answers.
-	 * @param then before the answers changed, with its view
-	 * @param now after the answers changed
+	 * @param then the recommendation before the answers changed
+	 * @param now the recommendation after the answers changed
 	 */
 	public static Consequence of(Recommendation then, ReportView thenView, Recommendation now, ReportView nowView) {
 		List<String> parts = new ArrayList<>();
@@ -51,7 +51,7 @@ public record Consequence(String asked, String effect, List<String> parts, List<
 				FileChange.between(then, now));
 	}
 
-	/** Names up to two changed answers, or counts them if there are more. */
+	/** Lists up to two changed answers, or counts them if there are more. */
 	private static String asked(Answers then, Answers now) {
 		List<String> asked = new ArrayList<>();
 		for (Answer answer : now.all()) {
@@ -77,10 +77,10 @@ public record Consequence(String asked, String effect, List<String> parts, List<
 					+ sentence(now.blockers().stream().map(ReportView.Notice::message).toList());
 		}
 		if (blockers.isEmpty()) {
-			return "changed nothing: still no design fits.";
+			return "changed nothing: there is still no suitable design.";
 		}
 		news("New blocker: ", "No longer a blocker: ", blockers, details);
-		return "still left no design, for other reasons.";
+		return "changed the blockers, but there is still no suitable design.";
 	}
 
 	private static String planned(Recommendation then, ReportView thenView, Recommendation now, ReportView nowView,
@@ -93,7 +93,7 @@ public record Consequence(String asked, String effect, List<String> parts, List<
 				Differences.notices(nowView.warnings())), parts, details);
 		settings(Differences.ofSettings(then, thenView, now, nowView), parts, details);
 		String outcome = (then.advice().design() != now.advice().design())
-				? "gave the %s design instead of the %s one".formatted(nowView.design(), thenView.design())
+				? "led to the %s design instead of the %s one".formatted(nowView.design(), thenView.design())
 				: parts.isEmpty() ? "changed nothing" : "kept the " + nowView.design() + " design";
 		return outcome + ".";
 	}
@@ -113,7 +113,7 @@ public record Consequence(String asked, String effect, List<String> parts, List<
 			parts.add("clients connect through " + now.entry());
 		}
 		if (!now.outage().equals(then.outage())) {
-			parts.add("write outage at worst " + then.outage().replace("\u00a0s", "") + " → " + now.outage());
+			parts.add("worst-case write outage " + then.outage().replace("\u00a0s", "") + " → " + now.outage());
 		}
 	}
 
@@ -125,7 +125,7 @@ public record Consequence(String asked, String effect, List<String> parts, List<
 		boolean before = then.shape().etcdBesideDatabases();
 		boolean after = now.shape().etcdBesideDatabases();
 		if (before != after) {
-			parts.add(after ? "etcd moves onto the database hosts" : "etcd gets hosts of its own");
+			parts.add(after ? "etcd moves onto the database hosts" : "etcd moves to dedicated hosts");
 		}
 	}
 
@@ -136,7 +136,10 @@ public record Consequence(String asked, String effect, List<String> parts, List<
 					LinkedHashMap::new));
 	}
 
-	/** Counts the differences in the sentence and lists them in the details. */
+	/**
+	 * Adds the number of differences to the summary and lists each difference in the
+	 * details.
+	 */
 	private static void counted(String kind, List<Difference> differences, List<String> parts, List<String> details) {
 		int added = 0;
 		int gone = 0;
@@ -146,7 +149,7 @@ public record Consequence(String asked, String effect, List<String> parts, List<
 		}
 		number(added, "new " + kind, "", parts);
 		number(gone, kind, " fewer", parts);
-		number(differences.size() - added - gone, kind, " with other numbers", parts);
+		number(differences.size() - added - gone, kind, " with different numbers", parts);
 		news("New " + kind + ": ", "No longer a " + kind + ": ", differences, details);
 	}
 
@@ -177,7 +180,7 @@ public record Consequence(String asked, String effect, List<String> parts, List<
 	}
 
 	private static String setting(Difference difference) {
-		return difference.isGone() ? difference.what() + " is left out"
+		return difference.isGone() ? difference.what() + " is no longer set"
 				: difference.isAdded() ? difference.what() + " is set to " + difference.now()
 						: "%s %s → %s".formatted(difference.what(), difference.then(), difference.now());
 	}

@@ -20,12 +20,12 @@ import dev.pghaadvisor.plan.shape.Footprint;
 import dev.pghaadvisor.plan.shape.Platform;
 import dev.pghaadvisor.report.ReportView;
 
-/** Compares what two reports say, name by name. */
+/** Compares two reports, matching their entries by name. */
 final class Differences {
 
 	/**
-	 * Internal settings, which reports show in prose or through the program settings
-	 * derived from them.
+	 * Internal settings that reports show only indirectly, in prose or through derived
+	 * settings.
 	 */
 	private static final Set<String> SAID_ELSEWHERE = Set.of(ClientAccess.CHOICE.id(), Balancer.CHOICE.id(),
 			Footprint.CHOICE.id(), PlanChoices.DATABASE_HOSTS.id(), PlanChoices.DATABASE_HOST_LOSSES.id(),
@@ -33,7 +33,7 @@ final class Differences {
 			AddOns.REPORTING.id(), PostgresSettings.PRELOAD.id(), "archive_command");
 
 	/** Labels for the other internal settings. */
-	private static final Map<String, String> IN_WORDS = Map.of(Reads.OLDEST.id(), "oldest read in seconds",
+	private static final Map<String, String> IN_WORDS = Map.of(Reads.OLDEST.id(), "maximum read lag in seconds",
 			Reads.FALL_BACK.id(), "reads from the leader", Synchronous.STRICT.id(), "synchronous_mode_strict",
 			Platform.VERSION.id(), "PostgreSQL version", Platform.SOURCE.id(), "package source");
 
@@ -46,7 +46,7 @@ final class Differences {
 		Set<String> ruled = new HashSet<>(then.advice().settings().asMap().keySet());
 		ruled.addAll(now.advice().settings().asMap().keySet());
 		// Rules set the same settings for every cluster. A setting appears or disappears
-		// only with the program that reads it.
+		// only when the program that reads it is added or removed.
 		return between("", settings(thenView), settings(nowView)).stream()
 			.filter((one) -> !SAID_ELSEWHERE.contains(one.what()))
 			.filter((one) -> !(ruled.contains(one.what()) && (one.isAdded() || one.isGone())))
@@ -70,7 +70,7 @@ final class Differences {
 		return differences;
 	}
 
-	/** Value by setting. */
+	/** Maps each setting to its value. */
 	static Map<String, String> settings(ReportView view) {
 		return view.settings()
 			.stream()
@@ -78,14 +78,14 @@ final class Differences {
 					LinkedHashMap::new));
 	}
 
-	/** Message by rule. */
+	/** Maps each rule to its message. */
 	static Map<String, String> notices(List<ReportView.Notice> notices) {
 		return notices.stream()
 			.collect(Collectors.toMap(ReportView.Notice::rule, ReportView.Notice::message, (one, other) -> one,
 					LinkedHashMap::new));
 	}
 
-	/** Reason by rule. */
+	/** Maps each rule to its reason. */
 	static Map<String, String> reasons(ReportView view) {
 		return view.reasons()
 			.stream()

@@ -9,7 +9,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * An earlier report with its input.
  *
- * @param view what it says
+ * @param view the report's content
  * @param answers the answers as given, including "not sure"
  * @param inventory the inventory in the API's format, or null if blocked
  * @param files the report's files, keyed by path within the bundle's folder, or empty if

@@ -14,37 +14,37 @@ import dev.pghaadvisor.component.Components;
 import dev.pghaadvisor.plan.ClusterPlan;
 
 /**
- * A host file that differs between two sets of answers. A file on several hosts counts
- * once.
+ * A host file that differs between two sets of answers. A file that exists on several
+ * hosts is counted once.
  *
- * @param path in the bundle, on the first host where it differs
- * @param name where it is on its host
- * @param presence which side has it
+ * @param path the file's path in the bundle, for the first host where it differs
+ * @param name the file's path on the host
+ * @param presence which side has the file
  * @param lines the number of new or changed lines (0 for a removed file)
- * @param before its lines on the first side
- * @param after its lines on the second side
+ * @param before the file's lines on the first side
+ * @param after the file's lines on the second side
  */
 public record FileChange(String path, String name, Presence presence, int lines, List<String> before,
 		List<String> after) {
 
 	private static final String HOSTS = "hosts/";
 
-	/** The sides that have a file. */
+	/** Indicates which sides of the comparison have a file. */
 	public enum Presence {
 
-		/** Both, with different content. */
+		/** Both sides have the file, but its content differs. */
 		CHANGED,
 
-		/** Only the first. */
+		/** Only the first side has the file. */
 		FIRST,
 
-		/** Only the second. */
+		/** Only the second side has the file. */
 		SECOND
 
 	}
 
 	/**
-	 * Compares the host files. The rest of a bundle repeats answers and reasons.
+	 * Compares the host files. The rest of a bundle only repeats the answers and reasons.
 	 */
 	static List<FileChange> between(Recommendation first, Recommendation second) {
 		return between(onHosts(first), onHosts(second));
@@ -89,7 +89,8 @@ public record FileChange(String path, String name, Presence presence, int lines,
 	}
 
 	/**
-	 * Path of a file on its host. Files that stay in the bundle's folder have no slash.
+	 * Path of a file on its host. The path has no slash if the file stays in the bundle's
+	 * folder.
 	 */
 	public static String onHost(String path) {
 		String rest = path.substring(path.indexOf('/', HOSTS.length()) + 1);

@@ -21,10 +21,11 @@ import dev.pghaadvisor.report.ReportView;
 import dev.pghaadvisor.report.ReportWriter;
 
 /**
- * Compares an earlier report with what it would say today. The report stays as it is.
+ * Compares an earlier report with the result of the current rules. The earlier report is
+ * not modified.
  *
- * @param notes answers or inventories that today's rules do not understand
- * @param differences what would be different, the recommendation first
+ * @param notes notes on answers or inventory values that the current rules don't accept
+ * @param differences the differences, starting with the recommendation
  */
 public record Reevaluation(List<String> notes, List<Difference> differences) {
 
@@ -67,7 +68,7 @@ public record Reevaluation(List<String> notes, List<Difference> differences) {
 				notes.add("The question \"" + id + "\" is no longer asked.");
 			}
 			else if (!question.accepts(option)) {
-				notes.add("\"%s\" is no longer an answer to \"%s\". The default applies: %s.".formatted(option,
+				notes.add("\"%s\" is no longer a valid answer to \"%s\". The default applies: %s.".formatted(option,
 						question.text(), question.option(question.defaultOption()).label()));
 			}
 			else {
@@ -85,7 +86,7 @@ public record Reevaluation(List<String> notes, List<Difference> differences) {
 			return advisor.consult(answers, inventory);
 		}
 		catch (InvalidInventoryException ex) {
-			notes.add("The names and addresses no longer fit; example values are used instead.");
+			notes.add("The names and addresses are no longer valid, so example values are used instead.");
 			return advisor.consult(answers, Map.of());
 		}
 	}

@@ -77,10 +77,10 @@ record AdviceDocument(@Nullable String design, @Nullable String footprint, @Null
 	}
 
 	/**
-	 * A size that the answers allow.
+	 * A cluster size that is compatible with the answers.
 	 *
 	 * @param expectedSeconds expected write outage after the leader's host fails
-	 * @param worstSeconds that outage in the worst case
+	 * @param worstSeconds worst-case write outage after the leader's host fails
 	 * @param lossSeconds maximum data loss in a failover, at peak write load
 	 * @param minutesPerYear downtime with the default assumptions, including manual
 	 * repairs

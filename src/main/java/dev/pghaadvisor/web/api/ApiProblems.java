@@ -19,7 +19,10 @@ import org.springframework.web.bind.annotation.ExceptionHandler;
 import org.springframework.web.bind.annotation.RestControllerAdvice;
 import org.springframework.web.server.ResponseStatusException;
 
-/** Says what was wrong with a request, where, and what would be valid (RFC 9457). */
+/**
+ * Builds RFC 9457 error responses that list a request's invalid fields and their valid
+ * values.
+ */
 @RestControllerAdvice(assignableTypes = ApiController.class)
 class ApiProblems {
 
@@ -29,7 +32,7 @@ class ApiProblems {
 			.stream()
 			.map((error) -> new InputError("answers." + Printable.of(error.field()), error.message(), error.valid()))
 			.toList();
-		return problem(HttpStatus.BAD_REQUEST, "Some answers aren't options of the questionnaire.", errors);
+		return problem(HttpStatus.BAD_REQUEST, "Some answers aren't valid options.", errors);
 	}
 
 	@ExceptionHandler

@@ -28,12 +28,15 @@ import tools.jackson.databind.json.JsonMapper;
  */
 record ApiRequest(Map<String, String> answers, Map<String, Object> inventory, @Nullable String rulesVersion) {
 
-	/** Far above any valid request, but small enough to be harmless. */
+	/**
+	 * Maximum body size, which is far larger than any valid request but still safe to
+	 * process.
+	 */
 	static final int MOST_BYTES = 64 * 1024;
 
 	private static final int DEEPEST = 16;
 
-	/** Stops after this many errors. */
+	/** Maximum number of errors to report. */
 	private static final int MOST_ERRORS = 20;
 
 	private static final List<String> FIELDS = List.of("answers", "inventory");
@@ -55,9 +58,10 @@ record ApiRequest(Map<String, String> answers, Map<String, Object> inventory, @N
 
 	/**
 	 * Reads a request's body.
-	 * @throws BodyTooLargeException if it is longer than {@link #MOST_BYTES}
-	 * @throws BadRequestException if it is not JSON or not of the documented shape
-	 * @throws IOException if the connection broke
+	 * @throws BodyTooLargeException if the body is longer than {@link #MOST_BYTES}
+	 * @throws BadRequestException if the body is not JSON or doesn't match the documented
+	 * format
+	 * @throws IOException if the connection fails
 	 */
 	static ApiRequest read(HttpServletRequest request) throws IOException {
 		try (InputStream body = request.getInputStream()) {
@@ -76,7 +80,7 @@ record ApiRequest(Map<String, String> answers, Map<String, Object> inventory, @N
 		}
 		catch (JacksonException ex) {
 			throw new BadRequestException("The body isn't valid JSON: " + where(ex), List
-				.of(new InputError("", "The JSON is invalid, repeats a key, or is too deep or too long", FIELDS)));
+				.of(new InputError("", "The JSON is invalid, repeats a key, or is too long or too deeply nested", FIELDS)));
 		}
 		List<InputError> errors = new ArrayList<>();
 		if (!root.isObject()) {
@@ -112,7 +116,7 @@ record ApiRequest(Map<String, String> answers, Map<String, Object> inventory, @N
 			}
 			else {
 				errors.add(new InputError("answers." + Printable.of(entry.getKey()),
-						"Text is required: put the option in quotes", List.of("\"not-sure\"")));
+						"A string is required: put the option in quotes", List.of("\"not-sure\"")));
 			}
 		});
 		return answers;
@@ -131,7 +135,7 @@ record ApiRequest(Map<String, String> answers, Map<String, Object> inventory, @N
 	}
 
 	private static String where(JacksonException ex) {
-		return (ex.getLocation() == null) ? "at its start"
+		return (ex.getLocation() == null) ? "at the start"
 				: "line %d, column %d".formatted(ex.getLocation().getLineNr(), ex.getLocation().getColumnNr());
 	}
 

@@ -4,7 +4,7 @@ import java.util.List;
 
 import dev.pghaadvisor.questionnaire.InputError;
 
-/** A request that does not have the documented shape. */
+/** Thrown when a request doesn't match the documented format. */
 final class BadRequestException extends RuntimeException {
 
 	private static final long serialVersionUID = 1L;

@@ -1,6 +1,6 @@
 package dev.pghaadvisor.web.api;
 
-/** A body longer than {@link ApiRequest#MOST_BYTES}. */
+/** Thrown when a request body is longer than {@link ApiRequest#MOST_BYTES}. */
 final class BodyTooLargeException extends RuntimeException {
 
 	private static final long serialVersionUID = 1L;

@@ -2,7 +2,7 @@ package dev.pghaadvisor.web.api;
 
 import java.util.List;
 
-/** A bundle was requested, but no design fits the answers. */
+/** Thrown when a bundle is requested but no design suits the answers. */
 final class NoBundleException extends RuntimeException {
 
 	private static final long serialVersionUID = 1L;

@@ -9,14 +9,15 @@ import dev.pghaadvisor.questionnaire.Section;
 import dev.pghaadvisor.rules.RuleBook;
 
 /**
- * The questionnaire as JSON. Options of a demand are listed from lax to strict.
+ * The questionnaire as JSON. A requirement's options are listed from least to most
+ * strict.
  *
  * @param rulesVersion changes when a rule file changes
  * @param sections the questions by section
  */
 record QuestionnaireDocument(String rulesVersion, List<SectionDocument> sections) {
 
-	/** Marks the questions that change the design. */
+	/** Marks the questions that can change the design. */
 	static QuestionnaireDocument of(RuleBook book, Set<String> deciding) {
 		return new QuestionnaireDocument(book.version(),
 				book.questionnaire()

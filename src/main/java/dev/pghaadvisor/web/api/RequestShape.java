@@ -13,19 +13,20 @@ import io.swagger.v3.oas.annotations.media.Schema;
 import io.swagger.v3.oas.annotations.parameters.RequestBody;
 
 /**
- * The body that {@link ApiRequest} reads, as the API's description shows it. That class
- * parses bodies itself, so that it can report every invalid field.
+ * Describes the request body for the OpenAPI document. {@link ApiRequest} parses bodies
+ * itself, so that it can report every invalid field.
  *
- * @param answers option ids by question id. Omitted questions get their defaults
+ * @param answers option ids by question id. Omitted questions use their defaults
  * @param inventory the inventory. Omitted fields keep their default or example values
- * @param rulesVersion of an answers.yaml
+ * @param rulesVersion the rules version from an answers.yaml file
  */
 @Schema(name = "Request")
 record RequestShape(
-		@Schema(description = "Question ids with an option id or not-sure, see /api/v1/questionnaire. "
-				+ "Missing questions use their default.", example = EXAMPLE_ANSWERS) Map<String, String> answers,
-		@Schema(description = "Missing fields use their default. Without hosts, names and addresses are examples.") InventoryShape inventory,
-		@Schema(description = "From a bundle's answers.yaml. Questions that the file doesn't answer then keep the behavior of its release.",
+		@Schema(description = "Maps each question id to an option id or not-sure (see /api/v1/questionnaire). Missing "
+				+ "questions use their default.", example = EXAMPLE_ANSWERS) Map<String, String> answers,
+		@Schema(description = "Missing fields use their default. If you omit the hosts, example names and addresses are used.") InventoryShape inventory,
+		@Schema(description = "From a bundle's answers.yaml. If set, unanswered questions keep the behaviour of the release"
+				+ " that wrote the file.",
 				example = "ee46639e30328091") String rulesVersion) {
 
 	static final String EXAMPLE_ANSWERS = "{\"criticality\": \"internal\", \"availability\": \"99.9\"}";
@@ -36,14 +37,15 @@ record RequestShape(
 	 */
 	@Schema(name = "Inventory")
 	record InventoryShape(@Schema(description = "As in a bundle's answers.yaml", example = "simple") String design,
-			@Schema(description = "From a bundle's answers.yaml. A running cluster keeps its size and entry point, "
-					+ "even if today's rules recommend others. By default, the rules and the number of hosts decide.",
+			@Schema(description = "From a bundle's answers.yaml. A running cluster keeps its size and entry point, even if the "
+					+ "current rules recommend others. By default, both are determined by the rules and the number "
+					+ "of hosts.",
 					example = "simple-3") String size,
 			@Schema(description = "As in a bundle's answers.yaml", example = "keepalived") String entry) {
 
 	}
 
-	/** Marks an operation that takes this body. */
+	/** Marks an operation that accepts this body. */
 	@Target(ElementType.METHOD)
 	@Retention(RetentionPolicy.RUNTIME)
 	@Operation(requestBody = @RequestBody(required = true,

@@ -1,4 +1,4 @@
-/** Offers the features of the pages as a JSON API. */
+/** Exposes the web UI's features as a JSON API. */
 @ApplicationModule(allowedDependencies = { "questionnaire", "rules", "plan", "forecast", "bundle", "advice", "report",
 		"store", "web.server", "web.input", "web.reports" })
 @NullMarked

@@ -13,7 +13,7 @@ import org.springframework.stereotype.Controller;
 import org.springframework.ui.Model;
 import org.springframework.web.bind.annotation.GetMapping;
 
-/** Shows what the lab measured, run by run, failures included. */
+/** Shows the measurements from every lab run, including failed runs. */
 @Controller
 class EvidenceController {
 
@@ -43,7 +43,8 @@ class EvidenceController {
 	/**
 	 * An evidence file as the page shows it.
 	 *
-	 * @param earlierFiles whether it was recorded with earlier files
+	 * @param earlierFiles whether the evidence was recorded with an earlier version of
+	 * the generated files
 	 */
 	record EvidenceSection(EvidenceTable table, boolean earlierFiles, String adviceLink) {
 

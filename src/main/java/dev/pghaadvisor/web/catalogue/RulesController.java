@@ -53,7 +53,7 @@ class RulesController {
 	/**
 	 * A situation and the recommendation for it.
 	 *
-	 * @param expected the expected result, if it differs, or else empty
+	 * @param expected the expected result, or empty if it matches the recommendation
 	 */
 	record SituationLine(String id, String title, String told, String recommended, String expected, String because,
 			String link) {
@@ -77,7 +77,7 @@ class RulesController {
 
 	}
 
-	/** A rule in words. */
+	/** A rule formatted for display. */
 	record RuleLine(String id, List<String> conditions, List<String> effects, String because,
 			List<RuleSource> sources) {
 

@@ -41,8 +41,8 @@ class CompareController {
 	 * One set of answers.
 	 *
 	 * @param name a preset's title, or the answers that differ from the other side
-	 * @param link its recommendation
-	 * @param answers as a query string without its question mark
+	 * @param link the link to the recommendation
+	 * @param answers the answers as a query string, without the question mark
 	 */
 	record Side(String name, String link, String answers) {
 
@@ -61,8 +61,8 @@ class CompareController {
 
 	/**
 	 * Compares {@code a} with {@code b}, or with the defaults if {@code b} is missing. If
-	 * {@code a} also has only default answers, uses the first preset with the other
-	 * design.
+	 * {@code a} also has only default answers, compares it with the first preset that
+	 * leads to the other design.
 	 */
 	@GetMapping("/compare")
 	String compare(@RequestParam(defaultValue = "") String a, @RequestParam(required = false) @Nullable String b,

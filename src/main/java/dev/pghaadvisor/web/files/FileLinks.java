@@ -5,8 +5,8 @@ package dev.pghaadvisor.web.files;
  *
  * @param pages URL prefix of file pages
  * @param raw URL prefix of raw files
- * @param query query string of file pages, with its question mark (may be empty)
- * @param answers query string of raw files and pages without highlights
+ * @param query query string for file pages, including the question mark (can be empty)
+ * @param answers query string for raw files and for pages without highlights
  */
 public record FileLinks(String pages, String raw, String query, String answers) {
 
@@ -20,7 +20,7 @@ public record FileLinks(String pages, String raw, String query, String answers) 
 		return this.pages + path + this.answers;
 	}
 
-	/** The page of a file, with the differences from another host highlighted. */
+	/** Link to a file's page, with the differences from another host highlighted. */
 	public String beside(String path, String other) {
 		return unmarked(path) + (this.answers.isEmpty() ? "?" : "&") + FilesPage.BESIDE + "=" + other;
 	}

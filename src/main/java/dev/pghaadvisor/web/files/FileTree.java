@@ -36,7 +36,7 @@ record FileTree(List<Group> groups) {
 				.collect(Collectors.groupingBy(Entry::folder, TreeMap::new, Collectors.toList()));
 		}
 
-		/** Whether this group contains the displayed file. */
+		/** Returns whether this group contains the displayed file. */
 		public boolean current() {
 			return this.files.stream().anyMatch(Entry::current);
 		}
@@ -44,12 +44,12 @@ record FileTree(List<Group> groups) {
 	}
 
 	/**
-	 * A file.
+	 * A file in the tree.
 	 *
-	 * @param name where it will be on its host, or in the bundle
-	 * @param path path in the bundle, for the displayed host or else the group's first
-	 * host
-	 * @param current whether it is the one that is shown
+	 * @param name the file's path on its host, or in the bundle
+	 * @param path the path in the bundle for the displayed host, falling back to the
+	 * group's first host
+	 * @param current whether this file is currently displayed
 	 */
 	record Entry(String name, String path, boolean current) {
 
@@ -88,7 +88,10 @@ record FileTree(List<Group> groups) {
 		return path.startsWith(HOSTS) ? path.split("/", 3)[1] : "";
 	}
 
-	/** A file's path on its host. Files that stay in the host's folder have no slash. */
+	/**
+	 * A file's path on its host. The path has no slash if the file stays in the host's
+	 * bundle folder.
+	 */
 	static String name(String path) {
 		return host(path).isEmpty() ? path : FileChange.onHost(path);
 	}
@@ -106,7 +109,7 @@ record FileTree(List<Group> groups) {
 					.toList();
 	}
 
-	/** Whether two files have the same bytes. */
+	/** Returns whether two files are identical. */
 	static boolean same(SortedMap<String, byte[]> files, String one, String other) {
 		return Arrays.equals(files.get(one), files.get(other));
 	}

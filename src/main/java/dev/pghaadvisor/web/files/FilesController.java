@@ -62,7 +62,10 @@ class FilesController {
 		response.setHeader("X-Robots-Tag", "noindex, nofollow");
 	}
 
-	/** Redirects invalid answers to the recommendation, which explains the errors. */
+	/**
+	 * If any answer is invalid, redirects to the recommendation page, which explains the
+	 * errors.
+	 */
 	@GetMapping({ "/advice/files", "/advice/files/{*path}" })
 	String page(@PathVariable(required = false) @Nullable String path,
 			@RequestParam MultiValueMap<String, String> query, Model model) {

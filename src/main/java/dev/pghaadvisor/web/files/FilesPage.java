@@ -14,16 +14,16 @@ import org.springframework.web.server.ResponseStatusException;
 /** Shows one file, with the bundle's other files listed beside it. */
 public final class FilesPage {
 
-	/** The parameter that names the host to compare with. */
+	/** The parameter that specifies the host to compare with. */
 	public static final String BESIDE = "beside";
 
-	/** The parameter that holds other answers to compare with, as a query string. */
+	/** The parameter that contains the answers to compare with, as a query string. */
 	public static final String SINCE = "since";
 
 	/** File to read first. */
 	private static final String FIRST = "README.md";
 
-	/** Copy of the file on another host, and whether it has the same bytes. */
+	/** Another host's copy of the file, and whether that copy is identical. */
 	record Elsewhere(String host, String path, boolean same) {
 
 	}
@@ -32,10 +32,11 @@ public final class FilesPage {
 	}
 
 	/**
-	 * Fills in the page.
+	 * Populates the page model.
 	 * @param path the file, with an optional leading slash. Defaults to the README
-	 * @param beside the host whose file it is compared with, if any
-	 * @param earlier the files of other answers to compare with, if any
+	 * @param beside the host to compare the file with, if any
+	 * @param earlier the files to compare with, generated from different answers
+	 * (optional)
 	 * @return the name of the template
 	 * @throws ResponseStatusException if there is no such file
 	 */
@@ -64,7 +65,8 @@ public final class FilesPage {
 		model.addAttribute("elsewhere", elsewhere);
 		model.addAttribute("beside", (text.equals(other) || earlier != null) ? "" : beside);
 		model.addAttribute("since", earlier != null);
-		// Differences are marked by line, so they need the source.
+		// Differences are highlighted line by line, so comparisons show the Markdown
+		// source.
 		if (shown.endsWith(".md") && text.equals(other)) {
 			model.addAttribute("prose", MarkdownPage.html(text, files.keySet(), links));
 		}

@@ -16,7 +16,7 @@ final class Lines {
 
 	private static final Pattern KEY = Pattern.compile("(\\s*(?:- )?)([A-Za-z_][A-Za-z0-9_./-]*)(.*)");
 
-	/** Highlights quoted text, variables and numbers in any of the languages. */
+	/** Highlights quoted text, variables and numbers in every file format. */
 	private static final Pattern WORD = Pattern.compile(
 			"(?<string>\"[^\"]*\"|'[^']*')|(?<variable>\\$\\w+|\\$[{][^}]*}|[{][{][^}]*}})|(?<amount>(?<![\\w./:-])\\d+(?:[.]\\d+)?(?:ms|s|min|h|d|kB|MB|GB|%|m)?(?![\\w./:-]))");
 
@@ -28,10 +28,10 @@ final class Lines {
 	/**
 	 * A line of the file with the comment above it.
 	 *
-	 * @param number counted from 1
+	 * @param number the line number, starting at 1
 	 * @param indent leading whitespace
-	 * @param key the first word, if it names a setting
-	 * @param rest what follows, token by token
+	 * @param key the first word, if it is a setting's name
+	 * @param rest the remaining tokens
 	 * @param reason the comment, or empty if there is none
 	 * @param changed whether the other file has a different line here
 	 */
@@ -40,7 +40,7 @@ final class Lines {
 	}
 
 	/**
-	 * A token of a line.
+	 * A token in a line.
 	 *
 	 * @param kind string, variable or amount. Empty for other text
 	 */

@@ -13,7 +13,7 @@ import org.commonmark.node.Node;
 import org.commonmark.parser.Parser;
 import org.commonmark.renderer.html.HtmlRenderer;
 
-/** Renders a Markdown file for the file viewer. Raw HTML stays text. */
+/** Renders a Markdown file for the file viewer. Raw HTML is shown as plain text. */
 final class MarkdownPage {
 
 	private static final List<Extension> EXTENSIONS = List.of(TablesExtension.create(),

@@ -22,10 +22,10 @@ import org.springframework.web.util.UriComponentsBuilder;
 import org.springframework.web.util.UriUtils;
 
 /**
- * Answers from a query string. Links may be old or mistyped, so invalid answers get their
- * default and a notice.
+ * Answers from a query string. Links can be old or mistyped, so each invalid answer falls
+ * back to its default and produces a notice.
  *
- * @param answers the valid answers, completed with defaults
+ * @param answers the valid answers, with defaults for the rest
  * @param built layout of a running cluster, which is safe to put into links, or empty for
  * a new cluster
  * @param replaced one notice per invalid answer
@@ -33,7 +33,7 @@ import org.springframework.web.util.UriUtils;
  */
 public record GivenAnswers(Answers answers, Map<String, String> built, List<String> replaced, boolean canonical) {
 
-	/** Query parameter that opens all questions, at the section that it names. */
+	/** Query parameter that opens the full questionnaire at the given section. */
 	public static final String STEP = "step";
 
 	/** Model attribute that holds the page's answers. */
@@ -61,7 +61,7 @@ public record GivenAnswers(Answers answers, Map<String, String> built, List<Stri
 				superfluous = true;
 			}
 			else {
-				replaced.add("\"%s\" isn't an answer to \"%s\". The default applies: %s.".formatted(Printable.of(value),
+				replaced.add("\"%s\" isn't a valid answer to \"%s\". The default applies: %s.".formatted(Printable.of(value),
 						question.text(), question.option(question.defaultOption()).label()));
 			}
 		}
@@ -120,7 +120,7 @@ public record GivenAnswers(Answers answers, Map<String, String> built, List<Stri
 		return among(questionnaire, parameters(address).orElseGet(LinkedMultiValueMap::new));
 	}
 
-	/** Parses a URL's query string. Returns empty if it is malformed. */
+	/** Parses a URL's query string. Returns empty if the URL is malformed. */
 	public static Optional<MultiValueMap<String, String>> parameters(String address) {
 		try {
 			MultiValueMap<String, String> query = new LinkedMultiValueMap<>();
@@ -140,8 +140,8 @@ public record GivenAnswers(Answers answers, Map<String, String> built, List<Stri
 	}
 
 	/**
-	 * The address of a page with these parameters. Values can contain anything, including
-	 * braces.
+	 * Builds a page's URL with the given parameters. Values can contain anything,
+	 * including braces.
 	 */
 	public static String link(String path, Map<String, String> given) {
 		UriComponentsBuilder builder = UriComponentsBuilder.fromPath(path);
@@ -149,7 +149,7 @@ public record GivenAnswers(Answers answers, Map<String, String> built, List<Stri
 		return builder.build(true).toUriString();
 	}
 
-	/** Writes only the query string, for use inside another URL. */
+	/** Builds only the query string, for use inside another URL. */
 	public static String query(Map<String, String> given) {
 		return link("", given).replaceFirst("^[?]", "");
 	}

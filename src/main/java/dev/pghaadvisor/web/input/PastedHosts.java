@@ -24,19 +24,19 @@ import tools.jackson.databind.JsonNode;
  */
 public final class PastedHosts {
 
-	/** The form field with the text. */
+	/** The form field that contains the pasted text. */
 	public static final String FIELD = "hostList";
 
 	private static final int LONGEST = 20_000;
 
 	private static final int MOST = 50;
 
-	/** Also matches mistyped addresses, so that they get an error. */
+	/** Also matches mistyped addresses, so that they are reported as errors. */
 	private static final Pattern ADDRESS = Pattern.compile("[0-9]{1,4}[.][0-9]{1,4}[.].*");
 
 	private static final Pattern RANGE = Pattern.compile("\\[([0-9]{1,3}):([0-9]{1,3})\\]");
 
-	/** Loopback and multicast lines of /etc/hosts. */
+	/** Loopback and multicast lines in /etc/hosts. */
 	private static final Pattern LOCAL = Pattern.compile("(127[.]|::1\\s|f[ef]0[0-9]::).*");
 
 	private static final Pattern HEADING = Pattern
@@ -59,9 +59,9 @@ public final class PastedHosts {
 	}
 
 	/**
-	 * Returns the hosts with name and address, database hosts first.
-	 * @throws IllegalArgumentException if the text is too long, or has no hosts or too
-	 * many
+	 * Returns each host's name and address, database hosts first.
+	 * @throws IllegalArgumentException if the text is too long, contains no hosts or
+	 * contains too many hosts
 	 */
 	public static List<Map<String, String>> read(String text) {
 		if (text.length() > LONGEST) {
@@ -93,7 +93,7 @@ public final class PastedHosts {
 		if (this.hosts.values().stream().allMatch((host) -> "".equals(host.get("address")))) {
 			throw new IllegalArgumentException("The text has no IPv4 addresses");
 		}
-		// Without a group, a name like witness1 or haproxy2 shows the role.
+		// Without a group, a name like witness1 or haproxy2 indicates the role.
 		this.hosts.forEach((key, host) -> this.ranks.putIfAbsent(key,
 				rank(host.getOrDefault("name", "").toLowerCase(Locale.ROOT).replaceFirst("[.].*", "")) % UNRELATED));
 		return this.hosts.entrySet()
@@ -150,7 +150,7 @@ public final class PastedHosts {
 			add(group, words);
 		}
 		else if (!words.isEmpty()) {
-			// Lines above a table's heading are its title.
+			// Lines above a table's header row are its title.
 			this.hosts.values().removeIf((host) -> "".equals(host.get("address")));
 		}
 	}
@@ -189,8 +189,8 @@ public final class PastedHosts {
 	private void addOne(String group, List<String> words) {
 		Optional<String> first = words.stream().filter(ADDRESS.asMatchPredicate()).findFirst();
 		Optional<String> address = words.stream().filter(PRIVATE.asMatchPredicate()).findFirst().or(() -> first);
-		// Ansible repeats a host in each of its groups. Elsewhere, a repeated host is a
-		// mistake to report.
+		// Ansible repeats a host in each of its groups. In other formats, a duplicate
+		// host is reported as an error.
 		String key = (group.isEmpty() && this.hosts.containsKey(words.get(0))) ? "#" + this.hosts.size() : words.get(0);
 		Map<String, String> host = this.hosts.computeIfAbsent(key,
 				(absent) -> new LinkedHashMap<>(Map.of("address", "")));
@@ -208,7 +208,10 @@ public final class PastedHosts {
 		}
 	}
 
-	/** Orders groups like a plan: PostgreSQL, etcd, HAProxy, then unrelated hosts. */
+	/**
+	 * Ranks groups in the plan's host order: PostgreSQL, etcd, HAProxy, then unrelated
+	 * hosts.
+	 */
 	private static int rank(String group) {
 		if (group.matches(".*(etcd|witness|dcs).*")) {
 			return 1;

@@ -2,7 +2,7 @@ package dev.pghaadvisor.web.input;
 
 import java.util.regex.Pattern;
 
-/** Shortens typed text to one line, so that a response can repeat it. */
+/** Shortens user input to one line, so that it can be quoted in a response. */
 public final class Printable {
 
 	private static final int LONGEST = 60;

@@ -68,14 +68,16 @@ public final class TypedInventory {
 		return json;
 	}
 
-	/** Whether pasted text replaces the names and addresses in the host fields. */
+	/**
+	 * Returns whether pasted text replaces the names and addresses in the host fields.
+	 */
 	public static boolean isPasted(MultiValueMap<String, String> typed) {
 		return StringUtils.hasText(typed.getFirst(PastedHosts.FIELD));
 	}
 
 	/**
-	 * Returns the pasted hosts with the other fields of their position, or the reason why
-	 * the text is unreadable.
+	 * Merges each pasted host with the other fields in its form row. Returns an error
+	 * instead if the text can't be parsed.
 	 */
 	private static Object pasted(String text, List<Map<String, String>> fields) {
 		try {

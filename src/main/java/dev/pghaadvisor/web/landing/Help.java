@@ -18,7 +18,7 @@ class Help {
 
 	Help(WebProperties properties) {
 		this.text = """
-				PG HA Advisor recommends a high-availability design for PostgreSQL, explains why, and writes the files.
+				PG HA Advisor recommends a high-availability design for PostgreSQL, explains why, and generates the config files.
 				Pass answers as parameters. Questions that you leave out use their default.
 
 				# The recommendation with its reasons, as text
@@ -31,7 +31,7 @@ class Help {
 				curl -s '{}/advice/raw/hosts/pg1/etc/patroni/config.yml?rpo=zero'
 				curl -fsS '{}/advice/bundle.zip?rpo=zero' -o bundle.zip
 
-				# The recommendation as JSON, and files with your own names
+				# The recommendation as JSON, and files with your own host names
 				curl -s -H 'Content-Type: application/json' -d '{"answers": {"rpo": "zero"}}' {}/api/v1/advice
 				curl -fsS -H 'Content-Type: application/json' -d '{"inventory": {"cluster": "orders"}}' {}/api/v1/bundle.zip -o bundle.zip
 
@@ -45,7 +45,7 @@ class Help {
 		return this.text;
 	}
 
-	/** The commands of the help text, grouped by the comment above them. */
+	/** The commands in the help text, grouped by the comment above them. */
 	List<Example> examples() {
 		return Stream.of(this.text.split("\n+# "))
 			.skip(1)
@@ -54,7 +54,7 @@ class Help {
 			.toList();
 	}
 
-	/** Whether the client is a command-line tool. */
+	/** Returns whether the client is a command-line tool. */
 	static boolean isFor(String userAgent) {
 		return READERS.stream().anyMatch(userAgent::startsWith);
 	}

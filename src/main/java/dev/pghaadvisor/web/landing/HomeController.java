@@ -75,7 +75,7 @@ class HomeController {
 		return page(model);
 	}
 
-	/** Fills in the page. Also used after an invalid upload. */
+	/** Populates the page model. Also used after an invalid upload. */
 	String page(Model model) {
 		model.addAttribute("presets", this.presets);
 		model.addAttribute("failures", this.failures);
@@ -109,7 +109,7 @@ class HomeController {
 	/**
 	 * A preset's card.
 	 *
-	 * @param neighbour the preset before it, or empty for the first
+	 * @param neighbour the previous preset, or empty for the first card
 	 */
 	record PresetLine(String title, String description, String leadsTo, long unlikeDefault, String neighbour,
 			long unlikeNeighbour, String adviceLink, String wizardLink, String compareLink) {

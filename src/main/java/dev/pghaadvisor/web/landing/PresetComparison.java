@@ -10,10 +10,11 @@ import dev.pghaadvisor.questionnaire.Questionnaire;
 import dev.pghaadvisor.rules.Preset;
 
 /**
- * Compares the presets by the questions where any of them differs from the default.
+ * Compares the presets on every question where at least one preset differs from the
+ * default.
  *
- * @param titles the presets, in the order of the file
- * @param rows one for each such question
+ * @param titles the preset titles, in file order
+ * @param rows one row per compared question
  */
 record PresetComparison(List<String> titles, List<Row> rows) {
 
@@ -34,8 +35,8 @@ record PresetComparison(List<String> titles, List<Row> rows) {
 	/**
 	 * A preset's answer.
 	 *
-	 * @param unlikeDefault whether it is not the default
-	 * @param unlikeNeighbour whether it differs from the previous preset
+	 * @param unlikeDefault whether the answer differs from the default
+	 * @param unlikeNeighbour whether the answer differs from the previous preset's answer
 	 */
 	record Cell(String answer, boolean unlikeDefault, boolean unlikeNeighbour) {
 
@@ -70,8 +71,8 @@ record PresetComparison(List<String> titles, List<Row> rows) {
 	}
 
 	/**
-	 * Counts the answers in which a preset differs from the one before, or 0 for the
-	 * first.
+	 * Counts the answers that differ from the previous preset. Returns 0 for the first
+	 * preset.
 	 */
 	long unlikeNeighbour(int preset) {
 		return this.rows.stream().filter((row) -> row.cells().get(preset).unlikeNeighbour()).count();

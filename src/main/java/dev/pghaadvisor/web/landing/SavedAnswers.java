@@ -14,11 +14,12 @@ import org.springframework.util.LinkedMultiValueMap;
 import org.springframework.util.MultiValueMap;
 
 /**
- * A bundle's answers.yaml, read back. Its content is validated like links and form input.
+ * The parsed content of a bundle's answers.yaml. The content is validated in the same way
+ * as links and form input.
  *
  * @param answers options by question, as written
  * @param typed the form's fields, as written
- * @param rulesVersion which rules were in force, or null if the file does not say
+ * @param rulesVersion the rules version that produced the file, or null if not specified
  */
 record SavedAnswers(MultiValueMap<String, String> answers, MultiValueMap<String, String> typed,
 		@Nullable String rulesVersion) {
@@ -77,7 +78,7 @@ record SavedAnswers(MultiValueMap<String, String> answers, MultiValueMap<String,
 	private static Map<String, JsonNode> fields(JsonNode node, YamlReader yaml) {
 		Map<String, JsonNode> fields = new LinkedHashMap<>();
 		if (!node.isObject()) {
-			yaml.problem(node, "Keys with values are required here");
+			yaml.problem(node, "Key-value pairs are required here");
 		}
 		node.properties().forEach((field) -> fields.put(field.getKey(), field.getValue()));
 		return fields;

@@ -1,4 +1,4 @@
-/** Shows both designs and the presets, and loads the answers of an earlier bundle. */
+/** Shows both designs and the presets, and loads the answers from an earlier bundle. */
 @ApplicationModule(allowedDependencies = { "yaml", "questionnaire", "rules", "forecast", "advice", "report",
 		"web.server", "web.input", "web.wizard" })
 @NullMarked

@@ -39,7 +39,7 @@ ${text((view.why() + " " + view.advised()).strip())}
 
 ## Other sizes that fit
 
-| Size | Hosts | Services | Outage if the leader fails | May lose | In a year | What it adds |
+| Size | Hosts | Services | Outage if the leader fails | Data at risk | Availability | What it adds |
 | --- | --- | --- | --- | --- | --- | --- |
 @for(var size : view.sizes())
 | ${text(size.name())}${size.recommended() ? chosen(view) : ""} | ${size.hosts()} | ${size.services()} | ${text(size.outage())} | ${text(size.loss())} | ${text(size.availability())} | ${text(size.more())} |
@@ -115,13 +115,13 @@ ${text(side.whose())}
 
 ## Availability in a year
 
-| Assumed event | Times a year | Each time | In a year | Repaired by |
+| Assumed event | Times a year | Outage per event | Yearly downtime | Repaired by |
 | --- | --- | --- | --- | --- |
 @for(var term : year.terms())
 | ${text(term.event())} | ${term.times()} | ${term.each()} | ${term.inYear()} | ${term.people() ? "people" : "the cluster"} |
 @endfor
 
-Allowed in a year${year.allowedSeconds() > 0 ? " by " + year.target() + "%" : ""}: ${year.allowed()}. Failovers: ${year.machines()}. Manual repairs: ${year.people()}. ${text(year.verdict())} These are assumptions, not measurements.
+Yearly downtime allowed${year.allowedSeconds() > 0 ? " by " + year.target() + "%" : ""}: ${year.allowed()}. Failovers: ${year.machines()}. Manual repairs: ${year.people()}. ${text(year.verdict())} These are assumptions, not measurements.
 @endif
 
 ## Next steps

@@ -12,10 +12,10 @@ These roles connect in the same way, each with its own password. `site.yml` crea
 @endfor
 
 
-Read and write rights also apply to tables that the database's owner creates later. Each database has two groups for these rights, such as `"${cluster.database()}:read"` and `"${cluster.database()}:write"`. To exclude a table, its owner runs `REVOKE ALL ON salaries FROM "${cluster.database()}:read", "${cluster.database()}:write"`. For tables created by any other role, grant the rights to these groups yourself.
+Read and write privileges also apply to tables that the database's owner creates later. Each database has two groups for these privileges, such as `"${cluster.database()}:read"` and `"${cluster.database()}:write"`. To exclude a table, have its owner run `REVOKE ALL ON salaries FROM "${cluster.database()}:read", "${cluster.database()}:write"`. For tables created by any other role, grant privileges to these groups yourself.
 @if(!cluster.direct())
 
 
-**PostgreSQL can't restrict a role to its subnets here**, because all connections come from the HAProxy hosts. Their firewall accepts all the subnets above, and each role can log in from any of them.
+**PostgreSQL can't restrict a role to its subnets here**, because all connections come from the HAProxy hosts. The firewall there accepts all the subnets above, so each role can log in from any of them.
 @endif
 @endif

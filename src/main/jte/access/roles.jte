@@ -5,17 +5,18 @@
 @import dev.pghaadvisor.plan.inventory.DatabaseRole.Grant
 @param HostView host
 @param DatabaseRoles roles
-# Roles in addition to the standard ones. site.yml runs pg-ha-roles on the leader, which creates and updates them. The subnets
-# from which each role can connect are under pg_hba in /etc/patroni/config.yml.
+# Additional roles. site.yml runs pg-ha-roles on the leader to create and update them. Each role's allowed subnets
+# are listed under pg_hba in /etc/patroni/config.yml.
 
-# Each database with its owner. The other roles can read or write what the owner creates there.
+# Databases and their owners. The other roles can read or write what the owner creates there.
 databases:
   @for(Map.Entry<String, String> database : roles.owners().entrySet())
   ${host.yaml(database.getKey())}: ${host.yaml(database.getValue())}
   @endfor
 
 
-# Rights of each role by database: read, write (rows, not tables) or owner.
+# Each role's privileges per database: read, write (can change rows but not table definitions) or
+# owner.
 roles:
   @for(DatabaseRole role : roles.all())
   ${host.yaml(role.name().value())}:

@@ -4,9 +4,9 @@
 #!/usr/bin/python3
 """Creates the roles and databases listed in /etc/pg-ha/roles.yml. Run as root.
 
-  pg-ha-roles keep    on the leader: creates what is missing, updates rights and passwords that differ, and warns about roles and
+  pg-ha-roles keep    on the leader: creates what is missing, updates privileges and passwords, and warns about roles and
                       databases that aren't in the file (it never drops them). On other hosts it does nothing
-  pg-ha-roles logins  logs in on this host as each role, to each of its databases
+  pg-ha-roles logins  checks that every role can log in to its databases on this host
 """
 import base64
 import hashlib
@@ -24,7 +24,7 @@ from psycopg2 import sql
 OWN_ROLES = ["postgres", "replicator", "rewind_user"${host.addOns().pooled() ? ", \"" + Pooler.AUTH_USER + "\"" : ""}${host.addOns().monitoring() ? ", \"prometheus\"" : ""}]
 OWN_DATABASES = ["postgres", "template0", "template1"]
 
-# Rights of each group on the objects in a database, including those that its owner creates later.
+# Each group's privileges on a database's objects, including those that its owner creates later.
 GROUPS = {
     "read": [("USAGE", "SCHEMAS"), ("SELECT", "TABLES"), ("SELECT", "SEQUENCES")],
     "write": [("INSERT, UPDATE, DELETE", "TABLES"), ("USAGE", "SEQUENCES")],
@@ -78,7 +78,7 @@ def keep_database(server, name, owner):
         do(server, "CREATE DATABASE {} OWNER {}", name, owner)
         print(f"database {name}: created")
     elif found[0][0] != owner:
-        warn(f"database {name} belongs to {found[0][0]}, but these files name {owner} as its owner: "
+        warn(f"database {name} belongs to {found[0][0]}, but these files specify {owner} as its owner: "
              "to change that, use ALTER DATABASE ... OWNER TO and REASSIGN OWNED")
     if ask(server, "SELECT 1 FROM pg_database, aclexplode(coalesce(datacl, acldefault('d', datdba))) AS entry "
                    "WHERE datname = %s AND entry.grantee = 0", name):
@@ -87,7 +87,7 @@ def keep_database(server, name, owner):
 
 
 def keep_groups(server, name, owner):
-    """Creates the groups in one transaction. Rights that the owner later revokes on individual tables stay revoked."""
+    """Creates the groups in one transaction. Privileges that the owner later revokes on individual tables stay revoked."""
     read, write = f"{name}:read", f"{name}:write"
     if ask(server, "SELECT 1 FROM pg_roles WHERE rolname = %s AND has_database_privilege(oid, %s, 'CONNECT')", write, name):
         return
@@ -167,7 +167,7 @@ def main(verb):
         wanted = yaml.safe_load(file)
     with open("/etc/pg-ha/role_passwords", encoding="utf-8") as file:
         passwords = dict(line.split() for line in file)
-    # PostgreSQL's superuser can only connect through the socket, as the system user of that name.
+    # PostgreSQL's superuser can only connect through the socket, as the postgres system user.
     postgres = pwd.getpwnam("postgres")
     os.setgroups([])
     os.setgid(postgres.pw_gid)

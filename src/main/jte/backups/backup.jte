@@ -3,16 +3,16 @@
 @import dev.pghaadvisor.plan.inventory.InventoryFields
 @param HostView host
 #!/usr/bin/python3 -B
-"""Takes and checks the backups of this cluster. Run as root.
+"""Takes and checks backups of this cluster. Run as root.
 
-  pg-ha-backup status       shows what can be restored; fails if backups are missing, old or incomplete
+  pg-ha-backup status       shows what can be restored, and fails if backups are missing, old or incomplete
   pg-ha-backup list         lists all backups
 @if(Backups.takesBackups(host))
   pg-ha-backup full         takes a full backup now${host.postgresql() ? ", if this host is the leader" : ""}
-  pg-ha-backup due          takes a backup if the schedule or missing WAL calls for one; pg-ha-backup.timer runs this
+  pg-ha-backup due          takes a backup if one is due or WAL is missing. Run by pg-ha-backup.timer
 @endif
   pg-ha-backup reach        succeeds if the repository can be read
-  pg-ha-backup check        like status, but also fails for a day after WAL was lost; pg-ha-backup-check.timer runs this
+  pg-ha-backup check        like status, but also fails for a day after WAL was lost. Run by pg-ha-backup-check.timer
   pg-ha-backup acknowledge  clears that alert
 """
 @if(Backups.takesBackups(host))
@@ -36,7 +36,7 @@ def reach(chain):
     """Returns the time up to which WAL is complete, and whether a gap follows."""
     last, until, gap = chain.wal()
     if gap:
-        # Files are sent in parallel, so a missing file may just be late.
+        # Files are sent in parallel, so a missing file might just be late.
         time.sleep(10)
         gap = chain.wal()[0] == last
     if gap:
@@ -48,16 +48,16 @@ def status(repository):
     chain = Chain(repository, repository.timeline())
     until, gap = reach(chain)
     taken = chain.backup["timestamp"]["stop"]
-    print(f"You can restore from {utc(repository.backups[0]['timestamp']['stop'])} up to the WAL uploaded at {utc(until)}. "
-          f"The last backup is from {utc(taken)}.")
+    print(f"You can restore to any point from {utc(repository.backups[0]['timestamp']['stop'])} up to the WAL uploaded at {utc(until)}. "
+          f"The last backup finished at {utc(taken)}.")
     if gap:
-        raise Failure("WAL is missing after that. Later changes can't be restored until the next backup, which starts within 15 minutes.")
+        raise Failure("WAL is missing after that point. Later changes can't be restored until the next backup, which starts within 15 minutes.")
     if time.time() - taken > 1.5 * DAY:
         raise Failure("The last backup is over 36 hours old. See journalctl -u pg-ha-backup on the ${host.addOns().s3() ? "leader" : "backup host"}.")
     @if(host.postgresql())
     if leads() and sql("SELECT count(*) FROM pg_ls_archive_statusdir() "
                        "WHERE name LIKE '%.ready' AND modification < now() - interval '5 min'") != "0":
-        raise Failure("WAL has been waiting for the repository for over 5 minutes. See journalctl -u patroni.")
+        raise Failure("WAL has been waiting to be archived for over 5 minutes. See journalctl -u patroni.")
     @else
     disk = shutil.disk_usage("/var/lib/pgbackrest")
     if disk.free < disk.total / 20:
@@ -66,7 +66,7 @@ def status(repository):
 
 
 def check():
-    # For monitoring: whether the repository answers, and when the last backup ended.
+    # For monitoring, record whether the repository responds and when the last backup finished.
     try:
         repository = Repository()
     except Failure:
@@ -99,12 +99,13 @@ def due(repository):
 def take(kind=None):
     @if(host.postgresql())
     if not leads():
-        print("This host isn't the leader, so it takes no backup.", file=sys.stderr)
+        print("This host isn't the leader, so the backup is skipped.", file=sys.stderr)
         return
     @endif
     with open(STATE / "running", "w", encoding="utf-8") as lock:
         fcntl.flock(lock, fcntl.LOCK_EX)
-        # Changes nothing in an existing repository, but refuses another cluster's repository.
+        # This command leaves an existing repository unchanged, and fails if it belongs to another
+        # cluster.
         pgbackrest("stanza-create")
         kind = kind or due(Repository())
         if not kind:
@@ -129,7 +130,7 @@ VERBS = {
     "full": lambda: take("full"),
     "due": take,
     @endif
-    # Only a listing shows that a bucket exists.
+    # Listing the bucket is the only way to confirm that it exists.
     "reach": lambda: (pgbackrest("repo-ls"), Repository()),
     "check": check,
     "acknowledge": lambda: GAP.unlink(missing_ok=True),

@@ -1,5 +1,5 @@
 [Unit]
-Description=Check the backups of the PostgreSQL cluster
+Description=Check the PostgreSQL cluster backups
 
 [Service]
 Type=oneshot

@@ -14,11 +14,12 @@ repo1-s3-endpoint=${endpoint.host()}
 repo1-storage-port=${endpoint.port()}
 repo1-s3-bucket=${host.text(InventoryFields.S3_BUCKET)}
 repo1-s3-region=${host.text(InventoryFields.S3_REGION)}
-# With this style, buckets don't need their own DNS names or certificates.
+# With path-style URLs, buckets don't need their own DNS names or certificates.
 repo1-s3-uri-style=path
 repo1-path=/pgbackrest
 @else
-# The backup host and the database hosts accept only each other's certificate, so they need no SSH keys.
+# The backup host and the database hosts accept only each other's certificates, so they need no SSH
+# keys.
 tls-server-address=${host.address()}
 tls-server-auth=${host.postgresql() ? "repository" : "database"}=${host.cluster()}
 @template.backups.tls(prefix = "tls-server")
@@ -40,11 +41,11 @@ repo1-bundle=y
 # Don't wait for the next regular checkpoint.
 start-fast=y
 @endif
-# Faster than the default gzip, for about the same size.
+# Zstandard is faster than the default gzip and compresses about as well.
 compress-type=zst
 # Use a quarter of a database host's cores, and leave the rest for queries.
 process-max=${Math.max(1, host.plan().inventory().databaseCores() / 4)}
-# Give up on a silent host after this many seconds instead of 60.
+# Give up on an unresponsive host after this many seconds instead of 60.
 io-timeout=20
 # The default is in /tmp, where any user could take the locks.
 lock-path=${Backups.STATE}/locks
@@ -61,7 +62,8 @@ archive-timeout=600
 [global:archive-push]
 # Send several WAL files over one connection.
 archive-async=y
-# Half of the WAL space. If more is waiting, pgBackRest drops it before the disk fills up, and pg-ha-backup-check.service fails.
+# Limit the queue to half of the WAL space. If more WAL is queued, pgBackRest drops it before the disk fills up,
+# and pg-ha-backup-check.service fails.
 archive-push-queue-max=${Backups.queue(host.plan())}MiB
 # During shutdown, the server tries the repository several times and waits this many seconds each time.
 archive-timeout=5

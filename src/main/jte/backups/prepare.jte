@@ -2,7 +2,8 @@
 @import dev.pghaadvisor.plan.inventory.InventoryFields
 @import dev.pghaadvisor.plan.shape.Role
 @param Cluster cluster
-# The old bundle may have had no backups. The passphrase never changes, because the repository is encrypted with it.
+# The old bundle might not include backups. The passphrase never changes, because the repository is encrypted with
+# it.
 for name in backup-passphrase ${cluster.addOns().s3() ? "s3-key s3-secret s3-ca.crt" : "backup-repository.pem backup-database.pem"}; do
 	[ -z "$old" ] || [ ! -e "$old/secrets/$name" ] || [ -e "secrets/$name" ] || cp "$old/secrets/$name" secrets/
 done
@@ -19,13 +20,14 @@ backup_secrets() {
 }
 
 @if(cluster.addOns().s3())
-# pasted NAME: a value without the spaces, quotes, line ends and byte order mark that editors add.
+# pasted NAME: prints the value without the spaces, quotes, line endings and byte order mark that
+# editors add.
 pasted() {
 	LC_ALL=C tr -cd '!#-~' <"secrets/$1"
 }
 for name in s3-key s3-secret; do
 	if [ ! -f "secrets/$name" ] || [ -z "$(pasted $name)" ]; then
-		die "save the bucket's access key ID as secrets/s3-key and its secret key as secrets/s3-secret, then run this again"
+		die "save the bucket's access key ID as secrets/s3-key and its secret key as secrets/s3-secret, then run this script again"
 	fi
 	chmod 600 "secrets/$name"
 done
@@ -41,8 +43,9 @@ for host in ${cluster.databaseNames()}; do
 	fi
 done
 @else
-# backup_certificate NAME ADDRESS...: a self-signed certificate for ten years. The cluster's CA doesn't sign it, so Patroni and etcd
-# refuse it. Addresses are also listed as DNS names, because older pgBackRest versions only compare those.
+# backup_certificate NAME ADDRESS...: creates a self-signed certificate valid for ten years. The cluster's CA doesn't
+# sign this certificate, so Patroni and etcd reject it. Addresses are also listed as DNS names, because older
+# pgBackRest versions check only DNS names.
 backup_certificate() {
 	name=$1
 	file=secrets/backup-$1.pem

@@ -4,15 +4,15 @@
 !{var where = cluster.addOns().s3() ? "the leader" : cluster.view().names(Role.PGBACKREST);}
 ### The repository is down
 
-Writes and failovers continue. Up to ${Backups.queue(cluster.plan())} MB of WAL waits on the leader. Beyond that limit, WAL is dropped to protect the disk. To run `site.yml` meanwhile, add `--skip-tags repository${cluster.addOns().s3() ? "" : " --limit '!pgbackrest'"}`.
+Writes and failovers continue. Up to ${Backups.queue(cluster.plan())} MB of WAL is queued on the leader. Beyond that limit, WAL is dropped to protect the disk. To run `site.yml` during the outage, add `--skip-tags repository${cluster.addOns().s3() ? "" : " --limit '!pgbackrest'"}`.
 
 ### WAL is missing from the backups
 
-The WAL was dropped, or a leader failed before archiving it. You can't restore to a point between the gap and the next backup. That backup starts within 15 minutes once the repository works. The alert lasts a day, or until you run `pg-ha-backup acknowledge` on the hosts that raise it.
+The WAL was dropped, or a leader failed before archiving it. You can't restore to a point between the gap and the next backup. Once the repository is available, that backup starts within 15 minutes. The alert lasts a day, or until you run `pg-ha-backup acknowledge` on the affected hosts.
 
 ### The repository is full
 
-Add space to the repository, or shorten the retention in the advisor. To keep only the newest full backup, run this on ${where}: `su - postgres -c "pgbackrest --stanza=${cluster.name()} --repo1-retention-full-type=count --repo1-retention-full=1 expire"`. This command needs a little free space itself.
+Add space to the repository, or shorten the retention period in the advisor. To keep only the newest full backup, run this on ${where}: `su - postgres -c "pgbackrest --stanza=${cluster.name()} --repo1-retention-full-type=count --repo1-retention-full=1 expire"`. This command needs a little free space itself.
 
 ### Backups of an earlier cluster are in the repository
 

@@ -1,15 +1,16 @@
 @import dev.pghaadvisor.bundle.Cluster
 @param Cluster cluster
-# Restores a copy beside the running cluster, on a replica's host, and counts its rows. The cluster doesn't change.
+# Restores a copy of the database on a replica's host and counts its rows. The running cluster isn't
+# affected.
 #   ansible-playbook rehearse.yml                               the latest state
 #   ansible-playbook rehearse.yml -e to=2030-01-31T14:05:00Z    the state at that time
-# With -e keep=yes, the copy keeps running, so that you can take data from it.
+# With -e keep=yes, the copy keeps running, so that you can extract data from it.
 - name: Rehearse a restore
   hosts: postgresql
   gather_facts: false
   tasks:
-    # The leader may be gone. The next steps then show how far the archive reaches.
-    - name: Archive the leader's last changes
+    # The leader might be down. In that case, the next steps show where the archive ends.
+    - name: Archive the leader's latest changes
       ansible.builtin.command: /usr/local/sbin/pg-ha-restore flush
       changed_when: false
       failed_when: false
@@ -25,7 +26,7 @@
       vars:
         replicas: "{{ ansible_play_hosts | zip(ansible_play_hosts | map('extract', hostvars, ['standby', 'stat', 'exists'])) | selectattr('1') | map('first') | list }}"
 
-    - name: Use a copy
+    - name: Work with a restored copy
       when: inventory_hostname == chosen and not ansible_check_mode
       block:
         - name: Restore the copy and count its rows
@@ -39,7 +40,7 @@
           ansible.builtin.debug:
             msg: "{{ copy.stdout_lines | select | list + ([kept] if keep | default(false) | bool else []) }}"
           vars:
-            kept: "The copy runs on {{ chosen }} ({{ ansible_host }}), port 5499. To delete it, run pg-ha-restore discard there."
+            kept: "The copy is running on {{ chosen }} ({{ ansible_host }}), port 5499. To delete it, run pg-ha-restore discard there."
       always:
         - name: Delete it
           ansible.builtin.command: /usr/local/sbin/pg-ha-restore discard

@@ -22,11 +22,11 @@ SEGMENT = 16 * 1024 * 1024
 CAUSES = {
     @if(host.addOns().s3())
     "InvalidAccessKeyId|SignatureDoesNotMatch|AccessDenied|403 .Forbidden":
-        "The storage refuses the access key. Check secrets/s3-key, secrets/s3-secret and the key's rights, then run prepare.sh and site.yml.",
+        "The storage rejected the access key. Check secrets/s3-key, secrets/s3-secret and the key's permissions, then run prepare.sh and site.yml.",
     "NoSuchBucket": "The bucket ${host.text(InventoryFields.S3_BUCKET)} doesn't exist. Create it, or correct its name in the advisor.",
     "AuthorizationHeaderMalformed|PermanentRedirect": "The bucket is in another region. Correct the region and endpoint in the advisor.",
     "unable to verify certificate":
-        "The storage's certificate isn't trusted. Save its CA as secrets/s3-ca.crt, then run prepare.sh and site.yml.",
+        "The storage's certificate isn't trusted. Save its CA certificate as secrets/s3-ca.crt, then run prepare.sh and site.yml.",
     "unable to connect to '(?!dbname)|unable to get address|timeout connecting|no answer within":
         "${host.text(InventoryFields.S3_ENDPOINT)} can't be reached. Check the endpoint, DNS and your firewall.",
     @else
@@ -34,16 +34,16 @@ CAUSES = {
         "pgBackRest can't be reached on port ${Ports.PGBACKREST}. Check the backup host, pgbackrest.service and your firewall.",
     @endif
     "No space left|QuotaExceeded|StorageFull":
-        "The repository or a disk is full. Enlarge it, or see 'The repository is full' in TROUBLESHOOTING.md. Existing backups are intact.",
+        "The repository or a disk is full. Add space, or see 'The repository is full' in TROUBLESHOOTING.md. Existing backups are intact.",
     "do not match the database|do not match stanza":
-        "The repository has the backups of another cluster with this name. To get its data back, run restore.yml. "
-        "To start without them, see 'Backups of an earlier cluster' in TROUBLESHOOTING.md.",
+        "The repository contains backups of another cluster with this name. To get its data back, run restore.yml. "
+        "To start without those backups, see 'Backups of an earlier cluster' in TROUBLESHOOTING.md.",
     "CryptoError|FormatError": "The repository can't be decrypted. Use the secrets/backup-passphrase that it was created with.",
 }
 
 
 class Failure(Exception):
-    """A problem with a message for the administrator."""
+    """An error with a message for the administrator."""
 
 
 def explained(said):
@@ -98,10 +98,11 @@ def position(lsn):
 
 
 class Repository:
-    """Backups and archived WAL at one moment."""
+    """A snapshot of the available backups and archived WAL."""
 
     def __init__(self):
-        # Not strict, because with a wrong passphrase the message quotes random bytes.
+        # Parse leniently, because the error message contains random bytes if the passphrase is
+        # wrong.
         info, = json.loads(pgbackrest("info", "--output=json"), strict=False)
         # The command succeeds even if it couldn't read the repository.
         if info["status"]["code"] == 99:
@@ -116,7 +117,7 @@ class Repository:
         return json.loads(pgbackrest("repo-ls", "--output=json", self.archive + folder))
 
     def history(self, timeline):
-        """Returns the parent, position and reason of each fork that led to a timeline."""
+        """Returns the parent, position and reason for each fork in the history of a timeline."""
         if f"{timeline:08X}.history" not in self.entries:
             return []
         text = pgbackrest("repo-get", f"{self.archive}/{timeline:08X}.history")
@@ -125,7 +126,7 @@ class Repository:
     def timeline(self, moment=None):
         """Returns the newest timeline. If a restore rolled back past the given time, returns the last timeline before that restore."""
         newest = 1
-        # A folder of WAL counts too, because pgBackRest may have dropped the history file.
+        # Check the WAL directories too, because pgBackRest might have dropped the history file.
         for timeline in sorted({int(name[:8], 16) for name in self.entries if re.match("[0-9A-F]{8}", name)}):
             if moment and self.cuts_off(timeline, moment):
                 break
@@ -133,7 +134,7 @@ class Repository:
         return newest
 
     def cuts_off(self, timeline, moment):
-        """Returns whether a timeline began after that moment and may not contain it."""
+        """Returns whether a timeline began after the given time and might not cover it."""
         # Unlike files, backups keep their timestamps when the repository is copied.
         if any(int(backup["archive"]["stop"][:8], 16) >= timeline and backup["timestamp"]["stop"] < moment for backup in self.backups):
             return False
@@ -145,7 +146,7 @@ class Repository:
 
 
 class Chain:
-    """The newest backup that leads to a timeline, and the WAL after it."""
+    """The newest backup that can be recovered to a given timeline, plus the subsequent WAL."""
 
     def __init__(self, repository, timeline, moment=None):
         self.repository, self.timeline = repository, timeline
@@ -155,9 +156,9 @@ class Chain:
                   if position(backup["lsn"]["stop"]) <= self.ends.get(int(backup["archive"]["stop"][:8], 16), 0)
                   and (not moment or backup["timestamp"]["stop"] < moment)]
         if not usable and repository.backups and not moment:
-            raise Failure("No backup leads to the newest timeline, so only earlier times can be restored until the next backup.")
+            raise Failure("No backup can be recovered to the newest timeline. Until the next backup, you can only restore to an earlier time.")
         if not usable:
-            oldest = [f" The oldest one is from {utc(backup['timestamp']['stop'])}." for backup in repository.backups[:1]]
+            oldest = [f" The oldest backup is from {utc(backup['timestamp']['stop'])}." for backup in repository.backups[:1]]
             raise Failure(f"There is no backup{' from before that time' if moment else ''} to restore." + "".join(oldest))
         self.backup = usable[-1]
 

@@ -1,25 +1,28 @@
 @import dev.pghaadvisor.bundle.Cluster
 @param Cluster cluster
-# Replaces all databases of the cluster with their state from the backups. Applications can't connect meanwhile.
+# Restores all databases in the cluster from backup, replacing their current data. Applications can't connect
+# during the restore.
 #   ansible-playbook restore.yml -e to=2030-01-31T14:05:00Z -e really=yes    the state at that time
 #   ansible-playbook restore.yml -e to=latest -e really=yes                  the latest state in the repository
-#   ansible-playbook restore.yml -e to=reachable -e really=yes               as far as the WAL reaches, even if some is missing
-# Without really=yes, it only shows what it would restore. It deletes nothing: each host keeps its previous data beside the new.
-# If it is interrupted before "Start the new leader", run it again. After that, continue with site.yml, which keeps the new writes.
+#   ansible-playbook restore.yml -e to=reachable -e really=yes               the last recoverable state, even if some WAL is missing
+# Without really=yes, the playbook only shows what it would restore. Nothing is deleted: each host keeps its previous
+# data next to the restored data.
+# If the playbook is interrupted before "Start the new leader", run it again. After that task, continue with
+# site.yml, which keeps the new writes.
 - name: Check what can be restored
   hosts: postgresql
   any_errors_fatal: true
   gather_facts: false
   tasks:
     # A member that kept running would bring the old data back.
-    - name: Every database host takes part
+    - name: Check that all database hosts are included
       ansible.builtin.assert:
         that: ansible_play_hosts | length == groups.postgresql | length and not ansible_check_mode
-        fail_msg: Run this without --limit and --check.
+        fail_msg: Run this playbook without --limit and --check.
         quiet: true
       run_once: true
 
-    - name: Archive the leader's last changes
+    - name: Archive the leader's latest changes
       ansible.builtin.command: /usr/local/sbin/pg-ha-restore flush
       changed_when: false
       failed_when: false
@@ -28,14 +31,14 @@
     - name: Stop if the latest state is not in the repository
       ansible.builtin.assert:
         that: flushed.rc == 0 or to | default('latest') != 'latest'
-        fail_msg: "The leader has changes that it can't archive. Fix that, or accept their loss with -e to=reachable. {{ flushed.stderr }}"
+        fail_msg: "The leader has changes that it can't archive. Fix archiving, or accept losing these changes with -e to=reachable. {{ flushed.stderr }}"
         quiet: true
 
     - name: Delete copies from earlier attempts
       ansible.builtin.command: /usr/local/sbin/pg-ha-restore discard
       when: really | default(false) | bool
 
-    - name: Find the backup, and check the disk space
+    - name: Find the backup and check the disk space
       ansible.builtin.command:
         argv: [/usr/local/sbin/pg-ha-restore, plan, "{{ to | default('latest') }}"]
       register: plan
@@ -44,7 +47,7 @@
     - name: Stop unless you have confirmed
       ansible.builtin.assert:
         that: really | default(false) | bool
-        fail_msg: "{{ plan.stdout }} All later changes would be undone, in every database. To continue, add -e really=yes."
+        fail_msg: "{{ plan.stdout }} All later changes in every database would be undone. To continue, add -e really=yes."
         success_msg: "{{ plan.stdout }}"
       run_once: true
 
@@ -53,7 +56,8 @@
   any_errors_fatal: true
   gather_facts: false
   tasks:
-    # Stop the replicas first, so that none takes over. Disable Patroni, so that a reboot during the restore doesn't start it.
+    # Stop the replicas first, so that none of them takes over. Disable Patroni, so that a reboot during the restore
+    # doesn't start it.
     - name: Stop the replicas
       ansible.builtin.command:
         cmd: systemctl disable --now patroni.service
@@ -81,7 +85,7 @@
     - name: Stop if the recovery failed
       ansible.builtin.assert:
         that: recovered is not failed
-        fail_msg: "Nothing was restored, and the cluster starts with its previous data. {{ recovered.stderr | default('') }}"
+        fail_msg: "Nothing was restored, and the cluster is starting with its previous data. {{ recovered.stderr | default('') }}"
         quiet: true
       run_once: true
 
@@ -89,8 +93,8 @@
       ansible.builtin.command: /usr/local/sbin/pg-ha-restore swap
       register: swapped
 
-    # This fails until the leader lock has expired.
-    - name: Remove the earlier cluster from etcd
+    # This task fails until the leader lock has expired.
+    - name: Remove the old cluster from etcd
       ansible.builtin.command:
         cmd: /usr/local/sbin/hactl remove {{ topology.cluster }}
         stdin: "{{ topology.cluster }}\nYes I am aware"

@@ -6,10 +6,10 @@
 
   pg-ha-restore flush          on the leader: archives the WAL written so far
   pg-ha-restore plan TIME      shows which backup would be used; changes nothing
-  pg-ha-restore rehearse TIME  restores a copy beside the cluster, counts its rows and leaves it running
+  pg-ha-restore rehearse TIME  restores a copy alongside the cluster, counts its rows and leaves it running
   pg-ha-restore discard        stops and deletes that copy
   pg-ha-restore recover TIME   restores a copy that will replace the cluster
-  pg-ha-restore swap           with Patroni stopped: moves the data aside, and puts a recovered copy in its place
+  pg-ha-restore swap           with Patroni stopped: moves the data aside and puts a recovered copy in its place
   pg-ha-restore replica ...    builds a replica for Patroni
 """
 import datetime
@@ -32,7 +32,7 @@ LOG = STATE / "copy.log"
 PORT = "5499"
 BIN = "/usr/lib/postgresql/${host.platform().postgresql()}/bin"
 
-# The cluster's own settings would reserve its memory twice, and run subscriptions and scheduled jobs in the copy.
+# With the cluster's settings, the copy would double the reserved memory and run subscriptions and scheduled jobs.
 SETTINGS = {
     "data_directory": COPY, "hba_file": STATE / "copy.hba", "ident_file": "/dev/null", "listen_addresses": "", "port": PORT,
     "shared_buffers": "256MB", "huge_pages": "off", "shared_preload_libraries": "", "max_logical_replication_workers": 0,
@@ -50,16 +50,16 @@ def moment_of(text):
     except ValueError:
         moment = None
     if not moment or not moment.tzinfo:
-        raise Failure(f"'{text}' is not a time with a zone. Enter one without spaces, such as {utc(time.time())} or 2030-01-31T15:05:00+01:00.")
+        raise Failure(f"'{text}' is not a timestamp with a time zone. Enter a timestamp without spaces, such as {utc(time.time())} or 2030-01-31T15:05:00+01:00.")
     if moment.timestamp() > time.time():
-        raise Failure(f"{text} is in the future. It is {utc(time.time())} now.")
+        raise Failure(f"{text} is in the future. The current time is {utc(time.time())}.")
     return moment.timestamp()
 
 
 def flush():
     # An empty cluster on new hosts has nothing to add to the backups.
     if leads() and sql("SELECT system_identifier FROM pg_control_system()") == Repository().system:
-        # Recovery stops at the first commit after its target, so there must be one.
+        # Recovery stops at the first commit after its target, so such a commit must exist.
         sql("SET synchronous_commit = local; SELECT pg_logical_emit_message(true, 'pg-ha', '')")
         pgbackrest("check")
 
@@ -70,12 +70,12 @@ def plan(text):
     _, until, gap = chain.wal()
     if (moment > until + 1) if moment else (gap and text == "latest"):
         raise Failure(f"The archived WAL {'has a gap after' if gap else 'ends with'} the file uploaded at {utc(until)}. "
-                      "Choose an earlier time, or use to=reachable to restore up to there.")
+                      "Choose an earlier time, or use to=reachable to restore up to that point.")
     size, free = chain.backup["info"]["size"], shutil.disk_usage(DATA.parent).free
     if size * 1.2 > free:
         raise Failure(f"The backup needs {size >> 20} MB and space for WAL, but {DATA.parent} has {free >> 20} MB free. "
                       "Run pg-ha-restore discard, delete before-restore-* there if you no longer need it, or enlarge the disk.")
-    print(f"Backup {chain.backup['label']} ({size >> 20} MB) and its WAL restore to {utc(moment) if moment else 'the upload at ' + utc(until)}.")
+    print(f"Backup {chain.backup['label']} ({size >> 20} MB) and its WAL will restore the data up to {utc(moment) if moment else 'the WAL uploaded at ' + utc(until)}.")
     return chain, moment
 
 
@@ -146,16 +146,17 @@ def rehearse(text):
 
 
 def recover(text, environment):
-    # With an empty archive_command, the new timeline waits in pg_wal until Patroni starts.
+    # With an empty archive_command, the new timeline's WAL stays in pg_wal until Patroni starts.
     start_copy(text, "on", ${host.plan().inventory().databaseCores()})
-    # The passwords may have changed since the recovery target.
+    # The passwords might have changed since the recovery target.
     words = dict(line.split("=", 1) for line in environment.splitlines())
     passwords = {"replicator": words["PATRONI_REPLICATION_PASSWORD"], "rewind_user": words["PATRONI_REWIND_PASSWORD"],
                  "${host.applicationUser()}": pathlib.Path("/etc/patroni/application_password").read_text().strip()}
     sql("SET log_statement = none; SET log_min_error_statement = panic;"
         + "".join(f"ALTER ROLE \"{role}\" PASSWORD '{password}';" for role, password in passwords.items()), "-p", PORT)
     pg_ctl("stop", "-m", "fast")
-    # Patroni fills an empty etcd from this file. Keep the current settings except maintenance mode, or PostgreSQL would never start.
+    # Patroni populates an empty etcd from this file. Keep the current settings, but turn off maintenance mode, which
+    # would prevent PostgreSQL from starting.
     shared = "patroni.dynamic.json"
     (COPY / shared).unlink(missing_ok=True)
     if (DATA / shared).exists():
@@ -167,7 +168,7 @@ def recover(text, environment):
 
 def swap():
     if runs(DATA):
-        raise Failure("PostgreSQL is running again. Run restore.yml again.")
+        raise Failure("PostgreSQL is running again. Rerun restore.yml.")
     if DATA.exists():
         print(f"The previous data is in {DATA.rename(DATA.with_name(time.strftime('before-restore-%Y%m%d-%H%M%S')))}.")
     if RECOVERED.exists():
@@ -197,12 +198,12 @@ def main(verb="", *words):
         sys.exit(__doc__)
     become_postgres()
     with open(STATE / "restoring", "w", encoding="utf-8") as lock:
-        # A step keeps running here when its playbook is interrupted.
+        # A step keeps running on this host even if its playbook is interrupted.
         if verb in ("rehearse", "recover", "discard", "swap"):
             try:
                 fcntl.flock(lock, fcntl.LOCK_EX | fcntl.LOCK_NB)
             except BlockingIOError:
-                raise Failure("Another pg-ha-restore is still running on this host. Wait for it, or kill it.") from None
+                raise Failure("Another pg-ha-restore is still running on this host. Wait for it to finish, or kill it.") from None
         verbs[verb, len(words)](*words)
 
 

@@ -16,4 +16,4 @@
       changed_when: taken.stdout | default("") != ""
       when: not ansible_check_mode
 
-@template.bundle.serve(title = "Schedule backups and their checks", hosts = Backups.hosts(cluster), units = "pg-ha-backup")
+@template.bundle.serve(title = "Schedule backups and backup checks", hosts = Backups.hosts(cluster), units = "pg-ha-backup")

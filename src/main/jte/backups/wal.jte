@@ -5,14 +5,15 @@
 #!/bin/sh
 # Moves WAL between PostgreSQL and the backup repository.
 #   pg-ha-pgbackrest push PATH         archive_command
-#   pg-ha-pgbackrest get NAME PATH     restore_command of a replica, which can do without the repository
-#   pg-ha-pgbackrest need NAME PATH    restore_command of a restore, which can't
+#   pg-ha-pgbackrest get NAME PATH     restore_command for a replica, where the repository is optional
+#   pg-ha-pgbackrest need NAME PATH    restore_command for a restore, where the repository is required
 set -u
 state=${Backups.STATE}
 
 answers() {
 	@if(host.addOns().s3())
-	# Any answer counts. pgBackRest verifies the certificate itself.
+	# Any response means that the repository is reachable. pgBackRest verifies the certificate
+	# itself.
 	curl --noproxy '*' -ksI -m 1 -o /dev/null https://${host.text(InventoryFields.S3_ENDPOINT)}/
 	@else
 	timeout -s KILL 1 pgbackrest --log-level-console=off server-ping ${host.text(InventoryFields.BACKUP_HOST_ADDRESS)}
@@ -21,18 +22,21 @@ answers() {
 
 case $1 in
 push)
-	# The background process only checks the size of the queue between batches, and a batch takes hours if every upload times out.
+	# The background process checks the queue size only between batches, and a batch takes hours if every upload times
+	# out.
 	mode=--archive-async
 	[ "$(find "$(dirname "$2")/archive_status" -name '*.ready' | grep -cE '/[0-9A-F]{24}[.]ready')" -le ${Backups.queue(host.plan()) / 16} ] || mode=--no-archive-async
 	said=$(pgbackrest --stanza=${host.cluster()} $mode archive-push "$2" 2>&1)
 	status=$?
-	# PostgreSQL counts a dropped file as archived. Only this message shows the difference.
+	# PostgreSQL treats a dropped file as archived. This message is the only sign that a file was
+	# dropped.
 	case $said in *"dropped WAL file"*) touch $state/gap ;; esac
 	[ -z "$said" ] || echo "$said" >&2
 	exit $status
 	;;
 get)
-	# PostgreSQL runs this about five times before it promotes. After one failure, skip the repository for 30 s.
+	# PostgreSQL runs this command about five times before promotion. After one failure, skip the repository for
+	# 30 s.
 	[ -z "$(find $state/down -newermt '30 seconds ago' 2>/dev/null)" ] || exit 1
 	if answers; then
 		timeout 10 pgbackrest --stanza=${host.cluster()} archive-get "$2" "$3"
@@ -43,7 +47,8 @@ get)
 	;;
 need)
 	pgbackrest --stanza=${host.cluster()} --pg1-path="$(pwd -P)" archive-get "$2" "$3"
-	# PostgreSQL treats any status up to 125 as the end of the archive, and would promote without the rest.
+	# PostgreSQL treats any error status up to 125 as the end of the archive, and would promote without the
+	# remaining WAL.
 	case $? in 0) exit 0 ;; 1) exit 1 ;; *) exit 255 ;; esac
 	;;
 esac

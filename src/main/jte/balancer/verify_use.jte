@@ -16,7 +16,7 @@
     - name: Readers go to replicas and not to the leader
       ansible.builtin.assert:
         that: replica.status != primary.status
-        fail_msg: "The load balancer sends no readers here, because this replica does not stream or lags too far."
+        fail_msg: "The load balancer sends no readers here, because this replica is not streaming or is too far behind."
         quiet: true
       @if(cluster.plan().shape().hasReportingReplica())
       when: inventory_hostname != "${Reporting.host(cluster.plan()).name().value()}"

@@ -1,4 +1,4 @@
-# ansible-playbook reads this file when you start it in this folder.
+# ansible-playbook reads this file when you run it from this folder.
 [defaults]
 inventory = inventory.yml
 forks = 10
@@ -9,5 +9,6 @@ retry_files_enabled = false
 
 [ssh_connection]
 pipelining = true
-# A connection is kept open for a minute, and its host may fail meanwhile. After about 9 s without an answer ssh gives up.
+# Connections stay open for a minute, and a host can fail during that time. After about 9 s without a response,
+# ssh gives up.
 ssh_args = -C -o ControlMaster=auto -o ControlPersist=60s -o ConnectTimeout=5 -o ServerAliveInterval=3 -o ServerAliveCountMax=2

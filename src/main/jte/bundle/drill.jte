@@ -9,7 +9,8 @@
 # Tests a failover while two writers insert rows, and compares the outage with the forecast.
 #   ansible-playbook drill.yml                                    a planned switchover: another member becomes the leader
 #   ansible-playbook drill.yml -e drill=poweroff -e really=yes    a failure: the leader's host is reset without a shutdown
-# In both cases, application connections break once, and writes pause. The table at the end shows for how long.
+# In both cases, application connections drop once and writes pause. The table at the end shows how long the
+# pause lasted.
 - name: Check whether the cluster is ready
   hosts: postgresql[0]
   any_errors_fatal: true
@@ -17,10 +18,10 @@
   vars: &drill
     drill: switchover
     really: "no"
-    # How many seconds the failed host has to come back.
+    # Seconds to wait for the failed host to come back.
     back_within: 600
   tasks:
-    - name: Check the name of the drill
+    - name: Check the drill name
       ansible.builtin.assert:
         that: drill in ['switchover', 'poweroff']
         fail_msg: Use -e drill=switchover or -e drill=poweroff.
@@ -35,7 +36,7 @@
       delegate_to: "{{ groups.etcd[0] }}"
       changed_when: false
 
-    - name: Ask Patroni for the members
+    - name: Get the member list from Patroni
       ansible.builtin.uri:
         url: "${cluster.urls().patroni("{{ here.address }}")}/cluster"
         use_proxy: false
@@ -50,33 +51,35 @@
       register: next
       changed_when: false
 
-    - name: Remember the old and the next leader
+    - name: Record the current leader and its successor
       ansible.builtin.set_fact:
         leader: "{{ (before.json.members | selectattr('role', 'equalto', 'leader') | first).name }}"
         candidate: "{{ next.stdout }}"
 
-    - name: Stop unless you have confirmed the reset of a host
+    - name: Stop unless you have confirmed the host reset
       ansible.builtin.assert:
         that: drill != 'poweroff' or really | bool
         fail_msg: >-
-          This would reset {{ leader }} ({{ ${cluster.ssh().clusterAddress("leader")} }}), the current leader, without a shutdown. Everything
-          on that host stops at once, and the host reboots. If you want that, add -e really=yes.
+          This would reset {{ leader }} ({{ ${cluster.ssh().clusterAddress("leader")} }}), the current leader, without
+          a shutdown. Everything on that host stops immediately, and the host reboots. To continue, add -e really=yes.
         quiet: true
 
     @if(cluster.plan().with(Role.POSTGRESQL).size() > 2)
-    # PostgreSQL should keep running on the writing host, and the writes should reach the next leader over the network.
+    # PostgreSQL should keep running on the writers' host, and the writes should reach the next leader over the
+    # network.
     - name: Choose a host for the writers that is neither the leader nor its likely successor
       ansible.builtin.set_fact:
         writer: "{{ (before.json.members | rejectattr('name', 'in', [leader, candidate]) | sort(attribute='role') | first).name }}"
     @else
-    # There is no third host. Once the next leader writes to itself, the network is no longer part of the measurement.
+    # There is no third host. Once the writers' host becomes the leader, the measurement no longer includes the
+    # network.
     - name: Choose the next leader as the host for the writers
       ansible.builtin.set_fact:
         writer: "{{ candidate }}"
     @endif
 
 
-- name: Run the drill and measure
+- name: Run the drill and measure the outage
   hosts: postgresql
   gather_facts: false
   vars:
@@ -84,7 +87,7 @@
     leader: "{{ hostvars[groups.postgresql[0]].leader }}"
     candidate: "{{ hostvars[groups.postgresql[0]].candidate }}"
     synchronous: ${cluster.plan().synchronous().on()}
-    # Seconds without a write.
+    # Expected write outage, in seconds.
     forecasts:
       switchover: {best: ${switchover.best()}, expected: ${switchover.expected()}, worst: ${switchover.worst()}}
       poweroff: {best: ${poweroff.best()}, expected: ${poweroff.expected()}, worst: ${poweroff.worst()}}
@@ -113,7 +116,8 @@
             mode: "0600"
           changed_when: false
 
-        # The writers read the password from a file that is already here, so it appears in no command line or environment.
+        # The writers read the password from an existing file, so it never appears on a command line or in the
+        # environment.
         - name: Start the writers
           ansible.builtin.command:
             argv: [/usr/bin/python3, "{{ folder.path }}/writer.py", --password-file, /etc/patroni/application_password,
@@ -132,7 +136,7 @@
           register: writers
           changed_when: false
 
-        - name: Wait until both writers have written
+        - name: Wait until both writers have inserted a row
           ansible.builtin.wait_for:
             path: "{{ folder.path }}/writing"
             timeout: 30
@@ -147,7 +151,7 @@
           changed_when: true
           when: drill == 'switchover'
 
-        - name: Remember when PostgreSQL was started on the leader
+        - name: Record when PostgreSQL was started on the leader
           ansible.builtin.uri:
             url: "${cluster.urls().patroni("{{ " + cluster.ssh().clusterAddress("leader") + " }}")}/patroni"
             use_proxy: false
@@ -157,7 +161,7 @@
           register: ran
           when: drill == 'poweroff'
 
-        # The reset is delayed by two seconds, so that this ssh connection can end properly.
+        # The reset is delayed by two seconds, so that this ssh connection can close cleanly.
         - name: Reset the leader's host
           ansible.builtin.command: >-
             systemd-run --quiet --unit=pg-ha-drill --on-active=2 --timer-property=AccuracySec=100ms
@@ -167,7 +171,7 @@
           ignore_unreachable: true
           when: drill == 'poweroff'
 
-        - name: Wait until another member leads
+        - name: Wait until another member is the leader
           ansible.builtin.uri:
             url: "${cluster.urls().patroni("{{ here.address }}")}/cluster"
             use_proxy: false
@@ -232,13 +236,13 @@
             state: absent
           changed_when: false
 
-        - name: The writers returned results
+        - name: Check that the writers returned results
           ansible.builtin.assert:
             that: measured.stdout | default('') is search('"writers"')
-            fail_msg: "The writers ended early: {{ measured.stderr | default(measured.msg | default('they did not start')) }}"
+            fail_msg: "The writers exited early: {{ measured.stderr | default(measured.msg | default('they did not start')) }}"
             quiet: true
 
-    - name: Ask Patroni for the members again
+    - name: Get the member list from Patroni again
       ansible.builtin.uri:
         url: "${cluster.urls().patroni("{{ here.address }}")}/cluster"
         use_proxy: false
@@ -264,7 +268,7 @@
       ansible.builtin.set_fact:
         result: "{{ measured.stdout | from_json }}"
         leads: "{{ after.json.members | selectattr('role', 'equalto', 'leader') | map(attribute='name') | join(' and ') }}"
-        # If the host is back before its lock expires, it is still the leader, and no other member had to take over.
+        # If the host is back before its lock expires, it remains the leader and no failover occurs.
         quick: >-
           {{ seen is failed and runs is not skipped and runs is not failed
              and runs.json.postmaster_start_time | default('') != ran.json.postmaster_start_time | default('') }}
@@ -280,7 +284,7 @@
         errors: "Other errors, %s: %s."
         lines:
           - "{{ 'A switchover' if drill == 'switchover' else 'A reset of ' ~ leader }}: {{
-              (leads ~ ' leads again') if leads == leader else ((leads or 'no member') ~ ' leads instead of ' ~ leader) }}."
+              (leads ~ ' is the leader again') if leads == leader else ((leads or 'no member') ~ ' took over from ' ~ leader) }}."
           - "{{ inventory_hostname }} wrote to {{ topology.endpoints.write.hosts | default([topology.endpoints.write.host])
               | join(', ') }}, port {{ topology.endpoints.write.port }}${cluster.entryPoint().drillNote()}."
           - "{{ '%-27s %15s %24s' | format('', 'forecast', 'measured') }}"
@@ -291,9 +295,9 @@
           - "{{ row | format('read-only errors', '', '', '', each.readOnlyErrors, one.readOnlyErrors) }}"
           - "{{ row | format('other errors', '', '', '', each.errors.values() | sum, one.errors.values() | sum) }}"
           - "{{ row | format('committed transactions', '', '', '', each.acknowledged, one.acknowledged) }}"
-          - "{{ row | format('of these lost', '', '', '',
+          - "{{ row | format('of which lost', '', '', '',
               'unknown' if each.lost is none else each.lost, 'unknown' if one.lost is none else one.lost) }}"
-          - "The longest time is {{ 'outside the forecast: longer than its worst case' if longest | float > forecast.worst
+          - "The longest outage is {{ 'outside the forecast: longer than its worst case' if longest | float > forecast.worst
               else 'outside the forecast: shorter than its best case' if longest | float < forecast.best
               else 'within the forecast' }}."
           - "{{ errors | format('new connections', each.errors | dictsort | map('join', ' ') | join(', ')) if each.errors else '' }}"
@@ -302,37 +306,38 @@
           - "{{ (leader ~ ' was back before its lock expired, so no other member took over. This was not a failover.') if quick | bool else '' }}"
           - "{{ ('The table ' ~ result.tableLeft ~ ' could not be dropped.') if result.tableLeft else '' }}"
         @if(cluster.plan().synchronous().on())
-        promise: "Promised: no committed transaction is lost."
+        promise: "Guarantee: no committed transaction is lost."
         @else
         promise: >-
-          {{ 'Promised: no committed transaction is lost.' if drill == 'switchover' else
-          'Without synchronous replication, a failover can lose committed transactions, at most: ${cluster.dataLoss().how()}' }}
+          {{ 'Guarantee: no committed transaction is lost.' if drill == 'switchover' else
+          'Without synchronous replication, a failover can lose committed transactions. Maximum loss: ${cluster.dataLoss().how()}' }}
         @endif
 
 
-    - name: No promise was broken
+    - name: Check that all guarantees were met
       ansible.builtin.assert:
         that: item.holds
         fail_msg: "{{ item.otherwise }}"
         quiet: true
       loop:
-        - promise: "{{ (leader ~ ' was back in time') if quick | bool else 'another member leads' }}"
+        - promise: "{{ (leader ~ ' was back in time') if quick | bool else 'another member is the leader' }}"
           holds: "{{ leads != leader or quick | bool }}"
-          otherwise: "{{ leader }} still leads. No other member took over within {{ replaced_within }} s."
-        - promise: "{{ 'no manual failover was needed' if drill == 'poweroff' else 'the chosen member leads' }}"
+          otherwise: "{{ leader }} is still the leader. No other member took over within {{ replaced_within }} s."
+        - promise: "{{ 'no manual failover was needed' if drill == 'poweroff' else 'the chosen member is the leader' }}"
           holds: "{{ drill == 'poweroff' or leads == candidate }}"
-          otherwise: "{{ candidate }} should lead, but {{ leads or 'no member' }} does."
+          otherwise: "{{ candidate }} should be the leader, but {{ leads or 'no member' }} is."
         - promise: the cluster is healthy again
           holds: "{{ healthy is not failed }}"
           otherwise: >-
             The cluster has not recovered: {{ healthy.stderr | default('') }}.{{ (' ' ~ leader ~ ' had ' ~ back_within
-            ~ ' s to come back. If it is off, switch it on, then run verify.yml.') if drill == 'poweroff' else '' }}
+            ~ ' s to come back. If the host is off, power it on, then run verify.yml.') if drill == 'poweroff' else ''
+            }}
         - promise: every etcd member is healthy
           holds: "{{ quorum is not failed }}"
-          otherwise: "Not every etcd member is healthy: {{ quorum.stderr | default('') }}"
+          otherwise: "At least one etcd member is unhealthy: {{ quorum.stderr | default('') }}"
         - promise: both writers can write again
           holds: "{{ result.writers.connections.writing and result.writers.session.writing }}"
-          otherwise: The writers could not write again.
+          otherwise: The writers could not resume writing.
         - promise: the written rows could be read back
           holds: "{{ result.lost is not none }}"
           otherwise: "The written rows could not be read back: {{ measured.stderr }}"

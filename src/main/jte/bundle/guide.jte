@@ -12,8 +12,8 @@ This guide explains each command in the [README](README.md).
 
 ## Before you start
 
-- **Every host** runs ${cluster.platform().title()} with the address above, and has python3, an apt source for its packages and a synchronised clock.@if(cluster.etcdV2()) The clocks of the etcd hosts must agree within a second, because with etcd's v2 API lock expiry depends on the system clock.@endif Each host also needs sudo unless you log in as root.
-- **Database hosts** have ${cluster.plan().inventory().databaseMemoryGb()} GB of RAM, ${cluster.plan().inventory().databaseCores()} cores, ${cluster.plan().inventory().walDiskGb()} GB for WAL in addition to the data, and ${cluster.plan().inventory().databaseLinkMbit()} Mbit/s between them. The PostgreSQL settings assume this hardware. `site.yml` refuses a host with too little RAM to start PostgreSQL, and reports any other resource that is smaller than assumed. It doesn't measure the network. If your hosts differ, enter their sizes in the advisor and regenerate the files.
+- **Every host** runs ${cluster.platform().title()} at the address above, and has python3, an apt source for its packages and a synchronised clock.@if(cluster.etcdV2()) The etcd hosts' clocks must agree within a second, because etcd's v2 API uses the system clock to expire locks.@endif Each host also needs sudo unless you log in as root.
+- **Database hosts** have ${cluster.plan().inventory().databaseMemoryGb()} GB of RAM, ${cluster.plan().inventory().databaseCores()} cores, ${cluster.plan().inventory().walDiskGb()} GB for WAL in addition to the data, and ${cluster.plan().inventory().databaseLinkMbit()} Mbit/s between them. The PostgreSQL settings assume this hardware. `site.yml` rejects a host with too little RAM to start PostgreSQL, and reports any other resource that is smaller than assumed. The playbook doesn't measure the network. If your hosts differ, enter their sizes in the advisor and regenerate the files.
 @for(String lines : cluster.chapters(Snippet.README_NETWORK))
 ${lines}
 @endfor
@@ -21,8 +21,8 @@ ${lines}
 @for(String lines : cluster.chapters(Snippet.README_DATA))
 ${lines}
 @endfor
-- **Your machine** has this folder unpacked, a shell, `openssl`, and `ansible-playbook` from `ansible-core` ${cluster.platform().oldestAnsible(cluster.tls())} or later (tested with ${cluster.platform().triedAnsible()}).${cluster.platform().supportedAnsible().equals(cluster.platform().oldestAnsible(cluster.tls())) ? "" : " Ansible itself supports the Python version of " + cluster.platform().title() + " from " + cluster.platform().supportedAnsible() + " on. If your system has an older one, `pipx install ansible-core` installs a newer one."} To test the connection, install `psql` (package `postgresql-client`).
-- **SSH access** to every host as root, or as a user with sudo. Log in to each host once so that ssh knows its host key. If you don't log in as root, add `-u USER -b -K` to every `ansible-playbook` command below. If you log in as root from a local account with another name, add `-u root`.
+- **Your machine** has the unpacked bundle, a shell, `openssl`, and `ansible-playbook` from `ansible-core` ${cluster.platform().oldestAnsible(cluster.tls())} or later (tested with ${cluster.platform().triedAnsible()}).${cluster.platform().supportedAnsible().equals(cluster.platform().oldestAnsible(cluster.tls())) ? "" : " Ansible itself supports the Python version of " + cluster.platform().title() + " from " + cluster.platform().supportedAnsible() + " on. If your system has an older version, `pipx install ansible-core` installs a newer one."} To test the connection, install `psql` (package `postgresql-client`).
+- **SSH access** to every host as root, or as a user with sudo. Log in to each host once to accept its host key. If you don't log in as root, add `-u USER -b -K` to every `ansible-playbook` command below. If you log in as root from a local account with another name, add `-u root`.
 
 ## 1. Create the passwords${cluster.tls() ? " and certificates" : ""}
 
@@ -32,7 +32,7 @@ First save the bucket's access key in `secrets/`, as described above.
 @endif
     sh prepare.sh
 
-This creates the secrets on your machine, in `secrets/`, and copies them into `hosts/`. Protect this folder like a private key.${cluster.tls() ? " Applications use `secrets/ca.crt` to verify the server. Anyone who has one of the CA keys, `secrets/ca.pem` or `secrets/etcd-ca.pem`, can impersonate any host." : ""}
+The script creates the secrets on your machine, in `secrets/`, and copies them into `hosts/`. Protect this folder like a private key.${cluster.tls() ? " Applications use `secrets/ca.crt` to verify the server. Anyone with either CA key, `secrets/ca.pem` or `secrets/etcd-ca.pem`, can impersonate any host." : ""}
 
 - **Newer bundle for the same cluster:** run `sh prepare.sh --from OLD_DIR` in its folder to reuse the existing secrets. To replace the passwords of a running cluster, see [Change the passwords](OPERATIONS.md#change-the-passwords).
 ${cluster.tls() ? "- **Your own CA, or certificates signed elsewhere:** add `--ca DIR` or `--csr` the first time. See [Maintenance](OPERATIONS.md#maintenance).\n" : ""}
@@ -44,11 +44,11 @@ ${cluster.captured("prepare")}
 
 At the end, every host must show `unreachable=0` and `failed=0`. Lines with `FAILED - RETRYING` are normal: the playbook is waiting for a service.
 
-The playbook refuses hosts that have files or databases from another installation. It installs packages without starting their services, and validates each file with the program that uses it. Then it starts etcd on all its hosts, Patroni on ${cluster.firstDatabase()}, Patroni on the other hosts@if(!cluster.direct()), HAProxy@endif@if(cluster.keepalived()), Keepalived@endif. Finally, it waits until every replica follows the leader.
+The playbook rejects hosts that have files or databases from another installation. The playbook installs packages without starting their services, and validates each file with the program that uses it. Services start in this order: etcd, Patroni on ${cluster.firstDatabase()}, Patroni on the other hosts@if(!cluster.direct()), HAProxy@endif@if(cluster.keepalived()), Keepalived@endif. Finally, the playbook waits until every replica is streaming.
 
-If a task fails, fix the problem shown in the last red line and run the playbook again. It continues where it stopped. On a fully installed cluster, another run changes and restarts nothing.
+If a task fails, fix the problem shown in the last red line and run the playbook again. The playbook resumes where it stopped. On a fully installed cluster, rerunning doesn't change or restart anything.
 ${cluster.captured("site")}
-**Without Ansible:** copy `hosts/HOST/` to each host (`scp -r hosts/${cluster.firstDatabase()} root@${cluster.ssh().copyTo(cluster.hosts().get(0).name())}:`) and run `sh install.sh` there as root, in this order: ${cluster.installOrder()}. If a host has to wait for another, the script says so. The cluster is complete after the last host, but its first leader may not be ${cluster.firstDatabase()}. Delete the copies afterwards, because they contain passwords.
+**Without Ansible:** copy `hosts/HOST/` to each host (`scp -r hosts/${cluster.firstDatabase()} root@${cluster.ssh().copyTo(cluster.hosts().get(0).name())}:`) and run `sh install.sh` there as root, in this order: ${cluster.installOrder()}. If a host has to wait for another, the script reports it. The cluster is complete once all hosts are installed, but its first leader might not be ${cluster.firstDatabase()}. Delete the copies afterwards, because they contain passwords.
 
 @for(String lines : cluster.chapters(Snippet.README_ENTRY))
 ${lines}
@@ -58,11 +58,11 @@ ${lines}
 
     ansible-playbook verify.yml
 
-Every host must end with `unreachable=0` and `failed=0`. The playbook checks that one member leads and the others follow. It also checks that etcd, the services, the firewall${cluster.tls() ? ", certificates" : ""} and the connection for applications work. It writes one row to a temporary table, as an application would, and changes nothing else.
+Every host must show `unreachable=0` and `failed=0`. The playbook checks that one member is the leader and the others are streaming. The checks also cover etcd, the services, the firewall${cluster.tls() ? ", certificates" : ""} and the application endpoint. The playbook writes one row to a temporary table, as an application would, and changes nothing else.
 @if(cluster.plan().balancer() != null)
 
 
-The playbook bypasses the load balancer and connects to the hosts' own addresses, and so do the drills below. To see whether the load balancer works, look at ${cluster.plan().balancer() == Balancer.AWS ? "the health of each target group" : "its list of healthy targets"}${cluster.direct() ? ": for writes only the leader is healthy" + (cluster.plan().readsThroughBalancer() ? ", for reads all the others" : "") : ": all of them must be healthy"}. **If no target is healthy, the probes aren't reaching the hosts.**@if(cluster.plan().balancer().failsOpen()) The `psql` command below can still succeed by luck then, because the load balancer sends connections to any target.@endif
+The playbook and the drills below bypass the load balancer and connect directly to the hosts. To see whether the load balancer works, look at ${cluster.plan().balancer() == Balancer.AWS ? "the health of each target group" : "its list of healthy targets"}${cluster.direct() ? ". Only the leader should be healthy for writes" + (cluster.plan().readsThroughBalancer() ? ", and all replicas for reads" : "") : ". All targets must be healthy"}. **If no target is healthy, the probes aren't reaching the hosts.**@if(cluster.plan().balancer().failsOpen()) The `psql` command below might still succeed by chance, because the load balancer sends connections to any target.@endif
 @if(cluster.plan().balancer() == Balancer.AWS)
 
 
@@ -74,11 +74,11 @@ ${cluster.captured("verify")}
 ${lines}
 
 @endfor
-Connect from a machine ${cluster.plan().balancer() != null && cluster.plan().balancer().between() ? "that the load balancer lets in" : "in an application subnet (all others are refused)"}, with the password in `secrets/application`:
+Connect from a machine ${cluster.plan().balancer() != null && cluster.plan().balancer().between() ? "allowed to use the load balancer" : "in an application subnet (all others are refused)"}, with the password in `secrets/application`:
 
     PGPASSWORD=$(cat secrets/application) psql "host=${cluster.entryPoint().address()} port=${cluster.writePort()} dbname=${cluster.database()} user=${cluster.applicationUser()} connect_timeout=3 target_session_attrs=read-write${cluster.entryPoint().libpqTls()}" -c "SELECT pg_is_in_recovery()"
 ${cluster.captured("psql")}
-${cluster.plan().balancer() != null && cluster.entryPoint().unnamed() ? "Replace `BALANCER` with the load balancer's address, here and below." + (cluster.tls() ? " To use `sslmode=verify-full` as well, enter the load balancer's DNS name in the advisor (names in DNS) and regenerate the files." : "") + "\n\n" : ""}### Connect your applications
+${cluster.plan().balancer() != null && cluster.entryPoint().unnamed() ? "Replace `BALANCER` with the load balancer's address, here and below." + (cluster.tls() ? " To use `sslmode=verify-full` as well, enter the load balancer's DNS name in the advisor (DNS names) and regenerate the files." : "") + "\n\n" : ""}### Connect your applications
 
 @if(cluster.direct())
 Applications connect to ${cluster.entryPoint().title()}, port ${cluster.writePort()}, database `${cluster.database()}`, user `${cluster.applicationUser()}`. ${cluster.entryPoint().follows()}
@@ -87,25 +87,25 @@ Applications connect to ${cluster.entryPoint().title()}, database `${cluster.dat
 @endif
 
 
-Set timeouts in your applications. Otherwise a session can hang long after a failover. For drivers based on libpq:
+Set timeouts in your applications. Otherwise a session can hang long after a failover. For libpq-based drivers:
 
     host=${cluster.entryPoint().address()} port=${cluster.writePort()} dbname=${cluster.database()} user=${cluster.applicationUser()} connect_timeout=3 keepalives_idle=10 keepalives_interval=5 keepalives_count=3 tcp_user_timeout=15000 target_session_attrs=read-write${cluster.entryPoint().libpqTls().replace("secrets/", "")}
 
-`tcp_user_timeout` ends a session that was waiting for an answer when the leader's host failed. Without it, the session hangs until the client's kernel gives up, which takes up to 15 minutes. The drawback: it also ends a session whose data the server doesn't accept for 15 s, such as a `COPY` that waits for a lock. Leave it out if that's worse for you.
+`tcp_user_timeout` closes a session that was waiting for a response when the leader's host failed. Without this setting, the session hangs until the client's kernel gives up, which takes up to 15 minutes. However, the timeout also closes a session if the server accepts no data for 15 s, for example while `COPY` waits for a lock. Omit the setting if that's the bigger risk.
 
 For pgjdbc, set `socketTimeout` to the longest time in seconds that a query can take:
 
     jdbc:postgresql://${cluster.entryPoint().jdbcHosts()}/${cluster.database()}?user=${cluster.applicationUser()}&targetServerType=primary&connectTimeout=3&socketTimeout=60&tcpKeepAlive=true${cluster.entryPoint().jdbcTls()}${cluster.entryPoint().jdbcPooler()}@if(cluster.entryPoint().manyHosts())&hostRecheckSeconds=2@endif
 
 @if(cluster.entryPoint().manyHosts() && cluster.direct())
-The driver tries the hosts in order and stays with the one that accepts writes. If a host is down, every new connection may wait for its connect timeout first, so use a connection pool.
+The driver tries the hosts in order and uses the one that accepts writes. If a host is down, every new connection might wait for its connect timeout first, so use a connection pool.
 
 @endif
 @if(cluster.plan().readsByDrivers())
-To read from replicas, use `target_session_attrs=${Reads.of(cluster.plan()).fallBack() ? "prefer-standby" : "standby"} load_balance_hosts=random` instead. That needs libpq 16 or later: libpq 14 and 15 only support the first parameter and send all readers to the first replica. For pgjdbc use `targetServerType=${Reads.of(cluster.plan()).fallBack() ? "preferSecondary" : "secondary"}&loadBalanceHosts=true`. If there is no replica, ${Reads.of(cluster.plan()).fallBack() ? "readers connect to the leader" : "readers can't connect"}.
+To read from replicas, use `target_session_attrs=${Reads.of(cluster.plan()).fallBack() ? "prefer-standby" : "standby"} load_balance_hosts=random` instead. These parameters need libpq 16 or later. Versions 14 and 15 support only `target_session_attrs` and send all readers to the first replica. For pgjdbc, use `targetServerType=${Reads.of(cluster.plan()).fallBack() ? "preferSecondary" : "secondary"}&loadBalanceHosts=true`. If there is no replica, ${Reads.of(cluster.plan()).fallBack() ? "readers connect to the leader" : "readers can't connect"}.
 
 @elseif(cluster.plan().readsThroughBalancer())
-To read from replicas, connect to the load balancer's listener for reads, ${cluster.plan().readersRefuseTheLeader() ? "with `target_session_attrs=standby` (libpq 14 or later) or, for pgjdbc, `targetServerType=secondary`. If no replica is available, the load balancer sends connections to any host, and this setting makes the driver refuse the leader" : "without `target_session_attrs` and `targetServerType`"}. `SELECT pg_is_in_recovery()` returns `t` there.
+To read from replicas, connect to the load balancer's read listener ${cluster.plan().readersRefuseTheLeader() ? "with `target_session_attrs=standby` (libpq 14 or later) or, for pgjdbc, `targetServerType=secondary`. If no replica is available, the load balancer sends connections to any host. This setting makes the driver reject the leader" : "without `target_session_attrs` and `targetServerType`"}. `SELECT pg_is_in_recovery()` returns `t` on a replica.
 
 @endif
 @for(String lines : cluster.chapters(Snippet.README_USE))
@@ -118,26 +118,26 @@ Start with a planned switchover, which makes another member the leader:
 
     ansible-playbook drill.yml
 
-Open connections break once, so applications must reconnect. Meanwhile, two writers insert rows from ${cluster.plan().with(Role.POSTGRESQL).size() > 2 ? "a database host that is neither the old nor the new leader" : "the database host that becomes the leader"}. One opens a new connection for every row, and the other keeps its session. At the end, the drill shows how long writes paused compared with the forecast, which errors occurred, and how many committed transactions were lost.
+Open connections drop once, so applications must reconnect. During the drill, two writers insert rows from ${cluster.plan().with(Role.POSTGRESQL).size() > 2 ? "a database host that is neither the old nor the new leader" : "the database host that becomes the leader"}. One writer opens a new connection for every row, and the other keeps its session. At the end, the drill shows how long writes paused compared with the forecast, which errors occurred, and how many committed transactions were lost.
 
-The drill refuses to start if the cluster isn't healthy. It fails if a committed transaction was lost, the wrong member leads, or the cluster doesn't recover. A time outside the forecast is only reported, because your hardware differs from ours. The drill writes to its own table and drops it at the end.
+The drill refuses to start if the cluster isn't healthy. The drill fails if a committed transaction was lost, the wrong member takes over, or the cluster doesn't recover. An outage outside the forecast is reported but doesn't fail the drill, because hardware varies. The drill writes to its own table and drops it at the end.
 ${cluster.captured("drill")}
 @if(!cluster.plan().synchronous().on() && !cluster.captured("drill").isEmpty())
-This output is from a cluster with synchronous replication. Yours replicates asynchronously: a planned switchover loses no committed transactions either, but a failover can.
+This output is from a cluster with synchronous replication. Your cluster replicates asynchronously, so a failover can lose committed transactions, but a planned switchover can't.
 
 @endif
 Then test a real failure, before anyone depends on the cluster:
 
     ansible-playbook drill.yml -e drill=poweroff -e really=yes
 
-This resets the leader's host without a shutdown, and the host boots again. Without `really=yes`, the drill only names the host it would reset. @if(cluster.plan().synchronous().on())It fails if a committed transaction was lost.@else${"**Without synchronous replication, committed transactions can be lost.** The drill shows how many and doesn't fail."}@endif
+This drill resets the leader's host without a shutdown, and the host reboots. Without `really=yes`, the drill only shows which host it would reset. @if(cluster.plan().synchronous().on())The drill fails if a committed transaction was lost.@else${"**Without synchronous replication, committed transactions can be lost.** The drill reports the loss but doesn't fail."}@endif
 
-The drill waits until another member leads. Then it waits up to ten minutes (`-e back_within=SECONDS`) until the host is back as a replica. Some hosts stay off until you switch them on. If the host is back within the ttl of ${cluster.plan().patroni().ttl()} s, it may become the leader again before another member can take over. The drill tells you if that happened.
+The drill waits until another member takes over. Then it waits up to ten minutes (`-e back_within=SECONDS`) for the host to rejoin as a replica. Some hosts stay off until you switch them on. If the host is back within the ttl of ${cluster.plan().patroni().ttl()} s, it might become the leader again before another member can take over. The drill reports whether that happened.
 
-Unlike in a power failure, the kernel first writes its buffers to the disks. So the drill doesn't test whether your disks keep flushed data after a power failure.
+Unlike in a power failure, the kernel first flushes its buffers to disk. The drill therefore doesn't test whether your disks keep flushed data after a power failure.
 ${cluster.captured("poweroff")}
 @if(!cluster.plan().synchronous().on() && !cluster.captured("poweroff").isEmpty())
-This output is from a cluster with synchronous replication, too. In your output, the last promise is replaced by how much a failover can lose.
+This output is also from a cluster with synchronous replication. Instead of the last guarantee, your output shows how much data a failover can lose.
 
 @endif
-You can also run `writer.py` yourself while you test something else. Run it on a machine in an application subnet, with `python3-psycopg2` installed. The top of the file shows how.
+You can also run `writer.py` yourself while you test something else. Use a machine in an application subnet, with `python3-psycopg2` installed. See the script's header for usage.

@@ -24,34 +24,34 @@ ${lines}
 ## Upgrades
 
 - **Playbooks** install minor updates and new major versions of PostgreSQL. See [UPGRADE.md](UPGRADE.md).
-- **Package upgrades by hand.** Upgrade the replicas first, one at a time. Then switch over and upgrade the old leader. Unattended upgrades skip these packages (`/etc/apt/apt.conf.d/60pg-ha`).
+- **Manual package upgrades.** Upgrade the replicas first, one at a time. Then switch over and upgrade the old leader. Unattended upgrades skip these packages (`/etc/apt/apt.conf.d/60pg-ha`).
   - PostgreSQL: `apt-get update && apt-get install --only-upgrade postgresql-${cluster.platform().postgresql()}`, then `hactl restart ${cluster.name()} HOST`. Until that restart, the server keeps running the old version. `hactl version ${cluster.name()}` shows each member's version.
-  - Patroni: the package restarts Patroni, and PostgreSQL with it.
+  - Patroni: upgrading the package restarts both Patroni and PostgreSQL.
   - etcd: one member at a time.
-${cluster.plan().haproxy() == null ? (cluster.keepalived() ? "  - Keepalived: only on a host without the VIP.\n" : "") : cluster.keepalived() ? "  - HAProxy and Keepalived: only on a host without the VIP.\n" : "  - HAProxy: one host at a time.\n"}- **System upgrades.** Library upgrades require service restarts, and kernel upgrades require a reboot. These upgrades reach every host within the same hour. Restart or reboot one host at a time, and switch over before you restart the leader. `needrestart` doesn't preselect the cluster's services (`/etc/needrestart/conf.d/60-pg-ha.conf`). `unattended-upgrades` only reboots if `Unattended-Upgrade::Automatic-Reboot` is on: leave it off.
-- **VM snapshots** pause a host, for seconds if they include its memory. A pause longer than the ttl causes a failover. A host restored from an older snapshot has an old copy of etcd and the database, which must never start alongside the others. Replace it like a failed host.
-- **A new release of the operating system** isn't covered by these files. Build a second cluster next to this one and move the data with a dump or logical replication. Logical replication needs the steps below, which weren't tested in the lab:
+${cluster.plan().haproxy() == null ? (cluster.keepalived() ? "  - Keepalived: only on a host without the VIP.\n" : "") : cluster.keepalived() ? "  - HAProxy and Keepalived: only on a host without the VIP.\n" : "  - HAProxy: one host at a time.\n"}- **System upgrades.** Library upgrades require service restarts, and kernel upgrades require a reboot. These upgrades reach every host within the same hour. Restart or reboot one host at a time, and switch over before you restart the leader. `needrestart` doesn't preselect the cluster's services (`/etc/needrestart/conf.d/60-pg-ha.conf`). `unattended-upgrades` only reboots if `Unattended-Upgrade::Automatic-Reboot` is on, so leave it off.
+- **VM snapshots** pause the host. Snapshots that include memory take several seconds. A pause longer than `ttl` causes a failover. A host restored from a snapshot has stale etcd and PostgreSQL data, so never start it alongside the other hosts. Replace that host as you would a failed host.
+- **A new operating system release** isn't covered by these files. Build a second cluster next to this one and move the data with a dump or logical replication. Logical replication needs the steps below, which weren't tested in the lab:
   - Change `wal_level` from `replica` to `logical`, which requires a restart.
-  - Add your replication slot under `slots` in `hactl edit-config`, for example `slots: {move: {type: logical, database: ${cluster.database()}, plugin: pgoutput}}`. Patroni creates it and keeps it across failovers. It drops any slot it doesn't know as soon as no client uses it.
+  - Add your replication slot under `slots` in `hactl edit-config`, for example `slots: {move: {type: logical, database: ${cluster.database()}, plugin: pgoutput}}`. Patroni creates the slot and keeps it across failovers. Patroni drops any unlisted slot as soon as it becomes inactive.
   - **Patroni restarts PostgreSQL on every replica for this slot** and turns on `hot_standby_feedback` there. A long query on a replica then delays vacuum on the leader.
-  - Create the subscription `WITH (create_slot = false, slot_name = move)`. It creates more slots while it copies tables. During the copy, add `ignore_slots: [{type: logical, plugin: pgoutput}]`.
+  - Create the subscription `WITH (create_slot = false, slot_name = move)`. The subscription creates additional slots while copying tables. During the copy, add `ignore_slots: [{type: logical, plugin: pgoutput}]`.
 
 ## ${cluster.addOns().monitoring() ? "Host settings" : "Monitoring and host settings"}
 
 @if(!cluster.addOns().monitoring())
-- **Monitoring.** The advisor can add exporters and alerts for Prometheus. For another system, run its agent on the hosts, because the firewall blocks ${cluster.plan().balancer() != null && cluster.direct() ? "etcd's ports for other hosts, and Patroni's for all but the probing subnets" : "the ports of Patroni" + (cluster.plan().haproxy() == null ? " and etcd" : ", etcd and HAProxy's metrics") + " for other hosts"}.
+- **Monitoring.** The advisor can add exporters and alerts for Prometheus. If you use another tool, run its agent on the hosts, because the firewall blocks ${cluster.plan().balancer() != null && cluster.direct() ? "outside access to etcd and Patroni, except for load balancer probes" : "outside access to Patroni" + (cluster.plan().haproxy() == null ? " and etcd" : ", etcd and HAProxy's metrics")}.
   - Patroni: `${cluster.tls() ? "https" : "http"}://ADDRESS:${Ports.PATRONI}/metrics`, with the host's own address.
 ${cluster.plan().haproxy() == null ? "" : "  - HAProxy: `http://127.0.0.1:" + Ports.HAPROXY_HEALTH + "/metrics`.\n"}  - etcd: `${cluster.tls() ? "https" : "http"}://127.0.0.1:${Ports.ETCD_CLIENT}/metrics`${cluster.tls() ? ", with the client certificate `" + TlsFiles.ETCD + "`" : ""}.
   - PostgreSQL: run `CREATE ROLE prometheus LOGIN IN ROLE pg_monitor` on the leader. `prometheus-postgres-exporter` then connects with `user=prometheus host=/run/postgresql dbname=postgres`.
 - **Alerts** worth having:
   - `pg-ha-cluster healthy` or `${cluster.etcdctlByName()} endpoint health --cluster` fails.
 ${cluster.plan().synchronous().on() ? "  - No member is a `Sync Standby` in `hactl list`. Commits then don't wait for a standby, and no replica can take over.\n" : ""}  - A service isn't active, a unit has failed, or a disk is filling up.
-  - A slot in `pg_replication_slots` has the `wal_status` `unreserved` or `lost`.
+  - A slot in `pg_replication_slots` has a `wal_status` of `unreserved` or `lost`.
   - A replica's `replay_lag` in `pg_stat_replication` reaches several minutes.
-  - `max(age(datfrozenxid))` in `pg_database` is above 500 million. Writes stop before it reaches 2,100 million, and a failover doesn't help.
+  - `max(age(datfrozenxid))` in `pg_database` is above 500 million. Writes stop before the age reaches 2.1 billion, and a failover doesn't help.
   - Updates are pending for the packages in `/etc/apt/apt.conf.d/60pg-ha`.
 @endif
-- **Firewall.** The rules only affect this cluster's ports@if(cluster.keepalived()) and, on Keepalived hosts, VRRP@endif. They have their own table, `inet pg_ha`, and leave your rules alone.
+- **Firewall.** The rules only affect this cluster's ports@if(cluster.keepalived()) and, on Keepalived hosts, VRRP@endif. The rules are in a separate table, `inet pg_ha`, so yours stay unchanged.
 @for(String lines : cluster.chapters(Snippet.README_MORE))
 ${lines}
 
@@ -61,24 +61,24 @@ ${lines}
 @for(String lines : cluster.chapters(Snippet.README_CHANGE))
 ${lines}
 @endfor
-- **Names, addresses and the design of a running cluster** can't be changed this way. Build a new cluster and move the data.
+- **A running cluster's names, addresses and design** can't be changed this way. Build a new cluster and move the data.
 
 ## Change the passwords
 
     sh prepare.sh --rotate
     ansible-playbook rotate.yml
 ${cluster.captured("rotate")}
-`prepare.sh --rotate` creates new passwords as `secrets/NAME.next` and changes nothing yet. To replace only some, add their names: `${cluster.secretNames()}`. `rotate.yml` then changes them in the running cluster while applications write. PostgreSQL keeps running, and sessions stay open@if(!cluster.direct()). There is one exception. While Patroni restarts on the leader, HAProxy may consider it down for up to 6 s and close its sessions, as in a switchover@endif.
+`prepare.sh --rotate` creates new passwords as `secrets/NAME.next` but doesn't apply them yet. To replace only some passwords, add their names: `${cluster.secretNames()}`. `rotate.yml` then applies the passwords to the running cluster while applications keep writing. PostgreSQL keeps running, and sessions stay open@if(!cluster.direct()). There is one exception. While Patroni restarts on the leader, HAProxy might mark the leader down for up to 6 s and close its sessions, as in a switchover@endif.
 
-If `rotate.yml` stops early, run it again and it continues. Until then `site.yml` refuses to run. The last lines of the output list any members that were down. Run `rotate.yml` again when they are back. Afterwards only this folder has the current passwords: delete older copies, and use this one for `--from`.
+If `rotate.yml` stops early, run it again to resume. Until then, `site.yml` refuses to run. The last lines of the output list any members that were down. Run `rotate.yml` again when those members are back. Afterwards, only this folder has the current passwords. Delete older copies, and use this folder for `--from`.
 
-**Applications:** PostgreSQL stores one password per role. When it changes, existing sessions stay open. New connections with the old password fail with `password authentication failed` until the application has the new one from `secrets/application`. There are two ways to avoid that:
+**Applications:** PostgreSQL stores one password per role. When the password changes, existing sessions stay open. New connections with the old password fail with `password authentication failed` until the application has the new one from `secrets/application`. There are two ways to avoid these errors:
 
-- Give applications `secrets/application.next` before you run `rotate.yml`, and let them try the other password if one is refused. Remove the old one afterwards.
-- Or move the applications one by one to a second role with the same rights. This wasn't tested in the lab.
-  1. In every `hosts/*/etc/patroni/config.yml`, copy each `pg_hba` line of `${cluster.applicationUser()}` for the role `second`, and run `site.yml`.
+- Give applications `secrets/application.next` before you run `rotate.yml`, and have them try the other password if one is rejected. Remove the old password afterwards.
+- Or move the applications one by one to a second role with the same privileges. This approach wasn't tested in the lab.
+  1. In every `hosts/*/etc/patroni/config.yml`, duplicate each `pg_hba` line for `${cluster.applicationUser()}` and change the copy's role to `second`. Then run `site.yml`.
   2. On the leader, in `su postgres -c "psql ${cluster.database()}"`, run `CREATE ROLE second LOGIN IN ROLE "${cluster.applicationUser()}"; ALTER ROLE second SET role = "${cluster.applicationUser()}";`, then `\password second`.
-  3. When no application uses the old password any more, replace it with `sh prepare.sh --rotate application` and `rotate.yml`.
+  3. Once no application uses the old password, change it by running `sh prepare.sh --rotate application` and `rotate.yml`.
 
 @for(String lines : cluster.chapters(Snippet.README_REPLACE))
 ${lines}

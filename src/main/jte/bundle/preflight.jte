@@ -4,8 +4,8 @@
 @import dev.pghaadvisor.plan.shape.Role
 @param HostFiles host
 #!/bin/sh
-# Checks whether these files suit this host and lists every problem, before anything on the host changes. install.sh and site.yml
-# run it as root:
+# Checks that these files match this host and lists all problems before anything is changed. install.sh and site.yml
+# run this script as root:
 #   sh preflight.sh SUM [look]    SUM is the SHA-256 of the new patroni_env.conf, or - if there is none. With look, the host isn't
 #                                 claimed for this cluster
 set -eu
@@ -17,7 +17,7 @@ complain() {
 	echo "${host.name()}: $*" >&2
 	complaints=$((complaints + 1))
 }
-# Worth knowing, but not a reason to refuse the host.
+# Prints a warning without rejecting the host.
 note() {
 	echo "${host.name()}: note: $*" >&2
 }
@@ -29,24 +29,26 @@ refuse_if_any() {
 # shellcheck source=/dev/null
 . /etc/os-release
 [ "@raw${ID:-} ${VERSION_CODENAME:-}@endraw" = "${host.view().platform().distribution().system()} ${host.view().platform().distribution().suite()}" ] ||
-	complain "these files are for ${host.view().platform().title()}, and this host runs @raw${PRETTY_NAME:-unknown}@endraw"
-# Further checks would make no sense.
+	complain "these files are for ${host.view().platform().title()}, but this host runs @raw${PRETTY_NAME:-unknown}@endraw"
+# Stop here, because the remaining checks would be meaningless.
 refuse_if_any
 
 addresses=$(ip -4 -o addr show | awk '$2 != "lo" { print $4 " on " $2 }' | paste -sd, - | sed 's/,/, /g')
 if ! ip -4 -o addr show | grep -qF ' ${host.address()}/'; then
-	complain "this host does not have the address ${host.address()}, only $addresses: enter its address in the advisor and regenerate the files, or run this on the right host"
+	complain "this host does not have the address ${host.address()}, only $addresses: enter its address in the advisor and regenerate the files, or run this script on the right host"
 else
 	own=$(ip -4 route get ${host.view().others(Role.POSTGRESQL).get(0).address()} 2>/dev/null | sed -n 's/.* src \([^ ]*\).*/\1/p')
 	[ -z "$own" ] || [ "$own" = ${host.address()} ] ||
-		complain "this host connects to the others from $own, but they only accept ${host.address()}: make that the first address of its interface"
+		complain "this host connects to the other hosts from $own, but they only accept ${host.address()}: make that the first address on its interface"
 fi
 
-# Before the host is claimed, any file at one of the cluster's paths belongs to something else, unless it is unchanged from its package.
+# On an unclaimed host, any file at a path the cluster uses belongs to another installation, unless it is an
+# unmodified package file.
 claim=/etc/pg-ha
 record="cluster ${host.view().cluster()}, ${host.view().plan().shape().design().id()} design${host.view().tls() ? ", TLS" : ""}@if(host.view().keepalived()), VIP ${host.view().vip()}/${host.view().vipPrefix()} on ${host.view().networkInterface()}, router ${host.view().plan().inventory().virtualRouterId()}@endif"
 known=$(cat "$claim/claim" 2>/dev/null || true)
-# The first release kept no record. It had no TLS, and the other values can be read from its files.
+# The first release didn't write a claim file. That release had no TLS, and the other values can be
+# read from its files.
 if [ -d "$claim" ] && [ ! -e "$claim/claim" ]; then
 	design=full
 	! grep -qs 'Applications connect from this network' /etc/patroni/config.yml || design=simple
@@ -67,7 +69,7 @@ if [ ! -d "$claim" ]; then
 		${file.path()} \
 		@endfor
 		; do
-		[ ! -e "$file" ] || shipped "$file" || complain "$file belongs to another installation: move it away, or use another host"
+		[ ! -e "$file" ] || shipped "$file" || complain "$file belongs to another installation: move it elsewhere, or use another host"
 	done
 fi
 @for(String lines : host.each(Snippet.PREFLIGHT))
@@ -77,12 +79,13 @@ ${lines}
 @endfor
 
 
-# These values can't change while the cluster runs. They can still change if an earlier attempt started no services.
+# These values can't change while the cluster runs. Changes are still allowed if an earlier attempt started no
+# services.
 if [ -n "$known" ] && [ "$known" != "$record" ] &&
 	systemctl is-active patroni etcd haproxy keepalived 2>/dev/null | grep -qx -e active -e activating; then
 	@if(host.view().tls())
 	if [ "$known" = "$(echo "$record" | sed 's/, TLS//')" ]; then
-		complain "the running cluster has no TLS, and TLS can't be added while it runs: regenerate the files without encryption, or follow 'Add TLS to a running cluster' in OPERATIONS.md"
+		complain "TLS can't be enabled while the cluster is running: regenerate the files without encryption, or follow 'Add TLS to a running cluster' in OPERATIONS.md"
 	else
 		complain "this host runs $known, but these files are for $record: build a new cluster and move the data"
 	fi

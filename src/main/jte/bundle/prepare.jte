@@ -4,16 +4,17 @@
 # Creates this cluster's passwords${cluster.tls() ? " and certificates" : ""} on your machine and copies them into each host's folder.
 #   sh prepare.sh                      create what is missing
 #   sh prepare.sh --from OLD_DIR       reuse the secrets from an older bundle of this cluster
-#   sh prepare.sh --rotate [NAME...]   create new passwords for a running cluster, all or only these; then run rotate.yml
+#   sh prepare.sh --rotate [NAME...]   replace all passwords of a running cluster, or only those named. Then run rotate.yml
 @if(cluster.tls())
 #   sh prepare.sh --ca DIR             sign with your own CA: DIR/ca.key, without a passphrase, and DIR/ca.crt, with the CA's
-#                                      certificate first, then its issuers, the root last
+#                                      certificate first, then its issuers, ending with the root
 #   sh prepare.sh --csr                have the certificates signed elsewhere: creates requests, and uses the signed ones once you
 #                                      have put them there
-#   sh prepare.sh --renew              renew every certificate; renew.yml runs this and installs them on the hosts
-#   sh prepare.sh --new-ca             first of three steps to replace the CAs, followed by --use-ca and --drop-ca; renew.yml runs them
+#   sh prepare.sh --renew              renew all certificates. renew.yml runs this and installs them on the hosts
+#   sh prepare.sh --new-ca             first of three steps to replace the CAs, followed by --use-ca and --drop-ca. renew.yml runs all three
 @endif
-# Never changes a shipped file. Needs sh, openssl and sha256sum. Tested with dash and busybox on Linux, not on macOS.
+# This script never changes a shipped file. Requires sh, openssl and sha256sum. Tested with dash and busybox on
+# Linux, not on macOS.
 set -eu
 umask 077
 
@@ -46,12 +47,12 @@ case $verb in
 esac
 cd "$(dirname "$0")"
 
-# Only checked when secrets are created: edited files must not prevent a renewal.
+# Verify checksums only when creating secrets, so that edited files don't block a renewal.
 [ -n "$verb" ] || sha256sum -c SHA256SUMS >/dev/null 2>&1 ||
-	die "a shipped file was changed or is missing: run sha256sum -c SHA256SUMS to see which. Unpack it again, and edit it after running prepare.sh"
+	die "a shipped file was changed or is missing: run sha256sum -c SHA256SUMS to find it. Unpack the file again, and edit it only after running prepare.sh"
 command -v openssl >/dev/null 2>&1 || die "openssl is not installed"
 [ -z "$(find . -prune -perm -0002)" ] ||
-	die "every user can write to this folder, so Ansible would ignore its ansible.cfg: move the folder to your home directory"
+	die "this folder is world-writable, so Ansible would ignore its ansible.cfg: move the folder to your home directory"
 
 if [ -n "$old" ]; then
 	[ -d "$old/secrets" ] || die "$old has no secrets folder: enter the folder of the bundle that you installed"
@@ -61,11 +62,11 @@ if [ -n "$old" ]; then
 		[ ! -e "$old/secrets/$name.next" ] || die "$old has new passwords that the cluster doesn't use yet: run ansible-playbook rotate.yml there first, or remove secrets/*.next"
 	done
 	[ -z "$(find "$old/secrets" -name '*.key')" ] || die "$old is waiting for signed certificates: finish sh prepare.sh --csr there first"
-	# Not an error: the passwords can also serve a new cluster that replaces the old one.
+	# This isn't an error, because the passwords can be reused for a replacement cluster.
 	design=$(sed -n 's/^  "design" : "\(.*\)",$/\1/p' "$old/topology.json" 2>/dev/null) || design=
 	case $design in
 	"" | ${cluster.plan().shape().design().id()}) ;;
-	*) echo "prepare.sh: note: $old has the $design design, and this bundle has the ${cluster.plan().shape().design().id()} one. A running cluster can't change its design: build a new cluster and move the data" >&2 ;;
+	*) echo "prepare.sh: note: $old uses the $design design, but this bundle uses the ${cluster.plan().shape().design().id()} design. A running cluster can't change its design: build a new cluster and move the data" >&2 ;;
 	esac
 fi
 
@@ -73,7 +74,8 @@ mkdir -p secrets
 chmod 700 secrets
 [ -z "$old" ] || [ ! -e "$old/secrets/former" ] || cp "$old/secrets/former" secrets/former
 
-# secret NAME: 48 hex digits, created once. Never printed, never in an argument list.
+# secret NAME: generates a secret of 48 hex digits, unless it already exists. Secrets are never
+# printed or passed as arguments.
 secret() {
 	if [ -e "secrets/$1" ]; then
 		if [ -n "$old" ] && ! cmp -s "$old/secrets/$1" "secrets/$1"; then
@@ -107,18 +109,19 @@ add() {
 	fi
 }
 
-# New passwords for a running cluster are first stored as NAME.next. When rotate.yml starts, it runs prepare.sh --take, which
-# renames them to NAME. The old ones stay as NAME.old until the cluster uses the new ones.
+# New passwords for a running cluster are first stored as NAME.next. When rotate.yml starts, it runs prepare.sh
+# --take, which renames these files to NAME. The old passwords are kept as NAME.old until the cluster uses the
+# new ones.
 if [ "$verb" = --rotate ]; then
 	for name in secrets/*.old; do
-		[ ! -e "$name" ] || die "the last password change is not complete: run ansible-playbook rotate.yml to continue it"
+		[ ! -e "$name" ] || die "the last password change is not complete: run ansible-playbook rotate.yml to finish it"
 	done
 	known="${cluster.secretNames()}"
 	[ $# -gt 0 ] || set -- ${cluster.secretNames()}
 	for name; do
 		case " $known " in
 		*" $name "*) [ -f "secrets/$name" ] || die "secrets/$name is missing: run sh prepare.sh first" ;;
-		*) die "there is no password $name: enter one or more of $known" ;;
+		*) die "there is no password named $name: enter one or more of $known" ;;
 		esac
 	done
 	for name; do
@@ -127,7 +130,7 @@ if [ "$verb" = --rotate ]; then
 	done
 	exit
 elif [ "$verb" = --take ]; then
-	# rotate.yml recognises a member that was down by the checksum of its old passwords.
+	# rotate.yml uses the checksum of the old passwords to recognise a member that was down.
 	{ cat secrets/former 2>/dev/null || :; sha256sum hosts/*/etc/patroni_env.conf | cut -d' ' -f1; } | sort -u >secrets/former.new
 	mv secrets/former.new secrets/former
 	for name in ${cluster.secretNames()}; do

@@ -18,7 +18,7 @@
 
 @endif
 @if(!cluster.addOns().backedUp())
-**You haven't chosen backups.** Replicas copy every mistake immediately, so set up backups before you store real data.
+**You haven't chosen backups.** Mistakes are replicated immediately, so set up backups before you store real data.
 
 @endif
 @if(memory.isPresent())
@@ -35,7 +35,7 @@ Create the passwords${cluster.tls() ? " and certificates" : ""} in `secrets/` (a
 
     sh prepare.sh
 
-Install and start the cluster (2–6 minutes). If a task fails, fix the problem and run it again.
+Install and start the cluster (2–6 minutes). If a task fails, fix the problem and rerun the playbook.
 
     ansible-playbook site.yml
 
@@ -45,15 +45,15 @@ Then [configure the load balancer](INSTALL.md#3-configure-the-load-balancer). Th
 @endif
 ## Check
 
-Check the cluster (about 1 minute). Every host must end with `unreachable=0` and `failed=0`.
+Check the cluster (about 1 minute). Every host must show `unreachable=0` and `failed=0`.
 
     ansible-playbook verify.yml
 
-Connect from an application server, with copies of the files that this command reads (a second).${cluster.plan().balancer() != null && cluster.entryPoint().unnamed() ? " Replace `BALANCER` with the load balancer's address." : ""} On the leader, the query returns `f`.
+Copy the files this command reads to an application server, then connect from there (1 second).${cluster.plan().balancer() != null && cluster.entryPoint().unnamed() ? " Replace `BALANCER` with the load balancer's address." : ""} On the leader, the query returns `f`.
 
     PGPASSWORD=$(cat secrets/application) psql "host=${cluster.entryPoint().address()} port=${cluster.writePort()} dbname=${cluster.database()} user=${cluster.applicationUser()} connect_timeout=3 target_session_attrs=read-write${cluster.entryPoint().libpqTls()}" -c "SELECT pg_is_in_recovery()"
 
-Test a switchover (1–2 minutes). Open connections break once.
+Test a switchover (1–2 minutes). Open connections drop once.
 
     ansible-playbook drill.yml
 
@@ -67,4 +67,4 @@ Test a failover before you go live (2–5 minutes). **This resets the leader's h
 - [INSTALL.md](INSTALL.md): each step in detail, installing without Ansible
 - [OPERATIONS.md](OPERATIONS.md): ${cluster.addOns().backedUp() ? "restore a backup, " : ""}change settings, replace a failed host. [UPGRADE.md](UPGRADE.md): new versions
 - [TROUBLESHOOTING.md](TROUBLESHOOTING.md): problems and known bugs, by symptom
-- `report.html` explains this design, and `answers.yaml` has your answers.
+- `report.html` explains this design, and `answers.yaml` contains your answers.

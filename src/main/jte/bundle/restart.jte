@@ -6,7 +6,7 @@ Wants=pg-ha-firewall.service
 After=pg-ha-firewall.service
 
 [Service]
-# Not Requires=, because a restart of the host's nftables would then stop this service, too.
+# Don't use Requires=, because restarting the host's nftables would then stop this service too.
 ExecStartPre=+/usr/local/sbin/pg-ha-guarded
 Restart=always
 RestartSec=${wait}

@@ -6,7 +6,7 @@
   any_errors_fatal: true
   gather_facts: false
   tasks:
-    - name: Start the services, or apply their changed files
+    - name: Start the services, or apply their configuration changes
       ansible.builtin.command: /usr/local/sbin/pg-ha-serve {{ item }}
       loop: "{{ here.services | select('match', '${units}') }}"
       register: serve

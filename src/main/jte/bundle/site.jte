@@ -1,11 +1,13 @@
 @import dev.pghaadvisor.bundle.Snippet
 @param dev.pghaadvisor.bundle.Cluster cluster
-# Installs the cluster and starts it in order. A second run changes and restarts nothing. Clients can connect before a new
-# replica has copied the leader; everything after that waits for the copy.
+# Installs the cluster and starts its services in order. Running the playbook again doesn't change or restart
+# anything. Clients can connect while a new replica is still being cloned. The remaining steps wait for cloning
+# to finish.
 #   ansible-playbook site.yml            as root, or: ansible-playbook -u USER -b -K site.yml
-# Changed files are applied to a running cluster one host at a time: first etcd, then the settings that all members share, then
-# the replicas, and the leader last, after a switchover. Nothing is stopped or restarted unless the cluster is healthy.
-#   ansible-playbook --check --diff --tags files site.yml     shows which files would change, and changes nothing
+# Changes are applied to a running cluster one host at a time: first etcd, then the shared settings, then the
+# replicas. The leader is updated last, after a switchover. Nothing is stopped or restarted unless the cluster is
+# healthy.
+#   ansible-playbook --check --diff --tags files site.yml     shows which files would change, without changing them
 @for(String plays : cluster.each(Snippet.SITE))
 ${plays}
 
@@ -14,7 +16,7 @@ ${plays}
 ${plays}
 
 @endfor
-- name: Wait for the endpoint for applications
+- name: Wait for the application endpoint
   hosts: postgresql[0]
   gather_facts: false
   tasks:

@@ -1,7 +1,8 @@
 @import dev.pghaadvisor.bundle.Snippet
 @import dev.pghaadvisor.bundle.TlsFiles
 @param dev.pghaadvisor.bundle.Cluster cluster
-# Checks the running cluster. It writes one row to a temporary table and changes nothing else.
+# Checks the running cluster. This playbook writes one row to a temporary table and changes
+# nothing else.
 #   ansible-playbook verify.yml
 @for(String plays : cluster.each(Snippet.VERIFY))
 ${plays}
@@ -21,9 +22,9 @@ ${plays}
         status_code: [200, 503]
       register: primary
 
-    # The shell reads the password from a file that is already here. Under "environment" it would appear in command lines and in
-    # sudo's log.
-    - name: Write as an application, from the replicas
+    # The shell reads the password from an existing file on the host. If passed through "environment", the password
+    # would appear in command lines and in sudo's log.
+    - name: Test an application write from each replica host
       ansible.builtin.shell: >-
         PGPASSWORD=$(cat /etc/patroni/application_password) psql -XAtq -v ON_ERROR_STOP=1
         -c 'CREATE TEMPORARY TABLE probe ON COMMIT DROP AS SELECT 1 AS one;

@@ -9,23 +9,26 @@ import org.jspecify.annotations.Nullable;
 /** Finds the name that was probably meant. */
 public final class Nearest {
 
-	/** Longer input is cut to this length before comparison. */
+	/** Longer input is truncated to this length before comparison. */
 	private static final int LONGEST = 64;
 
 	private Nearest() {
 	}
 
-	/** A clause for the end of a message: the nearest name and all valid ones. */
+	/**
+	 * Builds a hint for the end of a message, listing the closest name and all valid
+	 * names.
+	 */
 	public static String hint(String typed, Collection<String> valid) {
 		if (valid.isEmpty()) {
-			return "there is none to choose from";
+			return "there is nothing to choose from";
 		}
 		String all = "valid: " + String.join(", ", valid);
 		String nearest = close(typed, valid);
 		return (nearest != null) ? "did you mean '" + nearest + "'? (" + all + ")" : all;
 	}
 
-	/** The closest name, if it is a likely typo. */
+	/** Returns the closest name if the input looks like a typo. */
 	public static @Nullable String close(String typed, Collection<String> valid) {
 		if (valid.isEmpty()) {
 			return null;
@@ -34,7 +37,7 @@ public final class Nearest {
 		return (distance(typed, nearest) <= Math.max(2, typed.length() / 2)) ? nearest : null;
 	}
 
-	/** The valid name with the smallest edit distance. The first one wins a tie. */
+	/** The valid name with the smallest edit distance. In a tie, the first name wins. */
 	public static String of(String typed, List<String> valid) {
 		return valid.stream().min(Comparator.comparingInt((name) -> distance(typed, name))).orElseThrow();
 	}

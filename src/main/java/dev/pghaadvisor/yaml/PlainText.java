@@ -4,8 +4,8 @@ import java.text.Normalizer;
 import java.util.regex.Pattern;
 
 /**
- * Extracts a value from typed or pasted text. It removes only what can't belong to the
- * value.
+ * Extracts a value from typed or pasted text. Only characters that can't be part of the
+ * value are removed.
  */
 public final class PlainText {
 
@@ -13,8 +13,8 @@ public final class PlainText {
 	private static final int LONGEST = 300;
 
 	/**
-	 * Invisible characters, such as zero-width spaces and the marks that Windows adds on
-	 * copy. Bidirectional overrides are not included.
+	 * Invisible characters, such as zero-width spaces and the marks that Windows adds to
+	 * copied text. Bidirectional overrides are not included.
 	 */
 	private static final Pattern UNSEEN = Pattern.compile("[\\u00ad\\u200b-\\u200f\\u202a\\u202c\\u2060\\ufeff]+");
 
@@ -45,7 +45,7 @@ public final class PlainText {
 		if (end - start > LONGEST) {
 			return given;
 		}
-		// NFKC converts the full-width characters of East Asian keyboards to ASCII.
+		// NFKC converts the full-width characters from East Asian keyboards to ASCII.
 		String text = Normalizer.normalize(seen.substring(start, end), Normalizer.Form.NFKC);
 		return DASH.matcher(BLANK.matcher(text).replaceAll(" ")).replaceAll("-");
 	}

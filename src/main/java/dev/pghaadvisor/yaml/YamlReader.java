@@ -218,7 +218,7 @@ public final class YamlReader {
 				+ ((wanted == String.class) ? "text" : (wanted == int.class) ? "a whole number"
 						: wanted.isEnum()
 								? "one of " + Arrays.toString(wanted.getEnumConstants()).toLowerCase(Locale.ROOT)
-								: Collection.class.isAssignableFrom(wanted) ? "a list" : "keys with values");
+								: Collection.class.isAssignableFrom(wanted) ? "a list" : "key-value pairs");
 	}
 
 	/** The entries by name, in file order. Duplicate names are reported as problems. */
@@ -227,7 +227,7 @@ public final class YamlReader {
 		entries.forEach((entry) -> {
 			JsonNode other = named.putIfAbsent(entry.path(key).asString(""), entry);
 			if (other != null) {
-				problem(entry, "The same name is already in " + file(other));
+				problem(entry, "This name is already used in " + file(other));
 			}
 		});
 		return named;
@@ -243,7 +243,7 @@ public final class YamlReader {
 		return this.places.getOrDefault(node, "").replaceFirst(":.*", "");
 	}
 
-	/** Everything that is wrong with the files so far. */
+	/** All problems found in the files so far. */
 	public List<String> problems() {
 		return List.copyOf(this.problems);
 	}

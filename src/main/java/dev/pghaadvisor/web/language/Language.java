@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.http.HttpHeaders;
 import org.springframework.web.util.WebUtils;
 
-/** A language of the pages. */
+/** A language that the pages can be shown in. */
 enum Language {
 
 	ENGLISH("en", "English"), GERMAN("de", "Deutsch");
@@ -20,7 +20,7 @@ enum Language {
 	/** Name of the cookie and form field that hold the chosen language. */
 	static final String COOKIE = "language";
 
-	/** Longer than any header that a browser sends. */
+	/** Maximum header length, well above what browsers send. */
 	private static final int LONGEST_HEADER = 500;
 
 	private final String id;

@@ -39,16 +39,17 @@ class LanguageController {
 	/**
 	 * A link to the same page in another language.
 	 *
-	 * @param id of the language
-	 * @param title in that language
-	 * @param address empty if the page's form must be sent instead
+	 * @param id the language code
+	 * @param title the language's native name
+	 * @param address the link's URL, or empty if the page's form must be submitted
+	 * instead
 	 */
 	record Link(String id, String title, String address) {
 
 	}
 
 	/**
-	 * Builds the links that switch the current page to each other language.
+	 * Builds links to the current page in all other languages.
 	 * @param hasForm whether the page can repeat a POST by submitting its form
 	 */
 	static List<Link> links(HttpServletRequest request, Language current, boolean hasForm) {
@@ -76,7 +77,7 @@ class LanguageController {
 			.build();
 	}
 
-	/** Remembers a choice for a year. */
+	/** Builds a cookie that stores the chosen language for a year. */
 	static String cookie(Language language, WebProperties properties) {
 		return ResponseCookie.from(Language.COOKIE, language.id())
 			.path("/")

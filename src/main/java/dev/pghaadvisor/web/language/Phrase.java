@@ -40,8 +40,8 @@ final class Phrase {
 	private final int letters;
 
 	/**
-	 * @throws IllegalArgumentException if the placeholders differ, or the English has too
-	 * little other text
+	 * @throws IllegalArgumentException if the placeholders differ, or the English phrase
+	 * has too little text outside them
 	 */
 	Phrase(String english, String translated) {
 		StringBuilder pattern = new StringBuilder();
@@ -65,7 +65,7 @@ final class Phrase {
 		this.start = english.substring(0, Math.max(0, english.indexOf('{')));
 		this.translated = translated;
 		if (this.letters < 1 || !this.gaps.stream().sorted().toList().equals(gapsOf(translated))) {
-			throw new IllegalArgumentException("\"" + english + "\" does not go with \"" + translated + "\"");
+			throw new IllegalArgumentException("\"" + english + "\" does not match \"" + translated + "\"");
 		}
 	}
 
@@ -115,7 +115,7 @@ final class Phrase {
 			}
 			filled.put(gap, part.get());
 		}
-		// Replace in one pass, because a value may look like a placeholder.
+		// Replace in one pass, because a value might look like a placeholder.
 		return Optional.of(GAP.matcher(this.translated)
 			.replaceAll((gap) -> Matcher.quoteReplacement(filled.getOrDefault(gap.group(1), ""))));
 	}

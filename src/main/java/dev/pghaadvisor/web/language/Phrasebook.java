@@ -19,7 +19,7 @@ import tools.jackson.core.type.TypeReference;
 import tools.jackson.databind.json.JsonMapper;
 
 /**
- * Translates page text sentence by sentence. Unknown sentences, such as those of custom
+ * Translates page text sentence by sentence. Unknown sentences, such as those in custom
  * rules, stay in English.
  */
 final class Phrasebook {
@@ -37,7 +37,10 @@ final class Phrasebook {
 
 	private static final Pattern BETWEEN_SENTENCES = Pattern.compile("(?<=[.?!][”)]?)[ \\n](?=[\\p{L}\\d“(])");
 
-	/** No known phrase is longer, and matching long texts is slow. */
+	/**
+	 * Maximum text length to match, because matching is slow and all known phrases fit
+	 * this limit.
+	 */
 	private static final int LONGEST = 1500;
 
 	private static final long REMEMBERED = 20_000;
@@ -52,7 +55,7 @@ final class Phrasebook {
 
 	/**
 	 * Creates a phrasebook.
-	 * @param pairs English and its translation
+	 * @param pairs English texts mapped to their translations
 	 * @param unknown receives untranslated sentences
 	 * @throws IllegalArgumentException if a translation doesn't match its English text
 	 */
@@ -142,7 +145,7 @@ final class Phrasebook {
 	}
 
 	/**
-	 * Translates sentences or list items separately. Returns empty if any has no
+	 * Translates sentences or list items separately. Returns empty if any part has no
 	 * translation.
 	 */
 	private Optional<String> inParts(String text) {

@@ -10,9 +10,9 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The phrasebook of every language but English.
+ * The phrasebooks for all languages except English.
  *
- * @param books by their language
+ * @param books the phrasebooks, keyed by language
  */
 record Phrasebooks(Map<Language, Phrasebook> books) {
 

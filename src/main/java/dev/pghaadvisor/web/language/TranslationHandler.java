@@ -19,9 +19,9 @@ import org.thymeleaf.model.IText;
 import org.unbescape.html.HtmlEscape;
 
 /**
- * Translates the text between two tags, and attributes that people read or hear. Code and
- * elements marked with {@code translate="no"} are left unchanged. Thymeleaf creates one
- * handler for each page.
+ * Translates text nodes and user-facing attributes, including those for screen readers.
+ * Code and elements marked with {@code translate="no"} are left unchanged. Thymeleaf
+ * creates one handler for each page.
  */
 public final class TranslationHandler extends AbstractTemplateHandler {
 
@@ -135,7 +135,7 @@ public final class TranslationHandler extends AbstractTemplateHandler {
 		return (value == null) ? tag : getContext().getModelFactory().setAttribute(tag, attribute, translated(value));
 	}
 
-	/** Whether the tag is used in link previews. */
+	/** Returns whether the tag is used in link previews. */
 	private static boolean describes(IProcessableElementTag tag) {
 		return "description".equals(tag.getAttributeValue("name"))
 				|| startsWithOpenGraph(tag.getAttributeValue("property"));

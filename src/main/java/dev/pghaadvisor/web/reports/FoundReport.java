@@ -13,7 +13,7 @@ public final class FoundReport {
 	}
 
 	/**
-	 * The report.
+	 * Returns the report that the lookup found.
 	 * @throws ResponseStatusException 404 if it never existed, 410 if it was deleted
 	 */
 	public static StoredReport of(Lookup lookup) {

@@ -115,7 +115,7 @@ class ReportController {
 			.body(file);
 	}
 
-	/** Shows a file with its reasons beside it. */
+	/** Shows a file alongside the reasons for its settings. */
 	@GetMapping({ "/r/{token}/read", "/r/{token}/read/{*path}" })
 	String read(@PathVariable String token, @PathVariable(required = false) @Nullable String path,
 			@RequestParam(required = false) @Nullable String beside, Model model) {
@@ -131,7 +131,10 @@ class ReportController {
 		return this.reports.files(FoundReport.of(this.reports.find(token)));
 	}
 
-	/** Answers and inventory as hidden fields, to keep addresses out of links. */
+	/**
+	 * Returns the answers and inventory as hidden fields, to keep IP addresses out of
+	 * links.
+	 */
 	private Map<String, String> again(StoredReport report) {
 		Map<String, String> fields = new LinkedHashMap<>(answers(report));
 		Map<String, Object> inventory = report.inventory();

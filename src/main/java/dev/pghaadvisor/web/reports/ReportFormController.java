@@ -40,7 +40,10 @@ import org.springframework.web.bind.annotation.PostMapping;
 import org.springframework.web.bind.annotation.RequestParam;
 import org.springframework.web.server.ResponseStatusException;
 
-/** Stores a report from a form, and deletes it for the browser that created it. */
+/**
+ * Stores a report from a form submission, and lets the browser that created the report
+ * delete it.
+ */
 @Controller
 class ReportFormController {
 
@@ -106,8 +109,8 @@ class ReportFormController {
 				ResponseCookie.from(DELETION_COOKIE, created.deletionToken())
 					.path("/r/" + created.token())
 					.httpOnly(true)
-					// Lax lets the owner delete after following the shared link. Forms on
-					// other sites still can't.
+					// SameSite=Lax lets the owner delete the report after following the
+					// shared link. Forms on other sites still can't delete it.
 					.sameSite("Lax")
 					.secure(this.properties.secure())
 					.maxAge(Duration.ofDays(365))
@@ -118,7 +121,7 @@ class ReportFormController {
 		return "created";
 	}
 
-	/** Handles a GET of the form's target URL. */
+	/** Handles a GET request to the form's target URL. */
 	@GetMapping("/reports")
 	String backToTheQuestions() {
 		return "redirect:/advisor";

@@ -64,7 +64,7 @@ class ContainerConfiguration {
 				super.invoke(request, response);
 				return;
 			}
-			// The container may already have rejected the request.
+			// The container might already have rejected the request.
 			response.setSuspended(false);
 			response.setError();
 			response.setStatus(HttpServletResponse.SC_BAD_REQUEST);
@@ -93,9 +93,9 @@ class ContainerConfiguration {
 						<!DOCTYPE html>
 						<html lang="en"><head><title>%d: this request cannot be read</title></head>
 						<body><h1>This request cannot be read</h1>
-						<p>Its address contains invalid characters, or it is not an HTTP request.</p>
-						<p><a href="/">To the start</a></p>
-						<p>If you ask for help, give this request id: <code>%s</code></p></body></html>
+						<p>The URL contains invalid characters, or the request is not valid HTTP.</p>
+						<p><a href="/">Home page</a></p>
+						<p>If you ask for help, quote this request id: <code>%s</code></p></body></html>
 						""".formatted(response.getStatus(), RequestId.current()));
 				response.finishResponse();
 			}

@@ -21,7 +21,9 @@ import org.springframework.web.bind.annotation.RequestMapping;
 import org.springframework.web.servlet.ModelAndView;
 import org.springframework.web.util.UriComponentsBuilder;
 
-/** Renders unhandled errors as a page, or as problem details (RFC 9457) for programs. */
+/**
+ * Renders unhandled errors as a page, or as problem details (RFC 9457) for API clients.
+ */
 @Controller
 @RequestMapping("/error")
 public class ErrorPages extends AbstractErrorController {

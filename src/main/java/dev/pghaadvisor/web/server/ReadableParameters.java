@@ -19,8 +19,8 @@ import org.springframework.stereotype.Component;
 import org.springframework.web.filter.OncePerRequestFilter;
 
 /**
- * Treats malformed or excessive parameters as client errors. Posted forms use only the
- * body, to keep names and addresses out of links.
+ * Treats malformed or excessive parameters as client errors. Form posts are read from the
+ * body only, to keep names and addresses out of links.
  */
 @Component
 @Order(Ordered.HIGHEST_PRECEDENCE + 3)
@@ -49,8 +49,8 @@ class ReadableParameters extends OncePerRequestFilter {
 	}
 
 	/**
-	 * Ignores the requested locales, because Tomcat throws on more than ten. Pages are
-	 * translated after rendering.
+	 * Ignores the requested locales, because Tomcat throws an exception if there are more
+	 * than ten. Pages are translated after rendering.
 	 */
 	private static final class English extends HttpServletRequestWrapper {
 

@@ -28,7 +28,7 @@ public final class RequestId extends ValveBase {
 	 */
 	private static final String KEY = "http.request.id";
 
-	/** Accepted ids from a proxy, which are safe in logs and pages. */
+	/** Pattern for proxy-supplied ids that are safe to show in logs and pages. */
 	private static final Pattern PLAIN = Pattern.compile("[A-Za-z0-9_-]{1,64}");
 
 	RequestId() {
@@ -50,7 +50,7 @@ public final class RequestId extends ValveBase {
 		}
 	}
 
-	/** Id of the current request, or a dash as in the log. */
+	/** Returns the current request's id, or a dash if there is none, as the log does. */
 	public static String current() {
 		return Objects.requireNonNullElse(MDC.get(KEY), "-");
 	}

@@ -26,9 +26,9 @@ import org.springframework.stereotype.Component;
 import org.springframework.web.filter.OncePerRequestFilter;
 
 /**
- * Rate-limits each client address. Each instance counts in its own memory, so two
- * instances allow twice as much. Runs early, so it also counts requests that later
- * filters reject.
+ * Rate-limits each client address. Counters are kept in memory per instance, so two
+ * instances allow twice as many requests. This filter runs early, so it also counts
+ * requests that later filters reject.
  */
 @Component
 @Order(Ordered.HIGHEST_PRECEDENCE + 2)
@@ -51,8 +51,8 @@ class RequestLimits extends OncePerRequestFilter {
 	private static final List<String> RECOMMENDATIONS = List.of("/advisor", "/advice", "/r/", "/api/v1/bundle.zip");
 
 	/**
-	 * Concurrent requests per address. Low enough that slow uploads can't take all 1,000
-	 * threads, and high enough for an office behind one address.
+	 * Maximum number of concurrent requests per IP address. The limit stops slow uploads
+	 * from using all 1,000 threads, but is high enough for an office sharing one address.
 	 */
 	static final int OPEN_AT_ONCE = 400;
 
@@ -72,9 +72,7 @@ class RequestLimits extends OncePerRequestFilter {
 		.expireAfterAccess(FORGET_AFTER)
 		.build();
 
-	/**
-	 * Counts the open requests of each client, however long they take.
-	 */
+	/** Counts each client's open requests, however long they take. */
 	private final ConcurrentMap<String, Integer> open = new ConcurrentHashMap<>();
 
 	RequestLimits(WebProperties properties) {
@@ -104,8 +102,8 @@ class RequestLimits extends OncePerRequestFilter {
 	}
 
 	/**
-	 * The client's address without a port, which some proxies append. For IPv6 it is the
-	 * /64, since one machine can use that whole subnet.
+	 * The client's address without a port, which some proxies append. For IPv6, the /64
+	 * prefix is used, since one machine can use that whole subnet.
 	 */
 	private static String client(String address) {
 		int colon = address.indexOf(':');
@@ -130,8 +128,8 @@ class RequestLimits extends OncePerRequestFilter {
 	}
 
 	/**
-	 * Charges for the request. Returns 0, or the seconds until the client has enough
-	 * points.
+	 * Deducts the request's cost from the client's points. Returns 0, or the seconds
+	 * until the client has enough points.
 	 */
 	private static long secondsToWait(Bucket points, HttpServletRequest request) {
 		if (UNCOUNTED.stream().anyMatch(request.getRequestURI()::startsWith)) {

@@ -28,12 +28,12 @@ class SecurityConfiguration {
 	@Bean
 	SecurityFilterChain headersAndForms(HttpSecurity http, WebProperties properties) throws Exception {
 		CookieCsrfTokenRepository tokens = new CookieCsrfTokenRepository();
-		// With Strict, following an external link would replace the token and break forms
-		// in other tabs.
+		// With SameSite=Strict, following an external link would replace the token and
+		// break forms in other tabs.
 		tokens.setCookieCustomizer((cookie) -> cookie.sameSite("Lax").path("/").secure(properties.secure()));
 		return http.authorizeHttpRequests((requests) -> requests.anyRequest().permitAll())
 			.sessionManagement((session) -> session.sessionCreationPolicy(SessionCreationPolicy.STATELESS))
-			// The API takes application/json only, which no cross-site form can send.
+			// The API accepts only application/json, which no cross-site form can send.
 			.csrf((csrf) -> csrf.csrfTokenRepository(tokens).ignoringRequestMatchers("/api/**"))
 			.formLogin(AbstractHttpConfigurer::disable)
 			.httpBasic(AbstractHttpConfigurer::disable)

@@ -32,7 +32,7 @@ public class StoreTrouble {
 	public static void tell(RuntimeException ex, HttpServletResponse response) {
 		Logger log = LoggerFactory.getLogger(StoreTrouble.class);
 		// Log one line only, because every request fails while the database is down.
-		log.error("The store does not answer: {}", NestedExceptionUtils.getMostSpecificCause(ex).toString());
+		log.error("The store is not responding: {}", NestedExceptionUtils.getMostSpecificCause(ex).toString());
 		log.debug("Stack trace of the store failure", ex);
 		response.setStatus(HttpServletResponse.SC_SERVICE_UNAVAILABLE);
 		response.setHeader(HttpHeaders.RETRY_AFTER, SECONDS);

@@ -9,8 +9,8 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
 /**
  * This instance's URL and rate limits.
  *
- * @param publicUrl the address in share links. The Host header is never trusted
- * @param limits how many requests one client can make
+ * @param publicUrl the base URL for share links. The Host header is never trusted
+ * @param limits the per-client rate limits
  */
 @ConfigurationProperties("advisor")
 public record WebProperties(@DefaultValue("http://localhost:8080") URI publicUrl, @DefaultValue Limits limits) {
@@ -27,12 +27,12 @@ public record WebProperties(@DefaultValue("http://localhost:8080") URI publicUrl
 		}
 	}
 
-	/** Whether share links work only on this machine. */
+	/** Returns whether share links work only on this machine. */
 	public boolean local() {
 		return List.of("localhost", "127.0.0.1", "[::1]").contains(this.publicUrl.getHost());
 	}
 
-	/** Whether browsers reach this instance over TLS. */
+	/** Returns whether browsers reach this instance over TLS. */
 	public boolean secure() {
 		return "https".equals(this.publicUrl.getScheme());
 	}
@@ -44,11 +44,11 @@ public record WebProperties(@DefaultValue("http://localhost:8080") URI publicUrl
 	}
 
 	/**
-	 * Limits the requests of one client address.
+	 * Rate limits per client IP address.
 	 *
-	 * @param enabled whether there is a limit at all
-	 * @param perMinute points that refill over a minute. A recommendation costs 3 points,
-	 * and storing a report costs 10
+	 * @param enabled whether rate limiting is enabled
+	 * @param perMinute the number of points refilled per minute. A recommendation costs 3
+	 * points, and storing a report costs 10
 	 */
 	record Limits(@DefaultValue("true") boolean enabled, @DefaultValue("6000") long perMinute) {
 

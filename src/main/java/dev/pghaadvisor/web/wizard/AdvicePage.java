@@ -40,7 +40,7 @@ public class AdvicePage {
 
 	/**
 	 * Shows the recommendation, even if the inventory has errors.
-	 * @param typed the fields of the inventory, and the user's assumptions about a year
+	 * @param typed the inventory fields and the user's availability assumptions
 	 */
 	public String show(GivenAnswers given, MultiValueMap<String, String> typed, Model model) {
 		List<InputError> errors = new ArrayList<>(TypedCoverPage.errors(typed));
@@ -54,8 +54,8 @@ public class AdvicePage {
 	}
 
 	/**
-	 * Shows the recommendation for the same number of example hosts, with each error
-	 * beside its field.
+	 * Shows each error beside its field, and bases the recommendation on the same number
+	 * of example hosts.
 	 */
 	public String showWithErrors(GivenAnswers given, MultiValueMap<String, String> typed, List<InputError> errors,
 			Model model) {
@@ -84,7 +84,7 @@ public class AdvicePage {
 
 	/**
 	 * Adds the data that all recommendation pages share.
-	 * @param query parameters, which may include the user's assumptions
+	 * @param query the query parameters, which can include the user's assumptions
 	 */
 	AssumptionForm fill(GivenAnswers given, Recommendation recommendation, MultiValueMap<String, String> query,
 			Model model) {
@@ -99,7 +99,7 @@ public class AdvicePage {
 		model.addAttribute("newClusterLink", GivenAnswers.link("/advice", recommendation.given()));
 		model.addAttribute("hasBundle", recommendation.hasBundle());
 		model.addAttribute("filesLink", GivenAnswers.link("/advice/files/README.md", carried));
-		// Rendered on demand, because only the panel beside the questions shows it.
+		// Render the config on demand, because only the side panel shows it.
 		Supplier<List<ChangedFiles.Line>> config = () -> ChangedFiles.unchanged(recommendation, given.carried());
 		model.addAttribute("config", config);
 		model.addAttribute("compareLink",

@@ -21,7 +21,7 @@ import org.springframework.util.MultiValueMap;
  * Form for the availability assumptions. Values that differ from the defaults are kept in
  * the link.
  *
- * @param groups one for each event, or empty if there is no cluster
+ * @param groups one group per event, or empty if there is no cluster
  * @param carried parameters to keep in the link
  * @param assumptions the defaults, overridden by the user's valid numbers, or null if
  * there is no cluster
@@ -34,7 +34,10 @@ record AssumptionForm(List<Group> groups, Map<String, String> carried, @Nullable
 
 	private static final String MINUTES = "-minutes";
 
-	/** Limits the digits and allows a decimal comma. The range is checked separately. */
+	/**
+	 * Limits the number of digits and allows a decimal comma. The range is checked
+	 * separately.
+	 */
 	private static final Pattern NUMBER = Pattern.compile("[0-9]{1,6}([.,][0-9]{1,3})?");
 
 	/** The form fields of one event, with the reason for their defaults. */
@@ -82,7 +85,7 @@ record AssumptionForm(List<Group> groups, Map<String, String> carried, @Nullable
 		return names;
 	}
 
-	/** The fields whose number cannot be used, for the list of errors. */
+	/** The fields with invalid numbers, for the error summary. */
 	public List<FormField> wrong() {
 		return this.groups.stream()
 			.flatMap((group) -> group.fields().stream())
@@ -95,7 +98,7 @@ record AssumptionForm(List<Group> groups, Map<String, String> carried, @Nullable
 		return this.groups.stream().filter((group) -> group.fields().contains(field)).findFirst().orElseThrow().title();
 	}
 
-	/** Whether the user changed any number. */
+	/** Returns whether the user changed any number. */
 	public boolean changed() {
 		return !this.carried.isEmpty();
 	}
@@ -141,7 +144,7 @@ record AssumptionForm(List<Group> groups, Map<String, String> carried, @Nullable
 				taker.take(usual);
 				this.carried.put(name, typed);
 				return new FormField(name, name, label, hint, typed,
-						"Enter a number from 0 to %d, such as 0.5. Until then, %s counts.".formatted(most,
+						"Enter a number from 0 to %d, such as 0.5. Until then, %s is used.".formatted(most,
 								text(usual)));
 			}
 			taker.take(number);

@@ -42,7 +42,7 @@ class CarriedAnswers implements WebMvcConfigurer, HandlerInterceptor {
 		}
 	}
 
-	/** The page's answers, or else those in its URL. */
+	/** Returns the answers from the page's model, falling back to those in the URL. */
 	private Map<String, String> carried(@Nullable String address, Map<String, Object> model) {
 		MultiValueMap<String, String> query = GivenAnswers.parameters("?" + ((address != null) ? address : ""))
 			.orElseGet(LinkedMultiValueMap::new);

@@ -13,9 +13,9 @@ import dev.pghaadvisor.web.input.GivenAnswers;
 /**
  * Lists the files that an answer changed.
  *
- * @param title how many files and lines
+ * @param title a heading with the number of changed files and lines
  * @param files the files to show, config files first
- * @param more how many are not shown
+ * @param more the number of files not shown
  */
 record ChangedFiles(String title, List<Line> files, int more) {
 
@@ -26,9 +26,10 @@ record ChangedFiles(String title, List<Line> files, int more) {
 		.thenComparing((line) -> !line.name().startsWith("/etc/"));
 
 	/**
-	 * One file.
+	 * An entry in the file list.
 	 *
-	 * @param link its page with the changed lines marked, or empty if it is gone
+	 * @param link a link to the file with its changes highlighted, or empty if the file
+	 * was removed
 	 * @param raw the whole file, for copying
 	 */
 	record Line(String name, String words, String link, String raw, Excerpt excerpt) {
@@ -50,7 +51,7 @@ record ChangedFiles(String title, List<Line> files, int more) {
 				Math.max(0, changes.size() - MOST));
 	}
 
-	/** Patroni's config, which the panel shows while no answer has changed a file. */
+	/** Patroni's config, which the panel shows until an answer changes a file. */
 	static List<Line> unchanged(Recommendation recommendation, Map<String, String> answers) {
 		String end = GivenAnswers.link("", answers);
 		return FileChange.all(recommendation)

@@ -15,7 +15,7 @@ record Excerpt(List<Row> rows, boolean onlyComments) {
 
 	private static final int CONTEXT = 2;
 
-	/** Two file names and the position of the first hunk. */
+	/** Number of diff header lines: two file names and the first hunk's position. */
 	private static final int DIFF_HEADER = 3;
 
 	/** A line, marked as in a unified diff: plus, minus or a space. */

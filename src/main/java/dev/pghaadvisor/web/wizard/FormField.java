@@ -3,7 +3,7 @@ package dev.pghaadvisor.web.wizard;
 /**
  * A form input. Its error is empty if the value is valid.
  *
- * @param lines whether it has a line for each entry
+ * @param lines whether the input has one entry per line
  */
 record FormField(String name, String id, String label, String hint, String value, String error, boolean lines) {
 

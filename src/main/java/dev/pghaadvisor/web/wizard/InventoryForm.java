@@ -32,14 +32,14 @@ import org.springframework.util.MultiValueMap;
 /**
  * The inventory form, which keeps the user's input and shows errors beside their fields.
  *
- * @param groups the cluster's fields by part of the form, or empty if there is nothing to
+ * @param groups the cluster's fields by form section, or empty if there is nothing to
  * fill in
  * @param hosts the fields of each host
  * @param pasted the text box for all hosts
- * @param questions the questions that belong to the hosts
- * @param general errors that belong to no field
+ * @param questions the questions about the hosts
+ * @param general errors that aren't tied to a field
  * @param built the entry point, and the size of a running cluster
- * @param unfolded whether the optional fields have an error or the user's own hosts
+ * @param unfolded whether the optional fields contain an error or the user's own hosts
  */
 record InventoryForm(Map<String, List<FormField>> groups, List<HostFields> hosts, @Nullable FormField pasted,
 		List<QuestionView> questions, List<String> general, Map<String, String> built, boolean unfolded) {
@@ -52,8 +52,8 @@ record InventoryForm(Map<String, List<FormField>> groups, List<HostFields> hosts
 	private static final Pattern LINE = Pattern.compile("databaseRoles\\[([0-9]{1,4})\\]");
 
 	/**
-	 * Generic messages that the form omits, because the "Enter ..." hint says the same.
-	 * List entries keep the message, since it names the invalid entry.
+	 * Generic messages that the form omits, because the "Enter ..." hint already covers
+	 * them. List entries keep the message, since it identifies the invalid entry.
 	 */
 	private static final Pattern SAYS_NO_MORE = Pattern
 		.compile("(?s)\".*\" is not an? .*|.* is out of range|This is too long");
@@ -68,8 +68,9 @@ record InventoryForm(Map<String, List<FormField>> groups, List<HostFields> hosts
 	}
 
 	/**
-	 * Builds the form from the user's input, or else from the inventory.
-	 * @param plan null if the advice is blocked, which leaves nothing to fill in
+	 * Builds the form from the user's input, falling back to the inventory.
+	 * @param plan the plan, or null if no design can be recommended and there is nothing
+	 * to fill in
 	 */
 	static InventoryForm of(@Nullable ClusterPlan plan, MultiValueMap<String, String> typed, List<InputError> errors) {
 		if (plan == null) {
@@ -85,7 +86,7 @@ record InventoryForm(Map<String, List<FormField>> groups, List<HostFields> hosts
 				.add(reader.field("", field)));
 		groups.put(REPORT,
 				List.of(reader.field("madeFor", "For", "The person or group that decides."),
-						reader.field("madeBy", "By", "The person who proposes it."),
+						reader.field("madeBy", "By", "The person proposing the design."),
 						reader.field("purpose", "Purpose", "The application or system that needs the cluster.")));
 		List<HostFields> hosts = new ArrayList<>();
 		for (Host host : plan.hosts()) {
@@ -98,8 +99,8 @@ record InventoryForm(Map<String, List<FormField>> groups, List<HostFields> hosts
 		Map<String, String> built = new LinkedHashMap<>(typed.toSingleValueMap());
 		built.keySet().retainAll(Built.FIELDS);
 		built.putIfAbsent("entry", plan.shape().entry().id());
-		// Loaded hosts come with every question, because leaving the page without
-		// JavaScript would lose them.
+		// Show all questions once hosts are loaded, because leaving the page without
+		// JavaScript would lose the hosts.
 		boolean loaded = typed.containsKey("hosts[0].name") && !TypedInventory.isPasted(typed);
 		boolean wrong = Stream
 			.concat(Stream.of("CLUSTER", "NETWORK", "SIZES", REPORT)
@@ -113,7 +114,7 @@ record InventoryForm(Map<String, List<FormField>> groups, List<HostFields> hosts
 				messages(errors, reader.shown), built, wrong || loaded);
 	}
 
-	/** The cluster's fields in the order of the page. */
+	/** The cluster's fields in page order. */
 	public List<FormField> fields() {
 		return Stream.concat(Stream.ofNullable(this.pasted), this.groups.values().stream().flatMap(List::stream))
 			.toList();
@@ -171,7 +172,7 @@ record InventoryForm(Map<String, List<FormField>> groups, List<HostFields> hosts
 			this.errors = errors;
 		}
 
-		/** The fields to ask for. Derived fields may have no value yet. */
+		/** The fields to ask for. Derived fields might not have a value yet. */
 		Stream<InventoryField<?>> asked(List<InventoryField<?>> fields, Map<InventoryField<?>, Object> values,
 				Set<Role> roles) {
 			return fields.stream()

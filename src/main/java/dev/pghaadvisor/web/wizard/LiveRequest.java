@@ -9,18 +9,21 @@ import jakarta.servlet.http.HttpServletResponse;
 import org.springframework.http.HttpHeaders;
 
 /**
- * Handles the headers of htmx fragment requests. The browser's current URL holds the
+ * Handles the headers of htmx fragment requests. The browser's current URL contains the
  * previous answers, so no session is needed.
  */
 final class LiveRequest {
 
-	/** Header of htmx requests. */
+	/** The header that marks htmx requests. */
 	static final String HEADER = "HX-Request";
 
-	/** Header of htmx requests that restore a whole page after Back or Forward. */
+	/**
+	 * The header that marks htmx requests that restore a whole page after Back or
+	 * Forward.
+	 */
 	static final String HISTORY_HEADER = "HX-History-Restore-Request";
 
-	/** Header with the URL in the address bar. */
+	/** The header that contains the browser's current URL. */
 	static final String SHOWN_HEADER = "HX-Current-URL";
 
 	private static final String NEW_ADDRESS = "HX-Push-Url";
@@ -33,7 +36,7 @@ final class LiveRequest {
 		response.addHeader(HttpHeaders.VARY, HEADER + ", " + HISTORY_HEADER);
 	}
 
-	/** The answers of the previous page, if any. */
+	/** The answers from the previous page, if any. */
 	static Optional<GivenAnswers> before(Questionnaire questionnaire, String shown) {
 		return shown.isEmpty() ? Optional.empty() : Optional.of(GivenAnswers.ofAddress(questionnaire, shown));
 	}

@@ -11,12 +11,12 @@ import dev.pghaadvisor.web.input.GivenAnswers;
 /**
  * A question as the wizard shows it.
  *
- * @param prompt where it is asked
+ * @param prompt the question and its place in the wizard
  * @param given all answers so far
  */
 record QuestionView(Prompt prompt, GivenAnswers given) {
 
-	/** The questions of one part of the wizard. */
+	/** The questions in one part of the wizard. */
 	static List<QuestionView> at(Prompt.Place place, GivenAnswers given) {
 		return all(given).filter((view) -> view.prompt.isAt(place)).toList();
 	}
@@ -44,8 +44,8 @@ record QuestionView(Prompt prompt, GivenAnswers given) {
 	}
 
 	/**
-	 * Says where the derived answer comes from. Empty for a running cluster, whose
-	 * answers change only when the user edits them.
+	 * Explains where the derived answer comes from. The text is empty for a running
+	 * cluster, whose answers change only when the user edits them.
 	 */
 	public String origin() {
 		return this.given.built().isEmpty() ? this.prompt.derive().map(Prompt.Derivation::note).orElse("") : "";

@@ -29,7 +29,7 @@ import org.springframework.web.bind.annotation.RequestHeader;
 import org.springframework.web.bind.annotation.RequestParam;
 
 /**
- * Asks the questions and shows the recommendation. The query string holds the answers.
+ * Asks the questions and shows the recommendation. The query string contains the answers.
  */
 @Controller
 class WizardController {
@@ -92,7 +92,7 @@ class WizardController {
 		this.writer.consequence(consult(before), now).ifPresent((consequence) -> {
 			model.addAttribute("consequence", consequence);
 			List<FileChange> files = consequence.files();
-			// Don't list every file as new if there were none before.
+			// Don't list every file as new if there were no files before.
 			if (files.stream().anyMatch((file) -> file.presence() == FileChange.Presence.CHANGED)) {
 				model.addAttribute("changedFiles", ChangedFiles.of(files, before.carried(), given.carried()));
 			}
@@ -118,16 +118,16 @@ class WizardController {
 	}
 
 	/**
-	 * Allows private caching, because Firefox forgets the form input of no-store pages on
-	 * Back.
+	 * Allows private caching, because Firefox clears the form when the user goes back to
+	 * a no-store page.
 	 */
 	private static void remember(HttpServletResponse response) {
 		response.setHeader(HttpHeaders.CACHE_CONTROL, "no-cache, private");
 	}
 
 	/**
-	 * Shows the recommendation for an earlier report. Its names and addresses are posted,
-	 * to keep them out of links.
+	 * Shows the recommendation for an earlier report. The report's names and addresses
+	 * are posted, to keep them out of links.
 	 */
 	@PostMapping(path = "/advice", consumes = MediaType.APPLICATION_FORM_URLENCODED_VALUE)
 	String adviceAgain(@RequestParam MultiValueMap<String, String> typed, Model model) {
@@ -155,7 +155,7 @@ class WizardController {
 		return all;
 	}
 
-	/** The section to open among all questions, or empty for the short wizard. */
+	/** The section to open in the full questionnaire, or empty for the short wizard. */
 	private static String step(Questionnaire questionnaire, MultiValueMap<String, String> query) {
 		String id = query.getFirst(GivenAnswers.STEP);
 		return (id == null) ? ""

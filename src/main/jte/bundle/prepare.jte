@@ -4,7 +4,7 @@
 # Creates this cluster's passwords${cluster.tls() ? " and certificates" : ""} on your machine and copies them into each host's folder.
 #   sh prepare.sh                      create what is missing
 #   sh prepare.sh --from OLD_DIR       reuse the secrets from an older bundle of this cluster
-#   sh prepare.sh --rotate [NAME...]   replace all passwords of a running cluster, or only those named. Then run rotate.yml
+#   sh prepare.sh --rotate [NAME...]   create replacements for all passwords, or only those named. Then run rotate.yml
 @if(cluster.tls())
 #   sh prepare.sh --ca DIR             sign with your own CA: DIR/ca.key, without a passphrase, and DIR/ca.crt, with the CA's
 #                                      certificate first, then its issuers, ending with the root

@@ -1,5 +1,7 @@
-# Real-world situations, and what a senior DBA would recommend. They were written before the rules and test them.
-# Where the two differed, a comment that starts with "Judged" says which one changed, and why.
+# Real-world situations, and what a senior DBA would recommend. These situations were written before the rules
+# and serve as their test cases.
+# Where a rule and an expectation disagreed, a comment starting with "Judged" explains which one changed and
+# why.
 # --- small, and not urgent ---
 - id: monitoring
   title: Zabbix and its database
@@ -10,174 +12,176 @@
   because: This is the article's own example of a cluster that only needs Keepalived.
 - id: lab
   title: A lab
-  told: Students build it, break it and rebuild it.
+  told: Students build the cluster, break it and rebuild it.
   answers: { criticality: lab, workload: small, write-load: low, connections: under-100, availability: best-effort, rto: minutes, rpo: minutes, failover-errors: tolerated, team: none }
   expected: { footprint: simple-3, entry: keepalived }
   says: [updates-wait-for-somebody]
-  because: No one depends on it, and three hosts are enough to learn everything.
+  because: No one depends on this cluster, and three hosts are enough for learning.
 - id: wiki
   title: A company wiki on Debian 12
-  told: Colleagues can do without it for an hour, and we aren't allowed to upgrade yet.
+  told: Staff can do without the wiki for an hour, and we aren't allowed to upgrade yet.
   answers: { criticality: internal, workload: small, write-load: low, connections: under-100, failover-errors: tolerated, platform: debian-12 }
   expected: { footprint: simple-3, entry: keepalived }
   says: [debian-12-needs-the-old-api]
-  because: A small internal tool only needs the simple design. The report must mention the known bug on its platform.
+  because: A small internal tool only needs the simple design. The report must mention the known bug on this platform.
 - id: two-servers
-  title: Two servers and no third
+  title: Only two servers
   told: We've bought two servers for the ticket system, and that's all we have.
   answers: { criticality: internal, workload: small, connections: under-100, failover-errors: tolerated, hosts: two }
   expected: { blocked: two-hosts-have-no-quorum }
-  because: Two hosts can't elect a leader when one fails. They need a third machine, even a small one.
+  because: Two hosts can't elect a leader when one fails. The cluster needs a third machine, even a small one.
 - id: two-servers-and-a-small-one
   title: Two servers and a small virtual machine
-  told: The ticket system gets two servers. A small machine could run next to the monitoring.
+  told: We have two servers for the ticket system. We could run a small VM alongside our monitoring system.
   answers: { criticality: internal, workload: small, connections: under-100, failover-errors: tolerated, hosts: two-and-witness }
   expected: { footprint: simple-2w, entry: keepalived }
   says: [one-replica-only]
   because: etcd needs a third member for its quorum. The witness needs a disk that flushes reliably, but no copy of the data.
 - id: factory
   title: Production records on two servers
-  told: One server in each of the plant's two server rooms, and a small box in the office. We can't lose any committed data.
+  told: We have one server in each of the plant's two server rooms, and a small box in the office. We can't lose any committed data.
   answers: { criticality: business, availability: "99.9", rpo: zero, hosts: two-and-witness, failure-domains: separate }
   expected: { footprint: simple-2w, entry: keepalived }
   says: [one-replica-only, synchronous-commits-wait, without-a-standby-one-copy]
-  because: One replica confirms each commit. While it's down, writes continue with a single copy, and the report must say so.
+  because: One replica confirms each commit. While that replica is down, writes continue with a single copy, and the report must say so.
 - id: two-servers-for-two-losses
-  title: Two servers and a witness, and any two may fail
-  told: Management wants to survive the loss of any two machines.
+  title: Two servers and a witness that must survive two failures
+  told: Management wants the database to survive the failure of any two machines.
   answers: { host-failures: two, hosts: two-and-witness }
   expected: { blocked: two-failures-need-more-hosts }
   because: Losing two machines means losing two of three etcd members, and possibly both copies of the data.
 # --- a department depends on it ---
 - id: nothing-answered
   title: No answers at all
-  told: A department's application, and no one has thought about the rest.
+  told: It's a departmental application, and no one has thought about the requirements yet.
   answers: {}
   expected: { footprint: simple-3, entry: keepalived }
   says: [backups-by-hand, unknown-hardware-may-be-shared]
   because: Nothing here calls for HAProxy or more than three hosts. Five more machines would only save a second per failover.
 - id: department-grows
-  title: A department's application that will read from replicas
+  title: A departmental application that will read from replicas
   told: Our contract says 99.95%, and reports should run on replicas next year.
   answers: { availability: "99.95", read-scaling: planned }
   expected: { footprint: full-3, entry: keepalived }
   says: [replica-reads-lag]
-  because: This is the article's argument about growth. With HAProxy in place, a read endpoint is one more port. Nothing calls for dedicated hosts.
+  because: This is the article's argument about growth. With HAProxy in place, a read endpoint is just one more port. Nothing calls for dedicated hosts.
 - id: ministry-four-hosts
   title: A public register with four hosts
-  told: We get four virtual machines and have promised 99.95%.
+  told: We have four virtual machines and have promised 99.95%.
   answers: { availability: "99.95", hosts: three, failure-domains: shared }
   expected: { footprint: full-3, entry: keepalived }
   says: [shared-hardware-is-one-failure, availability-not-met, full-3-shares-its-fate]
-  because: An SLA like this calls for HAProxy. The shared hardware is the greater risk, and no size meets the SLA on it.
-  # Judged: The expectation changed. It was the simple design, but an SLA matters just as much on shared hardware.
+  because: An SLA like this calls for HAProxy. Shared hardware is the greater risk, and it keeps a cluster of any size from meeting the SLA.
+  # Judged: The expectation changed. We first expected the simple design, but an SLA matters just as much on
+  # shared hardware.
 - id: contract-with-a-database-team
   title: The same SLA with a database team
-  told: Our contract says 99.95%, and a DBA is on call day and night.
+  told: Our contract says 99.95%, and a DBA is on call around the clock.
   answers: { availability: "99.95", team: dba-on-call }
   expected: { footprint: full-3, entry: keepalived }
-  because: A better team is no reason for a weaker design.
+  because: Having a stronger team doesn't justify a weaker design.
 - id: intolerant-accounting
-  title: Accounting that can't repeat transactions
-  told: Every broken transaction is an incident for us.
+  title: An accounting system that can't retry transactions
+  told: Every aborted transaction is an incident for us.
   answers: { failover-errors: not-tolerated, rpo: zero }
   expected: { footprint: full-3, entry: keepalived }
   says: [clients-have-to-retry, synchronous-commits-wait]
-  because: HAProxy closes sessions to a failed leader at once. But first, the report must say that no design keeps a transaction alive.
+  because: HAProxy closes sessions to a failed leader immediately. But the report must first point out that no design preserves open transactions during a failover.
 - id: live-dashboards
   title: Dashboards with data that is seconds old
-  told: We have three hosts. Dashboards read from replicas and can't be more than seconds behind.
+  told: We have three hosts. Dashboards read from replicas and can't be more than a few seconds behind.
   answers: { read-scaling: now, read-age: seconds, hosts: three, work: mixed }
   expected: { footprint: full-3, entry: keepalived }
   says: [replica-reads-lag, replica-reads-can-end, full-3-shares-its-fate]
-  because: HAProxy has to route these reads and leave out lagging replicas. It can run on the same three hosts.
+  because: HAProxy has to route these reads and exclude lagging replicas. HAProxy can run on the same three hosts.
 - id: pooling
   title: Many small services that share connections
   told: A hundred services each have their own pool, and together that's too many connections.
   answers: { routing: pooling, pooler: transaction, connections: over-500 }
   expected: { footprint: simple-3, entry: keepalived }
   says: [transactions-share-connections]
-  because: PgBouncer runs beside PostgreSQL, so the virtual IP serves both.
+  because: PgBouncer runs alongside PostgreSQL, so the virtual IP serves both.
 - id: erp-on-a-san
   title: An ERP system with 800 connections on a SAN
-  told: We have three hosts with disks on the array. The system brings in our revenue, and we've promised 99.95%.
+  told: We have three hosts whose disks are on one storage array. The system brings in our revenue, and we've promised 99.95%.
   answers: { criticality: revenue, availability: "99.95", connections: over-500, storage: san, hosts: three, failure-domains: shared }
   expected: { footprint: full-3, entry: keepalived }
   says: [etcd-shares-slow-disks-of-the-full-design, many-connections-by-hand, shared-hardware-is-one-failure, availability-not-met]
-  because: It earns revenue, so HAProxy is worth running. The biggest problems will be etcd's disk and the memory for 800 processes, and one array under all three hosts can't deliver 99.95%.
+  because: The system earns revenue, so HAProxy is worth running. The biggest problems will be etcd's disk and the memory for 800 processes. Three hosts that share one storage array can't deliver 99.95%.
 # --- workloads ---
 - id: warehouse-on-disks
   title: A 5 TB data warehouse on hard disks
-  told: We load it at night and query it during the day. An hour without it costs little.
+  told: We load the warehouse at night and query it during the day. An hour of downtime doesn't cost us much.
   answers: { criticality: internal, workload: large, work: analytics, storage: hdd, connections: under-100, rto: minutes, rpo: minutes, failover-errors: tolerated, hosts: three }
   expected: { footprint: simple-3, entry: keepalived }
   says: [rebuild-takes-hours, etcd-on-slow-disks]
-  because: Three hosts are enough. Rebuilding a lost copy takes most of a day, and people need to know that beforehand.
+  because: Three hosts are enough. Rebuilding a failed replica takes most of a day, and operators need to know that beforehand.
 - id: analytics-on-replicas
   title: Analysts who read from replicas
   told: Reports run on replicas for an hour and can use data that is minutes old.
   answers: { workload: large, work: analytics, read-scaling: now, read-age: minutes, rto: minutes, connections: under-100 }
   expected: { footprint: full-3, entry: keepalived }
   says: [feedback-lets-the-leader-grow, replica-reads-lag, rebuild-takes-hours]
-  because: Reads need an endpoint of their own, and long queries need time to finish. Memory and planner settings are tuned for analytics, not for short transactions.
+  because: Reads need their own endpoint, and long queries need time to finish. Memory and planner settings are tuned for analytics, not for short transactions.
 - id: telemetry
   title: Telemetry with 20 MB of WAL per second
-  told: Devices send data around the clock and resend what wasn't accepted. We can use as many hosts as it takes.
+  told: Devices send data around the clock and resend anything that wasn't accepted. We can use as many hosts as it takes.
   answers: { criticality: business, workload: large, write-load: heavy, failover-errors: tolerated, rpo: minutes, storage: nvme }
   expected: { footprint: simple-6, entry: keepalived }
   says: [rebuild-takes-hours, async-can-lose-commits]
-  because: etcd would have to wait behind all that WAL, so it gets its own hosts. Nothing calls for HAProxy.
-  # Judged: The expectation changed. It was eight hosts, because no size had dedicated etcd hosts without HAProxy. Now there is one.
+  because: etcd's writes would queue behind all that WAL, so etcd needs dedicated hosts. Nothing calls for HAProxy.
+  # Judged: The expectation changed. The result used to be eight hosts, because no size had dedicated etcd hosts
+  # without HAProxy. That size now exists.
 - id: telemetry-on-three
   title: Telemetry on three hosts
   told: It's the same system, but the plant only has room for three hosts.
   answers: { criticality: internal, workload: large, write-load: heavy, failover-errors: tolerated, rto: minutes, rpo: minutes, storage: nvme, hosts: three }
   expected: { footprint: simple-3, entry: keepalived }
   says: [etcd-beside-heavy-writes, rebuild-takes-hours]
-  because: There's no host left for etcd, so it gets its own disk.
-# --- it earns revenue ---
+  because: There's no spare host for etcd, so it needs a dedicated disk.
+# --- revenue-critical systems ---
 - id: saas
   title: A revenue-earning service with read replicas
-  told: We've promised 99.95%, and web pages read from replicas from day one. Debian, in our own racks.
+  told: We've promised 99.95%, and web pages read from replicas from day one. We run Debian in our own racks.
   answers: { criticality: revenue, availability: "99.95", read-scaling: now, failure-domains: separate }
   expected: { footprint: full-5, entry: keepalived }
   says: [replica-reads-lag]
-  because: A failed HAProxy host only affects HAProxy here. Nothing calls for dedicated etcd hosts.
+  because: With dedicated HAProxy hosts, losing one of them doesn't affect the database. Nothing calls for dedicated etcd hosts.
 - id: booking-on-three
   title: Bookings on three hosts
-  told: Every minute of downtime costs orders. We have three hosts, and someone maintains them during office hours.
+  told: Every minute of downtime costs us orders. We have three hosts, and someone maintains them during office hours.
   answers: { criticality: revenue, hosts: three }
   expected: { footprint: full-3, entry: keepalived }
   says: [unknown-hardware-may-be-shared, full-3-shares-its-fate]
-  because: The article's central case. HAProxy beside Keepalived is not overkill where downtime costs money, and two more small hosts would separate the layers.
+  because: This is the article's main example. Running HAProxy with Keepalived isn't overkill when downtime costs money. Two more small hosts would separate HAProxy from the database.
 - id: bookings-that-poll
   title: Bookings with clients that retry
-  told: The same three hosts, but we've promised nothing, and clients try again after an error.
+  told: We have the same three hosts but no SLA, and clients retry after an error.
   answers: { criticality: revenue, availability: best-effort, failover-errors: tolerated, hosts: three }
   expected: { footprint: full-3, entry: keepalived }
   says: [full-3-shares-its-fate]
-  because: Downtime still costs orders, so HAProxy is worth running.
+  because: Downtime still means lost orders, so HAProxy is worth running.
 - id: bookings-on-two
   title: Bookings on two servers and a witness
-  told: Every minute of downtime costs orders. We have two servers and a small third machine.
+  told: Every minute of downtime costs us orders. We have two servers and a small third machine.
   answers: { criticality: revenue, hosts: two-and-witness }
   expected: { footprint: full-2w, entry: keepalived }
   says: [one-replica-only, full-2w-shares-its-fate]
-  because: The cost of an outage decides the design. The number of hosts decides only its size.
+  because: The cost of an outage determines the design. The number of hosts only determines the cluster size.
 - id: control-room
   title: A control room on three hosts
-  told: Everything stops without it. Three hosts, 99.99% by contract, and DBAs on call.
+  told: Everything stops without the database. We have three hosts, a 99.99% SLA and DBAs on call.
   answers: { criticality: mission-critical, availability: "99.99", rto: 30s, rpo: zero, hosts: three, team: dba-on-call }
   expected: { footprint: full-3, entry: keepalived }
   says: [synchronous-commits-wait, full-3-shares-its-fate]
-  because: It's mission-critical and has a strict SLA. These are the two other cases in which the article runs HAProxy beside Keepalived.
+  because: The system is mission-critical and has a strict SLA. Those are the article's other two reasons for running HAProxy with Keepalived.
 - id: shop
   title: An online shop with a database team
   told: We've promised 99.99%, can't lose an order and must be back within 30 seconds. Web pages read from replicas.
   answers: { criticality: revenue, availability: "99.99", rto: 30s, rpo: zero, read-scaling: now, team: dba-on-call }
   expected: { footprint: full-8, entry: keepalived }
   says: [synchronous-commits-wait, replica-reads-lag]
-  because: With only 53 minutes of downtime a year, no single failure should take down PostgreSQL, etcd and HAProxy together.
+  because: With only 53 minutes of downtime allowed per year, no single failure should take down PostgreSQL, etcd and HAProxy together.
 - id: shop-on-five
   title: The same online shop with five hosts
   told: We won't get more than five hosts.
@@ -194,18 +198,18 @@
   because: Reads need HAProxy, which runs on both servers. There's only one replica to read from.
 - id: shop-with-nobody
   title: An online shop that no one maintains
-  told: It brings in our revenue on three machines of our own, and the agency that built it is gone.
+  told: The shop brings in our revenue and runs on our own three servers. The agency that built it is gone.
   answers: { criticality: revenue, team: none, hosts: three }
   expected: { footprint: simple-3, entry: keepalived }
   says: [nobody-on-duty, updates-wait-for-somebody]
-  because: Without maintenance, every extra component is one more thing that can break and stay broken. They need someone to run it, or a managed service.
+  because: Without maintenance, every extra component is one more thing that can break and stay broken. The owners need either someone to run the cluster or a managed service.
 - id: four-nines-with-nobody
-  title: Four nines and no one to maintain it
+  title: Four nines with no operations staff
   told: The contract says 99.99%. No one is on call, and no one knows PostgreSQL.
   answers: { availability: "99.99", team: none }
   expected: { footprint: simple-3, entry: keepalived }
   says: [nobody-on-duty, availability-not-met]
-  because: No design can keep that promise without people. With fewer programs, there's less to neglect.
+  because: No design can meet that SLA without people to operate it. Fewer components mean less maintenance.
 - id: hospital
   title: Hospital records
   told: Our contract says 99.99%, a database team is on call around the clock, and we can't lose any committed data.
@@ -221,14 +225,14 @@
   says: [two-synchronous-standbys-wait-for-the-slower, clients-have-to-retry]
   because: Both standbys confirm each commit, and etcd runs on other hosts.
 - id: two-losses-on-five
-  title: Five hosts, and any two may fail
-  told: We have five hosts, and two of the database hosts may fail.
+  title: Five hosts that must survive two failures
+  told: We have five hosts and need to survive the failure of two database hosts.
   answers: { host-failures: two, hosts: five }
   expected: { footprint: simple-4w, entry: keepalived }
-  because: Five etcd members keep their majority when two fail.
+  because: A five-member etcd cluster keeps its quorum when two members fail.
 - id: five-nines
   title: Five nines
-  told: The tender says 99.999%.
+  told: The tender requires 99.999%.
   answers: { criticality: mission-critical, availability: "99.999", rto: 30s, rpo: zero, team: dba-on-call, failure-domains: separate }
   expected: { footprint: full-8, entry: keepalived }
   says: [five-nines-are-not-one-cluster]
@@ -243,76 +247,76 @@
 # --- clouds ---
 - id: saas-on-aws
   title: A service in three AWS zones
-  told: Our drivers can list several hosts. We have one machine in each zone, and the service brings in our revenue.
+  told: Our drivers accept a list of hosts. We have one machine in each zone, and the service brings in our revenue.
   answers: { criticality: revenue, network: aws, sites: three, drivers: multi-host }
   expected: { footprint: simple-3, entry: multi-host }
   says: [managed-service-in-clouds, hosts-spread-over-sites]
-  because: Drivers that know every host need neither a load balancer nor HAProxy. With a host in each zone, the cluster survives the loss of a zone. A managed service is worth a look first.
+  because: Drivers with a multi-host connection string need neither a load balancer nor HAProxy. With a host in each zone, the cluster survives the loss of a zone. A managed service is worth a look first.
 - id: aws-readers
   title: AWS with one endpoint for reads
   told: We want one endpoint for writes and one for reads, as we've had elsewhere.
   answers: { network: aws, read-scaling: now, drivers: single-host }
   expected: { footprint: simple-3, entry: cloud-lb }
   says: [cloud-balancer-is-not-proven, replica-reads-lag, managed-service-in-clouds]
-  because: AWS's load balancer can have a listener for writes and one for reads. That's all they asked for, so they don't need HAProxy.
+  because: AWS's load balancer can have a listener for writes and one for reads. The team needs nothing else, so HAProxy is unnecessary.
 - id: aws-traffic-control
   title: AWS with connection limits per application
   told: Every application has its own connection limit, and sessions to a failed leader must be closed.
   answers: { network: aws, routing: advanced }
   expected: { footprint: full-3, entry: cloud-lb }
   says: [traffic-control-by-hand, cloud-balancer-is-not-proven]
-  because: Only a proxy can limit connections. AWS's load balancer can't.
+  because: Only a proxy can limit connections. AWS's load balancer has no connection limits to configure.
 - id: azure-zero-loss
   title: Azure with three machines and zero data loss
   told: We have three virtual machines behind the internal load balancer and can't lose a commit.
   answers: { network: azure, hosts: three, rpo: zero }
   expected: { footprint: simple-3, entry: cloud-lb }
   says: [cloud-balancer-is-not-proven, synchronous-commits-wait]
-  because: The load balancer sends connections straight to PostgreSQL, which takes care of confirming commits.
+  because: The load balancer sends connections straight to PostgreSQL, and synchronous replication protects the commits.
 - id: azure-readers
   title: Azure with one endpoint for reads
   told: Web pages read from replicas behind the internal load balancer.
   answers: { network: azure, read-scaling: now, drivers: single-host }
   expected: { footprint: full-3, entry: cloud-lb }
   says: [cloud-balancer-is-not-proven, replica-reads-lag]
-  because: Azure's load balancer can't use one port of a machine in two rules, so HAProxy provides a separate port for reads.
+  because: Azure's load balancer can't use the same backend port in two rules, so HAProxy provides a separate port for reads.
 - id: four-nines-on-gcp
   title: Four nines behind Google's load balancer
-  told: It handles the payments of all branches. We can't lose a commit, and a database team is on call day and night.
+  told: The system handles payments for all our branches. We can't lose a commit, and a database team is on call around the clock.
   answers: { criticality: mission-critical, availability: "99.99", rpo: zero, network: gcp, team: dba-on-call, failure-domains: separate }
   expected: { footprint: simple-6, entry: cloud-lb }
   says: [synchronous-commits-wait, cloud-balancer-is-not-proven]
-  because: Google's load balancer replaces HAProxy, but it doesn't separate etcd from PostgreSQL. That takes three small etcd hosts.
+  because: Google's load balancer replaces HAProxy, but it doesn't separate etcd from PostgreSQL. Separating the two requires three small etcd hosts.
 - id: two-losses-and-drivers
-  title: Any two database hosts may fail, and drivers know every host
-  told: Two hosts can be down at once, one in maintenance and one broken. All our drivers accept a list.
+  title: Surviving two database host failures with multi-host drivers
+  told: Two hosts can be down at once, one in maintenance and one broken. All our drivers accept a list of hosts.
   answers: { criticality: revenue, host-failures: two, drivers: multi-host, team: dba-on-call }
   expected: { footprint: simple-6, entry: multi-host }
   says: [unknown-hardware-may-be-shared]
   because: To survive two failures, you need a third copy and etcd on other hosts, but not HAProxy.
 - id: azure-with-nobody
   title: Azure with no one on call
-  told: We're three developers without an operations team. It should just work.
+  told: We're three developers without an operations team. The database should just work.
   answers: { network: azure, team: none, criticality: business }
   expected: { footprint: simple-3, entry: cloud-lb }
   says: [managed-service-first, nobody-on-duty]
-  because: They should use a managed service. If they build their own cluster anyway, it should have as few components as possible.
+  because: This team should use a managed service. If they build their own cluster anyway, it should have as few components as possible.
 - id: gcp-pooling
   title: Google Cloud with a pooler
   told: Our cloud functions open thousands of short connections.
   answers: { network: gcp, routing: pooling, pooler: transaction }
   expected: { footprint: simple-3, entry: cloud-lb }
   says: [transactions-share-connections, cloud-balancer-is-not-proven]
-  because: PgBouncer runs beside PostgreSQL, and the load balancer already finds the leader.
+  because: PgBouncer runs alongside PostgreSQL, and the load balancer already finds the leader.
 - id: small-cloud
-  title: A small cloud without a useful load balancer
+  title: A small cloud without a suitable load balancer
   told: We use OpenStack, with one address in the connection string.
   answers: { network: openstack, drivers: single-host }
   expected: { footprint: simple-3, entry: keepalived }
   says: [other-cloud-has-to-allow-the-address]
-  because: A virtual IP can move there once the provider allows it on each port. If not, the drivers have to know every host.
+  because: On OpenStack, a virtual IP can move between hosts once the provider allows it on each network port. Otherwise, the connection string has to list every host.
 - id: small-cloud-multi-host
-  title: A small cloud, and drivers that know every host
+  title: A small cloud with multi-host drivers
   told: We have three machines at a provider that doesn't forward traffic to additional addresses.
   answers: { network: other-cloud, drivers: multi-host }
   expected: { footprint: simple-3, entry: multi-host }
@@ -320,105 +324,105 @@
 # --- routed, several sites, Kubernetes ---
 - id: routed-behind-a-balancer
   title: Several subnets behind an existing load balancer
-  told: Our network team runs the load balancers, and they support HTTP health checks.
+  told: Our network team runs the load balancers, which support HTTP health checks.
   answers: { network: routed, load-balancer: existing, drivers: single-host }
   expected: { footprint: simple-3, entry: external-lb }
   says: [balancer-is-not-proven]
-  because: The load balancer checks the databases itself. HAProxy behind it would only add a hop.
+  because: The load balancer runs health checks directly against the database hosts. HAProxy behind it would only add a hop.
 - id: pods-that-use-it
   title: Applications in Kubernetes, databases on hosts
-  told: Our pods are in routed networks, and their drivers can list several hosts.
+  told: Our pods are in routed networks, and their drivers accept a list of hosts.
   answers: { network: routed, drivers: multi-host }
   expected: { footprint: simple-3, entry: multi-host }
   because: The drivers find the leader themselves. HAProxy would have nothing to do.
 - id: database-in-kubernetes
   title: The database itself in Kubernetes
-  told: Everything we have runs in the cluster, and PostgreSQL should too.
+  told: Everything we have runs in Kubernetes, and PostgreSQL should too.
   answers: { platform: kubernetes }
   expected: { blocked: kubernetes-takes-an-operator }
-  because: Pods aren't hosts. In Kubernetes, an operator does what these files do.
+  because: The generated files are meant for hosts, not pods. In Kubernetes, an operator sets up and manages the database.
 - id: bank-over-two-sites
   title: Zero data loss across two data centres
-  told: We have two data centres, and losing either of them can't cost us a transaction.
+  told: We have two data centres and can't afford to lose a transaction if either one fails.
   answers: { criticality: mission-critical, availability: "99.99", rpo: zero, sites: two, team: dba-on-call }
   expected: { blocked: zero-loss-needs-a-third-site }
-  because: The standby that confirms a commit may be in the same site as the leader, and one of the two sites has the etcd majority.
+  because: The standby that confirms a commit might be at the same site as the leader. Also, one of the two sites always has the etcd majority.
 - id: two-sites-with-a-loss
-  title: Two data centres that can lose a little
-  told: The second site is for emergencies. Someone will decide when to use it.
+  title: Two data centres where some data loss is acceptable
+  told: The second site is for emergencies. Someone will decide when to fail over to that site.
   answers: { sites: two, rpo: minutes }
   expected: { footprint: simple-3, entry: keepalived }
   says: [two-sites-fail-over-by-decision]
-  because: The cluster stays in one site. The second site needs a standby cluster and someone to make the decision.
+  because: The cluster stays at one site. The second site needs a standby cluster and someone to decide when to promote it.
 - id: bank-over-three-sites
   title: Zero data loss across three sites
-  told: We have three data centres less than 5 ms apart, and our drivers know every host.
+  told: We have three data centres less than 5 ms apart, and our drivers accept a list of hosts.
   answers: { criticality: mission-critical, availability: "99.99", rpo: zero, sites: three, network: routed, drivers: multi-host, team: dba-on-call, failure-domains: separate }
   expected: { footprint: simple-3, entry: multi-host }
   says: [hosts-spread-over-sites, synchronous-commits-wait, commits-cross-sites]
-  because: Each site has one host, and another site confirms each commit. Any one site can fail.
+  because: Each site has one host, and a standby at another site confirms each commit. The cluster survives the failure of any one site.
 - id: reads-over-three-sites
-  title: Three sites with read replicas and one address
+  title: Three sites with read replicas and one endpoint
   told: We have one network across three zones, and web pages read from replicas.
   answers: { criticality: revenue, sites: three, read-scaling: now, rpo: zero }
   expected: { footprint: full-3, entry: keepalived }
   says: [hosts-spread-over-sites, replica-reads-lag]
   because: Each site has one host that runs everything. Two dedicated HAProxy hosts in two of the sites wouldn't add anything.
-# --- less than a cluster ---
+# --- alternatives to a cluster ---
 - id: tool-without-staff
-  title: An internal tool that no one looks at
-  told: We've promised nothing, and no one is on call.
+  title: An internal tool that no one monitors
+  told: We have no SLA, and no one is on call.
   answers: { criticality: internal, availability: best-effort, team: none }
   expected: { footprint: simple-3, entry: keepalived }
   says: [one-server-may-do-without-staff]
-  because: One server with backups serves them better than twelve services that no one maintains. The cluster is the second choice.
+  because: One server with backups suits this team better than twelve services that no one maintains. The cluster is the second choice.
 - id: two-servers-by-hand
-  title: Two servers, and someone to switch them
+  title: Two servers with manual failover
   told: We'll never get a third machine. Half an hour of downtime is fine.
   answers: { hosts: two, rto: minutes, team: dba-on-call }
   expected: { blocked: two-hosts-have-no-quorum }
   says: [two-servers-promote-manually]
-  because: A streaming standby that a person promotes is the usual answer. Automatic failover would risk two primaries.
-# --- a site that only votes, and distant sites ---
+  because: The usual solution is a streaming standby that you promote manually. Automatic failover would risk two primaries.
+# --- witness sites and distant sites ---
 - id: two-rooms-and-a-vote
   title: Two data centres and a small third site
-  told: We can't lose a commit. The third site can run a small machine, but must not hold our data.
+  told: We can't lose a commit. The third site can run a small machine, but must not store our data.
   answers: { criticality: mission-critical, rpo: zero, sites: two-and-witness, hosts: five, team: dba-on-call }
   expected: { footprint: full-4w, entry: keepalived, placement: three-sites, synchronous-node-count: "2" }
   says: [witness-site-only-votes]
-  because: With 2+2+1, either data centre can fail. Two standbys confirm each commit, so one of them is in the other site.
+  because: With a 2+2+1 layout, the cluster survives the failure of either data centre. Two standbys confirm each commit, so one of them is in the other site.
 - id: two-rooms-and-a-vote-on-three
   title: The same sites with three hosts
   told: We have one server in each data centre, and a small machine in the office.
   answers: { sites: two-and-witness, hosts: three }
   expected: { footprint: simple-2w, entry: keepalived, placement: three-sites }
   says: [witness-site-only-votes, one-replica-in-the-other-site]
-  because: The third site only votes, so there are two copies of the data.
+  because: The third site only runs a witness, so there are two copies of the data.
 - id: three-continents
   title: Sites that are 140 ms apart
   told: We have data centres in Europe, America and Asia.
   answers: { sites: distant }
   expected: { footprint: simple-3, entry: keepalived, placement: together }
   says: [distant-sites-get-a-standby-cluster]
-  because: The cluster belongs in one region. Another region gets a standby cluster that someone promotes.
+  because: The cluster belongs in one region. A second region can run a standby cluster that you promote manually.
 - id: distant-without-loss
   title: Distant sites and zero data loss
   told: Our second region is 80 ms away, and we can't lose a commit.
   answers: { criticality: revenue, sites: distant, rpo: zero }
   expected: { footprint: full-5, entry: keepalived, placement: together }
   says: [distant-sites-get-a-standby-cluster, zero-loss-ends-at-the-region]
-  because: Zero loss holds for a failed host. The report must say that it doesn't hold for a failed region.
-# --- what is there already ---
+  because: No committed data is lost when a host fails. The report must say that this guarantee doesn't cover a regional outage.
+# --- existing infrastructure ---
 - id: hetzner
   title: Three cloud servers at Hetzner
-  told: They share a private network, and our application takes one address.
+  told: The servers share a private network, and our application accepts only one address.
   answers: { network: other-cloud, hosts: three }
   expected: { footprint: simple-3, entry: cloud-lb }
   says: [provider-balancer-is-not-proven, managed-service-elsewhere]
-  because: VRRP can't move an address there, but the provider's load balancer can ask Patroni for the leader.
+  because: VRRP can't move a virtual IP at Hetzner, but the provider's load balancer can find the leader with Patroni's health checks.
 - id: routed-without-a-balancer
   title: Three subnets and no load balancer
-  told: Each rack has its own subnet, and our application takes one address.
+  told: Each rack has its own subnet, and our application accepts only one address.
   answers: { network: routed, hosts: three, load-balancer: none, drivers: single-host }
   expected: { footprint: full-5, entry: keepalived }
   says: [routed-needs-two-more-hosts]
@@ -429,36 +433,36 @@
   answers: { network: routed, sites: three, load-balancer: none }
   expected: { footprint: full-3, entry: multi-host }
   says: [routed-sites-share-no-address]
-  because: A virtual IP would depend on one site. With HAProxy on every host, any address leads to the leader.
+  because: A virtual IP would depend on one site. With HAProxy on every host, clients can reach the leader through any of them.
 - id: existing-balancer
   title: A pair of F5s that the network team runs
-  told: All our services are behind them. The database earns revenue and has read replicas.
+  told: All our services are behind the F5s. The database earns revenue and has read replicas.
   answers: { criticality: revenue, read-scaling: now, load-balancer: existing }
   expected: { footprint: simple-3, entry: external-lb }
   says: [balancer-is-not-proven]
-  because: Their load balancer does the work of both HAProxy and Keepalived.
+  because: The existing load balancer does the work of both HAProxy and Keepalived.
 - id: existing-etcd
   title: An etcd cluster that other databases use
   told: We already run etcd for two other Patroni clusters.
   answers: { etcd: existing, hosts: three }
   expected: { footprint: simple-3, entry: keepalived }
   says: [existing-etcd-by-hand]
-  because: They can share it. The report must say how, and that the files install their own.
+  because: The new cluster can share the existing etcd. The report must explain how, and point out that the generated files install a separate etcd.
 - id: existing-etcd-and-two-servers
   title: Two servers and an existing etcd
   told: We have two database servers, and etcd runs on three other machines.
   answers: { etcd: existing, hosts: two }
   expected: { blocked: two-hosts-need-your-etcd }
   says: [two-servers-use-your-etcd]
-  because: Their etcd provides the quorum, so two Patroni members can fail over automatically.
+  because: The existing etcd provides the quorum, so two Patroni members can fail over automatically.
 # --- special needs ---
 - id: ledger
-  title: A ledger that would rather stop than lose
+  title: A ledger that would rather stop than lose data
   told: A commit must never exist on only one disk.
   answers: { criticality: revenue, rpo: zero, without-standby: stop, hosts: three }
   expected: { footprint: full-3, entry: keepalived, synchronous-strict: "on" }
   says: [commits-wait-without-a-standby]
-  because: This is what Patroni's strict synchronous mode is for. With two standbys, one can fail.
+  because: This is what Patroni's strict synchronous mode is for. With two standbys, writes continue if one of them fails.
 - id: ledger-on-two
   title: The same ledger on two servers and a witness
   told: We only have two servers for the data.
@@ -472,11 +476,11 @@
   answers: { work: mixed, reporting: replica, hosts: three }
   expected: { footprint: simple-3, entry: keepalived, reporting-replica: "on" }
   says: [reports-get-a-replica]
-  because: One replica pauses replay for reports and is never promoted. Its address doesn't change, so it needs no HAProxy.
+  because: One replica pauses replay for reports and is never promoted. That replica's address never changes, so reports don't need HAProxy.
 - id: timescale
   title: Zabbix with TimescaleDB
   told: The extension must be loaded when PostgreSQL starts.
   answers: { criticality: internal, extensions: preloaded, hosts: three }
   expected: { footprint: simple-3, entry: keepalived, preload: "on" }
   says: [extensions-are-preloaded]
-  because: Every database host needs the same package, and Patroni must own the setting.
+  because: Every database host needs the same package, and Patroni must manage the setting.

@@ -1,4 +1,5 @@
-# For each rule, answers that make it fire and answers that don't. All others keep their defaults.
+# Each rule has example answers that trigger it and example answers that don't. Any answer that
+# isn't listed keeps its default.
 - rule: short-ttl-on-fast-storage
   fires: { rto: 30s, storage: nvme, sites: one, network: routed }
   does-not-fire: { rto: 30s, storage: nvme, sites: one, network: aws }

@@ -1,4 +1,4 @@
-# The PostgreSQL version and the origin of its packages.
+# The PostgreSQL version and package source.
 questions:
   - section: environment
     after: platform
@@ -66,5 +66,5 @@ rules:
   - id: packages-from-a-mirror
     when: { packages: [mirror] }
     then: { set: { package-source: mirror } }
-    because: Your hosts already use a mirror, so the playbook adds no repository.
+    because: Your hosts already use a mirror, so the playbook doesn't add a repository.
     sources: [judgement]

@@ -1,4 +1,5 @@
-# For each rule, answers that make it fire and answers that don't. All others keep their defaults.
+# Each rule has example answers that trigger it and example answers that don't. Any answer that
+# isn't listed keeps its default.
 - rule: cloud-balancer-is-not-proven
   fires: { network: gcp }
   does-not-fire: { network: same-l2 }

@@ -1,5 +1,6 @@
-# Where the wizard asks each question, in this order. A question that isn't listed is a detail.
-# Derived answers only fill in the form: links, files and API requests keep the defaults of questionnaire.yaml.
+# The placement and order of the questions in the wizard. A question that isn't listed is treated as a detail
+# question.
+# Derived answers only prefill the form. Links, files and API requests use the defaults in questionnaire.yaml.
 - { question: network, place: first }
 - { question: platform, place: follow-up }
 - { question: load-balancer, place: follow-up, when: { network: [same-l2, routed, openstack], drivers: [single-host, unknown] }, label: Existing load balancer }

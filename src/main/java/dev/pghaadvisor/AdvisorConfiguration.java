@@ -32,8 +32,8 @@ class AdvisorConfiguration {
 	}
 
 	/**
-	 * Loads custom rules and tries them on sample answers. Tests do that for the shipped
-	 * rules.
+	 * Loads custom rules and checks them against sample answers. The built-in rules are
+	 * checked by the test suite instead.
 	 */
 	private static RuleBook own(Path rules) throws RuleFileException {
 		RuleBook book = RuleBook.load(rules, SupportedChoices.ALL);

@@ -5,13 +5,16 @@ import dev.pghaadvisor.rules.RuleFileException;
 import org.springframework.boot.diagnostics.AbstractFailureAnalyzer;
 import org.springframework.boot.diagnostics.FailureAnalysis;
 
-/** Shows rule authors every mistake with file and line instead of a stack trace. */
+/**
+ * Reports each rule file error with its file name and line number instead of a stack
+ * trace.
+ */
 class RuleFileFailure extends AbstractFailureAnalyzer<RuleFileException> {
 
 	@Override
 	protected FailureAnalysis analyze(Throwable rootFailure, RuleFileException cause) {
 		return new FailureAnalysis("The rule files cannot be used:\n\n" + String.join("\n\n", cause.problems()),
-				"Correct the files in the folder that advisor.rules names; docs/change.md explains their format.",
+				"Correct the files in the folder specified by advisor.rules. See docs/change.md for the format.",
 				cause);
 	}
 

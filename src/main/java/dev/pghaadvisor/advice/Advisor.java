@@ -43,8 +43,9 @@ public final class Advisor {
 
 	/**
 	 * Creates an advisor with these rules.
-	 * @param ruleBook the rules in force
-	 * @param measurements all lab recordings, including those of earlier files
+	 * @param ruleBook the rules to apply
+	 * @param measurements all lab recordings, including those made with earlier versions
+	 * of the generated files
 	 */
 	public Advisor(RuleBook ruleBook, Measurements measurements) {
 		this.ruleBook = ruleBook;
@@ -55,7 +56,10 @@ public final class Advisor {
 		return this.measurements.measurements();
 	}
 
-	/** Whether evidence was recorded with an earlier version of the files. */
+	/**
+	 * Returns whether the evidence was recorded with an earlier version of the generated
+	 * files.
+	 */
 	public boolean withEarlierFiles(Evidence evidence) {
 		return this.measurements.withEarlierFiles(evidence);
 	}
@@ -69,8 +73,8 @@ public final class Advisor {
 	}
 
 	/**
-	 * Questions for which one non-default answer changes the design, size or entry point,
-	 * or rules out both designs.
+	 * Returns the questions for which one non-default answer changes the design, size or
+	 * entry point, or rules out both designs.
 	 */
 	public Set<String> deciding() {
 		List<Object> usual = shape(Map.of());
@@ -95,7 +99,7 @@ public final class Advisor {
 	 * @throws dev.pghaadvisor.questionnaire.InvalidAnswersException if an answer is
 	 * unknown
 	 * @throws dev.pghaadvisor.plan.inventory.InvalidInventoryException if the inventory
-	 * is wrong
+	 * is invalid
 	 */
 	public Recommendation consult(Map<String, String> answers, Map<String, ?> inventory) {
 		Advice today = this.ruleBook.advise(Answers.of(questionnaire(), answers));
@@ -131,7 +135,7 @@ public final class Advisor {
 				SizeOptions.of(advice, others, plan.inventory().probes()), warnings);
 	}
 
-	/** Forecasts the design that is not recommended. */
+	/** Forecasts outages for the design that is not recommended. */
 	private DesignForecast otherDesign(Design other, Settings settings, @Nullable Probes probes) {
 		Shape shape = Shape.of(other, settings);
 		PatroniTimers patroni = PatroniTimers.of(settings);

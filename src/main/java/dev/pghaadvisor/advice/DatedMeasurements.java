@@ -22,10 +22,10 @@ import dev.pghaadvisor.rules.Advice;
 import dev.pghaadvisor.rules.RuleBook;
 
 /**
- * Lab measurements, marked by whether they match today's generated files.
+ * Lab measurements, with a record of which ones match the current generated files.
  *
- * @param measurements everything that is recorded
- * @param current evidence that matches today's files
+ * @param measurements all recorded measurements
+ * @param current the evidence that matches the current files
  */
 record DatedMeasurements(Measurements measurements, Set<Evidence> current) {
 
@@ -36,8 +36,8 @@ record DatedMeasurements(Measurements measurements, Set<Evidence> current) {
 	}
 
 	/**
-	 * Whether the recorded answers still generate the same host files. False if custom
-	 * rules reject or block those answers.
+	 * Returns whether the recorded answers still generate the same host files. Returns
+	 * false if custom rules reject or block those answers.
 	 */
 	private static boolean isCurrent(Evidence evidence, RuleBook book) {
 		try {
@@ -55,10 +55,10 @@ record DatedMeasurements(Measurements measurements, Set<Evidence> current) {
 		return !this.current.contains(evidence);
 	}
 
-	/** A design's forecasts, with the measurements from an identical cluster. */
+	/** Combines a design's forecasts with the measurements from an identical cluster. */
 	DesignForecast designForecast(Shape shape, Timers timers, boolean strict, List<Forecast> forecasts) {
 		if (strict) {
-			// No recording used strict mode, which changes the outages.
+			// Strict mode affects outage times, and none of the recordings used it.
 			return new DesignForecast(shape, forecasts, List.of());
 		}
 		Shape recorded = shape.withoutAddOns();
@@ -68,7 +68,7 @@ record DatedMeasurements(Measurements measurements, Set<Evidence> current) {
 					(one) -> sentences.addAll(sentences(one.file(), one.evidence(), withEarlierFiles(one.evidence()))));
 		if (!sentences.isEmpty() && !recorded.equals(shape)) {
 			sentences
-				.add("These runs had no add-ons. Tests with pooler, backups and monitoring are in docs/add-ons.json.");
+				.add("These runs had no add-ons. Results with pooling, backups and monitoring are in docs/add-ons.json.");
 		}
 		return new DesignForecast(shape, this.measurements.beside(forecasts, recorded, timers, this::withEarlierFiles),
 				sentences);
@@ -83,7 +83,7 @@ record DatedMeasurements(Measurements measurements, Set<Evidence> current) {
 		drills.stream().filter((drill) -> drill.scenario() == Scenario.SWITCHOVER).forEach((drill) -> {
 			sentences
 				.add((drill.readOnlyErrors() == 0) ? "During planned switchovers, no write reached a read-only server."
-						: "During a planned switchover, up to %d writes reached a read-only server, within %s s."
+						: "During a planned switchover, up to %d writes reached a read-only server over a period of %s s."
 							.formatted(drill.readOnlyErrors(), drill.readOnlySeconds()));
 		});
 		drills.stream()
@@ -112,7 +112,7 @@ record DatedMeasurements(Measurements measurements, Set<Evidence> current) {
 
 	/**
 	 * Describes the split brain after a paused leader resumed. Returns an empty string if
-	 * there was none.
+	 * no split brain occurred.
 	 */
 	private static String afterPause(DrillSummary drill) {
 		if (drill.twoWritableLeadersSeconds() == 0 && drill.lostWrites() == 0) {

@@ -9,7 +9,7 @@ import dev.pghaadvisor.plan.shape.Shape;
  * One design's forecasts for a set of answers.
  *
  * @param shape the cluster's shape
- * @param forecasts one for each failure
+ * @param forecasts one forecast per failure scenario
  * @param measured sentences about the lab's measurements, or empty if there are none
  */
 public record DesignForecast(Shape shape, List<Forecast> forecasts, List<String> measured) {

@@ -13,13 +13,13 @@ import dev.pghaadvisor.rules.RuleBook;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The answers in an answers.yaml. Questions added after the file's release get the
- * answers that describe the running cluster.
+ * The answers in an answers.yaml file. If a question was added after the file was
+ * written, its answer is filled in to match the running cluster.
  *
- * @param answers options by question, including the added answers
- * @param unasked the added answers
- * @param built how the cluster was built, if the file omits it but its release is known,
- * or else empty
+ * @param answers the selected option for each question, including filled-in answers
+ * @param unasked the answers filled in for newer questions
+ * @param built the cluster's layout as inferred from a known release if the file omits
+ * it, otherwise empty
  */
 public record EarlierAnswers(Map<String, String> answers, List<Unasked> unasked, Map<String, String> built) {
 
@@ -37,8 +37,8 @@ public record EarlierAnswers(Map<String, String> answers, List<Unasked> unasked,
 	/**
 	 * A question and its assigned answer.
 	 *
-	 * @param id of the question
-	 * @param question its text
+	 * @param id the question's id
+	 * @param question the question's text
 	 * @param option the answer's id
 	 * @param answer the answer's text
 	 */
@@ -48,8 +48,8 @@ public record EarlierAnswers(Map<String, String> answers, List<Unasked> unasked,
 
 	/**
 	 * Reads the answers from a file.
-	 * @param typed options by question, as written
-	 * @param inventory in the API's format
+	 * @param typed the selected option for each question, as written in the file
+	 * @param inventory the inventory in the API's format
 	 * @param rulesVersion the file's rules version, or null if the file is not from a
 	 * bundle
 	 */

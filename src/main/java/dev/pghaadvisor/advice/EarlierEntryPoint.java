@@ -14,22 +14,24 @@ import dev.pghaadvisor.rules.Finding;
  * Keeps the entry point of an inventory that was written for an earlier release. Those
  * releases assumed a load balancer in routed networks, and a virtual IP in small clouds.
  *
- * @param answer the answer that leads to that entry point today
- * @param message tells the user what was kept
- * @param change today's advice
+ * @param answer the answer that selects that entry point under the current rules
+ * @param message a message explaining what was kept
+ * @param change the advice for a new cluster
  */
 record EarlierEntryPoint(Map<String, String> answer, String message, String change) {
 
 	private static final EarlierEntryPoint BALANCER = new EarlierEntryPoint(Map.of("load-balancer", "existing"),
-			"Your hosts are set up for your own load balancer, so the files keep it.",
-			"For a new cluster without one, answer “No” for the load balancer.");
+			"Your hosts are set up for your own load balancer, so the files still use it.",
+			"If a new cluster won't have a load balancer, answer “No” to the load balancer question.");
 
 	private static final EarlierEntryPoint VIRTUAL_IP = new EarlierEntryPoint(Map.of("network", "openstack"),
-			"Your hosts are set up for a virtual IP, so the files keep it.",
-			"For a new cluster at Hetzner or similar, leave out the virtual IP and use the provider's load balancer.");
+			"Your hosts are set up for a virtual IP, so the files still use it.",
+			"For a new cluster at Hetzner or a similar provider, leave out the virtual IP and use the "
+					+ "provider's load balancer.");
 
 	/**
-	 * Finds the entry point to keep. Returns empty if the inventory suits today's advice.
+	 * Finds the entry point to keep. Returns empty if the inventory matches the current
+	 * advice.
 	 */
 	static Optional<EarlierEntryPoint> of(Advice today, Map<String, ?> inventory) {
 		Map<String, String> options = today.answers().options();

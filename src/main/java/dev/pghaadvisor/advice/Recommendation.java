@@ -18,10 +18,10 @@ import org.jspecify.annotations.Nullable;
  * The complete result for one set of answers and one inventory.
  *
  * @param advice the result of the rules
- * @param counterfactuals the smallest changes that would change the advice
+ * @param counterfactuals the smallest changes to the answers that would alter the advice
  * @param plan the cluster, or null if the advice is blocked
- * @param designForecasts forecasts of each design that the rules configure, the
- * recommended one first, or empty if blocked
+ * @param designForecasts the forecasts for each configured design (recommended design
+ * first), or empty if the advice is blocked
  * @param sizeOptions every size that the answers allow, from the smallest up, or empty if
  * blocked
  * @param warnings warnings from the rules and the forecast
@@ -40,13 +40,16 @@ public record Recommendation(Advice advice, List<Counterfactual> counterfactuals
 		return this.plan != null;
 	}
 
-	/** The reasons why there are no files, one sentence each. */
+	/** Returns the reasons why no files can be generated, one sentence each. */
 	public List<String> missing() {
 		return (this.plan != null) ? List.of()
-				: List.of("No design fits these answers. The report says what to change.");
+				: List.of("No design fits these answers. The report explains what to change.");
 	}
 
-	/** Whether a running cluster keeps a layout that today's rules wouldn't choose. */
+	/**
+	 * Returns whether a running cluster keeps a layout that the current rules wouldn't
+	 * choose.
+	 */
 	public boolean keepsRunning() {
 		return this.warnings.stream().anyMatch((finding) -> finding.rule().equals(Sizing.RUNNING));
 	}
@@ -66,14 +69,14 @@ public record Recommendation(Advice advice, List<Counterfactual> counterfactuals
 		return (this.plan != null) ? this.plan.record() : null;
 	}
 
-	/** The forecast of a design, if there is one. */
+	/** Returns the forecast for a design, if available. */
 	public Optional<DesignForecast> designForecast(Design design) {
 		return this.designForecasts.stream()
 			.filter((designForecast) -> designForecast.shape().design() == design)
 			.findFirst();
 	}
 
-	/** The forecasts of both designs, the recommended one first. */
+	/** Returns the forecasts for both designs, starting with the recommended one. */
 	public List<Forecast> forecasts() {
 		return this.designForecasts.stream().flatMap((designForecast) -> designForecast.forecasts().stream()).toList();
 	}
@@ -83,7 +86,7 @@ public record Recommendation(Advice advice, List<Counterfactual> counterfactuals
 		return Summary.of(this);
 	}
 
-	/** This recommendation with every name and address replaced by its example. */
+	/** Returns a copy with all names and addresses replaced by example values. */
 	public Recommendation withExampleAddresses() {
 		if (this.plan == null) {
 			return this;

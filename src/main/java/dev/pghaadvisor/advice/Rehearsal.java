@@ -22,12 +22,12 @@ import dev.pghaadvisor.rules.Settings;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Plans sample answers at startup to find conflicting settings before a visitor does. It
- * uses the example inventory.
+ * Plans clusters for sample answers at startup to catch conflicting settings before a
+ * user runs into them. All plans use the example inventory.
  */
 public final class Rehearsal {
 
-	/** One wrong value causes many problems, and a few are enough to find it. */
+	/** One wrong value can cause many errors, so only the first few are reported. */
 	private static final int MOST_PROBLEMS = 5;
 
 	/** Enough random answers to cover nearly every combination of three options. */
@@ -38,7 +38,7 @@ public final class Rehearsal {
 
 	private final RuleBook book;
 
-	/** Keyed by error, so that each is reported once. */
+	/** Keyed by error message so that each error is reported only once. */
 	private final Map<String, String> problems = new LinkedHashMap<>();
 
 	private Rehearsal(RuleBook book) {
@@ -46,9 +46,10 @@ public final class Rehearsal {
 	}
 
 	/**
-	 * Plans the defaults, every preset and situation, and random answers from a fixed
-	 * seed.
-	 * @throws RuleFileException naming the answers that cannot be planned, and why
+	 * Plans clusters for the defaults, every preset and situation, and random answers
+	 * from a fixed seed.
+	 * @throws RuleFileException if planning fails, with the offending answers and the
+	 * reason
 	 */
 	public static void of(RuleBook book) throws RuleFileException {
 		Rehearsal rehearsal = new Rehearsal(book);

@@ -16,8 +16,9 @@ import tools.jackson.core.type.TypeReference;
 import tools.jackson.dataformat.yaml.YAMLMapper;
 
 /**
- * Earlier releases whose answers.yaml doesn't record the cluster's layout. The number of
- * hosts gives the size. With three hosts, the design follows from that release's rules.
+ * Earlier releases whose answers.yaml doesn't record the cluster's layout. The size is
+ * inferred from the number of hosts. With three hosts, the design follows from that
+ * release's rules.
  */
 enum Released {
 
@@ -32,8 +33,9 @@ enum Released {
 	}
 
 	/**
-	 * Finds the release that wrote these answers. If custom rules hide the version, the
-	 * encryption question decides, because the first release didn't ask it.
+	 * Finds the release that wrote these answers. With custom rules, the version is
+	 * unknown. The release is then inferred from the encryption question, which the first
+	 * release didn't ask.
 	 */
 	static Released of(String rulesVersion, Map<String, String> answers) {
 		for (Released release : values()) {
@@ -44,7 +46,7 @@ enum Released {
 		return answers.containsKey("encryption") ? SECOND : FIRST;
 	}
 
-	/** Whether this release shipped with the given rules version. */
+	/** Returns whether this release shipped with the given rules version. */
 	boolean has(String rulesVersion) {
 		return this.rulesVersion.equals(rulesVersion);
 	}

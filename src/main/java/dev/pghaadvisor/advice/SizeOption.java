@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
  * A size that the answers allow.
  *
  * @param shape the cluster's shape
- * @param synchronous whether its commits wait for standbys
+ * @param synchronous whether commits wait for standbys
  * @param lost the write outage after the leader's host fails
  * @param loss maximum data loss in a failover
  * @param availability yearly availability with the default assumptions

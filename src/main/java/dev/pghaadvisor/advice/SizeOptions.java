@@ -30,8 +30,8 @@ final class SizeOptions {
 	/**
 	 * Lists the recommended size and its alternatives. Skips an alternative if a smaller
 	 * size has less downtime.
-	 * @param others settings of the other design
-	 * @param probes of the load balancer in front, or null for the defaults
+	 * @param others the settings for the other design
+	 * @param probes the load balancer's health check settings, or null for the defaults
 	 */
 	static List<SizeOption> of(Advice advice, Settings others, @Nullable Probes probes) {
 		Footprint recommended = advice.settings().value(Footprint.CHOICE);
@@ -62,7 +62,10 @@ final class SizeOptions {
 		return advice.answers().get(HostsAvailable.CHOICE).allow(footprint) && suits(footprint, advice);
 	}
 
-	/** Whether a size meets the requirements, however many hosts there are. */
+	/**
+	 * Returns whether a size meets the requirements, regardless of how many hosts are
+	 * available.
+	 */
 	static boolean suits(Footprint footprint, Advice advice) {
 		boolean two = advice.answers().get(HostFailures.CHOICE) == HostFailures.TWO;
 		if ((two && !footprint.survivesTwo())
@@ -78,7 +81,7 @@ final class SizeOptions {
 		return (two || footprint.databases() <= 3) && !(routed && footprint.routers() == 0);
 	}
 
-	/** Whether the third site can't hold data. */
+	/** Returns whether the third site is a witness site that can't store data. */
 	static boolean hasWitnessSite(Advice advice) {
 		return "two-and-witness".equals(advice.answers().options().get("sites"));
 	}

@@ -28,9 +28,9 @@ import dev.pghaadvisor.rules.RuleBook;
  * Adapts advice to existing hosts. A running cluster keeps its design, and the number of
  * hosts determines the size.
  *
- * @param advice what to build
+ * @param advice the adapted advice
  * @param inventory the inventory without unused hosts
- * @param notices differences from today's advice, with reasons
+ * @param notices differences from the current advice, with reasons
  */
 record Sizing(Advice advice, Map<String, ?> inventory, List<Finding> notices) {
 
@@ -72,7 +72,7 @@ record Sizing(Advice advice, Map<String, ?> inventory, List<Finding> notices) {
 			.findFirst();
 	}
 
-	/** Whether the hosts list their roles and those roles match the shape. */
+	/** Returns whether the hosts list their roles and those roles match the shape. */
 	static boolean haveRoles(List<?> hosts, Shape shape) {
 		return hosts.stream()
 			.map((host) -> (host instanceof Map<?, ?> map) ? String.valueOf(map.get("roles")) : "")
@@ -96,7 +96,7 @@ record Sizing(Advice advice, Map<String, ?> inventory, List<Finding> notices) {
 						"The cluster was built this way, and a running cluster keeps its design."),
 				inventory,
 				List.of(notice(RUNNING, "The files keep the " + words(built.size()) + ".",
-						"For a new cluster, today's rules " + advised + ".",
+						"For a new cluster, the current rules " + advised + ".",
 						"To change the design, build a new cluster and move the data.")));
 	}
 
@@ -119,10 +119,10 @@ record Sizing(Advice advice, Map<String, ?> inventory, List<Finding> notices) {
 								+ " PostgreSQL runs on " + names(hosts.subList(0, size.databases())) + "."
 								+ (unused.isEmpty() ? "" : " Not used: " + names(unused) + "."),
 						(size == advised) ? ""
-								: "Your answers need the %s. Enter %d hosts to get that.".formatted(words(advised),
+								: "Your answers call for the %s. Enter %d hosts to get that size.".formatted(words(advised),
 										advised.hosts()),
-						"More database hosts wouldn't make a failover faster. "
-								+ "Roles follow the order of the list, so enter the database hosts first.")));
+						"More database hosts wouldn't make a failover faster. Roles are assigned in list order, so "
+								+ "enter the database hosts first.")));
 	}
 
 	/**
@@ -138,7 +138,7 @@ record Sizing(Advice advice, Map<String, ?> inventory, List<Finding> notices) {
 				.thenComparing(Footprint::hosts));
 	}
 
-	/** Every setting that goes with a size and an entry point. */
+	/** Returns all the settings for a given size and entry point. */
 	private static Map<String, String> settings(Advice today, Built built) {
 		Map<String, String> settings = new HashMap<>();
 		settings.put(Footprint.CHOICE.id(), built.size().id());
@@ -167,7 +167,7 @@ record Sizing(Advice advice, Map<String, ?> inventory, List<Finding> notices) {
 				names.add(HostName.parse(Objects.toString(name, "")).value());
 			}
 			catch (IllegalArgumentException ex) {
-				names.add("a host without a name");
+				names.add("an unnamed host");
 			}
 		}
 		return String.join(", ", names);

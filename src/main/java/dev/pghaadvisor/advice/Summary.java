@@ -16,15 +16,15 @@ import dev.pghaadvisor.plan.shape.Role;
 import dev.pghaadvisor.rules.Design;
 
 /**
- * Key numbers of a recommendation, shown beside the questions.
+ * A recommendation's key figures, shown next to the questions.
  *
  * @param title the design and its size in two or three words
- * @param hosts the number of hosts, or 0 if blocked
+ * @param hosts the number of hosts, or 0 if the advice is blocked
  * @param groups hosts grouped by roles, in the plan's order
  * @param programs programs with their counts, in the order of {@link Role}
- * @param entry the entry point, or empty if blocked
- * @param outage the longest write outage after the leader's host fails, or empty if
- * blocked
+ * @param entry the entry point, or empty if the advice is blocked
+ * @param outage the longest write outage after the leader's host fails, or empty if the
+ * advice is blocked
  */
 public record Summary(String title, int hosts, List<Group> groups, List<Program> programs, String entry,
 		String outage) {

@@ -7,7 +7,7 @@ import dev.pghaadvisor.plan.ClusterPlan;
 import org.yaml.snakeyaml.DumperOptions;
 import org.yaml.snakeyaml.Yaml;
 
-/** answers.yaml: the input, which the wizard can load again. */
+/** Generates answers.yaml, which records the input so that the wizard can reload it. */
 final class AnswersFile {
 
 	private AnswersFile() {
@@ -25,7 +25,7 @@ final class AnswersFile {
 		options.setDefaultFlowStyle(DumperOptions.FlowStyle.BLOCK);
 		options.setLineBreak(DumperOptions.LineBreak.UNIX);
 		options.setSplitLines(false);
-		return "# What these files were made from.\n" + new Yaml(options).dump(map);
+		return "# The input used to generate these files.\n" + new Yaml(options).dump(map);
 	}
 
 }

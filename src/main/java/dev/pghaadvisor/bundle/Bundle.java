@@ -14,7 +14,7 @@ import org.apache.commons.compress.archivers.zip.ZipArchiveEntry;
 import org.apache.commons.compress.archivers.zip.ZipArchiveOutputStream;
 import org.apache.commons.compress.utils.SeekableInMemoryByteChannel;
 
-/** The files of one cluster, sorted by path, and their reproducible zip. */
+/** One cluster's files, sorted by path and available as a reproducible zip archive. */
 public final class Bundle {
 
 	/** The earliest timestamp that the zip format supports, without a time zone. */
@@ -42,13 +42,14 @@ public final class Bundle {
 		return this.name;
 	}
 
-	/** Every file by its path relative to {@link #name()}. */
+	/** All files, keyed by their path relative to {@link #name()}. */
 	public SortedMap<String, BundleFile> files() {
 		return this.files;
 	}
 
 	/**
-	 * The file at that path. Throws {@link IllegalArgumentException} if there is none.
+	 * Returns the file at the given path. Throws {@link IllegalArgumentException} if the
+	 * file doesn't exist.
 	 */
 	public BundleFile file(String path) {
 		BundleFile file = this.files.get(path);

@@ -4,10 +4,10 @@ import java.nio.charset.StandardCharsets;
 import java.util.regex.Pattern;
 
 /**
- * One file of a bundle.
+ * A file in a bundle.
  *
  * @param path path relative to the bundle's folder, with slashes
- * @param mode unix permission bits, 0644 or 0755
+ * @param mode Unix permission bits, 0644 or 0755
  * @param bytes the content, never changed after construction
  */
 public record BundleFile(String path, int mode, byte[] bytes) {
@@ -19,12 +19,12 @@ public record BundleFile(String path, int mode, byte[] bytes) {
 	static final int RUNNABLE = 0755;
 
 	/**
-	 * @throws IllegalArgumentException if the path could leave the bundle's folder, or
+	 * @throws IllegalArgumentException if the path could escape the bundle's folder, or
 	 * the mode is neither 0644 nor 0755
 	 */
 	public BundleFile {
 		if (!PATH.matcher(path).matches()) {
-			throw new IllegalArgumentException("Not a path inside a bundle: " + path);
+			throw new IllegalArgumentException("Invalid bundle path: " + path);
 		}
 		if (mode != PLAIN && mode != RUNNABLE) {
 			throw new IllegalArgumentException("Mode of " + path + " is neither 0644 nor 0755");

@@ -11,7 +11,7 @@ import java.util.stream.Collectors;
 import dev.pghaadvisor.plan.ClusterPlan;
 import org.commonmark.ext.heading.anchor.IdGenerator;
 
-/** Writes the bundle of a plan. */
+/** Generates the bundle for a plan. */
 public final class Bundles {
 
 	private static final Pattern HEADING = Pattern.compile("(?m)^##(#?) (.+)$");
@@ -20,13 +20,13 @@ public final class Bundles {
 	}
 
 	/**
-	 * Writes every file of a bundle reproducibly.
-	 * @param plan what to build
+	 * Generates all the files in a bundle reproducibly.
+	 * @param plan the cluster plan
 	 * @param components all known components
 	 * @param documents additional top-level files by name, such as report.html
 	 * @return the bundle
 	 * @throws IllegalArgumentException if a document's name is not a plain file name or
-	 * is taken
+	 * is already in use
 	 */
 	public static Bundle of(ClusterPlan plan, List<Component> components, Map<String, byte[]> documents) {
 		Cluster cluster = Cluster.of(plan, components);
@@ -59,14 +59,16 @@ public final class Bundles {
 		return new Bundle(cluster.name() + "-" + plan.shape().design().id(), files);
 	}
 
-	/** Files for the hosts, without those for the admin's machine. */
+	/**
+	 * Returns the files for the cluster hosts, excluding those for the admin's machine.
+	 */
 	public static List<BundleFile> forHosts(ClusterPlan plan, List<Component> components) {
 		return Cluster.of(plan, components).hosts().stream().flatMap((host) -> files(host).stream()).toList();
 	}
 
 	/**
-	 * SHA-256 of the host files' lines in {@code SHA256SUMS}. Plans with equal checksums
-	 * install the same files.
+	 * Returns the SHA-256 hash of the {@code SHA256SUMS} lines that cover host files.
+	 * Plans with equal checksums install the same files.
 	 */
 	public static String hostsSha256(ClusterPlan plan, List<Component> components) {
 		List<BundleFile> files = Cluster.of(plan, components)
@@ -79,7 +81,7 @@ public final class Bundles {
 
 	private static BundleFile document(String name, byte[] bytes) {
 		if (name.contains("/")) {
-			throw new IllegalArgumentException("Not a document's name: " + name);
+			throw new IllegalArgumentException("Invalid document name: " + name);
 		}
 		return new BundleFile(name, BundleFile.PLAIN, bytes);
 	}
@@ -95,7 +97,7 @@ public final class Bundles {
 		return files;
 	}
 
-	/** Files that are placed on a host. */
+	/** Returns the files to install on a host. */
 	private static List<BundleFile> placed(HostFiles host) {
 		String folder = "hosts/" + host.name();
 		List<BundleFile> files = new ArrayList<>();

@@ -33,7 +33,7 @@ final class Captured {
 			return new Captured(outputs);
 		}
 		catch (IOException ex) {
-			throw new UncheckedIOException("Cannot read what was captured for " + shape, ex);
+			throw new UncheckedIOException("Cannot read the captured output for " + shape, ex);
 		}
 	}
 

@@ -19,11 +19,11 @@ import dev.pghaadvisor.plan.shape.Platform;
 import dev.pghaadvisor.plan.shape.Role;
 
 /**
- * View of the whole cluster for the files that belong to no single host.
+ * A view of the whole cluster, used for files that aren't specific to one host.
  *
  * @param plan the plan
  * @param components the plan's components, in start order
- * @param hosts files of each host, in the plan's order
+ * @param hosts each host's files, in the plan's order
  */
 public record Cluster(ClusterPlan plan, List<Component> components, List<HostFiles> hosts) {
 
@@ -33,7 +33,7 @@ public record Cluster(ClusterPlan plan, List<Component> components, List<HostFil
 	}
 
 	/**
-	 * Lists the files of every host.
+	 * Lists the files for every host.
 	 * @param all all known components
 	 */
 	static Cluster of(ClusterPlan plan, List<Component> all) {
@@ -48,13 +48,13 @@ public record Cluster(ClusterPlan plan, List<Component> components, List<HostFil
 				Map.of("cluster", this));
 	}
 
-	/** Renders each component's README snippet, from client to database. */
+	/** Renders each component's README snippet, in order from client to database. */
 	public List<String> chapters(Snippet snippet) {
 		return Templates.snippets(this.plan.parts().stream().filter(this.components::contains).map(Part::id).toList(),
 				snippet, Map.of("cluster", this));
 	}
 
-	/** View of the first host, for facts that all hosts share. */
+	/** Returns the first host's view, used for values that are the same on all hosts. */
 	public HostView view() {
 		return this.hosts.get(0).view();
 	}
@@ -76,7 +76,8 @@ public record Cluster(ClusterPlan plan, List<Component> components, List<HostFil
 	}
 
 	/**
-	 * Chapter number in the README, one higher if the load balancer has its own chapter.
+	 * Returns the README chapter number, adding one if the load balancer has its own
+	 * chapter.
 	 */
 	public int step(int number) {
 		return (this.plan.balancer() != null) ? number + 1 : number;
@@ -106,7 +107,7 @@ public record Cluster(ClusterPlan plan, List<Component> components, List<HostFil
 		return view().direct();
 	}
 
-	/** Whether network traffic is encrypted. */
+	/** Returns whether network traffic is encrypted. */
 	public boolean tls() {
 		return view().tls();
 	}
@@ -121,7 +122,7 @@ public record Cluster(ClusterPlan plan, List<Component> components, List<HostFil
 		return etcdctl().substring(etcdctl().lastIndexOf('/') + 1);
 	}
 
-	/** Whether etcd runs on the database hosts. */
+	/** Returns whether etcd runs on the database hosts. */
 	public boolean etcdBesideDatabases() {
 		return this.plan.shape().etcdBesideDatabases();
 	}
@@ -130,7 +131,7 @@ public record Cluster(ClusterPlan plan, List<Component> components, List<HostFil
 		return view().etcdV2();
 	}
 
-	/** Network interface that carries the virtual IP, by host. */
+	/** Describes which network interface carries the virtual IP on each host. */
 	public String interfaces() {
 		Map<String, List<String>> hosts = this.plan.with(Role.KEEPALIVED)
 			.stream()
@@ -143,7 +144,7 @@ public record Cluster(ClusterPlan plan, List<Component> components, List<HostFil
 					.collect(Collectors.joining("; "));
 	}
 
-	/** The etcd member that the README takes as an example. */
+	/** The etcd member that the README uses as an example. */
 	public Member lastEtcd() {
 		List<Member> members = view().members(Role.ETCD);
 		return members.get(members.size() - 1);
@@ -166,7 +167,10 @@ public record Cluster(ClusterPlan plan, List<Component> components, List<HostFil
 		return view().members(Role.POSTGRESQL).get(0).name();
 	}
 
-	/** Hosts in the order to run install.sh: backups, etcd, databases, HAProxy. */
+	/**
+	 * Lists the hosts in the order in which install.sh must run: backups, etcd,
+	 * databases, HAProxy.
+	 */
 	public String installOrder() {
 		return Stream.of(Role.PGBACKREST, Role.ETCD, Role.POSTGRESQL, Role.HAPROXY)
 			.flatMap((role) -> names(role).stream())
@@ -182,9 +186,7 @@ public record Cluster(ClusterPlan plan, List<Component> components, List<HostFil
 		return tls() ? Captured.of(this.plan.shape().withoutAddOns().id()).block(command) : "";
 	}
 
-	/**
-	 * Expected interruption of writes for clients that bypass the load balancer.
-	 */
+	/** The expected write outage for clients that bypass the load balancer. */
 	public Forecast forecast(Scenario scenario) {
 		return Forecasts.aroundBalancer(this.plan)
 			.stream()
@@ -210,12 +212,12 @@ public record Cluster(ClusterPlan plan, List<Component> components, List<HostFil
 		return String.join(" ", names(Role.POSTGRESQL));
 	}
 
-	/** Roles that the cluster's hosts have. */
+	/** The host roles used in this cluster. */
 	public List<Role> roles() {
 		return Stream.of(Role.values()).filter((role) -> !this.plan.with(role).isEmpty()).toList();
 	}
 
-	/** Names of the hosts with that role. */
+	/** Names of the hosts with the given role. */
 	public List<String> names(Role role) {
 		return this.plan.with(role).stream().map((host) -> host.name().value()).toList();
 	}

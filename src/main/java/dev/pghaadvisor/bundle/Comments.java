@@ -17,7 +17,7 @@ final class Comments {
 	}
 
 	/**
-	 * Wraps a text.
+	 * Wraps text into comment lines.
 	 * @param text the prose, whose line breaks become spaces
 	 * @param indent spaces before each line except the first, which the template indents
 	 * @return the lines without a trailing line break

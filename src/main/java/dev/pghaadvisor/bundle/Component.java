@@ -6,8 +6,9 @@ import java.util.Map;
 import dev.pghaadvisor.plan.Part;
 
 /**
- * A program or an option: a {@link Part} of plans that also provides files. Its additions
- * to shared files are templates in its folder (see {@link Snippet}).
+ * A program or option that is a {@link Part} of a plan and also provides files. A
+ * component contributes to shared files through templates in its folder (see {@link
+ * Snippet}).
  */
 public interface Component extends Part {
 
@@ -21,8 +22,8 @@ public interface Component extends Part {
 	}
 
 	/**
-	 * Top-level files of the bundle: maps each path to a template in the component's
-	 * folder.
+	 * Returns the component's top-level bundle files, mapping each path to a template in
+	 * the component's folder.
 	 */
 	default Map<String, String> adminFiles() {
 		return Map.of();

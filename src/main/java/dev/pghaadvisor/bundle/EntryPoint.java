@@ -12,21 +12,21 @@ import dev.pghaadvisor.plan.shape.AddOns;
 import dev.pghaadvisor.plan.shape.ClientAccess;
 
 /**
- * Entry point of a cluster, as its README and scripts describe it.
+ * A cluster's entry point, as described in the README and scripts.
  *
  * @param plan the plan
  */
 public record EntryPoint(ClusterPlan plan) {
 
-	/** Placeholder for a name that only the user knows. */
+	/** Placeholder for the load balancer's name, which the user must fill in. */
 	private static final String BALANCER = "BALANCER";
 
-	/** Whether connection strings list several hosts. */
+	/** Returns whether connection strings list several hosts. */
 	public boolean manyHosts() {
 		return this.plan.shape().entry() == ClientAccess.MULTI_HOST;
 	}
 
-	/** Name of the entry point, as a phrase of Markdown. */
+	/** The entry point's name, formatted as Markdown. */
 	public String title() {
 		return switch (this.plan.shape().entry()) {
 			case KEEPALIVED -> "`" + address() + "`";
@@ -40,7 +40,7 @@ public record EntryPoint(ClusterPlan plan) {
 		return switch (this.plan.shape().entry()) {
 			case KEEPALIVED -> "The VIP follows the leader.";
 			case CLOUD_LB, EXTERNAL_LB -> "The load balancer checks which host is the leader.";
-			case MULTI_HOST -> "Their drivers find the host that accepts writes.";
+			case MULTI_HOST -> "Client drivers find the host that accepts writes.";
 		};
 	}
 
@@ -51,7 +51,7 @@ public record EntryPoint(ClusterPlan plan) {
 				: this.plan.write().hosts().stream().map(Ipv4Address::value).collect(Collectors.joining(","));
 	}
 
-	/** Whether the inventory has no name for the load balancer. */
+	/** Returns whether the inventory has no name for the load balancer. */
 	public boolean unnamed() {
 		return address().equals(BALANCER);
 	}
@@ -81,7 +81,8 @@ public record EntryPoint(ClusterPlan plan) {
 	}
 
 	/**
-	 * Note for a drill that bypasses the load balancer, or empty without a load balancer.
+	 * Returns a note that drills bypass the load balancer, or an empty string if there is
+	 * no load balancer.
 	 */
 	public String drillNote() {
 		if (this.plan.balancer() == null) {
@@ -96,8 +97,8 @@ public record EntryPoint(ClusterPlan plan) {
 	}
 
 	/**
-	 * Option that keeps pgjdbc from preparing statements where the pooler would lose
-	 * them.
+	 * The pgjdbc option that disables server-side prepared statements if the pooler
+	 * doesn't support them.
 	 */
 	public String jdbcPooler() {
 		boolean lost = this.plan.shape().addOns().pooler() == AddOns.Pooler.TRANSACTION

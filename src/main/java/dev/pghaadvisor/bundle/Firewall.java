@@ -6,8 +6,8 @@ import java.util.stream.Collectors;
 import dev.pghaadvisor.plan.InboundRule;
 
 /**
- * Inbound rules of a host in nftables syntax. The table ignores ports that are open to
- * all.
+ * A host's inbound firewall rules in nftables syntax. The table ignores ports that are
+ * open to all.
  */
 public final class Firewall {
 
@@ -35,8 +35,8 @@ public final class Firewall {
 	/**
 	 * A rule that accepts packets.
 	 *
-	 * @param match the packets, in nftables syntax
-	 * @param purpose its comment
+	 * @param match the match expression, in nftables syntax
+	 * @param purpose the rule's comment
 	 */
 	public record Rule(String match, String purpose) {
 	}

@@ -15,16 +15,16 @@ import dev.pghaadvisor.plan.network.Urls;
 import dev.pghaadvisor.plan.shape.Role;
 
 /**
- * Files of one host, with the packages, users, folders and services they need.
- * install.sh, site.yml and topology.json are written from this.
+ * One host's files, with the packages, users, folders and services they need. This record
+ * is used to generate install.sh, site.yml and topology.json.
  *
- * @param view the host's facts
+ * @param view the template view of the host
  * @param components the cluster's components, in start order
  * @param packages Debian packages
- * @param users system users that the packages create and the files need
+ * @param users the required system users, which the packages create
  * @param folders folders in the order they are created
- * @param files files in the order they are placed
- * @param services in the order they start
+ * @param files files in the order they are installed
+ * @param services services in the order they start
  */
 public record HostFiles(HostView view, List<Component> components, List<String> packages, List<String> users,
 		List<PlacedFolder> folders, List<PlacedFile> files, List<Service> services) {
@@ -66,7 +66,7 @@ public record HostFiles(HostView view, List<Component> components, List<String> 
 		return this.view.postgresql();
 	}
 
-	/** Packages of this host and the tested versions, as shell words. */
+	/** This host's packages and their tested versions, as shell words. */
 	public String triedVersions() {
 		return versions(this.view.platform().triedVersions());
 	}
@@ -83,7 +83,7 @@ public record HostFiles(HostView view, List<Component> components, List<String> 
 			.collect(Collectors.joining(" "));
 	}
 
-	/** Whether Patroni starts here first. */
+	/** Returns whether this host is the first to start Patroni. */
 	public boolean first() {
 		return this.view.members(Role.POSTGRESQL).get(0).name().equals(name());
 	}
@@ -100,13 +100,16 @@ public record HostFiles(HostView view, List<Component> components, List<String> 
 		return this.view.is(Role.ETCD) || this.view.is(Role.POSTGRESQL);
 	}
 
-	/** URL of the local etcd member, or else of the first member. */
+	/**
+	 * The URL of the local etcd member, or of the first member if this host doesn't run
+	 * etcd.
+	 */
 	public String etcdUrl() {
 		return this.view.urls()
 			.etcd(this.view.is(Role.ETCD) ? Urls.LOOPBACK : this.view.members(Role.ETCD).get(0).address());
 	}
 
-	/** Files that packages read while they are installed. */
+	/** Files that packages read during installation. */
 	public List<PlacedFile> early() {
 		return where(PlacedFile::early);
 	}
@@ -125,7 +128,7 @@ public record HostFiles(HostView view, List<Component> components, List<String> 
 	}
 
 	/**
-	 * Collects the files of one host, component by component. Templates come from the
+	 * Collects one host's files, component by component. Templates come from the
 	 * component's folder. {@link #checkedBy}, {@link #thenReload}, {@link #thenRestart}
 	 * and {@link #beforePackages} apply to the file added last.
 	 */
@@ -155,7 +158,7 @@ public record HostFiles(HostView view, List<Component> components, List<String> 
 		}
 
 		private HostFiles build(List<Component> components) {
-			// Packages read some files while they are installed.
+			// Packages read some files during installation.
 			this.files.sort(Comparator.comparing((file) -> !file.early()));
 			return new HostFiles(this.view, components, List.copyOf(this.packages), List.copyOf(this.users),
 					this.folders, this.files, this.services);
@@ -166,7 +169,7 @@ public record HostFiles(HostView view, List<Component> components, List<String> 
 			return this;
 		}
 
-		/** A system user that a package creates and the files need. */
+		/** Declares a required system user, which a package creates. */
 		public Builder user(String name) {
 			this.users.add(name);
 			return this;
@@ -196,18 +199,18 @@ public record HostFiles(HostView view, List<Component> components, List<String> 
 					Stream.of(templates).map((template) -> render(template, Map.of())).collect(Collectors.joining()));
 		}
 
-		/** A timer and its service, from these templates. */
+		/** Adds a systemd timer and its service from the given templates. */
 		public Builder timer(String unit, String timer, String service) {
 			String path = "/etc/systemd/system/" + unit;
 			return unit(path + ".service", service).unit(path + ".timer", timer).service(unit + ".timer");
 		}
 
-		/** A drop-in for a unit that a package ships. */
+		/** Adds a drop-in for a unit that a package ships. */
 		public Builder dropIn(String service, String template) {
 			return dropInText(service, render(template, Map.of()));
 		}
 
-		/** A drop-in that restarts a service whenever it exits, after a delay. */
+		/** Adds a drop-in that restarts a service after a delay whenever it exits. */
 		public Builder restarting(String service, String wait) {
 			return dropInText(service, Templates.render("bundle/restart", Map.of("wait", wait)));
 		}
@@ -234,7 +237,7 @@ public record HostFiles(HostView view, List<Component> components, List<String> 
 			return shipped(path, "0755", render(template, Map.of()));
 		}
 
-		/** A file that prepare.sh generates. */
+		/** Adds a file that prepare.sh generates. */
 		public Builder secret(String path, String owner, String group, String mode) {
 			this.files.add(new PlacedFile(path, owner, group, mode, null, "", "", false));
 			return this;
@@ -249,7 +252,9 @@ public record HostFiles(HostView view, List<Component> components, List<String> 
 			return Templates.render(this.component + "/" + template, this.view, values);
 		}
 
-		/** Validates the file with a program before it replaces the old one. */
+		/**
+		 * Validates the new file with the given program before replacing the old one.
+		 */
 		public Builder checkedBy(String program) {
 			return last((file) -> file.withCheck(program));
 		}
@@ -268,7 +273,7 @@ public record HostFiles(HostView view, List<Component> components, List<String> 
 			return last((file) -> file.withThen(reaction));
 		}
 
-		/** Places the file before installing the packages that read it. */
+		/** Writes the file before installing the packages that read it. */
 		public Builder beforePackages() {
 			return last(PlacedFile::withEarly);
 		}
@@ -279,13 +284,13 @@ public record HostFiles(HostView view, List<Component> components, List<String> 
 			return this;
 		}
 
-		/** A unit that every host starts in the component's phase. */
+		/** Adds a unit that every host starts in the component's phase. */
 		public Builder service(String unit) {
 			this.services.add(new Service(unit, this.component, false));
 			return this;
 		}
 
-		/** A unit that must start on the first host before the others. */
+		/** Adds a unit that must start on the first host before the others. */
 		public Builder foundingService(String unit) {
 			this.services.add(new Service(unit, this.component, true));
 			return this;

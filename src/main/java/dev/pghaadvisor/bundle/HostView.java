@@ -20,9 +20,7 @@ import dev.pghaadvisor.plan.shape.Role;
 import dev.pghaadvisor.questionnaire.Choice;
 import dev.pghaadvisor.rules.Chosen;
 
-/**
- * View of one host for its templates.
- */
+/** The view of a host that templates use. */
 public final class HostView {
 
 	private final ClusterPlan plan;
@@ -55,23 +53,23 @@ public final class HostView {
 		return this.plan.urls();
 	}
 
-	/** Whether network traffic is encrypted. */
+	/** Returns whether network traffic is encrypted. */
 	public boolean tls() {
 		return this.plan.transport() == Transport.TLS;
 	}
 
-	/** etcdctl for root, with the certificate that etcd requires. */
+	/** The etcdctl command for root, with the certificate that etcd requires. */
 	public String etcdctl() {
 		return tls() ? "/usr/local/sbin/pg-ha-etcdctl" : "etcdctl";
 	}
 
-	/** curl with the options for etcd, as shell words. */
+	/** The curl command with the options for etcd, as shell words. */
 	public String curlToEtcd() {
 		return "curl --noproxy '*'"
 				+ (tls() ? " --cacert " + TlsFiles.ETCD_AUTHORITY + " --cert " + TlsFiles.ETCD : "");
 	}
 
-	/** curl with the options for Patroni, as shell words. */
+	/** The curl command with the options for Patroni, as shell words. */
 	public String curlToPatroni() {
 		return "curl --noproxy '*'" + (tls() ? " --cacert " + TlsFiles.AUTHORITY : "");
 	}
@@ -122,12 +120,17 @@ public final class HostView {
 		return is(Role.POSTGRESQL);
 	}
 
-	/** Whether clients reach PostgreSQL at addresses other than its host's own. */
+	/**
+	 * Returns whether clients connect to PostgreSQL through an address other than the
+	 * host's own IP.
+	 */
 	public boolean everyAddress() {
 		return direct() && this.plan.shape().entry() != ClientAccess.MULTI_HOST;
 	}
 
-	/** Whether Patroni must accept a load balancer's probes on any local address. */
+	/**
+	 * Returns whether Patroni must accept a load balancer's probes on any local address.
+	 */
 	public boolean probedEverywhere() {
 		return direct() && this.plan.shape().entry().balanced();
 	}
@@ -144,17 +147,17 @@ public final class HostView {
 		return this.host.roles().contains(role);
 	}
 
-	/** Whether clients reach PostgreSQL without HAProxy in between. */
+	/** Returns whether clients reach PostgreSQL without HAProxy in between. */
 	public boolean direct() {
 		return this.plan.with(Role.HAPROXY).isEmpty();
 	}
 
-	/** Whether the entry point runs on the database hosts. */
+	/** Returns whether the entry point runs on the database hosts. */
 	public boolean entryBesideDatabases() {
 		return this.plan.shape().entryBesideDatabases();
 	}
 
-	/** The hosts with that role, in order. */
+	/** The hosts with the given role, in order. */
 	public List<Member> members(Role role) {
 		return this.plan.with(role)
 			.stream()
@@ -162,22 +165,25 @@ public final class HostView {
 			.toList();
 	}
 
-	/** Other hosts with that role, in order. */
+	/** Other hosts with the given role, in order. */
 	public List<Member> others(Role role) {
 		return members(role).stream().filter((member) -> !member.name().equals(name())).toList();
 	}
 
-	/** Names of the hosts with that role, separated by spaces. */
+	/** Names of the hosts with the given role, separated by spaces. */
 	public String names(Role role) {
 		return members(role).stream().map(Member::name).collect(Collectors.joining(" "));
 	}
 
-	/** Addresses of the other hosts with that role, separated by spaces. */
+	/** Addresses of the other hosts with the given role, separated by spaces. */
 	public String otherAddresses(Role role) {
 		return others(role).stream().map(Member::address).collect(Collectors.joining(" "));
 	}
 
-	/** Address of the witness of two database hosts, or empty if there are more. */
+	/**
+	 * Returns the witness's address, or an empty string if there are more than two
+	 * database hosts.
+	 */
 	public String witness() {
 		return (this.plan.shape().footprint().databases() > 2) ? ""
 				: this.plan.with(Role.ETCD)
@@ -199,7 +205,7 @@ public final class HostView {
 		return this.plan.shape().platform();
 	}
 
-	/** Whether Patroni uses etcd's v2 API. */
+	/** Returns whether Patroni uses etcd's v2 API. */
 	public boolean etcdV2() {
 		return platform().etcdApi() == Platform.EtcdApi.V2;
 	}
@@ -234,7 +240,10 @@ public final class HostView {
 		return Firewall.guardedPorts(this.plan.inbound(this.host));
 	}
 
-	/** Looks up a setting that rules chose, and gives it its config file name. */
+	/**
+	 * Looks up a setting chosen by the rules and returns it under the name used in the
+	 * config file.
+	 */
 	public <T> Value chosen(String name, Choice.Ruled<T> choice) {
 		Chosen<T> chosen = this.plan.advice().settings().get(choice);
 		return new Value(name, String.valueOf(chosen.value()), chosen.reason().explained());

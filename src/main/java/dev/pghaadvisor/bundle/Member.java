@@ -4,7 +4,7 @@ package dev.pghaadvisor.bundle;
  * A host as it appears in another host's files.
  *
  * @param name the host's name
- * @param address its IPv4 address
+ * @param address the host's IPv4 address
  */
 public record Member(String name, String address) {
 }

@@ -34,7 +34,7 @@ public record PlacedFile(String path, String owner, String group, String mode, @
 		return new PlacedFile(this.path, this.owner, this.group, this.mode, this.content, this.check, this.then, true);
 	}
 
-	/** Whether prepare.sh generates the file. */
+	/** Returns whether prepare.sh generates the file. */
 	public boolean secret() {
 		return this.content == null;
 	}

@@ -1,8 +1,8 @@
 package dev.pghaadvisor.bundle;
 
 /**
- * Quotes values for the files they go into. The plan's types already reject dangerous
- * characters. Quoting keeps files safe if a type is relaxed.
+ * Quotes values for use in generated files. The plan's types already reject dangerous
+ * characters. Quoting keeps files safe if that validation is ever relaxed.
  */
 final class Quoting {
 

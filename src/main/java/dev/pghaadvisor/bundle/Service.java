@@ -1,11 +1,11 @@
 package dev.pghaadvisor.bundle;
 
 /**
- * A unit that is started on a host.
+ * A systemd unit to start on a host.
  *
- * @param unit its name
- * @param component id of the component it belongs to
- * @param founding whether it must start on the first host before the others
+ * @param unit the unit's name
+ * @param component the id of the component that owns the unit
+ * @param founding whether the unit must start on the first host before the others
  */
 public record Service(String unit, String component, boolean founding) {
 }

@@ -3,8 +3,8 @@ package dev.pghaadvisor.bundle;
 import java.util.Locale;
 
 /**
- * An extension point in a shared file of the bundle. A component fills it with a template
- * named after the constant, such as {@code etcd/site_settled.jte}.
+ * An extension point in one of the bundle's shared files. A component fills the extension
+ * point with a template named after the constant, such as {@code etcd/site_settled.jte}.
  */
 public enum Snippet {
 
@@ -12,9 +12,9 @@ public enum Snippet {
 	SITE,
 
 	/**
-	 * Plays in {@code site.yml} that run once every replica follows the leader, such as
-	 * restarts with changed files. Copying a large database takes hours, and clients can
-	 * connect meanwhile.
+	 * Plays in {@code site.yml} that run once all replicas are streaming, such as
+	 * restarts after a config change. Cloning a large database takes hours, and clients
+	 * can already connect during that time.
 	 */
 	SITE_SETTLED,
 
@@ -24,52 +24,52 @@ public enum Snippet {
 	/** Tasks in {@code verify.yml} that use the cluster as applications do. */
 	VERIFY_USE,
 
-	/** Commands in {@code prepare.sh} besides those for passwords. */
+	/** Commands in {@code prepare.sh} other than those that generate passwords. */
 	PREPARE,
 
 	/** Checks in {@code preflight.sh} on a host. */
 	PREFLIGHT,
 
-	/** Commands in {@code install.sh} after packages are installed. */
+	/** Commands in {@code install.sh} that run after the packages are installed. */
 	INSTALL_PACKAGES,
 
-	/** Commands in {@code install.sh} after files are in place. */
+	/** Commands in {@code install.sh} that run after the files are in place. */
 	INSTALL_PLACED,
 
 	/** Shell functions for {@link #INSTALL_BEFORE} and {@link #INSTALL_AFTER}. */
 	INSTALL_FUNCTIONS,
 
-	/** Commands in {@code install.sh} before it starts the component's service. */
+	/** Commands that {@code install.sh} runs before starting the component's service. */
 	INSTALL_BEFORE,
 
-	/** Commands in {@code install.sh} after it starts the component's service. */
+	/** Commands that {@code install.sh} runs after starting the component's service. */
 	INSTALL_AFTER,
 
-	/** INSTALL.md: what the network needs before installation. */
+	/** The network prerequisites in INSTALL.md. */
 	README_NETWORK,
 
-	/** INSTALL.md: decisions to make before there is data. */
+	/** INSTALL.md: decisions to make before loading any data. */
 	README_DATA,
 
-	/** INSTALL.md: settings of an entry point outside the bundle. */
+	/** INSTALL.md: settings for an external entry point. */
 	README_ENTRY,
 
-	/** INSTALL.md: how to see that the cluster is healthy. */
+	/** INSTALL.md: how to check that the cluster is healthy. */
 	README_CHECK,
 
-	/** INSTALL.md: what applications need to know. */
+	/** INSTALL.md: connection details for applications. */
 	README_USE,
 
-	/** OPERATIONS.md: how to change something. */
+	/** OPERATIONS.md: how to change the configuration. */
 	README_CHANGE,
 
-	/** OPERATIONS.md: everyday work. */
+	/** OPERATIONS.md: routine tasks. */
 	README_OPERATE,
 
 	/** TROUBLESHOOTING.md: one heading for each symptom. */
 	README_TROUBLE,
 
-	/** OPERATIONS.md: further facts. */
+	/** OPERATIONS.md: additional information. */
 	README_MORE,
 
 	/** OPERATIONS.md: a separate chapter for the component. */

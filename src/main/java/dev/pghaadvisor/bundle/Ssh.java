@@ -4,7 +4,7 @@ import dev.pghaadvisor.plan.ClusterPlan;
 import dev.pghaadvisor.plan.network.SshAddress;
 
 /**
- * SSH addresses of the hosts, which may differ from those the cluster uses.
+ * The hosts' SSH addresses, which can differ from their cluster addresses.
  *
  * @param plan the plan
  */
@@ -27,8 +27,8 @@ public record Ssh(ClusterPlan plan) {
 	}
 
 	/**
-	 * Ansible expression for a host's cluster address, given the variable that names the
-	 * host.
+	 * Ansible expression for a host's cluster address, given the variable that contains
+	 * the host name.
 	 */
 	public String clusterAddress(String variable) {
 		return this.plan.allHosts().stream().allMatch((host) -> this.plan.sshAddress(host) == null)

@@ -9,7 +9,7 @@ import gg.jte.ContentType;
 import gg.jte.TemplateEngine;
 import gg.jte.output.StringOutput;
 
-/** The precompiled templates of {@code src/main/jte}. */
+/** The precompiled templates from {@code src/main/jte}. */
 final class Templates {
 
 	private static final TemplateEngine ENGINE = TemplateEngine.createPrecompiled(null, ContentType.Plain, null,

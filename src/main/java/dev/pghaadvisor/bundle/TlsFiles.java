@@ -2,7 +2,7 @@ package dev.pghaadvisor.bundle;
 
 /**
  * Paths of the CAs and certificates on each host when TLS is on. A certificate and its
- * key share a file, so that both change at the same moment.
+ * key share one file so that they are always replaced together.
  */
 public final class TlsFiles {
 
@@ -18,7 +18,7 @@ public final class TlsFiles {
 	/** CA that signs only etcd's member and client certificates. */
 	public static final String ETCD_AUTHORITY = FOLDER + "/etcd-ca.crt";
 
-	/** This host's certificate as an etcd member or client, with its key. */
+	/** This host's etcd member or client certificate, with its key. */
 	public static final String ETCD = FOLDER + "/etcd.pem";
 
 	private TlsFiles() {

@@ -14,7 +14,9 @@ import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.SerializationFeature;
 import tools.jackson.databind.json.JsonMapper;
 
-/** topology.json: the plan for the playbooks and other programs. */
+/**
+ * Generates topology.json, which describes the plan for the playbooks and other tools.
+ */
 final class TopologyFile {
 
 	private static final JsonMapper JSON = JsonMapper.builder().enable(SerializationFeature.INDENT_OUTPUT).build();
@@ -85,7 +87,7 @@ final class TopologyFile {
 	}
 
 	/**
-	 * Steps that run one after the other. Services within a step may start at the same
+	 * Returns the startup steps in order. Services within a step can start at the same
 	 * time.
 	 */
 	private List<List<Map<String, Object>>> startOrder() {

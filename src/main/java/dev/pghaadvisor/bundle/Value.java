@@ -5,9 +5,9 @@ import java.util.regex.Pattern;
 /**
  * A program setting and the reason for its value.
  *
- * @param name its name
- * @param text its value
- * @param because reason for that value
+ * @param name the setting's name
+ * @param text the setting's value
+ * @param because the reason for the value
  */
 public record Value(String name, String text, String because) {
 

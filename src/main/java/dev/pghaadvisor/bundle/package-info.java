@@ -1,4 +1,4 @@
-/** Turns a cluster plan into the files of its bundle and packs them. */
+/** Generates and packages the bundle files for a cluster plan. */
 @NullMarked
 @ApplicationModule(allowedDependencies = { "questionnaire", "rules", "plan", "forecast" })
 package dev.pghaadvisor.bundle;

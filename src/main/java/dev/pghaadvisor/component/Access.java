@@ -17,7 +17,7 @@ import dev.pghaadvisor.plan.shape.Role;
 import dev.pghaadvisor.plan.shape.Shape;
 import dev.pghaadvisor.rules.Settings;
 
-/** Roles and databases besides the application's own. */
+/** Roles and databases in addition to the application's own. */
 final class Access implements Component {
 
 	@Override
@@ -30,7 +30,7 @@ final class Access implements Component {
 		return Phase.OPTION;
 	}
 
-	/** Every cluster can get additional roles, and its README says how. */
+	/** Roles can be added to any cluster, and the README explains how. */
 	@Override
 	public boolean isIn(Shape shape, Settings settings) {
 		return true;
@@ -39,7 +39,7 @@ final class Access implements Component {
 	@Override
 	public void install(HostView host, HostFiles.Builder files) {
 		DatabaseRoles roles = new DatabaseRoles(host.plan().inventory());
-		// Any database host may become the leader.
+		// Any database host can become the leader.
 		if (host.is(Role.POSTGRESQL) && !roles.none()) {
 			files.file("/etc/pg-ha/roles.yml", "roles", Map.of("roles", roles))
 				.secret("/etc/pg-ha/role_passwords", "root", "root", "0600")

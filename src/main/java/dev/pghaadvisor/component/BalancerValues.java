@@ -10,9 +10,9 @@ import dev.pghaadvisor.plan.network.Ports;
 import dev.pghaadvisor.plan.network.Transport;
 
 /**
- * Values to enter into the load balancer, as the README shows them.
+ * The load balancer settings shown in the README.
  *
- * @param plan plan with a load balancer in front
+ * @param plan a plan that uses a load balancer
  */
 public record BalancerValues(ClusterPlan plan) {
 
@@ -37,8 +37,8 @@ public record BalancerValues(ClusterPlan plan) {
 	}
 
 	/**
-	 * Whether all application subnets can probe, because the load balancer's subnets are
-	 * unknown.
+	 * Returns whether probes are allowed from all application subnets because the load
+	 * balancer's subnets are unknown.
 	 */
 	public boolean probedFromAnyApplication() {
 		return probes().networks().isEmpty()

@@ -13,8 +13,7 @@ import dev.pghaadvisor.plan.shape.Shape;
 import dev.pghaadvisor.rules.Settings;
 
 /**
- * The base system of every host: kernel settings, firewall, upgrades, and how services
- * start.
+ * The base system on every host: kernel settings, firewall, upgrades and service startup.
  */
 final class BaseSystem implements Component {
 
@@ -60,7 +59,7 @@ final class BaseSystem implements Component {
 	@Override
 	public List<Flow> flows(Shape shape) {
 		return List.of(Flow.tcp(Party.ANYWHERE, Party.EVERY_HOST, Ports.SSH,
-				"SSH; limit it to your admin network if you have one"));
+				"SSH (limit it to your admin network if you have one)"));
 	}
 
 }

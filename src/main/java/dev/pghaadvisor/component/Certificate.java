@@ -12,12 +12,13 @@ import dev.pghaadvisor.plan.shape.ClientAccess;
 import dev.pghaadvisor.plan.shape.Role;
 
 /**
- * Certificate that {@code prepare.sh} creates.
+ * A certificate that {@code prepare.sh} creates.
  *
- * @param host name of its host
- * @param file path of the file that holds the certificate and its key
- * @param authority path of the CA that signs it
- * @param names its names and addresses, each as an OpenSSL {@code subjectAltName}
+ * @param host the host's name
+ * @param file path of the file that contains the certificate and its key
+ * @param authority path of the CA that signs the certificate
+ * @param names the certificate's names and addresses, each as an OpenSSL {@code
+ * subjectAltName}
  */
 public record Certificate(String host, String file, String authority, List<String> names) {
 
@@ -25,12 +26,12 @@ public record Certificate(String host, String file, String authority, List<Strin
 		names = List.copyOf(names);
 	}
 
-	/** Certificates of a cluster, host by host. */
+	/** Returns all the cluster's certificates, ordered by host. */
 	public static List<Certificate> of(ClusterPlan plan) {
 		return plan.hosts().stream().flatMap((host) -> of(plan, host).stream()).toList();
 	}
 
-	/** Certificates of one host. */
+	/** Returns the certificates for one host. */
 	static List<Certificate> of(ClusterPlan plan, Host host) {
 		List<Certificate> certificates = new ArrayList<>();
 		String name = host.name().value();
@@ -46,15 +47,15 @@ public record Certificate(String host, String file, String authority, List<Strin
 	}
 
 	/**
-	 * The host's own names. Patroni uses 127.0.0.1 to ask its PostgreSQL for the
-	 * replication position. The etcd gateway uses the same address to reach etcd.
+	 * The host's own names. Patroni uses 127.0.0.1 to query the local PostgreSQL server
+	 * for the replication position. The etcd gateway uses the same address to reach etcd.
 	 */
 	private static List<String> own(Host host) {
 		return List.of("DNS:" + host.name(), "DNS:localhost", "IP:" + host.address(), "IP:127.0.0.1");
 	}
 
 	/**
-	 * Names and addresses that applications use for the leader. Includes the HAProxy
+	 * Names and addresses that applications use to reach the leader. Includes the HAProxy
 	 * hosts, because HAProxy passes TLS through.
 	 */
 	private static List<String> entryNames(ClusterPlan plan) {
@@ -70,7 +71,7 @@ public record Certificate(String host, String file, String authority, List<Strin
 		return names;
 	}
 
-	/** Names, separated by commas. */
+	/** The certificate's names, separated by commas. */
 	public String subjects() {
 		return String.join(",", this.names);
 	}

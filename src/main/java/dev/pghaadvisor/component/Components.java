@@ -30,7 +30,7 @@ public final class Components {
 	private Components() {
 	}
 
-	/** Every component that a plan may have. */
+	/** Every component that a plan can include. */
 	public static List<Part> all() {
 		return List.copyOf(ALL);
 	}
@@ -47,10 +47,10 @@ public final class Components {
 	}
 
 	/**
-	 * Writes every file of a plan's bundle reproducibly.
+	 * Generates all the files in a plan's bundle reproducibly.
 	 * @param documents additional top-level files by name, such as report.html
 	 * @throws IllegalArgumentException if a document's name is not a plain file name or
-	 * is taken
+	 * is already in use
 	 */
 	public static Bundle bundle(ClusterPlan plan, Map<String, byte[]> documents) {
 		return Bundles.of(plan, ALL, documents);
@@ -62,8 +62,8 @@ public final class Components {
 	}
 
 	/**
-	 * SHA-256 of the files on a plan's hosts. Plans with equal checksums install the same
-	 * files.
+	 * Returns the SHA-256 checksum of a plan's host files. Plans with equal checksums
+	 * install the same files.
 	 */
 	public static String hostsSha256(ClusterPlan plan) {
 		return Bundles.hostsSha256(plan, ALL);

@@ -13,7 +13,7 @@ import dev.pghaadvisor.plan.inventory.Inventory;
 /**
  * View of the additional database roles for templates.
  *
- * @param inventory inventory with the roles
+ * @param inventory the inventory that defines the roles
  */
 public record DatabaseRoles(Inventory inventory) {
 
@@ -30,7 +30,7 @@ public record DatabaseRoles(Inventory inventory) {
 		return all().stream().map((role) -> role.name().value()).collect(Collectors.joining(" "));
 	}
 
-	/** Every database with its owner, the application's first. */
+	/** Maps each database to its owner, starting with the application's database. */
 	public Map<String, String> owners() {
 		Map<String, String> owners = new LinkedHashMap<>();
 		owners.put(this.inventory.database().value(), this.inventory.applicationUser().value());
@@ -48,7 +48,7 @@ public record DatabaseRoles(Inventory inventory) {
 
 	/** Subnets that a role connects from. */
 	public String networks(DatabaseRole role) {
-		return role.networks().isEmpty() ? "where the applications are"
+		return role.networks().isEmpty() ? "the application subnets"
 				: role.networks().stream().map((network) -> "`" + network + "`").collect(Collectors.joining(", "));
 	}
 

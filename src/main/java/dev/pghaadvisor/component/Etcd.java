@@ -62,7 +62,8 @@ final class Etcd implements Component {
 	@Override
 	public List<Invariant> invariants() {
 		return List.of(new Invariant("odd-number-of-etcd-members",
-				"An even number of members survives no more failures than the odd number below it. A single member survives none.",
+				"A cluster with an even number of members tolerates no more failures than a cluster with one "
+						+ "member fewer. A single member can't tolerate any failure.",
 				Etcd::oddMembers));
 	}
 

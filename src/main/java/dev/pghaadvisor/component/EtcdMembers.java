@@ -18,7 +18,7 @@ public record EtcdMembers(HostView view) {
 		return this.view.members(Role.ETCD);
 	}
 
-	/** Number of members that must agree. */
+	/** The number of members needed for a quorum. */
 	public int majority() {
 		return all().size() / 2 + 1;
 	}

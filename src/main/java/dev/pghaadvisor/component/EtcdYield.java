@@ -12,7 +12,7 @@ import dev.pghaadvisor.plan.shape.Role;
 import dev.pghaadvisor.plan.shape.Shape;
 import dev.pghaadvisor.rules.Settings;
 
-/** Moves the etcd leadership off the host that leads PostgreSQL. */
+/** Moves etcd leadership away from the host that runs the PostgreSQL leader. */
 final class EtcdYield implements Component {
 
 	private static final String TIMER = "pg-ha-etcd-yield.timer";
@@ -28,7 +28,7 @@ final class EtcdYield implements Component {
 	}
 
 	/**
-	 * Needed only if one host can hold both leaders and Patroni uses the v3 API. With the
+	 * Needed only if one host can run both leaders and Patroni uses the v3 API. With the
 	 * v2 API, keys keep their TTL when etcd's leader fails.
 	 */
 	@Override

@@ -74,10 +74,10 @@ final class Haproxy implements Component {
 				Flow.tcp(Party.POSTGRESQL, Party.HAPROXY, Ports.HAPROXY_READ, "verify.yml on the database hosts"),
 				Flow.tcp(Party.HAPROXY, Party.POSTGRESQL, Ports.POSTGRESQL, "applications"),
 				Flow.tcp(Party.HAPROXY, Party.POSTGRESQL, Ports.PATRONI, "health checks by HAProxy"),
-				Flow.tcp(Party.HAPROXY, Party.HAPROXY, Ports.HAPROXY_HEALTH, "health checks by the other HAProxy")));
+				Flow.tcp(Party.HAPROXY, Party.HAPROXY, Ports.HAPROXY_HEALTH, "health checks from the other HAProxy")));
 		if (shape.entry().balanced()) {
 			flows.add(Flow.tcp(Party.BALANCER, Party.HAPROXY, Ports.HAPROXY_HEALTH,
-					"health checks by the load balancer"));
+					"health checks from the load balancer"));
 		}
 		return flows;
 	}
@@ -102,12 +102,13 @@ final class Haproxy implements Component {
 		return List.of(new Invariant("sessions-leave-before-the-next-leader",
 				"HAProxy must mark the old leader down before the leader's key can expire.", Haproxy::sessionsLeave),
 				new Invariant("haproxy-timers-where-haproxy-is",
-						"HAProxy needs check timers, and check timers need HAProxy.", Haproxy::timersWithHosts),
+						"Health check timers must be set if and only if the plan includes HAProxy.", Haproxy::timersWithHosts),
 				new Invariant("queries-end-before-their-replica-is-late",
 						"Otherwise, one query that delays replay would make the replica unavailable to new readers.",
 						Haproxy::cutShort),
 				new Invariant("applications-only-through-haproxy",
-						"In the full design, applications must not bypass HAProxy, because it routes and fences them.",
+						"In the full design, applications must not bypass HAProxy, because it routes their "
+								+ "connections and cuts them off from an old leader.",
 						Haproxy::onlyThroughHaproxy));
 	}
 

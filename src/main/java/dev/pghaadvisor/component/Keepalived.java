@@ -81,12 +81,13 @@ final class Keepalived implements Component {
 	public List<Invariant> invariants() {
 		return List.of(
 				new Invariant("address-leaves-before-the-next-leader",
-						"The virtual IP must leave the old leader before the leader's key can expire.",
+						"The old leader must release the virtual IP before the leader key can expire.",
 						Keepalived::addressLeaves),
 				new Invariant("adverts-that-vrrp-can-count",
 						"VRRPv3 only supports intervals up to 40.95 s in steps of 0.01 s.", Keepalived::advertInterval),
 				new Invariant("virtual-address-in-the-subnet",
-						"Clients look for the virtual IP in its subnet. A host outside that subnet can't answer.",
+						"Traffic for the virtual IP is only delivered to the VIP's subnet. A host outside that subnet"
+								+ " can't respond.",
 						Keepalived::addressInSubnet));
 	}
 
@@ -97,7 +98,7 @@ final class Keepalived implements Component {
 		KeepalivedTimers checks = plan.keepalived();
 		int soonest = plan.patroni().soonestTakeover();
 		return (checks.slowestFall() < soonest) ? ""
-				: "patience of %d checks, interval %d s, timeout %d s: %d s >= ttl - loop_wait = %d s"
+				: "threshold of %d checks, interval %d s, timeout %d s: %d s >= ttl - loop_wait = %d s"
 					.formatted(checks.patience(), checks.interval(), checks.timeout(), checks.slowestFall(), soonest);
 	}
 

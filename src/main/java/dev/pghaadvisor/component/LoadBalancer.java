@@ -6,8 +6,8 @@ import dev.pghaadvisor.plan.shape.Shape;
 import dev.pghaadvisor.rules.Settings;
 
 /**
- * A load balancer in front of the cluster. It installs nothing on the hosts. The README
- * has a chapter with the values to enter.
+ * A load balancer in front of the cluster. This component installs nothing on the hosts.
+ * The README has a chapter with the values to enter.
  */
 final class LoadBalancer implements Component {
 

@@ -67,17 +67,19 @@ final class Logs implements Component {
 		Chosen<Boolean> sessions = advice.settings().get(SESSIONS);
 		List<Setting> settings = new ArrayList<>();
 		settings.add(setting("log_line_prefix", "%m [%p] %q%u@%d from %h (%a) ",
-				"Time and process ID on every line, and for sessions also user, database, address and program."));
+				"Start each line with the time and process ID. For sessions, add the user, database, client "
+						+ "address and application name."));
 		settings.add(setting("log_min_duration_statement", slow.value() + "s", slow.reason().explained()));
 		settings
-			.add(setting("log_parameter_max_length", "0", "Don't log parameter values. They can contain passwords."));
+			.add(setting("log_parameter_max_length", "0", "Don't log parameter values. The values can contain passwords."));
 		settings.add(setting("log_lock_waits", "on",
-				"Log a session that waits more than a second for a lock, and who holds the lock."));
+				"Log lock waits that last more than a second, along with the process that holds the lock."));
 		settings.add(setting("log_temp_files", "100MB",
-				"A query that writes more temporary data than this needs more work_mem or another plan."));
+				"A query that writes more temporary data than this needs more work_mem or a better plan."));
 		settings.add(setting("log_autovacuum_min_duration", "10s",
-				"PostgreSQL's default of 10 minutes would hide most autovacuum runs, and with them dead rows that can't be removed yet."));
-		// Always set, because etcd keeps the values of earlier bundles.
+				"PostgreSQL's default of 10 minutes would hide most autovacuum runs, along with their reports"
+						+ " of dead rows that can't be removed yet."));
+		// Always set this explicitly, because etcd retains values from earlier bundles.
 		String session = sessions.value() ? "on" : "off";
 		settings.add(setting("log_connections", session, sessions.reason().explained()));
 		settings.add(setting("log_disconnections", session, "Same as log_connections."));

@@ -19,7 +19,10 @@ import dev.pghaadvisor.rules.Finding;
 import dev.pghaadvisor.rules.RuleSource;
 import dev.pghaadvisor.rules.Settings;
 
-/** Sets up the PGDG repository, and warns about platforms that the lab hasn't proven. */
+/**
+ * Sets up the PGDG repository, and warns about platforms that haven't been tested in the
+ * lab.
+ */
 public final class Packages implements Component {
 
 	/** The script that adds the repository. */
@@ -52,7 +55,7 @@ public final class Packages implements Component {
 		}
 	}
 
-	/** Whether the bundle adds PGDG to this host's apt sources. */
+	/** Returns whether the bundle adds PGDG to this host's apt sources. */
 	public static boolean addsRepository(HostView host) {
 		return host.platform().source() == Platform.Source.PGDG && (host.postgresql() || host.is(Role.PGBACKREST));
 	}
@@ -70,7 +73,7 @@ public final class Packages implements Component {
 			Effect warn = new Effect.Suggest(
 					"Not tried on %s%s.".formatted(platform.title(), platform.pgdg() ? " with PGDG packages" : ""),
 					"Install the cluster on test hosts first, and run drill.yml there.");
-			String because = listed("The same versions were proven with Debian's packages", proof.tested())
+			String because = listed("The same versions were tested with Debian's packages", proof.tested())
 					+ listed("These versions weren't tested", proof.untested())
 					+ "The preflight check verifies the packages on each host before anything is installed.";
 			warnings.add(new Finding("platform-not-tried", warn, Map.of(), because, SOURCES));
@@ -79,7 +82,7 @@ public final class Packages implements Component {
 			Effect warn = new Effect.Suggest("%s hasn't been released yet.".formatted(platform.title()),
 					"Use a stable release in production.");
 			warnings.add(new Finding("platform-not-released", warn, Map.of(),
-					"Its package versions can still change, and security updates can be late.",
+					"Package versions can still change before the release, and security updates can be delayed.",
 					List.of(new RuleSource("debian-security", "Debian: security FAQ",
 							"https://www.debian.org/security/faq#testing"))));
 		}

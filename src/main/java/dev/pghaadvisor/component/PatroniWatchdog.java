@@ -9,7 +9,7 @@ import dev.pghaadvisor.plan.shape.Role;
 import dev.pghaadvisor.plan.shape.Shape;
 import dev.pghaadvisor.rules.Settings;
 
-/** The watchdog device, which resets a leader's host when Patroni hangs there. */
+/** The watchdog device, which resets the leader's host if Patroni hangs. */
 final class PatroniWatchdog implements Component {
 
 	@Override

@@ -10,8 +10,8 @@ import dev.pghaadvisor.plan.shape.Shape;
 import dev.pghaadvisor.rules.Settings;
 
 /**
- * systemd sandboxing for etcd, HAProxy and Keepalived. Patroni has none, since PostgreSQL
- * runs inside its service, with any extensions and archive commands.
+ * systemd sandboxing for etcd, HAProxy and Keepalived. Patroni isn't sandboxed, because
+ * its service also runs PostgreSQL with arbitrary extensions and archive commands.
  */
 final class Sandbox implements Component {
 
@@ -34,7 +34,8 @@ final class Sandbox implements Component {
 	public void install(HostView host, HostFiles.Builder files) {
 		for (String service : List.of("etcd", "haproxy", "keepalived")) {
 			if (host.roles().contains(service)) {
-				// Takes effect at the next start, because a restart would close sessions.
+				// The sandbox only takes effect at the next start, because restarting now
+				// would close sessions.
 				files.unit("/etc/systemd/system/" + service + ".service.d/pg-ha-sandbox.conf", "everybody", service);
 			}
 		}

@@ -18,7 +18,7 @@ import dev.pghaadvisor.rules.Advice;
 import dev.pghaadvisor.rules.Settings;
 
 /**
- * TLS between all programs and to applications, with the cluster's own certificate
+ * TLS for all cluster and application traffic, using the cluster's own certificate
  * authorities (CAs). Patroni, PostgreSQL and HAProxy read changed certificates on reload,
  * and etcd reads them on every connection. etcd needs a restart if its CA changes.
  */
@@ -31,7 +31,7 @@ final class Tls implements Component {
 		return "tls";
 	}
 
-	/** Comes first, because programs need their certificates to start. */
+	/** TLS is set up first, because programs need their certificates to start. */
 	@Override
 	public Phase phase() {
 		return Phase.KERNEL;
@@ -77,11 +77,11 @@ final class Tls implements Component {
 
 	@Override
 	public List<Setting> settings(Advice advice, Shape shape, Inventory inventory) {
-		return List.of(new Setting("ssl", "on", "Connections over the network must use TLS, see pg_hba.", Scope.LOCAL),
+		return List.of(new Setting("ssl", "on", "Connections over the network must use TLS (see pg_hba).", Scope.LOCAL),
 				new Setting("ssl_cert_file", TlsFiles.HOST,
-						"Valid for this host and for the names and addresses that applications use.", Scope.LOCAL),
+						"The certificate is valid for this host and for the names and addresses that applications use.", Scope.LOCAL),
 				new Setting("ssl_key_file", TlsFiles.HOST,
-						"In the same file, so that key and certificate always match.", Scope.LOCAL));
+						"The key is in the same file as the certificate, so the two always match.", Scope.LOCAL));
 	}
 
 }

@@ -9,7 +9,7 @@ import dev.pghaadvisor.plan.Phase;
 import dev.pghaadvisor.plan.shape.Shape;
 import dev.pghaadvisor.rules.Settings;
 
-/** Playbooks for package updates and major upgrades of PostgreSQL. */
+/** Playbooks for package updates and PostgreSQL major version upgrades. */
 public final class Upgrades implements Component {
 
 	@Override

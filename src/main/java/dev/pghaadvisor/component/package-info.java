@@ -1,4 +1,4 @@
-/** Programs and options that clusters are made of, one class each. */
+/** The programs and options that make up a cluster, with one class for each. */
 @ApplicationModule(allowedDependencies = { "questionnaire", "rules", "plan", "forecast", "bundle" })
 @NullMarked
 package dev.pghaadvisor.component;

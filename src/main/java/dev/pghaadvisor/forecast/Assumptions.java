@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * Frequency and repair time of each event. Both are estimates, so users can change them.
  *
- * @param perYear how many times a year, for every event
+ * @param perYear the number of times that each event occurs per year
  * @param minutes repair time of each event that needs an operator
  */
 public record Assumptions(Map<Event, Double> perYear, Map<Event, Double> minutes) {
@@ -37,11 +37,11 @@ public record Assumptions(Map<Event, Double> perYear, Map<Event, Double> minutes
 
 	private static void check(Event event, @Nullable Double number, boolean needed, int most) {
 		if ((number != null) != needed) {
-			throw new IllegalArgumentException(event.id() + (needed ? " lacks a number" : " has too many numbers"));
+			throw new IllegalArgumentException(event.id() + (needed ? " is missing a value" : " has too many values"));
 		}
 		// Also rejects NaN.
 		if (number != null && !(number >= 0 && number <= most)) {
-			throw new IllegalArgumentException(event.id() + ": " + number + " is not from 0 to " + most);
+			throw new IllegalArgumentException(event.id() + ": " + number + " is not between 0 and " + most);
 		}
 	}
 

@@ -23,7 +23,8 @@ import dev.pghaadvisor.rules.Advice;
 import dev.pghaadvisor.rules.Settings;
 
 /**
- * pgBackRest: WAL archive, daily backups and restores, with a backup host or a bucket.
+ * Sets up pgBackRest for WAL archiving, daily backups and restores, using a backup host
+ * or a bucket.
  */
 public final class Backups implements Component {
 
@@ -91,21 +92,21 @@ public final class Backups implements Component {
 	}
 
 	/**
-	 * Whether backups start on this host. pgBackRest runs them where the repository is
-	 * configured.
+	 * Returns whether backups are started from this host. pgBackRest runs backups on the
+	 * host where the repository is configured.
 	 */
 	public static boolean takesBackups(HostView host) {
 		return host.is(host.addOns().backupHost() ? Role.PGBACKREST : Role.POSTGRESQL);
 	}
 
-	/** Ansible's pattern for the hosts that have pgBackRest. */
+	/** The Ansible pattern for the hosts that have pgBackRest. */
 	public static String hosts(Cluster cluster) {
 		return cluster.addOns().backupHost() ? "pgbackrest:postgresql" : "postgresql";
 	}
 
 	/**
-	 * MiB of WAL that can queue up for archiving. Replication slots retain the same
-	 * files, so their limit needs no extra disk space.
+	 * MiB of WAL that can queue up for archiving. Replication slots retain the same WAL
+	 * files, so reusing the slot limit requires no extra disk space.
 	 */
 	public static long queue(ClusterPlan plan) {
 		return plan.inventory().walDiskGb() * 1024L / 2;
@@ -136,7 +137,8 @@ public final class Backups implements Component {
 				new Setting("archive_command", WAL + " push %p", "Sends each WAL file to the backup repository.",
 						Scope.DCS),
 				new Setting("archive_timeout", Restore.ARCHIVE_TIMEOUT + "s",
-						"Archives a WAL file after this time even if it isn't full. That limits data loss in a disaster.",
+						"Archives a WAL file after this time even if it isn't full. The timeout limits data loss in a"
+								+ " disaster.",
 						Scope.DCS));
 	}
 

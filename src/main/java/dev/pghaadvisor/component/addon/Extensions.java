@@ -25,7 +25,10 @@ import dev.pghaadvisor.rules.Settings;
 /** Extensions that PostgreSQL loads at startup. */
 public final class Extensions implements Component {
 
-	/** Names of the libraries. Empty unless the answers ask for them. */
+	/**
+	 * Returns the names of the libraries to preload. The list is empty unless the user
+	 * asked for extensions.
+	 */
 	public static List<String> names(ClusterPlan plan) {
 		return plan.advice().settings().value(PostgresSettings.PRELOAD) ? names(plan.inventory()) : List.of();
 	}
@@ -85,8 +88,8 @@ public final class Extensions implements Component {
 		return (isIn(plan.shape(), plan.advice().settings()) && names(plan).isEmpty() && !plan.inventory().isExample())
 				? List.of(new Finding("no-library-is-listed",
 						new Effect.Warn("You haven't listed any libraries to preload.",
-								"List the libraries with your hosts."),
-						Map.of(), "The files leave shared_preload_libraries as it is.", List.of()))
+								"List the libraries when you enter your hosts."),
+						Map.of(), "The files leave shared_preload_libraries unchanged.", List.of()))
 				: List.of();
 	}
 

@@ -21,7 +21,10 @@ import dev.pghaadvisor.plan.shape.Shape;
 import dev.pghaadvisor.rules.Design;
 import dev.pghaadvisor.rules.Settings;
 
-/** Exporters on the hosts, and the files for an existing Prometheus and Grafana. */
+/**
+ * Installs exporters on the hosts and generates config files for an existing Prometheus
+ * and Grafana setup.
+ */
 public final class Monitoring implements Component {
 
 	@Override

@@ -6,11 +6,11 @@ import java.util.List;
 import dev.pghaadvisor.plan.ClusterPlan;
 
 /**
- * A graph of the Grafana dashboard, with one line per host.
+ * A graph on the Grafana dashboard, with one line per host.
  *
- * @param title its heading
- * @param unit Grafana's id of the unit
- * @param query PromQL, in which {@code $ours} stands for the label of the cluster
+ * @param title the panel's title
+ * @param unit the Grafana unit id
+ * @param query the PromQL query, in which {@code $ours} stands for the cluster's label
  */
 public record Panel(String title, String unit, String query) {
 
@@ -29,7 +29,7 @@ public record Panel(String title, String unit, String query) {
 					"histogram_quantile(0.99, rate(etcd_disk_wal_fsync_duration_seconds_bucket{$ours}[5m]))"),
 			new Panel("Transaction ID age", "short", "pg_ha_transaction_id_age{$ours}"));
 
-	/** Panels for the programs of a plan. */
+	/** Returns the panels for the programs in a plan. */
 	public static List<Panel> of(ClusterPlan plan) {
 		List<Panel> panels = new ArrayList<>(ALWAYS);
 		if (plan.haproxy() != null) {

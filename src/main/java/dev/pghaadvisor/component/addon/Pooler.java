@@ -21,12 +21,12 @@ import dev.pghaadvisor.rules.Effect;
 import dev.pghaadvisor.rules.Finding;
 import dev.pghaadvisor.rules.Settings;
 
-/** PgBouncer beside every PostgreSQL, behind the same entry point. */
+/** Runs PgBouncer on every database host, behind the same entry point as PostgreSQL. */
 public final class Pooler implements Component {
 
 	/**
-	 * Role that looks up password verifiers. User-defined roles can't contain a dot, so
-	 * the name can't clash.
+	 * Role that looks up password verifiers. User-defined role names can't contain a dot,
+	 * so this name can't clash.
 	 */
 	public static final String AUTH_USER = "pooler.auth";
 
@@ -97,7 +97,7 @@ public final class Pooler implements Component {
 				"PgBouncer looks up password verifiers."));
 		pools.roles()
 			.forEach((role, databases) -> rules.add(new HbaRule("local", String.join(",", databases), role, "",
-					HbaRule.SCRAM, "PgBouncer passes on the logins of " + role + ".")));
+					HbaRule.SCRAM, "PgBouncer forwards logins for " + role + ".")));
 		return rules;
 	}
 
@@ -109,8 +109,8 @@ public final class Pooler implements Component {
 		}
 		return List.of(new Finding("pools-are-small",
 				new Effect.Warn("%d pools share %d connections, so clients will often wait.".formatted(pools.count(),
-						pools.budget()), "Use fewer roles and databases, or choose more connections."),
-				Map.of(), "PgBouncer keeps one pool for each pair of role and database.", List.of()));
+						pools.budget()), "Use fewer roles and databases, or allow more connections."),
+				Map.of(), "PgBouncer keeps one pool for each combination of role and database.", List.of()));
 	}
 
 }

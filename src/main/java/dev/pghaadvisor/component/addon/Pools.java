@@ -12,15 +12,16 @@ import dev.pghaadvisor.plan.shape.AddOns;
 import dev.pghaadvisor.plan.shape.ClientAccess;
 
 /**
- * PgBouncer's pools, one for each pair of role and database, sized to fit
- * {@code max_connections} together.
+ * PgBouncer's pools, one for each combination of role and database, sized so that their
+ * total stays within {@code max_connections}.
  *
  * @param plan a plan with a pooler
  */
 public record Pools(ClusterPlan plan) {
 
 	/**
-	 * Client connections per PgBouncer. An idle one takes about 2 kB, plus TLS buffers.
+	 * Client connections per PgBouncer. An idle connection uses about 2 kB, plus TLS
+	 * buffers.
 	 */
 	public static final int CLIENTS = 5000;
 
@@ -29,7 +30,7 @@ public record Pools(ClusterPlan plan) {
 	 */
 	public static final int DIRECT = 10;
 
-	/** Smaller pools get a warning. */
+	/** Pools below this size trigger a warning. */
 	static final int SMALL = 5;
 
 	/** PgBouncer's default_pool_size. */
@@ -76,7 +77,7 @@ public record Pools(ClusterPlan plan) {
 		return roles().values().stream().mapToInt(List::size).sum();
 	}
 
-	/** Connections for all pools together. */
+	/** The total number of connections available to all pools. */
 	public int budget() {
 		return this.plan.sessionsPerServer() - DIRECT - authConnections();
 	}
@@ -93,8 +94,8 @@ public record Pools(ClusterPlan plan) {
 	}
 
 	/**
-	 * Whether drivers ask each pooler if its server is the leader. A replica's pooler
-	 * must answer, because libpq doesn't try the next host after a failed login.
+	 * Returns whether drivers query each pooler to find the leader. A replica's pooler
+	 * must accept logins, because libpq doesn't try the next host after a failed login.
 	 */
 	public boolean askedByDrivers() {
 		return this.plan.haproxy() == null && this.plan.shape().entry() != ClientAccess.KEEPALIVED;

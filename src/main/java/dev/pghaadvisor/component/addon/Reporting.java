@@ -21,10 +21,10 @@ import dev.pghaadvisor.rules.Finding;
 import dev.pghaadvisor.rules.RuleSource;
 import dev.pghaadvisor.rules.Settings;
 
-/** A replica for long reports, which is never promoted. */
+/** A replica that serves long-running reports and is never promoted. */
 public final class Reporting implements Component {
 
-	/** Hours that reports can pause replay. */
+	/** The maximum time that reports can pause replay, in hours. */
 	public static final int LONGEST = 4;
 
 	private static final RuleSource SOURCE = new RuleSource("postgresql-hot-standby",
@@ -78,8 +78,8 @@ public final class Reporting implements Component {
 		}
 		boolean included = plan.shape().hasReportingReplica();
 		Effect warn = included
-				? new Effect.Suggest("The last database host serves reports and can't take over.",
-						"Its data can be hours old. Leave room on its disk for %d hours of WAL.".formatted(LONGEST))
+				? new Effect.Suggest("The last database host serves reports and can't be promoted.",
+						"The reporting replica's data can be hours old. Leave room on its disk for %d hours of WAL.".formatted(LONGEST))
 				: new Effect.Suggest("Not included: a reporting replica.", "Add a third database host.");
 		return List.of(new Finding(included ? "reports-get-a-replica" : "reports-need-a-third-host", warn, Map.of(),
 				"A replica can pause replay for a report, but then it's too far behind to take over.",

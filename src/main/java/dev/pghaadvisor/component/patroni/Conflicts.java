@@ -11,9 +11,9 @@ import dev.pghaadvisor.rules.Advice;
 import dev.pghaadvisor.rules.Chosen;
 
 /**
- * Settings for conflicts between queries and WAL replay on a replica. Every bundle sets
- * them, since any reader, such as a backup, can delay a failover. Settings missing from
- * the files would keep their old values in etcd.
+ * Settings for conflicts between queries and WAL replay on a replica. Every bundle
+ * includes these settings, because any reader, even a backup, can delay a failover.
+ * Settings missing from the files would keep their old values in etcd.
  */
 final class Conflicts {
 
@@ -26,8 +26,8 @@ final class Conflicts {
 			Values.of(Map.of("on", true, "off", false)));
 
 	/**
-	 * The maximum delay in seconds. A replica that takes over must not wait long for
-	 * queries.
+	 * The maximum delay in seconds. A replica that is being promoted must not wait long
+	 * for queries.
 	 */
 	private static final int LONGEST_ARCHIVE_DELAY = 5;
 
@@ -44,7 +44,8 @@ final class Conflicts {
 		Chosen<Boolean> feedback = advice.settings().get(FEEDBACK);
 		return List.of(dcs("max_standby_streaming_delay", delay.value() + "s", delay.reason().explained()), dcs(
 				"max_standby_archive_delay", Math.min(delay.value(), LONGEST_ARCHIVE_DELAY) + "s",
-				"Before a replica takes over, it replays the WAL it has received. Queries can't delay that for longer than this."),
+				"Before a replica takes over, it replays the WAL it has received. This setting limits how "
+						+ "long queries can delay that replay."),
 				dcs("hot_standby_feedback", feedback.value() ? "on" : "off", feedback.reason().explained()));
 	}
 

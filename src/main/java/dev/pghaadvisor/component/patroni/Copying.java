@@ -7,11 +7,12 @@ import dev.pghaadvisor.plan.Rebuild;
 import dev.pghaadvisor.plan.settings.WriteLoad;
 
 /**
- * WAL that the leader keeps while a new replica copies the database.
+ * The WAL that the leader retains while a new replica is being cloned.
  *
- * @param rebuild the copy
- * @param kept WAL in MiB that a slot may keep ({@code max_slot_wal_keep_size})
- * @param peak WAL written at peak load, MB/s
+ * @param rebuild the estimate for rebuilding the replica
+ * @param kept the maximum WAL that a slot can retain, in MiB ({@code
+ * max_slot_wal_keep_size})
+ * @param peak the WAL rate at peak load, in MB/s
  */
 public record Copying(Rebuild rebuild, long kept, int peak) {
 
@@ -26,17 +27,20 @@ public record Copying(Rebuild rebuild, long kept, int peak) {
 				plan.advice().answers().get(WriteLoad.CHOICE).peak());
 	}
 
-	/** Highest average write rate at which the copy succeeds. */
+	/** The highest average write rate at which cloning still succeeds. */
 	public String bearable() {
 		return String.format(Locale.ROOT, "%.1f MB/s", this.kept / this.rebuild.seconds());
 	}
 
-	/** Whether the average load writes more than the slot keeps. */
+	/**
+	 * Returns whether the average load generates more WAL during cloning than the slot
+	 * can retain.
+	 */
 	boolean isInVain() {
 		return this.kept < needed();
 	}
 
-	/** MiB that the slot would have to keep. */
+	/** The amount of WAL that the slot would need to retain, in MiB. */
 	long needed() {
 		return Math.round(this.rebuild.seconds() * this.peak * AVERAGE_OF_PEAK);
 	}
@@ -44,7 +48,7 @@ public record Copying(Rebuild rebuild, long kept, int peak) {
 	/** The same rebuild over a link fast enough to finish before the slot is lost. */
 	Copying fastEnough() {
 		long enough = Math.round(Math.ceil((double) this.rebuild.link() * needed() / this.kept / STEP)) * STEP;
-		// Rounding down may have made the rate too low.
+		// Rounding down might have made the rate too low.
 		Copying faster = over(enough);
 		return faster.isInVain() ? over(enough + STEP) : faster;
 	}

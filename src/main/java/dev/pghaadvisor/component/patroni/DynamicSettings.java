@@ -10,7 +10,7 @@ import dev.pghaadvisor.plan.settings.PatroniTimers;
 import dev.pghaadvisor.plan.settings.Synchronous;
 
 /**
- * Settings that Patroni's members share, with the reasons from the rules.
+ * The settings shared by all Patroni members, each with the reason given in the rules.
  *
  * @param view view of one database host
  */
@@ -34,20 +34,25 @@ public record DynamicSettings(HostView view) {
 		if (this.view.plan().synchronous().on()) {
 			settings.add(this.view.chosen("synchronous_node_count", Synchronous.NODE_COUNT));
 			// Patroni ignores this timeout without synchronous mode (ha.py,
-			// primary_stop_timeout). If it is shorter than the watchdog timeout, Patroni
-			// before 4.1.4 disarms the watchdog too early (patroni/patroni#3661).
+			// primary_stop_timeout). If this timeout is shorter than the watchdog
+			// timeout, Patroni before 4.1.4 disarms the watchdog too early
+			// (patroni/patroni#3661).
 			int ttl = this.view.plan().patroni().ttl();
 			settings.add(new Value("primary_stop_timeout", String.valueOf(ttl),
-					"PostgreSQL only stops after every logical reader has confirmed all changes. After %d s, Patroni kills it so that a switchover can continue. The synchronous standby has every committed transaction."
+					"PostgreSQL only stops after every logical replication client has confirmed all changes. "
+							+ "After %d s, Patroni kills PostgreSQL so that a switchover can continue. The synchronous "
+							+ "standby has every committed transaction."
 						.formatted(ttl)));
 		}
-		// Left out when off, so that a value set with edit-config stays.
+		// Omit the setting when strict mode is off, so that a value set with edit-config
+		// is preserved.
 		if (this.view.plan().synchronous().strict()) {
 			settings.add(this.view.chosen("synchronous_mode_strict", Synchronous.STRICT));
 		}
 		if (this.view.platform().slotsOutliveMembers()) {
 			settings.add(new Value("member_slots_ttl", String.valueOf(A_DAY),
-					"Keep the slot of an absent member for a day, within max_slot_wal_keep_size. Patroni's default of half an hour would never use the space reserved for it."));
+					"Keep an offline member's slot for a day, subject to max_slot_wal_keep_size. With Patroni's "
+							+ "default of half an hour, the disk space reserved for the slot would go unused."));
 		}
 		return settings;
 	}

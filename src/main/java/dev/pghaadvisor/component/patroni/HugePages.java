@@ -5,16 +5,16 @@ import java.util.Optional;
 import dev.pghaadvisor.plan.ClusterPlan;
 
 /**
- * Huge pages of 2 MiB that the kernel reserves for PostgreSQL's shared memory
- * (PostgreSQL's documentation, 18.4.5, "Linux Huge Pages"). Without them, PostgreSQL uses
- * normal pages.
+ * The 2 MiB huge pages that the kernel reserves for PostgreSQL's shared memory
+ * (PostgreSQL manual, section 18.4.5, "Linux Huge Pages"). Without this reservation,
+ * PostgreSQL uses normal pages.
  *
  * @param count number of pages to reserve
  * @param buffers number of pages for the shared buffers
  */
 public record HugePages(long count, long buffers) {
 
-	/** Value of {@code huge_pages} on hosts that reserve them. */
+	/** Value of {@code huge_pages} on hosts that reserve huge pages. */
 	static final String WANTED = "try";
 
 	/** Huge page size in MiB on x86-64 and arm64. */
@@ -38,11 +38,11 @@ public record HugePages(long count, long buffers) {
 	 */
 	public HugePages {
 		if (buffers < 1 || count < buffers) {
-			throw new IllegalArgumentException(count + " huge pages are too few for buffers of " + buffers);
+			throw new IllegalArgumentException(count + " huge pages are too few, because the shared buffers alone need " + buffers);
 		}
 	}
 
-	/** Pages for a plan, or empty if its hosts reserve none. */
+	/** Returns the huge pages for a plan, or empty if its hosts don't reserve any. */
 	public static Optional<HugePages> of(ClusterPlan plan) {
 		if (!plan.postgres().value("huge_pages").equals(WANTED)) {
 			return Optional.empty();
@@ -63,7 +63,7 @@ public record HugePages(long count, long buffers) {
 		return -Math.floorDiv(-number, by);
 	}
 
-	/** Reserved MiB. */
+	/** The reserved memory in MiB. */
 	long megabytes() {
 		return this.count * SIZE;
 	}

@@ -95,7 +95,7 @@ public final class Patroni implements Component {
 			flows.add(Flow.tcp(Party.APPLICATIONS, Party.POSTGRESQL, Ports.POSTGRESQL, "applications"));
 			if (shape.entry().balanced()) {
 				flows.add(Flow.tcp(Party.BALANCER, Party.POSTGRESQL, Ports.PATRONI,
-						"health checks by the load balancer"));
+						"health checks from the load balancer"));
 			}
 		}
 		flows.add(Flow.tcp(Party.POSTGRESQL, Party.POSTGRESQL, Ports.POSTGRESQL, "replication and pg_rewind"));

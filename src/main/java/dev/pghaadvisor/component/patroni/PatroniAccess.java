@@ -11,7 +11,8 @@ import dev.pghaadvisor.plan.shape.ClientAccess;
 import dev.pghaadvisor.plan.shape.Role;
 
 /**
- * Writes pg_hba.conf from the plan: no trust, no wildcard network, no remote superuser.
+ * Generates pg_hba.conf from the plan, with no trust authentication, wildcard networks or
+ * remote superuser access.
  */
 final class PatroniAccess {
 
@@ -23,16 +24,17 @@ final class PatroniAccess {
 		rules.add(new HbaRule("local", "all", "postgres", "", "peer",
 				"The superuser connects only through the socket, as the system user postgres."));
 		rules.add(new HbaRule("local", "postgres", "prometheus", "", "peer",
-				"For Debian's PostgreSQL exporter, which runs as this system user. It can connect once you create the role."));
+				"Debian's PostgreSQL exporter runs as this system user. The exporter can connect once you "
+						+ "create the role."));
 		rules.add(new HbaRule("host", "replication", "replicator", "127.0.0.1/32", HbaRule.SCRAM,
-				"Patroni uses this to read a replica's WAL position."));
+				"Patroni uses this connection to read a replica's WAL position."));
 		for (Host host : plan.with(Role.POSTGRESQL)) {
 			rules.add(new HbaRule("host", "replication", "replicator", host.address() + "/32", HbaRule.SCRAM,
-					host.name() + " replicates from this host when it is the leader."));
+					host.name() + " replicates from this host whenever this host is the leader."));
 		}
 		for (Host host : plan.with(Role.POSTGRESQL)) {
 			rules.add(new HbaRule("host", "postgres", "rewind_user", host.address() + "/32", HbaRule.SCRAM,
-					host.name() + " uses pg_rewind on this host after losing leadership."));
+					host.name() + " runs pg_rewind against this host after losing leadership."));
 		}
 		if (plan.haproxy() == null) {
 			applications(plan, rules);
@@ -44,7 +46,7 @@ final class PatroniAccess {
 	private static void applications(ClusterPlan plan, List<HbaRule> rules) {
 		for (Host host : plan.with(Role.POSTGRESQL)) {
 			rules.add(HbaRule.application(plan.inventory(), host.address() + "/32",
-					"verify.yml and drill.yml connect like applications, from " + host.name() + "."));
+					"verify.yml and drill.yml connect as the application user from " + host.name() + "."));
 		}
 		if (plan.shape().entry() == ClientAccess.KEEPALIVED) {
 			rules.add(HbaRule.application(plan.inventory(), plan.inventory().vip().address() + "/32",

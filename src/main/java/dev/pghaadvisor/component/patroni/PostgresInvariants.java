@@ -16,7 +16,7 @@ final class PostgresInvariants {
 	/** PostgreSQL's default superuser_reserved_connections. */
 	private static final int SUPERUSERS = 3;
 
-	/** Patroni sets these itself (docs/patroni_configuration.rst). */
+	/** Settings that Patroni manages itself (docs/patroni_configuration.rst). */
 	private static final Set<String> PATRONIS = Set.of("listen_addresses", "port", "cluster_name", "hot_standby",
 			"primary_conninfo", "primary_slot_name", "synchronous_standby_names", "recovery_target_timeline");
 
@@ -27,8 +27,8 @@ final class PostgresInvariants {
 
 	static final List<Invariant> ALL = List.of(
 			new Invariant("nothing-that-patroni-sets-itself",
-					"Patroni overrides this setting, so the file would be wrong.", PostgresInvariants::patronisOwn),
-			new Invariant("shared-settings-in-the-dcs", "Patroni ignores a host's own value of these settings.",
+					"Patroni overrides this setting, so the value in the file would be misleading.", PostgresInvariants::patronisOwn),
+			new Invariant("shared-settings-in-the-dcs", "Patroni ignores per-host values for these settings.",
 					PostgresInvariants::sharedSettings),
 			new Invariant("pools-within-max-connections",
 					"HAProxy would open sessions that PostgreSQL refuses, or use up those reserved for the superuser.",
@@ -41,7 +41,7 @@ final class PostgresInvariants {
 			new Invariant("huge-pages-within-the-host",
 					"Memory reserved for huge pages can't be used for anything else.", PostgresInvariants::hugePages),
 			new Invariant("senders-and-slots-for-every-member",
-					"A replica without a WAL sender or a slot can't follow the leader.", PostgresInvariants::senders),
+					"A replica without a WAL sender or a slot can't stream from the leader.", PostgresInvariants::senders),
 			new Invariant("fewer-synchronous-standbys-than-replicas",
 					"If every replica is synchronous, losing one of them blocks commits.",
 					PostgresInvariants::synchronousStandbys));
@@ -63,7 +63,7 @@ final class PostgresInvariants {
 		int most = number(plan, "max_connections");
 		int pool = plan.sessionsPerServer();
 		return (pool >= 15 && pool + SUPERUSERS <= most) ? ""
-				: "max_connections %d leave %d sessions to applications".formatted(most, pool);
+				: "max_connections %d leaves %d sessions for applications".formatted(most, pool);
 	}
 
 	private static String walDisk(ClusterPlan plan) {
@@ -72,7 +72,8 @@ final class PostgresInvariants {
 		long slots = megabytes(plan, "max_slot_wal_keep_size");
 		long keep = megabytes(plan, "wal_keep_size");
 		return (wal + Math.max(slots, keep) <= disk * 4 / 5) ? ""
-				: "max_wal_size %d MB + the larger of max_slot_wal_keep_size %d MB and wal_keep_size %d MB > 80 %% of %d MB"
+				: "max_wal_size %d MB + the larger of max_slot_wal_keep_size %d MB and wal_keep_size %d MB > "
+						+ "80%% of %d MB"
 					.formatted(wal, slots, keep, disk);
 	}
 
@@ -89,7 +90,7 @@ final class PostgresInvariants {
 	private static String hugePages(ClusterPlan plan) {
 		long all = plan.inventory().databaseMemoryGb() * 1024L;
 		long reserved = HugePages.of(plan).map(HugePages::megabytes).orElse(0L);
-		return (reserved <= all / 2) ? "" : "huge pages of %d MB > half of %d MB".formatted(reserved, all);
+		return (reserved <= all / 2) ? "" : "%d MB of huge pages > half of %d MB".formatted(reserved, all);
 	}
 
 	private static String senders(ClusterPlan plan) {
@@ -103,8 +104,8 @@ final class PostgresInvariants {
 	private static String synchronousStandbys(ClusterPlan plan) {
 		int replicas = plan.with(Role.POSTGRESQL).size() - 1;
 		int count = plan.synchronous().nodeCount();
-		// Requiring every replica is acceptable only if there is just one, or if the
-		// cluster must survive two failed hosts.
+		// Making every replica synchronous is only acceptable if there is just one
+		// replica or the cluster must survive two host failures.
 		boolean everyOne = count == replicas && replicas > 1
 				&& plan.advice().answers().get(HostFailures.CHOICE) == HostFailures.ONE;
 		return (count <= replicas && !everyOne) ? "" : "%d of %d replicas are synchronous".formatted(count, replicas);

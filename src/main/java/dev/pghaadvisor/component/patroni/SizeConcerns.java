@@ -12,7 +12,7 @@ import dev.pghaadvisor.rules.Effect;
 import dev.pghaadvisor.rules.Finding;
 import dev.pghaadvisor.rules.RuleSource;
 
-/** Warnings about hosts that are too small for the answers. */
+/** Warnings about hosts that are too small for the stated workload. */
 public final class SizeConcerns {
 
 	private static final RuleSource SOURCE = new RuleSource("postgresql-connections",
@@ -22,7 +22,7 @@ public final class SizeConcerns {
 	private static final RuleSource STANDBY = new RuleSource("postgresql-standby", "PostgreSQL: replication settings",
 			"https://www.postgresql.org/docs/17/runtime-config-replication.html");
 
-	/** Rebuilds of at least this many hours get a warning. */
+	/** A rebuild that takes at least this many hours triggers a warning. */
 	private static final double LONG = 4;
 
 	private SizeConcerns() {
@@ -32,38 +32,47 @@ public final class SizeConcerns {
 		return Stream.of(memory(plan), copying(plan), rebuilding(plan)).flatMap(Optional::stream).toList();
 	}
 
-	/** Warns of a rebuild that takes hours. */
+	/** Warns if rebuilding a replica would take hours. */
 	private static Optional<Finding> rebuilding(ClusterPlan plan) {
 		Rebuild rebuild = Rebuild.of(plan);
 		if (rebuild.hours() < LONG) {
 			return Optional.empty();
 		}
 		Effect warn = new Effect.Warn(
-				"If you lose a database host, one copy of the data is missing for about %s, assuming %d GB over %s."
+				"If a database host fails, rebuilding its copy of the data takes about %s, assuming %d GB at %s."
 					.formatted(rebuild.time(), rebuild.gigabytes(), rebuild.network()),
 				rebuild.isAtItsFastest() ? "" : "Use a faster network between the database hosts.");
 		return Optional.of(new Finding("rebuild-takes-hours", warn, Map.of(),
-				"The replacement copies %d GB at %s. That is half of the bandwidth, and the other half is left for normal traffic. Until the copy is done, the next failure hits a cluster with one fewer copy.%s"
+				"The replacement host copies %d GB at %s. That rate uses half of the bandwidth and leaves the"
+						+ " rest for normal traffic. Until the rebuild finishes, the cluster is more vulnerable to a "
+						+ "second failure.%s"
 					.formatted(rebuild.gigabytes(), rebuild.speed(),
 							rebuild.isOfAtLeastThat() ? " Each additional TB adds the same amount of time." : ""),
 				List.of(STANDBY)));
 	}
 
-	/** Warns of a slot that is lost during a copy, which makes the copy useless. */
+	/**
+	 * Warns if a new replica would lose its slot during cloning and be unable to catch
+	 * up.
+	 */
 	private static Optional<Finding> copying(ClusterPlan plan) {
 		Copying copying = Copying.of(plan);
 		if (!copying.isInVain()) {
 			return Optional.empty();
 		}
-		// A slot can keep up to half of the disk.
+		// A slot can use up to half of the disk.
 		long disk = (long) Math.ceil(copying.needed() * 2 / 1024.0);
 		Effect warn = new Effect.Warn(
-				"A new replica takes %2$s to copy %1$d GB. It only succeeds if the leader writes less than %3$s of WAL meanwhile."
+				"A new replica takes %2$s to copy %1$d GB. The copy only succeeds if the leader writes less "
+						+ "than %3$s of WAL during that time."
 					.formatted(copying.rebuild().gigabytes(), copying.rebuild().time(), copying.bearable()),
 				"Give WAL %d GB of disk space, %sor add replicas when the write load is low.".formatted(disk,
 						fasterLink(copying)));
 		return Optional.of(new Finding("copy-outruns-its-slot", warn, Map.of(),
-				"While a replica copies the data, the leader keeps WAL for it, up to half of the WAL disk space. Even a tenth of your assumed peak of %d MB/s writes more than that during one copy. The replica then loses its slot and can't catch up (requested WAL segment has already been removed)."
+				"While a replica is being cloned, the leader retains WAL for it, using up to half of the WAL "
+						+ "disk space. Even at a tenth of your assumed peak of %d MB/s, WAL exceeds that limit before "
+						+ "cloning finishes. The replica then loses its slot and can't catch up (requested WAL segment "
+						+ "has already been removed)."
 					.formatted(copying.peak()),
 				List.of(STANDBY)));
 	}
@@ -73,10 +82,10 @@ public final class SizeConcerns {
 	 */
 	private static String fasterLink(Copying copying) {
 		Copying faster = copying.fastEnough();
-		return faster.isInVain() ? "" : "connect the database hosts with %s, ".formatted(faster.rebuild().network());
+		return faster.isInVain() ? "" : "connect the database hosts at %s, ".formatted(faster.rebuild().network());
 	}
 
-	/** Warns of more connections than the memory allows. */
+	/** Warns if there isn't enough memory for the requested number of connections. */
 	public static Optional<Finding> memory(ClusterPlan plan) {
 		Sizes sizes = Sizes.of(plan.advice(), plan.shape(), plan.inventory());
 		long needed = sizes.worst();
@@ -93,11 +102,14 @@ public final class SizeConcerns {
 						"%d connections can use %.1f GB of RAM, but PostgreSQL only has %.1f GB on each database host.",
 						sizes.connections(), needed / 1024.0, sizes.memory() / 1024.0),
 				(plan.shape().addOns().pooled()
-						? "Give each database host %d GB of RAM, or choose fewer connections. Pooled clients don't count."
+						? "Give each database host %d GB of RAM, or allow fewer connections. Clients that connect "
+								+ "through the pooler don't count towards this limit."
 						: "Give each database host %d GB of RAM, or use a connection pooler to reduce connections.")
 					.formatted(enough));
 		return Optional.of(new Finding("memory-for-connections", warn, Map.of(),
-				"Each connection is a process that takes about %d MB, in addition to shared buffers and sort memory. If memory runs out, the kernel kills a process. PostgreSQL then closes every session and recovers."
+				"Each connection is a process that uses about %d MB, in addition to shared buffers and sort "
+						+ "memory. If memory runs out, the kernel kills a process. PostgreSQL then closes every session"
+						+ " and runs crash recovery."
 					.formatted(Sizes.CONNECTION),
 				List.of(SOURCE)));
 	}

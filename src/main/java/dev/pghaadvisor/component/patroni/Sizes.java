@@ -9,21 +9,21 @@ import dev.pghaadvisor.questionnaire.Values;
 import dev.pghaadvisor.rules.Advice;
 
 /**
- * PostgreSQL's share of a database host, in MiB and cores. The formulas are those of
- * pgtune (github.com/le0pard/pgtune, configurationSlice.js), plus memory for processes
- * and vacuum.
+ * PostgreSQL's share of a database host, in MiB and cores. The formulas come from pgtune
+ * (github.com/le0pard/pgtune, configurationSlice.js), plus memory for processes and
+ * vacuum.
  *
  * @param memory memory for PostgreSQL
  * @param cores cores for PostgreSQL, at least one
- * @param connections highest number of sessions
- * @param work kind of work
+ * @param connections the maximum number of sessions
+ * @param work the workload type
  * @param walDisk space for WAL
  * @param wantedWal {@code max_wal_size} before the disk limit applies
  * @param memoryReason explanation of {@code memory}
  */
 record Sizes(long memory, int cores, int connections, Work work, long walDisk, long wantedWal, String memoryReason) {
 
-	/** PostgreSQL counts its processes in 18 bits (MAX_BACKENDS). */
+	/** PostgreSQL limits its process count to an 18-bit number (MAX_BACKENDS). */
 	static final Choice.Ruled<Integer> MAX_CONNECTIONS = new Choice.Ruled<>("max-connections",
 			Values.numbers(1, 0x3FFFF));
 
@@ -33,7 +33,7 @@ record Sizes(long memory, int cores, int connections, Work work, long walDisk, l
 
 	private static final int LARGEST_KEPT = 16384;
 
-	/** MiB per PostgreSQL process, with its caches but without shared buffers. */
+	/** MiB per PostgreSQL process, including its caches but excluding shared buffers. */
 	static final int CONNECTION = 10;
 
 	/**
@@ -54,7 +54,8 @@ record Sizes(long memory, int cores, int connections, Work work, long walDisk, l
 	}
 
 	/**
-	 * Analytics gets the largest max_wal_size, because bulk loads exceed the usual peak.
+	 * Analytics workloads use the largest max_wal_size, because bulk loads exceed the
+	 * usual peak.
 	 */
 	private static long wantedWal(WriteLoad writeLoad, Work work) {
 		return (work == Work.ANALYTICS) ? 16384 : switch (writeLoad) {
@@ -87,12 +88,12 @@ record Sizes(long memory, int cores, int connections, Work work, long walDisk, l
 		return sharedBuffers() + maintenance() + vacuumWorkers() * vacuum() + (long) CONNECTION * this.connections;
 	}
 
-	/** MiB when every session and worker sorts at the same time. */
+	/** Memory usage in MiB when every session and worker sorts at the same time. */
 	long worst() {
 		return besideWork() + (this.connections + workers()) * workMemory();
 	}
 
-	/** Sizes of a host with this much memory for PostgreSQL. */
+	/** Returns a copy with the given amount of memory for PostgreSQL. */
 	Sizes with(long memory) {
 		return new Sizes(memory, this.cores, this.connections, this.work, this.walDisk, this.wantedWal,
 				this.memoryReason);
@@ -118,9 +119,10 @@ record Sizes(long memory, int cores, int connections, Work work, long walDisk, l
 	}
 
 	/**
-	 * wal_keep_size in MiB: a sixteenth of the disk, at most 1 GB. If Patroni drops the
-	 * slots of absent members, it is a quarter of the disk, at most 16 GB. The cap keeps
-	 * pg_rewind short, since pg_rewind copies all WAL (filemap.c, decide_file_action).
+	 * Returns wal_keep_size in MiB, normally a sixteenth of the disk and at most 1 GB. If
+	 * Patroni drops the slots of offline members, the value is a quarter of the disk, up
+	 * to 16 GB. The cap keeps pg_rewind fast, since pg_rewind copies all WAL (filemap.c,
+	 * decide_file_action).
 	 */
 	long walKeep(boolean slotsOutliveMembers) {
 		return slotsOutliveMembers ? Math.min(1024, this.walDisk / 16) : Math.min(LARGEST_KEPT, this.walDisk / 4);

@@ -10,14 +10,14 @@ import dev.pghaadvisor.plan.settings.PatroniTimers;
 final class TimerInvariants {
 
 	static final List<Invariant> ALL = List.of(new Invariant("timers-within-ttl",
-			"A leader that retries for longer than its key is valid would be replaced while it still runs as leader. "
-					+ "Patroni 3.2 and later change such values silently.",
+			"If retries outlast the leader key, another member could be promoted while the old leader is "
+					+ "still running. Patroni 3.2 and later silently adjust such values.",
 			TimerInvariants::timersWithinTtl),
 			new Invariant("timers-at-least-patronis-minimum",
-					"Patroni refuses a ttl below 20, a retry_timeout below 3 and a loop_wait below 1.",
+					"Patroni doesn't accept a ttl below 20, a retry_timeout below 3 or a loop_wait below 1.",
 					TimerInvariants::patronisMinimum),
 			new Invariant("restart-in-place-without-synchronous-mode",
-					"Failing over instead of restarting loses commits that no replica has yet.",
+					"Failing over instead of restarting loses commits that haven't reached a replica yet.",
 					TimerInvariants::restartInPlace));
 
 	private TimerInvariants() {

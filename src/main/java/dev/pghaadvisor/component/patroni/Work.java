@@ -4,7 +4,7 @@ import dev.pghaadvisor.questionnaire.Choice;
 import dev.pghaadvisor.questionnaire.Named;
 import dev.pghaadvisor.questionnaire.Values;
 
-/** Kind of work that the database does. */
+/** The database's workload type. */
 enum Work implements Named {
 
 	/** Many short transactions. */

@@ -16,13 +16,13 @@ import org.junit.jupiter.api.Test;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-/** Import checks that the compiler and the formatter lack. */
+/** Checks for import problems that the compiler and the formatter miss. */
 class ImportsTests {
 
 	private static final Pattern IMPORT = Pattern.compile("(?m)^import (?:static )?([\\w.]+)\\.(\\w+|\\*);$");
 
 	@Test
-	void nothingIsImportedTwiceOrForNothing() throws IOException {
+	void hasNoDuplicateOrUnusedImports() throws IOException {
 		List<String> complaints = new ArrayList<>();
 		try (Stream<Path> files = Files.walk(Path.of("src"))) {
 			for (Path file : files.filter((path) -> path.toString().endsWith(".java"))
@@ -38,7 +38,7 @@ class ImportsTests {
 	 * All other code accesses reports through {@code Reports}, regardless of the store.
 	 */
 	@Test
-	void nothingButTheStoreKnowsHowReportsAreKept() throws IOException {
+	void onlyTheStoreDependsOnStorageDetails() throws IOException {
 		try (Stream<Path> files = Files.walk(Path.of("src/main/java"))) {
 			assertThat(files.filter((path) -> path.toString().endsWith(".java")).filter(ImportsTests::keepsRows))
 				.isNotEmpty()

@@ -15,7 +15,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 /** Checks that package dependencies go in one direction, including nested packages. */
 class ModularityTests {
 
-	/** Each package can use only the earlier ones. */
+	/** Each package can use only the packages listed before it. */
 	private static final List<String> DIRECTION = List.of("yaml", "questionnaire", "rules", "plan", "forecast",
 			"bundle", "component", "advice", "report", "store", "web", "web.server", "web.language", "web.input",
 			"web.files", "web.compare", "web.wizard", "web.landing", "web.catalogue", "web.reports", "web.api");
@@ -26,18 +26,18 @@ class ModularityTests {
 			new ImportOption.OnlyIncludeTests());
 
 	@Test
-	void packagesUseOnlyWhatTheyDeclare() {
+	void packagesUseOnlyDeclaredDependencies() {
 		MODULES.verify();
 	}
 
 	@Test
-	void theTreeIsTheArchitecture() {
+	void packageTreeMatchesTheArchitecture() {
 		assertThat(MODULES.stream().map((module) -> module.getIdentifier().toString()))
 			.containsExactlyInAnyOrderElementsOf(DIRECTION);
 	}
 
 	@Test
-	void everyPackageDeclaresWhatItMayUse() {
+	void everyPackageDeclaresItsDependencies() {
 		List<String> silent = MODULES.stream()
 			.filter((module) -> declared(module).contains(org.springframework.modulith.ApplicationModule.OPEN_TOKEN))
 			.map((module) -> module.getIdentifier().toString())
@@ -51,18 +51,18 @@ class ModularityTests {
 	}
 
 	@Test
-	void theCheckFailsWhenAPackageUsesWhatItDidNotDeclare() {
+	void checkFailsOnAnUndeclaredDependency() {
 		assertThat(BROKEN.detectViolations()).hasMessageContaining("Module 'lower' depends on module 'upper'");
 	}
 
 	@Test
-	void theCheckFailsWhenAPackageInsideAnotherUsesWhatItDidNotDeclare() {
+	void checkFailsOnAnUndeclaredDependencyInANestedPackage() {
 		assertThat(BROKEN.detectViolations())
 			.hasMessageContaining("Module 'upper.second' depends on module 'upper.first'");
 	}
 
 	@Test
-	void checkFailsWhenAPackageDeclaresALaterOne() {
+	void checkFailsWhenAPackageDependsOnALaterPackage() {
 		assertThat(againstTheDirection(BROKEN, List.of("lower", "upper", "upper.first", "upper.second")))
 			.containsExactly("upper.first -> upper.second");
 	}

@@ -24,21 +24,21 @@ import static org.assertj.core.api.Assertions.assertThatException;
 class RuleFileFailureTests {
 
 	@Test
-	void aFolderWithoutRulesStopsTheStartWithWordsInsteadOfAStackTrace(@TempDir Path folder, CapturedOutput output) {
+	void missingRulesFailStartupWithAMessageInsteadOfAStackTrace(@TempDir Path folder, CapturedOutput output) {
 		start(folder);
 		assertThat(output).contains("The rule files cannot be used:", "questionnaire.yaml", "docs/change.md")
 			.doesNotContain("\tat dev.pghaadvisor");
 	}
 
 	@Test
-	void aFolderThatIsNotThereIsNamed(@TempDir Path folder, CapturedOutput output) {
+	void reportsAMissingFolder(@TempDir Path folder, CapturedOutput output) {
 		start(folder.resolve("nowhere"));
 		assertThat(output).contains("There is no folder " + folder.resolve("nowhere"));
 	}
 
 	@ParameterizedTest
 	@CsvSource({ "default: \"30\",default: \"20\"", "- setting: loop-wait,- setting: loop-weight" })
-	void settingsThatDoNotFitTogetherAreFoundAtTheStart(String right, String wrong, @TempDir Path folder,
+	void detectsConflictingSettingsAtStartup(String right, String wrong, @TempDir Path folder,
 			CapturedOutput output) throws IOException {
 		try (Stream<Path> files = Files.list(Path.of("rules"))) {
 			for (Path file : files.toList()) {

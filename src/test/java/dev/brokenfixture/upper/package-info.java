@@ -1,4 +1,4 @@
-/** Used by a package that did not declare it. */
+/** Used by a package that does not declare the dependency. */
 @ApplicationModule(allowedDependencies = {})
 @NullMarked
 package dev.brokenfixture.upper;

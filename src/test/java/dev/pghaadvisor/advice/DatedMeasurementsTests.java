@@ -16,7 +16,7 @@ import org.junit.jupiter.api.Test;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-/** Tests for {@link DatedMeasurements}; the numbers are invented. */
+/** Tests for {@link DatedMeasurements}. The numbers are invented. */
 class DatedMeasurementsTests {
 
 	@Test
@@ -49,7 +49,7 @@ class DatedMeasurementsTests {
 	}
 
 	@Test
-	void filesThatChangedSinceAreSaidOnceTheirSumDiffers() throws IOException {
+	void reportsChangedFilesWhenTheChecksumDiffers() throws IOException {
 		Evidence old = Recommendations.evidence(Recommendations.RECORDED);
 		ClusterPlan plan = Objects.requireNonNull(recommendation(old).plan());
 		Evidence current = like(old, old.options(), Components.hostsSha256(plan));
@@ -58,7 +58,7 @@ class DatedMeasurementsTests {
 	}
 
 	@Test
-	void evidenceWhoseAnswersTheRulesDoNotKnowIsOfEarlierFiles() throws IOException {
+	void treatsEvidenceWithUnknownAnswersAsOutdated() throws IOException {
 		Evidence old = Recommendations.evidence(Recommendations.RECORDED);
 		Map<String, String> options = new HashMap<>(old.options());
 		options.put("colour", "blue");
@@ -67,7 +67,7 @@ class DatedMeasurementsTests {
 	}
 
 	@Test
-	void nothingIsSaidWithoutEvidence() {
+	void omitsMeasurementsWithoutEvidence() {
 		assertThat(Recommendations.simple().designForecast(Design.SIMPLE).orElseThrow().measured()).isEmpty();
 	}
 

@@ -48,7 +48,7 @@ class NoAnswerIsIgnoredTests {
 	}
 
 	@Test
-	void aQuestionThatNothingReadsIsFound(@TempDir Path folder) throws Exception {
+	void detectsAnUnusedQuestion(@TempDir Path folder) throws Exception {
 		try (Stream<Path> files = Files.list(Path.of("rules"))) {
 			for (Path file : files.toList()) {
 				Files.copy(file, folder.resolve(file.getFileName()));
@@ -72,7 +72,10 @@ class NoAnswerIsIgnoredTests {
 				(answers) -> seen(advisor, answers, colour, "blue").equals(seen(advisor, answers, colour, "green")));
 	}
 
-	/** The visible results: recommendation, reasons, settings, warnings and numbers. */
+	/**
+	 * Returns the visible results: recommendation, reasons, settings, warnings and
+	 * numbers.
+	 */
 	private static List<Object> seen(Advisor advisor, Map<String, String> answers, Question question, String option) {
 		Map<String, String> changed = new HashMap<>(answers);
 		changed.put(question.id(), option);

@@ -9,7 +9,7 @@ import dev.pghaadvisor.forecast.evidence.Evidence;
 import dev.pghaadvisor.forecast.evidence.Measurements;
 import dev.pghaadvisor.rules.RuleBook;
 
-/** Test recommendations from the shipped rules. */
+/** Builds recommendations for tests from the shipped rules. */
 public final class Recommendations {
 
 	public static final Advisor ADVISOR = new Advisor(RuleBook.bundled(), Measurements.of(Map.of()));
@@ -20,7 +20,7 @@ public final class Recommendations {
 	public static final Map<String, String> SHOP = Map.of("criticality", "revenue", "availability", "99.99", "rpo",
 			"zero", "read-scaling", "now");
 
-	/** Invented lab recordings. */
+	/** The file name of a made-up lab recording. */
 	public static final String RECORDED = "debian-13-simple-3.json";
 
 	private Recommendations() {
@@ -38,12 +38,12 @@ public final class Recommendations {
 		return ADVISOR.consult(Map.of("hosts", "two"), Map.of());
 	}
 
-	/** Invented evidence. */
+	/** Loads made-up evidence. */
 	public static Evidence evidence(String name) throws IOException {
 		return Evidence.read(name, Files.readString(Path.of("src/test/resources/evidence-fixtures", name)));
 	}
 
-	/** An advisor with no other lab recordings. */
+	/** Returns an advisor that uses only the given evidence. */
 	public static Advisor advisor(Evidence evidence) {
 		return new Advisor(RuleBook.bundled(), Measurements.of(Map.of(RECORDED, evidence)));
 	}

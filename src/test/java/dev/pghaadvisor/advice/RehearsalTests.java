@@ -23,11 +23,13 @@ class RehearsalTests {
 	Path folder;
 
 	@Test
-	void theShippedRulesLeadToPlansWhoseInvariantsHold() {
+	void shippedRulesProducePlansThatSatisfyTheInvariants() {
 		assertThatCode(() -> rehearse(RuleBook.bundled(SupportedChoices.ALL))).doesNotThrowAnyException();
 	}
 
-	/** The defaults trigger none of these, and presets trigger only the first. */
+	/**
+	 * The defaults trigger none of these problems, and presets trigger only the first.
+	 */
 	@ParameterizedTest
 	@CsvSource(delimiter = '|',
 			textBlock = """
@@ -37,7 +39,7 @@ class RehearsalTests {
 					settings.yaml | { design: [full], hosts: [three], | { design: [full], hosts: [three], storage: [hdd], | hosts=three} | The footprint simple-3 does not belong to the design full
 					settings.yaml | set: { max-connections: "1000" } | set: { max-connections: "20" }              | {connections=over-500} | pools-within-max-connections
 					""")
-	void problemsNameTheAnswersThatCauseThem(String file, String text, String instead, String answers, String problem)
+	void problemsListTheAnswersThatCauseThem(String file, String text, String instead, String answers, String problem)
 			throws IOException {
 		copy();
 		Path changed = this.folder.resolve(file);

@@ -9,7 +9,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-/** Clusters that the rules of both releases built. */
+/** Tests clusters that were built with the rules of the first two releases. */
 class ReleasedTests {
 
 	@ParameterizedTest
@@ -21,7 +21,7 @@ class ReleasedTests {
 			"SECOND, 3, read-scaling=now, full-3, keepalived", "SECOND, 6, write-load=heavy, simple-6, keepalived",
 			"SECOND, 3, hosts=two-and-witness read-scaling=now, full-2w, keepalived",
 			"SECOND, 3, hosts=two-and-witness network=routed, simple-2w, external-lb" })
-	void hostsAndAnswersTellHowAClusterWasBuilt(Released release, int hosts, String given, String size, String entry) {
+	void infersTheLayoutFromHostsAndAnswers(Released release, int hosts, String given, String size, String entry) {
 		Map<String, String> answers = new HashMap<>(Map.of("criticality", "business", "network", "same-l2", "drivers",
 				"unknown", "hosts", "eight-or-more", "team", "generalist"));
 		for (String answer : given.split(" ")) {

@@ -27,7 +27,7 @@ class RunningShapesTests {
 						Map.of("size", size.id(), "entry", entry));
 
 				assertThat(kept.inventory()).containsEntry("size", size.id()).containsEntry("entry", entry);
-				assertThat(kept.keepsRunning()).as("today's advice is shown beside " + size)
+				assertThat(kept.keepsRunning()).as("the current advice is shown beside " + size)
 					.isEqualTo(size != Footprint.SIMPLE_3);
 			}
 		}

@@ -39,7 +39,7 @@ class SituationsTests {
 
 	@ParameterizedTest
 	@MethodSource("situations")
-	void recommendationsMatchTheExpectedOnes(Situation situation) {
+	void recommendationsMatchExpectations(Situation situation) {
 		Recommendation recommendation = ADVISOR.consult(situation.answers(), Map.of());
 		assertThat(recommendation.warnings()).as(situation.title())
 			.extracting(Finding::rule)
@@ -58,7 +58,7 @@ class SituationsTests {
 	}
 
 	@Test
-	void thereAreSituationsOfEveryKind() {
+	void situationsCoverEveryKind() {
 		assertThat(BOOK.situations()).hasSizeGreaterThanOrEqualTo(30);
 		assertThat(situations().map((one) -> String.valueOf(one.expected().get("footprint"))).distinct()).contains(
 				"simple-2w", "simple-3", "simple-6", "full-2w", "full-3", "full-5", "full-8", "simple-4w", "full-4w",
@@ -69,7 +69,7 @@ class SituationsTests {
 
 	@ParameterizedTest
 	@MethodSource("presets")
-	void noWishIsMissedByTheDefaultsNorByAnyPreset(Map<String, String> answers) {
+	void defaultsAndPresetsMeetAllRequirements(Map<String, String> answers) {
 		assertThat(ADVISOR.consult(answers, Map.of()).warnings())
 			.filteredOn((finding) -> finding.effect() instanceof Effect.Miss)
 			.as(answers.toString())
@@ -78,7 +78,7 @@ class SituationsTests {
 
 	@ParameterizedTest
 	@MethodSource("situations")
-	void textsAboutTheClusterNameOnlyItsOwnPrograms(Situation situation) {
+	void clusterTextsMentionOnlyInstalledComponents(Situation situation) {
 		Recommendation recommendation = ADVISOR.consult(situation.answers(), Map.of());
 		ClusterPlan plan = recommendation.plan();
 		if (plan == null) {

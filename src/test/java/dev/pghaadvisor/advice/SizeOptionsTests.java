@@ -17,7 +17,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 /** Tests for {@link SizeOptions}. */
 class SizeOptionsTests {
 
-	/** Equivalent calculations may differ by a rounding error. */
+	/** Equivalent calculations can differ by a rounding error. */
 	private static final double ROUNDING = 1e-6;
 
 	private static final RuleBook BOOK = RuleBook.bundled();
@@ -25,7 +25,7 @@ class SizeOptionsTests {
 	private static final Advisor ADVISOR = new Advisor(BOOK, Measurements.bundled());
 
 	@Test
-	void itHasTheRecommendedSizeAndGrowsInHostsAndServices() {
+	void includesTheRecommendedSizeAndOrdersByHostsAndServices() {
 		recommendations().forEach((recommendation) -> {
 			List<SizeOption> sizeOptions = recommendation.sizeOptions();
 			assertThat(sizeOptions).as(recommendation.given().toString())
@@ -45,7 +45,7 @@ class SizeOptionsTests {
 	}
 
 	@Test
-	void itCountsWithTheProbesThatWereEntered() {
+	void usesTheEnteredProbeSettings() {
 		Recommendation slow = ADVISOR.consult(Map.of("network", "aws"),
 				Map.of("probeIntervalSeconds", 30, "probeThreshold", 3));
 		double worst = slow.designForecast(Objects.requireNonNull(slow.advice().design()))
@@ -63,7 +63,7 @@ class SizeOptionsTests {
 	}
 
 	@Test
-	void noStepUpMakesAYearWorseButToTheSizeThatIsRecommended() {
+	void largerSizesNeverAddDowntimeUnlessRecommended() {
 		recommendations().forEach((recommendation) -> {
 			List<SizeOption> sizeOptions = recommendation.sizeOptions();
 			for (int step = 1; step < sizeOptions.size(); step++) {

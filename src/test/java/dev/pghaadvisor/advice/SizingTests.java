@@ -32,7 +32,7 @@ class SizingTests {
 	@ParameterizedTest
 	@CsvSource({ "3, simple-3, 0", "4, simple-3, 1", "5, full-5, 0", "6, simple-6, 0", "7, simple-6, 1", "8, full-8, 0",
 			"9, simple-6, 3" })
-	void theNumberOfHostsChoosesTheSize(int hosts, String size, int unused) {
+	void hostCountDeterminesTheSize(int hosts, String size, int unused) {
 		Recommendation recommendation = ADVISOR.consult(INTERNAL, Map.of("hosts", hosts(hosts)));
 		assertThat(plan(recommendation).shape().footprint().id()).isEqualTo(size);
 		assertThat(plan(recommendation).hosts().get(0).name()).hasToString("db1");
@@ -43,7 +43,7 @@ class SizingTests {
 	}
 
 	@Test
-	void hostsWithTheRolesOfTheFullDesignKeepIt() {
+	void hostsWithFullDesignRolesKeepTheFullDesign() {
 		Map<String, ?> host = Map.of("roles", List.of("postgresql", "etcd", "haproxy", "keepalived"));
 
 		Recommendation kept = new Advisor(RuleBook.bundled(), Measurements.bundled())
@@ -54,14 +54,14 @@ class SizingTests {
 	}
 
 	@Test
-	void fiveEnteredHostsShowWhichOnesRunPostgresql() {
+	void infersWhichOfFiveEnteredHostsRunPostgresql() {
 		Finding notice = ADVISOR.consult(INTERNAL, Map.of("hosts", hosts(5))).warnings().get(0);
 		assertThat(notice.message()).contains("PostgreSQL runs on db1, db2, db3.");
 		assertThat(notice.because()).contains("More database hosts", "order of the list");
 	}
 
 	@Test
-	void aRunningClusterKeepsItsDesignAndLearnsTodaysAdvice() {
+	void runningClusterKeepsItsDesignAndShowsCurrentAdvice() {
 		Recommendation built = ADVISOR.consult(INTERNAL, Map.of());
 		Map<String, Object> saved = new HashMap<>(plan(built).record());
 		assertThat(saved).containsEntry("design", "simple").containsEntry("size", "simple-3");
@@ -84,7 +84,7 @@ class SizingTests {
 	/** Every existing cluster can be regenerated with any answer. */
 	@ParameterizedTest
 	@EnumSource
-	void everySizeAndEntryPointTakesEveryAnswer(Footprint size) {
+	void everySizeAndEntryPointAcceptsEveryAnswer(Footprint size) {
 		for (ClientAccess entry : ClientAccess.values()) {
 			for (Question question : ADVISOR.questionnaire().questions()) {
 				for (Option option : question.options()) {

@@ -26,14 +26,14 @@ class SummaryTests {
 	}
 
 	@Test
-	void namesTheEntryPoint() {
+	void showsTheEntryPoint() {
 		assertThat(Summary.of(Recommendations.full()).entry()).contains("virtual IP");
 		assertThat(Summary.of(Recommendations.ADVISOR.consult(Map.of("network", "gcp"), Map.of())).entry())
 			.contains("load balancer");
 	}
 
 	@Test
-	void hasNothingToCountWithoutADesign() {
+	void hasNoCountsWithoutADesign() {
 		assertThat(Summary.of(Recommendations.blocked()))
 			.isEqualTo(new Summary("No design fits", 0, List.of(), List.of(), "", ""));
 	}

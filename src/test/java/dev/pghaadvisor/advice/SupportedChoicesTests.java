@@ -20,11 +20,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 /** Tests for {@link SupportedChoices}. */
 class SupportedChoicesTests {
 
-	/**
-	 * An unlisted choice would be read without ever being compared with the files.
-	 */
+	/** An unlisted choice would never be validated against the rule files. */
 	@Test
-	void everyChoiceThatCodeDeclaresIsListed() throws ReflectiveOperationException {
+	void listsEveryChoiceDeclaredInCode() throws ReflectiveOperationException {
 		List<Choice<?>> declared = new ArrayList<>();
 		for (JavaClass type : new ClassFileImporter().withImportOption(new ImportOption.DoNotIncludeTests())
 			.importPackages("dev.pghaadvisor")) {
@@ -42,7 +40,7 @@ class SupportedChoicesTests {
 	}
 
 	@Test
-	void theShippedFilesDeclareWhatTheProgramReads() throws Exception {
+	void shippedFilesDeclareEveryChoiceTheAdvisorReads() throws Exception {
 		assertThat(RuleBook.bundled(SupportedChoices.ALL).version())
 			.isEqualTo(RuleBook.load(Path.of("rules"), SupportedChoices.ALL).version());
 	}

@@ -40,7 +40,8 @@ final class BundleDiff {
 	}
 
 	/**
-	 * Writes how a bundle differs from the stored files, which may be some of its own.
+	 * Returns the diff between a bundle and the stored files, which can include files
+	 * from the same bundle.
 	 */
 	static String write(Map<String, String> bundle, Map<String, String> stored) {
 		Map<String, String> known = new LinkedHashMap<>(stored);
@@ -73,7 +74,7 @@ final class BundleDiff {
 		return lines;
 	}
 
-	/** A file of that name on any host. */
+	/** Finds a file with the given name on any host. */
 	private static String find(String name, Map<String, String> known) {
 		return known.keySet()
 			.stream()
@@ -94,7 +95,8 @@ final class BundleDiff {
 			int before = 0;
 			int after = 0;
 			List<String> rest = source.subList(done, source.size());
-			// Add a line before, then one after instead, then two before, and so on.
+			// Try one line of context before the change, then one after, then two before,
+			// and so on.
 			for (int n = 2; Collections.indexOfSubList(rest, source.subList(start - before, end + after)) != start
 					- before - done; n++) {
 				before = (n % 2 == 0) ? Math.min(n / 2, start - done) : 0;
@@ -150,7 +152,7 @@ final class BundleDiff {
 			.toList();
 	}
 
-	/** Names of files that differ or exist on only one side. */
+	/** Returns the names of files that differ or exist on only one side. */
 	static Set<String> different(Map<String, String> some, Map<String, String> others) {
 		Set<String> names = new TreeSet<>(some.keySet());
 		names.addAll(others.keySet());
@@ -177,7 +179,10 @@ final class BundleDiff {
 		return found;
 	}
 
-	/** Keeps carriage returns, and an empty last line for the last line break. */
+	/**
+	 * Splits the text into lines, keeping carriage returns. A trailing newline produces
+	 * an empty last line.
+	 */
 	static List<String> lines(String text) {
 		return Arrays.asList(text.split("\n", -1));
 	}

@@ -26,7 +26,7 @@ class BundleDiffTests {
 	}
 
 	@Test
-	void aDifferenceStaysTheSameWhenOtherLinesChange() {
+	void diffIsStableWhenOtherLinesChange() {
 		Map<String, String> bundle = Map.of("b/hosts/pg1/check.sh", "begin\nfirst\nend\nbegin\nnew\nsecond\nend\n",
 				"b/hosts/pg1/motd", "welcome\n", "b/hosts/pg1/same", "same\n");
 		assertThat(BundleDiff.write(addLines(bundle), addLines(STORED))).isEqualTo(BundleDiff.write(bundle, STORED))

@@ -59,14 +59,14 @@ class BundleTests {
 	}
 
 	@Test
-	void pathsThatLeaveTheFolderAreRefused() {
+	void rejectsPathsOutsideTheFolder() {
 		for (String path : List.of("../x", "/etc/passwd", "a/../b", "a//b", "a\nb", "", "a/", ".ssh/x")) {
 			assertThatIllegalArgumentException().isThrownBy(() -> BundleFile.plain(path, ""));
 		}
 	}
 
 	@Test
-	void twoFilesCannotHaveOnePath() {
+	void rejectsDuplicatePaths() {
 		assertThatIllegalArgumentException().isThrownBy(() -> new Bundle("a-full", List.of(PAGE, PAGE)))
 			.withMessageContaining("README.md");
 	}

@@ -34,11 +34,13 @@ class BundlesTests {
 
 	@ParameterizedTest
 	@EnumSource
-	void theSamePlanGivesTheSameBytes(Design design) {
+	void samePlanProducesIdenticalBytes(Design design) {
 		assertThat(bundle(design).zip()).isEqualTo(bundle(design).zip());
 	}
 
-	/** Even if the environment of root or a service sets a proxy. */
+	/**
+	 * Requests bypass a proxy even if it is set in the environment for root or a service.
+	 */
 	@ParameterizedTest
 	@EnumSource
 	void requestsBetweenHostsBypassProxies(Persona persona) {
@@ -151,7 +153,7 @@ class BundlesTests {
 
 	@ParameterizedTest
 	@EnumSource
-	void nothingForbiddenIsInAnyFile(Design design) {
+	void noFileContainsForbiddenText(Design design) {
 		for (BundleFile file : bundle(design).files().values()) {
 			assertThat(file.text()).as(file.path())
 				.doesNotContain("auth_pass", "0.0.0.0/0", "CHANGEME", "changeme", "localhost:3000")
@@ -205,7 +207,7 @@ class BundlesTests {
 	}
 
 	@Test
-	void synchronousModeOffNamesNoNodeCount() {
+	void omitsTheNodeCountWhenSynchronousModeIsOff() {
 		String off = Components
 			.bundle(ExamplePlan.of(Design.SIMPLE, Map.of("synchronous-mode", "off", "primary-start-timeout", "30"),
 					Map.of()), Map.of())
@@ -215,7 +217,7 @@ class BundlesTests {
 	}
 
 	@Test
-	void settingsSayWhichAnswerTheyCameFrom() {
+	void settingsShowWhichAnswerTheyCameFrom() {
 		assertThat(bundle(Design.SIMPLE).file("hosts/pg1/etc/patroni/config.yml").text())
 			.contains("    # From your answers: rto = 30s. A reason for ttl that a person can read.\n    ttl: 20\n");
 	}

@@ -18,13 +18,13 @@ import org.junit.jupiter.api.io.TempDir;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-/** Checks how long certificates last, and the scripts that use them on a host. */
+/** Tests certificate lifetimes and the host scripts that use the certificates. */
 @Requires(Requirement.SHELL)
 class CertificateTermsIT {
 
 	private static final String HOST = "hosts/pg1/etc/pg-ha/tls/host.pem";
 
-	/** Like the ones from {@code prepare.sh}, but with a different lifetime. */
+	/** Creates a CA as {@code prepare.sh} does, but with a different lifetime. */
 	private static final String AUTHORITY = """
 			mkdir -p secrets
 			for name in ca etcd-ca; do
@@ -35,7 +35,9 @@ class CertificateTermsIT {
 			done
 			""";
 
-	/** Signs a certificate of the first host again: {@code sign NAME AUTHORITY DAYS}. */
+	/**
+	 * Re-signs one of the first host's certificates: {@code sign NAME AUTHORITY DAYS}.
+	 */
 	private static final String SIGN = """
 			sign() {
 				file=hosts/pg1/etc/pg-ha/tls/$1.pem
@@ -68,7 +70,7 @@ class CertificateTermsIT {
 	}
 
 	@Test
-	void aCustomCaSignsForThirteenMonths() throws Exception {
+	void certificatesFromACustomCaLastThirteenMonths() throws Exception {
 		run(this.folder,
 				"""
 						mkdir own
@@ -84,7 +86,7 @@ class CertificateTermsIT {
 		assertThat(this.bundle.resolve(HOST)).hasBinaryContent(made);
 	}
 
-	/** A running cluster gets the new certificates with its next bundle. */
+	/** A running cluster receives the new certificates with its next bundle. */
 	@Test
 	void shortLivedCertificatesFromAnEarlierReleaseAreReplacedOnce() throws Exception {
 		run(this.bundle, "sh prepare.sh\n" + SIGN + "sign host ca 397\nsign etcd etcd-ca 397\n");
@@ -99,7 +101,7 @@ class CertificateTermsIT {
 	}
 
 	@Test
-	void aHostNamesWhatExpiresSoonAndWhatToRun() throws Exception {
+	void hostReportsExpiringCertificatesAndTheCommandToRun() throws Exception {
 		run(this.bundle, AUTHORITY.formatted(20) + "sh prepare.sh");
 		assertThat(term(HOST)).isEqualTo(term("secrets/ca.pem"));
 		assertThat(look("soon")).contains("the CA that signed ", "\"Replace the CAs\" in OPERATIONS.md", "exit 1")
@@ -110,7 +112,7 @@ class CertificateTermsIT {
 		assertThat(look("soon")).containsPattern("host.pem expires on .*: run renew.yml");
 	}
 
-	/** etcdctl fails if a variable repeats a flag. */
+	/** etcdctl fails if an environment variable and a flag set the same option. */
 	@Test
 	void variablesForAnotherEtcdDoNotReachEtcdctl() throws Exception {
 		String said = run(this.bundle, """
@@ -124,7 +126,7 @@ class CertificateTermsIT {
 			.doesNotContain("ETCDCTL_ENDPOINTS", "ETCDCTL_COMMAND_TIMEOUT");
 	}
 
-	/** Output of the host's own check with the files of this folder. */
+	/** Runs the host's check on the files in this folder and returns the output. */
 	private String look(String verb) throws Exception {
 		return run(this.bundle, """
 				sed "s|/etc/pg-ha/tls|$PWD/hosts/pg1/etc/pg-ha/tls|g" hosts/pg1/usr/local/sbin/pg-ha-certificates >look

@@ -22,7 +22,10 @@ class DrillTests {
 
 	private static final String BOUND = "a failover can lose committed transactions";
 
-	/** The drill's writers know every host, so they bypass the load balancer. */
+	/**
+	 * The drill's writers connect directly to the hosts, so they bypass the load
+	 * balancer.
+	 */
 	@ParameterizedTest
 	@EnumSource
 	void theForecastExcludesTheLoadBalancer(Persona persona) {
@@ -43,7 +46,7 @@ class DrillTests {
 
 	@ParameterizedTest
 	@EnumSource
-	void thePasswordAppearsInNoCommandLineOrEnvironment(Design design) {
+	void keepsThePasswordOutOfCommandLinesAndTheEnvironment(Design design) {
 		assertThat(drill(ExamplePlan.of(design))).doesNotContain("PGPASSWORD", "secrets/")
 			.contains("/etc/patroni/application_password");
 	}

@@ -27,8 +27,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 /**
  * Compares every byte of the personas' bundles with {@code src/test/resources/goldens}.
  * One bundle per design is stored in full, except for hosts that resemble the first of
- * their kind. Everything else is stored as a diff, see {@link BundleDiff}. After an
- * intended change, {@code -Dgoldens=update} regenerates them. Review the difference
+ * their kind. Everything else is stored as a diff (see {@link BundleDiff}). After an
+ * intended change, {@code -Dgoldens=update} regenerates the golden files. Review the diff
  * before you commit it.
  */
 class GoldenTests {
@@ -39,7 +39,7 @@ class GoldenTests {
 
 	private static final Pattern FURTHER_HOST = Pattern.compile("[^/]+/hosts/[a-z]+[2-9]/.*");
 
-	/** Changes with every edit to the rules, even if no file is affected. */
+	/** The version changes with every edit to the rules, even if no file is affected. */
 	private static final Pattern RULES_VERSION = Pattern.compile("(?m)^rulesVersion: .*$");
 
 	@BeforeAll
@@ -66,12 +66,12 @@ class GoldenTests {
 
 	@ParameterizedTest
 	@EnumSource
-	void everyFileIsAsReviewed(Persona persona) throws IOException {
+	void everyFileMatchesItsGoldenFile(Persona persona) throws IOException {
 		assertThat(changes(reviewed(persona), files(persona))).isEmpty();
 	}
 
 	@Test
-	void aChangedByteIsShownWithItsFiles() throws IOException {
+	void reportsAChangedByteWithTheAffectedFiles() throws IOException {
 		Map<String, String> files = files(Persona.OFFICE);
 		files.replaceAll((path, text) -> path.endsWith("/etc/keepalived/keepalived.conf")
 				? text.replace("vrrp_instance", "vrrp_instancE") : text);
@@ -82,7 +82,7 @@ class GoldenTests {
 	}
 
 	@Test
-	void noFileIsLeftOver() throws IOException {
+	void hasNoUnusedGoldenFiles() throws IOException {
 		assertThat(names()).containsExactlyInAnyOrderElementsOf(
 				Stream
 					.concat(IN_FULL.stream().map(Persona::shape),
@@ -96,7 +96,7 @@ class GoldenTests {
 		assertThat(Persona.values()).extracting(Persona::shape).doesNotHaveDuplicates();
 	}
 
-	/** Files other than the reports, which have their own test. */
+	/** Lists all files except the reports, which have their own test. */
 	private static List<String> names() throws IOException {
 		try (Stream<Path> paths = Files.list(GOLDENS)) {
 			return paths.map((path) -> path.getFileName().toString())
@@ -121,7 +121,9 @@ class GoldenTests {
 		return files;
 	}
 
-	/** Bundles stored in full, the persona's own design first. */
+	/**
+	 * Returns the bundles that are stored in full, starting with the persona's design.
+	 */
 	private static Map<String, String> stored(Persona persona) throws IOException {
 		Map<String, String> stored = new LinkedHashMap<>();
 		for (Persona inFull : IN_FULL.stream()
@@ -146,7 +148,7 @@ class GoldenTests {
 		return files;
 	}
 
-	/** Each change once, after the names of all files that have it. */
+	/** Lists each change once, below the names of the affected files. */
 	private static String changes(Map<String, String> reviewed, Map<String, String> files) {
 		Map<String, String> paths = new LinkedHashMap<>();
 		for (String path : BundleDiff.different(reviewed, files)) {

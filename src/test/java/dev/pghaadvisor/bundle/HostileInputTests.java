@@ -18,7 +18,7 @@ class HostileInputTests {
 	@ParameterizedTest
 	@ValueSource(strings = { "pg1\n  bind *:1", "../..", "<script>", "a;reboot", "$(reboot)", "a`reboot`",
 			"{{ lookup }}", "a\u202eb", "a b", "'", "\"", "@if(true)", "a\u0000b", "" })
-	void typedTextReachesNoFile(String text) {
+	void hostileInputNeverReachesAFile(String text) {
 		for (String field : List.of("cluster", "interface", "database", "applicationUser", "vip")) {
 			assertThatExceptionOfType(InvalidInventoryException.class).as(field)
 				.isThrownBy(() -> ExamplePlan.of(Design.SIMPLE, Map.of(), Map.of(field, text)));
@@ -31,7 +31,7 @@ class HostileInputTests {
 
 	@ParameterizedTest
 	@ValueSource(strings = { "a\nb", "a\rb", "a\u0000b", "a\u0085b", "a\u2028b" })
-	void noQuotedValueBreaksALine(String text) {
+	void quotedValuesStayOnOneLine(String text) {
 		assertThatIllegalArgumentException().isThrownBy(() -> Quoting.yaml(text));
 		assertThat(Comments.lines("Because " + text + " is so.", 0)).isEqualTo("# Because a b is so.");
 	}

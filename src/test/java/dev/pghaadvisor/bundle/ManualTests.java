@@ -20,7 +20,7 @@ class ManualTests {
 
 	@ParameterizedTest
 	@EnumSource
-	void theReadmeIsOnePageWithATimeForEachCommand(Persona persona) {
+	void theReadmeIsOnePageWithADurationForEachCommand(Persona persona) {
 		String readme = Components.bundle(persona.plan(), Map.of()).file("README.md").text();
 		assertThat(readme.lines()).hasSizeLessThanOrEqualTo(66);
 		assertThat(find("(.*)\n\n    \\S", readme)).hasSizeGreaterThan(4)
@@ -29,7 +29,7 @@ class ManualTests {
 
 	@ParameterizedTest
 	@EnumSource
-	void everyLinkLeadsToAHeading(Persona persona) {
+	void everyLinkPointsToAHeading(Persona persona) {
 		Bundle bundle = Components.bundle(persona.plan(), Map.of());
 		HtmlRenderer html = HtmlRenderer.builder().extensions(List.of(HeadingAnchorExtension.create())).build();
 		for (String page : PAGES) {

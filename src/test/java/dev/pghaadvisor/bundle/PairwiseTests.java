@@ -32,7 +32,7 @@ class PairwiseTests {
 	private final List<Map<String, String>> sets = Pairwise.of(this.book.questionnaire());
 
 	@Test
-	void everyPairOfOptionsIsAmongTheAnswers() {
+	void answersCoverEveryPairOfOptions() {
 		Set<String> met = new HashSet<>();
 		this.sets.forEach((set) -> set
 			.forEach((one, left) -> set.forEach((other, right) -> met.add(one + left + " " + other + right))));
@@ -50,7 +50,7 @@ class PairwiseTests {
 	}
 
 	@Test
-	void everyPlanWithFilesGivesTheSameBytesTwiceAndFilesThatCanBeRead() {
+	void generatedFilesAreReproducibleAndParseable() {
 		Set<Footprint> footprints = EnumSet.noneOf(Footprint.class);
 		List<Map<String, String>> all = new ArrayList<>(this.sets);
 		Arrays.stream(Persona.values()).map(Persona::answers).forEach(all::add);

@@ -13,11 +13,12 @@ import dev.pghaadvisor.rules.RuleBook;
 
 /**
  * A sample user's answers and their result, with the shipped rules and example addresses.
- * Their bundles are kept as goldens, checked by every program and deployed.
+ * Each persona's bundle is stored as golden files, validated by each component, and
+ * deployed.
  */
 public enum Persona {
 
-	/** A monitoring database whose agents reconnect by themselves. */
+	/** A monitoring database whose agents reconnect automatically. */
 	MONITORING("debian-13-simple-3", Map.of("criticality", "internal")),
 
 	/** A shop whose catalogue is read from replicas. */
@@ -32,7 +33,7 @@ public enum Persona {
 	/** A registry that can't upgrade from Debian 12 yet. */
 	REGISTRY("debian-12-simple-3", Map.of("criticality", "internal", "platform", "debian-12")),
 
-	/** A fleet of devices in several subnets, whose drivers know every host. */
+	/** A fleet of devices in several subnets, with multi-host drivers. */
 	FLEET("debian-13-simple-3-multi-host",
 			Map.of("criticality", "internal", "network", "routed", "drivers", "multi-host")),
 
@@ -40,10 +41,10 @@ public enum Persona {
 	REPORTING("debian-13-full-3-multi-host",
 			Map.of("routing", "advanced", "hosts", "three", "network", "routed", "drivers", "multi-host")),
 
-	/** A start-up in a cloud, whose pages are read from replicas. */
+	/** A cloud start-up that serves its pages from replicas. */
 	STARTUP("debian-13-simple-3-cloud-lb", Map.of("criticality", "internal", "network", "aws", "read-scaling", "now")),
 
-	/** A works council with two servers and a small machine. */
+	/** An office with two servers and a small machine. */
 	OFFICE("debian-13-simple-2w", Map.of("criticality", "internal", "hosts", "two-and-witness")),
 
 	/** A small shop with the same hardware. */
@@ -58,7 +59,7 @@ public enum Persona {
 	/** A hospital with two data centres and a third site that only votes. */
 	HOSPITAL("debian-13-full-4w-three-sites", Map.of("criticality", "mission-critical", "sites", "two-and-witness")),
 
-	/** An exchange that must survive the loss of any two of its five hosts. */
+	/** An exchange that must survive the failure of any two of its five hosts. */
 	EXCHANGE("debian-13-simple-4w", Map.of("host-failures", "two", "hosts", "five")),
 
 	/** A ledger with strict synchronous mode, a reporting replica and extensions. */
@@ -69,7 +70,7 @@ public enum Persona {
 	/** A booking system on Debian 12 that reads from replicas. */
 	BOOKING("debian-12-full-8", Map.of("read-scaling", "now", "availability", "99.99", "platform", "debian-12")),
 
-	/** A team that tries the next Debian release. */
+	/** A team that is testing the next Debian release. */
 	PILOT("debian-14-simple-3", Map.of("criticality", "internal", "platform", "debian-14")),
 
 	/** The same team's reporting database. */
@@ -93,7 +94,7 @@ public enum Persona {
 			Map.of("criticality", "internal", "platform", "debian-12", "network", "routed", "drivers", "multi-host",
 					"pooler", "session", "backups", "s3", "monitoring", "prometheus"));
 
-	/** Loaded once, because loading takes longer than everything that uses it. */
+	/** The rules are loaded only once because loading is the slowest step. */
 	private static final RuleBook BOOK = RuleBook.bundled();
 
 	private final String shape;
@@ -106,7 +107,7 @@ public enum Persona {
 		this.answers.putAll(Map.of("rto", "30s", "rpo", "zero"));
 	}
 
-	/** The persona whose answers lead to that shape. */
+	/** Returns the persona whose answers produce the given shape. */
 	public static Persona of(String shape) {
 		for (Persona candidate : values()) {
 			if (candidate.shape.equals(shape)) {
@@ -117,8 +118,8 @@ public enum Persona {
 	}
 
 	/**
-	 * The first persona with the same platform and design, whose bundle the lab checks
-	 * file by file.
+	 * Returns the first persona with the same platform and design. The lab checks that
+	 * persona's bundle file by file.
 	 */
 	public Persona first() {
 		Shape own = plan().shape();
@@ -144,7 +145,8 @@ public enum Persona {
 	}
 
 	/**
-	 * The plan for an inventory in the API's format. Missing fields use example values.
+	 * Returns the plan for an inventory in the API's format. Missing fields use example
+	 * values.
 	 */
 	public ClusterPlan plan(Map<String, ?> inventory) {
 		ClusterPlan plan = plan(Map.of(), inventory);
@@ -154,7 +156,7 @@ public enum Persona {
 		return plan;
 	}
 
-	/** The plan with some answers changed. */
+	/** Returns the plan with some answers changed. */
 	public ClusterPlan plan(Map<String, String> changes, Map<String, ?> inventory) {
 		Advice advice = BOOK.advise(Answers.of(BOOK.questionnaire(), this.answers).with(changes));
 		return Components.plan(advice, Inventory.parse(Shape.of(advice), inventory));

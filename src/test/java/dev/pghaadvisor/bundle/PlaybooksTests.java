@@ -16,7 +16,7 @@ class PlaybooksTests {
 
 	/**
 	 * Ansible skips a failed host in later plays, so its variables are undefined there.
-	 * Using them would hide the real problem behind a second error.
+	 * Using those variables would hide the real problem behind a second error.
 	 */
 	@ParameterizedTest
 	@EnumSource
@@ -30,9 +30,12 @@ class PlaybooksTests {
 					(play) -> play.replaceAll("ansible_play_hosts \\| map\\('extract'", "").contains("map('extract'"));
 	}
 
-	/** Without this, ssh waits for minutes on a persistent connection to a dead host. */
+	/**
+	 * Without this setting, ssh waits for minutes on a persistent connection to a dead
+	 * host.
+	 */
 	@Test
-	void aHostThatIsGoneIsUnreachableWithinSeconds() {
+	void detectsADeadHostWithinSeconds() {
 		assertThat(Components.bundle(Persona.SHOP.plan(), Map.of()).file("ansible.cfg").text())
 			.containsPattern("\nssh_args = .*-o ConnectTimeout=5 -o ServerAliveInterval=3 -o ServerAliveCountMax=2\n");
 	}

@@ -32,7 +32,7 @@ class PrepareScriptIT {
 	private Path folder;
 
 	@Test
-	void itOnlyAddsFilesBelowSecretsAndHosts() throws Exception {
+	void addsFilesOnlyUnderSecretsAndHosts() throws Exception {
 		Path bundle = unpack("one", Design.SIMPLE);
 		Map<String, String> before = content(bundle);
 		assertThat(run(bundle, "prepare.sh")).isZero();
@@ -64,9 +64,11 @@ class PrepareScriptIT {
 		assertThat(content(bundle)).isEqualTo(once);
 	}
 
-	/** Ansible would find no hosts there, and report success. */
+	/**
+	 * In a world-writable folder, Ansible would find no hosts and still report success.
+	 */
 	@Test
-	void aWorldWritableFolderIsRefused() throws Exception {
+	void rejectsAWorldWritableFolder() throws Exception {
 		Path bundle = unpack("one", Design.SIMPLE);
 		Map<String, String> before = content(bundle);
 		Files.setPosixFilePermissions(bundle, PosixFilePermissions.fromString("rwxrwxrwx"));
@@ -102,7 +104,10 @@ class PrepareScriptIT {
 			.contains("has the simple design, and this bundle has the full one");
 	}
 
-	/** In the README's order, a host that is one step behind still trusts the others. */
+	/**
+	 * If you follow the README's steps in order, a host that is one step behind still
+	 * trusts the others.
+	 */
 	@Test
 	void casAreReplacedInThreeCompatibleSteps() throws Exception {
 		Path bundle = unpack("one", Design.SIMPLE);
@@ -155,7 +160,7 @@ class PrepareScriptIT {
 	}
 
 	@Test
-	void aCaThatHostsWouldRejectIsRefused() throws Exception {
+	void rejectsACaThatHostsWouldNotAccept() throws Exception {
 		Path bundle = unpack("one", Design.SIMPLE);
 		Path own = Files.createDirectory(this.folder.resolve("own"));
 		assertThat(start(own, "sh", "-ec",
@@ -214,7 +219,7 @@ class PrepareScriptIT {
 		String both = Files.readString(trusted);
 		assertThat(run(bundle, "prepare.sh", "--use-ca")).isZero();
 		Files.writeString(certificate, first);
-		assertThat(run(bundle, "prepare.sh", "--drop-ca")).as("one host still has the first").isNotZero();
+		assertThat(run(bundle, "prepare.sh", "--drop-ca")).as("one host still has the first CA").isNotZero();
 		assertThat(run(bundle, "prepare.sh", "--use-ca")).isZero();
 		assertThat(run(bundle, "prepare.sh", "--drop-ca")).isZero();
 		Files.writeString(trusted, both);
@@ -222,7 +227,7 @@ class PrepareScriptIT {
 		assertThat(trusted).hasSameTextualContentAs(bundle.resolve("secrets/ca.crt"));
 	}
 
-	/** The old CA signs until the first certificates are back. */
+	/** The old CA is used until the first externally signed certificates arrive. */
 	@Test
 	void aClusterMovesFromItsOwnCaToAnExternalSigner() throws Exception {
 		Path bundle = unpack("one", Design.SIMPLE);
@@ -253,11 +258,11 @@ class PrepareScriptIT {
 	}
 
 	@Test
-	void externallySignedCertificatesAreAwaitedAndValidated() throws Exception {
+	void waitsForAndValidatesExternallySignedCertificates() throws Exception {
 		Path bundle = unpack("one", Design.SIMPLE);
 		Path requests = bundle.resolve("requests");
 		assertThat(run(bundle, "prepare.sh", "--csr")).isZero();
-		assertThat(run(bundle, "prepare.sh")).as("while they are awaited").isNotZero();
+		assertThat(run(bundle, "prepare.sh")).as("while the certificates are pending").isNotZero();
 		assertThat(start(requests, "sh", "-ec",
 				"""
 						openssl req -x509 -newkey ec -pkeyopt ec_paramgen_curve:P-256 -nodes -subj /CN=root -addext keyUsage=critical,keyCertSign -keyout ca.key -out ca.crt
@@ -268,7 +273,7 @@ class PrepareScriptIT {
 						cp pg2.crt pg3.crt
 						"""))
 			.isZero();
-		assertThat(run(bundle, "prepare.sh", "--csr")).as("one of them is another host's").isNotZero();
+		assertThat(run(bundle, "prepare.sh", "--csr")).as("one certificate belongs to another host").isNotZero();
 		Files.move(requests.resolve("good"), requests.resolve("pg3.crt"), StandardCopyOption.REPLACE_EXISTING);
 		assertThat(run(bundle, "prepare.sh", "--csr")).isZero();
 		for (String host : List.of("pg1", "pg2", "pg3")) {
@@ -300,7 +305,7 @@ class PrepareScriptIT {
 	}
 
 	@Test
-	void aNewRoleGetsAPasswordOfItsOwnAndTheOthersKeepTheirs() throws Exception {
+	void newRoleGetsAPasswordAndExistingPasswordsAreKept() throws Exception {
 		Path old = unpack("old", Design.SIMPLE, "analyst app");
 		Path heir = unpack("heir", Design.SIMPLE, "analyst app", "worker app=write");
 		assertThat(run(old, "prepare.sh")).isZero();
@@ -314,7 +319,7 @@ class PrepareScriptIT {
 	}
 
 	@Test
-	void aChangedFileIsNoticedBeforeAnythingIsMade() throws Exception {
+	void detectsAChangedFileBeforeGeneratingAnything() throws Exception {
 		Path bundle = unpack("one", Design.SIMPLE);
 		Files.writeString(bundle.resolve("site.yml"), "- hosts: all\n");
 		assertThat(run(bundle, "prepare.sh")).isNotZero();
@@ -322,7 +327,7 @@ class PrepareScriptIT {
 	}
 
 	@Test
-	void aPasswordThatWouldBreakALineIsRefused() throws Exception {
+	void rejectsAPasswordThatWouldCorruptAConfigLine() throws Exception {
 		Path bundle = unpack("one", Design.SIMPLE);
 		Files.createDirectory(bundle.resolve("secrets"));
 		Files.writeString(bundle.resolve("secrets/rewind"), "abcdefghijklmnopqrst\nPATRONI_NAME=x\n");
@@ -331,7 +336,7 @@ class PrepareScriptIT {
 	}
 
 	@Test
-	void newPasswordsAreGeneratedOnceAndKeepTheOldOnes() throws Exception {
+	void generatesNewPasswordsOnceAndKeepsTheOldOnes() throws Exception {
 		Path bundle = unpack("one", Design.SIMPLE);
 		assertThat(run(bundle, "prepare.sh")).isZero();
 		Map<String, String> before = content(bundle);
@@ -358,7 +363,9 @@ class PrepareScriptIT {
 		assertThat(content(bundle)).isEqualTo(before);
 	}
 
-	/** An edited bundle whose rotation was interrupted after the first password. */
+	/**
+	 * Simulates an edited bundle whose rotation was interrupted after the first password.
+	 */
 	@Test
 	void anInterruptedPasswordSwapIsCompleted() throws Exception {
 		Path bundle = unpack("one", Design.SIMPLE);
@@ -381,7 +388,7 @@ class PrepareScriptIT {
 		assertThat(taken.get("hosts/pg3/etc/patroni/application_password")).isEqualTo(taken.get("secrets/application"));
 		assertThat(taken.get("secrets/former"))
 			.contains(Sha256.hex(old.get("hosts/pg1/etc/patroni_env.conf").getBytes(StandardCharsets.UTF_8)));
-		assertThat(run(bundle, "prepare.sh", "--rotate")).as("before the cluster has these").isNotZero();
+		assertThat(run(bundle, "prepare.sh", "--rotate")).as("before the cluster has the new passwords").isNotZero();
 		assertThat(content(bundle)).isEqualTo(taken);
 	}
 
@@ -407,7 +414,7 @@ class PrepareScriptIT {
 	}
 
 	private static int start(Path folder, String... command) throws Exception {
-		// Java searches this process's PATH, but env searches the new process's.
+		// Java searches the parent's PATH, but env searches the child's PATH.
 		ProcessBuilder builder = new ProcessBuilder(Stream.concat(Stream.of("env"), Stream.of(command)).toList())
 			.directory(folder.toFile())
 			.redirectErrorStream(true)

@@ -24,7 +24,7 @@ class PresetBundlesTests {
 	private final RuleBook book = RuleBook.bundled();
 
 	@Test
-	void everyPresetGetsFilesAndBothDesignsAreAmongThem() {
+	void presetsAllProduceFilesAndCoverBothDesigns() {
 		Set<Design> designs = EnumSet.noneOf(Design.class);
 		for (Preset preset : this.book.presets()) {
 			Advice advice = this.book.advise(Answers.of(this.book.questionnaire(), preset.answers()));
@@ -40,7 +40,7 @@ class PresetBundlesTests {
 	}
 
 	@Test
-	void answersAreReadBackAsTheyWereGiven() {
+	void answersSurviveARoundTrip() {
 		Map<String, String> given = Map.of("availability", "99.99", "rto", "30s", "team", "not-sure");
 		Advice advice = this.book.advise(Answers.of(this.book.questionnaire(), given));
 		Shape shape = Shape.of(advice);

@@ -29,7 +29,7 @@ class QuotingTests {
 	}
 
 	@Test
-	void aCommentIsWrappedBelowItsFirstLine() {
+	void wrapsLongComments() {
 		String comment = Comments.lines("word ".repeat(40), 4);
 		assertThat(comment.lines()).hasSize(2).element(1).asString().startsWith("    # word");
 	}

@@ -13,7 +13,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-/** Bundles for real hosts and a virtual IP have no example address. */
+/** Bundles for real hosts and a virtual IP contain no example addresses. */
 class RealHostsBundleTests {
 
 	@ParameterizedTest

@@ -15,7 +15,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-/** Tests for the order of {@code site.yml}. */
+/** Tests for the order of plays in {@code site.yml}. */
 class SiteTests {
 
 	private static final Pattern PLAY = Pattern.compile("(?m)^- name: (.*)$");
@@ -34,7 +34,10 @@ class SiteTests {
 		assertThat(plays(persona)).containsSubsequence(order);
 	}
 
-	/** Without a standby the first commits would have one copy, whatever was promised. */
+	/**
+	 * Without a standby, the first commits would exist on only one host, regardless of
+	 * the durability setting.
+	 */
 	@ParameterizedTest
 	@EnumSource
 	void onlyANewClusterWaitsForReplicasBeforeAcceptingClients(Persona persona) {
@@ -50,7 +53,7 @@ class SiteTests {
 
 	@ParameterizedTest
 	@EnumSource
-	void runningServicesApplyChangesOnceEveryReplicaFollows(Persona persona) {
+	void runningServicesApplyChangesOnceAllReplicasAreStreaming(Persona persona) {
 		List<String> plays = plays(persona);
 		assertThat(plays.subList(0, plays.indexOf(WAIT))).allMatch((name) -> !name.contains("changed files"));
 		assertThat(plays.subList(plays.indexOf(WAIT), plays.size()))
@@ -61,7 +64,7 @@ class SiteTests {
 
 	/** Running services keep running until the later plays restart them. */
 	@Test
-	void startingEntryPointsSkipsRunningOnes() {
+	void skipsEntryPointsThatAreAlreadyRunning() {
 		String site = Components.bundle(Persona.SHOP.plan(), Map.of()).file("site.yml").text();
 		for (String service : List.of("haproxy", "keepalived")) {
 			String serve = "/usr/local/sbin/pg-ha-serve " + service + ".service\n      register: serve\n"

@@ -22,7 +22,7 @@ class AccessTests {
 
 	@ParameterizedTest
 	@EnumSource
-	void withoutAdditionalRolesOnlyTheManualMentionsThem(Design design) {
+	void onlyTheManualMentionsAdditionalRolesWhenNoneAreDefined(Design design) {
 		Bundle bundle = Components.bundle(ExamplePlan.of(design), Map.of());
 		assertThat(bundle.files().values()).filteredOn((file) -> !file.path().equals("OPERATIONS.md"))
 			.extracting(BundleFile::text)

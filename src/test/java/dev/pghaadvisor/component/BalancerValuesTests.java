@@ -40,7 +40,7 @@ class BalancerValuesTests {
 	}
 
 	@Test
-	void withoutALoadBalancerThereIsNothingToEnter() {
+	void hasNoValuesWithoutALoadBalancer() {
 		BalancerValues values = new BalancerValues(ExamplePlan.of(Design.SIMPLE));
 		assertThatNullPointerException().isThrownBy(values::probes).withMessageContaining("Nothing probes");
 	}

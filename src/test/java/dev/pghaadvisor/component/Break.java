@@ -7,9 +7,9 @@ import dev.pghaadvisor.rules.Design;
 /**
  * One way to break one invariant.
  *
- * @param invariant its name
- * @param design of the plan that is broken
- * @param change what breaks it
+ * @param invariant the invariant's name
+ * @param design the design of the plan to break
+ * @param change the change that breaks the invariant
  * @param message part of the expected message
  */
 public record Break(String invariant, Design design, UnaryOperator<Spoilt> change, String message) {

@@ -32,15 +32,15 @@ class ComponentsTests {
 		.collect(Collectors.toSet());
 
 	@Test
-	void everyFolderOfTemplatesBelongsToOneComponentOrToTheBundle() {
+	void everyTemplateFolderBelongsToOneComponentOrToTheBundle() {
 		List<String> ids = Components.all().stream().map(Part::id).toList();
 		assertThat(ids).doesNotHaveDuplicates().doesNotContain("bundle");
 		assertThat(names(TEMPLATES)).allMatch((name) -> name.equals("bundle") || ids.contains(name));
 	}
 
-	/** A misspelt template would be left out without a message. */
+	/** A misspelt template would be silently skipped. */
 	@Test
-	void everyTemplateIsASnippetOrNamedByItsComponent() throws IOException {
+	void everyTemplateIsASnippetOrReferencedByItsComponent() throws IOException {
 		for (Part component : Components.all()) {
 			String source = Files.readString(JAVA.resolve(component.getClass().getName().replace('.', '/') + ".java"));
 			StringBuilder templates = new StringBuilder();
@@ -67,11 +67,14 @@ class ComponentsTests {
 
 	@ParameterizedTest
 	@EnumSource
-	void aGoodPlanBreaksNothing(Design design) {
+	void validPlanSatisfiesAllInvariants(Design design) {
 		assertThat(new Spoilt(design).plan().hosts()).isNotEmpty();
 	}
 
-	/** File names without extensions, or none if the folder is missing. */
+	/**
+	 * Returns the file names without extensions, or an empty set if the folder is
+	 * missing.
+	 */
 	private static Set<String> names(Path folder) {
 		String[] names = folder.toFile().list();
 		return (names == null) ? Set.of()

@@ -19,7 +19,7 @@ public final class ExamplePlan {
 		return of(design, Map.of(), Map.of());
 	}
 
-	/** The plan with the given changes. */
+	/** Returns the plan with the given changes. */
 	public static ClusterPlan of(Design design, Map<String, String> settings, Map<String, ?> inventory) {
 		Advice advice = ExampleAdvice.of(design, settings, Map.of());
 		return Components.plan(advice, Inventory.parse(Shape.of(advice), inventory));

@@ -7,13 +7,15 @@ import org.junit.jupiter.api.Test;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-/** Checks lines that HAProxy's file needs with all answers. */
+/**
+ * Checks the lines that every HAProxy configuration needs, regardless of the answers.
+ */
 class HaproxyFileTests {
 
 	/**
 	 * PostgreSQL closes a TLS session before it has read the client's last message, and
-	 * the kernel answers that with a reset. Without {@code logasap}, HAProxy logs a
-	 * session when it ends and reports that reset as a server error.
+	 * the kernel responds with a reset. Without {@code logasap}, HAProxy logs a session
+	 * when it ends and reports that reset as a server error.
 	 */
 	@Test
 	void ordinarySessionsAreNotLogged() {

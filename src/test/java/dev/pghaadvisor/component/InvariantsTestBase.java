@@ -12,13 +12,13 @@ import org.junit.jupiter.api.TestFactory;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
-/** Breaks every invariant of a component once and reads its message. */
+/** Breaks every invariant of a component once and checks its message. */
 public abstract class InvariantsTestBase {
 
-	/** Invariants of the component. */
+	/** Returns the component's invariants. */
 	protected abstract List<Invariant> invariants();
 
-	/** One way to break each. */
+	/** Returns one way to break each invariant. */
 	protected abstract List<Break> breaks();
 
 	@TestFactory
@@ -39,7 +39,7 @@ public abstract class InvariantsTestBase {
 	}
 
 	@Test
-	void everyInvariantSaysWhatGoesWrongOtherwise() {
+	void everyInvariantExplainsWhatItPrevents() {
 		assertThat(invariants()).allSatisfy((invariant) -> {
 			assertThat(invariant.name()).matches("[a-z0-9]+(-[a-z0-9]+)*");
 			assertThat(invariant.because()).endsWith(".");

@@ -8,7 +8,9 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-/** Checks lines that Keepalived's file needs with all answers. */
+/**
+ * Checks the lines that every Keepalived configuration needs, regardless of the answers.
+ */
 class KeepalivedFileTests {
 
 	/** Debian 12 has Keepalived 2.2.7, which does not support the setting. */

@@ -17,7 +17,8 @@ class LogsTests {
 
 	@Test
 	void sessionsAreLoggedOnlyOnRequest() {
-		// Always set, or a cluster that logged sessions before would keep doing so.
+		// The value is always set explicitly. Otherwise, a cluster that used to log
+		// sessions would keep logging them.
 		for (String answer : List.of("on", "off")) {
 			PostgresSettings settings = settings(Map.of("log-connections", answer));
 			assertThat(settings.value("log_connections")).isEqualTo(answer);
@@ -31,7 +32,7 @@ class LogsTests {
 			.isEqualTo("60s");
 	}
 
-	/** Each of them would write the clear text of ALTER ROLE ... PASSWORD into logs. */
+	/** Any of these settings would log ALTER ROLE ... PASSWORD in plain text. */
 	@Test
 	void noSettingLogsEveryStatementOrItsParameters() {
 		PostgresSettings settings = settings(Map.of("log-connections", "on"));
@@ -43,7 +44,7 @@ class LogsTests {
 
 	@ParameterizedTest
 	@EnumSource
-	void theJournalOfEveryHostIsBounded(Design design) {
+	void limitsTheJournalSizeOnEveryHost(Design design) {
 		var plan = ExamplePlan.of(design);
 		var bundle = Components.bundle(plan, Map.of());
 		assertThat(plan.hosts()).allSatisfy((host) -> assertThat(

@@ -17,7 +17,7 @@ class WatchdogTests {
 	private static final String DROP_IN = "/etc/systemd/system/patroni.service.d/pg-ha-watchdog.conf";
 
 	@Test
-	void withoutAWatchdogNoHostHasItsFilesOrRequiresADevice() {
+	void omitsWatchdogFilesAndDeviceWhenDisabled() {
 		Bundle bundle = bundle(Watchdog.NONE);
 		assertThat(bundle.files().keySet()).noneMatch((path) -> path.contains("watchdog"));
 		assertThat(bundle.file("hosts/pg1/preflight.sh").text()).doesNotContain("watchdog", "softdog");
@@ -33,7 +33,7 @@ class WatchdogTests {
 	}
 
 	@Test
-	void aChosenDeviceIsRequiredToLead() {
+	void leaderRequiresTheChosenDevice() {
 		Bundle bundle = bundle(Watchdog.DEVICE);
 		assertThat(bundle.file("hosts/pg1" + DROP_IN).text()).doesNotContain("modprobe");
 		assertThat(config(bundle)).contains("mode: \"required\"");

@@ -35,14 +35,14 @@ class ReadsTests {
 	@ParameterizedTest
 	@CsvSource({ "seconds, minutes, 5s", "seconds, 30s, 5s", "minute, minutes, 30s", "minute, 60s, 30s",
 			"minute, 30s, 5s", "minutes, minutes, 120s", "minutes, 60s, 30s", "minutes, 30s, 5s" })
-	void queriesCanDelayReplayAsLongAsReadsAndFailoversAllow(String age, String rto, String delay) {
+	void replayDelayRespectsReadAndFailoverLimits(String age, String rto, String delay) {
 		ClusterPlan plan = plan(Map.of("read-age", age, "rto", rto));
 		assertThat(plan.postgres().value("max_standby_streaming_delay")).isEqualTo(delay);
 		assertThat(plan.postgres().value("max_standby_archive_delay")).isEqualTo("5s");
 	}
 
 	@Test
-	void theLeaderKeepsRowsOnlyForReports() {
+	void leaderRetainsDeadRowsOnlyForReportingQueries() {
 		assertThat(plan(Map.of("read-age", "minutes")).postgres().value("hot_standby_feedback")).isEqualTo("on");
 		assertThat(plan(Map.of()).postgres().value("hot_standby_feedback")).isEqualTo("off");
 		assertThat(plan(Map.of("read-age", "minutes", "read-scaling", "none", "criticality", "revenue")).postgres()
@@ -66,7 +66,8 @@ class ReadsTests {
 	}
 
 	/**
-	 * Backups read too, and a setting missing from the files would keep its old value.
+	 * Backups can also read from replicas. In addition, a setting omitted from the files
+	 * would keep its old value.
 	 */
 	@ParameterizedTest
 	@CsvSource({ "30s, 5s", "60s, 30s", "minutes, 30s" })

@@ -32,7 +32,7 @@ class AssumptionsTests {
 	}
 
 	@Test
-	void twoHostsAreRarerToBeEnoughWhereEtcdHasHostsOfItsOwn() {
+	void twoHostOutagesAreRarerWithDedicatedEtcdHosts() {
 		assertThat(USUAL.perYear(Event.TWO_HOSTS)).isEqualTo(0.05);
 		assertThat(of(Footprint.FULL_5).perYear(Event.TWO_HOSTS)).isEqualTo(0.05);
 		assertThat(of(Footprint.FULL_8).perYear(Event.TWO_HOSTS)).isEqualTo(0.01);
@@ -40,7 +40,7 @@ class AssumptionsTests {
 
 	@ParameterizedTest
 	@ValueSource(doubles = { -1, -0.001, 366.001, Double.NaN, Double.POSITIVE_INFINITY })
-	void timesOutOfRangeAreRefused(double perYear) {
+	void rejectsOutOfRangeFrequencies(double perYear) {
 		Map<Event, Double> changed = new EnumMap<>(USUAL.perYear());
 		changed.put(Event.CRASH, perYear);
 		assertThatIllegalArgumentException().isThrownBy(() -> new Assumptions(changed, USUAL.minutes()))
@@ -50,7 +50,7 @@ class AssumptionsTests {
 
 	@ParameterizedTest
 	@ValueSource(doubles = { -1, 10_081, Double.NaN })
-	void minutesOutOfRangeAreRefused(double minutes) {
+	void rejectsOutOfRangeDurations(double minutes) {
 		Map<Event, Double> changed = new EnumMap<>(USUAL.minutes());
 		changed.put(Event.MISTAKE, minutes);
 		assertThatIllegalArgumentException().isThrownBy(() -> new Assumptions(USUAL.perYear(), changed))
@@ -58,7 +58,7 @@ class AssumptionsTests {
 	}
 
 	@Test
-	void theEndsOfTheRangesAreAllowed() {
+	void acceptsBoundaryValues() {
 		Map<Event, Double> perYear = new EnumMap<>(USUAL.perYear());
 		perYear.put(Event.CRASH, 0.0);
 		perYear.put(Event.SWITCHOVER, 366.0);
@@ -66,7 +66,7 @@ class AssumptionsTests {
 	}
 
 	@Test
-	void aMissingNumberAndOneTooManyAreRefused() {
+	void rejectsMissingAndExtraNumbers() {
 		Map<Event, Double> lacking = new EnumMap<>(USUAL.perYear());
 		lacking.remove(Event.CRASH);
 		assertThatIllegalArgumentException().isThrownBy(() -> new Assumptions(lacking, USUAL.minutes()))

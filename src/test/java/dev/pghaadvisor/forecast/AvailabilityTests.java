@@ -23,12 +23,12 @@ class AvailabilityTests {
 
 	@ParameterizedTest
 	@CsvSource({ "99.9, 31536", "99.95, 15768", "99.99, 3153.6", "99.999, 315.36", "best-effort, 0" })
-	void theBudgetIsThatOfAYear(String target, double seconds) {
+	void budgetCoversOneYear(String target, double seconds) {
 		assertThat(of(target, Design.SIMPLE).budgetSeconds()).isCloseTo(seconds, within(0.01));
 	}
 
 	@Test
-	void theSumIsThatOfItsTerms() {
+	void totalEqualsTheSumOfItsTerms() {
 		Availability availability = of("99.99", Design.FULL);
 		double all = availability.terms().stream().mapToDouble((term) -> term.perYear() * term.seconds()).sum();
 		assertThat(availability.machineSeconds() + availability.peopleSeconds()).isCloseTo(all, within(0.001));
@@ -45,21 +45,21 @@ class AvailabilityTests {
 	}
 
 	@Test
-	void fiveNinesDoNotFitAndThreeDo() {
+	void meetsThreeNinesButNotFive() {
 		assertThat(of("99.999", Design.FULL).fits()).isFalse();
 		assertThat(of("99.9", Design.SIMPLE).fits()).isTrue();
 		assertThat(of("best-effort", Design.SIMPLE).fits()).isTrue();
 	}
 
 	@Test
-	void thePlansOwnAnswerIsTheTarget() {
+	void usesTheAvailabilityAnswerAsTheTarget() {
 		Availability availability = Availability.of(ForecastsTests.plan(Design.FULL, Map.of(), "60s"));
 		assertThat(availability.target()).isEqualTo("99.9");
 		assertThat(availability.percent()).startsWith("99.99");
 	}
 
 	@Test
-	void aReadersNumbersTakeThePlaceOfTheUsualOnes() {
+	void customAssumptionsOverrideTheDefaults() {
 		ClusterPlan plan = ForecastsTests.plan(Design.FULL, Map.of(), "60s");
 		Assumptions usual = Assumptions.usual(plan);
 		Map<Event, Double> perYear = new EnumMap<>(usual.perYear());
@@ -76,7 +76,7 @@ class AvailabilityTests {
 
 	@ParameterizedTest
 	@CsvSource({ "0, 100", "0.01, 99.999", "24.1, 99.995", "1000, 99.8", "1030, 99.8", "20000, 96.1", "999999, 0" })
-	void theSumIsNeverRoundedUpNorMorePreciseThanAssumptionsAre(double minutes, String percent) {
+	void roundsTheTotalDownToThePrecisionOfTheAssumptions(double minutes, String percent) {
 		assertThat(new Availability("99.9", 0, List.of(new Term("", 1, minutes * 60, true))).percent())
 			.isEqualTo(percent);
 	}

@@ -44,7 +44,10 @@ class BandTests {
 		return shapes.stream();
 	}
 
-	/** Timers that rules can choose: two speeds, and the time allowed for a restart. */
+	/**
+	 * Returns the timers that the rules can choose, covering both failover speeds and the
+	 * restart timeouts.
+	 */
 	static List<PatroniTimers> timers() {
 		List<PatroniTimers> timers = new ArrayList<>();
 		for (int restart : List.of(0, 30, 60, 120, 300)) {
@@ -56,7 +59,7 @@ class BandTests {
 
 	@ParameterizedTest
 	@MethodSource("shapes")
-	void noBandIsWiderThanALoopAndEightSeconds(Shape shape) {
+	void noBandIsWiderThanOneLoopPlusEightSeconds(Shape shape) {
 		for (PatroniTimers timers : timers()) {
 			for (Synchronous synchronous : List.of(OFF, ON, new Synchronous(true, 2))) {
 				for (Forecast forecast : Forecasts.of(shape, timers, synchronous, 10, null)) {
@@ -79,12 +82,12 @@ class BandTests {
 	}
 
 	/**
-	 * The spread is real: the two are 10 s apart whenever the peers are lost, minus the 4
-	 * s that the leader spends querying them.
+	 * The spread is real. Whenever the leader loses its peers, demotion and promotion are
+	 * 10 s apart, minus the 4 s spent querying those peers.
 	 */
 	@ParameterizedTest
 	@MethodSource("timers")
-	void aLeaderWithoutPeersIsReplacedTheSameTimeAfterItGaveUp(PatroniTimers timers) {
+	void replacesAnIsolatedLeaderAFixedTimeAfterDemotion(PatroniTimers timers) {
 		Forecast forecast = forecast(shape(Footprint.FULL_8), timers, OFF, Scenario.LEADER_PEERCUT);
 		int rest = timers.ttl() - timers.loopWait() - timers.retryTimeout() - 4;
 		assertThat(forecast.best()).isBetween(rest - 0.5, rest + 0.5);
@@ -92,7 +95,7 @@ class BandTests {
 	}
 
 	@Test
-	void onlyANewLeaderOfEtcdSeparatesTheTwo() {
+	void colocatedEtcdAddsOnlyTheEtcdElectionDelay() {
 		PatroniTimers timers = new PatroniTimers(20, 5, 5, 0);
 		assertThat(forecast(shape(Footprint.FULL_5), timers, OFF, Scenario.LEADER_PEERCUT).worst()
 				- forecast(shape(Footprint.FULL_8), timers, OFF, Scenario.LEADER_PEERCUT).worst())
@@ -100,7 +103,7 @@ class BandTests {
 	}
 
 	@Test
-	void aLostSynchronousStandbyIsGivenUpByTheTimeoutThatEndsFirst() {
+	void dropsAFailedSynchronousStandbyAtTheEarliestTimeout() {
 		PatroniTimers timers = new PatroniTimers(30, 10, 10, 300);
 		Forecast forecast = forecast(shape(Footprint.SIMPLE_3), timers, ON, Scenario.REPLICA_POWEROFF);
 		assertThat(forecast.best()).isBetween(5.0, 10.0);
@@ -109,7 +112,7 @@ class BandTests {
 	}
 
 	@Test
-	void aSynchronousStandbyThatMayBeSilentForLongCountsUntilItsKeyExpires() {
+	void keepsASilentSynchronousStandbyUntilKeyExpiryWhenTimeoutsAreLong() {
 		Forecast forecast = Forecasts.of(shape(Footprint.SIMPLE_3), new PatroniTimers(30, 10, 10, 300), ON, 60, null)
 			.stream()
 			.filter((each) -> each.scenario() == Scenario.REPLICA_POWEROFF)
@@ -138,7 +141,7 @@ class BandTests {
 	}
 
 	@Test
-	void driversSpendTheirTimeoutOnAHostTheyKnewAndOnNoOther() {
+	void addsTheConnectTimeoutOnlyWhenAListedHostFails() {
 		PatroniTimers timers = new PatroniTimers(20, 5, 5, 0);
 		double beside = forecast(new Shape(Design.FULL, Footprint.FULL_3, ClientAccess.MULTI_HOST, Platform.DEBIAN_13),
 				timers, ON, Scenario.LEADER_POWEROFF)

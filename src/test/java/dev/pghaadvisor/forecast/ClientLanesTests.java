@@ -19,14 +19,14 @@ class ClientLanesTests {
 			SIMPLE | LEADER_PEERCUT  | true  | hangs 8.0, read-only 10.0, fails 20.0, works 99999.0
 			SIMPLE | LEADER_PEERCUT  | false | lost 8.0, read-only 10.0, fails 28.0, works 99999.0
 			""")
-	void aNewConnectionMeetsWhatTheWordsSay(Design design, Scenario scenario, boolean synchronous, String lane) {
+	void newConnectionLaneMatchesItsDescription(Design design, Scenario scenario, boolean synchronous, String lane) {
 		assertThat(ClientLanes.of(scenario, design, synchronous, false, 20, 8)).filteredOn("client", "transaction")
 			.singleElement()
 			.satisfies((one) -> assertThat(one.lane()).hasToString(lane));
 	}
 
 	@Test
-	void aPoolComesBackLaterAndReadersDoNotNotice() {
+	void poolsRecoverLaterAndReadersAreUnaffected() {
 		assertThat(ClientLanes.of(Scenario.LEADER_POWEROFF, Design.FULL, false, false, 20, 8))
 			.extracting((one) -> one.client() + ": " + one.lane())
 			.contains("pool: hangs 5.0, fails 22.5, works 99999.0", "reader: works 99999.0");

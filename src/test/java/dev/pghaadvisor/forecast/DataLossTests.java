@@ -17,7 +17,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 class DataLossTests {
 
 	@Test
-	void synchronousModeLosesNothingThatWasConfirmed() {
+	void synchronousModeLosesNoCommittedTransactions() {
 		DataLoss loss = DataLoss.of(ForecastsTests.plan(Design.SIMPLE, Map.of(), "60s"));
 		assertThat(loss.possible()).isFalse();
 		assertThat(loss.how()).contains("no replica is promoted automatically");
@@ -25,7 +25,7 @@ class DataLossTests {
 
 	@ParameterizedTest
 	@CsvSource({ "low, 21", "moderate, 201", "heavy, 1001" })
-	void withoutItTheBoundIsTheLagAndTheWalOfOneTtl(String load, long megabytes) {
+	void asynchronousLossIsLimitedToTheLagPlusOneTtlOfWal(String load, long megabytes) {
 		var advice = ExampleAdvice.of(Design.SIMPLE, Map.of("synchronous-mode", "off", "primary-start-timeout", "300"),
 				Map.of("write-load", load));
 		DataLoss loss = DataLoss.of(Components.plan(advice, Inventory.example(Shape.of(advice))));

@@ -14,9 +14,9 @@ final class EvidenceDocument {
 	private static final String INTRODUCTION = """
 			# What the lab measured
 
-			The lab deploys a bundle to virtual machines and keeps clients writing. Then it breaks something, and counts how long writes wait and what is lost. Only the lab writes the JSON files in this folder. [The lab](../lab.md) says how to repeat the runs. `EvidenceDocumentTests` generates this page from the files with `-Dgoldens=update`.
+			The lab deploys a bundle to virtual machines and keeps clients writing. The lab then injects a failure and measures write downtime and data loss. Only the lab writes the JSON files in this folder. [The lab](../lab.md) explains how to repeat the runs. `EvidenceDocumentTests` generates this page from the files with `-Dgoldens=update`.
 
-			Failed runs are shown, too. A run was repeated only if the lab's own computer stalled. If a scenario is recorded again, the new runs replace all of its old ones.
+			Failed runs are shown, too. A run was repeated only if the lab's physical host stalled. If a scenario is recorded again, the new runs replace all of its old ones.
 
 			""";
 
@@ -30,7 +30,8 @@ final class EvidenceDocument {
 		EvidenceMatrix matrix = EvidenceMatrix.of(measurements);
 		line("## What is proven, and what is not");
 		line("");
-		line("Clients connect to a virtual IP unless the column names another entry point. Other entry points aren't proven. An HAProxy stood in for cloud load balancers.");
+		line("Clients connect to a virtual IP unless the column shows another entry point. Other entry "
+				+ "points aren't proven. HAProxy stood in for cloud load balancers.");
 		line("");
 		if (!matrix.unrecorded().isEmpty()) {
 			line("Nothing has been recorded for " + String.join("; ", matrix.unrecorded()) + ".");

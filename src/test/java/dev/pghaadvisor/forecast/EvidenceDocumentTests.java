@@ -17,7 +17,7 @@ class EvidenceDocumentTests {
 	private static final Path README = Path.of("docs", "evidence", "README.md");
 
 	@Test
-	void theDocumentSaysWhatTheFilesSay() throws IOException {
+	void documentMatchesTheRecordings() throws IOException {
 		String text = new EvidenceDocument().text(Measurements.bundled());
 		if (System.getProperty("goldens", "").equals("update")) {
 			Files.writeString(README, text);
@@ -26,7 +26,7 @@ class EvidenceDocumentTests {
 	}
 
 	@Test
-	void everyRecordingHasItsTableAndWhatBrokeIsMarked() throws IOException {
+	void showsATablePerRecordingAndMarksFailedRuns() throws IOException {
 		String name = "debian-13-simple-3-rpo-seconds.json";
 		Measurements measurements = Measurements.of(Map.of(name, Evidence.read(name, EvidenceTests.fixture(name))));
 		assertThat(new EvidenceDocument().text(measurements))

@@ -26,20 +26,20 @@ import dev.pghaadvisor.rules.Design;
 import dev.pghaadvisor.rules.RuleBook;
 
 /**
- * Checks recorded evidence against today's forecasts and guarantees.
+ * Checks recorded evidence against the current forecasts and guarantees.
  *
- * @param name of the file
- * @param evidence what it holds
- * @param excused reason by file and scenario, such as
- * {@code debian-13-simple-3.json leader_vmpause}: there runs that are marked as broken
- * and times outside of the forecast are taken as they are
+ * @param name the file name
+ * @param evidence the file's contents
+ * @param excused the reason for each exemption, keyed by file and scenario, such as
+ * {@code debian-13-simple-3.json leader_vmpause}. Exempt scenarios can have failed runs
+ * and times outside the forecast.
  */
 record EvidenceJudge(String name, Evidence evidence, Map<String, String> excused) {
 
-	/** Loaded once, because loading takes longer than the checks. */
+	/** The rules are loaded only once because loading takes longer than the checks. */
 	static final RuleBook BOOK = RuleBook.bundled();
 
-	/** Clients try again after 0.2 s, and clocks of several hosts are compared. */
+	/** Allows for the clients' 0.2 s retry interval and for clock skew between hosts. */
 	private static final double RESOLUTION = 0.5;
 
 	private static final double MEDIAN_SECONDS = 2;
@@ -52,14 +52,15 @@ record EvidenceJudge(String name, Evidence evidence, Map<String, String> excused
 	private static final int WRITES_PER_SECOND = 40;
 
 	/**
-	 * A host may keep the VIP while it is cut off or paused, and keeps it while a killed
-	 * Keepalived is down. Lost adverts create a second holder in the full design, where
-	 * the VIP isn't tied to the leader. HAProxy forwards to the leader from either host.
+	 * A host can keep the VIP while it is isolated or paused. It also keeps the VIP after
+	 * Keepalived is killed. Lost adverts put the VIP on two hosts in the full design,
+	 * where the VIP isn't tied to the leader. HAProxy forwards to the leader from either
+	 * host.
 	 */
 	private static final Set<Scenario> UNREACHABLE_HOLDER = Set.of(Scenario.LEADER_VMPAUSE, Scenario.LEADER_PEERCUT,
 			Scenario.LEADER_NETSPLIT, Scenario.SITE_CUT, Scenario.KEEPALIVED_KILL, Scenario.ETCD_LEADER_PAUSE);
 
-	/** All mismatches, one sentence each. */
+	/** Returns one sentence for each mismatch. */
 	List<String> complaints() {
 		List<String> complaints = new ArrayList<>();
 		ClusterPlan plan = plan();
@@ -73,7 +74,7 @@ record EvidenceJudge(String name, Evidence evidence, Map<String, String> excused
 		return complaints;
 	}
 
-	/** The recorded shape may need more answers today. */
+	/** The current rules might need more answers to produce the recorded shape. */
 	private ClusterPlan plan() {
 		Map<String, String> answers = new HashMap<>(Persona.of(this.evidence.shape().id()).answers());
 		answers.keySet().removeAll(List.of("rto", "rpo"));
@@ -131,7 +132,7 @@ record EvidenceJudge(String name, Evidence evidence, Map<String, String> excused
 		}
 	}
 
-	/** Unchanged formulas must give the same forecast today. */
+	/** Unchanged formulas must still produce the same forecast. */
 	private void sameForecast(Evidence.Drill drill, ClusterPlan plan, List<String> complaints) {
 		Forecast today = today(drill, plan);
 		if (!Evidence.Expected.of(today).equals(drill.forecast()) || today.unbounded() != drill.unbounded()) {
@@ -141,7 +142,7 @@ record EvidenceJudge(String name, Evidence evidence, Map<String, String> excused
 		}
 	}
 
-	/** Every error that applications can get must be documented. */
+	/** Every error that applications can receive must be documented. */
 	private void told(Evidence.Drill drill, List<Evidence.Run> runs, ClusterPlan plan, List<String> complaints) {
 		if (runs.stream().anyMatch((run) -> run.writes() && run.readOnlyErrors() > 0)
 				&& !today(drill, plan).clientSees().contains("25006")
@@ -173,7 +174,7 @@ record EvidenceJudge(String name, Evidence evidence, Map<String, String> excused
 		}
 	}
 
-	/** All clients of a run together. */
+	/** Checks the lost writes in each run, summed over all clients. */
 	private void losses(Evidence.Drill drill, List<Evidence.Run> runs, ClusterPlan plan, List<String> complaints) {
 		double most = DataLoss.of(plan).seconds() * WRITES_PER_SECOND;
 		runs.stream()
@@ -195,7 +196,9 @@ record EvidenceJudge(String name, Evidence evidence, Map<String, String> excused
 		return String.format(Locale.ROOT, format, values);
 	}
 
-	/** The shapes that evidence covers, such as {@code debian-13-simple-3}. */
+	/**
+	 * Returns the shapes that the evidence covers, such as {@code debian-13-simple-3}.
+	 */
 	static Set<String> shapes(Measurements measurements) {
 		return measurements.files()
 			.values()

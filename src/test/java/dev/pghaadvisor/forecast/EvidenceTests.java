@@ -34,7 +34,7 @@ class EvidenceTests {
 	}
 
 	@Test
-	void everyRunIsALine() throws IOException {
+	void writesEachRunOnOneLine() throws IOException {
 		String text = fixture(NAME);
 		long runs = Evidence.read(NAME, text).drills().stream().mapToLong((drill) -> drill.runs().size()).sum();
 		assertThat(text.lines().filter((line) -> line.matches(" +\\{ \"run\": .* \\},?")).count()).isEqualTo(runs);
@@ -81,7 +81,7 @@ class EvidenceTests {
 	}
 
 	@Test
-	void aReaderLosesNoWritesAndADrillHasTheClientThatForecastsAreAbout() {
+	void rejectsReadersWithLostWritesAndDrillsWithoutTheForecastClient() {
 		assertThatIllegalArgumentException().isThrownBy(() -> run("reader", 1)).withMessageContaining("reader");
 		assertThatIllegalArgumentException()
 			.isThrownBy(() -> new Evidence.Drill("switchover", new Evidence.Expected(1, 2, 3), false, 0,
@@ -96,7 +96,7 @@ class EvidenceTests {
 	}
 
 	@Test
-	void onlyTheSameTimersAndModeCount() throws IOException {
+	void matchesOnlyIdenticalTimersAndMode() throws IOException {
 		Evidence evidence = Evidence.read(NAME, fixture(NAME));
 		Timers timers = new Timers(20, 5, 5, 0, true, 1, "");
 		assertThat(evidence.isOf(ForecastsTests.shape(Design.SIMPLE), timers)).isTrue();
@@ -107,7 +107,7 @@ class EvidenceTests {
 	}
 
 	@Test
-	void aFileIsNamedAfterWhatItHolds() throws IOException {
+	void fileNameReflectsItsContents() throws IOException {
 		Evidence evidence = Evidence.read(NAME, fixture(NAME));
 		assertThat(Measurements.of(Map.of("debian-13-simple-3-rto-30s.json", evidence)).files()).hasSize(1);
 		assertThatIllegalArgumentException()

@@ -40,7 +40,7 @@ class ForecastsTests {
 
 	private static final Synchronous OFF = new Synchronous(false, 0);
 
-	/** The reference layout of a design. */
+	/** Returns the reference layout of a design. */
 	static Shape shape(Design design) {
 		return new Shape(design, (design == Design.FULL) ? Footprint.FULL_8 : Footprint.SIMPLE_3,
 				ClientAccess.KEEPALIVED, Platform.DEBIAN_13);
@@ -103,7 +103,7 @@ class ForecastsTests {
 
 	@ParameterizedTest
 	@EnumSource(Design.class)
-	void everyForecastSaysWhatClientsSeeAndHowItWasMade(Design design) {
+	void everyForecastDescribesClientImpactAndItsCalculation(Design design) {
 		for (Synchronous synchronous : List.of(ON, OFF)) {
 			for (PatroniTimers timers : List.of(SHARP, SLOW)) {
 				assertThat(Forecasts.of(shape(design), timers, synchronous, 10, null)).allSatisfy((forecast) -> {
@@ -117,36 +117,36 @@ class ForecastsTests {
 	}
 
 	@Test
-	void nothingClaimsToBeMeasured() {
+	void computedForecastsAreNotLabelledAsMeasured() {
 		assertThat(Forecasts.of(shape(Design.FULL), SHARP, ON, 10, null)).extracting(Forecast::evidence)
 			.containsOnly("not proven for these settings");
 	}
 
 	@Test
-	void aFullDiskIsUnboundedUnlessAReplicaTakesOverAtOnce() {
+	void fullDiskOutageIsUnboundedWithoutImmediateFailover() {
 		assertThat(unbounded(Design.SIMPLE, SLOW, OFF)).containsExactly(Scenario.DISK_FULL, Scenario.BOTH_LOST,
 				Scenario.ALL_DARK);
 		assertThat(unbounded(Design.SIMPLE, SHARP, ON)).containsExactly(Scenario.BOTH_LOST, Scenario.ALL_DARK);
 	}
 
 	@Test
-	void twoFailedHostsAreBoundedOnlyWhereEtcdGoesOnAndAnotherReplicaMayLead() {
+	void twoHostOutageIsBoundedOnlyWithQuorumAndAPromotableReplica() {
 		assertThat(unbounded(Design.FULL, SHARP, ON)).containsExactly(Scenario.BOTH_LOST, Scenario.ALL_DARK);
 		assertThat(unbounded(Design.FULL, SHARP, OFF)).containsExactly(Scenario.ALL_DARK);
-		assertThat(unbounded(Design.FULL, SHARP, new Synchronous(true, 2))).as("a second standby confirms, too")
+		assertThat(unbounded(Design.FULL, SHARP, new Synchronous(true, 2))).as("a second standby also acknowledges commits")
 			.containsExactly(Scenario.ALL_DARK);
 	}
 
 	@Test
-	void aPausedNeighbourIsFeltOnlyWhereItConfirmsCommits() {
+	void pausedReplicaAffectsWritesOnlyWhenSynchronous() {
 		assertThat(forecast(Design.SIMPLE, SHARP, ON, Scenario.ETCD_LEADER_PAUSE).expected()).isEqualTo(4);
 		assertThat(forecast(Design.SIMPLE, SHARP, OFF, Scenario.ETCD_LEADER_PAUSE).expected()).isZero();
 		assertThat(forecast(Design.FULL, SHARP, ON, Scenario.ETCD_LEADER_PAUSE).expected()).isZero();
 	}
 
-	/** Debian 12's Patroni keeps its lock through another API. */
+	/** Debian 12's Patroni renews its leader lock through a different API. */
 	@Test
-	void anElectionInEtcdCanRestartAHealthyLeaderOnDebian13() {
+	void anEtcdElectionCanRestartAHealthyLeaderOnDebian13() {
 		Forecast pause = forecast(Design.FULL, SHARP, ON, Scenario.ETCD_LEADER_PAUSE);
 		assertThat(pause.worst()).isGreaterThan(SHARP.loopWait());
 		assertThat(pause.how()).contains("Patroni 4.0.7", "restarts PostgreSQL on the healthy leader");
@@ -168,7 +168,7 @@ class ForecastsTests {
 	}
 
 	@Test
-	void theLossOfEtcdIsUnboundedOnlyWithoutFailsafe() {
+	void etcdOutageIsUnboundedOnlyWithoutFailsafe() {
 		Outages without = LabTests.sharp(Design.FULL, SHARP, false);
 		assertThat(without.of(Scenario.ETCD_QUORUM_LOSS)).hasValueSatisfying((outage) -> {
 			assertThat(outage.unbounded()).isTrue();
@@ -178,7 +178,7 @@ class ForecastsTests {
 	}
 
 	@Test
-	void theSameFormulasServePlansAndComparisons() {
+	void plansAndComparisonsUseTheSameFormulas() {
 		for (Design design : Design.values()) {
 			assertThat(Forecasts.of(plan(design, Map.of(), "60s")))
 				.isEqualTo(Forecasts.of(shape(design), SHARP, ON, 10, null));
@@ -186,14 +186,14 @@ class ForecastsTests {
 	}
 
 	@Test
-	void etcdOnHostsOfItsOwnMakesTheWorstCaseShorter() {
+	void dedicatedEtcdHostsShortenTheWorstCase() {
 		double own = worst(plan(Design.FULL, Map.of(), "60s"));
 		double shared = worst(plan(Design.FULL, Map.of("footprint", "full-5"), "60s"));
 		assertThat(shared - own).isEqualTo(3.0);
 	}
 
 	@Test
-	void aLongerTtlMakesEveryLossOfTheLeaderLonger() {
+	void longerTtlLengthensEveryLeaderOutage() {
 		for (Scenario scenario : List.of(Scenario.LEADER_POWEROFF, Scenario.LEADER_NETSPLIT, Scenario.LEADER_FREEZE)) {
 			for (Design design : Design.values()) {
 				assertThat(forecast(design, SLOW, ON, scenario).worst())
@@ -203,14 +203,14 @@ class ForecastsTests {
 	}
 
 	@Test
-	void withoutSynchronousModeTheCutOffLeaderLosesWrites() {
+	void withoutSynchronousModeAnIsolatedLeaderLosesWrites() {
 		assertThat(forecast(Design.SIMPLE, SLOW, OFF, Scenario.LEADER_PEERCUT).how()).contains("lost");
 		assertThat(forecast(Design.SIMPLE, SLOW, ON, Scenario.LEADER_PEERCUT).clientSees())
 			.contains("No committed transaction is lost");
 	}
 
 	@Test
-	void aBalancersProbesAreThoseThatWereEntered() {
+	void usesTheEnteredLoadBalancerProbeSettings() {
 		ClusterPlan plan = plan(Design.SIMPLE, Map.of("entry", "cloud-lb"), "60s");
 		assertThat(Forecasts.of(plan)).filteredOn((forecast) -> forecast.scenario() == Scenario.LEADER_POWEROFF)
 			.singleElement()
@@ -223,13 +223,13 @@ class ForecastsTests {
 	@ParameterizedTest
 	@CsvSource({ "SIMPLE, 20, 5, 5, 30s", "FULL, 20, 5, 5, 30s", "SIMPLE, 30, 10, 10, 60s", "FULL, 30, 10, 10, 60s",
 			"SIMPLE, 30, 10, 10, minutes" })
-	void timersThatMeetTheAnswerAreNotWarnedOf(Design design, String ttl, String loop, String retry, String rto) {
+	void doesNotWarnWhenTimersMeetTheRto(Design design, String ttl, String loop, String retry, String rto) {
 		assertThat(missed(plan(design, Map.of("ttl", ttl, "loop-wait", loop, "retry-timeout", retry), rto))).isEmpty();
 	}
 
 	@ParameterizedTest
 	@CsvSource({ "SIMPLE, 38.6 s", "FULL, 34.0 s" })
-	void timersThatMissTheAnswerAreWarnedOfWithTheNumber(Design design, String number) {
+	void warnsWithTheOutageWhenTimersMissTheRto(Design design, String number) {
 		Optional<Finding> shortfall = missed(
 				plan(design, Map.of("ttl", "30", "loop-wait", "10", "retry-timeout", "10"), "30s"));
 		assertThat(shortfall).hasValueSatisfying((finding) -> {
@@ -243,7 +243,7 @@ class ForecastsTests {
 	}
 
 	@Test
-	void aLongTtlMissesAMinuteToo() {
+	void longTtlAlsoMissesAOneMinuteRto() {
 		assertThat(missed(plan(Design.SIMPLE, Map.of("ttl", "60", "loop-wait", "10", "retry-timeout", "20"), "60s")))
 			.isPresent();
 	}
@@ -255,7 +255,7 @@ class ForecastsTests {
 	}
 
 	@Test
-	void numbersOutOfOrderAreRefused() {
+	void rejectsOutOfOrderNumbers() {
 		assertThatIllegalArgumentException()
 			.isThrownBy(() -> new Forecast(Scenario.SWITCHOVER, Design.FULL, 2, 1, 3, false, "", List.of(), "", "", "",
 					List.of()))

@@ -19,10 +19,11 @@ import static org.assertj.core.api.Assertions.within;
 
 /**
  * Compares forecasts with outages measured on hand-built Debian 13 clusters. Each row is
- * named after its bundle and lists runs, then median, shortest and longest outage in
- * seconds. The expected value must be within 2.5 s of the median of several runs. A
- * single run can fall anywhere in the loop, so its tolerance is half a loop_wait. Every
- * run must be between best and worst, give or take the client's 0.2 s retry interval.
+ * named after its bundle and lists the run count, then the median, shortest and longest
+ * outage in seconds. The expected value must be within 2.5 s of the median of several
+ * runs. A single run can fall anywhere in the loop, so its tolerance is half a loop_wait.
+ * Every run must be between the best and worst cases, give or take the client's 0.2 s
+ * retry interval.
  */
 class LabTests {
 
@@ -76,7 +77,10 @@ class LabTests {
 		assertThat(longest).isLessThanOrEqualTo(span.worst() + RESOLUTION);
 	}
 
-	/** Placed with etcdctl move-leader: 21.3, 21.3 and 23.3 s. */
+	/**
+	 * With the etcd leader moved to another host (etcdctl move-leader), the outages were
+	 * 21.3, 21.3 and 23.3 s.
+	 */
 	@Test
 	void powerLossWithEtcdsLeaderElsewhereAgreesWithTheLab() {
 		Span span = outages("simple-sharp-trixie").of(Scenario.LEADER_POWEROFF).orElseThrow().span();
@@ -85,8 +89,8 @@ class LabTests {
 	}
 
 	/**
-	 * Placed with etcdctl move-leader: 26.4, 27.4 and 27.4 s, and the worst case covers
-	 * it.
+	 * With the etcd leader moved to the same host (etcdctl move-leader), the outages were
+	 * 26.4, 27.4 and 27.4 s. The worst case covers all three.
 	 */
 	@Test
 	void powerLossWithEtcdsLeaderOnTheSameHostAgreesWithTheLab() {
@@ -99,7 +103,8 @@ class LabTests {
 	}
 
 	/**
-	 * simple-trixie, whose three runs were 32.4, 39.3 and 39.5 s, two with etcd's leader.
+	 * The three simple-trixie runs took 32.4, 39.3 and 39.5 s. In two runs, the failed
+	 * host was also the etcd leader.
 	 */
 	@Test
 	void powerLossAtDefaultTimersAgreesWithTheLab() {
@@ -112,18 +117,19 @@ class LabTests {
 	}
 
 	/**
-	 * simple-v2-bookworm with failsafe_mode: 0.1 s; full-trixie without it: 53.4 s of 60.
+	 * With failsafe_mode (simple-v2-bookworm), writes stopped for 0.1 s. Without
+	 * failsafe_mode (full-trixie), they stopped for 53.4 s of the 60 s etcd outage.
 	 */
 	@Test
-	void lossOfEtcdAgreesWithTheLab() {
+	void etcdOutageAgreesWithTheLab() {
 		assertThat(sharp(Design.SIMPLE, SHARP, true).of(Scenario.ETCD_QUORUM_LOSS).orElseThrow().span().expected())
 			.isCloseTo(0.1, within(0.1));
 		assertThat(sharp(Design.FULL, SHARP, false).of(Scenario.ETCD_QUORUM_LOSS).orElseThrow().unbounded()).isTrue();
 	}
 
 	/**
-	 * full-bookworm 18.1 s, simple-bookworm 17.6 s and simple-v2-bookworm twice 14.2 s,
-	 * without synchronous mode.
+	 * Without synchronous mode, the outages were 18.1 s (full-bookworm), 17.6 s
+	 * (simple-bookworm) and 14.2 s (simple-v2-bookworm, two runs).
 	 */
 	@ParameterizedTest
 	@CsvSource({ "full-trixie, 18.1", "simple-trixie, 17.6", "simple-trixie, 14.2" })

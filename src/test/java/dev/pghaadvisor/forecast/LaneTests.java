@@ -14,7 +14,7 @@ import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException
 class LaneTests {
 
 	@Test
-	void neighboursThatAreAlikeAreOneStretch() {
+	void mergesAdjacentSegmentsWithTheSameState() {
 		assertThat(Lane.of(List.of(new Stretch(ClientState.WORKS, -1.949), new Stretch(ClientState.WORKS, 0.104),
 				new Stretch(ClientState.HANGS, 3.1), new Stretch(ClientState.FAILS, 3.1001),
 				new Stretch(ClientState.WORKS, 20))))
@@ -22,7 +22,7 @@ class LaneTests {
 	}
 
 	@Test
-	void itsTextIsReadAsItWasWritten() {
+	void textSurvivesARoundTrip() {
 		String text = "works -0.25, read-only 3.2, lost 4.0, fails 21.75";
 		assertThat(Lane.parse(text)).hasToString(text);
 		assertThat(Lane.parse("")).isEqualTo(Lane.UNKNOWN).hasToString("");
@@ -31,7 +31,7 @@ class LaneTests {
 	@ParameterizedTest
 	@ValueSource(strings = { "sleeps 1.0", "works", "works 1.0,hangs 2.0", "works 1.0, hangs 0.5", "works 1.0, ",
 			"works 1.234", "works NaN", "works 1.0, hangs 1.0" })
-	void anythingElseIsRefused(String text) {
+	void rejectsMalformedText(String text) {
 		assertThatIllegalArgumentException().isThrownBy(() -> Lane.parse(text));
 	}
 

@@ -25,7 +25,7 @@ import org.junit.jupiter.api.Test;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 
-/** Tests for {@link Measurements}, on invented numbers. */
+/** Tests for {@link Measurements}, using made-up numbers. */
 class MeasurementsTests {
 
 	private static final Shape SHAPE = ForecastsTests.shape(Design.SIMPLE);
@@ -37,7 +37,7 @@ class MeasurementsTests {
 	private static final Timers TIMERS = Timers.of(PATRONI, ON, null, null);
 
 	@Test
-	void aMeasuredForecastSaysItsRangeItsRunsAndItsDay() {
+	void measuredForecastShowsRangeRunCountAndDate() {
 		assertThat(said(Scenario.LEADER_POWEROFF, TIMERS, evidence(TIMERS, poweroff()), false))
 			.isEqualTo("measured 20.8–22.4 s (with a pool 21.5 s) in 2 runs on Debian 13, 2026-11-25");
 	}
@@ -57,7 +57,7 @@ class MeasurementsTests {
 	}
 
 	@Test
-	void brokenPromisesAreSaid() {
+	void reportsViolatedGuarantees() {
 		Evidence.Drill drill = drill(Scenario.SWITCHOVER, false, run(1, "transaction", 3),
 				run(2, "transaction", 4, "It took long."), run(2, "pool", 4, "It took long.", "It was red."));
 		assertThat(said(Scenario.SWITCHOVER, TIMERS, evidence(TIMERS, drill), false))
@@ -65,13 +65,13 @@ class MeasurementsTests {
 	}
 
 	@Test
-	void otherFilesAreSaid() {
+	void reportsThatTheFilesHaveChanged() {
 		assertThat(said(Scenario.LEADER_POWEROFF, TIMERS, evidence(TIMERS, poweroff()), true))
 			.endsWith("2026-11-25, with an earlier version of these files");
 	}
 
 	@Test
-	void otherTimersAreOnlyTheNearest() {
+	void treatsDifferentTimersOnlyAsANearMatch() {
 		Timers others = new Timers(30, 10, 10, 60, true, 1, "");
 		assertThat(said(Scenario.LEADER_POWEROFF, others, evidence(TIMERS, poweroff()), false)).isEqualTo(
 				"not proven for these settings; nearest: ttl 20 s, synchronous: 20.8–22.4 s (with a pool 21.5 s) "
@@ -79,14 +79,14 @@ class MeasurementsTests {
 	}
 
 	@Test
-	void asynchronousAndSynchronousEvidenceStayApart() {
+	void asynchronousAndSynchronousEvidenceAreKeptSeparate() {
 		Timers others = new Timers(20, 5, 5, 0, false, 0, "");
 		assertThat(said(Scenario.LEADER_POWEROFF, others, evidence(TIMERS, poweroff()), false))
 			.isEqualTo("not proven for these settings");
 	}
 
 	@Test
-	void theNearerOfTwoIsNamed() {
+	void showsTheCloserOfTwoRecordings() {
 		Evidence near = evidence(new Timers(20, 5, 5, 0, true, 2, ""), poweroff());
 		Evidence far = evidence(new Timers(30, 10, 10, 60, false, 0, ""), poweroff());
 		Measurements both = Measurements
@@ -95,7 +95,7 @@ class MeasurementsTests {
 	}
 
 	@Test
-	void theNewestOfTwoCounts() {
+	void usesTheNewerOfTwoRecordings() {
 		Evidence old = evidence(TIMERS, drill(Scenario.LEADER_POWEROFF, false, run(1, "transaction", 9)));
 		Evidence older = new Evidence(old.platform(), old.design(), old.footprint(), old.entry(), old.placement(),
 				old.options(), old.altered(), old.versions(), LocalDate.of(2025, 1, 1), old.model(), old.bundleSha256(),
@@ -107,7 +107,7 @@ class MeasurementsTests {
 	}
 
 	@Test
-	void alteredFilesProveNothing() {
+	void ignoresRecordingsOfAlteredFiles() {
 		Evidence shipped = evidence(TIMERS, poweroff());
 		Evidence changed = new Evidence(shipped.platform(), shipped.design(), shipped.footprint(), shipped.entry(),
 				shipped.placement(), shipped.options(), "Something else.", shipped.versions(), shipped.recorded(),
@@ -120,7 +120,7 @@ class MeasurementsTests {
 	}
 
 	@Test
-	void aBalancerThatWasPlayedProvesNothingAboutItselfAndCountsForTheSameProbesAlone() {
+	void simulatedLoadBalancerIsUnprovenAndMatchesOnlyIdenticalProbes() {
 		Shape behind = new Shape(Design.SIMPLE, Footprint.SIMPLE_3, ClientAccess.CLOUD_LB, Platform.DEBIAN_13);
 		Timers played = Timers.of(PATRONI, ON, Balancer.AWS, null);
 		Evidence evidence = behind(played);
@@ -158,13 +158,13 @@ class MeasurementsTests {
 	}
 
 	@Test
-	void nothingIsClaimedWithoutAnyFile() {
+	void claimsNothingWithoutRecordings() {
 		assertThat(said(Scenario.LEADER_POWEROFF, TIMERS, Measurements.of(Map.of()), false))
 			.isEqualTo(Forecast.NOT_PROVEN);
 	}
 
 	@Test
-	void anotherShapeIsNotEvenNear() {
+	void differentShapeIsNotANearMatch() {
 		List<Forecast> full = Measurements.of(Map.of("debian-13-simple-3.json", evidence(TIMERS, poweroff())))
 			.beside(Forecasts.of(ForecastsTests.shape(Design.FULL), PATRONI, ON, 10, null),
 					ForecastsTests.shape(Design.FULL), TIMERS, (evidence) -> false);
@@ -172,7 +172,7 @@ class MeasurementsTests {
 	}
 
 	@Test
-	void aSummaryAddsUpWhatWasLostAndKeepsTheWorst() throws IOException {
+	void summaryTotalsLostWritesAndKeepsTheWorstValues() throws IOException {
 		Evidence evidence = Evidence.read("x", EvidenceTests.fixture("debian-13-simple-3-rpo-seconds.json"));
 		DrillSummary drill = evidence.drill(Scenario.LEADER_VMPAUSE).orElseThrow();
 		assertThat(drill.runs()).isEqualTo(3);
@@ -184,7 +184,7 @@ class MeasurementsTests {
 	}
 
 	@Test
-	void theMedianOfAnEvenNumberIsBetweenTheTwoInTheMiddle() {
+	void medianOfAnEvenCountAveragesTheTwoMiddleValues() {
 		DrillSummary drill = new DrillSummary(drill(Scenario.SWITCHOVER, false, run(1, "transaction", 1),
 				run(2, "transaction", 2), run(3, "transaction", 4), run(4, "transaction", 9)));
 		assertThat(drill.medianOutage()).isEqualTo(3);

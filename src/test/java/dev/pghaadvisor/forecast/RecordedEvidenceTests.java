@@ -23,7 +23,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-/** Checks all recordings against today's forecasts and guarantees. */
+/** Checks all recordings against the current forecasts and guarantees. */
 class RecordedEvidenceTests {
 
 	private static final List<String> SHAPES_THAT_MUST_BE_RECORDED = List.of("debian-13-simple-3", "debian-13-full-8",
@@ -44,7 +44,7 @@ class RecordedEvidenceTests {
 	private static final String SIMPLE = "debian-13-simple-3.json";
 
 	@Test
-	void everyRecordedRunFitsForecastsAndPromises() {
+	void everyRecordedRunMatchesForecastsAndGuarantees() {
 		List<String> complaints = new ArrayList<>();
 		Measurements.bundled()
 			.files()
@@ -53,13 +53,13 @@ class RecordedEvidenceTests {
 	}
 
 	@Test
-	void everyShapeThatIsCalledProvenIsRecorded() {
+	void everyProvenShapeHasARecording() {
 		assertThat(EvidenceJudge.shapes(Measurements.bundled())).containsAll(SHAPES_THAT_MUST_BE_RECORDED);
 	}
 
 	/**
-	 * The longest of the runs of {@link LabTests}. A single run can fall anywhere in the
-	 * loop, so half a loop_wait is added.
+	 * Each row has the longest run from {@link LabTests}. A single run can fall anywhere
+	 * in the loop, so half a loop_wait is added.
 	 */
 	@ParameterizedTest(name = "{0} {1}")
 	@CsvSource({ "debian-13-full, 20, LEADER_POWEROFF, 20.9", "debian-13-full, 20, LEADER_NETSPLIT, 20.9",
@@ -98,12 +98,12 @@ class RecordedEvidenceTests {
 	}
 
 	@Test
-	void runsThatFitAreNotComplainedOf() throws IOException {
+	void acceptsRunsWithinTheForecast() throws IOException {
 		assertThat(new EvidenceJudge(SIMPLE, fitting(UnaryOperator.identity()), Map.of()).complaints()).isEmpty();
 	}
 
 	@Test
-	void aFixtureWithARunOutsideOfTheForecastIsRefused() throws IOException {
+	void rejectsARunOutsideTheForecast() throws IOException {
 		String name = "out-of-band/debian-13-simple-3.json";
 		Evidence fixture = Evidence.read(name, EvidenceTests.fixture(name));
 		assertThat(new EvidenceJudge(SIMPLE, fixture, Map.of()).complaints())
@@ -129,7 +129,7 @@ class RecordedEvidenceTests {
 	}
 
 	@Test
-	void otherTimersThanThoseOfThePlanAreNamed() throws IOException {
+	void reportsTimersThatDifferFromThePlan() throws IOException {
 		Evidence fitting = fitting(UnaryOperator.identity());
 		Evidence other = with(fitting, fitting.model(), new Timers(25, 5, 5, 0, true, 1, ""), fitting.drills());
 		assertThat(new EvidenceJudge(SIMPLE, other, Map.of()).complaints()).singleElement()
@@ -145,7 +145,7 @@ class RecordedEvidenceTests {
 	}
 
 	@Test
-	void brokenRunsAreExcusedByNameOnlyAndOnlyWhileTheyAreBroken() throws IOException {
+	void exemptionsApplyOnlyToListedRunsThatStillFail() throws IOException {
 		Evidence broken = fitting((drill) -> changed(drill, "broken"));
 		Map<String, String> excused = Map.of(SIMPLE + " switchover", "Because.");
 		assertThat(new EvidenceJudge(SIMPLE, broken, excused).complaints()).isEmpty();
@@ -154,7 +154,7 @@ class RecordedEvidenceTests {
 	}
 
 	@Test
-	void aPausedLeaderOfTheSimpleDesignMayTakeWritesBesideTheNewOne() throws IOException {
+	void pausedLeaderInTheSimpleDesignCanAcceptWritesAfterFailover() throws IOException {
 		Evidence evidence = fitting((drill) -> drill.scenario().equals("leader_vmpause")
 				? with(drill, (run) -> run(run, run.outageSeconds(), 0, 0, 2, 0.8, List.of())) : drill);
 		assertThat(new EvidenceJudge(SIMPLE, evidence, Map.of()).complaints()).isEmpty();
@@ -181,7 +181,7 @@ class RecordedEvidenceTests {
 						change.equals("broken") ? List.of("It was red.") : List.of()));
 	}
 
-	/** The invented file with every run exactly as expected today. */
+	/** Returns the fixture with every run set to the currently expected value. */
 	private static Evidence fitting(UnaryOperator<Evidence.Drill> change) throws IOException {
 		Evidence evidence = Evidence.read(SIMPLE, EvidenceTests.fixture(SIMPLE));
 		Advice advice = EvidenceJudge.BOOK.advise(Answers.of(EvidenceJudge.BOOK.questionnaire(), evidence.options()));

@@ -23,7 +23,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-/** Compares possible and acceptable data loss with the shipped rules. */
+/** Compares possible and acceptable data loss under the shipped rules. */
 class RpoTests {
 
 	@TempDir
@@ -31,7 +31,7 @@ class RpoTests {
 
 	@ParameterizedTest
 	@ValueSource(strings = { "low", "moderate", "heavy" })
-	void secondsArePromisedWithoutASynchronousStandby(String writeLoad) {
+	void meetsAnRpoOfSecondsWithoutASynchronousStandby(String writeLoad) {
 		assertThat(shortfall(Map.of("rpo", "seconds", "write-load", writeLoad))).isEmpty();
 	}
 
@@ -52,7 +52,7 @@ class RpoTests {
 	}
 
 	@Test
-	void minutesAndNoLossAreKept() {
+	void meetsAnRpoOfMinutesOrZero() {
 		assertThat(shortfall(Map.of("rpo", "minutes", "write-load", "heavy"))).isEmpty();
 		assertThat(shortfall(Map.of("rpo", "zero"))).isEmpty();
 	}

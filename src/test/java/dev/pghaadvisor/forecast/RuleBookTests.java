@@ -27,7 +27,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 /** Plans and forecasts what the shipped rules recommend. */
 class RuleBookTests {
 
-	/** Questions that affect the settings that invariants compare. */
+	/** Questions that affect the settings checked by invariants. */
 	private static final Set<String> COMPARED = Set.of("criticality", "workload", "write-load", "connections", "rto",
 			"rpo", "drivers", "host-failures", "sites", "network", "hosts", "storage", "platform", "read-scaling",
 			"read-age", "routing");
@@ -35,7 +35,7 @@ class RuleBookTests {
 	private static final RuleBook BOOK = RuleBook.bundled();
 
 	@Test
-	void everyPresetIsPlannedOnWhatItsAnswersSay() {
+	void everyPresetPlanMatchesItsAnswers() {
 		assertThat(BOOK.presets()).isNotEmpty();
 		for (Preset preset : BOOK.presets()) {
 			ClusterPlan plan = plan(preset.answers()).orElseThrow();
@@ -60,11 +60,11 @@ class RuleBookTests {
 	}
 
 	/**
-	 * Invariants compare settings from only a few questions. Trying every three
-	 * non-default answers covers their interactions.
+	 * Invariants compare settings from only a few questions. Testing every combination of
+	 * three non-default answers covers their interactions.
 	 */
 	@Test
-	void everyThreeAnswersThatAreNotBlockedMakeAPlanThatMeetsItsRtoOrSaysSo() {
+	void everyUnblockedAnswerTripleMeetsItsRtoOrWarns() {
 		List<Question> questions = BOOK.questionnaire()
 			.questions()
 			.stream()

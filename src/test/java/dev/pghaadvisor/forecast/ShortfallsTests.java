@@ -48,7 +48,10 @@ class ShortfallsTests {
 			.isEqualTo("Lower the target.");
 	}
 
-	/** Four nights of 16 hours and a weekend of 64: see {@link Team}. */
+	/**
+	 * Office hours leave four 16-hour nights and a 64-hour weekend uncovered (see {@link
+	 * Team}).
+	 */
 	@Test
 	void officeHoursAddMoreThanHalfADay() {
 		assertThat(Team.GENERALIST.wait(Event.DISK_FULL) / 60).isBetween(15.0, 15.5);

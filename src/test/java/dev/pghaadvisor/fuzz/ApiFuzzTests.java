@@ -43,7 +43,7 @@ class ApiFuzzTests {
 	}
 
 	@Test
-	void aFieldWithAnythingElseIsNamedAndGetsIntoNoFile() {
+	void reportsInvalidFieldsAndKeepsThemOutOfFiles() {
 		Fuzz.each(470, (random) -> {
 			Hostile hostile = new Hostile(random);
 			Map<String, Object> body = HonestRequest.of(random).body();
@@ -59,7 +59,7 @@ class ApiFuzzTests {
 	}
 
 	@Test
-	void aDamagedBodyIsRefusedOrRead() {
+	void parsesOrRejectsACorruptBody() {
 		Fuzz.each(370, (random) -> {
 			Hostile hostile = new Hostile(random);
 			String body = JSON.writeValueAsString(HonestRequest.of(random).body());
@@ -68,7 +68,7 @@ class ApiFuzzTests {
 	}
 
 	@Test
-	void unknownTokensOpenNothing() {
+	void unknownTokensGrantNoAccess() {
 		Fuzz.each(25, (random) -> {
 			Hostile hostile = new Hostile(random);
 			assertThat(Harmless.check(this.mvc.get().uri("/api/v1/reports/{token}", hostile.text()).exchange())
@@ -82,7 +82,7 @@ class ApiFuzzTests {
 		});
 	}
 
-	/** One bundle takes as long as many other responses. */
+	/** Generating a bundle takes much longer than any other request. */
 	private static String path(RandomGenerator random) {
 		return (random.nextInt(40) == 0) ? "bundle.zip" : "advice";
 	}

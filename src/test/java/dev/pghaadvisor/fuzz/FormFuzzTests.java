@@ -71,7 +71,7 @@ class FormFuzzTests {
 	}
 
 	@Test
-	void anEntryWithAnythingElseComesBackBesideItsReason() {
+	void redisplaysInvalidInputWithItsError() {
 		Fuzz.each(18, (random) -> {
 			Hostile hostile = new Hostile(random);
 			HonestRequest request = HonestRequest.of(random);
@@ -116,7 +116,7 @@ class FormFuzzTests {
 	}
 
 	@Test
-	void aFileWithAnythingElseIsRefusedOrRead() {
+	void parsesOrRejectsAnArbitraryFile() {
 		Fuzz.each(18, (random) -> {
 			Hostile hostile = new Hostile(random);
 			Map<String, Object> body = HonestRequest.of(random).body();

@@ -11,7 +11,7 @@ import org.springframework.boot.logging.LoggingSystem;
  * Checks a property against many inputs, each with its own seed. A normal run tries a few
  * thousand inputs across all properties. {@code mvn test
  * -Dtest='*FuzzTests,ErrorPagesTests' -Dadvisor.fuzz=100000} sets the count, and {@code
- * -Dadvisor.fuzz.seed=7} sets the first seed. A failure names the seed that reproduces
+ * -Dadvisor.fuzz.seed=7} sets the first seed. A failure reports the seed that reproduces
  * it.
  */
 public final class Fuzz {
@@ -23,7 +23,9 @@ public final class Fuzz {
 	private Fuzz() {
 	}
 
-	/** Tries this many inputs per thousand, and at least one. */
+	/**
+	 * Runs the given share of the inputs, in thousandths, but always at least one input.
+	 */
 	public static void each(int ofThousand, Consumer<RandomGenerator> property) {
 		long inputs = Math.max(1, (long) INPUTS * ofThousand / 1000);
 		LoggingSystem log = LoggingSystem.get(Fuzz.class.getClassLoader());
@@ -43,7 +45,7 @@ public final class Fuzz {
 			}
 			catch (AssertionError | RuntimeException ex) {
 				throw new AssertionError(
-						"To see this input alone: -Dadvisor.fuzz=1 -Dadvisor.fuzz.seed=" + seed + "\n" + ex, ex);
+						"To rerun only this input: -Dadvisor.fuzz=1 -Dadvisor.fuzz.seed=" + seed + "\n" + ex, ex);
 			}
 		}
 	}

@@ -44,8 +44,8 @@ final class Harmless {
 	}
 
 	/**
-	 * The application of {@link dev.pghaadvisor.web.PagesTest} without request logging,
-	 * which would fill the memory after thousands of pages.
+	 * Sets up the same application as {@link dev.pghaadvisor.web.PagesTest}, but without
+	 * request logging. Logging thousands of pages would exhaust the heap.
 	 */
 	static MockMvcTester mvc(WebApplicationContext context) {
 		SpringBootMockMvcBuilderCustomizer filters = new SpringBootMockMvcBuilderCustomizer(context);
@@ -56,7 +56,7 @@ final class Harmless {
 		});
 	}
 
-	/** Returns the response, unless it breaks a rule. */
+	/** Checks the response and returns it. */
 	static MockHttpServletResponse check(MvcTestResult result) {
 		assertThat(result.getUnresolvedException()).isNull();
 		MockHttpServletResponse response = result.getResponse();
@@ -94,7 +94,7 @@ final class Harmless {
 		assertThat(UNSEEN.matcher(text).results().map((found) -> around(text, found.start()))).isEmpty();
 	}
 
-	/** All files are in one folder, and none contains hostile text. */
+	/** Checks that all files are in one folder and contain no hostile text. */
 	private static void checkZip(byte[] bytes) {
 		Set<String> folders = new HashSet<>();
 		try (ZipInputStream zip = new ZipInputStream(new ByteArrayInputStream(bytes))) {

@@ -37,14 +37,16 @@ import dev.pghaadvisor.yaml.PlainText;
 /**
  * Valid answers with a matching inventory, using boundary values.
  *
- * @param answers question to option
- * @param inventory as the API takes it, of maps and lists that can be changed
+ * @param answers the chosen option for each question
+ * @param inventory the inventory in the API's format, as mutable maps and lists
  */
 record HonestRequest(Map<String, String> answers, Map<String, Object> inventory) {
 
 	private static final RuleBook BOOK = RuleBook.bundled();
 
-	/** Every pair of options that leads to a design, and every size. */
+	/**
+	 * Answer sets that cover every size and every pair of options that produces a design.
+	 */
 	private static final List<Map<String, String>> ANSWERS = Stream
 		.concat(Pairwise.of(BOOK.questionnaire()).stream(), Arrays.stream(Persona.values()).map(Persona::answers))
 		.filter((answers) -> advice(answers).design() != null)
@@ -68,13 +70,13 @@ record HonestRequest(Map<String, String> answers, Map<String, Object> inventory)
 		return BOOK.advise(Answers.of(BOOK.questionnaire(), answers));
 	}
 
-	/** The plan that follows from these answers and this inventory. */
+	/** Returns the plan for these answers and this inventory. */
 	ClusterPlan plan() {
 		Advice advice = advice(this.answers);
 		return Components.plan(advice, Inventory.parse(Shape.of(advice), this.inventory));
 	}
 
-	/** The request in the API's format. */
+	/** Returns the request in the API's format. */
 	Map<String, Object> body() {
 		return new LinkedHashMap<>(Map.of("answers", this.answers, "inventory", this.inventory));
 	}
@@ -164,7 +166,7 @@ record HonestRequest(Map<String, String> answers, Map<String, Object> inventory)
 			return hosts;
 		}
 
-		/** Every database has an owner, and exists before other roles get access. */
+		/** Every database has an owner and exists before other roles get access. */
 		private List<String> roles(String database, String applicationUser) {
 			List<String> databases = new ArrayList<>(List.of(database));
 			List<String> roles = new ArrayList<>();
@@ -226,7 +228,7 @@ record HonestRequest(Map<String, String> answers, Map<String, Object> inventory)
 			});
 		}
 
-		/** The first of many candidates that is not refused. */
+		/** Returns the first candidate that passes the check. */
 		private static String accepted(Function<String, String> check, Supplier<String> candidates) {
 			for (int attempt = 0; attempt < 1000; attempt++) {
 				try {
@@ -239,7 +241,7 @@ record HonestRequest(Map<String, String> answers, Map<String, Object> inventory)
 					// Try the next candidate.
 				}
 			}
-			throw new IllegalStateException("None of a thousand names is taken");
+			throw new IllegalStateException("All 1000 candidate names were rejected");
 		}
 
 		private static Set<String> different(int count, Supplier<String> names) {
@@ -263,7 +265,7 @@ record HonestRequest(Map<String, String> answers, Map<String, Object> inventory)
 					different(count, () -> text(subnet + 1 + this.random.nextInt((1 << (32 - prefix)) - 2))));
 		}
 
-		/** Subnets that don't overlap with others. */
+		/** Generates non-overlapping subnets. */
 		private List<String> networks(int fewest) {
 			List<String> all = new ArrayList<>();
 			for (int more = fewest + this.random.nextInt(3); more > 0; more--) {

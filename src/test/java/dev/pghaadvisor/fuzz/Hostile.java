@@ -9,13 +9,16 @@ import java.util.random.RandomGenerator;
 /** Generates text that is dangerous unless it is quoted. */
 public final class Hostile {
 
-	/** Marks all generated text. No valid name has a tilde. */
+	/** Marks all generated text. No valid name contains a tilde. */
 	public static final String MARK = "zq~x";
 
-	/** Result of a template that evaluated the text as an expression. */
+	/** The output that appears if a template evaluates the text as an expression. */
 	static final String CALCULATED = Integer.toString(7919 * 7919);
 
-	/** Suffixes for valid values. Each breaks out of the context it is written to. */
+	/**
+	 * Suffixes for valid values. Each suffix tries to break out of the context it is
+	 * written to.
+	 */
 	private static final List<String> TAILS = List.of("<zq~x>", "\" zq~x=\"", "' zq~x='", "&zq~x;", "</textarea><zq~x>",
 			"--><zq~x>", "${7919*7919}zq~x", "[[${7919*7919}]]zq~x", "__${7919*7919}__::zq~x", "#{7919*7919}zq~x",
 			"@if(true)zq~x", "{{ 7919*7919 }}zq~x", "{% zq~x %}", "{zq~x}", "%szq~x", "\nzq~x", "\r\nzq~x: 1",
@@ -42,7 +45,7 @@ public final class Hostile {
 		return all.get(this.random.nextInt(all.size()));
 	}
 
-	/** A valid value with a hostile suffix, sometimes very long. */
+	/** Returns a valid value with a hostile suffix. Some results are very long. */
 	public String text() {
 		StringBuilder text = new StringBuilder(one(SOUND));
 		for (int tails = this.random.nextInt(3); tails >= 0; tails--) {
@@ -54,7 +57,7 @@ public final class Hostile {
 		return text.toString();
 	}
 
-	/** Hostile text, or any other JSON value. */
+	/** Returns hostile text or any other JSON value. */
 	Object value() {
 		return switch (this.random.nextInt(8)) {
 			case 0 -> one(OTHERWISE);
@@ -63,7 +66,7 @@ public final class Hostile {
 		};
 	}
 
-	/** Drops, doubles, changes or adds some characters. */
+	/** Drops, duplicates, changes or adds some characters. */
 	String damaged(String sound) {
 		StringBuilder text = new StringBuilder(sound);
 		for (int damages = this.random.nextInt(4); damages >= 0; damages--) {
@@ -80,9 +83,9 @@ public final class Hostile {
 	}
 
 	/**
-	 * Changes one thing somewhere in maps and lists.
-	 * @return the path of what holds something hostile now, as the API writes it; empty
-	 * if something is only gone or called otherwise
+	 * Makes one random change to the nested maps and lists.
+	 * @return the API path of the hostile value, or an empty string if an entry was only
+	 * removed or renamed
 	 */
 	String spoil(Map<String, Object> body) {
 		List<Place> places = new ArrayList<>();
@@ -106,7 +109,7 @@ public final class Hostile {
 	 * Position of a value.
 	 *
 	 * @param holder a map or a list
-	 * @param key in that map, or index in that list
+	 * @param key the map key or list index
 	 */
 	private record Place(Object holder, Object key, String path, Object value) {
 

@@ -32,15 +32,15 @@ import tools.jackson.databind.json.JsonMapper;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * Parses generated files as their programs do, and checks that they contain the entered
- * names and addresses.
+ * Parses generated files the way each service does and checks that they contain the
+ * entered names and addresses.
  */
 class RoundTripFuzzTests {
 
 	private static final Pattern IDENTIFIER = Pattern.compile("\"((?:[^\"]|\"\")+)\"");
 
 	@Test
-	void theAnswersFileLeadsToTheSamePlan() {
+	void theAnswersFileProducesTheSamePlan() {
 		each((plan, bundle) -> {
 			Map<String, Map<String, Object>> file = yaml(bundle, "answers.yaml");
 			Map<String, String> answers = new LinkedHashMap<>();
@@ -80,7 +80,7 @@ class RoundTripFuzzTests {
 	}
 
 	@Test
-	void machinesReadTheSameNamesAndAddresses() {
+	void machineReadableFilesContainTheSameNamesAndAddresses() {
 		each((plan, bundle) -> {
 			JsonNode topology = JsonMapper.shared().readTree(bundle.file("topology.json").text());
 			assertThat(topology.path("cluster").asString()).isEqualTo(plan.inventory().cluster().value());
@@ -92,7 +92,7 @@ class RoundTripFuzzTests {
 	}
 
 	@Test
-	void patroniKnowsItsClusterItselfAndEtcd() {
+	void patroniConfigIdentifiesTheClusterTheMemberAndEtcd() {
 		eachHost(Role.POSTGRESQL, (host, plan, bundle) -> {
 			Map<String, Object> config = yaml(bundle, "hosts/" + host.name() + "/etc/patroni/config.yml");
 			assertThat(config).containsEntry("scope", plan.inventory().cluster().value())
@@ -107,7 +107,7 @@ class RoundTripFuzzTests {
 	}
 
 	@Test
-	void everyRoleEntersItsDatabasesAndNoOther() {
+	void everyRoleCanConnectOnlyToItsDatabases() {
 		eachHost(Role.POSTGRESQL, (host, plan, bundle) -> {
 			Map<String, Map<String, List<String>>> config = yaml(bundle,
 					"hosts/" + host.name() + "/etc/patroni/config.yml");
@@ -141,7 +141,7 @@ class RoundTripFuzzTests {
 	}
 
 	@Test
-	void haproxyLeadsToEveryDatabaseHost() {
+	void haproxyRoutesToEveryDatabaseHost() {
 		eachHost(Role.HAPROXY, (host, plan, bundle) -> {
 			List<List<String>> lines = Words
 				.of(bundle.file("hosts/" + host.name() + "/etc/haproxy/haproxy.cfg").text());
@@ -157,7 +157,7 @@ class RoundTripFuzzTests {
 	}
 
 	@Test
-	void keepalivedMovesTheAddressBetweenItsHosts() {
+	void keepalivedMovesTheVipBetweenItsHosts() {
 		eachHost(Role.KEEPALIVED, (host, plan, bundle) -> {
 			List<List<String>> lines = Words
 				.of(bundle.file("hosts/" + host.name() + "/etc/keepalived/keepalived.conf").text());
@@ -173,7 +173,7 @@ class RoundTripFuzzTests {
 		});
 	}
 
-	/** nftables refuses a set of which two elements overlap. */
+	/** nftables rejects a set with overlapping elements. */
 	@Test
 	void firewallAllowsEnteredSubnetsWithoutOverlaps() {
 		each((plan, bundle) -> {
@@ -202,7 +202,7 @@ class RoundTripFuzzTests {
 	}
 
 	@Test
-	void sqlHasTheNamesAsTheyWereTyped() {
+	void sqlPreservesNamesAsEntered() {
 		eachHost(Role.POSTGRESQL, (host, plan, bundle) -> {
 			String user = plan.inventory().applicationUser().value();
 			String database = plan.inventory().database().value();
@@ -225,7 +225,7 @@ class RoundTripFuzzTests {
 	}
 
 	@Test
-	void theShellHasEveryNameAsAWord() {
+	void shellParsesEveryNameAsOneWord() {
 		each((plan, bundle) -> {
 			List<List<String>> lines = Words.of(bundle.file("prepare.sh").text());
 			Inventory inventory = plan.inventory();
@@ -266,7 +266,7 @@ class RoundTripFuzzTests {
 			}));
 	}
 
-	/** Whether the first matching line allows the connection. */
+	/** Returns whether the first matching line allows the connection. */
 	private static boolean admits(List<List<String>> lines, String database, String user, Ipv4Address from) {
 		return lines.stream()
 			.filter((line) -> line.size() == 5 && !line.get(3).startsWith("127."))

@@ -5,20 +5,20 @@ import java.util.List;
 import java.util.function.Predicate;
 
 /**
- * Splits text as shells, HAProxy, Keepalived, nftables and pg_hba.conf do: spaces
- * separate words, quotes and backslashes keep them together, and a hash ends the line.
+ * Splits text using the syntax of shells, HAProxy, Keepalived, nftables and pg_hba.conf.
+ * Spaces separate words unless they are quoted or escaped, and a hash starts a comment.
  */
 final class Words {
 
 	private Words() {
 	}
 
-	/** The words of each non-empty line. */
+	/** Returns the words of each non-empty line. */
 	static List<List<String>> of(String text) {
 		return text.lines().map(Words::split).filter((line) -> !line.isEmpty()).toList();
 	}
 
-	/** Lines of the first block with that name. */
+	/** Returns the lines in the first block with the given name. */
 	static List<List<String>> block(List<List<String>> lines, String name) {
 		List<List<String>> block = new ArrayList<>();
 		int start = lines.indexOf(List.of(name, "{"));
@@ -28,7 +28,7 @@ final class Words {
 		return block;
 	}
 
-	/** The rest of the only line that starts with these words. */
+	/** Returns the rest of the only line that starts with these words. */
 	static List<String> after(List<List<String>> lines, String... start) {
 		Predicate<List<String>> wanted = (line) -> line.size() >= start.length
 				&& line.subList(0, start.length).equals(List.of(start));

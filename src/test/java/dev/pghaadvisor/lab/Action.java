@@ -30,26 +30,26 @@ enum Action {
 	/** Freezes the machine for 1.5–3 s, with a different duration in each step. */
 	STALL,
 
-	/** PostgreSQL's and Patroni's processes stop. */
+	/** Freezes the PostgreSQL and Patroni processes. */
 	FREEZE, THAW,
 
 	CRASH_POSTGRESQL, KILL_PATRONI, KILL_ETCD, KILL_KEEPALIVED, KILL_HAPROXY,
 
 	STOP_ETCD, START_ETCD, STOP_KEEPALIVED, START_KEEPALIVED,
 
-	/** Every session of the application ends at once. */
+	/** Terminates all application sessions simultaneously. */
 	KILL_SESSIONS,
 
 	/** Kills one of the application's backends without letting it clean up. */
 	KILL_BACKEND,
 
-	/** Deletes the member's data while it runs. */
+	/** Deletes the member's data while the member is running. */
 	REMOVE_DATA,
 
-	/** etcd starts with an empty data folder until the original is restored. */
+	/** Runs etcd with an empty data folder until the original is restored. */
 	WIPE_ETCD, RESTORE_ETCD,
 
-	/** A rogue host advertises the VIP with the highest priority, for 15 s. */
+	/** A rogue host advertises the VIP with the highest priority for 15 s. */
 	FORGE_ADVERTS,
 
 	/** Fills the disk that holds the data and the WAL. */
@@ -59,12 +59,12 @@ enum Action {
 	SWITCH_OVER,
 
 	/**
-	 * A logical reader gets every change and confirms none, which keeps PostgreSQL from
-	 * stopping.
+	 * A logical replication client receives changes but never acknowledges them, which
+	 * blocks PostgreSQL's shutdown.
 	 */
 	CONFIRM_NOTHING,
 
-	/** etcd's leadership moves to this host, if it runs an etcd member. */
+	/** Moves etcd leadership to this host if it runs an etcd member. */
 	LEAD_ETCD,
 
 	/** Loads 200 MB of rows into a separate file, replacing any earlier load. */

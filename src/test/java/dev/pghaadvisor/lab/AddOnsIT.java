@@ -20,8 +20,8 @@ import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.test.web.servlet.assertj.MockMvcTester;
 
 /**
- * Runs the scripts in {@code src/test/resources/add-ons} on a cluster with pooler,
- * backups and monitoring, and records their figures in {@code docs/add-ons.json}.
+ * Runs the scripts in {@code src/test/resources/add-ons} on a cluster with a pooler,
+ * backups and monitoring. Records the results in {@code docs/add-ons.json}.
  */
 @Lab
 @OnTheApplication
@@ -48,7 +48,7 @@ class AddOnsIT {
 		this.servers = Servers.boot(this.plan);
 		Map<String, String> without = new HashMap<>(this.persona.answers());
 		without.keySet().removeAll(List.of("pooler", "backups", "monitoring"));
-		// The WAL queue is half of this space, and one drill overflows it.
+		// The WAL queue is limited to half of this space, and one drill overflows it.
 		Map<String, Object> inventory = Map.of("walDiskGb", 1, "s3Endpoint", S3Server.ENDPOINT, "s3Bucket", "backups");
 		Deployment deployment = new Deployment(this.servers, Download.of(this.application, without, inventory),
 				this.stopwatch);

@@ -66,7 +66,9 @@ final class Applications implements AutoCloseable {
 		}
 	}
 
-	/** The attempts that ended since then, in the order they ended. */
+	/**
+	 * Returns the attempts that finished after the given time, in order of completion.
+	 */
 	List<Attempt> since(double time) {
 		synchronized (this.attempts) {
 			int from = this.attempts.size();
@@ -77,10 +79,10 @@ final class Applications implements AutoCloseable {
 		}
 	}
 
-	/** Whether both writers got through in the last half second. */
+	/** Returns whether both writers succeeded in the last half second. */
 	boolean write() {
 		if (!this.feed.runs()) {
-			throw new IllegalStateException("The applications ended");
+			throw new IllegalStateException("The applications exited");
 		}
 		Set<String> succeeded = new TreeSet<>();
 		for (Attempt attempt : since(System.currentTimeMillis() / 1000.0 - 0.5)) {

@@ -1,20 +1,20 @@
 package dev.pghaadvisor.lab;
 
 /**
- * One attempt of an application, or a pause of the lab itself, as {@link Traffic} printed
- * it. Times are seconds since the epoch.
+ * One client attempt or one lab stall, as printed by {@link Traffic}. Times are seconds
+ * since the epoch.
  *
- * @param client who
- * @param number which row
- * @param began when
- * @param ended when the response or error arrived
- * @param acknowledged whether it succeeded
- * @param detail which server took it, or the SQLSTATE of the error, {@code none} without
- * one
+ * @param client the client name
+ * @param number the row number
+ * @param began the start time
+ * @param ended the time the response or error arrived
+ * @param acknowledged whether the attempt succeeded
+ * @param detail the server that handled the attempt, or the error's SQLSTATE ({@code
+ * none} if it has no SQLSTATE)
  */
 record Attempt(String client, long number, double began, double ended, boolean acknowledged, String detail) {
 
-	/** The client name that marks a pause of the lab itself. */
+	/** The client name that marks a lab stall. */
 	static final String STALL = "stall";
 
 	static Attempt parse(String line) {
@@ -26,7 +26,7 @@ record Attempt(String client, long number, double began, double ended, boolean a
 				Double.parseDouble(words[3]), words[4].equals("ok"), words[5]);
 	}
 
-	/** Seconds until the answer. */
+	/** Returns the response time in seconds. */
 	double took() {
 		return this.ended - this.began;
 	}

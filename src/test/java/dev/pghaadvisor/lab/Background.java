@@ -21,7 +21,7 @@ final class Background<T> {
 		return new Background<>(task);
 	}
 
-	/** Waits for the task to finish. Rethrows its exception. */
+	/** Waits for the task to finish. Rethrows any exception from the task. */
 	T result() {
 		try {
 			return this.task.get();

@@ -12,8 +12,8 @@ import tools.jackson.databind.json.JsonMapper;
 /**
  * The result of {@link BenchmarkIT}.
  *
- * @param facts hardware, versions and method, by their placeholder on the page
- * @param contenders the compared settings
+ * @param facts hardware, versions and method, keyed by their placeholder on the page
+ * @param contenders the settings being compared
  * @param turns all measurements, in the order they ran
  */
 record Benchmark(Map<String, Object> facts, List<Contender> contenders, List<Turn> turns) {
@@ -68,7 +68,7 @@ record Benchmark(Map<String, Object> facts, List<Contender> contenders, List<Tur
 	record Contender(String name, Map<String, String> settings, long hugePages) {
 	}
 
-	/** One start of PostgreSQL, with transactions per second by workload. */
+	/** One PostgreSQL run, with transactions per second by workload. */
 	record Turn(String contender, long hugePagesReserved, boolean hugePagesUsed, Map<String, Integer> tps) {
 	}
 

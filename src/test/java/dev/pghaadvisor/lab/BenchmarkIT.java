@@ -22,9 +22,9 @@ import org.junit.jupiter.api.parallel.Isolated;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * Compares the generated PostgreSQL settings with the defaults and with pgtune's.
- * {@code -Dlab.benchmark=record} writes docs/benchmark.json and docs/benchmark.md.
- * {@code smoke} only tests this program, and writes both files to target.
+ * Compares the generated PostgreSQL settings with the defaults and with pgtune's. {@code
+ * -Dlab.benchmark=record} writes docs/benchmark.json and docs/benchmark.md. {@code smoke}
+ * only tests the benchmark itself and writes both files to target.
  */
 @OnRequest("lab.benchmark")
 @Lab
@@ -39,14 +39,14 @@ class BenchmarkIT {
 
 	private static final int ROUNDS = Integer.getInteger("lab.rounds", SMOKE ? 1 : 3);
 
-	/** Another round starts only if it should end within this time. */
+	/** Another round starts only if it is expected to finish within this time. */
 	private static final Duration LIMIT = Duration.ofMinutes(Integer.getInteger("lab.minutes", 8));
 
 	private static final int WARM_UP_SECONDS = SMOKE ? 1 : 2;
 
 	private static final int CORES = Runtime.getRuntime().availableProcessors();
 
-	/** Stays below PostgreSQL's default max_connections, even beside a full pool. */
+	/** Stays below PostgreSQL's default max_connections, even with a full pool. */
 	private static final int CLIENTS = Math.min(4 * CORES, 40);
 
 	private static final String MIXED = "-b select-only@9 -b tpcb-like@1";

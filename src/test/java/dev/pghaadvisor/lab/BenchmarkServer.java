@@ -13,7 +13,7 @@ import tools.jackson.dataformat.yaml.YAMLMapper;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-/** PostgreSQL, PgBouncer and pgbench on one host of a bundle, without Patroni. */
+/** Runs PostgreSQL, PgBouncer and pgbench on one host of a bundle, without Patroni. */
 final class BenchmarkServer {
 
 	private static final String ENVIRONMENT = """
@@ -45,7 +45,8 @@ final class BenchmarkServer {
 		for (String path : List.of("/bootstrap/dcs/postgresql/parameters", "/postgresql/parameters")) {
 			this.config.at(path).forEachEntry((name, value) -> settings.put(name, value.asString()));
 		}
-		// As in a bundle without backups, because no repository runs here.
+		// There is no backup repository here, so use the value from a bundle without
+		// backups.
 		settings.put("archive_command", "/bin/true");
 		return settings;
 	}
@@ -55,7 +56,10 @@ final class BenchmarkServer {
 		return pages.isEmpty() ? 0 : Long.parseLong(pages);
 	}
 
-	/** Creates the data directory that each start copies, and returns the data's MB. */
+	/**
+	 * Creates the data directory that is copied for each run. Returns the data size in
+	 * MB.
+	 */
 	int load(int scale) throws IOException {
 		run("""
 				install -d -o postgres /bench /run/postgresql
@@ -81,7 +85,9 @@ final class BenchmarkServer {
 				""", lines(common), String.valueOf(scale)));
 	}
 
-	/** Starts both servers on a fresh copy of the data, and reads it into memory. */
+	/**
+	 * Starts both servers on a fresh copy of the data and loads the data into memory.
+	 */
 	void start(Map<String, String> settings) {
 		run("""
 				cp -a loaded data
@@ -99,10 +105,11 @@ final class BenchmarkServer {
 		return run("as psql -XAtc 'SHOW huge_pages_status'").equals("on");
 	}
 
-	/** Runs pgbench after a checkpoint, and returns transactions per second. */
+	/** Runs pgbench after a checkpoint and returns transactions per second. */
 	int measure(String options, int seconds) {
 		String text = run("as psql -Xqc CHECKPOINT; bench -n -M prepared $1 -T $2", options, String.valueOf(seconds));
-		// Only the totals start a line. Each script of a mix reports its own rate too.
+		// Match at the start of a line to get only the totals. Each script in a mixed
+		// workload reports its own rate too.
 		Matcher tps = Pattern.compile("(?ms)^number of failed transactions: 0 .*^tps = ([0-9.]+)").matcher(text);
 		assertThat(tps.find()).as("pgbench reports a rate and no failures:%n%s", text).isTrue();
 		return Math.round(Float.parseFloat(tps.group(1)));

@@ -47,8 +47,8 @@ final class Buildah {
 	}
 
 	/**
-	 * The enclosure has its own {@code /run}, but the resolver configuration may be in
-	 * the host's.
+	 * The enclosure has its own {@code /run}, but the resolver configuration might be
+	 * under the host's {@code /run}.
 	 */
 	private void keepResolver() {
 		Path copy = this.enclosure.folder().resolve("resolv.conf");
@@ -65,8 +65,8 @@ final class Buildah {
 	}
 
 	/**
-	 * Builds the base image from Debian packages instead of pulling it. It trusts this
-	 * host's CAs.
+	 * Builds the base image from Debian packages instead of pulling it. The image trusts
+	 * this host's CAs.
 	 */
 	private void tagBase(Cache cache) {
 		String container = run("from", "scratch").strip();
@@ -98,7 +98,8 @@ final class Buildah {
 	}
 
 	/**
-	 * Makes a container's root folder from an image; returns its path in the enclosure.
+	 * Creates a container's root folder from an image and returns its path in the
+	 * enclosure.
 	 */
 	Path root(String tag) {
 		return Path.of(run("mount", run("from", "--pull=never", tag).strip()).strip());
@@ -117,7 +118,7 @@ final class Buildah {
 						"error", "--root", storage + "/root", "--runroot", storage + "/run", "--storage-driver",
 						"overlay")
 				.toList())
-			// Build caches are stored here, so that they persist.
+			// Build caches are stored here so that they persist.
 			.with("TMPDIR", this.downloads.toString());
 	}
 

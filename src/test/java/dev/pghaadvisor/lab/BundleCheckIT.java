@@ -35,11 +35,11 @@ import static org.assertj.core.api.InstanceOfAssertFactories.STRING;
 @Heavy
 class BundleCheckIT {
 
-	/** Patterns of paths that only people read. */
+	/** Path patterns for documentation files. */
 	private static final List<String> PROSE = List.of("(README|INSTALL|OPERATIONS|TROUBLESHOOTING|UPGRADE)[.]md",
 			"report[.]md", "report[.]html");
 
-	/** The full design on every platform, because it includes every program. */
+	/** The full design on every platform. This design includes every component. */
 	private static final Set<Persona> FULL = Arrays.stream(Persona.values())
 		.filter((persona) -> Image.platforms().contains(persona.plan().shape().platform()))
 		.filter((persona) -> persona.first() == persona && persona.plan().shape().design() == Design.FULL)
@@ -143,7 +143,7 @@ class BundleCheckIT {
 			.contains(TlsFiles.HOST + ": the key does not match the certificate");
 	}
 
-	/** A company's CA may expire before the certificates that it signed. */
+	/** A company's CA can expire before the certificates that it signed. */
 	@ParameterizedTest
 	@MethodSource("personas")
 	void anExpiringCaIsReportedInAdvance(Persona persona) {
@@ -216,7 +216,7 @@ class BundleCheckIT {
 
 	@ParameterizedTest
 	@MethodSource("personas")
-	void busyboxMakesTheSameKindOfFiles(Persona persona) {
+	void busyboxGeneratesTheSameKindOfFiles(Persona persona) {
 		Root person = bundle(persona).person();
 		String names = "cd %s; find . -type f -printf '%%p %%m\\n' | sort";
 		person.script(
@@ -228,14 +228,14 @@ class BundleCheckIT {
 	}
 
 	@Test
-	void preflightAcceptsItsOwnHostAndRefusesForeignFilesPasswordsAndClusters() {
+	void preflightAcceptsItsOwnHostAndRejectsForeignFilesPasswordsAndClusters() {
 		Root host = bundle(Persona.MONITORING).host("pg1");
 		host.script("mkdir -p /root/preflight; cat >/root/preflight/preflight.sh <<'SCRIPT'\n"
 				+ Components.bundle(Persona.MONITORING.plan(), Map.of()).file("hosts/pg1/preflight.sh").text()
 				+ "SCRIPT")
 			.run()
 			.orThrow();
-		// The test machine may be smaller than the settings assume.
+		// The test machine might be smaller than the settings assume.
 		assertThat(preflight(host, "").text().lines()).allMatch((line) -> line.startsWith("pg1: note: this host has "));
 		assertThat(preflight(host, "mv /etc/pg-ha /root/claim; ").text())
 			.contains("belongs to another installation: move it away");
@@ -254,7 +254,7 @@ class BundleCheckIT {
 			.orThrow();
 	}
 
-	/** Replay after a copy has no time limit. Any other start has one. */
+	/** WAL replay after cloning has no time limit. Every other startup has a timeout. */
 	@Test
 	void aNewReplicaHasUnlimitedTimeToReplay() {
 		assertThat(bundle(Persona.MONITORING).host("pg1").script("""

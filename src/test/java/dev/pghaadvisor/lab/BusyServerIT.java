@@ -21,14 +21,15 @@ class BusyServerIT {
 
 	@ParameterizedTest
 	@ValueSource(strings = { "debian-13", "debian-12" })
-	void onlyANegativeResponseClosesSessionsAtOnce(String platform) throws IOException {
+	void onlyANegativeResponseClosesSessionsImmediately(String platform) throws IOException {
 		ClusterPlan full = Persona.of(platform + "-full-8").plan();
 		ClusterPlan simple = Persona.of(platform + "-simple-3").plan();
 		String leader = full.with(Role.POSTGRESQL).get(0).address().toString();
 		assertThat(simple.with(Role.POSTGRESQL).get(0).address()).hasToString(leader);
 		try (Enclosure enclosure = Enclosure.open()) {
 			Network.alone(enclosure, "lb1", "192.0.2.31/24", "eth0");
-			// The other members refuse at once, so that HAProxy does not wait for them.
+			// The other members refuse connections immediately, so HAProxy does not wait
+			// for them.
 			full.with(Role.POSTGRESQL).forEach((member) -> own(enclosure, member.address().toString()));
 			own(enclosure, simple.inventory().vip().address().toString());
 			Root host = enclosure.root("lb1", Image.tools(full.shape().platform()));

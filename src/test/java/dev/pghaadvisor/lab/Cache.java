@@ -14,7 +14,7 @@ import java.util.function.Consumer;
 /**
  * Caches folders that take minutes to build, in {@code ADVISOR_CACHE} or else {@code
  * ~/.cache/pg-ha-advisor}. Root uses {@code /var/cache/pg-ha-advisor}, because other
- * users can't enter its home.
+ * users can't access root's home directory.
  */
 final class Cache {
 
@@ -41,7 +41,7 @@ final class Cache {
 	}
 
 	/**
-	 * Returns the named folder, and builds it first if it is missing or incomplete.
+	 * Returns the named folder, building it first if it is missing or incomplete.
 	 * Concurrent callers wait.
 	 */
 	Path folder(String name, Consumer<Path> maker) {

@@ -7,7 +7,7 @@ import java.util.regex.Pattern;
 
 /**
  * A program that validates some of a bundle's files, and the script that calls it. Every
- * script gets the file's path as $1 and fails with a reason if the file is invalid.
+ * script receives the file's path as $1 and fails with a reason if the file is invalid.
  */
 enum Check {
 
@@ -49,8 +49,8 @@ enum Check {
 			""", "ETCD_LISTEN_PEER_URLS=nonsense\n"),
 
 	/**
-	 * The program has no config check, so start it. It only warns about a bad line in
-	 * pg_hba.conf.
+	 * PgBouncer has no config check, so start it. PgBouncer only warns about a bad line
+	 * in pg_hba.conf.
 	 */
 	PGBOUNCER("hosts/.*/etc/pgbouncer/.*", """
 			install -d -o postgres /run/postgresql
@@ -62,7 +62,7 @@ enum Check {
 			if grep -E 'WARNING|ERROR|FATAL' /run/pgbouncer.log; then exit 1; fi
 			""", "no_such_setting = 1\n"),
 
-	/** Each command reads its own sections, and warns about unknown options. */
+	/** Each command reads its own sections and warns about unknown options. */
 	PGBACKREST("hosts/.*/pgbackrest\\.conf", """
 			export PGBACKREST_REPO1_CIPHER_PASS=check PGBACKREST_REPO1_S3_KEY=check PGBACKREST_REPO1_S3_KEY_SECRET=check
 			for command in archive-push backup; do
@@ -126,7 +126,7 @@ enum Check {
 			python3 "$1" 2>&1 | grep -q "$(basename "$1") [a-z]"
 			""", "def broken(:\n"),
 
-	/** Compiles the script with warnings and prints its usage. */
+	/** Compiles the script with warnings enabled and prints its usage. */
 	WRITER("writer\\.py",
 			"""
 					python3 -W error -c 'import pathlib, sys; compile(pathlib.Path(sys.argv[1]).read_text(), sys.argv[1], "exec")' "$1"
@@ -209,12 +209,12 @@ enum Check {
 		this.breakage = breakage;
 	}
 
-	/** Whether this program reads that file of the bundle. */
+	/** Returns whether this program reads the given bundle file. */
 	boolean reads(String pathInBundle) {
 		return this.path.matcher(pathInBundle).matches();
 	}
 
-	/** Checks the file at that path in the root. */
+	/** Checks the file at the given path in the root file system. */
 	Output of(Root root, String path) {
 		return root.script(this.script, path).run();
 	}
@@ -227,7 +227,7 @@ enum Check {
 		return new Command(command.words(), environment, command.folder(), command.seconds()).run();
 	}
 
-	/** Text that, added to any file it reads, must make the program fail. */
+	/** Returns text that must make the check fail when it is added to a file. */
 	String breakage() {
 		return this.breakage;
 	}

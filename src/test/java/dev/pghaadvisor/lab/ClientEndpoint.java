@@ -14,8 +14,8 @@ import dev.pghaadvisor.plan.shape.ClientAccess;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Where applications connect, and with which settings, as the bundle's README specifies.
- * An external load balancer is simulated.
+ * The address and connection settings for applications, as specified in the bundle's
+ * README. An external load balancer is simulated.
  */
 final class ClientEndpoint implements AutoCloseable {
 
@@ -38,7 +38,7 @@ final class ClientEndpoint implements AutoCloseable {
 				servers.place(Deployment.AUTHORITY));
 	}
 
-	/** For pgjdbc, the part after {@code jdbc:postgresql://}. */
+	/** The pgjdbc URL for writes, without the {@code jdbc:postgresql://} prefix. */
 	String write() {
 		return url(hosts(plan().write()), plan().write().port(), settings("primary"));
 	}
@@ -75,7 +75,7 @@ final class ClientEndpoint implements AutoCloseable {
 		return (plan().balancer() != null) ? "verify-ca" : "verify-full";
 	}
 
-	/** Whether the address is on the leader's host or forwards to it. */
+	/** Returns whether the address is on the leader's host or forwards to it. */
 	private boolean moves() {
 		return plan().shape().entry() == ClientAccess.KEEPALIVED;
 	}

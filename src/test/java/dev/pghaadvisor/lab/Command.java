@@ -15,10 +15,10 @@ import java.util.concurrent.TimeUnit;
 /**
  * A command to run to completion, with stdout and stderr merged.
  *
- * @param words program and arguments, no shell in between
- * @param environment added to this process's own
- * @param folder where it runs
- * @param seconds timeout after which it is killed and counts as failed
+ * @param words the program and its arguments, run without a shell
+ * @param environment the variables to add to the inherited environment
+ * @param folder the working directory
+ * @param seconds the timeout, after which the command is killed and treated as failed
  */
 record Command(List<String> words, Map<String, String> environment, Path folder, int seconds) {
 

@@ -9,12 +9,12 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 
 /**
- * A container's root folder in an enclosure without a network, run with its image's
- * configuration.
+ * A container that runs with its image's configuration, in an enclosure that has no
+ * network.
  *
- * @param enclosure where it is mounted
- * @param image how it is run
- * @param root its root folder inside the enclosure
+ * @param enclosure the enclosure in which the container is mounted
+ * @param image the image's runtime configuration
+ * @param root the container's root folder inside the enclosure
  */
 record Container(Enclosure enclosure, ContainerImage image, Path root) {
 
@@ -40,7 +40,7 @@ record Container(Enclosure enclosure, ContainerImage image, Path root) {
 				""", this.root.toString());
 	}
 
-	/** A command that runs in the container as its user. */
+	/** Returns a command that runs inside the container as the image's user. */
 	Command command(List<String> words) {
 		List<String> all = new ArrayList<>(this.enclosure.enter());
 		all.addAll(asItsUser(words));
@@ -60,7 +60,7 @@ record Container(Enclosure enclosure, ContainerImage image, Path root) {
 		return command(this.image.health()).within(10).run();
 	}
 
-	/** Starts its program as the first process, as a container engine does. */
+	/** Starts the entrypoint as PID 1, as a container engine does. */
 	Running start(Path log) {
 		List<String> words = new ArrayList<>(this.enclosure.enter());
 		words
@@ -102,21 +102,21 @@ record Container(Enclosure enclosure, ContainerImage image, Path root) {
 	/**
 	 * A container's main process.
 	 *
-	 * @param process the launcher that created its namespaces
-	 * @param log file with its output
+	 * @param process the launcher that created the container's namespaces
+	 * @param log the output file
 	 */
 	record Running(Process process, Path log) {
 
-		/** Sends SIGTERM to the program itself; returns its exit status. */
+		/** Sends SIGTERM directly to the main process and returns its exit status. */
 		int terminate() {
 			this.process.descendants()
 				.filter((each) -> each.info().command().filter((path) -> path.endsWith("/java")).isPresent())
 				.findFirst()
-				.orElseThrow(() -> new IllegalStateException("Does not run:\n" + said()))
+				.orElseThrow(() -> new IllegalStateException("The container is not running:\n" + said()))
 				.destroy();
 			try {
 				if (!this.process.waitFor(60, TimeUnit.SECONDS)) {
-					throw new IllegalStateException("Does not end:\n" + said());
+					throw new IllegalStateException("The container did not exit:\n" + said());
 				}
 			}
 			catch (InterruptedException ex) {

@@ -57,7 +57,7 @@ class ContainerIT {
 	}
 
 	@Test
-	void anUpdateOfTheApplicationIsASmallLayer() {
+	void applicationUpdateChangesOnlyASmallLayer() {
 		List<Long> layers = image.layers();
 		long dependencies = layers.get(2);
 		long application = layers.get(layers.size() - 1);
@@ -69,7 +69,7 @@ class ContainerIT {
 	void reportsSurviveANewContainerAndAFullDisk() throws IOException {
 		Path volume = enclosure.folder().resolve("volume");
 		Container first = container(volume);
-		assertThat(first.health().failed()).as("well before it runs").isTrue();
+		assertThat(first.health().failed()).as("the health check fails before startup").isTrue();
 		assertThat(first.command(List.of("touch", "/var/tmp/x")).run().text()).contains("Read-only file system");
 		Container.Running running = start(first, "first.log");
 		assertThat(post("advice", "advice.json")).isEqualTo("200");
@@ -97,11 +97,11 @@ class ContainerIT {
 		second.terminate();
 	}
 
-	/** Stored reports survive, and new ones are refused until space is freed. */
+	/** Stored reports survive, and new ones are rejected until space is freed. */
 	private static void fillAndEmpty(Path disk) throws IOException {
 		enclosure.script("head -c 64M /dev/zero >\"$1/filler\" || true", disk.toString());
 		List<String> acknowledged = new ArrayList<>(createUntil("503"));
-		assertThat(post("advice", "advice.json")).as("what needs no store").isEqualTo("200");
+		assertThat(post("advice", "advice.json")).as("a request that needs no storage").isEqualTo("200");
 		enclosure.script("rm \"$1/filler\"", disk.toString());
 		createUntil("201");
 		acknowledged.add(json("created.json").path("token").asString());
@@ -110,7 +110,10 @@ class ContainerIT {
 		}
 	}
 
-	/** Returns the tokens of the reports created until then. */
+	/**
+	 * Creates reports until the server responds with the given status, and returns their
+	 * tokens.
+	 */
 	private static List<String> createUntil(String wanted) throws IOException {
 		List<String> tokens = new ArrayList<>();
 		String status = post("reports", "created.json");
@@ -141,7 +144,7 @@ class ContainerIT {
 	}
 
 	@Test
-	void nothingIsBuiltWithoutTheRules() {
+	void buildFailsWithoutTheRules() {
 		Path incomplete = enclosure.folder().resolve("incomplete");
 		WorkingTree.here().copyTo(incomplete);
 		Cache.remove(incomplete.resolve("rules"));
@@ -172,7 +175,7 @@ class ContainerIT {
 		return curl(file, "http://127.0.0.1:8080" + path);
 	}
 
-	/** Returns the status. */
+	/** Returns the HTTP status. */
 	private static String curl(String file, String... words) {
 		List<String> all = new ArrayList<>(List.of("curl", "--silent", "--show-error", "--noproxy", "*", "--max-time",
 				"60", "--output", enclosure.folder().resolve(file).toString(), "--write-out", "%{http_code}"));

@@ -10,13 +10,13 @@ import tools.jackson.databind.json.JsonMapper;
  * An image's runtime configuration.
  *
  * @param user user and group IDs
- * @param environment each as {@code NAME=value}
- * @param folder where its program starts
+ * @param environment the variables, each as {@code NAME=value}
+ * @param folder the working directory
  * @param program the command and its arguments
  * @param health the health check command and its arguments
  * @param volumes folders that outlive a container
- * @param ports what it listens on, such as {@code 8080/tcp}
- * @param layers bytes of each, the base first
+ * @param ports the exposed ports, such as {@code 8080/tcp}
+ * @param layers the size of each layer in bytes, starting with the base layer
  */
 record ContainerImage(String user, List<String> environment, String folder, List<String> program, List<String> health,
 		List<String> volumes, List<String> ports, List<Long> layers) {
@@ -26,7 +26,7 @@ record ContainerImage(String user, List<String> environment, String folder, List
 		JsonNode config = inspected.path("Docker").path("config");
 		List<String> health = texts(config.path("Healthcheck").path("Test"));
 		if (health.isEmpty() || !health.get(0).equals("CMD")) {
-			throw new IllegalStateException("No health command without a shell: " + health);
+			throw new IllegalStateException("Expected a health check in exec form: " + health);
 		}
 		List<Long> layers = new ArrayList<>();
 		JsonMapper.shared()

@@ -21,7 +21,7 @@ class DashboardIT {
 	private Path folder;
 
 	@Test
-	void theDashboardFitsGrafanasSchemaAndAMisspeltOneDoesNot() throws IOException {
+	void grafanaSchemaAcceptsTheDashboardAndRejectsATypo() throws IOException {
 		Command.of("npm", "install", "--prefix", ".", "--ignore-scripts", "@grafana/schema@13.2.3", "typescript@5")
 			.in(this.folder)
 			.within(300)

@@ -17,7 +17,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 @Heavy
 class DatabaseRolesIT {
 
-	/** Upper case and hyphens need quotes in SQL. */
+	/** Names with capitals or hyphens must be quoted in SQL. */
 	private static final List<String> ROLES = List.of("Bill-Owner My-Billing=owner", "reader app My-Billing",
 			"worker app=write");
 

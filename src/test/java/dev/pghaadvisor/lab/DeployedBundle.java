@@ -33,25 +33,25 @@ import tools.jackson.databind.SerializationFeature;
 import tools.jackson.databind.json.JsonMapper;
 
 /**
- * The two bundles that the lab deploys, one for each design, and the records of the steps
- * that passed with them.
+ * The two bundles that the lab deploys, one per design. Each bundle has a record of the
+ * test steps that passed.
  */
 enum DeployedBundle {
 
 	/** Three hosts with example names. */
 	SIMPLE(Persona.MONITORING, SimpleDeploymentIT.class, Map.of()),
 
-	/** Upper case and hyphens need quotes in SQL. */
+	/** Names with capitals or hyphens must be quoted in SQL. */
 	FULL(Persona.MARKETPLACE, FullDeploymentIT.class,
 			Map.of("cluster", "prod-eu-1", "database", "My-App", "applicationUser", "App-Writer_1", "databaseRoles",
 					List.of("Bill-Owner My-Billing=owner", "Reader-1 My-App")));
 
-	/** Kept in the repository, and written only by {@link #record}. */
+	/** This file is committed to the repository and written only by {@link #record}. */
 	static final Path RECORDS = Path.of("docs", "deployments.json");
 
 	private static final JsonMapper JSON = JsonMapper.builder().enable(SerializationFeature.INDENT_OUTPUT).build();
 
-	/** Only people read these, and no host or playbook uses them. */
+	/** Documentation files, which no host or playbook uses. */
 	private static final Pattern PROSE = Pattern
 		.compile("(README|INSTALL|OPERATIONS|TROUBLESHOOTING)[.]md|report[.].*|answers[.]yaml|SHA256SUMS");
 
@@ -68,12 +68,12 @@ enum DeployedBundle {
 	}
 
 	/**
-	 * A deployment.
+	 * A record of a successful deployment.
 	 *
 	 * @param sha256 checksum of everything that was installed or run
-	 * @param date on which it ended
-	 * @param versions of the installed programs
-	 * @param steps that passed, in order
+	 * @param date the date the deployment finished
+	 * @param versions the installed software versions
+	 * @param steps the steps that passed, in order
 	 */
 	record Passed(String sha256, LocalDate date, Map<String, String> versions, List<String> steps) {
 	}
@@ -82,12 +82,12 @@ enum DeployedBundle {
 		return this.persona;
 	}
 
-	/** Names, databases and roles, as the API takes them. */
+	/** Names, databases and roles, in the API's format. */
 	Map<String, Object> inventory() {
 		return this.inventory;
 	}
 
-	/** Whether today's files were installed and survived a failover. */
+	/** Returns whether the current files were installed and survived a failover. */
 	boolean isProven() {
 		Passed passed = passed();
 		return passed != null && passed.sha256().equals(sha256())
@@ -99,7 +99,7 @@ enum DeployedBundle {
 		return records().get(this.persona.shape());
 	}
 
-	/** Replaces the record with today's deployment. */
+	/** Replaces the record with the current deployment. */
 	void record(Map<String, String> versions, Collection<String> passed) {
 		SortedMap<String, Passed> records = records();
 		records.put(this.persona.shape(), new Passed(sha256(), LocalDate.now(ZoneOffset.UTC), new TreeMap<>(versions),
@@ -112,7 +112,7 @@ enum DeployedBundle {
 		}
 	}
 
-	/** Names of the test's steps that mean something to users. */
+	/** Returns the names of the test steps that are relevant to users. */
 	private List<String> names(Predicate<Method> steps) {
 		return AnnotationSupport.findAnnotatedMethods(this.test, DisplayName.class, HierarchyTraversalMode.TOP_DOWN)
 			.stream()

@@ -21,20 +21,20 @@ import org.junit.jupiter.api.Test;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * Compares the README with {@code docs/deployments.json}. {@code -Dgoldens=update} writes
- * the table again.
+ * Compares the README with {@code docs/deployments.json}. {@code -Dgoldens=update}
+ * regenerates the table.
  */
 class DeployedBundleTests {
 
 	private static final Path README = Path.of("README.md");
 
-	/** A bundle that no lab has deployed. */
+	/** The placeholder for a bundle that the lab hasn't deployed yet. */
 	private static final Passed NOT_YET = new Passed("", LocalDate.EPOCH, Map.of(), List.of());
 
 	private static final Pattern TABLE = Pattern.compile("(?m)^\\| Deployed by the lab .*\\n(\\|.*\\n)+");
 
 	@Test
-	void theReadmeShowsWhatTheRecordsSay() throws IOException {
+	void readmeMatchesTheRecords() throws IOException {
 		String readme = Files.readString(README);
 		String expected = TABLE.matcher(readme).replaceFirst(Matcher.quoteReplacement(table()));
 		if (System.getProperty("goldens", "").equals("update")) {

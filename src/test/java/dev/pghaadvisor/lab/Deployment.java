@@ -22,7 +22,7 @@ final class Deployment {
 
 	/**
 	 * A real host takes longer to reboot than the leader lock takes to expire. Without
-	 * this wait, it would be back before a failover could happen.
+	 * this wait, the host would be back before a failover could happen.
 	 */
 	private static final int SECONDS_OF_FIRMWARE = 30;
 
@@ -35,7 +35,7 @@ final class Deployment {
 
 	private final Stopwatch stopwatch;
 
-	/** Where the bundle is unpacked on the admin's machine. */
+	/** The folder where the bundle is unpacked on the admin's machine. */
 	private final String place;
 
 	private final Recorder recorder = new Recorder();
@@ -51,12 +51,15 @@ final class Deployment {
 		this.place = place;
 	}
 
-	/** The same files on other servers. */
+	/** Returns a deployment of the same files to other servers. */
 	Deployment on(Servers others) {
 		return new Deployment(others, this.download, this.stopwatch, this.place);
 	}
 
-	/** Other files for the same servers, unpacked in a folder of that name. */
+	/**
+	 * Returns a deployment of other files to the same servers, unpacked in the given
+	 * folder.
+	 */
 	Deployment with(Download other, String place) {
 		return new Deployment(this.servers, other, this.stopwatch, place);
 	}
@@ -85,7 +88,7 @@ final class Deployment {
 		giveAuthority();
 	}
 
-	/** Reuses the passwords of an older bundle in the home folder. */
+	/** Reuses the passwords from an older bundle in the home folder. */
 	void unpackAndPrepareFrom(Deployment older) {
 		unpackAndPrepare(" --from ~/" + older.place + "/" + older.download.folder());
 	}
@@ -103,7 +106,10 @@ final class Deployment {
 		inBundle("[ ! -e secrets/ca.crt ] || cp secrets/ca.crt ~/" + AUTHORITY).run().orThrow();
 	}
 
-	/** The folder with its passwords, to install the same files once more elsewhere. */
+	/**
+	 * Returns the prepared folder, including passwords, so that the same files can be
+	 * installed elsewhere.
+	 */
 	byte[] prepared() {
 		this.servers.as("tar -cf prepared.tar " + this.download.folder()).run().orThrow();
 		return this.servers.take("prepared.tar");
@@ -116,8 +122,8 @@ final class Deployment {
 	}
 
 	/**
-	 * Runs install.sh on every host, in the order of the README. Returns each host's
-	 * output.
+	 * Runs install.sh on every host, in the order given in the README. Returns each
+	 * host's output.
 	 */
 	Map<String, String> installByHand(ClusterPlan plan, String part) {
 		Map<String, String> outputs = new LinkedHashMap<>();
@@ -187,12 +193,12 @@ final class Deployment {
 		onAll(plan, Role.ETCD, "systemctl stop etcd && rm -r /var/lib/etcd/" + plan.inventory().cluster() + "/member");
 	}
 
-	/** Runs a command on every host with that role, as root. */
+	/** Runs a command as root on every host with the given role. */
 	void onAll(ClusterPlan plan, Role role, String commandLine) {
 		plan.with(role).forEach((host) -> this.servers.on(host.address().toString(), commandLine).run().orThrow());
 	}
 
-	/** Waits until every replica streams. */
+	/** Waits until every replica is streaming. */
 	void waitForReplicas(ClusterPlan plan) {
 		List<Host> members = plan.hosts().stream().filter((host) -> host.has(Role.POSTGRESQL)).toList();
 		this.servers
@@ -236,7 +242,7 @@ final class Deployment {
 		this.recorder.keep("psql", answer);
 		psql(plan, plan.write().port(), "CREATE TABLE IF NOT EXISTS proof (one integer)");
 		if (plan.read() != null && !psql(plan, plan.read().port(), "SELECT pg_is_in_recovery()").contains(" t\n")) {
-			throw new IllegalStateException("The read port does not lead to a replica");
+			throw new IllegalStateException("The read port does not route to a replica");
 		}
 	}
 
@@ -255,7 +261,7 @@ final class Deployment {
 			.strip();
 		Output refused = tryPlaybook("drill.yml -e drill=poweroff", "drill.yml that is not allowed to lose a host");
 		if (!refused.failed() || !refused.text().contains("This would reset " + leader)) {
-			throw new IllegalStateException("Did not ask before losing " + leader + ":\n" + refused.text());
+			throw new IllegalStateException("The drill did not ask for confirmation before resetting " + leader + ":\n" + refused.text());
 		}
 		String address = plan.hosts()
 			.stream()
@@ -296,7 +302,7 @@ final class Deployment {
 		this.servers.as("until [ -e writer.started ]; do sleep 0.1; done; sleep 3").within(60).run().orThrow();
 		work.run();
 		this.servers.as("sleep 2; touch writer.stop").run().orThrow();
-		// Use the last line, because libpq may print the server's disconnect messages
+		// Use the last line, because libpq might print the server's disconnect messages
 		// before it.
 		String output = writing.result().orThrow().strip();
 		return JsonMapper.shared().readTree(output.substring(output.lastIndexOf('\n') + 1));
@@ -342,7 +348,7 @@ final class Deployment {
 
 	/**
 	 * The README's pgjdbc URL for an additional role's database, usable outside the
-	 * admin's home.
+	 * admin's home directory.
 	 */
 	String driversAddress(String role) {
 		return inBundle("grep -o 'jdbc:postgresql://[^ ]*' INSTALL.md | head -n 1").run()

@@ -10,7 +10,7 @@ import org.junit.jupiter.params.Parameter;
 import org.junit.jupiter.params.ParameterizedClass;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** Deploys the shapes listed in {@code -Dlab.shapes}, separated by commas. */
+/** Deploys the shapes in the comma-separated list {@code -Dlab.shapes}. */
 @ParameterizedClass
 @MethodSource("personas")
 @OnRequest("lab.shapes")

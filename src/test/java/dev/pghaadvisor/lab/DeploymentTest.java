@@ -31,7 +31,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 /**
  * Runs all steps in order on one cluster, because installing it takes longer than any
  * step. Follows the bundle's README on fresh, offline servers. If a step needs manual
- * help, the bundle is wrong.
+ * intervention, the bundle has a bug.
  */
 @Lab
 @OnTheApplication
@@ -89,12 +89,12 @@ abstract class DeploymentTest {
 	@Autowired
 	private MockMvcTester application;
 
-	/** Selects the persona whose bundle is deployed, before the first step. */
+	/** Selects the persona whose bundle is deployed. Call this before the first step. */
 	final void take(Persona persona) {
 		take(persona, Map.of());
 	}
 
-	/** Also takes inventory fields in the API's format. */
+	/** Selects the persona and sets inventory fields in the API's format. */
 	final void take(Persona persona, Map<String, Object> inventory) {
 		this.persona = persona;
 		this.inventory = inventory;
@@ -188,10 +188,10 @@ abstract class DeploymentTest {
 	}
 
 	/**
-	 * The drills that every test run repeats, with any entry point. Times are printed but
-	 * not checked, since this machine may be busy. Promises are checked, except the one
-	 * about read-only errors. That one depends on timing too, because Patroni reports a
-	 * leader before PostgreSQL is promoted.
+	 * These drills are part of every test run, regardless of the entry point. Times are
+	 * printed but not checked, since this machine might be busy. All guarantees are
+	 * checked except the one about read-only errors. That guarantee depends on timing
+	 * too, because Patroni reports a leader before PostgreSQL is promoted.
 	 */
 	@Test
 	@Order(50)
@@ -244,7 +244,7 @@ abstract class DeploymentTest {
 		return output.substring(output.indexOf("PLAY RECAP")).lines().filter((line) -> line.contains("ok=")).toList();
 	}
 
-	/** Every setting of every server, see {@link Servers#settings}. */
+	/** Returns all settings for each server (see {@link Servers#settings}). */
 	static Map<String, List<String>> settings(Servers servers, ClusterPlan plan) {
 		Map<String, List<String>> settings = new LinkedHashMap<>();
 		for (Host host : plan.allHosts()) {

@@ -9,9 +9,9 @@ import org.springframework.test.web.servlet.assertj.MockMvcTester;
 import org.springframework.test.web.servlet.assertj.MvcTestResult;
 
 /**
- * A bundle as a user gets it.
+ * A downloaded bundle.
  *
- * @param folder the one folder inside
+ * @param folder the zip's only top-level folder
  * @param zip the bytes that the application sent
  */
 record Download(String folder, byte[] zip) {
@@ -25,7 +25,7 @@ record Download(String folder, byte[] zip) {
 		return ofBody(application, Map.of("answers", answers, "inventory", inventory));
 	}
 
-	/** Sends that body, such as the content of an answers.yaml. */
+	/** Sends the given request body, such as the content of an answers.yaml. */
 	static Download ofBody(MockMvcTester application, Map<String, ?> body) {
 		MvcTestResult result = application.post()
 			.uri("/api/v1/bundle.zip")

@@ -19,12 +19,12 @@ import org.yaml.snakeyaml.Yaml;
 import org.yaml.snakeyaml.constructor.SafeConstructor;
 
 /**
- * A failure test. Those with a forecast are in {@code src/test/resources/drills}, and
+ * A failure test. Drills with a forecast are in {@code src/test/resources/drills}, and
  * regression drills are in {@code src/test/resources/held}.
  *
  * @param name the file name, which is the scenario's name if there is a forecast
  * @param what a one-sentence description
- * @param runs how often a recording repeats it
+ * @param runs the number of runs per recording
  * @param prepare setup steps, which aren't measured
  * @param steps actions and waits
  * @param promises conditions that must hold
@@ -33,12 +33,12 @@ record Drill(String name, String what, int runs, List<Step> prepare, List<Step> 
 
 	private static final Set<String> KEYS = Set.of("what", "runs", "prepare", "steps", "expect");
 
-	/** The drill of a scenario. */
+	/** Loads the drill for a scenario. */
 	static Drill of(Scenario scenario) {
 		return read("/drills/", scenario.id());
 	}
 
-	/** A regression drill. */
+	/** Loads a regression drill. */
 	static Drill held(String name) {
 		return read("/held/", name);
 	}
@@ -61,22 +61,25 @@ record Drill(String name, String what, int runs, List<Step> prepare, List<Step> 
 		return new Drill(this.name, this.what, Math.min(this.runs, runs), this.prepare, this.steps, this.promises);
 	}
 
-	/** Throws {@link IllegalArgumentException} with the error and the valid values. */
+	/**
+	 * Parses a drill. If the drill is invalid, throws an {@link IllegalArgumentException}
+	 * that lists the valid values.
+	 */
 	static Drill parse(String name, String yaml) {
 		if (!(new Yaml(new SafeConstructor(new LoaderOptions())).load(yaml) instanceof Map<?, ?> file)) {
-			throw new IllegalArgumentException("A drill is a map of " + KEYS);
+			throw new IllegalArgumentException("A drill must be a map with the keys " + KEYS);
 		}
 		file.keySet().forEach((key) -> {
 			if (!KEYS.contains(key)) {
-				throw new IllegalArgumentException("A drill has no " + key + ", only " + KEYS);
+				throw new IllegalArgumentException("A drill has no key " + key + ", only " + KEYS);
 			}
 		});
 		if (!(file.get("runs") instanceof Integer runs) || runs < 1) {
-			throw new IllegalArgumentException("runs is a number from 1 on");
+			throw new IllegalArgumentException("runs must be at least 1");
 		}
 		List<Step> steps = steps(file.get("steps"));
 		if (steps.isEmpty()) {
-			throw new IllegalArgumentException("A drill without steps shows nothing");
+			throw new IllegalArgumentException("A drill must have at least one step");
 		}
 		Set<Promise> promises = EnumSet.noneOf(Promise.class);
 		list(file.get("expect")).forEach((word) -> promises.add(one(Promise.class, word)));
@@ -107,8 +110,8 @@ record Drill(String name, String what, int runs, List<Step> prepare, List<Step> 
 			return new Step.Await(one(Step.Condition.class, words.get("await")), within);
 		}
 		if (words.size() != 1) {
-			throw new IllegalArgumentException("A step is { action: target }, { hold: seconds }, "
-					+ "{ await: condition, within: seconds } or { repeat: times, steps: [] }, not " + words);
+			throw new IllegalArgumentException("A step must be { action: target }, { hold: seconds }, { await: condition, within: seconds } "
+					+ "or { repeat: times, steps: [] }, not " + words);
 		}
 		Map.Entry<?, ?> only = words.entrySet().iterator().next();
 		if (only.getKey().equals("hold") && only.getValue() instanceof Integer seconds) {

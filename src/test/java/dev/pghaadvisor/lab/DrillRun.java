@@ -15,11 +15,12 @@ import dev.pghaadvisor.rules.Design;
 /**
  * One run of a drill.
  *
- * @param number starting at 1
+ * @param number the run number, starting at 1
  * @param phase seconds between an iteration of Patroni's loop and the fault
- * @param rejoined seconds from the repair until all members follow the leader again
- * @param observation what was seen
- * @param broken broken promises, one sentence each
+ * @param rejoined seconds from the repair until all replicas are replicating from the
+ * leader again
+ * @param observation the data collected during the run
+ * @param broken the violated guarantees, one sentence each
  */
 record DrillRun(int number, double phase, double rejoined, Observation observation, List<String> broken) {
 
@@ -151,7 +152,8 @@ record DrillRun(int number, double phase, double rejoined, Observation observati
 	}
 
 	/**
-	 * The longest gap that a client saw, counted from the manual repair if there was one.
+	 * The longest gap that a client saw, measured from the manual repair if there was
+	 * one.
 	 */
 	double outage(String client, boolean untilRepaired) {
 		return this.observation.outage(client,

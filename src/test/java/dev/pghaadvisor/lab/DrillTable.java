@@ -6,11 +6,14 @@ import java.util.List;
 /**
  * The table that a bundle's drill prints.
  *
- * @param text what Ansible printed from there on
+ * @param text Ansible's output, starting at the table
  */
 record DrillTable(String text) {
 
-	/** The last two numbers of a row, for new connections and for one session. */
+	/**
+	 * Returns the last two numbers in a row, which are for new connections and for a
+	 * single session.
+	 */
 	List<Double> measured(String row) {
 		String line = this.text.lines()
 			.map(String::strip)

@@ -15,7 +15,7 @@ class DrillTests {
 
 	@ParameterizedTest
 	@EnumSource
-	void everyScenarioHasADrillThatPromisesSomethingAndEndsWithAHealthyCluster(Scenario scenario) {
+	void everyScenarioDrillHasGuaranteesAndEndsWithAHealthyCluster(Scenario scenario) {
 		Drill drill = Drill.of(scenario);
 		assertThat(drill.promises()).contains(Promise.NO_LOSS);
 		assertThat(drill.steps()).element(drill.steps().size() - 1)
@@ -34,7 +34,7 @@ class DrillTests {
 	}
 
 	@Test
-	void repeatedStepsFollowEachOther() {
+	void repeatedStepsRunInSequence() {
 		assertThat(Drill.held("ten_switchovers").steps()).hasSize(20)
 			.startsWith(new Step.Act(Action.SWITCH_OVER, Target.CURRENT_LEADER),
 					new Step.Await(Step.Condition.HEALTHY, 120),
@@ -43,7 +43,7 @@ class DrillTests {
 
 	@ParameterizedTest
 	@MethodSource("dev.pghaadvisor.lab.HeldIT#names")
-	void everyRegressionDrillHasPromisesAndEndsWithAHealthyCluster(String name) {
+	void everyRegressionDrillHasGuaranteesAndEndsWithAHealthyCluster(String name) {
 		Drill drill = Drill.held(name);
 		assertThat(drill.runs()).isEqualTo(1);
 		assertThat(drill.promises()).contains(Promise.NO_LOSS, Promise.ONE_WRITABLE);
@@ -53,15 +53,15 @@ class DrillTests {
 
 	@ParameterizedTest
 	@CsvSource(delimiter = '|', textBlock = """
-			{ runs: 0, steps: [{ hold: 1 }] }             | runs is a number from 1 on
-			{ runs: 1 }                                   | A drill without steps shows nothing
-			{ runs: 1, stpes: [] }                        | A drill has no stpes
+			{ runs: 0, steps: [{ hold: 1 }] }             | runs must be at least 1
+			{ runs: 1 }                                   | A drill must have at least one step
+			{ runs: 1, stpes: [] }                        | A drill has no key stpes
 			{ runs: 1, steps: [{ cut: everybody }] }      | Unknown everybody, valid are leader, replica, next-leader
 			{ runs: 1, steps: [{ burn: leader }] }        | Unknown burn, valid are power-off, power-on
 			{ runs: 1, steps: [{ await: writes }] }       | Unknown await
 			{ runs: 1, steps: [{ hold: 1 }], expect: [x] } | Unknown x, valid are no-loss
 			""")
-	void anInvalidDrillIsRejectedWithTheValidValues(String yaml, String message) {
+	void rejectsAnInvalidDrillAndListsTheValidValues(String yaml, String message) {
 		assertThatIllegalArgumentException().isThrownBy(() -> Drill.parse("broken", yaml))
 			.withMessageContaining(message);
 	}

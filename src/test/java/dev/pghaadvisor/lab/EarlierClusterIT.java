@@ -24,7 +24,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 /**
  * Upgrades a first-release cluster while an application writes. The new files are
- * generated from its own answers.yaml.
+ * generated from the cluster's answers.yaml.
  */
 @Lab
 @OnTheApplication
@@ -39,7 +39,7 @@ class EarlierClusterIT {
 	private MockMvcTester application;
 
 	@Test
-	void itKeepsServingWithTodaysFiles() throws IOException {
+	void clusterStaysAvailableWithTheCurrentFiles() throws IOException {
 		ClusterPlan plan = RecordedCluster.of("debian-13-simple-3-plain").plan();
 		Stopwatch stopwatch = new Stopwatch("earlier cluster");
 		byte[] zip = Files.readAllBytes(BUNDLE);
@@ -70,7 +70,7 @@ class EarlierClusterIT {
 			.contains(" " + plan.inventory().vip() + " ");
 	}
 
-	/** The file as a program sends it to the API. */
+	/** Returns answers.yaml as an API request body. */
 	private static Map<String, Object> answers(byte[] zip) throws IOException {
 		try (ZipInputStream entries = new ZipInputStream(new ByteArrayInputStream(zip))) {
 			for (ZipEntry entry = entries.getNextEntry(); entry != null; entry = entries.getNextEntry()) {

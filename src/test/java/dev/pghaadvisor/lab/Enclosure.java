@@ -10,9 +10,9 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Processes, mounts and networks that end together. The enclosure's first process reads a
- * pipe from this JVM. When the JVM exits for any reason, the kernel kills everything
- * inside, and only a folder remains.
+ * A group of processes, mounts and networks that are torn down together. The enclosure's
+ * first process reads from a pipe connected to this JVM. When the JVM exits for any
+ * reason, the kernel kills everything inside, and only a folder remains.
  */
 final class Enclosure implements AutoCloseable {
 
@@ -45,7 +45,10 @@ final class Enclosure implements AutoCloseable {
 		return open("--net");
 	}
 
-	/** On this host's network, for programs that the tests themselves connect to. */
+	/**
+	 * Creates an enclosure on this host's network, for programs that the tests themselves
+	 * connect to.
+	 */
 	static Enclosure onThisNetwork() {
 		return open("--mount");
 	}
@@ -91,7 +94,10 @@ final class Enclosure implements AutoCloseable {
 		return List.of("nsenter", "-t", Long.toString(this.pid), "-m", "-n", "-p", "-u", "-i", "--");
 	}
 
-	/** Runs a shell script of several lines inside; its arguments are $1, $2, ... */
+	/**
+	 * Runs a multi-line shell script in the enclosure, passing the arguments as $1, $2
+	 * and so on.
+	 */
 	String script(String script, String... arguments) {
 		List<String> words = new ArrayList<>(List.of("sh", "-euc", script, "lab"));
 		words.addAll(List.of(arguments));
@@ -108,7 +114,7 @@ final class Enclosure implements AutoCloseable {
 		return layers.resolve("root");
 	}
 
-	/** Makes a root folder whose programs can be run without booting it. */
+	/** Creates a root file system whose programs can be run without booting it. */
 	Root root(String name, Image image) {
 		Path root = overlay(name, image);
 		script("""

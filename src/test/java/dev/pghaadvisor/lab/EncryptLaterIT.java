@@ -14,7 +14,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 /**
  * Adds TLS to a cluster that was built without it, following the new bundle's README.
- * Runs only if {@code -Dlab.encrypt} names a recordable cluster, because two
+ * Runs only if {@code -Dlab.encrypt} specifies a recordable cluster, because two
  * installations are slow.
  */
 @Lab

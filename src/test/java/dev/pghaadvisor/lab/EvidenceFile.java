@@ -22,14 +22,14 @@ import dev.pghaadvisor.plan.ClusterPlan;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Turns a recording into a file of {@code docs/evidence}.
+ * Writes a recording to a file in {@code docs/evidence}.
  *
- * @param file where it is written
- * @param plan what was deployed
- * @param options the answers that were not the default
- * @param altered what was changed by hand in the files
+ * @param file the output file
+ * @param plan the deployed plan
+ * @param options the non-default answers
+ * @param altered a description of any manual changes to the files
  * @param hostsSha256 checksum of the files installed on hosts
- * @param versions of the programs
+ * @param versions the software versions
  */
 record EvidenceFile(Path file, ClusterPlan plan, Map<String, String> options, String altered, String hostsSha256,
 		Map<String, String> versions) {

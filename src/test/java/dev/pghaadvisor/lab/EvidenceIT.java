@@ -16,9 +16,9 @@ import org.springframework.test.web.servlet.assertj.MockMvcTester;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * Records the evidence, see docs/lab.md. {@code -Dlab.record} selects the cluster and
+ * Records the evidence (see docs/lab.md). {@code -Dlab.record} selects the cluster and
  * {@code -Dlab.drills} the scenarios. {@code -Dlab.runs} limits the runs, and {@code
- * -Dlab.first} sets the first one.
+ * -Dlab.first} sets the first run number.
  */
 @Lab
 @OnTheApplication
@@ -34,13 +34,13 @@ class EvidenceIT {
 	@Autowired
 	private MockMvcTester application;
 
-	static Stream<RecordedCluster> recorded() {
+	static Stream<RecordedCluster> clusters() {
 		return words("lab.record").stream().map(RecordedCluster::of);
 	}
 
 	@ParameterizedTest
-	@MethodSource
-	void recorded(RecordedCluster recorded) {
+	@MethodSource("clusters")
+	void recordsTheEvidence(RecordedCluster recorded) {
 		Download download = Download.of(this.application, recorded.options());
 		Stopwatch stopwatch = new Stopwatch(recorded.name());
 		try (Servers servers = stopwatch.part("booting", () -> Servers.boot(recorded.plan()))) {

@@ -15,7 +15,7 @@ final class Feed implements AutoCloseable {
 		this.process = process;
 	}
 
-	/** Starts the program, hands it the input and keeps its standard input open. */
+	/** Starts the program, sends it the input and keeps its standard input open. */
 	static Feed start(Command command, String input, Consumer<String> sink) {
 		try {
 			ProcessBuilder builder = new ProcessBuilder(command.words()).directory(command.folder().toFile())

@@ -11,8 +11,8 @@ import org.junit.jupiter.api.condition.DisabledIfSystemProperty;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * The full design on eight hosts, with names that need quotes and certificates signed
- * elsewhere.
+ * Deploys the full design on eight hosts, with externally signed certificates and names
+ * that need quoting.
  */
 @Order(Lanes.SECOND_LONGEST)
 @UnlessProven
@@ -25,7 +25,7 @@ class FullDeploymentIT extends DeploymentTest {
 				Recorder.UPDATES ? Map.of() : DeployedBundle.FULL.inventory());
 	}
 
-	/** As in a company that doesn't hand out its CA key. */
+	/** Simulates a company that doesn't hand out its CA key. */
 	@Override
 	void prepare(Deployment deployment) {
 		if (Recorder.UPDATES) {
@@ -50,7 +50,7 @@ class FullDeploymentIT extends DeploymentTest {
 	@Order(60)
 	@DisplayName("Restore a dropped table with `restore.yml`")
 	@DisabledIfSystemProperty(named = "lab.capture", matches = "update", disabledReason = "examples have no backups")
-	void aDroppedTableComesBack() {
+	void restoresADroppedTable() {
 		deployment().psql(plan(), plan().write().port(), "CREATE TABLE orders AS SELECT generate_series(1, 4321)");
 		String before = servers().as("sleep 2; date -Iseconds; sleep 2").run().orThrow().strip();
 		deployment().psql(plan(), plan().write().port(), "DROP TABLE orders");

@@ -25,14 +25,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assumptions.assumeThat;
 
 /**
- * Checks both designs with the programs of this machine's Debian release, without root or
- * the lab. {@link PairwiseIT} checks every file on every platform, including those that
- * need a network or another user.
+ * Checks both designs with the programs from this machine's Debian release, without root
+ * or the lab. {@link PairwiseIT} checks every file on every platform, including those
+ * that need a network or another user.
  */
 @Requires(Requirement.PROGRAMS)
 class GeneratedFilesIT {
 
-	/** Checks that look at nothing but the file and its neighbours. */
+	/** Checks that read only the file and its neighbours. */
 	private static final Set<Check> CHECKS = EnumSet.of(Check.HAPROXY, Check.PYTHON, Check.WRITER, Check.SHELL,
 			Check.PLAYBOOK, Check.INVENTORY, Check.ANSIBLE_CFG, Check.DATA);
 
@@ -85,7 +85,7 @@ class GeneratedFilesIT {
 
 	@ParameterizedTest
 	@MethodSource("checks")
-	void everyFilePassesItsProgram(Check check) throws IOException {
+	void everyFilePassesValidation(Check check) throws IOException {
 		List<Path> paths = paths(check);
 		assertThat(paths).isNotEmpty();
 		Set<String> read = new HashSet<>();

@@ -14,7 +14,7 @@ import org.junit.jupiter.api.extension.ExtensionContext;
 import org.junit.jupiter.api.extension.InvocationInterceptor;
 import org.junit.jupiter.api.extension.ReflectiveInvocationContext;
 
-/** Marks a class of CPU-heavy tests, which wait while a drill is timed. */
+/** Marks a class of CPU-heavy tests, which wait while a drill is being timed. */
 @Documented
 @Inherited
 @Retention(RetentionPolicy.RUNTIME)

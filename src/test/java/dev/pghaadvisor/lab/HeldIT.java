@@ -15,15 +15,15 @@ import org.springframework.test.web.servlet.assertj.MockMvcTester;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * Runs the regression drills, see docs/lab.md. {@code -Dlab.held} takes
- * {@link RecordedCluster} names, and {@code -Dlab.drills} selects drills.
+ * Runs the regression drills (see docs/lab.md). {@code -Dlab.held} takes {@link
+ * RecordedCluster} names, and {@code -Dlab.drills} selects drills.
  */
 @Lab
 @OnTheApplication
 @OnRequest("lab.held")
 class HeldIT {
 
-	/** The names of all such drills. */
+	/** The names of all regression drills. */
 	static List<String> names() {
 		String[] files = Path.of("src/test/resources/held").toFile().list();
 		return Arrays.stream((files != null) ? files : new String[0])
@@ -41,7 +41,7 @@ class HeldIT {
 
 	@ParameterizedTest
 	@MethodSource("clusters")
-	void itGoesOnHolding(RecordedCluster cluster) {
+	void regressionDrillsStillPass(RecordedCluster cluster) {
 		Download download = Download.of(this.application, cluster.options());
 		Stopwatch stopwatch = new Stopwatch(cluster.name());
 		try (Servers servers = stopwatch.part("booting", () -> Servers.boot(cluster.plan()))) {

@@ -17,18 +17,15 @@ import dev.pghaadvisor.plan.shape.Platform;
 /**
  * A platform's root file system, built once and then read-only.
  *
- * @param platform whose packages it is made of
- * @param name display name and name of the cache folder
+ * @param platform the platform that supplies the packages
+ * @param name the display name, also used for the cache folder
  * @param installed packages that are installed
  * @param offered packages stored with their dependencies in {@link #REPOSITORY}, the
- * machine's only apt source; empty: none, and no apt source is set
+ * machine's only apt source. If the list is empty, no apt source is configured.
  */
 record Image(Platform platform, String name, List<String> installed, List<String> offered) {
 
-	/**
-	 * Folder inside the image that apt takes packages from, so that nothing needs a
-	 * network.
-	 */
+	/** The local apt repository inside the image, which allows offline installation. */
 	static final String REPOSITORY = "/srv/packages";
 
 	/** Debian's folder for Python modules. */
@@ -38,14 +35,15 @@ record Image(Platform platform, String name, List<String> installed, List<String
 
 	/**
 	 * systemd generators for partitions, consoles and a hypervisor socket, none of which
-	 * a container has. They run at every reload, which most packages trigger.
+	 * a container has. The generators run on every systemd reload, and most packages
+	 * trigger a reload.
 	 */
 	private static final List<String> NOT_IN_A_CONTAINER = List.of("cryptsetup", "debug", "getty", "gpt-auto",
 			"hibernate-resume", "integritysetup", "rc-local", "run", "ssh", "system-update", "tpm2", "veritysetup");
 
 	/**
-	 * The platforms whose files are checked: those in {@code -Dlab.platforms}, or else
-	 * all released ones that need no other archive.
+	 * Returns the platforms listed in {@code -Dlab.platforms}. Defaults to all released
+	 * platforms that need no other package archive.
 	 */
 	static List<Platform> platforms() {
 		List<Platform> named = EvidenceIT.words("lab.platforms").stream().map(Platform::of).toList();
@@ -64,7 +62,7 @@ record Image(Platform platform, String name, List<String> installed, List<String
 				"iproute2", "procps", "sudo", "ca-certificates", "locales"), bundlePackages(platform));
 	}
 
-	/** All programs whose files a bundle holds, and Ansible to deploy it. */
+	/** An image with Ansible and every program that a bundle configures. */
 	static Image tools(Platform platform) {
 		List<String> packages = new ArrayList<>(bundlePackages(platform));
 		packages.addAll(List.of("ansible-core", "shellcheck", "busybox", "dash", "systemd", "iproute2", "procps",
@@ -84,7 +82,7 @@ record Image(Platform platform, String name, List<String> installed, List<String
 				"python3-apt", "pgbouncer", "pgbackrest", "prometheus-node-exporter", "prometheus-postgres-exporter");
 	}
 
-	/** Returns the image's path, and builds the image if it doesn't exist yet. */
+	/** Returns the image's path, building the image if it doesn't exist yet. */
 	Path root() {
 		return root(Cache.ofThisUser());
 	}
@@ -93,7 +91,7 @@ record Image(Platform platform, String name, List<String> installed, List<String
 		return cache.folder(this.platform.id() + "-" + this.name + "-" + key(), (root) -> build(cache, root));
 	}
 
-	/** The same package list gives the same key. */
+	/** The same package list produces the same key. */
 	String key() {
 		String recipe = RECIPE + this.installed + this.offered;
 		try {
@@ -168,8 +166,8 @@ record Image(Platform platform, String name, List<String> installed, List<String
 	}
 
 	/**
-	 * Libraries are preinstalled. Any host gets them as dependencies, and they make up
-	 * most of the unpacking.
+	 * Libraries are preinstalled. Every host needs these libraries as dependencies, and
+	 * they account for most of the unpacking time.
 	 */
 	private void offer(Path root) {
 		aptInstall(root, List.of("--download-only"), this.offered);
@@ -209,7 +207,7 @@ record Image(Platform platform, String name, List<String> installed, List<String
 				""", "-", root.toString(), REPOSITORY, "/var/cache/apt/archives", PYTHON).within(600).run().orThrow();
 	}
 
-	/** Names of the packages in a folder that have this prefix. */
+	/** Returns the names of a folder's packages that start with the given prefix. */
 	private static List<String> names(Path archives, String beginning) {
 		try (Stream<Path> files = Files.list(archives)) {
 			return files.map((file) -> file.getFileName().toString())
@@ -224,8 +222,8 @@ record Image(Platform platform, String name, List<String> installed, List<String
 	}
 
 	private static void debootstrap(Platform platform, Path root) {
-		// All releases use the script "sid", but an older debootstrap doesn't know newer
-		// names.
+		// All releases use the script "sid", but an older debootstrap doesn't recognise
+		// newer release names.
 		Command.of("debootstrap", "--variant=minbase", platform.distribution().suite(), root.toString(), "", "sid")
 			.within(900)
 			.run()

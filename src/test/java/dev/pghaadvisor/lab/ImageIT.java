@@ -36,7 +36,7 @@ class ImageIT {
 	}
 
 	@Test
-	void aDifferentPackageListGivesADifferentImage() {
+	void aDifferentPackageListProducesADifferentImage() {
 		assertThat(new Image(Platform.DEBIAN_13, "tools", List.of("curl"), List.of()).key())
 			.isNotEqualTo(Image.tools(Platform.DEBIAN_13).key());
 	}

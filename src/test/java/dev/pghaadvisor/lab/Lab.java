@@ -10,8 +10,8 @@ import java.lang.annotation.Target;
 import org.junit.jupiter.api.Tag;
 
 /**
- * Marks a lab test, which needs root and Linux namespaces. It runs only with {@code
- * -Plab}, see docs/lab.md.
+ * Marks a lab test, which needs root and Linux namespaces. Lab tests run only with {@code
+ * -Plab} (see docs/lab.md).
  */
 @Documented
 @Inherited

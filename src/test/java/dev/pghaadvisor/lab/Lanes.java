@@ -2,8 +2,8 @@ package dev.pghaadvisor.lab;
 
 /**
  * Orders test classes so that both threads finish at about the same time. JUnit's two
- * threads take classes from opposite ends of one queue. So the longest classes go at the
- * ends, and the shortest in the middle.
+ * threads take classes from opposite ends of one queue. The slowest classes therefore go
+ * at the ends, and the fastest in the middle.
  */
 final class Lanes {
 

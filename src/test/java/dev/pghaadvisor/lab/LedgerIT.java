@@ -28,7 +28,7 @@ class LedgerIT {
 	private MockMvcTester application;
 
 	@Test
-	void allThreeWork() throws IOException {
+	void strictModeReportingReplicaAndPreloadedLibrariesWork() throws IOException {
 		try (Servers servers = Servers.boot(Persona.LEDGER.plan())) {
 			Deployment deployment = new Deployment(servers,
 					Download.of(this.application, Persona.LEDGER.answers(),

@@ -62,7 +62,7 @@ public final class LocalPostgres implements AutoCloseable {
 			return new LocalPostgres(folder, free.getLocalPort());
 		}
 		catch (IOException ex) {
-			throw new UncheckedIOException("Cannot make a database", ex);
+			throw new UncheckedIOException("Cannot create a database", ex);
 		}
 	}
 
@@ -74,7 +74,7 @@ public final class LocalPostgres implements AutoCloseable {
 			for (int attempt = 0; !answers(); attempt++) {
 				if (attempt > 600 || !this.server.isAlive()) {
 					throw new IllegalStateException(
-							"PostgreSQL does not start: " + Files.readString(this.folder.resolve("data/log")));
+							"PostgreSQL failed to start: " + Files.readString(this.folder.resolve("data/log")));
 				}
 				Stage.pause(0.1);
 			}
@@ -84,7 +84,7 @@ public final class LocalPostgres implements AutoCloseable {
 		}
 	}
 
-	/** Stops the server immediately, like a crash. */
+	/** Stops the server immediately, simulating a crash. */
 	public void stop() {
 		Process running = this.server;
 		if (running != null) {
@@ -99,7 +99,7 @@ public final class LocalPostgres implements AutoCloseable {
 		}
 	}
 
-	/** The connection URL, for the user postgres without a password. */
+	/** The URL for connecting as postgres without a password. */
 	public String url() {
 		return "jdbc:postgresql://127.0.0.1:" + this.port + "/postgres?connectTimeout=3&socketTimeout=10";
 	}

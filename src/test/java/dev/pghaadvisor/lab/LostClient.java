@@ -8,12 +8,12 @@ import java.util.function.Consumer;
 import dev.pghaadvisor.plan.ClusterPlan;
 
 /**
- * A {@code slow_client.py} client whose host suddenly disappears. It has one idle session
- * and one that is receiving rows.
+ * A {@code slow_client.py} client whose host suddenly disappears. The client has one idle
+ * session and one that is receiving rows.
  */
 final class LostClient implements AutoCloseable {
 
-	/** Its sessions' {@code application_name}. */
+	/** The {@code application_name} for this client's sessions. */
 	static final String NAME = "lost";
 
 	private static final String HOST = "client";
@@ -49,7 +49,7 @@ final class LostClient implements AutoCloseable {
 	void vanish() {
 		String said = this.ports.completeOnTimeout("nothing", 30, TimeUnit.SECONDS).join();
 		if (!said.matches("[0-9]+ [0-9]+")) {
-			throw new IllegalStateException("The client did not get its two sessions: " + said);
+			throw new IllegalStateException("The client could not open its two sessions: " + said);
 		}
 		this.servers.network().silence(HOST, Arrays.stream(said.split(" ")).map(Integer::valueOf).toList());
 		this.silent = true;

@@ -10,8 +10,8 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * A Debian machine that boots with systemd in its own namespaces, on the network
- * namespace of its name.
+ * A Debian machine that boots with systemd in its own namespaces. The network namespace
+ * has the same name as the machine.
  */
 final class Machine {
 
@@ -110,7 +110,7 @@ final class Machine {
 		}
 	}
 
-	/** Runs a program inside, without the network. */
+	/** Runs a program inside the machine without going through the network. */
 	Command inside(String... words) {
 		return Command.of(words)
 			.after(List.of("nsenter", "-t", Long.toString(firstProcess()), "-m", "-u", "-i", "-n", "-p", "--"))
@@ -118,8 +118,8 @@ final class Machine {
 	}
 
 	/**
-	 * The host's PID of the machine's init process. Waits for it if the machine is still
-	 * booting.
+	 * Returns the PID of the machine's init process, as seen from the host. Waits for the
+	 * process if the machine is still booting.
 	 */
 	private long firstProcess() {
 		for (int attempt = 0; attempt < 300 && this.process.isAlive(); attempt++) {
@@ -173,7 +173,7 @@ final class Machine {
 				throw new UncheckedIOException("Cannot pause " + this.name, ex);
 			}
 		}
-		throw new IllegalStateException("Nothing here can pause processes");
+		throw new IllegalStateException("No cgroup freezer is available to pause processes");
 	}
 
 	/** Removes anything that the kernel leaves behind after the enclosure exits. */

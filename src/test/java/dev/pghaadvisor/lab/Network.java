@@ -5,7 +5,7 @@ import java.util.stream.Collectors;
 
 /**
  * The networks inside an enclosure: one bridge, and a namespace with one interface for
- * every host. None of them is visible outside.
+ * every host. These networks aren't visible outside the enclosure.
  */
 final class Network {
 
@@ -30,7 +30,7 @@ final class Network {
 		return new Network(enclosure, networkInterface);
 	}
 
-	/** Gives the host of that name an interface on the bridge. */
+	/** Gives the named host an interface on the bridge. */
 	void plug(String host, String addressAndPrefix) {
 		this.enclosure.script("""
 				ip netns add "$1"
@@ -65,8 +65,8 @@ final class Network {
 	}
 
 	/**
-	 * Takes the host off the bridge. Its interface stays up, so it only sees timeouts.
-	 * This is the hardest kind of partition.
+	 * Takes the host off the bridge. The interface stays up, so the host sees only
+	 * timeouts. This is the hardest kind of partition.
 	 */
 	void cut(String host) {
 		this.enclosure.script("ip link set \"p-$1\" nomaster", host);
@@ -78,14 +78,14 @@ final class Network {
 	}
 
 	/**
-	 * Drops a host's incoming packets from some addresses. Outgoing packets still arrive,
-	 * and nothing is rejected, so programs only see timeouts.
+	 * Drops a host's incoming packets from the given addresses. Outgoing packets still
+	 * arrive, and nothing is rejected, so programs only see timeouts.
 	 */
 	void deafen(String host, Collection<String> addresses) {
 		drop(host, "deaf", "ip saddr { " + String.join(", ", addresses) + " }", "");
 	}
 
-	/** Ends {@link #deafen}. */
+	/** Undoes {@link #deafen}. */
 	void hear(String host) {
 		stopDropping(host, "deaf");
 	}
@@ -96,7 +96,7 @@ final class Network {
 		drop(host, "lossy", "iifname != lo" + some, "oifname != lo" + some);
 	}
 
-	/** Ends {@link #lose}. */
+	/** Undoes {@link #lose}. */
 	void deliver(String host) {
 		stopDropping(host, "lossy");
 	}
@@ -112,7 +112,7 @@ final class Network {
 				""", host, String.valueOf(megabits), this.networkInterface);
 	}
 
-	/** Ends {@link #limit}. */
+	/** Undoes {@link #limit}. */
 	void free(String host) {
 		this.enclosure.script("""
 				tc qdisc del dev "p-$1" root
@@ -126,7 +126,7 @@ final class Network {
 		drop(host, "silent", "tcp dport { " + list + " }", "tcp sport { " + list + " }");
 	}
 
-	/** Ends {@link #silence}. */
+	/** Undoes {@link #silence}. */
 	void speak(String host) {
 		stopDropping(host, "silent");
 	}
@@ -134,7 +134,7 @@ final class Network {
 	/**
 	 * Drops matching packets before the host's own inbound rules and after its outbound
 	 * rules.
-	 * @param outgoing empty if nothing is dropped there
+	 * @param outgoing the filter for outgoing packets, or empty to allow them all
 	 */
 	private void drop(String host, String table, String incoming, String outgoing) {
 		this.enclosure.script("""
@@ -159,7 +159,7 @@ final class Network {
 
 	/**
 	 * Gives the host an isolated address on a link that loops back to it. Connections to
-	 * the rest of the example network fail at once instead of timing out.
+	 * the rest of the example network fail immediately instead of timing out.
 	 */
 	static void alone(Enclosure enclosure, String host, String addressAndPrefix, String networkInterface) {
 		enclosure.script("""

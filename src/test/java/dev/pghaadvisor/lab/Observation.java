@@ -14,12 +14,12 @@ import dev.pghaadvisor.forecast.Lane;
 /**
  * The raw results of one drill run. Times are seconds since the epoch.
  *
- * @param fault when the fault was injected
- * @param repaired when the last repair was made; the same as the fault without one
- * @param ended when the run was over
- * @param attempts of all applications, from shortly before the fault until the end
+ * @param fault the time the fault was injected
+ * @param repaired the time of the last repair, or the fault time if there was no repair
+ * @param ended the time the run finished
+ * @param attempts all client attempts, from shortly before the fault until the end
  * @param seen all hosts' states on one timeline, starting before the fault
- * @param rows {@code client number} of all rows found afterwards
+ * @param rows the rows found after the run, each as {@code client number}
  */
 record Observation(double fault, double repaired, double ended, List<Attempt> attempts,
 		Map<String, List<Watch.Seen>> seen, Set<String> rows) {
@@ -30,8 +30,8 @@ record Observation(double fault, double repaired, double ended, List<Attempt> at
 	private static final double HANG = 0.5;
 
 	/**
-	 * The longest time without a success.
-	 * @param from ignores anything before this time
+	 * The longest time without a successful attempt.
+	 * @param from the time to start measuring from
 	 */
 	double outage(String client, double from) {
 		double longest = 0;
@@ -46,7 +46,7 @@ record Observation(double fault, double repaired, double ended, List<Attempt> at
 		return Math.max(longest, this.ended - (Double.isNaN(last) ? from : Math.max(from, last)));
 	}
 
-	/** The attempt that took longest. */
+	/** The duration of the slowest attempt. */
 	double longestHang(String client) {
 		return of(client).stream().mapToDouble(Attempt::took).max().orElse(0);
 	}
@@ -80,7 +80,7 @@ record Observation(double fault, double repaired, double ended, List<Attempt> at
 		return seconds;
 	}
 
-	/** Committed rows that are missing. */
+	/** The number of committed rows that are missing. */
 	int lost(String client) {
 		return (int) of(client).stream().filter(this::isLost).count();
 	}
@@ -114,7 +114,7 @@ record Observation(double fault, double repaired, double ended, List<Attempt> at
 		return attempt.detail().equals(READ_ONLY) ? ClientState.READ_ONLY : ClientState.FAILS;
 	}
 
-	/** The longest pause of the lab's own machine. */
+	/** The longest stall on the lab's physical host. */
 	double stall() {
 		return longestHang(Attempt.STALL);
 	}
@@ -157,7 +157,9 @@ record Observation(double fault, double repaired, double ended, List<Attempt> at
 			.count();
 	}
 
-	/** The number of hosts that held the VIP at once for more than two samples. */
+	/**
+	 * The number of hosts that held the VIP simultaneously for more than two samples.
+	 */
 	int addressHolders() {
 		Set<Double> moments = new TreeSet<>();
 		this.seen.values().forEach((changes) -> changes.forEach((change) -> moments.add(change.at())));
@@ -229,7 +231,7 @@ record Observation(double fault, double repaired, double ended, List<Attempt> at
 		return this.attempts.stream().filter((attempt) -> attempt.client().equals(client)).toList();
 	}
 
-	/** Whether that client took part. */
+	/** Returns whether the given client took part in the run. */
 	boolean has(String client) {
 		return !of(client).isEmpty();
 	}

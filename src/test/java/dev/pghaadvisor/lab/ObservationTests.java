@@ -9,7 +9,9 @@ import org.junit.jupiter.api.Test;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
 
-/** Tests for {@link Observation}: a fault at 100 s, the end at 130 s. */
+/**
+ * Tests for {@link Observation}. The fault occurs at 100 s, and the run ends at 130 s.
+ */
 class ObservationTests {
 
 	private static final Watch.Seen NOTHING = new Watch.Seen(90, false, false);
@@ -32,12 +34,12 @@ class ObservationTests {
 	}
 
 	@Test
-	void anApplicationThatNeverGetsThroughHasAnOutageToTheEnd() {
+	void outageLastsUntilTheEndIfTheClientNeverRecovers() {
 		assertThat(attempts("pool 1 99 100 failed 08006").outage("pool", 98)).isEqualTo(32);
 	}
 
 	@Test
-	void errorsAreCountedByTheirCodeAndReadOnlyOnesMeasured() {
+	void countsErrorsBySqlstateAndMeasuresReadOnlyTime() {
 		Observation seen = attempts("pool 1 100.0 100.1 failed 25006", "pool 2 100.2 100.3 failed 25006",
 				"pool 3 101 101.1 failed 57P01", "pool 4 102 102.5 failed 25006", "pool 5 103 103.1 ok a");
 		assertThat(seen.errors("pool")).containsExactly(Map.entry("25006", 3), Map.entry("57P01", 1));

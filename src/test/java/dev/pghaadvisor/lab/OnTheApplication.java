@@ -9,8 +9,8 @@ import org.springframework.boot.test.context.SpringBootTest;
 import org.springframework.boot.webmvc.test.autoconfigure.AutoConfigureMockMvc;
 
 /**
- * The application whose bundles the lab deploys. All such tests share one, since none
- * stores anything.
+ * The application whose bundles the lab deploys. These tests share one application
+ * context because they store nothing.
  */
 @Retention(RetentionPolicy.RUNTIME)
 @Target(ElementType.TYPE)

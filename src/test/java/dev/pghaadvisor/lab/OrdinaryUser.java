@@ -18,7 +18,7 @@ final class OrdinaryUser {
 		return ROOT ? List.of("setpriv", "--reuid=nobody", "--regid=nogroup", "--clear-groups") : List.of();
 	}
 
-	/** Lets that user write to a folder. */
+	/** Lets the ordinary user write to a folder. */
 	static void own(Path folder) throws IOException {
 		if (ROOT) {
 			Files.setOwner(folder,

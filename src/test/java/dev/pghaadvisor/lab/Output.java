@@ -5,8 +5,8 @@ import java.util.List;
 /**
  * A command's result.
  *
- * @param command what ran
- * @param exit its exit status, 124 if it took too long
+ * @param command the command that was run
+ * @param exit the exit status, or 124 on timeout
  * @param text stdout and stderr in the order they were written
  */
 record Output(Command command, int exit, String text) {
@@ -18,8 +18,9 @@ record Output(Command command, int exit, String text) {
 	}
 
 	/**
-	 * The text. Throws {@link IllegalStateException} with the command and its last lines
-	 * if it failed. The reason is at the end, and logs truncate long messages.
+	 * Returns the command's output. If the command failed, throws an {@link
+	 * IllegalStateException} with the command and its last lines of output. Earlier lines
+	 * are omitted because the cause is at the end and logs truncate long messages.
 	 */
 	String orThrow() {
 		if (failed()) {

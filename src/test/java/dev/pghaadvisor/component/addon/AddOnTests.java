@@ -16,7 +16,10 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-/** Files of the pooler, backups and monitoring. The lab's AddOnsIT runs them. */
+/**
+ * Tests the files for the pooler, backups and monitoring. The lab's AddOnsIT deploys
+ * these files.
+ */
 class AddOnTests {
 
 	@Test
@@ -75,16 +78,16 @@ class AddOnTests {
 				.allMatch((rule) -> rule.sources().equals(List.of("198.51.100.0/28"))));
 	}
 
-	/** nftables refuses a set whose intervals overlap. */
+	/** nftables rejects a set whose intervals overlap. */
 	@Test
-	void aMonitoringSubnetInsideTheProbingOneIsListedOnce() {
+	void aMonitoringSubnetInsideTheProbeSubnetIsListedOnce() {
 		ClusterPlan plan = Persona.WIKI.plan(Map.of("network", "aws"), Map.of());
 
 		assertThat(file(plan, "hosts/pg1/etc/pg-ha/firewall.nft")).contains("{ 192.0.2.0/24 } tcp dport 8008");
 	}
 
 	@Test
-	void alertsAndPanelsCoverOnlyTheChosenPrograms() {
+	void alertsAndPanelsCoverOnlyTheChosenComponents() {
 		ClusterPlan plan = Persona.MONITORING.plan(Map.of("monitoring", "prometheus"), Map.of());
 
 		assertThat(file(plan, "alerts.yml") + file(plan, "dashboard.json")).contains("NoLeader")

@@ -14,10 +14,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 /** Tests for the settings that all members of a Patroni cluster share. */
 class DynamicSettingsTests {
 
-	/** Killing PostgreSQL loses nothing only if a standby has every commit. */
+	/** Killing PostgreSQL is safe only if a standby has every commit. */
 	@ParameterizedTest
 	@EnumSource
-	void patroniKillsAServerThatALogicalReaderKeepsFromStoppingOnlyInSynchronousMode(Design design) {
+	void killsAServerBlockedByALogicalConsumerOnlyInSynchronousMode(Design design) {
 		Bundle synchronous = bundle(design, Map.of());
 		assertThat(synchronous.file("hosts/pg2/etc/patroni/config.yml").text())
 			.containsPattern("\n    ttl: (\\d+)\n[^*]*\n    primary_stop_timeout: \\1\n");

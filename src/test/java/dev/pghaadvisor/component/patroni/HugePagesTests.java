@@ -18,14 +18,14 @@ import org.junit.jupiter.params.provider.ValueSource;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 
-/** Tests for {@link HugePages} and the files that ask for them. */
+/** Tests for {@link HugePages} and the files that configure huge pages. */
 class HugePagesTests {
 
 	private static final String FILE = "hosts/pg1/etc/sysctl.d/60-pg-ha-postgresql.conf";
 
 	/**
-	 * PostgreSQL 17's memory needs in MiB come from {@code postgres -C
-	 * shared_memory_size} with these buffers and connections.
+	 * The sizes in MiB come from running {@code postgres -C shared_memory_size} on
+	 * PostgreSQL 17 with these buffer and connection settings.
 	 */
 	@ParameterizedTest
 	@CsvSource({ "16, 100, 4249", "16, 1000, 4293", "64, 100, 16819", "64, 1000, 16863", "64, 20000, 17771",
@@ -49,7 +49,7 @@ class HugePagesTests {
 
 	@ParameterizedTest
 	@ValueSource(ints = { 1, 2, 4, 8, 15 })
-	void aSmallHostReservesNone(int memory) {
+	void aSmallHostReservesNoHugePages(int memory) {
 		for (Design design : Design.values()) {
 			ClusterPlan plan = ExamplePlan.of(design, Map.of(), Map.of("databaseMemoryGb", memory));
 			assertThat(HugePages.of(plan)).isEmpty();
@@ -57,10 +57,10 @@ class HugePagesTests {
 		}
 	}
 
-	/** The lab's machines have these files and share their kernel with its host. */
+	/** The lab's machines use these files and share a kernel with the lab host. */
 	@ParameterizedTest
 	@EnumSource
-	void labHostsReserveNone(Persona persona) {
+	void labHostsReserveNoHugePages(Persona persona) {
 		assertNothing(Components.bundle(persona.plan(), Map.of()));
 	}
 

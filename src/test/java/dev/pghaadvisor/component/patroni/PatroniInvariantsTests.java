@@ -66,7 +66,7 @@ class PatroniInvariantsTests extends InvariantsTestBase {
 	}
 
 	@Test
-	void twoSynchronousStandbysAreFineWhereTwoHostsMayFail() {
+	void allowsTwoSynchronousStandbysWhenToleratingTwoHostFailures() {
 		Advice advice = ExampleAdvice.of(Design.FULL, Map.of("synchronous-node-count", "2"),
 				Map.of("host-failures", "two"));
 		assertThat(Components.plan(advice, Inventory.example(Shape.of(advice))).synchronous().nodeCount()).isEqualTo(2);

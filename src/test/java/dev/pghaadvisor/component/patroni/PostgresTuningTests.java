@@ -42,7 +42,7 @@ class PostgresTuningTests {
 
 	@ParameterizedTest
 	@CsvSource({ "large, true", "medium, false" })
-	void onlyLargeDatabasesAreVacuumedBeforeAFifthHasChanged(String workload, boolean sooner) {
+	void lowersTheVacuumScaleFactorOnlyForLargeDatabases(String workload, boolean sooner) {
 		var advice = ExampleAdvice.of(Design.FULL, Map.of(), Map.of("workload", workload));
 		PostgresSettings settings = Components.plan(advice, Inventory.parse(Shape.of(advice), Map.of())).postgres();
 		assertThat(settings.settings()).extracting(Setting::name)
@@ -51,11 +51,12 @@ class PostgresTuningTests {
 	}
 
 	/**
-	 * Without slots that outlive members, only this WAL lets an absent replica catch up.
+	 * If an offline replica's slot is dropped, the replica can catch up only from this
+	 * retained WAL.
 	 */
 	@ParameterizedTest
 	@CsvSource({ "40, 10GB", "1000, 16GB" })
-	void theWalThatARewindCopiesIsBounded(int disk, String kept) {
+	void limitsTheWalCopiedByARewind(int disk, String kept) {
 		PostgresSettings settings = ExamplePlan
 			.of(Design.SIMPLE, Map.of("platform", "debian-12"), Map.of("walDiskGb", disk))
 			.postgres();
@@ -63,7 +64,7 @@ class PostgresTuningTests {
 	}
 
 	@Test
-	void etcdBesideTheDatabaseKeepsAGigabyteAndACore() {
+	void reservesAGigabyteAndACoreForColocatedEtcd() {
 		PostgresSettings settings = ExamplePlan
 			.of(Design.SIMPLE, Map.of(), Map.of("databaseMemoryGb", 17, "databaseCores", 4))
 			.postgres();
@@ -74,7 +75,7 @@ class PostgresTuningTests {
 
 	@ParameterizedTest
 	@CsvSource({ "oltp, off, 1GB, 2", "mixed, on, 1GB, 2", "analytics, on, 2GB, 8" })
-	void memoryAndPlannerFollowTheKindOfWork(String work, String jit, String maintenance, String workers) {
+	void memoryAndPlannerSettingsDependOnTheWorkload(String work, String jit, String maintenance, String workers) {
 		var advice = ExampleAdvice.of(Design.FULL, Map.of(), Map.of("work", work));
 		PostgresSettings settings = Components
 			.plan(advice,
@@ -127,7 +128,7 @@ class PostgresTuningTests {
 
 	@ParameterizedTest
 	@CsvSource({ "1, 256MB, 512MB, 64MB", "8, 2GB, 4GB, 512MB", "50, 4GB, 25GB, 1GB", "65536, 4GB, 32768GB, 1GB" })
-	void walIsBoundedByItsDisk(int disk, String most, String slots, String keep) {
+	void limitsWalByDiskSize(int disk, String most, String slots, String keep) {
 		PostgresSettings settings = full(Map.of("walDiskGb", disk));
 		assertThat(settings.value("max_wal_size")).isEqualTo(most);
 		assertThat(settings.value("max_slot_wal_keep_size")).isEqualTo(slots);
@@ -144,10 +145,10 @@ class PostgresTuningTests {
 		}).containsExactly("2GB", "4GB", "16GB");
 	}
 
-	/** The bounds are PostgreSQL 17's, from pg_settings. */
+	/** The limits come from pg_settings in PostgreSQL 17. */
 	@ParameterizedTest
 	@EnumSource(Design.class)
-	void extremeHostSizesGiveValidPostgresqlValues(Design design) {
+	void extremeHostSizesProduceValidPostgresqlValues(Design design) {
 		for (int memory : List.of(1, 2, 3, 8, 100, 4096)) {
 			for (int cores : List.of(1, 2, 3, 4, 16, 32, 512)) {
 				for (int disk : List.of(1, 2, 10, 65536)) {
@@ -179,7 +180,7 @@ class PostgresTuningTests {
 	}
 
 	@Test
-	void settingsOfARuleCarryItsReason() {
+	void ruleBasedSettingsIncludeTheRulesReason() {
 		assertThat(full(Map.of()).settings()).filteredOn((setting) -> setting.name().equals("max_connections"))
 			.singleElement()
 			.extracting(Setting::because)
@@ -196,7 +197,7 @@ class PostgresTuningTests {
 	}
 
 	@Test
-	void fewCoresGetNoParallelSettings() {
+	void omitsParallelSettingsOnHostsWithFewCores() {
 		assertThat(full(Map.of("databaseCores", 2)).settings()).extracting(Setting::name)
 			.noneMatch((name) -> name.startsWith("max_parallel"));
 	}

@@ -36,7 +36,7 @@ class SizeConcernsTests {
 		assertThat(concerns(enough, connections)).isEmpty();
 	}
 
-	/** The admin who builds the cluster may not have the report. */
+	/** The admin who builds the cluster might not have the report. */
 	@Test
 	void theReadmeRepeatsTheWarning() {
 		String readme = Components
@@ -50,7 +50,7 @@ class SizeConcernsTests {
 	@ParameterizedTest
 	@CsvSource({ "large, heavy, 50, 1.5 MB/s, 163", "medium, heavy, 50, 3.1 MB/s, 82",
 			"large, moderate, 10, 0.3 MB/s, 33" })
-	void aCopyThatLosesItsSlotCausesAWarningWithTheRequiredDisk(String size, String load, int disk, String bearable,
+	void aCloneThatLosesItsSlotCausesAWarningWithTheRequiredDisk(String size, String load, int disk, String bearable,
 			int enough) {
 		Finding concern = copying(size, load, disk).get(0);
 		assertThat(concern.message()).contains(bearable);
@@ -59,7 +59,7 @@ class SizeConcernsTests {
 	}
 
 	@Test
-	void aFastEnoughCopyCausesNoWarning() {
+	void aFastEnoughCloneCausesNoWarning() {
 		assertThat(copying("medium", "moderate", 50)).isEmpty();
 		assertThat(copying("small", "heavy", 50)).isEmpty();
 	}
@@ -84,7 +84,7 @@ class SizeConcernsTests {
 	}
 
 	@Test
-	void aLongCopyCausesAWarningWithItsDuration() {
+	void aSlowCloneCausesAWarningWithItsDuration() {
 		assertThat(rebuilding("large", 1000)).singleElement()
 			.satisfies((finding) -> assertThat(finding.message())
 				.contains("one copy of the data is missing for about 4.6 hours"));

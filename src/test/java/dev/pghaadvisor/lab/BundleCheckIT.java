@@ -71,7 +71,7 @@ class BundleCheckIT {
 	}
 
 	@TestFactory
-	Stream<DynamicTest> everyFilePassesItsProgram() {
+	Stream<DynamicTest> everyFilePassesValidation() {
 		return BUNDLES.entrySet()
 			.stream()
 			.flatMap((entry) -> Arrays.stream(Check.values())

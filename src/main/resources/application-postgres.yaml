@@ -1,13 +1,15 @@
-# Use this profile for several instances, or to keep reports off this machine. See docs/run.md.
+# Use this profile to run several instances, or to store reports on another machine. See
+# docs/run.md.
 spring:
   datasource:
     # After a failover, connections must reject the old leader and must not hang on a failed host.
     url: jdbc:postgresql://localhost:5432/advisor?targetServerType=primary&connectTimeout=3&socketTimeout=10&tcpKeepAlive=true
     username: advisor
     hikari:
-      # Milliseconds that a request waits for a connection. After that, it fails and the client can retry.
+      # The maximum time a request waits for a connection, in milliseconds. After that, the request
+      # fails and the client can retry.
       connection-timeout: 5000
-      # Let Flyway check for the database, because Flyway waits for it and logs each attempt.
+      # Leave the startup check to Flyway, which waits for the database and logs each attempt.
       initialization-fail-timeout: -1
   flyway:
     # Retry for about ten minutes, backing off to one attempt every 5 s.

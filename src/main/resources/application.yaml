@@ -11,7 +11,8 @@ spring:
     username: sa
     password: ""
     hikari:
-      # H2 closes when its disk fills up, but still reports its connections as valid. Only a query detects this.
+      # H2 shuts down when its disk fills up, but still reports its connections as valid. Only a query detects
+      # the failure.
       connection-test-query: select 1
   jpa:
     hibernate:
@@ -23,7 +24,8 @@ spring:
       max-file-size: 64KB
       max-request-size: 80KB
   mvc:
-    # With /**, Spring would look up every link on every page in the jar to add a version.
+    # With /**, Spring would search the jar for every link on a page, trying to add a version to
+    # the URL.
     static-path-pattern: "/{kind:css|js}/**"
   thymeleaf:
     enable-spring-el-compiler: true
@@ -42,7 +44,7 @@ spring:
             paths: /css/**, /js/**, /webjars/**
 logging:
   pattern:
-    # The request id, which is also in the response, or a dash if there is none.
+    # Log the request ID, or a dash if there is none. The response includes the same ID.
     correlation: "%X{http.request.id:--} "
   level:
     # These loggers echo malformed input, including tokens in URLs and cookies.
@@ -60,7 +62,7 @@ server:
     enabled: true
     mime-types: text/html, text/css, text/javascript, application/json, image/svg+xml
   tomcat:
-    # Slower clients would tie up a thread.
+    # Time out slow clients so that they don't tie up threads.
     connection-timeout: 5s
     threads:
       # Waiting threads are cheap, so allow enough for many slow clients.
@@ -87,7 +89,7 @@ management:
       probes:
         enabled: true
 advisor:
-  # Where the H2 store lives, without the file's suffix.
+  # The path to the H2 database file, without its extension.
   data: ./data/advisor
   limits:
     enabled: true

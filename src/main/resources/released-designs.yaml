@@ -1,5 +1,6 @@
-# How the released rules chose between the designs, for their answers.yaml files, which do not say it. A weight above 0 speaks
-# for the full design, one below for the simple one. Never changed: running clusters follow from it.
+# The weights that earlier releases used to choose a design. Their answers.yaml files don't record the design. A
+# positive weight favours the full design, and a negative weight favours the simple design. Never change these
+# values, because running clusters depend on them.
 ee46639e30328091:
 - { require: full, when: { criticality: [mission-critical] } }
 - { require: full, when: { criticality: [revenue] } }

@@ -5,25 +5,30 @@
 @import dev.pghaadvisor.plan.network.Urls
 @param HostView host
 @param EtcdMembers members
-# etcd on ${host.name()}, read by etcd.service. The cluster has ${members.all().size()} members and needs ${members.majority()} of them.
+# Settings for etcd on ${host.name()}, read by etcd.service. The cluster has ${members.all().size()} members and needs
+# ${members.majority()} of them for a quorum.
 
 ETCD_NAME=${host.name()}
-# Use a separate folder, because the package may have created another cluster in /var/lib/etcd/default.
+# Use a separate folder, because the package might have created another cluster in
+# /var/lib/etcd/default.
 ETCD_DATA_DIR=${host.etcdDataDir()}
 
 # Listen only on this host's address and loopback.
 ETCD_LISTEN_PEER_URLS=${host.urls().etcdPeer(host.address())}
 ETCD_LISTEN_CLIENT_URLS=${host.urls().etcd(host.address())},${host.urls().etcd(Urls.LOOPBACK)}
-# Patroni gets the members' addresses from here, so the other hosts must be able to reach them.
+# Patroni connects to the URLs that the members advertise, so this URL must be reachable from the
+# other hosts.
 ETCD_ADVERTISE_CLIENT_URLS=${host.urls().etcd(host.address())}
 ETCD_INITIAL_ADVERTISE_PEER_URLS=${host.urls().etcdPeer(host.address())}
 ETCD_INITIAL_CLUSTER=${members.initialCluster()}
 ETCD_INITIAL_CLUSTER_TOKEN=${host.cluster()}
-# Only read while the data folder is empty. On a host that replaces a failed one, /etc/default/etcd-join sets "existing".
+# etcd reads this setting only when the data folder is empty. On a replacement host,
+# /etc/default/etcd-join changes the value to "existing".
 ETCD_INITIAL_CLUSTER_STATE=new
 
 @if(host.addOns().monitoring())
-# Serves only metrics and health, so that Prometheus needs no access to the keys.
+# This endpoint serves only metrics and health checks, so Prometheus doesn't need access to the
+# keys.
 ETCD_LISTEN_METRICS_URLS=http://${host.address()}:${Ports.ETCD_METRICS}
 
 @endif
@@ -41,19 +46,22 @@ ETCD_PEER_CLIENT_CERT_AUTH=true
 
 @endif
 @if(host.etcdV2())
-# These limits apply to the v3 API, which etcdctl uses. Patroni's keys are in the v2 API, which has neither.
+# These limits apply to the v3 API, which etcdctl uses. Patroni's keys are in the v2 API, which has no
+# compaction or quota.
 @else
-# By default, etcd keeps every revision. When it reaches the quota, it refuses writes, and Patroni demotes the leader.
+# By default, etcd keeps every revision. When the database reaches its quota, etcd rejects writes and Patroni demotes
+# the leader.
 @endif
 ETCD_AUTO_COMPACTION_MODE=periodic
 ETCD_AUTO_COMPACTION_RETENTION=1h
 ETCD_QUOTA_BACKEND_BYTES=2147483648
-# A member that returns from a network partition asks the others before it starts an election.
+# After a network partition, a returning member checks that it could win an election before
+# starting one.
 ETCD_PRE_VOTE=true
 @if(host.etcdV2())
 
-# Patroni uses this API here. etcd 3.6 removed it.
+# In this cluster, Patroni uses the v2 API. The v2 API was removed in etcd 3.6.
 ETCD_ENABLE_V2=true
-# The default logger of this version is deprecated.
+# The default logger is deprecated in this etcd version.
 ETCD_LOGGER=zap
 @endif

@@ -1,5 +1,6 @@
 @param dev.pghaadvisor.bundle.HostFiles host
-# Only restart etcd while all other members answer. With two members down, etcd can lose its quorum.
+# Restart etcd only if all other members are responding. With two members down, etcd can lose its
+# quorum.
 if [ -e "$pending/restart:etcd.service" ] && systemctl is-active --quiet etcd.service; then
 	${host.view().etcdctl()} --command-timeout=2s --endpoints=${host.etcdUrl()} endpoint health --cluster ||
 		die "etcd needs a restart here, but not every member is healthy: fix that, then run install.sh again"

@@ -11,7 +11,7 @@ within() {
 	done
 }
 
-# A new etcd cluster starts working when every member has joined once.
+# A new etcd cluster only starts working after every member has joined.
 etcd_agreed() {
 	${host.view().curlToEtcd()} -fs -m 2 ${host.etcdUrl()}/version | grep -q '"etcdcluster":"3[.][4-9]'
 }

@@ -3,6 +3,6 @@
 @if(host.view().is(Role.ETCD))
 # With an old data folder, etcd would rejoin its former cluster and never connect to the members of this one.
 if [ ! -d "$claim" ] && [ -d ${host.view().etcdDataDir()}/member ]; then
-	complain "${host.view().etcdDataDir()} contains data from an earlier cluster: move it away if you may need it, or remove it"
+	complain "${host.view().etcdDataDir()} contains data from an earlier cluster: delete it, or move it elsewhere if you might need it"
 fi
 @endif

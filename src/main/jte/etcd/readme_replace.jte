@@ -1,15 +1,15 @@
 @param dev.pghaadvisor.bundle.Cluster cluster
 ## Replace a failed host
 
-The new machine gets the old name and address, and must meet all requirements in [Before you start](INSTALL.md#before-you-start). The old machine must never start again. On your machine, remove the old ssh host key and accept the new one:
+The new machine must reuse the old name and address, and meet all requirements in [Before you start](INSTALL.md#before-you-start). The old machine must never start again. On your machine, remove the old SSH host key and accept the new one:
 
     ssh-keygen -R ${cluster.ssh().to(cluster.lastEtcd().name())}
     ssh ${cluster.ssh().to(cluster.lastEtcd().name())} true
 
 @if(cluster.etcdBesideDatabases() && cluster.plan().hosts().size() == 3)
-Then replace the etcd member. On another host, as root, for example for ${cluster.lastEtcd().name()}:
+Then replace the etcd member. For example, to replace ${cluster.lastEtcd().name()}, run as root on another host:
 @else
-For a host without etcd, run `ansible-playbook site.yml` and you're done. For an etcd host, replace the etcd member first. On another etcd host, as root, for example for ${cluster.lastEtcd().name()}:
+For a host without etcd, run `ansible-playbook site.yml` and you're done. For an etcd host, replace the etcd member first. For example, to replace ${cluster.lastEtcd().name()}, run as root on another etcd host:
 @endif
 
 
@@ -26,5 +26,5 @@ If etcd has already been started there, run `systemctl stop etcd && rm -r /var/l
     ansible-playbook site.yml
     ansible-playbook verify.yml
 
-Finally, remove `/etc/default/etcd-join` from the new machine. While it exists, an etcd with an empty data folder joins a cluster and never helps to create one.
+Finally, remove `/etc/default/etcd-join` from the new machine. While that file exists, an empty etcd member can only join a cluster, not bootstrap one.
 ${cluster.captured("replace")}

@@ -3,13 +3,13 @@
 !{var v2 = cluster.platform().etcdApi() == EtcdApi.V2;}
 ### Most etcd members are lost for good
 
-Recovery wasn't tested with these files. First, copy `/var/lib/etcd` and the remaining databases. An etcd that starts empty doesn't know which standby confirmed the last commits, so any member could become the leader. Then follow "Disaster recovery" in ${v2 ? "the v2 admin guide of your etcd version. The chapter of that name in the operations guide doesn't restore Patroni's keys" : "the operations guide of your etcd version"}.
+Recovery wasn't tested with these files. First, copy `/var/lib/etcd` and the remaining databases. An empty etcd has no record of which standby confirmed the last commits, so any member could become the leader. Then follow "Disaster recovery" in ${v2 ? "the v2 admin guide of your etcd version. The chapter of that name in the operations guide doesn't cover Patroni's keys" : "the operations guide of your etcd version"}.
 
 @if(!v2)
 @if(!cluster.platform().has("patroni", "4.1"))
 ### PostgreSQL restarts on a healthy leader
 
-`journalctl -u patroni` there says `failed to update leader lock`, while etcd elected another leader. This is a bug in Patroni 4.0.7, fixed in 4.0.9 and 4.1.3. A host that stalls for one to three seconds can trigger it. ${cluster.platform().title()} has no fixed version yet, but the PostgreSQL project's repository does. First write these lines to `/etc/apt/preferences.d/patroni` on every database host, so that only Patroni comes from there:
+On that host, `journalctl -u patroni` shows `failed to update leader lock` during an etcd leader election. This is a bug in Patroni 4.0.7, fixed in 4.0.9 and 4.1.3. A host that stalls for one to three seconds can trigger the bug. ${cluster.platform().title()} has no fixed version yet, but the PostgreSQL project's repository does. First write these lines to `/etc/apt/preferences.d/patroni` on every database host, so that only Patroni comes from that repository:
 
     Package: *
     Pin: origin apt.postgresql.org
@@ -19,14 +19,14 @@ Recovery wasn't tested with these files. First, copy `/var/lib/etcd` and the rem
     Pin: origin apt.postgresql.org
     Pin-Priority: 500
 
-Then add the repository as https://www.postgresql.org/download/linux/debian/ describes. Copy the new files to the hosts (`ansible-playbook site.yml`) and upgrade one host at a time, the leader last and after a switchover: `apt-get update && apt-get install patroni`. `preflight.sh` accepts Patroni 4.1.3 and later 4.1 versions. They weren't tested on ${cluster.platform().title()}.
+Then add the repository (see https://www.postgresql.org/download/linux/debian/). Deploy the new files (`ansible-playbook site.yml`). Run `apt-get update && apt-get install patroni` on one host at a time. Upgrade the leader last, after a switchover. `preflight.sh` accepts Patroni 4.1.3 and later 4.1 versions. These versions weren't tested on ${cluster.platform().title()}.
 
 @endif
 ### etcd refuses writes and `${cluster.etcdctlByName()} alarm list` shows `NOSPACE`
 
 The etcd database has reached `ETCD_QUOTA_BACKEND_BYTES`. etcd compacts its history every hour, but the file only shrinks when you defragment it.
 
-1. Check that no member is catching up: in `${cluster.etcdctlByName()} endpoint status --cluster -w table`, `RAFT APPLIED INDEX` must be almost the same for all members. Before etcd 3.5.23, defragmenting a member that is catching up can corrupt its data.
-2. Run `${cluster.etcdctlByName()} defrag` on one member at a time, the leader last.
+1. Check that no member is catching up. In `${cluster.etcdctlByName()} endpoint status --cluster -w table`, `RAFT APPLIED INDEX` must be almost the same for all members. Before etcd 3.5.23, defragmenting a member that is catching up can corrupt its data.
+2. Run `${cluster.etcdctlByName()} defrag` on one member at a time, ending with the leader.
 3. Run `${cluster.etcdctlByName()} alarm disarm` once.
 @endif

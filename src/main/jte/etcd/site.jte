@@ -1,7 +1,7 @@
 @import dev.pghaadvisor.plan.network.Urls
 @import dev.pghaadvisor.bundle.TlsFiles
 @param dev.pghaadvisor.bundle.Cluster cluster
-- name: Start etcd on all its hosts
+- name: Start etcd on all etcd hosts
   hosts: etcd
   any_errors_fatal: true
   gather_facts: false
@@ -11,7 +11,8 @@
         path: /var/lib/etcd/{{ topology.cluster }}/member
       register: member
 
-    # Start all members at once, because a new cluster only works when its members have found each other.
+    # Start all members together, because a new cluster only works once its members have found each
+    # other.
     - name: Start etcd
       ansible.builtin.command: /usr/local/sbin/pg-ha-serve etcd.service
       register: serve
@@ -31,7 +32,7 @@
       register: pending
 
     - &healthy
-      name: Continue only while the cluster is healthy
+      name: Continue only if the cluster is healthy
       ansible.builtin.command: /usr/local/sbin/pg-ha-cluster healthy
       delegate_to: "{{ groups.postgresql[0] }}"
       register: healthy
@@ -41,7 +42,7 @@
       changed_when: false
       when: pending.stat.exists and groups.postgresql | map('extract', hostvars, ['born', 'stat', 'exists']) | select | length > 0
 
-    - name: Continue only while every etcd member is healthy
+    - name: Continue only if every etcd member is healthy
       ansible.builtin.command: ${cluster.etcdctl()} --command-timeout=2s --endpoints=${cluster.urls().etcd(Urls.LOOPBACK)} endpoint health --cluster
       changed_when: false
       when: healthy is not skipped
@@ -52,7 +53,7 @@
       changed_when: serve.stdout != ""
 
     - name: Wait until the member is healthy
-      # While a restart is still queued, the old process would answer.
+      # Wait for any queued restart, or the old process would respond to the health check.
       ansible.builtin.shell: >-
         [ -z "$(systemctl list-jobs --no-legend etcd.service)" ] &&
         ${cluster.etcdctl()} --command-timeout=2s --endpoints=${cluster.urls().etcd(Urls.LOOPBACK)} endpoint health

@@ -1,18 +1,21 @@
-# Always restart this service, however often it exits. Otherwise redundancy could be lost unnoticed.
+# Always restart this service, however often it exits. Otherwise the cluster could silently lose
+# redundancy.
 [Unit]
 StartLimitIntervalSec=0
-# etcd binds this host's address.
+# etcd binds to this host's address.
 Wants=network-online.target pg-ha-firewall.service
 After=network-online.target pg-ha-firewall.service
 
 [Service]
-# Not Requires=, because a restart of the host's nftables would then stop this service, too.
+# Avoid Requires=, because restarting the host's nftables would then stop this service too.
 ExecStartPre=+/usr/local/sbin/pg-ha-guarded
-# You create this file on a host that replaces a failed one: see OPERATIONS.md. etcd only uses it while the data folder is empty.
+# Create this file when you replace a failed host (see OPERATIONS.md). etcd only uses the file when the data
+# folder is empty.
 EnvironmentFile=-/etc/default/etcd-join
-# A member counts as started when most members are up. systemd must not restart it while it waits for them.
+# etcd only reports that it has started once it has a quorum. Don't let systemd time out before then.
 TimeoutStartSec=infinity
 Restart=always
 RestartSec=1
-# The kernel should kill etcd last when memory runs out, because without it the leader loses its lock.
+# The kernel should kill etcd last when memory runs out, because without etcd the leader loses its
+# lock.
 OOMScoreAdjust=-900

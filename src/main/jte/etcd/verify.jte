@@ -4,7 +4,7 @@
   hosts: etcd
   gather_facts: false
   tasks:
-    - name: Get the health of the member
+    - name: Check member health
       ansible.builtin.command: ${cluster.etcdctl()} --endpoints=${cluster.urls().etcd(Urls.LOOPBACK)} endpoint health
       register: health
       changed_when: false
@@ -25,7 +25,7 @@
     - name: Every member has started
       ansible.builtin.assert:
         that: members.stdout_lines | select('search', ' started,') | length == groups.etcd | length
-        fail_msg: "Expected {{ groups.etcd | length }} members in the state started, but found: {{ members.stdout }}{{ members.stderr }}"
+        fail_msg: "Expected {{ groups.etcd | length }} started members, but found: {{ members.stdout }}{{ members.stderr }}"
         quiet: true
     @if(cluster.etcdV2())
 
@@ -36,10 +36,10 @@
       register: clock
       changed_when: false
 
-    - name: The clocks agree
+    - name: The clocks are in sync
       ansible.builtin.assert:
         that: (clocks | max) - (clocks | min) <= 5
-        fail_msg: "The clocks of the etcd hosts differ by {{ (clocks | max) - (clocks | min) }} s. Synchronise them."
+        fail_msg: "The clocks on the etcd hosts differ by {{ (clocks | max) - (clocks | min) }} s. Synchronise the clocks."
         quiet: true
       vars:
         clocks: "{{ ansible_play_hosts | map('extract', hostvars, ['clock', 'stdout']) | map('int') | list }}"

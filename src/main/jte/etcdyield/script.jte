@@ -3,9 +3,10 @@
 @param HostView host
 @param String others
 #!/bin/sh
-# Moves etcd's leadership to another member while this host also leads PostgreSQL. If a host that leads both fails,
-# the new etcd leader first renews every lease, and the failover takes about 5 s longer.
-# If this script can't reach a service, it changes nothing and succeeds. Every call has a timeout.
+# Moves etcd leadership to another member if this host is also the PostgreSQL leader. If both leaders fail
+# together, failover takes about 5 s longer, because the new etcd leader first renews every lease.
+# If this script can't reach a service, it changes nothing and exits successfully. Every call has a
+# timeout.
 set -u
 
 ${host.curlToPatroni()} -fsS -o /dev/null -m 2 ${host.urls().patroni(host.address())}/primary 2>/dev/null || exit 0
@@ -22,7 +23,7 @@ for peer in ${others}; do
 	[ "$(echo "$answer" | cut -d, -f6 | tr -d ' ')" = false ] || continue
 	member=$(echo "$answer" | cut -d, -f2 | tr -d ' ')
 	if timeout 5 ${host.etcdctl()} --command-timeout=3s --endpoints=${host.urls().etcd(Urls.LOOPBACK)} move-leader "$member" >/dev/null 2>&1; then
-		echo "<5>moved etcd's leadership to $peer: this host leads PostgreSQL"
+		echo "<5>moved etcd's leadership to $peer: this host is the PostgreSQL leader"
 		exit 0
 	fi
 done

@@ -1,5 +1,5 @@
 [Unit]
-Description=Check every 15 seconds whether this host leads both etcd and PostgreSQL
+Description=Check every 15 seconds whether this host is both the etcd leader and the PostgreSQL leader
 
 [Timer]
 OnActiveSec=30s

@@ -14,32 +14,35 @@
 @param Value lag
 # HAProxy on ${host.name()}. Port ${Ports.HAPROXY_WRITE}: leader, ${Ports.HAPROXY_READ}: replicas, ${Ports.HAPROXY_HEALTH}: health check, statistics and metrics.
 global
-    # Log servers that go up or down, and connections that reached no server. The log levels exclude all others.
+    # Log servers that go up or down, and connections that never reach a server. The log levels filter out
+    # all other connections.
     log /dev/log local0 notice
     user haproxy
     group haproxy
-    # The limits of both listeners, plus room for checks and metrics.
+    # The sum of both listeners' limits, plus headroom for health checks and metrics.
     maxconn ${sessions.all()}
     stats socket /run/haproxy/admin.sock mode 660 level admin
-    # After a reload, the old worker runs no health checks any more, so its sessions must eventually be closed.
+    # After a reload, the old worker no longer runs health checks, so its sessions must eventually be closed.
     hard-stop-after 30m
 
 defaults
     mode tcp
     log global
     option tcplog
-    # Log a connection when it reaches a server or fails to, not when it ends. PostgreSQL closes a TLS session without reading the
-    # client's last message, and that looks like a crashed server. The message about a server going down includes its sessions.
+    # Log a connection when it reaches a server or fails to, not when it ends. PostgreSQL closes a TLS session without
+    # reading the client's last message, and that looks like a crashed server. When a server goes down, HAProxy logs
+    # its session count.
     option logasap
     option log-separate-errors
     option dontlognull
-    # HAProxy retries a refused connection after a second. Another member may be the leader by then, so choose a server again each time.
+    # HAProxy retries a refused connection after a second. Another member might be the leader by then, so choose a
+    # server again each time.
     retries 2
     option redispatch 1
     timeout connect 2s
     timeout queue 2s
-    # A refused connection or a bad answer fails a check at once. An unanswered check only fails after this time, because Patroni answers late
-    # when PostgreSQL is busy.
+    # A check fails immediately if the connection is refused or the response is wrong. Wait this long before failing
+    # a check, because Patroni responds slowly when PostgreSQL is busy.
     timeout check ${host.plan().haproxy().checkTimeoutMs()}ms
     # PostgreSQL sessions can be idle for a long time. TCP keepalive detects dead peers instead.
     timeout client 24h
@@ -52,8 +55,8 @@ defaults
     srvtcpka-idle 10s
     srvtcpka-intvl 5s
     srvtcpka-cnt 3
-    # maxconn: no more sessions than PostgreSQL accepts. Each HAProxy counts its own, as does the old worker after a reload, so
-    # PostgreSQL may still refuse some.
+    # maxconn: allow no more sessions than PostgreSQL accepts. The limit is per HAProxy process, including old
+    # workers after a reload, so PostgreSQL might still reject some sessions.
     # on-marked-down: close the sessions to a former leader.
     @if(host.tls())
     # check-ssl: health checks use TLS and verify Patroni's certificate. HAProxy passes sessions through unchanged, so applications
@@ -82,9 +85,10 @@ frontend health
 
 listen postgresql_write
     bind *:${Ports.HAPROXY_WRITE}
-    # Allow twice as many connections as the leader accepts. The extra ones wait in the queue and are refused after its timeout.
+    # Allow twice as many connections as the leader accepts. Excess connections wait in the queue and are closed if
+    # they time out.
     maxconn ${sessions.writing()}
-    # Only the member that holds the leader lock answers 200.
+    # Only the member that holds the leader lock returns 200.
     option httpchk
     http-check send meth OPTIONS uri /primary
     http-check expect status 200
@@ -98,7 +102,7 @@ listen postgresql_pooled
     bind *:${Ports.HAPROXY_POOLED}
     # Allow as many connections as PgBouncer accepts.
     maxconn ${sessions.pooled()}
-    # The pooler beside the leader, found by the health checks above.
+    # Route to PgBouncer on the leader, reusing the health checks above.
     @for(Member member : host.members(Role.POSTGRESQL))
     server ${member.name()} ${member.address()}:${Ports.PGBOUNCER} track postgresql_write/${member.name()} maxconn ${sessions.pooled()}
     @endfor
@@ -110,7 +114,7 @@ listen postgresql_pooled
 listen postgresql_reports
     bind *:${Ports.HAPROXY_REPORTS}
     maxconn ${sessions.perServer()}
-    # /replica excludes this member, so only check that PostgreSQL runs.
+    # /replica excludes this member, so only check that PostgreSQL is running.
     option httpchk
     http-check send meth OPTIONS uri /health
     http-check expect status 200
@@ -122,16 +126,18 @@ listen postgresql_read
     maxconn ${sessions.reading()}
     balance leastconn
     @if(reads.fallBack())
-    # If no replica accepts new sessions, the leader does, within its limit for writes.
+    # If no replica is accepting new sessions, send them to the leader, subject to its connection
+    # limit.
     use_backend postgresql_write if { nbsrv(postgresql_read) eq 0 }
     @endif
-    # First check: is it a replica? If it is down or has become the leader, its sessions are closed.
+    # The first check confirms that the member is a replica. If the member is down or has become the
+    # leader, its sessions are closed.
     option httpchk
     http-check connect${host.tls() ? " default" : ""}
     http-check send meth OPTIONS uri /replica
     http-check expect status 200
-    # Second check: does it lag too far? Then it gets no new sessions but keeps its open ones (L7OKC sets it to NOLB), so that one long
-    # report doesn't end all the others.
+    # The second check tests replication lag. A lagging replica gets no new sessions but keeps existing ones (L7OKC
+    # sets it to NOLB). That way, one long report can't disconnect every other reader.
     ${lag.comment(4)}
     http-check connect${host.tls() ? " default" : ""}
     http-check send meth OPTIONS uri /replica?lag=${lag.text()}

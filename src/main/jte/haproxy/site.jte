@@ -1,6 +1,6 @@
 @import dev.pghaadvisor.plan.network.Urls
 @param dev.pghaadvisor.bundle.Cluster cluster
-- name: Start HAProxy where it is not running
+- name: Start HAProxy if it is not running
   hosts: haproxy
   any_errors_fatal: true
   gather_facts: false

@@ -7,8 +7,9 @@
       ansible.builtin.assert:
         that: connections | int == ${cluster.plan().postgres().value("max_connections")}
         fail_msg: >-
-          max_connections is {{ connections }} in hosts/{{ groups.postgresql[0] }}/etc/patroni/config.yml, but haproxy.cfg is for
-          ${cluster.plan().postgres().value("max_connections")}. To change it, change your answers and generate a new bundle.
+          max_connections is {{ connections }} in hosts/{{ groups.postgresql[0] }}/etc/patroni/config.yml, but
+          haproxy.cfg was generated for ${cluster.plan().postgres().value("max_connections")}. To change the limit,
+          update your answers and generate a new bundle.
         quiet: true
       vars:
         config: "{{ lookup('ansible.builtin.file', inventory_dir ~ '/hosts/' ~ groups.postgresql[0] ~ '/etc/patroni/config.yml') | from_yaml }}"

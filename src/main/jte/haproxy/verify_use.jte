@@ -18,7 +18,7 @@
       failed_when: false
       when: primary.status == 503
 
-    - name: A replica answered
+    - name: A replica served the query
       ansible.builtin.assert:
         that: read.stdout == "t"
         fail_msg: "{{ read.stdout }}{{ read.stderr }}"

@@ -1,8 +1,8 @@
 @import dev.pghaadvisor.bundle.HostView
 @import dev.pghaadvisor.bundle.Firewall
 @param HostView host
-# Access to this cluster's ports on ${host.name()}. Loading this file only replaces this table. It doesn't affect other tables or other
-# ports.
+# Controls access to this cluster's ports on ${host.name()}. Loading this file replaces only this table. Other
+# tables and ports are not affected.
 table inet pg_ha
 delete table inet pg_ha
 

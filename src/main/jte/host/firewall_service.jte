@@ -1,8 +1,9 @@
 [Unit]
-Description=Firewall rules for the ports of the PostgreSQL cluster
-# Reloading the host's own rules flushes these, too, so load them again afterwards.
+Description=Firewall rules for the PostgreSQL cluster ports
+# Reloading the host's own rules also flushes the cluster's rules, so restore them afterwards.
 After=nftables.service
-# Services that need these rules keep trying to start this unit. It must still start once the rules are fixed.
+# Services that need these rules keep trying to start this unit. Disable the start limit, so that the unit can
+# still start once the rules are fixed.
 StartLimitIntervalSec=0
 PartOf=nftables.service
 ReloadPropagatedFrom=nftables.service

@@ -1,10 +1,11 @@
 @import dev.pghaadvisor.component.Packages
 @param dev.pghaadvisor.bundle.HostFiles host
 !{var moving = host.view().platform().pgdg() || host.view().platform().distribution().testing();}
-# The files were written for these versions. In other versions, the same setting may mean something else.
+# The files were written for these versions. In other versions, the same setting might mean something
+# else.
 versions="${host.triedVersions()}"
 @if(!host.newerVersions().isEmpty())
-# Also accepted: these versions and later ones${moving ? "" : " of the same series"}.
+# These versions are also accepted, as are later releases${moving ? "" : " of the same series"}.
 newer="${host.newerVersions()}"
 newer_fits() {
 	for fit in $newer; do
@@ -27,7 +28,7 @@ packages() {
 		$1 == "Installed:" { there = $2 }
 		$1 == "Candidate:" { print name, (there == "(none)" || purpose == "update") ? $2 : there }'
 }
-# Waits up to two minutes for another apt, which new cloud servers start by themselves.
+# Waits up to two minutes for the apt lock, because new cloud servers run apt automatically.
 update() {
 	for _ in $(seq 24); do
 		said=$(LC_ALL=C apt-get -qq update 2>&1) && return
@@ -53,9 +54,9 @@ if ! has_pgdg; then
 fi
 @endif
 found=$(packages)
-# apt may not have read its package lists yet.
+# apt might not have read its package lists yet.
 if [ "$(printf %s "$found" | grep -vc " (none)$")" -lt "$(echo "$versions" | wc -w)" ]; then
-	update || complain "apt-get update fails: run it and fix the problem that it reports"
+	update || complain "apt-get update failed: run it and fix the problem that it reports"
 	found=$(packages)
 fi
 for pair in $versions; do
@@ -63,7 +64,7 @@ for pair in $versions; do
 	version=$(echo "$found" | awk -v name="$package" '$1 == name { sub(/^[0-9]+:/, "", $2); print $2 }')
 	case $version in
 	"@raw${pair#*=}@endraw"[.~+-]*) ;;
-	"" | "(none)") complain "apt does not find the package $package: add an apt source for ${host.view().platform().title()}${host.view().platform().pgdg() ? " or PGDG, see 'Package sources' in UPGRADE.md" : ""}" ;;
+	"" | "(none)") complain "apt cannot find the package $package: add an apt source for ${host.view().platform().title()}${host.view().platform().pgdg() ? " or PGDG, see 'Package sources' in UPGRADE.md" : ""}" ;;
 	*)
 		@if(!host.newerVersions().isEmpty())
 		! newer_fits "$package" "$version" || continue
@@ -86,7 +87,7 @@ if [ ! -d "$claim" ]; then
 		listener=$(ss -Hltnp "sport = :$port" | sed -n 's/.*users:(("\([^"]*\)".*/\1/p' | head -n 1)
 		case $listener in
 		"" | etcd | patroni | postgres | haproxy | keepalived${host.view().addOns().pooled() ? " | pgbouncer" : ""}${host.view().addOns().monitoring() ? " | prometheus-*" : ""}) ;;
-		*) complain "port $port is used by $listener: stop it, or use another host" ;;
+		*) complain "port $port is used by $listener: stop that program, or use another host" ;;
 		esac
 	done
 fi

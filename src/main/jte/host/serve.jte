@@ -1,7 +1,9 @@
 #!/bin/sh
-# Enables and starts a unit of this cluster. If its files have changed, restarts or reloads it. Prints what it did.
+# Enables and starts one of the cluster's systemd units. Restarts or reloads the unit if its files have changed.
+# Prints what it did.
 #   pg-ha-serve UNIT
-# Pending restarts and reloads are files in a folder, so that an interrupted installation can be continued.
+# Pending restarts and reloads are recorded as marker files, so that an interrupted installation can be
+# resumed.
 set -eu
 pending=/var/lib/pg-ha/pending
 
@@ -18,12 +20,13 @@ enabled | static) ;;
 	echo "enabled $1"
 	;;
 esac
-# The host's own nftables may have flushed the rules, although their unit is still active.
+# The host's own nftables might have flushed the rules, even though their unit is still active.
 if [ "$1" = pg-ha-firewall.service ] && ! nft list table inet pg_ha >/dev/null 2>&1; then
 	: >"$pending/restart:$1"
 fi
-# Don't wait for units that depend on other hosts. etcd counts as started when most members are up. Patroni 4.1 and later, whose unit
-# notifies systemd, counts as started when etcd answers. An older Patroni that can't start fails at once.
+# Don't wait for units that depend on other hosts. etcd only finishes starting once it has a quorum. Patroni 4.1 and
+# later only notifies systemd that it has started once etcd responds. Older Patroni versions fail immediately if
+# they can't start.
 block=
 case $1 in
 etcd.service) block=--no-block ;;
@@ -41,8 +44,8 @@ elif [ -e "$pending/reload:$1" ]; then
 	echo "reloaded $1"
 fi
 rm -f "$pending/restart:$1" "$pending/reload:$1"
-# The timer's service may have failed because of a problem that is fixed now. Run it again, so that it doesn't stay failed until its
-# next scheduled run.
+# The timer's service might have failed because of a problem that has since been fixed. Rerun the service, so
+# that it doesn't stay failed until its next scheduled run.
 @raw
 case $1 in
 *.timer) ! systemctl is-failed --quiet "${1%.timer}.service" || systemctl start "${1%.timer}.service" || true ;;

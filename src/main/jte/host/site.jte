@@ -6,10 +6,10 @@
   any_errors_fatal: true
   gather_facts: false
   tasks:
-    - name: Check the version of Ansible
+    - name: Check the Ansible version
       ansible.builtin.assert:
         that: ansible_version.full is version('${cluster.platform().oldestAnsible(cluster.tls())}', '>=')
-        fail_msg: "This is ansible-core {{ ansible_version.full }}. Hosts with ${cluster.platform().title()} need ${cluster.platform().oldestAnsible(cluster.tls())} or later, preferably ${cluster.platform().supportedAnsible()}. To install it, run pipx install ansible-core."
+        fail_msg: "You are running ansible-core {{ ansible_version.full }}. Hosts with ${cluster.platform().title()} need ${cluster.platform().oldestAnsible(cluster.tls())} or later, preferably ${cluster.platform().supportedAnsible()}. To install it, run pipx install ansible-core."
         quiet: true
       run_once: true
 
@@ -22,7 +22,7 @@
       loop_control:
         label: "{{ item.path }}"
 
-    - name: Check whether these files fit the host
+    - name: Check whether the host meets the requirements
       ansible.builtin.script:
         cmd: "{{ (root_of_files ~ '/preflight.sh') | quote }} {{ sum }}{{ ' look' if ansible_check_mode else '' }}"
         executable: /bin/sh
@@ -40,8 +40,8 @@
         fail_msg: "{{ (preflight.stdout_lines + preflight.stderr_lines) | reject('search', 'onnection to .* closed') | join(' ') }}"
         quiet: true
 
-    # Over a terminal, ssh merges both outputs.
-    - name: List resources that are smaller than the settings assume
+    # With a terminal, SSH merges stdout and stderr.
+    - name: List undersized hardware resources
       ansible.builtin.debug:
         msg: "{{ notes }}"
       vars:
@@ -103,7 +103,7 @@
         state: present
         install_recommends: false
         policy_rc_d: 101
-        # An interrupted installation may still be running.
+        # An interrupted installation might still be running.
         lock_timeout: 600
         update_cache: true
       when: here.packages | map('regex_replace', '^', 'installed ') | difference(packages.stdout_lines) | length > 0
@@ -132,8 +132,8 @@
         masked: true
       when: "'postgresql' in here.roles"
 
-    # Copying files one by one takes a minute. The tasks below only change files on hosts that already have them.
-    - name: Copy all files to a new host at once
+    # Copying files one by one takes a minute. The later tasks only update hosts that already have the files.
+    - name: Copy all files to a new host in one step
       ansible.builtin.command:
         argv: [sh, -c, 'rm -rf "$0" && mkdir -m 700 "$0" && base64 -d | tar -xz --no-same-owner -C "$0"', /run/pg-ha-files]
         stdin: "{{ lookup('ansible.builtin.pipe', 'tar -C ' ~ (root_of_files | quote) ~ ' -cz . | base64') }}"
@@ -165,15 +165,17 @@
       loop_control:
         label: "{{ item.path }}"
 
-    # Do this before copying the files. After an interruption, the next run finds them in place and must still restart or reload.
-    - name: Note which services to restart or reload for changed files
+    # Do this before copying the files. After an interruption, the next run finds the files in place but must still
+    # restart or reload the services.
+    - name: Record which services to restart or reload for changed files
       ansible.builtin.file:
         path: "/var/lib/pg-ha/pending/{{ item }}"
         state: touch
         mode: "0644"
       loop: "{{ here.files | rejectattr('early') | selectattr('path', 'in', misplaced) | map(attribute='then') | select | unique }}"
 
-    # Install these first, because some programs need the certificates to check their own files.
+    # Install these first, because some programs need the certificates to validate their
+    # configuration.
     - name: Install files with passwords and keys
       ansible.builtin.copy:
         src: "{{ root_of_files }}{{ item.path }}"

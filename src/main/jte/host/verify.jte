@@ -17,7 +17,7 @@
           To see why, run systemctl status and journalctl -u on this host. {{ services.stderr }}
         quiet: true
 
-    - name: List changes that are not applied yet
+    - name: List pending changes
       ansible.builtin.command: ls -A /var/lib/pg-ha/pending
       register: pending
       changed_when: false
@@ -26,7 +26,7 @@
     - name: All changes are applied
       ansible.builtin.assert:
         that: pending.rc == 0 and pending.stdout == ""
-        fail_msg: "Some changes are not applied yet. Run site.yml. {{ pending.stdout_lines | join(', ') }}{{ pending.stderr }}"
+        fail_msg: "Some changes have not been applied yet. Run site.yml. {{ pending.stdout_lines | join(', ') }}{{ pending.stderr }}"
         quiet: true
 
     - name: List the firewall rules
@@ -51,5 +51,5 @@
     - name: The installed files match this folder
       ansible.builtin.assert:
         that: misplaced | length == 0
-        fail_msg: "These differ from this folder: {{ misplaced | join(', ') }}. Run site.yml, or copy the change into this folder."
+        fail_msg: "These installed files differ from the copies in this folder: {{ misplaced | join(', ') }}. Run site.yml, or copy the change into this folder."
         quiet: true

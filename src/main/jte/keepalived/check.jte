@@ -5,13 +5,15 @@
 !{var within = host.decimal(host.plan().keepalived().answersWithin());}
 #!/bin/sh
 @if(host.tls() && host.entryBesideDatabases())
-# -k ignores certificates. An expired certificate must not remove the VIP from all hosts at the same time.
+# -k skips certificate verification. An expired certificate must not remove the VIP from all hosts at the
+# same time.
 @endif
 @if(host.direct())
-# leads: fails if this host's Patroni answers that it doesn't hold the leader lock (curl exits with 22). A missing answer is ignored on the
-# host that has the VIP. A busy server answers late, and PostgreSQL keeps running while Patroni restarts. The other check,
-# which waits longer, covers that.
-# answers: fails if Patroni doesn't answer, and at once if it doesn't listen.
+# leads: fails if this host's Patroni reports that it doesn't hold the leader lock (curl exits with 22). If
+# Patroni doesn't respond, the check still passes on the host that has the VIP. A busy server responds slowly,
+# and PostgreSQL keeps running while Patroni restarts. The "answers" check handles these cases and waits
+# longer.
+# answers: fails if Patroni doesn't respond in time, or immediately if Patroni isn't listening.
 case $1 in
 leads) /usr/bin/curl --noproxy '*'${host.tls() ? " -k" : ""} -fsS -o /dev/null -m ${within} ${host.urls().patroni(host.address())}/primary || {
     [ $? -ne 22 ] && /usr/sbin/ip -4 -o address show to ${host.vip()} | /usr/bin/grep -q .
@@ -22,17 +24,19 @@ pools) exec /usr/local/sbin/pg-ha-pooler answers 127.0.0.1 ;;
 @endif
 esac
 @elseif(host.entryBesideDatabases())
-# alive: fails if HAProxy on this host doesn't answer.
-# together: fails if this host reaches no other member. This host may be the one that is cut off, so the VIP must move.
+# alive: fails if HAProxy on this host doesn't respond.
+# together: fails if this host can't reach any other member. This host might be the one that is cut off, so the VIP
+# must move.
 case $1 in
 alive) exec /usr/bin/curl --noproxy '*' -fsS -o /dev/null -m ${within} ${host.urls().haproxy(Urls.LOOPBACK)}/alive ;;
 together)
     @if(!host.witness().isEmpty())
-    # With only two database hosts, the witness shows whether the other one failed or this one is cut off.
+    # With only two database hosts, query the witness to find out whether the peer failed or this host is
+    # isolated.
     /usr/bin/curl --noproxy '*'${host.tls() ? " -k" : ""} -sS -o /dev/null -m 0.9 ${host.urls().patroni(host.otherAddresses(Role.POSTGRESQL))}/liveness && exit 0
     @if(host.tls())
-    # etcd refuses clients without a certificate, and this user can't read one. But a refusal is an answer, too (curl exits with 35, 52,
-    # 55 or 56).
+    # etcd rejects clients without a certificate, and this user can't read the certificate. A rejection still
+    # proves that the witness is reachable (curl exits with 35, 52, 55 or 56).
     /usr/bin/curl --noproxy '*' -k -sS -o /dev/null -m 0.9 ${host.urls().etcd(host.witness())}/health
     case $? in 0 | 35 | 52 | 55 | 56) exit 0 ;; *) exit 1 ;; esac ;;
     @else
@@ -46,6 +50,6 @@ together)
     @endif
 esac
 @else
-# Fails if HAProxy on this host doesn't answer.
+# Fails if HAProxy on this host doesn't respond.
 exec /usr/bin/curl --noproxy '*' -fsS -o /dev/null -m ${within} ${host.urls().haproxy(Urls.LOOPBACK)}/alive
 @endif

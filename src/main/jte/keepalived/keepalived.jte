@@ -7,7 +7,7 @@
 @if(host.direct())
 # Keepalived on ${host.name()}: ${host.vip()} follows the PostgreSQL leader.
 @else
-# Keepalived on ${host.name()}: ${host.vip()} is on a host whose HAProxy answers.
+# Keepalived on ${host.name()}: ${host.vip()} is assigned to a host with a working HAProxy.
 @endif
 global_defs {
     router_id ${host.name()}
@@ -30,7 +30,8 @@ vrrp_script leads {
     init_fail
 }
 
-# If Patroni exits, it is back within a few seconds, long before its lock expires. The VIP shouldn't move for that.
+# If Patroni exits, it restarts within a few seconds, long before its lock expires. The VIP shouldn't move
+# during such a restart.
 vrrp_script answers {
     script "/etc/keepalived/check.sh answers"
     interval ${host.plan().keepalived().interval()}
@@ -41,7 +42,8 @@ vrrp_script answers {
 }
 @if(host.addOns().pooled())
 
-# The VIP leaves a host whose PgBouncer stays down. No init_fail, so that adding the pooler to a running cluster keeps the VIP.
+# Release the VIP if PgBouncer stays down. Omit init_fail, so that adding PgBouncer to a running cluster doesn't drop
+# the VIP.
 vrrp_script pools {
     script "/etc/keepalived/check.sh pools"
     interval ${host.plan().keepalived().interval()}
@@ -66,7 +68,7 @@ vrrp_script together {
     script "/etc/keepalived/check.sh together"
     interval ${host.plan().keepalived().interval()}
     timeout 2
-    # If Patroni exits, it is back within a few seconds.
+    # If Patroni exits, it restarts within a few seconds.
     fall ${host.plan().keepalived().patience()}
     rise ${host.plan().keepalived().rise()}
     init_fail
@@ -76,13 +78,13 @@ vrrp_script together {
 
 
 vrrp_instance postgresql {
-    # All hosts start as BACKUP, and none takes the VIP from a healthy one. A failed check sets FAULT instead of a lower priority, so
-    # that an unhealthy host never has the VIP.
+    # All hosts start as BACKUP, and never take over the VIP from a healthy host. A failed check sets FAULT instead of
+    # lowering the priority, so that an unhealthy host never has the VIP.
     state BACKUP
     nopreempt
     @if(host.platform().keepalivedNoticesPauses())
-    # If this host was paused so long that another one may have taken the VIP, the VIP stays there. This is the highest priority of the
-    # other hosts.
+    # After a long pause, don't reclaim the VIP from a host that has taken it over. The value is the highest
+    # priority among the other hosts.
     timer_expired_backup ${highestOther}
     @endif
     interface ${host.networkInterface()}

@@ -1,13 +1,13 @@
 @import dev.pghaadvisor.plan.shape.Role
 @param dev.pghaadvisor.bundle.HostFiles host
 @if(host.view().keepalived())
-# On another interface, the network wouldn't learn that the VIP has moved. With another prefix, the host would use the VIP as its
-# source address.
+# With the wrong interface, the network wouldn't learn that the VIP has moved. With the wrong prefix length, the host
+# would use the VIP as its source address.
 ours="${host.address()}/${host.view().vipPrefix()} on ${host.view().networkInterface()}"
 case ", $addresses," in
 *", $ours,"*)
-	# Another machine may already use the VIP. If this host replaces a failed one, another host of this cluster can have the VIP. An ARP
-	# probe (RFC 5227) doesn't disturb the address's owner.
+	# Another machine might already be using the VIP. When you replace a failed host, it is normal for another cluster
+	# host to have the VIP. An ARP probe (RFC 5227) doesn't disturb the address's owner.
 	holder=$([ "$known" = "$record" ] || python3 - ${host.view().networkInterface()} ${host.view().vip()} ${host.view().otherAddresses(Role.KEEPALIVED)} <<-'PROBE'
 		import socket, struct, sys, time
 
@@ -40,7 +40,7 @@ case ", $addresses," in
 	[ -z "$holder" ] || complain "the VIP ${host.view().vip()} is already used by the machine with the MAC address $holder: enter a free address and regenerate the files"
 	;;
 *)
-	complain "this host has $addresses, not $ours: enter its interface and prefix length for the VIP and regenerate the files"
+	complain "this host has $addresses, not $ours: enter the correct interface and prefix length for the VIP and regenerate the files"
 	;;
 esac
 @endif

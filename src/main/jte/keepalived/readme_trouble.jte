@@ -3,5 +3,5 @@
 
 To see which host has the VIP, run `ip -4 -o addr show to ${cluster.vip()}` on each host.
 
-- On two: run `systemctl restart keepalived` on the host that shouldn't have it.
-- On none: `journalctl -u keepalived` shows which check fails, and `/etc/keepalived/check.sh` shows what it tests.@if(cluster.plan().haproxy() == null) If there is no leader, no host should have the VIP.@endif
+- Two hosts: run `systemctl restart keepalived` on the host that shouldn't have the VIP.
+- No host: `journalctl -u keepalived` shows which check fails, and `/etc/keepalived/check.sh` shows what it tests.@if(cluster.plan().haproxy() == null) If there is no leader, no host should have the VIP.@endif

@@ -1,4 +1,4 @@
-- name: Start Keepalived where it is not running
+- name: Start Keepalived if it is not running
   hosts: keepalived
   any_errors_fatal: true
   gather_facts: false

@@ -1,6 +1,6 @@
 #!/bin/sh
-# Validates a Keepalived configuration file before it is used: pg-ha-keepalived-check FILE
-# It checks a copy in which root runs the scripts. This version of Keepalived kills itself with SIGTERM if the file names another user.
+# pg-ha-keepalived-check FILE: validates a Keepalived configuration file before use. The check uses a copy with root
+# as the script user. This version of Keepalived kills itself with SIGTERM if the file specifies any other user.
 set -eu
 
 copy=$(mktemp)

@@ -11,7 +11,7 @@
       ansible.builtin.set_fact:
         holds: "{{ addresses.stdout is search(' ' ~ (topology.vip.address | regex_escape) ~ '/') }}"
 
-    # A host that failed an earlier check is skipped here and may have the VIP.
+    # A host that failed an earlier check is skipped here but might still have the VIP.
     - name: Exactly one host has the VIP
       ansible.builtin.assert:
         that: holders | length == 1 or (holders | length == 0 and ansible_play_hosts | length < groups.keepalived | length)

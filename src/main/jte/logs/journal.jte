@@ -1,6 +1,7 @@
-# All programs of this cluster log to the journal: see journalctl -u patroni, for example.
+# All cluster services log to the journal. To read a log, run journalctl -u patroni, for example.
 [Journal]
-# Store the journal on disk, even if /var/log/journal doesn't exist yet, so that the messages before a reboot are kept.
+# Store the journal on disk, even if /var/log/journal doesn't exist yet, so that logs survive a reboot.
 Storage=persistent
-# The default is 10% of the file system, up to 4 GB, and PostgreSQL may need that space. The oldest entries are deleted first.
+# The default is 10% of the file system, up to 4 GB, and PostgreSQL might need that space. The oldest entries are
+# deleted first.
 SystemMaxUse=1G

@@ -2,7 +2,8 @@
 @import dev.pghaadvisor.plan.shape.Role
 @param Cluster cluster
 !{var ours = "cluster=\"" + cluster.name() + "\"";}
-# Alert rules for Prometheus. "critical": applications or data are affected now. "warning": the next failure would affect them.
+# Alert rules for Prometheus. A "critical" alert means that applications or data are affected now. A "warning" means
+# that the next failure would affect them.
 groups:
   - name: ${cluster.name()}
     interval: 15s
@@ -18,7 +19,7 @@ groups:
         for: 45s
         labels: {severity: critical}
         annotations:
-          summary: "Several hosts accept writes. Stop PostgreSQL on the one that hactl list doesn't show as the leader."
+          summary: "Several hosts accept writes. Stop PostgreSQL on any host that hactl list doesn't show as the leader."
       - alert: LeaderChanged
         expr: pg_ha_writable{${ours}} == 1 and min_over_time(pg_ha_writable{${ours}}[10m]) == 0
         labels: {severity: warning}
@@ -37,7 +38,7 @@ groups:
         for: 1m
         labels: {severity: warning}
         annotations:
-          summary: "Prometheus gets no {{ $labels.program }} metrics from {{ $labels.host }}."
+          summary: "Prometheus is not receiving {{ $labels.program }} metrics from {{ $labels.host }}."
       - alert: MetricsStale
         expr: time() - pg_ha_collected_timestamp_seconds{${ours}} > 60
         for: 2m
@@ -87,7 +88,7 @@ groups:
         for: 5m
         labels: {severity: critical}
         annotations:
-          summary: "Half of the transaction IDs are used. End old transactions, drop unused slots, then run VACUUM."
+          summary: "Half of the transaction IDs have been used. End old transactions, drop unused slots, then run VACUUM."
       - alert: DiskAlmostFull
         expr: node_filesystem_avail_bytes{${ours}, fstype!~"tmpfs|squashfs|iso9660"} / node_filesystem_size_bytes < 0.15
         for: 5m
@@ -139,7 +140,7 @@ groups:
         for: 10m
         labels: {severity: critical}
         annotations:
-          summary: "No backup has finished in the last 36 hours. Unless one is still running, see journalctl -u pg-ha-backup."
+          summary: "No backup has finished in the last 36 hours. If no backup is running, see journalctl -u pg-ha-backup."
       - alert: WalLost
         expr: time() - pg_ha_wal_lost_timestamp_seconds{${ours}} < 86400
         labels: {severity: critical}

@@ -2,7 +2,8 @@
 @import dev.pghaadvisor.plan.network.Ports
 @import dev.pghaadvisor.plan.shape.Role
 @param Cluster cluster
-# For your Prometheus server. Use this file as it is, or add its entries to your own.
+# Configuration for your Prometheus server. Use this file as it is, or add its entries to your
+# existing configuration.
 rule_files:
   # A copy of alerts.yml.
   - /etc/prometheus/${cluster.name()}-alerts.yml

@@ -4,9 +4,9 @@
 @import dev.pghaadvisor.plan.shape.Role
 @param HostView host
 #!/bin/sh
-# Collects the metrics that the exporters lack, or name differently from version to version. Run as root:
+# Collects metrics that the exporters don't provide, or whose names vary between versions. Run as root:
 #   pg-ha-metrics          prints them
-#   pg-ha-metrics write    writes them for the node exporter; pg-ha-metrics.timer runs this
+#   pg-ha-metrics write    writes the metrics for the node exporter, called by pg-ha-metrics.timer
 @if(host.postgresql())
 #   pg-ha-metrics setup    on the leader: creates the role for the PostgreSQL exporter
 @endif
@@ -15,7 +15,7 @@ export PATH=/usr/local/sbin:/usr/sbin:/usr/bin
 cd /
 
 @if(host.postgresql())
-# Runs the statements from standard input. Unlike runuser, setpriv logs no session.
+# Runs the statements from standard input. Unlike runuser, setpriv doesn't log a session.
 sql() {
 	set -- timeout 10
 	[ "$(id -un)" = postgres ] || set -- "$@" setpriv --reuid=postgres --regid=postgres --init-groups --reset-env
@@ -64,7 +64,7 @@ case @raw${1:-}@endraw in
 write)
 	metrics=/var/lib/prometheus/node-exporter/pg-ha.prom
 	collect >$metrics.new
-	# On a full disk, the old values stay and raise an alert.
+	# If the disk is full, the old metrics remain and trigger the stale metrics alert.
 	[ -s $metrics.new ] && mv $metrics.new $metrics
 	;;
 @if(host.postgresql())

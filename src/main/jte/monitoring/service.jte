@@ -1,5 +1,5 @@
 [Unit]
-Description=Collect metrics of the PostgreSQL cluster
+Description=Collect PostgreSQL cluster metrics
 
 [Service]
 Type=oneshot

@@ -1,8 +1,8 @@
 [Unit]
-Description=Collect metrics of the PostgreSQL cluster
+Description=Collect PostgreSQL cluster metrics
 
 [Timer]
-# As often as Prometheus scrapes.
+# Match the Prometheus scrape interval.
 OnCalendar=*:*:0/15
 AccuracySec=1
 

@@ -4,8 +4,8 @@
 has_pgdg() {
 	apt-get --print-uris update | grep -qF '/dists/${host.platform().distribution().suite()}-pgdg/'
 }
-# add_pgdg FOLDER: adds the repository to the apt configuration in that folder. The key comes from the distribution's signed
-# packages. Depending on the release, it is in postgresql-common or postgresql-client-common.
+# add_pgdg FOLDER: adds the repository to the apt configuration in that folder. The key comes from the distribution's
+# signed packages. Depending on the release, the key is in postgresql-common or postgresql-client-common.
 add_pgdg() (
 	work=$(mktemp -d) && cd "$work" || exit 1
 	trap 'rm -rf "$work"' EXIT

@@ -1,8 +1,8 @@
 @import dev.pghaadvisor.bundle.HostFiles
 @param HostFiles host
 @if(host.view().platform().pgdg())
-# These packages weren't tested in the lab, so check what the files assume about them.
-# ships PACKAGE FILE [TEXT]: the package must have this file, with this text in it.
+# These packages weren't tested in the lab, so check that they contain what the bundle expects.
+# ships PACKAGE FILE [TEXT]: checks that the package includes FILE and that FILE contains TEXT.
 ships() {
 	work=$(mktemp -d)
 	if ! (cd "$work" && apt-get -qq download "$1" 2>/dev/null && dpkg-deb -x ./*.deb .); then
@@ -47,6 +47,6 @@ if [ ! -d "$claim" ] && [ "$complaints" -eq 0 ]; then
 	@endfor
 fi
 if LC_ALL=C ufw status 2>/dev/null | grep -qx 'Status: active'; then
-	note "ufw is active, and the cluster's firewall rules can't override it: allow the ports ${host.view().guardedPorts()}${host.view().keepalived() ? " and VRRP" : ""} there too"
+	note "ufw is active, and the cluster's firewall rules can't override it: allow ports ${host.view().guardedPorts()}${host.view().keepalived() ? " and VRRP" : ""} in ufw too"
 fi
 @endif

@@ -5,14 +5,14 @@
 @import dev.pghaadvisor.bundle.TlsFiles
 @param HostView host
 #!/usr/bin/python3
-"""Shows the state of the cluster and applies the shared settings in this host's file. Run as root.
+"""Shows the state of the cluster and applies the shared settings from this host's config file. Run as root.
 
-  pg-ha-cluster healthy      succeeds if one member leads and all others follow it; otherwise fails with the reason
-  pg-ha-cluster settled N    waits until the cluster is healthy, for at most N seconds after the last copy of the leader
+  pg-ha-cluster healthy      succeeds if there is one leader and all replicas are replicating, or prints the problem and fails
+  pg-ha-cluster settled N    waits up to N seconds for a healthy cluster, counted from when the last replica finishes cloning
   pg-ha-cluster leader       prints the leader
   pg-ha-cluster candidate    prints the best member for a switchover
   pg-ha-cluster differences  lists settings in etcd that differ from bootstrap.dcs in /etc/patroni/config.yml
-  pg-ha-cluster apply        writes the file's settings to etcd; settings that it doesn't name stay
+  pg-ha-cluster apply        writes the file's settings to etcd and leaves all other settings unchanged
   pg-ha-cluster waits        prints "leader" or "replica" if PostgreSQL on this host needs a restart
 """
 import base64
@@ -29,24 +29,24 @@ import urllib.request
 import yaml
 
 MEMBERS = set("${host.names(Role.POSTGRESQL)}".split())
-# The states of a replica that follows the leader.
+# The states of a replica that is replicating from the leader.
 FOLLOWS = {"streaming"${host.platform().has("patroni", "3.0.4") ? "" : ", \"running\""}}
-# A replica refuses values lower than its leader's.
+# These settings can't be lower on a replica than on the leader.
 NOT_LESS_THAN_THE_LEADER = ("max_connections", "max_worker_processes", "max_wal_senders", "max_prepared_transactions",
                             "max_locks_per_transaction")
 
 # This file is created before a setting is lowered and removed after the leader has restarted.
 LEADER_FIRST = pathlib.Path("/var/lib/pg-ha/pending/leader-first")
-# Don't switch over to a member that lags by more than this. A planned switchover must not lose anything.
+# Don't switch over to a member that lags by more than this. A planned switchover must not lose any data.
 MOST_LAG = 16 * 1024 * 1024
 @if(host.tls())
 # Patroni requires a client certificate for changes.
 TRUST = ssl.create_default_context(cafile="${TlsFiles.AUTHORITY}")
 TRUST.load_cert_chain("${TlsFiles.HOST}")
-# The hosts of a cluster are not behind a proxy, whatever the environment says.
+# Connect to cluster hosts directly, ignoring any proxy settings in the environment.
 URLS = urllib.request.build_opener(urllib.request.ProxyHandler({}), urllib.request.HTTPSHandler(context=TRUST))
 @else
-# The hosts of a cluster are not behind a proxy, whatever the environment says.
+# Connect to cluster hosts directly, ignoring any proxy settings in the environment.
 URLS = urllib.request.build_opener(urllib.request.ProxyHandler({}))
 @endif
 
@@ -67,41 +67,41 @@ def ask(path, patch=None, address=CONFIG["restapi"]["connect_address"]):
         with URLS.open(request, timeout=10) as answer:
             return json.load(answer)
     except urllib.error.HTTPError as error:
-        sys.exit(f"Patroni at {address} answers {error.code} to {path}")
+        sys.exit(f"Patroni at {address} returned {error.code} for {path}")
     except OSError as error:
-        sys.exit(f"Patroni at {address} does not answer: {error}")
+        sys.exit(f"Patroni at {address} is not responding: {error}")
 
 
 def members():
-    """Returns the leader and the other members. Exits with the reason if the cluster isn't healthy."""
+    """Returns the leader and the other members. Exits with an error message if the cluster isn't healthy."""
     cluster = ask("/cluster")
     if cluster.get("pause"):
-        sys.exit("the cluster is in maintenance mode: run hactl resume to end that")
+        sys.exit("the cluster is in maintenance mode: run hactl resume to turn it off")
     found = {member["name"]: member for member in cluster["members"]}
     if set(found) != MEMBERS:
         sys.exit(f"the members are {sorted(found)}, expected {sorted(MEMBERS)}")
     leaders = [member for member in found.values() if member["role"] == "leader" and member["state"] == "running"]
     if len(leaders) != 1:
-        sys.exit("no member leads")
+        sys.exit("the cluster has no leader")
     others = [member for member in found.values() if member is not leaders[0]]
     for member in others:
         if (member["state"] not in FOLLOWS or member.get("timeline") != leaders[0]["timeline"]
                 or not isinstance(member.get("lag"), int)):
-            hint = "; to see why, run journalctl -u patroni there"
+            hint = ". To see why, run journalctl -u patroni there"
             if member["state"] == "starting":
-                hint = ("; it may replay WAL for a long time after a copy or a crash: see journalctl -u patroni there. "
-                        f"If nothing happens, its rewind was interrupted: run hactl reinit {CONFIG['scope']} {member['name']}")
-            sys.exit(f"{member['name']} does not follow {leaders[0]['name']}: it is {member['state']}{hint}")
+                hint = (". WAL replay can take a long time after cloning or a crash: see journalctl -u patroni there. "
+                        f"If there is no progress, pg_rewind was interrupted: run hactl reinit {CONFIG['scope']} {member['name']}")
+            sys.exit(f"{member['name']} is not replicating from {leaders[0]['name']}: its state is {member['state']}{hint}")
     standbys = ask("/patroni", address=f"{leaders[0]['host']}:${Ports.PATRONI}").get("replication", [])
     streaming = {standby["application_name"] for standby in standbys if standby["state"] == "streaming"}
     for member in others:
         if member["name"] not in streaming:
-            sys.exit(f"{member['name']} does not stream from {leaders[0]['name']}")
+            sys.exit(f"{member['name']} is not streaming from {leaders[0]['name']}")
     return leaders[0], others
 
 
 def at_work(copied):
-    """Returns whether a member is copying the leader or replaying WAL afterwards. Remembers the ones that copied."""
+    """Returns whether a member is being cloned or is replaying WAL afterwards. Records which members were cloned."""
     try:
         found = {member["name"]: member["state"] for member in ask("/cluster")["members"]}
     except SystemExit:
@@ -111,13 +111,14 @@ def at_work(copied):
 
 
 def replayed_from_archive():
-    """Returns the positions of members that are far behind and replay WAL that they didn't stream."""
+    """Returns the positions of members that are far behind and are replaying WAL from the archive."""
     try:
         behind = [member for member in ask("/cluster")["members"] if isinstance(member.get("lag"), int) and member["lag"] > 2 * MOST_LAG]
         found = [ask("/patroni", address=f"{member['host']}:${Ports.PATRONI}").get("xlog", {}) for member in behind]
     except SystemExit:
         return set()
-    # Until a member has streamed, Patroni reports its replay position as received.
+    # Until a member starts streaming, Patroni reports its replay position as the received
+    # position.
     return {wal.get("replayed_location") for wal in found if (wal.get("replayed_location") or 0) >= (wal.get("received_location") or 0)}
 
 
@@ -138,7 +139,7 @@ def settle(patience):
 
 
 def differences(wanted, present, names=()):
-    """Yields the name, current value and wanted value of each setting that differs."""
+    """Yields the name, current value and desired value of each setting that differs."""
     for key, value in wanted.items():
         now = present.get(key)
         if isinstance(value, dict):
@@ -148,7 +149,7 @@ def differences(wanted, present, names=()):
 
 
 def lower_and_higher(found):
-    """Returns the settings in NOT_LESS_THAN_THE_LEADER that are lowered and raised."""
+    """Returns which NOT_LESS_THAN_THE_LEADER settings are being lowered and which are being raised."""
     bound = [(name, int(value) - int(now)) for name, now, value in found
              if name.split(".")[-1] in NOT_LESS_THAN_THE_LEADER and now is not None]
     return [name for name, change in bound if change < 0], [name for name, change in bound if change > 0]
@@ -158,7 +159,7 @@ def candidate():
     leader, others = members()
     others = [member for member in others if not member.get("tags", {}).get("nofailover")]
     if not others:
-        sys.exit("every replica has the tag nofailover")
+        sys.exit("every replica has the nofailover tag")
     confirmed = [member for member in others if member["role"] == "sync_standby"]
     if ask("/config").get("synchronous_mode") and not confirmed:
         sys.exit("there is no synchronous standby at the moment, so no member can take over from " + leader["name"])
@@ -169,7 +170,7 @@ def candidate():
 
 
 def wanted_settings(present):
-    """Returns the file's settings. If they discard WAL, keeps any archiving that an administrator has set up in etcd."""
+    """Returns the file's settings. If the file does not configure WAL archiving, any custom archive settings in etcd are preserved."""
     wanted = CONFIG["bootstrap"]["dcs"]
     ours, theirs = wanted["postgresql"]["parameters"], present.get("postgresql", {}).get("parameters", {})
     command = theirs.get("archive_command") or "/bin/true"
@@ -196,8 +197,8 @@ def main(verb, *seconds):
         found = list(differences(wanted_settings(present), present))
         lower, higher = lower_and_higher(found)
         if lower and higher:
-            sys.exit(f"{', '.join(lower)} becomes lower and {', '.join(higher)} higher, which needs restarts in opposite orders. "
-                     "Change only one of them in the files and run site.yml. Then change the other and run it again")
+            sys.exit(f"lowering {', '.join(lower)} and raising {', '.join(higher)} require opposite restart orders. "
+                     "Make only one of these changes in the files and run site.yml. Then make the other change and run site.yml again")
         for name, now, value in found:
             print(f"{name}: {now} -> {value}" + (" (lower: the leader must restart first)" if name in lower else ""))
     elif verb == "apply":

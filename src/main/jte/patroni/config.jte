@@ -21,7 +21,9 @@ namespace: /service/
 name: ${host.yaml(host.name())}
 
 restapi:
-  # Requests that change the cluster need the password in /etc/patroni_env.conf${host.tls() ? " and a certificate from this CA" : ""}. Reading needs ${host.tls() ? "neither" : "none"}.
+  # Requests that change the cluster need the password in
+  # /etc/patroni_env.conf${host.tls() ? " and a certificate from this CA" : ""}. Read-only requests need
+  # ${host.tls() ? "neither" : "none"}.
   listen: ${host.probedEverywhere() ? "0.0.0.0" : host.address()}:${Ports.PATRONI}
   connect_address: ${host.address()}:${Ports.PATRONI}
   @if(host.tls())
@@ -41,12 +43,12 @@ ctl:
 
 
 @if(host.etcdV2())
-# Use the v2 API, because this Patroni version takes the leader lock through v3 without comparing it first. An outdated leader could take
-# the lock back, and the transactions committed meanwhile would be lost.
+# Use the v2 API. With v3, this Patroni version writes the leader lock without first checking its current value. A
+# former leader could take the lock back, and the transactions committed in the meantime would be lost.
 etcd:
 @else
-# Patroni 4.0.7 can mistake an election in etcd for a lost leader lock and then restarts PostgreSQL on a healthy leader. Fixed in
-# 4.0.9 and 4.1.3: see TROUBLESHOOTING.md.
+# Patroni 4.0.7 can mistake an etcd election for a lost leader lock and restart PostgreSQL on a healthy leader. The
+# bug is fixed in 4.0.9 and 4.1.3 (see TROUBLESHOOTING.md).
 etcd3:
 @endif
   hosts:
@@ -60,21 +62,24 @@ etcd3:
   @endif
 
 
-# Settings that all members share. Patroni keeps them in etcd, and site.yml updates them there from this file.
+# Settings that all members share. Patroni stores these settings in etcd, and site.yml updates them from this
+# file.
 bootstrap:
   dcs:
     @for(Value value : dynamic.failover())
     ${value.comment(4)}
     ${value.name()}: ${value.text()}
     @endfor
-    # If etcd can't be reached, the leader stays the leader while every other member confirms it.
+    # If etcd is unreachable, the leader keeps its role as long as every other member acknowledges
+    # it.
     failsafe_mode: true
     @for(Value value : dynamic.replication())
     ${value.comment(4)}
     ${value.name()}: ${value.text()}
     @endfor
     postgresql:
-      # A former leader rejoins by a rewind instead of a full copy. That needs the data checksums set in initdb below.
+      # A former leader rejoins using pg_rewind instead of a full clone. pg_rewind needs the data checksums that are
+      # enabled under initdb below.
       use_pg_rewind: true
       use_slots: true
       parameters:
@@ -86,12 +91,14 @@ bootstrap:
   - encoding: UTF8
   - locale: C.UTF-8
   - data-checksums
-  # Creates the application's role and database, once.
+  # Runs once to create the application's role and database.
   post_bootstrap: /etc/patroni/post_bootstrap.sh
 
 postgresql:
   @if(host.everyAddress())
-  # On every address, because ${host.plan().shape().entry().balanced() ? "packets from some load balancers keep its address as their destination" : "the VIP moves with the leader"}. pg_hba and the firewall restrict access.
+  # Listen on all addresses, because
+  # ${host.plan().shape().entry().balanced() ? "some load balancers forward packets without changing the destination address" : "the VIP moves with the leader"}.
+  # pg_hba and the firewall restrict access.
   listen: 0.0.0.0:${Ports.POSTGRESQL}
   @else
   listen: ${host.address()},127.0.0.1:${Ports.POSTGRESQL}
@@ -99,13 +106,16 @@ postgresql:
   connect_address: ${host.address()}:${Ports.POSTGRESQL}
   data_dir: ${host.postgresDataDir()}
   bin_dir: /usr/lib/postgresql/${host.platform().postgresql()}/bin
-  # Start copying to a new replica at once. Otherwise it waits for a spread checkpoint, which takes minutes.
+  # Start cloning a new replica immediately. Otherwise pg_basebackup waits for a spread checkpoint,
+  # which takes minutes.
   basebackup:
   - checkpoint: fast
   @if(rebuild.isAtItsFastest())
-  # The maximum for pg_basebackup. The rest of the ${rebuild.network()} between these hosts is left for etcd, replication and applications.
+  # This is the highest rate that pg_basebackup accepts. The rest of the ${rebuild.network()} between these hosts is
+  # left for etcd, replication and applications.
   @else
-  # Half of the ${rebuild.network()} between these hosts. The other half is left for etcd, replication and applications.
+  # Use half of the ${rebuild.network()} between these hosts. The other half is left for etcd, replication and
+  # applications.
   @endif
   - max-rate: ${rebuild.maxRate()}
   pgpass: /var/lib/postgresql/.pgpass-patroni
@@ -127,14 +137,16 @@ postgresql:
       sslmode: verify-full
       sslrootcert: ${TlsFiles.AUTHORITY}
       @endif
-  # If a second failover interrupts a rewind, PostgreSQL can't start with that data, and the next rewind may lack WAL. Without this
-  # setting the member would stay in "starting". With it, Patroni rebuilds the member after a failed rewind, even if the rewind only
-  # failed because you stopped Patroni (patroni, rewind.py, execute). So don't stop it while its log says "running pg_rewind".
+  # If a second failover interrupts a rewind, PostgreSQL can't start with that data, and the next rewind might be
+  # missing WAL. Without this setting, the member would be stuck in "starting". With it, Patroni rebuilds the member
+  # after any failed rewind, even one caused by stopping Patroni (patroni, rewind.py, execute). Don't stop Patroni
+  # while its log shows "running pg_rewind".
   remove_data_directory_on_rewind_failure: true
   parameters:
     unix_socket_directories: /var/run/postgresql
     @if(Reporting.isOn(host))
-    # Pause replay instead of cancelling reports. This host keeps the WAL meanwhile, and the leader's tables don't bloat.
+    # Pause replay instead of cancelling reports. WAL accumulates on this host during the pause, but the leader's
+    # tables don't bloat.
     max_standby_streaming_delay: ${Reporting.LONGEST}h
     max_standby_archive_delay: ${Reporting.LONGEST}h
     hot_standby_feedback: "off"
@@ -144,7 +156,8 @@ postgresql:
     ${value.name()}: ${value.yaml()}
     @endfor
   @if(host.addOns().backedUp())
-  # Build replicas from the repository, which keeps load off the leader. If it has no usable backup, copy the leader.
+  # Build replicas from the repository, which keeps load off the leader. If there is no usable backup, clone from the
+  # leader.
   create_replica_methods: [pgbackrest, basebackup]
   pgbackrest:
     command: /usr/local/sbin/pg-ha-restore replica
@@ -157,7 +170,7 @@ postgresql:
   pg_ident:
   - pooler postgres ${Pooler.AUTH_USER}
   @endif
-  # The first match wins. Connections that match no line are refused.
+  # The first match wins. Connections that match no line are rejected.
   pg_hba:
   @for(HbaRule rule : host.hba())
   # ${rule.because()}
@@ -167,7 +180,8 @@ postgresql:
 
 watchdog:
   @if(watchdog == Watchdog.NONE)
-  # Used if the host has a watchdog that the user postgres can open. This bundle doesn't load a driver.
+  # Patroni uses the watchdog if the host has one that the postgres user can open. This bundle doesn't
+  # load a driver.
   @else
   ${host.chosen("watchdog", Watchdog.CHOICE).comment(2)}
   @endif
@@ -177,7 +191,8 @@ watchdog:
 
 tags:
   @if(Reporting.isOn(host))
-  # The reporting replica lags on purpose. It never leads, isn't chosen to confirm commits, and gets no other readers.
+  # The reporting replica lags on purpose. This replica never becomes the leader or a synchronous standby, and serves
+  # only reports.
   @endif
   nofailover: ${Reporting.isOn(host)}
   noloadbalance: ${Reporting.isOn(host)}

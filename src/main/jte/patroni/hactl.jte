@@ -1,7 +1,7 @@
 #!/bin/sh
-# patronictl for this cluster, with the password of Patroni's REST API. Run as root: hactl list
+# Runs patronictl for this cluster with the Patroni REST API password. Run as root: hactl list
 set -eu
-# "su" without a dash doesn't set these.
+# "su" without a dash doesn't set these variables.
 export PATH="/usr/sbin:/sbin:$PATH"
 
 if [ "$(id -u)" -ne 0 ]; then

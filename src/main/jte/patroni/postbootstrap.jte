@@ -5,7 +5,7 @@
 # Patroni runs this once as postgres, on the first leader. "$1" is the connection string.
 set -eu
 
-# psql reads the password itself, so that it appears in no argument list and no log.
+# psql reads the password itself, so that the password never appears in a command line or log.
 psql -X -q -v ON_ERROR_STOP=1 -d "$1" <<'SQL'
 \set password `cat /etc/patroni/application_password`
 SET log_statement = 'none';
@@ -16,7 +16,8 @@ CREATE ROLE "${host.applicationUser()}" LOGIN PASSWORD :'password';
 CREATE DATABASE "${host.database()}" OWNER "${host.applicationUser()}";
 REVOKE ALL ON DATABASE "${host.database()}" FROM PUBLIC;
 @if(Extensions.names(host.plan()).contains("pg_stat_statements"))
--- Otherwise the extension's cleanup can delay Patroni's own query until it loses the lock (patroni/patroni#3646).
+-- Otherwise the extension's cleanup can delay Patroni's own query long enough to lose the leader lock
+-- (patroni/patroni#3646).
 ALTER ROLE postgres SET pg_stat_statements.track = 'none';
 @endif
 SQL

@@ -5,8 +5,8 @@
 @param dev.pghaadvisor.bundle.HostFiles host
 !{var assumed = host.view().plan().inventory();}
 @if(host.postgresql())
-# The empty cluster that the package creates is stopped later and left in place. A cluster with databases belongs to something else, and a
-# stopped one may, too.
+# The empty cluster that the package creates is stopped later and left in place. A cluster that contains databases
+# belongs to another application. A stopped cluster might contain databases too.
 if command -v pg_lsclusters >/dev/null; then
 	clusters=$(pg_lsclusters -h)
 	while read -r version name port status _; do
@@ -27,7 +27,7 @@ if command -v pg_lsclusters >/dev/null; then
 fi
 data=${host.view().postgresDataDir()}
 if [ ! -d "$claim" ] && [ -d "$data" ] && [ -n "$(ls -A "$data")" ]; then
-	complain "$data contains data from an earlier cluster: move it away if you may need it, or remove it"
+	complain "$data contains data from an earlier cluster: delete it, or move it elsewhere if you might need it"
 fi
 
 # Files for another major version would point Patroni at an empty or outdated data directory.
@@ -41,45 +41,49 @@ if [ "$purpose" != upgrade ]; then
 	fi
 fi
 
-# If the passwords differed from the cluster's, its members would refuse each other after the next restart. rotate.yml changes them on
-# all hosts, and marks a host with this file until it has finished there.
+# With mismatched passwords, members would reject each other after the next restart. To change passwords, use
+# rotate.yml. This marker file exists until rotate.yml has finished on this host.
 if [ -e /var/lib/pg-ha/pending/passwords ]; then
-	complain "a password change is not complete here: run ansible-playbook rotate.yml again to continue it"
+	complain "a password change is unfinished on this host: run ansible-playbook rotate.yml again to complete it"
 elif [ -e "$used/PG_VERSION" ] && [ -e /etc/patroni_env.conf ]; then
 	[ "$(sha256sum </etc/patroni_env.conf | cut -d' ' -f1)" = "$1" ] ||
-		complain "this host's cluster has other passwords: if this folder is from a new bundle, run sh prepare.sh --from OLD_DIR first; if you changed them in this folder, run ansible-playbook rotate.yml again"
+		complain "this host's cluster uses different passwords. If this folder is from a new bundle, run sh prepare.sh --from OLD_DIR first. If you changed the passwords in this folder, run ansible-playbook rotate.yml again"
 fi
 
-# The cluster's name, addresses and etcd can't change either: the members would keep the old ones until they restart.
+# The cluster name, addresses and etcd endpoints can't change either, because members would keep the old values until
+# they restart.
 if [ -e "$used/PG_VERSION" ] && [ -e /etc/patroni/config.yml ]; then
 	for line in 'scope: ${host.view().yaml(host.view().cluster())}' 'name: ${host.view().yaml(host.name())}' \
 		'connect_address: ${host.address()}:${Ports.PATRONI}'@for(Member member : host.view().members(Role.ETCD)) '- ${member.address()}:${Ports.ETCD_CLIENT}'@endfor; do
 		sed 's/^ *//' /etc/patroni/config.yml | grep -qxF -- "$line" ||
-			complain "this host belongs to another cluster (its config.yml has no '$line'): build a new one and move the data"
+			complain "this host belongs to another cluster (its config.yml has no '$line'): build a new cluster and move the data"
 	done
 fi
 
-# With strict memory accounting, a new thread of Patroni's API can hang forever. All checks then fail while the leader keeps its lock.
-# Patroni 4.0.8 and later start their threads early (patroni/patroni#3474). A host that already runs with it only gets a warning.
+# With strict memory accounting, a new thread in Patroni's API can hang forever. All checks then fail while the leader
+# keeps its lock.
+# Patroni 4.0.8 and later start their threads early (patroni/patroni#3474). If the cluster is already running with
+# this setting, only print a warning.
 if [ "$(sysctl -n vm.overcommit_memory 2>/dev/null)" = 2 ] &&
 	dpkg --compare-versions "$(echo "$found" | awk '$1 == "patroni" { print $2 }')" lt 4.0.8; then
-	strict="vm.overcommit_memory is 2 here. With that, the API of this Patroni version can hang, and no client reaches the leader: set it to 0"
+	strict="vm.overcommit_memory is 2 here. This setting can hang the API in this Patroni version, so that clients cannot reach the leader. Set vm.overcommit_memory to 0"
 	if [ -d "$claim" ]; then note "$strict"; else complain "$strict"; fi
 fi
 
-# The PostgreSQL settings assume this hardware. PostgreSQL can't start if its shared memory exceeds the host's RAM. It still runs with
-# slightly less RAM than assumed, so that is only a note. A host with 16 GB has about 15.5 GB for programs.
+# The PostgreSQL settings assume this hardware. PostgreSQL can't start if its shared memory exceeds the host's RAM.
+# PostgreSQL still runs with slightly less RAM than assumed, so that case only prints a note. A host with 16 GB has
+# about 15.5 GB of usable RAM.
 advice="enter the size of the smallest database host in the advisor and regenerate the files"
 memory=$(awk '$1 == "MemTotal:" { print int($2 / 1024) }' /proc/meminfo)
 cores=$(nproc)
 disk=$(df -Pm "$(for path in /var/lib/postgresql /var/lib; do [ ! -d $path ] || { echo $path; break; }; done)" | awk 'END { print $2 }')
 if [ "$memory" -lt ${HugePages.sharedMemory(host.view().plan())} ]; then
-	complain "this host has $memory MB of RAM, and PostgreSQL needs ${HugePages.sharedMemory(host.view().plan())} MB to start, because its settings assume ${assumed.databaseMemoryGb()} GB: $advice"
+	complain "this host has $memory MB of RAM, but PostgreSQL needs ${HugePages.sharedMemory(host.view().plan())} MB to start. Its settings assume ${assumed.databaseMemoryGb()} GB: $advice"
 elif [ "$memory" -lt ${assumed.databaseMemoryGb() * 1024 * 9 / 10} ]; then
-	note "this host has $memory MB of RAM, and the PostgreSQL settings assume ${assumed.databaseMemoryGb()} GB: $advice, or the kernel may kill PostgreSQL under load"
+	note "this host has $memory MB of RAM, but the PostgreSQL settings assume ${assumed.databaseMemoryGb()} GB: $advice, or the kernel might kill PostgreSQL under load"
 fi
 [ "$cores" -ge ${assumed.databaseCores()} ] ||
-	note "this host has $cores cores, and the PostgreSQL settings assume ${assumed.databaseCores()}: $advice"
+	note "this host has $cores cores, but the PostgreSQL settings assume ${assumed.databaseCores()}: $advice"
 [ "$disk" -ge ${assumed.walDiskGb() * 1024 * 9 / 10} ] ||
-	note "the disk for /var/lib/postgresql has $disk MB, and the PostgreSQL settings assume ${assumed.walDiskGb()} GB for WAL alone: $advice, or WAL can fill the disk and stop the leader"
+	note "the disk for /var/lib/postgresql has $disk MB, but the PostgreSQL settings assume ${assumed.walDiskGb()} GB for WAL alone: $advice, or WAL can fill the disk and stop the leader"
 @endif

@@ -5,7 +5,7 @@
 
     systemctl stop patroni && rm -r ${cluster.dataDir()}
 
-On each etcd host, as root, because etcd remembers the cluster, too:
+Also remove the cluster's state from etcd. On each etcd host, as root:
 
     systemctl stop etcd && rm -r /var/lib/etcd/${cluster.name()}/member
 
@@ -13,6 +13,6 @@ Then run `ansible-playbook site.yml` on your machine.${cluster.addOns().backedUp
 
 To use the hosts for something else, clean them up instead:
 
-1. Stop and disable the services that the host has: `systemctl disable --now patroni etcd${cluster.keepalived() ? " keepalived" : ""}${cluster.direct() ? "" : " haproxy"} pg-ha-firewall pg-ha-etcd-yield.timer${cluster.tls() ? " pg-ha-certificates.timer" : ""}`, and any others that `topology.json` lists.
+1. Stop and disable whichever of these services are installed: `systemctl disable --now patroni etcd${cluster.keepalived() ? " keepalived" : ""}${cluster.direct() ? "" : " haproxy"} pg-ha-firewall pg-ha-etcd-yield.timer${cluster.tls() ? " pg-ha-certificates.timer" : ""}`, and any others that `topology.json` lists.
 2. Remove `/etc/pg-ha`, `/var/lib/pg-ha` and the files listed in `topology.json`.
 3. Run `systemctl unmask postgresql@.service` and `systemctl daemon-reload`.

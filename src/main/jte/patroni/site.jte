@@ -1,12 +1,12 @@
 @import dev.pghaadvisor.plan.network.Urls
 @import dev.pghaadvisor.bundle.TlsFiles
 @param dev.pghaadvisor.bundle.Cluster cluster
-- name: Check whether etcd remembers an earlier cluster
+- name: Check whether etcd still contains an earlier cluster
   hosts: etcd[0]
   any_errors_fatal: true
   gather_facts: false
   tasks:
-    - name: Ask etcd for a cluster of this name
+    - name: Look up the cluster name in etcd
       ansible.builtin.command:
         @if(cluster.etcdV2())
         argv: [curl, --noproxy, "*", -fsS, -m, "5"@if(cluster.tls()), --cacert, ${TlsFiles.ETCD_AUTHORITY}, --cert, ${TlsFiles.ETCD}@endif, "${cluster.urls().etcd(Urls.LOOPBACK)}/v2/keys/service/{{ topology.cluster }}/initialize"]
@@ -21,7 +21,8 @@
       ansible.builtin.assert:
         that: remembered.stdout == "" or groups.postgresql | map('extract', hostvars, ['born', 'stat', 'exists']) | select | length > 0
         fail_msg: >-
-          etcd remembers a cluster {{ topology.cluster }}, but none of these hosts has its data. Patroni would wait for it forever.
+          etcd still contains the cluster {{ topology.cluster }}, but none of these hosts has its data. Patroni would
+          wait for that data forever.
           If the data is gone for good, follow "Start over" in OPERATIONS.md.
         quiet: true
 
@@ -42,7 +43,7 @@
       changed_when: started.stdout != ""
       when: running.rc != 0
 
-    - name: Wait until PostgreSQL runs or is being copied from the leader
+    - name: Wait until PostgreSQL is running or is being cloned from the leader
       ansible.builtin.uri:
         url: "${cluster.urls().patroni("{{ here.address }}")}/patroni"
         use_proxy: false
@@ -51,7 +52,8 @@
         @endif
         status_code: [200, 503]
       register: answer
-      # A member that already has data may replay WAL for a long time. Clients don't have to wait for that.
+      # A member that already has data might replay WAL for a long time. Clients don't have to wait for
+      # the replay.
       until: (answer.json | default({})).state | default('') in ['running', 'creating replica'] + (['starting'] if born.stat.exists else [])
       retries: 300
       delay: 2
@@ -62,7 +64,7 @@
   gather_facts: false
   tasks: *patroni
 
-- name: Keep clients out of a new cluster until its replicas follow
+- name: Keep clients out of a new cluster until its replicas are streaming
   hosts: postgresql[0]
   any_errors_fatal: true
   gather_facts: false

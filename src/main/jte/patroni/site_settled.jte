@@ -4,7 +4,7 @@
   any_errors_fatal: true
   gather_facts: false
   tasks:
-    # The wait is short if nothing was started. It continues for as long as a new replica copies the leader.
+    # The wait is short if nothing was started. The timeout is extended while a new replica is being cloned.
     - name: Wait until the cluster is healthy
       ansible.builtin.command: "/usr/local/sbin/pg-ha-cluster settled {{ newly | ternary(300, 30) }}"
       vars:
@@ -19,7 +19,7 @@
   any_errors_fatal: true
   gather_facts: false
   tasks:
-    # Settings that the files don't name stay as they are.
+    # Settings that aren't in the files are left unchanged.
     - name: Compare the settings in etcd with the files
       ansible.builtin.command: /usr/local/sbin/pg-ha-cluster differences
       register: settings
@@ -41,7 +41,8 @@
         path: /var/lib/pg-ha/pending/leader-first
       register: lower
 
-    # A replica refuses lower values than its leader's, so the leader restarts first. Its sessions end, and it is back within seconds.
+    # These settings can't be lower on a replica than on the leader, so the leader restarts first. The restart
+    # closes all sessions and takes a few seconds.
     - name: Restart the leader without a switchover
       when: lower.stat.exists
       block:
@@ -54,7 +55,7 @@
           ansible.builtin.command: /usr/local/sbin/hactl restart {{ topology.cluster }} {{ leader.stdout }} --role leader --force
           changed_when: true
 
-        - name: Wait until no restart is pending there
+        - name: Wait until no restart is pending on the leader
           ansible.builtin.command: /usr/local/sbin/pg-ha-cluster waits
           delegate_to: "{{ leader.stdout | default(inventory_hostname, true) }}"
           register: waits
@@ -63,7 +64,7 @@
           delay: 2
           changed_when: false
 
-        - name: Mark this as done
+        - name: Mark the leader restart as done
           ansible.builtin.file:
             path: /var/lib/pg-ha/pending/leader-first
             state: absent
@@ -105,10 +106,10 @@
       register: waits
       changed_when: false
 
-    - name: Restart a replica that needs it
+    - name: Restart the replica if needed
       when: waits.stdout == "replica"
       block:
-        - name: Continue only while the cluster is healthy
+        - name: Continue only if the cluster is healthy
           ansible.builtin.command: /usr/local/sbin/pg-ha-cluster healthy
           register: healthy
           until: healthy.rc == 0
@@ -155,8 +156,8 @@
             --candidate {{ candidate.stdout }} --force
           changed_when: true
 
-        # hactl also succeeds if Patroni refused the switchover.
-        - name: Wait until that member leads a healthy cluster
+        # hactl exits successfully even if Patroni rejects the switchover.
+        - name: Wait until the candidate is the leader and the cluster is healthy
           ansible.builtin.command: /usr/local/sbin/pg-ha-cluster leader
           register: leader
           until: leader.rc == 0 and leader.stdout == candidate.stdout

@@ -3,8 +3,8 @@
 @param HostView host
 #!/bin/sh
 # Validates a Patroni configuration file before it is used: pg-ha-patroni-check FILE
-# Ignored complaints: etcd isn't reachable, because it may not have started yet@if(!host.platform().has("patroni", "4.0")); a port is in use, because Patroni may be
-# running; bootstrap.pg_hba is missing, because postgresql.pg_hba is used from the start@endif.
+# Ignores an unreachable etcd, which might not have started yet@if(!host.platform().has("patroni", "4.0")). Ignores a port in use, because Patroni might be
+# running. Ignores a missing bootstrap.pg_hba, because postgresql.pg_hba is used from the start@endif.
 set -u
 
 @if(!host.platform().has("patroni", "4.0"))
@@ -19,7 +19,7 @@ if [ -n "$complaints" ]; then
 fi
 @for(String library : Extensions.names(host.plan()))
 if [ ! -f /usr/lib/postgresql/${host.platform().postgresql()}/lib/${library}.so ]; then
-	echo "PostgreSQL wouldn't start without ${library}.so: enter it as ${library}=PACKAGE and regenerate the files" >&2
+	echo "PostgreSQL wouldn't start without ${library}.so: enter the library as ${library}=PACKAGE and regenerate the files" >&2
 	exit 1
 fi
 @endfor

@@ -6,7 +6,7 @@
   hosts: postgresql
   gather_facts: false
   tasks:
-    - name: Ask Patroni for the members
+    - name: Get the member list from Patroni
       ansible.builtin.uri:
         url: "${cluster.urls().patroni("{{ here.address }}")}/cluster"
         use_proxy: false
@@ -23,13 +23,13 @@
       failed_when: cluster.status != 200
       @endif
 
-    - name: Get the health of the cluster
+    - name: Check cluster health
       ansible.builtin.command: /usr/local/sbin/pg-ha-cluster healthy
       register: healthy
       changed_when: false
       failed_when: false
 
-    - name: One member leads and the others stream from it
+    - name: There is one leader and all replicas are streaming
       ansible.builtin.assert:
         that: healthy.rc == 0
         fail_msg: "{{ healthy.stderr }}"
@@ -53,7 +53,7 @@
       changed_when: false
       failed_when: false
 
-    - name: PostgreSQL needs no restart
+    - name: PostgreSQL does not need a restart
       ansible.builtin.assert:
         that: waits.rc == 0 and waits.stdout == ""
         fail_msg: "PostgreSQL on this host needs a restart. Run site.yml. {{ waits.stderr }}"
@@ -64,7 +64,7 @@
     - name: Synchronous standbys confirm every write
       ansible.builtin.assert:
         that: cluster.json.members | selectattr('role', 'equalto', 'sync_standby') | length == ${cluster.plan().synchronous().nodeCount()}
-        fail_msg: Too few synchronous standbys confirm writes at the moment. See hactl list.
+        fail_msg: Too few synchronous standbys are confirming writes. See hactl list.
         quiet: true
     @endif
     @if(pages.isPresent())
@@ -75,12 +75,13 @@
       register: pages
       changed_when: false
 
-    # Not an error, because PostgreSQL works without them, too.
+    # Only warn, because PostgreSQL also works without huge pages.
     - name: Warn if PostgreSQL does not use huge pages
       ansible.builtin.debug:
         msg: >-
-          PostgreSQL on this host does not use huge pages. The kernel has {{ pages.stdout_lines[0] }} of the ${pages.get().count()} that were
-          requested. If it has all of them, restart PostgreSQL. If not, reboot the host. On the leader, switch over first.
+          PostgreSQL on this host is not using huge pages. The kernel has reserved {{ pages.stdout_lines[0] }} of
+          the ${pages.get().count()} requested pages. If all pages are reserved, restart PostgreSQL. If not, reboot
+          the host. On the leader, switch over first.
       when: pages.stdout_lines[0] | int - pages.stdout_lines[1] | int + pages.stdout_lines[2] | int < ${pages.get().buffers()}
     @endif
 
@@ -97,7 +98,7 @@
     - name: Patroni reports the right leader
       ansible.builtin.assert:
         that: (primary.status == 200) == (leader == inventory_hostname)
-        fail_msg: "{{ leader }} is the leader, but Patroni on this host answers {{ primary.status }} to /primary."
+        fail_msg: "{{ leader }} is the leader, but Patroni on this host returns {{ primary.status }} for /primary."
         quiet: true
       vars:
         leader: "{{ (cluster.json.members | selectattr('role', 'equalto', 'leader') | first).name }}"

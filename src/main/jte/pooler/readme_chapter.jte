@@ -5,17 +5,17 @@
 !{var pools = new Pools(cluster.plan());}
 ## Connection pooler
 
-PgBouncer runs on every database host, in ${cluster.addOns().pooler().id()} mode. Port ${cluster.writePort()} goes through PgBouncer, and port ${cluster.plan().unpooled().port()} goes directly to the leader${cluster.direct() && cluster.plan().balancer() != null ? " if you add a listener for it" : ""}. Both use the same roles, passwords and subnets.${cluster.direct() ? "" : " Reads on port " + Ports.HAPROXY_READ + " aren't pooled."}
+PgBouncer runs on every database host, in ${cluster.addOns().pooler().id()} mode. Port ${cluster.writePort()} goes through PgBouncer, and port ${cluster.plan().unpooled().port()} goes directly to the leader${cluster.direct() && cluster.plan().balancer() != null ? " if you add a listener for it" : ""}. Both ports use the same roles, passwords and subnets.${cluster.direct() ? "" : " Reads on port " + Ports.HAPROXY_READ + " aren't pooled."}
 
-- **Limits:** ${Pools.CLIENTS} clients, and ${pools.size()} PostgreSQL connections for each pair of role and database. Other clients wait for up to two minutes. To see whether clients are waiting, run `pg-ha-pooler console -c 'SHOW POOLS'` on the leader and look at `cl_waiting`.
+- **Limits:** ${Pools.CLIENTS} clients, and ${pools.size()} PostgreSQL connections per role and database pair. Other clients wait for up to two minutes. To see whether clients are waiting, run `pg-ha-pooler console -c 'SHOW POOLS'` on the leader and look at `cl_waiting`.
 @if(pools.perTransaction())
 - **Use the direct port** for migrations, `pg_dump`, `LISTEN`, `SET`, temporary tables and session-level advisory locks. Through the pooler, each transaction can get a different connection. `SET LOCAL` works.
 - **Prepared statements** ${cluster.platform().recentPgBouncer() ? "from drivers work, but the SQL command `PREPARE` doesn't" : "don't work with this PgBouncer version. The [pgjdbc connection string](INSTALL.md#connect-your-applications) turns them off"}.
 @endif
 - **`unsupported startup parameter`:** remove `options` or `currentSchema` from the connection string. Set the value for the role instead, with `ALTER ROLE ... SET`.
-- **If PgBouncer crashes or freezes,** it is restarted, and its clients must reconnect. If it stays down on the leader, ${cluster.direct() && cluster.keepalived() ? "the VIP leaves that host and " : ""}`pg-ha-pooler.service` switches over. This also happens after `systemctl stop pgbouncer`. If no replica can take over, ${cluster.direct() && cluster.keepalived() ? "both ports of the VIP are" : "the pooled port is"} down until PgBouncer is back.
+- **If PgBouncer crashes or freezes,** it is restarted, and its clients must reconnect. If PgBouncer stays down on the leader, ${cluster.direct() && cluster.keepalived() ? "the VIP leaves that host and " : ""}`pg-ha-pooler.service` switches over. `systemctl stop pgbouncer` also triggers a switchover. If no replica can take over, ${cluster.direct() && cluster.keepalived() ? "both ports of the VIP are" : "the pooled port is"} down until PgBouncer is back.
 @if(pools.askedByDrivers())
-- **Keep `target_session_attrs` or `targetServerType`** in your connection strings. A replica's pooler serves reads, and these settings keep writers away from it.
+- **Keep `target_session_attrs` or `targetServerType`** in your connection strings. These settings stop writers from connecting to a replica's read-only pooler.
 @endif
 - **Without Ansible:** after you add the pooler or a database to a running cluster, run `pg-ha-pooler setup` on the leader.
-- **To remove PgBouncer,** move the applications to the direct port and install a bundle without it. Then run `systemctl disable --now pg-ha-pooler pgbouncer` on each database host.
+- **To remove PgBouncer,** move the applications to the direct port and install a bundle without PgBouncer. Then run `systemctl disable --now pg-ha-pooler pgbouncer` on each database host.

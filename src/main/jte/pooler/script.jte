@@ -7,9 +7,9 @@
 @param HostView host
 @param Pools pools
 #!/bin/sh
-# Operates PgBouncer on this host. Run as root:
+# Manages PgBouncer on this host. Run as root:
 #   pg-ha-pooler console [OPTION...]    opens the admin console with psql, for example with -c 'SHOW POOLS'
-#   pg-ha-pooler answers ADDRESS        succeeds if the PgBouncer at that address answers
+#   pg-ha-pooler answers ADDRESS        succeeds if the PgBouncer at that address responds
 #   pg-ha-pooler setup                  on the leader: creates the role and the function for auth_query
 #   pg-ha-pooler watch                  runs as pg-ha-pooler.service
 set -eu
@@ -20,13 +20,14 @@ sql() {
 	if [ "$(id -un)" = postgres ]; then psql -X "$@"; else setpriv --reuid=postgres --regid=postgres --init-groups --reset-env psql -X "$@"; fi
 }
 
-# Sends a GSSENCRequest, which PgBouncer declines with one byte and doesn't log. An open port alone would hide a frozen process.
+# Sends a GSSENCRequest, which PgBouncer declines with one byte and doesn't log. A simple port check wouldn't detect a
+# frozen process.
 answers() {
 	# shellcheck disable=SC2016 # bash expands it
 	timeout 2 bash -c 'exec 3<>"/dev/tcp/$0/${Ports.PGBOUNCER}" && printf "\0\0\0\10\4\322\26\60" >&3 && read -rn1 <&3' "$1" 2>/dev/null
 }
 
-# The function hides roles with superuser or replication privileges, and expired passwords (CVE-2025-2291).
+# The SQL function excludes superusers, replication roles and roles with expired passwords (CVE-2025-2291).
 setup() {
 	for database; do
 		sql -Atq -v ON_ERROR_STOP=1 -d postgres -v database="$database" <<'SQL'
@@ -71,7 +72,8 @@ switch_over() {
 }
 
 @if(pools.askedByDrivers())
-# Keeps the port closed while PostgreSQL is down or stopping. PgBouncer would make drivers wait instead of trying the next host.
+# Keeps the port closed while PostgreSQL is down or stopping. Otherwise drivers would wait on PgBouncer instead of
+# trying the next host.
 closed=
 follow_postgresql() {
 	pidfile=${host.postgresDataDir()}/postmaster.pid
@@ -98,12 +100,12 @@ watch() {
 		follow_postgresql || continue
 		@endif
 		if [ -e ${host.postgresDataDir()}/standby.signal ]; then
-			[ "$role" != leader ] || restart "this host no longer leads, so its clients must reconnect"
+			[ "$role" != leader ] || restart "this host is no longer the leader, so its clients must reconnect"
 			role=replica
 		elif [ "$role" != leader ] && [ "$(sql -Atc 'SELECT pg_is_in_recovery()' 2>/dev/null)" = f ]; then
 			@if(pools.askedByDrivers())
-			# PgBouncer keeps reporting in_hot_standby as it was at its first login, and libpq uses that value to choose a host.
-			[ -z "$role" ] || restart "this host leads now"
+			# PgBouncer caches in_hot_standby from its first server connection, and libpq uses that value to choose a host.
+			[ -z "$role" ] || restart "this host is now the leader"
 			@endif
 			role=leader
 		fi

@@ -4,8 +4,8 @@
 @if(cluster.tls())
 
 
-    # A new certificate marks only Patroni for a reload.
-    - name: Reload PgBouncer if its certificate may have changed
+    # Installing a new certificate only schedules a reload for Patroni.
+    - name: Reload PgBouncer if its certificate might have changed
       ansible.builtin.command:
         cmd: systemctl reload pgbouncer.service
         removes: /var/lib/pg-ha/pending/reload:patroni.service

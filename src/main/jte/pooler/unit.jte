@@ -1,5 +1,5 @@
 @template.bundle.restart(wait = "100ms")
 # One file descriptor for each client and each server connection.
 LimitNOFILE=65536
-# PgBouncer waits for open transactions when it stops, and accepts no new ones meanwhile.
+# During shutdown, PgBouncer waits for open transactions and doesn't accept new ones.
 TimeoutStopSec=5

@@ -1,15 +1,18 @@
-# Limits this program to what it needs, in case an attacker takes it over. Changes take effect when the service restarts. The
-# ExecStartPre with a "+" in pg-ha.conf isn't restricted.
+# Restricts this service to the access it needs, in case it is compromised. Changes take effect when the service
+# restarts. The ExecStartPre with a "+" in pg-ha.conf isn't restricted.
 [Service]
-# No extra privileges through setuid programs or file capabilities, even for the programs it starts.
+# The service and its child processes can't gain privileges through setuid programs or file
+# capabilities.
 NoNewPrivileges=yes
-# Read-only access to the system, except for ReadWritePaths below.
+# The file system is read-only, except for ReadWritePaths below.
 ProtectSystem=strict
 ProtectHome=yes
 PrivateTmp=yes
-# No access to disks and other hardware, only to /dev/null, /dev/urandom and similar.
+# Block access to disks and other hardware. Pseudo-devices such as /dev/null and /dev/urandom
+# remain available.
 PrivateDevices=yes
-# No changes to kernel settings, modules, cgroups, clock or hostname, and no access to the kernel log.
+# The service can't change kernel settings, modules, cgroups, the clock or the hostname, and can't
+# read the kernel log.
 ProtectKernelTunables=yes
 ProtectKernelModules=yes
 ProtectKernelLogs=yes
@@ -18,13 +21,15 @@ ProtectClock=yes
 ProtectHostname=yes
 # Hide other users' processes in /proc.
 ProtectProc=invisible
-# Block ways to escape these restrictions or to attack the kernel. Servers don't need them.
+# Block features that could be used to escape these restrictions or attack the kernel. Servers
+# don't need these features.
 LockPersonality=yes
 MemoryDenyWriteExecute=yes
 RestrictNamespaces=yes
 RestrictRealtime=yes
 RestrictSUIDSGID=yes
 SystemCallArchitectures=native
-# Allow the system calls that services usually need. Others return an error instead of killing the program.
+# Allow the system calls that services usually need. Other calls return an error instead of killing the
+# program.
 SystemCallFilter=@system-service
 SystemCallErrorNumber=EPERM

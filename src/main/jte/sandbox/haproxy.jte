@@ -1,8 +1,9 @@
-# HAProxy's PID file and master socket are in /run itself.
+# HAProxy's PID file and master socket are directly in /run.
 ReadWritePaths=/run
 # The admin socket is in /run/haproxy, which belongs to this group. With its capabilities dropped, root needs the group to write there.
 SupplementaryGroups=haproxy
-# HAProxy starts as root and switches to the user haproxy. Its master stops old workers after a reload.
+# HAProxy starts as root and switches to the haproxy user. The master process stops old workers after a
+# reload.
 CapabilityBoundingSet=CAP_SETUID CAP_SETGID CAP_KILL
-# INET is for sessions and checks. UNIX is for the journal, its own sockets and systemd.
+# INET is for sessions and checks. UNIX is for the journal, HAProxy's own sockets and systemd.
 RestrictAddressFamilies=AF_INET AF_INET6 AF_UNIX

@@ -7,11 +7,11 @@
 @param HostView host
 @param List<Certificate> certificates
 #!/bin/sh
-# Checks the certificates of this host. Run as root:
-#   pg-ha-certificates          fails with the reason if a certificate has expired, isn't from this cluster's CAs, isn't valid for
-#                               this host, doesn't match its key, or is readable by every user; lists those that expire within 30 days
-#   pg-ha-certificates soon     also fails for the ones that expire within 30 days; pg-ha-certificates.timer runs this daily
-#   pg-ha-certificates shown    also checks that the services use them, because some keep an old certificate until they are reloaded
+# Checks this host's certificates. Run as root:
+#   pg-ha-certificates          fails if a certificate is expired, untrusted, world-readable or invalid for this host,
+#                               or doesn't match its key. Also lists certificates that expire within 30 days
+#   pg-ha-certificates soon     also fails if a certificate expires within 30 days. Run daily by pg-ha-certificates.timer
+#   pg-ha-certificates shown    also checks that each service uses its current certificate, since some need a reload first
 set -u
 
 verb=@raw${1:-}@endraw
@@ -22,7 +22,7 @@ complain() {
 	status=1
 }
 
-# A certificate that is still valid.
+# Warns about a certificate that is still valid but expires soon.
 tell() {
 	echo "$*"
 	[ "$verb" != soon ] || status=1
@@ -74,7 +74,7 @@ shows() {
 	there=$(timeout 5 openssl s_client -connect "${host.address()}:$port" "$@" </dev/null 2>/dev/null |
 		openssl x509 -noout -fingerprint -sha256 2>&1)
 	[ "$there" = "$(openssl x509 -in "$file" -noout -fingerprint -sha256)" ] ||
-		complain "the service on port $port does not use the certificate in $file: reload it"
+		complain "the service on port $port does not use the certificate in $file: reload the service"
 }
 
 @for(Certificate certificate : certificates)

@@ -3,12 +3,14 @@
 @import dev.pghaadvisor.plan.network.Urls
 @param HostView host
 #!/bin/sh
-# etcdctl for this cluster, with the client certificate that etcd requires. Run as root: pg-ha-etcdctl endpoint health --cluster
+# Runs etcdctl for this cluster, with the client certificate that etcd requires. Run as root: pg-ha-etcdctl endpoint
+# health --cluster
 set -eu
 
-# Never use a proxy between the hosts of the cluster, even if the environment sets one.
+# Never use a proxy between cluster hosts, even if the environment sets one.
 export NO_PROXY='*'
-# These variables may be set for another cluster, and etcdctl refuses a flag whose variable is also set.
+# These variables might be set for another cluster, and etcdctl rejects a flag whose variable is also
+# set.
 for name in $(env | sed -n 's/^\(ETCDCTL_[A-Z_]*\)=.*/\1/p'); do
 	unset "$name"
 done

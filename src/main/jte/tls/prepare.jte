@@ -3,9 +3,11 @@
 @import dev.pghaadvisor.bundle.PlacedFile
 @import dev.pghaadvisor.bundle.TlsFiles
 @param dev.pghaadvisor.bundle.Cluster cluster
-# There are two CAs. "ca" signs for PostgreSQL and Patroni on every host. "etcd-ca" signs only for etcd's members and for Patroni as
-# their client, because a client that can write to etcd controls the cluster. secrets/NAME.pem has the key and certificate of the CA
-# that signs, NAME.next.pem of its successor, and NAME.old.pem of its predecessor. NAME.crt has the roots that hosts trust: all three.
+# There are two CAs. The first, "ca", signs the PostgreSQL and Patroni certificates. The second, "etcd-ca", signs only
+# etcd's member certificates and Patroni's etcd client certificates. The CAs are separate because any client that can
+# write to etcd controls the cluster. The active CA's key and certificate are in secrets/NAME.pem. Its successor is in
+# NAME.next.pem and its predecessor in NAME.old.pem. Hosts trust NAME.crt, which contains the root certificates of all
+# three generations.
 
 # If certificates are signed elsewhere, there is no ca.pem, and hosts trust requests/ca.crt.
 elsewhere=
@@ -19,7 +21,8 @@ if [ "$verb" = --csr ] || [ -n "$underway" ] || [ -e requests/ca.crt ]; then
 	elsewhere=yes
 fi
 
-# exists FILES: succeeds if one of them exists. An interrupted step can be repeated, however far it got.
+# exists FILES: succeeds if any of the files exists. An interrupted step can be repeated, however far it
+# got.
 exists() {
 	for file; do
 		[ ! -e "$file" ] || return 0
@@ -32,7 +35,8 @@ elif [ "$verb" = --drop-ca ] && ! exists secrets/*ca.old.pem && exists secrets/*
 	die "the new CAs are not in use yet: run renew.yml -e ca=use first"
 fi
 
-# root_of FILE: the last certificate of a chain. issuers_of FILE: those before it. A CA made by this script has none.
+# root_of FILE: prints the last certificate in a chain. issuers_of FILE: prints the intermediate certificates. A CA
+# created by this script has no intermediates.
 root_of() {
 	awk '/BEGIN CERT/ { text = "" } { text = text $0 "\n" } /END CERT/ { last = text } END { printf "%s", last }' "$1"
 }
@@ -46,13 +50,14 @@ new_authority() {
 		cat "$yours/ca.key" "$yours/ca.crt" >"$1.new"
 		[ "$(openssl pkey -in "$1.new" -pubout)" = "$(openssl x509 -in "$1.new" -noout -pubkey)" ] || {
 			rm "$1.new"
-			die "$yours/ca.key is not the key of the first certificate in $yours/ca.crt"
+			die "$yours/ca.key does not match the first certificate in $yours/ca.crt"
 		}
 		mv "$1.new" "$1"
 		return
 	fi
 	openssl genpkey -algorithm EC -pkeyopt ec_paramgen_curve:P-256 -out "$1.new"
-	# An empty configuration, because OpenSSL 1.1.1 would add the CA extensions from its openssl.cnf to those given here.
+	# Use an empty configuration, because OpenSSL 1.1.1 would add the CA extensions from its openssl.cnf to those given
+	# here.
 	printf '[req]\ndistinguished_name = none\n[none]\n' | openssl req -config /dev/stdin -x509 -new -key "$1.new" -sha256 -days 3650 -subj "/O=${cluster.name()}/CN=$2 $(openssl rand -hex 4)" \
 		-addext basicConstraints=critical,CA:TRUE,pathlen:0 -addext keyUsage=critical,keyCertSign,cRLSign \
 		-addext subjectKeyIdentifier=hash -out "$1.certificate"
@@ -70,7 +75,7 @@ signed_all() {
 	rm "secrets/$1.now"
 }
 
-# authority NAME FILES: creates the CA, or takes the next step of its replacement.
+# authority NAME FILES: creates the CA, or performs the next step in replacing it.
 authority() {
 	if [ -n "$old" ] && [ ! -e "secrets/$1.pem" ]; then
 		for file in "$1.next.pem" "$1.old.pem" "$1.pem"; do
@@ -84,14 +89,14 @@ authority() {
 		return
 	fi
 	if [ ! -e "secrets/$1.pem" ]; then
-		# Hosts don't trust a new CA yet and would refuse each other.
+		# Hosts don't trust a new CA yet and would reject each other.
 		! exists "secrets/$1.crt" "@raw${old:-.}@endraw/secrets/$1.crt" ||
 			die "secrets/$1.pem, the key of this cluster's CA, is missing: restore it"
 		new_authority "secrets/$1.pem" "${cluster.name()} $1"
 	elif [ "$verb" = --new-ca ] ||
 		{ [ "$verb" = --ca ] && [ "$1" = ca ] && ! cat "$yours/ca.key" "$yours/ca.crt" | cmp -s - secrets/ca.pem; }; then
 		[ -e "secrets/$1.next.pem" ] || new_authority "secrets/$1.next.pem" "${cluster.name()} $1"
-		echo "secrets/$1.next.pem is trusted from now on but does not sign yet: next, run renew.yml -e ca=use"
+		echo "secrets/$1.next.pem is now trusted but not yet used for signing: next, run renew.yml -e ca=use"
 	elif [ "$verb" = --use-ca ] && [ -e "secrets/$1.next.pem" ]; then
 		cp "secrets/$1.pem" "secrets/$1.old.pem"
 		mv "secrets/$1.next.pem" "secrets/$1.pem"
@@ -105,7 +110,8 @@ authority() {
 	mv "secrets/$1.new" "secrets/$1.crt"
 }
 
-# fits FILE AUTHORITY NAMES: succeeds if the certificate is valid for these names and passes the checks that hosts make.
+# fits FILE AUTHORITY NAMES: succeeds if the certificate is valid for these names and passes the same checks that the
+# hosts run.
 fits() {
 	for purpose in sslserver sslclient; do
 		refused=$(openssl verify -x509_strict -purpose "$purpose" -untrusted "$1" -CAfile "secrets/$2.crt" "$1" 2>&1) || return 1
@@ -122,7 +128,8 @@ fits() {
 	done
 }
 
-# request HOST FILE NAMES: creates a key, which stays here, and a request; installs the signed certificate once it is there.
+# request HOST FILE NAMES: creates a local key and a signing request. Installs the signed certificate once it is
+# available.
 request() {
 	mkdir -p requests
 	key=secrets/$1.key
@@ -136,22 +143,25 @@ request() {
 	fi
 	cat "$key" "$signed" >"$2.new"
 	[ "$(openssl pkey -in "$key" -pubout)" = "$(openssl x509 -in "$signed" -noout -pubkey)" ] ||
-		die "$signed does not belong to requests/$1.csr: have that request signed"
+		die "$signed does not match requests/$1.csr: have that request signed"
 	fits "$2.new" ca "$3" || die "$signed can't be used: $refused"
 	mv "$2.new" "$2"
 	rm "$key" "$signed" "requests/$1.csr"
 	echo "made $2"
 }
 
-# moment FILE -startdate|-enddate: when a certificate becomes valid or expires, in the format of "openssl ca".
+# moment FILE -startdate|-enddate: prints a certificate's start or expiry date in the format that "openssl ca"
+# expects.
 moment() {
 	openssl x509 -in "$1" -noout "$2" | awk -F '[= :]+' '{
 		month = (index("JanFebMarAprMayJunJulAugSepOctNovDec", $2) + 2) / 3
 		printf "%04d%02d%02d%02d%02d%02dZ", $7, month, $3, $4, $5, $6 }'
 }
 
-# made_here AUTHORITY: succeeds if prepare.sh created the CA. Its certificates are valid as long as the CA itself and need no renewal.
-# Renewal would add no protection, because a stolen key works until the CA is replaced. With your own CA, they expire after 13 months.
+# made_here AUTHORITY: succeeds if prepare.sh created the CA. Certificates from such a CA last as long as the CA
+# itself and don't need renewal.
+# Renewal would add no protection, because a stolen key works until the CA is replaced. With your own CA, certificates
+# expire after 13 months.
 made_here() {
 	case $(openssl x509 -in "secrets/$1.pem" -noout -subject -nameopt RFC2253) in
 	*"CN=${cluster.name()} $1 "*",O=${cluster.name()}") ;;
@@ -159,7 +169,8 @@ made_here() {
 	esac
 }
 
-# lasts FILE AUTHORITY: succeeds if the certificate is valid as long as possible. Earlier releases limited it to 13 months.
+# lasts FILE AUTHORITY: succeeds if the certificate already has the longest possible lifetime. Earlier releases
+# limited certificates to 13 months.
 lasts() {
 	! made_here "$2" || [ "$(moment "$1" -enddate)" = "$(moment "secrets/$2.pem" -enddate)" ]
 }
@@ -198,7 +209,8 @@ ours() {
 		root_of secrets/ca.pem | openssl verify -untrusted "$1" -CAfile /dev/stdin "$1" >/dev/null 2>&1
 }
 
-# certificate HOST PATH AUTHORITY NAMES: key and certificate in one file, kept while it is valid.
+# certificate HOST PATH AUTHORITY NAMES: writes a key and certificate to one file, unless a valid
+# file already exists.
 certificate() {
 	file=hosts/$1$2
 	mkdir -p "hosts/$1${TlsFiles.FOLDER}"
@@ -206,9 +218,9 @@ certificate() {
 		cp "$old/$file" "$file.new"
 		mv "$file.new" "$file"
 	fi
-	# Until the first certificates signed elsewhere arrive, the CA in this folder keeps signing.
+	# The local CA keeps signing until the first externally signed certificates arrive.
 	if [ "$3" = ca ] && [ -n "$elsewhere" ] && { [ "$verb" = --csr ] || ! ours "$file"; }; then
-		[ "$verb" != --renew ] || echo "kept $file, which was signed elsewhere: run sh prepare.sh --csr to request a new one"
+		[ "$verb" != --renew ] || echo "kept $file, which was signed elsewhere: run sh prepare.sh --csr to request a new certificate"
 		if [ "$verb" = --csr ] && { [ -z "$underway" ] || [ -e "secrets/$1.key" ]; }; then
 			request "$1" "$file" "$4"
 		elif [ ! -e "$file" ] || ! fits "$file" ca "$4"; then
@@ -225,7 +237,8 @@ certificate() {
 	printf '%s\n' basicConstraints=critical,CA:FALSE keyUsage=critical,digitalSignature extendedKeyUsage=serverAuth,clientAuth \
 		subjectKeyIdentifier=hash authorityKeyIdentifier=keyid "subjectAltName=$4" >"$file.extensions"
 	if made_here "$3"; then
-		# Valid from the CA's start date, so that a host whose clock is behind accepts it, too.
+		# Backdate the certificate to the CA's start date, so that hosts with slow clocks also accept
+		# it.
 		sign "$file" "$3" -startdate "$(moment "secrets/$3.pem" -startdate)" -enddate "$(moment "secrets/$3.pem" -enddate)"
 	else
 		sign "$file" "$3" -days 397
@@ -234,7 +247,7 @@ certificate() {
 	rm "$file.request" "$file.extensions"
 	fits "$file.new" "$3" "$4" || {
 		rm "$file.new"
-		die "hosts would refuse certificates signed by secrets/$3.pem. To use another CA, remove secrets/$3.* first. $refused"
+		die "hosts would reject certificates signed by secrets/$3.pem. To use another CA, remove secrets/$3.* first. $refused"
 	}
 	mv "$file.new" "$file"
 	echo "made $file"
@@ -248,7 +261,7 @@ trust() {
 
 authority ca host.pem
 authority etcd-ca etcd.pem
-# Roots before certificates: if the script is interrupted here, no host has a certificate that the others don't trust yet.
+# Copy the roots first, so that an interruption can't leave a host with a certificate that other hosts don't trust.
 @for(HostFiles host : cluster.hosts())
 @for(PlacedFile file : host.secrets())
 @if(file.path().startsWith(TlsFiles.FOLDER) && file.path().endsWith(".crt"))
@@ -261,7 +274,7 @@ certificate ${certificate.host()} ${certificate.file()} ${certificate.authority(
 @endfor
 if [ -n "$awaited" ]; then
 	[ -e requests/ca.crt ] || awaited="$awaited requests/ca.crt"
-	echo "Have requests/*.csr signed and save the results as:$awaited. Each certificate needs its issuers after it; ca.crt contains only the root."
+	echo "Have requests/*.csr signed and save the results as:$awaited. Append any intermediate certificates to each file. Put only the root in ca.crt."
 	echo "Then run: sh prepare.sh --csr"
 	[ "$verb" = --csr ] || exit 1
 	exit

@@ -1,38 +1,38 @@
 @param dev.pghaadvisor.bundle.Cluster cluster
-- **Certificates** are valid as long as the CAs that sign them: ten years from the first `sh prepare.sh`. You don't have to renew them. Every host checks its certificates daily, and `pg-ha-certificates.service` starts failing 30 days before they expire. Have your monitoring report failed units. When this unit starts failing, replace the CAs.
-  - Certificates from earlier releases expire after 13 months. To replace them, run `sh prepare.sh --from OLD_DIR` in the folder of a new bundle, then `ansible-playbook site.yml`.
-  - Apple's TLS library refuses certificates that are valid for more than 825 days. Clients that use it need your own CA.
-- **Replace the CAs** in this order. Each step renews all certificates.@if(!cluster.direct()) Each step also reloads HAProxy, and sessions that were open then end half an hour later (`hard-stop-after`).@endif
+- **Certificates** are valid as long as the CAs that sign them: ten years from the first `sh prepare.sh`. No renewal is needed. Every host checks its certificates daily, and `pg-ha-certificates.service` starts failing 30 days before they expire. Have your monitoring report failed units. When this unit starts failing, replace the CAs.
+  - Certificates from earlier releases expire after 13 months. To replace them, run `sh prepare.sh --from OLD_DIR` in a new bundle's folder, then `ansible-playbook site.yml`.
+  - Apple's TLS library rejects certificates that are valid for more than 825 days. For those clients, use your own CA.
+- **Replace the CAs** in this order. Each step renews all certificates.@if(!cluster.direct()) Each step also reloads HAProxy, which closes existing sessions 30 minutes later (`hard-stop-after`).@endif
 
   1. `ansible-playbook renew.yml -e ca=new`
   2. Give every application the new `secrets/ca.crt`.
   3. `ansible-playbook renew.yml -e ca=use`
   4. `ansible-playbook renew.yml -e ca=drop`
 
-  Without Ansible, run `sh prepare.sh --new-ca`, `--use-ca` and `--drop-ca`, and after each of them `sh install.sh` on every host.
-<%-- Indented, so that the list goes on after it. --%>
+  Without Ansible, run `sh prepare.sh --new-ca`, `--use-ca` and `--drop-ca`. After each step, run `sh install.sh` on every host.
+<%-- This block is indented so that the list continues after it. --%>
 @if(!cluster.captured("renew").isEmpty())
 ${cluster.captured("renew").replaceAll("(?m)^(?=.)", "  ")}
 @endif
-- **Your own CA:** run `sh prepare.sh --ca DIR` instead of `sh prepare.sh`. DIR contains `ca.key`, without a passphrase, and `ca.crt`, with the CA's certificate first, then its issuers, the root last. Both are copied to `secrets/ca.pem`. On a running cluster, run `ansible-playbook site.yml` next, then `renew.yml -e ca=use` and `renew.yml -e ca=drop`. etcd keeps a CA of its own, because anyone with a certificate from etcd's CA can write to etcd.
-- **Certificates signed by your own CA** expire after 13 months, and then the cluster stops. Run `ansible-playbook renew.yml` once a year. It replaces them on one host at a time, and sessions stay open. If a host is down:
+- **Your own CA:** run `sh prepare.sh --ca DIR` instead of `sh prepare.sh`. DIR must contain an unencrypted `ca.key` and `ca.crt`. In `ca.crt`, put the CA's certificate first, then any intermediates, then the root. Both files are copied to `secrets/ca.pem`. On a running cluster, run `ansible-playbook site.yml` next, then `renew.yml -e ca=use` and `renew.yml -e ca=drop`. etcd keeps a separate CA, because anyone with a certificate from etcd's CA can write to etcd.
+- **Certificates signed by your own CA** expire after 13 months, and then the cluster stops. Run `ansible-playbook renew.yml` once a year. The playbook renews certificates one host at a time, without closing sessions. If a host is down:
   1. `sh prepare.sh --renew`
   2. `ansible-playbook --tags files --limit '!HOST' site.yml`
-  3. `systemctl reload patroni` on every database host that is up.
+  3. Run `systemctl reload patroni` on every database host that is up.
   4. When HOST is back: `ansible-playbook site.yml`
-- **Certificates signed elsewhere:** run `sh prepare.sh --csr` instead of `sh prepare.sh`. It creates `requests/HOST.csr` and lists the files it needs back. Save the files under those names and run the same command again. The certificates must be valid for servers and clients, and for every name in the request. Before they expire, repeat both steps and run `ansible-playbook site.yml`. `renew.yml` renews etcd's own certificates.
-- **Switch a running cluster to certificates signed elsewhere:**
+- **Certificates signed elsewhere:** run `sh prepare.sh --csr` instead of `sh prepare.sh`. The script creates `requests/HOST.csr` and lists the signed files it expects. Save the files under those names and run the same command again. The certificates must be valid for server and client authentication, and for every name in the request. Before the certificates expire, repeat both steps and run `ansible-playbook site.yml`. `renew.yml` renews etcd's own certificates.
+- **Switch a running cluster to externally signed certificates:**
   1. Put the new root into `requests/ca.crt` and run `ansible-playbook renew.yml`, so that all hosts trust both roots.
   2. Run `sh prepare.sh --csr` twice, as above, then `ansible-playbook site.yml`.
   3. Run `rm secrets/ca.pem` and `ansible-playbook renew.yml`, then `systemctl reload patroni` on every database host.
-- **Certificates have expired.** The hosts refuse each other${cluster.direct() ? "" : ", HAProxy closes every session"}, and no playbook finds a healthy cluster.
+- **Certificates have expired.** The hosts reject each other${cluster.direct() ? "" : ", HAProxy closes every session"}, and the playbooks' health checks fail.
   1. `sh prepare.sh --renew`
   2. `ansible-playbook --tags files site.yml`
-  3. As root, `systemctl reload patroni` on every database host${cluster.direct() ? "" : " and `systemctl reload haproxy` on every HAProxy host"}.
+  3. As root, run `systemctl reload patroni` on every database host${cluster.direct() ? "" : " and `systemctl reload haproxy` on every HAProxy host"}.
   4. `ansible-playbook site.yml`
-- **Add TLS to a running cluster** in a maintenance window of a few minutes. It can't be done without downtime, because programs with and without TLS can't talk to each other.
+- **Add TLS to a running cluster** in a maintenance window of a few minutes. Downtime is unavoidable, because services with and without TLS can't talk to each other.
   1. In this folder, run `sh prepare.sh --from OLD_DIR`.
-  2. Switch over until ${cluster.firstDatabase()} leads.
-  3. As root, run ${cluster.direct() && !cluster.keepalived() ? "" : "`systemctl stop" + (cluster.direct() ? "" : " haproxy") + (cluster.keepalived() ? " keepalived" : "") + "` where " + (!cluster.direct() && cluster.keepalived() ? "they run" : "it runs") + ", then "}`systemctl stop patroni` on every database host, ${cluster.firstDatabase()} last.
-  4. On every etcd host, run `systemctl stop etcd && rm -r /var/lib/etcd/${cluster.name()}/member`, because etcd's members have stored each other's addresses without TLS.
-  5. Run `ansible-playbook site.yml`. It starts everything again, ${cluster.firstDatabase()} first.
+  2. Make ${cluster.firstDatabase()} the leader by switching over.
+  3. As root, run ${cluster.direct() && !cluster.keepalived() ? "" : "`systemctl stop" + (cluster.direct() ? "" : " haproxy") + (cluster.keepalived() ? " keepalived" : "") + "` where " + (!cluster.direct() && cluster.keepalived() ? "they run" : "it runs") + ", then "}`systemctl stop patroni` on every database host, ending with ${cluster.firstDatabase()}.
+  4. On every etcd host, run `systemctl stop etcd && rm -r /var/lib/etcd/${cluster.name()}/member` to clear the stored non-TLS peer URLs.
+  5. Run `ansible-playbook site.yml`. The playbook restarts everything, beginning with ${cluster.firstDatabase()}.

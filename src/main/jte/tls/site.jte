@@ -1,4 +1,4 @@
-- name: Check the certificates of every host
+- name: Check the certificates on every host
   hosts: postgresql:etcd
   any_errors_fatal: true
   gather_facts: false

@@ -1,5 +1,5 @@
 [Unit]
-Description=Check the certificates of this host daily
+Description=Check the certificates on this host daily
 
 [Timer]
 OnCalendar=daily

@@ -4,15 +4,15 @@
   any_errors_fatal: true
   gather_facts: false
   tasks:
-    - name: Every host takes part
+    - name: The run includes every host
       ansible.builtin.assert:
         that: ansible_play_hosts | length == groups.all | length and not ansible_check_mode
-        fail_msg: Run this without --limit and --check.
+        fail_msg: Run this playbook without --limit or --check.
         quiet: true
       run_once: true
 
     @if(purpose.equals("update"))
-    - name: Read the package lists
+    - name: Update the package lists
       ansible.builtin.apt:
         update_cache: true
       changed_when: false

@@ -10,9 +10,9 @@ These files are for PostgreSQL ${version} on ${cluster.platform().title()}.
 |---|---|---|
 | [Minor versions and security updates](#minor-updates) | `update.yml` | one switchover |
 | [A new major version](#major-upgrades) | `upgrade.yml` | while the leader copies its data |
-| [Undo a major upgrade](#roll-back) | `rollback.yml` | one restart of the cluster |
+| [Undo a major upgrade](#roll-back) | `rollback.yml` | one cluster restart |
 
-The playbooks don't upgrade the operating system. For a new release, build a second cluster and move the data.
+The playbooks don't upgrade the operating system. For a new OS release, build a second cluster and move the data.
 
 ## Minor updates
 
@@ -20,18 +20,18 @@ Unattended upgrades skip the cluster's main packages. Read their release notes, 
 
     ansible-playbook update.yml
 
-The playbook updates one host at a time and continues only while the cluster is healthy. The leader comes last, after a switchover that closes its sessions. The playbook refuses versions that these files don't support. If it is interrupted, run it again.
+The playbook updates one host at a time and continues only while the cluster is healthy. The leader is updated last, after a switchover that closes its sessions. The playbook rejects versions that these files don't support. If the playbook is interrupted, run it again.
 
 Without Ansible, follow [the manual steps](OPERATIONS.md#upgrades).
 
 ## Major upgrades
 
-`pg_upgrade` converts a copy of the leader's data, and the replicas then clone the leader. Every database host needs free space for a second copy. Tablespaces and a separate WAL directory aren't supported.
+`pg_upgrade` converts a copy of the leader's data, and the replicas are then cloned from the leader. Every database host needs free space for a second copy. Tablespaces and a separate WAL directory aren't supported.
 
-**The cluster can't fail over until the first replica is rebuilt.** In strict synchronous mode, commits wait until then. Otherwise, if you can't risk losing new commits, keep your applications stopped until the playbook ends.
+**The cluster can't fail over until the first replica is rebuilt.** In strict synchronous mode, commits wait until then. In other modes, if you can't risk losing new commits, keep your applications stopped until the playbook finishes.
 
 1. Test your applications with the new version, and take a backup.
-2. Make sure that the hosts [use PGDG](#package-sources) and that your current folder has `rollback.yml`. If it doesn't, regenerate the files for the running version and run `site.yml`. Keep that folder.
+2. Make sure that the hosts [use PGDG](#package-sources) and that your current folder has `rollback.yml`. If that playbook is missing, regenerate the files for the running version and run `site.yml`. Keep that folder.
 3. Open `answers.yaml` in the advisor, change only the PostgreSQL version, and unpack the new bundle into a new folder.
 4. In the new folder, install the packages and check the databases. The cluster keeps running, and the playbook stops with "The checks passed".
 
@@ -44,33 +44,33 @@ Without Ansible, follow [the manual steps](OPERATIONS.md#upgrades).
        ansible-playbook verify.yml
 
 6. If the leader has `/var/lib/postgresql/NEW_VERSION/update_extensions.sql`, run it with `psql` as `postgres`. Then run `vacuumdb --all --analyze-only`.
-7. When you no longer need a rollback, delete `/var/lib/postgresql/OLD_VERSION` on every database host.
+7. When you no longer need the option to roll back, delete `/var/lib/postgresql/OLD_VERSION` on every database host.
 
-Settings from `hactl edit-config` and the leader's `ALTER SYSTEM` settings are kept. Changes to `postgresql.base.conf` aren't. Logical replication wasn't tested.
+Settings from `hactl edit-config` and the leader's `ALTER SYSTEM` settings are kept. Changes to `postgresql.base.conf` are lost. Logical replication wasn't tested.
 @if(cluster.addOns().backedUp())
 
 
-The upgrade and the rollback each end with a full backup. `restore.yml` can't go back further than that backup. Older backups stay until they expire, and you can restore them with `pgbackrest restore --set` and their PostgreSQL version.
+The upgrade and the rollback each end with a full backup. `restore.yml` can't go back further than that backup. Older backups are kept until they expire. To restore one, use `pgbackrest restore --set` with the matching PostgreSQL version.
 @endif
 
 
 | problem | what to do |
 |---|---|
-| The new version rejects the schema | Fix the reported object. If an extension only fails because the trial lacks its settings, add `-e try_schema=no`. |
+| The new version rejects the schema | Fix the reported object. If an extension fails only because its settings are missing from the test cluster, add `-e try_schema=no`. |
 | `unrecognized parameter "pg_attver"` | The target's minor release is too old. For example, 18.6 can't read a schema from 17.12, which came out later. Install the latest minor release. |
 | `pg_upgrade` fails | The playbook restarts the old version with all its data. Fix the reported problem and try again. |
 | The playbook is interrupted | Run it again, or roll back. |
-| It then reports missing members | Only the replicas were stopped. Run `site.yml` in the old folder, and start again. |
+| The rerun reports missing members | Only the replicas were stopped. Run `site.yml` in the old folder, and start again. |
 
 ## Roll back
 
-**A rollback undoes everything written since the upgrade.** To lose nothing, test the new version before your applications write to it.
+**A rollback undoes everything written since the upgrade.** To avoid data loss, test the new version before your applications write to it.
 
 Run this in the folder for the **old** version:
 
     ansible-playbook rollback.yml -e really=yes
 
-All hosts must be reachable. Each database host keeps the newer data in `/var/lib/postgresql/NEW_VERSION/rolled-back-*` until you delete it. If the playbook is interrupted, run it again. If it then finds nothing to roll back, finish with `site.yml`.
+All hosts must be reachable. Each database host keeps the newer data in `/var/lib/postgresql/NEW_VERSION/rolled-back-*` until you delete it. If the playbook is interrupted, run it again. If the rerun finds nothing to roll back, finish with `site.yml`.
 
 ## Package sources
 
@@ -81,9 +81,9 @@ PostgreSQL, Patroni, PgBouncer and pgBackRest come from the PostgreSQL project's
 @endif
 
 
-**To move a running cluster to PGDG,** first regenerate and install the files without changing your answers. Then regenerate them with PGDG packages and the same PostgreSQL version. Run `sh prepare.sh --from OLD_DIR`, `update.yml` and `site.yml`. This also updates Patroni. This procedure wasn't tested with PGDG's own packages.
+**To move a running cluster to PGDG,** first regenerate and install the files without changing your answers. Then regenerate the files with PGDG packages and the same PostgreSQL version. Run `sh prepare.sh --from OLD_DIR`, `update.yml` and `site.yml`. These steps also update Patroni. This procedure wasn't tested with PGDG's own packages.
 
-**Hosts without internet access** need an apt proxy (`Acquire::https::Proxy`) or mirrors. The playbooks download nothing but packages. For PGDG, mirror `https://apt.postgresql.org/pub/repos/apt` with a tool such as aptly, and choose "Your PGDG mirror" in the advisor. Copy the mirror's key to the hosts, and create `/etc/apt/sources.list.d/pgdg.sources`:
+**Hosts without internet access** need an apt proxy (`Acquire::https::Proxy`) or mirrors. The playbooks download only packages. For PGDG, mirror `https://apt.postgresql.org/pub/repos/apt` with a tool such as aptly, and choose "Your PGDG mirror" in the advisor. Copy the mirror's key to the hosts, and create `/etc/apt/sources.list.d/pgdg.sources`:
 
     Types: deb
     URIs: https://mirror.example.com/pgdg

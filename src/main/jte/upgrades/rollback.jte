@@ -1,7 +1,8 @@
 @import dev.pghaadvisor.bundle.Cluster
 @param Cluster cluster
 !{var version = cluster.platform().postgresql();}
-# Returns an upgraded cluster to PostgreSQL ${version}, with its data from the moment of the upgrade. Read UPGRADE.md first.
+# Returns an upgraded cluster to PostgreSQL ${version}, with the data as it was at the time of the upgrade. Read
+# UPGRADE.md first.
 #   ansible-playbook rollback.yml -e really=yes
 # Later changes are undone, but each host keeps the newer data in a separate folder. If the playbook is interrupted, run it again.
 @template.upgrades.fits(purpose = "upgrade")
@@ -16,19 +17,19 @@
       register: previous
       changed_when: false
 
-    - name: Read the records of the upgrade
+    - name: Read the upgrade records
       ansible.builtin.set_fact:
         records: "{{ groups.postgresql | map('extract', hostvars, ['previous', 'stdout']) | select | map('from_json') | list }}"
 
-    # The replicas stopped first, so they can lack the last commits.
-    - name: The former leader must still have that data
+    # The replicas stopped first, so they might be missing the last commits.
+    - name: The former leader must still have its pre-upgrade data
       ansible.builtin.assert:
         that: records | length > 0 and hostvars[records[0].leader].previous.stdout != ""
-        fail_msg: There is no upgrade from PostgreSQL ${version} to roll back, or its leader's old data is gone. See UPGRADE.md.
+        fail_msg: There is no upgrade from PostgreSQL ${version} to roll back, or the leader's old data is gone. See UPGRADE.md.
         quiet: true
       run_once: true
 
-    - name: Stop unless you have confirmed
+    - name: Require confirmation
       ansible.builtin.assert:
         that: really | default(false) | bool
         fail_msg: "All changes since the upgrade at {{ records[0].at }} would be undone. To continue, add -e really=yes."
@@ -50,7 +51,7 @@
 
 @template.upgrades.start(cluster = cluster)
 
-    - name: Wait until the replicas follow
+    - name: Wait until the replicas are streaming
       ansible.builtin.command: /usr/local/sbin/pg-ha-cluster settled 300
       async: 1000000
       poll: 2

@@ -1,15 +1,15 @@
 @import dev.pghaadvisor.plan.network.Ports
 #!/usr/bin/python3
-"""Runs the steps of upgrade.yml and rollback.yml on this host. VERSION is the major version to change to.
+"""Runs the steps of upgrade.yml and rollback.yml on this host. VERSION is the target major version.
 
-  pg-ha-upgrade pending VERSION       prints the leader of an interrupted upgrade
+  pg-ha-upgrade pending VERSION       prints the leader recorded by an interrupted upgrade
   pg-ha-upgrade packages VERSION      lists that version's packages for the server and the installed extensions
   pg-ha-upgrade check VERSION         checks the disk space, and runs pg_upgrade --check on the leader
   pg-ha-upgrade rehearse VERSION      restores the schema into a scratch cluster of that version
-  pg-ha-upgrade begin VERSION LEADER  records the upgrade, and blocks site.yml until it ends
+  pg-ha-upgrade begin VERSION LEADER  records the upgrade, and blocks site.yml until the upgrade is complete
   pg-ha-upgrade convert VERSION       stops the leader and upgrades a copy of its data
   pg-ha-upgrade previous VERSION      prints the record of the upgrade from that version
-  pg-ha-upgrade revert VERSION        stops this member for a rollback, and blocks site.yml until it ends
+  pg-ha-upgrade revert VERSION        stops this member for a rollback, and blocks site.yml until the rollback is complete
   pg-ha-upgrade switch VERSION        points this host's files at that version
   pg-ha-upgrade end                   unblocks site.yml
 """
@@ -30,7 +30,8 @@ RECORD = pathlib.Path("/var/lib/pg-ha/upgrade.json")
 PENDING = pathlib.Path("/var/lib/pg-ha/pending/upgrade")
 # Files with versioned paths. Only those paths change during the outage, and site.yml applies everything else afterwards.
 FILES = ("/etc/pgbackrest/pgbackrest.conf", "/usr/local/sbin/pg-ha-restore", "/usr/local/sbin/pg-ha-pooler", CONFIG)
-# pg_upgrade needs these in the new cluster to restore extensions, large schemas and logical slots.
+# pg_upgrade needs these settings in the new cluster to restore extensions, large schemas and
+# logical slots.
 SETTINGS = ("shared_preload_libraries", "max_connections", "max_locks_per_transaction", "wal_level", "max_replication_slots")
 
 
@@ -92,15 +93,16 @@ def set_aside(version):
 
 
 def scratch_cluster(version):
-    """Creates an empty cluster, and returns its folder."""
+    """Creates an empty cluster and returns its folder."""
     old, scratch = current(), HOME / version / "upgrading"
     stop_server(version, scratch)
     shutil.rmtree(scratch, ignore_errors=True)
-    # The same options as bootstrap.initdb in Patroni's file.
+    # Use the same options as bootstrap.initdb in the Patroni configuration.
     postgres(version, "initdb", "--encoding=UTF8", "--locale=C.UTF-8", "--data-checksums", "--auth-local=peer", "--auth-host=reject", scratch)
-    # Settings from ALTER SYSTEM. The new version must accept them, but they mustn't affect pg_upgrade.
+    # Validate the ALTER SYSTEM settings. The new version must accept these settings, but they
+    # mustn't affect pg_upgrade.
     postgres(version, "postgres", "-D", scratch, "-C", "port", f"--config-file={data(old)}/postgresql.auto.conf")
-    # Extensions can need their own settings, such as cron.database_name.
+    # Some extensions need their own settings, such as cron.database_name.
     extensions = re.findall(r"(?m)^\w+[.]\w+ = .*\n", (data(old) / "postgresql.conf").read_text(encoding="utf-8"))
     (scratch / "postgresql.auto.conf").write_text("".join(extensions) + "".join(
         f"{name} = '{postgres(old, 'postgres', '-D', data(old), '-C', name)}'\n" for name in SETTINGS))
@@ -117,7 +119,7 @@ def pg_upgrade(version, *options):
 def pending(version):
     if PENDING.exists():
         if PENDING.read_text() != version or record().get("to") != version:
-            sys.exit(f"The change to PostgreSQL {PENDING.read_text()} was interrupted. Run its playbook again.")
+            sys.exit(f"The change to PostgreSQL {PENDING.read_text()} was interrupted. Run the same playbook again.")
         print(record()["leader"])
 
 
@@ -131,9 +133,9 @@ def packages(version):
 
 def check(version):
     if int(version) <= int(current()):
-        sys.exit(f"This host already runs PostgreSQL {current()}. To finish an upgrade, run site.yml. To start one, see UPGRADE.md.")
+        sys.exit(f"This host already runs PostgreSQL {current()}. To finish an upgrade, run site.yml. To start a new upgrade, see UPGRADE.md.")
     if data(version).exists():
-        sys.exit(f"{data(version)} already exists. Move it away first.")
+        sys.exit(f"{data(version)} already exists. Move that folder elsewhere first.")
     if any((data(current()) / "pg_tblspc").iterdir()) or (data(current()) / "pg_wal").is_symlink():
         sys.exit("This playbook doesn't support tablespaces or a separate WAL directory.")
     run("install", "-d", "-o", "postgres", "-g", "postgres", HOME / version)
@@ -155,7 +157,7 @@ def rehearse(version):
     try:
         postgres(version, "psql", "-Xq", "-h", scratch, "-v", "ON_ERROR_STOP=1", "-o", "/dev/null", "-f", scratch / "schema.sql")
     except SystemExit as error:
-        sys.exit(f"PostgreSQL {version} rejects the schema, see UPGRADE.md: {error}")
+        sys.exit(f"PostgreSQL {version} rejected the schema. See UPGRADE.md: {error}")
     finally:
         stop_server(version, scratch)
     shutil.rmtree(scratch)

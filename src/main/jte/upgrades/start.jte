@@ -25,7 +25,8 @@
     - name: Start the leader
       when: inventory_hostname == upgrade_leader
       block:
-        # etcd has the other version's system identifier. This fails until the leader lock has expired.
+        # etcd still stores the other version's system identifier. This task fails until the leader
+        # lock has expired.
         - name: Remove the stopped cluster from etcd
           ansible.builtin.shell:
             cmd: systemctl is-enabled --quiet patroni.service || /usr/local/sbin/hactl remove {{ topology.cluster }}
@@ -62,7 +63,7 @@
         @endif
 
 
-    - name: Continue only with a running leader
+    - name: Continue only if the leader is running
       ansible.builtin.assert:
         that: upgrade_leader in ansible_play_hosts
         quiet: true

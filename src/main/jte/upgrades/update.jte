@@ -3,12 +3,14 @@
 @import dev.pghaadvisor.bundle.Cluster
 @import dev.pghaadvisor.plan.shape.Role
 @param Cluster cluster
-# Updates the cluster's packages while it runs: one host at a time, and the leader last, after a switchover. See UPGRADE.md.
+# Updates packages on a running cluster, one host at a time. The leader is updated last, after a switchover. See
+# UPGRADE.md.
 #   ansible-playbook update.yml
-# It only restarts services whose packages changed. If the playbook is interrupted, run it again.
+# The playbook only restarts services whose packages changed. If the playbook is interrupted, run
+# it again.
 @template.upgrades.fits(purpose = "update")
 
-- name: Find the updates
+- name: Find available updates
   hosts: all
   any_errors_fatal: true
   gather_facts: false
@@ -17,7 +19,7 @@
 @template.bundle.pgdg()
 
 @endif
-    # The file lists the packages of an interrupted run, whose services still need a restart.
+    # After an interrupted run, this file lists the packages whose services still need a restart.
     - name: List packages with a newer version
       ansible.builtin.shell: |
         set -e
@@ -35,14 +37,14 @@
       ansible.builtin.debug:
         msg: "{{ outdated.stdout_lines | join(', ') or 'Everything is up to date.' }}"
 
-    - name: Find the leader of the healthy cluster
+    - name: Check cluster health and find the leader
       ansible.builtin.command: /usr/local/sbin/pg-ha-cluster leader
       delegate_to: "{{ groups.postgresql[0] }}"
       run_once: true
       register: first_leader
       changed_when: false
 
-    - name: Remember the packages until their services have restarted
+    - name: Record the packages whose services need a restart
       ansible.builtin.copy:
         content: "{{ outdated.stdout }}\n"
         dest: /var/lib/pg-ha/pending/update
@@ -51,7 +53,7 @@
     @if(cluster.addOns().backupHost())
 
 
-    # pgBackRest only connects to its own version.
+    # pgBackRest requires the same version on every host.
     - name: Update pgBackRest on all hosts at once
       when: "'pgbackrest' in outdated.stdout_lines"
       block:
@@ -116,8 +118,8 @@
                 /usr/local/sbin/hactl switchover {{ topology.cluster }} --leader {{ inventory_hostname }}
                 --candidate {{ candidate.stdout }} --force
 
-            # hactl also succeeds if Patroni refused the switchover.
-            - name: Wait until that member leads a healthy cluster
+            # hactl exits successfully even if Patroni rejects the switchover.
+            - name: Wait until the candidate is the leader and the cluster is healthy
               ansible.builtin.command: /usr/local/sbin/pg-ha-cluster leader
               register: successor
               until: successor.rc == 0 and successor.stdout == candidate.stdout
@@ -134,7 +136,7 @@
             policy_rc_d: 101
             lock_timeout: 600
 
-        # A reload starts the new HAProxy and keeps the sessions.
+        # A reload starts the new HAProxy version without closing existing sessions.
         - name: Restart the updated services
           ansible.builtin.command: systemctl {{ 'reload' if item == 'haproxy' else 'restart' }} {{ item }}.service
           loop: "{{ outdated.stdout_lines | select('match', 'etcd-server|haproxy|keepalived|pgbouncer|prometheus-.*-exporter$') | map('replace', '-server', '') | list }}"
@@ -149,7 +151,7 @@
         @if(!cluster.names(Role.HAPROXY).isEmpty())
 
 
-        - name: Wait until HAProxy answers
+        - name: Wait until HAProxy responds
           ansible.builtin.command: curl --noproxy '*' -fsS -m 2 --retry 15 --retry-delay 1 --retry-all-errors ${cluster.urls().haproxy(Urls.LOOPBACK)}/alive
           when: "'haproxy' in here.roles"
           changed_when: false

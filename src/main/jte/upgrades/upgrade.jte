@@ -14,12 +14,12 @@
   tasks:
     - name: Look for an interrupted upgrade
       ansible.builtin.shell: |
-        [ -x /usr/local/sbin/pg-ha-upgrade ] || { echo "Install current files for the running version first. See UPGRADE.md." >&2; exit 1; }
+        [ -x /usr/local/sbin/pg-ha-upgrade ] || { echo "First regenerate and install the files for the running version. See UPGRADE.md." >&2; exit 1; }
         /usr/local/sbin/pg-ha-upgrade pending ${version}
       register: interrupted
       changed_when: false
 
-    - name: Remember the leader of the interrupted upgrade
+    - name: Reuse the leader from the interrupted upgrade
       ansible.builtin.set_fact:
         earlier_leader: "{{ groups.postgresql | map('extract', hostvars, ['interrupted', 'stdout']) | select | list }}"
 
@@ -39,7 +39,7 @@
             lock_timeout: 600
             update_cache: true
 
-        - name: Find the leader of the healthy cluster
+        - name: Check cluster health and find the leader
           ansible.builtin.command: /usr/local/sbin/pg-ha-cluster leader
           register: found
           run_once: true
@@ -49,8 +49,9 @@
           ansible.builtin.command: /usr/local/sbin/pg-ha-upgrade check ${version}
           changed_when: false
 
-        # pg_upgrade --check doesn't try this, so such errors would only appear during the outage.
-        - name: Try the schema with the new version
+        # pg_upgrade --check doesn't restore the schema, so schema errors would otherwise only
+        # appear during the outage.
+        - name: Test the schema with the new version
           ansible.builtin.command: /usr/local/sbin/pg-ha-upgrade rehearse ${version}
           when: inventory_hostname == found.stdout and try_schema | default(true) | bool
           changed_when: false
@@ -64,10 +65,10 @@
         @endif
 
 
-    - name: Stop unless you have confirmed
+    - name: Require confirmation
       ansible.builtin.assert:
         that: really | default(false) | bool
-        fail_msg: The checks passed. Applications can't connect during the upgrade. To start it, add -e really=yes.
+        fail_msg: The checks passed. Applications can't connect during the upgrade. To start the upgrade, add -e really=yes.
         quiet: true
       run_once: true
 
@@ -136,7 +137,7 @@
       async: 1000000
       poll: 2
 
-    - name: Wait until the replicas follow
+    - name: Wait until the replicas are streaming
       ansible.builtin.command: /usr/local/sbin/pg-ha-cluster settled 300
       async: 1000000
       poll: 2

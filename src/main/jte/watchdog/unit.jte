@@ -1,11 +1,12 @@
 @import dev.pghaadvisor.plan.settings.Watchdog
 @param dev.pghaadvisor.bundle.HostView host
 # Patroni activates the watchdog before this host becomes the leader. If Patroni then doesn't respond for ${host.plan().patroni().ttl() - Watchdog.MARGIN} s, the host is reset.
-# That is ${Watchdog.MARGIN} s before another member can take the leader lock.
+# The reset happens ${Watchdog.MARGIN} s before another member can take the leader lock.
 [Service]
-# The plus runs the command as root. The dash ignores errors, because a replica also works without a watchdog.
+# The "+" prefix runs the command as root. The "-" prefix ignores errors, because a replica also works
+# without a watchdog.
 @if(host.plan().watchdog() == Watchdog.SOFTDOG)
-# The kernel's software timer, which isn't loaded automatically.
+# Load the kernel's software watchdog, which isn't loaded automatically.
 ExecStartPre=-+/sbin/modprobe softdog
 @endif
 # Patroni runs as postgres, but after each boot the device belongs to root.

@@ -7,4 +7,4 @@ packages: { etcd-server: 3.4, haproxy: 2.8, keepalived: 2.2.8 }
 etcd-api: v3
 ansible: { oldest: 2.16, supported: 2.16, tested: 2.19 }
 notes:
-  - etcd and python3-etcd are in the `universe` component. Enable it with `add-apt-repository universe`.
+  - etcd and python3-etcd are in the `universe` component. Enable that component with `add-apt-repository universe`.

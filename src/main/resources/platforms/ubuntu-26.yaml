@@ -7,5 +7,5 @@ packages: { etcd-server: 3.5, haproxy: 3.2, keepalived: 2.3 }
 etcd-api: v3
 ansible: { oldest: 2.20, supported: 2.20, tested: 2.22 }
 notes:
-  - etcd and python3-etcd are in the `universe` component. Enable it with `add-apt-repository universe`.
-  - This release uses Rust versions of sudo and coreutils. The scripts were only tested with the original programs.
+  - etcd and python3-etcd are in the `universe` component. Enable that component with `add-apt-repository universe`.
+  - This release uses Rust versions of sudo and coreutils. The scripts were only tested with the traditional versions.

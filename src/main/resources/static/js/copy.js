@@ -1,5 +1,6 @@
-// Adds Copy buttons. Without this script, you select and copy the text by hand.
-// data-copy selects the element to copy, and data-copy-file is the URL of a file.
+// Adds Copy buttons. Without this script, you select and copy the text by hand. The
+// data-copy attribute selects the element to copy, and data-copy-file is the URL of a
+// file.
 (() => {
   const read = async (place) => {
     if (place.dataset.copyFile) {
@@ -10,7 +11,7 @@
       return response.text();
     }
     const source = place.parentElement.querySelector(place.dataset.copy);
-    // A trailing newline would run a pasted command at once.
+    // A trailing newline would run a pasted command immediately.
     return source.value ?? source.textContent.trimEnd();
   };
 

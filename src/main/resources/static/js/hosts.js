@@ -1,11 +1,12 @@
-// Optional: keeps the typed hosts in this tab while the user changes answers. The start page clears them.
+// Optional: remembers the host details entered in this tab while the user changes
+// answers. The start page clears these details.
 (() => {
   const KEY = 'hosts';
   const form = document.querySelector('form.inventory');
   // The user entered these values, unless the page loaded with examples.
   const examples = form.hasAttribute('data-examples');
   const fields = [...form.querySelectorAll('input[type=text], textarea')];
-  // A host whose roles have changed counts as a different host.
+  // A host whose roles have changed is treated as a different host.
   const key = (field) => `${field.closest('[data-host]')?.dataset.host ?? ''} ${field.name}`;
 
   const read = () => {

@@ -1,5 +1,5 @@
-// Optional: handles two cases that htmx has no attribute for.
-// It reports failed requests and stops an older request from overwriting a newer page.
+// Optional: handles two cases that htmx has no attribute for. This script reports failed
+// requests and stops an older request from overwriting a newer page.
 (() => {
   let restoring;
 
@@ -19,14 +19,15 @@
   on('sendError', () => say('network'));
   on('timeout', () => say('network'));
 
-  // Links carry the current answers, not those that the page loaded with.
+  // Keep the links in sync with the current answers.
   const carry = () => {
     const answers = new URLSearchParams(new FormData(document.querySelector('#questions')));
     for (const link of document.querySelectorAll('header nav a:not([hreflang]), footer a')) {
       link.search = answers;
     }
   };
-  // Update the links immediately, because the user may leave before the server responds.
+  // Update the links immediately, because the user might leave before the server
+  // responds.
   document.addEventListener('change', carry);
   on('pushedIntoHistory', () => {
     for (const link of document.querySelectorAll('a[hreflang]')) {
@@ -34,7 +35,7 @@
     }
   });
 
-  // On Back or Forward, only the latest navigation counts, and pending requests are discarded.
+  // On Back or Forward, discard pending requests so that the latest navigation wins.
   on('historyCacheMiss', (event) => {
     restoring?.abort();
     restoring = event.detail.xhr;
@@ -42,7 +43,8 @@
     htmx.trigger('#questions', 'htmx:abort');
   });
   on('historyRestore', () => { restoring = undefined; });
-  // A recent answer may still be queued, but it belongs to the page that the user is leaving.
+  // A recent answer might still be queued, but it belongs to the page that the user is
+  // leaving.
   on('beforeRequest', (event) => restoring && event.preventDefault());
   on('historyCacheMissLoadError', () => location.reload());
 })();

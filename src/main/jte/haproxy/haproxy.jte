@@ -71,7 +71,7 @@ frontend health
     timeout client 10s
     bind *:${Ports.HAPROXY_HEALTH}
     monitor-uri /alive
-    # Statistics and metrics are only available on this host${host.addOns().monitoring() ? " and in the monitoring subnets" : ""}.
+    # Statistics and metrics are only accessible from this host${host.addOns().monitoring() ? " and the monitoring subnets" : ""}.
     @if(host.addOns().monitoring())
     @for(var subnet : host.plan().inventory().get(InventoryFields.MONITORING_CIDRS))
     acl monitoring src ${subnet.toString()}

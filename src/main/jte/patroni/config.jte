@@ -23,7 +23,7 @@ name: ${host.yaml(host.name())}
 restapi:
   # Requests that change the cluster need the password in
   # /etc/patroni_env.conf${host.tls() ? " and a certificate from this CA" : ""}. Read-only requests need
-  # ${host.tls() ? "neither" : "none"}.
+  # no credentials.
   listen: ${host.probedEverywhere() ? "0.0.0.0" : host.address()}:${Ports.PATRONI}
   connect_address: ${host.address()}:${Ports.PATRONI}
   @if(host.tls())

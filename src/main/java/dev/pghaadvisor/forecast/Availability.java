@@ -11,11 +11,11 @@ import dev.pghaadvisor.plan.shape.Shape;
 import dev.pghaadvisor.questionnaire.Answers;
 
 /**
- * Yearly downtime budget, and the forecast downtime. All frequencies and repair times are
- * assumptions and are labelled as such.
+ * The yearly downtime budget and the expected downtime. All frequencies and repair times
+ * are assumptions and are labelled as such.
  *
- * @param target the answer, such as 99.9, or best-effort for no target
- * @param budgetSeconds outage allowed in 365 days, or 0 without a target
+ * @param target the availability target, such as 99.9, or best-effort for no target
+ * @param budgetSeconds downtime allowed in 365 days, or 0 without a target
  * @param terms causes of downtime
  */
 public record Availability(String target, double budgetSeconds, List<Term> terms) {
@@ -25,12 +25,12 @@ public record Availability(String target, double budgetSeconds, List<Term> terms
 	private static final double MINUTE = 60;
 
 	/**
-	 * One kind of event.
+	 * The downtime caused by one kind of event.
 	 *
-	 * @param event the event
+	 * @param event the event's title
 	 * @param perYear assumed occurrences per year
 	 * @param seconds forecast or assumed duration of each occurrence
-	 * @param people whether it needs a manual repair
+	 * @param people whether the event needs a manual repair
 	 */
 	public record Term(String event, double perYear, double seconds, boolean people) {
 
@@ -55,14 +55,17 @@ public record Availability(String target, double budgetSeconds, List<Term> terms
 		return of(plan.advice().answers().get(Promise.CHOICE), Forecasts.of(plan), assumptions);
 	}
 
-	/** Availability of a shape without an inventory, to compare sizes. */
+	/**
+	 * Estimates the availability of a cluster shape without an inventory, so that sizes
+	 * can be compared.
+	 */
 	public static Availability of(Answers answers, Shape shape, List<Forecast> forecasts) {
 		return of(answers.get(Promise.CHOICE), forecasts, Assumptions.usual(shape, answers));
 	}
 
 	/**
-	 * Availability on shared hardware, or empty if the user knows whether hosts share
-	 * any.
+	 * Estimates the availability on shared hardware. The result is empty if the user
+	 * knows whether the hosts share hardware.
 	 */
 	public static Optional<Availability> onSharedHardware(ClusterPlan plan) {
 		Answers answers = plan.advice().answers();
@@ -80,7 +83,7 @@ public record Availability(String target, double budgetSeconds, List<Term> terms
 					.toList());
 	}
 
-	/** If writes wait for a failed host, the outage lasts as long as repairing a host. */
+	/** If writes wait for a failed host, the outage lasts until the host is repaired. */
 	private static double seconds(Event event, List<Forecast> forecasts, Assumptions assumptions) {
 		Forecast forecast = forecasts.stream()
 			.filter((one) -> one.scenario() == event.scenario())
@@ -99,12 +102,17 @@ public record Availability(String target, double budgetSeconds, List<Term> terms
 		return this.terms.stream().filter(Term::people).mapToDouble(Term::total).sum();
 	}
 
-	/** Whether the total downtime fits the budget. Always true without a target. */
+	/**
+	 * Returns whether the total downtime is within the budget. The result is always true
+	 * if there is no target.
+	 */
 	public boolean fits() {
 		return this.budgetSeconds == 0 || machineSeconds() + peopleSeconds() <= this.budgetSeconds;
 	}
 
-	/** Estimated availability in percent, rounded down to its significant digits. */
+	/**
+	 * Estimated availability in percent, rounded down to at most three decimal places.
+	 */
 	public String percent() {
 		double lost = (machineSeconds() + peopleSeconds()) / YEAR * 100;
 		int digits = (lost >= 1) ? 1 : (lost >= 0.1) ? 2 : 3;

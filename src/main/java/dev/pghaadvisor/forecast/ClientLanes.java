@@ -15,35 +15,41 @@ import dev.pghaadvisor.rules.Design;
  */
 final class ClientLanes {
 
-	/** Stands for "forever": more seconds than any chart shows. */
+	/** A duration that is longer than any chart and represents "forever". */
 	private static final double FOR_GOOD = 99_999;
 
-	/** Seconds until HAProxy's checks mark a silent server down and cut its sessions. */
+	/**
+	 * Seconds until HAProxy's health checks mark an unresponsive server down and close
+	 * its sessions.
+	 */
 	private static final double MARKED_DOWN = 5;
 
 	/** Seconds during which a fenced leader still serves reads. */
 	private static final double STILL_READS = 2;
 
-	/** Shorter outages go unnoticed. */
+	/** The shortest outage that clients notice, in seconds. */
 	private static final double NOTICED = 0.5;
 
-	/** The leader's host does not respond at all. */
+	/** Scenarios in which the leader's host does not respond at all. */
 	private static final Set<Scenario> SILENT = EnumSet.of(Scenario.LEADER_POWEROFF, Scenario.LEADER_NETSPLIT,
 			Scenario.LEADER_FREEZE, Scenario.LEADER_VMPAUSE, Scenario.SITE_CUT, Scenario.BOTH_LOST, Scenario.ALL_DARK,
 			Scenario.FAILOVER_AGAIN, Scenario.RESTART_ALL);
 
-	/** PostgreSQL stops, but its host stays up. Only HAProxy queues new connections. */
+	/**
+	 * Scenarios in which PostgreSQL stops but its host stays up. New connections are
+	 * queued only if HAProxy is used.
+	 */
 	private static final Set<Scenario> HANDED_OVER = EnumSet.of(Scenario.POSTGRES_CRASH, Scenario.SWITCHOVER);
 
-	/** Connections fail at once. */
+	/** Scenarios in which connections fail immediately. */
 	private static final Set<Scenario> REFUSED = EnumSet.of(Scenario.LEADER_PEERCUT, Scenario.PATRONI_KILL,
 			Scenario.HAPROXY_KILL, Scenario.DISK_FULL);
 
-	/** Reads fail too. */
+	/** Scenarios in which both reads and writes fail. */
 	private static final Set<Scenario> NO_ENTRY_POINT = EnumSet.of(Scenario.RESTART_ALL, Scenario.ALL_DARK,
 			Scenario.HAPROXY_KILL, Scenario.LB_POWEROFF, Scenario.KEEPALIVED_KILL);
 
-	/** A replica fails, which affects its readers. */
+	/** Scenarios in which a replica fails and its readers are affected. */
 	private static final Set<Scenario> WITH_A_REPLICA = EnumSet.of(Scenario.REPLICA_POWEROFF, Scenario.REPLICA_REBUILD,
 			Scenario.ETCD_LEADER_PAUSE);
 
@@ -66,10 +72,10 @@ final class ClientLanes {
 	}
 
 	/**
-	 * One lane for each kind of client that the design serves.
+	 * Returns one timeline for each kind of client that the design serves.
 	 * @param expected seconds without writes, or unlimited if the failure needs a manual
 	 * repair
-	 * @param fenced seconds until an isolated leader stops writing
+	 * @param fenced seconds until an isolated leader stops accepting writes
 	 */
 	static List<ExpectedLane> of(Scenario scenario, Design design, boolean synchronous, boolean unbounded,
 			double expected, double fenced) {
@@ -86,15 +92,15 @@ final class ClientLanes {
 	}
 
 	/**
-	 * Timeline of a writing client. {@code later} adds the seconds that a pool backs off
-	 * after errors.
+	 * Builds the timeline of a writing client. {@code later} is the connection pool's
+	 * backoff time after errors, in seconds.
 	 */
 	private Lane writer(ClientState mostly, double later) {
 		if (this.outage < NOTICED) {
 			return Lane.of(List.of(new Stretch(ClientState.WORKS, FOR_GOOD)));
 		}
-		// Without a synchronous standby, writes continue until the leader is fenced, and
-		// the outage begins then.
+		// Without a synchronous standby, the outage only begins when the leader is
+		// fenced.
 		boolean lost = this.scenario == Scenario.LEADER_PEERCUT && !this.synchronous;
 		double end = Math.min(FOR_GOOD - 1, this.outage + later + (lost ? this.fenced : 0));
 		List<Stretch> stretches = new ArrayList<>();

@@ -2,7 +2,7 @@ package dev.pghaadvisor.forecast;
 
 import dev.pghaadvisor.questionnaire.Named;
 
-/** State of a client at one moment. */
+/** State of a client at a point in time. */
 public enum ClientState implements Named {
 
 	WORKS("works"),
@@ -10,13 +10,13 @@ public enum ClientState implements Named {
 	/** No response for half a second or longer. */
 	HANGS("hangs"),
 
-	/** Fails at once. */
-	FAILS("fails at once"),
+	/** The request fails immediately. */
+	FAILS("fails immediately"),
 
 	/** The server is read-only: SQLSTATE 25006. */
 	READ_ONLY("read-only"),
 
-	/** Committed, but missing afterwards. */
+	/** The transaction was committed but later lost. */
 	LOST("committed, then lost");
 
 	private final String title;

@@ -5,13 +5,13 @@ import dev.pghaadvisor.plan.shape.Platform.EtcdApi;
 import dev.pghaadvisor.rules.Design;
 
 /**
- * Describes an outage for clients that connect per transaction, keep their session, or
- * have no timeouts. The texts follow lab observations. The codes are PostgreSQL's
- * SQLSTATEs.
+ * Describes an outage for clients that connect per transaction, keep a session open, or
+ * have no timeouts. The descriptions are based on lab observations. The error codes are
+ * PostgreSQL SQLSTATEs.
  */
 final class ClientView {
 
-	private static final String FEW_READ_ONLY = " A few clients may get 25006 (read-only).";
+	private static final String FEW_READ_ONLY = " A few clients might get error 25006 (read-only).";
 
 	private static final String NO_READ_ONLY = "No read-only errors are expected.";
 
@@ -22,72 +22,91 @@ final class ClientView {
 		boolean full = design == Design.FULL;
 		return switch (scenario) {
 			case POSTGRES_CRASH -> full
-					? "New connections hang for up to 2 s each and then close. Open sessions close at once (57P02 or no code at all). All clients have to reconnect."
-					: "New connections are refused or get 57P03 (starting up). Open sessions close at once.";
+					? "New connections hang for up to 2 s each and then close. Open sessions close immediately, "
+							+ "with error 57P02 or without an error code. All clients have to reconnect."
+					: "New connections are refused or fail with 57P03 (starting up). Open sessions close immediately.";
 			case LEADER_POWEROFF, LEADER_NETSPLIT, SITE_CUT -> full
-					? "Queries hang for about 3 s until HAProxy marks the leader down. Then sessions close, even those of clients without timeouts. "
-							+ "New connections are accepted and closed at once." + FEW_READ_ONLY
-					: hostLost(entry) + " Open sessions hang until the client's own timeout. "
-							+ "Without tcp_user_timeout, that can take far longer than the outage.";
+					? "Queries hang for about 3 s until HAProxy marks the leader down. Sessions are then closed, "
+							+ "even for clients without timeouts. New connections are accepted and then closed immediately." + FEW_READ_ONLY
+					: hostLost(entry) + " Open sessions hang until the client times out. Without tcp_user_timeout, the hang can last "
+							+ "far longer than the outage.";
 			case LEADER_PEERCUT -> peercut(synchronous);
 			case LEADER_FREEZE ->
-				"Connections are accepted and then hang. Open sessions hang too, until a timeout or until health checks close them."
+				"Connections are accepted and then hang. Open sessions hang too, until they time out or "
+						+ "health checks close them."
 						+ (full ? FEW_READ_ONLY : "");
-			case LEADER_VMPAUSE -> "The same as after a power loss. " + (full
-					? "Nothing more happens when the machine resumes, because HAProxy has closed its sessions."
+			case LEADER_VMPAUSE -> "Clients see the same behaviour as after a power loss. " + (full
+					? "Nothing more happens when the machine resumes, because HAProxy has closed the sessions to "
+							+ "that machine."
 					: (entry != ClientAccess.KEEPALIVED)
-							? "When the machine resumes, a session that stayed open can write for a moment. "
-									+ (synchronous ? "Those writes aren't confirmed." : "Those writes are lost.")
-							: "When the machine resumes, there is a second outage of up to 5 s, and the old leader returns a few 25006 errors (read-only).");
+							? "When the machine resumes, a session that stayed open can still write briefly. "
+									+ (synchronous ? "Those writes are never acknowledged." : "Those writes are lost.")
+							: "When the machine resumes, there is a second outage of up to 5 s. The old leader returns a "
+									+ "few 25006 errors (read-only).");
 			case PATRONI_KILL ->
-				full ? "Sessions may close once. New connections are closed at once for a second or two."
+				full ? "Clients might be disconnected once. For a second or two, new connections are closed immediately."
 						: "Clients notice nothing if Patroni is back before health checks fail.";
 			case SWITCHOVER -> full
-					? "Sessions end with 57P01. New connections hang for up to 2 s each, then work. " + NO_READ_ONLY
-					: "Sessions end with 57P01. New connections get 57P03, then are refused, then work. " + (entry
+					? "Sessions are terminated with error 57P01. New connections hang for up to 2 s each and then "
+							+ "succeed. " + NO_READ_ONLY
+					: "Sessions are terminated with error 57P01. New connections first fail with 57P03, are then "
+							+ "refused, and finally succeed. " + (entry
 						.balanced()
-								? "Some load balancers use any host while none is healthy. A few writes then fail with 25006 (read-only)."
+								? "If no host is healthy, some load balancers send traffic to any host. A few writes then fail "
+										+ "with 25006 (read-only)."
 								: NO_READ_ONLY);
 			case REPLICA_POWEROFF -> (synchronous
-					? "If the replica was the synchronous standby, commits hang until Patroni drops it, and then complete. "
+					? "If the replica was the synchronous standby, commits hang until Patroni removes it from that "
+							+ "role. The commits then complete. "
 					: "Writers notice nothing. ") + reads(full);
 			case ETCD_MEMBER_KILL, WITNESS_POWEROFF -> "Clients notice nothing.";
 			case ETCD_QUORUM_LOSS ->
-				"Clients notice nothing while every database host answers. If one is down too, writes fail with 25006 (read-only) or are refused until etcd is back. "
-						+ (full ? "Reads continue." : "Replicas still answer reads.");
+				"Clients notice nothing as long as every database host is reachable. If a database host is "
+						+ "also down, writes fail with 25006 (read-only) or are refused until etcd is back. "
+						+ (full ? "Reads continue." : "Replicas still serve reads.");
 			case KEEPALIVED_KILL -> full
 					? "There is a short pause while the VIP moves to the other HAProxy host. Sessions through the first host are reset."
-					: "Connection attempts time out until the VIP is back on the same host. Open sessions may survive.";
+					: "Connection attempts time out until the VIP is back on the same host. Open sessions might survive.";
 			case HAPROXY_KILL ->
-				"All sessions through that HAProxy close. New connections are refused for a moment. The first connections after the restart may reach a replica and get 25006 (read-only).";
+				"All sessions through that HAProxy instance are closed. New connections are refused for a "
+						+ "moment. The first connections after the restart might reach a replica and fail with 25006 "
+						+ "(read-only).";
 			case LB_POWEROFF -> switch (entry) {
 				case KEEPALIVED ->
-					"Sessions hang until the VIP has moved, and then they are reset. New connections time out until then.";
+					"Sessions hang until the VIP has moved, and then they are reset. New connections time out "
+							+ "until the VIP has moved.";
 				case CLOUD_LB, EXTERNAL_LB ->
-					"Sessions through that host hang until the load balancer or the client's own timeout closes them. New connections time out until the probes notice.";
+					"Sessions through that host hang until the load balancer closes them or the client times out."
+							+ " New connections time out until health checks detect the failure.";
 				case MULTI_HOST ->
-					"Sessions through that host hang until the client's own timeout. New connections switch to another host after their connect timeout.";
+					"Sessions through that host hang until the client times out. New connections switch to "
+							+ "another host after their connect timeout.";
 			};
 			case DISK_FULL ->
-				"Writes fail with 53100 (disk full). Then sessions close, and new connections keep getting 57P03.";
+				"Writes fail with 53100 (disk full). Then sessions close, and new connections keep failing "
+						+ "with 57P03.";
 			case RESTART_ALL ->
-				"No host answers until it has booted. Then the first connections may get 25006 (read-only) for up to 3 s.";
-			case ETCD_LEADER_PAUSE -> (synchronous ? "Commits may hang while the host is paused, but they don't fail."
+				"The hosts are unreachable until they have booted. Then the first connections might fail with"
+						+ " 25006 (read-only) for up to 3 s.";
+			case ETCD_LEADER_PAUSE -> (synchronous ? "Commits might hang while the host is paused, but they don't fail."
 					: "Writers notice nothing.")
 					+ ((etcdApi == EtcdApi.V3)
 							? " In rare cases, Patroni 4.0.7 restarts PostgreSQL on the leader, which looks like a crash."
 							: "")
 					+ (full ? " Readers on that host hang for about 5 s, until health checks exclude it." : "");
-			case SLOW_READER -> "The slow client gets all its data. Other clients notice nothing.";
+			case SLOW_READER -> "The slow client receives all its data. Other clients notice nothing.";
 			case REPLICA_REBUILD ->
-				(synchronous ? "Commits may hang for a few seconds at the start, but they don't fail. "
+				(synchronous ? "Commits might hang for a few seconds at the start, but they don't fail. "
 						: "Writers notice nothing. ") + reads(full);
 			case BOTH_LOST, ALL_DARK ->
-				"The same as after a power loss, until hosts are back. Then the first connections may get 25006 (read-only) for a moment.";
-			case FAILOVER_AGAIN -> "The same as after a power loss, twice." + (full ? FEW_READ_ONLY : "");
+				"Until the hosts are back, clients see the same behaviour as after a power loss. Then the "
+						+ "first connections might briefly fail with 25006 (read-only).";
+			case FAILOVER_AGAIN -> "Clients see two outages, each like the outage after a power loss." + (full ? FEW_READ_ONLY : "");
 			case LEADER_LOSSY ->
-				(full ? "Sessions close now and then. New connections are closed at once, some for tens of seconds."
-						: "Statements and connection attempts take seconds. Some exceed the client's timeouts.")
+				(full ? "Sessions are dropped intermittently. New connections are closed immediately. This can "
+						+ "continue for tens of seconds."
+						: "Statements and connection attempts take several seconds. Some requests exceed the client's "
+								+ "timeouts.")
 						+ " If the leader changes, a few writes fail with 25006 (read-only).";
 		};
 	}
@@ -96,23 +115,26 @@ final class ClientView {
 		return switch (entry) {
 			case KEEPALIVED -> "New connections time out, because no host has the VIP.";
 			case CLOUD_LB, EXTERNAL_LB ->
-				"New connections time out until the load balancer's probes notice. If no host is healthy, some load balancers use any host, and writes fail with 25006 (read-only).";
+				"New connections time out until the load balancer's health checks detect the failure. If no "
+						+ "host is healthy, some load balancers send traffic to any host, and writes fail with 25006 "
+						+ "(read-only).";
 			case MULTI_HOST ->
-				"Drivers wait for the failed host until their connect timeout. Then they reject the replicas until one of them leads.";
+				"Drivers wait for the failed host until their connect timeout expires. Drivers then skip the "
+						+ "replicas until one is promoted to leader.";
 		};
 	}
 
 	private static String peercut(boolean synchronous) {
 		String fenced = " Then the old leader is read-only (25006) for up to 2 s, and sessions close.";
 		return synchronous
-				? "Commits hang on the old leader and aren't confirmed." + fenced
-						+ " No committed transaction is lost, except where a client cancelled the wait."
+				? "Commits hang on the old leader and are never acknowledged." + fenced
+						+ " No committed transaction is lost, unless a client cancelled its wait for the standby."
 				: "Writes still succeed for a while, but they are lost afterwards." + fenced;
 	}
 
 	private static String reads(boolean full) {
-		return full ? "Readers on that replica are disconnected and find another replica within seconds."
-				: "Any readers on that replica hang until they time out, and then find another replica.";
+		return full ? "Readers on that replica are disconnected and switch to another replica within seconds."
+				: "Any readers on that replica hang until they time out, and then switch to another replica.";
 	}
 
 }

@@ -11,22 +11,25 @@ import dev.pghaadvisor.rules.Settings;
  * Maximum loss of committed transactions in a failover.
  *
  * @param bytes lost WAL in bytes, or 0 if no committed transaction is lost
- * @param seconds time to write that much at peak load
- * @param how explanation of the number
+ * @param seconds time to write that much WAL at peak load
+ * @param how an explanation of how the limit is calculated
  */
 public record DataLoss(long bytes, double seconds, String how) {
 
 	private static final long MEGABYTE = 1024 * 1024;
 
 	/**
-	 * The bound for a plan: the lag allowed for promotion, plus up to one ttl of writes
-	 * (Patroni, docs/replication_modes.rst).
+	 * Calculates a plan's maximum data loss: the lag allowed for promotion, plus up to
+	 * one ttl of writes (Patroni, docs/replication_modes.rst).
 	 */
 	public static DataLoss of(ClusterPlan plan) {
 		return of(plan.advice().answers(), plan.synchronous(), plan.patroni(), plan.maximumLagOnFailover());
 	}
 
-	/** The bound for settings without an inventory, to compare sizes. */
+	/**
+	 * Calculates the maximum data loss from the settings alone, so that sizes can be
+	 * compared without an inventory.
+	 */
 	public static DataLoss of(Answers answers, Settings settings) {
 		return of(answers, Synchronous.of(settings), PatroniTimers.of(settings),
 				settings.value(ClusterPlan.MAXIMUM_LAG_ON_FAILOVER));
@@ -35,19 +38,23 @@ public record DataLoss(long bytes, double seconds, String how) {
 	private static DataLoss of(Answers answers, Synchronous synchronous, PatroniTimers patroni, long lag) {
 		if (synchronous.on()) {
 			return new DataLoss(0, 0,
-					"Every committed transaction is on a synchronous standby, and only such a standby is promoted. "
+					"Every committed transaction is stored on a synchronous standby, and only a synchronous "
+							+ "standby can be promoted. "
 							+ (synchronous.strict() ? "If no standby is left, commits wait."
-									: "If no standby is left, commits continue without one, and then no replica is promoted automatically."));
+									: "If no standby is left, commits continue without one. In that state, no replica is promoted "
+											+ "automatically."));
 		}
 		long rate = answers.get(WriteLoad.CHOICE).peak();
 		int ttl = patroni.ttl();
 		long bytes = lag + rate * MEGABYTE * ttl;
 		return new DataLoss(bytes, (double) bytes / (rate * MEGABYTE),
-				"maximum_lag_on_failover = %d MB, and the WAL written within one ttl = %d s at a peak taken as %d MB/s; in a quiet hour the same bytes are more seconds."
+				"The limit is maximum_lag_on_failover = %d MB plus the WAL written during ttl = %d s. This "
+						+ "assumes a peak of %d MB/s. Under a lighter load, the same amount of WAL covers a longer "
+						+ "period."
 					.formatted(lag / MEGABYTE, ttl, rate));
 	}
 
-	/** Whether a failover can lose committed transactions. */
+	/** Returns whether a failover can lose committed transactions. */
 	public boolean possible() {
 		return this.bytes > 0;
 	}

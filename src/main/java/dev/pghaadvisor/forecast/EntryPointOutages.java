@@ -8,21 +8,27 @@ import org.jspecify.annotations.Nullable;
 import static dev.pghaadvisor.forecast.Outage.bounded;
 import static dev.pghaadvisor.forecast.Outage.seconds;
 
-/** Outages of the entry point, during which PostgreSQL keeps running. */
+/** Calculates outages in which the entry point fails but PostgreSQL keeps running. */
 record EntryPointOutages(FailoverSteps steps, Synchronous synchronous) {
 
-	/** PostgreSQL keeps running, but health checks may close the entry point. */
+	/**
+	 * PostgreSQL keeps running, but failed health checks can make the entry point
+	 * unavailable.
+	 */
 	Outage patroniKilled() {
 		HaproxyTimers checks = this.steps.haproxy();
 		Span notEvenThen = new Span(0, 0, this.steps.arrival().worst());
 		if (checks != null) {
 			return bounded(new Span(0, 1.5, 3).then(notEvenThen),
-					"systemd restarts Patroni at once, and it answers within about 2 s. PostgreSQL keeps running. HAProxy's checks notice after %s to %s s and close the sessions. Clients can reconnect after the next check."
+					"systemd restarts Patroni immediately, and Patroni responds again within about 2 s. "
+							+ "PostgreSQL keeps running. HAProxy detects the failure after %s to %s s and closes the "
+							+ "sessions. Clients can reconnect after the next check."
 						.formatted(seconds((checks.fall() - 1) * checks.fastInterMs() / 1000.0),
 								seconds((checks.interMs() + (checks.fall() - 1) * checks.fastInterMs()) / 1000.0)));
 		}
 		return bounded(new Span(0, 0.1, 3).then(notEvenThen),
-				"systemd restarts Patroni at once, and it answers within about 2 s. PostgreSQL keeps running."
+				"systemd restarts Patroni immediately, and Patroni responds again within about 2 s. "
+						+ "PostgreSQL keeps running."
 						+ ((this.steps.entry() == ClientAccess.KEEPALIVED) ? " keepalived waits %s s for Patroni."
 							.formatted(seconds(this.steps.keepalived().patience() * this.steps.keepalived().interval()))
 								: "")
@@ -37,22 +43,24 @@ record EntryPointOutages(FailoverSteps steps, Synchronous synchronous) {
 		if (this.steps.haproxy() != null) {
 			Span wait = this.steps.masterDown();
 			return bounded(new Span(0, wait.expected() / 2, wait.worst() + 1),
-					"The other HAProxy host takes over the VIP after %s s without VRRP adverts, or at once if keepalived shut down cleanly."
+					"The other HAProxy host takes over the VIP after %s s without VRRP adverts, or immediately if"
+							+ " keepalived shut down cleanly."
 						.formatted(seconds(wait.worst())));
 		}
 		return bounded(
 				new Span(0, 1.3, 2).then(new Span(0, 0.5, 1))
 					.then(new Span(0, this.steps.masterDown().expected(), this.steps.masterDown().worst() + 1)),
-				"systemd restarts keepalived after 1 s. It runs its check once and waits %s s for VRRP adverts from other hosts. No other host can take the VIP meanwhile."
+				"systemd restarts keepalived after 1 s. Keepalived then runs its check once and waits %s s "
+						+ "for VRRP adverts from other hosts. No other host can take over the VIP during that time."
 					.formatted(seconds(this.steps.masterDown().worst())));
 	}
 
 	@Nullable Outage haproxyKilled() {
 		return (this.steps.haproxy() == null) ? null : bounded(new Span(0.1, 0.5, 3),
-				"systemd restarts HAProxy at once. If that fails, " + switch (this.steps.entry()) {
-					case KEEPALIVED -> "keepalived's check moves the VIP within 3 s.";
-					case CLOUD_LB, EXTERNAL_LB -> "the load balancer switches to another one after " + probes() + ".";
-					case MULTI_HOST -> "drivers switch to another one.";
+				"systemd restarts HAProxy immediately. If that fails, " + switch (this.steps.entry()) {
+					case KEEPALIVED -> "keepalived moves the VIP within 3 s.";
+					case CLOUD_LB, EXTERNAL_LB -> "the load balancer switches to another HAProxy host after " + probes() + ".";
+					case MULTI_HOST -> "drivers switch to another HAProxy host.";
 				});
 	}
 
@@ -62,18 +70,20 @@ record EntryPointOutages(FailoverSteps steps, Synchronous synchronous) {
 		}
 		if (this.steps.entry() != ClientAccess.KEEPALIVED) {
 			return (this.steps.entry() == ClientAccess.MULTI_HOST) ? bounded(new Span(0, 0.5, 4),
-					"Drivers that know both HAProxy hosts switch to the other one after their connect timeout of 3 s.")
+					"Drivers configured with both HAProxy hosts switch to the other one after their 3 s connect timeout.")
 					: bounded(this.steps.probed().then(new Span(0, 0.5, 1)),
-							"The load balancer in front notices after " + probes() + ".");
+							"The load balancer detects the failure after " + probes() + ".");
 		}
 		Span wait = this.steps.masterDown();
 		double advert = this.steps.keepalived().advertInterval();
 		Span moved = new Span(wait.best() - advert, wait.expected() + 0.5, wait.worst() + 1.5);
-		String how = "The other HAProxy host waits %s s for VRRP adverts and takes over the VIP. A connection attempt in progress repeats its SYN after 1 s."
+		String how = "The other HAProxy host waits %s s for VRRP adverts and then takes over the VIP. A connection"
+				+ " attempt in progress retransmits its SYN after 1 s."
 			.formatted(seconds(wait.worst()));
 		if (this.steps.entryBesideDatabase() && this.synchronous.on()) {
 			return bounded(moved.with(this.steps.standbyDropped()), how
-					+ " This assumes that a standby that confirms commits was on the same host. Commits then hang until PostgreSQL and Patroni drop it.");
+					+ " This assumes that a synchronous standby was on the same host. Commits then hang until "
+							+ "PostgreSQL and Patroni drop that standby.");
 		}
 		return bounded(moved, how);
 	}
@@ -81,7 +91,8 @@ record EntryPointOutages(FailoverSteps steps, Synchronous synchronous) {
 	String resume() {
 		return (this.steps.haproxy() == null && this.steps.entry() == ClientAccess.KEEPALIVED && !this.steps.platform()
 			.keepalivedNoticesPauses())
-					? " When the paused machine resumes, it may take the VIP back for up to 5 s, which is a second outage."
+					? " When the paused machine resumes, it might take the VIP back for up to 5 s, causing a second"
+							+ " outage."
 					: "";
 	}
 
@@ -101,7 +112,7 @@ record EntryPointOutages(FailoverSteps steps, Synchronous synchronous) {
 	}
 
 	private String probes() {
-		return "%d successive probes, %d s apart, as entered with your hosts".formatted(this.steps.probes().threshold(),
+		return "%d consecutive probes, %d s apart (the values you entered)".formatted(this.steps.probes().threshold(),
 				this.steps.probes().intervalSeconds());
 	}
 

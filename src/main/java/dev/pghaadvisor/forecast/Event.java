@@ -10,24 +10,29 @@ public enum Event {
 
 	LEADER_LOST("leader-lost", Scenario.LEADER_POWEROFF, 2,
 			"Estimate: the leader's host fails or restarts unexpectedly every six months."),
-	CRASH("crash", Scenario.POSTGRES_CRASH, 2, "Estimate: memory runs out or an extension crashes every six months."),
+	CRASH("crash", Scenario.POSTGRES_CRASH, 2, "Estimate: PostgreSQL runs out of memory or an extension crashes every six months."),
 	SWITCHOVER("switchover", Scenario.SWITCHOVER, 12,
-			"Estimate: monthly updates restart the leader once. PostgreSQL alone has a minor release every quarter (see its roadmap)."),
-	TWO_HOSTS("two-hosts", "Two hosts or the etcd majority fail", 0.05, 60,
-			"Estimate: once in 20 years if etcd runs on the database hosts, where any two failures cause an outage. Once in 100 years if etcd has its own hosts or five members. "
-					+ "Every other year if hosts share a hypervisor, a rack or storage. It takes an hour to bring one host back. "
+			"Estimate: you restart the leader once a month for updates. PostgreSQL alone has a minor "
+					+ "release every quarter (see its roadmap)."),
+	TWO_HOSTS("two-hosts", "Two hosts fail or etcd loses quorum", 0.05, 60,
+			"Estimate: once in 20 years if etcd runs on the database hosts. In that layout, losing any "
+					+ "two hosts causes an outage. Expect this once in 100 years if etcd has its own hosts or five "
+					+ "members. Expect this every other year if hosts share a hypervisor, a rack or storage. It "
+					+ "takes an hour to bring one host back. "
 					+ Event.WAIT),
-	ENTRY_POINT("way-in", "The entry point is down or wrong", 0.2, 15,
-			"Estimate: once in 5 years if the address moves with the leader, otherwise once in 20 years. "
-					+ "It takes 15 minutes to notice and to restart the right service. " + Event.WAIT),
+	ENTRY_POINT("way-in", "The entry point is down or misroutes traffic", 0.2, 15,
+			"Estimate: once in 5 years if the VIP moves with the leader, otherwise once in 20 years. It "
+					+ "takes 15 minutes to notice the problem and restart the right service. " + Event.WAIT),
 	DISK_FULL("disk-full", "A full disk", 0.1, 60,
 			"Estimate: once in 10 years if someone monitors free space. It takes an hour to free up space. "
 					+ Event.WAIT),
 	MISTAKE("mistake", "An operator error", 0.5, 30,
-			"Estimate: a wrong statement or setting every other year. It takes 30 minutes to fix if no restore is needed. The operator is already there.");
+			"Estimate: an operator runs the wrong statement or applies a bad setting every other year. "
+					+ "The mistake takes 30 minutes to fix if no restore is needed. The operator can start the "
+					+ "repair immediately.");
 
 	/** Note for events that can happen outside office hours. */
-	private static final String WAIT = "Add the wait until someone responds: 15 hours on average with office hours, "
+	private static final String WAIT = "Add the time until someone responds. This averages 15 hours with office-hours support, or "
 			+ "three days if no one maintains the database.";
 
 	private final String id;
@@ -68,22 +73,28 @@ public enum Event {
 		return this.title;
 	}
 
-	/** Reason for the default numbers. */
+	/** The rationale for the default values. */
 	public String because() {
 		return this.because;
 	}
 
-	/** Whether the event needs a manual repair, whose duration is assumed. */
+	/**
+	 * Returns whether the event needs a manual repair. The repair time is an assumption.
+	 */
 	public boolean people() {
 		return this.scenario == null;
 	}
 
-	/** Scenario of the automatic recovery, or null for a manual repair. */
+	/**
+	 * The scenario that describes the automatic recovery, or null for a manual repair.
+	 */
 	@Nullable Scenario scenario() {
 		return this.scenario;
 	}
 
-	/** Whether an operator causes the event and can start the repair at once. */
+	/**
+	 * Returns whether an operator causes the event and can start the repair immediately.
+	 */
 	boolean happensAtWork() {
 		return this == MISTAKE;
 	}

@@ -10,28 +10,30 @@ import dev.pghaadvisor.plan.shape.Platform.EtcdApi;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Durations of the steps of a failover, computed from the timers.
+ * Computes the duration of each failover step from the timers.
  *
  * @param patroni Patroni's timers
  * @param keepalived Keepalived's timers
  * @param haproxy HAProxy's check timers, or null in the simple design
  * @param entry the entry point
  * @param probes a load balancer's probes, if any
- * @param etcdBesideDatabase whether losing the leader's host can cost etcd its leader
- * @param platform determines the versions of etcd and Keepalived
+ * @param etcdBesideDatabase whether the PostgreSQL leader and the etcd leader can be on
+ * the same host
+ * @param platform the platform, which determines the etcd and Keepalived versions
  * @param entryBesideDatabase whether the entry point runs on the database hosts
- * @param replicationTimeout seconds after which PostgreSQL disconnects a silent replica
+ * @param replicationTimeout seconds after which PostgreSQL disconnects an unresponsive
+ * replica
  */
 record FailoverSteps(PatroniTimers patroni, KeepalivedTimers keepalived, @Nullable HaproxyTimers haproxy,
 		ClientAccess entry, Probes probes, boolean etcdBesideDatabase, Platform platform, boolean entryBesideDatabase,
 		int replicationTimeout) {
 
-	/** etcd looks for expired leases every half second (etcd-io/etcd#11746). */
+	/** etcd checks for expired leases every half second (etcd-io/etcd#11746). */
 	private static final double LEASE_CHECK = 0.5;
 
 	/**
-	 * etcd elects a leader within two election timeouts of 1 s. That leader extends every
-	 * lease by its ttl plus one timeout (etcd, lessor.go, Promote).
+	 * etcd elects a leader within two election timeouts (1 s each). The new leader
+	 * extends every lease by its ttl plus one timeout (etcd, lessor.go, Promote).
 	 */
 	private static final double LEASE_EXTENSION = 3;
 
@@ -45,9 +47,9 @@ record FailoverSteps(PatroniTimers patroni, KeepalivedTimers keepalived, @Nullab
 	}
 
 	/**
-	 * Key expiry if the failed host may also have been etcd's leader. A systemd timer
-	 * keeps the etcd and PostgreSQL leaders on different hosts, so only the worst case
-	 * loses both.
+	 * Time until the key expires, given that the failed host might also have been the
+	 * etcd leader. A systemd timer keeps the etcd and PostgreSQL leaders on different
+	 * hosts, so they fail together only in the worst case.
 	 */
 	Span keyExpiryWithHost() {
 		Span expiry = keyExpiry();
@@ -56,8 +58,8 @@ record FailoverSteps(PatroniTimers patroni, KeepalivedTimers keepalived, @Nullab
 	}
 
 	/**
-	 * Whether an etcd election can delay the key's expiry. A new etcd leader renews v3
-	 * leases, but not v2 keys.
+	 * Returns whether an etcd election can delay the key's expiry. A new etcd leader
+	 * renews v3 leases, but not v2 keys.
 	 */
 	boolean leaderOfEtcdCounts() {
 		return this.etcdBesideDatabase && this.platform.etcdApi() == EtcdApi.V3;
@@ -73,10 +75,11 @@ record FailoverSteps(PatroniTimers patroni, KeepalivedTimers keepalived, @Nullab
 	}
 
 	/**
-	 * Time from an isolated leader's demotion until its key expires. Both count from the
-	 * last renewal. The leader demotes itself after one loop plus its retries, and the
-	 * key expires after one ttl. Only a new etcd leader resets the ttl.
-	 * @param asks seconds that the leader spends asking its peers before it gives up
+	 * Time from an isolated leader's demotion until its key expires. Demotion and expiry
+	 * are both timed from the key's last renewal. The leader demotes itself after one
+	 * loop plus its retries, and the key expires after one ttl. Only a new etcd leader
+	 * resets the ttl.
+	 * @param asks seconds that the leader spends contacting its peers before it gives up
 	 */
 	Span keyExpiryAfterDemotion(double asks) {
 		double rest = this.patroni.ttl() - this.patroni.loopWait() - this.patroni.retryTimeout() - asks;
@@ -85,14 +88,17 @@ record FailoverSteps(PatroniTimers patroni, KeepalivedTimers keepalived, @Nullab
 	}
 
 	/**
-	 * Leader race with a silent member, which gets 2 s to answer (Patroni, ha.py,
-	 * fetch_node_status).
+	 * Duration of a leader race that waits 2 s for an unresponsive member (Patroni,
+	 * ha.py, fetch_node_status).
 	 */
 	Span raceWithoutAnswer() {
 		return new Span(0.1, 2, 2);
 	}
 
-	/** Leader race in which every member answers or refuses at once. */
+	/**
+	 * Duration of a leader race in which every member immediately responds or refuses the
+	 * connection.
+	 */
 	Span race() {
 		return new Span(0.1, 0.1, 0.1);
 	}
@@ -103,8 +109,8 @@ record FailoverSteps(PatroniTimers patroni, KeepalivedTimers keepalived, @Nullab
 	}
 
 	/**
-	 * Time from taking the lock until clients reach the new leader. Routing and promotion
-	 * overlap.
+	 * Time from acquiring the leader lock until clients reach the new leader. Routing and
+	 * promotion overlap.
 	 */
 	Span arrival() {
 		return routing().with(promotion()).then(retries());
@@ -112,7 +118,7 @@ record FailoverSteps(PatroniTimers patroni, KeepalivedTimers keepalived, @Nullab
 
 	/**
 	 * Like {@link #arrival()}, but health checks have already marked the old leader down.
-	 * HAProxy then closes new connections at once, so no attempt hangs.
+	 * HAProxy then closes new connections immediately, so no attempt hangs.
 	 */
 	Span arrivalAfterAbsence() {
 		return routing().with(promotion()).then((this.haproxy != null) ? new Span(0, 0.2, 0.5) : retries());
@@ -128,7 +134,7 @@ record FailoverSteps(PatroniTimers patroni, KeepalivedTimers keepalived, @Nullab
 		return arrivalAfterAbsence().then(round);
 	}
 
-	/** Time from taking the lock until the entry point switches. */
+	/** Time from acquiring the leader lock until the entry point switches. */
 	Span routing() {
 		HaproxyTimers checks = this.haproxy;
 		if (checks != null) {
@@ -143,20 +149,20 @@ record FailoverSteps(PatroniTimers patroni, KeepalivedTimers keepalived, @Nullab
 		};
 	}
 
-	/** Time from taking the lock until the check script succeeds. */
+	/** Time from acquiring the leader lock until the check script succeeds. */
 	private Span addressRises() {
 		KeepalivedTimers checks = this.keepalived;
 		return new Span((checks.rise() - 1) * checks.interval(), (checks.rise() - 0.5) * checks.interval(),
 				checks.rise() * checks.interval());
 	}
 
-	/** A host waits for VRRP adverts before it takes the virtual IP. */
+	/** Time that a host waits for VRRP adverts before it takes over the virtual IP. */
 	Span masterDown() {
 		double wait = this.keepalived.masterDownInterval();
 		return new Span(wait, wait, wait);
 	}
 
-	/** Time until a load balancer changes a host's state. */
+	/** Time until a load balancer marks a host up or down. */
 	Span probed() {
 		double interval = this.probes.intervalSeconds();
 		int threshold = this.probes.threshold();
@@ -164,9 +170,10 @@ record FailoverSteps(PatroniTimers patroni, KeepalivedTimers keepalived, @Nullab
 	}
 
 	/**
-	 * Delay of a connection attempt in progress. HAProxy waits 1 s before a retry
-	 * (backend.c, back_handle_st_cer) and up to 2 s for a silent host. The kernel repeats
-	 * its first SYN after 1 s. Drivers finish their round of hosts.
+	 * Extra delay for a connection attempt that is already in progress. HAProxy waits 1 s
+	 * before a retry (backend.c, back_handle_st_cer) and up to 2 s for an unresponsive
+	 * host. The kernel retransmits its first SYN after 1 s. Drivers first try the
+	 * remaining hosts in their list.
 	 */
 	Span retries() {
 		if (this.haproxy != null) {
@@ -176,9 +183,9 @@ record FailoverSteps(PatroniTimers patroni, KeepalivedTimers keepalived, @Nullab
 	}
 
 	/**
-	 * Time until the WAL sender to a failed replica exits and Patroni's next loop drops
-	 * the replica. The timeout counts from the last reply. The sender requests a reply
-	 * after half of the timeout.
+	 * Time until the WAL sender for a failed replica exits and Patroni's next loop drops
+	 * the replica. The timeout is measured from the last reply. The sender requests a
+	 * reply after half of the timeout.
 	 */
 	Span standbyDropped() {
 		double silent = this.replicationTimeout;
@@ -190,8 +197,9 @@ record FailoverSteps(PatroniTimers patroni, KeepalivedTimers keepalived, @Nullab
 	}
 
 	/**
-	 * Whether PostgreSQL disconnects a silent replica before its member key expires.
-	 * Patroni drops it in either case (patroni, sync.py, _ReplicaList).
+	 * Returns whether PostgreSQL disconnects an unresponsive replica before its member
+	 * key expires. Patroni drops the replica in either case (patroni, sync.py,
+	 * _ReplicaList).
 	 */
 	boolean senderEnds() {
 		return this.replicationTimeout <= this.patroni.soonestTakeover();
@@ -203,8 +211,9 @@ record FailoverSteps(PatroniTimers patroni, KeepalivedTimers keepalived, @Nullab
 	}
 
 	/**
-	 * A leader without etcd demotes itself after at most one loop plus its retries.
-	 * @param asks seconds that it first spends asking its peers
+	 * A leader that cannot reach etcd demotes itself after at most one loop plus its
+	 * retries.
+	 * @param asks seconds that the leader first spends contacting its peers
 	 */
 	Span demotion(double asks) {
 		int loop = this.patroni.loopWait();

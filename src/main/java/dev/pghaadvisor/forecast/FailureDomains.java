@@ -4,12 +4,12 @@ import dev.pghaadvisor.questionnaire.Choice;
 import dev.pghaadvisor.questionnaire.Named;
 import dev.pghaadvisor.questionnaire.Values;
 
-/** Hardware that hosts share. */
+/** Describes whether the hosts share hardware. */
 enum FailureDomains implements Named {
 
 	SEPARATE,
 
-	/** Treated as separate, with a warning. */
+	/** The advisor assumes separate hardware and shows a warning. */
 	UNKNOWN,
 
 	/** At least two hosts share a hypervisor, a rack or storage. */

@@ -7,19 +7,19 @@ import dev.pghaadvisor.forecast.evidence.EvidenceTable;
 import dev.pghaadvisor.rules.Design;
 
 /**
- * Computed write outage of a scenario.
+ * The computed write outage for a scenario.
  *
  * @param scenario the failure
  * @param design the design
  * @param best seconds in the best case
  * @param expected seconds on average
- * @param worst seconds at most, without WAL replay
- * @param unbounded whether a manual repair is needed, in which case all times count from
- * the repair
+ * @param worst seconds in the worst case, excluding WAL replay
+ * @param unbounded whether a manual repair is needed, in which case all times are
+ * measured from the repair
  * @param clientSees the effect on each kind of client
- * @param lanes that effect over time, in the expected case
- * @param how the formula in words
- * @param evidence whether these settings were measured
+ * @param lanes the timeline for each kind of client in the expected case
+ * @param how an explanation of the calculation
+ * @param evidence a label that shows whether these settings were tested in the lab
  * @param recording name of the {@link EvidenceTable} with the measurements, or empty if
  * there are none
  * @param runs lab runs with exactly these settings, if any
@@ -28,11 +28,11 @@ public record Forecast(Scenario scenario, Design design, double best, double exp
 		String clientSees, List<ExpectedLane> lanes, String how, String evidence, String recording,
 		List<Evidence.Run> runs) {
 
-	/** Label of a forecast that the lab has not measured. */
+	/** The label for a forecast that the lab has not measured. */
 	public static final String NOT_PROVEN = "not proven for these settings";
 
 	/**
-	 * @throws IllegalArgumentException if the numbers are not in order
+	 * @throws IllegalArgumentException if the numbers are not in ascending order
 	 */
 	public Forecast {
 		runs = List.copyOf(runs);

@@ -4,7 +4,7 @@ import java.util.List;
 
 import dev.pghaadvisor.questionnaire.Choice;
 
-/** Every question that forecasts read in addition to the plan. */
+/** The questions whose answers a forecast needs in addition to the plan. */
 public final class ForecastChoices {
 
 	public static final List<Choice<?>> ALL = List.of(Rto.CHOICE, Rpo.CHOICE, Promise.CHOICE, Team.CHOICE,

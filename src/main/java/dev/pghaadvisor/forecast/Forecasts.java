@@ -23,28 +23,29 @@ public final class Forecasts {
 	public static final String MODEL = "7";
 
 	/**
-	 * Longest wait of a pool between two attempts, in seconds. HikariCP doubles its wait
-	 * after each failure (HikariPool.java, PoolEntryCreator) and blocks callers
-	 * meanwhile.
+	 * The longest time that a pool waits between connection attempts, in seconds.
+	 * HikariCP doubles its wait after each failure (HikariPool.java, PoolEntryCreator)
+	 * and blocks callers while it waits.
 	 */
 	static final double POOL_WAIT = 5;
 
 	/**
-	 * Extra seconds that a pool may need after the entry point is back. The attempt after
-	 * the longest wait can still time out.
+	 * Extra seconds that a pool might need after the entry point is back. The attempt
+	 * after the longest wait can still time out.
 	 */
 	public static final double POOL_BACK_OFF = POOL_WAIT + FailoverSteps.CONNECT_TIMEOUT;
 
-	/** Names the kind of client that the times apply to. */
-	public static final String WHOSE = "Times are for an application that opens new connections. "
-			+ "Replaying WAL takes extra time. A connection pool may need up to " + Math.round(POOL_BACK_OFF)
+	/** A note that explains which kind of client the times apply to. */
+	public static final String WHOSE = "These times apply to an application that opens new connections. Replaying WAL takes extra "
+			+ "time. A connection pool might need up to " + Math.round(POOL_BACK_OFF)
 			+ " s more (HikariCP backs off after errors).";
 
 	private Forecasts() {
 	}
 
 	/**
-	 * Forecasts of all scenarios that apply to a plan, in the order of {@link Scenario}.
+	 * Returns forecasts for all scenarios that apply to a plan, in the order of {@link
+	 * Scenario}.
 	 */
 	public static List<Forecast> of(ClusterPlan plan) {
 		return of(plan, plan.shape());
@@ -65,10 +66,11 @@ public final class Forecasts {
 	}
 
 	/**
-	 * The forecasts for a shape without an inventory, to compare designs.
-	 * @param replicationTimeout seconds after which PostgreSQL disconnects a silent
-	 * replica
-	 * @param probes of the load balancer in front, or null for the defaults
+	 * Returns forecasts for a cluster shape, so that designs can be compared without an
+	 * inventory.
+	 * @param replicationTimeout seconds after which PostgreSQL disconnects an
+	 * unresponsive replica
+	 * @param probes the external load balancer's probe settings, or null for the defaults
 	 */
 	public static List<Forecast> of(Shape shape, PatroniTimers patroni, Synchronous synchronous, int replicationTimeout,
 			@Nullable Probes probes) {
@@ -77,13 +79,16 @@ public final class Forecasts {
 				haproxy, replicationTimeout), synchronous, true, shape));
 	}
 
-	/** Forecasts for a shape with the timers chosen by the rules. */
+	/** Returns forecasts for a cluster shape, using the timers chosen by the rules. */
 	public static List<Forecast> of(Shape shape, Settings settings, @Nullable Probes probes) {
 		return of(shape, PatroniTimers.of(settings), Synchronous.of(settings),
 				settings.value(PostgresSettings.REPLICATION_TIMEOUT), probes);
 	}
 
-	/** Picks the failure of the leader's host, which every design has. */
+	/**
+	 * Returns the forecast for a leader host failure. This scenario applies to every
+	 * design.
+	 */
 	public static Forecast leaderFailure(List<Forecast> forecasts) {
 		return forecasts.stream()
 			.filter((forecast) -> forecast.scenario() == Scenario.LEADER_POWEROFF)
@@ -121,13 +126,13 @@ public final class Forecasts {
 				|| (lost == 0 && scenario != Scenario.SWITCHOVER && scenario != Scenario.POSTGRES_CRASH)) {
 			return outage;
 		}
-		// The reporting replica doesn't count. Patroni 4.0.7 lets it confirm commits, but
-		// doesn't promise that.
+		// The reporting replica is not counted as a standby. Patroni 4.0.7 can use it as
+		// a synchronous standby, but doesn't guarantee this behaviour.
 		return (outages.shape().candidates() - lost < 2)
 				? new Outage(outage.span(), true,
 						"No standby is left, so strict mode stops writes until a host is back.")
 				: Outage.bounded(outage.span().then(new Span(0, 1, outages.steps().patroni().loopWait())),
-						outage.how() + " In strict mode, commits also wait until a standby follows the leader.");
+						outage.how() + " In strict mode, commits also wait until a standby is replicating from the leader.");
 	}
 
 	private static Forecast forecast(Scenario scenario, Shape shape, Outages outages, Outage outage) {

@@ -10,23 +10,24 @@ import dev.pghaadvisor.forecast.evidence.Evidence;
 import dev.pghaadvisor.questionnaire.Named;
 
 /**
- * Timeline of a client's states, without gaps. Files store it as
- * {@code works 0.1, hangs 3.2, works 21.0}.
+ * Timeline of a client's states, without gaps. In files, a timeline is written as {@code
+ * works 0.1, hangs 3.2, works 21.0}.
  *
- * @param stretches in chronological order, or empty if not recorded
+ * @param stretches the periods in chronological order, or empty if not recorded
  */
 public record Lane(List<Stretch> stretches) {
 
 	private static final Pattern SECONDS = Pattern.compile("-?[0-9]{1,6}[.][0-9]{1,2}");
 
-	/** Not recorded. */
+	/** The placeholder for a timeline that was not recorded. */
 	public static final Lane UNKNOWN = new Lane(List.of());
 
 	/**
-	 * A period with one state.
+	 * A period during which the state does not change.
 	 *
 	 * @param state the client's state
-	 * @param until when it ended, in seconds since the fault, with at most two decimals
+	 * @param until the end of the period, in seconds since the fault, with at most two
+	 * decimal places
 	 */
 	public record Stretch(ClientState state, double until) {
 
@@ -46,15 +47,16 @@ public record Lane(List<Stretch> stretches) {
 		for (Stretch stretch : stretches) {
 			if (!(stretch.until() > last) || stretch.until() != Evidence.hundredths(stretch.until())) {
 				throw new IllegalArgumentException(
-						"\"" + stretch + "\" does not end after " + last + " with at most two decimals");
+						"\"" + stretch + "\" must end after " + last + " and have at most two decimal places");
 			}
 			last = stretch.until();
 		}
 	}
 
 	/**
-	 * Merges equal neighbours and drops stretches that are too short to show.
-	 * @param stretches in chronological order, with any precision
+	 * Merges adjacent periods with the same state and drops periods that are too short to
+	 * show.
+	 * @param stretches the periods in chronological order, with any precision
 	 */
 	public static Lane of(List<Stretch> stretches) {
 		List<Stretch> joined = new ArrayList<>();
@@ -83,7 +85,7 @@ public record Lane(List<Stretch> stretches) {
 	private static Stretch stretch(String text) {
 		String[] words = text.split(" ", -1);
 		if (words.length != 2 || !SECONDS.matcher(words[1]).matches()) {
-			throw new IllegalArgumentException("\"" + text + "\" is not a state and the second at which it ended");
+			throw new IllegalArgumentException("\"" + text + "\" must be a state followed by its end time in seconds");
 		}
 		return new Stretch(Named.of(ClientState.class, words[0]), Double.parseDouble(words[1]));
 	}

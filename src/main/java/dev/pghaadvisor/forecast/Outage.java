@@ -5,9 +5,9 @@ import java.util.Locale;
 /**
  * A write outage with its explanation.
  *
- * @param span its length, counted from the repair if it is unbounded
- * @param unbounded whether it needs a manual repair
- * @param how the formula in words
+ * @param span the duration, measured from the repair if the outage is unbounded
+ * @param unbounded whether the failure needs a manual repair
+ * @param how an explanation of the calculation
  */
 record Outage(Span span, boolean unbounded, String how) {
 

@@ -26,7 +26,10 @@ enum Promise implements Named {
 		return this.id;
 	}
 
-	/** Downtime allowed within that many seconds, or 0 without a target. */
+	/**
+	 * Returns the downtime allowed in the given period, in seconds, or 0 if there is no
+	 * target.
+	 */
 	double secondsOf(double period) {
 		return period * (100 - this.percent) / 100;
 	}

@@ -17,7 +17,7 @@ enum Rpo implements Named {
 		this.seconds = seconds;
 	}
 
-	/** The maximum acceptable loss. */
+	/** The maximum acceptable data loss. */
 	int seconds() {
 		return this.seconds;
 	}

@@ -25,7 +25,7 @@ enum Rto implements Named {
 		return this.id;
 	}
 
-	/** The longest interruption that is allowed. */
+	/** The longest acceptable outage. */
 	int seconds() {
 		return this.seconds;
 	}

@@ -13,14 +13,14 @@ public enum Scenario implements Named {
 
 	POSTGRES_CRASH("PostgreSQL crashes on the leader"), LEADER_POWEROFF("The leader's host loses power"),
 	LEADER_NETSPLIT("The leader's host loses its network"),
-	LEADER_PEERCUT("The leader is cut off from the cluster, not from clients"),
+	LEADER_PEERCUT("The leader is cut off from the cluster but not from clients"),
 	LEADER_FREEZE("The leader's processes hang"), LEADER_VMPAUSE("The leader's virtual machine is paused and resumed"),
 	PATRONI_KILL("Patroni is killed on the leader"), SWITCHOVER("A planned switchover"),
 	REPLICA_POWEROFF("A replica's host loses power"), ETCD_MEMBER_KILL("One etcd member is killed"),
 	ETCD_QUORUM_LOSS("etcd loses its majority, but all database hosts are up"),
 	KEEPALIVED_KILL("Keepalived is killed on the host with the VIP"), HAPROXY_KILL("The active HAProxy is killed"),
 	LB_POWEROFF("The active HAProxy's host loses power"), DISK_FULL("The leader's disk is full"),
-	RESTART_ALL("All hosts restart within seconds"), ETCD_LEADER_PAUSE("The etcd leader's host freezes for seconds"),
+	RESTART_ALL("All hosts restart within seconds"), ETCD_LEADER_PAUSE("The etcd leader's host freezes briefly"),
 	SLOW_READER("One client reads slowly, another disappears"),
 	REPLICA_REBUILD("A replica is rebuilt over a slow link"), BOTH_LOST("The leader and its successor fail together"),
 	FAILOVER_AGAIN("The new leader fails after the first host is back"),
@@ -34,13 +34,13 @@ public enum Scenario implements Named {
 		this.title = title;
 	}
 
-	/** The name in the evidence files and in JSON. */
+	/** The name used in the evidence files and in JSON. */
 	@Override
 	public String id() {
 		return name().toLowerCase(Locale.ROOT);
 	}
 
-	/** Whether this scenario applies to that shape. */
+	/** Returns whether this scenario applies to the given shape. */
 	public boolean concerns(Shape shape) {
 		return switch (this) {
 			case HAPROXY_KILL, LB_POWEROFF -> shape.design() == Design.FULL;

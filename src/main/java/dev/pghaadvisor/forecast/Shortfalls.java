@@ -14,7 +14,10 @@ import dev.pghaadvisor.rules.Effect;
 import dev.pghaadvisor.rules.Finding;
 import dev.pghaadvisor.rules.RuleSource;
 
-/** Requirements that a plan misses, each with target and forecast. */
+/**
+ * Finds the requirements that a plan does not meet, and reports the target and the
+ * forecast for each.
+ */
 public final class Shortfalls {
 
 	private static final RuleSource SOURCE = new RuleSource("forecast", "How failover times are forecast",
@@ -23,8 +26,8 @@ public final class Shortfalls {
 	private static final RuleSource YEAR = new RuleSource("availability", "How availability is estimated",
 			"docs/forecast.md#availability-in-a-year");
 
-	private static final String NO_BALANCER = " A load balancer that probes every second notices sooner, "
-			+ "and drivers that know every host don't need one.";
+	private static final String NO_BALANCER = " A load balancer that probes every second detects failures sooner. Drivers configured with "
+			+ "every host don't need a load balancer.";
 
 	private Shortfalls() {
 	}
@@ -34,14 +37,15 @@ public final class Shortfalls {
 		return answers.get(Rto.CHOICE).seconds();
 	}
 
-	/** Seconds of committed transactions that a failover may lose. */
+	/** Acceptable data loss in a failover, in seconds of committed transactions. */
 	public static int allowedLoss(Answers answers) {
 		return answers.get(Rpo.CHOICE).seconds();
 	}
 
 	/**
-	 * Checks outage, data loss and availability against the answers.
-	 * @param forecasts of the plan
+	 * Checks the expected outage, data loss and availability against the user's
+	 * requirements.
+	 * @param forecasts the plan's forecasts
 	 */
 	public static List<Finding> of(ClusterPlan plan, List<Forecast> forecasts) {
 		return Stream.of(rto(plan, forecasts), rpo(plan), availability(plan, forecasts))
@@ -50,7 +54,7 @@ public final class Shortfalls {
 	}
 
 	/**
-	 * Warns if the worst outage after the leader's host fails exceeds the {@code rto}.
+	 * Warns if a leader host failure can cause an outage longer than the {@code rto}.
 	 */
 	static Optional<Finding> rto(ClusterPlan plan, List<Forecast> forecasts) {
 		Rto rto = plan.advice().answers().get(Rto.CHOICE);
@@ -58,7 +62,7 @@ public final class Shortfalls {
 		if (lost.unbounded()) {
 			return Optional.of(new Finding("rto-not-met",
 					new Effect.Miss("Writes can stop whenever the leader or its only standby is down.",
-							"Add a database host, or keep writing without a standby."),
+							"Add a database host, or allow writes without a standby."),
 					Map.of(Rto.CHOICE.id(), rto.id()), lost.how(), List.of(SOURCE)));
 		}
 		double worst = lost.worst();
@@ -67,12 +71,13 @@ public final class Shortfalls {
 		}
 		String number = String.format(Locale.ROOT, "%.1f s", worst);
 		Effect miss = new Effect.Miss(
-				"If the leader's host fails, writes may stop for %s. Your limit is %d s.".formatted(number,
+				"If the leader's host fails, writes can stop for up to %s. Your limit is %d s.".formatted(number,
 						rto.seconds()),
-				"Accept a longer outage, or remove the cause of the long timers: slow or remote storage, several "
-						+ "sites, or a cloud network." + ((plan.balancer() != null) ? NO_BALANCER : ""));
+				"Accept a longer outage, or avoid the conditions that require long timeouts: slow or remote "
+						+ "storage, multiple sites, or a cloud network." + ((plan.balancer() != null) ? NO_BALANCER : ""));
 		return Optional.of(new Finding("rto-not-met", miss, Map.of(Rto.CHOICE.id(), rto.id()),
-				"With a ttl of %d s, it can take %s until the leader's key expires, a replica is promoted and clients reach it. Replaying WAL takes extra time."
+				"With a ttl of %d s, a failover can take %s. This includes waiting for the leader key to "
+						+ "expire, promoting a replica and rerouting clients. Replaying WAL takes extra time."
 					.formatted(plan.patroni().ttl(), number),
 				List.of(SOURCE)));
 	}
@@ -90,12 +95,13 @@ public final class Shortfalls {
 		return Optional.of(new Finding("availability-not-met", miss, Map.of(Promise.CHOICE
 			.id(), answers.get(Promise.CHOICE).id(), Team.CHOICE.id(), answers.get(Team.CHOICE).id()), String.format(
 					Locale.ROOT,
-					"Failovers take %.0f min a year, and manual repairs take %.0f min. All of these numbers are assumptions. They are listed under “Availability in a year”.",
+					"Failovers take %.0f min a year, and manual repairs take %.0f min. All of these numbers are "
+							+ "based on assumptions. The assumptions are listed under “Availability in a year”.",
 					year.machineSeconds() / 60, year.peopleSeconds() / 60),
 				List.of(YEAR)));
 	}
 
-	/** Changes that would meet the target, cheapest first. */
+	/** Lists the changes that would meet the target, cheapest first. */
 	private static String nearestTo(ClusterPlan plan, List<Forecast> forecasts) {
 		Answers answers = plan.advice().answers();
 		Team team = answers.get(Team.CHOICE);
@@ -114,7 +120,7 @@ public final class Shortfalls {
 			ways.add("Put the hosts on separate hardware and have a DBA on call to reach %s%%."
 				.formatted(both.percent()));
 		}
-		ways.add(ways.isEmpty() ? "Lower the target." : "Or lower the target.");
+		ways.add(ways.isEmpty() ? "Lower the target." : "Alternatively, lower the target.");
 		return String.join(" ", ways);
 	}
 
@@ -134,9 +140,12 @@ public final class Shortfalls {
 		Effect miss = new Effect.Miss(
 				"A failover can lose up to %s of committed transactions. Your limit is %d s.".formatted(number,
 						rpo.seconds()),
-				"Choose no data loss, so that every commit waits for a standby, or accept losing minutes of data.");
+				"Require zero data loss, which makes every commit wait for a standby, or accept losing "
+						+ "minutes of data.");
 		return Optional.of(new Finding("rpo-not-met", miss, Map.of(Rpo.CHOICE.id(), rpo.id()),
-				"Replicas usually lag by less than a second, but only this is guaranteed: maximum_lag_on_failover = %d MB, plus the WAL written within one ttl = %d s at an assumed peak of %d MB/s. At a lower load, the same amount of WAL covers more seconds."
+				"Replicas usually lag by less than a second, but that isn't guaranteed. The limit is "
+						+ "maximum_lag_on_failover = %d MB plus the WAL written during ttl = %d s. This assumes a peak "
+						+ "of %d MB/s. Under a lighter load, the same amount of WAL covers a longer period."
 					.formatted(plan.maximumLagOnFailover() / 1024 / 1024, plan.patroni().ttl(),
 							plan.advice().answers().get(WriteLoad.CHOICE).peak()),
 				List.of(SOURCE)));

@@ -3,9 +3,9 @@ package dev.pghaadvisor.forecast;
 /**
  * Duration of a step, in seconds.
  *
- * @param best in the best case
- * @param expected on average
- * @param worst at most
+ * @param best the best-case duration
+ * @param expected the average duration
+ * @param worst the worst-case duration
  */
 record Span(double best, double expected, double worst) {
 
@@ -16,7 +16,7 @@ record Span(double best, double expected, double worst) {
 		return new Span(this.best + next.best, this.expected + next.expected, this.worst + next.worst);
 	}
 
-	/** Adds a parallel step. The longer one counts. */
+	/** Adds a parallel step. The longer step determines the duration. */
 	Span with(Span other) {
 		return new Span(Math.max(this.best, other.best), Math.max(this.expected, other.expected),
 				Math.max(this.worst, other.worst));

@@ -13,7 +13,7 @@ enum Team implements Named {
 	/** Responds during office hours. */
 	GENERALIST(Math.round(untilTheOfficeOpens() * 60)),
 
-	/** No extra wait, since repair times already include the response time. */
+	/** Adds no delay, since repair times already include the response time. */
 	DBA_ON_CALL(0);
 
 	static final Choice.Asked<Team> CHOICE = new Choice.Asked<>("team", Values.of(Team.class));
@@ -24,14 +24,15 @@ enum Team implements Named {
 		this.wait = wait;
 	}
 
-	/** Average minutes until a repair starts. */
+	/** The average time until a repair starts, in minutes. */
 	double wait(Event event) {
 		return event.happensAtWork() ? 0 : this.wait;
 	}
 
 	/**
-	 * Average hours until the office opens, with five 8-hour days. A week has four
-	 * 16-hour nights and a 64-hour weekend. The average wait is half of each period.
+	 * The average number of hours until the office opens, assuming five 8-hour working
+	 * days. A week has four 16-hour nights and a 64-hour weekend. Within each period, the
+	 * average wait is half its length.
 	 */
 	private static double untilTheOfficeOpens() {
 		double week = 7 * 24;

@@ -2,7 +2,7 @@ package dev.pghaadvisor.plan;
 
 import java.util.List;
 
-/** Says which parts of a plan contradict each other. */
+/** Thrown when parts of a plan contradict each other. */
 public final class BrokenInvariantException extends IllegalStateException {
 
 	private static final long serialVersionUID = 1L;
@@ -14,7 +14,7 @@ public final class BrokenInvariantException extends IllegalStateException {
 		this.broken = List.copyOf(broken);
 	}
 
-	/** One line per invariant: its name, a colon and the offending values. */
+	/** One line per violated invariant: its name, a colon and the offending values. */
 	public List<String> broken() {
 		return this.broken;
 	}

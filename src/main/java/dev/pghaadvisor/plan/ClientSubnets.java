@@ -13,15 +13,15 @@ import org.jspecify.annotations.Nullable;
 /**
  * Subnets that clients and health checks come from.
  *
- * @param inventory has the subnets that the user entered
- * @param balancer the load balancer in front, or null if there is none
+ * @param inventory the inventory, including the subnets that the user entered
+ * @param balancer the external load balancer, or null if there is none
  */
 public record ClientSubnets(Inventory inventory, @Nullable Balancer balancer) {
 
 	/**
 	 * Sources of the load balancer's probes: the provider's documented ranges and the
-	 * load balancer's own subnets. Defaults to the application subnets. Empty without a
-	 * load balancer.
+	 * load balancer's own subnets. Defaults to the application subnets. The list is empty
+	 * if there is no load balancer.
 	 */
 	public List<Cidr> probes() {
 		if (this.balancer == null) {
@@ -32,18 +32,19 @@ public record ClientSubnets(Inventory inventory, @Nullable Balancer balancer) {
 	}
 
 	/**
-	 * Sources of the application's sessions, including a load balancer that proxies them.
+	 * The subnets that the application connects from, including those of a proxying load
+	 * balancer.
 	 */
 	public List<Cidr> application() {
 		return throughBalancer(this.inventory.applicationCidrs());
 	}
 
-	/** Sources of another role's sessions. */
+	/** The subnets that the given role connects from. */
 	public List<Cidr> of(DatabaseRole role) {
 		return role.networks().isEmpty() ? application() : throughBalancer(role.networks());
 	}
 
-	/** Sources of all sessions. */
+	/** All subnets that clients connect from. */
 	public List<Cidr> all() {
 		return union(application(),
 				this.inventory.databaseRoles().stream().flatMap((role) -> of(role).stream()).toList());

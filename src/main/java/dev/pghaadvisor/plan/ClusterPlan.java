@@ -43,15 +43,16 @@ import org.jspecify.annotations.Nullable;
  * Complete description of a cluster, and the source of all files, forecasts and reports.
  * The constructor checks all {@linkplain Invariants invariants}.
  *
- * @param advice the result of the rules
- * @param shape design, footprint, entry point, platform
+ * @param advice the result of evaluating the rules
+ * @param shape the design, footprint, entry point and platform
  * @param inventory the user's hosts and sizes
- * @param hosts in the order of the inventory
+ * @param hosts the hosts, in inventory order
  * @param patroni Patroni's timers
  * @param keepalived Keepalived's timers, for the hosts that run it
  * @param haproxy HAProxy's check timers, or null in the simple design
  * @param synchronous whether commits wait for standbys
- * @param maximumLagOnFailover bytes of WAL that a replica may lack and still be promoted
+ * @param maximumLagOnFailover the maximum lag, in bytes, at which a replica can still be
+ * promoted
  * @param postgres PostgreSQL's settings
  * @param flows the port matrix
  * @param parts all known parts, ordered from client to database
@@ -60,12 +61,16 @@ public record ClusterPlan(Advice advice, Shape shape, Inventory inventory, List<
 		KeepalivedTimers keepalived, @Nullable HaproxyTimers haproxy, Synchronous synchronous,
 		long maximumLagOnFailover, PostgresSettings postgres, List<Flow> flows, List<Part> parts) {
 
-	/** Bytes, up to the largest exact integer in JSON. */
+	/**
+	 * The lag limit in bytes. The maximum is the largest integer that JSON can represent
+	 * exactly.
+	 */
 	public static final Choice.Ruled<Long> MAXIMUM_LAG_ON_FAILOVER = new Choice.Ruled<>("maximum-lag-on-failover",
 			Values.bytes(0, 1L << 53));
 
 	/**
-	 * @throws BrokenInvariantException naming every invariant that does not hold
+	 * @throws BrokenInvariantException if any invariants are violated. The message lists
+	 * all violations
 	 */
 	public ClusterPlan(Advice advice, Shape shape, Inventory inventory, List<Host> hosts, PatroniTimers patroni,
 			KeepalivedTimers keepalived, @Nullable HaproxyTimers haproxy, Synchronous synchronous,
@@ -116,7 +121,8 @@ public record ClusterPlan(Advice advice, Shape shape, Inventory inventory, List<
 	}
 
 	/**
-	 * The load balancer in front, or null with any other entry point.
+	 * Returns the external load balancer, or null if the plan uses another kind of entry
+	 * point.
 	 * @throws IllegalStateException if the rules choose a load balancer but no provider
 	 */
 	public @Nullable Balancer balancer() {
@@ -125,7 +131,7 @@ public record ClusterPlan(Advice advice, Shape shape, Inventory inventory, List<
 					? this.advice.settings()
 						.value(Balancer.CHOICE)
 						.orElseThrow(() -> new IllegalStateException(
-								"The entry is " + this.shape.entry().id() + ", but the setting 'balancer' is none"))
+								"The entry point is " + this.shape.entry().id() + ", but the setting 'balancer' is none"))
 					: null;
 	}
 
@@ -147,8 +153,8 @@ public record ClusterPlan(Advice advice, Shape shape, Inventory inventory, List<
 	}
 
 	/**
-	 * The host of that name.
-	 * @throws IllegalArgumentException if there is none
+	 * Returns the host with the given name.
+	 * @throws IllegalArgumentException if there is no such host
 	 */
 	public Host host(String name) {
 		return allHosts().stream()
@@ -163,12 +169,18 @@ public record ClusterPlan(Advice advice, Shape shape, Inventory inventory, List<
 				this.inventory.networkInterface());
 	}
 
-	/** Site of a host. Null unless hosts are spread over sites. */
+	/**
+	 * Returns the host's site. The result is null unless the cluster spans multiple
+	 * sites.
+	 */
 	public @Nullable SiteName site(Host host) {
 		return this.inventory.host(host.name()).site();
 	}
 
-	/** SSH address of a host, or null if it equals the cluster address. */
+	/**
+	 * Returns the host's SSH address, or null if it is the same as the host's cluster
+	 * address.
+	 */
 	public @Nullable SshAddress sshAddress(Host host) {
 		return this.inventory.host(host.name()).sshAddress();
 	}
@@ -198,9 +210,9 @@ public record ClusterPlan(Advice advice, Shape shape, Inventory inventory, List<
 	}
 
 	/**
-	 * Whether the load balancer routes reads to replicas. Azure allows one rule per
-	 * backend port if it rewrites addresses ("Multiple frontends for Azure Load
-	 * Balancer", no backend port reuse).
+	 * Returns whether the load balancer routes reads to replicas. When Azure rewrites
+	 * addresses, it allows only one rule per backend port (see "no backend port reuse" in
+	 * "Multiple frontends for Azure Load Balancer").
 	 */
 	public boolean readsThroughBalancer() {
 		Balancer balancer = balancer();
@@ -209,26 +221,26 @@ public record ClusterPlan(Advice advice, Shape shape, Inventory inventory, List<
 	}
 
 	/**
-	 * Whether drivers must refuse the leader for reads, because the load balancer fails
-	 * open.
+	 * Returns whether drivers must reject the leader for read connections because the
+	 * load balancer fails open.
 	 */
 	public boolean readersRefuseTheLeader() {
 		Balancer balancer = balancer();
 		return balancer != null && balancer.failsOpen() && readsThroughBalancer() && !Reads.of(this).fallBack();
 	}
 
-	/** Whether drivers choose the replica to read from. */
+	/** Returns whether drivers choose the replica to read from. */
 	public boolean readsByDrivers() {
 		return this.shape.entry() == ClientAccess.MULTI_HOST && this.haproxy == null
 				&& this.advice.answers().get(ReadScaling.CHOICE) != ReadScaling.NONE;
 	}
 
-	/** Encryption between programs and to applications. */
+	/** The encryption mode for internal and application connections. */
 	public Transport transport() {
 		return this.advice.settings().value(Transport.CHOICE);
 	}
 
-	/** Watchdog that resets the leader's host if Patroni hangs. */
+	/** The watchdog that resets the leader's host if Patroni hangs. */
 	public Watchdog watchdog() {
 		return this.advice.settings().value(Watchdog.CHOICE);
 	}
@@ -245,7 +257,10 @@ public record ClusterPlan(Advice advice, Shape shape, Inventory inventory, List<
 			.toList();
 	}
 
-	/** Inbound firewall rules of a host, apart from loopback and replies. */
+	/**
+	 * Returns a host's inbound firewall rules, excluding the rules for loopback and reply
+	 * traffic.
+	 */
 	public List<InboundRule> inbound(Host host) {
 		return PortMatrix.inbound(this, host);
 	}
@@ -272,7 +287,10 @@ public record ClusterPlan(Advice advice, Shape shape, Inventory inventory, List<
 		return map;
 	}
 
-	/** The inventory with each host's roles, and null where there is no virtual IP. */
+	/**
+	 * Returns the inventory as a map that includes each host's roles. The VIP is null if
+	 * the cluster doesn't use one.
+	 */
 	public Map<String, @Nullable Object> inventoryMap() {
 		Map<String, @Nullable Object> map = new LinkedHashMap<>(this.inventory.toMap());
 		if (this.shape.entry() != ClientAccess.KEEPALIVED) {

@@ -46,7 +46,7 @@ public record Flow(Party from, Party to, int port, String protocol, String purpo
 			return this.title;
 		}
 
-		/** Whether this party includes the host. */
+		/** Returns whether this party includes the host. */
 		boolean includes(Host host) {
 			return this == EVERY_HOST || this.roles.stream().anyMatch(host::has);
 		}

@@ -8,11 +8,11 @@ import dev.pghaadvisor.plan.network.Transport;
  * One line of {@code pg_hba.conf}.
  *
  * @param type {@code local}, {@code host} or {@code hostssl}
- * @param database names of databases, separated by commas, or {@code replication}
- * @param user a role's name
- * @param address an address with its prefix, or empty for {@code local}
+ * @param database comma-separated database names, or {@code replication}
+ * @param user the role name
+ * @param address an address with its prefix length, or empty for {@code local}
  * @param method {@code peer} or {@code scram-sha-256}
- * @param because why the line is needed
+ * @param because the reason for the line
  */
 public record HbaRule(String type, String database, String user, String address, String method, String because) {
 

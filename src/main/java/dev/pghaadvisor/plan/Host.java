@@ -9,11 +9,11 @@ import dev.pghaadvisor.plan.network.Ipv4Address;
 import dev.pghaadvisor.plan.shape.Role;
 
 /**
- * A host of a planned cluster.
+ * A host in a planned cluster.
  *
- * @param name its short name
- * @param address its address within the cluster
- * @param roles at least one, in the order of {@link Role}
+ * @param name the host's short name
+ * @param address the host's address within the cluster
+ * @param roles one or more roles, in the order of {@link Role}
  */
 public record Host(HostName name, Ipv4Address address, Set<Role> roles) {
 
@@ -22,7 +22,7 @@ public record Host(HostName name, Ipv4Address address, Set<Role> roles) {
 	 */
 	public Host {
 		if (roles.isEmpty()) {
-			throw new IllegalArgumentException("The host " + name + " does nothing");
+			throw new IllegalArgumentException("The host " + name + " has no role");
 		}
 		roles = Collections.unmodifiableSet(EnumSet.copyOf(roles));
 	}

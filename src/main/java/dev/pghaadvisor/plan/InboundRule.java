@@ -3,12 +3,12 @@ package dev.pghaadvisor.plan;
 import java.util.List;
 
 /**
- * An inbound firewall rule of one host.
+ * An inbound firewall rule for one host.
  *
  * @param protocol {@code tcp} or {@code vrrp} (IP protocol 112)
  * @param port the port on this host, or 0 for a protocol without ports
  * @param anywhere true if every source is allowed, in which case {@code sources} is empty
- * @param sources addresses and networks, sorted, never the host itself
+ * @param sources the sorted source addresses and subnets, excluding the host itself
  * @param purpose a short description
  */
 public record InboundRule(String protocol, int port, boolean anywhere, List<String> sources, String purpose) {
@@ -19,7 +19,7 @@ public record InboundRule(String protocol, int port, boolean anywhere, List<Stri
 	public InboundRule {
 		if (anywhere != sources.isEmpty()) {
 			throw new IllegalArgumentException(
-					"Port " + port + " is open " + (anywhere ? "to anywhere and to " + sources : "to nobody"));
+					"Port " + port + " is open " + (anywhere ? "both to all sources and to " + sources : "to no source"));
 		}
 		sources = List.copyOf(sources);
 	}

@@ -4,7 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** The invariants of a plan, by name. */
+/** Collects and checks a plan's invariants. */
 public final class Invariants {
 
 	/** Sessions reserved for the superuser, Patroni and administrators. */
@@ -13,7 +13,10 @@ public final class Invariants {
 	private Invariants() {
 	}
 
-	/** All invariants for plans with these parts, without duplicate names. */
+	/**
+	 * Returns all invariants for a plan with the given parts. Each invariant has a unique
+	 * name.
+	 */
 	public static List<Invariant> with(List<Part> parts) {
 		return Stream
 			.concat(NetworkInvariants.ALL.stream(), parts.stream().flatMap((part) -> part.invariants().stream()))

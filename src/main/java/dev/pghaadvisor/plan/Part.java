@@ -15,17 +15,20 @@ import dev.pghaadvisor.rules.Settings;
 
 /**
  * A program or an option in a plan, with its connections, ports, settings and invariants.
- * All of these are empty by default.
+ * By default, all of these collections are empty.
  */
 public interface Part {
 
-	/** One lower-case word that names the part's template folder and rule file. */
+	/**
+	 * A lower-case word that is used as the name of the part's template folder and rule
+	 * file.
+	 */
 	String id();
 
 	Phase phase();
 
 	/**
-	 * Whether a cluster with this shape and these settings includes the part.
+	 * Returns whether a cluster with this shape and these settings includes the part.
 	 * @param settings values chosen by rules, such as whether an option is on
 	 */
 	boolean isIn(Shape shape, Settings settings);
@@ -60,7 +63,7 @@ public interface Part {
 		return List.of();
 	}
 
-	/** Invariants between this part and the rest of the plan. */
+	/** Invariants that keep this part consistent with the rest of the plan. */
 	default List<Invariant> invariants() {
 		return List.of();
 	}

@@ -1,8 +1,8 @@
 package dev.pghaadvisor.plan;
 
 /**
- * Start order of components. Each phase depends on the earlier ones. Files, services and
- * plays follow this order.
+ * The order in which components start. Each phase depends on the earlier ones. Files,
+ * services and plays follow this order.
  */
 public enum Phase {
 

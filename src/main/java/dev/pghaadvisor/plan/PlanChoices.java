@@ -21,14 +21,20 @@ import dev.pghaadvisor.plan.shape.Shape;
 import dev.pghaadvisor.questionnaire.Choice;
 import dev.pghaadvisor.questionnaire.Values;
 
-/** Questions and settings that every plan reads. Parts add their own. */
+/**
+ * Questions and settings that every plan reads. Each part can add more questions and
+ * settings.
+ */
 public final class PlanChoices {
 
 	/** Number of database hosts in {@link Shape#slots()}, for display only. */
 	public static final Choice.Ruled<Integer> DATABASE_HOSTS = new Choice.Ruled<>("database-hosts",
 			Values.numbers(2, 4));
 
-	/** Number of database hosts that can fail, at most two. For display only. */
+	/**
+	 * The number of database host failures that the cluster tolerates, up to two. The
+	 * value is only used for display.
+	 */
 	public static final Choice.Ruled<Integer> DATABASE_HOST_LOSSES = new Choice.Ruled<>("database-host-losses",
 			Values.numbers(1, 2));
 

@@ -43,7 +43,7 @@ final class PortMatrix {
 		return open;
 	}
 
-	/** Whether a party has members other than this host. */
+	/** Returns whether a party has members other than this host. */
 	private static boolean isUsed(ClusterPlan plan, Party party, Host host) {
 		return switch (party) {
 			// Every inventory has an application subnet.
@@ -54,7 +54,7 @@ final class PortMatrix {
 		};
 	}
 
-	/** Merges the sources of all flows to one port of a host. */
+	/** Merges the sources of all flows that target the same port on a host. */
 	private static Optional<InboundRule> resolve(ClusterPlan plan, Host host, List<Flow> flows) {
 		boolean anywhere = false;
 		Set<Cidr> networks = new LinkedHashSet<>();
@@ -69,7 +69,8 @@ final class PortMatrix {
 		}
 		List<String> sources = new ArrayList<>();
 		Cidr.widest(List.copyOf(networks)).forEach((network) -> sources.add(network.toString()));
-		// nftables rejects a set that has both a subnet and an address inside it.
+		// nftables rejects a set that contains both a subnet and an address within that
+		// subnet.
 		addresses.stream()
 			.filter((address) -> networks.stream().noneMatch((network) -> network.contains(address)))
 			.forEach((address) -> sources.add(address.value()));

@@ -9,11 +9,11 @@ import dev.pghaadvisor.questionnaire.Values;
 import dev.pghaadvisor.rules.Chosen;
 
 /**
- * Lag limit for read replicas, and the fallback if none is healthy.
+ * Lag limit for read replicas, and the fallback if no replica is healthy.
  *
  * @param oldest maximum lag in seconds at peak write load
  * @param peak peak WAL rate in MB/s
- * @param because reason for that limit
+ * @param because the reason for the lag limit
  * @param fallBack whether the leader serves reads when no replica is healthy
  */
 public record Reads(int oldest, int peak, String because, boolean fallBack) {
@@ -27,7 +27,7 @@ public record Reads(int oldest, int peak, String because, boolean fallBack) {
 	public static final Choice.Ruled<Boolean> FALL_BACK = new Choice.Ruled<>("reads-fall-back",
 			Values.of(Map.of("on", true, "off", false)));
 
-	/** Choices of every part that routes reads to replicas. */
+	/** The choices used by every part that routes reads to replicas. */
 	public static final List<Choice<?>> CHOICES = List.of(OLDEST, FALL_BACK);
 
 	/**
@@ -35,7 +35,7 @@ public record Reads(int oldest, int peak, String because, boolean fallBack) {
 	 */
 	public Reads {
 		if (oldest < 1 || peak < 1) {
-			throw new IllegalArgumentException("Reads " + oldest + " s old at " + peak + " MB/s");
+			throw new IllegalArgumentException("Invalid lag limit: " + oldest + " s at " + peak + " MB/s");
 		}
 	}
 
@@ -55,7 +55,7 @@ public record Reads(int oldest, int peak, String because, boolean fallBack) {
 
 	/** Reason for the limit. */
 	public String limitBecause() {
-		return "%d s at %d MB of WAL a second. %s".formatted(this.oldest, this.peak, this.because);
+		return "The limit equals %d s of WAL at %d MB/s. %s".formatted(this.oldest, this.peak, this.because);
 	}
 
 }

@@ -5,21 +5,23 @@ import java.util.Locale;
 import dev.pghaadvisor.plan.settings.DatabaseSize;
 
 /**
- * Rebuild of a replica from the leader. It uses half of the bandwidth and leaves the rest
- * for regular traffic.
+ * Estimates the time needed to rebuild a replica from the leader. A rebuild uses half of
+ * the bandwidth and leaves the rest for regular traffic.
  *
  * @param gigabytes size of the database
- * @param link bandwidth between the database hosts, Mbit/s
+ * @param link bandwidth between the database hosts, in Mbit/s
  */
 public record Rebuild(int gigabytes, int link) {
 
-	/** Highest rate of pg_basebackup, KiB/s (MAX_RATE_UPPER of basebackup.h). */
+	/**
+	 * The maximum pg_basebackup transfer rate, in KiB/s (MAX_RATE_UPPER in basebackup.h).
+	 */
 	private static final long HIGHEST_RATE = 1024 * 1024;
 
-	/** Rates above this are rounded to whole MiB/s. */
+	/** Rates above this threshold are rounded to whole MiB/s. */
 	private static final long TEN_MEGABYTES = 10 * 1024;
 
-	/** Step for rounding bandwidth, Mbit/s. */
+	/** The rounding increment for bandwidth, in Mbit/s. */
 	private static final int STEP = 100;
 
 	public static Rebuild of(ClusterPlan plan) {
@@ -44,7 +46,7 @@ public record Rebuild(int gigabytes, int link) {
 				: rate() / 1024 + " MB/s";
 	}
 
-	/** Whether half of the bandwidth exceeds pg_basebackup's highest rate. */
+	/** Returns whether half of the bandwidth exceeds pg_basebackup's maximum rate. */
 	public boolean isAtItsFastest() {
 		return rate() == HIGHEST_RATE;
 	}
@@ -56,7 +58,9 @@ public record Rebuild(int gigabytes, int link) {
 				: this.link + " Mbit/s";
 	}
 
-	/** Duration in seconds, if disks are at least as fast as the network. */
+	/**
+	 * Duration in seconds, assuming that the disks are at least as fast as the network.
+	 */
 	public double seconds() {
 		return this.gigabytes * 1000.0 / (rate() / 1024.0);
 	}
@@ -65,7 +69,7 @@ public record Rebuild(int gigabytes, int link) {
 		return seconds() / 3600;
 	}
 
-	/** Whether the database size is only a lower bound. */
+	/** Returns whether the database size is only a lower bound. */
 	public boolean isOfAtLeastThat() {
 		return this.gigabytes == DatabaseSize.LARGE.gigabytes();
 	}

@@ -6,18 +6,21 @@ import dev.pghaadvisor.plan.inventory.InventoryFields;
 import dev.pghaadvisor.plan.settings.DatabaseSize;
 
 /**
- * Cost of restoring a cluster from its backups. It assumes data that doesn't compress,
- * and disks and cores that keep up with the network.
+ * Estimates the time needed to restore a cluster from its backups. The estimate assumes
+ * that the data is incompressible and that the network is the bottleneck.
  *
  * @param gigabytes size of the database
- * @param link Mbit/s to the repository
+ * @param link bandwidth to the repository, in Mbit/s
  */
 public record Restore(int gigabytes, int link) {
 
 	/** Seconds after which PostgreSQL archives a WAL file that isn't full. */
 	public static final int ARCHIVE_TIMEOUT = 60;
 
-	/** Seconds to stop and start the cluster, rounded up from docs/add-ons.json. */
+	/**
+	 * Seconds to stop and start the cluster, rounded up from the measurements in
+	 * docs/add-ons.json.
+	 */
 	private static final int OVERHEAD = 60;
 
 	public Restore {
@@ -31,7 +34,7 @@ public record Restore(int gigabytes, int link) {
 				plan.inventory().get(InventoryFields.BACKUP_LINK_MBIT));
 	}
 
-	/** Time until the leader accepts writes, without WAL replay. */
+	/** Time until the leader accepts writes, excluding WAL replay. */
 	public String time() {
 		double minutes = (OVERHEAD + this.gigabytes * 8000.0 / this.link) / 60;
 		return (minutes < 90) ? Math.round(minutes) + " min" : String.format(Locale.ROOT, "%.1f h", minutes / 60);

@@ -1,4 +1,7 @@
-/** Turns advice and the user's inventory into a cluster plan whose invariants hold. */
+/**
+ * Turns the advice and the user's inventory into a cluster plan that satisfies all
+ * invariants.
+ */
 @NullMarked
 @ApplicationModule(type = ApplicationModule.Type.OPEN, allowedDependencies = { "questionnaire", "rules", "yaml" })
 package dev.pghaadvisor.plan;

@@ -12,7 +12,7 @@ import dev.pghaadvisor.forecast.Scenario;
 import dev.pghaadvisor.questionnaire.Named;
 
 /**
- * Statistics over the runs of a drill.
+ * Statistics across all runs of a drill.
  *
  * @param drill the recorded drill
  */
@@ -48,7 +48,7 @@ public record DrillSummary(Evidence.Drill drill) {
 			.replace("writes were told that the server only reads", "writes reached a read-only server");
 	}
 
-	/** The clients that took part. */
+	/** The clients that took part in the drill. */
 	public List<String> clients() {
 		return this.drill.runs().stream().map(Evidence.Run::client).distinct().toList();
 	}
@@ -61,17 +61,22 @@ public record DrillSummary(Evidence.Drill drill) {
 		return seconds(median) + " s" + (extremes.equals(seconds(median)) ? "" : " (" + extremes + ")");
 	}
 
-	/** Outage range of the client that forecasts apply to. */
+	/**
+	 * The range of outage times for the per-transaction client, which forecasts are based
+	 * on.
+	 */
 	public String outageRange() {
 		return range(Evidence.Run::forecast) + " s";
 	}
 
-	/** Median outage of the client that forecasts apply to. */
+	/**
+	 * The median outage for the per-transaction client, which forecasts are based on.
+	 */
 	public double medianOutage() {
 		return median(Evidence.Run::forecast);
 	}
 
-	/** Most read-only errors in any run. */
+	/** The highest number of read-only errors in any run. */
 	public int readOnlyErrors() {
 		return (int) most(Evidence.Run::readOnlyErrors);
 	}
@@ -91,7 +96,7 @@ public record DrillSummary(Evidence.Drill drill) {
 		return this.drill.runs().stream().mapToInt(Evidence.Run::lostWrites).sum();
 	}
 
-	/** Most hosts that held the virtual IP at the same time in any run. */
+	/** The highest number of hosts that had the virtual IP simultaneously in any run. */
 	public int vipHoldersAtOnce() {
 		return (int) most(Evidence.Run::vipHoldersAtOnce);
 	}

@@ -25,28 +25,30 @@ import dev.pghaadvisor.questionnaire.Named;
 import dev.pghaadvisor.rules.Design;
 
 /**
- * Measurements of one cluster, as the lab writes them to {@code docs/evidence}. All times
- * are seconds with at most two decimals.
+ * The measurements for one cluster, which the lab writes to {@code docs/evidence}. All
+ * times are in seconds, with at most two decimal places.
  *
  * @param platform the distribution
  * @param design simple or full
- * @param footprint how the roles were spread
+ * @param footprint the distribution of roles across hosts
  * @param entry the entry point
  * @param placement location of the hosts
- * @param options non-default answers, which reproduce the plan with the example inventory
- * @param altered manual file changes. Only unchanged files count as proof
- * @param versions Debian's package version of each program that ran
- * @param recorded the day
+ * @param options the non-default answers needed to reproduce the plan with the example
+ * inventory
+ * @param altered a description of any manual file changes. Only tests with unchanged
+ * files count as proof
+ * @param versions the Debian package version of each program that ran
+ * @param recorded the date of the recording
  * @param model the {@linkplain Forecasts#MODEL version of the formulas}
- * @param bundleSha256 checksum of the files installed on hosts
+ * @param bundleSha256 checksum of the files installed on the hosts
  * @param timers the cluster's timers
- * @param drills one per tested scenario
+ * @param drills one drill per tested scenario
  */
 public record Evidence(String platform, String design, String footprint, String entry, String placement,
 		Map<String, String> options, String altered, Map<String, String> versions, LocalDate recorded, String model,
 		String bundleSha256, Timers timers, List<Drill> drills) {
 
-	/** Programs with a version, in display order. */
+	/** The programs whose versions are recorded, in display order. */
 	private static final List<String> PROGRAMS = List.of("postgresql", "patroni", "etcd", "haproxy", "keepalived");
 
 	private static final Map<String, String> TITLES = Map.of("postgresql", "PostgreSQL", "patroni", "Patroni", "etcd",
@@ -59,16 +61,16 @@ public record Evidence(String platform, String design, String footprint, String 
 		shape(platform, design, footprint, entry, placement);
 		options = Collections.unmodifiableMap(new TreeMap<>(options));
 		versions = ordered(versions);
-		require(!model.isBlank(), "the model has no name");
-		require(bundleSha256.matches("[0-9a-f]{64}"), "\"" + bundleSha256 + "\" is not a SHA-256");
+		require(!model.isBlank(), "the model version is blank");
+		require(bundleSha256.matches("[0-9a-f]{64}"), "\"" + bundleSha256 + "\" is not a SHA-256 checksum");
 		drills = List.copyOf(drills);
 		Set<String> scenarios = new HashSet<>();
 		for (Drill drill : drills) {
-			require(scenarios.add(drill.scenario()), drill.scenario() + " is there twice");
+			require(scenarios.add(drill.scenario()), drill.scenario() + " is listed twice");
 		}
-		require(!drills.isEmpty(), "there is no drill");
+		require(!drills.isEmpty(), "at least one drill is required");
 		require(timers.played() == shape(platform, design, footprint, entry, placement).entry().balanced(),
-				"the entry " + entry + " and the balancer \"" + timers.probes() + "\" contradict each other");
+				"the entry point " + entry + " and the load balancer \"" + timers.probes() + "\" contradict each other");
 	}
 
 	private static Shape shape(String platform, String design, String footprint, String entry, String placement) {
@@ -86,8 +88,8 @@ public record Evidence(String platform, String design, String footprint, String 
 			}
 		}
 		require(ordered.size() == versions.size(),
-				"there are versions of " + versions.keySet() + ", not only of " + PROGRAMS);
-		require(ordered.keySet().containsAll(PROGRAMS.subList(0, 3)), "a version is missing: " + ordered.keySet());
+				"versions are listed for " + versions.keySet() + ", but the only supported programs are " + PROGRAMS);
+		require(ordered.keySet().containsAll(PROGRAMS.subList(0, 3)), "a required version is missing. Found: " + ordered.keySet());
 		return Collections.unmodifiableMap(ordered);
 	}
 
@@ -99,7 +101,7 @@ public record Evidence(String platform, String design, String footprint, String 
 
 	private static void seconds(String name, double value) {
 		require(value >= 0 && value == hundredths(value),
-				name + " " + value + " is not a number of seconds with at most two decimals");
+				name + " " + value + " must be a number of seconds with at most two decimal places");
 	}
 
 	/** Lists the programs with their versions. */
@@ -110,21 +112,22 @@ public record Evidence(String platform, String design, String footprint, String 
 			.collect(Collectors.joining(", "));
 	}
 
-	/** Rounds a time to two decimals, as evidence files require. */
+	/** Rounds a time to two decimal places, as evidence files require. */
 	public static double hundredths(double seconds) {
 		return Math.rint(seconds * 100) / 100;
 	}
 
 	/**
-	 * Reads a file.
+	 * Parses an evidence file.
 	 * @param name the file's name, for error messages
-	 * @throws IllegalArgumentException naming the file, if it is invalid
+	 * @throws IllegalArgumentException if the file is invalid. The message includes the
+	 * file name
 	 */
 	public static Evidence read(String name, String json) {
 		return EvidenceJson.read(name, json);
 	}
 
-	/** Writes the file reproducibly. */
+	/** Serialises the evidence as JSON. The output is deterministic. */
 	public String toJson() {
 		return EvidenceJson.write(this);
 	}
@@ -133,27 +136,34 @@ public record Evidence(String platform, String design, String footprint, String 
 		return shape(this.platform, this.design, this.footprint, this.entry, this.placement);
 	}
 
-	/** Whether this shape was tested, with any timers. */
+	/**
+	 * Returns whether this evidence covers the given shape, regardless of the timers.
+	 */
 	boolean isAbout(Shape shape) {
 		return asShipped() && shape().equals(shape);
 	}
 
-	/** Suffix for a cluster without TLS, or else empty. */
+	/**
+	 * Returns the title suffix for a cluster without TLS, or an empty string if the
+	 * cluster uses TLS.
+	 */
 	String transport() {
 		return Transport.PLAIN.id().equals(this.options.get("encryption")) ? ", without TLS" : "";
 	}
 
-	/** Whether nothing was changed by hand. */
+	/** Returns whether the generated files were tested without manual changes. */
 	public boolean asShipped() {
 		return this.altered.isEmpty();
 	}
 
-	/** Whether this shape was tested with exactly these timers. */
+	/**
+	 * Returns whether this evidence matches both the given shape and the given timers.
+	 */
 	public boolean isOf(Shape shape, Timers timers) {
 		return isAbout(shape) && this.timers.equals(timers);
 	}
 
-	/** The drill of a scenario, if there is one. */
+	/** Returns the drill for a scenario, if there is one. */
 	public Optional<DrillSummary> drill(Scenario scenario) {
 		return this.drills.stream()
 			.filter((drill) -> drill.scenario().equals(scenario.id()))
@@ -166,15 +176,17 @@ public record Evidence(String platform, String design, String footprint, String 
 	 *
 	 * @param scenario the {@linkplain Scenario#id() id}
 	 * @param forecast the forecast times
-	 * @param unbounded whether times count from a required manual repair
-	 * @param repeatedForStalls runs discarded because the lab machine stalled for over 1
-	 * s
-	 * @param runs one for each run and client
+	 * @param unbounded whether a manual repair is needed, in which case times are
+	 * measured from the repair
+	 * @param repeatedForStalls the number of runs discarded because the lab machine
+	 * stalled for over 1 s
+	 * @param runs one result per run and client
 	 */
 	public record Drill(String scenario, Expected forecast, boolean unbounded, int repeatedForStalls, List<Run> runs) {
 
 		/**
-		 * @throws IllegalArgumentException if nothing ran or a client ran twice
+		 * @throws IllegalArgumentException if there are no runs or a client appears twice
+		 * in the same run
 		 */
 		public Drill {
 			Named.of(Scenario.class, scenario);
@@ -185,22 +197,22 @@ public record Evidence(String platform, String design, String footprint, String 
 				require(clients.add(run.run() + " " + run.client()),
 						scenario + " has run " + run.run() + " of client " + run.client() + " twice");
 			}
-			require(runs.stream().anyMatch(Run::forecast), scenario + " has no run of client " + Run.TRANSACTION);
+			require(runs.stream().anyMatch(Run::forecast), scenario + " has no run for client " + Run.TRANSACTION);
 		}
 
 	}
 
 	/**
-	 * A forecast's numbers.
+	 * The outage times that were forecast.
 	 *
 	 * @param best seconds in the best case
 	 * @param expected seconds on average
-	 * @param worst seconds at most
+	 * @param worst seconds in the worst case
 	 */
 	public record Expected(double best, double expected, double worst) {
 
 		/**
-		 * @throws IllegalArgumentException if the numbers are not in order
+		 * @throws IllegalArgumentException if the numbers are not in ascending order
 		 */
 		public Expected {
 			seconds("best", best);
@@ -216,45 +228,47 @@ public record Evidence(String platform, String design, String footprint, String 
 	}
 
 	/**
-	 * Observations of one client in one run.
+	 * The results for one client in one run.
 	 *
-	 * @param run the number of the run, from 1
+	 * @param run the run number, starting at 1
 	 * @param client {@link #POOL}, {@link #TRANSACTION} or {@link #READER}
 	 * @param phaseSeconds time from Patroni's last loop to the fault
-	 * @param outageSeconds the longest gap between two successes
-	 * @param readOnlyErrors how often a server refused to write
-	 * @param readOnlySeconds how long the read-only errors lasted
-	 * @param longestHangSeconds the longest wait for any answer
-	 * @param lostWrites committed, but missing afterwards
-	 * @param vipHoldersAtOnce most hosts that held the virtual IP at once
-	 * @param twoWritableLeadersSeconds how long two servers accepted writes
-	 * @param rejoinedSeconds from the repair until every member was back
-	 * @param errors count by SQLSTATE, with {@code none} for errors without one
-	 * @param stallSeconds the longest stall of the lab machine
+	 * @param outageSeconds the longest gap between two successful requests
+	 * @param readOnlyErrors the number of writes rejected by a read-only server
+	 * @param readOnlySeconds the duration of the read-only errors
+	 * @param longestHangSeconds the longest wait for a response
+	 * @param lostWrites the number of committed transactions that were lost
+	 * @param vipHoldersAtOnce the highest number of hosts that had the virtual IP
+	 * simultaneously
+	 * @param twoWritableLeadersSeconds the time during which two servers accepted writes
+	 * @param rejoinedSeconds the time from the repair until every member had rejoined
+	 * @param errors error counts by SQLSTATE, with {@code none} for errors without one
+	 * @param stallSeconds the longest stall on the lab machine
 	 * @param broken failed checks, one sentence each
-	 * @param saw its {@link Lane}, from 2 s before the fault, or empty in older
-	 * recordings
+	 * @param saw the client's {@link Lane}, starting 2 s before the fault, or empty in
+	 * older recordings
 	 */
 	public record Run(int run, String client, double phaseSeconds, double outageSeconds, int readOnlyErrors,
 			double readOnlySeconds, double longestHangSeconds, int lostWrites, int vipHoldersAtOnce,
 			double twoWritableLeadersSeconds, double rejoinedSeconds, Map<String, Integer> errors, double stallSeconds,
 			List<String> broken, String saw) {
 
-		/** A pool of connections. */
+		/** A client that uses a connection pool. */
 		public static final String POOL = "pool";
 
-		/** A connection for each transaction. */
+		/** A client that opens a new connection for each transaction. */
 		public static final String TRANSACTION = "transaction";
 
-		/** Reads through the read endpoint. */
+		/** A client that reads through the read endpoint. */
 		public static final String READER = "reader";
 
 		/**
-		 * @throws IllegalArgumentException if a number is invalid or the client unknown
+		 * @throws IllegalArgumentException if a number is invalid or the client is
+		 * unknown
 		 */
 		public Run {
-			require(run >= 1, "runs are counted from 1, not " + run);
-			require(Set.of(POOL, TRANSACTION, READER).contains(client), "\"" + client + "\" is not a client");
+			require(run >= 1, "run numbers start at 1, not " + run);
+			require(Set.of(POOL, TRANSACTION, READER).contains(client), "\"" + client + "\" is not a known client");
 			seconds("phaseSeconds", phaseSeconds);
 			seconds("outageSeconds", outageSeconds);
 			seconds("readOnlySeconds", readOnlySeconds);
@@ -262,29 +276,29 @@ public record Evidence(String platform, String design, String footprint, String 
 			seconds("twoWritableLeadersSeconds", twoWritableLeadersSeconds);
 			seconds("rejoinedSeconds", rejoinedSeconds);
 			seconds("stallSeconds", stallSeconds);
-			require(readOnlyErrors >= 0, "readOnlyErrors " + readOnlyErrors + " is not a count");
-			require(lostWrites >= 0, "lostWrites " + lostWrites + " is not a count");
-			require(lostWrites == 0 || !client.equals(READER), "a reader loses no writes");
-			require(vipHoldersAtOnce >= 0, "vipHoldersAtOnce " + vipHoldersAtOnce + " is not a count");
+			require(readOnlyErrors >= 0, "readOnlyErrors " + readOnlyErrors + " must not be negative");
+			require(lostWrites >= 0, "lostWrites " + lostWrites + " must not be negative");
+			require(lostWrites == 0 || !client.equals(READER), "a reader cannot lose writes");
+			require(vipHoldersAtOnce >= 0, "vipHoldersAtOnce " + vipHoldersAtOnce + " must not be negative");
 			errors = Collections.unmodifiableMap(new TreeMap<>(errors));
 			errors.forEach((state, count) -> {
-				require(state.matches("[0-9A-Z]{5}|none"), "\"" + state + "\" is not an SQLSTATE or none");
-				require(count > 0, state + " came " + count + " times");
+				require(state.matches("[0-9A-Z]{5}|none"), "\"" + state + "\" must be an SQLSTATE or none");
+				require(count > 0, state + " cannot occur " + count + " times");
 			});
 			broken = List.copyOf(broken);
-			require(broken.stream().noneMatch(String::isBlank), "a sentence of what broke is empty");
+			require(broken.stream().noneMatch(String::isBlank), "a failed check has an empty description");
 			Lane.parse(saw);
 		}
 
 		/**
-		 * Whether forecasts apply to this client, which connects once per transaction. A
-		 * pool adds its own waits (see {@link Forecasts#POOL_BACK_OFF}).
+		 * Returns whether this is the per-transaction client, which forecasts are based
+		 * on. A pool adds its own delays (see {@link Forecasts#POOL_BACK_OFF}).
 		 */
 		public boolean forecast() {
 			return this.client.equals(TRANSACTION);
 		}
 
-		/** Whether this client writes. */
+		/** Returns whether this client writes. */
 		public boolean writes() {
 			return !this.client.equals(READER);
 		}

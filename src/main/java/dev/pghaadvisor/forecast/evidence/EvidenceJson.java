@@ -12,7 +12,8 @@ import tools.jackson.databind.MapperFeature;
 import tools.jackson.databind.json.JsonMapper;
 
 /**
- * Reads {@link Evidence} strictly. Writes one run per line, so that diffs are readable.
+ * Parses {@link Evidence} with strict validation. Writes one run per line, so that diffs
+ * are readable.
  */
 final class EvidenceJson {
 
@@ -56,7 +57,7 @@ final class EvidenceJson {
 		return JSON.writer().with(new Lines()).writeValueAsString(evidence) + "\n";
 	}
 
-	/** Keeps everything below a drill's own fields on one line. */
+	/** Prints each object nested inside a drill on a single line. */
 	private static final class Lines extends DefaultPrettyPrinter {
 
 		private static final long serialVersionUID = 1;

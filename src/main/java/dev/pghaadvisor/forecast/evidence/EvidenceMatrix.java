@@ -18,16 +18,17 @@ import dev.pghaadvisor.plan.shape.Platform;
 import dev.pghaadvisor.plan.shape.Shape;
 
 /**
- * Tested scenarios by shape. Covers every footprint and platform with a virtual IP, and
- * the recorded shapes with other entry points.
+ * A table that shows which scenarios were tested on which cluster shapes. For a virtual
+ * IP, the table covers every footprint and platform. For other entry points, it covers
+ * only the recorded shapes.
  *
  * @param shapes column headings
- * @param unrecorded titles of the shapes without recordings, which get no column
- * @param rows one for each scenario
+ * @param unrecorded titles of the shapes that have no recordings and therefore no column
+ * @param rows one row per scenario
  */
 public record EvidenceMatrix(List<String> shapes, List<String> unrecorded, List<Row> rows) {
 
-	/** Footprints that rules spread over three sites. */
+	/** The footprints that the rules can spread across three sites. */
 	private static final Set<Footprint> SPREAD = Set.of(Footprint.SIMPLE_3, Footprint.FULL_3, Footprint.FULL_8);
 
 	public EvidenceMatrix {
@@ -36,7 +37,7 @@ public record EvidenceMatrix(List<String> shapes, List<String> unrecorded, List<
 		rows = List.copyOf(rows);
 	}
 
-	/** A scenario in words, and a cell for each shape. */
+	/** A scenario's title and one cell per shape. */
 	public record Row(String scenario, List<Cell> cells) {
 
 		public Row {
@@ -46,18 +47,19 @@ public record EvidenceMatrix(List<String> shapes, List<String> unrecorded, List<
 	}
 
 	/**
-	 * Whether one scenario was tested with one shape.
+	 * The test status of one scenario on one shape.
 	 *
 	 * @param words number of runs and failures, or "not proven"
-	 * @param state {@code measured}, {@code broken}, {@code open} or {@code none}, where
-	 * the design has no such part
-	 * @param name of the {@link EvidenceTable} to link to, or empty if there is none
+	 * @param state {@code measured}, {@code broken}, {@code open} or {@code none} (the
+	 * scenario does not apply to the design)
+	 * @param name the name of the {@link EvidenceTable} to link to, or empty if there is
+	 * none
 	 */
 	public record Cell(String words, String state, String name) {
 
 	}
 
-	/** The matrix of everything recorded. */
+	/** Builds the matrix from all recordings. */
 	public static EvidenceMatrix of(Measurements measurements) {
 		List<Shape> all = drillable(measurements);
 		List<Shape> shapes = all.stream().filter((shape) -> isRecorded(measurements, shape)).toList();

@@ -14,9 +14,9 @@ import dev.pghaadvisor.plan.shape.Shape;
  * An evidence file formatted for display.
  *
  * @param name the file's name without its extension
- * @param title the tested cluster
- * @param facts answers and versions, as names and values
- * @param rows one for each scenario
+ * @param title a description of the tested cluster
+ * @param facts answers and versions, as name-value pairs
+ * @param rows one row per scenario
  */
 public record EvidenceTable(String name, String title, List<Fact> facts, List<Row> rows) {
 
@@ -28,20 +28,22 @@ public record EvidenceTable(String name, String title, List<Fact> facts, List<Ro
 	/** Explains the terms in the tables. */
 	public static final List<Fact> LEGEND = List.of(
 			new Fact("transaction",
-					"An application that connects for each transaction. Forecasts apply to this client."),
+					"An application that reconnects for each transaction. Forecasts apply to this client."),
 			new Fact("pool",
-					"An application with a HikariCP pool. The pool waits longer after each failed connection and may need up to "
+					"An application with a HikariCP pool. The pool waits longer after each failed connection and "
+							+ "might need up to "
 							+ Math.round(Forecasts.POOL_BACK_OFF) + " s more."),
 			new Fact("reader", "An application that reads through the read port, if there is one."),
-			new Fact("Outage", "The longest time between two successes."),
+			new Fact("Outage", "The longest gap between successful requests."),
 			new Fact("Read-only errors",
-					"How many writes a server refused (25006) in the worst run, and for how long."),
-			new Fact("Longest hang", "The longest wait for any answer."),
-			new Fact("Lost transactions", "Committed but missing afterwards, in all runs together."),
+					"The number and duration of read-only errors (25006) in the worst run."),
+			new Fact("Longest hang", "The longest wait for a response."),
+			new Fact("Lost transactions", "Total committed transactions lost across all runs."),
 			new Fact("VIP holders",
-					"How many hosts had the VIP at the same time, at most. A second one does no harm while the first is cut off, paused or without Keepalived. "
-							+ "A second VIP holder is always harmless in the full design, because HAProxy forwards to the leader from either host."),
-			new Fact("Two writable leaders", "How long two servers accepted writes through the entry point."),
+					"The highest number of hosts that had the VIP simultaneously. A second holder is harmless "
+							+ "while the first is isolated, paused or not running Keepalived. A second VIP holder is always"
+							+ " harmless in the full design, because HAProxy forwards to the leader from either host."),
+			new Fact("Two writable leaders", "Time during which two servers accepted writes through the entry point."),
 			new Fact("All members back", "The longest time from the repair until every member was healthy again."));
 
 	public EvidenceTable {
@@ -57,9 +59,10 @@ public record EvidenceTable(String name, String title, List<Fact> facts, List<Ro
 	/**
 	 * Results of one drill.
 	 *
-	 * @param scenario in words
-	 * @param cells as {@link EvidenceTable#COLUMNS}, each with one line or more
-	 * @param brokenRuns in words, or empty if all checks passed
+	 * @param scenario the scenario's title
+	 * @param cells the cells in the order of {@link EvidenceTable#COLUMNS}, each with one
+	 * or more lines
+	 * @param brokenRuns a summary of the failed runs, or empty if all checks passed
 	 * @param broken the failed checks
 	 */
 	public record Row(String scenario, List<List<String>> cells, String brokenRuns, List<String> broken) {
@@ -71,7 +74,7 @@ public record EvidenceTable(String name, String title, List<Fact> facts, List<Ro
 
 	}
 
-	/** Builds the table of a file. */
+	/** Builds the table for an evidence file. */
 	public static EvidenceTable of(String file, Evidence evidence) {
 		return new EvidenceTable(name(file),
 				title(evidence.shape()) + ", " + evidence.timers().words() + evidence.transport()
@@ -80,7 +83,10 @@ public record EvidenceTable(String name, String title, List<Fact> facts, List<Ro
 				evidence.drills().stream().map(DrillSummary::new).map(EvidenceTable::row).toList());
 	}
 
-	/** First clause of the note on changed files, which keeps table titles distinct. */
+	/**
+	 * Returns the first clause of the note about changed files. The clause keeps table
+	 * titles distinct.
+	 */
 	private static String beginning(String altered) {
 		return altered.split("[,.:] |[.]$", 2)[0];
 	}
@@ -112,7 +118,7 @@ public record EvidenceTable(String name, String title, List<Fact> facts, List<Ro
 				: "wait for " + DrillSummary.count(timers.synchronousNodeCount(), "standby")));
 		if (timers.played()) {
 			facts.add(new Fact("Entry point",
-					"an HAProxy host that simulates " + timers.probes() + ". The load balancer itself isn't proven."));
+					"an HAProxy host that simulates " + timers.probes() + ". The load balancer itself wasn't tested."));
 		}
 		facts.add(new Fact("Versions", evidence.programs()));
 		facts.add(new Fact("Recorded",

@@ -25,7 +25,10 @@ public final class Measurements {
 
 	private static final String ENDING = ".json";
 
-	/** Label for evidence that doesn't match today's generated files. */
+	/**
+	 * Label for evidence that doesn't match the files that the advisor currently
+	 * generates.
+	 */
 	public static final String EARLIER_FILES = "with an earlier version of these files";
 
 	private final SortedMap<String, Evidence> files;
@@ -35,7 +38,7 @@ public final class Measurements {
 	}
 
 	/**
-	 * Reads the shipped evidence.
+	 * Reads the evidence files that ship with the advisor.
 	 * @throws IllegalStateException if a file is invalid
 	 */
 	public static Measurements bundled() {
@@ -66,7 +69,7 @@ public final class Measurements {
 			String start = evidence.platform() + "-" + evidence.footprint();
 			if (!name.equals(start + ENDING) && !(name.startsWith(start + "-") && name.endsWith(ENDING))) {
 				throw new IllegalArgumentException(
-						name + ": the name has to start with " + start + " and end with " + ENDING);
+						name + ": the name must start with " + start + " and end with " + ENDING);
 			}
 		});
 		return new Measurements(files);
@@ -77,7 +80,10 @@ public final class Measurements {
 		return this.files;
 	}
 
-	/** Evidence of an identical cluster, newest first. Recordings with TLS win a tie. */
+	/**
+	 * Returns the recordings of identical clusters, newest first. If the dates are equal,
+	 * recordings with TLS come first.
+	 */
 	public List<Recording> of(Shape shape, Timers timers) {
 		return recordings(shape).filter((one) -> one.evidence().timers().equals(timers))
 			.sorted(Comparator.comparing((Recording one) -> one.evidence().recorded(), Comparator.reverseOrder())
@@ -95,7 +101,8 @@ public final class Measurements {
 	/**
 	 * Adds measurements to forecasts.
 	 * @param forecasts the forecasts for this shape and these timers
-	 * @param earlierFiles whether evidence was recorded with earlier files
+	 * @param earlierFiles tests whether the evidence was recorded with an earlier version
+	 * of the generated files
 	 */
 	public List<Forecast> beside(List<Forecast> forecasts, Shape shape, Timers timers,
 			Predicate<Evidence> earlierFiles) {

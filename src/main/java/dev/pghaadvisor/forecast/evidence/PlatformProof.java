@@ -14,14 +14,14 @@ import dev.pghaadvisor.rules.Design;
  * Determines from the recorded evidence whether a platform is proven.
  *
  * @param platform the platform
- * @param proven whether both designs survived the loss of their leader on it
- * @param tested its programs whose release series passed that test on any platform, such
- * as "Patroni 4.1"
- * @param untested its other programs
+ * @param proven whether both designs survived a leader failure on this platform
+ * @param tested the programs whose release series passed the failover test on any
+ * platform, such as "Patroni 4.1"
+ * @param untested the platform's remaining programs
  */
 public record PlatformProof(Platform platform, boolean proven, List<String> tested, List<String> untested) {
 
-	/** The standard platform of every distribution. */
+	/** Returns the test status of each distribution's standard platform. */
 	public static List<PlatformProof> all(Measurements measurements) {
 		return Platform.values().stream().map((platform) -> of(platform, measurements)).toList();
 	}
@@ -46,7 +46,7 @@ public record PlatformProof(Platform platform, boolean proven, List<String> test
 				programs(versions).filter((program) -> !ran.contains(program)).toList());
 	}
 
-	/** Names each program with its release series. */
+	/** Lists each program with its release series. */
 	private static Stream<String> programs(Map<String, String> versions) {
 		return Stream.of("PostgreSQL", "Patroni", "etcd", "HAProxy", "Keepalived").flatMap((name) -> {
 			String series = name.equals("PostgreSQL") ? "\\d+" : "\\d+\\.\\d+";

@@ -5,10 +5,12 @@ import java.util.Optional;
 
 import dev.pghaadvisor.forecast.Forecast;
 
-/** Evidence with the name of its file. */
+/** An evidence file's name and contents. */
 public record Recording(String file, Evidence evidence) {
 
-	/** Adds the measurements to a forecast of an identical cluster, if there are any. */
+	/**
+	 * Adds any measurements for the scenario to the forecast for an identical cluster.
+	 */
 	Optional<Forecast> measured(Forecast forecast, boolean earlierFiles) {
 		return this.evidence.drill(forecast.scenario()).map((summary) -> {
 			String text = "%smeasured %s on %s, %s%s%s%s".formatted(simulated(), summary.words(),
@@ -18,18 +20,22 @@ public record Recording(String file, Evidence evidence) {
 		});
 	}
 
-	/** Adds the measurements to a forecast with other settings, if there are any. */
+	/**
+	 * Adds any measurements for the scenario to a forecast that uses different settings.
+	 */
 	Optional<Forecast> nearest(Forecast forecast) {
 		String text = Forecast.NOT_PROVEN + "; nearest: " + this.evidence.timers().words() + ": " + simulated();
 		return this.evidence.drill(forecast.scenario())
 			.map((summary) -> forecast.withEvidence(text + summary.words(), EvidenceTable.name(this.file), List.of()));
 	}
 
-	/** Caveat for recordings with a simulated load balancer, or else empty. */
+	/**
+	 * Returns a caveat if the load balancer was simulated, or an empty string otherwise.
+	 */
 	private String simulated() {
 		Timers timers = this.evidence.timers();
 		return timers.played()
-				? "not proven with the load balancer itself; with an HAProxy that simulates " + timers.probes() + ": "
+				? "not proven with the load balancer itself, only with an HAProxy that simulates " + timers.probes() + ": "
 				: "";
 	}
 

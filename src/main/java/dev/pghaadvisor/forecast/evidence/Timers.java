@@ -15,9 +15,10 @@ import org.jspecify.annotations.Nullable;
  * @param retryTimeout Patroni's {@code retry_timeout}
  * @param primaryStartTimeout Patroni's {@code primary_start_timeout}
  * @param synchronousMode whether commits waited for standbys
- * @param synchronousNodeCount the number of standbys, or 0 when off
- * @param probes the load balancer and its probe settings, or empty without one. The lab
- * simulates cloud load balancers, see docs/lab.md
+ * @param synchronousNodeCount the number of synchronous standbys, or 0 if synchronous
+ * mode is off
+ * @param probes the load balancer and its probe settings, or empty if there is no load
+ * balancer. The lab simulates cloud load balancers (see docs/lab.md)
  */
 public record Timers(int ttl, int loopWait, int retryTimeout, int primaryStartTimeout, boolean synchronousMode,
 		int synchronousNodeCount, String probes) {
@@ -25,13 +26,13 @@ public record Timers(int ttl, int loopWait, int retryTimeout, int primaryStartTi
 	private static final int ANOTHER_MODE = 30;
 
 	/**
-	 * @throws IllegalArgumentException if a timer is out of range or the count
-	 * contradicts the mode
+	 * @throws IllegalArgumentException if a timer is out of range or the standby count
+	 * conflicts with the replication mode
 	 */
 	public Timers {
 		if (ttl <= 0 || loopWait <= 0 || retryTimeout <= 0 || primaryStartTimeout < 0) {
 			throw new IllegalArgumentException(
-					"ttl %d, loopWait %d, retryTimeout %d, primaryStartTimeout %d are not all times".formatted(ttl,
+					"ttl %d, loopWait %d, retryTimeout %d, primaryStartTimeout %d are not all valid durations".formatted(ttl,
 							loopWait, retryTimeout, primaryStartTimeout));
 		}
 		new Synchronous(synchronousMode, synchronousNodeCount);
@@ -42,9 +43,9 @@ public record Timers(int ttl, int loopWait, int retryTimeout, int primaryStartTi
 	}
 
 	/**
-	 * The timers of a shape without an inventory.
+	 * Creates the timers for a cluster shape that has no inventory.
 	 * @param balancer the external load balancer, or null if there is none
-	 * @param probes its probe settings, or null for the defaults
+	 * @param probes the load balancer's probe settings, or null for the defaults
 	 */
 	public static Timers of(PatroniTimers patroni, Synchronous synchronous, @Nullable Balancer balancer,
 			@Nullable Probes probes) {
@@ -55,20 +56,21 @@ public record Timers(int ttl, int loopWait, int retryTimeout, int primaryStartTi
 						used.intervalSeconds(), used.threshold()));
 	}
 
-	/** Summarises ttl and replication mode. */
+	/** Summarises the ttl and the replication mode. */
 	public String words() {
 		return "ttl " + this.ttl + " s, " + (!this.synchronousMode ? "asynchronous"
 				: (this.synchronousNodeCount == 1) ? "synchronous" : "two synchronous standbys");
 	}
 
-	/** Whether the lab simulated an external load balancer. */
+	/** Returns whether the lab simulated an external load balancer. */
 	public boolean played() {
 		return !this.probes.isEmpty();
 	}
 
 	/**
-	 * Distance to other timers, in seconds. A different replication mode or load balancer
-	 * counts as {@link #ANOTHER_MODE}.
+	 * Returns the total difference between these timers and the given timers, in seconds.
+	 * A different replication mode or load balancer adds a penalty of {@link
+	 * #ANOTHER_MODE}.
 	 */
 	int distance(Timers other) {
 		return Math.abs(this.ttl - other.ttl) + Math.abs(this.loopWait - other.loopWait)

@@ -1,4 +1,4 @@
-/** Reads the lab's measurements and shows them beside forecasts. */
+/** Reads the lab's measurements and shows them alongside the forecasts. */
 @NullMarked
 package dev.pghaadvisor.forecast.evidence;
 

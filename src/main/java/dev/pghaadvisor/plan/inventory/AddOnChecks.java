@@ -9,9 +9,9 @@ import dev.pghaadvisor.plan.shape.Shape;
 import dev.pghaadvisor.questionnaire.InputError;
 
 /**
- * Compares the fields of add-ons with the rest of an inventory.
+ * Validates the add-on fields against the rest of the inventory.
  *
- * @param errors errors so far. Fields with an error aren't checked again
+ * @param errors the errors found so far. Fields with an error aren't checked again
  */
 record AddOnChecks(Shape shape, Inventory inventory, List<InputError> errors) {
 
@@ -21,8 +21,8 @@ record AddOnChecks(Shape shape, Inventory inventory, List<InputError> errors) {
 	void check() {
 		if (!this.inventory.isExample()) {
 			refuseExample(InventoryFields.BACKUP_HOST_ADDRESS, "this host's own address");
-			refuseExample(InventoryFields.S3_ENDPOINT, "the endpoint of your storage");
-			refuseExample(InventoryFields.S3_BUCKET, "the name of your bucket");
+			refuseExample(InventoryFields.S3_ENDPOINT, "your storage endpoint");
+			refuseExample(InventoryFields.S3_BUCKET, "your bucket name");
 			refuseExample(InventoryFields.MONITORING_CIDRS, "the subnet of your Prometheus server");
 		}
 		this.inventory.find(InventoryFields.S3_ENDPOINT).ifPresent(this::checkRegion);
@@ -40,12 +40,12 @@ record AddOnChecks(Shape shape, Inventory inventory, List<InputError> errors) {
 	private void refuseExample(InventoryField<?> field, String valid) {
 		Object value = this.inventory.values().get(field);
 		if (value != null && value.equals(Inventory.example(this.shape).get(field))) {
-			refuse(field, "This value is missing or still the example", valid);
+			refuse(field, "This value is missing or is still set to the example", valid);
 		}
 	}
 
 	private void checkSeparate(HostEntry backup) {
-		String shared = "The backup host can't be a host of the cluster, or one failure would destroy both";
+		String shared = "The backup host must be outside the cluster, or one failure could destroy both data and backups";
 		for (HostEntry host : this.inventory.hosts()) {
 			if (host.name().equals(backup.name())) {
 				refuse(InventoryFields.BACKUP_HOST_NAME, shared, "a unique name");
@@ -58,7 +58,7 @@ record AddOnChecks(Shape shape, Inventory inventory, List<InputError> errors) {
 			}
 		}
 		if (this.shape.entry() == ClientAccess.KEEPALIVED && backup.address().equals(this.inventory.vip().address())) {
-			refuse(InventoryFields.BACKUP_HOST_ADDRESS, "This is the virtual IP", "this host's own address");
+			refuse(InventoryFields.BACKUP_HOST_ADDRESS, "This address is already used as the virtual IP", "this host's own address");
 		}
 	}
 
@@ -66,7 +66,7 @@ record AddOnChecks(Shape shape, Inventory inventory, List<InputError> errors) {
 		S3.Region region = endpoint.region();
 		if (endpoint.host().endsWith(region + ".amazonaws.com")
 				&& !region.equals(this.inventory.get(InventoryFields.S3_REGION))) {
-			refuse(InventoryFields.S3_REGION, "The endpoint is in another region", region.value());
+			refuse(InventoryFields.S3_REGION, "The endpoint is in a different region", region.value());
 		}
 	}
 

@@ -17,11 +17,11 @@ import dev.pghaadvisor.yaml.PlainText;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Layout of an existing cluster. It is saved in answers.yaml, so that later rules never
- * redesign a running cluster.
+ * Layout of an existing cluster. The layout is saved in answers.yaml so that later rule
+ * changes never redesign a running cluster.
  *
- * @param size how its roles are spread over hosts
- * @param entry how clients reach it
+ * @param size the distribution of roles across hosts
+ * @param entry the entry point for clients
  */
 public record Built(Footprint size, ClientAccess entry) {
 
@@ -37,7 +37,7 @@ public record Built(Footprint size, ClientAccess entry) {
 	}
 
 	/**
-	 * Reads the layout from an inventory. Returns null if it has none.
+	 * Reads the layout from an inventory. Returns null if the inventory has no layout.
 	 * @throws InvalidInventoryException if there is no such size or entry point
 	 */
 	public static @Nullable Built read(Map<String, ?> inventory) {
@@ -65,7 +65,7 @@ public record Built(Footprint size, ClientAccess entry) {
 		return value;
 	}
 
-	/** The fields that {@link #read} reads. */
+	/** Returns the layout in the format that {@link #read} expects. */
 	public Map<String, String> toMap() {
 		Map<String, String> map = new LinkedHashMap<>();
 		map.put("design", this.size.design().id());

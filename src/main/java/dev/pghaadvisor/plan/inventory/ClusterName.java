@@ -6,16 +6,16 @@ import dev.pghaadvisor.questionnaire.Shown;
 
 /**
  * The cluster's name, used for Patroni's scope, etcd's cluster token and the bundle's
- * folder. It must be valid in a path, a YAML scalar and PostgreSQL's
- * {@code cluster_name}.
+ * folder. The name must be valid in a path, a YAML scalar and PostgreSQL's {@code
+ * cluster_name}.
  *
- * @param value 1 to 40 characters, so that "NAME ca 1234abcd" fits a certificate's
- * 64-character limit (RFC 5280)
+ * @param value 1 to 40 characters, so that "NAME ca 1234abcd" stays within a
+ * certificate's 64-character limit (RFC 5280)
  */
 public record ClusterName(String value) {
 
-	static final String VALID = "up to 40 letters, digits, hyphens, underscores or dots, "
-			+ "with a letter or digit at both ends, such as main";
+	static final String VALID = "up to 40 letters, digits, hyphens, underscores or dots, starting and ending with a letter or"
+			+ " digit, such as main";
 
 	private static final Pattern PATTERN = Pattern.compile("[A-Za-z0-9]([A-Za-z0-9._-]{0,38}[A-Za-z0-9])?");
 
@@ -24,11 +24,11 @@ public record ClusterName(String value) {
 	 */
 	public ClusterName {
 		if (!PATTERN.matcher(value).matches()) {
-			throw new IllegalArgumentException(Shown.of(value) + " is not a cluster name");
+			throw new IllegalArgumentException(Shown.of(value) + " is not a valid cluster name");
 		}
 		if (value.equals("default")) {
 			throw new IllegalArgumentException(
-					Shown.of(value) + " is taken by Debian's own etcd cluster in /var/lib/etcd/default");
+					Shown.of(value) + " is already used by Debian's default etcd cluster in /var/lib/etcd/default");
 		}
 	}
 

@@ -12,11 +12,11 @@ import dev.pghaadvisor.questionnaire.Shown;
 import dev.pghaadvisor.questionnaire.Typed;
 
 /**
- * An additional PostgreSQL role. Each additional database is owned by such a role.
+ * An additional PostgreSQL role. Each additional database is owned by one of these roles.
  *
- * @param name its login name
- * @param grants the databases that it can connect to, each once
- * @param networks its subnets, or empty for the application subnets
+ * @param name the role's login name
+ * @param grants the databases that the role can connect to, without duplicates
+ * @param networks the role's subnets, or empty to use the application subnets
  */
 public record DatabaseRole(SqlName name, List<Grant> grants, List<Cidr> networks) {
 
@@ -24,12 +24,12 @@ public record DatabaseRole(SqlName name, List<Grant> grants, List<Cidr> networks
 	static final String VALID = "a role name, its databases (add =write or =owner for more than read access) "
 			+ "and optional subnets, such as analyst app billing=write 192.0.2.0/25";
 
-	/** Far more than a real role needs. */
+	/** The word limit per line, which is far higher than any real role needs. */
 	private static final int MOST_WORDS = 32;
 
 	/**
-	 * @throws IllegalArgumentException if it lists no database, or the same database
-	 * twice
+	 * @throws IllegalArgumentException if the role has no database or lists the same
+	 * database twice
 	 */
 	public DatabaseRole {
 		if (grants.isEmpty()) {
@@ -59,13 +59,12 @@ public record DatabaseRole(SqlName name, List<Grant> grants, List<Cidr> networks
 		private static final int LONGEST = 63 - ":write".length();
 
 		/**
-		 * @throws IllegalArgumentException if the database's name is too long to name a
-		 * group after it
+		 * @throws IllegalArgumentException if the database's name is too long to use in a
+		 * group name
 		 */
 		public Grant {
 			if (right != Right.OWNER && database.value().length() > LONGEST) {
-				throw new IllegalArgumentException(Shown.of(database.value()) + " is too long for a database "
-						+ "with more roles. The limit is " + LONGEST + " characters");
+				throw new IllegalArgumentException(Shown.of(database.value()) + " is too long for a database with additional roles. The limit is " + LONGEST + " characters");
 			}
 		}
 
@@ -76,7 +75,7 @@ public record DatabaseRole(SqlName name, List<Grant> grants, List<Cidr> networks
 					(parts.length == 1) ? Right.READ
 							: Named.find(Right.class, parts[1].toLowerCase(Locale.ROOT))
 								.orElseThrow(() -> new IllegalArgumentException(
-										Shown.of(parts[1]) + " isn't a right. The rights are read, write and owner")));
+										Shown.of(parts[1]) + " isn't a valid privilege. The privileges are read, write and owner")));
 		}
 
 		@Override
@@ -95,18 +94,19 @@ public record DatabaseRole(SqlName name, List<Grant> grants, List<Cidr> networks
 
 	/**
 	 * Parses a line in the format that {@link #toString()} writes.
-	 * @throws IllegalArgumentException if it is not {@link #VALID}
+	 * @throws IllegalArgumentException if the line is not {@link #VALID}
 	 */
 	static DatabaseRole parse(String line) {
 		List<String> words = Typed.list(line.replace(" =", "=").replace("= ", "="));
 		if (words.isEmpty() || words.size() > MOST_WORDS) {
-			throw new IllegalArgumentException("A role is a line of 2 to " + MOST_WORDS + " words");
+			throw new IllegalArgumentException("Each role's line must have 2 to " + MOST_WORDS + " words");
 		}
 		SqlName name = new SqlName(words.get(0));
 		List<Grant> grants = new ArrayList<>();
 		List<Cidr> networks = new ArrayList<>();
 		for (String word : words.subList(1, words.size())) {
-			// Subnets have a slash or start with a digit. Database names never do.
+			// Subnets have a slash or start with a digit. Database names never contain a
+			// slash or start with a digit.
 			if (word.contains("/") || Character.isDigit(word.charAt(0))) {
 				networks.add(Cidr.parse(word));
 			}
@@ -117,7 +117,7 @@ public record DatabaseRole(SqlName name, List<Grant> grants, List<Cidr> networks
 		return new DatabaseRole(name, grants, Cidr.widest(networks));
 	}
 
-	/** Names of the databases that it can connect to. */
+	/** Names of the databases that the role can connect to. */
 	public List<String> databases() {
 		return this.grants.stream().map((grant) -> grant.database().value()).toList();
 	}

@@ -22,7 +22,7 @@ final class DatabaseRolesReader {
 	static final FieldType<List<DatabaseRole>> TYPE = FieldType.dependent(FieldType.STRINGS,
 			(roles) -> roles.stream().map(Object::toString).toList());
 
-	/** Includes empty lines. */
+	/** The maximum number of lines, including empty lines. */
 	private static final int MOST_LINES = 64;
 
 	private final SqlName database;
@@ -31,12 +31,14 @@ final class DatabaseRolesReader {
 
 	private final List<InputError> errors;
 
-	/** Keyed by position, so that errors can name the line. */
+	/** The roles, keyed by position so that errors can include the line number. */
 	private final Map<Integer, DatabaseRole> roles = new TreeMap<>();
 
 	private boolean refused;
 
-	/** False if the database name was invalid and has been replaced by its example. */
+	/**
+	 * False if the database name was invalid and has been replaced by the example name.
+	 */
 	private final boolean knowsDatabase;
 
 	private final boolean knowsUser;
@@ -61,7 +63,7 @@ final class DatabaseRolesReader {
 		}
 		for (int index = 0; index < lines.size(); index++) {
 			if (!(lines.get(index) instanceof String line)) {
-				refuse(index, "Text is required", DatabaseRole.VALID);
+				refuse(index, "The value must be text", DatabaseRole.VALID);
 			}
 			else if (!line.isBlank()) {
 				read(index, line);
@@ -82,8 +84,8 @@ final class DatabaseRolesReader {
 	}
 
 	/**
-	 * Rejects duplicate names, ignoring case. Each role gets a password file, and file
-	 * systems may be case-insensitive.
+	 * Rejects duplicate names, ignoring case. Each role has a password file, and file
+	 * systems can be case-insensitive.
 	 */
 	private void checkNames() {
 		Set<String> taken = new HashSet<>();
@@ -93,7 +95,7 @@ final class DatabaseRolesReader {
 						+ Shown.of(this.database.value()) + " and can't use other databases", "another name");
 			}
 			else if (!taken.add(role.name().value().toLowerCase(Locale.ROOT))) {
-				refuse(index, Shown.of(role.name().value()) + " already has a line", "one line per role");
+				refuse(index, Shown.of(role.name().value()) + " is already listed", "one line per role");
 			}
 		});
 	}
@@ -112,7 +114,7 @@ final class DatabaseRolesReader {
 								grant.database() + "=read, " + grant.database() + "=write or another database");
 					}
 				}));
-		// A rejected line may have named the owner.
+		// The owner might have been defined on a line that was rejected.
 		if (!this.refused) {
 			this.roles.forEach((index, role) -> role.grants()
 				.stream()

@@ -12,7 +12,7 @@ import dev.pghaadvisor.yaml.Nearest;
 import dev.pghaadvisor.yaml.PlainText;
 import org.jspecify.annotations.Nullable;
 
-/** Reads single values and collects their errors. */
+/** Reads individual values and collects their errors. */
 final class FieldErrors {
 
 	/** Stop after this many errors, since the input is probably not an inventory. */
@@ -32,7 +32,7 @@ final class FieldErrors {
 	<T> @Nullable T text(String field, @Nullable Object given, Function<String, T> parse, String valid,
 			@Nullable String joint, @Nullable T otherwise) {
 		if (!(given instanceof String typed)) {
-			add(field, "Text is required, not " + Shown.kind(given), valid);
+			add(field, "The value must be text, not " + Shown.kind(given), valid);
 			return otherwise;
 		}
 		String text = PlainText.of(typed);
@@ -62,7 +62,7 @@ final class FieldErrors {
 			if (!known.contains(name) && this.all.size() < MOST_ERRORS) {
 				String shown = Shown.of(name);
 				this.all.add(new InputError(prefix + shown.substring(1, shown.lastIndexOf('"')),
-						"There is no field " + shown + ". The nearest is " + Nearest.of(name, known), known));
+						"There is no field " + shown + ". The closest match is " + Nearest.of(name, known), known));
 			}
 		}
 	}

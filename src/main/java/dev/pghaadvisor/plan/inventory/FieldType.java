@@ -12,8 +12,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * Parses values from forms and API requests, and writes them as JSON.
  *
- * @param <T> the value
- * @param schema its type in the API's description
+ * @param <T> the value type
+ * @param schema the type's OpenAPI schema
  * @param reader parses a value and reports errors
  * @param writer converts a value to a JSON string, number or list
  * @param valid checks the range of a parsed value
@@ -26,8 +26,8 @@ record FieldType<T>(Map<String, Object> schema, Reader<T> reader, Function<T, Ob
 	interface Reader<T> {
 
 		/**
-		 * Returns the value, or the fallback if it is invalid.
-		 * @param errors collects the error
+		 * Returns the value, or the fallback if the input is invalid.
+		 * @param errors collects any errors
 		 * @param field the field name for the error
 		 */
 		@Nullable T read(FieldErrors errors, String field, @Nullable Object given, @Nullable T otherwise);
@@ -36,23 +36,23 @@ record FieldType<T>(Map<String, Object> schema, Reader<T> reader, Function<T, Ob
 
 	/**
 	 * A type without a reader, for values that depend on other fields. The field must
-	 * supply one with {@code readBy}.
+	 * supply a reader through {@code readBy}.
 	 */
 	static <T> FieldType<T> dependent(Map<String, Object> schema, Function<T, Object> writer) {
 		return new FieldType<>(schema, (errors, field, given, otherwise) -> otherwise, writer, (value) -> true);
 	}
 
 	/**
-	 * Text that must match an existing system, such as an address. Errors suggest no
-	 * other spelling.
+	 * A text value that refers to something that already exists, such as an address.
+	 * Error messages don't suggest an alternative spelling.
 	 */
 	static <T> FieldType<T> text(Function<String, T> parse, String valid) {
 		return text((errors, field, given, otherwise) -> errors.text(field, given, parse, valid, null, otherwise));
 	}
 
 	/**
-	 * A name that the user chooses. Errors suggest the nearest valid name.
-	 * @param joint replaces characters that are not allowed
+	 * A name that the user chooses. Error messages suggest the closest valid name.
+	 * @param joint the replacement for invalid characters
 	 */
 	static <T> FieldType<T> name(Function<String, T> parse, String valid, String joint) {
 		return text((errors, field, given, otherwise) -> errors.text(field, given, parse, valid, joint, otherwise));
@@ -71,8 +71,8 @@ record FieldType<T>(Map<String, Object> schema, Reader<T> reader, Function<T, Ob
 
 	/**
 	 * A list of strings, or a single string with separators.
-	 * @param placeholder stands in for an entry that can't be read
-	 * @param title begins the message about a list that is too long
+	 * @param placeholder the value to use for an entry that can't be parsed
+	 * @param title the start of the error message for a list of the wrong length
 	 * @param noun plural name of the entries, for error messages
 	 */
 	static <T> FieldType<List<T>> list(Function<String, T> parse, String valid, T placeholder, String title,
@@ -80,7 +80,7 @@ record FieldType<T>(Map<String, Object> schema, Reader<T> reader, Function<T, Ob
 		return new FieldType<>(STRINGS, (errors, field, given, otherwise) -> {
 			Object list = (given instanceof String text) ? Typed.list(text) : given;
 			if (!(list instanceof List<?> entries) || entries.size() < fewest || entries.size() > most) {
-				errors.add(field, title + " must be a list of " + fewest + " to " + most,
+				errors.add(field, title + " must be a list with a length of " + fewest + " to " + most,
 						(list instanceof List<?> all && !all.isEmpty()) ? "up to " + most + " " + noun : valid);
 				return otherwise;
 			}

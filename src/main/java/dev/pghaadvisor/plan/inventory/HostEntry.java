@@ -14,9 +14,9 @@ import dev.pghaadvisor.plan.shape.HostSlot;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A host as the user entered it. Its position in the list determines its roles.
+ * A host as the user entered it. The host's position in the list determines its roles.
  *
- * @param values by {@linkplain InventoryFields#ofHost() field}
+ * @param values the values, keyed by {@linkplain InventoryFields#ofHost() field}
  */
 public record HostEntry(Map<InventoryField<?>, Object> values) {
 
@@ -34,12 +34,14 @@ public record HostEntry(Map<InventoryField<?>, Object> values) {
 		return new HostEntry(values);
 	}
 
-	/** Whether the user has entered a host address outside the example subnet. */
+	/**
+	 * Returns whether the user has entered a host address outside the example subnet.
+	 */
 	static boolean anyReal(List<HostEntry> hosts) {
 		return hosts.stream().anyMatch((host) -> !InventoryFields.EXAMPLE_NETWORK.contains(host.address()));
 	}
 
-	/** Value of a field, or null if it is empty. */
+	/** Returns a field's value, or null if the field is empty. */
 	public <T> @Nullable T find(InventoryField<T> field) {
 		return field.in(this.values);
 	}
@@ -58,7 +60,7 @@ public record HostEntry(Map<InventoryField<?>, Object> values) {
 		return find(InventoryFields.HOST_INTERFACE);
 	}
 
-	/** The host's site. Null unless hosts are spread over sites. */
+	/** The host's site. The value is null unless the cluster spans multiple sites. */
 	public @Nullable SiteName site() {
 		return find(InventoryFields.HOST_SITE);
 	}

@@ -11,7 +11,10 @@ import dev.pghaadvisor.questionnaire.Shown;
 import dev.pghaadvisor.questionnaire.Typed;
 import org.jspecify.annotations.Nullable;
 
-/** Derives subnets, preferably from host addresses with a prefix. */
+/**
+ * Derives subnets from host addresses, using the prefix length where the user entered
+ * one.
+ */
 final class HostSubnets {
 
 	private static final int USUAL_PREFIX = 24;
@@ -19,17 +22,18 @@ final class HostSubnets {
 	private final Map<Ipv4Address, Cidr> known = new HashMap<>();
 
 	/**
-	 * Parses a host address and remembers its subnet, if it has a prefix.
+	 * Parses a host address. If the address includes a prefix length, its subnet is
+	 * stored for later use.
 	 * @throws IllegalArgumentException if the address isn't valid for a host
 	 */
 	Ipv4Address host(String text) {
 		String[] parts = Typed.network(text).split("/", 2);
 		Ipv4Address address = new Ipv4Address(parts[0]);
 		if (!address.isUsable()) {
-			throw new IllegalArgumentException(Shown.of(text) + " can't be a host address");
+			throw new IllegalArgumentException(Shown.of(text) + " can't be used as a host address");
 		}
-		// Clouds give hosts addresses with the prefix 32, which says nothing about
-		// subnets.
+		// Cloud providers assign /32 addresses to hosts, so that prefix doesn't identify
+		// the subnet.
 		if (parts.length > 1 && !parts[1].equals("32")) {
 			this.known.put(address, Vip.parse(address + "/" + parts[1]).subnet());
 		}
@@ -37,9 +41,9 @@ final class HostSubnets {
 	}
 
 	/**
-	 * Reads a virtual IP. The prefix defaults to that of the hosts in its subnet, or else
-	 * to /24.
-	 * @throws IllegalArgumentException if it is invalid
+	 * Reads a virtual IP. If the prefix length is omitted, it comes from the matching
+	 * host subnet or defaults to /24.
+	 * @throws IllegalArgumentException if the virtual IP is invalid
 	 */
 	Vip vip(String text) {
 		if (text.contains("/")) {

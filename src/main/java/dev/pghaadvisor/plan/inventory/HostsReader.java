@@ -14,8 +14,8 @@ import org.jspecify.annotations.Nullable;
 final class HostsReader {
 
 	/**
-	 * Accepted so that clients can send a response back as a request. The roles must
-	 * match the plan.
+	 * This key is accepted so that API clients can resubmit a response as a request. The
+	 * roles must match the plan.
 	 */
 	static final String ROLES = "roles";
 
@@ -58,9 +58,9 @@ final class HostsReader {
 	private static String wrongNumber(InventoryReader reader, int given) {
 		String numbers = reader.shape().slots().size() + " hosts, not " + given;
 		if (reader.isBuilt()) {
-			return "The running cluster has " + numbers + ". For a new cluster, leave out design, size and entry";
+			return "The running cluster has " + numbers + ". For a new cluster, omit the design, size and entry fields";
 		}
-		return "Your answers need " + numbers + ((given < 3) ? ": two can't agree on a leader" : "");
+		return "Your answers need " + numbers + ((given < 3) ? ": two hosts can't safely elect a leader" : "");
 	}
 
 	private static HostEntry read(InventoryReader reader, int index, @Nullable Object given, HostSlot slot) {
@@ -73,7 +73,7 @@ final class HostsReader {
 			List<String> roles = Arrays.stream(Role.values()).filter(slot.roles()::contains).map(Role::id).toList();
 			if (!roles.equals(host.get(ROLES))) {
 				reader.errors()
-					.add(field + "." + ROLES, "Roles follow from the design and the order of the hosts",
+					.add(field + "." + ROLES, "Roles are determined by the design and the order of the hosts",
 							roles.toString());
 			}
 		}

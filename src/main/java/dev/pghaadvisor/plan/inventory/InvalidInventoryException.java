@@ -4,7 +4,7 @@ import java.util.List;
 
 import dev.pghaadvisor.questionnaire.InputError;
 
-/** All errors of an inventory. */
+/** Reports all validation errors in an inventory. */
 public final class InvalidInventoryException extends RuntimeException {
 
 	private static final long serialVersionUID = 1L;
@@ -16,7 +16,7 @@ public final class InvalidInventoryException extends RuntimeException {
 		this.errors = List.copyOf(errors);
 	}
 
-	/** The errors by field, in the order of the form. */
+	/** The errors, in the order in which their fields appear on the form. */
 	public List<InputError> errors() {
 		return this.errors;
 	}

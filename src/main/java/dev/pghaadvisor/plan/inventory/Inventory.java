@@ -16,16 +16,19 @@ import dev.pghaadvisor.plan.shape.Shape;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Names, addresses and sizes, which only the user knows.
+ * The names, addresses and sizes that the user provides.
  *
- * @param values by {@linkplain InventoryFields#ofCluster() field}
+ * @param values the values, keyed by {@linkplain InventoryFields#ofCluster() field}
  */
 public record Inventory(Map<InventoryField<?>, Object> values) {
 
-	/** The name of a cluster until the user gives it one. */
+	/** The default cluster name. */
 	public static final ClusterName EXAMPLE_NAME = new ClusterName("main");
 
-	/** The VRRP router id that tutorials use, and so the most likely to be taken. */
+	/**
+	 * The VRRP router ID that tutorials use, which makes it the most likely to cause a
+	 * conflict.
+	 */
 	private static final int COPIED_EVERYWHERE = 51;
 
 	/**
@@ -44,30 +47,32 @@ public record Inventory(Map<InventoryField<?>, Object> values) {
 	}
 
 	/**
-	 * Reads the API's JSON. Omitted fields keep their example values.
-	 * @param shape determines the number of hosts
+	 * Parses an inventory in the API's JSON format. Omitted fields keep their example
+	 * values.
+	 * @param shape the cluster shape, which determines the number of hosts
 	 * @param json maps, lists, strings and numbers from a JSON parser
-	 * @throws InvalidInventoryException listing every error
+	 * @throws InvalidInventoryException if the inventory is invalid. The exception lists
+	 * every error
 	 */
 	public static Inventory parse(Shape shape, Map<String, ?> json) {
 		return InventoryReader.read(shape, json);
 	}
 
-	/** The default VRRP id, derived from the address's last octet. */
+	/** The default VRRP router ID, derived from the VIP's last octet. */
 	static int routerIdFor(Vip vip) {
 		int octet = vip.address().lastOctet();
 		return (octet == 0 || octet == COPIED_EVERYWHERE) ? octet + 1 : octet;
 	}
 
 	/**
-	 * Value of a field.
-	 * @throws NullPointerException if inventories of this shape don't have it
+	 * Returns a field's value.
+	 * @throws NullPointerException if the field doesn't exist for this cluster shape
 	 */
 	public <T> T get(InventoryField<T> field) {
 		return Objects.requireNonNull(field.in(this.values), field::id);
 	}
 
-	/** The value of a field that can be empty. */
+	/** Returns the value of an optional field. */
 	public <T> Optional<T> find(InventoryField<T> field) {
 		return Optional.ofNullable(field.in(this.values));
 	}
@@ -76,7 +81,7 @@ public record Inventory(Map<InventoryField<?>, Object> values) {
 		return get(InventoryFields.CLUSTER);
 	}
 
-	/** The virtual IP with the prefix of its subnet. */
+	/** The virtual IP with its prefix length. */
 	public Vip vip() {
 		return get(InventoryFields.VIP);
 	}
@@ -86,7 +91,7 @@ public record Inventory(Map<InventoryField<?>, Object> values) {
 		return get(InventoryFields.INTERFACE);
 	}
 
-	/** The VRRP router id, from 1 to 255 and unique in the network segment. */
+	/** The VRRP router ID (1–255), which must be unique within the network segment. */
 	public int virtualRouterId() {
 		return get(InventoryFields.VIRTUAL_ROUTER_ID);
 	}
@@ -125,7 +130,7 @@ public record Inventory(Map<InventoryField<?>, Object> values) {
 		return host.isEmpty() ? Optional.empty() : Optional.of(new HostEntry(host));
 	}
 
-	/** Finds a host of the cluster, or the backup host. */
+	/** Finds a cluster host or the backup host by name. */
 	public HostEntry host(HostName name) {
 		return Stream.concat(hosts().stream(), backupHost().stream())
 			.filter((host) -> host.name().equals(name))
@@ -153,7 +158,9 @@ public record Inventory(Map<InventoryField<?>, Object> values) {
 		return get(InventoryFields.DATABASE_LINK_MBIT);
 	}
 
-	/** Probes of the load balancer in front, or null if there is none. */
+	/**
+	 * The external load balancer's probe settings, or null if there is no load balancer.
+	 */
 	public @Nullable Probes probes() {
 		return this.values.containsKey(InventoryFields.PROBE_THRESHOLD)
 				? new Probes(get(InventoryFields.PROBE_INTERVAL_SECONDS), get(InventoryFields.PROBE_THRESHOLD),
@@ -166,13 +173,14 @@ public record Inventory(Map<InventoryField<?>, Object> values) {
 		return get(InventoryFields.NAMES);
 	}
 
-	/** Whether all hosts are still examples. */
+	/** Returns whether all hosts still have example addresses. */
 	public boolean isExample() {
 		return !HostEntry.anyReal(hosts());
 	}
 
 	/**
-	 * The JSON that {@link #parse} reads. Omits the example VIP if the hosts are real.
+	 * Returns the inventory in the JSON format that {@link #parse} expects. Omits the
+	 * example VIP if the hosts have real addresses.
 	 */
 	public Map<String, Object> toMap() {
 		Map<String, Object> map = InventoryField.toMap(InventoryFields.ofCluster(), this.values);

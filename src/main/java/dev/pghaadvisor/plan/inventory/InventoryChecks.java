@@ -58,7 +58,7 @@ final class InventoryChecks {
 		}
 	}
 
-	/** Rejects example addresses that were left among real ones. */
+	/** Rejects leftover example addresses once the user has entered a real address. */
 	private void checkExamples(Vip vip, List<HostEntry> hosts) {
 		if (!HostEntry.anyReal(hosts)) {
 			return;
@@ -76,7 +76,7 @@ final class InventoryChecks {
 		}
 	}
 
-	/** nftables refuses a set whose intervals overlap. */
+	/** nftables rejects a set whose intervals overlap. */
 	private void checkCidrs(String list, List<Cidr> cidrs) {
 		for (int later = 1; later < cidrs.size(); later++) {
 			for (int earlier = 0; earlier < later; earlier++) {
@@ -106,7 +106,7 @@ final class InventoryChecks {
 				}
 				else if (sharer != null) {
 					error(name, host.name() + " would share a replication slot with " + sharer,
-							"a name that differs in more than hyphens, underscores and dots");
+							"a name that differs by more than hyphens, underscores and dots");
 				}
 			}
 			if (sound(address)) {
@@ -141,8 +141,8 @@ final class InventoryChecks {
 	}
 
 	/**
-	 * Rejects too many hosts with this role in one site, because they would fail
-	 * together.
+	 * Reports an error if one site has too many hosts with this role, because those hosts
+	 * would fail together.
 	 */
 	private void checkSites(List<HostEntry> hosts, Role role, String what) {
 		Map<SiteName, List<String>> taken = new HashMap<>();
@@ -156,8 +156,8 @@ final class InventoryChecks {
 				if (there.size() > most) {
 					this.refused.add(field);
 					error(field, site + " already has " + what + " on " + there.get(most - 1),
-							(most == 1) ? "another site, so that each of the three has one"
-									: "another site, so that none has more than two hosts");
+							(most == 1) ? "another site, so that each of the three sites has one"
+									: "another site, so that no site has more than two hosts");
 				}
 			}
 		}
@@ -168,7 +168,9 @@ final class InventoryChecks {
 		boolean elsewhere = !holders.isEmpty() && holders.stream().noneMatch(vip.subnet()::contains);
 		if (elsewhere) {
 			error("vip", vip + " is outside the subnet of the hosts that share it",
-					"an address in their subnet with its prefix. Separate client networks aren't supported yet: enter the hosts' addresses in the clients' network, or let drivers or a load balancer find the leader");
+					"an address in the hosts' subnet, including the prefix length. Separate client networks "
+							+ "aren't supported yet. Use the hosts' addresses on the client network, or let drivers or a "
+							+ "load balancer find the leader");
 		}
 		Cidr subnet = elsewhere ? commonest(holders, vip.prefix()) : vip.subnet();
 		String whose = elsewhere ? "the subnet of the other hosts" : "the subnet of the virtual IP";
@@ -179,7 +181,7 @@ final class InventoryChecks {
 				continue;
 			}
 			if (address.equals(vip.address())) {
-				error("vip", vip.address() + " is already used in " + field, "a free address");
+				error("vip", vip.address() + " is already used in " + field, "an unused address");
 			}
 			else if (subnet.isEdge(address)) {
 				error(field, address + " is the network or broadcast address of " + subnet,
@@ -199,7 +201,7 @@ final class InventoryChecks {
 			.toList();
 	}
 
-	/** The most common subnet. The first one wins a tie. */
+	/** The most common subnet. In a tie, the first subnet is returned. */
 	private static Cidr commonest(List<Ipv4Address> addresses, int prefix) {
 		List<Cidr> subnets = addresses.stream().map((address) -> Cidr.of(address, prefix)).toList();
 		return subnets.stream()
@@ -217,7 +219,7 @@ final class InventoryChecks {
 		error(field, message, valid);
 	}
 
-	/** Whether both the field and its host are valid. */
+	/** Returns whether both the field and its host are valid. */
 	private boolean sound(String field) {
 		return !this.refused.contains(field) && !this.refused.contains(field.replaceFirst("[.].*", ""));
 	}

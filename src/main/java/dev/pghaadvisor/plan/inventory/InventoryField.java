@@ -16,14 +16,14 @@ import dev.pghaadvisor.rules.Settings;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A field of the inventory. The form, the API's description, answers.yaml and the reader
- * all follow from its declaration in {@link InventoryFields}.
+ * An inventory field. The field's declaration in {@link InventoryFields} drives the form,
+ * the OpenAPI schema, answers.yaml and the reader.
  *
- * @param <T> its value
+ * @param <T> the value type
  */
 public final class InventoryField<T> {
 
-	/** Parts of the form. MAIN and BACKUPS are always visible. */
+	/** Sections of the form. MAIN and BACKUPS are always visible. */
 	public enum Group {
 
 		MAIN, CLUSTER, NETWORK, HOSTS, SIZES, BACKUPS
@@ -97,7 +97,7 @@ public final class InventoryField<T> {
 		return this;
 	}
 
-	/** Ignores the field unless the condition holds. */
+	/** Ignores the field unless the condition is true. */
 	InventoryField<T> existsIf(Predicate<InventoryReader> condition) {
 		this.existing = condition;
 		return this;
@@ -151,7 +151,7 @@ public final class InventoryField<T> {
 	}
 
 	/**
-	 * Whether the form shows the field.
+	 * Returns whether the form shows the field.
 	 * @param roles the host's roles, or all roles for a cluster-wide field
 	 */
 	public boolean isAsked(Settings settings, Set<Role> roles) {
@@ -184,7 +184,7 @@ public final class InventoryField<T> {
 
 	/**
 	 * The field's OpenAPI schema.
-	 * @param example its value in an example inventory
+	 * @param example the field's value in an example inventory
 	 */
 	public Map<String, Object> schema(@Nullable Object example) {
 		Map<String, Object> schema = new LinkedHashMap<>(this.type.schema());
@@ -206,7 +206,7 @@ public final class InventoryField<T> {
 
 	/**
 	 * Validates this field's value.
-	 * @throws IllegalArgumentException if it is out of range or empty
+	 * @throws IllegalArgumentException if the value is out of range or empty
 	 */
 	void check(Map<InventoryField<?>, Object> values) {
 		T value = Objects.requireNonNull(in(values));
@@ -215,7 +215,7 @@ public final class InventoryField<T> {
 		}
 	}
 
-	/** Writes the fields that have a value as JSON. */
+	/** Converts all non-empty fields to JSON. */
 	static Map<String, Object> toMap(List<InventoryField<?>> fields, Map<InventoryField<?>, Object> values) {
 		Map<String, Object> map = new LinkedHashMap<>();
 		fields.forEach((field) -> field.write(values, map));

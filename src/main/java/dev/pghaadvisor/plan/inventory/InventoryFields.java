@@ -26,8 +26,9 @@ import dev.pghaadvisor.rules.Settings;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The fields of the inventory, in the order of answers.yaml. To add one, declare it here
- * and read it with {@link Inventory#get} or {@link HostEntry#find}.
+ * The inventory fields, in the order in which they appear in answers.yaml. To add a
+ * field, declare it here and read it with {@link Inventory#get} or {@link
+ * HostEntry#find}.
  */
 // NullAway rejects a non-null reader where a nullable one is expected.
 @SuppressWarnings("NullAway")
@@ -37,7 +38,7 @@ public final class InventoryFields {
 
 	private static final List<InventoryField<?>> OF_HOST = new ArrayList<>();
 
-	/** The documentation subnet (RFC 5737), which holds all example hosts. */
+	/** The documentation subnet (RFC 5737), which contains all example hosts. */
 	static final Cidr EXAMPLE_NETWORK = Cidr.parse("192.0.2.0/24");
 
 	static final Vip EXAMPLE_VIP = Vip.parse("192.0.2.100/24");
@@ -49,10 +50,10 @@ public final class InventoryFields {
 
 	public static final InventoryField<ClusterName> CLUSTER = ofCluster("cluster",
 			FieldType.name(ClusterName::new, ClusterName.VALID, "-"), Inventory.EXAMPLE_NAME)
-		.in(Group.CLUSTER, "Cluster name", "Also Patroni's scope and the name of the bundle's folder.");
+		.in(Group.CLUSTER, "Cluster name", "Also used as Patroni's scope and the bundle's folder name.");
 
 	public static final InventoryField<Vip> VIP = ofCluster("vip", FieldType.text(Vip::parse, Vip.VALID), EXAMPLE_VIP)
-		.in(Group.MAIN, "Virtual IP", "A free address in the hosts' subnet. Add the prefix if it isn't /24.")
+		.in(Group.MAIN, "Virtual IP", "An unused address in the hosts' subnet. Add the prefix if it isn't /24.")
 		.askedIf(KEEPALIVED)
 		.readBy(InventoryReader::readVip);
 
@@ -64,78 +65,78 @@ public final class InventoryFields {
 	public static final InventoryField<Integer> VIRTUAL_ROUTER_ID = computed("virtualRouterId",
 			FieldType.number(Measure.COUNT, 255), (reader) -> Inventory.routerIdFor(reader.get(VIP)))
 		.in(Group.NETWORK, "Virtual router ID",
-				"1 to 255, unused in this network segment, by default the last part of the virtual IP.")
+				"Must be unique in this network segment (1–255, defaults to the VIP's last octet).")
 		.askedIf(KEEPALIVED)
 		.derived();
 
 	public static final InventoryField<List<Cidr>> APPLICATION_CIDRS = ofCluster("applicationCidrs",
 			cidrs("The application subnets", 1), List.of(EXAMPLE_NETWORK))
 		.in(Group.NETWORK, "Application subnets",
-				"Comma-separated subnets that can connect, by default the hosts' own.")
-		.described("Subnets that can connect, by default the hosts' own")
+				"Comma-separated subnets allowed to connect (default: the hosts' subnets).")
+		.described("Subnets allowed to connect (default: the hosts' subnets)")
 		.derived()
 		.readBy(InventoryReader::readApplicationCidrs);
 
 	public static final InventoryField<SqlName> DATABASE = ofCluster("database",
 			FieldType.name(SqlName::new, SqlName.VALID, "_"), new SqlName("app"))
-		.in(Group.CLUSTER, "Database", "Created at the first start.");
+		.in(Group.CLUSTER, "Database", "Created on first startup.");
 
 	public static final InventoryField<SqlName> APPLICATION_USER = ofCluster("applicationUser",
 			FieldType.name(SqlName::new, SqlName.VALID, "_"), new SqlName("app"))
-		.in(Group.CLUSTER, "Application user", "Owns this database. prepare.sh generates the password.");
+		.in(Group.CLUSTER, "Application user", "The database owner, whose password prepare.sh generates.");
 
 	public static final InventoryField<List<DatabaseRole>> DATABASE_ROLES = ofCluster(DatabaseRolesReader.FIELD,
 			DatabaseRolesReader.TYPE, List.of())
 		.in(Group.CLUSTER, "More database roles", (inventory,
-				settings) -> "One role per line: name, databases, then optional subnets. Roles can only read unless you add =write. "
-						+ "With =owner, the database is created. Examples: analyst " + inventory.database()
+				settings) -> "One role per line: name, databases, then optional subnets. Roles are read-only unless you "
+						+ "add =write. Add =owner to create the database. Examples: analyst " + inventory.database()
 						+ " 192.0.2.0/25 or billing billing=owner")
 		.described(
-				"More database roles, one per line: a name, its databases (add =write or =owner for more than read access), "
-						+ "and optional subnets. A database is created if a role owns it.",
+				"Additional database roles, one per line: name, databases, then optional subnets. Add =write "
+						+ "or =owner to a database for more than read access. A database is created if a role owns it.",
 				List.of("billing billing=owner", "analyst app billing 192.0.2.0/25"))
 		.inLines()
 		.readBy(InventoryReader::readDatabaseRoles);
 
 	public static final InventoryField<List<HostEntry>> HOSTS = computed("hosts", HostsReader.TYPE,
 			HostsReader::examples)
-		.described("All hosts or none. Their number helps to choose the size.")
+		.described("List all hosts or omit this field. The number of hosts helps determine the cluster size.")
 		.askedIf((settings, roles) -> false)
 		.readBy(HostsReader::read);
 
 	public static final InventoryField<Integer> DATABASE_MEMORY_GB = ofCluster("databaseMemoryGb",
 			FieldType.number(Measure.GIB, 4096), 12)
-		.in(Group.MAIN, "Database host RAM", "In GiB, for PostgreSQL's settings.")
+		.in(Group.MAIN, "Database host RAM", "In GiB, for tuning PostgreSQL.")
 		.harmless();
 
 	public static final InventoryField<Integer> DATABASE_CORES = ofCluster("databaseCores",
 			FieldType.number(Measure.CORES, 512), 4)
-		.in(Group.SIZES, "Database host cores", "For PostgreSQL's settings.")
+		.in(Group.SIZES, "Database host cores", "For tuning PostgreSQL.")
 		.harmless();
 
 	public static final InventoryField<Integer> WAL_DISK_GB = ofCluster("walDiskGb",
 			FieldType.number(Measure.GIB, 65536), 50)
-		.in(Group.SIZES, "WAL disk space", "In GiB on each database host.")
+		.in(Group.SIZES, "WAL disk space", "In GiB, per database host.")
 		.harmless();
 
 	public static final InventoryField<Integer> DATABASE_LINK_MBIT = ofCluster("databaseLinkMbit",
 			FieldType.number(Measure.MBIT, 400_000), 1000)
 		.in(Group.SIZES, "Database network",
-				"In Mbit/s between the database hosts. New replicas copy at half that speed.")
-		.described("Network between the database hosts in Mbit/s")
+				"Bandwidth between database hosts, in Mbit/s. Cloning a replica uses half that bandwidth.")
+		.described("Bandwidth between the database hosts, in Mbit/s")
 		.harmless();
 
 	public static final InventoryField<Integer> PROBE_INTERVAL_SECONDS = ofCluster("probeIntervalSeconds",
 			FieldType.number(Measure.SECONDS, Probes.LONGEST_INTERVAL), Probes.USUAL.intervalSeconds())
 		.in(Group.NETWORK, "Probe interval", "1 to 300 s, as set on the load balancer.")
-		.described("Only with a load balancer")
+		.described("Only used with a load balancer")
 		.existsIf(InventoryReader::isBalanced)
 		.harmless();
 
 	public static final InventoryField<Integer> PROBE_THRESHOLD = ofCluster("probeThreshold",
 			FieldType.number(Measure.COUNT, Probes.MOST_IN_A_ROW), Probes.USUAL.threshold())
-		.in(Group.NETWORK, "Probe threshold", "1 to 10 successive probes, as set on the load balancer.")
-		.described("Only with a load balancer")
+		.in(Group.NETWORK, "Probe threshold", "1 to 10 consecutive probes, as set on the load balancer.")
+		.described("Only used with a load balancer")
 		.existsIf(InventoryReader::isBalanced)
 		.harmless();
 
@@ -144,9 +145,10 @@ public final class InventoryFields {
 		.in(Group.MAIN, "Load balancer subnets",
 				(inventory, settings) -> Probes.hint(settings.value(Balancer.CHOICE).orElse(Balancer.OTHER)))
 		.described(
-				"Only with a load balancer: the subnets that can probe the hosts, by default the application subnets. AWS: the load balancer's subnets. "
-						+ "Azure (168.63.129.16/32) and Google Cloud (35.191.0.0/16, 130.211.0.0/22): leave this out, they are known. "
-						+ "Others: the load balancer's addresses.",
+				"The subnets that a load balancer can probe the hosts from (default: the application "
+						+ "subnets). On AWS, enter the load balancer's subnets. Omit this field for Azure "
+						+ "(168.63.129.16/32) and Google Cloud (35.191.0.0/16, 130.211.0.0/22), whose ranges are built "
+						+ "in. For any other load balancer, enter its addresses.",
 				List.of("192.0.2.40/32"))
 		.existsIf(InventoryReader::isBalanced);
 
@@ -155,9 +157,9 @@ public final class InventoryFields {
 					"names", 0, 16),
 			List.of())
 		.in(Group.NETWORK, "DNS names",
-				"Comma-separated names that applications connect to, such as db.example.org. "
-						+ "The certificates include them and all addresses.")
-		.described("DNS names that applications connect to. The certificates include them.", List.of("db.example.org"))
+				"Comma-separated names that applications connect to, such as db.example.org. Certificates "
+						+ "cover these names and all addresses.")
+		.described("DNS names that applications connect to. The certificates cover these names.", List.of("db.example.org"))
 		.askedIf((settings, roles) -> settings.value(Transport.CHOICE) == Transport.TLS)
 		.readBy(InventoryReader::readDistinct);
 
@@ -165,8 +167,10 @@ public final class InventoryFields {
 			FieldType.list(Library::parse, Library.VALID, Library.EXAMPLE, "The libraries", "libraries", 0, 16),
 			List.of())
 		.in(Group.MAIN, "Preloaded libraries",
-				"Such as timescaledb, pg_cron, pgaudit or pg_stat_statements. For others, write library=package.")
-		.described("Only with the answer extensions=preloaded: library or library=package", List.of("pg_cron"))
+				"For example, timescaledb, pg_cron, pgaudit or pg_stat_statements. For others, enter "
+						+ "library=package.")
+		.described("Libraries to preload if you answered extensions=preloaded, each written as library or "
+				+ "library=package", List.of("pg_cron"))
 		.askedIf((settings, roles) -> settings.value(PostgresSettings.PRELOAD))
 		.readBy(InventoryReader::readDistinct)
 		.harmless();
@@ -180,39 +184,39 @@ public final class InventoryFields {
 
 	public static final InventoryField<HostName> BACKUP_HOST_NAME = ofCluster("backupHostName",
 			FieldType.name(HostName::parse, HostName.VALID, "-"), new HostName("backup1"))
-		.in(Group.BACKUPS, "Backup host name", "One more machine, preferably in another building.")
+		.in(Group.BACKUPS, "Backup host name", "A separate machine, preferably in another building.")
 		.onlyWith(AddOns::backupHost);
 
 	public static final InventoryField<Ipv4Address> BACKUP_HOST_ADDRESS = ofCluster("backupHostAddress",
 			FieldType.text((text) -> new HostSubnets().host(text), Ipv4Address.VALID), new Ipv4Address("192.0.2.41"))
-		.in(Group.BACKUPS, "Backup host address", "It can be in another subnet.")
+		.in(Group.BACKUPS, "Backup host address", "Can be in a different subnet.")
 		.onlyWith(AddOns::backupHost);
 
 	public static final InventoryField<SshAddress> BACKUP_HOST_SSH = computed("backupHostSshAddress",
 			FieldType.text(SshAddress::parse, SshAddress.VALID), (reader) -> null)
-		.in(Group.BACKUPS, "SSH address", "Only if SSH uses a different one.")
+		.in(Group.BACKUPS, "SSH address", "Only if SSH uses a different address.")
 		.derived()
 		.onlyWith(AddOns::backupHost);
 
 	public static final InventoryField<S3.Endpoint> S3_ENDPOINT = ofCluster("s3Endpoint",
 			FieldType.text(S3.Endpoint::parse, S3.Endpoint.VALID), S3.Endpoint.parse("s3.example.org"))
-		.in(Group.BACKUPS, "S3 endpoint", "You add the access key later, on your own machine.")
+		.in(Group.BACKUPS, "S3 endpoint", "You'll add the access key later, on your own machine.")
 		.onlyWith(AddOns::s3);
 
 	public static final InventoryField<S3.Bucket> S3_BUCKET = ofCluster("s3Bucket",
 			FieldType.text(S3.Bucket::parse, S3.Bucket.VALID), new S3.Bucket("example-backups"))
-		.in(Group.BACKUPS, "Bucket", "It must already exist.")
+		.in(Group.BACKUPS, "Bucket", "Use an existing bucket.")
 		.onlyWith(AddOns::s3);
 
 	public static final InventoryField<S3.Region> S3_REGION = computed("s3Region",
 			FieldType.text(S3.Region::new, S3.Region.VALID), (reader) -> reader.get(S3_ENDPOINT).region())
-		.in(Group.BACKUPS, "Region", "By default from the endpoint, or else us-east-1.")
+		.in(Group.BACKUPS, "Region", "Defaults to the endpoint's region or us-east-1.")
 		.derived()
 		.onlyWith(AddOns::s3);
 
 	public static final InventoryField<LocalTime> BACKUP_TIME = ofCluster("backupTime",
 			FieldType.text(TimeOfDay::parse, TimeOfDay.VALID), LocalTime.of(2, 0))
-		.in(Group.BACKUPS, "Backup time", "Every day, in the hosts' time zone.")
+		.in(Group.BACKUPS, "Backup time", "Runs daily, in the hosts' time zone.")
 		.harmless()
 		.onlyWith(AddOns::backedUp);
 
@@ -224,7 +228,7 @@ public final class InventoryFields {
 
 	public static final InventoryField<Integer> BACKUP_LINK_MBIT = ofCluster("backupLinkMbit",
 			FieldType.number(Measure.MBIT, 400_000), 1000)
-		.in(Group.BACKUPS, "Backup network", "In Mbit/s, to estimate how long a restore takes.")
+		.in(Group.BACKUPS, "Backup network", "In Mbit/s, used to estimate the restore time.")
 		.harmless()
 		.onlyWith(AddOns::backedUp);
 
@@ -239,21 +243,21 @@ public final class InventoryFields {
 
 	public static final InventoryField<SshAddress> HOST_SSH_ADDRESS = ofHost("sshAddress",
 			FieldType.text(SshAddress::parse, SshAddress.VALID))
-		.in(Group.HOSTS, "SSH address", "Only if SSH uses a different one.")
-		.described("Only if SSH and Ansible use a different address or name", "198.51.100.11")
+		.in(Group.HOSTS, "SSH address", "Only if SSH uses a different address.")
+		.described("Only needed if SSH and Ansible use a different address or name", "198.51.100.11")
 		.derived();
 
 	public static final InventoryField<InterfaceName> HOST_INTERFACE = ofHost("interface",
 			FieldType.text(InterfaceName::parse, InterfaceName.VALID))
 		.in(Group.HOSTS, "Interface", "Only if it differs from the other hosts.")
-		.described("Only if it differs from the other hosts", "ens3")
+		.described("Only needed if this host uses a different interface from the other hosts", "ens3")
 		.askedIf(KEEPALIVED)
 		.derived();
 
 	public static final InventoryField<SiteName> HOST_SITE = ofHost("site",
 			FieldType.name(SiteName::new, SiteName.VALID, "-"))
-		.in(Group.HOSTS, "Site", "Your name for the host's location.")
-		.described("Only for clusters in three sites")
+		.in(Group.HOSTS, "Site", "A name for the host's location.")
+		.described("Only used for clusters that span three sites")
 		.existsIf((reader) -> reader.hasExample(InventoryFields.HOST_SITE));
 
 	private InventoryFields() {

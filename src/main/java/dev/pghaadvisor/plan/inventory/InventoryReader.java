@@ -16,19 +16,21 @@ import dev.pghaadvisor.yaml.PlainText;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads the fields of an inventory, or of one of its hosts, from JSON. Fields are read on
- * demand, so they can depend on each other in any order.
+ * Reads cluster-wide or per-host inventory fields from JSON. Fields are read on demand,
+ * so they can depend on each other in any order.
  */
 final class InventoryReader {
 
 	private final Shape shape;
 
-	/** Prefix of field names in errors. */
+	/** The prefix for field names in error messages. */
 	private final String prefix;
 
 	private final Map<?, ?> json;
 
-	/** Examples for the host at this position, or empty for the cluster. */
+	/**
+	 * Example values for the current host, or empty when reading cluster-wide fields.
+	 */
 	private final Map<InventoryField<?>, Object> examples;
 
 	private final Map<InventoryField<?>, Object> values = new HashMap<>();
@@ -51,7 +53,8 @@ final class InventoryReader {
 		InventoryReader reader = new InventoryReader(shape, "", json, Map.of(), new FieldErrors(), new HostSubnets());
 		reader.refuseUnknown(InventoryFields.ofCluster(), Built.FIELDS);
 		Inventory inventory = new Inventory(reader.readAll(InventoryFields.ofCluster()));
-		// Invalid fields now hold their example values, so these checks skip them.
+		// Invalid fields have been reset to their example values, so these checks skip
+		// them.
 		new InventoryChecks(shape, reader.subnets, reader.errors.all()).check(inventory);
 		new AddOnChecks(shape, inventory, reader.errors.all()).check();
 		if (!reader.errors.all().isEmpty()) {
@@ -60,7 +63,7 @@ final class InventoryReader {
 		return inventory;
 	}
 
-	/** Reads the host at this position. */
+	/** Reads the host at the given position. */
 	HostEntry readHost(int index, Map<?, ?> host, HostSlot slot) {
 		InventoryReader reader = new InventoryReader(this.shape, "hosts[" + index + "].", host,
 				HostEntry.example(slot).values(), this.errors, this.subnets);
@@ -135,7 +138,7 @@ final class InventoryReader {
 		return this.shape.entry().balanced();
 	}
 
-	/** Whether the inventory describes a running cluster. */
+	/** Returns whether the inventory describes a running cluster. */
 	boolean isBuilt() {
 		return this.json.containsKey("size");
 	}
@@ -144,7 +147,9 @@ final class InventoryReader {
 		return this.errors;
 	}
 
-	/** The virtual IP's prefix defaults to that of the hosts in its subnet. */
+	/**
+	 * By default, the virtual IP has the same prefix length as the hosts in its subnet.
+	 */
 	Vip readVip(InventoryField<Vip> field) {
 		get(InventoryFields.HOSTS);
 		Object given = given(field);

@@ -9,8 +9,8 @@ import dev.pghaadvisor.questionnaire.Shown;
 /**
  * A library that PostgreSQL loads at startup, written as name or name=package.
  *
- * @param name its name in {@code shared_preload_libraries}
- * @param source the package that has it, or empty for the usual one
+ * @param name the library's name in {@code shared_preload_libraries}
+ * @param source the package that provides the library, or empty for the default package
  */
 public record Library(String name, String source) {
 
@@ -25,7 +25,7 @@ public record Library(String name, String source) {
 	public Library {
 		if (!name.matches("[a-z][a-z0-9_-]{0,62}") || !source.matches("|[a-z][a-z0-9.-]{0,78}[a-z0-9]")) {
 			throw new IllegalArgumentException(
-					Shown.of(name + (source.isEmpty() ? "" : "=" + source)) + " is not a library");
+					Shown.of(name + (source.isEmpty() ? "" : "=" + source)) + " is not a valid library name");
 		}
 	}
 
@@ -36,7 +36,8 @@ public record Library(String name, String source) {
 	}
 
 	/**
-	 * The package to install, or empty if none is known, as for PostgreSQL's own modules.
+	 * Returns the package to install. The result is empty if no package is known, for
+	 * example for modules that ship with PostgreSQL.
 	 */
 	public Optional<String> packageFor(int postgresql) {
 		return this.source.isEmpty() ? Optional.ofNullable(PACKAGES.get(this.name))

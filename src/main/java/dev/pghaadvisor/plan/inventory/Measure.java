@@ -34,7 +34,10 @@ enum Measure {
 	private static final Pattern QUANTITY = Pattern
 		.compile("([0-9]{1,12}|[0-9]{1,3}(?:[ '\u2019][0-9]{3}){1,3})([.,][0-9]{1,6})? ?([A-Za-z][A-Za-z/]{0,12})?");
 
-	/** The separator marks thousands or decimals, depending on the country. */
+	/**
+	 * Matches numbers whose separator could be a thousands separator or a decimal point,
+	 * depending on the locale.
+	 */
 	private static final Pattern AMBIGUOUS = Pattern.compile("[1-9][0-9]{0,2}[.,][0-9]{3}( ?[A-Za-z/]+)?");
 
 	private static final Pattern BYTES = Pattern.compile("[KMGkmg]i?B(/s|ps)?");
@@ -48,7 +51,7 @@ enum Measure {
 	private final int own;
 
 	/**
-	 * @param step factor between two unit prefixes
+	 * @param step the factor between adjacent unit prefixes
 	 * @param own index of the target unit's prefix in {@link #PREFIXES}
 	 */
 	Measure(String name, String units, int step, int own) {
@@ -64,8 +67,9 @@ enum Measure {
 	}
 
 	/**
-	 * Reads a JSON number, or text that may have a unit.
-	 * @throws IllegalArgumentException unless it is a whole number from 1 to the maximum
+	 * Reads a JSON number, or text with an optional unit.
+	 * @throws IllegalArgumentException if the value is not a whole number from 1 to the
+	 * maximum
 	 */
 	int read(@Nullable Object given, int most) {
 		BigDecimal value;
@@ -76,7 +80,7 @@ enum Measure {
 			value = BigDecimal.valueOf(number.doubleValue());
 		}
 		else {
-			throw new IllegalArgumentException("A number is required, not " + Shown.kind(given));
+			throw new IllegalArgumentException("The value must be a number, not " + Shown.kind(given));
 		}
 		// Round down: free shows 31.2 GiB on a host with 32 GiB.
 		BigDecimal whole = value.setScale(0, RoundingMode.DOWN);
@@ -91,7 +95,7 @@ enum Measure {
 
 	private BigDecimal read(String text) {
 		if (AMBIGUOUS.matcher(text).matches()) {
-			throw new IllegalArgumentException(Shown.of(text) + " could be a fraction or thousands");
+			throw new IllegalArgumentException(Shown.of(text) + " could contain a decimal point or a thousands separator");
 		}
 		Matcher quantity = QUANTITY.matcher(text);
 		if (!quantity.matches()) {

@@ -7,10 +7,11 @@ import dev.pghaadvisor.plan.network.Cidr;
 import dev.pghaadvisor.plan.shape.Balancer;
 
 /**
- * Health check settings of the load balancer.
+ * The load balancer's health check settings.
  *
- * @param intervalSeconds between two probes of one host, 1 to 300
- * @param threshold consecutive results that change a host's state, 1 to 10
+ * @param intervalSeconds the time between probes of the same host, from 1 to 300
+ * @param threshold the number of consecutive results needed to change a host's state,
+ * from 1 to 10
  * @param networks the load balancer's subnets, or empty if unknown
  */
 public record Probes(int intervalSeconds, int threshold, List<Cidr> networks) {
@@ -20,8 +21,8 @@ public record Probes(int intervalSeconds, int threshold, List<Cidr> networks) {
 	static final int MOST_IN_A_ROW = 10;
 
 	/**
-	 * Values that all three clouds accept. 5 s is the minimum on AWS and Azure and the
-	 * default on Google Cloud. AWS needs at least 2 probes.
+	 * Values that all three cloud providers accept. A 5 s interval is the minimum on AWS
+	 * and Azure and the default on Google Cloud. AWS requires a threshold of at least 2.
 	 */
 	public static final Probes USUAL = new Probes(5, 2, List.of());
 
@@ -35,14 +36,18 @@ public record Probes(int intervalSeconds, int threshold, List<Cidr> networks) {
 		networks = List.copyOf(networks);
 	}
 
-	/** Hint based on the provider's documentation (see the sources of its rule). */
+	/**
+	 * Returns a form hint based on the provider's documentation, which is cited in that
+	 * provider's rule.
+	 */
 	static String hint(Balancer balancer) {
 		if (balancer == Balancer.OTHER) {
-			return "Comma-separated addresses that can probe the hosts, such as 192.0.2.40/32, "
-					+ "by default the application subnets.";
+			return "Comma-separated addresses that can probe the hosts, such as 192.0.2.40/32 (default: the "
+					+ "application subnets).";
 		}
 		return (balancer == Balancer.AWS)
-				? "Comma-separated subnets of the load balancer, which can probe the hosts, by default the application subnets."
+				? "Comma-separated subnets that the load balancer sends probes from (default: the application "
+						+ "subnets)."
 				: "Leave this empty. Probes from "
 						+ balancer.probeSources().stream().map(Cidr::toString).collect(Collectors.joining(" and "))
 						+ " are always allowed.";

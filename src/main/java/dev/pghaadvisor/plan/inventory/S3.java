@@ -6,21 +6,21 @@ import java.util.regex.Pattern;
 
 import dev.pghaadvisor.questionnaire.Shown;
 
-/** Names of S3-compatible storage. */
+/** The endpoint, bucket and region types for S3-compatible storage. */
 public final class S3 {
 
 	private S3() {
 	}
 
 	/**
-	 * A server that speaks HTTPS, the only protocol that pgBackRest uses for S3.
+	 * An HTTPS endpoint. HTTPS is the only protocol that pgBackRest uses for S3.
 	 *
-	 * @param host name or IPv4 address
-	 * @param port 1 to 65535
+	 * @param host a host name or IPv4 address
+	 * @param port the TCP port, from 1 to 65535
 	 */
 	public record Endpoint(String host, int port) {
 
-		static final String VALID = "a host name with an optional port and without the bucket, such as s3.example.org:9000";
+		static final String VALID = "a host name with an optional port but no bucket name, such as s3.example.org:9000";
 
 		private static final int HTTPS = 443;
 
@@ -33,7 +33,7 @@ public final class S3 {
 
 		public Endpoint {
 			if (!HOST.matcher(host).matches() || port < 1 || port > 0xFFFF) {
-				throw new IllegalArgumentException(Shown.of(host + ":" + port) + " is not an S3 endpoint");
+				throw new IllegalArgumentException(Shown.of(host + ":" + port) + " is not a valid S3 endpoint");
 			}
 		}
 
@@ -42,14 +42,14 @@ public final class S3 {
 			Matcher url = URL.matcher(lower);
 			if (!url.matches()) {
 				throw new IllegalArgumentException(lower.startsWith("http://") ? "pgBackRest only supports HTTPS"
-						: Shown.of(text) + " is not an S3 endpoint");
+						: Shown.of(text) + " is not a valid S3 endpoint");
 			}
 			return new Endpoint(url.group(1), (url.group(2) != null) ? Integer.parseInt(url.group(2)) : HTTPS);
 		}
 
 		/**
-		 * The region in names like s3.eu-central-1.amazonaws.com. Storage without regions
-		 * usually accepts us-east-1.
+		 * Extracts the region from a host name such as s3.eu-central-1.amazonaws.com.
+		 * Storage without regions usually accepts us-east-1.
 		 */
 		Region region() {
 			Matcher name = REGIONAL.matcher(this.host);
@@ -63,18 +63,21 @@ public final class S3 {
 
 	}
 
-	/** A bucket. Some providers allow capitals and underscores, although AWS doesn't. */
+	/**
+	 * An S3 bucket name. Some providers allow upper-case letters and underscores,
+	 * although AWS doesn't.
+	 */
 	public record Bucket(String value) {
 
 		static final String VALID = "a bucket name of 3 to 63 letters, digits, dots or hyphens, without a path";
 
 		public Bucket {
 			if (!value.matches("(?!.*[.][.])[A-Za-z0-9][A-Za-z0-9._-]{1,61}[A-Za-z0-9]")) {
-				throw new IllegalArgumentException(Shown.of(value) + " is not a bucket name");
+				throw new IllegalArgumentException(Shown.of(value) + " is not a valid bucket name");
 			}
 		}
 
-		/** Also accepts the URI or ARN copied from a provider's console. */
+		/** Parses a bucket name, or a URI or ARN copied from a provider's console. */
 		static Bucket parse(String text) {
 			return new Bucket(text.replaceAll("^(s3://|arn:aws:s3:::)|/$", ""));
 		}
@@ -93,7 +96,7 @@ public final class S3 {
 
 		public Region {
 			if (!value.matches("[A-Za-z][A-Za-z0-9_-]{0,62}")) {
-				throw new IllegalArgumentException(Shown.of(value) + " is not a region");
+				throw new IllegalArgumentException(Shown.of(value) + " is not a valid region");
 			}
 		}
 

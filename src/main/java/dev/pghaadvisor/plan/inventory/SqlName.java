@@ -7,8 +7,8 @@ import java.util.regex.Pattern;
 import dev.pghaadvisor.questionnaire.Shown;
 
 /**
- * Name of a database or role. It is quoted in SQL, but needs no quotes in
- * {@code pg_hba.conf}, YAML, shell scripts or connection strings.
+ * Name of a database or role. The name is quoted in SQL, but needs no quotes in {@code
+ * pg_hba.conf}, YAML, shell scripts or connection strings.
  *
  * @param value 1 to 63 characters, PostgreSQL's limit for names
  */
@@ -29,9 +29,9 @@ public record SqlName(String value) {
 			"none", "yes", "no", "off", "y", "n");
 
 	/**
-	 * The reserved key words of PostgreSQL 17, including those that may be function or
-	 * type names. Appendix C of the manual marks them as "reserved" in the PostgreSQL
-	 * column.
+	 * PostgreSQL 17's reserved keywords, including those that can be used as function or
+	 * type names. Appendix C of the manual marks these keywords as "reserved" in the
+	 * PostgreSQL column.
 	 */
 	private static final Set<String> RESERVED = Set.of("all", "analyse", "analyze", "and", "any", "array", "as", "asc",
 			"asymmetric", "authorization", "binary", "both", "case", "cast", "check", "collate", "collation", "column",
@@ -50,9 +50,9 @@ public record SqlName(String value) {
 	 */
 	public SqlName {
 		if (!PATTERN.matcher(value).matches()) {
-			throw new IllegalArgumentException(Shown.of(value) + " is not a database or role name");
+			throw new IllegalArgumentException(Shown.of(value) + " is not a valid database or role name");
 		}
-		// Programs other than PostgreSQL may ignore case.
+		// Programs other than PostgreSQL might ignore case.
 		String lower = value.toLowerCase(Locale.ROOT);
 		if (lower.startsWith("pg_")) {
 			throw new IllegalArgumentException(Shown.of(value) + " starts with pg_, which PostgreSQL reserves");
@@ -61,7 +61,7 @@ public record SqlName(String value) {
 			throw new IllegalArgumentException(Shown.of(value) + " is used by the cluster itself");
 		}
 		if (KEYWORDS.contains(lower) || RESERVED.contains(lower)) {
-			throw new IllegalArgumentException(Shown.of(value) + " is a reserved SQL word");
+			throw new IllegalArgumentException(Shown.of(value) + " is a reserved SQL keyword");
 		}
 	}
 

@@ -7,7 +7,7 @@ import java.util.regex.Pattern;
 
 import dev.pghaadvisor.questionnaire.Shown;
 
-/** Reads a time of day as people type it: 02:00, 2.30, 14:00:00, 2 am. */
+/** Parses a time of day in common formats, such as 02:00, 2.30, 14:00:00 or 2 am. */
 final class TimeOfDay {
 
 	static final String VALID = "a time of day, such as 02:00";
@@ -21,7 +21,7 @@ final class TimeOfDay {
 	static LocalTime parse(String text) {
 		Matcher time = TIME.matcher(text.toLowerCase(Locale.ROOT));
 		if (!time.matches() || (time.group(3) != null && Integer.parseInt(time.group(1)) > 12)) {
-			throw new IllegalArgumentException(Shown.of(text) + " is not a time of day");
+			throw new IllegalArgumentException(Shown.of(text) + " is not a valid time of day");
 		}
 		int hour = Integer.parseInt(time.group(1));
 		if (time.group(3) != null) {

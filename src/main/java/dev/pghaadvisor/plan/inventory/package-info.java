@@ -1,4 +1,4 @@
-/** Hosts, names and sizes that the user enters, and their reader. */
+/** Parses and validates the hosts, names and sizes that the user enters. */
 @NullMarked
 package dev.pghaadvisor.plan.inventory;
 

@@ -12,9 +12,9 @@ import dev.pghaadvisor.questionnaire.Typed;
 /**
  * An IPv4 network.
  *
- * @param network its first address, with all host bits set to zero
- * @param prefix length in bits, 8 to 32. A shorter prefix would allow too much of the
- * internet
+ * @param network the network address, with all host bits set to zero
+ * @param prefix the prefix length, from 8 to 32 bits. A shorter prefix would allow access
+ * from too much of the internet
  */
 public record Cidr(Ipv4Address network, int prefix) {
 
@@ -29,7 +29,7 @@ public record Cidr(Ipv4Address network, int prefix) {
 	 */
 	public Cidr {
 		if (prefix == 0) {
-			throw new IllegalArgumentException("\"" + network + "/0\" would allow the whole internet");
+			throw new IllegalArgumentException("\"" + network + "/0\" would allow access from the whole internet");
 		}
 		if (prefix < SHORTEST || prefix > 32) {
 			throw new IllegalArgumentException("The prefix /" + prefix + " is out of range");
@@ -39,13 +39,13 @@ public record Cidr(Ipv4Address network, int prefix) {
 					"\"" + network + "/" + prefix + "\" has host bits set. The network is " + around(network, prefix));
 		}
 		if (!network.isUsable()) {
-			throw new IllegalArgumentException("\"" + network + "/" + prefix + "\" can't be a host network");
+			throw new IllegalArgumentException("\"" + network + "/" + prefix + "\" isn't a usable subnet for hosts");
 		}
 	}
 
 	/**
 	 * Reads {@code a.b.c.d/prefix}.
-	 * @throws IllegalArgumentException if it is not {@link #VALID}, with a separate
+	 * @throws IllegalArgumentException if the text is not {@link #VALID}, with a separate
 	 * message for IPv6
 	 */
 	public static Cidr parse(String text) {
@@ -68,17 +68,19 @@ public record Cidr(Ipv4Address network, int prefix) {
 		return (address.bits() & mask(this.prefix)) == this.network.bits();
 	}
 
-	/** Whether every address of the other network lies in this one. */
+	/** Returns whether this network contains every address in the given network. */
 	public boolean contains(Cidr other) {
 		return this.prefix <= other.prefix && contains(other.network);
 	}
 
-	/** Whether the two networks share an address. */
+	/** Returns whether the two networks share an address. */
 	public boolean overlaps(Cidr other) {
 		return contains(other.network) || other.contains(this.network);
 	}
 
-	/** Removes networks that another one contains, and keeps the order. */
+	/**
+	 * Removes every network that is contained in another network, preserving the order.
+	 */
 	public static List<Cidr> widest(List<Cidr> networks) {
 		Set<Long> known = networks.stream()
 			.map((network) -> key(network.network.bits(), network.prefix))
@@ -94,7 +96,10 @@ public record Cidr(Ipv4Address network, int prefix) {
 		return (bits & mask(prefix)) << 8 | prefix;
 	}
 
-	/** The network's own address or its broadcast address, which no host can use. */
+	/**
+	 * Returns whether the given address is the network or broadcast address, which no
+	 * host can use.
+	 */
 	public boolean isEdge(Ipv4Address address) {
 		return this.prefix <= 30 && contains(address) && (address.equals(this.network)
 				|| address.bits() == (this.network.bits() | ~mask(this.prefix) & 0xffffffffL));
@@ -119,7 +124,9 @@ public record Cidr(Ipv4Address network, int prefix) {
 		return this.network + "/" + this.prefix;
 	}
 
-	/** Also accepts a single address and treats it as a /32 subnet. */
+	/**
+	 * Parses a subnet or a single address. A single address is treated as a /32 subnet.
+	 */
 	public static Cidr parseOrHost(String text) {
 		return parse(Ipv4Address.isOne(text) ? text + "/32" : text);
 	}

@@ -6,11 +6,11 @@ import java.util.regex.Pattern;
 import dev.pghaadvisor.questionnaire.Shown;
 
 /**
- * A DNS name of the cluster.
+ * A DNS name for the cluster.
  *
- * @param value labels of lower-case letters, digits and hyphens joined by dots, 253
- * characters at most (RFC 1035). The last label has a letter, so the name can't be an
- * address
+ * @param value dot-separated labels of lower-case letters, digits and hyphens, up to 253
+ * characters in total (RFC 1035). The last label must contain a letter, which rules out
+ * IP addresses
  */
 public record DomainName(String value) {
 
@@ -27,7 +27,7 @@ public record DomainName(String value) {
 	 */
 	public DomainName {
 		if (value.length() > LONGEST || !PATTERN.matcher(value).matches()) {
-			throw new IllegalArgumentException(Shown.of(value) + " is not a DNS name");
+			throw new IllegalArgumentException(Shown.of(value) + " is not a valid DNS name");
 		}
 	}
 

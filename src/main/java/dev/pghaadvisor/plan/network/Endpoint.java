@@ -3,7 +3,7 @@ package dev.pghaadvisor.plan.network;
 import java.util.List;
 
 /**
- * Addresses and port that applications connect to.
+ * The addresses and port that applications connect to.
  *
  * @param hosts the virtual IP, or all hosts that a load balancer or driver chooses from
  * @param port TCP port

@@ -8,26 +8,23 @@ import dev.pghaadvisor.questionnaire.Shown;
 import dev.pghaadvisor.yaml.PlainText;
 
 /**
- * A host's name, unique in the cluster. It is used by Patroni, etcd and HAProxy, in
- * certificates and as a folder name. All of them accept underscores and dots. The
- * system's host name isn't changed.
+ * A host's name, unique in the cluster. The name appears in certificates, in folder names
+ * and in the Patroni, etcd and HAProxy configuration. Underscores and dots are valid in
+ * all of these places. The system's host name isn't changed.
  *
  * @param value 1 to 63 lower-case characters, the limit for replication slot names
  */
 public record HostName(String value) {
 
-	public static final String VALID = "up to 63 letters, digits, hyphens, underscores or dots, with at least one letter "
-			+ "and a letter or digit at both ends, such as pg1";
+	public static final String VALID = "a name such as pg1, using up to 63 letters, digits, hyphens, underscores or dots. Include a "
+			+ "letter, and don't start or end with punctuation";
 
 	private static final Pattern PATTERN = Pattern.compile("(?=.*[a-z])[a-z0-9]([a-z0-9._-]{0,61}[a-z0-9])?");
 
-	/** YAML reads these as numbers. */
+	/** Matches names that YAML would parse as numbers. */
 	private static final Pattern NUMBER = Pattern.compile("0[xob][0-9a-f_]+|[0-9][0-9_.]*e[0-9-]+");
 
-	/**
-	 * Reserved names: Ansible groups, the system's own name, and YAML's booleans and
-	 * null.
-	 */
+	/** Reserved names: Ansible groups, localhost, and YAML's booleans and null. */
 	private static final Set<String> TAKEN = Set.of("localhost", "all", "ungrouped", "postgresql", "etcd", "haproxy",
 			"keepalived", "true", "false", "yes", "no", "on", "off", "y", "n", "null");
 
@@ -36,11 +33,11 @@ public record HostName(String value) {
 	 */
 	public HostName {
 		if (value.length() > 63 || !PATTERN.matcher(value).matches() || NUMBER.matcher(value).matches()) {
-			throw new IllegalArgumentException(Shown.of(value) + " is not a host name");
+			throw new IllegalArgumentException(Shown.of(value) + " is not a valid host name");
 		}
 		if (TAKEN.contains(value)) {
 			throw new IllegalArgumentException(
-					Shown.of(value) + " already has another meaning for the system or for Ansible");
+					Shown.of(value) + " is reserved by the operating system or Ansible");
 		}
 	}
 
@@ -53,8 +50,8 @@ public record HostName(String value) {
 	}
 
 	/**
-	 * The name of the host's replication slot. Patroni replaces hyphens and dots
-	 * ({@code slot_name_from_member_name}), and two members can't share a slot.
+	 * The name of the host's replication slot. Patroni replaces hyphens and dots with
+	 * underscores ({@code slot_name_from_member_name}). Two members can't share a slot.
 	 */
 	public String slot() {
 		return this.value.replaceAll("[.-]", "_");

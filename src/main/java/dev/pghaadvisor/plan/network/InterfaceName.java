@@ -23,15 +23,16 @@ public record InterfaceName(String value) {
 	 */
 	public InterfaceName {
 		if (!PATTERN.matcher(value).matches()) {
-			throw new IllegalArgumentException(Shown.of(value) + " is not an interface name");
+			throw new IllegalArgumentException(Shown.of(value) + " is not a valid interface name");
 		}
 		if (value.equals("lo") || value.equals("all") || value.equals("default")) {
-			throw new IllegalArgumentException(Shown.of(value) + " can't carry the virtual IP");
+			throw new IllegalArgumentException(Shown.of(value) + " can't be used for the virtual IP");
 		}
 	}
 
 	/**
-	 * Reads a name as system tools print it, like {@code eth0@if3}.
+	 * Parses an interface name in the format that system tools print, such as {@code
+	 * eth0@if3}.
 	 * @throws IllegalArgumentException if the name is not {@link #VALID}
 	 */
 	public static InterfaceName parse(String text) {

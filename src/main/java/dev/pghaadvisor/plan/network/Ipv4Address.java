@@ -6,7 +6,7 @@ import dev.pghaadvisor.questionnaire.Shown;
 
 /**
  * An IPv4 address in canonical form. Leading zeros are rejected because some programs
- * read them as octal.
+ * parse such numbers as octal.
  *
  * @param value four decimal octets, like 192.0.2.11
  */
@@ -22,8 +22,8 @@ public record Ipv4Address(String value) implements Comparable<Ipv4Address> {
 	private static final Pattern PATTERN = Pattern.compile(OCTET + "(\\." + OCTET + "){3}");
 
 	/**
-	 * @throws IllegalArgumentException if it is not {@link #VALID}, with a separate
-	 * message for IPv6
+	 * @throws IllegalArgumentException if the address is not {@link #VALID}, with a
+	 * separate message for IPv6
 	 */
 	public Ipv4Address {
 		if (!isOne(value)) {
@@ -58,12 +58,14 @@ public record Ipv4Address(String value) implements Comparable<Ipv4Address> {
 		return bits << 8 | octet;
 	}
 
-	/** The last of the four parts, 0 to 255. */
 	public int lastOctet() {
 		return (int) (bits() & 0xff);
 	}
 
-	/** Unicast addresses that a host can use: not 0/8, 127/8, multicast or above. */
+	/**
+	 * Returns whether a host can use this address. The ranges 0/8 and 127/8 are excluded,
+	 * as is everything from 224.0.0.0 upwards.
+	 */
 	public boolean isUsable() {
 		int first = (int) (bits() >> 24);
 		return first != 0 && first != 127 && first < 224;

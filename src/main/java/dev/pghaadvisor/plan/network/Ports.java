@@ -1,23 +1,23 @@
 package dev.pghaadvisor.plan.network;
 
-/** The ports of all components, which are the same in every bundle. */
+/** The component ports, which are the same in every bundle. */
 public final class Ports {
 
 	public static final int POSTGRESQL = 5432;
 
-	/** Writes through HAProxy. */
+	/** HAProxy's port for writes. */
 	public static final int HAPROXY_WRITE = 5000;
 
-	/** Reads through a load balancer without HAProxy. */
+	/** The load balancer's port for reads when there is no HAProxy. */
 	public static final int BALANCER_READ = 5433;
 
-	/** Reads through HAProxy. */
+	/** HAProxy's port for reads. */
 	public static final int HAPROXY_READ = 5001;
 
-	/** The reporting replica through HAProxy. */
+	/** HAProxy's port for the reporting replica. */
 	public static final int HAPROXY_REPORTS = 5002;
 
-	/** HAProxy's health, statistics and metrics. */
+	/** HAProxy's port for health checks, statistics and metrics. */
 	public static final int HAPROXY_HEALTH = 7000;
 
 	/** Patroni's REST API. */
@@ -34,19 +34,18 @@ public final class Ports {
 
 	public static final int PGBOUNCER = 6432;
 
-	/** Writes through HAProxy and PgBouncer. */
+	/** HAProxy's port for writes that go through PgBouncer. */
 	public static final int HAPROXY_POOLED = 6000;
 
 	/** pgBackRest's TLS server. */
 	public static final int PGBACKREST = 8432;
 
-	/** Host metrics. */
+	/** The port for host metrics. */
 	public static final int NODE_EXPORTER = 9100;
 
-	/** PostgreSQL metrics. */
+	/** The port for PostgreSQL metrics. */
 	public static final int POSTGRES_EXPORTER = 9187;
 
-	/** etcd metrics. */
 	public static final int ETCD_METRICS = 2381;
 
 	private Ports() {

@@ -20,7 +20,7 @@ public record SiteName(String value) {
 	 */
 	public SiteName {
 		if (!PATTERN.matcher(value).matches()) {
-			throw new IllegalArgumentException(Shown.of(value) + " is not a site name");
+			throw new IllegalArgumentException(Shown.of(value) + " is not a valid site name");
 		}
 	}
 

@@ -6,30 +6,33 @@ import dev.pghaadvisor.questionnaire.Shown;
 import dev.pghaadvisor.questionnaire.Typed;
 
 /**
- * SSH address of a host whose cluster address the administrator can't reach.
+ * A separate SSH address, used when the administrator can't reach the host at its cluster
+ * address.
  *
- * @param value an IPv4 or IPv6 address, a name in DNS, or a host in ssh's configuration
+ * @param value an IPv4 or IPv6 address, a DNS name, or a host alias from the SSH
+ * configuration
  */
 public record SshAddress(String value) {
 
-	public static final String VALID = "an address or name for SSH, without user and port, such as 198.51.100.11";
+	public static final String VALID = "an address or name for SSH, without a user or port, such as 198.51.100.11";
 
 	private static final Pattern NAME = Pattern.compile("(?=.*[A-Za-z])[A-Za-z0-9]([A-Za-z0-9._-]{0,251}[A-Za-z0-9])?");
 
 	private static final Pattern IPV6 = Pattern.compile("[0-9A-Fa-f]{0,4}(:[0-9A-Fa-f]{0,4}){2,7}");
 
 	/**
-	 * @throws IllegalArgumentException if it is not {@link #VALID}
+	 * @throws IllegalArgumentException if the address is not {@link #VALID}
 	 */
 	public SshAddress {
 		if (!NAME.matcher(value).matches() && !IPV6.matcher(value).matches() && !Ipv4Address.isOne(value)) {
-			throw new IllegalArgumentException(Shown.of(value) + " is not an SSH address");
+			throw new IllegalArgumentException(Shown.of(value) + " is not a valid SSH address");
 		}
 	}
 
 	/**
-	 * Reads an address as the system prints it, with or without a prefix.
-	 * @throws IllegalArgumentException if it is not {@link #VALID}
+	 * Parses an address in the format that system tools print, with or without a prefix
+	 * length.
+	 * @throws IllegalArgumentException if the address is not {@link #VALID}
 	 */
 	public static SshAddress parse(String text) {
 		return new SshAddress(Typed.network(text).replaceFirst("/[0-9]{1,3}$", ""));

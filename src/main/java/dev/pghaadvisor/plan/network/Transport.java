@@ -4,13 +4,13 @@ import dev.pghaadvisor.questionnaire.Choice;
 import dev.pghaadvisor.questionnaire.Named;
 import dev.pghaadvisor.questionnaire.Values;
 
-/** Encryption of the cluster's network traffic. */
+/** The encryption mode for the cluster's network traffic. */
 public enum Transport implements Named {
 
-	/** Encrypted and authenticated. */
+	/** Traffic is encrypted and authenticated. */
 	TLS,
 
-	/** Unencrypted. */
+	/** Traffic is not encrypted. */
 	PLAIN;
 
 	public static final Choice.Ruled<Transport> CHOICE = new Choice.Ruled<>("transport", Values.of(Transport.class));

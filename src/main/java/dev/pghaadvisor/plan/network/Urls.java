@@ -1,6 +1,6 @@
 package dev.pghaadvisor.plan.network;
 
-/** HTTP URLs of the cluster's programs. */
+/** Builds the HTTP URLs for the cluster's services. */
 public final class Urls {
 
 	public static final String LOOPBACK = "127.0.0.1";
@@ -16,29 +16,29 @@ public final class Urls {
 		};
 	}
 
-	/** URL scheme of Patroni and etcd. */
+	/** The URL scheme that Patroni and etcd use. */
 	public String scheme() {
 		return this.scheme;
 	}
 
-	/** Patroni's REST API on that host. */
+	/** The Patroni REST API URL for the given host. */
 	public String patroni(String host) {
 		return this.scheme + host + ":" + Ports.PATRONI;
 	}
 
-	/** etcd's client URL on that host. */
+	/** The etcd client URL for the given host. */
 	public String etcd(String host) {
 		return this.scheme + host + ":" + Ports.ETCD_CLIENT;
 	}
 
-	/** etcd's peer URL on that host. */
+	/** The etcd peer URL for the given host. */
 	public String etcdPeer(String host) {
 		return this.scheme + host + ":" + Ports.ETCD_PEER;
 	}
 
 	/**
-	 * HAProxy's unencrypted status port. Other hosts get only the health check, without
-	 * statistics and metrics.
+	 * The URL for HAProxy's unencrypted status port. Other hosts can access only the
+	 * health check, not the statistics or metrics.
 	 */
 	public String haproxy(String host) {
 		return PLAIN + host + ":" + Ports.HAPROXY_HEALTH;

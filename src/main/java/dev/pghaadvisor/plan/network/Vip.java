@@ -1,14 +1,14 @@
 package dev.pghaadvisor.plan.network;
 
 /**
- * The virtual IP that moves between hosts, with the prefix of their subnet.
+ * The virtual IP that moves between hosts, with the subnet's prefix length.
  *
  * @param address an address that no host uses
- * @param prefix length in bits, 8 to 30, as on the hosts' interface
+ * @param prefix the prefix length used on the hosts' interface, from 8 to 30 bits
  */
 public record Vip(Ipv4Address address, int prefix) {
 
-	public static final String VALID = "a free IPv4 address in the hosts' subnet with a prefix of 8 to 30, such as 192.0.2.100/24";
+	public static final String VALID = "an unused IPv4 address in the hosts' subnet with a prefix of 8 to 30, such as 192.0.2.100/24";
 
 	/**
 	 * @throws IllegalArgumentException if the prefix is out of range or the address is
@@ -19,7 +19,7 @@ public record Vip(Ipv4Address address, int prefix) {
 			throw new IllegalArgumentException("The prefix /" + prefix + " is out of range");
 		}
 		if (!address.isUsable()) {
-			throw new IllegalArgumentException("\"" + address + "\" can't be a host address");
+			throw new IllegalArgumentException("\"" + address + "\" can't be used as a host address");
 		}
 		if (Cidr.of(address, prefix).isEdge(address)) {
 			throw new IllegalArgumentException(
@@ -29,7 +29,7 @@ public record Vip(Ipv4Address address, int prefix) {
 
 	/**
 	 * Reads {@code a.b.c.d/prefix}.
-	 * @throws IllegalArgumentException if it is not {@link #VALID}, with a separate
+	 * @throws IllegalArgumentException if the text is not {@link #VALID}, with a separate
 	 * message for IPv6
 	 */
 	public static Vip parse(String text) {

@@ -4,7 +4,9 @@ import dev.pghaadvisor.questionnaire.Choice;
 import dev.pghaadvisor.questionnaire.Named;
 import dev.pghaadvisor.questionnaire.Values;
 
-/** Database size, at the upper end of the answer's range. */
+/**
+ * The assumed database size, which is the upper end of the range that the user selected.
+ */
 public enum DatabaseSize implements Named {
 
 	SMALL(50), MEDIUM(500),
@@ -21,7 +23,7 @@ public enum DatabaseSize implements Named {
 		this.gigabytes = gigabytes;
 	}
 
-	/** GB of data in all tables and indexes. */
+	/** The total size of all tables and indexes, in GB. */
 	public int gigabytes() {
 		return this.gigabytes;
 	}

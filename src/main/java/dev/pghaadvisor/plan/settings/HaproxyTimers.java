@@ -3,24 +3,26 @@ package dev.pghaadvisor.plan.settings;
 /**
  * HAProxy's health check timers.
  *
- * @param interMs milliseconds between two checks of a server in a steady state
+ * @param interMs the check interval in milliseconds while the server's state is stable
  * @param fastInterMs the interval while the state is changing
  * @param downInterMs the interval while the server is down
- * @param fall failed checks until it is down
- * @param rise successful checks until it is up
- * @param checkTimeoutMs milliseconds a check may take after connecting
+ * @param fall the number of failed checks before a server is marked down
+ * @param rise the number of successful checks before a server is marked up
+ * @param checkTimeoutMs the check timeout in milliseconds, measured from when the
+ * connection is established
  */
 public record HaproxyTimers(int interMs, int fastInterMs, int downInterMs, int fall, int rise, int checkTimeoutMs) {
 
 	private static final int FALL = 4;
 
-	/** Long enough for a busy server, as with Keepalived. */
+	/** The timeout matches Keepalived's and is long enough for a busy server. */
 	private static final int TIMEOUT = 3;
 
 	/**
-	 * Reacts quickly to a refused connection, but gives a silent server the full timeout,
-	 * because a busy server responds slowly.
-	 * @param patroni the timers that say how soon another host can lead
+	 * Chooses timers that react quickly to a refused connection. HAProxy waits the full
+	 * timeout for an unresponsive server, which might just be busy.
+	 * @param patroni Patroni's timers, which determine how soon another host can become
+	 * the leader
 	 */
 	public static HaproxyTimers of(PatroniTimers patroni) {
 		int timeout = (patroni.soonestTakeover() - 2) / FALL;

@@ -5,11 +5,11 @@ import dev.pghaadvisor.rules.Design;
 /**
  * Keepalived's timers.
  *
- * @param advertInterval seconds between two VRRP adverts. Values below 1 need VRRPv3
- * @param interval seconds between two runs of the check script
- * @param timeout seconds within which a program must answer the check script
- * @param fall failed runs until the host releases the virtual IP
- * @param rise successful runs until the host can hold the virtual IP
+ * @param advertInterval seconds between VRRP adverts. Values below 1 need VRRPv3
+ * @param interval seconds between runs of the check script
+ * @param timeout seconds that the check script waits for a response
+ * @param fall the number of failed checks before the host releases the virtual IP
+ * @param rise the number of successful checks before the host can acquire the virtual IP
  */
 public record KeepalivedTimers(double advertInterval, int interval, int timeout, int fall, int rise) {
 
@@ -17,16 +17,17 @@ public record KeepalivedTimers(double advertInterval, int interval, int timeout,
 
 	/**
 	 * Patroni's health check query can take 2 s ({@code statement_timeout} in
-	 * postgresql/config.py), so a busy server needs more than that.
+	 * postgresql/config.py), so a busy server needs a longer timeout.
 	 */
 	private static final int TIMEOUT = 3;
 
 	/**
-	 * Chooses the timers for a design. With HAProxy, adverts are slow, so that a short
-	 * stall doesn't move the virtual IP and close every session. Without HAProxy, adverts
-	 * are fast. Only the leader's host can hold the virtual IP, and each new leader waits
-	 * for three adverts.
-	 * @param patroni the timers that say how soon another host can lead
+	 * Chooses the timers for a design. With HAProxy, the advert interval is long so that
+	 * a short stall doesn't move the virtual IP and close every session. Without HAProxy,
+	 * the advert interval is short. In that design, only the leader's host can hold the
+	 * virtual IP, and each new leader waits for three advert intervals.
+	 * @param patroni Patroni's timers, which determine how soon another host can become
+	 * the leader
 	 */
 	public static KeepalivedTimers of(Design design, PatroniTimers patroni) {
 		int timeout = (patroni.soonestTakeover() - 2) / patience(FALL);
@@ -35,9 +36,10 @@ public record KeepalivedTimers(double advertInterval, int interval, int timeout,
 	}
 
 	/**
-	 * Failed runs until the host releases the virtual IP when Patroni doesn't answer. The
-	 * count is doubled, because Patroni restarts in about 2 s (the lab's patroni_kill)
-	 * while PostgreSQL keeps running.
+	 * The number of failed checks before the host releases the virtual IP if Patroni is
+	 * unresponsive. The usual count is doubled to allow for a Patroni restart, during
+	 * which PostgreSQL keeps running. A restart takes about 2 s in the lab's patroni_kill
+	 * drill.
 	 */
 	public int patience() {
 		return patience(this.fall);
@@ -48,24 +50,26 @@ public record KeepalivedTimers(double advertInterval, int interval, int timeout,
 	}
 
 	/**
-	 * Maximum seconds until the host releases the virtual IP. A refused connection fails
-	 * a check at once, but an unanswered check fails only after the timeout.
+	 * The maximum time until the host releases the virtual IP, in seconds. A check fails
+	 * immediately if the connection is refused, but waits for the timeout if there is no
+	 * response.
 	 */
 	public int slowestFall() {
 		return this.interval + patience() * Math.max(this.interval, this.timeout);
 	}
 
 	/**
-	 * Seconds that a program gets to answer, slightly under the timeout. A run that
-	 * exceeds a multiple of the interval delays the next one.
+	 * The response deadline in seconds, which is slightly shorter than the timeout. A
+	 * check that runs past an interval boundary delays the next check.
 	 */
 	public double answersWithin() {
 		return this.timeout - 0.2;
 	}
 
 	/**
-	 * Seconds a host in state BACKUP waits for adverts before it takes the address. That
-	 * is three adverts and the skew of priority 100 (RFC 5798 section 6.1).
+	 * The number of seconds that a host in the BACKUP state waits for adverts before it
+	 * takes over the VIP. The wait is three advert intervals plus the skew time for
+	 * priority 100 (RFC 5798 section 6.1).
 	 */
 	public double masterDownInterval() {
 		return 3 * this.advertInterval + (256 - 100) / 256.0 * this.advertInterval;

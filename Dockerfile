@@ -27,7 +27,7 @@ WORKDIR /application
 COPY --from=build /build/layers/dependencies/ ./
 COPY --from=build /build/layers/snapshot-dependencies/ ./
 COPY --from=build /build/layers/application/ ./
-# In the environment, so that "docker run -e" can replace it.
+# These settings are environment variables, so you can override them with "docker run -e".
 ENV ADVISOR_DATA=/data/advisor \
 	MALLOC_ARENA_MAX=2 \
 	JDK_JAVA_OPTIONS="-XX:ReservedCodeCacheSize=48m -XX:TrimNativeHeapInterval=5000 -XX:+UseCompactObjectHeaders -XX:+ExitOnOutOfMemoryError"
@@ -35,8 +35,8 @@ ENV ADVISOR_DATA=/data/advisor \
 USER 10001:10001
 VOLUME /data
 EXPOSE 8080
-# Bash opens the connection, so the check needs no extra package. It checks liveness only: recommendations work without
-# the database, and a restart wouldn't bring the database back.
+# Bash opens the connection, so the check needs no extra package. The check covers only liveness, because
+# recommendations work without the database and a restart wouldn't bring the database back.
 HEALTHCHECK --interval=30s --timeout=5s --start-period=60s --retries=3 \
 	CMD ["bash", "-c", "exec 3<>/dev/tcp/127.0.0.1/${SERVER_PORT:-8080} && printf 'GET /actuator/health/liveness HTTP/1.0\\r\\n\\r\\n' >&3 && read -r _ status _ <&3 && [ \"$status\" = 200 ]"]
 ENTRYPOINT ["java", "-jar", "application.jar"]

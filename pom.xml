@@ -16,9 +16,9 @@
 
 	<properties>
 		<java.version>17</java.version>
-		<!-- Lets a second JDK build here without mixing class files. -->
+		<!-- Lets you build with a second JDK without mixing class files. -->
 		<advisor.build.directory>${project.basedir}/target</advisor.build.directory>
-		<!-- Tests run for only minutes, so JIT optimisation costs more than it saves. -->
+		<!-- Tests run for only a few minutes, so JIT optimisation costs more than it saves. -->
 		<argLine>-XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=160m -XX:+UseSerialGC -XX:MetaspaceSize=256m</argLine>
 		<axe.version>4.11.3</axe.version>
 		<commonmark.version>0.33.0</commonmark.version>
@@ -185,7 +185,7 @@
 			<artifactId>spring-modulith-core</artifactId>
 			<scope>test</scope>
 		</dependency>
-		<!-- For the listener that records test durations. -->
+		<!-- Needed by the listener that records test durations. -->
 		<dependency>
 			<groupId>org.junit.platform</groupId>
 			<artifactId>junit-platform-launcher</artifactId>
@@ -292,7 +292,7 @@
 				<artifactId>maven-surefire-plugin</artifactId>
 				<configuration>
 					<trimStackTrace>false</trimStackTrace>
-					<!-- Two processes, because tests that start Spring share static state within one. -->
+					<!-- Uses two separate JVMs, because tests that start Spring share static state within a JVM. -->
 					<forkCount>2</forkCount>
 				</configuration>
 			</plugin>
@@ -320,7 +320,7 @@
 					</properties>
 				</configuration>
 			</plugin>
-			<!-- Lists every library in META-INF/sbom of the jar; Maven leaves it out when offline. -->
+			<!-- Lists every library in the jar's META-INF/sbom folder. Maven skips this step in offline mode. -->
 			<plugin>
 				<groupId>org.cyclonedx</groupId>
 				<artifactId>cyclonedx-maven-plugin</artifactId>
@@ -341,7 +341,7 @@
 
 	<profiles>
 		<profile>
-			<!-- Boots machines and deploys bundles, see docs/lab.md. Only tests marked with @Lab run. -->
+			<!-- Boots machines and deploys bundles (see docs/lab.md). Only tests marked with @Lab run. -->
 			<id>lab</id>
 			<properties>
 				<lab.summary>${project.build.directory}/failsafe-reports/lab-${maven.build.timestamp}.xml</lab.summary>
@@ -361,7 +361,7 @@
 								<configuration>
 									<rules>
 										<requireFilesExist>
-											<message>This command selected no test of the lab. Tests without @Lab run with mvn verify alone.</message>
+											<message>This command selected no lab tests. To run tests without @Lab, use plain mvn verify.</message>
 											<files>
 												<file>${lab.summary}</file>
 											</files>
@@ -385,7 +385,7 @@
 							<excludedGroups combine.self="override"/>
 							<groups>lab</groups>
 							<failIfNoTests>true</failIfNoTests>
-							<!-- Written only if a test was selected. -->
+							<!-- This file is written only if a test was selected. -->
 							<summaryFile>${lab.summary}</summaryFile>
 							<forkCount>1</forkCount>
 							<systemPropertyVariables>
@@ -393,7 +393,7 @@
 								<advisor.took>${project.build.directory}/took/lab.tsv</advisor.took>
 							</systemPropertyVariables>
 							<properties>
-								<!-- Runs two classes at a time. Without the pool limit, a waiting thread would cause a third to start. -->
+								<!-- Runs two classes at a time. Without the pool limit, a waiting thread would cause a third class to start. -->
 								<configurationParameters>
 									junit.jupiter.execution.parallel.enabled = true
 									junit.jupiter.execution.parallel.mode.default = same_thread
@@ -410,7 +410,7 @@
 			</build>
 		</profile>
 		<profile>
-			<!-- Error Prone and NullAway do not run on 17, the source level. -->
+			<!-- Error Prone and NullAway do not run on Java 17, the project's source level. -->
 			<id>nullness</id>
 			<activation>
 				<jdk>[22,)</jdk>
@@ -421,7 +421,7 @@
 						<groupId>org.apache.maven.plugins</groupId>
 						<artifactId>maven-compiler-plugin</artifactId>
 						<executions>
-							<!-- Tests can read parsed YAML and JSON freely, but production code must not. -->
+							<!-- Checks nullness only in production code, so that tests can read parsed YAML and JSON without null checks. -->
 							<execution>
 								<id>default-compile</id>
 								<configuration>

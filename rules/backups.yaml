@@ -4,11 +4,11 @@ questions:
     id: backups
     kind: circumstance
     text: Where should backups go?
-    why: A dropped table disappears from every replica at once, so only a backup brings it back.
+    why: A dropped table disappears from every replica immediately, so only a backup can restore it.
     options:
-      - { id: none, label: No backups, meaning: "You have your own, or can afford to lose the data." }
-      - { id: host, label: Backup host, meaning: "One more machine stores encrypted backups, for 14 days by default." }
-      - { id: s3, label: S3 storage, meaning: "A bucket at AWS or a compatible service stores them." }
+      - { id: none, label: No backups, meaning: "You have your own backups or can afford to lose the data." }
+      - { id: host, label: Backup host, meaning: "An extra host stores encrypted backups, for 14 days by default." }
+      - { id: s3, label: S3 storage, meaning: "Backups go to AWS S3 or a compatible service." }
     default: none
     not-sure: { option: host, because: "Almost every database needs backups, and a backup host works everywhere." }
 settings:
@@ -25,16 +25,16 @@ rules:
     sources: [pgbackrest]
   - id: backups-go-to-a-bucket
     when: { backups: [s3] }
-    then: { set: { backup-repository: s3 }, warn: { message: "An intruder on a database host can delete the backups.", change: "Turn on versioning for the bucket, and deny this access key the right to delete versions." } }
+    then: { set: { backup-repository: s3 }, warn: { message: "An intruder on a database host can delete the backups.", change: "Turn on versioning for the bucket, and don't let the access key delete versions." } }
     because: The database hosts send daily backups and all WAL to the bucket over HTTPS. Every database host has the access key, and pgBackRest uses it to remove expired backups.
     sources: [pgbackrest]
   - id: backups-need-their-passphrase
     when: { backups: [host, s3] }
-    then: { warn: { message: "Without their passphrase, the backups are lost.", change: "Keep a copy of the bundle's secrets folder away from the cluster." } }
+    then: { warn: { message: "You can't restore backups without the passphrase.", change: "Keep a copy of the bundle's secrets folder outside the cluster." } }
     because: The backups are encrypted with a passphrase that only you have.
     sources: [pgbackrest]
   - id: backups-by-hand
     when: { backups: [none] }
-    then: { warn: { message: "You haven't chosen backups.", change: "Choose a backup host or S3 storage, unless you have your own backups." } }
-    because: Replication copies a dropped table within milliseconds. Only a backup brings it back.
+    then: { warn: { message: "You haven't enabled backups.", change: "Choose a backup host or S3 storage, unless you have your own backups." } }
+    because: An accidental DROP TABLE replicates within milliseconds. Only a backup can restore the table.
     sources: [postgresql-backup]

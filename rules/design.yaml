@@ -1,5 +1,6 @@
-# Which design: require, suffice, favour and block. Weights are estimates, and the user sees them.
-# --- only the full design can do it ---
+# These rules choose the design with require, suffice, favour and block. Weights are estimates,
+# and the user sees them.
+# --- only the full design meets the requirement ---
 - id: reads-need-a-read-pool
   when: { read-scaling: [now], network: [same-l2, openstack], load-balancer: [none, unknown], drivers: [single-host, unknown] }
   then: { require: full }
@@ -8,17 +9,17 @@
 - id: azure-reads-need-a-read-pool
   when: { read-scaling: [now], network: [azure], drivers: [single-host, unknown] }
   then: { require: full }
-  because: On Azure, separate ports for writes and reads require HAProxy. Without floating IP, Azure's load balancer can't use one backend port in two rules.
+  because: On Azure, separate ports for writes and reads require HAProxy. Without floating IP, Azure's load balancer can't use the same backend port in two rules.
   sources: [azure-frontends, judgement]
 - id: routed-needs-haproxy
   when: { network: [routed], load-balancer: [none, unknown], drivers: [single-host, unknown] }
   then: { require: full }
-  because: An address can't follow the leader into another subnet, so you need HAProxy to find the leader.
+  because: A virtual IP can't follow the leader into another subnet, so you need HAProxy to route connections.
   sources: [keepalived, patroni-rest-api]
 - id: traffic-control-needs-a-router
   when: { routing: [advanced] }
   then: { require: full }
-  because: Limiting connections per client address or splitting reads and writes by port requires a proxy. For limits per role, PostgreSQL is enough (ALTER ROLE with CONNECTION LIMIT).
+  because: Limiting connections per client address or splitting reads and writes by port requires a proxy. For per-role limits, PostgreSQL is enough (ALTER ROLE with CONNECTION LIMIT).
   sources: [article, haproxy]
 - id: intolerant-clients-get-full
   when: { failover-errors: [not-tolerated] }
@@ -29,23 +30,23 @@
 - id: drivers-need-no-router
   when: { drivers: [multi-host] }
   then: { suffice: simple }
-  because: Drivers that know every host check which one accepts writes. They find the leader and the replicas without a proxy.
+  because: Multi-host drivers check which host accepts writes. These drivers find the leader and the replicas without a proxy.
   sources: [libpq]
 - id: a-balancer-needs-no-router
   when: { network: [aws, azure, gcp, other-cloud], drivers: [single-host, unknown] }
   then: { suffice: simple }
-  because: Your cloud's load balancer can ask Patroni which host is the leader. A proxy behind it would only add a hop.
+  because: Your cloud's load balancer can query Patroni to find the leader. An extra proxy would only add a hop.
   sources: [patroni-rest-api, judgement]
 - id: own-balancer-needs-no-router
   when: { network: [same-l2, routed, openstack], load-balancer: [existing], drivers: [single-host, unknown] }
   then: { suffice: simple }
-  because: Your load balancer can ask Patroni which host is the leader. A proxy behind it would only add a hop.
+  because: Your load balancer can query Patroni to find the leader. An extra proxy would only add a hop.
   sources: [patroni-rest-api, judgement]
-# --- reasons for one or the other ---
+# --- reasons to favour one design ---
 - id: mission-critical-favours-full
   when: { criticality: [mission-critical], team: [generalist, dba-on-call] }
   then: { favour: { design: full, weight: 9 } }
-  because: You can't work without this database, so routing deserves a layer of its own. HAProxy sends connections to the confirmed leader and closes sessions to a failed one.
+  because: You can't work without this database, so a dedicated routing layer is worthwhile. HAProxy sends connections to the confirmed leader and closes sessions to a failed one.
   sources: [article, drills]
 - id: strict-sla-favours-full
   when: { availability: ["99.95", "99.99", "99.999"], team: [generalist, dba-on-call] }
@@ -65,7 +66,7 @@
 - id: internal-favours-simple
   when: { criticality: [internal] }
   then: { favour: { design: simple, weight: 2 } }
-  because: For an internal tool, less maintenance matters more than a separate routing layer.
+  because: For an internal tool, easy maintenance matters more than a separate routing layer.
   sources: [article]
 - id: business-takes-what-it-asks-for
   when: { criticality: [business] }
@@ -85,33 +86,33 @@
 - id: planned-reads-favour-full
   when: { read-scaling: [planned] }
   then: { favour: { design: full, weight: 2 } }
-  because: You plan to read from replicas. With HAProxy, that only takes one more port.
+  because: You plan to read from replicas. With HAProxy, replica reads only need another port.
   sources: [article]
 - id: nobody-on-duty-favours-simple
   when: { team: [none] }
   then: { favour: { design: simple, weight: 2 } }
-  because: No one maintains this cluster, so it should have as few programs as possible.
+  because: No one maintains this cluster, so it should have as few components as possible.
   sources: [judgement]
-# --- no design fits ---
+# --- no design works ---
 - id: two-hosts-have-no-quorum
   when: { hosts: [two], etcd: [none] }
   then:
     block:
       message: Two hosts can't elect a new leader when one of them fails.
       change: Add a third host for automatic failover. A small host that only runs etcd is enough.
-  because: etcd needs a majority of its members, and the majority of two is two. If either host fails, etcd stops, and Patroni needs etcd to elect a leader.
+  because: etcd needs a majority, so a two-member cluster needs both members. If either host fails, etcd loses quorum and Patroni can't elect a leader.
   sources: [etcd-faq]
 - id: two-hosts-need-your-etcd
   when: { hosts: [two], etcd: [existing] }
-  then: { block: { message: "We don't generate files for an existing etcd.", change: "Choose “Two plus witness” to get files that install their own etcd, or adapt their Patroni configuration." } }
-  because: The playbooks create etcd's certificates and manage its members, which they can't do for your etcd.
+  then: { block: { message: "We don't generate files for an existing etcd cluster.", change: "Choose “Two plus witness” to get files that install etcd, or adapt the generated Patroni configuration." } }
+  because: The playbooks create etcd's certificates and manage its members, which they can't do for an existing cluster.
   sources: [judgement]
 - id: two-failures-need-more-hosts
   when: { host-failures: [two], hosts: [two-and-witness, three] }
   then:
     block:
-      message: You need at least five hosts to survive the loss of any two database hosts.
-      change: Use five hosts, or accept that only one database host can fail at a time.
+      message: You need at least five hosts to survive any two database host failures.
+      change: Use five hosts, or accept that the cluster survives only one database host failure.
   because: etcd needs five members to keep its majority when two of them fail.
   sources: [etcd-faq, judgement]
 - id: zero-loss-needs-a-third-site
@@ -119,14 +120,14 @@
   then:
     block:
       message: With only two sites, you can't guarantee both zero data loss and continued writes.
-      change: Add a witness in a third site. A small cloud server is enough, and it stores none of your data. Otherwise, keep the cluster in one site, or accept losing minutes of data if a site fails.
-  because: One of the two sites has the etcd majority and two of the three copies. The standby that confirms a commit may be in the same site as the leader. If that site fails, those commits are lost, and the other site can't elect a leader.
+      change: Add a witness at a third site. A small cloud server is enough, and it stores none of your data. Otherwise, keep the cluster in one site, or accept losing minutes of data if a site fails.
+  because: One of the two sites has the etcd majority and two of the three data copies. The synchronous standby might be at the same site as the leader. If that site fails, recent commits can be lost, and the other site can't elect a leader.
   sources: [patroni-multi-dc, etcd-faq, patroni-replication]
 - id: kubernetes-takes-an-operator
   when: { platform: [kubernetes] }
   then:
     block:
-      message: These files are for hosts. In Kubernetes, use an operator instead.
+      message: These files target regular servers. In Kubernetes, use an operator instead.
       change: Use CloudNativePG or Zalando's Postgres Operator, which runs Patroni. Or run PostgreSQL on its own hosts and connect to it from Kubernetes.
-  because: Pods have no fixed addresses and no systemd services, and Kubernetes moves and restarts them by its own rules. An operator handles this, records the leader in Kubernetes itself and is the usual choice.
+  because: Pods have no fixed addresses and no systemd services, and Kubernetes moves and restarts them as needed. The usual choice is an operator, which handles pod restarts and records the leader in Kubernetes.
   sources: [cloudnativepg, zalando-operator]

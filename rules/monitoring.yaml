@@ -5,12 +5,12 @@ questions:
     id: monitoring
     kind: circumstance
     text: Should the files include monitoring?
-    why: A cluster hides its first failure from users, so without alerts you only notice the second.
+    why: Without alerts, a failure can go unnoticed until a second failure takes the cluster down.
     options:
       - { id: none, label: "No", meaning: "You set up your own checks." }
-      - { id: prometheus, label: For Prometheus, meaning: "Exporters, alert rules and a Grafana dashboard, with new values every 15 s." }
+      - { id: prometheus, label: For Prometheus, meaning: "Exporters, alert rules and a Grafana dashboard, updated every 15 s." }
     default: none
-    not-sure: { option: none, because: "You can add it to a running cluster later." }
+    not-sure: { option: none, because: "You can add monitoring to a running cluster later." }
 settings:
   - setting: exporters
     values: ["off", "on"]
@@ -20,6 +20,6 @@ settings:
 rules:
   - id: prometheus-reads-metrics
     when: { monitoring: [prometheus] }
-    then: { set: { exporters: "on" }, warn: { message: "Most metrics travel unencrypted.", change: "Enter only your Prometheus servers as monitoring subnets." } }
+    then: { set: { exporters: "on" }, warn: { message: "Most metrics are sent unencrypted.", change: "Limit the monitoring subnets to your Prometheus servers." } }
     because: Only the firewall protects the exporters. Metrics contain names, settings and counters, but no table data.
     sources: [prometheus]

@@ -1,4 +1,4 @@
-# A replica for long reports, which never becomes the leader.
+# A dedicated replica that serves long-running reports and is never promoted.
 questions:
   - section: read-scaling
     after: read-fallback
@@ -8,9 +8,9 @@ questions:
     why: A replica can pause replay for a report, but then it's too far behind to take over.
     options:
       - { id: none, label: "No", meaning: "Every replica can become the leader." }
-      - { id: replica, label: "Yes", meaning: "The last database host serves reports of up to 4 hours and is never promoted." }
+      - { id: replica, label: "Yes", meaning: "The last database host runs reports lasting up to 4 hours and is never promoted." }
     default: none
-    not-sure: { option: none, because: "You can add it to a running cluster later." }
+    not-sure: { option: none, because: "You can add this replica to a running cluster later." }
 settings:
   - setting: reporting-replica
     values: ["off", "on"]
@@ -21,10 +21,10 @@ rules:
   - id: reporting-replica-was-asked-for
     when: { reporting: [replica], host-failures: [one] }
     then: { set: { reporting-replica: "on" } }
-    because: A replica that pauses replay for reports would delay a failover, so it's never promoted and confirms no commits.
+    because: Pausing replay for reports would delay a failover, so this replica is never promoted or used as a synchronous standby.
     sources: [patroni-yaml, postgresql-hot-standby]
   - id: reporting-replica-by-hand
     when: { reporting: [replica], host-failures: [two] }
     then: { warn: { message: "Not included: a reporting replica.", change: "Add another Patroni member with the tags nofailover, nosync and noloadbalance." } }
-    because: To survive two failures, every replica in these files must be able to take over.
+    because: To survive two failures, every replica in this cluster must be able to take over.
     sources: [patroni-yaml]

@@ -1,4 +1,5 @@
-# For each rule, answers that make it fire and answers that don't. All others keep their defaults.
+# Each entry lists answers that trigger the rule and answers that don't. All other answers keep
+# their defaults.
 - rule: two-hosts-and-a-witness
   fires: { hosts: two-and-witness }
   does-not-fire: { hosts: three }

@@ -1,4 +1,5 @@
-# The cluster runs without add-ons, and its administrator has set up archiving, which site.yml must keep.
+# The cluster starts without add-ons. Its administrator has set up WAL archiving, which site.yml must
+# preserve.
 on pg1 "hactl edit-config --force -q -p archive_command='/usr/bin/true own'"
 says '^$' on pg1 'pg-ha-cluster differences'
 
@@ -18,7 +19,7 @@ play site.yml >~/again
 not grep 'changed=[1-9]' ~/again
 echo "= versions: $(on pg1 'dpkg-query -W patroni pgbouncer pgbackrest "prometheus-*-exporter"' | xargs)"
 
-# The alerts keep their expressions, but wait only 5 s.
+# Keep the alert expressions, but make the alerts fire after only 5 s.
 sed 's/for: .*/for: 5s/; s/interval: 15s/interval: 2s/' alerts.yml >~/main-alerts.yml
 sed "s,/etc/prometheus,$HOME,; s/interval: 15s/interval: 10s/" prometheus.yml >~/prometheus.yml
 cp secrets/ca.crt ~/main-ca.crt

@@ -8,7 +8,7 @@ refused 'not a time with a zone' play restore.yml -e to=yesterday -e really=yes
 refused 'no backup from before that time' play restore.yml -e to=2020-01-01T00:00:00Z -e really=yes
 refused 'add -e really=yes' play restore.yml -e to="$first"
 
-# The backups have the old passwords.
+# Rotate the passwords so that the backups contain outdated ones.
 sh prepare.sh --rotate
 play rotate.yml
 PGPASSWORD=$(cat secrets/application)

@@ -1,6 +1,7 @@
 replica=$(spare)
-# Replaying these files takes longer than the 15 s that the wait below allows without progress.
-# Each has more than wal_decode_buffer_size, or PostgreSQL would fetch them all before it replays the first.
+# Replaying these WAL files takes longer than the 15 s no-progress timeout used below.
+# Each file's data must exceed wal_decode_buffer_size, or PostgreSQL would fetch all the files before
+# replaying any.
 superuser "$(leader)" "SELECT pg_logical_emit_message(false, '', repeat('x', 600000)), pg_switch_wal(), pg_sleep(0.4) FROM generate_series(1, 100)"
 on "$(leader)" 'pg-ha-restore flush'
 since=$(date +%s)

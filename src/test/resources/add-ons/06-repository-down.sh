@@ -1,7 +1,7 @@
 switch_over() {
 	old=$(leader)
 	next=$(candidate)
-	# A driver with several hosts tries the old leader first.
+	# With a multi-host connection string, make the driver try the old leader first.
 	PGHOST=$(sed "/,/s/^/$(address "$old"),/" <<<"$PGHOST") start_writer
 	on "$next" "hactl switchover main --leader $old --candidate $next --force"
 	within 60 leads "$next"

@@ -17,7 +17,8 @@ says 'took a diff backup' on "$(backup_host)" 'pg-ha-backup due'
 on "$old" 'pg-ha-backup status'
 refused 'WAL was lost' on "$old" 'pg-ha-backup check'
 
-# A full queue also drops history files. A restore must still find the newest timeline.
+# Timeline history files are also dropped when the archive queue is full. A restore must still
+# find the newest timeline.
 history=$(superuser "$old" "SELECT current_setting('server_version_num')::int / 10000 || '-1/' || left(pg_walfile_name(pg_current_wal_lsn()), 8)")
 on "$(backup_host)" "runuser -u postgres -- pgbackrest repo-rm archive/main/$history.history"
 sql 'DROP TABLE IF EXISTS newest; CREATE TABLE newest AS SELECT 1'

@@ -11,7 +11,8 @@ fires CertificateExpires ServiceFailed ReplicaLags
 on "$replica" "kill -CONT $startup"
 on "$old" 'rm /etc/pg-ha/tls/soon.crt'
 
-# One more open transaction than the pool has connections, and direct sessions up to 410 of 500.
+# Open one more transaction than the pool can serve. Direct sessions bring the total to 410 of 500
+# connections.
 python3 - "$(sed -n 's/^default_pool_size = //p' hosts/pg1/etc/pgbouncer/pgbouncer.ini)" <<'END' &
 import os, sys, psycopg2
 size = int(sys.argv[1])
@@ -42,7 +43,7 @@ ansible 'etcd[1:]' -a 'systemctl start etcd'
 for host in "$old" pg1 pg2 pg3; do on "$host" 'systemctl start patroni'; done
 healthy
 
-# These two alerts would take days, so promtool simulates their values.
+# These two alerts would take days to fire, so promtool simulates their metrics.
 cat >~/slow.yml <<END
 rule_files: [$PWD/alerts.yml]
 tests:

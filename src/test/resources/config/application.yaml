@@ -1,7 +1,8 @@
 springdoc:
-  # Beside the file that was drawn from it, for ApiTests to compare them.
+  # Serve the generated description at a separate path so that ApiTests can compare it with the
+  # checked-in file.
   api-docs:
     path: /drawn
   writer-with-order-by-keys: true
-  # Zips name theirs.
+  # The zip endpoints declare their own media type.
   default-produces-media-type: application/json

@@ -1,6 +1,6 @@
 what: >-
-  The leader's host loses power. All other hosts follow 18 s later, just before a new leader takes over. Then they all
-  restart together.
+  The leader's host loses power. All other hosts lose power 18 s later, just before a new leader takes over. Then all
+  hosts restart together.
 runs: 5
 steps:
   - { power-off: leader }

@@ -1,4 +1,4 @@
-what: The leader and the failover candidate lose power together, and restart 30 s later.
+what: The leader and the failover candidate lose power at the same time and restart 30 s later.
 runs: 5
 steps:
   - { power-off: leader }

@@ -1,6 +1,6 @@
 what: >-
-  The leader's host loses power and restarts after the failover. While it rewinds over a 50 Mbit/s link, the new leader
-  also loses power, for as long as a failover takes.
+  The leader's host loses power and restarts after the failover. While the old leader rewinds over a 50 Mbit/s link,
+  the new leader loses power for long enough to allow another failover.
 runs: 5
 steps:
   - { power-off: leader }

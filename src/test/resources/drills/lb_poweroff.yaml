@@ -1,5 +1,6 @@
 what: >-
-  The HAProxy host with the virtual IP loses power. If it also runs a database, it is the synchronous standby.
+  The HAProxy host with the virtual IP loses power. If that host also runs PostgreSQL, it is the synchronous
+  standby.
 runs: 1
 prepare:
   - { take-way-in: replica }

@@ -1,4 +1,4 @@
-what: PostgreSQL and Patroni stop responding on the leader, while its kernel still accepts connections.
+what: PostgreSQL and Patroni stop responding on the leader, but the kernel still accepts connections.
 runs: 1
 steps:
   - { freeze: leader }

@@ -1,4 +1,4 @@
-what: The leader's host still reaches applications, but neither the other members nor etcd.
+what: The leader's host is cut off from the other members and etcd, but applications can still reach it.
 runs: 1
 steps:
   - { cut-from-peers: leader }

@@ -1,4 +1,4 @@
-what: The leader's host loses power without warning, and restarts after the failover.
+what: The leader's host loses power without warning and restarts after the failover.
 runs: 5
 steps:
   - { power-off: leader }

@@ -1,4 +1,4 @@
-what: A replica loses power (the synchronous standby, if there is one).
+what: A replica (the synchronous standby, if there is one) loses power.
 runs: 1
 steps:
   - { power-off: replica }

@@ -1,5 +1,6 @@
 what: >-
-  A replica (the synchronous standby, if there is one) is rebuilt over a 50 Mbit/s link while applications write.
+  A replica (the synchronous standby, if there is one) is rebuilt over a 50 Mbit/s link while applications keep
+  writing.
 runs: 5
 prepare:
   - { grow: leader }

@@ -1,6 +1,7 @@
 #!/bin/bash
-# The beginning of each script in add-ons/. They run on the administrator's machine, in the folder of the bundle.
-# Lines of output like "= name: value" are recorded.
+# Shared preamble for the scripts in add-ons/. The scripts run in the bundle directory on the administrator's
+# machine.
+# Output lines of the form "= name: value" are recorded.
 set -Eeuo pipefail
 trap 'echo "failed: $BASH_COMMAND" >&2' ERR
 cd ~/new/main-*
@@ -23,7 +24,7 @@ healthy() { within 240 on pg1 'pg-ha-cluster candidate'; within 60 sql 'SELECT 1
 leader() { healthy; on pg1 'pg-ha-cluster leader'; }
 leads() { [ "$(superuser "$1" 'SELECT pg_is_in_recovery()')" = f ]; }
 candidate() { on pg1 'pg-ha-cluster candidate'; }
-# The replica that no commit waits for.
+# Prints the name of the asynchronous replica.
 spare() { printf 'pg%s\n' 1 2 3 | grep -v -e "$(leader)" -e "$(candidate)"; }
 backup_host() { if s3; then leader; else echo backup1; fi; }
 now() { sleep 2; date -Iseconds; sleep 2; }
@@ -41,7 +42,8 @@ within() {
 	done
 }
 
-# says PATTERN COMMAND...: the command succeeds and prints this. refused: it fails and prints this.
+# says PATTERN COMMAND...: expects the command to succeed and print PATTERN. Use "refused" to
+# expect a failure instead.
 says() {
 	local said
 	if ! said=$("${@:2}" 2>&1) || ! grep -qE -- "$1" <<<"$said"; then
@@ -60,7 +62,8 @@ start_writer() {
 	sleep 2
 }
 
-# stop_writer NAME: records what the writer saw. It must have lost nothing, and reached no read-only server.
+# stop_writer NAME: stops the writer and records its results. Fails if a commit was lost or a write
+# reached a read-only server.
 stop_writer() {
 	sleep 4
 	touch ~/writer.stop
@@ -73,7 +76,7 @@ assert seen["lost"] == 0 and seen["writing"] and "25006" not in seen["errors"], 
 END
 }
 
-# has QUERY: Prometheus returns a value for it.
+# has QUERY: succeeds if Prometheus returns a value for the query.
 has() { says '"value"' curl --noproxy '*' -sS --data-urlencode "query=$1" http://127.0.0.1:9090/api/v1/query; }
 firing() { has "ALERTS{alertname='$1', alertstate='firing'}"; }
 quiet() { for alert; do within 120 has "absent(ALERTS{alertname='$alert'})"; done; }

@@ -1,6 +1,6 @@
-"""Says what HAProxy and Keepalived's check make of a leader whose Patroni answers late, not at all, or with a "no".
+"""Reports how HAProxy and the Keepalived check react when Patroni on the leader responds slowly, hangs or returns 503.
 
-  busy_server.py FILE CHECK CERTIFICATE ADDRESS     HAProxy's file, Keepalived's script, and the leader's address
+  busy_server.py FILE CHECK CERTIFICATE ADDRESS     HAProxy's config file, Keepalived's script, and the leader's address
 """
 import http.server
 import ssl
@@ -41,7 +41,7 @@ def check(script, which):
 
 
 def say(what, session, seconds, script):
-    """How a session gets on for that long, and what the checks say at its end."""
+    """Watches a session for the given time, then prints its state and the health check results."""
     end = time.monotonic() + seconds
     while time.monotonic() < end and late_replica.lives(session):
         time.sleep(0.1)
@@ -58,13 +58,13 @@ def main(file, script, certificate, address):
     threading.Thread(target=late_replica.listen, args=(address,), daemon=True).start()
     proxy = subprocess.Popen(["/usr/sbin/haproxy", "-db", "-f", file], stderr=subprocess.DEVNULL)
     try:
-        session = late_replica.wait(writer, "the leader takes a session")
+        session = late_replica.wait(writer, "the leader accepts a connection")
         PATRONI["after"] = LATE
         say("answers come late", session, 12, script)
         PATRONI["after"] = 30
         say("no answer for 6 s", session, 6, script)
         PATRONI.update(after=0, status=503)
-        say("it does not lead", session, 2, script)
+        say("no longer the leader", session, 2, script)
     finally:
         proxy.kill()
 

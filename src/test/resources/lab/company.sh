@@ -1,7 +1,8 @@
 #!/bin/sh
-# A typical company CA: an offline root, and an intermediate CA that signs.
-#   sh company.sh found NAME    makes ~/NAME: ca.key, ca.crt with its issuer after it, and root.crt
-#   sh company.sh sign NAME     signs requests/*.csr of the folder in which it runs, once requests/ca.crt is there
+# Simulates a typical company CA with an offline root and an intermediate CA that signs
+# certificates.
+#   sh company.sh found NAME    creates ~/NAME with ca.key, root.crt and the certificate chain ca.crt
+#   sh company.sh sign NAME     signs requests/*.csr in the current directory, once requests/ca.crt exists
 set -eu
 company=~/$2
 case $1 in
@@ -22,7 +23,7 @@ sign)
 	for request in requests/*.csr; do
 		openssl x509 -req -in "$request" -CA "$company/ca.crt" -CAkey "$company/ca.key" -set_serial "0x$(openssl rand -hex 8)" \
 			-days 200 -copy_extensions copy -out signed 2>/dev/null
-		# Includes its issuers, except the root.
+		# Append the issuer chain, excluding the root certificate.
 		{ cat signed; openssl x509 -in "$company/ca.crt"; } >"${request%.csr}.crt"
 		rm signed
 	done

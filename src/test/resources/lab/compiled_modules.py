@@ -1,8 +1,8 @@
-"""Has Ansible send its modules compiled as well as in source.
+"""Makes Ansible send precompiled bytecode along with its module sources.
 
-Every task starts a Python on its host, which then compiles the same 30 modules of Ansible's own; that is half of what a
-task costs, and two clusters that are installed at once keep all processors busy with it. What runs is the same code: the
-import of a zip file takes the compiled form where there is one of its own version, and the source where there is not.
+Every task starts Python on its host and recompiles the same 30 Ansible modules. Compiling accounts for half the cost of a
+task and saturates all CPUs when two clusters are installed in parallel. The same code runs either way.
+Python imports the bytecode from the zip if it matches the interpreter version, and otherwise falls back to the source.
 https://docs.python.org/3/library/zipimport.html
 """
 
@@ -18,7 +18,7 @@ CACHE = os.path.expanduser("~/.cache/compiled-modules")
 
 
 def compiled(name, source):
-    """The compiled form, which says by itself that its source need not be looked at; kept from one playbook to the next."""
+    """Returns bytecode that Python loads without checking the source. The result is cached between playbook runs."""
     kept = os.path.join(CACHE, sha256(name.encode() + b"\0" + source).hexdigest())
     try:
         with open(kept, "rb") as file:
@@ -27,7 +27,7 @@ def compiled(name, source):
         code = compile(source, name, "exec", dont_inherit=True)
         form = bytes(bootstrap._code_to_hash_pyc(code, bytes(8), checked=False))
     os.makedirs(CACHE, exist_ok=True)
-    # Several Ansible workers do this at once.
+    # Several Ansible workers can write this file concurrently.
     unfinished = "%s.%d" % (kept, os.getpid())
     with open(unfinished, "wb") as file:
         file.write(form)
@@ -36,21 +36,22 @@ def compiled(name, source):
 
 
 class Payload(zipfile.ZipFile):
-    """What is sent to a host."""
+    """The zip file that Ansible sends to a host."""
 
     def writestr(self, entry, data, *args, **kwargs):
         super().writestr(entry, data, *args, **kwargs)
         name = entry.filename if isinstance(entry, zipfile.ZipInfo) else entry
         if name.endswith(".py"):
             source = data.encode() if isinstance(data, str) else data
-            # https://docs.python.org/3/library/zipfile.html: a date is needed, and 1980 is the earliest allowed.
+            # https://docs.python.org/3/library/zipfile.html: each entry needs a date, and the earliest valid
+            # year is 1980.
             form = zipfile.ZipInfo(name + "c", (1980, 1, 1, 0, 0, 0))
             form.compress_type = self.compression
             super().writestr(form, compiled(name, source))
 
 
 class Zipfile:
-    """Python's own module, with the one class exchanged."""
+    """Wraps the standard zipfile module, replacing only the ZipFile class."""
 
     ZipFile = Payload
 
@@ -62,7 +63,7 @@ module_common.zipfile = Zipfile()
 
 
 class CallbackModule(CallbackBase):
-    """Does nothing: that a plugin is loaded before the first task is what is needed of it."""
+    """An empty plugin that makes Ansible load this file before the first task."""
 
     CALLBACK_VERSION = 2.0
     CALLBACK_TYPE = "aggregate"

@@ -1,4 +1,4 @@
-"""Announces a virtual address that is another's: VRRP 2 and 3, priority 254, to the group and to each host, for 15 s.
+"""Claims another host's VIP for 15 s. Sends VRRP v2 and v3 advertisements with priority 254 by multicast and unicast.
 
   forge_adverts.py ROUTER ADDRESS HOST...
 """

@@ -1,8 +1,8 @@
-"""Runs HAProxy with a bundle's file in front of members that only pretend, and says what readers see while a replica is late.
+"""Runs HAProxy with a bundle's config in front of mock members, and reports what read clients see while a replica lags.
 
-  late_replica.py FILE CERTIFICATE LEADER REPLICA OTHER     addresses of this host; OTHER is gone from the start
+  late_replica.py FILE CERTIFICATE LEADER REPLICA OTHER     the last three are local addresses, and OTHER is always down
 
-Members answer as Patroni's API does (rest_api.rst): /primary, /replica, /replica?lag=; a session is told who serves it.
+The mocks implement /primary, /replica and /replica?lag= from Patroni's API (rest_api.rst). Each session receives the server address.
 """
 import http.server
 import socket
@@ -34,7 +34,7 @@ def serve(session, address):
         for word in iter(lambda: session.recv(64), b""):
             session.sendall(word)
     except OSError:
-        pass  # HAProxy cut it.
+        pass  # HAProxy closed the connection.
 
 
 def listen(address):
@@ -44,7 +44,7 @@ def listen(address):
 
 
 def reader():
-    """A new session and who serves it; None if it is refused."""
+    """Returns a new session and its server address, or None if the connection is refused."""
     try:
         session = socket.create_connection(("127.0.0.1", 5001), timeout=5)
         return (session, session.recv(64).decode().strip()) if session.recv(1, socket.MSG_PEEK) else None
@@ -92,7 +92,7 @@ def main(file, certificate, leader, replica, other):
         STATES[replica] = "late"
         wait(lambda: not reader(), "late: nobody new")
         time.sleep(3)
-        wait(lambda: lives(session), "late: who is there stays")
+        wait(lambda: lives(session), "late: existing sessions stay open")
         STATES[replica] = "fit"
         wait(lambda: served_by(replica), "fit again: served by the replica")
         STATES[replica] = "late"
@@ -103,7 +103,7 @@ def main(file, certificate, leader, replica, other):
         session = wait(lambda: served_by(replica), "back: served by the replica")
         STATES[replica], STATES[leader] = "leads", "fit"
         wait(lambda: not lives(session), "leads: cut")
-        wait(lambda: served_by(leader), "leads: served by the other one")
+        wait(lambda: served_by(leader), "promoted: served by the former leader")
     finally:
         proxy.kill()
 

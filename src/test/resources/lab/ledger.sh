@@ -1,4 +1,4 @@
-# Follows add-ons.sh. pg3 is the reporting replica.
+# This script is appended to add-ons.sh. pg3 is the reporting replica.
 through() { PGPORT=$1 PGTARGETSESSIONATTRS=any sql "$2"; }
 healthy
 
@@ -11,7 +11,8 @@ done
 says "$(address pg3)" through 5002 'SELECT inet_server_addr()'
 for _ in 1 2 3 4; do says "$(address "$(candidate)")" through 5001 'SELECT inet_server_addr()'; done
 
-# A report outlasts a conflict that cancels the same query on the other replica.
+# A query on the reporting replica survives a recovery conflict that cancels the same query on the
+# other replica.
 sql 'CREATE TABLE ledger AS SELECT 1 AS entry'
 for port in 5001 5002; do within 30 through $port 'TABLE ledger'; done
 through 5002 'SELECT pg_sleep(20) FROM ledger' &
@@ -23,7 +24,7 @@ sql 'TRUNCATE ledger'
 wait $report
 wait $reader
 
-# Without a replica, a commit waits until one is back.
+# With both replicas down, a commit waits until one of them is back.
 first=$(leader)
 second=$(candidate)
 on pg3 'systemctl stop patroni'
@@ -38,14 +39,14 @@ wait $commit
 on pg3 'systemctl start patroni'
 healthy
 
-# Writes continue after a failover, with only the reporting replica left to confirm them.
+# Writes continue after a failover, with only the reporting replica left to acknowledge them.
 start_writer
 on "$first" 'systemctl stop patroni'
 within 60 leads "$second"
 within 60 timeout 5 psql -XAtqc 'INSERT INTO ledger VALUES (3)'
 stop_writer 'leader stopped'
 
-# The reporting replica stays a replica, even alone.
+# The reporting replica is never promoted, even if it is the last member running.
 on "$second" 'systemctl stop patroni'
 sleep 30
 says '^t$' superuser pg3 'SELECT pg_is_in_recovery()'

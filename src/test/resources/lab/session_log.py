@@ -1,6 +1,6 @@
-"""Runs HAProxy with a bundle's file in front of a real PostgreSQL, and counts what it logs about sessions.
+"""Runs HAProxy with a bundle's config in front of a real PostgreSQL server, and counts the session log entries.
 
-  session_log.py FILE CERTIFICATE BINARIES ADDRESS     the address of the member that leads
+  session_log.py FILE CERTIFICATE BINARIES ADDRESS     ADDRESS is the IP address of the leader
 """
 import os
 import socket
@@ -19,13 +19,13 @@ LINES = []
 def log():
     receiver = socket.socket(socket.AF_UNIX, socket.SOCK_DGRAM)
     receiver.bind(LOG)
-    os.chmod(LOG, 0o666)  # HAProxy writes as a user of its own.
+    os.chmod(LOG, 0o666)  # HAProxy runs as a different user.
     while True:
         LINES.append(receiver.recv(8192).decode())
 
 
 def session():
-    """Whether one ordinary session, with TLS as libpq speaks it, got its answer."""
+    """Returns whether a query succeeds over an ordinary libpq connection with TLS."""
     question = ["psql", "-XAtqc", "SELECT 1", "host=127.0.0.1 port=5000 user=postgres sslmode=require connect_timeout=5"]
     return subprocess.run(question, capture_output=True, text=True).stdout == "1\n"
 
@@ -59,7 +59,7 @@ def main(file, certificate, binaries, address):
              f"-c ssl=on -c ssl_cert_file={certificate} -c ssl_key_file={certificate}")
     proxy = subprocess.Popen(["/usr/sbin/haproxy", "-db", "-f", file], stderr=subprocess.DEVNULL)
     try:
-        late_replica.wait(session, "HAProxy leads to PostgreSQL")
+        late_replica.wait(session, "HAProxy routes to PostgreSQL")
         LINES.clear()
         say("ordinary sessions", sum(session() for _ in range(10)))
         postgres("stop", "-m", "immediate")

@@ -1,4 +1,4 @@
-"""A logical reader that gets every change and confirms only the first one, as a stuck subscriber does.
+"""Simulates a stuck logical replication subscriber that receives every change but confirms only the first.
 
   silent_reader.py DATABASE
 """
@@ -20,5 +20,6 @@ while True:
     elif confirmed is None:
         confirmed = change.data_start
     if confirmed is not None:
-        # A reply without progress keeps the session alive, so wal_sender_timeout never ends it.
+        # Sending feedback keeps the session alive even without progress, so wal_sender_timeout
+        # never triggers.
         cursor.send_feedback(write_lsn=confirmed, flush_lsn=confirmed, force=change is None)

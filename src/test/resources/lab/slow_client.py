@@ -1,9 +1,9 @@
-"""A client that strains the patience of servers.
+"""Simulates a slow or unreachable client to test server timeouts.
 
-  slow_client.py slowly CONNECTION     asks for 100 MB, reads a little, pauses for half a minute, reads the rest
-  slow_client.py lost CONNECTION       opens a session that does nothing and one that is sent rows, and waits to be cut off
+  slow_client.py slowly CONNECTION     requests 100 MB, reads a little, pauses for 30 s, then reads the rest
+  slow_client.py lost CONNECTION       opens one idle session and one that receives rows, then waits to be cut off
 
-Takes the password from standard input. Says one line: "rows N", "cut: WHY", or the two ports that it speaks from.
+Reads the password from standard input. Prints one line: "rows N", "cut: WHY", or the two source ports.
 """
 import os
 import socket
@@ -17,7 +17,7 @@ PAUSE = 30
 
 
 class Reader:
-    """Takes rows, and rests after the first ones."""
+    """Counts the received rows and pauses after the first batch."""
 
     def __init__(self, rest):
         self.rows, self.rest, self.rested = 0, rest, False

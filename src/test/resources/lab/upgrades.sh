@@ -1,6 +1,6 @@
 # Functions for the scripts in upgrades/, in addition to those in add-ons.sh.
 play() { ansible-playbook "$@" 2>&1 | tee -a ~/played.log; }
-# old COMMAND...: runs in the folder of the first bundle.
+# old COMMAND...: runs the command in the original bundle's directory.
 old() { (cd ~/main-* && "$@"); }
 
 add_source() {
@@ -10,7 +10,7 @@ add_source() {
 	done
 }
 
-# The distinct versions of the running servers.
+# Prints the distinct versions of the running servers.
 running() { for host in pg1 pg2 pg3; do superuser $host 'SHOW server_version'; done | cut -d' ' -f1 | sort -u | xargs; }
 
 rows='SELECT count(*), sum(hashtext(filler)) FROM stock'
@@ -20,7 +20,7 @@ fill() {
 	echo "= database size: $(sql "SELECT pg_size_pretty(pg_database_size('app'))")"
 }
 
-# intact NAME: every member has the rows from fill.
+# intact NAME: checks that every member has the rows that fill() inserted.
 intact() {
 	for host in pg1 pg2 pg3; do [ "$(superuser $host "$rows")" = "$(cat ~/rows)" ]; done
 	echo "= $1: all members run $(running) and have $(cut -d'|' -f1 ~/rows) rows with the original checksum"

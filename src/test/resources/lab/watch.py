@@ -1,6 +1,6 @@
-"""Watches from the network of one host whether it has an address, and whether its Patroni says that it leads.
+"""Runs in the network namespace of a host and tracks whether it has the VIP and whether Patroni reports it as the leader.
 
-Usage: watch.py ADDRESS HOST_ADDRESS|- INTERVAL AUTHORITY|-. Prints one line for every change: time, 1 or 0, status of /primary (0: no answer).
+Usage: watch.py ADDRESS HOST_ADDRESS|- INTERVAL AUTHORITY|-. On each change, prints the time, a VIP flag and the /primary status (0 if unreachable).
 """
 import http.client
 import socket

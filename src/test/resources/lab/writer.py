@@ -1,7 +1,7 @@
-"""Writes rows one per transaction, a new connection each, and remembers those the server acknowledged.
+"""Writes one row per transaction, each on a new connection, and tracks which commits the server acknowledged.
 
-Usage: writer.py SECONDS. Ends earlier once there is a file ~/writer.stop. The connection comes from libpq's environment variables. Prints one JSON object at the end.
-If NEXT_PASSWORD is set, it is tried when the one in PGPASSWORD is refused.
+Usage: writer.py SECONDS. Stops early if ~/writer.stop exists. Connection settings come from libpq's environment variables. Prints one JSON object at the end.
+If PGPASSWORD is rejected and NEXT_PASSWORD is set, the writer retries with NEXT_PASSWORD.
 """
 import json
 import os

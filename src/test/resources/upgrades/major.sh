@@ -3,7 +3,7 @@ add_source
 old play site.yml
 fill
 sh prepare.sh --from ~/main-*
-# The playbooks must work with any leader, and keep the administrator's settings.
+# The playbooks must work with any leader and preserve the administrator's settings.
 on pg1 "hactl switchover main --leader $(leader) --candidate $(candidate) --force"
 on pg1 'hactl edit-config --force -q -p deadlock_timeout=1234ms'
 leader=$(leader)
@@ -16,7 +16,8 @@ sql 'CREATE TABLE unsupported (name regproc)'
 refused 'reg\* data types' play upgrade.yml -e really=yes
 sql 'DROP TABLE unsupported'
 sql 'CREATE TABLE written (number bigint PRIMARY KEY)'
-# 17.12 adds a column option that the older 18.6 doesn't know. The playbook must notice that before the outage.
+# PostgreSQL 17.12 adds a column option that 18.6, which was released earlier, doesn't support. The playbook
+# must detect the mismatch before it stops the cluster.
 if ! on "$leader" 'grep -q pg_attver /usr/lib/postgresql/18/bin/postgres'; then
 	refused 'rejects the schema.*pg_attver' play upgrade.yml -e really=yes
 	superuser "$leader" "UPDATE pg_attribute SET attoptions = NULL WHERE attrelid IN ('stock'::regclass, 'written'::regclass)"
@@ -24,7 +25,7 @@ if ! on "$leader" 'grep -q pg_attver /usr/lib/postgresql/18/bin/postgres'; then
 fi
 refused 'The checks passed' play upgrade.yml
 
-# This pg_restore passes the checks, but fails once the cluster is down.
+# This pg_restore stub passes the checks but fails once the cluster is down.
 restore=/usr/lib/postgresql/18/bin/pg_restore
 on "$leader" "mv $restore $restore.real && printf '#!/bin/sh\n[ \$1 = -V ] && exec $restore.real -V\n' >$restore && chmod 755 $restore"
 start_writer
@@ -33,7 +34,8 @@ healthy
 stop_writer "pg_upgrade fails"
 on "$leader" "mv $restore.real $restore"
 
-# Interrupt the playbook while the cluster is down. Applications don't write, so the rollback must lose nothing.
+# Interrupt the playbook while the cluster is down. No applications are writing, so the rollback must not lose
+# any data.
 written=$(sql 'SELECT count(*) FROM written')
 setsid ansible-playbook upgrade.yml -e really=yes >>~/played.log 2>&1 &
 within 300 on "$leader" '! systemctl is-active patroni'

@@ -31,9 +31,9 @@ import org.springframework.test.web.servlet.assertj.MockMvcTester;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * Runs two advisor instances behind the HAProxy from docs/run.md. They store reports in a
- * cluster deployed from a bundle. Runs only if {@code -Dlab.own-advice} names a
- * {@link RecordedCluster}, and writes docs/own-advice.json.
+ * Runs two advisor instances behind HAProxy, configured as in docs/run.md. Both instances
+ * store reports in a cluster deployed from a bundle. Runs only if {@code
+ * -Dlab.own-advice} specifies a {@link RecordedCluster}, and writes docs/own-advice.json.
  */
 @Lab
 @OnTheApplication
@@ -46,7 +46,7 @@ class OwnAdviceIT {
 
 	private static final List<String> INSTANCES = List.of("192.0.2.51", "192.0.2.52");
 
-	/** Also the name of its database. The bundle creates both. */
+	/** The name of the advisor's role and of its database. The bundle creates both. */
 	private static final String ROLE = "advisor";
 
 	private static final String JAVA = Path.of(System.getProperty("java.home"), "bin", "java").toString();
@@ -61,8 +61,8 @@ class OwnAdviceIT {
 	/**
 	 * One attempt to create a report.
 	 *
-	 * @param status the HTTP status; {@code none} if there was no answer
-	 * @param detail the token if it was created
+	 * @param status the HTTP status, or {@code none} if there was no response
+	 * @param detail the report's token, if the report was created
 	 */
 	private record Creation(double began, double ended, String status, String detail) {
 
@@ -141,7 +141,10 @@ class OwnAdviceIT {
 		return "advisor-" + address.substring(address.lastIndexOf('.') + 1);
 	}
 
-	/** Follows docs/run.md, with the URL from the bundle's README. */
+	/**
+	 * Starts an instance as described in docs/run.md, using the URL from the bundle's
+	 * README.
+	 */
 	private static Feed instance(Servers servers, Deployment deployment, String address) {
 		Command command = java(servers, name(address), "-Xmx400m", AdvisorApplication.class,
 				"--advisor.limits.enabled=false")
@@ -170,7 +173,7 @@ class OwnAdviceIT {
 		return Command.of(words);
 	}
 
-	/** The file as documented for users. */
+	/** Returns the HAProxy configuration from the user documentation. */
 	private static String documented() throws IOException {
 		String page = Files.readString(Path.of("docs/run.md"));
 		String begin = "```haproxy\n";

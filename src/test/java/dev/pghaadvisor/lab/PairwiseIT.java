@@ -37,19 +37,19 @@ import org.yaml.snakeyaml.constructor.SafeConstructor;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * Checks the files for every pair of answers and every persona with the platform's
- * programs. Identical hosts and files are checked only once.
+ * Validates the generated files for every pair of answers and every persona, using the
+ * platform's own programs. Identical hosts and files are checked only once.
  */
 @Lab
 class PairwiseIT {
 
-	/** One of each kind, with the example address. */
+	/** One host of each kind, with its example address. */
 	private static final Map<String, String> HOSTS = Map.of("pg1", "192.0.2.11", "etcd1", "192.0.2.21", "lb1",
 			"192.0.2.31", "backup1", "192.0.2.41");
 
 	private static final String BUNDLE = "/root/bundle/";
 
-	/** PostgreSQL reads settings without a server. */
+	/** Makes PostgreSQL parse the settings without starting a server. */
 	private static final String SETTINGS = "runuser -u postgres -- /usr/lib/postgresql/*/bin/postgres -D /srv "
 			+ "-c config_file=/srv/postgresql.conf -C min_wal_size";
 
@@ -84,7 +84,7 @@ class PairwiseIT {
 	}
 
 	@Test
-	void everyFileOfEveryPairPassesItsProgram() throws IOException {
+	void filesAreValidForEveryPairOfAnswers() throws IOException {
 		RuleBook book = RuleBook.bundled();
 		Map<Platform, Map<String, Root>> roots = new LinkedHashMap<>();
 		ENCLOSURES.forEach((platform, enclosure) -> roots.put(platform, roots(platform, enclosure)));
@@ -117,8 +117,8 @@ class PairwiseIT {
 	}
 
 	/**
-	 * Moves answers to a platform that the lab has, so that their other pairs are still
-	 * checked.
+	 * Substitutes a platform that the lab supports, so that the other answer pairs are
+	 * still checked.
 	 */
 	private static Map<String, String> onAnImage(Map<String, String> answers, int index) {
 		List<String> images = Image.platforms().stream().map(Platform::id).toList();
@@ -176,7 +176,7 @@ class PairwiseIT {
 		}
 	}
 
-	/** The PostgreSQL settings in a Patroni file. */
+	/** Extracts the PostgreSQL settings from a Patroni config file. */
 	private static String settings(String patroni) {
 		Map<?, ?> config = new Yaml(new SafeConstructor(new LoaderOptions())).load(patroni);
 		Map<Object, Object> values = new LinkedHashMap<>();
@@ -195,7 +195,10 @@ class PairwiseIT {
 		return (Map<?, ?>) parent.get(key);
 	}
 
-	/** The preloaded Patroni reports the same errors as the real command. */
+	/**
+	 * Returns whether the preloaded Patroni rejects a broken file, as the real command
+	 * does.
+	 */
 	private static boolean noticed(Root host, BundleFile file) throws IOException {
 		Path path = host.file("/" + file.path().split("/", 3)[2]);
 		Files.writeString(path, file.text() + Check.PATRONI.breakage());

@@ -5,16 +5,17 @@ import java.util.TreeMap;
 
 /**
  * The settings that pgtune (github.com/le0pard/pgtune) recommends for PostgreSQL 17 on
- * Linux, for OLTP on an SSD. Connections and database size stay at its defaults.
+ * Linux, for OLTP on an SSD. The connection count and database size are left at pgtune's
+ * defaults.
  */
 final class Pgtune {
 
-	/** The commit that these formulas are from. */
+	/** The pgtune commit that these formulas come from. */
 	static final String COMMIT = "7caef27";
 
 	private static final int CONNECTIONS = 300;
 
-	/** In kB, like all sizes here. */
+	/** One gigabyte in kB, the unit of all sizes in this class. */
 	private static final long GB = 1024 * 1024;
 
 	private Pgtune() {

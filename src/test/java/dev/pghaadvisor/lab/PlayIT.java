@@ -16,9 +16,9 @@ import org.springframework.test.web.servlet.assertj.MockMvcTester;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * Deploys a cluster for experiments from the zip, as a user would. {@code -Dlab.play}
- * takes a {@link RecordedCluster} name, or {@code stop} to stop the running cluster. The
- * cluster is always cleaned up on exit.
+ * Deploys a sandbox cluster from the zip, as a user would. {@code -Dlab.play} takes a
+ * {@link RecordedCluster} name, or {@code stop} to stop the running cluster. The cluster
+ * is always cleaned up on exit.
  */
 @Lab
 @OnTheApplication
@@ -27,7 +27,10 @@ class PlayIT {
 
 	private static final Duration AT_MOST = Duration.ofHours(8);
 
-	/** A marker file for each running cluster, named after its process. */
+	/**
+	 * The directory with one marker file per running cluster, named after the cluster's
+	 * process.
+	 */
 	private static final Path MARKS = Path.of("/run/pg-ha-advisor/play");
 
 	private static final String WANTED = System.getProperty("lab.play", "");
@@ -66,7 +69,7 @@ class PlayIT {
 	}
 
 	private static void stop() throws IOException, InterruptedException {
-		assertThat(MARKS).as("the marks of clusters that run").isNotEmptyDirectory();
+		assertThat(MARKS).as("marker files of running clusters").isNotEmptyDirectory();
 		try (Stream<Path> marks = Files.list(MARKS)) {
 			for (Path mark : marks.toList()) {
 				Files.delete(mark);

@@ -13,9 +13,9 @@ import dev.pghaadvisor.plan.shape.Balancer;
 import dev.pghaadvisor.plan.shape.Role;
 
 /**
- * Simulates a provider's documented load balancer with HAProxy on a separate host. It
- * uses the values from the bundle's README. Unlike the real one, it probes from one
- * address and proxies connections.
+ * Uses HAProxy on a separate host to simulate the documented behaviour of a provider's
+ * load balancer. The settings come from the bundle's README. Unlike the real load
+ * balancer, the simulation probes from a single address and proxies connections.
  */
 final class PlayedBalancer implements AutoCloseable {
 
@@ -49,10 +49,10 @@ final class PlayedBalancer implements AutoCloseable {
 	}
 
 	/**
-	 * Checks time out after 2 s and ignore certificates. Refused connections aren't
-	 * retried, because a packet-level load balancer can't retry them. Sessions stay open.
-	 * The provider only closes them while another target is healthy, and none is after
-	 * the leader fails.
+	 * Health checks time out after 2 s and ignore certificates. Refused connections
+	 * aren't retried, because a packet-level load balancer can't retry them. Sessions
+	 * stay open. The provider closes sessions only if another target is healthy, which
+	 * isn't the case after the leader fails.
 	 */
 	static String configuration(ClusterPlan plan, Balancer balancer) {
 		Probes probes = plan.inventory().probes();
@@ -79,8 +79,9 @@ final class PlayedBalancer implements AutoCloseable {
 	}
 
 	/**
-	 * AWS: "If there are no healthy targets, the load balancer fails open" (health checks
-	 * of its target groups). In HAProxy, unchecked backup servers have the same effect.
+	 * The AWS documentation on target group health checks says: "If there are no healthy
+	 * targets, the load balancer fails open." In HAProxy, backup servers without health
+	 * checks have the same effect.
 	 */
 	private static void listen(StringBuilder file, ClusterPlan plan, Balancer balancer, String name, int port,
 			String question) {

@@ -1,7 +1,7 @@
 package dev.pghaadvisor.lab;
 
 /**
- * Starts PostgreSQL with the parameters and access rules of a host's Patroni file, as
+ * Starts PostgreSQL with the parameters and access rules from a host's Patroni config, as
  * Patroni would.
  */
 final class PostgresTrial {

@@ -16,12 +16,12 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-/** Tests preflight.sh with the real programs, each case in its own network. */
+/** Tests preflight.sh with the real programs in an isolated network. */
 @Lab
 @UnlessProven
 class PreflightIT {
 
-	/** Every machine that runs this test has at least this much. */
+	/** A plan with hardware requirements that every test machine meets. */
 	private static final ClusterPlan PLAN = Persona.MONITORING
 		.plan(Map.of("databaseMemoryGb", 1, "databaseCores", 1, "walDiskGb", 1));
 
@@ -51,7 +51,7 @@ class PreflightIT {
 	}
 
 	@Test
-	void aHostThatFitsIsClaimed() {
+	void claimsAHostThatPassesAllChecks() {
 		assertThat(preflight().orThrow()).isEqualTo("claimed\n");
 		assertThat(preflight().orThrow()).isEmpty();
 	}
@@ -78,7 +78,8 @@ class PreflightIT {
 	}
 
 	/**
-	 * The first release claimed a host with only a folder, and its clusters have no TLS.
+	 * The first release claimed a host just by creating a directory, and it didn't
+	 * support TLS.
 	 */
 	@Test
 	void aRunningFirstReleaseClusterCannotAddTls() {
@@ -92,7 +93,7 @@ class PreflightIT {
 		assertThat(output.failed()).isTrue();
 		assertThat(output.text()).contains("pg1: the running cluster has no TLS, and TLS can't be added while it runs");
 		assertThat(host.file("/etc/pg-ha/claim")).doesNotExist();
-		// Nothing runs during a maintenance window.
+		// All services are stopped during a maintenance window.
 		host.script("rm /usr/local/bin/systemctl").run().orThrow();
 		assertThat(preflight().orThrow()).isEmpty();
 		assertThat(host.script("cat /etc/pg-ha/claim").run().orThrow()).contains("simple design, TLS, VIP");
@@ -100,7 +101,8 @@ class PreflightIT {
 	}
 
 	/**
-	 * An earlier attempt that started nothing doesn't fix the values or skip any checks.
+	 * If an earlier attempt started no services, the values can still change and all
+	 * checks run again.
 	 */
 	@Test
 	void aVipThatChangedSinceAnEarlierAttemptIsProbed() {
@@ -114,15 +116,18 @@ class PreflightIT {
 	}
 
 	@Test
-	void aPrefixThatDiffersFromTheVipsIsRefused() {
+	void rejectsAMismatchedPrefixLength() {
 		host.script("ip addr flush dev eth0; ip addr add 192.0.2.11/16 dev eth0").run().orThrow();
 		assertRefused("this host has 192.0.2.11/16 on eth0, not 192.0.2.11/24 on eth0");
 		host.script("ip addr flush dev eth0; ip addr add 192.0.2.11/24 dev eth0").run().orThrow();
 	}
 
-	/** The other hosts would reject it, because they allow only one address per host. */
+	/**
+	 * The other hosts would reject this host because they allow only one address per
+	 * host.
+	 */
 	@Test
-	void aHostWithADifferentSourceAddressIsRefused() {
+	void aHostWithADifferentSourceAddressIsRejected() {
 		host.script("ip addr flush dev eth0; ip addr add 192.0.2.50/24 dev eth0; ip addr add 192.0.2.11/24 dev eth0")
 			.run()
 			.orThrow();
@@ -131,14 +136,14 @@ class PreflightIT {
 	}
 
 	@Test
-	void anotherInterfaceIsRefused() {
+	void rejectsAnAddressOnTheWrongInterface() {
 		host.script("ip link set eth0 down; ip link set eth0 name eth7; ip link set eth7 up").run().orThrow();
 		assertRefused("this host has 192.0.2.11/24 on eth7, not 192.0.2.11/24 on eth0");
 		host.script("ip link set eth7 down; ip link set eth7 name eth0; ip link set eth0 up").run().orThrow();
 	}
 
 	@Test
-	void aVipUsedByAnotherMachineIsRefused() {
+	void aVipUsedByAnotherMachineIsRejected() {
 		network.plug("stranger", "192.0.2.100/24");
 		assertRefused("192.0.2.100 is already used by the machine with the MAC address ");
 		network.unplug("stranger");
@@ -152,7 +157,9 @@ class PreflightIT {
 		enclosure.script("ip -n pg2 addr del 192.0.2.100/24 dev eth0");
 	}
 
-	/** The first versions that keep their lock while etcd elects a leader. */
+	/**
+	 * The earliest Patroni versions that keep the leader lock during an etcd election.
+	 */
 	@ParameterizedTest
 	@ValueSource(strings = { "4.0.9-1", "4.1.3-1.pgdg13+1", "4.1.10-1" })
 	void fixedVersionsOfPatroniAreAccepted(String version) {
@@ -165,7 +172,7 @@ class PreflightIT {
 	}
 
 	@Test
-	void untestedVersionsAreRefused() {
+	void untestedVersionsAreRejected() {
 		host.script("cp /var/lib/dpkg/status /root/status; "
 				+ "sed -i '/^Package: patroni$/,/^$/s/^Version: .*/Version: 4.1.2-1.pgdg13+1/' /var/lib/dpkg/status")
 			.run()
@@ -175,9 +182,9 @@ class PreflightIT {
 		host.script("mv /root/status /var/lib/dpkg/status").run().orThrow();
 	}
 
-	/** The machine's own setting stays as it is. */
+	/** Stubs sysctl so that the test machine's real setting isn't changed. */
 	@Test
-	void strictOvercommitIsRefusedOnNewHostsAndReportedOnRunningOnes() {
+	void strictOvercommitIsRejectedOnNewHostsAndReportedOnRunningOnes() {
 		host.script("printf '#!/bin/sh\necho 2\n' >/usr/local/bin/sysctl; chmod 755 /usr/local/bin/sysctl")
 			.run()
 			.orThrow();
@@ -188,7 +195,7 @@ class PreflightIT {
 	}
 
 	@Test
-	void aHostWithTooLittleMemoryForPostgresqlIsRefused() throws IOException {
+	void aHostWithTooLittleMemoryForPostgresqlIsRejected() throws IOException {
 		place(Map.of("databaseMemoryGb", 4096, "databaseCores", 1, "walDiskGb", 1));
 		assertRefused(" MB to start, because its settings assume 4096 GB: enter the size");
 		place(PLAN);
@@ -225,7 +232,7 @@ class PreflightIT {
 	}
 
 	@Test
-	void allProblemsAreReportedAtOnceAndNothingChanges() {
+	void reportsAllProblemsTogetherAndChangesNothing() {
 		host.script("mkdir -p /var/lib/etcd/main/member /var/lib/postgresql/17/patroni; "
 				+ "touch /var/lib/postgresql/17/patroni/PG_VERSION; "
 				+ "python3 -m http.server 8008 >/dev/null 2>&1 & echo $! >/root/pid; "

@@ -4,8 +4,8 @@ package dev.pghaadvisor.lab;
 enum Promise {
 
 	/**
-	 * Synchronous mode loses no committed transaction. Otherwise the loss stays within
-	 * the report's limit.
+	 * In synchronous mode, no committed transactions are lost. In asynchronous mode, data
+	 * loss stays within the limit given in the report.
 	 */
 	NO_LOSS,
 
@@ -13,11 +13,12 @@ enum Promise {
 	ONE_WRITABLE,
 
 	/**
-	 * In the simple design, the VIP leaves a former leader as soon as the checks notice.
+	 * In the simple design, a former leader releases the VIP as soon as the health checks
+	 * detect the role change.
 	 */
 	ADDRESS_ON_LEADER,
 
-	/** The leader stays the leader, and its PostgreSQL is not restarted. */
+	/** The leader doesn't change, and PostgreSQL isn't restarted on it. */
 	SAME_LEADER,
 
 	/** No write reaches a read-only server. */

@@ -17,20 +17,24 @@ import dev.pghaadvisor.rules.RuleBook;
 /**
  * A cluster for which the lab records evidence.
  *
- * @param name of the file: shape and option
- * @param options the answers that are not the default
- * @param altered describes an experimental change to the files; empty if there is none
- * @param alteration a shell command that changes it in the folder of the bundle
+ * @param name the file name, made up of the shape and the option
+ * @param options the answers that differ from the defaults
+ * @param altered a description of the experimental change to the files, or empty if there
+ * is none
+ * @param alteration the shell command that applies the change in the bundle directory
  */
 record RecordedCluster(String name, Map<String, String> options, String altered, String alteration) {
 
 	private static final RuleBook BOOK = RuleBook.bundled();
 
-	/** Experimental changes, each with a name, a description and a command. */
+	/** An experimental change with a name, a description and a command. */
 	private record Alteration(String name, String words, String command) {
 	}
 
-	/** Starts with HAProxy. A timer from an earlier start keeps running. */
+	/**
+	 * Starts a reload timer when HAProxy starts. If the timer already exists, it keeps
+	 * running.
+	 */
 	private static final String RELOADS = """
 			for unit in hosts/*/etc/systemd/system/haproxy.service.d/pg-ha.conf; do
 				echo 'ExecStartPost=-/usr/bin/systemd-run --unit=haproxy-reloads --on-calendar=*:*:0/10 \
@@ -83,7 +87,9 @@ record RecordedCluster(String name, Map<String, String> options, String altered,
 	/** Turns TLS off to measure its overhead. */
 	private static final String PLAIN = "-plain";
 
-	/** The personas' answers beyond each shape's defaults. */
+	/**
+	 * The name suffix for clusters that use the personas' strict RPO and RTO answers.
+	 */
 	private static final String STRICT = "-rpo-zero-rto-30s";
 
 	RecordedCluster {
@@ -91,8 +97,8 @@ record RecordedCluster(String name, Map<String, String> options, String altered,
 	}
 
 	/**
-	 * Finds a shape's cluster with default RPO and RTO, with the strict answers of
-	 * {@link Persona}, or with edited files.
+	 * Finds a cluster by name. Each shape has variants with default RPO and RTO, with the
+	 * strict {@link Persona} answers, and with edited files.
 	 */
 	static RecordedCluster of(String name) {
 		for (Alteration alteration : ALTERATIONS) {
@@ -123,13 +129,13 @@ record RecordedCluster(String name, Map<String, String> options, String altered,
 				+ ALTERATIONS.stream().map(Alteration::name).collect(Collectors.joining(", -")));
 	}
 
-	/** Fails if it changes nothing. */
+	/** Wraps a command so that it fails if no files change. */
 	private static String changing(String command) {
 		return "files() { find hosts -type f -exec cksum {} + | sort; } && before=$(files) && { " + command
 				+ "\n} && [ \"$before\" != \"$(files)\" ]";
 	}
 
-	/** The application's result for these answers. */
+	/** Returns the plan that the advisor generates for these answers. */
 	ClusterPlan plan() {
 		Advice advice = BOOK.advise(Answers.of(BOOK.questionnaire(), this.options));
 		ClusterPlan plan = Components.plan(advice, Inventory.example(Shape.of(advice)));

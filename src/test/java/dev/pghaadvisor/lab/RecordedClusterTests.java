@@ -37,12 +37,12 @@ class RecordedClusterTests {
 
 	@ParameterizedTest
 	@MethodSource("shapes")
-	void aShapeIsRecordedWithDefaultAnswersAndWithThoseThatAllowNoLoss(String shape) {
+	void recordsAShapeWithDefaultAndZeroLossAnswers(String shape) {
 		assertThat(RecordedCluster.of(shape).plan().synchronous().on()).isFalse();
 		assertThat(RecordedCluster.of(shape).plan().patroni().ttl()).isEqualTo(30);
 		RecordedCluster strict = RecordedCluster.of(shape + "-rpo-zero-rto-30s");
 		assertThat(strict.plan().synchronous().on()).isTrue();
-		// Links between sites and in clouds can stall, so no answer shortens the ttl.
+		// Cross-site and cloud networks can stall, so no answer shortens the ttl.
 		assertThat(strict.plan().patroni().ttl())
 			.isEqualTo((strict.plan().shape().placement() == Placement.THREE_SITES || strict.plan().balancer() != null)
 					? 30 : 20);
@@ -51,7 +51,7 @@ class RecordedClusterTests {
 	}
 
 	@Test
-	void debian12IsRecordedOnceMoreThroughTheApiThatLosesWrites() {
+	void debian12IsAlsoRecordedWithTheEtcd3Api() {
 		RecordedCluster altered = RecordedCluster.of("debian-12-simple-3-rpo-zero-rto-30s-etcd3");
 		assertThat(altered.altered()).contains("etcd3");
 		assertThat(altered.options()).isEqualTo(RecordedCluster.of("debian-12-simple-3-rpo-zero-rto-30s").options());
@@ -59,17 +59,19 @@ class RecordedClusterTests {
 
 	@ParameterizedTest
 	@ValueSource(strings = { "debian-11-simple-3", "debian-13-simple-3-fast", "debian-13-full-8-rpo-zero" })
-	void anUnknownNameIsRejectedWithTheValidNames(String name) {
+	void anUnknownNameFailsAndListsTheValidNames(String name) {
 		assertThatIllegalArgumentException().isThrownBy(() -> RecordedCluster.of(name))
 			.withMessageContaining("There are the shapes")
 			.withMessageContaining("rpo-zero-rto-30s");
 	}
 
-	/** Scenarios recorded for every cluster. The others were added later. */
+	/**
+	 * Scenarios recorded for every cluster. The remaining scenarios were added later.
+	 */
 	private static final List<Scenario> FIRST = List.of(Scenario.values())
 		.subList(0, Scenario.RESTART_ALL.ordinal() + 1);
 
-	/** Recorded with and without TLS to measure its overhead. */
+	/** Scenarios recorded with and without TLS to measure the TLS overhead. */
 	private static final Set<Scenario> COMPARED = Set.of(Scenario.POSTGRES_CRASH, Scenario.LEADER_POWEROFF,
 			Scenario.LEADER_NETSPLIT, Scenario.SWITCHOVER);
 
@@ -93,7 +95,7 @@ class RecordedClusterTests {
 			RecordedCluster recorded = RecordedCluster.of(name);
 			softly.assertThat(files)
 				.as(name)
-				// The same cluster may need more answers today, and the first recordings
+				// The same cluster might now need more answers, and the first recordings
 				// had no TLS.
 				.allMatch((evidence) -> evidence.options()
 					.entrySet()
@@ -119,7 +121,9 @@ class RecordedClusterTests {
 		}));
 	}
 
-	/** Five runs of one design each, and one of the others. */
+	/**
+	 * Expects five runs for one cluster per design, and one run for the other clusters.
+	 */
 	@ParameterizedTest
 	@CsvSource({ "debian-13-simple-3-rpo-zero-rto-30s, 5", "debian-13-full-5, 5",
 			"debian-13-full-3-rpo-zero-rto-30s, 1", "debian-13-full-8-rpo-zero-rto-30s, 1" })
@@ -142,7 +146,7 @@ class RecordedClusterTests {
 			.anySatisfy((file) -> assertThat(file.drills()).extracting(Evidence.Drill::scenario).contains(scenario)));
 	}
 
-	/** All recordings of the named cluster, for any version of the bundle. */
+	/** Returns the recordings for all bundle versions, grouped by cluster name. */
 	private static Map<String, List<Evidence>> clusters() {
 		Map<String, List<Evidence>> clusters = new TreeMap<>();
 		Measurements.bundled()

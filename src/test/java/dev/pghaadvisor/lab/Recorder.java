@@ -25,7 +25,7 @@ final class Recorder {
 
 	private final Map<String, String> outputs = new LinkedHashMap<>();
 
-	/** Saves a command's first output, without trailing spaces. */
+	/** Saves the output of a command's first run, without trailing spaces. */
 	void keep(String command, String output) {
 		this.outputs.putIfAbsent(command, output.stripTrailing().replaceAll(" +\n", "\n") + "\n");
 	}
@@ -54,7 +54,7 @@ final class Recorder {
 							+ new Yaml(options).dump(all));
 		}
 		catch (IOException ex) {
-			throw new UncheckedIOException("Cannot write what was captured", ex);
+			throw new UncheckedIOException("Cannot write the captured output", ex);
 		}
 	}
 

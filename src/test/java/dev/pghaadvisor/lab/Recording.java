@@ -19,8 +19,9 @@ import dev.pghaadvisor.forecast.Scenario;
 final class Recording {
 
 	/**
-	 * After a partition the members' connections wait up to this long for a
-	 * retransmission. A second partition during that time would be a different failure.
+	 * The longest time that the members' connections wait for a retransmission after a
+	 * partition. A second partition during that time would test a different kind of
+	 * failure.
 	 */
 	private static final double QUIET = 60;
 
@@ -42,7 +43,7 @@ final class Recording {
 	}
 
 	/**
-	 * A drill for every scenario that a plan has a forecast for. Drills that need a pause
+	 * Returns one drill for each forecast scenario in a plan. Drills that need a pause
 	 * between them are spaced apart.
 	 */
 	static List<Drill> drills(List<Forecast> forecasts) {
@@ -55,14 +56,14 @@ final class Recording {
 	}
 
 	/**
-	 * Runs each drill its configured number of times.
-	 * @param done is called after every run
+	 * Runs each drill the configured number of times.
+	 * @param done called after every run
 	 */
 	void play(List<Drill> drills, Consumer<Recording> done) {
 		play(drills, 1, done);
 	}
 
-	/** Runs the drills, starting at a later run number. */
+	/** Runs the drills, starting at the given run number. */
 	void play(List<Drill> drills, int first, Consumer<Recording> done) {
 		int rounds = drills.stream().mapToInt(Drill::runs).max().orElse(0);
 		for (int round = first; round <= rounds; round++) {

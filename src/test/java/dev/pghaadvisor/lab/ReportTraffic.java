@@ -17,18 +17,24 @@ import java.util.regex.Pattern;
 
 /**
  * A standalone program that creates distinct reports at a fixed rate, without waiting for
- * earlier requests. Prints a line for every attempt: when it began and ended, the status,
- * and the token or the error.
+ * earlier requests. Prints one line per attempt with the start and end times, the status,
+ * and the token or error.
  */
 final class ReportTraffic {
 
-	/** Three databases, their replication and both instances share two cores. */
+	/**
+	 * The rate is low because three replicating databases and both advisor instances
+	 * share two cores.
+	 */
 	static final int EACH_SECOND = 5;
 
 	/** Printed when both instances have warmed up. */
 	static final String WARM = "warm -";
 
-	/** Sequential warm-up reports, sent before the fixed rate starts. */
+	/**
+	 * The number of warm-up reports, sent one at a time before the fixed-rate traffic
+	 * starts.
+	 */
 	private static final int WARMING = 300;
 
 	private static final int CREATED = 201;
@@ -40,7 +46,7 @@ final class ReportTraffic {
 	private ReportTraffic() {
 	}
 
-	/** Takes the service's address and exits when standard input closes. */
+	/** Sends traffic to the address given as an argument until standard input closes. */
 	public static void main(String[] arguments) throws IOException, InterruptedException {
 		URI address = URI.create(arguments[0] + "/api/v1/reports");
 		HttpClient client = HttpClient.newBuilder()

@@ -7,16 +7,16 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Programs that a test needs beyond a JVM. Put {@link Requires} on the test class: if a
- * program is missing, Debian's package is unpacked (or, for the lab, installed). Where
- * that is impossible the test is skipped and says why.
+ * Programs that a test needs in addition to a JVM. Annotate the test class with {@link
+ * Requires}. If a program is missing, its Debian package is unpacked (or installed, for
+ * lab tests). If the program can't be provided, the test is skipped with a reason.
  */
 public enum Requirement {
 
-	/** For tests of pages in a real browser. */
+	/** A real browser for testing web pages. */
 	CHROMIUM(false, new Tool("chromium", "chromium")),
 
-	/** Tools to unpack a bundle and prepare it as a user does. */
+	/** Tools to unpack a bundle and prepare it as a user would. */
 	SHELL(false, new Tool("openssl", "openssl"), new Tool("shellcheck", "shellcheck"), new Tool("unzip", "unzip")),
 
 	/** The programs that read a bundle's files, from this machine's Debian release. */
@@ -25,13 +25,16 @@ public enum Requirement {
 			new Tool("openssl", "openssl"), new Tool("shellcheck", "shellcheck"), new Tool("busybox", "busybox"),
 			new Tool("dash", "dash")),
 
-	/** Debian images, network namespaces and machines that boot: root on Linux only. */
+	/**
+	 * Tools for Debian images, network namespaces and bootable machines. Requires root on
+	 * Linux.
+	 */
 	LAB(true, new Tool("debootstrap", "debootstrap"), new Tool("systemd-nspawn", "systemd-container"),
 			new Tool("ip", "iproute2"), new Tool("nft", "nftables"), new Tool("nsenter", "util-linux"),
 			new Tool("openssl", "openssl"), new Tool("unzip", "unzip"), new Tool("apt-ftparchive", "apt-utils"),
 			new Tool("mkfs.ext4", "e2fsprogs")),
 
-	/** For tests that use git, which a source download may lack. */
+	/** Git, which might be missing when you build from a source download. */
 	GIT(false, new Tool("git", "git")),
 
 	/** Tools to build an image and query its container, used with {@link #LAB}. */
@@ -51,7 +54,7 @@ public enum Requirement {
 		this.tools = List.of(tools);
 	}
 
-	/** Whether the test itself must run as root, not only the installation. */
+	/** Returns whether root is needed to run the test, not just to install its tools. */
 	boolean needsRoot() {
 		return this.root;
 	}
@@ -64,9 +67,7 @@ public enum Requirement {
 		return this.tools.stream().filter((tool) -> tool.installed().isEmpty()).toList();
 	}
 
-	/**
-	 * The packages of all tools, unpacked; for tests that need no root.
-	 */
+	/** Unpacks the packages for all tools, for tests that don't need root. */
 	synchronized UnpackedPackages unpacked() {
 		if (this.unpacked == null) {
 			this.unpacked = UnpackedPackages.of(this.tools.stream().map(Tool::debianPackage).toList());
@@ -81,7 +82,9 @@ public enum Requirement {
 		}
 	}
 
-	/** The path of the only tool, either installed or unpacked from its package. */
+	/**
+	 * Returns the path to this requirement's only tool, whether installed or unpacked.
+	 */
 	public Path program(String unpackedPath) {
 		return this.tools.get(0).installed().orElseGet(() -> unpacked().file(unpackedPath));
 	}

@@ -45,8 +45,8 @@ class RequirementCondition implements ExecutionCondition {
 	}
 
 	/**
-	 * Says whether the test can run once its programs are there. Throws
-	 * {@link IllegalStateException} instead of skipping if every test must run.
+	 * Decides whether the test can run once its programs are available. Throws {@link
+	 * IllegalStateException} instead of skipping if every test must run.
 	 */
 	static ConditionEvaluationResult decide(TestMachine host, boolean needsRoot, List<Tool> missing) {
 		if (needsRoot && !host.root()) {
@@ -65,7 +65,7 @@ class RequirementCondition implements ExecutionCondition {
 	private static ConditionEvaluationResult skip(TestMachine host, String reason) {
 		if (host.complete()) {
 			throw new IllegalStateException(
-					"With advisor.tests.complete every test has to run, but this one " + reason);
+					"With advisor.tests.complete, every test must run, but this test " + reason);
 		}
 		return ConditionEvaluationResult.disabled(reason);
 	}

@@ -23,12 +23,12 @@ class RequirementConditionTests {
 	}
 
 	@Test
-	void runsForEveryUserOfDebianBecausePackagesCanBeUnpacked() {
+	void runsAsAnyUserOnDebianBecausePackagesCanBeUnpacked() {
 		assertThat(decide(new TestMachine(false, true, true), false, MISSING).isDisabled()).isFalse();
 	}
 
 	@Test
-	void skipsWithTheNameOfThePackageOnOtherSystems() {
+	void skipsOnOtherSystemsAndReportsThePackageName() {
 		ConditionEvaluationResult result = decide(new TestMachine(true, false, false), false, MISSING);
 		assertThat(result.isDisabled()).isTrue();
 		assertThat(result.getReason()).hasValueSatisfying((reason) -> assertThat(reason).contains("some-package"));

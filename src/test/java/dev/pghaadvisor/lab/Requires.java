@@ -10,8 +10,9 @@ import java.lang.annotation.Target;
 import org.junit.jupiter.api.extension.ExtendWith;
 
 /**
- * Gets the programs that the annotated test needs, or skips it with a reason. With the
- * system property {@code advisor.tests.complete} a skip is a failure.
+ * Fetches the programs that the annotated test needs, or skips the test with a reason. If
+ * the system property {@code advisor.tests.complete} is set, the test fails instead of
+ * being skipped.
  */
 @Documented
 @Inherited

@@ -1,8 +1,8 @@
 package dev.pghaadvisor.lab;
 
 /**
- * Reserves more huge pages until it is closed or the JVM ends. No namespace isolates this
- * setting, so it applies to the whole machine.
+ * Reserves additional huge pages until this object is closed or the JVM exits. No
+ * namespace isolates this setting, so it applies to the whole machine.
  */
 final class ReservedHugePages implements AutoCloseable {
 
@@ -15,7 +15,10 @@ final class ReservedHugePages implements AutoCloseable {
 		set(this.before + pages);
 	}
 
-	/** Fewer than requested if memory is fragmented. */
+	/**
+	 * Returns the number of reserved pages, which can be lower than requested if memory
+	 * is fragmented.
+	 */
 	long granted() {
 		return count() - this.before;
 	}

@@ -5,15 +5,15 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * A root folder inside an enclosure, and the network its programs see.
+ * A root directory inside an enclosure, together with its network namespace.
  *
- * @param enclosure where it is mounted
- * @param name display name and name of its network namespace
- * @param folder where it is mounted inside the enclosure
+ * @param enclosure the enclosure in which the root is mounted
+ * @param name the display name, also used for the network namespace
+ * @param folder the mount point inside the enclosure
  */
 record Root(Enclosure enclosure, String name, Path folder) {
 
-	/** Runs a program of this root in the network namespace of the same name. */
+	/** Runs a program in this root and its network namespace. */
 	Command command(String... words) {
 		List<String> enter = new ArrayList<>(this.enclosure.enter());
 		enter.addAll(List.of("ip", "netns", "exec", this.name, "chroot", this.folder.toString()));
@@ -23,7 +23,7 @@ record Root(Enclosure enclosure, String name, Path folder) {
 			.with("HOME", "/root");
 	}
 
-	/** Runs a shell script of this root; its arguments are $1, $2, ... */
+	/** Runs a shell script in this root, passing the arguments as $1, $2 and so on. */
 	Command script(String script, String... arguments) {
 		List<String> words = new ArrayList<>(List.of("sh", "-euc", script, "lab"));
 		words.addAll(List.of(arguments));

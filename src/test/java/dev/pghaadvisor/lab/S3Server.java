@@ -3,8 +3,8 @@ package dev.pghaadvisor.lab;
 import java.nio.file.Path;
 
 /**
- * S3Proxy in the servers' network, where the backup host would be. It checks signatures,
- * and stops with the servers.
+ * Runs S3Proxy on the servers' network in place of the backup host. S3Proxy verifies
+ * request signatures and stops when the servers do.
  */
 final class S3Server {
 
@@ -36,8 +36,8 @@ final class S3Server {
 	}
 
 	/**
-	 * Starts it with the bucket "backups", and leaves its certificate in the
-	 * administrator's home.
+	 * Starts S3Proxy with a bucket named "backups" and saves its certificate in the
+	 * administrator's home directory.
 	 */
 	static void start(Servers servers) {
 		Path jar = Cache.ofThisUser()

@@ -10,7 +10,7 @@ import java.time.ZoneOffset;
 import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.ObjectNode;
 
-/** A drill that is a shell script on the admin's machine. */
+/** A drill that runs as a shell script on the admin's machine. */
 final class ScriptedDrill {
 
 	/** Prefix of the output lines to record. */
@@ -19,16 +19,14 @@ final class ScriptedDrill {
 	private ScriptedDrill() {
 	}
 
-	/**
-	 * Saves the script as {@code drill.sh}, after the functions that all scripts share.
-	 */
+	/** Saves the script as {@code drill.sh}, with the shared functions prepended. */
 	static void give(Servers servers, Path script) throws IOException {
 		servers.give("drill.sh",
 				(Files.readString(Path.of("src/test/resources/lab/add-ons.sh")) + Files.readString(script))
 					.getBytes(StandardCharsets.UTF_8));
 	}
 
-	/** Replaces the record of one drill, even if it failed. */
+	/** Overwrites a drill's recorded result, even if the drill failed. */
 	static void record(Path file, String shape, String name, Output output) throws IOException {
 		JsonMapper json = JsonMapper.shared();
 		ObjectNode all = Files.exists(file) ? (ObjectNode) json.readTree(file) : json.createObjectNode();

@@ -12,17 +12,17 @@ import dev.pghaadvisor.plan.ClusterPlan;
 import dev.pghaadvisor.plan.shape.Platform;
 
 /**
- * Freshly installed servers on one network, and the admin's machine. That machine has
- * only Ansible and an SSH key for the servers.
+ * Freshly installed servers on one network, and the admin's machine. The admin's machine
+ * has only Ansible and an SSH key for the servers.
  */
 final class Servers implements AutoCloseable {
 
-	/** The admin's machine has this address in the servers' network. */
+	/** The address of the admin's machine on the servers' network. */
 	private static final String CLIENT = "192.0.2.9/24";
 
 	private static final String PERSON = "ops";
 
-	/** Ansible tuning that halves its CPU time. */
+	/** A setting that halves Ansible's CPU time. */
 	static final String ANSIBLE = "ANSIBLE_CALLBACKS_ENABLED=compiled_modules";
 
 	private final Enclosure enclosure = Enclosure.open();
@@ -84,20 +84,20 @@ final class Servers implements AutoCloseable {
 		this.machines.put(name, Machine.boot(this.enclosure, name, root));
 	}
 
-	/** Cuts a server's power, so that it can't close its connections. */
+	/** Cuts a server's power so that it can't close its connections. */
 	void powerOff(String name) {
 		this.network.unplug(name);
 		machine(name).powerOff();
 	}
 
-	/** Boots a server with its own disk again. */
+	/** Boots a server again from its existing disk. */
 	void powerOn(String name, String address) {
 		machine(name).forget();
 		this.network.plug(name, address + "/24");
 		this.machines.put(name, Machine.boot(this.enclosure, name, disk(name)));
 	}
 
-	/** Boots a stopped server as a virtual machine, with its own disks and address. */
+	/** Boots a stopped server as a virtual machine, keeping its disks and address. */
 	VirtualMachine virtualise(String name, String address) {
 		machine(name).forget();
 		this.machines.remove(name);
@@ -120,7 +120,7 @@ final class Servers implements AutoCloseable {
 		return machine;
 	}
 
-	/** Where the root folder of a server is mounted inside the enclosure. */
+	/** Returns the mount point of a server's root directory inside the enclosure. */
 	private Path disk(String name) {
 		Path disk = this.disks.get(name);
 		if (disk == null) {
@@ -143,10 +143,11 @@ final class Servers implements AutoCloseable {
 
 	/**
 	 * Waits until a server is about to reset, then simulates a hardware reset. The server
-	 * goes silent, keeps only its disk and takes a while to come back. Otherwise a
-	 * container would close its connections, keep its addresses and restart at once.
-	 * @param unit the systemd timer by which the server resets itself in two seconds
-	 * @param secondsAway how long it takes until it starts to boot
+	 * stops responding, loses everything that isn't on disk and takes a while to come
+	 * back. Otherwise a container would close its connections, keep its addresses and
+	 * restart immediately.
+	 * @param unit the systemd timer that resets the server after two seconds
+	 * @param secondsAway the delay before the server starts booting
 	 */
 	void endureReset(String name, String address, String unit, int secondsAway) {
 		String pid = this.enclosure.command("sh", "-euc", """
@@ -175,7 +176,7 @@ final class Servers implements AutoCloseable {
 		powerOn(name, address);
 	}
 
-	/** Destroys a server and boots a fresh one with its name and address. */
+	/** Destroys a server and boots a fresh one with the same name and address. */
 	void replace(String name, String address) {
 		this.network.unplug(name);
 		Machine lost = this.machines.remove(name);
@@ -188,7 +189,7 @@ final class Servers implements AutoCloseable {
 		waitForSsh(Map.of(name, address));
 	}
 
-	/** Boots the servers that a plan names. */
+	/** Boots the servers listed in a plan. */
 	static Servers boot(ClusterPlan plan) {
 		Map<String, String> addresses = new LinkedHashMap<>();
 		plan.allHosts().forEach((host) -> addresses.put(host.name().toString(), host.address().toString()));
@@ -196,7 +197,7 @@ final class Servers implements AutoCloseable {
 				plan.inventory().networkInterface().toString());
 	}
 
-	/** Boots a server for every name, with its address, and waits until ssh answers. */
+	/** Boots a server for each name and address, then waits until SSH is available. */
 	static Servers boot(Platform platform, Map<String, String> addresses, String networkInterface) {
 		Servers servers = new Servers(platform, addresses, networkInterface);
 		try {
@@ -235,7 +236,7 @@ final class Servers implements AutoCloseable {
 		});
 	}
 
-	/** Runs a command as the admin, in the home folder. */
+	/** Runs a command as the admin, from the admin's home directory. */
 	Command as(String commandLine) {
 		return this.client.command("runuser", "-u", PERSON, "--", "sh", "-c", "cd && " + commandLine);
 	}
@@ -250,7 +251,7 @@ final class Servers implements AutoCloseable {
 		return as("ssh " + address + " '" + commandLine.replace("'", "'\\''") + "'");
 	}
 
-	/** Puts a file into the admin's home folder. */
+	/** Writes a file to the admin's home directory. */
 	void give(String name, byte[] bytes) {
 		try {
 			Files.write(this.client.file("/home/" + PERSON + "/" + name), bytes);
@@ -260,12 +261,15 @@ final class Servers implements AutoCloseable {
 		}
 	}
 
-	/** The enclosure's path to a file in the admin's home folder. */
+	/**
+	 * Returns the path, as seen from the enclosure, of a file in the admin's home
+	 * directory.
+	 */
 	String place(String name) {
 		return this.client.folder() + "/home/" + PERSON + "/" + name;
 	}
 
-	/** A file in the admin's home folder. */
+	/** Reads a file from the admin's home directory. */
 	byte[] take(String name) {
 		try {
 			return Files.readAllBytes(this.client.file("/home/" + PERSON + "/" + name));
@@ -276,8 +280,8 @@ final class Servers implements AutoCloseable {
 	}
 
 	/**
-	 * Every setting of a server, one line each: mode, owner, group, path, link target and
-	 * checksum. Leaves out anything that is unique to each server.
+	 * Lists a server's configuration files with their mode, owner, group, path, link
+	 * target and checksum. Leaves out anything that is unique to each server.
 	 */
 	List<String> settings(String address) {
 		return on(address,

@@ -12,7 +12,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 class ServersIT {
 
 	@Test
-	void aServerBootsWithItsAddressAndLeavesNothing() {
+	void aServerBootsWithItsAddressAndIsFullyCleanedUp() {
 		Enclosure enclosure;
 		try (Servers servers = Servers.boot(Platform.DEBIAN_13, Map.of("pg1", "192.0.2.11"), "eth0")) {
 			enclosure = servers.enclosure();

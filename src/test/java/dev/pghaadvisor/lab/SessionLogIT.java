@@ -15,7 +15,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-/** Tests what HAProxy logs about sessions with a real PostgreSQL, on each platform. */
+/** Tests HAProxy's session logging against a real PostgreSQL server on each platform. */
 @Lab
 @UnlessProven
 class SessionLogIT {
@@ -43,7 +43,8 @@ class SessionLogIT {
 		String leader = plan.with(Role.POSTGRESQL).get(0).address().toString();
 		try (Enclosure enclosure = Enclosure.open()) {
 			Network.alone(enclosure, "lb1", "192.0.2.31/24", "eth0");
-			// The other members refuse at once, so that HAProxy does not wait for them.
+			// The other members refuse connections immediately, so HAProxy doesn't wait
+			// for them.
 			plan.with(Role.POSTGRESQL)
 				.forEach((member) -> enclosure.script("ip -n lb1 addr add \"$1/32\" dev lo",
 						member.address().toString()));

@@ -22,7 +22,9 @@ import org.junit.jupiter.params.provider.EnumSource;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-/** PostgreSQL 17 reads the settings of small, typical and huge hosts. */
+/**
+ * Checks that PostgreSQL 17 accepts the settings for small, typical and very large hosts.
+ */
 @Lab
 @Heavy
 class SettingsIT {

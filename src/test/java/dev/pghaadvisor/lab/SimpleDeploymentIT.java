@@ -12,8 +12,9 @@ import tools.jackson.databind.JsonNode;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * The simple design. Also changes the running cluster to other timers, fewer connections
- * and less memory, then back. That restarts every member.
+ * Tests a deployment of the simple design. Also reconfigures the running cluster with
+ * different timeouts, fewer connections and less memory, then reverts the changes. These
+ * changes restart every member.
  */
 @Order(Lanes.LONGEST)
 @DisabledIfSystemProperty(named = "lab.shapes", matches = ".+", disabledReason = "other shapes are deployed")
@@ -24,12 +25,15 @@ class SimpleDeploymentIT extends WholeDeploymentTest {
 	private static final String OTHER = "30 100/768MB 100/768MB 100/768MB";
 
 	/**
-	 * Contains a space, like a browser's name for a second download. Quoted for the
-	 * shell.
+	 * Contains a space, as when a browser renames a duplicate download. The space is
+	 * escaped for the shell.
 	 */
 	private static final String BROWSERS_FOLDER = "main\\ 1";
 
-	/** Its timer would start the service within a day. */
+	/**
+	 * Starts the certificate check directly, because its timer could take up to a day to
+	 * fire.
+	 */
 	private static final String ALARM_AND_ITS_END = """
 			pg-ha-certificates shown &&
 			chmod o+r /etc/pg-ha/tls/etcd.pem && ! systemctl start pg-ha-certificates.service &&
@@ -45,7 +49,8 @@ class SimpleDeploymentIT extends WholeDeploymentTest {
 	}
 
 	/**
-	 * The first step of a CA replacement covers a yearly renewal and also restarts etcd.
+	 * The first step of a CA replacement includes the yearly certificate renewal and also
+	 * restarts etcd.
 	 */
 	@Test
 	@Order(55)
@@ -85,7 +90,7 @@ class SimpleDeploymentIT extends WholeDeploymentTest {
 	@Order(61)
 	@DisplayName("Refuse changes while a replica is not streaming")
 	@UnlessProven
-	void changesAreRefusedWhileAReplicaIsNotStreaming() {
+	void changesAreRejectedWhileAReplicaIsNotStreaming() {
 		String replica = leader().equals("pg3") ? "pg2" : "pg3";
 		String address = plan().host(replica).address().toString();
 		servers()
@@ -135,7 +140,7 @@ class SimpleDeploymentIT extends WholeDeploymentTest {
 		deployment().verify();
 	}
 
-	/** The writer tries the new password of its role when the old one is refused. */
+	/** The writer tries its role's new password when the old one is rejected. */
 	@Test
 	@Order(64)
 	@DisplayName("Rotate all passwords while a client writes")
@@ -163,7 +168,7 @@ class SimpleDeploymentIT extends WholeDeploymentTest {
 			.within(60)
 			.run()
 			.text()).contains("activating", "not started: the cluster's firewall rules are not loaded");
-		// Reloading the host's own rules doesn't stop any cluster service.
+		// Reloading the host's own firewall rules doesn't stop any cluster service.
 		assertThat(servers()
 			.on(address,
 					"since() { systemctl show -P MainPID patroni etcd | xargs; }; before=$(since); "
@@ -185,7 +190,7 @@ class SimpleDeploymentIT extends WholeDeploymentTest {
 	@Test
 	@Order(100)
 	@UnlessProven
-	void everyOtherStepIsRecorded() {
+	void allRemainingStepsAreRecorded() {
 		record(DeployedBundle.SIMPLE);
 	}
 
@@ -197,7 +202,7 @@ class SimpleDeploymentIT extends WholeDeploymentTest {
 		assertThat(written.path("acknowledged").asInt()).isGreaterThan(100);
 	}
 
-	/** The ttl in etcd, then each server's active settings. */
+	/** Returns the ttl stored in etcd, followed by each server's active settings. */
 	private String values() {
 		StringBuilder values = new StringBuilder(
 				servers().on("192.0.2.11", "hactl show-config | sed -n 's/^ttl: //p'").run().orThrow().strip());

@@ -21,7 +21,7 @@ final class SlowReader implements AutoCloseable {
 		return new SlowReader(servers, plan, endpoint, password);
 	}
 
-	/** Whether the client received every row. */
+	/** Returns whether the client received every row. */
 	boolean served() {
 		return "rows 100000".equals(this.said);
 	}

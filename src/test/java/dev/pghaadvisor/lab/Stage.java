@@ -22,7 +22,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * A deployed cluster with its applications, fault injection and monitoring. Faults are
- * injected out of band, because a drill may have cut the network.
+ * injected out of band because a drill might have cut the network.
  */
 final class Stage implements AutoCloseable {
 
@@ -88,7 +88,7 @@ final class Stage implements AutoCloseable {
 		return this.applications;
 	}
 
-	/** All hosts' states on one timeline. */
+	/** The states of all hosts on a shared timeline. */
 	Map<String, List<Watch.Seen>> seen() {
 		Map<String, List<Watch.Seen>> seen = new LinkedHashMap<>();
 		this.watches.forEach(
@@ -102,8 +102,8 @@ final class Stage implements AutoCloseable {
 		String leader = leader();
 		cast.put(Target.LEADER, List.of(leader));
 		mustBecome(this::healthy, 120, "one member leads and the others follow");
-		// With only two databases, there is no synchronous standby until Patroni's next
-		// loop.
+		// With only two database hosts, there is no synchronous standby until Patroni's
+		// next loop.
 		mustBecome(() -> answers(leader, "pg-ha-cluster candidate"), 60, "a member may take over");
 		cast.put(Target.REPLICA, List.of(ask(leader, "pg-ha-cluster candidate")));
 		List<String> every = this.plan.hosts().stream().map((host) -> host.name().value()).toList();
@@ -130,7 +130,7 @@ final class Stage implements AutoCloseable {
 		members.stream().filter((name) -> !name.equals(etcdLeader)).limit(members.size() / 2).forEach(most::add);
 		cast.put(Target.MOST_OF_ETCD, most);
 		cast.put(Target.WAY_IN, (this.plan.shape().entry() != ClientAccess.KEEPALIVED) ? List.of()
-				: List.of(holder().orElseThrow(() -> new IllegalStateException("Nobody has the virtual address"))));
+				: List.of(holder().orElseThrow(() -> new IllegalStateException("No host has the VIP"))));
 		return cast;
 	}
 
@@ -192,7 +192,10 @@ final class Stage implements AutoCloseable {
 		return time.isEmpty() ? System.currentTimeMillis() / 1000.0 : Double.parseDouble(time);
 	}
 
-	/** One member leads, all others stream from it, and both writers succeed. */
+	/**
+	 * Returns whether there is one leader, all replicas are streaming from it, and both
+	 * writers can commit.
+	 */
 	boolean healthy() {
 		return this.away.isEmpty() && this.applications.write()
 				&& !this.servers.machine(reachable())
@@ -203,7 +206,7 @@ final class Stage implements AutoCloseable {
 	}
 
 	/**
-	 * Reads the committed row numbers from the leader, starting at that number. The
+	 * Reads the committed row numbers from the leader, starting at the given number. The
 	 * replicas don't have to be streaming.
 	 */
 	Set<String> rows(long from) {
@@ -222,7 +225,7 @@ final class Stage implements AutoCloseable {
 			.filter((name) -> ask(name, "runuser -u postgres -- psql -XAtqc 'SELECT NOT pg_is_in_recovery()' || true")
 				.equals("t"))
 			.findFirst()
-			.orElseThrow(() -> new IllegalStateException("No database takes writes"));
+			.orElseThrow(() -> new IllegalStateException("No database accepts writes"));
 	}
 
 	/** Waits for the condition and returns false on timeout. */
@@ -259,7 +262,7 @@ final class Stage implements AutoCloseable {
 
 	void act(Action action, Collection<String> hosts) {
 		if (hosts.isEmpty()) {
-			throw new IllegalArgumentException("There is nobody to " + action + " in " + this.plan.shape().id());
+			throw new IllegalArgumentException("No target host for " + action + " in " + this.plan.shape().id());
 		}
 		hosts.forEach((host) -> act(action, host));
 	}
@@ -347,7 +350,8 @@ final class Stage implements AutoCloseable {
 			case CONFIRM_NOTHING -> confirmNothing(host);
 			case TAKE_WAY_IN -> takeWayIn(host);
 			case LEAD_ETCD -> leadEtcd(host);
-			// Hundreds of megabytes of random text keep a processor busy for a while.
+			// Generating hundreds of megabytes of random text keeps a CPU busy for a
+			// while.
 			case GROW -> this.servers.machine(host)
 				.inside("sh", "-c", "cd / && { " + GROW.formatted(this.plan.inventory().database()) + "\n}")
 				.within(300)
@@ -362,7 +366,7 @@ final class Stage implements AutoCloseable {
 		}
 	}
 
-	/** Incompressible rows, so that copying them takes a while. */
+	/** Inserts incompressible rows so that copying the database takes a while. */
 	private static final String GROW = """
 			runuser -u postgres -- psql -XAtq -v ON_ERROR_STOP=1 -d %s <<'END'
 			DROP TABLE IF EXISTS ballast;
@@ -370,7 +374,10 @@ final class Stage implements AutoCloseable {
 				SELECT string_agg(md5(random()::text), '') AS stuff FROM generate_series(1, 6400000) AS n GROUP BY n / 64;
 			END""";
 
-	/** etcd's timer may move it away again later, but not from a replica's host. */
+	/**
+	 * Makes the host the etcd leader. The timer might move leadership again later, but
+	 * never away from a replica's host.
+	 */
 	private void leadEtcd(String host) {
 		if (!names(Role.ETCD).contains(host)) {
 			return;
@@ -378,20 +385,20 @@ final class Stage implements AutoCloseable {
 		String me = ask(host, etcdctl() + "-w simple endpoint status | cut -d, -f2").strip();
 		mustBecome(() -> {
 			Optional<String> leader = etcdLeader();
-			// Another member may have been elected since the last check.
+			// Another member might have been elected since the last check.
 			leader.filter((name) -> !name.equals(host))
 				.ifPresent((name) -> answers(name, etcdctl() + "move-leader " + me));
 			return leader.filter(host::equals).isPresent();
 		}, 30, host + " leads etcd");
 	}
 
-	/** Whether the slow client received its full result. */
+	/** Returns whether the slow client received its full result. */
 	boolean served() {
 		SlowReader reader = this.slow;
 		return reader != null && reader.served();
 	}
 
-	/** Whether no member has a session of the vanished client. */
+	/** Returns whether every member has closed the vanished client's sessions. */
 	boolean givenUp() {
 		LostClient client = this.lost;
 		return client != null && names(Role.POSTGRESQL).stream()
@@ -400,7 +407,7 @@ final class Stage implements AutoCloseable {
 				.equals("0"));
 	}
 
-	/** Cleans up after a drill's own client. */
+	/** Cleans up the client that a drill started. */
 	void dismiss() {
 		if (this.slow != null) {
 			this.slow.close();
@@ -412,7 +419,7 @@ final class Stage implements AutoCloseable {
 		}
 	}
 
-	/** Takes all free space, then advances the WAL until it needs a new file. */
+	/** Fills the disk, then advances the WAL until PostgreSQL needs a new segment. */
 	private static final String FILL = """
 			cd /var/lib/postgresql
 			free=$(df --output=avail -B 1 . | tail -n 1)
@@ -424,7 +431,7 @@ final class Stage implements AutoCloseable {
 			done
 			""";
 
-	/** Keeps the VIP off the other hosts until this one has it. */
+	/** Blocks the other hosts from holding the VIP until it has moved to this host. */
 	private void takeWayIn(String host) {
 		if (!names(Role.HAPROXY).contains(host)) {
 			return;
@@ -442,7 +449,7 @@ final class Stage implements AutoCloseable {
 				+ candidate + " --force");
 	}
 
-	/** Needs wal_level = logical, and so a restart of every member. */
+	/** Requires wal_level = logical, which means restarting every member. */
 	private void confirmNothing(String leader) {
 		in(leader, "hactl edit-config --force -p wal_level=logical");
 		mustBecome(() -> answers(leader, "hactl list | grep -q 'Pending restart'"), 60, "members ask for a restart");
@@ -464,7 +471,10 @@ final class Stage implements AutoCloseable {
 		}
 	}
 
-	/** Sends adverts with the cluster's virtual router ID to all possible listeners. */
+	/**
+	 * Sends VRRP advertisements with the cluster's virtual router ID to all possible
+	 * listeners.
+	 */
 	private String[] forgery() {
 		this.servers.give("forge_adverts.py", Deployment.resource("/lab/forge_adverts.py"));
 		List<String> words = new ArrayList<>(List.of("python3", "/home/ops/forge_adverts.py",
@@ -478,7 +488,7 @@ final class Stage implements AutoCloseable {
 		in(host, "systemctl kill --signal=KILL --kill-whom=" + whom + " " + unit);
 	}
 
-	/** The other members and etcd hosts, without dedicated proxies. */
+	/** The other members and etcd hosts, excluding dedicated proxies. */
 	private List<String> peers(String host) {
 		return this.plan.hosts()
 			.stream()

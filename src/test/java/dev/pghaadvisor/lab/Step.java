@@ -3,7 +3,7 @@ package dev.pghaadvisor.lab;
 /** One step of a drill. */
 sealed interface Step {
 
-	/** An action on hosts. */
+	/** An action performed on the target hosts. */
 	record Act(Action action, Target target) implements Step {
 	}
 
@@ -11,23 +11,23 @@ sealed interface Step {
 	record Hold(int seconds) implements Step {
 	}
 
-	/** A wait for a condition. */
+	/** A step that waits for a condition. */
 	record Await(Condition condition, int within) implements Step {
 	}
 
 	/** A condition that a drill waits for. */
 	enum Condition {
 
-		/** Both writers succeed again. */
+		/** Both writers can commit again. */
 		WRITES,
 
-		/** One member leads, and all others stream from it. */
+		/** There is one leader, and all replicas are streaming from it. */
 		HEALTHY,
 
 		/** The slow client has received its full result. */
 		SERVED,
 
-		/** No server has a session of the vanished client any more. */
+		/** Every server has closed the vanished client's sessions. */
 		GIVEN_UP
 
 	}

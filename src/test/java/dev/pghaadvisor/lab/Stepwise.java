@@ -8,8 +8,8 @@ import org.junit.jupiter.api.extension.ExtensionContext.Namespace;
 import org.junit.jupiter.api.extension.ExtensionContext.Store;
 
 /**
- * For test methods that build on each other. After the first failure, the remaining
- * methods are skipped.
+ * A JUnit extension for test methods that build on each other. After the first failure,
+ * the remaining methods are skipped.
  */
 class Stepwise implements ExecutionCondition, AfterTestExecutionCallback {
 

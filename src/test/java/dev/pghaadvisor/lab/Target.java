@@ -1,8 +1,8 @@
 package dev.pghaadvisor.lab;
 
 /**
- * The target of a drill's action. Targets are resolved when the drill begins. Those
- * starting with NEXT are resolved once, on first use.
+ * The target of a drill's action. Targets are resolved when the drill begins. Targets
+ * whose names start with NEXT are resolved once, on first use.
  */
 enum Target {
 
@@ -11,13 +11,13 @@ enum Target {
 	/** The failover candidate. In synchronous mode, this is a synchronous standby. */
 	REPLICA,
 
-	/** The leader after a leader change. */
+	/** The new leader after a failover or switchover. */
 	NEXT_LEADER,
 
 	/** The current leader, resolved on each use. */
 	CURRENT_LEADER,
 
-	/** The host that only votes. */
+	/** The host that only provides an etcd vote. */
 	WITNESS,
 
 	/** Every host in the leader's site. */
@@ -39,7 +39,7 @@ enum Target {
 
 	EVERY_HOST,
 
-	/** Every host but the one that led when the drill began. */
+	/** Every host except the one that was the leader when the drill began. */
 	EVERY_OTHER_HOST,
 
 	/** A separate client, in addition to the applications. */

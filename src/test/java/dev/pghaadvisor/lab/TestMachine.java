@@ -10,17 +10,17 @@ import java.util.List;
  *
  * @param root whether the tests run as root
  * @param debian whether packages come from apt
- * @param complete whether a skipped test counts as a failed one
+ * @param complete whether a skipped test counts as a failure
  */
 record TestMachine(boolean root, boolean debian, boolean complete) {
 
-	/** This machine. */
+	/** Detects the properties of the current machine. */
 	static TestMachine here() {
 		return new TestMachine("root".equals(System.getProperty("user.name")),
 				Files.isExecutable(Path.of("/usr/bin/apt-get")), Boolean.getBoolean("advisor.tests.complete"));
 	}
 
-	/** Installs the missing tools, which needs network access. */
+	/** Installs the missing tools. Requires network access. */
 	static void install(List<Tool> tools) {
 		List<String> install = new ArrayList<>(List.of("apt-get", "install", "-y", "-q", "--no-install-recommends"));
 		tools.stream().map(Tool::debianPackage).distinct().forEach(install::add);

@@ -19,8 +19,8 @@ import org.junit.platform.launcher.TestPlan;
 
 /**
  * Prints which tests are skipped, and why. If the system property {@code advisor.took}
- * names a file, a table at the end of the run also says how long each class and each part
- * of the lab took. The table is saved to that file.
+ * specifies a file, also prints a final table with the duration of each test class and
+ * lab step. The table is saved to that file.
  */
 public final class Took implements TestExecutionListener {
 
@@ -37,12 +37,12 @@ public final class Took implements TestExecutionListener {
 	private final long began = System.nanoTime();
 
 	/**
-	 * A line of the table.
+	 * A row in the table.
 	 *
 	 * @param kind {@code class}, {@code part}, {@code skipped} or {@code all}
-	 * @param seconds how long; zero if it was skipped
-	 * @param name of the class or part
-	 * @param why it was skipped
+	 * @param seconds the duration, or zero for a skipped test
+	 * @param name the name of the class or part
+	 * @param why the reason the test was skipped
 	 */
 	private record Row(String kind, double seconds, String name, String why) {
 

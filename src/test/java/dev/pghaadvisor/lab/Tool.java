@@ -6,10 +6,10 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * A program a test starts and the Debian package that provides it.
+ * A program that a test runs, and the Debian package that provides it.
  *
- * @param program file name, searched in PATH and Debian's sbin folders
- * @param debianPackage name as apt knows it
+ * @param program the file name to look for in PATH and Debian's sbin directories
+ * @param debianPackage the apt package name
  */
 public record Tool(String program, String debianPackage) {
 

@@ -18,10 +18,10 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * A standalone program that simulates a cluster's applications. One client writes through
- * a pool, one connects for each transaction, and one reads. Each makes 20 sequential
- * attempts a second. None retries or checks error codes. They use the timeouts that the
- * bundle's report recommends. Prints one line for every attempt, see {@link Attempt}, and
- * for every pause of this process itself.
+ * a pool, one connects for each transaction, and one reads. Each client makes 20
+ * sequential attempts per second. The clients don't retry or check error codes. All
+ * clients use the timeouts that the bundle's report recommends. Prints one line for each
+ * {@link Attempt}, and one whenever this process itself stalls.
  */
 final class Traffic {
 
@@ -80,7 +80,8 @@ final class Traffic {
 	}
 
 	/**
-	 * Nothing is measured yet, so a machine that is too busy to answer gets more time.
+	 * Allows extra time for a busy machine to respond, because measurement hasn't started
+	 * yet.
 	 */
 	private static void makeTable(String write, String user, String password) throws SQLException {
 		for (int attempt = 1;; attempt++) {

@@ -14,8 +14,8 @@ import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.extension.ExtensionContext;
 
 /**
- * With {@code -Dlab.extent=due} the annotated test runs only if a bundle has changed
- * since its recorded deployment. Otherwise it always runs.
+ * With {@code -Dlab.extent=due}, the annotated test runs only if a bundle has changed
+ * since its recorded deployment. Without that option, the test always runs.
  */
 @Documented
 @Inherited
@@ -24,7 +24,7 @@ import org.junit.jupiter.api.extension.ExtensionContext;
 @ExtendWith(UnlessProven.Condition.class)
 @interface UnlessProven {
 
-	/** Compares today's bundles with their records once for all tests. */
+	/** Compares the current bundles with the recorded deployments, once per test run. */
 	class Condition implements ExecutionCondition {
 
 		private static final boolean PROVEN = "due".equals(System.getProperty("lab.extent"))

@@ -16,8 +16,8 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
 /**
- * An unzipped, prepared bundle with one root per host. Each root has all programs, the
- * host's address, and its files with their owners and modes.
+ * An unzipped, prepared bundle with one root per host. Each root has all the programs,
+ * the host's address, and the host's files with the correct owners and modes.
  */
 final class UnpackedBundle implements AutoCloseable {
 
@@ -71,12 +71,12 @@ final class UnpackedBundle implements AutoCloseable {
 		return root;
 	}
 
-	/** The root in which a file of the bundle is checked. */
+	/** Returns the root in which a bundle file is checked. */
 	Root rootOf(String pathInBundle) {
 		return placed(pathInBundle) ? host(pathInBundle.split("/")[1]) : this.person;
 	}
 
-	/** The file's path in that root. */
+	/** Returns a bundle file's path inside the root where it is checked. */
 	String pathOf(String pathInBundle) {
 		return placed(pathInBundle) ? "/" + pathInBundle.split("/", 3)[2]
 				: "/root/" + this.bundle.name() + "/" + pathInBundle;
@@ -98,7 +98,7 @@ final class UnpackedBundle implements AutoCloseable {
 		return List.copyOf(this.bundle.files().keySet());
 	}
 
-	/** Adds text to a file, runs the task, and restores the file. */
+	/** Adds text to a file, runs the check, and restores the file. */
 	Output broken(String pathInBundle, String breakage, Check check) {
 		Path file = rootOf(pathInBundle).file(pathOf(pathInBundle));
 		try {

@@ -11,13 +11,16 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Debian packages, with every dependency that this machine lacks, unpacked below the
- * user's cache. Nothing is installed: this needs no root, starts no services and leaves
- * the machine as it was.
+ * Debian packages and their missing dependencies, unpacked into the user's cache
+ * directory. Unlike an installation, unpacking doesn't need root, start services or
+ * change the system.
  */
 public final class UnpackedPackages {
 
-	/** Works for ordinary users, too: apt only needs folders and locks of its own. */
+	/**
+	 * Also works without root, because apt only needs separate directories and lock
+	 * files.
+	 */
 	private static final String UNPACK = """
 			root=$1
 			shift
@@ -34,7 +37,7 @@ public final class UnpackedPackages {
 			rm -r "$root/apt"
 			""";
 
-	/** Stands for {@code /}. */
+	/** The directory that acts as {@code /} for the unpacked files. */
 	private final Path root;
 
 	private final List<String> libraries;
@@ -45,8 +48,8 @@ public final class UnpackedPackages {
 	}
 
 	/**
-	 * Unpacks the packages, unless an earlier run already did. Throws
-	 * {@link IllegalStateException} if they cannot be downloaded.
+	 * Unpacks the packages, unless an earlier run already did. Throws {@link
+	 * IllegalStateException} if the packages cannot be downloaded.
 	 */
 	public static UnpackedPackages of(List<String> packages) {
 		String release = Command.of("sh", "-c", ". /etc/os-release; echo $ID-$VERSION_ID").run().orThrow().strip();
@@ -83,7 +86,9 @@ public final class UnpackedPackages {
 		environment.merge(name, own, (given, added) -> given.contains(added) ? given : added + ":" + given);
 	}
 
-	/** Some packages keep libraries in a subfolder of the architecture's folder. */
+	/**
+	 * Some packages keep their libraries in a subdirectory of the multiarch directory.
+	 */
 	private static List<String> libraries(Path root) {
 		try (Stream<Path> folders = Files.find(root, 5, (path, attributes) -> attributes.isDirectory()
 				&& path.toString().matches(".*/lib/[^/]+-linux-gnu(/[^/]+)?"))) {

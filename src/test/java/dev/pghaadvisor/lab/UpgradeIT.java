@@ -19,7 +19,7 @@ import org.springframework.test.web.servlet.assertj.MockMvcTester;
 
 /**
  * Runs the scripts in {@code src/test/resources/upgrades} on clusters with add-ons, and
- * records their figures in {@code docs/upgrades.json}.
+ * records the measurements in {@code docs/upgrades.json}.
  */
 @Lab
 @OnTheApplication
@@ -31,10 +31,16 @@ class UpgradeIT {
 
 	enum Upgrade implements Named {
 
-		/** From Debian 12's main archive to its security archive. */
+		/**
+		 * Upgrades from the version in Debian 12's main archive to the one in its
+		 * security archive.
+		 */
 		MINOR,
 
-		/** From Debian 13's PostgreSQL 17 to 18 on Debian 14, back, and forward again. */
+		/**
+		 * Upgrades from PostgreSQL 17 on Debian 13 to 18 on Debian 14, rolls back, and
+		 * upgrades again.
+		 */
 		MAJOR
 
 	}

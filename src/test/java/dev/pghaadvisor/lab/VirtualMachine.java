@@ -19,12 +19,15 @@ import tools.jackson.databind.json.JsonMapper;
 
 /**
  * A server with its own kernel and watchdog, which containers lack. QEMU emulates the
- * CPU, since test machines rarely allow hardware virtualization. It takes over the disks
- * and the address of a server that was installed as a container.
+ * CPU, since test machines rarely allow hardware virtualisation. The virtual machine
+ * takes over the disks and the address of a server that was installed as a container.
  */
 final class VirtualMachine implements AutoCloseable {
 
-	/** A virtual machine must set up what a container gets from its host. */
+	/**
+	 * A virtual machine needs explicit setup for the things that a container inherits
+	 * from its host.
+	 */
 	private static final String MAKE_DISK = """
 			root=$1 kernel=$2 address=$3 interface=$4
 			umount "$root/var/lib/postgresql"
@@ -68,8 +71,8 @@ final class VirtualMachine implements AutoCloseable {
 	/**
 	 * A QEMU event.
 	 *
-	 * @param name such as WATCHDOG or RESET
-	 * @param second since the epoch
+	 * @param name the event name, such as WATCHDOG or RESET
+	 * @param second the event time in seconds since the epoch
 	 */
 	record Event(String name, double second) {
 
@@ -88,8 +91,8 @@ final class VirtualMachine implements AutoCloseable {
 
 	/**
 	 * Boots the virtual machine.
-	 * @param root root folder of the stopped container that it replaces
-	 * @param card its tap device
+	 * @param root the root directory of the stopped container being replaced
+	 * @param card the virtual machine's tap device
 	 */
 	static VirtualMachine boot(Enclosure enclosure, Image kernel, Path root, String card, String address,
 			String networkInterface) {
@@ -119,7 +122,7 @@ final class VirtualMachine implements AutoCloseable {
 	private void listen(Path control) throws IOException {
 		for (int attempt = 0; !Files.exists(control); attempt++) {
 			if (attempt == 300 || !this.process.isAlive()) {
-				throw new IllegalStateException("QEMU does not run:\n" + console());
+				throw new IllegalStateException("QEMU is not running:\n" + console());
 			}
 			Stage.pause(0.1);
 		}

@@ -6,12 +6,12 @@ import java.util.List;
 import dev.pghaadvisor.plan.network.Transport;
 
 /**
- * Samples from {@code watch.py}: when a host had the VIP, and when its Patroni reported
- * it as leader.
+ * Uses {@code watch.py} to record when a host has the VIP and when Patroni reports it as
+ * the leader.
  */
 final class Watch implements AutoCloseable {
 
-	/** Seconds between samples. Shorter states may be missed. */
+	/** Seconds between samples. States that last less than this can be missed. */
 	static final double RESOLUTION = 0.1;
 
 	private final List<Seen> seen = new ArrayList<>();
@@ -21,11 +21,11 @@ final class Watch implements AutoCloseable {
 	private boolean closed;
 
 	/**
-	 * A change.
+	 * A change in a host's state.
 	 *
 	 * @param at seconds since the epoch
 	 * @param address whether the host had the VIP
-	 * @param leads whether Patroni answered that it leads
+	 * @param leads whether Patroni reported the host as the leader
 	 */
 	record Seen(double at, boolean address, boolean leads) {
 	}
@@ -48,7 +48,7 @@ final class Watch implements AutoCloseable {
 		}
 	}
 
-	/** All changes so far; each state lasts until the next one. */
+	/** Returns all state changes so far. Each state lasts until the next change. */
 	List<Seen> seen() {
 		synchronized (this.seen) {
 			return List.copyOf(this.seen);

@@ -22,12 +22,12 @@ import org.springframework.test.web.servlet.assertj.MockMvcTester;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * A leader whose Patroni hangs is reset by its watchdog before another member takes over.
- * Runs only with {@code -Dlab.watchdog}, because CPU emulation is slow. The first
- * database host is a virtual machine with a watchdog, set up as in the README. The others
- * remain containers without one.
+ * Checks that when Patroni hangs on the leader, the watchdog resets the host before
+ * another member takes over. Runs only with {@code -Dlab.watchdog}, because CPU emulation
+ * is slow. The first database host is a virtual machine with a watchdog, set up as in the
+ * README. The other hosts are containers without a watchdog.
  */
-// Must come first, or QEMU is installed even when the test is skipped.
+// This condition must come first, or QEMU is installed even when the test is skipped.
 @OnRequest("lab.watchdog")
 @Lab
 @Requires({ Requirement.LAB, Requirement.QEMU })
@@ -36,7 +36,10 @@ class WatchdogIT {
 
 	private static final Path RECORD = Path.of("docs/watchdog.json");
 
-	/** Their TLS health checks every second would saturate the emulated CPU. */
+	/**
+	 * These services run TLS health checks every second, which would saturate the
+	 * emulated CPU.
+	 */
 	private static final String TOO_MUCH = "systemctl stop keepalived pg-ha-etcd-yield.timer";
 
 	private static final String MAIN_PROCESS = "$(systemctl show -P MainPID patroni)";
@@ -45,7 +48,7 @@ class WatchdogIT {
 	private MockMvcTester application;
 
 	@Test
-	void aLeaderWhosePatroniHangsIsResetBeforeAnotherOneLeads() throws IOException {
+	void watchdogResetsAHungLeaderBeforeFailover() throws IOException {
 		RecordedCluster cluster = RecordedCluster.of("debian-13-simple-3");
 		ClusterPlan plan = cluster.plan();
 		Map<String, String> guarded = new HashMap<>(cluster.options());
@@ -89,7 +92,7 @@ class WatchdogIT {
 					.filter((event) -> event.name().equals("WATCHDOG"))
 					.mapToDouble(VirtualMachine.Event::second)
 					.findFirst()
-					.orElseThrow(() -> new AssertionError("not reset; the console said:\n" + machine.console()));
+					.orElseThrow(() -> new AssertionError("The host was not reset. Console output:\n" + machine.console()));
 				assertThat(reset).as("reset before " + led).isLessThan(led);
 				write(reset - frozen, led - frozen, kernel, plan, servers, other);
 				servers.on(other, "until pg-ha-cluster healthy 2>/dev/null; do sleep 2; done")
@@ -119,7 +122,7 @@ class WatchdogIT {
 		});
 	}
 
-	/** Patroni records when it becomes the leader. */
+	/** Returns the time of the promotion, as recorded by Patroni. */
 	private static double whenAnotherLeads(Servers servers, ClusterPlan plan, double frozen) {
 		for (int attempt = 0; attempt < 200; attempt++) {
 			for (Host host : plan.hosts().subList(1, plan.hosts().size())) {
@@ -134,7 +137,7 @@ class WatchdogIT {
 			}
 			Stage.pause(1);
 		}
-		throw new AssertionError("nobody took the lead");
+		throw new AssertionError("No member became the leader");
 	}
 
 	private static void write(double reset, double led, String kernel, ClusterPlan plan, Servers servers,

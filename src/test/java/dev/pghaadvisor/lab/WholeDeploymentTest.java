@@ -10,7 +10,10 @@ import org.junit.jupiter.api.Test;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-/** Also tests host failures and a manual installation of the same files. */
+/**
+ * A deployment test that also covers host failures and a manual installation of the same
+ * files.
+ */
 abstract class WholeDeploymentTest extends DeploymentTest {
 
 	private byte[] prepared;
@@ -31,7 +34,10 @@ abstract class WholeDeploymentTest extends DeploymentTest {
 		}
 	}
 
-	/** Saved for the last step, while only the playbook has changed the servers. */
+	/**
+	 * Saves the settings for the last step, before anything but the playbook has changed
+	 * the servers.
+	 */
 	@Test
 	@Order(35)
 	@UnlessProven
@@ -59,7 +65,8 @@ abstract class WholeDeploymentTest extends DeploymentTest {
 	@DisplayName("Replace a failed host")
 	@UnlessProven
 	void aFailedHostIsReplaced() {
-		// Started early for the last step, so that the two clusters' waits overlap.
+		// Boot the servers for the last step now, so that the two clusters wait in
+		// parallel.
 		this.fresh = Background.start(() -> Servers.boot(plan()));
 		this.byHand = Background.start(() -> installByHand(deployment().on(this.fresh.result())));
 		deployment().replaceHost(plan());
@@ -81,7 +88,7 @@ abstract class WholeDeploymentTest extends DeploymentTest {
 	@Order(90)
 	@DisplayName("Install by hand with `install.sh`, same result")
 	@UnlessProven
-	void aManualInstallationGivesIdenticalServers() {
+	void aManualInstallationProducesIdenticalServers() {
 		Deployment byHand = this.byHand.result();
 		byHand.verify();
 		byHand.writeThrough(plan());

@@ -3,8 +3,8 @@ package dev.pghaadvisor.lab;
 import java.util.Locale;
 
 /**
- * Kinds of work that must not overlap, because one slows the other down. Work of the same
- * kind can run in parallel, and so can all other work.
+ * Kinds of work that must not overlap, because one slows the other down. Tasks of the
+ * same kind can run in parallel. Tasks of neither kind can run at any time.
  */
 enum Work {
 
@@ -21,7 +21,7 @@ enum Work {
 	private int waiting;
 
 	/**
-	 * Work that may throw.
+	 * A task that can throw a checked exception.
 	 *
 	 * @param <T> the result type
 	 * @param <E> the exception type
@@ -32,7 +32,7 @@ enum Work {
 
 	}
 
-	/** Does the work as soon as none of the other kind runs. */
+	/** Runs the task as soon as no task of the other kind is running. */
 	<T, E extends Throwable> T during(Task<T, E> task) throws E {
 		enter();
 		try {
@@ -44,8 +44,8 @@ enum Work {
 	}
 
 	/**
-	 * Uses a plain monitor, because JUnit holds its locks for whole classes. It may also
-	 * replace a waiting thread with a third one.
+	 * Uses a plain monitor, because JUnit holds its locks for whole classes. JUnit might
+	 * also start a third thread to replace one that is waiting.
 	 */
 	private void enter() {
 		long start = System.nanoTime();

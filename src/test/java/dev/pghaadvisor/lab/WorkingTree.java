@@ -9,20 +9,20 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 /**
- * The source tree, without build output and runtime files.
+ * The source tree, excluding build output and runtime files.
  *
- * @param folder the folder with {@code pom.xml}
+ * @param folder the directory that contains {@code pom.xml}
  */
 record WorkingTree(Path folder) {
 
-	/** Stands in for {@code .gitignore} if the sources came without git. */
+	/** Used instead of {@code .gitignore} if the source tree isn't a Git checkout. */
 	private static final Set<String> LEFTOVERS = Set.of(".git", "target", "data");
 
 	static WorkingTree here() {
 		return new WorkingTree(Path.of("").toAbsolutePath());
 	}
 
-	/** Copies the files that a clone would hold if everything were committed. */
+	/** Copies the files that a clone would contain if everything were committed. */
 	void copyTo(Path target) {
 		try {
 			for (Path file : files()) {
@@ -42,7 +42,7 @@ record WorkingTree(Path folder) {
 			.in(this.folder)
 			.run();
 		if (Files.exists(this.folder.resolve(".git")) && !known.failed()) {
-			// git still lists deleted files until the deletion is committed.
+			// Git still lists deleted files until the deletion is committed.
 			return Stream.of(known.text().split("\0")).map(this.folder::resolve).filter(Files::isRegularFile).toList();
 		}
 		try (Stream<Path> all = Files.walk(this.folder)) {

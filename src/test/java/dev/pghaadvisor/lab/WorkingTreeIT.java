@@ -41,7 +41,7 @@ class WorkingTreeIT {
 	}
 
 	@Test
-	void leavesOutWhatGitIgnores() throws IOException {
+	void excludesFilesIgnoredByGit() throws IOException {
 		Files.writeString(this.sources.resolve(".gitignore"), "*.xml\n");
 		Command.of("git", "init", "--quiet").in(this.sources).run().orThrow();
 		new WorkingTree(this.sources).copyTo(this.copy);
@@ -51,7 +51,7 @@ class WorkingTreeIT {
 	}
 
 	@Test
-	void leavesOutWhatIsDeletedButNotYetCommitted() throws IOException {
+	void excludesUncommittedDeletions() throws IOException {
 		Command.of("git", "init", "--quiet").in(this.sources).run().orThrow();
 		Command.of("git", "add", "pom.xml").in(this.sources).run().orThrow();
 		Files.delete(this.sources.resolve("pom.xml"));

@@ -29,7 +29,7 @@ class ClusterPlanTests {
 	private static final Map<String, ?> ELSEWHERE = Map.of("applicationCidrs", List.of("198.51.100.0/24"));
 
 	@Test
-	void applicationsMayHaveTheVirtualIpItself() {
+	void acceptsTheVipAsAnApplicationSubnet() {
 		for (Design design : Design.values()) {
 			ClusterPlan plan = ExamplePlan.of(design, Map.of(), Map.of("applicationCidrs", List.of("192.0.2.100/32")));
 			assertThat(plan.hba()).anyMatch((rule) -> rule.type().equals("hostssl"));
@@ -37,7 +37,7 @@ class ClusterPlanTests {
 	}
 
 	@Test
-	void simpleHostsDoEverythingButHaproxy() {
+	void simpleDesignHostsRunEverythingExceptHaproxy() {
 		ClusterPlan plan = ExamplePlan.of(Design.SIMPLE, Map.of(), Map.of());
 		assertThat(plan.hosts()).hasSize(3)
 			.allSatisfy(
@@ -48,7 +48,7 @@ class ClusterPlanTests {
 	}
 
 	@Test
-	void fullHostsDoOneThingEachAndBalancersHoldTheAddress() {
+	void fullDesignUsesDedicatedHostsWithTheVipOnHaproxy() {
 		ClusterPlan plan = ExamplePlan.of(Design.FULL, Map.of(), Map.of());
 		assertThat(plan.hosts()).extracting((host) -> host.name() + " " + host.roles())
 			.containsExactly("pg1 [POSTGRESQL]", "pg2 [POSTGRESQL]", "pg3 [POSTGRESQL]", "etcd1 [ETCD]", "etcd2 [ETCD]",
@@ -59,11 +59,11 @@ class ClusterPlanTests {
 	}
 
 	/**
-	 * All timers that Patroni accepts: ttl at least 20, retry_timeout at least 3, and
-	 * both retries within the ttl.
+	 * Covers the timeouts that Patroni accepts: ttl is at least 20, retry_timeout is at
+	 * least 3, and both retries fit within the ttl.
 	 */
 	@Test
-	void checksWaitForBusyServersAndStillEndBeforeAnotherHostCanLead() {
+	void healthChecksTimeOutBeforeANewLeaderCanBeElected() {
 		for (int ttl = 20; ttl <= 60; ttl++) {
 			for (int loopWait = 1; loopWait <= ttl - 6; loopWait++) {
 				PatroniTimers patroni = new PatroniTimers(ttl, loopWait, 3, 0);
@@ -86,25 +86,25 @@ class ClusterPlanTests {
 	}
 
 	/**
-	 * After three missed adverts, another HAProxy host takes the VIP and every session
-	 * breaks. Keepalived can stall for a second on busy machines.
+	 * After three missed VRRP advertisements, another HAProxy host takes over the VIP and
+	 * all sessions are dropped. Keepalived can stall for a second on busy machines.
 	 */
 	@Test
-	void aStallOfASecondMovesNoAddress() {
+	void aOneSecondStallDoesNotMoveTheVip() {
 		assertThat(ExamplePlan.of(Design.FULL, Map.of(), Map.of()).keepalived().masterDownInterval()).isGreaterThan(3);
 		assertThat(ExamplePlan.of(Design.SIMPLE, Map.of(), Map.of()).keepalived().masterDownInterval()).isLessThan(1.1);
 	}
 
 	@ParameterizedTest
 	@CsvSource({ "cloud-lb", "external-lb", "multi-host" })
-	void fullShapesWithoutKeepalivedLeadToEveryHaproxyHost(String entry) {
+	void fullShapesWithoutKeepalivedUseEveryHaproxyHostAsAnEndpoint(String entry) {
 		ClusterPlan plan = ExamplePlan.of(Design.FULL, Map.of("entry", entry), Map.of());
 		assertThat(plan.with(Role.KEEPALIVED)).isEmpty();
 		assertThat(plan.write().hosts()).hasSize(2);
 	}
 
 	@Test
-	void aBalancersProbesGetThroughTheFirewallOfTheHostsThatItAsks() {
+	void firewallAllowsLoadBalancerProbesOnTargetHosts() {
 		ClusterPlan azure = ExamplePlan.of(Design.SIMPLE, Map.of("entry", "cloud-lb", "balancer", "azure"), Map.of());
 		assertThat(sources(azure, "pg1", Ports.PATRONI)).contains("168.63.129.16/32").doesNotContain("192.0.2.0/24");
 		assertThat(sources(azure, "pg1", Ports.POSTGRESQL)).doesNotContain("168.63.129.16/32");
@@ -114,7 +114,7 @@ class ClusterPlanTests {
 	}
 
 	@Test
-	void aBalancerWithoutAddressesOfItsOwnProbesFromTheNetworksOfTheApplications() {
+	void probeSourcesDefaultToTheApplicationSubnets() {
 		ClusterPlan aws = ExamplePlan.of(Design.SIMPLE, Map.of("entry", "cloud-lb", "balancer", "aws"),
 				Map.of("applicationCidrs", List.of("198.51.100.0/24")));
 		assertThat(sources(aws, "pg1", Ports.PATRONI)).contains("198.51.100.0/24", "192.0.2.12");
@@ -123,7 +123,7 @@ class ClusterPlanTests {
 	}
 
 	@Test
-	void aBalancerWhoseNetworksAreKnownProbesFromThereAlone() {
+	void allowsProbesOnlyFromLoadBalancerSubnetsIfKnown() {
 		ClusterPlan aws = ExamplePlan.of(Design.SIMPLE, Map.of("entry", "cloud-lb", "balancer", "aws"),
 				Map.of("applicationCidrs", List.of("203.0.113.0/24"), "balancerCidrs", List.of("198.51.100.0/28")));
 		assertThat(sources(aws, "pg1", Ports.PATRONI)).contains("198.51.100.0/28").doesNotContain("203.0.113.0/24");
@@ -136,7 +136,7 @@ class ClusterPlanTests {
 	}
 
 	@Test
-	void networksOfABalancerWithinThoseOfTheApplicationsAreListedOnce() {
+	void loadBalancerSubnetsInsideApplicationSubnetsAreNotRepeated() {
 		ClusterPlan aws = ExamplePlan.of(Design.SIMPLE, Map.of("entry", "cloud-lb", "balancer", "aws"),
 				Map.of("balancerCidrs", List.of("192.0.2.64/28")));
 		assertThat(sources(aws, "pg1", Ports.PATRONI)).contains("192.0.2.64/28").doesNotContain("192.0.2.0/24");
@@ -144,7 +144,7 @@ class ClusterPlanTests {
 	}
 
 	@Test
-	void aBalancerThatPassesPacketsOnHasNoSessionsOfItsOwn() {
+	void passthroughLoadBalancerHasNoAccessToPostgresql() {
 		ClusterPlan gcp = ExamplePlan.of(Design.SIMPLE, Map.of("entry", "cloud-lb", "balancer", "gcp"),
 				Map.of("balancerCidrs", List.of("198.51.100.0/28")));
 		assertThat(sources(gcp, "pg1", Ports.PATRONI)).contains("35.191.0.0/16", "198.51.100.0/28");
@@ -173,14 +173,14 @@ class ClusterPlanTests {
 	}
 
 	@Test
-	void aFootprintOfTheOtherDesignIsRefused() {
+	void rejectsAFootprintForADifferentDesign() {
 		assertThatIllegalArgumentException()
 			.isThrownBy(() -> Shape.of(ExampleAdvice.of(Design.SIMPLE, Map.of("footprint", "full-8"), Map.of())))
 			.withMessage("The footprint full-8 does not belong to the design simple");
 	}
 
 	@Test
-	void anInventoryOfAnotherShapeIsRefused() {
+	void rejectsAnInventoryForADifferentShape() {
 		Shape simple = Shape.of(ExampleAdvice.of(Design.SIMPLE, Map.of(), Map.of()));
 		assertThatIllegalArgumentException()
 			.isThrownBy(
@@ -189,7 +189,7 @@ class ClusterPlanTests {
 	}
 
 	@Test
-	void inTheFullDesignApplicationsReachNothingButHaproxy() {
+	void fullDesignLetsApplicationsReachOnlyHaproxy() {
 		ClusterPlan plan = ExamplePlan.of(Design.FULL, Map.of(), ELSEWHERE);
 		assertThat(plan.hosts()).allSatisfy((host) -> assertThat(plan.inbound(host))
 			.filteredOn((rule) -> rule.sources().contains("198.51.100.0/24"))
@@ -206,7 +206,7 @@ class ClusterPlanTests {
 	}
 
 	@Test
-	void inTheSimpleDesignApplicationsReachPostgresqlAndNothingElse() {
+	void simpleDesignLetsApplicationsReachOnlyPostgresql() {
 		ClusterPlan plan = ExamplePlan.of(Design.SIMPLE, Map.of(), ELSEWHERE);
 		assertThat(sources(plan, "pg1", 5432)).containsExactly("198.51.100.0/24", "192.0.2.12", "192.0.2.13");
 		assertThat(plan.inbound(plan.host("pg1"))).filteredOn((rule) -> rule.sources().contains("198.51.100.0/24"))
@@ -215,7 +215,7 @@ class ClusterPlanTests {
 	}
 
 	@Test
-	void onlySshIsOpenToAnywhereAndSaysSo() {
+	void onlySshIsOpenToAllAndItsRuleSuggestsALimit() {
 		for (Design design : Design.values()) {
 			ClusterPlan plan = ExamplePlan.of(design, Map.of(), Map.of());
 			for (Host host : plan.hosts()) {
@@ -228,13 +228,13 @@ class ClusterPlanTests {
 	}
 
 	@Test
-	void noSourceLiesInsideAnotherOfTheSamePort() {
+	void sourcesForTheSamePortDoNotOverlap() {
 		ClusterPlan plan = ExamplePlan.of(Design.SIMPLE, Map.of(), Map.of());
 		assertThat(sources(plan, "pg1", 5432)).containsExactly("192.0.2.0/24");
 	}
 
 	@Test
-	void everyFlowOfTheMatrixHasOneRowAndAPurpose() {
+	void everyFlowInTheMatrixHasOneRowAndAPurpose() {
 		for (Design design : Design.values()) {
 			ClusterPlan plan = ExamplePlan.of(design, Map.of(), Map.of());
 			assertThat(plan.flows()).doesNotHaveDuplicates()
@@ -261,7 +261,7 @@ class ClusterPlanTests {
 	}
 
 	@Test
-	void inTheFullDesignApplicationsHaveNoLineOfTheirOwn() {
+	void fullDesignOmitsApplicationSubnetsFromPgHba() {
 		assertThat(ExamplePlan.of(Design.FULL, Map.of(), ELSEWHERE).hba()).extracting(HbaRule::line)
 			.contains("hostssl app app 192.0.2.31/32 scram-sha-256", "hostssl app app 192.0.2.32/32 scram-sha-256")
 			.noneMatch((line) -> line.contains("198.51.100."));
@@ -270,14 +270,14 @@ class ClusterPlanTests {
 	}
 
 	@Test
-	void asynchronousModeWaitsForNoStandby() {
+	void asynchronousModeDoesNotWaitForAStandby() {
 		ClusterPlan plan = ExamplePlan.of(Design.SIMPLE,
 				Map.of("synchronous-mode", "off", "primary-start-timeout", "300"), Map.of());
 		assertThat(plan.synchronous()).isEqualTo(new Synchronous(false, 0));
 	}
 
 	@Test
-	void haproxyLeavesSessionsToTheSuperuser() {
+	void haproxyReservesConnectionsForTheSuperuser() {
 		assertThat(ExamplePlan.of(Design.FULL, Map.of(), Map.of()).sessionsPerServer()).isEqualTo(190);
 	}
 

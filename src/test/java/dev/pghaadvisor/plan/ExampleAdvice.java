@@ -19,8 +19,8 @@ import dev.pghaadvisor.rules.RuleBook;
 import dev.pghaadvisor.rules.Settings;
 
 /**
- * Advice for tests that don't depend on rules. Settings that aren't given keep their
- * shipped values.
+ * Advice for tests that don't depend on rules. Unspecified settings keep their default
+ * values.
  */
 public final class ExampleAdvice {
 
@@ -40,7 +40,7 @@ public final class ExampleAdvice {
 	private ExampleAdvice() {
 	}
 
-	/** Short timers and synchronous mode, with the given changes. */
+	/** Returns advice with short timeouts, synchronous mode and the given overrides. */
 	public static Advice of(Design design, Map<String, String> settings, Map<String, String> answers) {
 		Map<String, String> values = new HashMap<>(
 				BOOK.settings(Answers.of(BOOK.questionnaire(), Map.of()), design).asMap());
@@ -55,15 +55,15 @@ public final class ExampleAdvice {
 				new Settings(values, reasons), "0123456789abcdef");
 	}
 
-	/** Advice that blocks. */
+	/** Returns blocked advice, which recommends no design. */
 	public static Advice blocked() {
 		return new Advice(Answers.of(questionnaire(), Map.of()), null, List.of(), List.of(), List.of(), List.of(),
 				new Settings(Map.of(), Map.of()), "0123456789abcdef");
 	}
 
 	/**
-	 * The questions that plans and forecasts read, with the contract's options, and all
-	 * others as they are shipped.
+	 * Returns the bundled questionnaire, with fixed options for the questions that plans
+	 * and forecasts depend on.
 	 */
 	public static Questionnaire questionnaire() {
 		List<Question> questions = new ArrayList<>(List.of(question("workload", "medium", "small", "medium", "large"),

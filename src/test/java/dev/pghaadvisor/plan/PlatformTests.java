@@ -16,7 +16,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-/** Tests for {@link Platform} and the rules that lead to one. */
+/** Tests for {@link Platform} and the rules that select a platform. */
 class PlatformTests {
 
 	private static final RuleBook BOOK = RuleBook.bundled();
@@ -30,10 +30,13 @@ class PlatformTests {
 			.map(Option::id);
 	}
 
-	/** Without its rule an option would quietly get the files of another release. */
+	/**
+	 * Without a matching rule, a platform option would silently produce files for a
+	 * different release.
+	 */
 	@ParameterizedTest
 	@MethodSource("offered")
-	void chosenPlatformGetsItsOwnFilesOrNone(String answer) {
+	void neverGeneratesFilesForADifferentPlatform(String answer) {
 		Advice advice = BOOK.advise(Answers.of(BOOK.questionnaire(), Map.of("platform", answer)));
 		if (advice.design() == null) {
 			assertThat(advice.blockers()).isNotEmpty();
@@ -43,9 +46,12 @@ class PlatformTests {
 		}
 	}
 
-	/** Only modules that use TLS fail with Debian 13's Python. */
+	/**
+	 * In older Ansible versions, only the modules that use TLS fail with Debian 13's
+	 * Python.
+	 */
 	@Test
-	void aNewerAnsibleIsAskedForOnlyWhereItIsNeeded() {
+	void requiresANewerAnsibleOnlyWhereNeeded() {
 		assertThat(Platform.DEBIAN_13.oldestAnsible(true)).isEqualTo("2.16");
 		assertThat(Platform.DEBIAN_13.oldestAnsible(false)).isEqualTo("2.14");
 		assertThat(Platform.DEBIAN_12.oldestAnsible(true)).isEqualTo("2.14");

@@ -22,7 +22,7 @@ import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException
 import static org.assertj.core.api.Assertions.assertThatNoException;
 import static org.junit.jupiter.params.provider.Arguments.argumentSet;
 
-/** Tests for the values that users type. */
+/** Tests for the values that users enter. */
 class ValuesTests {
 
 	private static final String[] HOSTILE = { "", " ", "pg1\n  bind *:1", "pg1\n", "\npg1", "../..", "..", "/",
@@ -42,7 +42,7 @@ class ValuesTests {
 
 	@ParameterizedTest
 	@MethodSource("readers")
-	void hostileTextIsRefusedAndNeverRepeatedAsItWas(Function<String, Object> reader) {
+	void rejectsHostileTextWithoutEchoingItVerbatim(Function<String, Object> reader) {
 		for (String text : HOSTILE) {
 			assertThatIllegalArgumentException().as(Shown.of(text))
 				.isThrownBy(() -> reader.apply(text))
@@ -52,51 +52,51 @@ class ValuesTests {
 
 	@ParameterizedTest
 	@ValueSource(strings = { "main", "a", "shop-2", "a--b", "pg_cluster", "Zabbix", "2shop", "shop.prod" })
-	void clusterNamesAreWhatPatroniAndEtcdTake(String text) {
+	void acceptsClusterNamesValidInPatroniAndEtcd(String text) {
 		assertThat(new ClusterName(text)).hasToString(text);
 	}
 
 	@ParameterizedTest
 	@ValueSource(strings = { "a b", "a/b", "a-", "_a", "..", "a:b" })
-	void otherClusterNamesAreRefused(String text) {
+	void rejectsInvalidClusterNames(String text) {
 		assertThatIllegalArgumentException().isThrownBy(() -> new ClusterName(text))
 			.withMessage("\"" + text + "\" is not a cluster name");
 	}
 
 	@Test
-	void theNameOfTheClusterThatDebiansEtcdKeepsIsTaken() {
+	void rejectsDebiansDefaultEtcdClusterName() {
 		assertThatIllegalArgumentException().isThrownBy(() -> new ClusterName("default"))
 			.withMessageContaining("/var/lib/etcd/default");
 	}
 
 	@Test
-	void clusterNamesHaveFortyCharactersAtMost() {
+	void limitsClusterNamesToFortyCharacters() {
 		assertThatNoException().isThrownBy(() -> new ClusterName("a".repeat(40)));
 		assertThatIllegalArgumentException().isThrownBy(() -> new ClusterName("a".repeat(41)));
 	}
 
 	@ParameterizedTest
 	@ValueSource(strings = { "pg1", "pg_node1", "pg1.example.org", "1pg", "ip-10-0-0-1" })
-	void hostNamesAreWhatPatroniAndEtcdTake(String text) {
+	void acceptsHostNamesValidInPatroniAndEtcd(String text) {
 		assertThat(new HostName(text)).hasToString(text);
 	}
 
 	@ParameterizedTest
 	@ValueSource(strings = { "1", "10.0.0.11", "2024-01-01", "0x1f", "1e3", "pg-", "pg1." })
-	void hostNamesThatYamlTakesForSomethingElseAreRefused(String text) {
+	void rejectsHostNamesThatYamlWouldMisinterpret(String text) {
 		assertThatIllegalArgumentException().isThrownBy(() -> new HostName(text))
 			.withMessage("\"" + text + "\" is not a host name");
 	}
 
 	@Test
-	void hostNamesHaveSixtyThreeCharactersAtMost() {
+	void limitsHostNamesToSixtyThreeCharacters() {
 		assertThatNoException().isThrownBy(() -> new HostName("a".repeat(63)));
 		assertThatIllegalArgumentException().isThrownBy(() -> new HostName("a".repeat(64)));
 	}
 
 	@ParameterizedTest
 	@ValueSource(strings = { "localhost", "all", "etcd", "true", "null", "no" })
-	void hostNamesThatMeanSomethingElseAreRefused(String text) {
+	void rejectsReservedHostNames(String text) {
 		assertThatIllegalArgumentException().isThrownBy(() -> new HostName(text))
 			.withMessageContaining("another meaning");
 	}
@@ -104,20 +104,20 @@ class ValuesTests {
 	@ParameterizedTest
 	@ValueSource(
 			strings = { "192.0.2", "192.0.2.1.1", "192.0.2.256", "192.0.2.01", "0x7f.1.1.1", "192.0.2.-1", "1234" })
-	void addressesInOtherSpellingsAreRefused(String text) {
+	void rejectsNonCanonicalAddresses(String text) {
 		assertThatIllegalArgumentException().isThrownBy(() -> new Ipv4Address(text))
 			.withMessage("\"" + text + "\" is not an IPv4 address");
 	}
 
 	@ParameterizedTest
 	@ValueSource(strings = { "2001:db8::1", "::1", "::", "fe80::1%eth0", "[2001:db8::1]", "::ffff:192.0.2.1" })
-	void addressesOfIpv6AreRefusedByName(String text) {
+	void rejectsIpv6AddressesAsUnsupported(String text) {
 		assertThatIllegalArgumentException().isThrownBy(() -> new Ipv4Address(text))
 			.withMessageContaining("is IPv6, which isn't supported");
 	}
 
 	@Test
-	void networksOfIpv6AreRefusedByName() {
+	void rejectsIpv6NetworksAsUnsupported() {
 		assertThatIllegalArgumentException().isThrownBy(() -> Cidr.parse("2001:db8::/32"))
 			.withMessageContaining("is IPv6, which isn't supported");
 		assertThatIllegalArgumentException().isThrownBy(() -> Vip.parse("2001:db8::1/64"))
@@ -125,32 +125,32 @@ class ValuesTests {
 	}
 
 	@Test
-	void theWholeInternetIsRefused() {
+	void rejectsASubnetCoveringTheWholeInternet() {
 		assertThatIllegalArgumentException().isThrownBy(() -> Cidr.parse("0.0.0.0/0"))
 			.withMessage("\"0.0.0.0/0\" would allow the whole internet");
 	}
 
 	@Test
-	void halfOfTheInternetIsRefused() {
+	void rejectsASubnetCoveringHalfTheInternet() {
 		assertThatIllegalArgumentException().isThrownBy(() -> Cidr.parse("128.0.0.0/1"))
 			.withMessageContaining("out of range");
 	}
 
 	@Test
-	void networksWithHostBitsAreRefusedWithTheNetworkMeant() {
+	void rejectsHostBitsAndSuggestsTheNetworkAddress() {
 		assertThatIllegalArgumentException().isThrownBy(() -> Cidr.parse("192.0.2.5/24"))
 			.withMessage("\"192.0.2.5/24\" has host bits set. The network is 192.0.2.0/24");
 	}
 
 	@ParameterizedTest
 	@ValueSource(strings = { "224.0.0.0/8", "127.0.0.0/8", "0.0.0.0/8" })
-	void networksWithoutHostsAreRefused(String text) {
+	void networksWithoutHostsAreRejected(String text) {
 		assertThatIllegalArgumentException().isThrownBy(() -> Cidr.parse(text))
 			.withMessageContaining("can't be a host network");
 	}
 
 	@Test
-	void networksKnowTheirAddresses() {
+	void computesSubnetMembershipAndBoundaries() {
 		Cidr network = Cidr.parse("192.0.2.0/25");
 		assertThat(network.contains(new Ipv4Address("192.0.2.127"))).isTrue();
 		assertThat(network.contains(new Ipv4Address("192.0.2.128"))).isFalse();
@@ -162,26 +162,26 @@ class ValuesTests {
 
 	@ParameterizedTest
 	@ValueSource(strings = { "192.0.2.0/24", "192.0.2.255/24", "192.0.2.3/30" })
-	void virtualAddressesAtTheEdgeOfTheirSubnetAreRefused(String text) {
+	void rejectsNetworkAndBroadcastAddressesAsVips(String text) {
 		assertThatIllegalArgumentException().isThrownBy(() -> Vip.parse(text))
 			.withMessageContaining("network or broadcast address");
 	}
 
 	@ParameterizedTest
 	@ValueSource(strings = { "192.0.2.100", "192.0.2.100/", "192.0.2.100/024", "192.0.2.100/24/24", "192.0.2.100/33" })
-	void virtualAddressesNeedOnePrefix(String text) {
+	void vipRequiresExactlyOneValidPrefixLength(String text) {
 		assertThatIllegalArgumentException().isThrownBy(() -> Vip.parse(text));
 	}
 
 	@ParameterizedTest
 	@ValueSource(strings = { "eth0", "ens18", "bond0.100", "enp0s31f6", "br-lan_1", "abcdefghijklmno" })
-	void interfaceNamesAreThoseOfTheKernel(String text) {
+	void acceptsValidKernelInterfaceNames(String text) {
 		assertThat(new InterfaceName(text)).hasToString(text);
 	}
 
 	@ParameterizedTest
 	@ValueSource(strings = { "abcdefghijklmnop", "lo", "all", "eth0:1", "0eth" })
-	void otherInterfaceNamesAreRefused(String text) {
+	void rejectsInvalidInterfaceNames(String text) {
 		assertThatIllegalArgumentException().isThrownBy(() -> new InterfaceName(text));
 	}
 
@@ -193,26 +193,26 @@ class ValuesTests {
 
 	@ParameterizedTest
 	@ValueSource(strings = { "user", "select", "table", "all", "end" })
-	void reservedWordsAreNoSqlNames(String text) {
+	void rejectsReservedWordsAsSqlNames(String text) {
 		assertThatIllegalArgumentException().isThrownBy(() -> new SqlName(text))
 			.withMessage("\"" + text + "\" is a reserved SQL word");
 	}
 
 	@ParameterizedTest
 	@ValueSource(strings = { "replication", "sameuser", "samerole", "public", "yes", "no", "off" })
-	void wordsWithAMeaningInPgHbaOrYamlAreNoSqlNames(String text) {
+	void rejectsPgHbaAndYamlKeywordsAsSqlNames(String text) {
 		assertThatIllegalArgumentException().isThrownBy(() -> new SqlName(text));
 	}
 
 	@ParameterizedTest
 	@ValueSource(strings = { "postgres", "template1", "replicator", "rewind_user", "rewind" })
-	void namesThatTheClusterUsesAreRefused(String text) {
+	void rejectsNamesReservedByTheCluster(String text) {
 		assertThatIllegalArgumentException().isThrownBy(() -> new SqlName(text))
 			.withMessageContaining("used by the cluster itself");
 	}
 
 	@Test
-	void namesOfPostgresqlItselfAreRefused() {
+	void rejectsNamesReservedByPostgresql() {
 		assertThatIllegalArgumentException().isThrownBy(() -> new SqlName("pg_monitor")).withMessageContaining("pg_");
 	}
 

@@ -17,7 +17,7 @@ class AnswersTests {
 			"The only one.", List.of(question("first", "b", "c"), question("second", "a", "a")))));
 
 	@Test
-	void missingAnswersTakeTheirDefaults() {
+	void missingAnswersUseTheirDefaults() {
 		Answers answers = Answers.of(QUESTIONNAIRE, Map.of());
 		assertThat(answers.answer("first").source()).isEqualTo(AnswerSource.DEFAULTED);
 		assertThat(answers.option("first")).isEqualTo("b");
@@ -25,7 +25,7 @@ class AnswersTests {
 	}
 
 	@Test
-	void anAnswerInQuotesOrAnotherCaseIsUnderstood() {
+	void ignoresQuotesAndCaseInAnswers() {
 		Question question = question("first", "b", "c");
 		assertThat(List.of("A", "\u201ca\u201d", "a.", " a\u00a0", "\uff41"))
 			.allSatisfy((typed) -> assertThat(question.meant(typed)).isEqualTo("a"));
@@ -37,12 +37,12 @@ class AnswersTests {
 	@CsvSource({ "hosts,3,three", "hosts,5,five", "hosts,8,eight-or-more", "hosts,2,two", "sites,1,one", "rpo,0,zero",
 			"rto,30,30s", "rto,60 s,60s", "availability,99.9 %,99.9", "team,DBA on call,dba-on-call",
 			"team,not sure,not-sure", "hosts,4,4" })
-	void aDigitForAWordAndAnIdWithoutItsDashesOrUnitAreUnderstood(String question, String typed, String meant) {
+	void acceptsDigitsForWordsAndIdsWithoutDashesOrUnits(String question, String typed, String meant) {
 		assertThat(RuleBook.bundled().questionnaire().question(question).meant(typed)).isEqualTo(meant);
 	}
 
 	@Test
-	void nothingIsCalledNearThatIsNot() {
+	void omitsTheSuggestionWithoutACloseMatch() {
 		InvalidAnswersException refused = catchThrowableOfType(InvalidAnswersException.class,
 				() -> Answers.of(QUESTIONNAIRE, Map.of("first", "something else")));
 		assertThat(refused.errors().get(0).message()).isEqualTo("'something else' isn't an option");
@@ -57,7 +57,7 @@ class AnswersTests {
 	}
 
 	@Test
-	void givenAnswersReadBackAsTheSame() {
+	void answersSurviveARoundTrip() {
 		Answers answers = Answers.of(QUESTIONNAIRE, Map.of("second", "b", "first", "a"));
 		assertThat(answers.given()).containsExactly(Map.entry("first", "a"), Map.entry("second", "b"));
 		assertThat(Answers.of(QUESTIONNAIRE, answers.given()).all()).isEqualTo(answers.all());
@@ -65,7 +65,7 @@ class AnswersTests {
 	}
 
 	@Test
-	void reportsAllErrorsWithTheNearestName() {
+	void reportsAllErrorsWithTheClosestMatch() {
 		InvalidAnswersException refused = catchThrowableOfType(InvalidAnswersException.class,
 				() -> Answers.of(QUESTIONNAIRE, Map.of("frist", "a", "second", "d")));
 		assertThat(refused.errors()).extracting(InputError::field).containsExactly("frist", "second");
@@ -74,7 +74,7 @@ class AnswersTests {
 	}
 
 	@Test
-	void hostileNamesAreShownShortAndWithoutControlCharacters() {
+	void truncatesHostileNamesAndRemovesControlCharacters() {
 		InvalidAnswersException refused = catchThrowableOfType(InvalidAnswersException.class,
 				() -> Answers.of(QUESTIONNAIRE, Map.of("x\n\u202e" + "y".repeat(10_000), "a")));
 		assertThat(refused.errors().get(0).field()).startsWith("x??yyy").hasSizeLessThan(70);

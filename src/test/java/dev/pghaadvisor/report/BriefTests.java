@@ -14,7 +14,7 @@ class BriefTests {
 	private static final ReportWriter WRITER = ReportWriters.of(Recommendations.ADVISOR);
 
 	@Test
-	void separatesTheLosingArguments() {
+	void separatesProsFromCons() {
 		Brief brief = brief(Map.of("criticality", "revenue", "failover-errors", "tolerated"));
 		assertThat(brief.pros()).isNotEmpty().allMatch((reason) -> reason.effect().contains("full"));
 		assertThat(brief.cons()).isNotEmpty().allMatch((reason) -> reason.effect().contains("simple"));
@@ -28,7 +28,7 @@ class BriefTests {
 	}
 
 	@Test
-	void openDecisionsAreUnsetTargetsUnsureAnswersAndWorkLeftOver() {
+	void listsUnsetTargetsUnsureAnswersAndRemainingTasksAsOpenDecisions() {
 		Brief brief = brief(Map.of("rpo", "zero", "storage", "not-sure"));
 		assertThat(brief.unconfirmed()).extracting(ReportView.GivenAnswer::id)
 			.containsExactlyInAnyOrder("rto", "availability", "storage");
@@ -44,7 +44,7 @@ class BriefTests {
 	}
 
 	@Test
-	void drawsEveryHostOfEverySituationOnce() {
+	void drawsEachHostOnceInEveryTestCase() {
 		assertThat(Recommendations.ADVISOR.ruleBook().situations()).isNotEmpty().allSatisfy((situation) -> {
 			Brief brief = brief(situation.answers());
 			Drawing drawing = brief.drawing();

@@ -18,7 +18,7 @@ class ChangesTests {
 	private final ReportWriter writer = ReportWriters.of(this.advisor);
 
 	@Test
-	void oneCircumstanceOrOneDemandByOneStepComesBeforeLargerChanges() {
+	void listsSmallSingleAnswerChangesFirst() {
 		List<ReportView.Change> changes = view(Map.of()).changes();
 		List<Boolean> near = changes.stream().map(ReportView.Change::near).toList();
 		assertThat(near).contains(true, false).isSortedAccordingTo((one, other) -> Boolean.compare(other, one));
@@ -29,13 +29,13 @@ class ChangesTests {
 	}
 
 	@Test
-	void pairsOfAnswersAreNearWhereNothingIsNearer() {
+	void twoAnswerChangesAreNearIfNoSmallerChangeExists() {
 		assertThat(view(Map.of("hosts", "two", "host-failures", "two")).changes()).isNotEmpty()
 			.allMatch((change) -> Boolean.TRUE.equals(change.near()));
 	}
 
 	@Test
-	void aWishThatIsNotKeptComesFirstWithBothNumbers() {
+	void listsAMissedTargetFirstWithTheLimitAndTheForecast() {
 		ReportView.Notice first = view(Map.of("rto", "30s", "storage", "hdd")).warnings().get(0);
 		assertThat(first.missed()).isTrue();
 		assertThat(first.message()).contains("Your limit is 30 s").containsPattern("for \\d+[.]\\d s");

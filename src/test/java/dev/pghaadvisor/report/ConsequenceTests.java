@@ -30,7 +30,7 @@ class ConsequenceTests {
 	private final ReportWriter writer = ReportWriters.of(this.advisor);
 
 	@Test
-	void anAnswerThatFlipsTheDesignSaysWhatComesWithIt() {
+	void listsTheEffectsOfADesignChange() {
 		Consequence consequence = consequence(Recommendations.MONITORING, "availability", "99.99");
 		assertThat(consequence.asked()).isEqualTo("What availability have you promised? “99.99%” instead of “99.9%”");
 		assertThat(consequence.effect()).isEqualTo("gave the full design instead of the simple one.");
@@ -49,7 +49,7 @@ class ConsequenceTests {
 	}
 
 	@Test
-	void theWayBackSaysTheOpposite() {
+	void revertingAnAnswerReportsTheOppositeEffects() {
 		Map<String, String> full = Map.of("criticality", "internal", "failover-errors", "tolerated", "availability",
 				"99.99");
 		Consequence back = of(full, Recommendations.MONITORING);
@@ -58,14 +58,14 @@ class ConsequenceTests {
 	}
 
 	@Test
-	void anAnswerThatChangesNothingSaysSo() {
+	void reportsThatAnAnswerChangesNothing() {
 		Consequence consequence = consequence(Map.of(), "drivers", "single-host");
 		assertThat(consequence.effect()).isEqualTo("changed nothing.");
 		assertThat(consequence.details()).isEmpty();
 	}
 
 	@Test
-	void oneOrTwoSettingsAreNamedAndMoreAreCountedAndListed() {
+	void summarisesMoreThanTwoChangedSettingsAsACount() {
 		assertThat(consequence(Map.of(), "rto", "minutes").parts()).containsExactly("primary-start-timeout 60 → 300");
 		Consequence five = consequence(Map.of(), "rto", "30s");
 		assertThat(five.effect()).isEqualTo("kept the simple design.");
@@ -77,7 +77,7 @@ class ConsequenceTests {
 
 	@ParameterizedTest
 	@ValueSource(strings = { "five", "three" })
-	void fewerHostsSayThatEtcdSharesTheDatabasesHosts(String hosts) {
+	void reportsThatEtcdMovesToTheDatabaseHosts(String hosts) {
 		Map<String, String> eight = Map.of("availability", "99.99");
 		Map<String, String> fewer = new HashMap<>(eight);
 		fewer.put("hosts", hosts);
@@ -86,12 +86,12 @@ class ConsequenceTests {
 	}
 
 	@Test
-	void nothingIsSaidOfEtcdWhereItStays() {
+	void omitsEtcdIfItsPlacementIsUnchanged() {
 		assertThat(consequence(Map.of(), "rto", "30s").parts().toString()).doesNotContain("etcd");
 	}
 
 	@Test
-	void anAnswerThatRulesEveryDesignOutSaysWhy() {
+	void explainsWhyAnAnswerRulesOutEveryDesign() {
 		Consequence consequence = consequence(Map.of(), "hosts", "two");
 		assertThat(consequence.asked()).isEqualTo("How many hosts can you use? “Two” instead of “As needed”");
 		assertThat(consequence.effect())
@@ -99,7 +99,7 @@ class ConsequenceTests {
 	}
 
 	@Test
-	void anAnswerThatMakesADesignPossibleAgainNamesIt() {
+	void showsTheDesignThatAnAnswerUnblocks() {
 		assertThat(consequence(Map.of("hosts", "two"), "hosts", "three").effect())
 			.isEqualTo("made a design possible again: the simple one, 3 hosts.");
 		assertThat(of(Map.of("hosts", "two"), Map.of("availability", "99.99")).effect())
@@ -107,7 +107,7 @@ class ConsequenceTests {
 	}
 
 	@Test
-	void saysWhenAdviceStaysBlocked() {
+	void reportsWhenAdviceStaysBlocked() {
 		assertThat(consequence(Map.of("hosts", "two"), "storage", "nvme").effect())
 			.isEqualTo("changed nothing: still no design fits.");
 		Consequence other = consequence(Map.of("hosts", "two", "host-failures", "two"), "hosts", "three");
@@ -117,7 +117,7 @@ class ConsequenceTests {
 	}
 
 	@Test
-	void anotherEntryPointIsNamed() {
+	void reportsAChangedEntryPoint() {
 		assertThat(consequence(Map.of(), "network", "aws").parts()).containsExactly("no Keepalived",
 				"clients connect through the cloud's load balancer", "write outage at worst 38.6 → 46.5\u00a0s",
 				"1 new reason", "3 new warnings");
@@ -131,7 +131,7 @@ class ConsequenceTests {
 	}
 
 	@Test
-	void twoAnswersAreNamedAndMoreAreCounted() {
+	void summarisesMoreThanTwoChangedAnswersAsACount() {
 		assertThat(of(Map.of(), Map.of("rto", "30s", "storage", "nvme")).asked())
 			.isEqualTo("How long can writes be down after a host fails? “30 seconds” instead of “60 seconds” and "
 					+ "What storage do the database hosts have? “NVMe” instead of “SSD”");
@@ -139,7 +139,7 @@ class ConsequenceTests {
 	}
 
 	@Test
-	void thereIsNoneWithoutAnotherAnswer() {
+	void isEmptyIfNoAnswerChanged() {
 		assertThat(this.writer.consequence(Recommendations.full(), Recommendations.full())).isEmpty();
 	}
 
@@ -155,7 +155,7 @@ class ConsequenceTests {
 	}
 
 	@Test
-	void noSentenceNamesASettingThatOnlyTheRulesKnow() {
+	void neverMentionsInternalRuleSettings() {
 		List<Map<String, String>> starts = List.of(Map.of("criticality", "revenue", "workload", "small"),
 				Recommendations.SHOP);
 		String files = Stream.of(Recommendations.simple(), Recommendations.full())

@@ -13,7 +13,7 @@ class DecisionRecordTests {
 	private static final ReportWriter WRITER = ReportWriters.of(Recommendations.ADVISOR);
 
 	@Test
-	void itSaysWhatWasDecidedWhatWasRejectedAndWhenToThinkAgain() {
+	void recordsTheDecisionRejectedOptionsAndWhenToRevisit() {
 		String record = record(
 				WRITER.view(Recommendations.ADVISOR.consult(Map.of("criticality", "internal"), Map.of())));
 		assertThat(record).containsSubsequence("# High availability for PostgreSQL\n", "Internal tool", "## Decision",
@@ -22,7 +22,7 @@ class DecisionRecordTests {
 	}
 
 	@Test
-	void theDecisionSaysWhatItOutweighsAndNothingThatSpeaksAgainstIt() {
+	void statesTheTradeOffAndListsCounterargumentsSeparately() {
 		assertThat(record(WRITER.view(Recommendations.simple()))).contains("This outweighs the");
 		String record = record(WRITER.view(Recommendations.ADVISOR.consult(
 				Map.of("criticality", "internal", "failover-errors", "tolerated", "read-scaling", "planned"),
@@ -33,7 +33,7 @@ class DecisionRecordTests {
 	}
 
 	@Test
-	void defaultsAreNoContextAndWhatIsBlockedRejectsNothing() {
+	void omitsDefaultAnswersAndHasNoRejectedSectionWhenBlocked() {
 		assertThat(record(WRITER.view(Recommendations.ADVISOR.consult(Map.of(), Map.of()))))
 			.contains("All answers are the defaults");
 		assertThat(record(WRITER.view(Recommendations.blocked()))).contains("promote by hand")

@@ -27,14 +27,14 @@ class DocumentsTests {
 
 	@ParameterizedTest
 	@ValueSource(strings = { "simple", "full", "blocked" })
-	void markdownIsAsReviewed(String name) throws IOException {
+	void markdownMatchesTheApprovedFile(String name) throws IOException {
 		ReportView view = WRITER.view(switch (name) {
 			case "simple" -> Recommendations.simple();
 			case "full" -> Recommendations.full();
 			default -> Recommendations.blocked();
 		});
-		// Any rule edit changes the version. The text below changes only if that rule
-		// fires here.
+		// Any rule edit changes the version. The text below changes only if the edited
+		// rule fires here.
 		String text = text(this.documents.markdown(view)).replace(view.rulesVersion(), "RULES");
 		Path golden = GOLDENS.resolve(name + ".md");
 		if (System.getProperty("goldens", "").equals("update")) {
@@ -54,27 +54,27 @@ class DocumentsTests {
 
 	/** Browsers don't print backgrounds by default, and the legend depends on them. */
 	@Test
-	void thePageDrawsItsChartAsThePagesOfTheSiteDo() {
+	void theHtmlReportUsesTheSameChartStylesAsTheSite() {
 		assertThat(text(this.documents.html(WRITER.view(Recommendations.simple()))))
 			.contains("print-color-adjust: exact", "fit-content(5.5rem)")
 			.contains("<h1>High availability for PostgreSQL</h1>");
 	}
 
 	@Test
-	void equalInputMakesEqualBytes() {
+	void identicalInputProducesIdenticalBytes() {
 		assertThat(this.documents.html(WRITER.view(Recommendations.full())))
 			.isEqualTo(new Documents(ReportWriters.PAGES).html(WRITER.view(Recommendations.full())));
 	}
 
 	@Test
-	void thePageNeedsNothingFromElsewhere() {
+	void theHtmlReportIsSelfContained() {
 		String page = text(this.documents.html(WRITER.view(Recommendations.full())));
 		assertThat(page).doesNotContain("<script", "<link", "src=", "@import", "url(", "style=\"");
 		assertThat(page).contains("<figure class=\"drawing\">", "<svg", "<figcaption>");
 	}
 
 	@Test
-	void theSecondThingAfterTheDrawingIsThatTrafficIsNotEncryptedWhereItIsNot() {
+	void listsTheUnencryptedTrafficWarningFirst() {
 		ReportView plain = WRITER.view(Recommendations.ADVISOR.consult(Map.of("encryption", "plain"), Map.of()));
 		assertThat(plain.warnings().get(0).message()).contains("isn't encrypted");
 		assertThat(WRITER.view(Recommendations.simple()).warnings()).extracting("message")
@@ -82,7 +82,7 @@ class DocumentsTests {
 	}
 
 	@Test
-	void wordsFromRuleFilesCannotBecomeMarkup() {
+	void escapesTextFromRuleFiles() {
 		ReportView view = hostile(WRITER.view(Recommendations.simple()));
 		assertThat(text(this.documents.html(view))).contains("&lt;script&gt;alert(").doesNotContain("<script>");
 		assertThat(text(this.documents.markdown(view)))
@@ -90,7 +90,7 @@ class DocumentsTests {
 	}
 
 	@Test
-	void blockedAnswersHaveNoDrawingNoMachinesAndNoForecast() {
+	void blockedAdviceHasNoDiagramHostsOrForecast() {
 		ReportView view = WRITER.view(Recommendations.blocked());
 		assertThat(view.design()).isNull();
 		assertThat(view.blockers()).isNotEmpty();

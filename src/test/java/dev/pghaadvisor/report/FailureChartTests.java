@@ -7,13 +7,13 @@ import org.junit.jupiter.api.Test;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-/** Tests for {@link FailureChart}: an axis of 40 seconds. */
+/** Tests for {@link FailureChart}, using a 40-second axis. */
 class FailureChartTests {
 
 	private static final String POWEROFF = "leader_poweroff";
 
 	@Test
-	void aBandLiesWhereItsSecondsAre() {
+	void positionsBandsOnTheTimeAxis() {
 		FailureChart.Band band = failures(outage(POWEROFF, 10, 20, 40, false)).rows().get(0).bands().get(0);
 		assertThat(List.of(band.x(), band.expected(), band.width(), band.most())).containsExactly("25.00%", "50.00%",
 				"75.00%", "40.0 s");
@@ -22,7 +22,7 @@ class FailureChartTests {
 	}
 
 	@Test
-	void manualRepairsHaveNoEndAndNoRuns() {
+	void manualRepairsHaveNoEndTimeAndNoRuns() {
 		FailureChart.Band band = failures(outage("disk_full", 1, 2, 3, true)).rows().get(0).bands().get(0);
 		assertThat(band.most()).isEqualTo("until fixed");
 		assertThat(band.width()).isEqualTo("100%");
@@ -39,7 +39,7 @@ class FailureChartTests {
 	}
 
 	@Test
-	void theRunInTheMiddleTellsWhatClientsMetSecondBySecond() {
+	void buildsTheClientTimelineFromTheMedianRun() {
 		FailureChart.Row row = failures(outage(POWEROFF, 10, 20, 40, false)).rows().get(0);
 		assertThat(row.bands().get(0).lanes()).singleElement().satisfies((lane) -> {
 			assertThat(lane.client()).isEqualTo("New connections");
@@ -50,7 +50,7 @@ class FailureChartTests {
 	}
 
 	@Test
-	void withoutARecordingWhatClientsMeetIsComputedAndCalledSo() {
+	void labelsTheClientTimelineAsComputedWithoutARecording() {
 		List<FailureChart.Row> rows = ReportWriters.of(Recommendations.ADVISOR)
 			.view(Recommendations.full())
 			.failures()

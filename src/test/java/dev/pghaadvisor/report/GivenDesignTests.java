@@ -13,7 +13,10 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-/** Reports about a design that hosts or a running cluster decided, not the rules. */
+/**
+ * Tests reports where the design is determined by the entered hosts or a running cluster
+ * instead of the rules.
+ */
 class GivenDesignTests {
 
 	private static final ReportWriter WRITER = ReportWriters.of(Recommendations.ADVISOR);
@@ -27,7 +30,7 @@ class GivenDesignTests {
 			criticality  | internal      | full-8   | recommend the simple design on
 			hosts        | two           | simple-3 | find no design for these answers.
 			""")
-	void aRunningClusterKeepsItsDesignAndLearnsTodaysAdvice(String question, String option, String size,
+	void keepsARunningClustersDesignAndShowsTheCurrentAdvice(String question, String option, String size,
 			String advised) {
 		Recommendation recommendation = Recommendations.ADVISOR.consult(Map.of(question, option), Map.of("size", size));
 		ReportView view = WRITER.view(recommendation);
@@ -43,7 +46,7 @@ class GivenDesignTests {
 	}
 
 	@Test
-	void hostsThatDecideTheDesignAreNamedWithWhatTheAnswersNeed() {
+	void explainsWhenTheHostCountOverridesTheRecommendedDesign() {
 		List<Map<String, String>> hosts = IntStream.rangeClosed(1, 5)
 			.mapToObj((host) -> Map.of("name", "db" + host, "address", "192.0.2." + host))
 			.toList();
@@ -56,7 +59,7 @@ class GivenDesignTests {
 	}
 
 	@Test
-	void adviceThatNothingElseDecidesIsNotCalledKept() {
+	void doesNotLabelARuleBasedDesignAsKept() {
 		ReportView view = WRITER.view(Recommendations.ADVISOR.consult(Map.of(), Map.of("size", "simple-3")));
 		assertThat(view.headline()).isEqualTo("Build the simple design: 3 hosts");
 		assertThat(view.advised()).isEmpty();

@@ -14,7 +14,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-/** Tests for {@link KeyResults}: what the first screen says. */
+/** Tests for {@link KeyResults}, the summary on the first screen. */
 class KeyResultsTests {
 
 	private static final ReportWriter WRITER = ReportWriters.of(Recommendations.ADVISOR);
@@ -39,14 +39,14 @@ class KeyResultsTests {
 	}
 
 	@Test
-	void warnsOfSharedHardwareIfItIsUnknown() {
+	void warnsAboutSharedHardwareIfFailureDomainsAreUnknown() {
 		assertThat(wishes(Map.of())).anyMatch((wish) -> wish.endsWith("% if hosts share hardware."));
 		assertThat(wishes(Map.of("failure-domains", "separate"))).noneMatch((wish) -> wish.contains("share"));
 		assertThat(wishes(Map.of("availability", "best-effort"))).noneMatch((wish) -> wish.contains("share"));
 	}
 
 	@Test
-	void anAverageYearComesWithHowManyYearsAreWorse() {
+	void showsAverageDowntimeWithTheShareOfWorseYears() {
 		assertThat(view(Map.of()).availability().verdict()).contains("on average", "of 100 years, a single event");
 		assertThat(view(Map.of("team", "dba-on-call")).availability().verdict()).contains("on average")
 			.doesNotContain("of 100 years");
@@ -60,12 +60,12 @@ class KeyResultsTests {
 	@CsvSource({ "read-scaling, now, A hard requirement decides it.",
 			"drivers, multi-host, A rule decides it: the simple design is enough.",
 			"criticality, lab, A clear result: 4 to 0 points for the simple design." })
-	void marginFollowsFromTheRulesThatFired(String question, String option, String margin) {
+	void derivesTheMarginFromTheRulesThatFired(String question, String option, String margin) {
 		assertThat(view(Map.of(question, option)).margin()).isEqualTo(margin);
 	}
 
 	@Test
-	void theVerdictNamesTheDowntimeThatItOutweighs() {
+	void theVerdictStatesTheDowntimeTradeOff() {
 		assertThat(view(Map.of()).why())
 			.endsWith(" This outweighs the 2 h of downtime a year that the full design would save by our assumptions.");
 		assertThat(view(Map.of("team", "dba-on-call")).why()).contains("outweighs the 2 min of downtime");
@@ -74,7 +74,10 @@ class KeyResultsTests {
 			.contains("outweighs the 10 h of downtime");
 	}
 
-	/** A size with as many hosts and less downtime would contradict the verdict. */
+	/**
+	 * A size option with the same number of hosts and less downtime would contradict the
+	 * verdict.
+	 */
 	@Test
 	void noVerdictContradictsItsTableOfSizes() {
 		Pairwise.of(Recommendations.ADVISOR.ruleBook().questionnaire())
@@ -95,7 +98,7 @@ class KeyResultsTests {
 					.isNotEmpty()
 					.matches((why) -> !contradicted || why.contains("This outweighs"));
 				assertThat(contradicted && recommended.shape().design() == Design.FULL)
-					.as("%s: the sentence names HAProxy", recommendation.given())
+					.as("%s: the sentence mentions HAProxy", recommendation.given())
 					.isFalse();
 			});
 	}
@@ -115,7 +118,7 @@ class KeyResultsTests {
 	}
 
 	@Test
-	void theOutageSaysWhatItLeavesOut() {
+	void theOutageFigureListsItsExclusions() {
 		assertThat(view(Map.of("read-scaling", "now")).tiles().get(0).wish()).contains("WAL replay",
 				"8 s for connection pools", "replicas can add 30 s");
 		assertThat(view(Map.of("read-scaling", "now")).tiles().get(0).kept()).isNull();
@@ -123,7 +126,7 @@ class KeyResultsTests {
 	}
 
 	@Test
-	void strictModeOnTwoHostsPromisesNoFailoverTime() {
+	void strictModeOnTwoHostsDoesNotPromiseAFailoverTime() {
 		assertThat(view(Map.of("rpo", "zero", "without-standby", "stop", "hosts", "two-and-witness")).tiles().get(0))
 			.extracting(ReportView.Tile::value, ReportView.Tile::kept)
 			.containsExactly("until the host is back", false);

@@ -12,11 +12,11 @@ import org.junit.jupiter.api.Test;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-/** Tests how reports show measurements, with invented numbers. */
+/** Tests how reports show measurements, using made-up numbers. */
 class MeasuredReportsTests {
 
 	@Test
-	void aReportSaysWhatWasMeasuredBesideWhatIsForecast() throws IOException {
+	void showsMeasurementsNextToForecasts() throws IOException {
 		Evidence evidence = Recommendations.evidence(Recommendations.RECORDED);
 		Advisor advisor = Recommendations.advisor(evidence);
 		ReportWriter writer = ReportWriters.of(advisor);
@@ -33,7 +33,7 @@ class MeasuredReportsTests {
 	}
 
 	@Test
-	void nothingIsSaidWithoutEvidence() {
+	void omitsMeasurementsWithoutEvidence() {
 		ReportWriter writer = ReportWriters.of(Recommendations.ADVISOR);
 		ReportView view = writer.view(Recommendations.simple());
 		assertThat(view.sides()).allSatisfy((side) -> assertThat(side.measured()).isEmpty());

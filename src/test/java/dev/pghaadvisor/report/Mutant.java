@@ -18,7 +18,8 @@ import org.yaml.snakeyaml.Yaml;
 import org.yaml.snakeyaml.constructor.SafeConstructor;
 
 /**
- * The shipped rule folder with a random edit, valid or not, such as a company might make.
+ * A copy of the shipped rules folder with a random, possibly invalid edit that simulates
+ * a company's customisation.
  */
 final class Mutant {
 
@@ -191,7 +192,7 @@ final class Mutant {
 		}
 	}
 
-	/** A custom question and a rule that uses it. */
+	/** Adds a custom question and a rule that uses it. */
 	private void add(Map<String, Object> like) {
 		did("add question like " + like.get("id") + " and a rule");
 		Map<String, Object> question = new LinkedHashMap<>(like);

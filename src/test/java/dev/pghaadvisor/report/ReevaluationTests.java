@@ -35,7 +35,7 @@ class ReevaluationTests {
 	private final SortedMap<String, byte[]> files = files(this.recommendation);
 
 	@Test
-	void aReportOfTodayHasNoDifference() {
+	void aCurrentReportHasNoDifferences() {
 		Reevaluation today = this.writer.today(earlier(Recommendations.MONITORING, null, this.files));
 		assertThat(today.notes()).isEmpty();
 		assertThat(today.differences()).isEmpty();
@@ -59,7 +59,7 @@ class ReevaluationTests {
 	}
 
 	@Test
-	void filesThatWouldHaveOtherBytesAreNamed() {
+	void listsFilesThatWouldChange() {
 		SortedMap<String, byte[]> other = files(Recommendations.full());
 		Reevaluation today = this.writer.today(earlier(Recommendations.MONITORING, null, other));
 		assertThat(today.differences())
@@ -70,7 +70,7 @@ class ReevaluationTests {
 	}
 
 	@Test
-	void answersThatAreNoLongerUnderstoodAreNamedAndFilesNotCompared() {
+	void listsObsoleteAnswersAndSkipsTheFileComparison() {
 		Reevaluation today = this.writer.today(earlier(Map.of("criticality", "internal", "failover-errors", "tolerated",
 				"colour", "blue", "workload", "gigantic"), null, this.files));
 		assertThat(today.notes()).containsExactlyInAnyOrder("The question \"colour\" is no longer asked.",
@@ -80,7 +80,7 @@ class ReevaluationTests {
 	}
 
 	@Test
-	void anInventoryThatNoLongerFitsIsReplacedByExamples() {
+	void replacesAnIncompatibleInventoryWithExampleValues() {
 		Reevaluation today = this.writer.today(earlier(Recommendations.MONITORING,
 				Map.of("hosts", List.of(Map.of("name", "pg1", "address", "192.0.2.11"))), this.files));
 		assertThat(today.notes())

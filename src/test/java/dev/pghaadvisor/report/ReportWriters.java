@@ -5,7 +5,7 @@ import org.thymeleaf.ITemplateEngine;
 import org.thymeleaf.spring6.SpringTemplateEngine;
 import org.thymeleaf.templateresolver.ClassLoaderTemplateResolver;
 
-/** Report writers for tests that start no application. */
+/** Report writers for tests that don't start the application. */
 public final class ReportWriters {
 
 	/** Renders pages in English, as Spring Boot's engine does. */

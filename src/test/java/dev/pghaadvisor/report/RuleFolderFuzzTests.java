@@ -37,10 +37,10 @@ import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 
 /**
- * Changes the shipped rule folder at random. Each folder must work for all answers or be
- * rejected at startup. A rejection names a file and line, or the answers that trigger the
- * problem. {@code -Drules.fuzz=5000} sets the number of folders, and {@code
- * -Drules.fuzz.seed=7} sets the first seed.
+ * Makes random changes to the shipped rules folder. Each modified folder must either work
+ * for all answers or be rejected at startup. The error must identify the file and line,
+ * or the answers that trigger the problem. {@code -Drules.fuzz=5000} sets the number of
+ * folders, and {@code -Drules.fuzz.seed=7} sets the first seed.
  */
 class RuleFolderFuzzTests {
 
@@ -48,7 +48,10 @@ class RuleFolderFuzzTests {
 
 	private static final long SEED = Long.getLong("rules.fuzz.seed", 20_260);
 
-	/** Location of a problem: a line, two rules by their names, or the answers. */
+	/**
+	 * Matches the location of a problem, given as a line number, two rule names or a set
+	 * of answers.
+	 */
 	private static final String PLACE = "(?s)[a-z]+\\.yaml:[0-9]+:[0-9]+: .+|[a-z]+\\.yaml: Rule '.+' in [a-z]+\\.yaml .+"
 			+ "|With .+: .+";
 
@@ -56,7 +59,7 @@ class RuleFolderFuzzTests {
 	Path folder;
 
 	@Test
-	void aChangedFolderIsRefusedAtTheStartOrServesEveryAnswer() throws IOException {
+	void aModifiedFolderIsRejectedAtStartupOrHandlesEveryAnswer() throws IOException {
 		int refused = 0;
 		int served = 0;
 		for (int index = 0; index < FOLDERS; index++) {
@@ -81,14 +84,14 @@ class RuleFolderFuzzTests {
 	}
 
 	@Test
-	void theShippedFolderServesEveryAnswer() throws Exception {
+	void theShippedFolderHandlesEveryAnswer() throws Exception {
 		RuleBook book = RuleBook.load(Path.of("rules"), SupportedChoices.ALL);
 		Rehearsal.of(book);
 		serve(book, 1);
 	}
 
 	@Test
-	void theApplicationServesAFolderThatACompanyChanged() throws Exception {
+	void theApplicationWorksWithACustomisedFolder() throws Exception {
 		Path rules = this.folder.resolve("own");
 		Files.createDirectory(rules);
 		for (long seed = SEED; !accepted(new Mutant(seed), rules); seed++) {
@@ -129,8 +132,8 @@ class RuleFolderFuzzTests {
 	}
 
 	/**
-	 * Users hit this error before folders were compared, which shows that the test can
-	 * detect it.
+	 * Shows that the fuzz test can detect a real error, which users hit before the folder
+	 * comparison was added.
 	 */
 	@Test
 	void uncheckedOptionBreaksAnAnswer() throws Exception {
@@ -153,7 +156,8 @@ class RuleFolderFuzzTests {
 	}
 
 	/**
-	 * All or some of these: defaults, presets, each option once, and many random answers.
+	 * Tests the defaults, the presets, each option and many random answer sets, or a
+	 * sample of them.
 	 */
 	private static void serve(RuleBook book, int step) {
 		Advisor advisor = new Advisor(book, Measurements.of(Map.of()));

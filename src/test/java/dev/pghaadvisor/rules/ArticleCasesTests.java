@@ -22,7 +22,7 @@ class ArticleCasesTests {
 	@ParameterizedTest
 	@CsvSource({ "lab, SIMPLE", "monitoring, SIMPLE", "internal-tool, SIMPLE", "business, FULL", "shop, FULL",
 			"payments, FULL" })
-	void presetsGetTheDesignThatTheArticleGivesThem(String id, Design design) {
+	void presetsProduceTheDesignsRecommendedInTheArticle(String id, Design design) {
 		Preset preset = BOOK.presets().stream().filter((one) -> one.id().equals(id)).findFirst().orElseThrow();
 		assertThat(advise(preset.answers()).design()).isEqualTo(design);
 	}
@@ -30,14 +30,14 @@ class ArticleCasesTests {
 	@ParameterizedTest
 	@CsvSource({ "criticality, mission-critical", "availability, 99.99", "availability, 99.999",
 			"failover-errors, not-tolerated", "read-scaling, now", "routing, advanced" })
-	void oneStrictDemandMakesEvenALabFull(String question, String option) {
+	void oneStrictRequirementSelectsTheFullDesignEvenForALab(String question, String option) {
 		Preset lab = BOOK.presets().get(0);
 		Answers answers = Answers.of(BOOK.questionnaire(), lab.answers())
 			.with(Map.of(question, option, "team", "dba-on-call"));
 		assertThat(BOOK.advise(answers).design()).isEqualTo(Design.FULL);
 	}
 
-	/** The article's central case is about people who have three nodes. */
+	/** The article's main case is a three-node setup. */
 	@ParameterizedTest
 	@CsvSource({ "criticality, revenue", "criticality, mission-critical", "availability, 99.95", "availability, 99.99",
 			"availability, 99.999", "read-scaling, now", "routing, advanced" })
@@ -52,7 +52,7 @@ class ArticleCasesTests {
 	}
 
 	@Test
-	void aBetterTeamNeverGetsTheLesserDesign() {
+	void aMoreExperiencedTeamNeverDowngradesTheDesign() {
 		List<String> teams = List.of("none", "generalist", "dba-on-call");
 		for (Map<String, String> answers : Pairwise.of(BOOK.questionnaire())) {
 			assertThat(teams.stream().map((team) -> {
@@ -64,7 +64,7 @@ class ArticleCasesTests {
 	}
 
 	@Test
-	void twoLossesAtOncePartQuorumAndDataWithOrWithoutRouters() {
+	void toleratingTwoFailuresPutsEtcdOnDedicatedHostsInBothDesigns() {
 		assertThat(advise(Map.of("host-failures", "two")).settings().asMap()).containsEntry("footprint", "simple-6");
 		assertThat(advise(Map.of("host-failures", "two", "read-scaling", "now")).settings().asMap())
 			.containsEntry("footprint", "full-8");
@@ -87,7 +87,7 @@ class ArticleCasesTests {
 	}
 
 	@Test
-	void twoHostsAreBlockedForWantOfAQuorumAndHaveNoSettings() {
+	void twoHostsAreBlockedForLackOfQuorumAndHaveNoSettings() {
 		Advice advice = advise(Map.of("hosts", "two"));
 		assertThat(advice.design()).isNull();
 		assertThat(advice.settings().asMap()).isEmpty();
@@ -101,7 +101,7 @@ class ArticleCasesTests {
 	}
 
 	@Test
-	void twoFailuresWithoutLossTakeTwoSynchronousStandbysAndWarnOfLatency() {
+	void zeroLossWithTwoFailuresUsesTwoSynchronousStandbysAndWarnsAboutLatency() {
 		Advice advice = advise(Map.of("host-failures", "two", "rpo", "zero"));
 		assertThat(number(advice.settings(), "synchronous-node-count")).isEqualTo(2);
 		assertThat(advice.warnings()).extracting(Finding::rule)
@@ -109,7 +109,7 @@ class ArticleCasesTests {
 	}
 
 	@Test
-	void twoSitesAreNotBlockedButGetNoPromise() {
+	void twoSitesAreAllowedWithAFailoverWarning() {
 		Advice advice = advise(Map.of("sites", "two", "rpo", "minutes"));
 		assertThat(advice.design()).isNotNull();
 		Finding warning = advice.warnings()
@@ -121,7 +121,7 @@ class ArticleCasesTests {
 	}
 
 	@Test
-	void sharedHardwareWarnsLoudly() {
+	void sharedHardwareTriggersAProminentWarning() {
 		assertThat(advise(Map.of("failure-domains", "shared")).warnings()).extracting(Finding::message)
 			.anySatisfy((message) -> assertThat(message).contains("can fail together"));
 	}
@@ -131,7 +131,7 @@ class ArticleCasesTests {
 			"san, heavy, one, same-l2, 30", "hdd, low, one, same-l2, 30", "ssd, low, two, same-l2, 30",
 			"ssd, low, three, same-l2, 30", "ssd, low, one, aws, 30", "ssd, low, one, gcp, 30",
 			"ssd, low, one, azure, 30", "ssd, low, one, routed, 20" })
-	void thirtySecondsGetShortTimersOnlyWhereRetriesOfFiveSecondsAreSafe(String storage, String writes, String sites,
+	void aThirtySecondRtoShortensTimeoutsOnlyIfFiveSecondRetriesAreSafe(String storage, String writes, String sites,
 			String network, int ttl) {
 		Settings settings = advise(
 				Map.of("rto", "30s", "storage", storage, "write-load", writes, "sites", sites, "network", network))
@@ -141,7 +141,7 @@ class ArticleCasesTests {
 	}
 
 	@Test
-	void everyFindingIsBoundToTheAnswersThatFiredIt() {
+	void everyFindingListsTheAnswersThatTriggeredIt() {
 		Advice advice = advise(Map.of("read-scaling", "now"));
 		assertThat(advice.findings()).filteredOn((one) -> one.effect() instanceof Effect.RequireFull)
 			.extracting(Finding::rule, Finding::answers)
@@ -151,14 +151,14 @@ class ArticleCasesTests {
 	}
 
 	@Test
-	void aDemandOneStepTooLaxIsANearMiss() {
+	void anAnswerOneStepBelowTheThresholdIsANearMiss() {
 		assertThat(advise(Map.of("read-scaling", "planned")).nearMisses()).extracting(NearMiss::rule)
 			.contains("reads-need-a-read-pool")
 			.doesNotContain("mission-critical-favours-full");
 	}
 
 	@Test
-	void theOtherDesignCanBeAskedForWithItsSettings() {
+	void providesTheAlternativeDesignAndItsSettingsOnRequest() {
 		Answers answers = Answers.of(BOOK.questionnaire(), Map.of());
 		assertThat(BOOK.settings(answers, Design.SIMPLE).asMap()).containsEntry("footprint", "simple-3");
 		assertThat(BOOK.settings(answers, Design.FULL).asMap()).containsEntry("footprint", "full-3");
@@ -173,7 +173,7 @@ class ArticleCasesTests {
 	}
 
 	@Test
-	void aPresetThatIsCalledLikeAnAnswerLeadsWhereThatAnswerLeads() {
+	void aPresetNamedAfterAnAnswerProducesTheSameDesign() {
 		BOOK.presets()
 			.forEach((preset) -> BOOK.questionnaire()
 				.questions()

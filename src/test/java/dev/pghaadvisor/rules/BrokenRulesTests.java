@@ -22,15 +22,15 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
 /**
- * Each folder holds its differences from the folder "valid", and the expected error
- * message. A change.yaml describes a single edit to the shipped rules instead. Run with
- * -Dgoldens=update to regenerate the messages, then review them.
+ * Each test folder contains the expected error message and the files that differ from the
+ * "valid" folder. Alternatively, a change.yaml file describes a single edit to the
+ * shipped rules. Run with -Dgoldens=update to regenerate the messages, then review them.
  */
 class BrokenRulesTests {
 
 	private static final Path CASES = Path.of("src/test/resources/broken-rules");
 
-	/** Choices that match the folder "valid". */
+	/** Choices that match the "valid" folder. */
 	private static final List<Choice<?>> KNOWN = List.of(
 			new Choice.Asked<>("availability", Values.of(Map.of("best-effort", 0, "99.9", 1, "99.99", 2))),
 			new Choice.Ruled<>("ttl", Values.numbers(20, 3600)));
@@ -48,12 +48,12 @@ class BrokenRulesTests {
 	}
 
 	@Test
-	void theFilesTheyDifferFromAreValid() throws Exception {
+	void theBaselineFilesAreValid() throws Exception {
 		assertThat(RuleBook.load(CASES.resolve("valid"), KNOWN, List.of()).rules()).hasSize(3);
 	}
 
 	@Test
-	void theBundledFilesLoadFromTheirFolderAsTheyDoFromTheJar() throws Exception {
+	void bundledFilesLoadIdenticallyFromAFolderAndFromTheJar() throws Exception {
 		assertThat(RuleBook.load(Path.of("rules"), SupportedChoices.ALL).version())
 			.isEqualTo(RuleBook.bundled().version())
 			.matches("[0-9a-f]{16}");

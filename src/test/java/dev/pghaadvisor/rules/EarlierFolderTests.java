@@ -26,7 +26,7 @@ class EarlierFolderTests {
 	Path folder;
 
 	@Test
-	void itsRulesActAndWhatCameLaterIsAdded() throws Exception {
+	void appliesCustomRulesAndAddsNewerOnes() throws Exception {
 		RuleBook book = RuleBook.load(FIRST, SupportedChoices.ALL);
 		Rehearsal.of(book);
 		Advice advice = book.advise(Answers.of(book.questionnaire(), Map.of("criticality", "lab")));
@@ -46,7 +46,7 @@ class EarlierFolderTests {
 	}
 
 	@Test
-	void eachFileMayBeMissing() throws Exception {
+	void eachFileIsOptional() throws Exception {
 		for (String name : RuleFiles.bundled().texts().keySet()) {
 			copyWithout(name);
 			assertThat(RuleBook.load(this.folder, SupportedChoices.ALL).rules()).as(name)
@@ -55,7 +55,7 @@ class EarlierFolderTests {
 	}
 
 	@Test
-	void anOwnQuestionWinsOverALaterOneWithTheSameId() throws Exception {
+	void aCustomQuestionOverridesANewerOneWithTheSameId() throws Exception {
 		copyWithout("backups.yaml");
 		Files.writeString(this.folder.resolve("questionnaire.yaml"), """
 				    - id: backups
@@ -75,7 +75,7 @@ class EarlierFolderTests {
 	}
 
 	@Test
-	void aMisspeltFileIsStillNamed() throws Exception {
+	void stillReportsAMisspeltFileName() throws Exception {
 		copyWithout("tls.yaml");
 		Files.writeString(this.folder.resolve("tsl.yaml"), "rules: []");
 		assertThatExceptionOfType(RuleFileException.class)
@@ -84,7 +84,7 @@ class EarlierFolderTests {
 	}
 
 	@Test
-	void anEmptyFolderIsAMistake() {
+	void rejectsAnEmptyFolder() {
 		assertThatExceptionOfType(RuleFileException.class)
 			.isThrownBy(() -> RuleBook.load(this.folder, SupportedChoices.ALL))
 			.withMessageContaining("There is no rule file in");

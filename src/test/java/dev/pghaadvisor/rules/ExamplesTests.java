@@ -20,7 +20,7 @@ import tools.jackson.dataformat.yaml.YAMLMapper;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-/** Runs the examples of the rules. */
+/** Runs each rule's examples. */
 class ExamplesTests {
 
 	private static final RuleBook BOOK = RuleBook.bundled();
@@ -38,7 +38,7 @@ class ExamplesTests {
 	}
 
 	@Test
-	void everyRuleHasAHitAndUnlessItAlwaysFiresAMiss() throws IOException {
+	void everyRuleHasAPositiveExampleAndConditionalRulesHaveANegativeOne() throws IOException {
 		for (Rule rule : BOOK.rules()) {
 			String file = rule.file().replace(".yaml", ".examples.yaml");
 			List<Boolean> kinds = examples().stream()
@@ -52,7 +52,7 @@ class ExamplesTests {
 	}
 
 	@Test
-	void everyExampleNamesARule() throws IOException {
+	void everyExampleRefersToARule() throws IOException {
 		assertThat(BOOK.rules()).extracting(Rule::id)
 			.containsAll(examples().stream().map(Example::rule).distinct().toList());
 	}

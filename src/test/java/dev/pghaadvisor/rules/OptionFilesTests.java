@@ -47,7 +47,7 @@ class OptionFilesTests {
 	}
 
 	@Test
-	void itsRulesSetItsSettingAndWarn() throws RuleFileException {
+	void optionRulesApplyTheSettingAndWarn() throws RuleFileException {
 		RuleBook book = load();
 		Advice with = book.advise(Answers.of(book.questionnaire(), Map.of("pooler", "wanted")));
 		Chosen<Boolean> chosen = with.settings().get(POOLER);
@@ -60,7 +60,7 @@ class OptionFilesTests {
 	}
 
 	@Test
-	void withoutItsAnswerItDoesNothing() throws RuleFileException {
+	void anUnselectedOptionHasNoEffect() throws RuleFileException {
 		RuleBook book = load();
 		Advice without = book.advise(Answers.of(book.questionnaire(), Map.of()));
 		assertThat(without.settings().value(POOLER)).isFalse();
@@ -68,7 +68,7 @@ class OptionFilesTests {
 	}
 
 	@Test
-	void anUnknownOptionFileIsRefused() throws IOException {
+	void anUnknownOptionFileIsRejected() throws IOException {
 		Files.move(this.folder.resolve("pooler.yaml"), this.folder.resolve("poolers.yaml"));
 		assertThatExceptionOfType(RuleFileException.class).isThrownBy(() -> RuleBook.load(this.folder, KNOWN))
 			.withMessageContaining("poolers.yaml: Unknown rule file");

@@ -11,9 +11,10 @@ import java.util.stream.IntStream;
 import dev.pghaadvisor.questionnaire.Question;
 
 /**
- * The deciding rules and their outcome for every combination of answers, with questions
- * and options as numbers. Options that no deciding rule tells apart count as one kind. A
- * combination is a mixed-radix number with one kind per question as its digits.
+ * The rules that decide the design, and their outcome for every combination of answers.
+ * Questions and options are stored as numbers. Options that these rules treat identically
+ * form one equivalence class, called a kind. Each combination is encoded as a mixed-radix
+ * number with one digit per question. The digit is the selected kind.
  */
 final class OutcomeTable {
 
@@ -28,7 +29,10 @@ final class OutcomeTable {
 
 	private record Row(int[] masks, boolean requires, boolean suffices, boolean blocks, int simple, int full) {
 
-		/** A rule's effects and conditions, without one question. */
+		/**
+		 * Returns the rule's effects and conditions, excluding the condition on the given
+		 * question.
+		 */
 		String without(int question) {
 			int[] others = this.masks.clone();
 			others[question] = -1;
@@ -84,7 +88,7 @@ final class OutcomeTable {
 		for (int size : sizes(kinds)) {
 			product *= size;
 			if (product > MOST_COMBINATIONS) {
-				throw new IllegalStateException("The rules that decide name " + questions.size() + " questions ("
+				throw new IllegalStateException("The rules that decide the design use " + questions.size() + " questions ("
 						+ String.join(", ", named) + "), which have more than " + MOST_COMBINATIONS
 						+ " combinations: nothing could be proved about them");
 			}
@@ -93,8 +97,8 @@ final class OutcomeTable {
 	}
 
 	/**
-	 * Gives options the same number if they fire the same rows, or rows with the same
-	 * effects and remaining conditions.
+	 * Assigns options to the same kind if they trigger the same rows, or rows with
+	 * identical effects and remaining conditions.
 	 */
 	private static int[] kinds(int question, int options, List<Row> rows) {
 		List<List<String>> seen = new ArrayList<>();
@@ -207,17 +211,17 @@ final class OutcomeTable {
 		return this.questions;
 	}
 
-	/** Number of option classes. */
+	/** Returns the number of option kinds for a question. */
 	int kinds(int question) {
 		return this.sizes[question];
 	}
 
-	/** The kind of one of its options. */
+	/** Returns the kind that an option belongs to. */
 	int kind(int question, int option) {
 		return this.kinds[question][option];
 	}
 
-	/** The first option of a kind. */
+	/** Returns the first option of the given kind. */
 	int option(int question, int kind) {
 		int option = 0;
 		while (this.kinds[question][option] != kind) {

@@ -20,8 +20,8 @@ import dev.pghaadvisor.questionnaire.Question;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Proves properties of a rule book over every combination of the deciding questions. Each
- * proof returns at most a few counterexamples.
+ * Proves properties of a rule book over every combination of answers that can affect the
+ * design. Each proof returns at most a few counterexamples.
  */
 final class Proofs {
 
@@ -58,7 +58,8 @@ final class Proofs {
 	}
 
 	/**
-	 * Equivalent options have the same effects when the other conditions are the same.
+	 * Checks that equivalent options have the same effects when the other conditions are
+	 * the same.
 	 */
 	List<String> kinds(IntBinaryOperator kind) {
 		List<String> wrong = new ArrayList<>();
@@ -97,9 +98,7 @@ final class Proofs {
 		return consequences;
 	}
 
-	/**
-	 * An independent implementation confirms each combination's design.
-	 */
+	/** Checks each combination's design against an independent implementation. */
 	List<String> outcomes(Function<Map<String, String>, @Nullable Design> claimed) {
 		List<String> wrong = new ArrayList<>();
 		List<Rule> rules = this.book.rules().stream().filter(Rule::decides).toList();
@@ -134,8 +133,8 @@ final class Proofs {
 	}
 
 	/**
-	 * Every rule fires where a design fits. Blocks and suggestions only need to fire
-	 * somewhere.
+	 * Checks that every rule fires for at least one combination that produces a design.
+	 * Blocking rules and suggestions can also fire for blocked combinations.
 	 */
 	List<String> deadRules() {
 		List<Rule> pending = new ArrayList<>(this.book.rules());
@@ -160,7 +159,10 @@ final class Proofs {
 		return rule.design().isEmpty() || rule.design().contains(design);
 	}
 
-	/** Raising one demand never turns full into simple and never lifts a block. */
+	/**
+	 * Checks that tightening a requirement never changes the design from full to simple
+	 * and never removes a blocker.
+	 */
 	List<String> monotone() {
 		List<String> wrong = new ArrayList<>();
 		raised((combination, raised) -> {
@@ -176,7 +178,10 @@ final class Proofs {
 		return wrong;
 	}
 
-	/** Raising one demand never reduces fault tolerance, unless it blocks. */
+	/**
+	 * Checks that tightening a requirement never reduces fault tolerance, unless it rules
+	 * out every design.
+	 */
 	List<String> survival() {
 		Map<Long, Integer> known = new HashMap<>();
 		byte[] losses = new byte[combinations()];
@@ -230,8 +235,9 @@ final class Proofs {
 	}
 
 	/**
-	 * The changes named are exactly the smallest ones that work.
-	 * @param step from one combination to the next that is tried
+	 * Checks that the suggested changes are exactly the smallest ones that change the
+	 * outcome.
+	 * @param step the interval between tested combinations
 	 */
 	List<String> counterfactuals(int step, Function<Answers, List<Counterfactual>> changes) {
 		List<String> wrong = new ArrayList<>();
@@ -300,7 +306,8 @@ final class Proofs {
 	}
 
 	/**
-	 * Every setting has one value for every combination of its own questions and design.
+	 * Checks that each setting has exactly one value for every combination of design and
+	 * relevant answers.
 	 */
 	List<String> settings(Resolver resolver) {
 		List<String> wrong = new ArrayList<>();
@@ -310,7 +317,8 @@ final class Proofs {
 			List<Map<String, String>> combinations = new ArrayList<>(List.of(Map.of()));
 			for (String id : named) {
 				List<Map<String, String>> longer = new ArrayList<>();
-				// If several options satisfy the same rules, trying one is enough.
+				// If several options satisfy the same rules, testing one of them is
+				// enough.
 				Map<List<Boolean>, Option> kinds = new HashMap<>();
 				this.book.questionnaire()
 					.question(id)
@@ -330,7 +338,7 @@ final class Proofs {
 				combinations = longer;
 			}
 			Set<String> seen = new HashSet<>();
-			// Resolving the other settings too would take most of the time.
+			// Resolve only this setting, because the others would dominate the run time.
 			Resolver alone = new Resolver(List.of(declaration), resolver.setting(declaration.key()));
 			for (Map<String, String> combination : combinations) {
 				for (Design design : Design.values()) {

@@ -17,8 +17,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
 /**
- * Proves the rules over every combination of answers, and checks that each proof can
- * fail.
+ * Proves properties of the rules over every combination of answers, and checks that each
+ * proof can fail.
  */
 class ProofsTests {
 
@@ -37,7 +37,7 @@ class ProofsTests {
 		started = System.nanoTime();
 	}
 
-	/** The run time depends on the number of combinations, see the first test. */
+	/** The run time depends on the number of combinations (see the first test). */
 	@AfterAll
 	static void tellWhatWasProved() {
 		long milliseconds = (System.nanoTime() - started) / 1_000_000;
@@ -47,28 +47,28 @@ class ProofsTests {
 	}
 
 	@Test
-	void combinationsStayFewEnoughToProveThemAll() {
+	void theCombinationCountAllowsAnExhaustiveProof() {
 		assertThat(PROOFS.combinations()).isEqualTo(TABLE.combinations())
 			.isBetween(2, (int) OutcomeTable.MOST_COMBINATIONS);
 	}
 
 	@Test
-	void optionsThatCountAsOneHaveTheSameConsequences() {
+	void equivalentOptionsHaveTheSameEffects() {
 		assertThat(PROOFS.kinds(TABLE::kind)).isEmpty();
 	}
 
 	@Test
-	void optionsWithOtherConsequencesAreFound() {
+	void detectsGroupedOptionsWithDifferentEffects() {
 		assertThat(PROOFS.kinds((question, option) -> 0)).isNotEmpty();
 	}
 
 	@Test
-	void everyCombinationHasTheOneOutcomeThatTheRulesSay() {
+	void everyCombinationHasTheOutcomeDefinedByTheRules() {
 		assertThat(PROOFS.outcomes(JUDGE::design)).isEmpty();
 	}
 
 	@Test
-	void aWrongOutcomeOfOneCombinationIsFound() {
+	void detectsASingleWrongOutcome() {
 		AtomicInteger left = new AtomicInteger(PROOFS.combinations() / 2);
 		assertThat(PROOFS.outcomes((answers) -> {
 			Design design = JUDGE.design(answers);
@@ -82,7 +82,7 @@ class ProofsTests {
 	}
 
 	@Test
-	void aDeadRuleIsFound() throws RuleFileException {
+	void detectsADeadRule() throws RuleFileException {
 		assertThat(broken("design.yaml", """
 				- id: dead-because-blocked
 				  when: { hosts: [two], criticality: [lab] }
@@ -93,12 +93,12 @@ class ProofsTests {
 	}
 
 	@Test
-	void raisingADemandNeverTurnsFullIntoSimpleNorLiftsABlock() {
+	void stricterRequirementsNeverDowngradeTheDesignOrRemoveABlocker() {
 		assertThat(PROOFS.monotone()).isEmpty();
 	}
 
 	@Test
-	void aStricterDemandThatFavoursSimpleIsFound() throws RuleFileException {
+	void detectsAStricterRequirementThatFavoursTheSimpleDesign() throws RuleFileException {
 		assertThat(broken("design.yaml", """
 				- id: stricter-favours-simple
 				  when: { rto: [30s] }
@@ -109,7 +109,7 @@ class ProofsTests {
 	}
 
 	@Test
-	void aBlockThatAStricterDemandLiftsIsFound() throws RuleFileException {
+	void detectsAStricterRequirementThatRemovesABlocker() throws RuleFileException {
 		assertThat(broken("design.yaml", """
 				- id: only-labs-are-blocked
 				  when: { criticality: [lab] }
@@ -120,12 +120,12 @@ class ProofsTests {
 	}
 
 	@Test
-	void stricterDemandsNeverReduceFaultTolerance() {
+	void stricterRequirementsNeverReduceFaultTolerance() {
 		assertThat(PROOFS.survival()).isEmpty();
 	}
 
 	@Test
-	void aStricterDemandThatSurvivesLessIsFound() throws RuleFileException {
+	void detectsAStricterRequirementThatReducesFaultTolerance() throws RuleFileException {
 		assertThat(broken("settings.yaml", """
 				- id: laxer-survives-more
 				  when: { availability: ["99.9"] }
@@ -136,16 +136,16 @@ class ProofsTests {
 	}
 
 	/**
-	 * Trying all combinations takes minutes. A prime step size still reaches every
+	 * Testing all combinations takes minutes. A prime step size still covers every
 	 * option.
 	 */
 	@Test
-	void changesNamedAreAllTheSmallestOnesThatWork() {
+	void suggestedChangesAreMinimalAndComplete() {
 		assertThat(PROOFS.counterfactuals(Integer.getInteger("proofs.step", 97), JUDGE::counterfactuals)).isEmpty();
 	}
 
 	@Test
-	void aChangeThatIsMissingOrNotTrueIsFound() {
+	void detectsAMissingOrIncorrectSuggestedChange() {
 		assertThat(PROOFS.counterfactuals(97, (answers) -> {
 			List<Counterfactual> found = JUDGE.counterfactuals(answers);
 			return found.isEmpty() ? found : found.subList(1, found.size());
@@ -159,12 +159,12 @@ class ProofsTests {
 	}
 
 	@Test
-	void everySettingHasOneValueAndEveryDeclaredValueIsReached() {
+	void everySettingHasOneValueAndEveryDeclaredValueIsReachable() {
 		assertThat(PROOFS.settings(BOOK.resolver())).isEmpty();
 	}
 
 	@Test
-	void aContradictionOfTwoRulesIsRefusedAndWouldBeFound() {
+	void theLoaderAndTheProofBothDetectConflictingRules() {
 		String contradiction = """
 				- id: says-otherwise
 				  when: { rto: [30s] }
@@ -184,7 +184,7 @@ class ProofsTests {
 	}
 
 	@Test
-	void aValueThatNothingSetsIsFound() throws RuleFileException {
+	void detectsAValueThatNoRuleSets() throws RuleFileException {
 		SortedMap<String, String> texts = new TreeMap<>(RuleFiles.bundled().texts());
 		texts.computeIfPresent("settings.yaml",
 				(name, text) -> text.replace("[\"20\", \"30\"]", "[\"20\", \"25\", \"30\"]"));

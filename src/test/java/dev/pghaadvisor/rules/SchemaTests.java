@@ -13,7 +13,7 @@ import tools.jackson.dataformat.yaml.YAMLMapper;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-/** The editor schema has the same keys as the loader. */
+/** Checks that the editor schema has the same keys as the loader. */
 class SchemaTests {
 
 	private static final JsonNode SCHEMA = new JsonMapper().readTree(Path.of("rules/rules.schema.json")).get("$defs");
@@ -30,7 +30,7 @@ class SchemaTests {
 	}
 
 	@Test
-	void theFileOfAPartHasTheKeysThatTheSchemaLists() {
+	void optionFileKeysMatchTheSchema() {
 		JsonNode optionFile = new YAMLMapper().readTree(Path.of("src/test/resources/option-files/pooler.yaml"));
 		assertThat(names(SCHEMA.get("optionFile"))).containsExactlyInAnyOrderElementsOf(optionFile.propertyNames());
 		for (JsonNode question : optionFile.get("questions")) {
@@ -42,7 +42,7 @@ class SchemaTests {
 	}
 
 	@Test
-	void theSchemaListsEveryEffectAndNoOther() {
+	void theSchemaListsExactlyTheSupportedEffects() {
 		assertThat(names(SCHEMA.get("effects"))).containsExactlyInAnyOrder("require", "suffice", "favour", "set",
 				"warn", "suggest", "block");
 	}

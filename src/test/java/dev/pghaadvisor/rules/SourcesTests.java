@@ -9,11 +9,11 @@ import org.junit.jupiter.api.Test;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-/** Checks that the repository files cited by rules exist. */
+/** Checks that rules cite only repository files that exist. */
 class SourcesTests {
 
 	@Test
-	void aSourceInThisRepositoryIsAHeadingOfAFile() throws IOException {
+	void repositorySourcesPointToExistingHeadings() throws IOException {
 		for (RuleSource source : RuleBook.bundled().sources()) {
 			if (!source.url().startsWith("https://")) {
 				String[] parts = source.url().split("#", 2);

@@ -33,7 +33,8 @@ import org.junit.jupiter.api.io.TempDir;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * An acknowledged report survives a JVM crash, and a slow client doesn't block others.
+ * Checks that an acknowledged report survives a JVM crash and that a slow client doesn't
+ * block other clients.
  */
 @Heavy
 class AcknowledgedReportsIT {
@@ -62,7 +63,7 @@ class AcknowledgedReportsIT {
 	}
 
 	@Test
-	void everyAcknowledgedReportIsThereAfterTheJvmWasKilledUnderLoad(@TempDir Path folder) throws Exception {
+	void acknowledgedReportsSurviveAJvmKillUnderLoad(@TempDir Path folder) throws Exception {
 		Process first = start(folder, "first.log");
 		List<Socket> slow = new ArrayList<>();
 		try {
@@ -106,7 +107,7 @@ class AcknowledgedReportsIT {
 		}
 	}
 
-	/** Announces a body but sends only its first byte. */
+	/** Starts a request but sends only the first byte of the body. */
 	private static Socket beginToSend(int port) throws IOException {
 		Socket socket = new Socket(InetAddress.getLoopbackAddress(), port);
 		socket.getOutputStream()
@@ -127,7 +128,7 @@ class AcknowledgedReportsIT {
 	}
 
 	private static Process start(Path folder, String log) throws IOException {
-		// Both run for a minute at most, so the C2 compiler would never pay off.
+		// Both JVMs run for a minute at most, so the C2 compiler would never pay off.
 		return new ProcessBuilder(Path.of(System.getProperty("java.home"), "bin", "java").toString(),
 				"-XX:TieredStopAtLevel=1", "-cp", System.getProperty("java.class.path"),
 				AdvisorApplication.class.getName(), "--server.port=0", "--advisor.data=" + folder.resolve("store"),

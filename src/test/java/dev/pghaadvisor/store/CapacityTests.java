@@ -33,7 +33,7 @@ class CapacityTests {
 	}
 
 	@Test
-	void countingFindsChangesByOtherInstances() {
+	void recountingPicksUpChangesFromOtherInstances() {
 		this.kept.set(10);
 		this.capacity.count();
 		assertThatExceptionOfType(StoreFullException.class).isThrownBy(this.capacity::take);
@@ -43,7 +43,7 @@ class CapacityTests {
 	}
 
 	@Test
-	void aStoreThatDoesNotAnswerChangesNothing() {
+	void keepsTheCountIfTheStoreIsUnavailable() {
 		AtomicBoolean away = new AtomicBoolean();
 		Capacity capacity = new Capacity(9, () -> {
 			if (away.get()) {
@@ -58,7 +58,7 @@ class CapacityTests {
 	}
 
 	@Test
-	void aPlaceThatWasNotUsedIsGivenOutAgain() {
+	void releasesAnUnusedReservation() {
 		this.capacity.take();
 		this.capacity.take();
 		this.capacity.giveBack();
@@ -74,7 +74,7 @@ class CapacityTests {
 	}
 
 	@Test
-	void aStoreThatMayKeepNothingIsRefused() {
+	void rejectsACapacityOfZero() {
 		assertThatIllegalArgumentException().isThrownBy(() -> new Capacity(0, this.kept::get))
 			.withMessageContaining("advisor.reports.most");
 	}

@@ -21,8 +21,8 @@ import org.springframework.web.util.HtmlUtils;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * A store from the first release opens intact. Never regenerate it: existing stores
- * reject any change to a released migration, even in a comment.
+ * Checks that a store from the first release opens intact. Never regenerate the fixture.
+ * Existing stores reject any change to a released migration, even to a comment.
  */
 @SpringBootTest(classes = AdvisorApplication.class)
 class EarlierStoreTests {
@@ -50,7 +50,7 @@ class EarlierStoreTests {
 	}
 
 	@Test
-	void aReportComesWithItsFiles() {
+	void anOldReportStillHasItsFiles() {
 		StoredReport report = found(WITH_FILES);
 		assertThat(report.view().headline()).isEqualTo("The simple design fits");
 		assertThat(report.inventory()).containsEntry("cluster", "tickets");
@@ -61,7 +61,7 @@ class EarlierStoreTests {
 	}
 
 	@Test
-	void aReportWithoutADesignShowsAllOfItsTexts() {
+	void aReportWithoutADesignShowsAllItsText() {
 		StoredReport report = found(WITHOUT_DESIGN);
 		String page = HtmlUtils.htmlUnescape(new String(this.writer.html(report.view()), StandardCharsets.UTF_8));
 		assertThat(report.view().warnings()).isNotEmpty()

@@ -20,9 +20,7 @@ import org.springframework.beans.factory.annotation.Autowired;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
-/**
- * Tests for {@link H2ToPostgresMigration}: the migration is interrupted and rerun.
- */
+/** Tests that {@link H2ToPostgresMigration} can be rerun after an interruption. */
 @OnPostgres
 class H2ToPostgresMigrationIT {
 
@@ -40,7 +38,7 @@ class H2ToPostgresMigrationIT {
 	private Artifacts artifacts;
 
 	@Test
-	void everythingMovesOverAlsoAfterItWasBrokenOff(@TempDir Path folder) throws Exception {
+	void migratesEverythingEvenAfterAnInterruption(@TempDir Path folder) throws Exception {
 		String store = folder.resolve("store").toString();
 		String url = "jdbc:h2:file:" + store;
 		Flyway.configure().dataSource(url, "sa", "").load().migrate();
@@ -73,7 +71,7 @@ class H2ToPostgresMigrationIT {
 	}
 
 	@Test
-	void aStoreThatIsNotThereIsNotMade(@TempDir Path folder) {
+	void doesNotCreateAMissingStore(@TempDir Path folder) {
 		H2ToPostgresMigration move = new H2ToPostgresMigration(this.postgres, this.reports);
 		assertThatExceptionOfType(Exception.class).isThrownBy(() -> move.from(folder.resolve("none").toString()))
 			.withStackTraceContaining("not found");

@@ -23,7 +23,9 @@ import org.springframework.transaction.support.TransactionTemplate;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-/** Tests for {@link OnDisk}, on a file that tracks what a power failure would lose. */
+/**
+ * Tests for {@link OnDisk}, using a file that tracks what a power failure would lose.
+ */
 class OnDiskTests {
 
 	private static final Watched FILES = new Watched();
@@ -58,14 +60,14 @@ class OnDiskTests {
 	}
 
 	@Test
-	void aTransactionEndsWhenNothingOfItIsLeftInMemory() {
+	void commitReturnsOnlyAfterDataIsOnDisk() {
 		insertWith(new OnDisk(this.transactions, this.store));
 		assertThat(inMemory).isFalse();
 	}
 
-	/** Otherwise this class wouldn't be needed. */
+	/** Shows why {@link OnDisk} is needed. */
 	@Test
-	void withoutItAPowerCutWouldTakeWhatWasCommitted() {
+	void withoutOnDiskAPowerCutLosesCommittedData() {
 		insertWith(new TransactionTemplate(this.transactions));
 		assertThat(inMemory).isTrue();
 	}

@@ -18,7 +18,7 @@ import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.test.context.ActiveProfiles;
 import org.springframework.test.context.ContextConfiguration;
 
-/** Runs the store's tests on a real PostgreSQL, one class after the other. */
+/** Runs the store tests against a real PostgreSQL server, one class at a time. */
 @Retention(RetentionPolicy.RUNTIME)
 @Target(ElementType.TYPE)
 @Requires(Requirement.PROGRAMS)

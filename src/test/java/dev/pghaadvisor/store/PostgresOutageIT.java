@@ -26,13 +26,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatException;
 import static org.awaitility.Awaitility.await;
 
-/** The application survives a database outage, both at startup and later. */
+/** Checks that the application survives a database outage, both at startup and later. */
 @Requires(Requirement.PROGRAMS)
 @ExtendWith(OutputCaptureExtension.class)
 class PostgresOutageIT {
 
 	@Test
-	void itWaitsForItsDatabaseAndGoesOnWhenThatIsBack(CapturedOutput output) throws Exception {
+	void waitsForTheDatabaseAndRecoversWhenItReturns(CapturedOutput output) throws Exception {
 		try (LocalPostgres postgres = LocalPostgres.made()) {
 			CompletableFuture<ConfigurableApplicationContext> starting = CompletableFuture
 				.supplyAsync(() -> new SpringApplicationBuilder(AdvisorApplication.class).profiles("postgres")
@@ -59,7 +59,7 @@ class PostgresOutageIT {
 				assertThatException().isThrownBy(() -> reports.create(Recommendations.blocked(), true))
 					.isNotInstanceOf(StoreFullException.class);
 				postgres.start();
-				// After errors the pool waits up to 5 s before it tries again
+				// After errors, the pool waits up to 5 s before retrying
 				// (HikariPool.java, PoolEntryCreator).
 				await().atMost(Duration.ofMinutes(1))
 					.ignoreExceptions()

@@ -18,13 +18,13 @@ import static org.assertj.core.api.Assertions.assertThatException;
 class ReportPropertiesTests {
 
 	@Test
-	void aNumberWithoutAUnitCountsDays() {
+	void aNumberWithoutAUnitMeansDays() {
 		assertThat(retention("30")).isEqualTo(Duration.ofDays(30));
 		assertThat(retention("90d")).isEqualTo(Duration.ofDays(90));
 	}
 
 	@Test
-	void reportsAreKeptForEverWithoutIt() {
+	void keepsReportsForeverByDefault() {
 		assertThat(new ReportProperties(null, null).retention()).isNull();
 	}
 

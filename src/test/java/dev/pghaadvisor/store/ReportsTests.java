@@ -46,14 +46,14 @@ class ReportsTests {
 	}
 
 	@Test
-	void tokensAreLongAndNeverTheSame() {
+	void tokensAreLongAndUnique() {
 		Created one = this.reports.create(Recommendations.blocked(), true);
 		Created other = this.reports.create(Recommendations.blocked(), true);
 		assertThat(one.token()).hasSize(22).isNotEqualTo(other.token()).isNotEqualTo(one.deletionToken());
 	}
 
 	@Test
-	void equalDesignsShareOneZip() {
+	void identicalDesignsShareOneZip() {
 		long before = this.artifacts.count();
 		Recommendation recommendation = this.advisor.consult(Recommendations.MONITORING, Map.of("cluster", "shared"));
 		this.reports.create(recommendation, true);
@@ -75,7 +75,7 @@ class ReportsTests {
 	}
 
 	@Test
-	void onlyWhatIsNotDeletedCountsAsKept() {
+	void countExcludesDeletedReports() {
 		long before = this.rows.countKept();
 		Created created = this.reports.create(Recommendations.blocked(), true);
 		assertThat(this.rows.countKept()).isEqualTo(before + 1);
@@ -84,7 +84,7 @@ class ReportsTests {
 	}
 
 	@Test
-	void deletingOneReportKeepsTheZipThatAnotherShares() {
+	void deletingAReportKeepsASharedZip() {
 		Recommendation recommendation = this.advisor.consult(Recommendations.MONITORING, Map.of("cluster", "kept"));
 		Created one = this.reports.create(recommendation, true);
 		Created other = this.reports.create(recommendation, true);
@@ -93,14 +93,14 @@ class ReportsTests {
 	}
 
 	@Test
-	void unknownAndMalformedTokensAreUnknown() {
+	void unknownAndMalformedTokensAreNotFound() {
 		assertThat(this.reports.find("AAAAAAAAAAAAAAAAAAAAAA")).isInstanceOf(Lookup.Unknown.class);
 		assertThat(this.reports.find("../../etc/passwd")).isInstanceOf(Lookup.Unknown.class);
 		assertThat(this.reports.delete("AAAAAAAAAAAAAAAAAAAAAA", "x")).isEqualTo(Deletion.UNKNOWN);
 	}
 
 	@Test
-	void sharedWithExampleAddressesNothingTypedIsKept() {
+	void sharingWithExampleAddressesDiscardsEnteredValues() {
 		Recommendation mine = this.advisor.consult(Recommendations.MONITORING,
 				Map.of("cluster", "my-secret-name", "applicationCidrs", List.of("198.51.100.0/24")));
 		StoredReport report = found(this.reports.create(mine, false).token());
@@ -111,7 +111,7 @@ class ReportsTests {
 	}
 
 	@Test
-	void sharedWithMyAddressesTheyAreKept() {
+	void sharingWithRealAddressesKeepsThem() {
 		Recommendation mine = this.advisor.consult(Recommendations.MONITORING, Map.of("cluster", "my-name"));
 		assertThat(found(this.reports.create(mine, true).token()).view().cluster()).isEqualTo("my-name");
 	}
@@ -126,7 +126,7 @@ class ReportsTests {
 	}
 
 	@Test
-	void onlyWhatIsOlderThanTheRetentionIsDeleted() {
+	void deletesOnlyReportsOlderThanTheRetentionPeriod() {
 		Created created = this.reports.create(Recommendations.blocked(), true);
 		assertThat(this.reports.deleteOlderThan(Instant.EPOCH)).isZero();
 		assertThat(this.reports.find(created.token())).isInstanceOf(Lookup.Found.class);
@@ -135,7 +135,7 @@ class ReportsTests {
 	}
 
 	@Test
-	void filesAreGoneTogetherWithTheirReport() {
+	void deletingAReportDeletesItsFiles() {
 		Created created = this.reports
 			.create(this.advisor.consult(Recommendations.MONITORING, Map.of("cluster", "gone")), true);
 		StoredReport report = found(created.token());

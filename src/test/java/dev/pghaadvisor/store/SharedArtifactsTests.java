@@ -18,7 +18,7 @@ import org.springframework.boot.test.context.SpringBootTest;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-/** Tests what happens to a zip that several people store and delete at once. */
+/** Tests storing and deleting the same zip concurrently. */
 @SpringBootTest(classes = AdvisorApplication.class, properties = "spring.datasource.url=jdbc:h2:mem:reports")
 class SharedArtifactsTests {
 
@@ -33,7 +33,7 @@ class SharedArtifactsTests {
 	private Artifacts artifacts;
 
 	@Test
-	void storingAndDeletingTheSameDesignAtOnceLosesNothing() throws InterruptedException, ExecutionException {
+	void storingAndDeletingTheSameDesignConcurrentlyLosesNothing() throws InterruptedException, ExecutionException {
 		Recommendation recommendation = Recommendations.ADVISOR.consult(Recommendations.MONITORING, Map.of());
 		ExecutorService people = Executors.newFixedThreadPool(PEOPLE);
 		try {
@@ -54,7 +54,7 @@ class SharedArtifactsTests {
 	}
 
 	@Test
-	void theLastReportsThatAreDeletedAtOnceLeaveNoZip() throws InterruptedException, ExecutionException {
+	void deletingTheLastReportsConcurrentlyRemovesTheZip() throws InterruptedException, ExecutionException {
 		ExecutorService people = Executors.newFixedThreadPool(2);
 		try {
 			for (int round = 0; round < ROUNDS; round++) {

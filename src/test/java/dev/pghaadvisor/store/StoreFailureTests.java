@@ -25,9 +25,9 @@ import static org.assertj.core.api.Assertions.assertThatException;
 class StoreFailureTests {
 
 	@Test
-	void explainsThatAnotherInstanceHasTheStore(@TempDir Path folder, CapturedOutput output) throws Exception {
+	void explainsThatAnotherInstanceIsUsingTheStore(@TempDir Path folder, CapturedOutput output) throws Exception {
 		DriverManager.getConnection("jdbc:h2:file:" + folder.resolve("store"), "sa", "").close();
-		// Simulates another process, because H2 would share the file within this one.
+		// Simulates another process, because H2 would share the file within a single JVM.
 		try (FileChannel file = FileChannel.open(folder.resolve("store.mv.db"), StandardOpenOption.WRITE);
 				FileLock lock = file.lock()) {
 			assertThat(lock.isValid()).isTrue();
@@ -38,20 +38,20 @@ class StoreFailureTests {
 	}
 
 	@Test
-	void aNameWithoutAFolderIsExplained(CapturedOutput output) {
+	void explainsThatTheStorePathNeedsADirectory(CapturedOutput output) {
 		start("store");
 		assertThat(output).contains("advisor.data isn't a valid store name", "--advisor.data=./data/advisor");
 	}
 
 	@Test
-	void aDamagedFileIsCalledDamaged(@TempDir Path folder, CapturedOutput output) throws IOException {
+	void reportsACorruptFile(@TempDir Path folder, CapturedOutput output) throws IOException {
 		Files.write(folder.resolve("store.mv.db"), "no database at all".repeat(1000).getBytes());
 		start(folder.resolve("store").toString());
 		assertThat(output).contains("The store's file is damaged", "Restore the file from a backup");
 	}
 
 	@Test
-	void aStoreThatCannotBeWrittenIsNotOpened(@TempDir Path folder, CapturedOutput output) throws Exception {
+	void doesNotOpenAnUnwritableStore(@TempDir Path folder, CapturedOutput output) throws Exception {
 		String url = "jdbc:h2:file:" + folder.resolve("store");
 		SpringApplication.run(AdvisorApplication.class, "--spring.datasource.url=" + url, "--server.port=0").close();
 		assertThatException().isThrownBy(() -> SpringApplication.run(AdvisorApplication.class,

@@ -23,8 +23,8 @@ import org.springframework.web.util.HtmlUtils;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * Reports as earlier versions stored them. The fixtures are never regenerated: a version
- * that cannot read one would lose the reports of its users.
+ * Tests reading reports stored by earlier versions. Never regenerate the fixtures. A
+ * version that can't read them would lose users' reports.
  */
 @SpringBootTest(classes = AdvisorApplication.class, properties = "spring.datasource.url=jdbc:h2:mem:reports")
 class StoredSchemasTests {
@@ -52,7 +52,7 @@ class StoredSchemasTests {
 	}
 
 	@Test
-	void schemaTwoIsReadAndShownWithWhatWasMeasured() {
+	void schemaTwoIsReadAndShownWithMeasurements() {
 		StoredReport report = stored("2");
 		assertThat(report.view().schema()).isEqualTo(2);
 		assertThat(report.view().sides().get(0).measured()).hasSize(5);

@@ -28,8 +28,8 @@ import org.springframework.boot.test.web.server.LocalServerPort;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * A real server and Chromium. Every test fails if the content security policy was
- * violated or anything went to the console as an error.
+ * Base class for tests that run Chromium against a real server. Any content security
+ * policy violation or console error fails the test.
  */
 @Requires(Requirement.CHROMIUM)
 @Heavy
@@ -52,7 +52,7 @@ public abstract class BrowserTest {
 	 */
 	private static final double PATIENCE_MILLIS = 60_000;
 
-	/** One per running class, because Playwright is single-threaded. */
+	/** One instance per running test class, because Playwright is single-threaded. */
 	private static final ThreadLocal<Playwright> PLAYWRIGHT = new ThreadLocal<>();
 
 	private static final ThreadLocal<Browser> BROWSER = new ThreadLocal<>();
@@ -109,7 +109,7 @@ public abstract class BrowserTest {
 		return options.setColorScheme(ColorScheme.DARK);
 	}
 
-	/** A test that causes errors declares the console messages it expects. */
+	/** Declares a console error that the test expects. */
 	protected void expectComplaint(String part) {
 		this.expected.add(part);
 	}
@@ -134,7 +134,7 @@ public abstract class BrowserTest {
 				&& !message.location().contains("/css/") && !message.location().contains("/webjars/");
 	}
 
-	/** The hosts are collapsed until the user follows the link to them. */
+	/** Expands the hosts section, which is collapsed until the user clicks its link. */
 	protected static void enterHosts(Page page) {
 		if (!page.locator("form.inventory").isVisible()) {
 			page.locator(".actions a[href='#inventory']").click();

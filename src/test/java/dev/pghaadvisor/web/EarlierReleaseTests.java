@@ -22,7 +22,10 @@ import org.springframework.test.web.servlet.assertj.MvcTestResult;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-/** A first-release answers.yaml still describes the cluster that was built from it. */
+/**
+ * Checks that an answers.yaml from the first release still describes the cluster that was
+ * built from it.
+ */
 @PagesTest
 class EarlierReleaseTests {
 
@@ -32,7 +35,7 @@ class EarlierReleaseTests {
 	private MockMvcTester mvc;
 
 	@Test
-	void thePageKeepsWhatWasNotAskedAsItWasBuilt() throws IOException {
+	void thePageKeepsTheOriginalBehaviourForNewerQuestions() throws IOException {
 		assertThat(this.mvc.post()
 			.uri("/advice")
 			.multipart()
@@ -45,7 +48,7 @@ class EarlierReleaseTests {
 	}
 
 	@Test
-	void theApiDoesTheSameAndSaysSo() throws IOException {
+	void theApiKeepsTheOriginalBehaviourAndAddsANotice() throws IOException {
 		assertThat(ask("/api/v1/advice", file())).hasStatusOk()
 			.bodyJson()
 			.extractingPath("$.notices")
@@ -57,7 +60,7 @@ class EarlierReleaseTests {
 	}
 
 	@Test
-	void omittedAnswersTakeCurrentDefaults() throws IOException {
+	void omittedAnswersUseCurrentDefaults() throws IOException {
 		Map<String, Object> request = file();
 		request.remove("rulesVersion");
 		assertThat(ask("/api/v1/advice", request)).hasStatusOk()

@@ -5,7 +5,7 @@ import org.springframework.security.test.web.servlet.request.SecurityMockMvcRequ
 import org.springframework.test.web.servlet.assertj.MockMvcTester;
 import org.springframework.test.web.servlet.assertj.MvcTestResult;
 
-/** Forms as a browser sends them. */
+/** Submits forms the way a browser does. */
 public final class Forms {
 
 	private Forms() {

@@ -15,7 +15,7 @@ import org.springframework.boot.test.context.TestConfiguration;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Primary;
 
-/** Invented numbers, so that pages have something to show. */
+/** Made-up measurements that give the pages something to show. */
 @TestConfiguration(proxyBeanMethods = false)
 public class InventedEvidence {
 

@@ -22,11 +22,11 @@ import org.springframework.context.annotation.Import;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-/** Every page, in both themes and on a phone. */
+/** Tests every page in both themes and on a phone. */
 @Import(InventedEvidence.class)
 class PagesIT extends BrowserTest {
 
-	/** The answers of an invented recording. */
+	/** A URL whose answers match a made-up recording. */
 	private static final String MEASURED = "/advice?criticality=lab&availability=best-effort&failover-errors=tolerated";
 
 	private static final int DESKTOP = 1280;
@@ -34,7 +34,8 @@ class PagesIT extends BrowserTest {
 	private static final int PHONE = 360;
 
 	/**
-	 * The axe rules that a theme can break. The others don't depend on the theme.
+	 * The axe rules that a theme can break. The remaining rules don't depend on the
+	 * theme.
 	 */
 	private static final List<String> OF_COLOURS = List.of("color-contrast", "link-in-text-block");
 
@@ -66,7 +67,7 @@ class PagesIT extends BrowserTest {
 			page.locator("#hosts-0-name").fill("pg1\n bind *:1");
 			submit(page);
 		}));
-		// The first page discards the input from the previous one.
+		// Visiting the home page clears the input left by the previous case.
 		pages.put("report", at("/").andThen(at("/advice")).andThen(PagesIT::submit).andThen(PagesIT::openDetails));
 		pages.put("not-found", at("/nowhere"));
 		pages.put("gone", at("/").andThen(at(SIMPLE)).andThen(PagesIT::submit).andThen((page) -> {
@@ -97,7 +98,7 @@ class PagesIT extends BrowserTest {
 	 * Opens each page once, then checks it in light mode, in dark mode and on a phone.
 	 */
 	@Test
-	void hasNoAccessibilityViolationInEitherThemeAndFitsAPhone() {
+	void hasNoAccessibilityViolationsInEitherThemeAndFitsAPhone() {
 		Page page = open(still(desktop()));
 		Map<String, Object> problems = new LinkedHashMap<>();
 		Set<Object> sizes = new HashSet<>();
@@ -119,11 +120,11 @@ class PagesIT extends BrowserTest {
 		});
 		assertThat(problems).isEmpty();
 		assertThat(sizes).hasSize(5);
-		assertThat(typefaces).as("one for text and drawings, one for code").hasSize(2);
+		assertThat(typefaces).as("one typeface for text and diagrams, one for code").hasSize(2);
 	}
 
 	@Test
-	void axeNoticesAPageThatIsNotAccessible() {
+	void axeDetectsAnInaccessiblePage() {
 		Page page = open(desktop());
 		page.navigate("/");
 		page.evaluate("() => document.querySelector('h1').innerHTML = '<img src=\"data:,\">'");
@@ -131,7 +132,7 @@ class PagesIT extends BrowserTest {
 	}
 
 	@Test
-	void axeNoticesAWordThatIsHardToReadInTheDarkAlone() {
+	void axeDetectsLowContrastThatOnlyOccursInDarkMode() {
 		Page page = open(still(desktop()));
 		page.navigate("/");
 		page.evaluate("() => document.querySelector('h1').style.color = '#2b2b2b'");
@@ -141,7 +142,7 @@ class PagesIT extends BrowserTest {
 	}
 
 	@Test
-	void aPageThatIsTooWideForAPhoneIsNoticed() {
+	void detectsAPageThatIsTooWideForAPhone() {
 		Page page = open(phone());
 		page.navigate("/");
 		page.evaluate("() => document.querySelector('h1').style.width = '500px'");
@@ -149,7 +150,7 @@ class PagesIT extends BrowserTest {
 	}
 
 	@Test
-	void printsWhatIsFoldedAwayAndLeavesOutWhatCannotBeClicked() {
+	void printsCollapsedSectionsAndHidesControls() {
 		Page page = open(desktop());
 		page.navigate("/advice");
 		submit(page);
@@ -175,7 +176,7 @@ class PagesIT extends BrowserTest {
 							  const labels = [...document.querySelectorAll('.failures .axis text')].map((e) => e.getBoundingClientRect());
 							  return labels.length > 3 && labels.every((label, place) => place === 0 || label.left > labels[place - 1].right);
 							}"""))
-				.as("labels apart at " + width)
+				.as("labels don't overlap at width " + width)
 				.isEqualTo(true);
 		}
 		assertThat(page.evaluate("() => getComputedStyle(document.querySelector('.swatch')).printColorAdjust"))
@@ -183,8 +184,8 @@ class PagesIT extends BrowserTest {
 	}
 
 	@Test
-	void cutsNothingOffOnPaper() {
-		// A4 with the browser's own margins, in CSS pixels.
+	void clipsNothingWhenPrinted() {
+		// A4 with the browser's default margins, in CSS pixels.
 		Page page = open(desktop().setViewportSize(718, 1000));
 		page.emulateMedia(new Page.EmulateMediaOptions().setMedia(Media.PRINT));
 		for (String address : List.of("/advice", "/evidence")) {
@@ -197,7 +198,7 @@ class PagesIT extends BrowserTest {
 	}
 
 	@Test
-	void differencesAreNotShownAsGood() {
+	void showsDifferencesInANeutralColour() {
 		Page page = open(desktop());
 		page.navigate("/compare?b=availability%3D99.99");
 		String colour = "(name) => getComputedStyle(document.querySelector(name)).color";
@@ -205,7 +206,7 @@ class PagesIT extends BrowserTest {
 	}
 
 	@Test
-	void looksCalmOnAPhoneInTheDark() {
+	void usesADarkBackgroundOnAPhoneInDarkMode() {
 		Page page = open(dark(phone()));
 		page.navigate("/");
 		picture(page, "landing-phone-dark");
@@ -214,7 +215,7 @@ class PagesIT extends BrowserTest {
 		assertThat(background).isNotEqualTo("rgb(255, 255, 255)");
 	}
 
-	/** Change colours instantly, so that axe doesn't measure a transition. */
+	/** Disables transitions so that axe measures the final colours. */
 	private static Browser.NewContextOptions still(Browser.NewContextOptions options) {
 		return options.setReducedMotion(ReducedMotion.REDUCE);
 	}

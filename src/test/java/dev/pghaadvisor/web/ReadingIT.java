@@ -36,7 +36,7 @@ class ReadingIT extends BrowserTest {
 	}
 
 	@Test
-	void tabsAndTheDrawingWorkByKeyboardWithoutJavaScript() {
+	void tabsAndTheDiagramWorkByKeyboardWithoutJavaScript() {
 		Page page = open(desktop().setJavaScriptEnabled(false));
 		page.navigate("/advice");
 		assertThat(page.innerText(".drawing")).containsSubsequence("Leader", "pg1", "Replica", "pg2")

@@ -26,7 +26,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 class WizardIT extends BrowserTest {
 
 	@Test
-	void leadsFromTheFirstQuestionToFilesThatPrepare(@TempDir Path folder) throws Exception {
+	void guidesTheUserFromTheFirstQuestionToAPreparedBundle(@TempDir Path folder) throws Exception {
 		Page page = open(desktop().setAcceptDownloads(true));
 		walk(page);
 		enterHosts(page);
@@ -58,7 +58,7 @@ class WizardIT extends BrowserTest {
 	}
 
 	@Test
-	void threeOwnHostsBecomeABundleInEightInputs() {
+	void createsABundleForThreeRealHostsWithEightInputs() {
 		Page page = open(desktop().setAcceptDownloads(true));
 		page.navigate("/");
 
@@ -78,7 +78,7 @@ class WizardIT extends BrowserTest {
 	}
 
 	@Test
-	void needsNoScript() {
+	void worksWithoutJavaScript() {
 		Page page = open(desktop().setJavaScriptEnabled(false));
 		walk(page);
 		create(page);
@@ -129,7 +129,7 @@ class WizardIT extends BrowserTest {
 	}
 
 	@Test
-	void keepsWhatWasTypedAndNamesWhatIsWrong() {
+	void keepsTheInputAndShowsTheErrors() {
 		Page page = open(desktop());
 		page.navigate("/advice");
 		enterHosts(page);
@@ -179,7 +179,7 @@ class WizardIT extends BrowserTest {
 	}
 
 	@Test
-	void aDoubleClickMakesOneReport() {
+	void aDoubleClickCreatesOnlyOneReport() {
 		Page page = open(desktop());
 		page.navigate("/advice");
 		enterHosts(page);
@@ -201,7 +201,7 @@ class WizardIT extends BrowserTest {
 	}
 
 	@Test
-	void theLinkOfAReportIsCopiedByAButton() {
+	void aButtonCopiesTheReportLink() {
 		Page page = open(desktop().setPermissions(List.of("clipboard-read", "clipboard-write")));
 		page.navigate("/advice");
 		create(page);
@@ -211,7 +211,7 @@ class WizardIT extends BrowserTest {
 	}
 
 	@Test
-	void goesBackToTheAnswersOfBefore() {
+	void goingBackRestoresThePreviousAnswers() {
 		Page page = open(desktop());
 		page.navigate("/advisor");
 		page.locator("#hosts-three").check();
@@ -219,10 +219,10 @@ class WizardIT extends BrowserTest {
 		page.waitForURL("**step=all*");
 		assertThat(page.url()).contains("hosts=three");
 		page.goBack();
-		assertThat(page.locator("#hosts-three").isChecked()).as("the browser's own way back").isTrue();
+		assertThat(page.locator("#hosts-three").isChecked()).as("after using the browser's Back button").isTrue();
 		page.goForward();
 		page.getByText("Main questions").click();
-		assertThat(page.locator("#hosts-three").isChecked()).as("the page's way back").isTrue();
+		assertThat(page.locator("#hosts-three").isChecked()).as("after going back within the page").isTrue();
 	}
 
 	private static void walk(Page page) {
@@ -244,7 +244,7 @@ class WizardIT extends BrowserTest {
 				return;
 			}
 		}
-		throw new AssertionError("The keyboard does not reach " + id);
+		throw new AssertionError("Keyboard focus never reaches " + id);
 	}
 
 	private static void tabToText(Page page, String text) {
@@ -254,12 +254,12 @@ class WizardIT extends BrowserTest {
 				return;
 			}
 		}
-		throw new AssertionError("The keyboard does not reach " + text);
+		throw new AssertionError("Keyboard focus never reaches " + text);
 	}
 
 	private static String run(Path folder, String... command) throws IOException, InterruptedException {
 		Path output = Files.createTempFile("run", ".txt");
-		// Java searches this process's PATH, but env searches the new process's.
+		// Java looks up commands in the parent's PATH, whereas env uses the child's PATH.
 		ProcessBuilder builder = new ProcessBuilder(Stream.concat(Stream.of("env"), Stream.of(command)).toList())
 			.directory(folder.toFile())
 			.redirectErrorStream(true)

@@ -19,13 +19,13 @@ class YamlReaderTests {
 	@ParameterizedTest
 	@ValueSource(
 			strings = { "on", "no", "true", "99.9", "99.90", "0755", "1_000", "0x1F", "12:30", "1e3", "2026-12-22" })
-	void aValueWithoutQuotesStaysAsWritten(String value) {
+	void keepsUnquotedValuesAsWritten(String value) {
 		assertThat(this.yaml.read("a.yaml", "key: " + value).path("key").stringValue()).isEqualTo(value);
 		assertThat(this.yaml.problems()).isEmpty();
 	}
 
 	@Test
-	void aKeyWithoutValueHasNone() {
+	void treatsAnEmptyValueAsMissing() {
 		JsonNode root = this.yaml.read("a.yaml", "one:\ntwo: ~\nthree: \"\"");
 		assertThat(root.path("one").isNull()).isTrue();
 		assertThat(root.path("two").isNull()).isTrue();
@@ -47,7 +47,7 @@ class YamlReaderTests {
 	}
 
 	@Test
-	void aSecondDocumentIsRefused() {
+	void aSecondDocumentIsRejected() {
 		this.yaml.read("a.yaml", "a: 1\n---\nb: 2\n");
 		assertThat(this.yaml.problems()).singleElement()
 			.asString()
@@ -55,19 +55,19 @@ class YamlReaderTests {
 	}
 
 	@Test
-	void deepNestingIsRefusedAtOnce() {
+	void rejectsDeepNestingImmediately() {
 		this.yaml.read("a.yaml", "[".repeat(100_000));
 		assertThat(this.yaml.problems()).containsExactly("a.yaml:1:21: Nested deeper than 20 levels");
 	}
 
 	@Test
-	void aFileThatIsTooLongIsRefused() {
+	void rejectsAnOversizedFile() {
 		this.yaml.read("a.yaml", "a: " + "x".repeat(600_000));
 		assertThat(this.yaml.problems()).containsExactly("a.yaml: The file is longer than 524288 characters");
 	}
 
 	@Test
-	void everyEntryThatDoesNotFitIsNamed() {
+	void reportsEveryInvalidEntry() {
 		JsonNode root = this.yaml.read("a.yaml", """
 				- { id: one, size: 1, tags: [a] }
 				- { id: two, size: big, tags: [a] }

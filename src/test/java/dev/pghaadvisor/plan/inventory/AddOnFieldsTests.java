@@ -24,7 +24,7 @@ class AddOnFieldsTests {
 			"WIKI, backupTime, 11 PM, 23:00", "WIKI, backupTime, 12:15 a.m., 00:15",
 			"WIKI, backupRetentionDays, 30 days, 30", "WIKI, backupLinkMbit, 10 Gbit/s, 10000",
 			"WIKI, backupHostAddress, 198.51.100.7/24, 198.51.100.7" })
-	void valuesAreReadAsPeopleTypeThem(Persona persona, String field, String typed, String read) {
+	void acceptsCommonInputFormats(Persona persona, String field, String typed, String read) {
 		assertThat(persona.plan(Map.of(field, typed)).inventory().toMap().get(field)).hasToString(read);
 	}
 
@@ -37,7 +37,7 @@ class AddOnFieldsTests {
 			"ARCHIVE, s3Endpoint, s3.example.net/bucket, not an S3 endpoint",
 			"ARCHIVE, s3Endpoint, s3.example.net:70000, not an S3 endpoint", "ARCHIVE, s3Bucket, a/b, not a bucket",
 			"ARCHIVE, s3Region, EU (Frankfurt), not a region", "ARCHIVE, cluster, global, reserves" })
-	void errorsNameTheirFieldAndCause(Persona persona, String field, String typed, String cause) {
+	void errorsIncludeTheFieldAndCause(Persona persona, String field, String typed, String cause) {
 		assertThat(errors(persona, Map.of(field, typed))).singleElement().satisfies((error) -> {
 			assertThat(error.field()).isEqualTo(field);
 			assertThat(error.message()).contains(cause);
@@ -45,7 +45,7 @@ class AddOnFieldsTests {
 	}
 
 	@Test
-	void theRegionFollowsFromTheEndpoint() {
+	void derivesTheRegionFromTheEndpoint() {
 		String frankfurt = "s3.eu-central-1.amazonaws.com";
 
 		assertThat(Persona.ARCHIVE.plan(Map.of("s3Endpoint", frankfurt)).inventory().toMap()).containsEntry("s3Region",
@@ -56,7 +56,7 @@ class AddOnFieldsTests {
 	}
 
 	@Test
-	void examplesAreRefusedBesideRealHosts() {
+	void rejectsExampleValuesMixedWithRealHosts() {
 		Map<String, ?> real = Map.of("vip", "10.8.0.10/24", "hosts",
 				Stream.of(1, 2, 3).map((host) -> Map.of("address", "10.8.0." + host)).toList());
 
@@ -66,7 +66,7 @@ class AddOnFieldsTests {
 	}
 
 	@Test
-	void aReportWithoutAddressesHidesTheStorage() {
+	void aReportWithoutAddressesHidesTheBucketName() {
 		ClusterPlan plan = Persona.ARCHIVE.plan(Map.of("s3Bucket", "payroll", "backupRetentionDays", 30));
 
 		assertThat(plan.inventory().withExampleAddresses(plan.shape()).toMap()).doesNotContainValue("payroll")

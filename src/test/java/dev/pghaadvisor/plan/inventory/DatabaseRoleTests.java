@@ -29,14 +29,14 @@ class DatabaseRoleTests {
 			analyst app 192.0.2.0/24 192.0.2.0/25         > analyst app=read 192.0.2.0/24
 			billing billing=owner app=read                > billing billing=owner app=read
 			""")
-	void aLineIsReadAndWrittenInOneForm(String typed, String written) {
+	void normalisesARoleLine(String typed, String written) {
 		DatabaseRole role = DatabaseRole.parse(typed);
 		assertThat(role).hasToString(written);
 		assertThat(DatabaseRole.parse(role.toString())).isEqualTo(role);
 	}
 
 	@Test
-	void anInventoryWithRolesReadsBackAsItself() {
+	void anInventoryWithRolesSurvivesARoundTrip() {
 		Inventory inventory = inventory("billing billing=owner", "", "analyst app billing=write 192.0.2.0/25");
 		assertThat(inventory.databaseRoles()).hasSize(2);
 		assertThat(Inventory.parse(SHAPE, inventory.toMap())).isEqualTo(inventory);
@@ -75,7 +75,7 @@ class DatabaseRoleTests {
 			analyst app 192.0.2.5         > "192.0.2.5" is not an IPv4 network with a prefix
 			analyst app 2001:db8::/32     > is IPv6
 			""")
-	void aWrongLineSaysWhatIsWrongWithIt(String line, String message) {
+	void explainsWhyALineIsInvalid(String line, String message) {
 		assertThat(errors("", line)).singleElement().satisfies((error) -> {
 			assertThat(error.field()).isEqualTo("databaseRoles[1]");
 			assertThat(error.message()).contains(message);
@@ -84,7 +84,7 @@ class DatabaseRoleTests {
 	}
 
 	@Test
-	void aNameThatDiffersInCaseAloneWouldShareAFileOfPasswords() {
+	void rejectsNamesThatDifferOnlyInCase() {
 		assertThat(errors("analyst app", "Analyst app")).singleElement()
 			.satisfies((error) -> assertThat(error.message()).isEqualTo("\"Analyst\" already has a line"));
 	}
@@ -102,7 +102,7 @@ class DatabaseRoleTests {
 	}
 
 	@Test
-	void aDatabaseOrUserThatWasRefusedCausesNoOtherErrors() {
+	void aRejectedDatabaseOrUserCausesNoFurtherErrors() {
 		assertThat(errors(Map.of("database", "select", "databaseRoles", List.of("billing app=owner", "analyst shop"))))
 			.extracting(InputError::field)
 			.containsExactly("database");
@@ -123,13 +123,13 @@ class DatabaseRoleTests {
 	@ParameterizedTest
 	@ValueSource(strings = { "a\nb app", "a app\nhost all all 0.0.0.0/0 trust", "a app\u0000", "a app;--", "a \"app\"",
 			"a app=write;DROP", "$(reboot) app", "a app #", "a {{app}}", "../a app", "a app\u2028b" })
-	void nothingTypedGetsBeyondItsLine(String line) {
+	void rejectsInjectionAttempts(String line) {
 		assertThat(errors(line)).singleElement()
 			.satisfies((error) -> assertThat(error.message()).isNotBlank().matches("[ -~]+"));
 	}
 
 	@Test
-	void thereIsAnEndToLinesAndWords() {
+	void limitsTheNumberOfLinesAndWords() {
 		assertThat(errors(Collections.nCopies(65, "").toArray(String[]::new))).extracting(InputError::field)
 			.containsExactly("databaseRoles");
 		assertThat(errors("a " + "app ".repeat(40))).singleElement()

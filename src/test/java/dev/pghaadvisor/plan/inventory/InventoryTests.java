@@ -31,7 +31,7 @@ import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 import static org.assertj.core.api.Assertions.tuple;
 
-/** Tests for {@link Inventory} and how it is read. */
+/** Tests for {@link Inventory} and how it is parsed. */
 class InventoryTests {
 
 	private static final Shape SIMPLE = Shape.of(ExampleAdvice.of(Design.SIMPLE, Map.of(), Map.of()));
@@ -40,7 +40,7 @@ class InventoryTests {
 
 	@ParameterizedTest
 	@EnumSource(Design.class)
-	void theExampleReadsBackAsItself(Design design) {
+	void theExampleSurvivesARoundTrip(Design design) {
 		Shape shape = (design == Design.FULL) ? FULL : SIMPLE;
 		Inventory example = Inventory.example(shape);
 		assertThat(Inventory.parse(shape, example.toMap())).isEqualTo(example);
@@ -48,7 +48,7 @@ class InventoryTests {
 	}
 
 	@Test
-	void theExampleHasTheHostsOfTheDesignInOrder() {
+	void theExampleListsTheDesignsHostsInOrder() {
 		assertThat(Inventory.example(SIMPLE).hosts()).map((host) -> host.name() + " " + host.address())
 			.containsExactly("pg1 192.0.2.11", "pg2 192.0.2.12", "pg3 192.0.2.13");
 		assertThat(Inventory.example(FULL).hosts()).map((host) -> host.name() + " " + host.address())
@@ -57,7 +57,7 @@ class InventoryTests {
 	}
 
 	@Test
-	void theRouterIdFollowsTheVirtualIp() {
+	void derivesTheRouterIdFromTheVip() {
 		assertThat(Inventory.example(SIMPLE).virtualRouterId()).isEqualTo(100);
 		assertThat(Inventory.parse(SIMPLE, Map.of("vip", "192.0.2.77/24")).virtualRouterId()).isEqualTo(77);
 		assertThat(Inventory.parse(SIMPLE, Map.of("vip", "192.0.2.77/24", "virtualRouterId", 7)).virtualRouterId())
@@ -65,12 +65,12 @@ class InventoryTests {
 	}
 
 	@Test
-	void theRouterIdOfEveryTutorialIsNeverTheDefault() {
+	void neverDefaultsToTheCommonRouterId51() {
 		assertThat(Inventory.parse(SIMPLE, Map.of("vip", "192.0.2.51/24")).virtualRouterId()).isEqualTo(52);
 	}
 
 	@Test
-	void everyErrorIsReportedAtOnceWithItsField() {
+	void reportsAllErrorsTogetherWithTheirFields() {
 		List<InputError> errors = errors(SIMPLE,
 				Map.of("cluster", "main/2", "vip", "2001:db8::1/64", "interface", "far-too-long-a-name", "database",
 						"select", "databaseCores", 0, "applicationCidrs", List.of("192.0.2.0/24", "0.0.0.0/0"), "hosts",
@@ -85,7 +85,7 @@ class InventoryTests {
 	}
 
 	@Test
-	void aNumberWhereTextBelongsIsAnError() {
+	void rejectsANumberInATextField() {
 		assertThat(errors(SIMPLE, Map.of("cluster", 5))).containsExactly(
 				new InputError("cluster", "Text is required, not the number \"5\"", List.of(ClusterName.VALID)));
 	}
@@ -97,7 +97,7 @@ class InventoryTests {
 	}
 
 	@Test
-	void nullIsNeitherTextNorANumber() {
+	void rejectsNullInTextAndNumberFields() {
 		Map<String, Object> json = new HashMap<>();
 		json.put("cluster", null);
 		json.put("databaseCores", null);
@@ -107,7 +107,7 @@ class InventoryTests {
 	}
 
 	@Test
-	void numbersAreWholeAndBounded() {
+	void requiresWholeNumbersWithinRange() {
 		for (Number number : List.of(0, -1, 513, 1.5, Double.NaN, Double.POSITIVE_INFINITY, BigInteger.TEN.pow(400),
 				4_294_967_297L)) {
 			assertThat(errors(SIMPLE, Map.of("databaseCores", number))).as(number.toString())
@@ -119,7 +119,7 @@ class InventoryTests {
 	}
 
 	@Test
-	void theConstructorRefusesNumbersOutOfRangeToo() {
+	void theConstructorAlsoRejectsOutOfRangeNumbers() {
 		Map<InventoryField<?>, Object> values = new HashMap<>(Inventory.example(SIMPLE).values());
 		values.put(InventoryFields.VIRTUAL_ROUTER_ID, 256);
 		assertThatIllegalArgumentException().isThrownBy(() -> new Inventory(values))
@@ -134,7 +134,7 @@ class InventoryTests {
 	}
 
 	@Test
-	void rejectsAnImpossibleNetworkAtItsField() {
+	void reportsInvalidBandwidthAsAFieldError() {
 		for (Object given : List.of(0, -1, 400_001, 0.5, "fast", List.of(1000), true)) {
 			assertThat(errors(SIMPLE, Map.of("databaseLinkMbit", given))).as(given.toString())
 				.extracting(InputError::field, InputError::valid)
@@ -145,7 +145,7 @@ class InventoryTests {
 	}
 
 	@Test
-	void probesAreAskedForWithABalancerOnly() {
+	void probeSettingsApplyOnlyWithALoadBalancer() {
 		Shape balanced = new Shape(Design.SIMPLE, Footprint.SIMPLE_3, ClientAccess.CLOUD_LB, Platform.DEBIAN_13);
 		Map<String, Integer> given = Map.of("probeIntervalSeconds", 10, "probeThreshold", 3);
 		assertThat(Inventory.parse(balanced, given).probes()).isEqualTo(new Probes(10, 3, List.of()));
@@ -157,7 +157,7 @@ class InventoryTests {
 	}
 
 	@Test
-	void networksOfTheBalancerAreReadWhereThereIsOne() {
+	void readsLoadBalancerSubnetsWhenALoadBalancerIsUsed() {
 		Shape balanced = new Shape(Design.SIMPLE, Footprint.SIMPLE_3, ClientAccess.CLOUD_LB, Platform.DEBIAN_13);
 		Map<String, ?> given = Map.of("balancerCidrs", List.of("198.51.100.0/28", "198.51.100.16/28"));
 		assertThat(Inventory.parse(balanced, given).toMap()).containsAllEntriesOf(given);
@@ -183,7 +183,7 @@ class InventoryTests {
 	}
 
 	@Test
-	void anUnknownFieldIsNamedWithTheNearestOne() {
+	void suggestsTheClosestMatchForAnUnknownField() {
 		assertThat(errors(SIMPLE, Map.of("Databse", "app"))).singleElement().satisfies((error) -> {
 			assertThat(error.field()).isEqualTo("Databse");
 			assertThat(error.message()).isEqualTo("There is no field \"Databse\". The nearest is database");
@@ -198,7 +198,7 @@ class InventoryTests {
 	}
 
 	@Test
-	void anUnknownFieldIsNeverRepeatedAsItWas() {
+	void neverEchoesAnUnknownFieldVerbatim() {
 		assertThat(errors(SIMPLE, Map.of("\u202e<b>\n" + "x".repeat(10_000), 1))).singleElement().satisfies((error) -> {
 			assertThat(error.field()).matches("[ -~]+").hasSizeLessThan(100);
 			assertThat(error.message()).matches("[ -~]+").hasSizeLessThan(200);
@@ -206,7 +206,7 @@ class InventoryTests {
 	}
 
 	@Test
-	void theWrongNumberOfHostsNamesTheRightOne() {
+	void reportsTheExpectedNumberOfHosts() {
 		assertThat(errors(SIMPLE, Map.of("hosts", List.of(Map.of()))))
 			.containsExactly(new InputError("hosts", "Your answers need 3 hosts, not 1: two can't agree on a leader",
 					List.of("3 hosts in the order pg1, pg2, pg3")));
@@ -220,7 +220,7 @@ class InventoryTests {
 	}
 
 	@Test
-	void namesAndAddressesAreUsedOnce() {
+	void namesAndAddressesMustBeUnique() {
 		List<InputError> errors = errors(SIMPLE, Map.of("hosts", List.of(Map.of("name", "a", "address", "192.0.2.1"),
 				Map.of("name", "a", "address", "192.0.2.2"), Map.of("name", "c", "address", "192.0.2.1"))));
 		assertThat(errors).extracting(InputError::field, InputError::message)
@@ -236,7 +236,7 @@ class InventoryTests {
 	}
 
 	@Test
-	void theVirtualIpLiesInTheSubnetOfItsHolders() {
+	void theVipMustBeInTheSameSubnetAsItsHosts() {
 		assertThat(errors(SIMPLE, Map.of("vip", "198.51.100.1/24"))).singleElement().satisfies((error) -> {
 			assertThat(error.field()).isEqualTo("vip");
 			assertThat(error.message()).contains("outside the subnet");
@@ -244,7 +244,7 @@ class InventoryTests {
 	}
 
 	@Test
-	void aHolderOutsideTheSubnetIsNamed() {
+	void reportsAVipHostOutsideTheSubnet() {
 		assertThat(errors(SIMPLE,
 				Map.of("vip", "192.0.2.9/24", "hosts",
 						List.of(Map.of("address", "192.0.2.1"), Map.of("address", "198.51.100.2"),
@@ -254,7 +254,7 @@ class InventoryTests {
 	}
 
 	@Test
-	void aHostThatNeverHoldsTheAddressMayLieElsewhere() {
+	void hostsThatNeverHaveTheVipCanUseAnotherSubnet() {
 		List<Map<String, ?>> hosts = new ArrayList<>();
 		for (int index = 0; index < 8; index++) {
 			hosts.add(Map.of("address", ((index < 6) ? "198.51.100." : "192.0.2.") + (index + 1)));
@@ -265,14 +265,14 @@ class InventoryTests {
 
 	@ParameterizedTest
 	@ValueSource(strings = { "192.0.2.0", "192.0.2.255", "127.0.0.1", "0.0.0.0", "224.0.0.1", "255.255.255.255" })
-	void addressesThatNoHostMayHaveAreRefused(String address) {
+	void rejectsUnusableHostAddresses(String address) {
 		assertThat(errors(SIMPLE, Map.of("hosts", List.of(Map.of("address", address), Map.of(), Map.of()))))
 			.extracting(InputError::field)
 			.containsExactly("hosts[0].address");
 	}
 
 	@Test
-	void networksThatOverlapAreRefused() {
+	void rejectsOverlappingSubnets() {
 		assertThat(
 				errors(SIMPLE, Map.of("applicationCidrs", List.of("192.0.2.0/24", "198.51.100.0/24", "192.0.2.64/26"))))
 			.containsExactly(new InputError("applicationCidrs[2]", "192.0.2.64/26 overlaps 192.0.2.0/24",
@@ -280,7 +280,7 @@ class InventoryTests {
 	}
 
 	@Test
-	void networksAreAListOfOneToSixtyFour() {
+	void requiresOneToSixtyFourSubnets() {
 		for (Object given : List.of(List.of(), Collections.nCopies(65, "192.0.2.0/24"), Map.of(), 24)) {
 			assertThat(errors(SIMPLE, Map.of("applicationCidrs", given))).extracting(InputError::field)
 				.containsExactly("applicationCidrs");
@@ -288,7 +288,7 @@ class InventoryTests {
 	}
 
 	@Test
-	void aHostMayCallItsInterfaceOtherwise() {
+	void aHostCanOverrideTheInterfaceName() {
 		Inventory inventory = Inventory.parse(SIMPLE,
 				Map.of("hosts", List.of(Map.of("interface", "ens3"), Map.of(), Map.of()), "interface", "eth1"));
 		ClusterPlan plan = Components.plan(ExampleAdvice.of(Design.SIMPLE, Map.of(), Map.of()), inventory);
@@ -301,7 +301,7 @@ class InventoryTests {
 	}
 
 	@Test
-	void upperCaseInNamesOfHostsIsLowered() {
+	void convertsHostNamesToLowerCase() {
 		Inventory inventory = Inventory.parse(SIMPLE,
 				Map.of("hosts", List.of(Map.of("name", "DB-North"), Map.of(), Map.of())));
 		assertThat(inventory.hosts().get(0).name()).isEqualTo(new HostName("db-north"));
@@ -311,7 +311,7 @@ class InventoryTests {
 	}
 
 	@Test
-	void membersThatPatroniGivesTheSameSlotAreRefused() {
+	void rejectsMembersWhoseReplicationSlotNamesCollide() {
 		assertThat(errors(SIMPLE,
 				Map.of("hosts", List.of(Map.of("name", "pg-1.a"), Map.of("name", "pg_1-a"), Map.of("name", "pg1a")))))
 			.extracting(InputError::field, InputError::message)
@@ -319,7 +319,7 @@ class InventoryTests {
 	}
 
 	@Test
-	void aRefusedNameIsAnsweredWithTheNearestOneThatWorks() {
+	void suggestsTheClosestValidName() {
 		assertThat(errors(SIMPLE,
 				Map.of("cluster", "B\u00fcro Stra\u00dfe 2", "database", "my app", "applicationUser", "user",
 						"interface", "eth0:1", "hosts", List.of(Map.of("name", "pg node (1)"), Map.of(), Map.of()))))
@@ -330,7 +330,7 @@ class InventoryTests {
 	}
 
 	@Test
-	void databasesAndRolesMayBeCalledAsApplicationsHaveThem() {
+	void acceptsTypicalDatabaseAndRoleNames() {
 		Inventory inventory = Inventory.parse(SIMPLE, Map.of("database", "my-app", "applicationUser", "MyApp"));
 		assertThat(inventory.database().value()).isEqualTo("my-app");
 		assertThat(inventory.applicationUser().value()).isEqualTo("MyApp");
@@ -342,7 +342,7 @@ class InventoryTests {
 	}
 
 	@Test
-	void eachOfThreeSitesHoldsOneVoteAndOneCopy() {
+	void eachOfThreeSitesHasOneEtcdMemberAndOneDatabaseHost() {
 		Shape spread = new Shape(Design.SIMPLE, Footprint.SIMPLE_3, ClientAccess.KEEPALIVED, Platform.DEBIAN_13,
 				Placement.THREE_SITES);
 		assertThat(Inventory.example(spread).hosts()).extracting(HostEntry::site)
@@ -363,7 +363,7 @@ class InventoryTests {
 	}
 
 	@Test
-	void anAnswerMayComeBackAsAQuestionWithItsRoles() {
+	void acceptsAnExportedInventoryWithHostRoles() {
 		Inventory example = Inventory.example(SIMPLE);
 		ClusterPlan plan = Components.plan(ExampleAdvice.of(Design.SIMPLE, Map.of(), Map.of()), example);
 		assertThat(Inventory.parse(SIMPLE, plan.inventoryMap())).isEqualTo(example);
@@ -373,7 +373,7 @@ class InventoryTests {
 	}
 
 	@Test
-	void sharingWithExampleAddressesKeepsNothingButSizes() {
+	void sharingWithExampleAddressesKeepsOnlySizes() {
 		Inventory own = Inventory.parse(SIMPLE,
 				Map.of("cluster", "secret", "vip", "198.51.100.9/24", "database", "secret", "applicationUser", "secret",
 						"applicationCidrs", List.of("198.51.100.0/24"), "interface", "ens9", "databaseCores", 7,

@@ -17,7 +17,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 import static org.assertj.core.api.Assertions.tuple;
 
-/** Real hosts never get example values. */
+/** Checks that example values are never applied to real hosts. */
 class RealHostsTests {
 
 	private static final Shape SIMPLE = shape(Design.SIMPLE, Footprint.SIMPLE_3, ClientAccess.KEEPALIVED);
@@ -34,7 +34,7 @@ class RealHostsTests {
 	}
 
 	@Test
-	void hostsInSeveralSubnetsBringAllOfThem() {
+	void defaultsToAllHostSubnetsIfThereAreSeveral() {
 		assertThat(applications(DRIVERS, Map.of("hosts", hosts("10.8.0.11", "10.8.1.11", "10.8.1.12"))))
 			.containsExactly("10.8.0.0/24", "10.8.1.0/24");
 		assertThat(applications(FULL,
@@ -44,21 +44,21 @@ class RealHostsTests {
 	}
 
 	@Test
-	void theExampleNetworkCountsAsLeftOut() {
+	void treatsTheExampleSubnetAsUnset() {
 		assertThat(applications(DRIVERS, Map.of("applicationCidrs", List.of("192.0.2.0/24"), "hosts",
 				hosts("10.8.0.11", "10.8.0.12", "10.8.0.13"))))
 			.containsExactly("10.8.0.0/24");
 	}
 
 	@Test
-	void networksThatWereGivenStay() {
+	void keepsExplicitSubnets() {
 		assertThat(applications(DRIVERS, Map.of("applicationCidrs", List.of("10.9.0.0/16"), "hosts",
 				hosts("10.8.0.11", "10.8.0.12", "10.8.0.13"))))
 			.containsExactly("10.9.0.0/16");
 	}
 
 	@Test
-	void aHostWithoutItsOwnAddressIsNamed() {
+	void reportsAHostWithoutARealAddress() {
 		for (Shape shape : List.of(DRIVERS, SIMPLE)) {
 			assertThat(errors(shape,
 					Map.of("vip", "10.8.0.10/24", "hosts",
@@ -71,7 +71,7 @@ class RealHostsTests {
 	}
 
 	@Test
-	void theVirtualIpIsAskedForOnce() {
+	void reportsAMissingVipOnlyOnce() {
 		List<Map<String, String>> hosts = hosts("10.8.0.11", "10.8.0.12", "10.8.0.13");
 		for (Map<String, ?> inventory : List.of(Map.of("hosts", hosts),
 				Map.of("hosts", hosts, "vip", "192.0.2.100/24"))) {
@@ -81,7 +81,7 @@ class RealHostsTests {
 	}
 
 	@Test
-	void theHintForAVirtualIpNamesTheSubnetOfTheHostsThatHoldIt() {
+	void theVipHintShowsTheSubnetOfTheVipHosts() {
 		assertThat(errors(FULL,
 				Map.of("hosts",
 						hosts("10.9.0.1", "10.9.0.2", "10.9.0.3", "10.9.0.4", "10.9.0.5", "10.9.0.6", "10.8.1.1/22",
@@ -91,7 +91,7 @@ class RealHostsTests {
 	}
 
 	@Test
-	void hostsThatCannotBeReadCauseNoOtherErrors() {
+	void invalidHostsCauseNoFurtherErrors() {
 		for (Object hosts : List.of("10.8.0.11, 10.8.0.12, 10.8.0.13", Map.of("name", "pg1"), 3)) {
 			assertThat(errors(SIMPLE, Map.of("vip", "10.8.0.10/24", "hosts", hosts))).as(hosts.toString())
 				.extracting(InputError::field)
@@ -109,7 +109,7 @@ class RealHostsTests {
 	}
 
 	@Test
-	void noExampleOfAVirtualIpIsKeptWhereThereIsNone() {
+	void dropsTheExampleVipIfNoVipIsUsed() {
 		Inventory inventory = Inventory.parse(DRIVERS, Map.of("hosts", hosts("10.8.0.11", "10.8.0.12", "10.8.0.13")));
 		assertThat(inventory.toMap()).doesNotContainKey("vip");
 		assertThat(Inventory.parse(DRIVERS, inventory.toMap())).isEqualTo(inventory);
@@ -140,7 +140,7 @@ class RealHostsTests {
 	}
 
 	@Test
-	void aVirtualIpWithoutPrefixIsCheckedAsSlash24() {
+	void aVirtualIpWithoutAPrefixIsCheckedAsSlash24() {
 		assertThat(errors(SIMPLE, Map.of("vip", "10.8.0.10", "hosts", hosts("10.8.0.11", "10.8.1.12", "10.8.2.13"))))
 			.extracting(InputError::field)
 			.containsExactly("hosts[1].address", "hosts[2].address");
@@ -150,7 +150,7 @@ class RealHostsTests {
 	}
 
 	@Test
-	void aHostApartFromTheOthersIsNamedTogetherWithAVirtualIpElsewhere() {
+	void reportsBothAHostAndAVipInTheWrongSubnet() {
 		assertThat(errors(SIMPLE, Map.of("vip", "10.9.0.10/24", "hosts", hosts("10.8.1.11", "10.8.0.12", "10.8.0.13"))))
 			.extracting(InputError::field, InputError::valid)
 			.contains(tuple("hosts[0].address", List.of("an address in 10.8.0.0/24")))

@@ -19,7 +19,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
-/** Tests for values as the system prints them and as people type them. */
+/** Tests parsing of values that users type or paste from command output. */
 class TypedValuesTests {
 
 	private static final Shape SIMPLE = new Shape(Design.SIMPLE, Footprint.SIMPLE_3, ClientAccess.KEEPALIVED,
@@ -31,14 +31,14 @@ class TypedValuesTests {
 	@ParameterizedTest
 	@ValueSource(strings = { "pg7", " pg7 ", "pg7\u00a0", "\ufeffpg7", "\u202apg7\u202c", "pg\u200b7", "PG7", "pg7.",
 			"pg7,", "pg7;", "pg7:", "\"pg7\"", "\u201epg7\u201c", "'pg7',", "\tpg7\r\n" })
-	void blanksQuotesAndPunctuationAroundAValueAreNoPartOfIt(String typed) {
+	void stripsSurroundingSpacesQuotesAndPunctuation(String typed) {
 		assertThat(read("hosts", List.of(Map.of("name", typed), Map.of(), Map.of())).hosts().get(0).name())
 			.hasToString("pg7");
 	}
 
 	@ParameterizedTest
 	@ValueSource(strings = { "ens18", "ens18@if3", "ens18:", "2: ens18: ", "2: ens18@if3:", "ENS18", "Ens18" })
-	void interfacesAreReadAsTheSystemPrintsThem(String typed) {
+	void acceptsInterfaceNamesPastedFromCommandOutput(String typed) {
 		assertThat(read("interface", typed).networkInterface()).hasToString("ens18");
 		assertThat(read("hosts", List.of(Map.of("interface", typed), Map.of(), Map.of())).hosts()
 			.get(0)
@@ -46,7 +46,7 @@ class TypedValuesTests {
 	}
 
 	@Test
-	void anInterfaceWithItsParentKeepsItsOwnNameAndCase() {
+	void stripsTheParentInterfaceAndPreservesCase() {
 		assertThat(read("interface", "eth0.100@eth0").networkInterface()).hasToString("eth0.100");
 		assertThat(read("interface", "enP2p1s0").networkInterface()).hasToString("enP2p1s0");
 	}
@@ -54,13 +54,13 @@ class TypedValuesTests {
 	@ParameterizedTest
 	@ValueSource(strings = { "192.0.2.77", "192.0.2.77/24", "192.0.2.77/32", "192.0.2.77 /24",
 			"192.0.2.77/255.255.255.0", "192,0,2,77", "192.0.2.77\u00a0" })
-	void addressesOfHostsMayHaveAPrefix(String typed) {
+	void hostAddressesCanHaveAPrefixLength(String typed) {
 		assertThat(read("hosts", List.of(Map.of("address", typed), Map.of(), Map.of())).hosts().get(0).address())
 			.hasToString("192.0.2.77");
 	}
 
 	@Test
-	void thePrefixOfTheHostsTellsTheirSubnet() {
+	void derivesTheSubnetFromTheHostPrefixLength() {
 		Map<String, ?> hosts = Map.of("hosts", hosts("10.8.0.11/22", "10.8.1.12/22", "10.8.2.13/22"));
 		assertThat(Inventory.parse(DRIVERS, hosts).applicationCidrs()).containsExactly(Cidr.parse("10.8.0.0/22"));
 		assertThat(Inventory.parse(SIMPLE, Map.of("vip", "10.8.3.10", "hosts", hosts.get("hosts"))).vip())
@@ -69,7 +69,7 @@ class TypedValuesTests {
 
 	@ParameterizedTest
 	@ValueSource(strings = { "10.8.0.0/22", "10.8.0.11/33", "10.8.0.11/255.0.255.0", "10.8.0.11/22/22" })
-	void aPrefixThatFitsNoHostIsRefused(String address) {
+	void rejectsAnInvalidHostPrefix(String address) {
 		assertThat(errors(DRIVERS, Map.of("hosts", hosts(address, "10.8.1.12", "10.8.2.13"))))
 			.extracting(InputError::field)
 			.containsExactly("hosts[0].address");
@@ -78,7 +78,7 @@ class TypedValuesTests {
 	@ParameterizedTest
 	@ValueSource(
 			strings = { "198.51.100.11", "198.51.100.11/24", "2001:db8::11/64", "pg1.admin.example.org", "Bastion_1" })
-	void sshReachesHostsByAnyAddressOrName(String typed) {
+	void acceptsAnyAddressOrHostNameForSsh(String typed) {
 		Inventory inventory = read("hosts", List.of(Map.of("sshAddress", typed), Map.of("sshAddress", ""), Map.of()));
 		assertThat(inventory.hosts()).extracting((host) -> String.valueOf(host.sshAddress()))
 			.containsExactly(typed.replaceFirst("/.*", ""), "null", "null");
@@ -88,7 +88,7 @@ class TypedValuesTests {
 	@ParameterizedTest
 	@ValueSource(strings = { "root@198.51.100.11", "198.51.100.11:2222", "198.51.100.300", "-oProxyCommand=x", "a b",
 			"192.0.2.12", "192.0.2.13" })
-	void sshAddressesThatLeadNowhereOrToAnotherHostAreRefused(String typed) {
+	void rejectsSshAddressesThatAreInvalidOrBelongToAnotherHost(String typed) {
 		assertThat(errors(SIMPLE, Map.of("hosts", List.of(Map.of("sshAddress", typed), Map.of(), Map.of()))))
 			.extracting(InputError::field)
 			.containsExactly("hosts[0].sshAddress");
@@ -97,7 +97,7 @@ class TypedValuesTests {
 	@ParameterizedTest
 	@ValueSource(strings = { "10.8.0.0/24 10.9.0.0/16", "10.8.0.0/24,10.9.0.0/16", "10.8.0.0/24;\n10.9.0.0/16;",
 			"10.8.0.0/24\u00a010.9.0.0/255.255.0.0" })
-	void networksMayBeOneText(String typed) {
+	void acceptsSubnetsAsASingleString(String typed) {
 		assertThat(read("applicationCidrs", typed).applicationCidrs()).containsExactly(Cidr.parse("10.8.0.0/24"),
 				Cidr.parse("10.9.0.0/16"));
 	}
@@ -111,7 +111,7 @@ class TypedValuesTests {
 			"databaseCores | 8 vCPUs | 8", "databaseCores | 8 cores | 8", "databaseLinkMbit | 10G | 10000",
 			"databaseLinkMbit | 10 Gbit/s | 10000", "databaseLinkMbit | 2.5 Gbps | 2500",
 			"databaseLinkMbit | 10000Mb/s | 10000", "databaseLinkMbit | 25GbE | 25000", "virtualRouterId | 77. | 77" })
-	void numbersMayHaveAUnit(String field, String typed, int expected) {
+	void numbersCanHaveAUnit(String field, String typed, int expected) {
 		assertThat(read(field, typed).toMap()).containsEntry(field, expected);
 	}
 
@@ -123,7 +123,7 @@ class TypedValuesTests {
 			"databaseMemoryGb | 64000 | is out of range", "databaseCores | 1.5 | is not a whole number",
 			"databaseCores | 8 GHz | has the wrong unit", "databaseLinkMbit | 10 GB/s | could mean bits or bytes",
 			"databaseLinkMbit | 10 MB | could mean bits or bytes" })
-	void aNumberThatCanMeanSomethingElseIsRefusedWithTheReason(String field, String typed, String reason) {
+	void rejectsAnAmbiguousNumberWithAReason(String field, String typed, String reason) {
 		assertThat(errors(SIMPLE, Map.of(field, typed))).singleElement().satisfies((error) -> {
 			assertThat(error.field()).isEqualTo(field);
 			assertThat(error.message()).isEqualTo("\"" + typed + "\" " + reason);
@@ -131,7 +131,7 @@ class TypedValuesTests {
 	}
 
 	@Test
-	void rolesMayBeOneTextWithBlanksAndUpperCase() {
+	void acceptsRolesAsASingleStringWithSpacesAndUpperCase() {
 		assertThat(read("databaseRoles", "billing billing = Owner;\r\n\r\nanalyst\u00a0app, billing=WRITE")
 			.databaseRoles()).extracting(DatabaseRole::toString)
 			.containsExactly("billing billing=owner", "analyst app=read billing=write");

@@ -28,7 +28,7 @@ import org.springframework.test.web.servlet.assertj.MvcTestResult;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-/** Tests the API's description and its reports. */
+/** Tests the OpenAPI description and the report endpoints. */
 @PagesTest
 class ApiTests {
 
@@ -41,9 +41,11 @@ class ApiTests {
 	@Autowired
 	private JdbcClient database;
 
-	/** After an intended change, regenerate it with {@code -Dgoldens=update}. */
+	/**
+	 * After an intended change, regenerate the description with {@code -Dgoldens=update}.
+	 */
 	@Test
-	void theApisDescriptionIsDrawnFromTheCode() throws IOException {
+	void theOpenApiDescriptionMatchesTheCode() throws IOException {
 		JsonMapper mapper = JsonMapper.builder().enable(SerializationFeature.INDENT_OUTPUT).build();
 		ObjectNode drawn = (ObjectNode) mapper
 			.readTree(this.mvc.get().uri("/drawn").exchange().getResponse().getContentAsByteArray());
@@ -69,7 +71,7 @@ class ApiTests {
 	}
 
 	@Test
-	void theApisDescriptionIsThereAsYamlToo() throws IOException {
+	void theOpenApiDescriptionIsAlsoAvailableAsYaml() throws IOException {
 		byte[] yaml = this.mvc.get().uri("/v3/api-docs.yaml").exchange().getResponse().getContentAsByteArray();
 		byte[] json = this.mvc.get().uri("/v3/api-docs").exchange().getResponse().getContentAsByteArray();
 		Map<String, Object> read = new Yaml().load(new String(yaml, StandardCharsets.UTF_8));
@@ -77,7 +79,7 @@ class ApiTests {
 	}
 
 	@Test
-	void theApisDescriptionNamesWhatItTakes() {
+	void theOpenApiDescriptionDefinesTheRequestBodies() {
 		var description = assertThat(this.mvc.get().uri("/v3/api-docs")).hasStatusOk().bodyJson();
 		for (String path : List.of("advice", "bundle.zip", "reports")) {
 			description
@@ -114,7 +116,7 @@ class ApiTests {
 	}
 
 	@Test
-	void warnsOfExampleAddresses() {
+	void warnsAboutExampleAddresses() {
 		String body = "{\"inventory\": {\"cluster\": \"orders\"}}";
 		assertThat(post("advice", body)).bodyJson().extractingPath("$.notices").asArray().containsExactly(EXAMPLES);
 		assertThat(post("reports", body)).bodyJson().extractingPath("$.notices").asArray().containsExactly(EXAMPLES);
@@ -122,7 +124,7 @@ class ApiTests {
 	}
 
 	@Test
-	void realHostsGetNoNotice() {
+	void omitsTheNoticeForRealHosts() {
 		String body = """
 				{"inventory": {"vip": "10.8.0.10/24", "hosts": [{"address": "10.8.0.11"}, {"address": "10.8.0.12"},
 					{"address": "10.8.0.13"}]}}""";
@@ -160,7 +162,7 @@ class ApiTests {
 	}
 
 	@Test
-	void aProgramThatDoesNotTakeTheAnswerStoresNothing() {
+	void storesNothingIfTheAcceptHeaderIsUnsupported() {
 		long before = reports();
 		assertThat(this.mvc.post()
 			.uri("/api/v1/reports")
@@ -171,7 +173,7 @@ class ApiTests {
 	}
 
 	@Test
-	void aReportIsDeletedWithItsTokenAndNotWithout() {
+	void deletingAReportRequiresItsToken() {
 		MvcTestResult created = this.mvc.post()
 			.uri("/api/v1/reports")
 			.contentType(MediaType.APPLICATION_JSON)
@@ -199,12 +201,12 @@ class ApiTests {
 
 	@ParameterizedTest
 	@ValueSource(strings = { "\"3\"", "3", "\"Three\"" })
-	void aNumberIsAnAnswerWhoseIdIsTheWord(String hosts) {
+	void acceptsANumberForASpelledOutOptionId(String hosts) {
 		assertThat(withHosts(hosts)).hasStatusOk();
 	}
 
 	@Test
-	void distantValuesGetNoSuggestion() {
+	void omitsTheSuggestionWithoutACloseMatch() {
 		assertThat(withHosts("\"4\"")).hasStatus(400)
 			.bodyJson()
 			.extractingPath("$.errors[0].message")
@@ -220,7 +222,7 @@ class ApiTests {
 	}
 
 	@Test
-	void noMoreThanTwentyFaultsOfOneRequestAreListed() {
+	void listsAtMostTwentyErrorsPerRequest() {
 		String answers = IntStream.range(0, 500)
 			.mapToObj((number) -> "\"q" + number + "\": 1")
 			.collect(Collectors.joining(", ", "{", "}"));

@@ -10,7 +10,7 @@ import org.springframework.test.web.servlet.assertj.MockMvcTester;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-/** Two sets of answers side by side. */
+/** Tests the page that compares two sets of answers side by side. */
 @PagesTest
 class ComparePageTests {
 
@@ -18,7 +18,7 @@ class ComparePageTests {
 	private MockMvcTester mvc;
 
 	@Test
-	void resultsAnswersSettingsAndFilesThatDifferAreNamed() {
+	void listsDifferencesInResultsAnswersSettingsAndFiles() {
 		assertThat(this.mvc.get().uri("/compare?a={a}&b={b}", "", "read-scaling=now&rto=30s")).hasStatusOk()
 			.bodyText()
 			.contains("The defaults vs. RTO: 30 seconds, Read scaling: Now", "Build the simple design: 3 hosts",
@@ -29,7 +29,7 @@ class ComparePageTests {
 	}
 
 	@Test
-	void comparesTheFailuresOfAnyPresets() {
+	void comparesFailureScenariosForAnyTwoPresets() {
 		assertThat(this.mvc.get().uri("/compare?b={b}", "read-scaling=now")).bodyText()
 			.contains("<option value=\"\" selected=\"selected\">The defaults</option>", ">Online shop</option>",
 					"<option value=\"read-scaling=now\" selected=\"selected\">Read scaling: Now</option>",
@@ -37,7 +37,7 @@ class ComparePageTests {
 	}
 
 	@Test
-	void theSameAnswersHaveNoDifference() {
+	void identicalAnswersShowNoDifferences() {
 		assertThat(this.mvc.get().uri("/compare?a=&b=")).hasStatusOk()
 			.bodyText()
 			.contains("<h1>Compare: The defaults</h1>", "The answers are the same.")
@@ -46,7 +46,7 @@ class ComparePageTests {
 
 	@ParameterizedTest
 	@ValueSource(strings = { "hosts=two", "hosts=bogus", "%", "%zz=1", "<script>", "?a=b#c", "http://[" })
-	void answersEveryRequest(String query) {
+	void handlesMalformedQueries(String query) {
 		assertThat(this.mvc.get().uri("/compare?a={a}", query)).hasStatusOk().bodyText().doesNotContain("<script>");
 	}
 
@@ -60,14 +60,14 @@ class ComparePageTests {
 	}
 
 	@Test
-	void aMistypedAnswerIsNamed() {
+	void reportsAMistypedAnswer() {
 		assertThat(this.mvc.get().uri("/compare?a={a}&b={b}", "rot=30s", "rpo=nothing")).hasStatusOk()
 			.bodyText()
 			.contains("The question &quot;rot&quot; doesn&#39;t exist", "&quot;nothing&quot; isn&#39;t an answer");
 	}
 
 	@Test
-	void twoSetsOfAnswersAreCalledByWhatTellsThemApart() {
+	void labelsEachSideWithTheAnswersThatDiffer() {
 		assertThat(this.mvc.get().uri("/compare?a={a}&b={b}", "rto=30s", "rpo=zero")).bodyText()
 			.contains("<h1>RTO: 30 seconds, RPO: Seconds vs. RTO: 60 seconds, RPO: None</h1>",
 					"<option value=\"rpo=zero\" selected=\"selected\">RTO: 60 seconds, RPO: None</option>");

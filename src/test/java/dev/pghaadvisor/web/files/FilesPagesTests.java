@@ -27,7 +27,7 @@ class FilesPagesTests {
 	private MockMvcTester mvc;
 
 	@Test
-	void everyFileIsThatOfTheZip() throws IOException {
+	void everyPreviewMatchesTheFileInTheZip() throws IOException {
 		Map<String, byte[]> files = unpacked();
 		assertThat(files).hasSizeGreaterThan(50);
 		for (Map.Entry<String, byte[]> file : files.entrySet()) {
@@ -39,7 +39,7 @@ class FilesPagesTests {
 	}
 
 	@Test
-	void showsReasonsBesideLinesAndGroupsEqualHosts() {
+	void showsReasonsBesideLinesAndGroupsIdenticalHosts() {
 		assertThat(this.mvc.get().uri("/advice/files/hosts/pg1/etc/haproxy/haproxy.cfg" + ANSWERS)).hasStatusOk()
 			.bodyText()
 			.contains("<strong>pg1, pg2, pg3</strong>", "href=\"/advice/files/hosts/pg2/etc/haproxy/haproxy.cfg")
@@ -47,7 +47,7 @@ class FilesPagesTests {
 	}
 
 	@Test
-	void onlyWhatAnotherHostHasOtherwiseIsMarked() {
+	void highlightsOnlyDifferencesBetweenHosts() {
 		String config = "/advice/files/hosts/pg1/etc/patroni/config.yml" + ANSWERS;
 		assertThat(this.mvc.get().uri(config)).bodyText().doesNotContain("class=\"changed\"");
 		assertThat(this.mvc.get().uri(config + "&beside=pg2")).bodyText()
@@ -72,7 +72,7 @@ class FilesPagesTests {
 	}
 
 	@Test
-	void unknownAnswersGetNoFiles() {
+	void unknownAnswersProduceNoFiles() {
 		assertThat(this.mvc.get().uri("/advice/files/README.md?hosts=bogus&assume-crash=5")).redirectedUrl()
 			.isEqualTo("/advice?hosts=bogus&assume-crash=5");
 		assertThat(this.mvc.get().uri("/advice/raw/README.md?hosts=bogus")).hasStatus(400);

@@ -15,7 +15,7 @@ class MarkdownPageTests {
 	}
 
 	@Test
-	void rawHtmlStaysText() {
+	void escapesRawHtml() {
 		assertThat(html("<script>x</script>\n\nA <pre> [link](javascript:x)")).contains("&lt;script&gt;", "&lt;pre&gt;")
 			.doesNotContain("<script", "<pre", "javascript:");
 	}

@@ -12,7 +12,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 class GivenAnswersTests {
 
 	@Test
-	void aLinkTypedByHandIsUnderstoodAndPutRight() {
+	void acceptsAndNormalisesAHandTypedLink() {
 		MultiValueMap<String, String> query = new LinkedMultiValueMap<>();
 		query.add("hosts", "5");
 		query.add("rpo", "Zero");

@@ -32,7 +32,7 @@ class PastedHostsTests {
 	}
 
 	@Test
-	void limitsAreNamed() {
+	void errorsStateTheExceededLimit() {
 		assertThatIllegalArgumentException().isThrownBy(() -> PastedHosts.read("x".repeat(20_001)))
 			.withMessageContaining("20000 characters");
 		assertThatIllegalArgumentException().isThrownBy(() -> PastedHosts.read("db[1:999]"))
@@ -40,7 +40,7 @@ class PastedHostsTests {
 	}
 
 	@Test
-	void namesThatShowARoleAreSorted() {
+	void sortsHostsByTheRoleInTheirName() {
 		assertThat(PastedHosts.read("lb1 10.0.0.1\nWitness 10.0.0.2\nvm1 10.0.0.3")).map((host) -> host.get("name"))
 			.containsExactly("vm1", "Witness", "lb1");
 	}

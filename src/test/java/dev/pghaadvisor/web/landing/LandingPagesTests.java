@@ -20,7 +20,7 @@ import org.springframework.test.web.servlet.assertj.MvcTestResult;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-/** Tests the home page and the upload of answers. */
+/** Tests the home page and uploading an answers file. */
 @PagesTest
 class LandingPagesTests {
 
@@ -28,7 +28,7 @@ class LandingPagesTests {
 	private MockMvcTester mvc;
 
 	@Test
-	void saysWhoItIsForAndWhichSystemsAreProven() {
+	void showsTheAudienceAndTheTestedPlatforms() {
 		assertThat(this.mvc.get().uri("/")).bodyText()
 			.containsSubsequence("for admins who run PostgreSQL", "Debian", "class=\"drawing\"", "2 of 3 votes",
 					"Supported systems")
@@ -44,7 +44,7 @@ class LandingPagesTests {
 	}
 
 	@Test
-	void answersTheQuestionThatBringsPeopleHere() {
+	void explainsTheDifferenceBetweenKeepalivedAndHaproxy() {
 		assertThat(this.mvc.get().uri("/")).bodyText()
 			.containsSubsequence("If Keepalived already moves the address, why HAProxy?",
 					"<strong>Keepalived</strong> moves a virtual IP", "<strong>HAProxy</strong> routes connections",
@@ -52,7 +52,7 @@ class LandingPagesTests {
 	}
 
 	@Test
-	void terminalsGetWorkingCommands() {
+	void servesWorkingCommandsToCommandLineClients() {
 		String help = new String(this.mvc.get()
 			.uri("/")
 			.header("User-Agent", "curl/8.14.1")
@@ -77,13 +77,13 @@ class LandingPagesTests {
 	}
 
 	@Test
-	void aBrowserGetsThePageAndTheSameCommandsOnOneOfTheirOwn() {
+	void servesHtmlToBrowsersWithTheCommandsOnASeparatePage() {
 		assertThat(this.mvc.get().uri("/").header("User-Agent", "Mozilla/5.0")).bodyText().contains("<html");
 		assertThat(this.mvc.get().uri("/api")).hasStatusOk().bodyText().contains("<html", "curl -s ");
 	}
 
 	@Test
-	void theAnswersFileOfABundleIsLoadedBack() {
+	void loadsTheAnswersFileFromABundle() {
 		String path = Forms
 			.create(this.mvc, "addresses", "with", "availability", "99.99", "cluster", "orders", "vip", "192.0.2.77/24",
 					"applicationCidrs", "198.51.100.0/24, 203.0.113.0/24", "databaseRoles",
@@ -104,7 +104,7 @@ class LandingPagesTests {
 	@ValueSource(strings = { "", "answers", "- a", "answers: {workload: [small]}", "answers: &a {x: *a}", "\u0000",
 			"inventory: {}", "answers: {}\ninventroy: {}", "answers: {}\n---\nanswers: {}",
 			"answers: !!java.net.URL [x]" })
-	void rejectsOtherFilesWithTheErrorPosition(String file) {
+	void rejectsInvalidFilesWithTheErrorPosition(String file) {
 		assertThat(load(file.getBytes())).hasStatus(400)
 			.bodyText()
 			.contains("<title>Error: ", "This file can’t be read", "autofocus", "answers.yaml",
@@ -112,7 +112,7 @@ class LandingPagesTests {
 	}
 
 	@Test
-	void nothingInAFileTurnsTheOrderOfItsOwnFaults() {
+	void stripsBidiAndControlCharactersFromErrors() {
 		assertThat(load("answers: {}\n\"\\u202ea\\x07b\": 1\n\"\\u202ea\\x07b\": 2\n".getBytes())).hasStatus(400)
 			.bodyText()
 			.contains("The key &#39;ab&#39; is used twice");
@@ -130,7 +130,7 @@ class LandingPagesTests {
 	}
 
 	@Test
-	void anUnknownFieldOfASavedFileIsNamedAndAnEmptyOneLeftOut() {
+	void reportsUnknownFieldsAndIgnoresEmptyOnesInASavedFile() {
 		String file = "answers: {network: gcp}\ninventory: {clusterr: prod, vip: null, probeThreshold: 3}\n";
 		assertThat(load(file.getBytes(StandardCharsets.UTF_8))).hasStatusOk()
 			.bodyText()

@@ -17,7 +17,7 @@ class PresetComparisonTests {
 	private final Questionnaire questionnaire = RuleBook.bundled().questionnaire();
 
 	@Test
-	void showsOnlyQuestionsThatAPresetAnswersOtherwise() {
+	void showsOnlyQuestionsThatAPresetAnswersDifferently() {
 		PresetComparison comparison = compare(List.of(Map.of("rto", "30s"), Map.of("rto", "30s", "storage", "nvme")));
 		assertThat(comparison.titles()).containsExactly("preset 0", "preset 1");
 		assertThat(comparison.rows()).extracting(PresetComparison.Row::question)
@@ -32,7 +32,7 @@ class PresetComparisonTests {
 	}
 
 	@Test
-	void countsDifferencesFromTheDefaultsAndFromThePresetBefore() {
+	void countsDifferencesFromTheDefaultsAndFromThePreviousPreset() {
 		PresetComparison comparison = compare(List.of(Map.of("rto", "30s"), Map.of("storage", "nvme"), Map.of()));
 		assertThat(List.of(comparison.unlikeDefault(0), comparison.unlikeNeighbour(0))).containsExactly(1L, 0L);
 		assertThat(List.of(comparison.unlikeDefault(1), comparison.unlikeNeighbour(1))).containsExactly(1L, 2L);
@@ -40,7 +40,7 @@ class PresetComparisonTests {
 	}
 
 	@Test
-	void isEmptyWithoutADifference() {
+	void isEmptyIfNothingDiffers() {
 		assertThat(compare(List.of(Map.of(), Map.of())).rows()).isEmpty();
 	}
 

@@ -13,7 +13,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 import static org.junit.jupiter.params.provider.Arguments.argumentSet;
 
-/** Tests for an answers.yaml as editors, shells and people change it. */
+/** Tests loading an answers.yaml that an editor, a shell or a user has modified. */
 class SavedAnswersTests {
 
 	private static final String FILE = """
@@ -45,7 +45,7 @@ class SavedAnswersTests {
 
 	@ParameterizedTest
 	@MethodSource("variants")
-	void theSameFileSavedAnotherWayMeansTheSame(byte[] file) {
+	void readsTheSameAnswersHoweverTheFileWasSaved(byte[] file) {
 		SavedAnswers saved = SavedAnswers.read(file);
 		assertThat(saved.answers().toSingleValueMap()).containsEntry("criticality", "internal")
 			.containsEntry("rto", "30s");
@@ -55,7 +55,7 @@ class SavedAnswersTests {
 	}
 
 	@Test
-	void tabsForIndentationAreNamed() {
+	void reportsTabIndentation() {
 		assertThatIllegalArgumentException()
 			.isThrownBy(() -> SavedAnswers.read("answers:\n\trto: 30s\n".getBytes(StandardCharsets.UTF_8)))
 			.withMessageStartingWith("answers.yaml:2:1: Tabs aren't allowed: indent with spaces");

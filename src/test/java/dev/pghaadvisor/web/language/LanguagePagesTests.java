@@ -21,7 +21,7 @@ import org.springframework.test.web.servlet.assertj.MvcTestResult;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-/** Tests the choice of language. */
+/** Tests language selection. */
 @PagesTest
 class LanguagePagesTests {
 
@@ -29,7 +29,7 @@ class LanguagePagesTests {
 	private MockMvcTester mvc;
 
 	@Test
-	void theBrowsersLanguageCountsUntilSomeoneChoosesAnother() {
+	void usesTheBrowserLanguageUntilTheUserChoosesAnother() {
 		assertThat(this.mvc.get().uri("/advice").header(HttpHeaders.ACCEPT_LANGUAGE, "de")).bodyText()
 			.contains("Bauen Sie das einfache Design: 3 Hosts", "lang=\"en\"", ">English</a>");
 		assertThat(this.mvc.get()
@@ -40,7 +40,7 @@ class LanguagePagesTests {
 
 	@ParameterizedTest
 	@ValueSource(strings = { "", "fr", "*", "de;q=x", "tlh, xx", "e" })
-	void anythingElseIsEnglish(String header) {
+	void fallsBackToEnglish(String header) {
 		assertThat(this.mvc.get().uri("/").header(HttpHeaders.ACCEPT_LANGUAGE, header)).hasStatusOk()
 			.hasHeader(HttpHeaders.CONTENT_LANGUAGE, "en")
 			.bodyText()
@@ -48,7 +48,7 @@ class LanguagePagesTests {
 	}
 
 	@Test
-	void aLinkChoosesAndLeadsBackToTheSameAnswers() {
+	void theLanguageLinkRedirectsBackToTheSameAnswers() {
 		assertThat(this.mvc.get().uri("/advice?rto=30s")).bodyText()
 			.contains("href=\"/language/de?back=%2Fadvice%3Frto%3D30s\"");
 		MvcTestResult chosen = this.mvc.get().uri("/language/de?back={back}", "/advice?rto=30s").exchange();
@@ -59,7 +59,7 @@ class LanguagePagesTests {
 	@ParameterizedTest
 	@ValueSource(strings = { "https://evil.example", "//evil.example", "/\\evil.example", "javascript:alert(1)",
 			"/a\r\nSet-Cookie: x=y", "/<b>", "/{b}", "" })
-	void itLeadsToNoOtherSiteAndToNothingButAnAddress(String back) {
+	void redirectsOnlyToValidLocalPaths(String back) {
 		assertThat(this.mvc.get().uri("/language/de?back={back}", back)).hasStatus(303)
 			.hasHeader(HttpHeaders.LOCATION, "/");
 	}
@@ -71,7 +71,7 @@ class LanguagePagesTests {
 
 	@ParameterizedTest
 	@ValueSource(strings = { "en", "de" })
-	void homePageDiffersOnlyInItsToken(String language) throws Exception {
+	void homePageResponsesDifferOnlyInTheirToken(String language) throws Exception {
 		String first = firstPage("/", language);
 		String second = firstPage("/", language);
 		String usual = firstPage("/?from=elsewhere", language);
@@ -97,7 +97,7 @@ class LanguagePagesTests {
 	}
 
 	@Test
-	void aFormWithErrorsComesBackInTheOtherLanguageWithAllThatWasTyped() {
+	void switchingLanguageKeepsTheInputInAFormWithErrors() {
 		assertThat(Forms.create(this.mvc, "cluster", "Orders!", "addresses", "example")).hasStatus(400)
 			.bodyText()
 			.containsPattern("<button [^>]*form=\"hosts\" formaction=\"/advice\" name=\"language\" value=\"de\"");
@@ -119,7 +119,7 @@ class LanguagePagesTests {
 	}
 
 	@Test
-	void aFileThatCannotBeReadLeavesTheSwitchWhereItIs() {
+	void keepsTheLanguageSwitchAfterAnInvalidUpload() {
 		assertThat(this.mvc.post()
 			.uri("/advice")
 			.multipart()

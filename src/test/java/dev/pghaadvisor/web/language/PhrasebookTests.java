@@ -19,7 +19,7 @@ class PhrasebookTests {
 			"Nach {n} s geht Schreiben wieder."), this.unknown::add);
 
 	@Test
-	void numbersAreWrittenAsInThatLanguageAndPluralsAreSentencesOfTheirOwn() {
+	void localisesNumbersAndTranslatesPluralsSeparately() {
 		assertThat(this.book.translate("Writes work again after 28.5 s."))
 			.isEqualTo("Nach 28,5 s geht Schreiben wieder.");
 		assertThat(this.book.translate("1 host")).isEqualTo("1 Host");
@@ -60,7 +60,7 @@ class PhrasebookTests {
 	}
 
 	@Test
-	void severalSentencesAreTranslatedOneByOneAndSpacesStay() {
+	void translatesEachSentenceAndPreservesWhitespace() {
 		assertThat(this.book.translate(" Hello. Hello.\n")).isEqualTo(" Hallo. Hallo.\n");
 	}
 
@@ -71,7 +71,7 @@ class PhrasebookTests {
 	}
 
 	@Test
-	void aPairWhoseGapsDifferIsRefused() {
+	void rejectsATranslationWithMismatchedPlaceholders() {
 		assertThatIllegalArgumentException().isThrownBy(() -> new Phrasebook(Map.of("{n} hosts", "Hosts"), (text) -> {
 		})).withMessageContaining("does not go with");
 	}

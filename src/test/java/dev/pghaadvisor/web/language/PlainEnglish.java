@@ -7,10 +7,13 @@ import java.util.Map;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** Finds wording that a native speaker would not use, with what to write instead. */
+/** Finds wording that a native speaker would not use and suggests replacements. */
 final class PlainEnglish {
 
-	/** In words. Most sentences should have about 20. */
+	/**
+	 * The maximum number of words in a sentence. Most sentences should have about 20
+	 * words.
+	 */
 	private static final int LONGEST = 30;
 
 	private static final Pattern BETWEEN_SENTENCES = Pattern.compile("(?<=[.?!][”)]?)\\s+(?=[\\p{L}\\d“(])");
@@ -57,14 +60,14 @@ final class PlainEnglish {
 		return List.of(BETWEEN_SENTENCES.split(text.strip()));
 	}
 
-	/** Sentences that say too much at once. */
+	/** Returns the sentences that are too long or contain a semicolon. */
 	static List<String> crowded(String text) {
 		return sentences(text).stream()
 			.filter((sentence) -> sentence.contains(";") || sentence.split("\\s+").length > LONGEST)
 			.toList();
 	}
 
-	/** Each wrong word with its sentence. */
+	/** Returns each flagged word and the sentence that contains it. */
 	static List<String> faults(String text) {
 		List<String> faults = new ArrayList<>();
 		for (String sentence : sentences(text)) {

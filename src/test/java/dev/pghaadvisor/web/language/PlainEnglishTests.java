@@ -17,7 +17,9 @@ import org.yaml.snakeyaml.Yaml;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-/** Rules are read by people who decide on a design, so they must be easy to read. */
+/**
+ * Checks that the rules are easy to read, because people rely on them to choose a design.
+ */
 class PlainEnglishTests {
 
 	private static final Set<String> TEXTS = Set.of("title", "intro", "text", "why", "label", "meaning", "because",
@@ -29,7 +31,7 @@ class PlainEnglishTests {
 
 	@ParameterizedTest
 	@MethodSource("files")
-	void everyTextOfTheRulesIsPlainEnglish(Path file) throws IOException {
+	void allRuleTextIsPlainEnglish(Path file) throws IOException {
 		List<String> faults = new ArrayList<>();
 		texts(new Yaml().load(Files.readString(file)), "", (key, text) -> {
 			faults.addAll(PlainEnglish.faults(text));
@@ -70,19 +72,19 @@ class PlainEnglishTests {
 	@ValueSource(strings = { "Nobody waits for it.", "Whoever connects anew is refused.", "What keeps the WAL says ps.",
 			"The balancer asks.", "99.9 % of a year.", "It took 26-34 s.", "0 people are on duty.",
 			"The virtual address moves." })
-	void wordingThatReadsAsTranslatedIsFound(String sentence) {
+	void detectsWordingThatSoundsTranslated(String sentence) {
 		assertThat(PlainEnglish.faults("This sentence is fine. " + sentence)).isNotEmpty()
 			.allSatisfy((fault) -> assertThat(fault).endsWith(": " + sentence));
 	}
 
 	@Test
-	void aSentenceWithTwoFactsIsCrowded() {
+	void flagsASentenceWithTwoFacts() {
 		assertThat(PlainEnglish.crowded("It starts. It stops; it starts. " + "It stops and ".repeat(11) + "starts."))
 			.hasSize(2);
 	}
 
 	@Test
-	void acceptsTheTermsOfTheManuals() {
+	void acceptsTermsFromTheManuals() {
 		assertThat(PlainEnglish.faults("What should PostgreSQL log? The load balancer sends 99.9% of all writes "
 				+ "to the leader. A failover takes 26–34 s. The rule is nobody-on-duty, and it sets balancer = aws."))
 			.isEmpty();

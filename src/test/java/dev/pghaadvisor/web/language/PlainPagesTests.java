@@ -18,8 +18,8 @@ import org.springframework.web.util.HtmlUtils;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * Pages use the manuals' terms too. The sentence length limit applies only to rules,
- * because tables have multi-part phrases.
+ * Checks that the pages also use the terms from the manuals. The sentence length limit
+ * applies only to rules, because tables have multi-part phrases.
  */
 @PagesTest
 class PlainPagesTests {
@@ -34,7 +34,7 @@ class PlainPagesTests {
 	private MockMvcTester mvc;
 
 	@Test
-	void pagesUseTheWordsOfTheManuals() throws IOException {
+	void pagesUseTermsFromTheManuals() throws IOException {
 		Set<String> faults = new TreeSet<>();
 		for (String page : PAGES) {
 			String html = this.mvc.get().uri(page).exchange().getResponse().getContentAsString();

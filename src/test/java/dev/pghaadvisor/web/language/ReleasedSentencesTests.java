@@ -11,15 +11,14 @@ import org.junit.jupiter.api.Test;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * Stored reports keep the sentences of their release, and are translated as they are
- * read.
+ * Stored reports keep their original wording and are translated when they are displayed.
  */
 class ReleasedSentencesTests {
 
 	private static final Path RELEASED = Path.of("src/test/resources/stored/sentences-second-release.txt");
 
 	@Test
-	void sentencesOfReleasedRulesKeepTheirTranslation() throws IOException {
+	void releasedRuleSentencesKeepTheirTranslations() throws IOException {
 		List<String> unknown = new ArrayList<>();
 		Phrasebook book = new Phrasebook(Phrasebook.read(Language.GERMAN), unknown::add);
 		List<String> released = Files.readAllLines(RELEASED);

@@ -33,7 +33,7 @@ import org.springframework.util.MultiValueMap;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-/** Every page in every language, with the answers that change its text. */
+/** Tests every page in every language, with the answers that change its text. */
 @PagesTest
 class TranslationTests {
 
@@ -56,9 +56,9 @@ class TranslationTests {
 
 	}
 
-	/** Missing sentences are written to a file, ready to be translated. */
+	/** Untranslated sentences are written to a file, ready to be translated. */
 	@Test
-	void everySentenceOfEveryPageIsTranslated() throws IOException {
+	void everySentenceOnEveryPageIsTranslated() throws IOException {
 		pages().forEach(this::german);
 		for (int status : List.of(400, 403, 404, 410, 413, 429, 500, 503)) {
 			assertThat(this.mvc.get()
@@ -73,7 +73,7 @@ class TranslationTests {
 			changed("", question.id(), option.id());
 			changed("read-scaling=now&criticality=revenue", question.id(), option.id());
 		}));
-		// A rejected form, and the page that the creator's browser sees.
+		// Covers a rejected form and the report page as its author sees it.
 		assertThat(this.mvc.post()
 			.uri("/reports")
 			.contentType(MediaType.APPLICATION_FORM_URLENCODED)
@@ -81,7 +81,8 @@ class TranslationTests {
 			.param("vip", "10.0.0.1")
 			.param("purpose", "x".repeat(101))
 			.header(HttpHeaders.ACCEPT_LANGUAGE, "de")).hasStatus(400);
-		// Real hosts mixed with examples, and a file from an earlier release.
+		// Covers real hosts mixed with example values, and a file from an earlier
+		// release.
 		assertThat(this.mvc.post()
 			.uri("/reports")
 			.contentType(MediaType.APPLICATION_FORM_URLENCODED)
@@ -115,10 +116,10 @@ class TranslationTests {
 			.header(HttpHeaders.ACCEPT_LANGUAGE, "de")).hasStatusOk();
 		Path missing = Path.of("target", "untranslated.txt");
 		Files.write(missing, UNKNOWN);
-		assertThat(UNKNOWN).as("sentences without a translation, also in " + missing).isEmpty();
+		assertThat(UNKNOWN).as("untranslated sentences, also listed in " + missing).isEmpty();
 	}
 
-	/** Advice for existing hosts or an existing cluster. */
+	/** Requests advice for existing hosts or an existing cluster. */
 	private void given(String... fields) {
 		MultiValueMap<String, String> form = new LinkedMultiValueMap<>();
 		for (int field = 0; field < fields.length; field += 2) {
@@ -132,7 +133,7 @@ class TranslationTests {
 			.header(HttpHeaders.ACCEPT_LANGUAGE, "de")).hasStatusOk();
 	}
 
-	/** The live update after an answer changes. */
+	/** Requests the live update that follows a changed answer. */
 	private void changed(String before, String question, String option) {
 		assertThat(this.mvc.get()
 			.uri(URI.create("/advisor?" + before + "&" + question + "=" + option))

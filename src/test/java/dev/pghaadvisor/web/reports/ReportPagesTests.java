@@ -38,7 +38,7 @@ class ReportPagesTests {
 	}
 
 	@Test
-	void aStoredReportHasTheUsualAssumptionsAndNoForm() {
+	void aStoredReportHasTheDefaultAssumptionsAndNoForm() {
 		MvcTestResult created = Forms.create(this.mvc, "assume-crash", "300");
 		assertThat(created).hasStatus(303);
 		assertThat(this.mvc.get().uri(created.getResponse().getHeader("Location"))).hasStatusOk()
@@ -56,10 +56,10 @@ class ReportPagesTests {
 
 	@ParameterizedTest
 	@ValueSource(strings = { "pg1\n  bind *:1", "../..", "<script>alert(1)</script>", "\u202epg1", "" })
-	void hostileNamesComeBackBesideTheirField(String hostile) {
+	void reportsHostileNamesNextToTheirField(String hostile) {
 		List<String> fields = new ArrayList<>(List.of("cluster", "hosts[0].name", "database"));
 		if (!hostile.isEmpty()) {
-			// These can stay empty.
+			// These fields can be left empty.
 			fields.addAll(List.of("vip", "hostList", "virtualRouterId", "applicationCidrs"));
 		}
 		for (String field : fields) {
@@ -72,7 +72,7 @@ class ReportPagesTests {
 	}
 
 	@Test
-	void aWrongLineOfRolesIsNamedByItsNumberAndStaysAsTyped() {
+	void reportsAnInvalidRoleByLineNumberAndKeepsTheInput() {
 		assertThat(Forms.create(this.mvc, "addresses", "with", "databaseRoles",
 				"\r\nanalyst app\r\n<b>postgres app\r\nworker app=all"))
 			.hasStatus(400)
@@ -85,7 +85,7 @@ class ReportPagesTests {
 
 	@ParameterizedTest
 	@ValueSource(strings = { "1 GB/s", "0", "-5", "999999999999", "<script>alert(1)</script>", "" })
-	void impossibleNetworkIsShownBesideItsField(String speed) {
+	void reportsInvalidBandwidthNextToItsField(String speed) {
 		MvcTestResult result = Forms.create(this.mvc, "databaseLinkMbit", speed, "databaseCores", "77");
 		assertThat(result).hasStatus(400);
 		assertThat(result).bodyText()
@@ -95,14 +95,14 @@ class ReportPagesTests {
 	}
 
 	@Test
-	void tenThousandCharactersAreAnErrorOfTheForm() {
+	void tenThousandCharactersCauseAValidationError() {
 		assertThat(Forms.create(this.mvc, "cluster", "x".repeat(10_000))).hasStatus(400)
 			.bodyText()
 			.contains("x".repeat(10_000));
 	}
 
 	@Test
-	void aVirtualIpThatAHostHasIsRefused() {
+	void rejectsAVipThatMatchesAHostAddress() {
 		assertThat(Forms.create(this.mvc, "vip", "192.0.2.11/24")).hasStatus(400).bodyText().contains("href=\"#");
 		assertThat(Forms.create(this.mvc, "vip", "192.0.2.99/24")).hasStatus(303);
 	}
@@ -149,7 +149,7 @@ class ReportPagesTests {
 	}
 
 	@Test
-	void theTitleNamesTheClusterTheDesignAndItsHosts() {
+	void theTitleShowsTheClusterTheDesignAndItsHosts() {
 		String path = Forms.create(this.mvc, "addresses", "with", "cluster", "orders")
 			.getResponse()
 			.getHeader(HttpHeaders.LOCATION);
@@ -158,7 +158,7 @@ class ReportPagesTests {
 	}
 
 	@Test
-	void aReportOfOldRulesShowsWhatTodaysWouldSay() {
+	void aReportBasedOnOldRulesShowsTheCurrentAdvice() {
 		String path = Forms.create(this.mvc, "addresses", "with").getResponse().getHeader(HttpHeaders.LOCATION);
 		assertThat(this.mvc.get().uri(path)).bodyText().doesNotContain("What has changed since");
 		this.database.sql("update report set rules_version = 'older' where token = ?")
@@ -170,7 +170,7 @@ class ReportPagesTests {
 	}
 
 	@Test
-	void aReportsAnswersNamesAndAddressesAreTakenOver() {
+	void aReportsAnswersNamesAndAddressesAreReusable() {
 		String path = Forms
 			.create(this.mvc, "addresses", "with", "criticality", "lab", "cluster", "orders", "applicationCidrs",
 					"198.51.100.0/24, 203.0.113.0/24")
@@ -192,7 +192,7 @@ class ReportPagesTests {
 	}
 
 	@Test
-	void onlyWhoAsksForItSharesAddresses() {
+	void sharingAddressesIsOptIn() {
 		for (String addresses : List.of("example", "examples", "")) {
 			String path = Forms.create(this.mvc, "addresses", addresses, "cluster", "orders")
 				.getResponse()
@@ -202,7 +202,7 @@ class ReportPagesTests {
 	}
 
 	@Test
-	void anAnswerThatTheRulesNoLongerKnowIsShownAgainInsteadOfStored() {
+	void anObsoleteAnswerRedisplaysTheFormWithoutStoringAReport() {
 		long before = reports();
 		assertThat(Forms.create(this.mvc, "criticality", "mission-kritical", "cluster", "orders")).hasStatus(400)
 			.bodyText()
@@ -211,13 +211,13 @@ class ReportPagesTests {
 	}
 
 	@Test
-	void namesAndAddressesAreNotTakenFromALink() {
+	void ignoresNamesAndAddressesInALink() {
 		assertThat(this.mvc.post().uri("/reports?cluster=orders").with(SecurityMockMvcRequestPostProcessors.csrf()))
 			.hasStatus(400);
 	}
 
 	@Test
-	void coverPageIsShownAndReturnsWithTheAnswers() {
+	void coverPageFieldsAreShownAndKeptWithTheAnswers() {
 		MvcTestResult created = Forms.create(this.mvc, "madeFor", "the <b>board</b>", "purpose", "orders");
 		assertThat(this.mvc.get().uri(String.valueOf(created.getResponse().getHeader(HttpHeaders.LOCATION)))).bodyText()
 			.contains(">the &lt;b&gt;board&lt;/b&gt;</b>", "Purpose: <b translate=\"no\">orders</b>",
@@ -226,7 +226,7 @@ class ReportPagesTests {
 	}
 
 	@Test
-	void nothingThereTurnsTheOrderOfWhatFollows() {
+	void stripsBidiAndControlCharactersFromInput() {
 		MvcTestResult created = Forms.create(this.mvc, "madeFor", "the \u202eboard\u2066\u0085");
 		assertThat(this.mvc.get().uri(String.valueOf(created.getResponse().getHeader(HttpHeaders.LOCATION)))).bodyText()
 			.contains("For: <b translate=\"no\">the board</b>");
@@ -243,7 +243,7 @@ class ReportPagesTests {
 	}
 
 	@Test
-	void nothingIsStoredWithoutTheFormsToken() {
+	void nothingIsStoredWithoutACsrfToken() {
 		assertThat(this.mvc.post().uri("/reports")).hasStatus(403);
 	}
 
@@ -259,7 +259,7 @@ class ReportPagesTests {
 	}
 
 	@Test
-	void aReportWithExampleAddressesIsNotCalledLikeTheExample() {
+	void aReportWithExampleAddressesHasAGenericTitle() {
 		String path = Forms.create(this.mvc, "addresses", "example", "cluster", "orders")
 			.getResponse()
 			.getHeader(HttpHeaders.LOCATION);
@@ -269,7 +269,7 @@ class ReportPagesTests {
 	}
 
 	@Test
-	void theLinkHasAButtonThatOnlyAScriptShows() {
+	void showsTheCopyLinkButtonOnlyWithJavaScript() {
 		String path = Forms.create(this.mvc).getResponse().getHeader(HttpHeaders.LOCATION);
 		assertThat(this.mvc.get().uri(path)).bodyText()
 			.contains("<span id=\"copy\" data-copy=\"#link\"></span>", "/js/copy.js");

@@ -32,12 +32,12 @@ class AccessLogTests {
 	@ParameterizedTest
 	@ValueSource(strings = { "/r/T", "/%72/T", "/api/v1/%72eports/T", "/R/T", "/r//T", "/r;a=b/T", "/r/x/../T",
 			"/re/T/files/x", "/r/short", "/%zz/T" })
-	void noTokenIsReadable(String path) {
+	void masksAllTokens(String path) {
 		assertThat(AccessLog.masked(path.replace("T", TOKEN))).doesNotContain(TOKEN, "short").contains("***");
 	}
 
 	@Test
-	void namesOfHostsAreLeftOut() {
+	void omitsHostNames() {
 		assertThat(AccessLog.masked("/r/" + TOKEN + "/files/hosts/db1/etc/default/etcd")).isEqualTo("/r/***/files/***");
 	}
 
@@ -47,9 +47,9 @@ class AccessLogTests {
 		assertThat(AccessLog.masked("/advice\n2026 forged")).isEqualTo("/advice?2026?forged");
 	}
 
-	/** The request's id comes from {@link RequestId}. */
+	/** The request ID comes from {@link RequestId}. */
 	@Test
-	void aStructuredLogHasEachPartOfARequestByItsName() throws ServletException, IOException {
+	void structuredLogsHaveANamedFieldForEachRequestDetail() throws ServletException, IOException {
 		Logger logger = (Logger) LoggerFactory.getLogger("access");
 		ListAppender<ILoggingEvent> logged = new ListAppender<>();
 		logged.start();

@@ -24,7 +24,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 @ServerTest
 class ErrorPagesTests {
 
-	/** Mostly valid URL characters, since the container rejects the others. */
+	/** Mostly valid URL characters, since the servlet container rejects invalid ones. */
 	private static final String ADDRESS = "aZ09[]!$&'()*+,-./:;=?@_~%25%2f%00%ff%%\"<{|\\\u00e9";
 
 	@LocalServerPort
@@ -32,7 +32,7 @@ class ErrorPagesTests {
 
 	@ParameterizedTest
 	@ValueSource(strings = { "/%zz", "/a\\b", "/%00", "/{x}", "/r/a;%", "/a[b]" })
-	void anAddressThatIsNoneGetsAPageWithThePolicyAndWithoutInlineStyle(String address) throws IOException {
+	void aMalformedUrlReturnsAPageWithCspAndNoInlineStyles(String address) throws IOException {
 		String answer = raw(address, "text/html");
 		assertThat(answer).startsWith("HTTP/1.1 400")
 			.contains("Content-Security-Policy: " + SecurityConfiguration.CONTENT_SECURITY_POLICY, "nosniff",
@@ -42,7 +42,7 @@ class ErrorPagesTests {
 
 	@ParameterizedTest
 	@ValueSource(strings = { "/r/%2e%2e/x", "/r/abc;x=1", "//advice", "/advice?criticality=%", "/advice?x=%zz" })
-	void anAddressThatTheFirewallRefusesGetsThePageOfEveryOtherError(String address) throws IOException {
+	void aUrlRejectedByTheFirewallReturnsTheStandardErrorPage(String address) throws IOException {
 		String answer = raw(address, "text/html");
 		assertThat(answer).startsWith("HTTP/1.1 400")
 			.containsOnlyOnce("Content-Security-Policy: ")
@@ -52,14 +52,14 @@ class ErrorPagesTests {
 
 	@ParameterizedTest
 	@ValueSource(strings = { "/", "/css/icon.svg", "/actuator/health" })
-	void aBrowserThatKnowsManyLanguagesIsAnsweredInEnglish(String path) throws IOException {
+	void handlesALongAcceptLanguageHeader(String path) throws IOException {
 		assertThat(raw(path, "*/*\r\nAccept-Language: en,de,fr,es,it,pt,nl,sv,da,fi,no,pl,cs"))
 			.startsWith("HTTP/1.1 200");
 	}
 
 	@ParameterizedTest
 	@ValueSource(strings = { "form-data", "form-data; boundary=", "form-data; boundary=x", "mixed" })
-	void aFormThatCannotBeReadIsAWrongRequestAndNoFailure(String kind, CapturedOutput output) throws IOException {
+	void anUnreadableFormIsAClientErrorNotAServerError(String kind, CapturedOutput output) throws IOException {
 		int before = output.length();
 		for (String path : List.of("/reports", "/advice", "/api/v1/advice", "/css/icon.svg")) {
 			assertThat(post(path, "multipart/" + kind, "--x\r\ncut off", "127.0.0.4")).as(path)
@@ -74,7 +74,7 @@ class ErrorPagesTests {
 	@ParameterizedTest
 	@CsvSource({ "rop=zero, rop, This question doesn't exist", "rpo=zeroo, rpo, The nearest is 'zero'",
 			"size=simple-4, size, This size doesn't exist" })
-	void aMistypedAnswerInALinkToAFileIsNamed(String answer, String field, String message) throws IOException {
+	void reportsAMistypedAnswerInAFileLink(String answer, String field, String message) throws IOException {
 		for (String file : List.of("/advice/raw/report.md?", "/advice/bundle.zip?")) {
 			assertThat(raw(file + answer, "*/*", "127.0.1." + answer.length())).startsWith("HTTP/1.1 400")
 				.contains("\"field\":\"" + field + "\"", message, "\"valid\":[");
@@ -84,7 +84,7 @@ class ErrorPagesTests {
 	}
 
 	@Test
-	void anUploadThatIsTooLargeIsCalledSo() throws IOException {
+	void reportsAnOversizedUpload() throws IOException {
 		String body = "--x\r\nContent-Disposition: form-data; name=\"file\"; filename=\"b.zip\"\r\n\r\n"
 				+ "a".repeat(70_000) + "\r\n--x--\r\n";
 		assertThat(post("/advice", "multipart/form-data; boundary=x", body, "127.0.0.5")).startsWith("HTTP/1.1 413")
@@ -104,7 +104,7 @@ class ErrorPagesTests {
 	}
 
 	@Test
-	void anotherLanguageShowsTheSameAnswersAndNoFormThatWasSent() throws IOException {
+	void theLanguageLinkKeepsQueryAnswersButNotPostedData() throws IOException {
 		assertThat(raw("/broken?rto=30s", "text/html")).contains("/language/de?back=%2Fbroken%3Frto%3D30s",
 				"href=\"/advisor?rto=30s\">To the questions");
 		assertThat(post("/reports", "application/x-www-form-urlencoded", "rto=30s", "127.0.0.6"))
@@ -114,7 +114,7 @@ class ErrorPagesTests {
 	}
 
 	@Test
-	void onlyTheLimitedClientGetsARetryTime() throws IOException {
+	void onlyTheRateLimitedClientGetsARetryTime() throws IOException {
 		String answer = raw("/nowhere", "text/html", "127.0.0.2");
 		for (int attempt = 0; attempt < 100 && answer.startsWith("HTTP/1.1 404"); attempt++) {
 			answer = raw("/nowhere", "text/html", "127.0.0.2");

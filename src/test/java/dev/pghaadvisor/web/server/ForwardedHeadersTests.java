@@ -17,7 +17,7 @@ import org.springframework.context.annotation.Import;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-/** Tests which client address the limits count, with and without a proxy. */
+/** Tests which client address is used for rate limiting, with and without a proxy. */
 class ForwardedHeadersTests {
 
 	private static final int MOST = 100;

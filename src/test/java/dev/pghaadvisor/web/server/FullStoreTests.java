@@ -40,7 +40,7 @@ class FullStoreTests {
 	}
 
 	@Test
-	void aPersonLosesNothingThatWasTyped() {
+	void theFormKeepsAllInput() {
 		assertThat(form("en")).hasStatus(507)
 			.bodyText()
 			.contains("This report can’t be stored", "name=\"cluster\" value=\"orders\"",

@@ -31,7 +31,7 @@ class MetricsTests {
 	private int port;
 
 	@Test
-	void everyMetricToWatchIsThereOnceItHappened() throws IOException {
+	void everyDocumentedMetricAppearsAfterItsFirstEvent() throws IOException {
 		for (int report = 0; report < 3; report++) {
 			Wire.send(this.port, "POST", "/api/v1/reports",
 					"Accept: */*\r\nContent-Type: application/json\r\nContent-Length: 2", "{}", "127.0.0.30");

@@ -19,7 +19,7 @@ class PolicyTests {
 
 	@ParameterizedTest
 	@ValueSource(strings = { "/", "/advisor", "/advice", "/rules", "/evidence" })
-	void everyPageCarriesThePolicyAndNothingInline(String path) {
+	void everyPageHasTheCspHeaderAndNoInlineCode(String path) {
 		MvcTestResult result = this.mvc.get().uri(path).exchange();
 		assertThat(result).hasStatusOk();
 		assertThat(result).headers().hasValue("Content-Security-Policy", SecurityConfiguration.CONTENT_SECURITY_POLICY);

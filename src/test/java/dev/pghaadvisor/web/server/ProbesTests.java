@@ -19,9 +19,12 @@ class ProbesTests {
 	@Autowired
 	private HealthEndpointGroups groups;
 
-	/** The store's state is no reason for a restart either. */
+	/**
+	 * A store outage must not fail the liveness probe either, because that would trigger
+	 * a restart.
+	 */
 	@Test
-	void anInstanceWithoutItsStoreStillAdvises() {
+	void anInstanceStaysReadyWithoutItsStore() {
 		assertThat(this.groups.getPrimary()).matches((group) -> group.isMember("db"));
 		assertThat(this.groups.getNames()).containsExactlyInAnyOrder("liveness", "readiness").allSatisfy((probe) -> {
 			assertThat(this.groups.get(probe)).isNotNull().matches((group) -> !group.isMember("db"));

@@ -14,7 +14,7 @@ import org.springframework.boot.test.web.server.LocalServerPort;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-/** Tests for {@link RequestId}, and for what is logged beside it. */
+/** Tests for {@link RequestId} and the related log output. */
 @ServerTest
 class RequestIdTests {
 
@@ -52,7 +52,7 @@ class RequestIdTests {
 	}
 
 	@Test
-	void nothingThatPeopleSendIsLogged(CapturedOutput output) throws IOException {
+	void neverLogsUserInput(CapturedOutput output) throws IOException {
 		String json = "application/json";
 		for (String path : List.of("/advice", "/api/v1/advice", "/reports", "/nowhere", "/actuator/nothing")) {
 			get(path + "?cluster=" + SECRET, "X-Forwarded-For: " + SECRET);
@@ -72,7 +72,7 @@ class RequestIdTests {
 		assertThat(output).contains("GET /r/*** 404").doesNotContainIgnoringCase(SECRET).doesNotContain("127.0.0.");
 	}
 
-	/** Uses a new client each time, because limits aren't tested here. */
+	/** Uses a new client each time, because rate limits aren't tested here. */
 	private String get(String address, String header) throws IOException {
 		int client = 1 + Math.floorMod((address + header).hashCode(), 250);
 		return Wire.get(this.port, address, header, "127.0.1." + client);

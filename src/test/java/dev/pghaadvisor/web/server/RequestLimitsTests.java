@@ -22,15 +22,15 @@ import static org.assertj.core.api.Assertions.assertThat;
 /** Tests for {@link RequestLimits} with the default limit. */
 class RequestLimitsTests {
 
-	/** The wizard waits this long for another answer before it sends a request. */
+	/** The time that the wizard waits for another answer before sending a request. */
 	private static final int MILLISECONDS_BETWEEN_ANSWERS = 150;
 
 	private final RequestLimits limits = new RequestLimits(
 			new Binder(new MapConfigurationPropertySource()).bindOrCreate("advisor", Bindable.of(WebProperties.class)));
 
 	/**
-	 * Sends half of a minute's answers at once. The points for the rest refill in the
-	 * meantime.
+	 * Sends 30 seconds' worth of answers in one burst. In real use, the rate limit budget
+	 * refills in time for the rest of the minute.
 	 */
 	@Test
 	void normalUseStaysWithinTheLimit() throws ServletException, IOException {
@@ -39,9 +39,12 @@ class RequestLimitsTests {
 		}
 	}
 
-	/** A script that reads its reports, and an office of people behind one address. */
+	/**
+	 * Simulates a script that fetches its reports, and an office where many users share
+	 * one IP address.
+	 */
 	@Test
-	void ordinaryProgramsAreNotRefused() throws ServletException, IOException {
+	void typicalClientsAreNotRateLimited() throws ServletException, IOException {
 		for (int report = 0; report < 300; report++) {
 			assertThat(get("/r/token/report.html")).as("report " + report).isEqualTo(200);
 		}
@@ -52,12 +55,15 @@ class RequestLimitsTests {
 		}
 	}
 
-	/** The address can be written in several ways. */
+	/**
+	 * Includes a percent-encoded path, because the same URL can be written in several
+	 * ways.
+	 */
 	@ParameterizedTest
 	@CsvSource({ "GET, /rules, 6000", "POST, /api/v1/advice, 6000", "GET, /advice, 2000",
 			"GET, /%61dvice/raw/README.md, 2000", "POST, /api/v1/bundle.zip, 2000", "GET, /r/token, 2000",
 			"GET, /compare, 600", "POST, /reports, 600", "POST, /api/v1/reports, 600" })
-	void expensiveRequestsAreRefusedSooner(String method, String path, int most) throws ServletException, IOException {
+	void expensiveRequestsAreRateLimitedSooner(String method, String path, int most) throws ServletException, IOException {
 		int answered = 0;
 		while (answered < 20_000 && ask(method, path) == 200) {
 			answered++;
@@ -66,7 +72,7 @@ class RequestLimitsTests {
 	}
 
 	@Test
-	void staticResourcesAreFree() throws ServletException, IOException {
+	void staticResourcesAreNotRateLimited() throws ServletException, IOException {
 		for (int file = 0; file < 1000; file++) {
 			assertThat(get("/js/wizard.js")).isEqualTo(200);
 		}
@@ -81,16 +87,19 @@ class RequestLimitsTests {
 	@CsvSource({ "2001:db8::1, 2001:db8:0:0:ffff::2, 429", "2001:db8::1, 2001:db8:0:1::1, 200",
 			"192.0.2.1, 192.0.2.2, 200", "192.0.2.1:45530, 192.0.2.1:45531, 429",
 			"[2001:db8::1]:45530, [2001:db8::2]:45531, 429", "un:known:1, un:known:2, 200" })
-	void ofIpv6TheNetworkCounts(String one, String other, int status) throws ServletException, IOException {
+	void limitsIpv6ClientsBySubnet(String one, String other, int status) throws ServletException, IOException {
 		while (ask("POST", "/reports", one) == 200) {
 			assertThat(ask("GET", "/rules", "198.51.100.1")).isEqualTo(200);
 		}
 		assertThat(ask("POST", "/reports", other)).isEqualTo(status);
 	}
 
-	/** Each request here waits for the next one, whatever it asks for. */
+	/**
+	 * The requests are nested so that they all stay open. The limit applies to every
+	 * path.
+	 */
 	@Test
-	void aClientHoldsSomeHundredRequestsOpen() throws ServletException, IOException {
+	void limitsConcurrentRequestsPerClient() throws ServletException, IOException {
 		assertThat(openWithin("/css/site.css")).isEqualTo(RequestLimits.OPEN_AT_ONCE);
 		assertThat(openWithin("/css/site.css")).as("once they have ended").isEqualTo(RequestLimits.OPEN_AT_ONCE);
 	}

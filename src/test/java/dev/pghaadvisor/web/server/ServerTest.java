@@ -18,8 +18,8 @@ import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.RestController;
 
 /**
- * Tests that share a real server with low limits, on a platform where Spring Boot would
- * trust proxies by default.
+ * Base class for tests that share a real server with low limits. The configured platform
+ * is one where Spring Boot trusts proxies by default.
  */
 @Target(ElementType.TYPE)
 @Retention(RetentionPolicy.RUNTIME)

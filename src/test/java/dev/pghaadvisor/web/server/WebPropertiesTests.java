@@ -15,7 +15,7 @@ class WebPropertiesTests {
 	private static final WebProperties.Limits LIMITS = new WebProperties.Limits(true, 600);
 
 	@Test
-	void linksAreMadeFromThePublicAddress() {
+	void buildsLinksFromThePublicUrl() {
 		WebProperties properties = new WebProperties(URI.create("https://advisor.example.org/"), LIMITS);
 		assertThat(properties.link("/r/x")).isEqualTo("https://advisor.example.org/r/x");
 		assertThat(properties.secure()).isTrue();
@@ -25,14 +25,14 @@ class WebPropertiesTests {
 	@ParameterizedTest
 	@ValueSource(strings = { "advisor.example.org", "ftp://advisor.example.org", "https:///",
 			"https://example.org/advisor" })
-	void anotherAddressIsRefused(String address) {
+	void rejectsAnInvalidPublicUrl(String address) {
 		assertThatIllegalArgumentException().isThrownBy(() -> new WebProperties(URI.create(address), LIMITS))
 			.withMessageContaining("advisor.public-url");
 	}
 
 	@ParameterizedTest
 	@ValueSource(longs = { -1, 0, 9 })
-	void aLimitThatAllowsNoReportIsRefused(long perMinute) {
+	void rejectsALimitTooLowToCreateAReport(long perMinute) {
 		assertThatIllegalArgumentException().isThrownBy(() -> new WebProperties.Limits(true, perMinute))
 			.withMessageContaining("advisor.limits.per-minute");
 	}

@@ -13,13 +13,14 @@ final class Wire {
 
 	/**
 	 * Returns the whole response.
-	 * @param headers one a line, without the first and the last
-	 * @param from a loopback address, each of which is a client of its own
+	 * @param headers the request headers, one per line, excluding Host and Connection
+	 * @param from the loopback source address, which identifies the client
 	 */
 	static String send(int port, String method, String address, String headers, String body, String from)
 			throws IOException {
 		try (Socket socket = new Socket(InetAddress.getByName("127.0.0.1"), port, InetAddress.getByName(from), 0)) {
-			// Only meant to stop a hung test. A busy machine may be slow.
+			// This timeout only exists to stop a hung test. The value is generous because
+			// a busy machine can be slow.
 			socket.setSoTimeout(120_000);
 			socket.getOutputStream()
 				.write((method + " " + address + " HTTP/1.1\r\nHost: localhost\r\n" + headers

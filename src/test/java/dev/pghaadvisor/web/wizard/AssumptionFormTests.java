@@ -27,7 +27,7 @@ class AssumptionFormTests {
 	private static final ClusterPlan PLAN = plan();
 
 	@Test
-	void anEmptyLinkHasTheUsualNumbers() {
+	void anEmptyLinkUsesTheDefaults() {
 		AssumptionForm form = AssumptionForm.of(PLAN, new LinkedMultiValueMap<>());
 		assertThat(form.assumptions()).isEqualTo(Assumptions.usual(PLAN));
 		assertThat(form.carried()).isEmpty();
@@ -38,7 +38,7 @@ class AssumptionFormTests {
 	}
 
 	@Test
-	void ownNumbersAreUsedAndStayInTheLink() {
+	void customValuesAreUsedAndStayInTheLink() {
 		AssumptionForm form = of(Map.of("assume-crash", "0.5", "assume-mistake-minutes", "240"));
 		assertThat(form.assumptions().perYear(Event.CRASH)).isEqualTo(0.5);
 		assertThat(form.assumptions().minutes(Event.MISTAKE)).isEqualTo(240);
@@ -58,7 +58,7 @@ class AssumptionFormTests {
 
 	@ParameterizedTest
 	@CsvSource({ "03, 3", "3.50, 3.5", "' 3 ', 3" })
-	void aNumberHasOneWayToBeWritten(String typed, String written) {
+	void numbersHaveOneCanonicalForm(String typed, String written) {
 		AssumptionForm form = of(Map.of("assume-crash", typed));
 		assertThat(form.carried()).containsExactly(Map.entry("assume-crash", written));
 		assertThat(form.canonical()).isFalse();
@@ -66,7 +66,7 @@ class AssumptionFormTests {
 	}
 
 	@Test
-	void theSameNumberTwiceInALinkIsOneTooMany() {
+	void aLinkWithADuplicateParameterIsNotCanonical() {
 		MultiValueMap<String, String> query = new LinkedMultiValueMap<>();
 		query.add("assume-crash", "3");
 		query.add("assume-crash", "4");
@@ -88,7 +88,7 @@ class AssumptionFormTests {
 	}
 
 	@Test
-	void withoutAClusterNothingIsAskedAndNothingIsLost() {
+	void hidesTheFieldsButKeepsTheirValuesWithoutACluster() {
 		AssumptionForm form = AssumptionForm.of(null, query(Map.of("assume-crash", "7")));
 		assertThat(form.groups()).isEmpty();
 		assertThat(form.assumptions()).isNull();
@@ -96,7 +96,7 @@ class AssumptionFormTests {
 	}
 
 	@Test
-	void onlyKnownAssumptionsAreTakenOutOfALink() {
+	void onlyKnownAssumptionsAreRemovedFromALink() {
 		MultiValueMap<String, String> rest = AssumptionForm
 			.without(query(Map.of("assume-crash", "7", "assume-colour", "blue", "rto", "30s")));
 		assertThat(rest).containsOnlyKeys("assume-colour", "rto");

@@ -28,7 +28,7 @@ class LiveWizardIT extends BrowserTest {
 	private static final String SIMPLE_SO_FAR = "/advisor?step=read-scaling&criticality=internal&failover-errors=tolerated";
 
 	@Test
-	void saysWithoutReloadingWhatAnAnswerChanged() {
+	void showsTheEffectOfAnAnswerWithoutReloading() {
 		Page page = open(desktop());
 		page.navigate(SIMPLE_SO_FAR);
 		page.evaluate("() => window.sameDocument = true");
@@ -49,12 +49,12 @@ class LiveWizardIT extends BrowserTest {
 	}
 
 	@Test
-	void aLookAtTheRulesKeepsTheAnswers() {
+	void visitingTheRulesPageKeepsTheAnswers() {
 		// Leaving the page cancels the live request.
 		expectAbort();
 		Page page = open(desktop());
 		page.navigate("/advisor");
-		// Both links are followed at once, before the server responds.
+		// Each link is clicked immediately, before the server responds.
 		for (String elsewhere : List.of("Rules", "Evidence")) {
 			page.locator("#criticality-revenue").click();
 			page.locator("header nav").getByText(elsewhere).click();
@@ -66,21 +66,21 @@ class LiveWizardIT extends BrowserTest {
 	}
 
 	@Test
-	void onlyTheSentenceIsAnnounced() {
+	void screenReadersAnnounceOnlyTheChangeSummary() {
 		Page page = open(desktop());
 		page.navigate(SIMPLE_SO_FAR);
 		page.evaluate("() => document.querySelector('#changed').kept = true");
 		page.locator("#read-scaling-now").click();
 		assertThat(changed(page)).containsText("Full");
 		assertThat(page.evaluate("() => document.querySelector('#changed').kept"))
-			.as("a live region that is replaced is not read out")
+			.as("screen readers don't announce a live region that was replaced")
 			.isEqualTo(true);
 		assertThat(page.locator("#panel [aria-live]")).hasCount(1);
 		assertThat(page.locator("[aria-live] #result, #result[aria-live]")).hasCount(0);
 	}
 
 	@Test
-	void backForwardAndReloadShowAnswersAndResultTogether() {
+	void backForwardAndReloadKeepAnswersAndResultInSync() {
 		Page page = open(desktop());
 		page.navigate(SIMPLE_SO_FAR);
 		answer(page, "read-scaling-planned");
@@ -104,7 +104,7 @@ class LiveWizardIT extends BrowserTest {
 
 	/** The user presses Back while the answer is still waiting to be sent. */
 	@Test
-	void anAnswerJustBeforeGoingBackLeavesAddressAndAnswersInAgreement() {
+	void goingBackRightAfterAnAnswerKeepsUrlAndAnswersInSync() {
 		Page page = open(desktop());
 		page.navigate(SIMPLE_SO_FAR);
 		answer(page, "read-scaling-planned");
@@ -119,7 +119,7 @@ class LiveWizardIT extends BrowserTest {
 	}
 
 	@Test
-	void anAnswerAfterGoingBackIsComparedWithWhatIsShown() {
+	void anAnswerAfterGoingBackIsComparedWithTheDisplayedAnswers() {
 		Page page = open(desktop());
 		page.navigate(SIMPLE_SO_FAR);
 		answer(page, "read-scaling-now");
@@ -130,7 +130,7 @@ class LiveWizardIT extends BrowserTest {
 	}
 
 	@Test
-	void aBookmarkShowsTheSameToSomeoneElse() {
+	void aBookmarkShowsTheSameResultToSomeoneElse() {
 		Page page = open(desktop());
 		page.navigate(SIMPLE_SO_FAR);
 		answer(page, "routing-advanced");
@@ -141,7 +141,7 @@ class LiveWizardIT extends BrowserTest {
 	}
 
 	@Test
-	void detailsFollowTheAnswersUntilTheUserChangesThem() {
+	void detailsAreDerivedFromTheAnswersUntilTheUserOverridesThem() {
 		Page page = open(desktop());
 		page.navigate("/advisor");
 		assertThat(page.locator("#without-standby-stop")).isHidden();
@@ -160,7 +160,7 @@ class LiveWizardIT extends BrowserTest {
 	}
 
 	@Test
-	void arrowKeysAnswerAndTheFocusStays() {
+	void arrowKeysSelectAnAnswerWithoutLosingFocus() {
 		Page page = open(desktop());
 		page.navigate(SIMPLE_SO_FAR);
 		page.locator("#read-scaling-none").focus();
@@ -177,7 +177,7 @@ class LiveWizardIT extends BrowserTest {
 	}
 
 	@Test
-	void aLateAnswerDoesNotOverwriteANewerOne() {
+	void aLateResponseDoesNotOverwriteANewerOne() {
 		expectAbort();
 		Page page = open(desktop());
 		page.navigate(SIMPLE_SO_FAR);
@@ -200,7 +200,7 @@ class LiveWizardIT extends BrowserTest {
 	}
 
 	@Test
-	void anAnswerThatComesAfterBackIsForgotten() {
+	void ignoresAResponseThatArrivesAfterGoingBack() {
 		expectAbort();
 		Page page = open(desktop());
 		page.navigate(SIMPLE_SO_FAR);
@@ -219,7 +219,7 @@ class LiveWizardIT extends BrowserTest {
 
 	@ParameterizedTest
 	@CsvSource({ "429, Too many requests", "503, went wrong on the server", "0, The server doesn’t answer" })
-	void aRequestThatFailsSaysSoAndLosesNothing(int status, String message) {
+	void aFailedRequestShowsAnErrorAndKeepsTheAnswers(int status, String message) {
 		expectComplaint("Response Status Error Code");
 		expectComplaint("Failed to load resource");
 		expectComplaint("htmx:afterRequest");
@@ -246,7 +246,7 @@ class LiveWizardIT extends BrowserTest {
 	}
 
 	@Test
-	void aBlockedAnswerSaysWhatToChange() {
+	void blockedAdviceShowsWhatToChange() {
 		Page page = open(desktop());
 		page.navigate("/advisor?step=environment");
 		answer(page, "hosts-two");
@@ -258,7 +258,7 @@ class LiveWizardIT extends BrowserTest {
 	}
 
 	@Test
-	void aPhoneShowsTheSentenceAtTheBottomAndTheRestBelowTheQuestions() {
+	void aPhoneShowsTheSummaryAtTheBottomAndTheRestBelowTheQuestions() {
 		Page page = open(phone());
 		page.navigate(SIMPLE_SO_FAR);
 		page.locator("#read-scaling-now").click();
@@ -272,12 +272,12 @@ class LiveWizardIT extends BrowserTest {
 		assertThat(page.locator(".repeated").last()).containsText("gave the full design");
 		page.locator("#routing-advanced").focus();
 		double bottom = page.locator("#routing-advanced").boundingBox().y;
-		assertThat(bottom).as("the bar hides no focus").isLessThan(page.locator(".bar").boundingBox().y);
+		assertThat(bottom).as("the bar doesn't cover the focused element").isLessThan(page.locator(".bar").boundingBox().y);
 	}
 
 	@ParameterizedTest
 	@ValueSource(strings = { "light", "dark" })
-	void hasNoAccessibilityViolationAfterAnAnswer(String theme) {
+	void hasNoAccessibilityViolationsAfterAnAnswer(String theme) {
 		for (boolean narrow : List.of(false, true)) {
 			var options = narrow ? phone() : desktop();
 			Page page = open(theme.equals("dark") ? dark(options) : options);
@@ -297,7 +297,7 @@ class LiveWizardIT extends BrowserTest {
 	}
 
 	@Test
-	void paperShowsTheWholeResultInItsPlace() {
+	void printsTheWholeResultInPlace() {
 		Page page = open(phone());
 		page.navigate(SIMPLE_SO_FAR);
 		page.emulateMedia(new Page.EmulateMediaOptions().setMedia(Media.PRINT));
@@ -314,7 +314,7 @@ class LiveWizardIT extends BrowserTest {
 	}
 
 	@Test
-	void withoutScriptTheSameIsSaidAfterTheButton() {
+	void showsTheSameSummaryOnSubmitWithoutJavaScript() {
 		Page page = open(desktop().setJavaScriptEnabled(false));
 		page.navigate(SIMPLE_SO_FAR);
 		assertThat(page.locator("#changed .waiting")).not().isVisible();
@@ -329,7 +329,7 @@ class LiveWizardIT extends BrowserTest {
 		assertThat(page.url()).contains("routing=pooling", "read-scaling=now");
 	}
 
-	/** Expects htmx's console message about a replaced request. */
+	/** Expects htmx's console message about an aborted request. */
 	private void expectAbort() {
 		expectComplaint("htmx:afterRequest");
 		expectComplaint("htmx:sendAbort");
@@ -339,7 +339,7 @@ class LiveWizardIT extends BrowserTest {
 		return page.locator("#changed");
 	}
 
-	/** Clicks and waits for the URL to update. */
+	/** Clicks an option and waits for the URL to update. */
 	private static void answer(Page page, String id) {
 		String before = page.url();
 		page.locator("#" + id).click();

@@ -20,7 +20,7 @@ import org.springframework.test.web.servlet.assertj.MockMvcTester;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-/** The seven questions, their derived answers, and pasted hosts. */
+/** Tests the seven main questions, the answers derived from them, and pasted hosts. */
 @PagesTest
 class ShortWizardTests {
 
@@ -31,7 +31,7 @@ class ShortWizardTests {
 	private Advisor advisor;
 
 	@Test
-	void sevenQuestionsComeFirstAndEveryOtherOneHasAPlace() {
+	void sevenQuestionsComeFirstAndTheRestAreAssignedToSections() {
 		List<Prompt> prompts = this.advisor.questionnaire().prompts();
 
 		assertThat(prompts).filteredOn((prompt) -> prompt.isAt(Prompt.Place.FIRST))
@@ -88,7 +88,7 @@ class ShortWizardTests {
 	}
 
 	@Test
-	void subnetsFollowFromPastedHosts() {
+	void derivesSubnetsFromPastedHosts() {
 		String report = Forms
 			.create(this.mvc, "addresses", "with", "hostList", "a 10.8.0.11/22\nb 10.8.1.12\nc 10.8.2.13", "vip",
 					"10.8.0.10")
@@ -100,7 +100,7 @@ class ShortWizardTests {
 	}
 
 	@Test
-	void allErrorsComeAtOnceAndTheTextStays() {
+	void reportsAllErrorsTogetherAndKeepsTheInput() {
 		String text = "a 10.8.0.11\na 10.8.0.12\nc 10.8.0.300";
 
 		assertThat(Forms.create(this.mvc, "hostList", text, "vip", "", "databaseMemoryGb", "much")).hasStatus(400)

@@ -27,7 +27,7 @@ class WizardPagesTests {
 	private MockMvcTester mvc;
 
 	@Test
-	void defaultsAreLeftOutOfTheAddress() {
+	void omitsDefaultsFromTheUrl() {
 		MvcTestResult result = this.mvc.get().uri("/advice?criticality=lab&workload=medium").exchange();
 		assertThat(result).hasStatus3xxRedirection();
 		assertThat(result).redirectedUrl().isEqualTo("/advice?criticality=lab");
@@ -35,14 +35,14 @@ class WizardPagesTests {
 	}
 
 	@Test
-	void eachFlipLeadsToItsAdviceAndEachReasonToItsRule() {
+	void eachSuggestedChangeLinksToItsAdviceAndEachReasonToItsRule() {
 		assertThat(this.mvc.get().uri("/advice?criticality=internal")).bodyText()
 			.containsPattern("href=\"/advice\\?[a-z=&;0-9.-]*criticality=internal[^\"]*\"[^>]*>See that</a>")
 			.contains("href=\"/rules?criticality=internal#internal-favours-simple\"");
 	}
 
 	@Test
-	void aChangeThatCostsAPromiseSaysSoWhereItIsOffered() {
+	void flagsASuggestedChangeThatMissesARequirement() {
 		assertThat(this.mvc.get().uri("/advice?availability=99.99&read-scaling=now&rpo=zero&rto=30s")).bodyText()
 			.contains(">Load balancer: Yes<small> <span>(misses a requirement)</span>", ">Drivers: Several hosts</a>");
 	}
@@ -80,7 +80,7 @@ class WizardPagesTests {
 	}
 
 	@Test
-	void aReadersAssumptionsChangeTheSumAndStayInTheAddress() {
+	void customAssumptionsChangeTheTotalAndStayInTheUrl() {
 		assertThat(this.mvc.get().uri("/advice")).bodyText()
 			.contains("Change the assumptions", "These are assumptions")
 			.containsPattern("with \\d+[.]\\d min to spare")
@@ -92,7 +92,7 @@ class WizardPagesTests {
 	}
 
 	@Test
-	void invalidAssumptionsSurviveTheLinkUnchanged() {
+	void linksPreserveInvalidAssumptions() {
 		assertThat(this.mvc.get().uri(URI.create("/advice?assume-crash=%7Bfoo%7D"))).bodyText()
 			.contains("href=\"/advisor?assume-crash=%7Bfoo%7D\"");
 		assertThat(this.mvc.get().uri(URI.create("/advisor?criticality=business&assume-crash=%7B1%2B1%7D")))
@@ -101,7 +101,7 @@ class WizardPagesTests {
 	}
 
 	@Test
-	void usualAssumptionsAreLeftOutOfTheAddress() {
+	void omitsDefaultAssumptionsFromTheUrl() {
 		assertThat(this.mvc.get()
 			.uri("/advice?criticality=lab&assume-crash=2&assume-mistake=&assume-disk-full=4.0&assume-way-in=0.2"))
 			.redirectedUrl()
@@ -110,7 +110,7 @@ class WizardPagesTests {
 
 	@ParameterizedTest
 	@ValueSource(strings = { "-1", "367", "often", "<script>alert(1)</script>" })
-	void assumptionsThatAreNoNumbersAreKeptBesideWhatIsValid(String typed) {
+	void showsTheValidRangeNextToAnInvalidAssumption(String typed) {
 		MvcTestResult result = this.mvc.get().uri("/advice?assume-crash={typed}&assume-mistake=3", typed).exchange();
 		assertThat(result).hasStatus(400);
 		assertThat(result).bodyText()
@@ -129,7 +129,7 @@ class WizardPagesTests {
 	}
 
 	@Test
-	void theQuestionsCarryAssumptionsAlong() {
+	void theQuestionsPagePreservesAssumptions() {
 		assertThat(this.mvc.get().uri("/advisor?assume-crash=3")).hasStatusOk()
 			.bodyText()
 			.contains("<input type=\"hidden\" name=\"assume-crash\" value=\"3\">")
@@ -172,7 +172,7 @@ class WizardPagesTests {
 	}
 
 	@Test
-	void unknownAnswersAreNamedAndReplaced() {
+	void unknownAnswersAreReportedAndReplaced() {
 		assertThat(this.mvc.get().uri("/advisor?workload=huge&colour=blue")).hasStatusOk()
 			.bodyText()
 			.contains("huge", "colour", "Medium");
@@ -180,7 +180,7 @@ class WizardPagesTests {
 	}
 
 	@Test
-	void thePageAskingForItselfGetsOnlyWhatAnAnswerChanges() {
+	void htmxRequestsReturnOnlyTheChangedFragments() {
 		MvcTestResult result = this.mvc.get()
 			.uri("/advisor?step=read-scaling&criticality=internal&failover-errors=tolerated&read-scaling=now&routing=none")
 			.header("HX-Request", "true")
@@ -200,7 +200,7 @@ class WizardPagesTests {
 	}
 
 	@Test
-	void anAnswerSaysWhichLinesOfWhichFilesItChanged() {
+	void showsTheFilesAndLinesThatAnAnswerChanged() {
 		assertThat(live("/advisor?step=sla&rto=30s", "https://advisor.example.org/advisor?step=sla")).bodyText()
 			.containsPattern("<h3>\\d+ files, \\d+ lines changed</h3>")
 			.contains("/advice/files/hosts/pg1/etc/patroni/config.yml?rto=30s&amp;since=\"");
@@ -210,7 +210,7 @@ class WizardPagesTests {
 	}
 
 	@Test
-	void backAndForwardGetTheWholePage() {
+	void backAndForwardLoadTheWholePage() {
 		assertThat(this.mvc.get()
 			.uri("/advisor?step=read-scaling&read-scaling=now")
 			.header("HX-Request", "true")
@@ -220,7 +220,7 @@ class WizardPagesTests {
 	}
 
 	@Test
-	void normalRequestsGetTheWholePageWithoutChanges() {
+	void normalRequestsReturnTheWholePageWithoutAChangeSummary() {
 		MvcTestResult result = this.mvc.get().uri("/advisor?step=read-scaling&read-scaling=now").exchange();
 		assertThat(result.getResponse().getHeaders(HttpHeaders.VARY))
 			.contains("HX-Request, HX-History-Restore-Request");
@@ -232,7 +232,7 @@ class WizardPagesTests {
 	}
 
 	@Test
-	void theSameAnswersAreNoStepInTheHistory() {
+	void unchangedAnswersAddNoHistoryEntry() {
 		assertThat(live("/advisor?step=sla&rto=30s", "https://advisor.example.org/advisor?step=sla&rto=30s"))
 			.hasStatusOk()
 			.hasHeader("HX-Push-Url", "false")
@@ -243,7 +243,7 @@ class WizardPagesTests {
 	@ParameterizedTest
 	@ValueSource(strings = { "", "http://[", "https://a/advisor?rto=%zz", "https://a/advisor?rto=<script>&x=y&rto",
 			"javascript:alert(1)", "https://a/advisor?criticality=lab&criticality=internal" })
-	void ignoresAnUnreadableAddressBar(String shown) {
+	void ignoresAMalformedCurrentUrl(String shown) {
 		assertThat(live("/advisor?step=sla&rto=30s", shown)).hasStatusOk()
 			.bodyText()
 			.contains("Simple, 3 hosts")
@@ -251,7 +251,7 @@ class WizardPagesTests {
 	}
 
 	@Test
-	void anAnswerThatTheRulesNoLongerKnowIsNamedBesideTheResult() {
+	void reportsAnObsoleteAnswerNextToTheResult() {
 		assertThat(live("/advisor?step=sla&rto=10s", "")).hasStatusOk().bodyText().contains("10s", "were replaced");
 	}
 
@@ -262,7 +262,7 @@ class WizardPagesTests {
 	}
 
 	@Test
-	void htmxIsSetUpForThePolicyAndOnlyWhereItIsNeeded() {
+	void htmxIsConfiguredForCspAndLoadedOnlyWhereNeeded() {
 		assertThat(this.mvc.get().uri("/advisor")).bodyText()
 			.contains("\"includeIndicatorStyles\": false", "\"allowEval\": false", "\"allowScriptTags\": false",
 					"\"selfRequestsOnly\": true", "\"historyCacheSize\": 0", "/webjars/htmx.org/");
@@ -270,7 +270,7 @@ class WizardPagesTests {
 	}
 
 	@Test
-	void theVirtualIpIsAskedForOnlyWhereThereIsOne() {
+	void showsTheVipFieldOnlyIfTheDesignUsesAVip() {
 		assertThat(this.mvc.get().uri("/advice")).bodyText().contains("name=\"vip\"");
 		assertThat(this.mvc.get().uri("/advice?network=aws")).bodyText()
 			.contains("name=\"cluster\"")
@@ -283,7 +283,7 @@ class WizardPagesTests {
 	@ParameterizedTest
 	@ValueSource(strings = { "/advisor?", "/advice?", "/rules?", "/evidence?", "/api?", "/advice/files/README.md?",
 			"/compare?b=rto%3D30s&a=" })
-	void linksToOtherPagesTakeTheAnswersAlong(String page) {
+	void linksToOtherPagesKeepTheAnswers(String page) {
 		String answers = "criticality=revenue&assume-crash=3";
 		String address = page + (page.endsWith("=") ? answers.replace("=", "%3D").replace("&", "%26") : answers);
 		assertThat(this.mvc.get().uri(URI.create(address)).accept(MediaType.TEXT_HTML)).bodyText()
@@ -293,7 +293,7 @@ class WizardPagesTests {
 	}
 
 	@Test
-	void soDoLinksToWhatWasRecorded() {
+	void linksToRecordingsKeepTheAnswers() {
 		assertThat(this.mvc.get().uri("/advice?criticality=internal")).bodyText()
 			.contains("\"/evidence?criticality=internal#")
 			.doesNotContain("\"/evidence#");

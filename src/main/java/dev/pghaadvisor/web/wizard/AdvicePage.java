@@ -5,9 +5,8 @@ import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
-import java.util.stream.Collectors;
 
 import dev.pghaadvisor.advice.Advisor;
 import dev.pghaadvisor.advice.Recommendation;
@@ -93,7 +92,9 @@ public class AdvicePage {
 		carried.putAll(assumptions.carried());
 		ReportView view = this.writer.view(recommendation, assumptions.assumptions());
 		model.addAttribute("view", view);
-		model.addAttribute("costly", costly(view, recommendation));
+		// Evaluated on demand, because the wizard doesn't show the suggested changes.
+		Predicate<ReportView.Change> costly = (change) -> missesMoreTargets(change, recommendation);
+		model.addAttribute("costly", costly);
 		model.addAttribute("assumptions", assumptions);
 		model.addAttribute("usualLink", GivenAnswers.link("/advice", given.carried()) + "#availability");
 		model.addAttribute("newClusterLink", GivenAnswers.link("/advice", recommendation.given()));
@@ -110,13 +111,8 @@ public class AdvicePage {
 		return assumptions;
 	}
 
-	/** Suggested changes that would miss more targets, as query strings. */
-	private Set<String> costly(ReportView view, Recommendation now) {
-		return view.flips()
-			.stream()
-			.filter((change) -> this.advisor.consult(change.answers(), Map.of()).missed() > now.missed())
-			.map(ReportView.Change::query)
-			.collect(Collectors.toSet());
+	private boolean missesMoreTargets(ReportView.Change change, Recommendation now) {
+		return this.advisor.consult(change.answers(), Map.of()).missed() > now.missed();
 	}
 
 }

@@ -53,7 +53,7 @@ enum DeployedBundle {
 
 	/** Only people read these, and no host or playbook uses them. */
 	private static final Pattern PROSE = Pattern
-		.compile("(README|INSTALL|OPERATIONS|TROUBLESHOOTING)[.]md|report[.].*|answers[.]yaml|SHA256SUMS");
+		.compile("(README|INSTALL|OPERATIONS|TROUBLESHOOTING|UPGRADE)[.]md|report[.].*|answers[.]yaml|SHA256SUMS");
 
 	private final Persona persona;
 

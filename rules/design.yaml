@@ -81,7 +81,7 @@
 - id: tolerant-clients-favour-simple
   when: { failover-errors: [tolerated] }
   then: { favour: { design: simple, weight: 2 } }
-  because: Your clients retry automatically, so they can connect straight to the leader.
+  because: You can tolerate errors during a failover, so clients can connect straight to the leader.
   sources: [article]
 - id: planned-reads-favour-full
   when: { read-scaling: [planned] }

@@ -1,4 +1,4 @@
-# Real-world situations, and what a senior DBA would recommend. These situations were written before the rules
+# Realistic situations with their expected, model-labelled results. These situations were written before the rules
 # and serve as their test cases.
 # Where a rule and an expectation disagreed, a comment starting with "Judged" explains which one changed and
 # why.
@@ -265,7 +265,7 @@
   answers: { network: aws, routing: advanced }
   expected: { footprint: full-3, entry: cloud-lb }
   says: [traffic-control-by-hand, cloud-balancer-is-not-proven]
-  because: Only a proxy can limit connections. AWS's load balancer has no connection limits to configure.
+  because: Limiting connections per client requires a proxy. AWS's load balancer has no connection limits to configure.
 - id: azure-zero-loss
   title: Azure with three machines and zero data loss
   told: We have three virtual machines behind the internal load balancer and can't lose a commit.

@@ -19,7 +19,7 @@ questions:
     id: packages
     kind: circumstance
     text: Where should the PostgreSQL packages come from?
-    why: PGDG has every PostgreSQL version and the latest Patroni.
+    why: PGDG has every supported PostgreSQL version and the latest Patroni.
     options:
       - { id: distribution, label: Distribution if possible, meaning: "PGDG is only used if your distribution lacks suitable packages." }
       - { id: pgdg, label: PGDG, meaning: "The playbook adds apt.postgresql.org and its signing key." }

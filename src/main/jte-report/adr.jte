@@ -41,7 +41,7 @@
 @endif
 @if(!record.reconsider().isEmpty())
 
-## Reconsider if an answer changes to
+## When to reconsider
 
 @for(var change : record.reconsider())
 - ${text(String.join(" and ", change.words()))} → ${text(change.outcome())}

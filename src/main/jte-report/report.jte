@@ -113,7 +113,7 @@ ${text(side.whose())}
 @if(view.availability() != null)
 !{var year = view.availability();}
 
-## Availability in a year
+## Yearly availability
 
 | Assumed event | Times a year | Outage per event | Yearly downtime | Repaired by |
 | --- | --- | --- | --- | --- |

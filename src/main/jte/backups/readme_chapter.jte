@@ -19,7 +19,7 @@ pgBackRest takes a backup every day at ${view.text(InventoryFields.BACKUP_TIME)}
 
 This playbook restores a temporary copy on a replica's host, reports the duration and each table's row count, then deletes the copy. The cluster keeps running. Run it now and every few months.
 
-### Get a dropped table back
+### Recover a dropped table
 
 Restore a copy from just before the mistake. Enter the time with a time zone and no spaces, as `date -Iseconds` prints it:
 

@@ -55,19 +55,19 @@ The new servers' subnet isn't allowed.
 - **Check:** compare the servers' addresses with `applicationCidrs` in `answers.yaml`.
 - **Fix:** add the subnet as described in [Add a role, database or subnet](OPERATIONS.md#maintenance).
 
-### 5. An extension fails with `could not access file` after a switchover, or a replica doesn't start any more
+### 5. An extension fails with `could not access file` after a switchover, or a replica no longer starts
 
 The extension's package is missing on that host.
 
 - **Check, on every database host:** `SELECT extname FROM pg_extension WHERE extname NOT IN (SELECT name FROM pg_available_extensions)` lists what is missing.
 - **Fix:** install the package, such as `postgresql-${postgresql}-postgis-3`, on every database host before you run `CREATE EXTENSION` or change `shared_preload_libraries`.
 
-### 6. A setting has its old value again after a switchover or a restart
+### 6. A setting reverts after a switchover or a restart
 
 Someone used `ALTER SYSTEM`, which affects only one host, or edited `postgresql.conf`, which Patroni overwrites.
 
 - **Check, on every database host:** `SELECT name, setting FROM pg_file_settings WHERE sourcefile LIKE '%/postgresql.auto.conf'`.
-- **Fix:** run `ALTER SYSTEM RESET ALL` and `SELECT pg_reload_conf()` on the affected hosts, then follow [Change settings](OPERATIONS.md#change-settings).
+- **Fix:** run `ALTER SYSTEM RESET ALL` and `SELECT pg_reload_conf()` on the affected hosts. This removes every `ALTER SYSTEM` override. Then follow [Change settings](OPERATIONS.md#change-settings).
 
 ### 7. Queries hang, or tables grow although rows are deleted
 
@@ -78,7 +78,7 @@ A transaction has been open for a long time.
 
 ### 8. The leader's disk is full
 
-PostgreSQL stops, and Patroni ${cluster.plan().patroni().primaryStartTimeout() == 0 ? "switches over after a failed start, as long as a replica has free space" : "keeps restarting it instead of failing over"}.
+PostgreSQL stops, and Patroni ${cluster.plan().patroni().primaryStartTimeout() == 0 ? "fails over after a failed start, as long as a replica has free space" : "keeps restarting it instead of failing over"}.
 
 - **Check, even while PostgreSQL is down:** `du -xh --max-depth=2 ${cluster.dataDir()} | sort -h | tail`.
 - **Fix:** enlarge the disk or delete other files on it, but never delete anything in `pg_wal`. If `pg_wal` is the largest folder, find out what is retaining WAL once PostgreSQL is running: `SELECT slot_name, active, wal_status, pg_size_pretty(pg_wal_lsn_diff(pg_current_wal_lsn(), restart_lsn)) AS keeps FROM pg_replication_slots`. Drop an unused slot with `SELECT pg_drop_replication_slot('NAME')`. If no slot retains much WAL, check `SELECT failed_count, last_failed_wal FROM pg_stat_archiver`. PostgreSQL keeps all WAL that it can't archive.
@@ -89,7 +89,7 @@ Check: `hactl list` shows `Maintenance mode: on`, because someone ran `hactl pau
 
 - **Fix:** `hactl resume`.
 
-### 10. No member leads after several hosts were rebooted or updated
+### 10. There is no leader after several hosts were rebooted or updated
 
 A majority of etcd members are down.
 

@@ -1,5 +1,5 @@
 @param dev.pghaadvisor.bundle.Cluster cluster
-### The VIP is on no host, or on two
+### The VIP is missing or assigned to two hosts
 
 To see which host has the VIP, run `ip -4 -o addr show to ${cluster.vip()}` on each host.
 

@@ -7,7 +7,7 @@
 
 To avoid data loss, first try to recover the old leader. ${cluster.plan().synchronous().on() ? "If it is gone for good, run `hactl failover " + cluster.name() + " --candidate HOST`, where HOST is the `Sync Standby` in `hactl list`. Any other member might be missing committed transactions. If there is no `Sync Standby`, the old leader kept running without one. The new leader would be missing everything committed during that time. In that case, try to recover the old leader's disk first." : "If that host is gone for good, run `hactl failover " + cluster.name() + " --candidate HOST`, where HOST is the member on which `SELECT greatest(pg_last_wal_receive_lsn(), pg_last_wal_replay_lsn())` is highest. Transactions that only the old leader had are lost."}
 
-### The leader runs, but no client can connect
+### The leader is running, but no client can connect
 
 `curl` to Patroni's port hangs, but `hactl list` looks healthy. Check `sysctl vm.overcommit_memory`. The PostgreSQL manual recommends 2, but that value can hang the API in Patroni versions before 4.0.8. Set the value to 0 and run `systemctl restart patroni`. On the leader, switch over first.
 

@@ -96,7 +96,7 @@ public final class Shortfalls {
 			.id(), answers.get(Promise.CHOICE).id(), Team.CHOICE.id(), answers.get(Team.CHOICE).id()), String.format(
 					Locale.ROOT,
 					"Failovers take %.0f min a year, and manual repairs take %.0f min. All of these numbers are "
-							+ "based on assumptions. The assumptions are listed under “Availability in a year”.",
+							+ "based on assumptions. The assumptions are listed under “Yearly availability”.",
 					year.machineSeconds() / 60, year.peopleSeconds() / 60),
 				List.of(YEAR)));
 	}

@@ -22,7 +22,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-/** The rules recommend what a senior DBA would, and give the necessary warnings. */
+/** Checks the recommendation and the warnings for each situation. */
 class SituationsTests {
 
 	private static final RuleBook BOOK = RuleBook.bundled();

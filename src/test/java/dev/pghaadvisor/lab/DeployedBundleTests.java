@@ -21,12 +21,12 @@ import org.junit.jupiter.api.Test;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * Compares the README with {@code docs/deployments.json}. {@code -Dgoldens=update}
+ * Compares the lab page with {@code docs/deployments.json}. {@code -Dgoldens=update}
  * regenerates the table.
  */
 class DeployedBundleTests {
 
-	private static final Path README = Path.of("README.md");
+	private static final Path PAGE = Path.of("docs", "lab.md");
 
 	/** The placeholder for a bundle that the lab hasn't deployed yet. */
 	private static final Passed NOT_YET = new Passed("", LocalDate.EPOCH, Map.of(), List.of());
@@ -34,13 +34,13 @@ class DeployedBundleTests {
 	private static final Pattern TABLE = Pattern.compile("(?m)^\\| Deployed by the lab .*\\n(\\|.*\\n)+");
 
 	@Test
-	void readmeMatchesTheRecords() throws IOException {
-		String readme = Files.readString(README);
-		String expected = TABLE.matcher(readme).replaceFirst(Matcher.quoteReplacement(table()));
+	void pageMatchesTheRecords() throws IOException {
+		String page = Files.readString(PAGE);
+		String expected = TABLE.matcher(page).replaceFirst(Matcher.quoteReplacement(table()));
 		if (System.getProperty("goldens", "").equals("update")) {
-			Files.writeString(README, expected);
+			Files.writeString(PAGE, expected);
 		}
-		assertThat(Files.readString(README)).containsPattern(TABLE).isEqualTo(expected);
+		assertThat(Files.readString(PAGE)).containsPattern(TABLE).isEqualTo(expected);
 	}
 
 	private static String table() {

@@ -113,7 +113,7 @@ abstract class DeploymentTest {
 
 	@Test
 	@Order(10)
-	@DisplayName("Install with Ansible, write through the entry point")
+	@DisplayName("Install with Ansible and write through the entry point")
 	void thePlaybookInstallsAClusterFromTheZip() {
 		this.servers = this.stopwatch.part("booting " + this.plan.allHosts().size() + " servers",
 				() -> Servers.boot(this.plan));
@@ -140,7 +140,7 @@ abstract class DeploymentTest {
 
 	@Test
 	@Order(20)
-	@DisplayName("Planned switchover by `drill.yml` while a client writes")
+	@DisplayName("Switch over with `drill.yml` while a client writes")
 	@UnlessProven
 	void theDrillSwitchesOverDuringWrites() {
 		Deployment.Drilled drilled = this.deployment.switchOverUnderLoad(this.plan);
@@ -180,7 +180,7 @@ abstract class DeploymentTest {
 
 	@Test
 	@Order(30)
-	@DisplayName("Run `site.yml` again without any change")
+	@DisplayName("Run `site.yml` again and check that nothing changes")
 	@UnlessProven
 	void rerunningThePlaybookChangesNothing() {
 		assertThat(recap(this.deployment.playbook("site.yml", "second site.yml"))).hasSameSizeAs(this.plan.allHosts())
@@ -195,7 +195,7 @@ abstract class DeploymentTest {
 	 */
 	@Test
 	@Order(50)
-	@DisplayName("Power loss of the leader's host, then a switchover, with applications connected")
+	@DisplayName("Power off the leader, then switch over, with applications connected")
 	void applicationsSurviveAFailoverAndASwitchover() {
 		try (Stage stage = Stage.set(this.servers, this.plan, this.deployment.applicationPassword())) {
 			this.versions = stage.versions();

@@ -38,7 +38,7 @@ class FullDeploymentIT extends DeploymentTest {
 
 	@Test
 	@Order(15)
-	@DisplayName("Give another role read access only")
+	@DisplayName("Give another role read-only access")
 	@DisabledIfSystemProperty(named = "lab.capture", matches = "update", disabledReason = "examples have no such role")
 	void anAdditionalRoleCanReadButNotWriteApplicationTables() {
 		assertThat(deployment().askAs("Reader-1", plan(), "SELECT count(*) FROM proof").orThrow()).isEqualTo("0\n");

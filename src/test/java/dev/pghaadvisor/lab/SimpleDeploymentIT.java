@@ -155,7 +155,7 @@ class SimpleDeploymentIT extends WholeDeploymentTest {
 	/** Without its firewall rules, etcd must stay down rather than run unprotected. */
 	@Test
 	@Order(70)
-	@DisplayName("Start nothing without the firewall rules")
+	@DisplayName("Refuse to start services without the firewall rules")
 	@UnlessProven
 	void nothingStartsWithoutTheFirewallRules() {
 		String replica = leader().equals("pg3") ? "pg2" : "pg3";

@@ -50,7 +50,7 @@ abstract class WholeDeploymentTest extends DeploymentTest {
 
 	@Test
 	@Order(40)
-	@DisplayName("Power loss of the leader's host by `drill.yml`")
+	@DisplayName("Reset the leader's host with `drill.yml`")
 	@UnlessProven
 	void theDrillResetsTheLeadersHost() {
 		DrillTable lost = deployment().losePower(plan());
@@ -86,7 +86,7 @@ abstract class WholeDeploymentTest extends DeploymentTest {
 
 	@Test
 	@Order(90)
-	@DisplayName("Install by hand with `install.sh`, same result")
+	@DisplayName("Install manually with `install.sh` and compare the result")
 	@UnlessProven
 	void aManualInstallationProducesIdenticalServers() {
 		Deployment byHand = this.byHand.result();

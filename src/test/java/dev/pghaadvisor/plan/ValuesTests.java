@@ -195,7 +195,7 @@ class ValuesTests {
 	@ValueSource(strings = { "user", "select", "table", "all", "end" })
 	void rejectsReservedWordsAsSqlNames(String text) {
 		assertThatIllegalArgumentException().isThrownBy(() -> new SqlName(text))
-			.withMessage("\"" + text + "\" is a reserved SQL word");
+			.withMessage("\"" + text + "\" is a reserved word");
 	}
 
 	@ParameterizedTest

@@ -43,7 +43,7 @@ final class PostgresInvariants {
 			new Invariant("senders-and-slots-for-every-member",
 					"A replica without a WAL sender or a slot can't stream from the leader.", PostgresInvariants::senders),
 			new Invariant("fewer-synchronous-standbys-than-replicas",
-					"If every replica is synchronous, losing one of them blocks commits.",
+					"If every replica is synchronous, any replica failure stalls commits.",
 					PostgresInvariants::synchronousStandbys));
 
 	private PostgresInvariants() {

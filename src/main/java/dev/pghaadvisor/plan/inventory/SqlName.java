@@ -61,7 +61,7 @@ public record SqlName(String value) {
 			throw new IllegalArgumentException(Shown.of(value) + " is used by the cluster itself");
 		}
 		if (KEYWORDS.contains(lower) || RESERVED.contains(lower)) {
-			throw new IllegalArgumentException(Shown.of(value) + " is a reserved SQL keyword");
+			throw new IllegalArgumentException(Shown.of(value) + " is a reserved word");
 		}
 	}
 

@@ -8,7 +8,7 @@ import dev.pghaadvisor.questionnaire.Values;
 public enum ClientAccess implements Named {
 
 	KEEPALIVED("a virtual IP"), CLOUD_LB("the cloud's load balancer"), EXTERNAL_LB("a load balancer that you provide"),
-	MULTI_HOST("drivers that know every host");
+	MULTI_HOST("multi-host drivers");
 
 	public static final Choice.Ruled<ClientAccess> CHOICE = new Choice.Ruled<>("entry", Values.of(ClientAccess.class));
 

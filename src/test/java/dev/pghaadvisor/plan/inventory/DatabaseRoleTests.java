@@ -66,9 +66,9 @@ class DatabaseRoleTests {
 			pg_monitor app                > "pg_monitor" starts with pg_
 			analyst postgres              > "postgres" is used by the cluster itself
 			analyst template1             > "template1" is used by the cluster itself
-			all app                       > "all" is a reserved SQL word
-			analyst all                   > "all" is a reserved SQL word
-			analyst replication           > "replication" is a reserved SQL word
+			all app                       > "all" is a reserved word
+			analyst all                   > "all" is a reserved word
+			analyst replication           > "replication" is a reserved word
 			+analyst app                  > "+analyst" is not a database or role name
 			analyst @app                  > "@app" is not a database or role name
 			analyst app 0.0.0.0/0         > would allow the whole internet

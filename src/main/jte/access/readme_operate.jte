@@ -9,14 +9,14 @@
   5. Run `ansible-playbook site.yml`. The playbook creates the roles and databases on the leader. Without Ansible, run `sh install.sh` on every host, then `pg-ha-roles keep` on the leader's host.
 
   If you already created the role yourself, its password is replaced. To keep the current password, write it to `secrets/roles/NAME` before step 4. The password must be 16 to 128 letters, digits, `_` or `-`.
-- **Remove a role or database.** Remove it from `databaseRoles` and follow the same steps. The role can no longer connect, but existing sessions continue and nothing is dropped. If any additional role remains, `site.yml` lists the leftover roles and databases. To drop these leftovers, run `su postgres -c psql` as root on the leader:
+- **Remove a role or database.** Remove it from `databaseRoles` and follow the same steps. The role can no longer connect, but existing sessions continue and nothing is dropped. If you still have additional roles, `site.yml` lists leftover roles and databases. To drop these leftovers, run `su postgres -c psql` as root on the leader:
   - A role: `SELECT pg_terminate_backend(pid) FROM pg_stat_activity WHERE usename = 'NAME';` and `DROP ROLE "NAME";`.
-  - A database, before its owner: `DROP DATABASE "NAME";` and `DROP ROLE "NAME:read", "NAME:write";`.
+  - A database (drop it before its owner): `DROP DATABASE "NAME";` and `DROP ROLE "NAME:read", "NAME:write";`.
 @if(!roles.none())
 - **Change the password of an additional role:** `rm secrets/roles/NAME hosts/*/etc/pg-ha/role_passwords`, then `sh prepare.sh` and `ansible-playbook site.yml`. The old password works until then, and existing sessions continue.
 @endif
 @if(!cluster.addOns().backedUp())
-- **Your own backups.** Add lines for the backup host to `hosts/*/etc/pg-ha/firewall.nft` and under `pg_hba` in every `hosts/*/etc/patroni/config.yml`. Do this after running `prepare.sh`, and replace `archive_command` in the same `config.yml`. If your tool uses a replication slot, add it under `slots` in `hactl edit-config`, or Patroni will drop it.
+- **Your own backups.** Add lines for the backup host to `hosts/*/etc/pg-ha/firewall.nft` and under `pg_hba` in every `hosts/*/etc/patroni/config.yml`. Do this after running `prepare.sh`, and replace `archive_command` in the same `config.yml`. If your tool uses a replication slot, add the slot under `slots` in `hactl edit-config`, or Patroni will drop it.
 - **Restore the whole cluster from your own backup.** Practise this before you need it.
   1. Stop Patroni on every host, replicas first.
   2. Restore the backup on one host. Start PostgreSQL there by hand, wait until it has promoted itself, then stop it.

@@ -16,6 +16,6 @@ Read and write privileges also apply to tables that the database's owner creates
 @if(!cluster.direct())
 
 
-**PostgreSQL can't restrict a role to its subnets here**, because all connections come from the HAProxy hosts. The firewall there accepts all the subnets above, so each role can log in from any of them.
+**PostgreSQL can't restrict a role to its subnets here**, because all connections come from the HAProxy hosts. Those hosts' firewalls allow all the subnets above, so each role can log in from any of them.
 @endif
 @endif

@@ -8,7 +8,8 @@
 # Additional roles. site.yml runs pg-ha-roles on the leader to create and update them. Each role's allowed subnets
 # are listed under pg_hba in /etc/patroni/config.yml.
 
-# Databases and their owners. The other roles can read or write what the owner creates there.
+# Databases and their owners. The other roles can read or write the objects that the owner
+# creates.
 databases:
   @for(Map.Entry<String, String> database : roles.owners().entrySet())
   ${host.yaml(database.getKey())}: ${host.yaml(database.getValue())}

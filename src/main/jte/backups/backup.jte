@@ -104,8 +104,8 @@ def take(kind=None):
     @endif
     with open(STATE / "running", "w", encoding="utf-8") as lock:
         fcntl.flock(lock, fcntl.LOCK_EX)
-        # This command leaves an existing repository unchanged, and fails if it belongs to another
-        # cluster.
+        # This command leaves an existing repository unchanged and fails if the repository belongs
+        # to another cluster.
         pgbackrest("stanza-create")
         kind = kind or due(Repository())
         if not kind:

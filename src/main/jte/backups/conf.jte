@@ -53,7 +53,8 @@ lock-path=${Backups.STATE}/locks
 
 
 [global:backup]
-# A backup shares the network with the WAL that it needs. With the default of 60 s, the backup would time out at the very end.
+# A backup competes for bandwidth with WAL archiving and must wait for that WAL. With the default of 60 s, the backup
+# would time out at the very end.
 archive-timeout=600
 @endif
 @if(host.postgresql())

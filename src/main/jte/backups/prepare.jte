@@ -12,7 +12,7 @@ from=$old
 secret backup-passphrase
 old=$from
 
-# backup_secrets HOST: writes the passphrase for that host, and sets $folder.
+# backup_secrets HOST: writes the passphrase for that host and sets $folder.
 backup_secrets() {
 	folder=hosts/$1/etc/pgbackrest
 	mkdir -p "$folder/conf.d"

@@ -11,13 +11,13 @@
 
 pgBackRest takes a backup every day at ${view.text(InventoryFields.BACKUP_TIME)}: full on Sundays and differential on other days. `site.yml` takes the first backup. WAL is archived at least every ${Restore.ARCHIVE_TIMEOUT} s, so you can restore to any point in the last ${view.text(InventoryFields.BACKUP_RETENTION_DAYS)} days. On ${where}, `pg-ha-backup status` shows that range, and `pg-ha-backup full` takes a backup now.
 
-**Keep a copy of this folder away from the cluster.** The backups are encrypted, and only `secrets/backup-passphrase` can decrypt them.
+**Keep a copy of this folder outside the cluster.** The backups are encrypted, and only `secrets/backup-passphrase` can decrypt them.
 
 ### Rehearse a restore
 
     ansible-playbook rehearse.yml
 
-This playbook restores a temporary copy on a replica's host, reports the duration and each table's row count, then deletes the copy. The cluster keeps running. Run it now and every few months.
+This playbook restores a temporary copy on a replica's host, reports the duration and each table's row count, then deletes the copy. The cluster keeps running. Rehearse now and every few months.
 
 ### Recover a dropped table
 
@@ -29,7 +29,7 @@ If you don't know the time, look for the first `does not exist` error in `journa
 
     su - postgres -c "umask 077; pg_dump -p 5499 ${cluster.platform().postgresql() >= 16 ? "--table-and-children" : "-t"} TABLE -f table.sql ${cluster.database()}" && PGPASSWORD=$(cat /etc/patroni/application_password) psql -1 -v ON_ERROR_STOP=1 -f ~postgres/table.sql "host=${String.join(",", cluster.plan().unpooled().hosts().stream().map(Object::toString).toList())} port=${cluster.plan().unpooled().port()} dbname=${cluster.database()} user=${cluster.applicationUser()} target_session_attrs=read-write"
 
-${cluster.platform().postgresql() >= 16 ? "" : "For a partitioned table, add `-t` for each partition. "}For another database, use its name, its owner and the owner's password. When you have checked the table, run `pg-ha-restore discard` and delete `~postgres/table.sql`. All other tables keep their current data. This doesn't restore views or foreign keys removed by `DROP ... CASCADE`.
+${cluster.platform().postgresql() >= 16 ? "" : "For a partitioned table, add `-t` for each partition. "}For another database, use its name, its owner and the owner's password. When you have checked the table, run `pg-ha-restore discard` and delete `~postgres/table.sql`. All other tables keep their current data. These steps don't restore views or foreign keys removed by `DROP ... CASCADE`.
 
 ### Restore the whole cluster
 
@@ -39,7 +39,7 @@ ${cluster.platform().postgresql() >= 16 ? "" : "For a partitioned table, add `-t
 
 Each host keeps its previous data in `/var/lib/postgresql/${cluster.platform().postgresql()}/before-restore-*`. Every restore adds another folder, so delete those you no longer need. `restore.yml` needs all database hosts: [replace a failed one](#replace-a-failed-host) first. The playbooks don't support tablespaces.
 
-**If all database hosts are lost,** stop the applications, or they will write to an empty database. Give new hosts the same names and addresses.${cluster.etcdBesideDatabases() && !cluster.plan().shape().footprint().hasWitness() ? "" : " Empty etcd as in [Start over](#start-over)."} Run `site.yml` from this folder. The playbook creates an empty cluster and stops when it finds the existing backups. Then run `restore.yml` with `to=latest`. You lose up to ${Restore.ARCHIVE_TIMEOUT} s of writes, or more if archiving was behind.
+**If all database hosts are lost,** stop the applications, or they will write to an empty database. Give new hosts the same names and addresses.${cluster.etcdBesideDatabases() && !cluster.plan().shape().footprint().hasWitness() ? "" : " Clear etcd as in [Start over](#start-over)."} Run `site.yml` from this folder. The playbook creates an empty cluster and stops when it finds the existing backups. Then run `restore.yml` with `to=latest`. You lose up to ${Restore.ARCHIVE_TIMEOUT} s of writes, or more if archiving was behind.
 
 The table estimates the time until the leader accepts writes, assuming that the data doesn't compress. Replaying up to a day of WAL takes extra time. `rehearse.yml` measures the actual duration.
 

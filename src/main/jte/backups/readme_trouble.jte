@@ -12,7 +12,7 @@ The WAL was dropped, or a leader failed before archiving it. You can't restore t
 
 ### The repository is full
 
-Add space to the repository, or shorten the retention period in the advisor. To keep only the newest full backup, run this on ${where}: `su - postgres -c "pgbackrest --stanza=${cluster.name()} --repo1-retention-full-type=count --repo1-retention-full=1 expire"`. This command needs a little free space itself.
+Add space to the repository, or shorten the retention period in the advisor. To keep only the newest full backup, run this on ${where}: `su - postgres -c "pgbackrest --stanza=${cluster.name()} --repo1-retention-full-type=count --repo1-retention-full=1 expire"`. Even this command needs some free space.
 
 ### Backups of an earlier cluster are in the repository
 

@@ -42,6 +42,6 @@
           vars:
             kept: "The copy is running on {{ chosen }} ({{ ansible_host }}), port 5499. To delete it, run pg-ha-restore discard there."
       always:
-        - name: Delete it
+        - name: Delete the copy
           ansible.builtin.command: /usr/local/sbin/pg-ha-restore discard
           when: not keep | default(false) | bool

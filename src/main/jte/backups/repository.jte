@@ -36,9 +36,9 @@ CAUSES = {
     "No space left|QuotaExceeded|StorageFull":
         "The repository or a disk is full. Add space, or see 'The repository is full' in TROUBLESHOOTING.md. Existing backups are intact.",
     "do not match the database|do not match stanza":
-        "The repository contains backups of another cluster with this name. To get its data back, run restore.yml. "
+        "The repository contains backups of another cluster with this name. To restore those backups, run restore.yml. "
         "To start without those backups, see 'Backups of an earlier cluster' in TROUBLESHOOTING.md.",
-    "CryptoError|FormatError": "The repository can't be decrypted. Use the secrets/backup-passphrase that it was created with.",
+    "CryptoError|FormatError": "The repository can't be decrypted. Use the secrets/backup-passphrase that the repository was created with.",
 }
 
 

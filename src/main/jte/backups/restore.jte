@@ -18,7 +18,7 @@
     - name: Check that all database hosts are included
       ansible.builtin.assert:
         that: ansible_play_hosts | length == groups.postgresql | length and not ansible_check_mode
-        fail_msg: Run this playbook without --limit and --check.
+        fail_msg: Run this playbook without --limit or --check.
         quiet: true
       run_once: true
 
@@ -44,7 +44,7 @@
       register: plan
       changed_when: false
 
-    - name: Stop unless you have confirmed
+    - name: Stop unless the restore is confirmed
       ansible.builtin.assert:
         that: really | default(false) | bool
         fail_msg: "{{ plan.stdout }} All later changes in every database would be undone. To continue, add -e really=yes."

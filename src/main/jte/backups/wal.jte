@@ -47,7 +47,7 @@ get)
 	;;
 need)
 	pgbackrest --stanza=${host.cluster()} --pg1-path="$(pwd -P)" archive-get "$2" "$3"
-	# PostgreSQL treats any error status up to 125 as the end of the archive, and would promote without the
+	# PostgreSQL treats any error status up to 125 as the end of the archive and would promote without the
 	# remaining WAL.
 	case $? in 0) exit 0 ;; 1) exit 1 ;; *) exit 255 ;; esac
 	;;

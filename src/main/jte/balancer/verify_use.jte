@@ -13,10 +13,10 @@
         status_code: [200, 503]
       register: replica
 
-    - name: Readers go to replicas and not to the leader
+    - name: Read connections go to replicas and not to the leader
       ansible.builtin.assert:
         that: replica.status != primary.status
-        fail_msg: "The load balancer sends no readers here, because this replica is not streaming or is too far behind."
+        fail_msg: "The load balancer sends no read connections here because this replica is not streaming or is too far behind."
         quiet: true
       @if(cluster.plan().shape().hasReportingReplica())
       when: inventory_hostname != "${Reporting.host(cluster.plan()).name().value()}"

@@ -67,7 +67,7 @@
     @if(cluster.plan().with(Role.POSTGRESQL).size() > 2)
     # PostgreSQL should keep running on the writers' host, and the writes should reach the next leader over the
     # network.
-    - name: Choose a host for the writers that is neither the leader nor its likely successor
+    - name: Choose a writer host that is neither the leader nor its likely successor
       ansible.builtin.set_fact:
         writer: "{{ (before.json.members | rejectattr('name', 'in', [leader, candidate]) | sort(attribute='role') | first).name }}"
     @else

@@ -13,7 +13,7 @@ This guide explains each command in the [README](README.md).
 ## Before you start
 
 - **Every host** runs ${cluster.platform().title()} at the address above, and has python3, an apt source for its packages and a synchronised clock.@if(cluster.etcdV2()) The etcd hosts' clocks must agree within a second, because etcd's v2 API uses the system clock to expire locks.@endif Each host also needs sudo unless you log in as root.
-- **Database hosts** have ${cluster.plan().inventory().databaseMemoryGb()} GB of RAM, ${cluster.plan().inventory().databaseCores()} cores, ${cluster.plan().inventory().walDiskGb()} GB for WAL in addition to the data, and ${cluster.plan().inventory().databaseLinkMbit()} Mbit/s between them. The PostgreSQL settings assume this hardware. `site.yml` rejects a host with too little RAM to start PostgreSQL, and reports any other resource that is smaller than assumed. The playbook doesn't measure the network. If your hosts differ, enter their sizes in the advisor and regenerate the files.
+- **Database hosts** have ${cluster.plan().inventory().databaseMemoryGb()} GB of RAM, ${cluster.plan().inventory().databaseCores()} cores, ${cluster.plan().inventory().walDiskGb()} GB for WAL in addition to the data, and ${cluster.plan().inventory().databaseLinkMbit()} Mbit/s between them. The PostgreSQL settings assume this hardware. `site.yml` rejects a host with too little RAM to start PostgreSQL and reports any other shortfall. The playbook doesn't measure the network. If your hosts differ, enter their specs in the advisor and regenerate the files.
 @for(String lines : cluster.chapters(Snippet.README_NETWORK))
 ${lines}
 @endfor
@@ -21,7 +21,7 @@ ${lines}
 @for(String lines : cluster.chapters(Snippet.README_DATA))
 ${lines}
 @endfor
-- **Your machine** has the unpacked bundle, a shell, `openssl`, and `ansible-playbook` from `ansible-core` ${cluster.platform().oldestAnsible(cluster.tls())} or later (tested with ${cluster.platform().triedAnsible()}).${cluster.platform().supportedAnsible().equals(cluster.platform().oldestAnsible(cluster.tls())) ? "" : " Ansible itself supports the Python version of " + cluster.platform().title() + " from " + cluster.platform().supportedAnsible() + " on. If your system has an older version, `pipx install ansible-core` installs a newer one."} To test the connection, install `psql` (package `postgresql-client`).
+- **Your machine** has the unpacked bundle, a shell, `openssl`, and `ansible-playbook` from `ansible-core` ${cluster.platform().oldestAnsible(cluster.tls())} or later (tested with ${cluster.platform().triedAnsible()}).${cluster.platform().supportedAnsible().equals(cluster.platform().oldestAnsible(cluster.tls())) ? "" : " Official support for the Python version in " + cluster.platform().title() + " starts with Ansible " + cluster.platform().supportedAnsible() + ". If your system has an older version, `pipx install ansible-core` installs a newer one."} To test the connection, install `psql` (package `postgresql-client`).
 - **SSH access** to every host as root, or as a user with sudo. Log in to each host once to accept its host key. If you don't log in as root, add `-u USER -b -K` to every `ansible-playbook` command below. If you log in as root from a local account with another name, add `-u root`.
 
 ## 1. Create the passwords${cluster.tls() ? " and certificates" : ""}
@@ -44,11 +44,11 @@ ${cluster.captured("prepare")}
 
 At the end, every host must show `unreachable=0` and `failed=0`. Lines with `FAILED - RETRYING` are normal: the playbook is waiting for a service.
 
-The playbook rejects hosts that have files or databases from another installation. The playbook installs packages without starting their services, and validates each file with the program that uses it. Services start in this order: etcd, Patroni on ${cluster.firstDatabase()}, Patroni on the other hosts@if(!cluster.direct()), HAProxy@endif@if(cluster.keepalived()), Keepalived@endif. Finally, the playbook waits until every replica is streaming.
+The playbook rejects hosts that have files or databases from another installation. Packages are installed without starting their services, and each file is validated by the program that uses it. Services start in this order: etcd, Patroni on ${cluster.firstDatabase()}, Patroni on the other hosts@if(!cluster.direct()), HAProxy@endif@if(cluster.keepalived()), Keepalived@endif. Finally, the playbook waits until every replica is streaming.
 
 If a task fails, fix the problem shown in the last red line and run the playbook again. The playbook resumes where it stopped. On a fully installed cluster, rerunning doesn't change or restart anything.
 ${cluster.captured("site")}
-**Without Ansible:** copy `hosts/HOST/` to each host (`scp -r hosts/${cluster.firstDatabase()} root@${cluster.ssh().copyTo(cluster.hosts().get(0).name())}:`) and run `sh install.sh` there as root, in this order: ${cluster.installOrder()}. If a host has to wait for another, the script reports it. The cluster is complete once all hosts are installed, but its first leader might not be ${cluster.firstDatabase()}. Delete the copies afterwards, because they contain passwords.
+**Without Ansible:** copy `hosts/HOST/` to each host (`scp -r hosts/${cluster.firstDatabase()} root@${cluster.ssh().copyTo(cluster.hosts().get(0).name())}:`) and run `sh install.sh` there as root, in this order: ${cluster.installOrder()}. The script tells you if a host must wait for another. The cluster is complete once all hosts are installed, but its first leader might not be ${cluster.firstDatabase()}. Delete the copies afterwards, because they contain passwords.
 
 @for(String lines : cluster.chapters(Snippet.README_ENTRY))
 ${lines}
@@ -93,7 +93,7 @@ Set timeouts in your applications. Otherwise a session can hang long after a fai
 
 `tcp_user_timeout` closes a session that was waiting for a response when the leader's host failed. Without this setting, the session hangs until the client's kernel gives up, which takes up to 15 minutes. However, the timeout also closes a session if the server accepts no data for 15 s, for example while `COPY` waits for a lock. Omit the setting if that's the bigger risk.
 
-For pgjdbc, set `socketTimeout` to the longest time in seconds that a query can take:
+For pgjdbc, set `socketTimeout` to your maximum query duration in seconds:
 
     jdbc:postgresql://${cluster.entryPoint().jdbcHosts()}/${cluster.database()}?user=${cluster.applicationUser()}&targetServerType=primary&connectTimeout=3&socketTimeout=60&tcpKeepAlive=true${cluster.entryPoint().jdbcTls()}${cluster.entryPoint().jdbcPooler()}@if(cluster.entryPoint().manyHosts())&hostRecheckSeconds=2@endif
 
@@ -120,7 +120,7 @@ Start with a planned switchover, which makes another member the leader:
 
 Open connections drop once, so applications must reconnect. During the drill, two writers insert rows from ${cluster.plan().with(Role.POSTGRESQL).size() > 2 ? "a database host that is neither the old nor the new leader" : "the database host that becomes the leader"}. One writer opens a new connection for every row, and the other keeps its session. At the end, the drill shows how long writes paused compared with the forecast, which errors occurred, and how many committed transactions were lost.
 
-The drill refuses to start if the cluster isn't healthy. The drill fails if a committed transaction was lost, the wrong member takes over, or the cluster doesn't recover. An outage outside the forecast is reported but doesn't fail the drill, because hardware varies. The drill writes to its own table and drops it at the end.
+The drill refuses to start if the cluster isn't healthy. The drill fails if a committed transaction is lost, the wrong member takes over, or the cluster doesn't recover. An outage outside the forecast is reported but doesn't fail the drill, because hardware varies. The drill writes to its own table and drops it at the end.
 ${cluster.captured("drill")}
 @if(!cluster.plan().synchronous().on() && !cluster.captured("drill").isEmpty())
 This output is from a cluster with synchronous replication. Your cluster replicates asynchronously, so a failover can lose committed transactions, but a planned switchover can't.
@@ -132,7 +132,7 @@ Then test a real failure, before anyone depends on the cluster:
 
 This drill resets the leader's host without a shutdown, and the host reboots. Without `really=yes`, the drill only shows which host it would reset. @if(cluster.plan().synchronous().on())The drill fails if a committed transaction was lost.@else${"**Without synchronous replication, committed transactions can be lost.** The drill reports the loss but doesn't fail."}@endif
 
-The drill waits until another member takes over. Then it waits up to ten minutes (`-e back_within=SECONDS`) for the host to rejoin as a replica. Some hosts stay off until you switch them on. If the host is back within the ttl of ${cluster.plan().patroni().ttl()} s, it might become the leader again before another member can take over. The drill reports whether that happened.
+The drill waits until another member takes over. The drill then waits up to ten minutes (`-e back_within=SECONDS`) for the host to rejoin as a replica. Some hosts stay off until you switch them on. If the host is back within the ttl of ${cluster.plan().patroni().ttl()} s, it might become the leader again before another member can take over. The drill reports whether that happened.
 
 Unlike in a power failure, the kernel first flushes its buffers to disk. The drill therefore doesn't test whether your disks keep flushed data after a power failure.
 ${cluster.captured("poweroff")}

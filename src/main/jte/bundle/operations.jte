@@ -28,7 +28,7 @@ ${lines}
   - PostgreSQL: `apt-get update && apt-get install --only-upgrade postgresql-${cluster.platform().postgresql()}`, then `hactl restart ${cluster.name()} HOST`. Until that restart, the server keeps running the old version. `hactl version ${cluster.name()}` shows each member's version.
   - Patroni: upgrading the package restarts both Patroni and PostgreSQL.
   - etcd: one member at a time.
-${cluster.plan().haproxy() == null ? (cluster.keepalived() ? "  - Keepalived: only on a host without the VIP.\n" : "") : cluster.keepalived() ? "  - HAProxy and Keepalived: only on a host without the VIP.\n" : "  - HAProxy: one host at a time.\n"}- **System upgrades.** Library upgrades require service restarts, and kernel upgrades require a reboot. Unattended upgrades reach every host within the same hour. Restart or reboot one host at a time, and switch over before you restart the leader. `needrestart` doesn't preselect the cluster's services (`/etc/needrestart/conf.d/60-pg-ha.conf`). `unattended-upgrades` only reboots if `Unattended-Upgrade::Automatic-Reboot` is on, so leave it off.
+${cluster.plan().haproxy() == null ? (cluster.keepalived() ? "  - Keepalived: only on a host without the VIP.\n" : "") : cluster.keepalived() ? "  - HAProxy and Keepalived: only on a host without the VIP.\n" : "  - HAProxy: one host at a time.\n"}- **System upgrades.** Library upgrades require service restarts, and kernel upgrades require a reboot. Unattended upgrades run on every host within the same hour. Restart or reboot one host at a time, and switch over before you restart the leader. `needrestart` doesn't preselect the cluster's services (`/etc/needrestart/conf.d/60-pg-ha.conf`). `unattended-upgrades` only reboots if `Unattended-Upgrade::Automatic-Reboot` is on, so leave it off.
 - **VM snapshots** pause the host. Snapshots that include memory take several seconds. A pause longer than `ttl` causes a failover. A host restored from a snapshot has stale etcd and PostgreSQL data, so never start it alongside the other hosts. Replace that host as you would a failed host.
 - **A new operating system release** isn't covered by these files. Build a second cluster next to this one and move the data with a dump or logical replication. Logical replication needs the steps below, which weren't tested in the lab:
   - Change `wal_level` from `replica` to `logical`, which requires a restart.
@@ -51,7 +51,7 @@ ${cluster.plan().synchronous().on() ? "  - No member is a `Sync Standby` in `hac
   - `max(age(datfrozenxid))` in `pg_database` is above 500 million. Writes stop before the age reaches 2.1 billion, and a failover doesn't help.
   - Updates are pending for the packages in `/etc/apt/apt.conf.d/60pg-ha`.
 @endif
-- **Firewall.** The rules only affect this cluster's ports@if(cluster.keepalived()) and, on Keepalived hosts, VRRP@endif. The rules are in a separate table, `inet pg_ha`, so yours stay unchanged.
+- **Firewall.** The rules only affect this cluster's ports@if(cluster.keepalived()) and, on Keepalived hosts, VRRP@endif. The rules are in a separate table, `inet pg_ha`, so your own rules stay unchanged.
 @for(String lines : cluster.chapters(Snippet.README_MORE))
 ${lines}
 

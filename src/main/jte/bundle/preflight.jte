@@ -35,15 +35,15 @@ refuse_if_any
 
 addresses=$(ip -4 -o addr show | awk '$2 != "lo" { print $4 " on " $2 }' | paste -sd, - | sed 's/,/, /g')
 if ! ip -4 -o addr show | grep -qF ' ${host.address()}/'; then
-	complain "this host does not have the address ${host.address()}, only $addresses: enter its address in the advisor and regenerate the files, or run this script on the right host"
+	complain "this host does not have the address ${host.address()}, only $addresses. Enter the correct address in the advisor and regenerate the files, or run this script on the right host"
 else
 	own=$(ip -4 route get ${host.view().others(Role.POSTGRESQL).get(0).address()} 2>/dev/null | sed -n 's/.* src \([^ ]*\).*/\1/p')
 	[ -z "$own" ] || [ "$own" = ${host.address()} ] ||
-		complain "this host connects to the other hosts from $own, but they only accept ${host.address()}: make that the first address on its interface"
+		complain "this host connects to the other hosts from $own, but they only accept ${host.address()}. Make that address the first one on its interface"
 fi
 
-# On an unclaimed host, any file at a path the cluster uses belongs to another installation, unless it is an
-# unmodified package file.
+# On an unclaimed host, existing files at the cluster's paths belong to another installation. Unmodified
+# package files are the exception.
 claim=/etc/pg-ha
 record="cluster ${host.view().cluster()}, ${host.view().plan().shape().design().id()} design${host.view().tls() ? ", TLS" : ""}@if(host.view().keepalived()), VIP ${host.view().vip()}/${host.view().vipPrefix()} on ${host.view().networkInterface()}, router ${host.view().plan().inventory().virtualRouterId()}@endif"
 known=$(cat "$claim/claim" 2>/dev/null || true)
@@ -79,8 +79,8 @@ ${lines}
 @endfor
 
 
-# These values can't change while the cluster runs. Changes are still allowed if an earlier attempt started no
-# services.
+# These values can't change while the cluster runs. Changes are still allowed if an earlier attempt didn't
+# start any services.
 if [ -n "$known" ] && [ "$known" != "$record" ] &&
 	systemctl is-active patroni etcd haproxy keepalived 2>/dev/null | grep -qx -e active -e activating; then
 	@if(host.view().tls())

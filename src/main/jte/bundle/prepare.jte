@@ -8,13 +8,13 @@
 @if(cluster.tls())
 #   sh prepare.sh --ca DIR             sign with your own CA: DIR/ca.key, without a passphrase, and DIR/ca.crt, with the CA's
 #                                      certificate first, then its issuers, ending with the root
-#   sh prepare.sh --csr                have the certificates signed elsewhere: creates requests, and uses the signed ones once you
-#                                      have put them there
+#   sh prepare.sh --csr                have the certificates signed elsewhere. Creates signing requests in requests/. Run again once you
+#                                      have saved the signed certificates there
 #   sh prepare.sh --renew              renew all certificates. renew.yml runs this and installs them on the hosts
 #   sh prepare.sh --new-ca             first of three steps to replace the CAs, followed by --use-ca and --drop-ca. renew.yml runs all three
 @endif
-# This script never changes a shipped file. Requires sh, openssl and sha256sum. Tested with dash and busybox on
-# Linux, not on macOS.
+# This script never changes a file that came with the bundle. Requires sh, openssl and sha256sum. Tested with
+# dash and busybox on Linux, not on macOS.
 set -eu
 umask 077
 
@@ -55,7 +55,7 @@ command -v openssl >/dev/null 2>&1 || die "openssl is not installed"
 	die "this folder is world-writable, so Ansible would ignore its ansible.cfg: move the folder to your home directory"
 
 if [ -n "$old" ]; then
-	[ -d "$old/secrets" ] || die "$old has no secrets folder: enter the folder of the bundle that you installed"
+	[ -d "$old/secrets" ] || die "$old has no secrets folder: specify the folder of the bundle that you installed"
 	for name in ${cluster.secretNames()}; do
 		[ -f "$old/secrets/$name" ] || die "$old/secrets/$name is missing"
 		[ ! -e "$old/secrets/$name.old" ] || die "the last password change is not complete: run ansible-playbook rotate.yml in $old first"
@@ -93,7 +93,7 @@ secret() {
 	fi
 }
 
-# add FILE: writes standard input to the file, unless it already has that content.
+# add FILE: writes standard input to the file unless the file already has that content.
 add() {
 	cat >"$1.new"
 	if [ ! -e "$1" ]; then

@@ -18,16 +18,16 @@
 
 @endif
 @if(!cluster.addOns().backedUp())
-**You haven't chosen backups.** Mistakes are replicated immediately, so set up backups before you store real data.
+**Backups aren't configured.** Mistakes are replicated immediately, so set up backups before you store real data.
 
 @endif
 @if(memory.isPresent())
-**Too little memory for all connections.** ${memory.get().message()}
+**Not enough memory for all connections.** ${memory.get().message()}
 
 @endif
 ## Install
 
-@for(var warning : Packages.warnings(cluster.platform()))**${warning.message()}** @endforYou need ${cluster.platform().title()} on every host, and `openssl` and `ansible-core` ${cluster.platform().oldestAnsible(cluster.tls())} or later on your machine. Check the [requirements](INSTALL.md#before-you-start) first, because you can't change the locale later.${cluster.addOns().s3() ? " The requirements also say where to save the bucket's access key." : ""}
+@for(var warning : Packages.warnings(cluster.platform()))**${warning.message()}** @endforYou need ${cluster.platform().title()} on every host, and `openssl` and `ansible-core` ${cluster.platform().oldestAnsible(cluster.tls())} or later on your machine. Check the [requirements](INSTALL.md#before-you-start) first, because you can't change the locale later.${cluster.addOns().s3() ? " The requirements also explain where to save the bucket's access key." : ""}
 
 Run the commands in this folder. The playbooks log in over SSH, so add `-u root`, or `-u USER -b -K` for sudo. All times are estimates.
 
@@ -49,7 +49,7 @@ Check the cluster (about 1 minute). Every host must show `unreachable=0` and `fa
 
     ansible-playbook verify.yml
 
-Copy the files this command reads to an application server, then connect from there (1 second).${cluster.plan().balancer() != null && cluster.entryPoint().unnamed() ? " Replace `BALANCER` with the load balancer's address." : ""} On the leader, the query returns `f`.
+Copy the files referenced below to an application server, then connect from there (1 second).${cluster.plan().balancer() != null && cluster.entryPoint().unnamed() ? " Replace `BALANCER` with the load balancer's address." : ""} On the leader, the query returns `f`.
 
     PGPASSWORD=$(cat secrets/application) psql "host=${cluster.entryPoint().address()} port=${cluster.writePort()} dbname=${cluster.database()} user=${cluster.applicationUser()} connect_timeout=3 target_session_attrs=read-write${cluster.entryPoint().libpqTls()}" -c "SELECT pg_is_in_recovery()"
 

@@ -22,7 +22,8 @@
       register: pending
       changed_when: false
 
-    # A host that doesn't trust a CA yet can't connect to hosts that already use its certificates.
+    # Until a host trusts a CA, it can't connect to hosts whose certificates are signed by that
+    # CA.
     - name: All files are in place and applied
       ansible.builtin.assert:
         that: misplaced | length == 0 and pending.stdout == ""

@@ -1,5 +1,6 @@
 @param String wait
-# Always restart this service, however often it exits. Otherwise redundancy could be lost unnoticed.
+# Always restart this service, however often it exits. Otherwise the cluster could silently lose
+# redundancy.
 [Unit]
 StartLimitIntervalSec=0
 Wants=pg-ha-firewall.service

@@ -13,7 +13,8 @@ import org.yaml.snakeyaml.reader.UnicodeReader;
 public final class FileText {
 
 	/**
-	 * A Markdown code fence without its line break, so that line numbers stay correct.
+	 * Matches a Markdown code fence but not its line break, so that line numbers stay
+	 * correct.
 	 */
 	private static final Pattern FENCE = Pattern.compile("(?m)^```[a-z]*[ \t]*$");
 
@@ -22,8 +23,8 @@ public final class FileText {
 
 	/**
 	 * Decodes UTF-8, UTF-16 or Windows-1252. Removes a byte-order mark and Markdown code
-	 * fences, and normalises spaces. Tabs are kept only in indentation, because their
-	 * width is unknown.
+	 * fences, and normalises spaces. Tabs in indentation are kept because their width is
+	 * unknown. All other tabs are replaced.
 	 */
 	public static String of(byte[] bytes) {
 		StringBuilder text = new StringBuilder(FENCE.matcher(decoded(bytes)).replaceAll("").replace('\u00a0', ' '));

@@ -6,7 +6,7 @@ import java.util.List;
 
 import org.jspecify.annotations.Nullable;
 
-/** Finds the name that was probably meant. */
+/** Finds the name that the user probably meant. */
 public final class Nearest {
 
 	/** Longer input is truncated to this length before comparison. */

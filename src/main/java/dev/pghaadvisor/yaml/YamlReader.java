@@ -158,7 +158,7 @@ public final class YamlReader {
 				: file + ":" + location.getLineNr() + ":" + location.getColumnNr() + ": ";
 	}
 
-	/** Records a problem with an entry, including its id if it has one. */
+	/** Records a problem with an entry, including the entry's id if present. */
 	public void problem(JsonNode entry, String message) {
 		problem(entry, entry, message);
 	}

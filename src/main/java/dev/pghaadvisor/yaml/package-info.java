@@ -1,4 +1,4 @@
-/** Reads YAML so that every error can point at its line and column. */
+/** Reads YAML and reports every error with its line and column. */
 @NullMarked
 @ApplicationModule(allowedDependencies = {})
 package dev.pghaadvisor.yaml;

@@ -26,8 +26,8 @@ import org.springframework.web.util.UriUtils;
  * back to its default and produces a notice.
  *
  * @param answers the valid answers, with defaults for the rest
- * @param built layout of a running cluster, which is safe to put into links, or empty for
- * a new cluster
+ * @param built the layout of a running cluster (safe to include in links), or empty for a
+ * new cluster
  * @param replaced one notice per invalid answer
  * @param canonical whether the query string is minimal
  */

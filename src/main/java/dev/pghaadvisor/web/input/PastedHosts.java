@@ -86,7 +86,7 @@ public final class PastedHosts {
 	}
 
 	private List<Map<String, String>> ordered() {
-		// A company's inventory also lists servers that don't belong to the cluster.
+		// A company's inventory can also list servers that don't belong to the cluster.
 		if (this.ranks.containsValue(0)) {
 			this.hosts.keySet().removeIf((key) -> this.ranks.getOrDefault(key, 0) == UNRELATED);
 		}
@@ -155,7 +155,9 @@ public final class PastedHosts {
 		}
 	}
 
-	/** Splits a line, and drops bullets, table borders and unrelated variables. */
+	/**
+	 * Splits a line into words and drops bullets, table borders and unrelated variables.
+	 */
 	private static List<String> words(String line) {
 		List<String> words = new ArrayList<>();
 		for (String word : Typed.list(line.replaceAll("[|()]|(?<=\\w):(?=[0-9]{1,3}[.])", " "))) {

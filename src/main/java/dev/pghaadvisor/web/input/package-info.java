@@ -1,4 +1,4 @@
-/** Reads input from links and forms, and echoes it safely. */
+/** Reads input from links and forms and echoes it safely. */
 @ApplicationModule(allowedDependencies = { "yaml", "questionnaire", "plan", "report" })
 @NullMarked
 package dev.pghaadvisor.web.input;

@@ -19,7 +19,7 @@ class Help {
 	Help(WebProperties properties) {
 		this.text = """
 				PG HA Advisor recommends a high-availability design for PostgreSQL, explains why, and generates the config files.
-				Pass answers as parameters. Questions that you leave out use their default.
+				Pass answers as parameters. If you leave out a question, its default answer is used.
 
 				# The recommendation with its reasons, as text
 				curl -s '{}/advice/raw/report.md?criticality=revenue&rto=30s'

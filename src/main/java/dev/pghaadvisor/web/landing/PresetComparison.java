@@ -65,7 +65,7 @@ record PresetComparison(List<String> titles, List<Row> rows) {
 		return new Row(question.text(), question.option(question.defaultOption()).label(), cells);
 	}
 
-	/** Counts the answers in which a preset differs from the defaults. */
+	/** Counts a preset's non-default answers. */
 	long unlikeDefault(int preset) {
 		return this.rows.stream().filter((row) -> row.cells().get(preset).unlikeDefault()).count();
 	}

@@ -17,8 +17,8 @@ import org.springframework.util.MultiValueMap;
  * The parsed content of a bundle's answers.yaml. The content is validated in the same way
  * as links and form input.
  *
- * @param answers options by question, as written
- * @param typed the form's fields, as written
+ * @param answers the chosen option for each question, as written in the file
+ * @param typed the form fields, as written in the file
  * @param rulesVersion the rules version that produced the file, or null if not specified
  */
 record SavedAnswers(MultiValueMap<String, String> answers, MultiValueMap<String, String> typed,
@@ -28,7 +28,8 @@ record SavedAnswers(MultiValueMap<String, String> answers, MultiValueMap<String,
 
 	/**
 	 * Reads the file.
-	 * @throws IllegalArgumentException with the position of the error
+	 * @throws IllegalArgumentException if the file is invalid (the message includes the
+	 * error's position)
 	 */
 	static SavedAnswers read(byte[] file) {
 		YamlReader yaml = new YamlReader();

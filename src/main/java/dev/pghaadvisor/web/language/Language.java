@@ -46,13 +46,13 @@ enum Language {
 		return Arrays.stream(values()).filter((language) -> language.id.equals(id)).findFirst();
 	}
 
-	/** The language that a posted form selects, or empty for any other request. */
+	/** The language selected in a submitted form, or empty for any other request. */
 	static Optional<Language> chosenNow(HttpServletRequest request) {
 		return request.getMethod().equals("POST") ? of(request.getParameter(COOKIE)) : Optional.empty();
 	}
 
 	/**
-	 * Uses the reader's choice, falling back to the browser's preference and then to
+	 * Uses the user's choice, falling back to the browser's preference and then to
 	 * English.
 	 */
 	static Language of(HttpServletRequest request) {

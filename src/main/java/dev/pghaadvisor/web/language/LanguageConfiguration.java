@@ -39,7 +39,7 @@ class LanguageConfiguration implements WebMvcConfigurer {
 		return new TranslationDialect(phrasebooks);
 	}
 
-	/** Uses the language that the reader chose, or else the browser's language. */
+	/** Uses the user's chosen language, falling back to the browser's language. */
 	@Bean
 	LocaleResolver localeResolver() {
 		return new AcceptHeaderLocaleResolver() {

@@ -38,8 +38,8 @@ final class Phrasebook {
 	private static final Pattern BETWEEN_SENTENCES = Pattern.compile("(?<=[.?!][”)]?)[ \\n](?=[\\p{L}\\d“(])");
 
 	/**
-	 * Maximum text length to match, because matching is slow and all known phrases fit
-	 * this limit.
+	 * Maximum text length to match. Matching is slow, and no known phrase exceeds this
+	 * limit.
 	 */
 	private static final int LONGEST = 1500;
 
@@ -87,7 +87,7 @@ final class Phrasebook {
 		}
 	}
 
-	/** Translates a text and keeps its leading and trailing whitespace. */
+	/** Translates the text, preserving leading and trailing whitespace. */
 	String translate(String text) {
 		String words = text.strip();
 		if (words.isEmpty()) {

@@ -22,7 +22,7 @@ record Phrasebooks(Map<Language, Phrasebook> books) {
 	}
 
 	/**
-	 * Loads the shipped phrasebooks.
+	 * Loads the built-in phrasebooks.
 	 * @param unknown receives each untranslated sentence with its language
 	 */
 	static Phrasebooks shipped(BiConsumer<Language, String> unknown) {

@@ -14,7 +14,8 @@ public final class FoundReport {
 
 	/**
 	 * Returns the report that the lookup found.
-	 * @throws ResponseStatusException 404 if it never existed, 410 if it was deleted
+	 * @throws ResponseStatusException 404 if the report never existed, 410 if it was
+	 * deleted
 	 */
 	public static StoredReport of(Lookup lookup) {
 		if (lookup instanceof Lookup.Found found) {

@@ -59,7 +59,7 @@ class ReportFormController {
 
 	private final WebProperties properties;
 
-	/** Recent submissions, so that a double click creates only one report. */
+	/** Tracks recent submissions, so that a double click creates only one report. */
 	private final Cache<Sent, Created> sent = Caffeine.newBuilder()
 		.expireAfterWrite(Duration.ofMinutes(1))
 		.maximumSize(1000)
@@ -76,8 +76,8 @@ class ReportFormController {
 	String create(@RequestParam MultiValueMap<String, String> typed, Model model, HttpServletResponse response) {
 		GivenAnswers given = GivenAnswers.among(this.advisor.questionnaire(), typed);
 		if (!given.replaced().isEmpty()) {
-			// The rules changed after the page was shown, so don't store a different
-			// report.
+			// The rules changed after the page was shown. Don't store a report that
+			// differs from what the user saw.
 			response.setStatus(HttpStatus.BAD_REQUEST.value());
 			return notKept("changed", given, typed, model);
 		}
@@ -173,7 +173,8 @@ class ReportFormController {
 	 * Cache key of a form submission.
 	 *
 	 * @param token the CSRF token, unique per page
-	 * @param fields hash of the fields, so that a corrected form counts as new
+	 * @param fields hash of the fields, so that a corrected form is treated as a new
+	 * submission
 	 */
 	private record Sent(String token, int fields) {
 

@@ -50,7 +50,9 @@ public final class RequestId extends ValveBase {
 		}
 	}
 
-	/** Returns the current request's id, or a dash if there is none, as the log does. */
+	/**
+	 * Returns the current request's id. A missing id is shown as a dash, as in the log.
+	 */
 	public static String current() {
 		return Objects.requireNonNullElse(MDC.get(KEY), "-");
 	}

@@ -102,7 +102,7 @@ class RequestLimits extends OncePerRequestFilter {
 	}
 
 	/**
-	 * The client's address without a port, which some proxies append. For IPv6, the /64
+	 * The client's address without the port that some proxies append. For IPv6, the /64
 	 * prefix is used, since one machine can use that whole subnet.
 	 */
 	private static String client(String address) {
@@ -128,8 +128,8 @@ class RequestLimits extends OncePerRequestFilter {
 	}
 
 	/**
-	 * Deducts the request's cost from the client's points. Returns 0, or the seconds
-	 * until the client has enough points.
+	 * Deducts the request's cost from the client's points. Returns the number of seconds
+	 * until the client has enough points, or 0 if there is no need to wait.
 	 */
 	private static long secondsToWait(Bucket points, HttpServletRequest request) {
 		if (UNCOUNTED.stream().anyMatch(request.getRequestURI()::startsWith)) {

@@ -17,7 +17,7 @@ import org.springframework.web.bind.annotation.ExceptionHandler;
 @ControllerAdvice
 public class StoreTrouble {
 
-	/** Value of Retry-After. Most failovers are over by the fourth retry. */
+	/** Value of Retry-After. Most failovers finish by the fourth retry. */
 	private static final String SECONDS = "5";
 
 	@ExceptionHandler({ DataAccessException.class, TransactionException.class })

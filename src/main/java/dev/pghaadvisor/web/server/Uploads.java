@@ -8,8 +8,8 @@ import org.springframework.context.annotation.Configuration;
 import org.springframework.web.multipart.support.StandardServletMultipartResolver;
 
 /**
- * Parses an upload only once. Parsing a broken body again for the error page would fail
- * too, and the container would respond instead.
+ * Parses an upload only once. Otherwise, the error page would fail on the same malformed
+ * body, and the container would respond instead.
  */
 @Configuration(proxyBeanMethods = false)
 class Uploads {

@@ -53,8 +53,8 @@ public class AdvicePage {
 	}
 
 	/**
-	 * Shows each error beside its field, and bases the recommendation on the same number
-	 * of example hosts.
+	 * Shows each error beside its field. The recommendation uses example hosts in place
+	 * of the user's hosts, keeping the same host count.
 	 */
 	public String showWithErrors(GivenAnswers given, MultiValueMap<String, String> typed, List<InputError> errors,
 			Model model) {

@@ -40,7 +40,7 @@ record AssumptionForm(List<Group> groups, Map<String, String> carried, @Nullable
 	 */
 	private static final Pattern NUMBER = Pattern.compile("[0-9]{1,6}([.,][0-9]{1,3})?");
 
-	/** The form fields of one event, with the reason for their defaults. */
+	/** The form fields for one event, with the reason for their defaults. */
 	record Group(String title, String because, List<FormField> fields) {
 
 	}

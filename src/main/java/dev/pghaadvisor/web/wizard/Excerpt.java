@@ -6,8 +6,8 @@ import com.github.difflib.DiffUtils;
 import com.github.difflib.UnifiedDiffUtils;
 
 /**
- * Lines of a config file for the panel beside the questions. Comments are left out,
- * unless nothing else changed.
+ * Lines of a config file for the panel beside the questions. Comments are left out unless
+ * nothing else changed.
  *
  * @param onlyComments whether all settings stayed the same
  */

@@ -1,7 +1,7 @@
 package dev.pghaadvisor.web.wizard;
 
 /**
- * A form input. Its error is empty if the value is valid.
+ * A form input. The error message is empty if the value is valid.
  *
  * @param lines whether the input has one entry per line
  */

@@ -34,11 +34,11 @@ import org.springframework.util.MultiValueMap;
  *
  * @param groups the cluster's fields by form section, or empty if there is nothing to
  * fill in
- * @param hosts the fields of each host
- * @param pasted the text box for all hosts
+ * @param hosts the fields for each host
+ * @param pasted the text box for pasting a host list
  * @param questions the questions about the hosts
  * @param general errors that aren't tied to a field
- * @param built the entry point, and the size of a running cluster
+ * @param built the entry point and, for a running cluster, its size
  * @param unfolded whether the optional fields contain an error or the user's own hosts
  */
 record InventoryForm(Map<String, List<FormField>> groups, List<HostFields> hosts, @Nullable FormField pasted,
@@ -85,7 +85,7 @@ record InventoryForm(Map<String, List<FormField>> groups, List<HostFields> hosts
 			.forEach((field) -> groups.computeIfAbsent(field.group().name(), (group) -> new ArrayList<>())
 				.add(reader.field("", field)));
 		groups.put(REPORT,
-				List.of(reader.field("madeFor", "For", "The person or group that decides."),
+				List.of(reader.field("madeFor", "For", "The person or group making the decision."),
 						reader.field("madeBy", "By", "The person proposing the design."),
 						reader.field("purpose", "Purpose", "The application or system that needs the cluster.")));
 		List<HostFields> hosts = new ArrayList<>();

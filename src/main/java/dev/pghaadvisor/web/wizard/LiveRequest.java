@@ -18,8 +18,7 @@ final class LiveRequest {
 	static final String HEADER = "HX-Request";
 
 	/**
-	 * The header that marks htmx requests that restore a whole page after Back or
-	 * Forward.
+	 * The header that htmx sends when it restores a whole page after Back or Forward.
 	 */
 	static final String HISTORY_HEADER = "HX-History-Restore-Request";
 

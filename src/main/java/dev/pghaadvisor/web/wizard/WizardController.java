@@ -127,7 +127,7 @@ class WizardController {
 
 	/**
 	 * Shows the recommendation for an earlier report. The report's names and addresses
-	 * are posted, to keep them out of links.
+	 * are sent by POST to keep them out of links.
 	 */
 	@PostMapping(path = "/advice", consumes = MediaType.APPLICATION_FORM_URLENCODED_VALUE)
 	String adviceAgain(@RequestParam MultiValueMap<String, String> typed, Model model) {

@@ -320,7 +320,7 @@
 					</properties>
 				</configuration>
 			</plugin>
-			<!-- Lists every library in the jar's META-INF/sbom folder. Maven skips this step in offline mode. -->
+			<!-- Writes a list of all libraries to the jar's META-INF/sbom folder. Maven skips this step in offline mode. -->
 			<plugin>
 				<groupId>org.cyclonedx</groupId>
 				<artifactId>cyclonedx-maven-plugin</artifactId>
@@ -341,7 +341,7 @@
 
 	<profiles>
 		<profile>
-			<!-- Boots machines and deploys bundles (see docs/lab.md). Only tests marked with @Lab run. -->
+			<!-- Boots machines and deploys bundles (see docs/lab.md). This profile runs only the tests marked with @Lab. -->
 			<id>lab</id>
 			<properties>
 				<lab.summary>${project.build.directory}/failsafe-reports/lab-${maven.build.timestamp}.xml</lab.summary>

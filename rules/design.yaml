@@ -19,7 +19,7 @@
 - id: traffic-control-needs-a-router
   when: { routing: [advanced] }
   then: { require: full }
-  because: Limiting connections per client address or splitting reads and writes by port requires a proxy. For per-role limits, PostgreSQL is enough (ALTER ROLE with CONNECTION LIMIT).
+  because: You need a proxy to limit connections per client address, or to split reads and writes by port. For per-role limits, PostgreSQL is enough (ALTER ROLE with CONNECTION LIMIT).
   sources: [article, haproxy]
 - id: intolerant-clients-get-full
   when: { failover-errors: [not-tolerated] }
@@ -86,7 +86,7 @@
 - id: planned-reads-favour-full
   when: { read-scaling: [planned] }
   then: { favour: { design: full, weight: 2 } }
-  because: You plan to read from replicas. With HAProxy, replica reads only need another port.
+  because: You plan to read from replicas. With HAProxy, you just add a port for reads.
   sources: [article]
 - id: nobody-on-duty-favours-simple
   when: { team: [none] }
@@ -120,7 +120,7 @@
   then:
     block:
       message: With only two sites, you can't guarantee both zero data loss and continued writes.
-      change: Add a witness at a third site. A small cloud server is enough, and it stores none of your data. Otherwise, keep the cluster in one site, or accept losing minutes of data if a site fails.
+      change: Add a witness at a third site. A small cloud server is enough, and it stores none of your data. Otherwise, keep the cluster at one site, or accept losing minutes of data if a site fails.
   because: One of the two sites has the etcd majority and two of the three data copies. The synchronous standby might be at the same site as the leader. If that site fails, recent commits can be lost, and the other site can't elect a leader.
   sources: [patroni-multi-dc, etcd-faq, patroni-replication]
 - id: kubernetes-takes-an-operator

@@ -26,5 +26,5 @@ rules:
   - id: reporting-replica-by-hand
     when: { reporting: [replica], host-failures: [two] }
     then: { warn: { message: "Not included: a reporting replica.", change: "Add another Patroni member with the tags nofailover, nosync and noloadbalance." } }
-    because: To survive two failures, every replica in this cluster must be able to take over.
+    because: For this cluster to survive two failures, every replica must be able to take over.
     sources: [patroni-yaml]

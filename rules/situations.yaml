@@ -130,8 +130,8 @@
   expected: { footprint: simple-6, entry: keepalived }
   says: [rebuild-takes-hours, async-can-lose-commits]
   because: etcd's writes would queue behind all that WAL, so etcd needs dedicated hosts. Nothing calls for HAProxy.
-  # Judged: The expectation changed. The result used to be eight hosts, because no size had dedicated etcd hosts
-  # without HAProxy. That size now exists.
+  # Judged: The expectation changed. The result used to be eight hosts, because no cluster size offered
+  # dedicated etcd hosts without HAProxy. That size now exists.
 - id: telemetry-on-three
   title: Telemetry on three hosts
   told: It's the same system, but the plant only has room for three hosts.
@@ -177,7 +177,7 @@
   because: The system is mission-critical and has a strict SLA. Those are the article's other two reasons for running HAProxy with Keepalived.
 - id: shop
   title: An online shop with a database team
-  told: We've promised 99.99%, can't lose an order and must be back within 30 seconds. Web pages read from replicas.
+  told: We've promised 99.99%, can't lose an order and must be back online within 30 seconds. Web pages read from replicas.
   answers: { criticality: revenue, availability: "99.99", rto: 30s, rpo: zero, read-scaling: now, team: dba-on-call }
   expected: { footprint: full-8, entry: keepalived }
   says: [synchronous-commits-wait, replica-reads-lag]
@@ -293,7 +293,7 @@
   answers: { criticality: revenue, host-failures: two, drivers: multi-host, team: dba-on-call }
   expected: { footprint: simple-6, entry: multi-host }
   says: [unknown-hardware-may-be-shared]
-  because: To survive two failures, you need a third copy and etcd on other hosts, but not HAProxy.
+  because: Surviving two failures requires a third copy of the data and separate etcd hosts, but not HAProxy.
 - id: azure-with-nobody
   title: Azure with no one on call
   told: We're three developers without an operations team. The database should just work.
@@ -303,7 +303,7 @@
   because: This team should use a managed service. If they build their own cluster anyway, it should have as few components as possible.
 - id: gcp-pooling
   title: Google Cloud with a pooler
-  told: Our cloud functions open thousands of short connections.
+  told: Our cloud functions open thousands of short-lived connections.
   answers: { network: gcp, routing: pooling, pooler: transaction }
   expected: { footprint: simple-3, entry: cloud-lb }
   says: [transactions-share-connections, cloud-balancer-is-not-proven]
@@ -328,7 +328,7 @@
   answers: { network: routed, load-balancer: existing, drivers: single-host }
   expected: { footprint: simple-3, entry: external-lb }
   says: [balancer-is-not-proven]
-  because: The load balancer runs health checks directly against the database hosts. HAProxy behind it would only add a hop.
+  because: The load balancer runs health checks directly against the database hosts. Putting HAProxy behind the load balancer would only add a hop.
 - id: pods-that-use-it
   title: Applications in Kubernetes, databases on hosts
   told: Our pods are in routed networks, and their drivers accept a list of hosts.
@@ -367,7 +367,7 @@
   answers: { criticality: revenue, sites: three, read-scaling: now, rpo: zero }
   expected: { footprint: full-3, entry: keepalived }
   says: [hosts-spread-over-sites, replica-reads-lag]
-  because: Each site has one host that runs everything. Two dedicated HAProxy hosts in two of the sites wouldn't add anything.
+  because: Each site has one host that runs everything. Two dedicated HAProxy hosts at two of the sites wouldn't add anything.
 # --- alternatives to a cluster ---
 - id: tool-without-staff
   title: An internal tool that no one monitors
@@ -382,7 +382,7 @@
   answers: { hosts: two, rto: minutes, team: dba-on-call }
   expected: { blocked: two-hosts-have-no-quorum }
   says: [two-servers-promote-manually]
-  because: The usual solution is a streaming standby that you promote manually. Automatic failover would risk two primaries.
+  because: The usual solution is a streaming standby that you promote manually. Automatic failover could leave you with two primaries.
 # --- witness sites and distant sites ---
 - id: two-rooms-and-a-vote
   title: Two data centres and a small third site
@@ -390,7 +390,7 @@
   answers: { criticality: mission-critical, rpo: zero, sites: two-and-witness, hosts: five, team: dba-on-call }
   expected: { footprint: full-4w, entry: keepalived, placement: three-sites, synchronous-node-count: "2" }
   says: [witness-site-only-votes]
-  because: With a 2+2+1 layout, the cluster survives the failure of either data centre. Two standbys confirm each commit, so one of them is in the other site.
+  because: With a 2+2+1 layout, the cluster survives the failure of either data centre. Two standbys confirm each commit, so one of them is at the other site.
 - id: two-rooms-and-a-vote-on-three
   title: The same sites with three hosts
   told: We have one server in each data centre, and a small machine in the office.
@@ -433,7 +433,7 @@
   answers: { network: routed, sites: three, load-balancer: none }
   expected: { footprint: full-3, entry: multi-host }
   says: [routed-sites-share-no-address]
-  because: A virtual IP would depend on one site. With HAProxy on every host, clients can reach the leader through any of them.
+  because: A virtual IP would depend on one site. With HAProxy on every host, clients can reach the leader through any host.
 - id: existing-balancer
   title: A pair of F5s that the network team runs
   told: All our services are behind the F5s. The database earns revenue and has read replicas.

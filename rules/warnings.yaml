@@ -3,12 +3,12 @@
 - id: cloud-balancer-is-not-proven
   when: { network: [aws, azure, gcp], drivers: [single-host, unknown] }
   then: { warn: { message: "Not tested: the cloud load balancer.", change: "Enter the values from the bundle's INSTALL.md, and test a switchover and a host failure before going live." } }
-  because: We didn't have a cloud environment to test in. The cluster itself is tested. For the load balancer's health checks and session handling, we rely on the provider's documentation. The Evidence page shows results with a simulated AWS load balancer.
+  because: We didn't have a cloud environment to test in. The cluster itself has been tested. For the load balancer's health checks and session handling, we rely on the provider's documentation. The Evidence page shows results with a simulated AWS load balancer.
   sources: [aws-nlb, azure-probes, gcp-passthrough]
 - id: provider-balancer-is-not-proven
   when: { network: [other-cloud], drivers: [single-host, unknown] }
   then: { warn: { message: "Not tested: your provider's load balancer.", change: "At Hetzner, attach the load balancer to the private network, disable its public interface and use private IPs for the targets. If your provider has no HTTP health checks, list all hosts in your connection strings." } }
-  because: At Hetzner and similar providers, you can only move an IP address through the provider's API. These providers' load balancers can check Patroni instead, but we haven't been able to test any of them.
+  because: At Hetzner and similar providers, you can only move an IP address through the provider's API. Their load balancers can query Patroni's health checks instead, but we haven't been able to test any of them.
   sources: [hetzner-balancer]
 - id: balancer-is-not-proven
   when: { network: [same-l2, routed, openstack], load-balancer: [existing], drivers: [single-host, unknown] }
@@ -53,11 +53,11 @@
 - id: other-cloud-has-to-allow-the-address
   when: { network: [openstack], load-balancer: [none, unknown], drivers: [single-host, unknown] }
   then: { warn: { message: "Not tested: a virtual IP in this cloud. Your provider must allow the VIP on every host.", change: "On OpenStack, add the virtual IP to the allowed address pairs of each host's port. Elsewhere, ask whether a second address can move between hosts using ARP. If addresses only move through the provider's API, choose “Hetzner or similar”." } }
-  because: Cloud networks drop packets for addresses that aren't assigned to a port. The virtual IP would move but receive no traffic. We haven't been able to test this kind of cloud.
+  because: Cloud networks drop packets for addresses that aren't assigned to a network port. The virtual IP would move but receive no traffic. We haven't been able to test this kind of cloud.
   sources: [openstack-address-pairs, keepalived]
 - id: one-replica-only
   when: { hosts: [two-and-witness] }
-  then: { warn: { message: "You only have one replica, so a failed database host leaves a single copy.", change: "Replace a failed host immediately, or make the witness a third database host." } }
+  then: { warn: { message: "You only have one replica, so losing a database host leaves one copy of the data.", change: "Replace a failed host immediately, or make the witness a third database host." } }
   because: The witness only runs etcd and has no copy of the data. Until the failed host is back and fully in sync, another failure will cause an outage. If the last host's disk fails, the data is lost.
   sources: [etcd-faq, judgement]
 - id: etcd-beside-heavy-writes
@@ -102,7 +102,7 @@
   sources: [patroni-multi-dc]
 - id: one-replica-in-the-other-site
   when: { sites: [two-and-witness], hosts: [three] }
-  then: { warn: { message: "You only have one replica, so a failed database host leaves a single copy.", change: "With five hosts, each data centre has two copies." } }
+  then: { warn: { message: "You only have one replica, so losing a database host leaves one copy of the data.", change: "With five hosts, each data centre has two copies." } }
   because: The witness only runs etcd and has no copy of the data.
   sources: [etcd-faq]
 - id: witness-site-only-votes
@@ -143,7 +143,7 @@
 - id: synchronous-commits-wait
   when: { rpo: [zero], host-failures: [one] }
   then: { warn: { message: "Every commit waits for a standby." } }
-  because: Each commit needs an extra round trip and a disk flush on the standby. If the standby fails, commits wait until PostgreSQL drops it (wal_sender_timeout). Patroni chooses another standby no later than its first loop after the failed standby's key expires (ttl).
+  because: Each commit needs an extra round trip and a disk flush on the standby. If the standby fails, commits wait until PostgreSQL drops it (wal_sender_timeout). At the latest, Patroni chooses another standby one loop after the failed standby's key expires (ttl).
   sources: [patroni-replication]
 - id: without-a-standby-one-copy
   when: { rpo: [zero], without-standby: [continue] }
@@ -163,7 +163,7 @@
 - id: two-synchronous-standbys-wait-for-the-slower
   when: { rpo: [zero], host-failures: [two] }
   then: { warn: { message: "Every commit waits for the slower of two standbys.", change: "If you only need to survive one failed database host at a time, one synchronous standby is enough." } }
-  because: Both standbys must confirm each commit, so the slower one determines the latency. If either fails, commits are briefly delayed. While only one standby is available, commits wait for just that standby.
+  because: Both standbys must confirm each commit, so the slower one determines the latency. If either standby fails, commits are briefly delayed. While only one standby is available, commits wait for just that standby.
   sources: [patroni-replication]
 - id: short-rto-on-slow-storage
   when: { rto: [30s], storage: [hdd] }
@@ -232,7 +232,7 @@
   sources: [patroni-replication]
 - id: replica-reads-can-end
   when: { read-scaling: [planned, now] }
-  then: { warn: { message: "Queries that delay replay on a replica for too long are cancelled.", change: "Make your application retry cancelled queries (SQLSTATE 40001), and choose a reporting replica for reports that take hours." } }
+  then: { warn: { message: "A replica cancels queries that delay replay for too long.", change: "Make your application retry cancelled queries (SQLSTATE 40001), and choose a reporting replica for reports that take hours." } }
   because: A replica must replay the leader's changes, so it waits no longer than max_standby_streaming_delay for conflicting queries. If you use health checks, a replica that lags too far behind receives no new sessions. Existing sessions keep reading stale data until they disconnect.
   sources: [postgresql-hot-standby, patroni-rest-api]
 - id: reports-need-older-reads
@@ -242,12 +242,12 @@
   sources: [postgresql-hot-standby, postgresql-standby]
 - id: reports-need-longer-failovers
   when: { work: [mixed, analytics], read-scaling: [planned, now], read-age: [minute], rto: [30s] }
-  then: { warn: { message: "Reports that run for minutes will be cancelled, because you want writes back within 30 s.", change: "Let replicas lag by minutes, allow 60 s for a failover, or choose a reporting replica." } }
-  because: While a report runs, the leader's vacuum removes rows that the report still needs. The replica only waits for max_standby_streaming_delay, which is 5 s so that there's little left to replay in a failover.
+  then: { warn: { message: "Reports that run for minutes will be cancelled, because writes must resume within 30 s.", change: "Let replicas lag by minutes, allow 60 s for a failover, or choose a reporting replica." } }
+  because: While a report runs, the leader's vacuum removes rows that the report still needs. The replica only waits for max_standby_streaming_delay, which is set to 5 s to leave little WAL to replay during a failover.
   sources: [postgresql-hot-standby, postgresql-standby]
 - id: analytics-share-their-memory
   when: { work: [analytics], connections: [100-500, over-500] }
-  then: { warn: { message: "Each sort and hash gets little memory, because every connection might need some.", change: "If you need fewer connections, answer “Under 100”. Otherwise, raise work_mem in the sessions that run reports (SET work_mem)." } }
+  then: { warn: { message: "With this many connections, little memory is available for each sort or hash.", change: "If you need fewer connections, answer “Under 100”. Otherwise, raise work_mem in the sessions that run reports (SET work_mem)." } }
   because: work_mem is sized so that all connections can sort at the same time. With hundreds of connections, each sort gets only a few MB, and larger sorts spill to disk.
   sources: [postgresql-memory]
 - id: queries-can-hold-up-a-failover
@@ -294,7 +294,7 @@
 - id: two-servers-need-a-witness
   when: { hosts: [two], etcd: [none], criticality: [revenue, mission-critical], rto: [60s, 30s] }
   then: { suggest: { message: "Add a small witness as the third host.", change: "Any small machine on separate hardware will do. Then choose “Two plus witness”. Until you have a witness, run a standby that you promote by hand." } }
-  because: Downtime costs you money, and a manual failover would exceed your limit.
+  because: Downtime costs you money, and a manual failover would exceed your outage limit.
   sources: [etcd-faq, judgement]
 - id: two-servers-promote-manually
   when: { hosts: [two], etcd: [none] }

@@ -42,7 +42,7 @@ public final class Advisor {
 	private final DatedMeasurements measurements;
 
 	/**
-	 * Creates an advisor with these rules.
+	 * Creates an advisor with the given rules.
 	 * @param ruleBook the rules to apply
 	 * @param measurements all lab recordings, including those made with earlier versions
 	 * of the generated files
@@ -95,7 +95,7 @@ public final class Advisor {
 
 	/**
 	 * Evaluates raw answers and plans the cluster for a raw inventory. Missing inventory
-	 * fields get their defaults. A running cluster keeps its layout.
+	 * fields use their default values. A running cluster keeps its layout.
 	 * @throws dev.pghaadvisor.questionnaire.InvalidAnswersException if an answer is
 	 * unknown
 	 * @throws dev.pghaadvisor.plan.inventory.InvalidInventoryException if the inventory
@@ -128,7 +128,7 @@ public final class Advisor {
 		warnings.addAll(advice.warnings());
 		plan.parts().forEach((part) -> warnings.addAll(part.concerns(plan)));
 		warnings.addAll(Shortfalls.of(plan, forecasts));
-		// Answers can't change a fixed design.
+		// If the design is already fixed, different answers can't change it.
 		List<Counterfactual> changes = advice.given().isPresent() ? List.of()
 				: this.ruleBook.counterfactuals(advice.answers());
 		return new Recommendation(advice, changes, plan, designForecasts,

@@ -111,8 +111,8 @@ record DatedMeasurements(Measurements measurements, Set<Evidence> current) {
 	}
 
 	/**
-	 * Describes the split brain after a paused leader resumed. Returns an empty string if
-	 * no split brain occurred.
+	 * Describes the split brain that occurred when a paused leader resumed. Returns an
+	 * empty string if no split brain occurred.
 	 */
 	private static String afterPause(DrillSummary drill) {
 		if (drill.twoWritableLeadersSeconds() == 0 && drill.lostWrites() == 0) {

@@ -18,13 +18,14 @@ import org.jspecify.annotations.Nullable;
  *
  * @param answers the selected option for each question, including filled-in answers
  * @param unasked the answers filled in for newer questions
- * @param built the cluster's layout as inferred from a known release if the file omits
- * it, otherwise empty
+ * @param built the cluster layout inferred from the release, or empty if the file
+ * includes a layout or none can be inferred
  */
 public record EarlierAnswers(Map<String, String> answers, List<Unasked> unasked, Map<String, String> built) {
 
 	/**
-	 * Answers that describe the first release, which did not ask these questions.
+	 * Answers that match the behaviour of the first release, which didn't ask these
+	 * questions.
 	 */
 	private static final Map<String, String> BEFORE = Map.of("encryption", "plain");
 

@@ -11,7 +11,7 @@ import dev.pghaadvisor.rules.Effect;
 import dev.pghaadvisor.rules.Finding;
 
 /**
- * Keeps the entry point of an inventory that was written for an earlier release. Those
+ * Keeps the entry point of an inventory that was written for an earlier release. Earlier
  * releases assumed a load balancer in routed networks, and a virtual IP in small clouds.
  *
  * @param answer the answer that selects that entry point under the current rules
@@ -68,7 +68,7 @@ record EarlierEntryPoint(Map<String, String> answer, String message, String chan
 
 	Finding notice() {
 		return new Finding("entry-point-is-kept", new Effect.Warn(this.message, this.change), Map.of(),
-				"With another entry point, every application would need a new connection string.", List.of());
+				"With a different entry point, every application would need a new connection string.", List.of());
 	}
 
 }

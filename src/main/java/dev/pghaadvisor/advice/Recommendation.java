@@ -22,8 +22,8 @@ import org.jspecify.annotations.Nullable;
  * @param plan the cluster, or null if the advice is blocked
  * @param designForecasts the forecasts for each configured design (recommended design
  * first), or empty if the advice is blocked
- * @param sizeOptions every size that the answers allow, from the smallest up, or empty if
- * blocked
+ * @param sizeOptions every size that the answers allow (smallest first), or empty if the
+ * advice is blocked
  * @param warnings warnings from the rules and the forecast
  */
 public record Recommendation(Advice advice, List<Counterfactual> counterfactuals, @Nullable ClusterPlan plan,

@@ -52,7 +52,8 @@ enum Released {
 	}
 
 	/**
-	 * The cluster that this release built, or null for a host count that it never used.
+	 * Returns the cluster that this release built, or null if the release never used this
+	 * number of hosts.
 	 */
 	@Nullable Built built(Map<String, String> answers, int hosts) {
 		Footprint size = switch (hosts) {

@@ -14,7 +14,7 @@ import dev.pghaadvisor.rules.Settings;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A size that the answers allow.
+ * A cluster size that the answers allow.
  *
  * @param shape the cluster's shape
  * @param synchronous whether commits wait for standbys

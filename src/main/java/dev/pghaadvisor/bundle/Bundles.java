@@ -127,7 +127,7 @@ public final class Bundles {
 	}
 
 	private static BundleFile page(Cluster cluster, String path, String template) {
-		// Templates lose or add blank lines around control structures.
+		// Templates drop or add blank lines around control structures.
 		String text = Templates.render("bundle/" + template, Map.of("cluster", cluster))
 			.replaceAll("\\n+(?=##)|\\n{3,}", "\n\n");
 		return BundleFile.plain(path, text.replace("[contents]", contents(text)).strip() + "\n");

@@ -91,7 +91,7 @@ public record EntryPoint(ClusterPlan plan) {
 		Probes probes = Objects.requireNonNull(this.plan.inventory().probes());
 		int interval = probes.intervalSeconds();
 		int threshold = probes.threshold();
-		return ". They bypass the load balancer, and so does the forecast" + (direct()
+		return ". The measurement and the forecast both exclude the load balancer" + (direct()
 				? ". Add %d to %d s for its health checks".formatted((threshold - 1) * interval, threshold * interval)
 				: "");
 	}

@@ -6,8 +6,8 @@ import java.util.stream.Collectors;
 import dev.pghaadvisor.plan.InboundRule;
 
 /**
- * A host's inbound firewall rules in nftables syntax. The table ignores ports that are
- * open to all.
+ * A host's inbound firewall rules in nftables syntax. The nftables table ignores ports
+ * that are open to all.
  */
 public final class Firewall {
 

@@ -130,7 +130,7 @@ public record HostFiles(HostView view, List<Component> components, List<String> 
 	/**
 	 * Collects one host's files, component by component. Templates come from the
 	 * component's folder. {@link #checkedBy}, {@link #thenReload}, {@link #thenRestart}
-	 * and {@link #beforePackages} apply to the file added last.
+	 * and {@link #beforePackages} apply to the most recently added file.
 	 */
 	public static final class Builder {
 
@@ -290,7 +290,10 @@ public record HostFiles(HostView view, List<Component> components, List<String> 
 			return this;
 		}
 
-		/** Adds a unit that must start on the first host before the others. */
+		/**
+		 * Adds a unit that must start on the first host before it starts on the other
+		 * hosts.
+		 */
 		public Builder foundingService(String unit) {
 			this.services.add(new Service(unit, this.component, true));
 			return this;

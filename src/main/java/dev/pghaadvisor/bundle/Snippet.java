@@ -14,7 +14,7 @@ public enum Snippet {
 	/**
 	 * Plays in {@code site.yml} that run once all replicas are streaming, such as
 	 * restarts after a config change. Cloning a large database takes hours, and clients
-	 * can already connect during that time.
+	 * can connect during that time.
 	 */
 	SITE_SETTLED,
 
@@ -27,7 +27,7 @@ public enum Snippet {
 	/** Commands in {@code prepare.sh} other than those that generate passwords. */
 	PREPARE,
 
-	/** Checks in {@code preflight.sh} on a host. */
+	/** Checks that {@code preflight.sh} runs on a host. */
 	PREFLIGHT,
 
 	/** Commands in {@code install.sh} that run after the packages are installed. */

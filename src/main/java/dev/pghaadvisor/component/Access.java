@@ -17,7 +17,7 @@ import dev.pghaadvisor.plan.shape.Role;
 import dev.pghaadvisor.plan.shape.Shape;
 import dev.pghaadvisor.rules.Settings;
 
-/** Roles and databases in addition to the application's own. */
+/** Additional roles and databases besides the application's role and database. */
 final class Access implements Component {
 
 	@Override
@@ -52,7 +52,7 @@ final class Access implements Component {
 		List<HbaRule> rules = new ArrayList<>();
 		for (DatabaseRole role : plan.inventory().databaseRoles()) {
 			rules.add(HbaRule.databaseRole(role, "127.0.0.1/32",
-					"verify.yml checks here that " + role.name() + " can connect."));
+					"verify.yml uses this rule to check that " + role.name() + " can connect."));
 			if (plan.haproxy() != null) {
 				for (Host host : plan.with(Role.HAPROXY)) {
 					rules.add(HbaRule.databaseRole(role, host.address() + "/32",

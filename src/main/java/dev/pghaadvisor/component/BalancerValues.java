@@ -31,7 +31,7 @@ public record BalancerValues(ClusterPlan plan) {
 		return this.plan.write().hosts().stream().map((host) -> host + ":" + port).collect(Collectors.joining(", "));
 	}
 
-	/** Subnets from which the load balancer can probe. */
+	/** Subnets that the load balancer's probes can come from. */
 	public String probeNetworks() {
 		return this.plan.subnets().probes().stream().map(Cidr::toString).collect(Collectors.joining(", "));
 	}

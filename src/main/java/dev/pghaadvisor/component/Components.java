@@ -38,7 +38,7 @@ public final class Components {
 	/**
 	 * Plans the recommended cluster on the inventory's hosts.
 	 * @throws IllegalArgumentException if the advice is blocked or the inventory was read
-	 * for another shape
+	 * for a different cluster shape
 	 * @throws dev.pghaadvisor.plan.BrokenInvariantException if rule files set conflicting
 	 * values
 	 */

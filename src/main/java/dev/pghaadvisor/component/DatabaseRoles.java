@@ -11,7 +11,7 @@ import dev.pghaadvisor.plan.inventory.DatabaseRole.Right;
 import dev.pghaadvisor.plan.inventory.Inventory;
 
 /**
- * View of the additional database roles for templates.
+ * The template view of the additional database roles.
  *
  * @param inventory the inventory that defines the roles
  */

@@ -28,8 +28,9 @@ final class EtcdYield implements Component {
 	}
 
 	/**
-	 * Needed only if one host can run both leaders and Patroni uses the v3 API. With the
-	 * v2 API, keys keep their TTL when etcd's leader fails.
+	 * This component is only needed if Patroni uses the v3 API and the etcd and
+	 * PostgreSQL leaders can share a host. With the v2 API, keys keep their TTL when
+	 * etcd's leader fails.
 	 */
 	@Override
 	public boolean isIn(Shape shape, Settings settings) {

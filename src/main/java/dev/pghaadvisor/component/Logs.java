@@ -79,7 +79,8 @@ final class Logs implements Component {
 		settings.add(setting("log_autovacuum_min_duration", "10s",
 				"PostgreSQL's default of 10 minutes would hide most autovacuum runs, along with their reports"
 						+ " of dead rows that can't be removed yet."));
-		// Always set this explicitly, because etcd retains values from earlier bundles.
+		// Always set this value explicitly, because etcd retains values from earlier
+		// bundles.
 		String session = sessions.value() ? "on" : "off";
 		settings.add(setting("log_connections", session, sessions.reason().explained()));
 		settings.add(setting("log_disconnections", session, "Same as log_connections."));

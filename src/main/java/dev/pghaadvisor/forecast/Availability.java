@@ -111,7 +111,8 @@ public record Availability(String target, double budgetSeconds, List<Term> terms
 	}
 
 	/**
-	 * Estimated availability in percent, rounded down to at most three decimal places.
+	 * Estimated availability as a percentage, rounded down to at most three decimal
+	 * places.
 	 */
 	public String percent() {
 		double lost = (machineSeconds() + peopleSeconds()) / YEAR * 100;

@@ -89,7 +89,7 @@ public final class Extensions implements Component {
 				? List.of(new Finding("no-library-is-listed",
 						new Effect.Warn("You haven't listed any libraries to preload.",
 								"List the libraries when you enter your hosts."),
-						Map.of(), "The files leave shared_preload_libraries unchanged.", List.of()))
+						Map.of(), "The generated files leave shared_preload_libraries unchanged.", List.of()))
 				: List.of();
 	}
 

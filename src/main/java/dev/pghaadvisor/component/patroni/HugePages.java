@@ -22,8 +22,8 @@ public record HugePages(long count, long buffers) {
 
 	/**
 	 * Shared memory other than buffers and their descriptors, in MiB. PostgreSQL 15 and
-	 * 17 need 1.9% of the buffers, plus 35–70 MiB, plus 1 MiB per 20 sessions. These
-	 * figures come from {@code postgres -C shared_memory_size} with 4 GB to 1 TB of
+	 * 17 need 1.9% of the shared buffer size, plus 35–70 MiB, plus 1 MiB per 20 sessions.
+	 * These figures come from {@code postgres -C shared_memory_size} with 4 GB to 1 TB of
 	 * buffers and 100 to 200,000 sessions. Spare pages cost little, but PostgreSQL uses
 	 * no huge pages if even one is missing.
 	 */
@@ -38,7 +38,7 @@ public record HugePages(long count, long buffers) {
 	 */
 	public HugePages {
 		if (buffers < 1 || count < buffers) {
-			throw new IllegalArgumentException(count + " huge pages are too few, because the shared buffers alone need " + buffers);
+			throw new IllegalArgumentException(count + " huge pages aren't enough, because the shared buffers alone need " + buffers);
 		}
 	}
 

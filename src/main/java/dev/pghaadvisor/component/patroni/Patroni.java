@@ -70,7 +70,7 @@ public final class Patroni implements Component {
 				.shellScript("/usr/local/sbin/hactl", "hactl")
 				.dropIn("patroni", "unit")
 				.foundingService("patroni.service");
-			// Since PostgreSQL 18, the JIT compiler is a separate package.
+			// Starting with PostgreSQL 18, the JIT compiler is a separate package.
 			if (host.platform().postgresql() >= 18 && host.plan().postgres().value("jit").equals("on")) {
 				files.packages("postgresql-" + host.platform().postgresql() + "-jit");
 			}

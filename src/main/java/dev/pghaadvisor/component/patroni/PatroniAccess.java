@@ -50,7 +50,7 @@ final class PatroniAccess {
 		}
 		if (plan.shape().entry() == ClientAccess.KEEPALIVED) {
 			rules.add(HbaRule.application(plan.inventory(), plan.inventory().vip().address() + "/32",
-					"Connections from the leader to the VIP come from the VIP itself."));
+					"When the leader connects to the VIP, the source address is also the VIP."));
 		}
 		List<Cidr> applications = plan.inventory().applicationCidrs();
 		for (Cidr network : plan.subnets().application()) {

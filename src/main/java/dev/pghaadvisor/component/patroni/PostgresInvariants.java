@@ -31,7 +31,8 @@ final class PostgresInvariants {
 			new Invariant("shared-settings-in-the-dcs", "Patroni ignores per-host values for these settings.",
 					PostgresInvariants::sharedSettings),
 			new Invariant("pools-within-max-connections",
-					"HAProxy would open sessions that PostgreSQL refuses, or use up those reserved for the superuser.",
+					"HAProxy would open sessions that PostgreSQL refuses, or use up the connections reserved for "
+							+ "the superuser.",
 					PostgresInvariants::pools),
 			new Invariant("wal-within-its-disk",
 					"If WAL fills the disk, the leader stops, and Patroni doesn't fail over.",

@@ -112,7 +112,7 @@ final class PostgresTuning {
 	private void deadPeers() {
 		dcs("tcp_keepalives_idle", "10",
 				"With the kernel's default of two hours, a dead client's sessions would stay open.");
-		dcs("tcp_keepalives_interval", "5", "Probe a silent client every 5 s.");
+		dcs("tcp_keepalives_interval", "5", "Probe an idle client every 5 s.");
 		dcs("tcp_keepalives_count", "3", "Close the session after three unanswered probes (25 s in total).");
 		dcs("tcp_user_timeout", "0",
 				"Off, because this timeout would also disconnect a live client that pauses while reading. If "
@@ -137,18 +137,19 @@ final class PostgresTuning {
 		dcs("wal_compression", "lz4", "Compression uses little CPU and leaves less WAL to write, send and replay.");
 		switch (this.sizes.work()) {
 			case OLTP -> {
-				dcs("jit", "off", "For short queries, compiling takes more time than it saves.");
+				dcs("jit", "off", "For short queries, JIT compilation takes more time than it saves.");
 				dcs("default_statistics_target", "100", OWN);
 			}
 			case MIXED -> {
-				dcs("jit", "on", "For long queries, compiling saves more time than it takes.");
+				dcs("jit", "on", "For long queries, JIT compilation saves more time than it takes.");
 				dcs("jit_above_cost", "1000000",
 						"Ten times PostgreSQL's default, so that short queries aren't compiled.");
 				dcs("default_statistics_target", "100", OWN);
 			}
 			case ANALYTICS -> {
 				dcs("jit", "on",
-						"PostgreSQL's default. For queries that run for minutes, compiling saves more time than it takes.");
+						"PostgreSQL's default. For queries that run for minutes, JIT compilation saves more time than"
+								+ " it takes.");
 				dcs("jit_above_cost", "100000", OWN);
 				dcs("default_statistics_target", "500",
 						"Five times PostgreSQL's default, for better estimates on large tables. Planning takes "

@@ -66,7 +66,7 @@ public final class SizeConcerns {
 				"A new replica takes %2$s to copy %1$d GB. The copy only succeeds if the leader writes less "
 						+ "than %3$s of WAL during that time."
 					.formatted(copying.rebuild().gigabytes(), copying.rebuild().time(), copying.bearable()),
-				"Give WAL %d GB of disk space, %sor add replicas when the write load is low.".formatted(disk,
+				"Provide %d GB of disk space for WAL, %sor add replicas when the write load is low.".formatted(disk,
 						fasterLink(copying)));
 		return Optional.of(new Finding("copy-outruns-its-slot", warn, Map.of(),
 				"While a replica is being cloned, the leader retains WAL for it, using up to half of the WAL "

@@ -10,8 +10,8 @@ import dev.pghaadvisor.rules.Advice;
 
 /**
  * PostgreSQL's share of a database host, in MiB and cores. The formulas come from pgtune
- * (github.com/le0pard/pgtune, configurationSlice.js), plus memory for processes and
- * vacuum.
+ * (github.com/le0pard/pgtune, configurationSlice.js), with an added memory allowance for
+ * processes and vacuum.
  *
  * @param memory memory for PostgreSQL
  * @param cores cores for PostgreSQL, at least one

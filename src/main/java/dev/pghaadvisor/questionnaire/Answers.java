@@ -9,7 +9,7 @@ import java.util.Map;
 
 import dev.pghaadvisor.yaml.Nearest;
 
-/** An answer to every question. */
+/** A complete set of answers, one per question. */
 public final class Answers {
 
 	/** Stop after this many errors, since the request probably contains no answers. */

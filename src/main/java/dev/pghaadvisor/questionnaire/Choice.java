@@ -4,7 +4,7 @@ package dev.pghaadvisor.questionnaire;
  * Declares a question or setting that the code reads. Loading fails if the rule files
  * don't define this choice, or if they offer unsupported values.
  *
- * @param <T> the type of its values
+ * @param <T> the value type
  */
 public sealed interface Choice<T> {
 

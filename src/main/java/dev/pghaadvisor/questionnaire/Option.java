@@ -1,5 +1,5 @@
 package dev.pghaadvisor.questionnaire;
 
-/** An answer that can be chosen. */
+/** A possible answer to a question. */
 public record Option(String id, String label, String meaning) {
 }

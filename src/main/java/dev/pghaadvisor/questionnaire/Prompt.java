@@ -15,7 +15,8 @@ import com.fasterxml.jackson.annotation.Nulls;
  * A question's position in the wizard and the conditions for showing it.
  *
  * @param question the question's id
- * @param place the part of the wizard that shows the question, by default the details
+ * @param place the part of the wizard that shows the question, which defaults to the
+ * details section
  * @param label a short name for the line that shows the answer (can be empty)
  * @param when the answers that make the question relevant
  * @param derive how the form fills in the answer from another answer
@@ -79,8 +80,8 @@ public record Prompt(String question, Optional<Place> place, @JsonSetter(nulls =
 	}
 
 	/**
-	 * Lists the questions and options that this prompt refers to but the questionnaire
-	 * lacks.
+	 * Lists this prompt's references to questions and options that aren't in the
+	 * questionnaire.
 	 */
 	public List<String> unknownIn(Questionnaire questionnaire) {
 		Map<String, Collection<String>> named = new LinkedHashMap<>(this.when);

@@ -13,7 +13,7 @@ import dev.pghaadvisor.yaml.PlainText;
 
 /**
  * A question in the questionnaire. The YAML keys "section" and "after" only position the
- * question on the page. The key "key" is left over from earlier releases.
+ * question on the page. The "key" property is left over from earlier releases.
  */
 @JsonIgnoreProperties({ "section", "after", "key" })
 public record Question(String id, String text, String why, Kind kind, List<Option> options,

@@ -9,7 +9,7 @@ import java.util.stream.Stream;
  * Every question, in order.
  *
  * @param sections the questions by topic
- * @param prompts one for each question, in the wizard's order
+ * @param prompts one prompt per question, in the wizard's order
  */
 public record Questionnaire(List<Section> sections, List<Prompt> prompts) {
 

@@ -4,7 +4,7 @@ import java.util.List;
 
 import com.fasterxml.jackson.annotation.JsonProperty;
 
-/** Questions that belong together. */
+/** A group of related questions. */
 public record Section(@JsonProperty("section") String id, String title, String intro, List<Question> questions) {
 
 	public Section {

@@ -13,7 +13,7 @@ import dev.pghaadvisor.yaml.Nearest;
 
 /**
  * The values that the code supports for a question or setting. Rule files can offer any
- * subset of them.
+ * subset of these values.
  *
  * @param <T> the type of the values
  */

@@ -38,7 +38,8 @@ public record Alternatives(List<ReportView.Notice> notices, List<Setup> setups) 
 	}
 
 	/**
-	 * A setup with its outage after a host fails, and its data loss if the disk is lost.
+	 * A setup, with its downtime after a host failure and its data loss after a disk
+	 * failure.
 	 */
 	public record Setup(String name, int services, String outage, String loss) {
 	}

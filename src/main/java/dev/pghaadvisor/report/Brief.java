@@ -23,7 +23,10 @@ public record Brief(ReportView view) {
 	/** The questions that set the targets for the three key numbers. */
 	private static final Set<String> TARGETS = Set.of("rto", "rpo", "availability");
 
-	/** The first sentence of the reason. Reports without a reason show their summary. */
+	/**
+	 * The first sentence of the reason. Falls back to the summary if the report has no
+	 * reason.
+	 */
 	public String reason() {
 		String why = this.view.why();
 		if (why.isEmpty()) {

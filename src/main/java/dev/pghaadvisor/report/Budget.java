@@ -64,7 +64,7 @@ public record Budget(String target, double allowedSeconds, double machineSeconds
 	/** An assumption behind the downtime estimate. */
 	public record Assumed(String event, double perYear, double seconds, boolean people) {
 
-		/** Formats the frequency, without needless digits. */
+		/** Formats the frequency, omitting unnecessary digits. */
 		public String times() {
 			return plain(this.perYear);
 		}

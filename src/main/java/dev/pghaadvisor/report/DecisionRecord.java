@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
  */
 public record DecisionRecord(ReportView view) {
 
-	/** Answers that are not the default. */
+	/** Answers that differ from the defaults. */
 	public List<ReportView.GivenAnswer> answered() {
 		return this.view.answers().stream().filter((answer) -> !answer.source().equals("default")).toList();
 	}

@@ -18,7 +18,9 @@ import org.springframework.core.io.ClassPathResource;
  */
 final class Documents {
 
-	/** The site's stylesheet, so that downloaded reports look like the pages. */
+	/**
+	 * The site's stylesheet, included so that downloaded reports look like the web pages.
+	 */
 	private final String css;
 
 	private final ITemplateEngine pages;

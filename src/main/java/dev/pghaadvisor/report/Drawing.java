@@ -49,11 +49,11 @@ public record Drawing(String entry, List<Tier> tiers, List<Node> others, long vo
 	}
 
 	/**
-	 * A host.
+	 * A host in the diagram.
 	 *
 	 * @param after the host's job after the leader fails, or empty if the job doesn't
 	 * change
-	 * @param style its CSS class
+	 * @param style the node's CSS class
 	 */
 	public record Node(Machine machine, String job, String after, String style) {
 

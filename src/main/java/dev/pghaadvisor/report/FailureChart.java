@@ -41,7 +41,7 @@ public record FailureChart(int seconds, List<String> names, List<Row> rows) {
 		return of(sides, sides.stream().map((side) -> side.design().equals("full") ? "Full" : "Simple").toList());
 	}
 
-	/** Draws clusters with the given names. */
+	/** Charts the clusters with the given names. */
 	public static FailureChart of(List<ReportView.Side> sides, List<String> names) {
 		double longest = sides.stream()
 			.flatMap((side) -> side.forecasts().stream())

@@ -118,7 +118,7 @@ final class KeyResults {
 			.orElseThrow();
 		long minutes = Math.round((recommended.secondsPerYear() - least) / 60);
 		return (minutes < 1) ? ""
-				: " This outweighs the %s of downtime a year that we estimate the full design would save."
+				: " This outweighs the estimated %s of downtime per year that the full design would save."
 					.formatted(roughly(minutes));
 	}
 
@@ -157,7 +157,7 @@ final class KeyResults {
 		int full = weight(advice, Design.FULL);
 		int simple = weight(advice, Design.SIMPLE);
 		if (full == simple) {
-			return "The simple design wins a tie.";
+			return "Ties go to the simple design.";
 		}
 		return "%s: %d to %d points for the %s design.".formatted(
 				(Math.abs(full - simple) <= CLOSE) ? "A close call" : "A clear result", Math.max(full, simple),
@@ -209,7 +209,7 @@ final class KeyResults {
 		if (lost.unbounded()) {
 			return new ReportView.Tile(about, "until the host is back", limit + lost.how(), false);
 		}
-		String more = "Add WAL replay, and up to %d s for connection pools. "
+		String more = "Add WAL replay time, plus up to %d s for connection pools. "
 			.formatted(Math.round(Forecasts.POOL_BACK_OFF));
 		int queries = (answers.get(ReadScaling.CHOICE) == ReadScaling.NONE) ? 0
 				: Integer.parseInt(plan.postgres().value("max_standby_streaming_delay").replace("s", ""));

@@ -25,7 +25,7 @@ public final class Markdown {
 	static String render(String template, Object value) {
 		StringOutput output = new StringOutput();
 		ENGINE.render(template + ".jte", value, output);
-		// Templates lose or add blank lines around control structures.
+		// Templates drop or add blank lines around control structures.
 		return output.toString()
 			.replaceAll("(?m)^( *[-|].*)\\n(?=[^-| \\n])", "$1\n\n")
 			.replaceAll("(?<!\\n)\\n(?=#)|\\n{3,}", "\n\n");

@@ -5,7 +5,7 @@ import java.util.List;
 import io.swagger.v3.oas.annotations.media.Schema;
 
 /**
- * A forecast outage in seconds. The API schema keeps its released name.
+ * A predicted outage, in seconds. The API schema keeps its released name.
  *
  * @param runs the runs measured with exactly these settings. Absent from reports up to
  * schema version 3
@@ -27,7 +27,7 @@ public record Outage(String scenario, String title, double best, double expected
 	 *
 	 * @param client pool, transaction or reader
 	 * @param seconds the time without a successful request
-	 * @param lostWrites the number of committed writes that were missing afterwards
+	 * @param lostWrites the number of committed transactions that were missing afterwards
 	 * @param saw the client's timeline, or empty if it wasn't recorded
 	 */
 	public record Run(String client, double seconds, int lostWrites, String saw) {

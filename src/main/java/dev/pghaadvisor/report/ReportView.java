@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
  * rules or templates change.
  *
  * @param schema version of this format
- * @param design simple or full. Null if blocked
+ * @param design simple or full. Null if the advice is blocked
  * @param headline the recommendation in a few words
  * @param summary a short explanation of the recommendation
  * @param why the strongest reason. Empty if the advice is blocked or the report predates
@@ -30,15 +30,15 @@ import org.jspecify.annotations.Nullable;
  * otherwise empty. Always empty before schema 6
  * @param tiles results with their targets, missed targets first. Empty if the advice is
  * blocked or the report predates schema 4
- * @param cluster the cluster's name, or empty if blocked
+ * @param cluster the cluster's name, or empty if the advice is blocked
  * @param sheet the cover page, since schema 5
  * @param answers every question with its answer
  * @param reasons the deciding rules, with the answers that triggered them
  * @param nearMisses rules that would have fired with one more matching answer
  * @param changes the smallest changes to answers that alter the recommendation
  * @param warnings risks that remain, most serious first
- * @param blockers why no design is suitable. Empty unless blocked
- * @param sides both designs for these answers, the recommended one first
+ * @param blockers why no design is suitable. Empty unless the advice is blocked
+ * @param sides both designs for these answers, with the recommended design first
  * @param sizes all suitable sizes, smallest first (since schema 3)
  * @param rebuild time to rebuild a failed host. Empty if the advice is blocked or the
  * report predates schema 3
@@ -48,7 +48,7 @@ import org.jspecify.annotations.Nullable;
  * @param availability the yearly downtime budget
  * @param steps what to do next
  * @param missing the reason why no bundle is available, or empty if there is a bundle
- * @param topology SVG of the cluster, or empty if blocked
+ * @param topology the cluster diagram as SVG, or empty if the advice is blocked
  * @param rulesVersion hash of the rule files
  * @param generatorVersion the advisor's version
  * @param alternatives what to consider first (since schema 7)
@@ -176,7 +176,7 @@ public record ReportView(int schema, @Nullable String design, String headline, S
 
 	}
 
-	/** A question with its answer. The source is given, default or assumed. */
+	/** A question with its answer. The source is one of given, default or assumed. */
 	public record GivenAnswer(String id, String question, String option, String answer, String meaning, String source) {
 
 		/** Summarises the question and its answer in a few words. */
@@ -199,8 +199,8 @@ public record ReportView(int schema, @Nullable String design, String headline, S
 	/**
 	 * A change to the answers and the recommendation that it would lead to.
 	 *
-	 * @param near whether only one answer changes, and by one step if its options are
-	 * ordered
+	 * @param near whether the change affects only one answer and, for ordered options,
+	 * moves it by only one step
 	 * @param brief a short description of a single-answer change that leads to the other
 	 * design
 	 */
@@ -254,7 +254,7 @@ public record ReportView(int schema, @Nullable String design, String headline, S
 	}
 
 	/**
-	 * A row of the table of sizes, formatted for display.
+	 * A row in the size comparison table, formatted for display.
 	 *
 	 * @param more benefits and costs compared with the previous row, or empty for the
 	 * first row

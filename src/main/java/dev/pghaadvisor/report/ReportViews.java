@@ -220,7 +220,7 @@ final class ReportViews {
 			.stream()
 			.map((setting) -> setting.name())
 			.collect(Collectors.toSet());
-		// Leave out settings of components that this cluster doesn't have.
+		// Leave out the settings for components that this cluster doesn't have.
 		Set<String> idle = plan.parts()
 			.stream()
 			.filter((part) -> !part.isIn(plan.shape(), plan.advice().settings()))

@@ -26,8 +26,9 @@ public final class ReportWriter {
 	private final Documents documents;
 
 	/**
-	 * Limits bundle generation to one bundle per processor. Requests are served in order
-	 * of arrival. Higher concurrency would fill the heap without finishing sooner.
+	 * Limits concurrent bundle generation to one bundle per CPU. Requests are served in
+	 * order of arrival. Higher concurrency would fill the heap without improving
+	 * throughput.
 	 */
 	private final Semaphore turns = new Semaphore(Runtime.getRuntime().availableProcessors(), true);
 
@@ -79,7 +80,10 @@ public final class ReportWriter {
 		}
 	}
 
-	/** The report in every format, by file name. Available even without a bundle. */
+	/**
+	 * The report in every format, by file name. The documents are available even if there
+	 * is no bundle.
+	 */
 	public Map<String, byte[]> documents(Recommendation recommendation) {
 		ReportView view = view(recommendation);
 		Map<String, byte[]> pages = new LinkedHashMap<>();

@@ -16,7 +16,7 @@ import dev.pghaadvisor.rules.Design;
 
 /**
  * Both designs side by side. Fault tolerance is calculated from the quorum sizes. The
- * full design's benefits are those measured in drills.
+ * benefits listed for the full design were measured in drills.
  */
 final class Sides {
 
@@ -54,7 +54,7 @@ final class Sides {
 							: "A database host failing while etcd has no majority"),
 					entry.balanced() ? List.of("Fewest machines and components", "No proxy to maintain")
 							: List.of("Fewest machines and components", "PostgreSQL sees the clients' real addresses",
-									"No hop between application and database"),
+									"No extra hop between the application and the database"),
 					outages, measured);
 			case FULL -> new ReportView.Side(design.id(), Wording.title(design, entry), recommended, footprint.hosts(),
 					parts(footprint, entry), Wording.entryPoint(design, entry),

@@ -39,14 +39,14 @@ final class SizeTable {
 			return "";
 		}
 		Rebuild rebuild = Rebuild.of(plan);
-		return "If you lose a database host for good, its replacement copies %d GB. Copying takes about %s "
-				+ "at %s (%s), or longer with slow disks. %s%s"
+		return "If a database host fails permanently, its replacement must copy %d GB. Copying takes about "
+				+ "%s at %s (%s), or longer with slow disks. %s%s"
 			.formatted(rebuild.gigabytes(), rebuild.time(), rebuild.speed(),
 					rebuild.isAtItsFastest() ? "the maximum rate for pg_basebackup"
 							: "half of the " + rebuild.network() + " between the hosts",
 					rebuild.isOfAtLeastThat() ? "Each additional TB adds the same amount of time. " : "",
 					(plan.shape().footprint().databases() == 2) ? "During the rebuild, there's only one copy of the data."
-							: "During the rebuild, you have one replica fewer.");
+							: "During the rebuild, you have one fewer replica.");
 	}
 
 	/** The reason for choosing this size, or null if it isn't the chosen size. */

@@ -6,7 +6,7 @@ import dev.pghaadvisor.advice.Recommendation;
 import dev.pghaadvisor.plan.ClusterPlan;
 import dev.pghaadvisor.plan.inventory.Inventory;
 
-/** Lists the next steps after reading the report. */
+/** Lists the steps to take after reading the report. */
 final class Steps {
 
 	private Steps() {

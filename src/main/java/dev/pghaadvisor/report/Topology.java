@@ -25,7 +25,10 @@ public record Topology(int width, int height, String text, List<Box> boxes, List
 	/** Leaves room for a longer translation. */
 	private static final int ENTRY_WIDTH = BOX_WIDTH + 110;
 
-	/** Height of a box with name and address, without the programs below. */
+	/**
+	 * The height of a box's name and address lines, excluding the program list below
+	 * them.
+	 */
 	private static final int HEAD_HEIGHT = 52;
 
 	private static final int LINE_HEIGHT = 16;

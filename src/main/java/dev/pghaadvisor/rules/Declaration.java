@@ -5,12 +5,13 @@ import java.util.List;
 /**
  * A setting that rules can set.
  *
- * @param key its name
+ * @param key the setting's name
  * @param values the allowed values
- * @param standard its default
+ * @param standard the default value
  * @param lastWins whether rules can disagree, in which case the last value in the list
  * wins
- * @param follows the question whose answer is the value if no rule sets one, or empty
+ * @param follows the question that supplies the value if no rule sets it, or empty if
+ * there is no such question
  * @param because the reason for the default
  * @param sources the sources that support the default
  */

@@ -3,7 +3,7 @@ package dev.pghaadvisor.rules;
 import com.fasterxml.jackson.annotation.JsonSetter;
 import com.fasterxml.jackson.annotation.Nulls;
 
-/** An effect of a rule that fires. */
+/** The effect that a rule has when it fires. */
 public sealed interface Effect {
 
 	/** The effect's keyword in rule files. */

@@ -7,8 +7,8 @@ import java.util.stream.Collectors;
 /**
  * A rule that fired.
  *
- * @param rule its id
- * @param effect its effect
+ * @param rule the rule's id
+ * @param effect the rule's effect
  * @param answers the answers that triggered the rule
  * @param because the rule's reason
  * @param sources where the facts come from

@@ -28,7 +28,7 @@ final class Judge {
 
 	/**
 	 * The design for these answers, or null if they rule out both designs.
-	 * @param options options by question
+	 * @param options the selected option for each question
 	 */
 	@Nullable Design design(Map<String, String> options) {
 		boolean required = false;

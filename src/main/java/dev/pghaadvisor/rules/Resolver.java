@@ -50,7 +50,7 @@ final class Resolver {
 		if (first != null && !first.equals(second) && canFireTogether(one, other)) {
 			contradictions.add(other.file() + ": Rule '" + other.id() + "' sets '" + key + "' to " + second + " where '"
 					+ one.id() + "' in " + one.file() + " sets it to " + first
-					+ ": give them conditions that exclude each other");
+					+ ": give them mutually exclusive conditions");
 		}
 	}
 

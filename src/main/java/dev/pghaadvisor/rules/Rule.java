@@ -16,11 +16,12 @@ import org.jspecify.annotations.Nullable;
  * listed options.
  *
  * @param id the rule's id, which is unique across all files
- * @param file its file, such as design.yaml
- * @param when matching options by question. A rule without conditions always fires
+ * @param file the file that defines the rule, such as design.yaml
+ * @param when the matching options for each question. A rule without conditions always
+ * fires
  * @param design the design that the rule applies to (simple or full). Empty if the rule
  * applies to both
- * @param effects its effects, in the order written
+ * @param effects the rule's effects, in the order written
  * @param because the reason, in terms that a DBA can assess
  * @param sources one or more sources that support the rule
  */

@@ -26,7 +26,7 @@ import tools.jackson.databind.node.MissingNode;
 /** Parses the rule files into a rule book or a list of problems. */
 final class RuleBookReader {
 
-	/** The lists in an option's file. */
+	/** The top-level lists in an option file. */
 	private static final List<String> LISTS = List.of("questions", "settings", "rules");
 
 	private final RuleFiles files;
@@ -90,7 +90,7 @@ final class RuleBookReader {
 			JsonNode root = this.yaml.read(name, text);
 			roots.put(name, root);
 			if (!root.isMissingNode() && !root.isContainer()) {
-				this.yaml.problem(root, "A list is needed here");
+				this.yaml.problem(root, "Expected a list");
 			}
 		});
 		return roots;

@@ -14,7 +14,7 @@ public final class RuleFileException extends Exception {
 		this.problems = List.copyOf(problems);
 	}
 
-	/** Every problem found, in order of file and line. */
+	/** Every problem found, sorted by file and line. */
 	public List<String> problems() {
 		return this.problems;
 	}

@@ -103,13 +103,13 @@ record RuleFiles(SortedMap<String, String> texts, List<String> optionFiles, Set<
 	private static SortedMap<String, String> read(Path folder, List<String> optionFiles, List<String> needed)
 			throws RuleFileException {
 		if (!Files.isDirectory(folder)) {
-			throw new RuleFileException(List.of("There is no folder " + folder.toAbsolutePath()));
+			throw new RuleFileException(List.of("There is no folder at " + folder.toAbsolutePath()));
 		}
 		SortedMap<String, String> texts = new TreeMap<>();
 		List<String> problems = new ArrayList<>();
 		for (String name : yaml(folder)) {
 			if (!names(optionFiles).contains(name)) {
-				// A misspelt file would otherwise be ignored silently.
+				// A file with a misspelt name would otherwise be ignored silently.
 				problems.add(name + ": Unknown rule file: " + Nearest.hint(name, names(optionFiles)));
 				continue;
 			}

@@ -16,12 +16,12 @@ import com.fasterxml.jackson.annotation.Nulls;
  * @param expected the expected settings, such as footprint and entry, or "blocked" with
  * the blocking rule
  * @param says rules or findings that a report must show
- * @param because reason for the expectation
+ * @param because the reason for the expected result
  */
 public record Situation(String id, String title, String told, Map<String, String> answers, Map<String, String> expected,
 		@JsonSetter(nulls = Nulls.AS_EMPTY) List<String> says, String because) {
 
-	/** The key in {@code expected} for a rule that blocks. */
+	/** The key in {@code expected} for a blocking rule. */
 	public static final String BLOCKED = "blocked";
 
 	public Situation {

@@ -10,8 +10,9 @@ import org.springframework.data.jpa.repository.Query;
 interface Artifacts extends JpaRepository<Artifact, String> {
 
 	/**
-	 * Locks the zip, so that only one deletion at a time checks for other reports.
-	 * Otherwise, deleting the last two reports concurrently would leave the zip behind.
+	 * Locks the zip, so that only one deletion at a time checks whether other reports
+	 * still use it. Otherwise, deleting the last two reports concurrently would leave the
+	 * zip behind.
 	 */
 	@Query(value = "select sha256 from artifact where sha256 = :sha256 for update", nativeQuery = true)
 	List<String> lock(String sha256);

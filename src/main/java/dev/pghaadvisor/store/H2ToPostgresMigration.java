@@ -83,7 +83,7 @@ final class H2ToPostgresMigration {
 					to.commit();
 				}
 				if (found % 10_000 == 0) {
-					LOG.info("Looked at {} reports of {}, moved {}", found, store, taken);
+					LOG.info("Checked {} reports from {} and moved {}", found, store, taken);
 				}
 			}
 			to.commit();

@@ -7,12 +7,12 @@ public sealed interface Lookup {
 
 	}
 
-	/** Deleted by its owner, or expired. */
+	/** The report has expired or was deleted by its owner. */
 	record Deleted() implements Lookup {
 
 	}
 
-	/** Never stored. */
+	/** No report was ever stored with this token. */
 	record Unknown() implements Lookup {
 
 	}

@@ -60,7 +60,8 @@ public class Reports {
 	/**
 	 * Stores a recommendation with its files.
 	 * @param recommendation the recommendation to store
-	 * @param withAddresses whether names and addresses are kept, or replaced by examples
+	 * @param withAddresses whether to keep the real names and addresses instead of
+	 * replacing them with examples
 	 * @param cover the cover page
 	 * @return the tokens, once everything is on disk
 	 * @throws StoreFullException if the store is full

@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
  * @param generatorVersion version of the application that produced the report
  * @param view the report's content, which never changes
  * @param answers the answers as given, including "not sure"
- * @param inventory the inventory in the API's format, or null if blocked
+ * @param inventory the inventory in the API's format, or null if the advice was blocked
  * @param artifact the zip with the report's files (see {@link Reports#files}), or null if
  * there is none
  */

@@ -8,7 +8,10 @@ import java.util.Base64;
 import java.util.HexFormat;
 import java.util.regex.Pattern;
 
-/** Generates and compares the secrets in links: 128 random bits, 22 characters. */
+/**
+ * Generates and compares the secrets in links. Each secret is 128 random bits, encoded as
+ * 22 characters.
+ */
 final class Token {
 
 	private static final int BYTES = 16;
@@ -44,7 +47,7 @@ final class Token {
 		return sha256(token.getBytes(StandardCharsets.UTF_8));
 	}
 
-	/** Compares in constant time. */
+	/** Returns whether the token matches the hash, using a constant-time comparison. */
 	static boolean matches(String token, String sha256) {
 		return MessageDigest.isEqual(sha256(token).getBytes(StandardCharsets.US_ASCII),
 				sha256.getBytes(StandardCharsets.US_ASCII));

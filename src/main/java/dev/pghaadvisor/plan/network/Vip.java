@@ -28,7 +28,7 @@ public record Vip(Ipv4Address address, int prefix) {
 	}
 
 	/**
-	 * Reads {@code a.b.c.d/prefix}.
+	 * Parses {@code a.b.c.d/prefix}.
 	 * @throws IllegalArgumentException if the text is not {@link #VALID}, with a separate
 	 * message for IPv6
 	 */

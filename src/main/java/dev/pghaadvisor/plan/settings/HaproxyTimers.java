@@ -29,7 +29,7 @@ public record HaproxyTimers(int interMs, int fastInterMs, int downInterMs, int f
 		return new HaproxyTimers(1000, 150, 1000, FALL, 1, 1000 * Math.max(1, Math.min(TIMEOUT, timeout)));
 	}
 
-	/** The longest time in seconds until a dead server is marked down. */
+	/** The maximum time it takes to mark a dead server down, in seconds. */
 	public double slowestDown() {
 		return (this.interMs + (this.fall - 1) * this.fastInterMs + this.fall * this.checkTimeoutMs) / 1000.0;
 	}

@@ -5,7 +5,8 @@ import dev.pghaadvisor.questionnaire.Values;
 import dev.pghaadvisor.rules.Settings;
 
 /**
- * Patroni's timers, all in seconds. The plan's invariants check that they are consistent.
+ * Patroni's timers, all in seconds. The plan's invariants check that the timers are
+ * consistent.
  *
  * @param ttl how long the leader key lives without being renewed
  * @param loopWait the longest sleep between two checks of the cluster

@@ -40,9 +40,9 @@ public record PostgresSettings(List<Setting> settings) {
 	}
 
 	/**
-	 * One setting.
+	 * A single PostgreSQL setting.
 	 *
-	 * @param name its name in PostgreSQL
+	 * @param name the PostgreSQL parameter name
 	 * @param value the value in postgresql.conf syntax, without quotes
 	 * @param because the reason for this value
 	 * @param scope where the setting is stored
@@ -70,7 +70,7 @@ public record PostgresSettings(List<Setting> settings) {
 
 	/**
 	 * The value of a setting.
-	 * @throws IllegalArgumentException if the plan does not set it
+	 * @throws IllegalArgumentException if the plan does not include the setting
 	 */
 	public String value(String name) {
 		for (Setting setting : this.settings) {

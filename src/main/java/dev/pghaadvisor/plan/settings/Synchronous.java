@@ -11,7 +11,7 @@ import dev.pghaadvisor.rules.Settings;
  *
  * @param on Patroni's {@code synchronous_mode}
  * @param nodeCount the number of standbys a commit waits for, or 0 if the mode is off
- * @param strict whether commits also wait while no standby is available
+ * @param strict whether commits keep waiting when no standby is available
  */
 public record Synchronous(boolean on, int nodeCount, boolean strict) {
 

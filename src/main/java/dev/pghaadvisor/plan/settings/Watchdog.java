@@ -7,7 +7,10 @@ import dev.pghaadvisor.questionnaire.Values;
 /** Watchdog that resets the leader's host when Patroni stops sending keepalives. */
 public enum Watchdog implements Named {
 
-	/** Nothing is set up, but Patroni still uses any device that postgres can open. */
+	/**
+	 * No watchdog is set up, but Patroni still uses a watchdog device if the postgres
+	 * user can open it.
+	 */
 	NONE("automatic"),
 
 	/** A kernel timer, which doesn't fire if the kernel hangs. */
@@ -22,7 +25,8 @@ public enum Watchdog implements Named {
 	public static final Choice.Ruled<Watchdog> CHOICE = new Choice.Ruled<>("watchdog", Values.of(Watchdog.class));
 
 	/**
-	 * Patroni's {@code safety_margin}: seconds between the reset and the lock's expiry.
+	 * Patroni's {@code safety_margin}, which makes the watchdog fire this many seconds
+	 * before the leader lock expires.
 	 */
 	public static final int MARGIN = 5;
 

@@ -20,7 +20,7 @@ public enum WriteLoad implements Named {
 		this.peak = peak;
 	}
 
-	/** Peak WAL rate in MB/s, at the upper end of the answer's range. */
+	/** Peak WAL rate in MB/s, at the upper end of the selected range. */
 	public int peak() {
 		return this.peak;
 	}

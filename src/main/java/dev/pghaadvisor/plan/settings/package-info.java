@@ -1,4 +1,4 @@
-/** Timers and other settings that rules choose, with their types. */
+/** Typed timers and other settings chosen by the rules. */
 @NullMarked
 package dev.pghaadvisor.plan.settings;
 

@@ -8,7 +8,7 @@ import dev.pghaadvisor.questionnaire.Choice;
 import dev.pghaadvisor.questionnaire.Named;
 import dev.pghaadvisor.questionnaire.Values;
 
-/** Provider of the load balancer, for networks without a virtual IP. */
+/** The load balancer provider, for networks without a virtual IP. */
 public enum Balancer implements Named {
 
 	/**

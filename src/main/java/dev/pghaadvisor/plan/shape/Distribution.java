@@ -18,18 +18,18 @@ import org.springframework.core.io.Resource;
 import org.springframework.core.io.support.PathMatchingResourcePatternResolver;
 
 /**
- * A release of a Linux distribution, read from its file in {@code platforms}.
+ * A Linux distribution release, read from its file in {@code platforms}.
  *
  * @param name the distribution's name, such as "Debian"
- * @param release its version number
- * @param suite its name in package archives
+ * @param release the version number
+ * @param suite the release's codename in package repositories
  * @param testing whether the release is still in development, so package versions can
  * change
- * @param postgresql the major version of PostgreSQL that it ships
+ * @param postgresql the PostgreSQL major version that the release ships
  * @param packages version prefixes by package. If Patroni is not listed, PGDG is always
  * used
- * @param etcdApi the API that Patroni uses
- * @param ansible the versions of ansible-core that work with its Python
+ * @param etcdApi the etcd API that Patroni uses
+ * @param ansible the ansible-core versions that work with the release's Python
  * @param notes hints for the bundle's instructions
  */
 public record Distribution(String name, String release, String suite,
@@ -42,11 +42,11 @@ public record Distribution(String name, String release, String suite,
 	/**
 	 * Versions of ansible-core.
 	 *
-	 * @param oldest the first version whose modules can use TLS. Python 3.12 needs 2.16
-	 * (ansible/ansible#80490)
+	 * @param oldest the first version whose modules can use TLS. Python 3.12 needs
+	 * ansible-core 2.16 (ansible/ansible#80490)
 	 * @param supported the first version that supports this Python, according to
 	 * Ansible's support matrix
-	 * @param tested the nearest version that ran the playbooks in the lab
+	 * @param tested the closest version that the playbooks were tested with in the lab
 	 */
 	public record Ansible(String oldest, String supported, String tested) {
 	}

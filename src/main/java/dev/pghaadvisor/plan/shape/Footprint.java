@@ -5,7 +5,7 @@ import dev.pghaadvisor.questionnaire.Named;
 import dev.pghaadvisor.questionnaire.Values;
 import dev.pghaadvisor.rules.Design;
 
-/** The way roles are assigned to hosts. */
+/** The assignment of roles to hosts. */
 public enum Footprint implements Named {
 
 	/** Two database hosts that run everything, and a witness. */
@@ -76,7 +76,10 @@ public enum Footprint implements Named {
 		return this.databases + this.etcdHosts + this.routers;
 	}
 
-	/** Returns whether a witness makes the number of etcd members odd. */
+	/**
+	 * Returns whether the footprint includes a witness to give etcd an odd number of
+	 * members.
+	 */
 	public boolean hasWitness() {
 		return this.etcdHosts == 1;
 	}
@@ -91,7 +94,10 @@ public enum Footprint implements Named {
 		return !etcdBesideDatabases() || this.databases > 3;
 	}
 
-	/** Maximum number of database hosts or etcd members per site, with three sites. */
+	/**
+	 * Maximum number of database hosts or etcd members per site when the cluster spans
+	 * three sites.
+	 */
 	public int perSite() {
 		return (this.databases > 3) ? 2 : 1;
 	}

@@ -4,7 +4,7 @@ import dev.pghaadvisor.questionnaire.Choice;
 import dev.pghaadvisor.questionnaire.Named;
 import dev.pghaadvisor.questionnaire.Values;
 
-/** Number of database hosts that can fail at the same time. */
+/** The number of simultaneous database host failures that the cluster must survive. */
 public enum HostFailures implements Named {
 
 	ONE, TWO;

@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
  * @param name the example name
  * @param address the example address, in 192.0.2.0/24 (RFC 5737)
  * @param roles the host's roles
- * @param site the example site. Null unless hosts are spread over sites
+ * @param site the example site. Null unless hosts are spread across sites
  */
 public record HostSlot(HostName name, Ipv4Address address, Set<Role> roles, @Nullable SiteName site) {
 

@@ -4,10 +4,10 @@ import dev.pghaadvisor.questionnaire.Choice;
 import dev.pghaadvisor.questionnaire.Named;
 import dev.pghaadvisor.questionnaire.Values;
 
-/** Number of available hosts. A plan might not use all of them. */
+/** Number of available hosts. A plan might not use every host. */
 public enum HostsAvailable implements Named {
 
-	/** Too few for any design. */
+	/** Too few hosts for any design. */
 	TWO("two", 0),
 
 	/** Two database hosts and a small third host. */

@@ -7,10 +7,13 @@ import dev.pghaadvisor.questionnaire.Values;
 /** Location of the hosts. */
 public enum Placement implements Named {
 
-	/** In one site, or with no site assigned. */
+	/** All hosts are in one site or have no site assigned. */
 	TOGETHER,
 
-	/** Spread across three sites, any of which can fail. */
+	/**
+	 * The hosts are spread across three sites, so the cluster survives the failure of any
+	 * one site.
+	 */
 	THREE_SITES;
 
 	public static final Choice.Ruled<Placement> CHOICE = new Choice.Ruled<>("placement", Values.of(Placement.class));

@@ -14,13 +14,13 @@ import dev.pghaadvisor.questionnaire.Values;
 import dev.pghaadvisor.rules.Settings;
 
 /**
- * The software on the hosts. Templates use it to check which features the installed
- * versions support.
+ * The software on the hosts. Templates use the platform to check which features the
+ * installed versions support.
  *
  * @param distribution the operating system
  * @param postgresql the major version of PostgreSQL
- * @param source the origin of PostgreSQL, Patroni, PgBouncer and pgBackRest. PGDG is used
- * if the distribution lacks these packages
+ * @param source the package source for PostgreSQL, Patroni, PgBouncer and pgBackRest.
+ * PGDG is used if the distribution lacks these packages
  */
 public record Platform(Distribution distribution, int postgresql, Source source) {
 
@@ -64,16 +64,16 @@ public record Platform(Distribution distribution, int postgresql, Source source)
 
 	}
 
-	/** The origin of the PostgreSQL packages. */
+	/** The source of the PostgreSQL packages. */
 	public enum Source implements Named {
 
-		/** The distribution's archive. */
+		/** The distribution's package repository. */
 		DISTRIBUTION,
 
 		/** The PostgreSQL project's repository, which the bundle sets up. */
 		PGDG,
 
-		/** A copy of PGDG that the hosts already use. */
+		/** A PGDG mirror that the hosts already use. */
 		MIRROR
 
 	}
@@ -122,12 +122,12 @@ public record Platform(Distribution distribution, int postgresql, Source source)
 
 	/**
 	 * The oldest ansible-core that works with this platform.
-	 * @param tls whether its modules must use TLS
+	 * @param tls whether Ansible's modules must use TLS
 	 */
 	public String oldestAnsible(boolean tls) {
 		String oldest = this.distribution.ansible().oldest();
-		// 2.16 is only needed for its TLS fix. Without TLS, the playbooks' minimum
-		// version is enough.
+		// Version 2.16 is only needed for its TLS fix. Without TLS, the playbooks'
+		// minimum version is enough.
 		return (!tls && oldest.equals("2.16")) ? "2.14" : oldest;
 	}
 

@@ -19,7 +19,7 @@ import dev.pghaadvisor.rules.Settings;
  * @param footprint the assignment of roles to hosts, which must match the design
  * @param entry the entry point
  * @param platform the distribution
- * @param placement location of the hosts
+ * @param placement the location of the hosts
  * @param addOns pooler, backups and monitoring
  */
 public record Shape(Design design, Footprint footprint, ClientAccess entry, Platform platform, Placement placement,
@@ -35,7 +35,7 @@ public record Shape(Design design, Footprint footprint, ClientAccess entry, Plat
 		}
 	}
 
-	/** A shape in one site. */
+	/** Creates a single-site shape. */
 	public Shape(Design design, Footprint footprint, ClientAccess entry, Platform platform) {
 		this(design, footprint, entry, platform, Placement.TOGETHER);
 	}
@@ -45,7 +45,9 @@ public record Shape(Design design, Footprint footprint, ClientAccess entry, Plat
 		this(design, footprint, entry, platform, placement, AddOns.NONE);
 	}
 
-	/** This shape without add-ons, which is the key for looking up lab recordings. */
+	/**
+	 * Returns this shape without add-ons, for use as the lookup key for lab recordings.
+	 */
 	public Shape withoutAddOns() {
 		return new Shape(this.design, this.footprint, this.entry, this.platform, this.placement);
 	}
@@ -64,7 +66,7 @@ public record Shape(Design design, Footprint footprint, ClientAccess entry, Plat
 	}
 
 	/**
-	 * The shape that a design has with these settings.
+	 * Returns the shape for the given design and settings.
 	 * @throws IllegalArgumentException if the settings select the other design
 	 */
 	public static Shape of(Design design, Settings settings) {
@@ -105,8 +107,8 @@ public record Shape(Design design, Footprint footprint, ClientAccess entry, Plat
 	}
 
 	/**
-	 * Returns whether the last database host only serves reports. With only two database
-	 * hosts, neither can be reserved for reports.
+	 * Returns whether the last database host is reserved for reporting. With only two
+	 * database hosts, neither can be reserved for reports.
 	 */
 	public boolean hasReportingReplica() {
 		return this.addOns.reporting() && this.footprint.databases() > 2;

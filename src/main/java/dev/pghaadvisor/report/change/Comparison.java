@@ -13,8 +13,8 @@ import dev.pghaadvisor.report.ReportView;
 /**
  * Compares the results of two sets of answers.
  *
- * @param first short label of the first set, or empty if the answers are equal
- * @param second short label of the second set
+ * @param first a short label for the first set, or empty if the answers are identical
+ * @param second a short label for the second set
  * @param results all key results, whether they differ or not
  * @param answers questions that were answered differently
  * @param settings the settings that differ

@@ -62,7 +62,7 @@ public record Consequence(String asked, String effect, List<String> parts, List<
 				asked.add("%s “%s” instead of “%s”".formatted(answer.question().text(), after, before));
 			}
 		}
-		return (asked.size() > 2) ? asked.size() + " other answers" : String.join(" and ", asked);
+		return (asked.size() > 2) ? asked.size() + " new answers" : String.join(" and ", asked);
 	}
 
 	private static String label(Answer answer) {
@@ -73,7 +73,7 @@ public record Consequence(String asked, String effect, List<String> parts, List<
 		List<Difference> blockers = Differences.between("", Differences.notices(then.blockers()),
 				Differences.notices(now.blockers()));
 		if (then.design() != null) {
-			return "ruled every design out: "
+			return "ruled out every design: "
 					+ sentence(now.blockers().stream().map(ReportView.Notice::message).toList());
 		}
 		if (blockers.isEmpty()) {
@@ -174,7 +174,7 @@ public record Consequence(String asked, String effect, List<String> parts, List<
 			differences.forEach((difference) -> parts.add(setting(difference)));
 			return;
 		}
-		parts.add(differences.size() + " settings have other values");
+		parts.add(differences.size() + " settings have different values");
 		details
 			.add("Settings: " + differences.stream().map(Consequence::setting).collect(Collectors.joining(", ")) + ".");
 	}

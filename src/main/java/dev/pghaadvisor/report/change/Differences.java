@@ -45,8 +45,8 @@ final class Differences {
 			ReportView nowView) {
 		Set<String> ruled = new HashSet<>(then.advice().settings().asMap().keySet());
 		ruled.addAll(now.advice().settings().asMap().keySet());
-		// Rules set the same settings for every cluster. A setting appears or disappears
-		// only when the program that reads it is added or removed.
+		// The rules define the same settings for every cluster. A setting appears or
+		// disappears only when the program that reads it is added or removed.
 		return between("", settings(thenView), settings(nowView)).stream()
 			.filter((one) -> !SAID_ELSEWHERE.contains(one.what()))
 			.filter((one) -> !(ruled.contains(one.what()) && (one.isAdded() || one.isGone())))

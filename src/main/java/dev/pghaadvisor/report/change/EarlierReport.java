@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param view the report's content
  * @param answers the answers as given, including "not sure"
- * @param inventory the inventory in the API's format, or null if blocked
+ * @param inventory the inventory in the API's format, or null if the advice was blocked
  * @param files the report's files, keyed by path within the bundle's folder, or empty if
  * there were none
  */

@@ -104,7 +104,7 @@ public record Reevaluation(List<String> notes, List<Difference> differences) {
 			byte[] after = now.get(path);
 			if (!Arrays.equals(before, after)) {
 				differences.add(new Difference("File " + path, (before != null) ? "there" : Difference.ABSENT,
-						(after == null) ? Difference.ABSENT : (before != null) ? "other content" : "new"));
+						(after == null) ? Difference.ABSENT : (before != null) ? "different content" : "new"));
 			}
 		}
 	}

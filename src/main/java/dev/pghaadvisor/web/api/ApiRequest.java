@@ -20,10 +20,11 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
 /**
- * Body of a request: answers by question and an inventory, both optional.
+ * A request body with answers and an inventory, both of which are optional.
  *
- * @param answers options by question, as given
- * @param inventory maps, lists, strings and numbers, as given
+ * @param answers the option for each question, as submitted
+ * @param inventory the inventory as submitted, made up of maps, lists, strings and
+ * numbers
  * @param rulesVersion the rules version from an answers.yaml, or null for other requests
  */
 record ApiRequest(Map<String, String> answers, Map<String, Object> inventory, @Nullable String rulesVersion) {

@@ -12,7 +12,7 @@ import dev.pghaadvisor.rules.RuleBook;
  * The questionnaire as JSON. A requirement's options are listed from least to most
  * strict.
  *
- * @param rulesVersion changes when a rule file changes
+ * @param rulesVersion a hash that changes whenever a rule file changes
  * @param sections the questions by section
  */
 record QuestionnaireDocument(String rulesVersion, List<SectionDocument> sections) {

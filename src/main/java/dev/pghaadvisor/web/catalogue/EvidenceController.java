@@ -41,7 +41,7 @@ class EvidenceController {
 	}
 
 	/**
-	 * An evidence file as the page shows it.
+	 * An evidence file, formatted for display.
 	 *
 	 * @param earlierFiles whether the evidence was recorded with an earlier version of
 	 * the generated files

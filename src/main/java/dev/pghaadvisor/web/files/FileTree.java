@@ -15,7 +15,7 @@ import dev.pghaadvisor.report.change.FileChange;
 /**
  * A bundle's files as a tree. Hosts with the same files share one entry.
  *
- * @param groups the admin's machine first, then hosts
+ * @param groups the file groups, with the admin's machine listed before the hosts
  */
 record FileTree(List<Group> groups) {
 

@@ -43,9 +43,7 @@ import org.springframework.web.server.ResponseStatusException;
 @Controller
 class FilesController {
 
-	/**
-	 * Parameters that pages add to their links to files.
-	 */
+	/** Parameters that pages add to file links. */
 	private static final Set<String> BESIDE_ANSWERS = Set.of(FilesPage.BESIDE, FilesPage.SINCE);
 
 	private final Advisor advisor;

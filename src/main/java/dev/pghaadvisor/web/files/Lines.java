@@ -22,7 +22,7 @@ final class Lines {
 
 	private static final List<String> KINDS = List.of("string", "variable", "amount");
 
-	/** Files in which a hash doesn't start a comment. */
+	/** Files in which a hash sign doesn't start a comment. */
 	private static final Pattern PROSE = Pattern.compile(".*[.](md|html|json)");
 
 	/**

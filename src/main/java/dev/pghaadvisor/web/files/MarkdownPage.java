@@ -32,7 +32,8 @@ final class MarkdownPage {
 
 	/**
 	 * Renders the file below the page's own heading.
-	 * @param paths the bundle's files, whose links must keep the answers
+	 * @param paths the bundle's file paths. Links to these files must preserve the
+	 * answers
 	 */
 	static String html(String markdown, Set<String> paths, FileLinks links) {
 		Node document = PARSER.parse(markdown);

@@ -2,7 +2,7 @@
 # docs/run.md.
 spring:
   datasource:
-    # After a failover, connections must reject the old leader and must not hang on a failed host.
+    # After a failover, the driver must skip the old leader and must not hang on a failed host.
     url: jdbc:postgresql://localhost:5432/advisor?targetServerType=primary&connectTimeout=3&socketTimeout=10&tcpKeepAlive=true
     username: advisor
     hikari:

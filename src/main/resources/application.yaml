@@ -82,7 +82,7 @@ management:
   metrics:
     system:
       diskspace:
-        # Monitor the disk that holds the store, regardless of the working directory.
+        # Monitor the disk that contains the H2 database, regardless of the working directory.
         paths: ${advisor.data}.mv.db
   endpoint:
     health:

@@ -81,7 +81,7 @@ A transaction has been open for a long time.
 PostgreSQL stops, and Patroni ${cluster.plan().patroni().primaryStartTimeout() == 0 ? "fails over after a failed start, as long as a replica has free space" : "keeps restarting it instead of failing over"}.
 
 - **Check, even while PostgreSQL is down:** `du -xh --max-depth=2 ${cluster.dataDir()} | sort -h | tail`.
-- **Fix:** enlarge the disk or delete other files on it, but never delete anything in `pg_wal`. If `pg_wal` is the largest folder, find out what is retaining WAL once PostgreSQL is running: `SELECT slot_name, active, wal_status, pg_size_pretty(pg_wal_lsn_diff(pg_current_wal_lsn(), restart_lsn)) AS keeps FROM pg_replication_slots`. Drop an unused slot with `SELECT pg_drop_replication_slot('NAME')`. If no slot retains much WAL, check `SELECT failed_count, last_failed_wal FROM pg_stat_archiver`. PostgreSQL keeps all WAL that it can't archive.
+- **Fix:** enlarge the disk or delete other files on it, but never delete anything in `pg_wal`. If `pg_wal` is the largest directory, check the replication slots once PostgreSQL is running again: `SELECT slot_name, active, wal_status, pg_size_pretty(pg_wal_lsn_diff(pg_current_wal_lsn(), restart_lsn)) AS keeps FROM pg_replication_slots`. Drop an unused slot with `SELECT pg_drop_replication_slot('NAME')`. If no slot is retaining much WAL, check `SELECT failed_count, last_failed_wal FROM pg_stat_archiver`. PostgreSQL keeps all WAL that it can't archive.
 
 ### 9. The leader has failed and no replica takes over
 
@@ -93,7 +93,7 @@ Check: `hactl list` shows `Maintenance mode: on`, because someone ran `hactl pau
 
 A majority of etcd members are down.
 
-- **Check, on an etcd host:** `${cluster.etcdctlByName()} endpoint health --cluster` fails, and `systemctl is-active etcd` on each host shows where etcd is down.
+- **Check, on an etcd host:** `${cluster.etcdctlByName()} endpoint health --cluster` fails. Run `systemctl is-active etcd` on each host to see where etcd is down.
 - **Fix:** start those hosts. The cluster then recovers by itself. Next time, reboot one host at a time.
 
 ## Other problems

@@ -34,7 +34,7 @@ PAUSE = 0.05
 # Seconds reserved for reading the rows back.
 READING_BACK = 30
 READ_ONLY = "25006"
-# psycopg2 has no SQLSTATE for connection errors, so they are recognised by libpq's messages, which are always in
+# psycopg2 has no SQLSTATE for connection errors, so the script matches libpq's messages, which are always in
 # English here. With several hosts, libpq returns one message per host. The first match below wins, so a
 # reachable but read-only host takes priority.
 WITHOUT_SQLSTATE = {"session is read-only": "no leader", "is shutting down": "57P03", "is starting up": "57P03",
@@ -53,8 +53,8 @@ class Writer(threading.Thread):
         self.insert = f"INSERT INTO {table} VALUES (%s, %s)"
         self.connection = None
         self.began = None
-        # Prevents closing a connection while it is being shut down, because its file descriptor might already have
-        # been reused.
+        # Stops one thread from closing a connection while another shuts down its socket. The file descriptor could
+        # be reused in between.
         self.lock = threading.Lock()
         self.number = 0
         self.acknowledged = set()

@@ -9,7 +9,7 @@
 # ${members.majority()} of them for a quorum.
 
 ETCD_NAME=${host.name()}
-# Use a separate folder, because the package might have created another cluster in
+# Use a separate directory, because the package might have created another cluster in
 # /var/lib/etcd/default.
 ETCD_DATA_DIR=${host.etcdDataDir()}
 
@@ -22,7 +22,7 @@ ETCD_ADVERTISE_CLIENT_URLS=${host.urls().etcd(host.address())}
 ETCD_INITIAL_ADVERTISE_PEER_URLS=${host.urls().etcdPeer(host.address())}
 ETCD_INITIAL_CLUSTER=${members.initialCluster()}
 ETCD_INITIAL_CLUSTER_TOKEN=${host.cluster()}
-# etcd reads this setting only when the data folder is empty. On a replacement host,
+# etcd reads this setting only when the data directory is empty. On a replacement host,
 # /etc/default/etcd-join changes the value to "existing".
 ETCD_INITIAL_CLUSTER_STATE=new
 

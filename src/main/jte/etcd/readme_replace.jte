@@ -7,9 +7,9 @@ The new machine must reuse the old name and address, and meet all requirements i
     ssh ${cluster.ssh().to(cluster.lastEtcd().name())} true
 
 @if(cluster.etcdBesideDatabases() && cluster.plan().hosts().size() == 3)
-Then replace the etcd member. For example, to replace ${cluster.lastEtcd().name()}, run as root on another host:
+Then replace the etcd member. For example, to replace ${cluster.lastEtcd().name()}, run this as root on another host:
 @else
-For a host without etcd, run `ansible-playbook site.yml` and you're done. For an etcd host, replace the etcd member first. For example, to replace ${cluster.lastEtcd().name()}, run as root on another etcd host:
+For a host without etcd, run `ansible-playbook site.yml` and you're done. For an etcd host, replace the etcd member first. For example, to replace ${cluster.lastEtcd().name()}, run this as root on another etcd host:
 @endif
 
 
@@ -21,7 +21,7 @@ Ignore the `ETCD_` lines in the output. Until the new host is up, `hactl list` c
 
     echo ETCD_INITIAL_CLUSTER_STATE=existing >/etc/default/etcd-join
 
-If etcd has already been started there, run `systemctl stop etcd && rm -r /var/lib/etcd/${cluster.name()}/member` and begin again with `member list`. Then, on your machine:
+If etcd has already been started there, run `systemctl stop etcd && rm -r /var/lib/etcd/${cluster.name()}/member` and start over from `member list`. Then, on your machine:
 
     ansible-playbook site.yml
     ansible-playbook verify.yml

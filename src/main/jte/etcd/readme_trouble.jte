@@ -3,13 +3,13 @@
 !{var v2 = cluster.platform().etcdApi() == EtcdApi.V2;}
 ### Most etcd members are lost for good
 
-Recovery wasn't tested with these files. First, copy `/var/lib/etcd` and the remaining databases. An empty etcd has no record of which standby confirmed the last commits, so any member could become the leader. Then follow "Disaster recovery" in ${v2 ? "the v2 admin guide of your etcd version. The chapter of that name in the operations guide doesn't cover Patroni's keys" : "the operations guide of your etcd version"}.
+Recovery wasn't tested with these files. First, back up `/var/lib/etcd` and the remaining databases. An empty etcd has no record of which standby confirmed the last commits, so any member could become the leader. Then follow "Disaster recovery" in ${v2 ? "the v2 admin guide of your etcd version. The chapter of that name in the operations guide doesn't cover Patroni's keys" : "the operations guide of your etcd version"}.
 
 @if(!v2)
 @if(!cluster.platform().has("patroni", "4.1"))
 ### PostgreSQL restarts on a healthy leader
 
-On that host, `journalctl -u patroni` shows `failed to update leader lock` during an etcd leader election. This is a bug in Patroni 4.0.7, fixed in 4.0.9 and 4.1.3. A host that stalls for one to three seconds can trigger the bug. ${cluster.platform().title()} has no fixed version yet, but the PostgreSQL project's repository does. First write these lines to `/etc/apt/preferences.d/patroni` on every database host, so that only Patroni comes from that repository:
+On that host, `journalctl -u patroni` shows `failed to update leader lock` during an etcd leader election. This is a bug in Patroni 4.0.7, fixed in 4.0.9 and 4.1.3. A host that stalls for one to three seconds can trigger the bug. ${cluster.platform().title()} doesn't have the fix yet, but the PostgreSQL project's repository does. First write these lines to `/etc/apt/preferences.d/patroni` on every database host, so that only Patroni comes from that repository:
 
     Package: *
     Pin: origin apt.postgresql.org
@@ -27,6 +27,6 @@ Then add the repository (see https://www.postgresql.org/download/linux/debian/).
 The etcd database has reached `ETCD_QUOTA_BACKEND_BYTES`. etcd compacts its history every hour, but the file only shrinks when you defragment it.
 
 1. Check that no member is catching up. In `${cluster.etcdctlByName()} endpoint status --cluster -w table`, `RAFT APPLIED INDEX` must be almost the same for all members. Before etcd 3.5.23, defragmenting a member that is catching up can corrupt its data.
-2. Run `${cluster.etcdctlByName()} defrag` on one member at a time, ending with the leader.
+2. Run `${cluster.etcdctlByName()} defrag` on one member at a time, with the etcd leader last.
 3. Run `${cluster.etcdctlByName()} alarm disarm` once.
 @endif

@@ -10,9 +10,9 @@ After=network-online.target pg-ha-firewall.service
 # Avoid Requires=, because restarting the host's nftables would then stop this service too.
 ExecStartPre=+/usr/local/sbin/pg-ha-guarded
 # Create this file when you replace a failed host (see OPERATIONS.md). etcd only uses the file when the data
-# folder is empty.
+# directory is empty.
 EnvironmentFile=-/etc/default/etcd-join
-# etcd only reports that it has started once it has a quorum. Don't let systemd time out before then.
+# etcd doesn't report itself as ready until it has a quorum. Don't let systemd time out before then.
 TimeoutStartSec=infinity
 Restart=always
 RestartSec=1

@@ -29,9 +29,9 @@ defaults
     mode tcp
     log global
     option tcplog
-    # Log a connection when it reaches a server or fails to, not when it ends. PostgreSQL closes a TLS session without
-    # reading the client's last message, and that looks like a crashed server. When a server goes down, HAProxy logs
-    # its session count.
+    # Log each connection as soon as it succeeds or fails, instead of when it closes. PostgreSQL closes a TLS session
+    # without reading the client's last message, and that looks like a crashed server. When a server goes down,
+    # HAProxy logs the server's session count.
     option logasap
     option log-separate-errors
     option dontlognull
@@ -44,7 +44,8 @@ defaults
     # A check fails immediately if the connection is refused or the response is wrong. Wait this long before failing
     # a check, because Patroni responds slowly when PostgreSQL is busy.
     timeout check ${host.plan().haproxy().checkTimeoutMs()}ms
-    # PostgreSQL sessions can be idle for a long time. TCP keepalive detects dead peers instead.
+    # PostgreSQL sessions can be idle for a long time. Dead peers are detected by TCP keepalive,
+    # not by these timeouts.
     timeout client 24h
     timeout server 24h
     option clitcpka
@@ -137,7 +138,7 @@ listen postgresql_read
     http-check send meth OPTIONS uri /replica
     http-check expect status 200
     # The second check tests replication lag. A lagging replica gets no new sessions but keeps existing ones (L7OKC
-    # sets it to NOLB). That way, one long report can't disconnect every other reader.
+    # sets it to NOLB). That way, one long-running query can't disconnect every other reader.
     ${lag.comment(4)}
     http-check connect${host.tls() ? " default" : ""}
     http-check send meth OPTIONS uri /replica?lag=${lag.text()}

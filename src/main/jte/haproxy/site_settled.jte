@@ -6,7 +6,7 @@
   gather_facts: false
   serial: 1
   tasks:
-    - name: Apply them
+    - name: Apply the changes
       ansible.builtin.command: /usr/local/sbin/pg-ha-serve haproxy.service
       register: serve
       changed_when: serve.stdout != ""

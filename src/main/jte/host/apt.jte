@@ -1,7 +1,7 @@
 @import dev.pghaadvisor.bundle.HostView
 @param HostView host
 // Upgrade these packages by hand, in the order given in OPERATIONS.md. Upgrades restart their services, and on the leader that
-// breaks every session. The exception is PostgreSQL, which keeps running the old version until you restart it.
+// drops every session. The exception is PostgreSQL, which keeps running the old version until you restart it.
 Unattended-Upgrade::Package-Blacklist {
 	"^patroni$";
 	"^postgresql-${host.platform().postgresql()}$";

@@ -24,9 +24,9 @@ esac
 if [ "$1" = pg-ha-firewall.service ] && ! nft list table inet pg_ha >/dev/null 2>&1; then
 	: >"$pending/restart:$1"
 fi
-# Don't wait for units that depend on other hosts. etcd only finishes starting once it has a quorum. Patroni 4.1 and
-# later only notifies systemd that it has started once etcd responds. Older Patroni versions fail immediately if
-# they can't start.
+# Don't wait for units that depend on other hosts. etcd only finishes starting once it has a quorum. Since version
+# 4.1, Patroni doesn't report itself as ready until etcd responds. Older Patroni versions fail immediately if they
+# can't start.
 block=
 case $1 in
 etcd.service) block=--no-block ;;

@@ -174,7 +174,7 @@
         mode: "0644"
       loop: "{{ here.files | rejectattr('early') | selectattr('path', 'in', misplaced) | map(attribute='then') | select | unique }}"
 
-    # Install these first, because some programs need the certificates to validate their
+    # Install these files first, because some programs need the certificates to validate their
     # configuration.
     - name: Install files with passwords and keys
       ansible.builtin.copy:
@@ -208,7 +208,7 @@
   gather_facts: false
   serial: 1
   tasks:
-    - name: Apply them
+    - name: Apply the settings and rules
       ansible.builtin.command: /usr/local/sbin/pg-ha-serve {{ item }}
       loop: [systemd-sysctl.service, pg-ha-firewall.service]
       register: serve

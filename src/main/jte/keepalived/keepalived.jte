@@ -78,7 +78,7 @@ vrrp_script together {
 
 
 vrrp_instance postgresql {
-    # All hosts start as BACKUP, and never take over the VIP from a healthy host. A failed check sets FAULT instead of
+    # All hosts start as BACKUP and never take over the VIP from a healthy host. A failed check sets FAULT instead of
     # lowering the priority, so that an unhealthy host never has the VIP.
     state BACKUP
     nopreempt

@@ -7,7 +7,7 @@ ours="${host.address()}/${host.view().vipPrefix()} on ${host.view().networkInter
 case ", $addresses," in
 *", $ours,"*)
 	# Another machine might already be using the VIP. When you replace a failed host, it is normal for another cluster
-	# host to have the VIP. An ARP probe (RFC 5227) doesn't disturb the address's owner.
+	# host to have the VIP. An ARP probe (RFC 5227) doesn't affect the machine that has the address.
 	holder=$([ "$known" = "$record" ] || python3 - ${host.view().networkInterface()} ${host.view().vip()} ${host.view().otherAddresses(Role.KEEPALIVED)} <<-'PROBE'
 		import socket, struct, sys, time
 

@@ -4,7 +4,7 @@
   gather_facts: false
   serial: 1
   tasks:
-    - name: Apply them
+    - name: Apply the changes
       ansible.builtin.command: /usr/local/sbin/pg-ha-serve keepalived.service
       register: serve
       changed_when: serve.stdout != ""

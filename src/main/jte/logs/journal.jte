@@ -1,4 +1,5 @@
-# All cluster services log to the journal. To read a log, run journalctl -u patroni, for example.
+# All cluster services log to the journal. For example, to read Patroni's log, run journalctl -u
+# patroni.
 [Journal]
 # Store the journal on disk, even if /var/log/journal doesn't exist yet, so that logs survive a reboot.
 Storage=persistent

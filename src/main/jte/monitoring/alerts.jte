@@ -13,13 +13,13 @@ groups:
         for: 1m
         labels: {severity: critical}
         annotations:
-          summary: "No host accepts writes. Run hactl list."
+          summary: "No host is accepting writes. Run hactl list."
       - alert: SeveralLeaders
         expr: sum by (cluster) (pg_ha_writable{${ours}}) > 1
         for: 45s
         labels: {severity: critical}
         annotations:
-          summary: "Several hosts accept writes. Stop PostgreSQL on any host that hactl list doesn't show as the leader."
+          summary: "Several hosts are accepting writes. Stop PostgreSQL on any host that hactl list doesn't show as the leader."
       - alert: LeaderChanged
         expr: pg_ha_writable{${ours}} == 1 and min_over_time(pg_ha_writable{${ours}}[10m]) == 0
         labels: {severity: warning}
@@ -44,7 +44,7 @@ groups:
         for: 2m
         labels: {severity: warning}
         annotations:
-          summary: "{{ $labels.host }} reports stale metrics. Check pg-ha-metrics.timer and the clock."
+          summary: "{{ $labels.host }} is reporting stale metrics. Check pg-ha-metrics.timer and the clock."
       - alert: ReplicaMissing
         expr: pg_ha_streaming_replicas{${ours}} < ${cluster.names(Role.POSTGRESQL).size() - 1}
         for: 2m
@@ -70,7 +70,7 @@ groups:
         for: 30m
         labels: {severity: warning}
         annotations:
-          summary: "Automatic failover is off. Run hactl resume after your maintenance."
+          summary: "Automatic failover is off. Run hactl resume when maintenance is finished."
       - alert: EtcdWithoutLeader
         expr: etcd_server_has_leader{${ours}} == 0
         for: 1m

@@ -8,6 +8,6 @@ The hosts expose metrics to `${Monitoring.subnets(cluster.plan())}` only. You ru
 1. Copy `alerts.yml` to `/etc/prometheus/${cluster.name()}-alerts.yml`${cluster.tls() ? ", and `secrets/ca.crt` to `/etc/prometheus/" + cluster.name() + "-ca.crt`" : ""}. Give Prometheus read access.
 2. Add the entries from `prometheus.yml` to `/etc/prometheus/prometheus.yml`.
 3. Run `promtool check config /etc/prometheus/prometheus.yml`, then `systemctl reload prometheus`. Within a minute, the Targets page should show every target as up.
-4. In Grafana, import `dashboard.json`. Its queries${cluster.direct() ? "" : ", except HAProxy's,"} were tested against Prometheus, but the dashboard wasn't opened in Grafana.
+4. In Grafana, import `dashboard.json`. The queries${cluster.direct() ? "" : ", except HAProxy's,"} were tested against Prometheus, but the dashboard wasn't opened in Grafana.
 
 To test that alerts reach you, run `drill.yml`: `LeaderChanged` fires within a minute. If you add monitoring to a running cluster without Ansible, run `pg-ha-metrics setup` on the leader.

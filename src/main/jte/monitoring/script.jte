@@ -33,7 +33,7 @@ collect() {
 	echo "pg_ha_vip $(ip -4 -o address show to ${host.vip()} | wc -l)"
 	@endif
 	@if(host.postgresql())
-	# Query as the superuser, who can still connect when all other connections are taken.
+	# Query as the superuser, who can still connect when all regular connection slots are in use.
 	sql <<'SQL'
 SELECT 'pg_ha_writable', (NOT pg_is_in_recovery())::int;
 SELECT 'pg_ha_connections_ratio', count(*) / current_setting('max_connections')::float FROM pg_stat_activity WHERE backend_type = 'client backend';

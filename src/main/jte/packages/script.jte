@@ -1,7 +1,7 @@
 @import dev.pghaadvisor.bundle.HostView
 @param HostView host
 #!/bin/sh
-# Adds the PostgreSQL project's apt repository (PGDG), unless this host already uses it or a mirror of it.
+# Adds the PostgreSQL project's apt repository (PGDG), unless this host already uses PGDG or a mirror.
 set -eu
 
 @template.packages.functions(host = host)

@@ -137,16 +137,16 @@ postgresql:
       sslmode: verify-full
       sslrootcert: ${TlsFiles.AUTHORITY}
       @endif
-  # If a second failover interrupts a rewind, PostgreSQL can't start with that data, and the next rewind might be
-  # missing WAL. Without this setting, the member would be stuck in "starting". With it, Patroni rebuilds the member
-  # after any failed rewind, even one caused by stopping Patroni (patroni, rewind.py, execute). Don't stop Patroni
-  # while its log shows "running pg_rewind".
+  # If a second failover interrupts a rewind, PostgreSQL can't start from the partly rewound data. The WAL needed
+  # for another rewind might also be gone. Without this setting, the member would be stuck in "starting". With
+  # this setting, Patroni rebuilds the member after any failed rewind, even one caused by stopping Patroni
+  # (patroni, rewind.py, execute). Don't stop Patroni while its log shows "running pg_rewind".
   remove_data_directory_on_rewind_failure: true
   parameters:
     unix_socket_directories: /var/run/postgresql
     @if(Reporting.isOn(host))
-    # Pause replay instead of cancelling reports. WAL accumulates on this host during the pause, but the leader's
-    # tables don't bloat.
+    # Pause replay instead of cancelling reporting queries. WAL accumulates on this host during the pause, but
+    # the leader's tables don't bloat.
     max_standby_streaming_delay: ${Reporting.LONGEST}h
     max_standby_archive_delay: ${Reporting.LONGEST}h
     hot_standby_feedback: "off"
@@ -180,8 +180,8 @@ postgresql:
 
 watchdog:
   @if(watchdog == Watchdog.NONE)
-  # Patroni uses the watchdog if the host has one that the postgres user can open. This bundle doesn't
-  # load a driver.
+  # Patroni uses a watchdog device if one exists and the postgres user can open it. This bundle
+  # doesn't load a driver.
   @else
   ${host.chosen("watchdog", Watchdog.CHOICE).comment(2)}
   @endif
@@ -191,8 +191,8 @@ watchdog:
 
 tags:
   @if(Reporting.isOn(host))
-  # The reporting replica lags on purpose. This replica never becomes the leader or a synchronous standby, and serves
-  # only reports.
+  # The reporting replica lags on purpose. This replica only serves reporting queries and never becomes the leader or
+  # a synchronous standby.
   @endif
   nofailover: ${Reporting.isOn(host)}
   noloadbalance: ${Reporting.isOn(host)}

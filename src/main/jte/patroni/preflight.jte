@@ -44,7 +44,7 @@ fi
 # With mismatched passwords, members would reject each other after the next restart. To change passwords, use
 # rotate.yml. This marker file exists until rotate.yml has finished on this host.
 if [ -e /var/lib/pg-ha/pending/passwords ]; then
-	complain "a password change is unfinished on this host: run ansible-playbook rotate.yml again to complete it"
+	complain "a password change did not finish on this host: run ansible-playbook rotate.yml again to complete it"
 elif [ -e "$used/PG_VERSION" ] && [ -e /etc/patroni_env.conf ]; then
 	[ "$(sha256sum </etc/patroni_env.conf | cut -d' ' -f1)" = "$1" ] ||
 		complain "this host's cluster uses different passwords. If this folder is from a new bundle, run sh prepare.sh --from OLD_DIR first. If you changed the passwords in this folder, run ansible-playbook rotate.yml again"
@@ -66,19 +66,19 @@ fi
 # this setting, only print a warning.
 if [ "$(sysctl -n vm.overcommit_memory 2>/dev/null)" = 2 ] &&
 	dpkg --compare-versions "$(echo "$found" | awk '$1 == "patroni" { print $2 }')" lt 4.0.8; then
-	strict="vm.overcommit_memory is 2 here. This setting can hang the API in this Patroni version, so that clients cannot reach the leader. Set vm.overcommit_memory to 0"
+	strict="vm.overcommit_memory is 2 here. This setting can hang the API in this Patroni version, which stops clients from reaching the leader. Set vm.overcommit_memory to 0"
 	if [ -d "$claim" ]; then note "$strict"; else complain "$strict"; fi
 fi
 
 # The PostgreSQL settings assume this hardware. PostgreSQL can't start if its shared memory exceeds the host's RAM.
-# PostgreSQL still runs with slightly less RAM than assumed, so that case only prints a note. A host with 16 GB has
-# about 15.5 GB of usable RAM.
+# PostgreSQL still runs with slightly less RAM than assumed, so only print a note in that case. A host with 16 GB
+# has about 15.5 GB of usable RAM.
 advice="enter the size of the smallest database host in the advisor and regenerate the files"
 memory=$(awk '$1 == "MemTotal:" { print int($2 / 1024) }' /proc/meminfo)
 cores=$(nproc)
 disk=$(df -Pm "$(for path in /var/lib/postgresql /var/lib; do [ ! -d $path ] || { echo $path; break; }; done)" | awk 'END { print $2 }')
 if [ "$memory" -lt ${HugePages.sharedMemory(host.view().plan())} ]; then
-	complain "this host has $memory MB of RAM, but PostgreSQL needs ${HugePages.sharedMemory(host.view().plan())} MB to start. Its settings assume ${assumed.databaseMemoryGb()} GB: $advice"
+	complain "this host has $memory MB of RAM, but PostgreSQL needs ${HugePages.sharedMemory(host.view().plan())} MB to start. The settings assume ${assumed.databaseMemoryGb()} GB: $advice"
 elif [ "$memory" -lt ${assumed.databaseMemoryGb() * 1024 * 9 / 10} ]; then
 	note "this host has $memory MB of RAM, but the PostgreSQL settings assume ${assumed.databaseMemoryGb()} GB: $advice, or the kernel might kill PostgreSQL under load"
 fi

@@ -9,7 +9,7 @@ Also remove the cluster's state from etcd. On each etcd host, as root:
 
     systemctl stop etcd && rm -r /var/lib/etcd/${cluster.name()}/member
 
-Then run `ansible-playbook site.yml` on your machine.${cluster.addOns().backedUp() ? " It stops when it finds the old cluster's backups and tells you how to continue." : ""}
+Then run `ansible-playbook site.yml` on your machine.${cluster.addOns().backedUp() ? " The playbook detects the old cluster's backups, stops and explains how to continue." : ""}
 
 To use the hosts for something else, clean them up instead:
 

@@ -5,7 +5,7 @@
 !{var pages = HugePages.of(cluster.plan());}
 ### There is no leader, but a replica is healthy
 
-To avoid data loss, first try to recover the old leader. ${cluster.plan().synchronous().on() ? "If it is gone for good, run `hactl failover " + cluster.name() + " --candidate HOST`, where HOST is the `Sync Standby` in `hactl list`. Any other member might be missing committed transactions. If there is no `Sync Standby`, the old leader kept running without one. The new leader would be missing everything committed during that time. In that case, try to recover the old leader's disk first." : "If that host is gone for good, run `hactl failover " + cluster.name() + " --candidate HOST`, where HOST is the member on which `SELECT greatest(pg_last_wal_receive_lsn(), pg_last_wal_replay_lsn())` is highest. Transactions that only the old leader had are lost."}
+To avoid data loss, first try to recover the old leader. ${cluster.plan().synchronous().on() ? "If that host is gone for good, run `hactl failover " + cluster.name() + " --candidate HOST`, where HOST is the `Sync Standby` in `hactl list`. Any other member might be missing committed transactions. If there is no `Sync Standby`, the old leader was running without one. The new leader would be missing everything committed during that time. In that case, try to recover the old leader's disk first." : "If that host is gone for good, run `hactl failover " + cluster.name() + " --candidate HOST`, where HOST is the member on which `SELECT greatest(pg_last_wal_receive_lsn(), pg_last_wal_replay_lsn())` is highest. Transactions that weren't replicated are lost."}
 
 ### The leader is running, but no client can connect
 
@@ -25,11 +25,11 @@ Copying ${copying.rebuild().gigabytes()} GB takes ${copying.rebuild().time()} at
 
 ### A former leader stays in `starting`
 
-If startup takes longer than copying the WAL should, `pg_rewind` was interrupted. This happens when the new leader also fails. If a rewind from a healthy leader fails, Patroni deletes the former leader's data and rebuilds that member. So don't stop Patroni or reboot the host while the last lines of `journalctl -u patroni` show `running pg_rewind`. If the log shows no progress for several minutes and there is a new leader, rebuild the former leader with `hactl reinit ${cluster.name()} HOST`. `pg-ha-cluster healthy` gives the same advice.
+If startup takes longer than the WAL copy would explain, `pg_rewind` was interrupted. This happens when the new leader also fails. If a rewind from a healthy leader fails, Patroni deletes the former leader's data and rebuilds that member. So don't stop Patroni or reboot the host while the last lines of `journalctl -u patroni` show `running pg_rewind`. If the log shows no progress for several minutes and there is a new leader, rebuild the former leader with `hactl reinit ${cluster.name()} HOST`. `pg-ha-cluster healthy` gives the same advice.
 
 @if(pages.isPresent())
 ### Huge pages aren't used
 
-These files reserve ${pages.get().count()} huge pages of 2 MB on each database host (`vm.nr_hugepages`). Only PostgreSQL uses these pages, starting with its next restart. After a long uptime, the kernel might not find enough free memory. PostgreSQL then runs without huge pages. `verify.yml` reports this problem. Switch over and reboot that host. This wasn't tested in the lab.
+These files reserve ${pages.get().count()} huge pages of 2 MB on each database host (`vm.nr_hugepages`). Only PostgreSQL uses these pages, and only after a restart. After a long uptime, the kernel might not find enough free memory. PostgreSQL then runs without huge pages. `verify.yml` reports this problem. Switch over and reboot that host. Huge pages weren't tested in the lab.
 
 @endif

@@ -51,7 +51,7 @@
           register: leader
           changed_when: false
 
-        - name: Restart it
+        - name: Restart the leader
           ansible.builtin.command: /usr/local/sbin/hactl restart {{ topology.cluster }} {{ leader.stdout }} --role leader --force
           changed_when: true
 
@@ -117,7 +117,7 @@
           delay: 2
           changed_when: false
 
-        - name: Restart it
+        - name: Restart the replica
           ansible.builtin.command: /usr/local/sbin/hactl restart {{ topology.cluster }} {{ inventory_hostname }} --role replica --force
           changed_when: true
 

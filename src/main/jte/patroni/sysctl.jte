@@ -9,6 +9,6 @@
 # Reserve 2 MB huge pages for PostgreSQL: ${pages.get().buffers()} for shared_buffers and the rest for other shared
 # memory. To see how many pages are needed, run "postgres -C shared_memory_size_in_huge_pages" while the server is
 # stopped. The pages stay unused until PostgreSQL next starts. If the kernel can't reserve all the pages, usually
-# after a long uptime, PostgreSQL starts without huge pages. A container can't set this either.
+# after a long uptime, PostgreSQL starts without huge pages. Containers can't change this setting either.
 -vm.nr_hugepages = ${pages.get().count()}
 @endif

@@ -60,7 +60,8 @@
         quiet: true
     @if(cluster.plan().synchronous().on())
 
-    # Without a synchronous standby, writes continue with a single copy, and no other member can take over.
+    # Without a synchronous standby, the leader commits without waiting for a replica, and no other
+    # member can take over.
     - name: Synchronous standbys confirm every write
       ansible.builtin.assert:
         that: cluster.json.members | selectattr('role', 'equalto', 'sync_standby') | length == ${cluster.plan().synchronous().nodeCount()}

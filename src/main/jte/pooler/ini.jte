@@ -36,8 +36,8 @@ listen_backlog = 4096
 unix_socket_dir = /var/run/postgresql
 unix_socket_mode = 0700
 
-; PgBouncer stores no passwords. PgBouncer checks each login against PostgreSQL's SCRAM verifier and
-; passes the authentication through.
+; PgBouncer stores no passwords. Instead, PgBouncer checks each login against PostgreSQL's SCRAM
+; verifier and passes the authentication through.
 auth_type = hba
 auth_hba_file = /etc/pgbouncer/pg_hba.conf
 auth_user = ${Pooler.AUTH_USER}
@@ -62,10 +62,10 @@ pool_mode = ${host.addOns().pooler().id()}
 max_prepared_statements = 200
 @endif
 ; Each role and database pair has a pool: ${pools.count()} x ${pools.size()} connections. With max_connections =
-; ${host.plan().postgres().value("max_connections")}, the pools can use ${pools.budget()} in total. The rest are
-; reserved for auth_query, direct clients and administrators.
+; ${host.plan().postgres().value("max_connections")}, the pools can use ${pools.budget()} connections in total.
+; The rest are reserved for auth_query, direct clients and administrators.
 default_pool_size = ${pools.size()}
-; When a pool is full, further clients wait in PgBouncer.
+; When a pool is full, additional clients wait in PgBouncer.
 max_client_conn = ${Pools.CLIENTS}
 
 ; The default would add up to 15 s to a failover.

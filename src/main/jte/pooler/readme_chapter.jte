@@ -7,13 +7,13 @@
 
 PgBouncer runs on every database host, in ${cluster.addOns().pooler().id()} mode. Port ${cluster.writePort()} goes through PgBouncer, and port ${cluster.plan().unpooled().port()} goes directly to the leader${cluster.direct() && cluster.plan().balancer() != null ? " if you add a listener for it" : ""}. Both ports use the same roles, passwords and subnets.${cluster.direct() ? "" : " Reads on port " + Ports.HAPROXY_READ + " aren't pooled."}
 
-- **Limits:** ${Pools.CLIENTS} clients, and ${pools.size()} PostgreSQL connections per role and database pair. Other clients wait for up to two minutes. To see whether clients are waiting, run `pg-ha-pooler console -c 'SHOW POOLS'` on the leader and look at `cl_waiting`.
+- **Limits:** ${Pools.CLIENTS} clients, and ${pools.size()} PostgreSQL connections per role and database pair. If a pool is full, clients wait up to two minutes. To find waiting clients, run `pg-ha-pooler console -c 'SHOW POOLS'` on the leader and check `cl_waiting`.
 @if(pools.perTransaction())
 - **Use the direct port** for migrations, `pg_dump`, `LISTEN`, `SET`, temporary tables and session-level advisory locks. Through the pooler, each transaction can get a different connection. `SET LOCAL` works.
-- **Prepared statements** ${cluster.platform().recentPgBouncer() ? "from drivers work, but the SQL command `PREPARE` doesn't" : "don't work with this PgBouncer version. The [pgjdbc connection string](INSTALL.md#connect-your-applications) turns them off"}.
+- **Prepared statements** ${cluster.platform().recentPgBouncer() ? "from drivers work, but the SQL command `PREPARE` doesn't" : "don't work with this PgBouncer version. The [pgjdbc connection string](INSTALL.md#connect-your-applications) disables prepared statements"}.
 @endif
 - **`unsupported startup parameter`:** remove `options` or `currentSchema` from the connection string. Set the value for the role instead, with `ALTER ROLE ... SET`.
-- **If PgBouncer crashes or freezes,** it is restarted, and its clients must reconnect. If PgBouncer stays down on the leader, ${cluster.direct() && cluster.keepalived() ? "the VIP leaves that host and " : ""}`pg-ha-pooler.service` switches over. `systemctl stop pgbouncer` also triggers a switchover. If no replica can take over, ${cluster.direct() && cluster.keepalived() ? "both ports of the VIP are" : "the pooled port is"} down until PgBouncer is back.
+- **If PgBouncer crashes or freezes,** it is restarted, and its clients must reconnect. If PgBouncer stays down on the leader, ${cluster.direct() && cluster.keepalived() ? "that host releases the VIP and " : ""}`pg-ha-pooler.service` switches over. `systemctl stop pgbouncer` also triggers a switchover. If no replica can take over, ${cluster.direct() && cluster.keepalived() ? "both ports on the VIP are" : "the pooled port is"} down until PgBouncer is back.
 @if(pools.askedByDrivers())
 - **Keep `target_session_attrs` or `targetServerType`** in your connection strings. These settings stop writers from connecting to a replica's read-only pooler.
 @endif

@@ -2,5 +2,5 @@
 @import dev.pghaadvisor.bundle.Cluster
 @import dev.pghaadvisor.plan.network.Ports
 @param Cluster cluster
-**Long reports** connect to ${cluster.direct() ? "`" + Reporting.host(cluster.plan()).address() + "`, port " + Ports.POSTGRESQL : "HAProxy's port " + Ports.HAPROXY_REPORTS}, without `target_session_attrs`. Reports run on ${Reporting.host(cluster.plan()).name().value()}, which never becomes the leader. That replica pauses replay for up to ${Reporting.LONGEST} hours, so expect lag.
+**For long-running reports,** connect to ${cluster.direct() ? "`" + Reporting.host(cluster.plan()).address() + "`, port " + Ports.POSTGRESQL : "HAProxy's port " + Ports.HAPROXY_REPORTS}, without `target_session_attrs`. Reports run on ${Reporting.host(cluster.plan()).name().value()}, which never becomes the leader. That replica pauses replay for up to ${Reporting.LONGEST} hours, so expect lag.
 

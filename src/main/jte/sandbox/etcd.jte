@@ -1,4 +1,4 @@
-# etcd's data folder, which can be on a separate disk.
+# etcd's data directory, which can be on a separate disk.
 ReadWritePaths=/var/lib/etcd
 # etcd needs no capabilities, because it starts as its own user and its ports are above 1024.
 CapabilityBoundingSet=

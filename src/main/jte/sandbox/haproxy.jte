@@ -1,6 +1,7 @@
 # HAProxy's PID file and master socket are directly in /run.
 ReadWritePaths=/run
-# The admin socket is in /run/haproxy, which belongs to this group. With its capabilities dropped, root needs the group to write there.
+# The admin socket is in /run/haproxy, which belongs to this group. With its capabilities dropped, root must be in
+# this group to write there.
 SupplementaryGroups=haproxy
 # HAProxy starts as root and switches to the haproxy user. The master process stops old workers after a
 # reload.

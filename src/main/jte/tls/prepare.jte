@@ -5,9 +5,9 @@
 @param dev.pghaadvisor.bundle.Cluster cluster
 # There are two CAs. The first, "ca", signs the PostgreSQL and Patroni certificates. The second, "etcd-ca", signs only
 # etcd's member certificates and Patroni's etcd client certificates. The CAs are separate because any client that can
-# write to etcd controls the cluster. The active CA's key and certificate are in secrets/NAME.pem. Its successor is in
-# NAME.next.pem and its predecessor in NAME.old.pem. Hosts trust NAME.crt, which contains the root certificates of all
-# three generations.
+# write to etcd controls the cluster. The active CA's key and certificate are in secrets/NAME.pem. The next CA is in
+# NAME.next.pem, and the previous CA is in NAME.old.pem. Hosts trust NAME.crt, which contains the root certificates of
+# all three generations.
 
 # If certificates are signed elsewhere, there is no ca.pem, and hosts trust requests/ca.crt.
 elsewhere=
@@ -21,8 +21,8 @@ if [ "$verb" = --csr ] || [ -n "$underway" ] || [ -e requests/ca.crt ]; then
 	elsewhere=yes
 fi
 
-# exists FILES: succeeds if any of the files exists. An interrupted step can be repeated, however far it
-# got.
+# exists FILES: succeeds if any of the files exists. A step can be rerun no matter where it was
+# interrupted.
 exists() {
 	for file; do
 		[ ! -e "$file" ] || return 0
@@ -44,7 +44,8 @@ issuers_of() {
 	awk '/BEGIN CERT/ { text = ""; inside = 1 } inside { text = text $0 "\n" } /END CERT/ { printf "%s", last; last = text; inside = 0 }' "$1"
 }
 
-# new_authority FILE NAME: creates a CA that is valid for ten years, or copies your own.
+# new_authority FILE NAME: creates a CA that is valid for ten years, or copies the CA that you
+# supply.
 new_authority() {
 	if [ -n "$yours" ] && [ "$2" = "${cluster.name()} ca" ]; then
 		cat "$yours/ca.key" "$yours/ca.crt" >"$1.new"
@@ -89,9 +90,9 @@ authority() {
 		return
 	fi
 	if [ ! -e "secrets/$1.pem" ]; then
-		# Hosts don't trust a new CA yet and would reject each other.
+		# The hosts wouldn't trust a newly created CA, so they would reject each other's certificates.
 		! exists "secrets/$1.crt" "@raw${old:-.}@endraw/secrets/$1.crt" ||
-			die "secrets/$1.pem, the key of this cluster's CA, is missing: restore it"
+			die "secrets/$1.pem, this cluster's CA key, is missing: restore it"
 		new_authority "secrets/$1.pem" "${cluster.name()} $1"
 	elif [ "$verb" = --new-ca ] ||
 		{ [ "$verb" = --ca ] && [ "$1" = ca ] && ! cat "$yours/ca.key" "$yours/ca.crt" | cmp -s - secrets/ca.pem; }; then

@@ -3,7 +3,7 @@
   any_errors_fatal: true
   gather_facts: false
   tasks:
-    - name: Check them
+    - name: Run the certificate check
       ansible.builtin.command: /usr/local/sbin/pg-ha-certificates
       register: certificates
       changed_when: false

@@ -16,7 +16,7 @@ The playbooks don't upgrade the operating system. For a new OS release, build a 
 
 ## Minor updates
 
-Unattended upgrades skip the cluster's main packages. Read their release notes, then run:
+Unattended upgrades skip the cluster's main packages. Read the release notes, then run:
 
     ansible-playbook update.yml
 
@@ -50,7 +50,7 @@ Settings from `hactl edit-config` and the leader's `ALTER SYSTEM` settings are k
 @if(cluster.addOns().backedUp())
 
 
-The upgrade and the rollback each end with a full backup. `restore.yml` can't go back further than that backup. Older backups are kept until they expire. To restore one, use `pgbackrest restore --set` with the matching PostgreSQL version.
+The upgrade and the rollback each end with a full backup. `restore.yml` can't go back further than that backup. Older backups are kept until they expire. To restore an older backup, use `pgbackrest restore --set` with the matching PostgreSQL version.
 @endif
 
 
@@ -70,14 +70,14 @@ Run this in the folder for the **old** version:
 
     ansible-playbook rollback.yml -e really=yes
 
-All hosts must be reachable. Each database host keeps the newer data in `/var/lib/postgresql/NEW_VERSION/rolled-back-*` until you delete it. If the playbook is interrupted, run it again. If the rerun finds nothing to roll back, finish with `site.yml`.
+All hosts must be reachable. Each database host keeps the newer data in `/var/lib/postgresql/NEW_VERSION/rolled-back-*` until you delete it. If the playbook is interrupted, run it again. If you rerun the playbook and it finds nothing to roll back, finish with `site.yml`.
 
 ## Package sources
 
 @if(!cluster.platform().pgdg())
 All packages come from ${cluster.platform().title()}. Other PostgreSQL versions come from the PostgreSQL project's repository (PGDG).
 @else
-PostgreSQL, Patroni, PgBouncer and pgBackRest come from the PostgreSQL project's repository (PGDG). ${cluster.platform().source() == Platform.Source.PGDG ? "The installation adds it, with the signing key from your distribution's PostgreSQL packages." : "Add your mirror to the database and backup hosts before you install."}
+PostgreSQL, Patroni, PgBouncer and pgBackRest come from the PostgreSQL project's repository (PGDG). ${cluster.platform().source() == Platform.Source.PGDG ? "The installation adds this repository, using the signing key from your distribution's PostgreSQL packages." : "Add your mirror to the database and backup hosts before you install."}
 @endif
 
 

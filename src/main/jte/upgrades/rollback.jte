@@ -46,7 +46,7 @@
         install_recommends: false
         policy_rc_d: 101
 
-    - name: Stop every member, and set its newer data aside
+    - name: Stop every member and set its newer data aside
       ansible.builtin.command: /usr/local/sbin/pg-ha-upgrade revert ${version}
 
 @template.upgrades.start(cluster = cluster)
@@ -58,5 +58,5 @@
       run_once: true
       changed_when: false
 
-- name: Apply the remaining files${cluster.addOns().backedUp() ? ", and take a full backup" : ""}
+- name: Apply the remaining files${cluster.addOns().backedUp() ? " and take a full backup" : ""}
   ansible.builtin.import_playbook: site.yml

@@ -4,12 +4,12 @@
 
   pg-ha-upgrade pending VERSION       prints the leader recorded by an interrupted upgrade
   pg-ha-upgrade packages VERSION      lists that version's packages for the server and the installed extensions
-  pg-ha-upgrade check VERSION         checks the disk space, and runs pg_upgrade --check on the leader
+  pg-ha-upgrade check VERSION         checks the disk space and runs pg_upgrade --check on the leader
   pg-ha-upgrade rehearse VERSION      restores the schema into a scratch cluster of that version
-  pg-ha-upgrade begin VERSION LEADER  records the upgrade, and blocks site.yml until the upgrade is complete
+  pg-ha-upgrade begin VERSION LEADER  records the upgrade and blocks site.yml until the upgrade is complete
   pg-ha-upgrade convert VERSION       stops the leader and upgrades a copy of its data
   pg-ha-upgrade previous VERSION      prints the record of the upgrade from that version
-  pg-ha-upgrade revert VERSION        stops this member for a rollback, and blocks site.yml until the rollback is complete
+  pg-ha-upgrade revert VERSION        stops this member for a rollback and blocks site.yml until the rollback is complete
   pg-ha-upgrade switch VERSION        points this host's files at that version
   pg-ha-upgrade end                   unblocks site.yml
 """

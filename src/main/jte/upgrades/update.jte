@@ -33,7 +33,7 @@
       register: outdated
       changed_when: false
 
-    - name: Show them
+    - name: Show the available updates
       ansible.builtin.debug:
         msg: "{{ outdated.stdout_lines | join(', ') or 'Everything is up to date.' }}"
 
@@ -57,7 +57,7 @@
     - name: Update pgBackRest on all hosts at once
       when: "'pgbackrest' in outdated.stdout_lines"
       block:
-        - name: Install it
+        - name: Install the pgBackRest update
           ansible.builtin.apt:
             name: pgbackrest
             state: latest
@@ -66,7 +66,7 @@
             policy_rc_d: 101
             lock_timeout: 600
 
-        - name: Restart it
+        - name: Restart pgBackRest
           ansible.builtin.command: systemctl restart pgbackrest.service
     @endif
 

@@ -144,5 +144,5 @@
       run_once: true
       changed_when: false
 
-- name: Apply the remaining files${cluster.addOns().backedUp() ? ", and take a full backup" : ""}
+- name: Apply the remaining files${cluster.addOns().backedUp() ? " and take a full backup" : ""}
   ansible.builtin.import_playbook: site.yml

@@ -101,10 +101,10 @@ final class ClientView {
 			case BOTH_LOST, ALL_DARK ->
 				"Until the hosts are back, clients see the same behaviour as after a power loss. Then the "
 						+ "first connections might briefly fail with 25006 (read-only).";
-			case FAILOVER_AGAIN -> "Clients see two outages, each like the outage after a power loss." + (full ? FEW_READ_ONLY : "");
+			case FAILOVER_AGAIN -> "Clients see two outages, and each looks like a power loss." + (full ? FEW_READ_ONLY : "");
 			case LEADER_LOSSY ->
-				(full ? "Sessions are dropped intermittently. New connections are closed immediately. This can "
-						+ "continue for tens of seconds."
+				(full ? "Sessions are dropped intermittently. New connections are closed immediately. These errors "
+						+ "can continue for tens of seconds."
 						: "Statements and connection attempts take several seconds. Some requests exceed the client's "
 								+ "timeouts.")
 						+ " If the leader changes, a few writes fail with 25006 (read-only).";

@@ -49,8 +49,8 @@ public record DataLoss(long bytes, double seconds, String how) {
 		long bytes = lag + rate * MEGABYTE * ttl;
 		return new DataLoss(bytes, (double) bytes / (rate * MEGABYTE),
 				"The limit is maximum_lag_on_failover = %d MB plus the WAL written during ttl = %d s. This "
-						+ "assumes a peak of %d MB/s. Under a lighter load, the same amount of WAL covers a longer "
-						+ "period."
+						+ "limit assumes a peak of %d MB/s. Under a lighter load, the same amount of WAL covers a "
+						+ "longer period."
 					.formatted(lag / MEGABYTE, ttl, rate));
 	}
 

@@ -82,8 +82,8 @@ record EntryPointOutages(FailoverSteps steps, Synchronous synchronous) {
 			.formatted(seconds(wait.worst()));
 		if (this.steps.entryBesideDatabase() && this.synchronous.on()) {
 			return bounded(moved.with(this.steps.standbyDropped()), how
-					+ " This assumes that a synchronous standby was on the same host. Commits then hang until "
-							+ "PostgreSQL and Patroni drop that standby.");
+					+ " The forecast assumes that a synchronous standby was on the same host. Commits then hang "
+							+ "until PostgreSQL and Patroni drop that standby.");
 		}
 		return bounded(moved, how);
 	}

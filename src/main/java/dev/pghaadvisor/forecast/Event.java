@@ -16,9 +16,9 @@ public enum Event {
 					+ "release every quarter (see its roadmap)."),
 	TWO_HOSTS("two-hosts", "Two hosts fail or etcd loses quorum", 0.05, 60,
 			"Estimate: once in 20 years if etcd runs on the database hosts. In that layout, losing any "
-					+ "two hosts causes an outage. Expect this once in 100 years if etcd has its own hosts or five "
-					+ "members. Expect this every other year if hosts share a hypervisor, a rack or storage. It "
-					+ "takes an hour to bring one host back. "
+					+ "two hosts causes an outage. Expect such an outage once in 100 years if etcd has its own "
+					+ "hosts or five members. Expect an outage every other year if hosts share a hypervisor, a rack"
+					+ " or storage. It takes an hour to bring one host back. "
 					+ Event.WAIT),
 	ENTRY_POINT("way-in", "The entry point is down or misroutes traffic", 0.2, 15,
 			"Estimate: once in 5 years if the VIP moves with the leader, otherwise once in 20 years. It "
@@ -32,8 +32,8 @@ public enum Event {
 					+ "repair immediately.");
 
 	/** Note for events that can happen outside office hours. */
-	private static final String WAIT = "Add the time until someone responds. This averages 15 hours with office-hours support, or "
-			+ "three days if no one maintains the database.";
+	private static final String WAIT = "Add the time until someone responds. The wait averages 15 hours with office-hours support, "
+			+ "or three days if no one maintains the database.";
 
 	private final String id;
 

@@ -4,7 +4,7 @@ import java.util.List;
 
 import dev.pghaadvisor.questionnaire.Choice;
 
-/** The questions whose answers a forecast needs in addition to the plan. */
+/** The questions that provide forecast inputs not found in the plan. */
 public final class ForecastChoices {
 
 	public static final List<Choice<?>> ALL = List.of(Rto.CHOICE, Rpo.CHOICE, Promise.CHOICE, Team.CHOICE,

@@ -16,7 +16,7 @@ import dev.pghaadvisor.rules.Design;
 import dev.pghaadvisor.rules.Settings;
 import org.jspecify.annotations.Nullable;
 
-/** Forecasts the write outage of each scenario. */
+/** Forecasts the write outage for each scenario. */
 public final class Forecasts {
 
 	/** Version of the formulas, saved in each lab recording. */

@@ -181,7 +181,7 @@ record Outages(FailoverSteps steps, Synchronous synchronous, boolean failsafe, S
 					"With failsafe_mode, the leader keeps running as long as it can reach every other member. If "
 							+ "a member is also down, writes stop until etcd is back."
 							+ (!this.shape.footprint().survivesTwo()
-									? " As a result, all writes stop if two hosts that run etcd fail." : ""));
+									? " As a result, all writes stop if two etcd hosts fail." : ""));
 		}
 		Span back = this.steps.noticed().then(this.steps.arrival());
 		return new Outage(back, true,
@@ -193,17 +193,17 @@ record Outages(FailoverSteps steps, Synchronous synchronous, boolean failsafe, S
 
 	/**
 	 * The old leader finds its own name in the leader key and resumes without waiting for
-	 * it to expire (Patroni, ha.py, has_lock).
+	 * the key to expire (Patroni, ha.py, has_lock).
 	 */
 	private Outage restartAll() {
 		Span boot = new Span(1, 2, 4);
 		Span start = new Span(1.5, 2.5, 4.4);
 		return bounded(boot.then(start).then(this.steps.noticed()).then(this.steps.arrivalAfterAbsence()),
-				"This assumes that hosts boot within 1 to 4 s, as containers do. If your hosts take longer to"
-						+ " boot, add the difference. Electing an etcd leader and starting PostgreSQL then take a total"
-						+ " of 1.5–4.4 s. Patroni tries to reach etcd every 5 s. Within loop_wait = %d s, the old "
-						+ "leader sees that it still owns the leader key and resumes its role. If the old leader's host"
-						+ " stays down, a normal failover follows."
+				"The forecast assumes that hosts boot within 1 to 4 s, as containers do. If your hosts take "
+						+ "longer to boot, add the difference. Electing an etcd leader and starting PostgreSQL then "
+						+ "take a total of 1.5–4.4 s. Patroni tries to reach etcd every 5 s. Within loop_wait = %d s, "
+						+ "the old leader sees that it still owns the leader key and resumes its role. If the old "
+						+ "leader's host stays down, a normal failover follows."
 							.formatted(this.steps.patroni().loopWait()));
 	}
 
@@ -283,7 +283,8 @@ record Outages(FailoverSteps steps, Synchronous synchronous, boolean failsafe, S
 	/** The cluster can't reliably distinguish a lossy link from a slow one. */
 	private Outage lossyLink() {
 		return bounded(new Span(0.5, LOSSY / 4, LOSSY),
-				"This assumes that the link loses packets for a minute. The leader keeps its key as long as one renewal reaches etcd in time. "
+				"The forecast assumes that the link loses packets for a minute. The leader keeps its key as "
+						+ "long as one renewal reaches etcd in time. "
 						+ ((this.steps.haproxy() != null)
 								? "HAProxy's checks sometimes mark the leader down, and then clients can't connect."
 								: "Clients stall for seconds at a time while packets are retransmitted.")

@@ -249,7 +249,7 @@ public record ClusterPlan(Advice advice, Shape shape, Inventory inventory, List<
 		return new Urls(transport());
 	}
 
-	/** The cluster's parts, in start order. */
+	/** The cluster's parts, in startup order. */
 	public List<Part> upwards() {
 		return this.parts.stream()
 			.filter((part) -> part.isIn(this.shape, this.advice.settings()))

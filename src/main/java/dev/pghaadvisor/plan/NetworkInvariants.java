@@ -36,7 +36,8 @@ final class NetworkInvariants {
 					"The firewall and pg_hba.conf must allow the same clients to connect to PostgreSQL.",
 					NetworkInvariants::hbaCovers),
 			new Invariant("no-site-holds-a-majority",
-					"If one site had the etcd majority or all copies of the data, losing it would stop the cluster.",
+					"If one site had the etcd majority or all copies of the data, losing that site would stop the"
+							+ " cluster.",
 					NetworkInvariants::sitesApart));
 
 	private NetworkInvariants() {

@@ -48,8 +48,8 @@ public final class PlanChoices {
 			Synchronous.STRICT, PostgresSettings.PRELOAD);
 
 	/**
-	 * Settings that invariants check against each other: timers, entry point and the
-	 * inputs of the port matrix.
+	 * Settings that invariants check against each other: the timers, the entry point and
+	 * the inputs to the port matrix.
 	 */
 	public static final List<Choice<?>> COMPARED = List.of(PatroniTimers.TTL, PatroniTimers.LOOP_WAIT,
 			PatroniTimers.RETRY_TIMEOUT, Footprint.CHOICE, ClientAccess.CHOICE, Balancer.CHOICE);

@@ -19,8 +19,8 @@ import dev.pghaadvisor.plan.shape.Shape;
 
 /**
  * A table that shows which scenarios were tested on which cluster shapes. For a virtual
- * IP, the table covers every footprint and platform. For other entry points, it covers
- * only the recorded shapes.
+ * IP, the table covers every footprint and platform. For other entry points, the table
+ * covers only the recorded shapes.
  *
  * @param shapes column headings
  * @param unrecorded titles of the shapes that have no recordings and therefore no column

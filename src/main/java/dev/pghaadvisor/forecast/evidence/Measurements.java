@@ -26,8 +26,8 @@ public final class Measurements {
 	private static final String ENDING = ".json";
 
 	/**
-	 * Label for evidence that doesn't match the files that the advisor currently
-	 * generates.
+	 * Label for evidence that was recorded with an earlier version of the generated
+	 * files.
 	 */
 	public static final String EARLIER_FILES = "with an earlier version of these files";
 

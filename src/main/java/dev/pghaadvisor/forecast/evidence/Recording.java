@@ -9,7 +9,7 @@ import dev.pghaadvisor.forecast.Forecast;
 public record Recording(String file, Evidence evidence) {
 
 	/**
-	 * Adds any measurements for the scenario to the forecast for an identical cluster.
+	 * Adds the scenario's measurements, if any, to a forecast for an identical cluster.
 	 */
 	Optional<Forecast> measured(Forecast forecast, boolean earlierFiles) {
 		return this.evidence.drill(forecast.scenario()).map((summary) -> {
@@ -21,7 +21,8 @@ public record Recording(String file, Evidence evidence) {
 	}
 
 	/**
-	 * Adds any measurements for the scenario to a forecast that uses different settings.
+	 * Adds the scenario's measurements, if any, to a forecast that uses different
+	 * settings.
 	 */
 	Optional<Forecast> nearest(Forecast forecast) {
 		String text = Forecast.NOT_PROVEN + "; nearest: " + this.evidence.timers().words() + ": " + simulated();

@@ -43,8 +43,8 @@ record FieldType<T>(Map<String, Object> schema, Reader<T> reader, Function<T, Ob
 	}
 
 	/**
-	 * A text value that refers to something that already exists, such as an address.
-	 * Error messages don't suggest an alternative spelling.
+	 * A text value that identifies an existing resource, such as an address. Error
+	 * messages don't suggest an alternative spelling.
 	 */
 	static <T> FieldType<T> text(Function<String, T> parse, String valid) {
 		return text((errors, field, given, otherwise) -> errors.text(field, given, parse, valid, null, otherwise));

@@ -32,7 +32,7 @@ final class HostSubnets {
 		if (!address.isUsable()) {
 			throw new IllegalArgumentException(Shown.of(text) + " can't be used as a host address");
 		}
-		// Cloud providers assign /32 addresses to hosts, so that prefix doesn't identify
+		// Cloud providers assign /32 addresses to hosts, so a /32 prefix doesn't identify
 		// the subnet.
 		if (parts.length > 1 && !parts[1].equals("32")) {
 			this.known.put(address, Vip.parse(address + "/" + parts[1]).subnet());
@@ -59,8 +59,8 @@ final class HostSubnets {
 	}
 
 	/**
-	 * The subnets of these hosts. The prefix comes from the host's address or the virtual
-	 * IP, in that order, and defaults to /24.
+	 * Returns the subnets that contain the given hosts. The prefix comes from the host's
+	 * address or the virtual IP, in that order, and defaults to /24.
 	 */
 	List<Cidr> of(List<Ipv4Address> hosts, @Nullable Vip vip) {
 		return Cidr.widest(hosts.stream().map((address) -> {

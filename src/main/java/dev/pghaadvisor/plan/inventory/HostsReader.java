@@ -60,7 +60,7 @@ final class HostsReader {
 		if (reader.isBuilt()) {
 			return "The running cluster has " + numbers + ". For a new cluster, omit the design, size and entry fields";
 		}
-		return "Your answers need " + numbers + ((given < 3) ? ": two hosts can't safely elect a leader" : "");
+		return "Your answers require " + numbers + ((given < 3) ? ": two hosts can't safely elect a leader" : "");
 	}
 
 	private static HostEntry read(InventoryReader reader, int index, @Nullable Object given, HostSlot slot) {

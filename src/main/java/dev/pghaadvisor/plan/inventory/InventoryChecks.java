@@ -167,7 +167,7 @@ final class InventoryChecks {
 		List<Ipv4Address> holders = holders(hosts);
 		boolean elsewhere = !holders.isEmpty() && holders.stream().noneMatch(vip.subnet()::contains);
 		if (elsewhere) {
-			error("vip", vip + " is outside the subnet of the hosts that share it",
+			error("vip", vip + " is outside the subnet of the hosts that share this virtual IP",
 					"an address in the hosts' subnet, including the prefix length. Separate client networks "
 							+ "aren't supported yet. Use the hosts' addresses on the client network, or let drivers or a "
 							+ "load balancer find the leader");

@@ -83,7 +83,7 @@ public final class InventoryFields {
 
 	public static final InventoryField<SqlName> APPLICATION_USER = ofCluster("applicationUser",
 			FieldType.name(SqlName::new, SqlName.VALID, "_"), new SqlName("app"))
-		.in(Group.CLUSTER, "Application user", "The database owner, whose password prepare.sh generates.");
+		.in(Group.CLUSTER, "Application user", "The database owner (prepare.sh generates the password).");
 
 	public static final InventoryField<List<DatabaseRole>> DATABASE_ROLES = ofCluster(DatabaseRolesReader.FIELD,
 			DatabaseRolesReader.TYPE, List.of())
@@ -93,7 +93,8 @@ public final class InventoryFields {
 						+ " 192.0.2.0/25 or billing billing=owner")
 		.described(
 				"Additional database roles, one per line: name, databases, then optional subnets. Add =write "
-						+ "or =owner to a database for more than read access. A database is created if a role owns it.",
+						+ "or =owner to a database to grant more than read access. A database is created if a role owns"
+						+ " it.",
 				List.of("billing billing=owner", "analyst app billing 192.0.2.0/25"))
 		.inLines()
 		.readBy(InventoryReader::readDatabaseRoles);
@@ -145,10 +146,10 @@ public final class InventoryFields {
 		.in(Group.MAIN, "Load balancer subnets",
 				(inventory, settings) -> Probes.hint(settings.value(Balancer.CHOICE).orElse(Balancer.OTHER)))
 		.described(
-				"The subnets that a load balancer can probe the hosts from (default: the application "
-						+ "subnets). On AWS, enter the load balancer's subnets. Omit this field for Azure "
-						+ "(168.63.129.16/32) and Google Cloud (35.191.0.0/16, 130.211.0.0/22), whose ranges are built "
-						+ "in. For any other load balancer, enter its addresses.",
+				"The source subnets allowed for load balancer probes (default: the application subnets). On "
+						+ "AWS, enter the load balancer's subnets. Omit this field for Azure (168.63.129.16/32) and "
+						+ "Google Cloud (35.191.0.0/16, 130.211.0.0/22), whose ranges are built in. For any other load "
+						+ "balancer, enter its addresses.",
 				List.of("192.0.2.40/32"))
 		.existsIf(InventoryReader::isBalanced);
 
@@ -167,8 +168,8 @@ public final class InventoryFields {
 			FieldType.list(Library::parse, Library.VALID, Library.EXAMPLE, "The libraries", "libraries", 0, 16),
 			List.of())
 		.in(Group.MAIN, "Preloaded libraries",
-				"For example, timescaledb, pg_cron, pgaudit or pg_stat_statements. For others, enter "
-						+ "library=package.")
+				"For example, timescaledb, pg_cron, pgaudit or pg_stat_statements. For other libraries, enter"
+						+ " library=package.")
 		.described("Libraries to preload if you answered extensions=preloaded, each written as library or "
 				+ "library=package", List.of("pg_cron"))
 		.askedIf((settings, roles) -> settings.value(PostgresSettings.PRELOAD))
@@ -216,13 +217,13 @@ public final class InventoryFields {
 
 	public static final InventoryField<LocalTime> BACKUP_TIME = ofCluster("backupTime",
 			FieldType.text(TimeOfDay::parse, TimeOfDay.VALID), LocalTime.of(2, 0))
-		.in(Group.BACKUPS, "Backup time", "Runs daily, in the hosts' time zone.")
+		.in(Group.BACKUPS, "Backup time", "Backups run daily, in the hosts' time zone.")
 		.harmless()
 		.onlyWith(AddOns::backedUp);
 
 	public static final InventoryField<Integer> BACKUP_RETENTION_DAYS = ofCluster("backupRetentionDays",
 			FieldType.number(Measure.DAYS, 3650), 14)
-		.in(Group.BACKUPS, "Retention", "You can restore to any point within this many days.")
+		.in(Group.BACKUPS, "Retention", "The point-in-time recovery window, in days.")
 		.harmless()
 		.onlyWith(AddOns::backedUp);
 

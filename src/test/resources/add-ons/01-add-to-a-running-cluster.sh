@@ -1,4 +1,4 @@
-# The cluster starts without add-ons. Its administrator has set up WAL archiving, which site.yml must
+# The cluster starts without add-ons. The administrator has set up WAL archiving, which site.yml must
 # preserve.
 on pg1 "hactl edit-config --force -q -p archive_command='/usr/bin/true own'"
 says '^$' on pg1 'pg-ha-cluster differences'

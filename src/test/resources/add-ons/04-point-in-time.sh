@@ -23,7 +23,7 @@ restore() {
 	echo "= $1: data back after $back s, replicas and new backup after $((SECONDS - began)) s"
 }
 restore "first restore" "$first" 1
-# The first restore went too far back, so this point is on an abandoned timeline.
+# The first restore went too far back, so this recovery target is on an abandoned timeline.
 on pg1 'hactl pause --wait'
 restore "second restore, to a later time, from maintenance mode" "$second" 2
 play verify.yml

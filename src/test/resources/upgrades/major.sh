@@ -16,7 +16,7 @@ sql 'CREATE TABLE unsupported (name regproc)'
 refused 'reg\* data types' play upgrade.yml -e really=yes
 sql 'DROP TABLE unsupported'
 sql 'CREATE TABLE written (number bigint PRIMARY KEY)'
-# PostgreSQL 17.12 adds a column option that 18.6, which was released earlier, doesn't support. The playbook
+# PostgreSQL 17.12 was released after 18.6 and adds a column option that 18.6 doesn't support. The playbook
 # must detect the mismatch before it stops the cluster.
 if ! on "$leader" 'grep -q pg_attver /usr/lib/postgresql/18/bin/postgres'; then
 	refused 'rejects the schema.*pg_attver' play upgrade.yml -e really=yes

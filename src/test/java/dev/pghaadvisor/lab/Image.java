@@ -15,7 +15,7 @@ import java.util.stream.Stream;
 import dev.pghaadvisor.plan.shape.Platform;
 
 /**
- * A platform's root file system, built once and then read-only.
+ * A platform's root file system, which is built once and is read-only afterwards.
  *
  * @param platform the platform that supplies the packages
  * @param name the display name, also used for the cache folder
@@ -122,7 +122,8 @@ record Image(Platform platform, String name, List<String> installed, List<String
 						folder.toString(), root().toString())
 				.run()
 				.orThrow();
-			// The base image's mirror has the security archive beside the main one.
+			// The base image's mirror serves the security archive alongside the main
+			// archive.
 			String mirror = Command
 				.of("awk", "/^deb / { print $2; exit }",
 						minimal(this.platform, Cache.ofThisUser()) + "/etc/apt/sources.list")
@@ -207,7 +208,9 @@ record Image(Platform platform, String name, List<String> installed, List<String
 				""", "-", root.toString(), REPOSITORY, "/var/cache/apt/archives", PYTHON).within(600).run().orThrow();
 	}
 
-	/** Returns the names of a folder's packages that start with the given prefix. */
+	/**
+	 * Returns the names of the packages in a folder that start with the given prefix.
+	 */
 	private static List<String> names(Path archives, String beginning) {
 		try (Stream<Path> files = Files.list(archives)) {
 			return files.map((file) -> file.getFileName().toString())

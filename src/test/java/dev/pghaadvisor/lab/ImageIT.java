@@ -16,7 +16,7 @@ class ImageIT {
 
 	@ParameterizedTest
 	@MethodSource("dev.pghaadvisor.lab.Image#platforms")
-	void theServerHasNoDatabaseButOffersItsPackages(Platform platform) {
+	void theServerHasDatabasePackagesAvailableButNotInstalled(Platform platform) {
 		Path root = Image.server(platform).root();
 		assertThat(root.resolve("usr/bin/python3")).exists();
 		assertThat(root.resolve("usr/bin/patroni")).doesNotExist();

@@ -19,8 +19,8 @@ final class Machine {
 
 	/**
 	 * {@code --keep-unit} nests the machine's cgroup under the caller's, so each machine
-	 * starts from a separate cgroup. The capability is explicit because systemd-nspawn
-	 * doesn't create the network namespace itself.
+	 * starts from a separate cgroup. The capability is granted explicitly because
+	 * systemd-nspawn doesn't create the network namespace itself.
 	 */
 	private static final String BOOT = """
 			name=$1 root=$2

@@ -120,8 +120,8 @@ record Observation(double fault, double repaired, double ended, List<Attempt> at
 	}
 
 	/**
-	 * The time with two writable servers, from the newer one's first write to the older
-	 * one's last.
+	 * The time during which two servers were writable, from the new server's first write
+	 * to the old server's last.
 	 */
 	double twoWritable() {
 		Map<String, Double> first = new HashMap<>();

@@ -51,7 +51,7 @@ class ObservationTests {
 	}
 
 	@Test
-	void onlyCommittedTransactionsCanBeLost() {
+	void onlyCommittedTransactionsCountAsLost() {
 		Observation seen = new Observation(100, 100, 130, List.of(Attempt.parse("pool 1 100 101 ok a"),
 				Attempt.parse("pool 2 101 102 ok a"), Attempt.parse("pool 3 102 103 failed 08006")), Map.of(),
 				Set.of("pool 1", "transaction 2"));

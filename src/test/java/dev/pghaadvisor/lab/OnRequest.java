@@ -12,8 +12,8 @@ import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.extension.ExtensionContext;
 
 /**
- * Runs the class only if its system property is set. Selecting the class with {@code
- * -Dit.test} but without that property is an error.
+ * Runs the class only if its system property is set. It's an error to select the class
+ * with {@code -Dit.test} without setting that property.
  */
 @Documented
 @Retention(RetentionPolicy.RUNTIME)

@@ -32,8 +32,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 /**
  * Runs two advisor instances behind HAProxy, configured as in docs/run.md. Both instances
- * store reports in a cluster deployed from a bundle. Runs only if {@code
- * -Dlab.own-advice} specifies a {@link RecordedCluster}, and writes docs/own-advice.json.
+ * store reports in a cluster deployed from a bundle. The test runs only if {@code
+ * -Dlab.own-advice} specifies a {@link RecordedCluster}. It writes its results to
+ * docs/own-advice.json.
  */
 @Lab
 @OnTheApplication
@@ -46,7 +47,10 @@ class OwnAdviceIT {
 
 	private static final List<String> INSTANCES = List.of("192.0.2.51", "192.0.2.52");
 
-	/** The name of the advisor's role and of its database. The bundle creates both. */
+	/**
+	 * The name used for both the advisor's role and its database. The bundle creates
+	 * both.
+	 */
 	private static final String ROLE = "advisor";
 
 	private static final String JAVA = Path.of(System.getProperty("java.home"), "bin", "java").toString();

@@ -16,9 +16,9 @@ import org.springframework.test.web.servlet.assertj.MockMvcTester;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * Deploys a sandbox cluster from the zip, as a user would. {@code -Dlab.play} takes a
- * {@link RecordedCluster} name, or {@code stop} to stop the running cluster. The cluster
- * is always cleaned up on exit.
+ * Deploys a sandbox cluster from the zip, as a user would. Set {@code -Dlab.play} to a
+ * {@link RecordedCluster} name, or to {@code stop} to stop the running cluster. The
+ * cluster is always cleaned up on exit.
  */
 @Lab
 @OnTheApplication

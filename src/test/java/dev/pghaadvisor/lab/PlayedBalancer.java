@@ -80,7 +80,7 @@ final class PlayedBalancer implements AutoCloseable {
 
 	/**
 	 * The AWS documentation on target group health checks says: "If there are no healthy
-	 * targets, the load balancer fails open." In HAProxy, backup servers without health
+	 * targets, the load balancer fails open". In HAProxy, backup servers without health
 	 * checks have the same effect.
 	 */
 	private static void listen(StringBuilder file, ClusterPlan plan, Balancer balancer, String name, int port,

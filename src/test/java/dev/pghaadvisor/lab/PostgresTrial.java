@@ -50,7 +50,8 @@ final class PostgresTrial {
 	}
 
 	/**
-	 * Runs a shell script while PostgreSQL is up. {@code as} runs a command as postgres.
+	 * Runs a shell script while PostgreSQL is up. In the script, {@code as} runs a
+	 * command as postgres.
 	 */
 	static Output during(Root host, String script) {
 		return host.script(SCRIPT, "", script).run();

@@ -14,7 +14,7 @@ import org.yaml.snakeyaml.Yaml;
 
 /**
  * Saves the output of the README's commands under {@code target}. With {@code
- * -Dlab.capture=update}, it updates the README's sample output.
+ * -Dlab.capture=update}, the recorder updates the README's sample output.
  */
 final class Recorder {
 

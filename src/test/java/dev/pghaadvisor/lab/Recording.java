@@ -13,8 +13,8 @@ import dev.pghaadvisor.forecast.Forecasts;
 import dev.pghaadvisor.forecast.Scenario;
 
 /**
- * Runs drills on one cluster in rounds, so that a drill's side effects are gone before it
- * repeats.
+ * Runs drills on one cluster in rounds, so that a drill's side effects are gone before
+ * its next run.
  */
 final class Recording {
 

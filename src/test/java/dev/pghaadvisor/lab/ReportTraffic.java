@@ -17,8 +17,8 @@ import java.util.regex.Pattern;
 
 /**
  * A standalone program that creates distinct reports at a fixed rate, without waiting for
- * earlier requests. Prints one line per attempt with the start and end times, the status,
- * and the token or error.
+ * earlier requests. The program prints one line per attempt with the start and end times,
+ * the status, and the token or error.
  */
 final class ReportTraffic {
 

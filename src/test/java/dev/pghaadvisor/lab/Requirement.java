@@ -26,8 +26,8 @@ public enum Requirement {
 			new Tool("dash", "dash")),
 
 	/**
-	 * Tools for Debian images, network namespaces and bootable machines. Requires root on
-	 * Linux.
+	 * Tools for Debian images, network namespaces and bootable machines. These tools
+	 * require root on Linux.
 	 */
 	LAB(true, new Tool("debootstrap", "debootstrap"), new Tool("systemd-nspawn", "systemd-container"),
 			new Tool("ip", "iproute2"), new Tool("nft", "nftables"), new Tool("nsenter", "util-linux"),

@@ -144,8 +144,8 @@ final class Servers implements AutoCloseable {
 	/**
 	 * Waits until a server is about to reset, then simulates a hardware reset. The server
 	 * stops responding, loses everything that isn't on disk and takes a while to come
-	 * back. Otherwise a container would close its connections, keep its addresses and
-	 * restart immediately.
+	 * back. Without this simulation, a container would close its connections, keep its
+	 * addresses and restart immediately.
 	 * @param unit the systemd timer that resets the server after two seconds
 	 * @param secondsAway the delay before the server starts booting
 	 */
@@ -262,8 +262,8 @@ final class Servers implements AutoCloseable {
 	}
 
 	/**
-	 * Returns the path, as seen from the enclosure, of a file in the admin's home
-	 * directory.
+	 * Returns the path to a file in the admin's home directory, as seen from the
+	 * enclosure.
 	 */
 	String place(String name) {
 		return this.client.folder() + "/home/" + PERSON + "/" + name;

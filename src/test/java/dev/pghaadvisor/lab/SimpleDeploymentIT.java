@@ -25,8 +25,8 @@ class SimpleDeploymentIT extends WholeDeploymentTest {
 	private static final String OTHER = "30 100/768MB 100/768MB 100/768MB";
 
 	/**
-	 * Contains a space, as when a browser renames a duplicate download. The space is
-	 * escaped for the shell.
+	 * A folder name with a space, like the name that a browser gives a duplicate
+	 * download. The space is escaped for the shell.
 	 */
 	private static final String BROWSERS_FOLDER = "main\\ 1";
 

@@ -28,7 +28,7 @@ class Stepwise implements ExecutionCondition, AfterTestExecutionCallback {
 			.ifPresent((failure) -> store(context).put(FAILED, context.getRequiredTestMethod().getName()));
 	}
 
-	/** The state for the class, or for one parameterized run of it. */
+	/** The state for the class, or for one parameterised run of it. */
 	private static Store store(ExtensionContext context) {
 		return context.getParent().orElseThrow().getStore(Namespace.create(Stepwise.class));
 	}

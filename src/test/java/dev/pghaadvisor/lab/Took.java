@@ -19,8 +19,8 @@ import org.junit.platform.launcher.TestPlan;
 
 /**
  * Prints which tests are skipped, and why. If the system property {@code advisor.took}
- * specifies a file, also prints a final table with the duration of each test class and
- * lab step. The table is saved to that file.
+ * specifies a file, the listener finishes by printing a table of test class and lab step
+ * durations. The table is also saved to that file.
  */
 public final class Took implements TestExecutionListener {
 

@@ -20,8 +20,8 @@ import org.jspecify.annotations.Nullable;
  * A standalone program that simulates a cluster's applications. One client writes through
  * a pool, one connects for each transaction, and one reads. Each client makes 20
  * sequential attempts per second. The clients don't retry or check error codes. All
- * clients use the timeouts that the bundle's report recommends. Prints one line for each
- * {@link Attempt}, and one whenever this process itself stalls.
+ * clients use the timeouts that the bundle's report recommends. The program prints one
+ * line for each {@link Attempt}, and another whenever the process itself stalls.
  */
 final class Traffic {
 
@@ -35,7 +35,7 @@ final class Traffic {
 	/**
 	 * Reads four lines from standard input: user, password, write address and read
 	 * address (empty if there is none). Addresses are {@code HOST:PORT/DATABASE} with an
-	 * optional query string. Exits when standard input closes.
+	 * optional query string. The program exits when standard input closes.
 	 */
 	public static void main(String[] arguments) throws IOException, SQLException {
 		BufferedReader input = new BufferedReader(new InputStreamReader(System.in));

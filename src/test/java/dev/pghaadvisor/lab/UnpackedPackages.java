@@ -18,8 +18,8 @@ import java.util.stream.Stream;
 public final class UnpackedPackages {
 
 	/**
-	 * Also works without root, because apt only needs separate directories and lock
-	 * files.
+	 * This script also works without root, because apt only needs separate directories
+	 * and lock files.
 	 */
 	private static final String UNPACK = """
 			root=$1

@@ -6,12 +6,12 @@ import java.util.List;
 import dev.pghaadvisor.plan.network.Transport;
 
 /**
- * Uses {@code watch.py} to record when a host has the VIP and when Patroni reports it as
- * the leader.
+ * Uses {@code watch.py} to record when a host has the VIP and when Patroni reports that
+ * host as the leader.
  */
 final class Watch implements AutoCloseable {
 
-	/** Seconds between samples. States that last less than this can be missed. */
+	/** Seconds between samples. A state shorter than this interval can be missed. */
 	static final double RESOLUTION = 0.1;
 
 	private final List<Seen> seen = new ArrayList<>();

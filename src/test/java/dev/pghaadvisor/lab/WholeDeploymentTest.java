@@ -35,8 +35,8 @@ abstract class WholeDeploymentTest extends DeploymentTest {
 	}
 
 	/**
-	 * Saves the settings for the last step, before anything but the playbook has changed
-	 * the servers.
+	 * Saves the settings while the servers are still as the playbook left them, for use
+	 * in the last step.
 	 */
 	@Test
 	@Order(35)

@@ -152,7 +152,7 @@ class ClusterPlanTests {
 	}
 
 	@Test
-	void noProbesWithoutALoadBalancer() {
+	void allowsNoProbesWithoutALoadBalancer() {
 		assertThat(ExamplePlan.of(Design.SIMPLE, Map.of(), Map.of()).balancer()).isNull();
 		assertThat(ExamplePlan.of(Design.SIMPLE, Map.of("entry", "multi-host"), Map.of()).flows())
 			.noneMatch((flow) -> flow.from() == Flow.Party.BALANCER);
@@ -215,7 +215,7 @@ class ClusterPlanTests {
 	}
 
 	@Test
-	void onlySshIsOpenToAllAndItsRuleSuggestsALimit() {
+	void onlySshIsOpenToAllAndItsRuleSuggestsRestrictingAccess() {
 		for (Design design : Design.values()) {
 			ClusterPlan plan = ExamplePlan.of(design, Map.of(), Map.of());
 			for (Host host : plan.hosts()) {

@@ -13,7 +13,7 @@ import dev.pghaadvisor.plan.network.Ports;
 import dev.pghaadvisor.plan.shape.Role;
 import dev.pghaadvisor.rules.Design;
 
-/** Checks that violations are detected for the invariants that apply to every plan. */
+/** Checks that the invariants shared by all plans detect violations. */
 class NetworkInvariantsTests extends InvariantsTestBase {
 
 	@Override

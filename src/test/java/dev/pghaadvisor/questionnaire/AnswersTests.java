@@ -37,7 +37,7 @@ class AnswersTests {
 	@CsvSource({ "hosts,3,three", "hosts,5,five", "hosts,8,eight-or-more", "hosts,2,two", "sites,1,one", "rpo,0,zero",
 			"rto,30,30s", "rto,60 s,60s", "availability,99.9 %,99.9", "team,DBA on call,dba-on-call",
 			"team,not sure,not-sure", "hosts,4,4" })
-	void acceptsDigitsForWordsAndIdsWithoutDashesOrUnits(String question, String typed, String meant) {
+	void acceptsAlternativeSpellingsOfOptionIds(String question, String typed, String meant) {
 		assertThat(RuleBook.bundled().questionnaire().question(question).meant(typed)).isEqualTo(meant);
 	}
 
@@ -49,7 +49,7 @@ class AnswersTests {
 	}
 
 	@Test
-	void notSureResolvesToItsOptionAndIsKept() {
+	void notSureUsesTheAssumedOptionButIsStoredAsGiven() {
 		Answers answers = Answers.of(QUESTIONNAIRE, Map.of("first", "not-sure"));
 		assertThat(answers.answer("first").source()).isEqualTo(AnswerSource.ASSUMED);
 		assertThat(answers.option("first")).isEqualTo("c");

@@ -38,7 +38,7 @@ class BriefTests {
 	}
 
 	@Test
-	void unencryptedTrafficIsShownWithoutAClick() {
+	void theUnencryptedTrafficWarningIsVisibleWithoutClicking() {
 		assertThat(brief(Map.of()).urgent()).isEmpty();
 		assertThat(brief(Map.of("encryption", "plain")).urgent()).singleElement().asString().contains("encrypted");
 	}

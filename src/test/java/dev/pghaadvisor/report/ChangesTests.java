@@ -29,7 +29,7 @@ class ChangesTests {
 	}
 
 	@Test
-	void twoAnswerChangesAreNearIfNoSmallerChangeExists() {
+	void marksTwoAnswerChangesAsNearIfNoSmallerChangeExists() {
 		assertThat(view(Map.of("hosts", "two", "host-failures", "two")).changes()).isNotEmpty()
 			.allMatch((change) -> Boolean.TRUE.equals(change.near()));
 	}

@@ -101,7 +101,7 @@ class DocumentsTests {
 	}
 
 	@Test
-	void fixesFollowTheirBlockers() {
+	void listsEachFixAfterItsBlocker() {
 		ReportView view = WRITER.view(Recommendations.blocked());
 		assertThat(text(this.documents.html(view))).containsSubsequence("id=\"blockers\"", "id=\"changes\"")
 			.doesNotContain("id=\"warnings\"");

@@ -14,8 +14,8 @@ import org.junit.jupiter.params.provider.CsvSource;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * Tests reports where the design is determined by the entered hosts or a running cluster
- * instead of the rules.
+ * Tests reports whose design comes from the user's hosts or a running cluster rather than
+ * from the rules.
  */
 class GivenDesignTests {
 

@@ -39,8 +39,8 @@ import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException
 /**
  * Makes random changes to the shipped rules folder. Each modified folder must either work
  * for all answers or be rejected at startup. The error must identify the file and line,
- * or the answers that trigger the problem. {@code -Drules.fuzz=5000} sets the number of
- * folders, and {@code -Drules.fuzz.seed=7} sets the first seed.
+ * or the answers that trigger the problem. Set the number of folders with {@code
+ * -Drules.fuzz=5000} and the first seed with {@code -Drules.fuzz.seed=7}.
  */
 class RuleFolderFuzzTests {
 
@@ -132,8 +132,8 @@ class RuleFolderFuzzTests {
 	}
 
 	/**
-	 * Shows that the fuzz test can detect a real error, which users hit before the folder
-	 * comparison was added.
+	 * Shows that the fuzz test can detect a real error. Users ran into this error before
+	 * the folder comparison was added.
 	 */
 	@Test
 	void uncheckedOptionBreaksAnAnswer() throws Exception {

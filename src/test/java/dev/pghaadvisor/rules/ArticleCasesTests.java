@@ -96,7 +96,7 @@ class ArticleCasesTests {
 
 	@ParameterizedTest
 	@CsvSource({ "two-and-witness", "three" })
-	void twoFailuresOnFewerThanFiveHostsAreBlocked(String hosts) {
+	void toleratingTwoFailuresIsBlockedWithFewerThanFiveHosts(String hosts) {
 		assertThat(advise(Map.of("host-failures", "two", "hosts", hosts)).design()).isNull();
 	}
 

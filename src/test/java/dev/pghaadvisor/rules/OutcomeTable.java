@@ -14,7 +14,8 @@ import dev.pghaadvisor.questionnaire.Question;
  * The rules that decide the design, and their outcome for every combination of answers.
  * Questions and options are stored as numbers. Options that these rules treat identically
  * form one equivalence class, called a kind. Each combination is encoded as a mixed-radix
- * number with one digit per question. The digit is the selected kind.
+ * number with one digit per question. Each digit identifies the kind of the selected
+ * option.
  */
 final class OutcomeTable {
 
@@ -24,7 +25,10 @@ final class OutcomeTable {
 
 	static final byte BLOCKED = 2;
 
-	/** The table below has one byte per combination, and the proofs check them all. */
+	/**
+	 * The table below has one byte per combination, and the proofs check every
+	 * combination.
+	 */
 	static final long MOST_COMBINATIONS = 5_000_000;
 
 	private record Row(int[] masks, boolean requires, boolean suffices, boolean blocks, int simple, int full) {
@@ -97,8 +101,8 @@ final class OutcomeTable {
 	}
 
 	/**
-	 * Assigns options to the same kind if they trigger the same rows, or rows with
-	 * identical effects and remaining conditions.
+	 * Groups options into one kind if they trigger the same rows, or rows whose effects
+	 * and other conditions are identical.
 	 */
 	private static int[] kinds(int question, int options, List<Row> rows) {
 		List<List<String>> seen = new ArrayList<>();

@@ -55,7 +55,8 @@ class PostgresOutageIT {
 					.contains("This report can’t be stored", "The database isn’t responding",
 							"name=\"cluster\" value=\"orders\"")
 					.doesNotContain("reached its limit");
-				// The report wasn't stored, so it doesn't count towards the limit of two.
+				// The report wasn't stored, so it doesn't count towards the two-report
+				// limit.
 				assertThatException().isThrownBy(() -> reports.create(Recommendations.blocked(), true))
 					.isNotInstanceOf(StoreFullException.class);
 				postgres.start();

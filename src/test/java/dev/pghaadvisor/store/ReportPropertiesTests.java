@@ -30,7 +30,7 @@ class ReportPropertiesTests {
 
 	@ParameterizedTest
 	@ValueSource(strings = { "-5d", "0", "1h", "PT0.03S", "soon" })
-	void rejectsARetentionThatDeletesEverything(String retention) {
+	void rejectsARetentionPeriodThatWouldDeleteEverything(String retention) {
 		assertThatException().isThrownBy(() -> retention(retention));
 	}
 

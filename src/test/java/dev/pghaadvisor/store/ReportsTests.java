@@ -36,7 +36,7 @@ class ReportsTests {
 	private ReportWriter writer;
 
 	@Test
-	void findsStoredReportsUnchanged() {
+	void returnsStoredReportsUnchanged() {
 		Recommendation recommendation = Recommendations.full();
 		Created created = this.reports.create(recommendation, true);
 		StoredReport report = found(created.token());

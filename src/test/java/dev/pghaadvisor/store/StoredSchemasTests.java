@@ -23,8 +23,8 @@ import org.springframework.web.util.HtmlUtils;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * Tests reading reports stored by earlier versions. Never regenerate the fixtures. A
- * version that can't read them would lose users' reports.
+ * Checks that reports stored by earlier versions can still be read. Never regenerate the
+ * fixtures. A version that can't read the fixtures would lose users' reports.
  */
 @SpringBootTest(classes = AdvisorApplication.class, properties = "spring.datasource.url=jdbc:h2:mem:reports")
 class StoredSchemasTests {

@@ -39,7 +39,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 public abstract class BrowserTest {
 
 	/**
-	 * Differs from the server's address, because links must come from the configuration.
+	 * This URL differs from the server's address, because links must come from the
+	 * configuration.
 	 */
 	protected static final String PUBLIC = "http://advisor.example.org";
 

@@ -275,7 +275,7 @@ class PagesIT extends BrowserTest {
 		page.waitForLoadState();
 	}
 
-	/** Describing every element that passes would take longer than the checks. */
+	/** Reporting every passing element would take longer than running the checks. */
 	private static AxeBuilder axe(Page page) {
 		AxeRunOptions options = new AxeRunOptions();
 		options.setResultTypes(List.of("violations"));

@@ -44,7 +44,7 @@ class DatabaseRoleTests {
 	}
 
 	@Test
-	void omitsTheFieldWithoutRoles() {
+	void omitsTheFieldWhenThereAreNoRoles() {
 		assertThat(Inventory.example(SHAPE).toMap()).doesNotContainKey("databaseRoles");
 		assertThat(inventory()).isEqualTo(Inventory.example(SHAPE));
 	}
@@ -96,7 +96,7 @@ class DatabaseRoleTests {
 	}
 
 	@Test
-	void invalidOwnerCausesNoSecondError() {
+	void anInvalidOwnerCausesOnlyOneError() {
 		assertThat(errors("pg_x billing=owner", "analyst billing")).extracting(InputError::field)
 			.containsExactly("databaseRoles[0]");
 	}

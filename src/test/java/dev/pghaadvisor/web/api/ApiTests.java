@@ -42,7 +42,8 @@ class ApiTests {
 	private JdbcClient database;
 
 	/**
-	 * After an intended change, regenerate the description with {@code -Dgoldens=update}.
+	 * After an intentional change, regenerate the description with {@code
+	 * -Dgoldens=update}.
 	 */
 	@Test
 	void theOpenApiDescriptionMatchesTheCode() throws IOException {

@@ -26,7 +26,7 @@ class PastedHostsTests {
 	}
 
 	@Test
-	void mistakesAreKeptForTheInventoryToReport() {
+	void passesInvalidValuesOnToInventoryValidation() {
 		assertThat(PastedHosts.read("a 10.0.0.300\na 10.0.0.2\nc")).map((host) -> host.get("address"))
 			.containsExactly("10.0.0.300", "10.0.0.2", "");
 	}

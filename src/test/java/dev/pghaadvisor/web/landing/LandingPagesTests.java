@@ -20,7 +20,7 @@ import org.springframework.test.web.servlet.assertj.MvcTestResult;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-/** Tests the home page and uploading an answers file. */
+/** Tests the home page and the answers file upload. */
 @PagesTest
 class LandingPagesTests {
 

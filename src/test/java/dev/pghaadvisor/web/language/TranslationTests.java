@@ -33,7 +33,7 @@ import org.springframework.util.MultiValueMap;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-/** Tests every page in every language, with the answers that change its text. */
+/** Tests every page in every language, using the answers that affect the page's text. */
 @PagesTest
 class TranslationTests {
 

@@ -170,7 +170,7 @@ class ReportPagesTests {
 	}
 
 	@Test
-	void aReportsAnswersNamesAndAddressesAreReusable() {
+	void answersNamesAndAddressesCanBeReusedFromAReport() {
 		String path = Forms
 			.create(this.mvc, "addresses", "with", "criticality", "lab", "cluster", "orders", "applicationCidrs",
 					"198.51.100.0/24, 203.0.113.0/24")
@@ -236,7 +236,7 @@ class ReportPagesTests {
 	}
 
 	@Test
-	void invalidCoverPageKeepsAllInput() {
+	void keepsAllInputWhenTheCoverPageIsInvalid() {
 		assertThat(Forms.create(this.mvc, "purpose", "x".repeat(101))).hasStatus(400)
 			.bodyText()
 			.contains("up to 100 characters", "x".repeat(101), "href=\"#purpose\"");

@@ -9,7 +9,7 @@ import org.springframework.test.web.servlet.assertj.MockMvcTester;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-/** Tests for the caching of pages with forms. */
+/** Tests how pages with forms are cached. */
 @PagesTest
 class CacheControlTests {
 

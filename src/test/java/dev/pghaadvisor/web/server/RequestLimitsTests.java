@@ -30,7 +30,7 @@ class RequestLimitsTests {
 
 	/**
 	 * Sends 30 seconds' worth of answers in one burst. In real use, the rate limit budget
-	 * refills in time for the rest of the minute.
+	 * refills fast enough to cover the rest of the minute.
 	 */
 	@Test
 	void normalUseStaysWithinTheLimit() throws ServletException, IOException {

@@ -18,8 +18,8 @@ import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.RestController;
 
 /**
- * Base class for tests that share a real server with low limits. The configured platform
- * is one where Spring Boot trusts proxies by default.
+ * Base class for tests that share a real server with low limits. On the configured
+ * platform, Spring Boot trusts proxies by default.
  */
 @Target(ElementType.TYPE)
 @Retention(RetentionPolicy.RUNTIME)

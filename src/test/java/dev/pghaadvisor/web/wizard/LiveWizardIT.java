@@ -21,7 +21,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 import static com.microsoft.playwright.assertions.PlaywrightAssertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThat;
 
-/** Tests that the recommendation beside the questions updates with the answers. */
+/** Tests that the recommendation beside the questions updates as the answers change. */
 @Requires(Requirement.CHROMIUM)
 class LiveWizardIT extends BrowserTest {
 

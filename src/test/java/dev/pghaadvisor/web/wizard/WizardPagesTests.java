@@ -55,7 +55,7 @@ class WizardPagesTests {
 	}
 
 	@Test
-	void theBadgeIsOnQuestionsThatChangeTheDesign() {
+	void showsABadgeOnQuestionsThatChangeTheDesign() {
 		assertThat(badges("all"))
 			.contains("What does an outage cost?", "How much does it write at peak?", "How many hosts can you use?")
 			.doesNotContain("How large is the database?");

@@ -37,7 +37,8 @@
       const [ready, done, failed] = button.children;
       const show = (label) => [ready, done, failed].forEach((one) => { one.hidden = one !== label; });
       button.addEventListener('click', async () => {
-        // Screen readers should announce the result, but not the arrival of a new button.
+        // Screen readers should announce the result, but stay silent when a button is
+        // added.
         button.setAttribute('aria-live', 'polite');
         show(await read(place).then((text) => write(text, button), () => false) ? done : failed);
       });

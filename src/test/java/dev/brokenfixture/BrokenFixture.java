@@ -2,7 +2,10 @@ package dev.brokenfixture;
 
 import org.springframework.modulith.Modulithic;
 
-/** Root of the fixture whose lower package uses the upper one without declaring it. */
+/**
+ * Root of a fixture in which the lower package has an undeclared dependency on the upper
+ * package.
+ */
 @Modulithic
 public class BrokenFixture {
 

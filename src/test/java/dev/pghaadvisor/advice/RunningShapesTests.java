@@ -12,7 +12,9 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-/** Every released shape keeps its layout, and older requests keep their entry point. */
+/**
+ * Checks that clusters from earlier releases keep their layout and their entry point.
+ */
 class RunningShapesTests {
 
 	private static final Advisor ADVISOR = Recommendations.ADVISOR;
@@ -60,7 +62,7 @@ class RunningShapesTests {
 	}
 
 	@Test
-	void threeEnteredHostsLeaveTheWitnessSiteWithoutData() {
+	void witnessSiteStoresNoDataWhenThreeHostsAreEntered() {
 		Recommendation sized = ADVISOR.consult(Map.of("sites", "two-and-witness", "rpo", "zero"),
 				Map.of("vip", "10.0.1.9", "hosts", hosts("10.0.1.1", "10.0.1.2", "10.9.9.3")));
 

@@ -81,7 +81,9 @@ class SizingTests {
 		assertThat(messages(later)).contains("Two hosts can't elect a new leader");
 	}
 
-	/** Every existing cluster can be regenerated with any answer. */
+	/**
+	 * The files for an existing cluster can be regenerated regardless of the answers.
+	 */
 	@ParameterizedTest
 	@EnumSource
 	void everySizeAndEntryPointAcceptsEveryAnswer(Footprint size) {

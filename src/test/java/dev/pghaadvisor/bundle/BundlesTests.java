@@ -39,7 +39,8 @@ class BundlesTests {
 	}
 
 	/**
-	 * Requests bypass a proxy even if it is set in the environment for root or a service.
+	 * Requests bypass any proxy, even one that is set in root's or a service's
+	 * environment.
 	 */
 	@ParameterizedTest
 	@EnumSource

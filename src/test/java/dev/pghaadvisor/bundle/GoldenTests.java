@@ -26,10 +26,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 /**
  * Compares every byte of the personas' bundles with {@code src/test/resources/goldens}.
- * One bundle per design is stored in full, except for hosts that resemble the first of
- * their kind. Everything else is stored as a diff (see {@link BundleDiff}). After an
- * intended change, {@code -Dgoldens=update} regenerates the golden files. Review the diff
- * before you commit it.
+ * One bundle per design is stored in full, but with only the first host of each kind.
+ * Everything else is stored as a diff (see {@link BundleDiff}). After an intended change,
+ * {@code -Dgoldens=update} regenerates the golden files. Review the diff before you
+ * commit it.
  */
 class GoldenTests {
 
@@ -112,7 +112,8 @@ class GoldenTests {
 	private static Map<String, String> files(Persona persona) {
 		Map<String, String> files = new TreeMap<>();
 		Components.bundle(persona.plan(), Map.of()).files().forEach((path, file) -> {
-			// The checksums derive from the other files, and BundlesTests checks them.
+			// The checksums are computed from the other files, and BundlesTests checks
+			// them.
 			if (!path.equals("SHA256SUMS")) {
 				files.put(persona.shape() + "/" + path,
 						RULES_VERSION.matcher(file.text()).replaceAll("rulesVersion: any"));

@@ -12,9 +12,9 @@ import dev.pghaadvisor.rules.Advice;
 import dev.pghaadvisor.rules.RuleBook;
 
 /**
- * A sample user's answers and their result, with the shipped rules and example addresses.
- * Each persona's bundle is stored as golden files, validated by each component, and
- * deployed.
+ * A sample user's answers and the resulting recommendation, based on the shipped rules
+ * and example addresses. Each persona's bundle is stored as golden files, validated by
+ * each component, and deployed.
  */
 public enum Persona {
 
@@ -47,7 +47,7 @@ public enum Persona {
 	/** An office with two servers and a small machine. */
 	OFFICE("debian-13-simple-2w", Map.of("criticality", "internal", "hosts", "two-and-witness")),
 
-	/** A small shop with the same hardware. */
+	/** A small shop with two servers and a small machine. */
 	KIOSK("debian-13-full-2w", Map.of("read-scaling", "now", "hosts", "two-and-witness")),
 
 	/** Devices that write all day and retry failed writes. */
@@ -73,7 +73,7 @@ public enum Persona {
 	/** A team that is testing the next Debian release. */
 	PILOT("debian-14-simple-3", Map.of("criticality", "internal", "platform", "debian-14")),
 
-	/** The same team's reporting database. */
+	/** A reporting database on the next Debian release. */
 	PREVIEW("debian-14-full-3", Map.of("read-scaling", "now", "hosts", "three", "platform", "debian-14")),
 
 	/** An agency that runs Ubuntu and wants the latest PostgreSQL. */
@@ -84,12 +84,12 @@ public enum Persona {
 	WIKI("debian-13-simple-3-transaction-host-monitored",
 			Map.of("criticality", "internal", "pooler", "transaction", "backups", "host", "monitoring", "prometheus")),
 
-	/** A shop with the same add-ons. */
+	/** A shop with a pooler, a backup host and monitoring. */
 	MARKETPLACE("debian-13-full-8-transaction-host-monitored",
 			Map.of("read-scaling", "now", "availability", "99.99", "pooler", "transaction", "backups", "host",
 					"monitoring", "prometheus")),
 
-	/** An archive on Debian 12 with the other variant of each add-on. */
+	/** An archive on Debian 12 with session pooling, S3 backups and monitoring. */
 	ARCHIVE("debian-12-simple-3-multi-host-session-s3-monitored",
 			Map.of("criticality", "internal", "platform", "debian-12", "network", "routed", "drivers", "multi-host",
 					"pooler", "session", "backups", "s3", "monitoring", "prometheus"));

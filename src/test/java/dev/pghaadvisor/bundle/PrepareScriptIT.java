@@ -170,7 +170,7 @@ class PrepareScriptIT {
 		assertThat(bundle.resolve("hosts/pg1/etc/pg-ha/tls/host.pem")).doesNotExist();
 	}
 
-	/** The key was moved to a safe, and no host would trust a new one. */
+	/** The key was moved to a safe, and no host would trust a new CA. */
 	@Test
 	void aMissingCaKeyIsReportedAndNotReplaced() throws Exception {
 		Path bundle = unpack("one", Design.SIMPLE);

@@ -62,7 +62,9 @@ class SiteTests {
 			.endsWith("Wait for the endpoint for applications");
 	}
 
-	/** Running services keep running until the later plays restart them. */
+	/**
+	 * Services that are already running are left alone until later plays restart them.
+	 */
 	@Test
 	void skipsEntryPointsThatAreAlreadyRunning() {
 		String site = Components.bundle(Persona.SHOP.plan(), Map.of()).file("site.yml").text();

@@ -88,7 +88,7 @@ public final class Spoilt {
 		return this;
 	}
 
-	/** Claims three sites, but puts every host in the first. */
+	/** Declares three sites, but puts every host in the first site. */
 	public Spoilt inOneOfThreeSites() {
 		this.shape = new Shape(this.shape.design(), this.shape.footprint(), this.shape.entry(), this.shape.platform(),
 				Placement.THREE_SITES);

@@ -20,9 +20,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 /**
  * Forecasts must be narrow enough for a drill to disprove. With automatic recovery, a
- * band spans at most one Patroni loop plus 8 s. Two external delays are added: the load
- * balancer's probes and a multi-host driver's connect timeout. A lossy link has no band,
- * because packet loss is random.
+ * forecast band spans at most one Patroni loop plus 8 s. Two external delays are added:
+ * the load balancer's probes and a multi-host driver's connect timeout. A lossy link has
+ * no band, because packet loss is random.
  */
 class BandTests {
 
@@ -45,8 +45,8 @@ class BandTests {
 	}
 
 	/**
-	 * Returns the timers that the rules can choose, covering both failover speeds and the
-	 * restart timeouts.
+	 * Returns the timers that the rules can choose, for each failover speed and restart
+	 * timeout.
 	 */
 	static List<PatroniTimers> timers() {
 		List<PatroniTimers> timers = new ArrayList<>();
@@ -82,8 +82,8 @@ class BandTests {
 	}
 
 	/**
-	 * The spread is real. Whenever the leader loses its peers, demotion and promotion are
-	 * 10 s apart, minus the 4 s spent querying those peers.
+	 * The outage doesn't depend on when the leader is isolated. Promotion follows
+	 * demotion by 10 s, minus the 4 s that the leader spends querying its peers.
 	 */
 	@ParameterizedTest
 	@MethodSource("timers")

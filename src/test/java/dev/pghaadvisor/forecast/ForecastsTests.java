@@ -90,7 +90,7 @@ class ForecastsTests {
 	}
 
 	@Test
-	void isolatedSiteCostsAsMuchAsAFailedHost() {
+	void isolatedSiteCausesTheSameOutageAsAFailedHost() {
 		Shape spread = new Shape(Design.SIMPLE, Footprint.SIMPLE_3, ClientAccess.KEEPALIVED, Platform.DEBIAN_13,
 				Placement.THREE_SITES);
 		List<Forecast> forecasts = Forecasts.of(spread, SHARP, ON, 10, null);

@@ -21,9 +21,9 @@ import static org.assertj.core.api.Assertions.within;
  * Compares forecasts with outages measured on hand-built Debian 13 clusters. Each row is
  * named after its bundle and lists the run count, then the median, shortest and longest
  * outage in seconds. The expected value must be within 2.5 s of the median of several
- * runs. A single run can fall anywhere in the loop, so its tolerance is half a loop_wait.
- * Every run must be between the best and worst cases, give or take the client's 0.2 s
- * retry interval.
+ * runs. A failure can occur at any point in Patroni's loop, so the tolerance for a single
+ * run is half of loop_wait. Every run must be between the best and worst cases, give or
+ * take the client's 0.2 s retry interval.
  */
 class LabTests {
 
@@ -90,7 +90,7 @@ class LabTests {
 
 	/**
 	 * With the etcd leader moved to the same host (etcdctl move-leader), the outages were
-	 * 26.4, 27.4 and 27.4 s. The worst case covers all three.
+	 * 26.4, 27.4 and 27.4 s. All three outages are within the worst-case forecast.
 	 */
 	@Test
 	void powerLossWithEtcdsLeaderOnTheSameHostAgreesWithTheLab() {
@@ -118,7 +118,7 @@ class LabTests {
 
 	/**
 	 * With failsafe_mode (simple-v2-bookworm), writes stopped for 0.1 s. Without
-	 * failsafe_mode (full-trixie), they stopped for 53.4 s of the 60 s etcd outage.
+	 * failsafe_mode (full-trixie), writes stopped for 53.4 s of the 60 s etcd outage.
 	 */
 	@Test
 	void etcdOutageAgreesWithTheLab() {

@@ -58,8 +58,8 @@ class RecordedEvidenceTests {
 	}
 
 	/**
-	 * Each row has the longest run from {@link LabTests}. A single run can fall anywhere
-	 * in the loop, so half a loop_wait is added.
+	 * Each row has the longest run from {@link LabTests}. A failure can occur at any
+	 * point in Patroni's loop, so rows with a single run add half of loop_wait.
 	 */
 	@ParameterizedTest(name = "{0} {1}")
 	@CsvSource({ "debian-13-full, 20, LEADER_POWEROFF, 20.9", "debian-13-full, 20, LEADER_NETSPLIT, 20.9",

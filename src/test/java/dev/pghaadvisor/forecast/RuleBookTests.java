@@ -24,7 +24,7 @@ import org.junit.jupiter.api.Test;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-/** Plans and forecasts what the shipped rules recommend. */
+/** Builds plans and forecasts for the clusters that the shipped rules recommend. */
 class RuleBookTests {
 
 	/** Questions that affect the settings checked by invariants. */

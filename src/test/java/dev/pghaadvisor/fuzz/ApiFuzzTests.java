@@ -23,7 +23,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 @PagesTest
 class ApiFuzzTests {
 
-	/** Unpaired surrogates can't be sent any other way. */
+	/**
+	 * Non-ASCII characters are escaped so that requests can contain unpaired surrogates.
+	 */
 	private static final JsonMapper JSON = JsonMapper.builder().enable(JsonWriteFeature.ESCAPE_NON_ASCII).build();
 
 	private final MockMvcTester mvc;

@@ -24,7 +24,8 @@ public final class Fuzz {
 	}
 
 	/**
-	 * Runs the given share of the inputs, in thousandths, but always at least one input.
+	 * Tests the property with the given share of the inputs (in thousandths), using at
+	 * least one input.
 	 */
 	public static void each(int ofThousand, Consumer<RandomGenerator> property) {
 		long inputs = Math.max(1, (long) INPUTS * ofThousand / 1000);

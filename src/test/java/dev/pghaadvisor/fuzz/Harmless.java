@@ -22,7 +22,7 @@ import org.springframework.web.context.WebApplicationContext;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-/** Checks that apply to every response. */
+/** Assertions that apply to every response. */
 final class Harmless {
 
 	/** Hostile text that broke out of its HTML context. */

@@ -48,7 +48,8 @@ class AddOnsIT {
 		this.servers = Servers.boot(this.plan);
 		Map<String, String> without = new HashMap<>(this.persona.answers());
 		without.keySet().removeAll(List.of("pooler", "backups", "monitoring"));
-		// The WAL queue is limited to half of this space, and one drill overflows it.
+		// The WAL queue is limited to half of this space, and one drill exceeds that
+		// limit.
 		Map<String, Object> inventory = Map.of("walDiskGb", 1, "s3Endpoint", S3Server.ENDPOINT, "s3Bucket", "backups");
 		Deployment deployment = new Deployment(this.servers, Download.of(this.application, without, inventory),
 				this.stopwatch);

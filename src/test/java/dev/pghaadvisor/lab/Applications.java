@@ -43,7 +43,9 @@ final class Applications implements AutoCloseable {
 				+ endpoint.write() + "\n" + endpoint.read() + "\n");
 	}
 
-	/** A minimal class path keeps the product's logging configuration out. */
+	/**
+	 * Returns a minimal class path that excludes the advisor's logging configuration.
+	 */
 	private static String classPath() {
 		return Stream.of(Traffic.class, org.postgresql.Driver.class, HikariDataSource.class, LoggerFactory.class)
 			.map(Applications::place)

@@ -11,9 +11,9 @@ import org.springframework.test.web.servlet.assertj.MockMvcTester;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * Changes a running cluster's CA as the README describes, while an application writes.
- * The cluster moves to a company CA with a local key, then to an external signer. Runs
- * only with {@code -Dlab.authorities}, because its seven playbooks are slow.
+ * Changes a running cluster's CA as the README describes, while an application is
+ * writing. The cluster moves to a company CA with a local key, then to an external
+ * signer. Runs only with {@code -Dlab.authorities}, because its seven playbooks are slow.
  */
 @Lab
 @OnTheApplication

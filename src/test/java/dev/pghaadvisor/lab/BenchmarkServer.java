@@ -86,7 +86,8 @@ final class BenchmarkServer {
 	}
 
 	/**
-	 * Starts both servers on a fresh copy of the data and loads the data into memory.
+	 * Starts PostgreSQL and PgBouncer on a fresh copy of the data and loads the data into
+	 * memory.
 	 */
 	void start(Map<String, String> settings) {
 		run("""

@@ -40,7 +40,7 @@ final class Buildah {
 	Buildah(Enclosure enclosure, Cache cache) {
 		this.enclosure = enclosure;
 		this.downloads = cache.folder("container-downloads", (folder) -> folder.toFile().mkdirs());
-		// Otherwise buildah's global state would remain on this host.
+		// Mount a tmpfs so that buildah leaves no global state on this host.
 		enclosure.script("mkdir -p /var/lib/containers; mount -t tmpfs tmpfs /var/lib/containers");
 		keepResolver();
 		tagBase(cache);

@@ -28,7 +28,7 @@ import static org.assertj.core.api.InstanceOfAssertFactories.STRING;
 
 /**
  * Checks that each program accepts its files from a prepared bundle and rejects a broken
- * one. {@link PairwiseIT} runs the first check on many more bundles.
+ * file. {@link PairwiseIT} runs the acceptance check on many more bundles.
  */
 @Lab
 @UnlessProven

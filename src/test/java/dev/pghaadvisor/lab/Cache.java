@@ -12,9 +12,9 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
 
 /**
- * Caches folders that take minutes to build, in {@code ADVISOR_CACHE} or else {@code
- * ~/.cache/pg-ha-advisor}. Root uses {@code /var/cache/pg-ha-advisor}, because other
- * users can't access root's home directory.
+ * Caches folders that take minutes to build. The cache is in {@code ADVISOR_CACHE}, which
+ * defaults to {@code ~/.cache/pg-ha-advisor}. Root uses {@code /var/cache/pg-ha-advisor},
+ * because other users can't access root's home directory.
  */
 final class Cache {
 
@@ -68,8 +68,8 @@ final class Cache {
 	}
 
 	/**
-	 * Polls, because the kernel mistakes a process with two waiting threads for a
-	 * deadlock.
+	 * Polls for the lock, because the kernel reports a false deadlock when two threads in
+	 * one process are waiting.
 	 */
 	private static FileLock locked(FileChannel file) throws IOException {
 		FileLock lock = file.tryLock();

@@ -219,7 +219,9 @@ enum Check {
 		return root.script(this.script, path).run();
 	}
 
-	/** Uses a local program, for checks that depend on no other path. */
+	/**
+	 * Runs the check on this host. Use this only for checks that need no other files.
+	 */
 	Output here(Path path) {
 		Command command = Command.of("sh", "-euc", this.script, "check", path.toString());
 		Map<String, String> environment = new HashMap<>(System.getenv());

@@ -87,7 +87,9 @@ enum DeployedBundle {
 		return this.inventory;
 	}
 
-	/** Returns whether the current files were installed and survived a failover. */
+	/**
+	 * Returns whether a cluster built from the current files has survived a failover.
+	 */
 	boolean isProven() {
 		Passed passed = passed();
 		return passed != null && passed.sha256().equals(sha256())

@@ -17,7 +17,7 @@ import dev.pghaadvisor.plan.shape.Role;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
-/** Follows a bundle's README from the admin's machine. */
+/** Runs the steps in a bundle's README on the admin's machine. */
 final class Deployment {
 
 	/**
@@ -289,8 +289,8 @@ final class Deployment {
 	}
 
 	/**
-	 * Writes while the task runs and returns the results. The writer also has the next
-	 * password, if there is one.
+	 * Writes to the database while the task runs, then returns the writer's results. If a
+	 * password rotation is pending, the writer also receives the new password.
 	 */
 	JsonNode underLoad(ClusterPlan plan, Runnable work) {
 		this.servers.give("writer.py", resource("/lab/writer.py"));

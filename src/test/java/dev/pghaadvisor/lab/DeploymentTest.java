@@ -29,8 +29,8 @@ import org.springframework.test.web.servlet.assertj.MockMvcTester;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * Runs all steps in order on one cluster, because installing it takes longer than any
- * step. Follows the bundle's README on fresh, offline servers. If a step needs manual
+ * Runs all steps in order on one cluster, because installing a cluster takes longer than
+ * any step. Follows the bundle's README on fresh, offline servers. If a step needs manual
  * intervention, the bundle has a bug.
  */
 @Lab
@@ -152,7 +152,7 @@ abstract class DeploymentTest {
 		assertThat(written.path("acknowledged").asInt()).isGreaterThan(50);
 	}
 
-	/** Connects like an intruder on a host that the firewall allows. */
+	/** Simulates an intruder connecting from a host that the firewall allows. */
 	@Test
 	@Order(25)
 	@DisplayName("Reject clients without a certificate or TLS")
@@ -225,8 +225,8 @@ abstract class DeploymentTest {
 	}
 
 	/**
-	 * Call this only from a step. Steps are skipped after a failure, so all earlier ones
-	 * passed.
+	 * Call this only from a step. Steps are skipped after a failure, so all earlier steps
+	 * must have passed.
 	 */
 	final void record(DeployedBundle bundle) {
 		bundle.record(this.versions, this.done);

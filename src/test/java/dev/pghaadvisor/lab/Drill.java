@@ -71,7 +71,7 @@ record Drill(String name, String what, int runs, List<Step> prepare, List<Step> 
 		}
 		file.keySet().forEach((key) -> {
 			if (!KEYS.contains(key)) {
-				throw new IllegalArgumentException("A drill has no key " + key + ", only " + KEYS);
+				throw new IllegalArgumentException("A drill can't have the key " + key + ", only " + KEYS);
 			}
 		});
 		if (!(file.get("runs") instanceof Integer runs) || runs < 1) {

@@ -97,7 +97,10 @@ record DrillRun(int number, double phase, double rejoined, Observation observati
 		}
 	}
 
-	/** Runs are spread over the loop, each at a random point within its slice. */
+	/**
+	 * Divides Patroni's loop into one interval per run and picks a random point in this
+	 * run's interval.
+	 */
 	static double phase(Drill drill, int number, int loopWait) {
 		double chance = new Random(drill.name().hashCode() * 31L + number).nextDouble();
 		return ((number - 1) % drill.runs() + chance) / drill.runs() * loopWait;

@@ -23,8 +23,8 @@ import org.springframework.test.web.servlet.assertj.MockMvcTester;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * Upgrades a first-release cluster while an application writes. The new files are
- * generated from the cluster's answers.yaml.
+ * Upgrades a cluster from the first release while an application is writing. The new
+ * files are generated from the cluster's answers.yaml.
  */
 @Lab
 @OnTheApplication

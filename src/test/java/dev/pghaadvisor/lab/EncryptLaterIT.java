@@ -14,8 +14,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 /**
  * Adds TLS to a cluster that was built without it, following the new bundle's README.
- * Runs only if {@code -Dlab.encrypt} specifies a recordable cluster, because two
- * installations are slow.
+ * Runs only if {@code -Dlab.encrypt} specifies a recordable cluster, because installing
+ * twice is slow.
  */
 @Lab
 @OnTheApplication

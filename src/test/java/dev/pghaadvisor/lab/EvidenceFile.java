@@ -104,7 +104,7 @@ record EvidenceFile(Path file, ClusterPlan plan, Map<String, String> options, St
 				this.hostsSha256, Timers.of(this.plan), drills);
 	}
 
-	/** Also keeps earlier runs, so that you can continue another day. */
+	/** Keeps the drill's earlier runs, so that you can resume recording later. */
 	private static Evidence.Drill drill(Forecast forecast, int repeated, List<DrillRun> runs,
 			Evidence.@Nullable Drill before) {
 		int first = runs.get(0).number();

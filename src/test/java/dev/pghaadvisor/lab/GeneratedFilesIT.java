@@ -26,13 +26,13 @@ import static org.assertj.core.api.Assumptions.assumeThat;
 
 /**
  * Checks both designs with the programs from this machine's Debian release, without root
- * or the lab. {@link PairwiseIT} checks every file on every platform, including those
+ * or the lab. {@link PairwiseIT} checks every file on every platform, including files
  * that need a network or another user.
  */
 @Requires(Requirement.PROGRAMS)
 class GeneratedFilesIT {
 
-	/** Checks that read only the file and its neighbours. */
+	/** The checks that need only the file itself and the files next to it. */
 	private static final Set<Check> CHECKS = EnumSet.of(Check.HAPROXY, Check.PYTHON, Check.WRITER, Check.SHELL,
 			Check.PLAYBOOK, Check.INVENTORY, Check.ANSIBLE_CFG, Check.DATA);
 

@@ -22,7 +22,9 @@ import org.junit.jupiter.api.extension.ReflectiveInvocationContext;
 @ExtendWith(Heavy.Interceptor.class)
 public @interface Heavy {
 
-	/** Admits one test at a time, so that no drill waits for a whole class. */
+	/**
+	 * Schedules each test separately, so that a drill never waits for a whole test class.
+	 */
 	class Interceptor implements InvocationInterceptor {
 
 		@Override

@@ -209,7 +209,7 @@ final class KeyResults {
 		if (lost.unbounded()) {
 			return new ReportView.Tile(about, "until the host is back", limit + lost.how(), false);
 		}
-		String more = "Add WAL replay time, plus up to %d s for connection pools. "
+		String more = "Add WAL replay, plus up to %d s for connection pools. "
 			.formatted(Math.round(Forecasts.POOL_BACK_OFF));
 		int queries = (answers.get(ReadScaling.CHOICE) == ReadScaling.NONE) ? 0
 				: Integer.parseInt(plan.postgres().value("max_standby_streaming_delay").replace("s", ""));

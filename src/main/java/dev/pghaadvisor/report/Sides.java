@@ -54,7 +54,7 @@ final class Sides {
 							: "A database host failing while etcd has no majority"),
 					entry.balanced() ? List.of("Fewest machines and components", "No proxy to maintain")
 							: List.of("Fewest machines and components", "PostgreSQL sees the clients' real addresses",
-									"No extra hop between the application and the database"),
+									"No extra hop to the database"),
 					outages, measured);
 			case FULL -> new ReportView.Side(design.id(), Wording.title(design, entry), recommended, footprint.hosts(),
 					parts(footprint, entry), Wording.entryPoint(design, entry),

@@ -36,7 +36,7 @@ rules:
     sources: [pgbouncer]
   - id: pooling-by-hand
     when: { routing: [pooling], pooler: [none] }
-    then: { suggest: { message: "You need pooling, but haven't chosen a pooler.", change: "Without a pooler, PostgreSQL accepts at most 200 connections. Choose a PgBouncer mode, unless you run your own pooler." } }
+    then: { suggest: { message: "You need pooling, but haven't chosen a pooler.", change: "These files limit PostgreSQL to 200 connections. Choose a PgBouncer mode, unless you run your own pooler." } }
     because: Every connection becomes a PostgreSQL process, and max_connections is sized for use with a pooler.
     sources: [pgbouncer]
   - id: many-connections-by-hand

@@ -30,6 +30,6 @@ If startup takes longer than the WAL copy would explain, `pg_rewind` was interru
 @if(pages.isPresent())
 ### Huge pages aren't used
 
-These files reserve ${pages.get().count()} huge pages of 2 MB on each database host (`vm.nr_hugepages`). Only PostgreSQL uses these pages, and only after a restart. After a long uptime, the kernel might not find enough free memory. PostgreSQL then runs without huge pages. `verify.yml` reports this problem. Switch over and reboot that host. Huge pages weren't tested in the lab.
+These files reserve ${pages.get().count()} huge pages of 2 MB on each database host (`vm.nr_hugepages`). Only PostgreSQL uses these pages, and only after a restart. After a long uptime, the kernel might not find enough free memory. PostgreSQL then runs without huge pages. `verify.yml` reports this problem. Switch over and reboot that host. The lab hasn't tested this procedure.
 
 @endif

@@ -20,9 +20,9 @@ record EntryPointOutages(FailoverSteps steps, Synchronous synchronous) {
 		Span notEvenThen = new Span(0, 0, this.steps.arrival().worst());
 		if (checks != null) {
 			return bounded(new Span(0, 1.5, 3).then(notEvenThen),
-					"systemd restarts Patroni immediately, and Patroni responds again within about 2 s. "
+					("systemd restarts Patroni immediately, and Patroni responds again within about 2 s. "
 							+ "PostgreSQL keeps running. HAProxy detects the failure after %s to %s s and closes the "
-							+ "sessions. Clients can reconnect after the next check."
+							+ "sessions. Clients can reconnect after the next check.")
 						.formatted(seconds((checks.fall() - 1) * checks.fastInterMs() / 1000.0),
 								seconds((checks.interMs() + (checks.fall() - 1) * checks.fastInterMs()) / 1000.0)));
 		}
@@ -43,15 +43,15 @@ record EntryPointOutages(FailoverSteps steps, Synchronous synchronous) {
 		if (this.steps.haproxy() != null) {
 			Span wait = this.steps.masterDown();
 			return bounded(new Span(0, wait.expected() / 2, wait.worst() + 1),
-					"The other HAProxy host takes over the VIP after %s s without VRRP adverts, or immediately if"
-							+ " keepalived shut down cleanly."
+					("The other HAProxy host takes over the VIP after %s s without VRRP adverts, or immediately if"
+							+ " keepalived shut down cleanly.")
 						.formatted(seconds(wait.worst())));
 		}
 		return bounded(
 				new Span(0, 1.3, 2).then(new Span(0, 0.5, 1))
 					.then(new Span(0, this.steps.masterDown().expected(), this.steps.masterDown().worst() + 1)),
-				"systemd restarts keepalived after 1 s. Keepalived then runs its check once and waits %s s "
-						+ "for VRRP adverts from other hosts. No other host can take over the VIP during that time."
+				("systemd restarts keepalived after 1 s. Keepalived then runs its check once and waits %s s "
+						+ "for VRRP adverts from other hosts. No other host can take over the VIP during that time.")
 					.formatted(seconds(this.steps.masterDown().worst())));
 	}
 
@@ -77,8 +77,8 @@ record EntryPointOutages(FailoverSteps steps, Synchronous synchronous) {
 		Span wait = this.steps.masterDown();
 		double advert = this.steps.keepalived().advertInterval();
 		Span moved = new Span(wait.best() - advert, wait.expected() + 0.5, wait.worst() + 1.5);
-		String how = "The other HAProxy host waits %s s for VRRP adverts and then takes over the VIP. A connection"
-				+ " attempt in progress retransmits its SYN after 1 s."
+		String how = ("The other HAProxy host waits %s s for VRRP adverts and then takes over the VIP. A connection"
+				+ " attempt in progress retransmits its SYN after 1 s.")
 			.formatted(seconds(wait.worst()));
 		if (this.steps.entryBesideDatabase() && this.synchronous.on()) {
 			return bounded(moved.with(this.steps.standbyDropped()), how

@@ -87,9 +87,9 @@ record Outages(FailoverSteps steps, Synchronous synchronous, boolean failsafe, S
 							entryPoint().arrivalWords(this.steps.arrival())));
 		}
 		return bounded(restart(),
-				"Patroni detects the crash within loop_wait = %d s and restarts PostgreSQL on the same host. "
+				("Patroni detects the crash within loop_wait = %d s and restarts PostgreSQL on the same host. "
 						+ "The restart takes 2–3 s, plus WAL replay. If the replay takes longer than "
-						+ "primary_start_timeout = %d s, another host takes over."
+						+ "primary_start_timeout = %d s, another host takes over.")
 					.formatted(timers.loopWait(), timers.primaryStartTimeout()));
 	}
 
@@ -106,8 +106,8 @@ record Outages(FailoverSteps steps, Synchronous synchronous, boolean failsafe, S
 							+ "lasts until someone frees space.");
 		}
 		return new Outage(restart(), true,
-				"Patroni keeps restarting PostgreSQL instead of failing over. The outage lasts until someone "
-						+ "frees space, plus %s s for PostgreSQL to start."
+				("Patroni keeps restarting PostgreSQL instead of failing over. The outage lasts until someone "
+						+ "frees space, plus %s s for PostgreSQL to start.")
 					.formatted(seconds(restart().expected())));
 	}
 
@@ -120,8 +120,8 @@ record Outages(FailoverSteps steps, Synchronous synchronous, boolean failsafe, S
 		String etcd = this.steps.leaderOfEtcdCounts()
 				? " (up to %s s if the etcd leader was on the same host)".formatted(seconds(expiry.worst())) : "";
 		return bounded(expiry.then(this.steps.raceWithoutAnswer()).then(this.steps.arrivalAfterLoss()),
-				"The leader's key expires %s to %s s after the failure%s. The replicas give the failed host 2"
-						+ " s to respond. %s Replaying WAL takes extra time.%s"
+				("The leader's key expires %s to %s s after the failure%s. The replicas give the failed host 2"
+						+ " s to respond. %s Replaying WAL takes extra time.%s")
 					.formatted(seconds(expiry.best()), seconds(this.steps.keyExpiry().worst()), etcd,
 							entryPoint().arrivalWords(this.steps.arrivalAfterLoss()), more));
 	}
@@ -145,9 +145,9 @@ record Outages(FailoverSteps steps, Synchronous synchronous, boolean failsafe, S
 		String etcd = this.steps.leaderOfEtcdCounts()
 				? " (up to %s s if the etcd leader was on the same host)".formatted(seconds(expiry.worst())) : "";
 		return bounded(expiry.then(next),
-				"The old leader accepts writes for another %s to %s s, and those writes are lost. The leader "
+				("The old leader accepts writes for another %s to %s s, and those writes are lost. The leader "
 						+ "key expires %s s later%s. This delay is ttl - loop_wait - retry_timeout = %d - %d - %d s%s. "
-						+ "The replicas give the old leader 2 s to respond. %s"
+						+ "The replicas give the old leader 2 s to respond. %s")
 					.formatted(seconds(this.steps.demotion(asks).best()), seconds(this.steps.demotion(asks).worst()),
 							seconds(timers.ttl() - timers.loopWait() - timers.retryTimeout() - asks), etcd,
 							timers.ttl(), timers.loopWait(), timers.retryTimeout(),
@@ -165,8 +165,8 @@ record Outages(FailoverSteps steps, Synchronous synchronous, boolean failsafe, S
 	private Outage replicaLost() {
 		PatroniTimers timers = this.steps.patroni();
 		return this.synchronous.on() ? bounded(this.steps.standbyDropped(),
-				"If the replica was a synchronous standby, commits hang until Patroni drops it. Patroni "
-						+ "reacts within loop_wait = %2$d s after %1$s. Other replicas don't delay commits."
+				("If the replica was a synchronous standby, commits hang until Patroni drops it. Patroni "
+						+ "reacts within loop_wait = %2$d s after %1$s. Other replicas don't delay commits.")
 					.formatted(this.steps.senderEnds()
 							? "PostgreSQL disconnects the standby, which takes up to %d s (wal_sender_timeout)"
 								.formatted(this.steps.replicationTimeout())
@@ -185,8 +185,8 @@ record Outages(FailoverSteps steps, Synchronous synchronous, boolean failsafe, S
 		}
 		Span back = this.steps.noticed().then(this.steps.arrival());
 		return new Outage(back, true,
-				"Without failsafe_mode, the leader stops accepting writes %s to %s s after the failure. "
-						+ "Writes resume %s s after etcd is back."
+				("Without failsafe_mode, the leader stops accepting writes %s to %s s after the failure. "
+						+ "Writes resume %s s after etcd is back.")
 					.formatted(seconds(this.steps.demotion(0).best()), seconds(this.steps.demotion(0).worst()),
 							seconds(back.expected())));
 	}
@@ -199,11 +199,11 @@ record Outages(FailoverSteps steps, Synchronous synchronous, boolean failsafe, S
 		Span boot = new Span(1, 2, 4);
 		Span start = new Span(1.5, 2.5, 4.4);
 		return bounded(boot.then(start).then(this.steps.noticed()).then(this.steps.arrivalAfterAbsence()),
-				"The forecast assumes that hosts boot within 1 to 4 s, as containers do. If your hosts take "
+				("The forecast assumes that hosts boot within 1 to 4 s, as containers do. If your hosts take "
 						+ "longer to boot, add the difference. Electing an etcd leader and starting PostgreSQL then "
 						+ "take a total of 1.5–4.4 s. Patroni tries to reach etcd every 5 s. Within loop_wait = %d s, "
 						+ "the old leader sees that it still owns the leader key and resumes its role. If the old "
-						+ "leader's host stays down, a normal failover follows."
+						+ "leader's host stays down, a normal failover follows.")
 							.formatted(this.steps.patroni().loopWait()));
 	}
 
@@ -219,8 +219,8 @@ record Outages(FailoverSteps steps, Synchronous synchronous, boolean failsafe, S
 						: ", and Patroni keeps retrying long enough to outlast the election." + (this.steps.etcdBesideDatabase()
 								? " The replica on that host is paused too, but writes don't wait for it." : ""))
 						+ (mistaken
-								? " In rare cases, Patroni 4.0.7 mistakes the election for a lost lock and restarts PostgreSQL "
-										+ "on the healthy leader. The restart takes up to %s s. Patroni 4.0.9 and 4.1.3 fix this bug."
+								? (" In rare cases, Patroni 4.0.7 mistakes the election for a lost lock and restarts PostgreSQL "
+										+ "on the healthy leader. The restart takes up to %s s. Patroni 4.0.9 and 4.1.3 fix this bug.")
 									.formatted(seconds(restartedByMistake()))
 								: ""));
 	}
@@ -247,8 +247,8 @@ record Outages(FailoverSteps steps, Synchronous synchronous, boolean failsafe, S
 		Span back = startedTogether();
 		if (!this.shape.footprint().survivesTwo()) {
 			return new Outage(back, true,
-					"etcd loses quorum, so the cluster has no leader until one of the two failed hosts is back. "
-							+ "Writes resume %s to %s s later, assuming that hosts boot within 1 to 4 s."
+					("etcd loses quorum, so the cluster has no leader until one of the two failed hosts is back. "
+							+ "Writes resume %s to %s s later, assuming that hosts boot within 1 to 4 s.")
 						.formatted(seconds(back.best()), seconds(back.worst())));
 		}
 		if (this.shape.candidates() == 2) {
@@ -257,9 +257,9 @@ record Outages(FailoverSteps steps, Synchronous synchronous, boolean failsafe, S
 		}
 		if (this.synchronous.nodeCount() == 1) {
 			return new Outage(back, true,
-					"etcd keeps its quorum, but the remaining standbys haven't acknowledged every commit. No "
+					("etcd keeps its quorum, but the remaining standbys haven't acknowledged every commit. No "
 							+ "standby is promoted until one of the two failed hosts is back. Writes resume %s to %s s "
-							+ "later, assuming that hosts boot within 1 to 4 s."
+							+ "later, assuming that hosts boot within 1 to 4 s.")
 						.formatted(seconds(back.best()), seconds(back.worst())));
 		}
 		return hostLost(this.synchronous.on() ? " Two standbys acknowledge every commit, so the surviving standby can take over."
@@ -294,8 +294,8 @@ record Outages(FailoverSteps steps, Synchronous synchronous, boolean failsafe, S
 	private Outage allDark() {
 		Span back = startedTogether();
 		return new Outage(back, true,
-				"The outage lasts until power is restored. Writes resume %s to %s s later, assuming that "
-						+ "hosts boot within 1 to 4 s. The last host to own the leader key becomes the leader again."
+				("The outage lasts until power is restored. Writes resume %s to %s s later, assuming that "
+						+ "hosts boot within 1 to 4 s. The last host to own the leader key becomes the leader again.")
 					.formatted(seconds(back.best()), seconds(back.worst())));
 	}
 

@@ -76,8 +76,8 @@ public final class Shortfalls {
 				"Accept a longer outage, or avoid the conditions that require long timeouts: slow or remote "
 						+ "storage, multiple sites, or a cloud network." + ((plan.balancer() != null) ? NO_BALANCER : ""));
 		return Optional.of(new Finding("rto-not-met", miss, Map.of(Rto.CHOICE.id(), rto.id()),
-				"With a ttl of %d s, a failover can take %s. That time includes waiting for the leader key to"
-						+ " expire, promoting a replica and rerouting clients. Replaying WAL takes extra time."
+				("With a ttl of %d s, a failover can take %s. That time includes waiting for the leader key to"
+						+ " expire, promoting a replica and rerouting clients. Replaying WAL takes extra time.")
 					.formatted(plan.patroni().ttl(), number),
 				List.of(SOURCE)));
 	}
@@ -143,9 +143,9 @@ public final class Shortfalls {
 				"Require zero data loss, which makes every commit wait for a standby. Alternatively, accept "
 						+ "losing minutes of data.");
 		return Optional.of(new Finding("rpo-not-met", miss, Map.of(Rpo.CHOICE.id(), rpo.id()),
-				"Replicas usually lag by less than a second, but that isn't guaranteed. The limit is "
+				("Replicas usually lag by less than a second, but that isn't guaranteed. The limit is "
 						+ "maximum_lag_on_failover = %d MB plus the WAL written during ttl = %d s. This limit assumes a"
-						+ " peak of %d MB/s. Under a lighter load, the same amount of WAL covers a longer period."
+						+ " peak of %d MB/s. Under a lighter load, the same amount of WAL covers a longer period.")
 					.formatted(plan.maximumLagOnFailover() / 1024 / 1024, plan.patroni().ttl(),
 							plan.advice().answers().get(WriteLoad.CHOICE).peak()),
 				List.of(SOURCE)));

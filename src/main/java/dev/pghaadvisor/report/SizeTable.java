@@ -39,8 +39,8 @@ final class SizeTable {
 			return "";
 		}
 		Rebuild rebuild = Rebuild.of(plan);
-		return "If a database host fails permanently, its replacement must copy %d GB. Copying takes about "
-				+ "%s at %s (%s), or longer with slow disks. %s%s"
+		return ("If a database host fails permanently, its replacement must copy %d GB. Copying takes about "
+				+ "%s at %s (%s), or longer with slow disks. %s%s")
 			.formatted(rebuild.gigabytes(), rebuild.time(), rebuild.speed(),
 					rebuild.isAtItsFastest() ? "the maximum rate for pg_basebackup"
 							: "half of the " + rebuild.network() + " between the hosts",

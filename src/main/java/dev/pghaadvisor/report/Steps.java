@@ -19,8 +19,8 @@ final class Steps {
 		}
 		Inventory inventory = plan.inventory();
 		return List.of(
-				"Set up the machines listed above on separate hardware, and synchronise their clocks. Each "
-						+ "database host needs %d GB of RAM, %d cores and %d GB for WAL."
+				("Set up the machines listed above on separate hardware, and synchronise their clocks. Each "
+						+ "database host needs %d GB of RAM, %d cores and %d GB for WAL.")
 					.formatted(inventory.databaseMemoryGb(), inventory.databaseCores(), inventory.walDiskGb()),
 				"Enter the names and addresses of these machines, and download the files. Unpack the files on"
 						+ " a machine with SSH access to the hosts, and run sh prepare.sh. The script generates the "

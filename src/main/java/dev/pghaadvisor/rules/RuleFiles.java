@@ -74,8 +74,8 @@ record RuleFiles(SortedMap<String, String> texts, List<String> optionFiles, Set<
 	static RuleFiles completed(Path folder) throws RuleFileException {
 		SortedMap<String, String> own = read(folder, OF_OPTIONS, List.of());
 		if (own.isEmpty()) {
-			throw new RuleFileException(List.of("There is no rule file in " + folder.toAbsolutePath() + ", neither "
-					+ String.join(" nor ", RULES) + " nor " + QUESTIONNAIRE));
+			throw new RuleFileException(List.of("No rule files found in " + folder.toAbsolutePath() + ". Expected one of: "
+					+ String.join(", ", RULES) + ", " + QUESTIONNAIRE));
 		}
 		SortedMap<String, String> texts = new TreeMap<>(bundled().texts);
 		texts.remove(SITUATIONS);

@@ -123,9 +123,9 @@ record RecordedCluster(String name, Map<String, String> options, String altered,
 				return new RecordedCluster(name, usual, "", "true");
 			}
 		}
-		throw new IllegalArgumentException("Nothing to record: " + name + ". There are the shapes "
-				+ SHAPES.stream().map(Persona::shape).collect(Collectors.joining(", ")) + ", each also with " + STRICT
-				+ ", and then with files changed by hand: -"
+		throw new IllegalArgumentException("Nothing to record: " + name + ". Valid shapes: "
+				+ SHAPES.stream().map(Persona::shape).collect(Collectors.joining(", ")) + ". Optional suffix: " + STRICT
+				+ ". To alter the files, also append one of: -"
 				+ ALTERATIONS.stream().map(Alteration::name).collect(Collectors.joining(", -")));
 	}
 

@@ -61,7 +61,7 @@ class RecordedClusterTests {
 	@ValueSource(strings = { "debian-11-simple-3", "debian-13-simple-3-fast", "debian-13-full-8-rpo-zero" })
 	void anUnknownNameFailsAndListsTheValidNames(String name) {
 		assertThatIllegalArgumentException().isThrownBy(() -> RecordedCluster.of(name))
-			.withMessageContaining("There are the shapes")
+			.withMessageContaining("Valid shapes:")
 			.withMessageContaining("rpo-zero-rto-30s");
 	}
 

@@ -104,7 +104,7 @@ final class Stage implements AutoCloseable {
 		mustBecome(this::healthy, 120, "one member leads and the others follow");
 		// With only two database hosts, there is no synchronous standby until Patroni's
 		// next loop.
-		mustBecome(() -> answers(leader, "pg-ha-cluster candidate"), 60, "a member may take over");
+		mustBecome(() -> answers(leader, "pg-ha-cluster candidate"), 60, "a member can take over");
 		cast.put(Target.REPLICA, List.of(ask(leader, "pg-ha-cluster candidate")));
 		List<String> every = this.plan.hosts().stream().map((host) -> host.name().value()).toList();
 		cast.put(Target.EVERY_HOST, every);
@@ -443,7 +443,7 @@ final class Stage implements AutoCloseable {
 	}
 
 	private void switchOver(String leader) {
-		mustBecome(() -> answers(leader, "pg-ha-cluster candidate"), 30, "a member may take over");
+		mustBecome(() -> answers(leader, "pg-ha-cluster candidate"), 30, "a member can take over");
 		String candidate = ask(leader, "pg-ha-cluster candidate");
 		in(leader, "hactl switchover " + this.plan.inventory().cluster() + " --leader " + leader + " --candidate "
 				+ candidate + " --force");

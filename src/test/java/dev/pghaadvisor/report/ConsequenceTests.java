@@ -101,9 +101,9 @@ class ConsequenceTests {
 	@Test
 	void showsTheDesignThatAnAnswerUnblocks() {
 		assertThat(consequence(Map.of("hosts", "two"), "hosts", "three").effect())
-			.isEqualTo("made a design possible again: the simple one, 3 hosts.");
+			.isEqualTo("made the simple design possible, with 3 hosts.");
 		assertThat(of(Map.of("hosts", "two"), Map.of("availability", "99.99")).effect())
-			.isEqualTo("made a design possible again: the full one, 8 hosts.");
+			.isEqualTo("made the full design possible, with 8 hosts.");
 	}
 
 	@Test

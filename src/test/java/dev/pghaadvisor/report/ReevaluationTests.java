@@ -63,8 +63,8 @@ class ReevaluationTests {
 		SortedMap<String, byte[]> other = files(Recommendations.full());
 		Reevaluation today = this.writer.today(earlier(Recommendations.MONITORING, null, other));
 		assertThat(today.differences())
-			.contains(new Difference("File hosts/lb1/etc/haproxy/haproxy.cfg", "there", "-"),
-					new Difference("File hosts/pg1/etc/patroni/config.yml", "there", "other content"),
+			.contains(new Difference("File hosts/lb1/etc/haproxy/haproxy.cfg", "present", "-"),
+					new Difference("File hosts/pg1/etc/patroni/config.yml", "present", "other content"),
 					new Difference("File hosts/pg1/etc/keepalived/keepalived.conf", "-", "new"))
 			.noneMatch((difference) -> difference.what().equals("File ansible.cfg"));
 	}

@@ -87,7 +87,7 @@ class EarlierFolderTests {
 	void rejectsAnEmptyFolder() {
 		assertThatExceptionOfType(RuleFileException.class)
 			.isThrownBy(() -> RuleBook.load(this.folder, SupportedChoices.ALL))
-			.withMessageContaining("There is no rule file in");
+			.withMessageContaining("No rule files found in");
 	}
 
 	private void copyWithout(String name) throws IOException {

@@ -44,7 +44,7 @@ class EarlierReleaseTests {
 			.exchange()).hasStatusOk()
 			.bodyText()
 			.contains("name=\"encryption\" value=\"plain\"", "This file comes from an earlier release")
-			.doesNotContain("can’t be used");
+			.doesNotContain("is invalid", "are invalid");
 	}
 
 	@Test

@@ -39,9 +39,9 @@ public record DynamicSettings(HostView view) {
 			// (patroni/patroni#3661).
 			int ttl = this.view.plan().patroni().ttl();
 			settings.add(new Value("primary_stop_timeout", String.valueOf(ttl),
-					"PostgreSQL only stops after every logical replication client has confirmed all changes. "
+					("PostgreSQL only stops after every logical replication client has confirmed all changes. "
 							+ "After %d s, Patroni kills PostgreSQL so that a switchover can continue. The synchronous "
-							+ "standby has every committed transaction."
+							+ "standby has every committed transaction.")
 						.formatted(ttl)));
 		}
 		// Omit the setting when strict mode is off, so that a value set with edit-config

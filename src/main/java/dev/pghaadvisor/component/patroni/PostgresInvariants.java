@@ -73,8 +73,8 @@ final class PostgresInvariants {
 		long slots = megabytes(plan, "max_slot_wal_keep_size");
 		long keep = megabytes(plan, "wal_keep_size");
 		return (wal + Math.max(slots, keep) <= disk * 4 / 5) ? ""
-				: "max_wal_size %d MB + the larger of max_slot_wal_keep_size %d MB and wal_keep_size %d MB > "
-						+ "80%% of %d MB"
+				: ("max_wal_size %d MB + the larger of max_slot_wal_keep_size %d MB and wal_keep_size %d MB > "
+						+ "80%% of %d MB")
 					.formatted(wal, slots, keep, disk);
 	}
 

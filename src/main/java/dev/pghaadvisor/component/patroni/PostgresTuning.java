@@ -95,7 +95,7 @@ final class PostgresTuning {
 		dcs("wal_log_hints", "on",
 				"pg_rewind needs either this setting or data checksums. Both are enabled, so pg_rewind still "
 						+ "works if you turn one off.");
-		dcs("max_wal_senders", "10", "Allows two WAL senders for each of two replicas, plus spares for backups and a new replica.");
+		dcs("max_wal_senders", "10", "Allows two WAL senders per replica, plus spares for backups and a new replica.");
 		dcs("max_replication_slots", "10", "One slot per member, plus spares for backups and a new replica.");
 		dcs("wal_keep_size", megabytes(this.sizes.walKeep(this.slotsOutliveMembers)), this.slotsOutliveMembers
 				? "A replica that lost its slot can still catch up if it is no more than this far behind."
@@ -197,8 +197,8 @@ final class PostgresTuning {
 		local("maintenance_io_concurrency",
 				String.valueOf(Math.max(this.maintenanceIoConcurrency,
 						this.advice.settings().value(EFFECTIVE_IO_CONCURRENCY))),
-				"Controls prefetching during WAL replay on replicas and in crash recovery. The value is never"
-						+ " lower than PostgreSQL's default of %d."
+				("Controls prefetching during WAL replay on replicas and in crash recovery. The value is never"
+						+ " lower than PostgreSQL's default of %d.")
 					.formatted(this.maintenanceIoConcurrency));
 		int cores = this.sizes.cores();
 		if (cores >= 4) {

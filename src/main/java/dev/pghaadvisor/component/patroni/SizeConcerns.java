@@ -43,9 +43,9 @@ public final class SizeConcerns {
 					.formatted(rebuild.time(), rebuild.gigabytes(), rebuild.network()),
 				rebuild.isAtItsFastest() ? "" : "Use a faster network between the database hosts.");
 		return Optional.of(new Finding("rebuild-takes-hours", warn, Map.of(),
-				"The replacement host copies %d GB at %s. That rate uses half of the bandwidth and leaves the"
+				("The replacement host copies %d GB at %s. That rate uses half of the bandwidth and leaves the"
 						+ " rest for normal traffic. Until the rebuild finishes, the cluster is more vulnerable to a "
-						+ "second failure.%s"
+						+ "second failure.%s")
 					.formatted(rebuild.gigabytes(), rebuild.speed(),
 							rebuild.isOfAtLeastThat() ? " Each additional TB adds the same amount of time." : ""),
 				List.of(STANDBY)));
@@ -63,16 +63,16 @@ public final class SizeConcerns {
 		// A slot can use up to half of the disk.
 		long disk = (long) Math.ceil(copying.needed() * 2 / 1024.0);
 		Effect warn = new Effect.Warn(
-				"A new replica takes %2$s to copy %1$d GB. The copy only succeeds if the leader writes less "
-						+ "than %3$s of WAL during that time."
+				("A new replica takes %2$s to copy %1$d GB. The copy only succeeds if the leader writes less "
+						+ "than %3$s of WAL on average.")
 					.formatted(copying.rebuild().gigabytes(), copying.rebuild().time(), copying.bearable()),
 				"Provide %d GB of disk space for WAL, %sor add replicas when the write load is low.".formatted(disk,
 						fasterLink(copying)));
 		return Optional.of(new Finding("copy-outruns-its-slot", warn, Map.of(),
-				"While a replica is being cloned, the leader retains WAL for it, using up to half of the WAL "
+				("While a replica is being cloned, the leader retains WAL for it, using up to half of the WAL "
 						+ "disk space. Even at a tenth of your assumed peak of %d MB/s, WAL exceeds that limit before "
 						+ "cloning finishes. The replica then loses its slot and can't catch up (requested WAL segment "
-						+ "has already been removed)."
+						+ "has already been removed).")
 					.formatted(copying.peak()),
 				List.of(STANDBY)));
 	}
@@ -107,9 +107,9 @@ public final class SizeConcerns {
 						: "Give each database host %d GB of RAM, or use a connection pooler to reduce connections.")
 					.formatted(enough));
 		return Optional.of(new Finding("memory-for-connections", warn, Map.of(),
-				"Each connection is a process that uses about %d MB, in addition to shared buffers and sort "
+				("Each connection is a process that uses about %d MB, in addition to shared buffers and sort "
 						+ "memory. If memory runs out, the kernel kills a process. PostgreSQL then closes every session"
-						+ " and runs crash recovery."
+						+ " and runs crash recovery.")
 					.formatted(Sizes.CONNECTION),
 				List.of(SOURCE)));
 	}

@@ -53,7 +53,7 @@ public final class InventoryFields {
 		.in(Group.CLUSTER, "Cluster name", "Also used as Patroni's scope and the bundle's folder name.");
 
 	public static final InventoryField<Vip> VIP = ofCluster("vip", FieldType.text(Vip::parse, Vip.VALID), EXAMPLE_VIP)
-		.in(Group.MAIN, "Virtual IP", "An unused address in the hosts' subnet. Add the prefix if it isn't /24.")
+		.in(Group.MAIN, "Virtual IP", "An unused address in the hosts' subnet, with the prefix unless it's /24.")
 		.askedIf(KEEPALIVED)
 		.readBy(InventoryReader::readVip);
 
@@ -123,7 +123,7 @@ public final class InventoryFields {
 	public static final InventoryField<Integer> DATABASE_LINK_MBIT = ofCluster("databaseLinkMbit",
 			FieldType.number(Measure.MBIT, 400_000), 1000)
 		.in(Group.SIZES, "Database network",
-				"Bandwidth between database hosts, in Mbit/s. Cloning a replica uses half that bandwidth.")
+				"Bandwidth in Mbit/s, half of which is used to clone a replica.")
 		.described("Bandwidth between the database hosts, in Mbit/s")
 		.harmless();
 
@@ -158,8 +158,7 @@ public final class InventoryFields {
 					"names", 0, 16),
 			List.of())
 		.in(Group.NETWORK, "DNS names",
-				"Comma-separated names that applications connect to, such as db.example.org. Certificates "
-						+ "cover these names and all addresses.")
+				"Comma-separated names to add to the certificates, such as db.example.org.")
 		.described("DNS names that applications connect to. The certificates cover these names.", List.of("db.example.org"))
 		.askedIf((settings, roles) -> settings.value(Transport.CHOICE) == Transport.TLS)
 		.readBy(InventoryReader::readDistinct);
@@ -168,8 +167,7 @@ public final class InventoryFields {
 			FieldType.list(Library::parse, Library.VALID, Library.EXAMPLE, "The libraries", "libraries", 0, 16),
 			List.of())
 		.in(Group.MAIN, "Preloaded libraries",
-				"For example, timescaledb, pg_cron, pgaudit or pg_stat_statements. For other libraries, enter"
-						+ " library=package.")
+				"For example, timescaledb, pg_cron, pgaudit or pg_stat_statements (enter others as library=package).")
 		.described("Libraries to preload if you answered extensions=preloaded, each written as library or "
 				+ "library=package", List.of("pg_cron"))
 		.askedIf((settings, roles) -> settings.value(PostgresSettings.PRELOAD))

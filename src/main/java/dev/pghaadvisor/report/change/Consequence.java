@@ -45,7 +45,7 @@ public record Consequence(String asked, String effect, List<String> parts, List<
 		List<String> parts = new ArrayList<>();
 		List<String> details = new ArrayList<>();
 		String effect = (now.plan() == null) ? blocked(thenView, nowView, details) : (then.plan() == null)
-				? "made a design possible again: the " + nowView.design() + " one, " + now.summary().hosts() + " hosts."
+				? "made the " + nowView.design() + " design possible, with " + now.summary().hosts() + " hosts."
 				: planned(then, thenView, now, nowView, parts, details);
 		return new Consequence(asked(then.advice().answers(), now.advice().answers()), effect, parts, details,
 				FileChange.between(then, now));

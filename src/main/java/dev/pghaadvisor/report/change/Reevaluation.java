@@ -103,7 +103,7 @@ public record Reevaluation(List<String> notes, List<Difference> differences) {
 			byte[] before = then.get(path);
 			byte[] after = now.get(path);
 			if (!Arrays.equals(before, after)) {
-				differences.add(new Difference("File " + path, (before != null) ? "there" : Difference.ABSENT,
+				differences.add(new Difference("File " + path, (before != null) ? "present" : Difference.ABSENT,
 						(after == null) ? Difference.ABSENT : (before != null) ? "different content" : "new"));
 			}
 		}

@@ -97,7 +97,7 @@ class LandingPagesTests {
 					"value=\"192.0.2.77/24\"", "value=\"198.51.100.0/24, 203.0.113.0/24\"",
 					">billing billing=owner\nanalyst app=read 192.0.2.0/25</textarea>")
 			.containsPattern("<details class=\"more make\" open=\"open\">\\s*<summary><h2>Your hosts")
-			.doesNotContain("can’t be used");
+			.doesNotContain("is invalid", "are invalid");
 	}
 
 	@ParameterizedTest
@@ -125,7 +125,7 @@ class LandingPagesTests {
 				inventory: {vip: 10.0.0.1, cluster: "<b>x", hosts: [{name: "pg1\\n bind *:1", address: 1}]}
 				""".getBytes())).hasStatusOk()
 			.bodyText()
-			.contains("huge", "colour", "aria-invalid=\"true\"", "can’t be used")
+			.contains("huge", "colour", "aria-invalid=\"true\"", " invalid<")
 			.doesNotContain("<b>x");
 	}
 
@@ -135,7 +135,7 @@ class LandingPagesTests {
 		assertThat(load(file.getBytes(StandardCharsets.UTF_8))).hasStatusOk()
 			.bodyText()
 			.contains("The field &quot;clusterr&quot; doesn&#39;t exist")
-			.doesNotContain("can’t be used", "&quot;vip&quot;", "&quot;probeThreshold&quot;");
+			.doesNotContain("is invalid", "are invalid", "&quot;vip&quot;", "&quot;probeThreshold&quot;");
 	}
 
 	private MvcTestResult load(byte[] file) {

@@ -46,7 +46,7 @@ class FullStoreTests {
 			.contains("This report can’t be stored", "name=\"cluster\" value=\"orders\"",
 					"name=\"purpose\" value=\"billing\"", "value=\"example\" checked=\"checked\"",
 					"<details class=\"more make\" open=\"open\">")
-			.doesNotContain("can’t be used");
+			.doesNotContain("is invalid", "are invalid");
 		assertThat(form("de")).hasStatus(507)
 			.bodyText()
 			.contains("Dieser Bericht kann nicht gespeichert werden", "Limit an Berichten erreicht",

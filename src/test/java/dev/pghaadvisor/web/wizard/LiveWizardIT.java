@@ -254,7 +254,7 @@ class LiveWizardIT extends BrowserTest {
 		assertThat(changed(page)).containsText("ruled every design out");
 		assertThat(page.locator("#result")).containsText("Add a third host");
 		answer(page, "hosts-three");
-		assertThat(changed(page)).containsText("made a design possible again: the simple one, 3 hosts.");
+		assertThat(changed(page)).containsText("made the simple design possible, with 3 hosts.");
 	}
 
 	@Test

@@ -114,7 +114,7 @@ class WizardPagesTests {
 		MvcTestResult result = this.mvc.get().uri("/advice?assume-crash={typed}&assume-mistake=3", typed).exchange();
 		assertThat(result).hasStatus(400);
 		assertThat(result).bodyText()
-			.contains("One number can’t be used", "href=\"#assume-crash\"", "id=\"assume-crash-error\"",
+			.contains("One number is invalid", "href=\"#assume-crash\"", "id=\"assume-crash-error\"",
 					"a number from 0 to 366", "value=\"3\"", "<title>Error: ")
 			.doesNotContain("<script>");
 	}

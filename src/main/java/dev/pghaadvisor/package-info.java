@@ -1,4 +1,6 @@
-/** Recommends a PostgreSQL high-availability design and generates its files. */
+/**
+ * Recommends a PostgreSQL high-availability design and generates the config files for it.
+ */
 @NullMarked
 package dev.pghaadvisor;
 

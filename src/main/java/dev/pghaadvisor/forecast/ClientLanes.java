@@ -10,8 +10,9 @@ import dev.pghaadvisor.forecast.evidence.Evidence;
 import dev.pghaadvisor.rules.Design;
 
 /**
- * Draws the expected outage for each kind of client, as {@link ClientView} describes it.
- * Assumes client timeouts of a few seconds. Clients without timeouts hang longer.
+ * Builds the expected outage timeline for each kind of client, matching the descriptions
+ * in {@link ClientView}. Assumes client timeouts of a few seconds. Clients without
+ * timeouts hang longer.
  */
 final class ClientLanes {
 

@@ -93,7 +93,7 @@ final class ClientView {
 					+ ((etcdApi == EtcdApi.V3)
 							? " In rare cases, Patroni 4.0.7 restarts PostgreSQL on the leader, which looks like a crash."
 							: "")
-					+ (full ? " Readers on that host hang for about 5 s, until health checks exclude it." : "");
+					+ (full ? " Reads on the paused host hang for about 5 s, until health checks exclude it." : "");
 			case SLOW_READER -> "The slow client receives all its data. Other clients notice nothing.";
 			case REPLICA_REBUILD ->
 				(synchronous ? "Commits might hang for a few seconds at the start, but they don't fail. "
@@ -128,7 +128,7 @@ final class ClientView {
 		String fenced = " Then the old leader is read-only (25006) for up to 2 s, and sessions close.";
 		return synchronous
 				? "Commits hang on the old leader and are never acknowledged." + fenced
-						+ " No committed transaction is lost, unless a client cancelled its wait for the standby."
+						+ " No committed transaction is lost, unless a client cancelled while waiting for the standby."
 				: "Writes still succeed for a while, but they are lost afterwards." + fenced;
 	}
 

@@ -29,10 +29,11 @@ record EntryPointOutages(FailoverSteps steps, Synchronous synchronous) {
 		return bounded(new Span(0, 0.1, 3).then(notEvenThen),
 				"systemd restarts Patroni immediately, and Patroni responds again within about 2 s. "
 						+ "PostgreSQL keeps running."
-						+ ((this.steps.entry() == ClientAccess.KEEPALIVED) ? " keepalived waits %s s for Patroni."
+						+ ((this.steps.entry() == ClientAccess.KEEPALIVED) ? " Keepalived waits %s s for Patroni."
 							.formatted(seconds(this.steps.keepalived().patience() * this.steps.keepalived().interval()))
 								: "")
-						+ " If the restart takes longer, clients can't connect until Patroni is back. Then they can reconnect "
+						+ " If the restart takes longer, clients can't connect until Patroni is back. Clients can then "
+								+ "reconnect "
 						+ routingWords() + ".");
 	}
 

@@ -10,7 +10,7 @@ public enum Event {
 
 	LEADER_LOST("leader-lost", Scenario.LEADER_POWEROFF, 2,
 			"Estimate: the leader's host fails or restarts unexpectedly every six months."),
-	CRASH("crash", Scenario.POSTGRES_CRASH, 2, "Estimate: PostgreSQL runs out of memory or an extension crashes every six months."),
+	CRASH("crash", Scenario.POSTGRES_CRASH, 2, "Estimate: every six months, PostgreSQL runs out of memory or an extension crashes."),
 	SWITCHOVER("switchover", Scenario.SWITCHOVER, 12,
 			"Estimate: you restart the leader once a month for updates. PostgreSQL alone has a minor "
 					+ "release every quarter (see its roadmap)."),
@@ -32,8 +32,8 @@ public enum Event {
 					+ "repair immediately.");
 
 	/** Note for events that can happen outside office hours. */
-	private static final String WAIT = "Add the time until someone responds. The wait averages 15 hours with office-hours support, "
-			+ "or three days if no one maintains the database.";
+	private static final String WAIT = "Staff response time extends the outage. The wait averages 15 hours with office-hours "
+			+ "support, or three days if no one maintains the database.";
 
 	private final String id;
 

@@ -66,8 +66,8 @@ record FailoverSteps(PatroniTimers patroni, KeepalivedTimers keepalived, @Nullab
 	}
 
 	/**
-	 * Key expiry if the etcd and PostgreSQL leaders share a host, for comparison with lab
-	 * runs.
+	 * The time until the key expires when the etcd and PostgreSQL leaders share a host.
+	 * Used for comparison with lab runs.
 	 */
 	Span keyExpiryWithEtcdLeader() {
 		double least = this.patroni.ttl() + 1.5;

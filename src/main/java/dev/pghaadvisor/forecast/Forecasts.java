@@ -30,8 +30,8 @@ public final class Forecasts {
 	static final double POOL_WAIT = 5;
 
 	/**
-	 * Extra seconds that a pool might need after the entry point is back. The attempt
-	 * after the longest wait can still time out.
+	 * Extra seconds that a pool might need after the entry point is back. The total
+	 * includes one connect timeout, because the pool's next attempt can still time out.
 	 */
 	public static final double POOL_BACK_OFF = POOL_WAIT + FailoverSteps.CONNECT_TIMEOUT;
 

@@ -199,11 +199,11 @@ record Outages(FailoverSteps steps, Synchronous synchronous, boolean failsafe, S
 		Span boot = new Span(1, 2, 4);
 		Span start = new Span(1.5, 2.5, 4.4);
 		return bounded(boot.then(start).then(this.steps.noticed()).then(this.steps.arrivalAfterAbsence()),
-				("The forecast assumes that hosts boot within 1 to 4 s, as containers do. If your hosts take "
-						+ "longer to boot, add the difference. Electing an etcd leader and starting PostgreSQL then "
-						+ "take a total of 1.5–4.4 s. Patroni tries to reach etcd every 5 s. Within loop_wait = %d s, "
-						+ "the old leader sees that it still owns the leader key and resumes its role. If the old "
-						+ "leader's host stays down, a normal failover follows.")
+				("The forecast assumes that hosts boot in 1–4 s, as containers do. If your hosts take longer "
+						+ "to boot, add the difference. It then takes 1.5–4.4 s to elect an etcd leader and start "
+						+ "PostgreSQL. Patroni tries to reach etcd every 5 s. Within loop_wait = %d s, the old leader "
+						+ "sees that it still owns the leader key and resumes its role. If the old leader's host stays "
+						+ "down, a normal failover follows.")
 							.formatted(this.steps.patroni().loopWait()));
 	}
 
@@ -248,7 +248,7 @@ record Outages(FailoverSteps steps, Synchronous synchronous, boolean failsafe, S
 		if (!this.shape.footprint().survivesTwo()) {
 			return new Outage(back, true,
 					("etcd loses quorum, so the cluster has no leader until one of the two failed hosts is back. "
-							+ "Writes resume %s to %s s later, assuming that hosts boot within 1 to 4 s.")
+							+ "Writes resume %s to %s s later, assuming that hosts boot in 1–4 s.")
 						.formatted(seconds(back.best()), seconds(back.worst())));
 		}
 		if (this.shape.candidates() == 2) {
@@ -259,7 +259,7 @@ record Outages(FailoverSteps steps, Synchronous synchronous, boolean failsafe, S
 			return new Outage(back, true,
 					("etcd keeps its quorum, but the remaining standbys haven't acknowledged every commit. No "
 							+ "standby is promoted until one of the two failed hosts is back. Writes resume %s to %s s "
-							+ "later, assuming that hosts boot within 1 to 4 s.")
+							+ "later, assuming that hosts boot in 1–4 s.")
 						.formatted(seconds(back.best()), seconds(back.worst())));
 		}
 		return hostLost(this.synchronous.on() ? " Two standbys acknowledge every commit, so the surviving standby can take over."
@@ -295,7 +295,7 @@ record Outages(FailoverSteps steps, Synchronous synchronous, boolean failsafe, S
 		Span back = startedTogether();
 		return new Outage(back, true,
 				("The outage lasts until power is restored. Writes resume %s to %s s later, assuming that "
-						+ "hosts boot within 1 to 4 s. The last host to own the leader key becomes the leader again.")
+						+ "hosts boot in 1–4 s. The last host to own the leader key becomes the leader again.")
 					.formatted(seconds(back.best()), seconds(back.worst())));
 	}
 

@@ -31,8 +31,8 @@ enum Team implements Named {
 
 	/**
 	 * The average number of hours until the office opens, assuming five 8-hour working
-	 * days. A week has four 16-hour nights and a 64-hour weekend. Within each period, the
-	 * average wait is half its length.
+	 * days. A week has four 16-hour nights and a 64-hour weekend. For a failure during a
+	 * night or weekend, the average wait is half of that period.
 	 */
 	private static double untilTheOfficeOpens() {
 		double week = 7 * 24;

@@ -53,7 +53,7 @@ public record Reads(int oldest, int peak, String because, boolean fallBack) {
 		return (long) this.oldest * this.peak + "MB";
 	}
 
-	/** Reason for the limit. */
+	/** Explains how the lag limit was chosen. */
 	public String limitBecause() {
 		return "The limit equals %d s of WAL at %d MB/s. %s".formatted(this.oldest, this.peak, this.because);
 	}

@@ -242,7 +242,8 @@ public record Evidence(String platform, String design, String footprint, String 
 	 * simultaneously
 	 * @param twoWritableLeadersSeconds the time during which two servers accepted writes
 	 * @param rejoinedSeconds the time from the repair until every member had rejoined
-	 * @param errors error counts by SQLSTATE, with {@code none} for errors without one
+	 * @param errors error counts by SQLSTATE, with {@code none} for errors that have no
+	 * SQLSTATE
 	 * @param stallSeconds the longest stall on the lab machine
 	 * @param broken failed checks, one sentence each
 	 * @param saw the client's {@link Lane}, starting 2 s before the fault, or empty in

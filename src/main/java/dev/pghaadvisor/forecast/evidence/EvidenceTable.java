@@ -40,9 +40,9 @@ public record EvidenceTable(String name, String title, List<Fact> facts, List<Ro
 			new Fact("Longest hang", "The longest wait for a response."),
 			new Fact("Lost transactions", "Total committed transactions lost across all runs."),
 			new Fact("VIP holders",
-					"The highest number of hosts that had the VIP simultaneously. A second holder is harmless "
-							+ "while the first is isolated, paused or not running Keepalived. A second VIP holder is always"
-							+ " harmless in the full design, because HAProxy forwards to the leader from either host."),
+					"The highest number of hosts that had the VIP simultaneously. A duplicate VIP is harmless "
+							+ "while the original host is isolated, paused or not running Keepalived. A duplicate VIP is "
+							+ "always harmless in the full design, because HAProxy forwards to the leader from either host."),
 			new Fact("Two writable leaders", "Time during which two servers accepted writes through the entry point."),
 			new Fact("All members back", "The longest time from the repair until every member was healthy again."));
 

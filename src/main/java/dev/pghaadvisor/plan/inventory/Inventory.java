@@ -148,12 +148,12 @@ public record Inventory(Map<InventoryField<?>, Object> values) {
 		return get(InventoryFields.DATABASE_CORES);
 	}
 
-	/** Disk space for WAL on each database host in GiB. */
+	/** Disk space for WAL on each database host, in GiB. */
 	public int walDiskGb() {
 		return get(InventoryFields.WAL_DISK_GB);
 	}
 
-	/** Bandwidth between the database hosts in Mbit/s. */
+	/** Bandwidth between the database hosts, in Mbit/s. */
 	public int databaseLinkMbit() {
 		return get(InventoryFields.DATABASE_LINK_MBIT);
 	}

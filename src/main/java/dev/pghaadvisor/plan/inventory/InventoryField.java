@@ -115,7 +115,10 @@ public final class InventoryField<T> {
 		return this;
 	}
 
-	/** Derives the value from other fields if it is left empty. */
+	/**
+	 * Marks the field as derived: if you leave it empty, its value comes from other
+	 * fields.
+	 */
 	InventoryField<T> derived() {
 		this.derived = true;
 		return this;

@@ -53,7 +53,7 @@ public final class InventoryFields {
 		.in(Group.CLUSTER, "Cluster name", "Also used as Patroni's scope and the bundle's folder name.");
 
 	public static final InventoryField<Vip> VIP = ofCluster("vip", FieldType.text(Vip::parse, Vip.VALID), EXAMPLE_VIP)
-		.in(Group.MAIN, "Virtual IP", "An unused address in the hosts' subnet, with the prefix unless it's /24.")
+		.in(Group.MAIN, "Virtual IP", "An unused address in the hosts' subnet (the prefix defaults to /24).")
 		.askedIf(KEEPALIVED)
 		.readBy(InventoryReader::readVip);
 

@@ -98,7 +98,7 @@
   when: { hosts: [two], etcd: [none] }
   then:
     block:
-      message: Two hosts can't elect a new leader when one of them fails.
+      message: A two-host cluster can't elect a new leader after one host fails.
       change: Add a third host for automatic failover. A small host that only runs etcd is enough.
   because: etcd needs a majority, so a two-member cluster needs both members. If either host fails, etcd loses quorum and Patroni can't elect a leader.
   sources: [etcd-faq]

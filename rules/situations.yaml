@@ -2,7 +2,7 @@
 # and serve as their test cases.
 # Where a rule and an expectation disagreed, a comment starting with "Judged" explains which one changed and
 # why.
-# --- small, and not urgent ---
+# --- small and not urgent ---
 - id: monitoring
   title: Zabbix and its database
   told: Agents resend data after an outage, and we check on the database during office hours.
@@ -50,7 +50,7 @@
   answers: { host-failures: two, hosts: two-and-witness }
   expected: { blocked: two-failures-need-more-hosts }
   because: Losing two machines means losing two of three etcd members, and possibly both copies of the data.
-# --- a department depends on it ---
+# --- departmental applications ---
 - id: nothing-answered
   title: No answers at all
   told: It's a departmental application, and no one has thought about the requirements yet.
@@ -60,18 +60,18 @@
   because: Nothing here calls for HAProxy or more than three hosts. Five more machines would only save a second per failover.
 - id: department-grows
   title: A departmental application that will read from replicas
-  told: Our contract says 99.95%, and reports should run on replicas next year.
+  told: Our contract guarantees 99.95% uptime, and we plan to run reports on replicas next year.
   answers: { availability: "99.95", read-scaling: planned }
   expected: { footprint: full-3, entry: keepalived }
   says: [replica-reads-lag]
   because: This is the article's argument about growth. With HAProxy in place, a read endpoint is just one more port. Nothing calls for dedicated hosts.
 - id: ministry-four-hosts
   title: A public register with four hosts
-  told: We have four virtual machines and have promised 99.95%.
+  told: We have four virtual machines and have promised 99.95% uptime.
   answers: { availability: "99.95", hosts: three, failure-domains: shared }
   expected: { footprint: full-3, entry: keepalived }
   says: [shared-hardware-is-one-failure, availability-not-met, full-3-shares-its-fate]
-  because: An SLA like this calls for HAProxy. Shared hardware is the greater risk, and it keeps a cluster of any size from meeting the SLA.
+  because: An SLA like this calls for HAProxy. Shared hardware is the bigger risk, because no cluster on shared hardware can meet this SLA.
   # Judged: The expectation changed. We first expected the simple design, but an SLA matters just as much on
   # shared hardware.
 - id: contract-with-a-database-team
@@ -88,7 +88,7 @@
   says: [clients-have-to-retry, synchronous-commits-wait]
   because: HAProxy closes sessions to a failed leader immediately. But the report must first point out that no design preserves open transactions during a failover.
 - id: live-dashboards
-  title: Dashboards with data that is seconds old
+  title: Dashboards with near-real-time data
   told: We have three hosts. Dashboards read from replicas and can't be more than a few seconds behind.
   answers: { read-scaling: now, read-age: seconds, hosts: three, work: mixed }
   expected: { footprint: full-3, entry: keepalived }
@@ -103,11 +103,11 @@
   because: PgBouncer runs alongside PostgreSQL, so the virtual IP serves both.
 - id: erp-on-a-san
   title: An ERP system with 800 connections on a SAN
-  told: We have three hosts whose disks are on one storage array. The system brings in our revenue, and we've promised 99.95%.
+  told: We have three hosts whose disks are on one storage array. Our revenue depends on the system, and we've promised 99.95% uptime.
   answers: { criticality: revenue, availability: "99.95", connections: over-500, storage: san, hosts: three, failure-domains: shared }
   expected: { footprint: full-3, entry: keepalived }
   says: [etcd-shares-slow-disks-of-the-full-design, many-connections-by-hand, shared-hardware-is-one-failure, availability-not-met]
-  because: The system earns revenue, so HAProxy is worth running. The biggest problems will be etcd's disk and the memory for 800 processes. Three hosts that share one storage array can't deliver 99.95%.
+  because: The system generates revenue, so HAProxy is worth running. The biggest problems will be etcd's disk and the memory for 800 processes. Three hosts that share one storage array can't deliver 99.95%.
 # --- workloads ---
 - id: warehouse-on-disks
   title: A 5 TB data warehouse on hard disks
@@ -118,7 +118,7 @@
   because: Three hosts are enough. Rebuilding a failed replica takes most of a day, and operators need to know that beforehand.
 - id: analytics-on-replicas
   title: Analysts who read from replicas
-  told: Reports run on replicas for an hour and can use data that is minutes old.
+  told: Reports run on replicas for an hour and can use data that is a few minutes old.
   answers: { workload: large, work: analytics, read-scaling: now, read-age: minutes, rto: minutes, connections: under-100 }
   expected: { footprint: full-3, entry: keepalived }
   says: [feedback-lets-the-leader-grow, replica-reads-lag, rebuild-takes-hours]
@@ -138,11 +138,11 @@
   answers: { criticality: internal, workload: large, write-load: heavy, failover-errors: tolerated, rto: minutes, rpo: minutes, storage: nvme, hosts: three }
   expected: { footprint: simple-3, entry: keepalived }
   says: [etcd-beside-heavy-writes, rebuild-takes-hours]
-  because: There's no spare host for etcd, so it needs a dedicated disk.
+  because: Without a spare host, etcd needs a dedicated disk.
 # --- revenue-critical systems ---
 - id: saas
-  title: A revenue-earning service with read replicas
-  told: We've promised 99.95%, and web pages read from replicas from day one. We run Debian in our own racks.
+  title: A revenue-generating service with read replicas
+  told: We've promised 99.95% uptime, and the website needs read replicas from day one. We run Debian in our own racks.
   answers: { criticality: revenue, availability: "99.95", read-scaling: now, failure-domains: separate }
   expected: { footprint: full-5, entry: keepalived }
   says: [replica-reads-lag]
@@ -177,7 +177,7 @@
   because: The system is mission-critical and has a strict SLA. Those are the article's other two reasons for running HAProxy with Keepalived.
 - id: shop
   title: An online shop with a database team
-  told: We've promised 99.99%, can't lose an order and must be back online within 30 seconds. Web pages read from replicas.
+  told: We've promised 99.99% uptime, can't lose an order and must be back online within 30 seconds. Our website reads from replicas.
   answers: { criticality: revenue, availability: "99.99", rto: 30s, rpo: zero, read-scaling: now, team: dba-on-call }
   expected: { footprint: full-8, entry: keepalived }
   says: [synchronous-commits-wait, replica-reads-lag]
@@ -191,14 +191,14 @@
   because: etcd moves to the database hosts. The report shows what three more hosts would add.
 - id: shop-on-two
   title: A small online shop on two servers and a witness
-  told: We have two servers and a small third machine, and web pages read from the replica.
+  told: We have two servers and a small third machine, and our website reads from the replica.
   answers: { criticality: revenue, read-scaling: now, read-fallback: leader, hosts: two-and-witness }
   expected: { footprint: full-2w, entry: keepalived }
   says: [one-replica-only, fallback-loads-the-leader]
-  because: Reads need HAProxy, which runs on both servers. There's only one replica to read from.
+  because: Read routing needs HAProxy, which runs on both servers. There's only one replica to read from.
 - id: shop-with-nobody
   title: An online shop that no one maintains
-  told: The shop brings in our revenue and runs on our own three servers. The agency that built it is gone.
+  told: Our revenue comes from an online shop that runs on our own three servers. The agency that built the shop is gone.
   answers: { criticality: revenue, team: none, hosts: three }
   expected: { footprint: simple-3, entry: keepalived }
   says: [nobody-on-duty, updates-wait-for-somebody]
@@ -209,7 +209,7 @@
   answers: { availability: "99.99", team: none }
   expected: { footprint: simple-3, entry: keepalived }
   says: [nobody-on-duty, availability-not-met]
-  because: No design can meet that SLA without people to operate it. Fewer components mean less maintenance.
+  because: No design can meet that SLA without people to operate the cluster. Fewer components mean less maintenance.
 - id: hospital
   title: Hospital records
   told: Our contract says 99.99%, a database team is on call around the clock, and we can't lose any committed data.
@@ -232,7 +232,7 @@
   because: A five-member etcd cluster keeps its quorum when two members fail.
 - id: five-nines
   title: Five nines
-  told: The tender requires 99.999%.
+  told: The tender requires 99.999% uptime.
   answers: { criticality: mission-critical, availability: "99.999", rto: 30s, rpo: zero, team: dba-on-call, failure-domains: separate }
   expected: { footprint: full-8, entry: keepalived }
   says: [five-nines-are-not-one-cluster]
@@ -243,11 +243,11 @@
   answers: { criticality: revenue, availability: "99.99" }
   expected: { footprint: full-8, entry: keepalived }
   says: [availability-not-met]
-  because: The design matches the SLA. But one unattended outage at night breaks the SLA, and the report must say that first.
+  because: The design is the right one for this SLA. But one unattended outage at night breaks the SLA, and the report must say that first.
 # --- clouds ---
 - id: saas-on-aws
   title: A service in three AWS zones
-  told: Our drivers accept a list of hosts. We have one machine in each zone, and the service brings in our revenue.
+  told: Our drivers accept a list of hosts. We have one machine in each zone, and our revenue depends on the service.
   answers: { criticality: revenue, network: aws, sites: three, drivers: multi-host }
   expected: { footprint: simple-3, entry: multi-host }
   says: [managed-service-in-clouds, hosts-spread-over-sites]
@@ -272,10 +272,10 @@
   answers: { network: azure, hosts: three, rpo: zero }
   expected: { footprint: simple-3, entry: cloud-lb }
   says: [cloud-balancer-is-not-proven, synchronous-commits-wait]
-  because: The load balancer sends connections straight to PostgreSQL, and synchronous replication protects the commits.
+  because: The load balancer sends connections straight to PostgreSQL, and synchronous replication protects committed transactions.
 - id: azure-readers
   title: Azure with one endpoint for reads
-  told: Web pages read from replicas behind the internal load balancer.
+  told: Our website reads from replicas behind the internal load balancer.
   answers: { network: azure, read-scaling: now, drivers: single-host }
   expected: { footprint: full-3, entry: cloud-lb }
   says: [cloud-balancer-is-not-proven, replica-reads-lag]
@@ -289,7 +289,7 @@
   because: Google's load balancer replaces HAProxy, but it doesn't separate etcd from PostgreSQL. Separating the two requires three small etcd hosts.
 - id: two-losses-and-drivers
   title: Surviving two database host failures with multi-host drivers
-  told: Two hosts can be down at once, one in maintenance and one broken. All our drivers accept a list of hosts.
+  told: One host could fail while another is down for maintenance. All our drivers accept a list of hosts.
   answers: { criticality: revenue, host-failures: two, drivers: multi-host, team: dba-on-call }
   expected: { footprint: simple-6, entry: multi-host }
   says: [unknown-hardware-may-be-shared]
@@ -300,7 +300,7 @@
   answers: { network: azure, team: none, criticality: business }
   expected: { footprint: simple-3, entry: cloud-lb }
   says: [managed-service-first, nobody-on-duty]
-  because: This team should use a managed service. If they build their own cluster anyway, it should have as few components as possible.
+  because: This team should use a managed service. If the team builds a cluster anyway, that cluster should have as few components as possible.
 - id: gcp-pooling
   title: Google Cloud with a pooler
   told: Our cloud functions open thousands of short-lived connections.
@@ -363,7 +363,7 @@
   because: Each site has one host, and a standby at another site confirms each commit. The cluster survives the failure of any one site.
 - id: reads-over-three-sites
   title: Three sites with read replicas and one endpoint
-  told: We have one network across three zones, and web pages read from replicas.
+  told: We have one network across three zones, and our website reads from replicas.
   answers: { criticality: revenue, sites: three, read-scaling: now, rpo: zero }
   expected: { footprint: full-3, entry: keepalived }
   says: [hosts-spread-over-sites, replica-reads-lag]
@@ -436,7 +436,7 @@
   because: A virtual IP would depend on one site. With HAProxy on every host, clients can reach the leader through any host.
 - id: existing-balancer
   title: A pair of F5s that the network team runs
-  told: All our services are behind the F5s. The database earns revenue and has read replicas.
+  told: All our services are behind F5 load balancers. Our revenue depends on the database, and we use read replicas.
   answers: { criticality: revenue, read-scaling: now, load-balancer: existing }
   expected: { footprint: simple-3, entry: external-lb }
   says: [balancer-is-not-proven]
@@ -462,7 +462,7 @@
   answers: { criticality: revenue, rpo: zero, without-standby: stop, hosts: three }
   expected: { footprint: full-3, entry: keepalived, synchronous-strict: "on" }
   says: [commits-wait-without-a-standby]
-  because: This is what Patroni's strict synchronous mode is for. With two standbys, writes continue if one of them fails.
+  because: Patroni's strict synchronous mode is designed for this case. With two standbys, writes continue if one of them fails.
 - id: ledger-on-two
   title: The same ledger on two servers and a witness
   told: We only have two servers for the data.
@@ -472,7 +472,7 @@
   because: Writes stop whenever either server is down, and the report must say that first.
 - id: month-end-reports
   title: Reports that run for hours
-  told: Accounting's reports must not be cancelled or slow down the application.
+  told: The accounting team's reports must run to completion without slowing down the application.
   answers: { work: mixed, reporting: replica, hosts: three }
   expected: { footprint: simple-3, entry: keepalived, reporting-replica: "on" }
   says: [reports-get-a-replica]

@@ -8,7 +8,7 @@
 - id: provider-balancer-is-not-proven
   when: { network: [other-cloud], drivers: [single-host, unknown] }
   then: { warn: { message: "Not tested: your provider's load balancer.", change: "At Hetzner, attach the load balancer to the private network, disable its public interface and use private IPs for the targets. If your provider has no HTTP health checks, list all hosts in your connection strings." } }
-  because: At Hetzner and similar providers, you can only move an IP address through the provider's API. Their load balancers can query Patroni's health checks instead, but we haven't been able to test any of them.
+  because: At Hetzner and similar providers, you can only move an IP address through the provider's API. Their load balancers can query Patroni's health check endpoints instead, but we haven't been able to test any of them.
   sources: [hetzner-balancer]
 - id: balancer-is-not-proven
   when: { network: [same-l2, routed, openstack], load-balancer: [existing], drivers: [single-host, unknown] }
@@ -62,7 +62,7 @@
   sources: [etcd-faq, judgement]
 - id: etcd-beside-heavy-writes
   when: { design: [simple], hosts: [two-and-witness, three, five], write-load: [heavy] }
-  then: { warn: { message: "etcd shares its disks with a write-heavy database.", change: "Give etcd its own disk on each host (mounted at /var/lib/etcd), or move it to three small hosts." } }
+  then: { warn: { message: "etcd shares its disks with a write-heavy database.", change: "Give etcd its own disk on each host (mounted at /var/lib/etcd), or move etcd to three small hosts." } }
   because: If etcd has to wait behind heavy WAL writes, a healthy leader can lose its lock.
   sources: [etcd-hardware]
 - id: etcd-beside-heavy-writes-of-the-full-design
@@ -92,8 +92,8 @@
   sources: [patroni-multi-dc]
 - id: hosts-spread-over-sites
   when: { sites: [three] }
-  then: { warn: { message: "The sites must be less than 10 ms apart.", change: "Place the hosts as shown in the report's table. If the round trip takes longer, answer “Far apart” for the sites." } }
-  because: You can lose any site as long as the others have the etcd majority and a copy of the data. The bundle can't check which site a host is in.
+  then: { warn: { message: "The sites must be less than 10 ms apart.", change: "Place the hosts as shown in the report's table. If the round trip takes longer, answer “Far apart” when asked about your sites." } }
+  because: You can lose any site as long as the others have an etcd majority and a copy of the data. The bundle can't check which site a host is in.
   sources: [patroni-multi-dc, etcd-faq]
 - id: zero-loss-ends-at-the-region
   when: { sites: [distant], rpo: [zero] }
@@ -123,7 +123,7 @@
 - id: shared-hardware-is-one-failure
   when: { failure-domains: [shared] }
   then: { suggest: { message: "Your hosts share hardware, so they can fail together.", change: "Spread the hosts across hypervisors, racks and storage, and keep them apart with anti-affinity rules." } }
-  because: Three virtual machines on one hypervisor are one failure domain. If that hypervisor fails, you lose the quorum and every copy of the data. Neither design survives that.
+  because: Three virtual machines on one hypervisor are one failure domain. If that hypervisor fails, you lose the quorum and every copy of the data. Neither design survives such a failure.
   sources: [judgement]
 - id: unknown-hardware-may-be-shared
   when: { failure-domains: [unknown] }
@@ -143,12 +143,12 @@
 - id: synchronous-commits-wait
   when: { rpo: [zero], host-failures: [one] }
   then: { warn: { message: "Every commit waits for a standby." } }
-  because: Each commit needs an extra round trip and a disk flush on the standby. If the standby fails, commits wait until PostgreSQL drops it (wal_sender_timeout). At the latest, Patroni chooses another standby one loop after the failed standby's key expires (ttl).
+  because: Each commit needs an extra round trip and a disk flush on the standby. If the standby fails, commits wait until PostgreSQL drops it (wal_sender_timeout). Patroni chooses another standby no later than one loop after the failed standby's key expires (ttl).
   sources: [patroni-replication]
 - id: without-a-standby-one-copy
   when: { rpo: [zero], without-standby: [continue] }
   then: { warn: { message: "If no standby is available, writes continue with a single copy.", change: "Monitor whether there is a synchronous standby (verify.yml checks this). If you'd rather stop writes when no standby is available, answer “Stop writing”." } }
-  because: If the leader then fails, no standby is promoted automatically. If the leader's disk is lost, so are the unreplicated writes. The same risk exists for a few seconds after each failover, until Patroni's next loop chooses a standby. A commit can also be missing on the standby if the client cancels the wait (query timeout, Ctrl-C) or synchronous_commit is off or local.
+  because: If the leader then fails, no standby is promoted automatically. If the leader's disk is lost, so are the unreplicated writes. The same risk exists for a few seconds after each failover, until Patroni's next loop chooses a standby. A commit can also be missing on the standby if the client cancels the wait (query timeout, Ctrl-C). Setting synchronous_commit to off or local carries the same risk.
   sources: [patroni-replication]
 - id: strict-mode-needs-zero-loss
   when: { rpo: [seconds, minutes], without-standby: [stop] }
@@ -162,7 +162,7 @@
   sources: [patroni-replication]
 - id: two-synchronous-standbys-wait-for-the-slower
   when: { rpo: [zero], host-failures: [two] }
-  then: { warn: { message: "Every commit waits for the slower of two standbys.", change: "If you only need to survive one failed database host at a time, one synchronous standby is enough." } }
+  then: { warn: { message: "Every commit waits for the slower of two standbys.", change: "If you only need to survive one database host failure at a time, one synchronous standby is enough." } }
   because: Both standbys must confirm each commit, so the slower one determines the latency. If either standby fails, commits are briefly delayed. While only one standby is available, commits wait for just that standby.
   sources: [patroni-replication]
 - id: short-rto-on-slow-storage
@@ -192,7 +192,7 @@
   sources: [judgement]
 - id: etcd-on-slow-disks
   when: { design: [simple], hosts: [two-and-witness, three, five], storage: [hdd, san] }
-  then: { warn: { message: "etcd shares slow storage with PostgreSQL.", change: "Give etcd its own disk, or move it to three small hosts." } }
+  then: { warn: { message: "etcd shares slow storage with PostgreSQL.", change: "Give etcd its own disk, or move etcd to three small hosts." } }
   because: If etcd has to wait for PostgreSQL's flushes, a healthy leader can lose its lock.
   sources: [etcd-hardware]
 - id: etcd-shares-slow-disks-of-the-full-design
@@ -202,8 +202,8 @@
   sources: [etcd-hardware]
 - id: full-3-shares-its-fate
   when: { design: [full], hosts: [three], sites: [one, two, distant], network: [same-l2, aws, azure, gcp, other-cloud, openstack] }
-  then: { warn: { message: "Two more small hosts for HAProxy would separate the layers.", change: "If you can add them, choose “Five” for the number of hosts." } }
-  because: On three hosts, HAProxy runs alongside PostgreSQL and etcd, so one failed host weakens all three layers.
+  then: { warn: { message: "With two more small hosts, HAProxy could run separately from the database.", change: "If you can add them, choose “Five” for the number of hosts." } }
+  because: On three hosts, HAProxy runs alongside PostgreSQL and etcd, so one failed host affects all three layers.
   sources: [article, judgement]
 - id: full-2w-shares-its-fate
   when: { design: [full], hosts: [two-and-witness] }
@@ -212,7 +212,7 @@
   sources: [judgement]
 - id: planned-reads-have-no-way-yet
   when: { design: [simple], read-scaling: [planned], network: [same-l2, openstack, azure], load-balancer: [none, unknown], drivers: [single-host, unknown] }
-  then: { warn: { message: "This design can't send reads to replicas.", change: "Answer “Now” if you'll need read replicas, or make sure that your drivers accept a host list by then." } }
+  then: { warn: { message: "This design can't send reads to replicas.", change: "If you'll need read replicas later, either answer “Now” or plan to use drivers that accept a host list." } }
   because: The entry point always routes to the leader. You can add a proxy to a running cluster by hand, but the playbooks can't do that for you.
   sources: [libpq, judgement]
 - id: haproxy-can-wait-for-sla
@@ -232,18 +232,18 @@
   sources: [patroni-replication]
 - id: replica-reads-can-end
   when: { read-scaling: [planned, now] }
-  then: { warn: { message: "A replica cancels queries that delay replay for too long.", change: "Make your application retry cancelled queries (SQLSTATE 40001), and choose a reporting replica for reports that take hours." } }
+  then: { warn: { message: "A replica cancels queries that delay replay for too long.", change: "Make your application retry cancelled queries (SQLSTATE 40001). Choose a reporting replica for reports that take hours." } }
   because: A replica must replay the leader's changes, so it waits no longer than max_standby_streaming_delay for conflicting queries. If you use health checks, a replica that lags too far behind receives no new sessions. Existing sessions keep reading stale data until they disconnect.
   sources: [postgresql-hot-standby, patroni-rest-api]
 - id: reports-need-older-reads
   when: { work: [mixed, analytics], read-scaling: [planned, now], read-age: [seconds] }
-  then: { warn: { message: "Reports that run for minutes will be cancelled, because you want replicas within seconds of the leader.", change: "Let replicas lag by minutes, or choose a reporting replica." } }
+  then: { warn: { message: "Reports that run for minutes will be cancelled, because you want replicas to stay within seconds of the leader.", change: "Let replicas lag by minutes, or choose a reporting replica." } }
   because: While a report runs, the leader's vacuum removes rows that the report still needs. The replica only waits for max_standby_streaming_delay, which is 5 s if replicas must stay within seconds of the leader.
   sources: [postgresql-hot-standby, postgresql-standby]
 - id: reports-need-longer-failovers
   when: { work: [mixed, analytics], read-scaling: [planned, now], read-age: [minute], rto: [30s] }
   then: { warn: { message: "Reports that run for minutes will be cancelled, because writes must resume within 30 s.", change: "Let replicas lag by minutes, allow 60 s for a failover, or choose a reporting replica." } }
-  because: While a report runs, the leader's vacuum removes rows that the report still needs. The replica only waits for max_standby_streaming_delay, which is set to 5 s to leave little WAL to replay during a failover.
+  because: While a report runs, the leader's vacuum removes rows that the report still needs. The replica only waits for max_standby_streaming_delay. That delay is set to 5 s so that there's little WAL to replay during a failover.
   sources: [postgresql-hot-standby, postgresql-standby]
 - id: analytics-share-their-memory
   when: { work: [analytics], connections: [100-500, over-500] }
@@ -333,7 +333,7 @@
   sources: [cloudnativepg, zalando-operator]
 - id: strict-mode-needs-three-copies
   when: { rpo: [zero], without-standby: [stop], hosts: [two-and-witness] }
-  then: { suggest: { message: "Strict mode needs a third database host to stay available.", change: "Add a database host, or allow writes without a standby." } }
+  then: { suggest: { message: "In strict mode, the cluster needs a third database host to stay available.", change: "Add a database host, or allow writes without a standby." } }
   because: Writes can stop whenever the leader or its only standby is down.
   sources: [patroni-replication]
 - id: strict-sla-needs-people
@@ -343,7 +343,7 @@
   sources: [judgement]
 - id: one-zone-is-one-failure
   when: { network: [aws, azure, gcp], sites: [one] }
-  then: { suggest: { message: "Put each database host in its own zone.", change: "Then answer “Three” for the sites." } }
+  then: { suggest: { message: "Put each database host in its own zone.", change: "Then answer “Three” for the number of sites." } }
   because: If all hosts are in one zone, a zone outage takes them all down.
   sources: [judgement]
 - id: important-clusters-need-people

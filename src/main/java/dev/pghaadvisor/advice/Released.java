@@ -113,7 +113,7 @@ enum Released {
 			});
 		}
 		catch (IOException ex) {
-			throw new UncheckedIOException("released-designs.yaml cannot be read", ex);
+			throw new UncheckedIOException("Cannot read released-designs.yaml", ex);
 		}
 	}
 

@@ -93,7 +93,7 @@ record Sizing(Advice advice, Map<String, ?> inventory, List<Finding> notices) {
 			.orElse("find no design for these answers");
 		return new Sizing(
 				book.advise(today.answers(), built.size().design(), settings(today, built),
-						"The cluster was built this way, and a running cluster keeps its design."),
+						"The cluster was built this way, and the advisor doesn't change a running cluster's design."),
 				inventory,
 				List.of(notice(RUNNING, "The files keep the " + words(built.size()) + ".",
 						"For a new cluster, the current rules " + advised + ".",

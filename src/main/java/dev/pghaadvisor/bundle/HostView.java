@@ -20,7 +20,7 @@ import dev.pghaadvisor.plan.shape.Role;
 import dev.pghaadvisor.questionnaire.Choice;
 import dev.pghaadvisor.rules.Chosen;
 
-/** The view of a host that templates use. */
+/** A host as the templates see it. */
 public final class HostView {
 
 	private final ClusterPlan plan;

@@ -17,7 +17,7 @@ import dev.pghaadvisor.plan.shape.Role;
 import dev.pghaadvisor.plan.shape.Shape;
 import dev.pghaadvisor.rules.Settings;
 
-/** Additional roles and databases besides the application's role and database. */
+/** Roles and databases other than the application's own. */
 final class Access implements Component {
 
 	@Override

@@ -41,7 +41,7 @@ public record DatabaseRoles(Inventory inventory) {
 		return owners;
 	}
 
-	/** Describes a role's privileges in a phrase. */
+	/** Returns a short description of a role's privileges. */
 	public String rights(DatabaseRole role) {
 		return role.grants().stream().map(DatabaseRoles::inWords).collect(Collectors.joining(", "));
 	}

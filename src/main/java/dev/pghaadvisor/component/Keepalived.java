@@ -86,8 +86,8 @@ final class Keepalived implements Component {
 				new Invariant("adverts-that-vrrp-can-count",
 						"VRRPv3 only supports intervals up to 40.95 s in steps of 0.01 s.", Keepalived::advertInterval),
 				new Invariant("virtual-address-in-the-subnet",
-						"Traffic for the virtual IP is only delivered to the VIP's subnet. A host outside that subnet"
-								+ " can't respond.",
+						"Traffic for the virtual IP is only delivered to the subnet that the IP belongs to. A host "
+								+ "outside that subnet can't respond.",
 						Keepalived::addressInSubnet));
 	}
 

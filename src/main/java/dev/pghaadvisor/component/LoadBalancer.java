@@ -7,7 +7,7 @@ import dev.pghaadvisor.rules.Settings;
 
 /**
  * A load balancer in front of the cluster. This component installs nothing on the hosts.
- * The README has a chapter with the values to enter.
+ * The README lists the settings to enter in the load balancer.
  */
 final class LoadBalancer implements Component {
 

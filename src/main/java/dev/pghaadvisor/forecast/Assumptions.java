@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
  */
 public record Assumptions(Map<Event, Double> perYear, Map<Event, Double> minutes) {
 
-	/** Once a day in a leap year. */
+	/** The maximum number of events per year, which is one a day in a leap year. */
 	public static final int MOST_PER_YEAR = 366;
 
 	/** One week in minutes. */

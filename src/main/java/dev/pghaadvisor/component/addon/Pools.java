@@ -12,8 +12,8 @@ import dev.pghaadvisor.plan.shape.AddOns;
 import dev.pghaadvisor.plan.shape.ClientAccess;
 
 /**
- * PgBouncer's pools, one for each combination of role and database, sized so that their
- * total stays within {@code max_connections}.
+ * PgBouncer's pools, one for each combination of role and database. The pools are sized
+ * so that their total stays within {@code max_connections}.
  *
  * @param plan a plan with a pooler
  */

@@ -10,7 +10,7 @@ import dev.pghaadvisor.plan.settings.PostgresSettings.Setting;
 import dev.pghaadvisor.plan.shape.HostFailures;
 import dev.pghaadvisor.plan.shape.Role;
 
-/** Invariants between PostgreSQL's settings and the rest of the plan. */
+/** Checks that PostgreSQL's settings are consistent with the rest of the plan. */
 final class PostgresInvariants {
 
 	/** PostgreSQL's default superuser_reserved_connections. */
@@ -31,8 +31,8 @@ final class PostgresInvariants {
 			new Invariant("shared-settings-in-the-dcs", "Patroni ignores per-host values for these settings.",
 					PostgresInvariants::sharedSettings),
 			new Invariant("pools-within-max-connections",
-					"HAProxy would open sessions that PostgreSQL refuses, or use up the connections reserved for "
-							+ "the superuser.",
+					"HAProxy would open more sessions than PostgreSQL allows, or use up the connections reserved "
+							+ "for the superuser.",
 					PostgresInvariants::pools),
 			new Invariant("wal-within-its-disk",
 					"If WAL fills the disk, the leader stops, and Patroni doesn't fail over.",

@@ -99,8 +99,8 @@ final class PostgresTuning {
 		dcs("max_replication_slots", "10", "One slot per member, plus spares for backups and a new replica.");
 		dcs("wal_keep_size", megabytes(this.sizes.walKeep(this.slotsOutliveMembers)), this.slotsOutliveMembers
 				? "A replica that lost its slot can still catch up if it is no more than this far behind."
-				: "This Patroni version drops a member's slot when the member has been offline for one ttl. "
-						+ "After that, only this setting keeps the WAL that a restarting replica needs.");
+				: "This Patroni version drops a member's slot when the member has been offline for ttl seconds."
+						+ " After that, only this setting keeps the WAL that a restarting replica needs.");
 	}
 
 	/**

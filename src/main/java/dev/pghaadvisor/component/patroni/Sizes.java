@@ -33,7 +33,10 @@ record Sizes(long memory, int cores, int connections, Work work, long walDisk, l
 
 	private static final int LARGEST_KEPT = 16384;
 
-	/** MiB per PostgreSQL process, including its caches but excluding shared buffers. */
+	/**
+	 * Memory per PostgreSQL process in MiB, including its caches but excluding shared
+	 * buffers.
+	 */
 	static final int CONNECTION = 10;
 
 	/**
@@ -74,7 +77,7 @@ record Sizes(long memory, int cores, int connections, Work work, long walDisk, l
 		return Math.max(SMALLEST_WORK_MEMORY, Math.min(LARGEST_MAINTENANCE, share));
 	}
 
-	/** MiB for each autovacuum worker. */
+	/** Memory per autovacuum worker, in MiB. */
 	long vacuum() {
 		return Math.max(SMALLEST_WORK_MEMORY, Math.min(LARGEST_MAINTENANCE, this.memory / 64));
 	}
@@ -83,7 +86,7 @@ record Sizes(long memory, int cores, int connections, Work work, long walDisk, l
 		return Math.max(SMALLEST_WORK_MEMORY, (this.memory - besideWork()) / ((this.connections + workers()) * SORTS));
 	}
 
-	/** MiB for everything except sorts and hashes. */
+	/** Memory for everything except sorts and hashes, in MiB. */
 	long besideWork() {
 		return sharedBuffers() + maintenance() + vacuumWorkers() * vacuum() + (long) CONNECTION * this.connections;
 	}

@@ -6,7 +6,7 @@ import dev.pghaadvisor.plan.ClusterPlan;
 import dev.pghaadvisor.plan.Invariant;
 import dev.pghaadvisor.plan.settings.PatroniTimers;
 
-/** Invariants between Patroni's timers. */
+/** Checks that Patroni's timers are consistent with each other. */
 final class TimerInvariants {
 
 	static final List<Invariant> ALL = List.of(new Invariant("timers-within-ttl",

@@ -3,7 +3,7 @@
 !{var roles = new DatabaseRoles(cluster.plan().inventory());}
 - **Add a role, database or subnet.** Only `${cluster.applicationUser()}`${roles.none() ? "" : " and your [additional roles](INSTALL.md#connect-your-applications)"} can connect.
   1. Load `answers.yaml` on the advisor's home page.
-  2. Under "More database roles" (`databaseRoles`), enter one role per line. For example, `analyst ${cluster.database()}` can read that database, `worker ${cluster.database()}=write` can also write, and `billing billing=owner` gets its own new database. If a role has its own subnets, put them at the end: `analyst ${cluster.database()} ${cluster.plan().inventory().applicationCidrs().get(0).toString()}`. The subnets for `${cluster.applicationUser()}` are in `applicationCidrs`. Or edit both settings in `answers.yaml`, under `inventory`.
+  2. Under "More database roles" (`databaseRoles`), enter one role per line. For example, `analyst ${cluster.database()}` can read that database, `worker ${cluster.database()}=write` can also write, and `billing billing=owner` gets its own new database. If a role has its own subnets, put them at the end: `analyst ${cluster.database()} ${cluster.plan().inventory().applicationCidrs().get(0).toString()}`. The subnets for `${cluster.applicationUser()}` are in `applicationCidrs`. You can also edit both settings in `answers.yaml`, under `inventory`.
   3. Unpack the new bundle into another folder: `unzip bundle.zip -d NEW`, then `cd NEW/${cluster.name()}-${cluster.plan().shape().design().id()}`.
   4. Run `sh prepare.sh --from OLD_DIR`. The script creates a password for each new role in `secrets/roles/`.
   5. Run `ansible-playbook site.yml`. The playbook creates the roles and databases on the leader. Without Ansible, run `sh install.sh` on every host, then `pg-ha-roles keep` on the leader's host.
@@ -13,13 +13,13 @@
   - A role: `SELECT pg_terminate_backend(pid) FROM pg_stat_activity WHERE usename = 'NAME';` and `DROP ROLE "NAME";`.
   - A database (drop it before its owner): `DROP DATABASE "NAME";` and `DROP ROLE "NAME:read", "NAME:write";`.
 @if(!roles.none())
-- **Change the password of an additional role:** `rm secrets/roles/NAME hosts/*/etc/pg-ha/role_passwords`, then `sh prepare.sh` and `ansible-playbook site.yml`. The old password works until then, and existing sessions continue.
+- **Change the password of an additional role:** `rm secrets/roles/NAME hosts/*/etc/pg-ha/role_passwords`, then `sh prepare.sh` and `ansible-playbook site.yml`. The old password works until then, and existing sessions stay connected.
 @endif
 @if(!cluster.addOns().backedUp())
-- **Your own backups.** Add lines for the backup host to `hosts/*/etc/pg-ha/firewall.nft` and under `pg_hba` in every `hosts/*/etc/patroni/config.yml`. Do this after running `prepare.sh`, and replace `archive_command` in the same `config.yml`. If your tool uses a replication slot, add the slot under `slots` in `hactl edit-config`, or Patroni will drop it.
+- **Your own backups.** Add lines for the backup host to `hosts/*/etc/pg-ha/firewall.nft` and under `pg_hba` in every `hosts/*/etc/patroni/config.yml`. Do this after running `prepare.sh`. Also replace `archive_command` in the same `config.yml`. If your tool uses a replication slot, add the slot under `slots` in `hactl edit-config`, or Patroni will drop it.
 - **Restore the whole cluster from your own backup.** Practise this before you need it.
   1. Stop Patroni on every host, replicas first.
   2. Restore the backup on one host. Start PostgreSQL there by hand, wait until it has promoted itself, then stop it.
   3. Once all members have been down for longer than `ttl`, run `hactl remove ${cluster.name()}`.
-  4. Start Patroni on that host, then on the others with empty data directories.
+  4. Start Patroni on that host, then on the other hosts. Their data directories must be empty.
 @endif

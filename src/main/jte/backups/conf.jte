@@ -4,7 +4,7 @@
 @import dev.pghaadvisor.plan.inventory.InventoryFields
 @import dev.pghaadvisor.plan.shape.Role
 @param HostView host
-# pgBackRest on ${host.name()}, used by pg-ha-backup and PostgreSQL.
+# pgBackRest configuration for ${host.name()}, used by pg-ha-backup and PostgreSQL.
 [global]
 @if(host.addOns().s3())
 !{var endpoint = host.plan().inventory().get(InventoryFields.S3_ENDPOINT);}
@@ -45,7 +45,7 @@ start-fast=y
 compress-type=zst
 # Use a quarter of a database host's cores, and leave the rest for queries.
 process-max=${Math.max(1, host.plan().inventory().databaseCores() / 4)}
-# Give up on an unresponsive host after this many seconds instead of 60.
+# Give up on an unresponsive host after this many seconds (the default is 60).
 io-timeout=20
 # The default is in /tmp, where any user could take the locks.
 lock-path=${Backups.STATE}/locks
@@ -53,8 +53,8 @@ lock-path=${Backups.STATE}/locks
 
 
 [global:backup]
-# A backup competes for bandwidth with WAL archiving and must wait for that WAL. With the default of 60 s, the backup
-# would time out at the very end.
+# A backup competes with WAL archiving for bandwidth and can't finish until its WAL is archived. With the default of
+# 60 s, the backup would time out at the very end.
 archive-timeout=600
 @endif
 @if(host.postgresql())

@@ -117,7 +117,7 @@ class Repository:
         return json.loads(pgbackrest("repo-ls", "--output=json", self.archive + folder))
 
     def history(self, timeline):
-        """Returns the parent, position and reason for each fork in the history of a timeline."""
+        """Returns the parent, position and reason for each fork in the timeline history."""
         if f"{timeline:08X}.history" not in self.entries:
             return []
         text = pgbackrest("repo-get", f"{self.archive}/{timeline:08X}.history")
@@ -135,7 +135,8 @@ class Repository:
 
     def cuts_off(self, timeline, moment):
         """Returns whether a timeline began after the given time and might not cover it."""
-        # Unlike files, backups keep their timestamps when the repository is copied.
+        # Use the timestamps recorded in the backups, because file timestamps change when the
+        # repository is copied.
         if any(int(backup["archive"]["stop"][:8], 16) >= timeline and backup["timestamp"]["stop"] < moment for backup in self.backups):
             return False
         history = self.entries.get(f"{timeline:08X}.history")
@@ -171,7 +172,8 @@ class Chain:
                 for name, entry in self.repository.list("/" + folder).items():
                     if re.match("[0-9A-F]{24}-", name):
                         number = int(name[8:16] + name[22:24], 16)
-                        # The WAL file that contains a fork is read from the newer timeline.
+                        # The WAL file that contains a timeline switch is read from the newer
+                        # timeline.
                         if number < self.ends[int(name[:8], 16)] // SEGMENT:
                             archived[number] = entry["time"]
         last = first - 1

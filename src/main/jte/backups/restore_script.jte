@@ -73,7 +73,7 @@ def plan(text):
                       "Choose an earlier time, or use to=reachable to restore up to that point.")
     size, free = chain.backup["info"]["size"], shutil.disk_usage(DATA.parent).free
     if size * 1.2 > free:
-        raise Failure(f"The backup needs {size >> 20} MB and space for WAL, but {DATA.parent} has {free >> 20} MB free. "
+        raise Failure(f"The backup needs {size >> 20} MB plus space for WAL, but {DATA.parent} has only {free >> 20} MB free. "
                       "Run pg-ha-restore discard, delete before-restore-* there if you no longer need it, or enlarge the disk.")
     print(f"Backup {chain.backup['label']} ({size >> 20} MB) and its WAL will restore the data up to {utc(moment) if moment else 'the WAL uploaded at ' + utc(until)}.")
     return chain, moment
@@ -183,7 +183,7 @@ def replica(options):
     if repository.system != system:
         raise Failure("The repository has no backup of this cluster.")
     chain = Chain(repository, int(timeline))
-    # The leader keeps the last few files anyway.
+    # The leader keeps the last few WAL files anyway.
     if chain.wal()[0] < position(lsn) // SEGMENT - 4:
         raise Failure("The archived WAL doesn't reach the leader's position.")
     unpack(chain.backup, DATA, ${host.plan().inventory().databaseCores()})

@@ -22,7 +22,7 @@ answers() {
 
 case $1 in
 push)
-	# The background process checks the queue size only between batches, and a batch takes hours if every upload times
+	# The background process checks the queue size only between batches. A batch takes hours if every upload times
 	# out.
 	mode=--archive-async
 	[ "$(find "$(dirname "$2")/archive_status" -name '*.ready' | grep -cE '/[0-9A-F]{24}[.]ready')" -le ${Backups.queue(host.plan()) / 16} ] || mode=--no-archive-async

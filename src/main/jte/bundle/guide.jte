@@ -12,12 +12,12 @@ This guide explains each command in the [README](README.md).
 
 ## Before you start
 
-- **Every host** runs ${cluster.platform().title()} at the address above, and has python3, an apt source for its packages and a synchronised clock.@if(cluster.etcdV2()) The etcd hosts' clocks must agree within a second, because etcd's v2 API uses the system clock to expire locks.@endif Each host also needs sudo unless you log in as root.
-- **Database hosts** have ${cluster.plan().inventory().databaseMemoryGb()} GB of RAM, ${cluster.plan().inventory().databaseCores()} cores, ${cluster.plan().inventory().walDiskGb()} GB for WAL in addition to the data, and ${cluster.plan().inventory().databaseLinkMbit()} Mbit/s between them. The PostgreSQL settings assume this hardware. `site.yml` rejects a host with too little RAM to start PostgreSQL and reports any other shortfall. The playbook doesn't measure the network. If your hosts differ, enter their specs in the advisor and regenerate the files.
+- **Every host** runs ${cluster.platform().title()} at the address above. The hosts need python3, synchronised clocks and an apt source for their packages.@if(cluster.etcdV2()) The etcd hosts' clocks must agree within a second, because etcd's v2 API uses the system clock to expire locks.@endif Each host also needs sudo unless you log in as root.
+- **Database hosts** have ${cluster.plan().inventory().databaseMemoryGb()} GB of RAM, ${cluster.plan().inventory().databaseCores()} cores and ${cluster.plan().inventory().walDiskGb()} GB for WAL in addition to the data. The network between them runs at ${cluster.plan().inventory().databaseLinkMbit()} Mbit/s. The PostgreSQL settings assume this hardware. `site.yml` rejects a host with too little RAM to start PostgreSQL and reports any other shortfall. The playbook doesn't measure network speed. If your hosts differ, enter their specs in the advisor and regenerate the files.
 @for(String lines : cluster.chapters(Snippet.README_NETWORK))
 ${lines}
 @endfor
-- **Your own firewall**, such as ufw, must let these hosts reach each other on the ports in `hosts/*/etc/pg-ha/firewall.nft`@if(cluster.keepalived()), and must allow protocol 112 (VRRP) between the Keepalived hosts@endif. Traffic that one nftables table accepts can still be rejected by another.
+- **Your own firewall**, such as ufw, must let these hosts reach each other on the ports in `hosts/*/etc/pg-ha/firewall.nft`@if(cluster.keepalived()). Also allow protocol 112 (VRRP) between the Keepalived hosts@endif. Traffic that one nftables table accepts can still be rejected by another.
 @for(String lines : cluster.chapters(Snippet.README_DATA))
 ${lines}
 @endfor
@@ -83,7 +83,7 @@ ${cluster.plan().balancer() != null && cluster.entryPoint().unnamed() ? "Replace
 @if(cluster.direct())
 Applications connect to ${cluster.entryPoint().title()}, port ${cluster.writePort()}, database `${cluster.database()}`, user `${cluster.applicationUser()}`. ${cluster.entryPoint().follows()}
 @else
-Applications connect to ${cluster.entryPoint().title()}, database `${cluster.database()}`, user `${cluster.applicationUser()}`: port ${cluster.writePort()} for the leader, port ${Ports.HAPROXY_READ} for the replicas.
+Applications connect to ${cluster.entryPoint().title()}, database `${cluster.database()}`, user `${cluster.applicationUser()}`. Use port ${cluster.writePort()} for the leader and port ${Ports.HAPROXY_READ} for the replicas.
 @endif
 
 
@@ -118,12 +118,12 @@ Start with a planned switchover, which makes another member the leader:
 
     ansible-playbook drill.yml
 
-Open connections drop once, so applications must reconnect. During the drill, two writers insert rows from ${cluster.plan().with(Role.POSTGRESQL).size() > 2 ? "a database host that is neither the old nor the new leader" : "the database host that becomes the leader"}. One writer opens a new connection for every row, and the other keeps its session. At the end, the drill shows how long writes paused compared with the forecast, which errors occurred, and how many committed transactions were lost.
+Open connections drop once, so applications must reconnect. During the drill, two writers insert rows from ${cluster.plan().with(Role.POSTGRESQL).size() > 2 ? "a database host that is neither the old nor the new leader" : "the database host that becomes the leader"}. One writer opens a new connection for every row, and the other keeps its session. The drill then compares the write outage with the forecast. The output also shows any errors and how many committed transactions were lost.
 
 The drill refuses to start if the cluster isn't healthy. The drill fails if a committed transaction is lost, the wrong member takes over, or the cluster doesn't recover. An outage outside the forecast is reported but doesn't fail the drill, because hardware varies. The drill writes to its own table and drops it at the end.
 ${cluster.captured("drill")}
 @if(!cluster.plan().synchronous().on() && !cluster.captured("drill").isEmpty())
-This output is from a cluster with synchronous replication. Your cluster replicates asynchronously, so a failover can lose committed transactions, but a planned switchover can't.
+This output is from a cluster with synchronous replication. Your cluster replicates asynchronously, so a failover can lose committed transactions. A planned switchover loses no data.
 
 @endif
 Then test a real failure, before anyone depends on the cluster:
@@ -132,9 +132,9 @@ Then test a real failure, before anyone depends on the cluster:
 
 This drill resets the leader's host without a shutdown, and the host reboots. Without `really=yes`, the drill only shows which host it would reset. @if(cluster.plan().synchronous().on())The drill fails if a committed transaction was lost.@else${"**Without synchronous replication, committed transactions can be lost.** The drill reports the loss but doesn't fail."}@endif
 
-The drill waits until another member takes over. The drill then waits up to ten minutes (`-e back_within=SECONDS`) for the host to rejoin as a replica. Some hosts stay off until you switch them on. If the host is back within the ttl of ${cluster.plan().patroni().ttl()} s, it might become the leader again before another member can take over. The drill reports whether that happened.
+The drill waits until another member takes over. The drill then waits up to ten minutes (`-e back_within=SECONDS`) for the host to rejoin as a replica. Some hosts stay off until you switch them on. If the host returns within the ${cluster.plan().patroni().ttl()} s TTL, it might become the leader again before another member takes over. The drill reports whether that happened.
 
-Unlike in a power failure, the kernel first flushes its buffers to disk. The drill therefore doesn't test whether your disks keep flushed data after a power failure.
+The kernel flushes its buffers to disk first, which wouldn't happen in a power failure. The drill therefore doesn't test whether your disks keep flushed data after a power failure.
 ${cluster.captured("poweroff")}
 @if(!cluster.plan().synchronous().on() && !cluster.captured("poweroff").isEmpty())
 This output is also from a cluster with synchronous replication. Instead of the last guarantee, your output shows how much data a failover can lose.

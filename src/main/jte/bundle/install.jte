@@ -7,8 +7,8 @@
 @param HostFiles host
 #!/bin/sh
 # Installs ${host.name()} without Ansible: packages, folders, files, services. Run this script as root on
-# ${host.name()}, in a copy of this folder made after running prepare.sh. Running the script again doesn't change or
-# restart anything.
+# ${host.name()}, from a copy of this folder. Run prepare.sh before you copy the folder. Running the script again
+# doesn't change or restart anything.
 #   sh install.sh files     installs the files without starting anything. site.yml uses this on new hosts
 set -eu
 # "su" without a dash doesn't add these directories to PATH.

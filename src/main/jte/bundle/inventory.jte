@@ -8,8 +8,8 @@ all:
     here: "{{ topology.hosts | selectattr('name', 'equalto', inventory_hostname) | first }}"
     root_of_files: "{{ inventory_dir }}/hosts/{{ inventory_hostname }}"
     # One task per file would take a minute on eight hosts. Instead, a single task checks all paths and registers the
-    # result as "places":
-    # type, owner, group and mode of files and folders, and the checksums of files.
+    # result as "places".
+    # The result lists each path's type, owner, group and mode, and each file's checksum.
     look_at_places: "{{ ['sh', '-c', look, 'look'] + here.dirs | map(attribute='path') | list + here.files | map(attribute='path') | list }}"
     look: export LC_ALL=C; stat -c '%F %U %G %04a %n' "$@" 2>/dev/null; sha256sum "$@" 2>/dev/null
     # Paths that differ from topology.json or from the files in this folder.

@@ -27,8 +27,8 @@ ${lines}
 - **Manual package upgrades.** Upgrade the replicas first, one at a time. Then switch over and upgrade the old leader. Unattended upgrades skip these packages (`/etc/apt/apt.conf.d/60pg-ha`).
   - PostgreSQL: `apt-get update && apt-get install --only-upgrade postgresql-${cluster.platform().postgresql()}`, then `hactl restart ${cluster.name()} HOST`. Until that restart, the server keeps running the old version. `hactl version ${cluster.name()}` shows each member's version.
   - Patroni: upgrading the package restarts both Patroni and PostgreSQL.
-  - etcd: one member at a time.
-${cluster.plan().haproxy() == null ? (cluster.keepalived() ? "  - Keepalived: only on a host without the VIP.\n" : "") : cluster.keepalived() ? "  - HAProxy and Keepalived: only on a host without the VIP.\n" : "  - HAProxy: one host at a time.\n"}- **System upgrades.** Library upgrades require service restarts, and kernel upgrades require a reboot. Unattended upgrades run on every host within the same hour. Restart or reboot one host at a time, and switch over before you restart the leader. `needrestart` doesn't preselect the cluster's services (`/etc/needrestart/conf.d/60-pg-ha.conf`). `unattended-upgrades` only reboots if `Unattended-Upgrade::Automatic-Reboot` is on, so leave it off.
+  - etcd: upgrade one member at a time.
+${cluster.plan().haproxy() == null ? (cluster.keepalived() ? "  - Keepalived: only on a host without the VIP.\n" : "") : cluster.keepalived() ? "  - HAProxy and Keepalived: only on a host without the VIP.\n" : "  - HAProxy: one host at a time.\n"}- **System upgrades.** Library upgrades require service restarts, and kernel upgrades require a reboot. Unattended upgrades run on every host within the same hour. Restart or reboot one host at a time, and switch over before you restart the leader. `needrestart` doesn't preselect the cluster's services (`/etc/needrestart/conf.d/60-pg-ha.conf`). `unattended-upgrades` only reboots if `Unattended-Upgrade::Automatic-Reboot` is on, so leave that setting off.
 - **VM snapshots** pause the host. Snapshots that include memory take several seconds. A pause longer than `ttl` causes a failover. A host restored from a snapshot has stale etcd and PostgreSQL data, so never start it alongside the other hosts. Replace that host as you would a failed host.
 - **A new operating system release** isn't covered by these files. Build a second cluster next to this one and move the data with a dump or logical replication. Logical replication needs the steps below, which weren't tested in the lab:
   - Change `wal_level` from `replica` to `logical`, which requires a restart.
@@ -74,10 +74,10 @@ If `rotate.yml` stops early, run it again to resume. Until then, `site.yml` refu
 
 **Applications:** PostgreSQL stores one password per role. When the password changes, existing sessions stay open. New connections with the old password fail with `password authentication failed` until the application has the new one from `secrets/application`. There are two ways to avoid these errors:
 
-- Give applications `secrets/application.next` before you run `rotate.yml`, and have them try the other password if one is rejected. Remove the old password afterwards.
-- Or move the applications one by one to a second role with the same privileges. This approach wasn't tested in the lab.
+- Give applications `secrets/application.next` before you run `rotate.yml`. Have them try the other password if one is rejected. Remove the old password afterwards.
+- Alternatively, move the applications one by one to a second role with the same privileges. This approach wasn't tested in the lab.
   1. In every `hosts/*/etc/patroni/config.yml`, duplicate each `pg_hba` line for `${cluster.applicationUser()}` and change the copy's role to `second`. Then run `site.yml`.
-  2. On the leader, in `su postgres -c "psql ${cluster.database()}"`, run `CREATE ROLE second LOGIN IN ROLE "${cluster.applicationUser()}"; ALTER ROLE second SET role = "${cluster.applicationUser()}";`, then `\password second`.
+  2. On the leader, open `su postgres -c "psql ${cluster.database()}"` and run `CREATE ROLE second LOGIN IN ROLE "${cluster.applicationUser()}"; ALTER ROLE second SET role = "${cluster.applicationUser()}";`, then `\password second`.
   3. Once no application uses the old password, change it by running `sh prepare.sh --rotate application` and `rotate.yml`.
 
 @for(String lines : cluster.chapters(Snippet.README_REPLACE))

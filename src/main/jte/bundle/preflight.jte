@@ -6,10 +6,10 @@
 #!/bin/sh
 # Checks that these files match this host and lists all problems before anything is changed. install.sh and site.yml
 # run this script as root:
-#   sh preflight.sh SUM [look]    SUM is the SHA-256 of the new patroni_env.conf, or - if there is none. With look, the host isn't
+#   sh preflight.sh SUM [look]    SUM is the SHA-256 of the new patroni_env.conf, or - if there is none. If you pass look, the host isn't
 #                                 claimed for this cluster
 set -eu
-# update.yml and upgrade.yml pass their name, because they are about to change versions.
+# update.yml and upgrade.yml pass their own names, because they are about to change versions.
 purpose=@raw${3:-}@endraw
 
 complaints=0
@@ -42,8 +42,8 @@ else
 		complain "this host connects to the other hosts from $own, but they only accept ${host.address()}. Make that address the first one on its interface"
 fi
 
-# On an unclaimed host, existing files at the cluster's paths belong to another installation. Unmodified
-# package files are the exception.
+# If /etc/pg-ha doesn't exist yet, any files at the cluster's paths belong to another installation.
+# Unmodified package files are the exception.
 claim=/etc/pg-ha
 record="cluster ${host.view().cluster()}, ${host.view().plan().shape().design().id()} design${host.view().tls() ? ", TLS" : ""}@if(host.view().keepalived()), VIP ${host.view().vip()}/${host.view().vipPrefix()} on ${host.view().networkInterface()}, router ${host.view().plan().inventory().virtualRouterId()}@endif"
 known=$(cat "$claim/claim" 2>/dev/null || true)
@@ -85,7 +85,7 @@ if [ -n "$known" ] && [ "$known" != "$record" ] &&
 	systemctl is-active patroni etcd haproxy keepalived 2>/dev/null | grep -qx -e active -e activating; then
 	@if(host.view().tls())
 	if [ "$known" = "$(echo "$record" | sed 's/, TLS//')" ]; then
-		complain "TLS can't be enabled while the cluster is running: regenerate the files without encryption, or follow 'Add TLS to a running cluster' in OPERATIONS.md"
+		complain "TLS can't be enabled while the cluster is running. Regenerate the files without encryption, or follow 'Add TLS to a running cluster' in OPERATIONS.md"
 	else
 		complain "this host runs $known, but these files are for $record: build a new cluster and move the data"
 	fi

@@ -2,11 +2,11 @@
 @param dev.pghaadvisor.bundle.Cluster cluster
 #!/bin/sh
 # Creates this cluster's passwords${cluster.tls() ? " and certificates" : ""} on your machine and copies them into each host's folder.
-#   sh prepare.sh                      create what is missing
+#   sh prepare.sh                      create any missing secrets
 #   sh prepare.sh --from OLD_DIR       reuse the secrets from an older bundle of this cluster
 #   sh prepare.sh --rotate [NAME...]   create replacements for all passwords, or only those named. Then run rotate.yml
 @if(cluster.tls())
-#   sh prepare.sh --ca DIR             sign with your own CA: DIR/ca.key, without a passphrase, and DIR/ca.crt, with the CA's
+#   sh prepare.sh --ca DIR             sign with your own CA. DIR/ca.key must have no passphrase. DIR/ca.crt must list the CA's
 #                                      certificate first, then its issuers, ending with the root
 #   sh prepare.sh --csr                have the certificates signed elsewhere. Creates signing requests in requests/. Run again once you
 #                                      have saved the signed certificates there
@@ -59,7 +59,7 @@ if [ -n "$old" ]; then
 	for name in ${cluster.secretNames()}; do
 		[ -f "$old/secrets/$name" ] || die "$old/secrets/$name is missing"
 		[ ! -e "$old/secrets/$name.old" ] || die "the last password change is not complete: run ansible-playbook rotate.yml in $old first"
-		[ ! -e "$old/secrets/$name.next" ] || die "$old has new passwords that the cluster doesn't use yet: run ansible-playbook rotate.yml there first, or remove secrets/*.next"
+		[ ! -e "$old/secrets/$name.next" ] || die "$old has new passwords that the cluster doesn't use yet. Run ansible-playbook rotate.yml there first, or remove secrets/*.next"
 	done
 	[ -z "$(find "$old/secrets" -name '*.key')" ] || die "$old is waiting for signed certificates: finish sh prepare.sh --csr there first"
 	# This isn't an error, because the passwords can be reused for a replacement cluster.

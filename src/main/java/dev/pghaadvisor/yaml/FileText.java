@@ -9,7 +9,7 @@ import java.util.regex.Pattern;
 
 import org.yaml.snakeyaml.reader.UnicodeReader;
 
-/** Decodes a YAML file that has passed through editors, shells or chats. */
+/** Decodes a YAML file that an editor, shell or chat app might have altered. */
 public final class FileText {
 
 	/**
@@ -50,7 +50,7 @@ public final class FileText {
 			return text.toString();
 		}
 		catch (IOException ex) {
-			// All values are ASCII, so a wrong guess affects only comments.
+			// All values are ASCII, so guessing the wrong encoding affects only comments.
 			return new String(bytes, Charset.forName("windows-1252"));
 		}
 	}

@@ -63,7 +63,10 @@ public final class YamlReader {
 
 	private final List<String> problems = new ArrayList<>();
 
-	/** Reads a file. On errors, records a problem and returns a missing node. */
+	/**
+	 * Reads a file. If the file is invalid, records the problem and returns a missing
+	 * node.
+	 */
 	public JsonNode read(String file, String text) {
 		try {
 			return parse(file, text);
@@ -168,7 +171,9 @@ public final class YamlReader {
 		this.problems.add(this.places.getOrDefault(wrong, "") + (id.isEmpty() ? "" : "'" + id + "': ") + message);
 	}
 
-	/** Binds an entry to a record. On errors, records a problem and returns null. */
+	/**
+	 * Binds an entry to a record. If binding fails, records the problem and returns null.
+	 */
 	public <T> @Nullable T bind(JsonNode entry, Class<T> type) {
 		int before = this.problems.size();
 		refuseEmpty(entry, entry);

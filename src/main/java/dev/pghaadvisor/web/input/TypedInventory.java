@@ -113,7 +113,7 @@ public final class TypedInventory {
 		return fields;
 	}
 
-	/** Joins a list for its form field. */
+	/** Joins a list's entries into a single form field value. */
 	public static String joined(String name, List<String> entries) {
 		boolean lines = InventoryFields.ofCluster()
 			.stream()

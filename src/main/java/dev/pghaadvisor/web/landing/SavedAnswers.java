@@ -45,7 +45,7 @@ record SavedAnswers(MultiValueMap<String, String> answers, MultiValueMap<String,
 				case "answers" -> fields(part, yaml).forEach((id, option) -> saved.answers.add(id, text(option, yaml)));
 				case "inventory" -> fields(part, yaml).forEach((field, value) -> saved.keep(field, value, yaml));
 				case "rulesVersion" -> {
-					// Already read.
+					// This key has already been read.
 				}
 				default -> yaml.problem(part,
 						"Unknown key '" + Printable.of(name) + "': use answers, inventory and rulesVersion");

@@ -1,4 +1,4 @@
-/** Stores a report and shows it, with its files, to anyone with the link. */
+/** Stores a report and shows the report and its files to anyone who has the link. */
 @ApplicationModule(allowedDependencies = { "questionnaire", "plan", "advice", "report", "store", "web.server",
 		"web.input", "web.files", "web.wizard" })
 @NullMarked

@@ -36,8 +36,8 @@ import org.springframework.web.filter.OncePerRequestFilter;
 class RequestLimits extends OncePerRequestFilter {
 
 	/**
-	 * One point is a few milliseconds of CPU time. Stored reports cost more, because they
-	 * use disk space.
+	 * One point corresponds to a few milliseconds of CPU time. Stored reports cost more,
+	 * because they use disk space.
 	 */
 	static final long COST_OF_REPORT = 10;
 
@@ -128,8 +128,8 @@ class RequestLimits extends OncePerRequestFilter {
 	}
 
 	/**
-	 * Deducts the request's cost from the client's points. Returns the number of seconds
-	 * until the client has enough points, or 0 if there is no need to wait.
+	 * Deducts the request's cost from the client's points. Returns the seconds to wait
+	 * until the client has enough points, or 0 if it already does.
 	 */
 	private static long secondsToWait(Bucket points, HttpServletRequest request) {
 		if (UNCOUNTED.stream().anyMatch(request.getRequestURI()::startsWith)) {

@@ -24,7 +24,7 @@ public final class StatusWords {
 					"Too many requests from this address. The Retry-After header specifies when to try again."),
 			Map.entry(HttpStatus.INTERNAL_SERVER_ERROR, "Something went wrong on the server. Your request is fine."),
 			Map.entry(HttpStatus.SERVICE_UNAVAILABLE,
-					"The database isn't responding, for example because its disk is full. Stored reports aren't "
+					"The database isn't responding, possibly because its disk is full. Stored reports aren't "
 							+ "lost. Try again later."),
 			Map.entry(HttpStatus.INSUFFICIENT_STORAGE,
 					"This site has reached its report limit. You can still download bundles."));

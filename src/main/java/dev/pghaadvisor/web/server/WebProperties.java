@@ -19,7 +19,8 @@ public record WebProperties(@DefaultValue("http://localhost:8080") URI publicUrl
 		String scheme = publicUrl.getScheme();
 		if (publicUrl.getHost() == null || !("http".equals(scheme) || "https".equals(scheme))) {
 			throw new IllegalArgumentException(
-					"advisor.public-url must be http:// or https:// with a host, such as https://advisor.example.org");
+					"advisor.public-url must be an http:// or https:// URL with a host, such as "
+							+ "https://advisor.example.org");
 		}
 		if (publicUrl.getPath() != null && publicUrl.getPath().length() > 1) {
 			throw new IllegalArgumentException(

@@ -53,8 +53,8 @@ public class AdvicePage {
 	}
 
 	/**
-	 * Shows each error beside its field. The recommendation uses example hosts in place
-	 * of the user's hosts, keeping the same host count.
+	 * Shows each error beside its field. The recommendation replaces the user's hosts
+	 * with the same number of example hosts.
 	 */
 	public String showWithErrors(GivenAnswers given, MultiValueMap<String, String> typed, List<InputError> errors,
 			Model model) {

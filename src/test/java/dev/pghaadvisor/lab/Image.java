@@ -167,8 +167,8 @@ record Image(Platform platform, String name, List<String> installed, List<String
 	}
 
 	/**
-	 * Libraries are preinstalled. Every host needs these libraries as dependencies, and
-	 * they account for most of the unpacking time.
+	 * Libraries are preinstalled. Every host needs these libraries, and they account for
+	 * most of the unpacking time.
 	 */
 	private void offer(Path root) {
 		aptInstall(root, List.of("--download-only"), this.offered);
@@ -187,9 +187,9 @@ record Image(Platform platform, String name, List<String> installed, List<String
 	}
 
 	/**
-	 * Every server unpacks the packages, which takes half as long without compression.
-	 * Python is precompiled too, since py3compile skips unchanged sources. Skip the man
-	 * pages, because PostgreSQL's packages link hundreds of them one by one.
+	 * Stores the packages uncompressed, which halves the unpacking time on every server.
+	 * Python modules are precompiled too, since py3compile skips unchanged sources. Man
+	 * pages are skipped, because PostgreSQL's packages link hundreds of them one by one.
 	 */
 	private static void unpackEasily(Path root) {
 		Command.of("sh", "-ec", """
@@ -208,9 +208,7 @@ record Image(Platform platform, String name, List<String> installed, List<String
 				""", "-", root.toString(), REPOSITORY, "/var/cache/apt/archives", PYTHON).within(600).run().orThrow();
 	}
 
-	/**
-	 * Returns the names of the packages in a folder that start with the given prefix.
-	 */
+	/** Lists the packages in a folder whose names start with the given prefix. */
 	private static List<String> names(Path archives, String beginning) {
 		try (Stream<Path> files = Files.list(archives)) {
 			return files.map((file) -> file.getFileName().toString())
@@ -225,7 +223,7 @@ record Image(Platform platform, String name, List<String> installed, List<String
 	}
 
 	private static void debootstrap(Platform platform, Path root) {
-		// All releases use the script "sid", but an older debootstrap doesn't recognise
+		// All releases use the "sid" script, but an older debootstrap doesn't recognise
 		// newer release names.
 		Command.of("debootstrap", "--variant=minbase", platform.distribution().suite(), root.toString(), "", "sid")
 			.within(900)
@@ -234,7 +232,7 @@ record Image(Platform platform, String name, List<String> installed, List<String
 	}
 
 	/**
-	 * Reads the package lists. The image uses this host's mirror, so it follows this
+	 * Updates the package lists. The image uses this host's mirror, so it follows this
 	 * host's setting for expired lists.
 	 */
 	private static void update(Path root) {

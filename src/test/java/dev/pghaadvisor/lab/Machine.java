@@ -156,7 +156,7 @@ final class Machine {
 		freeze("THAWED", "0");
 	}
 
-	/** Writes the value for cgroup v1 or v2. */
+	/** Sets the freezer state, using the value for cgroup v1 or v2. */
 	private void freeze(String first, String second) {
 		for (Path cgroup : this.cgroups) {
 			try {

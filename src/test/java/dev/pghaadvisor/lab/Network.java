@@ -4,8 +4,8 @@ import java.util.Collection;
 import java.util.stream.Collectors;
 
 /**
- * The networks inside an enclosure: one bridge, and a namespace with one interface for
- * every host. These networks aren't visible outside the enclosure.
+ * The networks inside an enclosure: one bridge, plus one namespace and interface per
+ * host. These networks aren't visible outside the enclosure.
  */
 final class Network {
 

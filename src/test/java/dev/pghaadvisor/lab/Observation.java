@@ -18,7 +18,7 @@ import dev.pghaadvisor.forecast.Lane;
  * @param repaired the time of the last repair, or the fault time if there was no repair
  * @param ended the time the run finished
  * @param attempts all client attempts, from shortly before the fault until the end
- * @param seen all hosts' states on one timeline, starting before the fault
+ * @param seen the states of all hosts on a shared timeline, starting before the fault
  * @param rows the rows found after the run, each as {@code client number}
  */
 record Observation(double fault, double repaired, double ended, List<Attempt> attempts,

@@ -35,7 +35,7 @@ import org.junit.jupiter.api.extension.ExtensionContext;
 		}
 
 		/**
-		 * @param selected value of {@code -Dit.test}, empty if all classes run
+		 * @param selected the value of {@code -Dit.test}, or empty if all classes run
 		 */
 		static ConditionEvaluationResult decide(String test, String property, String selected) {
 			if (!System.getProperty(property, "").isEmpty()) {

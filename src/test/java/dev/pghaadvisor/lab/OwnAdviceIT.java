@@ -33,7 +33,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 /**
  * Runs two advisor instances behind HAProxy, configured as in docs/run.md. Both instances
  * store reports in a cluster deployed from a bundle. The test runs only if {@code
- * -Dlab.own-advice} specifies a {@link RecordedCluster}. It writes its results to
+ * -Dlab.own-advice} specifies a {@link RecordedCluster}. The results are saved in
  * docs/own-advice.json.
  */
 @Lab

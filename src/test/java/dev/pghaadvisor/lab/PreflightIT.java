@@ -82,7 +82,7 @@ class PreflightIT {
 	 * support TLS.
 	 */
 	@Test
-	void aRunningFirstReleaseClusterCannotAddTls() {
+	void rejectsAddingTlsToARunningClusterFromTheFirstRelease() {
 		host.script("""
 				install -d /etc/pg-ha /etc/patroni /etc/keepalived
 				echo '  # Applications connect from this network.' >/etc/patroni/config.yml
@@ -123,8 +123,7 @@ class PreflightIT {
 	}
 
 	/**
-	 * The other hosts would reject this host because they allow only one address per
-	 * host.
+	 * The other hosts allow only one address per peer, so they would reject this host.
 	 */
 	@Test
 	void aHostWithADifferentSourceAddressIsRejected() {

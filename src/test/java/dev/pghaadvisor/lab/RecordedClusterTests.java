@@ -95,8 +95,8 @@ class RecordedClusterTests {
 			RecordedCluster recorded = RecordedCluster.of(name);
 			softly.assertThat(files)
 				.as(name)
-				// The same cluster might now need more answers, and the first recordings
-				// had no TLS.
+				// Older recordings can lack answers that were added later. The first
+				// recordings also had no TLS.
 				.allMatch((evidence) -> evidence.options()
 					.entrySet()
 					.stream()

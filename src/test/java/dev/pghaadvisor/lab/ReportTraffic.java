@@ -46,7 +46,7 @@ final class ReportTraffic {
 	private ReportTraffic() {
 	}
 
-	/** Sends traffic to the address given as an argument until standard input closes. */
+	/** Sends traffic to the given address until standard input closes. */
 	public static void main(String[] arguments) throws IOException, InterruptedException {
 		URI address = URI.create(arguments[0] + "/api/v1/reports");
 		HttpClient client = HttpClient.newBuilder()

@@ -19,7 +19,10 @@ public enum Requirement {
 	/** Tools to unpack a bundle and prepare it as a user would. */
 	SHELL(false, new Tool("openssl", "openssl"), new Tool("shellcheck", "shellcheck"), new Tool("unzip", "unzip")),
 
-	/** The programs that read a bundle's files, from this machine's Debian release. */
+	/**
+	 * The programs that read a bundle's files, as packaged for this machine's Debian
+	 * release.
+	 */
 	PROGRAMS(false, new Tool("postgres", "postgresql"), new Tool("patroni", "patroni"), new Tool("etcd", "etcd-server"),
 			new Tool("haproxy", "haproxy"), new Tool("ansible-playbook", "ansible-core"),
 			new Tool("openssl", "openssl"), new Tool("shellcheck", "shellcheck"), new Tool("busybox", "busybox"),

@@ -3,8 +3,8 @@ package dev.pghaadvisor.lab;
 import dev.pghaadvisor.bundle.TlsFiles;
 
 /**
- * One self-signed certificate for all of a host's certificate paths. This is enough for
- * programs that only parse the certificate or connect to themselves.
+ * One self-signed certificate for all of a host's certificate paths. A single certificate
+ * is enough for programs that only parse it or connect to themselves.
  */
 final class SelfSigned {
 
@@ -24,7 +24,7 @@ final class SelfSigned {
 	private SelfSigned() {
 	}
 
-	/** Installs the certificate in a root that contains all the programs. */
+	/** Installs the certificate in a root file system that contains all the programs. */
 	static void in(Root host) {
 		host.script(SCRIPT, TlsFiles.FOLDER).run().orThrow();
 	}

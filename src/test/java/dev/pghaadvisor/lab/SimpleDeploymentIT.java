@@ -145,7 +145,7 @@ class SimpleDeploymentIT extends WholeDeploymentTest {
 	@Order(64)
 	@DisplayName("Rotate all passwords while a client writes")
 	@UnlessProven
-	void allPasswordsChangeDuringWrites() {
+	void changesAllPasswordsDuringWrites() {
 		deployment().change("sh prepare.sh --rotate");
 		report("new passwords", deployment().underLoad(plan(), () -> assertThat(deployment().rotate())
 			.contains("Changed: application, replication, restapi, rewind.")));

@@ -18,9 +18,9 @@ import org.junit.platform.launcher.TestIdentifier;
 import org.junit.platform.launcher.TestPlan;
 
 /**
- * Prints which tests are skipped, and why. If the system property {@code advisor.took}
- * specifies a file, the listener finishes by printing a table of test class and lab step
- * durations. The table is also saved to that file.
+ * Prints which tests are skipped, and why. If {@code -Dadvisor.took} specifies a file,
+ * the run ends with a table of timings for test classes and lab steps. The table is also
+ * saved to that file.
  */
 public final class Took implements TestExecutionListener {
 

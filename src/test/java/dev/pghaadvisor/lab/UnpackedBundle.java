@@ -16,8 +16,8 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
 /**
- * An unzipped, prepared bundle with one root per host. Each root has all the programs,
- * the host's address, and the host's files with the correct owners and modes.
+ * An unzipped, prepared bundle with one root file system per host. Each root has all the
+ * programs, the host's address, and the host's files with the correct owners and modes.
  */
 final class UnpackedBundle implements AutoCloseable {
 
@@ -71,12 +71,12 @@ final class UnpackedBundle implements AutoCloseable {
 		return root;
 	}
 
-	/** Returns the root in which a bundle file is checked. */
+	/** Returns the root file system used to check a bundle file. */
 	Root rootOf(String pathInBundle) {
 		return placed(pathInBundle) ? host(pathInBundle.split("/")[1]) : this.person;
 	}
 
-	/** Returns a bundle file's path inside the root where it is checked. */
+	/** Returns a bundle file's path in the root file system used to check it. */
 	String pathOf(String pathInBundle) {
 		return placed(pathInBundle) ? "/" + pathInBundle.split("/", 3)[2]
 				: "/root/" + this.bundle.name() + "/" + pathInBundle;

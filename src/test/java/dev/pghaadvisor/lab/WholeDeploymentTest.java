@@ -35,8 +35,8 @@ abstract class WholeDeploymentTest extends DeploymentTest {
 	}
 
 	/**
-	 * Saves the settings while the servers are still as the playbook left them, for use
-	 * in the last step.
+	 * Saves the settings that the playbook applied, so that the last step can compare
+	 * against them.
 	 */
 	@Test
 	@Order(35)
@@ -65,8 +65,8 @@ abstract class WholeDeploymentTest extends DeploymentTest {
 	@DisplayName("Replace a failed host")
 	@UnlessProven
 	void aFailedHostIsReplaced() {
-		// Boot the servers for the last step now, so that the two clusters wait in
-		// parallel.
+		// Boot the servers for the last step now, so that the waiting times for both
+		// clusters overlap.
 		this.fresh = Background.start(() -> Servers.boot(plan()));
 		this.byHand = Background.start(() -> installByHand(deployment().on(this.fresh.result())));
 		deployment().replaceHost(plan());

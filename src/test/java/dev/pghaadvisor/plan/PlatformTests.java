@@ -74,7 +74,7 @@ class PlatformTests {
 		assertThat(Shape.of(advice).platform().id()).isEqualTo(id);
 	}
 
-	/** Members that used different APIs would each elect a leader. */
+	/** If members used different APIs, they would elect separate leaders. */
 	@Test
 	void pgdgChangesPatroniButNotItsEtcdApi() {
 		Platform moved = new Platform(Platform.DEBIAN_12.distribution(), 15, Platform.Source.PGDG);

@@ -136,7 +136,7 @@ class RuleFolderFuzzTests {
 	 * the folder comparison was added.
 	 */
 	@Test
-	void uncheckedOptionBreaksAnAnswer() throws Exception {
+	void detectsAnUnsupportedOptionThatSkippedValidation() throws Exception {
 		try (Stream<Path> files = Files.list(Path.of("rules"))) {
 			for (Path file : files.toList()) {
 				Files.copy(file, this.folder.resolve(file.getFileName()));

@@ -101,8 +101,8 @@ final class OutcomeTable {
 	}
 
 	/**
-	 * Groups options into one kind if they trigger the same rows, or rows whose effects
-	 * and other conditions are identical.
+	 * Groups equivalent options into one kind. Options are equivalent if the rows they
+	 * trigger have the same effects and remaining conditions.
 	 */
 	private static int[] kinds(int question, int options, List<Row> rows) {
 		List<List<String>> seen = new ArrayList<>();
@@ -220,7 +220,7 @@ final class OutcomeTable {
 		return this.sizes[question];
 	}
 
-	/** Returns the kind that an option belongs to. */
+	/** Returns an option's kind (its equivalence class). */
 	int kind(int question, int option) {
 		return this.kinds[question][option];
 	}

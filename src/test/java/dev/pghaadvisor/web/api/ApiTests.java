@@ -61,7 +61,7 @@ class ApiTests {
 
 	/** Clients are generated from these names. */
 	@Test
-	void releasedFieldsStayInTheDescription() throws IOException {
+	void releasedFieldsStayInTheOpenApiDescription() throws IOException {
 		JsonNode schemas = JsonMapper.shared()
 			.readTree(this.mvc.get().uri("/v3/api-docs").exchange().getResponse().getContentAsByteArray())
 			.at("/components/schemas");

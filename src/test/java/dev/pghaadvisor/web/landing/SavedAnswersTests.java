@@ -45,7 +45,7 @@ class SavedAnswersTests {
 
 	@ParameterizedTest
 	@MethodSource("variants")
-	void readsTheSameAnswersHoweverTheFileWasSaved(byte[] file) {
+	void readsTheSameAnswersRegardlessOfHowTheFileWasSaved(byte[] file) {
 		SavedAnswers saved = SavedAnswers.read(file);
 		assertThat(saved.answers().toSingleValueMap()).containsEntry("criticality", "internal")
 			.containsEntry("rto", "30s");

@@ -51,7 +51,8 @@ final class PlainEnglish {
 	}
 
 	private static void write(String instead, String words) {
-		// Ids such as nobody-on-duty, and settings with their values, are not prose.
+		// Skip IDs (such as nobody-on-duty) and setting assignments, because they aren't
+		// prose.
 		INSTEAD.put(Pattern.compile("(?<![\\p{L}\\d.-])(" + words + ")(?![\\p{L}\\d-]| = )", Pattern.CASE_INSENSITIVE),
 				instead);
 	}

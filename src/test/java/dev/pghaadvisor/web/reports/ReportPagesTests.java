@@ -56,7 +56,7 @@ class ReportPagesTests {
 
 	@ParameterizedTest
 	@ValueSource(strings = { "pg1\n  bind *:1", "../..", "<script>alert(1)</script>", "\u202epg1", "" })
-	void reportsHostileNamesNextToTheirField(String hostile) {
+	void showsErrorsForMaliciousNamesNextToTheField(String hostile) {
 		List<String> fields = new ArrayList<>(List.of("cluster", "hosts[0].name", "database"));
 		if (!hostile.isEmpty()) {
 			// These fields can be left empty.

@@ -43,7 +43,7 @@ class ShortWizardTests {
 
 	@ParameterizedTest
 	@ValueSource(strings = { "all", "workload", "environment" })
-	void everyOptionIsOnOnePage(String step) {
+	void allOptionsAppearOnASinglePage(String step) {
 		assertThat(this.mvc.get().uri("/advisor?step=" + step)).bodyText()
 			.contains(this.advisor.questionnaire()
 				.questions()

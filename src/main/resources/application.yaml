@@ -69,7 +69,7 @@ server:
       max: 1000
     # An absolute URL would be built from the Host header, which any client can set.
     use-relative-redirects: true
-    # The form stays far below this limit, even with every field at its maximum length.
+    # A submitted form stays far below this limit, even with every field at its maximum length.
     max-http-form-post-size: 64KB
     max-parameter-count: 300
 management:

@@ -3,7 +3,7 @@
 !{var postgresql = cluster.platform().postgresql();}
 # Troubleshoot ${cluster.name()}
 
-Start on a database host, as root (`su -`). These commands show what is wrong, which member is the leader, and the latest log lines:
+Start on a database host, as root (`su -`). These commands show any health problem, the current leader and the latest log lines:
 
     pg-ha-cluster healthy
     hactl list
@@ -15,7 +15,7 @@ Then find your symptom below, or [replace a failed host](OPERATIONS.md#replace-a
 
 ## Ten common causes
 
-Unless stated otherwise, run the SQL on the leader. To open a session, run this as root: `su postgres -c "psql ${cluster.database()}"`. Problems 1, 3 to 7, 9 and 10 were reproduced on a three-host Debian 13 cluster, with one scenario each. Problem 2 wasn't reproduced. For problem 8, the disk was filled, but the check and fix weren't tested.
+Unless stated otherwise, run the SQL on the leader. To open a session, run this as root: `su postgres -c "psql ${cluster.database()}"`. Problems 1, 3 to 7, 9 and 10 were reproduced on a three-host Debian 13 cluster, with one scenario each. Problem 2 wasn't reproduced. For problem 8, the full disk was reproduced, but the check and fix weren't tested.
 
 ### 1. After a switchover, writes fail with `cannot execute INSERT in a read-only transaction`
 
@@ -94,7 +94,7 @@ Check: `hactl list` shows `Maintenance mode: on`, because someone ran `hactl pau
 A majority of etcd members are down.
 
 - **Check, on an etcd host:** `${cluster.etcdctlByName()} endpoint health --cluster` fails. Run `systemctl is-active etcd` on each host to see where etcd is down.
-- **Fix:** start those hosts. The cluster then recovers by itself. Next time, reboot one host at a time.
+- **Fix:** start the etcd hosts that are down. The cluster then recovers by itself. Next time, reboot one host at a time.
 
 ## Other problems
 

@@ -33,8 +33,8 @@ ETCD_LISTEN_METRICS_URLS=http://${host.address()}:${Ports.ETCD_METRICS}
 
 @endif
 @if(host.tls())
-# Clients and members need a certificate from etcd's own CA. etcd reads the certificate for every connection, but the CA only when it
-# starts.
+# Clients and members need a certificate from etcd's own CA. etcd rereads its certificate for every connection, but
+# only reads the CA file at startup.
 ETCD_CERT_FILE=${TlsFiles.ETCD}
 ETCD_KEY_FILE=${TlsFiles.ETCD}
 ETCD_TRUSTED_CA_FILE=${TlsFiles.ETCD_AUTHORITY}
@@ -46,8 +46,8 @@ ETCD_PEER_CLIENT_CERT_AUTH=true
 
 @endif
 @if(host.etcdV2())
-# These limits apply to the v3 API, which etcdctl uses. Patroni's keys are in the v2 API, which has no
-# compaction or quota.
+# These limits apply to the v3 API, which etcdctl uses. Patroni stores its keys through the v2 API,
+# which has no compaction or quota.
 @else
 # By default, etcd keeps every revision. When the database reaches its quota, etcd rejects writes and Patroni demotes
 # the leader.

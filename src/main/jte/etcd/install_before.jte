@@ -3,5 +3,5 @@
 # quorum.
 if [ -e "$pending/restart:etcd.service" ] && systemctl is-active --quiet etcd.service; then
 	${host.view().etcdctl()} --command-timeout=2s --endpoints=${host.etcdUrl()} endpoint health --cluster ||
-		die "etcd needs a restart here, but not every member is healthy: fix that, then run install.sh again"
+		die "etcd needs a restart here, but not every member is healthy: fix the unhealthy members, then run install.sh again"
 fi

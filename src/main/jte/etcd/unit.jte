@@ -1,5 +1,5 @@
-# Always restart this service, however often it exits. Otherwise the cluster could silently lose
-# redundancy.
+# Always restart this service, no matter how often it exits. Otherwise the cluster could silently
+# lose redundancy.
 [Unit]
 StartLimitIntervalSec=0
 # etcd binds to this host's address.

@@ -30,7 +30,7 @@ defaults
     log global
     option tcplog
     # Log each connection as soon as it succeeds or fails, instead of when it closes. PostgreSQL closes a TLS session
-    # without reading the client's last message, and that looks like a crashed server. When a server goes down,
+    # without reading the client's last message, which looks like a server crash to HAProxy. When a server goes down,
     # HAProxy logs the server's session count.
     option logasap
     option log-separate-errors
@@ -41,8 +41,8 @@ defaults
     option redispatch 1
     timeout connect 2s
     timeout queue 2s
-    # A check fails immediately if the connection is refused or the response is wrong. Wait this long before failing
-    # a check, because Patroni responds slowly when PostgreSQL is busy.
+    # A check fails immediately if the connection is refused or the response is wrong. Wait this long before a check
+    # times out, because Patroni responds slowly when PostgreSQL is busy.
     timeout check ${host.plan().haproxy().checkTimeoutMs()}ms
     # PostgreSQL sessions can be idle for a long time. Dead peers are detected by TCP keepalive,
     # not by these timeouts.

@@ -11,7 +11,7 @@ The host list helps if an HAProxy host fails. The list doesn't help if an HAProx
 **Reads on port ${Ports.HAPROXY_READ}:**
 
 - Leave out `target_session_attrs` and `targetServerType`.
-- If no replica accepts new sessions, ${reads.fallBack() ? "reads go to the leader. These sessions count towards its connection limit and stay there until closed." : "reads are refused. The leader is reserved for writes."}
+- If no replica accepts new sessions, ${reads.fallBack() ? "reads go to the leader. These sessions count towards the leader's connection limit and stay there until closed." : "reads are refused. The leader is reserved for writes."}
 - A replica that lags by more than ${reads.limit()} of WAL gets no new sessions. This limit equals ${reads.oldest()} s of writes at the peak rate of ${reads.peak()} MB/s, or longer under lighter load. Patroni refreshes the leader's WAL position once per `loop_wait` = ${cluster.plan().patroni().loopWait()} s.
 - Existing sessions stay open. Have connection pools recycle their connections every few minutes. To see the replication delay under write load, run `SELECT now() - pg_last_xact_replay_timestamp()`.
 - Queries can delay replay by up to `max_standby_streaming_delay` = ${cluster.plan().postgres().value("max_standby_streaming_delay")} in total. PostgreSQL then cancels conflicting queries (SQLSTATE 40001), even ones that just started. Sessions with an open transaction might be terminated. Reconnect and retry the transaction.

@@ -39,7 +39,7 @@ update() {
 }
 @if(Packages.addsRepository(host.view()))
 @template.packages.functions(host = host.view())
-# Try PGDG with a copy of apt's sources, so that the host stays unchanged.
+# Test the PGDG repository with a copy of apt's sources, so that the host stays unchanged.
 if ! has_pgdg; then
 	trial=$(mktemp -d)
 	trap 'rm -rf "$trial"' EXIT
@@ -64,7 +64,7 @@ for pair in $versions; do
 	version=$(echo "$found" | awk -v name="$package" '$1 == name { sub(/^[0-9]+:/, "", $2); print $2 }')
 	case $version in
 	"@raw${pair#*=}@endraw"[.~+-]*) ;;
-	"" | "(none)") complain "apt cannot find the package $package: add an apt source for ${host.view().platform().title()}${host.view().platform().pgdg() ? " or PGDG, see 'Package sources' in UPGRADE.md" : ""}" ;;
+	"" | "(none)") complain "apt cannot find the package $package: add an apt source for ${host.view().platform().title()}${host.view().platform().pgdg() ? " or PGDG. See 'Package sources' in UPGRADE.md" : ""}" ;;
 	*)
 		@if(!host.newerVersions().isEmpty())
 		! newer_fits "$package" "$version" || continue

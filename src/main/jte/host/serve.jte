@@ -45,7 +45,7 @@ elif [ -e "$pending/reload:$1" ]; then
 fi
 rm -f "$pending/restart:$1" "$pending/reload:$1"
 # The timer's service might have failed because of a problem that has since been fixed. Rerun the service, so
-# that it doesn't stay failed until its next scheduled run.
+# that it doesn't stay in the failed state until its next scheduled run.
 @raw
 case $1 in
 *.timer) ! systemctl is-failed --quiet "${1%.timer}.service" || systemctl start "${1%.timer}.service" || true ;;

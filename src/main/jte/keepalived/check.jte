@@ -5,14 +5,14 @@
 !{var within = host.decimal(host.plan().keepalived().answersWithin());}
 #!/bin/sh
 @if(host.tls() && host.entryBesideDatabases())
-# -k skips certificate verification. An expired certificate must not remove the VIP from all hosts at the
-# same time.
+# -k skips certificate verification. An expired certificate must not cause all hosts to give up the VIP
+# at the same time.
 @endif
 @if(host.direct())
 # leads: fails if this host's Patroni reports that it doesn't hold the leader lock (curl exits with 22). If
-# Patroni doesn't respond, the check still passes on the host that has the VIP. A busy server responds slowly,
-# and PostgreSQL keeps running while Patroni restarts. The "answers" check handles these cases and waits
-# longer.
+# Patroni doesn't respond, the check still passes on the host that has the VIP. The server might just be busy,
+# or Patroni might be restarting while PostgreSQL keeps running. The "answers" check handles these cases and
+# waits longer.
 # answers: fails if Patroni doesn't respond in time, or immediately if Patroni isn't listening.
 case $1 in
 leads) /usr/bin/curl --noproxy '*'${host.tls() ? " -k" : ""} -fsS -o /dev/null -m ${within} ${host.urls().patroni(host.address())}/primary || {

@@ -30,8 +30,8 @@ vrrp_script leads {
     init_fail
 }
 
-# If Patroni exits, it restarts within a few seconds, long before its lock expires. The VIP shouldn't move
-# during such a restart.
+# If Patroni exits, systemd restarts it within a few seconds, long before the leader lock expires. The VIP
+# shouldn't move during such a restart.
 vrrp_script answers {
     script "/etc/keepalived/check.sh answers"
     interval ${host.plan().keepalived().interval()}
@@ -68,7 +68,7 @@ vrrp_script together {
     script "/etc/keepalived/check.sh together"
     interval ${host.plan().keepalived().interval()}
     timeout 2
-    # If Patroni exits, it restarts within a few seconds.
+    # If Patroni exits, systemd restarts it within a few seconds.
     fall ${host.plan().keepalived().patience()}
     rise ${host.plan().keepalived().rise()}
     init_fail

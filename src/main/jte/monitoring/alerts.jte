@@ -57,7 +57,7 @@ groups:
         for: 1m
         labels: {severity: critical}
         annotations:
-          summary: "Commits exist only on {{ $labels.host }}, and no replica can take over."
+          summary: "New commits exist only on {{ $labels.host }}, and no replica can take over."
       @endif
       - alert: ReplicaLags
         expr: pg_ha_replay_lag_bytes{${ours}} > 64 * 2^20

@@ -6,7 +6,7 @@
 #!/bin/sh
 # Collects metrics that the exporters don't provide, or whose names vary between versions. Run as root:
 #   pg-ha-metrics          prints them
-#   pg-ha-metrics write    writes the metrics for the node exporter, called by pg-ha-metrics.timer
+#   pg-ha-metrics write    writes the metrics for the node exporter. Called by pg-ha-metrics.timer
 @if(host.postgresql())
 #   pg-ha-metrics setup    on the leader: creates the role for the PostgreSQL exporter
 @endif

@@ -156,8 +156,8 @@ postgresql:
     ${value.name()}: ${value.yaml()}
     @endfor
   @if(host.addOns().backedUp())
-  # Build replicas from the repository, which keeps load off the leader. If there is no usable backup, clone from the
-  # leader.
+  # Build replicas from the backup repository, which keeps load off the leader. If there is no usable backup, clone
+  # from the leader.
   create_replica_methods: [pgbackrest, basebackup]
   pgbackrest:
     command: /usr/local/sbin/pg-ha-restore replica
@@ -181,7 +181,7 @@ postgresql:
 watchdog:
   @if(watchdog == Watchdog.NONE)
   # Patroni uses a watchdog device if one exists and the postgres user can open it. This bundle
-  # doesn't load a driver.
+  # doesn't load a watchdog driver.
   @else
   ${host.chosen("watchdog", Watchdog.CHOICE).comment(2)}
   @endif

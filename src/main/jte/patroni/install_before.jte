@@ -3,6 +3,6 @@
 # The first host creates the cluster, and this host is cloned from it.
 if etcd_agreed; then
 	within 60 ${host.view().curlToPatroni()} -fsS -m 2 -o /dev/null ${host.view().urls().patroni(host.firstAddress())}/health ||
-		echo "${host.firstName()} is not responding yet: this host will join once that host is up"
+		echo "${host.firstName()} is not responding yet: this host will join as soon as the first host is up"
 fi
 @endif

@@ -16,8 +16,8 @@ CREATE ROLE "${host.applicationUser()}" LOGIN PASSWORD :'password';
 CREATE DATABASE "${host.database()}" OWNER "${host.applicationUser()}";
 REVOKE ALL ON DATABASE "${host.database()}" FROM PUBLIC;
 @if(Extensions.names(host.plan()).contains("pg_stat_statements"))
--- Otherwise the extension's cleanup can delay Patroni's own query until the leader lock is lost
--- (patroni/patroni#3646).
+-- Without this setting, the cleanup in pg_stat_statements can delay Patroni's own query until the
+-- leader lock is lost (patroni/patroni#3646).
 ALTER ROLE postgres SET pg_stat_statements.track = 'none';
 @endif
 SQL

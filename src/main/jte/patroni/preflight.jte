@@ -60,8 +60,8 @@ if [ -e "$used/PG_VERSION" ] && [ -e /etc/patroni/config.yml ]; then
 	done
 fi
 
-# With strict memory accounting, a new thread in Patroni's API can hang forever. All checks then fail while the leader
-# keeps its lock.
+# With strict memory accounting, a new thread in Patroni's API can hang forever. All health checks then fail, but the
+# leader keeps its lock.
 # Patroni 4.0.8 and later start their threads early (patroni/patroni#3474). If the cluster is already running with
 # this setting, only print a warning.
 if [ "$(sysctl -n vm.overcommit_memory 2>/dev/null)" = 2 ] &&

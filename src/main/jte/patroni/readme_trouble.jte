@@ -17,19 +17,19 @@ To avoid data loss, first try to recover the old leader. ${cluster.plan().synchr
 
 - Fix any password, certificate, network or disk problem. Streaming resumes automatically or after `hactl restart ${cluster.name()} HOST`.
 - If the replica's data is damaged, or the leader no longer has the required WAL, run `hactl reinit ${cluster.name()} HOST`. **This command deletes the replica's data first, so make sure that the leader is healthy.**
-- If the replica's slot was lost, run `SELECT pg_drop_replication_slot('HOST')` on the leader before you rebuild the replica. In the slot's name, `_` replaces all characters except letters and digits.
+- If the replica's slot was lost, run `SELECT pg_drop_replication_slot('HOST')` on the leader before you rebuild the replica. In the slot name, use `_` for any character that isn't a letter or digit.
 
 ### Building a new replica takes a long time
 
-Copying ${copying.rebuild().gigabytes()} GB takes ${copying.rebuild().time()} at ${copying.rebuild().speed()} (`max-rate` in `config.yml`). This estimate assumes that only one replica is copied and the disks keep up. `hactl list` shows `creating replica` during the copy. `site.yml` waits for the copy, but clients can already connect. If the leader writes more than ${copying.bearable()} of WAL on average, it invalidates the slot and the copy is useless. In that case, @if(!copying.rebuild().isAtItsFastest())raise `max-rate`, @endif${""}use a larger WAL disk and raise `max_slot_wal_keep_size`, or copy when the write load is lower.
+Copying ${copying.rebuild().gigabytes()} GB takes ${copying.rebuild().time()} at ${copying.rebuild().speed()} (`max-rate` in `config.yml`). This estimate assumes that only one replica is being cloned and that the disks keep up. `hactl list` shows `creating replica` during the copy. `site.yml` waits for the copy, but clients can already connect. If the leader writes more than ${copying.bearable()} of WAL on average, it invalidates the replication slot, which makes the copy unusable. In that case, @if(!copying.rebuild().isAtItsFastest())raise `max-rate`, @endif${""}use a larger WAL disk and raise `max_slot_wal_keep_size`, or copy when the write load is lower.
 
 ### A former leader stays in `starting`
 
-If startup takes longer than the WAL copy would explain, `pg_rewind` was interrupted. This happens when the new leader also fails. If a rewind from a healthy leader fails, Patroni deletes the former leader's data and rebuilds that member. So don't stop Patroni or reboot the host while the last lines of `journalctl -u patroni` show `running pg_rewind`. If the log shows no progress for several minutes and there is a new leader, rebuild the former leader with `hactl reinit ${cluster.name()} HOST`. `pg-ha-cluster healthy` gives the same advice.
+If startup lasts longer than it should take to copy the WAL, `pg_rewind` was interrupted. This happens when the new leader also fails. If a rewind from a healthy leader fails, Patroni deletes the former leader's data and rebuilds that member. So don't stop Patroni or reboot the host while the last lines of `journalctl -u patroni` show `running pg_rewind`. If the log shows no progress for several minutes and there is a new leader, rebuild the former leader with `hactl reinit ${cluster.name()} HOST`. `pg-ha-cluster healthy` gives the same advice.
 
 @if(pages.isPresent())
 ### Huge pages aren't used
 
-These files reserve ${pages.get().count()} huge pages of 2 MB on each database host (`vm.nr_hugepages`). Only PostgreSQL uses these pages, and only after a restart. After a long uptime, the kernel might not find enough free memory. PostgreSQL then runs without huge pages. `verify.yml` reports this problem. Switch over and reboot that host. The lab hasn't tested this procedure.
+These files reserve ${pages.get().count()} huge pages of 2 MB on each database host (`vm.nr_hugepages`). Only PostgreSQL uses these pages, and only after a restart. After a long uptime, the kernel might not find enough free memory. PostgreSQL then runs without huge pages. `verify.yml` reports this problem. Switch over and reboot the affected host. The lab hasn't tested this procedure.
 
 @endif

@@ -17,7 +17,7 @@
       changed_when: false
       failed_when: false
 
-    - name: If etcd has the cluster, a database host must have its data
+    - name: If the cluster is registered in etcd, its data must exist on a database host
       ansible.builtin.assert:
         that: remembered.stdout == "" or groups.postgresql | map('extract', hostvars, ['born', 'stat', 'exists']) | select | length > 0
         fail_msg: >-

@@ -1,5 +1,6 @@
 [Unit]
-# Always restart Patroni, however often it exits. Without Patroni, nothing fences the database.
+# Always restart Patroni, no matter how often it exits. Without Patroni, nothing fences the
+# database.
 StartLimitIntervalSec=0
 # Patroni binds to this host's address. Patroni doesn't wait for the local etcd, because it can use
 # the etcd members on other hosts.

@@ -63,7 +63,7 @@ max_prepared_statements = 200
 @endif
 ; Each role and database pair has a pool: ${pools.count()} x ${pools.size()} connections. With max_connections =
 ; ${host.plan().postgres().value("max_connections")}, the pools can use ${pools.budget()} connections in total.
-; The rest are reserved for auth_query, direct clients and administrators.
+; The remaining connections are reserved for auth_query, direct clients and administrators.
 default_pool_size = ${pools.size()}
 ; When a pool is full, additional clients wait in PgBouncer.
 max_client_conn = ${Pools.CLIENTS}

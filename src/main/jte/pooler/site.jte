@@ -4,7 +4,7 @@
 @if(cluster.tls())
 
 
-    # Installing a new certificate only schedules a reload for Patroni.
+    # Installing a new certificate schedules a reload for Patroni, but not for PgBouncer.
     - name: Reload PgBouncer if its certificate might have changed
       ansible.builtin.command:
         cmd: systemctl reload pgbouncer.service

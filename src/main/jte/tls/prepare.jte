@@ -9,7 +9,7 @@
 # NAME.next.pem, and the previous CA is in NAME.old.pem. Hosts trust NAME.crt, which contains the root certificates of
 # all three generations.
 
-# If certificates are signed elsewhere, there is no ca.pem, and hosts trust requests/ca.crt.
+# If certificates are signed externally, there is no ca.pem, and hosts trust requests/ca.crt.
 elsewhere=
 awaited=
 underway=$(find secrets -name '*.key')
@@ -262,7 +262,8 @@ trust() {
 
 authority ca host.pem
 authority etcd-ca etcd.pem
-# Copy the roots first, so that an interruption can't leave a host with a certificate that other hosts don't trust.
+# Copy the root certificates first, so that an interruption can't leave a host with a certificate that other hosts
+# don't trust.
 @for(HostFiles host : cluster.hosts())
 @for(PlacedFile file : host.secrets())
 @if(file.path().startsWith(TlsFiles.FOLDER) && file.path().endsWith(".crt"))

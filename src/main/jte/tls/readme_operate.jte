@@ -1,5 +1,5 @@
 @param dev.pghaadvisor.bundle.Cluster cluster
-- **Certificates** last as long as the CAs that sign them: ten years from the first `sh prepare.sh`. No renewal is needed. Every host checks its certificates daily, and `pg-ha-certificates.service` starts failing 30 days before they expire. Have your monitoring report failed units. When this unit starts failing, replace the CAs.
+- **Certificates** are valid for as long as the CAs that sign them: ten years from the first `sh prepare.sh`. No renewal is needed. Every host checks its certificates daily, and `pg-ha-certificates.service` starts failing 30 days before they expire. Have your monitoring report failed units. When this unit starts failing, replace the CAs.
   - Certificates from earlier releases expire after 13 months. To replace them, run `sh prepare.sh --from OLD_DIR` in a new bundle's folder, then `ansible-playbook site.yml`.
   - Apple's TLS library rejects certificates that are valid for more than 825 days. If clients use that library, supply your own CA.
 - **Replace the CAs** in this order. Each step renews all certificates.@if(!cluster.direct()) Each step also reloads HAProxy, which closes existing sessions 30 minutes later (`hard-stop-after`).@endif
@@ -15,7 +15,7 @@
 ${cluster.captured("renew").replaceAll("(?m)^(?=.)", "  ")}
 @endif
 - **Your own CA:** run `sh prepare.sh --ca DIR` instead of `sh prepare.sh`. DIR must contain `ca.crt` and an unencrypted `ca.key`. In `ca.crt`, put the CA's certificate first, then any intermediates, then the root. Both files are copied to `secrets/ca.pem`. On a running cluster, run `ansible-playbook site.yml` next, then `renew.yml -e ca=use` and `renew.yml -e ca=drop`. etcd keeps a separate CA, because any certificate from that CA grants write access to etcd.
-- **Certificates signed by your own CA** expire after 13 months, and then the cluster stops. Run `ansible-playbook renew.yml` once a year. The playbook renews certificates one host at a time, without closing sessions. If a host is down:
+- **Certificates signed by your own CA** expire after 13 months, and then the cluster stops working. Run `ansible-playbook renew.yml` once a year. The playbook renews certificates one host at a time, without closing sessions. If a host is down:
   1. `sh prepare.sh --renew`
   2. `ansible-playbook --tags files --limit '!HOST' site.yml`
   3. Run `systemctl reload patroni` on every database host that is up.
@@ -32,7 +32,7 @@ ${cluster.captured("renew").replaceAll("(?m)^(?=.)", "  ")}
   4. `ansible-playbook site.yml`
 - **Add TLS to a running cluster** in a maintenance window of a few minutes. Downtime is unavoidable, because services with and without TLS can't talk to each other.
   1. In this folder, run `sh prepare.sh --from OLD_DIR`.
-  2. Make ${cluster.firstDatabase()} the leader by switching over.
+  2. Switch over to make ${cluster.firstDatabase()} the leader.
   3. As root, run ${cluster.direct() && !cluster.keepalived() ? "" : "`systemctl stop" + (cluster.direct() ? "" : " haproxy") + (cluster.keepalived() ? " keepalived" : "") + "` where " + (!cluster.direct() && cluster.keepalived() ? "they run" : "it runs") + ", then "}`systemctl stop patroni` on every database host, ending with ${cluster.firstDatabase()}.
   4. On every etcd host, run `systemctl stop etcd && rm -r /var/lib/etcd/${cluster.name()}/member` to clear the stored non-TLS peer URLs.
   5. Run `ansible-playbook site.yml`. The playbook restarts everything, beginning with ${cluster.firstDatabase()}.

@@ -31,7 +31,7 @@ Without Ansible, follow [the manual steps](OPERATIONS.md#upgrades).
 **The cluster can't fail over until the first replica is rebuilt.** In strict synchronous mode, commits wait until then. In other modes, if you can't risk losing new commits, keep your applications stopped until the playbook finishes.
 
 1. Test your applications with the new version, and take a backup.
-2. Make sure that the hosts [use PGDG](#package-sources) and that your current folder has `rollback.yml`. If that playbook is missing, regenerate the files for the running version and run `site.yml`. Keep that folder.
+2. Make sure that the hosts [use PGDG](#package-sources) and that your current folder contains `rollback.yml`. If that playbook is missing, regenerate the files for the running version and run `site.yml`. Keep that folder.
 3. Open `answers.yaml` in the advisor, change only the PostgreSQL version, and unpack the new bundle into a new folder.
 4. In the new folder, install the packages and check the databases. The cluster keeps running, and the playbook stops with "The checks passed".
 
@@ -75,7 +75,7 @@ All hosts must be reachable. Each database host keeps the newer data in `/var/li
 ## Package sources
 
 @if(!cluster.platform().pgdg())
-All packages come from ${cluster.platform().title()}. Other PostgreSQL versions come from the PostgreSQL project's repository (PGDG).
+All packages come from ${cluster.platform().title()}. Other PostgreSQL versions are available from the PostgreSQL project's repository (PGDG).
 @else
 PostgreSQL, Patroni, PgBouncer and pgBackRest come from the PostgreSQL project's repository (PGDG). ${cluster.platform().source() == Platform.Source.PGDG ? "The installation adds this repository, using the signing key from your distribution's PostgreSQL packages." : "Add your mirror to the database and backup hosts before you install."}
 @endif

@@ -4,7 +4,8 @@
 # Returns an upgraded cluster to PostgreSQL ${version}, with the data as it was at the time of the upgrade. Read
 # UPGRADE.md first.
 #   ansible-playbook rollback.yml -e really=yes
-# Later changes are undone, but each host keeps the newer data in a separate folder. If the playbook is interrupted, run it again.
+# Changes made since the upgrade are undone, but each host keeps the newer data in a separate folder. If the playbook
+# is interrupted, run it again.
 @template.upgrades.fits(purpose = "upgrade")
 
 - name: Stop the newer version

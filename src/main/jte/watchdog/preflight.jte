@@ -8,7 +8,7 @@
 	complain "kernel $(uname -r) has no softdog module, which is typical of containers. Install your distribution's standard kernel, or turn off the watchdog option and regenerate the files"
 @else
 if [ ! -c /dev/watchdog ]; then
-	complain "this host can't become the leader without /dev/watchdog. Add a watchdog device (i6300esb under KVM) and a kernel with its driver. Alternatively, change the watchdog option and regenerate the files"
+	complain "this host can't become the leader without /dev/watchdog. Add a watchdog device (i6300esb under KVM) and install a kernel that includes its driver. Alternatively, change the watchdog option and regenerate the files"
 elif [ "$(cat /sys/class/watchdog/watchdog0/identity 2>/dev/null)" = "Software Watchdog" ]; then
 	complain "/dev/watchdog is the kernel's softdog, not a hardware watchdog. Unload softdog (modprobe -r softdog), or change the watchdog option and regenerate the files"
 fi

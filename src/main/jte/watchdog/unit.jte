@@ -3,7 +3,7 @@
 # Patroni activates the watchdog before this host becomes the leader. If Patroni then doesn't respond for ${host.plan().patroni().ttl() - Watchdog.MARGIN} s, the host is reset.
 # The reset happens ${Watchdog.MARGIN} s before another member can take the leader lock.
 [Service]
-# The "+" prefix runs the command as root. The "-" prefix ignores errors, because a replica also works
+# The "+" prefix runs the command as root. The "-" prefix ignores errors, because a replica can run
 # without a watchdog.
 @if(host.plan().watchdog() == Watchdog.SOFTDOG)
 # Load the kernel's software watchdog, which isn't loaded automatically.

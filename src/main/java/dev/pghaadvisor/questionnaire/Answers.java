@@ -12,7 +12,10 @@ import dev.pghaadvisor.yaml.Nearest;
 /** A complete set of answers, one per question. */
 public final class Answers {
 
-	/** Stop after this many errors, since the request probably contains no answers. */
+	/**
+	 * Maximum number of errors to report. A request with more errors probably isn't a set
+	 * of answers at all.
+	 */
 	private static final int MOST_ERRORS = 20;
 
 	private final Questionnaire questionnaire;
@@ -95,7 +98,7 @@ public final class Answers {
 		return this.all;
 	}
 
-	/** The answers that differ from the defaults, in order, including "not sure". */
+	/** Returns the non-default answers in order, including any "not sure" answers. */
 	public Map<String, String> given() {
 		Map<String, String> given = new LinkedHashMap<>();
 		for (Answer answer : this.all) {

@@ -2,7 +2,7 @@ package dev.pghaadvisor.questionnaire;
 
 import java.util.List;
 
-/** All errors in a set of answers. */
+/** Reports all errors in a set of answers. */
 public final class InvalidAnswersException extends RuntimeException {
 
 	private static final long serialVersionUID = 1L;

@@ -24,7 +24,7 @@ import com.fasterxml.jackson.annotation.Nulls;
 public record Prompt(String question, Optional<Place> place, @JsonSetter(nulls = Nulls.AS_EMPTY) String label,
 		@JsonSetter(nulls = Nulls.AS_EMPTY) Map<String, List<String>> when, Optional<Derivation> derive) {
 
-	/** Form value that stands for the derived option. */
+	/** Form value that represents the derived option. */
 	public static final String DERIVED = "derived";
 
 	/**
@@ -41,7 +41,7 @@ public record Prompt(String question, Optional<Place> place, @JsonSetter(nulls =
 	 * An answer that is derived from another answer.
 	 *
 	 * @param from the source question
-	 * @param note tells the user where the answer comes from
+	 * @param note a note that explains where the answer comes from
 	 * @param options maps each option of the source question to the derived option
 	 */
 	public record Derivation(String from, String note, Map<String, String> options) {

@@ -66,7 +66,7 @@ public final class Typed {
 	/**
 	 * Replaces the invalid characters in a name. Returns null if the name is still
 	 * invalid.
-	 * @param joint the replacement
+	 * @param joint the replacement for invalid characters
 	 */
 	public static @Nullable String corrected(String refused, String joint, Function<String, ?> make) {
 		if (refused.length() > LONGEST) {

@@ -19,7 +19,7 @@ import dev.pghaadvisor.yaml.Nearest;
  */
 public final class Values<T> {
 
-	/** Longer strings aren't parsed as numbers. */
+	/** Maximum length of a string that is parsed as a number. */
 	private static final int MOST_DIGITS = 18;
 
 	private static final Pattern WHOLE = Pattern.compile("[0-9]+");

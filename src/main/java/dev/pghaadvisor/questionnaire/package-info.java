@@ -1,4 +1,4 @@
-/** The questions with their options and defaults, and validated answers. */
+/** Defines the questions, options and defaults, and validates answers. */
 @NullMarked
 @ApplicationModule(allowedDependencies = "yaml")
 package dev.pghaadvisor.questionnaire;

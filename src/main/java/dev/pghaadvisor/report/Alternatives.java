@@ -29,7 +29,9 @@ public record Alternatives(List<ReportView.Notice> notices, List<Setup> setups) 
 
 	static final Alternatives NONE = new Alternatives(List.of(), List.of());
 
-	/** Prefixes of the suggestions that the setups illustrate. */
+	/**
+	 * Matches the ids of the suggestions that are shown with a table of smaller setups.
+	 */
 	private static final Pattern SMALLER = Pattern.compile("(one-server|two-servers-promote)-.*");
 
 	public Alternatives {

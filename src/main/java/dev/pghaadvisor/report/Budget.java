@@ -69,7 +69,7 @@ public record Budget(String target, double allowedSeconds, double machineSeconds
 			return plain(this.perYear);
 		}
 
-		/** Formats the duration, in minutes for manual repairs. */
+		/** Formats the duration, using minutes for manual repairs. */
 		public String each() {
 			return this.people ? plain(this.seconds / 60) + " min" : String.format(Locale.ROOT, "%.1f s", this.seconds);
 		}

@@ -11,7 +11,7 @@ import io.swagger.v3.oas.annotations.media.Schema;
  * @param madeBy the person who proposes the cluster
  * @param purpose what the cluster is for
  */
-// Keeps the released schema name, which generated API clients depend on.
+// Keeps the schema name from earlier releases because generated API clients depend on it.
 @Schema(name = "Sheet")
 public record CoverPage(String madeFor, String madeBy, String purpose) {
 

@@ -27,7 +27,7 @@ public record DecisionRecord(ReportView view) {
 			.toList();
 	}
 
-	/** Joins the reasons for a design. */
+	/** Joins the reasons for a design into one string. */
 	public String arguments(String design) {
 		return reasons(design).collect(Collectors.joining(" "));
 	}

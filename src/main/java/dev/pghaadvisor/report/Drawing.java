@@ -13,7 +13,7 @@ import dev.pghaadvisor.report.ReportView.Machine;
  * A diagram of a cluster's hosts in tiers, showing the leader, the etcd members and the
  * failover target. The diagram uses only data that every stored report has.
  *
- * @param entry what applications connect to
+ * @param entry the endpoint that applications connect to
  * @param tiers the hosts that connections pass through, from the entry point down
  * @param others hosts that only run etcd or store backups
  * @param votes number of etcd members
@@ -25,14 +25,17 @@ public record Drawing(String entry, List<Tier> tiers, List<Node> others, long vo
 	private static final Pattern VIP = Pattern.compile(">virtual (?:IP|address) ([\\d.]+)<");
 
 	/**
-	 * Hosts with the same job. Connections go to the first host, or to the second after a
-	 * failover.
+	 * Hosts with the same role. Connections go to the first host, or to the second after
+	 * a failover.
 	 *
-	 * @param from where connections leave the tier above, as a percentage of the width
+	 * @param from the point where connections leave the tier above, as a percentage of
+	 * the width
 	 */
 	public record Tier(List<Node> nodes, int from, boolean databases) {
 
-		/** Three hosts fit side by side on a phone. */
+		/**
+		 * Returns the number of columns. Up to three hosts fit side by side on a phone.
+		 */
 		public int columns() {
 			return (this.nodes.size() == 4) ? 2 : Math.min(3, this.nodes.size());
 		}
@@ -51,7 +54,7 @@ public record Drawing(String entry, List<Tier> tiers, List<Node> others, long vo
 	/**
 	 * A host in the diagram.
 	 *
-	 * @param after the host's job after the leader fails, or empty if the job doesn't
+	 * @param after the host's role after the leader fails, or empty if the role doesn't
 	 * change
 	 * @param style the node's CSS class
 	 */

@@ -13,8 +13,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * A chart that compares two clusters, showing the forecast and lab runs for each failure
- * on a shared axis. Positions are percentages of the axis length, so that the chart
- * scales without distortion.
+ * on a shared axis. Positions are percentages of the axis length so that the chart scales
+ * without distortion.
  *
  * @param seconds the length of the axis in seconds
  * @param names the cluster names, in the order of the bands

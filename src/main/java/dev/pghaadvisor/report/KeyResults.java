@@ -38,7 +38,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class KeyResults {
 
-	/** A lead of up to this many points counts as a close call. */
+	/** The largest lead, in points, that is still considered a close call. */
 	private static final int CLOSE = 2;
 
 	/** Durations of this many minutes or more are shown in hours. */
@@ -99,9 +99,9 @@ final class KeyResults {
 	}
 
 	/**
-	 * Describes the downtime that HAProxy would save without extra hosts, so that the
-	 * verdict agrees with the table of sizes. Returns an empty string if HAProxy saves no
-	 * downtime.
+	 * Describes the downtime that HAProxy would save without extra hosts. This note keeps
+	 * the verdict consistent with the size table. Returns an empty string if HAProxy
+	 * saves no downtime.
 	 */
 	private static String outweighed(Recommendation recommendation) {
 		ClusterPlan plan = Objects.requireNonNull(recommendation.plan());
@@ -209,7 +209,7 @@ final class KeyResults {
 		if (lost.unbounded()) {
 			return new ReportView.Tile(about, "until the host is back", limit + lost.how(), false);
 		}
-		String more = "Add WAL replay, plus up to %d s for connection pools. "
+		String more = "WAL replay adds time. Connection pools add up to %d s. "
 			.formatted(Math.round(Forecasts.POOL_BACK_OFF));
 		int queries = (answers.get(ReadScaling.CHOICE) == ReadScaling.NONE) ? 0
 				: Integer.parseInt(plan.postgres().value("max_standby_streaming_delay").replace("s", ""));

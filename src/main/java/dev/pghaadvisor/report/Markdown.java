@@ -46,7 +46,10 @@ public final class Markdown {
 		return String.join("", phrases.stream().map((phrase) -> "\n  - " + text(phrase)).toList());
 	}
 
-	/** The source titles after a dash, or an empty string if there are none. */
+	/**
+	 * Returns a dash followed by the source titles, or an empty string if there are no
+	 * sources.
+	 */
 	public static String sources(List<RuleSource> sources) {
 		return sources.isEmpty() ? "" : " — " + text(sources.stream().map(RuleSource::title).toList());
 	}

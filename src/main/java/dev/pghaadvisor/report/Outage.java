@@ -5,7 +5,8 @@ import java.util.List;
 import io.swagger.v3.oas.annotations.media.Schema;
 
 /**
- * A predicted outage, in seconds. The API schema keeps its released name.
+ * A predicted outage, in seconds. The API schema keeps the name that earlier releases
+ * used.
  *
  * @param runs the runs measured with exactly these settings. Absent from reports up to
  * schema version 3
@@ -23,7 +24,7 @@ public record Outage(String scenario, String title, double best, double expected
 	}
 
 	/**
-	 * One client in one run of a drill.
+	 * The result for one client in one run of a drill.
 	 *
 	 * @param client pool, transaction or reader
 	 * @param seconds the time without a successful request

@@ -37,21 +37,22 @@ import org.jspecify.annotations.Nullable;
  * @param nearMisses rules that would have fired with one more matching answer
  * @param changes the smallest changes to answers that alter the recommendation
  * @param warnings risks that remain, most serious first
- * @param blockers why no design is suitable. Empty unless the advice is blocked
+ * @param blockers the reasons that no design is suitable. Empty unless the advice is
+ * blocked
  * @param sides both designs for these answers, with the recommended design first
  * @param sizes all suitable sizes, smallest first (since schema 3)
  * @param rebuild time to rebuild a failed host. Empty if the advice is blocked or the
  * report predates schema 3
  * @param machines the required hosts
- * @param ports port matrix
- * @param settings what is configured and why
+ * @param ports the connections that the firewall must allow
+ * @param settings the chosen settings, each with its reason
  * @param availability the yearly downtime budget
- * @param steps what to do next
+ * @param steps the next steps for the user
  * @param missing the reason why no bundle is available, or empty if there is a bundle
  * @param topology the cluster diagram as SVG, or empty if the advice is blocked
  * @param rulesVersion hash of the rule files
  * @param generatorVersion the advisor's version
- * @param alternatives what to consider first (since schema 7)
+ * @param alternatives options to consider before building the cluster (since schema 7)
  */
 public record ReportView(int schema, @Nullable String design, String headline, String summary, String why,
 		String margin, String advised, List<Tile> tiles, String cluster, CoverPage sheet, List<GivenAnswer> answers,
@@ -90,7 +91,7 @@ public record ReportView(int schema, @Nullable String design, String headline, S
 		alternatives = (alternatives != null) ? alternatives : Alternatives.NONE;
 	}
 
-	/** Default for a field that older stored reports lack. */
+	/** Returns an empty string for a field that is missing from older stored reports. */
 	static String orEmpty(@Nullable String text) {
 		return (text != null) ? text : "";
 	}
@@ -176,7 +177,7 @@ public record ReportView(int schema, @Nullable String design, String headline, S
 
 	}
 
-	/** A question with its answer. The source is one of given, default or assumed. */
+	/** A question with its answer. The source is "given", "default" or "assumed". */
 	public record GivenAnswer(String id, String question, String option, String answer, String meaning, String source) {
 
 		/** Summarises the question and its answer in a few words. */
@@ -237,7 +238,10 @@ public record ReportView(int schema, @Nullable String design, String headline, S
 
 	}
 
-	/** One design for these answers. Schema 1 has no measurements. */
+	/**
+	 * One of the two designs, evaluated for the given answers. Reports stored with schema
+	 * version 1 have no measurements.
+	 */
 	public record Side(String design, String title, boolean recommended, int hosts, List<String> parts,
 			String vipHolder, List<String> survives, List<String> doesNotSurvive, List<String> gains,
 			List<Outage> forecasts, List<String> measured) {
@@ -271,7 +275,7 @@ public record ReportView(int schema, @Nullable String design, String headline, S
 	/** A host that the user must provide. */
 	public record Machine(String name, String address, List<String> roles, String site) {
 
-		/** The site is missing in earlier reports and for single-site clusters. */
+		/** Older reports and single-site clusters don't specify a site. */
 		public Machine {
 			site = orEmpty(site);
 		}
@@ -289,7 +293,7 @@ public record ReportView(int schema, @Nullable String design, String headline, S
 
 	}
 
-	/** A flow that the firewall allows. */
+	/** A network connection that the firewall allows. */
 	public record Port(String from, String to, String port, String purpose) {
 
 	}

@@ -33,7 +33,7 @@ import org.jspecify.annotations.Nullable;
 final class ReportViews {
 
 	/**
-	 * This warning comes first, so that readers don't overlook the unencrypted traffic.
+	 * This warning comes first so that readers don't overlook the unencrypted traffic.
 	 */
 	static final String FIRST_WARNING = "plain-text-as-asked";
 

@@ -34,7 +34,7 @@ public final class ReportWriter {
 
 	/**
 	 * Creates a writer for an advisor.
-	 * @param pages renders {@code templates/report}
+	 * @param pages the template engine that renders {@code templates/report}
 	 */
 	public ReportWriter(Advisor advisor, ITemplateEngine pages) {
 		this.advisor = advisor;

@@ -15,8 +15,8 @@ import dev.pghaadvisor.plan.shape.Shape;
 import dev.pghaadvisor.rules.Design;
 
 /**
- * Both designs side by side. Fault tolerance is calculated from the quorum sizes. The
- * benefits listed for the full design were measured in drills.
+ * Compares the two designs side by side. Fault tolerance is calculated from the quorum
+ * sizes. The benefits listed for the full design were measured in drills.
  */
 final class Sides {
 
@@ -61,7 +61,7 @@ final class Sides {
 					survives(designForecast.shape(), synchronous),
 					List.of("All HAProxy hosts failing: the data is safe, but applications can't connect",
 							"A database host failing while etcd has no majority"),
-					List.of("Sessions to a former leader are closed instead of lingering on a read-only server",
+					List.of("Connections to a former leader are closed instead of lingering on a read-only server",
 							"Reads from replicas continue during a failover",
 							"Routing doesn't depend on the entry point",
 							"HAProxy alone barely shortens a failover and doesn't prevent read-only errors"),
@@ -117,18 +117,18 @@ final class Sides {
 	static List<String> survives(Shape shape, Synchronous synchronous) {
 		Footprint footprint = shape.footprint();
 		if (synchronous.strict() && shape.candidates() == 2) {
-			return List.of(footprint.hasWitness() ? "The loss of the witness" : "The loss of the reporting replica");
+			return List.of(footprint.hasWitness() ? "The failure of the witness" : "The failure of the reporting replica");
 		}
-		List<String> survives = new ArrayList<>(List.of("The loss of any one host",
+		List<String> survives = new ArrayList<>(List.of("Any single host failure",
 				"The loss of etcd quorum while all database hosts are reachable (failsafe mode)"));
 		if (shape.placement() == Placement.THREE_SITES && !(synchronous.strict() && shape.hasReportingReplica())) {
-			survives.add("The loss of any one site, or of the connection to it");
+			survives.add("The failure of any one site, or of the connection to it");
 		}
 		if (footprint.databases() > 2) {
-			survives.add("The loss of a database host, leaving two copies of the data");
+			survives.add("A database host failure, leaving two copies of the data");
 		}
 		if (footprint.routers() > 0) {
-			survives.add("The loss of a database host without moving the entry point");
+			survives.add("A database host failure, without moving the entry point");
 		}
 		if (footprint.survivesTwo() && shape.candidates() > 2 && (!synchronous.strict() || shape.candidates() > 3)) {
 			survives.add((!synchronous.on() || synchronous.nodeCount() == 2)

@@ -13,7 +13,7 @@ import dev.pghaadvisor.plan.Rebuild;
 import dev.pghaadvisor.plan.shape.Footprint;
 import org.jspecify.annotations.Nullable;
 
-/** Compares the suitable sizes, with the benefit of each step up. */
+/** Compares the suitable sizes and shows what each larger size adds. */
 final class SizeTable {
 
 	/** Differences below this many seconds are within the formulas' margin of error. */

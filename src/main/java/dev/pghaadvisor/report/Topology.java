@@ -22,7 +22,7 @@ public record Topology(int width, int height, String text, List<Box> boxes, List
 
 	private static final int BOX_WIDTH = 142;
 
-	/** Leaves room for a longer translation. */
+	/** Width of the entry point's box, with extra space for translated labels. */
 	private static final int ENTRY_WIDTH = BOX_WIDTH + 110;
 
 	/**
@@ -132,7 +132,7 @@ public record Topology(int width, int height, String text, List<Box> boxes, List
 	}
 
 	/**
-	 * Puts two programs on each line, so that the text stays readable on a narrow page.
+	 * Puts two programs on each line so that the text stays readable on a narrow page.
 	 */
 	private static List<String> programs(Host host) {
 		List<String> programs = host.roles().stream().flatMap((role) -> role.programs().stream()).toList();

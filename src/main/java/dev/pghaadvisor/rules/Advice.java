@@ -22,7 +22,7 @@ public record Advice(Answers answers, @Nullable Design design, List<Finding> fin
 	static final String SIZE = "footprint";
 
 	/**
-	 * Reason for overriding the rules' size or entry point. Empty if neither is
+	 * Reason for overriding the recommended size or entry point. Empty if neither is
 	 * overridden.
 	 */
 	public Optional<String> given() {

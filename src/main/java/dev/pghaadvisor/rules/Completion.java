@@ -31,7 +31,7 @@ final class Completion {
 	private final Map<String, Set<String>> options = new HashMap<>();
 
 	/**
-	 * Adds the missing parts to the files in place.
+	 * Adds the missing parts to the rule files, modifying the parsed files in place.
 	 * @param own all files by name, including those copied from the shipped rules
 	 * @param shipped the files shipped with the advisor
 	 * @param addedFiles names of the files copied from the shipped rules

@@ -106,13 +106,16 @@ public sealed interface Effect {
 	}
 
 	/**
-	 * Something to consider first, shown beside the verdict. A suggestion is treated as a
-	 * warning.
+	 * An alternative to consider before building the cluster, shown beside the verdict. A
+	 * suggestion is treated as a warning.
 	 */
 	record Suggest(String message, String change) implements Effect {
 	}
 
-	/** Warns of a missed target. Only forecasts produce this effect, not rule files. */
+	/**
+	 * Warns of a missed target. This effect comes only from forecasts, never from rule
+	 * files.
+	 */
 	record Miss(String message, String change) implements Effect {
 
 	}

@@ -11,7 +11,7 @@ import java.util.stream.Collectors;
  * @param effect the rule's effect
  * @param answers the answers that triggered the rule
  * @param because the rule's reason
- * @param sources where the facts come from
+ * @param sources the sources that the rule cites
  */
 public record Finding(String rule, Effect effect, Map<String, String> answers, String because,
 		List<RuleSource> sources) {

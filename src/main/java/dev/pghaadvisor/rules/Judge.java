@@ -52,9 +52,9 @@ final class Judge {
 	}
 
 	/**
-	 * Finds every single-answer change that leads to the other design. If there are none,
-	 * tries changing two answers. For blocked answers, returns the smallest changes that
-	 * unblock them.
+	 * Finds every single-answer change that leads to the other design. If no single
+	 * change is enough, the search continues with pairs of answers. For blocked answers,
+	 * returns the smallest changes that unblock them.
 	 */
 	List<Counterfactual> counterfactuals(Answers answers) {
 		Design design = design(answers.options());

@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
  * @param questionnaire the questions that the rules use
  * @param rules the rules, in file order
  * @param declarations every setting that rules can set
- * @param presets answers to start from
+ * @param presets predefined sets of answers
  * @param situations test cases for the rules (can be empty)
  * @param sources the documents that rules cite
  * @param version a 16-digit hexadecimal hash that changes whenever a rule file changes
@@ -125,10 +125,10 @@ public record RuleBook(Questionnaire questionnaire, List<Rule> rules, List<Decla
 	}
 
 	/**
-	 * Finds the single-answer changes that lead to the other design. If there are none,
-	 * tries changing two answers. For blocked answers, returns the smallest changes that
-	 * unblock them. Returns an empty list if changing two answers isn't enough to reach
-	 * the other design.
+	 * Finds the single-answer changes that lead to the other design. If no single change
+	 * is enough, the search continues with pairs of answers. For blocked answers, returns
+	 * the smallest changes that unblock them. Returns an empty list if changing two
+	 * answers isn't enough to reach the other design.
 	 */
 	public List<Counterfactual> counterfactuals(Answers answers) {
 		return new Judge(this.rules).counterfactuals(answers);

@@ -43,7 +43,7 @@ final class RuleBookReader {
 		this.choices = choices;
 	}
 
-	/** Fills gaps from the shipped files. */
+	/** Fills in missing entries from the shipped rule files. */
 	RuleBookReader completed() {
 		this.complete = true;
 		return this;

@@ -40,7 +40,7 @@ record RuleFiles(SortedMap<String, String> texts, List<String> optionFiles, Set<
 
 	static final String PRESETS = "presets.yaml";
 
-	/** This file is optional, because it contains only test cases. */
+	/** This file is optional because it contains only test cases. */
 	static final String SITUATIONS = "situations.yaml";
 
 	/**
@@ -85,7 +85,7 @@ record RuleFiles(SortedMap<String, String> texts, List<String> optionFiles, Set<
 		return new RuleFiles(texts, OF_OPTIONS, added);
 	}
 
-	/** Reads a folder that must contain all files. */
+	/** Reads a folder that must contain every rule file. */
 	static RuleFiles of(Path folder, List<String> optionFiles) throws RuleFileException {
 		List<String> needed = new ArrayList<>(names(optionFiles));
 		needed.remove(SITUATIONS);
@@ -122,7 +122,7 @@ record RuleFiles(SortedMap<String, String> texts, List<String> optionFiles, Set<
 		}
 		needed.stream()
 			.filter((name) -> !texts.containsKey(name))
-			.forEach((name) -> problems.add(name + ": Missing: a rule folder must contain " + String.join(", ", needed)));
+			.forEach((name) -> problems.add(name + ": Missing. A rule folder must contain " + String.join(", ", needed)));
 		if (!problems.isEmpty()) {
 			throw new RuleFileException(problems);
 		}

@@ -82,7 +82,10 @@ final class RuleReader {
 
 	}
 
-	/** Settings must be read before any rule sets them. */
+	/**
+	 * Reads the setting declarations, which must be loaded before the rules that use
+	 * them.
+	 */
 	void readDeclarations(Map<String, JsonNode> entries) {
 		entries.forEach((key, entry) -> {
 			WrittenSetting written = this.yaml.bind(entry, WrittenSetting.class);

@@ -6,11 +6,11 @@ import org.springframework.data.jpa.repository.JpaRepository;
 import org.springframework.data.jpa.repository.Modifying;
 import org.springframework.data.jpa.repository.Query;
 
-/** The stored zips. */
+/** Repository for the stored zip files. */
 interface Artifacts extends JpaRepository<Artifact, String> {
 
 	/**
-	 * Locks the zip, so that only one deletion at a time checks whether other reports
+	 * Locks the zip so that only one deletion at a time checks whether other reports
 	 * still use it. Otherwise, deleting the last two reports concurrently would leave the
 	 * zip behind.
 	 */

@@ -25,7 +25,7 @@ class Capacity implements MeterBinder {
 
 	/**
 	 * @param most maximum number of reports
-	 * @param count counts the stored reports
+	 * @param count a function that counts the stored reports
 	 */
 	Capacity(long most, LongSupplier count) {
 		if (most < 1) {
@@ -61,7 +61,7 @@ class Capacity implements MeterBinder {
 		this.kept.getAndUpdate((kept) -> Math.max(kept - 1, 0));
 	}
 
-	/** Reports the last known count, so that monitoring never waits for the database. */
+	/** Reports the last known count so that monitoring never waits for the database. */
 	@Override
 	public void bindTo(MeterRegistry registry) {
 		Gauge.builder("advisor.reports.free", () -> Math.max(0, this.most - this.kept.get()))

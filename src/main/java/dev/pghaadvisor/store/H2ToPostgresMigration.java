@@ -90,7 +90,7 @@ final class H2ToPostgresMigration {
 			to.setAutoCommit(true);
 		}
 		deleted.forEach(this.reports::forget);
-		LOG.info("All {} reports from {} are in this database, {} of them newly moved", found, store, taken);
+		LOG.info("All {} reports from {} are now in this database ({} migrated in this run)", found, store, taken);
 		return taken;
 	}
 

@@ -10,7 +10,7 @@ import org.springframework.data.jpa.repository.JpaRepository;
 import org.springframework.data.jpa.repository.Modifying;
 import org.springframework.data.jpa.repository.Query;
 
-/** The stored reports. */
+/** Repository for the stored reports. */
 interface ReportRows extends JpaRepository<ReportRow, String> {
 
 	/** Finds expired reports, loading only their keys. */

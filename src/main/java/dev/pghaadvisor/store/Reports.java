@@ -20,7 +20,7 @@ import org.springframework.dao.DataIntegrityViolationException;
 import org.springframework.data.domain.Limit;
 import org.springframework.transaction.support.TransactionTemplate;
 
-/** Stores reports immutably and durably. */
+/** Provides durable storage for immutable reports. */
 public class Reports {
 
 	private static final int MOST_ATTEMPTS = 20;

@@ -38,8 +38,8 @@ class Retention {
 	}
 
 	/**
-	 * Starts after a delay, because a wrong clock at boot could make every report look
-	 * expired.
+	 * Starts after a delay, because an incorrect system time at boot could make every
+	 * report look expired.
 	 */
 	@Scheduled(initialDelayString = "PT1H", fixedDelayString = "PT1H")
 	void deleteOldReports() {

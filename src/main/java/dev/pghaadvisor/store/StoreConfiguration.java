@@ -47,7 +47,7 @@ class StoreConfiguration {
 		return new Capacity(most, rows::countKept);
 	}
 
-	/** Migrates at startup, so that old report links work from the first request. */
+	/** Migrates at startup so that old report links work from the first request. */
 	@Bean
 	@ConditionalOnProperty("advisor.reports.move-from")
 	H2ToPostgresMigration move(DataSource store, Reports reports, ReportProperties properties) throws SQLException {

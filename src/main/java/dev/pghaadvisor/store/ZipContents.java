@@ -8,7 +8,7 @@ import java.util.TreeMap;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipInputStream;
 
-/** Reads a stored zip, so that a preview shows the exact bytes of the download. */
+/** Reads a stored zip so that a preview shows the exact bytes of the download. */
 final class ZipContents {
 
 	private ZipContents() {

@@ -29,8 +29,8 @@ public record Vip(Ipv4Address address, int prefix) {
 
 	/**
 	 * Parses {@code a.b.c.d/prefix}.
-	 * @throws IllegalArgumentException if the text is not {@link #VALID}, with a separate
-	 * message for IPv6
+	 * @throws IllegalArgumentException if the text is not {@link #VALID}. IPv6 addresses
+	 * have a separate error message
 	 */
 	public static Vip parse(String text) {
 		String[] parts = Cidr.split(text, "an IPv4 address");

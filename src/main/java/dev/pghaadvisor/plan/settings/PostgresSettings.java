@@ -19,7 +19,7 @@ public record PostgresSettings(List<Setting> settings) {
 	public static final Choice.Ruled<Integer> REPLICATION_TIMEOUT = new Choice.Ruled<>("replication-timeout",
 			Values.numbers(1, 3600));
 
-	/** Whether the inventory lists libraries to preload. */
+	/** Specifies whether the inventory lists libraries to preload. */
 	public static final Choice.Ruled<Boolean> PRELOAD = new Choice.Ruled<>("preload",
 			Values.of(Map.of("on", true, "off", false)));
 
@@ -51,7 +51,7 @@ public record PostgresSettings(List<Setting> settings) {
 	}
 
 	/**
-	 * @throws IllegalArgumentException if a name is set twice
+	 * @throws IllegalArgumentException if a setting appears twice
 	 */
 	public PostgresSettings {
 		settings = List.copyOf(settings);

@@ -4,7 +4,7 @@ import dev.pghaadvisor.questionnaire.Choice;
 import dev.pghaadvisor.questionnaire.Named;
 import dev.pghaadvisor.questionnaire.Values;
 
-/** Whether applications read from replicas. */
+/** Specifies whether applications read from replicas. */
 public enum ReadScaling implements Named {
 
 	NONE,

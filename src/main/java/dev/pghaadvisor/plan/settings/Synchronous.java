@@ -7,7 +7,7 @@ import dev.pghaadvisor.questionnaire.Values;
 import dev.pghaadvisor.rules.Settings;
 
 /**
- * Whether a commit waits for standbys.
+ * The synchronous replication settings.
  *
  * @param on Patroni's {@code synchronous_mode}
  * @param nodeCount the number of standbys a commit waits for, or 0 if the mode is off
@@ -38,7 +38,9 @@ public record Synchronous(boolean on, int nodeCount, boolean strict) {
 		this(on, nodeCount, false);
 	}
 
-	/** Reads the mode from the settings. The count is ignored if the mode is off. */
+	/**
+	 * Reads the mode from the settings. The standby count is ignored if the mode is off.
+	 */
 	public static Synchronous of(Settings settings) {
 		boolean on = settings.value(MODE);
 		return new Synchronous(on, on ? settings.value(NODE_COUNT) : 0, on && settings.value(STRICT));

@@ -17,8 +17,8 @@ public enum Watchdog implements Named {
 	SOFTDOG("automatic"),
 
 	/**
-	 * A hardware or hypervisor device. A host can't become the leader without this
-	 * device.
+	 * A hardware or hypervisor watchdog device. A host can't become the leader without
+	 * this device.
 	 */
 	DEVICE("required");
 

@@ -21,7 +21,7 @@ public enum Balancer implements Named {
 	/** Probes come from one address, which is the same in every network. */
 	AZURE("an internal Azure Standard Load Balancer", List.of("168.63.129.16/32"), false, false),
 
-	/** Probes come from two ranges, which are the same in every network. */
+	/** Probes come from two IP ranges, which are the same in every network. */
 	GCP("a Google Cloud internal passthrough Network Load Balancer", List.of("35.191.0.0/16", "130.211.0.0/22"),
 			false, true),
 

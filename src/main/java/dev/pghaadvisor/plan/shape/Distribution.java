@@ -44,8 +44,8 @@ public record Distribution(String name, String release, String suite,
 	 *
 	 * @param oldest the first version whose modules can use TLS. Python 3.12 needs
 	 * ansible-core 2.16 (ansible/ansible#80490)
-	 * @param supported the first version that supports this Python, according to
-	 * Ansible's support matrix
+	 * @param supported the first version that supports the distribution's Python,
+	 * according to Ansible's support matrix
 	 * @param tested the closest version that the playbooks were tested with in the lab
 	 */
 	public record Ansible(String oldest, String supported, String tested) {

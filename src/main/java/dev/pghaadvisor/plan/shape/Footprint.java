@@ -23,7 +23,7 @@ public enum Footprint implements Named {
 	/** Two database hosts with HAProxy on each, and a witness. */
 	FULL_2W(Design.FULL, 2, 1, 0),
 
-	/** Three database hosts that run every layer. */
+	/** Three database hosts that also run etcd and HAProxy. */
 	FULL_3(Design.FULL, 3, 0, 0),
 
 	/** HAProxy on two dedicated hosts. */

@@ -33,8 +33,8 @@ public enum HostsAvailable implements Named {
 	}
 
 	/**
-	 * Returns whether the available hosts suit a footprint. With three or more regular
-	 * hosts, a witness is offered only for the simple design.
+	 * Returns whether a footprint can be deployed on the available hosts. With three or
+	 * more regular hosts, a witness is offered only for the simple design.
 	 */
 	public boolean allow(Footprint footprint) {
 		return footprint.hosts() <= this.most && switch (this) {

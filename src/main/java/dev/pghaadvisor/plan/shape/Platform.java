@@ -37,7 +37,7 @@ public record Platform(Distribution distribution, int postgresql, Source source)
 	public static final Platform DEBIAN_12 = of("debian-12");
 
 	/**
-	 * The first 4.1 release that doesn't mistake an etcd election for a lost lock
+	 * The first Patroni 4.1 release that doesn't mistake an etcd election for a lost lock
 	 * (patroni/patroni#3595).
 	 */
 	private static final String FIXED_PATRONI = "4.1.3";
@@ -126,7 +126,7 @@ public record Platform(Distribution distribution, int postgresql, Source source)
 	 */
 	public String oldestAnsible(boolean tls) {
 		String oldest = this.distribution.ansible().oldest();
-		// Version 2.16 is only needed for its TLS fix. Without TLS, the playbooks'
+		// Ansible 2.16 is only needed for its TLS fix. Without TLS, the playbooks'
 		// minimum version is enough.
 		return (!tls && oldest.equals("2.16")) ? "2.14" : oldest;
 	}
@@ -151,7 +151,10 @@ public record Platform(Distribution distribution, int postgresql, Source source)
 		return versions;
 	}
 
-	/** Minimum versions of newer releases that are also accepted, by package. */
+	/**
+	 * The minimum accepted version of each package that can be newer than the tested
+	 * release.
+	 */
 	public Map<String, String> newerVersions() {
 		if (pgdg() || this.distribution.testing()) {
 			return FROM_PGDG;

@@ -81,7 +81,10 @@ public record Shape(Design design, Footprint footprint, ClientAccess entry, Plat
 				+ ((this.placement == Placement.TOGETHER) ? "" : "-" + this.placement.id()) + this.addOns.suffix();
 	}
 
-	/** Host positions: databases first, then dedicated etcd and HAProxy hosts. */
+	/**
+	 * Returns the host slots, with database hosts first, followed by dedicated etcd and
+	 * HAProxy hosts.
+	 */
 	public List<HostSlot> slots() {
 		List<HostSlot> slots = new ArrayList<>();
 		for (int number = 1; number <= this.footprint.databases(); number++) {

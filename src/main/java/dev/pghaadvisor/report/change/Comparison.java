@@ -74,7 +74,10 @@ public record Comparison(String first, String second, List<Difference> results, 
 			.toList();
 	}
 
-	/** Empty unless both sets have a design. */
+	/**
+	 * Returns both recommended designs, or an empty list if either set of answers has no
+	 * design.
+	 */
 	private static List<ReportView.Side> sides(ReportView one, ReportView other) {
 		return (one.sides().isEmpty() || other.sides().isEmpty()) ? List.of()
 				: List.of(one.sides().get(0), other.sides().get(0));

@@ -32,7 +32,7 @@ final class Differences {
 			PostgresSettings.REPLICATION_TIMEOUT.id(), AddOns.POOLER.id(), AddOns.BACKUPS.id(), AddOns.MONITORING.id(),
 			AddOns.REPORTING.id(), PostgresSettings.PRELOAD.id(), "archive_command");
 
-	/** Labels for the other internal settings. */
+	/** Display labels for the internal settings that appear in comparisons. */
 	private static final Map<String, String> IN_WORDS = Map.of(Reads.OLDEST.id(), "maximum read lag in seconds",
 			Reads.FALL_BACK.id(), "reads from the leader", Synchronous.STRICT.id(), "synchronous_mode_strict",
 			Platform.VERSION.id(), "PostgreSQL version", Platform.SOURCE.id(), "package source");

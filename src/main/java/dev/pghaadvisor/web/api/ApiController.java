@@ -52,7 +52,7 @@ class ApiController {
 
 	private static final String BEARER = "Bearer ";
 
-	/** Header for notices, since the body is the zip. */
+	/** Response header for notices, used when the response body is a zip file. */
 	private static final String NOTICE = "Advisor-Notice";
 
 	private static final MediaType ZIP = new MediaType("application", "zip");

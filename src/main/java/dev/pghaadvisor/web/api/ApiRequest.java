@@ -42,7 +42,7 @@ record ApiRequest(Map<String, String> answers, Map<String, Object> inventory, @N
 
 	private static final List<String> FIELDS = List.of("answers", "inventory");
 
-	/** Key in every bundle's answers.yaml. */
+	/** The key for the rules version in every bundle's answers.yaml. */
 	private static final String RULES_VERSION = "rulesVersion";
 
 	private static final JsonMapper JSON = JsonMapper

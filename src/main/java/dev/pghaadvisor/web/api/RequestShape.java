@@ -14,7 +14,7 @@ import io.swagger.v3.oas.annotations.parameters.RequestBody;
 
 /**
  * Describes the request body for the OpenAPI document. {@link ApiRequest} parses bodies
- * itself, so that it can report every invalid field.
+ * itself so that it can report every invalid field.
  *
  * @param answers option ids by question id. Omitted questions use their defaults
  * @param inventory the inventory. Omitted fields keep their default or example values
@@ -22,11 +22,11 @@ import io.swagger.v3.oas.annotations.parameters.RequestBody;
  */
 @Schema(name = "Request")
 record RequestShape(
-		@Schema(description = "Maps each question id to an option id or not-sure (see /api/v1/questionnaire). Missing "
-				+ "questions use their default.", example = EXAMPLE_ANSWERS) Map<String, String> answers,
-		@Schema(description = "Missing fields use their default. If you omit the hosts, example names and addresses are used.") InventoryShape inventory,
-		@Schema(description = "From a bundle's answers.yaml. If set, unanswered questions keep the behaviour of the release"
-				+ " that wrote the file.",
+		@Schema(description = "Maps each question id to an option id or not-sure (see /api/v1/questionnaire). Omitted "
+				+ "questions use their defaults.", example = EXAMPLE_ANSWERS) Map<String, String> answers,
+		@Schema(description = "Missing fields use their defaults. If you omit the hosts, example names and addresses are used.") InventoryShape inventory,
+		@Schema(description = "The value from a bundle's answers.yaml. If set, unanswered questions keep the behaviour of "
+				+ "the release that wrote the file.",
 				example = "ee46639e30328091") String rulesVersion) {
 
 	static final String EXAMPLE_ANSWERS = "{\"criticality\": \"internal\", \"availability\": \"99.9\"}";
@@ -36,12 +36,12 @@ record RequestShape(
 	 * inventory.
 	 */
 	@Schema(name = "Inventory")
-	record InventoryShape(@Schema(description = "As in a bundle's answers.yaml", example = "simple") String design,
-			@Schema(description = "From a bundle's answers.yaml. A running cluster keeps its size and entry point, even if the "
-					+ "current rules recommend others. By default, both are determined by the rules and the number "
-					+ "of hosts.",
+	record InventoryShape(@Schema(description = "The value from a bundle's answers.yaml", example = "simple") String design,
+			@Schema(description = "The value from a bundle's answers.yaml. A running cluster keeps its size and entry point, "
+					+ "even if the current rules recommend different ones. By default, both values are determined "
+					+ "by the rules and the number of hosts.",
 					example = "simple-3") String size,
-			@Schema(description = "As in a bundle's answers.yaml", example = "keepalived") String entry) {
+			@Schema(description = "The value from a bundle's answers.yaml", example = "keepalived") String entry) {
 
 	}
 

@@ -46,7 +46,7 @@ class CompareController {
 	 */
 	record Side(String name, String link, String answers) {
 
-		/** Link to the page of a generated file. */
+		/** Returns the URL of the page that shows a generated file. */
 		public String file(String path) {
 			return "/advice/files/" + path + (this.answers.isEmpty() ? "" : "?" + this.answers);
 		}
@@ -61,7 +61,7 @@ class CompareController {
 
 	/**
 	 * Compares {@code a} with {@code b}, or with the defaults if {@code b} is missing. If
-	 * {@code a} also has only default answers, compares it with the first preset that
+	 * both sides would be the defaults, {@code a} is compared with the first preset that
 	 * leads to the other design.
 	 */
 	@GetMapping("/compare")

@@ -21,7 +21,10 @@ record FileTree(List<Group> groups) {
 
 	private static final String HOSTS = "hosts/";
 
-	/** Hosts with the same file names. The admin's machine has an empty host list. */
+	/**
+	 * Hosts with the same file names. The group for the admin's machine has an empty host
+	 * list.
+	 */
 	record Group(List<String> hosts, List<Entry> files) {
 
 		/** Heading of the group. */

@@ -88,7 +88,8 @@ class FilesController {
 	}
 
 	/**
-	 * Generates the files to compare with. Invalid answers fall back to their defaults.
+	 * Generates the baseline files for the comparison. Invalid answers fall back to their
+	 * defaults.
 	 */
 	private Map<String, byte[]> earlier(String answers) {
 		return files(consult(GivenAnswers.ofAddress(this.advisor.questionnaire(), "?" + answers)));
@@ -117,7 +118,7 @@ class FilesController {
 			.body(bundle.zip());
 	}
 
-	/** Rejects invalid answers, so that a download never silently uses defaults. */
+	/** Rejects invalid answers so that a download never silently uses defaults. */
 	private Recommendation recommendation(MultiValueMap<String, String> query) {
 		Map<String, String> answers = new LinkedHashMap<>(query.toSingleValueMap());
 		answers.keySet().removeIf(FilesController::isBesideAnswers);

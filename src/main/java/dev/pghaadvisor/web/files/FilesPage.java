@@ -20,7 +20,7 @@ public final class FilesPage {
 	/** The parameter that contains the answers to compare with, as a query string. */
 	public static final String SINCE = "since";
 
-	/** File to read first. */
+	/** The file that users should read first. */
 	private static final String FIRST = "README.md";
 
 	/** Another host's copy of the file, and whether that copy is identical. */
@@ -33,8 +33,8 @@ public final class FilesPage {
 
 	/**
 	 * Populates the page model.
-	 * @param path the file, with an optional leading slash. Defaults to the README
-	 * @param beside the host to compare the file with, if any
+	 * @param path the file path, with an optional leading slash. Defaults to the README
+	 * @param beside the host whose copy of the file is used for comparison, if any
 	 * @param earlier the files to compare with, generated from different answers
 	 * (optional)
 	 * @return the name of the template

@@ -1,6 +1,6 @@
-# The weights that earlier releases used to choose a design. Their answers.yaml files don't record the design. A
-# positive weight favours the full design, and a negative weight favours the simple design. Never change these
-# values, because running clusters depend on them.
+# The weights that earlier releases used to choose a design. The answers.yaml files from those releases don't
+# record the design. A positive weight favours the full design, and a negative weight favours the simple design.
+# Never change these values, because running clusters depend on them.
 ee46639e30328091:
 - { require: full, when: { criticality: [mission-critical] } }
 - { require: full, when: { criticality: [revenue] } }

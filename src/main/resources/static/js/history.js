@@ -1,4 +1,5 @@
-// Optional: remembers which reports this browser has shown. The list never leaves the browser.
+// This optional script remembers which reports this browser has shown. The list never
+// leaves the browser.
 (() => {
   const KEY = 'reports';
   const MOST = 8;

@@ -1,5 +1,5 @@
-// Optional: remembers the host details entered in this tab while the user changes
-// answers. The start page clears these details.
+// This optional script remembers the host details entered in this tab while the user
+// changes answers. The start page clears these details.
 (() => {
   const KEY = 'hosts';
   const form = document.querySelector('form.inventory');

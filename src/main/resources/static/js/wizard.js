@@ -1,5 +1,5 @@
-// Optional: handles two cases that htmx has no attribute for. This script reports failed
-// requests and stops an older request from overwriting a newer page.
+// This optional script handles two cases that htmx has no attribute for. The script
+// reports failed requests and stops an older request from overwriting a newer page.
 (() => {
   let restoring;
 

@@ -1,4 +1,7 @@
-/** An application that breaks its own architecture, to prove that the check can fail. */
+/**
+ * An application that breaks its own architecture rules, to prove that the check can
+ * fail.
+ */
 @NullMarked
 package dev.brokenfixture;
 

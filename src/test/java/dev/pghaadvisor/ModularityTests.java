@@ -12,7 +12,10 @@ import org.springframework.modulith.core.ApplicationModules;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-/** Checks that package dependencies go in one direction, including nested packages. */
+/**
+ * Checks that dependencies between packages, including nested packages, go in only one
+ * direction.
+ */
 class ModularityTests {
 
 	/** Each package can use only the packages listed before it. */
@@ -46,7 +49,7 @@ class ModularityTests {
 	}
 
 	@Test
-	void packagesDeclareOnlyEarlierPackages() {
+	void packagesDeclareDependenciesOnlyOnEarlierPackages() {
 		assertThat(againstTheDirection(MODULES, DIRECTION)).isEmpty();
 	}
 

@@ -45,7 +45,7 @@ class RunningShapesTests {
 	}
 
 	@Test
-	void anOlderRequestForASmallCloudKeepsItsVirtualIp() {
+	void anOlderRequestForASmallCloudProviderKeepsItsVirtualIp() {
 		assertThat(ADVISOR
 			.consult(Map.of("network", "other-cloud"),
 					Map.of("vip", "10.0.1.9/24", "hosts", hosts("10.0.1.1", "10.0.1.2", "10.0.1.3")))
@@ -53,7 +53,7 @@ class RunningShapesTests {
 	}
 
 	@Test
-	void onlyTheHaproxyHostsOfARoutedNetworkShareASubnet() {
+	void onlyHaproxyHostsShareASubnetInARoutedNetwork() {
 		assertThat(ADVISOR
 			.consult(Map.of("network", "routed"),
 					Map.of("vip", "10.0.4.9", "hosts",

@@ -35,8 +35,8 @@ class SizeOptionsTests {
 				SizeOption sizeOption = sizeOptions.get(step);
 				SizeOption before = sizeOptions.get(step - 1);
 				assertThat(sizeOption.hosts()).isGreaterThanOrEqualTo(before.hosts());
-				// Two dedicated proxies need one service fewer than a proxy on each of
-				// three hosts.
+				// Two dedicated proxy hosts need one fewer service than running a proxy
+				// on all three hosts.
 				assertThat(sizeOption.hosts() > before.hosts() || sizeOption.services() > before.services())
 					.as(recommendation.given().toString())
 					.isTrue();

@@ -39,8 +39,7 @@ class BundlesTests {
 	}
 
 	/**
-	 * Requests bypass any proxy, even one that is set in root's or a service's
-	 * environment.
+	 * Requests bypass any proxy, even one set in the environment for root or a service.
 	 */
 	@ParameterizedTest
 	@EnumSource

@@ -44,10 +44,10 @@ public enum Persona {
 	/** A cloud start-up that serves its pages from replicas. */
 	STARTUP("debian-13-simple-3-cloud-lb", Map.of("criticality", "internal", "network", "aws", "read-scaling", "now")),
 
-	/** An office with two servers and a small machine. */
+	/** An office with two servers and a witness. */
 	OFFICE("debian-13-simple-2w", Map.of("criticality", "internal", "hosts", "two-and-witness")),
 
-	/** A small shop with two servers and a small machine. */
+	/** A small shop with two servers and a witness. */
 	KIOSK("debian-13-full-2w", Map.of("read-scaling", "now", "hosts", "two-and-witness")),
 
 	/** Devices that write all day and retry failed writes. */

@@ -20,7 +20,7 @@ class PlaybooksTests {
 	 */
 	@ParameterizedTest
 	@EnumSource
-	void noPlayUsesVariablesOfAFailedHost(Persona persona) {
+	void noPlayUsesVariablesFromAFailedHost(Persona persona) {
 		Map<String, BundleFile> files = Components.bundle(persona.plan(), Map.of()).files();
 		List<String> playbooks = files.keySet().stream().filter((path) -> path.matches("[a-z]+\\.yml")).toList();
 		assertThat(playbooks).contains("site.yml", "verify.yml", "drill.yml");

@@ -170,7 +170,10 @@ class PrepareScriptIT {
 		assertThat(bundle.resolve("hosts/pg1/etc/pg-ha/tls/host.pem")).doesNotExist();
 	}
 
-	/** The key was moved to a safe, and no host would trust a new CA. */
+	/**
+	 * The CA key was moved to a safe. A new CA wouldn't help, because no host would trust
+	 * it.
+	 */
 	@Test
 	void aMissingCaKeyIsReportedAndNotReplaced() throws Exception {
 		Path bundle = unpack("one", Design.SIMPLE);
@@ -187,7 +190,7 @@ class PrepareScriptIT {
 	}
 
 	@Test
-	void importingTheSameCaAgainAddsNoCa() throws Exception {
+	void reimportingACaDoesNotDuplicateIt() throws Exception {
 		Path bundle = unpack("one", Design.SIMPLE);
 		Path own = Files.createDirectory(this.folder.resolve("own"));
 		assertThat(start(own, "sh", "-ec",

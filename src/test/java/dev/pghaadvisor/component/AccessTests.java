@@ -33,7 +33,7 @@ class AccessTests {
 	}
 
 	@Test
-	void inTheSimpleDesignEachRoleConnectsToItsDatabasesFromItsSubnets() {
+	void simpleDesignLimitsEachRoleToItsDatabasesAndSubnets() {
 		assertThat(linesOfRoles(plan(Design.SIMPLE))).containsExactly("billing billing 127.0.0.1/32",
 				"billing billing 198.51.100.0/24", "app,billing analyst 127.0.0.1/32",
 				"app,billing analyst 192.0.2.0/25", "app worker 127.0.0.1/32", "app worker 192.0.2.0/24");

@@ -38,7 +38,7 @@ class ComponentsTests {
 		assertThat(names(TEMPLATES)).allMatch((name) -> name.equals("bundle") || ids.contains(name));
 	}
 
-	/** A misspelt template would be silently skipped. */
+	/** A template with a misspelt name would be silently skipped. */
 	@Test
 	void everyTemplateIsASnippetOrReferencedByItsComponent() throws IOException {
 		for (Part component : Components.all()) {

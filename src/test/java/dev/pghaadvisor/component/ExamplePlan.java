@@ -9,7 +9,7 @@ import dev.pghaadvisor.plan.shape.Shape;
 import dev.pghaadvisor.rules.Advice;
 import dev.pghaadvisor.rules.Design;
 
-/** Plans for tests that need no rule book. */
+/** Plans for tests that don't need a rule book. */
 public final class ExamplePlan {
 
 	private ExamplePlan() {

@@ -15,7 +15,7 @@ class HaproxyFileTests {
 	/**
 	 * PostgreSQL closes a TLS session before it has read the client's last message, and
 	 * the kernel responds with a reset. Without {@code logasap}, HAProxy logs a session
-	 * when it ends and reports that reset as a server error.
+	 * when the session ends and reports that reset as a server error.
 	 */
 	@Test
 	void ordinarySessionsAreNotLogged() {

@@ -12,7 +12,7 @@ import org.junit.jupiter.api.TestFactory;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
-/** Breaks every invariant of a component once and checks its message. */
+/** Violates each of a component's invariants in turn and checks the error message. */
 public abstract class InvariantsTestBase {
 
 	/** Returns the component's invariants. */

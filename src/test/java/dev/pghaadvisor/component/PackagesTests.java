@@ -17,7 +17,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 class PackagesTests {
 
 	@Test
-	void aPlatformIsOnlyProvenWithBothDesigns() {
+	void aPlatformIsProvenOnlyIfBothDesignsWereTested() {
 		Map<String, Evidence> files = new TreeMap<>(Measurements.bundled().files());
 		assertThat(PlatformProof.of(Platform.DEBIAN_12, Measurements.of(files)).proven()).isTrue();
 		files.keySet().removeIf((name) -> name.startsWith("debian-12-full"));
@@ -50,7 +50,7 @@ class PackagesTests {
 	}
 
 	@Test
-	void jitIsInstalledWhereItIsASeparatePackageAndTurnedOn() {
+	void installsTheSeparateJitPackageWhenJitIsEnabled() {
 		assertThat(Components.bundle(Persona.PILOT.plan(Map.of("work", "analytics"), Map.of()), Map.of())
 			.file("topology.json")
 			.text()).contains("postgresql-18-jit");

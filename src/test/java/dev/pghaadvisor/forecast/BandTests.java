@@ -82,8 +82,8 @@ class BandTests {
 	}
 
 	/**
-	 * The outage doesn't depend on when the leader is isolated. Promotion follows
-	 * demotion by 10 s, minus the 4 s that the leader spends querying its peers.
+	 * The outage doesn't depend on when the leader is isolated. A replica is promoted 10
+	 * s after the demotion, minus the 4 s that the leader spends querying its peers.
 	 */
 	@ParameterizedTest
 	@MethodSource("timers")

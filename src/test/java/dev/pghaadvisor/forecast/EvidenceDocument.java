@@ -30,7 +30,7 @@ final class EvidenceDocument {
 		EvidenceMatrix matrix = EvidenceMatrix.of(measurements);
 		line("## What is proven, and what is not");
 		line("");
-		line("Clients connect to a virtual IP unless the column shows another entry point. Other entry "
+		line("Clients connect to a virtual IP unless the column shows another entry point. Unlisted entry "
 				+ "points aren't proven. HAProxy stood in for cloud load balancers.");
 		line("");
 		if (!matrix.unrecorded().isEmpty()) {

@@ -54,8 +54,8 @@ record EvidenceJudge(String name, Evidence evidence, Map<String, String> excused
 	/**
 	 * A host can keep the VIP while it is isolated or paused. A host also keeps the VIP
 	 * after Keepalived is killed. In the full design, the VIP isn't tied to the leader,
-	 * so lost VRRP adverts put it on two hosts. HAProxy forwards to the leader from
-	 * either host.
+	 * so two hosts claim the VIP when VRRP adverts are lost. HAProxy forwards to the
+	 * leader from either host.
 	 */
 	private static final Set<Scenario> UNREACHABLE_HOLDER = Set.of(Scenario.LEADER_VMPAUSE, Scenario.LEADER_PEERCUT,
 			Scenario.LEADER_NETSPLIT, Scenario.SITE_CUT, Scenario.KEEPALIVED_KILL, Scenario.ETCD_LEADER_PAUSE);

@@ -107,7 +107,7 @@ class EvidenceTests {
 	}
 
 	@Test
-	void fileNameReflectsItsContents() throws IOException {
+	void fileNameReflectsTheContents() throws IOException {
 		Evidence evidence = Evidence.read(NAME, fixture(NAME));
 		assertThat(Measurements.of(Map.of("debian-13-simple-3-rto-30s.json", evidence)).files()).hasSize(1);
 		assertThatIllegalArgumentException()

@@ -229,7 +229,7 @@ class ForecastsTests {
 
 	@ParameterizedTest
 	@CsvSource({ "SIMPLE, 38.6 s", "FULL, 34.0 s" })
-	void warnsWithTheOutageWhenTimersMissTheRto(Design design, String number) {
+	void warnsAndShowsTheOutageWhenTimersMissTheRto(Design design, String number) {
 		Optional<Finding> shortfall = missed(
 				plan(design, Map.of("ttl", "30", "loop-wait", "10", "retry-timeout", "10"), "30s"));
 		assertThat(shortfall).hasValueSatisfying((finding) -> {

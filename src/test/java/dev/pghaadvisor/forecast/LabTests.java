@@ -20,10 +20,10 @@ import static org.assertj.core.api.Assertions.within;
 /**
  * Compares forecasts with outages measured on hand-built Debian 13 clusters. Each row is
  * named after its bundle and lists the run count, then the median, shortest and longest
- * outage in seconds. The expected value must be within 2.5 s of the median of several
- * runs. A failure can occur at any point in Patroni's loop, so the tolerance for a single
- * run is half of loop_wait. Every run must be between the best and worst cases, give or
- * take the client's 0.2 s retry interval.
+ * outage in seconds. For a row with several runs, the expected value must be within 2.5 s
+ * of the median. A failure can occur at any point in Patroni's loop, so the tolerance for
+ * a single run is half of loop_wait. Every run must be between the best and worst cases,
+ * give or take the client's 0.2 s retry interval.
  */
 class LabTests {
 
@@ -133,7 +133,7 @@ class LabTests {
 	 */
 	@ParameterizedTest
 	@CsvSource({ "full-trixie, 18.1", "simple-trixie, 17.6", "simple-trixie, 14.2" })
-	void aLeaderWithoutPeersAgreesWithTheLab(String bundle, double measured) {
+	void isolatedLeaderForecastAgreesWithTheLab(String bundle, double measured) {
 		Span span = outages(bundle).of(Scenario.LEADER_PEERCUT).orElseThrow().span();
 		assertThat(span.expected()).isCloseTo(measured, within(3.5));
 		assertThat(measured).isBetween(span.best(), span.worst());

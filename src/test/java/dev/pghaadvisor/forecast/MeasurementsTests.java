@@ -43,7 +43,7 @@ class MeasurementsTests {
 	}
 
 	@Test
-	void rangeOmitsReadersSingleRunsAndEqualPools() {
+	void omitsReadersAndRedundantRanges() {
 		Evidence.Drill drill = drill(Scenario.SWITCHOVER, false, run(1, "transaction", 3.9), run(1, "pool", 3.9),
 				run(1, "reader", 0.1));
 		assertThat(said(Scenario.SWITCHOVER, TIMERS, evidence(TIMERS, drill), false))
@@ -137,7 +137,7 @@ class MeasurementsTests {
 	}
 
 	@Test
-	void anotherEntryPointHasAColumnOnceItIsRecorded() {
+	void addsAColumnForEachRecordedEntryPoint() {
 		assertThat(EvidenceMatrix
 			.of(Measurements
 				.of(Map.of("debian-13-simple-3-cloud-lb.json", behind(Timers.of(PATRONI, ON, Balancer.AWS, null)))))
@@ -158,7 +158,7 @@ class MeasurementsTests {
 	}
 
 	@Test
-	void claimsNothingWithoutRecordings() {
+	void reportsNoMeasurementsWithoutRecordings() {
 		assertThat(said(Scenario.LEADER_POWEROFF, TIMERS, Measurements.of(Map.of()), false))
 			.isEqualTo(Forecast.NOT_PROVEN);
 	}

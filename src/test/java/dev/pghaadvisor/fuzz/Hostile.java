@@ -106,7 +106,7 @@ public final class Hostile {
 	}
 
 	/**
-	 * Position of a value.
+	 * The position of a value.
 	 *
 	 * @param holder a map or a list
 	 * @param key the map key or list index

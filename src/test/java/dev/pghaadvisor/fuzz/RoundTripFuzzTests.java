@@ -32,7 +32,7 @@ import tools.jackson.databind.json.JsonMapper;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * Parses generated files the way each service does and checks that they contain the
+ * Parses generated files the way each service does and checks that the files contain the
  * entered names and addresses.
  */
 class RoundTripFuzzTests {

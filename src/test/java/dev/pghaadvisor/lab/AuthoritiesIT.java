@@ -13,7 +13,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 /**
  * Changes a running cluster's CA as the README describes, while an application is
  * writing. The cluster moves to a company CA with a local key, then to an external
- * signer. Runs only with {@code -Dlab.authorities}, because its seven playbooks are slow.
+ * signer. This test runs only with {@code -Dlab.authorities}, because its seven playbooks
+ * are slow.
  */
 @Lab
 @OnTheApplication
@@ -30,7 +31,7 @@ class AuthoritiesIT {
 	private ClusterPlan plan;
 
 	@Test
-	void aRunningClusterMovesToOtherCas() {
+	void aRunningClusterSwitchesToNewCas() {
 		RecordedCluster cluster = RecordedCluster.of("debian-13-simple-3");
 		this.plan = cluster.plan();
 		Stopwatch stopwatch = new Stopwatch("authorities");

@@ -124,7 +124,7 @@ class BundleCheckIT {
 	/** Break one file at a time and restore it afterwards. */
 	@ParameterizedTest
 	@MethodSource("personas")
-	void anInvalidCertificateIsReportedWithItsReason(Persona persona) {
+	void reportsWhyACertificateIsInvalid(Persona persona) {
 		Root host = bundle(persona).host(firstDatabase(persona));
 		String other = bundle(persona).host("pg2").script("cat " + TlsFiles.HOST).run().orThrow();
 		assertThat(certificates(host, "true", "")).isEmpty();
@@ -204,7 +204,7 @@ class BundleCheckIT {
 
 	@ParameterizedTest
 	@MethodSource("personas")
-	void preparingAgainAddsNothingInAnyShell(Persona persona) {
+	void rerunningPrepareAddsNothingInAnyShell(Persona persona) {
 		Root person = bundle(persona).person();
 		for (String shell : List.of("dash", "busybox sh")) {
 			String before = listing(person);

@@ -7,7 +7,8 @@ import java.util.regex.Pattern;
 
 /**
  * A program that validates some of a bundle's files, and the script that calls it. Every
- * script receives the file's path as $1 and fails with a reason if the file is invalid.
+ * script receives the file's path as $1 and fails with an error message if the file is
+ * invalid.
  */
 enum Check {
 
@@ -28,7 +29,9 @@ enum Check {
 			runuser -u postgres -- /usr/local/sbin/pg-ha-patroni-check "$1" 2>&1
 			""", "restapi:\n  listen: nowhere\n"),
 
-	/** Starts one of three members, which gets as far as requesting votes. */
+	/**
+	 * Starts one of the three etcd members. That member gets as far as requesting votes.
+	 */
 	ETCD("hosts/.*/etc/default/etcd", """
 			set -a
 			. "$1"

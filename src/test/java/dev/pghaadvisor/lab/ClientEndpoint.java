@@ -23,7 +23,7 @@ final class ClientEndpoint implements AutoCloseable {
 
 	private final @Nullable PlayedBalancer balancer;
 
-	/** Path of the CA certificate for drivers. */
+	/** The path to the CA certificate that drivers use. */
 	private final String authority;
 
 	ClientEndpoint(ClusterPlan plan, @Nullable PlayedBalancer balancer, String authority) {
@@ -70,12 +70,15 @@ final class ClientEndpoint implements AutoCloseable {
 		return plan().transport() == Transport.TLS;
 	}
 
-	/** A load balancer without a DNS name isn't in any certificate. */
+	/** A load balancer without a DNS name isn't listed in any certificate. */
 	private String sslMode() {
 		return (plan().balancer() != null) ? "verify-ca" : "verify-full";
 	}
 
-	/** Returns whether the address is on the leader's host or forwards to it. */
+	/**
+	 * Returns whether this endpoint's address is on the leader's host or forwards to that
+	 * host.
+	 */
 	private boolean moves() {
 		return plan().shape().entry() == ClientAccess.KEEPALIVED;
 	}

@@ -66,7 +66,7 @@ class ContainerIT {
 	}
 
 	@Test
-	void reportsSurviveANewContainerAndAFullDisk() throws IOException {
+	void reportsSurviveContainerReplacementAndAFullDisk() throws IOException {
 		Path volume = enclosure.folder().resolve("volume");
 		Container first = container(volume);
 		assertThat(first.health().failed()).as("the health check fails before startup").isTrue();

@@ -70,7 +70,7 @@ enum DeployedBundle {
 	/**
 	 * A record of a successful deployment.
 	 *
-	 * @param sha256 checksum of everything that was installed or run
+	 * @param sha256 the checksum of everything that was installed or run
 	 * @param date the date the deployment finished
 	 * @param versions the installed software versions
 	 * @param steps the steps that passed, in order

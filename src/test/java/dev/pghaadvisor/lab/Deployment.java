@@ -57,8 +57,8 @@ final class Deployment {
 	}
 
 	/**
-	 * Returns a deployment of other files to the same servers, unpacked in the given
-	 * folder.
+	 * Returns a deployment that installs another bundle on the same servers. The bundle
+	 * is unpacked in the given folder.
 	 */
 	Deployment with(Download other, String place) {
 		return new Deployment(this.servers, other, this.stopwatch, place);
@@ -76,7 +76,7 @@ final class Deployment {
 		haveCertificatesSigned("company");
 	}
 
-	/** Creates an external CA in the named folder. */
+	/** Creates an external CA in the given folder. */
 	void foundCompany(String name) {
 		this.servers.give("company.sh", resource("/lab/company.sh"));
 		this.servers.as("sh company.sh found " + name).run().orThrow();
@@ -347,8 +347,8 @@ final class Deployment {
 	}
 
 	/**
-	 * The README's pgjdbc URL for an additional role's database, usable outside the
-	 * admin's home directory.
+	 * Returns the README's pgjdbc URL for an additional role's database. The URL also
+	 * works outside the admin's home directory.
 	 */
 	String driversAddress(String role) {
 		return inBundle("grep -o 'jdbc:postgresql://[^ ]*' INSTALL.md | head -n 1").run()

@@ -126,7 +126,7 @@ abstract class DeploymentTest {
 		this.deployment.writeThrough(this.plan);
 	}
 
-	/** Unpacks the files and generates their passwords and certificates. */
+	/** Unpacks the bundle and generates its passwords and certificates. */
 	void prepare(Deployment deployment) {
 		deployment.unpackAndPrepare();
 	}

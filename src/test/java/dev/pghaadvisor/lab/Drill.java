@@ -62,8 +62,8 @@ record Drill(String name, String what, int runs, List<Step> prepare, List<Step> 
 	}
 
 	/**
-	 * Parses a drill. If the drill is invalid, throws an {@link IllegalArgumentException}
-	 * that lists the valid values.
+	 * Parses a drill. Throws an {@link IllegalArgumentException} that lists the valid
+	 * values if the drill is invalid.
 	 */
 	static Drill parse(String name, String yaml) {
 		if (!(new Yaml(new SafeConstructor(new LoaderOptions())).load(yaml) instanceof Map<?, ?> file)) {

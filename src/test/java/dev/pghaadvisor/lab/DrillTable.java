@@ -11,7 +11,7 @@ import java.util.List;
 record DrillTable(String text) {
 
 	/**
-	 * Returns the last two numbers in a row, which are for new connections and for a
+	 * Returns a table row's last two numbers, one for new connections and one for a
 	 * single session.
 	 */
 	List<Double> measured(String row) {

@@ -16,7 +16,7 @@ import java.util.concurrent.TimeUnit;
  */
 final class Enclosure implements AutoCloseable {
 
-	/** The shell stays PID 1 to reap orphans. */
+	/** The shell keeps running as PID 1 to reap orphaned processes. */
 	private static final String FIRST_PROCESS = """
 			mount -t proc proc /proc
 			mount -t tmpfs tmpfs /run
@@ -114,7 +114,7 @@ final class Enclosure implements AutoCloseable {
 		return layers.resolve("root");
 	}
 
-	/** Creates a root file system whose programs can be run without booting it. */
+	/** Creates a root file system in which programs can run without a boot. */
 	Root root(String name, Image image) {
 		Path root = overlay(name, image);
 		script("""

@@ -28,7 +28,7 @@ import org.jspecify.annotations.Nullable;
  * @param plan the deployed plan
  * @param options the non-default answers
  * @param altered a description of any manual changes to the files
- * @param hostsSha256 checksum of the files installed on hosts
+ * @param hostsSha256 the checksum of the files installed on the hosts
  * @param versions the software versions
  */
 record EvidenceFile(Path file, ClusterPlan plan, Map<String, String> options, String altered, String hostsSha256,

@@ -16,9 +16,9 @@ import org.springframework.test.web.servlet.assertj.MockMvcTester;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * Records the evidence (see docs/lab.md). {@code -Dlab.record} selects the cluster and
- * {@code -Dlab.drills} the scenarios. {@code -Dlab.runs} limits the runs, and {@code
- * -Dlab.first} sets the first run number.
+ * Records the evidence (see docs/lab.md). {@code -Dlab.record} selects the cluster, and
+ * {@code -Dlab.drills} selects the scenarios. {@code -Dlab.runs} limits the runs, and
+ * {@code -Dlab.first} sets the first run number.
  */
 @Lab
 @OnTheApplication

@@ -69,7 +69,10 @@ class GeneratedFilesIT {
 			.toList();
 	}
 
-	/** Uses certificates, users and addresses that exist on this machine. */
+	/**
+	 * Rewrites a file to use certificates, users and addresses that exist on this
+	 * machine.
+	 */
 	private static String here(String original, Path bundle) {
 		String text = original;
 		for (String path : List.of("/usr/bin/patroni", "/usr/lib/postgresql")) {

@@ -1,4 +1,4 @@
-/** Declares a dependency on a sibling package that comes later in the order. */
+/** Declares a dependency on a sibling package that comes later in the package order. */
 @ApplicationModule(allowedDependencies = "upper.second")
 @NullMarked
 package dev.brokenfixture.upper.first;

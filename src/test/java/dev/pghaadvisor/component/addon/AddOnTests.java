@@ -61,7 +61,7 @@ class AddOnTests {
 	}
 
 	@Test
-	void onlyAnOldPoolerTurnsPreparedStatementsOff() {
+	void disablesPreparedStatementsOnlyForAnOldPooler() {
 		assertThat(file(Persona.WIKI.plan(), "INSTALL.md")).doesNotContain("prepareThreshold");
 		assertThat(file(Persona.WIKI.plan(Map.of("platform", "debian-12"), Map.of()), "INSTALL.md"))
 			.contains("&prepareThreshold=0");

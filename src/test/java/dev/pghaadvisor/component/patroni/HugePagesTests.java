@@ -65,7 +65,7 @@ class HugePagesTests {
 	}
 
 	@Test
-	void tooFewPagesForTheBuffersAreRejected() {
+	void rejectsTooFewHugePagesForSharedBuffers() {
 		assertThatIllegalArgumentException().isThrownBy(() -> new HugePages(2047, 2048))
 			.withMessage("2047 huge pages are too few for buffers of 2048");
 		assertThatIllegalArgumentException().isThrownBy(() -> new HugePages(1, 0));

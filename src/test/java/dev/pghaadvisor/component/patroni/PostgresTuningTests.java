@@ -136,7 +136,7 @@ class PostgresTuningTests {
 	}
 
 	@Test
-	void heavyWritesGetMoreWalBetweenCheckpoints() {
+	void allowsMoreWalBetweenCheckpointsForHeavyWrites() {
 		assertThat(List.of("low", "moderate", "heavy")).map((load) -> {
 			var advice = ExampleAdvice.of(Design.FULL, Map.of(), Map.of("write-load", load));
 			return Components.plan(advice, Inventory.parse(Shape.of(advice), Map.of("walDiskGb", 100)))

@@ -22,14 +22,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 class SizeConcernsTests {
 
 	@Test
-	void connectionsThatFitCauseNoWarning() {
+	void doesNotWarnIfConnectionsFitInMemory() {
 		assertThat(concerns(12, "500")).isEmpty();
 		assertThat(concerns(1, "100")).singleElement();
 	}
 
 	@ParameterizedTest
 	@CsvSource({ "1, 1000, 22", "8, 1000, 22", "1, 500, 11" })
-	void tooManyConnectionsCauseAWarningWithTheRequiredMemory(int memory, String connections, int enough) {
+	void warnsAboutTooManyConnectionsAndShowsTheRequiredMemory(int memory, String connections, int enough) {
 		Finding concern = concerns(memory, connections).get(0);
 		assertThat(concern.message()).startsWith(connections + " connections can use ");
 		assertThat(concern.change()).startsWith("Give each database host " + enough + " GB");
@@ -50,7 +50,7 @@ class SizeConcernsTests {
 	@ParameterizedTest
 	@CsvSource({ "large, heavy, 50, 1.5 MB/s, 163", "medium, heavy, 50, 3.1 MB/s, 82",
 			"large, moderate, 10, 0.3 MB/s, 33" })
-	void aCloneThatLosesItsSlotCausesAWarningWithTheRequiredDisk(String size, String load, int disk, String bearable,
+	void warnsWithTheRequiredDiskSizeIfACloneWouldLoseItsSlot(String size, String load, int disk, String bearable,
 			int enough) {
 		Finding concern = copying(size, load, disk).get(0);
 		assertThat(concern.message()).contains(bearable);
@@ -59,14 +59,14 @@ class SizeConcernsTests {
 	}
 
 	@Test
-	void aFastEnoughCloneCausesNoWarning() {
+	void doesNotWarnIfCloningIsFastEnough() {
 		assertThat(copying("medium", "moderate", 50)).isEmpty();
 		assertThat(copying("small", "heavy", 50)).isEmpty();
 	}
 
 	@ParameterizedTest
 	@CsvSource({ "large, heavy, 50, 3.3 Gbit/s, 3300", "medium, heavy, 50, 1.7 Gbit/s, 1700" })
-	void aFastEnoughNetworkIsSuggested(String size, String load, int disk, String network, int link) {
+	void suggestsANetworkThatIsFastEnough(String size, String load, int disk, String network, int link) {
 		assertThat(copying(size, load, disk).get(0).change()).contains("connect the database hosts with " + network);
 		assertThat(copying(size, load, disk, link)).isEmpty();
 		assertThat(copying(size, load, disk, link - 200)).isNotEmpty();
@@ -84,7 +84,7 @@ class SizeConcernsTests {
 	}
 
 	@Test
-	void aSlowCloneCausesAWarningWithItsDuration() {
+	void warnsAboutASlowCloneAndShowsItsDuration() {
 		assertThat(rebuilding("large", 1000)).singleElement()
 			.satisfies((finding) -> assertThat(finding.message())
 				.contains("one copy of the data is missing for about 4.6 hours"));

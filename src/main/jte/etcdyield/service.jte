@@ -7,7 +7,7 @@ Type=oneshot
 User=etcd
 ExecStart=/usr/local/sbin/pg-ha-etcd-yield
 TimeoutStartSec=30
-# This service runs every few seconds, so log only actual changes.
+# This service runs every 15 s, so log only actual changes.
 LogLevelMax=notice
 # This service only queries etcd and Patroni over the network and writes no files.
 NoNewPrivileges=yes

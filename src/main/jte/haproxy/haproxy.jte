@@ -19,7 +19,7 @@ global
     log /dev/log local0 notice
     user haproxy
     group haproxy
-    # The sum of both listeners' limits, plus headroom for health checks and metrics.
+    # The sum of all listeners' limits, plus headroom for health checks and metrics.
     maxconn ${sessions.all()}
     stats socket /run/haproxy/admin.sock mode 660 level admin
     # After a reload, the old worker no longer runs health checks, so its sessions must eventually be closed.

@@ -5,5 +5,5 @@ Description=Collect PostgreSQL cluster metrics
 Type=oneshot
 ExecStart=/usr/local/sbin/pg-ha-metrics write
 TimeoutStartSec=30
-# This service runs every few seconds, so only log problems.
+# This service runs every 15 s, so only log problems.
 LogLevelMax=notice

@@ -21,7 +21,7 @@ public enum Scenario implements Named {
 	KEEPALIVED_KILL("Keepalived is killed on the host with the VIP"), HAPROXY_KILL("The active HAProxy is killed"),
 	LB_POWEROFF("The active HAProxy's host loses power"), DISK_FULL("The leader's disk is full"),
 	RESTART_ALL("All hosts restart within seconds"), ETCD_LEADER_PAUSE("The etcd leader's host freezes briefly"),
-	SLOW_READER("One client reads slowly, another disappears"),
+	SLOW_READER("One client reads slowly and another disappears"),
 	REPLICA_REBUILD("A replica is rebuilt over a slow link"), BOTH_LOST("The leader and its successor fail together"),
 	FAILOVER_AGAIN("The new leader fails after the first host is back"),
 	LEADER_LOSSY("The leader's host loses 30% of its packets for a minute"),

@@ -37,7 +37,7 @@ class WizardPagesTests {
 	@Test
 	void eachSuggestedChangeLinksToItsAdviceAndEachReasonToItsRule() {
 		assertThat(this.mvc.get().uri("/advice?criticality=internal")).bodyText()
-			.containsPattern("href=\"/advice\\?[a-z=&;0-9.-]*criticality=internal[^\"]*\"[^>]*>See that</a>")
+			.containsPattern("href=\"/advice\\?[a-z=&;0-9.-]*criticality=internal[^\"]*\"[^>]*>View result</a>")
 			.contains("href=\"/rules?criticality=internal#internal-favours-simple\"");
 	}
 
@@ -162,7 +162,7 @@ class WizardPagesTests {
 			.hasHeader("HX-Push-Url", "/advisor?step=sla&rto=30s&" + built);
 		assertThat(this.mvc.get().uri("/advice?read-scaling=now&" + built)).hasStatusOk()
 			.bodyText()
-			.contains("Keep the simple design: 3 hosts", "href=\"/advice?read-scaling=now\">See that advice</a>")
+			.contains("Keep the simple design: 3 hosts", "href=\"/advice?read-scaling=now\">View result advice</a>")
 			.containsOnlyOnce("<form class=\"inventory\"");
 		assertThat(this.mvc.get().uri("/advice/raw/README.md?read-scaling=now&" + built)).hasStatusOk()
 			.bodyText()

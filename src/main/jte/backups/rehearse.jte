@@ -40,7 +40,7 @@
           ansible.builtin.debug:
             msg: "{{ copy.stdout_lines | select | list + ([kept] if keep | default(false) | bool else []) }}"
           vars:
-            kept: "The copy is running on {{ chosen }} ({{ ansible_host }}), port 5499. To delete it, run pg-ha-restore discard there."
+            kept: "The copy runs on {{ chosen }} ({{ ansible_host }}), port 5499. To delete it, run pg-ha-restore discard there."
       always:
         - name: Delete the copy
           ansible.builtin.command: /usr/local/sbin/pg-ha-restore discard

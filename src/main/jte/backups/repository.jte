@@ -22,7 +22,7 @@ SEGMENT = 16 * 1024 * 1024
 CAUSES = {
     @if(host.addOns().s3())
     "InvalidAccessKeyId|SignatureDoesNotMatch|AccessDenied|403 .Forbidden":
-        "The storage rejected the access key. Check secrets/s3-key, secrets/s3-secret and the key's permissions, then run prepare.sh and site.yml.",
+        "The storage refuses the access key. Check secrets/s3-key, secrets/s3-secret and the key's permissions, then run prepare.sh and site.yml.",
     "NoSuchBucket": "The bucket ${host.text(InventoryFields.S3_BUCKET)} doesn't exist. Create it, or correct its name in the advisor.",
     "AuthorizationHeaderMalformed|PermanentRedirect": "The bucket is in another region. Correct the region and endpoint in the advisor.",
     "unable to verify certificate":

@@ -50,7 +50,7 @@ def moment_of(text):
     except ValueError:
         moment = None
     if not moment or not moment.tzinfo:
-        raise Failure(f"'{text}' is not a timestamp with a time zone. Enter a timestamp without spaces, such as {utc(time.time())} or 2030-01-31T15:05:00+01:00.")
+        raise Failure(f"'{text}' is not a time with a zone. Enter a timestamp without spaces, such as {utc(time.time())} or 2030-01-31T15:05:00+01:00.")
     if moment.timestamp() > time.time():
         raise Failure(f"{text} is in the future. The current time is {utc(time.time())}.")
     return moment.timestamp()

@@ -29,7 +29,7 @@ For writes, only the leader is healthy. For reads, a replica is healthy only if 
 | probes | every ${values.probes().intervalSeconds()} s, ${values.probes().threshold()} consecutive results to mark healthy or unhealthy |
 | open sessions to an unhealthy target | ${balancer == Balancer.AZURE ? "can't be closed, see below" : "close them"} |
 
-Only the leader is healthy. The other targets should show as unhealthy.
+Only the leader is healthy. The other targets must show as unhealthy.
 @else
 | value | for writes | for reads |
 |---|---|---|

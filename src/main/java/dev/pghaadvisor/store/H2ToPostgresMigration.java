@@ -17,7 +17,7 @@ import org.slf4j.LoggerFactory;
 /**
  * Copies every report from an embedded store into PostgreSQL before the first request.
  * Existing reports stay unchanged, so the copy can be interrupted and repeated. A report
- * deleted in either store stays deleted.
+ * deleted in either store ends up deleted in PostgreSQL.
  */
 final class H2ToPostgresMigration {
 

@@ -146,7 +146,7 @@ public final class InventoryFields {
 		.in(Group.MAIN, "Load balancer subnets",
 				(inventory, settings) -> Probes.hint(settings.value(Balancer.CHOICE).orElse(Balancer.OTHER)))
 		.described(
-				"The source subnets allowed for load balancer probes (default: the application subnets). On "
+				"With a load balancer, the subnets that can probe the hosts (default: the application subnets). On "
 						+ "AWS, enter the load balancer's subnets. Omit this field for Azure (168.63.129.16/32) and "
 						+ "Google Cloud (35.191.0.0/16, 130.211.0.0/22), whose ranges are built in. For any other load "
 						+ "balancer, enter its addresses.",
@@ -158,7 +158,8 @@ public final class InventoryFields {
 					"names", 0, 16),
 			List.of())
 		.in(Group.NETWORK, "DNS names",
-				"Comma-separated names to add to the certificates, such as db.example.org.")
+				"Comma-separated names that applications connect to, such as db.example.org "
+						+ "(the certificates cover these names and all addresses).")
 		.described("DNS names that applications connect to. The certificates cover these names.", List.of("db.example.org"))
 		.askedIf((settings, roles) -> settings.value(Transport.CHOICE) == Transport.TLS)
 		.readBy(InventoryReader::readDistinct);

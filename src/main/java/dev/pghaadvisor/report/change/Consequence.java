@@ -62,7 +62,7 @@ public record Consequence(String asked, String effect, List<String> parts, List<
 				asked.add("%s “%s” instead of “%s”".formatted(answer.question().text(), after, before));
 			}
 		}
-		return (asked.size() > 2) ? asked.size() + " new answers" : String.join(" and ", asked);
+		return (asked.size() > 2) ? asked.size() + " changed answers" : String.join(" and ", asked);
 	}
 
 	private static String label(Answer answer) {

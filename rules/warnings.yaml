@@ -38,7 +38,7 @@
 - id: managed-service-first
   when: { network: [aws, azure, gcp], team: [none] }
   then: { suggest: { message: "No one is on call, so consider your cloud's managed PostgreSQL first.", change: "Amazon RDS, Azure Database for PostgreSQL and Cloud SQL include failover, backups and updates. If you need superuser access, make someone responsible for this cluster." } }
-  because: With a managed service, the provider's staff replace disks, install updates and restore backups, even at night. An unmaintained cluster survives the first failure but goes down with the second.
+  because: With a managed service, the provider's staff replace disks, install updates and restore backups, even at night. If no one repairs the first failure, a second failure can take the cluster down.
   sources: [aws-rds, azure-postgresql, gcp-cloud-sql, judgement]
 - id: managed-service-in-clouds
   when: { network: [aws, azure, gcp], team: [generalist, dba-on-call] }

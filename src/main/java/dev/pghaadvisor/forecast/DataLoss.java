@@ -48,7 +48,7 @@ public record DataLoss(long bytes, double seconds, String how) {
 		int ttl = patroni.ttl();
 		long bytes = lag + rate * MEGABYTE * ttl;
 		return new DataLoss(bytes, (double) bytes / (rate * MEGABYTE),
-				("The limit is maximum_lag_on_failover = %d MB plus the WAL written during ttl = %d s. This "
+				("maximum_lag_on_failover = %d MB plus the WAL written during ttl = %d s. This "
 						+ "limit assumes a peak of %d MB/s. Under a lighter load, the same amount of WAL covers a "
 						+ "longer period.")
 					.formatted(lag / MEGABYTE, ttl, rate));

@@ -178,8 +178,8 @@ record Outages(FailoverSteps steps, Synchronous synchronous, boolean failsafe, S
 	private Outage quorumLost() {
 		if (this.failsafe) {
 			return bounded(new Span(0, 0.1, 0.5),
-					"With failsafe_mode, the leader keeps running as long as it can reach every other member. If "
-							+ "a member is also down, writes stop until etcd is back."
+					"With failsafe_mode, the leader keeps running as long as it can reach every other Patroni member. If "
+							+ "a database host is also down, writes stop until etcd is back."
 							+ (!this.shape.footprint().survivesTwo()
 									? " As a result, all writes stop if two etcd hosts fail." : ""));
 		}

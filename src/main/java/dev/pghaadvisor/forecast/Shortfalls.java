@@ -43,7 +43,7 @@ public final class Shortfalls {
 	}
 
 	/**
-	 * Checks the expected outage, data loss and availability against the user's
+	 * Checks the forecast outage, data loss and availability against the user's
 	 * requirements.
 	 * @param forecasts the plan's forecasts
 	 */
@@ -71,7 +71,7 @@ public final class Shortfalls {
 		}
 		String number = String.format(Locale.ROOT, "%.1f s", worst);
 		Effect miss = new Effect.Miss(
-				"If the leader's host fails, writes can stop for up to %s. Your limit is %d s.".formatted(number,
+				"If the leader's host fails, writes can stop for %s. Your limit is %d s.".formatted(number,
 						rto.seconds()),
 				"Accept a longer outage, or avoid the conditions that require long timeouts: slow or remote "
 						+ "storage, multiple sites, or a cloud network." + ((plan.balancer() != null) ? NO_BALANCER : ""));

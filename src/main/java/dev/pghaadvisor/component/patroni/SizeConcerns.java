@@ -39,7 +39,7 @@ public final class SizeConcerns {
 			return Optional.empty();
 		}
 		Effect warn = new Effect.Warn(
-				"If a database host fails, rebuilding its copy of the data takes about %s, assuming %d GB at %s."
+				"If you lose a database host, rebuilding its copy of the data takes about %s, assuming %d GB and a network speed of %s."
 					.formatted(rebuild.time(), rebuild.gigabytes(), rebuild.network()),
 				rebuild.isAtItsFastest() ? "" : "Use a faster network between the database hosts.");
 		return Optional.of(new Finding("rebuild-takes-hours", warn, Map.of(),
@@ -64,7 +64,7 @@ public final class SizeConcerns {
 		long disk = (long) Math.ceil(copying.needed() * 2 / 1024.0);
 		Effect warn = new Effect.Warn(
 				("A new replica takes %2$s to copy %1$d GB. The copy only succeeds if the leader writes less "
-						+ "than %3$s of WAL on average.")
+						+ "than %3$s of WAL on average during that time.")
 					.formatted(copying.rebuild().gigabytes(), copying.rebuild().time(), copying.bearable()),
 				"Provide %d GB of disk space for WAL, %sor add replicas when the write load is low.".formatted(disk,
 						fasterLink(copying)));

@@ -74,7 +74,7 @@ Someone used `ALTER SYSTEM`, which affects only one host, or edited `postgresql.
 A transaction has been open for a long time.
 
 - **Check:** `SELECT pid, now() - xact_start AS open_for, state, pg_blocking_pids(pid) AS waits_for, left(query, 50) AS query FROM pg_stat_activity WHERE xact_start IS NOT NULL ORDER BY xact_start`.
-- **Fix:** run `SELECT pg_terminate_backend(PID)` for the oldest transaction that isn't blocked by another. Run `SET lock_timeout = '5s'` before `ALTER TABLE`, so that other queries don't queue up behind it.
+- **Fix:** run `SELECT pg_terminate_backend(PID)` for the oldest transaction that isn't blocked by another. Run `SET lock_timeout = '5s'` before `ALTER TABLE`, so that other queries don't queue indefinitely while it waits for a lock.
 
 ### 8. The leader's disk is full
 

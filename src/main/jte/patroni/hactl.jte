@@ -1,7 +1,7 @@
 #!/bin/sh
 # Runs patronictl for this cluster with the Patroni REST API password. Run as root: hactl list
 set -eu
-# "su" without a dash doesn't set these variables.
+# "su" without a dash doesn't add these directories to PATH.
 export PATH="/usr/sbin:/sbin:$PATH"
 
 if [ "$(id -u)" -ne 0 ]; then

@@ -26,7 +26,7 @@
     - name: The former leader must still have its pre-upgrade data
       ansible.builtin.assert:
         that: records | length > 0 and hostvars[records[0].leader].previous.stdout != ""
-        fail_msg: There is no upgrade from PostgreSQL ${version} to roll back, or the leader's old data is gone. See UPGRADE.md.
+        fail_msg: There is no upgrade from PostgreSQL ${version} to roll back, or the former leader's old data is gone. See UPGRADE.md.
         quiet: true
       run_once: true
 

@@ -41,6 +41,6 @@ rules:
     sources: [pgbouncer]
   - id: many-connections-by-hand
     when: { connections: [over-500], routing: [none, advanced], pooler: [none, session] }
-    then: { suggest: { message: "More than 500 connections slow PostgreSQL down.", change: "Choose PgBouncer in transaction mode." } }
+    then: { suggest: { message: "PostgreSQL slows down above 500 connections.", change: "Choose PgBouncer in transaction mode." } }
     because: Each connection is a process with its own memory. With hundreds of connections, that overhead costs more than the queries.
     sources: [postgresql-connections, pgbouncer]

@@ -10,7 +10,7 @@ questions:
       - { id: none, label: "No", meaning: "Every replica can become the leader." }
       - { id: replica, label: "Yes", meaning: "The last database host runs reports lasting up to 4 hours and is never promoted." }
     default: none
-    not-sure: { option: none, because: "You can add this replica to a running cluster later." }
+    not-sure: { option: none, because: "You can add a reporting replica to a running cluster later." }
 settings:
   - setting: reporting-replica
     values: ["off", "on"]
@@ -21,7 +21,7 @@ rules:
   - id: reporting-replica-was-asked-for
     when: { reporting: [replica], host-failures: [one] }
     then: { set: { reporting-replica: "on" } }
-    because: Pausing replay for reports would delay a failover, so this replica is never promoted or used as a synchronous standby.
+    because: Pausing replay for reports would delay a failover, so the reporting replica is never promoted or used as a synchronous standby.
     sources: [patroni-yaml, postgresql-hot-standby]
   - id: reporting-replica-by-hand
     when: { reporting: [replica], host-failures: [two] }

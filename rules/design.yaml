@@ -1,5 +1,5 @@
-# These rules choose the design with require, suffice, favour and block. Weights are estimates,
-# and the user sees them.
+# These rules use the require, suffice, favour and block effects to choose the design. Weights are
+# estimates, and the user sees them.
 # --- only the full design meets the requirement ---
 - id: reads-need-a-read-pool
   when: { read-scaling: [now], network: [same-l2, openstack], load-balancer: [none, unknown], drivers: [single-host, unknown] }
@@ -105,7 +105,7 @@
 - id: two-hosts-need-your-etcd
   when: { hosts: [two], etcd: [existing] }
   then: { block: { message: "We don't generate files for an existing etcd cluster.", change: "Choose “Two plus witness” to get files that install etcd, or adapt the generated Patroni configuration." } }
-  because: The playbooks create etcd's certificates and manage its members, which they can't do for an existing cluster.
+  because: The playbooks can't create certificates or manage members for an existing etcd cluster.
   sources: [judgement]
 - id: two-failures-need-more-hosts
   when: { host-failures: [two], hosts: [two-and-witness, three] }

@@ -9,7 +9,7 @@
   answers: { criticality: internal, workload: small, connections: under-100, rto: minutes, rpo: minutes, failover-errors: tolerated, hosts: three }
   expected: { footprint: simple-3, entry: keepalived }
   says: [backups-by-hand, async-can-lose-commits]
-  because: This is the article's own example of a cluster that only needs Keepalived.
+  because: A small monitoring database can tolerate a short outage, so Keepalived is enough.
 - id: lab
   title: A lab
   told: Students build the cluster, break it and rebuild it.
@@ -23,7 +23,7 @@
   answers: { criticality: internal, workload: small, write-load: low, connections: under-100, failover-errors: tolerated, platform: debian-12 }
   expected: { footprint: simple-3, entry: keepalived }
   says: [debian-12-needs-the-old-api]
-  because: A small internal tool only needs the simple design. The report must mention the known bug on this platform.
+  because: A small internal tool only needs the simple design. The report must mention Patroni's bug with etcd's v3 API on Debian 12.
 - id: two-servers
   title: Only two servers
   told: We've bought two servers for the ticket system, and that's all we have.
@@ -53,7 +53,7 @@
 # --- departmental applications ---
 - id: nothing-answered
   title: No answers at all
-  told: It's a departmental application, and no one has thought about the requirements yet.
+  told: We run a departmental application, and no one has thought about the requirements yet.
   answers: {}
   expected: { footprint: simple-3, entry: keepalived }
   says: [backups-by-hand, unknown-hardware-may-be-shared]
@@ -64,7 +64,7 @@
   answers: { availability: "99.95", read-scaling: planned }
   expected: { footprint: full-3, entry: keepalived }
   says: [replica-reads-lag]
-  because: This is the article's argument about growth. With HAProxy in place, a read endpoint is just one more port. Nothing calls for dedicated hosts.
+  because: The design should allow for growth. With HAProxy in place, a read endpoint is just one more port. Nothing calls for dedicated hosts.
 - id: ministry-four-hosts
   title: A public register with four hosts
   told: We have four virtual machines and have promised 99.95% uptime.
@@ -72,11 +72,11 @@
   expected: { footprint: full-3, entry: keepalived }
   says: [shared-hardware-is-one-failure, availability-not-met, full-3-shares-its-fate]
   because: An SLA like this calls for HAProxy. Shared hardware is the bigger risk, because no cluster on shared hardware can meet this SLA.
-  # Judged: The expectation changed. We first expected the simple design, but an SLA matters just as much on
-  # shared hardware.
+  # Judged: We changed the expected result. We first expected the simple design, but an SLA matters just as
+  # much on shared hardware.
 - id: contract-with-a-database-team
   title: The same SLA with a database team
-  told: Our contract says 99.95%, and a DBA is on call around the clock.
+  told: Our contract promises 99.95% uptime, and a DBA is on call around the clock.
   answers: { availability: "99.95", team: dba-on-call }
   expected: { footprint: full-3, entry: keepalived }
   because: Having a stronger team doesn't justify a weaker design.
@@ -93,10 +93,10 @@
   answers: { read-scaling: now, read-age: seconds, hosts: three, work: mixed }
   expected: { footprint: full-3, entry: keepalived }
   says: [replica-reads-lag, replica-reads-can-end, full-3-shares-its-fate]
-  because: HAProxy has to route these reads and exclude lagging replicas. HAProxy can run on the same three hosts.
+  because: HAProxy has to route read-only connections and exclude lagging replicas. HAProxy can run on the same three hosts.
 - id: pooling
   title: Many small services that share connections
-  told: A hundred services each have their own pool, and together that's too many connections.
+  told: A hundred services each have their own pool, and together they open too many connections.
   answers: { routing: pooling, pooler: transaction, connections: over-500 }
   expected: { footprint: simple-3, entry: keepalived }
   says: [transactions-share-connections]
@@ -107,7 +107,7 @@
   answers: { criticality: revenue, availability: "99.95", connections: over-500, storage: san, hosts: three, failure-domains: shared }
   expected: { footprint: full-3, entry: keepalived }
   says: [etcd-shares-slow-disks-of-the-full-design, many-connections-by-hand, shared-hardware-is-one-failure, availability-not-met]
-  because: The system generates revenue, so HAProxy is worth running. The biggest problems will be etcd's disk and the memory for 800 processes. Three hosts that share one storage array can't deliver 99.95%.
+  because: The system generates revenue, so HAProxy is worth running. The biggest problems will be etcd's disk and the memory for 800 processes. Three hosts that share one storage array can't deliver 99.95% uptime.
 # --- workloads ---
 - id: warehouse-on-disks
   title: A 5 TB data warehouse on hard disks
@@ -130,11 +130,11 @@
   expected: { footprint: simple-6, entry: keepalived }
   says: [rebuild-takes-hours, async-can-lose-commits]
   because: etcd's writes would queue behind all that WAL, so etcd needs dedicated hosts. Nothing calls for HAProxy.
-  # Judged: The expectation changed. The result used to be eight hosts, because no cluster size offered
-  # dedicated etcd hosts without HAProxy. That size now exists.
+  # Judged: We changed the expected result. The result used to be eight hosts, because no cluster size
+  # offered dedicated etcd hosts without HAProxy. The six-host size (simple-6) now fills that gap.
 - id: telemetry-on-three
   title: Telemetry on three hosts
-  told: It's the same system, but the plant only has room for three hosts.
+  told: Our devices send data around the clock, but the plant only has room for three hosts.
   answers: { criticality: internal, workload: large, write-load: heavy, failover-errors: tolerated, rto: minutes, rpo: minutes, storage: nvme, hosts: three }
   expected: { footprint: simple-3, entry: keepalived }
   says: [etcd-beside-heavy-writes, rebuild-takes-hours]
@@ -146,14 +146,14 @@
   answers: { criticality: revenue, availability: "99.95", read-scaling: now, failure-domains: separate }
   expected: { footprint: full-5, entry: keepalived }
   says: [replica-reads-lag]
-  because: With dedicated HAProxy hosts, losing one of them doesn't affect the database. Nothing calls for dedicated etcd hosts.
+  because: Losing a dedicated HAProxy host doesn't affect the database. Nothing calls for dedicated etcd hosts.
 - id: booking-on-three
   title: Bookings on three hosts
   told: Every minute of downtime costs us orders. We have three hosts, and someone maintains them during office hours.
   answers: { criticality: revenue, hosts: three }
   expected: { footprint: full-3, entry: keepalived }
   says: [unknown-hardware-may-be-shared, full-3-shares-its-fate]
-  because: This is the article's main example. Running HAProxy with Keepalived isn't overkill when downtime costs money. Two more small hosts would separate HAProxy from the database.
+  because: A booking system is a typical use case for HAProxy. Running HAProxy with Keepalived isn't overkill when downtime costs money. Two more small hosts would separate HAProxy from the database.
 - id: bookings-that-poll
   title: Bookings with clients that retry
   told: We have the same three hosts but no SLA, and clients retry after an error.
@@ -174,7 +174,7 @@
   answers: { criticality: mission-critical, availability: "99.99", rto: 30s, rpo: zero, hosts: three, team: dba-on-call }
   expected: { footprint: full-3, entry: keepalived }
   says: [synchronous-commits-wait, full-3-shares-its-fate]
-  because: The system is mission-critical and has a strict SLA. Those are the article's other two reasons for running HAProxy with Keepalived.
+  because: The system is mission-critical and has a strict SLA. Both requirements are reasons to run HAProxy with Keepalived.
 - id: shop
   title: An online shop with a database team
   told: We've promised 99.99% uptime, can't lose an order and must be back online within 30 seconds. Our website reads from replicas.
@@ -205,18 +205,18 @@
   because: Without maintenance, every extra component is one more thing that can break and stay broken. The owners need either someone to run the cluster or a managed service.
 - id: four-nines-with-nobody
   title: Four nines with no operations staff
-  told: The contract says 99.99%. No one is on call, and no one knows PostgreSQL.
+  told: The contract promises 99.99% uptime. No one is on call, and no one knows PostgreSQL.
   answers: { availability: "99.99", team: none }
   expected: { footprint: simple-3, entry: keepalived }
   says: [nobody-on-duty, availability-not-met]
   because: No design can meet that SLA without people to operate the cluster. Fewer components mean less maintenance.
 - id: hospital
   title: Hospital records
-  told: Our contract says 99.99%, a database team is on call around the clock, and we can't lose any committed data.
+  told: Our contract promises 99.99% uptime, a database team is on call around the clock, and we can't lose any committed data.
   answers: { criticality: mission-critical, availability: "99.99", rto: 60s, rpo: zero, team: dba-on-call, failure-domains: separate }
   expected: { footprint: full-8, entry: keepalived }
   says: [synchronous-commits-wait, nothing-stops-a-hanging-leader]
-  because: This is the article's case for eight machines, where a failed host affects only one layer.
+  because: With eight machines, a failed host affects only one layer.
 - id: payments
   title: Payments that survive two failed hosts
   told: We can't lose a single payment, even if two database hosts fail at once.
@@ -236,14 +236,14 @@
   answers: { criticality: mission-critical, availability: "99.999", rto: 30s, rpo: zero, team: dba-on-call, failure-domains: separate }
   expected: { footprint: full-8, entry: keepalived }
   says: [five-nines-are-not-one-cluster]
-  because: This is the best design we have, and the report must clearly say that it isn't enough.
+  because: The report must clearly state that even the best available design isn't enough.
 - id: four-nines-in-office-hours
   title: Four nines and office hours
-  told: Sales promised 99.99%, and our administrators go home at five.
+  told: Sales promised 99.99% uptime, and our administrators go home at five o'clock.
   answers: { criticality: revenue, availability: "99.99" }
   expected: { footprint: full-8, entry: keepalived }
   says: [availability-not-met]
-  because: The design is the right one for this SLA. But one unattended outage at night breaks the SLA, and the report must say that first.
+  because: The design is the right one for this SLA. But one unattended outage at night breaks the SLA, and the report must start with that warning.
 # --- clouds ---
 - id: saas-on-aws
   title: A service in three AWS zones
@@ -286,7 +286,7 @@
   answers: { criticality: mission-critical, availability: "99.99", rpo: zero, network: gcp, team: dba-on-call, failure-domains: separate }
   expected: { footprint: simple-6, entry: cloud-lb }
   says: [synchronous-commits-wait, cloud-balancer-is-not-proven]
-  because: Google's load balancer replaces HAProxy, but it doesn't separate etcd from PostgreSQL. Separating the two requires three small etcd hosts.
+  because: Google's load balancer replaces HAProxy, but it doesn't separate etcd from PostgreSQL. That separation requires three small etcd hosts.
 - id: two-losses-and-drivers
   title: Surviving two database host failures with multi-host drivers
   told: One host could fail while another is down for maintenance. All our drivers accept a list of hosts.
@@ -343,7 +343,7 @@
   because: The generated files are meant for hosts, not pods. In Kubernetes, an operator sets up and manages the database.
 - id: bank-over-two-sites
   title: Zero data loss across two data centres
-  told: We have two data centres and can't afford to lose a transaction if either one fails.
+  told: We have two data centres and can't afford to lose a transaction if either site fails.
   answers: { criticality: mission-critical, availability: "99.99", rpo: zero, sites: two, team: dba-on-call }
   expected: { blocked: zero-loss-needs-a-third-site }
   because: The standby that confirms a commit might be at the same site as the leader. Also, one of the two sites always has the etcd majority.
@@ -447,7 +447,7 @@
   answers: { etcd: existing, hosts: three }
   expected: { footprint: simple-3, entry: keepalived }
   says: [existing-etcd-by-hand]
-  because: The new cluster can share the existing etcd. The report must explain how, and point out that the generated files install a separate etcd.
+  because: The new cluster can share the existing etcd. The report must explain that setup and point out that the generated files install a separate etcd.
 - id: existing-etcd-and-two-servers
   title: Two servers and an existing etcd
   told: We have two database servers, and etcd runs on three other machines.
@@ -462,14 +462,14 @@
   answers: { criticality: revenue, rpo: zero, without-standby: stop, hosts: three }
   expected: { footprint: full-3, entry: keepalived, synchronous-strict: "on" }
   says: [commits-wait-without-a-standby]
-  because: Patroni's strict synchronous mode is designed for this case. With two standbys, writes continue if one of them fails.
+  because: Patroni's strict synchronous mode blocks commits when no standby is available. With two standbys, writes continue if one of them fails.
 - id: ledger-on-two
   title: The same ledger on two servers and a witness
   told: We only have two servers for the data.
   answers: { rpo: zero, without-standby: stop, hosts: two-and-witness }
   expected: { footprint: simple-2w, entry: keepalived, synchronous-strict: "on" }
   says: [rto-not-met]
-  because: Writes stop whenever either server is down, and the report must say that first.
+  because: Writes stop whenever either server is down, and the report must start with that warning.
 - id: month-end-reports
   title: Reports that run for hours
   told: The accounting team's reports must run to completion without slowing down the application.
@@ -479,8 +479,8 @@
   because: One replica pauses replay for reports and is never promoted. That replica's address never changes, so reports don't need HAProxy.
 - id: timescale
   title: Zabbix with TimescaleDB
-  told: The extension must be loaded when PostgreSQL starts.
+  told: The TimescaleDB extension must be loaded when PostgreSQL starts.
   answers: { criticality: internal, extensions: preloaded, hosts: three }
   expected: { footprint: simple-3, entry: keepalived, preload: "on" }
   says: [extensions-are-preloaded]
-  because: Every database host needs the same package, and Patroni must manage the setting.
+  because: Every database host needs the same TimescaleDB package, and Patroni must manage shared_preload_libraries.

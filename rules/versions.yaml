@@ -5,7 +5,7 @@ questions:
     id: postgresql
     kind: circumstance
     text: Which PostgreSQL version do you want?
-    why: Each distribution ships one version, and the others come from the PostgreSQL project's repository (PGDG).
+    why: Each distribution ships one version, and other versions come from the PostgreSQL project's repository (PGDG).
     options:
       - { id: distribution, label: Distribution default, meaning: "The version that your distribution ships." }
       - { id: "15", label: PostgreSQL 15, meaning: "Supported until November 2027." }

@@ -8,7 +8,7 @@
 - id: provider-balancer-is-not-proven
   when: { network: [other-cloud], drivers: [single-host, unknown] }
   then: { warn: { message: "Not tested: your provider's load balancer.", change: "At Hetzner, attach the load balancer to the private network, disable its public interface and use private IPs for the targets. If your provider has no HTTP health checks, list all hosts in your connection strings." } }
-  because: At Hetzner and similar providers, you can only move an IP address through the provider's API. Their load balancers can query Patroni's health check endpoints instead, but we haven't been able to test any of them.
+  because: At Hetzner and similar providers, you can only move an IP address through the provider's API. The provider's load balancer can query Patroni's health check endpoints instead, but we haven't been able to test that setup.
   sources: [hetzner-balancer]
 - id: balancer-is-not-proven
   when: { network: [same-l2, routed, openstack], load-balancer: [existing], drivers: [single-host, unknown] }
@@ -33,7 +33,7 @@
 - id: commits-cross-sites
   when: { sites: [two-and-witness, three], rpo: [zero] }
   then: { warn: { message: "Every commit waits for another site.", change: "Expect every write transaction to take one round trip longer. The round trip should be under 10 ms." } }
-  because: A standby at another site confirms each commit. That's why you can lose a site without losing data.
+  because: A standby at another site confirms each commit. As a result, you can lose a site without losing data.
   sources: [patroni-replication, patroni-multi-dc]
 - id: managed-service-first
   when: { network: [aws, azure, gcp], team: [none] }
@@ -77,8 +77,8 @@
   sources: [libpq]
 - id: debian-12-needs-the-old-api
   when: { platform: [debian-12] }
-  then: { warn: { message: "On Debian 12, Patroni relies on etcd's outdated v2 API.", change: "Use Debian 13 if you can. Otherwise, never change etcd to etcd3 in these files, and keep etcd below 3.6." } }
-  because: With etcd's v3 API, Patroni 3.0.2 lost committed transactions when a stale leader took back the lock, even in synchronous mode. With the v2 API, Patroni lost no transactions in the same tests. Moving to Debian 13 requires a new cluster anyway. PostgreSQL changes from 15 to 17, and etcd's v3 API can't read v2 keys.
+  then: { warn: { message: "On Debian 12, Patroni relies on etcd's outdated v2 API.", change: "Use Debian 13 if you can. Otherwise, never change etcd to etcd3 in Patroni's config, and keep etcd below version 3.6." } }
+  because: With etcd's v3 API, Patroni 3.0.2 lost committed transactions when a stale leader took back the lock, even in synchronous mode. With the v2 API, Patroni lost no transactions in the same tests. Moving to Debian 13 requires a new cluster anyway. PostgreSQL goes from version 15 to 17, and etcd's v3 API can't read v2 keys.
   sources: [etcd3-recording, drills, patroni-releases]
 - id: traffic-control-by-hand
   when: { routing: [advanced] }
@@ -93,7 +93,7 @@
 - id: hosts-spread-over-sites
   when: { sites: [three] }
   then: { warn: { message: "The sites must be less than 10 ms apart.", change: "Place the hosts as shown in the report's table. If the round trip takes longer, answer “Far apart” when asked about your sites." } }
-  because: You can lose any site as long as the others have an etcd majority and a copy of the data. The bundle can't check which site a host is in.
+  because: You can lose any site as long as the remaining sites have an etcd majority and a copy of the data. The bundle can't check which site a host is in.
   sources: [patroni-multi-dc, etcd-faq]
 - id: zero-loss-ends-at-the-region
   when: { sites: [distant], rpo: [zero] }
@@ -148,7 +148,7 @@
 - id: without-a-standby-one-copy
   when: { rpo: [zero], without-standby: [continue] }
   then: { warn: { message: "If no standby is available, writes continue with a single copy.", change: "Monitor whether there is a synchronous standby (verify.yml checks this). If you'd rather stop writes when no standby is available, answer “Stop writing”." } }
-  because: If the leader then fails, no standby is promoted automatically. If the leader's disk is lost, so are the unreplicated writes. The same risk exists for a few seconds after each failover, until Patroni's next loop chooses a standby. A commit can also be missing on the standby if the client cancels the wait (query timeout, Ctrl-C). Setting synchronous_commit to off or local carries the same risk.
+  because: If the leader fails while it has no synchronous standby, no replica is promoted automatically. If the leader's disk is lost, so are the unreplicated writes. The same risk exists for a few seconds after each failover, until Patroni's next loop chooses a standby. A commit can also be missing on the standby if the client cancels the wait (query timeout, Ctrl-C). Setting synchronous_commit to off or local carries the same risk.
   sources: [patroni-replication]
 - id: strict-mode-needs-zero-loss
   when: { rpo: [seconds, minutes], without-standby: [stop] }
@@ -167,27 +167,27 @@
   sources: [patroni-replication]
 - id: short-rto-on-slow-storage
   when: { rto: [30s], storage: [hdd] }
-  then: { warn: { message: "Hard disks are too slow to guarantee a 30 s failover.", change: "Use SSDs, or accept 60 s." } }
+  then: { warn: { message: "Hard disks are too slow to guarantee a 30 s failover.", change: "Use SSDs, or accept a 60 s failover." } }
   because: With short timers, slow flushes look like failures, so the ttl stays at 30 s.
   sources: [etcd-hardware, patroni-dynamic]
 - id: short-rto-on-busy-san
   when: { rto: [30s], storage: [san], write-load: [heavy] }
-  then: { warn: { message: "A SAN with heavy writes can't guarantee a 30 s failover.", change: "Use local SSDs, or accept 60 s." } }
+  then: { warn: { message: "A SAN with heavy writes can't guarantee a 30 s failover.", change: "Use local SSDs, or accept a 60 s failover." } }
   because: The ttl stays at 30 s. With a shorter ttl, a SAN stall of more than 5 s would trigger an unnecessary failover.
   sources: [patroni-dynamic, judgement]
 - id: short-rto-over-sites
   when: { rto: [30s], sites: [two, two-and-witness, three] }
-  then: { warn: { message: "A cluster across several sites can't guarantee a 30 s failover.", change: "Keep the cluster at one site, or accept 60 s." } }
+  then: { warn: { message: "A cluster across several sites can't guarantee a 30 s failover.", change: "Keep the cluster at one site, or accept a 60 s failover." } }
   because: Connections between sites sometimes stall for more than 5 s, so the ttl stays at 30 s.
   sources: [patroni-multi-dc, judgement]
 - id: short-rto-in-clouds
   when: { rto: [30s], network: [aws, azure, gcp, other-cloud, openstack] }
-  then: { warn: { message: "A cluster in the cloud can't guarantee a 30 s failover.", change: "Accept 60 s." } }
+  then: { warn: { message: "A cluster in the cloud can't guarantee a 30 s failover.", change: "Accept a 60 s failover." } }
   because: Live migration can pause a VM for several seconds, so the ttl stays at 30 s.
   sources: [judgement]
 - id: five-nines-are-not-one-cluster
   when: { availability: ["99.999"] }
-  then: { suggest: { message: "One cluster in one region can't guarantee 99.999%.", change: "Promise 99.99%, or design both the database and the application for multiple regions." } }
+  then: { suggest: { message: "One cluster in one region can't guarantee 99.999% uptime.", change: "Promise 99.99%, or design both the database and the application for multiple regions." } }
   because: Five minutes of downtime a year covers about ten failovers, with no time left for anything else. Fixing a single full disk takes more than five minutes.
   sources: [judgement]
 - id: etcd-on-slow-disks
@@ -299,7 +299,7 @@
 - id: two-servers-promote-manually
   when: { hosts: [two], etcd: [none] }
   then: { suggest: { message: "Run a primary and a standby, and fail over manually.", change: "Clone the standby with pg_basebackup -R -C -S standby. Set max_slot_wal_keep_size so that the standby's slot can't fill the disk. If the primary fails, switch it off, run SELECT pg_promote() on the standby, and repoint the applications. Rebuild the old primary before you start it again. For zero data loss, set synchronous_standby_names and accept that writes stop while the standby is down." } }
-  because: With only two servers, neither can tell a failed peer from a broken link, so a person has to decide.
+  because: With only two servers, neither can tell a failed peer from a broken link, so a person has to decide when to fail over.
   sources: [postgresql-warm-standby]
 - id: two-servers-use-your-etcd
   when: { hosts: [two], etcd: [existing] }
@@ -308,12 +308,12 @@
   sources: [patroni-faq]
 - id: existing-etcd-by-hand
   when: { etcd: [existing], hosts: [three, two-and-witness, five, eight-or-more] }
-  then: { suggest: { message: "Not included: using your existing etcd. These files install a separate etcd.", change: "To use your existing etcd, install manually and skip any hosts that only run etcd. Put your endpoints and certificates into the etcd3 section of Patroni's config.yml. Give this cluster its own scope, and an etcd user that is limited to that scope." } }
+  then: { suggest: { message: "Not included: using your existing etcd. The bundle installs a separate etcd.", change: "To use your existing etcd, install manually and skip any hosts that only run etcd. Put your endpoints and certificates into the etcd3 section of Patroni's config.yml. Give this cluster its own scope, and an etcd user that is limited to that scope." } }
   because: Several clusters can share one etcd, but none of them can fail over while etcd is down. Never use a Kubernetes cluster's etcd.
   sources: [patroni-faq, judgement]
 - id: distant-sites-get-a-standby-cluster
   when: { sites: [distant] }
-  then: { suggest: { message: "Keep this cluster in one region, and run a standby cluster in another.", change: "The standby cluster has its own etcd and replicates asynchronously (Patroni's standby_cluster). Promote the standby cluster by hand once you know that the first region is down. These files cover the first region." } }
+  then: { suggest: { message: "Keep this cluster in one region, and run a standby cluster in another.", change: "The standby cluster has its own etcd and replicates asynchronously (Patroni's standby_cluster). Promote the standby cluster by hand once you know that the first region is down. The generated files cover the first region." } }
   because: Over long distances, every synchronous commit and etcd write waits for the round trip. A slow link would also cause needless failovers.
   sources: [patroni-multi-dc, etcd-faq]
 - id: routed-needs-two-more-hosts

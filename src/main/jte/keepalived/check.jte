@@ -35,8 +35,8 @@ together)
     # isolated.
     /usr/bin/curl --noproxy '*'${host.tls() ? " -k" : ""} -sS -o /dev/null -m 0.9 ${host.urls().patroni(host.otherAddresses(Role.POSTGRESQL))}/liveness && exit 0
     @if(host.tls())
-    # etcd rejects clients without a certificate, and this user can't read the certificate. A rejection still
-    # proves that the witness is reachable (curl exits with 35, 52, 55 or 56).
+    # etcd rejects clients without a certificate, and the user running this script can't read the
+    # certificate. A rejection still proves that the witness is reachable (curl exits with 35, 52, 55 or 56).
     /usr/bin/curl --noproxy '*' -k -sS -o /dev/null -m 0.9 ${host.urls().etcd(host.witness())}/health
     case $? in 0 | 35 | 52 | 55 | 56) exit 0 ;; *) exit 1 ;; esac ;;
     @else

@@ -1,7 +1,7 @@
 @import dev.pghaadvisor.bundle.HostFiles
 @param HostFiles host
 @if(host.view().platform().pgdg())
-# These packages weren't tested in the lab, so check that they contain what the bundle expects.
+# The PGDG packages weren't tested in the lab, so check that they contain what the bundle expects.
 # ships PACKAGE FILE [TEXT]: checks that the package includes FILE and that FILE contains TEXT.
 ships() {
 	work=$(mktemp -d)

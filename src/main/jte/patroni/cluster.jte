@@ -37,7 +37,8 @@ NOT_LESS_THAN_THE_LEADER = ("max_connections", "max_worker_processes", "max_wal_
 
 # This file is created before a setting is lowered and removed after the leader has restarted.
 LEADER_FIRST = pathlib.Path("/var/lib/pg-ha/pending/leader-first")
-# Don't switch over to a member that lags by more than this. A planned switchover must not lose any data.
+# Don't switch over to a member that lags by more than this many bytes. A planned switchover must not
+# lose any data.
 MOST_LAG = 16 * 1024 * 1024
 @if(host.tls())
 # Patroni requires a client certificate for changes.

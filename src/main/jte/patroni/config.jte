@@ -111,7 +111,7 @@ postgresql:
   basebackup:
   - checkpoint: fast
   @if(rebuild.isAtItsFastest())
-  # This is the highest rate that pg_basebackup accepts. The rest of the ${rebuild.network()} between these hosts is
+  # Use the highest rate that pg_basebackup accepts. The rest of the ${rebuild.network()} between these hosts is
   # left for etcd, replication and applications.
   @else
   # Use half of the ${rebuild.network()} between these hosts. The other half is left for etcd, replication and

@@ -9,7 +9,7 @@ To avoid data loss, first try to recover the old leader. ${cluster.plan().synchr
 
 ### The leader is running, but no client can connect
 
-`curl` to Patroni's port hangs, but `hactl list` looks healthy. Check `sysctl vm.overcommit_memory`. The PostgreSQL manual recommends 2, but that value can hang the API in Patroni versions before 4.0.8. Set the value to 0 and run `systemctl restart patroni`. On the leader, switch over first.
+`curl` to Patroni's port hangs, but `hactl list` looks healthy. Check `sysctl vm.overcommit_memory`. The PostgreSQL manual recommends the value 2, which can hang the API in Patroni versions before 4.0.8. Set the value to 0 and run `systemctl restart patroni`. On the leader, switch over first.
 
 ### A replica has stopped streaming
 
@@ -25,7 +25,7 @@ Copying ${copying.rebuild().gigabytes()} GB takes ${copying.rebuild().time()} at
 
 ### A former leader stays in `starting`
 
-If startup lasts longer than it should take to copy the WAL, `pg_rewind` was interrupted. This happens when the new leader also fails. If a rewind from a healthy leader fails, Patroni deletes the former leader's data and rebuilds that member. So don't stop Patroni or reboot the host while the last lines of `journalctl -u patroni` show `running pg_rewind`. If the log shows no progress for several minutes and there is a new leader, rebuild the former leader with `hactl reinit ${cluster.name()} HOST`. `pg-ha-cluster healthy` gives the same advice.
+If startup lasts longer than it should take to copy the WAL, `pg_rewind` was interrupted. Rewinds are interrupted when the new leader also fails. If a rewind from a healthy leader fails, Patroni deletes the former leader's data and rebuilds that member. Don't stop Patroni or reboot the host while the last lines of `journalctl -u patroni` show `running pg_rewind`. If the log shows no progress for several minutes and there is a new leader, rebuild the former leader with `hactl reinit ${cluster.name()} HOST`. `pg-ha-cluster healthy` gives the same advice.
 
 @if(pages.isPresent())
 ### Huge pages aren't used

@@ -41,8 +41,8 @@
         path: /var/lib/pg-ha/pending/leader-first
       register: lower
 
-    # These settings can't be lower on a replica than on the leader, so the leader restarts first. The restart
-    # closes all sessions and takes a few seconds.
+    # Settings such as max_connections can't be lower on a replica than on the leader, so the leader restarts
+    # first. The restart closes all sessions and takes a few seconds.
     - name: Restart the leader without a switchover
       when: lower.stat.exists
       block:

@@ -9,8 +9,8 @@ set -eu
 
 # Never use a proxy between cluster hosts, even if the environment sets one.
 export NO_PROXY='*'
-# These variables might be set for another cluster, and etcdctl rejects a flag whose variable is also
-# set.
+# ETCDCTL variables might be set for another cluster, and etcdctl rejects a flag if the matching
+# variable is also set.
 for name in $(env | sed -n 's/^\(ETCDCTL_[A-Z_]*\)=.*/\1/p'); do
 	unset "$name"
 done

@@ -112,8 +112,8 @@ class GoldenTests {
 	private static Map<String, String> files(Persona persona) {
 		Map<String, String> files = new TreeMap<>();
 		Components.bundle(persona.plan(), Map.of()).files().forEach((path, file) -> {
-			// The checksums are computed from the other files, and BundlesTests checks
-			// them.
+			// The checksums are computed from the other files, and BundlesTests verifies
+			// the result.
 			if (!path.equals("SHA256SUMS")) {
 				files.put(persona.shape() + "/" + path,
 						RULES_VERSION.matcher(file.text()).replaceAll("rulesVersion: any"));

@@ -65,7 +65,9 @@ enum Check {
 			if grep -E 'WARNING|ERROR|FATAL' /run/pgbouncer.log; then exit 1; fi
 			""", "no_such_setting = 1\n"),
 
-	/** Each command reads its own sections and warns about unknown options. */
+	/**
+	 * Each pgBackRest command reads its own sections and warns about unknown options.
+	 */
 	PGBACKREST("hosts/.*/pgbackrest\\.conf", """
 			export PGBACKREST_REPO1_CIPHER_PASS=check PGBACKREST_REPO1_S3_KEY=check PGBACKREST_REPO1_S3_KEY_SECRET=check
 			for command in archive-push backup; do

@@ -174,7 +174,7 @@ record Image(Platform platform, String name, List<String> installed, List<String
 		aptInstall(root, List.of("--download-only"), this.offered);
 		aptInstall(root, List.of(), names(root.resolve("var/cache/apt/archives"), "lib"));
 		unpackEasily(root);
-		// These writes don't need to survive a power failure.
+		// Package installations in the lab don't need to survive a power failure.
 		write(root, "etc/dpkg/dpkg.cfg.d/unsafe-io", "force-unsafe-io\n");
 		Command.of("rm", "-rf", root + "/var/lib/apt/lists", root + "/etc/apt/sources.list").run().orThrow();
 		write(root, "etc/apt/sources.list", "deb [trusted=yes] file:" + REPOSITORY + " ./\n");

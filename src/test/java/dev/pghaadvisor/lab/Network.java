@@ -66,7 +66,7 @@ final class Network {
 
 	/**
 	 * Takes the host off the bridge. The interface stays up, so the host sees only
-	 * timeouts. This is the hardest kind of partition to handle.
+	 * timeouts. This kind of partition is the hardest to handle.
 	 */
 	void cut(String host) {
 		this.enclosure.script("ip link set \"p-$1\" nomaster", host);

@@ -9,8 +9,8 @@ import org.springframework.boot.test.context.SpringBootTest;
 import org.springframework.boot.webmvc.test.autoconfigure.AutoConfigureMockMvc;
 
 /**
- * The application whose bundles the lab deploys. These tests share one application
- * context because they store nothing.
+ * The application whose bundles the lab deploys. Tests with this annotation share one
+ * application context because they store nothing.
  */
 @Retention(RetentionPolicy.RUNTIME)
 @Target(ElementType.TYPE)

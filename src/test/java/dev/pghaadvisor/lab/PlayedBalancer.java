@@ -51,8 +51,8 @@ final class PlayedBalancer implements AutoCloseable {
 	/**
 	 * Health checks time out after 2 s and ignore certificates. Refused connections
 	 * aren't retried, because a packet-level load balancer can't retry them. Sessions
-	 * stay open. The provider closes sessions only if another target is healthy, which
-	 * isn't the case after the leader fails.
+	 * stay open. The provider's load balancer closes sessions only if another target is
+	 * healthy, which isn't the case after the leader fails.
 	 */
 	static String configuration(ClusterPlan plan, Balancer balancer) {
 		Probes probes = plan.inventory().probes();

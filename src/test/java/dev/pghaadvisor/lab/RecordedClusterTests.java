@@ -75,7 +75,7 @@ class RecordedClusterTests {
 	private static final Set<Scenario> COMPARED = Set.of(Scenario.POSTGRES_CRASH, Scenario.LEADER_POWEROFF,
 			Scenario.LEADER_NETSPLIT, Scenario.SWITCHOVER);
 
-	/** Shapes that were added later are tested in the scenarios specific to them. */
+	/** Footprints that aren't in this set are tested in their own scenarios. */
 	private static final Set<Footprint> EARLY = Set.of(Footprint.SIMPLE_3, Footprint.FULL_3, Footprint.FULL_5,
 			Footprint.FULL_8);
 

@@ -25,7 +25,7 @@ final class Recording {
 	 */
 	private static final double QUIET = 60;
 
-	/** A run is invalid if the lab machine stalls for longer than this. */
+	/** A run is invalid if the lab machine stalls for more than this many seconds. */
 	private static final double LONGEST_STALL = 1;
 
 	private static final int MOST_REPETITIONS = 2;

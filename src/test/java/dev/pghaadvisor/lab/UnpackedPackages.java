@@ -66,7 +66,8 @@ public final class UnpackedPackages {
 
 	/** Puts these programs first on a process's search path. */
 	public void addTo(Map<String, String> environment) {
-		// Use Debian's interpreters too, because these packages are built for them.
+		// Use Debian's interpreters too, because the unpacked packages are built for
+		// them.
 		environment.merge("PATH", "/usr/sbin:/usr/bin:/sbin:/bin", (given, own) -> own + ":" + given);
 		prepend(environment, "PATH", List.of("usr/sbin", "usr/bin", "sbin", "bin"));
 		prepend(environment, "LD_LIBRARY_PATH", this.libraries);

@@ -156,8 +156,8 @@ class RuleFolderFuzzTests {
 	}
 
 	/**
-	 * Tests the defaults, the presets, each option and many random answer sets, or a
-	 * sample of them.
+	 * Tests all or some of these answer sets: the defaults, the presets, one set per
+	 * option and many random sets.
 	 */
 	private static void serve(RuleBook book, int step) {
 		Advisor advisor = new Advisor(book, Measurements.of(Map.of()));

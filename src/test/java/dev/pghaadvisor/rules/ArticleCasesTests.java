@@ -14,7 +14,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
 
-/** Checks the cases from the article. */
+/** Checks the cases from Sandro Servino's article (see {@code docs/sources.md}). */
 class ArticleCasesTests {
 
 	private static final RuleBook BOOK = RuleBook.bundled();
@@ -37,7 +37,7 @@ class ArticleCasesTests {
 		assertThat(BOOK.advise(answers).design()).isEqualTo(Design.FULL);
 	}
 
-	/** The article's main case is a three-node setup. */
+	/** Three hosts are enough for the full design. */
 	@ParameterizedTest
 	@CsvSource({ "criticality, revenue", "criticality, mission-critical", "availability, 99.95", "availability, 99.99",
 			"availability, 99.999", "read-scaling, now", "routing, advanced" })

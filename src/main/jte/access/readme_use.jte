@@ -3,7 +3,7 @@
 @param dev.pghaadvisor.bundle.Cluster cluster
 !{var roles = new DatabaseRoles(cluster.plan().inventory());}
 @if(!roles.none())
-These roles connect in the same way, each with its own password. `site.yml` creates them. If you installed without Ansible, run `pg-ha-roles keep` as root on the leader's host.
+Additional roles connect as shown above, each with its own password. `site.yml` creates these roles. If you installed without Ansible, run `pg-ha-roles keep` as root on the leader's host.
 
 | role | rights | from | password |
 |---|---|---|---|
@@ -16,6 +16,6 @@ Read and write privileges also apply to tables that the database's owner creates
 @if(!cluster.direct())
 
 
-**PostgreSQL can't restrict a role to its subnets here**, because all connections come from the HAProxy hosts. Those hosts' firewalls allow all the subnets above, so each role can log in from any of them.
+**PostgreSQL can't restrict a role to its subnets here**, because all connections come from the HAProxy hosts. Those hosts' firewalls allow all the subnets above, so each role can log in from any of those subnets.
 @endif
 @endif

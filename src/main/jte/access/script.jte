@@ -24,7 +24,8 @@ from psycopg2 import sql
 OWN_ROLES = ["postgres", "replicator", "rewind_user"${host.addOns().pooled() ? ", \"" + Pooler.AUTH_USER + "\"" : ""}${host.addOns().monitoring() ? ", \"prometheus\"" : ""}]
 OWN_DATABASES = ["postgres", "template0", "template1"]
 
-# Each group's privileges on a database's objects, including those that its owner creates later.
+# Each group's privileges on a database's objects, including objects that the database owner
+# creates later.
 GROUPS = {
     "read": [("USAGE", "SCHEMAS"), ("SELECT", "TABLES"), ("SELECT", "SEQUENCES")],
     "write": [("INSERT, UPDATE, DELETE", "TABLES"), ("USAGE", "SEQUENCES")],

@@ -11,7 +11,7 @@
 
 pgBackRest takes a backup every day at ${view.text(InventoryFields.BACKUP_TIME)}: full on Sundays and differential on other days. `site.yml` takes the first backup. WAL is archived at least every ${Restore.ARCHIVE_TIMEOUT} s, so you can restore to any point in the last ${view.text(InventoryFields.BACKUP_RETENTION_DAYS)} days. On ${where}, `pg-ha-backup status` shows that range, and `pg-ha-backup full` takes a backup now.
 
-**Keep a copy of this folder outside the cluster.** The backups are encrypted, and only `secrets/backup-passphrase` can decrypt them.
+**Keep a copy of this bundle outside the cluster.** The backups are encrypted, and only `secrets/backup-passphrase` can decrypt them.
 
 ### Rehearse a restore
 
@@ -35,9 +35,9 @@ ${cluster.platform().postgresql() >= 16 ? "" : "For a partitioned table, add `-t
 
     ansible-playbook restore.yml -e to=2030-01-31T14:05:00Z -e really=yes
 
-**This undoes all later changes in every database.** Use `to=latest` for the latest state in the repository. The playbook stops the cluster, restores the leader, rebuilds the replicas and takes a new backup. Applications can connect as soon as the leader is back, so stop them if you want to check the data first. If you chose the wrong time, rerun the playbook with an earlier or later one.
+**This restore undoes all later changes in every database.** Use `to=latest` for the latest state in the repository. The playbook stops the cluster, restores the leader, rebuilds the replicas and takes a new backup. Applications can connect as soon as the leader is back, so stop them if you want to check the data first. If you chose the wrong time, rerun the playbook with an earlier or later one.
 
-Each host keeps its previous data in `/var/lib/postgresql/${cluster.platform().postgresql()}/before-restore-*`. Every restore adds another folder, so delete those you no longer need. `restore.yml` needs all database hosts: [replace a failed one](#replace-a-failed-host) first. The playbooks don't support tablespaces.
+Each host keeps its previous data in `/var/lib/postgresql/${cluster.platform().postgresql()}/before-restore-*`. Every restore adds another folder, so delete those you no longer need. `restore.yml` needs all database hosts, so [replace failed hosts](#replace-a-failed-host) first. The playbooks don't support tablespaces.
 
 **If all database hosts are destroyed,** stop the applications, or they will write to an empty database. Give the new hosts the same names and addresses.${cluster.etcdBesideDatabases() && !cluster.plan().shape().footprint().hasWitness() ? "" : " Clear etcd as in [Start over](#start-over)."} Run `site.yml` from this folder. The playbook creates an empty cluster and stops when it finds the existing backups. Then run `restore.yml` with `to=latest`. You lose up to ${Restore.ARCHIVE_TIMEOUT} s of writes, or more if archiving was behind.
 

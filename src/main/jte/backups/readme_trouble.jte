@@ -16,4 +16,4 @@ Add space to the repository, or shorten the retention period in the advisor. To 
 
 ### Backups of an earlier cluster are in the repository
 
-These backups are never overwritten. To start without them, move `archive/${cluster.name()}` and `backup/${cluster.name()}` out of `${cluster.addOns().s3() ? "pgbackrest/` in the bucket" : "/var/lib/pgbackrest` on " + where}, and run `site.yml`.
+An earlier cluster's backups are never overwritten. To start without them, move `archive/${cluster.name()}` and `backup/${cluster.name()}` out of `${cluster.addOns().s3() ? "pgbackrest/` in the bucket" : "/var/lib/pgbackrest` on " + where}, and run `site.yml`.

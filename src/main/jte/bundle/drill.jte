@@ -92,7 +92,7 @@
       switchover: {best: ${switchover.best()}, expected: ${switchover.expected()}, worst: ${switchover.worst()}}
       poweroff: {best: ${poweroff.best()}, expected: ${poweroff.expected()}, worst: ${poweroff.worst()}}
     forecast: "{{ forecasts[drill] }}"
-    # Long enough to tell a slow failover from a failed one.
+    # This timeout is long enough to distinguish a slow failover from a failed one.
     replaced_within: "{{ (2 * forecast.worst) | int + 30 }}"
     writes_for: "{{ 180 if drill == 'switchover' else replaced_within | int + back_within | int + 180 }}"
   tasks:

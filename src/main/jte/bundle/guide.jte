@@ -105,7 +105,7 @@ The driver tries the hosts in order and uses the one that accepts writes. If a h
 To read from replicas, use `target_session_attrs=${Reads.of(cluster.plan()).fallBack() ? "prefer-standby" : "standby"} load_balance_hosts=random` instead. These parameters need libpq 16 or later. Versions 14 and 15 support only `target_session_attrs` and send all readers to the first replica. For pgjdbc, use `targetServerType=${Reads.of(cluster.plan()).fallBack() ? "preferSecondary" : "secondary"}&loadBalanceHosts=true`. If there is no replica, ${Reads.of(cluster.plan()).fallBack() ? "readers connect to the leader" : "readers can't connect"}.
 
 @elseif(cluster.plan().readsThroughBalancer())
-To read from replicas, connect to the load balancer's read listener ${cluster.plan().readersRefuseTheLeader() ? "with `target_session_attrs=standby` (libpq 14 or later) or, for pgjdbc, `targetServerType=secondary`. If no replica is available, the load balancer sends connections to any host. This setting makes the driver reject the leader" : "without `target_session_attrs` and `targetServerType`"}. `SELECT pg_is_in_recovery()` returns `t` on a replica.
+To read from replicas, connect to the load balancer's read listener ${cluster.plan().readersRefuseTheLeader() ? "with `target_session_attrs=standby` (libpq 14 or later) or, for pgjdbc, `targetServerType=secondary`. If no replica is available, the load balancer sends connections to any host. The connection parameter makes the driver reject the leader" : "without `target_session_attrs` and `targetServerType`"}. `SELECT pg_is_in_recovery()` returns `t` on a replica.
 
 @endif
 @for(String lines : cluster.chapters(Snippet.README_USE))

@@ -79,8 +79,8 @@ ${lines}
 @endfor
 
 
-# These values can't change while the cluster runs. Changes are still allowed if an earlier attempt didn't
-# start any services.
+# The settings recorded at installation can't change while the cluster is running. Changes are still
+# allowed if an earlier attempt didn't start any services.
 if [ -n "$known" ] && [ "$known" != "$record" ] &&
 	systemctl is-active patroni etcd haproxy keepalived 2>/dev/null | grep -qx -e active -e activating; then
 	@if(host.view().tls())

@@ -3,7 +3,7 @@
 !{var postgresql = cluster.platform().postgresql();}
 # Troubleshoot ${cluster.name()}
 
-Start on a database host, as root (`su -`). These commands show any health problem, the current leader and the latest log lines:
+Start on a database host, as root (`su -`). These commands show any health problems, the current leader and the latest log lines:
 
     pg-ha-cluster healthy
     hactl list
@@ -15,7 +15,7 @@ Then find your symptom below, or [replace a failed host](OPERATIONS.md#replace-a
 
 ## Ten common causes
 
-Unless stated otherwise, run the SQL on the leader. To open a session, run this as root: `su postgres -c "psql ${cluster.database()}"`. Problems 1, 3 to 7, 9 and 10 were reproduced on a three-host Debian 13 cluster, with one scenario each. Problem 2 wasn't reproduced. For problem 8, the full disk was reproduced, but the check and fix weren't tested.
+Unless stated otherwise, run the SQL on the leader. To open a session, run this command as root: `su postgres -c "psql ${cluster.database()}"`. Problems 1, 3 to 7, 9 and 10 were reproduced on a three-host Debian 13 cluster, with one scenario each. Problem 2 wasn't reproduced. For problem 8, the full disk was reproduced, but the check and fix weren't tested.
 
 ### 1. After a switchover, writes fail with `cannot execute INSERT in a read-only transaction`
 
@@ -67,7 +67,7 @@ The extension's package is missing on that host.
 Someone used `ALTER SYSTEM`, which affects only one host, or edited `postgresql.conf`, which Patroni overwrites.
 
 - **Check, on every database host:** `SELECT name, setting FROM pg_file_settings WHERE sourcefile LIKE '%/postgresql.auto.conf'`.
-- **Fix:** run `ALTER SYSTEM RESET ALL` and `SELECT pg_reload_conf()` on the affected hosts. This removes every `ALTER SYSTEM` override. Then follow [Change settings](OPERATIONS.md#change-settings).
+- **Fix:** run `ALTER SYSTEM RESET ALL` and `SELECT pg_reload_conf()` on the affected hosts. These commands remove every `ALTER SYSTEM` override. Then follow [Change settings](OPERATIONS.md#change-settings).
 
 ### 7. Queries hang, or tables grow although rows are deleted
 

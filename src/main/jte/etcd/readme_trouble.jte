@@ -9,7 +9,7 @@ Recovery wasn't tested with these files. First, back up `/var/lib/etcd` and the 
 @if(!cluster.platform().has("patroni", "4.1"))
 ### PostgreSQL restarts on a healthy leader
 
-On that host, `journalctl -u patroni` shows `failed to update leader lock` during an etcd leader election. This is a bug in Patroni 4.0.7, fixed in 4.0.9 and 4.1.3. A host that stalls for one to three seconds can trigger the bug. ${cluster.platform().title()} doesn't have the fix yet, but the PostgreSQL project's repository does. First write these lines to `/etc/apt/preferences.d/patroni` on every database host, so that only Patroni comes from that repository:
+On the leader, `journalctl -u patroni` shows `failed to update leader lock` during an etcd leader election. The cause is a Patroni 4.0.7 bug, fixed in versions 4.0.9 and 4.1.3. A host that stalls for one to three seconds can trigger the bug. ${cluster.platform().title()} doesn't have the fix yet, but the PostgreSQL project's repository does. First write these lines to `/etc/apt/preferences.d/patroni` on every database host, so that only Patroni comes from that repository:
 
     Package: *
     Pin: origin apt.postgresql.org

@@ -22,7 +22,7 @@ import dev.pghaadvisor.rules.Settings;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Plans clusters for sample answers at startup to catch conflicting settings before a
+ * At startup, plans clusters from sample answers to catch conflicting settings before a
  * user runs into them. All plans use the example inventory.
  */
 public final class Rehearsal {

@@ -4,7 +4,7 @@ import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 import java.util.HexFormat;
 
-/** Checksums as {@code sha256sum} prints them. */
+/** Computes checksums in the format that {@code sha256sum} prints. */
 final class Sha256 {
 
 	private Sha256() {

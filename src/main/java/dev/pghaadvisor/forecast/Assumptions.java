@@ -9,7 +9,8 @@ import dev.pghaadvisor.questionnaire.Answers;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Frequency and repair time of each event. Both are estimates, so users can change them.
+ * Frequency and repair time of each event. Both values are estimates, so users can change
+ * them.
  *
  * @param perYear the number of times that each event occurs per year
  * @param minutes repair time of each event that needs an operator

@@ -15,16 +15,16 @@ public enum Event {
 			"Estimate: you restart the leader once a month for updates. PostgreSQL alone has a minor "
 					+ "release every quarter (see its roadmap)."),
 	TWO_HOSTS("two-hosts", "Two hosts fail or etcd loses quorum", 0.05, 60,
-			"Estimate: once in 20 years if etcd runs on the database hosts. In that layout, losing any "
-					+ "two hosts causes an outage. Expect such an outage once in 100 years if etcd has its own "
+			"Estimate: once every 20 years if etcd runs on the database hosts. In that layout, losing any"
+					+ " two hosts causes an outage. Expect such an outage once every 100 years if etcd has its own "
 					+ "hosts or five members. Expect an outage every other year if hosts share a hypervisor, a rack"
 					+ " or storage. It takes an hour to bring one host back. "
 					+ Event.WAIT),
 	ENTRY_POINT("way-in", "The entry point is down or misroutes traffic", 0.2, 15,
-			"Estimate: once in 5 years if the VIP moves with the leader, otherwise once in 20 years. It "
-					+ "takes 15 minutes to notice the problem and restart the right service. " + Event.WAIT),
+			"Estimate: once every 5 years if the VIP moves with the leader, otherwise once every 20 "
+					+ "years. It takes 15 minutes to notice the problem and restart the right service. " + Event.WAIT),
 	DISK_FULL("disk-full", "A full disk", 0.1, 60,
-			"Estimate: once in 10 years if someone monitors free space. It takes an hour to free up space. "
+			"Estimate: once every 10 years if someone monitors free space. It takes an hour to free up space. "
 					+ Event.WAIT),
 	MISTAKE("mistake", "An operator error", 0.5, 30,
 			"Estimate: an operator runs the wrong statement or applies a bad setting every other year. "

@@ -200,8 +200,8 @@ record Outages(FailoverSteps steps, Synchronous synchronous, boolean failsafe, S
 		Span start = new Span(1.5, 2.5, 4.4);
 		return bounded(boot.then(start).then(this.steps.noticed()).then(this.steps.arrivalAfterAbsence()),
 				("The forecast assumes that hosts boot in 1–4 s, as containers do. If your hosts take longer "
-						+ "to boot, add the difference. It then takes 1.5–4.4 s to elect an etcd leader and start "
-						+ "PostgreSQL. Patroni tries to reach etcd every 5 s. Within loop_wait = %d s, the old leader "
+						+ "to boot, add the difference. Electing an etcd leader and starting PostgreSQL then takes "
+						+ "1.5–4.4 s. Patroni tries to reach etcd every 5 s. Within loop_wait = %d s, the old leader "
 						+ "sees that it still owns the leader key and resumes its role. If the old leader's host stays "
 						+ "down, a normal failover follows.")
 							.formatted(this.steps.patroni().loopWait()));

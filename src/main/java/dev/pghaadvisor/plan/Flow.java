@@ -5,7 +5,8 @@ import java.util.Set;
 import dev.pghaadvisor.plan.shape.Role;
 
 /**
- * One row of the port matrix. {@link ClusterPlan#inbound(Host)} resolves it to addresses.
+ * One row of the port matrix. {@link ClusterPlan#inbound(Host)} resolves the row to
+ * addresses.
  *
  * @param from the source
  * @param to the destination

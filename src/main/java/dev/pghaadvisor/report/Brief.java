@@ -49,7 +49,7 @@ public record Brief(ReportView view) {
 
 	/**
 	 * Warnings that are too important to hide behind a tab. Missed targets are left out
-	 * if a key number already shows them.
+	 * if a headline figure already shows them.
 	 */
 	public List<Notice> urgent() {
 		boolean shown = numbers().stream().anyMatch(Tile::missed);

@@ -53,8 +53,8 @@ final class Judge {
 
 	/**
 	 * Finds every single-answer change that leads to the other design. If no single
-	 * change is enough, the search continues with pairs of answers. For blocked answers,
-	 * returns the smallest changes that unblock them.
+	 * change is enough, the search continues with pairs of answers. If the answers rule
+	 * out both designs, returns the smallest changes that make a design possible.
 	 */
 	List<Counterfactual> counterfactuals(Answers answers) {
 		Design design = design(answers.options());

@@ -126,9 +126,9 @@ public record RuleBook(Questionnaire questionnaire, List<Rule> rules, List<Decla
 
 	/**
 	 * Finds the single-answer changes that lead to the other design. If no single change
-	 * is enough, the search continues with pairs of answers. For blocked answers, returns
-	 * the smallest changes that unblock them. Returns an empty list if changing two
-	 * answers isn't enough to reach the other design.
+	 * is enough, the search continues with pairs of answers. If the answers rule out both
+	 * designs, returns the smallest changes that make a design possible. Returns an empty
+	 * list if changing two answers isn't enough to reach the other design.
 	 */
 	public List<Counterfactual> counterfactuals(Answers answers) {
 		return new Judge(this.rules).counterfactuals(answers);

@@ -24,8 +24,8 @@ public record HugePages(long count, long buffers) {
 	 * Shared memory other than buffers and their descriptors, in MiB. PostgreSQL 15 and
 	 * 17 need 1.9% of the shared buffer size, plus 35–70 MiB, plus 1 MiB per 20 sessions.
 	 * These figures come from {@code postgres -C shared_memory_size} with 4 GB to 1 TB of
-	 * buffers and 100 to 200,000 sessions. Spare pages cost little, but PostgreSQL uses
-	 * no huge pages if even one is missing.
+	 * buffers and 100 to 200,000 sessions. Spare huge pages cost little, but PostgreSQL
+	 * won't use huge pages at all if it is even one page short.
 	 */
 	private static final int BESIDE = 128;
 

@@ -14,7 +14,7 @@ final class TimerInvariants {
 					+ "still running. Patroni 3.2 and later silently adjust such values.",
 			TimerInvariants::timersWithinTtl),
 			new Invariant("timers-at-least-patronis-minimum",
-					"Patroni doesn't accept a ttl below 20, a retry_timeout below 3 or a loop_wait below 1.",
+					"Patroni doesn't accept a ttl below 20 s, a retry_timeout below 3 s or a loop_wait below 1 s.",
 					TimerInvariants::patronisMinimum),
 			new Invariant("restart-in-place-without-synchronous-mode",
 					"Failing over instead of restarting loses commits that haven't reached a replica yet.",

@@ -54,7 +54,8 @@ final class MarkdownPage {
 			}
 
 		});
-		// These tags can only come from the renderer, because it escapes all others.
+		// The renderer escapes raw HTML, so the replacements below match only tags that
+		// it generated.
 		return HTML.render(document)
 			.replace("<pre>", "<div class=\"command\"><pre>")
 			.replace("</pre>", "</pre><span data-copy=\"pre\"></span></div>")

@@ -14,8 +14,8 @@ import org.slf4j.MDC;
 
 /**
  * Adds a request id to the response and to log lines, so that users can quote it to an
- * operator. This is a Tomcat valve, because a filter would finish before the error page
- * is rendered.
+ * operator. This class is a Tomcat valve, because a filter would finish before the error
+ * page is rendered.
  */
 public final class RequestId extends ValveBase {
 

@@ -36,8 +36,8 @@ import org.springframework.web.filter.OncePerRequestFilter;
 class RequestLimits extends OncePerRequestFilter {
 
 	/**
-	 * One point corresponds to a few milliseconds of CPU time. Stored reports cost more,
-	 * because they use disk space.
+	 * One point corresponds to a few milliseconds of CPU time. Storing a report costs
+	 * extra points, because the report uses disk space.
 	 */
 	static final long COST_OF_REPORT = 10;
 

@@ -53,7 +53,8 @@ record InventoryForm(Map<String, List<FormField>> groups, List<HostFields> hosts
 
 	/**
 	 * Generic messages that the form omits, because the "Enter ..." hint already covers
-	 * them. List entries keep the message, since it identifies the invalid entry.
+	 * them. For a list, the form still shows the message, because it identifies the
+	 * invalid entry.
 	 */
 	private static final Pattern SAYS_NO_MORE = Pattern
 		.compile("(?s)\".*\" is not an? .*|.* is out of range|This is too long");

@@ -23,7 +23,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 class ConsequenceTests {
 
 	private static final Pattern SETTING = Pattern
-		.compile("([a-z]+(?:[-_][a-z]+)+) (?:is left out|is set to |\\S+ → )");
+		.compile("([a-z]+(?:[-_][a-z]+)+) (?:is no longer set|is set to |\\S+ → )");
 
 	private final Advisor advisor = Recommendations.ADVISOR;
 
@@ -33,14 +33,14 @@ class ConsequenceTests {
 	void listsTheEffectsOfADesignChange() {
 		Consequence consequence = consequence(Recommendations.MONITORING, "availability", "99.99");
 		assertThat(consequence.asked()).isEqualTo("What availability have you promised? “99.99%” instead of “99.9%”");
-		assertThat(consequence.effect()).isEqualTo("gave the full design instead of the simple one.");
+		assertThat(consequence.effect()).isEqualTo("led to the full design instead of the simple one.");
 		assertThat(consequence.parts())
-			.startsWith("3 → 8 hosts", "HAProxy is added", "write outage at worst 38.6 → 34.0\u00a0s",
-					"etcd gets hosts of its own")
+			.startsWith("3 → 8 hosts", "HAProxy is added", "worst-case write outage 38.6 → 34.0\u00a0s",
+					"etcd moves to dedicated hosts")
 			.contains("1 new reason")
 			.last()
 			.asString()
-			.endsWith(" settings have other values");
+			.endsWith(" settings have different values");
 		assertThat(consequence.details()).anyMatch((line) -> line.startsWith("New reason: Your SLA leaves little time"))
 			.anyMatch((line) -> line.startsWith("New warning: The estimated availability is "))
 			.anyMatch((line) -> line.startsWith("No longer a warning: "))
@@ -53,7 +53,7 @@ class ConsequenceTests {
 		Map<String, String> full = Map.of("criticality", "internal", "failover-errors", "tolerated", "availability",
 				"99.99");
 		Consequence back = of(full, Recommendations.MONITORING);
-		assertThat(back.effect()).isEqualTo("gave the simple design instead of the full one.");
+		assertThat(back.effect()).isEqualTo("led to the simple design instead of the full one.");
 		assertThat(back.parts()).startsWith("8 → 3 hosts", "no HAProxy").contains("1 reason fewer");
 	}
 
@@ -69,8 +69,8 @@ class ConsequenceTests {
 		assertThat(consequence(Map.of(), "rto", "minutes").parts()).containsExactly("primary-start-timeout 60 → 300");
 		Consequence five = consequence(Map.of(), "rto", "30s");
 		assertThat(five.effect()).isEqualTo("kept the simple design.");
-		assertThat(five.parts()).startsWith("write outage at worst 38.6 → 28.6\u00a0s")
-			.endsWith("5 settings have other values");
+		assertThat(five.parts()).startsWith("worst-case write outage 38.6 → 28.6\u00a0s")
+			.endsWith("5 settings have different values");
 		assertThat(five.details()).contains("Settings: loop-wait 10 → 5, primary-start-timeout 60 → 30, "
 				+ "retry-timeout 10 → 5, ttl 30 → 20, max_standby_streaming_delay 30s → 5s.");
 	}
@@ -82,7 +82,7 @@ class ConsequenceTests {
 		Map<String, String> fewer = new HashMap<>(eight);
 		fewer.put("hosts", hosts);
 		assertThat(of(eight, fewer).parts().toString()).contains("8 → ", "etcd moves onto the database hosts");
-		assertThat(of(fewer, eight).parts().toString()).contains(" → 8 hosts", "etcd gets hosts of its own");
+		assertThat(of(fewer, eight).parts().toString()).contains(" → 8 hosts", "etcd moves to dedicated hosts");
 	}
 
 	@Test
@@ -95,7 +95,7 @@ class ConsequenceTests {
 		Consequence consequence = consequence(Map.of(), "hosts", "two");
 		assertThat(consequence.asked()).isEqualTo("How many hosts can you use? “Two” instead of “As needed”");
 		assertThat(consequence.effect())
-			.isEqualTo("ruled every design out: Two hosts can't elect a new leader when one of them fails.");
+			.isEqualTo("ruled out every design: A two-host cluster can't elect a new leader after one host fails.");
 	}
 
 	@Test
@@ -109,17 +109,17 @@ class ConsequenceTests {
 	@Test
 	void reportsWhenAdviceStaysBlocked() {
 		assertThat(consequence(Map.of("hosts", "two"), "storage", "nvme").effect())
-			.isEqualTo("changed nothing: still no design fits.");
+			.isEqualTo("changed nothing: there is still no suitable design.");
 		Consequence other = consequence(Map.of("hosts", "two", "host-failures", "two"), "hosts", "three");
-		assertThat(other.effect()).isEqualTo("still left no design, for other reasons.");
+		assertThat(other.effect()).isEqualTo("changed the blockers, but there is still no suitable design.");
 		assertThat(other.details()).anyMatch((line) -> line.startsWith("New blocker: "))
-			.anyMatch((line) -> line.startsWith("No longer a blocker: Two hosts can't elect"));
+			.anyMatch((line) -> line.startsWith("No longer a blocker: A two-host cluster can't elect"));
 	}
 
 	@Test
 	void reportsAChangedEntryPoint() {
 		assertThat(consequence(Map.of(), "network", "aws").parts()).containsExactly("no Keepalived",
-				"clients connect through the cloud's load balancer", "write outage at worst 38.6 → 46.5\u00a0s",
+				"clients connect through the cloud's load balancer", "worst-case write outage 38.6 → 46.5\u00a0s",
 				"1 new reason", "3 new warnings");
 	}
 
@@ -135,7 +135,7 @@ class ConsequenceTests {
 		assertThat(of(Map.of(), Map.of("rto", "30s", "storage", "nvme")).asked())
 			.isEqualTo("How long can writes be down after a host fails? “30 seconds” instead of “60 seconds” and "
 					+ "What storage do the database hosts have? “NVMe” instead of “SSD”");
-		assertThat(of(Map.of(), Recommendations.SHOP).asked()).isEqualTo("4 other answers");
+		assertThat(of(Map.of(), Recommendations.SHOP).asked()).isEqualTo("4 changed answers");
 	}
 
 	@Test

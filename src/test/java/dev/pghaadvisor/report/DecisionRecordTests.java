@@ -18,7 +18,7 @@ class DecisionRecordTests {
 				WRITER.view(Recommendations.ADVISOR.consult(Map.of("criticality", "internal"), Map.of())));
 		assertThat(record).containsSubsequence("# High availability for PostgreSQL\n", "Internal tool", "## Decision",
 				"Build the simple design: 3 hosts", "## Consequences", "Write outage", "## Rejected",
-				"Full: HAProxy behind a virtual IP", "## Reconsider");
+				"Full: HAProxy behind a virtual IP", "## When to reconsider");
 	}
 
 	@Test
@@ -27,7 +27,7 @@ class DecisionRecordTests {
 		String record = record(WRITER.view(Recommendations.ADVISOR.consult(
 				Map.of("criticality", "internal", "failover-errors", "tolerated", "read-scaling", "planned"),
 				Map.of())));
-		String against = "With HAProxy, that only takes one more port.";
+		String against = "With HAProxy, you just add a port for reads.";
 		assertThat(record.substring(0, record.indexOf("## Consequences"))).doesNotContain(against);
 		assertThat(record.substring(record.indexOf("## Rejected"))).contains(against);
 	}
@@ -36,7 +36,7 @@ class DecisionRecordTests {
 	void omitsDefaultAnswersAndHasNoRejectedSectionWhenBlocked() {
 		assertThat(record(WRITER.view(Recommendations.ADVISOR.consult(Map.of(), Map.of()))))
 			.contains("All answers are the defaults");
-		assertThat(record(WRITER.view(Recommendations.blocked()))).contains("promote by hand")
+		assertThat(record(WRITER.view(Recommendations.blocked()))).contains("fail over manually")
 			.doesNotContain("## Rejected");
 	}
 

@@ -107,7 +107,7 @@ class DocumentsTests {
 			.doesNotContain("id=\"warnings\"");
 		assertThat(text(this.documents.markdown(view)))
 			.containsSubsequence("## Why there are no files", "## What would change it")
-			.doesNotContain("## Before you build it")
+			.doesNotContain("## Before you build")
 			.containsOnlyOnce("## Why there are no files");
 		assertThat(text(this.documents.html(WRITER.view(Recommendations.full()))))
 			.containsSubsequence("id=\"warnings\"", "id=\"changes\"");

@@ -64,7 +64,7 @@ class FailureChartTests {
 		assertThat(rows.get(0).bands().get(0).lanes()).extracting(ClientLane::text)
 			.first()
 			.asString()
-			.matches("hangs 5.0 s, fails at once [0-9.]+ s, works [0-9.]+ s");
+			.matches("hangs 5.0 s, fails immediately [0-9.]+ s, works [0-9.]+ s");
 	}
 
 	private static FailureChart failures(Outage... outages) {

@@ -21,7 +21,7 @@ class GivenDesignTests {
 
 	private static final ReportWriter WRITER = ReportWriters.of(Recommendations.ADVISOR);
 
-	private static final String KEPT = "The cluster was built this way, and a running cluster keeps its design.";
+	private static final String KEPT = "The cluster was built this way, and the advisor doesn't change a running cluster's design.";
 
 	@ParameterizedTest
 	@CsvSource(delimiter = '|', textBlock = """
@@ -38,10 +38,11 @@ class GivenDesignTests {
 		assertThat(view.why()).isEqualTo(KEPT);
 		assertThat(view.margin()).isEmpty();
 		assertThat(view.changes()).isEmpty();
-		assertThat(view.advised()).startsWith("For a new cluster, today's rules " + advised);
+		assertThat(view.advised()).startsWith("For a new cluster, the current rules " + advised);
 		WRITER.documents(recommendation)
-			.forEach((name, file) -> assertThat(new String(file, StandardCharsets.UTF_8)).as(name)
-				.contains("Keep the ", KEPT, "For a new cluster, today")
+			.forEach((name, file) -> assertThat(new String(file, StandardCharsets.UTF_8).replace("&#39;", "'"))
+				.as(name)
+				.contains("Keep the ", KEPT, "For a new cluster, the current rules")
 				.doesNotContain("Build the ", "A clear result", "A close call", ">Recommended<", "(recommended)"));
 	}
 
@@ -55,7 +56,7 @@ class GivenDesignTests {
 		assertThat(view.why()).isEqualTo("You entered 5 hosts.");
 		assertThat(view.margin()).isEmpty();
 		assertThat(view.advised())
-			.startsWith("Your answers need the simple design on 3 hosts. Enter 3 hosts to get that. ");
+			.startsWith("Your answers call for the simple design on 3 hosts. Enter 3 hosts to get that size. ");
 	}
 
 	@Test

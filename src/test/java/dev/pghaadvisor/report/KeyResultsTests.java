@@ -57,8 +57,8 @@ class KeyResultsTests {
 	}
 
 	@ParameterizedTest
-	@CsvSource({ "read-scaling, now, A hard requirement decides it.",
-			"drivers, multi-host, A rule decides it: the simple design is enough.",
+	@CsvSource({ "read-scaling, now, A hard requirement determines the design.",
+			"drivers, multi-host, One rule is decisive: the simple design is enough.",
 			"criticality, lab, A clear result: 4 to 0 points for the simple design." })
 	void derivesTheMarginFromTheRulesThatFired(String question, String option, String margin) {
 		assertThat(view(Map.of(question, option)).margin()).isEqualTo(margin);
@@ -67,11 +67,11 @@ class KeyResultsTests {
 	@Test
 	void theVerdictStatesTheDowntimeTradeOff() {
 		assertThat(view(Map.of()).why())
-			.endsWith(" This outweighs the 2 h of downtime a year that the full design would save by our assumptions.");
-		assertThat(view(Map.of("team", "dba-on-call")).why()).contains("outweighs the 2 min of downtime");
+			.endsWith(" This outweighs the estimated 2 h of downtime per year that the full design would save.");
+		assertThat(view(Map.of("team", "dba-on-call")).why()).contains("outweighs the estimated 2 min of downtime");
 		assertThat(view(Map.of("availability", "99.99", "team", "none")).why())
 			.startsWith("No one maintains this cluster")
-			.contains("outweighs the 10 h of downtime");
+			.contains("outweighs the estimated 10 h of downtime");
 	}
 
 	/**
@@ -110,7 +110,7 @@ class KeyResultsTests {
 		assertThat(view.why()).isEmpty();
 		assertThat(view.margin()).isEmpty();
 		assertThat(view.whenTheLeaderDies()).isEmpty();
-		assertThat(view.preview()).isEqualTo("Run a primary and a standby, and promote by hand.");
+		assertThat(view.preview()).isEqualTo("Run a primary and a standby, and fail over manually.");
 	}
 
 	private static ReportView view(Map<String, String> answers) {
@@ -120,7 +120,7 @@ class KeyResultsTests {
 	@Test
 	void theOutageFigureListsItsExclusions() {
 		assertThat(view(Map.of("read-scaling", "now")).tiles().get(0).wish()).contains("WAL replay",
-				"8 s for connection pools", "replicas can add 30 s");
+				"Connection pools add up to 8 s", "replicas can add 30 s");
 		assertThat(view(Map.of("read-scaling", "now")).tiles().get(0).kept()).isNull();
 		assertThat(view(Map.of()).tiles().get(0).wish()).contains("WAL replay").doesNotContain("replicas");
 	}
@@ -138,7 +138,7 @@ class KeyResultsTests {
 			.extracting(Alternatives.Setup::services)
 			.containsExactly(1, 2, 12);
 		assertThat(view(Map.of("hosts", "two", "network", "aws")).headline())
-			.isEqualTo("Run a primary and a standby, and promote by hand");
+			.isEqualTo("Run a primary and a standby, and fail over manually");
 		assertThat(view(Map.of("criticality", "revenue")).alternatives()).isEqualTo(Alternatives.NONE);
 	}
 

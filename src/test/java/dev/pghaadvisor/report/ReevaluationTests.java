@@ -64,7 +64,7 @@ class ReevaluationTests {
 		Reevaluation today = this.writer.today(earlier(Recommendations.MONITORING, null, other));
 		assertThat(today.differences())
 			.contains(new Difference("File hosts/lb1/etc/haproxy/haproxy.cfg", "present", "-"),
-					new Difference("File hosts/pg1/etc/patroni/config.yml", "present", "other content"),
+					new Difference("File hosts/pg1/etc/patroni/config.yml", "present", "different content"),
 					new Difference("File hosts/pg1/etc/keepalived/keepalived.conf", "-", "new"))
 			.noneMatch((difference) -> difference.what().equals("File ansible.cfg"));
 	}
@@ -74,7 +74,7 @@ class ReevaluationTests {
 		Reevaluation today = this.writer.today(earlier(Map.of("criticality", "internal", "failover-errors", "tolerated",
 				"colour", "blue", "workload", "gigantic"), null, this.files));
 		assertThat(today.notes()).containsExactlyInAnyOrder("The question \"colour\" is no longer asked.",
-				"\"gigantic\" is no longer an answer to \"%s\". The default applies: %s."
+				"\"gigantic\" is no longer a valid answer to \"%s\". The default applies: %s."
 					.formatted(question("workload").text(), question("workload").option("medium").label()));
 		assertThat(today.differences()).isEmpty();
 	}
@@ -84,7 +84,7 @@ class ReevaluationTests {
 		Reevaluation today = this.writer.today(earlier(Recommendations.MONITORING,
 				Map.of("hosts", List.of(Map.of("name", "pg1", "address", "192.0.2.11"))), this.files));
 		assertThat(today.notes())
-			.containsExactly("The names and addresses no longer fit; example values are used instead.");
+			.containsExactly("The names and addresses are no longer valid, so example values are used instead.");
 	}
 
 	private Question question(String id) {

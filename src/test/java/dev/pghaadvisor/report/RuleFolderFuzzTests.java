@@ -152,7 +152,7 @@ class RuleFolderFuzzTests {
 		known.removeIf((choice) -> choice.id().equals("rto"));
 		RuleBook book = RuleBook.load(this.folder, known);
 		assertThatIllegalArgumentException().isThrownBy(() -> serve(book, 1))
-			.withMessageContaining("\"10s\" is not a value of rto");
+			.withMessageContaining("\"10s\" is not a valid value for rto");
 	}
 
 	/**

@@ -14,7 +14,7 @@ class SidesTests {
 
 	@ParameterizedTest
 	@CsvSource({ "three, 3, 3, etcd on the same 3 hosts", "five, 3, 5, etcd on the same 3 hosts",
-			"eight-or-more, 6, 8, etcd on 3 hosts of its own" })
+			"eight-or-more, 6, 8, etcd on 3 dedicated hosts" })
 	void drawsTheAlternativeDesignOnTheAvailableHosts(String hosts, int own, int other, String etcd) {
 		Recommendation recommendation = Recommendations.ADVISOR.consult(Map.of("criticality", "internal",
 				"failover-errors", "tolerated", "load-balancer", "existing", "availability", "99.99", "hosts", hosts),

@@ -54,7 +54,7 @@ class PostgresOutageIT {
 					.bodyText()
 					.contains("This report can’t be stored", "The database isn’t responding",
 							"name=\"cluster\" value=\"orders\"")
-					.doesNotContain("reached its limit");
+					.doesNotContain("reached its report limit");
 				// The report wasn't stored, so it doesn't count towards the two-report
 				// limit.
 				assertThatException().isThrownBy(() -> reports.create(Recommendations.blocked(), true))

@@ -33,7 +33,7 @@ class StoreFailureTests {
 			assertThat(lock.isValid()).isTrue();
 			start(folder.resolve("store").toString());
 		}
-		assertThat(output).contains("APPLICATION FAILED TO START", "another instance of this one", "--advisor.data=")
+		assertThat(output).contains("APPLICATION FAILED TO START", "a second instance of the advisor", "--advisor.data=")
 			.doesNotContain("\tat org.h2");
 	}
 
@@ -47,7 +47,7 @@ class StoreFailureTests {
 	void reportsACorruptFile(@TempDir Path folder, CapturedOutput output) throws IOException {
 		Files.write(folder.resolve("store.mv.db"), "no database at all".repeat(1000).getBytes());
 		start(folder.resolve("store").toString());
-		assertThat(output).contains("The store's file is damaged", "Restore the file from a backup");
+		assertThat(output).contains("The store's file is corrupt", "Restore the file from a backup");
 	}
 
 	@Test

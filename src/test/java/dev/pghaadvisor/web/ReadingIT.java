@@ -62,7 +62,7 @@ class ReadingIT extends BrowserTest {
 		reader.navigate(author.url());
 		assertThat(reader.innerText("main"))
 			.containsSubsequence("Proposed by: Platform team", "Created on", "Build the simple design", "Risks",
-					"Machines needed", "etcd records which host leads", "Open decisions", "Download the files")
+					"Machines needed", "etcd records the current leader", "Open decisions", "Download the files")
 			.containsOnlyOnce("Download the files");
 	}
 

@@ -110,7 +110,7 @@ class WizardIT extends BrowserTest {
 		Page page = open(desktop());
 		page.navigate("/advisor");
 		page.keyboard().press("Tab");
-		assertThat(focused(page)).isEqualTo("Skip to the content");
+		assertThat(focused(page)).isEqualTo("Skip to content");
 		page.keyboard().press("Enter");
 		tabTo(page, "criticality-business");
 		page.keyboard().press("ArrowUp");

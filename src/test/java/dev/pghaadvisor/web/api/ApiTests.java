@@ -33,7 +33,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 class ApiTests {
 
 	private static final String EXAMPLES = "All hosts and addresses are examples. "
-			+ "Enter yours in the inventory before you install the files.";
+			+ "Enter your own in the inventory before you install the files.";
 
 	@Autowired
 	private MockMvcTester mvc;
@@ -190,7 +190,7 @@ class ApiTests {
 			.bodyJson()
 			.extractingPath("$.detail")
 			.asString()
-			.contains("use the deletion token that you got");
+			.contains("use the deletion token you received");
 		assertThat(this.mvc.delete()
 			.uri(path)
 			.header(HttpHeaders.AUTHORIZATION, "bearer " + answer.path("deletionToken").asString())).hasStatus(204);

@@ -38,7 +38,7 @@ class EvidencePageTests {
 				.contains("simple-3 on Debian 13, ttl 20 s, synchronous", "full-8 on Debian 12, ttl 30 s, asynchronous",
 						"PostgreSQL 17.11-0+deb13u1", "1 of 3 runs failed:", "The address was on two hosts for 0.8 s.",
 						"transaction 21.7 s (21.1–22.2)", "earlier version of these files")
-				.doesNotContain("Nothing is recorded");
+				.doesNotContain("Nothing has been recorded");
 		}
 
 		@Test

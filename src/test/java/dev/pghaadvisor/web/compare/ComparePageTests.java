@@ -41,7 +41,7 @@ class ComparePageTests {
 		assertThat(this.mvc.get().uri("/compare?a=&b=")).hasStatusOk()
 			.bodyText()
 			.contains("<h1>Compare: The defaults</h1>", "The answers are the same.")
-			.doesNotContain("<mark>", "Different files on hosts");
+			.doesNotContain("<mark>", "Host file differences");
 	}
 
 	@ParameterizedTest
@@ -63,7 +63,7 @@ class ComparePageTests {
 	void reportsAMistypedAnswer() {
 		assertThat(this.mvc.get().uri("/compare?a={a}&b={b}", "rot=30s", "rpo=nothing")).hasStatusOk()
 			.bodyText()
-			.contains("The question &quot;rot&quot; doesn&#39;t exist", "&quot;nothing&quot; isn&#39;t an answer");
+			.contains("The question &quot;rot&quot; doesn&#39;t exist", "&quot;nothing&quot; isn&#39;t a valid answer");
 	}
 
 	@Test

@@ -46,7 +46,7 @@ class LandingPagesTests {
 	@Test
 	void explainsTheDifferenceBetweenKeepalivedAndHaproxy() {
 		assertThat(this.mvc.get().uri("/")).bodyText()
-			.containsSubsequence("If Keepalived already moves the address, why HAProxy?",
+			.containsSubsequence("If Keepalived already moves the VIP, why HAProxy?",
 					"<strong>Keepalived</strong> moves a virtual IP", "<strong>HAProxy</strong> routes connections",
 					"Eight machines are too many");
 	}

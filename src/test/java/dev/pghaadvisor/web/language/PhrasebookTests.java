@@ -73,7 +73,7 @@ class PhrasebookTests {
 	@Test
 	void rejectsATranslationWithMismatchedPlaceholders() {
 		assertThatIllegalArgumentException().isThrownBy(() -> new Phrasebook(Map.of("{n} hosts", "Hosts"), (text) -> {
-		})).withMessageContaining("does not go with");
+		})).withMessageContaining("does not match");
 	}
 
 }

@@ -43,7 +43,7 @@ class ReportPagesTests {
 		assertThat(created).hasStatus(303);
 		assertThat(this.mvc.get().uri(created.getResponse().getHeader("Location"))).hasStatusOk()
 			.bodyText()
-			.contains("These are assumptions")
+			.contains("These assumptions cover failure rates")
 			.doesNotContain("Change the assumptions", "assume-");
 	}
 
@@ -66,7 +66,7 @@ class ReportPagesTests {
 			MvcTestResult result = Forms.create(this.mvc, "addresses", "with", field, hostile);
 			assertThat(result).as(field).hasStatus(400);
 			assertThat(result).bodyText()
-				.contains("aria-invalid=\"true\"", "Nothing was created yet")
+				.contains("aria-invalid=\"true\"", "Nothing was created.")
 				.doesNotContain("<script>");
 		}
 	}
@@ -77,8 +77,8 @@ class ReportPagesTests {
 				"\r\nanalyst app\r\n<b>postgres app\r\nworker app=all"))
 			.hasStatus(400)
 			.bodyText()
-			.contains("Line 3: &quot;&lt;b&gt;postgres&quot; is not a database or role name",
-					"Line 4: &quot;all&quot; isn&#39;t a right",
+			.contains("Line 3: &quot;&lt;b&gt;postgres&quot; is not a valid database or role name",
+					"Line 4: &quot;all&quot; isn&#39;t a valid privilege",
 					"\r\nanalyst app\r\n&lt;b&gt;postgres app\r\nworker app=all</textarea>")
 			.doesNotContain("Line 1", "Line 2", "<b>postgres");
 	}
@@ -90,7 +90,7 @@ class ReportPagesTests {
 		assertThat(result).hasStatus(400);
 		assertThat(result).bodyText()
 			.contains("aria-invalid=\"true\"", "a whole number from 1 to 400000", "value=\"77\"")
-			.contains("Nothing was created yet")
+			.contains("Nothing was created.")
 			.doesNotContain("<script>");
 	}
 
@@ -144,7 +144,7 @@ class ReportPagesTests {
 			.with(SecurityMockMvcRequestPostProcessors.csrf())).hasStatus(303)
 			.headers()
 			.hasValue(HttpHeaders.LOCATION, "/deleted");
-		assertThat(this.mvc.get().uri("/deleted")).hasStatusOk().bodyText().contains("Your report is deleted");
+		assertThat(this.mvc.get().uri("/deleted")).hasStatusOk().bodyText().contains("Your report was deleted");
 		assertThat(this.mvc.get().uri(path)).hasStatus(410);
 	}
 
@@ -166,7 +166,7 @@ class ReportPagesTests {
 			.update();
 		assertThat(this.mvc.get().uri(path)).hasStatusOk()
 			.bodyText()
-			.contains("What has changed since", "A new report would say the same");
+			.contains("What has changed since", "A new report would give the same advice");
 	}
 
 	@Test

@@ -46,7 +46,7 @@ class ErrorPagesTests {
 		String answer = raw(address, "text/html");
 		assertThat(answer).startsWith("HTTP/1.1 400")
 			.containsOnlyOnce("Content-Security-Policy: ")
-			.contains("This request can’t be answered", "To the questions")
+			.contains("This request can’t be processed", "Answer the questions")
 			.doesNotContain("Exception");
 	}
 
@@ -64,7 +64,7 @@ class ErrorPagesTests {
 		for (String path : List.of("/reports", "/advice", "/api/v1/advice", "/css/icon.svg")) {
 			assertThat(post(path, "multipart/" + kind, "--x\r\ncut off", "127.0.0.4")).as(path)
 				.startsWith("HTTP/1.1 4")
-				.contains("Content-Security-Policy: ", "To the start")
+				.contains("Content-Security-Policy: ", ">Home</a>")
 				.doesNotContain("This request cannot be read");
 		}
 		assertThat(output.subSequence(before, output.length())).contains("POST /reports 4")
@@ -72,7 +72,7 @@ class ErrorPagesTests {
 	}
 
 	@ParameterizedTest
-	@CsvSource({ "rop=zero, rop, This question doesn't exist", "rpo=zeroo, rpo, The nearest is 'zero'",
+	@CsvSource({ "rop=zero, rop, This question doesn't exist", "rpo=zeroo, rpo, The closest match is 'zero'",
 			"size=simple-4, size, This size doesn't exist" })
 	void reportsAMistypedAnswerInAFileLink(String answer, String field, String message) throws IOException {
 		for (String file : List.of("/advice/raw/report.md?", "/advice/bundle.zip?")) {
@@ -88,7 +88,7 @@ class ErrorPagesTests {
 		String body = "--x\r\nContent-Disposition: form-data; name=\"file\"; filename=\"b.zip\"\r\n\r\n"
 				+ "a".repeat(70_000) + "\r\n--x--\r\n";
 		assertThat(post("/advice", "multipart/form-data; boundary=x", body, "127.0.0.5")).startsWith("HTTP/1.1 413")
-			.contains("This is too large", "answers.yaml");
+			.contains("Request too large", "answers.yaml");
 	}
 
 	@Test
@@ -106,7 +106,7 @@ class ErrorPagesTests {
 	@Test
 	void theLanguageLinkKeepsQueryAnswersButNotPostedData() throws IOException {
 		assertThat(raw("/broken?rto=30s", "text/html")).contains("/language/de?back=%2Fbroken%3Frto%3D30s",
-				"href=\"/advisor?rto=30s\">To the questions");
+				"href=\"/advisor?rto=30s\">Answer the questions");
 		assertThat(post("/reports", "application/x-www-form-urlencoded", "rto=30s", "127.0.0.6"))
 			.startsWith("HTTP/1.1 403")
 			.contains("Your browser isn’t allowed to do this", "/language/de?back=%2F\"")

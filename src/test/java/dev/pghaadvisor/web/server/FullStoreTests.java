@@ -35,7 +35,7 @@ class FullStoreTests {
 			.bodyJson()
 			.extractingPath("$.detail")
 			.asString()
-			.contains("limit of reports");
+			.contains("report limit");
 		assertThat(post("/api/v1/bundle.zip", "127.0.0.22")).hasStatusOk();
 	}
 

@@ -42,11 +42,11 @@ class RequestIdTests {
 	@Test
 	void errorsShowTheRequestId() throws IOException {
 		String page = get("/broken", "Accept: text/html");
-		assertThat(page).contains("give this request id: <code>" + id(page) + "</code>");
+		assertThat(page).contains("include this request ID: <code>" + id(page) + "</code>");
 		String problem = get("/broken", "Accept: application/json");
 		assertThat(problem).contains("\"requestId\":\"" + id(problem) + "\"");
 		String ofTheContainer = get("/%zz", "Accept: text/html");
-		assertThat(ofTheContainer).contains("give this request id: <code>" + id(ofTheContainer) + "</code>");
+		assertThat(ofTheContainer).contains("quote this request id: <code>" + id(ofTheContainer) + "</code>");
 		String ofTheApi = get("/api/v1/reports/none", "Accept: application/json");
 		assertThat(ofTheApi).startsWith("HTTP/1.1 404").contains("\"requestId\":\"" + id(ofTheApi) + "\"");
 	}

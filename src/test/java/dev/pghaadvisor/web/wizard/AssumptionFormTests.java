@@ -79,7 +79,7 @@ class AssumptionFormTests {
 		AssumptionForm form = of(Map.of("assume-crash", typed, "assume-mistake", "3"));
 		assertThat(form.wrong()).singleElement().satisfies((field) -> {
 			assertThat(field.value()).isEqualTo(typed);
-			assertThat(field.error()).contains("Until then, 2 counts", "from 0 to 366", "such as 0.5");
+			assertThat(field.error()).contains("Until then, 2 is used", "from 0 to 366", "such as 0.5");
 			assertThat(form.event(field)).isEqualTo(Event.CRASH.title());
 		});
 		assertThat(form.assumptions().perYear(Event.CRASH)).isEqualTo(2);

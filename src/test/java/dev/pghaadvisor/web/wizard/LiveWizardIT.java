@@ -36,8 +36,8 @@ class LiveWizardIT extends BrowserTest {
 		page.locator("#read-scaling-now").click();
 		assertThat(changed(page)).containsText("Full, 3 hosts");
 		assertThat(changed(page)).containsText(
-				"Will you read from replicas? “Now” instead of “No” gave the full design instead of the simple one. "
-						+ "HAProxy is added write outage at worst");
+				"Will you read from replicas? “Now” instead of “No” led to the full design instead of the simple one. "
+						+ "HAProxy is added worst-case write outage");
 		assertThat(page.locator("#result")).containsText("HAProxy, Keepalived");
 		assertThat(page.locator("#result")).containsText("New reason: To read from replicas");
 		assertThat(page.evaluate("() => window.sameDocument")).isEqualTo(true);
@@ -99,7 +99,7 @@ class LiveWizardIT extends BrowserTest {
 		assertThat(page.locator("#read-scaling-now")).isChecked();
 		assertThat(changed(page)).containsText("Full, 3 hosts");
 		answer(page, "read-scaling-none");
-		assertThat(changed(page)).containsText("gave the simple design instead of the full one");
+		assertThat(changed(page)).containsText("led to the simple design instead of the full one");
 	}
 
 	/** The user presses Back while the answer is still waiting to be sent. */
@@ -218,7 +218,7 @@ class LiveWizardIT extends BrowserTest {
 	}
 
 	@ParameterizedTest
-	@CsvSource({ "429, Too many requests", "503, went wrong on the server", "0, The server doesn’t answer" })
+	@CsvSource({ "429, Too many requests", "503, went wrong on the server", "0, The server isn’t responding" })
 	void aFailedRequestShowsAnErrorAndKeepsTheAnswers(int status, String message) {
 		expectComplaint("Response Status Error Code");
 		expectComplaint("Failed to load resource");
@@ -251,7 +251,7 @@ class LiveWizardIT extends BrowserTest {
 		page.navigate("/advisor?step=environment");
 		answer(page, "hosts-two");
 		assertThat(changed(page)).containsText("No design fits");
-		assertThat(changed(page)).containsText("ruled every design out");
+		assertThat(changed(page)).containsText("ruled out every design");
 		assertThat(page.locator("#result")).containsText("Add a third host");
 		answer(page, "hosts-three");
 		assertThat(changed(page)).containsText("made the simple design possible, with 3 hosts.");
@@ -269,7 +269,7 @@ class LiveWizardIT extends BrowserTest {
 		assertThat((int) page.evaluate("() => document.documentElement.scrollWidth")).isLessThanOrEqualTo(360);
 		page.locator(".bar .see").click();
 		assertThat(page.locator("#sofar")).isInViewport();
-		assertThat(page.locator(".repeated").last()).containsText("gave the full design");
+		assertThat(page.locator(".repeated").last()).containsText("led to the full design");
 		page.locator("#routing-advanced").focus();
 		double bottom = page.locator("#routing-advanced").boundingBox().y;
 		assertThat(bottom).as("the bar doesn't cover the focused element").isLessThan(page.locator(".bar").boundingBox().y);
@@ -283,7 +283,7 @@ class LiveWizardIT extends BrowserTest {
 			Page page = open(theme.equals("dark") ? dark(options) : options);
 			page.navigate(SIMPLE_SO_FAR);
 			answer(page, "read-scaling-now");
-			assertThat(changed(page)).containsText("gave the full design");
+			assertThat(changed(page)).containsText("led to the full design");
 			page.waitForTimeout(600);
 			picture(page, "answered-" + theme + (narrow ? "-phone" : ""));
 			assertThat(new AxeBuilder(page).setLegacyMode(true).analyze().getViolations()).isEmpty();
@@ -319,7 +319,7 @@ class LiveWizardIT extends BrowserTest {
 		page.navigate(SIMPLE_SO_FAR);
 		assertThat(page.locator("#changed .waiting")).not().isVisible();
 		page.locator("#read-scaling-now").check();
-		page.getByText("Update the result so far").click();
+		page.getByText("Update the recommendation").click();
 		assertThat(page.locator("#read-scaling-now")).isChecked();
 		assertThat(changed(page)).containsText("Full, 3 hosts");
 		assertThat(page.locator("#result")).containsText("What would change it");

@@ -57,7 +57,7 @@ class WizardPagesTests {
 	@Test
 	void showsABadgeOnQuestionsThatChangeTheDesign() {
 		assertThat(badges("all"))
-			.contains("What does an outage cost?", "How much does it write at peak?", "How many hosts can you use?")
+			.contains("What does an outage cost?", "What is the peak write load?", "How many hosts can you use?")
 			.doesNotContain("How large is the database?");
 	}
 
@@ -82,7 +82,7 @@ class WizardPagesTests {
 	@Test
 	void customAssumptionsChangeTheTotalAndStayInTheUrl() {
 		assertThat(this.mvc.get().uri("/advice")).bodyText()
-			.contains("Change the assumptions", "These are assumptions")
+			.contains("Change the assumptions", "These assumptions cover failure rates")
 			.containsPattern("with \\d+[.]\\d min to spare")
 			.doesNotContain("Restore the defaults", "<details open=\"open\">", "assume-crash=");
 		assertThat(this.mvc.get().uri("/advice?assume-mistake-minutes=1200")).hasStatusOk()
@@ -194,7 +194,7 @@ class WizardPagesTests {
 		assertThat(result.getResponse().getHeaders(HttpHeaders.VARY))
 			.contains("HX-Request, HX-History-Restore-Request");
 		assertThat(result).bodyText()
-			.contains("id=\"changed\"", "Full, 3 hosts", "“Now” instead of “No”", "gave the full design",
+			.contains("id=\"changed\"", "Full, 3 hosts", "“Now” instead of “No”", "led to the full design",
 					"New reason: ")
 			.doesNotContain("<html", "<form", "<script", "id=\"result\"");
 	}
@@ -275,7 +275,7 @@ class WizardPagesTests {
 		assertThat(this.mvc.get().uri("/advice?network=aws")).bodyText()
 			.contains("name=\"cluster\"")
 			.contains("name=\"probeIntervalSeconds\"", "name=\"probeThreshold\"", "name=\"balancerCidrs\"",
-					"subnets of the load balancer, which can probe")
+					"subnets that the load balancer sends probes from")
 			.doesNotContain("name=\"vip\"", "name=\"virtualRouterId\"");
 		assertThat(this.mvc.get().uri("/advice")).bodyText().doesNotContain("name=\"probe", "name=\"balancer");
 	}

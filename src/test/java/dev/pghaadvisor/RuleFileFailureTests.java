@@ -33,7 +33,7 @@ class RuleFileFailureTests {
 	@Test
 	void reportsAMissingFolder(@TempDir Path folder, CapturedOutput output) {
 		start(folder.resolve("nowhere"));
-		assertThat(output).contains("There is no folder " + folder.resolve("nowhere"));
+		assertThat(output).contains("There is no folder at " + folder.resolve("nowhere"));
 	}
 
 	@ParameterizedTest

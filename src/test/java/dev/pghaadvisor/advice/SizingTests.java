@@ -57,7 +57,7 @@ class SizingTests {
 	void infersWhichOfFiveEnteredHostsRunPostgresql() {
 		Finding notice = ADVISOR.consult(INTERNAL, Map.of("hosts", hosts(5))).warnings().get(0);
 		assertThat(notice.message()).contains("PostgreSQL runs on db1, db2, db3.");
-		assertThat(notice.because()).contains("More database hosts", "order of the list");
+		assertThat(notice.because()).contains("More database hosts", "in list order");
 	}
 
 	@Test
@@ -70,7 +70,7 @@ class SizingTests {
 		assertThat(plan(later).shape()).isEqualTo(plan(built).shape());
 		assertThat(later.warnings().get(0).message()).isEqualTo("The files keep the simple design on 3 hosts.");
 		assertThat(later.warnings().get(0).change())
-			.isEqualTo("For a new cluster, today's rules recommend the full design on 8 hosts.");
+			.isEqualTo("For a new cluster, the current rules recommend the full design on 8 hosts.");
 		assertThat(plan(ADVISOR.consult(demanding, Map.of())).shape().footprint()).isEqualTo(Footprint.FULL_8);
 	}
 
@@ -78,7 +78,7 @@ class SizingTests {
 	void runningClusterTurnsBlockersIntoWarnings() {
 		Recommendation later = ADVISOR.consult(Map.of("hosts", "two"), Map.of("size", "simple-3"));
 		assertThat(later.hasBundle()).isTrue();
-		assertThat(messages(later)).contains("Two hosts can't elect a new leader");
+		assertThat(messages(later)).contains("A two-host cluster can't elect a new leader");
 	}
 
 	/**

@@ -21,7 +21,7 @@ class KeepalivedInvariantsTests extends InvariantsTestBase {
 		return List.of(
 				new Break("address-leaves-before-the-next-leader", Design.SIMPLE,
 						(plan) -> plan.keepalived(new KeepalivedTimers(0.3, 5, 2, 3, 1)),
-						"patience of 6 checks, interval 5 s, timeout 2 s: 35 s >= ttl - loop_wait = 15 s"),
+						"threshold of 6 checks, interval 5 s, timeout 2 s: 35 s >= ttl - loop_wait = 15 s"),
 				new Break("adverts-that-vrrp-can-count", Design.FULL,
 						(plan) -> plan.keepalived(new KeepalivedTimers(0.305, 1, 2, 2, 1)), "advert_int 0.305"),
 				new Break("virtual-address-in-the-subnet", Design.FULL, (plan) -> {

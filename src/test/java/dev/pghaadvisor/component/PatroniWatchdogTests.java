@@ -21,7 +21,7 @@ class WatchdogTests {
 		Bundle bundle = bundle(Watchdog.NONE);
 		assertThat(bundle.files().keySet()).noneMatch((path) -> path.contains("watchdog"));
 		assertThat(bundle.file("hosts/pg1/preflight.sh").text()).doesNotContain("watchdog", "softdog");
-		assertThat(config(bundle)).contains("doesn't load a driver", "mode: \"automatic\"");
+		assertThat(config(bundle)).contains("doesn't load a watchdog driver", "mode: \"automatic\"");
 	}
 
 	@Test
@@ -37,9 +37,9 @@ class WatchdogTests {
 		Bundle bundle = bundle(Watchdog.DEVICE);
 		assertThat(bundle.file("hosts/pg1" + DROP_IN).text()).doesNotContain("modprobe");
 		assertThat(config(bundle)).contains("mode: \"required\"");
-		assertThat(bundle.file("hosts/pg1/preflight.sh").text()).contains("one can't be added while it runs");
+		assertThat(bundle.file("hosts/pg1/preflight.sh").text()).contains("must be stopped before you add one");
 		assertThat(bundle(Watchdog.SOFTDOG).file("hosts/pg1/preflight.sh").text())
-			.doesNotContain("one can't be added while it runs");
+			.doesNotContain("must be stopped before you add one");
 	}
 
 	@ParameterizedTest

@@ -45,7 +45,7 @@ class AssumptionsTests {
 		changed.put(Event.CRASH, perYear);
 		assertThatIllegalArgumentException().isThrownBy(() -> new Assumptions(changed, USUAL.minutes()))
 			.withMessageContaining("crash")
-			.withMessageContaining("from 0 to 366");
+			.withMessageContaining("between 0 and 366");
 	}
 
 	@ParameterizedTest
@@ -54,7 +54,7 @@ class AssumptionsTests {
 		Map<Event, Double> changed = new EnumMap<>(USUAL.minutes());
 		changed.put(Event.MISTAKE, minutes);
 		assertThatIllegalArgumentException().isThrownBy(() -> new Assumptions(USUAL.perYear(), changed))
-			.withMessageContaining("from 0 to 10080");
+			.withMessageContaining("between 0 and 10080");
 	}
 
 	@Test
@@ -70,11 +70,11 @@ class AssumptionsTests {
 		Map<Event, Double> lacking = new EnumMap<>(USUAL.perYear());
 		lacking.remove(Event.CRASH);
 		assertThatIllegalArgumentException().isThrownBy(() -> new Assumptions(lacking, USUAL.minutes()))
-			.withMessage("crash lacks a number");
+			.withMessage("crash is missing a value");
 		Map<Event, Double> more = new EnumMap<>(USUAL.minutes());
 		more.put(Event.CRASH, 1.0);
 		assertThatIllegalArgumentException().isThrownBy(() -> new Assumptions(USUAL.perYear(), more))
-			.withMessage("crash has too many numbers");
+			.withMessage("crash has too many values");
 	}
 
 	private static Assumptions of(Footprint footprint) {

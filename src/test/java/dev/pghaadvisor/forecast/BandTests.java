@@ -137,7 +137,7 @@ class BandTests {
 		Forecast slow = forecast(shape(Footprint.SIMPLE_3), new PatroniTimers(30, 5, 5, 0), ON, Scenario.RESTART_ALL);
 		assertThat(slow.worst()).isEqualTo(quick.worst());
 		assertThat(quick.best()).isBetween(3.0, 8.0);
-		assertThat(quick.how()).contains("finds its own key", "Add the extra time");
+		assertThat(quick.how()).contains("still owns the leader key", "add the difference");
 	}
 
 	@Test

@@ -51,15 +51,15 @@ class EvidenceTests {
 			"bundleSha256": "0123         | "bundleSha256": "x123       | is not a SHA-256
 			"ttl": 20                     | "ttl": 20.5                 | ttl
 			"ttl": 20                     | "ttl": "20"                 | String value
-			"ttl": 20                     | "ttl": 0                    | not all times
+			"ttl": 20                     | "ttl": 0                    | not all valid durations
 			"ttl": 20,                    |                             | ttl
 			"synchronousNodeCount": 1     | "synchronousNodeCount": 0   | synchronous mode on with 0
 			"best": 1.2                   | "best": 95.5                | not in order
 			"scenario": "switchover"      | "scenario": "meteor"        | meteor
-			"scenario": "switchover"      | "scenario": "leader_poweroff" | leader_poweroff is there twice
+			"scenario": "switchover"      | "scenario": "leader_poweroff" | leader_poweroff is listed twice
 			"client": "pool"              | "client": "horse"           | horse
 			"client": "pool"              | "client": "transaction"     | run 1 of client transaction twice
-			"outageSeconds": 20.83        | "outageSeconds": 20.833     | at most two decimals
+			"outageSeconds": 20.83        | "outageSeconds": 20.833     | at most two decimal places
 			"outageSeconds": 20.83        | "outageSeconds": -1         | outageSeconds
 			"outageSeconds": 20.83        | "outageSeconds": null       | outageSeconds
 			"outageSeconds": 20.83        | "outageSeconds": "NaN"      | outageSeconds
@@ -86,7 +86,7 @@ class EvidenceTests {
 		assertThatIllegalArgumentException()
 			.isThrownBy(() -> new Evidence.Drill("switchover", new Evidence.Expected(1, 2, 3), false, 0,
 					List.of(run("reader", 0))))
-			.withMessageContaining("no run of client transaction");
+			.withMessageContaining("no run for client transaction");
 	}
 
 	@Test

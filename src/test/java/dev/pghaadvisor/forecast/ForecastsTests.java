@@ -216,7 +216,7 @@ class ForecastsTests {
 			.singleElement()
 			.extracting(Forecast::how)
 			.asString()
-			.contains("2 successive probes, 5 s apart");
+			.contains("2 consecutive probes, 5 s apart");
 		assertThat(Forecasts.of(plan)).noneMatch((forecast) -> forecast.scenario() == Scenario.KEEPALIVED_KILL);
 	}
 
@@ -251,7 +251,7 @@ class ForecastsTests {
 	@Test
 	void rejectsUndeclaredAnswers() {
 		assertThatIllegalArgumentException().isThrownBy(() -> Rto.CHOICE.read("6Os"))
-			.withMessage("\"6Os\" is not a value of rto: did you mean '60s'? (valid: minutes, 60s, 30s)");
+			.withMessage("\"6Os\" is not a valid value for rto: did you mean '60s'? (valid: minutes, 60s, 30s)");
 	}
 
 	@Test

@@ -126,7 +126,7 @@ class MeasurementsTests {
 		Evidence evidence = behind(played);
 		Measurements measurements = Measurements.of(Map.of("debian-13-simple-3-cloud-lb.json", evidence));
 		assertThat(said(behind, Scenario.LEADER_POWEROFF, played, measurements, false)).startsWith(
-				"not proven with the load balancer itself; with an HAProxy that simulates an AWS Network Load Balancer "
+				"not proven with the load balancer itself, only with an HAProxy that simulates an AWS Network Load Balancer "
 						+ "that probes every 5 s, 2 in a row: measured 20.8–22.4 s");
 		Timers slower = Timers.of(PATRONI, ON, Balancer.AWS, new Probes(10, 3, List.of()));
 		assertThat(said(behind, Scenario.LEADER_POWEROFF, slower, measurements, false))

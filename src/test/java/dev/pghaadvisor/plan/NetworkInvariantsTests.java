@@ -27,18 +27,18 @@ class NetworkInvariantsTests extends InvariantsTestBase {
 			plan.hosts.set(0, new Host(new HostName("pg1"), new Ipv4Address("192.0.2.11"),
 					EnumSet.of(Role.POSTGRESQL, Role.ETCD)));
 			return plan;
-		}, "do not fit full-8"), new Break("names-and-addresses-once", Design.FULL, (plan) -> {
+		}, "do not match full-8"), new Break("names-and-addresses-once", Design.FULL, (plan) -> {
 			Host first = plan.hosts.get(0);
 			plan.hosts.set(1, new Host(first.name(), new Ipv4Address("192.0.2.100"), first.roles()));
 			return plan;
 		}, "pg1, 192.0.2.100 twice"), new Break("ports-mean-one-thing", Design.SIMPLE, (plan) -> {
 			plan.flows.add(new Flow(Party.POSTGRESQL, Party.ETCD, Ports.PATRONI, "tcp", "a second owner"));
 			return plan;
-		}, "port 8008 of the database hosts and of the etcd hosts"),
+		}, "port 8008 is used by both the database hosts and the etcd hosts"),
 				new Break("firewall-opens-every-port", Design.FULL, (plan) -> {
 					plan.flows.removeIf((flow) -> flow.port() == Ports.ETCD_PEER);
 					return plan;
-				}, "[2380] of etcd is closed on etcd1"),
+				}, "port [2380] for etcd is closed on etcd1"),
 				new Break("firewall-opens-nothing-else", Design.FULL, (plan) -> {
 					plan.flows.add(new Flow(Party.POSTGRESQL, Party.HAPROXY, 9999, "tcp", "nothing"));
 					return plan;

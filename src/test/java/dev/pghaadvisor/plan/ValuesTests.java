@@ -60,7 +60,7 @@ class ValuesTests {
 	@ValueSource(strings = { "a b", "a/b", "a-", "_a", "..", "a:b" })
 	void rejectsInvalidClusterNames(String text) {
 		assertThatIllegalArgumentException().isThrownBy(() -> new ClusterName(text))
-			.withMessage("\"" + text + "\" is not a cluster name");
+			.withMessage("\"" + text + "\" is not a valid cluster name");
 	}
 
 	@Test
@@ -85,7 +85,7 @@ class ValuesTests {
 	@ValueSource(strings = { "1", "10.0.0.11", "2024-01-01", "0x1f", "1e3", "pg-", "pg1." })
 	void rejectsHostNamesThatYamlWouldMisinterpret(String text) {
 		assertThatIllegalArgumentException().isThrownBy(() -> new HostName(text))
-			.withMessage("\"" + text + "\" is not a host name");
+			.withMessage("\"" + text + "\" is not a valid host name");
 	}
 
 	@Test
@@ -98,7 +98,7 @@ class ValuesTests {
 	@ValueSource(strings = { "localhost", "all", "etcd", "true", "null", "no" })
 	void rejectsReservedHostNames(String text) {
 		assertThatIllegalArgumentException().isThrownBy(() -> new HostName(text))
-			.withMessageContaining("another meaning");
+			.withMessageContaining("is reserved by the operating system or Ansible");
 	}
 
 	@ParameterizedTest
@@ -127,7 +127,7 @@ class ValuesTests {
 	@Test
 	void rejectsASubnetCoveringTheWholeInternet() {
 		assertThatIllegalArgumentException().isThrownBy(() -> Cidr.parse("0.0.0.0/0"))
-			.withMessage("\"0.0.0.0/0\" would allow the whole internet");
+			.withMessage("\"0.0.0.0/0\" would allow access from the whole internet");
 	}
 
 	@Test
@@ -146,7 +146,7 @@ class ValuesTests {
 	@ValueSource(strings = { "224.0.0.0/8", "127.0.0.0/8", "0.0.0.0/8" })
 	void networksWithoutHostsAreRejected(String text) {
 		assertThatIllegalArgumentException().isThrownBy(() -> Cidr.parse(text))
-			.withMessageContaining("can't be a host network");
+			.withMessageContaining("isn't a usable subnet for hosts");
 	}
 
 	@Test

@@ -79,7 +79,7 @@ class YamlReaderTests {
 				""");
 		assertThat(this.yaml.bind(this.yaml.named(root.valueStream(), "id"), Entry.class))
 			.containsExactly(new Entry("one", 1, List.of("a")));
-		assertThat(this.yaml.problems()).containsExactly("a.yaml:6:3: 'one': The same name is already in a.yaml",
+		assertThat(this.yaml.problems()).containsExactly("a.yaml:6:3: 'one': This name is already used in a.yaml",
 				"a.yaml:2:20: 'two': 'size' needs a whole number", "a.yaml:3:31: 'three': 'tags' needs a list",
 				"a.yaml:4:3: 'four': Missing 'tags' beside id, size",
 				"a.yaml:5:3: 'five': Missing 'size' beside id, sice, tags",

@@ -25,7 +25,7 @@ class DynamicSettingsTests {
 		Bundle asynchronous = bundle(design, Map.of("synchronous-mode", "off", "primary-start-timeout", "300"));
 		assertThat(asynchronous.file("hosts/pg2/etc/patroni/config.yml").text()).doesNotContain("primary_stop_timeout");
 		assertThat(asynchronous.file("OPERATIONS.md").text())
-			.contains("Stop readers that don't confirm before you switch over");
+			.contains("Stop any stalled clients before you switch over");
 	}
 
 	private static Bundle bundle(Design design, Map<String, String> settings) {

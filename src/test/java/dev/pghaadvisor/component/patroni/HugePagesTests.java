@@ -42,7 +42,7 @@ class HugePagesTests {
 		assertThat(bundle.file(FILE).text()).contains("\n-vm.nr_hugepages = 8438\n");
 		assertThat(bundle.file("hosts/pg1/etc/patroni/config.yml").text()).contains("\n    huge_pages: \"try\"\n");
 		assertThat(bundle.file("TROUBLESHOOTING.md").text()).contains("These files reserve 8438 huge pages of 2 MB");
-		assertThat(bundle.file("verify.yml").text()).contains("of the 8438 that were", "| int < 8192\n");
+		assertThat(bundle.file("verify.yml").text()).contains("the 8438 requested pages", "| int < 8192\n");
 		assertThat(bundle.files().keySet())
 			.noneMatch((path) -> path.startsWith("hosts/etcd") && path.contains("60-pg-ha-p"));
 	}
@@ -67,7 +67,7 @@ class HugePagesTests {
 	@Test
 	void rejectsTooFewHugePagesForSharedBuffers() {
 		assertThatIllegalArgumentException().isThrownBy(() -> new HugePages(2047, 2048))
-			.withMessage("2047 huge pages are too few for buffers of 2048");
+			.withMessage("2047 huge pages aren't enough, because the shared buffers alone need 2048");
 		assertThatIllegalArgumentException().isThrownBy(() -> new HugePages(1, 0));
 	}
 

@@ -44,7 +44,7 @@ class SizeConcernsTests {
 					Map.of())
 			.file("README.md")
 			.text();
-		assertThat(readme).contains("**Too little memory for all connections.** 500 connections can use ");
+		assertThat(readme).contains("**Not enough memory for all connections.** 500 connections can use ");
 	}
 
 	@ParameterizedTest
@@ -54,7 +54,7 @@ class SizeConcernsTests {
 			int enough) {
 		Finding concern = copying(size, load, disk).get(0);
 		assertThat(concern.message()).contains(bearable);
-		assertThat(concern.change()).startsWith("Give WAL " + enough + " GB of disk space");
+		assertThat(concern.change()).startsWith("Provide " + enough + " GB of disk space for WAL");
 		assertThat(copying(size, load, enough)).isEmpty();
 	}
 
@@ -67,7 +67,7 @@ class SizeConcernsTests {
 	@ParameterizedTest
 	@CsvSource({ "large, heavy, 50, 3.3 Gbit/s, 3300", "medium, heavy, 50, 1.7 Gbit/s, 1700" })
 	void suggestsANetworkThatIsFastEnough(String size, String load, int disk, String network, int link) {
-		assertThat(copying(size, load, disk).get(0).change()).contains("connect the database hosts with " + network);
+		assertThat(copying(size, load, disk).get(0).change()).contains("connect the database hosts at " + network);
 		assertThat(copying(size, load, disk, link)).isEmpty();
 		assertThat(copying(size, load, disk, link - 200)).isNotEmpty();
 	}
@@ -75,7 +75,7 @@ class SizeConcernsTests {
 	@Test
 	void noNetworkIsSuggestedIfNoneIsFastEnough() {
 		Finding concern = copying("large", "heavy", 1).get(0);
-		assertThat(concern.change()).startsWith("Give WAL ").doesNotContain("connect");
+		assertThat(concern.change()).startsWith("Provide ").contains(" GB of disk space for WAL").doesNotContain("connect");
 		assertThat(copying("large", "heavy", 1, 400_000)).singleElement();
 	}
 
@@ -87,7 +87,7 @@ class SizeConcernsTests {
 	void warnsAboutASlowCloneAndShowsItsDuration() {
 		assertThat(rebuilding("large", 1000)).singleElement()
 			.satisfies((finding) -> assertThat(finding.message())
-				.contains("one copy of the data is missing for about 4.6 hours"));
+				.contains("rebuilding its copy of the data takes about 4.6 hours"));
 		assertThat(rebuilding("large", 2000)).isEmpty();
 		assertThat(rebuilding("medium", 1000)).isEmpty();
 	}

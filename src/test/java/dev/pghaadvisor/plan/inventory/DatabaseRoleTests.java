@@ -54,8 +54,8 @@ class DatabaseRoleTests {
 			analyst                       > has no database
 			analyst 192.0.2.0/24          > has no database
 			analyst app app=write         > "app" is listed twice
-			analyst app=admin             > "admin" isn't a right
-			analyst app=                  > "" isn't a right
+			analyst app=admin             > "admin" isn't a valid privilege
+			analyst app=                  > "" isn't a valid privilege
 			analyst billing               > No role owns the database "billing"
 			analyst app=owner             > "app" belongs to "app"
 			app app                       > "app" is the application user
@@ -69,9 +69,9 @@ class DatabaseRoleTests {
 			all app                       > "all" is a reserved word
 			analyst all                   > "all" is a reserved word
 			analyst replication           > "replication" is a reserved word
-			+analyst app                  > "+analyst" is not a database or role name
-			analyst @app                  > "@app" is not a database or role name
-			analyst app 0.0.0.0/0         > would allow the whole internet
+			+analyst app                  > "+analyst" is not a valid database or role name
+			analyst @app                  > "@app" is not a valid database or role name
+			analyst app 0.0.0.0/0         > would allow access from the whole internet
 			analyst app 192.0.2.5         > "192.0.2.5" is not an IPv4 network with a prefix
 			analyst app 2001:db8::/32     > is IPv6
 			""")
@@ -86,7 +86,7 @@ class DatabaseRoleTests {
 	@Test
 	void rejectsNamesThatDifferOnlyInCase() {
 		assertThat(errors("analyst app", "Analyst app")).singleElement()
-			.satisfies((error) -> assertThat(error.message()).isEqualTo("\"Analyst\" already has a line"));
+			.satisfies((error) -> assertThat(error.message()).isEqualTo("\"Analyst\" is already listed"));
 	}
 
 	@Test

@@ -87,7 +87,7 @@ class InventoryTests {
 	@Test
 	void rejectsANumberInATextField() {
 		assertThat(errors(SIMPLE, Map.of("cluster", 5))).containsExactly(
-				new InputError("cluster", "Text is required, not the number \"5\"", List.of(ClusterName.VALID)));
+				new InputError("cluster", "The value must be text, not the number \"5\"", List.of(ClusterName.VALID)));
 	}
 
 	@Test
@@ -179,21 +179,21 @@ class InventoryTests {
 			.satisfies((error) -> assertThat(error.message()).isEqualTo("198.51.100.16/28 overlaps 198.51.100.0/24"));
 		assertThat(errors(balanced, Map.of("balancerCidrs", 198))).singleElement()
 			.satisfies((error) -> assertThat(error.message())
-				.isEqualTo("The load balancer subnets must be a list of 0 to 64"));
+				.isEqualTo("The load balancer subnets must be a list with a length of 0 to 64"));
 	}
 
 	@Test
 	void suggestsTheClosestMatchForAnUnknownField() {
 		assertThat(errors(SIMPLE, Map.of("Databse", "app"))).singleElement().satisfies((error) -> {
 			assertThat(error.field()).isEqualTo("Databse");
-			assertThat(error.message()).isEqualTo("There is no field \"Databse\". The nearest is database");
+			assertThat(error.message()).isEqualTo("There is no field \"Databse\". The closest match is database");
 			assertThat(error.valid()).contains("database", "hosts");
 		});
 		assertThat(errors(SIMPLE, Map.of("hosts", List.of(Map.of("adress", "192.0.2.11"), Map.of(), Map.of()))))
 			.singleElement()
 			.satisfies((error) -> {
 				assertThat(error.field()).isEqualTo("hosts[0].adress");
-				assertThat(error.message()).endsWith("The nearest is address");
+				assertThat(error.message()).endsWith("The closest match is address");
 			});
 	}
 
@@ -208,12 +208,12 @@ class InventoryTests {
 	@Test
 	void reportsTheExpectedNumberOfHosts() {
 		assertThat(errors(SIMPLE, Map.of("hosts", List.of(Map.of()))))
-			.containsExactly(new InputError("hosts", "Your answers need 3 hosts, not 1: two can't agree on a leader",
+			.containsExactly(new InputError("hosts", "Your answers require 3 hosts, not 1: two hosts can't safely elect a leader",
 					List.of("3 hosts in the order pg1, pg2, pg3")));
 		assertThat(errors(SIMPLE, Map.of("size", "simple-3", "hosts", List.of(Map.of(), Map.of(), Map.of(), Map.of()))))
 			.extracting(InputError::message)
 			.containsExactly(
-					"The running cluster has 3 hosts, not 4. For a new cluster, leave out design, size and entry");
+					"The running cluster has 3 hosts, not 4. For a new cluster, omit the design, size and entry fields");
 		assertThat(errors(FULL, Map.of("hosts", Collections.nCopies(10_000, "x")))).extracting(InputError::field)
 			.contains("hosts")
 			.hasSize(9);
@@ -231,7 +231,7 @@ class InventoryTests {
 	@Test
 	void virtualIpDiffersFromAllHostAddresses() {
 		assertThat(errors(SIMPLE, Map.of("vip", "192.0.2.12/24"))).containsExactly(
-				new InputError("vip", "192.0.2.12 is already used in hosts[1].address", List.of("a free address")));
+				new InputError("vip", "192.0.2.12 is already used in hosts[1].address", List.of("an unused address")));
 		assertThat(errors(FULL, Map.of("vip", "192.0.2.22/24"))).extracting(InputError::field).containsExactly("vip");
 	}
 

@@ -116,8 +116,8 @@ class TypedValuesTests {
 	}
 
 	@ParameterizedTest
-	@CsvSource(delimiter = '|', value = { "databaseMemoryGb | 64.000 | could be a fraction or thousands",
-			"databaseMemoryGb | 64,000 MB | could be a fraction or thousands",
+	@CsvSource(delimiter = '|', value = { "databaseMemoryGb | 64.000 | could contain a decimal point or a thousands separator",
+			"databaseMemoryGb | 64,000 MB | could contain a decimal point or a thousands separator",
 			"databaseMemoryGb | 32 Gbit | has the wrong unit", "databaseMemoryGb | 512 MB | is out of range",
 			"databaseMemoryGb | 2 x 16 GB | is not a number", "databaseMemoryGb | -8 | is not a number",
 			"databaseMemoryGb | 64000 | is out of range", "databaseCores | 1.5 | is not a whole number",

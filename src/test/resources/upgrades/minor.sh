@@ -9,7 +9,7 @@ add_source
 
 spare=$(spare)
 on "$spare" 'systemctl stop patroni'
-refused 'the members are|does not follow|does not answer' play update.yml
+refused 'the members are|is not replicating from|is not responding' play update.yml
 on "$spare" 'systemctl start patroni'
 healthy
 

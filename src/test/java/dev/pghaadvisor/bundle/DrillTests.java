@@ -65,7 +65,7 @@ class DrillTests {
 	@EnumSource
 	void writersBypassOnlyAnExternalLoadBalancer(Persona persona) {
 		ClusterPlan plan = persona.plan();
-		assertThat(drill(plan).contains("They bypass the load balancer")).isEqualTo(plan.balancer() != null);
+		assertThat(drill(plan).contains("both exclude the load balancer")).isEqualTo(plan.balancer() != null);
 	}
 
 	private static Map<String, Double> numbers(ClusterPlan plan, Scenario scenario) {

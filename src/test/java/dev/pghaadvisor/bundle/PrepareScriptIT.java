@@ -101,7 +101,7 @@ class PrepareScriptIT {
 		}
 		assertThat(this.folder.resolve("same.notes")).isEmptyFile();
 		assertThat(this.folder.resolve("other.notes")).content()
-			.contains("has the simple design, and this bundle has the full one");
+			.contains("uses the simple design, but this bundle uses the full design");
 	}
 
 	/**

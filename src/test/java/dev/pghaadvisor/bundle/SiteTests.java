@@ -27,7 +27,7 @@ class SiteTests {
 	void entryPointsStartBeforeTheWaitForReplicas(Persona persona) {
 		List<String> order = new ArrayList<>(
 				List.of("Start Patroni on the first host", "Start Patroni on the other hosts",
-						"Start HAProxy where it is not running", "Start Keepalived where it is not running", WAIT));
+						"Start HAProxy if it is not running", "Start Keepalived if it is not running", WAIT));
 		ClusterPlan plan = persona.plan();
 		order.removeIf((name) -> name.contains("HAProxy") && plan.with(Role.HAPROXY).isEmpty());
 		order.removeIf((name) -> name.contains("Keepalived") && plan.with(Role.KEEPALIVED).isEmpty());
@@ -42,13 +42,13 @@ class SiteTests {
 	@EnumSource
 	void onlyANewClusterWaitsForReplicasBeforeAcceptingClients(Persona persona) {
 		String site = Components.bundle(persona.plan(), Map.of()).file("site.yml").text();
-		int settled = site.indexOf("- name: Keep clients out of a new cluster until its replicas follow");
+		int settled = site.indexOf("- name: Keep clients out of a new cluster until its replicas are streaming");
 		assertThat(settled).isPositive();
 		assertThat(site.substring(settled, site.indexOf("- name: ", site.indexOf("settled 300", settled)))).contains(
 				"when: groups.postgresql | map('extract', hostvars, ['born', 'stat', 'exists']) | select | length == 0");
 		assertThat(plays(persona).subList(0,
-				plays(persona).indexOf("Keep clients out of a new cluster until its replicas follow")))
-			.noneMatch((name) -> name.contains("where it is not running"));
+				plays(persona).indexOf("Keep clients out of a new cluster until its replicas are streaming")))
+			.noneMatch((name) -> name.contains("if it is not running"));
 	}
 
 	@ParameterizedTest
@@ -58,8 +58,8 @@ class SiteTests {
 		assertThat(plays.subList(0, plays.indexOf(WAIT))).allMatch((name) -> !name.contains("changed files"));
 		assertThat(plays.subList(plays.indexOf(WAIT), plays.size()))
 			.contains("Apply changed files and settings, one member at a time")
-			.noneMatch((name) -> name.contains("where it is not running"))
-			.endsWith("Wait for the endpoint for applications");
+			.noneMatch((name) -> name.contains("if it is not running"))
+			.endsWith("Wait for the application endpoint");
 	}
 
 	/**

@@ -238,7 +238,7 @@ class BundleCheckIT {
 		// The test machine might be smaller than the settings assume.
 		assertThat(preflight(host, "").text().lines()).allMatch((line) -> line.startsWith("pg1: note: this host has "));
 		assertThat(preflight(host, "mv /etc/pg-ha /root/claim; ").text())
-			.contains("belongs to another installation: move it away");
+			.contains("belongs to another installation: move it elsewhere");
 		host.script("rm -rf /etc/pg-ha; mv /root/claim /etc/pg-ha").run().orThrow();
 		assertThat(preflight(host, STOPPED_CLUSTER).text()).contains("PostgreSQL 17/main is stopped", "pg_dropcluster");
 		host.script("tar -xPf /root/files.tar; rm /usr/local/bin/pg_lsclusters; data=/var/lib/postgresql/17/patroni; "
@@ -246,7 +246,7 @@ class BundleCheckIT {
 			.run()
 			.orThrow();
 		assertThat(preflight(host, "").failed()).isFalse();
-		assertThat(preflight(host, "sum=0000; ").text()).contains("other passwords", "prepare.sh --from");
+		assertThat(preflight(host, "sum=0000; ").text()).contains("different passwords", "prepare.sh --from");
 		assertThat(preflight(host, "sed -i.kept 's/^scope: .*/scope: \"other\"/' /etc/patroni/config.yml; ").text())
 			.contains("belongs to another cluster", "scope: \"main\"");
 		host.script("mv /etc/patroni/config.yml.kept /etc/patroni/config.yml; rm -r /var/lib/postgresql/17/patroni")

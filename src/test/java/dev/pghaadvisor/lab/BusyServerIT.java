@@ -45,10 +45,10 @@ class BusyServerIT {
 				.within(120)
 				.run();
 			assertThat(said.orThrow()).isEqualTo("""
-					the leader takes a session
+					the leader accepts a connection
 					answers come late: the session lives, leads passes, answers passes
 					no answer for 6 s: the session lives, leads passes, answers fails
-					it does not lead: the session is cut, leads fails, answers passes
+					no longer the leader: the session is cut, leads fails, answers passes
 					""");
 		}
 	}

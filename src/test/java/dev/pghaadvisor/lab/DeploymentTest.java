@@ -235,8 +235,8 @@ abstract class DeploymentTest {
 
 	static void itWentAsPromised(DrillTable table) {
 		System.out.println(table.text());
-		assertThat(table.text()).contains(" leads instead of ", "the forecast");
-		assertThat(table.measured("of these lost")).containsOnly(0.0);
+		assertThat(table.text()).contains(" took over from ", "the forecast");
+		assertThat(table.measured("of which lost")).containsOnly(0.0);
 		assertThat(table.measured("committed transactions")).allMatch((count) -> count > 50);
 	}
 

@@ -55,7 +55,7 @@ class DrillTests {
 	@CsvSource(delimiter = '|', textBlock = """
 			{ runs: 0, steps: [{ hold: 1 }] }             | runs must be at least 1
 			{ runs: 1 }                                   | A drill must have at least one step
-			{ runs: 1, stpes: [] }                        | A drill has no key stpes
+			{ runs: 1, stpes: [] }                        | A drill can't have the key stpes
 			{ runs: 1, steps: [{ cut: everybody }] }      | Unknown everybody, valid are leader, replica, next-leader
 			{ runs: 1, steps: [{ burn: leader }] }        | Unknown burn, valid are power-off, power-on
 			{ runs: 1, steps: [{ await: writes }] }       | Unknown await

@@ -63,7 +63,7 @@ class FullDeploymentIT extends DeploymentTest {
 	@Test
 	@Order(55)
 	void theReadmeOutputIsCaptured() {
-		assertThat(deployment().record(plan())).content().contains("PLAY RECAP", "of these lost", "| Leader");
+		assertThat(deployment().record(plan())).content().contains("PLAY RECAP", "of which lost", "| Leader");
 	}
 
 	@Test

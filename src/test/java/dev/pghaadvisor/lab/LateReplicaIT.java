@@ -27,13 +27,13 @@ class LateReplicaIT {
 		assertThat(readersSee(shape, "").orThrow()).isEqualTo("""
 				fit: served by the replica
 				late: nobody new
-				late: who is there stays
+				late: existing sessions stay open
 				fit again: served by the replica
 				late again: nobody new
 				gone: cut
 				back: served by the replica
 				leads: cut
-				leads: served by the other one
+				promoted: served by the former leader
 				""");
 	}
 
@@ -42,7 +42,7 @@ class LateReplicaIT {
 		assertThat(readersSee("debian-13-full-8", " error-status L7OKC").text()).isEqualTo("""
 				fit: served by the replica
 				late: nobody new
-				not within 10 s: late: who is there stays
+				not within 10 s: late: existing sessions stay open
 				""");
 	}
 

@@ -91,7 +91,7 @@ class PreflightIT {
 				""").run().orThrow();
 		Output output = preflight();
 		assertThat(output.failed()).isTrue();
-		assertThat(output.text()).contains("pg1: the running cluster has no TLS, and TLS can't be added while it runs");
+		assertThat(output.text()).contains("pg1: TLS can't be enabled while the cluster is running");
 		assertThat(host.file("/etc/pg-ha/claim")).doesNotExist();
 		// All services are stopped during a maintenance window.
 		host.script("rm /usr/local/bin/systemctl").run().orThrow();
@@ -130,7 +130,7 @@ class PreflightIT {
 		host.script("ip addr flush dev eth0; ip addr add 192.0.2.50/24 dev eth0; ip addr add 192.0.2.11/24 dev eth0")
 			.run()
 			.orThrow();
-		assertRefused("this host connects to the others from 192.0.2.50, but they only accept 192.0.2.11");
+		assertRefused("this host connects to the other hosts from 192.0.2.50, but they only accept 192.0.2.11");
 		host.script("ip addr flush dev eth0; ip addr add 192.0.2.11/24 dev eth0").run().orThrow();
 	}
 
@@ -196,7 +196,7 @@ class PreflightIT {
 	@Test
 	void aHostWithTooLittleMemoryForPostgresqlIsRejected() throws IOException {
 		place(Map.of("databaseMemoryGb", 4096, "databaseCores", 1, "walDiskGb", 1));
-		assertRefused(" MB to start, because its settings assume 4096 GB: enter the size");
+		assertRefused(" MB to start. The settings assume 4096 GB: enter the size");
 		place(PLAN);
 	}
 

@@ -24,7 +24,7 @@ class SessionLogIT {
 	@ValueSource(strings = { "debian-13-full-8", "debian-12-full-8" })
 	void onlyConnectionsThatFailAreLogged(String shape) throws IOException {
 		assertThat(log(shape, "").orThrow()).isEqualTo("""
-				HAProxy leads to PostgreSQL
+				HAProxy routes to PostgreSQL
 				ordinary sessions: 10 answered, 0 logged
 				refused: 0 answered, 2 logged
 				""");

@@ -103,7 +103,7 @@ class SimpleDeploymentIT extends WholeDeploymentTest {
 			.orThrow();
 		Output refused = this.changed.tryPlaybook("site.yml", "site.yml with a replica that does not stream");
 		assertThat(refused.failed()).isTrue();
-		assertThat(refused.text()).contains(replica + " does not");
+		assertThat(refused.text()).containsPattern(replica + " is not (replicating|streaming) from ");
 		servers().on(address, "nft delete table inet broken; until pg-ha-cluster healthy 2>/dev/null; do sleep 1; done")
 			.within(120)
 			.run()

@@ -73,7 +73,7 @@ class WatchdogIT {
 					.run()
 					.orThrow();
 				// Follows the README's steps for adding a watchdog to a running cluster.
-				assertThat(changed.tryInstall(plan.hosts().get(0)).text()).contains("one can't be added while it runs");
+				assertThat(changed.tryInstall(plan.hosts().get(0)).text()).contains("stopped before you add one");
 				servers.on(address, "systemctl stop patroni").run().orThrow();
 				stopwatch.part("install.sh with a watchdog", () -> changed.tryInstall(plan.hosts().get(0)).orThrow());
 				servers.on(address, TOO_MUCH).run().orThrow();

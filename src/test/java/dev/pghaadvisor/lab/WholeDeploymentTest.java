@@ -80,7 +80,7 @@ abstract class WholeDeploymentTest extends DeploymentTest {
 	@DisplayName("Start over with empty databases")
 	@UnlessProven
 	void startingOverReportsLeftovers() {
-		assertThat(deployment().startOver(plan())).contains("etcd remembers a cluster", "Start over");
+		assertThat(deployment().startOver(plan())).contains("etcd still contains the cluster", "Start over");
 		deployment().writeThrough(plan());
 	}
 

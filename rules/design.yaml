@@ -14,7 +14,7 @@
 - id: routed-needs-haproxy
   when: { network: [routed], load-balancer: [none, unknown], drivers: [single-host, unknown] }
   then: { require: full }
-  because: A virtual IP can't follow the leader into another subnet, so you need HAProxy to route connections.
+  because: An IP address can't follow the leader into another subnet, so you need HAProxy to route connections.
   sources: [keepalived, patroni-rest-api]
 - id: traffic-control-needs-a-router
   when: { routing: [advanced] }

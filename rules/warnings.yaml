@@ -18,17 +18,17 @@
 - id: routed-five-hosts-share-no-address
   when: { network: [routed], load-balancer: [none, unknown], drivers: [single-host, unknown], hosts: [five], host-failures: [two], sites: [one, two, distant] }
   then: { suggest: { message: "Applications need the addresses of all HAProxy hosts.", change: "Point one DNS name at all the addresses. If a driver only tries one address, run HAProxy on that application's host. If all your drivers accept a host list, answer “Several hosts” and skip HAProxy." } }
-  because: A virtual IP would tie the cluster to one subnet. libpq tries every address that a DNS name resolves to, but not every driver does.
+  because: A shared IP address would tie the cluster to one subnet. libpq tries every address that a DNS name resolves to, but not every driver does.
   sources: [libpq]
 - id: routed-pairs-share-no-address
   when: { network: [routed], load-balancer: [none, unknown], drivers: [single-host, unknown], hosts: [two-and-witness], sites: [one, two, distant] }
   then: { suggest: { message: "Applications need the addresses of all HAProxy hosts.", change: "Point one DNS name at all the addresses. If a driver only tries one address, run HAProxy on that application's host. If all your drivers accept a host list, answer “Several hosts” and skip HAProxy." } }
-  because: A virtual IP would tie the cluster to one subnet. libpq tries every address that a DNS name resolves to, but not every driver does.
+  because: A shared IP address would tie the cluster to one subnet. libpq tries every address that a DNS name resolves to, but not every driver does.
   sources: [libpq]
 - id: routed-sites-share-no-address
   when: { network: [routed], load-balancer: [none, unknown], drivers: [single-host, unknown], sites: [three, two-and-witness] }
   then: { suggest: { message: "Applications need the addresses of all HAProxy hosts.", change: "Point one DNS name at all the addresses. If a driver only tries one address, run HAProxy on that application's host. If all your drivers accept a host list, answer “Several hosts” and skip HAProxy." } }
-  because: A virtual IP would tie the cluster to one subnet. libpq tries every address that a DNS name resolves to, but not every driver does.
+  because: A shared IP address would tie the cluster to one subnet. libpq tries every address that a DNS name resolves to, but not every driver does.
   sources: [libpq]
 - id: commits-cross-sites
   when: { sites: [two-and-witness, three], rpo: [zero] }

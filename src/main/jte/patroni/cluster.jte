@@ -91,7 +91,7 @@ def members():
             hint = ". To see why, run journalctl -u patroni there"
             if member["state"] == "starting":
                 hint = (". WAL replay can take a long time after cloning or a crash: see journalctl -u patroni there. "
-                        f"If there is no progress, pg_rewind was interrupted: run hactl reinit {CONFIG['scope']} {member['name']}")
+                        f"If there is no progress, pg_rewind was probably interrupted: run hactl reinit {CONFIG['scope']} {member['name']}")
             sys.exit(f"{member['name']} is not replicating from {leaders[0]['name']}: its state is {member['state']}{hint}")
     standbys = ask("/patroni", address=f"{leaders[0]['host']}:${Ports.PATRONI}").get("replication", [])
     streaming = {standby["application_name"] for standby in standbys if standby["state"] == "streaming"}

@@ -25,7 +25,7 @@ Copying ${copying.rebuild().gigabytes()} GB takes ${copying.rebuild().time()} at
 
 ### A former leader stays in `starting`
 
-If startup lasts longer than it should take to copy the WAL, `pg_rewind` was interrupted. Rewinds are interrupted when the new leader also fails. If a rewind from a healthy leader fails, Patroni deletes the former leader's data and rebuilds that member. Don't stop Patroni or reboot the host while the last lines of `journalctl -u patroni` show `running pg_rewind`. If the log shows no progress for several minutes and there is a new leader, rebuild the former leader with `hactl reinit ${cluster.name()} HOST`. `pg-ha-cluster healthy` gives the same advice.
+If startup lasts longer than it should take to copy the WAL, `pg_rewind` was probably interrupted. Rewinds are interrupted when the new leader also fails. If a rewind from a healthy leader fails, Patroni deletes the former leader's data and rebuilds that member. Don't stop Patroni or reboot the host while the last lines of `journalctl -u patroni` show `running pg_rewind`. If the log shows no progress for several minutes and there is a new leader, rebuild the former leader with `hactl reinit ${cluster.name()} HOST`. `pg-ha-cluster healthy` gives the same advice.
 
 @if(pages.isPresent())
 ### Huge pages aren't used

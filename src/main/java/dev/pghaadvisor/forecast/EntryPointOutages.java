@@ -59,7 +59,7 @@ record EntryPointOutages(FailoverSteps steps, Synchronous synchronous) {
 	@Nullable Outage haproxyKilled() {
 		return (this.steps.haproxy() == null) ? null : bounded(new Span(0.1, 0.5, 3),
 				"systemd restarts HAProxy immediately. If that fails, " + switch (this.steps.entry()) {
-					case KEEPALIVED -> "keepalived moves the VIP within 3 s.";
+					case KEEPALIVED -> "Keepalived moves the VIP within 3 s.";
 					case CLOUD_LB, EXTERNAL_LB -> "the load balancer switches to another HAProxy host after " + probes() + ".";
 					case MULTI_HOST -> "drivers switch to another HAProxy host.";
 				});

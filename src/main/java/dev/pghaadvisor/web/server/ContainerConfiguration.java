@@ -95,7 +95,7 @@ class ContainerConfiguration {
 						<body><h1>This request cannot be read</h1>
 						<p>The URL contains invalid characters, or the request is not valid HTTP.</p>
 						<p><a href="/">Home page</a></p>
-						<p>If you ask for help, quote this request id: <code>%s</code></p></body></html>
+						<p>If you ask for help, include this request ID: <code>%s</code></p></body></html>
 						""".formatted(response.getStatus(), RequestId.current()));
 				response.finishResponse();
 			}

@@ -46,7 +46,7 @@ class LandingPagesTests {
 	@Test
 	void explainsTheDifferenceBetweenKeepalivedAndHaproxy() {
 		assertThat(this.mvc.get().uri("/")).bodyText()
-			.containsSubsequence("If Keepalived already moves the VIP, why HAProxy?",
+			.containsSubsequence("If Keepalived already moves the IP, why HAProxy?",
 					"<strong>Keepalived</strong> moves a virtual IP", "<strong>HAProxy</strong> routes connections",
 					"Eight machines are too many");
 	}

@@ -46,7 +46,7 @@ class RequestIdTests {
 		String problem = get("/broken", "Accept: application/json");
 		assertThat(problem).contains("\"requestId\":\"" + id(problem) + "\"");
 		String ofTheContainer = get("/%zz", "Accept: text/html");
-		assertThat(ofTheContainer).contains("quote this request id: <code>" + id(ofTheContainer) + "</code>");
+		assertThat(ofTheContainer).contains("include this request ID: <code>" + id(ofTheContainer) + "</code>");
 		String ofTheApi = get("/api/v1/reports/none", "Accept: application/json");
 		assertThat(ofTheApi).startsWith("HTTP/1.1 404").contains("\"requestId\":\"" + id(ofTheApi) + "\"");
 	}

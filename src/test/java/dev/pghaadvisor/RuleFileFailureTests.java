@@ -38,8 +38,8 @@ class RuleFileFailureTests {
 
 	@ParameterizedTest
 	@CsvSource({ "default: \"30\",default: \"20\"", "- setting: loop-wait,- setting: loop-weight" })
-	void detectsConflictingSettingsAtStartup(String right, String wrong, @TempDir Path folder,
-			CapturedOutput output) throws IOException {
+	void detectsConflictingSettingsAtStartup(String right, String wrong, @TempDir Path folder, CapturedOutput output)
+			throws IOException {
 		try (Stream<Path> files = Files.list(Path.of("rules"))) {
 			for (Path file : files.toList()) {
 				Files.copy(file, folder.resolve(file.getFileName()));

@@ -1,11 +1,12 @@
-# Hosts, grouped by role. topology.json lists the files and packages of each host for the playbooks.
+# Hosts, grouped by role. topology.json lists each host's files and packages for the playbooks.
 all:
   vars:
     topology: "{{ lookup('ansible.builtin.file', inventory_dir ~ '/topology.json') | from_json }}"
     here: "{{ topology.hosts | selectattr('name', 'equalto', inventory_hostname) | first }}"
     root_of_files: "{{ inventory_dir }}/hosts/{{ inventory_hostname }}"
-    # One task per file would take a minute on eight hosts. So one task checks them all and registers the result as "places":
-    # type, owner, group and mode of files and folders, and the checksums of files.
+    # One task per file would take a minute on eight hosts. Instead, a single task checks all paths and registers the
+    # result as "places".
+    # The result lists each path's type, owner, group and mode, and each file's checksum.
     look_at_places: "{{ ['sh', '-c', look, 'look'] + here.dirs | map(attribute='path') | list + here.files | map(attribute='path') | list }}"
     look: export LC_ALL=C; stat -c '%F %U %G %04a %n' "$@" 2>/dev/null; sha256sum "$@" 2>/dev/null
     # Paths that differ from topology.json or from the files in this folder.

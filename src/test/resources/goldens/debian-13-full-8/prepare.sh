@@ -1,15 +1,16 @@
 #!/bin/sh
 # Creates this cluster's passwords and certificates on your machine and copies them into each host's folder.
-#   sh prepare.sh                      create what is missing
+#   sh prepare.sh                      create any missing secrets
 #   sh prepare.sh --from OLD_DIR       reuse the secrets from an older bundle of this cluster
-#   sh prepare.sh --rotate [NAME...]   create new passwords for a running cluster, all or only these; then run rotate.yml
-#   sh prepare.sh --ca DIR             sign with your own CA: DIR/ca.key, without a passphrase, and DIR/ca.crt, with the CA's
-#                                      certificate first, then its issuers, the root last
-#   sh prepare.sh --csr                have the certificates signed elsewhere: creates requests, and uses the signed ones once you
-#                                      have put them there
-#   sh prepare.sh --renew              renew every certificate; renew.yml runs this and installs them on the hosts
-#   sh prepare.sh --new-ca             first of three steps to replace the CAs, followed by --use-ca and --drop-ca; renew.yml runs them
-# Never changes a shipped file. Needs sh, openssl and sha256sum. Tested with dash and busybox on Linux, not on macOS.
+#   sh prepare.sh --rotate [NAME...]   create replacements for all passwords, or only those named. Then run rotate.yml
+#   sh prepare.sh --ca DIR             sign with your own CA. DIR/ca.key must have no passphrase. DIR/ca.crt must list the CA's
+#                                      certificate first, then its issuers, ending with the root
+#   sh prepare.sh --csr                have the certificates signed elsewhere. Creates signing requests in requests/. Run again once you
+#                                      have saved the signed certificates there
+#   sh prepare.sh --renew              renew all certificates. renew.yml runs this and installs them on the hosts
+#   sh prepare.sh --new-ca             first of three steps to replace the CAs, followed by --use-ca and --drop-ca. renew.yml runs all three
+# This script never changes a file that came with the bundle. Requires sh, openssl and sha256sum. Tested with
+# dash and busybox on Linux, not on macOS.
 set -eu
 umask 077
 
@@ -38,26 +39,26 @@ case $verb in
 esac
 cd "$(dirname "$0")"
 
-# Only checked when secrets are created: edited files must not prevent a renewal.
+# Verify checksums only when creating secrets, so that edited files don't block a renewal.
 [ -n "$verb" ] || sha256sum -c SHA256SUMS >/dev/null 2>&1 ||
-	die "a shipped file was changed or is missing: run sha256sum -c SHA256SUMS to see which. Unpack it again, and edit it after running prepare.sh"
+	die "a shipped file was changed or is missing: run sha256sum -c SHA256SUMS to find it. Unpack the file again, and edit it only after running prepare.sh"
 command -v openssl >/dev/null 2>&1 || die "openssl is not installed"
 [ -z "$(find . -prune -perm -0002)" ] ||
-	die "every user can write to this folder, so Ansible would ignore its ansible.cfg: move the folder to your home directory"
+	die "this folder is world-writable, so Ansible would ignore its ansible.cfg: move the folder to your home directory"
 
 if [ -n "$old" ]; then
-	[ -d "$old/secrets" ] || die "$old has no secrets folder: enter the folder of the bundle that you installed"
+	[ -d "$old/secrets" ] || die "$old has no secrets folder: specify the folder of the bundle that you installed"
 	for name in replication rewind restapi application; do
 		[ -f "$old/secrets/$name" ] || die "$old/secrets/$name is missing"
 		[ ! -e "$old/secrets/$name.old" ] || die "the last password change is not complete: run ansible-playbook rotate.yml in $old first"
-		[ ! -e "$old/secrets/$name.next" ] || die "$old has new passwords that the cluster doesn't use yet: run ansible-playbook rotate.yml there first, or remove secrets/*.next"
+		[ ! -e "$old/secrets/$name.next" ] || die "$old has new passwords that the cluster doesn't use yet. Run ansible-playbook rotate.yml there first, or remove secrets/*.next"
 	done
 	[ -z "$(find "$old/secrets" -name '*.key')" ] || die "$old is waiting for signed certificates: finish sh prepare.sh --csr there first"
-	# Not an error: the passwords can also serve a new cluster that replaces the old one.
+	# This isn't an error, because the passwords can be reused for a replacement cluster.
 	design=$(sed -n 's/^  "design" : "\(.*\)",$/\1/p' "$old/topology.json" 2>/dev/null) || design=
 	case $design in
 	"" | full) ;;
-	*) echo "prepare.sh: note: $old has the $design design, and this bundle has the full one. A running cluster can't change its design: build a new cluster and move the data" >&2 ;;
+	*) echo "prepare.sh: note: $old uses the $design design, but this bundle uses the full design. A running cluster can't change its design: build a new cluster and move the data" >&2 ;;
 	esac
 fi
 
@@ -65,7 +66,8 @@ mkdir -p secrets
 chmod 700 secrets
 [ -z "$old" ] || [ ! -e "$old/secrets/former" ] || cp "$old/secrets/former" secrets/former
 
-# secret NAME: 48 hex digits, created once. Never printed, never in an argument list.
+# secret NAME: generates a secret of 48 hex digits, unless it already exists. Secrets are never
+# printed or passed as arguments.
 secret() {
 	if [ -e "secrets/$1" ]; then
 		if [ -n "$old" ] && ! cmp -s "$old/secrets/$1" "secrets/$1"; then
@@ -83,7 +85,7 @@ secret() {
 	fi
 }
 
-# add FILE: writes standard input to the file, unless it already has that content.
+# add FILE: writes standard input to the file unless the file already has that content.
 add() {
 	cat >"$1.new"
 	if [ ! -e "$1" ]; then
@@ -99,18 +101,19 @@ add() {
 	fi
 }
 
-# New passwords for a running cluster are first stored as NAME.next. When rotate.yml starts, it runs prepare.sh --take, which
-# renames them to NAME. The old ones stay as NAME.old until the cluster uses the new ones.
+# New passwords for a running cluster are first stored as NAME.next. When rotate.yml starts, it runs prepare.sh
+# --take, which renames these files to NAME. The old passwords are kept as NAME.old until the cluster uses the
+# new ones.
 if [ "$verb" = --rotate ]; then
 	for name in secrets/*.old; do
-		[ ! -e "$name" ] || die "the last password change is not complete: run ansible-playbook rotate.yml to continue it"
+		[ ! -e "$name" ] || die "the last password change is not complete: run ansible-playbook rotate.yml to finish it"
 	done
 	known="replication rewind restapi application"
 	[ $# -gt 0 ] || set -- replication rewind restapi application
 	for name; do
 		case " $known " in
 		*" $name "*) [ -f "secrets/$name" ] || die "secrets/$name is missing: run sh prepare.sh first" ;;
-		*) die "there is no password $name: enter one or more of $known" ;;
+		*) die "there is no password named $name: enter one or more of $known" ;;
 		esac
 	done
 	for name; do
@@ -119,7 +122,7 @@ if [ "$verb" = --rotate ]; then
 	done
 	exit
 elif [ "$verb" = --take ]; then
-	# rotate.yml recognises a member that was down by the checksum of its old passwords.
+	# rotate.yml uses the checksum of the old passwords to recognise a member that was down.
 	{ cat secrets/former 2>/dev/null || :; sha256sum hosts/*/etc/patroni_env.conf | cut -d' ' -f1; } | sort -u >secrets/former.new
 	mv secrets/former.new secrets/former
 	for name in replication rewind restapi application; do
@@ -134,11 +137,13 @@ for name in replication rewind restapi application; do
 	secret "$name"
 done
 
-# There are two CAs. "ca" signs for PostgreSQL and Patroni on every host. "etcd-ca" signs only for etcd's members and for Patroni as
-# their client, because a client that can write to etcd controls the cluster. secrets/NAME.pem has the key and certificate of the CA
-# that signs, NAME.next.pem of its successor, and NAME.old.pem of its predecessor. NAME.crt has the roots that hosts trust: all three.
+# There are two CAs. The first, "ca", signs the PostgreSQL and Patroni certificates. The second, "etcd-ca", signs only
+# etcd's member certificates and Patroni's etcd client certificates. The CAs are separate because any client that can
+# write to etcd controls the cluster. The active CA's key and certificate are in secrets/NAME.pem. The next CA is in
+# NAME.next.pem, and the previous CA is in NAME.old.pem. Hosts trust NAME.crt, which contains the root certificates of
+# all three generations.
 
-# If certificates are signed elsewhere, there is no ca.pem, and hosts trust requests/ca.crt.
+# If certificates are signed externally, there is no ca.pem, and hosts trust requests/ca.crt.
 elsewhere=
 awaited=
 underway=$(find secrets -name '*.key')
@@ -150,7 +155,8 @@ if [ "$verb" = --csr ] || [ -n "$underway" ] || [ -e requests/ca.crt ]; then
 	elsewhere=yes
 fi
 
-# exists FILES: succeeds if one of them exists. An interrupted step can be repeated, however far it got.
+# exists FILES: succeeds if any of the files exists. A step can be rerun no matter where it was
+# interrupted.
 exists() {
 	for file; do
 		[ ! -e "$file" ] || return 0
@@ -163,7 +169,8 @@ elif [ "$verb" = --drop-ca ] && ! exists secrets/*ca.old.pem && exists secrets/*
 	die "the new CAs are not in use yet: run renew.yml -e ca=use first"
 fi
 
-# root_of FILE: the last certificate of a chain. issuers_of FILE: those before it. A CA made by this script has none.
+# root_of FILE: prints the last certificate in a chain. issuers_of FILE: prints the intermediate certificates. A CA
+# created by this script has no intermediates.
 root_of() {
 	awk '/BEGIN CERT/ { text = "" } { text = text $0 "\n" } /END CERT/ { last = text } END { printf "%s", last }' "$1"
 }
@@ -171,19 +178,21 @@ issuers_of() {
 	awk '/BEGIN CERT/ { text = ""; inside = 1 } inside { text = text $0 "\n" } /END CERT/ { printf "%s", last; last = text; inside = 0 }' "$1"
 }
 
-# new_authority FILE NAME: creates a CA that is valid for ten years, or copies your own.
+# new_authority FILE NAME: creates a CA that is valid for ten years, or copies the CA that you
+# supply.
 new_authority() {
 	if [ -n "$yours" ] && [ "$2" = "main ca" ]; then
 		cat "$yours/ca.key" "$yours/ca.crt" >"$1.new"
 		[ "$(openssl pkey -in "$1.new" -pubout)" = "$(openssl x509 -in "$1.new" -noout -pubkey)" ] || {
 			rm "$1.new"
-			die "$yours/ca.key is not the key of the first certificate in $yours/ca.crt"
+			die "$yours/ca.key does not match the first certificate in $yours/ca.crt"
 		}
 		mv "$1.new" "$1"
 		return
 	fi
 	openssl genpkey -algorithm EC -pkeyopt ec_paramgen_curve:P-256 -out "$1.new"
-	# An empty configuration, because OpenSSL 1.1.1 would add the CA extensions from its openssl.cnf to those given here.
+	# Use an empty configuration, because OpenSSL 1.1.1 would add the CA extensions from its openssl.cnf to those given
+	# here.
 	printf '[req]\ndistinguished_name = none\n[none]\n' | openssl req -config /dev/stdin -x509 -new -key "$1.new" -sha256 -days 3650 -subj "/O=main/CN=$2 $(openssl rand -hex 4)" \
 		-addext basicConstraints=critical,CA:TRUE,pathlen:0 -addext keyUsage=critical,keyCertSign,cRLSign \
 		-addext subjectKeyIdentifier=hash -out "$1.certificate"
@@ -201,7 +210,7 @@ signed_all() {
 	rm "secrets/$1.now"
 }
 
-# authority NAME FILES: creates the CA, or takes the next step of its replacement.
+# authority NAME FILES: creates the CA, or performs the next step in replacing it.
 authority() {
 	if [ -n "$old" ] && [ ! -e "secrets/$1.pem" ]; then
 		for file in "$1.next.pem" "$1.old.pem" "$1.pem"; do
@@ -215,14 +224,14 @@ authority() {
 		return
 	fi
 	if [ ! -e "secrets/$1.pem" ]; then
-		# Hosts don't trust a new CA yet and would refuse each other.
+		# The hosts wouldn't trust a newly created CA, so they would reject each other's certificates.
 		! exists "secrets/$1.crt" "${old:-.}/secrets/$1.crt" ||
-			die "secrets/$1.pem, the key of this cluster's CA, is missing: restore it"
+			die "secrets/$1.pem, this cluster's CA key, is missing: restore it"
 		new_authority "secrets/$1.pem" "main $1"
 	elif [ "$verb" = --new-ca ] ||
 		{ [ "$verb" = --ca ] && [ "$1" = ca ] && ! cat "$yours/ca.key" "$yours/ca.crt" | cmp -s - secrets/ca.pem; }; then
 		[ -e "secrets/$1.next.pem" ] || new_authority "secrets/$1.next.pem" "main $1"
-		echo "secrets/$1.next.pem is trusted from now on but does not sign yet: next, run renew.yml -e ca=use"
+		echo "secrets/$1.next.pem is now trusted but not yet used for signing: next, run renew.yml -e ca=use"
 	elif [ "$verb" = --use-ca ] && [ -e "secrets/$1.next.pem" ]; then
 		cp "secrets/$1.pem" "secrets/$1.old.pem"
 		mv "secrets/$1.next.pem" "secrets/$1.pem"
@@ -236,7 +245,8 @@ authority() {
 	mv "secrets/$1.new" "secrets/$1.crt"
 }
 
-# fits FILE AUTHORITY NAMES: succeeds if the certificate is valid for these names and passes the checks that hosts make.
+# fits FILE AUTHORITY NAMES: succeeds if the certificate is valid for these names and passes the same checks that the
+# hosts run.
 fits() {
 	for purpose in sslserver sslclient; do
 		refused=$(openssl verify -x509_strict -purpose "$purpose" -untrusted "$1" -CAfile "secrets/$2.crt" "$1" 2>&1) || return 1
@@ -251,7 +261,8 @@ fits() {
 	done
 }
 
-# request HOST FILE NAMES: creates a key, which stays here, and a request; installs the signed certificate once it is there.
+# request HOST FILE NAMES: creates a local key and a signing request. Installs the signed certificate once it is
+# available.
 request() {
 	mkdir -p requests
 	key=secrets/$1.key
@@ -265,22 +276,25 @@ request() {
 	fi
 	cat "$key" "$signed" >"$2.new"
 	[ "$(openssl pkey -in "$key" -pubout)" = "$(openssl x509 -in "$signed" -noout -pubkey)" ] ||
-		die "$signed does not belong to requests/$1.csr: have that request signed"
+		die "$signed does not match requests/$1.csr: have that request signed"
 	fits "$2.new" ca "$3" || die "$signed can't be used: $refused"
 	mv "$2.new" "$2"
 	rm "$key" "$signed" "requests/$1.csr"
 	echo "made $2"
 }
 
-# moment FILE -startdate|-enddate: when a certificate becomes valid or expires, in the format of "openssl ca".
+# moment FILE -startdate|-enddate: prints a certificate's start or expiry date in the format that "openssl ca"
+# expects.
 moment() {
 	openssl x509 -in "$1" -noout "$2" | awk -F '[= :]+' '{
 		month = (index("JanFebMarAprMayJunJulAugSepOctNovDec", $2) + 2) / 3
 		printf "%04d%02d%02d%02d%02d%02dZ", $7, month, $3, $4, $5, $6 }'
 }
 
-# made_here AUTHORITY: succeeds if prepare.sh created the CA. Its certificates are valid as long as the CA itself and need no renewal.
-# Renewal would add no protection, because a stolen key works until the CA is replaced. With your own CA, they expire after 13 months.
+# made_here AUTHORITY: succeeds if prepare.sh created the CA. Certificates from such a CA last as long as the CA
+# itself and don't need renewal.
+# Renewal would add no protection, because a stolen key works until the CA is replaced. With your own CA, certificates
+# expire after 13 months.
 made_here() {
 	case $(openssl x509 -in "secrets/$1.pem" -noout -subject -nameopt RFC2253) in
 	*"CN=main $1 "*",O=main") ;;
@@ -288,7 +302,8 @@ made_here() {
 	esac
 }
 
-# lasts FILE AUTHORITY: succeeds if the certificate is valid as long as possible. Earlier releases limited it to 13 months.
+# lasts FILE AUTHORITY: succeeds if the certificate already has the longest possible lifetime. Earlier releases
+# limited certificates to 13 months.
 lasts() {
 	! made_here "$2" || [ "$(moment "$1" -enddate)" = "$(moment "secrets/$2.pem" -enddate)" ]
 }
@@ -327,7 +342,8 @@ ours() {
 		root_of secrets/ca.pem | openssl verify -untrusted "$1" -CAfile /dev/stdin "$1" >/dev/null 2>&1
 }
 
-# certificate HOST PATH AUTHORITY NAMES: key and certificate in one file, kept while it is valid.
+# certificate HOST PATH AUTHORITY NAMES: writes a key and certificate to one file, unless a valid
+# file already exists.
 certificate() {
 	file=hosts/$1$2
 	mkdir -p "hosts/$1/etc/pg-ha/tls"
@@ -335,9 +351,9 @@ certificate() {
 		cp "$old/$file" "$file.new"
 		mv "$file.new" "$file"
 	fi
-	# Until the first certificates signed elsewhere arrive, the CA in this folder keeps signing.
+	# The local CA keeps signing until the first externally signed certificates arrive.
 	if [ "$3" = ca ] && [ -n "$elsewhere" ] && { [ "$verb" = --csr ] || ! ours "$file"; }; then
-		[ "$verb" != --renew ] || echo "kept $file, which was signed elsewhere: run sh prepare.sh --csr to request a new one"
+		[ "$verb" != --renew ] || echo "kept $file, which was signed elsewhere: run sh prepare.sh --csr to request a new certificate"
 		if [ "$verb" = --csr ] && { [ -z "$underway" ] || [ -e "secrets/$1.key" ]; }; then
 			request "$1" "$file" "$4"
 		elif [ ! -e "$file" ] || ! fits "$file" ca "$4"; then
@@ -354,7 +370,8 @@ certificate() {
 	printf '%s\n' basicConstraints=critical,CA:FALSE keyUsage=critical,digitalSignature extendedKeyUsage=serverAuth,clientAuth \
 		subjectKeyIdentifier=hash authorityKeyIdentifier=keyid "subjectAltName=$4" >"$file.extensions"
 	if made_here "$3"; then
-		# Valid from the CA's start date, so that a host whose clock is behind accepts it, too.
+		# Backdate the certificate to the CA's start date, so that hosts with slow clocks also accept
+		# it.
 		sign "$file" "$3" -startdate "$(moment "secrets/$3.pem" -startdate)" -enddate "$(moment "secrets/$3.pem" -enddate)"
 	else
 		sign "$file" "$3" -days 397
@@ -363,7 +380,7 @@ certificate() {
 	rm "$file.request" "$file.extensions"
 	fits "$file.new" "$3" "$4" || {
 		rm "$file.new"
-		die "hosts would refuse certificates signed by secrets/$3.pem. To use another CA, remove secrets/$3.* first. $refused"
+		die "hosts would reject certificates signed by secrets/$3.pem. To use another CA, remove secrets/$3.* first. $refused"
 	}
 	mv "$file.new" "$file"
 	echo "made $file"
@@ -377,7 +394,8 @@ trust() {
 
 authority ca host.pem
 authority etcd-ca etcd.pem
-# Roots before certificates: if the script is interrupted here, no host has a certificate that the others don't trust yet.
+# Copy the root certificates first, so that an interruption can't leave a host with a certificate that other hosts
+# don't trust.
 trust pg1 /etc/pg-ha/tls/ca.crt
 trust pg1 /etc/pg-ha/tls/etcd-ca.crt
 trust pg2 /etc/pg-ha/tls/ca.crt
@@ -400,7 +418,7 @@ certificate etcd2 /etc/pg-ha/tls/etcd.pem etcd-ca DNS:etcd2,DNS:localhost,IP:192
 certificate etcd3 /etc/pg-ha/tls/etcd.pem etcd-ca DNS:etcd3,DNS:localhost,IP:192.0.2.23,IP:127.0.0.1
 if [ -n "$awaited" ]; then
 	[ -e requests/ca.crt ] || awaited="$awaited requests/ca.crt"
-	echo "Have requests/*.csr signed and save the results as:$awaited. Each certificate needs its issuers after it; ca.crt contains only the root."
+	echo "Have requests/*.csr signed and save the results as:$awaited. Append any intermediate certificates to each file. Put only the root in ca.crt."
 	echo "Then run: sh prepare.sh --csr"
 	[ "$verb" = --csr ] || exit 1
 	exit

@@ -1,12 +1,13 @@
-# Changes the passwords of the running cluster while applications write.
-#   sh prepare.sh --rotate [NAME...]    creates new passwords next to the old ones, all or some of: replication rewind restapi application
-#   ansible-playbook rotate.yml         changes them in the cluster
-# PostgreSQL stores one password per role. The old one works until the task "Change them in PostgreSQL", the new one afterwards. Open
-# sessions stay. Patroni only reads its environment when it starts (patroni, config.py). So this playbook kills Patroni, which leaves
-# PostgreSQL running, and systemd restarts it at once: first on the replicas, one at a time, then on the leader.
-# During those few seconds, a replica that loses its connection can't reconnect, and Patroni may refuse changes. A leader
-# that also loses etcd steps down, because the other members refuse its password.
-# If this playbook is interrupted, or a member was down, run it again to finish.
+# Changes the running cluster's passwords while applications keep writing.
+#   sh prepare.sh --rotate [NAME...]    creates new passwords next to the old ones, for any or all of: replication rewind restapi application
+#   ansible-playbook rotate.yml         applies the new passwords to the cluster
+# PostgreSQL stores one password per role. The old password works until the task "Change the passwords in PostgreSQL"
+# runs. Existing sessions stay open. Patroni reads its environment only at startup (see Patroni's config.py). This
+# playbook therefore kills Patroni on each replica in turn, then on the leader. PostgreSQL keeps running, and systemd
+# restarts Patroni immediately.
+# During those few seconds, a replica that loses its connection can't reconnect, and Patroni might reject changes. If
+# the leader also loses contact with etcd, it steps down, because the other members reject its password.
+# If the run was interrupted or a member was down, rerun this playbook to finish the change.
 - name: Check which passwords the hosts have
   hosts: postgresql
   gather_facts: false
@@ -27,8 +28,9 @@
       ansible.builtin.assert:
         that: present.stdout.split() | first | default('none') in former.split() + [ours]
         fail_msg: >-
-          {{ 'The passwords of this host are not from this folder. Use the folder in which you last changed them.' if present.rc == 0
-          else 'This host has no passwords yet. Exclude it with --limit and run site.yml afterwards.' }}
+          {{ 'The passwords on this host are not from this folder. Use the folder from your last password change.' if
+          present.rc == 0 else 'This host has no passwords yet. Exclude it with --limit and run site.yml afterwards.'
+          }}
         quiet: true
       vars:
         record: "{{ inventory_dir }}/secrets/former"
@@ -44,14 +46,14 @@
     - name: Stop unless there is a leader and every running member can be reached
       ansible.builtin.assert:
         that: leaders | length == 1 and missed | length == 0
-        fail_msg: "{{ ('Ansible cannot reach ' ~ missed | join(', ') ~ ', but Patroni runs there.') if missed else 'No member leads.' }} See hactl list."
+        fail_msg: "{{ ('Ansible cannot reach ' ~ missed | join(', ') ~ ', but Patroni is running there.') if missed else 'There is no leader.' }} See hactl list."
         quiet: true
       vars:
         listed: "{{ members.stdout | from_json }}"
         leaders: "{{ listed | selectattr('Role', 'equalto', 'Leader') | selectattr('State', 'equalto', 'running') }}"
         missed: "{{ listed | selectattr('State', 'in', ['running', 'streaming']) | map(attribute='Member') | difference(ansible_play_hosts) }}"
 
-    - name: Remember the leader
+    - name: Record the leader
       ansible.builtin.set_fact:
         leader: "{{ (members.stdout | from_json | selectattr('Role', 'equalto', 'Leader') | first).Member }}"
 
@@ -60,7 +62,7 @@
   any_errors_fatal: true
   gather_facts: false
   tasks:
-    # The old passwords stay as secrets/NAME.old until the cluster uses the new ones.
+    # The old passwords are kept as secrets/NAME.old until the cluster uses the new ones.
     - name: Activate the new passwords in this folder
       ansible.builtin.command:
         cmd: sh prepare.sh --take
@@ -71,11 +73,12 @@
       register: take
       changed_when: take.stdout is search('changed')
 
-    - name: List the passwords that change
+    - name: List the passwords to change
       ansible.builtin.set_fact:
         changing: "{{ query('ansible.builtin.fileglob', inventory_dir ~ '/secrets/*.old') | map('basename') | map('splitext') | map('first') | sort }}"
 
-    # preflight.sh checks for this file, so that site.yml refuses a host whose change is not complete.
+    # preflight.sh checks for this file, so that site.yml rejects a host with an unfinished password
+    # change.
     - name: Mark the change as started
       ansible.builtin.file:
         path: /var/lib/pg-ha/pending/passwords
@@ -85,8 +88,9 @@
       vars:
         hash: "{{ lookup('ansible.builtin.file', root_of_files ~ '/etc/patroni_env.conf', rstrip=false) | hash('sha256') }}"
 
-    # Install the files first. Any service that starts then uses the new passwords, even if this playbook stops after the next task.
-    - name: Install the files with passwords
+    # Install the files first. Any service that starts afterwards uses the new passwords, even if this playbook stops
+    # after the next task.
+    - name: Install the files that contain passwords
       ansible.builtin.copy:
         src: "{{ root_of_files }}{{ item.path }}"
         dest: "{{ item.path }}"
@@ -98,8 +102,9 @@
         label: "{{ item.path }}"
       diff: false
 
-    # psql reads the passwords itself, and the statements appear in no log, statistics or pg_stat_activity.
-    - name: Change them in PostgreSQL
+    # psql reads the passwords itself, and the statements don't appear in logs, statistics or
+    # pg_stat_activity.
+    - name: Change the passwords in PostgreSQL
       ansible.builtin.shell: |
         cd / && runuser -u postgres -- psql -X -q -v ON_ERROR_STOP=1 -d postgres \
           3</etc/patroni_env.conf 4</etc/patroni_env.conf 5</etc/patroni/application_password <<'SQL'
@@ -151,7 +156,8 @@
       changed_when: false
       when: mine
 
-    # Before 4.0.8, Patroni only does this after the connection to the leader was lost. A commit may be waiting for this replica then.
+    # Before 4.0.8, Patroni updates this file only after losing the connection to the leader. By then, a commit might
+    # be waiting for this replica.
     - name: Update the password file that PostgreSQL uses to reconnect
       ansible.builtin.shell: |
         file=/var/lib/postgresql/.pgpass-patroni
@@ -204,9 +210,9 @@
     - name: Show what was changed
       ansible.builtin.debug:
         msg: >-
-          {{ ('Changed: ' ~ changing | join(', ') ~ '.') if changing
-          else 'There were no new passwords. To create them, run sh prepare.sh --rotate.' }}{{
-          (' Not reached: ' ~ away | join(', ') ~ '. Run rotate.yml again as soon as it is back. Until then, writes stop if etcd fails.') if away else '' }}
+          {{ ('Changed: ' ~ changing | join(', ') ~ '.') if changing else 'There were no new passwords. To create
+          them, run sh prepare.sh --rotate.' }}{{ (' Unreachable: ' ~ away | join(', ') ~ '. Run rotate.yml again as
+          soon as all hosts are back. Until then, writes stop if etcd fails.') if away else '' }}
       run_once: true
       vars: &away
         away: "{{ groups.postgresql | difference(ansible_play_hosts) }}"

@@ -3,15 +3,15 @@
 
   writer.py [--password-file FILE] [--while FILE] SECONDS
 
-It reads the connection settings from libpq's environment variables:
+The script reads the connection settings from libpq's environment variables:
 
   export PGHOST=192.0.2.100 PGPORT=5000 PGDATABASE=app PGUSER=app
   PGPASSWORD=$(cat secrets/application) python3 writer.py 300
 
-Two writers insert about 20 rows per second each. One opens a new connection for every row. The other keeps its session and
-reconnects if that breaks. To stop them, press Ctrl-C or remove the file given with --while, which is created once both have
-written. They stop no later than 30 seconds before the SECONDS limit. The program then reads the rows back, drops its table, which
-has a unique name, and prints the results as one JSON object. It needs psycopg2.
+Two writers insert about 20 rows per second each. One writer opens a new connection for every row. The other keeps its session and
+reconnects if the connection drops. To stop the writers, press Ctrl-C or remove the file given with --while. That file is created once both writers have
+inserted a row. The writers stop no later than 30 seconds before the SECONDS limit. The script then reads the rows back, drops its
+uniquely named table and prints the results as one JSON object. Requires psycopg2.
 """
 import argparse
 import json
@@ -27,14 +27,15 @@ import psycopg2
 # Timeouts per attempt: for connecting to each host, for unacknowledged data, and for a statement on the server.
 LIMITS = ("application_name=pg-ha-drill connect_timeout=2 tcp_user_timeout=3000 "
           "keepalives_idle=2 keepalives_interval=1 keepalives_count=2 options='-c statement_timeout=3000'")
-# Seconds without an answer after which a session is closed, like an application's own timeout.
+# Seconds to wait for a response before closing the session, like an application's own timeout.
 PATIENCE = 5.0
 PAUSE = 0.05
 # Seconds reserved for reading the rows back.
 READING_BACK = 30
 READ_ONLY = "25006"
-# psycopg2 has no SQLSTATE for connection errors, so they are recognised by libpq's messages, which are always English here. With
-# several hosts there is one message for each, and the first match below counts: a host that answers but is read-only.
+# psycopg2 has no SQLSTATE for connection errors, so the script matches libpq's messages, which are always in
+# English here. With several hosts, libpq returns one message per host. The first match below wins, so a
+# reachable but read-only host takes priority.
 WITHOUT_SQLSTATE = {"session is read-only": "no leader", "is shutting down": "57P03", "is starting up": "57P03",
                     "not yet accepting": "57P03", "Connection refused": "refused", "timeout expired": "timeout",
                     "timed out": "timeout", "No route to host": "unreachable", "closed the connection": "closed"}
@@ -51,7 +52,8 @@ class Writer(threading.Thread):
         self.insert = f"INSERT INTO {table} VALUES (%s, %s)"
         self.connection = None
         self.began = None
-        # Prevents closing a connection while it is being shut down, because its file descriptor may already be reused.
+        # Stops one thread from closing a connection while another shuts down its socket. The file descriptor could
+        # be reused in between.
         self.lock = threading.Lock()
         self.number = 0
         self.acknowledged = set()
@@ -134,7 +136,7 @@ class Writer(threading.Thread):
 
 
 def patiently(work, until):
-    """Repeats the work until it succeeds or time runs out. Then it raises the last error."""
+    """Retries the operation until it succeeds or time runs out. On timeout, raises the last error."""
     while True:
         try:
             connection = psycopg2.connect(LIMITS)
@@ -167,7 +169,7 @@ def main():
     arguments.add_argument("seconds", type=int)
     asked = arguments.parse_args()
     end = time.monotonic() + asked.seconds
-    # The kernel kills the program at the deadline, even if it hangs.
+    # The kernel kills the script at the deadline, even if it hangs.
     signal.alarm(asked.seconds)
     if asked.password_file:
         with open(asked.password_file, encoding="utf-8") as file:
@@ -184,7 +186,7 @@ def main():
             f"CREATE TABLE {table} (writer text, number bigint, PRIMARY KEY (writer, number))"),
             time.monotonic() + 5)
     except psycopg2.Error as error:
-        sys.exit(f"nothing was tested, because the cluster does not accept writes: {error}")
+        sys.exit(f"nothing was tested, because the cluster is not accepting writes: {error}")
     writers = [Writer("connections", False, table), Writer("session", True, table)]
     for writer in writers:
         writer.start()
@@ -199,7 +201,7 @@ def main():
         for writer in writers:
             writer.cut_if_it_hangs()
         stop.wait(0.1)
-    # One more write each, so that an ongoing outage isn't reported as over.
+    # Let each writer attempt one more write, so that an ongoing outage isn't reported as over.
     for writer in writers:
         writer.may_end.set()
     while any(writer.is_alive() for writer in writers) and time.monotonic() < end - READING_BACK:
@@ -210,7 +212,8 @@ def main():
         writer.must_end.set()
     for writer in writers:
         writer.join(PATIENCE)
-    # A copy, because a writer that still hangs may commit more rows after they are read back.
+    # Take a copy, because a hung writer might still commit rows after the table has been read
+    # back.
     acknowledged = {writer.name: set(writer.acknowledged) for writer in writers}
     found, left = None, table
     try:
@@ -222,7 +225,7 @@ def main():
     results = {writer.name: writer.result(acknowledged[writer.name], found and found[writer.name]) for writer in writers}
     print(json.dumps({"lost": None if found is None else sum(one["lost"] for one in results.values()),
                       "tableLeft": left, "writers": results}), flush=True)
-    # Don't wait for a writer that still hangs.
+    # Don't wait for a hung writer.
     os._exit(0 if found is not None else 1)
 
 

@@ -1,4 +1,4 @@
-# What these files were made from.
+# The input used to generate these files.
 answers:
   criticality: internal
   workload: medium

@@ -1,7 +1,8 @@
 # Tests a failover while two writers insert rows, and compares the outage with the forecast.
 #   ansible-playbook drill.yml                                    a planned switchover: another member becomes the leader
 #   ansible-playbook drill.yml -e drill=poweroff -e really=yes    a failure: the leader's host is reset without a shutdown
-# In both cases, application connections break once, and writes pause. The table at the end shows for how long.
+# In both cases, application connections drop once and writes pause. The table at the end shows how long the
+# pause lasted.
 - name: Check whether the cluster is ready
   hosts: postgresql[0]
   any_errors_fatal: true
@@ -9,10 +10,10 @@
   vars: &drill
     drill: switchover
     really: "no"
-    # How many seconds the failed host has to come back.
+    # Seconds to wait for the failed host to come back.
     back_within: 600
   tasks:
-    - name: Check the name of the drill
+    - name: Check the drill name
       ansible.builtin.assert:
         that: drill in ['switchover', 'poweroff']
         fail_msg: Use -e drill=switchover or -e drill=poweroff.
@@ -27,7 +28,7 @@
       delegate_to: "{{ groups.etcd[0] }}"
       changed_when: false
 
-    - name: Ask Patroni for the members
+    - name: Get the member list from Patroni
       ansible.builtin.uri:
         url: "https://{{ here.address }}:8008/cluster"
         use_proxy: false
@@ -40,25 +41,26 @@
       register: next
       changed_when: false
 
-    - name: Remember the old and the next leader
+    - name: Record the current leader and its successor
       ansible.builtin.set_fact:
         leader: "{{ (before.json.members | selectattr('role', 'equalto', 'leader') | first).name }}"
         candidate: "{{ next.stdout }}"
 
-    - name: Stop unless you have confirmed the reset of a host
+    - name: Stop unless you have confirmed the host reset
       ansible.builtin.assert:
         that: drill != 'poweroff' or really | bool
         fail_msg: >-
-          This would reset {{ leader }} ({{ hostvars[leader].ansible_host }}), the current leader, without a shutdown. Everything
-          on that host stops at once, and the host reboots. If you want that, add -e really=yes.
+          This would reset {{ leader }} ({{ hostvars[leader].ansible_host }}), the current leader, without
+          a shutdown. Everything on that host stops immediately, and the host reboots. To continue, add -e really=yes.
         quiet: true
 
-    # PostgreSQL should keep running on the writing host, and the writes should reach the next leader over the network.
-    - name: Choose a host for the writers that is neither the leader nor its likely successor
+    # PostgreSQL should keep running on the writers' host, and the writes should reach the next leader over the
+    # network.
+    - name: Choose a writer host that is neither the leader nor its likely successor
       ansible.builtin.set_fact:
         writer: "{{ (before.json.members | rejectattr('name', 'in', [leader, candidate]) | sort(attribute='role') | first).name }}"
 
-- name: Run the drill and measure
+- name: Run the drill and measure the outage
   hosts: postgresql
   gather_facts: false
   vars:
@@ -66,12 +68,12 @@
     leader: "{{ hostvars[groups.postgresql[0]].leader }}"
     candidate: "{{ hostvars[groups.postgresql[0]].candidate }}"
     synchronous: true
-    # Seconds without a write.
+    # Expected write outage, in seconds.
     forecasts:
       switchover: {best: 2.4, expected: 3.7, worst: 9.2}
       poweroff: {best: 16.2, expected: 21.6, worst: 28.6}
     forecast: "{{ forecasts[drill] }}"
-    # Long enough to tell a slow failover from a failed one.
+    # This timeout is long enough to distinguish a slow failover from a failed one.
     replaced_within: "{{ (2 * forecast.worst) | int + 30 }}"
     writes_for: "{{ 180 if drill == 'switchover' else replaced_within | int + back_within | int + 180 }}"
   tasks:
@@ -95,7 +97,8 @@
             mode: "0600"
           changed_when: false
 
-        # The writers read the password from a file that is already here, so it appears in no command line or environment.
+        # The writers read the password from an existing file, so it never appears on a command line or in the
+        # environment.
         - name: Start the writers
           ansible.builtin.command:
             argv: [/usr/bin/python3, "{{ folder.path }}/writer.py", --password-file, /etc/patroni/application_password,
@@ -112,7 +115,7 @@
           register: writers
           changed_when: false
 
-        - name: Wait until both writers have written
+        - name: Wait until both writers have inserted a row
           ansible.builtin.wait_for:
             path: "{{ folder.path }}/writing"
             timeout: 30
@@ -127,7 +130,7 @@
           changed_when: true
           when: drill == 'switchover'
 
-        - name: Remember when PostgreSQL was started on the leader
+        - name: Record when PostgreSQL was started on the leader
           ansible.builtin.uri:
             url: "https://{{ hostvars[leader].ansible_host }}:8008/patroni"
             use_proxy: false
@@ -135,7 +138,7 @@
           register: ran
           when: drill == 'poweroff'
 
-        # The reset is delayed by two seconds, so that this ssh connection can end properly.
+        # The reset is delayed by two seconds, so that this ssh connection can close cleanly.
         - name: Reset the leader's host
           ansible.builtin.command: >-
             systemd-run --quiet --unit=pg-ha-drill --on-active=2 --timer-property=AccuracySec=100ms
@@ -145,7 +148,7 @@
           ignore_unreachable: true
           when: drill == 'poweroff'
 
-        - name: Wait until another member leads
+        - name: Wait until another member is the leader
           ansible.builtin.uri:
             url: "https://{{ here.address }}:8008/cluster"
             use_proxy: false
@@ -208,13 +211,13 @@
             state: absent
           changed_when: false
 
-        - name: The writers returned results
+        - name: Check that the writers returned results
           ansible.builtin.assert:
             that: measured.stdout | default('') is search('"writers"')
-            fail_msg: "The writers ended early: {{ measured.stderr | default(measured.msg | default('they did not start')) }}"
+            fail_msg: "The writers exited early: {{ measured.stderr | default(measured.msg | default('they did not start')) }}"
             quiet: true
 
-    - name: Ask Patroni for the members again
+    - name: Get the member list from Patroni again
       ansible.builtin.uri:
         url: "https://{{ here.address }}:8008/cluster"
         use_proxy: false
@@ -236,7 +239,7 @@
       ansible.builtin.set_fact:
         result: "{{ measured.stdout | from_json }}"
         leads: "{{ after.json.members | selectattr('role', 'equalto', 'leader') | map(attribute='name') | join(' and ') }}"
-        # If the host is back before its lock expires, it is still the leader, and no other member had to take over.
+        # If the host is back before its lock expires, it remains the leader and no failover occurs.
         quick: >-
           {{ seen is failed and runs is not skipped and runs is not failed
              and runs.json.postmaster_start_time | default('') != ran.json.postmaster_start_time | default('') }}
@@ -252,7 +255,7 @@
         errors: "Other errors, %s: %s."
         lines:
           - "{{ 'A switchover' if drill == 'switchover' else 'A reset of ' ~ leader }}: {{
-              (leads ~ ' leads again') if leads == leader else ((leads or 'no member') ~ ' leads instead of ' ~ leader) }}."
+              (leads ~ ' is the leader again') if leads == leader else ((leads or 'no member') ~ ' took over from ' ~ leader) }}."
           - "{{ inventory_hostname }} wrote to {{ topology.endpoints.write.hosts | default([topology.endpoints.write.host])
               | join(', ') }}, port {{ topology.endpoints.write.port }}."
           - "{{ '%-27s %15s %24s' | format('', 'forecast', 'measured') }}"
@@ -263,9 +266,9 @@
           - "{{ row | format('read-only errors', '', '', '', each.readOnlyErrors, one.readOnlyErrors) }}"
           - "{{ row | format('other errors', '', '', '', each.errors.values() | sum, one.errors.values() | sum) }}"
           - "{{ row | format('committed transactions', '', '', '', each.acknowledged, one.acknowledged) }}"
-          - "{{ row | format('of these lost', '', '', '',
+          - "{{ row | format('of which lost', '', '', '',
               'unknown' if each.lost is none else each.lost, 'unknown' if one.lost is none else one.lost) }}"
-          - "The longest time is {{ 'outside the forecast: longer than its worst case' if longest | float > forecast.worst
+          - "The longest outage is {{ 'outside the forecast: longer than its worst case' if longest | float > forecast.worst
               else 'outside the forecast: shorter than its best case' if longest | float < forecast.best
               else 'within the forecast' }}."
           - "{{ errors | format('new connections', each.errors | dictsort | map('join', ' ') | join(', ')) if each.errors else '' }}"
@@ -273,31 +276,32 @@
           - "{{ promise }}"
           - "{{ (leader ~ ' was back before its lock expired, so no other member took over. This was not a failover.') if quick | bool else '' }}"
           - "{{ ('The table ' ~ result.tableLeft ~ ' could not be dropped.') if result.tableLeft else '' }}"
-        promise: "Promised: no committed transaction is lost."
+        promise: "Guarantee: no committed transaction is lost."
 
-    - name: No promise was broken
+    - name: Check that all guarantees were met
       ansible.builtin.assert:
         that: item.holds
         fail_msg: "{{ item.otherwise }}"
         quiet: true
       loop:
-        - promise: "{{ (leader ~ ' was back in time') if quick | bool else 'another member leads' }}"
+        - promise: "{{ (leader ~ ' was back in time') if quick | bool else 'another member is the leader' }}"
           holds: "{{ leads != leader or quick | bool }}"
-          otherwise: "{{ leader }} still leads. No other member took over within {{ replaced_within }} s."
-        - promise: "{{ 'no manual failover was needed' if drill == 'poweroff' else 'the chosen member leads' }}"
+          otherwise: "{{ leader }} is still the leader. No other member took over within {{ replaced_within }} s."
+        - promise: "{{ 'no manual failover was needed' if drill == 'poweroff' else 'the chosen member is the leader' }}"
           holds: "{{ drill == 'poweroff' or leads == candidate }}"
-          otherwise: "{{ candidate }} should lead, but {{ leads or 'no member' }} does."
+          otherwise: "{{ candidate }} should be the leader, but {{ leads or 'no member' }} is."
         - promise: the cluster is healthy again
           holds: "{{ healthy is not failed }}"
           otherwise: >-
             The cluster has not recovered: {{ healthy.stderr | default('') }}.{{ (' ' ~ leader ~ ' had ' ~ back_within
-            ~ ' s to come back. If it is off, switch it on, then run verify.yml.') if drill == 'poweroff' else '' }}
+            ~ ' s to come back. If the host is off, power it on, then run verify.yml.') if drill == 'poweroff' else ''
+            }}
         - promise: every etcd member is healthy
           holds: "{{ quorum is not failed }}"
-          otherwise: "Not every etcd member is healthy: {{ quorum.stderr | default('') }}"
+          otherwise: "At least one etcd member is unhealthy: {{ quorum.stderr | default('') }}"
         - promise: both writers can write again
           holds: "{{ result.writers.connections.writing and result.writers.session.writing }}"
-          otherwise: The writers could not write again.
+          otherwise: The writers could not resume writing.
         - promise: the written rows could be read back
           holds: "{{ result.lost is not none }}"
           otherwise: "The written rows could not be read back: {{ measured.stderr }}"

@@ -1,15 +1,17 @@
-# Returns an upgraded cluster to PostgreSQL 17, with its data from the moment of the upgrade. Read UPGRADE.md first.
+# Returns an upgraded cluster to PostgreSQL 17, with the data as it was at the time of the upgrade. Read
+# UPGRADE.md first.
 #   ansible-playbook rollback.yml -e really=yes
-# Later changes are undone, but each host keeps the newer data in a separate folder. If the playbook is interrupted, run it again.
+# Changes made since the upgrade are undone, but each host keeps the newer data in a separate folder. If the playbook
+# is interrupted, run it again.
 - name: Check that these files belong to the cluster
   hosts: all
   any_errors_fatal: true
   gather_facts: false
   tasks:
-    - name: Every host takes part
+    - name: The run includes every host
       ansible.builtin.assert:
         that: ansible_play_hosts | length == groups.all | length and not ansible_check_mode
-        fail_msg: Run this without --limit and --check.
+        fail_msg: Run this playbook without --limit or --check.
         quiet: true
       run_once: true
 
@@ -33,19 +35,19 @@
       register: previous
       changed_when: false
 
-    - name: Read the records of the upgrade
+    - name: Read the upgrade records
       ansible.builtin.set_fact:
         records: "{{ groups.postgresql | map('extract', hostvars, ['previous', 'stdout']) | select | map('from_json') | list }}"
 
-    # The replicas stopped first, so they can lack the last commits.
-    - name: The former leader must still have that data
+    # The replicas stopped first, so they might be missing the last commits.
+    - name: The former leader must still have its pre-upgrade data
       ansible.builtin.assert:
         that: records | length > 0 and hostvars[records[0].leader].previous.stdout != ""
-        fail_msg: There is no upgrade from PostgreSQL 17 to roll back, or its leader's old data is gone. See UPGRADE.md.
+        fail_msg: There is no upgrade from PostgreSQL 17 to roll back, or the former leader's old data is gone. See UPGRADE.md.
         quiet: true
       run_once: true
 
-    - name: Stop unless you have confirmed
+    - name: Require confirmation
       ansible.builtin.assert:
         that: really | default(false) | bool
         fail_msg: "All changes since the upgrade at {{ records[0].at }} would be undone. To continue, add -e really=yes."
@@ -62,7 +64,7 @@
         install_recommends: false
         policy_rc_d: 101
 
-    - name: Stop every member, and set its newer data aside
+    - name: Stop every member and set its newer data aside
       ansible.builtin.command: /usr/local/sbin/pg-ha-upgrade revert 17
 
 - name: Start PostgreSQL 17
@@ -76,7 +78,8 @@
     - name: Start the leader
       when: inventory_hostname == upgrade_leader
       block:
-        # etcd has the other version's system identifier. This fails until the leader lock has expired.
+        # etcd still stores the other version's system identifier. This task fails until the leader
+        # lock has expired.
         - name: Remove the stopped cluster from etcd
           ansible.builtin.shell:
             cmd: systemctl is-enabled --quiet patroni.service || /usr/local/sbin/hactl remove {{ topology.cluster }}
@@ -98,7 +101,7 @@
           delay: 1
           changed_when: false
 
-    - name: Continue only with a running leader
+    - name: Continue only if the leader is running
       ansible.builtin.assert:
         that: upgrade_leader in ansible_play_hosts
         quiet: true
@@ -110,7 +113,7 @@
       ansible.builtin.command: systemctl enable --now patroni.service
 
 
-    - name: Wait until the replicas follow
+    - name: Wait until the replicas are streaming
       ansible.builtin.command: /usr/local/sbin/pg-ha-cluster settled 300
       async: 1000000
       poll: 2

@@ -1,19 +1,21 @@
-# Installs the cluster and starts it in order. A second run changes and restarts nothing. Clients can connect before a new
-# replica has copied the leader; everything after that waits for the copy.
+# Installs the cluster and starts its services in order. Running the playbook again doesn't change or restart
+# anything. Clients can connect while a new replica is still being cloned. The remaining steps wait for cloning
+# to finish.
 #   ansible-playbook site.yml            as root, or: ansible-playbook -u USER -b -K site.yml
-# Changed files are applied to a running cluster one host at a time: first etcd, then the settings that all members share, then
-# the replicas, and the leader last, after a switchover. Nothing is stopped or restarted unless the cluster is healthy.
-#   ansible-playbook --check --diff --tags files site.yml     shows which files would change, and changes nothing
+# Changes are applied to a running cluster one host at a time: first etcd, then the shared settings, then the
+# replicas. The leader is updated last, after a switchover. Nothing is stopped or restarted unless the cluster is
+# healthy.
+#   ansible-playbook --check --diff --tags files site.yml     shows which files would change, without changing them
 - name: Install packages and files
   tags: files
   hosts: all
   any_errors_fatal: true
   gather_facts: false
   tasks:
-    - name: Check the version of Ansible
+    - name: Check the Ansible version
       ansible.builtin.assert:
         that: ansible_version.full is version('2.16', '>=')
-        fail_msg: "This is ansible-core {{ ansible_version.full }}. Hosts with Debian 13 need 2.16 or later, preferably 2.18. To install it, run pipx install ansible-core."
+        fail_msg: "You are running ansible-core {{ ansible_version.full }}. Hosts with Debian 13 need 2.16 or later, preferably 2.18. To install it, run pipx install ansible-core."
         quiet: true
       run_once: true
 
@@ -26,7 +28,7 @@
       loop_control:
         label: "{{ item.path }}"
 
-    - name: Check whether these files fit the host
+    - name: Check whether the host meets the requirements
       ansible.builtin.script:
         cmd: "{{ (root_of_files ~ '/preflight.sh') | quote }} {{ sum }}{{ ' look' if ansible_check_mode else '' }}"
         executable: /bin/sh
@@ -44,8 +46,8 @@
         fail_msg: "{{ (preflight.stdout_lines + preflight.stderr_lines) | reject('search', 'onnection to .* closed') | join(' ') }}"
         quiet: true
 
-    # Over a terminal, ssh merges both outputs.
-    - name: List resources that are smaller than the settings assume
+    # With a terminal, SSH merges stdout and stderr.
+    - name: List undersized hardware resources
       ansible.builtin.debug:
         msg: "{{ notes }}"
       vars:
@@ -101,7 +103,7 @@
         state: present
         install_recommends: false
         policy_rc_d: 101
-        # An interrupted installation may still be running.
+        # An interrupted installation might still be running.
         lock_timeout: 600
         update_cache: true
       when: here.packages | map('regex_replace', '^', 'installed ') | difference(packages.stdout_lines) | length > 0
@@ -130,8 +132,8 @@
         masked: true
       when: "'postgresql' in here.roles"
 
-    # Copying files one by one takes a minute. The tasks below only change files on hosts that already have them.
-    - name: Copy all files to a new host at once
+    # Copying files one by one takes a minute. The later tasks only update hosts that already have the files.
+    - name: Copy all files to a new host in one step
       ansible.builtin.command:
         argv: [sh, -c, 'rm -rf "$0" && mkdir -m 700 "$0" && base64 -d | tar -xz --no-same-owner -C "$0"', /run/pg-ha-files]
         stdin: "{{ lookup('ansible.builtin.pipe', 'tar -C ' ~ (root_of_files | quote) ~ ' -cz . | base64') }}"
@@ -163,15 +165,17 @@
       loop_control:
         label: "{{ item.path }}"
 
-    # Do this before copying the files. After an interruption, the next run finds them in place and must still restart or reload.
-    - name: Note which services to restart or reload for changed files
+    # Do this before copying the files. After an interruption, the next run finds the files in place but must still
+    # restart or reload the services.
+    - name: Record which services to restart or reload for changed files
       ansible.builtin.file:
         path: "/var/lib/pg-ha/pending/{{ item }}"
         state: touch
         mode: "0644"
       loop: "{{ here.files | rejectattr('early') | selectattr('path', 'in', misplaced) | map(attribute='then') | select | unique }}"
 
-    # Install these first, because some programs need the certificates to check their own files.
+    # Install these files first, because some programs need the certificates to validate their
+    # configuration.
     - name: Install files with passwords and keys
       ansible.builtin.copy:
         src: "{{ root_of_files }}{{ item.path }}"
@@ -204,18 +208,18 @@
   gather_facts: false
   serial: 1
   tasks:
-    - name: Apply them
+    - name: Apply the settings and rules
       ansible.builtin.command: /usr/local/sbin/pg-ha-serve {{ item }}
       loop: [systemd-sysctl.service, pg-ha-firewall.service]
       register: serve
       changed_when: serve.stdout != ""
 
-- name: Check the certificates of every host
+- name: Check the certificates on every host
   hosts: postgresql:etcd
   any_errors_fatal: true
   gather_facts: false
   tasks:
-    - name: Check them
+    - name: Run the certificate check
       ansible.builtin.command: /usr/local/sbin/pg-ha-certificates
       register: certificates
       changed_when: false
@@ -232,7 +236,7 @@
       register: serve
       changed_when: serve.stdout != ""
 
-- name: Start etcd on all its hosts
+- name: Start etcd on all etcd hosts
   hosts: etcd
   any_errors_fatal: true
   gather_facts: false
@@ -242,7 +246,8 @@
         path: /var/lib/etcd/{{ topology.cluster }}/member
       register: member
 
-    # Start all members at once, because a new cluster only works when its members have found each other.
+    # Start all members together, because a new cluster only works once its members have found each
+    # other.
     - name: Start etcd
       ansible.builtin.command: /usr/local/sbin/pg-ha-serve etcd.service
       register: serve
@@ -262,7 +267,7 @@
       register: pending
 
     - &healthy
-      name: Continue only while the cluster is healthy
+      name: Continue only if the cluster is healthy
       ansible.builtin.command: /usr/local/sbin/pg-ha-cluster healthy
       delegate_to: "{{ groups.postgresql[0] }}"
       register: healthy
@@ -272,7 +277,7 @@
       changed_when: false
       when: pending.stat.exists and groups.postgresql | map('extract', hostvars, ['born', 'stat', 'exists']) | select | length > 0
 
-    - name: Continue only while every etcd member is healthy
+    - name: Continue only if every etcd member is healthy
       ansible.builtin.command: /usr/local/sbin/pg-ha-etcdctl --command-timeout=2s --endpoints=https://127.0.0.1:2379 endpoint health --cluster
       changed_when: false
       when: healthy is not skipped
@@ -283,7 +288,7 @@
       changed_when: serve.stdout != ""
 
     - name: Wait until the member is healthy
-      # While a restart is still queued, the old process would answer.
+      # Wait for any queued restart, or the old process would respond to the health check.
       ansible.builtin.shell: >-
         [ -z "$(systemctl list-jobs --no-legend etcd.service)" ] &&
         /usr/local/sbin/pg-ha-etcdctl --command-timeout=2s --endpoints=https://127.0.0.1:2379 endpoint health
@@ -318,23 +323,24 @@
       retries: 90
       delay: 1
 
-- name: Check whether etcd remembers an earlier cluster
+- name: Check whether etcd still contains an earlier cluster
   hosts: etcd[0]
   any_errors_fatal: true
   gather_facts: false
   tasks:
-    - name: Ask etcd for a cluster of this name
+    - name: Look up the cluster name in etcd
       ansible.builtin.command:
         argv: [/usr/local/sbin/pg-ha-etcdctl, --command-timeout=5s, "--endpoints=https://127.0.0.1:2379", get, --print-value-only, "/service/{{ topology.cluster }}/initialize"]
       register: remembered
       changed_when: false
       failed_when: false
 
-    - name: If etcd has the cluster, a database host must have its data
+    - name: If the cluster is registered in etcd, its data must exist on a database host
       ansible.builtin.assert:
         that: remembered.stdout == "" or groups.postgresql | map('extract', hostvars, ['born', 'stat', 'exists']) | select | length > 0
         fail_msg: >-
-          etcd remembers a cluster {{ topology.cluster }}, but none of these hosts has its data. Patroni would wait for it forever.
+          etcd still contains the cluster {{ topology.cluster }}, but none of these hosts has its data. Patroni would
+          wait for that data forever.
           If the data is gone for good, follow "Start over" in OPERATIONS.md.
         quiet: true
 
@@ -355,14 +361,15 @@
       changed_when: started.stdout != ""
       when: running.rc != 0
 
-    - name: Wait until PostgreSQL runs or is being copied from the leader
+    - name: Wait until PostgreSQL is running or is being cloned from the leader
       ansible.builtin.uri:
         url: "https://{{ here.address }}:8008/patroni"
         use_proxy: false
         ca_path: /etc/pg-ha/tls/ca.crt
         status_code: [200, 503]
       register: answer
-      # A member that already has data may replay WAL for a long time. Clients don't have to wait for that.
+      # A member that already has data might replay WAL for a long time. Clients don't have to wait for
+      # the replay.
       until: (answer.json | default({})).state | default('') in ['running', 'creating replica'] + (['starting'] if born.stat.exists else [])
       retries: 300
       delay: 2
@@ -373,7 +380,7 @@
   gather_facts: false
   tasks: *patroni
 
-- name: Keep clients out of a new cluster until its replicas follow
+- name: Keep clients out of a new cluster until its replicas are streaming
   hosts: postgresql[0]
   any_errors_fatal: true
   gather_facts: false
@@ -393,7 +400,7 @@
       register: serve
       changed_when: serve.stdout != ""
 
-- name: Start Keepalived where it is not running
+- name: Start Keepalived if it is not running
   hosts: keepalived
   any_errors_fatal: true
   gather_facts: false
@@ -415,7 +422,7 @@
   any_errors_fatal: true
   gather_facts: false
   tasks:
-    # The wait is short if nothing was started. It continues for as long as a new replica copies the leader.
+    # The wait is short if nothing was started. The timeout is extended while a new replica is being cloned.
     - name: Wait until the cluster is healthy
       ansible.builtin.command: "/usr/local/sbin/pg-ha-cluster settled {{ newly | ternary(300, 30) }}"
       vars:
@@ -430,7 +437,7 @@
   any_errors_fatal: true
   gather_facts: false
   tasks:
-    # Settings that the files don't name stay as they are.
+    # Settings that aren't in the files are left unchanged.
     - name: Compare the settings in etcd with the files
       ansible.builtin.command: /usr/local/sbin/pg-ha-cluster differences
       register: settings
@@ -452,7 +459,8 @@
         path: /var/lib/pg-ha/pending/leader-first
       register: lower
 
-    # A replica refuses lower values than its leader's, so the leader restarts first. Its sessions end, and it is back within seconds.
+    # Settings such as max_connections can't be lower on a replica than on the leader, so the leader restarts
+    # first. The restart closes all sessions and takes a few seconds.
     - name: Restart the leader without a switchover
       when: lower.stat.exists
       block:
@@ -461,11 +469,11 @@
           register: leader
           changed_when: false
 
-        - name: Restart it
+        - name: Restart the leader
           ansible.builtin.command: /usr/local/sbin/hactl restart {{ topology.cluster }} {{ leader.stdout }} --role leader --force
           changed_when: true
 
-        - name: Wait until no restart is pending there
+        - name: Wait until no restart is pending on the leader
           ansible.builtin.command: /usr/local/sbin/pg-ha-cluster waits
           delegate_to: "{{ leader.stdout | default(inventory_hostname, true) }}"
           register: waits
@@ -474,7 +482,7 @@
           delay: 2
           changed_when: false
 
-        - name: Mark this as done
+        - name: Mark the leader restart as done
           ansible.builtin.file:
             path: /var/lib/pg-ha/pending/leader-first
             state: absent
@@ -512,10 +520,10 @@
       register: waits
       changed_when: false
 
-    - name: Restart a replica that needs it
+    - name: Restart the replica if needed
       when: waits.stdout == "replica"
       block:
-        - name: Continue only while the cluster is healthy
+        - name: Continue only if the cluster is healthy
           ansible.builtin.command: /usr/local/sbin/pg-ha-cluster healthy
           register: healthy
           until: healthy.rc == 0
@@ -523,7 +531,7 @@
           delay: 2
           changed_when: false
 
-        - name: Restart it
+        - name: Restart the replica
           ansible.builtin.command: /usr/local/sbin/hactl restart {{ topology.cluster }} {{ inventory_hostname }} --role replica --force
           changed_when: true
 
@@ -562,8 +570,8 @@
             --candidate {{ candidate.stdout }} --force
           changed_when: true
 
-        # hactl also succeeds if Patroni refused the switchover.
-        - name: Wait until that member leads a healthy cluster
+        # hactl exits successfully even if Patroni rejects the switchover.
+        - name: Wait until the candidate is the leader and the cluster is healthy
           ansible.builtin.command: /usr/local/sbin/pg-ha-cluster leader
           register: leader
           until: leader.rc == 0 and leader.stdout == candidate.stdout
@@ -611,12 +619,12 @@
   gather_facts: false
   serial: 1
   tasks:
-    - name: Apply them
+    - name: Apply the changes
       ansible.builtin.command: /usr/local/sbin/pg-ha-serve keepalived.service
       register: serve
       changed_when: serve.stdout != ""
 
-- name: Wait for the endpoint for applications
+- name: Wait for the application endpoint
   hosts: postgresql[0]
   gather_facts: false
   tasks:

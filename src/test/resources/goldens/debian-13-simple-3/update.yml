@@ -1,19 +1,21 @@
-# Updates the cluster's packages while it runs: one host at a time, and the leader last, after a switchover. See UPGRADE.md.
+# Updates packages on a running cluster, one host at a time. The leader is updated last, after a switchover. See
+# UPGRADE.md.
 #   ansible-playbook update.yml
-# It only restarts services whose packages changed. If the playbook is interrupted, run it again.
+# The playbook only restarts services whose packages changed. If the playbook is interrupted, run
+# it again.
 - name: Check that these files belong to the cluster
   hosts: all
   any_errors_fatal: true
   gather_facts: false
   tasks:
-    - name: Every host takes part
+    - name: The run includes every host
       ansible.builtin.assert:
         that: ansible_play_hosts | length == groups.all | length and not ansible_check_mode
-        fail_msg: Run this without --limit and --check.
+        fail_msg: Run this playbook without --limit or --check.
         quiet: true
       run_once: true
 
-    - name: Read the package lists
+    - name: Update the package lists
       ansible.builtin.apt:
         update_cache: true
       changed_when: false
@@ -28,12 +30,12 @@
       changed_when: false
 
 
-- name: Find the updates
+- name: Find available updates
   hosts: all
   any_errors_fatal: true
   gather_facts: false
   tasks:
-    # The file lists the packages of an interrupted run, whose services still need a restart.
+    # After an interrupted run, this file lists the packages whose services still need a restart.
     - name: List packages with a newer version
       ansible.builtin.shell: |
         set -e
@@ -44,18 +46,18 @@
       register: outdated
       changed_when: false
 
-    - name: Show them
+    - name: Show the available updates
       ansible.builtin.debug:
         msg: "{{ outdated.stdout_lines | join(', ') or 'Everything is up to date.' }}"
 
-    - name: Find the leader of the healthy cluster
+    - name: Check cluster health and find the leader
       ansible.builtin.command: /usr/local/sbin/pg-ha-cluster leader
       delegate_to: "{{ groups.postgresql[0] }}"
       run_once: true
       register: first_leader
       changed_when: false
 
-    - name: Remember the packages until their services have restarted
+    - name: Record the packages whose services need a restart
       ansible.builtin.copy:
         content: "{{ outdated.stdout }}\n"
         dest: /var/lib/pg-ha/pending/update
@@ -109,8 +111,8 @@
                 /usr/local/sbin/hactl switchover {{ topology.cluster }} --leader {{ inventory_hostname }}
                 --candidate {{ candidate.stdout }} --force
 
-            # hactl also succeeds if Patroni refused the switchover.
-            - name: Wait until that member leads a healthy cluster
+            # hactl exits successfully even if Patroni rejects the switchover.
+            - name: Wait until the candidate is the leader and the cluster is healthy
               ansible.builtin.command: /usr/local/sbin/pg-ha-cluster leader
               register: successor
               until: successor.rc == 0 and successor.stdout == candidate.stdout
@@ -127,7 +129,7 @@
             policy_rc_d: 101
             lock_timeout: 600
 
-        # A reload starts the new HAProxy and keeps the sessions.
+        # A reload starts the new HAProxy version without closing existing sessions.
         - name: Restart the updated services
           ansible.builtin.command: systemctl {{ 'reload' if item == 'haproxy' else 'restart' }} {{ item }}.service
           loop: "{{ outdated.stdout_lines | select('match', 'etcd-server|haproxy|keepalived|pgbouncer|prometheus-.*-exporter$') | map('replace', '-server', '') | list }}"

@@ -7,10 +7,10 @@
   any_errors_fatal: true
   gather_facts: false
   tasks:
-    - name: Every host takes part
+    - name: The run includes every host
       ansible.builtin.assert:
         that: ansible_play_hosts | length == groups.all | length and not ansible_check_mode
-        fail_msg: Run this without --limit and --check.
+        fail_msg: Run this playbook without --limit or --check.
         quiet: true
       run_once: true
 
@@ -31,12 +31,12 @@
   tasks:
     - name: Look for an interrupted upgrade
       ansible.builtin.shell: |
-        [ -x /usr/local/sbin/pg-ha-upgrade ] || { echo "Install current files for the running version first. See UPGRADE.md." >&2; exit 1; }
+        [ -x /usr/local/sbin/pg-ha-upgrade ] || { echo "First regenerate and install the files for the running version. See UPGRADE.md." >&2; exit 1; }
         /usr/local/sbin/pg-ha-upgrade pending 17
       register: interrupted
       changed_when: false
 
-    - name: Remember the leader of the interrupted upgrade
+    - name: Reuse the leader from the interrupted upgrade
       ansible.builtin.set_fact:
         earlier_leader: "{{ groups.postgresql | map('extract', hostvars, ['interrupted', 'stdout']) | select | list }}"
 
@@ -56,7 +56,7 @@
             lock_timeout: 600
             update_cache: true
 
-        - name: Find the leader of the healthy cluster
+        - name: Check cluster health and find the leader
           ansible.builtin.command: /usr/local/sbin/pg-ha-cluster leader
           register: found
           run_once: true
@@ -66,16 +66,17 @@
           ansible.builtin.command: /usr/local/sbin/pg-ha-upgrade check 17
           changed_when: false
 
-        # pg_upgrade --check doesn't try this, so such errors would only appear during the outage.
-        - name: Try the schema with the new version
+        # pg_upgrade --check doesn't restore the schema, so schema errors would otherwise only
+        # appear during the outage.
+        - name: Test the schema with the new version
           ansible.builtin.command: /usr/local/sbin/pg-ha-upgrade rehearse 17
           when: inventory_hostname == found.stdout and try_schema | default(true) | bool
           changed_when: false
 
-    - name: Stop unless you have confirmed
+    - name: Require confirmation
       ansible.builtin.assert:
         that: really | default(false) | bool
-        fail_msg: The checks passed. Applications can't connect during the upgrade. To start it, add -e really=yes.
+        fail_msg: The checks passed. Applications can't connect during the upgrade. To start the upgrade, add -e really=yes.
         quiet: true
       run_once: true
 
@@ -146,7 +147,8 @@
     - name: Start the leader
       when: inventory_hostname == upgrade_leader
       block:
-        # etcd has the other version's system identifier. This fails until the leader lock has expired.
+        # etcd still stores the other version's system identifier. This task fails until the leader
+        # lock has expired.
         - name: Remove the stopped cluster from etcd
           ansible.builtin.shell:
             cmd: systemctl is-enabled --quiet patroni.service || /usr/local/sbin/hactl remove {{ topology.cluster }}
@@ -168,7 +170,7 @@
           delay: 1
           changed_when: false
 
-    - name: Continue only with a running leader
+    - name: Continue only if the leader is running
       ansible.builtin.assert:
         that: upgrade_leader in ansible_play_hosts
         quiet: true
@@ -187,7 +189,7 @@
       async: 1000000
       poll: 2
 
-    - name: Wait until the replicas follow
+    - name: Wait until the replicas are streaming
       ansible.builtin.command: /usr/local/sbin/pg-ha-cluster settled 300
       async: 1000000
       poll: 2

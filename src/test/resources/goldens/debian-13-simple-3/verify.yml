@@ -1,4 +1,5 @@
-# Checks the running cluster. It writes one row to a temporary table and changes nothing else.
+# Checks the running cluster. This playbook writes one row to a temporary table and changes
+# nothing else.
 #   ansible-playbook verify.yml
 - name: Check every host
   hosts: all
@@ -19,7 +20,7 @@
           To see why, run systemctl status and journalctl -u on this host. {{ services.stderr }}
         quiet: true
 
-    - name: List changes that are not applied yet
+    - name: List pending changes
       ansible.builtin.command: ls -A /var/lib/pg-ha/pending
       register: pending
       changed_when: false
@@ -28,7 +29,7 @@
     - name: All changes are applied
       ansible.builtin.assert:
         that: pending.rc == 0 and pending.stdout == ""
-        fail_msg: "Some changes are not applied yet. Run site.yml. {{ pending.stdout_lines | join(', ') }}{{ pending.stderr }}"
+        fail_msg: "Some changes have not been applied yet. Run site.yml. {{ pending.stdout_lines | join(', ') }}{{ pending.stderr }}"
         quiet: true
 
     - name: List the firewall rules
@@ -53,7 +54,7 @@
     - name: The installed files match this folder
       ansible.builtin.assert:
         that: misplaced | length == 0
-        fail_msg: "These differ from this folder: {{ misplaced | join(', ') }}. Run site.yml, or copy the change into this folder."
+        fail_msg: "These installed files differ from the copies in this folder: {{ misplaced | join(', ') }}. Run site.yml, or copy the change into this folder."
         quiet: true
 
 - name: Check certificates
@@ -81,7 +82,7 @@
   hosts: etcd
   gather_facts: false
   tasks:
-    - name: Get the health of the member
+    - name: Check member health
       ansible.builtin.command: /usr/local/sbin/pg-ha-etcdctl --endpoints=https://127.0.0.1:2379 endpoint health
       register: health
       changed_when: false
@@ -102,14 +103,14 @@
     - name: Every member has started
       ansible.builtin.assert:
         that: members.stdout_lines | select('search', ' started,') | length == groups.etcd | length
-        fail_msg: "Expected {{ groups.etcd | length }} members in the state started, but found: {{ members.stdout }}{{ members.stderr }}"
+        fail_msg: "Expected {{ groups.etcd | length }} started members, but found: {{ members.stdout }}{{ members.stderr }}"
         quiet: true
 
 - name: Check PostgreSQL
   hosts: postgresql
   gather_facts: false
   tasks:
-    - name: Ask Patroni for the members
+    - name: Get the member list from Patroni
       ansible.builtin.uri:
         url: "https://{{ here.address }}:8008/cluster"
         use_proxy: false
@@ -121,13 +122,13 @@
       retries: 5
       delay: 2
       failed_when: cluster.status != 200
-    - name: Get the health of the cluster
+    - name: Check cluster health
       ansible.builtin.command: /usr/local/sbin/pg-ha-cluster healthy
       register: healthy
       changed_when: false
       failed_when: false
 
-    - name: One member leads and the others stream from it
+    - name: There is one leader and all replicas are streaming
       ansible.builtin.assert:
         that: healthy.rc == 0
         fail_msg: "{{ healthy.stderr }}"
@@ -151,16 +152,17 @@
       changed_when: false
       failed_when: false
 
-    - name: PostgreSQL needs no restart
+    - name: PostgreSQL does not need a restart
       ansible.builtin.assert:
         that: waits.rc == 0 and waits.stdout == ""
         fail_msg: "PostgreSQL on this host needs a restart. Run site.yml. {{ waits.stderr }}"
         quiet: true
-    # Without a synchronous standby, writes continue with a single copy, and no other member can take over.
+    # Without a synchronous standby, the leader commits without waiting for a replica, and no other
+    # member can take over.
     - name: Synchronous standbys confirm every write
       ansible.builtin.assert:
         that: cluster.json.members | selectattr('role', 'equalto', 'sync_standby') | length == 1
-        fail_msg: Too few synchronous standbys confirm writes at the moment. See hactl list.
+        fail_msg: Too few synchronous standbys are confirming writes. See hactl list.
         quiet: true
     - name: Check whether this host is the leader
       ansible.builtin.uri:
@@ -173,7 +175,7 @@
     - name: Patroni reports the right leader
       ansible.builtin.assert:
         that: (primary.status == 200) == (leader == inventory_hostname)
-        fail_msg: "{{ leader }} is the leader, but Patroni on this host answers {{ primary.status }} to /primary."
+        fail_msg: "{{ leader }} is the leader, but Patroni on this host returns {{ primary.status }} for /primary."
         quiet: true
       vars:
         leader: "{{ (cluster.json.members | selectattr('role', 'equalto', 'leader') | first).name }}"
@@ -191,7 +193,7 @@
       ansible.builtin.set_fact:
         holds: "{{ addresses.stdout is search(' ' ~ (topology.vip.address | regex_escape) ~ '/') }}"
 
-    # A host that failed an earlier check is skipped here and may have the VIP.
+    # A host that failed an earlier check is skipped here but might still have the VIP.
     - name: Exactly one host has the VIP
       ansible.builtin.assert:
         that: holders | length == 1 or (holders | length == 0 and ansible_play_hosts | length < groups.keepalived | length)
@@ -213,9 +215,9 @@
         status_code: [200, 503]
       register: primary
 
-    # The shell reads the password from a file that is already here. Under "environment" it would appear in command lines and in
-    # sudo's log.
-    - name: Write as an application, from the replicas
+    # The shell reads the password from an existing file on the host. If passed through "environment", the password
+    # would appear in command lines and in sudo's log.
+    - name: Test an application write from each replica host
       ansible.builtin.shell: >-
         PGPASSWORD=$(cat /etc/patroni/application_password) psql -XAtq -v ON_ERROR_STOP=1
         -c 'CREATE TEMPORARY TABLE probe ON COMMIT DROP AS SELECT 1 AS one;

@@ -67,8 +67,8 @@ record DatedMeasurements(Measurements measurements, Set<Evidence> current) {
 			.forEach(
 					(one) -> sentences.addAll(sentences(one.file(), one.evidence(), withEarlierFiles(one.evidence()))));
 		if (!sentences.isEmpty() && !recorded.equals(shape)) {
-			sentences
-				.add("These runs had no add-ons. Results with pooling, backups and monitoring are in docs/add-ons.json.");
+			sentences.add(
+					"These runs had no add-ons. Results with pooling, backups and monitoring are in docs/add-ons.json.");
 		}
 		return new DesignForecast(shape, this.measurements.beside(forecasts, recorded, timers, this::withEarlierFiles),
 				sentences);
@@ -81,10 +81,10 @@ record DatedMeasurements(Measurements measurements, Set<Evidence> current) {
 				earlierFiles ? ", " + Measurements.EARLIER_FILES : "", evidence.programs()));
 		sentences.add(lost(drills));
 		drills.stream().filter((drill) -> drill.scenario() == Scenario.SWITCHOVER).forEach((drill) -> {
-			sentences
-				.add((drill.readOnlyErrors() == 0) ? "During planned switchovers, no write reached a read-only server."
-						: "During a planned switchover, up to %d writes reached a read-only server over a period of %s s."
-							.formatted(drill.readOnlyErrors(), drill.readOnlySeconds()));
+			sentences.add((drill.readOnlyErrors() == 0)
+					? "During planned switchovers, no write reached a read-only server."
+					: "During a planned switchover, up to %d writes reached a read-only server over a period of %s s."
+						.formatted(drill.readOnlyErrors(), drill.readOnlySeconds()));
 		});
 		drills.stream()
 			.filter((drill) -> drill.scenario() == Scenario.LEADER_VMPAUSE)

@@ -119,8 +119,8 @@ record Sizing(Advice advice, Map<String, ?> inventory, List<Finding> notices) {
 								+ " PostgreSQL runs on " + names(hosts.subList(0, size.databases())) + "."
 								+ (unused.isEmpty() ? "" : " Not used: " + names(unused) + "."),
 						(size == advised) ? ""
-								: "Your answers call for the %s. Enter %d hosts to get that size.".formatted(words(advised),
-										advised.hosts()),
+								: "Your answers call for the %s. Enter %d hosts to get that size."
+									.formatted(words(advised), advised.hosts()),
 						"More database hosts wouldn't make a failover faster. Roles are assigned in list order, so "
 								+ "enter the database hosts first.")));
 	}

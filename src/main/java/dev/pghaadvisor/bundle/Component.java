@@ -7,8 +7,8 @@ import dev.pghaadvisor.plan.Part;
 
 /**
  * A program or option that is a {@link Part} of a plan and also provides files. A
- * component contributes to shared files through templates in its folder (see {@link
- * Snippet}).
+ * component contributes to shared files through templates in its folder (see
+ * {@link Snippet}).
  */
 public interface Component extends Part {
 

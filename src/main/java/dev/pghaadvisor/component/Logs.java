@@ -70,8 +70,8 @@ final class Logs implements Component {
 				"Start each line with the time and process ID. For sessions, add the user, database, client "
 						+ "address and application name."));
 		settings.add(setting("log_min_duration_statement", slow.value() + "s", slow.reason().explained()));
-		settings
-			.add(setting("log_parameter_max_length", "0", "Don't log parameter values. The values can contain passwords."));
+		settings.add(setting("log_parameter_max_length", "0",
+				"Don't log parameter values. The values can contain passwords."));
 		settings.add(setting("log_lock_waits", "on",
 				"Log lock waits that last more than a second, along with the process that holds the lock."));
 		settings.add(setting("log_temp_files", "100MB",

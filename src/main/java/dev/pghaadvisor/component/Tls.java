@@ -79,7 +79,8 @@ final class Tls implements Component {
 	public List<Setting> settings(Advice advice, Shape shape, Inventory inventory) {
 		return List.of(new Setting("ssl", "on", "Connections over the network must use TLS (see pg_hba).", Scope.LOCAL),
 				new Setting("ssl_cert_file", TlsFiles.HOST,
-						"The certificate is valid for this host and for the names and addresses that applications use.", Scope.LOCAL),
+						"The certificate is valid for this host and for the names and addresses that applications use.",
+						Scope.LOCAL),
 				new Setting("ssl_key_file", TlsFiles.HOST,
 						"The key is in the same file as the certificate, so the two always match.", Scope.LOCAL));
 	}

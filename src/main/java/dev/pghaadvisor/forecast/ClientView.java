@@ -27,14 +27,15 @@ final class ClientView {
 					: "New connections are refused or fail with 57P03 (starting up). Open sessions close immediately.";
 			case LEADER_POWEROFF, LEADER_NETSPLIT, SITE_CUT -> full
 					? "Queries hang for about 3 s until HAProxy marks the leader down. Sessions are then closed, "
-							+ "even for clients without timeouts. New connections are accepted and then closed immediately." + FEW_READ_ONLY
-					: hostLost(entry) + " Open sessions hang until the client times out. Without tcp_user_timeout, the hang can last "
+							+ "even for clients without timeouts. New connections are accepted and then closed immediately."
+							+ FEW_READ_ONLY
+					: hostLost(entry)
+							+ " Open sessions hang until the client times out. Without tcp_user_timeout, the hang can last "
 							+ "far longer than the outage.";
 			case LEADER_PEERCUT -> peercut(synchronous);
 			case LEADER_FREEZE ->
 				"Connections are accepted and then hang. Open sessions hang too, until they time out or "
-						+ "health checks close them."
-						+ (full ? FEW_READ_ONLY : "");
+						+ "health checks close them." + (full ? FEW_READ_ONLY : "");
 			case LEADER_VMPAUSE -> "Clients see the same behaviour as after a power loss. " + (full
 					? "Nothing more happens when the machine resumes, because HAProxy has closed the sessions to "
 							+ "that machine."
@@ -43,18 +44,18 @@ final class ClientView {
 									+ (synchronous ? "Those writes are never acknowledged." : "Those writes are lost.")
 							: "When the machine resumes, there is a second outage of up to 5 s. The old leader returns a "
 									+ "few 25006 errors (read-only).");
-			case PATRONI_KILL ->
-				full ? "Clients might be disconnected once. For a second or two, new connections are closed immediately."
-						: "Clients notice nothing if Patroni is back before health checks fail.";
+			case PATRONI_KILL -> full
+					? "Clients might be disconnected once. For a second or two, new connections are closed immediately."
+					: "Clients notice nothing if Patroni is back before health checks fail.";
 			case SWITCHOVER -> full
 					? "Sessions are terminated with error 57P01. New connections hang for up to 2 s each and then "
 							+ "succeed. " + NO_READ_ONLY
 					: "Sessions are terminated with error 57P01. New connections first fail with 57P03, are then "
-							+ "refused, and finally succeed. " + (entry
-						.balanced()
-								? "If no host is healthy, some load balancers send traffic to any host. A few writes then fail "
-										+ "with 25006 (read-only)."
-								: NO_READ_ONLY);
+							+ "refused, and finally succeed. "
+							+ (entry.balanced()
+									? "If no host is healthy, some load balancers send traffic to any host. A few writes then fail "
+											+ "with 25006 (read-only)."
+									: NO_READ_ONLY);
 			case REPLICA_POWEROFF -> (synchronous
 					? "If the replica was the synchronous standby, commits hang until Patroni removes it from that "
 							+ "role. The commits then complete. "
@@ -101,13 +102,14 @@ final class ClientView {
 			case BOTH_LOST, ALL_DARK ->
 				"Until the hosts are back, clients see the same behaviour as after a power loss. Then the "
 						+ "first connections might briefly fail with 25006 (read-only).";
-			case FAILOVER_AGAIN -> "Clients see two outages, and each looks like a power loss." + (full ? FEW_READ_ONLY : "");
-			case LEADER_LOSSY ->
-				(full ? "Sessions are dropped intermittently. New connections are closed immediately. These errors "
-						+ "can continue for tens of seconds."
-						: "Statements and connection attempts take several seconds. Some requests exceed the client's "
-								+ "timeouts.")
-						+ " If the leader changes, a few writes fail with 25006 (read-only).";
+			case FAILOVER_AGAIN ->
+				"Clients see two outages, and each looks like a power loss." + (full ? FEW_READ_ONLY : "");
+			case LEADER_LOSSY -> (full
+					? "Sessions are dropped intermittently. New connections are closed immediately. These errors "
+							+ "can continue for tens of seconds."
+					: "Statements and connection attempts take several seconds. Some requests exceed the client's "
+							+ "timeouts.")
+					+ " If the leader changes, a few writes fail with 25006 (read-only).";
 		};
 	}
 

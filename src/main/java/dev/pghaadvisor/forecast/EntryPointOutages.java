@@ -33,8 +33,7 @@ record EntryPointOutages(FailoverSteps steps, Synchronous synchronous) {
 							.formatted(seconds(this.steps.keepalived().patience() * this.steps.keepalived().interval()))
 								: "")
 						+ " If the restart takes longer, clients can't connect until Patroni is back. Clients can then "
-								+ "reconnect "
-						+ routingWords() + ".");
+						+ "reconnect " + routingWords() + ".");
 	}
 
 	@Nullable Outage keepalivedKilled() {
@@ -60,7 +59,8 @@ record EntryPointOutages(FailoverSteps steps, Synchronous synchronous) {
 		return (this.steps.haproxy() == null) ? null : bounded(new Span(0.1, 0.5, 3),
 				"systemd restarts HAProxy immediately. If that fails, " + switch (this.steps.entry()) {
 					case KEEPALIVED -> "Keepalived moves the VIP within 3 s.";
-					case CLOUD_LB, EXTERNAL_LB -> "the load balancer switches to another HAProxy host after " + probes() + ".";
+					case CLOUD_LB, EXTERNAL_LB ->
+						"the load balancer switches to another HAProxy host after " + probes() + ".";
 					case MULTI_HOST -> "drivers switch to another HAProxy host.";
 				});
 	}
@@ -82,19 +82,19 @@ record EntryPointOutages(FailoverSteps steps, Synchronous synchronous) {
 				+ " attempt in progress retransmits its SYN after 1 s.")
 			.formatted(seconds(wait.worst()));
 		if (this.steps.entryBesideDatabase() && this.synchronous.on()) {
-			return bounded(moved.with(this.steps.standbyDropped()), how
-					+ " The forecast assumes that a synchronous standby was on the same host. Commits then hang "
+			return bounded(moved.with(this.steps.standbyDropped()),
+					how + " The forecast assumes that a synchronous standby was on the same host. Commits then hang "
 							+ "until PostgreSQL and Patroni drop that standby.");
 		}
 		return bounded(moved, how);
 	}
 
 	String resume() {
-		return (this.steps.haproxy() == null && this.steps.entry() == ClientAccess.KEEPALIVED && !this.steps.platform()
-			.keepalivedNoticesPauses())
-					? " When the paused machine resumes, it might take the VIP back for up to 5 s, causing a second"
-							+ " outage."
-					: "";
+		return (this.steps.haproxy() == null && this.steps.entry() == ClientAccess.KEEPALIVED
+				&& !this.steps.platform().keepalivedNoticesPauses())
+						? " When the paused machine resumes, it might take the VIP back for up to 5 s, causing a second"
+								+ " outage."
+						: "";
 	}
 
 	String arrivalWords(Span arrival) {

@@ -10,7 +10,8 @@ public enum Event {
 
 	LEADER_LOST("leader-lost", Scenario.LEADER_POWEROFF, 2,
 			"Estimate: the leader's host fails or restarts unexpectedly every six months."),
-	CRASH("crash", Scenario.POSTGRES_CRASH, 2, "Estimate: every six months, PostgreSQL runs out of memory or an extension crashes."),
+	CRASH("crash", Scenario.POSTGRES_CRASH, 2,
+			"Estimate: every six months, PostgreSQL runs out of memory or an extension crashes."),
 	SWITCHOVER("switchover", Scenario.SWITCHOVER, 12,
 			"Estimate: you restart the leader once a month for updates. PostgreSQL alone has a minor "
 					+ "release every quarter (see its roadmap)."),
@@ -18,8 +19,7 @@ public enum Event {
 			"Estimate: once every 20 years if etcd runs on the database hosts. In that layout, losing any"
 					+ " two hosts causes an outage. Expect such an outage once every 100 years if etcd has its own "
 					+ "hosts or five members. Expect an outage every other year if hosts share a hypervisor, a rack"
-					+ " or storage. It takes an hour to bring one host back. "
-					+ Event.WAIT),
+					+ " or storage. It takes an hour to bring one host back. " + Event.WAIT),
 	ENTRY_POINT("way-in", "The entry point is down or misroutes traffic", 0.2, 15,
 			"Estimate: once every 5 years if the VIP moves with the leader, otherwise once every 20 "
 					+ "years. It takes 15 minutes to notice the problem and restart the right service. " + Event.WAIT),

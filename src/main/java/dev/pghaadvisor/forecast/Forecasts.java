@@ -44,8 +44,8 @@ public final class Forecasts {
 	}
 
 	/**
-	 * Returns forecasts for all scenarios that apply to a plan, in the order of {@link
-	 * Scenario}.
+	 * Returns forecasts for all scenarios that apply to a plan, in the order of
+	 * {@link Scenario}.
 	 */
 	public static List<Forecast> of(ClusterPlan plan) {
 		return of(plan, plan.shape());
@@ -131,8 +131,8 @@ public final class Forecasts {
 		return (outages.shape().candidates() - lost < 2)
 				? new Outage(outage.span(), true,
 						"No standby is left, so strict mode stops writes until a host is back.")
-				: Outage.bounded(outage.span().then(new Span(0, 1, outages.steps().patroni().loopWait())),
-						outage.how() + " In strict mode, commits also wait until a standby is replicating from the leader.");
+				: Outage.bounded(outage.span().then(new Span(0, 1, outages.steps().patroni().loopWait())), outage.how()
+						+ " In strict mode, commits also wait until a standby is replicating from the leader.");
 	}
 
 	private static Forecast forecast(Scenario scenario, Shape shape, Outages outages, Outage outage) {

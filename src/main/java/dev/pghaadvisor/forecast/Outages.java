@@ -70,12 +70,11 @@ record Outages(FailoverSteps steps, Synchronous synchronous, boolean failsafe, S
 			case WITNESS_POWEROFF -> bounded(new Span(0, 0, 0.5),
 					"The database hosts still form an etcd quorum. If the witness was the etcd leader, the "
 							+ "remaining members elect a new one within 2 s. Patroni keeps retrying long enough to outlast "
-							+ "the election."
-							+ (this.shape.footprint().survivesTwo() ? ""
+							+ "the election." + (this.shape.footprint().survivesTwo() ? ""
 									: " Until the witness is back, the cluster can't tolerate another host failure."));
-			case SITE_CUT -> hostLost(
-					" The other two sites have an etcd quorum and a copy of the data, so they take over. The "
-							+ "isolated site stops accepting writes before the leader key can expire.");
+			case SITE_CUT ->
+				hostLost(" The other two sites have an etcd quorum and a copy of the data, so they take over. The "
+						+ "isolated site stops accepting writes before the leader key can expire.");
 		});
 	}
 
@@ -83,8 +82,8 @@ record Outages(FailoverSteps steps, Synchronous synchronous, boolean failsafe, S
 		PatroniTimers timers = this.steps.patroni();
 		if (timers.primaryStartTimeout() == 0) {
 			return bounded(this.steps.noticed().then(this.steps.race()).then(this.steps.arrival()),
-					"Patroni detects the crash within loop_wait = %d s and fails over immediately. %s".formatted(timers.loopWait(),
-							entryPoint().arrivalWords(this.steps.arrival())));
+					"Patroni detects the crash within loop_wait = %d s and fails over immediately. %s"
+						.formatted(timers.loopWait(), entryPoint().arrivalWords(this.steps.arrival())));
 		}
 		return bounded(restart(),
 				("Patroni detects the crash within loop_wait = %d s and restarts PostgreSQL on the same host. "
@@ -151,8 +150,9 @@ record Outages(FailoverSteps steps, Synchronous synchronous, boolean failsafe, S
 					.formatted(seconds(this.steps.demotion(asks).best()), seconds(this.steps.demotion(asks).worst()),
 							seconds(timers.ttl() - timers.loopWait() - timers.retryTimeout() - asks), etcd,
 							timers.ttl(), timers.loopWait(), timers.retryTimeout(),
-							this.failsafe ? ", minus %s s spent contacting peers (failsafe_mode)"
-								.formatted(seconds(asks)) : "",
+							this.failsafe
+									? ", minus %s s spent contacting peers (failsafe_mode)".formatted(seconds(asks))
+									: "",
 							entryPoint().arrivalWords(this.steps.arrivalAfterAbsence())));
 	}
 
@@ -204,7 +204,7 @@ record Outages(FailoverSteps steps, Synchronous synchronous, boolean failsafe, S
 						+ "1.5–4.4 s. Patroni tries to reach etcd every 5 s. Within loop_wait = %d s, the old leader "
 						+ "sees that it still owns the leader key and resumes its role. If the old leader's host stays "
 						+ "down, a normal failover follows.")
-							.formatted(this.steps.patroni().loopWait()));
+					.formatted(this.steps.patroni().loopWait()));
 	}
 
 	/** Commits wait only if the paused host is also a synchronous standby. */
@@ -216,8 +216,10 @@ record Outages(FailoverSteps steps, Synchronous synchronous, boolean failsafe, S
 				"The other etcd members elect a new leader within 2 s" + (confirms
 						? ". The forecast assumes that the paused host is also a synchronous standby, so commits wait 4"
 								+ " s until it resumes. If the synchronous standby is on another host, commits aren't delayed."
-						: ", and Patroni keeps retrying long enough to outlast the election." + (this.steps.etcdBesideDatabase()
-								? " The replica on that host is paused too, but writes don't wait for it." : ""))
+						: ", and Patroni keeps retrying long enough to outlast the election."
+								+ (this.steps.etcdBesideDatabase()
+										? " The replica on that host is paused too, but writes don't wait for it."
+										: ""))
 						+ (mistaken
 								? (" In rare cases, Patroni 4.0.7 mistakes the election for a lost lock and restarts PostgreSQL "
 										+ "on the healthy leader. The restart takes up to %s s. Patroni 4.0.9 and 4.1.3 fix this bug.")
@@ -262,7 +264,8 @@ record Outages(FailoverSteps steps, Synchronous synchronous, boolean failsafe, S
 							+ "later, assuming that hosts boot in 1–4 s.")
 						.formatted(seconds(back.best()), seconds(back.worst())));
 		}
-		return hostLost(this.synchronous.on() ? " Two standbys acknowledge every commit, so the surviving standby can take over."
+		return hostLost(this.synchronous.on()
+				? " Two standbys acknowledge every commit, so the surviving standby can take over."
 				: " Another replica takes over.");
 	}
 
@@ -273,11 +276,13 @@ record Outages(FailoverSteps steps, Synchronous synchronous, boolean failsafe, S
 	private Outage lostAgain() {
 		Span once = hostLost("").span();
 		Span longer = new Span(once.best(), once.expected() + this.steps.patroni().loopWait() / 6.0, once.worst());
-		return bounded(longer, "The leader's host fails twice. The forecast shows the longer of the two outages. " + (this.synchronous.on()
-				? "If the new leader fails before it has a synchronous standby, writes stop until its host is back. "
-				: "") + "If the first host is still down, the outage is the same as when both hosts fail together. If"
-						+ " the failure interrupts a member's pg_rewind, that member is rewound or re-cloned from the "
-						+ "next leader.");
+		return bounded(longer, "The leader's host fails twice. The forecast shows the longer of the two outages. "
+				+ (this.synchronous.on()
+						? "If the new leader fails before it has a synchronous standby, writes stop until its host is back. "
+						: "")
+				+ "If the first host is still down, the outage is the same as when both hosts fail together. If"
+				+ " the failure interrupts a member's pg_rewind, that member is rewound or re-cloned from the "
+				+ "next leader.");
 	}
 
 	/** The cluster can't reliably distinguish a lossy link from a slow one. */

@@ -74,7 +74,8 @@ public final class Shortfalls {
 				"If the leader's host fails, writes can stop for %s. Your limit is %d s.".formatted(number,
 						rto.seconds()),
 				"Accept a longer outage, or avoid the conditions that require long timeouts: slow or remote "
-						+ "storage, multiple sites, or a cloud network." + ((plan.balancer() != null) ? NO_BALANCER : ""));
+						+ "storage, multiple sites, or a cloud network."
+						+ ((plan.balancer() != null) ? NO_BALANCER : ""));
 		return Optional.of(new Finding("rto-not-met", miss, Map.of(Rto.CHOICE.id(), rto.id()),
 				("With a ttl of %d s, a failover can take %s. That time includes waiting for the leader key to"
 						+ " expire, promoting a replica and rerouting clients. Replaying WAL takes extra time.")
@@ -92,12 +93,13 @@ public final class Shortfalls {
 		Effect miss = new Effect.Miss(
 				"The estimated availability is %s%%. Your target is %s%%.".formatted(year.percent(), year.target()),
 				nearestTo(plan, forecasts));
-		return Optional.of(new Finding("availability-not-met", miss, Map.of(Promise.CHOICE
-			.id(), answers.get(Promise.CHOICE).id(), Team.CHOICE.id(), answers.get(Team.CHOICE).id()), String.format(
-					Locale.ROOT,
-					"Failovers take %.0f min a year, and manual repairs take %.0f min. All of these numbers are "
-							+ "based on assumptions. The assumptions are listed under “Yearly availability”.",
-					year.machineSeconds() / 60, year.peopleSeconds() / 60),
+		return Optional.of(new Finding("availability-not-met", miss,
+				Map.of(Promise.CHOICE.id(), answers.get(Promise.CHOICE).id(), Team.CHOICE.id(),
+						answers.get(Team.CHOICE).id()),
+				String.format(Locale.ROOT,
+						"Failovers take %.0f min a year, and manual repairs take %.0f min. All of these numbers are "
+								+ "based on assumptions. The assumptions are listed under “Yearly availability”.",
+						year.machineSeconds() / 60, year.peopleSeconds() / 60),
 				List.of(YEAR)));
 	}
 

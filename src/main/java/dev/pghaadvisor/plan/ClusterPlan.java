@@ -126,13 +126,12 @@ public record ClusterPlan(Advice advice, Shape shape, Inventory inventory, List<
 	 * @throws IllegalStateException if the rules choose a load balancer but no provider
 	 */
 	public @Nullable Balancer balancer() {
-		return this.shape.entry()
-			.balanced()
-					? this.advice.settings()
-						.value(Balancer.CHOICE)
-						.orElseThrow(() -> new IllegalStateException(
-								"The entry point is " + this.shape.entry().id() + ", but the setting 'balancer' is none"))
-					: null;
+		return this.shape.entry().balanced()
+				? this.advice.settings()
+					.value(Balancer.CHOICE)
+					.orElseThrow(() -> new IllegalStateException(
+							"The entry point is " + this.shape.entry().id() + ", but the setting 'balancer' is none"))
+				: null;
 	}
 
 	/** The cluster's hosts, followed by the backup host if there is one. */

@@ -18,8 +18,8 @@ public record InboundRule(String protocol, int port, boolean anywhere, List<Stri
 	 */
 	public InboundRule {
 		if (anywhere != sources.isEmpty()) {
-			throw new IllegalArgumentException(
-					"Port " + port + " is open " + (anywhere ? "both to all sources and to " + sources : "to no source"));
+			throw new IllegalArgumentException("Port " + port + " is open "
+					+ (anywhere ? "both to all sources and to " + sources : "to no source"));
 		}
 		sources = List.copyOf(sources);
 	}

@@ -20,15 +20,16 @@ import dev.pghaadvisor.plan.shape.Role;
 /** Invariants that keep hosts, addresses, ports and pg_hba.conf consistent. */
 final class NetworkInvariants {
 
-	static final List<Invariant> ALL = List.of(new Invariant("hosts-as-the-shape-has-them",
-			"A host's roles determine which files are generated for it. A host with the wrong role would "
-					+ "be missing a service.", NetworkInvariants::hostsAsShape),
+	static final List<Invariant> ALL = List.of(
+			new Invariant("hosts-as-the-shape-has-them",
+					"A host's roles determine which files are generated for it. A host with the wrong role would "
+							+ "be missing a service.",
+					NetworkInvariants::hostsAsShape),
 			new Invariant("names-and-addresses-once", "Two hosts can't share a name or an address.",
 					NetworkInvariants::once),
 			new Invariant("ports-mean-one-thing", "Two programs on one host can't listen on the same port.",
 					NetworkInvariants::portsOnce),
-			new Invariant("firewall-opens-every-port",
-					"A component can't work if the firewall blocks its peers.",
+			new Invariant("firewall-opens-every-port", "A component can't work if the firewall blocks its peers.",
 					NetworkInvariants::everyPortOpen),
 			new Invariant("firewall-opens-nothing-else", "An open port that no service uses is a security risk.",
 					NetworkInvariants::nothingElseOpen),
@@ -95,7 +96,8 @@ final class NetworkInvariants {
 		for (Flow flow : plan.flows()) {
 			Party other = owners.putIfAbsent(flow.port(), flow.to());
 			if (other != null && other != flow.to()) {
-				twice.add("port %d is used by both the %s and the %s".formatted(flow.port(), other.title(), flow.to().title()));
+				twice.add("port %d is used by both the %s and the %s".formatted(flow.port(), other.title(),
+						flow.to().title()));
 			}
 		}
 		return String.join("; ", twice);

@@ -41,9 +41,9 @@ public record Question(String id, String text, String why, Kind kind, List<Optio
 		options = List.copyOf(options);
 		List<String> ids = options.stream().map(Option::id).toList();
 		Stream.concat(Stream.of(id), ids.stream()).filter((name) -> !NAME.matcher(name).matches()).forEach((name) -> {
-			throw new IllegalArgumentException(
-					"'" + name + "' is not a valid name. Use up to 40 lower-case letters, digits, dots and dashes. The names "
-							+ "not-sure and design are reserved");
+			throw new IllegalArgumentException("'" + name
+					+ "' is not a valid name. Use up to 40 lower-case letters, digits, dots and dashes. The names "
+					+ "not-sure and design are reserved");
 		});
 		if (ids.size() < 2 || ids.size() > 30 || new HashSet<>(ids).size() < ids.size()) {
 			throw new IllegalArgumentException("'" + id + "' needs 2 to 30 different options");

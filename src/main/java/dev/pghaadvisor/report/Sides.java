@@ -46,16 +46,17 @@ final class Sides {
 		List<String> measured = designForecast.measured();
 		List<Outage> outages = designForecast.forecasts().stream().map(Sides::outage).toList();
 		return switch (design) {
-			case SIMPLE -> new ReportView.Side(design.id(), Wording.title(design, entry), recommended,
-					footprint.hosts(), parts(footprint, entry), Wording.entryPoint(design, entry),
-					survives(designForecast.shape(), synchronous),
-					List.of(!footprint.survivesTwo()
-							? "Two hosts failing together, because etcd also loses its majority"
-							: "A database host failing while etcd has no majority"),
-					entry.balanced() ? List.of("Fewest machines and components", "No proxy to maintain")
-							: List.of("Fewest machines and components", "PostgreSQL sees the clients' real addresses",
-									"No extra hop to the database"),
-					outages, measured);
+			case SIMPLE ->
+				new ReportView.Side(design.id(), Wording.title(design, entry), recommended, footprint.hosts(),
+						parts(footprint, entry), Wording.entryPoint(design, entry),
+						survives(designForecast.shape(), synchronous),
+						List.of(!footprint.survivesTwo()
+								? "Two hosts failing together, because etcd also loses its majority"
+								: "A database host failing while etcd has no majority"),
+						entry.balanced() ? List.of("Fewest machines and components", "No proxy to maintain")
+								: List.of("Fewest machines and components",
+										"PostgreSQL sees the clients' real addresses", "No extra hop to the database"),
+						outages, measured);
 			case FULL -> new ReportView.Side(design.id(), Wording.title(design, entry), recommended, footprint.hosts(),
 					parts(footprint, entry), Wording.entryPoint(design, entry),
 					survives(designForecast.shape(), synchronous),
@@ -117,7 +118,8 @@ final class Sides {
 	static List<String> survives(Shape shape, Synchronous synchronous) {
 		Footprint footprint = shape.footprint();
 		if (synchronous.strict() && shape.candidates() == 2) {
-			return List.of(footprint.hasWitness() ? "The failure of the witness" : "The failure of the reporting replica");
+			return List
+				.of(footprint.hasWitness() ? "The failure of the witness" : "The failure of the reporting replica");
 		}
 		List<String> survives = new ArrayList<>(List.of("Any single host failure",
 				"The loss of etcd quorum while all database hosts are reachable (failsafe mode)"));
@@ -131,8 +133,7 @@ final class Sides {
 			survives.add("A database host failure, without moving the entry point");
 		}
 		if (footprint.survivesTwo() && shape.candidates() > 2 && (!synchronous.strict() || shape.candidates() > 3)) {
-			survives.add((!synchronous.on() || synchronous.nodeCount() == 2)
-					? "Any two database hosts failing together"
+			survives.add((!synchronous.on() || synchronous.nodeCount() == 2) ? "Any two database hosts failing together"
 					: "Two database hosts failing together, unless they are the leader and its synchronous standby");
 		}
 		return survives;

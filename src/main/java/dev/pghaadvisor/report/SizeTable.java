@@ -45,7 +45,8 @@ final class SizeTable {
 					rebuild.isAtItsFastest() ? "the maximum rate for pg_basebackup"
 							: "half of the " + rebuild.network() + " between the hosts",
 					rebuild.isOfAtLeastThat() ? "Each additional TB adds the same amount of time. " : "",
-					(plan.shape().footprint().databases() == 2) ? "During the rebuild, there's only one copy of the data."
+					(plan.shape().footprint().databases() == 2)
+							? "During the rebuild, there's only one copy of the data."
 							: "During the rebuild, you have one fewer replica.");
 	}
 
@@ -80,8 +81,8 @@ final class SizeTable {
 		}
 		double year = (before.secondsPerYear() - sizeOption.secondsPerYear()) / 60;
 		if (Math.abs(year) >= 1) {
-			parts.add("Estimated yearly downtime is about %s %s."
-				.formatted(KeyResults.roughly(Math.abs(year)), (year > 0) ? "lower" : "higher"));
+			parts.add("Estimated yearly downtime is about %s %s.".formatted(KeyResults.roughly(Math.abs(year)),
+					(year > 0) ? "lower" : "higher"));
 		}
 		List<String> survives = new ArrayList<>(Sides.survives(sizeOption.shape(), sizeOption.synchronous()));
 		survives.removeAll(Sides.survives(before.shape(), before.synchronous()));

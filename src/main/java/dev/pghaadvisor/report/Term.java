@@ -11,8 +11,9 @@ import java.util.regex.Pattern;
  */
 public record Term(Pattern words, boolean program, String meaning) {
 
-	private static final List<Term> ALL = List.of(of("simple design", false,
-			"The simple design keeps copies of the database on several hosts, with no proxy in front of them."),
+	private static final List<Term> ALL = List.of(
+			of("simple design", false,
+					"The simple design keeps copies of the database on several hosts, with no proxy in front of them."),
 			of("full design", false,
 					"The full design keeps copies of the database on several hosts, with a proxy in front of them."),
 			of("Patroni", true, "Patroni manages PostgreSQL and replaces a failed leader."),

@@ -74,8 +74,8 @@ record RuleFiles(SortedMap<String, String> texts, List<String> optionFiles, Set<
 	static RuleFiles completed(Path folder) throws RuleFileException {
 		SortedMap<String, String> own = read(folder, OF_OPTIONS, List.of());
 		if (own.isEmpty()) {
-			throw new RuleFileException(List.of("No rule files found in " + folder.toAbsolutePath() + ". Expected one of: "
-					+ String.join(", ", RULES) + ", " + QUESTIONNAIRE));
+			throw new RuleFileException(List.of("No rule files found in " + folder.toAbsolutePath()
+					+ ". Expected one of: " + String.join(", ", RULES) + ", " + QUESTIONNAIRE));
 		}
 		SortedMap<String, String> texts = new TreeMap<>(bundled().texts);
 		texts.remove(SITUATIONS);
@@ -122,7 +122,8 @@ record RuleFiles(SortedMap<String, String> texts, List<String> optionFiles, Set<
 		}
 		needed.stream()
 			.filter((name) -> !texts.containsKey(name))
-			.forEach((name) -> problems.add(name + ": Missing. A rule folder must contain " + String.join(", ", needed)));
+			.forEach((name) -> problems
+				.add(name + ": Missing. A rule folder must contain " + String.join(", ", needed)));
 		if (!problems.isEmpty()) {
 			throw new RuleFileException(problems);
 		}

@@ -46,7 +46,9 @@ class Retention {
 		Instant now = this.clock.instant();
 		Instant there = this.clockOfStore.instant();
 		if (Duration.between(now, there).abs().compareTo(CLOCKS_DIFFER) > 0) {
-			LOG.error("Skipped deleting old reports because the clocks differ: {} on this machine and {} in the database", now, there);
+			LOG.error(
+					"Skipped deleting old reports because the clocks differ: {} on this machine and {} in the database",
+					now, there);
 			return;
 		}
 		LOG.info("Deleted {} reports older than {}", this.reports.deleteOlderThan(now.minus(this.retention)),

@@ -22,8 +22,9 @@ class StoreFailure extends AbstractFailureAnalyzer<SQLException> {
 	@Override
 	protected @Nullable FailureAnalysis analyze(Throwable rootFailure, SQLException cause) {
 		return switch (cause.getErrorCode()) {
-			case 90020 -> analysis("The report store is in use by another process, probably a second instance of the advisor.",
-					"Stop the other process, or use a different folder: --advisor.data=FOLDER/NAME", cause);
+			case 90020 ->
+				analysis("The report store is in use by another process, probably a second instance of the advisor.",
+						"Stop the other process, or use a different folder: --advisor.data=FOLDER/NAME", cause);
 			case 90011, 90138 -> analysis("advisor.data isn't a valid store name.",
 					"Set it to a folder and a name without a file extension: --advisor.data=./data/advisor", cause);
 			case 90028, 90031, 90062, READ_ONLY ->

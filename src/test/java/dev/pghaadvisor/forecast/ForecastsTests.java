@@ -133,7 +133,8 @@ class ForecastsTests {
 	void twoHostOutageIsBoundedOnlyWithQuorumAndAPromotableReplica() {
 		assertThat(unbounded(Design.FULL, SHARP, ON)).containsExactly(Scenario.BOTH_LOST, Scenario.ALL_DARK);
 		assertThat(unbounded(Design.FULL, SHARP, OFF)).containsExactly(Scenario.ALL_DARK);
-		assertThat(unbounded(Design.FULL, SHARP, new Synchronous(true, 2))).as("a second standby also acknowledges commits")
+		assertThat(unbounded(Design.FULL, SHARP, new Synchronous(true, 2)))
+			.as("a second standby also acknowledges commits")
 			.containsExactly(Scenario.ALL_DARK);
 	}
 

@@ -31,7 +31,8 @@ class ShortfallsTests {
 	void showsBothNumbersAndAFixWhenTheTargetIsMissedWithNoOneOnCall() {
 		Effect.Miss miss = missed(Map.of("team", "none")).orElseThrow();
 		assertThat(miss.message()).matches("The estimated availability is 99[.]\\d+%[.] Your target is 99[.]9%[.]");
-		assertThat(miss.change()).startsWith("Put a DBA on call to reach 99.99").endsWith(" Alternatively, lower the target.");
+		assertThat(miss.change()).startsWith("Put a DBA on call to reach 99.99")
+			.endsWith(" Alternatively, lower the target.");
 	}
 
 	@Test
@@ -49,8 +50,8 @@ class ShortfallsTests {
 	}
 
 	/**
-	 * Office hours leave four 16-hour nights and a 64-hour weekend uncovered (see {@link
-	 * Team}).
+	 * Office hours leave four 16-hour nights and a 64-hour weekend uncovered (see
+	 * {@link Team}).
 	 */
 	@Test
 	void officeHoursAddMoreThanHalfADay() {

@@ -261,7 +261,8 @@ final class Deployment {
 			.strip();
 		Output refused = tryPlaybook("drill.yml -e drill=poweroff", "drill.yml that is not allowed to lose a host");
 		if (!refused.failed() || !refused.text().contains("This would reset " + leader)) {
-			throw new IllegalStateException("The drill did not ask for confirmation before resetting " + leader + ":\n" + refused.text());
+			throw new IllegalStateException(
+					"The drill did not ask for confirmation before resetting " + leader + ":\n" + refused.text());
 		}
 		String address = plan.hosts()
 			.stream()

@@ -110,8 +110,9 @@ record Drill(String name, String what, int runs, List<Step> prepare, List<Step> 
 			return new Step.Await(one(Step.Condition.class, words.get("await")), within);
 		}
 		if (words.size() != 1) {
-			throw new IllegalArgumentException("A step must be { action: target }, { hold: seconds }, { await: condition, within: seconds } "
-					+ "or { repeat: times, steps: [] }, not " + words);
+			throw new IllegalArgumentException(
+					"A step must be { action: target }, { hold: seconds }, { await: condition, within: seconds } "
+							+ "or { repeat: times, steps: [] }, not " + words);
 		}
 		Map.Entry<?, ?> only = words.entrySet().iterator().next();
 		if (only.getKey().equals("hold") && only.getValue() instanceof Integer seconds) {

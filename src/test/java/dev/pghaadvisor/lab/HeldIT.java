@@ -15,8 +15,8 @@ import org.springframework.test.web.servlet.assertj.MockMvcTester;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * Runs the regression drills (see docs/lab.md). {@code -Dlab.held} takes {@link
- * RecordedCluster} names, and {@code -Dlab.drills} selects drills.
+ * Runs the regression drills (see docs/lab.md). {@code -Dlab.held} takes
+ * {@link RecordedCluster} names, and {@code -Dlab.drills} selects drills.
  */
 @Lab
 @OnTheApplication

@@ -18,9 +18,10 @@ record Output(Command command, int exit, String text) {
 	}
 
 	/**
-	 * Returns the command's output. If the command failed, throws an {@link
-	 * IllegalStateException} with the command and its last lines of output. Earlier lines
-	 * are omitted because the cause is at the end and logs truncate long messages.
+	 * Returns the command's output. If the command failed, throws an
+	 * {@link IllegalStateException} with the command and its last lines of output.
+	 * Earlier lines are omitted because the cause is at the end and logs truncate long
+	 * messages.
 	 */
 	String orThrow() {
 		if (failed()) {

@@ -7,9 +7,10 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Programs that a test needs in addition to a JVM. Annotate the test class with {@link
- * Requires}. If a program is missing, its Debian package is unpacked (or installed, for
- * lab tests). If the program can't be provided, the test is skipped with a reason.
+ * Programs that a test needs in addition to a JVM. Annotate the test class with
+ * {@link Requires}. If a program is missing, its Debian package is unpacked (or
+ * installed, for lab tests). If the program can't be provided, the test is skipped with a
+ * reason.
  */
 public enum Requirement {
 

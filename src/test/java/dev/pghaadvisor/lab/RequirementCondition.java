@@ -45,8 +45,8 @@ class RequirementCondition implements ExecutionCondition {
 	}
 
 	/**
-	 * Decides whether the test can run once its programs are available. Throws {@link
-	 * IllegalStateException} instead of skipping if every test must run.
+	 * Decides whether the test can run once its programs are available. Throws
+	 * {@link IllegalStateException} instead of skipping if every test must run.
 	 */
 	static ConditionEvaluationResult decide(TestMachine host, boolean needsRoot, List<Tool> missing) {
 		if (needsRoot && !host.root()) {

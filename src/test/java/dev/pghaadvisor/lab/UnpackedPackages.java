@@ -48,8 +48,8 @@ public final class UnpackedPackages {
 	}
 
 	/**
-	 * Unpacks the packages, unless an earlier run already did. Throws {@link
-	 * IllegalStateException} if the packages cannot be downloaded.
+	 * Unpacks the packages, unless an earlier run already did. Throws
+	 * {@link IllegalStateException} if the packages cannot be downloaded.
 	 */
 	public static UnpackedPackages of(List<String> packages) {
 		String release = Command.of("sh", "-c", ". /etc/os-release; echo $ID-$VERSION_ID").run().orThrow().strip();

@@ -92,7 +92,8 @@ class WatchdogIT {
 					.filter((event) -> event.name().equals("WATCHDOG"))
 					.mapToDouble(VirtualMachine.Event::second)
 					.findFirst()
-					.orElseThrow(() -> new AssertionError("The host was not reset. Console output:\n" + machine.console()));
+					.orElseThrow(
+							() -> new AssertionError("The host was not reset. Console output:\n" + machine.console()));
 				assertThat(reset).as("reset before " + led).isLessThan(led);
 				write(reset - frozen, led - frozen, kernel, plan, servers, other);
 				servers.on(other, "until pg-ha-cluster healthy 2>/dev/null; do sleep 2; done")

@@ -35,8 +35,8 @@ class RebuildTests {
 	@Test
 	void generatedFilesExplainTheRateLimit() {
 		assertThat(config(10_000)).contains("# Use half of the 10 Gbit/s between these hosts.", "- max-rate: 596M\n");
-		assertThat(config(100_000)).contains("# Use the highest rate that pg_basebackup accepts. The rest of the 100 Gbit/s",
-				"- max-rate: 1024M\n");
+		assertThat(config(100_000)).contains(
+				"# Use the highest rate that pg_basebackup accepts. The rest of the 100 Gbit/s", "- max-rate: 1024M\n");
 		assertThat(Components.bundle(plan(10_000), Map.of()).file("TROUBLESHOOTING.md").text())
 			.contains("takes 14 minutes at 596 MB/s (`max-rate` in `config.yml`)");
 	}

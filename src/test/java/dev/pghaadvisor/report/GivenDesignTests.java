@@ -40,8 +40,7 @@ class GivenDesignTests {
 		assertThat(view.changes()).isEmpty();
 		assertThat(view.advised()).startsWith("For a new cluster, the current rules " + advised);
 		WRITER.documents(recommendation)
-			.forEach((name, file) -> assertThat(new String(file, StandardCharsets.UTF_8).replace("&#39;", "'"))
-				.as(name)
+			.forEach((name, file) -> assertThat(new String(file, StandardCharsets.UTF_8).replace("&#39;", "'")).as(name)
 				.contains("Keep the ", KEPT, "For a new cluster, the current rules")
 				.doesNotContain("Build the ", "A clear result", "A close call", ">Recommended<", "(recommended)"));
 	}

@@ -92,8 +92,8 @@ final class OutcomeTable {
 		for (int size : sizes(kinds)) {
 			product *= size;
 			if (product > MOST_COMBINATIONS) {
-				throw new IllegalStateException("The rules that decide the design use " + questions.size() + " questions ("
-						+ String.join(", ", named) + "), which have more than " + MOST_COMBINATIONS
+				throw new IllegalStateException("The rules that decide the design use " + questions.size()
+						+ " questions (" + String.join(", ", named) + "), which have more than " + MOST_COMBINATIONS
 						+ " combinations: nothing could be proved about them");
 			}
 		}

@@ -33,7 +33,8 @@ class StoreFailureTests {
 			assertThat(lock.isValid()).isTrue();
 			start(folder.resolve("store").toString());
 		}
-		assertThat(output).contains("APPLICATION FAILED TO START", "a second instance of the advisor", "--advisor.data=")
+		assertThat(output)
+			.contains("APPLICATION FAILED TO START", "a second instance of the advisor", "--advisor.data=")
 			.doesNotContain("\tat org.h2");
 	}
 

@@ -79,7 +79,8 @@ public final class Reporting implements Component {
 		boolean included = plan.shape().hasReportingReplica();
 		Effect warn = included
 				? new Effect.Suggest("The last database host serves reports and can't be promoted.",
-						"The reporting replica's data can be hours old. Leave room on its disk for %d hours of WAL.".formatted(LONGEST))
+						"The reporting replica's data can be hours old. Leave room on its disk for %d hours of WAL."
+							.formatted(LONGEST))
 				: new Effect.Suggest("Not included: a reporting replica.", "Add a third database host.");
 		return List.of(new Finding(included ? "reports-get-a-replica" : "reports-need-a-third-host", warn, Map.of(),
 				"A replica can pause replay for a report, but then it's too far behind to take over.",

@@ -42,10 +42,10 @@ final class Conflicts {
 	static List<Setting> settings(Advice advice) {
 		Chosen<Integer> delay = advice.settings().get(STANDBY_DELAY);
 		Chosen<Boolean> feedback = advice.settings().get(FEEDBACK);
-		return List.of(dcs("max_standby_streaming_delay", delay.value() + "s", delay.reason().explained()), dcs(
-				"max_standby_archive_delay", Math.min(delay.value(), LONGEST_ARCHIVE_DELAY) + "s",
-				"Before a replica takes over, it replays the WAL it has received. This setting limits how "
-						+ "long queries can delay that replay."),
+		return List.of(dcs("max_standby_streaming_delay", delay.value() + "s", delay.reason().explained()),
+				dcs("max_standby_archive_delay", Math.min(delay.value(), LONGEST_ARCHIVE_DELAY) + "s",
+						"Before a replica takes over, it replays the WAL it has received. This setting limits how "
+								+ "long queries can delay that replay."),
 				dcs("hot_standby_feedback", feedback.value() ? "on" : "off", feedback.reason().explained()));
 	}
 

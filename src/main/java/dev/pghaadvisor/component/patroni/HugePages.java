@@ -38,7 +38,8 @@ public record HugePages(long count, long buffers) {
 	 */
 	public HugePages {
 		if (buffers < 1 || count < buffers) {
-			throw new IllegalArgumentException(count + " huge pages aren't enough, because the shared buffers alone need " + buffers);
+			throw new IllegalArgumentException(
+					count + " huge pages aren't enough, because the shared buffers alone need " + buffers);
 		}
 	}
 

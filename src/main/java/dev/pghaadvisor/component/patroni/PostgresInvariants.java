@@ -27,7 +27,8 @@ final class PostgresInvariants {
 
 	static final List<Invariant> ALL = List.of(
 			new Invariant("nothing-that-patroni-sets-itself",
-					"Patroni overrides this setting, so the value in the file would be misleading.", PostgresInvariants::patronisOwn),
+					"Patroni overrides this setting, so the value in the file would be misleading.",
+					PostgresInvariants::patronisOwn),
 			new Invariant("shared-settings-in-the-dcs", "Patroni ignores per-host values for these settings.",
 					PostgresInvariants::sharedSettings),
 			new Invariant("pools-within-max-connections",
@@ -42,7 +43,8 @@ final class PostgresInvariants {
 			new Invariant("huge-pages-within-the-host",
 					"Memory reserved for huge pages can't be used for anything else.", PostgresInvariants::hugePages),
 			new Invariant("senders-and-slots-for-every-member",
-					"A replica without a WAL sender or a slot can't stream from the leader.", PostgresInvariants::senders),
+					"A replica without a WAL sender or a slot can't stream from the leader.",
+					PostgresInvariants::senders),
 			new Invariant("fewer-synchronous-standbys-than-replicas",
 					"If every replica is synchronous, any replica failure stalls commits.",
 					PostgresInvariants::synchronousStandbys));

@@ -87,7 +87,8 @@ final class PostgresTuning {
 		dcs("idle_in_transaction_session_timeout", "1h",
 				"A forgotten open transaction holds up vacuum and keeps its locks. PostgreSQL terminates any "
 						+ "session that is idle in a transaction for an hour.");
-		dcs("track_commit_timestamp", "off", "The cluster doesn't need this feature. The value must be the same on every host.");
+		dcs("track_commit_timestamp", "off",
+				"The cluster doesn't need this feature. The value must be the same on every host.");
 	}
 
 	private void replication() {
@@ -97,10 +98,11 @@ final class PostgresTuning {
 						+ "works if you turn one off.");
 		dcs("max_wal_senders", "10", "Allows two WAL senders per replica, plus spares for backups and a new replica.");
 		dcs("max_replication_slots", "10", "One slot per member, plus spares for backups and a new replica.");
-		dcs("wal_keep_size", megabytes(this.sizes.walKeep(this.slotsOutliveMembers)), this.slotsOutliveMembers
-				? "A replica that lost its slot can still catch up if it is no more than this far behind."
-				: "This Patroni version drops a member's slot when the member has been offline for ttl seconds."
-						+ " After that, only this setting keeps the WAL that a restarting replica needs.");
+		dcs("wal_keep_size", megabytes(this.sizes.walKeep(this.slotsOutliveMembers)),
+				this.slotsOutliveMembers
+						? "A replica that lost its slot can still catch up if it is no more than this far behind."
+						: "This Patroni version drops a member's slot when the member has been offline for ttl seconds."
+								+ " After that, only this setting keeps the WAL that a restarting replica needs.");
 	}
 
 	/**
@@ -125,7 +127,8 @@ final class PostgresTuning {
 	}
 
 	private void archiving(AddOns addOns) {
-		dcs("archive_mode", "on", "Archiving is enabled from the start, because turning it on later requires a restart.");
+		dcs("archive_mode", "on",
+				"Archiving is enabled from the start, because turning it on later requires a restart.");
 		if (!addOns.backedUp()) {
 			dcs("archive_command", "/bin/true",
 					"Discards WAL, because there is no backup repository. If you have set your own command, site.yml keeps it.");
@@ -163,11 +166,11 @@ final class PostgresTuning {
 		local("shared_buffers", megabytes(sizes.sharedBuffers()),
 				"A quarter of PostgreSQL's RAM (" + sizes.memoryReason() + ").");
 		boolean huge = sizes.sharedBuffers() >= HUGE_PAGES_FROM;
-		local("huge_pages", huge ? HugePages.WANTED : "off", huge
-				? "With normal pages, each session needs a page table of up to 8 MB per 4 GB of shared buffers."
+		local("huge_pages", huge ? HugePages.WANTED : "off",
+				huge ? "With normal pages, each session needs a page table of up to 8 MB per 4 GB of shared buffers."
 						+ " Huge pages are reserved in 60-pg-ha-postgresql.conf. If huge pages aren't available, "
 						+ "PostgreSQL falls back to normal pages."
-				: "Huge pages only pay off with at least 4 GB of shared buffers.");
+						: "Huge pages only pay off with at least 4 GB of shared buffers.");
 		local("effective_cache_size", megabytes(sizes.memory() * 3 / 4),
 				"Three quarters of PostgreSQL's RAM. The planner assumes that this much data is cached.");
 		local("maintenance_work_mem", megabytes(sizes.maintenance()),
@@ -208,7 +211,8 @@ final class PostgresTuning {
 			local("max_parallel_workers_per_gather", analytics ? String.valueOf((cores + 1) / 2) : half,
 					analytics ? "A query can use half of the cores, because few queries run at the same time."
 							: "A query can use half of the cores, up to a maximum of 4.");
-			local("max_parallel_maintenance_workers", half, "An index build can use half of the cores, up to a maximum of 4.");
+			local("max_parallel_maintenance_workers", half,
+					"An index build can use half of the cores, up to a maximum of 4.");
 		}
 		if (this.advice.answers().get(DatabaseSize.CHOICE) == DatabaseSize.LARGE) {
 			local("autovacuum_vacuum_scale_factor", "0.05",

@@ -9,10 +9,11 @@ import dev.pghaadvisor.plan.settings.PatroniTimers;
 /** Checks that Patroni's timers are consistent with each other. */
 final class TimerInvariants {
 
-	static final List<Invariant> ALL = List.of(new Invariant("timers-within-ttl",
-			"If retries outlast the leader key, another member could be promoted while the old leader is "
-					+ "still running. Patroni 3.2 and later silently adjust such values.",
-			TimerInvariants::timersWithinTtl),
+	static final List<Invariant> ALL = List.of(
+			new Invariant("timers-within-ttl",
+					"If retries outlast the leader key, another member could be promoted while the old leader is "
+							+ "still running. Patroni 3.2 and later silently adjust such values.",
+					TimerInvariants::timersWithinTtl),
 			new Invariant("timers-at-least-patronis-minimum",
 					"Patroni doesn't accept a ttl below 20 s, a retry_timeout below 3 s or a loop_wait below 1 s.",
 					TimerInvariants::patronisMinimum),

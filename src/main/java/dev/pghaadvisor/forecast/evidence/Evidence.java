@@ -70,7 +70,8 @@ public record Evidence(String platform, String design, String footprint, String 
 		}
 		require(!drills.isEmpty(), "at least one drill is required");
 		require(timers.played() == shape(platform, design, footprint, entry, placement).entry().balanced(),
-				"the entry point " + entry + " and the load balancer \"" + timers.probes() + "\" contradict each other");
+				"the entry point " + entry + " and the load balancer \"" + timers.probes()
+						+ "\" contradict each other");
 	}
 
 	private static Shape shape(String platform, String design, String footprint, String entry, String placement) {
@@ -89,7 +90,8 @@ public record Evidence(String platform, String design, String footprint, String 
 		}
 		require(ordered.size() == versions.size(),
 				"versions are listed for " + versions.keySet() + ", but the only supported programs are " + PROGRAMS);
-		require(ordered.keySet().containsAll(PROGRAMS.subList(0, 3)), "a required version is missing. Found: " + ordered.keySet());
+		require(ordered.keySet().containsAll(PROGRAMS.subList(0, 3)),
+				"a required version is missing. Found: " + ordered.keySet());
 		return Collections.unmodifiableMap(ordered);
 	}
 

@@ -31,12 +31,10 @@ public record EvidenceTable(String name, String title, List<Fact> facts, List<Ro
 					"An application that reconnects for each transaction. Forecasts apply to this client."),
 			new Fact("pool",
 					"An application with a HikariCP pool. The pool waits longer after each failed connection and "
-							+ "might need up to "
-							+ Math.round(Forecasts.POOL_BACK_OFF) + " s more."),
+							+ "might need up to " + Math.round(Forecasts.POOL_BACK_OFF) + " s more."),
 			new Fact("reader", "An application that reads through the read port, if there is one."),
 			new Fact("Outage", "The longest gap between successful requests."),
-			new Fact("Read-only errors",
-					"The number and duration of read-only errors (25006) in the worst run."),
+			new Fact("Read-only errors", "The number and duration of read-only errors (25006) in the worst run."),
 			new Fact("Longest hang", "The longest wait for a response."),
 			new Fact("Lost transactions", "Total committed transactions lost across all runs."),
 			new Fact("VIP holders",

@@ -35,9 +35,8 @@ public record Recording(String file, Evidence evidence) {
 	 */
 	private String simulated() {
 		Timers timers = this.evidence.timers();
-		return timers.played()
-				? "not proven with the load balancer itself, only with an HAProxy that simulates " + timers.probes() + ": "
-				: "";
+		return timers.played() ? "not proven with the load balancer itself, only with an HAProxy that simulates "
+				+ timers.probes() + ": " : "";
 	}
 
 }

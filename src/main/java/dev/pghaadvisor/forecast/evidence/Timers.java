@@ -32,8 +32,8 @@ public record Timers(int ttl, int loopWait, int retryTimeout, int primaryStartTi
 	public Timers {
 		if (ttl <= 0 || loopWait <= 0 || retryTimeout <= 0 || primaryStartTimeout < 0) {
 			throw new IllegalArgumentException(
-					"ttl %d, loopWait %d, retryTimeout %d, primaryStartTimeout %d are not all valid durations".formatted(ttl,
-							loopWait, retryTimeout, primaryStartTimeout));
+					"ttl %d, loopWait %d, retryTimeout %d, primaryStartTimeout %d are not all valid durations"
+						.formatted(ttl, loopWait, retryTimeout, primaryStartTimeout));
 		}
 		new Synchronous(synchronousMode, synchronousNodeCount);
 	}
@@ -69,8 +69,8 @@ public record Timers(int ttl, int loopWait, int retryTimeout, int primaryStartTi
 
 	/**
 	 * Returns the total difference between these timers and the given timers, in seconds.
-	 * A different replication mode or load balancer adds a penalty of {@link
-	 * #ANOTHER_MODE}.
+	 * A different replication mode or load balancer adds a penalty of
+	 * {@link #ANOTHER_MODE}.
 	 */
 	int distance(Timers other) {
 		return Math.abs(this.ttl - other.ttl) + Math.abs(this.loopWait - other.loopWait)

@@ -58,7 +58,8 @@ record AddOnChecks(Shape shape, Inventory inventory, List<InputError> errors) {
 			}
 		}
 		if (this.shape.entry() == ClientAccess.KEEPALIVED && backup.address().equals(this.inventory.vip().address())) {
-			refuse(InventoryFields.BACKUP_HOST_ADDRESS, "This address is already used as the virtual IP", "this host's own address");
+			refuse(InventoryFields.BACKUP_HOST_ADDRESS, "This address is already used as the virtual IP",
+					"this host's own address");
 		}
 	}
 

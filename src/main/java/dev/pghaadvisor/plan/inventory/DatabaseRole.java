@@ -64,18 +64,18 @@ public record DatabaseRole(SqlName name, List<Grant> grants, List<Cidr> networks
 		 */
 		public Grant {
 			if (right != Right.OWNER && database.value().length() > LONGEST) {
-				throw new IllegalArgumentException(Shown.of(database.value()) + " is too long for a database with additional roles. The limit is " + LONGEST + " characters");
+				throw new IllegalArgumentException(Shown.of(database.value())
+						+ " is too long for a database with additional roles. The limit is " + LONGEST + " characters");
 			}
 		}
 
 		private static Grant parse(String word) {
 			String[] parts = word.split("=", 2);
 			SqlName database = new SqlName(parts[0]);
-			return new Grant(database,
-					(parts.length == 1) ? Right.READ
-							: Named.find(Right.class, parts[1].toLowerCase(Locale.ROOT))
-								.orElseThrow(() -> new IllegalArgumentException(
-										Shown.of(parts[1]) + " isn't a valid privilege. The privileges are read, write and owner")));
+			return new Grant(database, (parts.length == 1) ? Right.READ : Named
+				.find(Right.class, parts[1].toLowerCase(Locale.ROOT))
+				.orElseThrow(() -> new IllegalArgumentException(
+						Shown.of(parts[1]) + " isn't a valid privilege. The privileges are read, write and owner")));
 		}
 
 		@Override

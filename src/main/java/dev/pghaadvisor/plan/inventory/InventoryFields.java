@@ -27,8 +27,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The inventory fields, in the order in which they appear in answers.yaml. To add a
- * field, declare it here and read it with {@link Inventory#get} or {@link
- * HostEntry#find}.
+ * field, declare it here and read it with {@link Inventory#get} or
+ * {@link HostEntry#find}.
  */
 // NullAway rejects a non-null reader where a nullable one is expected.
 @SuppressWarnings("NullAway")
@@ -91,11 +91,9 @@ public final class InventoryFields {
 				settings) -> "One role per line: name, databases, then optional subnets. Roles are read-only unless you "
 						+ "add =write. Add =owner to create the database. Examples: analyst " + inventory.database()
 						+ " 192.0.2.0/25 or billing billing=owner")
-		.described(
-				"Additional database roles, one per line: name, databases, then optional subnets. Add =write "
-						+ "or =owner to a database to grant more than read access. A database is created if a role owns"
-						+ " it.",
-				List.of("billing billing=owner", "analyst app billing 192.0.2.0/25"))
+		.described("Additional database roles, one per line: name, databases, then optional subnets. Add =write "
+				+ "or =owner to a database to grant more than read access. A database is created if a role owns"
+				+ " it.", List.of("billing billing=owner", "analyst app billing 192.0.2.0/25"))
 		.inLines()
 		.readBy(InventoryReader::readDatabaseRoles);
 
@@ -122,8 +120,7 @@ public final class InventoryFields {
 
 	public static final InventoryField<Integer> DATABASE_LINK_MBIT = ofCluster("databaseLinkMbit",
 			FieldType.number(Measure.MBIT, 400_000), 1000)
-		.in(Group.SIZES, "Database network",
-				"Bandwidth in Mbit/s, half of which is used to clone a replica.")
+		.in(Group.SIZES, "Database network", "Bandwidth in Mbit/s, half of which is used to clone a replica.")
 		.described("Bandwidth between the database hosts, in Mbit/s")
 		.harmless();
 
@@ -145,12 +142,10 @@ public final class InventoryFields {
 			cidrs("The load balancer subnets", 0), Probes.USUAL.networks())
 		.in(Group.MAIN, "Load balancer subnets",
 				(inventory, settings) -> Probes.hint(settings.value(Balancer.CHOICE).orElse(Balancer.OTHER)))
-		.described(
-				"With a load balancer, the subnets that can probe the hosts (default: the application subnets). On "
-						+ "AWS, enter the load balancer's subnets. Omit this field for Azure (168.63.129.16/32) and "
-						+ "Google Cloud (35.191.0.0/16, 130.211.0.0/22), whose ranges are built in. For any other load "
-						+ "balancer, enter its addresses.",
-				List.of("192.0.2.40/32"))
+		.described("With a load balancer, the subnets that can probe the hosts (default: the application subnets). On "
+				+ "AWS, enter the load balancer's subnets. Omit this field for Azure (168.63.129.16/32) and "
+				+ "Google Cloud (35.191.0.0/16, 130.211.0.0/22), whose ranges are built in. For any other load "
+				+ "balancer, enter its addresses.", List.of("192.0.2.40/32"))
 		.existsIf(InventoryReader::isBalanced);
 
 	public static final InventoryField<List<DomainName>> NAMES = ofCluster("names",
@@ -160,7 +155,8 @@ public final class InventoryFields {
 		.in(Group.NETWORK, "DNS names",
 				"Comma-separated names that applications connect to, such as db.example.org "
 						+ "(the certificates cover these names and all addresses).")
-		.described("DNS names that applications connect to. The certificates cover these names.", List.of("db.example.org"))
+		.described("DNS names that applications connect to. The certificates cover these names.",
+				List.of("db.example.org"))
 		.askedIf((settings, roles) -> settings.value(Transport.CHOICE) == Transport.TLS)
 		.readBy(InventoryReader::readDistinct);
 

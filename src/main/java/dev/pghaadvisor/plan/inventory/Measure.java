@@ -95,7 +95,8 @@ enum Measure {
 
 	private BigDecimal read(String text) {
 		if (AMBIGUOUS.matcher(text).matches()) {
-			throw new IllegalArgumentException(Shown.of(text) + " could contain a decimal point or a thousands separator");
+			throw new IllegalArgumentException(
+					Shown.of(text) + " could contain a decimal point or a thousands separator");
 		}
 		Matcher quantity = QUANTITY.matcher(text);
 		if (!quantity.matches()) {

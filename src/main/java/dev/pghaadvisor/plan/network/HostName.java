@@ -36,8 +36,7 @@ public record HostName(String value) {
 			throw new IllegalArgumentException(Shown.of(value) + " is not a valid host name");
 		}
 		if (TAKEN.contains(value)) {
-			throw new IllegalArgumentException(
-					Shown.of(value) + " is reserved by the operating system or Ansible");
+			throw new IllegalArgumentException(Shown.of(value) + " is reserved by the operating system or Ansible");
 		}
 	}
 

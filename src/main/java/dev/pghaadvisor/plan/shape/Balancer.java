@@ -22,8 +22,8 @@ public enum Balancer implements Named {
 	AZURE("an internal Azure Standard Load Balancer", List.of("168.63.129.16/32"), false, false),
 
 	/** Probes come from two IP ranges, which are the same in every network. */
-	GCP("a Google Cloud internal passthrough Network Load Balancer", List.of("35.191.0.0/16", "130.211.0.0/22"),
-			false, true),
+	GCP("a Google Cloud internal passthrough Network Load Balancer", List.of("35.191.0.0/16", "130.211.0.0/22"), false,
+			true),
 
 	OTHER("a load balancer with HTTP health checks", List.of(), true, false);
 

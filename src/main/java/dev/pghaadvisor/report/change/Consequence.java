@@ -44,9 +44,10 @@ public record Consequence(String asked, String effect, List<String> parts, List<
 	public static Consequence of(Recommendation then, ReportView thenView, Recommendation now, ReportView nowView) {
 		List<String> parts = new ArrayList<>();
 		List<String> details = new ArrayList<>();
-		String effect = (now.plan() == null) ? blocked(thenView, nowView, details) : (then.plan() == null)
-				? "made the " + nowView.design() + " design possible, with " + now.summary().hosts() + " hosts."
-				: planned(then, thenView, now, nowView, parts, details);
+		String effect = (now.plan() == null) ? blocked(thenView, nowView, details)
+				: (then.plan() == null)
+						? "made the " + nowView.design() + " design possible, with " + now.summary().hosts() + " hosts."
+						: planned(then, thenView, now, nowView, parts, details);
 		return new Consequence(asked(then.advice().answers(), now.advice().answers()), effect, parts, details,
 				FileChange.between(then, now));
 	}

@@ -32,7 +32,8 @@ record Advised(Recommendation recommendation, List<String> notices) {
 		}
 		ClusterPlan plan = recommendation.plan();
 		if (plan != null && plan.inventory().isExample()) {
-			notices.add("All hosts and addresses are examples. Enter your own in the inventory before you install the files.");
+			notices.add(
+					"All hosts and addresses are examples. Enter your own in the inventory before you install the files.");
 		}
 		return new Advised(recommendation, notices);
 	}

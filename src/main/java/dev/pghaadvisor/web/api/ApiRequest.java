@@ -80,8 +80,8 @@ record ApiRequest(Map<String, String> answers, Map<String, Object> inventory, @N
 			root = JSON.readTree(bytes);
 		}
 		catch (JacksonException ex) {
-			throw new BadRequestException("The body isn't valid JSON: " + where(ex), List
-				.of(new InputError("", "The JSON is invalid, repeats a key, or is too long or too deeply nested", FIELDS)));
+			throw new BadRequestException("The body isn't valid JSON: " + where(ex), List.of(new InputError("",
+					"The JSON is invalid, repeats a key, or is too long or too deeply nested", FIELDS)));
 		}
 		List<InputError> errors = new ArrayList<>();
 		if (!root.isObject()) {

@@ -26,8 +26,7 @@ record RequestShape(
 				+ "questions use their defaults.", example = EXAMPLE_ANSWERS) Map<String, String> answers,
 		@Schema(description = "Missing fields use their defaults. If you omit the hosts, example names and addresses are used.") InventoryShape inventory,
 		@Schema(description = "The value from a bundle's answers.yaml. If set, unanswered questions keep the behaviour of "
-				+ "the release that wrote the file.",
-				example = "ee46639e30328091") String rulesVersion) {
+				+ "the release that wrote the file.", example = "ee46639e30328091") String rulesVersion) {
 
 	static final String EXAMPLE_ANSWERS = "{\"criticality\": \"internal\", \"availability\": \"99.9\"}";
 
@@ -36,11 +35,11 @@ record RequestShape(
 	 * inventory.
 	 */
 	@Schema(name = "Inventory")
-	record InventoryShape(@Schema(description = "The value from a bundle's answers.yaml", example = "simple") String design,
+	record InventoryShape(
+			@Schema(description = "The value from a bundle's answers.yaml", example = "simple") String design,
 			@Schema(description = "The value from a bundle's answers.yaml. A running cluster keeps its size and entry point, "
 					+ "even if the current rules recommend different ones. By default, both values are determined "
-					+ "by the rules and the number of hosts.",
-					example = "simple-3") String size,
+					+ "by the rules and the number of hosts.", example = "simple-3") String size,
 			@Schema(description = "The value from a bundle's answers.yaml", example = "keepalived") String entry) {
 
 	}

@@ -61,8 +61,8 @@ public record GivenAnswers(Answers answers, Map<String, String> built, List<Stri
 				superfluous = true;
 			}
 			else {
-				replaced.add("\"%s\" isn't a valid answer to \"%s\". The default applies: %s.".formatted(Printable.of(value),
-						question.text(), question.option(question.defaultOption()).label()));
+				replaced.add("\"%s\" isn't a valid answer to \"%s\". The default applies: %s.".formatted(
+						Printable.of(value), question.text(), question.option(question.defaultOption()).label()));
 			}
 		}
 		Answers typed = Answers.of(questionnaire, raw);

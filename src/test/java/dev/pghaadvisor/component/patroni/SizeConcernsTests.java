@@ -75,7 +75,9 @@ class SizeConcernsTests {
 	@Test
 	void noNetworkIsSuggestedIfNoneIsFastEnough() {
 		Finding concern = copying("large", "heavy", 1).get(0);
-		assertThat(concern.change()).startsWith("Provide ").contains(" GB of disk space for WAL").doesNotContain("connect");
+		assertThat(concern.change()).startsWith("Provide ")
+			.contains(" GB of disk space for WAL")
+			.doesNotContain("connect");
 		assertThat(copying("large", "heavy", 1, 400_000)).singleElement();
 	}
 

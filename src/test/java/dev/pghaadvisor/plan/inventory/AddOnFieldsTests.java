@@ -33,10 +33,12 @@ class AddOnFieldsTests {
 			"WIKI, backupHostName, pg2, must be outside the cluster",
 			"WIKI, backupHostSshAddress, 192.0.2.12, must be outside the cluster",
 			"WIKI, backupHostAddress, 192.0.2.100, virtual IP", "WIKI, database, pgbouncer, reserves",
-			"WIKI, backupTime, 25:00, not a valid time", "ARCHIVE, s3Endpoint, http://s3.example.net, only supports HTTPS",
+			"WIKI, backupTime, 25:00, not a valid time",
+			"ARCHIVE, s3Endpoint, http://s3.example.net, only supports HTTPS",
 			"ARCHIVE, s3Endpoint, s3.example.net/bucket, not a valid S3 endpoint",
-			"ARCHIVE, s3Endpoint, s3.example.net:70000, not a valid S3 endpoint", "ARCHIVE, s3Bucket, a/b, not a valid bucket",
-			"ARCHIVE, s3Region, EU (Frankfurt), not a valid region", "ARCHIVE, cluster, global, reserves" })
+			"ARCHIVE, s3Endpoint, s3.example.net:70000, not a valid S3 endpoint",
+			"ARCHIVE, s3Bucket, a/b, not a valid bucket", "ARCHIVE, s3Region, EU (Frankfurt), not a valid region",
+			"ARCHIVE, cluster, global, reserves" })
 	void errorsIncludeTheFieldAndCause(Persona persona, String field, String typed, String cause) {
 		assertThat(errors(persona, Map.of(field, typed))).singleElement().satisfies((error) -> {
 			assertThat(error.field()).isEqualTo(field);

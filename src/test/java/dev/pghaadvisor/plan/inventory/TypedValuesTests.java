@@ -116,13 +116,15 @@ class TypedValuesTests {
 	}
 
 	@ParameterizedTest
-	@CsvSource(delimiter = '|', value = { "databaseMemoryGb | 64.000 | could contain a decimal point or a thousands separator",
-			"databaseMemoryGb | 64,000 MB | could contain a decimal point or a thousands separator",
-			"databaseMemoryGb | 32 Gbit | has the wrong unit", "databaseMemoryGb | 512 MB | is out of range",
-			"databaseMemoryGb | 2 x 16 GB | is not a number", "databaseMemoryGb | -8 | is not a number",
-			"databaseMemoryGb | 64000 | is out of range", "databaseCores | 1.5 | is not a whole number",
-			"databaseCores | 8 GHz | has the wrong unit", "databaseLinkMbit | 10 GB/s | could mean bits or bytes",
-			"databaseLinkMbit | 10 MB | could mean bits or bytes" })
+	@CsvSource(delimiter = '|',
+			value = { "databaseMemoryGb | 64.000 | could contain a decimal point or a thousands separator",
+					"databaseMemoryGb | 64,000 MB | could contain a decimal point or a thousands separator",
+					"databaseMemoryGb | 32 Gbit | has the wrong unit", "databaseMemoryGb | 512 MB | is out of range",
+					"databaseMemoryGb | 2 x 16 GB | is not a number", "databaseMemoryGb | -8 | is not a number",
+					"databaseMemoryGb | 64000 | is out of range", "databaseCores | 1.5 | is not a whole number",
+					"databaseCores | 8 GHz | has the wrong unit",
+					"databaseLinkMbit | 10 GB/s | could mean bits or bytes",
+					"databaseLinkMbit | 10 MB | could mean bits or bytes" })
 	void rejectsAnAmbiguousNumberWithAReason(String field, String typed, String reason) {
 		assertThat(errors(SIMPLE, Map.of(field, typed))).singleElement().satisfies((error) -> {
 			assertThat(error.field()).isEqualTo(field);

@@ -272,7 +272,8 @@ class LiveWizardIT extends BrowserTest {
 		assertThat(page.locator(".repeated").last()).containsText("led to the full design");
 		page.locator("#routing-advanced").focus();
 		double bottom = page.locator("#routing-advanced").boundingBox().y;
-		assertThat(bottom).as("the bar doesn't cover the focused element").isLessThan(page.locator(".bar").boundingBox().y);
+		assertThat(bottom).as("the bar doesn't cover the focused element")
+			.isLessThan(page.locator(".bar").boundingBox().y);
 	}
 
 	@ParameterizedTest

@@ -162,7 +162,8 @@ class WizardPagesTests {
 			.hasHeader("HX-Push-Url", "/advisor?step=sla&rto=30s&" + built);
 		assertThat(this.mvc.get().uri("/advice?read-scaling=now&" + built)).hasStatusOk()
 			.bodyText()
-			.contains("Keep the simple design: 3 hosts", "href=\"/advice?read-scaling=now\">View that recommendation</a>")
+			.contains("Keep the simple design: 3 hosts",
+					"href=\"/advice?read-scaling=now\">View that recommendation</a>")
 			.containsOnlyOnce("<form class=\"inventory\"");
 		assertThat(this.mvc.get().uri("/advice/raw/README.md?read-scaling=now&" + built)).hasStatusOk()
 			.bodyText()

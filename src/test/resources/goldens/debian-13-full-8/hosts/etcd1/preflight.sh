@@ -1,10 +1,10 @@
 #!/bin/sh
-# Checks whether these files suit this host and lists every problem, before anything on the host changes. install.sh and site.yml
-# run it as root:
-#   sh preflight.sh SUM [look]    SUM is the SHA-256 of the new patroni_env.conf, or - if there is none. With look, the host isn't
+# Checks that these files match this host and lists all problems before anything is changed. install.sh and site.yml
+# run this script as root:
+#   sh preflight.sh SUM [look]    SUM is the SHA-256 of the new patroni_env.conf, or - if there is none. If you pass look, the host isn't
 #                                 claimed for this cluster
 set -eu
-# update.yml and upgrade.yml pass their name, because they are about to change versions.
+# update.yml and upgrade.yml pass their own names, because they are about to change versions.
 purpose=${3:-}
 
 complaints=0
@@ -12,7 +12,7 @@ complain() {
 	echo "etcd1: $*" >&2
 	complaints=$((complaints + 1))
 }
-# Worth knowing, but not a reason to refuse the host.
+# Prints a warning without rejecting the host.
 note() {
 	echo "etcd1: note: $*" >&2
 }
@@ -24,24 +24,26 @@ refuse_if_any() {
 # shellcheck source=/dev/null
 . /etc/os-release
 [ "${ID:-} ${VERSION_CODENAME:-}" = "debian trixie" ] ||
-	complain "these files are for Debian 13, and this host runs ${PRETTY_NAME:-unknown}"
-# Further checks would make no sense.
+	complain "these files are for Debian 13, but this host runs ${PRETTY_NAME:-unknown}"
+# Stop here, because the remaining checks would be meaningless.
 refuse_if_any
 
 addresses=$(ip -4 -o addr show | awk '$2 != "lo" { print $4 " on " $2 }' | paste -sd, - | sed 's/,/, /g')
 if ! ip -4 -o addr show | grep -qF ' 192.0.2.21/'; then
-	complain "this host does not have the address 192.0.2.21, only $addresses: enter its address in the advisor and regenerate the files, or run this on the right host"
+	complain "this host does not have the address 192.0.2.21, only $addresses. Enter the correct address in the advisor and regenerate the files, or run this script on the right host"
 else
 	own=$(ip -4 route get 192.0.2.11 2>/dev/null | sed -n 's/.* src \([^ ]*\).*/\1/p')
 	[ -z "$own" ] || [ "$own" = 192.0.2.21 ] ||
-		complain "this host connects to the others from $own, but they only accept 192.0.2.21: make that the first address of its interface"
+		complain "this host connects to the other hosts from $own, but they only accept 192.0.2.21. Make that address the first one on its interface"
 fi
 
-# Before the host is claimed, any file at one of the cluster's paths belongs to something else, unless it is unchanged from its package.
+# If /etc/pg-ha doesn't exist yet, any files at the cluster's paths belong to another installation.
+# Unmodified package files are the exception.
 claim=/etc/pg-ha
 record="cluster main, full design, TLS"
 known=$(cat "$claim/claim" 2>/dev/null || true)
-# The first release kept no record. It had no TLS, and the other values can be read from its files.
+# The first release didn't write a claim file. That release had no TLS, and the other values can be
+# read from its files.
 if [ -d "$claim" ] && [ ! -e "$claim/claim" ]; then
 	design=full
 	! grep -qs 'Applications connect from this network' /etc/patroni/config.yml || design=simple
@@ -75,11 +77,12 @@ if [ ! -d "$claim" ]; then
 		/etc/systemd/journald.conf.d/60-pg-ha.conf \
 		/etc/systemd/system/etcd.service.d/pg-ha-sandbox.conf \
 		; do
-		[ ! -e "$file" ] || shipped "$file" || complain "$file belongs to another installation: move it away, or use another host"
+		[ ! -e "$file" ] || shipped "$file" || complain "$file belongs to another installation: move it elsewhere, or use another host"
 	done
 fi
 
-# The files were written for these versions. In other versions, the same setting may mean something else.
+# The files were written for these versions. In other versions, the same setting might mean something
+# else.
 versions="etcd-server=3.5"
 packages() {
 	# shellcheck disable=SC2046 # a list of names
@@ -88,7 +91,7 @@ packages() {
 		$1 == "Installed:" { there = $2 }
 		$1 == "Candidate:" { print name, (there == "(none)" || purpose == "update") ? $2 : there }'
 }
-# Waits up to two minutes for another apt, which new cloud servers start by themselves.
+# Waits up to two minutes for the apt lock, because new cloud servers run apt automatically.
 update() {
 	for _ in $(seq 24); do
 		said=$(LC_ALL=C apt-get -qq update 2>&1) && return
@@ -98,9 +101,9 @@ update() {
 	return 1
 }
 found=$(packages)
-# apt may not have read its package lists yet.
+# apt might not have read its package lists yet.
 if [ "$(printf %s "$found" | grep -vc " (none)$")" -lt "$(echo "$versions" | wc -w)" ]; then
-	update || complain "apt-get update fails: run it and fix the problem that it reports"
+	update || complain "apt-get update failed: run it and fix the problem that it reports"
 	found=$(packages)
 fi
 for pair in $versions; do
@@ -108,7 +111,7 @@ for pair in $versions; do
 	version=$(echo "$found" | awk -v name="$package" '$1 == name { sub(/^[0-9]+:/, "", $2); print $2 }')
 	case $version in
 	"${pair#*=}"[.~+-]*) ;;
-	"" | "(none)") complain "apt does not find the package $package: add an apt source for Debian 13" ;;
+	"" | "(none)") complain "apt cannot find the package $package: add an apt source for Debian 13" ;;
 	*)
 		complain "$package is version $version here, but these files were tested with ${pair#*=}: use the package from Debian 13"
 		;;
@@ -121,21 +124,22 @@ if [ ! -d "$claim" ]; then
 		listener=$(ss -Hltnp "sport = :$port" | sed -n 's/.*users:(("\([^"]*\)".*/\1/p' | head -n 1)
 		case $listener in
 		"" | etcd | patroni | postgres | haproxy | keepalived) ;;
-		*) complain "port $port is used by $listener: stop it, or use another host" ;;
+		*) complain "port $port is used by $listener: stop that program, or use another host" ;;
 		esac
 	done
 fi
 
-# With an old data folder, etcd would rejoin its former cluster and never connect to the members of this one.
+# With an old data directory, etcd would rejoin its former cluster and never join this one.
 if [ ! -d "$claim" ] && [ -d /var/lib/etcd/main/member ]; then
-	complain "/var/lib/etcd/main contains data from an earlier cluster: move it away if you may need it, or remove it"
+	complain "/var/lib/etcd/main contains data from an earlier cluster: delete it, or move it elsewhere if you might need it"
 fi
 
-# These values can't change while the cluster runs. They can still change if an earlier attempt started no services.
+# The settings recorded at installation can't change while the cluster is running. Changes are still
+# allowed if an earlier attempt didn't start any services.
 if [ -n "$known" ] && [ "$known" != "$record" ] &&
 	systemctl is-active patroni etcd haproxy keepalived 2>/dev/null | grep -qx -e active -e activating; then
 	if [ "$known" = "$(echo "$record" | sed 's/, TLS//')" ]; then
-		complain "the running cluster has no TLS, and TLS can't be added while it runs: regenerate the files without encryption, or follow 'Add TLS to a running cluster' in OPERATIONS.md"
+		complain "TLS can't be enabled while the cluster is running. Regenerate the files without encryption, or follow 'Add TLS to a running cluster' in OPERATIONS.md"
 	else
 		complain "this host runs $known, but these files are for $record: build a new cluster and move the data"
 	fi

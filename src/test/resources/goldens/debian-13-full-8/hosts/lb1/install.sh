@@ -1,9 +1,10 @@
 #!/bin/sh
-# Installs lb1 without Ansible: packages, folders, files, services. Run it as root on lb1, in a copy of this folder
-# made after prepare.sh. A second run changes and restarts nothing.
-#   sh install.sh files     only installs the files and starts nothing; site.yml uses this on new hosts
+# Installs lb1 without Ansible: packages, folders, files, services. Run this script as root on
+# lb1, from a copy of this folder. Run prepare.sh before you copy the folder. Running the script again
+# doesn't change or restart anything.
+#   sh install.sh files     installs the files without starting anything. site.yml uses this on new hosts
 set -eu
-# "su" without a dash doesn't set these.
+# "su" without a dash doesn't add these directories to PATH.
 export PATH="/usr/local/sbin:/usr/sbin:/sbin:$PATH"
 cd "$(dirname "$0")"
 here=$PWD
@@ -40,7 +41,7 @@ place() {
 	if [ -n "$5" ] && ! $5 "$new" >"/run/pg-ha-check" 2>&1; then
 		rm "$new"
 		cat /run/pg-ha-check >&2
-		die "$1 was not installed, because $5 refused it: see above"
+		die "$1 was not installed, because $5 rejected it: see above"
 	fi
 	[ -z "$6" ] || : >"$pending/$6"
 	mv "$new" "$1"
@@ -69,10 +70,10 @@ if [ -n "$missing" ]; then
 	trap 'exit 130' HUP INT TERM
 	printf '#!/bin/sh\n# pg-ha\nexit 101\n' >"$policy"
 	chmod 755 "$policy"
-	# Another apt may be running for a moment.
+	# Another apt process might briefly hold the lock.
 	apt-get update || { sleep 30 && apt-get update; }
 	# shellcheck disable=SC2086 # a list of names
-	# Waits up to ten minutes for an interrupted installation that is still running.
+	# Waits up to ten minutes if an interrupted run is still installing packages.
 	DEBIAN_FRONTEND=noninteractive apt-get install -y --no-install-recommends -o DPkg::Lock::Timeout=600 \
 		-o Dpkg::Options::=--force-confdef -o Dpkg::Options::=--force-confold $missing
 	restore

@@ -1,10 +1,10 @@
 #!/bin/sh
-# Checks whether these files suit this host and lists every problem, before anything on the host changes. install.sh and site.yml
-# run it as root:
-#   sh preflight.sh SUM [look]    SUM is the SHA-256 of the new patroni_env.conf, or - if there is none. With look, the host isn't
+# Checks that these files match this host and lists all problems before anything is changed. install.sh and site.yml
+# run this script as root:
+#   sh preflight.sh SUM [look]    SUM is the SHA-256 of the new patroni_env.conf, or - if there is none. If you pass look, the host isn't
 #                                 claimed for this cluster
 set -eu
-# update.yml and upgrade.yml pass their name, because they are about to change versions.
+# update.yml and upgrade.yml pass their own names, because they are about to change versions.
 purpose=${3:-}
 
 complaints=0
@@ -12,7 +12,7 @@ complain() {
 	echo "pg1: $*" >&2
 	complaints=$((complaints + 1))
 }
-# Worth knowing, but not a reason to refuse the host.
+# Prints a warning without rejecting the host.
 note() {
 	echo "pg1: note: $*" >&2
 }
@@ -24,24 +24,26 @@ refuse_if_any() {
 # shellcheck source=/dev/null
 . /etc/os-release
 [ "${ID:-} ${VERSION_CODENAME:-}" = "debian trixie" ] ||
-	complain "these files are for Debian 13, and this host runs ${PRETTY_NAME:-unknown}"
-# Further checks would make no sense.
+	complain "these files are for Debian 13, but this host runs ${PRETTY_NAME:-unknown}"
+# Stop here, because the remaining checks would be meaningless.
 refuse_if_any
 
 addresses=$(ip -4 -o addr show | awk '$2 != "lo" { print $4 " on " $2 }' | paste -sd, - | sed 's/,/, /g')
 if ! ip -4 -o addr show | grep -qF ' 192.0.2.11/'; then
-	complain "this host does not have the address 192.0.2.11, only $addresses: enter its address in the advisor and regenerate the files, or run this on the right host"
+	complain "this host does not have the address 192.0.2.11, only $addresses. Enter the correct address in the advisor and regenerate the files, or run this script on the right host"
 else
 	own=$(ip -4 route get 192.0.2.12 2>/dev/null | sed -n 's/.* src \([^ ]*\).*/\1/p')
 	[ -z "$own" ] || [ "$own" = 192.0.2.11 ] ||
-		complain "this host connects to the others from $own, but they only accept 192.0.2.11: make that the first address of its interface"
+		complain "this host connects to the other hosts from $own, but they only accept 192.0.2.11. Make that address the first one on its interface"
 fi
 
-# Before the host is claimed, any file at one of the cluster's paths belongs to something else, unless it is unchanged from its package.
+# If /etc/pg-ha doesn't exist yet, any files at the cluster's paths belong to another installation.
+# Unmodified package files are the exception.
 claim=/etc/pg-ha
 record="cluster main, full design, TLS"
 known=$(cat "$claim/claim" 2>/dev/null || true)
-# The first release kept no record. It had no TLS, and the other values can be read from its files.
+# The first release didn't write a claim file. That release had no TLS, and the other values can be
+# read from its files.
 if [ -d "$claim" ] && [ ! -e "$claim/claim" ]; then
 	design=full
 	! grep -qs 'Applications connect from this network' /etc/patroni/config.yml || design=simple
@@ -84,13 +86,14 @@ if [ ! -d "$claim" ]; then
 		/etc/systemd/journald.conf.d/60-pg-ha.conf \
 		/usr/local/sbin/pg-ha-upgrade \
 		; do
-		[ ! -e "$file" ] || shipped "$file" || complain "$file belongs to another installation: move it away, or use another host"
+		[ ! -e "$file" ] || shipped "$file" || complain "$file belongs to another installation: move it elsewhere, or use another host"
 	done
 fi
 
-# The files were written for these versions. In other versions, the same setting may mean something else.
+# The files were written for these versions. In other versions, the same setting might mean something
+# else.
 versions="patroni=4.0 postgresql-17=17"
-# Also accepted: these versions and later ones of the same series.
+# These versions are also accepted, as are later releases of the same series.
 newer="patroni=4.1.3"
 newer_fits() {
 	for fit in $newer; do
@@ -106,7 +109,7 @@ packages() {
 		$1 == "Installed:" { there = $2 }
 		$1 == "Candidate:" { print name, (there == "(none)" || purpose == "update") ? $2 : there }'
 }
-# Waits up to two minutes for another apt, which new cloud servers start by themselves.
+# Waits up to two minutes for the apt lock, because new cloud servers run apt automatically.
 update() {
 	for _ in $(seq 24); do
 		said=$(LC_ALL=C apt-get -qq update 2>&1) && return
@@ -116,9 +119,9 @@ update() {
 	return 1
 }
 found=$(packages)
-# apt may not have read its package lists yet.
+# apt might not have read its package lists yet.
 if [ "$(printf %s "$found" | grep -vc " (none)$")" -lt "$(echo "$versions" | wc -w)" ]; then
-	update || complain "apt-get update fails: run it and fix the problem that it reports"
+	update || complain "apt-get update failed: run it and fix the problem that it reports"
 	found=$(packages)
 fi
 for pair in $versions; do
@@ -126,7 +129,7 @@ for pair in $versions; do
 	version=$(echo "$found" | awk -v name="$package" '$1 == name { sub(/^[0-9]+:/, "", $2); print $2 }')
 	case $version in
 	"${pair#*=}"[.~+-]*) ;;
-	"" | "(none)") complain "apt does not find the package $package: add an apt source for Debian 13" ;;
+	"" | "(none)") complain "apt cannot find the package $package: add an apt source for Debian 13" ;;
 	*)
 		! newer_fits "$package" "$version" || continue
 		complain "$package is version $version here, but these files were tested with ${pair#*=}: use the package from Debian 13"
@@ -140,13 +143,13 @@ if [ ! -d "$claim" ]; then
 		listener=$(ss -Hltnp "sport = :$port" | sed -n 's/.*users:(("\([^"]*\)".*/\1/p' | head -n 1)
 		case $listener in
 		"" | etcd | patroni | postgres | haproxy | keepalived) ;;
-		*) complain "port $port is used by $listener: stop it, or use another host" ;;
+		*) complain "port $port is used by $listener: stop that program, or use another host" ;;
 		esac
 	done
 fi
 
-# The empty cluster that the package creates is stopped later and left in place. A cluster with databases belongs to something else, and a
-# stopped one may, too.
+# The empty cluster that the package creates is stopped later and left in place. A cluster that contains databases
+# belongs to another application. A stopped cluster might contain databases too.
 if command -v pg_lsclusters >/dev/null; then
 	clusters=$(pg_lsclusters -h)
 	while read -r version name port status _; do
@@ -167,7 +170,7 @@ if command -v pg_lsclusters >/dev/null; then
 fi
 data=/var/lib/postgresql/17/patroni
 if [ ! -d "$claim" ] && [ -d "$data" ] && [ -n "$(ls -A "$data")" ]; then
-	complain "$data contains data from an earlier cluster: move it away if you may need it, or remove it"
+	complain "$data contains data from an earlier cluster: delete it, or move it elsewhere if you might need it"
 fi
 
 # Files for another major version would point Patroni at an empty or outdated data directory.
@@ -181,53 +184,58 @@ if [ "$purpose" != upgrade ]; then
 	fi
 fi
 
-# If the passwords differed from the cluster's, its members would refuse each other after the next restart. rotate.yml changes them on
-# all hosts, and marks a host with this file until it has finished there.
+# With mismatched passwords, members would reject each other after the next restart. To change passwords, use
+# rotate.yml. This marker file exists until rotate.yml has finished on this host.
 if [ -e /var/lib/pg-ha/pending/passwords ]; then
-	complain "a password change is not complete here: run ansible-playbook rotate.yml again to continue it"
+	complain "a password change did not finish on this host: run ansible-playbook rotate.yml again to complete it"
 elif [ -e "$used/PG_VERSION" ] && [ -e /etc/patroni_env.conf ]; then
 	[ "$(sha256sum </etc/patroni_env.conf | cut -d' ' -f1)" = "$1" ] ||
-		complain "this host's cluster has other passwords: if this folder is from a new bundle, run sh prepare.sh --from OLD_DIR first; if you changed them in this folder, run ansible-playbook rotate.yml again"
+		complain "this host's cluster uses different passwords. If this folder is from a new bundle, run sh prepare.sh --from OLD_DIR first. If you changed the passwords in this folder, run ansible-playbook rotate.yml again"
 fi
 
-# The cluster's name, addresses and etcd can't change either: the members would keep the old ones until they restart.
+# The cluster name, addresses and etcd endpoints can't change either, because members would keep the old values until
+# they restart.
 if [ -e "$used/PG_VERSION" ] && [ -e /etc/patroni/config.yml ]; then
 	for line in 'scope: "main"' 'name: "pg1"' \
 		'connect_address: 192.0.2.11:8008' '- 192.0.2.21:2379' '- 192.0.2.22:2379' '- 192.0.2.23:2379'; do
 		sed 's/^ *//' /etc/patroni/config.yml | grep -qxF -- "$line" ||
-			complain "this host belongs to another cluster (its config.yml has no '$line'): build a new one and move the data"
+			complain "this host belongs to another cluster (its config.yml has no '$line'): build a new cluster and move the data"
 	done
 fi
 
-# With strict memory accounting, a new thread of Patroni's API can hang forever. All checks then fail while the leader keeps its lock.
-# Patroni 4.0.8 and later start their threads early (patroni/patroni#3474). A host that already runs with it only gets a warning.
+# With strict memory accounting, a new thread in Patroni's API can hang forever. All health checks then fail, but the
+# leader keeps its lock.
+# Patroni 4.0.8 and later start their threads early (patroni/patroni#3474). If the cluster is already running with
+# this setting, only print a warning.
 if [ "$(sysctl -n vm.overcommit_memory 2>/dev/null)" = 2 ] &&
 	dpkg --compare-versions "$(echo "$found" | awk '$1 == "patroni" { print $2 }')" lt 4.0.8; then
-	strict="vm.overcommit_memory is 2 here. With that, the API of this Patroni version can hang, and no client reaches the leader: set it to 0"
+	strict="vm.overcommit_memory is 2 here. This setting can hang the API in this Patroni version, which stops clients from reaching the leader. Set vm.overcommit_memory to 0"
 	if [ -d "$claim" ]; then note "$strict"; else complain "$strict"; fi
 fi
 
-# The PostgreSQL settings assume this hardware. PostgreSQL can't start if its shared memory exceeds the host's RAM. It still runs with
-# slightly less RAM than assumed, so that is only a note. A host with 16 GB has about 15.5 GB for programs.
+# The PostgreSQL settings assume this hardware. PostgreSQL can't start if its shared memory exceeds the host's RAM.
+# PostgreSQL still runs with slightly less RAM than assumed, so only print a note in that case. A host with 16 GB
+# has about 15.5 GB of usable RAM.
 advice="enter the size of the smallest database host in the advisor and regenerate the files"
 memory=$(awk '$1 == "MemTotal:" { print int($2 / 1024) }' /proc/meminfo)
 cores=$(nproc)
 disk=$(df -Pm "$(for path in /var/lib/postgresql /var/lib; do [ ! -d $path ] || { echo $path; break; }; done)" | awk 'END { print $2 }')
 if [ "$memory" -lt 3294 ]; then
-	complain "this host has $memory MB of RAM, and PostgreSQL needs 3294 MB to start, because its settings assume 12 GB: $advice"
+	complain "this host has $memory MB of RAM, but PostgreSQL needs 3294 MB to start. The settings assume 12 GB: $advice"
 elif [ "$memory" -lt 11059 ]; then
-	note "this host has $memory MB of RAM, and the PostgreSQL settings assume 12 GB: $advice, or the kernel may kill PostgreSQL under load"
+	note "this host has $memory MB of RAM, but the PostgreSQL settings assume 12 GB: $advice, or the kernel might kill PostgreSQL under load"
 fi
 [ "$cores" -ge 4 ] ||
-	note "this host has $cores cores, and the PostgreSQL settings assume 4: $advice"
+	note "this host has $cores cores, but the PostgreSQL settings assume 4: $advice"
 [ "$disk" -ge 46080 ] ||
-	note "the disk for /var/lib/postgresql has $disk MB, and the PostgreSQL settings assume 50 GB for WAL alone: $advice, or WAL can fill the disk and stop the leader"
+	note "the disk for /var/lib/postgresql has $disk MB, but the PostgreSQL settings assume 50 GB for WAL alone: $advice, or WAL can fill the disk and stop the leader"
 
-# These values can't change while the cluster runs. They can still change if an earlier attempt started no services.
+# The settings recorded at installation can't change while the cluster is running. Changes are still
+# allowed if an earlier attempt didn't start any services.
 if [ -n "$known" ] && [ "$known" != "$record" ] &&
 	systemctl is-active patroni etcd haproxy keepalived 2>/dev/null | grep -qx -e active -e activating; then
 	if [ "$known" = "$(echo "$record" | sed 's/, TLS//')" ]; then
-		complain "the running cluster has no TLS, and TLS can't be added while it runs: regenerate the files without encryption, or follow 'Add TLS to a running cluster' in OPERATIONS.md"
+		complain "TLS can't be enabled while the cluster is running. Regenerate the files without encryption, or follow 'Add TLS to a running cluster' in OPERATIONS.md"
 	else
 		complain "this host runs $known, but these files are for $record: build a new cluster and move the data"
 	fi

@@ -1,9 +1,10 @@
 #!/bin/sh
-# Installs pg1 without Ansible: packages, folders, files, services. Run it as root on pg1, in a copy of this folder
-# made after prepare.sh. A second run changes and restarts nothing.
-#   sh install.sh files     only installs the files and starts nothing; site.yml uses this on new hosts
+# Installs pg1 without Ansible: packages, folders, files, services. Run this script as root on
+# pg1, from a copy of this folder. Run prepare.sh before you copy the folder. Running the script again
+# doesn't change or restart anything.
+#   sh install.sh files     installs the files without starting anything. site.yml uses this on new hosts
 set -eu
-# "su" without a dash doesn't set these.
+# "su" without a dash doesn't add these directories to PATH.
 export PATH="/usr/local/sbin:/usr/sbin:/sbin:$PATH"
 cd "$(dirname "$0")"
 here=$PWD
@@ -45,7 +46,7 @@ place() {
 	if [ -n "$5" ] && ! $5 "$new" >"/run/pg-ha-check" 2>&1; then
 		rm "$new"
 		cat /run/pg-ha-check >&2
-		die "$1 was not installed, because $5 refused it: see above"
+		die "$1 was not installed, because $5 rejected it: see above"
 	fi
 	[ -z "$6" ] || : >"$pending/$6"
 	mv "$new" "$1"
@@ -75,10 +76,10 @@ if [ -n "$missing" ]; then
 	trap 'exit 130' HUP INT TERM
 	printf '#!/bin/sh\n# pg-ha\nexit 101\n' >"$policy"
 	chmod 755 "$policy"
-	# Another apt may be running for a moment.
+	# Another apt process might briefly hold the lock.
 	apt-get update || { sleep 30 && apt-get update; }
 	# shellcheck disable=SC2086 # a list of names
-	# Waits up to ten minutes for an interrupted installation that is still running.
+	# Waits up to ten minutes if an interrupted run is still installing packages.
 	DEBIAN_FRONTEND=noninteractive apt-get install -y --no-install-recommends -o DPkg::Lock::Timeout=600 \
 		-o Dpkg::Options::=--force-confdef -o Dpkg::Options::=--force-confold $missing
 	restore
@@ -150,7 +151,7 @@ place /etc/keepalived/keepalived.conf root root 644 '/usr/sbin/keepalived -t -f'
 place /etc/systemd/system/keepalived.service.d/pg-ha.conf root root 644 '' 'daemon-reload'
 [ "$*" != files ] || exit 0
 
-# Don't start or reload anything with certificates that other hosts would refuse.
+# Don't start or reload anything with certificates that other hosts would reject.
 pg-ha-certificates || die "nothing was started, because certificates are invalid: see above"
 
 serve() {
@@ -171,7 +172,7 @@ within() {
 	done
 }
 
-# A new etcd cluster starts working when every member has joined once.
+# A new etcd cluster only starts working after every member has joined.
 etcd_agreed() {
 	curl --noproxy '*' --cacert /etc/pg-ha/tls/etcd-ca.crt --cert /etc/pg-ha/tls/etcd.pem -fs -m 2 https://127.0.0.1:2379/version | grep -q '"etcdcluster":"3[.][4-9]'
 }
@@ -179,13 +180,14 @@ etcd_agreed() {
 serve systemd-sysctl.service
 serve pg-ha-firewall.service
 serve pg-ha-certificates.timer
-# Only restart etcd while all other members answer. With two members down, etcd can lose its quorum.
+# Restart etcd only if all other members are responding. With two members down, etcd can lose its
+# quorum.
 if [ -e "$pending/restart:etcd.service" ] && systemctl is-active --quiet etcd.service; then
 	/usr/local/sbin/pg-ha-etcdctl --command-timeout=2s --endpoints=https://127.0.0.1:2379 endpoint health --cluster ||
-		die "etcd needs a restart here, but not every member is healthy: fix that, then run install.sh again"
+		die "etcd needs a restart here, but not every member is healthy: fix the unhealthy members, then run install.sh again"
 fi
 serve etcd.service
-within 10 etcd_agreed || echo "etcd is waiting for its other members: continue with the next host"
+within 10 etcd_agreed || echo "etcd is waiting for the other members: continue with the next host"
 serve patroni.service
 if etcd_agreed; then
 	within 60 curl --noproxy '*' --cacert /etc/pg-ha/tls/ca.crt -fsS -m 2 -o /dev/null https://192.0.2.11:8008/health || echo "Patroni is not ready yet: see hactl list"

@@ -4,7 +4,9 @@ namespace: /service/
 name: "pg1"
 
 restapi:
-  # Requests that change the cluster need the password in /etc/patroni_env.conf and a certificate from this CA. Reading needs neither.
+  # Requests that change the cluster need the password in
+  # /etc/patroni_env.conf and a certificate from this CA. Read-only requests need
+  # no credentials.
   listen: 192.0.2.11:8008
   connect_address: 192.0.2.11:8008
   certfile: /etc/pg-ha/tls/host.pem
@@ -16,8 +18,8 @@ ctl:
   cacert: /etc/pg-ha/tls/ca.crt
   certfile: /etc/pg-ha/tls/host.pem
 
-# Patroni 4.0.7 can mistake an election in etcd for a lost leader lock and then restarts PostgreSQL on a healthy leader. Fixed in
-# 4.0.9 and 4.1.3: see TROUBLESHOOTING.md.
+# Patroni 4.0.7 can mistake an etcd election for a lost leader lock and restart PostgreSQL on a healthy leader. The
+# bug is fixed in 4.0.9 and 4.1.3 (see TROUBLESHOOTING.md).
 etcd3:
   hosts:
   - 192.0.2.21:2379
@@ -27,118 +29,127 @@ etcd3:
   cacert: /etc/pg-ha/tls/etcd-ca.crt
   cert: /etc/pg-ha/tls/etcd.pem
 
-# Settings that all members share. Patroni keeps them in etcd, and site.yml updates them there from this file.
+# Settings that all members share. Patroni stores these settings in etcd, and site.yml updates them from this
+# file.
 bootstrap:
   dcs:
     # From your answers: rto = 30s, storage = ssd, sites = one, network = same-l2. Patroni replaces a dead leader
-    # after 20 s, its shortest ttl. Local storage in one site rarely stalls for as long as the 5 s retry timeout.
+    # after 20 s, the shortest ttl it allows. At a single site with local storage, a stall rarely lasts as long as the
+    # 5 s retry timeout.
     ttl: 20
     # From your answers: rto = 30s, storage = ssd, sites = one, network = same-l2. Patroni replaces a dead leader
-    # after 20 s, its shortest ttl. Local storage in one site rarely stalls for as long as the 5 s retry timeout.
+    # after 20 s, the shortest ttl it allows. At a single site with local storage, a stall rarely lasts as long as the
+    # 5 s retry timeout.
     loop_wait: 5
     # From your answers: rto = 30s, storage = ssd, sites = one, network = same-l2. Patroni replaces a dead leader
-    # after 20 s, its shortest ttl. Local storage in one site rarely stalls for as long as the 5 s retry timeout.
+    # after 20 s, the shortest ttl it allows. At a single site with local storage, a stall rarely lasts as long as the
+    # 5 s retry timeout.
     retry_timeout: 5
     # From your answers: rpo = zero, rto = 30s. A synchronous standby has every committed transaction, so Patroni
-    # fails over at once instead of restarting a crashed leader in place.
+    # fails over immediately instead of restarting a crashed leader in place.
     primary_start_timeout: 0
     # From your answers: rpo = zero. In synchronous mode, Patroni only promotes a standby that has every committed
-    # transaction. It still checks this lag limit, which also counts WAL that no commit waits for, such as a large
-    # data load. With a limit of 1 GiB, such WAL doesn't rule out the only candidate.
+    # transaction. Patroni still applies this lag limit, and the lag includes WAL from uncommitted work, such as a
+    # bulk load. A 1 GiB limit keeps that WAL from disqualifying the only failover candidate.
     maximum_lag_on_failover: 1073741824
-    # If etcd can't be reached, the leader stays the leader while every other member confirms it.
+    # If etcd is unreachable, the leader keeps its role as long as every other member acknowledges
+    # it.
     failsafe_mode: true
-    # From your answers: rpo = zero, host-failures = one. Each commit waits until a standby has it too, as long as one
-    # is connected. Patroni only promotes a standby that has every commit.
+    # From your answers: rpo = zero, host-failures = one. Each commit waits for one standby to confirm it, as long as
+    # a standby is connected. Patroni only promotes a standby that has every commit.
     synchronous_mode: true
-    # From your answers: rpo = zero, host-failures = one. Each commit waits until a standby has it too, as long as one
-    # is connected. Patroni only promotes a standby that has every commit.
+    # From your answers: rpo = zero, host-failures = one. Each commit waits for one standby to confirm it, as long as
+    # a standby is connected. Patroni only promotes a standby that has every commit.
     synchronous_node_count: 1
-    # PostgreSQL only stops after every logical reader has confirmed all changes. After 20 s, Patroni kills it so that
-    # a switchover can continue. The synchronous standby has every committed transaction.
+    # PostgreSQL only stops after every logical replication client has confirmed all changes. After 20 s, Patroni
+    # kills PostgreSQL so that a switchover can continue. The synchronous standby has every committed transaction.
     primary_stop_timeout: 20
-    # Keep the slot of an absent member for a day, within max_slot_wal_keep_size. Patroni's default of half an hour
-    # would never use the space reserved for it.
+    # Keep an offline member's slot for a day, subject to max_slot_wal_keep_size. With Patroni's default of half an
+    # hour, the disk space reserved for the slot would go unused.
     member_slots_ttl: 86400
     postgresql:
-      # A former leader rejoins by a rewind instead of a full copy. That needs the data checksums set in initdb below.
+      # A former leader rejoins using pg_rewind instead of a full clone. pg_rewind needs the data checksums that are
+      # enabled under initdb below.
       use_pg_rewind: true
       use_slots: true
       parameters:
-        # Enough for your peak, including the connections that PostgreSQL reserves for superusers.
+        # This limit covers your peak usage, including the connections that PostgreSQL reserves for superusers.
         max_connections: 500
-        # One per core, and at least PostgreSQL's default of 8. A standby can't have fewer than its leader.
+        # One worker per core, but no fewer than PostgreSQL's default of 8. A standby can't have fewer workers than
+        # its leader.
         max_worker_processes: 8
         # PostgreSQL's default. A standby can't have a lower value than its leader.
         max_locks_per_transaction: 64
         # Off, because a forgotten prepared transaction holds up vacuum.
         max_prepared_transactions: 0
-        # A forgotten open transaction holds up vacuum and keeps its locks. Its session ends after an hour without a
-        # statement.
+        # A forgotten open transaction holds up vacuum and keeps its locks. PostgreSQL terminates any session that is
+        # idle in a transaction for an hour.
         idle_in_transaction_session_timeout: "1h"
-        # Not needed. It must be the same on every host.
+        # The cluster doesn't need this feature. The value must be the same on every host.
         track_commit_timestamp: "off"
-        # Enough for streaming replication.
+        # This level is sufficient for streaming replication.
         wal_level: "replica"
-        # pg_rewind needs this or data checksums. With both, it still works if one is turned off.
+        # pg_rewind needs either this setting or data checksums. Both are enabled, so pg_rewind still works if you
+        # turn one off.
         wal_log_hints: "on"
-        # Two for each of two replicas, plus spare ones for backups and a new replica.
+        # Allows two WAL senders per replica, plus spares for backups and a new replica.
         max_wal_senders: 10
-        # One per member, plus spare ones for backups and a new replica.
+        # One slot per member, plus spares for backups and a new replica.
         max_replication_slots: 10
-        # A replica that lost its slot can still catch up within this much WAL.
+        # A replica that lost its slot can still catch up if it is no more than this far behind.
         wal_keep_size: "1GB"
-        # On from the first start, because turning it on later requires a restart.
+        # Archiving is enabled from the start, because turning it on later requires a restart.
         archive_mode: "on"
         # Discards WAL, because there is no backup repository. If you have set your own command, site.yml keeps it.
         archive_command: "/bin/true"
         # From your answers: rto = 30s. Before a replica takes over, it replays the WAL it has received, and queries
-        # can delay that. A 30 s failover leaves hardly any time for that delay.
+        # can delay that replay. A 30 s failover target leaves hardly any time for that delay.
         max_standby_streaming_delay: "5s"
-        # Before a replica takes over, it replays the WAL it has received. Queries can't delay that for longer than
-        # this.
+        # Before a replica takes over, it replays the WAL it has received. This setting limits how long queries can
+        # delay that replay.
         max_standby_archive_delay: "5s"
-        # PostgreSQL's default: the leader removes dead rows even if a query on a replica still needs them, so its
-        # tables don't bloat.
+        # By default, the leader prevents table bloat by removing dead rows, even if a query on a replica still needs
+        # them.
         hot_standby_feedback: "off"
-        # With the kernel's default of two hours, sessions of a dead client would stay open.
+        # With the kernel's default of two hours, a dead client's sessions would stay open.
         tcp_keepalives_idle: 10
-        # Probe a silent client every 5 s.
+        # Probe an idle client every 5 s.
         tcp_keepalives_interval: 5
-        # Close the session after three unanswered probes, 25 s in all.
+        # Close the session after three unanswered probes (25 s in total).
         tcp_keepalives_count: 3
-        # Off, because it would also end the session of a live client that pauses while reading. If a dead client
-        # leaves data unacknowledged, the kernel gives up after about 25 s too (tcp_retries2).
+        # Off, because this timeout would also disconnect a live client that pauses while reading. If a dead client
+        # leaves data unacknowledged, the kernel also gives up after about 25 s (tcp_retries2).
         tcp_user_timeout: 0
-        # Cancel a running query if its client is gone.
+        # Cancel a running query if its client has disconnected.
         client_connection_check_interval: "10s"
-        # The leader drops a replica after 10 s without a reply, so commits don't wait for it any longer. On fast
-        # storage in one site, a working replica always replies sooner.
+        # The leader disconnects a replica after 10 s without a reply, so commits stop waiting for that replica. With
+        # fast storage at one site, a healthy replica always replies sooner.
         wal_sender_timeout: "10s"
         # Same as wal_sender_timeout.
         wal_receiver_timeout: "10s"
-        # Every line with a password in pg_hba.conf requires it.
+        # All password rules in pg_hba.conf require SCRAM.
         password_encryption: "scram-sha-256"
-        # Less WAL to write, send and replay, for little CPU time.
+        # Compression uses little CPU and leaves less WAL to write, send and replay.
         wal_compression: "lz4"
-        # For short queries, compiling takes longer than it saves.
+        # For short queries, JIT compilation takes more time than it saves.
         jit: "off"
         # PostgreSQL's default.
         default_statistics_target: 100
-        # Time and process ID on every line, and for sessions also user, database, address and program.
+        # Start each line with the time and process ID. For sessions, add the user, database, client address and
+        # application name.
         log_line_prefix: "%m [%p] %q%u@%d from %h (%a) "
         # Statements that take 1 s or longer are logged with their text. Transactions usually take milliseconds.
         log_min_duration_statement: "1s"
-        # Don't log parameter values. They can contain passwords.
+        # Don't log parameter values. The values can contain passwords.
         log_parameter_max_length: 0
-        # Log a session that waits more than a second for a lock, and who holds the lock.
+        # Log lock waits that last more than a second, along with the process that holds the lock.
         log_lock_waits: "on"
-        # A query that writes more temporary data than this needs more work_mem or another plan.
+        # A query that writes more temporary data than this needs more work_mem or a better plan.
         log_temp_files: "100MB"
-        # PostgreSQL's default of 10 minutes would hide most autovacuum runs, and with them dead rows that can't be
-        # removed yet.
+        # PostgreSQL's default of 10 minutes would hide most autovacuum runs, along with their reports of dead rows
+        # that can't be removed yet.
         log_autovacuum_min_duration: "10s"
-        # You didn't ask for a log of sessions.
+        # You didn't ask for session logging.
         log_connections: "off"
         # Same as log_connections.
         log_disconnections: "off"
@@ -146,7 +157,7 @@ bootstrap:
   - encoding: UTF8
   - locale: C.UTF-8
   - data-checksums
-  # Creates the application's role and database, once.
+  # Runs once to create the application's role and database.
   post_bootstrap: /etc/patroni/post_bootstrap.sh
 
 postgresql:
@@ -154,10 +165,12 @@ postgresql:
   connect_address: 192.0.2.11:5432
   data_dir: /var/lib/postgresql/17/patroni
   bin_dir: /usr/lib/postgresql/17/bin
-  # Start copying to a new replica at once. Otherwise it waits for a spread checkpoint, which takes minutes.
+  # Start cloning a new replica immediately. Otherwise pg_basebackup waits for a spread checkpoint,
+  # which takes minutes.
   basebackup:
   - checkpoint: fast
-  # Half of the 1 Gbit/s between these hosts. The other half is left for etcd, replication and applications.
+  # Use half of the 1 Gbit/s between these hosts. The other half is left for etcd, replication and
+  # applications.
   - max-rate: 60M
   pgpass: /var/lib/postgresql/.pgpass-patroni
   # The superuser only connects through the socket, so it needs no password.
@@ -174,69 +187,71 @@ postgresql:
       username: rewind_user
       sslmode: verify-full
       sslrootcert: /etc/pg-ha/tls/ca.crt
-  # If a second failover interrupts a rewind, PostgreSQL can't start with that data, and the next rewind may lack WAL. Without this
-  # setting the member would stay in "starting". With it, Patroni rebuilds the member after a failed rewind, even if the rewind only
-  # failed because you stopped Patroni (patroni, rewind.py, execute). So don't stop it while its log says "running pg_rewind".
+  # If a second failover interrupts a rewind, PostgreSQL can't start from the partly rewound data. The WAL needed
+  # for another rewind might also be gone. Without this setting, the member would be stuck in "starting". With
+  # this setting, Patroni rebuilds the member after any failed rewind, even one caused by stopping Patroni
+  # (patroni, rewind.py, execute). Don't stop Patroni while its log shows "running pg_rewind".
   remove_data_directory_on_rewind_failure: true
   parameters:
     unix_socket_directories: /var/run/postgresql
-    # Connections over the network must use TLS, see pg_hba.
+    # Connections over the network must use TLS (see pg_hba).
     ssl: "on"
-    # Valid for this host and for the names and addresses that applications use.
+    # The certificate is valid for this host and for the names and addresses that applications use.
     ssl_cert_file: "/etc/pg-ha/tls/host.pem"
-    # In the same file, so that key and certificate always match.
+    # The key is in the same file as the certificate, so the two always match.
     ssl_key_file: "/etc/pg-ha/tls/host.pem"
     # A quarter of PostgreSQL's RAM (12 GB).
     shared_buffers: "3GB"
-    # Only worth it with 4 GB of shared buffers or more.
+    # Huge pages only pay off with at least 4 GB of shared buffers.
     huge_pages: "off"
-    # Three quarters of that RAM. The planner assumes that this much data is cached.
+    # Three quarters of PostgreSQL's RAM. The planner assumes that this much data is cached.
     effective_cache_size: "9GB"
-    # A sixteenth of that RAM, at most 2 GB.
+    # A sixteenth of PostgreSQL's RAM, up to 2 GB.
     maintenance_work_mem: "768MB"
-    # A 64th of that RAM, at most 2 GB. Every autovacuum worker can use this much at the same time.
+    # Set to 1/64 of PostgreSQL's RAM, up to 2 GB. Every autovacuum worker can use this much at the same time.
     autovacuum_work_mem: "192MB"
-    # The RAM that remains after all of that and 10 MB per connection, divided among three times the connections and
-    # workers, at least 4 MB.
+    # Based on the RAM left after shared buffers, maintenance, autovacuum and 10 MB per connection. Allows three sorts
+    # per connection and worker, with at least 4 MB each.
     work_mem: "4MB"
-    # Depends on the write load, at most a quarter of the WAL space.
+    # Sized for the write load, up to a quarter of the WAL disk space.
     max_wal_size: "4GB"
     # A quarter of max_wal_size, kept for reuse.
     min_wal_size: "1GB"
-    # Half of the WAL space. A replica that stays down loses its slot before it fills the leader's disk. You then have
-    # to rebuild it.
+    # Half of the WAL disk space. A replica that stays down loses its slot before retained WAL fills the leader's
+    # disk. You then have to rebuild the replica.
     max_slot_wal_keep_size: "25GB"
-    # On flash storage, reading a random page costs hardly more than reading the next one.
+    # On flash storage, a random read costs barely more than a sequential read.
     random_page_cost: "1.1"
     # An SSD handles many requests at the same time.
     effective_io_concurrency: 200
-    # Prefetching during WAL replay, on a replica and after a crash. At least PostgreSQL's default of 10.
+    # Controls prefetching during WAL replay on replicas and in crash recovery. The value is never lower than
+    # PostgreSQL's default of 10.
     maintenance_io_concurrency: 200
-    # One per core.
+    # One worker per core.
     max_parallel_workers: 4
-    # Half of the cores for one query, at most 4.
+    # A query can use half of the cores, up to a maximum of 4.
     max_parallel_workers_per_gather: 2
-    # Half of the cores for one index, at most 4.
+    # An index build can use half of the cores, up to a maximum of 4.
     max_parallel_maintenance_workers: 2
-  # The first match wins. Connections that match no line are refused.
+  # The first match wins. Connections that match no line are rejected.
   pg_hba:
   # The superuser connects only through the socket, as the system user postgres.
   - local all postgres peer
-  # For Debian's PostgreSQL exporter, which runs as this system user. It can connect once you create the role.
+  # Debian's PostgreSQL exporter runs as this system user. The exporter can connect once you create the role.
   - local postgres prometheus peer
-  # Patroni uses this to read a replica's WAL position.
+  # Patroni uses this connection to read a replica's WAL position.
   - hostssl replication replicator 127.0.0.1/32 scram-sha-256
-  # pg1 replicates from this host when it is the leader.
+  # pg1 replicates from this host whenever this host is the leader.
   - hostssl replication replicator 192.0.2.11/32 scram-sha-256
-  # pg2 replicates from this host when it is the leader.
+  # pg2 replicates from this host whenever this host is the leader.
   - hostssl replication replicator 192.0.2.12/32 scram-sha-256
-  # pg3 replicates from this host when it is the leader.
+  # pg3 replicates from this host whenever this host is the leader.
   - hostssl replication replicator 192.0.2.13/32 scram-sha-256
-  # pg1 uses pg_rewind on this host after losing leadership.
+  # pg1 runs pg_rewind against this host after losing leadership.
   - hostssl postgres rewind_user 192.0.2.11/32 scram-sha-256
-  # pg2 uses pg_rewind on this host after losing leadership.
+  # pg2 runs pg_rewind against this host after losing leadership.
   - hostssl postgres rewind_user 192.0.2.12/32 scram-sha-256
-  # pg3 uses pg_rewind on this host after losing leadership.
+  # pg3 runs pg_rewind against this host after losing leadership.
   - hostssl postgres rewind_user 192.0.2.13/32 scram-sha-256
   # Applications connect through HAProxy on lb1.
   - hostssl app app 192.0.2.31/32 scram-sha-256
@@ -244,7 +259,8 @@ postgresql:
   - hostssl app app 192.0.2.32/32 scram-sha-256
 
 watchdog:
-  # Used if the host has a watchdog that the user postgres can open. This bundle doesn't load a driver.
+  # Patroni uses a watchdog device if one exists and the postgres user can open it. This bundle
+  # doesn't load a watchdog driver.
   mode: "automatic"
   device: /dev/watchdog
   safety_margin: 5

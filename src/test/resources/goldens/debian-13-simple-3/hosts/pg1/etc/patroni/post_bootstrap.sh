@@ -2,7 +2,7 @@
 # Patroni runs this once as postgres, on the first leader. "$1" is the connection string.
 set -eu
 
-# psql reads the password itself, so that it appears in no argument list and no log.
+# psql reads the password itself, so that the password never appears in a command line or log.
 psql -X -q -v ON_ERROR_STOP=1 -d "$1" <<'SQL'
 \set password `cat /etc/patroni/application_password`
 SET log_statement = 'none';

@@ -51,7 +51,7 @@ logging:
     org.apache.coyote.http11.Http11Processor: warn
     org.apache.tomcat.util.http: warn
     org.springframework.web.servlet.PageNotFound: error
-    # StoreTrouble logs the same error in one line.
+    # StoreErrors logs the same error in one line.
     org.hibernate.orm.jdbc.error: "off"
 server:
   port: 8080

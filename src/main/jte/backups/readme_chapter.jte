@@ -39,7 +39,7 @@ ${cluster.platform().postgresql() >= 16 ? "" : "For a partitioned table, add `-t
 
 Each host keeps its previous data in `/var/lib/postgresql/${cluster.platform().postgresql()}/before-restore-*`. Every restore adds another folder, so delete those you no longer need. `restore.yml` needs all database hosts, so [replace failed hosts](#replace-a-failed-host) first. The playbooks don't support tablespaces.
 
-**If all database hosts are destroyed,** stop the applications, or they will write to an empty database. Give the new hosts the same names and addresses.${cluster.etcdBesideDatabases() && !cluster.plan().shape().footprint().hasWitness() ? "" : " Clear etcd as in [Start over](#start-over)."} Run `site.yml` from this folder. The playbook creates an empty cluster and stops when it finds the existing backups. Then run `restore.yml` with `to=latest`. You lose up to ${Restore.ARCHIVE_TIMEOUT} s of writes, or more if archiving was behind.
+**If all database hosts are destroyed,** stop the applications, or they will write to an empty database. Give the new hosts the same names and addresses.${cluster.etcdOnDatabaseHosts() && !cluster.plan().shape().footprint().hasWitness() ? "" : " Clear etcd as in [Start over](#start-over)."} Run `site.yml` from this folder. The playbook creates an empty cluster and stops when it finds the existing backups. Then run `restore.yml` with `to=latest`. You lose up to ${Restore.ARCHIVE_TIMEOUT} s of writes, or more if archiving was behind.
 
 The table estimates the time until the leader accepts writes, assuming that the data doesn't compress. Replaying up to a day of WAL takes extra time. `rehearse.yml` measures the actual duration.
 

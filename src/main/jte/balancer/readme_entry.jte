@@ -19,7 +19,7 @@
 | probes | every ${values.probes().intervalSeconds()} s, ${values.probes().threshold()} consecutive results to mark healthy or unhealthy | the same |
 | open sessions to an unhealthy target | close them | keep them: a lagging or promoted replica can still serve reads |
 
-For writes, only the leader is healthy. For reads, a replica is healthy only if it lags by at most ${reads.limit()} of WAL (${reads.oldest()} s of writes at the peak of ${reads.peak()} MB/s). ${balancer.failsOpen() ? "If no replica is healthy, this load balancer sends readers to any host, including the leader" + (cluster.plan().readersRefuseTheLeader() ? ", unless the driver rejects the leader (see below)." : ".") : "If no replica is healthy, readers can't connect unless your load balancer fails open." + (Reads.of(cluster.plan()).fallBack() ? " To let the leader serve reads, add the write targets to this listener as backups." : "")}
+For writes, only the leader is healthy. For reads, a replica is healthy only if it lags by at most ${reads.limit()} of WAL (${reads.oldest()} s of writes at the peak of ${reads.peak()} MB/s). ${balancer.failsOpen() ? "If no replica is healthy, this load balancer sends readers to any host, including the leader" + (cluster.plan().readersAvoidLeader() ? ", unless the driver rejects the leader (see below)." : ".") : "If no replica is healthy, readers can't connect unless your load balancer fails open." + (Reads.of(cluster.plan()).fallBack() ? " To let the leader serve reads, add the write targets to this listener as backups." : "")}
 @elseif(cluster.direct())
 | value | |
 |---|---|

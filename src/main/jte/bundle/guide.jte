@@ -21,7 +21,7 @@ ${lines}
 @for(String lines : cluster.chapters(Snippet.README_DATA))
 ${lines}
 @endfor
-- **Your machine** has the unpacked bundle, a shell, `openssl`, and `ansible-playbook` from `ansible-core` ${cluster.platform().oldestAnsible(cluster.tls())} or later (tested with ${cluster.platform().triedAnsible()}).${cluster.platform().supportedAnsible().equals(cluster.platform().oldestAnsible(cluster.tls())) ? "" : " Official support for the Python version in " + cluster.platform().title() + " starts with Ansible " + cluster.platform().supportedAnsible() + ". If your system has an older version, `pipx install ansible-core` installs a newer one."} To test the connection, install `psql` (package `postgresql-client`).
+- **Your machine** has the unpacked bundle, a shell, `openssl`, and `ansible-playbook` from `ansible-core` ${cluster.platform().oldestAnsible(cluster.tls())} or later (tested with ${cluster.platform().testedAnsible()}).${cluster.platform().supportedAnsible().equals(cluster.platform().oldestAnsible(cluster.tls())) ? "" : " Official support for the Python version in " + cluster.platform().title() + " starts with Ansible " + cluster.platform().supportedAnsible() + ". If your system has an older version, `pipx install ansible-core` installs a newer one."} To test the connection, install `psql` (package `postgresql-client`).
 - **SSH access** to every host as root, or as a user with sudo. Log in to each host once to accept its host key. If you don't log in as root, add `-u USER -b -K` to every `ansible-playbook` command below. If you log in as root from a local account with another name, add `-u root`.
 
 ## 1. Create the passwords${cluster.tls() ? " and certificates" : ""}
@@ -95,9 +95,9 @@ Set timeouts in your applications. Otherwise a session can hang long after a fai
 
 For pgjdbc, set `socketTimeout` to your maximum query duration in seconds:
 
-    jdbc:postgresql://${cluster.entryPoint().jdbcHosts()}/${cluster.database()}?user=${cluster.applicationUser()}&targetServerType=primary&connectTimeout=3&socketTimeout=60&tcpKeepAlive=true${cluster.entryPoint().jdbcTls()}${cluster.entryPoint().jdbcPooler()}@if(cluster.entryPoint().manyHosts())&hostRecheckSeconds=2@endif
+    jdbc:postgresql://${cluster.entryPoint().jdbcHosts()}/${cluster.database()}?user=${cluster.applicationUser()}&targetServerType=primary&connectTimeout=3&socketTimeout=60&tcpKeepAlive=true${cluster.entryPoint().jdbcTls()}${cluster.entryPoint().jdbcPooler()}@if(cluster.entryPoint().multiHost())&hostRecheckSeconds=2@endif
 
-@if(cluster.entryPoint().manyHosts() && cluster.direct())
+@if(cluster.entryPoint().multiHost() && cluster.direct())
 The driver tries the hosts in order and uses the one that accepts writes. If a host is down, every new connection might wait for its connect timeout first, so use a connection pool.
 
 @endif
@@ -105,7 +105,7 @@ The driver tries the hosts in order and uses the one that accepts writes. If a h
 To read from replicas, use `target_session_attrs=${Reads.of(cluster.plan()).fallBack() ? "prefer-standby" : "standby"} load_balance_hosts=random` instead. These parameters need libpq 16 or later. Versions 14 and 15 support only `target_session_attrs` and send all readers to the first replica. For pgjdbc, use `targetServerType=${Reads.of(cluster.plan()).fallBack() ? "preferSecondary" : "secondary"}&loadBalanceHosts=true`. If there is no replica, ${Reads.of(cluster.plan()).fallBack() ? "readers connect to the leader" : "readers can't connect"}.
 
 @elseif(cluster.plan().readsThroughBalancer())
-To read from replicas, connect to the load balancer's read listener ${cluster.plan().readersRefuseTheLeader() ? "with `target_session_attrs=standby` (libpq 14 or later) or, for pgjdbc, `targetServerType=secondary`. If no replica is available, the load balancer sends connections to any host. The connection parameter makes the driver reject the leader" : "without `target_session_attrs` and `targetServerType`"}. `SELECT pg_is_in_recovery()` returns `t` on a replica.
+To read from replicas, connect to the load balancer's read listener ${cluster.plan().readersAvoidLeader() ? "with `target_session_attrs=standby` (libpq 14 or later) or, for pgjdbc, `targetServerType=secondary`. If no replica is available, the load balancer sends connections to any host. The connection parameter makes the driver reject the leader" : "without `target_session_attrs` and `targetServerType`"}. `SELECT pg_is_in_recovery()` returns `t` on a replica.
 
 @endif
 @for(String lines : cluster.chapters(Snippet.README_USE))

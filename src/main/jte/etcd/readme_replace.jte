@@ -6,7 +6,7 @@ The new machine must reuse the old name and address, and meet all requirements i
     ssh-keygen -R ${cluster.ssh().to(cluster.lastEtcd().name())}
     ssh ${cluster.ssh().to(cluster.lastEtcd().name())} true
 
-@if(cluster.etcdBesideDatabases() && cluster.plan().hosts().size() == 3)
+@if(cluster.etcdOnDatabaseHosts() && cluster.plan().hosts().size() == 3)
 Then replace the etcd member. For example, to replace ${cluster.lastEtcd().name()}, run this as root on another host:
 @else
 For a host without etcd, run `ansible-playbook site.yml` and you're done. For an etcd host, replace the etcd member first. For example, to replace ${cluster.lastEtcd().name()}, run this as root on another etcd host:

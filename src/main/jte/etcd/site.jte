@@ -82,7 +82,7 @@
         url: ${cluster.urls().etcd(Urls.LOOPBACK)}/version
         use_proxy: false
         @if(cluster.tls())
-        ca_path: ${TlsFiles.ETCD_AUTHORITY}
+        ca_path: ${TlsFiles.ETCD_CA}
         client_cert: ${TlsFiles.ETCD}
         @endif
       register: answer

@@ -2,7 +2,7 @@
 @import dev.pghaadvisor.plan.network.Ports
 @param dev.pghaadvisor.bundle.Cluster cluster
 !{var reads = Reads.of(cluster.plan());}
-@if(cluster.entryPoint().manyHosts())
+@if(cluster.entryPoint().multiHost())
 The host list helps if an HAProxy host fails. The list doesn't help if an HAProxy instance can't reach the leader. That instance accepts connections and immediately closes them, so libpq doesn't try the next host. When the application reconnects, libpq tries the same host again. With libpq 16 or later, add `load_balance_hosts=random`, so that the next attempt can try a different host. With older versions, reconnect with the hosts in a different order.
 
 @endif

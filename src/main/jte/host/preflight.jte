@@ -3,7 +3,7 @@
 !{var moving = host.view().platform().pgdg() || host.view().platform().distribution().testing();}
 # The files were written for these versions. In other versions, the same setting might mean something
 # else.
-versions="${host.triedVersions()}"
+versions="${host.testedVersions()}"
 @if(!host.newerVersions().isEmpty())
 # These versions are also accepted, as are later releases${moving ? "" : " of the same series"}.
 newer="${host.newerVersions()}"

@@ -2,9 +2,9 @@
 @import dev.pghaadvisor.plan.shape.Role
 @import dev.pghaadvisor.plan.network.Urls
 @param HostView host
-!{var within = host.decimal(host.plan().keepalived().answersWithin());}
+!{var within = host.decimal(host.plan().keepalived().respondsWithin());}
 #!/bin/sh
-@if(host.tls() && host.entryBesideDatabases())
+@if(host.tls() && host.entryOnDatabaseHosts())
 # -k skips certificate verification. An expired certificate must not cause all hosts to give up the VIP
 # at the same time.
 @endif
@@ -23,7 +23,7 @@ answers) exec /usr/bin/curl --noproxy '*'${host.tls() ? " -k" : ""} -sS -o /dev/
 pools) exec /usr/local/sbin/pg-ha-pooler answers 127.0.0.1 ;;
 @endif
 esac
-@elseif(host.entryBesideDatabases())
+@elseif(host.entryOnDatabaseHosts())
 # alive: fails if HAProxy on this host doesn't respond.
 # together: fails if this host can't reach any other member. This host might be the one that is cut off, so the VIP
 # must move.

@@ -54,7 +54,7 @@ vrrp_script pools {
 @endif
 @else
 vrrp_script alive {
-    script "/etc/keepalived/check.sh@if(host.entryBesideDatabases()) alive@endif"
+    script "/etc/keepalived/check.sh@if(host.entryOnDatabaseHosts()) alive@endif"
     interval ${host.plan().keepalived().interval()}
     timeout ${host.plan().keepalived().timeout()}
     fall ${host.plan().keepalived().fall()}
@@ -62,7 +62,7 @@ vrrp_script alive {
     # Start in FAULT until the check has succeeded.
     init_fail
 }
-@if(host.entryBesideDatabases())
+@if(host.entryOnDatabaseHosts())
 
 vrrp_script together {
     script "/etc/keepalived/check.sh together"
@@ -109,7 +109,7 @@ vrrp_instance postgresql {
         @endif
         @else
         alive
-        @if(host.entryBesideDatabases())
+        @if(host.entryOnDatabaseHosts())
         together
         @endif
 

@@ -57,7 +57,7 @@ etcd3:
   @endfor
   @if(host.tls())
   protocol: https
-  cacert: ${TlsFiles.ETCD_AUTHORITY}
+  cacert: ${TlsFiles.ETCD_CA}
   cert: ${TlsFiles.ETCD}
   @endif
 
@@ -110,7 +110,7 @@ postgresql:
   # which takes minutes.
   basebackup:
   - checkpoint: fast
-  @if(rebuild.isAtItsFastest())
+  @if(rebuild.isAtMaxRate())
   # Use the highest rate that pg_basebackup accepts. The rest of the ${rebuild.network()} between these hosts is
   # left for etcd, replication and applications.
   @else

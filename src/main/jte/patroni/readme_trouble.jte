@@ -21,7 +21,7 @@ To avoid data loss, first try to recover the old leader. ${cluster.plan().synchr
 
 ### Building a new replica takes a long time
 
-Copying ${copying.rebuild().gigabytes()} GB takes ${copying.rebuild().time()} at ${copying.rebuild().speed()} (`max-rate` in `config.yml`). This estimate assumes that only one replica is being cloned and that the disks keep up. `hactl list` shows `creating replica` during the copy. `site.yml` waits for the copy, but clients can already connect. If the leader writes more than ${copying.bearable()} of WAL on average, it invalidates the replication slot, which makes the copy unusable. In that case, @if(!copying.rebuild().isAtItsFastest())raise `max-rate`, @endif${""}use a larger WAL disk and raise `max_slot_wal_keep_size`, or copy when the write load is lower.
+Copying ${copying.rebuild().gigabytes()} GB takes ${copying.rebuild().time()} at ${copying.rebuild().speed()} (`max-rate` in `config.yml`). This estimate assumes that only one replica is being cloned and that the disks keep up. `hactl list` shows `creating replica` during the copy. `site.yml` waits for the copy, but clients can already connect. If the leader writes more than ${copying.maxWalRate()} of WAL on average, it invalidates the replication slot, which makes the copy unusable. In that case, @if(!copying.rebuild().isAtMaxRate())raise `max-rate`, @endif${""}use a larger WAL disk and raise `max_slot_wal_keep_size`, or copy when the write load is lower.
 
 ### A former leader stays in `starting`
 

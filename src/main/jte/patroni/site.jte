@@ -9,7 +9,7 @@
     - name: Look up the cluster name in etcd
       ansible.builtin.command:
         @if(cluster.etcdV2())
-        argv: [curl, --noproxy, "*", -fsS, -m, "5"@if(cluster.tls()), --cacert, ${TlsFiles.ETCD_AUTHORITY}, --cert, ${TlsFiles.ETCD}@endif, "${cluster.urls().etcd(Urls.LOOPBACK)}/v2/keys/service/{{ topology.cluster }}/initialize"]
+        argv: [curl, --noproxy, "*", -fsS, -m, "5"@if(cluster.tls()), --cacert, ${TlsFiles.ETCD_CA}, --cert, ${TlsFiles.ETCD}@endif, "${cluster.urls().etcd(Urls.LOOPBACK)}/v2/keys/service/{{ topology.cluster }}/initialize"]
         @else
         argv: [${cluster.etcdctl()}, --command-timeout=5s, "--endpoints=${cluster.urls().etcd(Urls.LOOPBACK)}", get, --print-value-only, "/service/{{ topology.cluster }}/initialize"]
         @endif

@@ -14,7 +14,7 @@ export NO_PROXY='*'
 for name in $(env | sed -n 's/^\(ETCDCTL_[A-Z_]*\)=.*/\1/p'); do
 	unset "$name"
 done
-export ETCDCTL_API=3 ETCDCTL_CACERT=${TlsFiles.ETCD_AUTHORITY} ETCDCTL_CERT=${TlsFiles.ETCD} ETCDCTL_KEY=${TlsFiles.ETCD}
+export ETCDCTL_API=3 ETCDCTL_CACERT=${TlsFiles.ETCD_CA} ETCDCTL_CERT=${TlsFiles.ETCD} ETCDCTL_KEY=${TlsFiles.ETCD}
 case " $* " in
 *" --endpoints"*) ;;
 *) set -- --endpoints=${host.urls().etcd(Urls.LOOPBACK)} "$@" ;;

@@ -28,13 +28,13 @@ import org.jspecify.annotations.Nullable;
 public final class Rehearsal {
 
 	/** One wrong value can cause many errors, so only the first few are reported. */
-	private static final int MOST_PROBLEMS = 5;
+	private static final int MAX_PROBLEMS = 5;
 
 	/** Enough random answers to cover nearly every combination of three options. */
 	private static final int PLANS = 500;
 
 	/** The shipped rules block most random answers. */
-	private static final int MOST_TRIES = 20 * PLANS;
+	private static final int MAX_TRIES = 20 * PLANS;
 
 	private final RuleBook book;
 
@@ -57,7 +57,7 @@ public final class Rehearsal {
 		book.presets().forEach((preset) -> rehearsal.play("the preset " + preset.id(), preset.answers()));
 		Random random = new Random(1);
 		int plans = 0;
-		for (int tries = 0; tries < MOST_TRIES && plans < PLANS && rehearsal.problems.size() < MOST_PROBLEMS; tries++) {
+		for (int tries = 0; tries < MAX_TRIES && plans < PLANS && rehearsal.problems.size() < MAX_PROBLEMS; tries++) {
 			Map<String, String> answers = new LinkedHashMap<>();
 			for (Question question : book.questionnaire().questions()) {
 				answers.put(question.id(), question.options().get(random.nextInt(question.options().size())).id());

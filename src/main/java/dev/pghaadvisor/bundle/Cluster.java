@@ -123,8 +123,8 @@ public record Cluster(ClusterPlan plan, List<Component> components, List<HostFil
 	}
 
 	/** Returns whether etcd runs on the database hosts. */
-	public boolean etcdBesideDatabases() {
-		return this.plan.shape().etcdBesideDatabases();
+	public boolean etcdOnDatabaseHosts() {
+		return this.plan.shape().etcdOnDatabaseHosts();
 	}
 
 	public boolean etcdV2() {

@@ -22,7 +22,7 @@ public record EntryPoint(ClusterPlan plan) {
 	private static final String BALANCER = "BALANCER";
 
 	/** Returns whether connection strings list several hosts. */
-	public boolean manyHosts() {
+	public boolean multiHost() {
 		return this.plan.shape().entry() == ClientAccess.MULTI_HOST;
 	}
 

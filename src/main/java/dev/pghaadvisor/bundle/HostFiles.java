@@ -67,8 +67,8 @@ public record HostFiles(HostView view, List<Component> components, List<String> 
 	}
 
 	/** This host's packages and their tested versions, as shell words. */
-	public String triedVersions() {
-		return versions(this.view.platform().triedVersions());
+	public String testedVersions() {
+		return versions(this.view.platform().testedVersions());
 	}
 
 	/** Packages with a newer supported release series, as shell words. */
@@ -294,7 +294,7 @@ public record HostFiles(HostView view, List<Component> components, List<String> 
 		 * Adds a unit that must start on the first host before it starts on the other
 		 * hosts.
 		 */
-		public Builder foundingService(String unit) {
+		public Builder bootstrapService(String unit) {
 			this.services.add(new Service(unit, this.component, true));
 			return this;
 		}

@@ -66,7 +66,7 @@ public final class HostView {
 	/** The curl command with the options for etcd, as shell words. */
 	public String curlToEtcd() {
 		return "curl --noproxy '*'"
-				+ (tls() ? " --cacert " + TlsFiles.ETCD_AUTHORITY + " --cert " + TlsFiles.ETCD : "");
+				+ (tls() ? " --cacert " + TlsFiles.ETCD_CA + " --cert " + TlsFiles.ETCD : "");
 	}
 
 	/** The curl command with the options for Patroni, as shell words. */
@@ -153,8 +153,8 @@ public final class HostView {
 	}
 
 	/** Returns whether the entry point runs on the database hosts. */
-	public boolean entryBesideDatabases() {
-		return this.plan.shape().entryBesideDatabases();
+	public boolean entryOnDatabaseHosts() {
+		return this.plan.shape().entryOnDatabaseHosts();
 	}
 
 	/** The hosts with the given role, in order. */

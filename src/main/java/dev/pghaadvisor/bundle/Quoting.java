@@ -11,11 +11,11 @@ final class Quoting {
 
 	/** A double-quoted YAML scalar. */
 	static String yaml(String text) {
-		refuseControls(text);
+		rejectControlCharacters(text);
 		return "\"" + text.replace("\\", "\\\\").replace("\"", "\\\"") + "\"";
 	}
 
-	private static void refuseControls(String text) {
+	private static void rejectControlCharacters(String text) {
 		if (text.codePoints().anyMatch((c) -> Character.isISOControl(c) || c == 0x2028 || c == 0x2029)) {
 			throw new IllegalArgumentException("Control characters aren't allowed in a generated file");
 		}

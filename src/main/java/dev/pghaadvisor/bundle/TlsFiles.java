@@ -16,7 +16,7 @@ public final class TlsFiles {
 	public static final String HOST = FOLDER + "/host.pem";
 
 	/** CA that signs only etcd's member and client certificates. */
-	public static final String ETCD_AUTHORITY = FOLDER + "/etcd-ca.crt";
+	public static final String ETCD_CA = FOLDER + "/etcd-ca.crt";
 
 	/** This host's etcd member or client certificate, with its key. */
 	public static final String ETCD = FOLDER + "/etcd.pem";

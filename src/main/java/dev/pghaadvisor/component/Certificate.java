@@ -41,7 +41,7 @@ public record Certificate(String host, String file, String authority, List<Strin
 			certificates.add(new Certificate(name, TlsFiles.HOST, TlsFiles.AUTHORITY, List.copyOf(names)));
 		}
 		if (host.has(Role.POSTGRESQL) || host.has(Role.ETCD)) {
-			certificates.add(new Certificate(name, TlsFiles.ETCD, TlsFiles.ETCD_AUTHORITY, own(host)));
+			certificates.add(new Certificate(name, TlsFiles.ETCD, TlsFiles.ETCD_CA, own(host)));
 		}
 		return certificates;
 	}

@@ -100,7 +100,7 @@ final class Haproxy implements Component {
 	@Override
 	public List<Invariant> invariants() {
 		return List.of(new Invariant("sessions-leave-before-the-next-leader",
-				"HAProxy must mark the old leader down before the leader's key can expire.", Haproxy::sessionsLeave),
+				"HAProxy must mark the old leader down before the leader's key can expire.", Haproxy::sessionsCloseInTime),
 				new Invariant("haproxy-timers-where-haproxy-is",
 						"Health check timers must be set if and only if the plan includes HAProxy.",
 						Haproxy::timersWithHosts),
@@ -113,9 +113,9 @@ final class Haproxy implements Component {
 						Haproxy::onlyThroughHaproxy));
 	}
 
-	private static String sessionsLeave(ClusterPlan plan) {
+	private static String sessionsCloseInTime(ClusterPlan plan) {
 		HaproxyTimers checks = plan.haproxy();
-		int soonest = plan.patroni().soonestTakeover();
+		int soonest = plan.patroni().earliestTakeover();
 		return (checks == null || checks.slowestDown() < soonest) ? ""
 				: "HAProxy needs up to %.1f s >= ttl - loop_wait = %d s".formatted(checks.slowestDown(), soonest);
 	}

@@ -82,21 +82,21 @@ final class Keepalived implements Component {
 		return List.of(
 				new Invariant("address-leaves-before-the-next-leader",
 						"The old leader must release the virtual IP before the leader key can expire.",
-						Keepalived::addressLeaves),
+						Keepalived::vipReleasedInTime),
 				new Invariant("adverts-that-vrrp-can-count",
 						"VRRPv3 only supports intervals up to 40.95 s in steps of 0.01 s.", Keepalived::advertInterval),
 				new Invariant("virtual-address-in-the-subnet",
 						"Traffic for the virtual IP is only delivered to the subnet that the IP belongs to. A host "
 								+ "outside that subnet can't respond.",
-						Keepalived::addressInSubnet));
+						Keepalived::vipInSubnet));
 	}
 
-	private static String addressLeaves(ClusterPlan plan) {
+	private static String vipReleasedInTime(ClusterPlan plan) {
 		if (plan.with(Role.KEEPALIVED).isEmpty()) {
 			return "";
 		}
 		KeepalivedTimers checks = plan.keepalived();
-		int soonest = plan.patroni().soonestTakeover();
+		int soonest = plan.patroni().earliestTakeover();
 		return (checks.slowestFall() < soonest) ? ""
 				: "threshold of %d checks, interval %d s, timeout %d s: %d s >= ttl - loop_wait = %d s"
 					.formatted(checks.patience(), checks.interval(), checks.timeout(), checks.slowestFall(), soonest);
@@ -108,7 +108,7 @@ final class Keepalived implements Component {
 				: "advert_int " + plan.keepalived().advertInterval();
 	}
 
-	private static String addressInSubnet(ClusterPlan plan) {
+	private static String vipInSubnet(ClusterPlan plan) {
 		Cidr subnet = plan.inventory().vip().subnet();
 		return String.join("; ",
 				plan.with(Role.KEEPALIVED)

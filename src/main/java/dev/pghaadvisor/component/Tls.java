@@ -58,7 +58,7 @@ final class Tls implements Component {
 			files.secret(TlsFiles.HOST, "root", "postgres", "0640").thenReload("patroni.service");
 		}
 		if (database || etcd) {
-			files.secret(TlsFiles.ETCD_AUTHORITY, "root", "root", "0644");
+			files.secret(TlsFiles.ETCD_CA, "root", "root", "0644");
 			if (etcd) {
 				files.thenRestart("etcd.service");
 			}

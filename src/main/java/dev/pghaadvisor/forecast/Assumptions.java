@@ -18,10 +18,10 @@ import org.jspecify.annotations.Nullable;
 public record Assumptions(Map<Event, Double> perYear, Map<Event, Double> minutes) {
 
 	/** The maximum number of events per year, which is one a day in a leap year. */
-	public static final int MOST_PER_YEAR = 366;
+	public static final int MAX_PER_YEAR = 366;
 
 	/** One week in minutes. */
-	public static final int MOST_MINUTES = 7 * 24 * 60;
+	public static final int MAX_MINUTES = 7 * 24 * 60;
 
 	/**
 	 * @throws IllegalArgumentException if a number is missing, superfluous or out of
@@ -31,8 +31,8 @@ public record Assumptions(Map<Event, Double> perYear, Map<Event, Double> minutes
 		perYear = Map.copyOf(perYear);
 		minutes = Map.copyOf(minutes);
 		for (Event event : Event.values()) {
-			check(event, perYear.get(event), true, MOST_PER_YEAR);
-			check(event, minutes.get(event), event.people(), MOST_MINUTES);
+			check(event, perYear.get(event), true, MAX_PER_YEAR);
+			check(event, minutes.get(event), event.people(), MAX_MINUTES);
 		}
 	}
 

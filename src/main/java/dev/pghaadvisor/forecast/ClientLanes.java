@@ -40,7 +40,7 @@ final class ClientLanes {
 	 * Scenarios in which PostgreSQL stops but its host stays up. New connections are
 	 * queued only if HAProxy is used.
 	 */
-	private static final Set<Scenario> HANDED_OVER = EnumSet.of(Scenario.POSTGRES_CRASH, Scenario.SWITCHOVER);
+	private static final Set<Scenario> SWITCHED_OVER = EnumSet.of(Scenario.POSTGRES_CRASH, Scenario.SWITCHOVER);
 
 	/** Scenarios in which connections fail immediately. */
 	private static final Set<Scenario> REFUSED = EnumSet.of(Scenario.LEADER_PEERCUT, Scenario.PATRONI_KILL,
@@ -121,7 +121,7 @@ final class ClientLanes {
 
 	/** State of an open session during most of the outage. */
 	private ClientState open() {
-		return HANDED_OVER.contains(this.scenario) ? ClientState.FAILS : fresh();
+		return SWITCHED_OVER.contains(this.scenario) ? ClientState.FAILS : fresh();
 	}
 
 	/** State of a new connection during most of the outage. */
@@ -130,7 +130,7 @@ final class ClientLanes {
 			return ClientState.READ_ONLY;
 		}
 		boolean refused = SILENT.contains(this.scenario) ? this.full
-				: HANDED_OVER.contains(this.scenario) ? !this.full : REFUSED.contains(this.scenario);
+				: SWITCHED_OVER.contains(this.scenario) ? !this.full : REFUSED.contains(this.scenario);
 		return refused ? ClientState.FAILS : ClientState.HANGS;
 	}
 

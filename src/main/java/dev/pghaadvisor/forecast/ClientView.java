@@ -29,7 +29,7 @@ final class ClientView {
 					? "Queries hang for about 3 s until HAProxy marks the leader down. Sessions are then closed, "
 							+ "even for clients without timeouts. New connections are accepted and then closed immediately."
 							+ FEW_READ_ONLY
-					: hostLost(entry)
+					: hostFailed(entry)
 							+ " Open sessions hang until the client times out. Without tcp_user_timeout, the hang can last "
 							+ "far longer than the outage.";
 			case LEADER_PEERCUT -> peercut(synchronous);
@@ -113,7 +113,7 @@ final class ClientView {
 		};
 	}
 
-	private static String hostLost(ClientAccess entry) {
+	private static String hostFailed(ClientAccess entry) {
 		return switch (entry) {
 			case KEEPALIVED -> "New connections time out, because no host has the VIP.";
 			case CLOUD_LB, EXTERNAL_LB ->

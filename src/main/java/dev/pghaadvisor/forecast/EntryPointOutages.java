@@ -65,7 +65,7 @@ record EntryPointOutages(FailoverSteps steps, Synchronous synchronous) {
 				});
 	}
 
-	@Nullable Outage balancerLost() {
+	@Nullable Outage haproxyHostFailed() {
 		if (this.steps.haproxy() == null) {
 			return null;
 		}

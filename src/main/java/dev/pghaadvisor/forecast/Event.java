@@ -95,7 +95,7 @@ public enum Event {
 	/**
 	 * Returns whether an operator causes the event and can start the repair immediately.
 	 */
-	boolean happensAtWork() {
+	boolean happensInOfficeHours() {
 		return this == MISTAKE;
 	}
 

@@ -42,7 +42,7 @@ record FailoverSteps(PatroniTimers patroni, KeepalivedTimers keepalived, @Nullab
 
 	/** Time from the leader's failure until its key expires, while etcd is healthy. */
 	Span keyExpiry() {
-		return new Span(this.patroni.soonestTakeover(), this.patroni.ttl() - this.patroni.loopWait() / 2.0,
+		return new Span(this.patroni.earliestTakeover(), this.patroni.ttl() - this.patroni.loopWait() / 2.0,
 				this.patroni.ttl() + LEASE_CHECK);
 	}
 
@@ -53,7 +53,7 @@ record FailoverSteps(PatroniTimers patroni, KeepalivedTimers keepalived, @Nullab
 	 */
 	Span keyExpiryWithHost() {
 		Span expiry = keyExpiry();
-		return leaderOfEtcdCounts() ? new Span(expiry.best(), expiry.expected(), expiry.worst() + LEASE_EXTENSION)
+		return etcdLeaderMatters() ? new Span(expiry.best(), expiry.expected(), expiry.worst() + LEASE_EXTENSION)
 				: expiry;
 	}
 
@@ -61,7 +61,7 @@ record FailoverSteps(PatroniTimers patroni, KeepalivedTimers keepalived, @Nullab
 	 * Returns whether an etcd election can delay the key's expiry. A new etcd leader
 	 * renews v3 leases, but not v2 keys.
 	 */
-	boolean leaderOfEtcdCounts() {
+	boolean etcdLeaderMatters() {
 		return this.etcdBesideDatabase && this.platform.etcdApi() == EtcdApi.V3;
 	}
 
@@ -83,7 +83,7 @@ record FailoverSteps(PatroniTimers patroni, KeepalivedTimers keepalived, @Nullab
 	 */
 	Span keyExpiryAfterDemotion(double asks) {
 		double rest = this.patroni.ttl() - this.patroni.loopWait() - this.patroni.retryTimeout() - asks;
-		double worst = leaderOfEtcdCounts() ? rest + this.patroni.loopWait() + LEASE_EXTENSION : rest;
+		double worst = etcdLeaderMatters() ? rest + this.patroni.loopWait() + LEASE_EXTENSION : rest;
 		return new Span(rest - LEASE_CHECK, rest + LEASE_CHECK / 2, worst + LEASE_CHECK);
 	}
 
@@ -91,7 +91,7 @@ record FailoverSteps(PatroniTimers patroni, KeepalivedTimers keepalived, @Nullab
 	 * Duration of a leader race that waits 2 s for an unresponsive member (Patroni,
 	 * ha.py, fetch_node_status).
 	 */
-	Span raceWithoutAnswer() {
+	Span raceWithTimeout() {
 		return new Span(0.1, 2, 2);
 	}
 
@@ -143,14 +143,14 @@ record FailoverSteps(PatroniTimers patroni, KeepalivedTimers keepalived, @Nullab
 			return new Span(rest, first / 2 + rest, first + rest);
 		}
 		return switch (this.entry) {
-			case KEEPALIVED -> addressRises().then(masterDown());
+			case KEEPALIVED -> vipComesUp().then(masterDown());
 			case CLOUD_LB, EXTERNAL_LB -> probed();
 			case MULTI_HOST -> Span.NOTHING;
 		};
 	}
 
 	/** Time from acquiring the leader lock until the check script succeeds. */
-	private Span addressRises() {
+	private Span vipComesUp() {
 		KeepalivedTimers checks = this.keepalived;
 		return new Span((checks.rise() - 1) * checks.interval(), (checks.rise() - 0.5) * checks.interval(),
 				checks.rise() * checks.interval());
@@ -201,8 +201,8 @@ record FailoverSteps(PatroniTimers patroni, KeepalivedTimers keepalived, @Nullab
 	 * key expires. Patroni drops the replica in either case (patroni, sync.py,
 	 * _ReplicaList).
 	 */
-	boolean senderEnds() {
-		return this.replicationTimeout <= this.patroni.soonestTakeover();
+	boolean walSenderTimesOut() {
+		return this.replicationTimeout <= this.patroni.earliestTakeover();
 	}
 
 	/** Time until Patroni's next loop notices a change. */

@@ -99,7 +99,7 @@ public final class Forecasts {
 	private static FailoverSteps steps(Shape shape, @Nullable Probes probes, PatroniTimers patroni,
 			KeepalivedTimers keepalived, @Nullable HaproxyTimers haproxy, int replicationTimeout) {
 		return new FailoverSteps(patroni, keepalived, haproxy, shape.entry(), (probes != null) ? probes : Probes.USUAL,
-				shape.etcdBesideDatabases(), shape.platform(), shape.entryBesideDatabases(), replicationTimeout);
+				shape.etcdOnDatabaseHosts(), shape.platform(), shape.entryOnDatabaseHosts(), replicationTimeout);
 	}
 
 	private static List<Forecast> of(Shape shape, Outages outages) {

@@ -26,7 +26,7 @@ record Outages(FailoverSteps steps, Synchronous synchronous, boolean failsafe, S
 	 */
 	private static final double SILENT_PEERS = 4;
 
-	private static final String LIKE_A_LOST_HOST = "Recovery then proceeds as if the leader's host had failed.";
+	private static final String LIKE_HOST_FAILURE = "Recovery then proceeds as if the leader's host had failed.";
 
 	/** The length of the pause on the etcd host, in seconds. */
 	private static final double PAUSE = 4;
@@ -41,21 +41,21 @@ record Outages(FailoverSteps steps, Synchronous synchronous, boolean failsafe, S
 	Optional<Outage> of(Scenario scenario) {
 		return Optional.ofNullable(switch (scenario) {
 			case POSTGRES_CRASH -> crash();
-			case LEADER_POWEROFF -> hostLost("");
-			case LEADER_NETSPLIT -> hostLost(" The isolated leader stops accepting writes before its key can expire.");
-			case LEADER_FREEZE -> hostLost(" To the other hosts, hung processes look like a failed host.");
-			case LEADER_VMPAUSE -> hostLost(entryPoint().resume());
+			case LEADER_POWEROFF -> hostFailed("");
+			case LEADER_NETSPLIT -> hostFailed(" The isolated leader stops accepting writes before its key can expire.");
+			case LEADER_FREEZE -> hostFailed(" To the other hosts, hung processes look like a failed host.");
+			case LEADER_VMPAUSE -> hostFailed(entryPoint().resume());
 			case LEADER_PEERCUT -> peersLost();
 			case PATRONI_KILL -> entryPoint().patroniKilled();
 			case SWITCHOVER -> switchover();
-			case REPLICA_POWEROFF -> replicaLost();
+			case REPLICA_POWEROFF -> replicaFailed();
 			case ETCD_MEMBER_KILL -> bounded(new Span(0, 0, 0.5),
 					"If the failed member was the etcd leader, the other members elect a new leader within 2 s. "
 							+ "Patroni keeps retrying long enough to outlast the election.");
 			case ETCD_QUORUM_LOSS -> quorumLost();
 			case KEEPALIVED_KILL -> entryPoint().keepalivedKilled();
 			case HAPROXY_KILL -> entryPoint().haproxyKilled();
-			case LB_POWEROFF -> entryPoint().balancerLost();
+			case LB_POWEROFF -> entryPoint().haproxyHostFailed();
 			case DISK_FULL -> diskFull();
 			case RESTART_ALL -> restartAll();
 			case ETCD_LEADER_PAUSE -> etcdLeaderPaused();
@@ -63,17 +63,17 @@ record Outages(FailoverSteps steps, Synchronous synchronous, boolean failsafe, S
 					"PostgreSQL waits for a slow client as long as the client's host is reachable. PostgreSQL "
 							+ "disconnects an unreachable client after about 25 s. Other clients aren't affected.");
 			case REPLICA_REBUILD -> replicaRebuilt();
-			case BOTH_LOST -> bothLost();
-			case FAILOVER_AGAIN -> lostAgain();
+			case BOTH_LOST -> twoHostsFailed();
+			case FAILOVER_AGAIN -> secondFailure();
 			case LEADER_LOSSY -> lossyLink();
-			case ALL_DARK -> allDark();
+			case ALL_DARK -> powerOutage();
 			case WITNESS_POWEROFF -> bounded(new Span(0, 0, 0.5),
 					"The database hosts still form an etcd quorum. If the witness was the etcd leader, the "
 							+ "remaining members elect a new one within 2 s. Patroni keeps retrying long enough to outlast "
 							+ "the election." + (this.shape.footprint().survivesTwo() ? ""
 									: " Until the witness is back, the cluster can't tolerate another host failure."));
 			case SITE_CUT ->
-				hostLost(" The other two sites have an etcd quorum and a copy of the data, so they take over. The "
+				hostFailed(" The other two sites have an etcd quorum and a copy of the data, so they take over. The "
 						+ "isolated site stops accepting writes before the leader key can expire.");
 		});
 	}
@@ -114,11 +114,11 @@ record Outages(FailoverSteps steps, Synchronous synchronous, boolean failsafe, S
 		return this.steps.noticed().then(new Span(0.5, 2, 3)).then(new Span(0, 0, this.steps.retries().worst()));
 	}
 
-	private Outage hostLost(String more) {
+	private Outage hostFailed(String more) {
 		Span expiry = this.steps.keyExpiryWithHost();
-		String etcd = this.steps.leaderOfEtcdCounts()
+		String etcd = this.steps.etcdLeaderMatters()
 				? " (up to %s s if the etcd leader was on the same host)".formatted(seconds(expiry.worst())) : "";
-		return bounded(expiry.then(this.steps.raceWithoutAnswer()).then(this.steps.arrivalAfterLoss()),
+		return bounded(expiry.then(this.steps.raceWithTimeout()).then(this.steps.arrivalAfterLoss()),
 				("The leader's key expires %s to %s s after the failure%s. The replicas give the failed host 2"
 						+ " s to respond. %s Replaying WAL takes extra time.%s")
 					.formatted(seconds(expiry.best()), seconds(this.steps.keyExpiry().worst()), etcd,
@@ -133,15 +133,15 @@ record Outages(FailoverSteps steps, Synchronous synchronous, boolean failsafe, S
 	}
 
 	private Outage peersLost() {
-		Span next = this.steps.raceWithoutAnswer().then(this.steps.arrivalAfterAbsence());
+		Span next = this.steps.raceWithTimeout().then(this.steps.arrivalAfterAbsence());
 		if (this.synchronous.on()) {
 			return bounded(this.steps.keyExpiryWithHost().then(next),
-					"Commits hang immediately because no standby acknowledges them. " + LIKE_A_LOST_HOST);
+					"Commits hang immediately because no standby acknowledges them. " + LIKE_HOST_FAILURE);
 		}
 		PatroniTimers timers = this.steps.patroni();
 		double asks = this.failsafe ? SILENT_PEERS : 0;
 		Span expiry = this.steps.keyExpiryAfterDemotion(asks);
-		String etcd = this.steps.leaderOfEtcdCounts()
+		String etcd = this.steps.etcdLeaderMatters()
 				? " (up to %s s if the etcd leader was on the same host)".formatted(seconds(expiry.worst())) : "";
 		return bounded(expiry.then(next),
 				("The old leader accepts writes for another %s to %s s, and those writes are lost. The leader "
@@ -162,12 +162,12 @@ record Outages(FailoverSteps steps, Synchronous synchronous, boolean failsafe, S
 						+ entryPoint().arrivalWords(this.steps.arrival()));
 	}
 
-	private Outage replicaLost() {
+	private Outage replicaFailed() {
 		PatroniTimers timers = this.steps.patroni();
 		return this.synchronous.on() ? bounded(this.steps.standbyDropped(),
 				("If the replica was a synchronous standby, commits hang until Patroni drops it. Patroni "
 						+ "reacts within loop_wait = %2$d s after %1$s. Other replicas don't delay commits.")
-					.formatted(this.steps.senderEnds()
+					.formatted(this.steps.walSenderTimesOut()
 							? "PostgreSQL disconnects the standby, which takes up to %d s (wal_sender_timeout)"
 								.formatted(this.steps.replicationTimeout())
 							: "the standby's key in etcd expires, which takes up to %d s (ttl)".formatted(timers.ttl()),
@@ -245,7 +245,7 @@ record Outages(FailoverSteps steps, Synchronous synchronous, boolean failsafe, S
 								+ "copy of the data.");
 	}
 
-	private Outage bothLost() {
+	private Outage twoHostsFailed() {
 		Span back = startedTogether();
 		if (!this.shape.footprint().survivesTwo()) {
 			return new Outage(back, true,
@@ -264,7 +264,7 @@ record Outages(FailoverSteps steps, Synchronous synchronous, boolean failsafe, S
 							+ "later, assuming that hosts boot in 1–4 s.")
 						.formatted(seconds(back.best()), seconds(back.worst())));
 		}
-		return hostLost(this.synchronous.on()
+		return hostFailed(this.synchronous.on()
 				? " Two standbys acknowledge every commit, so the surviving standby can take over."
 				: " Another replica takes over.");
 	}
@@ -273,8 +273,8 @@ record Outages(FailoverSteps steps, Synchronous synchronous, boolean failsafe, S
 	 * Models two consecutive failovers. The forecast is for the longer of the two
 	 * outages.
 	 */
-	private Outage lostAgain() {
-		Span once = hostLost("").span();
+	private Outage secondFailure() {
+		Span once = hostFailed("").span();
 		Span longer = new Span(once.best(), once.expected() + this.steps.patroni().loopWait() / 6.0, once.worst());
 		return bounded(longer, "The leader's host fails twice. The forecast shows the longer of the two outages. "
 				+ (this.synchronous.on()
@@ -296,7 +296,7 @@ record Outages(FailoverSteps steps, Synchronous synchronous, boolean failsafe, S
 						+ " If the leader loses its key, recovery proceeds as if its host had failed.");
 	}
 
-	private Outage allDark() {
+	private Outage powerOutage() {
 		Span back = startedTogether();
 		return new Outage(back, true,
 				("The outage lasts until power is restored. Writes resume %s to %s s later, assuming that "

@@ -11,7 +11,7 @@ enum Team implements Named {
 	NONE(3 * 24 * 60),
 
 	/** Responds during office hours. */
-	GENERALIST(Math.round(untilTheOfficeOpens() * 60)),
+	GENERALIST(Math.round(untilOfficeHours() * 60)),
 
 	/** Adds no delay, since repair times already include the response time. */
 	DBA_ON_CALL(0);
@@ -26,7 +26,7 @@ enum Team implements Named {
 
 	/** The average time until a repair starts, in minutes. */
 	double wait(Event event) {
-		return event.happensAtWork() ? 0 : this.wait;
+		return event.happensInOfficeHours() ? 0 : this.wait;
 	}
 
 	/**
@@ -34,7 +34,7 @@ enum Team implements Named {
 	 * days. A week has four 16-hour nights and a 64-hour weekend. For a failure during a
 	 * night or weekend, the average wait is half of that period.
 	 */
-	private static double untilTheOfficeOpens() {
+	private static double untilOfficeHours() {
 		double week = 7 * 24;
 		return (4 * 16 * 16 + 64 * 64) / (2 * week);
 	}

@@ -223,7 +223,7 @@ public record ClusterPlan(Advice advice, Shape shape, Inventory inventory, List<
 	 * Returns whether drivers must reject the leader for read connections because the
 	 * load balancer fails open.
 	 */
-	public boolean readersRefuseTheLeader() {
+	public boolean readersAvoidLeader() {
 		Balancer balancer = balancer();
 		return balancer != null && balancer.failsOpen() && readsThroughBalancer() && !Reads.of(this).fallBack();
 	}
@@ -276,7 +276,7 @@ public record ClusterPlan(Advice advice, Shape shape, Inventory inventory, List<
 	 * HAProxy's session limit per server: PostgreSQL's limit minus reserved sessions.
 	 */
 	public int sessionsPerServer() {
-		return Integer.parseInt(this.postgres.value("max_connections")) - Invariants.SESSIONS_KEPT_BACK;
+		return Integer.parseInt(this.postgres.value("max_connections")) - Invariants.RESERVED_CONNECTIONS;
 	}
 
 	/** The inventory and the cluster's layout, as saved in answers.yaml. */

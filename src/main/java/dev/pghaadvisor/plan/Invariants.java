@@ -8,7 +8,7 @@ import java.util.stream.Stream;
 public final class Invariants {
 
 	/** Sessions reserved for the superuser, Patroni and administrators. */
-	static final int SESSIONS_KEPT_BACK = 10;
+	static final int RESERVED_CONNECTIONS = 10;
 
 	private Invariants() {
 	}

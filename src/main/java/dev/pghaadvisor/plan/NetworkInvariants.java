@@ -24,11 +24,11 @@ final class NetworkInvariants {
 			new Invariant("hosts-as-the-shape-has-them",
 					"A host's roles determine which files are generated for it. A host with the wrong role would "
 							+ "be missing a service.",
-					NetworkInvariants::hostsAsShape),
+					NetworkInvariants::hostsMatchShape),
 			new Invariant("names-and-addresses-once", "Two hosts can't share a name or an address.",
 					NetworkInvariants::once),
 			new Invariant("ports-mean-one-thing", "Two programs on one host can't listen on the same port.",
-					NetworkInvariants::portsOnce),
+					NetworkInvariants::portsUnique),
 			new Invariant("firewall-opens-every-port", "A component can't work if the firewall blocks its peers.",
 					NetworkInvariants::everyPortOpen),
 			new Invariant("firewall-opens-nothing-else", "An open port that no service uses is a security risk.",
@@ -44,7 +44,7 @@ final class NetworkInvariants {
 	private NetworkInvariants() {
 	}
 
-	private static String hostsAsShape(ClusterPlan plan) {
+	private static String hostsMatchShape(ClusterPlan plan) {
 		List<Set<Role>> wanted = plan.shape().slots().stream().map(HostSlot::roles).toList();
 		List<Set<Role>> planned = plan.hosts().stream().map(Host::roles).toList();
 		List<String> entries = plan.hosts().stream().map((host) -> host.name() + " " + host.address()).toList();
@@ -90,7 +90,7 @@ final class NetworkInvariants {
 		return twice.isEmpty() ? "" : String.join(", ", twice) + " twice";
 	}
 
-	private static String portsOnce(ClusterPlan plan) {
+	private static String portsUnique(ClusterPlan plan) {
 		Map<Integer, Party> owners = new HashMap<>();
 		List<String> twice = new ArrayList<>();
 		for (Flow flow : plan.flows()) {

@@ -16,7 +16,7 @@ public record Rebuild(int gigabytes, int link) {
 	/**
 	 * The maximum pg_basebackup transfer rate, in KiB/s (MAX_RATE_UPPER in basebackup.h).
 	 */
-	private static final long HIGHEST_RATE = 1024 * 1024;
+	private static final long MAX_RATE = 1024 * 1024;
 
 	/** Rates above this threshold are rounded to whole MiB/s. */
 	private static final long TEN_MEGABYTES = 10 * 1024;
@@ -32,7 +32,7 @@ public record Rebuild(int gigabytes, int link) {
 	/** Half of the bandwidth, in KiB/s. */
 	private long rate() {
 		long half = Math.round(this.link * 1_000_000.0 / 8 / 2 / 1024);
-		return Math.min(HIGHEST_RATE, (half < TEN_MEGABYTES) ? half : Math.round(half / 1024.0) * 1024);
+		return Math.min(MAX_RATE, (half < TEN_MEGABYTES) ? half : Math.round(half / 1024.0) * 1024);
 	}
 
 	/** The rate in the format of pg_basebackup's {@code max-rate}. */
@@ -47,8 +47,8 @@ public record Rebuild(int gigabytes, int link) {
 	}
 
 	/** Returns whether half of the bandwidth exceeds pg_basebackup's maximum rate. */
-	public boolean isAtItsFastest() {
-		return rate() == HIGHEST_RATE;
+	public boolean isAtMaxRate() {
+		return rate() == MAX_RATE;
 	}
 
 	/** The bandwidth as text. */

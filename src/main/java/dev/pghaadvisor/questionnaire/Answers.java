@@ -16,7 +16,7 @@ public final class Answers {
 	 * Maximum number of errors to report. A request with more errors probably isn't a set
 	 * of answers at all.
 	 */
-	private static final int MOST_ERRORS = 20;
+	private static final int MAX_ERRORS = 20;
 
 	private final Questionnaire questionnaire;
 
@@ -42,7 +42,7 @@ public final class Answers {
 	public static Answers of(Questionnaire questionnaire, Map<String, String> raw) {
 		List<InputError> errors = new ArrayList<>();
 		raw.forEach((id, option) -> {
-			if (errors.size() < MOST_ERRORS && !questionnaire.asks(id)) {
+			if (errors.size() < MAX_ERRORS && !questionnaire.asks(id)) {
 				List<String> ids = questionnaire.questions().stream().map(Question::id).toList();
 				errors.add(new InputError(shown(id), "This question doesn't exist" + nearest(id, ids), ids));
 			}

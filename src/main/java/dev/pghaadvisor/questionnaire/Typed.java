@@ -23,7 +23,7 @@ public final class Typed {
 	private static final Pattern INTERFACE = Pattern.compile("(?:[0-9]+: )?([^@ ]+)(?:@[A-Za-z0-9._-]+)?");
 
 	/** Interface names that the kernel and udev always write in lower case. */
-	private static final Pattern USUAL_INTERFACE = Pattern.compile("(?i)(eth|eno|ens|bond)[0-9]+");
+	private static final Pattern COMMON_INTERFACE = Pattern.compile("(?i)(eth|eno|ens|bond)[0-9]+");
 
 	/** German numeric keypads have a comma instead of a dot. */
 	private static final Pattern COMMAS = Pattern.compile("[0-9]{1,3}(,[0-9]{1,3}){3}(/[0-9]{1,2})?");
@@ -42,7 +42,7 @@ public final class Typed {
 	public static String networkInterface(String text) {
 		Matcher printed = INTERFACE.matcher(text);
 		String name = printed.matches() ? printed.group(1) : text;
-		return USUAL_INTERFACE.matcher(name).matches() ? name.toLowerCase(Locale.ROOT) : name;
+		return COMMON_INTERFACE.matcher(name).matches() ? name.toLowerCase(Locale.ROOT) : name;
 	}
 
 	/** Normalises an address or subnet to dotted notation with a prefix length. */

@@ -20,7 +20,7 @@ import dev.pghaadvisor.yaml.Nearest;
 public final class Values<T> {
 
 	/** Maximum length of a string that is parsed as a number. */
-	private static final int MOST_DIGITS = 18;
+	private static final int MAX_DIGITS = 18;
 
 	private static final Pattern WHOLE = Pattern.compile("[0-9]+");
 
@@ -82,7 +82,7 @@ public final class Values<T> {
 	}
 
 	private static Optional<BigDecimal> read(String word, Pattern form) {
-		return (word.length() <= MOST_DIGITS && form.matcher(word).matches()) ? Optional.of(new BigDecimal(word))
+		return (word.length() <= MAX_DIGITS && form.matcher(word).matches()) ? Optional.of(new BigDecimal(word))
 				: Optional.empty();
 	}
 

@@ -94,7 +94,7 @@ final class KeyResults {
 	private static Optional<Finding> strongest(Advice advice, @Nullable Design design) {
 		return advice.findings()
 			.stream()
-			.filter((finding) -> speaksFor(finding, design))
+			.filter((finding) -> favours(finding, design))
 			.max(Comparator.comparing(KeyResults::strength));
 	}
 
@@ -129,7 +129,7 @@ final class KeyResults {
 				+ (hours ? " h" : " min");
 	}
 
-	private static boolean speaksFor(Finding finding, @Nullable Design design) {
+	private static boolean favours(Finding finding, @Nullable Design design) {
 		return (finding.effect() instanceof Effect.RequireFull) ? design == Design.FULL
 				: (finding.effect() instanceof Effect.SimpleSuffices) ? design == Design.SIMPLE
 						: finding.effect() instanceof Effect.Favour favour && favour.design() == design;

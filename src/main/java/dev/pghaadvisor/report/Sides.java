@@ -74,7 +74,7 @@ final class Sides {
 		boolean full = footprint.design() == Design.FULL;
 		List<String> parts = new ArrayList<>();
 		parts.add("PostgreSQL and Patroni on %d hosts".formatted(footprint.databases()));
-		parts.add(!footprint.etcdBesideDatabases() ? "etcd on %d dedicated hosts".formatted(footprint.etcdHosts())
+		parts.add(!footprint.etcdOnDatabaseHosts() ? "etcd on %d dedicated hosts".formatted(footprint.etcdHosts())
 				: footprint.hasWitness()
 						? "etcd on the same %d hosts and on a small witness".formatted(footprint.databases())
 						: "etcd on the same 3 hosts");

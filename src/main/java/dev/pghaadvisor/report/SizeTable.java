@@ -42,7 +42,7 @@ final class SizeTable {
 		return ("If a database host fails permanently, its replacement must copy %d GB. Copying takes about "
 				+ "%s at %s (%s), or longer with slow disks. %s%s")
 			.formatted(rebuild.gigabytes(), rebuild.time(), rebuild.speed(),
-					rebuild.isAtItsFastest() ? "the maximum rate for pg_basebackup"
+					rebuild.isAtMaxRate() ? "the maximum rate for pg_basebackup"
 							: "half of the " + rebuild.network() + " between the hosts",
 					rebuild.isOfAtLeastThat() ? "Each additional TB adds the same amount of time. " : "",
 					(plan.shape().footprint().databases() == 2)

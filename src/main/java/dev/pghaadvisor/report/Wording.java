@@ -53,7 +53,7 @@ final class Wording {
 						? "Two hosts run %s and etcd, and a small third host runs only etcd."
 						: "Four hosts run %s and etcd, and a small fifth host runs only etcd.")
 					.formatted(programs)
-				: shape.footprint().etcdBesideDatabases() ? "Three hosts run " + programs + " and etcd."
+				: shape.footprint().etcdOnDatabaseHosts() ? "Three hosts run " + programs + " and etcd."
 						: "Three hosts run " + programs + ", and three small hosts run etcd.";
 	}
 

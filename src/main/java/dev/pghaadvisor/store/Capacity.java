@@ -57,7 +57,7 @@ class Capacity implements MeterBinder {
 	}
 
 	/** Releases the reservation for a report that was not stored. */
-	void giveBack() {
+	void release() {
 		this.kept.getAndUpdate((kept) -> Math.max(kept - 1, 0));
 	}
 

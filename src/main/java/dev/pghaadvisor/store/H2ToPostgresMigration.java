@@ -33,10 +33,10 @@ final class H2ToPostgresMigration {
 			+ "on artifact.sha256 = report.artifact_sha256";
 
 	/** Copies a zip only if a report needs it. */
-	private static final String TAKE_ZIP = "insert into artifact (sha256, bytes) select ?, ? "
+	private static final String INSERT_ZIP = "insert into artifact (sha256, bytes) select ?, ? "
 			+ "where not exists (select 1 from report where token = ?) on conflict do nothing";
 
-	private static final String TAKE_REPORT = "insert into report (" + COLUMNS
+	private static final String INSERT_REPORT = "insert into report (" + COLUMNS
 			+ ") values (?, ?, ?, ?, ?, ?, ?, ?, ?, ?) on conflict do nothing";
 
 	private final DataSource goal;
@@ -65,8 +65,8 @@ final class H2ToPostgresMigration {
 		int taken = 0;
 		try (Connection from = DriverManager.getConnection(url, "sa", "");
 				Connection to = this.goal.getConnection();
-				PreparedStatement zip = to.prepareStatement(TAKE_ZIP);
-				PreparedStatement report = to.prepareStatement(TAKE_REPORT);
+				PreparedStatement zip = to.prepareStatement(INSERT_ZIP);
+				PreparedStatement report = to.prepareStatement(INSERT_REPORT);
 				ResultSet rows = from.createStatement().executeQuery(READ)) {
 			if (!to.getMetaData().getDatabaseProductName().equals("PostgreSQL")) {
 				throw new IllegalStateException("advisor.reports.move-from requires the postgres profile");

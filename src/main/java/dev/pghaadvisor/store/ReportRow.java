@@ -19,7 +19,7 @@ import org.springframework.data.domain.Persistable;
 @Table(name = "report")
 class ReportRow implements Persistable<String> {
 
-	private static final int MOST_CHARACTERS = 1_000_000;
+	private static final int MAX_CHARACTERS = 1_000_000;
 
 	@Id
 	private String token = "";
@@ -34,13 +34,13 @@ class ReportRow implements Persistable<String> {
 
 	private String generatorVersion = "";
 
-	@Column(length = MOST_CHARACTERS)
+	@Column(length = MAX_CHARACTERS)
 	private @Nullable String answers;
 
-	@Column(length = MOST_CHARACTERS)
+	@Column(length = MAX_CHARACTERS)
 	private @Nullable String inventory;
 
-	@Column(length = MOST_CHARACTERS)
+	@Column(length = MAX_CHARACTERS)
 	private @Nullable String snapshot;
 
 	private @Nullable String artifactSha256;

@@ -23,7 +23,7 @@ import org.springframework.transaction.support.TransactionTemplate;
 /** Provides durable storage for immutable reports. */
 public class Reports {
 
-	private static final int MOST_ATTEMPTS = 20;
+	private static final int MAX_ATTEMPTS = 20;
 
 	/** Batch size for deleting old reports. */
 	private static final int AT_ONCE = 500;
@@ -76,7 +76,7 @@ public class Reports {
 			return store(recommendation, withAddresses, cover);
 		}
 		catch (RuntimeException ex) {
-			capacity.giveBack();
+			capacity.release();
 			throw ex;
 		}
 	}
@@ -178,7 +178,7 @@ public class Reports {
 	 * or delete the last report that uses it.
 	 */
 	private void store(ReportRow row, @Nullable Artifact artifact) {
-		untilItFits(() -> {
+		withRetries(() -> {
 			row.markNew();
 			return this.transaction.execute((status) -> {
 				if (artifact != null && !this.artifacts.existsById(artifact.getId())) {
@@ -189,13 +189,13 @@ public class Reports {
 		});
 	}
 
-	private static <T> T untilItFits(Supplier<T> transaction) {
+	private static <T> T withRetries(Supplier<T> transaction) {
 		for (int attempt = 1;; attempt++) {
 			try {
 				return transaction.get();
 			}
 			catch (DataIntegrityViolationException | ConcurrencyFailureException ex) {
-				if (attempt == MOST_ATTEMPTS) {
+				if (attempt == MAX_ATTEMPTS) {
 					throw ex;
 				}
 			}
@@ -208,7 +208,7 @@ public class Reports {
 	 */
 	private boolean remove(ReportRows.Key key) {
 		String artifact = key.artifactSha256();
-		return untilItFits(() -> this.transaction.execute((status) -> {
+		return withRetries(() -> this.transaction.execute((status) -> {
 			if (artifact != null) {
 				this.artifacts.lock(artifact);
 			}

@@ -13,7 +13,7 @@ import org.springframework.scheduling.annotation.Scheduled;
 class Retention {
 
 	/** Maximum clock difference between the application and the database. */
-	static final Duration CLOCKS_DIFFER = Duration.ofMinutes(1);
+	static final Duration CLOCK_SKEW = Duration.ofMinutes(1);
 
 	private static final Logger LOG = LoggerFactory.getLogger(Retention.class);
 
@@ -45,7 +45,7 @@ class Retention {
 	void deleteOldReports() {
 		Instant now = this.clock.instant();
 		Instant there = this.clockOfStore.instant();
-		if (Duration.between(now, there).abs().compareTo(CLOCKS_DIFFER) > 0) {
+		if (Duration.between(now, there).abs().compareTo(CLOCK_SKEW) > 0) {
 			LOG.error(
 					"Skipped deleting old reports because the clocks differ: {} on this machine and {} in the database",
 					now, there);

@@ -176,7 +176,7 @@ public final class YamlReader {
 	 */
 	public <T> @Nullable T bind(JsonNode entry, Class<T> type) {
 		int before = this.problems.size();
-		refuseEmpty(entry, entry);
+		rejectEmpty(entry, entry);
 		try {
 			return (this.problems.size() == before) ? RECORDS.treeToValue(entry, type) : null;
 		}
@@ -200,11 +200,11 @@ public final class YamlReader {
 		}
 	}
 
-	private void refuseEmpty(JsonNode entry, JsonNode node) {
+	private void rejectEmpty(JsonNode entry, JsonNode node) {
 		if ((node.isArray() && node.isEmpty()) || (node.isString() && node.asString().isBlank())) {
 			problem(entry, node, "A value is empty");
 		}
-		node.forEach((inner) -> refuseEmpty(entry, inner));
+		node.forEach((inner) -> rejectEmpty(entry, inner));
 	}
 
 	private static String explained(String name, DatabindException ex) {

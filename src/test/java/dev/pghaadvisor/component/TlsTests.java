@@ -52,7 +52,7 @@ class TlsTests {
 	/** Write access to etcd gives control of the cluster. */
 	@Test
 	void etcdTrustsOnlyItsMembersAndPatroni() {
-		assertThat(Certificate.of(Persona.SHOP.plan())).filteredOn("authority", TlsFiles.ETCD_AUTHORITY)
+		assertThat(Certificate.of(Persona.SHOP.plan())).filteredOn("authority", TlsFiles.ETCD_CA)
 			.extracting(Certificate::host)
 			.containsExactly("pg1", "pg2", "pg3", "etcd1", "etcd2", "etcd3");
 		assertThat(Certificate.of(Persona.SHOP.plan())).filteredOn("authority", TlsFiles.AUTHORITY)

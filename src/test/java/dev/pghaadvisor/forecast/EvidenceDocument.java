@@ -65,7 +65,7 @@ final class EvidenceDocument {
 	private static List<String> cells(EvidenceTable.Row row) {
 		List<String> cells = new ArrayList<>();
 		cells.add(row.scenario() + (row.broken().isEmpty() ? ""
-				: "<br>**" + row.brokenRuns() + ":** " + String.join(" ", row.broken())));
+				: "<br>**" + row.failedRuns() + ":** " + String.join(" ", row.broken())));
 		row.cells().forEach((lines) -> cells.add(String.join("<br>", lines)));
 		return cells;
 	}

@@ -96,7 +96,7 @@ class LabTests {
 	void powerLossWithEtcdsLeaderOnTheSameHostAgreesWithTheLab() {
 		Outages outages = outages("simple-sharp-trixie");
 		FailoverSteps steps = outages.steps();
-		Span together = steps.keyExpiryWithEtcdLeader().then(steps.raceWithoutAnswer()).then(steps.arrival());
+		Span together = steps.keyExpiryWithEtcdLeader().then(steps.raceWithTimeout()).then(steps.arrival());
 		assertThat(together.expected()).isCloseTo(27.4, within(1.5));
 		assertThat(outages.of(Scenario.LEADER_POWEROFF).orElseThrow().span().worst()).isGreaterThanOrEqualTo(27.4)
 			.isLessThanOrEqualTo(30);
@@ -110,7 +110,7 @@ class LabTests {
 	void powerLossAtDefaultTimersAgreesWithTheLab() {
 		Outages outages = outages("simple-trixie");
 		FailoverSteps steps = outages.steps();
-		Span together = steps.keyExpiryWithEtcdLeader().then(steps.raceWithoutAnswer()).then(steps.arrival());
+		Span together = steps.keyExpiryWithEtcdLeader().then(steps.raceWithTimeout()).then(steps.arrival());
 		assertThat(together.expected()).isCloseTo(39.3, within(BAND));
 		assertThat(outages.of(Scenario.LEADER_POWEROFF).orElseThrow().span().expected()).isCloseTo(32.4, within(BAND));
 		assertThat(outages.of(Scenario.LEADER_POWEROFF).orElseThrow().span().worst()).isGreaterThanOrEqualTo(39.5);

@@ -176,7 +176,7 @@ class MeasurementsTests {
 		Evidence evidence = Evidence.read("x", EvidenceTests.fixture("debian-13-simple-3-rpo-seconds.json"));
 		DrillSummary drill = evidence.drill(Scenario.LEADER_VMPAUSE).orElseThrow();
 		assertThat(drill.runs()).isEqualTo(3);
-		assertThat(drill.brokenRuns()).isEqualTo(1);
+		assertThat(drill.failedRuns()).isEqualTo(1);
 		assertThat(drill.clients()).containsExactly("pool", "transaction");
 		assertThat(drill.lostWrites()).isEqualTo(2 * (4 + 5 + 6));
 		assertThat(drill.twoWritableLeadersSeconds()).isEqualTo(0.83);

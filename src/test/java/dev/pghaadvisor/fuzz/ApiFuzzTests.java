@@ -38,7 +38,7 @@ class ApiFuzzTests {
 	@Test
 	void acceptsEveryValidRequest() {
 		Fuzz.each(15, (random) -> {
-			Map<String, Object> body = HonestRequest.of(random).body();
+			Map<String, Object> body = ValidRequest.of(random).body();
 			MockHttpServletResponse answer = post("advice", JSON.writeValueAsString(body));
 			assertThat(answer.getStatus()).as(() -> text(answer) + body).isEqualTo(200);
 		});
@@ -48,7 +48,7 @@ class ApiFuzzTests {
 	void reportsInvalidFieldsAndKeepsThemOutOfFiles() {
 		Fuzz.each(470, (random) -> {
 			Hostile hostile = new Hostile(random);
-			Map<String, Object> body = HonestRequest.of(random).body();
+			Map<String, Object> body = ValidRequest.of(random).body();
 			String path = hostile.spoil(body);
 			MockHttpServletResponse answer = post(path(random), JSON.writeValueAsString(body));
 			if (answer.getStatus() == 400) {
@@ -64,7 +64,7 @@ class ApiFuzzTests {
 	void parsesOrRejectsACorruptBody() {
 		Fuzz.each(370, (random) -> {
 			Hostile hostile = new Hostile(random);
-			String body = JSON.writeValueAsString(HonestRequest.of(random).body());
+			String body = JSON.writeValueAsString(ValidRequest.of(random).body());
 			post(path(random), hostile.damaged(body));
 		});
 	}

@@ -74,7 +74,7 @@ class FormFuzzTests {
 	void redisplaysInvalidInputWithItsError() {
 		Fuzz.each(18, (random) -> {
 			Hostile hostile = new Hostile(random);
-			HonestRequest request = HonestRequest.of(random);
+			ValidRequest request = ValidRequest.of(random);
 			Map<String, String> fields = new LinkedHashMap<>(TypedInventory.fields(request.inventory()));
 			String field = hostile.one(new ArrayList<>(fields.keySet()));
 			fields.put(field, hostile.text());
@@ -108,7 +108,7 @@ class FormFuzzTests {
 	@Test
 	void everyValidAnswersFileLoadsAgain() {
 		Fuzz.each(4, (random) -> {
-			HonestRequest request = HonestRequest.of(random);
+			ValidRequest request = ValidRequest.of(random);
 			MockHttpServletResponse answer = load(yaml(request.body()), new Hostile(random));
 			assertThat(answer.getStatus()).isEqualTo(200);
 			assertThat(text(answer)).as(request.toString()).doesNotContain("aria-invalid", "were replaced");
@@ -119,7 +119,7 @@ class FormFuzzTests {
 	void parsesOrRejectsAnArbitraryFile() {
 		Fuzz.each(18, (random) -> {
 			Hostile hostile = new Hostile(random);
-			Map<String, Object> body = HonestRequest.of(random).body();
+			Map<String, Object> body = ValidRequest.of(random).body();
 			if (random.nextBoolean()) {
 				hostile.spoil(body);
 				load(yaml(body), hostile);

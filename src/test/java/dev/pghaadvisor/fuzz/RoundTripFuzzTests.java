@@ -45,7 +45,7 @@ class RoundTripFuzzTests {
 			Map<String, Map<String, Object>> file = yaml(bundle, "answers.yaml");
 			Map<String, String> answers = new LinkedHashMap<>();
 			file.get("answers").forEach((question, option) -> answers.put(question, (String) option));
-			ClusterPlan again = new HonestRequest(answers, file.get("inventory")).plan();
+			ClusterPlan again = new ValidRequest(answers, file.get("inventory")).plan();
 			assertThat(again.inventory()).isEqualTo(plan.inventory());
 			assertThat(again.shape()).isEqualTo(plan.shape());
 			assertThat(again.postgres()).isEqualTo(plan.postgres());
@@ -297,7 +297,7 @@ class RoundTripFuzzTests {
 
 	private static void each(BiConsumer<ClusterPlan, Bundle> property) {
 		Fuzz.each(2, (random) -> {
-			ClusterPlan plan = HonestRequest.of(random).plan();
+			ClusterPlan plan = ValidRequest.of(random).plan();
 			property.accept(plan, Components.bundle(plan, Map.of()));
 		});
 	}

@@ -21,12 +21,12 @@ final class ClientEndpoint implements AutoCloseable {
 
 	private final ClusterPlan plan;
 
-	private final @Nullable PlayedBalancer balancer;
+	private final @Nullable SimulatedBalancer balancer;
 
 	/** The path to the CA certificate that drivers use. */
 	private final String authority;
 
-	ClientEndpoint(ClusterPlan plan, @Nullable PlayedBalancer balancer, String authority) {
+	ClientEndpoint(ClusterPlan plan, @Nullable SimulatedBalancer balancer, String authority) {
 		this.plan = plan;
 		this.balancer = balancer;
 		this.authority = authority;
@@ -34,7 +34,7 @@ final class ClientEndpoint implements AutoCloseable {
 
 	static ClientEndpoint open(Servers servers, ClusterPlan plan) {
 		Balancer balancer = plan.balancer();
-		return new ClientEndpoint(plan, (balancer != null) ? PlayedBalancer.start(servers, plan, balancer) : null,
+		return new ClientEndpoint(plan, (balancer != null) ? SimulatedBalancer.start(servers, plan, balancer) : null,
 				servers.place(Deployment.AUTHORITY));
 	}
 
@@ -51,7 +51,7 @@ final class ClientEndpoint implements AutoCloseable {
 		}
 		if (plan().readsThroughBalancer()) {
 			return url(hosts(plan().write()), Ports.BALANCER_READ,
-					plan().readersRefuseTheLeader() ? settings("secondary") : List.of());
+					plan().readersAvoidLeader() ? settings("secondary") : List.of());
 		}
 		return plan().readsByDrivers()
 				? url(hosts(plan().write()), plan().write().port(), settings(
@@ -95,7 +95,7 @@ final class ClientEndpoint implements AutoCloseable {
 	}
 
 	private List<String> hosts(Endpoint endpoint) {
-		return (this.balancer != null) ? List.of(PlayedBalancer.ADDRESS)
+		return (this.balancer != null) ? List.of(SimulatedBalancer.ADDRESS)
 				: endpoint.hosts().stream().map(Object::toString).toList();
 	}
 

@@ -61,7 +61,7 @@ class CapacityTests {
 	void releasesAnUnusedReservation() {
 		this.capacity.take();
 		this.capacity.take();
-		this.capacity.giveBack();
+		this.capacity.release();
 		this.capacity.take();
 		assertThatExceptionOfType(StoreFullException.class).isThrownBy(this.capacity::take);
 	}

@@ -29,7 +29,7 @@ final class Conflicts {
 	 * The maximum delay in seconds. A replica that is being promoted must not wait long
 	 * for queries.
 	 */
-	private static final int LONGEST_ARCHIVE_DELAY = 5;
+	private static final int MAX_ARCHIVE_DELAY = 5;
 
 	private Conflicts() {
 	}
@@ -43,7 +43,7 @@ final class Conflicts {
 		Chosen<Integer> delay = advice.settings().get(STANDBY_DELAY);
 		Chosen<Boolean> feedback = advice.settings().get(FEEDBACK);
 		return List.of(dcs("max_standby_streaming_delay", delay.value() + "s", delay.reason().explained()),
-				dcs("max_standby_archive_delay", Math.min(delay.value(), LONGEST_ARCHIVE_DELAY) + "s",
+				dcs("max_standby_archive_delay", Math.min(delay.value(), MAX_ARCHIVE_DELAY) + "s",
 						"Before a replica takes over, it replays the WAL it has received. This setting limits how "
 								+ "long queries can delay that replay."),
 				dcs("hot_standby_feedback", feedback.value() ? "on" : "off", feedback.reason().explained()));

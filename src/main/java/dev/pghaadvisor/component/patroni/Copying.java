@@ -28,7 +28,7 @@ public record Copying(Rebuild rebuild, long kept, int peak) {
 	}
 
 	/** The highest average write rate at which cloning still succeeds. */
-	public String bearable() {
+	public String maxWalRate() {
 		return String.format(Locale.ROOT, "%.1f MB/s", this.kept / this.rebuild.seconds());
 	}
 
@@ -36,7 +36,7 @@ public record Copying(Rebuild rebuild, long kept, int peak) {
 	 * Returns whether the average load generates more WAL during cloning than the slot
 	 * can retain.
 	 */
-	boolean isInVain() {
+	boolean losesSlot() {
 		return this.kept < needed();
 	}
 
@@ -50,7 +50,7 @@ public record Copying(Rebuild rebuild, long kept, int peak) {
 		long enough = Math.round(Math.ceil((double) this.rebuild.link() * needed() / this.kept / STEP)) * STEP;
 		// Rounding down might have made the rate too low.
 		Copying faster = over(enough);
-		return faster.isInVain() ? over(enough + STEP) : faster;
+		return faster.losesSlot() ? over(enough + STEP) : faster;
 	}
 
 	private Copying over(long link) {

@@ -69,7 +69,7 @@ public final class Patroni implements Component {
 				.script("/usr/local/sbin/pg-ha-cluster", "cluster")
 				.shellScript("/usr/local/sbin/hactl", "hactl")
 				.dropIn("patroni", "unit")
-				.foundingService("patroni.service");
+				.bootstrapService("patroni.service");
 			// Starting with PostgreSQL 18, the JIT compiler is a separate package.
 			if (host.platform().postgresql() >= 18 && host.plan().postgres().value("jit").equals("on")) {
 				files.packages("postgresql-" + host.platform().postgresql() + "-jit");

@@ -28,7 +28,7 @@ final class PostgresInvariants {
 	static final List<Invariant> ALL = List.of(
 			new Invariant("nothing-that-patroni-sets-itself",
 					"Patroni overrides this setting, so the value in the file would be misleading.",
-					PostgresInvariants::patronisOwn),
+					PostgresInvariants::managedByPatroni),
 			new Invariant("shared-settings-in-the-dcs", "Patroni ignores per-host values for these settings.",
 					PostgresInvariants::sharedSettings),
 			new Invariant("pools-within-max-connections",
@@ -52,7 +52,7 @@ final class PostgresInvariants {
 	private PostgresInvariants() {
 	}
 
-	private static String patronisOwn(ClusterPlan plan) {
+	private static String managedByPatroni(ClusterPlan plan) {
 		return String.join(", ",
 				plan.postgres().settings().stream().map(Setting::name).filter(PATRONIS::contains).toList());
 	}

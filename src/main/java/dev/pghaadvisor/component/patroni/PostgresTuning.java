@@ -36,7 +36,7 @@ final class PostgresTuning {
 	 * Threshold for huge pages, in MiB of shared buffers. A page table needs 8 bytes per
 	 * 4 KiB, so 200 sessions can need 1.6 GiB to map 4 GiB.
 	 */
-	private static final int HUGE_PAGES_FROM = 4096;
+	private static final int HUGE_PAGES_THRESHOLD = 4096;
 
 	/**
 	 * Defaults are written explicitly, because a setting missing from the files would
@@ -165,7 +165,7 @@ final class PostgresTuning {
 		Sizes sizes = this.sizes;
 		local("shared_buffers", megabytes(sizes.sharedBuffers()),
 				"A quarter of PostgreSQL's RAM (" + sizes.memoryReason() + ").");
-		boolean huge = sizes.sharedBuffers() >= HUGE_PAGES_FROM;
+		boolean huge = sizes.sharedBuffers() >= HUGE_PAGES_THRESHOLD;
 		local("huge_pages", huge ? HugePages.WANTED : "off",
 				huge ? "With normal pages, each session needs a page table of up to 8 MB per 4 GB of shared buffers."
 						+ " Huge pages are reserved in 60-pg-ha-postgresql.conf. If huge pages aren't available, "

@@ -41,7 +41,7 @@ public final class SizeConcerns {
 		Effect warn = new Effect.Warn(
 				"If you lose a database host, rebuilding its copy of the data takes about %s, assuming %d GB and a network speed of %s."
 					.formatted(rebuild.time(), rebuild.gigabytes(), rebuild.network()),
-				rebuild.isAtItsFastest() ? "" : "Use a faster network between the database hosts.");
+				rebuild.isAtMaxRate() ? "" : "Use a faster network between the database hosts.");
 		return Optional.of(new Finding("rebuild-takes-hours", warn, Map.of(),
 				("The replacement host copies %d GB at %s. That rate uses half of the bandwidth and leaves the"
 						+ " rest for normal traffic. Until the rebuild finishes, the cluster is more vulnerable to a "
@@ -57,7 +57,7 @@ public final class SizeConcerns {
 	 */
 	private static Optional<Finding> copying(ClusterPlan plan) {
 		Copying copying = Copying.of(plan);
-		if (!copying.isInVain()) {
+		if (!copying.losesSlot()) {
 			return Optional.empty();
 		}
 		// A slot can use up to half of the disk.
@@ -65,7 +65,7 @@ public final class SizeConcerns {
 		Effect warn = new Effect.Warn(
 				("A new replica takes %2$s to copy %1$d GB. The copy only succeeds if the leader writes less "
 						+ "than %3$s of WAL on average during that time.")
-					.formatted(copying.rebuild().gigabytes(), copying.rebuild().time(), copying.bearable()),
+					.formatted(copying.rebuild().gigabytes(), copying.rebuild().time(), copying.maxWalRate()),
 				"Provide %d GB of disk space for WAL, %sor add replicas when the write load is low.".formatted(disk,
 						fasterLink(copying)));
 		return Optional.of(new Finding("copy-outruns-its-slot", warn, Map.of(),
@@ -82,7 +82,7 @@ public final class SizeConcerns {
 	 */
 	private static String fasterLink(Copying copying) {
 		Copying faster = copying.fastEnough();
-		return faster.isInVain() ? "" : "connect the database hosts at %s, ".formatted(faster.rebuild().network());
+		return faster.losesSlot() ? "" : "connect the database hosts at %s, ".formatted(faster.rebuild().network());
 	}
 
 	/** Warns if there isn't enough memory for the requested number of connections. */

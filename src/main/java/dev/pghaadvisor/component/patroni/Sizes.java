@@ -27,11 +27,11 @@ record Sizes(long memory, int cores, int connections, Work work, long walDisk, l
 	static final Choice.Ruled<Integer> MAX_CONNECTIONS = new Choice.Ruled<>("max-connections",
 			Values.numbers(1, 0x3FFFF));
 
-	private static final int SMALLEST_WORK_MEMORY = 4;
+	private static final int MIN_WORK_MEM = 4;
 
-	private static final int LARGEST_MAINTENANCE = 2048;
+	private static final int MAX_MAINTENANCE_WORK_MEM = 2048;
 
-	private static final int LARGEST_KEPT = 16384;
+	private static final int MAX_WAL_KEEP_SIZE = 16384;
 
 	/**
 	 * Memory per PostgreSQL process in MiB, including its caches but excluding shared
@@ -74,16 +74,16 @@ record Sizes(long memory, int cores, int connections, Work work, long walDisk, l
 
 	long maintenance() {
 		long share = this.memory / ((this.work == Work.ANALYTICS) ? 8 : 16);
-		return Math.max(SMALLEST_WORK_MEMORY, Math.min(LARGEST_MAINTENANCE, share));
+		return Math.max(MIN_WORK_MEM, Math.min(MAX_MAINTENANCE_WORK_MEM, share));
 	}
 
 	/** Memory per autovacuum worker, in MiB. */
 	long vacuum() {
-		return Math.max(SMALLEST_WORK_MEMORY, Math.min(LARGEST_MAINTENANCE, this.memory / 64));
+		return Math.max(MIN_WORK_MEM, Math.min(MAX_MAINTENANCE_WORK_MEM, this.memory / 64));
 	}
 
 	long workMemory() {
-		return Math.max(SMALLEST_WORK_MEMORY, (this.memory - besideWork()) / ((this.connections + workers()) * SORTS));
+		return Math.max(MIN_WORK_MEM, (this.memory - besideWork()) / ((this.connections + workers()) * SORTS));
 	}
 
 	/** Memory for everything except sorts and hashes, in MiB. */
@@ -128,7 +128,7 @@ record Sizes(long memory, int cores, int connections, Work work, long walDisk, l
 	 * decide_file_action).
 	 */
 	long walKeep(boolean slotsOutliveMembers) {
-		return slotsOutliveMembers ? Math.min(1024, this.walDisk / 16) : Math.min(LARGEST_KEPT, this.walDisk / 4);
+		return slotsOutliveMembers ? Math.min(1024, this.walDisk / 16) : Math.min(MAX_WAL_KEEP_SIZE, this.walDisk / 4);
 	}
 
 }

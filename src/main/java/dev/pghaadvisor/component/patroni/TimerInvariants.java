@@ -16,7 +16,7 @@ final class TimerInvariants {
 					TimerInvariants::timersWithinTtl),
 			new Invariant("timers-at-least-patronis-minimum",
 					"Patroni doesn't accept a ttl below 20 s, a retry_timeout below 3 s or a loop_wait below 1 s.",
-					TimerInvariants::patronisMinimum),
+					TimerInvariants::patroniMinimums),
 			new Invariant("restart-in-place-without-synchronous-mode",
 					"Failing over instead of restarting loses commits that haven't reached a replica yet.",
 					TimerInvariants::restartInPlace));
@@ -31,7 +31,7 @@ final class TimerInvariants {
 			.formatted(timers.loopWait(), timers.retryTimeout(), sum, timers.ttl());
 	}
 
-	private static String patronisMinimum(ClusterPlan plan) {
+	private static String patroniMinimums(ClusterPlan plan) {
 		PatroniTimers timers = plan.patroni();
 		return (timers.ttl() >= 20 && timers.retryTimeout() >= 3 && timers.loopWait() >= 1) ? ""
 				: "ttl %d, retry_timeout %d, loop_wait %d".formatted(timers.ttl(), timers.retryTimeout(),

@@ -28,7 +28,7 @@ public record DrillSummary(Evidence.Drill drill) {
 	}
 
 	/** Number of runs with a failed check. */
-	public int brokenRuns() {
+	public int failedRuns() {
 		return (int) numbers((run) -> !run.broken().isEmpty());
 	}
 
@@ -125,9 +125,9 @@ public record DrillSummary(Evidence.Drill drill) {
 	}
 
 	/** Describes the failed runs. Returns an empty string if all checks passed. */
-	String brokenWords() {
-		return (brokenRuns() == 0) ? ""
-				: ", " + brokenRuns() + " of " + count(runs(), "run") + " failed: " + String.join(" ", broken());
+	String failureSummary() {
+		return (failedRuns() == 0) ? ""
+				: ", " + failedRuns() + " of " + count(runs(), "run") + " failed: " + String.join(" ", broken());
 	}
 
 	/** Formats a count, such as "1 run" or "2 runs". */

@@ -88,10 +88,10 @@ public record EvidenceMatrix(List<String> shapes, List<String> unrecorded, List<
 			.map(Evidence::shape)
 			.filter((shape) -> shape.entry() != ClientAccess.KEEPALIVED)
 			.distinct();
-		return Stream.concat(behindAnAddress(), others).toList();
+		return Stream.concat(behindVip(), others).toList();
 	}
 
-	private static Stream<Shape> behindAnAddress() {
+	private static Stream<Shape> behindVip() {
 		return Platform.values()
 			.stream()
 			.filter((platform) -> !platform.pgdg())
@@ -114,7 +114,7 @@ public record EvidenceMatrix(List<String> shapes, List<String> unrecorded, List<
 			if (drill.isPresent()) {
 				name = name.isEmpty() ? EvidenceTable.name(file.getKey()) : name;
 				runs += drill.get().runs();
-				broken += drill.get().brokenRuns();
+				broken += drill.get().failedRuns();
 				settings.add(evidence.timers());
 			}
 		}

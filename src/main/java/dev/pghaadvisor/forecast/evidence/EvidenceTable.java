@@ -60,10 +60,10 @@ public record EvidenceTable(String name, String title, List<Fact> facts, List<Ro
 	 * @param scenario the scenario's title
 	 * @param cells the cells in the order of {@link EvidenceTable#COLUMNS}, each with one
 	 * or more lines
-	 * @param brokenRuns a summary of the failed runs, or empty if all checks passed
+	 * @param failedRuns a summary of the failed runs, or empty if all checks passed
 	 * @param broken the failed checks
 	 */
-	public record Row(String scenario, List<List<String>> cells, String brokenRuns, List<String> broken) {
+	public record Row(String scenario, List<List<String>> cells, String failedRuns, List<String> broken) {
 
 		public Row {
 			cells = List.copyOf(cells);
@@ -140,8 +140,8 @@ public record EvidenceTable(String name, String title, List<Fact> facts, List<Ro
 						List.of(seconds(drill.longestHangSeconds())), List.of(String.valueOf(drill.lostWrites())),
 						List.of(String.valueOf(drill.vipHoldersAtOnce())),
 						List.of(seconds(drill.twoWritableLeadersSeconds())), List.of(seconds(drill.rejoinedSeconds()))),
-				(drill.brokenRuns() == 0) ? ""
-						: drill.brokenRuns() + " of " + DrillSummary.count(drill.runs(), "run") + " failed",
+				(drill.failedRuns() == 0) ? ""
+						: drill.failedRuns() + " of " + DrillSummary.count(drill.runs(), "run") + " failed",
 				drill.broken());
 	}
 

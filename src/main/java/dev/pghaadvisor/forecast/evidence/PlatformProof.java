@@ -32,7 +32,7 @@ public record PlatformProof(Platform platform, boolean proven, List<String> test
 			.stream()
 			.filter(Evidence::asShipped)
 			.filter((evidence) -> evidence.drill(Scenario.LEADER_POWEROFF)
-				.filter((drill) -> drill.brokenRuns() == 0)
+				.filter((drill) -> drill.failedRuns() == 0)
 				.isPresent())
 			.toList();
 		boolean proven = Stream.of(Design.values())
@@ -41,7 +41,7 @@ public record PlatformProof(Platform platform, boolean proven, List<String> test
 				.anyMatch((shape) -> shape.design() == design && shape.platform().equals(platform)));
 		List<String> ran = failovers.stream().flatMap((evidence) -> programs(evidence.versions())).toList();
 		Map<String, String> versions = new TreeMap<>();
-		platform.triedVersions().forEach((name, version) -> versions.put(name.replaceFirst("-.*", ""), version));
+		platform.testedVersions().forEach((name, version) -> versions.put(name.replaceFirst("-.*", ""), version));
 		return new PlatformProof(platform, proven, programs(versions).filter(ran::contains).toList(),
 				programs(versions).filter((program) -> !ran.contains(program)).toList());
 	}

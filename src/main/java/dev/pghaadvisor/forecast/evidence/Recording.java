@@ -15,7 +15,7 @@ public record Recording(String file, Evidence evidence) {
 		return this.evidence.drill(forecast.scenario()).map((summary) -> {
 			String text = "%smeasured %s on %s, %s%s%s%s".formatted(simulated(), summary.words(),
 					this.evidence.shape().platform().title(), this.evidence.recorded(), this.evidence.transport(),
-					earlierFiles ? ", " + Measurements.EARLIER_FILES : "", summary.brokenWords());
+					earlierFiles ? ", " + Measurements.EARLIER_FILES : "", summary.failureSummary());
 			return forecast.withEvidence(text, EvidenceTable.name(this.file), summary.drill().runs());
 		});
 	}

@@ -23,7 +23,7 @@ import org.jspecify.annotations.Nullable;
 public record Timers(int ttl, int loopWait, int retryTimeout, int primaryStartTimeout, boolean synchronousMode,
 		int synchronousNodeCount, String probes) {
 
-	private static final int ANOTHER_MODE = 30;
+	private static final int MODE_PENALTY = 30;
 
 	/**
 	 * @throws IllegalArgumentException if a timer is out of range or the standby count
@@ -70,15 +70,15 @@ public record Timers(int ttl, int loopWait, int retryTimeout, int primaryStartTi
 	/**
 	 * Returns the total difference between these timers and the given timers, in seconds.
 	 * A different replication mode or load balancer adds a penalty of
-	 * {@link #ANOTHER_MODE}.
+	 * {@link #MODE_PENALTY}.
 	 */
 	int distance(Timers other) {
 		return Math.abs(this.ttl - other.ttl) + Math.abs(this.loopWait - other.loopWait)
 				+ Math.abs(this.retryTimeout - other.retryTimeout)
-				+ Math.min(ANOTHER_MODE, Math.abs(this.primaryStartTimeout - other.primaryStartTimeout))
-				+ ((this.synchronousMode != other.synchronousMode) ? ANOTHER_MODE
+				+ Math.min(MODE_PENALTY, Math.abs(this.primaryStartTimeout - other.primaryStartTimeout))
+				+ ((this.synchronousMode != other.synchronousMode) ? MODE_PENALTY
 						: Math.abs(this.synchronousNodeCount - other.synchronousNodeCount))
-				+ (this.probes.equals(other.probes) ? 0 : ANOTHER_MODE);
+				+ (this.probes.equals(other.probes) ? 0 : MODE_PENALTY);
 	}
 
 }

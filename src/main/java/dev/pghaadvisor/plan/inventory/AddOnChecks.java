@@ -20,10 +20,10 @@ record AddOnChecks(Shape shape, Inventory inventory, List<InputError> errors) {
 
 	void check() {
 		if (!this.inventory.isExample()) {
-			refuseExample(InventoryFields.BACKUP_HOST_ADDRESS, "this host's own address");
-			refuseExample(InventoryFields.S3_ENDPOINT, "your storage endpoint");
-			refuseExample(InventoryFields.S3_BUCKET, "your bucket name");
-			refuseExample(InventoryFields.MONITORING_CIDRS, "the subnet of your Prometheus server");
+			rejectExample(InventoryFields.BACKUP_HOST_ADDRESS, "this host's own address");
+			rejectExample(InventoryFields.S3_ENDPOINT, "your storage endpoint");
+			rejectExample(InventoryFields.S3_BUCKET, "your bucket name");
+			rejectExample(InventoryFields.MONITORING_CIDRS, "the subnet of your Prometheus server");
 		}
 		this.inventory.find(InventoryFields.S3_ENDPOINT).ifPresent(this::checkRegion);
 		this.inventory.backupHost().ifPresent(this::checkSeparate);
@@ -31,13 +31,13 @@ record AddOnChecks(Shape shape, Inventory inventory, List<InputError> errors) {
 			refuse(InventoryFields.CLUSTER, "pgBackRest reserves the name global", "another name");
 		}
 		if (this.shape.addOns().pooled()) {
-			refuseConsole(InventoryFields.DATABASE, List.of(this.inventory.database().value()));
+			rejectConsoleUrl(InventoryFields.DATABASE, List.of(this.inventory.database().value()));
 			this.inventory.databaseRoles()
-				.forEach((role) -> refuseConsole(InventoryFields.DATABASE_ROLES, role.databases()));
+				.forEach((role) -> rejectConsoleUrl(InventoryFields.DATABASE_ROLES, role.databases()));
 		}
 	}
 
-	private void refuseExample(InventoryField<?> field, String valid) {
+	private void rejectExample(InventoryField<?> field, String valid) {
 		Object value = this.inventory.values().get(field);
 		if (value != null && value.equals(Inventory.example(this.shape).get(field))) {
 			refuse(field, "This value is missing or is still set to the example", valid);
@@ -75,7 +75,7 @@ record AddOnChecks(Shape shape, Inventory inventory, List<InputError> errors) {
 		return Objects.toString(host.sshAddress(), host.address().value());
 	}
 
-	private void refuseConsole(InventoryField<?> field, Collection<String> databases) {
+	private void rejectConsoleUrl(InventoryField<?> field, Collection<String> databases) {
 		if (databases.contains(CONSOLE)) {
 			refuse(field, "PgBouncer reserves the database name pgbouncer", "another name");
 		}

@@ -25,7 +25,7 @@ public record DatabaseRole(SqlName name, List<Grant> grants, List<Cidr> networks
 			+ "and optional subnets, such as analyst app billing=write 192.0.2.0/25";
 
 	/** The word limit per line, which is far higher than any real role needs. */
-	private static final int MOST_WORDS = 32;
+	private static final int MAX_WORDS = 32;
 
 	/**
 	 * @throws IllegalArgumentException if the role has no database or lists the same
@@ -98,8 +98,8 @@ public record DatabaseRole(SqlName name, List<Grant> grants, List<Cidr> networks
 	 */
 	static DatabaseRole parse(String line) {
 		List<String> words = Typed.list(line.replace(" =", "=").replace("= ", "="));
-		if (words.isEmpty() || words.size() > MOST_WORDS) {
-			throw new IllegalArgumentException("Each role's line must have 2 to " + MOST_WORDS + " words");
+		if (words.isEmpty() || words.size() > MAX_WORDS) {
+			throw new IllegalArgumentException("Each role's line must have 2 to " + MAX_WORDS + " words");
 		}
 		SqlName name = new SqlName(words.get(0));
 		List<Grant> grants = new ArrayList<>();

@@ -23,7 +23,7 @@ final class DatabaseRolesReader {
 			(roles) -> roles.stream().map(Object::toString).toList());
 
 	/** The maximum number of lines, including empty lines. */
-	private static final int MOST_LINES = 64;
+	private static final int MAX_LINES = 64;
 
 	private final SqlName database;
 
@@ -54,10 +54,10 @@ final class DatabaseRolesReader {
 
 	List<DatabaseRole> read(@Nullable Object given) {
 		if (!(((given instanceof String text) ? text.lines().toList() : given) instanceof List<?> lines)
-				|| lines.size() > MOST_LINES) {
+				|| lines.size() > MAX_LINES) {
 			this.errors
-				.add(new InputError(FIELD, "The database roles must be a list of at most " + MOST_LINES + " lines",
-						List.of((given instanceof List<?> || given instanceof String) ? "up to " + MOST_LINES + " lines"
+				.add(new InputError(FIELD, "The database roles must be a list of at most " + MAX_LINES + " lines",
+						List.of((given instanceof List<?> || given instanceof String) ? "up to " + MAX_LINES + " lines"
 								: DatabaseRole.VALID)));
 			return List.of();
 		}

@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
 final class FieldErrors {
 
 	/** Stop after this many errors, since the input is probably not an inventory. */
-	private static final int MOST_ERRORS = 20;
+	private static final int MAX_ERRORS = 20;
 
 	private final List<InputError> all = new ArrayList<>();
 
@@ -56,10 +56,10 @@ final class FieldErrors {
 		}
 	}
 
-	void refuseUnknown(String prefix, Map<?, ?> given, List<String> known) {
+	void rejectUnknown(String prefix, Map<?, ?> given, List<String> known) {
 		for (Object key : given.keySet()) {
 			String name = String.valueOf(key);
-			if (!known.contains(name) && this.all.size() < MOST_ERRORS) {
+			if (!known.contains(name) && this.all.size() < MAX_ERRORS) {
 				String shown = Shown.of(name);
 				this.all.add(new InputError(prefix + shown.substring(1, shown.lastIndexOf('"')),
 						"There is no field " + shown + ". The closest match is " + Nearest.of(name, known), known));

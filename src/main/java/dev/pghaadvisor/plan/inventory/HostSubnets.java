@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class HostSubnets {
 
-	private static final int USUAL_PREFIX = 24;
+	private static final int DEFAULT_PREFIX = 24;
 
 	private final Map<Ipv4Address, Cidr> known = new HashMap<>();
 
@@ -55,7 +55,7 @@ final class HostSubnets {
 			.filter((subnet) -> subnet.contains(address))
 			.findFirst()
 			.map((subnet) -> new Vip(address, subnet.prefix()))
-			.orElseGet(() -> new Vip(address, USUAL_PREFIX));
+			.orElseGet(() -> new Vip(address, DEFAULT_PREFIX));
 	}
 
 	/**
@@ -65,7 +65,7 @@ final class HostSubnets {
 	List<Cidr> of(List<Ipv4Address> hosts, @Nullable Vip vip) {
 		return Cidr.widest(hosts.stream().map((address) -> {
 			Cidr subnet = (vip != null && vip.subnet().contains(address)) ? vip.subnet()
-					: Cidr.of(address, USUAL_PREFIX);
+					: Cidr.of(address, DEFAULT_PREFIX);
 			return this.known.getOrDefault(address, subnet);
 		}).toList());
 	}

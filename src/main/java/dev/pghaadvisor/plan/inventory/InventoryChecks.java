@@ -46,7 +46,7 @@ final class InventoryChecks {
 		checkCidrs("applicationCidrs", inventory.applicationCidrs());
 		Probes probes = inventory.probes();
 		checkCidrs("balancerCidrs", (probes != null) ? probes.networks() : List.of());
-		checkTwins(hosts);
+		checkDuplicates(hosts);
 		checkSsh(hosts);
 		if (this.shape.placement() == Placement.THREE_SITES) {
 			checkSites(hosts, Role.POSTGRESQL, "a copy of the data");
@@ -90,7 +90,7 @@ final class InventoryChecks {
 		}
 	}
 
-	private void checkTwins(List<HostEntry> hosts) {
+	private void checkDuplicates(List<HostEntry> hosts) {
 		Map<String, String> names = new HashMap<>();
 		Map<String, String> slots = new HashMap<>();
 		Map<Ipv4Address, String> addresses = new HashMap<>();
@@ -187,7 +187,7 @@ final class InventoryChecks {
 				error(field, address + " is the network or broadcast address of " + subnet,
 						"a host address in " + subnet);
 			}
-			else if (mayHoldVip(index) && !subnet.contains(address)) {
+			else if (canHoldVip(index) && !subnet.contains(address)) {
 				error(field, address + " is outside " + subnet + ", " + whose, "an address in " + subnet);
 			}
 		}
@@ -196,7 +196,7 @@ final class InventoryChecks {
 	/** Valid addresses of the hosts that can hold the virtual IP. */
 	private List<Ipv4Address> holders(List<HostEntry> hosts) {
 		return IntStream.range(0, hosts.size())
-			.filter((index) -> sound("hosts[" + index + "].address") && mayHoldVip(index))
+			.filter((index) -> sound("hosts[" + index + "].address") && canHoldVip(index))
 			.mapToObj((index) -> hosts.get(index).address())
 			.toList();
 	}
@@ -210,7 +210,7 @@ final class InventoryChecks {
 			.orElseThrow();
 	}
 
-	private boolean mayHoldVip(int index) {
+	private boolean canHoldVip(int index) {
 		return this.shape.slots().get(index).roles().contains(Role.KEEPALIVED);
 	}
 

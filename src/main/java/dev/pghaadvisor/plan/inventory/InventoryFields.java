@@ -34,7 +34,7 @@ import org.jspecify.annotations.Nullable;
 @SuppressWarnings("NullAway")
 public final class InventoryFields {
 
-	private static final List<InventoryField<?>> OF_CLUSTER = new ArrayList<>();
+	private static final List<InventoryField<?>> CLUSTER_FIELDS = new ArrayList<>();
 
 	private static final List<InventoryField<?>> OF_HOST = new ArrayList<>();
 
@@ -46,7 +46,7 @@ public final class InventoryFields {
 	private static final BiPredicate<Settings, Set<Role>> KEEPALIVED = (settings, roles) -> roles
 		.contains(Role.KEEPALIVED);
 
-	private static final int MOST_CIDRS = 64;
+	private static final int MAX_CIDRS = 64;
 
 	public static final InventoryField<ClusterName> CLUSTER = ofCluster("cluster",
 			FieldType.name(ClusterName::new, ClusterName.VALID, "-"), Inventory.EXAMPLE_NAME)
@@ -125,14 +125,14 @@ public final class InventoryFields {
 		.harmless();
 
 	public static final InventoryField<Integer> PROBE_INTERVAL_SECONDS = ofCluster("probeIntervalSeconds",
-			FieldType.number(Measure.SECONDS, Probes.LONGEST_INTERVAL), Probes.USUAL.intervalSeconds())
+			FieldType.number(Measure.SECONDS, Probes.MAX_INTERVAL), Probes.USUAL.intervalSeconds())
 		.in(Group.NETWORK, "Probe interval", "1 to 300 s, as set on the load balancer.")
 		.described("Only used with a load balancer")
 		.existsIf(InventoryReader::isBalanced)
 		.harmless();
 
 	public static final InventoryField<Integer> PROBE_THRESHOLD = ofCluster("probeThreshold",
-			FieldType.number(Measure.COUNT, Probes.MOST_IN_A_ROW), Probes.USUAL.threshold())
+			FieldType.number(Measure.COUNT, Probes.MAX_THRESHOLD), Probes.USUAL.threshold())
 		.in(Group.NETWORK, "Probe threshold", "1 to 10 consecutive probes, as set on the load balancer.")
 		.described("Only used with a load balancer")
 		.existsIf(InventoryReader::isBalanced)
@@ -173,7 +173,7 @@ public final class InventoryFields {
 
 	public static final InventoryField<List<Cidr>> MONITORING_CIDRS = ofCluster("monitoringCidrs",
 			FieldType.list(Cidr::parseOrHost, Cidr.VALID, EXAMPLE_NETWORK, "The monitoring subnets", "networks", 1,
-					MOST_CIDRS),
+					MAX_CIDRS),
 			List.of(Cidr.parse("192.0.2.9/32")))
 		.in(Group.MAIN, "Monitoring subnets", "Comma-separated addresses or subnets of your Prometheus servers.")
 		.onlyWith(AddOns::monitoring);
@@ -261,7 +261,7 @@ public final class InventoryFields {
 
 	/** Cluster-wide fields, including the list of hosts. */
 	public static List<InventoryField<?>> ofCluster() {
-		return Collections.unmodifiableList(OF_CLUSTER);
+		return Collections.unmodifiableList(CLUSTER_FIELDS);
 	}
 
 	/** Per-host fields. */
@@ -276,7 +276,7 @@ public final class InventoryFields {
 	private static <T> InventoryField<T> computed(String id, FieldType<T> type,
 			Function<InventoryReader, @Nullable T> byDefault) {
 		InventoryField<T> field = new InventoryField<>(id, type, byDefault);
-		OF_CLUSTER.add(field);
+		CLUSTER_FIELDS.add(field);
 		return field;
 	}
 
@@ -288,7 +288,7 @@ public final class InventoryFields {
 	}
 
 	private static FieldType<List<Cidr>> cidrs(String title, int fewest) {
-		return FieldType.list(Cidr::parse, Cidr.VALID, EXAMPLE_NETWORK, title, "networks", fewest, MOST_CIDRS);
+		return FieldType.list(Cidr::parse, Cidr.VALID, EXAMPLE_NETWORK, title, "networks", fewest, MAX_CIDRS);
 	}
 
 }

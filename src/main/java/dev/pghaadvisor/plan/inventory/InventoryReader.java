@@ -51,7 +51,7 @@ final class InventoryReader {
 
 	static Inventory read(Shape shape, Map<String, ?> json) {
 		InventoryReader reader = new InventoryReader(shape, "", json, Map.of(), new FieldErrors(), new HostSubnets());
-		reader.refuseUnknown(InventoryFields.ofCluster(), Built.FIELDS);
+		reader.rejectUnknown(InventoryFields.ofCluster(), Built.FIELDS);
 		Inventory inventory = new Inventory(reader.readAll(InventoryFields.ofCluster()));
 		// Invalid fields have been reset to their example values, so these checks skip
 		// them.
@@ -67,12 +67,12 @@ final class InventoryReader {
 	HostEntry readHost(int index, Map<?, ?> host, HostSlot slot) {
 		InventoryReader reader = new InventoryReader(this.shape, "hosts[" + index + "].", host,
 				HostEntry.example(slot).values(), this.errors, this.subnets);
-		reader.refuseUnknown(InventoryFields.ofHost(), List.of(HostsReader.ROLES));
+		reader.rejectUnknown(InventoryFields.ofHost(), List.of(HostsReader.ROLES));
 		return new HostEntry(reader.readAll(InventoryFields.ofHost()));
 	}
 
-	private void refuseUnknown(List<InventoryField<?>> fields, List<String> others) {
-		this.errors.refuseUnknown(this.prefix, this.json,
+	private void rejectUnknown(List<InventoryField<?>> fields, List<String> others) {
+		this.errors.rejectUnknown(this.prefix, this.json,
 				Stream.concat(fields.stream().map(InventoryField::id), others.stream()).toList());
 	}
 

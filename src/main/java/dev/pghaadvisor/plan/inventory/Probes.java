@@ -16,9 +16,9 @@ import dev.pghaadvisor.plan.shape.Balancer;
  */
 public record Probes(int intervalSeconds, int threshold, List<Cidr> networks) {
 
-	static final int LONGEST_INTERVAL = 300;
+	static final int MAX_INTERVAL = 300;
 
-	static final int MOST_IN_A_ROW = 10;
+	static final int MAX_THRESHOLD = 10;
 
 	/**
 	 * Values that all three cloud providers accept. A 5 s interval is the minimum on AWS
@@ -30,7 +30,7 @@ public record Probes(int intervalSeconds, int threshold, List<Cidr> networks) {
 	 * @throws IllegalArgumentException if a number is out of range
 	 */
 	public Probes {
-		if (intervalSeconds < 1 || intervalSeconds > LONGEST_INTERVAL || threshold < 1 || threshold > MOST_IN_A_ROW) {
+		if (intervalSeconds < 1 || intervalSeconds > MAX_INTERVAL || threshold < 1 || threshold > MAX_THRESHOLD) {
 			throw new IllegalArgumentException(threshold + " probes " + intervalSeconds + " s apart are out of range");
 		}
 		networks = List.copyOf(networks);

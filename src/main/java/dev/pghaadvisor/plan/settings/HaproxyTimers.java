@@ -25,7 +25,7 @@ public record HaproxyTimers(int interMs, int fastInterMs, int downInterMs, int f
 	 * the leader
 	 */
 	public static HaproxyTimers of(PatroniTimers patroni) {
-		int timeout = (patroni.soonestTakeover() - 2) / FALL;
+		int timeout = (patroni.earliestTakeover() - 2) / FALL;
 		return new HaproxyTimers(1000, 150, 1000, FALL, 1, 1000 * Math.max(1, Math.min(TIMEOUT, timeout)));
 	}
 

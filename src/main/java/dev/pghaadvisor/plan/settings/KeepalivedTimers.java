@@ -30,7 +30,7 @@ public record KeepalivedTimers(double advertInterval, int interval, int timeout,
 	 * the leader
 	 */
 	public static KeepalivedTimers of(Design design, PatroniTimers patroni) {
-		int timeout = (patroni.soonestTakeover() - 2) / patience(FALL);
+		int timeout = (patroni.earliestTakeover() - 2) / patience(FALL);
 		return new KeepalivedTimers((design == Design.FULL) ? 1 : 0.3, 1, Math.max(1, Math.min(TIMEOUT, timeout)), FALL,
 				1);
 	}
@@ -62,7 +62,7 @@ public record KeepalivedTimers(double advertInterval, int interval, int timeout,
 	 * The response deadline in seconds, which is slightly shorter than the timeout. A
 	 * check that runs past an interval boundary delays the next check.
 	 */
-	public double answersWithin() {
+	public double respondsWithin() {
 		return this.timeout - 0.2;
 	}
 

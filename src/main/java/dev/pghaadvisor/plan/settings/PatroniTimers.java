@@ -37,7 +37,7 @@ public record PatroniTimers(int ttl, int loopWait, int retryTimeout, int primary
 	 * Shortest time from a leader's failure to a takeover, in seconds. The leader key
 	 * might have been renewed up to one loop before the failure.
 	 */
-	public int soonestTakeover() {
+	public int earliestTakeover() {
 		return this.ttl - this.loopWait;
 	}
 

@@ -85,13 +85,13 @@ public enum Footprint implements Named {
 	}
 
 	/** Returns whether etcd runs on the database hosts. */
-	public boolean etcdBesideDatabases() {
+	public boolean etcdOnDatabaseHosts() {
 		return this.etcdHosts < 3;
 	}
 
 	/** Returns whether etcd keeps its majority when two database hosts fail. */
 	public boolean survivesTwo() {
-		return !etcdBesideDatabases() || this.databases > 3;
+		return !etcdOnDatabaseHosts() || this.databases > 3;
 	}
 
 	/**

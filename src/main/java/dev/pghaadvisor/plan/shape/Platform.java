@@ -137,12 +137,12 @@ public record Platform(Distribution distribution, int postgresql, Source source)
 	}
 
 	/** The ansible-core version that the playbooks were tested with. */
-	public String triedAnsible() {
+	public String testedAnsible() {
 		return this.distribution.ansible().tested();
 	}
 
 	/** The version prefixes that the files were written for, by package. */
-	public Map<String, String> triedVersions() {
+	public Map<String, String> testedVersions() {
 		Map<String, String> versions = new HashMap<>(this.distribution.packages());
 		versions.put("postgresql-" + this.postgresql, String.valueOf(this.postgresql));
 		if (pgdg()) {
@@ -164,7 +164,7 @@ public record Platform(Distribution distribution, int postgresql, Source source)
 
 	/** Returns whether a package is at the given version or later. */
 	public boolean has(String name, String version) {
-		return Version.parse(triedVersions().getOrDefault(name, "0")).compareTo(Version.parse(version)) >= 0;
+		return Version.parse(testedVersions().getOrDefault(name, "0")).compareTo(Version.parse(version)) >= 0;
 	}
 
 	public EtcdApi etcdApi() {

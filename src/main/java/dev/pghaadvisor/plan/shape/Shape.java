@@ -105,8 +105,8 @@ public record Shape(Design design, Footprint footprint, ClientAccess entry, Plat
 	}
 
 	/** Returns whether etcd runs on the database hosts. */
-	public boolean etcdBesideDatabases() {
-		return this.footprint.etcdBesideDatabases();
+	public boolean etcdOnDatabaseHosts() {
+		return this.footprint.etcdOnDatabaseHosts();
 	}
 
 	/**
@@ -131,7 +131,7 @@ public record Shape(Design design, Footprint footprint, ClientAccess entry, Plat
 	}
 
 	/** Returns whether the entry point is on the database hosts. */
-	public boolean entryBesideDatabases() {
+	public boolean entryOnDatabaseHosts() {
 		return this.footprint.routers() == 0;
 	}
 
@@ -140,7 +140,7 @@ public record Shape(Design design, Footprint footprint, ClientAccess entry, Plat
 		if (this.addOns.pooled()) {
 			roles.add(Role.PGBOUNCER);
 		}
-		if (this.footprint.etcdBesideDatabases()) {
+		if (this.footprint.etcdOnDatabaseHosts()) {
 			roles.add(Role.ETCD);
 		}
 		if (this.footprint.routers() > 0) {

@@ -25,7 +25,7 @@ import dev.pghaadvisor.report.ReportView;
 public record Comparison(String first, String second, List<Difference> results, List<Difference> answers,
 		List<Difference> settings, List<FileChange> files, List<ReportView.Side> sides, List<Drawing> drawings) {
 
-	private static final int MOST_IN_A_NAME = 2;
+	private static final int MAX_ANSWERS_IN_NAME = 2;
 
 	public static Comparison of(Recommendation first, ReportView one, Recommendation second, ReportView other) {
 		return new Comparison(unlike(one, other), unlike(other, one), beside(results(one), results(other)),
@@ -42,8 +42,8 @@ public record Comparison(String first, String second, List<Difference> results, 
 				.noneMatch((one) -> one.id().equals(answer.id()) && one.answer().equals(answer.answer())))
 			.map(ReportView.GivenAnswer::briefly)
 			.toList();
-		return String.join(", ", unlike.subList(0, Math.min(MOST_IN_A_NAME, unlike.size())))
-				+ ((unlike.size() > MOST_IN_A_NAME) ? ", and " + (unlike.size() - MOST_IN_A_NAME) + " more" : "");
+		return String.join(", ", unlike.subList(0, Math.min(MAX_ANSWERS_IN_NAME, unlike.size())))
+				+ ((unlike.size() > MAX_ANSWERS_IN_NAME) ? ", and " + (unlike.size() - MAX_ANSWERS_IN_NAME) + " more" : "");
 	}
 
 	private static Map<String, String> results(ReportView view) {

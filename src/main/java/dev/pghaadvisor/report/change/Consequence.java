@@ -28,7 +28,7 @@ import org.jspecify.annotations.Nullable;
 public record Consequence(String asked, String effect, List<String> parts, List<String> details,
 		List<FileChange> files) {
 
-	private static final int MOST_SETTINGS_IN_A_SENTENCE = 2;
+	private static final int MAX_SETTINGS_PER_SENTENCE = 2;
 
 	public Consequence {
 		parts = List.copyOf(parts);
@@ -123,8 +123,8 @@ public record Consequence(String asked, String effect, List<String> parts, List<
 		if (then == null || now == null) {
 			return;
 		}
-		boolean before = then.shape().etcdBesideDatabases();
-		boolean after = now.shape().etcdBesideDatabases();
+		boolean before = then.shape().etcdOnDatabaseHosts();
+		boolean after = now.shape().etcdOnDatabaseHosts();
 		if (before != after) {
 			parts.add(after ? "etcd moves onto the database hosts" : "etcd moves to dedicated hosts");
 		}
@@ -171,7 +171,7 @@ public record Consequence(String asked, String effect, List<String> parts, List<
 		if (differences.isEmpty()) {
 			return;
 		}
-		if (differences.size() <= MOST_SETTINGS_IN_A_SENTENCE) {
+		if (differences.size() <= MAX_SETTINGS_PER_SENTENCE) {
 			differences.forEach((difference) -> parts.add(setting(difference)));
 			return;
 		}

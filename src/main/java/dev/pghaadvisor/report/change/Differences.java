@@ -27,7 +27,7 @@ final class Differences {
 	 * Internal settings that reports show only indirectly, in prose or through derived
 	 * settings.
 	 */
-	private static final Set<String> SAID_ELSEWHERE = Set.of(ClientAccess.CHOICE.id(), Balancer.CHOICE.id(),
+	private static final Set<String> SHOWN_ELSEWHERE = Set.of(ClientAccess.CHOICE.id(), Balancer.CHOICE.id(),
 			Footprint.CHOICE.id(), PlanChoices.DATABASE_HOSTS.id(), PlanChoices.DATABASE_HOST_LOSSES.id(),
 			PostgresSettings.REPLICATION_TIMEOUT.id(), AddOns.POOLER.id(), AddOns.BACKUPS.id(), AddOns.MONITORING.id(),
 			AddOns.REPORTING.id(), PostgresSettings.PRELOAD.id(), "archive_command");
@@ -48,7 +48,7 @@ final class Differences {
 		// The rules define the same settings for every cluster. A setting appears or
 		// disappears only when the program that reads it is added or removed.
 		return between("", settings(thenView), settings(nowView)).stream()
-			.filter((one) -> !SAID_ELSEWHERE.contains(one.what()))
+			.filter((one) -> !SHOWN_ELSEWHERE.contains(one.what()))
 			.filter((one) -> !(ruled.contains(one.what()) && (one.isAdded() || one.isGone())))
 			.map((one) -> new Difference(IN_WORDS.getOrDefault(one.what(), one.what()), one.then(), one.now()))
 			.toList();

@@ -8,7 +8,7 @@ import dev.pghaadvisor.questionnaire.InvalidAnswersException;
 import dev.pghaadvisor.store.StoreFullException;
 import dev.pghaadvisor.web.input.Printable;
 import dev.pghaadvisor.web.server.RequestId;
-import dev.pghaadvisor.web.server.StatusWords;
+import dev.pghaadvisor.web.server.StatusMessages;
 
 import org.springframework.http.HttpHeaders;
 import org.springframework.http.HttpStatus;
@@ -68,7 +68,7 @@ class ApiProblems {
 	ResponseEntity<ProblemDetail> status(ResponseStatusException ex) {
 		HttpStatus status = HttpStatus.valueOf(ex.getStatusCode().value());
 		if (status != HttpStatus.UNAUTHORIZED) {
-			return problem(status, StatusWords.of(status), List.of());
+			return problem(status, StatusMessages.of(status), List.of());
 		}
 		ResponseEntity<ProblemDetail> problem = problem(status, "Send the report's deletion token as a bearer token.",
 				List.of());

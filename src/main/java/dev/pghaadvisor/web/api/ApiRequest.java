@@ -33,12 +33,12 @@ record ApiRequest(Map<String, String> answers, Map<String, Object> inventory, @N
 	 * Maximum body size, which is far larger than any valid request but still safe to
 	 * process.
 	 */
-	static final int MOST_BYTES = 64 * 1024;
+	static final int MAX_BYTES = 64 * 1024;
 
 	private static final int DEEPEST = 16;
 
 	/** Maximum number of errors to report. */
-	private static final int MOST_ERRORS = 20;
+	private static final int MAX_ERRORS = 20;
 
 	private static final List<String> FIELDS = List.of("answers", "inventory");
 
@@ -49,7 +49,7 @@ record ApiRequest(Map<String, String> answers, Map<String, Object> inventory, @N
 		.builder(JsonFactory.builder()
 			.streamReadConstraints(StreamReadConstraints.builder()
 				.maxNestingDepth(DEEPEST)
-				.maxStringLength(MOST_BYTES)
+				.maxStringLength(MAX_BYTES)
 				.maxNumberLength(100)
 				.build())
 			.enable(StreamReadFeature.STRICT_DUPLICATE_DETECTION)
@@ -59,15 +59,15 @@ record ApiRequest(Map<String, String> answers, Map<String, Object> inventory, @N
 
 	/**
 	 * Reads a request's body.
-	 * @throws BodyTooLargeException if the body is longer than {@link #MOST_BYTES}
+	 * @throws BodyTooLargeException if the body is longer than {@link #MAX_BYTES}
 	 * @throws BadRequestException if the body is not JSON or doesn't match the documented
 	 * format
 	 * @throws IOException if the connection fails
 	 */
 	static ApiRequest read(HttpServletRequest request) throws IOException {
 		try (InputStream body = request.getInputStream()) {
-			byte[] bytes = body.readNBytes(MOST_BYTES + 1);
-			if (bytes.length > MOST_BYTES) {
+			byte[] bytes = body.readNBytes(MAX_BYTES + 1);
+			if (bytes.length > MAX_BYTES) {
 				throw new BodyTooLargeException();
 			}
 			return parse(bytes);
@@ -96,7 +96,7 @@ record ApiRequest(Map<String, String> answers, Map<String, Object> inventory, @N
 		Map<String, Object> inventory = inventory(root.path("inventory"), errors);
 		if (!errors.isEmpty()) {
 			throw new BadRequestException("The request doesn't match the documented format.",
-					errors.stream().limit(MOST_ERRORS).toList());
+					errors.stream().limit(MAX_ERRORS).toList());
 		}
 		return new ApiRequest(answers, inventory, root.path(RULES_VERSION).stringValue(null));
 	}

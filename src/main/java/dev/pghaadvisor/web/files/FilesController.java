@@ -56,7 +56,7 @@ class FilesController {
 	}
 
 	@ModelAttribute
-	void keepOutOfSearchEngines(HttpServletResponse response) {
+	void noIndex(HttpServletResponse response) {
 		response.setHeader("X-Robots-Tag", "noindex, nofollow");
 	}
 

@@ -101,7 +101,7 @@ class HomeController {
 		Map<String, String> given = recommendation.given();
 		String neighbour = (index > 0) ? all.get(index - 1).title() : "";
 		return new PresetLine(preset.title(), preset.description(), recommendation.summary().title(),
-				this.comparison.unlikeDefault(index), neighbour, this.comparison.unlikeNeighbour(index),
+				this.comparison.differencesFromDefault(index), neighbour, this.comparison.differencesFromPrevious(index),
 				GivenAnswers.link("/advice", given), GivenAnswers.link("/advisor", given),
 				GivenAnswers.link("/compare", Map.of("b", GivenAnswers.query(given))));
 	}
@@ -111,8 +111,8 @@ class HomeController {
 	 *
 	 * @param neighbour the previous preset, or empty for the first card
 	 */
-	record PresetLine(String title, String description, String leadsTo, long unlikeDefault, String neighbour,
-			long unlikeNeighbour, String adviceLink, String wizardLink, String compareLink) {
+	record PresetLine(String title, String description, String leadsTo, long differencesFromDefault, String neighbour,
+			long differencesFromPrevious, String adviceLink, String wizardLink, String compareLink) {
 
 	}
 

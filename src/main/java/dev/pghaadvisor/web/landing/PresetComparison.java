@@ -35,10 +35,10 @@ record PresetComparison(List<String> titles, List<Row> rows) {
 	/**
 	 * A preset's answer.
 	 *
-	 * @param unlikeDefault whether the answer differs from the default
-	 * @param unlikeNeighbour whether the answer differs from the previous preset's answer
+	 * @param differencesFromDefault whether the answer differs from the default
+	 * @param differencesFromPrevious whether the answer differs from the previous preset's answer
 	 */
-	record Cell(String answer, boolean unlikeDefault, boolean unlikeNeighbour) {
+	record Cell(String answer, boolean differencesFromDefault, boolean differencesFromPrevious) {
 
 	}
 
@@ -47,7 +47,7 @@ record PresetComparison(List<String> titles, List<Row> rows) {
 		List<Row> rows = questionnaire.questions()
 			.stream()
 			.map((question) -> row(question, answers))
-			.filter((row) -> row.cells().stream().anyMatch(Cell::unlikeDefault))
+			.filter((row) -> row.cells().stream().anyMatch(Cell::differencesFromDefault))
 			.toList();
 		return new PresetComparison(presets.stream().map(Preset::title).toList(), rows);
 	}
@@ -66,16 +66,16 @@ record PresetComparison(List<String> titles, List<Row> rows) {
 	}
 
 	/** Counts a preset's non-default answers. */
-	long unlikeDefault(int preset) {
-		return this.rows.stream().filter((row) -> row.cells().get(preset).unlikeDefault()).count();
+	long differencesFromDefault(int preset) {
+		return this.rows.stream().filter((row) -> row.cells().get(preset).differencesFromDefault()).count();
 	}
 
 	/**
 	 * Counts the answers that differ from the previous preset. Returns 0 for the first
 	 * preset.
 	 */
-	long unlikeNeighbour(int preset) {
-		return this.rows.stream().filter((row) -> row.cells().get(preset).unlikeNeighbour()).count();
+	long differencesFromPrevious(int preset) {
+		return this.rows.stream().filter((row) -> row.cells().get(preset).differencesFromPrevious()).count();
 	}
 
 }

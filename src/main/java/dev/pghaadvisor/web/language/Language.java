@@ -21,7 +21,7 @@ enum Language {
 	static final String COOKIE = "language";
 
 	/** Maximum header length, well above what browsers send. */
-	private static final int LONGEST_HEADER = 500;
+	private static final int MAX_HEADER_LENGTH = 500;
 
 	private final String id;
 
@@ -62,7 +62,7 @@ enum Language {
 	}
 
 	private static Language preferred(@Nullable String header) {
-		if (header == null || header.isBlank() || header.length() > LONGEST_HEADER) {
+		if (header == null || header.isBlank() || header.length() > MAX_HEADER_LENGTH) {
 			return ENGLISH;
 		}
 		try {

@@ -64,7 +64,7 @@ final class Phrase {
 		this.english = Pattern.compile(pattern.append(Pattern.quote(rest)).toString());
 		this.start = english.substring(0, Math.max(0, english.indexOf('{')));
 		this.translated = translated;
-		if (this.letters < 1 || !this.gaps.stream().sorted().toList().equals(gapsOf(translated))) {
+		if (this.letters < 1 || !this.gaps.stream().sorted().toList().equals(placeholdersOf(translated))) {
 			throw new IllegalArgumentException("\"" + english + "\" does not match \"" + translated + "\"");
 		}
 	}
@@ -77,11 +77,11 @@ final class Phrase {
 		return Character.isUpperCase(gap.charAt(0));
 	}
 
-	private static List<String> gapsOf(String text) {
+	private static List<String> placeholdersOf(String text) {
 		return GAP.matcher(text).results().map((gap) -> gap.group(1)).sorted().toList();
 	}
 
-	static boolean hasGaps(String text) {
+	static boolean hasPlaceholders(String text) {
 		return GAP.matcher(text).find();
 	}
 

@@ -35,7 +35,7 @@ final class Phrasebook {
 	/** A percent sign after a digit, where German needs a space. */
 	private static final Pattern PERCENT = Pattern.compile("(?<=\\d)%");
 
-	private static final Pattern BETWEEN_SENTENCES = Pattern.compile("(?<=[.?!][”)]?)[ \\n](?=[\\p{L}\\d“(])");
+	private static final Pattern SENTENCE_BOUNDARY = Pattern.compile("(?<=[.?!][”)]?)[ \\n](?=[\\p{L}\\d“(])");
 
 	/**
 	 * Maximum text length to match. Matching is slow, and no known phrase exceeds this
@@ -62,7 +62,7 @@ final class Phrasebook {
 	Phrasebook(Map<String, String> pairs, Consumer<String> unknown) {
 		this.unknown = unknown;
 		pairs.forEach((english, other) -> {
-			if (Phrase.hasGaps(english)) {
+			if (Phrase.hasPlaceholders(english)) {
 				this.phrases.add(new Phrase(english, other));
 			}
 			else {
@@ -103,7 +103,7 @@ final class Phrasebook {
 			return whole.get();
 		}
 		List<String> result = new ArrayList<>();
-		for (String sentence : BETWEEN_SENTENCES.split(text)) {
+		for (String sentence : SENTENCE_BOUNDARY.split(text)) {
 			result.add(known(sentence).orElseGet(() -> {
 				this.unknown.accept(sentence);
 				return sentence;
@@ -149,7 +149,7 @@ final class Phrasebook {
 	 * translation.
 	 */
 	private Optional<String> inParts(String text) {
-		return joined(" ", BETWEEN_SENTENCES.split(text)).or(() -> joined("; ", text.split("; ")))
+		return joined(" ", SENTENCE_BOUNDARY.split(text)).or(() -> joined("; ", text.split("; ")))
 			.or(() -> joined(", ", text.split(", ")));
 	}
 

@@ -27,7 +27,7 @@ public final class TranslationHandler extends AbstractTemplateHandler {
 
 	private static final Set<String> CODE = Set.of("code", "pre", "script", "style", "textarea", "kbd");
 
-	private static final List<String> READ_ALOUD = List.of("aria-label", "data-label", "alt");
+	private static final List<String> TEXT_ATTRIBUTES = List.of("aria-label", "data-label", "alt");
 
 	private final StringBuilder text = new StringBuilder();
 
@@ -56,7 +56,7 @@ public final class TranslationHandler extends AbstractTemplateHandler {
 	@Override
 	public void handleOpenElement(IOpenElementTag tag) {
 		finishText();
-		if (this.untouched > 0 || staysAsItIs(tag)) {
+		if (this.untouched > 0 || isUntranslatable(tag)) {
 			this.untouched++;
 		}
 		super.handleOpenElement(translated(tag));
@@ -121,10 +121,10 @@ public final class TranslationHandler extends AbstractTemplateHandler {
 			result = getContext().getModelFactory()
 				.setAttribute(result, "lang", getContext().getLocale().getLanguage());
 		}
-		if (this.untouched > 0 && !staysAsItIs(tag)) {
+		if (this.untouched > 0 && !isUntranslatable(tag)) {
 			return result;
 		}
-		for (String name : READ_ALOUD) {
+		for (String name : TEXT_ATTRIBUTES) {
 			result = translated(result, name);
 		}
 		return describes(tag) ? translated(result, "content") : result;
@@ -145,7 +145,7 @@ public final class TranslationHandler extends AbstractTemplateHandler {
 		return property != null && property.startsWith("og:");
 	}
 
-	private static boolean staysAsItIs(IProcessableElementTag tag) {
+	private static boolean isUntranslatable(IProcessableElementTag tag) {
 		return CODE.contains(tag.getElementCompleteName()) || "no".equals(tag.getAttributeValue("translate"));
 	}
 

@@ -60,7 +60,7 @@ class ReportController {
 	}
 
 	@ModelAttribute
-	void keepOutOfSearchEngines(HttpServletResponse response) {
+	void noIndex(HttpServletResponse response) {
 		response.setHeader("X-Robots-Tag", "noindex, nofollow");
 	}
 

@@ -18,7 +18,7 @@ import dev.pghaadvisor.store.StoreFullException;
 import dev.pghaadvisor.web.input.GivenAnswers;
 import dev.pghaadvisor.web.input.TypedCoverPage;
 import dev.pghaadvisor.web.input.TypedInventory;
-import dev.pghaadvisor.web.server.StoreTrouble;
+import dev.pghaadvisor.web.server.StoreErrors;
 import dev.pghaadvisor.web.server.WebProperties;
 import dev.pghaadvisor.web.wizard.AdvicePage;
 import jakarta.servlet.http.HttpServletResponse;
@@ -79,7 +79,7 @@ class ReportFormController {
 			// The rules changed after the page was shown. Don't store a report that
 			// differs from what the user saw.
 			response.setStatus(HttpStatus.BAD_REQUEST.value());
-			return notKept("changed", given, typed, model);
+			return notStored("changed", given, typed, model);
 		}
 		List<InputError> errors = new ArrayList<>(TypedCoverPage.errors(typed));
 		Recommendation recommendation;
@@ -99,11 +99,11 @@ class ReportFormController {
 		}
 		catch (StoreFullException ex) {
 			response.setStatus(HttpStatus.INSUFFICIENT_STORAGE.value());
-			return notKept("full", given, typed, model);
+			return notStored("full", given, typed, model);
 		}
 		catch (DataAccessException | TransactionException ex) {
-			StoreTrouble.tell(ex, response);
-			return notKept("away", given, typed, model);
+			StoreErrors.tell(ex, response);
+			return notStored("away", given, typed, model);
 		}
 		response.addHeader(HttpHeaders.SET_COOKIE,
 				ResponseCookie.from(DELETION_COOKIE, created.deletionToken())
@@ -123,7 +123,7 @@ class ReportFormController {
 
 	/** Handles a GET request to the form's target URL. */
 	@GetMapping("/reports")
-	String backToTheQuestions() {
+	String backToQuestions() {
 		return "redirect:/advisor";
 	}
 
@@ -158,7 +158,7 @@ class ReportFormController {
 	}
 
 	/** Shows the form again, with the reason why no report was created. */
-	private String notKept(String store, GivenAnswers given, MultiValueMap<String, String> typed, Model model) {
+	private String notStored(String store, GivenAnswers given, MultiValueMap<String, String> typed, Model model) {
 		model.addAttribute("store", store);
 		return this.page.show(given, typed, model);
 	}

@@ -25,18 +25,18 @@ import org.springframework.http.MediaType;
 class ContainerConfiguration {
 
 	@Bean
-	WebServerFactoryCustomizer<TomcatServletWebServerFactory> answersOfTheContainer() {
+	WebServerFactoryCustomizer<TomcatServletWebServerFactory> tomcatCustomizer() {
 		return (factory) -> {
-			factory.addEngineValves(new RequestId(), new HeadersOfEveryAnswer());
+			factory.addEngineValves(new RequestId(), new SecurityHeadersValve());
 			factory.addContextCustomizers(
-					(context) -> context.getParent().getPipeline().addValve(new AddressThatCannotBeRead()));
+					(context) -> context.getParent().getPipeline().addValve(new MalformedUrlValve()));
 		};
 	}
 
 	/** Sets the security headers even on responses that never reach Spring Security. */
-	private static final class HeadersOfEveryAnswer extends ValveBase {
+	private static final class SecurityHeadersValve extends ValveBase {
 
-		HeadersOfEveryAnswer() {
+		SecurityHeadersValve() {
 			super(true);
 		}
 
@@ -52,7 +52,7 @@ class ContainerConfiguration {
 	}
 
 	/** Reports errors that no error page has handled. */
-	private static final class AddressThatCannotBeRead extends ErrorReportValve {
+	private static final class MalformedUrlValve extends ErrorReportValve {
 
 		/**
 		 * The container accepts some invalid URIs, such as /a;%, which later code can't

@@ -63,7 +63,7 @@ public class ErrorPages extends AbstractErrorController {
 	@RequestMapping
 	ResponseEntity<ProblemDetail> problem(HttpServletRequest request) {
 		HttpStatus status = statusOf(request);
-		ProblemDetail problem = ProblemDetail.forStatusAndDetail(status, StatusWords.of(status));
+		ProblemDetail problem = ProblemDetail.forStatusAndDetail(status, StatusMessages.of(status));
 		if (request.getAttribute(RequestDispatcher.ERROR_REQUEST_URI) instanceof String path) {
 			problem.setInstance(UriComponentsBuilder.fromPath(path).build(true).toUri());
 		}

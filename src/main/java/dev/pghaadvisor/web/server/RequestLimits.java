@@ -54,21 +54,21 @@ class RequestLimits extends OncePerRequestFilter {
 	 * Maximum number of concurrent requests per IP address. The limit stops slow uploads
 	 * from using all 1,000 threads, but is high enough for an office sharing one address.
 	 */
-	static final int OPEN_AT_ONCE = 400;
+	static final int MAX_CONCURRENT = 400;
 
-	private static final int SECONDS_UNTIL_SOME_ENDED = 5;
+	private static final int RETRY_AFTER_SECONDS = 5;
 
 	private static final int IPV6_NETWORK = 8;
 
 	private static final Duration FORGET_AFTER = Duration.ofMinutes(2);
 
-	private static final long MOST_CLIENTS = 100_000;
+	private static final long MAX_CLIENTS = 100_000;
 
 	private final long perMinute;
 
 	/** Points that each client has left. */
 	private final Cache<String, Bucket> points = Caffeine.newBuilder()
-		.maximumSize(MOST_CLIENTS)
+		.maximumSize(MAX_CLIENTS)
 		.expireAfterAccess(FORGET_AFTER)
 		.build();
 
@@ -85,8 +85,8 @@ class RequestLimits extends OncePerRequestFilter {
 		String client = client(request.getRemoteAddr());
 		int open = this.open.merge(client, 1, Integer::sum);
 		try {
-			if (open > OPEN_AT_ONCE) {
-				refuse(response, SECONDS_UNTIL_SOME_ENDED);
+			if (open > MAX_CONCURRENT) {
+				refuse(response, RETRY_AFTER_SECONDS);
 				return;
 			}
 			long seconds = secondsToWait(this.points.get(client, (address) -> newBucket()), request);

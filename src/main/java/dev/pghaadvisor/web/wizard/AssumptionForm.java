@@ -57,10 +57,10 @@ record AssumptionForm(List<Group> groups, Map<String, String> carried, @Nullable
 		for (Event event : Event.values()) {
 			List<FormField> fields = new ArrayList<>();
 			fields.add(reader.field(PREFIX + event.id(), "Times a year", usual.perYear(event),
-					Assumptions.MOST_PER_YEAR, (number) -> perYear.put(event, number)));
+					Assumptions.MAX_PER_YEAR, (number) -> perYear.put(event, number)));
 			if (event.people()) {
 				fields.add(reader.field(PREFIX + event.id() + MINUTES, "Minutes each", usual.minutes(event),
-						Assumptions.MOST_MINUTES, (number) -> minutes.put(event, number)));
+						Assumptions.MAX_MINUTES, (number) -> minutes.put(event, number)));
 			}
 			groups.add(new Group(event.title(), event.because(), fields));
 		}

@@ -56,7 +56,7 @@ record InventoryForm(Map<String, List<FormField>> groups, List<HostFields> hosts
 	 * them. For a list, the form still shows the message, because it identifies the
 	 * invalid entry.
 	 */
-	private static final Pattern SAYS_NO_MORE = Pattern
+	private static final Pattern GENERIC_MESSAGE = Pattern
 		.compile("(?s)\".*\" is not an? .*|.* is out of range|This is too long");
 
 	/** A host's inputs. */
@@ -144,7 +144,7 @@ record InventoryForm(Map<String, List<FormField>> groups, List<HostFields> hosts
 		String where = line.matches() ? "Line " + (Integer.parseInt(line.group(1)) + 1) + ": " : "";
 		String enter = String.join(", ", error.valid());
 		boolean saysAll = enter.contains(" ") && !error.field().endsWith("]")
-				&& SAYS_NO_MORE.matcher(error.message()).matches();
+				&& GENERIC_MESSAGE.matcher(error.message()).matches();
 		return (where + ((saysAll || empty) ? "" : TypedInventory.inWords(error.message()) + ". ")
 				+ (enter.isEmpty() ? "" : "Enter " + enter + "."))
 			.strip();

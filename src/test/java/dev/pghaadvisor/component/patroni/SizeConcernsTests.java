@@ -50,10 +50,10 @@ class SizeConcernsTests {
 	@ParameterizedTest
 	@CsvSource({ "large, heavy, 50, 1.5 MB/s, 163", "medium, heavy, 50, 3.1 MB/s, 82",
 			"large, moderate, 10, 0.3 MB/s, 33" })
-	void warnsWithTheRequiredDiskSizeIfACloneWouldLoseItsSlot(String size, String load, int disk, String bearable,
+	void warnsWithTheRequiredDiskSizeIfACloneWouldLoseItsSlot(String size, String load, int disk, String maxWalRate,
 			int enough) {
 		Finding concern = copying(size, load, disk).get(0);
-		assertThat(concern.message()).contains(bearable);
+		assertThat(concern.message()).contains(maxWalRate);
 		assertThat(concern.change()).startsWith("Provide " + enough + " GB of disk space for WAL");
 		assertThat(copying(size, load, enough)).isEmpty();
 	}

@@ -34,9 +34,9 @@ class PresetComparisonTests {
 	@Test
 	void countsDifferencesFromTheDefaultsAndFromThePreviousPreset() {
 		PresetComparison comparison = compare(List.of(Map.of("rto", "30s"), Map.of("storage", "nvme"), Map.of()));
-		assertThat(List.of(comparison.unlikeDefault(0), comparison.unlikeNeighbour(0))).containsExactly(1L, 0L);
-		assertThat(List.of(comparison.unlikeDefault(1), comparison.unlikeNeighbour(1))).containsExactly(1L, 2L);
-		assertThat(List.of(comparison.unlikeDefault(2), comparison.unlikeNeighbour(2))).containsExactly(0L, 1L);
+		assertThat(List.of(comparison.differencesFromDefault(0), comparison.differencesFromPrevious(0))).containsExactly(1L, 0L);
+		assertThat(List.of(comparison.differencesFromDefault(1), comparison.differencesFromPrevious(1))).containsExactly(1L, 2L);
+		assertThat(List.of(comparison.differencesFromDefault(2), comparison.differencesFromPrevious(2))).containsExactly(0L, 1L);
 	}
 
 	@Test

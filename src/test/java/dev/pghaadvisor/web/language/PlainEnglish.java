@@ -16,7 +16,7 @@ final class PlainEnglish {
 	 */
 	private static final int LONGEST = 30;
 
-	private static final Pattern BETWEEN_SENTENCES = Pattern.compile("(?<=[.?!][”)]?)\\s+(?=[\\p{L}\\d“(])");
+	private static final Pattern SENTENCE_BOUNDARY = Pattern.compile("(?<=[.?!][”)]?)\\s+(?=[\\p{L}\\d“(])");
 
 	private static final Map<Pattern, String> INSTEAD = new LinkedHashMap<>();
 
@@ -58,7 +58,7 @@ final class PlainEnglish {
 	}
 
 	static List<String> sentences(String text) {
-		return List.of(BETWEEN_SENTENCES.split(text.strip()));
+		return List.of(SENTENCE_BOUNDARY.split(text.strip()));
 	}
 
 	/** Returns the sentences that are too long or contain a semicolon. */

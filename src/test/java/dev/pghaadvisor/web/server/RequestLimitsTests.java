@@ -101,8 +101,8 @@ class RequestLimitsTests {
 	 */
 	@Test
 	void limitsConcurrentRequestsPerClient() throws ServletException, IOException {
-		assertThat(openWithin("/css/site.css")).isEqualTo(RequestLimits.OPEN_AT_ONCE);
-		assertThat(openWithin("/css/site.css")).as("once they have ended").isEqualTo(RequestLimits.OPEN_AT_ONCE);
+		assertThat(openWithin("/css/site.css")).isEqualTo(RequestLimits.MAX_CONCURRENT);
+		assertThat(openWithin("/css/site.css")).as("once they have ended").isEqualTo(RequestLimits.MAX_CONCURRENT);
 	}
 
 	private int openWithin(String path) throws ServletException, IOException {

@@ -17,7 +17,7 @@ import dev.pghaadvisor.plan.shape.Role;
  * load balancer. The settings come from the bundle's README. Unlike the real load
  * balancer, the simulation probes from a single address and proxies connections.
  */
-final class PlayedBalancer implements AutoCloseable {
+final class SimulatedBalancer implements AutoCloseable {
 
 	/** An address in the application subnets, from which probes are allowed. */
 	static final String ADDRESS = "192.0.2.8";
@@ -30,7 +30,7 @@ final class PlayedBalancer implements AutoCloseable {
 
 	private final Feed feed;
 
-	private PlayedBalancer(Servers servers, Feed feed) {
+	private SimulatedBalancer(Servers servers, Feed feed) {
 		this.servers = servers;
 		this.feed = feed;
 	}
@@ -39,11 +39,11 @@ final class PlayedBalancer implements AutoCloseable {
 	 * Starts the load balancer.
 	 * @throws IllegalArgumentException if the lab can't simulate that load balancer
 	 */
-	static PlayedBalancer start(Servers servers, ClusterPlan plan, Balancer balancer) {
+	static SimulatedBalancer start(Servers servers, ClusterPlan plan, Balancer balancer) {
 		byte[] file = configuration(plan, balancer).getBytes(StandardCharsets.UTF_8);
 		servers.network().plug(HOST, ADDRESS + "/24");
 		servers.give(FILE, file);
-		return new PlayedBalancer(servers,
+		return new SimulatedBalancer(servers,
 				Feed.start(servers.beside(HOST).command("haproxy", "-db", "-f", "/home/ops/" + FILE), "", (line) -> {
 				}));
 	}

@@ -40,7 +40,7 @@ import dev.pghaadvisor.yaml.PlainText;
  * @param answers the chosen option for each question
  * @param inventory the inventory in the API's format, as mutable maps and lists
  */
-record HonestRequest(Map<String, String> answers, Map<String, Object> inventory) {
+record ValidRequest(Map<String, String> answers, Map<String, Object> inventory) {
 
 	private static final RuleBook BOOK = RuleBook.bundled();
 
@@ -61,9 +61,9 @@ record HonestRequest(Map<String, String> answers, Map<String, Object> inventory)
 
 	private static final String DIGITS = "0123456789";
 
-	static HonestRequest of(RandomGenerator random) {
+	static ValidRequest of(RandomGenerator random) {
 		Map<String, String> answers = ANSWERS.get(random.nextInt(ANSWERS.size()));
-		return new HonestRequest(new LinkedHashMap<>(answers), new Writer(random).inventory(Shape.of(advice(answers))));
+		return new ValidRequest(new LinkedHashMap<>(answers), new Writer(random).inventory(Shape.of(advice(answers))));
 	}
 
 	private static Advice advice(Map<String, String> answers) {

@@ -5,7 +5,7 @@ import java.util.Map;
 import org.springframework.http.HttpStatus;
 
 /** Explains an HTTP error status to API clients. */
-public final class StatusWords {
+public final class StatusMessages {
 
 	private static final Map<HttpStatus, String> WORDS = Map.ofEntries(Map.entry(HttpStatus.BAD_REQUEST,
 			"The request can't be read. Check for unknown questions or options, invalid percent-encoding,"
@@ -29,7 +29,7 @@ public final class StatusWords {
 			Map.entry(HttpStatus.INSUFFICIENT_STORAGE,
 					"This site has reached its report limit. You can still download bundles."));
 
-	private StatusWords() {
+	private StatusMessages() {
 	}
 
 	/** Returns the explanation, falling back to the standard reason phrase. */

@@ -15,7 +15,7 @@ import org.springframework.web.bind.annotation.ExceptionHandler;
 
 /** Reports that the store is temporarily unavailable. */
 @ControllerAdvice
-public class StoreTrouble {
+public class StoreErrors {
 
 	/** Value of Retry-After. Most failovers finish by the fourth retry. */
 	private static final String SECONDS = "5";
@@ -30,7 +30,7 @@ public class StoreTrouble {
 	 * Logs the error and tells the client when to retry. The caller renders the page.
 	 */
 	public static void tell(RuntimeException ex, HttpServletResponse response) {
-		Logger log = LoggerFactory.getLogger(StoreTrouble.class);
+		Logger log = LoggerFactory.getLogger(StoreErrors.class);
 		// Log one line only, because every request fails while the database is down.
 		log.error("The store is not responding: {}", NestedExceptionUtils.getMostSpecificCause(ex).toString());
 		log.debug("Stack trace of the store failure", ex);

@@ -7,8 +7,8 @@ import org.junit.jupiter.api.Test;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 
-/** Tests for {@link PlayedBalancer}. */
-class PlayedBalancerTests {
+/** Tests for {@link SimulatedBalancer}. */
+class SimulatedBalancerTests {
 
 	private static final String WRITE = """
 			listen write
@@ -22,7 +22,7 @@ class PlayedBalancerTests {
 
 	@Test
 	void probesAsDocumentedAndFailsOpen() {
-		assertThat(PlayedBalancer.configuration(Persona.STARTUP.plan(), Balancer.AWS))
+		assertThat(SimulatedBalancer.configuration(Persona.STARTUP.plan(), Balancer.AWS))
 			.contains("default-server check port 8008 inter 5s rise 2 fall 2 check-ssl verify none\n", WRITE + """
 					    option allbackups
 					    server any-pg1 192.0.2.11:5432 backup no-check
@@ -35,17 +35,17 @@ class PlayedBalancerTests {
 
 	@Test
 	void anUnknownLoadBalancerFailsClosed() {
-		assertThat(PlayedBalancer.configuration(Persona.STARTUP.plan(), Balancer.OTHER)).contains(WRITE)
+		assertThat(SimulatedBalancer.configuration(Persona.STARTUP.plan(), Balancer.OTHER)).contains(WRITE)
 			.doesNotContain("backup");
 	}
 
 	@Test
 	void loadBalancersThatCannotBeSimulatedAreRejected() {
 		assertThatIllegalArgumentException()
-			.isThrownBy(() -> PlayedBalancer.configuration(Persona.STARTUP.plan(), Balancer.GCP))
+			.isThrownBy(() -> SimulatedBalancer.configuration(Persona.STARTUP.plan(), Balancer.GCP))
 			.withMessageContaining("Google");
 		assertThatIllegalArgumentException()
-			.isThrownBy(() -> PlayedBalancer.configuration(Persona.MONITORING.plan(), Balancer.AWS))
+			.isThrownBy(() -> SimulatedBalancer.configuration(Persona.MONITORING.plan(), Balancer.AWS))
 			.withMessageContaining("simple-3");
 	}
 

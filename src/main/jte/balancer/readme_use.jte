@@ -1,7 +1,7 @@
 @import dev.pghaadvisor.plan.Reads
 @param dev.pghaadvisor.bundle.Cluster cluster
 !{Reads reads = Reads.of(cluster.plan());}
-@if(cluster.plan().readsThroughBalancer())
+@if(cluster.plan().readRouting().throughBalancer())
 **Stale reads:**
 
 - A replica that lags by more than ${reads.limit()} of WAL receives no new connections. Patroni learns the leader's position once per `loop_wait` = ${cluster.plan().patroni().loopWait()} s. The load balancer then needs a few probes to react.

@@ -2,7 +2,7 @@
 @import dev.pghaadvisor.plan.Reads
 @import dev.pghaadvisor.bundle.TlsFiles
 @param dev.pghaadvisor.bundle.Cluster cluster
-    @if(cluster.plan().readsThroughBalancer())
+    @if(cluster.plan().readRouting().throughBalancer())
     - name: Run the load balancer's health check for readers
       ansible.builtin.uri:
         url: "${cluster.urls().patroni("{{ here.address }}")}/replica?lag=${Reads.of(cluster.plan()).limit()}"

@@ -62,7 +62,7 @@ Every host must show `unreachable=0` and `failed=0`. The playbook checks that on
 @if(cluster.plan().balancer() != null)
 
 
-The playbook and the drills below bypass the load balancer and connect directly to the hosts. To see whether the load balancer works, look at ${cluster.plan().balancer() == Balancer.AWS ? "the health of each target group" : "its list of healthy targets"}${cluster.direct() ? ". Only the leader should be healthy for writes" + (cluster.plan().readsThroughBalancer() ? ", and all replicas for reads" : "") : ". All targets must be healthy"}. **If no target is healthy, the probes aren't reaching the hosts.**@if(cluster.plan().balancer().failsOpen()) The `psql` command below might still succeed by chance, because the load balancer sends connections to any target.@endif
+The playbook and the drills below bypass the load balancer and connect directly to the hosts. To see whether the load balancer works, look at ${cluster.plan().balancer() == Balancer.AWS ? "the health of each target group" : "its list of healthy targets"}${cluster.direct() ? ". Only the leader should be healthy for writes" + (cluster.plan().readRouting().throughBalancer() ? ", and all replicas for reads" : "") : ". All targets must be healthy"}. **If no target is healthy, the probes aren't reaching the hosts.**@if(cluster.plan().balancer().failsOpen()) The `psql` command below might still succeed by chance, because the load balancer sends connections to any target.@endif
 @if(cluster.plan().balancer() == Balancer.AWS)
 
 
@@ -101,11 +101,11 @@ For pgjdbc, set `socketTimeout` to your maximum query duration in seconds:
 The driver tries the hosts in order and uses the one that accepts writes. If a host is down, every new connection might wait for its connect timeout first, so use a connection pool.
 
 @endif
-@if(cluster.plan().readsByDrivers())
+@if(cluster.plan().readRouting().byDrivers())
 To read from replicas, use `target_session_attrs=${Reads.of(cluster.plan()).fallBack() ? "prefer-standby" : "standby"} load_balance_hosts=random` instead. These parameters need libpq 16 or later. Versions 14 and 15 support only `target_session_attrs` and send all readers to the first replica. For pgjdbc, use `targetServerType=${Reads.of(cluster.plan()).fallBack() ? "preferSecondary" : "secondary"}&loadBalanceHosts=true`. If there is no replica, ${Reads.of(cluster.plan()).fallBack() ? "readers connect to the leader" : "readers can't connect"}.
 
-@elseif(cluster.plan().readsThroughBalancer())
-To read from replicas, connect to the load balancer's read listener ${cluster.plan().readersAvoidLeader() ? "with `target_session_attrs=standby` (libpq 14 or later) or, for pgjdbc, `targetServerType=secondary`. If no replica is available, the load balancer sends connections to any host. The connection parameter makes the driver reject the leader" : "without `target_session_attrs` and `targetServerType`"}. `SELECT pg_is_in_recovery()` returns `t` on a replica.
+@elseif(cluster.plan().readRouting().throughBalancer())
+To read from replicas, connect to the load balancer's read listener ${cluster.plan().readRouting().avoidsLeader() ? "with `target_session_attrs=standby` (libpq 14 or later) or, for pgjdbc, `targetServerType=secondary`. If no replica is available, the load balancer sends connections to any host. The connection parameter makes the driver reject the leader" : "without `target_session_attrs` and `targetServerType`"}. `SELECT pg_is_in_recovery()` returns `t` on a replica.
 
 @endif
 @for(String lines : cluster.chapters(Snippet.README_USE))

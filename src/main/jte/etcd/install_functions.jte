@@ -13,6 +13,6 @@ within() {
 
 # A new etcd cluster only starts working after every member has joined.
 etcd_agreed() {
-	${host.view().curlToEtcd()} -fs -m 2 ${host.etcdUrl()}/version | grep -q '"etcdcluster":"3[.][4-9]'
+	${host.view().curlToEtcd()} -fs -m 2 ${host.view().etcdUrl()}/version | grep -q '"etcdcluster":"3[.][4-9]'
 }
 @endif

@@ -11,7 +11,6 @@ import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-import dev.pghaadvisor.plan.network.Urls;
 import dev.pghaadvisor.plan.shape.Role;
 
 /**
@@ -85,7 +84,7 @@ public record HostFiles(HostView view, List<Component> components, List<String> 
 
 	/** Returns whether this host is the first to start Patroni. */
 	public boolean first() {
-		return this.view.members(Role.POSTGRESQL).get(0).name().equals(name());
+		return firstName().equals(name());
 	}
 
 	public String firstName() {
@@ -98,15 +97,6 @@ public record HostFiles(HostView view, List<Component> components, List<String> 
 
 	public boolean needsEtcd() {
 		return this.view.is(Role.ETCD) || this.view.is(Role.POSTGRESQL);
-	}
-
-	/**
-	 * The URL of the local etcd member, or of the first member if this host doesn't run
-	 * etcd.
-	 */
-	public String etcdUrl() {
-		return this.view.urls()
-			.etcd(this.view.is(Role.ETCD) ? Urls.LOOPBACK : this.view.members(Role.ETCD).get(0).address());
 	}
 
 	/** Files that packages read during installation. */

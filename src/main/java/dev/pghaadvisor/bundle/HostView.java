@@ -65,8 +65,7 @@ public final class HostView {
 
 	/** The curl command with the options for etcd, as shell words. */
 	public String curlToEtcd() {
-		return "curl --noproxy '*'"
-				+ (tls() ? " --cacert " + TlsFiles.ETCD_CA + " --cert " + TlsFiles.ETCD : "");
+		return "curl --noproxy '*'" + (tls() ? " --cacert " + TlsFiles.ETCD_CA + " --cert " + TlsFiles.ETCD : "");
 	}
 
 	/** The curl command with the options for Patroni, as shell words. */
@@ -255,6 +254,14 @@ public final class HostView {
 
 	public String decimal(double number) {
 		return BigDecimal.valueOf(number).stripTrailingZeros().toPlainString();
+	}
+
+	/**
+	 * The URL of the local etcd member, or of the first member if this host doesn't run
+	 * etcd.
+	 */
+	public String etcdUrl() {
+		return urls().etcd(is(Role.ETCD) ? Urls.LOOPBACK : members(Role.ETCD).get(0).address());
 	}
 
 }

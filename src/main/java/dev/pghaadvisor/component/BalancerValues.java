@@ -48,7 +48,8 @@ public record BalancerValues(ClusterPlan plan) {
 	/** Ports that applications connect to. */
 	public String listenerPorts() {
 		return (this.plan.haproxy() != null) ? this.plan.write().port() + " and " + Ports.HAPROXY_READ
-				: this.plan.write().port() + (this.plan.readsThroughBalancer() ? " and " + Ports.BALANCER_READ : "");
+				: this.plan.write().port()
+						+ (this.plan.readRouting().throughBalancer() ? " and " + Ports.BALANCER_READ : "");
 	}
 
 	/** Ports that the load balancer connects to, for sessions and probes. */

@@ -99,8 +99,10 @@ final class Haproxy implements Component {
 
 	@Override
 	public List<Invariant> invariants() {
-		return List.of(new Invariant("sessions-leave-before-the-next-leader",
-				"HAProxy must mark the old leader down before the leader's key can expire.", Haproxy::sessionsCloseInTime),
+		return List.of(
+				new Invariant("sessions-leave-before-the-next-leader",
+						"HAProxy must mark the old leader down before the leader's key can expire.",
+						Haproxy::sessionsCloseInTime),
 				new Invariant("haproxy-timers-where-haproxy-is",
 						"Health check timers must be set if and only if the plan includes HAProxy.",
 						Haproxy::timersWithHosts),

@@ -221,4 +221,29 @@ record FailoverSteps(PatroniTimers patroni, KeepalivedTimers keepalived, @Nullab
 		return new Span(retry, retry + loop / 2.0, retry + loop);
 	}
 
+	/** Time until Patroni has restarted a crashed PostgreSQL on the same host. */
+	Span restart() {
+		return noticed().then(new Span(0.5, 2, 3)).then(new Span(0, 0, retries().worst()));
+	}
+
+	/**
+	 * Patroni stops PostgreSQL immediately, starts it as a replica, and promotes it in
+	 * the next loop. The leader lock is never lost (patroni/patroni#3407).
+	 */
+	double restartedByMistake() {
+		return this.patroni.loopWait() + 3 + arrivalAfterAbsence().worst();
+	}
+
+	/** Time until writes resume after all hosts have rebooted. */
+	Span reboot() {
+		Span boot = new Span(1, 2, 4);
+		Span start = new Span(1.5, 2.5, 4.4);
+		return boot.then(start).then(noticed()).then(arrivalAfterAbsence());
+	}
+
+	/** Hosts boot together and might have to race for the leader key. */
+	Span startedTogether() {
+		return reboot().then(new Span(0, 0, this.patroni.loopWait()));
+	}
+
 }

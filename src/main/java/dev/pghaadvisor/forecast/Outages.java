@@ -42,7 +42,8 @@ record Outages(FailoverSteps steps, Synchronous synchronous, boolean failsafe, S
 		return Optional.ofNullable(switch (scenario) {
 			case POSTGRES_CRASH -> crash();
 			case LEADER_POWEROFF -> hostFailed("");
-			case LEADER_NETSPLIT -> hostFailed(" The isolated leader stops accepting writes before its key can expire.");
+			case LEADER_NETSPLIT ->
+				hostFailed(" The isolated leader stops accepting writes before its key can expire.");
 			case LEADER_FREEZE -> hostFailed(" To the other hosts, hung processes look like a failed host.");
 			case LEADER_VMPAUSE -> hostFailed(entryPoint().resume());
 			case LEADER_PEERCUT -> peersLost();
@@ -85,7 +86,7 @@ record Outages(FailoverSteps steps, Synchronous synchronous, boolean failsafe, S
 					"Patroni detects the crash within loop_wait = %d s and fails over immediately. %s"
 						.formatted(timers.loopWait(), entryPoint().arrivalWords(this.steps.arrival())));
 		}
-		return bounded(restart(),
+		return bounded(this.steps.restart(),
 				("Patroni detects the crash within loop_wait = %d s and restarts PostgreSQL on the same host. "
 						+ "The restart takes 2–3 s, plus WAL replay. If the replay takes longer than "
 						+ "primary_start_timeout = %d s, another host takes over.")
@@ -104,14 +105,10 @@ record Outages(FailoverSteps steps, Synchronous synchronous, boolean failsafe, S
 							+ "then fails over, as it does after a crash. If the replicas' disks are full too, the outage "
 							+ "lasts until someone frees space.");
 		}
-		return new Outage(restart(), true,
+		return new Outage(this.steps.restart(), true,
 				("Patroni keeps restarting PostgreSQL instead of failing over. The outage lasts until someone "
 						+ "frees space, plus %s s for PostgreSQL to start.")
-					.formatted(seconds(restart().expected())));
-	}
-
-	private Span restart() {
-		return this.steps.noticed().then(new Span(0.5, 2, 3)).then(new Span(0, 0, this.steps.retries().worst()));
+					.formatted(seconds(this.steps.restart().expected())));
 	}
 
 	private Outage hostFailed(String more) {
@@ -196,9 +193,7 @@ record Outages(FailoverSteps steps, Synchronous synchronous, boolean failsafe, S
 	 * the key to expire (Patroni, ha.py, has_lock).
 	 */
 	private Outage restartAll() {
-		Span boot = new Span(1, 2, 4);
-		Span start = new Span(1.5, 2.5, 4.4);
-		return bounded(boot.then(start).then(this.steps.noticed()).then(this.steps.arrivalAfterAbsence()),
+		return bounded(this.steps.reboot(),
 				("The forecast assumes that hosts boot in 1–4 s, as containers do. If your hosts take longer "
 						+ "to boot, add the difference. Electing an etcd leader and starting PostgreSQL then takes "
 						+ "1.5–4.4 s. Patroni tries to reach etcd every 5 s. Within loop_wait = %d s, the old leader "
@@ -212,27 +207,18 @@ record Outages(FailoverSteps steps, Synchronous synchronous, boolean failsafe, S
 		boolean confirms = this.steps.etcdBesideDatabase() && this.synchronous.on();
 		Span pause = confirms ? new Span(0, PAUSE, PAUSE + 1.5) : new Span(0, 0, 0.5);
 		boolean mistaken = this.steps.platform().etcdApi() == EtcdApi.V3;
-		return bounded(mistaken ? pause.with(new Span(0, 0, restartedByMistake())) : pause,
-				"The other etcd members elect a new leader within 2 s" + (confirms
-						? ". The forecast assumes that the paused host is also a synchronous standby, so commits wait 4"
-								+ " s until it resumes. If the synchronous standby is on another host, commits aren't delayed."
-						: ", and Patroni keeps retrying long enough to outlast the election."
-								+ (this.steps.etcdBesideDatabase()
-										? " The replica on that host is paused too, but writes don't wait for it."
-										: ""))
-						+ (mistaken
-								? (" In rare cases, Patroni 4.0.7 mistakes the election for a lost lock and restarts PostgreSQL "
-										+ "on the healthy leader. The restart takes up to %s s. Patroni 4.0.9 and 4.1.3 fix this bug.")
-									.formatted(seconds(restartedByMistake()))
-								: ""));
-	}
-
-	/**
-	 * Patroni stops PostgreSQL immediately, starts it as a replica, and promotes it in
-	 * the next loop. The leader lock is never lost (patroni/patroni#3407).
-	 */
-	private double restartedByMistake() {
-		return this.steps.patroni().loopWait() + 3 + this.steps.arrivalAfterAbsence().worst();
+		return bounded(mistaken ? pause.with(new Span(0, 0, this.steps
+			.restartedByMistake())) : pause, "The other etcd members elect a new leader within 2 s" + (confirms
+					? ". The forecast assumes that the paused host is also a synchronous standby, so commits wait 4"
+							+ " s until it resumes. If the synchronous standby is on another host, commits aren't delayed."
+					: ", and Patroni keeps retrying long enough to outlast the election."
+							+ (this.steps.etcdBesideDatabase()
+									? " The replica on that host is paused too, but writes don't wait for it." : ""))
+					+ (mistaken
+							? (" In rare cases, Patroni 4.0.7 mistakes the election for a lost lock and restarts PostgreSQL "
+									+ "on the healthy leader. The restart takes up to %s s. Patroni 4.0.9 and 4.1.3 fix this bug.")
+								.formatted(seconds(this.steps.restartedByMistake()))
+							: ""));
 	}
 
 	/** The replica shuts down cleanly, so there is no timeout to wait for. */
@@ -246,7 +232,7 @@ record Outages(FailoverSteps steps, Synchronous synchronous, boolean failsafe, S
 	}
 
 	private Outage twoHostsFailed() {
-		Span back = startedTogether();
+		Span back = this.steps.startedTogether();
 		if (!this.shape.footprint().survivesTwo()) {
 			return new Outage(back, true,
 					("etcd loses quorum, so the cluster has no leader until one of the two failed hosts is back. "
@@ -297,16 +283,11 @@ record Outages(FailoverSteps steps, Synchronous synchronous, boolean failsafe, S
 	}
 
 	private Outage powerOutage() {
-		Span back = startedTogether();
+		Span back = this.steps.startedTogether();
 		return new Outage(back, true,
 				("The outage lasts until power is restored. Writes resume %s to %s s later, assuming that "
 						+ "hosts boot in 1–4 s. The last host to own the leader key becomes the leader again.")
 					.formatted(seconds(back.best()), seconds(back.worst())));
-	}
-
-	/** Hosts boot together and might have to race for the leader key. */
-	private Span startedTogether() {
-		return restartAll().span().then(new Span(0, 0, this.steps.patroni().loopWait()));
 	}
 
 	private EntryPointOutages entryPoint() {

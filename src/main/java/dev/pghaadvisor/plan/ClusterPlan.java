@@ -23,7 +23,6 @@ import dev.pghaadvisor.plan.settings.HaproxyTimers;
 import dev.pghaadvisor.plan.settings.KeepalivedTimers;
 import dev.pghaadvisor.plan.settings.PatroniTimers;
 import dev.pghaadvisor.plan.settings.PostgresSettings;
-import dev.pghaadvisor.plan.settings.ReadScaling;
 import dev.pghaadvisor.plan.settings.Synchronous;
 import dev.pghaadvisor.plan.settings.Watchdog;
 import dev.pghaadvisor.plan.shape.Balancer;
@@ -208,32 +207,6 @@ public record ClusterPlan(Advice advice, Shape shape, Inventory inventory, List<
 		return new Endpoint(with(front).stream().map(Host::address).toList(), port);
 	}
 
-	/**
-	 * Returns whether the load balancer routes reads to replicas. When Azure rewrites
-	 * addresses, it allows only one rule per backend port (see "no backend port reuse" in
-	 * "Multiple frontends for Azure Load Balancer").
-	 */
-	public boolean readsThroughBalancer() {
-		Balancer balancer = balancer();
-		return balancer != null && balancer != Balancer.AZURE && this.haproxy == null
-				&& this.advice.answers().get(ReadScaling.CHOICE) != ReadScaling.NONE;
-	}
-
-	/**
-	 * Returns whether drivers must reject the leader for read connections because the
-	 * load balancer fails open.
-	 */
-	public boolean readersAvoidLeader() {
-		Balancer balancer = balancer();
-		return balancer != null && balancer.failsOpen() && readsThroughBalancer() && !Reads.of(this).fallBack();
-	}
-
-	/** Returns whether drivers choose the replica to read from. */
-	public boolean readsByDrivers() {
-		return this.shape.entry() == ClientAccess.MULTI_HOST && this.haproxy == null
-				&& this.advice.answers().get(ReadScaling.CHOICE) != ReadScaling.NONE;
-	}
-
 	/** The encryption mode for internal and application connections. */
 	public Transport transport() {
 		return this.advice.settings().value(Transport.CHOICE);
@@ -242,6 +215,10 @@ public record ClusterPlan(Advice advice, Shape shape, Inventory inventory, List<
 	/** The watchdog that resets the leader's host if Patroni hangs. */
 	public Watchdog watchdog() {
 		return this.advice.settings().value(Watchdog.CHOICE);
+	}
+
+	public ReadRouting readRouting() {
+		return new ReadRouting(this);
 	}
 
 	public Urls urls() {

@@ -2,11 +2,13 @@ package dev.pghaadvisor.report;
 
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
+import dev.pghaadvisor.forecast.Scenario;
 import dev.pghaadvisor.report.ReportView.GivenAnswer;
 import dev.pghaadvisor.report.ReportView.Machine;
 import dev.pghaadvisor.report.ReportView.Notice;
@@ -126,6 +128,22 @@ public record Brief(ReportView view) {
 
 	private static boolean isTask(Notice notice) {
 		return notice.rule().endsWith("-by-hand");
+	}
+
+	/**
+	 * Describes what clients see when the leader's host fails. Returns an empty string if
+	 * the advice is blocked.
+	 */
+	public String whenTheLeaderDies() {
+		return this.view.sides()
+			.stream()
+			.limit(1)
+			.flatMap((side) -> side.forecasts().stream())
+			.filter((outage) -> outage.scenario().equals(Scenario.LEADER_POWEROFF.id()))
+			.map((outage) -> String.format(Locale.ROOT, "Writes fail or wait for about %.0f s. ", outage.expected())
+					+ outage.clientSees())
+			.findFirst()
+			.orElse("");
 	}
 
 }

@@ -1,14 +1,12 @@
 package dev.pghaadvisor.report;
 
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 import dev.pghaadvisor.forecast.Forecasts;
-import dev.pghaadvisor.forecast.Scenario;
 import dev.pghaadvisor.plan.inventory.Inventory;
 import dev.pghaadvisor.plan.shape.Role;
 import dev.pghaadvisor.rules.RuleSource;
@@ -139,21 +137,6 @@ public record ReportView(int schema, @Nullable String design, String headline, S
 				+ this.tiles.stream()
 					.map((tile) -> " " + tile.about() + ": " + tile.value() + ".")
 					.collect(Collectors.joining());
-	}
-
-	/**
-	 * Describes what clients see when the leader's host fails. Returns an empty string if
-	 * the advice is blocked.
-	 */
-	public String whenTheLeaderDies() {
-		return this.sides.stream()
-			.limit(1)
-			.flatMap((side) -> side.forecasts().stream())
-			.filter((outage) -> outage.scenario().equals(Scenario.LEADER_POWEROFF.id()))
-			.map((outage) -> String.format(Locale.ROOT, "Writes fail or wait for about %.0f s. ", outage.expected())
-					+ outage.clientSees())
-			.findFirst()
-			.orElse("");
 	}
 
 	public Brief brief() {

@@ -228,7 +228,7 @@ final class ReportViews {
 			.map((choice) -> choice.id())
 			.collect(Collectors.toSet());
 		// The lag limit also applies to a load balancer that routes reads.
-		if (plan.readsThroughBalancer()) {
+		if (plan.readRouting().throughBalancer()) {
 			idle.remove(Reads.OLDEST.id());
 		}
 		new TreeMap<>(advice.settings().asMap()).forEach((name, value) -> {

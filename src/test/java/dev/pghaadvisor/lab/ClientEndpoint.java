@@ -49,11 +49,11 @@ final class ClientEndpoint implements AutoCloseable {
 		if (read != null) {
 			return url(hosts(read), read.port(), List.of());
 		}
-		if (plan().readsThroughBalancer()) {
+		if (plan().readRouting().throughBalancer()) {
 			return url(hosts(plan().write()), Ports.BALANCER_READ,
-					plan().readersAvoidLeader() ? settings("secondary") : List.of());
+					plan().readRouting().avoidsLeader() ? settings("secondary") : List.of());
 		}
-		return plan().readsByDrivers()
+		return plan().readRouting().byDrivers()
 				? url(hosts(plan().write()), plan().write().port(), settings(
 						(Reads.of(plan()).fallBack() ? "preferSecondary" : "secondary") + "&loadBalanceHosts=true"))
 				: "";

@@ -72,7 +72,7 @@ final class SimulatedBalancer implements AutoCloseable {
 				""".formatted(Ports.PATRONI, probes.intervalSeconds(), probes.threshold(), probes.threshold(),
 				(plan.transport() == Transport.TLS) ? " check-ssl verify none" : ""));
 		listen(file, plan, balancer, "write", plan.write().port(), "/primary");
-		if (plan.readsThroughBalancer()) {
+		if (plan.readRouting().throughBalancer()) {
 			listen(file, plan, balancer, "read", Ports.BALANCER_READ, "/replica?lag=" + Reads.of(plan).limit());
 		}
 		return file.toString();

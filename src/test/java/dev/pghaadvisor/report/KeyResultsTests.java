@@ -109,7 +109,7 @@ class KeyResultsTests {
 		assertThat(view.tiles()).isEmpty();
 		assertThat(view.why()).isEmpty();
 		assertThat(view.margin()).isEmpty();
-		assertThat(view.whenTheLeaderDies()).isEmpty();
+		assertThat(view.brief().whenTheLeaderDies()).isEmpty();
 		assertThat(view.preview()).isEqualTo("Run a primary and a standby, and fail over manually.");
 	}
 

@@ -3,13 +3,11 @@ package dev.pghaadvisor.forecast.evidence;
 import java.time.LocalDate;
 import java.util.Collections;
 import java.util.HashSet;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.stream.Collectors;
 
 import dev.pghaadvisor.forecast.Forecast;
 import dev.pghaadvisor.forecast.Forecasts;
@@ -48,19 +46,13 @@ public record Evidence(String platform, String design, String footprint, String 
 		Map<String, String> options, String altered, Map<String, String> versions, LocalDate recorded, String model,
 		String bundleSha256, Timers timers, List<Drill> drills) {
 
-	/** The programs whose versions are recorded, in display order. */
-	private static final List<String> PROGRAMS = List.of("postgresql", "patroni", "etcd", "haproxy", "keepalived");
-
-	private static final Map<String, String> TITLES = Map.of("postgresql", "PostgreSQL", "patroni", "Patroni", "etcd",
-			"etcd", "haproxy", "HAProxy", "keepalived", "Keepalived");
-
 	/**
 	 * @throws IllegalArgumentException if values are invalid or contradict each other
 	 */
 	public Evidence {
 		shape(platform, design, footprint, entry, placement);
 		options = Collections.unmodifiableMap(new TreeMap<>(options));
-		versions = ordered(versions);
+		versions = ProgramVersions.ordered(versions);
 		require(!model.isBlank(), "the model version is blank");
 		require(bundleSha256.matches("[0-9a-f]{64}"), "\"" + bundleSha256 + "\" is not a SHA-256 checksum");
 		drills = List.copyOf(drills);
@@ -79,23 +71,7 @@ public record Evidence(String platform, String design, String footprint, String 
 				Named.of(ClientAccess.class, entry), Platform.of(platform), Named.of(Placement.class, placement));
 	}
 
-	private static Map<String, String> ordered(Map<String, String> versions) {
-		Map<String, String> ordered = new LinkedHashMap<>();
-		for (String program : PROGRAMS) {
-			String version = versions.get(program);
-			if (version != null) {
-				require(!version.isBlank(), program + " has an empty version");
-				ordered.put(program, version);
-			}
-		}
-		require(ordered.size() == versions.size(),
-				"versions are listed for " + versions.keySet() + ", but the only supported programs are " + PROGRAMS);
-		require(ordered.keySet().containsAll(PROGRAMS.subList(0, 3)),
-				"a required version is missing. Found: " + ordered.keySet());
-		return Collections.unmodifiableMap(ordered);
-	}
-
-	private static void require(boolean condition, String problem) {
+	static void require(boolean condition, String problem) {
 		if (!condition) {
 			throw new IllegalArgumentException(problem);
 		}
@@ -108,10 +84,7 @@ public record Evidence(String platform, String design, String footprint, String 
 
 	/** Lists the programs with their versions. */
 	public String programs() {
-		return this.versions.entrySet()
-			.stream()
-			.map((version) -> TITLES.get(version.getKey()) + " " + version.getValue())
-			.collect(Collectors.joining(", "));
+		return ProgramVersions.describe(this.versions);
 	}
 
 	/** Rounds a time to two decimal places, as evidence files require. */

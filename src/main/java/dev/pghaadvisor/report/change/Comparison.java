@@ -43,7 +43,8 @@ public record Comparison(String first, String second, List<Difference> results, 
 			.map(ReportView.GivenAnswer::briefly)
 			.toList();
 		return String.join(", ", unlike.subList(0, Math.min(MAX_ANSWERS_IN_NAME, unlike.size())))
-				+ ((unlike.size() > MAX_ANSWERS_IN_NAME) ? ", and " + (unlike.size() - MAX_ANSWERS_IN_NAME) + " more" : "");
+				+ ((unlike.size() > MAX_ANSWERS_IN_NAME) ? ", and " + (unlike.size() - MAX_ANSWERS_IN_NAME) + " more"
+						: "");
 	}
 
 	private static Map<String, String> results(ReportView view) {

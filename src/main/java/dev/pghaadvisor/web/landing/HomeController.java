@@ -101,8 +101,9 @@ class HomeController {
 		Map<String, String> given = recommendation.given();
 		String neighbour = (index > 0) ? all.get(index - 1).title() : "";
 		return new PresetLine(preset.title(), preset.description(), recommendation.summary().title(),
-				this.comparison.differencesFromDefault(index), neighbour, this.comparison.differencesFromPrevious(index),
-				GivenAnswers.link("/advice", given), GivenAnswers.link("/advisor", given),
+				this.comparison.differencesFromDefault(index), neighbour,
+				this.comparison.differencesFromPrevious(index), GivenAnswers.link("/advice", given),
+				GivenAnswers.link("/advisor", given),
 				GivenAnswers.link("/compare", Map.of("b", GivenAnswers.query(given))));
 	}
 

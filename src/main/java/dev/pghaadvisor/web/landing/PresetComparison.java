@@ -36,7 +36,8 @@ record PresetComparison(List<String> titles, List<Row> rows) {
 	 * A preset's answer.
 	 *
 	 * @param differencesFromDefault whether the answer differs from the default
-	 * @param differencesFromPrevious whether the answer differs from the previous preset's answer
+	 * @param differencesFromPrevious whether the answer differs from the previous
+	 * preset's answer
 	 */
 	record Cell(String answer, boolean differencesFromDefault, boolean differencesFromPrevious) {
 

@@ -56,8 +56,8 @@ record AssumptionForm(List<Group> groups, Map<String, String> carried, @Nullable
 		List<Group> groups = new ArrayList<>();
 		for (Event event : Event.values()) {
 			List<FormField> fields = new ArrayList<>();
-			fields.add(reader.field(PREFIX + event.id(), "Times a year", usual.perYear(event),
-					Assumptions.MAX_PER_YEAR, (number) -> perYear.put(event, number)));
+			fields.add(reader.field(PREFIX + event.id(), "Times a year", usual.perYear(event), Assumptions.MAX_PER_YEAR,
+					(number) -> perYear.put(event, number)));
 			if (event.people()) {
 				fields.add(reader.field(PREFIX + event.id() + MINUTES, "Minutes each", usual.minutes(event),
 						Assumptions.MAX_MINUTES, (number) -> minutes.put(event, number)));

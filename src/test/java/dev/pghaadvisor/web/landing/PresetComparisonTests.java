@@ -34,9 +34,12 @@ class PresetComparisonTests {
 	@Test
 	void countsDifferencesFromTheDefaultsAndFromThePreviousPreset() {
 		PresetComparison comparison = compare(List.of(Map.of("rto", "30s"), Map.of("storage", "nvme"), Map.of()));
-		assertThat(List.of(comparison.differencesFromDefault(0), comparison.differencesFromPrevious(0))).containsExactly(1L, 0L);
-		assertThat(List.of(comparison.differencesFromDefault(1), comparison.differencesFromPrevious(1))).containsExactly(1L, 2L);
-		assertThat(List.of(comparison.differencesFromDefault(2), comparison.differencesFromPrevious(2))).containsExactly(0L, 1L);
+		assertThat(List.of(comparison.differencesFromDefault(0), comparison.differencesFromPrevious(0)))
+			.containsExactly(1L, 0L);
+		assertThat(List.of(comparison.differencesFromDefault(1), comparison.differencesFromPrevious(1)))
+			.containsExactly(1L, 2L);
+		assertThat(List.of(comparison.differencesFromDefault(2), comparison.differencesFromPrevious(2)))
+			.containsExactly(0L, 1L);
 	}
 
 	@Test

@@ -112,8 +112,7 @@ class LanguagePagesTests {
 			.exchange();
 		assertThat(german).hasStatusOk()
 			.bodyText()
-			.contains("<html lang=\"de\">", "value=\"Orders!\"", "2 Felder sind ungültig",
-					">English</button>")
+			.contains("<html lang=\"de\">", "value=\"Orders!\"", "2 Felder sind ungültig", ">English</button>")
 			.containsPattern("id=\"addresses-examples\"[^>]* checked");
 		assertThat(german.getResponse().getHeader(HttpHeaders.SET_COOKIE)).startsWith("language=de; ");
 	}

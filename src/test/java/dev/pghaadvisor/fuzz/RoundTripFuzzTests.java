@@ -1,34 +1,26 @@
 package dev.pghaadvisor.fuzz;
 
-import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.function.BiConsumer;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-import dev.pghaadvisor.bundle.Bundle;
-import dev.pghaadvisor.component.Components;
 import dev.pghaadvisor.plan.ClusterPlan;
 import dev.pghaadvisor.plan.Host;
-import dev.pghaadvisor.plan.inventory.DatabaseRole;
 import dev.pghaadvisor.plan.inventory.Inventory;
-import dev.pghaadvisor.plan.network.Cidr;
 import dev.pghaadvisor.plan.network.DomainName;
-import dev.pghaadvisor.plan.network.Ipv4Address;
 import dev.pghaadvisor.plan.network.Transport;
 import dev.pghaadvisor.plan.shape.ClientAccess;
 import dev.pghaadvisor.plan.shape.Role;
 import org.junit.jupiter.api.Test;
-import org.yaml.snakeyaml.LoaderOptions;
-import org.yaml.snakeyaml.Yaml;
-import org.yaml.snakeyaml.constructor.SafeConstructor;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
+import static dev.pghaadvisor.fuzz.RandomBundles.each;
+import static dev.pghaadvisor.fuzz.RandomBundles.eachHost;
+import static dev.pghaadvisor.fuzz.RandomBundles.yaml;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
@@ -107,27 +99,6 @@ class RoundTripFuzzTests {
 	}
 
 	@Test
-	void everyRoleCanConnectOnlyToItsDatabases() {
-		eachHost(Role.POSTGRESQL, (host, plan, bundle) -> {
-			Map<String, Map<String, List<String>>> config = yaml(bundle,
-					"hosts/" + host.name() + "/etc/patroni/config.yml");
-			List<List<String>> lines = Words.of(String.join("\n", config.get("postgresql").get("pg_hba")));
-			Inventory inventory = plan.inventory();
-			Map<String, List<String>> entered = new LinkedHashMap<>();
-			entered.put(inventory.applicationUser().value(), List.of(inventory.database().value()));
-			inventory.databaseRoles().forEach((role) -> entered.put(role.name().value(), role.databases()));
-			entered.forEach((user, own) -> entered.values().stream().flatMap(List::stream).forEach((database) -> {
-				for (Cidr network : networks(inventory, user)) {
-					Ipv4Address from = plan.with(Role.HAPROXY).isEmpty() ? network.network()
-							: plan.with(Role.HAPROXY).get(0).address();
-					assertThat(admits(lines, database, user, from)).as("%s to %s from %s", user, database, from)
-						.isEqualTo(own.contains(database));
-				}
-			}));
-		});
-	}
-
-	@Test
 	void etcdFindsItsMembers() {
 		eachHost(Role.ETCD, (host, plan, bundle) -> {
 			List<List<String>> lines = Words.of(bundle.file("hosts/" + host.name() + "/etc/default/etcd").text());
@@ -170,34 +141,6 @@ class RoundTripFuzzTests {
 				.filter((other) -> !other.equals(host))
 				.map((other) -> List.of(other.address().value()))
 				.toList());
-		});
-	}
-
-	/** nftables rejects a set with overlapping elements. */
-	@Test
-	void firewallAllowsEnteredSubnetsWithoutOverlaps() {
-		each((plan, bundle) -> {
-			List<String> clients = new ArrayList<>();
-			for (Host host : plan.hosts()) {
-				List<List<String>> lines = Words
-					.of(bundle.file("hosts/" + host.name() + "/etc/pg-ha/firewall.nft").text());
-				for (List<String> line : lines.stream().filter((words) -> words.contains("saddr")).toList()) {
-					List<String> sources = line.subList(line.indexOf("{") + 1, line.indexOf("}"))
-						.stream()
-						.map((source) -> source.replace(",", ""))
-						.map((source) -> source.contains("/") ? source : source + "/32")
-						.toList();
-					List<Cidr> networks = sources.stream().map(Cidr::parse).toList();
-					assertThat(networks).allSatisfy(
-							(network) -> assertThat(networks).filteredOn((other) -> other.contains(network.network()))
-								.containsExactly(network));
-					if (line.contains(String.valueOf(plan.write().port()))) {
-						clients.addAll(sources);
-					}
-				}
-			}
-			assertThat(plan.inventory().applicationCidrs()).allSatisfy((wanted) -> assertThat(clients).map(Cidr::parse)
-				.anyMatch((network) -> network.contains(wanted.network()) && network.prefix() <= wanted.prefix()));
 		});
 	}
 
@@ -266,50 +209,10 @@ class RoundTripFuzzTests {
 			}));
 	}
 
-	/** Returns whether the first matching line allows the connection. */
-	private static boolean admits(List<List<String>> lines, String database, String user, Ipv4Address from) {
-		return lines.stream()
-			.filter((line) -> line.size() == 5 && !line.get(3).startsWith("127."))
-			.filter((line) -> Arrays.asList(line.get(1).split(",")).contains(database))
-			.filter((line) -> line.get(2).equals(user) && Cidr.parse(line.get(3)).contains(from))
-			.anyMatch((line) -> line.get(4).equals("scram-sha-256"));
-	}
-
-	private static List<Cidr> networks(Inventory inventory, String user) {
-		return inventory.databaseRoles()
-			.stream()
-			.filter((role) -> role.name().value().equals(user))
-			.map(DatabaseRole::networks)
-			.filter((own) -> !own.isEmpty())
-			.findFirst()
-			.orElse(inventory.applicationCidrs());
-	}
-
 	private static Map<String, String> addresses(List<Host> hosts) {
 		Map<String, String> addresses = new LinkedHashMap<>();
 		hosts.forEach((host) -> addresses.put(host.name().value(), host.address().value()));
 		return addresses;
-	}
-
-	private static <T> T yaml(Bundle bundle, String path) {
-		return new Yaml(new SafeConstructor(new LoaderOptions())).load(bundle.file(path).text());
-	}
-
-	private static void each(BiConsumer<ClusterPlan, Bundle> property) {
-		Fuzz.each(2, (random) -> {
-			ClusterPlan plan = ValidRequest.of(random).plan();
-			property.accept(plan, Components.bundle(plan, Map.of()));
-		});
-	}
-
-	private static void eachHost(Role role, HostProperty property) {
-		each((plan, bundle) -> plan.with(role).forEach((host) -> property.check(host, plan, bundle)));
-	}
-
-	private interface HostProperty {
-
-		void check(Host host, ClusterPlan plan, Bundle bundle);
-
 	}
 
 }

@@ -72,7 +72,7 @@ class AuthoritiesIT {
 	}
 
 	private void whileAnApplicationWrites(String what, Runnable change) {
-		JsonNode written = this.deployment.underLoad(this.plan, change);
+		JsonNode written = this.deployment.client().underLoad(this.plan, change);
 		System.out.println("authorities: " + what + " with a writer on: " + written);
 		assertThat(written.path("lost").asInt(-1)).isZero();
 		assertThat(written.path("writing").asBoolean()).isTrue();
@@ -80,7 +80,7 @@ class AuthoritiesIT {
 
 	private void itIsVouchedForBy(String issuer, Servers servers) {
 		this.deployment.verify();
-		this.deployment.writeThrough(this.plan);
+		this.deployment.client().writeThrough(this.plan);
 		this.plan.hosts()
 			.forEach((host) -> assertThat(servers.on(host.address().toString(), ISSUER).run().orThrow())
 				.isEqualTo("issuer=" + issuer + "\n"));

@@ -23,6 +23,8 @@ import org.junit.jupiter.api.TestFactory;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
+import static dev.pghaadvisor.lab.PreflightTrial.STOPPED_CLUSTER;
+import static dev.pghaadvisor.lab.PreflightTrial.preflight;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.InstanceOfAssertFactories.STRING;
 
@@ -127,17 +129,17 @@ class BundleCheckIT {
 	void reportsWhyACertificateIsInvalid(Persona persona) {
 		Root host = bundle(persona).host(firstDatabase(persona));
 		String other = bundle(persona).host("pg2").script("cat " + TlsFiles.HOST).run().orThrow();
-		assertThat(certificates(host, "true", "")).isEmpty();
-		assertThat(certificates(host, "chmod 0644 host.pem", "")).containsExactly(
+		assertThat(CertificateTrial.errors(host, "true", "")).isEmpty();
+		assertThat(CertificateTrial.errors(host, "chmod 0644 host.pem", "")).containsExactly(
 				TlsFiles.HOST + " contains a key that every user on this host can read: run chmod o= " + TlsFiles.HOST);
-		assertThat(certificates(host, "printf %s \"$1\" >host.pem", other))
+		assertThat(CertificateTrial.errors(host, "printf %s \"$1\" >host.pem", other))
 			.contains(TlsFiles.HOST + " is not valid for pg1: run sh prepare.sh --renew and site.yml")
 			.hasSize(2);
-		assertThat(certificates(host, "rm host.pem", ""))
+		assertThat(CertificateTrial.errors(host, "rm host.pem", ""))
 			.containsExactly(TlsFiles.HOST + " is missing: run sh prepare.sh --renew and site.yml");
-		assertThat(certificates(host, "cp etcd-ca.crt ca.crt", "")).singleElement(STRING)
+		assertThat(CertificateTrial.errors(host, "cp etcd-ca.crt ca.crt", "")).singleElement(STRING)
 			.startsWith(TlsFiles.HOST + ": unable to get local issuer certificate");
-		assertThat(certificates(host,
+		assertThat(CertificateTrial.errors(host,
 				"{ sed /BEGIN.CERT/,\\$d host.pem; sed -n /BEGIN.CERT/,\\$p etcd.pem; } >new; " + "cat new >host.pem",
 				""))
 			.contains(TlsFiles.HOST + ": the key does not match the certificate");
@@ -149,25 +151,7 @@ class BundleCheckIT {
 	void anExpiringCaIsReportedInAdvance(Persona persona) {
 		Root host = bundle(persona).host(firstDatabase(persona));
 		assertThat(host.script("pg-ha-certificates soon").run().orThrow()).isEmpty();
-		Output said = host
-			.script("""
-					cd $1
-					cp -a . /run/kept
-					openssl req -x509 -newkey ec -pkeyopt ec_paramgen_curve:P-256 -nodes -days 10 -subj /CN=company -addext keyUsage=critical,keyCertSign \\
-						-keyout ca.key -out ca.crt 2>/dev/null
-					openssl x509 -in host.pem -signkey host.pem -x509toreq -copy_extensions copy -out request
-					openssl x509 -req -in request -copy_extensions copyall -days 397 -CA ca.crt -CAkey ca.key -out signed 2>/dev/null
-					{ sed /BEGIN.CERT/,\\$d host.pem; cat signed; } >new
-					cat new >host.pem
-					status=0
-					pg-ha-certificates soon 2>&1 || status=$?
-					rm -rf ./*
-					cp -a /run/kept/. .
-					rm -rf /run/kept
-					exit $status
-					""",
-					TlsFiles.FOLDER)
-			.run();
+		Output said = CertificateTrial.withExpiringCa(host);
 		assertThat(said.failed()).isTrue();
 		assertThat(said.text().lines()).singleElement(STRING)
 			.startsWith("the CA that signed " + TlsFiles.HOST + " expires within 30 days");
@@ -187,19 +171,6 @@ class BundleCheckIT {
 								! ask template1 2>/dev/null
 							""")
 			.failed()).isFalse();
-	}
-
-	/** Returns the errors reported after a change in the certificate folder. */
-	private static List<String> certificates(Root host, String change, String argument) {
-		return host.script("""
-				cd $1
-				cp -a . /run/kept
-				sh -c "$2" - "$3"
-				pg-ha-certificates 2>&1 >/dev/null || true
-				rm -rf ./*
-				cp -a /run/kept/. .
-				rm -rf /run/kept
-				""", TlsFiles.FOLDER, change, argument).run().orThrow().lines().toList();
 	}
 
 	@ParameterizedTest
@@ -290,29 +261,6 @@ class BundleCheckIT {
 				print(settle("starting", *["starting"] * 100, "streaming"))
 				END
 				""").run().orThrow()).endsWith("settled\nnot yet\n");
-	}
-
-	/** A host without the bundle's files, but with an unrelated, stopped cluster. */
-	private static final String STOPPED_CLUSTER = """
-			files=$(sed -n 's/^\\t\\t\\(\\/.*\\) \\\\$/\\1/p' /root/preflight/preflight.sh)
-			tar -cPf /root/files.tar /etc/pg-ha $files
-			rm -rf /etc/pg-ha $files
-			printf '#!/bin/sh\\necho 17 main 5432 down postgres /data /log\\n' >/usr/local/bin/pg_lsclusters
-			chmod 755 /usr/local/bin/pg_lsclusters
-			PATH=/usr/local/bin:$PATH
-			""";
-
-	/**
-	 * Runs the script with the checksum of the host's passwords, unless the setup
-	 * overrides it.
-	 */
-	private static Output preflight(Root host, String preparation) {
-		Output output = host
-			.script("sum=$(sha256sum </etc/patroni_env.conf | cut -d' ' -f1); " + preparation
-					+ "sh /root/preflight/preflight.sh $sum")
-			.run();
-		assertThat(output.failed()).as(output.text()).isEqualTo(!preparation.isEmpty());
-		return output;
 	}
 
 	private static String listing(Root person) {

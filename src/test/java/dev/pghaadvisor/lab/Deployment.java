@@ -7,24 +7,14 @@ import java.nio.file.Path;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.Collectors;
 
 import dev.pghaadvisor.plan.ClusterPlan;
 import dev.pghaadvisor.plan.Host;
-import dev.pghaadvisor.plan.network.Transport;
 import dev.pghaadvisor.plan.shape.Role;
-import tools.jackson.databind.JsonNode;
-import tools.jackson.databind.json.JsonMapper;
 
 /** Runs the steps in a bundle's README on the admin's machine. */
 final class Deployment {
-
-	/**
-	 * A real host takes longer to reboot than the leader lock takes to expire. Without
-	 * this wait, the host would be back before a failover could happen.
-	 */
-	private static final int SECONDS_OF_FIRMWARE = 30;
 
 	/** The CA certificate for applications, in the home folder. */
 	static final String AUTHORITY = "ca.crt";
@@ -62,6 +52,18 @@ final class Deployment {
 	 */
 	Deployment with(Download other, String place) {
 		return new Deployment(this.servers, other, this.stopwatch, place);
+	}
+
+	DatabaseClient client() {
+		return new DatabaseClient(this.servers, this.place + "/" + this.download.folder(), this.recorder);
+	}
+
+	PlaybookDrills drills() {
+		return new PlaybookDrills(this, this.servers, this.recorder);
+	}
+
+	Recovery recovery() {
+		return new Recovery(this, this.servers, this.stopwatch, this.recorder);
 	}
 
 	void unpackAndPrepare() {
@@ -143,56 +145,6 @@ final class Deployment {
 		return this.servers.on(host.address().toString(), "cd " + name + " && sh install.sh").within(900).run();
 	}
 
-	/** Destroys the last etcd member's host and replaces it as the README describes. */
-	void replaceHost(ClusterPlan plan) {
-		List<Host> members = plan.with(Role.ETCD);
-		Host lost = members.get(members.size() - 1);
-		String name = lost.name().toString();
-		String address = lost.address().toString();
-		String other = members.get(0).address().toString();
-		this.stopwatch.part("losing " + name + " and replacing it", () -> {
-			this.servers.replace(name, address);
-			String id = this.servers.on(other, etcdctl(plan) + "member list | grep \", " + name + ",\" | cut -d, -f1")
-				.run()
-				.orThrow()
-				.strip();
-			this.servers.on(other, etcdctl(plan) + "member remove " + id).run().orThrow();
-			this.servers
-				.on(other, etcdctl(plan) + "member add " + name + " --peer-urls=" + plan.urls().etcdPeer(address))
-				.run()
-				.orThrow();
-			this.servers.on(address, "echo ETCD_INITIAL_CLUSTER_STATE=existing >/etc/default/etcd-join")
-				.run()
-				.orThrow();
-			this.recorder.keepFrom("PLAY RECAP", "replace", playbook("site.yml", "site.yml with one fresh host"));
-			return name;
-		});
-	}
-
-	private static String etcdctl(ClusterPlan plan) {
-		return (plan.transport() == Transport.TLS) ? "pg-ha-etcdctl " : "etcdctl ";
-	}
-
-	/**
-	 * Starts over as the README describes, after a first attempt that skips half of the
-	 * steps. Returns the playbook's output from that attempt.
-	 */
-	String startOver(ClusterPlan plan) {
-		return this.stopwatch.part("starting over", () -> {
-			String data = "/var/lib/postgresql/" + plan.shape().platform().postgresql() + "/patroni";
-			onAll(plan, Role.POSTGRESQL, "systemctl stop patroni && rm -r " + data);
-			Output half = tryPlaybook("site.yml", "site.yml with an etcd that remembers");
-			emptyEtcd(plan);
-			playbook("site.yml", "site.yml on hosts that start over");
-			return half.failed() ? half.text() : "";
-		});
-	}
-
-	/** Stops etcd on all hosts and deletes its data. */
-	void emptyEtcd(ClusterPlan plan) {
-		onAll(plan, Role.ETCD, "systemctl stop etcd && rm -r /var/lib/etcd/" + plan.inventory().cluster() + "/member");
-	}
-
 	/** Runs a command as root on every host with the given role. */
 	void onAll(ClusterPlan plan, Role role, String commandLine) {
 		plan.with(role).forEach((host) -> this.servers.on(host.address().toString(), commandLine).run().orThrow());
@@ -230,83 +182,6 @@ final class Deployment {
 	Output tryPlaybook(String file, String part) {
 		return this.stopwatch.part(part,
 				inBundle(Servers.ANSIBLE + " ANSIBLE_NOCOLOR=1 ansible-playbook " + file).within(1200)::run);
-	}
-
-	void writeThrough(ClusterPlan plan) {
-		String first = plan.hosts().get(0).address().toString();
-		this.recorder.keep("list", this.servers.on(first, "hactl list").run().orThrow());
-		String answer = psql(plan, plan.write().port(), "SELECT pg_is_in_recovery()");
-		if (!answer.contains(" f\n")) {
-			throw new IllegalStateException("Not the leader: " + answer);
-		}
-		this.recorder.keep("psql", answer);
-		psql(plan, plan.write().port(), "CREATE TABLE IF NOT EXISTS proof (one integer)");
-		if (plan.read() != null && !psql(plan, plan.read().port(), "SELECT pg_is_in_recovery()").contains(" t\n")) {
-			throw new IllegalStateException("The read port does not route to a replica");
-		}
-	}
-
-	/** Runs the bundle's switchover drill with an extra writer from the test. */
-	Drilled switchOverUnderLoad(ClusterPlan plan) {
-		AtomicReference<String> table = new AtomicReference<>("");
-		JsonNode written = underLoad(plan, () -> table.set(drill("drill", "drill.yml", "drill.yml")));
-		return new Drilled(new DrillTable(table.get()), written);
-	}
-
-	/** Runs the bundle's drill that resets the leader's host. */
-	DrillTable losePower(ClusterPlan plan) {
-		String leader = this.servers.on(plan.hosts().get(0).address().toString(), "pg-ha-cluster leader")
-			.run()
-			.orThrow()
-			.strip();
-		Output refused = tryPlaybook("drill.yml -e drill=poweroff", "drill.yml that is not allowed to lose a host");
-		if (!refused.failed() || !refused.text().contains("This would reset " + leader)) {
-			throw new IllegalStateException(
-					"The drill did not ask for confirmation before resetting " + leader + ":\n" + refused.text());
-		}
-		String address = plan.hosts()
-			.stream()
-			.filter((host) -> host.name().toString().equals(leader))
-			.findFirst()
-			.orElseThrow()
-			.address()
-			.toString();
-		return Work.TIMED.during(() -> {
-			Background<String> reset = Background.start(() -> {
-				this.servers.endureReset(leader, address, "pg-ha-drill", SECONDS_OF_FIRMWARE);
-				return leader;
-			});
-			String table = drill("poweroff", "drill.yml -e drill=poweroff -e really=yes",
-					"drill.yml that loses " + leader);
-			reset.result();
-			return new DrillTable(table);
-		});
-	}
-
-	private String drill(String command, String playbook, String part) {
-		String output = afterTask("Show the results", Work.TIMED.during(() -> playbook(playbook, part)));
-		this.recorder.keepFrom("ok: [", command, output);
-		return output;
-	}
-
-	/**
-	 * Writes to the database while the task runs, then returns the writer's results. If a
-	 * password rotation is pending, the writer also receives the new password.
-	 */
-	JsonNode underLoad(ClusterPlan plan, Runnable work) {
-		this.servers.give("writer.py", resource("/lab/writer.py"));
-		Command writer = this.servers
-			.as("rm -f writer.started writer.stop; " + connection(plan, plan.write().port()) + " NEXT_PASSWORD=$(cat ~/"
-					+ secret("application") + ".next 2>/dev/null) python3 writer.py 1200")
-			.within(1300);
-		Background<Output> writing = Background.start(writer::run);
-		this.servers.as("until [ -e writer.started ]; do sleep 0.1; done; sleep 3").within(60).run().orThrow();
-		work.run();
-		this.servers.as("sleep 2; touch writer.stop").run().orThrow();
-		// Use the last line, because libpq might print the server's disconnect messages
-		// before it.
-		String output = writing.result().orThrow().strip();
-		return JsonMapper.shared().readTree(output.substring(output.lastIndexOf('\n') + 1));
 	}
 
 	/** Renews all certificates. Arguments before the file name are options. */
@@ -366,39 +241,8 @@ final class Deployment {
 		return inBundle("cat secrets/application").run().orThrow().strip();
 	}
 
-	/** The drill's output and the results of the test's own writer. */
-	record Drilled(DrillTable table, JsonNode written) {
-	}
-
-	/** Runs a statement on the leader as an additional role and returns the output. */
-	Output askAs(String role, ClusterPlan plan, String statement) {
-		return this.servers
-			.as(connection(plan, plan.write().port()) + " PGUSER=" + role + " PGPASSWORD=$(cat ~/" + this.place + "/"
-					+ this.download.folder() + "/secrets/roles/" + role + ") psql -XAt -c '" + statement + "'")
-			.run();
-	}
-
-	private static String afterTask(String task, String output) {
+	static String afterTask(String task, String output) {
 		return output.substring(output.indexOf("TASK [" + task));
-	}
-
-	String psql(ClusterPlan plan, int port, String statement) {
-		return this.servers.as(connection(plan, port) + " psql -X -v ON_ERROR_STOP=1 -c '" + statement + "'")
-			.run()
-			.orThrow();
-	}
-
-	private String connection(ClusterPlan plan, int port) {
-		String hosts = plan.write().hosts().stream().map(Object::toString).collect(Collectors.joining(","));
-		return "PGHOST=" + hosts + (" PGTARGETSESSIONATTRS=" + ((port == plan.write().port()) ? "read-write" : "any"))
-				+ " PGPORT=" + port + " PGDATABASE=" + plan.inventory().database() + " PGUSER="
-				+ plan.inventory().applicationUser() + " PGPASSWORD=$(cat ~/" + secret("application")
-				+ ") PGCONNECT_TIMEOUT=3"
-				+ ((plan.transport() == Transport.TLS) ? " PGSSLMODE=verify-full PGSSLROOTCERT=~/" + AUTHORITY : "");
-	}
-
-	private String secret(String name) {
-		return this.place + "/" + this.download.folder() + "/secrets/" + name;
 	}
 
 	private Command inBundle(String commandLine) {

@@ -123,7 +123,7 @@ abstract class DeploymentTest {
 		itLooksWithoutClaimingAnything();
 		this.deployment.install();
 		this.deployment.verify();
-		this.deployment.writeThrough(this.plan);
+		this.deployment.client().writeThrough(this.plan);
 	}
 
 	/** Unpacks the bundle and generates its passwords and certificates. */
@@ -143,7 +143,7 @@ abstract class DeploymentTest {
 	@DisplayName("Switch over with `drill.yml` while a client writes")
 	@UnlessProven
 	void theDrillSwitchesOverDuringWrites() {
-		Deployment.Drilled drilled = this.deployment.switchOverUnderLoad(this.plan);
+		PlaybookDrills.Drilled drilled = this.deployment.drills().switchOverUnderLoad(this.plan);
 		itWentAsPromised(drilled.table());
 		JsonNode written = drilled.written();
 		System.out.println(this.persona.shape() + ": switchover with a writer on: " + written);
@@ -198,7 +198,7 @@ abstract class DeploymentTest {
 	@DisplayName("Power off the leader, then switch over, with applications connected")
 	void applicationsSurviveAFailoverAndASwitchover() {
 		try (Stage stage = Stage.set(this.servers, this.plan, this.deployment.applicationPassword())) {
-			this.versions = stage.versions();
+			this.versions = stage.cluster().versions();
 			Recording recording = new Recording(stage);
 			List<Drill> drills = List.of(Drill.of(Scenario.LEADER_POWEROFF).atMost(1),
 					Drill.of(Scenario.SWITCHOVER).atMost(1));
@@ -248,7 +248,7 @@ abstract class DeploymentTest {
 	static Map<String, List<String>> settings(Servers servers, ClusterPlan plan) {
 		Map<String, List<String>> settings = new LinkedHashMap<>();
 		for (Host host : plan.allHosts()) {
-			settings.put(host.name().toString(), servers.settings(host.address().toString()));
+			settings.put(host.name().toString(), ServerSettings.list(servers, host.address().toString()));
 		}
 		return settings;
 	}

@@ -30,11 +30,11 @@ record DrillRun(int number, double phase, double rejoined, Observation observati
 	 */
 	static DrillRun of(Stage stage, Drill drill, int number) {
 		List<String> broken = new ArrayList<>();
-		stage.mustBecome(stage::healthy, 180, "the cluster is healthy before the drill");
+		stage.cluster().mustBecome(stage.cluster()::healthy, 180, "the cluster is healthy before the drill");
 		for (Step step : drill.prepare()) {
 			take(step, stage, stage.cast(), broken);
 		}
-		stage.mustBecome(stage::healthy, 180, "the cluster is healthy before the drill");
+		stage.cluster().mustBecome(stage.cluster()::healthy, 180, "the cluster is healthy before the drill");
 		Stage.pause(4);
 		Map<Target, List<String>> cast = stage.cast();
 		double phase = phase(drill, number, stage.plan().patroni().loopWait());
@@ -49,7 +49,7 @@ record DrillRun(int number, double phase, double rejoined, Observation observati
 			take(step, stage, cast, broken);
 		}
 		double rejoined = now() - repaired;
-		stage.dismiss();
+		stage.clients().dismiss();
 		Stage.pause(2);
 		List<Attempt> attempts = stage.applications().since(fault - 2);
 		long from = attempts.stream()
@@ -58,7 +58,8 @@ record DrillRun(int number, double phase, double rejoined, Observation observati
 			.min()
 			.orElseThrow();
 		double ended = attempts.get(attempts.size() - 1).ended();
-		Observation observation = new Observation(fault, repaired, ended, attempts, stage.seen(), stage.rows(from));
+		Observation observation = new Observation(fault, repaired, ended, attempts, stage.cluster().seen(),
+				stage.cluster().rows(from));
 		DrillRun run = new DrillRun(number, phase, rejoined, observation, broken);
 		broken.addAll(run.brokenPromises(drill.promises(), stage.plan()));
 		return run;
@@ -66,8 +67,8 @@ record DrillRun(int number, double phase, double rejoined, Observation observati
 
 	private static void take(Step step, Stage stage, Map<Target, List<String>> cast, List<String> broken) {
 		if (step instanceof Step.Act act) {
-			stage.act(act.action(), switch (act.target()) {
-				case CURRENT_LEADER -> List.of(stage.leader());
+			stage.faults().act(act.action(), switch (act.target()) {
+				case CURRENT_LEADER -> List.of(stage.cluster().leader());
 				case CURRENT_ETCD_LEADER -> stage.next(Target.NEXT_ETCD_LEADER);
 				default -> cast.computeIfAbsent(act.target(), stage::next);
 			});
@@ -79,11 +80,11 @@ record DrillRun(int number, double phase, double rejoined, Observation observati
 			boolean became = switch (await.condition()) {
 				case WRITES -> {
 					Stage.pause(2);
-					yield stage.becomes(stage.applications()::write, await.within());
+					yield stage.cluster().becomes(stage.applications()::write, await.within());
 				}
-				case HEALTHY -> stage.becomes(stage::healthy, await.within());
-				case SERVED -> stage.becomes(stage::served, await.within());
-				case GIVEN_UP -> stage.becomes(stage::givenUp, await.within());
+				case HEALTHY -> stage.cluster().becomes(stage.cluster()::healthy, await.within());
+				case SERVED -> stage.cluster().becomes(stage.clients()::served, await.within());
+				case GIVEN_UP -> stage.cluster().becomes(stage.clients()::givenUp, await.within());
 			};
 			if (!became) {
 				String sentence = switch (await.condition()) {
@@ -108,7 +109,7 @@ record DrillRun(int number, double phase, double rejoined, Observation observati
 
 	private static void waitForPhase(Stage stage, String leader, double phase) {
 		int loop = stage.plan().patroni().loopWait();
-		double next = stage.lastLoop(leader) + phase;
+		double next = stage.cluster().lastLoop(leader) + phase;
 		while (next < now()) {
 			next += loop;
 		}

@@ -48,16 +48,16 @@ class EarlierClusterIT {
 			Deployment earlier = new Deployment(servers, new Download(FOLDER, zip), stopwatch);
 			earlier.unpackAndPrepare();
 			earlier.install();
-			earlier.writeThrough(plan);
+			earlier.client().writeThrough(plan);
 			Deployment now = earlier.with(today, "now");
 			now.unpackAndPrepareFrom(earlier);
-			JsonNode written = earlier.underLoad(plan, () -> now.playbook("site.yml", "today's site.yml"));
+			JsonNode written = earlier.client().underLoad(plan, () -> now.playbook("site.yml", "today's site.yml"));
 			System.out.println("earlier cluster: today's files with a writer on: " + written);
 			assertThat(written.path("lost").asInt(-1)).isZero();
 			assertThat(written.path("writing").asBoolean()).isTrue();
 			now.verify();
 			now.onAll(plan, Role.POSTGRESQL, "su - postgres -c \"psql -Atc 'SHOW archive_mode'\" | grep -x on");
-			now.writeThrough(plan);
+			now.client().writeThrough(plan);
 			assertThat(plan.with(Role.KEEPALIVED)).filteredOn((host) -> hasAddress(servers, host, plan)).hasSize(1);
 		}
 		stopwatch.total();

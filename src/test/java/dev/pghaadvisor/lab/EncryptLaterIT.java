@@ -40,7 +40,7 @@ class EncryptLaterIT {
 			Deployment plain = new Deployment(servers, Download.of(this.application, before.options()), stopwatch);
 			plain.unpackAndPrepare();
 			plain.install();
-			plain.writeThrough(before.plan());
+			plain.client().writeThrough(before.plan());
 			ask(servers, first, plan, "CREATE TABLE written_in_plain AS SELECT generate_series(1, 1000)");
 
 			Deployment encrypted = plain.with(Download.of(this.application, after.options()), "encrypted");
@@ -50,10 +50,10 @@ class EncryptLaterIT {
 			plain.onAll(plan, Role.KEEPALIVED, "systemctl stop keepalived");
 			members.stream().skip(1).forEach((host) -> on(servers, host, "systemctl stop patroni"));
 			on(servers, first, "systemctl stop patroni");
-			plain.emptyEtcd(plan);
+			plain.recovery().emptyEtcd(plan);
 			encrypted.playbook("site.yml", "site.yml with TLS");
 			encrypted.verify();
-			encrypted.writeThrough(plan);
+			encrypted.client().writeThrough(plan);
 			members.forEach((host) -> assertThat(ask(servers, host, plan, PROOF)).isEqualTo("1000\n"));
 		}
 		stopwatch.total();

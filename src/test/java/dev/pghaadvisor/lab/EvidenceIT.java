@@ -52,7 +52,7 @@ class EvidenceIT {
 			try (Stage stage = Stage.set(servers, recorded.plan(), deployment.applicationPassword())) {
 				EvidenceFile file = new EvidenceFile(Path.of("docs/evidence", recorded.name() + ".json"),
 						recorded.plan(), recorded.options(), recorded.altered(),
-						Components.hostsSha256(recorded.plan()), stage.versions());
+						Components.hostsSha256(recorded.plan()), stage.cluster().versions());
 				EvidenceFile target = DRILLS.isEmpty() ? file : file.beside();
 				Recording recording = new Recording(stage);
 				recording.play(Recording.drills(Forecasts.of(recorded.plan()))

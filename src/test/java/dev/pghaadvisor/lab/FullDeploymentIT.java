@@ -41,8 +41,9 @@ class FullDeploymentIT extends DeploymentTest {
 	@DisplayName("Give another role read-only access")
 	@DisabledIfSystemProperty(named = "lab.capture", matches = "update", disabledReason = "examples have no such role")
 	void anAdditionalRoleCanReadButNotWriteApplicationTables() {
-		assertThat(deployment().askAs("Reader-1", plan(), "SELECT count(*) FROM proof").orThrow()).isEqualTo("0\n");
-		assertThat(deployment().askAs("Reader-1", plan(), "INSERT INTO proof VALUES (1)").text())
+		assertThat(deployment().client().askAs("Reader-1", plan(), "SELECT count(*) FROM proof").orThrow())
+			.isEqualTo("0\n");
+		assertThat(deployment().client().askAs("Reader-1", plan(), "INSERT INTO proof VALUES (1)").text())
 			.contains("permission denied for table proof");
 	}
 
@@ -51,13 +52,15 @@ class FullDeploymentIT extends DeploymentTest {
 	@DisplayName("Restore a dropped table with `restore.yml`")
 	@DisabledIfSystemProperty(named = "lab.capture", matches = "update", disabledReason = "examples have no backups")
 	void restoresADroppedTable() {
-		deployment().psql(plan(), plan().write().port(), "CREATE TABLE orders AS SELECT generate_series(1, 4321)");
+		deployment().client()
+			.psql(plan(), plan().write().port(), "CREATE TABLE orders AS SELECT generate_series(1, 4321)");
 		String before = servers().as("sleep 2; date -Iseconds; sleep 2").run().orThrow().strip();
-		deployment().psql(plan(), plan().write().port(), "DROP TABLE orders");
+		deployment().client().psql(plan(), plan().write().port(), "DROP TABLE orders");
 
 		deployment().playbook("restore.yml -e really=yes -e to=" + before, "restore.yml");
 
-		assertThat(deployment().psql(plan(), plan().write().port(), "SELECT count(*) FROM orders")).contains("4321");
+		assertThat(deployment().client().psql(plan(), plan().write().port(), "SELECT count(*) FROM orders"))
+			.contains("4321");
 	}
 
 	@Test

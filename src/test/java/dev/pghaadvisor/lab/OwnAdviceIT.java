@@ -105,7 +105,7 @@ class OwnAdviceIT {
 				Feed people = Feed.start(
 						java(servers, "client", "-Xmx128m", ReportTraffic.class, "http://" + BALANCER + ":8080"), "",
 						this::take);
-				stage.mustBecome(this::warm, 300, "both instances are warm");
+				stage.cluster().mustBecome(this::warm, 300, "both instances are warm");
 				double began = System.currentTimeMillis() / 1000.0;
 				Stage.pause(20);
 
@@ -198,7 +198,7 @@ class OwnAdviceIT {
 	}
 
 	private static Set<String> kept(Servers servers, Stage stage) {
-		return new HashSet<>(servers.machine(stage.leader())
+		return new HashSet<>(servers.machine(stage.cluster().leader())
 			.inside("sh", "-c",
 					"cd / && runuser -u postgres -- psql -XAtqc 'SELECT token FROM report WHERE snapshot IS NOT NULL' "
 							+ ROLE)

@@ -141,41 +141,6 @@ final class Servers implements AutoCloseable {
 		return new Root(this.enclosure, name, this.client.folder());
 	}
 
-	/**
-	 * Waits until a server is about to reset, then simulates a hardware reset. The server
-	 * stops responding, loses everything that isn't on disk and takes a while to come
-	 * back. Without this simulation, a container would close its connections, keep its
-	 * addresses and restart immediately.
-	 * @param unit the systemd timer that resets the server after two seconds
-	 * @param secondsAway the delay before the server starts booting
-	 */
-	void endureReset(String name, String address, String unit, int secondsAway) {
-		String pid = this.enclosure.command("sh", "-euc", """
-				for pid in $(ip netns pids "$1"); do
-					! grep -q '^NSpid:.*[[:space:]]1$' "/proc/$pid/status" || first=$pid
-				done
-				for try in $(seq 3000); do
-					[ ! -e "/proc/$first/root/run/systemd/transient/$2.timer" ] || break
-					sleep 0.1
-				done
-				[ -e "/proc/$first/root/run/systemd/transient/$2.timer" ]
-				sleep 1
-				echo "$first"
-				""", "lab", name, unit).within(600).run().orThrow().strip();
-		this.network.unplug(name);
-		this.enclosure.script("""
-				for try in $(seq 600); do
-					[ -e "/proc/$1" ] || exit 0
-					sleep 0.1
-				done
-				echo "it did not reset itself"
-				exit 1
-				""", pid);
-		machine(name).powerOff();
-		this.enclosure.script("sleep " + secondsAway);
-		powerOn(name, address);
-	}
-
 	/** Destroys a server and boots a fresh one with the same name and address. */
 	void replace(String name, String address) {
 		this.network.unplug(name);
@@ -277,28 +242,6 @@ final class Servers implements AutoCloseable {
 		catch (IOException ex) {
 			throw new UncheckedIOException("Cannot read " + name, ex);
 		}
-	}
-
-	/**
-	 * Lists a server's configuration files with their mode, owner, group, path, link
-	 * target and checksum. Leaves out anything that is unique to each server.
-	 */
-	List<String> settings(String address) {
-		return on(address,
-				"""
-						export LC_ALL=C
-						{
-							find /etc /usr/local -xdev -printf "%M %u %g %p %l\n"
-							for folder in /var/lib/etcd /var/lib/postgresql; do
-								[ ! -d $folder ] || find $folder -maxdepth 2 -type d -printf "%M %u %g %p\n"
-							done
-							find /etc /usr/local -xdev -type f -exec sha256sum {} +
-						} | grep -vE " /etc/(passwd|group|shadow|gshadow|subuid|subgid)-?( |$)|/etc/ssh/ssh_host|/etc/machine-id|ssl-cert-snakeoil" \
-						| sort""")
-			.run()
-			.orThrow()
-			.lines()
-			.toList();
 	}
 
 	String console(String name) {

@@ -60,7 +60,7 @@ class SimpleDeploymentIT extends WholeDeploymentTest {
 		String leader = leader();
 		String certificate = "openssl x509 -noout -serial -in /etc/pg-ha/tls/host.pem";
 		String before = servers().on("192.0.2.11", certificate).run().orThrow();
-		report("new certificates", deployment().underLoad(plan(), () -> deployment().renew(" -e ca=new")));
+		report("new certificates", deployment().client().underLoad(plan(), () -> deployment().renew(" -e ca=new")));
 		deployment().giveAuthority();
 		assertThat(servers().on("192.0.2.11", certificate).run().orThrow()).isNotEqualTo(before);
 		assertThat(leader()).isEqualTo(leader);
@@ -116,10 +116,9 @@ class SimpleDeploymentIT extends WholeDeploymentTest {
 	@DisplayName("Lower `max_connections` while a client writes")
 	@UnlessProven
 	void maxConnectionsIsLoweredDuringWrites() {
-		report("fewer connections",
-				this.changed.underLoad(plan(),
-						() -> assertThat(this.changed.playbook("site.yml", "site.yml with other answers"))
-							.contains("ttl: 20 -> 30", "max_connections: 500 -> 100 (lower")));
+		report("fewer connections", this.changed.client()
+			.underLoad(plan(), () -> assertThat(this.changed.playbook("site.yml", "site.yml with other answers"))
+				.contains("ttl: 20 -> 30", "max_connections: 500 -> 100 (lower")));
 		assertThat(values()).isEqualTo(OTHER);
 		this.changed.verify();
 	}
@@ -130,10 +129,9 @@ class SimpleDeploymentIT extends WholeDeploymentTest {
 	@UnlessProven
 	void maxConnectionsIsRaisedDuringWrites() {
 		String leader = leader();
-		report("more connections",
-				deployment().underLoad(plan(),
-						() -> assertThat(deployment().playbook("site.yml", "site.yml with the first answers"))
-							.contains("ttl: 30 -> 20", "max_connections: 100 -> 500")));
+		report("more connections", deployment().client()
+			.underLoad(plan(), () -> assertThat(deployment().playbook("site.yml", "site.yml with the first answers"))
+				.contains("ttl: 30 -> 20", "max_connections: 100 -> 500")));
 		assertThat(values()).isEqualTo(FIRST);
 		assertThat(leader()).isNotEqualTo(leader);
 		assertThat(deployment().playbook("site.yml", "once more")).doesNotContainPattern("changed=[1-9]");
@@ -147,8 +145,10 @@ class SimpleDeploymentIT extends WholeDeploymentTest {
 	@UnlessProven
 	void changesAllPasswordsDuringWrites() {
 		deployment().change("sh prepare.sh --rotate");
-		report("new passwords", deployment().underLoad(plan(), () -> assertThat(deployment().rotate())
-			.contains("Changed: application, replication, restapi, rewind.")));
+		report("new passwords",
+				deployment().client()
+					.underLoad(plan(), () -> assertThat(deployment().rotate())
+						.contains("Changed: application, replication, restapi, rewind.")));
 		deployment().verify();
 	}
 

@@ -53,7 +53,7 @@ abstract class WholeDeploymentTest extends DeploymentTest {
 	@DisplayName("Reset the leader's host with `drill.yml`")
 	@UnlessProven
 	void theDrillResetsTheLeadersHost() {
-		DrillTable lost = deployment().losePower(plan());
+		DrillTable lost = deployment().drills().losePower(plan());
 		itWentAsPromised(lost);
 		// No member takes over until the failed leader's lock expires.
 		assertThat(lost.measured("seconds without a write")).allMatch((seconds) -> seconds > 5);
@@ -69,9 +69,9 @@ abstract class WholeDeploymentTest extends DeploymentTest {
 		// clusters overlap.
 		this.fresh = Background.start(() -> Servers.boot(plan()));
 		this.byHand = Background.start(() -> installByHand(deployment().on(this.fresh.result())));
-		deployment().replaceHost(plan());
+		deployment().recovery().replaceHost(plan());
 		deployment().verify();
-		deployment().writeThrough(plan());
+		deployment().client().writeThrough(plan());
 		deployment().record(plan());
 	}
 
@@ -80,8 +80,8 @@ abstract class WholeDeploymentTest extends DeploymentTest {
 	@DisplayName("Start over with empty databases")
 	@UnlessProven
 	void startingOverReportsLeftovers() {
-		assertThat(deployment().startOver(plan())).contains("etcd still contains the cluster", "Start over");
-		deployment().writeThrough(plan());
+		assertThat(deployment().recovery().startOver(plan())).contains("etcd still contains the cluster", "Start over");
+		deployment().client().writeThrough(plan());
 	}
 
 	@Test
@@ -91,7 +91,7 @@ abstract class WholeDeploymentTest extends DeploymentTest {
 	void aManualInstallationProducesIdenticalServers() {
 		Deployment byHand = this.byHand.result();
 		byHand.verify();
-		byHand.writeThrough(plan());
+		byHand.client().writeThrough(plan());
 		assertThat(byHand.installByHand(plan(), "second install.sh on every host"))
 			.allSatisfy((name, output) -> assertThat(output).endsWith("nothing to change on " + name + "\n"));
 		Map<String, List<String>> settings = settings(this.fresh.result(), plan());

@@ -16,8 +16,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
+import static dev.pghaadvisor.plan.inventory.InventoryFixtures.errors;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
 /** Tests parsing of values that users type or paste from command output. */
 class TypedValuesTests {
@@ -145,13 +145,6 @@ class TypedValuesTests {
 
 	private static Inventory read(String field, Object typed) {
 		return Inventory.parse(SIMPLE, Map.of(field, typed));
-	}
-
-	private static List<InputError> errors(Shape shape, Map<String, ?> json) {
-		InvalidInventoryException ex = catchThrowableOfType(InvalidInventoryException.class,
-				() -> Inventory.parse(shape, json));
-		assertThat(ex).isNotNull();
-		return ex.errors();
 	}
 
 }

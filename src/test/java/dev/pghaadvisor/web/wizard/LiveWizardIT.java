@@ -4,28 +4,24 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Pattern;
 
-import com.deque.html.axecore.playwright.AxeBuilder;
-import com.microsoft.playwright.Locator;
 import com.microsoft.playwright.Page;
 import com.microsoft.playwright.Route;
-import com.microsoft.playwright.assertions.LocatorAssertions;
-import com.microsoft.playwright.options.Media;
 import dev.pghaadvisor.lab.Requirement;
 import dev.pghaadvisor.lab.Requires;
 import dev.pghaadvisor.web.BrowserTest;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import org.junit.jupiter.params.provider.ValueSource;
 
 import static com.microsoft.playwright.assertions.PlaywrightAssertions.assertThat;
+import static dev.pghaadvisor.web.wizard.LiveWizard.SIMPLE_SO_FAR;
+import static dev.pghaadvisor.web.wizard.LiveWizard.answer;
+import static dev.pghaadvisor.web.wizard.LiveWizard.changed;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /** Tests that the recommendation beside the questions updates as the answers change. */
 @Requires(Requirement.CHROMIUM)
 class LiveWizardIT extends BrowserTest {
-
-	private static final String SIMPLE_SO_FAR = "/advisor?step=read-scaling&criticality=internal&failover-errors=tolerated";
 
 	@Test
 	void showsTheEffectOfAnAnswerWithoutReloading() {
@@ -258,63 +254,6 @@ class LiveWizardIT extends BrowserTest {
 	}
 
 	@Test
-	void aPhoneShowsTheSummaryAtTheBottomAndTheRestBelowTheQuestions() {
-		Page page = open(phone());
-		page.navigate(SIMPLE_SO_FAR);
-		page.locator("#read-scaling-now").click();
-		assertThat(changed(page)).containsText("HAProxy is added");
-		assertThat(page.locator(".bar")).isInViewport(new LocatorAssertions.IsInViewportOptions().setRatio(1));
-		assertThat(page.locator("#result")).not().isInViewport();
-		assertThat(page.locator(".bar").boundingBox().height).isLessThan(120);
-		assertThat((int) page.evaluate("() => document.documentElement.scrollWidth")).isLessThanOrEqualTo(360);
-		page.locator(".bar .see").click();
-		assertThat(page.locator("#sofar")).isInViewport();
-		assertThat(page.locator(".repeated").last()).containsText("led to the full design");
-		page.locator("#routing-advanced").focus();
-		double bottom = page.locator("#routing-advanced").boundingBox().y;
-		assertThat(bottom).as("the bar doesn't cover the focused element")
-			.isLessThan(page.locator(".bar").boundingBox().y);
-	}
-
-	@ParameterizedTest
-	@ValueSource(strings = { "light", "dark" })
-	void hasNoAccessibilityViolationsAfterAnAnswer(String theme) {
-		for (boolean narrow : List.of(false, true)) {
-			var options = narrow ? phone() : desktop();
-			Page page = open(theme.equals("dark") ? dark(options) : options);
-			page.navigate(SIMPLE_SO_FAR);
-			answer(page, "read-scaling-now");
-			assertThat(changed(page)).containsText("led to the full design");
-			page.waitForTimeout(600);
-			picture(page, "answered-" + theme + (narrow ? "-phone" : ""));
-			assertThat(new AxeBuilder(page).setLegacyMode(true).analyze().getViolations()).isEmpty();
-			page.navigate("/");
-			page.locator(".compare summary").click();
-			picture(page, "presets-" + theme + (narrow ? "-phone" : ""));
-			assertThat(new AxeBuilder(page).setLegacyMode(true).analyze().getViolations()).isEmpty();
-			assertThat((int) page.evaluate("() => document.documentElement.scrollWidth"))
-				.isLessThanOrEqualTo(narrow ? 360 : 1280);
-		}
-	}
-
-	@Test
-	void printsTheWholeResultInPlace() {
-		Page page = open(phone());
-		page.navigate(SIMPLE_SO_FAR);
-		page.emulateMedia(new Page.EmulateMediaOptions().setMedia(Media.PRINT));
-		for (int width : List.of(718, 1280)) {
-			page.setViewportSize(width, 600);
-			assertThat(page.evaluate("() => getComputedStyle(document.querySelector('.bar')).position"))
-				.isEqualTo("static");
-			assertThat(page.evaluate(
-					"() => document.querySelector('#result').scrollHeight - document.querySelector('#result').clientHeight"))
-				.as("cut off at " + width)
-				.isEqualTo(0);
-			assertThat(page.locator("#changed .waiting")).not().isVisible();
-		}
-	}
-
-	@Test
 	void showsTheSameSummaryOnSubmitWithoutJavaScript() {
 		Page page = open(desktop().setJavaScriptEnabled(false));
 		page.navigate(SIMPLE_SO_FAR);
@@ -334,17 +273,6 @@ class LiveWizardIT extends BrowserTest {
 	private void expectAbort() {
 		expectComplaint("htmx:afterRequest");
 		expectComplaint("htmx:sendAbort");
-	}
-
-	private static Locator changed(Page page) {
-		return page.locator("#changed");
-	}
-
-	/** Clicks an option and waits for the URL to update. */
-	private static void answer(Page page, String id) {
-		String before = page.url();
-		page.locator("#" + id).click();
-		page.waitForCondition(() -> !page.url().equals(before));
 	}
 
 }

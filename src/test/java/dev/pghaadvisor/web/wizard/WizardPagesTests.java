@@ -19,40 +19,12 @@ import org.springframework.test.web.servlet.assertj.MvcTestResult;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-/** Tests the questions and the recommendation without JavaScript. */
+/** Tests the questions and how answers carry over between pages, without JavaScript. */
 @PagesTest
 class WizardPagesTests {
 
 	@Autowired
 	private MockMvcTester mvc;
-
-	@Test
-	void omitsDefaultsFromTheUrl() {
-		MvcTestResult result = this.mvc.get().uri("/advice?criticality=lab&workload=medium").exchange();
-		assertThat(result).hasStatus3xxRedirection();
-		assertThat(result).redirectedUrl().isEqualTo("/advice?criticality=lab");
-		assertThat(this.mvc.get().uri("/advice?criticality=lab")).hasStatusOk();
-	}
-
-	@Test
-	void eachSuggestedChangeLinksToItsAdviceAndEachReasonToItsRule() {
-		assertThat(this.mvc.get().uri("/advice?criticality=internal")).bodyText()
-			.containsPattern("href=\"/advice\\?[a-z=&;0-9.-]*criticality=internal[^\"]*\"[^>]*>View result</a>")
-			.contains("href=\"/rules?criticality=internal#internal-favours-simple\"");
-	}
-
-	@Test
-	void flagsASuggestedChangeThatMissesARequirement() {
-		assertThat(this.mvc.get().uri("/advice?availability=99.99&read-scaling=now&rpo=zero&rto=30s")).bodyText()
-			.contains(">Load balancer: Yes<small> <span>(misses a requirement)</span>", ">Drivers: Several hosts</a>");
-	}
-
-	@Test
-	void missingAnswersAreMarkedAsAssumed() {
-		assertThat(this.mvc.get().uri("/advice")).bodyText().contains("(default)");
-		assertThat(this.mvc.get().uri("/advice?criticality=revenue")).bodyText()
-			.containsPattern("Based on: <span>[^<]*Earns revenue[^<]*</span>");
-	}
 
 	@Test
 	void showsABadgeOnQuestionsThatChangeTheDesign() {
@@ -73,50 +45,12 @@ class WizardPagesTests {
 	}
 
 	@Test
-	void blockedAdviceShowsFixesFirstAndNoWeights() {
-		assertThat(this.mvc.get().uri("/advice?hosts=two")).bodyText()
-			.containsPattern("<p class=\"actions\">\\s*<a role=\"button\" href=\"/advisor[^\"]*\">Change the answers")
-			.doesNotContain("favour simple", "favour full");
-	}
-
-	@Test
-	void customAssumptionsChangeTheTotalAndStayInTheUrl() {
-		assertThat(this.mvc.get().uri("/advice")).bodyText()
-			.contains("Change the assumptions", "These assumptions cover failure rates")
-			.containsPattern("with \\d+[.]\\d min to spare")
-			.doesNotContain("Restore the defaults", "<details open=\"open\">", "assume-crash=");
-		assertThat(this.mvc.get().uri("/advice?assume-mistake-minutes=1200")).hasStatusOk()
-			.bodyText()
-			.contains("Manual repairs take longer than failovers", "Restore the defaults", "600.0 min",
-					"value=\"1200\"", "/advisor?assume-mistake-minutes=1200");
-	}
-
-	@Test
 	void linksPreserveInvalidAssumptions() {
 		assertThat(this.mvc.get().uri(URI.create("/advice?assume-crash=%7Bfoo%7D"))).bodyText()
 			.contains("href=\"/advisor?assume-crash=%7Bfoo%7D\"");
 		assertThat(this.mvc.get().uri(URI.create("/advisor?criticality=business&assume-crash=%7B1%2B1%7D")))
 			.redirectedUrl()
 			.isEqualTo("/advisor?assume-crash=%7B1%2B1%7D");
-	}
-
-	@Test
-	void omitsDefaultAssumptionsFromTheUrl() {
-		assertThat(this.mvc.get()
-			.uri("/advice?criticality=lab&assume-crash=2&assume-mistake=&assume-disk-full=4.0&assume-way-in=0.2"))
-			.redirectedUrl()
-			.isEqualTo("/advice?criticality=lab&assume-disk-full=4");
-	}
-
-	@ParameterizedTest
-	@ValueSource(strings = { "-1", "367", "often", "<script>alert(1)</script>" })
-	void showsTheValidRangeNextToAnInvalidAssumption(String typed) {
-		MvcTestResult result = this.mvc.get().uri("/advice?assume-crash={typed}&assume-mistake=3", typed).exchange();
-		assertThat(result).hasStatus(400);
-		assertThat(result).bodyText()
-			.contains("One number is invalid", "href=\"#assume-crash\"", "id=\"assume-crash-error\"",
-					"a number from 0 to 366", "value=\"3\"", "<title>Error: ")
-			.doesNotContain("<script>");
 	}
 
 	@Test
@@ -257,28 +191,11 @@ class WizardPagesTests {
 	}
 
 	@Test
-	void sharedHardwareWarningStaysUntilAssumptionsChange() {
-		assertThat(this.mvc.get().uri("/advice")).bodyText().contains("% if hosts share hardware");
-		assertThat(this.mvc.get().uri("/advice?assume-crash=5")).bodyText().doesNotContain("% if hosts share hardware");
-	}
-
-	@Test
 	void htmxIsConfiguredForCspAndLoadedOnlyWhereNeeded() {
 		assertThat(this.mvc.get().uri("/advisor")).bodyText()
 			.contains("\"includeIndicatorStyles\": false", "\"allowEval\": false", "\"allowScriptTags\": false",
 					"\"selfRequestsOnly\": true", "\"historyCacheSize\": 0", "/webjars/htmx.org/");
 		assertThat(this.mvc.get().uri("/advice")).bodyText().doesNotContain("htmx");
-	}
-
-	@Test
-	void showsTheVipFieldOnlyIfTheDesignUsesAVip() {
-		assertThat(this.mvc.get().uri("/advice")).bodyText().contains("name=\"vip\"");
-		assertThat(this.mvc.get().uri("/advice?network=aws")).bodyText()
-			.contains("name=\"cluster\"")
-			.contains("name=\"probeIntervalSeconds\"", "name=\"probeThreshold\"", "name=\"balancerCidrs\"",
-					"subnets that the load balancer sends probes from")
-			.doesNotContain("name=\"vip\"", "name=\"virtualRouterId\"");
-		assertThat(this.mvc.get().uri("/advice")).bodyText().doesNotContain("name=\"probe", "name=\"balancer");
 	}
 
 	@ParameterizedTest
@@ -291,13 +208,6 @@ class WizardPagesTests {
 			.containsPattern("href=\"/advisor\\?criticality=revenue[^\"]*\"[^>]*>Questions</a>")
 			.containsPattern("href=\"/rules\\?criticality=revenue[^\"]*\"[^>]*>Rules</a>")
 			.containsPattern("href=\"/evidence\\?criticality=revenue[^\"]*\"[^>]*>Evidence</a>");
-	}
-
-	@Test
-	void linksToRecordingsKeepTheAnswers() {
-		assertThat(this.mvc.get().uri("/advice?criticality=internal")).bodyText()
-			.contains("\"/evidence?criticality=internal#")
-			.doesNotContain("\"/evidence#");
 	}
 
 	private MvcTestResult live(String address, String shown) {

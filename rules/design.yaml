@@ -120,14 +120,14 @@
   then:
     block:
       message: With only two sites, you can't guarantee both zero data loss and continued writes.
-      change: Add a witness at a third site. A small cloud server is enough, and it stores none of your data. Otherwise, keep the cluster at one site, or accept losing minutes of data if a site fails.
+      change: Add a witness at a third site. A small cloud server is enough, and it stores none of your data. Otherwise, keep the cluster at one site, or accept some data loss if a site fails.
   because: One of the two sites has the etcd majority and two of the three data copies. The synchronous standby might be at the same site as the leader. If that site fails, recent commits can be lost, and the other site can't elect a leader.
   sources: [patroni-multi-dc, etcd-faq, patroni-replication]
 - id: kubernetes-takes-an-operator
   when: { platform: [kubernetes] }
   then:
     block:
-      message: These files target regular servers. In Kubernetes, use an operator instead.
+      message: We only generate files for regular servers. In Kubernetes, use an operator instead.
       change: Use CloudNativePG or Zalando's Postgres Operator, which runs Patroni. Or run PostgreSQL on its own hosts and connect to it from Kubernetes.
   because: Pods have no fixed addresses and no systemd services, and Kubernetes moves and restarts them as needed. The usual choice is an operator, which handles pod restarts and records the leader in Kubernetes.
   sources: [cloudnativepg, zalando-operator]

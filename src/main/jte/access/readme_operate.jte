@@ -1,7 +1,7 @@
 @import dev.pghaadvisor.component.DatabaseRoles
 @param dev.pghaadvisor.bundle.Cluster cluster
 !{var roles = new DatabaseRoles(cluster.plan().inventory());}
-- **Add a role, database or subnet.** Only `${cluster.applicationUser()}`${roles.none() ? "" : " and your [additional roles](INSTALL.md#connect-your-applications)"} can connect.
+- **Add a role, database or subnet.** With your current answers, only `${cluster.applicationUser()}`${roles.none() ? "" : " and your [additional roles](INSTALL.md#connect-your-applications)"} can connect.
   1. Load `answers.yaml` on the advisor's home page.
   2. Under "More database roles" (`databaseRoles`), enter one role per line. For example, `analyst ${cluster.database()}` can read that database, `worker ${cluster.database()}=write` can also write, and `billing billing=owner` gets its own new database. If a role has its own subnets, put them at the end: `analyst ${cluster.database()} ${cluster.plan().inventory().applicationCidrs().get(0).toString()}`. The subnets for `${cluster.applicationUser()}` are in `applicationCidrs`. You can also edit both settings in `answers.yaml`, under `inventory`.
   3. Unpack the new bundle into another folder: `unzip bundle.zip -d NEW`, then `cd NEW/${cluster.name()}-${cluster.plan().shape().design().id()}`.

@@ -85,8 +85,9 @@ PostgreSQL stops, and Patroni ${cluster.plan().patroni().primaryStartTimeout() =
 
 ### 9. The leader has failed and no replica takes over
 
-Check: `hactl list` shows `Maintenance mode: on`, because someone ran `hactl pause`.
+Someone ran `hactl pause`, which turns off automatic failover.
 
+- **Check:** `hactl list` shows `Maintenance mode: on`.
 - **Fix:** `hactl resume`.
 
 ### 10. There is no leader after several hosts were rebooted or updated

@@ -1,5 +1,5 @@
 @param dev.pghaadvisor.bundle.Cluster cluster
-- **Certificates** are valid for as long as the CAs that sign them: ten years from the first `sh prepare.sh`. No renewal is needed. Every host checks its certificates daily, and `pg-ha-certificates.service` starts failing 30 days before they expire. Have your monitoring report failed units. When this unit starts failing, replace the CAs.
+- **Certificates** are valid for as long as the CAs that sign them: ten years from the first `sh prepare.sh`. You don't need to renew them before then. Every host checks its certificates daily, and `pg-ha-certificates.service` starts failing 30 days before they expire. Have your monitoring report failed units. When this unit starts failing, replace the CAs.
   - Certificates from earlier releases expire after 13 months. To replace them, run `sh prepare.sh --from OLD_DIR` in a new bundle's folder, then `ansible-playbook site.yml`.
   - Apple's TLS library rejects certificates that are valid for more than 825 days. If clients use that library, supply your own CA.
 - **Replace the CAs** in this order. Each step renews all certificates.@if(!cluster.direct()) Each step also reloads HAProxy, which closes existing sessions 30 minutes later (`hard-stop-after`).@endif

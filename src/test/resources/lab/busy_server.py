@@ -17,7 +17,10 @@ PATRONI = {"status": 200, "after": 0}
 
 class Busy(http.server.BaseHTTPRequestHandler):
     def do_OPTIONS(self):
-        time.sleep(PATRONI["after"])
+        # Reread the delay, so that pending checks also get a response when the hang ends.
+        began = time.monotonic()
+        while time.monotonic() - began < PATRONI["after"]:
+            time.sleep(0.02)
         self.send_response(PATRONI["status"])
         self.send_header("Content-Length", "0")
         self.end_headers()

@@ -65,7 +65,7 @@ final class Sides {
 					List.of("Connections to a former leader are closed instead of lingering on a read-only server",
 							"Reads from replicas continue during a failover",
 							"Routing doesn't depend on the entry point",
-							"HAProxy alone barely shortens a failover and doesn't prevent read-only errors"),
+							"Failovers are slightly faster, but read-only errors can still occur"),
 					outages, measured);
 		};
 	}

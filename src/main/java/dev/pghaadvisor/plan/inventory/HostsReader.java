@@ -60,7 +60,8 @@ final class HostsReader {
 		if (reader.isBuilt()) {
 			return "The running cluster has " + numbers + ". For a new cluster, omit the design, size and entry fields";
 		}
-		return "Your answers require " + numbers + ((given < 3) ? ": two hosts can't safely elect a leader" : "");
+		return "Your answers require " + numbers
+				+ ((given < 3) ? ". A safe leader election needs at least three hosts" : "");
 	}
 
 	private static HostEntry read(InventoryReader reader, int index, @Nullable Object given, HostSlot slot) {

@@ -7,6 +7,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
 
 import dev.pghaadvisor.advice.Advisor;
 import dev.pghaadvisor.advice.Recommendation;
@@ -109,8 +110,18 @@ class FilesController {
 	}
 
 	@GetMapping("/advice/bundle.zip")
-	ResponseEntity<byte[]> zip(@RequestParam MultiValueMap<String, String> query) {
-		Bundle bundle = bundle(recommendation(query));
+	ResponseEntity<byte[]> zip(@RequestParam MultiValueMap<String, String> query, HttpServletRequest request) {
+		Recommendation recommendation = recommendation(query);
+		if (!recommendation.hasBundle()) {
+			String reasons = recommendation.advice()
+				.blockers()
+				.stream()
+				.map((blocker) -> blocker.message() + " " + blocker.change())
+				.collect(Collectors.joining(" "));
+			ErrorPages.explain("There are no files for these answers. " + reasons, request);
+			throw new ResponseStatusException(HttpStatus.NOT_FOUND);
+		}
+		Bundle bundle = this.writer.bundle(recommendation);
 		return ResponseEntity.ok()
 			.contentType(new MediaType("application", "zip"))
 			.header(HttpHeaders.CONTENT_DISPOSITION,
@@ -162,15 +173,8 @@ class FilesController {
 			return new TreeMap<>(this.writer.documents(recommendation));
 		}
 		SortedMap<String, byte[]> files = new TreeMap<>();
-		bundle(recommendation).files().forEach((path, file) -> files.put(path, file.bytes()));
+		this.writer.bundle(recommendation).files().forEach((path, file) -> files.put(path, file.bytes()));
 		return files;
-	}
-
-	private Bundle bundle(Recommendation recommendation) {
-		if (!recommendation.hasBundle()) {
-			throw new ResponseStatusException(HttpStatus.NOT_FOUND);
-		}
-		return this.writer.bundle(recommendation);
 	}
 
 }

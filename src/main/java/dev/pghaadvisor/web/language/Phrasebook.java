@@ -35,7 +35,7 @@ final class Phrasebook {
 	/** A percent sign after a digit, where German needs a space. */
 	private static final Pattern PERCENT = Pattern.compile("(?<=\\d)%");
 
-	private static final Pattern SENTENCE_BOUNDARY = Pattern.compile("(?<=[.?!][”)]?)[ \\n](?=[\\p{L}\\d“(])");
+	private static final Pattern SENTENCE_BOUNDARY = Pattern.compile("(?<=[.?!][”)]?)[ \\n](?=[\\p{L}\\d“\"(])");
 
 	/**
 	 * Maximum text length to match. Matching is slow, and no known phrase exceeds this

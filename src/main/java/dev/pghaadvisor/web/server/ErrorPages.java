@@ -30,6 +30,8 @@ public class ErrorPages extends AbstractErrorController {
 
 	private static final String ERRORS = ErrorPages.class.getName() + ".errors";
 
+	private static final String DETAIL = ErrorPages.class.getName() + ".detail";
+
 	ErrorPages(ErrorAttributes attributes, List<ErrorViewResolver> views) {
 		super(attributes, views);
 	}
@@ -42,6 +44,11 @@ public class ErrorPages extends AbstractErrorController {
 			throws IOException {
 		request.setAttribute(ERRORS, errors);
 		response.sendError(HttpStatus.BAD_REQUEST.value());
+	}
+
+	/** Replaces the generic message in the problem details for this request. */
+	public static void explain(String detail, HttpServletRequest request) {
+		request.setAttribute(DETAIL, detail);
 	}
 
 	private static List<?> errors(HttpServletRequest request) {
@@ -63,7 +70,8 @@ public class ErrorPages extends AbstractErrorController {
 	@RequestMapping
 	ResponseEntity<ProblemDetail> problem(HttpServletRequest request) {
 		HttpStatus status = statusOf(request);
-		ProblemDetail problem = ProblemDetail.forStatusAndDetail(status, StatusMessages.of(status));
+		ProblemDetail problem = ProblemDetail.forStatusAndDetail(status,
+				(request.getAttribute(DETAIL) instanceof String detail) ? detail : StatusMessages.of(status));
 		if (request.getAttribute(RequestDispatcher.ERROR_REQUEST_URI) instanceof String path) {
 			problem.setInstance(UriComponentsBuilder.fromPath(path).build(true).toUri());
 		}

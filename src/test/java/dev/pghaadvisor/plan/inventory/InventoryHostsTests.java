@@ -32,9 +32,9 @@ class InventoryHostsTests {
 
 	@Test
 	void reportsTheExpectedNumberOfHosts() {
-		assertThat(errors(SIMPLE, Map.of("hosts", List.of(Map.of())))).containsExactly(
-				new InputError("hosts", "Your answers require 3 hosts, not 1: two hosts can't safely elect a leader",
-						List.of("3 hosts in the order pg1, pg2, pg3")));
+		assertThat(errors(SIMPLE, Map.of("hosts", List.of(Map.of())))).containsExactly(new InputError("hosts",
+				"Your answers require 3 hosts, not 1. A safe leader election needs at least three hosts",
+				List.of("3 hosts in the order pg1, pg2, pg3")));
 		assertThat(errors(SIMPLE, Map.of("size", "simple-3", "hosts", List.of(Map.of(), Map.of(), Map.of(), Map.of()))))
 			.extracting(InputError::message)
 			.containsExactly(

@@ -12,6 +12,7 @@ import java.util.Set;
 import java.util.TreeSet;
 
 import dev.pghaadvisor.advice.Advisor;
+import dev.pghaadvisor.plan.inventory.InventoryFields;
 import dev.pghaadvisor.web.Forms;
 import dev.pghaadvisor.web.PagesTest;
 import dev.pghaadvisor.web.input.GivenAnswers;
@@ -81,6 +82,7 @@ class TranslationTests {
 			.param("vip", "10.0.0.1")
 			.param("purpose", "x".repeat(101))
 			.header(HttpHeaders.ACCEPT_LANGUAGE, "de")).hasStatus(400);
+		submitTypos();
 		// Covers real hosts mixed with example values, and a file from an earlier
 		// release.
 		assertThat(this.mvc.post()
@@ -168,6 +170,23 @@ class TranslationTests {
 			.hasHeader(HttpHeaders.CONTENT_LANGUAGE, "de")
 			.bodyText()
 			.contains("<html lang=\"de\">");
+	}
+
+	/** Enters each typo in every cluster field, including the fields of the add-ons. */
+	private void submitTypos() {
+		for (String typo : List.of("a?", "0", "10.8.0.0/33", "0.0.0.0/0", "10.8.0.5/24", "fe80::1", "all", "8 GHz",
+				"64.000", "bob nodb", "bob app=owner", "bob app=all", "bob app 10.8.0.0/33",
+				"a,b,c,d,e,f,g,h,i,j,k,l,m,n,o,p,q")) {
+			var request = this.mvc.post()
+				.uri("/reports")
+				.contentType(MediaType.APPLICATION_FORM_URLENCODED)
+				.with(SecurityMockMvcRequestPostProcessors.csrf())
+				.param("backups", "s3")
+				.param("extensions", "preloaded")
+				.header(HttpHeaders.ACCEPT_LANGUAGE, "de");
+			InventoryFields.ofCluster().forEach((field) -> request.param(field.id(), typo));
+			assertThat(request).hasStatus(400);
+		}
 	}
 
 }

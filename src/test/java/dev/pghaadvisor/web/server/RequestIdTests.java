@@ -52,6 +52,13 @@ class RequestIdTests {
 	}
 
 	@Test
+	void aMissingBundleIsExplainedAndKeepsTheRequestId() throws IOException {
+		String problem = get("/advice/bundle.zip?hosts=two", "Accept: */*");
+		assertThat(problem).startsWith("HTTP/1.1 404")
+			.contains("There are no files for these answers.", "two-host cluster", "\"requestId\":\"" + id(problem));
+	}
+
+	@Test
 	void neverLogsUserInput(CapturedOutput output) throws IOException {
 		String json = "application/json";
 		for (String path : List.of("/advice", "/api/v1/advice", "/reports", "/nowhere", "/actuator/nothing")) {

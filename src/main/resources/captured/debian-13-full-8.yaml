@@ -1,6 +1,6 @@
 # Written by DeploymentIT with -Dlab.capture=update, never by hand.
 "recorded": |-
-  2026-12-22
+  2026-12-25
 "versions": |
   ansible [core 2.19.11]
   patroni 4.0.7-3~deb13u1
@@ -48,7 +48,7 @@
   pg2                        : ok=25   changed=0    unreachable=0    failed=0    skipped=1    rescued=0    ignored=0
   pg3                        : ok=25   changed=0    unreachable=0    failed=0    skipped=1    rescued=0    ignored=0
 "list": |
-  + Cluster: main (7722117326616696364) -----------+----+-----------+
+  + Cluster: main (7723177036022969912) -----------+----+-----------+
   | Member | Host       | Role         | State     | TL | Lag in MB |
   +--------+------------+--------------+-----------+----+-----------+
   | pg1    | 192.0.2.11 | Leader       | running   |  1 |           |
@@ -64,26 +64,26 @@
   [...]
   ok: [pg2] => {
       "msg": [
-          "A switchover: pg3 leads instead of pg1.",
+          "A switchover: pg3 took over from pg1.",
           "pg2 wrote to 192.0.2.100, port 5000.",
           "                                   forecast                 measured",
           "                             best  expected  worst  new connections  one session",
-          "seconds without a write       1.5       3.1    9.1             2.87         2.69",
-          "longest attempt, seconds                                        2.0         2.01",
+          "seconds without a write       1.5       3.1    9.1              2.7         2.75",
+          "longest attempt, seconds                                        2.0          2.0",
           "read-only errors                                                  0            0",
-          "other errors                                                      5            5",
-          "committed transactions                                          136          393",
-          "of these lost                                                     0            0",
-          "The longest time is within the forecast.",
-          "Other errors, new connections: 57P03 2, closed 1, other 1, timeout 1.",
-          "Other errors, one session: 57P03 3, other 1, timeout 1.",
-          "Promised: no committed transaction is lost."
+          "other errors                                                      8            9",
+          "committed transactions                                          151          234",
+          "of which lost                                                     0            0",
+          "The longest outage is within the forecast.",
+          "Other errors, new connections: 57P03 7, timeout 1.",
+          "Other errors, one session: 57P03 6, closed 1, other 1, timeout 1.",
+          "Guarantee: no committed transaction is lost."
       ]
   }
 
-  TASK [No promise was broken] ***************************************************
-  ok: [pg2] => (item=another member leads)
-  ok: [pg2] => (item=the chosen member leads)
+  TASK [Check that all guarantees were met] **************************************
+  ok: [pg2] => (item=another member is the leader)
+  ok: [pg2] => (item=the chosen member is the leader)
   ok: [pg2] => (item=the cluster is healthy again)
   ok: [pg2] => (item=every etcd member is healthy)
   ok: [pg2] => (item=both writers can write again)

@@ -1,6 +1,6 @@
 # Written by DeploymentIT with -Dlab.capture=update, never by hand.
 "recorded": |-
-  2026-12-22
+  2026-12-25
 "versions": |
   ansible [core 2.19.11]
   etcd-server 3.5.16-4
@@ -34,12 +34,12 @@
   pg2                        : ok=29   changed=0    unreachable=0    failed=0    skipped=1    rescued=0    ignored=0
   pg3                        : ok=29   changed=0    unreachable=0    failed=0    skipped=1    rescued=0    ignored=0
 "list": |
-  + Cluster: main (7722117152035997563) -----------+----+-----------+
+  + Cluster: main (7723177005356574598) -----------+----+-----------+
   | Member | Host       | Role         | State     | TL | Lag in MB |
   +--------+------------+--------------+-----------+----+-----------+
   | pg1    | 192.0.2.11 | Leader       | running   |  1 |           |
-  | pg2    | 192.0.2.12 | Replica      | streaming |  1 |         0 |
-  | pg3    | 192.0.2.13 | Sync Standby | streaming |  1 |         0 |
+  | pg2    | 192.0.2.12 | Sync Standby | streaming |  1 |         0 |
+  | pg3    | 192.0.2.13 | Replica      | streaming |  1 |         0 |
   +--------+------------+--------------+-----------+----+-----------+
 "psql": |2
    pg_is_in_recovery
@@ -48,60 +48,60 @@
   (1 row)
 "drill": |
   [...]
-  ok: [pg2] => {
+  ok: [pg3] => {
       "msg": [
-          "A switchover: pg3 leads instead of pg1.",
-          "pg2 wrote to 192.0.2.100, port 5432.",
+          "A switchover: pg2 took over from pg1.",
+          "pg3 wrote to 192.0.2.100, port 5432.",
           "                                   forecast                 measured",
           "                             best  expected  worst  new connections  one session",
-          "seconds without a write       2.4       3.7    9.2             4.46         4.29",
-          "longest attempt, seconds                                       1.37         1.31",
+          "seconds without a write       2.4       3.7    9.2             3.83         3.84",
+          "longest attempt, seconds                                       1.07         1.06",
           "read-only errors                                                  0            0",
-          "other errors                                                     48           49",
-          "committed transactions                                          156          457",
-          "of these lost                                                     0            0",
-          "The longest time is within the forecast.",
-          "Other errors, new connections: 57P03 4, closed 1, other 1, refused 42.",
-          "Other errors, one session: 57P03 4, closed 1, other 1, refused 43.",
-          "Promised: no committed transaction is lost."
+          "other errors                                                     50           51",
+          "committed transactions                                          176          273",
+          "of which lost                                                     0            0",
+          "The longest outage is within the forecast.",
+          "Other errors, new connections: 57P03 7, refused 43.",
+          "Other errors, one session: 57P03 7, other 1, refused 43.",
+          "Guarantee: no committed transaction is lost."
       ]
   }
 
-  TASK [No promise was broken] ***************************************************
-  ok: [pg2] => (item=another member leads)
-  ok: [pg2] => (item=the chosen member leads)
-  ok: [pg2] => (item=the cluster is healthy again)
-  ok: [pg2] => (item=every etcd member is healthy)
-  ok: [pg2] => (item=both writers can write again)
-  ok: [pg2] => (item=the written rows could be read back)
-  ok: [pg2] => (item=committed transactions lost: 0)
+  TASK [Check that all guarantees were met] **************************************
+  ok: [pg3] => (item=another member is the leader)
+  ok: [pg3] => (item=the chosen member is the leader)
+  ok: [pg3] => (item=the cluster is healthy again)
+  ok: [pg3] => (item=every etcd member is healthy)
+  ok: [pg3] => (item=both writers can write again)
+  ok: [pg3] => (item=the written rows could be read back)
+  ok: [pg3] => (item=committed transactions lost: 0)
 
   PLAY RECAP *********************************************************************
   pg1                        : ok=8    changed=0    unreachable=0    failed=0    skipped=0    rescued=0    ignored=0
-  pg2                        : ok=18   changed=1    unreachable=0    failed=0    skipped=3    rescued=0    ignored=0
+  pg3                        : ok=18   changed=1    unreachable=0    failed=0    skipped=3    rescued=0    ignored=0
 "poweroff": |
   [...]
   ok: [pg1] => {
       "msg": [
-          "A reset of pg3: pg2 leads instead of pg3.",
+          "A reset of pg2: pg3 took over from pg2.",
           "pg1 wrote to 192.0.2.100, port 5432.",
           "                                   forecast                 measured",
           "                             best  expected  worst  new connections  one session",
-          "seconds without a write      16.2      21.6   28.6            23.79        23.25",
-          "longest attempt, seconds                                       2.01         3.46",
+          "seconds without a write      16.2      21.6   28.6            22.65        23.05",
+          "longest attempt, seconds                                        2.0         3.44",
           "read-only errors                                                  0            0",
           "other errors                                                     11           10",
-          "committed transactions                                          300          853",
-          "of these lost                                                     0            0",
-          "The longest time is within the forecast.",
+          "committed transactions                                          311          460",
+          "of which lost                                                     0            0",
+          "The longest outage is within the forecast.",
           "Other errors, new connections: timeout 11.",
           "Other errors, one session: timeout 10.",
-          "Promised: no committed transaction is lost."
+          "Guarantee: no committed transaction is lost."
       ]
   }
 
-  TASK [No promise was broken] ***************************************************
-  ok: [pg1] => (item=another member leads)
+  TASK [Check that all guarantees were met] **************************************
+  ok: [pg1] => (item=another member is the leader)
   ok: [pg1] => (item=no manual failover was needed)
   ok: [pg1] => (item=the cluster is healthy again)
   ok: [pg1] => (item=every etcd member is healthy)
@@ -124,7 +124,7 @@
   }
 
   TASK [Wait until the cluster is healthy] ***************************************
-  ASYNC OK on pg1: jid=j504712965670.21221
+  ASYNC OK on pg1: jid=j913679567034.14097
   ok: [pg1]
 
   PLAY RECAP *********************************************************************

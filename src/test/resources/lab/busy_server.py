@@ -23,7 +23,10 @@ class Busy(http.server.BaseHTTPRequestHandler):
             time.sleep(0.02)
         self.send_response(PATRONI["status"])
         self.send_header("Content-Length", "0")
-        self.end_headers()
+        try:
+            self.end_headers()
+        except OSError:
+            pass  # The check has already timed out.
 
     do_GET = do_OPTIONS
 

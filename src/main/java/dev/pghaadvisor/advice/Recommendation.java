@@ -97,4 +97,10 @@ public record Recommendation(Advice advice, List<Counterfactual> counterfactuals
 				this.warnings);
 	}
 
+	/** Explains why no design fits and what to change. */
+	public String blockedBecause() {
+		return String.join(" ",
+				this.advice.blockers().stream().map((blocker) -> blocker.message() + " " + blocker.change()).toList());
+	}
+
 }

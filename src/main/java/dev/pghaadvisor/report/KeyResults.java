@@ -209,7 +209,7 @@ final class KeyResults {
 		if (lost.unbounded()) {
 			return new ReportView.Tile(about, "until the host is back", limit + lost.how(), false);
 		}
-		String more = "WAL replay adds time. Connection pools add up to %d s. "
+		String more = "Excludes WAL replay. Connection pools add up to %d s. "
 			.formatted(Math.round(Forecasts.POOL_BACK_OFF));
 		int queries = (answers.get(ReadScaling.CHOICE) == ReadScaling.NONE) ? 0
 				: Integer.parseInt(plan.postgres().value("max_standby_streaming_delay").replace("s", ""));

@@ -7,7 +7,6 @@ import java.util.Map;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import java.util.stream.Collectors;
 
 import dev.pghaadvisor.advice.Advisor;
 import dev.pghaadvisor.advice.Recommendation;
@@ -113,12 +112,7 @@ class FilesController {
 	ResponseEntity<byte[]> zip(@RequestParam MultiValueMap<String, String> query, HttpServletRequest request) {
 		Recommendation recommendation = recommendation(query);
 		if (!recommendation.hasBundle()) {
-			String reasons = recommendation.advice()
-				.blockers()
-				.stream()
-				.map((blocker) -> blocker.message() + " " + blocker.change())
-				.collect(Collectors.joining(" "));
-			ErrorPages.explain("There are no files for these answers. " + reasons, request);
+			ErrorPages.explain("There are no files for these answers. " + recommendation.blockedBecause(), request);
 			throw new ResponseStatusException(HttpStatus.NOT_FOUND);
 		}
 		Bundle bundle = this.writer.bundle(recommendation);

@@ -1,11 +1,11 @@
-# The PostgreSQL version and the origin of its packages.
+# The PostgreSQL version and package source.
 questions:
   - section: environment
     after: platform
     id: postgresql
     kind: circumstance
     text: Which PostgreSQL version do you want?
-    why: Each distribution ships one version, and the others come from the PostgreSQL project's repository (PGDG).
+    why: Each distribution ships one version, and other versions come from the PostgreSQL project's repository (PGDG).
     options:
       - { id: distribution, label: Distribution default, meaning: "The version that your distribution ships." }
       - { id: "15", label: PostgreSQL 15, meaning: "Supported until November 2027." }
@@ -19,7 +19,7 @@ questions:
     id: packages
     kind: circumstance
     text: Where should the PostgreSQL packages come from?
-    why: PGDG has every PostgreSQL version and the latest Patroni.
+    why: PGDG has every supported PostgreSQL version and the latest Patroni.
     options:
       - { id: distribution, label: Distribution if possible, meaning: "PGDG is only used if your distribution lacks suitable packages." }
       - { id: pgdg, label: PGDG, meaning: "The playbook adds apt.postgresql.org and its signing key." }
@@ -66,5 +66,5 @@ rules:
   - id: packages-from-a-mirror
     when: { packages: [mirror] }
     then: { set: { package-source: mirror } }
-    because: Your hosts already use a mirror, so the playbook adds no repository.
+    because: Your hosts already use a mirror, so the playbook doesn't add a repository.
     sources: [judgement]

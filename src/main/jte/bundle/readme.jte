@@ -18,24 +18,24 @@
 
 @endif
 @if(!cluster.addOns().backedUp())
-**You haven't chosen backups.** Replicas copy every mistake immediately, so set up backups before you store real data.
+**Backups aren't configured.** Mistakes are replicated immediately, so set up backups before you store real data.
 
 @endif
 @if(memory.isPresent())
-**Too little memory for all connections.** ${memory.get().message()}
+**Not enough memory for all connections.** ${memory.get().message()}
 
 @endif
 ## Install
 
-@for(var warning : Packages.warnings(cluster.platform()))**${warning.message()}** @endforYou need ${cluster.platform().title()} on every host, and `openssl` and `ansible-core` ${cluster.platform().oldestAnsible(cluster.tls())} or later on your machine. Check the [requirements](INSTALL.md#before-you-start) first, because you can't change the locale later.${cluster.addOns().s3() ? " The requirements also say where to save the bucket's access key." : ""}
+@for(var warning : Packages.warnings(cluster.platform()))**${warning.message()}** @endforYou need ${cluster.platform().title()} on every host, and `openssl` and `ansible-core` ${cluster.platform().oldestAnsible(cluster.tls())} or later on your machine. Check the [requirements](INSTALL.md#before-you-start) first, because you can't change the locale later.${cluster.addOns().s3() ? " The requirements also explain where to save the bucket's access key." : ""}
 
-Run the commands in this folder. The playbooks log in over SSH, so add `-u root`, or `-u USER -b -K` for sudo. All times are estimates.
+Run the commands from this folder. The playbooks log in over SSH, so add `-u root`, or `-u USER -b -K` for sudo. All times are estimates.
 
 Create the passwords${cluster.tls() ? " and certificates" : ""} in `secrets/` (a few seconds). Keep this folder private.
 
     sh prepare.sh
 
-Install and start the cluster (2–6 minutes). If a task fails, fix the problem and run it again.
+Install and start the cluster (2–6 minutes). If a task fails, fix the problem and rerun the playbook.
 
     ansible-playbook site.yml
 
@@ -45,15 +45,15 @@ Then [configure the load balancer](INSTALL.md#3-configure-the-load-balancer). Th
 @endif
 ## Check
 
-Check the cluster (about 1 minute). Every host must end with `unreachable=0` and `failed=0`.
+Check the cluster (about 1 minute). Every host must show `unreachable=0` and `failed=0`.
 
     ansible-playbook verify.yml
 
-Connect from an application server, with copies of the files that this command reads (a second).${cluster.plan().balancer() != null && cluster.entryPoint().unnamed() ? " Replace `BALANCER` with the load balancer's address." : ""} On the leader, the query returns `f`.
+Copy only `secrets/application`${cluster.tls() ? " and `secrets/ca.crt`" : ""} to an application server, then connect from there (1 second).${cluster.plan().balancer() != null && cluster.entryPoint().unnamed() ? " Replace `BALANCER` with the load balancer's address." : ""} On the leader, the query returns `f`.
 
     PGPASSWORD=$(cat secrets/application) psql "host=${cluster.entryPoint().address()} port=${cluster.writePort()} dbname=${cluster.database()} user=${cluster.applicationUser()} connect_timeout=3 target_session_attrs=read-write${cluster.entryPoint().libpqTls()}" -c "SELECT pg_is_in_recovery()"
 
-Test a switchover (1–2 minutes). Open connections break once.
+Test a switchover (1–2 minutes). Open connections drop once.
 
     ansible-playbook drill.yml
 
@@ -67,4 +67,4 @@ Test a failover before you go live (2–5 minutes). **This resets the leader's h
 - [INSTALL.md](INSTALL.md): each step in detail, installing without Ansible
 - [OPERATIONS.md](OPERATIONS.md): ${cluster.addOns().backedUp() ? "restore a backup, " : ""}change settings, replace a failed host. [UPGRADE.md](UPGRADE.md): new versions
 - [TROUBLESHOOTING.md](TROUBLESHOOTING.md): problems and known bugs, by symptom
-- `report.html` explains this design, and `answers.yaml` has your answers.
+- `report.html` explains this design, and `answers.yaml` contains your answers.

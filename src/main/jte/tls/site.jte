@@ -1,9 +1,9 @@
-- name: Check the certificates of every host
+- name: Check the certificates on every host
   hosts: postgresql:etcd
   any_errors_fatal: true
   gather_facts: false
   tasks:
-    - name: Check them
+    - name: Run the certificate check
       ansible.builtin.command: /usr/local/sbin/pg-ha-certificates
       register: certificates
       changed_when: false

@@ -8,7 +8,7 @@ refused 'not a time with a zone' play restore.yml -e to=yesterday -e really=yes
 refused 'no backup from before that time' play restore.yml -e to=2020-01-01T00:00:00Z -e really=yes
 refused 'add -e really=yes' play restore.yml -e to="$first"
 
-# The backups have the old passwords.
+# Rotate the passwords so that the backups contain outdated ones.
 sh prepare.sh --rotate
 play rotate.yml
 PGPASSWORD=$(cat secrets/application)
@@ -23,7 +23,7 @@ restore() {
 	echo "= $1: data back after $back s, replicas and new backup after $((SECONDS - began)) s"
 }
 restore "first restore" "$first" 1
-# The first restore went too far back, so this point is on an abandoned timeline.
+# The first restore went too far back, so this recovery target is on an abandoned timeline.
 on pg1 'hactl pause --wait'
 restore "second restore, to a later time, from maintenance mode" "$second" 2
 play verify.yml

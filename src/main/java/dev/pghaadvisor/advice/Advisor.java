@@ -42,9 +42,10 @@ public final class Advisor {
 	private final DatedMeasurements measurements;
 
 	/**
-	 * Creates an advisor with these rules.
-	 * @param ruleBook the rules in force
-	 * @param measurements all lab recordings, including those of earlier files
+	 * Creates an advisor with the given rules.
+	 * @param ruleBook the rules to apply
+	 * @param measurements all lab recordings, including those made with earlier versions
+	 * of the generated files
 	 */
 	public Advisor(RuleBook ruleBook, Measurements measurements) {
 		this.ruleBook = ruleBook;
@@ -55,7 +56,10 @@ public final class Advisor {
 		return this.measurements.measurements();
 	}
 
-	/** Whether evidence was recorded with an earlier version of the files. */
+	/**
+	 * Returns whether the evidence was recorded with an earlier version of the generated
+	 * files.
+	 */
 	public boolean withEarlierFiles(Evidence evidence) {
 		return this.measurements.withEarlierFiles(evidence);
 	}
@@ -69,8 +73,8 @@ public final class Advisor {
 	}
 
 	/**
-	 * Questions for which one non-default answer changes the design, size or entry point,
-	 * or rules out both designs.
+	 * Returns the questions for which one non-default answer changes the design, size or
+	 * entry point, or rules out both designs.
 	 */
 	public Set<String> deciding() {
 		List<Object> usual = shape(Map.of());
@@ -91,11 +95,11 @@ public final class Advisor {
 
 	/**
 	 * Evaluates raw answers and plans the cluster for a raw inventory. Missing inventory
-	 * fields get their defaults. A running cluster keeps its layout.
+	 * fields use their default values. A running cluster keeps its layout.
 	 * @throws dev.pghaadvisor.questionnaire.InvalidAnswersException if an answer is
 	 * unknown
 	 * @throws dev.pghaadvisor.plan.inventory.InvalidInventoryException if the inventory
-	 * is wrong
+	 * is invalid
 	 */
 	public Recommendation consult(Map<String, String> answers, Map<String, ?> inventory) {
 		Advice today = this.ruleBook.advise(Answers.of(questionnaire(), answers));
@@ -124,14 +128,14 @@ public final class Advisor {
 		warnings.addAll(advice.warnings());
 		plan.parts().forEach((part) -> warnings.addAll(part.concerns(plan)));
 		warnings.addAll(Shortfalls.of(plan, forecasts));
-		// Answers can't change a fixed design.
+		// If the design is already fixed, different answers can't change it.
 		List<Counterfactual> changes = advice.given().isPresent() ? List.of()
 				: this.ruleBook.counterfactuals(advice.answers());
 		return new Recommendation(advice, changes, plan, designForecasts,
 				SizeOptions.of(advice, others, plan.inventory().probes()), warnings);
 	}
 
-	/** Forecasts the design that is not recommended. */
+	/** Forecasts outages for the design that is not recommended. */
 	private DesignForecast otherDesign(Design other, Settings settings, @Nullable Probes probes) {
 		Shape shape = Shape.of(other, settings);
 		PatroniTimers patroni = PatroniTimers.of(settings);

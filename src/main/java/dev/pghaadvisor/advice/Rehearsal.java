@@ -22,23 +22,23 @@ import dev.pghaadvisor.rules.Settings;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Plans sample answers at startup to find conflicting settings before a visitor does. It
- * uses the example inventory.
+ * At startup, plans clusters from sample answers to catch conflicting settings before a
+ * user runs into them. All plans use the example inventory.
  */
 public final class Rehearsal {
 
-	/** One wrong value causes many problems, and a few are enough to find it. */
-	private static final int MOST_PROBLEMS = 5;
+	/** One wrong value can cause many errors, so only the first few are reported. */
+	private static final int MAX_PROBLEMS = 5;
 
 	/** Enough random answers to cover nearly every combination of three options. */
 	private static final int PLANS = 500;
 
 	/** The shipped rules block most random answers. */
-	private static final int MOST_TRIES = 20 * PLANS;
+	private static final int MAX_TRIES = 20 * PLANS;
 
 	private final RuleBook book;
 
-	/** Keyed by error, so that each is reported once. */
+	/** Keyed by error message so that each error is reported only once. */
 	private final Map<String, String> problems = new LinkedHashMap<>();
 
 	private Rehearsal(RuleBook book) {
@@ -46,9 +46,10 @@ public final class Rehearsal {
 	}
 
 	/**
-	 * Plans the defaults, every preset and situation, and random answers from a fixed
-	 * seed.
-	 * @throws RuleFileException naming the answers that cannot be planned, and why
+	 * Plans clusters for the defaults, every preset and situation, and random answers
+	 * from a fixed seed.
+	 * @throws RuleFileException if planning fails, with the offending answers and the
+	 * reason
 	 */
 	public static void of(RuleBook book) throws RuleFileException {
 		Rehearsal rehearsal = new Rehearsal(book);
@@ -56,7 +57,7 @@ public final class Rehearsal {
 		book.presets().forEach((preset) -> rehearsal.play("the preset " + preset.id(), preset.answers()));
 		Random random = new Random(1);
 		int plans = 0;
-		for (int tries = 0; tries < MOST_TRIES && plans < PLANS && rehearsal.problems.size() < MOST_PROBLEMS; tries++) {
+		for (int tries = 0; tries < MAX_TRIES && plans < PLANS && rehearsal.problems.size() < MAX_PROBLEMS; tries++) {
 			Map<String, String> answers = new LinkedHashMap<>();
 			for (Question question : book.questionnaire().questions()) {
 				answers.put(question.id(), question.options().get(random.nextInt(question.options().size())).id());

@@ -17,7 +17,7 @@ import dev.pghaadvisor.plan.shape.Role;
 import dev.pghaadvisor.plan.shape.Shape;
 import dev.pghaadvisor.rules.Settings;
 
-/** Roles and databases besides the application's own. */
+/** Roles and databases other than the application's own. */
 final class Access implements Component {
 
 	@Override
@@ -30,7 +30,7 @@ final class Access implements Component {
 		return Phase.OPTION;
 	}
 
-	/** Every cluster can get additional roles, and its README says how. */
+	/** Roles can be added to any cluster, and the README explains how. */
 	@Override
 	public boolean isIn(Shape shape, Settings settings) {
 		return true;
@@ -39,7 +39,7 @@ final class Access implements Component {
 	@Override
 	public void install(HostView host, HostFiles.Builder files) {
 		DatabaseRoles roles = new DatabaseRoles(host.plan().inventory());
-		// Any database host may become the leader.
+		// Any database host can become the leader.
 		if (host.is(Role.POSTGRESQL) && !roles.none()) {
 			files.file("/etc/pg-ha/roles.yml", "roles", Map.of("roles", roles))
 				.secret("/etc/pg-ha/role_passwords", "root", "root", "0600")
@@ -52,7 +52,7 @@ final class Access implements Component {
 		List<HbaRule> rules = new ArrayList<>();
 		for (DatabaseRole role : plan.inventory().databaseRoles()) {
 			rules.add(HbaRule.databaseRole(role, "127.0.0.1/32",
-					"verify.yml checks here that " + role.name() + " can connect."));
+					"verify.yml uses this rule to check that " + role.name() + " can connect."));
 			if (plan.haproxy() != null) {
 				for (Host host : plan.with(Role.HAPROXY)) {
 					rules.add(HbaRule.databaseRole(role, host.address() + "/32",

@@ -10,9 +10,9 @@ import dev.pghaadvisor.plan.network.Ports;
 import dev.pghaadvisor.plan.network.Transport;
 
 /**
- * Values to enter into the load balancer, as the README shows them.
+ * The load balancer settings shown in the README.
  *
- * @param plan plan with a load balancer in front
+ * @param plan a plan that uses a load balancer
  */
 public record BalancerValues(ClusterPlan plan) {
 
@@ -31,14 +31,14 @@ public record BalancerValues(ClusterPlan plan) {
 		return this.plan.write().hosts().stream().map((host) -> host + ":" + port).collect(Collectors.joining(", "));
 	}
 
-	/** Subnets from which the load balancer can probe. */
+	/** Subnets that the load balancer's probes can come from. */
 	public String probeNetworks() {
 		return this.plan.subnets().probes().stream().map(Cidr::toString).collect(Collectors.joining(", "));
 	}
 
 	/**
-	 * Whether all application subnets can probe, because the load balancer's subnets are
-	 * unknown.
+	 * Returns whether probes are allowed from all application subnets because the load
+	 * balancer's subnets are unknown.
 	 */
 	public boolean probedFromAnyApplication() {
 		return probes().networks().isEmpty()
@@ -48,7 +48,8 @@ public record BalancerValues(ClusterPlan plan) {
 	/** Ports that applications connect to. */
 	public String listenerPorts() {
 		return (this.plan.haproxy() != null) ? this.plan.write().port() + " and " + Ports.HAPROXY_READ
-				: this.plan.write().port() + (this.plan.readsThroughBalancer() ? " and " + Ports.BALANCER_READ : "");
+				: this.plan.write().port()
+						+ (this.plan.readRouting().throughBalancer() ? " and " + Ports.BALANCER_READ : "");
 	}
 
 	/** Ports that the load balancer connects to, for sessions and probes. */

@@ -11,9 +11,9 @@ import dev.pghaadvisor.plan.inventory.DatabaseRole.Right;
 import dev.pghaadvisor.plan.inventory.Inventory;
 
 /**
- * View of the additional database roles for templates.
+ * The template view of the additional database roles.
  *
- * @param inventory inventory with the roles
+ * @param inventory the inventory that defines the roles
  */
 public record DatabaseRoles(Inventory inventory) {
 
@@ -30,7 +30,7 @@ public record DatabaseRoles(Inventory inventory) {
 		return all().stream().map((role) -> role.name().value()).collect(Collectors.joining(" "));
 	}
 
-	/** Every database with its owner, the application's first. */
+	/** Maps each database to its owner, starting with the application's database. */
 	public Map<String, String> owners() {
 		Map<String, String> owners = new LinkedHashMap<>();
 		owners.put(this.inventory.database().value(), this.inventory.applicationUser().value());
@@ -41,14 +41,14 @@ public record DatabaseRoles(Inventory inventory) {
 		return owners;
 	}
 
-	/** Describes a role's privileges in a phrase. */
+	/** Returns a short description of a role's privileges. */
 	public String rights(DatabaseRole role) {
 		return role.grants().stream().map(DatabaseRoles::inWords).collect(Collectors.joining(", "));
 	}
 
 	/** Subnets that a role connects from. */
 	public String networks(DatabaseRole role) {
-		return role.networks().isEmpty() ? "where the applications are"
+		return role.networks().isEmpty() ? "the application subnets"
 				: role.networks().stream().map((network) -> "`" + network + "`").collect(Collectors.joining(", "));
 	}
 

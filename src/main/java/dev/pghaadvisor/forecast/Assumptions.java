@@ -9,18 +9,19 @@ import dev.pghaadvisor.questionnaire.Answers;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Frequency and repair time of each event. Both are estimates, so users can change them.
+ * Frequency and repair time of each event. Both values are estimates, so users can change
+ * them.
  *
- * @param perYear how many times a year, for every event
+ * @param perYear the number of times that each event occurs per year
  * @param minutes repair time of each event that needs an operator
  */
 public record Assumptions(Map<Event, Double> perYear, Map<Event, Double> minutes) {
 
-	/** Once a day in a leap year. */
-	public static final int MOST_PER_YEAR = 366;
+	/** The maximum number of events per year, which is one a day in a leap year. */
+	public static final int MAX_PER_YEAR = 366;
 
 	/** One week in minutes. */
-	public static final int MOST_MINUTES = 7 * 24 * 60;
+	public static final int MAX_MINUTES = 7 * 24 * 60;
 
 	/**
 	 * @throws IllegalArgumentException if a number is missing, superfluous or out of
@@ -30,18 +31,18 @@ public record Assumptions(Map<Event, Double> perYear, Map<Event, Double> minutes
 		perYear = Map.copyOf(perYear);
 		minutes = Map.copyOf(minutes);
 		for (Event event : Event.values()) {
-			check(event, perYear.get(event), true, MOST_PER_YEAR);
-			check(event, minutes.get(event), event.people(), MOST_MINUTES);
+			check(event, perYear.get(event), true, MAX_PER_YEAR);
+			check(event, minutes.get(event), event.people(), MAX_MINUTES);
 		}
 	}
 
 	private static void check(Event event, @Nullable Double number, boolean needed, int most) {
 		if ((number != null) != needed) {
-			throw new IllegalArgumentException(event.id() + (needed ? " lacks a number" : " has too many numbers"));
+			throw new IllegalArgumentException(event.id() + (needed ? " is missing a value" : " has too many values"));
 		}
 		// Also rejects NaN.
 		if (number != null && !(number >= 0 && number <= most)) {
-			throw new IllegalArgumentException(event.id() + ": " + number + " is not from 0 to " + most);
+			throw new IllegalArgumentException(event.id() + ": " + number + " is not between 0 and " + most);
 		}
 	}
 

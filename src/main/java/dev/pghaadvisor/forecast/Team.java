@@ -11,9 +11,9 @@ enum Team implements Named {
 	NONE(3 * 24 * 60),
 
 	/** Responds during office hours. */
-	GENERALIST(Math.round(untilTheOfficeOpens() * 60)),
+	GENERALIST(Math.round(untilOfficeHours() * 60)),
 
-	/** No extra wait, since repair times already include the response time. */
+	/** Adds no delay, since repair times already include the response time. */
 	DBA_ON_CALL(0);
 
 	static final Choice.Asked<Team> CHOICE = new Choice.Asked<>("team", Values.of(Team.class));
@@ -24,16 +24,17 @@ enum Team implements Named {
 		this.wait = wait;
 	}
 
-	/** Average minutes until a repair starts. */
+	/** The average time until a repair starts, in minutes. */
 	double wait(Event event) {
-		return event.happensAtWork() ? 0 : this.wait;
+		return event.happensInOfficeHours() ? 0 : this.wait;
 	}
 
 	/**
-	 * Average hours until the office opens, with five 8-hour days. A week has four
-	 * 16-hour nights and a 64-hour weekend. The average wait is half of each period.
+	 * The average number of hours until the office opens, assuming five 8-hour working
+	 * days. A week has four 16-hour nights and a 64-hour weekend. For a failure during a
+	 * night or weekend, the average wait is half of that period.
 	 */
-	private static double untilTheOfficeOpens() {
+	private static double untilOfficeHours() {
 		double week = 7 * 24;
 		return (4 * 16 * 16 + 64 * 64) / (2 * week);
 	}

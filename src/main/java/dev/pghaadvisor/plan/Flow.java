@@ -5,7 +5,8 @@ import java.util.Set;
 import dev.pghaadvisor.plan.shape.Role;
 
 /**
- * One row of the port matrix. {@link ClusterPlan#inbound(Host)} resolves it to addresses.
+ * One row of the port matrix. {@link ClusterPlan#inbound(Host)} resolves the row to
+ * addresses.
  *
  * @param from the source
  * @param to the destination
@@ -46,7 +47,7 @@ public record Flow(Party from, Party to, int port, String protocol, String purpo
 			return this.title;
 		}
 
-		/** Whether this party includes the host. */
+		/** Returns whether this party includes the host. */
 		boolean includes(Host host) {
 			return this == EVERY_HOST || this.roles.stream().anyMatch(host::has);
 		}

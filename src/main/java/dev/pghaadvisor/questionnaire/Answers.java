@@ -9,11 +9,14 @@ import java.util.Map;
 
 import dev.pghaadvisor.yaml.Nearest;
 
-/** An answer to every question. */
+/** A complete set of answers, one per question. */
 public final class Answers {
 
-	/** Stop after this many errors, since the request probably contains no answers. */
-	private static final int MOST_ERRORS = 20;
+	/**
+	 * Maximum number of errors to report. A request with more errors probably isn't a set
+	 * of answers at all.
+	 */
+	private static final int MAX_ERRORS = 20;
 
 	private final Questionnaire questionnaire;
 
@@ -39,7 +42,7 @@ public final class Answers {
 	public static Answers of(Questionnaire questionnaire, Map<String, String> raw) {
 		List<InputError> errors = new ArrayList<>();
 		raw.forEach((id, option) -> {
-			if (errors.size() < MOST_ERRORS && !questionnaire.asks(id)) {
+			if (errors.size() < MAX_ERRORS && !questionnaire.asks(id)) {
 				List<String> ids = questionnaire.questions().stream().map(Question::id).toList();
 				errors.add(new InputError(shown(id), "This question doesn't exist" + nearest(id, ids), ids));
 			}
@@ -69,7 +72,7 @@ public final class Answers {
 		return new Answers(questionnaire, all);
 	}
 
-	/** The chosen option of every question. */
+	/** The selected option for each question. */
 	public Map<String, String> options() {
 		return Collections.unmodifiableMap(this.options);
 	}
@@ -95,7 +98,7 @@ public final class Answers {
 		return this.all;
 	}
 
-	/** The answers that differ from the defaults, in order, including "not sure". */
+	/** Returns the non-default answers in order, including any "not sure" answers. */
 	public Map<String, String> given() {
 		Map<String, String> given = new LinkedHashMap<>();
 		for (Answer answer : this.all) {
@@ -117,7 +120,7 @@ public final class Answers {
 
 	private static String nearest(String typed, List<String> valid) {
 		String nearest = Nearest.close(typed, valid);
-		return (nearest != null) ? ". The nearest is '" + nearest + "'" : "";
+		return (nearest != null) ? ". The closest match is '" + nearest + "'" : "";
 	}
 
 	/**

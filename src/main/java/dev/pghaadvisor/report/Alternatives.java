@@ -29,7 +29,9 @@ public record Alternatives(List<ReportView.Notice> notices, List<Setup> setups) 
 
 	static final Alternatives NONE = new Alternatives(List.of(), List.of());
 
-	/** Prefixes of the suggestions that the setups illustrate. */
+	/**
+	 * Matches the ids of the suggestions that are shown with a table of smaller setups.
+	 */
 	private static final Pattern SMALLER = Pattern.compile("(one-server|two-servers-promote)-.*");
 
 	public Alternatives {
@@ -38,7 +40,8 @@ public record Alternatives(List<ReportView.Notice> notices, List<Setup> setups) 
 	}
 
 	/**
-	 * A setup with its outage after a host fails, and its data loss if the disk is lost.
+	 * A setup, with its downtime after a host failure and its data loss after a disk
+	 * failure.
 	 */
 	public record Setup(String name, int services, String outage, String loss) {
 	}
@@ -56,8 +59,9 @@ public record Alternatives(List<ReportView.Notice> notices, List<Setup> setups) 
 	}
 
 	/**
-	 * Finds the suggestion that depends on the same answers as every blocker. Without
-	 * blockers, finds the advice against a cluster that no one would maintain.
+	 * Finds the suggestion that depends on the same answers as every blocker. If there
+	 * are no blockers, finds the advice against building a cluster that no one would
+	 * maintain.
 	 */
 	static Optional<Finding> verdict(Advice advice) {
 		return suggestions(advice.warnings())

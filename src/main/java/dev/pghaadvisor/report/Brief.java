@@ -2,11 +2,13 @@ package dev.pghaadvisor.report;
 
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
+import dev.pghaadvisor.forecast.Scenario;
 import dev.pghaadvisor.report.ReportView.GivenAnswer;
 import dev.pghaadvisor.report.ReportView.Machine;
 import dev.pghaadvisor.report.ReportView.Notice;
@@ -20,10 +22,13 @@ public record Brief(ReportView view) {
 
 	private static final int NUMBERS = 3;
 
-	/** The questions that set the targets for the three numbers. */
+	/** The questions that set the targets for the three key numbers. */
 	private static final Set<String> TARGETS = Set.of("rto", "rpo", "availability");
 
-	/** The first sentence of the reason. Reports without a reason show their summary. */
+	/**
+	 * The first sentence of the reason. Falls back to the summary if the report has no
+	 * reason.
+	 */
 	public String reason() {
 		String why = this.view.why();
 		if (why.isEmpty()) {
@@ -45,8 +50,8 @@ public record Brief(ReportView view) {
 	}
 
 	/**
-	 * Warnings that are too important for a tab. Missed targets are left out if a key
-	 * number already shows them.
+	 * Warnings that are too important to hide behind a tab. Missed targets are left out
+	 * if a headline figure already shows them.
 	 */
 	public List<Notice> urgent() {
 		boolean shown = numbers().stream().anyMatch(Tile::missed);
@@ -56,7 +61,7 @@ public record Brief(ReportView view) {
 			.toList();
 	}
 
-	/** Reasons for the report's design, or all reasons if no design fits. */
+	/** Reasons for the report's design, or all reasons if no design is suitable. */
 	public List<Reason> pros() {
 		String design = this.view.design();
 		return this.view.reasons()
@@ -71,7 +76,7 @@ public record Brief(ReportView view) {
 		return this.view.reasons().stream().filter((reason) -> !pros.contains(reason)).toList();
 	}
 
-	/** Warnings about work that the files leave to the user. */
+	/** Warnings about work that the generated files leave to the user. */
 	public List<Notice> tasks() {
 		return this.view.warnings().stream().filter(Brief::isTask).toList();
 	}
@@ -100,8 +105,8 @@ public record Brief(ReportView view) {
 	}
 
 	/**
-	 * The size of a database host, which reports store in their steps. Early reports have
-	 * none.
+	 * Returns the size of a database host, which is stored in the report's steps. Older
+	 * reports don't include the size.
 	 */
 	public List<String> hardware() {
 		return this.view.steps()
@@ -123,6 +128,22 @@ public record Brief(ReportView view) {
 
 	private static boolean isTask(Notice notice) {
 		return notice.rule().endsWith("-by-hand");
+	}
+
+	/**
+	 * Describes what clients see when the leader's host fails. Returns an empty string if
+	 * the advice is blocked.
+	 */
+	public String whenTheLeaderDies() {
+		return this.view.sides()
+			.stream()
+			.limit(1)
+			.flatMap((side) -> side.forecasts().stream())
+			.filter((outage) -> outage.scenario().equals(Scenario.LEADER_POWEROFF.id()))
+			.map((outage) -> String.format(Locale.ROOT, "Writes fail or wait for about %.0f s. ", outage.expected())
+					+ outage.clientSees())
+			.findFirst()
+			.orElse("");
 	}
 
 }

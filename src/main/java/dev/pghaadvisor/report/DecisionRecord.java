@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
  */
 public record DecisionRecord(ReportView view) {
 
-	/** Answers that are not the default. */
+	/** Answers that differ from the defaults. */
 	public List<ReportView.GivenAnswer> answered() {
 		return this.view.answers().stream().filter((answer) -> !answer.source().equals("default")).toList();
 	}
@@ -27,7 +27,7 @@ public record DecisionRecord(ReportView view) {
 			.toList();
 	}
 
-	/** Joins the reasons for a design. */
+	/** Joins the reasons for a design into one string. */
 	public String arguments(String design) {
 		return reasons(design).collect(Collectors.joining(" "));
 	}

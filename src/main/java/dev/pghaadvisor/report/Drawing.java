@@ -10,12 +10,12 @@ import dev.pghaadvisor.plan.shape.Role;
 import dev.pghaadvisor.report.ReportView.Machine;
 
 /**
- * A cluster's hosts in tiers, showing which ones lead, vote and take over. It uses only
- * data that every stored report has.
+ * A diagram of a cluster's hosts in tiers, showing the leader, the etcd members and the
+ * failover target. The diagram uses only data that every stored report has.
  *
- * @param entry what applications connect to
+ * @param entry the endpoint that applications connect to
  * @param tiers the hosts that connections pass through, from the entry point down
- * @param others hosts that only vote or store backups
+ * @param others hosts that only run etcd or store backups
  * @param votes number of etcd members
  * @param votesLeft number of etcd members after the leader's host has failed
  */
@@ -25,14 +25,17 @@ public record Drawing(String entry, List<Tier> tiers, List<Node> others, long vo
 	private static final Pattern VIP = Pattern.compile(">virtual (?:IP|address) ([\\d.]+)<");
 
 	/**
-	 * Hosts with the same job. Connections reach the first, or the second after a
-	 * failover.
+	 * Hosts with the same role. Connections go to the first host, or to the second after
+	 * a failover.
 	 *
-	 * @param from where connections leave the tier above, in percent of the width
+	 * @param from the point where connections leave the tier above, as a percentage of
+	 * the width
 	 */
 	public record Tier(List<Node> nodes, int from, boolean databases) {
 
-		/** Three hosts fit side by side on a phone. */
+		/**
+		 * Returns the number of columns. Up to three hosts fit side by side on a phone.
+		 */
 		public int columns() {
 			return (this.nodes.size() == 4) ? 2 : Math.min(3, this.nodes.size());
 		}
@@ -49,10 +52,11 @@ public record Drawing(String entry, List<Tier> tiers, List<Node> others, long vo
 	}
 
 	/**
-	 * A host.
+	 * A host in the diagram.
 	 *
-	 * @param after its job once the leader has failed, or empty if that stays the same
-	 * @param style its CSS class
+	 * @param after the host's role after the leader fails, or empty if the role doesn't
+	 * change
+	 * @param style the node's CSS class
 	 */
 	public record Node(Machine machine, String job, String after, String style) {
 
@@ -62,7 +66,7 @@ public record Drawing(String entry, List<Tier> tiers, List<Node> others, long vo
 
 	}
 
-	/** Whether connections pass through HAProxy on the database hosts. */
+	/** Returns whether connections pass through HAProxy on the database hosts. */
 	public boolean proxyOnDatabases() {
 		return this.tiers.stream()
 			.anyMatch((tier) -> tier.databases() && tier.nodes().get(0).machine().has(Role.HAPROXY));

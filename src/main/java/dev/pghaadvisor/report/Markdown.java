@@ -9,7 +9,9 @@ import gg.jte.ContentType;
 import gg.jte.TemplateEngine;
 import gg.jte.output.StringOutput;
 
-/** Renders the templates of {@code src/main/jte-report} and escapes what they insert. */
+/**
+ * Renders the templates in {@code src/main/jte-report} and escapes the inserted values.
+ */
 public final class Markdown {
 
 	private static final TemplateEngine ENGINE = TemplateEngine.createPrecompiled(null, ContentType.Plain, null,
@@ -23,7 +25,7 @@ public final class Markdown {
 	static String render(String template, Object value) {
 		StringOutput output = new StringOutput();
 		ENGINE.render(template + ".jte", value, output);
-		// Templates lose or add blank lines around control structures.
+		// Templates drop or add blank lines around control structures.
 		return output.toString()
 			.replaceAll("(?m)^( *[-|].*)\\n(?=[^-| \\n])", "$1\n\n")
 			.replaceAll("(?<!\\n)\\n(?=#)|\\n{3,}", "\n\n");
@@ -44,7 +46,10 @@ public final class Markdown {
 		return String.join("", phrases.stream().map((phrase) -> "\n  - " + text(phrase)).toList());
 	}
 
-	/** The source titles after a dash, or an empty string if there are none. */
+	/**
+	 * Returns a dash followed by the source titles, or an empty string if there are no
+	 * sources.
+	 */
 	public static String sources(List<RuleSource> sources) {
 		return sources.isEmpty() ? "" : " — " + text(sources.stream().map(RuleSource::title).toList());
 	}
@@ -54,7 +59,7 @@ public final class Markdown {
 		return " (" + view.chosen().toLowerCase(Locale.ROOT) + ")";
 	}
 
-	/** Formats seconds with their significant decimals. */
+	/** Formats seconds with up to two decimal places. */
 	public static String seconds(double value) {
 		String number = (value == Math.rint(value)) ? "%.0f" : (value < 1) ? "%.2f" : "%.1f";
 		return String.format(Locale.ROOT, number + " s", value);

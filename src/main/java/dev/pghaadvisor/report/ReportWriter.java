@@ -26,14 +26,15 @@ public final class ReportWriter {
 	private final Documents documents;
 
 	/**
-	 * Limits concurrent bundles to the number of processors, first come, first served.
-	 * More would fill the heap without finishing sooner.
+	 * Limits concurrent bundle generation to one bundle per CPU. Requests are served in
+	 * order of arrival. Higher concurrency would fill the heap without improving
+	 * throughput.
 	 */
 	private final Semaphore turns = new Semaphore(Runtime.getRuntime().availableProcessors(), true);
 
 	/**
 	 * Creates a writer for an advisor.
-	 * @param pages renders {@code templates/report}
+	 * @param pages the template engine that renders {@code templates/report}
 	 */
 	public ReportWriter(Advisor advisor, ITemplateEngine pages) {
 		this.advisor = advisor;
@@ -45,7 +46,7 @@ public final class ReportWriter {
 		return view(recommendation, CoverPage.EMPTY);
 	}
 
-	/** Builds the report with the user's assumptions about a year. */
+	/** Builds the report with the user's yearly downtime assumptions. */
 	public ReportView view(Recommendation recommendation, @Nullable Assumptions assumptions) {
 		return ReportViews.of(recommendation, assumptions);
 	}
@@ -55,7 +56,7 @@ public final class ReportWriter {
 		return ReportViews.of(recommendation, null, cover);
 	}
 
-	/** The report as one self-contained page. */
+	/** Renders the report as one self-contained page. */
 	public byte[] html(ReportView view) {
 		return this.documents.html(view);
 	}
@@ -79,7 +80,10 @@ public final class ReportWriter {
 		}
 	}
 
-	/** The report in every format, by file name. Available even without a bundle. */
+	/**
+	 * The report in every format, by file name. The documents are available even if there
+	 * is no bundle.
+	 */
 	public Map<String, byte[]> documents(Recommendation recommendation) {
 		ReportView view = view(recommendation);
 		Map<String, byte[]> pages = new LinkedHashMap<>();
@@ -89,7 +93,7 @@ public final class ReportWriter {
 		return pages;
 	}
 
-	/** Describes the effect of changed answers, or is empty if none changed. */
+	/** Describes the effect of changed answers. Returns empty if no answer changed. */
 	public Optional<Consequence> consequence(Recommendation then, Recommendation now) {
 		return then.given().equals(now.given()) ? Optional.empty()
 				: Optional.of(Consequence.of(then, view(then), now, view(now)));
@@ -101,15 +105,15 @@ public final class ReportWriter {
 	}
 
 	/**
-	 * Whether a report was generated with different rules or another version of this
-	 * program.
+	 * Returns whether a report was generated with different rules or another version of
+	 * the advisor.
 	 */
 	public boolean isOutdated(String rulesVersion, String generatorVersion) {
 		return !rulesVersion.equals(this.advisor.ruleBook().version())
 				|| !generatorVersion.equals(GeneratorVersion.current());
 	}
 
-	/** Regenerates an earlier report with today's rules. */
+	/** Regenerates an earlier report with the current rules. */
 	public Reevaluation today(EarlierReport report) {
 		return Reevaluation.of(report, this.advisor, this);
 	}

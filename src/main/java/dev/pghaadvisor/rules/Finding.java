@@ -7,11 +7,11 @@ import java.util.stream.Collectors;
 /**
  * A rule that fired.
  *
- * @param rule its id
- * @param effect its effect
+ * @param rule the rule's id
+ * @param effect the rule's effect
  * @param answers the answers that triggered the rule
  * @param because the rule's reason
- * @param sources where the facts come from
+ * @param sources the sources that the rule cites
  */
 public record Finding(String rule, Effect effect, Map<String, String> answers, String because,
 		List<RuleSource> sources) {
@@ -32,7 +32,7 @@ public record Finding(String rule, Effect effect, Map<String, String> answers, S
 		return this.effect.message();
 	}
 
-	/** How to resolve a warning or blocker. Empty if no fix is known. */
+	/** The suggested fix for a warning or blocker. Empty if no fix is known. */
 	public String change() {
 		return this.effect.change();
 	}

@@ -27,8 +27,8 @@ final class Judge {
 	}
 
 	/**
-	 * The design for these answers, or null if they rule out both.
-	 * @param options options by question
+	 * The design for these answers, or null if they rule out both designs.
+	 * @param options the selected option for each question
 	 */
 	@Nullable Design design(Map<String, String> options) {
 		boolean required = false;
@@ -52,8 +52,9 @@ final class Judge {
 	}
 
 	/**
-	 * Every single answer that leads to the other design or, if there is none, every
-	 * pair. For blocked answers, returns the smallest changes that unblock them.
+	 * Finds every single-answer change that leads to the other design. If no single
+	 * change is enough, the search continues with pairs of answers. If the answers rule
+	 * out both designs, returns the smallest changes that make a design possible.
 	 */
 	List<Counterfactual> counterfactuals(Answers answers) {
 		Design design = design(answers.options());

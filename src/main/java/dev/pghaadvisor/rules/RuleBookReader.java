@@ -26,7 +26,7 @@ import tools.jackson.databind.node.MissingNode;
 /** Parses the rule files into a rule book or a list of problems. */
 final class RuleBookReader {
 
-	/** The lists in an option's file. */
+	/** The top-level lists in an option file. */
 	private static final List<String> LISTS = List.of("questions", "settings", "rules");
 
 	private final RuleFiles files;
@@ -43,7 +43,7 @@ final class RuleBookReader {
 		this.choices = choices;
 	}
 
-	/** Fills gaps from the shipped files. */
+	/** Fills in missing entries from the shipped rule files. */
 	RuleBookReader completed() {
 		this.complete = true;
 		return this;
@@ -90,7 +90,7 @@ final class RuleBookReader {
 			JsonNode root = this.yaml.read(name, text);
 			roots.put(name, root);
 			if (!root.isMissingNode() && !root.isContainer()) {
-				this.yaml.problem(root, "A list is needed here");
+				this.yaml.problem(root, "Expected a list");
 			}
 		});
 		return roots;
@@ -156,7 +156,7 @@ final class RuleBookReader {
 		List<String> read = choices(Choice.Ruled.class).map(Choice::id).toList();
 		settings.forEach((key, node) -> {
 			if (!read.isEmpty() && !read.contains(key)) {
-				this.yaml.problem(node, "The program reads no setting '" + key + "': " + Nearest.hint(key, read));
+				this.yaml.problem(node, "The advisor has no setting named '" + key + "': " + Nearest.hint(key, read));
 			}
 		});
 	}
@@ -170,13 +170,13 @@ final class RuleBookReader {
 			JsonNode file) {
 		choices(kind).forEach((choice) -> {
 			if (!nodes.containsKey(choice.id())) {
-				this.yaml.problem(file, "Missing '" + choice.id() + "', which the program reads");
+				this.yaml.problem(file, "Missing '" + choice.id() + "', which the advisor requires");
 			}
 			declared.getOrDefault(choice.id(), List.of())
 				.stream()
 				.filter((word) -> choice.values().read(word).isEmpty())
 				.forEach((word) -> this.yaml.problem(nodes.getOrDefault(choice.id(), file),
-						"The program does not support '" + word + "': " + choice.values().hint(word)));
+						"The advisor does not support '" + word + "': " + choice.values().hint(word)));
 		});
 	}
 

@@ -23,9 +23,10 @@ import dev.pghaadvisor.yaml.Nearest;
 /**
  * The contents of the rule files, by file name.
  *
- * @param texts of every file
- * @param optionFiles names of the files with one option's questions, settings and rules
- * @param added names of the files that the folder lacks, taken from the shipped rules
+ * @param texts the text of each file
+ * @param optionFiles the names of the option files, each containing one option's
+ * questions, settings and rules
+ * @param added the names of the missing files that were taken from the shipped rules
  */
 record RuleFiles(SortedMap<String, String> texts, List<String> optionFiles, Set<String> added) {
 
@@ -39,13 +40,15 @@ record RuleFiles(SortedMap<String, String> texts, List<String> optionFiles, Set<
 
 	static final String PRESETS = "presets.yaml";
 
-	/** Contains only test cases, so it is optional. */
+	/** This file is optional because it contains only test cases. */
 	static final String SITUATIONS = "situations.yaml";
 
-	/** The files that hold rules. settings.yaml also declares the settings. */
+	/**
+	 * The files that contain rules. The settings.yaml file also declares the settings.
+	 */
 	static final List<String> RULES = List.of("design.yaml", "timers.yaml", SETTINGS, "warnings.yaml");
 
-	/** Rule files of optional features, each with its questions, settings and rules. */
+	/** Rule files for optional features, each with its questions, settings and rules. */
 	static final List<String> OF_OPTIONS = List.of("backups.yaml", "extensions.yaml", "logs.yaml", "monitoring.yaml",
 			"pooler.yaml", "reporting.yaml", "tls.yaml", "versions.yaml", "watchdog.yaml");
 
@@ -56,7 +59,7 @@ record RuleFiles(SortedMap<String, String> texts, List<String> optionFiles, Set<
 		for (String name : names(OF_OPTIONS)) {
 			try (InputStream in = RuleFiles.class.getResourceAsStream(BUNDLED + name)) {
 				if (in == null) {
-					throw new IllegalStateException("The program was packaged without " + name);
+					throw new IllegalStateException("The advisor was packaged without " + name);
 				}
 				texts.put(name, new String(in.readAllBytes(), StandardCharsets.UTF_8));
 			}
@@ -71,8 +74,8 @@ record RuleFiles(SortedMap<String, String> texts, List<String> optionFiles, Set<
 	static RuleFiles completed(Path folder) throws RuleFileException {
 		SortedMap<String, String> own = read(folder, OF_OPTIONS, List.of());
 		if (own.isEmpty()) {
-			throw new RuleFileException(List.of("There is no rule file in " + folder.toAbsolutePath() + ", neither "
-					+ String.join(" nor ", RULES) + " nor " + QUESTIONNAIRE));
+			throw new RuleFileException(List.of("No rule files found in " + folder.toAbsolutePath()
+					+ ". Expected one of: " + String.join(", ", RULES) + ", " + QUESTIONNAIRE));
 		}
 		SortedMap<String, String> texts = new TreeMap<>(bundled().texts);
 		texts.remove(SITUATIONS);
@@ -82,7 +85,7 @@ record RuleFiles(SortedMap<String, String> texts, List<String> optionFiles, Set<
 		return new RuleFiles(texts, OF_OPTIONS, added);
 	}
 
-	/** Reads a folder that must contain all files. */
+	/** Reads a folder that must contain every rule file. */
 	static RuleFiles of(Path folder, List<String> optionFiles) throws RuleFileException {
 		List<String> needed = new ArrayList<>(names(optionFiles));
 		needed.remove(SITUATIONS);
@@ -100,13 +103,13 @@ record RuleFiles(SortedMap<String, String> texts, List<String> optionFiles, Set<
 	private static SortedMap<String, String> read(Path folder, List<String> optionFiles, List<String> needed)
 			throws RuleFileException {
 		if (!Files.isDirectory(folder)) {
-			throw new RuleFileException(List.of("There is no folder " + folder.toAbsolutePath()));
+			throw new RuleFileException(List.of("There is no folder at " + folder.toAbsolutePath()));
 		}
 		SortedMap<String, String> texts = new TreeMap<>();
 		List<String> problems = new ArrayList<>();
 		for (String name : yaml(folder)) {
 			if (!names(optionFiles).contains(name)) {
-				// A misspelt file would otherwise be ignored silently.
+				// A file with a misspelt name would otherwise be ignored silently.
 				problems.add(name + ": Unknown rule file: " + Nearest.hint(name, names(optionFiles)));
 				continue;
 			}
@@ -119,7 +122,8 @@ record RuleFiles(SortedMap<String, String> texts, List<String> optionFiles, Set<
 		}
 		needed.stream()
 			.filter((name) -> !texts.containsKey(name))
-			.forEach((name) -> problems.add(name + ": Missing: a rule folder holds " + String.join(", ", needed)));
+			.forEach((name) -> problems
+				.add(name + ": Missing. A rule folder must contain " + String.join(", ", needed)));
 		if (!problems.isEmpty()) {
 			throw new RuleFileException(problems);
 		}
@@ -138,7 +142,7 @@ record RuleFiles(SortedMap<String, String> texts, List<String> optionFiles, Set<
 		}
 	}
 
-	/** The first 64 bits of a SHA-256 over the names and texts of the rule files. */
+	/** The first 64 bits of a SHA-256 hash of the rule files' names and contents. */
 	String version() {
 		try {
 			MessageDigest digest = MessageDigest.getInstance("SHA-256");

@@ -10,18 +10,18 @@ import com.fasterxml.jackson.annotation.Nulls;
  * A test case for the rules: a realistic situation and the expected recommendation.
  *
  * @param id a short name
- * @param title what it is in a few words
- * @param told the situation in its owners' words
- * @param answers other than the defaults
+ * @param title a short description
+ * @param told the situation as its owners would describe it
+ * @param answers the answers that differ from the defaults
  * @param expected the expected settings, such as footprint and entry, or "blocked" with
  * the blocking rule
  * @param says rules or findings that a report must show
- * @param because reason for the expectation
+ * @param because the reason for the expected result
  */
 public record Situation(String id, String title, String told, Map<String, String> answers, Map<String, String> expected,
 		@JsonSetter(nulls = Nulls.AS_EMPTY) List<String> says, String because) {
 
-	/** The key in {@code expected} for a rule that blocks. */
+	/** The key in {@code expected} for a blocking rule. */
 	public static final String BLOCKED = "blocked";
 
 	public Situation {

@@ -15,15 +15,15 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Copies every report of an embedded store into PostgreSQL before the first request.
+ * Copies every report from an embedded store into PostgreSQL before the first request.
  * Existing reports stay unchanged, so the copy can be interrupted and repeated. A report
- * deleted in either store ends up deleted.
+ * deleted in either store ends up deleted in PostgreSQL.
  */
 final class H2ToPostgresMigration {
 
 	private static final Logger LOG = LoggerFactory.getLogger(H2ToPostgresMigration.class);
 
-	/** Reports in one transaction. */
+	/** Number of reports per transaction. */
 	private static final int AT_ONCE = 100;
 
 	private static final String COLUMNS = "token, deletion_sha256, created, deleted, rules_version, generator_version, "
@@ -33,10 +33,10 @@ final class H2ToPostgresMigration {
 			+ "on artifact.sha256 = report.artifact_sha256";
 
 	/** Copies a zip only if a report needs it. */
-	private static final String TAKE_ZIP = "insert into artifact (sha256, bytes) select ?, ? "
+	private static final String INSERT_ZIP = "insert into artifact (sha256, bytes) select ?, ? "
 			+ "where not exists (select 1 from report where token = ?) on conflict do nothing";
 
-	private static final String TAKE_REPORT = "insert into report (" + COLUMNS
+	private static final String INSERT_REPORT = "insert into report (" + COLUMNS
 			+ ") values (?, ?, ?, ?, ?, ?, ?, ?, ?, ?) on conflict do nothing";
 
 	private final DataSource goal;
@@ -50,26 +50,26 @@ final class H2ToPostgresMigration {
 
 	/**
 	 * Copies the reports.
-	 * @param store path of the embedded store, without the file's suffix. It must not be
-	 * open in another process
+	 * @param store path of the embedded store, without the file extension. The store must
+	 * not be open in another process
 	 * @return the number of newly copied reports
 	 * @throws SQLException if one of the stores cannot be read or written. Reports copied
 	 * so far stay in PostgreSQL
 	 */
 	int from(String store) throws SQLException {
 		String url = "jdbc:h2:file:" + store + ";IFEXISTS=TRUE;LAZY_QUERY_EXECUTION=TRUE";
-		// The store may have an older schema.
+		// The store might have an older schema.
 		Flyway.configure().dataSource(url, "sa", "").load().migrate();
 		List<String> deleted = new ArrayList<>();
 		int found = 0;
 		int taken = 0;
 		try (Connection from = DriverManager.getConnection(url, "sa", "");
 				Connection to = this.goal.getConnection();
-				PreparedStatement zip = to.prepareStatement(TAKE_ZIP);
-				PreparedStatement report = to.prepareStatement(TAKE_REPORT);
+				PreparedStatement zip = to.prepareStatement(INSERT_ZIP);
+				PreparedStatement report = to.prepareStatement(INSERT_REPORT);
 				ResultSet rows = from.createStatement().executeQuery(READ)) {
 			if (!to.getMetaData().getDatabaseProductName().equals("PostgreSQL")) {
-				throw new IllegalStateException("advisor.reports.move-from needs the profile postgres");
+				throw new IllegalStateException("advisor.reports.move-from requires the postgres profile");
 			}
 			to.setAutoCommit(false);
 			while (rows.next()) {
@@ -83,14 +83,14 @@ final class H2ToPostgresMigration {
 					to.commit();
 				}
 				if (found % 10_000 == 0) {
-					LOG.info("Looked at {} reports of {}, moved {}", found, store, taken);
+					LOG.info("Checked {} reports from {} and moved {}", found, store, taken);
 				}
 			}
 			to.commit();
 			to.setAutoCommit(true);
 		}
 		deleted.forEach(this.reports::forget);
-		LOG.info("All {} reports of {} are in this database, {} of them newly moved", found, store, taken);
+		LOG.info("All {} reports from {} are now in this database ({} migrated in this run)", found, store, taken);
 		return taken;
 	}
 

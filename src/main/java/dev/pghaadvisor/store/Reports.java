@@ -20,10 +20,10 @@ import org.springframework.dao.DataIntegrityViolationException;
 import org.springframework.data.domain.Limit;
 import org.springframework.transaction.support.TransactionTemplate;
 
-/** Stores reports immutably and durably. */
+/** Provides durable storage for immutable reports. */
 public class Reports {
 
-	private static final int MOST_ATTEMPTS = 20;
+	private static final int MAX_ATTEMPTS = 20;
 
 	/** Batch size for deleting old reports. */
 	private static final int AT_ONCE = 500;
@@ -59,8 +59,9 @@ public class Reports {
 
 	/**
 	 * Stores a recommendation with its files.
-	 * @param recommendation what was advised
-	 * @param withAddresses whether names and addresses are kept, or replaced by examples
+	 * @param recommendation the recommendation to store
+	 * @param withAddresses whether to keep the real names and addresses instead of
+	 * replacing them with examples
 	 * @param cover the cover page
 	 * @return the tokens, once everything is on disk
 	 * @throws StoreFullException if the store is full
@@ -75,7 +76,7 @@ public class Reports {
 			return store(recommendation, withAddresses, cover);
 		}
 		catch (RuntimeException ex) {
-			capacity.giveBack();
+			capacity.release();
 			throw ex;
 		}
 	}
@@ -104,7 +105,7 @@ public class Reports {
 	}
 
 	/**
-	 * The files that came with a report, or none if the report was deleted after the
+	 * Returns a report's files. The result is empty if the report was deleted after the
 	 * lookup.
 	 * @throws IllegalStateException if the bytes differ from those originally stored
 	 */
@@ -120,7 +121,7 @@ public class Reports {
 		return new StoredFiles(zip);
 	}
 
-	/** A report with its files, to compare it with what today's rules say. */
+	/** Loads a report with its files, for re-evaluation against the current rules. */
 	public EarlierReport earlier(StoredReport report) {
 		return new EarlierReport(report.view(), report.answers(), report.inventory(), files(report).byPath());
 	}
@@ -154,7 +155,7 @@ public class Reports {
 
 	/**
 	 * Deletes reports created before the given time, and returns how many this call
-	 * deleted. Other instances may run it concurrently.
+	 * deleted. Other instances can call this method concurrently.
 	 */
 	int deleteOlderThan(Instant moment) {
 		int deleted = 0;
@@ -173,11 +174,11 @@ public class Reports {
 	}
 
 	/**
-	 * Retries on a constraint violation. Another request may store the same zip or delete
-	 * its last report concurrently.
+	 * Retries on a constraint violation. A concurrent request might store the same zip,
+	 * or delete the last report that uses it.
 	 */
 	private void store(ReportRow row, @Nullable Artifact artifact) {
-		untilItFits(() -> {
+		withRetries(() -> {
 			row.markNew();
 			return this.transaction.execute((status) -> {
 				if (artifact != null && !this.artifacts.existsById(artifact.getId())) {
@@ -188,13 +189,13 @@ public class Reports {
 		});
 	}
 
-	private static <T> T untilItFits(Supplier<T> transaction) {
+	private static <T> T withRetries(Supplier<T> transaction) {
 		for (int attempt = 1;; attempt++) {
 			try {
 				return transaction.get();
 			}
 			catch (DataIntegrityViolationException | ConcurrencyFailureException ex) {
-				if (attempt == MOST_ATTEMPTS) {
+				if (attempt == MAX_ATTEMPTS) {
 					throw ex;
 				}
 			}
@@ -207,7 +208,7 @@ public class Reports {
 	 */
 	private boolean remove(ReportRows.Key key) {
 		String artifact = key.artifactSha256();
-		return untilItFits(() -> this.transaction.execute((status) -> {
+		return withRetries(() -> this.transaction.execute((status) -> {
 			if (artifact != null) {
 				this.artifacts.lock(artifact);
 			}

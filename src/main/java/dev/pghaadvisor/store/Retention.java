@@ -13,7 +13,7 @@ import org.springframework.scheduling.annotation.Scheduled;
 class Retention {
 
 	/** Maximum clock difference between the application and the database. */
-	static final Duration CLOCKS_DIFFER = Duration.ofMinutes(1);
+	static final Duration CLOCK_SKEW = Duration.ofMinutes(1);
 
 	private static final Logger LOG = LoggerFactory.getLogger(Retention.class);
 
@@ -27,8 +27,8 @@ class Retention {
 
 	/**
 	 * @param retention how long reports are kept
-	 * @param clock of this machine
-	 * @param clockOfStore of the database server
+	 * @param clock this machine's clock
+	 * @param clockOfStore the database server's clock
 	 */
 	Retention(Reports reports, Duration retention, InstantSource clock, InstantSource clockOfStore) {
 		this.reports = reports;
@@ -38,15 +38,17 @@ class Retention {
 	}
 
 	/**
-	 * Starts after a delay, because a wrong clock at boot could make every report look
-	 * expired.
+	 * Starts after a delay, because an incorrect system time at boot could make every
+	 * report look expired.
 	 */
 	@Scheduled(initialDelayString = "PT1H", fixedDelayString = "PT1H")
 	void deleteOldReports() {
 		Instant now = this.clock.instant();
 		Instant there = this.clockOfStore.instant();
-		if (Duration.between(now, there).abs().compareTo(CLOCKS_DIFFER) > 0) {
-			LOG.error("Deleted no old reports: it is {} here and {} in the database", now, there);
+		if (Duration.between(now, there).abs().compareTo(CLOCK_SKEW) > 0) {
+			LOG.error(
+					"Skipped deleting old reports because the clocks differ: {} on this machine and {} in the database",
+					now, there);
 			return;
 		}
 		LOG.info("Deleted {} reports older than {}", this.reports.deleteOlderThan(now.minus(this.retention)),

@@ -9,11 +9,12 @@ import java.util.regex.Pattern;
 
 import org.yaml.snakeyaml.reader.UnicodeReader;
 
-/** Decodes a YAML file that has passed through editors, shells or chats. */
+/** Decodes a YAML file that an editor, shell or chat app might have altered. */
 public final class FileText {
 
 	/**
-	 * A Markdown code fence without its line break, so that line numbers stay correct.
+	 * Matches a Markdown code fence but not its line break, so that line numbers stay
+	 * correct.
 	 */
 	private static final Pattern FENCE = Pattern.compile("(?m)^```[a-z]*[ \t]*$");
 
@@ -22,8 +23,8 @@ public final class FileText {
 
 	/**
 	 * Decodes UTF-8, UTF-16 or Windows-1252. Removes a byte-order mark and Markdown code
-	 * fences, and normalises spaces. Tabs are kept only in indentation, because their
-	 * width is unknown.
+	 * fences, and normalises spaces. Tabs in indentation are kept because their width is
+	 * unknown. All other tabs are replaced.
 	 */
 	public static String of(byte[] bytes) {
 		StringBuilder text = new StringBuilder(FENCE.matcher(decoded(bytes)).replaceAll("").replace('\u00a0', ' '));
@@ -49,7 +50,7 @@ public final class FileText {
 			return text.toString();
 		}
 		catch (IOException ex) {
-			// All values are ASCII, so a wrong guess affects only comments.
+			// All values are ASCII, so guessing the wrong encoding affects only comments.
 			return new String(bytes, Charset.forName("windows-1252"));
 		}
 	}

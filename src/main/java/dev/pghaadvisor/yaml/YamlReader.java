@@ -63,7 +63,10 @@ public final class YamlReader {
 
 	private final List<String> problems = new ArrayList<>();
 
-	/** Reads a file. On errors, records a problem and returns a missing node. */
+	/**
+	 * Reads a file. If the file is invalid, records the problem and returns a missing
+	 * node.
+	 */
 	public JsonNode read(String file, String text) {
 		try {
 			return parse(file, text);
@@ -158,7 +161,7 @@ public final class YamlReader {
 				: file + ":" + location.getLineNr() + ":" + location.getColumnNr() + ": ";
 	}
 
-	/** Records a problem with an entry, including its id if it has one. */
+	/** Records a problem with an entry, including the entry's id if present. */
 	public void problem(JsonNode entry, String message) {
 		problem(entry, entry, message);
 	}
@@ -168,10 +171,12 @@ public final class YamlReader {
 		this.problems.add(this.places.getOrDefault(wrong, "") + (id.isEmpty() ? "" : "'" + id + "': ") + message);
 	}
 
-	/** Binds an entry to a record. On errors, records a problem and returns null. */
+	/**
+	 * Binds an entry to a record. If binding fails, records the problem and returns null.
+	 */
 	public <T> @Nullable T bind(JsonNode entry, Class<T> type) {
 		int before = this.problems.size();
-		refuseEmpty(entry, entry);
+		rejectEmpty(entry, entry);
 		try {
 			return (this.problems.size() == before) ? RECORDS.treeToValue(entry, type) : null;
 		}
@@ -195,11 +200,11 @@ public final class YamlReader {
 		}
 	}
 
-	private void refuseEmpty(JsonNode entry, JsonNode node) {
+	private void rejectEmpty(JsonNode entry, JsonNode node) {
 		if ((node.isArray() && node.isEmpty()) || (node.isString() && node.asString().isBlank())) {
 			problem(entry, node, "A value is empty");
 		}
-		node.forEach((inner) -> refuseEmpty(entry, inner));
+		node.forEach((inner) -> rejectEmpty(entry, inner));
 	}
 
 	private static String explained(String name, DatabindException ex) {
@@ -218,7 +223,7 @@ public final class YamlReader {
 				+ ((wanted == String.class) ? "text" : (wanted == int.class) ? "a whole number"
 						: wanted.isEnum()
 								? "one of " + Arrays.toString(wanted.getEnumConstants()).toLowerCase(Locale.ROOT)
-								: Collection.class.isAssignableFrom(wanted) ? "a list" : "keys with values");
+								: Collection.class.isAssignableFrom(wanted) ? "a list" : "key-value pairs");
 	}
 
 	/** The entries by name, in file order. Duplicate names are reported as problems. */
@@ -227,7 +232,7 @@ public final class YamlReader {
 		entries.forEach((entry) -> {
 			JsonNode other = named.putIfAbsent(entry.path(key).asString(""), entry);
 			if (other != null) {
-				problem(entry, "The same name is already in " + file(other));
+				problem(entry, "This name is already used in " + file(other));
 			}
 		});
 		return named;
@@ -243,7 +248,7 @@ public final class YamlReader {
 		return this.places.getOrDefault(node, "").replaceFirst(":.*", "");
 	}
 
-	/** Everything that is wrong with the files so far. */
+	/** All problems found in the files so far. */
 	public List<String> problems() {
 		return List.copyOf(this.problems);
 	}

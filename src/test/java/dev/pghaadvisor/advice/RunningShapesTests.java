@@ -12,7 +12,9 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-/** Every released shape keeps its layout, and older requests keep their entry point. */
+/**
+ * Checks that clusters from earlier releases keep their layout and their entry point.
+ */
 class RunningShapesTests {
 
 	private static final Advisor ADVISOR = Recommendations.ADVISOR;
@@ -27,7 +29,7 @@ class RunningShapesTests {
 						Map.of("size", size.id(), "entry", entry));
 
 				assertThat(kept.inventory()).containsEntry("size", size.id()).containsEntry("entry", entry);
-				assertThat(kept.keepsRunning()).as("today's advice is shown beside " + size)
+				assertThat(kept.keepsRunning()).as("the current advice is shown beside " + size)
 					.isEqualTo(size != Footprint.SIMPLE_3);
 			}
 		}
@@ -43,7 +45,7 @@ class RunningShapesTests {
 	}
 
 	@Test
-	void anOlderRequestForASmallCloudKeepsItsVirtualIp() {
+	void anOlderRequestForASmallCloudProviderKeepsItsVirtualIp() {
 		assertThat(ADVISOR
 			.consult(Map.of("network", "other-cloud"),
 					Map.of("vip", "10.0.1.9/24", "hosts", hosts("10.0.1.1", "10.0.1.2", "10.0.1.3")))
@@ -51,7 +53,7 @@ class RunningShapesTests {
 	}
 
 	@Test
-	void onlyTheHaproxyHostsOfARoutedNetworkShareASubnet() {
+	void onlyHaproxyHostsShareASubnetInARoutedNetwork() {
 		assertThat(ADVISOR
 			.consult(Map.of("network", "routed"),
 					Map.of("vip", "10.0.4.9", "hosts",
@@ -60,7 +62,7 @@ class RunningShapesTests {
 	}
 
 	@Test
-	void threeEnteredHostsLeaveTheWitnessSiteWithoutData() {
+	void witnessSiteStoresNoDataWhenThreeHostsAreEntered() {
 		Recommendation sized = ADVISOR.consult(Map.of("sites", "two-and-witness", "rpo", "zero"),
 				Map.of("vip", "10.0.1.9", "hosts", hosts("10.0.1.1", "10.0.1.2", "10.9.9.3")));
 

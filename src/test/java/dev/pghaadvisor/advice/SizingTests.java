@@ -32,7 +32,7 @@ class SizingTests {
 	@ParameterizedTest
 	@CsvSource({ "3, simple-3, 0", "4, simple-3, 1", "5, full-5, 0", "6, simple-6, 0", "7, simple-6, 1", "8, full-8, 0",
 			"9, simple-6, 3" })
-	void theNumberOfHostsChoosesTheSize(int hosts, String size, int unused) {
+	void hostCountDeterminesTheSize(int hosts, String size, int unused) {
 		Recommendation recommendation = ADVISOR.consult(INTERNAL, Map.of("hosts", hosts(hosts)));
 		assertThat(plan(recommendation).shape().footprint().id()).isEqualTo(size);
 		assertThat(plan(recommendation).hosts().get(0).name()).hasToString("db1");
@@ -43,7 +43,7 @@ class SizingTests {
 	}
 
 	@Test
-	void hostsWithTheRolesOfTheFullDesignKeepIt() {
+	void hostsWithFullDesignRolesKeepTheFullDesign() {
 		Map<String, ?> host = Map.of("roles", List.of("postgresql", "etcd", "haproxy", "keepalived"));
 
 		Recommendation kept = new Advisor(RuleBook.bundled(), Measurements.bundled())
@@ -54,14 +54,14 @@ class SizingTests {
 	}
 
 	@Test
-	void fiveEnteredHostsShowWhichOnesRunPostgresql() {
+	void infersWhichOfFiveEnteredHostsRunPostgresql() {
 		Finding notice = ADVISOR.consult(INTERNAL, Map.of("hosts", hosts(5))).warnings().get(0);
 		assertThat(notice.message()).contains("PostgreSQL runs on db1, db2, db3.");
-		assertThat(notice.because()).contains("More database hosts", "order of the list");
+		assertThat(notice.because()).contains("More database hosts", "in list order");
 	}
 
 	@Test
-	void aRunningClusterKeepsItsDesignAndLearnsTodaysAdvice() {
+	void runningClusterKeepsItsDesignAndShowsCurrentAdvice() {
 		Recommendation built = ADVISOR.consult(INTERNAL, Map.of());
 		Map<String, Object> saved = new HashMap<>(plan(built).record());
 		assertThat(saved).containsEntry("design", "simple").containsEntry("size", "simple-3");
@@ -70,7 +70,7 @@ class SizingTests {
 		assertThat(plan(later).shape()).isEqualTo(plan(built).shape());
 		assertThat(later.warnings().get(0).message()).isEqualTo("The files keep the simple design on 3 hosts.");
 		assertThat(later.warnings().get(0).change())
-			.isEqualTo("For a new cluster, today's rules recommend the full design on 8 hosts.");
+			.isEqualTo("For a new cluster, the current rules recommend the full design on 8 hosts.");
 		assertThat(plan(ADVISOR.consult(demanding, Map.of())).shape().footprint()).isEqualTo(Footprint.FULL_8);
 	}
 
@@ -78,13 +78,15 @@ class SizingTests {
 	void runningClusterTurnsBlockersIntoWarnings() {
 		Recommendation later = ADVISOR.consult(Map.of("hosts", "two"), Map.of("size", "simple-3"));
 		assertThat(later.hasBundle()).isTrue();
-		assertThat(messages(later)).contains("Two hosts can't elect a new leader");
+		assertThat(messages(later)).contains("A two-host cluster can't elect a new leader");
 	}
 
-	/** Every existing cluster can be regenerated with any answer. */
+	/**
+	 * The files for an existing cluster can be regenerated regardless of the answers.
+	 */
 	@ParameterizedTest
 	@EnumSource
-	void everySizeAndEntryPointTakesEveryAnswer(Footprint size) {
+	void everySizeAndEntryPointAcceptsEveryAnswer(Footprint size) {
 		for (ClientAccess entry : ClientAccess.values()) {
 			for (Question question : ADVISOR.questionnaire().questions()) {
 				for (Option option : question.options()) {

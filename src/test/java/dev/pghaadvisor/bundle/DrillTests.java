@@ -22,7 +22,10 @@ class DrillTests {
 
 	private static final String BOUND = "a failover can lose committed transactions";
 
-	/** The drill's writers know every host, so they bypass the load balancer. */
+	/**
+	 * The drill's writers connect directly to the hosts, so they bypass the load
+	 * balancer.
+	 */
 	@ParameterizedTest
 	@EnumSource
 	void theForecastExcludesTheLoadBalancer(Persona persona) {
@@ -43,7 +46,7 @@ class DrillTests {
 
 	@ParameterizedTest
 	@EnumSource
-	void thePasswordAppearsInNoCommandLineOrEnvironment(Design design) {
+	void keepsThePasswordOutOfCommandLinesAndTheEnvironment(Design design) {
 		assertThat(drill(ExamplePlan.of(design))).doesNotContain("PGPASSWORD", "secrets/")
 			.contains("/etc/patroni/application_password");
 	}
@@ -62,7 +65,7 @@ class DrillTests {
 	@EnumSource
 	void writersBypassOnlyAnExternalLoadBalancer(Persona persona) {
 		ClusterPlan plan = persona.plan();
-		assertThat(drill(plan).contains("They bypass the load balancer")).isEqualTo(plan.balancer() != null);
+		assertThat(drill(plan).contains("both exclude the load balancer")).isEqualTo(plan.balancer() != null);
 	}
 
 	private static Map<String, Double> numbers(ClusterPlan plan, Scenario scenario) {

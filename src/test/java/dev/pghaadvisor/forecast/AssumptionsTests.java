@@ -32,7 +32,7 @@ class AssumptionsTests {
 	}
 
 	@Test
-	void twoHostsAreRarerToBeEnoughWhereEtcdHasHostsOfItsOwn() {
+	void twoHostOutagesAreRarerWithDedicatedEtcdHosts() {
 		assertThat(USUAL.perYear(Event.TWO_HOSTS)).isEqualTo(0.05);
 		assertThat(of(Footprint.FULL_5).perYear(Event.TWO_HOSTS)).isEqualTo(0.05);
 		assertThat(of(Footprint.FULL_8).perYear(Event.TWO_HOSTS)).isEqualTo(0.01);
@@ -40,25 +40,25 @@ class AssumptionsTests {
 
 	@ParameterizedTest
 	@ValueSource(doubles = { -1, -0.001, 366.001, Double.NaN, Double.POSITIVE_INFINITY })
-	void timesOutOfRangeAreRefused(double perYear) {
+	void rejectsOutOfRangeFrequencies(double perYear) {
 		Map<Event, Double> changed = new EnumMap<>(USUAL.perYear());
 		changed.put(Event.CRASH, perYear);
 		assertThatIllegalArgumentException().isThrownBy(() -> new Assumptions(changed, USUAL.minutes()))
 			.withMessageContaining("crash")
-			.withMessageContaining("from 0 to 366");
+			.withMessageContaining("between 0 and 366");
 	}
 
 	@ParameterizedTest
 	@ValueSource(doubles = { -1, 10_081, Double.NaN })
-	void minutesOutOfRangeAreRefused(double minutes) {
+	void rejectsOutOfRangeDurations(double minutes) {
 		Map<Event, Double> changed = new EnumMap<>(USUAL.minutes());
 		changed.put(Event.MISTAKE, minutes);
 		assertThatIllegalArgumentException().isThrownBy(() -> new Assumptions(USUAL.perYear(), changed))
-			.withMessageContaining("from 0 to 10080");
+			.withMessageContaining("between 0 and 10080");
 	}
 
 	@Test
-	void theEndsOfTheRangesAreAllowed() {
+	void acceptsBoundaryValues() {
 		Map<Event, Double> perYear = new EnumMap<>(USUAL.perYear());
 		perYear.put(Event.CRASH, 0.0);
 		perYear.put(Event.SWITCHOVER, 366.0);
@@ -66,15 +66,15 @@ class AssumptionsTests {
 	}
 
 	@Test
-	void aMissingNumberAndOneTooManyAreRefused() {
+	void rejectsMissingAndExtraNumbers() {
 		Map<Event, Double> lacking = new EnumMap<>(USUAL.perYear());
 		lacking.remove(Event.CRASH);
 		assertThatIllegalArgumentException().isThrownBy(() -> new Assumptions(lacking, USUAL.minutes()))
-			.withMessage("crash lacks a number");
+			.withMessage("crash is missing a value");
 		Map<Event, Double> more = new EnumMap<>(USUAL.minutes());
 		more.put(Event.CRASH, 1.0);
 		assertThatIllegalArgumentException().isThrownBy(() -> new Assumptions(USUAL.perYear(), more))
-			.withMessage("crash has too many numbers");
+			.withMessage("crash has too many values");
 	}
 
 	private static Assumptions of(Footprint footprint) {

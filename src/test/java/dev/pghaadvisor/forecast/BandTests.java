@@ -20,9 +20,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 /**
  * Forecasts must be narrow enough for a drill to disprove. With automatic recovery, a
- * band spans at most one Patroni loop plus 8 s. Two external delays are added: the load
- * balancer's probes and a multi-host driver's connect timeout. A lossy link has no band,
- * because packet loss is random.
+ * forecast band spans at most one Patroni loop plus 8 s. Two external delays are added:
+ * the load balancer's probes and a multi-host driver's connect timeout. A lossy link has
+ * no band, because packet loss is random.
  */
 class BandTests {
 
@@ -44,7 +44,10 @@ class BandTests {
 		return shapes.stream();
 	}
 
-	/** Timers that rules can choose: two speeds, and the time allowed for a restart. */
+	/**
+	 * Returns the timers that the rules can choose, for each failover speed and restart
+	 * timeout.
+	 */
 	static List<PatroniTimers> timers() {
 		List<PatroniTimers> timers = new ArrayList<>();
 		for (int restart : List.of(0, 30, 60, 120, 300)) {
@@ -56,7 +59,7 @@ class BandTests {
 
 	@ParameterizedTest
 	@MethodSource("shapes")
-	void noBandIsWiderThanALoopAndEightSeconds(Shape shape) {
+	void noBandIsWiderThanOneLoopPlusEightSeconds(Shape shape) {
 		for (PatroniTimers timers : timers()) {
 			for (Synchronous synchronous : List.of(OFF, ON, new Synchronous(true, 2))) {
 				for (Forecast forecast : Forecasts.of(shape, timers, synchronous, 10, null)) {
@@ -79,12 +82,12 @@ class BandTests {
 	}
 
 	/**
-	 * The spread is real: the two are 10 s apart whenever the peers are lost, minus the 4
-	 * s that the leader spends querying them.
+	 * The outage doesn't depend on when the leader is isolated. A replica is promoted 10
+	 * s after the demotion, minus the 4 s that the leader spends querying its peers.
 	 */
 	@ParameterizedTest
 	@MethodSource("timers")
-	void aLeaderWithoutPeersIsReplacedTheSameTimeAfterItGaveUp(PatroniTimers timers) {
+	void replacesAnIsolatedLeaderAFixedTimeAfterDemotion(PatroniTimers timers) {
 		Forecast forecast = forecast(shape(Footprint.FULL_8), timers, OFF, Scenario.LEADER_PEERCUT);
 		int rest = timers.ttl() - timers.loopWait() - timers.retryTimeout() - 4;
 		assertThat(forecast.best()).isBetween(rest - 0.5, rest + 0.5);
@@ -92,7 +95,7 @@ class BandTests {
 	}
 
 	@Test
-	void onlyANewLeaderOfEtcdSeparatesTheTwo() {
+	void colocatedEtcdAddsOnlyTheEtcdElectionDelay() {
 		PatroniTimers timers = new PatroniTimers(20, 5, 5, 0);
 		assertThat(forecast(shape(Footprint.FULL_5), timers, OFF, Scenario.LEADER_PEERCUT).worst()
 				- forecast(shape(Footprint.FULL_8), timers, OFF, Scenario.LEADER_PEERCUT).worst())
@@ -100,7 +103,7 @@ class BandTests {
 	}
 
 	@Test
-	void aLostSynchronousStandbyIsGivenUpByTheTimeoutThatEndsFirst() {
+	void dropsAFailedSynchronousStandbyAtTheEarliestTimeout() {
 		PatroniTimers timers = new PatroniTimers(30, 10, 10, 300);
 		Forecast forecast = forecast(shape(Footprint.SIMPLE_3), timers, ON, Scenario.REPLICA_POWEROFF);
 		assertThat(forecast.best()).isBetween(5.0, 10.0);
@@ -109,7 +112,7 @@ class BandTests {
 	}
 
 	@Test
-	void aSynchronousStandbyThatMayBeSilentForLongCountsUntilItsKeyExpires() {
+	void keepsASilentSynchronousStandbyUntilKeyExpiryWhenTimeoutsAreLong() {
 		Forecast forecast = Forecasts.of(shape(Footprint.SIMPLE_3), new PatroniTimers(30, 10, 10, 300), ON, 60, null)
 			.stream()
 			.filter((each) -> each.scenario() == Scenario.REPLICA_POWEROFF)
@@ -134,11 +137,11 @@ class BandTests {
 		Forecast slow = forecast(shape(Footprint.SIMPLE_3), new PatroniTimers(30, 5, 5, 0), ON, Scenario.RESTART_ALL);
 		assertThat(slow.worst()).isEqualTo(quick.worst());
 		assertThat(quick.best()).isBetween(3.0, 8.0);
-		assertThat(quick.how()).contains("finds its own key", "Add the extra time");
+		assertThat(quick.how()).contains("still owns the leader key", "add the difference");
 	}
 
 	@Test
-	void driversSpendTheirTimeoutOnAHostTheyKnewAndOnNoOther() {
+	void addsTheConnectTimeoutOnlyWhenAListedHostFails() {
 		PatroniTimers timers = new PatroniTimers(20, 5, 5, 0);
 		double beside = forecast(new Shape(Design.FULL, Footprint.FULL_3, ClientAccess.MULTI_HOST, Platform.DEBIAN_13),
 				timers, ON, Scenario.LEADER_POWEROFF)

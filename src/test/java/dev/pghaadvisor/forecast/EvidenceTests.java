@@ -34,7 +34,7 @@ class EvidenceTests {
 	}
 
 	@Test
-	void everyRunIsALine() throws IOException {
+	void writesEachRunOnOneLine() throws IOException {
 		String text = fixture(NAME);
 		long runs = Evidence.read(NAME, text).drills().stream().mapToLong((drill) -> drill.runs().size()).sum();
 		assertThat(text.lines().filter((line) -> line.matches(" +\\{ \"run\": .* \\},?")).count()).isEqualTo(runs);
@@ -51,15 +51,15 @@ class EvidenceTests {
 			"bundleSha256": "0123         | "bundleSha256": "x123       | is not a SHA-256
 			"ttl": 20                     | "ttl": 20.5                 | ttl
 			"ttl": 20                     | "ttl": "20"                 | String value
-			"ttl": 20                     | "ttl": 0                    | not all times
+			"ttl": 20                     | "ttl": 0                    | not all valid durations
 			"ttl": 20,                    |                             | ttl
 			"synchronousNodeCount": 1     | "synchronousNodeCount": 0   | synchronous mode on with 0
 			"best": 1.2                   | "best": 95.5                | not in order
 			"scenario": "switchover"      | "scenario": "meteor"        | meteor
-			"scenario": "switchover"      | "scenario": "leader_poweroff" | leader_poweroff is there twice
+			"scenario": "switchover"      | "scenario": "leader_poweroff" | leader_poweroff is listed twice
 			"client": "pool"              | "client": "horse"           | horse
 			"client": "pool"              | "client": "transaction"     | run 1 of client transaction twice
-			"outageSeconds": 20.83        | "outageSeconds": 20.833     | at most two decimals
+			"outageSeconds": 20.83        | "outageSeconds": 20.833     | at most two decimal places
 			"outageSeconds": 20.83        | "outageSeconds": -1         | outageSeconds
 			"outageSeconds": 20.83        | "outageSeconds": null       | outageSeconds
 			"outageSeconds": 20.83        | "outageSeconds": "NaN"      | outageSeconds
@@ -81,12 +81,12 @@ class EvidenceTests {
 	}
 
 	@Test
-	void aReaderLosesNoWritesAndADrillHasTheClientThatForecastsAreAbout() {
+	void rejectsReadersWithLostWritesAndDrillsWithoutTheForecastClient() {
 		assertThatIllegalArgumentException().isThrownBy(() -> run("reader", 1)).withMessageContaining("reader");
 		assertThatIllegalArgumentException()
 			.isThrownBy(() -> new Evidence.Drill("switchover", new Evidence.Expected(1, 2, 3), false, 0,
 					List.of(run("reader", 0))))
-			.withMessageContaining("no run of client transaction");
+			.withMessageContaining("no run for client transaction");
 	}
 
 	@Test
@@ -96,7 +96,7 @@ class EvidenceTests {
 	}
 
 	@Test
-	void onlyTheSameTimersAndModeCount() throws IOException {
+	void matchesOnlyIdenticalTimersAndMode() throws IOException {
 		Evidence evidence = Evidence.read(NAME, fixture(NAME));
 		Timers timers = new Timers(20, 5, 5, 0, true, 1, "");
 		assertThat(evidence.isOf(ForecastsTests.shape(Design.SIMPLE), timers)).isTrue();
@@ -107,7 +107,7 @@ class EvidenceTests {
 	}
 
 	@Test
-	void aFileIsNamedAfterWhatItHolds() throws IOException {
+	void fileNameReflectsTheContents() throws IOException {
 		Evidence evidence = Evidence.read(NAME, fixture(NAME));
 		assertThat(Measurements.of(Map.of("debian-13-simple-3-rto-30s.json", evidence)).files()).hasSize(1);
 		assertThatIllegalArgumentException()

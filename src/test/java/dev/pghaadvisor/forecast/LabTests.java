@@ -19,10 +19,11 @@ import static org.assertj.core.api.Assertions.within;
 
 /**
  * Compares forecasts with outages measured on hand-built Debian 13 clusters. Each row is
- * named after its bundle and lists runs, then median, shortest and longest outage in
- * seconds. The expected value must be within 2.5 s of the median of several runs. A
- * single run can fall anywhere in the loop, so its tolerance is half a loop_wait. Every
- * run must be between best and worst, give or take the client's 0.2 s retry interval.
+ * named after its bundle and lists the run count, then the median, shortest and longest
+ * outage in seconds. For a row with several runs, the expected value must be within 2.5 s
+ * of the median. A failure can occur at any point in Patroni's loop, so the tolerance for
+ * a single run is half of loop_wait. Every run must be between the best and worst cases,
+ * give or take the client's 0.2 s retry interval.
  */
 class LabTests {
 
@@ -76,7 +77,10 @@ class LabTests {
 		assertThat(longest).isLessThanOrEqualTo(span.worst() + RESOLUTION);
 	}
 
-	/** Placed with etcdctl move-leader: 21.3, 21.3 and 23.3 s. */
+	/**
+	 * With the etcd leader moved to another host (etcdctl move-leader), the outages were
+	 * 21.3, 21.3 and 23.3 s.
+	 */
 	@Test
 	void powerLossWithEtcdsLeaderElsewhereAgreesWithTheLab() {
 		Span span = outages("simple-sharp-trixie").of(Scenario.LEADER_POWEROFF).orElseThrow().span();
@@ -85,49 +89,51 @@ class LabTests {
 	}
 
 	/**
-	 * Placed with etcdctl move-leader: 26.4, 27.4 and 27.4 s, and the worst case covers
-	 * it.
+	 * With the etcd leader moved to the same host (etcdctl move-leader), the outages were
+	 * 26.4, 27.4 and 27.4 s. All three outages are within the worst-case forecast.
 	 */
 	@Test
 	void powerLossWithEtcdsLeaderOnTheSameHostAgreesWithTheLab() {
 		Outages outages = outages("simple-sharp-trixie");
 		FailoverSteps steps = outages.steps();
-		Span together = steps.keyExpiryWithEtcdLeader().then(steps.raceWithoutAnswer()).then(steps.arrival());
+		Span together = steps.keyExpiryWithEtcdLeader().then(steps.raceWithTimeout()).then(steps.arrival());
 		assertThat(together.expected()).isCloseTo(27.4, within(1.5));
 		assertThat(outages.of(Scenario.LEADER_POWEROFF).orElseThrow().span().worst()).isGreaterThanOrEqualTo(27.4)
 			.isLessThanOrEqualTo(30);
 	}
 
 	/**
-	 * simple-trixie, whose three runs were 32.4, 39.3 and 39.5 s, two with etcd's leader.
+	 * The three simple-trixie runs took 32.4, 39.3 and 39.5 s. In two runs, the failed
+	 * host was also the etcd leader.
 	 */
 	@Test
 	void powerLossAtDefaultTimersAgreesWithTheLab() {
 		Outages outages = outages("simple-trixie");
 		FailoverSteps steps = outages.steps();
-		Span together = steps.keyExpiryWithEtcdLeader().then(steps.raceWithoutAnswer()).then(steps.arrival());
+		Span together = steps.keyExpiryWithEtcdLeader().then(steps.raceWithTimeout()).then(steps.arrival());
 		assertThat(together.expected()).isCloseTo(39.3, within(BAND));
 		assertThat(outages.of(Scenario.LEADER_POWEROFF).orElseThrow().span().expected()).isCloseTo(32.4, within(BAND));
 		assertThat(outages.of(Scenario.LEADER_POWEROFF).orElseThrow().span().worst()).isGreaterThanOrEqualTo(39.5);
 	}
 
 	/**
-	 * simple-v2-bookworm with failsafe_mode: 0.1 s; full-trixie without it: 53.4 s of 60.
+	 * With failsafe_mode (simple-v2-bookworm), writes stopped for 0.1 s. Without
+	 * failsafe_mode (full-trixie), writes stopped for 53.4 s of the 60 s etcd outage.
 	 */
 	@Test
-	void lossOfEtcdAgreesWithTheLab() {
+	void etcdOutageAgreesWithTheLab() {
 		assertThat(sharp(Design.SIMPLE, SHARP, true).of(Scenario.ETCD_QUORUM_LOSS).orElseThrow().span().expected())
 			.isCloseTo(0.1, within(0.1));
 		assertThat(sharp(Design.FULL, SHARP, false).of(Scenario.ETCD_QUORUM_LOSS).orElseThrow().unbounded()).isTrue();
 	}
 
 	/**
-	 * full-bookworm 18.1 s, simple-bookworm 17.6 s and simple-v2-bookworm twice 14.2 s,
-	 * without synchronous mode.
+	 * Without synchronous mode, the outages were 18.1 s (full-bookworm), 17.6 s
+	 * (simple-bookworm) and 14.2 s (simple-v2-bookworm, two runs).
 	 */
 	@ParameterizedTest
 	@CsvSource({ "full-trixie, 18.1", "simple-trixie, 17.6", "simple-trixie, 14.2" })
-	void aLeaderWithoutPeersAgreesWithTheLab(String bundle, double measured) {
+	void isolatedLeaderForecastAgreesWithTheLab(String bundle, double measured) {
 		Span span = outages(bundle).of(Scenario.LEADER_PEERCUT).orElseThrow().span();
 		assertThat(span.expected()).isCloseTo(measured, within(3.5));
 		assertThat(measured).isBetween(span.best(), span.worst());

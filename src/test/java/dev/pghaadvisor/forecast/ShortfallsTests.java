@@ -28,10 +28,11 @@ class ShortfallsTests {
 	}
 
 	@Test
-	void targetMissedWithoutOnCallShowsBothNumbersAndAFix() {
+	void showsBothNumbersAndAFixWhenTheTargetIsMissedWithNoOneOnCall() {
 		Effect.Miss miss = missed(Map.of("team", "none")).orElseThrow();
 		assertThat(miss.message()).matches("The estimated availability is 99[.]\\d+%[.] Your target is 99[.]9%[.]");
-		assertThat(miss.change()).startsWith("Put a DBA on call to reach 99.99").endsWith(" Or lower the target.");
+		assertThat(miss.change()).startsWith("Put a DBA on call to reach 99.99")
+			.endsWith(" Alternatively, lower the target.");
 	}
 
 	@Test
@@ -48,7 +49,10 @@ class ShortfallsTests {
 			.isEqualTo("Lower the target.");
 	}
 
-	/** Four nights of 16 hours and a weekend of 64: see {@link Team}. */
+	/**
+	 * Office hours leave four 16-hour nights and a 64-hour weekend uncovered (see
+	 * {@link Team}).
+	 */
 	@Test
 	void officeHoursAddMoreThanHalfADay() {
 		assertThat(Team.GENERALIST.wait(Event.DISK_FULL) / 60).isBetween(15.0, 15.5);

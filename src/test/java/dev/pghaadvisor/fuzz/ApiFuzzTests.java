@@ -23,7 +23,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 @PagesTest
 class ApiFuzzTests {
 
-	/** Unpaired surrogates can't be sent any other way. */
+	/**
+	 * Non-ASCII characters are escaped so that requests can contain unpaired surrogates.
+	 */
 	private static final JsonMapper JSON = JsonMapper.builder().enable(JsonWriteFeature.ESCAPE_NON_ASCII).build();
 
 	private final MockMvcTester mvc;
@@ -36,17 +38,17 @@ class ApiFuzzTests {
 	@Test
 	void acceptsEveryValidRequest() {
 		Fuzz.each(15, (random) -> {
-			Map<String, Object> body = HonestRequest.of(random).body();
+			Map<String, Object> body = ValidRequest.of(random).body();
 			MockHttpServletResponse answer = post("advice", JSON.writeValueAsString(body));
 			assertThat(answer.getStatus()).as(() -> text(answer) + body).isEqualTo(200);
 		});
 	}
 
 	@Test
-	void aFieldWithAnythingElseIsNamedAndGetsIntoNoFile() {
+	void reportsInvalidFieldsAndKeepsThemOutOfFiles() {
 		Fuzz.each(470, (random) -> {
 			Hostile hostile = new Hostile(random);
-			Map<String, Object> body = HonestRequest.of(random).body();
+			Map<String, Object> body = ValidRequest.of(random).body();
 			String path = hostile.spoil(body);
 			MockHttpServletResponse answer = post(path(random), JSON.writeValueAsString(body));
 			if (answer.getStatus() == 400) {
@@ -59,16 +61,16 @@ class ApiFuzzTests {
 	}
 
 	@Test
-	void aDamagedBodyIsRefusedOrRead() {
+	void parsesOrRejectsACorruptBody() {
 		Fuzz.each(370, (random) -> {
 			Hostile hostile = new Hostile(random);
-			String body = JSON.writeValueAsString(HonestRequest.of(random).body());
+			String body = JSON.writeValueAsString(ValidRequest.of(random).body());
 			post(path(random), hostile.damaged(body));
 		});
 	}
 
 	@Test
-	void unknownTokensOpenNothing() {
+	void unknownTokensGrantNoAccess() {
 		Fuzz.each(25, (random) -> {
 			Hostile hostile = new Hostile(random);
 			assertThat(Harmless.check(this.mvc.get().uri("/api/v1/reports/{token}", hostile.text()).exchange())
@@ -82,7 +84,7 @@ class ApiFuzzTests {
 		});
 	}
 
-	/** One bundle takes as long as many other responses. */
+	/** Generating a bundle takes much longer than any other request. */
 	private static String path(RandomGenerator random) {
 		return (random.nextInt(40) == 0) ? "bundle.zip" : "advice";
 	}

@@ -1,51 +1,43 @@
 package dev.pghaadvisor.fuzz;
 
-import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.function.BiConsumer;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-import dev.pghaadvisor.bundle.Bundle;
-import dev.pghaadvisor.component.Components;
 import dev.pghaadvisor.plan.ClusterPlan;
 import dev.pghaadvisor.plan.Host;
-import dev.pghaadvisor.plan.inventory.DatabaseRole;
 import dev.pghaadvisor.plan.inventory.Inventory;
-import dev.pghaadvisor.plan.network.Cidr;
 import dev.pghaadvisor.plan.network.DomainName;
-import dev.pghaadvisor.plan.network.Ipv4Address;
 import dev.pghaadvisor.plan.network.Transport;
 import dev.pghaadvisor.plan.shape.ClientAccess;
 import dev.pghaadvisor.plan.shape.Role;
 import org.junit.jupiter.api.Test;
-import org.yaml.snakeyaml.LoaderOptions;
-import org.yaml.snakeyaml.Yaml;
-import org.yaml.snakeyaml.constructor.SafeConstructor;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
+import static dev.pghaadvisor.fuzz.RandomBundles.each;
+import static dev.pghaadvisor.fuzz.RandomBundles.eachHost;
+import static dev.pghaadvisor.fuzz.RandomBundles.yaml;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * Parses generated files as their programs do, and checks that they contain the entered
- * names and addresses.
+ * Parses generated files the way each service does and checks that the files contain the
+ * entered names and addresses.
  */
 class RoundTripFuzzTests {
 
 	private static final Pattern IDENTIFIER = Pattern.compile("\"((?:[^\"]|\"\")+)\"");
 
 	@Test
-	void theAnswersFileLeadsToTheSamePlan() {
+	void theAnswersFileProducesTheSamePlan() {
 		each((plan, bundle) -> {
 			Map<String, Map<String, Object>> file = yaml(bundle, "answers.yaml");
 			Map<String, String> answers = new LinkedHashMap<>();
 			file.get("answers").forEach((question, option) -> answers.put(question, (String) option));
-			ClusterPlan again = new HonestRequest(answers, file.get("inventory")).plan();
+			ClusterPlan again = new ValidRequest(answers, file.get("inventory")).plan();
 			assertThat(again.inventory()).isEqualTo(plan.inventory());
 			assertThat(again.shape()).isEqualTo(plan.shape());
 			assertThat(again.postgres()).isEqualTo(plan.postgres());
@@ -80,7 +72,7 @@ class RoundTripFuzzTests {
 	}
 
 	@Test
-	void machinesReadTheSameNamesAndAddresses() {
+	void machineReadableFilesContainTheSameNamesAndAddresses() {
 		each((plan, bundle) -> {
 			JsonNode topology = JsonMapper.shared().readTree(bundle.file("topology.json").text());
 			assertThat(topology.path("cluster").asString()).isEqualTo(plan.inventory().cluster().value());
@@ -92,7 +84,7 @@ class RoundTripFuzzTests {
 	}
 
 	@Test
-	void patroniKnowsItsClusterItselfAndEtcd() {
+	void patroniConfigIdentifiesTheClusterTheMemberAndEtcd() {
 		eachHost(Role.POSTGRESQL, (host, plan, bundle) -> {
 			Map<String, Object> config = yaml(bundle, "hosts/" + host.name() + "/etc/patroni/config.yml");
 			assertThat(config).containsEntry("scope", plan.inventory().cluster().value())
@@ -103,27 +95,6 @@ class RoundTripFuzzTests {
 					.stream()
 					.map((member) -> member.address() + ":2379")
 					.collect(Collectors.joining(", ", "hosts=[", "]")));
-		});
-	}
-
-	@Test
-	void everyRoleEntersItsDatabasesAndNoOther() {
-		eachHost(Role.POSTGRESQL, (host, plan, bundle) -> {
-			Map<String, Map<String, List<String>>> config = yaml(bundle,
-					"hosts/" + host.name() + "/etc/patroni/config.yml");
-			List<List<String>> lines = Words.of(String.join("\n", config.get("postgresql").get("pg_hba")));
-			Inventory inventory = plan.inventory();
-			Map<String, List<String>> entered = new LinkedHashMap<>();
-			entered.put(inventory.applicationUser().value(), List.of(inventory.database().value()));
-			inventory.databaseRoles().forEach((role) -> entered.put(role.name().value(), role.databases()));
-			entered.forEach((user, own) -> entered.values().stream().flatMap(List::stream).forEach((database) -> {
-				for (Cidr network : networks(inventory, user)) {
-					Ipv4Address from = plan.with(Role.HAPROXY).isEmpty() ? network.network()
-							: plan.with(Role.HAPROXY).get(0).address();
-					assertThat(admits(lines, database, user, from)).as("%s to %s from %s", user, database, from)
-						.isEqualTo(own.contains(database));
-				}
-			}));
 		});
 	}
 
@@ -141,7 +112,7 @@ class RoundTripFuzzTests {
 	}
 
 	@Test
-	void haproxyLeadsToEveryDatabaseHost() {
+	void haproxyRoutesToEveryDatabaseHost() {
 		eachHost(Role.HAPROXY, (host, plan, bundle) -> {
 			List<List<String>> lines = Words
 				.of(bundle.file("hosts/" + host.name() + "/etc/haproxy/haproxy.cfg").text());
@@ -157,7 +128,7 @@ class RoundTripFuzzTests {
 	}
 
 	@Test
-	void keepalivedMovesTheAddressBetweenItsHosts() {
+	void keepalivedMovesTheVipBetweenItsHosts() {
 		eachHost(Role.KEEPALIVED, (host, plan, bundle) -> {
 			List<List<String>> lines = Words
 				.of(bundle.file("hosts/" + host.name() + "/etc/keepalived/keepalived.conf").text());
@@ -173,36 +144,8 @@ class RoundTripFuzzTests {
 		});
 	}
 
-	/** nftables refuses a set of which two elements overlap. */
 	@Test
-	void firewallAllowsEnteredSubnetsWithoutOverlaps() {
-		each((plan, bundle) -> {
-			List<String> clients = new ArrayList<>();
-			for (Host host : plan.hosts()) {
-				List<List<String>> lines = Words
-					.of(bundle.file("hosts/" + host.name() + "/etc/pg-ha/firewall.nft").text());
-				for (List<String> line : lines.stream().filter((words) -> words.contains("saddr")).toList()) {
-					List<String> sources = line.subList(line.indexOf("{") + 1, line.indexOf("}"))
-						.stream()
-						.map((source) -> source.replace(",", ""))
-						.map((source) -> source.contains("/") ? source : source + "/32")
-						.toList();
-					List<Cidr> networks = sources.stream().map(Cidr::parse).toList();
-					assertThat(networks).allSatisfy(
-							(network) -> assertThat(networks).filteredOn((other) -> other.contains(network.network()))
-								.containsExactly(network));
-					if (line.contains(String.valueOf(plan.write().port()))) {
-						clients.addAll(sources);
-					}
-				}
-			}
-			assertThat(plan.inventory().applicationCidrs()).allSatisfy((wanted) -> assertThat(clients).map(Cidr::parse)
-				.anyMatch((network) -> network.contains(wanted.network()) && network.prefix() <= wanted.prefix()));
-		});
-	}
-
-	@Test
-	void sqlHasTheNamesAsTheyWereTyped() {
+	void sqlPreservesNamesAsEntered() {
 		eachHost(Role.POSTGRESQL, (host, plan, bundle) -> {
 			String user = plan.inventory().applicationUser().value();
 			String database = plan.inventory().database().value();
@@ -225,7 +168,7 @@ class RoundTripFuzzTests {
 	}
 
 	@Test
-	void theShellHasEveryNameAsAWord() {
+	void shellParsesEveryNameAsOneWord() {
 		each((plan, bundle) -> {
 			List<List<String>> lines = Words.of(bundle.file("prepare.sh").text());
 			Inventory inventory = plan.inventory();
@@ -266,50 +209,10 @@ class RoundTripFuzzTests {
 			}));
 	}
 
-	/** Whether the first matching line allows the connection. */
-	private static boolean admits(List<List<String>> lines, String database, String user, Ipv4Address from) {
-		return lines.stream()
-			.filter((line) -> line.size() == 5 && !line.get(3).startsWith("127."))
-			.filter((line) -> Arrays.asList(line.get(1).split(",")).contains(database))
-			.filter((line) -> line.get(2).equals(user) && Cidr.parse(line.get(3)).contains(from))
-			.anyMatch((line) -> line.get(4).equals("scram-sha-256"));
-	}
-
-	private static List<Cidr> networks(Inventory inventory, String user) {
-		return inventory.databaseRoles()
-			.stream()
-			.filter((role) -> role.name().value().equals(user))
-			.map(DatabaseRole::networks)
-			.filter((own) -> !own.isEmpty())
-			.findFirst()
-			.orElse(inventory.applicationCidrs());
-	}
-
 	private static Map<String, String> addresses(List<Host> hosts) {
 		Map<String, String> addresses = new LinkedHashMap<>();
 		hosts.forEach((host) -> addresses.put(host.name().value(), host.address().value()));
 		return addresses;
-	}
-
-	private static <T> T yaml(Bundle bundle, String path) {
-		return new Yaml(new SafeConstructor(new LoaderOptions())).load(bundle.file(path).text());
-	}
-
-	private static void each(BiConsumer<ClusterPlan, Bundle> property) {
-		Fuzz.each(2, (random) -> {
-			ClusterPlan plan = HonestRequest.of(random).plan();
-			property.accept(plan, Components.bundle(plan, Map.of()));
-		});
-	}
-
-	private static void eachHost(Role role, HostProperty property) {
-		each((plan, bundle) -> plan.with(role).forEach((host) -> property.check(host, plan, bundle)));
-	}
-
-	private interface HostProperty {
-
-		void check(Host host, ClusterPlan plan, Bundle bundle);
-
 	}
 
 }

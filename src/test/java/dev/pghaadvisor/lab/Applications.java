@@ -43,7 +43,9 @@ final class Applications implements AutoCloseable {
 				+ endpoint.write() + "\n" + endpoint.read() + "\n");
 	}
 
-	/** A minimal class path keeps the product's logging configuration out. */
+	/**
+	 * Returns a minimal class path that excludes the advisor's logging configuration.
+	 */
 	private static String classPath() {
 		return Stream.of(Traffic.class, org.postgresql.Driver.class, HikariDataSource.class, LoggerFactory.class)
 			.map(Applications::place)
@@ -66,7 +68,9 @@ final class Applications implements AutoCloseable {
 		}
 	}
 
-	/** The attempts that ended since then, in the order they ended. */
+	/**
+	 * Returns the attempts that finished after the given time, in order of completion.
+	 */
 	List<Attempt> since(double time) {
 		synchronized (this.attempts) {
 			int from = this.attempts.size();
@@ -77,10 +81,10 @@ final class Applications implements AutoCloseable {
 		}
 	}
 
-	/** Whether both writers got through in the last half second. */
+	/** Returns whether both writers succeeded in the last half second. */
 	boolean write() {
 		if (!this.feed.runs()) {
-			throw new IllegalStateException("The applications ended");
+			throw new IllegalStateException("The applications exited");
 		}
 		Set<String> succeeded = new TreeSet<>();
 		for (Attempt attempt : since(System.currentTimeMillis() / 1000.0 - 0.5)) {

@@ -11,9 +11,10 @@ import org.springframework.test.web.servlet.assertj.MockMvcTester;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * Changes a running cluster's CA as the README describes, while an application writes. It
- * moves to a company CA with a local key, then to an external signer. Runs only with
- * {@code -Dlab.authorities}, because its seven playbooks are slow.
+ * Changes a running cluster's CA as the README describes, while an application is
+ * writing. The cluster moves to a company CA with a local key, then to an external
+ * signer. This test runs only with {@code -Dlab.authorities}, because its seven playbooks
+ * are slow.
  */
 @Lab
 @OnTheApplication
@@ -30,7 +31,7 @@ class AuthoritiesIT {
 	private ClusterPlan plan;
 
 	@Test
-	void aRunningClusterMovesToOtherCas() {
+	void aRunningClusterSwitchesToNewCas() {
 		RecordedCluster cluster = RecordedCluster.of("debian-13-simple-3");
 		this.plan = cluster.plan();
 		Stopwatch stopwatch = new Stopwatch("authorities");
@@ -71,7 +72,7 @@ class AuthoritiesIT {
 	}
 
 	private void whileAnApplicationWrites(String what, Runnable change) {
-		JsonNode written = this.deployment.underLoad(this.plan, change);
+		JsonNode written = this.deployment.client().underLoad(this.plan, change);
 		System.out.println("authorities: " + what + " with a writer on: " + written);
 		assertThat(written.path("lost").asInt(-1)).isZero();
 		assertThat(written.path("writing").asBoolean()).isTrue();
@@ -79,7 +80,7 @@ class AuthoritiesIT {
 
 	private void itIsVouchedForBy(String issuer, Servers servers) {
 		this.deployment.verify();
-		this.deployment.writeThrough(this.plan);
+		this.deployment.client().writeThrough(this.plan);
 		this.plan.hosts()
 			.forEach((host) -> assertThat(servers.on(host.address().toString(), ISSUER).run().orThrow())
 				.isEqualTo("issuer=" + issuer + "\n"));

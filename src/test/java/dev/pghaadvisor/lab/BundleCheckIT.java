@@ -23,23 +23,25 @@ import org.junit.jupiter.api.TestFactory;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
+import static dev.pghaadvisor.lab.PreflightTrial.STOPPED_CLUSTER;
+import static dev.pghaadvisor.lab.PreflightTrial.preflight;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.InstanceOfAssertFactories.STRING;
 
 /**
  * Checks that each program accepts its files from a prepared bundle and rejects a broken
- * one. {@link PairwiseIT} runs the first check on many more bundles.
+ * file. {@link PairwiseIT} runs the acceptance check on many more bundles.
  */
 @Lab
 @UnlessProven
 @Heavy
 class BundleCheckIT {
 
-	/** Patterns of paths that only people read. */
+	/** Path patterns for documentation files. */
 	private static final List<String> PROSE = List.of("(README|INSTALL|OPERATIONS|TROUBLESHOOTING|UPGRADE)[.]md",
 			"report[.]md", "report[.]html");
 
-	/** The full design on every platform, because it includes every program. */
+	/** The full design on every platform. This design includes every component. */
 	private static final Set<Persona> FULL = Arrays.stream(Persona.values())
 		.filter((persona) -> Image.platforms().contains(persona.plan().shape().platform()))
 		.filter((persona) -> persona.first() == persona && persona.plan().shape().design() == Design.FULL)
@@ -71,7 +73,7 @@ class BundleCheckIT {
 	}
 
 	@TestFactory
-	Stream<DynamicTest> everyFilePassesItsProgram() {
+	Stream<DynamicTest> everyFilePassesValidation() {
 		return BUNDLES.entrySet()
 			.stream()
 			.flatMap((entry) -> Arrays.stream(Check.values())
@@ -124,50 +126,32 @@ class BundleCheckIT {
 	/** Break one file at a time and restore it afterwards. */
 	@ParameterizedTest
 	@MethodSource("personas")
-	void anInvalidCertificateIsReportedWithItsReason(Persona persona) {
+	void reportsWhyACertificateIsInvalid(Persona persona) {
 		Root host = bundle(persona).host(firstDatabase(persona));
 		String other = bundle(persona).host("pg2").script("cat " + TlsFiles.HOST).run().orThrow();
-		assertThat(certificates(host, "true", "")).isEmpty();
-		assertThat(certificates(host, "chmod 0644 host.pem", "")).containsExactly(
+		assertThat(CertificateTrial.errors(host, "true", "")).isEmpty();
+		assertThat(CertificateTrial.errors(host, "chmod 0644 host.pem", "")).containsExactly(
 				TlsFiles.HOST + " contains a key that every user on this host can read: run chmod o= " + TlsFiles.HOST);
-		assertThat(certificates(host, "printf %s \"$1\" >host.pem", other))
+		assertThat(CertificateTrial.errors(host, "printf %s \"$1\" >host.pem", other))
 			.contains(TlsFiles.HOST + " is not valid for pg1: run sh prepare.sh --renew and site.yml")
 			.hasSize(2);
-		assertThat(certificates(host, "rm host.pem", ""))
+		assertThat(CertificateTrial.errors(host, "rm host.pem", ""))
 			.containsExactly(TlsFiles.HOST + " is missing: run sh prepare.sh --renew and site.yml");
-		assertThat(certificates(host, "cp etcd-ca.crt ca.crt", "")).singleElement(STRING)
+		assertThat(CertificateTrial.errors(host, "cp etcd-ca.crt ca.crt", "")).singleElement(STRING)
 			.startsWith(TlsFiles.HOST + ": unable to get local issuer certificate");
-		assertThat(certificates(host,
+		assertThat(CertificateTrial.errors(host,
 				"{ sed /BEGIN.CERT/,\\$d host.pem; sed -n /BEGIN.CERT/,\\$p etcd.pem; } >new; " + "cat new >host.pem",
 				""))
 			.contains(TlsFiles.HOST + ": the key does not match the certificate");
 	}
 
-	/** A company's CA may expire before the certificates that it signed. */
+	/** A company's CA can expire before the certificates that it signed. */
 	@ParameterizedTest
 	@MethodSource("personas")
 	void anExpiringCaIsReportedInAdvance(Persona persona) {
 		Root host = bundle(persona).host(firstDatabase(persona));
 		assertThat(host.script("pg-ha-certificates soon").run().orThrow()).isEmpty();
-		Output said = host
-			.script("""
-					cd $1
-					cp -a . /run/kept
-					openssl req -x509 -newkey ec -pkeyopt ec_paramgen_curve:P-256 -nodes -days 10 -subj /CN=company -addext keyUsage=critical,keyCertSign \\
-						-keyout ca.key -out ca.crt 2>/dev/null
-					openssl x509 -in host.pem -signkey host.pem -x509toreq -copy_extensions copy -out request
-					openssl x509 -req -in request -copy_extensions copyall -days 397 -CA ca.crt -CAkey ca.key -out signed 2>/dev/null
-					{ sed /BEGIN.CERT/,\\$d host.pem; cat signed; } >new
-					cat new >host.pem
-					status=0
-					pg-ha-certificates soon 2>&1 || status=$?
-					rm -rf ./*
-					cp -a /run/kept/. .
-					rm -rf /run/kept
-					exit $status
-					""",
-					TlsFiles.FOLDER)
-			.run();
+		Output said = CertificateTrial.withExpiringCa(host);
 		assertThat(said.failed()).isTrue();
 		assertThat(said.text().lines()).singleElement(STRING)
 			.startsWith("the CA that signed " + TlsFiles.HOST + " expires within 30 days");
@@ -189,22 +173,9 @@ class BundleCheckIT {
 			.failed()).isFalse();
 	}
 
-	/** Returns the errors reported after a change in the certificate folder. */
-	private static List<String> certificates(Root host, String change, String argument) {
-		return host.script("""
-				cd $1
-				cp -a . /run/kept
-				sh -c "$2" - "$3"
-				pg-ha-certificates 2>&1 >/dev/null || true
-				rm -rf ./*
-				cp -a /run/kept/. .
-				rm -rf /run/kept
-				""", TlsFiles.FOLDER, change, argument).run().orThrow().lines().toList();
-	}
-
 	@ParameterizedTest
 	@MethodSource("personas")
-	void preparingAgainAddsNothingInAnyShell(Persona persona) {
+	void rerunningPrepareAddsNothingInAnyShell(Persona persona) {
 		Root person = bundle(persona).person();
 		for (String shell : List.of("dash", "busybox sh")) {
 			String before = listing(person);
@@ -216,7 +187,7 @@ class BundleCheckIT {
 
 	@ParameterizedTest
 	@MethodSource("personas")
-	void busyboxMakesTheSameKindOfFiles(Persona persona) {
+	void busyboxGeneratesTheSameKindOfFiles(Persona persona) {
 		Root person = bundle(persona).person();
 		String names = "cd %s; find . -type f -printf '%%p %%m\\n' | sort";
 		person.script(
@@ -228,17 +199,17 @@ class BundleCheckIT {
 	}
 
 	@Test
-	void preflightAcceptsItsOwnHostAndRefusesForeignFilesPasswordsAndClusters() {
+	void preflightAcceptsItsOwnHostAndRejectsForeignFilesPasswordsAndClusters() {
 		Root host = bundle(Persona.MONITORING).host("pg1");
 		host.script("mkdir -p /root/preflight; cat >/root/preflight/preflight.sh <<'SCRIPT'\n"
 				+ Components.bundle(Persona.MONITORING.plan(), Map.of()).file("hosts/pg1/preflight.sh").text()
 				+ "SCRIPT")
 			.run()
 			.orThrow();
-		// The test machine may be smaller than the settings assume.
+		// The test machine might be smaller than the settings assume.
 		assertThat(preflight(host, "").text().lines()).allMatch((line) -> line.startsWith("pg1: note: this host has "));
 		assertThat(preflight(host, "mv /etc/pg-ha /root/claim; ").text())
-			.contains("belongs to another installation: move it away");
+			.contains("belongs to another installation: move it elsewhere");
 		host.script("rm -rf /etc/pg-ha; mv /root/claim /etc/pg-ha").run().orThrow();
 		assertThat(preflight(host, STOPPED_CLUSTER).text()).contains("PostgreSQL 17/main is stopped", "pg_dropcluster");
 		host.script("tar -xPf /root/files.tar; rm /usr/local/bin/pg_lsclusters; data=/var/lib/postgresql/17/patroni; "
@@ -246,7 +217,7 @@ class BundleCheckIT {
 			.run()
 			.orThrow();
 		assertThat(preflight(host, "").failed()).isFalse();
-		assertThat(preflight(host, "sum=0000; ").text()).contains("other passwords", "prepare.sh --from");
+		assertThat(preflight(host, "sum=0000; ").text()).contains("different passwords", "prepare.sh --from");
 		assertThat(preflight(host, "sed -i.kept 's/^scope: .*/scope: \"other\"/' /etc/patroni/config.yml; ").text())
 			.contains("belongs to another cluster", "scope: \"main\"");
 		host.script("mv /etc/patroni/config.yml.kept /etc/patroni/config.yml; rm -r /var/lib/postgresql/17/patroni")
@@ -254,7 +225,7 @@ class BundleCheckIT {
 			.orThrow();
 	}
 
-	/** Replay after a copy has no time limit. Any other start has one. */
+	/** WAL replay after cloning has no time limit. Every other startup has a timeout. */
 	@Test
 	void aNewReplicaHasUnlimitedTimeToReplay() {
 		assertThat(bundle(Persona.MONITORING).host("pg1").script("""
@@ -290,29 +261,6 @@ class BundleCheckIT {
 				print(settle("starting", *["starting"] * 100, "streaming"))
 				END
 				""").run().orThrow()).endsWith("settled\nnot yet\n");
-	}
-
-	/** A host without the bundle's files, but with an unrelated, stopped cluster. */
-	private static final String STOPPED_CLUSTER = """
-			files=$(sed -n 's/^\\t\\t\\(\\/.*\\) \\\\$/\\1/p' /root/preflight/preflight.sh)
-			tar -cPf /root/files.tar /etc/pg-ha $files
-			rm -rf /etc/pg-ha $files
-			printf '#!/bin/sh\\necho 17 main 5432 down postgres /data /log\\n' >/usr/local/bin/pg_lsclusters
-			chmod 755 /usr/local/bin/pg_lsclusters
-			PATH=/usr/local/bin:$PATH
-			""";
-
-	/**
-	 * Runs the script with the checksum of the host's passwords, unless the setup
-	 * overrides it.
-	 */
-	private static Output preflight(Root host, String preparation) {
-		Output output = host
-			.script("sum=$(sha256sum </etc/patroni_env.conf | cut -d' ' -f1); " + preparation
-					+ "sh /root/preflight/preflight.sh $sum")
-			.run();
-		assertThat(output.failed()).as(output.text()).isEqualTo(!preparation.isEmpty());
-		return output;
 	}
 
 	private static String listing(Root person) {

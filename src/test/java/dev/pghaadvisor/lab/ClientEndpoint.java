@@ -14,19 +14,19 @@ import dev.pghaadvisor.plan.shape.ClientAccess;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Where applications connect, and with which settings, as the bundle's README specifies.
- * An external load balancer is simulated.
+ * The address and connection settings for applications, as specified in the bundle's
+ * README. An external load balancer is simulated.
  */
 final class ClientEndpoint implements AutoCloseable {
 
 	private final ClusterPlan plan;
 
-	private final @Nullable PlayedBalancer balancer;
+	private final @Nullable SimulatedBalancer balancer;
 
-	/** Path of the CA certificate for drivers. */
+	/** The path to the CA certificate that drivers use. */
 	private final String authority;
 
-	ClientEndpoint(ClusterPlan plan, @Nullable PlayedBalancer balancer, String authority) {
+	ClientEndpoint(ClusterPlan plan, @Nullable SimulatedBalancer balancer, String authority) {
 		this.plan = plan;
 		this.balancer = balancer;
 		this.authority = authority;
@@ -34,11 +34,11 @@ final class ClientEndpoint implements AutoCloseable {
 
 	static ClientEndpoint open(Servers servers, ClusterPlan plan) {
 		Balancer balancer = plan.balancer();
-		return new ClientEndpoint(plan, (balancer != null) ? PlayedBalancer.start(servers, plan, balancer) : null,
+		return new ClientEndpoint(plan, (balancer != null) ? SimulatedBalancer.start(servers, plan, balancer) : null,
 				servers.place(Deployment.AUTHORITY));
 	}
 
-	/** For pgjdbc, the part after {@code jdbc:postgresql://}. */
+	/** The pgjdbc URL for writes, without the {@code jdbc:postgresql://} prefix. */
 	String write() {
 		return url(hosts(plan().write()), plan().write().port(), settings("primary"));
 	}
@@ -49,11 +49,11 @@ final class ClientEndpoint implements AutoCloseable {
 		if (read != null) {
 			return url(hosts(read), read.port(), List.of());
 		}
-		if (plan().readsThroughBalancer()) {
+		if (plan().readRouting().throughBalancer()) {
 			return url(hosts(plan().write()), Ports.BALANCER_READ,
-					plan().readersRefuseTheLeader() ? settings("secondary") : List.of());
+					plan().readRouting().avoidsLeader() ? settings("secondary") : List.of());
 		}
-		return plan().readsByDrivers()
+		return plan().readRouting().byDrivers()
 				? url(hosts(plan().write()), plan().write().port(), settings(
 						(Reads.of(plan()).fallBack() ? "preferSecondary" : "secondary") + "&loadBalanceHosts=true"))
 				: "";
@@ -70,12 +70,15 @@ final class ClientEndpoint implements AutoCloseable {
 		return plan().transport() == Transport.TLS;
 	}
 
-	/** A load balancer without a DNS name isn't in any certificate. */
+	/** A load balancer without a DNS name isn't listed in any certificate. */
 	private String sslMode() {
 		return (plan().balancer() != null) ? "verify-ca" : "verify-full";
 	}
 
-	/** Whether the address is on the leader's host or forwards to it. */
+	/**
+	 * Returns whether this endpoint's address is on the leader's host or forwards to that
+	 * host.
+	 */
 	private boolean moves() {
 		return plan().shape().entry() == ClientAccess.KEEPALIVED;
 	}
@@ -92,7 +95,7 @@ final class ClientEndpoint implements AutoCloseable {
 	}
 
 	private List<String> hosts(Endpoint endpoint) {
-		return (this.balancer != null) ? List.of(PlayedBalancer.ADDRESS)
+		return (this.balancer != null) ? List.of(SimulatedBalancer.ADDRESS)
 				: endpoint.hosts().stream().map(Object::toString).toList();
 	}
 

@@ -29,9 +29,9 @@ import org.springframework.test.web.servlet.assertj.MockMvcTester;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * Runs all steps in order on one cluster, because installing it takes longer than any
- * step. Follows the bundle's README on fresh, offline servers. If a step needs manual
- * help, the bundle is wrong.
+ * Runs all steps in order on one cluster, because installing a cluster takes longer than
+ * any step. Follows the bundle's README on fresh, offline servers. If a step needs manual
+ * intervention, the bundle has a bug.
  */
 @Lab
 @OnTheApplication
@@ -89,12 +89,12 @@ abstract class DeploymentTest {
 	@Autowired
 	private MockMvcTester application;
 
-	/** Selects the persona whose bundle is deployed, before the first step. */
+	/** Selects the persona whose bundle is deployed. Call this before the first step. */
 	final void take(Persona persona) {
 		take(persona, Map.of());
 	}
 
-	/** Also takes inventory fields in the API's format. */
+	/** Selects the persona and sets inventory fields in the API's format. */
 	final void take(Persona persona, Map<String, Object> inventory) {
 		this.persona = persona;
 		this.inventory = inventory;
@@ -113,7 +113,7 @@ abstract class DeploymentTest {
 
 	@Test
 	@Order(10)
-	@DisplayName("Install with Ansible, write through the entry point")
+	@DisplayName("Install with Ansible and write through the entry point")
 	void thePlaybookInstallsAClusterFromTheZip() {
 		this.servers = this.stopwatch.part("booting " + this.plan.allHosts().size() + " servers",
 				() -> Servers.boot(this.plan));
@@ -123,10 +123,10 @@ abstract class DeploymentTest {
 		itLooksWithoutClaimingAnything();
 		this.deployment.install();
 		this.deployment.verify();
-		this.deployment.writeThrough(this.plan);
+		this.deployment.client().writeThrough(this.plan);
 	}
 
-	/** Unpacks the files and generates their passwords and certificates. */
+	/** Unpacks the bundle and generates its passwords and certificates. */
 	void prepare(Deployment deployment) {
 		deployment.unpackAndPrepare();
 	}
@@ -140,10 +140,10 @@ abstract class DeploymentTest {
 
 	@Test
 	@Order(20)
-	@DisplayName("Planned switchover by `drill.yml` while a client writes")
+	@DisplayName("Switch over with `drill.yml` while a client writes")
 	@UnlessProven
 	void theDrillSwitchesOverDuringWrites() {
-		Deployment.Drilled drilled = this.deployment.switchOverUnderLoad(this.plan);
+		PlaybookDrills.Drilled drilled = this.deployment.drills().switchOverUnderLoad(this.plan);
 		itWentAsPromised(drilled.table());
 		JsonNode written = drilled.written();
 		System.out.println(this.persona.shape() + ": switchover with a writer on: " + written);
@@ -152,7 +152,7 @@ abstract class DeploymentTest {
 		assertThat(written.path("acknowledged").asInt()).isGreaterThan(50);
 	}
 
-	/** Connects like an intruder on a host that the firewall allows. */
+	/** Simulates an intruder connecting from a host that the firewall allows. */
 	@Test
 	@Order(25)
 	@DisplayName("Reject clients without a certificate or TLS")
@@ -180,7 +180,7 @@ abstract class DeploymentTest {
 
 	@Test
 	@Order(30)
-	@DisplayName("Run `site.yml` again without any change")
+	@DisplayName("Run `site.yml` again and check that nothing changes")
 	@UnlessProven
 	void rerunningThePlaybookChangesNothing() {
 		assertThat(recap(this.deployment.playbook("site.yml", "second site.yml"))).hasSameSizeAs(this.plan.allHosts())
@@ -188,17 +188,17 @@ abstract class DeploymentTest {
 	}
 
 	/**
-	 * The drills that every test run repeats, with any entry point. Times are printed but
-	 * not checked, since this machine may be busy. Promises are checked, except the one
-	 * about read-only errors. That one depends on timing too, because Patroni reports a
-	 * leader before PostgreSQL is promoted.
+	 * These drills are part of every test run, regardless of the entry point. Times are
+	 * printed but not checked, since this machine might be busy. All guarantees are
+	 * checked except the one about read-only errors. That guarantee depends on timing
+	 * too, because Patroni reports a leader before PostgreSQL is promoted.
 	 */
 	@Test
 	@Order(50)
-	@DisplayName("Power loss of the leader's host, then a switchover, with applications connected")
+	@DisplayName("Power off the leader, then switch over, with applications connected")
 	void applicationsSurviveAFailoverAndASwitchover() {
 		try (Stage stage = Stage.set(this.servers, this.plan, this.deployment.applicationPassword())) {
-			this.versions = stage.versions();
+			this.versions = stage.cluster().versions();
 			Recording recording = new Recording(stage);
 			List<Drill> drills = List.of(Drill.of(Scenario.LEADER_POWEROFF).atMost(1),
 					Drill.of(Scenario.SWITCHOVER).atMost(1));
@@ -225,8 +225,8 @@ abstract class DeploymentTest {
 	}
 
 	/**
-	 * Call this only from a step. Steps are skipped after a failure, so all earlier ones
-	 * passed.
+	 * Call this only from a step. Steps are skipped after a failure, so all earlier steps
+	 * must have passed.
 	 */
 	final void record(DeployedBundle bundle) {
 		bundle.record(this.versions, this.done);
@@ -235,8 +235,8 @@ abstract class DeploymentTest {
 
 	static void itWentAsPromised(DrillTable table) {
 		System.out.println(table.text());
-		assertThat(table.text()).contains(" leads instead of ", "the forecast");
-		assertThat(table.measured("of these lost")).containsOnly(0.0);
+		assertThat(table.text()).contains(" took over from ", "the forecast");
+		assertThat(table.measured("of which lost")).containsOnly(0.0);
 		assertThat(table.measured("committed transactions")).allMatch((count) -> count > 50);
 	}
 
@@ -244,11 +244,11 @@ abstract class DeploymentTest {
 		return output.substring(output.indexOf("PLAY RECAP")).lines().filter((line) -> line.contains("ok=")).toList();
 	}
 
-	/** Every setting of every server, see {@link Servers#settings}. */
+	/** Returns all settings for each server (see {@link Servers#settings}). */
 	static Map<String, List<String>> settings(Servers servers, ClusterPlan plan) {
 		Map<String, List<String>> settings = new LinkedHashMap<>();
 		for (Host host : plan.allHosts()) {
-			settings.put(host.name().toString(), servers.settings(host.address().toString()));
+			settings.put(host.name().toString(), ServerSettings.list(servers, host.address().toString()));
 		}
 		return settings;
 	}

@@ -23,8 +23,8 @@ import org.springframework.test.web.servlet.assertj.MockMvcTester;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * Upgrades a first-release cluster while an application writes. The new files are
- * generated from its own answers.yaml.
+ * Upgrades a cluster from the first release while an application is writing. The new
+ * files are generated from the cluster's answers.yaml.
  */
 @Lab
 @OnTheApplication
@@ -39,7 +39,7 @@ class EarlierClusterIT {
 	private MockMvcTester application;
 
 	@Test
-	void itKeepsServingWithTodaysFiles() throws IOException {
+	void clusterStaysAvailableWithTheCurrentFiles() throws IOException {
 		ClusterPlan plan = RecordedCluster.of("debian-13-simple-3-plain").plan();
 		Stopwatch stopwatch = new Stopwatch("earlier cluster");
 		byte[] zip = Files.readAllBytes(BUNDLE);
@@ -48,16 +48,16 @@ class EarlierClusterIT {
 			Deployment earlier = new Deployment(servers, new Download(FOLDER, zip), stopwatch);
 			earlier.unpackAndPrepare();
 			earlier.install();
-			earlier.writeThrough(plan);
+			earlier.client().writeThrough(plan);
 			Deployment now = earlier.with(today, "now");
 			now.unpackAndPrepareFrom(earlier);
-			JsonNode written = earlier.underLoad(plan, () -> now.playbook("site.yml", "today's site.yml"));
+			JsonNode written = earlier.client().underLoad(plan, () -> now.playbook("site.yml", "today's site.yml"));
 			System.out.println("earlier cluster: today's files with a writer on: " + written);
 			assertThat(written.path("lost").asInt(-1)).isZero();
 			assertThat(written.path("writing").asBoolean()).isTrue();
 			now.verify();
 			now.onAll(plan, Role.POSTGRESQL, "su - postgres -c \"psql -Atc 'SHOW archive_mode'\" | grep -x on");
-			now.writeThrough(plan);
+			now.client().writeThrough(plan);
 			assertThat(plan.with(Role.KEEPALIVED)).filteredOn((host) -> hasAddress(servers, host, plan)).hasSize(1);
 		}
 		stopwatch.total();
@@ -70,7 +70,7 @@ class EarlierClusterIT {
 			.contains(" " + plan.inventory().vip() + " ");
 	}
 
-	/** The file as a program sends it to the API. */
+	/** Returns answers.yaml as an API request body. */
 	private static Map<String, Object> answers(byte[] zip) throws IOException {
 		try (ZipInputStream entries = new ZipInputStream(new ByteArrayInputStream(zip))) {
 			for (ZipEntry entry = entries.getNextEntry(); entry != null; entry = entries.getNextEntry()) {

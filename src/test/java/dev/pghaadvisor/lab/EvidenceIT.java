@@ -16,9 +16,9 @@ import org.springframework.test.web.servlet.assertj.MockMvcTester;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * Records the evidence, see docs/lab.md. {@code -Dlab.record} selects the cluster and
- * {@code -Dlab.drills} the scenarios. {@code -Dlab.runs} limits the runs, and {@code
- * -Dlab.first} sets the first one.
+ * Records the evidence (see docs/lab.md). {@code -Dlab.record} selects the cluster, and
+ * {@code -Dlab.drills} selects the scenarios. {@code -Dlab.runs} limits the runs, and
+ * {@code -Dlab.first} sets the first run number.
  */
 @Lab
 @OnTheApplication
@@ -34,13 +34,13 @@ class EvidenceIT {
 	@Autowired
 	private MockMvcTester application;
 
-	static Stream<RecordedCluster> recorded() {
+	static Stream<RecordedCluster> clusters() {
 		return words("lab.record").stream().map(RecordedCluster::of);
 	}
 
 	@ParameterizedTest
-	@MethodSource
-	void recorded(RecordedCluster recorded) {
+	@MethodSource("clusters")
+	void recordsTheEvidence(RecordedCluster recorded) {
 		Download download = Download.of(this.application, recorded.options());
 		Stopwatch stopwatch = new Stopwatch(recorded.name());
 		try (Servers servers = stopwatch.part("booting", () -> Servers.boot(recorded.plan()))) {
@@ -52,7 +52,7 @@ class EvidenceIT {
 			try (Stage stage = Stage.set(servers, recorded.plan(), deployment.applicationPassword())) {
 				EvidenceFile file = new EvidenceFile(Path.of("docs/evidence", recorded.name() + ".json"),
 						recorded.plan(), recorded.options(), recorded.altered(),
-						Components.hostsSha256(recorded.plan()), stage.versions());
+						Components.hostsSha256(recorded.plan()), stage.cluster().versions());
 				EvidenceFile target = DRILLS.isEmpty() ? file : file.beside();
 				Recording recording = new Recording(stage);
 				recording.play(Recording.drills(Forecasts.of(recorded.plan()))

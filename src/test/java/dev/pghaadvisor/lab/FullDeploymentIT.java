@@ -11,8 +11,8 @@ import org.junit.jupiter.api.condition.DisabledIfSystemProperty;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * The full design on eight hosts, with names that need quotes and certificates signed
- * elsewhere.
+ * Deploys the full design on eight hosts, with externally signed certificates and names
+ * that need quoting.
  */
 @Order(Lanes.SECOND_LONGEST)
 @UnlessProven
@@ -25,7 +25,7 @@ class FullDeploymentIT extends DeploymentTest {
 				Recorder.UPDATES ? Map.of() : DeployedBundle.FULL.inventory());
 	}
 
-	/** As in a company that doesn't hand out its CA key. */
+	/** Simulates a company that doesn't hand out its CA key. */
 	@Override
 	void prepare(Deployment deployment) {
 		if (Recorder.UPDATES) {
@@ -38,11 +38,12 @@ class FullDeploymentIT extends DeploymentTest {
 
 	@Test
 	@Order(15)
-	@DisplayName("Give another role read access only")
+	@DisplayName("Give another role read-only access")
 	@DisabledIfSystemProperty(named = "lab.capture", matches = "update", disabledReason = "examples have no such role")
 	void anAdditionalRoleCanReadButNotWriteApplicationTables() {
-		assertThat(deployment().askAs("Reader-1", plan(), "SELECT count(*) FROM proof").orThrow()).isEqualTo("0\n");
-		assertThat(deployment().askAs("Reader-1", plan(), "INSERT INTO proof VALUES (1)").text())
+		assertThat(deployment().client().askAs("Reader-1", plan(), "SELECT count(*) FROM proof").orThrow())
+			.isEqualTo("0\n");
+		assertThat(deployment().client().askAs("Reader-1", plan(), "INSERT INTO proof VALUES (1)").text())
 			.contains("permission denied for table proof");
 	}
 
@@ -50,20 +51,22 @@ class FullDeploymentIT extends DeploymentTest {
 	@Order(60)
 	@DisplayName("Restore a dropped table with `restore.yml`")
 	@DisabledIfSystemProperty(named = "lab.capture", matches = "update", disabledReason = "examples have no backups")
-	void aDroppedTableComesBack() {
-		deployment().psql(plan(), plan().write().port(), "CREATE TABLE orders AS SELECT generate_series(1, 4321)");
+	void restoresADroppedTable() {
+		deployment().client()
+			.psql(plan(), plan().write().port(), "CREATE TABLE orders AS SELECT generate_series(1, 4321)");
 		String before = servers().as("sleep 2; date -Iseconds; sleep 2").run().orThrow().strip();
-		deployment().psql(plan(), plan().write().port(), "DROP TABLE orders");
+		deployment().client().psql(plan(), plan().write().port(), "DROP TABLE orders");
 
 		deployment().playbook("restore.yml -e really=yes -e to=" + before, "restore.yml");
 
-		assertThat(deployment().psql(plan(), plan().write().port(), "SELECT count(*) FROM orders")).contains("4321");
+		assertThat(deployment().client().psql(plan(), plan().write().port(), "SELECT count(*) FROM orders"))
+			.contains("4321");
 	}
 
 	@Test
 	@Order(55)
 	void theReadmeOutputIsCaptured() {
-		assertThat(deployment().record(plan())).content().contains("PLAY RECAP", "of these lost", "| Leader");
+		assertThat(deployment().record(plan())).content().contains("PLAY RECAP", "of which lost", "| Leader");
 	}
 
 	@Test

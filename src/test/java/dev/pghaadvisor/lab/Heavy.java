@@ -14,7 +14,7 @@ import org.junit.jupiter.api.extension.ExtensionContext;
 import org.junit.jupiter.api.extension.InvocationInterceptor;
 import org.junit.jupiter.api.extension.ReflectiveInvocationContext;
 
-/** Marks a class of CPU-heavy tests, which wait while a drill is timed. */
+/** Marks a class of CPU-heavy tests, which wait while a drill is being timed. */
 @Documented
 @Inherited
 @Retention(RetentionPolicy.RUNTIME)
@@ -22,7 +22,9 @@ import org.junit.jupiter.api.extension.ReflectiveInvocationContext;
 @ExtendWith(Heavy.Interceptor.class)
 public @interface Heavy {
 
-	/** Admits one test at a time, so that no drill waits for a whole class. */
+	/**
+	 * Schedules each test separately, so that a drill never waits for a whole test class.
+	 */
 	class Interceptor implements InvocationInterceptor {
 
 		@Override

@@ -16,7 +16,7 @@ class ImageIT {
 
 	@ParameterizedTest
 	@MethodSource("dev.pghaadvisor.lab.Image#platforms")
-	void theServerHasNoDatabaseButOffersItsPackages(Platform platform) {
+	void theServerHasDatabasePackagesAvailableButNotInstalled(Platform platform) {
 		Path root = Image.server(platform).root();
 		assertThat(root.resolve("usr/bin/python3")).exists();
 		assertThat(root.resolve("usr/bin/patroni")).doesNotExist();
@@ -36,7 +36,7 @@ class ImageIT {
 	}
 
 	@Test
-	void aDifferentPackageListGivesADifferentImage() {
+	void aDifferentPackageListProducesADifferentImage() {
 		assertThat(new Image(Platform.DEBIAN_13, "tools", List.of("curl"), List.of()).key())
 			.isNotEqualTo(Image.tools(Platform.DEBIAN_13).key());
 	}

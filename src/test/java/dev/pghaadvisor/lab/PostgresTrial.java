@@ -1,7 +1,7 @@
 package dev.pghaadvisor.lab;
 
 /**
- * Starts PostgreSQL with the parameters and access rules of a host's Patroni file, as
+ * Starts PostgreSQL with the parameters and access rules from a host's Patroni config, as
  * Patroni would.
  */
 final class PostgresTrial {
@@ -50,7 +50,8 @@ final class PostgresTrial {
 	}
 
 	/**
-	 * Runs a shell script while PostgreSQL is up. {@code as} runs a command as postgres.
+	 * Runs a shell script while PostgreSQL is up. In the script, {@code as} runs a
+	 * command as postgres.
 	 */
 	static Output during(Root host, String script) {
 		return host.script(SCRIPT, "", script).run();

@@ -12,17 +12,17 @@ import dev.pghaadvisor.plan.ClusterPlan;
 import dev.pghaadvisor.plan.shape.Platform;
 
 /**
- * Freshly installed servers on one network, and the admin's machine. That machine has
- * only Ansible and an SSH key for the servers.
+ * Freshly installed servers on one network, and the admin's machine. The admin's machine
+ * has only Ansible and an SSH key for the servers.
  */
 final class Servers implements AutoCloseable {
 
-	/** The admin's machine has this address in the servers' network. */
+	/** The address of the admin's machine on the servers' network. */
 	private static final String CLIENT = "192.0.2.9/24";
 
 	private static final String PERSON = "ops";
 
-	/** Ansible tuning that halves its CPU time. */
+	/** A setting that halves Ansible's CPU time. */
 	static final String ANSIBLE = "ANSIBLE_CALLBACKS_ENABLED=compiled_modules";
 
 	private final Enclosure enclosure = Enclosure.open();
@@ -84,20 +84,20 @@ final class Servers implements AutoCloseable {
 		this.machines.put(name, Machine.boot(this.enclosure, name, root));
 	}
 
-	/** Cuts a server's power, so that it can't close its connections. */
+	/** Cuts a server's power so that it can't close its connections. */
 	void powerOff(String name) {
 		this.network.unplug(name);
 		machine(name).powerOff();
 	}
 
-	/** Boots a server with its own disk again. */
+	/** Boots a server again from its existing disk. */
 	void powerOn(String name, String address) {
 		machine(name).forget();
 		this.network.plug(name, address + "/24");
 		this.machines.put(name, Machine.boot(this.enclosure, name, disk(name)));
 	}
 
-	/** Boots a stopped server as a virtual machine, with its own disks and address. */
+	/** Boots a stopped server as a virtual machine, keeping its disks and address. */
 	VirtualMachine virtualise(String name, String address) {
 		machine(name).forget();
 		this.machines.remove(name);
@@ -120,7 +120,7 @@ final class Servers implements AutoCloseable {
 		return machine;
 	}
 
-	/** Where the root folder of a server is mounted inside the enclosure. */
+	/** Returns the mount point of a server's root directory inside the enclosure. */
 	private Path disk(String name) {
 		Path disk = this.disks.get(name);
 		if (disk == null) {
@@ -141,41 +141,7 @@ final class Servers implements AutoCloseable {
 		return new Root(this.enclosure, name, this.client.folder());
 	}
 
-	/**
-	 * Waits until a server is about to reset, then simulates a hardware reset. The server
-	 * goes silent, keeps only its disk and takes a while to come back. Otherwise a
-	 * container would close its connections, keep its addresses and restart at once.
-	 * @param unit the systemd timer by which the server resets itself in two seconds
-	 * @param secondsAway how long it takes until it starts to boot
-	 */
-	void endureReset(String name, String address, String unit, int secondsAway) {
-		String pid = this.enclosure.command("sh", "-euc", """
-				for pid in $(ip netns pids "$1"); do
-					! grep -q '^NSpid:.*[[:space:]]1$' "/proc/$pid/status" || first=$pid
-				done
-				for try in $(seq 3000); do
-					[ ! -e "/proc/$first/root/run/systemd/transient/$2.timer" ] || break
-					sleep 0.1
-				done
-				[ -e "/proc/$first/root/run/systemd/transient/$2.timer" ]
-				sleep 1
-				echo "$first"
-				""", "lab", name, unit).within(600).run().orThrow().strip();
-		this.network.unplug(name);
-		this.enclosure.script("""
-				for try in $(seq 600); do
-					[ -e "/proc/$1" ] || exit 0
-					sleep 0.1
-				done
-				echo "it did not reset itself"
-				exit 1
-				""", pid);
-		machine(name).powerOff();
-		this.enclosure.script("sleep " + secondsAway);
-		powerOn(name, address);
-	}
-
-	/** Destroys a server and boots a fresh one with its name and address. */
+	/** Destroys a server and boots a fresh one with the same name and address. */
 	void replace(String name, String address) {
 		this.network.unplug(name);
 		Machine lost = this.machines.remove(name);
@@ -188,7 +154,7 @@ final class Servers implements AutoCloseable {
 		waitForSsh(Map.of(name, address));
 	}
 
-	/** Boots the servers that a plan names. */
+	/** Boots the servers listed in a plan. */
 	static Servers boot(ClusterPlan plan) {
 		Map<String, String> addresses = new LinkedHashMap<>();
 		plan.allHosts().forEach((host) -> addresses.put(host.name().toString(), host.address().toString()));
@@ -196,7 +162,7 @@ final class Servers implements AutoCloseable {
 				plan.inventory().networkInterface().toString());
 	}
 
-	/** Boots a server for every name, with its address, and waits until ssh answers. */
+	/** Boots a server for each name and address, then waits until SSH is available. */
 	static Servers boot(Platform platform, Map<String, String> addresses, String networkInterface) {
 		Servers servers = new Servers(platform, addresses, networkInterface);
 		try {
@@ -235,7 +201,7 @@ final class Servers implements AutoCloseable {
 		});
 	}
 
-	/** Runs a command as the admin, in the home folder. */
+	/** Runs a command as the admin, from the admin's home directory. */
 	Command as(String commandLine) {
 		return this.client.command("runuser", "-u", PERSON, "--", "sh", "-c", "cd && " + commandLine);
 	}
@@ -250,7 +216,7 @@ final class Servers implements AutoCloseable {
 		return as("ssh " + address + " '" + commandLine.replace("'", "'\\''") + "'");
 	}
 
-	/** Puts a file into the admin's home folder. */
+	/** Writes a file to the admin's home directory. */
 	void give(String name, byte[] bytes) {
 		try {
 			Files.write(this.client.file("/home/" + PERSON + "/" + name), bytes);
@@ -260,12 +226,15 @@ final class Servers implements AutoCloseable {
 		}
 	}
 
-	/** The enclosure's path to a file in the admin's home folder. */
+	/**
+	 * Returns the path to a file in the admin's home directory, as seen from the
+	 * enclosure.
+	 */
 	String place(String name) {
 		return this.client.folder() + "/home/" + PERSON + "/" + name;
 	}
 
-	/** A file in the admin's home folder. */
+	/** Reads a file from the admin's home directory. */
 	byte[] take(String name) {
 		try {
 			return Files.readAllBytes(this.client.file("/home/" + PERSON + "/" + name));
@@ -273,28 +242,6 @@ final class Servers implements AutoCloseable {
 		catch (IOException ex) {
 			throw new UncheckedIOException("Cannot read " + name, ex);
 		}
-	}
-
-	/**
-	 * Every setting of a server, one line each: mode, owner, group, path, link target and
-	 * checksum. Leaves out anything that is unique to each server.
-	 */
-	List<String> settings(String address) {
-		return on(address,
-				"""
-						export LC_ALL=C
-						{
-							find /etc /usr/local -xdev -printf "%M %u %g %p %l\n"
-							for folder in /var/lib/etcd /var/lib/postgresql; do
-								[ ! -d $folder ] || find $folder -maxdepth 2 -type d -printf "%M %u %g %p\n"
-							done
-							find /etc /usr/local -xdev -type f -exec sha256sum {} +
-						} | grep -vE " /etc/(passwd|group|shadow|gshadow|subuid|subgid)-?( |$)|/etc/ssh/ssh_host|/etc/machine-id|ssl-cert-snakeoil" \
-						| sort""")
-			.run()
-			.orThrow()
-			.lines()
-			.toList();
 	}
 
 	String console(String name) {

@@ -11,13 +11,16 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Debian packages, with every dependency that this machine lacks, unpacked below the
- * user's cache. Nothing is installed: this needs no root, starts no services and leaves
- * the machine as it was.
+ * Debian packages and their missing dependencies, unpacked into the user's cache
+ * directory. Unlike an installation, unpacking doesn't need root, start services or
+ * change the system.
  */
 public final class UnpackedPackages {
 
-	/** Works for ordinary users, too: apt only needs folders and locks of its own. */
+	/**
+	 * This script also works without root, because apt only needs separate directories
+	 * and lock files.
+	 */
 	private static final String UNPACK = """
 			root=$1
 			shift
@@ -34,7 +37,7 @@ public final class UnpackedPackages {
 			rm -r "$root/apt"
 			""";
 
-	/** Stands for {@code /}. */
+	/** The directory that acts as {@code /} for the unpacked files. */
 	private final Path root;
 
 	private final List<String> libraries;
@@ -46,7 +49,7 @@ public final class UnpackedPackages {
 
 	/**
 	 * Unpacks the packages, unless an earlier run already did. Throws
-	 * {@link IllegalStateException} if they cannot be downloaded.
+	 * {@link IllegalStateException} if the packages cannot be downloaded.
 	 */
 	public static UnpackedPackages of(List<String> packages) {
 		String release = Command.of("sh", "-c", ". /etc/os-release; echo $ID-$VERSION_ID").run().orThrow().strip();
@@ -63,7 +66,8 @@ public final class UnpackedPackages {
 
 	/** Puts these programs first on a process's search path. */
 	public void addTo(Map<String, String> environment) {
-		// Use Debian's interpreters too, because these packages are built for them.
+		// Use Debian's interpreters too, because the unpacked packages are built for
+		// them.
 		environment.merge("PATH", "/usr/sbin:/usr/bin:/sbin:/bin", (given, own) -> own + ":" + given);
 		prepend(environment, "PATH", List.of("usr/sbin", "usr/bin", "sbin", "bin"));
 		prepend(environment, "LD_LIBRARY_PATH", this.libraries);
@@ -83,7 +87,9 @@ public final class UnpackedPackages {
 		environment.merge(name, own, (given, added) -> given.contains(added) ? given : added + ":" + given);
 	}
 
-	/** Some packages keep libraries in a subfolder of the architecture's folder. */
+	/**
+	 * Some packages keep their libraries in a subdirectory of the multiarch directory.
+	 */
 	private static List<String> libraries(Path root) {
 		try (Stream<Path> folders = Files.find(root, 5, (path, attributes) -> attributes.isDirectory()
 				&& path.toString().matches(".*/lib/[^/]+-linux-gnu(/[^/]+)?"))) {

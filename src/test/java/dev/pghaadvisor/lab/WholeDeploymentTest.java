@@ -10,7 +10,10 @@ import org.junit.jupiter.api.Test;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-/** Also tests host failures and a manual installation of the same files. */
+/**
+ * A deployment test that also covers host failures and a manual installation of the same
+ * files.
+ */
 abstract class WholeDeploymentTest extends DeploymentTest {
 
 	private byte[] prepared;
@@ -31,7 +34,10 @@ abstract class WholeDeploymentTest extends DeploymentTest {
 		}
 	}
 
-	/** Saved for the last step, while only the playbook has changed the servers. */
+	/**
+	 * Saves the settings that the playbook applied, so that the last step can compare
+	 * against them.
+	 */
 	@Test
 	@Order(35)
 	@UnlessProven
@@ -44,10 +50,10 @@ abstract class WholeDeploymentTest extends DeploymentTest {
 
 	@Test
 	@Order(40)
-	@DisplayName("Power loss of the leader's host by `drill.yml`")
+	@DisplayName("Reset the leader's host with `drill.yml`")
 	@UnlessProven
 	void theDrillResetsTheLeadersHost() {
-		DrillTable lost = deployment().losePower(plan());
+		DrillTable lost = deployment().drills().losePower(plan());
 		itWentAsPromised(lost);
 		// No member takes over until the failed leader's lock expires.
 		assertThat(lost.measured("seconds without a write")).allMatch((seconds) -> seconds > 5);
@@ -59,12 +65,13 @@ abstract class WholeDeploymentTest extends DeploymentTest {
 	@DisplayName("Replace a failed host")
 	@UnlessProven
 	void aFailedHostIsReplaced() {
-		// Started early for the last step, so that the two clusters' waits overlap.
+		// Boot the servers for the last step now, so that the waiting times for both
+		// clusters overlap.
 		this.fresh = Background.start(() -> Servers.boot(plan()));
 		this.byHand = Background.start(() -> installByHand(deployment().on(this.fresh.result())));
-		deployment().replaceHost(plan());
+		deployment().recovery().replaceHost(plan());
 		deployment().verify();
-		deployment().writeThrough(plan());
+		deployment().client().writeThrough(plan());
 		deployment().record(plan());
 	}
 
@@ -73,18 +80,18 @@ abstract class WholeDeploymentTest extends DeploymentTest {
 	@DisplayName("Start over with empty databases")
 	@UnlessProven
 	void startingOverReportsLeftovers() {
-		assertThat(deployment().startOver(plan())).contains("etcd remembers a cluster", "Start over");
-		deployment().writeThrough(plan());
+		assertThat(deployment().recovery().startOver(plan())).contains("etcd still contains the cluster", "Start over");
+		deployment().client().writeThrough(plan());
 	}
 
 	@Test
 	@Order(90)
-	@DisplayName("Install by hand with `install.sh`, same result")
+	@DisplayName("Install manually with `install.sh` and compare the result")
 	@UnlessProven
-	void aManualInstallationGivesIdenticalServers() {
+	void aManualInstallationProducesIdenticalServers() {
 		Deployment byHand = this.byHand.result();
 		byHand.verify();
-		byHand.writeThrough(plan());
+		byHand.client().writeThrough(plan());
 		assertThat(byHand.installByHand(plan(), "second install.sh on every host"))
 			.allSatisfy((name, output) -> assertThat(output).endsWith("nothing to change on " + name + "\n"));
 		Map<String, List<String>> settings = settings(this.fresh.result(), plan());

@@ -13,12 +13,15 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-/** Reports about a design that hosts or a running cluster decided, not the rules. */
+/**
+ * Tests reports whose design comes from the user's hosts or a running cluster rather than
+ * from the rules.
+ */
 class GivenDesignTests {
 
 	private static final ReportWriter WRITER = ReportWriters.of(Recommendations.ADVISOR);
 
-	private static final String KEPT = "The cluster was built this way, and a running cluster keeps its design.";
+	private static final String KEPT = "The cluster was built this way, and the advisor doesn't change a running cluster's design.";
 
 	@ParameterizedTest
 	@CsvSource(delimiter = '|', textBlock = """
@@ -27,7 +30,7 @@ class GivenDesignTests {
 			criticality  | internal      | full-8   | recommend the simple design on
 			hosts        | two           | simple-3 | find no design for these answers.
 			""")
-	void aRunningClusterKeepsItsDesignAndLearnsTodaysAdvice(String question, String option, String size,
+	void keepsARunningClustersDesignAndShowsTheCurrentAdvice(String question, String option, String size,
 			String advised) {
 		Recommendation recommendation = Recommendations.ADVISOR.consult(Map.of(question, option), Map.of("size", size));
 		ReportView view = WRITER.view(recommendation);
@@ -35,15 +38,15 @@ class GivenDesignTests {
 		assertThat(view.why()).isEqualTo(KEPT);
 		assertThat(view.margin()).isEmpty();
 		assertThat(view.changes()).isEmpty();
-		assertThat(view.advised()).startsWith("For a new cluster, today's rules " + advised);
+		assertThat(view.advised()).startsWith("For a new cluster, the current rules " + advised);
 		WRITER.documents(recommendation)
-			.forEach((name, file) -> assertThat(new String(file, StandardCharsets.UTF_8)).as(name)
-				.contains("Keep the ", KEPT, "For a new cluster, today")
+			.forEach((name, file) -> assertThat(new String(file, StandardCharsets.UTF_8).replace("&#39;", "'")).as(name)
+				.contains("Keep the ", KEPT, "For a new cluster, the current rules")
 				.doesNotContain("Build the ", "A clear result", "A close call", ">Recommended<", "(recommended)"));
 	}
 
 	@Test
-	void hostsThatDecideTheDesignAreNamedWithWhatTheAnswersNeed() {
+	void explainsWhenTheHostCountOverridesTheRecommendedDesign() {
 		List<Map<String, String>> hosts = IntStream.rangeClosed(1, 5)
 			.mapToObj((host) -> Map.of("name", "db" + host, "address", "192.0.2." + host))
 			.toList();
@@ -52,11 +55,11 @@ class GivenDesignTests {
 		assertThat(view.why()).isEqualTo("You entered 5 hosts.");
 		assertThat(view.margin()).isEmpty();
 		assertThat(view.advised())
-			.startsWith("Your answers need the simple design on 3 hosts. Enter 3 hosts to get that. ");
+			.startsWith("Your answers call for the simple design on 3 hosts. Enter 3 hosts to get that size. ");
 	}
 
 	@Test
-	void adviceThatNothingElseDecidesIsNotCalledKept() {
+	void doesNotLabelARuleBasedDesignAsKept() {
 		ReportView view = WRITER.view(Recommendations.ADVISOR.consult(Map.of(), Map.of("size", "simple-3")));
 		assertThat(view.headline()).isEqualTo("Build the simple design: 3 hosts");
 		assertThat(view.advised()).isEmpty();

@@ -14,7 +14,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-/** Tests for {@link KeyResults}: what the first screen says. */
+/** Tests for {@link KeyResults}, the summary on the first screen. */
 class KeyResultsTests {
 
 	private static final ReportWriter WRITER = ReportWriters.of(Recommendations.ADVISOR);
@@ -39,14 +39,14 @@ class KeyResultsTests {
 	}
 
 	@Test
-	void warnsOfSharedHardwareIfItIsUnknown() {
+	void warnsAboutSharedHardwareIfFailureDomainsAreUnknown() {
 		assertThat(wishes(Map.of())).anyMatch((wish) -> wish.endsWith("% if hosts share hardware."));
 		assertThat(wishes(Map.of("failure-domains", "separate"))).noneMatch((wish) -> wish.contains("share"));
 		assertThat(wishes(Map.of("availability", "best-effort"))).noneMatch((wish) -> wish.contains("share"));
 	}
 
 	@Test
-	void anAverageYearComesWithHowManyYearsAreWorse() {
+	void showsAverageDowntimeWithTheShareOfWorseYears() {
 		assertThat(view(Map.of()).availability().verdict()).contains("on average", "of 100 years, a single event");
 		assertThat(view(Map.of("team", "dba-on-call")).availability().verdict()).contains("on average")
 			.doesNotContain("of 100 years");
@@ -57,24 +57,27 @@ class KeyResultsTests {
 	}
 
 	@ParameterizedTest
-	@CsvSource({ "read-scaling, now, A hard requirement decides it.",
-			"drivers, multi-host, A rule decides it: the simple design is enough.",
+	@CsvSource({ "read-scaling, now, A hard requirement determines the design.",
+			"drivers, multi-host, One rule is decisive: the simple design is enough.",
 			"criticality, lab, A clear result: 4 to 0 points for the simple design." })
-	void marginFollowsFromTheRulesThatFired(String question, String option, String margin) {
+	void derivesTheMarginFromTheRulesThatFired(String question, String option, String margin) {
 		assertThat(view(Map.of(question, option)).margin()).isEqualTo(margin);
 	}
 
 	@Test
-	void theVerdictNamesTheDowntimeThatItOutweighs() {
+	void theVerdictStatesTheDowntimeTradeOff() {
 		assertThat(view(Map.of()).why())
-			.endsWith(" This outweighs the 2 h of downtime a year that the full design would save by our assumptions.");
-		assertThat(view(Map.of("team", "dba-on-call")).why()).contains("outweighs the 2 min of downtime");
+			.endsWith(" This outweighs the estimated 2 h of downtime per year that the full design would save.");
+		assertThat(view(Map.of("team", "dba-on-call")).why()).contains("outweighs the estimated 2 min of downtime");
 		assertThat(view(Map.of("availability", "99.99", "team", "none")).why())
 			.startsWith("No one maintains this cluster")
-			.contains("outweighs the 10 h of downtime");
+			.contains("outweighs the estimated 10 h of downtime");
 	}
 
-	/** A size with as many hosts and less downtime would contradict the verdict. */
+	/**
+	 * A size option with the same number of hosts and less downtime would contradict the
+	 * verdict.
+	 */
 	@Test
 	void noVerdictContradictsItsTableOfSizes() {
 		Pairwise.of(Recommendations.ADVISOR.ruleBook().questionnaire())
@@ -95,7 +98,7 @@ class KeyResultsTests {
 					.isNotEmpty()
 					.matches((why) -> !contradicted || why.contains("This outweighs"));
 				assertThat(contradicted && recommended.shape().design() == Design.FULL)
-					.as("%s: the sentence names HAProxy", recommendation.given())
+					.as("%s: the sentence mentions HAProxy", recommendation.given())
 					.isFalse();
 			});
 	}
@@ -106,8 +109,8 @@ class KeyResultsTests {
 		assertThat(view.tiles()).isEmpty();
 		assertThat(view.why()).isEmpty();
 		assertThat(view.margin()).isEmpty();
-		assertThat(view.whenTheLeaderDies()).isEmpty();
-		assertThat(view.preview()).isEqualTo("Run a primary and a standby, and promote by hand.");
+		assertThat(view.brief().whenTheLeaderDies()).isEmpty();
+		assertThat(view.preview()).isEqualTo("Run a primary and a standby, and fail over manually.");
 	}
 
 	private static ReportView view(Map<String, String> answers) {
@@ -115,15 +118,15 @@ class KeyResultsTests {
 	}
 
 	@Test
-	void theOutageSaysWhatItLeavesOut() {
+	void theOutageFigureListsItsExclusions() {
 		assertThat(view(Map.of("read-scaling", "now")).tiles().get(0).wish()).contains("WAL replay",
-				"8 s for connection pools", "replicas can add 30 s");
+				"Connection pools add up to 8 s", "replicas can add 30 s");
 		assertThat(view(Map.of("read-scaling", "now")).tiles().get(0).kept()).isNull();
 		assertThat(view(Map.of()).tiles().get(0).wish()).contains("WAL replay").doesNotContain("replicas");
 	}
 
 	@Test
-	void strictModeOnTwoHostsPromisesNoFailoverTime() {
+	void strictModeOnTwoHostsDoesNotPromiseAFailoverTime() {
 		assertThat(view(Map.of("rpo", "zero", "without-standby", "stop", "hosts", "two-and-witness")).tiles().get(0))
 			.extracting(ReportView.Tile::value, ReportView.Tile::kept)
 			.containsExactly("until the host is back", false);
@@ -135,7 +138,7 @@ class KeyResultsTests {
 			.extracting(Alternatives.Setup::services)
 			.containsExactly(1, 2, 12);
 		assertThat(view(Map.of("hosts", "two", "network", "aws")).headline())
-			.isEqualTo("Run a primary and a standby, and promote by hand");
+			.isEqualTo("Run a primary and a standby, and fail over manually");
 		assertThat(view(Map.of("criticality", "revenue")).alternatives()).isEqualTo(Alternatives.NONE);
 	}
 

@@ -35,7 +35,7 @@ class ReevaluationTests {
 	private final SortedMap<String, byte[]> files = files(this.recommendation);
 
 	@Test
-	void aReportOfTodayHasNoDifference() {
+	void aCurrentReportHasNoDifferences() {
 		Reevaluation today = this.writer.today(earlier(Recommendations.MONITORING, null, this.files));
 		assertThat(today.notes()).isEmpty();
 		assertThat(today.differences()).isEmpty();
@@ -59,32 +59,32 @@ class ReevaluationTests {
 	}
 
 	@Test
-	void filesThatWouldHaveOtherBytesAreNamed() {
+	void listsFilesThatWouldChange() {
 		SortedMap<String, byte[]> other = files(Recommendations.full());
 		Reevaluation today = this.writer.today(earlier(Recommendations.MONITORING, null, other));
 		assertThat(today.differences())
-			.contains(new Difference("File hosts/lb1/etc/haproxy/haproxy.cfg", "there", "-"),
-					new Difference("File hosts/pg1/etc/patroni/config.yml", "there", "other content"),
+			.contains(new Difference("File hosts/lb1/etc/haproxy/haproxy.cfg", "present", "-"),
+					new Difference("File hosts/pg1/etc/patroni/config.yml", "present", "different content"),
 					new Difference("File hosts/pg1/etc/keepalived/keepalived.conf", "-", "new"))
 			.noneMatch((difference) -> difference.what().equals("File ansible.cfg"));
 	}
 
 	@Test
-	void answersThatAreNoLongerUnderstoodAreNamedAndFilesNotCompared() {
+	void listsObsoleteAnswersAndSkipsTheFileComparison() {
 		Reevaluation today = this.writer.today(earlier(Map.of("criticality", "internal", "failover-errors", "tolerated",
 				"colour", "blue", "workload", "gigantic"), null, this.files));
 		assertThat(today.notes()).containsExactlyInAnyOrder("The question \"colour\" is no longer asked.",
-				"\"gigantic\" is no longer an answer to \"%s\". The default applies: %s."
+				"\"gigantic\" is no longer a valid answer to \"%s\". The default applies: %s."
 					.formatted(question("workload").text(), question("workload").option("medium").label()));
 		assertThat(today.differences()).isEmpty();
 	}
 
 	@Test
-	void anInventoryThatNoLongerFitsIsReplacedByExamples() {
+	void replacesAnIncompatibleInventoryWithExampleValues() {
 		Reevaluation today = this.writer.today(earlier(Recommendations.MONITORING,
 				Map.of("hosts", List.of(Map.of("name", "pg1", "address", "192.0.2.11"))), this.files));
 		assertThat(today.notes())
-			.containsExactly("The names and addresses no longer fit; example values are used instead.");
+			.containsExactly("The names and addresses are no longer valid, so example values are used instead.");
 	}
 
 	private Question question(String id) {

@@ -18,19 +18,19 @@ import static org.assertj.core.api.Assertions.assertThatException;
 class ReportPropertiesTests {
 
 	@Test
-	void aNumberWithoutAUnitCountsDays() {
+	void aNumberWithoutAUnitMeansDays() {
 		assertThat(retention("30")).isEqualTo(Duration.ofDays(30));
 		assertThat(retention("90d")).isEqualTo(Duration.ofDays(90));
 	}
 
 	@Test
-	void reportsAreKeptForEverWithoutIt() {
+	void keepsReportsForeverByDefault() {
 		assertThat(new ReportProperties(null, null).retention()).isNull();
 	}
 
 	@ParameterizedTest
 	@ValueSource(strings = { "-5d", "0", "1h", "PT0.03S", "soon" })
-	void rejectsARetentionThatDeletesEverything(String retention) {
+	void rejectsARetentionPeriodThatWouldDeleteEverything(String retention) {
 		assertThatException().isThrownBy(() -> retention(retention));
 	}
 

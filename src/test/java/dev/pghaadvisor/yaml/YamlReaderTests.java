@@ -19,13 +19,13 @@ class YamlReaderTests {
 	@ParameterizedTest
 	@ValueSource(
 			strings = { "on", "no", "true", "99.9", "99.90", "0755", "1_000", "0x1F", "12:30", "1e3", "2026-12-22" })
-	void aValueWithoutQuotesStaysAsWritten(String value) {
+	void keepsUnquotedValuesAsWritten(String value) {
 		assertThat(this.yaml.read("a.yaml", "key: " + value).path("key").stringValue()).isEqualTo(value);
 		assertThat(this.yaml.problems()).isEmpty();
 	}
 
 	@Test
-	void aKeyWithoutValueHasNone() {
+	void treatsAnEmptyValueAsMissing() {
 		JsonNode root = this.yaml.read("a.yaml", "one:\ntwo: ~\nthree: \"\"");
 		assertThat(root.path("one").isNull()).isTrue();
 		assertThat(root.path("two").isNull()).isTrue();
@@ -47,7 +47,7 @@ class YamlReaderTests {
 	}
 
 	@Test
-	void aSecondDocumentIsRefused() {
+	void aSecondDocumentIsRejected() {
 		this.yaml.read("a.yaml", "a: 1\n---\nb: 2\n");
 		assertThat(this.yaml.problems()).singleElement()
 			.asString()
@@ -55,19 +55,19 @@ class YamlReaderTests {
 	}
 
 	@Test
-	void deepNestingIsRefusedAtOnce() {
+	void rejectsDeepNestingImmediately() {
 		this.yaml.read("a.yaml", "[".repeat(100_000));
 		assertThat(this.yaml.problems()).containsExactly("a.yaml:1:21: Nested deeper than 20 levels");
 	}
 
 	@Test
-	void aFileThatIsTooLongIsRefused() {
+	void rejectsAnOversizedFile() {
 		this.yaml.read("a.yaml", "a: " + "x".repeat(600_000));
 		assertThat(this.yaml.problems()).containsExactly("a.yaml: The file is longer than 524288 characters");
 	}
 
 	@Test
-	void everyEntryThatDoesNotFitIsNamed() {
+	void reportsEveryInvalidEntry() {
 		JsonNode root = this.yaml.read("a.yaml", """
 				- { id: one, size: 1, tags: [a] }
 				- { id: two, size: big, tags: [a] }
@@ -79,7 +79,7 @@ class YamlReaderTests {
 				""");
 		assertThat(this.yaml.bind(this.yaml.named(root.valueStream(), "id"), Entry.class))
 			.containsExactly(new Entry("one", 1, List.of("a")));
-		assertThat(this.yaml.problems()).containsExactly("a.yaml:6:3: 'one': The same name is already in a.yaml",
+		assertThat(this.yaml.problems()).containsExactly("a.yaml:6:3: 'one': This name is already used in a.yaml",
 				"a.yaml:2:20: 'two': 'size' needs a whole number", "a.yaml:3:31: 'three': 'tags' needs a list",
 				"a.yaml:4:3: 'four': Missing 'tags' beside id, size",
 				"a.yaml:5:3: 'five': Missing 'size' beside id, sice, tags",

@@ -69,8 +69,8 @@ public final class Patroni implements Component {
 				.script("/usr/local/sbin/pg-ha-cluster", "cluster")
 				.shellScript("/usr/local/sbin/hactl", "hactl")
 				.dropIn("patroni", "unit")
-				.foundingService("patroni.service");
-			// Since PostgreSQL 18, the JIT compiler is a separate package.
+				.bootstrapService("patroni.service");
+			// Starting with PostgreSQL 18, the JIT compiler is a separate package.
 			if (host.platform().postgresql() >= 18 && host.plan().postgres().value("jit").equals("on")) {
 				files.packages("postgresql-" + host.platform().postgresql() + "-jit");
 			}
@@ -95,7 +95,7 @@ public final class Patroni implements Component {
 			flows.add(Flow.tcp(Party.APPLICATIONS, Party.POSTGRESQL, Ports.POSTGRESQL, "applications"));
 			if (shape.entry().balanced()) {
 				flows.add(Flow.tcp(Party.BALANCER, Party.POSTGRESQL, Ports.PATRONI,
-						"health checks by the load balancer"));
+						"health checks from the load balancer"));
 			}
 		}
 		flows.add(Flow.tcp(Party.POSTGRESQL, Party.POSTGRESQL, Ports.POSTGRESQL, "replication and pg_rewind"));

@@ -9,31 +9,34 @@ import dev.pghaadvisor.questionnaire.Values;
 import dev.pghaadvisor.rules.Advice;
 
 /**
- * PostgreSQL's share of a database host, in MiB and cores. The formulas are those of
- * pgtune (github.com/le0pard/pgtune, configurationSlice.js), plus memory for processes
- * and vacuum.
+ * PostgreSQL's share of a database host, in MiB and cores. The formulas come from pgtune
+ * (github.com/le0pard/pgtune, configurationSlice.js), with an added memory allowance for
+ * processes and vacuum.
  *
  * @param memory memory for PostgreSQL
  * @param cores cores for PostgreSQL, at least one
- * @param connections highest number of sessions
- * @param work kind of work
+ * @param connections the maximum number of sessions
+ * @param work the workload type
  * @param walDisk space for WAL
  * @param wantedWal {@code max_wal_size} before the disk limit applies
  * @param memoryReason explanation of {@code memory}
  */
 record Sizes(long memory, int cores, int connections, Work work, long walDisk, long wantedWal, String memoryReason) {
 
-	/** PostgreSQL counts its processes in 18 bits (MAX_BACKENDS). */
+	/** PostgreSQL limits its process count to an 18-bit number (MAX_BACKENDS). */
 	static final Choice.Ruled<Integer> MAX_CONNECTIONS = new Choice.Ruled<>("max-connections",
 			Values.numbers(1, 0x3FFFF));
 
-	private static final int SMALLEST_WORK_MEMORY = 4;
+	private static final int MIN_WORK_MEM = 4;
 
-	private static final int LARGEST_MAINTENANCE = 2048;
+	private static final int MAX_MAINTENANCE_WORK_MEM = 2048;
 
-	private static final int LARGEST_KEPT = 16384;
+	private static final int MAX_WAL_KEEP_SIZE = 16384;
 
-	/** MiB per PostgreSQL process, with its caches but without shared buffers. */
+	/**
+	 * Memory per PostgreSQL process in MiB, including its caches but excluding shared
+	 * buffers.
+	 */
 	static final int CONNECTION = 10;
 
 	/**
@@ -54,7 +57,8 @@ record Sizes(long memory, int cores, int connections, Work work, long walDisk, l
 	}
 
 	/**
-	 * Analytics gets the largest max_wal_size, because bulk loads exceed the usual peak.
+	 * Analytics workloads use the largest max_wal_size, because bulk loads exceed the
+	 * usual peak.
 	 */
 	private static long wantedWal(WriteLoad writeLoad, Work work) {
 		return (work == Work.ANALYTICS) ? 16384 : switch (writeLoad) {
@@ -70,29 +74,29 @@ record Sizes(long memory, int cores, int connections, Work work, long walDisk, l
 
 	long maintenance() {
 		long share = this.memory / ((this.work == Work.ANALYTICS) ? 8 : 16);
-		return Math.max(SMALLEST_WORK_MEMORY, Math.min(LARGEST_MAINTENANCE, share));
+		return Math.max(MIN_WORK_MEM, Math.min(MAX_MAINTENANCE_WORK_MEM, share));
 	}
 
-	/** MiB for each autovacuum worker. */
+	/** Memory per autovacuum worker, in MiB. */
 	long vacuum() {
-		return Math.max(SMALLEST_WORK_MEMORY, Math.min(LARGEST_MAINTENANCE, this.memory / 64));
+		return Math.max(MIN_WORK_MEM, Math.min(MAX_MAINTENANCE_WORK_MEM, this.memory / 64));
 	}
 
 	long workMemory() {
-		return Math.max(SMALLEST_WORK_MEMORY, (this.memory - besideWork()) / ((this.connections + workers()) * SORTS));
+		return Math.max(MIN_WORK_MEM, (this.memory - besideWork()) / ((this.connections + workers()) * SORTS));
 	}
 
-	/** MiB for everything except sorts and hashes. */
+	/** Memory for everything except sorts and hashes, in MiB. */
 	long besideWork() {
 		return sharedBuffers() + maintenance() + vacuumWorkers() * vacuum() + (long) CONNECTION * this.connections;
 	}
 
-	/** MiB when every session and worker sorts at the same time. */
+	/** Memory usage in MiB when every session and worker sorts at the same time. */
 	long worst() {
 		return besideWork() + (this.connections + workers()) * workMemory();
 	}
 
-	/** Sizes of a host with this much memory for PostgreSQL. */
+	/** Returns a copy with the given amount of memory for PostgreSQL. */
 	Sizes with(long memory) {
 		return new Sizes(memory, this.cores, this.connections, this.work, this.walDisk, this.wantedWal,
 				this.memoryReason);
@@ -118,12 +122,13 @@ record Sizes(long memory, int cores, int connections, Work work, long walDisk, l
 	}
 
 	/**
-	 * wal_keep_size in MiB: a sixteenth of the disk, at most 1 GB. If Patroni drops the
-	 * slots of absent members, it is a quarter of the disk, at most 16 GB. The cap keeps
-	 * pg_rewind short, since pg_rewind copies all WAL (filemap.c, decide_file_action).
+	 * Returns wal_keep_size in MiB, normally a sixteenth of the disk and at most 1 GB. If
+	 * Patroni drops the slots of offline members, the value is a quarter of the disk, up
+	 * to 16 GB. The cap keeps pg_rewind fast, since pg_rewind copies all WAL (filemap.c,
+	 * decide_file_action).
 	 */
 	long walKeep(boolean slotsOutliveMembers) {
-		return slotsOutliveMembers ? Math.min(1024, this.walDisk / 16) : Math.min(LARGEST_KEPT, this.walDisk / 4);
+		return slotsOutliveMembers ? Math.min(1024, this.walDisk / 16) : Math.min(MAX_WAL_KEEP_SIZE, this.walDisk / 4);
 	}
 
 }

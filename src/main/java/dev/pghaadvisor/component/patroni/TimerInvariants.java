@@ -6,18 +6,19 @@ import dev.pghaadvisor.plan.ClusterPlan;
 import dev.pghaadvisor.plan.Invariant;
 import dev.pghaadvisor.plan.settings.PatroniTimers;
 
-/** Invariants between Patroni's timers. */
+/** Checks that Patroni's timers are consistent with each other. */
 final class TimerInvariants {
 
-	static final List<Invariant> ALL = List.of(new Invariant("timers-within-ttl",
-			"A leader that retries for longer than its key is valid would be replaced while it still runs as leader. "
-					+ "Patroni 3.2 and later change such values silently.",
-			TimerInvariants::timersWithinTtl),
+	static final List<Invariant> ALL = List.of(
+			new Invariant("timers-within-ttl",
+					"If retries outlast the leader key, another member could be promoted while the old leader is "
+							+ "still running. Patroni 3.2 and later silently adjust such values.",
+					TimerInvariants::timersWithinTtl),
 			new Invariant("timers-at-least-patronis-minimum",
-					"Patroni refuses a ttl below 20, a retry_timeout below 3 and a loop_wait below 1.",
-					TimerInvariants::patronisMinimum),
+					"Patroni doesn't accept a ttl below 20 s, a retry_timeout below 3 s or a loop_wait below 1 s.",
+					TimerInvariants::patroniMinimums),
 			new Invariant("restart-in-place-without-synchronous-mode",
-					"Failing over instead of restarting loses commits that no replica has yet.",
+					"Failing over instead of restarting loses commits that haven't reached a replica yet.",
 					TimerInvariants::restartInPlace));
 
 	private TimerInvariants() {
@@ -30,7 +31,7 @@ final class TimerInvariants {
 			.formatted(timers.loopWait(), timers.retryTimeout(), sum, timers.ttl());
 	}
 
-	private static String patronisMinimum(ClusterPlan plan) {
+	private static String patroniMinimums(ClusterPlan plan) {
 		PatroniTimers timers = plan.patroni();
 		return (timers.ttl() >= 20 && timers.retryTimeout() >= 3 && timers.loopWait() >= 1) ? ""
 				: "ttl %d, retry_timeout %d, loop_wait %d".formatted(timers.ttl(), timers.retryTimeout(),

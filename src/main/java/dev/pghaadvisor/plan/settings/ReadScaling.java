@@ -4,12 +4,12 @@ import dev.pghaadvisor.questionnaire.Choice;
 import dev.pghaadvisor.questionnaire.Named;
 import dev.pghaadvisor.questionnaire.Values;
 
-/** Whether applications read from replicas. */
+/** Specifies whether applications read from replicas. */
 public enum ReadScaling implements Named {
 
 	NONE,
 
-	/** Within about a year. */
+	/** Applications will read from replicas within about a year. */
 	PLANNED,
 
 	NOW;

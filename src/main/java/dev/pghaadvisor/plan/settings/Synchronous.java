@@ -7,11 +7,11 @@ import dev.pghaadvisor.questionnaire.Values;
 import dev.pghaadvisor.rules.Settings;
 
 /**
- * Whether a commit waits for standbys.
+ * The synchronous replication settings.
  *
  * @param on Patroni's {@code synchronous_mode}
- * @param nodeCount how many standbys it waits for, or 0 when off
- * @param strict whether commits also wait while no standby is available
+ * @param nodeCount the number of standbys a commit waits for, or 0 if the mode is off
+ * @param strict whether commits keep waiting when no standby is available
  */
 public record Synchronous(boolean on, int nodeCount, boolean strict) {
 
@@ -38,7 +38,9 @@ public record Synchronous(boolean on, int nodeCount, boolean strict) {
 		this(on, nodeCount, false);
 	}
 
-	/** Reads the mode from the settings. The count is ignored if the mode is off. */
+	/**
+	 * Reads the mode from the settings. The standby count is ignored if the mode is off.
+	 */
 	public static Synchronous of(Settings settings) {
 		boolean on = settings.value(MODE);
 		return new Synchronous(on, on ? settings.value(NODE_COUNT) : 0, on && settings.value(STRICT));

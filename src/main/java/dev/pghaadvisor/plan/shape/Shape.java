@@ -13,13 +13,13 @@ import dev.pghaadvisor.rules.Design;
 import dev.pghaadvisor.rules.Settings;
 
 /**
- * Number of hosts and their roles, known before the user enters any host.
+ * Number of hosts and their roles, known before the user enters any host details.
  *
  * @param design simple or full
- * @param footprint how the roles are spread, which must match the design
+ * @param footprint the assignment of roles to hosts, which must match the design
  * @param entry the entry point
  * @param platform the distribution
- * @param placement location of the hosts
+ * @param placement the location of the hosts
  * @param addOns pooler, backups and monitoring
  */
 public record Shape(Design design, Footprint footprint, ClientAccess entry, Platform platform, Placement placement,
@@ -35,7 +35,7 @@ public record Shape(Design design, Footprint footprint, ClientAccess entry, Plat
 		}
 	}
 
-	/** A shape in one site. */
+	/** Creates a single-site shape. */
 	public Shape(Design design, Footprint footprint, ClientAccess entry, Platform platform) {
 		this(design, footprint, entry, platform, Placement.TOGETHER);
 	}
@@ -45,14 +45,16 @@ public record Shape(Design design, Footprint footprint, ClientAccess entry, Plat
 		this(design, footprint, entry, platform, placement, AddOns.NONE);
 	}
 
-	/** This shape without add-ons, which is the key for looking up lab recordings. */
+	/**
+	 * Returns this shape without add-ons, for use as the lookup key for lab recordings.
+	 */
 	public Shape withoutAddOns() {
 		return new Shape(this.design, this.footprint, this.entry, this.platform, this.placement);
 	}
 
 	/**
-	 * The shape that the advice's settings ask for.
-	 * @throws IllegalArgumentException if the advice is blocked, so that there is no
+	 * Returns the shape selected by the advice's settings.
+	 * @throws IllegalArgumentException if the advice is blocked and therefore has no
 	 * design
 	 */
 	public static Shape of(Advice advice) {
@@ -64,8 +66,8 @@ public record Shape(Design design, Footprint footprint, ClientAccess entry, Plat
 	}
 
 	/**
-	 * The shape that a design has with these settings.
-	 * @throws IllegalArgumentException if the settings ask for the other design
+	 * Returns the shape for the given design and settings.
+	 * @throws IllegalArgumentException if the settings select the other design
 	 */
 	public static Shape of(Design design, Settings settings) {
 		return new Shape(design, settings.value(Footprint.CHOICE), settings.value(ClientAccess.CHOICE),
@@ -79,7 +81,10 @@ public record Shape(Design design, Footprint footprint, ClientAccess entry, Plat
 				+ ((this.placement == Placement.TOGETHER) ? "" : "-" + this.placement.id()) + this.addOns.suffix();
 	}
 
-	/** Host positions: databases first, then dedicated etcd and HAProxy hosts. */
+	/**
+	 * Returns the host slots, with database hosts first, followed by dedicated etcd and
+	 * HAProxy hosts.
+	 */
 	public List<HostSlot> slots() {
 		List<HostSlot> slots = new ArrayList<>();
 		for (int number = 1; number <= this.footprint.databases(); number++) {
@@ -99,12 +104,15 @@ public record Shape(Design design, Footprint footprint, ClientAccess entry, Plat
 		return List.copyOf(slots);
 	}
 
-	/** Whether etcd runs on the database hosts. */
-	public boolean etcdBesideDatabases() {
-		return this.footprint.etcdBesideDatabases();
+	/** Returns whether etcd runs on the database hosts. */
+	public boolean etcdOnDatabaseHosts() {
+		return this.footprint.etcdOnDatabaseHosts();
 	}
 
-	/** Whether the last database host only serves reports. A pair has none to spare. */
+	/**
+	 * Returns whether the last database host is reserved for reporting. With only two
+	 * database hosts, neither can be reserved for reports.
+	 */
 	public boolean hasReportingReplica() {
 		return this.addOns.reporting() && this.footprint.databases() > 2;
 	}
@@ -122,8 +130,8 @@ public record Shape(Design design, Footprint footprint, ClientAccess entry, Plat
 			.sum() + (this.addOns.backupHost() ? 1 : 0);
 	}
 
-	/** Whether clients come in through the database hosts. */
-	public boolean entryBesideDatabases() {
+	/** Returns whether the entry point is on the database hosts. */
+	public boolean entryOnDatabaseHosts() {
 		return this.footprint.routers() == 0;
 	}
 
@@ -132,7 +140,7 @@ public record Shape(Design design, Footprint footprint, ClientAccess entry, Plat
 		if (this.addOns.pooled()) {
 			roles.add(Role.PGBOUNCER);
 		}
-		if (this.footprint.etcdBesideDatabases()) {
+		if (this.footprint.etcdOnDatabaseHosts()) {
 			roles.add(Role.ETCD);
 		}
 		if (this.footprint.routers() > 0) {

@@ -13,19 +13,19 @@ import dev.pghaadvisor.report.ReportView;
 /**
  * Compares the results of two sets of answers.
  *
- * @param first short label of the first set, or empty if the answers are equal
- * @param second short label of the second set
+ * @param first a short label for the first set, or empty if the answers are identical
+ * @param second a short label for the second set
  * @param results all key results, whether they differ or not
  * @param answers questions that were answered differently
- * @param settings that differ
+ * @param settings the settings that differ
  * @param files host files that differ
- * @param sides the recommended design of each, or empty if one of them has none
- * @param drawings the cluster of each
+ * @param sides the recommended design for each set, or empty if either set has no design
+ * @param drawings the cluster diagram for each set
  */
 public record Comparison(String first, String second, List<Difference> results, List<Difference> answers,
 		List<Difference> settings, List<FileChange> files, List<ReportView.Side> sides, List<Drawing> drawings) {
 
-	private static final int MOST_IN_A_NAME = 2;
+	private static final int MAX_ANSWERS_IN_NAME = 2;
 
 	public static Comparison of(Recommendation first, ReportView one, Recommendation second, ReportView other) {
 		return new Comparison(unlike(one, other), unlike(other, one), beside(results(one), results(other)),
@@ -42,8 +42,9 @@ public record Comparison(String first, String second, List<Difference> results, 
 				.noneMatch((one) -> one.id().equals(answer.id()) && one.answer().equals(answer.answer())))
 			.map(ReportView.GivenAnswer::briefly)
 			.toList();
-		return String.join(", ", unlike.subList(0, Math.min(MOST_IN_A_NAME, unlike.size())))
-				+ ((unlike.size() > MOST_IN_A_NAME) ? ", and " + (unlike.size() - MOST_IN_A_NAME) + " more" : "");
+		return String.join(", ", unlike.subList(0, Math.min(MAX_ANSWERS_IN_NAME, unlike.size())))
+				+ ((unlike.size() > MAX_ANSWERS_IN_NAME) ? ", and " + (unlike.size() - MAX_ANSWERS_IN_NAME) + " more"
+						: "");
 	}
 
 	private static Map<String, String> results(ReportView view) {
@@ -74,18 +75,21 @@ public record Comparison(String first, String second, List<Difference> results, 
 			.toList();
 	}
 
-	/** Empty unless both sets have a design. */
+	/**
+	 * Returns both recommended designs, or an empty list if either set of answers has no
+	 * design.
+	 */
 	private static List<ReportView.Side> sides(ReportView one, ReportView other) {
 		return (one.sides().isEmpty() || other.sides().isEmpty()) ? List.of()
 				: List.of(one.sides().get(0), other.sides().get(0));
 	}
 
-	/** The failure chart of both clusters, labelled with these names. */
+	/** Returns the failure chart for both clusters, labelled with the given names. */
 	public FailureChart failures(String first, String second) {
 		return FailureChart.of(this.sides, List.of(first, second));
 	}
 
-	/** Counts the files that only one side has, or that differ. */
+	/** Counts the files that differ or that exist on only one side. */
 	public long count(FileChange.Presence presence) {
 		return this.files.stream().filter((file) -> file.presence() == presence).count();
 	}

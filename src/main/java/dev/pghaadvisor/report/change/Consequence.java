@@ -28,7 +28,7 @@ import org.jspecify.annotations.Nullable;
 public record Consequence(String asked, String effect, List<String> parts, List<String> details,
 		List<FileChange> files) {
 
-	private static final int MOST_SETTINGS_IN_A_SENTENCE = 2;
+	private static final int MAX_SETTINGS_PER_SENTENCE = 2;
 
 	public Consequence {
 		parts = List.copyOf(parts);
@@ -38,20 +38,21 @@ public record Consequence(String asked, String effect, List<String> parts, List<
 
 	/**
 	 * Compares the recommendations for two sets of answers.
-	 * @param then before the answers changed, with its view
-	 * @param now after the answers changed
+	 * @param then the recommendation before the answers changed
+	 * @param now the recommendation after the answers changed
 	 */
 	public static Consequence of(Recommendation then, ReportView thenView, Recommendation now, ReportView nowView) {
 		List<String> parts = new ArrayList<>();
 		List<String> details = new ArrayList<>();
-		String effect = (now.plan() == null) ? blocked(thenView, nowView, details) : (then.plan() == null)
-				? "made a design possible again: the " + nowView.design() + " one, " + now.summary().hosts() + " hosts."
-				: planned(then, thenView, now, nowView, parts, details);
+		String effect = (now.plan() == null) ? blocked(thenView, nowView, details)
+				: (then.plan() == null)
+						? "made the " + nowView.design() + " design possible, with " + now.summary().hosts() + " hosts."
+						: planned(then, thenView, now, nowView, parts, details);
 		return new Consequence(asked(then.advice().answers(), now.advice().answers()), effect, parts, details,
 				FileChange.between(then, now));
 	}
 
-	/** Names up to two changed answers, or counts them if there are more. */
+	/** Lists up to two changed answers, or counts them if there are more. */
 	private static String asked(Answers then, Answers now) {
 		List<String> asked = new ArrayList<>();
 		for (Answer answer : now.all()) {
@@ -62,7 +63,7 @@ public record Consequence(String asked, String effect, List<String> parts, List<
 				asked.add("%s “%s” instead of “%s”".formatted(answer.question().text(), after, before));
 			}
 		}
-		return (asked.size() > 2) ? asked.size() + " other answers" : String.join(" and ", asked);
+		return (asked.size() > 2) ? asked.size() + " changed answers" : String.join(" and ", asked);
 	}
 
 	private static String label(Answer answer) {
@@ -73,14 +74,14 @@ public record Consequence(String asked, String effect, List<String> parts, List<
 		List<Difference> blockers = Differences.between("", Differences.notices(then.blockers()),
 				Differences.notices(now.blockers()));
 		if (then.design() != null) {
-			return "ruled every design out: "
+			return "ruled out every design: "
 					+ sentence(now.blockers().stream().map(ReportView.Notice::message).toList());
 		}
 		if (blockers.isEmpty()) {
-			return "changed nothing: still no design fits.";
+			return "changed nothing: there is still no suitable design.";
 		}
 		news("New blocker: ", "No longer a blocker: ", blockers, details);
-		return "still left no design, for other reasons.";
+		return "changed the blockers, but there is still no suitable design.";
 	}
 
 	private static String planned(Recommendation then, ReportView thenView, Recommendation now, ReportView nowView,
@@ -93,7 +94,7 @@ public record Consequence(String asked, String effect, List<String> parts, List<
 				Differences.notices(nowView.warnings())), parts, details);
 		settings(Differences.ofSettings(then, thenView, now, nowView), parts, details);
 		String outcome = (then.advice().design() != now.advice().design())
-				? "gave the %s design instead of the %s one".formatted(nowView.design(), thenView.design())
+				? "led to the %s design instead of the %s one".formatted(nowView.design(), thenView.design())
 				: parts.isEmpty() ? "changed nothing" : "kept the " + nowView.design() + " design";
 		return outcome + ".";
 	}
@@ -113,7 +114,7 @@ public record Consequence(String asked, String effect, List<String> parts, List<
 			parts.add("clients connect through " + now.entry());
 		}
 		if (!now.outage().equals(then.outage())) {
-			parts.add("write outage at worst " + then.outage().replace("\u00a0s", "") + " → " + now.outage());
+			parts.add("worst-case write outage " + then.outage().replace("\u00a0s", "") + " → " + now.outage());
 		}
 	}
 
@@ -122,10 +123,10 @@ public record Consequence(String asked, String effect, List<String> parts, List<
 		if (then == null || now == null) {
 			return;
 		}
-		boolean before = then.shape().etcdBesideDatabases();
-		boolean after = now.shape().etcdBesideDatabases();
+		boolean before = then.shape().etcdOnDatabaseHosts();
+		boolean after = now.shape().etcdOnDatabaseHosts();
 		if (before != after) {
-			parts.add(after ? "etcd moves onto the database hosts" : "etcd gets hosts of its own");
+			parts.add(after ? "etcd moves onto the database hosts" : "etcd moves to dedicated hosts");
 		}
 	}
 
@@ -136,7 +137,10 @@ public record Consequence(String asked, String effect, List<String> parts, List<
 					LinkedHashMap::new));
 	}
 
-	/** Counts the differences in the sentence and lists them in the details. */
+	/**
+	 * Adds the number of differences to the summary and lists each difference in the
+	 * details.
+	 */
 	private static void counted(String kind, List<Difference> differences, List<String> parts, List<String> details) {
 		int added = 0;
 		int gone = 0;
@@ -146,7 +150,7 @@ public record Consequence(String asked, String effect, List<String> parts, List<
 		}
 		number(added, "new " + kind, "", parts);
 		number(gone, kind, " fewer", parts);
-		number(differences.size() - added - gone, kind, " with other numbers", parts);
+		number(differences.size() - added - gone, kind, " with different numbers", parts);
 		news("New " + kind + ": ", "No longer a " + kind + ": ", differences, details);
 	}
 
@@ -167,17 +171,17 @@ public record Consequence(String asked, String effect, List<String> parts, List<
 		if (differences.isEmpty()) {
 			return;
 		}
-		if (differences.size() <= MOST_SETTINGS_IN_A_SENTENCE) {
+		if (differences.size() <= MAX_SETTINGS_PER_SENTENCE) {
 			differences.forEach((difference) -> parts.add(setting(difference)));
 			return;
 		}
-		parts.add(differences.size() + " settings have other values");
+		parts.add(differences.size() + " settings have different values");
 		details
 			.add("Settings: " + differences.stream().map(Consequence::setting).collect(Collectors.joining(", ")) + ".");
 	}
 
 	private static String setting(Difference difference) {
-		return difference.isGone() ? difference.what() + " is left out"
+		return difference.isGone() ? difference.what() + " is no longer set"
 				: difference.isAdded() ? difference.what() + " is set to " + difference.now()
 						: "%s %s → %s".formatted(difference.what(), difference.then(), difference.now());
 	}

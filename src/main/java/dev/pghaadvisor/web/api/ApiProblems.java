@@ -8,7 +8,7 @@ import dev.pghaadvisor.questionnaire.InvalidAnswersException;
 import dev.pghaadvisor.store.StoreFullException;
 import dev.pghaadvisor.web.input.Printable;
 import dev.pghaadvisor.web.server.RequestId;
-import dev.pghaadvisor.web.server.StatusWords;
+import dev.pghaadvisor.web.server.StatusMessages;
 
 import org.springframework.http.HttpHeaders;
 import org.springframework.http.HttpStatus;
@@ -19,7 +19,10 @@ import org.springframework.web.bind.annotation.ExceptionHandler;
 import org.springframework.web.bind.annotation.RestControllerAdvice;
 import org.springframework.web.server.ResponseStatusException;
 
-/** Says what was wrong with a request, where, and what would be valid (RFC 9457). */
+/**
+ * Builds RFC 9457 error responses that list a request's invalid fields and their valid
+ * values.
+ */
 @RestControllerAdvice(assignableTypes = ApiController.class)
 class ApiProblems {
 
@@ -29,7 +32,7 @@ class ApiProblems {
 			.stream()
 			.map((error) -> new InputError("answers." + Printable.of(error.field()), error.message(), error.valid()))
 			.toList();
-		return problem(HttpStatus.BAD_REQUEST, "Some answers aren't options of the questionnaire.", errors);
+		return problem(HttpStatus.BAD_REQUEST, "Some answers aren't valid options.", errors);
 	}
 
 	@ExceptionHandler
@@ -65,7 +68,7 @@ class ApiProblems {
 	ResponseEntity<ProblemDetail> status(ResponseStatusException ex) {
 		HttpStatus status = HttpStatus.valueOf(ex.getStatusCode().value());
 		if (status != HttpStatus.UNAUTHORIZED) {
-			return problem(status, StatusWords.of(status), List.of());
+			return problem(status, StatusMessages.of(status), List.of());
 		}
 		ResponseEntity<ProblemDetail> problem = problem(status, "Send the report's deletion token as a bearer token.",
 				List.of());

@@ -20,32 +20,36 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
 /**
- * Body of a request: answers by question and an inventory, both optional.
+ * A request body with answers and an inventory, both of which are optional.
  *
- * @param answers options by question, as given
- * @param inventory maps, lists, strings and numbers, as given
+ * @param answers the option for each question, as submitted
+ * @param inventory the inventory as submitted, made up of maps, lists, strings and
+ * numbers
  * @param rulesVersion the rules version from an answers.yaml, or null for other requests
  */
 record ApiRequest(Map<String, String> answers, Map<String, Object> inventory, @Nullable String rulesVersion) {
 
-	/** Far above any valid request, but small enough to be harmless. */
-	static final int MOST_BYTES = 64 * 1024;
+	/**
+	 * Maximum body size, which is far larger than any valid request but still safe to
+	 * process.
+	 */
+	static final int MAX_BYTES = 64 * 1024;
 
 	private static final int DEEPEST = 16;
 
-	/** Stops after this many errors. */
-	private static final int MOST_ERRORS = 20;
+	/** Maximum number of errors to report. */
+	private static final int MAX_ERRORS = 20;
 
 	private static final List<String> FIELDS = List.of("answers", "inventory");
 
-	/** Key in every bundle's answers.yaml. */
+	/** The key for the rules version in every bundle's answers.yaml. */
 	private static final String RULES_VERSION = "rulesVersion";
 
 	private static final JsonMapper JSON = JsonMapper
 		.builder(JsonFactory.builder()
 			.streamReadConstraints(StreamReadConstraints.builder()
 				.maxNestingDepth(DEEPEST)
-				.maxStringLength(MOST_BYTES)
+				.maxStringLength(MAX_BYTES)
 				.maxNumberLength(100)
 				.build())
 			.enable(StreamReadFeature.STRICT_DUPLICATE_DETECTION)
@@ -55,14 +59,15 @@ record ApiRequest(Map<String, String> answers, Map<String, Object> inventory, @N
 
 	/**
 	 * Reads a request's body.
-	 * @throws BodyTooLargeException if it is longer than {@link #MOST_BYTES}
-	 * @throws BadRequestException if it is not JSON or not of the documented shape
-	 * @throws IOException if the connection broke
+	 * @throws BodyTooLargeException if the body is longer than {@link #MAX_BYTES}
+	 * @throws BadRequestException if the body is not JSON or doesn't match the documented
+	 * format
+	 * @throws IOException if the connection fails
 	 */
 	static ApiRequest read(HttpServletRequest request) throws IOException {
 		try (InputStream body = request.getInputStream()) {
-			byte[] bytes = body.readNBytes(MOST_BYTES + 1);
-			if (bytes.length > MOST_BYTES) {
+			byte[] bytes = body.readNBytes(MAX_BYTES + 1);
+			if (bytes.length > MAX_BYTES) {
 				throw new BodyTooLargeException();
 			}
 			return parse(bytes);
@@ -75,8 +80,8 @@ record ApiRequest(Map<String, String> answers, Map<String, Object> inventory, @N
 			root = JSON.readTree(bytes);
 		}
 		catch (JacksonException ex) {
-			throw new BadRequestException("The body isn't valid JSON: " + where(ex), List
-				.of(new InputError("", "The JSON is invalid, repeats a key, or is too deep or too long", FIELDS)));
+			throw new BadRequestException("The body isn't valid JSON: " + where(ex), List.of(new InputError("",
+					"The JSON is invalid, repeats a key, or is too long or too deeply nested", FIELDS)));
 		}
 		List<InputError> errors = new ArrayList<>();
 		if (!root.isObject()) {
@@ -91,7 +96,7 @@ record ApiRequest(Map<String, String> answers, Map<String, Object> inventory, @N
 		Map<String, Object> inventory = inventory(root.path("inventory"), errors);
 		if (!errors.isEmpty()) {
 			throw new BadRequestException("The request doesn't match the documented format.",
-					errors.stream().limit(MOST_ERRORS).toList());
+					errors.stream().limit(MAX_ERRORS).toList());
 		}
 		return new ApiRequest(answers, inventory, root.path(RULES_VERSION).stringValue(null));
 	}
@@ -112,7 +117,7 @@ record ApiRequest(Map<String, String> answers, Map<String, Object> inventory, @N
 			}
 			else {
 				errors.add(new InputError("answers." + Printable.of(entry.getKey()),
-						"Text is required: put the option in quotes", List.of("\"not-sure\"")));
+						"A string is required: put the option in quotes", List.of("\"not-sure\"")));
 			}
 		});
 		return answers;
@@ -131,7 +136,7 @@ record ApiRequest(Map<String, String> answers, Map<String, Object> inventory, @N
 	}
 
 	private static String where(JacksonException ex) {
-		return (ex.getLocation() == null) ? "at its start"
+		return (ex.getLocation() == null) ? "at the start"
 				: "line %d, column %d".formatted(ex.getLocation().getLineNr(), ex.getLocation().getColumnNr());
 	}
 

@@ -41,12 +41,12 @@ class CompareController {
 	 * One set of answers.
 	 *
 	 * @param name a preset's title, or the answers that differ from the other side
-	 * @param link its recommendation
-	 * @param answers as a query string without its question mark
+	 * @param link the link to the recommendation
+	 * @param answers the answers as a query string, without the question mark
 	 */
 	record Side(String name, String link, String answers) {
 
-		/** Link to the page of a generated file. */
+		/** Returns the URL of the page that shows a generated file. */
 		public String file(String path) {
 			return "/advice/files/" + path + (this.answers.isEmpty() ? "" : "?" + this.answers);
 		}
@@ -61,8 +61,8 @@ class CompareController {
 
 	/**
 	 * Compares {@code a} with {@code b}, or with the defaults if {@code b} is missing. If
-	 * {@code a} also has only default answers, uses the first preset with the other
-	 * design.
+	 * both sides would be the defaults, {@code a} is compared with the first preset that
+	 * leads to the other design.
 	 */
 	@GetMapping("/compare")
 	String compare(@RequestParam(defaultValue = "") String a, @RequestParam(required = false) @Nullable String b,

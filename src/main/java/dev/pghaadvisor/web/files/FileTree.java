@@ -15,13 +15,16 @@ import dev.pghaadvisor.report.change.FileChange;
 /**
  * A bundle's files as a tree. Hosts with the same files share one entry.
  *
- * @param groups the admin's machine first, then hosts
+ * @param groups the file groups, with the admin's machine listed before the hosts
  */
 record FileTree(List<Group> groups) {
 
 	private static final String HOSTS = "hosts/";
 
-	/** Hosts with the same file names. The admin's machine has an empty host list. */
+	/**
+	 * Hosts with the same file names. The group for the admin's machine has an empty host
+	 * list.
+	 */
 	record Group(List<String> hosts, List<Entry> files) {
 
 		/** Heading of the group. */
@@ -36,7 +39,7 @@ record FileTree(List<Group> groups) {
 				.collect(Collectors.groupingBy(Entry::folder, TreeMap::new, Collectors.toList()));
 		}
 
-		/** Whether this group contains the displayed file. */
+		/** Returns whether this group contains the displayed file. */
 		public boolean current() {
 			return this.files.stream().anyMatch(Entry::current);
 		}
@@ -44,12 +47,12 @@ record FileTree(List<Group> groups) {
 	}
 
 	/**
-	 * A file.
+	 * A file in the tree.
 	 *
-	 * @param name where it will be on its host, or in the bundle
-	 * @param path path in the bundle, for the displayed host or else the group's first
-	 * host
-	 * @param current whether it is the one that is shown
+	 * @param name the file's path on its host, or in the bundle
+	 * @param path the path in the bundle for the displayed host, falling back to the
+	 * group's first host
+	 * @param current whether this file is currently displayed
 	 */
 	record Entry(String name, String path, boolean current) {
 
@@ -88,7 +91,10 @@ record FileTree(List<Group> groups) {
 		return path.startsWith(HOSTS) ? path.split("/", 3)[1] : "";
 	}
 
-	/** A file's path on its host. Files that stay in the host's folder have no slash. */
+	/**
+	 * A file's path on its host. The path has no slash if the file stays in the host's
+	 * bundle folder.
+	 */
 	static String name(String path) {
 		return host(path).isEmpty() ? path : FileChange.onHost(path);
 	}
@@ -106,7 +112,7 @@ record FileTree(List<Group> groups) {
 					.toList();
 	}
 
-	/** Whether two files have the same bytes. */
+	/** Returns whether two files are identical. */
 	static boolean same(SortedMap<String, byte[]> files, String one, String other) {
 		return Arrays.equals(files.get(one), files.get(other));
 	}

@@ -43,9 +43,7 @@ import org.springframework.web.server.ResponseStatusException;
 @Controller
 class FilesController {
 
-	/**
-	 * Parameters that pages add to their links to files.
-	 */
+	/** Parameters that pages add to file links. */
 	private static final Set<String> BESIDE_ANSWERS = Set.of(FilesPage.BESIDE, FilesPage.SINCE);
 
 	private final Advisor advisor;
@@ -58,11 +56,14 @@ class FilesController {
 	}
 
 	@ModelAttribute
-	void keepOutOfSearchEngines(HttpServletResponse response) {
+	void noIndex(HttpServletResponse response) {
 		response.setHeader("X-Robots-Tag", "noindex, nofollow");
 	}
 
-	/** Redirects invalid answers to the recommendation, which explains the errors. */
+	/**
+	 * If any answer is invalid, redirects to the recommendation page, which explains the
+	 * errors.
+	 */
 	@GetMapping({ "/advice/files", "/advice/files/{*path}" })
 	String page(@PathVariable(required = false) @Nullable String path,
 			@RequestParam MultiValueMap<String, String> query, Model model) {
@@ -87,7 +88,8 @@ class FilesController {
 	}
 
 	/**
-	 * Generates the files to compare with. Invalid answers fall back to their defaults.
+	 * Generates the baseline files for the comparison. Invalid answers fall back to their
+	 * defaults.
 	 */
 	private Map<String, byte[]> earlier(String answers) {
 		return files(consult(GivenAnswers.ofAddress(this.advisor.questionnaire(), "?" + answers)));
@@ -107,8 +109,13 @@ class FilesController {
 	}
 
 	@GetMapping("/advice/bundle.zip")
-	ResponseEntity<byte[]> zip(@RequestParam MultiValueMap<String, String> query) {
-		Bundle bundle = bundle(recommendation(query));
+	ResponseEntity<byte[]> zip(@RequestParam MultiValueMap<String, String> query, HttpServletRequest request) {
+		Recommendation recommendation = recommendation(query);
+		if (!recommendation.hasBundle()) {
+			ErrorPages.explain("There are no files for these answers. " + recommendation.blockedBecause(), request);
+			throw new ResponseStatusException(HttpStatus.NOT_FOUND);
+		}
+		Bundle bundle = this.writer.bundle(recommendation);
 		return ResponseEntity.ok()
 			.contentType(new MediaType("application", "zip"))
 			.header(HttpHeaders.CONTENT_DISPOSITION,
@@ -116,7 +123,7 @@ class FilesController {
 			.body(bundle.zip());
 	}
 
-	/** Rejects invalid answers, so that a download never silently uses defaults. */
+	/** Rejects invalid answers so that a download never silently uses defaults. */
 	private Recommendation recommendation(MultiValueMap<String, String> query) {
 		Map<String, String> answers = new LinkedHashMap<>(query.toSingleValueMap());
 		answers.keySet().removeIf(FilesController::isBesideAnswers);
@@ -160,15 +167,8 @@ class FilesController {
 			return new TreeMap<>(this.writer.documents(recommendation));
 		}
 		SortedMap<String, byte[]> files = new TreeMap<>();
-		bundle(recommendation).files().forEach((path, file) -> files.put(path, file.bytes()));
+		this.writer.bundle(recommendation).files().forEach((path, file) -> files.put(path, file.bytes()));
 		return files;
-	}
-
-	private Bundle bundle(Recommendation recommendation) {
-		if (!recommendation.hasBundle()) {
-			throw new ResponseStatusException(HttpStatus.NOT_FOUND);
-		}
-		return this.writer.bundle(recommendation);
 	}
 
 }

@@ -13,7 +13,7 @@ import org.commonmark.node.Node;
 import org.commonmark.parser.Parser;
 import org.commonmark.renderer.html.HtmlRenderer;
 
-/** Renders a Markdown file for the file viewer. Raw HTML stays text. */
+/** Renders a Markdown file for the file viewer. Raw HTML is shown as plain text. */
 final class MarkdownPage {
 
 	private static final List<Extension> EXTENSIONS = List.of(TablesExtension.create(),
@@ -32,7 +32,8 @@ final class MarkdownPage {
 
 	/**
 	 * Renders the file below the page's own heading.
-	 * @param paths the bundle's files, whose links must keep the answers
+	 * @param paths the bundle's file paths. Links to these files must preserve the
+	 * answers
 	 */
 	static String html(String markdown, Set<String> paths, FileLinks links) {
 		Node document = PARSER.parse(markdown);
@@ -53,7 +54,8 @@ final class MarkdownPage {
 			}
 
 		});
-		// These tags can only come from the renderer, because it escapes all others.
+		// The renderer escapes raw HTML, so the replacements below match only tags that
+		// it generated.
 		return HTML.render(document)
 			.replace("<pre>", "<div class=\"command\"><pre>")
 			.replace("</pre>", "</pre><span data-copy=\"pre\"></span></div>")

@@ -75,7 +75,7 @@ class HomeController {
 		return page(model);
 	}
 
-	/** Fills in the page. Also used after an invalid upload. */
+	/** Populates the page model. Also used after an invalid upload. */
 	String page(Model model) {
 		model.addAttribute("presets", this.presets);
 		model.addAttribute("failures", this.failures);
@@ -101,18 +101,19 @@ class HomeController {
 		Map<String, String> given = recommendation.given();
 		String neighbour = (index > 0) ? all.get(index - 1).title() : "";
 		return new PresetLine(preset.title(), preset.description(), recommendation.summary().title(),
-				this.comparison.unlikeDefault(index), neighbour, this.comparison.unlikeNeighbour(index),
-				GivenAnswers.link("/advice", given), GivenAnswers.link("/advisor", given),
+				this.comparison.differencesFromDefault(index), neighbour,
+				this.comparison.differencesFromPrevious(index), GivenAnswers.link("/advice", given),
+				GivenAnswers.link("/advisor", given),
 				GivenAnswers.link("/compare", Map.of("b", GivenAnswers.query(given))));
 	}
 
 	/**
 	 * A preset's card.
 	 *
-	 * @param neighbour the preset before it, or empty for the first
+	 * @param neighbour the previous preset, or empty for the first card
 	 */
-	record PresetLine(String title, String description, String leadsTo, long unlikeDefault, String neighbour,
-			long unlikeNeighbour, String adviceLink, String wizardLink, String compareLink) {
+	record PresetLine(String title, String description, String leadsTo, long differencesFromDefault, String neighbour,
+			long differencesFromPrevious, String adviceLink, String wizardLink, String compareLink) {
 
 	}
 

@@ -14,11 +14,12 @@ import org.springframework.util.LinkedMultiValueMap;
 import org.springframework.util.MultiValueMap;
 
 /**
- * A bundle's answers.yaml, read back. Its content is validated like links and form input.
+ * The parsed content of a bundle's answers.yaml. The content is validated in the same way
+ * as links and form input.
  *
- * @param answers options by question, as written
- * @param typed the form's fields, as written
- * @param rulesVersion which rules were in force, or null if the file does not say
+ * @param answers the chosen option for each question, as written in the file
+ * @param typed the form fields, as written in the file
+ * @param rulesVersion the rules version that produced the file, or null if not specified
  */
 record SavedAnswers(MultiValueMap<String, String> answers, MultiValueMap<String, String> typed,
 		@Nullable String rulesVersion) {
@@ -27,7 +28,8 @@ record SavedAnswers(MultiValueMap<String, String> answers, MultiValueMap<String,
 
 	/**
 	 * Reads the file.
-	 * @throws IllegalArgumentException with the position of the error
+	 * @throws IllegalArgumentException if the file is invalid (the message includes the
+	 * error's position)
 	 */
 	static SavedAnswers read(byte[] file) {
 		YamlReader yaml = new YamlReader();
@@ -43,7 +45,7 @@ record SavedAnswers(MultiValueMap<String, String> answers, MultiValueMap<String,
 				case "answers" -> fields(part, yaml).forEach((id, option) -> saved.answers.add(id, text(option, yaml)));
 				case "inventory" -> fields(part, yaml).forEach((field, value) -> saved.keep(field, value, yaml));
 				case "rulesVersion" -> {
-					// Already read.
+					// This key has already been read.
 				}
 				default -> yaml.problem(part,
 						"Unknown key '" + Printable.of(name) + "': use answers, inventory and rulesVersion");
@@ -77,7 +79,7 @@ record SavedAnswers(MultiValueMap<String, String> answers, MultiValueMap<String,
 	private static Map<String, JsonNode> fields(JsonNode node, YamlReader yaml) {
 		Map<String, JsonNode> fields = new LinkedHashMap<>();
 		if (!node.isObject()) {
-			yaml.problem(node, "Keys with values are required here");
+			yaml.problem(node, "Key-value pairs are required here");
 		}
 		node.properties().forEach((field) -> fields.put(field.getKey(), field.getValue()));
 		return fields;

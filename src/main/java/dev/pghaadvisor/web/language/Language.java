@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.http.HttpHeaders;
 import org.springframework.web.util.WebUtils;
 
-/** A language of the pages. */
+/** A language that the pages can be shown in. */
 enum Language {
 
 	ENGLISH("en", "English"), GERMAN("de", "Deutsch");
@@ -20,8 +20,8 @@ enum Language {
 	/** Name of the cookie and form field that hold the chosen language. */
 	static final String COOKIE = "language";
 
-	/** Longer than any header that a browser sends. */
-	private static final int LONGEST_HEADER = 500;
+	/** Maximum header length, well above what browsers send. */
+	private static final int MAX_HEADER_LENGTH = 500;
 
 	private final String id;
 
@@ -46,13 +46,13 @@ enum Language {
 		return Arrays.stream(values()).filter((language) -> language.id.equals(id)).findFirst();
 	}
 
-	/** The language that a posted form selects, or empty for any other request. */
+	/** The language selected in a submitted form, or empty for any other request. */
 	static Optional<Language> chosenNow(HttpServletRequest request) {
 		return request.getMethod().equals("POST") ? of(request.getParameter(COOKIE)) : Optional.empty();
 	}
 
 	/**
-	 * Uses the reader's choice, falling back to the browser's preference and then to
+	 * Uses the user's choice, falling back to the browser's preference and then to
 	 * English.
 	 */
 	static Language of(HttpServletRequest request) {
@@ -62,7 +62,7 @@ enum Language {
 	}
 
 	private static Language preferred(@Nullable String header) {
-		if (header == null || header.isBlank() || header.length() > LONGEST_HEADER) {
+		if (header == null || header.isBlank() || header.length() > MAX_HEADER_LENGTH) {
 			return ENGLISH;
 		}
 		try {

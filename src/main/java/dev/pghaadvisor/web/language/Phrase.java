@@ -40,8 +40,8 @@ final class Phrase {
 	private final int letters;
 
 	/**
-	 * @throws IllegalArgumentException if the placeholders differ, or the English has too
-	 * little other text
+	 * @throws IllegalArgumentException if the placeholders differ, or the English phrase
+	 * has too little text outside them
 	 */
 	Phrase(String english, String translated) {
 		StringBuilder pattern = new StringBuilder();
@@ -64,8 +64,8 @@ final class Phrase {
 		this.english = Pattern.compile(pattern.append(Pattern.quote(rest)).toString());
 		this.start = english.substring(0, Math.max(0, english.indexOf('{')));
 		this.translated = translated;
-		if (this.letters < 1 || !this.gaps.stream().sorted().toList().equals(gapsOf(translated))) {
-			throw new IllegalArgumentException("\"" + english + "\" does not go with \"" + translated + "\"");
+		if (this.letters < 1 || !this.gaps.stream().sorted().toList().equals(placeholdersOf(translated))) {
+			throw new IllegalArgumentException("\"" + english + "\" does not match \"" + translated + "\"");
 		}
 	}
 
@@ -77,11 +77,11 @@ final class Phrase {
 		return Character.isUpperCase(gap.charAt(0));
 	}
 
-	private static List<String> gapsOf(String text) {
+	private static List<String> placeholdersOf(String text) {
 		return GAP.matcher(text).results().map((gap) -> gap.group(1)).sorted().toList();
 	}
 
-	static boolean hasGaps(String text) {
+	static boolean hasPlaceholders(String text) {
 		return GAP.matcher(text).find();
 	}
 
@@ -115,7 +115,7 @@ final class Phrase {
 			}
 			filled.put(gap, part.get());
 		}
-		// Replace in one pass, because a value may look like a placeholder.
+		// Replace in one pass, because a value might look like a placeholder.
 		return Optional.of(GAP.matcher(this.translated)
 			.replaceAll((gap) -> Matcher.quoteReplacement(filled.getOrDefault(gap.group(1), ""))));
 	}

@@ -19,7 +19,7 @@ import tools.jackson.core.type.TypeReference;
 import tools.jackson.databind.json.JsonMapper;
 
 /**
- * Translates page text sentence by sentence. Unknown sentences, such as those of custom
+ * Translates page text sentence by sentence. Unknown sentences, such as those in custom
  * rules, stay in English.
  */
 final class Phrasebook {
@@ -35,9 +35,12 @@ final class Phrasebook {
 	/** A percent sign after a digit, where German needs a space. */
 	private static final Pattern PERCENT = Pattern.compile("(?<=\\d)%");
 
-	private static final Pattern BETWEEN_SENTENCES = Pattern.compile("(?<=[.?!][”)]?)[ \\n](?=[\\p{L}\\d“(])");
+	private static final Pattern SENTENCE_BOUNDARY = Pattern.compile("(?<=[.?!][”)]?)[ \\n](?=[\\p{L}\\d“\"(])");
 
-	/** No known phrase is longer, and matching long texts is slow. */
+	/**
+	 * Maximum text length to match. Matching is slow, and no known phrase exceeds this
+	 * limit.
+	 */
 	private static final int LONGEST = 1500;
 
 	private static final long REMEMBERED = 20_000;
@@ -52,14 +55,14 @@ final class Phrasebook {
 
 	/**
 	 * Creates a phrasebook.
-	 * @param pairs English and its translation
+	 * @param pairs English texts mapped to their translations
 	 * @param unknown receives untranslated sentences
 	 * @throws IllegalArgumentException if a translation doesn't match its English text
 	 */
 	Phrasebook(Map<String, String> pairs, Consumer<String> unknown) {
 		this.unknown = unknown;
 		pairs.forEach((english, other) -> {
-			if (Phrase.hasGaps(english)) {
+			if (Phrase.hasPlaceholders(english)) {
 				this.phrases.add(new Phrase(english, other));
 			}
 			else {
@@ -84,7 +87,7 @@ final class Phrasebook {
 		}
 	}
 
-	/** Translates a text and keeps its leading and trailing whitespace. */
+	/** Translates the text, preserving leading and trailing whitespace. */
 	String translate(String text) {
 		String words = text.strip();
 		if (words.isEmpty()) {
@@ -100,7 +103,7 @@ final class Phrasebook {
 			return whole.get();
 		}
 		List<String> result = new ArrayList<>();
-		for (String sentence : BETWEEN_SENTENCES.split(text)) {
+		for (String sentence : SENTENCE_BOUNDARY.split(text)) {
 			result.add(known(sentence).orElseGet(() -> {
 				this.unknown.accept(sentence);
 				return sentence;
@@ -142,11 +145,11 @@ final class Phrasebook {
 	}
 
 	/**
-	 * Translates sentences or list items separately. Returns empty if any has no
+	 * Translates sentences or list items separately. Returns empty if any part has no
 	 * translation.
 	 */
 	private Optional<String> inParts(String text) {
-		return joined(" ", BETWEEN_SENTENCES.split(text)).or(() -> joined("; ", text.split("; ")))
+		return joined(" ", SENTENCE_BOUNDARY.split(text)).or(() -> joined("; ", text.split("; ")))
 			.or(() -> joined(", ", text.split(", ")));
 	}
 

@@ -10,9 +10,9 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The phrasebook of every language but English.
+ * The phrasebooks for all languages except English.
  *
- * @param books by their language
+ * @param books the phrasebooks, keyed by language
  */
 record Phrasebooks(Map<Language, Phrasebook> books) {
 
@@ -22,7 +22,7 @@ record Phrasebooks(Map<Language, Phrasebook> books) {
 	}
 
 	/**
-	 * Loads the shipped phrasebooks.
+	 * Loads the built-in phrasebooks.
 	 * @param unknown receives each untranslated sentence with its language
 	 */
 	static Phrasebooks shipped(BiConsumer<Language, String> unknown) {

@@ -13,8 +13,9 @@ public final class FoundReport {
 	}
 
 	/**
-	 * The report.
-	 * @throws ResponseStatusException 404 if it never existed, 410 if it was deleted
+	 * Returns the report that the lookup found.
+	 * @throws ResponseStatusException 404 if the report never existed, 410 if it was
+	 * deleted
 	 */
 	public static StoredReport of(Lookup lookup) {
 		if (lookup instanceof Lookup.Found found) {

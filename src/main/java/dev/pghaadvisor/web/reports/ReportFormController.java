@@ -18,7 +18,7 @@ import dev.pghaadvisor.store.StoreFullException;
 import dev.pghaadvisor.web.input.GivenAnswers;
 import dev.pghaadvisor.web.input.TypedCoverPage;
 import dev.pghaadvisor.web.input.TypedInventory;
-import dev.pghaadvisor.web.server.StoreTrouble;
+import dev.pghaadvisor.web.server.StoreErrors;
 import dev.pghaadvisor.web.server.WebProperties;
 import dev.pghaadvisor.web.wizard.AdvicePage;
 import jakarta.servlet.http.HttpServletResponse;
@@ -40,7 +40,10 @@ import org.springframework.web.bind.annotation.PostMapping;
 import org.springframework.web.bind.annotation.RequestParam;
 import org.springframework.web.server.ResponseStatusException;
 
-/** Stores a report from a form, and deletes it for the browser that created it. */
+/**
+ * Stores a report from a form submission, and lets the browser that created the report
+ * delete it.
+ */
 @Controller
 class ReportFormController {
 
@@ -56,7 +59,7 @@ class ReportFormController {
 
 	private final WebProperties properties;
 
-	/** Recent submissions, so that a double click creates only one report. */
+	/** Tracks recent submissions, so that a double click creates only one report. */
 	private final Cache<Sent, Created> sent = Caffeine.newBuilder()
 		.expireAfterWrite(Duration.ofMinutes(1))
 		.maximumSize(1000)
@@ -73,10 +76,10 @@ class ReportFormController {
 	String create(@RequestParam MultiValueMap<String, String> typed, Model model, HttpServletResponse response) {
 		GivenAnswers given = GivenAnswers.among(this.advisor.questionnaire(), typed);
 		if (!given.replaced().isEmpty()) {
-			// The rules changed after the page was shown, so don't store a different
-			// report.
+			// The rules changed after the page was shown. Don't store a report that
+			// differs from what the user saw.
 			response.setStatus(HttpStatus.BAD_REQUEST.value());
-			return notKept("changed", given, typed, model);
+			return notStored("changed", given, typed, model);
 		}
 		List<InputError> errors = new ArrayList<>(TypedCoverPage.errors(typed));
 		Recommendation recommendation;
@@ -96,18 +99,18 @@ class ReportFormController {
 		}
 		catch (StoreFullException ex) {
 			response.setStatus(HttpStatus.INSUFFICIENT_STORAGE.value());
-			return notKept("full", given, typed, model);
+			return notStored("full", given, typed, model);
 		}
 		catch (DataAccessException | TransactionException ex) {
-			StoreTrouble.tell(ex, response);
-			return notKept("away", given, typed, model);
+			StoreErrors.tell(ex, response);
+			return notStored("away", given, typed, model);
 		}
 		response.addHeader(HttpHeaders.SET_COOKIE,
 				ResponseCookie.from(DELETION_COOKIE, created.deletionToken())
 					.path("/r/" + created.token())
 					.httpOnly(true)
-					// Lax lets the owner delete after following the shared link. Forms on
-					// other sites still can't.
+					// SameSite=Lax lets the owner delete the report after following the
+					// shared link. Forms on other sites still can't delete it.
 					.sameSite("Lax")
 					.secure(this.properties.secure())
 					.maxAge(Duration.ofDays(365))
@@ -118,9 +121,9 @@ class ReportFormController {
 		return "created";
 	}
 
-	/** Handles a GET of the form's target URL. */
+	/** Handles a GET request to the form's target URL. */
 	@GetMapping("/reports")
-	String backToTheQuestions() {
+	String backToQuestions() {
 		return "redirect:/advisor";
 	}
 
@@ -155,7 +158,7 @@ class ReportFormController {
 	}
 
 	/** Shows the form again, with the reason why no report was created. */
-	private String notKept(String store, GivenAnswers given, MultiValueMap<String, String> typed, Model model) {
+	private String notStored(String store, GivenAnswers given, MultiValueMap<String, String> typed, Model model) {
 		model.addAttribute("store", store);
 		return this.page.show(given, typed, model);
 	}
@@ -170,7 +173,8 @@ class ReportFormController {
 	 * Cache key of a form submission.
 	 *
 	 * @param token the CSRF token, unique per page
-	 * @param fields hash of the fields, so that a corrected form counts as new
+	 * @param fields hash of the fields, so that a corrected form is treated as a new
+	 * submission
 	 */
 	private record Sent(String token, int fields) {
 

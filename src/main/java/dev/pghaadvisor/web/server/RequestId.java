@@ -14,8 +14,8 @@ import org.slf4j.MDC;
 
 /**
  * Adds a request id to the response and to log lines, so that users can quote it to an
- * operator. This is a Tomcat valve, because a filter would finish before the error page
- * is rendered.
+ * operator. This class is a Tomcat valve, because a filter would finish before the error
+ * page is rendered.
  */
 public final class RequestId extends ValveBase {
 
@@ -28,7 +28,7 @@ public final class RequestId extends ValveBase {
 	 */
 	private static final String KEY = "http.request.id";
 
-	/** Accepted ids from a proxy, which are safe in logs and pages. */
+	/** Pattern for proxy-supplied ids that are safe to show in logs and pages. */
 	private static final Pattern PLAIN = Pattern.compile("[A-Za-z0-9_-]{1,64}");
 
 	RequestId() {
@@ -50,7 +50,9 @@ public final class RequestId extends ValveBase {
 		}
 	}
 
-	/** Id of the current request, or a dash as in the log. */
+	/**
+	 * Returns the current request's id. A missing id is shown as a dash, as in the log.
+	 */
 	public static String current() {
 		return Objects.requireNonNullElse(MDC.get(KEY), "-");
 	}

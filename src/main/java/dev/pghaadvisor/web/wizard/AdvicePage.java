@@ -5,9 +5,8 @@ import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
-import java.util.stream.Collectors;
 
 import dev.pghaadvisor.advice.Advisor;
 import dev.pghaadvisor.advice.Recommendation;
@@ -40,7 +39,7 @@ public class AdvicePage {
 
 	/**
 	 * Shows the recommendation, even if the inventory has errors.
-	 * @param typed the fields of the inventory, and the user's assumptions about a year
+	 * @param typed the inventory fields and the user's availability assumptions
 	 */
 	public String show(GivenAnswers given, MultiValueMap<String, String> typed, Model model) {
 		List<InputError> errors = new ArrayList<>(TypedCoverPage.errors(typed));
@@ -54,8 +53,8 @@ public class AdvicePage {
 	}
 
 	/**
-	 * Shows the recommendation for the same number of example hosts, with each error
-	 * beside its field.
+	 * Shows each error beside its field. The recommendation replaces the user's hosts
+	 * with the same number of example hosts.
 	 */
 	public String showWithErrors(GivenAnswers given, MultiValueMap<String, String> typed, List<InputError> errors,
 			Model model) {
@@ -84,7 +83,7 @@ public class AdvicePage {
 
 	/**
 	 * Adds the data that all recommendation pages share.
-	 * @param query parameters, which may include the user's assumptions
+	 * @param query the query parameters, which can include the user's assumptions
 	 */
 	AssumptionForm fill(GivenAnswers given, Recommendation recommendation, MultiValueMap<String, String> query,
 			Model model) {
@@ -93,13 +92,15 @@ public class AdvicePage {
 		carried.putAll(assumptions.carried());
 		ReportView view = this.writer.view(recommendation, assumptions.assumptions());
 		model.addAttribute("view", view);
-		model.addAttribute("costly", costly(view, recommendation));
+		// Evaluated on demand, because the wizard doesn't show the suggested changes.
+		Predicate<ReportView.Change> costly = (change) -> missesMoreTargets(change, recommendation);
+		model.addAttribute("costly", costly);
 		model.addAttribute("assumptions", assumptions);
 		model.addAttribute("usualLink", GivenAnswers.link("/advice", given.carried()) + "#availability");
 		model.addAttribute("newClusterLink", GivenAnswers.link("/advice", recommendation.given()));
 		model.addAttribute("hasBundle", recommendation.hasBundle());
 		model.addAttribute("filesLink", GivenAnswers.link("/advice/files/README.md", carried));
-		// Rendered on demand, because only the panel beside the questions shows it.
+		// Render the config on demand, because only the side panel shows it.
 		Supplier<List<ChangedFiles.Line>> config = () -> ChangedFiles.unchanged(recommendation, given.carried());
 		model.addAttribute("config", config);
 		model.addAttribute("compareLink",
@@ -110,13 +111,8 @@ public class AdvicePage {
 		return assumptions;
 	}
 
-	/** Suggested changes that would miss more targets, as query strings. */
-	private Set<String> costly(ReportView view, Recommendation now) {
-		return view.flips()
-			.stream()
-			.filter((change) -> this.advisor.consult(change.answers(), Map.of()).missed() > now.missed())
-			.map(ReportView.Change::query)
-			.collect(Collectors.toSet());
+	private boolean missesMoreTargets(ReportView.Change change, Recommendation now) {
+		return this.advisor.consult(change.answers(), Map.of()).missed() > now.missed();
 	}
 
 }

@@ -14,10 +14,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 /** Tests for the settings that all members of a Patroni cluster share. */
 class DynamicSettingsTests {
 
-	/** Killing PostgreSQL loses nothing only if a standby has every commit. */
+	/** Killing PostgreSQL is safe only if a standby has every commit. */
 	@ParameterizedTest
 	@EnumSource
-	void patroniKillsAServerThatALogicalReaderKeepsFromStoppingOnlyInSynchronousMode(Design design) {
+	void killsAServerBlockedByALogicalConsumerOnlyInSynchronousMode(Design design) {
 		Bundle synchronous = bundle(design, Map.of());
 		assertThat(synchronous.file("hosts/pg2/etc/patroni/config.yml").text())
 			.containsPattern("\n    ttl: (\\d+)\n[^*]*\n    primary_stop_timeout: \\1\n");
@@ -25,7 +25,7 @@ class DynamicSettingsTests {
 		Bundle asynchronous = bundle(design, Map.of("synchronous-mode", "off", "primary-start-timeout", "300"));
 		assertThat(asynchronous.file("hosts/pg2/etc/patroni/config.yml").text()).doesNotContain("primary_stop_timeout");
 		assertThat(asynchronous.file("OPERATIONS.md").text())
-			.contains("Stop readers that don't confirm before you switch over");
+			.contains("Stop any stalled clients before you switch over");
 	}
 
 	private static Bundle bundle(Design design, Map<String, String> settings) {

@@ -47,17 +47,17 @@ class PatroniInvariantsTests extends InvariantsTestBase {
 						"max_wal_senders"),
 				new Break("pools-within-max-connections", Design.SIMPLE,
 						(plan) -> plan.setting(new Setting("max_connections", "24", "", Scope.DCS)),
-						"max_connections 24 leave 14 sessions to applications"),
+						"max_connections 24 leaves 14 sessions for applications"),
 				new Break("wal-within-its-disk", Design.SIMPLE,
 						(plan) -> plan.setting(new Setting("max_slot_wal_keep_size", "40GB", "", Scope.LOCAL)),
-						"> 80 % of 51200 MB"),
+						"> 80% of 51200 MB"),
 				new Break("memory-within-the-host", Design.SIMPLE,
 						(plan) -> plan.setting(new Setting("shared_buffers", "6GB", "", Scope.LOCAL)),
 						"shared_buffers 6144 MB + maintenance_work_mem 704 MB + 5 * autovacuum_work_mem 176 MB > half of 12288 MB"),
 				new Break("huge-pages-within-the-host", Design.SIMPLE,
 						(plan) -> plan.setting(new Setting("huge_pages", "try", "", Scope.LOCAL))
 							.setting(new Setting("shared_buffers", "6GB", "", Scope.LOCAL)),
-						" MB > half of 12288 MB"),
+						" MB of huge pages > half of 12288 MB"),
 				new Break("senders-and-slots-for-every-member", Design.SIMPLE,
 						(plan) -> plan.setting(new Setting("max_replication_slots", "5", "", Scope.DCS)),
 						"max_wal_senders 10, max_replication_slots 5, needed 6"),
@@ -66,7 +66,7 @@ class PatroniInvariantsTests extends InvariantsTestBase {
 	}
 
 	@Test
-	void twoSynchronousStandbysAreFineWhereTwoHostsMayFail() {
+	void allowsTwoSynchronousStandbysWhenToleratingTwoHostFailures() {
 		Advice advice = ExampleAdvice.of(Design.FULL, Map.of("synchronous-node-count", "2"),
 				Map.of("host-failures", "two"));
 		assertThat(Components.plan(advice, Inventory.example(Shape.of(advice))).synchronous().nodeCount()).isEqualTo(2);

@@ -22,21 +22,21 @@ import static org.assertj.core.api.Assertions.assertThat;
 class SizeConcernsTests {
 
 	@Test
-	void connectionsThatFitCauseNoWarning() {
+	void doesNotWarnIfConnectionsFitInMemory() {
 		assertThat(concerns(12, "500")).isEmpty();
 		assertThat(concerns(1, "100")).singleElement();
 	}
 
 	@ParameterizedTest
 	@CsvSource({ "1, 1000, 22", "8, 1000, 22", "1, 500, 11" })
-	void tooManyConnectionsCauseAWarningWithTheRequiredMemory(int memory, String connections, int enough) {
+	void warnsAboutTooManyConnectionsAndShowsTheRequiredMemory(int memory, String connections, int enough) {
 		Finding concern = concerns(memory, connections).get(0);
 		assertThat(concern.message()).startsWith(connections + " connections can use ");
 		assertThat(concern.change()).startsWith("Give each database host " + enough + " GB");
 		assertThat(concerns(enough, connections)).isEmpty();
 	}
 
-	/** The admin who builds the cluster may not have the report. */
+	/** The admin who builds the cluster might not have the report. */
 	@Test
 	void theReadmeRepeatsTheWarning() {
 		String readme = Components
@@ -44,30 +44,30 @@ class SizeConcernsTests {
 					Map.of())
 			.file("README.md")
 			.text();
-		assertThat(readme).contains("**Too little memory for all connections.** 500 connections can use ");
+		assertThat(readme).contains("**Not enough memory for all connections.** 500 connections can use ");
 	}
 
 	@ParameterizedTest
 	@CsvSource({ "large, heavy, 50, 1.5 MB/s, 163", "medium, heavy, 50, 3.1 MB/s, 82",
 			"large, moderate, 10, 0.3 MB/s, 33" })
-	void aCopyThatLosesItsSlotCausesAWarningWithTheRequiredDisk(String size, String load, int disk, String bearable,
+	void warnsWithTheRequiredDiskSizeIfACloneWouldLoseItsSlot(String size, String load, int disk, String maxWalRate,
 			int enough) {
 		Finding concern = copying(size, load, disk).get(0);
-		assertThat(concern.message()).contains(bearable);
-		assertThat(concern.change()).startsWith("Give WAL " + enough + " GB of disk space");
+		assertThat(concern.message()).contains(maxWalRate);
+		assertThat(concern.change()).startsWith("Provide " + enough + " GB of disk space for WAL");
 		assertThat(copying(size, load, enough)).isEmpty();
 	}
 
 	@Test
-	void aFastEnoughCopyCausesNoWarning() {
+	void doesNotWarnIfCloningIsFastEnough() {
 		assertThat(copying("medium", "moderate", 50)).isEmpty();
 		assertThat(copying("small", "heavy", 50)).isEmpty();
 	}
 
 	@ParameterizedTest
 	@CsvSource({ "large, heavy, 50, 3.3 Gbit/s, 3300", "medium, heavy, 50, 1.7 Gbit/s, 1700" })
-	void aFastEnoughNetworkIsSuggested(String size, String load, int disk, String network, int link) {
-		assertThat(copying(size, load, disk).get(0).change()).contains("connect the database hosts with " + network);
+	void suggestsANetworkThatIsFastEnough(String size, String load, int disk, String network, int link) {
+		assertThat(copying(size, load, disk).get(0).change()).contains("connect the database hosts at " + network);
 		assertThat(copying(size, load, disk, link)).isEmpty();
 		assertThat(copying(size, load, disk, link - 200)).isNotEmpty();
 	}
@@ -75,7 +75,9 @@ class SizeConcernsTests {
 	@Test
 	void noNetworkIsSuggestedIfNoneIsFastEnough() {
 		Finding concern = copying("large", "heavy", 1).get(0);
-		assertThat(concern.change()).startsWith("Give WAL ").doesNotContain("connect");
+		assertThat(concern.change()).startsWith("Provide ")
+			.contains(" GB of disk space for WAL")
+			.doesNotContain("connect");
 		assertThat(copying("large", "heavy", 1, 400_000)).singleElement();
 	}
 
@@ -84,10 +86,10 @@ class SizeConcernsTests {
 	}
 
 	@Test
-	void aLongCopyCausesAWarningWithItsDuration() {
+	void warnsAboutASlowCloneAndShowsItsDuration() {
 		assertThat(rebuilding("large", 1000)).singleElement()
 			.satisfies((finding) -> assertThat(finding.message())
-				.contains("one copy of the data is missing for about 4.6 hours"));
+				.contains("rebuilding its copy of the data takes about 4.6 hours"));
 		assertThat(rebuilding("large", 2000)).isEmpty();
 		assertThat(rebuilding("medium", 1000)).isEmpty();
 	}

@@ -29,14 +29,14 @@ class DatabaseRoleTests {
 			analyst app 192.0.2.0/24 192.0.2.0/25         > analyst app=read 192.0.2.0/24
 			billing billing=owner app=read                > billing billing=owner app=read
 			""")
-	void aLineIsReadAndWrittenInOneForm(String typed, String written) {
+	void normalisesARoleLine(String typed, String written) {
 		DatabaseRole role = DatabaseRole.parse(typed);
 		assertThat(role).hasToString(written);
 		assertThat(DatabaseRole.parse(role.toString())).isEqualTo(role);
 	}
 
 	@Test
-	void anInventoryWithRolesReadsBackAsItself() {
+	void anInventoryWithRolesSurvivesARoundTrip() {
 		Inventory inventory = inventory("billing billing=owner", "", "analyst app billing=write 192.0.2.0/25");
 		assertThat(inventory.databaseRoles()).hasSize(2);
 		assertThat(Inventory.parse(SHAPE, inventory.toMap())).isEqualTo(inventory);
@@ -44,7 +44,7 @@ class DatabaseRoleTests {
 	}
 
 	@Test
-	void omitsTheFieldWithoutRoles() {
+	void omitsTheFieldWhenThereAreNoRoles() {
 		assertThat(Inventory.example(SHAPE).toMap()).doesNotContainKey("databaseRoles");
 		assertThat(inventory()).isEqualTo(Inventory.example(SHAPE));
 	}
@@ -54,8 +54,8 @@ class DatabaseRoleTests {
 			analyst                       > has no database
 			analyst 192.0.2.0/24          > has no database
 			analyst app app=write         > "app" is listed twice
-			analyst app=admin             > "admin" isn't a right
-			analyst app=                  > "" isn't a right
+			analyst app=admin             > "admin" isn't a valid privilege
+			analyst app=                  > "" isn't a valid privilege
 			analyst billing               > No role owns the database "billing"
 			analyst app=owner             > "app" belongs to "app"
 			app app                       > "app" is the application user
@@ -66,16 +66,16 @@ class DatabaseRoleTests {
 			pg_monitor app                > "pg_monitor" starts with pg_
 			analyst postgres              > "postgres" is used by the cluster itself
 			analyst template1             > "template1" is used by the cluster itself
-			all app                       > "all" is a reserved SQL word
-			analyst all                   > "all" is a reserved SQL word
-			analyst replication           > "replication" is a reserved SQL word
-			+analyst app                  > "+analyst" is not a database or role name
-			analyst @app                  > "@app" is not a database or role name
-			analyst app 0.0.0.0/0         > would allow the whole internet
+			all app                       > "all" is a reserved word
+			analyst all                   > "all" is a reserved word
+			analyst replication           > "replication" is a reserved word
+			+analyst app                  > "+analyst" is not a valid database or role name
+			analyst @app                  > "@app" is not a valid database or role name
+			analyst app 0.0.0.0/0         > would allow access from the whole internet
 			analyst app 192.0.2.5         > "192.0.2.5" is not an IPv4 network with a prefix
 			analyst app 2001:db8::/32     > is IPv6
 			""")
-	void aWrongLineSaysWhatIsWrongWithIt(String line, String message) {
+	void explainsWhyALineIsInvalid(String line, String message) {
 		assertThat(errors("", line)).singleElement().satisfies((error) -> {
 			assertThat(error.field()).isEqualTo("databaseRoles[1]");
 			assertThat(error.message()).contains(message);
@@ -84,9 +84,9 @@ class DatabaseRoleTests {
 	}
 
 	@Test
-	void aNameThatDiffersInCaseAloneWouldShareAFileOfPasswords() {
+	void rejectsNamesThatDifferOnlyInCase() {
 		assertThat(errors("analyst app", "Analyst app")).singleElement()
-			.satisfies((error) -> assertThat(error.message()).isEqualTo("\"Analyst\" already has a line"));
+			.satisfies((error) -> assertThat(error.message()).isEqualTo("\"Analyst\" is already listed"));
 	}
 
 	@Test
@@ -96,13 +96,13 @@ class DatabaseRoleTests {
 	}
 
 	@Test
-	void invalidOwnerCausesNoSecondError() {
+	void anInvalidOwnerCausesOnlyOneError() {
 		assertThat(errors("pg_x billing=owner", "analyst billing")).extracting(InputError::field)
 			.containsExactly("databaseRoles[0]");
 	}
 
 	@Test
-	void aDatabaseOrUserThatWasRefusedCausesNoOtherErrors() {
+	void aRejectedDatabaseOrUserCausesNoFurtherErrors() {
 		assertThat(errors(Map.of("database", "select", "databaseRoles", List.of("billing app=owner", "analyst shop"))))
 			.extracting(InputError::field)
 			.containsExactly("database");
@@ -123,13 +123,13 @@ class DatabaseRoleTests {
 	@ParameterizedTest
 	@ValueSource(strings = { "a\nb app", "a app\nhost all all 0.0.0.0/0 trust", "a app\u0000", "a app;--", "a \"app\"",
 			"a app=write;DROP", "$(reboot) app", "a app #", "a {{app}}", "../a app", "a app\u2028b" })
-	void nothingTypedGetsBeyondItsLine(String line) {
+	void rejectsInjectionAttempts(String line) {
 		assertThat(errors(line)).singleElement()
 			.satisfies((error) -> assertThat(error.message()).isNotBlank().matches("[ -~]+"));
 	}
 
 	@Test
-	void thereIsAnEndToLinesAndWords() {
+	void limitsTheNumberOfLinesAndWords() {
 		assertThat(errors(Collections.nCopies(65, "").toArray(String[]::new))).extracting(InputError::field)
 			.containsExactly("databaseRoles");
 		assertThat(errors("a " + "app ".repeat(40))).singleElement()

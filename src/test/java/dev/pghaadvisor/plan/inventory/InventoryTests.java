@@ -1,22 +1,15 @@
 package dev.pghaadvisor.plan.inventory;
 
 import java.math.BigInteger;
-import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
-import dev.pghaadvisor.component.Components;
-import dev.pghaadvisor.plan.ClusterPlan;
-import dev.pghaadvisor.plan.ExampleAdvice;
-import dev.pghaadvisor.plan.network.HostName;
 import dev.pghaadvisor.plan.network.InterfaceName;
-import dev.pghaadvisor.plan.network.SiteName;
 import dev.pghaadvisor.plan.shape.ClientAccess;
 import dev.pghaadvisor.plan.shape.Footprint;
-import dev.pghaadvisor.plan.shape.Placement;
 import dev.pghaadvisor.plan.shape.Platform;
 import dev.pghaadvisor.plan.shape.Shape;
 import dev.pghaadvisor.questionnaire.InputError;
@@ -24,23 +17,20 @@ import dev.pghaadvisor.rules.Design;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
-import org.junit.jupiter.params.provider.ValueSource;
 
+import static dev.pghaadvisor.plan.inventory.InventoryFixtures.FULL;
+import static dev.pghaadvisor.plan.inventory.InventoryFixtures.SIMPLE;
+import static dev.pghaadvisor.plan.inventory.InventoryFixtures.errors;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
-import static org.assertj.core.api.Assertions.catchThrowableOfType;
 import static org.assertj.core.api.Assertions.tuple;
 
-/** Tests for {@link Inventory} and how it is read. */
+/** Tests for {@link Inventory} and how it is parsed. */
 class InventoryTests {
-
-	private static final Shape SIMPLE = Shape.of(ExampleAdvice.of(Design.SIMPLE, Map.of(), Map.of()));
-
-	private static final Shape FULL = Shape.of(ExampleAdvice.of(Design.FULL, Map.of(), Map.of()));
 
 	@ParameterizedTest
 	@EnumSource(Design.class)
-	void theExampleReadsBackAsItself(Design design) {
+	void theExampleSurvivesARoundTrip(Design design) {
 		Shape shape = (design == Design.FULL) ? FULL : SIMPLE;
 		Inventory example = Inventory.example(shape);
 		assertThat(Inventory.parse(shape, example.toMap())).isEqualTo(example);
@@ -48,7 +38,7 @@ class InventoryTests {
 	}
 
 	@Test
-	void theExampleHasTheHostsOfTheDesignInOrder() {
+	void theExampleListsTheDesignsHostsInOrder() {
 		assertThat(Inventory.example(SIMPLE).hosts()).map((host) -> host.name() + " " + host.address())
 			.containsExactly("pg1 192.0.2.11", "pg2 192.0.2.12", "pg3 192.0.2.13");
 		assertThat(Inventory.example(FULL).hosts()).map((host) -> host.name() + " " + host.address())
@@ -57,7 +47,7 @@ class InventoryTests {
 	}
 
 	@Test
-	void theRouterIdFollowsTheVirtualIp() {
+	void derivesTheRouterIdFromTheVip() {
 		assertThat(Inventory.example(SIMPLE).virtualRouterId()).isEqualTo(100);
 		assertThat(Inventory.parse(SIMPLE, Map.of("vip", "192.0.2.77/24")).virtualRouterId()).isEqualTo(77);
 		assertThat(Inventory.parse(SIMPLE, Map.of("vip", "192.0.2.77/24", "virtualRouterId", 7)).virtualRouterId())
@@ -65,12 +55,12 @@ class InventoryTests {
 	}
 
 	@Test
-	void theRouterIdOfEveryTutorialIsNeverTheDefault() {
+	void neverDefaultsToTheCommonRouterId51() {
 		assertThat(Inventory.parse(SIMPLE, Map.of("vip", "192.0.2.51/24")).virtualRouterId()).isEqualTo(52);
 	}
 
 	@Test
-	void everyErrorIsReportedAtOnceWithItsField() {
+	void reportsAllErrorsTogetherWithTheirFields() {
 		List<InputError> errors = errors(SIMPLE,
 				Map.of("cluster", "main/2", "vip", "2001:db8::1/64", "interface", "far-too-long-a-name", "database",
 						"select", "databaseCores", 0, "applicationCidrs", List.of("192.0.2.0/24", "0.0.0.0/0"), "hosts",
@@ -85,9 +75,9 @@ class InventoryTests {
 	}
 
 	@Test
-	void aNumberWhereTextBelongsIsAnError() {
+	void rejectsANumberInATextField() {
 		assertThat(errors(SIMPLE, Map.of("cluster", 5))).containsExactly(
-				new InputError("cluster", "Text is required, not the number \"5\"", List.of(ClusterName.VALID)));
+				new InputError("cluster", "The value must be text, not the number \"5\"", List.of(ClusterName.VALID)));
 	}
 
 	@Test
@@ -97,7 +87,7 @@ class InventoryTests {
 	}
 
 	@Test
-	void nullIsNeitherTextNorANumber() {
+	void rejectsNullInTextAndNumberFields() {
 		Map<String, Object> json = new HashMap<>();
 		json.put("cluster", null);
 		json.put("databaseCores", null);
@@ -107,7 +97,7 @@ class InventoryTests {
 	}
 
 	@Test
-	void numbersAreWholeAndBounded() {
+	void requiresWholeNumbersWithinRange() {
 		for (Number number : List.of(0, -1, 513, 1.5, Double.NaN, Double.POSITIVE_INFINITY, BigInteger.TEN.pow(400),
 				4_294_967_297L)) {
 			assertThat(errors(SIMPLE, Map.of("databaseCores", number))).as(number.toString())
@@ -119,7 +109,7 @@ class InventoryTests {
 	}
 
 	@Test
-	void theConstructorRefusesNumbersOutOfRangeToo() {
+	void theConstructorAlsoRejectsOutOfRangeNumbers() {
 		Map<InventoryField<?>, Object> values = new HashMap<>(Inventory.example(SIMPLE).values());
 		values.put(InventoryFields.VIRTUAL_ROUTER_ID, 256);
 		assertThatIllegalArgumentException().isThrownBy(() -> new Inventory(values))
@@ -134,7 +124,7 @@ class InventoryTests {
 	}
 
 	@Test
-	void rejectsAnImpossibleNetworkAtItsField() {
+	void reportsInvalidBandwidthAsAFieldError() {
 		for (Object given : List.of(0, -1, 400_001, 0.5, "fast", List.of(1000), true)) {
 			assertThat(errors(SIMPLE, Map.of("databaseLinkMbit", given))).as(given.toString())
 				.extracting(InputError::field, InputError::valid)
@@ -145,7 +135,7 @@ class InventoryTests {
 	}
 
 	@Test
-	void probesAreAskedForWithABalancerOnly() {
+	void probeSettingsApplyOnlyWithALoadBalancer() {
 		Shape balanced = new Shape(Design.SIMPLE, Footprint.SIMPLE_3, ClientAccess.CLOUD_LB, Platform.DEBIAN_13);
 		Map<String, Integer> given = Map.of("probeIntervalSeconds", 10, "probeThreshold", 3);
 		assertThat(Inventory.parse(balanced, given).probes()).isEqualTo(new Probes(10, 3, List.of()));
@@ -157,7 +147,7 @@ class InventoryTests {
 	}
 
 	@Test
-	void networksOfTheBalancerAreReadWhereThereIsOne() {
+	void readsLoadBalancerSubnetsWhenALoadBalancerIsUsed() {
 		Shape balanced = new Shape(Design.SIMPLE, Footprint.SIMPLE_3, ClientAccess.CLOUD_LB, Platform.DEBIAN_13);
 		Map<String, ?> given = Map.of("balancerCidrs", List.of("198.51.100.0/28", "198.51.100.16/28"));
 		assertThat(Inventory.parse(balanced, given).toMap()).containsAllEntriesOf(given);
@@ -179,26 +169,26 @@ class InventoryTests {
 			.satisfies((error) -> assertThat(error.message()).isEqualTo("198.51.100.16/28 overlaps 198.51.100.0/24"));
 		assertThat(errors(balanced, Map.of("balancerCidrs", 198))).singleElement()
 			.satisfies((error) -> assertThat(error.message())
-				.isEqualTo("The load balancer subnets must be a list of 0 to 64"));
+				.isEqualTo("The load balancer subnets must be a list with a length of 0 to 64"));
 	}
 
 	@Test
-	void anUnknownFieldIsNamedWithTheNearestOne() {
+	void suggestsTheClosestMatchForAnUnknownField() {
 		assertThat(errors(SIMPLE, Map.of("Databse", "app"))).singleElement().satisfies((error) -> {
 			assertThat(error.field()).isEqualTo("Databse");
-			assertThat(error.message()).isEqualTo("There is no field \"Databse\". The nearest is database");
+			assertThat(error.message()).isEqualTo("There is no field \"Databse\". The closest match is database");
 			assertThat(error.valid()).contains("database", "hosts");
 		});
 		assertThat(errors(SIMPLE, Map.of("hosts", List.of(Map.of("adress", "192.0.2.11"), Map.of(), Map.of()))))
 			.singleElement()
 			.satisfies((error) -> {
 				assertThat(error.field()).isEqualTo("hosts[0].adress");
-				assertThat(error.message()).endsWith("The nearest is address");
+				assertThat(error.message()).endsWith("The closest match is address");
 			});
 	}
 
 	@Test
-	void anUnknownFieldIsNeverRepeatedAsItWas() {
+	void neverEchoesAnUnknownFieldVerbatim() {
 		assertThat(errors(SIMPLE, Map.of("\u202e<b>\n" + "x".repeat(10_000), 1))).singleElement().satisfies((error) -> {
 			assertThat(error.field()).matches("[ -~]+").hasSizeLessThan(100);
 			assertThat(error.message()).matches("[ -~]+").hasSizeLessThan(200);
@@ -206,73 +196,7 @@ class InventoryTests {
 	}
 
 	@Test
-	void theWrongNumberOfHostsNamesTheRightOne() {
-		assertThat(errors(SIMPLE, Map.of("hosts", List.of(Map.of()))))
-			.containsExactly(new InputError("hosts", "Your answers need 3 hosts, not 1: two can't agree on a leader",
-					List.of("3 hosts in the order pg1, pg2, pg3")));
-		assertThat(errors(SIMPLE, Map.of("size", "simple-3", "hosts", List.of(Map.of(), Map.of(), Map.of(), Map.of()))))
-			.extracting(InputError::message)
-			.containsExactly(
-					"The running cluster has 3 hosts, not 4. For a new cluster, leave out design, size and entry");
-		assertThat(errors(FULL, Map.of("hosts", Collections.nCopies(10_000, "x")))).extracting(InputError::field)
-			.contains("hosts")
-			.hasSize(9);
-	}
-
-	@Test
-	void namesAndAddressesAreUsedOnce() {
-		List<InputError> errors = errors(SIMPLE, Map.of("hosts", List.of(Map.of("name", "a", "address", "192.0.2.1"),
-				Map.of("name", "a", "address", "192.0.2.2"), Map.of("name", "c", "address", "192.0.2.1"))));
-		assertThat(errors).extracting(InputError::field, InputError::message)
-			.containsExactly(tuple("hosts[1].name", "a is already used in hosts[0].name"),
-					tuple("hosts[2].address", "192.0.2.1 is already used in hosts[0].address"));
-	}
-
-	@Test
-	void virtualIpDiffersFromAllHostAddresses() {
-		assertThat(errors(SIMPLE, Map.of("vip", "192.0.2.12/24"))).containsExactly(
-				new InputError("vip", "192.0.2.12 is already used in hosts[1].address", List.of("a free address")));
-		assertThat(errors(FULL, Map.of("vip", "192.0.2.22/24"))).extracting(InputError::field).containsExactly("vip");
-	}
-
-	@Test
-	void theVirtualIpLiesInTheSubnetOfItsHolders() {
-		assertThat(errors(SIMPLE, Map.of("vip", "198.51.100.1/24"))).singleElement().satisfies((error) -> {
-			assertThat(error.field()).isEqualTo("vip");
-			assertThat(error.message()).contains("outside the subnet");
-		});
-	}
-
-	@Test
-	void aHolderOutsideTheSubnetIsNamed() {
-		assertThat(errors(SIMPLE,
-				Map.of("vip", "192.0.2.9/24", "hosts",
-						List.of(Map.of("address", "192.0.2.1"), Map.of("address", "198.51.100.2"),
-								Map.of("address", "192.0.2.3")))))
-			.extracting(InputError::field)
-			.containsExactly("hosts[1].address");
-	}
-
-	@Test
-	void aHostThatNeverHoldsTheAddressMayLieElsewhere() {
-		List<Map<String, ?>> hosts = new ArrayList<>();
-		for (int index = 0; index < 8; index++) {
-			hosts.add(Map.of("address", ((index < 6) ? "198.51.100." : "192.0.2.") + (index + 1)));
-		}
-		assertThat(Inventory.parse(FULL, Map.of("vip", "192.0.2.9/24", "hosts", hosts)).hosts().get(0).address())
-			.hasToString("198.51.100.1");
-	}
-
-	@ParameterizedTest
-	@ValueSource(strings = { "192.0.2.0", "192.0.2.255", "127.0.0.1", "0.0.0.0", "224.0.0.1", "255.255.255.255" })
-	void addressesThatNoHostMayHaveAreRefused(String address) {
-		assertThat(errors(SIMPLE, Map.of("hosts", List.of(Map.of("address", address), Map.of(), Map.of()))))
-			.extracting(InputError::field)
-			.containsExactly("hosts[0].address");
-	}
-
-	@Test
-	void networksThatOverlapAreRefused() {
+	void rejectsOverlappingSubnets() {
 		assertThat(
 				errors(SIMPLE, Map.of("applicationCidrs", List.of("192.0.2.0/24", "198.51.100.0/24", "192.0.2.64/26"))))
 			.containsExactly(new InputError("applicationCidrs[2]", "192.0.2.64/26 overlaps 192.0.2.0/24",
@@ -280,7 +204,7 @@ class InventoryTests {
 	}
 
 	@Test
-	void networksAreAListOfOneToSixtyFour() {
+	void requiresOneToSixtyFourSubnets() {
 		for (Object given : List.of(List.of(), Collections.nCopies(65, "192.0.2.0/24"), Map.of(), 24)) {
 			assertThat(errors(SIMPLE, Map.of("applicationCidrs", given))).extracting(InputError::field)
 				.containsExactly("applicationCidrs");
@@ -288,38 +212,7 @@ class InventoryTests {
 	}
 
 	@Test
-	void aHostMayCallItsInterfaceOtherwise() {
-		Inventory inventory = Inventory.parse(SIMPLE,
-				Map.of("hosts", List.of(Map.of("interface", "ens3"), Map.of(), Map.of()), "interface", "eth1"));
-		ClusterPlan plan = Components.plan(ExampleAdvice.of(Design.SIMPLE, Map.of(), Map.of()), inventory);
-		assertThat(plan.hosts()).extracting((host) -> plan.networkInterface(host).value())
-			.containsExactly("ens3", "eth1", "eth1");
-		assertThat(Inventory.parse(SIMPLE, inventory.toMap())).isEqualTo(inventory);
-		assertThat(errors(SIMPLE, Map.of("hosts", List.of(Map.of("interface", "lo"), Map.of(), Map.of()))))
-			.extracting(InputError::field)
-			.containsExactly("hosts[0].interface");
-	}
-
-	@Test
-	void upperCaseInNamesOfHostsIsLowered() {
-		Inventory inventory = Inventory.parse(SIMPLE,
-				Map.of("hosts", List.of(Map.of("name", "DB-North"), Map.of(), Map.of())));
-		assertThat(inventory.hosts().get(0).name()).isEqualTo(new HostName("db-north"));
-		assertThat(errors(SIMPLE, Map.of("hosts", List.of(Map.of("name", "PG2"), Map.of(), Map.of()))))
-			.extracting(InputError::field)
-			.containsExactly("hosts[1].name");
-	}
-
-	@Test
-	void membersThatPatroniGivesTheSameSlotAreRefused() {
-		assertThat(errors(SIMPLE,
-				Map.of("hosts", List.of(Map.of("name", "pg-1.a"), Map.of("name", "pg_1-a"), Map.of("name", "pg1a")))))
-			.extracting(InputError::field, InputError::message)
-			.containsExactly(tuple("hosts[1].name", "pg_1-a would share a replication slot with hosts[0].name"));
-	}
-
-	@Test
-	void aRefusedNameIsAnsweredWithTheNearestOneThatWorks() {
+	void suggestsTheClosestValidName() {
 		assertThat(errors(SIMPLE,
 				Map.of("cluster", "B\u00fcro Stra\u00dfe 2", "database", "my app", "applicationUser", "user",
 						"interface", "eth0:1", "hosts", List.of(Map.of("name", "pg node (1)"), Map.of(), Map.of()))))
@@ -330,7 +223,7 @@ class InventoryTests {
 	}
 
 	@Test
-	void databasesAndRolesMayBeCalledAsApplicationsHaveThem() {
+	void acceptsTypicalDatabaseAndRoleNames() {
 		Inventory inventory = Inventory.parse(SIMPLE, Map.of("database", "my-app", "applicationUser", "MyApp"));
 		assertThat(inventory.database().value()).isEqualTo("my-app");
 		assertThat(inventory.applicationUser().value()).isEqualTo("MyApp");
@@ -342,38 +235,7 @@ class InventoryTests {
 	}
 
 	@Test
-	void eachOfThreeSitesHoldsOneVoteAndOneCopy() {
-		Shape spread = new Shape(Design.SIMPLE, Footprint.SIMPLE_3, ClientAccess.KEEPALIVED, Platform.DEBIAN_13,
-				Placement.THREE_SITES);
-		assertThat(Inventory.example(spread).hosts()).extracting(HostEntry::site)
-			.containsExactly(new SiteName("site1"), new SiteName("site2"), new SiteName("site3"));
-		assertThat(errors(spread,
-				Map.of("hosts", List.of(Map.of("site", "north"), Map.of("site", "north"), Map.of("site", "south")))))
-			.extracting(InputError::field)
-			.containsExactly("hosts[1].site");
-		assertThat(errors(spread, Map.of("hosts", List.of(Map.of("site", "no site"), Map.of(), Map.of()))))
-			.extracting(InputError::field)
-			.containsExactly("hosts[0].site");
-	}
-
-	@Test
-	void dropsUnneededSites() {
-		assertThat(Inventory.parse(SIMPLE, Map.of("hosts", List.of(Map.of("site", "north"), Map.of(), Map.of()))))
-			.isEqualTo(Inventory.example(SIMPLE));
-	}
-
-	@Test
-	void anAnswerMayComeBackAsAQuestionWithItsRoles() {
-		Inventory example = Inventory.example(SIMPLE);
-		ClusterPlan plan = Components.plan(ExampleAdvice.of(Design.SIMPLE, Map.of(), Map.of()), example);
-		assertThat(Inventory.parse(SIMPLE, plan.inventoryMap())).isEqualTo(example);
-		assertThat(errors(SIMPLE, Map.of("hosts", List.of(Map.of("roles", List.of("etcd")), Map.of(), Map.of()))))
-			.extracting(InputError::field)
-			.containsExactly("hosts[0].roles");
-	}
-
-	@Test
-	void sharingWithExampleAddressesKeepsNothingButSizes() {
+	void sharingWithExampleAddressesKeepsOnlySizes() {
 		Inventory own = Inventory.parse(SIMPLE,
 				Map.of("cluster", "secret", "vip", "198.51.100.9/24", "database", "secret", "applicationUser", "secret",
 						"applicationCidrs", List.of("198.51.100.0/24"), "interface", "ens9", "databaseCores", 7,
@@ -385,13 +247,6 @@ class InventoryTests {
 		assertThat(shared.toMap().toString()).doesNotContain("secret", "198.51.100", "ens9");
 		assertThat(shared.databaseCores()).isEqualTo(7);
 		assertThat(shared.databaseLinkMbit()).isEqualTo(2500);
-	}
-
-	private static List<InputError> errors(Shape shape, Map<String, ?> json) {
-		InvalidInventoryException ex = catchThrowableOfType(InvalidInventoryException.class,
-				() -> Inventory.parse(shape, json));
-		assertThat(ex).isNotNull();
-		return ex.errors();
 	}
 
 }

@@ -38,12 +38,12 @@ class ReportPagesTests {
 	}
 
 	@Test
-	void aStoredReportHasTheUsualAssumptionsAndNoForm() {
+	void aStoredReportHasTheDefaultAssumptionsAndNoForm() {
 		MvcTestResult created = Forms.create(this.mvc, "assume-crash", "300");
 		assertThat(created).hasStatus(303);
 		assertThat(this.mvc.get().uri(created.getResponse().getHeader("Location"))).hasStatusOk()
 			.bodyText()
-			.contains("These are assumptions")
+			.contains("These assumptions cover failure rates")
 			.doesNotContain("Change the assumptions", "assume-");
 	}
 
@@ -56,53 +56,53 @@ class ReportPagesTests {
 
 	@ParameterizedTest
 	@ValueSource(strings = { "pg1\n  bind *:1", "../..", "<script>alert(1)</script>", "\u202epg1", "" })
-	void hostileNamesComeBackBesideTheirField(String hostile) {
+	void showsErrorsForMaliciousNamesNextToTheField(String hostile) {
 		List<String> fields = new ArrayList<>(List.of("cluster", "hosts[0].name", "database"));
 		if (!hostile.isEmpty()) {
-			// These can stay empty.
+			// These fields can be left empty.
 			fields.addAll(List.of("vip", "hostList", "virtualRouterId", "applicationCidrs"));
 		}
 		for (String field : fields) {
 			MvcTestResult result = Forms.create(this.mvc, "addresses", "with", field, hostile);
 			assertThat(result).as(field).hasStatus(400);
 			assertThat(result).bodyText()
-				.contains("aria-invalid=\"true\"", "Nothing was created yet")
+				.contains("aria-invalid=\"true\"", "Nothing was created.")
 				.doesNotContain("<script>");
 		}
 	}
 
 	@Test
-	void aWrongLineOfRolesIsNamedByItsNumberAndStaysAsTyped() {
+	void reportsAnInvalidRoleByLineNumberAndKeepsTheInput() {
 		assertThat(Forms.create(this.mvc, "addresses", "with", "databaseRoles",
 				"\r\nanalyst app\r\n<b>postgres app\r\nworker app=all"))
 			.hasStatus(400)
 			.bodyText()
-			.contains("Line 3: &quot;&lt;b&gt;postgres&quot; is not a database or role name",
-					"Line 4: &quot;all&quot; isn&#39;t a right",
+			.contains("Line 3: &quot;&lt;b&gt;postgres&quot; is not a valid database or role name",
+					"Line 4: &quot;all&quot; isn&#39;t a valid privilege",
 					"\r\nanalyst app\r\n&lt;b&gt;postgres app\r\nworker app=all</textarea>")
 			.doesNotContain("Line 1", "Line 2", "<b>postgres");
 	}
 
 	@ParameterizedTest
 	@ValueSource(strings = { "1 GB/s", "0", "-5", "999999999999", "<script>alert(1)</script>", "" })
-	void impossibleNetworkIsShownBesideItsField(String speed) {
+	void reportsInvalidBandwidthNextToItsField(String speed) {
 		MvcTestResult result = Forms.create(this.mvc, "databaseLinkMbit", speed, "databaseCores", "77");
 		assertThat(result).hasStatus(400);
 		assertThat(result).bodyText()
 			.contains("aria-invalid=\"true\"", "a whole number from 1 to 400000", "value=\"77\"")
-			.contains("Nothing was created yet")
+			.contains("Nothing was created.")
 			.doesNotContain("<script>");
 	}
 
 	@Test
-	void tenThousandCharactersAreAnErrorOfTheForm() {
+	void tenThousandCharactersCauseAValidationError() {
 		assertThat(Forms.create(this.mvc, "cluster", "x".repeat(10_000))).hasStatus(400)
 			.bodyText()
 			.contains("x".repeat(10_000));
 	}
 
 	@Test
-	void aVirtualIpThatAHostHasIsRefused() {
+	void rejectsAVipThatMatchesAHostAddress() {
 		assertThat(Forms.create(this.mvc, "vip", "192.0.2.11/24")).hasStatus(400).bodyText().contains("href=\"#");
 		assertThat(Forms.create(this.mvc, "vip", "192.0.2.99/24")).hasStatus(303);
 	}
@@ -144,12 +144,12 @@ class ReportPagesTests {
 			.with(SecurityMockMvcRequestPostProcessors.csrf())).hasStatus(303)
 			.headers()
 			.hasValue(HttpHeaders.LOCATION, "/deleted");
-		assertThat(this.mvc.get().uri("/deleted")).hasStatusOk().bodyText().contains("Your report is deleted");
+		assertThat(this.mvc.get().uri("/deleted")).hasStatusOk().bodyText().contains("Your report was deleted");
 		assertThat(this.mvc.get().uri(path)).hasStatus(410);
 	}
 
 	@Test
-	void theTitleNamesTheClusterTheDesignAndItsHosts() {
+	void theTitleShowsTheClusterTheDesignAndItsHosts() {
 		String path = Forms.create(this.mvc, "addresses", "with", "cluster", "orders")
 			.getResponse()
 			.getHeader(HttpHeaders.LOCATION);
@@ -158,7 +158,7 @@ class ReportPagesTests {
 	}
 
 	@Test
-	void aReportOfOldRulesShowsWhatTodaysWouldSay() {
+	void aReportBasedOnOldRulesShowsTheCurrentAdvice() {
 		String path = Forms.create(this.mvc, "addresses", "with").getResponse().getHeader(HttpHeaders.LOCATION);
 		assertThat(this.mvc.get().uri(path)).bodyText().doesNotContain("What has changed since");
 		this.database.sql("update report set rules_version = 'older' where token = ?")
@@ -166,11 +166,11 @@ class ReportPagesTests {
 			.update();
 		assertThat(this.mvc.get().uri(path)).hasStatusOk()
 			.bodyText()
-			.contains("What has changed since", "A new report would say the same");
+			.contains("What has changed since", "A new report would give the same advice");
 	}
 
 	@Test
-	void aReportsAnswersNamesAndAddressesAreTakenOver() {
+	void answersNamesAndAddressesCanBeReusedFromAReport() {
 		String path = Forms
 			.create(this.mvc, "addresses", "with", "criticality", "lab", "cluster", "orders", "applicationCidrs",
 					"198.51.100.0/24, 203.0.113.0/24")
@@ -192,7 +192,7 @@ class ReportPagesTests {
 	}
 
 	@Test
-	void onlyWhoAsksForItSharesAddresses() {
+	void sharingAddressesIsOptIn() {
 		for (String addresses : List.of("example", "examples", "")) {
 			String path = Forms.create(this.mvc, "addresses", addresses, "cluster", "orders")
 				.getResponse()
@@ -202,7 +202,7 @@ class ReportPagesTests {
 	}
 
 	@Test
-	void anAnswerThatTheRulesNoLongerKnowIsShownAgainInsteadOfStored() {
+	void anObsoleteAnswerRedisplaysTheFormWithoutStoringAReport() {
 		long before = reports();
 		assertThat(Forms.create(this.mvc, "criticality", "mission-kritical", "cluster", "orders")).hasStatus(400)
 			.bodyText()
@@ -211,13 +211,13 @@ class ReportPagesTests {
 	}
 
 	@Test
-	void namesAndAddressesAreNotTakenFromALink() {
+	void ignoresNamesAndAddressesInALink() {
 		assertThat(this.mvc.post().uri("/reports?cluster=orders").with(SecurityMockMvcRequestPostProcessors.csrf()))
 			.hasStatus(400);
 	}
 
 	@Test
-	void coverPageIsShownAndReturnsWithTheAnswers() {
+	void coverPageFieldsAreShownAndKeptWithTheAnswers() {
 		MvcTestResult created = Forms.create(this.mvc, "madeFor", "the <b>board</b>", "purpose", "orders");
 		assertThat(this.mvc.get().uri(String.valueOf(created.getResponse().getHeader(HttpHeaders.LOCATION)))).bodyText()
 			.contains(">the &lt;b&gt;board&lt;/b&gt;</b>", "Purpose: <b translate=\"no\">orders</b>",
@@ -226,7 +226,7 @@ class ReportPagesTests {
 	}
 
 	@Test
-	void nothingThereTurnsTheOrderOfWhatFollows() {
+	void stripsBidiAndControlCharactersFromInput() {
 		MvcTestResult created = Forms.create(this.mvc, "madeFor", "the \u202eboard\u2066\u0085");
 		assertThat(this.mvc.get().uri(String.valueOf(created.getResponse().getHeader(HttpHeaders.LOCATION)))).bodyText()
 			.contains("For: <b translate=\"no\">the board</b>");
@@ -236,14 +236,14 @@ class ReportPagesTests {
 	}
 
 	@Test
-	void invalidCoverPageKeepsAllInput() {
+	void keepsAllInputWhenTheCoverPageIsInvalid() {
 		assertThat(Forms.create(this.mvc, "purpose", "x".repeat(101))).hasStatus(400)
 			.bodyText()
 			.contains("up to 100 characters", "x".repeat(101), "href=\"#purpose\"");
 	}
 
 	@Test
-	void nothingIsStoredWithoutTheFormsToken() {
+	void nothingIsStoredWithoutACsrfToken() {
 		assertThat(this.mvc.post().uri("/reports")).hasStatus(403);
 	}
 
@@ -259,7 +259,7 @@ class ReportPagesTests {
 	}
 
 	@Test
-	void aReportWithExampleAddressesIsNotCalledLikeTheExample() {
+	void aReportWithExampleAddressesHasAGenericTitle() {
 		String path = Forms.create(this.mvc, "addresses", "example", "cluster", "orders")
 			.getResponse()
 			.getHeader(HttpHeaders.LOCATION);
@@ -269,7 +269,7 @@ class ReportPagesTests {
 	}
 
 	@Test
-	void theLinkHasAButtonThatOnlyAScriptShows() {
+	void showsTheCopyLinkButtonOnlyWithJavaScript() {
 		String path = Forms.create(this.mvc).getResponse().getHeader(HttpHeaders.LOCATION);
 		assertThat(this.mvc.get().uri(path)).bodyText()
 			.contains("<span id=\"copy\" data-copy=\"#link\"></span>", "/js/copy.js");

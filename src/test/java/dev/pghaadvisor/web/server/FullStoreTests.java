@@ -35,18 +35,18 @@ class FullStoreTests {
 			.bodyJson()
 			.extractingPath("$.detail")
 			.asString()
-			.contains("limit of reports");
+			.contains("report limit");
 		assertThat(post("/api/v1/bundle.zip", "127.0.0.22")).hasStatusOk();
 	}
 
 	@Test
-	void aPersonLosesNothingThatWasTyped() {
+	void theFormKeepsAllInput() {
 		assertThat(form("en")).hasStatus(507)
 			.bodyText()
 			.contains("This report can’t be stored", "name=\"cluster\" value=\"orders\"",
 					"name=\"purpose\" value=\"billing\"", "value=\"example\" checked=\"checked\"",
 					"<details class=\"more make\" open=\"open\">")
-			.doesNotContain("can’t be used");
+			.doesNotContain("is invalid", "are invalid");
 		assertThat(form("de")).hasStatus(507)
 			.bodyText()
 			.contains("Dieser Bericht kann nicht gespeichert werden", "Limit an Berichten erreicht",

@@ -14,7 +14,7 @@ import org.springframework.boot.test.web.server.LocalServerPort;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-/** Tests for {@link RequestId}, and for what is logged beside it. */
+/** Tests for {@link RequestId} and the related log output. */
 @ServerTest
 class RequestIdTests {
 
@@ -42,17 +42,24 @@ class RequestIdTests {
 	@Test
 	void errorsShowTheRequestId() throws IOException {
 		String page = get("/broken", "Accept: text/html");
-		assertThat(page).contains("give this request id: <code>" + id(page) + "</code>");
+		assertThat(page).contains("include this request ID: <code>" + id(page) + "</code>");
 		String problem = get("/broken", "Accept: application/json");
 		assertThat(problem).contains("\"requestId\":\"" + id(problem) + "\"");
 		String ofTheContainer = get("/%zz", "Accept: text/html");
-		assertThat(ofTheContainer).contains("give this request id: <code>" + id(ofTheContainer) + "</code>");
+		assertThat(ofTheContainer).contains("include this request ID: <code>" + id(ofTheContainer) + "</code>");
 		String ofTheApi = get("/api/v1/reports/none", "Accept: application/json");
 		assertThat(ofTheApi).startsWith("HTTP/1.1 404").contains("\"requestId\":\"" + id(ofTheApi) + "\"");
 	}
 
 	@Test
-	void nothingThatPeopleSendIsLogged(CapturedOutput output) throws IOException {
+	void aMissingBundleIsExplainedAndKeepsTheRequestId() throws IOException {
+		String problem = get("/advice/bundle.zip?hosts=two", "Accept: */*");
+		assertThat(problem).startsWith("HTTP/1.1 404")
+			.contains("There are no files for these answers.", "two-host cluster", "\"requestId\":\"" + id(problem));
+	}
+
+	@Test
+	void neverLogsUserInput(CapturedOutput output) throws IOException {
 		String json = "application/json";
 		for (String path : List.of("/advice", "/api/v1/advice", "/reports", "/nowhere", "/actuator/nothing")) {
 			get(path + "?cluster=" + SECRET, "X-Forwarded-For: " + SECRET);
@@ -72,7 +79,7 @@ class RequestIdTests {
 		assertThat(output).contains("GET /r/*** 404").doesNotContainIgnoringCase(SECRET).doesNotContain("127.0.0.");
 	}
 
-	/** Uses a new client each time, because limits aren't tested here. */
+	/** Uses a new client each time, because rate limits aren't tested here. */
 	private String get(String address, String header) throws IOException {
 		int client = 1 + Math.floorMod((address + header).hashCode(), 250);
 		return Wire.get(this.port, address, header, "127.0.1." + client);

@@ -4,31 +4,27 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Pattern;
 
-import com.deque.html.axecore.playwright.AxeBuilder;
-import com.microsoft.playwright.Locator;
 import com.microsoft.playwright.Page;
 import com.microsoft.playwright.Route;
-import com.microsoft.playwright.assertions.LocatorAssertions;
-import com.microsoft.playwright.options.Media;
 import dev.pghaadvisor.lab.Requirement;
 import dev.pghaadvisor.lab.Requires;
 import dev.pghaadvisor.web.BrowserTest;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import org.junit.jupiter.params.provider.ValueSource;
 
 import static com.microsoft.playwright.assertions.PlaywrightAssertions.assertThat;
+import static dev.pghaadvisor.web.wizard.LiveWizard.SIMPLE_SO_FAR;
+import static dev.pghaadvisor.web.wizard.LiveWizard.answer;
+import static dev.pghaadvisor.web.wizard.LiveWizard.changed;
 import static org.assertj.core.api.Assertions.assertThat;
 
-/** Tests that the recommendation beside the questions updates with the answers. */
+/** Tests that the recommendation beside the questions updates as the answers change. */
 @Requires(Requirement.CHROMIUM)
 class LiveWizardIT extends BrowserTest {
 
-	private static final String SIMPLE_SO_FAR = "/advisor?step=read-scaling&criticality=internal&failover-errors=tolerated";
-
 	@Test
-	void saysWithoutReloadingWhatAnAnswerChanged() {
+	void showsTheEffectOfAnAnswerWithoutReloading() {
 		Page page = open(desktop());
 		page.navigate(SIMPLE_SO_FAR);
 		page.evaluate("() => window.sameDocument = true");
@@ -36,8 +32,8 @@ class LiveWizardIT extends BrowserTest {
 		page.locator("#read-scaling-now").click();
 		assertThat(changed(page)).containsText("Full, 3 hosts");
 		assertThat(changed(page)).containsText(
-				"Will you read from replicas? “Now” instead of “No” gave the full design instead of the simple one. "
-						+ "HAProxy is added write outage at worst");
+				"Will you read from replicas? “Now” instead of “No” led to the full design instead of the simple one. "
+						+ "HAProxy is added worst-case write outage");
 		assertThat(page.locator("#result")).containsText("HAProxy, Keepalived");
 		assertThat(page.locator("#result")).containsText("New reason: To read from replicas");
 		assertThat(page.evaluate("() => window.sameDocument")).isEqualTo(true);
@@ -49,12 +45,12 @@ class LiveWizardIT extends BrowserTest {
 	}
 
 	@Test
-	void aLookAtTheRulesKeepsTheAnswers() {
+	void visitingTheRulesPageKeepsTheAnswers() {
 		// Leaving the page cancels the live request.
 		expectAbort();
 		Page page = open(desktop());
 		page.navigate("/advisor");
-		// Both links are followed at once, before the server responds.
+		// Each link is clicked immediately, before the server responds.
 		for (String elsewhere : List.of("Rules", "Evidence")) {
 			page.locator("#criticality-revenue").click();
 			page.locator("header nav").getByText(elsewhere).click();
@@ -66,21 +62,21 @@ class LiveWizardIT extends BrowserTest {
 	}
 
 	@Test
-	void onlyTheSentenceIsAnnounced() {
+	void screenReadersAnnounceOnlyTheChangeSummary() {
 		Page page = open(desktop());
 		page.navigate(SIMPLE_SO_FAR);
 		page.evaluate("() => document.querySelector('#changed').kept = true");
 		page.locator("#read-scaling-now").click();
 		assertThat(changed(page)).containsText("Full");
 		assertThat(page.evaluate("() => document.querySelector('#changed').kept"))
-			.as("a live region that is replaced is not read out")
+			.as("screen readers don't announce a live region that was replaced")
 			.isEqualTo(true);
 		assertThat(page.locator("#panel [aria-live]")).hasCount(1);
 		assertThat(page.locator("[aria-live] #result, #result[aria-live]")).hasCount(0);
 	}
 
 	@Test
-	void backForwardAndReloadShowAnswersAndResultTogether() {
+	void backForwardAndReloadKeepAnswersAndResultInSync() {
 		Page page = open(desktop());
 		page.navigate(SIMPLE_SO_FAR);
 		answer(page, "read-scaling-planned");
@@ -99,12 +95,12 @@ class LiveWizardIT extends BrowserTest {
 		assertThat(page.locator("#read-scaling-now")).isChecked();
 		assertThat(changed(page)).containsText("Full, 3 hosts");
 		answer(page, "read-scaling-none");
-		assertThat(changed(page)).containsText("gave the simple design instead of the full one");
+		assertThat(changed(page)).containsText("led to the simple design instead of the full one");
 	}
 
 	/** The user presses Back while the answer is still waiting to be sent. */
 	@Test
-	void anAnswerJustBeforeGoingBackLeavesAddressAndAnswersInAgreement() {
+	void goingBackRightAfterAnAnswerKeepsUrlAndAnswersInSync() {
 		Page page = open(desktop());
 		page.navigate(SIMPLE_SO_FAR);
 		answer(page, "read-scaling-planned");
@@ -119,7 +115,7 @@ class LiveWizardIT extends BrowserTest {
 	}
 
 	@Test
-	void anAnswerAfterGoingBackIsComparedWithWhatIsShown() {
+	void anAnswerAfterGoingBackIsComparedWithTheDisplayedAnswers() {
 		Page page = open(desktop());
 		page.navigate(SIMPLE_SO_FAR);
 		answer(page, "read-scaling-now");
@@ -130,7 +126,7 @@ class LiveWizardIT extends BrowserTest {
 	}
 
 	@Test
-	void aBookmarkShowsTheSameToSomeoneElse() {
+	void aBookmarkShowsTheSameResultToSomeoneElse() {
 		Page page = open(desktop());
 		page.navigate(SIMPLE_SO_FAR);
 		answer(page, "routing-advanced");
@@ -141,7 +137,7 @@ class LiveWizardIT extends BrowserTest {
 	}
 
 	@Test
-	void detailsFollowTheAnswersUntilTheUserChangesThem() {
+	void detailsAreDerivedFromTheAnswersUntilTheUserOverridesThem() {
 		Page page = open(desktop());
 		page.navigate("/advisor");
 		assertThat(page.locator("#without-standby-stop")).isHidden();
@@ -160,7 +156,7 @@ class LiveWizardIT extends BrowserTest {
 	}
 
 	@Test
-	void arrowKeysAnswerAndTheFocusStays() {
+	void arrowKeysSelectAnAnswerWithoutLosingFocus() {
 		Page page = open(desktop());
 		page.navigate(SIMPLE_SO_FAR);
 		page.locator("#read-scaling-none").focus();
@@ -177,7 +173,7 @@ class LiveWizardIT extends BrowserTest {
 	}
 
 	@Test
-	void aLateAnswerDoesNotOverwriteANewerOne() {
+	void aLateResponseDoesNotOverwriteANewerOne() {
 		expectAbort();
 		Page page = open(desktop());
 		page.navigate(SIMPLE_SO_FAR);
@@ -200,7 +196,7 @@ class LiveWizardIT extends BrowserTest {
 	}
 
 	@Test
-	void anAnswerThatComesAfterBackIsForgotten() {
+	void ignoresAResponseThatArrivesAfterGoingBack() {
 		expectAbort();
 		Page page = open(desktop());
 		page.navigate(SIMPLE_SO_FAR);
@@ -218,8 +214,8 @@ class LiveWizardIT extends BrowserTest {
 	}
 
 	@ParameterizedTest
-	@CsvSource({ "429, Too many requests", "503, went wrong on the server", "0, The server doesn’t answer" })
-	void aRequestThatFailsSaysSoAndLosesNothing(int status, String message) {
+	@CsvSource({ "429, Too many requests", "503, went wrong on the server", "0, The server isn’t responding" })
+	void aFailedRequestShowsAnErrorAndKeepsTheAnswers(int status, String message) {
 		expectComplaint("Response Status Error Code");
 		expectComplaint("Failed to load resource");
 		expectComplaint("htmx:afterRequest");
@@ -246,80 +242,24 @@ class LiveWizardIT extends BrowserTest {
 	}
 
 	@Test
-	void aBlockedAnswerSaysWhatToChange() {
+	void blockedAdviceShowsWhatToChange() {
 		Page page = open(desktop());
 		page.navigate("/advisor?step=environment");
 		answer(page, "hosts-two");
 		assertThat(changed(page)).containsText("No design fits");
-		assertThat(changed(page)).containsText("ruled every design out");
+		assertThat(changed(page)).containsText("ruled out every design");
 		assertThat(page.locator("#result")).containsText("Add a third host");
 		answer(page, "hosts-three");
-		assertThat(changed(page)).containsText("made a design possible again: the simple one, 3 hosts.");
+		assertThat(changed(page)).containsText("made the simple design possible, with 3 hosts.");
 	}
 
 	@Test
-	void aPhoneShowsTheSentenceAtTheBottomAndTheRestBelowTheQuestions() {
-		Page page = open(phone());
-		page.navigate(SIMPLE_SO_FAR);
-		page.locator("#read-scaling-now").click();
-		assertThat(changed(page)).containsText("HAProxy is added");
-		assertThat(page.locator(".bar")).isInViewport(new LocatorAssertions.IsInViewportOptions().setRatio(1));
-		assertThat(page.locator("#result")).not().isInViewport();
-		assertThat(page.locator(".bar").boundingBox().height).isLessThan(120);
-		assertThat((int) page.evaluate("() => document.documentElement.scrollWidth")).isLessThanOrEqualTo(360);
-		page.locator(".bar .see").click();
-		assertThat(page.locator("#sofar")).isInViewport();
-		assertThat(page.locator(".repeated").last()).containsText("gave the full design");
-		page.locator("#routing-advanced").focus();
-		double bottom = page.locator("#routing-advanced").boundingBox().y;
-		assertThat(bottom).as("the bar hides no focus").isLessThan(page.locator(".bar").boundingBox().y);
-	}
-
-	@ParameterizedTest
-	@ValueSource(strings = { "light", "dark" })
-	void hasNoAccessibilityViolationAfterAnAnswer(String theme) {
-		for (boolean narrow : List.of(false, true)) {
-			var options = narrow ? phone() : desktop();
-			Page page = open(theme.equals("dark") ? dark(options) : options);
-			page.navigate(SIMPLE_SO_FAR);
-			answer(page, "read-scaling-now");
-			assertThat(changed(page)).containsText("gave the full design");
-			page.waitForTimeout(600);
-			picture(page, "answered-" + theme + (narrow ? "-phone" : ""));
-			assertThat(new AxeBuilder(page).setLegacyMode(true).analyze().getViolations()).isEmpty();
-			page.navigate("/");
-			page.locator(".compare summary").click();
-			picture(page, "presets-" + theme + (narrow ? "-phone" : ""));
-			assertThat(new AxeBuilder(page).setLegacyMode(true).analyze().getViolations()).isEmpty();
-			assertThat((int) page.evaluate("() => document.documentElement.scrollWidth"))
-				.isLessThanOrEqualTo(narrow ? 360 : 1280);
-		}
-	}
-
-	@Test
-	void paperShowsTheWholeResultInItsPlace() {
-		Page page = open(phone());
-		page.navigate(SIMPLE_SO_FAR);
-		page.emulateMedia(new Page.EmulateMediaOptions().setMedia(Media.PRINT));
-		for (int width : List.of(718, 1280)) {
-			page.setViewportSize(width, 600);
-			assertThat(page.evaluate("() => getComputedStyle(document.querySelector('.bar')).position"))
-				.isEqualTo("static");
-			assertThat(page.evaluate(
-					"() => document.querySelector('#result').scrollHeight - document.querySelector('#result').clientHeight"))
-				.as("cut off at " + width)
-				.isEqualTo(0);
-			assertThat(page.locator("#changed .waiting")).not().isVisible();
-		}
-	}
-
-	@Test
-	void withoutScriptTheSameIsSaidAfterTheButton() {
+	void showsTheSameSummaryOnSubmitWithoutJavaScript() {
 		Page page = open(desktop().setJavaScriptEnabled(false));
 		page.navigate(SIMPLE_SO_FAR);
 		assertThat(page.locator("#changed .waiting")).not().isVisible();
 		page.locator("#read-scaling-now").check();
-		page.getByText("Update the result so far").click();
+		page.getByText("Update the recommendation").click();
 		assertThat(page.locator("#read-scaling-now")).isChecked();
 		assertThat(changed(page)).containsText("Full, 3 hosts");
 		assertThat(page.locator("#result")).containsText("What would change it");
@@ -329,21 +269,10 @@ class LiveWizardIT extends BrowserTest {
 		assertThat(page.url()).contains("routing=pooling", "read-scaling=now");
 	}
 
-	/** Expects htmx's console message about a replaced request. */
+	/** Expects htmx's console message about an aborted request. */
 	private void expectAbort() {
 		expectComplaint("htmx:afterRequest");
 		expectComplaint("htmx:sendAbort");
-	}
-
-	private static Locator changed(Page page) {
-		return page.locator("#changed");
-	}
-
-	/** Clicks and waits for the URL to update. */
-	private static void answer(Page page, String id) {
-		String before = page.url();
-		page.locator("#" + id).click();
-		page.waitForCondition(() -> !page.url().equals(before));
 	}
 
 }

@@ -19,7 +19,7 @@ import org.springframework.test.web.servlet.assertj.MvcTestResult;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-/** Tests the questions and the recommendation without JavaScript. */
+/** Tests the questions and how answers carry over between pages, without JavaScript. */
 @PagesTest
 class WizardPagesTests {
 
@@ -27,37 +27,9 @@ class WizardPagesTests {
 	private MockMvcTester mvc;
 
 	@Test
-	void defaultsAreLeftOutOfTheAddress() {
-		MvcTestResult result = this.mvc.get().uri("/advice?criticality=lab&workload=medium").exchange();
-		assertThat(result).hasStatus3xxRedirection();
-		assertThat(result).redirectedUrl().isEqualTo("/advice?criticality=lab");
-		assertThat(this.mvc.get().uri("/advice?criticality=lab")).hasStatusOk();
-	}
-
-	@Test
-	void eachFlipLeadsToItsAdviceAndEachReasonToItsRule() {
-		assertThat(this.mvc.get().uri("/advice?criticality=internal")).bodyText()
-			.containsPattern("href=\"/advice\\?[a-z=&;0-9.-]*criticality=internal[^\"]*\"[^>]*>See that</a>")
-			.contains("href=\"/rules?criticality=internal#internal-favours-simple\"");
-	}
-
-	@Test
-	void aChangeThatCostsAPromiseSaysSoWhereItIsOffered() {
-		assertThat(this.mvc.get().uri("/advice?availability=99.99&read-scaling=now&rpo=zero&rto=30s")).bodyText()
-			.contains(">Load balancer: Yes<small> <span>(misses a requirement)</span>", ">Drivers: Several hosts</a>");
-	}
-
-	@Test
-	void missingAnswersAreMarkedAsAssumed() {
-		assertThat(this.mvc.get().uri("/advice")).bodyText().contains("(default)");
-		assertThat(this.mvc.get().uri("/advice?criticality=revenue")).bodyText()
-			.containsPattern("Based on: <span>[^<]*Earns revenue[^<]*</span>");
-	}
-
-	@Test
-	void theBadgeIsOnQuestionsThatChangeTheDesign() {
+	void showsABadgeOnQuestionsThatChangeTheDesign() {
 		assertThat(badges("all"))
-			.contains("What does an outage cost?", "How much does it write at peak?", "How many hosts can you use?")
+			.contains("What does an outage cost?", "What is the peak write load?", "How many hosts can you use?")
 			.doesNotContain("How large is the database?");
 	}
 
@@ -73,50 +45,12 @@ class WizardPagesTests {
 	}
 
 	@Test
-	void blockedAdviceShowsFixesFirstAndNoWeights() {
-		assertThat(this.mvc.get().uri("/advice?hosts=two")).bodyText()
-			.containsPattern("<p class=\"actions\">\\s*<a role=\"button\" href=\"/advisor[^\"]*\">Change the answers")
-			.doesNotContain("favour simple", "favour full");
-	}
-
-	@Test
-	void aReadersAssumptionsChangeTheSumAndStayInTheAddress() {
-		assertThat(this.mvc.get().uri("/advice")).bodyText()
-			.contains("Change the assumptions", "These are assumptions")
-			.containsPattern("with \\d+[.]\\d min to spare")
-			.doesNotContain("Restore the defaults", "<details open=\"open\">", "assume-crash=");
-		assertThat(this.mvc.get().uri("/advice?assume-mistake-minutes=1200")).hasStatusOk()
-			.bodyText()
-			.contains("Manual repairs take longer than failovers", "Restore the defaults", "600.0 min",
-					"value=\"1200\"", "/advisor?assume-mistake-minutes=1200");
-	}
-
-	@Test
-	void invalidAssumptionsSurviveTheLinkUnchanged() {
+	void linksPreserveInvalidAssumptions() {
 		assertThat(this.mvc.get().uri(URI.create("/advice?assume-crash=%7Bfoo%7D"))).bodyText()
 			.contains("href=\"/advisor?assume-crash=%7Bfoo%7D\"");
 		assertThat(this.mvc.get().uri(URI.create("/advisor?criticality=business&assume-crash=%7B1%2B1%7D")))
 			.redirectedUrl()
 			.isEqualTo("/advisor?assume-crash=%7B1%2B1%7D");
-	}
-
-	@Test
-	void usualAssumptionsAreLeftOutOfTheAddress() {
-		assertThat(this.mvc.get()
-			.uri("/advice?criticality=lab&assume-crash=2&assume-mistake=&assume-disk-full=4.0&assume-way-in=0.2"))
-			.redirectedUrl()
-			.isEqualTo("/advice?criticality=lab&assume-disk-full=4");
-	}
-
-	@ParameterizedTest
-	@ValueSource(strings = { "-1", "367", "often", "<script>alert(1)</script>" })
-	void assumptionsThatAreNoNumbersAreKeptBesideWhatIsValid(String typed) {
-		MvcTestResult result = this.mvc.get().uri("/advice?assume-crash={typed}&assume-mistake=3", typed).exchange();
-		assertThat(result).hasStatus(400);
-		assertThat(result).bodyText()
-			.contains("One number can’t be used", "href=\"#assume-crash\"", "id=\"assume-crash-error\"",
-					"a number from 0 to 366", "value=\"3\"", "<title>Error: ")
-			.doesNotContain("<script>");
 	}
 
 	@Test
@@ -129,7 +63,7 @@ class WizardPagesTests {
 	}
 
 	@Test
-	void theQuestionsCarryAssumptionsAlong() {
+	void theQuestionsPagePreservesAssumptions() {
 		assertThat(this.mvc.get().uri("/advisor?assume-crash=3")).hasStatusOk()
 			.bodyText()
 			.contains("<input type=\"hidden\" name=\"assume-crash\" value=\"3\">")
@@ -162,7 +96,8 @@ class WizardPagesTests {
 			.hasHeader("HX-Push-Url", "/advisor?step=sla&rto=30s&" + built);
 		assertThat(this.mvc.get().uri("/advice?read-scaling=now&" + built)).hasStatusOk()
 			.bodyText()
-			.contains("Keep the simple design: 3 hosts", "href=\"/advice?read-scaling=now\">See that advice</a>")
+			.contains("Keep the simple design: 3 hosts",
+					"href=\"/advice?read-scaling=now\">View that recommendation</a>")
 			.containsOnlyOnce("<form class=\"inventory\"");
 		assertThat(this.mvc.get().uri("/advice/raw/README.md?read-scaling=now&" + built)).hasStatusOk()
 			.bodyText()
@@ -172,7 +107,7 @@ class WizardPagesTests {
 	}
 
 	@Test
-	void unknownAnswersAreNamedAndReplaced() {
+	void unknownAnswersAreReportedAndReplaced() {
 		assertThat(this.mvc.get().uri("/advisor?workload=huge&colour=blue")).hasStatusOk()
 			.bodyText()
 			.contains("huge", "colour", "Medium");
@@ -180,7 +115,7 @@ class WizardPagesTests {
 	}
 
 	@Test
-	void thePageAskingForItselfGetsOnlyWhatAnAnswerChanges() {
+	void htmxRequestsReturnOnlyTheChangedFragments() {
 		MvcTestResult result = this.mvc.get()
 			.uri("/advisor?step=read-scaling&criticality=internal&failover-errors=tolerated&read-scaling=now&routing=none")
 			.header("HX-Request", "true")
@@ -194,13 +129,13 @@ class WizardPagesTests {
 		assertThat(result.getResponse().getHeaders(HttpHeaders.VARY))
 			.contains("HX-Request, HX-History-Restore-Request");
 		assertThat(result).bodyText()
-			.contains("id=\"changed\"", "Full, 3 hosts", "“Now” instead of “No”", "gave the full design",
+			.contains("id=\"changed\"", "Full, 3 hosts", "“Now” instead of “No”", "led to the full design",
 					"New reason: ")
 			.doesNotContain("<html", "<form", "<script", "id=\"result\"");
 	}
 
 	@Test
-	void anAnswerSaysWhichLinesOfWhichFilesItChanged() {
+	void showsTheFilesAndLinesThatAnAnswerChanged() {
 		assertThat(live("/advisor?step=sla&rto=30s", "https://advisor.example.org/advisor?step=sla")).bodyText()
 			.containsPattern("<h3>\\d+ files, \\d+ lines changed</h3>")
 			.contains("/advice/files/hosts/pg1/etc/patroni/config.yml?rto=30s&amp;since=\"");
@@ -210,7 +145,7 @@ class WizardPagesTests {
 	}
 
 	@Test
-	void backAndForwardGetTheWholePage() {
+	void backAndForwardLoadTheWholePage() {
 		assertThat(this.mvc.get()
 			.uri("/advisor?step=read-scaling&read-scaling=now")
 			.header("HX-Request", "true")
@@ -220,7 +155,7 @@ class WizardPagesTests {
 	}
 
 	@Test
-	void normalRequestsGetTheWholePageWithoutChanges() {
+	void normalRequestsReturnTheWholePageWithoutAChangeSummary() {
 		MvcTestResult result = this.mvc.get().uri("/advisor?step=read-scaling&read-scaling=now").exchange();
 		assertThat(result.getResponse().getHeaders(HttpHeaders.VARY))
 			.contains("HX-Request, HX-History-Restore-Request");
@@ -232,7 +167,7 @@ class WizardPagesTests {
 	}
 
 	@Test
-	void theSameAnswersAreNoStepInTheHistory() {
+	void unchangedAnswersAddNoHistoryEntry() {
 		assertThat(live("/advisor?step=sla&rto=30s", "https://advisor.example.org/advisor?step=sla&rto=30s"))
 			.hasStatusOk()
 			.hasHeader("HX-Push-Url", "false")
@@ -243,7 +178,7 @@ class WizardPagesTests {
 	@ParameterizedTest
 	@ValueSource(strings = { "", "http://[", "https://a/advisor?rto=%zz", "https://a/advisor?rto=<script>&x=y&rto",
 			"javascript:alert(1)", "https://a/advisor?criticality=lab&criticality=internal" })
-	void ignoresAnUnreadableAddressBar(String shown) {
+	void ignoresAMalformedCurrentUrl(String shown) {
 		assertThat(live("/advisor?step=sla&rto=30s", shown)).hasStatusOk()
 			.bodyText()
 			.contains("Simple, 3 hosts")
@@ -251,52 +186,28 @@ class WizardPagesTests {
 	}
 
 	@Test
-	void anAnswerThatTheRulesNoLongerKnowIsNamedBesideTheResult() {
+	void reportsAnObsoleteAnswerNextToTheResult() {
 		assertThat(live("/advisor?step=sla&rto=10s", "")).hasStatusOk().bodyText().contains("10s", "were replaced");
 	}
 
 	@Test
-	void sharedHardwareWarningStaysUntilAssumptionsChange() {
-		assertThat(this.mvc.get().uri("/advice")).bodyText().contains("% if hosts share hardware");
-		assertThat(this.mvc.get().uri("/advice?assume-crash=5")).bodyText().doesNotContain("% if hosts share hardware");
-	}
-
-	@Test
-	void htmxIsSetUpForThePolicyAndOnlyWhereItIsNeeded() {
+	void htmxIsConfiguredForCspAndLoadedOnlyWhereNeeded() {
 		assertThat(this.mvc.get().uri("/advisor")).bodyText()
 			.contains("\"includeIndicatorStyles\": false", "\"allowEval\": false", "\"allowScriptTags\": false",
 					"\"selfRequestsOnly\": true", "\"historyCacheSize\": 0", "/webjars/htmx.org/");
 		assertThat(this.mvc.get().uri("/advice")).bodyText().doesNotContain("htmx");
 	}
 
-	@Test
-	void theVirtualIpIsAskedForOnlyWhereThereIsOne() {
-		assertThat(this.mvc.get().uri("/advice")).bodyText().contains("name=\"vip\"");
-		assertThat(this.mvc.get().uri("/advice?network=aws")).bodyText()
-			.contains("name=\"cluster\"")
-			.contains("name=\"probeIntervalSeconds\"", "name=\"probeThreshold\"", "name=\"balancerCidrs\"",
-					"subnets of the load balancer, which can probe")
-			.doesNotContain("name=\"vip\"", "name=\"virtualRouterId\"");
-		assertThat(this.mvc.get().uri("/advice")).bodyText().doesNotContain("name=\"probe", "name=\"balancer");
-	}
-
 	@ParameterizedTest
 	@ValueSource(strings = { "/advisor?", "/advice?", "/rules?", "/evidence?", "/api?", "/advice/files/README.md?",
 			"/compare?b=rto%3D30s&a=" })
-	void linksToOtherPagesTakeTheAnswersAlong(String page) {
+	void linksToOtherPagesKeepTheAnswers(String page) {
 		String answers = "criticality=revenue&assume-crash=3";
 		String address = page + (page.endsWith("=") ? answers.replace("=", "%3D").replace("&", "%26") : answers);
 		assertThat(this.mvc.get().uri(URI.create(address)).accept(MediaType.TEXT_HTML)).bodyText()
 			.containsPattern("href=\"/advisor\\?criticality=revenue[^\"]*\"[^>]*>Questions</a>")
 			.containsPattern("href=\"/rules\\?criticality=revenue[^\"]*\"[^>]*>Rules</a>")
 			.containsPattern("href=\"/evidence\\?criticality=revenue[^\"]*\"[^>]*>Evidence</a>");
-	}
-
-	@Test
-	void soDoLinksToWhatWasRecorded() {
-		assertThat(this.mvc.get().uri("/advice?criticality=internal")).bodyText()
-			.contains("\"/evidence?criticality=internal#")
-			.doesNotContain("\"/evidence#");
 	}
 
 	private MvcTestResult live(String address, String shown) {

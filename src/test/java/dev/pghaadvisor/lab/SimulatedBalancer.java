@@ -13,11 +13,11 @@ import dev.pghaadvisor.plan.shape.Balancer;
 import dev.pghaadvisor.plan.shape.Role;
 
 /**
- * Simulates a provider's documented load balancer with HAProxy on a separate host. It
- * uses the values from the bundle's README. Unlike the real one, it probes from one
- * address and proxies connections.
+ * Uses HAProxy on a separate host to simulate the documented behaviour of a provider's
+ * load balancer. The settings come from the bundle's README. Unlike the real load
+ * balancer, the simulation probes from a single address and proxies connections.
  */
-final class PlayedBalancer implements AutoCloseable {
+final class SimulatedBalancer implements AutoCloseable {
 
 	/** An address in the application subnets, from which probes are allowed. */
 	static final String ADDRESS = "192.0.2.8";
@@ -30,7 +30,7 @@ final class PlayedBalancer implements AutoCloseable {
 
 	private final Feed feed;
 
-	private PlayedBalancer(Servers servers, Feed feed) {
+	private SimulatedBalancer(Servers servers, Feed feed) {
 		this.servers = servers;
 		this.feed = feed;
 	}
@@ -39,20 +39,20 @@ final class PlayedBalancer implements AutoCloseable {
 	 * Starts the load balancer.
 	 * @throws IllegalArgumentException if the lab can't simulate that load balancer
 	 */
-	static PlayedBalancer start(Servers servers, ClusterPlan plan, Balancer balancer) {
+	static SimulatedBalancer start(Servers servers, ClusterPlan plan, Balancer balancer) {
 		byte[] file = configuration(plan, balancer).getBytes(StandardCharsets.UTF_8);
 		servers.network().plug(HOST, ADDRESS + "/24");
 		servers.give(FILE, file);
-		return new PlayedBalancer(servers,
+		return new SimulatedBalancer(servers,
 				Feed.start(servers.beside(HOST).command("haproxy", "-db", "-f", "/home/ops/" + FILE), "", (line) -> {
 				}));
 	}
 
 	/**
-	 * Checks time out after 2 s and ignore certificates. Refused connections aren't
-	 * retried, because a packet-level load balancer can't retry them. Sessions stay open.
-	 * The provider only closes them while another target is healthy, and none is after
-	 * the leader fails.
+	 * Health checks time out after 2 s and ignore certificates. Refused connections
+	 * aren't retried, because a packet-level load balancer can't retry them. Sessions
+	 * stay open. The provider's load balancer closes sessions only if another target is
+	 * healthy, which isn't the case after the leader fails.
 	 */
 	static String configuration(ClusterPlan plan, Balancer balancer) {
 		Probes probes = plan.inventory().probes();
@@ -72,15 +72,16 @@ final class PlayedBalancer implements AutoCloseable {
 				""".formatted(Ports.PATRONI, probes.intervalSeconds(), probes.threshold(), probes.threshold(),
 				(plan.transport() == Transport.TLS) ? " check-ssl verify none" : ""));
 		listen(file, plan, balancer, "write", plan.write().port(), "/primary");
-		if (plan.readsThroughBalancer()) {
+		if (plan.readRouting().throughBalancer()) {
 			listen(file, plan, balancer, "read", Ports.BALANCER_READ, "/replica?lag=" + Reads.of(plan).limit());
 		}
 		return file.toString();
 	}
 
 	/**
-	 * AWS: "If there are no healthy targets, the load balancer fails open" (health checks
-	 * of its target groups). In HAProxy, unchecked backup servers have the same effect.
+	 * The AWS documentation on target group health checks says: "If there are no healthy
+	 * targets, the load balancer fails open". In HAProxy, backup servers without health
+	 * checks have the same effect.
 	 */
 	private static void listen(StringBuilder file, ClusterPlan plan, Balancer balancer, String name, int port,
 			String question) {

@@ -20,7 +20,10 @@
 		<advisor.build.directory>${project.basedir}/target</advisor.build.directory>
 		<!-- Tests run for only a few minutes, so JIT optimisation costs more than it saves. -->
 		<argLine>-XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=160m -XX:+UseSerialGC -XX:MetaspaceSize=256m</argLine>
+		<advisor.tests.excluded>exhaustive</advisor.tests.excluded>
 		<axe.version>4.11.3</axe.version>
+		<!-- Checkstyle 13 needs Java 21. -->
+		<checkstyle.version>12.3.1</checkstyle.version>
 		<commonmark.version>0.33.0</commonmark.version>
 		<commons-compress.version>1.28.0</commons-compress.version>
 		<bucket4j.version>8.21.0</bucket4j.version>
@@ -230,6 +233,30 @@
 				</includes>
 			</resource>
 		</resources>
+		<pluginManagement>
+			<plugins>
+				<!-- .ci/lint runs this plugin on the files that aren't exempt. -->
+				<plugin>
+					<groupId>org.apache.maven.plugins</groupId>
+					<artifactId>maven-checkstyle-plugin</artifactId>
+					<version>3.6.0</version>
+					<configuration>
+						<configLocation>.ci/checkstyle.xml</configLocation>
+						<includeTestSourceDirectory>true</includeTestSourceDirectory>
+						<includeResources>false</includeResources>
+						<includeTestResources>false</includeTestResources>
+						<consoleOutput>true</consoleOutput>
+					</configuration>
+					<dependencies>
+						<dependency>
+							<groupId>com.puppycrawl.tools</groupId>
+							<artifactId>checkstyle</artifactId>
+							<version>${checkstyle.version}</version>
+						</dependency>
+					</dependencies>
+				</plugin>
+			</plugins>
+		</pluginManagement>
 		<plugins>
 			<plugin>
 				<groupId>io.spring.javaformat</groupId>
@@ -294,6 +321,7 @@
 					<trimStackTrace>false</trimStackTrace>
 					<!-- Uses two separate JVMs, because tests that start Spring share static state within a JVM. -->
 					<forkCount>2</forkCount>
+					<excludedGroups>${advisor.tests.excluded}</excludedGroups>
 				</configuration>
 			</plugin>
 			<plugin>
@@ -340,6 +368,13 @@
 	</build>
 
 	<profiles>
+		<profile>
+			<!-- Adds the slow sweeps, which are marked with @Exhaustive. -->
+			<id>exhaustive</id>
+			<properties>
+				<advisor.tests.excluded/>
+			</properties>
+		</profile>
 		<profile>
 			<!-- Boots machines and deploys bundles (see docs/lab.md). This profile runs only the tests marked with @Lab. -->
 			<id>lab</id>

@@ -10,3 +10,6 @@
 - rule: backups-by-hand
   fires: {}
   does-not-fire: { backups: host }
+- rule: own-backups-by-hand
+  fires: { backups: own }
+  does-not-fire: { backups: none }

@@ -6,7 +6,8 @@ questions:
     text: Where should backups go?
     why: A dropped table disappears from every replica immediately, so only a backup can restore it.
     options:
-      - { id: none, label: No backups, meaning: "You have your own backups or can afford to lose the data." }
+      - { id: none, label: No backups, meaning: "You can afford to lose the data, or you'll add backups later." }
+      - { id: own, label: We already have backups, meaning: "You connect your own backup tool to the cluster." }
       - { id: host, label: Backup host, meaning: "An extra host stores encrypted backups, for 14 days by default." }
       - { id: s3, label: S3 storage, meaning: "Backups go to AWS S3 or a compatible service." }
     default: none
@@ -25,16 +26,21 @@ rules:
     sources: [pgbackrest]
   - id: backups-go-to-a-bucket
     when: { backups: [s3] }
-    then: { set: { backup-repository: s3 }, warn: { message: "An intruder on a database host can delete the backups.", change: "Turn on versioning for the bucket, and don't let the access key delete versions." } }
+    then: { set: { backup-repository: s3 }, warn: { message: "An intruder on a database host can delete the backups.", change: "Turn on versioning for the bucket, and don't let the access key delete versions.", harm: serious } }
     because: The database hosts send daily backups and all WAL to the bucket over HTTPS. Every database host has the access key, and pgBackRest uses it to remove expired backups.
     sources: [pgbackrest]
   - id: backups-need-their-passphrase
     when: { backups: [host, s3] }
-    then: { warn: { message: "You can't restore backups without the passphrase.", change: "Keep a copy of the bundle's secrets folder outside the cluster." } }
+    then: { warn: { message: "You can't restore backups without the passphrase.", change: "Keep a copy of the bundle's secrets folder outside the cluster.", harm: serious } }
     because: The backups are encrypted with a passphrase that only you have.
     sources: [pgbackrest]
   - id: backups-by-hand
     when: { backups: [none] }
-    then: { warn: { message: "You haven't enabled backups.", change: "Choose a backup host or S3 storage, unless you have your own backups." } }
+    then: { warn: { message: "You have no backups, so one wrong statement can destroy your data.", change: "Choose a backup host or S3 storage, unless you have your own backups.", harm: grave, fix: { backups: host } } }
     because: An accidental DROP TABLE replicates within milliseconds. Only a backup can restore the table.
+    sources: [postgresql-backup]
+  - id: own-backups-by-hand
+    when: { backups: [own] }
+    then: { warn: { message: "Your backups must follow the leader.", change: "Set up your backup tool on every database host, and test a restore after a switchover.", harm: serious } }
+    because: Any database host can become the leader. A backup job or WAL archive on one host misses data after a failover.
     sources: [postgresql-backup]

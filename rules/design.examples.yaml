@@ -35,10 +35,10 @@
   does-not-fire: { host-failures: two, hosts: five }
 - rule: mission-critical-favours-full
   fires: { criticality: mission-critical, hosts: three }
-  does-not-fire: { criticality: mission-critical, team: none }
+  does-not-fire: { criticality: revenue }
 - rule: revenue-favours-full
   fires: { criticality: revenue, hosts: three }
-  does-not-fire: { criticality: revenue, team: none }
+  does-not-fire: { criticality: business }
 - rule: strict-sla-favours-full
   fires: { availability: "99.95", hosts: three, team: dba-on-call }
   does-not-fire: { availability: "99.9" }
@@ -69,3 +69,6 @@
 - rule: two-hosts-need-your-etcd
   fires: { hosts: two, etcd: existing }
   does-not-fire: { hosts: two, etcd: none }
+- rule: two-distant-hosts-have-no-quorum
+  fires: { hosts: two, sites: distant }
+  does-not-fire: { hosts: two }

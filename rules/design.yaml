@@ -44,19 +44,19 @@
   sources: [patroni-rest-api, judgement]
 # --- reasons to favour one design ---
 - id: mission-critical-favours-full
-  when: { criticality: [mission-critical], team: [generalist, dba-on-call] }
+  when: { criticality: [mission-critical] }
   then: { favour: { design: full, weight: 9 } }
   because: You can't work without this database, so a dedicated routing layer is worthwhile. HAProxy sends connections to the confirmed leader and closes sessions to a failed one.
   sources: [article, drills]
 - id: strict-sla-favours-full
-  when: { availability: ["99.95", "99.99", "99.999"], team: [generalist, dba-on-call] }
+  when: { availability: ["99.95", "99.99", "99.999"] }
   then: { favour: { design: full, weight: 9 } }
   because: Your SLA leaves little time for a failover that goes wrong. With HAProxy, the entry point stays in place when the leader changes.
   sources: [article]
 - id: revenue-favours-full
-  when: { criticality: [revenue], team: [generalist, dba-on-call] }
-  then: { favour: { design: full, weight: 4 } }
-  because: When every minute of downtime costs money, HAProxy is worth running, provided someone maintains it.
+  when: { criticality: [revenue] }
+  then: { favour: { design: full, weight: 6 } }
+  because: When every minute of downtime costs money, a separate routing layer is worth running.
   sources: [article]
 - id: lab-favours-simple
   when: { criticality: [lab] }
@@ -95,13 +95,21 @@
   sources: [judgement]
 # --- no design works ---
 - id: two-hosts-have-no-quorum
-  when: { hosts: [two], etcd: [none] }
+  when: { hosts: [two], etcd: [none], sites: [one, two, two-and-witness, three] }
   then:
     block:
       message: A two-host cluster can't elect a new leader after one host fails.
       change: Add a third host for automatic failover. A small host that only runs etcd is enough.
   because: etcd needs a majority, so a two-member cluster needs both members. If either host fails, etcd loses quorum and Patroni can't elect a leader.
   sources: [etcd-faq]
+- id: two-distant-hosts-have-no-quorum
+  when: { hosts: [two], etcd: [none], sites: [distant] }
+  then:
+    block:
+      message: A two-host cluster can't elect a new leader after one host fails.
+      change: Automatic failover needs three hosts in one region. Between regions, fail over by hand.
+  because: etcd needs a majority, and its members must be close together. Over long distances, a slow link would cause needless failovers.
+  sources: [etcd-faq, patroni-multi-dc]
 - id: two-hosts-need-your-etcd
   when: { hosts: [two], etcd: [existing] }
   then: { block: { message: "We don't generate files for an existing etcd cluster.", change: "Choose “Two plus witness” to get files that install etcd, or adapt the generated Patroni configuration." } }

@@ -1,3 +1,6 @@
 - rule: prometheus-reads-metrics
   fires: { monitoring: prometheus }
   does-not-fire: { monitoring: none }
+- rule: monitoring-by-hand
+  fires: {}
+  does-not-fire: { monitoring: prometheus }

@@ -20,6 +20,11 @@ settings:
 rules:
   - id: prometheus-reads-metrics
     when: { monitoring: [prometheus] }
-    then: { set: { exporters: "on" }, warn: { message: "Most metrics are sent unencrypted.", change: "Limit the monitoring subnets to your Prometheus servers." } }
+    then: { set: { exporters: "on" }, warn: { message: "Most metrics are sent unencrypted.", change: "Limit the monitoring subnets to your Prometheus servers.", harm: note } }
     because: Only the firewall protects the exporters. Metrics contain names, settings and counters, but no table data.
     sources: [prometheus]
+  - id: monitoring-by-hand
+    when: { monitoring: [none], criticality: [business, revenue, mission-critical] }
+    then: { warn: { message: "Not included: alerts for a failed replica or a full disk.", change: "Choose the files for Prometheus, or set up your own checks.", harm: serious, fix: { monitoring: prometheus } } }
+    because: The cluster survives the first failure silently. Without an alert, you find out when a second failure takes it down.
+    sources: [judgement]

@@ -13,3 +13,6 @@
 - rule: many-connections-by-hand
   fires: { connections: over-500 }
   does-not-fire: { connections: over-500, routing: pooling }
+- rule: pdo-loses-pooled-writes
+  fires: { pooler: transaction }
+  does-not-fire: { pooler: session }

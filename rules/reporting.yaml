@@ -21,7 +21,7 @@ rules:
   - id: reporting-replica-was-asked-for
     when: { reporting: [replica], host-failures: [one] }
     then: { set: { reporting-replica: "on" } }
-    because: Pausing replay for reports would delay a failover, so the reporting replica is never promoted or used as a synchronous standby.
+    because: Pausing replay for reports would delay a failover, so the reporting replica is never promoted. It only confirms commits in strict mode, when no other replica can.
     sources: [patroni-yaml, postgresql-hot-standby]
   - id: reporting-replica-by-hand
     when: { reporting: [replica], host-failures: [two] }

@@ -180,3 +180,6 @@
 - rule: full-with-a-host-for-reports
   fires: { reporting: replica, rpo: zero, without-standby: stop, hosts: five, network: same-l2, routing: advanced }
   does-not-fire: { reporting: replica, rpo: zero, without-standby: stop, hosts: three, network: same-l2, routing: advanced }
+- rule: short-outages-wait-for-no-query
+  fires: { rto: 45s }
+  does-not-fire: { rto: 60s }

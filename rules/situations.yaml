@@ -200,16 +200,16 @@
   title: An online shop that no one maintains
   told: Our revenue comes from an online shop that runs on our own three servers. The agency that built the shop is gone.
   answers: { criticality: revenue, team: none, hosts: three }
-  expected: { footprint: simple-3, entry: keepalived }
+  expected: { footprint: full-3, entry: keepalived }
   says: [nobody-on-duty, updates-wait-for-somebody]
-  because: Without maintenance, every extra component is one more thing that can break and stay broken. The owners need either someone to run the cluster or a managed service.
+  because: The shop earns revenue, so it needs the full design. The owners need either someone to run the cluster or a managed service.
 - id: four-nines-with-nobody
   title: Four nines with no operations staff
   told: The contract promises 99.99% uptime. No one is on call, and no one knows PostgreSQL.
   answers: { availability: "99.99", team: none }
-  expected: { footprint: simple-3, entry: keepalived }
+  expected: { footprint: full-8, entry: keepalived }
   says: [nobody-on-duty, availability-not-met]
-  because: No design can meet that SLA without people to operate the cluster. Fewer components mean less maintenance.
+  because: No design can meet that SLA without people to operate the cluster. A smaller design wouldn't help.
 - id: hospital
   title: Hospital records
   told: Our contract promises 99.99% uptime, a database team is on call around the clock, and we can't lose any committed data.

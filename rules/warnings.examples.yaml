@@ -210,3 +210,6 @@
 - rule: important-clusters-need-people
   fires: { criticality: business, team: none, availability: "99.9", network: same-l2 }
   does-not-fire: { criticality: business, team: generalist, availability: "99.9", network: same-l2 }
+- rule: reads-stop-with-the-only-replica
+  fires: { read-scaling: now, hosts: two-and-witness }
+  does-not-fire: { read-scaling: now, hosts: two-and-witness, read-fallback: leader }

@@ -1,49 +1,66 @@
-# The placement and order of the questions in the wizard. A question that isn't listed is treated as a detail
-# question.
-# Derived answers only prefill the form. Links, files and API requests use the defaults in questionnaire.yaml.
-- { question: network, place: first }
-- { question: platform, place: follow-up }
-- { question: load-balancer, place: follow-up, when: { network: [same-l2, routed, openstack], drivers: [single-host, unknown] }, label: Existing load balancer }
+# Where the wizard asks each question. A question appears under its section in questionnaire.yaml, in the order
+# of this list. A question that isn't listed is treated as a detail question.
+# Answers are derived in the wizard, and for requests with derive=all. Otherwise, the defaults in questionnaire.yaml
+# apply. List a question after the one that it is derived from.
 - { question: criticality, place: first }
-- { question: rpo, place: first }
-- { question: without-standby, place: follow-up, when: { rpo: [zero] } }
-- { question: hosts, place: first }
-- { question: read-scaling, place: first }
-- { question: routing, place: first }
-- { question: team, place: first }
+- { question: workload, place: first }
+- { question: write-load, label: Write load }
+- { question: work, label: Queries }
+- { question: connections, label: Connections }
+- { question: extensions, label: Preloaded extensions }
 
+- question: availability
+  place: first
+  derive: { from: criticality, on-request: true, note: from what an outage costs, options: { lab: best-effort, internal: best-effort, revenue: "99.95", mission-critical: "99.95" } }
+- { question: rpo, place: first }
+- { question: without-standby, place: follow-up, when: { rpo: [zero] }, label: Without a standby }
 - question: rto
   label: Outage limit
   derive: { from: criticality, note: from what an outage costs, options: { lab: minutes, internal: minutes } }
-- question: availability
-  label: Availability target
-  derive: { from: criticality, note: from what an outage costs, options: { lab: best-effort, internal: best-effort, revenue: "99.95", mission-critical: "99.95" } }
-- question: failover-errors
-  label: Broken connections
-  derive: { from: criticality, note: from what an outage costs, options: { lab: tolerated, internal: tolerated } }
+
+- { question: read-scaling, place: first }
+- { question: routing, place: first }
 - question: pooler
   label: PgBouncer
   when: { routing: [pooling, advanced] }
   derive: { from: routing, note: from your answer on pooling, options: { pooling: transaction } }
-- { question: read-age, label: Replica lag, when: { read-scaling: [planned, now] } }
-- { question: read-fallback, label: Read fallback, when: { read-scaling: [planned, now] } }
-- { question: backups, label: Backups }
-- { question: monitoring, label: Monitoring }
+- question: read-age
+  label: Replica lag
+  when: { read-scaling: [planned, now] }
+  derive: { from: rto, note: from your outage limit, options: { 60s: seconds, 45s: seconds, 30s: seconds } }
+- question: read-fallback
+  label: Read fallback
+  when: { read-scaling: [planned, now] }
+  derive: { from: hosts, note: from your number of hosts, options: { two-and-witness: leader } }
+- { question: drivers, label: Connection strings }
+- { question: reporting, label: Reporting replica, when: { hosts: [three, five, eight-or-more] } }
+
+- question: failover-errors
+  place: first
+  derive: { from: criticality, on-request: true, note: from what an outage costs, options: { lab: tolerated, internal: tolerated } }
+- question: backups
+  place: first
+  label: Backups
+  derive: { from: criticality, note: from what an outage costs, options: { internal: host, business: host, revenue: host, mission-critical: host } }
 - { question: sites, label: Sites }
 - { question: host-failures, label: Simultaneous failures, when: { hosts: [five, eight-or-more] } }
-- { question: drivers, label: Connection strings }
+- { question: failure-domains, label: Hardware }
+- question: watchdog
+  label: Watchdog
+  derive: { from: criticality, note: from what an outage costs, options: { revenue: by-need, mission-critical: by-need } }
+
+- { question: network, place: first }
+- { question: load-balancer, place: follow-up, when: { network: [same-l2, routed, openstack], drivers: [single-host, unknown] }, label: Existing load balancer }
+- { question: platform, place: first }
+- { question: hosts, place: first }
+- { question: team, place: first }
+- question: monitoring
+  label: Monitoring
+  derive: { from: criticality, note: from what an outage costs, options: { revenue: prometheus, mission-critical: prometheus } }
 - { question: etcd, label: Existing etcd }
 - { question: postgresql, label: PostgreSQL version }
 - { question: packages, label: Packages }
-- { question: workload, label: Database size }
-- { question: write-load, label: Write load }
-- { question: work, label: Queries }
-- { question: connections, label: Connections }
-- { question: reporting, label: Reporting replica, when: { hosts: [three, five, eight-or-more] } }
-- { question: extensions, label: Preloaded extensions }
 
 - { question: storage, place: hosts, label: Storage }
-- { question: failure-domains, place: hosts, label: Hardware }
-- { question: watchdog, place: hosts, label: Watchdog }
 - { question: encryption, place: hosts, label: TLS }
 - { question: logging, place: hosts, label: Logging }

@@ -1,6 +1,7 @@
 @import dev.pghaadvisor.report.ReportView
 @import static dev.pghaadvisor.report.Markdown.*
 @param ReportView view
+!{var brief = view.brief();}
 # ${text(view.headline())}
 
 ${text(view.summary())}
@@ -8,6 +9,17 @@ ${text(view.summary())}
 @if(!(view.why() + view.advised()).isBlank())
 
 ${text((view.why() + " " + view.advised()).strip())}
+@endif
+@if(view.design() != null)
+@for(var notice : brief.urgent())
+
+**${text(notice.message())}**
+@endfor
+${"\n\n" + String.join("\n", brief.drawing().lines()).indent(4).replace("    \n", "\n")}
+@if(brief.examples())
+
+All names and addresses in this report are examples.
+@endif
 @endif
 @if(!view.tiles().isEmpty())
 
@@ -30,121 +42,46 @@ ${text((view.why() + " " + view.advised()).strip())}
 @template.notices(title = "What to do", notices = view.alternatives().notices())
 @template.changes(view = view)
 @template.reasons(view = view)
+@template.steps(view = view)
 @else
-@template.notices(title = "Before you build", notices = view.warnings())
-@template.reasons(view = view)
-@template.changes(view = view)
-@endif
-@if(!view.sizes().isEmpty())
 
-## Other sizes that fit
+## Why this design
 
-| Size | Hosts | Services | Outage if the leader fails | Data at risk | Availability | What it adds |
-| --- | --- | --- | --- | --- | --- | --- |
-@for(var size : view.sizes())
-| ${text(size.name())}${size.recommended() ? chosen(view) : ""} | ${size.hosts()} | ${size.services()} | ${text(size.outage())} | ${text(size.loss())} | ${text(size.availability())} | ${text(size.more())} |
+| |@for(var side : view.sides()) ${text(side.title())}${side.recommended() ? chosen(view) : ""} |@endfor${"\n"}| --- |${" --- |".repeat(view.sides().size())}
+@for(var row : view.comparison())
+| ${text(row.about())} |@for(var cell : row.cells()) ${text(cell)} |@endfor${""}
 @endfor
+@if(!brief.allRisks().isEmpty())
 
-@if(!view.rebuild().isEmpty())
+## Risks, worst first
 
-${text(view.rebuild())}
-@endif
-@endif
-@for(var side : view.sides())
-
-## ${text(side.title())}${side.recommended() ? chosen(view) : ""}
-
-- Hosts: ${side.hosts()}
-- Components:${sublist(side.parts())}
-- Entry point: ${text(side.vipHolder())}
-- Survives:${sublist(side.survives())}
-- Does not survive:${sublist(side.doesNotSurvive())}
-- Benefits:${sublist(side.gains())}
-
-| If | Best | Expected | Worst | How | Clients see | Evidence |
-| --- | --- | --- | --- | --- | --- | --- |
-@for(var outage : side.forecasts())
-| ${text(outage.title())} | ${seconds(outage.best())} | ${outage.unbounded() ? "until someone fixes it" : seconds(outage.expected())} | ${outage.unbounded() ? "until someone fixes it" : seconds(outage.worst())} | ${text(outage.how())} | ${text(outage.clientSees())} | ${text(outage.evidence())} |
-@endfor
-
-@if(!side.forecasts().isEmpty())
-
-${text(side.whose())}
-@endif
-@if(!side.measured().isEmpty())
-
-### Measured
-
-@for(var sentence : side.measured())
-- ${text(sentence)}
+@for(var notice : brief.allRisks())
+- ${notice.missed() ? "Missed: " : ""}${text(notice.message())}
 @endfor
 @endif
-@endfor
-@if(!view.machines().isEmpty())
 
 ## Machines
 
-| Host | Address | Roles |
+| Host | ${brief.examples() ? "Example address" : "Address"} | Roles |
 | --- | --- | --- |
 @for(var machine : view.machines())
 | ${text(machine.name())} | ${text(machine.address())} | ${text(String.join(", ", machine.roles()))}${machine.site().isEmpty() ? "" : ", in " + text(machine.site())} |
 @endfor
-@endif
-@if(!view.ports().isEmpty())
+@template.steps(view = view)
+@template.notices(title = "Before you build", notices = brief.allRisks())
+@template.notices(title = "Notes", notices = brief.notes())
+@template.reasons(view = view)
+@template.changes(view = view)
 
-## Ports
+## When something fails
 
-| From | To | Port | For |
-| --- | --- | --- | --- |
-@for(var port : view.ports())
-| ${text(port.from())} | ${text(port.to())} | ${text(port.port())} | ${text(port.purpose())} |
-@endfor
-@endif
-@if(!view.settings().isEmpty())
-
-## Settings
-
-| Setting | Value | Because |
+| If | Writes usually stop for | New connections work again within |
 | --- | --- | --- |
-@for(var setting : view.settings())
-| ${text(setting.name())} | ${text(setting.value())} | ${text(setting.because())} |
+@for(var row : view.failures().noticed())
+!{var band = row.bands().get(0);}
+| ${text(row.title())} | ${band.outage().unbounded() ? "until fixed" : band.likely()} | ${band.most()} |
 @endfor
+
+${text(view.sides().get(0).whose())}
 @endif
-@if(view.availability() != null)
-!{var year = view.availability();}
-
-## Yearly availability
-
-| Assumed event | Times a year | Outage per event | Yearly downtime | Repaired by |
-| --- | --- | --- | --- | --- |
-@for(var term : year.terms())
-| ${text(term.event())} | ${term.times()} | ${term.each()} | ${term.inYear()} | ${term.people() ? "people" : "the cluster"} |
-@endfor
-
-Yearly downtime allowed${year.allowedSeconds() > 0 ? " by " + year.target() + "%" : ""}: ${year.allowed()}. Failovers: ${year.machines()}. Manual repairs: ${year.people()}. ${text(year.verdict())} These are assumptions, not measurements.
-@endif
-
-## Next steps
-
-@for(var step : view.steps())
-- ${text(step)}
-@endfor
-
-@if(view.design() != null && !view.missing().isEmpty())
-
-## Why there are no files
-
-@for(var reason : view.missing())
-- ${text(reason)}
-@endfor
-@endif
-
-## Answers
-
-| Question | Answer | From |
-| --- | --- | --- |
-@for(var answer : view.answers())
-| ${text(answer.question())} | ${text(answer.answer())} | ${answer.source()} |
-@endfor
-
-Rules ${text(view.rulesVersion())}, generator ${text(view.generatorVersion())}.
+@template.appendix(view = view)

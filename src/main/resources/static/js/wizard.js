@@ -22,6 +22,10 @@
   // Keep the links in sync with the current answers.
   const carry = () => {
     const answers = new URLSearchParams(new FormData(document.querySelector('#questions')));
+    // Host names and addresses never go into a link.
+    for (const field of document.querySelectorAll('#questions :is([data-private], [name=_csrf])')) {
+      answers.delete(field.name);
+    }
     for (const link of document.querySelectorAll('header nav a:not([hreflang]), footer a')) {
       link.search = answers;
     }

@@ -15,6 +15,7 @@ import dev.pghaadvisor.forecast.evidence.Evidence;
 import dev.pghaadvisor.forecast.evidence.Measurements;
 import dev.pghaadvisor.forecast.evidence.Timers;
 import dev.pghaadvisor.plan.ClusterPlan;
+import dev.pghaadvisor.plan.inventory.Built;
 import dev.pghaadvisor.plan.inventory.Inventory;
 import dev.pghaadvisor.plan.inventory.Probes;
 import dev.pghaadvisor.plan.settings.PatroniTimers;
@@ -24,6 +25,7 @@ import dev.pghaadvisor.plan.shape.ClientAccess;
 import dev.pghaadvisor.plan.shape.Footprint;
 import dev.pghaadvisor.plan.shape.Shape;
 import dev.pghaadvisor.questionnaire.Answers;
+import dev.pghaadvisor.questionnaire.Derive;
 import dev.pghaadvisor.questionnaire.Question;
 import dev.pghaadvisor.questionnaire.Questionnaire;
 import dev.pghaadvisor.rules.Advice;
@@ -113,7 +115,10 @@ public final class Advisor {
 			return new Recommendation(advice, this.ruleBook.counterfactuals(advice.answers()), null, List.of(),
 					List.of(), advice.warnings());
 		}
-		ClusterPlan plan = Components.plan(advice, Inventory.parse(Shape.of(advice), sizing.inventory()));
+		// A running cluster keeps the hardware that its files were tuned for.
+		boolean suggest = today.answers().derive() != Derive.NONE && Built.read(inventory) == null;
+		ClusterPlan plan = Components.plan(advice, Inventory.parse(Shape.of(advice),
+				suggest ? Components.hardware(advice).into(sizing.inventory()) : sizing.inventory()));
 		List<DesignForecast> designForecasts = new ArrayList<>();
 		List<Forecast> forecasts = Forecasts.of(plan);
 		designForecasts.add(this.measurements.designForecast(plan.shape(), Timers.of(plan), plan.synchronous().strict(),

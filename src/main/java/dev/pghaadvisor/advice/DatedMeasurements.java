@@ -64,17 +64,15 @@ record DatedMeasurements(Measurements measurements, Set<Evidence> current) {
 		Shape recorded = shape.withoutAddOns();
 		List<String> sentences = new ArrayList<>();
 		this.measurements.of(recorded, timers)
-			.forEach(
-					(one) -> sentences.addAll(sentences(one.file(), one.evidence(), withEarlierFiles(one.evidence()))));
+			.forEach((one) -> sentences.addAll(sentences(one.evidence(), withEarlierFiles(one.evidence()))));
 		if (!sentences.isEmpty() && !recorded.equals(shape)) {
-			sentences.add(
-					"These runs had no add-ons. Results with pooling, backups and monitoring are in docs/add-ons.json.");
+			sentences.add("These runs had no pooler, backups or monitoring.");
 		}
 		return new DesignForecast(shape, this.measurements.beside(forecasts, recorded, timers, this::withEarlierFiles),
 				sentences);
 	}
 
-	private static List<String> sentences(String name, Evidence evidence, boolean earlierFiles) {
+	private static List<String> sentences(Evidence evidence, boolean earlierFiles) {
 		List<String> sentences = new ArrayList<>();
 		List<DrillSummary> drills = evidence.drills().stream().map(DrillSummary::new).toList();
 		sentences.add("Recorded on %s on %s%s: %s.".formatted(evidence.recorded(), evidence.shape().platform().title(),
@@ -91,9 +89,7 @@ record DatedMeasurements(Measurements measurements, Set<Evidence> current) {
 			.map(DatedMeasurements::afterPause)
 			.filter((sentence) -> !sentence.isEmpty())
 			.forEach(sentences::add);
-		sentences.add(
-				"All runs are on the Evidence page and in docs/evidence/%s. To repeat them with -Dlab.record, see docs/lab.md."
-					.formatted(name));
+		sentences.add("All runs are on the Evidence page.");
 		return List.copyOf(sentences);
 	}
 

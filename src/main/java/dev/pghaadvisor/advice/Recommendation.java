@@ -64,6 +64,11 @@ public record Recommendation(Advice advice, List<Counterfactual> counterfactuals
 		return this.advice.answers().given();
 	}
 
+	/** The answers to store, with derived answers spelled out. */
+	public Map<String, String> settled() {
+		return this.advice.answers().settled();
+	}
+
 	/** The inventory and layout in the API's format, or null if no design fits. */
 	public @Nullable Map<String, Object> inventory() {
 		return (this.plan != null) ? this.plan.record() : null;

@@ -6,6 +6,7 @@ import dev.pghaadvisor.forecast.Availability;
 import dev.pghaadvisor.forecast.DataLoss;
 import dev.pghaadvisor.forecast.Forecast;
 import dev.pghaadvisor.forecast.Forecasts;
+import dev.pghaadvisor.forecast.OutageBound;
 import dev.pghaadvisor.plan.inventory.Probes;
 import dev.pghaadvisor.plan.settings.Synchronous;
 import dev.pghaadvisor.plan.shape.Shape;
@@ -18,19 +19,24 @@ import org.jspecify.annotations.Nullable;
  *
  * @param shape the cluster's shape
  * @param synchronous whether commits wait for standbys
- * @param lost the write outage after the leader's host fails
+ * @param outage the write outage after the leader's host fails
  * @param loss maximum data loss in a failover
  * @param availability yearly availability with the default assumptions
  */
-public record SizeOption(Shape shape, Synchronous synchronous, Forecast lost, DataLoss loss,
+public record SizeOption(Shape shape, Synchronous synchronous, OutageBound outage, DataLoss loss,
 		Availability availability) {
 
 	static SizeOption of(Shape shape, Answers answers, Settings settings, @Nullable Probes probes) {
 		Synchronous synchronous = Synchronous.of(settings);
 		List<Forecast> forecasts = Forecasts.of(shape, settings, probes);
-		Forecast lost = Forecasts.leaderFailure(forecasts);
-		return new SizeOption(shape, synchronous, lost, DataLoss.of(answers, settings),
-				Availability.of(answers, shape, forecasts));
+
+		return new SizeOption(shape, synchronous, OutageBound.of(forecasts, answers, settings),
+				DataLoss.of(answers, settings), Availability.of(answers, shape, forecasts));
+	}
+
+	/** The forecast for new connections after the leader's host fails. */
+	public Forecast lost() {
+		return this.outage.lost();
 	}
 
 	public int hosts() {

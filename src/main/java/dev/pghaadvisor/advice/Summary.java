@@ -3,13 +3,11 @@ package dev.pghaadvisor.advice;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
 
-import dev.pghaadvisor.forecast.Forecast;
-import dev.pghaadvisor.forecast.Forecasts;
+import dev.pghaadvisor.forecast.OutageBound;
 import dev.pghaadvisor.plan.ClusterPlan;
 import dev.pghaadvisor.plan.Host;
 import dev.pghaadvisor.plan.shape.Role;
@@ -54,9 +52,10 @@ public record Summary(String title, int hosts, List<Group> groups, List<Program>
 		return new Summary(
 				name(design) + ", "
 						+ (plan.shape().footprint().hasWitness() ? hosts - 1 + " hosts and a witness"
-								: hosts + " hosts"),
+								: hosts + " hosts")
+						+ (plan.shape().addOns().backupHost() ? " + 1 for backups" : ""),
 				hosts, groups(plan), programs(plan), plan.shape().entry().title(),
-				outage(recommendation.designForecast(design).orElseThrow().forecasts()));
+				outage(OutageBound.of(plan, recommendation.forecasts())));
 	}
 
 	/** Total number of program instances on all hosts. */
@@ -93,13 +92,8 @@ public record Summary(String title, int hosts, List<Group> groups, List<Program>
 		return programs;
 	}
 
-	private static String outage(List<Forecast> forecasts) {
-		Forecast forecast = Forecasts.leaderFailure(forecasts);
-		return forecast.unbounded() ? "until someone fixes it" : seconds(forecast.worst());
-	}
-
-	private static String seconds(double seconds) {
-		return String.format(Locale.ROOT, "%.1f\u00a0s", seconds);
+	private static String outage(OutageBound bound) {
+		return bound.unbounded() ? "until someone fixes it" : bound.seconds() + "\u00a0s";
 	}
 
 }

@@ -16,7 +16,7 @@ final class AnswersFile {
 	static String yaml(ClusterPlan plan) {
 		Map<String, Object> answers = new LinkedHashMap<>();
 		plan.advice().answers().all().forEach((answer) -> answers.put(answer.question().id(), answer.option().id()));
-		answers.putAll(plan.advice().answers().given());
+		answers.putAll(plan.advice().answers().settled());
 		Map<String, Object> map = new LinkedHashMap<>();
 		map.put("answers", answers);
 		map.put("inventory", plan.record());

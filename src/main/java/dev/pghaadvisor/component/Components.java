@@ -13,8 +13,10 @@ import dev.pghaadvisor.component.addon.Monitoring;
 import dev.pghaadvisor.component.addon.Pooler;
 import dev.pghaadvisor.component.addon.Reporting;
 import dev.pghaadvisor.component.patroni.Patroni;
+import dev.pghaadvisor.component.patroni.SuggestedHardware;
 import dev.pghaadvisor.plan.ClusterPlan;
 import dev.pghaadvisor.plan.Part;
+import dev.pghaadvisor.plan.inventory.Hardware;
 import dev.pghaadvisor.plan.inventory.Inventory;
 import dev.pghaadvisor.rules.Advice;
 
@@ -67,6 +69,11 @@ public final class Components {
 	 */
 	public static String hostsSha256(ClusterPlan plan) {
 		return Bundles.hostsSha256(plan, ALL);
+	}
+
+	/** The host size that suits the answers. */
+	public static Hardware hardware(Advice advice) {
+		return SuggestedHardware.of(advice);
 	}
 
 }

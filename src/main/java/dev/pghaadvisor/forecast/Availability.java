@@ -5,6 +5,7 @@ import java.math.RoundingMode;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 import dev.pghaadvisor.plan.ClusterPlan;
 import dev.pghaadvisor.plan.shape.Shape;
@@ -111,16 +112,18 @@ public record Availability(String target, double budgetSeconds, List<Term> terms
 	}
 
 	/**
-	 * Estimated availability as a percentage, rounded down to at most three decimal
-	 * places.
+	 * Estimated availability as a percentage. The assumptions are guesses, so the result
+	 * is rounded down to a figure that SLAs use.
 	 */
 	public String percent() {
-		double lost = (machineSeconds() + peopleSeconds()) / YEAR * 100;
-		int digits = (lost >= 1) ? 1 : (lost >= 0.1) ? 2 : 3;
-		return BigDecimal.valueOf(Math.max(0, 100 - lost))
-			.setScale(digits, RoundingMode.FLOOR)
-			.stripTrailingZeros()
-			.toPlainString();
+		BigDecimal exact = BigDecimal.valueOf(Math.max(0, 100 - (machineSeconds() + peopleSeconds()) / YEAR * 100));
+		return Stream.of("99.999", "99.99", "99.95")
+			.filter((level) -> exact.compareTo(new BigDecimal(level)) >= 0)
+			.findFirst()
+			.orElseGet(() -> exact.min(new BigDecimal("99.9"))
+				.setScale(1, RoundingMode.FLOOR)
+				.stripTrailingZeros()
+				.toPlainString());
 	}
 
 }

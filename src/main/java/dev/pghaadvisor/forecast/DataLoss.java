@@ -59,4 +59,9 @@ public record DataLoss(long bytes, double seconds, String how) {
 		return this.bytes > 0;
 	}
 
+	/** The bound in MB of WAL. A bound in seconds would only hold at peak load. */
+	public long megabytes() {
+		return (this.bytes + MEGABYTE - 1) / MEGABYTE;
+	}
+
 }

@@ -29,6 +29,9 @@ public final class Shortfalls {
 	private static final String NO_BALANCER = " A load balancer that probes every second detects failures sooner. Drivers configured with "
 			+ "every host don't need a load balancer.";
 
+	/** The shortest max_standby_streaming_delay that an answer selects, in seconds. */
+	private static final int SHORTEST_DELAY = 5;
+
 	private Shortfalls() {
 	}
 
@@ -65,22 +68,32 @@ public final class Shortfalls {
 							"Add a database host, or allow writes without a standby."),
 					Map.of(Rto.CHOICE.id(), rto.id()), lost.how(), List.of(SOURCE)));
 		}
-		double worst = lost.worst();
-		if (worst <= rto.seconds()) {
+		OutageBound bound = OutageBound.of(plan, forecasts);
+		if (bound.seconds() <= rto.seconds()) {
 			return Optional.empty();
 		}
-		String number = String.format(Locale.ROOT, "%.1f s", worst);
 		Effect miss = new Effect.Miss(
-				"If the leader's host fails, writes can stop for %s. Your limit is %d s.".formatted(number,
+				"If the leader's host fails, writes can stop for %d s. Your limit is %d s.".formatted(bound.seconds(),
 						rto.seconds()),
-				"Accept a longer outage, or avoid the conditions that require long timeouts: slow or remote "
-						+ "storage, multiple sites, or a cloud network."
-						+ ((plan.balancer() != null) ? NO_BALANCER : ""));
+				shorter(plan, bound, rto), isDueToQueries(bound, rto) ? Map.of("read-age", "seconds") : Map.of());
 		return Optional.of(new Finding("rto-not-met", miss, Map.of(Rto.CHOICE.id(), rto.id()),
-				("With a ttl of %d s, a failover can take %s. That time includes waiting for the leader key to"
-						+ " expire, promoting a replica and rerouting clients. Replaying WAL takes extra time.")
-					.formatted(plan.patroni().ttl(), number),
-				List.of(SOURCE)));
+				"Patroni's ttl is %d s. %s".formatted(plan.patroni().ttl(), bound.parts()), List.of(SOURCE)));
+	}
+
+	private static boolean isDueToQueries(OutageBound bound, Rto rto) {
+		return bound.seconds() - bound.querySeconds() + SHORTEST_DELAY <= rto.seconds();
+	}
+
+	/** Names the cheapest way to meet the outage limit. */
+	private static String shorter(ClusterPlan plan, OutageBound bound, Rto rto) {
+		if (isDueToQueries(bound, rto)) {
+			return "Answer “Seconds” for the replica lag, so that replicas cancel conflicting queries after 5 s.";
+		}
+		if (bound.failover() <= rto.seconds()) {
+			return "Accept a longer outage. Only applications that reconnect immediately stay within your limit.";
+		}
+		return "Accept a longer outage, or avoid the conditions that require long timeouts: slow or remote "
+				+ "storage, multiple sites, or a cloud network." + ((plan.balancer() != null) ? NO_BALANCER : "");
 	}
 
 	/** Warns if the estimated downtime exceeds the {@code availability} budget. */

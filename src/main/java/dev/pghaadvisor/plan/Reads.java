@@ -23,6 +23,10 @@ public record Reads(int oldest, int peak, String because, boolean fallBack) {
 	/** Maximum replica lag in seconds. */
 	public static final Choice.Ruled<Integer> OLDEST = new Choice.Ruled<>("oldest-read", Values.numbers(1, A_DAY));
 
+	/** How many seconds replay waits for a conflicting query on a replica. */
+	public static final Choice.Ruled<Integer> STANDBY_DELAY = new Choice.Ruled<>("max-standby-streaming-delay",
+			Values.numbers(0, A_DAY));
+
 	/** Whether the leader serves reads when no replica is healthy. */
 	public static final Choice.Ruled<Boolean> FALL_BACK = new Choice.Ruled<>("reads-fall-back",
 			Values.of(Map.of("on", true, "off", false)));

@@ -1,8 +1,11 @@
 package dev.pghaadvisor.questionnaire;
 
-/** Origin of an answer. ASSUMED means that the user was not sure. */
+/**
+ * Origin of an answer. ASSUMED means that the user was not sure, and DERIVED that the
+ * answer follows from another one.
+ */
 public enum AnswerSource {
 
-	GIVEN, DEFAULTED, ASSUMED
+	GIVEN, DEFAULTED, ASSUMED, DERIVED
 
 }

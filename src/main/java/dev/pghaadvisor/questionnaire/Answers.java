@@ -6,6 +6,7 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 
 import dev.pghaadvisor.yaml.Nearest;
 
@@ -26,7 +27,10 @@ public final class Answers {
 
 	private final Map<String, String> options = new HashMap<>();
 
-	private Answers(Questionnaire questionnaire, List<Answer> all) {
+	private final Derive derive;
+
+	private Answers(Questionnaire questionnaire, List<Answer> all, Derive derive) {
+		this.derive = derive;
 		this.questionnaire = questionnaire;
 		this.all = List.copyOf(all);
 		for (Answer answer : all) {
@@ -42,7 +46,7 @@ public final class Answers {
 	public static Answers of(Questionnaire questionnaire, Map<String, String> raw) {
 		List<InputError> errors = new ArrayList<>();
 		raw.forEach((id, option) -> {
-			if (errors.size() < MAX_ERRORS && !questionnaire.asks(id)) {
+			if (errors.size() < MAX_ERRORS && !questionnaire.asks(id) && !id.equals(Derive.KEY)) {
 				List<String> ids = questionnaire.questions().stream().map(Question::id).toList();
 				errors.add(new InputError(shown(id), "This question doesn't exist" + nearest(id, ids), ids));
 			}
@@ -66,10 +70,52 @@ public final class Answers {
 						"'" + shown(given) + "' isn't an option" + nearest(given, valid), valid));
 			}
 		}
+		Derive derive = derive(questionnaire, raw, errors);
 		if (!errors.isEmpty()) {
 			throw new InvalidAnswersException(errors);
 		}
-		return new Answers(questionnaire, all);
+		Answers answers = new Answers(questionnaire, all, derive);
+		if (derive == Derive.ALL) {
+			// In the wizard's order, because an answer can follow from a derived answer.
+			for (Prompt prompt : questionnaire.prompts()) {
+				answers = answers.derived(prompt);
+			}
+		}
+		return answers;
+	}
+
+	private static Derive derive(Questionnaire questionnaire, Map<String, String> raw, List<InputError> errors) {
+		String typed = raw.get(Derive.KEY);
+		if (typed == null || questionnaire.asks(Derive.KEY)) {
+			return Derive.NONE;
+		}
+		return Named.find(Derive.class, typed).orElseGet(() -> {
+			errors.add(new InputError(Derive.KEY, "'" + shown(typed) + "' isn't an option",
+					Stream.of(Derive.values()).map(Named::id).toList()));
+			return Derive.NONE;
+		});
+	}
+
+	private Answers derived(Prompt prompt) {
+		Answer omitted = answer(prompt.question());
+		String option = prompt.derived(this);
+		if (!derives(prompt.question()) || omitted.source() != AnswerSource.DEFAULTED
+				|| option.equals(omitted.option().id())) {
+			return this;
+		}
+		Answer derived = new Answer(omitted.question(), omitted.question().option(option), AnswerSource.DERIVED);
+		return new Answers(this.questionnaire,
+				this.all.stream().map((answer) -> (answer == omitted) ? derived : answer).toList(), this.derive);
+	}
+
+	public Derive derive() {
+		return this.derive;
+	}
+
+	/** Returns whether this question's answer is derived if the user leaves it out. */
+	public boolean derives(String question) {
+		return this.derive == Derive.ALL
+				&& this.questionnaire.prompt(question).derive().filter(Prompt.Derivation::isAutomatic).isPresent();
 	}
 
 	/** The selected option for each question. */
@@ -98,8 +144,30 @@ public final class Answers {
 		return this.all;
 	}
 
-	/** Returns the non-default answers in order, including any "not sure" answers. */
+	/** Returns the shortest request that leads to these answers. */
 	public Map<String, String> given() {
+		Map<String, String> given = new LinkedHashMap<>();
+		Map<String, String> settled = settled();
+		for (Answer answer : this.all) {
+			String id = answer.question().id();
+			if (answer.source() == AnswerSource.GIVEN && derives(id)) {
+				given.put(id, answer.option().id());
+			}
+			else if (answer.source() != AnswerSource.DERIVED && settled.containsKey(id)) {
+				given.put(id, settled.get(id));
+			}
+		}
+		if (this.derive == Derive.ALL) {
+			given.put(Derive.KEY, Derive.ALL.id());
+		}
+		return given;
+	}
+
+	/**
+	 * Returns the non-default answers in order, including derived and "not sure" answers.
+	 * Files and reports store these, so that later rules can't derive different answers.
+	 */
+	public Map<String, String> settled() {
 		Map<String, String> given = new LinkedHashMap<>();
 		for (Answer answer : this.all) {
 			if (answer.source() == AnswerSource.ASSUMED) {

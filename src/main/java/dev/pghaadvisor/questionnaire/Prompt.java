@@ -43,8 +43,15 @@ public record Prompt(String question, Optional<Place> place, @JsonSetter(nulls =
 	 * @param from the source question
 	 * @param note a note that explains where the answer comes from
 	 * @param options maps each option of the source question to the derived option
+	 * @param onRequest whether the answer is only derived if the user selects the
+	 * suggestion
 	 */
-	public record Derivation(String from, String note, Map<String, String> options) {
+	public record Derivation(String from, String note, Map<String, String> options, Optional<Boolean> onRequest) {
+
+		boolean isAutomatic() {
+			return !this.onRequest.orElse(false);
+		}
+
 	}
 
 	static Prompt detail(Question question) {
@@ -73,10 +80,10 @@ public record Prompt(String question, Optional<Place> place, @JsonSetter(nulls =
 			.orElse(answers.answer(this.question).question().defaultOption());
 	}
 
-	/** Returns whether the answer matches the derived option. */
+	/** Returns whether the user left this answer to the advisor. */
 	public boolean follows(Answers answers) {
-		return this.derive.isPresent() && answers.answer(this.question).source() != AnswerSource.ASSUMED
-				&& answers.option(this.question).equals(derived(answers));
+		AnswerSource source = answers.answer(this.question).source();
+		return answers.derives(this.question) && (source == AnswerSource.DERIVED || source == AnswerSource.DEFAULTED);
 	}
 
 	/**

@@ -2,13 +2,12 @@ package dev.pghaadvisor.report;
 
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
 import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 import dev.pghaadvisor.advice.Recommendation;
-import dev.pghaadvisor.forecast.Forecasts;
+import dev.pghaadvisor.forecast.OutageBound;
 import dev.pghaadvisor.plan.ClusterPlan;
 import dev.pghaadvisor.plan.shape.ClientAccess;
 import dev.pghaadvisor.plan.shape.Footprint;
@@ -51,7 +50,7 @@ public record Alternatives(List<ReportView.Notice> notices, List<Setup> setups) 
 		List<ReportView.Notice> notices = Stream
 			.concat(verdict(advice).stream(), suggestions(recommendation.warnings()))
 			.distinct()
-			.map(ReportViews::notice)
+			.map((suggestion) -> ReportViews.notice(suggestion, advice))
 			.toList();
 		return new Alternatives(notices,
 				suggestions(advice.warnings()).anyMatch((one) -> SMALLER.matcher(one.rule()).matches())
@@ -64,13 +63,19 @@ public record Alternatives(List<ReportView.Notice> notices, List<Setup> setups) 
 	 * maintain.
 	 */
 	static Optional<Finding> verdict(Advice advice) {
-		return suggestions(advice.warnings())
-			.filter((one) -> advice.blockers().isEmpty()
-					? advice.given().isEmpty() && one.rule().equals("one-server-may-do-without-staff")
-					: advice.blockers()
-						.stream()
-						.allMatch((blocker) -> one.answers().keySet().containsAll(blocker.answers().keySet())))
+		return suggestions(advice.warnings()).filter((one) -> advice.blockers().isEmpty()
+				? advice.given().isEmpty() && one.rule().equals("one-server-may-do-without-staff")
+				: advice.blockers().stream().allMatch((blocker) -> isAbout(one, blocker)))
 			.findFirst();
+	}
+
+	/** The sites only select a blocker's wording if the blocker is about the hosts. */
+	private static boolean isAbout(Finding suggestion, Finding blocker) {
+		return blocker.answers()
+			.keySet()
+			.stream()
+			.filter((question) -> !(question.equals("sites") && blocker.answers().containsKey("hosts")))
+			.allMatch(suggestion.answers()::containsKey);
 	}
 
 	private static Stream<Finding> suggestions(List<Finding> warnings) {
@@ -85,8 +90,7 @@ public record Alternatives(List<ReportView.Notice> notices, List<Setup> setups) 
 		ClusterPlan plan = recommendation.plan();
 		if (plan != null) {
 			setups.add(new Setup("This cluster", plan.shape().services(),
-					String.format(Locale.ROOT, "≤ %.0f s",
-							Math.ceil(Forecasts.leaderFailure(recommendation.forecasts()).worst())),
+					OutageBound.of(plan, recommendation.forecasts()).words(),
 					plan.synchronous().on() ? "none" : latest));
 		}
 		else {

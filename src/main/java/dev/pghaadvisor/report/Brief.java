@@ -14,6 +14,7 @@ import dev.pghaadvisor.report.ReportView.Machine;
 import dev.pghaadvisor.report.ReportView.Notice;
 import dev.pghaadvisor.report.ReportView.Reason;
 import dev.pghaadvisor.report.ReportView.Tile;
+import dev.pghaadvisor.rules.Harm;
 
 /** Selects the parts of a report that a reader needs in the first minute. */
 public record Brief(ReportView view) {
@@ -21,6 +22,9 @@ public record Brief(ReportView view) {
 	private static final Pattern SENTENCES = Pattern.compile("(?<=[.?!]) ");
 
 	private static final int NUMBERS = 3;
+
+	/** The subnet reserved for documentation (RFC 5737). */
+	private static final String EXAMPLE_NETWORK = "192.0.2.";
 
 	/** The questions that set the targets for the three key numbers. */
 	private static final Set<String> TARGETS = Set.of("rto", "rpo", "availability");
@@ -57,7 +61,7 @@ public record Brief(ReportView view) {
 		boolean shown = numbers().stream().anyMatch(Tile::missed);
 		return this.view.warnings()
 			.stream()
-			.filter((notice) -> (notice.missed() && !shown) || notice.rule().equals(ReportViews.FIRST_WARNING))
+			.filter((notice) -> (notice.missed() && !shown) || notice.has(Harm.GRAVE))
 			.toList();
 	}
 
@@ -78,14 +82,30 @@ public record Brief(ReportView view) {
 
 	/** Warnings about work that the generated files leave to the user. */
 	public List<Notice> tasks() {
-		return this.view.warnings().stream().filter(Brief::isTask).toList();
+		return this.view.warnings().stream().filter(this::isTask).toList();
 	}
 
+	/** All warnings that are risks, the worst first. */
+	public List<Notice> allRisks() {
+		return this.view.warnings().stream().filter((notice) -> !notice.has(Harm.NOTE)).toList();
+	}
+
+	/** The risks that aren't shown as tasks or beside the verdict as suggestions. */
 	public List<Notice> risks() {
-		return this.view.warnings()
-			.stream()
+		return allRisks().stream()
 			.filter((notice) -> !isTask(notice) && !this.view.alternatives().notices().contains(notice))
 			.toList();
+	}
+
+	/** Warnings that are worth knowing, but aren't risks. */
+	public List<Notice> notes() {
+		return this.view.warnings().stream().filter((notice) -> notice.has(Harm.NOTE)).toList();
+	}
+
+	/** Returns whether the hosts have example addresses. */
+	public boolean examples() {
+		return !this.view.machines().isEmpty()
+				&& this.view.machines().stream().allMatch((machine) -> machine.address().startsWith(EXAMPLE_NETWORK));
 	}
 
 	/** Answers that were "not sure", and targets that the user didn't set. */
@@ -126,8 +146,9 @@ public record Brief(ReportView view) {
 		return Term.in(text, String.join(" ", machines().keySet()));
 	}
 
-	private static boolean isTask(Notice notice) {
-		return notice.rule().endsWith("-by-hand");
+	private boolean isTask(Notice notice) {
+		return notice.rule().endsWith("-by-hand") && !notice.has(Harm.GRAVE) && !notice.has(Harm.NOTE)
+				&& !this.view.alternatives().notices().contains(notice);
 	}
 
 	/**

@@ -12,9 +12,12 @@ import org.jspecify.annotations.Nullable;
  */
 public record DecisionRecord(ReportView view) {
 
-	/** Answers that differ from the defaults. */
+	/** The user's own answers. */
 	public List<ReportView.GivenAnswer> answered() {
-		return this.view.answers().stream().filter((answer) -> !answer.source().equals("default")).toList();
+		return this.view.answers()
+			.stream()
+			.filter((answer) -> answer.source().equals("given") || answer.source().equals("assumed"))
+			.toList();
 	}
 
 	/** The verdict from the page, followed by the other reasons. */
@@ -41,7 +44,11 @@ public record DecisionRecord(ReportView view) {
 
 	/** Lists blockers and remaining risks. */
 	public List<ReportView.Notice> notices() {
-		return Stream.concat(this.view.blockers().stream(), this.view.warnings().stream()).toList();
+		return Stream
+			.concat(this.view.blockers().stream(),
+					((this.view.design() != null) ? this.view.brief().allRisks() : this.view.alternatives().notices())
+						.stream())
+			.toList();
 	}
 
 	/** The design that was not chosen. */

@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.function.Predicate;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 
 import dev.pghaadvisor.plan.shape.Role;
 import dev.pghaadvisor.report.ReportView.Machine;
@@ -70,6 +71,26 @@ public record Drawing(String entry, List<Tier> tiers, List<Node> others, long vo
 	public boolean proxyOnDatabases() {
 		return this.tiers.stream()
 			.anyMatch((tier) -> tier.databases() && tier.nodes().get(0).machine().has(Role.HAPROXY));
+	}
+
+	/**
+	 * Draws the cluster as plain text, one line per step from the applications to the
+	 * hosts.
+	 */
+	public List<String> lines() {
+		List<String> lines = new ArrayList<>(
+				List.of("Applications", "  |", this.entry + (proxyOnDatabases() ? " -> HAProxy" : "")));
+		this.tiers.forEach((tier) -> lines.addAll(List.of("  |", boxes(tier.nodes()))));
+		if (!this.others.isEmpty()) {
+			lines.addAll(List.of("", boxes(this.others)));
+		}
+		return lines;
+	}
+
+	private static String boxes(List<Node> nodes) {
+		return nodes.stream()
+			.map((node) -> "[" + node.machine().name() + ": " + node.job() + "]")
+			.collect(Collectors.joining(" "));
 	}
 
 	static Drawing of(ReportView view) {

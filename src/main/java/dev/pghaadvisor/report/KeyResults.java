@@ -16,15 +16,14 @@ import dev.pghaadvisor.forecast.Assumptions;
 import dev.pghaadvisor.forecast.Availability;
 import dev.pghaadvisor.forecast.DataLoss;
 import dev.pghaadvisor.forecast.Forecast;
-import dev.pghaadvisor.forecast.Forecasts;
+import dev.pghaadvisor.forecast.OutageBound;
 import dev.pghaadvisor.forecast.Shortfalls;
 import dev.pghaadvisor.forecast.evidence.DrillSummary;
 import dev.pghaadvisor.forecast.evidence.Evidence;
 import dev.pghaadvisor.forecast.evidence.Measurements;
 import dev.pghaadvisor.plan.ClusterPlan;
 import dev.pghaadvisor.plan.Restore;
-import dev.pghaadvisor.plan.settings.ReadScaling;
-import dev.pghaadvisor.questionnaire.AnswerSource;
+import dev.pghaadvisor.plan.shape.HostsAvailable;
 import dev.pghaadvisor.questionnaire.Answers;
 import dev.pghaadvisor.rules.Advice;
 import dev.pghaadvisor.rules.Design;
@@ -58,7 +57,19 @@ final class KeyResults {
 		if (!given.isEmpty() && !isAdvised(advice)) {
 			return given;
 		}
-		return (given + " " + strongest(recommendation)).strip();
+		return (given + " " + beyondHosts(recommendation) + strongest(recommendation)).strip();
+	}
+
+	/** Says first if the plan needs more hosts than the user has. */
+	private static String beyondHosts(Recommendation recommendation) {
+		ClusterPlan plan = recommendation.plan();
+		if (plan == null || plan.advice().given().isPresent()) {
+			return "";
+		}
+		int available = plan.advice().answers().get(HostsAvailable.CHOICE).most();
+		return (plan.hosts().size() <= available) ? ""
+				: "Your %d hosts aren't enough, because HAProxy needs hosts in one subnet to share a virtual IP. "
+					.formatted(available);
 	}
 
 	/**
@@ -118,8 +129,8 @@ final class KeyResults {
 			.orElseThrow();
 		long minutes = Math.round((recommended.secondsPerYear() - least) / 60);
 		return (minutes < 1) ? ""
-				: " This outweighs the estimated %s of downtime per year that the full design would save."
-					.formatted(roughly(minutes));
+				: " This outweighs the estimated %s of downtime per year that the full design would save.".formatted(
+						roughly(minutes)) + " That estimate assumes that its entry point needs fewer manual repairs.";
 	}
 
 	/** Rounds an estimate to one significant digit, because it is based on guesses. */
@@ -181,13 +192,11 @@ final class KeyResults {
 		}
 		Answers answers = plan.advice().answers();
 		List<ReportView.Tile> tiles = new ArrayList<>();
-		recommendation.designForecast(plan.shape().design())
-			.map((design) -> Forecasts.leaderFailure(design.forecasts()))
-			.ifPresent((lost) -> tiles.add(outage(lost, plan)));
+		tiles.add(outage(OutageBound.of(plan, recommendation.forecasts()), answers));
 		tiles.add(loss(DataLoss.of(plan), answers));
 		Assumptions usual = Assumptions.usual(plan);
 		Assumptions counted = (assumptions != null) ? assumptions : usual;
-		tiles.add(year(Availability.of(plan, counted), answers,
+		tiles.add(year(Availability.of(plan, counted), plan,
 				counted.equals(usual) ? Availability.onSharedHardware(plan) : Optional.empty()));
 		if (plan.shape().addOns().backedUp()) {
 			tiles.addAll(disaster(Restore.of(plan)));
@@ -198,57 +207,64 @@ final class KeyResults {
 	}
 
 	/**
-	 * Builds the outage tile, which shows the lab measurements and the delays that the
-	 * upper bound excludes.
+	 * Builds the outage tile. The limit is judged by the bound, not by the typical value.
 	 */
-	private static ReportView.Tile outage(Forecast lost, ClusterPlan plan) {
-		Answers answers = plan.advice().answers();
+	private static ReportView.Tile outage(OutageBound bound, Answers answers) {
+		Forecast lost = bound.lost();
 		int allowed = Shortfalls.allowedOutage(answers);
 		String about = "Write outage if the leader fails";
 		String limit = "Limit: %d s%s. ".formatted(allowed, unasked(answers, "rto"));
 		if (lost.unbounded()) {
 			return new ReportView.Tile(about, "until the host is back", limit + lost.how(), false);
 		}
-		String more = "Excludes WAL replay. Connection pools add up to %d s. "
-			.formatted(Math.round(Forecasts.POOL_BACK_OFF));
-		int queries = (answers.get(ReadScaling.CHOICE) == ReadScaling.NONE) ? 0
-				: Integer.parseInt(plan.postgres().value("max_standby_streaming_delay").replace("s", ""));
-		// The limit is neither met nor missed if the outcome depends on the queries.
-		boolean depends = lost.worst() <= allowed && lost.worst() + queries > allowed;
-		if (queries > 0) {
-			more += "Queries on replicas can add %d s. ".formatted(queries);
-		}
+		String usually = "Usually %d s. Assumes that replicas keep up. ".formatted(bound.typical());
 		String measured = lost.runs().isEmpty() ? "Not measured with these settings." : "Measured%s: %s.".formatted(
 				lost.evidence().contains(Measurements.EARLIER_FILES) ? " with earlier files" : "",
 				new DrillSummary(
 						new Evidence.Drill(lost.scenario().id(), Evidence.Expected.of(lost), false, 0, lost.runs()))
 					.outageRange());
-		return new ReportView.Tile(about, String.format(Locale.ROOT, "≤ %.0f s", Math.ceil(lost.worst())),
-				limit + more + measured, depends ? null : Boolean.valueOf(lost.worst() <= allowed));
+		return new ReportView.Tile(about, "≤ %d s".formatted(bound.seconds()), limit + usually + measured,
+				bound.seconds() <= allowed);
 	}
 
+	/**
+	 * Patroni limits lag in bytes, so a limit in seconds can be missed, but never
+	 * guaranteed.
+	 */
 	private static ReportView.Tile loss(DataLoss loss, Answers answers) {
 		int allowed = Shortfalls.allowedLoss(answers);
-		return new ReportView.Tile("Data loss window",
-				loss.possible() ? String.format(Locale.ROOT, "≤ %.0f s", loss.seconds()) : "none",
-				"Limit: %d s%s. %s".formatted(allowed, unasked(answers, "rpo"), loss.possible()
-						? "At peak write load. Usually under 1 s." : "As long as a standby confirms commits."),
-				loss.seconds() <= allowed);
+		String about = "Data loss if the leader fails";
+		String limit = "Limit: %d s%s. ".formatted(allowed, unasked(answers, "rpo"));
+		if (!loss.possible()) {
+			return new ReportView.Tile(about, "none", limit + "As long as a standby confirms commits.", true);
+		}
+		return new ReportView.Tile(about, "≤ %d MB".formatted(loss.megabytes()),
+				limit + "Usually under 1 s. %d MB of WAL covers %d s at peak load, and longer at quiet times."
+					.formatted(loss.megabytes(), Math.round(loss.seconds())),
+				(loss.seconds() > allowed) ? Boolean.FALSE : null);
 	}
 
-	private static ReportView.Tile year(Availability year, Answers answers, Optional<Availability> shared) {
+	private static ReportView.Tile year(Availability year, ClusterPlan plan, Optional<Availability> shared) {
+		Answers answers = plan.advice().answers();
+		String excluded = " Excludes site and network outages."
+				+ (plan.shape().addOns().monitoring() ? "" : " Assumes your own monitoring.");
 		String otherwise = shared.filter((one) -> year.fits() && !one.fits())
 			.map((one) -> " Only " + one.percent() + "% if hosts share hardware.")
 			.orElse("");
 		boolean promised = year.budgetSeconds() > 0;
-		return new ReportView.Tile("Estimated availability", year.percent() + "%", promised
-				? "Target: " + year.target() + "%" + unasked(answers, "availability") + "." + otherwise : "No target.",
+		return new ReportView.Tile("Estimated availability", year.percent() + "%",
+				(promised ? "Target: " + year.target() + "%" + unasked(answers, "availability") + "." + otherwise
+						: "No target.") + excluded,
 				promised ? year.fits() : null);
 	}
 
-	/** Marks limits that are only defaults. */
+	/** Marks limits that the user didn't set. */
 	private static String unasked(Answers answers, String question) {
-		return (answers.answer(question).source() == AnswerSource.DEFAULTED) ? " (default)" : "";
+		return switch (answers.answer(question).source()) {
+			case DEFAULTED -> " (default)";
+			case DERIVED -> " (assumed)";
+			default -> "";
+		};
 	}
 
 	private static List<ReportView.Tile> disaster(Restore restore) {

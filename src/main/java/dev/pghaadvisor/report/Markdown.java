@@ -27,7 +27,7 @@ public final class Markdown {
 		ENGINE.render(template + ".jte", value, output);
 		// Templates drop or add blank lines around control structures.
 		return output.toString()
-			.replaceAll("(?m)^( *[-|].*)\\n(?=[^-| \\n])", "$1\n\n")
+			.replaceAll("(?m)^( {0,2}[-|].*)\\n(?=[^-| \\n])", "$1\n\n")
 			.replaceAll("(?<!\\n)\\n(?=#)|\\n{3,}", "\n\n");
 	}
 

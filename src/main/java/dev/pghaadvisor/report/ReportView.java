@@ -9,6 +9,7 @@ import java.util.stream.Stream;
 import dev.pghaadvisor.forecast.Forecasts;
 import dev.pghaadvisor.plan.inventory.Inventory;
 import dev.pghaadvisor.plan.shape.Role;
+import dev.pghaadvisor.rules.Harm;
 import dev.pghaadvisor.rules.RuleSource;
 import org.jspecify.annotations.Nullable;
 
@@ -51,17 +52,18 @@ import org.jspecify.annotations.Nullable;
  * @param rulesVersion hash of the rule files
  * @param generatorVersion the advisor's version
  * @param alternatives options to consider before building the cluster (since schema 7)
+ * @param comparison both designs on the same rows (since schema 8)
  */
 public record ReportView(int schema, @Nullable String design, String headline, String summary, String why,
 		String margin, String advised, List<Tile> tiles, String cluster, CoverPage sheet, List<GivenAnswer> answers,
 		List<Reason> reasons, List<AlmostFired> nearMisses, List<Change> changes, List<Notice> warnings,
 		List<Notice> blockers, List<Side> sides, List<Size> sizes, String rebuild, List<Machine> machines,
 		List<Port> ports, List<Chosen> settings, @Nullable Budget availability, List<String> steps,
-		List<String> missing, String topology, String rulesVersion, String generatorVersion,
-		Alternatives alternatives) {
+		List<String> missing, String topology, String rulesVersion, String generatorVersion, Alternatives alternatives,
+		List<Contrast> comparison) {
 
 	/** The current schema version. */
-	static final int SCHEMA = 7;
+	static final int SCHEMA = 8;
 
 	/** The option for "I don't know". */
 	private static final String UNKNOWN = "unknown";
@@ -87,11 +89,20 @@ public record ReportView(int schema, @Nullable String design, String headline, S
 		steps = List.copyOf(steps);
 		missing = List.copyOf(missing);
 		alternatives = (alternatives != null) ? alternatives : Alternatives.NONE;
+		comparison = orEmpty(comparison);
 	}
 
 	/** Returns an empty string for a field that is missing from older stored reports. */
 	static String orEmpty(@Nullable String text) {
 		return (text != null) ? text : "";
+	}
+
+	/** Formats answers as a query string. Ids need no escaping. */
+	static String query(Map<String, String> answers) {
+		return new TreeMap<>(answers).entrySet()
+			.stream()
+			.map((answer) -> answer.getKey() + "=" + answer.getValue())
+			.collect(Collectors.joining("&"));
 	}
 
 	static <T> List<T> orEmpty(@Nullable List<T> list) {
@@ -111,7 +122,7 @@ public record ReportView(int schema, @Nullable String design, String headline, S
 		return this.advised.isEmpty() ? "Recommended" : "Yours";
 	}
 
-	/** Counts the answers from one source: given, default or assumed. */
+	/** Counts the answers from one source: given, default, derived or assumed. */
 	public long answersFrom(String source) {
 		return this.answers.stream().filter((answer) -> answer.source().equals(source)).count();
 	}
@@ -160,7 +171,10 @@ public record ReportView(int schema, @Nullable String design, String headline, S
 
 	}
 
-	/** A question with its answer. The source is "given", "default" or "assumed". */
+	/**
+	 * A question with its answer. The source is "given", "default", "derived" or
+	 * "assumed" (for "not sure").
+	 */
 	public record GivenAnswer(String id, String question, String option, String answer, String meaning, String source) {
 
 		/** Summarises the question and its answer in a few words. */
@@ -196,12 +210,8 @@ public record ReportView(int schema, @Nullable String design, String headline, S
 			brief = orEmpty(brief);
 		}
 
-		/** The answers as a query string. Ids need no escaping. */
 		public String query() {
-			return new TreeMap<>(this.answers).entrySet()
-				.stream()
-				.map((answer) -> answer.getKey() + "=" + answer.getValue())
-				.collect(Collectors.joining("&"));
+			return ReportView.query(this.answers);
 		}
 
 	}
@@ -210,13 +220,39 @@ public record ReportView(int schema, @Nullable String design, String headline, S
 	 * A warning or a blocker.
 	 *
 	 * @param missed whether the notice is about a missed target
+	 * @param harm the id of a {@link Harm} (since schema 8)
+	 * @param fix the changed answer that removes the warning, if there is one (since
+	 * schema 8)
 	 */
 	public record Notice(String rule, String message, String because, String change, List<RuleSource> sources,
-			Boolean missed) {
+			Boolean missed, String harm, @Nullable Fix fix) {
 
-		/** Older stored reports lack {@code missed}. */
+		/** Fills in the fields that older stored reports lack. */
 		public Notice {
 			missed = (missed != null) ? missed : Boolean.FALSE;
+			harm = (harm != null) ? harm : (rule.equals("plain-text-as-asked") ? Harm.GRAVE : Harm.MODERATE).id();
+		}
+
+		boolean has(Harm level) {
+			return this.harm.equals(level.id());
+		}
+
+	}
+
+	/**
+	 * An answer that removes a warning.
+	 *
+	 * @param words the question and its new answer
+	 * @param query all answers after the change, as a query string
+	 */
+	public record Fix(String words, String query) {
+	}
+
+	/** One aspect of both designs, with a cell for each of the report's sides. */
+	public record Contrast(String about, List<String> cells) {
+
+		public Contrast {
+			cells = List.copyOf(cells);
 		}
 
 	}

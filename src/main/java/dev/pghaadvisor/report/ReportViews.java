@@ -32,11 +32,6 @@ import org.jspecify.annotations.Nullable;
 /** Converts a recommendation into the text and numbers shown in a report. */
 final class ReportViews {
 
-	/**
-	 * This warning comes first so that readers don't overlook the unencrypted traffic.
-	 */
-	static final String FIRST_WARNING = "plain-text-as-asked";
-
 	private ReportViews() {
 	}
 
@@ -68,11 +63,11 @@ final class ReportViews {
 				reasons(advice, questionnaire),
 				advice.nearMisses().stream().map((near) -> almost(near, questionnaire)).toList(),
 				changes(recommendation.counterfactuals(), advice.answers()), warnings(recommendation),
-				advice.blockers().stream().map(ReportViews::notice).toList(), Sides.of(recommendation),
+				advice.blockers().stream().map((blocker) -> notice(blocker, advice)).toList(), Sides.of(recommendation),
 				SizeTable.of(recommendation), SizeTable.rebuild(plan), machines(plan), ports(plan),
 				settings(plan, advice), budget(plan, assumptions), Steps.of(recommendation), recommendation.missing(),
 				(plan != null) ? Topology.svg(plan) : "", advice.rulesVersion(), GeneratorVersion.current(),
-				Alternatives.of(recommendation));
+				Alternatives.of(recommendation), Contrasts.of(recommendation));
 	}
 
 	private static ReportView.GivenAnswer answer(Answer answer) {
@@ -80,6 +75,7 @@ final class ReportViews {
 			case GIVEN -> "given";
 			case DEFAULTED -> "default";
 			case ASSUMED -> "assumed";
+			case DERIVED -> "derived";
 		};
 		return new ReportView.GivenAnswer(answer.question().id(), answer.question().text(), answer.option().id(),
 				answer.option().label(), answer.option().meaning(), source);
@@ -111,6 +107,7 @@ final class ReportViews {
 						case GIVEN -> "";
 						case DEFAULTED -> " (default)";
 						case ASSUMED -> " (not sure)";
+						case DERIVED -> " (assumed)";
 					})
 			.toList();
 	}
@@ -176,18 +173,32 @@ final class ReportViews {
 		return recommendation.warnings()
 			.stream()
 			.sorted(Comparator.comparing(ReportViews::rank))
-			.map(ReportViews::notice)
+			.map((warning) -> notice(warning, recommendation.advice()))
 			.toList();
 	}
 
-	/** Missed targets come before all other risks. */
+	/** Missed targets come first, then the other warnings by harm. */
 	private static int rank(Finding finding) {
-		return (finding.effect() instanceof Effect.Miss) ? 0 : finding.rule().equals(FIRST_WARNING) ? 1 : 2;
+		return (finding.effect() instanceof Effect.Miss) ? -1 : finding.effect().harm().ordinal();
 	}
 
-	static ReportView.Notice notice(Finding finding) {
+	static ReportView.Notice notice(Finding finding, Advice advice) {
 		return new ReportView.Notice(finding.rule(), finding.message(), finding.because(), finding.change(),
-				finding.sources(), finding.effect() instanceof Effect.Miss);
+				finding.sources(), finding.effect() instanceof Effect.Miss, finding.effect().harm().id(),
+				fix(finding.effect().fix(), advice));
+	}
+
+	private static ReportView.@Nullable Fix fix(Map<String, String> change, Advice advice) {
+		Questionnaire questionnaire = advice.answers().questionnaire();
+		// A custom rules folder can lack a question that a forecast names.
+		if (change.isEmpty() || !change.entrySet()
+			.stream()
+			.allMatch((one) -> questionnaire.asks(one.getKey())
+					&& questionnaire.question(one.getKey()).accepts(one.getValue()))) {
+			return null;
+		}
+		return new ReportView.Fix(String.join(" and ", words(change, questionnaire)),
+				ReportView.query(advice.answers().with(change).given()));
 	}
 
 	private static List<ReportView.Machine> machines(@Nullable ClusterPlan plan) {

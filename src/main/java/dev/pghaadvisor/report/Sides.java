@@ -33,26 +33,25 @@ final class Sides {
 		List<ReportView.Side> sides = new ArrayList<>();
 		for (Design design : List.of(recommended, other)) {
 			recommendation.designForecast(design)
-				.ifPresent(
-						(designForecast) -> sides.add(side(designForecast, design == recommended, plan.synchronous())));
+				.ifPresent((designForecast) -> sides.add(side(designForecast, design == recommended, plan)));
 		}
 		return sides;
 	}
 
-	private static ReportView.Side side(DesignForecast designForecast, boolean recommended, Synchronous synchronous) {
+	private static ReportView.Side side(DesignForecast designForecast, boolean recommended, ClusterPlan plan) {
+		Synchronous synchronous = plan.synchronous();
 		Design design = designForecast.shape().design();
 		Footprint footprint = designForecast.shape().footprint();
 		ClientAccess entry = designForecast.shape().entry();
 		List<String> measured = designForecast.measured();
 		List<Outage> outages = designForecast.forecasts().stream().map(Sides::outage).toList();
+		String quorum = footprint.survivesTwo() ? "A database host failing while etcd has no majority"
+				: "Two hosts failing together, because etcd also loses its majority";
 		return switch (design) {
 			case SIMPLE ->
 				new ReportView.Side(design.id(), Wording.title(design, entry), recommended, footprint.hosts(),
 						parts(footprint, entry), Wording.entryPoint(design, entry),
-						survives(designForecast.shape(), synchronous),
-						List.of(!footprint.survivesTwo()
-								? "Two hosts failing together, because etcd also loses its majority"
-								: "A database host failing while etcd has no majority"),
+						survives(designForecast.shape(), synchronous), List.of(quorum),
 						entry.balanced() ? List.of("Fewest machines and components", "No proxy to maintain")
 								: List.of("Fewest machines and components",
 										"PostgreSQL sees the clients' real addresses", "No extra hop to the database"),
@@ -60,10 +59,10 @@ final class Sides {
 			case FULL -> new ReportView.Side(design.id(), Wording.title(design, entry), recommended, footprint.hosts(),
 					parts(footprint, entry), Wording.entryPoint(design, entry),
 					survives(designForecast.shape(), synchronous),
-					List.of("All HAProxy hosts failing: the data is safe, but applications can't connect",
-							"A database host failing while etcd has no majority"),
+					List.of("All HAProxy hosts failing: the data is safe, but applications can't connect", quorum),
 					List.of("Connections to a former leader are closed instead of lingering on a read-only server",
-							"Reads from replicas continue during a failover",
+							(designForecast.shape().candidates() > 2) ? "Reads from replicas continue during a failover"
+									: "A separate port for reads",
 							"Routing doesn't depend on the entry point",
 							"Failovers are slightly faster, but read-only errors can still occur"),
 					outages, measured);

@@ -60,12 +60,8 @@ final class SizeTable {
 
 	private static ReportView.Size size(SizeOption sizeOption, @Nullable SizeOption before, @Nullable String why) {
 		return new ReportView.Size(Sides.size(sizeOption.shape().footprint()), why != null, sizeOption.hosts(),
-				sizeOption.services(),
-				sizeOption.lost().unbounded() ? "until the host is back"
-						: "%s, at worst %s".formatted(seconds(sizeOption.lost().expected()),
-								seconds(sizeOption.lost().worst())),
-				sizeOption.loss().possible()
-						? String.format(Locale.ROOT, "up to %.0f s of writes at peak load", sizeOption.loss().seconds())
+				sizeOption.services(), sizeOption.outage().words(),
+				sizeOption.loss().possible() ? "up to %d MB of WAL".formatted(sizeOption.loss().megabytes())
 						: sizeOption.synchronous().on() ? "nothing, while a standby confirms commits" : "nothing",
 				sizeOption.availability().percent() + "%", Sides.survives(sizeOption.shape(), sizeOption.synchronous()),
 				Stream.of((before == null) ? "" : more(sizeOption, before), (why != null) ? why : "")

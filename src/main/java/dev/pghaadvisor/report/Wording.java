@@ -23,8 +23,9 @@ final class Wording {
 			return "No design fits these answers";
 		}
 		int hosts = shape.footprint().hosts();
+		String machines = shape.footprint().hasWitness() ? (hosts - 1) + " hosts and a witness" : hosts + " hosts";
 		return "%s the %s design: %s".formatted(running ? "Keep" : "Build", shape.design().id(),
-				shape.footprint().hasWitness() ? (hosts - 1) + " hosts and a witness" : hosts + " hosts");
+				shape.addOns().backupHost() ? machines.replace(" and", ",") + " and a backup host" : machines);
 	}
 
 	static String summary(@Nullable Shape shape) {

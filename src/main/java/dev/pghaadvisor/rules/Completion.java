@@ -9,6 +9,7 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
+import dev.pghaadvisor.questionnaire.Derive;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.MissingNode;
@@ -95,6 +96,7 @@ final class Completion {
 					(file) -> Stream.concat(file.getValue().valueStream(), file.getValue().path("rules").valueStream()))
 			.map((rule) -> rule.path("id").asString(""))
 			.collect(Collectors.toSet());
+		this.addedFiles.forEach((name) -> dropUnknownOptions(file(this.own, name)));
 		for (String name : this.addedFiles) {
 			if (file(this.own, name).path("rules") instanceof ArrayNode rules) {
 				rules.removeIf((rule) -> taken.contains(rule.path("id").asString("")) || !canFire(rule.path("when")));
@@ -149,6 +151,38 @@ final class Completion {
 					.valueStream()
 					.map((option) -> option.path("id").asString(""))
 					.collect(Collectors.toSet()));
+	}
+
+	/**
+	 * Removes options that a custom questionnaire lacks from a shipped file's conditions,
+	 * fixes and presets.
+	 */
+	private void dropUnknownOptions(JsonNode file) {
+		JsonNode entries = file.has("rules") ? file.path("rules") : file;
+		for (JsonNode entry : entries) {
+			entry.path("when").properties().forEach((condition) -> {
+				Set<String> known = this.options.get(condition.getKey());
+				if (known != null && condition.getValue() instanceof ArrayNode listed
+						&& listed.valueStream().anyMatch((option) -> known.contains(option.asString("")))) {
+					listed.removeIf((option) -> !known.contains(option.asString("")));
+				}
+			});
+			Stream.concat(entry.findValues("fix").stream(), Stream.of(entry.path("answers")))
+				.forEach(this::dropUnknownAnswers);
+		}
+		if (file instanceof ArrayNode list) {
+			list.removeIf((entry) -> !canFire(entry.path("when")));
+		}
+	}
+
+	private void dropUnknownAnswers(JsonNode answers) {
+		if (answers instanceof ObjectNode map) {
+			map.remove(map.propertyNames()
+				.stream()
+				.filter((id) -> !id.equals(Derive.KEY)
+						&& !this.options.getOrDefault(id, Set.of()).contains(map.path(id).asString("")))
+				.toList());
+		}
 	}
 
 	/** Returns whether every option in a condition can be selected. */

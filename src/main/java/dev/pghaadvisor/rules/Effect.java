@@ -1,5 +1,7 @@
 package dev.pghaadvisor.rules;
 
+import java.util.Map;
+
 import com.fasterxml.jackson.annotation.JsonSetter;
 import com.fasterxml.jackson.annotation.Nulls;
 
@@ -24,6 +26,16 @@ public sealed interface Effect {
 	/** The suggested fix for a warning or blocker. Empty if no fix is known. */
 	default String change() {
 		return "";
+	}
+
+	/** How much a warning matters. */
+	default Harm harm() {
+		return Harm.SERIOUS;
+	}
+
+	/** The answers that remove a warning, or empty if no answer does. */
+	default Map<String, String> fix() {
+		return Map.of();
 	}
 
 	/** Returns whether the effect influences the choice of design. */
@@ -101,7 +113,11 @@ public sealed interface Effect {
 	}
 
 	/** A warning, with an optional fix in {@code change}. */
-	record Warn(String message, @JsonSetter(nulls = Nulls.AS_EMPTY) String change) implements Effect {
+	record Warn(String message, String change, Harm harm, Map<String, String> fix) implements Effect {
+
+		public Warn(String message, String change) {
+			this(message, change, Harm.MODERATE, Map.of());
+		}
 
 	}
 
@@ -109,14 +125,24 @@ public sealed interface Effect {
 	 * An alternative to consider before building the cluster, shown beside the verdict. A
 	 * suggestion is treated as a warning.
 	 */
-	record Suggest(String message, String change) implements Effect {
+	record Suggest(String message, String change,
+			@JsonSetter(nulls = Nulls.AS_EMPTY) Map<String, String> fix) implements Effect {
+
+		public Suggest(String message, String change) {
+			this(message, change, Map.of());
+		}
+
 	}
 
 	/**
 	 * Warns of a missed target. This effect comes only from forecasts, never from rule
 	 * files.
 	 */
-	record Miss(String message, String change) implements Effect {
+	record Miss(String message, String change, Map<String, String> fix) implements Effect {
+
+		public Miss(String message, String change) {
+			this(message, change, Map.of());
+		}
 
 	}
 

@@ -57,9 +57,19 @@ final class RuleReader {
 
 	}
 
+	/** YAML binding of a warning. */
+	record WrittenWarning(String message, @JsonSetter(nulls = Nulls.AS_EMPTY) String change, Optional<Harm> harm,
+			@JsonSetter(nulls = Nulls.AS_EMPTY) Map<String, String> fix) {
+
+		Effect effect() {
+			return new Effect.Warn(this.message, this.change, this.harm.orElse(Harm.MODERATE), this.fix);
+		}
+
+	}
+
 	/** The effects of a rule, by keyword. */
 	record Then(Optional<Design> require, Optional<Design> suffice, Optional<Effect.Favour> favour,
-			@JsonSetter(nulls = Nulls.AS_EMPTY) Map<String, String> set, Optional<Effect.Warn> warn,
+			@JsonSetter(nulls = Nulls.AS_EMPTY) Map<String, String> set, Optional<WrittenWarning> warn,
 			Optional<Effect.Suggest> suggest, Optional<Effect.Block> block) {
 
 		Then {
@@ -74,7 +84,7 @@ final class RuleReader {
 			this.suffice.ifPresent((design) -> effects.add(new Effect.SimpleSuffices()));
 			this.favour.ifPresent(effects::add);
 			this.set.forEach((setting, value) -> effects.add(new Effect.SetValue(setting, value)));
-			this.warn.ifPresent(effects::add);
+			this.warn.map(WrittenWarning::effect).ifPresent(effects::add);
 			this.suggest.ifPresent(effects::add);
 			this.block.ifPresent(effects::add);
 			return effects;
@@ -141,6 +151,11 @@ final class RuleReader {
 				knows(entry, "value", value, declaration.values());
 			}
 		});
+		effects.forEach((effect) -> effect.fix().forEach((question, option) -> {
+			if (knows(entry, "question", question, this.options.keySet())) {
+				knows(entry, "option", option, this.options.getOrDefault(question, List.of()));
+			}
+		}));
 		List<RuleSource> cited = sources(entry, written.sources());
 		if (effects.isEmpty()) {
 			this.yaml.problem(entry, "This rule has no effect: add one under 'then'");

@@ -89,7 +89,7 @@ public class Reports {
 		Artifact artifact = (zip != null) ? new Artifact(Token.sha256(zip), zip) : null;
 		Created created = new Created(Token.random(), Token.random());
 		ReportRow row = new ReportRow(created.token(), Token.sha256(created.deletionToken()), Instant.now(this.clock),
-				view, JSON.writeValueAsString(shared.given()),
+				view, JSON.writeValueAsString(shared.settled()),
 				(inventory != null) ? JSON.writeValueAsString(inventory) : null, JSON.writeValueAsString(view),
 				(artifact != null) ? artifact.getId() : null);
 		store(row, artifact);

@@ -32,7 +32,7 @@ class DatedMeasurementsTests {
 			.contains("No committed transaction was lost in 46 runs.",
 					"During planned switchovers, no write reached a read-only server.")
 			.anyMatch((sentence) -> sentence.contains("Patroni 4.0.7-1"))
-			.anyMatch((sentence) -> sentence.contains("docs/evidence/" + Recommendations.RECORDED));
+			.noneMatch((sentence) -> sentence.contains("docs/"));
 		DesignForecast full = recommendation.designForecast(Design.FULL).orElseThrow();
 		assertThat(full.shape().design()).isEqualTo(Design.FULL);
 		assertThat(full.measured()).isEmpty();

@@ -7,6 +7,7 @@ import java.util.Map;
 
 import dev.pghaadvisor.component.Components;
 import dev.pghaadvisor.forecast.evidence.Measurements;
+import dev.pghaadvisor.lab.Exhaustive;
 import dev.pghaadvisor.plan.ClusterPlan;
 import dev.pghaadvisor.plan.shape.ClientAccess;
 import dev.pghaadvisor.plan.shape.Footprint;
@@ -86,6 +87,7 @@ class SizingTests {
 	 */
 	@ParameterizedTest
 	@EnumSource
+	@Exhaustive
 	void everySizeAndEntryPointAcceptsEveryAnswer(Footprint size) {
 		for (ClientAccess entry : ClientAccess.values()) {
 			for (Question question : ADVISOR.questionnaire().questions()) {

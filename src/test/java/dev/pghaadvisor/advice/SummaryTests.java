@@ -22,7 +22,7 @@ class SummaryTests {
 		assertThat(simple.title()).isEqualTo("Simple, 3 hosts");
 		assertThat(simple.groups())
 			.containsExactly(new Summary.Group(3, List.of("PostgreSQL", "Patroni", "etcd", "Keepalived")));
-		assertThat(simple.outage()).isEqualTo("38.6\u00a0s");
+		assertThat(simple.outage()).isEqualTo("47\u00a0s");
 	}
 
 	@Test

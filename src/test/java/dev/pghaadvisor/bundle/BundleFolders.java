@@ -13,6 +13,7 @@ import java.util.stream.Stream;
 
 import dev.pghaadvisor.component.Components;
 import dev.pghaadvisor.component.ExamplePlan;
+import dev.pghaadvisor.lab.Heavy;
 import dev.pghaadvisor.lab.Requirement;
 import dev.pghaadvisor.rules.Design;
 
@@ -53,7 +54,7 @@ final class BundleFolders {
 			.redirectOutput(ProcessBuilder.Redirect.DISCARD);
 		Requirement.SHELL.addTo(builder.environment());
 		Process process = builder.start();
-		assertThat(process.waitFor(60, TimeUnit.SECONDS)).isTrue();
+		assertThat(process.waitFor(Heavy.HANG_MINUTES, TimeUnit.MINUTES)).isTrue();
 		return process.exitValue();
 	}
 

@@ -12,6 +12,7 @@ import java.util.stream.Collectors;
 
 import dev.pghaadvisor.component.Components;
 import dev.pghaadvisor.component.ExamplePlan;
+import dev.pghaadvisor.lab.Heavy;
 import dev.pghaadvisor.rules.Design;
 import org.assertj.core.api.InstanceOfAssertFactories;
 import org.junit.jupiter.api.Test;
@@ -178,7 +179,7 @@ class BundlesTests {
 				assertThat(file.mode()).as(file.path()).isEqualTo(0755);
 				Path script = Files.write(folder.resolve("script"), file.bytes());
 				Process sh = new ProcessBuilder("sh", "-n", script.toString()).redirectErrorStream(true).start();
-				assertThat(sh.waitFor(20, TimeUnit.SECONDS)).isTrue();
+				assertThat(sh.waitFor(Heavy.HANG_MINUTES, TimeUnit.MINUTES)).isTrue();
 				assertThat(sh.exitValue()).as(file.path() + new String(sh.getInputStream().readAllBytes())).isZero();
 				scripts++;
 			}

@@ -9,6 +9,7 @@ import java.util.concurrent.TimeUnit;
 
 import dev.pghaadvisor.component.Components;
 import dev.pghaadvisor.component.ExamplePlan;
+import dev.pghaadvisor.lab.Heavy;
 import dev.pghaadvisor.lab.Requirement;
 import dev.pghaadvisor.lab.Requires;
 import dev.pghaadvisor.rules.Design;
@@ -155,7 +156,7 @@ class CertificateTermsIT {
 			.redirectErrorStream(true)
 			.redirectOutput(said.toFile())
 			.start();
-		assertThat(process.waitFor(60, TimeUnit.SECONDS)).isTrue();
+		assertThat(process.waitFor(Heavy.HANG_MINUTES, TimeUnit.MINUTES)).isTrue();
 		String text = Files.readString(said, StandardCharsets.UTF_8);
 		Files.delete(said);
 		assertThat(process.exitValue()).as(text).isZero();

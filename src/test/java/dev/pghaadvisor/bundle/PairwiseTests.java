@@ -9,6 +9,7 @@ import java.util.Map;
 import java.util.Set;
 
 import dev.pghaadvisor.component.Components;
+import dev.pghaadvisor.lab.Exhaustive;
 import dev.pghaadvisor.plan.ClusterPlan;
 import dev.pghaadvisor.plan.inventory.Inventory;
 import dev.pghaadvisor.plan.shape.Footprint;
@@ -25,6 +26,7 @@ import tools.jackson.databind.json.JsonMapper;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /** Generates the files for every pair of answers. */
+@Exhaustive
 class PairwiseTests {
 
 	private final RuleBook book = RuleBook.bundled();

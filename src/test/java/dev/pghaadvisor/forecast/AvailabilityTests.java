@@ -75,7 +75,8 @@ class AvailabilityTests {
 	}
 
 	@ParameterizedTest
-	@CsvSource({ "0, 100", "0.01, 99.999", "24.1, 99.995", "1000, 99.8", "1030, 99.8", "20000, 96.1", "999999, 0" })
+	@CsvSource({ "0, 99.999", "0.01, 99.999", "24.1, 99.99", "200, 99.95", "400, 99.9", "1000, 99.8", "1030, 99.8",
+			"20000, 96.1", "999999, 0" })
 	void roundsTheTotalDownToThePrecisionOfTheAssumptions(double minutes, String percent) {
 		assertThat(new Availability("99.9", 0, List.of(new Term("", 1, minutes * 60, true))).percent())
 			.isEqualTo(percent);

@@ -14,9 +14,9 @@ final class EvidenceDocument {
 	private static final String INTRODUCTION = """
 			# What the lab measured
 
-			The lab deploys a bundle to virtual machines and writes data continuously. The lab then injects a failure and measures write downtime and data loss. Only the lab writes the JSON files in this folder. [The lab](../lab.md) explains how to repeat the runs. `EvidenceDocumentTests` regenerates this page from those files when you run it with `-Dgoldens=update`.
+			The lab deploys a bundle to Debian containers (systemd-nspawn) and writes data continuously. The lab then injects a failure and measures write downtime and data loss. Only the lab writes the JSON files in this folder. [The lab](../lab.md) explains how to repeat the runs. `EvidenceDocumentTests` regenerates this page from those files when you run it with `-Dgoldens=update`.
 
-			Failed runs are shown, too. A run was repeated only if the lab's physical host stalled. If a scenario is recorded again, the new runs replace all of its old ones.
+			Each recording names the checksum of the files that it used. The advisor's Evidence page marks the recordings whose files have changed since. Failed runs are shown, too. A run was repeated only if the lab's physical host stalled. If a scenario is recorded again, the new runs replace all of its old ones.
 
 			""";
 

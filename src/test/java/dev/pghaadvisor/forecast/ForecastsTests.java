@@ -222,14 +222,14 @@ class ForecastsTests {
 	}
 
 	@ParameterizedTest
-	@CsvSource({ "SIMPLE, 20, 5, 5, 30s", "FULL, 20, 5, 5, 30s", "SIMPLE, 30, 10, 10, 60s", "FULL, 30, 10, 10, 60s",
+	@CsvSource({ "SIMPLE, 20, 5, 5, 45s", "FULL, 20, 5, 5, 45s", "SIMPLE, 30, 10, 10, 60s", "FULL, 30, 10, 10, 60s",
 			"SIMPLE, 30, 10, 10, minutes" })
 	void doesNotWarnWhenTimersMeetTheRto(Design design, String ttl, String loop, String retry, String rto) {
 		assertThat(missed(plan(design, Map.of("ttl", ttl, "loop-wait", loop, "retry-timeout", retry), rto))).isEmpty();
 	}
 
 	@ParameterizedTest
-	@CsvSource({ "SIMPLE, 38.6 s", "FULL, 34.0 s" })
+	@CsvSource({ "SIMPLE, 47 s", "FULL, 42 s" })
 	void warnsAndShowsTheOutageWhenTimersMissTheRto(Design design, String number) {
 		Optional<Finding> shortfall = missed(
 				plan(design, Map.of("ttl", "30", "loop-wait", "10", "retry-timeout", "10"), "30s"));
@@ -237,7 +237,7 @@ class ForecastsTests {
 			assertThat(finding.effect()).isInstanceOf(Effect.Miss.class);
 			assertThat(finding.answers()).containsExactly(Map.entry("rto", "30s"));
 			assertThat(finding.message()).contains(number, "30 s");
-			assertThat(finding.because()).contains(number, "ttl of 30 s");
+			assertThat(finding.because()).contains("ttl is 30 s", "8 s for connection pools");
 			assertThat(finding.change()).isNotBlank();
 			assertThat(finding.sources()).isNotEmpty();
 		});
@@ -252,7 +252,7 @@ class ForecastsTests {
 	@Test
 	void rejectsUndeclaredAnswers() {
 		assertThatIllegalArgumentException().isThrownBy(() -> Rto.CHOICE.read("6Os"))
-			.withMessage("\"6Os\" is not a valid value for rto: did you mean '60s'? (valid: minutes, 60s, 30s)");
+			.withMessage("\"6Os\" is not a valid value for rto: did you mean '60s'? (valid: minutes, 60s, 45s, 30s)");
 	}
 
 	@Test

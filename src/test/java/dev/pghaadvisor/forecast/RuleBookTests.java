@@ -77,12 +77,7 @@ class RuleBookTests {
 			if (plan.isEmpty() || !seen.add(settingsAndRto(plan.get()))) {
 				continue;
 			}
-			double worst = Forecasts.of(plan.get())
-				.stream()
-				.filter((forecast) -> forecast.scenario() == Scenario.LEADER_POWEROFF)
-				.findFirst()
-				.orElseThrow()
-				.worst();
+			int worst = OutageBound.of(plan.get(), Forecasts.of(plan.get())).seconds();
 			int allowed = plan.get().advice().answers().get(Rto.CHOICE).seconds();
 			Optional<Finding> shortfall = Shortfalls.rto(plan.get(), Forecasts.of(plan.get()));
 			assertThat(shortfall.isPresent()).as(answers.toString()).isEqualTo(worst > allowed);

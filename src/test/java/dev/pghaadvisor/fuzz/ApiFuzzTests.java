@@ -4,6 +4,7 @@ import java.util.Map;
 import java.util.random.RandomGenerator;
 import java.util.stream.StreamSupport;
 
+import dev.pghaadvisor.lab.Exhaustive;
 import dev.pghaadvisor.web.PagesTest;
 import org.junit.jupiter.api.Test;
 import tools.jackson.core.json.JsonWriteFeature;
@@ -21,6 +22,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 /** Sends valid and invalid requests to the API. */
 @PagesTest
+@Exhaustive
 class ApiFuzzTests {
 
 	/**

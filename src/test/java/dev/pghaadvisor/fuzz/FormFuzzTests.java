@@ -7,9 +7,12 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
+import dev.pghaadvisor.lab.Exhaustive;
 import dev.pghaadvisor.web.PagesTest;
 import dev.pghaadvisor.web.input.TypedInventory;
 import org.junit.jupiter.api.Test;
+import org.yaml.snakeyaml.DumperOptions;
+import org.yaml.snakeyaml.Yaml;
 
 import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.http.HttpHeaders;
@@ -20,13 +23,12 @@ import org.springframework.security.test.web.servlet.request.SecurityMockMvcRequ
 import org.springframework.test.web.servlet.assertj.MockMvcTester;
 import org.springframework.web.context.WebApplicationContext;
 import org.springframework.web.util.UriUtils;
-import org.yaml.snakeyaml.DumperOptions;
-import org.yaml.snakeyaml.Yaml;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
 /** Sends valid and invalid forms, links and uploads in both languages. */
 @PagesTest
+@Exhaustive
 class FormFuzzTests {
 
 	private static final List<String> PAGES = List.of("/", "/advisor", "/advisor", "/advice", "/advice", "/compare",

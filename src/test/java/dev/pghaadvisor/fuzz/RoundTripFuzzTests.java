@@ -7,6 +7,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
+import dev.pghaadvisor.lab.Exhaustive;
 import dev.pghaadvisor.plan.ClusterPlan;
 import dev.pghaadvisor.plan.Host;
 import dev.pghaadvisor.plan.inventory.Inventory;
@@ -27,6 +28,7 @@ import static org.assertj.core.api.Assertions.assertThat;
  * Parses generated files the way each service does and checks that the files contain the
  * entered names and addresses.
  */
+@Exhaustive
 class RoundTripFuzzTests {
 
 	private static final Pattern IDENTIFIER = Pattern.compile("\"((?:[^\"]|\"\")+)\"");

@@ -53,4 +53,7 @@ public @interface Heavy {
 
 	}
 
+	/** A time limit that only a hung process reaches, even on a busy machine. */
+	int HANG_MINUTES = 15;
+
 }

@@ -74,7 +74,7 @@ public final class ExampleAdvice {
 				question("host-failures", "one", "one", "two"),
 				question("team", "dba-on-call", "none", "generalist", "dba-on-call"),
 				question("failure-domains", "unknown", "separate", "unknown", "shared"),
-				question("rto", "60s", "minutes", "60s", "30s"),
+				question("rto", "60s", "minutes", "60s", "45s", "30s"),
 				question("availability", "99.9", "best-effort", "99.9", "99.95", "99.99", "99.999")));
 		List<String> known = questions.stream().map(Question::id).toList();
 		BOOK.questionnaire()

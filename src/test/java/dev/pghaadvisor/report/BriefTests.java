@@ -32,15 +32,17 @@ class BriefTests {
 		Brief brief = brief(Map.of("rpo", "zero", "storage", "not-sure"));
 		assertThat(brief.unconfirmed()).extracting(ReportView.GivenAnswer::id)
 			.containsExactlyInAnyOrder("rto", "availability", "storage");
-		assertThat(brief.tasks()).extracting(ReportView.Notice::rule).contains("backups-by-hand");
+		assertThat(brief.tasks()).extracting(ReportView.Notice::rule).contains("monitoring-by-hand");
 		assertThat(brief.risks()).isNotEmpty().doesNotContainAnyElementsOf(brief.tasks());
 		assertThat(brief.hardware()).singleElement().asString().contains("RAM");
 	}
 
 	@Test
 	void theUnencryptedTrafficWarningIsVisibleWithoutClicking() {
-		assertThat(brief(Map.of()).urgent()).isEmpty();
-		assertThat(brief(Map.of("encryption", "plain")).urgent()).singleElement().asString().contains("encrypted");
+		assertThat(brief(Map.of("backups", "own")).urgent()).isEmpty();
+		assertThat(brief(Map.of("encryption", "plain", "backups", "own")).urgent()).singleElement()
+			.asString()
+			.contains("encrypted");
 	}
 
 	@Test

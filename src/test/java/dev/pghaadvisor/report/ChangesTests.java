@@ -38,7 +38,7 @@ class ChangesTests {
 	void listsAMissedTargetFirstWithTheLimitAndTheForecast() {
 		ReportView.Notice first = view(Map.of("rto", "30s", "storage", "hdd")).warnings().get(0);
 		assertThat(first.missed()).isTrue();
-		assertThat(first.message()).contains("Your limit is 30 s").containsPattern("for \\d+[.]\\d s");
+		assertThat(first.message()).contains("Your limit is 30 s").containsPattern("for \\d+ s");
 		assertThat(view(Map.of()).warnings()).noneMatch((notice) -> Boolean.TRUE.equals(notice.missed()));
 	}
 

@@ -12,6 +12,7 @@ import java.util.stream.Stream;
 import dev.pghaadvisor.advice.Advisor;
 import dev.pghaadvisor.advice.Recommendations;
 import dev.pghaadvisor.bundle.BundleFile;
+import dev.pghaadvisor.lab.Exhaustive;
 import dev.pghaadvisor.report.change.Consequence;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -35,7 +36,7 @@ class ConsequenceTests {
 		assertThat(consequence.asked()).isEqualTo("What availability have you promised? “99.99%” instead of “99.9%”");
 		assertThat(consequence.effect()).isEqualTo("led to the full design instead of the simple one.");
 		assertThat(consequence.parts())
-			.startsWith("3 → 8 hosts", "HAProxy is added", "worst-case write outage 38.6 → 34.0\u00a0s",
+			.startsWith("3 → 8 hosts", "HAProxy is added", "worst-case write outage 47 → 42\u00a0s",
 					"etcd moves to dedicated hosts")
 			.contains("1 new reason")
 			.last()
@@ -69,7 +70,7 @@ class ConsequenceTests {
 		assertThat(consequence(Map.of(), "rto", "minutes").parts()).containsExactly("primary-start-timeout 60 → 300");
 		Consequence five = consequence(Map.of(), "rto", "30s");
 		assertThat(five.effect()).isEqualTo("kept the simple design.");
-		assertThat(five.parts()).startsWith("worst-case write outage 38.6 → 28.6\u00a0s")
+		assertThat(five.parts()).startsWith("worst-case write outage 47 → 37\u00a0s")
 			.endsWith("5 settings have different values");
 		assertThat(five.details()).contains("Settings: loop-wait 10 → 5, primary-start-timeout 60 → 30, "
 				+ "retry-timeout 10 → 5, ttl 30 → 20, max_standby_streaming_delay 30s → 5s.");
@@ -119,7 +120,7 @@ class ConsequenceTests {
 	@Test
 	void reportsAChangedEntryPoint() {
 		assertThat(consequence(Map.of(), "network", "aws").parts()).containsExactly("no Keepalived",
-				"clients connect through the cloud's load balancer", "worst-case write outage 38.6 → 46.5\u00a0s",
+				"clients connect through the cloud's load balancer", "worst-case write outage 47 → 55\u00a0s",
 				"1 new reason", "3 new warnings");
 	}
 
@@ -155,6 +156,7 @@ class ConsequenceTests {
 	}
 
 	@Test
+	@Exhaustive
 	void neverMentionsInternalRuleSettings() {
 		List<Map<String, String>> starts = List.of(Map.of("criticality", "revenue", "workload", "small"),
 				Recommendations.SHOP);

@@ -75,7 +75,8 @@ class DocumentsTests {
 
 	@Test
 	void listsTheUnencryptedTrafficWarningFirst() {
-		ReportView plain = WRITER.view(Recommendations.ADVISOR.consult(Map.of("encryption", "plain"), Map.of()));
+		ReportView plain = WRITER
+			.view(Recommendations.ADVISOR.consult(Map.of("encryption", "plain", "backups", "own"), Map.of()));
 		assertThat(plain.warnings().get(0).message()).contains("isn't encrypted");
 		assertThat(WRITER.view(Recommendations.simple()).warnings()).extracting("message")
 			.noneMatch((message) -> message.toString().contains("encrypt"));
@@ -124,7 +125,8 @@ class DocumentsTests {
 	}
 
 	private static ReportView hostile(ReportView view) {
-		ReportView.Notice notice = new ReportView.Notice("rule", HOSTILE, HOSTILE, HOSTILE, List.of(), true);
+		ReportView.Notice notice = new ReportView.Notice("rule", HOSTILE, HOSTILE, HOSTILE, List.of(), true, "grave",
+				new ReportView.Fix(HOSTILE, HOSTILE));
 		ReportView.Machine machine = new ReportView.Machine(HOSTILE, HOSTILE, List.of(HOSTILE), HOSTILE);
 		return new ReportView(view.schema(), view.design(), HOSTILE, HOSTILE, HOSTILE, HOSTILE, HOSTILE,
 				List.of(new ReportView.Tile(HOSTILE, HOSTILE, HOSTILE, false)), HOSTILE,
@@ -132,7 +134,8 @@ class DocumentsTests {
 				view.changes(), List.of(notice), List.of(notice), view.sides(), view.sizes(), view.rebuild(),
 				List.of(machine), view.ports(), view.settings(), view.availability(), List.of(HOSTILE),
 				List.of(HOSTILE), view.topology(), view.rulesVersion(), view.generatorVersion(),
-				new Alternatives(List.of(), List.of(new Alternatives.Setup(HOSTILE, 1, HOSTILE, HOSTILE))));
+				new Alternatives(List.of(), List.of(new Alternatives.Setup(HOSTILE, 1, HOSTILE, HOSTILE))),
+				List.of(new ReportView.Contrast(HOSTILE, List.of(HOSTILE, HOSTILE))));
 	}
 
 	private static String text(byte[] bytes) {

@@ -24,7 +24,7 @@ class KeyResultsTests {
 		List<ReportView.Tile> tiles = view(Map.of("availability", "99.999")).tiles();
 		assertThat(tiles).first().satisfies((tile) -> {
 			assertThat(tile.about()).isEqualTo("Estimated availability");
-			assertThat(tile.wish()).isEqualTo("Target: 99.999%.");
+			assertThat(tile.wish()).startsWith("Target: 99.999%.");
 			assertThat(tile.kept()).isFalse();
 		});
 		assertThat(view(Map.of()).tiles()).noneMatch((tile) -> Boolean.FALSE.equals(tile.kept()));
@@ -40,7 +40,7 @@ class KeyResultsTests {
 
 	@Test
 	void warnsAboutSharedHardwareIfFailureDomainsAreUnknown() {
-		assertThat(wishes(Map.of())).anyMatch((wish) -> wish.endsWith("% if hosts share hardware."));
+		assertThat(wishes(Map.of())).anyMatch((wish) -> wish.contains("% if hosts share hardware."));
 		assertThat(wishes(Map.of("failure-domains", "separate"))).noneMatch((wish) -> wish.contains("share"));
 		assertThat(wishes(Map.of("availability", "best-effort"))).noneMatch((wish) -> wish.contains("share"));
 	}
@@ -67,10 +67,9 @@ class KeyResultsTests {
 	@Test
 	void theVerdictStatesTheDowntimeTradeOff() {
 		assertThat(view(Map.of()).why())
-			.endsWith(" This outweighs the estimated 2 h of downtime per year that the full design would save.");
+			.contains(" This outweighs the estimated 2 h of downtime per year that the full design would save.");
 		assertThat(view(Map.of("team", "dba-on-call")).why()).contains("outweighs the estimated 2 min of downtime");
-		assertThat(view(Map.of("availability", "99.99", "team", "none")).why())
-			.startsWith("No one maintains this cluster")
+		assertThat(view(Map.of("team", "none")).why()).startsWith("No one maintains this cluster")
 			.contains("outweighs the estimated 10 h of downtime");
 	}
 
@@ -118,11 +117,14 @@ class KeyResultsTests {
 	}
 
 	@Test
-	void theOutageFigureListsItsExclusions() {
-		assertThat(view(Map.of("read-scaling", "now")).tiles().get(0).wish()).contains("WAL replay",
-				"Connection pools add up to 8 s", "replicas can add 30 s");
-		assertThat(view(Map.of("read-scaling", "now")).tiles().get(0).kept()).isNull();
-		assertThat(view(Map.of()).tiles().get(0).wish()).contains("WAL replay").doesNotContain("replicas");
+	void theOutageFigureIncludesPoolsAndQueriesOnReplicas() {
+		assertThat(view(Map.of("read-scaling", "now")).tiles().get(0).wish()).contains("Usually 28 s",
+				"Assumes that replicas keep up");
+		assertThat(view(Map.of("read-scaling", "now")).tiles().get(0))
+			.extracting(ReportView.Tile::value, ReportView.Tile::kept)
+			.containsExactly("≤ 75 s", false);
+		assertThat(view(Map.of()).tiles().get(0)).extracting(ReportView.Tile::value, ReportView.Tile::kept)
+			.containsExactly("≤ 47 s", true);
 	}
 
 	@Test

@@ -20,6 +20,7 @@ import dev.pghaadvisor.advice.Recommendation;
 import dev.pghaadvisor.advice.Rehearsal;
 import dev.pghaadvisor.advice.SupportedChoices;
 import dev.pghaadvisor.forecast.evidence.Measurements;
+import dev.pghaadvisor.lab.Exhaustive;
 import dev.pghaadvisor.questionnaire.Choice;
 import dev.pghaadvisor.questionnaire.Option;
 import dev.pghaadvisor.questionnaire.Question;
@@ -42,6 +43,7 @@ import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException
  * or the answers that trigger the problem. Set the number of folders with {@code
  * -Drules.fuzz=5000} and the first seed with {@code -Drules.fuzz.seed=7}.
  */
+@Exhaustive
 class RuleFolderFuzzTests {
 
 	private static final int FOLDERS = Integer.getInteger("rules.fuzz", 6);
@@ -144,7 +146,7 @@ class RuleFolderFuzzTests {
 		}
 		Path questionnaire = this.folder.resolve("questionnaire.yaml");
 		String option = "        - { id: 30s, label: 30 seconds, "
-				+ "meaning: \"Needs fast storage and a single site outside the cloud.\" }\n";
+				+ "meaning: \"Only applications that reconnect immediately can meet this limit.\" }\n";
 		String shipped = Files.readString(questionnaire);
 		assertThat(shipped).contains(option);
 		Files.writeString(questionnaire, shipped.replace(option, option + option.replace("30", "10")));

@@ -43,7 +43,7 @@ class ArticleCasesTests {
 			"availability, 99.999", "read-scaling, now", "routing, advanced" })
 	void importantDatabasesGetHaproxyOnAnyNumberOfHosts(String question, String option) {
 		for (String hosts : List.of("two-and-witness", "three", "five", "eight-or-more")) {
-			for (String team : List.of("generalist", "dba-on-call")) {
+			for (String team : List.of("none", "generalist", "dba-on-call")) {
 				Map<String, String> answers = Map.of(question, option, "hosts", hosts, "team", team, "failover-errors",
 						"tolerated");
 				assertThat(advise(answers).design()).as(answers.toString()).isEqualTo(Design.FULL);

@@ -57,6 +57,7 @@ class EarlierFolderTests {
 	@Test
 	void aCustomQuestionOverridesANewerOneWithTheSameId() throws Exception {
 		copyWithout("backups.yaml");
+		Files.delete(this.folder.resolve("presets.yaml"));
 		Files.writeString(this.folder.resolve("questionnaire.yaml"), """
 				    - id: backups
 				      kind: circumstance
@@ -100,6 +101,19 @@ class EarlierFolderTests {
 				}
 			}
 		}
+	}
+
+	@Test
+	void shippedFilesIgnoreOptionsThatAnEarlierQuestionnaireLacks() throws Exception {
+		Files.write(this.folder.resolve("questionnaire.yaml"),
+				Files.readAllLines(Path.of("rules/questionnaire.yaml"))
+					.stream()
+					.filter((line) -> !line.contains("id: 45s"))
+					.toList());
+		RuleBook book = RuleBook.load(this.folder, SupportedChoices.ALL);
+		assertThat(book.advise(Answers.of(book.questionnaire(), Map.of("rto", "30s"))).settings().asMap())
+			.containsEntry("ttl", "20");
+		assertThat(book.presets()).hasSize(6);
 	}
 
 }

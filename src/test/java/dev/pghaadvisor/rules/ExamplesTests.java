@@ -64,7 +64,7 @@ class ExamplesTests {
 					(rule) -> rule.effects().stream().anyMatch((effect) -> effect.detail().startsWith("Not included")))
 			.extracting(Rule::id)
 			.containsExactly("traffic-control-by-hand", "second-site-by-hand", "existing-etcd-by-hand",
-					"reporting-replica-by-hand");
+					"monitoring-by-hand", "reporting-replica-by-hand");
 	}
 
 	private static Set<String> fired(Map<String, String> answers) {

@@ -8,6 +8,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.atomic.AtomicInteger;
 
+import dev.pghaadvisor.lab.Exhaustive;
 import dev.pghaadvisor.questionnaire.Question;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -20,6 +21,7 @@ import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
  * Proves properties of the rules over every combination of answers, and checks that each
  * proof can fail.
  */
+@Exhaustive
 class ProofsTests {
 
 	private static final RuleBook BOOK = RuleBook.bundled();

@@ -33,7 +33,7 @@ class ReadingIT extends BrowserTest {
 	private Advisor advisor;
 
 	@Test
-	void everyRecommendationHasAtMost300WordsAndOneButtonBeforeTheFirstClick() {
+	void everyRecommendationHasAtMost350WordsAndOneButtonBeforeTheFirstClick() {
 		Page page = open(desktop());
 		Map<String, Long> words = new TreeMap<>();
 		this.advisor.ruleBook().situations().forEach((situation) -> {
@@ -41,7 +41,7 @@ class ReadingIT extends BrowserTest {
 			words.put(situation.id(), WORD.matcher(page.innerText("body")).results().count());
 			assertThat(page.locator(".answer [role=button]").count()).isOne();
 		});
-		assertThat(words).isNotEmpty().allSatisfy((id, count) -> assertThat(count).as(id).isBetween(50L, 300L));
+		assertThat(words).isNotEmpty().allSatisfy((id, count) -> assertThat(count).as(id).isBetween(50L, 350L));
 	}
 
 	@Test

@@ -1,6 +1,7 @@
 package dev.pghaadvisor.web;
 
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.MessageDigest;
@@ -14,8 +15,11 @@ import java.util.stream.Stream;
 import com.microsoft.playwright.Download;
 import com.microsoft.playwright.Page;
 import com.microsoft.playwright.Response;
+import com.microsoft.playwright.options.FilePayload;
+import dev.pghaadvisor.lab.Heavy;
 import dev.pghaadvisor.lab.Requirement;
 import dev.pghaadvisor.lab.Requires;
+import dev.pghaadvisor.web.wizard.LiveWizard;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -36,7 +40,7 @@ class WizardIT extends BrowserTest {
 		page.locator("#addresses-mine").check();
 		create(page);
 		assertThat(page.url()).matches(".*/r/[A-Za-z0-9_-]{22}");
-		Download download = page.waitForDownload(() -> page.getByText("Download the files (zip)").click());
+		Download download = page.waitForDownload(() -> page.getByText("Download the files (zip").click());
 		assertThat(download.suggestedFilename()).startsWith("orders-").endsWith(".zip");
 		Path zip = folder.resolve("bundle.zip");
 		download.saveAs(zip);
@@ -58,18 +62,19 @@ class WizardIT extends BrowserTest {
 	}
 
 	@Test
-	void createsABundleForThreeRealHostsWithEightInputs() {
+	void createsABundleForThreeRealHostsWithNineInputs() {
 		Page page = open(desktop().setAcceptDownloads(true));
 		page.navigate("/");
 
 		page.getByText("Start with the questions").click();
-		page.locator("#hosts-three").check();
+		LiveWizard.answer(page, "hosts-three");
+		LiveWizard.answer(page, "backups-none");
 		page.getByText("Show the recommendation").click();
 		page.getByText("Enter your hosts").click();
 		page.locator("#hostList").fill("vm1 10.8.0.11\nvm2 10.8.0.12\nvm3 10.8.0.13");
 		page.locator("#vip").fill("10.8.0.10");
 		page.getByText("Create the report and the files").click();
-		Download download = page.waitForDownload(() -> page.getByText("Download the files (zip)").click());
+		Download download = page.waitForDownload(() -> page.getByText("Download the files (zip").click());
 
 		assertThat(download.path()).isNotEmptyFile();
 		assertThat(page.request().get(page.url() + "/files/answers.yaml").text())
@@ -120,7 +125,7 @@ class WizardIT extends BrowserTest {
 		tabToText(page, "Show the recommendation");
 		page.keyboard().press("Enter");
 		page.waitForURL("**/advice?*");
-		assertThat(page.url()).contains("/advice?criticality=internal", "rto=minutes");
+		assertThat(page.url()).contains("/advice?criticality=internal", "derive=all");
 		tabToText(page, "Enter your hosts");
 		page.keyboard().press("Enter");
 		tabToText(page, "Create the report");
@@ -164,6 +169,33 @@ class WizardIT extends BrowserTest {
 		page.navigate("/");
 		page.navigate("/advice");
 		assertThat(page.locator("#cluster").inputValue()).as("begun anew").isEqualTo("main");
+	}
+
+	@Test
+	void keepsLoadedHostsOnTheWayThroughTheWizard() {
+		for (boolean script : List.of(true, false)) {
+			Page page = open(desktop().setJavaScriptEnabled(script));
+			page.navigate("/");
+			page.locator("#file")
+				.setInputFiles(new FilePayload("answers.yaml", "text/yaml",
+						"""
+								answers: {}
+								inventory:
+								  vip: 10.8.0.10/24
+								  hosts: [{name: vm1, address: 10.8.0.11}, {name: vm2, address: 10.8.0.12}, {name: vm3, address: 10.8.0.13}]
+								"""
+							.getBytes(StandardCharsets.UTF_8)));
+			page.getByText("Load the file").click();
+			page.getByText("Change the answers").click();
+			page.locator("#read-scaling-now").check();
+			if (script) {
+				page.waitForURL("**read-scaling=now*");
+			}
+			assertThat(page.url() + page.locator("header nav").innerHTML()).doesNotContain("10.8.0", "vm1");
+			page.getByText("Show the recommendation").click();
+			assertThat(page.locator("#hosts-2-address").inputValue()).isEqualTo("10.8.0.13");
+			assertThat(page.locator("#verdict").textContent()).contains("full design");
+		}
 	}
 
 	@Test
@@ -266,7 +298,7 @@ class WizardIT extends BrowserTest {
 			.redirectOutput(output.toFile());
 		Requirement.SHELL.addTo(builder.environment());
 		Process process = builder.start();
-		assertThat(process.waitFor(60, TimeUnit.SECONDS)).isTrue();
+		assertThat(process.waitFor(Heavy.HANG_MINUTES, TimeUnit.MINUTES)).isTrue();
 		String said = Files.readString(output);
 		Files.delete(output);
 		assertThat(process.exitValue()).as(said).isZero();

@@ -3,6 +3,7 @@ package dev.pghaadvisor.component.patroni;
 import java.util.List;
 import java.util.Map;
 
+import dev.pghaadvisor.plan.Reads;
 import dev.pghaadvisor.plan.settings.PostgresSettings.Scope;
 import dev.pghaadvisor.plan.settings.PostgresSettings.Setting;
 import dev.pghaadvisor.questionnaire.Choice;
@@ -16,11 +17,6 @@ import dev.pghaadvisor.rules.Chosen;
  * Settings missing from the files would keep their old values in etcd.
  */
 final class Conflicts {
-
-	private static final int A_DAY = 86_400;
-
-	static final Choice.Ruled<Integer> STANDBY_DELAY = new Choice.Ruled<>("max-standby-streaming-delay",
-			Values.numbers(0, A_DAY));
 
 	static final Choice.Ruled<Boolean> FEEDBACK = new Choice.Ruled<>("hot-standby-feedback",
 			Values.of(Map.of("on", true, "off", false)));
@@ -40,7 +36,7 @@ final class Conflicts {
 	 * during that time (GetStandbyLimitTime in src/backend/storage/ipc/standby.c).
 	 */
 	static List<Setting> settings(Advice advice) {
-		Chosen<Integer> delay = advice.settings().get(STANDBY_DELAY);
+		Chosen<Integer> delay = advice.settings().get(Reads.STANDBY_DELAY);
 		Chosen<Boolean> feedback = advice.settings().get(FEEDBACK);
 		return List.of(dcs("max_standby_streaming_delay", delay.value() + "s", delay.reason().explained()),
 				dcs("max_standby_archive_delay", Math.min(delay.value(), MAX_ARCHIVE_DELAY) + "s",

@@ -15,6 +15,7 @@ import dev.pghaadvisor.plan.Flow.Party;
 import dev.pghaadvisor.plan.HbaRule;
 import dev.pghaadvisor.plan.Invariant;
 import dev.pghaadvisor.plan.Phase;
+import dev.pghaadvisor.plan.Reads;
 import dev.pghaadvisor.plan.Rebuild;
 import dev.pghaadvisor.plan.inventory.Inventory;
 import dev.pghaadvisor.plan.network.Ports;
@@ -85,7 +86,7 @@ public final class Patroni implements Component {
 	@Override
 	public List<Choice<?>> choices() {
 		return List.of(DatabaseSize.CHOICE, Work.CHOICE, Sizes.MAX_CONNECTIONS, PostgresTuning.RANDOM_PAGE_COST,
-				PostgresTuning.EFFECTIVE_IO_CONCURRENCY, Conflicts.STANDBY_DELAY, Conflicts.FEEDBACK);
+				PostgresTuning.EFFECTIVE_IO_CONCURRENCY, Reads.STANDBY_DELAY, Conflicts.FEEDBACK);
 	}
 
 	@Override

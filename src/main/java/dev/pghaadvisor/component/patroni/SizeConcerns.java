@@ -6,6 +6,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 
+import dev.pghaadvisor.component.addon.Pools;
 import dev.pghaadvisor.plan.ClusterPlan;
 import dev.pghaadvisor.plan.Rebuild;
 import dev.pghaadvisor.rules.Effect;
@@ -88,6 +89,11 @@ public final class SizeConcerns {
 	/** Warns if there isn't enough memory for the requested number of connections. */
 	public static Optional<Finding> memory(ClusterPlan plan) {
 		Sizes sizes = Sizes.of(plan.advice(), plan.shape(), plan.inventory());
+		if (plan.shape().addOns().pooled()) {
+			// Only the pools and a few direct clients open sessions.
+			Pools pools = new Pools(plan);
+			sizes = sizes.withSessions(pools.count() * pools.size() + pools.authConnections() + Pools.DIRECT);
+		}
 		long needed = sizes.worst();
 		if (needed <= sizes.memory()) {
 			return Optional.empty();

@@ -1,5 +1,6 @@
 package dev.pghaadvisor.component.patroni;
 
+import dev.pghaadvisor.plan.inventory.Hardware;
 import dev.pghaadvisor.plan.inventory.Inventory;
 import dev.pghaadvisor.plan.settings.WriteLoad;
 import dev.pghaadvisor.plan.shape.Role;
@@ -45,15 +46,19 @@ record Sizes(long memory, int cores, int connections, Work work, long walDisk, l
 	private static final int SORTS = 3;
 
 	static Sizes of(Advice advice, Shape shape, Inventory inventory) {
-		long all = inventory.databaseMemoryGb() * 1024L;
-		int cores = inventory.databaseCores();
+		return of(advice, shape, Hardware.of(inventory));
+	}
+
+	static Sizes of(Advice advice, Shape shape, Hardware host) {
+		long all = host.memoryGb() * 1024L;
+		int cores = host.cores();
 		boolean shared = shape.slots().get(0).roles().contains(Role.ETCD);
 		long kept = shared ? Math.min(1024, all / 4) : 0;
 		String reason = shared ? "%d GB minus %d MB for etcd".formatted(all / 1024, kept)
 				: "%d GB".formatted(all / 1024);
 		Work work = advice.answers().get(Work.CHOICE);
 		return new Sizes(all - kept, shared ? Math.max(1, cores - 1) : cores, advice.settings().value(MAX_CONNECTIONS),
-				work, inventory.walDiskGb() * 1024L, wantedWal(advice.answers().get(WriteLoad.CHOICE), work), reason);
+				work, host.walDiskGb() * 1024L, wantedWal(advice.answers().get(WriteLoad.CHOICE), work), reason);
 	}
 
 	/**
@@ -100,6 +105,12 @@ record Sizes(long memory, int cores, int connections, Work work, long walDisk, l
 	Sizes with(long memory) {
 		return new Sizes(memory, this.cores, this.connections, this.work, this.walDisk, this.wantedWal,
 				this.memoryReason);
+	}
+
+	/** Returns a copy with at most this many sessions. */
+	Sizes withSessions(int most) {
+		return new Sizes(this.memory, this.cores, Math.min(this.connections, most), this.work, this.walDisk,
+				this.wantedWal, this.memoryReason);
 	}
 
 	/**

@@ -20,10 +20,12 @@ record AddOnChecks(Shape shape, Inventory inventory, List<InputError> errors) {
 
 	void check() {
 		if (!this.inventory.isExample()) {
-			rejectExample(InventoryFields.BACKUP_HOST_ADDRESS, "this host's own address");
+			rejectExample(InventoryFields.BACKUP_HOST_ADDRESS,
+					"this host's own address, or change your answer on backups");
 			rejectExample(InventoryFields.S3_ENDPOINT, "your storage endpoint");
 			rejectExample(InventoryFields.S3_BUCKET, "your bucket name");
-			rejectExample(InventoryFields.MONITORING_CIDRS, "the subnet of your Prometheus server");
+			rejectExample(InventoryFields.MONITORING_CIDRS,
+					"the subnet of your Prometheus server, or change your answer on monitoring");
 		}
 		this.inventory.find(InventoryFields.S3_ENDPOINT).ifPresent(this::checkRegion);
 		this.inventory.backupHost().ifPresent(this::checkSeparate);

@@ -108,7 +108,7 @@ public record DatabaseRole(SqlName name, List<Grant> grants, List<Cidr> networks
 			// Subnets have a slash or start with a digit. Database names never contain a
 			// slash or start with a digit.
 			if (word.contains("/") || Character.isDigit(word.charAt(0))) {
-				networks.add(Cidr.parse(word));
+				networks.add(Cidr.parseOrHost(word));
 			}
 			else {
 				grants.add(Grant.parse(word));

@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
 import java.util.function.Predicate;
+import java.util.function.UnaryOperator;
 
 import dev.pghaadvisor.questionnaire.Typed;
 import org.jspecify.annotations.Nullable;
@@ -91,6 +92,14 @@ record FieldType<T>(Map<String, Object> schema, Reader<T> reader, Function<T, Ob
 			}
 			return List.copyOf(values);
 		}, (values) -> values.stream().map(Object::toString).toList(), (values) -> values.size() >= fewest);
+	}
+
+	/** Returns a type that tidies each value after reading it. */
+	FieldType<T> then(UnaryOperator<T> tidy) {
+		return new FieldType<>(this.schema, (errors, field, given, otherwise) -> {
+			T value = this.reader.read(errors, field, given, otherwise);
+			return (value != null) ? tidy.apply(value) : null;
+		}, this.writer, this.valid);
 	}
 
 }

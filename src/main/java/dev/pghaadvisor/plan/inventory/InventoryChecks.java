@@ -43,9 +43,7 @@ final class InventoryChecks {
 		Vip vip = inventory.vip();
 		List<HostEntry> hosts = inventory.hosts();
 		checkExamples(vip, hosts);
-		checkCidrs("applicationCidrs", inventory.applicationCidrs());
-		Probes probes = inventory.probes();
-		checkCidrs("balancerCidrs", (probes != null) ? probes.networks() : List.of());
+
 		checkDuplicates(hosts);
 		checkSsh(hosts);
 		if (this.shape.placement() == Placement.THREE_SITES) {
@@ -73,20 +71,6 @@ final class InventoryChecks {
 			List<Ipv4Address> holders = holders(hosts);
 			refuse("vip", vip + " is an example address", "an unused address in "
 					+ (holders.isEmpty() ? "the hosts' subnet" : this.subnets.of(holders, null).get(0)));
-		}
-	}
-
-	/** nftables rejects a set whose intervals overlap. */
-	private void checkCidrs(String list, List<Cidr> cidrs) {
-		for (int later = 1; later < cidrs.size(); later++) {
-			for (int earlier = 0; earlier < later; earlier++) {
-				String field = list + "[" + later + "]";
-				String other = list + "[" + earlier + "]";
-				if (sound(field) && sound(other) && cidrs.get(later).overlaps(cidrs.get(earlier))) {
-					error(field, cidrs.get(later) + " overlaps " + cidrs.get(earlier), "subnets that don't overlap");
-					break;
-				}
-			}
 		}
 	}
 

@@ -48,6 +48,9 @@ public final class InventoryFields {
 
 	private static final int MAX_CIDRS = 64;
 
+	/** The assumed bandwidth between the database hosts. */
+	public static final int USUAL_LINK_MBIT = 1000;
+
 	public static final InventoryField<ClusterName> CLUSTER = ofCluster("cluster",
 			FieldType.name(ClusterName::new, ClusterName.VALID, "-"), Inventory.EXAMPLE_NAME)
 		.in(Group.CLUSTER, "Cluster name", "Also used as Patroni's scope and the bundle's folder name.");
@@ -119,7 +122,7 @@ public final class InventoryFields {
 		.harmless();
 
 	public static final InventoryField<Integer> DATABASE_LINK_MBIT = ofCluster("databaseLinkMbit",
-			FieldType.number(Measure.MBIT, 400_000), 1000)
+			FieldType.number(Measure.MBIT, 400_000), USUAL_LINK_MBIT)
 		.in(Group.SIZES, "Database network", "Bandwidth in Mbit/s, half of which is used to clone a replica.")
 		.described("Bandwidth between the database hosts, in Mbit/s")
 		.harmless();
@@ -172,10 +175,8 @@ public final class InventoryFields {
 		.harmless();
 
 	public static final InventoryField<List<Cidr>> MONITORING_CIDRS = ofCluster("monitoringCidrs",
-			FieldType.list(Cidr::parseOrHost, Cidr.VALID, EXAMPLE_NETWORK, "The monitoring subnets", "networks", 1,
-					MAX_CIDRS),
-			List.of(Cidr.parse("192.0.2.9/32")))
-		.in(Group.MAIN, "Monitoring subnets", "Comma-separated addresses or subnets of your Prometheus servers.")
+			cidrs("The monitoring subnets", 1), List.of(Cidr.parse("192.0.2.9/32")))
+		.in(Group.BACKUPS, "Monitoring subnets", "Comma-separated addresses or subnets of your Prometheus servers.")
 		.onlyWith(AddOns::monitoring);
 
 	public static final InventoryField<HostName> BACKUP_HOST_NAME = ofCluster("backupHostName",
@@ -287,8 +288,12 @@ public final class InventoryFields {
 		return field;
 	}
 
+	/**
+	 * Nested subnets are merged, because nftables rejects a set whose intervals overlap.
+	 */
 	private static FieldType<List<Cidr>> cidrs(String title, int fewest) {
-		return FieldType.list(Cidr::parse, Cidr.VALID, EXAMPLE_NETWORK, title, "networks", fewest, MAX_CIDRS);
+		return FieldType.list(Cidr::parseOrHost, Cidr.VALID, EXAMPLE_NETWORK, title, "networks", fewest, MAX_CIDRS)
+			.then(Cidr::widest);
 	}
 
 }

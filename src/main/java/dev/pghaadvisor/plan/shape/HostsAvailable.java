@@ -44,4 +44,9 @@ public enum HostsAvailable implements Named {
 		};
 	}
 
+	/** The largest number of hosts that a cluster can use. */
+	public int most() {
+		return this.most;
+	}
+
 }

@@ -46,11 +46,10 @@ class ApiDescription {
 	private static final Shape EXAMPLE = new Shape(Design.SIMPLE, Footprint.SIMPLE_3, ClientAccess.EXTERNAL_LB,
 			Platform.DEBIAN_13, Placement.THREE_SITES);
 
-	private final byte[] description;
+	private final ObjectNode description;
 
-	private final String yaml;
+	private final WebProperties properties;
 
-	/** Uses the configured URL, because the Host header can't be trusted. */
 	ApiDescription(WebProperties properties) throws IOException {
 		JsonMapper mapper = JsonMapper.shared();
 		try (InputStream file = new ClassPathResource(FILE).getInputStream()) {
@@ -60,10 +59,15 @@ class ApiDescription {
 			Map<?, ?> host = (Map<?, ?>) ((List<?>) Objects.requireNonNull(example.remove("hosts"))).get(0);
 			describe(schemas.withObject("/Inventory/properties"), InventoryFields.ofCluster(), example);
 			describe(schemas.withObject("/Host/properties"), InventoryFields.ofHost(), host);
-			all.putArray("servers").addPOJO(Map.of("url", properties.link("")));
-			this.description = mapper.writeValueAsBytes(all);
-			this.yaml = yaml(mapper.convertValue(all, Map.class));
+			this.description = all;
 		}
+		this.properties = properties;
+	}
+
+	private ObjectNode withServer() {
+		ObjectNode all = this.description.deepCopy();
+		all.putArray("servers").addPOJO(Map.of("url", this.properties.link("")));
+		return all;
 	}
 
 	private static void describe(ObjectNode properties, List<InventoryField<?>> fields, Map<?, ?> example) {
@@ -78,12 +82,12 @@ class ApiDescription {
 
 	@GetMapping(path = "/v3/api-docs.yaml", produces = "application/vnd.oai.openapi")
 	byte[] descriptionAsYaml() {
-		return this.yaml.getBytes(StandardCharsets.UTF_8);
+		return yaml(JsonMapper.shared().convertValue(withServer(), Map.class)).getBytes(StandardCharsets.UTF_8);
 	}
 
 	@GetMapping(path = "/v3/api-docs", produces = MediaType.APPLICATION_JSON_VALUE)
 	byte[] description() {
-		return this.description;
+		return JsonMapper.shared().writeValueAsBytes(withServer());
 	}
 
 }

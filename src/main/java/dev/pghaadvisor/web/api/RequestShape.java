@@ -23,7 +23,9 @@ import io.swagger.v3.oas.annotations.parameters.RequestBody;
 @Schema(name = "Request")
 record RequestShape(
 		@Schema(description = "Maps each question id to an option id or not-sure (see /api/v1/questionnaire). Omitted "
-				+ "questions use their defaults.", example = EXAMPLE_ANSWERS) Map<String, String> answers,
+				+ "questions use their defaults. Add derive: all to get the wizard's suggestions for omitted answers "
+				+ "and hardware, or derive: hardware for the hardware alone.",
+				example = EXAMPLE_ANSWERS) Map<String, String> answers,
 		@Schema(description = "Missing fields use their defaults. If you omit the hosts, example names and addresses are used.") InventoryShape inventory,
 		@Schema(description = "The value from a bundle's answers.yaml. If set, unanswered questions keep the behaviour of "
 				+ "the release that wrote the file.", example = "ee46639e30328091") String rulesVersion) {

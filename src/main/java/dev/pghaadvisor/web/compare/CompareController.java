@@ -115,7 +115,7 @@ class CompareController {
 	}
 
 	private Recommendation consult(GivenAnswers given) {
-		return this.advisor.consult(given.answers().given(), given.built());
+		return this.advisor.consult(given.asked(), given.built());
 	}
 
 	private Side side(GivenAnswers given, String unlike) {

@@ -137,7 +137,7 @@ class FilesController {
 	}
 
 	private Recommendation consult(GivenAnswers given) {
-		return this.advisor.consult(given.answers().given(), given.built());
+		return this.advisor.consult(given.asked(), given.built());
 	}
 
 	@ExceptionHandler

@@ -4,12 +4,15 @@ import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 
 import dev.pghaadvisor.plan.inventory.Built;
 import dev.pghaadvisor.plan.inventory.InvalidInventoryException;
 import dev.pghaadvisor.questionnaire.Answers;
+import dev.pghaadvisor.questionnaire.Derive;
+import dev.pghaadvisor.questionnaire.Named;
 import dev.pghaadvisor.questionnaire.Prompt;
 import dev.pghaadvisor.questionnaire.Question;
 import dev.pghaadvisor.questionnaire.Questionnaire;
@@ -45,6 +48,14 @@ public record GivenAnswers(Answers answers, Map<String, String> built, List<Stri
 		List<String> replaced = new ArrayList<>();
 		List<Prompt> derived = new ArrayList<>();
 		boolean superfluous = false;
+		Optional<Derive> derive = Optional.ofNullable(query.getFirst(Derive.KEY))
+			.filter((typed) -> !questionnaire.asks(Derive.KEY))
+			.flatMap((typed) -> Named.find(Derive.class, typed.strip().toLowerCase(Locale.ROOT)));
+		derive.ifPresent((mode) -> raw.put(Derive.KEY, mode.id()));
+		if (derive.isEmpty() && query.containsKey(Derive.KEY) && !questionnaire.asks(Derive.KEY)) {
+			replaced.add("The parameter derive was ignored. Enter all, hardware or none.");
+		}
+		Answers omitted = Answers.of(questionnaire, raw);
 		for (Question question : questionnaire.questions()) {
 			List<String> values = query.getOrDefault(question.id(), List.of());
 			if (values.isEmpty()) {
@@ -53,8 +64,8 @@ public record GivenAnswers(Answers answers, Map<String, String> built, List<Stri
 			String value = question.meant(values.get(0));
 			if (question.accepts(value)) {
 				raw.put(question.id(), value);
-				superfluous |= value.equals(question.defaultOption()) || values.size() > 1
-						|| !value.equals(values.get(0));
+				superfluous |= (value.equals(question.defaultOption()) && !omitted.derives(question.id()))
+						|| values.size() > 1 || !value.equals(values.get(0));
 			}
 			else if (value.equals(Prompt.DERIVED)) {
 				derived.add(questionnaire.prompt(question.id()));
@@ -66,14 +77,16 @@ public record GivenAnswers(Answers answers, Map<String, String> built, List<Stri
 			}
 		}
 		Answers typed = Answers.of(questionnaire, raw);
-		derived.forEach((prompt) -> raw.put(prompt.question(), prompt.derived(typed)));
+		derived.stream()
+			.filter((prompt) -> !typed.derives(prompt.question()))
+			.forEach((prompt) -> raw.put(prompt.question(), prompt.derived(typed)));
 		Map<String, String> built = built(query);
 		if (built.isEmpty() && query.containsKey("size")) {
 			replaced.add("This link has an unknown size or entry point. The advice is for a new cluster.");
 		}
 		query.keySet()
 			.stream()
-			.filter((name) -> !name.equals(STEP) && !questionnaire.asks(name))
+			.filter((name) -> !name.equals(STEP) && !name.equals(Derive.KEY) && !questionnaire.asks(name))
 			.filter((name) -> !(query.containsKey("size") && Built.FIELDS.contains(name)))
 			.limit(5)
 			.forEach((name) -> replaced
@@ -100,6 +113,34 @@ public record GivenAnswers(Answers answers, Map<String, String> built, List<Stri
 		return carried;
 	}
 
+	/** The answers as the request gave them. */
+	public Map<String, String> asked() {
+		return (this.answers.derive() == Derive.HARDWARE) ? onPage() : this.answers.given();
+	}
+
+	/** The answers as pages use them: a new cluster's hardware follows the workload. */
+	public Map<String, String> onPage() {
+		Map<String, String> given = this.answers.given();
+		if (this.built.isEmpty() && !this.answers.questionnaire().asks(Derive.KEY)) {
+			given.putIfAbsent(Derive.KEY, Derive.HARDWARE.id());
+		}
+		return given;
+	}
+
+	/** Parameters for a link to the files that a page describes. */
+	public Map<String, String> forFiles() {
+		Map<String, String> parameters = onPage();
+		parameters.putAll(this.built);
+		return parameters;
+	}
+
+	/**
+	 * Builds a link to the wizard, which derives answers if its URL has no parameters.
+	 */
+	public static String wizardLink(Map<String, String> parameters) {
+		return link("/advisor", parameters.isEmpty() ? Map.of(Derive.KEY, Derive.NONE.id()) : parameters);
+	}
+
 	/** Adds notices about invalid input. */
 	public GivenAnswers with(List<String> alsoReplaced) {
 		List<String> all = new ArrayList<>(this.replaced);
@@ -111,7 +152,9 @@ public record GivenAnswers(Answers answers, Map<String, String> built, List<Stri
 	public static GivenAnswers among(Questionnaire questionnaire, MultiValueMap<String, String> typed) {
 		MultiValueMap<String, String> answers = new LinkedMultiValueMap<>(typed);
 		boolean built = !built(typed).isEmpty();
-		answers.keySet().removeIf((name) -> !questionnaire.asks(name) && !(built && Built.FIELDS.contains(name)));
+		answers.keySet()
+			.removeIf((name) -> !questionnaire.asks(name) && !name.equals(Derive.KEY)
+					&& !(built && Built.FIELDS.contains(name)));
 		return of(questionnaire, answers);
 	}
 

@@ -31,6 +31,9 @@ public final class TypedInventory {
 	private static final Pattern HOST_FIELD = Pattern
 		.compile("hosts\\[([0-9]{1,4})\\][.](" + String.join("|", HOST_FIELDS) + "|roles)");
 
+	private static final List<String> BESIDE_FIELDS = List.of(PastedHosts.FIELD, "madeFor", "madeBy", "purpose",
+			"addresses");
+
 	private TypedInventory() {
 	}
 
@@ -119,6 +122,17 @@ public final class TypedInventory {
 			.stream()
 			.anyMatch((field) -> field.isInLines() && field.id().equals(name));
 		return String.join(lines ? "\n" : ", ", entries);
+	}
+
+	/**
+	 * The fields that describe the hosts and the report, for a page that passes them on.
+	 */
+	public static Map<String, String> kept(MultiValueMap<String, String> typed) {
+		Map<String, String> kept = new LinkedHashMap<>(typed.toSingleValueMap());
+		kept.keySet()
+			.removeIf((name) -> Built.FIELDS.contains(name)
+					|| !(FIELDS.contains(name) || BESIDE_FIELDS.contains(name) || HOST_FIELD.matcher(name).matches()));
+		return kept;
 	}
 
 	/** Returns a notice for each unknown field, up to five. */

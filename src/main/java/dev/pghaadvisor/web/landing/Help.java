@@ -14,12 +14,17 @@ class Help {
 	/** User-Agent prefixes of command-line clients. */
 	private static final List<String> READERS = List.of("curl/", "Wget/", "HTTPie/", "xh/");
 
-	private final String text;
+	private final WebProperties properties;
 
 	Help(WebProperties properties) {
-		this.text = """
+		this.properties = properties;
+	}
+
+	String text() {
+		return """
 				PG HA Advisor recommends a high-availability design for PostgreSQL, explains why, and generates the config files.
 				Pass answers as parameters. If you leave out a question, its default answer is used.
+				Add derive=all to get the wizard's suggestions instead, such as backups and matching hardware.
 
 				# The recommendation with its reasons, as text
 				curl -s '{}/advice/raw/report.md?criticality=revenue&rto=30s'
@@ -38,16 +43,12 @@ class Help {
 				# The full API description
 				curl -s {}/v3/api-docs
 				"""
-			.replace("{}", properties.link(""));
-	}
-
-	String text() {
-		return this.text;
+			.replace("{}", this.properties.link(""));
 	}
 
 	/** The commands in the help text, grouped by the comment above them. */
 	List<Example> examples() {
-		return Stream.of(this.text.split("\n+# "))
+		return Stream.of(text().split("\n+# "))
 			.skip(1)
 			.map((block) -> block.lines().toList())
 			.map((lines) -> new Example(lines.get(0), lines.subList(1, lines.size())))

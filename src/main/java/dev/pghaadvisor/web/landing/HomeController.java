@@ -39,6 +39,8 @@ class HomeController {
 
 	private final int failures;
 
+	private final boolean earlierFiles;
+
 	private final List<PlatformProof> platforms;
 
 	private final @Nullable Drawing example;
@@ -52,6 +54,7 @@ class HomeController {
 		this.comparison = PresetComparison.of(book.questionnaire(), book.presets());
 		this.presets = IntStream.range(0, book.presets().size()).mapToObj(this::preset).toList();
 		this.failures = advisor.measurements().failures();
+		this.earlierFiles = advisor.measurements().files().values().stream().anyMatch(advisor::withEarlierFiles);
 		this.platforms = PlatformProof.all(advisor.measurements());
 		Recommendation defaults = advisor.consult(Map.of(), Map.of());
 		this.example = (defaults.plan() != null) ? writer.view(defaults).brief().drawing() : null;
@@ -79,6 +82,7 @@ class HomeController {
 	String page(Model model) {
 		model.addAttribute("presets", this.presets);
 		model.addAttribute("failures", this.failures);
+		model.addAttribute("earlierFiles", this.earlierFiles);
 		model.addAttribute("comparison", this.comparison);
 		model.addAttribute("example", this.example);
 		model.addAttribute("full", this.full);

@@ -84,7 +84,7 @@ class ReportFormController {
 		List<InputError> errors = new ArrayList<>(TypedCoverPage.errors(typed));
 		Recommendation recommendation;
 		try {
-			recommendation = this.advisor.consult(given.answers().given(), TypedInventory.json(typed));
+			recommendation = this.advisor.consult(given.asked(), TypedInventory.json(typed));
 		}
 		catch (InvalidInventoryException ex) {
 			errors.addAll(ex.errors());

@@ -72,11 +72,12 @@ public class AdvicePage {
 
 	private String show(GivenAnswers given, MultiValueMap<String, String> typed, List<InputError> errors,
 			Map<String, Object> inventory, Model model) {
-		Recommendation recommendation = this.advisor.consult(given.answers().given(), inventory);
+		Recommendation recommendation = this.advisor.consult(given.onPage(), inventory);
 		fill(given, recommendation, typed, model);
 		MultiValueMap<String, String> fields = new LinkedMultiValueMap<>(typed);
 		fields.keySet().removeAll(given.built().keySet());
 		model.addAttribute("form", InventoryForm.of(recommendation.plan(), fields, errors));
+		model.addAttribute("posted", true);
 		model.addAttribute("addresses", typed.getFirst("addresses"));
 		return "advice";
 	}
@@ -99,13 +100,16 @@ public class AdvicePage {
 		model.addAttribute("usualLink", GivenAnswers.link("/advice", given.carried()) + "#availability");
 		model.addAttribute("newClusterLink", GivenAnswers.link("/advice", recommendation.given()));
 		model.addAttribute("hasBundle", recommendation.hasBundle());
-		model.addAttribute("filesLink", GivenAnswers.link("/advice/files/README.md", carried));
+		Map<String, String> forFiles = new LinkedHashMap<>(given.forFiles());
+		forFiles.putAll(assumptions.carried());
+		model.addAttribute("filesLink", GivenAnswers.link("/advice/files/README.md", forFiles));
+		model.addAttribute("zipLink", GivenAnswers.link("/advice/bundle.zip", given.forFiles()));
 		// Render the config on demand, because only the side panel shows it.
-		Supplier<List<ChangedFiles.Line>> config = () -> ChangedFiles.unchanged(recommendation, given.carried());
+		Supplier<List<ChangedFiles.Line>> config = () -> ChangedFiles.unchanged(recommendation, given.forFiles());
 		model.addAttribute("config", config);
 		model.addAttribute("compareLink",
 				GivenAnswers.link("/compare", Map.of("a", GivenAnswers.query(given.carried()))) + "&b=");
-		model.addAttribute("editLink", GivenAnswers.link("/advisor", carried));
+		model.addAttribute("editLink", GivenAnswers.wizardLink(carried));
 		model.addAttribute("replaced", given.replaced());
 		model.addAttribute(GivenAnswers.CURRENT, given.carried());
 		return assumptions;

@@ -47,6 +47,12 @@ record InventoryForm(Map<String, List<FormField>> groups, List<HostFields> hosts
 	/** The cover page, which is not part of the inventory. */
 	private static final String REPORT = "REPORT";
 
+	/**
+	 * Questions whose answers need more addresses. Users who lack them can change the
+	 * answer in place.
+	 */
+	private static final Set<String> ADD_ONS = Set.of("backups", "monitoring");
+
 	private static final Pattern PASTED = Pattern.compile("hosts(?:\\[([0-9]{1,4})\\][.](?:name|address))?");
 
 	private static final Pattern LINE = Pattern.compile("databaseRoles\\[([0-9]{1,4})\\]");
@@ -100,19 +106,27 @@ record InventoryForm(Map<String, List<FormField>> groups, List<HostFields> hosts
 		Map<String, String> built = new LinkedHashMap<>(typed.toSingleValueMap());
 		built.keySet().retainAll(Built.FIELDS);
 		built.putIfAbsent("entry", plan.shape().entry().id());
-		// Show all questions once hosts are loaded, because leaving the page without
-		// JavaScript would lose the hosts.
+		// Show all questions once hosts are loaded, so that small changes need no other
+		// page.
 		boolean loaded = typed.containsKey("hosts[0].name") && !TypedInventory.isPasted(typed);
 		boolean wrong = Stream
 			.concat(Stream.of("CLUSTER", "NETWORK", "SIZES", REPORT)
 				.flatMap((group) -> groups.getOrDefault(group, List.of()).stream()),
 					hosts.stream().flatMap((host) -> host.fields().stream()))
 			.anyMatch((field) -> !field.error().isEmpty());
-		return new InventoryForm(groups, hosts, pasted,
-				QuestionView.all(new GivenAnswers(plan.advice().answers(), built, List.of(), true))
-					.filter((one) -> loaded || one.prompt().isAt(Prompt.Place.HOSTS))
-					.toList(),
-				messages(errors, reader.shown), built, wrong || loaded);
+		return new InventoryForm(groups, hosts, pasted, QuestionView
+			.all(new GivenAnswers(plan.advice().answers(), built, List.of(), true))
+			.filter((one) -> loaded || one.prompt().isAt(Prompt.Place.HOSTS) || ADD_ONS.contains(one.question().id()))
+			.toList(), messages(errors, reader.shown), built, wrong || loaded);
+	}
+
+	/** The questions about add-ons, which are always visible. */
+	public List<QuestionView> addOns() {
+		return this.questions.stream().filter((one) -> ADD_ONS.contains(one.question().id())).toList();
+	}
+
+	public List<QuestionView> otherQuestions() {
+		return this.questions.stream().filter((one) -> !ADD_ONS.contains(one.question().id())).toList();
 	}
 
 	/** The cluster's fields in page order. */

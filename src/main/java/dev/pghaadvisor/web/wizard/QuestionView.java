@@ -3,9 +3,12 @@ package dev.pghaadvisor.web.wizard;
 import java.util.List;
 import java.util.stream.Stream;
 
+import dev.pghaadvisor.questionnaire.Answers;
+import dev.pghaadvisor.questionnaire.Derive;
 import dev.pghaadvisor.questionnaire.Option;
 import dev.pghaadvisor.questionnaire.Prompt;
 import dev.pghaadvisor.questionnaire.Question;
+import dev.pghaadvisor.questionnaire.Section;
 import dev.pghaadvisor.web.input.GivenAnswers;
 
 /**
@@ -19,6 +22,11 @@ record QuestionView(Prompt prompt, GivenAnswers given) {
 	/** The questions in one part of the wizard. */
 	static List<QuestionView> at(Prompt.Place place, GivenAnswers given) {
 		return all(given).filter((view) -> view.prompt.isAt(place)).toList();
+	}
+
+	/** The questions of one topic in one part of the wizard. */
+	static List<QuestionView> of(Section topic, Prompt.Place place, GivenAnswers given) {
+		return at(place, given).stream().filter((view) -> topic.questions().contains(view.question())).toList();
 	}
 
 	static Stream<QuestionView> all(GivenAnswers given) {
@@ -40,19 +48,27 @@ record QuestionView(Prompt prompt, GivenAnswers given) {
 	/** The value of the selected input. */
 	public String chosen() {
 		return follows() ? Prompt.DERIVED
-				: this.given.answers().given().getOrDefault(question().id(), question().defaultOption());
+				: this.given.answers().settled().getOrDefault(question().id(), question().defaultOption());
 	}
 
 	/**
-	 * Explains where the derived answer comes from. The text is empty for a running
-	 * cluster, whose answers change only when the user edits them.
+	 * Explains where a derived answer comes from. The text is empty if the page offers no
+	 * suggestion. A running cluster's answers change only when the user edits them.
 	 */
 	public String origin() {
-		return this.given.built().isEmpty() ? this.prompt.derive().map(Prompt.Derivation::note).orElse("") : "";
+		Answers answers = this.given.answers();
+		boolean offered = (answers.derive() == Derive.ALL) ? answers.derives(this.prompt.question())
+				: this.given.built().isEmpty();
+		return offered ? this.prompt.derive().map(Prompt.Derivation::note).orElse("") : "";
+	}
+
+	/** The option that applies if the user leaves the answer to the advisor. */
+	public Option suggested() {
+		return question().option(this.prompt.derived(this.given.answers()));
 	}
 
 	public boolean follows() {
-		return !origin().isEmpty() && this.prompt.follows(this.given.answers());
+		return this.prompt.follows(this.given.answers());
 	}
 
 	public boolean matters() {

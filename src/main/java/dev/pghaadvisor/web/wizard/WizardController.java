@@ -4,16 +4,18 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.stream.Stream;
+import java.util.stream.Collectors;
 
 import dev.pghaadvisor.advice.Advisor;
 import dev.pghaadvisor.advice.Recommendation;
+import dev.pghaadvisor.questionnaire.Derive;
 import dev.pghaadvisor.questionnaire.Prompt;
 import dev.pghaadvisor.questionnaire.Questionnaire;
 import dev.pghaadvisor.questionnaire.Section;
 import dev.pghaadvisor.report.ReportWriter;
 import dev.pghaadvisor.report.change.FileChange;
 import dev.pghaadvisor.web.input.GivenAnswers;
+import dev.pghaadvisor.web.input.TypedInventory;
 import jakarta.servlet.http.HttpServletResponse;
 
 import org.springframework.http.HttpHeaders;
@@ -34,6 +36,10 @@ import org.springframework.web.bind.annotation.RequestParam;
 @Controller
 class WizardController {
 
+	/** The answers for a user who starts the wizard. */
+	private static final MultiValueMap<String, String> FRESH = MultiValueMap
+		.fromSingleValue(Map.of(Derive.KEY, Derive.ALL.id()));
+
 	private final Advisor advisor;
 
 	private final ReportWriter writer;
@@ -52,21 +58,42 @@ class WizardController {
 	@GetMapping("/advisor")
 	String questions(@RequestParam MultiValueMap<String, String> query, Model model, HttpServletResponse response) {
 		Questionnaire questionnaire = this.advisor.questionnaire();
-		GivenAnswers given = GivenAnswers.of(questionnaire, AssumptionForm.without(query));
+		GivenAnswers given = GivenAnswers.of(questionnaire, isFresh(query) ? FRESH : AssumptionForm.without(query));
 		String step = step(questionnaire, query);
 		LiveRequest.vary(response);
 		if (!given.canonical() && given.replaced().isEmpty()) {
 			return "redirect:" + link(given, step, AssumptionForm.of(null, query));
 		}
+		remember(response);
+		return questions(given, step, query, model);
+	}
+
+	/**
+	 * Shows the questions and carries the user's hosts along, which must stay out of
+	 * links.
+	 */
+	@PostMapping(path = "/advisor", consumes = MediaType.APPLICATION_FORM_URLENCODED_VALUE)
+	String questionsWithHosts(@RequestParam MultiValueMap<String, String> typed, Model model) {
+		GivenAnswers given = GivenAnswers.among(this.advisor.questionnaire(), typed);
+		model.addAttribute("kept", TypedInventory.kept(typed));
+		return questions(given, step(this.advisor.questionnaire(), typed), typed, model);
+	}
+
+	private String questions(GivenAnswers given, String step, MultiValueMap<String, String> query, Model model) {
 		AssumptionForm assumptions = soFar(given, query, model).assumptions();
-		model.addAttribute("sections", questionnaire.sections());
+		model.addAttribute("sections", this.advisor.questionnaire().sections());
 		model.addAttribute("step", step);
 		model.addAttribute("deciding", this.deciding);
-		model.addAttribute("first", QuestionView.at(Prompt.Place.FIRST, given));
-		model.addAttribute("details", QuestionView.at(Prompt.Place.DETAIL, given));
+		model.addAttribute("topics", Topic.all(given));
+		model.addAttribute("views",
+				QuestionView.all(given).collect(Collectors.toMap((view) -> view.question().id(), (view) -> view)));
 		model.addAttribute("others", others(given, step, assumptions));
-		remember(response);
 		return "advisor";
+	}
+
+	/** Returns whether the user is starting without any answers. */
+	private static boolean isFresh(MultiValueMap<String, String> query) {
+		return query.keySet().stream().allMatch(GivenAnswers.STEP::equals);
 	}
 
 	/** Returns only the parts of the questionnaire that an answer changes. */
@@ -78,13 +105,22 @@ class WizardController {
 		GivenAnswers given = GivenAnswers.of(questionnaire, AssumptionForm.without(query));
 		SoFar soFar = soFar(given, query, model);
 		Recommendation now = soFar.recommendation();
-		LiveRequest.before(questionnaire, shown).ifPresent((before) -> changed(before, given, now, model));
+		LiveRequest.before(questionnaire, shown)
+			.map((before) -> GivenAnswers.parameters(shown).filter(WizardController::isFresh).isPresent()
+					&& given.answers().derive() == Derive.ALL ? GivenAnswers.of(questionnaire, FRESH) : before)
+			.ifPresent((before) -> changed(before, given, now, model));
 		LiveRequest.vary(response);
 		LiveRequest.address(response, shown, link(given, step(questionnaire, query), soFar.assumptions()));
 		model.addAttribute("lines",
-				step(questionnaire, query).isEmpty() ? Stream.of(Prompt.Place.FOLLOW_UP, Prompt.Place.DETAIL)
-					.flatMap((place) -> QuestionView.at(place, given).stream())
-					.toList() : List.of());
+				QuestionView.all(given)
+					.filter((view) -> step(questionnaire, query).isEmpty()
+							&& (view.prompt().isAt(Prompt.Place.FOLLOW_UP) || view.prompt().isAt(Prompt.Place.DETAIL)))
+					.toList());
+		model.addAttribute("suggestions",
+				QuestionView.all(given)
+					.filter((view) -> !view.origin().isEmpty()
+							&& !(step(questionnaire, query).isEmpty() && view.prompt().isAt(Prompt.Place.HOSTS)))
+					.toList());
 		return "questions :: live";
 	}
 
@@ -94,7 +130,7 @@ class WizardController {
 			List<FileChange> files = consequence.files();
 			// Don't list every file as new if there were no files before.
 			if (files.stream().anyMatch((file) -> file.presence() == FileChange.Presence.CHANGED)) {
-				model.addAttribute("changedFiles", ChangedFiles.of(files, before.carried(), given.carried()));
+				model.addAttribute("changedFiles", ChangedFiles.of(files, before.forFiles(), given.forFiles()));
 			}
 		});
 	}
@@ -142,7 +178,7 @@ class WizardController {
 	}
 
 	private Recommendation consult(GivenAnswers given) {
-		return this.advisor.consult(given.answers().given(), given.built());
+		return this.advisor.consult(given.onPage(), given.built());
 	}
 
 	private record SoFar(Recommendation recommendation, AssumptionForm assumptions) {
@@ -165,6 +201,7 @@ class WizardController {
 	/** Values without an input on this page are passed along as hidden fields. */
 	private static Map<String, String> others(GivenAnswers given, String step, AssumptionForm assumptions) {
 		Map<String, String> others = all(given, assumptions);
+		others.putIfAbsent(Derive.KEY, Derive.NONE.id());
 		given.answers()
 			.questionnaire()
 			.prompts()
@@ -180,6 +217,9 @@ class WizardController {
 			query.put(GivenAnswers.STEP, step);
 		}
 		query.putAll(all(given, assumptions));
+		if (all(given, assumptions).isEmpty()) {
+			query.put(Derive.KEY, Derive.NONE.id());
+		}
 		return GivenAnswers.link("/advisor", query);
 	}
 

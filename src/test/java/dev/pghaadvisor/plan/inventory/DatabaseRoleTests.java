@@ -72,7 +72,7 @@ class DatabaseRoleTests {
 			+analyst app                  > "+analyst" is not a valid database or role name
 			analyst @app                  > "@app" is not a valid database or role name
 			analyst app 0.0.0.0/0         > would allow access from the whole internet
-			analyst app 192.0.2.5         > "192.0.2.5" is not an IPv4 network with a prefix
+			analyst app 192.0.2.5/x       > "192.0.2.5/x" is not an IPv4 network with a prefix
 			analyst app 2001:db8::/32     > is IPv6
 			""")
 	void explainsWhyALineIsInvalid(String line, String message) {

@@ -164,9 +164,7 @@ class InventoryTests {
 		assertThat(errors(balanced, Map.of("balancerCidrs", List.of("198.51.100.0/28", "0.0.0.0/0", "fd00::/8", 7))))
 			.extracting(InputError::field)
 			.containsExactly("balancerCidrs[1]", "balancerCidrs[2]", "balancerCidrs[3]");
-		assertThat(errors(balanced, Map.of("balancerCidrs", List.of("198.51.100.0/24", "198.51.100.16/28"))))
-			.singleElement()
-			.satisfies((error) -> assertThat(error.message()).isEqualTo("198.51.100.16/28 overlaps 198.51.100.0/24"));
+
 		assertThat(errors(balanced, Map.of("balancerCidrs", 198))).singleElement()
 			.satisfies((error) -> assertThat(error.message())
 				.isEqualTo("The load balancer subnets must be a list with a length of 0 to 64"));
@@ -196,11 +194,10 @@ class InventoryTests {
 	}
 
 	@Test
-	void rejectsOverlappingSubnets() {
-		assertThat(
-				errors(SIMPLE, Map.of("applicationCidrs", List.of("192.0.2.0/24", "198.51.100.0/24", "192.0.2.64/26"))))
-			.containsExactly(new InputError("applicationCidrs[2]", "192.0.2.64/26 overlaps 192.0.2.0/24",
-					List.of("subnets that don't overlap")));
+	void mergesNestedSubnetsAndReadsAnAddressAsOneHost() {
+		assertThat(Inventory
+			.parse(SIMPLE, Map.of("applicationCidrs", List.of("192.0.2.64/26", "198.51.100.7", "192.0.2.0/24")))
+			.applicationCidrs()).map(Object::toString).containsExactly("198.51.100.7/32", "192.0.2.0/24");
 	}
 
 	@Test

@@ -7,6 +7,7 @@ import java.util.TreeMap;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipInputStream;
 
+import dev.pghaadvisor.lab.Exhaustive;
 import dev.pghaadvisor.web.PagesTest;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -27,6 +28,7 @@ class FilesPagesTests {
 	private MockMvcTester mvc;
 
 	@Test
+	@Exhaustive
 	void everyPreviewMatchesTheFileInTheZip() throws IOException {
 		Map<String, byte[]> files = unpacked();
 		assertThat(files).hasSizeGreaterThan(50);

@@ -12,6 +12,7 @@ import java.util.Set;
 import java.util.TreeSet;
 
 import dev.pghaadvisor.advice.Advisor;
+import dev.pghaadvisor.lab.Exhaustive;
 import dev.pghaadvisor.plan.inventory.InventoryFields;
 import dev.pghaadvisor.web.Forms;
 import dev.pghaadvisor.web.PagesTest;
@@ -36,6 +37,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 /** Tests every page in every language, using the answers that affect the page's text. */
 @PagesTest
+@Exhaustive
 class TranslationTests {
 
 	private static final Set<String> UNKNOWN = Collections.synchronizedSet(new TreeSet<>());

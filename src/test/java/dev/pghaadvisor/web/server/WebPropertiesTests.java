@@ -6,6 +6,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
+import org.springframework.mock.web.MockHttpServletRequest;
+import org.springframework.web.context.request.RequestContextHolder;
+import org.springframework.web.context.request.ServletRequestAttributes;
+
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 
@@ -13,6 +17,26 @@ import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException
 class WebPropertiesTests {
 
 	private static final WebProperties.Limits LIMITS = new WebProperties.Limits(true, 600);
+
+	@Test
+	void withoutAPublicUrlLinksUseTheAddressOfEachRequest() {
+		assertThat(linkFor("localhost:9000")).isEqualTo("http://localhost:9000/r/x");
+		assertThat(linkFor("advisor.example.org")).isEqualTo("http://advisor.example.org/r/x");
+		assertThat(linkFor("[::1]:9000")).isEqualTo("http://[::1]:9000/r/x");
+		assertThat(linkFor("a'b c:9000")).isEqualTo("http://localhost:9000/r/x");
+	}
+
+	private static String linkFor(String host) {
+		MockHttpServletRequest request = new MockHttpServletRequest();
+		request.addHeader("Host", host);
+		RequestContextHolder.setRequestAttributes(new ServletRequestAttributes(request));
+		try {
+			return new WebProperties(null, LIMITS).link("/r/x");
+		}
+		finally {
+			RequestContextHolder.resetRequestAttributes();
+		}
+	}
 
 	@Test
 	void buildsLinksFromThePublicUrl() {

@@ -35,7 +35,7 @@ class AdvicePageTests {
 
 	@Test
 	void flagsASuggestedChangeThatMissesARequirement() {
-		assertThat(this.mvc.get().uri("/advice?availability=99.99&read-scaling=now&rpo=zero&rto=30s")).bodyText()
+		assertThat(this.mvc.get().uri("/advice?availability=99.99&read-scaling=now&rpo=zero&rto=45s")).bodyText()
 			.contains(">Load balancer: Yes<small> <span>(misses a requirement)</span>", ">Drivers: Several hosts</a>");
 	}
 

@@ -140,11 +140,12 @@ class LiveWizardIT extends BrowserTest {
 	void detailsAreDerivedFromTheAnswersUntilTheUserOverridesThem() {
 		Page page = open(desktop());
 		page.navigate("/advisor");
-		assertThat(page.locator("#without-standby-stop")).isHidden();
+		assertThat(page.locator("#now-without-standby")).isHidden();
 
 		answer(page, "rpo-zero");
 		answer(page, "criticality-lab");
-		assertThat(page.locator("#without-standby-stop")).isVisible();
+		assertThat(page.locator("#now-without-standby")).isVisible();
+		assertThat(page.locator("#suggested-backups")).hasText("Suggested: No backups");
 		assertThat(page.locator("#now-rto")).hasText("Minutes from what an outage costs");
 		assertThat(changed(page)).containsText("What does an outage cost?");
 
@@ -152,7 +153,8 @@ class LiveWizardIT extends BrowserTest {
 		answer(page, "rto-30s");
 		answer(page, "criticality-revenue");
 		assertThat(page.locator("#now-rto")).hasText("30 seconds");
-		assertThat(page.locator("#now-availability")).containsText("99.95%");
+		assertThat(page.locator("#now-monitoring")).containsText("For Prometheus");
+		assertThat(page.locator("#suggested-backups")).hasText("Suggested: Backup host");
 	}
 
 	@Test

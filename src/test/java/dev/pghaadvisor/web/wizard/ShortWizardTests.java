@@ -5,6 +5,7 @@ import java.util.Map;
 import java.util.stream.Collectors;
 
 import dev.pghaadvisor.advice.Advisor;
+import dev.pghaadvisor.lab.Exhaustive;
 import dev.pghaadvisor.questionnaire.Answers;
 import dev.pghaadvisor.questionnaire.Prompt;
 import dev.pghaadvisor.questionnaire.Questionnaire;
@@ -20,7 +21,7 @@ import org.springframework.test.web.servlet.assertj.MockMvcTester;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-/** Tests the seven main questions, the answers derived from them, and pasted hosts. */
+/** Tests the open questions, the answers derived from them, and pasted hosts. */
 @PagesTest
 class ShortWizardTests {
 
@@ -31,12 +32,18 @@ class ShortWizardTests {
 	private Advisor advisor;
 
 	@Test
-	void sevenQuestionsComeFirstAndTheRestAreAssignedToSections() {
+	void twelveQuestionsAreOpenUnderFiveTopics() {
 		List<Prompt> prompts = this.advisor.questionnaire().prompts();
 
 		assertThat(prompts).filteredOn((prompt) -> prompt.isAt(Prompt.Place.FIRST))
 			.extracting(Prompt::question)
-			.containsExactly("network", "criticality", "rpo", "hosts", "read-scaling", "routing", "team");
+			.containsExactly("criticality", "workload", "availability", "rpo", "read-scaling", "routing",
+					"failover-errors", "backups", "network", "platform", "hosts", "team");
+		assertThat(prompts).filteredOn((prompt) -> prompt.isAt(Prompt.Place.FOLLOW_UP))
+			.noneMatch((prompt) -> prompt.label().isEmpty());
+		assertThat(this.mvc.get().uri("/advisor")).bodyText()
+			.containsSubsequence("<h2>Workload", "Write load", "<h2>SLA", "Outage limit", "<h2>Read scaling",
+					"<h2>Failure tolerance", "Sites", "<h2>Your environment");
 		assertThat(prompts).as("questions without a valid entry in wizard.yaml")
 			.noneMatch((prompt) -> prompt.place().isEmpty() && prompt.label().isEmpty());
 	}
@@ -55,10 +62,13 @@ class ShortWizardTests {
 	}
 
 	@Test
-	void linksSpellOutDerivedAnswersAndOldLinksKeepTheDefaults() {
+	void onlyLinksThatAskForItDeriveAnswers() {
 		assertThat(this.mvc.get().uri("/advisor?criticality=lab&rto=derived")).redirectedUrl()
 			.isEqualTo("/advisor?criticality=lab&rto=minutes");
-		assertThat(this.mvc.get().uri("/advisor?criticality=lab&rto=minutes")).bodyText()
+		assertThat(this.mvc.get().uri("/advisor?criticality=revenue&availability=derived")).redirectedUrl()
+			.isEqualTo("/advisor?criticality=revenue&availability=99.95");
+		assertThat(this.mvc.get().uri("/advisor")).bodyText().doesNotContain("availability-derived");
+		assertThat(this.mvc.get().uri("/advisor?criticality=lab&derive=all")).bodyText()
 			.contains("name=\"rto\" value=\"derived\" checked");
 		assertThat(this.mvc.get().uri("/advisor?criticality=lab")).bodyText()
 			.contains("name=\"rto\" value=\"60s\" checked");
@@ -66,6 +76,7 @@ class ShortWizardTests {
 	}
 
 	@Test
+	@Exhaustive
 	void derivedAnswersNeverChangeDesignSizeOrEntryPoint() {
 		Questionnaire questionnaire = this.advisor.questionnaire();
 		List<Answers> all = List.of(Answers.of(questionnaire, Map.of()));
@@ -81,7 +92,7 @@ class ShortWizardTests {
 		assertThat(all)
 			.filteredOn((answers) -> !layout(answers).equals(layout(answers.with(questionnaire.prompts()
 				.stream()
-				.filter((prompt) -> prompt.derive().isPresent())
+				.filter((prompt) -> prompt.derive().filter((way) -> way.onRequest().isEmpty()).isPresent())
 				.collect(Collectors.toMap(Prompt::question, (prompt) -> prompt.derived(answers)))))))
 			.map(Answers::given)
 			.isEmpty();

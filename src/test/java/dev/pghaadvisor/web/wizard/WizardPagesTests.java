@@ -85,7 +85,8 @@ class WizardPagesTests {
 			.param("size", "simple-3")
 			.param("hosts[0].name", "secret")).hasStatusOk()
 			.bodyText()
-			.contains("href=\"/advisor?rto=30s&amp;" + html + "\"")
+			.contains("formaction=\"/advisor\"", "name=\"size\" value=\"simple-3\"",
+					"href=\"/rules?rto=30s&amp;" + html + "\"")
 			.doesNotContainPattern("href=\"[^\"]*secret");
 		assertThat(this.mvc.get().uri("/advisor?step=read-scaling&read-scaling=now&" + built)).hasStatusOk()
 			.bodyText()
@@ -138,7 +139,8 @@ class WizardPagesTests {
 	void showsTheFilesAndLinesThatAnAnswerChanged() {
 		assertThat(live("/advisor?step=sla&rto=30s", "https://advisor.example.org/advisor?step=sla")).bodyText()
 			.containsPattern("<h3>\\d+ files, \\d+ lines changed</h3>")
-			.contains("/advice/files/hosts/pg1/etc/patroni/config.yml?rto=30s&amp;since=\"");
+			.contains(
+					"/advice/files/hosts/pg1/etc/patroni/config.yml?rto=30s&amp;derive=hardware&amp;since=derive%3Dhardware\"");
 		assertThat(live("/advisor?step=sla&drivers=single-host", "https://advisor.example.org/advisor?step=sla"))
 			.bodyText()
 			.doesNotContain("lines changed");

@@ -1,0 +1,101 @@
+@import dev.pghaadvisor.report.ReportView
+@import static dev.pghaadvisor.report.Markdown.*
+@param ReportView view
+
+## Appendix
+@if(!view.nearMisses().isEmpty())
+
+### Near misses
+
+@for(var near : view.nearMisses())
+- ${text(near.missing())} → ${text(near.because())} (rule `${near.rule()}`)
+@endfor
+@endif
+@if(!view.sizes().isEmpty())
+
+### Other sizes that fit
+
+| Size | Hosts | Services | Outage if the leader fails | Data at risk | Availability | What it adds |
+| --- | --- | --- | --- | --- | --- | --- |
+@for(var size : view.sizes())
+| ${text(size.name())}${size.recommended() ? chosen(view) : ""} | ${size.hosts()} | ${size.services()} | ${text(size.outage())} | ${text(size.loss())} | ${text(size.availability())} | ${text(size.more())} |
+@endfor
+
+@if(!view.rebuild().isEmpty())
+
+${text(view.rebuild())}
+@endif
+@endif
+@for(var side : view.sides())
+
+### ${text(side.title())}${side.recommended() ? chosen(view) : ""}
+
+- Hosts: ${side.hosts()}
+- Components:${sublist(side.parts())}
+- Entry point: ${text(side.vipHolder())}
+- Survives:${sublist(side.survives())}
+- Does not survive:${sublist(side.doesNotSurvive())}
+- Benefits:${sublist(side.gains())}
+
+| If | Best | Expected | Worst | How | Clients see | Evidence |
+| --- | --- | --- | --- | --- | --- | --- |
+@for(var outage : side.forecasts())
+| ${text(outage.title())} | ${seconds(outage.best())} | ${outage.unbounded() ? "until someone fixes it" : seconds(outage.expected())} | ${outage.unbounded() ? "until someone fixes it" : seconds(outage.worst())} | ${text(outage.how())} | ${text(outage.clientSees())} | ${text(outage.evidence())} |
+@endfor
+
+@if(!side.forecasts().isEmpty())
+
+${text(side.whose())}
+@endif
+@if(!side.measured().isEmpty())
+
+#### Measured
+
+@for(var sentence : side.measured())
+- ${text(sentence)}
+@endfor
+@endif
+@endfor
+@if(!view.ports().isEmpty())
+
+### Ports
+
+| From | To | Port | For |
+| --- | --- | --- | --- |
+@for(var port : view.ports())
+| ${text(port.from())} | ${text(port.to())} | ${text(port.port())} | ${text(port.purpose())} |
+@endfor
+@endif
+@if(!view.settings().isEmpty())
+
+### Settings
+
+| Setting | Value | Because |
+| --- | --- | --- |
+@for(var setting : view.settings())
+| ${text(setting.name())} | ${text(setting.value())} | ${text(setting.because())} |
+@endfor
+@endif
+@if(view.availability() != null)
+!{var year = view.availability();}
+
+### Yearly availability
+
+| Assumed event | Times a year | Outage per event | Yearly downtime | Repaired by |
+| --- | --- | --- | --- | --- |
+@for(var term : year.terms())
+| ${text(term.event())} | ${term.times()} | ${term.each()} | ${term.inYear()} | ${term.people() ? "people" : "the cluster"} |
+@endfor
+
+Yearly downtime allowed${year.allowedSeconds() > 0 ? " by " + year.target() + "%" : ""}: ${year.allowed()}. Failovers: ${year.machines()}. Manual repairs: ${year.people()}. ${text(year.verdict())} These are assumptions, not measurements. Site and network outages are excluded.
+@endif
+
+### Answers
+
+| Question | Answer | From |
+| --- | --- | --- |
+@for(var answer : view.answers())
+| ${text(answer.question())} | ${text(answer.answer())} | ${answer.source()} |
+@endfor
+
+Rules ${text(view.rulesVersion())}, generator ${text(view.generatorVersion())}.

@@ -1,0 +1,222 @@
+package dev.pghaadvisor.report;
+
+import java.nio.charset.StandardCharsets;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+import dev.pghaadvisor.advice.Advisor;
+import dev.pghaadvisor.advice.Recommendation;
+import dev.pghaadvisor.advice.Recommendations;
+import dev.pghaadvisor.bundle.Pairwise;
+import dev.pghaadvisor.forecast.Forecasts;
+import dev.pghaadvisor.lab.Exhaustive;
+import dev.pghaadvisor.plan.shape.HostsAvailable;
+import dev.pghaadvisor.questionnaire.Derive;
+import dev.pghaadvisor.questionnaire.Named;
+import dev.pghaadvisor.rules.Finding;
+import dev.pghaadvisor.rules.Harm;
+import dev.pghaadvisor.rules.Situation;
+import org.junit.jupiter.api.Test;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+/** Checks over all pairs of answers that a report agrees with itself. */
+class HeadlineTests {
+
+	private static final Advisor ADVISOR = Recommendations.ADVISOR;
+
+	private static final ReportWriter WRITER = ReportWriters.of(ADVISOR);
+
+	private static final List<Recommendation> ALL = Stream
+		.concat(Pairwise.of(ADVISOR.questionnaire()).stream(),
+				ADVISOR.ruleBook().situations().stream().map(Situation::answers))
+		.map((answers) -> consult(answers, "hardware"))
+		.toList();
+
+	@Test
+	void theHeadlineCountsEveryMachine() {
+		planned().forEach((one) -> {
+			String headline = Wording.headline(one.plan().shape(), false);
+			long counted = number(headline, "(\\d+) hosts")
+					+ Stream.of("a witness", "a backup host").filter(headline::contains).count();
+			assertThat(WRITER.view(one).machines()).as(headline).hasSize((int) counted);
+		});
+	}
+
+	@Test
+	void aPlanStaysWithinTheHostsOrSaysFirstWhyNot() {
+		assertThat(planned()
+			.filter((one) -> one.plan().hosts().size() > one.advice().answers().get(HostsAvailable.CHOICE).most())
+			.toList()).isNotEmpty()
+			.allSatisfy(
+					(one) -> assertThat(WRITER.view(one).brief().reason()).startsWith("Your 3 hosts aren't enough"));
+	}
+
+	@Test
+	void theOutageIsABoundThatJudgesTheLimitAndIsTheSameEverywhere() {
+		planned().filter((one) -> !Forecasts.leaderFailure(one.forecasts()).unbounded()).forEach((one) -> {
+			ReportView view = WRITER.view(one);
+			ReportView.Tile tile = tile(view, "Write outage");
+			long bound = number(tile.value(), "≤ (\\d+) s");
+			long queries = one.advice().answers().option("read-scaling").equals("none") ? 0
+					: number(one.plan().postgres().value("max_standby_streaming_delay"), "(\\d+)");
+			assertThat((double) bound).isGreaterThanOrEqualTo(
+					Forecasts.leaderFailure(one.forecasts()).worst() + Forecasts.POOL_BACK_OFF + queries);
+			boolean kept = bound <= number(tile.wish(), "Limit: (\\d+) s");
+			assertThat(tile.kept()).isEqualTo(kept);
+			assertThat(rules(one).contains("rto-not-met")).isEqualTo(!kept);
+			assertThat(one.summary().outage()).startsWith(bound + "\u00a0");
+			assertThat(view.comparison().get(view.comparison().size() - 1).cells().get(0))
+				.endsWith("at most " + bound + " s");
+			assertThat(view.sizes()).filteredOn(ReportView.Size::recommended)
+				.singleElement()
+				.satisfies((size) -> assertThat(size.outage()).endsWith("at most " + bound + " s"));
+		});
+	}
+
+	@Test
+	void asynchronousLossIsStatedInBytesAndNeverShownAsMet() {
+		assertThat(planned().filter((one) -> !one.plan().synchronous().on()).toList()).isNotEmpty()
+			.allSatisfy((one) -> {
+				ReportView.Tile tile = tile(WRITER.view(one), "Data loss if the leader");
+				assertThat(number(tile.value(), "≤ (\\d+) MB") * 1024 * 1024)
+					.isGreaterThanOrEqualTo(one.plan().maximumLagOnFailover());
+				assertThat(tile.kept()).isNotEqualTo(Boolean.TRUE);
+			});
+	}
+
+	@Test
+	void availabilityIsCoarseAndNamesWhatItExcludes() {
+		planned().map((one) -> tile(WRITER.view(one), "Estimated availability")).forEach((tile) -> {
+			assertThat(tile.value()).matches("(\\d+([.]\\d)?|99[.]95|99[.]99|99[.]999)%");
+			assertThat(tile.wish()).contains("Excludes site and network outages.");
+		});
+	}
+
+	@Test
+	void suggestedHardwareNeverWarnsAboutItself() {
+		planned().forEach((one) -> {
+			assertThat(rules(one)).as(one.given().toString())
+				.doesNotContain("memory-for-connections", "copy-outruns-its-slot");
+			assertThat(WRITER.view(one).brief().hardware()).singleElement()
+				.asString()
+				.startsWith("Each database host needs " + one.plan().inventory().databaseMemoryGb() + " GB");
+		});
+	}
+
+	@Test
+	void releasedHardwareIsNotCalledEnoughForALargeDatabase() {
+		Recommendation large = ADVISOR.consult(Map.of("workload", "large", "write-load", "heavy"), Map.of());
+		assertThat(large.plan().inventory().databaseMemoryGb()).isEqualTo(12);
+		assertThat(WRITER.view(large).brief().hardware()).containsExactly(
+				"The files are tuned for database hosts with 12 GB of RAM, 4 cores and 50 GB for WAL.",
+				"For your workload, we suggest 64 GB of RAM, 16 cores and 175 GB for WAL.");
+	}
+
+	@Test
+	void pooledClientsDoNotCountTowardsTheMemoryWarning() {
+		Map<String, Integer> small = Map.of("databaseMemoryGb", 4);
+		assertThat(rules(ADVISOR.consult(Map.of(), small))).contains("memory-for-connections");
+		assertThat(rules(ADVISOR.consult(Map.of("pooler", "transaction"), small)))
+			.doesNotContain("memory-for-connections");
+	}
+
+	@Test
+	void aReportWithoutFilesNeverDescribesThem() {
+		assertThat(ALL.stream().filter((one) -> !one.hasBundle()).toList()).isNotEmpty()
+			.allSatisfy((one) -> assertThat(WRITER.view(one).alternatives().notices())
+				.allSatisfy((notice) -> assertThat(notice.message() + notice.change())
+					.doesNotContainPattern("(?i)(generated|these) files|the bundle")));
+		ReportView distant = WRITER
+			.view(ADVISOR.consult(Map.of("criticality", "revenue", "sites", "distant", "hosts", "two"), Map.of()));
+		assertThat(distant.headline()).startsWith("Run a primary and a standby");
+		assertThat(distant.alternatives().toString() + distant.blockers()).doesNotContain("witness.");
+	}
+
+	@Test
+	@Exhaustive
+	void risksAreRankedAndEachFixRemovesItsRisk() {
+		planned().forEach((one) -> {
+			assertThat(WRITER.view(one)
+				.warnings()
+				.stream()
+				.filter((notice) -> !notice.missed())
+				.map((notice) -> Named.of(Harm.class, notice.harm()))).isSorted();
+			one.warnings()
+				.stream()
+				.filter((warning) -> !warning.effect().fix().isEmpty())
+				.forEach((warning) -> assertThat(
+						rules(ADVISOR.consult(one.advice().answers().with(warning.effect().fix()).given(), Map.of())))
+					.as(one.given().toString())
+					.doesNotContain(warning.rule()));
+		});
+		Brief revenue = WRITER.view(ADVISOR.consult(Map.of("criticality", "revenue", "hosts", "three"), Map.of()))
+			.brief();
+		assertThat(revenue.allRisks().get(0).rule()).isEqualTo("backups-by-hand");
+		assertThat(revenue.urgent()).containsExactly(revenue.allRisks().get(0));
+		assertThat(revenue.notes()).extracting(ReportView.Notice::rule).contains("certificates-end-together");
+	}
+
+	@Test
+	void bothDesignsAreComparedOnTheSameRows() {
+		ReportView view = WRITER.view(ADVISOR.consult(Map.of("criticality", "revenue", "hosts", "three"), Map.of()));
+		assertThat(view.comparison()).extracting(ReportView.Contrast::about)
+			.containsExactly("Separate responsibilities", "Cleaner failover", "Growth", "Fault isolation", "Hosts",
+					"Parts to maintain", "Write outage if the leader fails");
+		assertThat(view.comparison()).allSatisfy((row) -> assertThat(row.cells()).hasSize(2));
+		assertThat(view.sides()).allSatisfy((side) -> assertThat(side.doesNotSurvive())
+			.anyMatch((failure) -> failure.startsWith("Two hosts failing together")));
+	}
+
+	@Test
+	void withOneReplicaReadsFallBackOrTheReportSaysThatTheyStop() {
+		Map<String, String> answers = Map.of("hosts", "two-and-witness", "read-scaling", "now");
+		assertThat(WRITER.view(consult(answers, "none")).toString())
+			.contains("reads stop until the failed host is back")
+			.doesNotContainIgnoringCase("continue during a failover");
+		assertThat(WRITER.view(consult(answers, "all")).toString()).contains("reads go to the new leader");
+	}
+
+	@Test
+	void theReportOpensWithTheDecisionAndEndsWithReferenceTables() {
+		ADVISOR.ruleBook().presets().forEach((preset) -> {
+			String report = new String(WRITER.documents(ADVISOR.consult(preset.answers(), Map.of())).get("report.md"),
+					StandardCharsets.UTF_8);
+			assertThat(report).containsSubsequence("# Build", "    Applications", "## Why this design", "## Risks",
+					"## Machines", "Example address", "## Next steps", "## Before you build", "## Appendix",
+					"### Ports", "### Settings");
+			assertThat(words(report, "## Before you build")).as(preset.id()).isLessThan(900);
+			assertThat(words(report, "## Appendix")).as(preset.id()).isLessThan(2300);
+		});
+	}
+
+	private static long words(String text, String until) {
+		return Pattern.compile("\\S*[\\p{L}\\d]\\S*").matcher(text.substring(0, text.indexOf(until))).results().count();
+	}
+
+	private static Recommendation consult(Map<String, String> answers, String derive) {
+		Map<String, String> all = new HashMap<>(answers);
+		all.put(Derive.KEY, derive);
+		return ADVISOR.consult(all, Map.of());
+	}
+
+	private static Stream<Recommendation> planned() {
+		return ALL.stream().filter(Recommendation::hasBundle);
+	}
+
+	private static List<String> rules(Recommendation recommendation) {
+		return recommendation.warnings().stream().map(Finding::rule).toList();
+	}
+
+	private static ReportView.Tile tile(ReportView view, String about) {
+		return view.tiles().stream().filter((tile) -> tile.about().startsWith(about)).findFirst().orElseThrow();
+	}
+
+	private static long number(String text, String pattern) {
+		return Long.parseLong(Pattern.compile(pattern).matcher(text).results().findFirst().orElseThrow().group(1));
+	}
+
+}

@@ -1,0 +1,171 @@
+package dev.pghaadvisor.web.wizard;
+
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+import java.util.Map;
+
+import dev.pghaadvisor.advice.Advisor;
+import dev.pghaadvisor.advice.Recommendation;
+import dev.pghaadvisor.plan.shape.AddOns;
+import dev.pghaadvisor.questionnaire.Answers;
+import dev.pghaadvisor.questionnaire.Prompt;
+import dev.pghaadvisor.rules.Effect;
+import dev.pghaadvisor.rules.Finding;
+import dev.pghaadvisor.web.Forms;
+import dev.pghaadvisor.web.PagesTest;
+import org.junit.jupiter.api.Test;
+
+import org.springframework.beans.factory.annotation.Autowired;
+import org.springframework.http.HttpHeaders;
+import org.springframework.http.MediaType;
+import org.springframework.security.test.web.servlet.request.SecurityMockMvcRequestPostProcessors;
+import org.springframework.test.web.servlet.assertj.MockMvcTester;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+/** Tests what a user gets who accepts what the wizard and the presets offer. */
+@PagesTest
+class SafeDefaultsTests {
+
+	private static final String HOSTS = "db1 10.8.0.11\ndb2 10.8.0.12\ndb3 10.8.0.13";
+
+	@Autowired
+	private MockMvcTester mvc;
+
+	@Autowired
+	private Advisor advisor;
+
+	@Test
+	void presetsAboveLabAreFitForProductionAndMeetTheirTargets() {
+		this.advisor.ruleBook().presets().forEach((preset) -> {
+			Recommendation one = this.advisor.consult(preset.answers(), Map.of());
+			boolean production = !preset.id().equals("lab");
+			AddOns addOns = one.plan().shape().addOns();
+			assertThat(List.of(addOns.backedUp(), addOns.monitoring())).as(preset.id()).containsOnly(production);
+			assertThat(one.missed()).as(preset.id()).isZero();
+			assertThat(one.warnings()).extracting(Finding::rule).doesNotContain("nothing-stops-a-hanging-leader");
+		});
+	}
+
+	@Test
+	void theWizardSuggestsBackupsAboveLabAndRequestsKeepTheReleasedDefaults() {
+		assertThat(this.mvc.get().uri("/advisor")).bodyText()
+			.contains("Suggested: Backup host", "We already have backups");
+		assertThat(this.mvc.get().uri("/advisor?criticality=lab&derive=all")).bodyText()
+			.contains("Suggested: No backups");
+		assertThat(answersFile("routing=pooling")).contains("backups: none", "pooler: none", "databaseMemoryGb: 12");
+		assertThat(answersFile("routing=pooling&workload=small&derive=all"))
+			.contains("backups: host", "pooler: transaction", "databaseCores: 2")
+			.doesNotContain("derive");
+		assertThat(answersFile("backups=none&derive=all")).contains("backups: none");
+	}
+
+	@Test
+	void theApiDerivesAnswersOnRequest() {
+		assertThat(this.mvc.post()
+			.uri("/api/v1/advice")
+			.contentType(MediaType.APPLICATION_JSON)
+			.content("{\"answers\": {\"workload\": \"large\", \"derive\": \"all\"}}")).bodyText()
+			.contains("\"databaseMemoryGb\":64", "backupHostAddress");
+		assertThat(this.mvc.post()
+			.uri("/api/v1/advice")
+			.contentType(MediaType.APPLICATION_JSON)
+			.content("{\"answers\": {\"derive\": \"yes\"}}")).hasStatus(400).bodyText().contains("hardware");
+	}
+
+	@Test
+	void aDerivedAnswerIsShownAsAssumedAndNeverDecidesTheDesign() {
+		assertThat(this.mvc.get().uri("/advice?criticality=internal&derive=all")).bodyText()
+			.contains("Limit: 300 s (assumed)")
+			.doesNotContain("RTO: Minutes");
+		Answers wizard = Answers.of(this.advisor.questionnaire(), Map.of("derive", "all"));
+		assertThat(this.advisor.ruleBook()
+			.rules()
+			.stream()
+			.filter((rule) -> rule.effects().stream().anyMatch(Effect::decides))
+			.flatMap((rule) -> rule.when().keySet().stream())).isNotEmpty().noneMatch(wizard::derives);
+	}
+
+	@Test
+	void noSingleAnswerInTheWizardMissesTheOutageLimitThatItAssumes() {
+		this.advisor.questionnaire()
+			.prompts()
+			.stream()
+			.filter((prompt) -> prompt.isAt(Prompt.Place.FIRST))
+			.forEach((prompt) -> this.advisor.questionnaire()
+				.question(prompt.question())
+				.options()
+				.forEach((option) -> assertThat(
+						this.advisor.consult(Map.of(prompt.question(), option.id(), "derive", "all"), Map.of())
+							.warnings())
+					.as(option.id())
+					.extracting(Finding::rule)
+					.doesNotContain("rto-not-met")));
+	}
+
+	@Test
+	void aPageItsFormAndItsFilesUseTheSameHardware() {
+		assertThat(this.mvc.get().uri("/advice?workload=large")).bodyText()
+			.contains("needs 64 GB of RAM", "name=\"databaseMemoryGb\" value=\"64\"",
+					"/advice/bundle.zip?workload=large&amp;derive=hardware");
+		assertThat(answersFile("workload=large&derive=hardware")).contains("databaseMemoryGb: 64", "backups: none");
+	}
+
+	@Test
+	void threeHostsWithoutABackupTargetGetFilesAndTheRiskBesideTheVerdict() {
+		assertThat(Forms.create(this.mvc, "derive", "all", "hostList", HOSTS, "vip", "10.8.0.10")).hasStatus(400)
+			.bodyText()
+			.contains("or change your answer on backups", "id=\"about-backups\"");
+		String report = Forms
+			.create(this.mvc, "derive", "all", "backups", "none", "hostList", HOSTS, "vip", "10.8.0.10")
+			.getResponse()
+			.getHeader(HttpHeaders.LOCATION);
+		assertThat(this.mvc.get().uri(report)).bodyText()
+			.containsSubsequence("id=\"verdict\"", "class=\"urgent\"", "You have no backups", "class=\"drawing\"");
+		assertThat(this.mvc.get().uri(report + "/bundle.zip")).hasStatusOk();
+	}
+
+	@Test
+	void singleAddressesAndNestedSubnetsAreAccepted() {
+		String report = Forms
+			.create(this.mvc, "addresses", "with", "applicationCidrs", "10.4.0.7, 10.5.1.0/24, 10.5.0.0/16")
+			.getResponse()
+			.getHeader(HttpHeaders.LOCATION);
+		assertThat(this.mvc.get().uri(report + "/files/answers.yaml")).bodyText()
+			.contains("- 10.4.0.7/32\n  - 10.5.0.0/16\n")
+			.doesNotContain("10.5.1.0");
+	}
+
+	@Test
+	void loadedHostsTravelThroughTheWizardButNeverInALink() {
+		assertThat(this.mvc.post()
+			.uri("/advisor")
+			.contentType(MediaType.APPLICATION_FORM_URLENCODED)
+			.with(SecurityMockMvcRequestPostProcessors.csrf())
+			.param("size", "simple-3")
+			.param("hosts[0].address", "10.8.0.11")).bodyText()
+			.contains("method=\"post\"", "name=\"hosts[0].address\" value=\"10.8.0.11\"", "not _csrf,hosts[0].address")
+			.containsOnlyOnce("10.8.0.11");
+	}
+
+	@Test
+	void theStartPageSaysWhichFilesWereMeasured() {
+		boolean earlier = this.advisor.measurements()
+			.files()
+			.values()
+			.stream()
+			.anyMatch(this.advisor::withEarlierFiles);
+		assertThat(this.mvc.get().uri("/")).bodyText()
+			.contains(earlier ? "with earlier versions of these files" : "with these files");
+		assertThat(this.mvc.get().uri("/evidence")).bodyText().doesNotContain("virtual machines");
+	}
+
+	private String answersFile(String query) {
+		return new String(this.mvc.get()
+			.uri("/advice/raw/answers.yaml?" + query)
+			.exchange()
+			.getResponse()
+			.getContentAsByteArray(), StandardCharsets.UTF_8);
+	}
+
+}

@@ -90,6 +90,8 @@ class PairwiseIT {
 		ENCLOSURES.forEach((platform, enclosure) -> roots.put(platform, roots(platform, enclosure)));
 		List<Map<String, String>> sets = new ArrayList<>(Pairwise.of(book.questionnaire()));
 		Arrays.stream(Persona.values()).map(Persona::answers).forEach(sets::add);
+		// This entry point needs several answers, so pairs don't guarantee it.
+		sets.add(Map.of("load-balancer", "existing"));
 		for (int index = 0; index < sets.size(); index++) {
 			Map<String, String> answers = onAnImage(sets.get(index), index);
 			Advice advice = book.advise(Answers.of(book.questionnaire(), answers));

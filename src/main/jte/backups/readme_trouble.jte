@@ -14,6 +14,15 @@ The WAL was dropped, or a leader failed before archiving it. You can't restore t
 
 Add space to the repository, or shorten the retention period in the advisor. To keep only the newest full backup, run this on ${where}: `su - postgres -c "pgbackrest --stanza=${cluster.name()} --repo1-retention-full-type=count --repo1-retention-full=1 expire"`. Even this command needs some free space.
 
+@if(cluster.addOns().backupHost())
+### The pgBackRest versions differ
+
+The backup host only accepts database hosts with exactly its own pgBackRest version. A new host gets the newest version, so `site.yml` compares the versions before it starts any service. To install the newest version everywhere, run these commands, then `site.yml`. PostgreSQL keeps running.
+
+    ansible pgbackrest:postgresql -m ansible.builtin.apt -a 'name=pgbackrest state=latest only_upgrade=true update_cache=true'
+    ansible pgbackrest:postgresql -m ansible.builtin.command -a 'systemctl try-restart pgbackrest.service'
+
+@endif
 ### Backups of an earlier cluster are in the repository
 
 An earlier cluster's backups are never overwritten. To start without them, move `archive/${cluster.name()}` and `backup/${cluster.name()}` out of `${cluster.addOns().s3() ? "pgbackrest/` in the bucket" : "/var/lib/pgbackrest` on " + where}, and run `site.yml`.

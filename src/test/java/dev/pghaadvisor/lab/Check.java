@@ -92,7 +92,14 @@ enum Check {
 
 	ALERTS("alerts\\.yml", "promtool check rules \"$1\"", "      - {alert: Broken, expr: 'sum('}\n"),
 
-	PYTHON_MODULE("hosts/.*/lib/pg-ha/.*\\.py", "python3 -B -W error \"$1\"", "def broken(:\n"),
+	/** Imports the module, which fails if the host lacks a module that it needs. */
+	PYTHON_MODULE("hosts/.*/lib/pg-ha/.*\\.py", """
+			cd "${1%/lib/pg-ha/*}/lib/pg-ha"
+			python3 -B -W error -c "import $(echo "${1#*/lib/pg-ha/}" | sed 's/[.]py$//; s,/,.,')"
+			""", "def broken(:\n"),
+
+	TOML("hosts/.*\\.toml", "python3 -c 'import sys, tomllib; tomllib.load(open(sys.argv[1], \"rb\"))' \"$1\"",
+			"[unclosed\n"),
 
 	NFTABLES("hosts/.*\\.nft", "nft -c -f \"$1\"", "table inet broken { chain }\n"),
 

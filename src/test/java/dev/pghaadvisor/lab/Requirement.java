@@ -38,6 +38,9 @@ public enum Requirement {
 			new Tool("openssl", "openssl"), new Tool("unzip", "unzip"), new Tool("apt-ftparchive", "apt-utils"),
 			new Tool("mkfs.ext4", "e2fsprogs")),
 
+	/** The interpreter for the host programs' unit tests. */
+	PYTHON(false, new Tool("python3", "python3")),
+
 	/** Git, which might be missing when you build from a source download. */
 	GIT(false, new Tool("git", "git")),
 

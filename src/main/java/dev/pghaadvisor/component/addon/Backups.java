@@ -59,13 +59,13 @@ public final class Backups implements Component {
 		if (!host.postgresql() && !host.is(Role.PGBACKREST)) {
 			return;
 		}
-		files.packages("pgbackrest", "python3")
+		files.packages("pgbackrest")
 			.user("postgres")
 			.folder(STATE, "postgres", "postgres", "0755")
 			.folder("/etc/pgbackrest/conf.d")
-			.folder("/usr/local/lib/pg-ha")
 			.file("/usr/local/lib/pg-ha/repository.py", "repository")
-			.script("/usr/local/sbin/pg-ha-backup", "backup")
+			.programSettings("settings")
+			.program("/usr/local/sbin/pg-ha-backup", "backup")
 			.secret("/etc/pgbackrest/conf.d/secrets.conf", "root", "postgres", "0640")
 			.file("/etc/pgbackrest/pgbackrest.conf", "conf");
 		if (host.addOns().backupHost()) {

@@ -1,4 +1,5 @@
 @import dev.pghaadvisor.bundle.HostView
+@import dev.pghaadvisor.bundle.TlsFiles
 @import dev.pghaadvisor.component.addon.Backups
 @import dev.pghaadvisor.plan.inventory.InventoryFields
 @import dev.pghaadvisor.plan.network.Ports
@@ -15,4 +16,9 @@ bucket = ${host.toml(host.text(InventoryFields.S3_BUCKET))}
 @else
 port = ${Ports.PGBACKREST}
 repository_dir = "/var/lib/pgbackrest"
+@endif
+@if(host.postgresql())
+# A restore asks this host's Patroni whether the cluster has a leader.
+patroni_url = ${host.toml(host.urls().patroni(host.address()))}
+patroni_ca = "${host.tls() ? TlsFiles.AUTHORITY : ""}"
 @endif

@@ -3,6 +3,7 @@
   pg-ha-backup status       shows what can be restored, and fails if backups are missing, old or incomplete
   pg-ha-backup list         lists all backups
   pg-ha-backup full         takes a full backup now. Run it on the backup host, or on the leader if there is none
+  pg-ha-backup diff         likewise, but only saves the changes since the last full backup
   pg-ha-backup due          takes a backup if one is due or WAL is missing. Run by pg-ha-backup.timer
   pg-ha-backup reach        succeeds if the repository can be read
   pg-ha-backup own          fails if the repository belongs to another cluster
@@ -147,6 +148,7 @@ VERBS: dict[str, Callable[[], object]] = {
     "status": lambda: status(Repository()),
     "list": lambda: print(pgbackrest("info")),
     "full": lambda: take("full"),
+    "diff": lambda: take("diff"),
     "due": lambda: take(None),
     # Listing the bucket is the only way to confirm that it exists.
     "reach": lambda: (pgbackrest("repo-ls"), Repository()),

@@ -182,11 +182,13 @@ enum Check {
 			[ "$value" = false ] || { echo "create_main_cluster is '$value'"; exit 1; }
 			""", "create_main_cluster = true\n"),
 
-	PLAYBOOK("(site|verify|drill|renew|rotate|restore|rehearse|update|upgrade|rollback)\\.yml", """
-			cd "$(dirname "$1")"
-			complaints=$(ansible-playbook --syntax-check "$1" 2>&1 >/dev/null) || { echo "$complaints"; exit 1; }
-			[ -z "$complaints" ] || { echo "$complaints"; exit 1; }
-			""", "- hosts: all\n  tasks:\n    - no_such_module:\n"),
+	PLAYBOOK("(site|verify|drill|renew|rotate|restore|cancel-restore|recover|rehearse|update|upgrade|rollback)\\.yml",
+			"""
+					cd "$(dirname "$1")"
+					complaints=$(ansible-playbook --syntax-check "$1" 2>&1 >/dev/null) || { echo "$complaints"; exit 1; }
+					[ -z "$complaints" ] || { echo "$complaints"; exit 1; }
+					""",
+			"- hosts: all\n  tasks:\n    - no_such_module:\n"),
 
 	INVENTORY("inventory\\.yml", """
 			cd "$(dirname "$1")"
@@ -203,7 +205,7 @@ enum Check {
 					""",
 			"[unclosed\n"),
 
-	DATA("(topology|dashboard)\\.json|answers\\.yaml|hosts/.*/pg-ha/roles\\.yml",
+	DATA("(topology|dashboard)\\.json|answers\\.yaml|tasks/.*\\.yml|hosts/.*/pg-ha/roles\\.yml",
 			"python3 -c 'import sys, yaml; yaml.safe_load(open(sys.argv[1]))' \"$1\"", "}}\n"),
 
 	CHECKSUMS("SHA256SUMS", "cd \"$(dirname \"$1\")\" && sha256sum --strict --quiet -c \"$1\"",

@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Objects;
 
 import dev.pghaadvisor.plan.shape.ClientAccess;
+import dev.pghaadvisor.plan.shape.Platform;
 import dev.pghaadvisor.plan.shape.Shape;
 import dev.pghaadvisor.questionnaire.InputError;
 
@@ -26,6 +27,7 @@ record AddOnChecks(Shape shape, Inventory inventory, List<InputError> errors) {
 			rejectExample(InventoryFields.MONITORING_CIDRS, "the subnet of your Prometheus server");
 		}
 		this.inventory.find(InventoryFields.S3_ENDPOINT).ifPresent(this::checkRegion);
+		this.inventory.find(InventoryFields.S3_BUCKET).ifPresent(this::checkBucket);
 		this.inventory.backupHost().ifPresent(this::checkSeparate);
 		if (this.shape.addOns().backedUp() && this.inventory.cluster().value().equals("global")) {
 			refuse(InventoryFields.CLUSTER, "pgBackRest reserves the name global", "another name");
@@ -68,6 +70,19 @@ record AddOnChecks(Shape shape, Inventory inventory, List<InputError> errors) {
 		if (endpoint.host().endsWith(region + ".amazonaws.com")
 				&& !region.equals(this.inventory.get(InventoryFields.S3_REGION))) {
 			refuse(InventoryFields.S3_REGION, "The endpoint is in a different region", region.value());
+		}
+	}
+
+	private void checkBucket(S3.Bucket bucket) {
+		this.inventory.find(InventoryFields.S3_ENDPOINT)
+			.flatMap((endpoint) -> endpoint.without(bucket))
+			.ifPresent((endpoint) -> refuse(InventoryFields.S3_ENDPOINT, "The endpoint includes a bucket name",
+					endpoint.toString()));
+		// pgBackRest rejects dots before 2.58, even with path-style URLs. PGDG is newer.
+		Platform platform = this.shape.platform();
+		if (bucket.value().contains(".") && !platform.pgdg() && !platform.has("pgbackrest", "2.58")) {
+			refuse(InventoryFields.S3_BUCKET, "This platform's pgBackRest can't use a bucket name with dots",
+					"a bucket name without dots");
 		}
 	}
 

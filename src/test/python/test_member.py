@@ -17,7 +17,6 @@ class MemberTests(HostTest):
         self.enterContext(mock.patch.object(member, "PENDING", self.folder))
         self.commands = self.replace(member, "run")
         self.runs = self.replace(member, "runs", return_value=False)
-        self.leads = self.replace(member, "leads", return_value=False)
         self.replace(member, "status", return_value={})
         self.replace(member, "Job")
         for folder, content in ((self.data, "old"), (COMPLETE.folder, "restored")):
@@ -71,10 +70,10 @@ class MemberTests(HostTest):
             member.swap()
 
     def test_the_leader_stops_last_and_starts_first(self) -> None:
-        self.leads.return_value = True
+        self.runs.return_value = True
         member.stop("replica")
         self.commands.assert_not_called()
-        self.leads.return_value = False
+        self.runs.return_value = False
         member.stop("leader")
         member.undo()
         lead = self.replace(member, "lead")

@@ -81,9 +81,9 @@ class Plan:
     until: int
 
     def __str__(self) -> str:
-        backup = self.chain.backup
+        label, size = self.chain.backup["label"], self.chain.backup["info"]["size"] >> 20
         end = utc(self.moment) if self.moment else f"the WAL uploaded at {utc(self.until)}"
-        return f"Backup {backup['label']} ({backup['info']['size'] >> 20} MB) and its WAL will restore the data up to {end}."
+        return f"Backup {label} ({size} MB) and its WAL will restore the data up to {end}."
 
 
 def plan(text: str, *replaced: Path) -> Plan:

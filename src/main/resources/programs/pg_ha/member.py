@@ -29,7 +29,9 @@ def record() -> Record:
 
 
 def save(**changes: object) -> None:
-    write(RECORD, json.dumps(record() | changes | {"changed": int(time.time())}))
+    # A host that replaced a failed one during the restore has no record.
+    if RECORD.exists():
+        write(RECORD, json.dumps(record() | changes | {"changed": int(time.time())}))
 
 
 def as_postgres(name: str, *words: str | Path, seconds: float | None = None) -> str:
@@ -73,7 +75,8 @@ def begin(target: str, began: str) -> None:
 
 def stop(which: str) -> None:
     """Stops this member. With "replica", a leader keeps running, so that no replica can take over from it."""
-    led = record().get("led") or leads()
+    # Read the role from the data folder, because a busy leader might not answer a query in time.
+    led = record().get("led") or (runs() and not (data() / "standby.signal").exists())
     save(phase="stopping", led=led)
     if which == "replica" and led:
         return

@@ -108,7 +108,7 @@ def check_cancel(members: list[Member]) -> str:
             "To go back, restore to a time just before the restore began: " + utc(record["began"]) + "."
         )
     if record.get("phase", "done") == "done":
-        return "No restore of the cluster is unfinished. Unfinished copies from rehearse.yml and recover.yml are deleted."
+        return "No restore.yml is unfinished. Any unfinished copy from rehearse.yml or recover.yml is deleted."
     return f"The restore to {record['target']} is cancelled, and the cluster continues with its previous data."
 
 

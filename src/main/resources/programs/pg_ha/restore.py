@@ -138,7 +138,8 @@ def recover(request: Request) -> None:
         system = chosen.chain.repository.system
         if system in request["unarchived"]:
             raise Failure(
-                "The leader couldn't archive its last changes. Fix archiving, or accept losing them with -e to=reachable."
+                "The leader couldn't archive its last changes. "
+                "Fix archiving, or accept losing them with -e to=reachable."
             )
         COMPLETE.discard()
         REPLACEMENT.fetch(chosen.chain.backup, cores())

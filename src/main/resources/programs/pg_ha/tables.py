@@ -42,7 +42,7 @@ def rows(query: str, *options: str) -> list[dict[str, Any]]:
 
 
 def find(table: str, *options: str) -> str | None:
-    """Returns the quoted name of a table that is written as in the catalog or as in SQL. The default schema is public."""
+    """Returns the quoted name of a table, written as in the catalog or as in SQL. The default schema is public."""
     known = rows(f"SELECT nspname, relname, {QUOTED} AS name FROM {RELATIONS} WHERE relkind IN ('r', 'p')", *options)
     words = re.findall(r'"((?:[^"]|"")+)"|([^."]+)', table)
     parsed = [quoted.replace('""', '"') or plain.lower() for quoted, plain in words]
@@ -186,7 +186,7 @@ def copy_table(table: str, port: int, folder: Path) -> str:
     source = ("-p", str(port))
     name = find(table, *source)
     if not name:
-        raise Failure(f"The table {table} didn't exist at that time. Check its name and schema, or try an earlier time.")
+        raise Failure(f"The table {table} didn't exist at that time. Check its name and schema, or try another time.")
     hyper = dimensions(name, *source)
     convert = as_hypertable(name, hyper) if hyper else ""
     relations = family(name, *source, children=not hyper)
@@ -195,18 +195,31 @@ def copy_table(table: str, port: int, folder: Path) -> str:
         raise refuse_existing(taken["name"])
 
     report(f"Dumping {name}.")
-    dump, grants, others = (folder / f"table.{end}" for end in ("dump", "grants", "others"))
+    dump = folder / "table.dump"
     tables = [f"--table={relation['name']}" for relation in relations if relation["relkind"] != "S"]
     run(program("pg_dump"), *source, "--format=custom", "--compress=1", "--strict-names", f"--file={dump}", *tables)
     entries = run(program("pg_restore"), "--list", dump).split("\n")
-    is_grant = re.compile(r"\d+; \d+ \d+ ACL ").match
-    grants.write_text("".join(f"{entry}\n" for entry in entries if is_grant(entry)))
-    # create_hypertable adds this trigger itself.
-    is_blocker = re.compile(r"\d+; \d+ \d+ TRIGGER .* ts_insert_blocker ").match
-    others.write_text("".join(f"{entry}\n" for entry in entries if not is_grant(entry) and not is_blocker(entry)))
+
+    def take(label: str, kind: str) -> Path:
+        """Moves the matching entries of the dump's contents to a list for pg_restore."""
+        matches = re.compile(rf"\d+; \d+ \d+ {kind}").match
+        listed = folder / f"table.{label}"
+        listed.write_text("".join(f"{entry}\n" for entry in entries if matches(entry)), encoding="utf-8")
+        entries[:] = [entry for entry in entries if not matches(entry)]
+        return listed
 
     def script(listed: Path, *sections: str) -> Part:
         return [program("pg_restore"), "--file=-", f"--use-list={listed}", *sections, dump]
+
+    grants = take("grants", "ACL ")
+    # create_hypertable adds this trigger itself.
+    take("skipped", "TRIGGER .* ts_insert_blocker ")
+    attach: list[Part] = []
+    if rows(f"SELECT 1 FROM pg_class WHERE oid = {literal(name)}::regclass AND relispartition", *source):
+        # A single partition joins its existing parent last. Otherwise it would get the parent's indexes twice.
+        take("skipped", "INDEX ATTACH ")
+        attach = [script(take("attach", "TABLE ATTACH "))]
+    others = take("others", "")
 
     parts: list[Part] = [script(others, "--section=pre-data")]
     if hyper:
@@ -218,7 +231,7 @@ def copy_table(table: str, port: int, folder: Path) -> str:
         )
         export = f"COPY (SELECT {found['columns']} FROM {name}) TO STDOUT"
         parts += [f"COPY {name} ({found['columns']}) FROM STDIN;\n", ["psql", "-Xqw", *source, "-c", export], "\\.\n"]
-    parts += [script(others, "--section=data", "--section=post-data"), without_default_privileges(names)]
+    parts += [script(others, "--section=data", "--section=post-data"), *attach, without_default_privileges(names)]
     parts += [script(grants), convert, *map(same_rights, relations)]
     count = sql(f"SELECT count(*) FROM {name}", *source)
     report(f"Loading {count} rows into {name}.")

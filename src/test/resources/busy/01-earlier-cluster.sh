@@ -5,5 +5,4 @@ sh prepare.sh --from ~/main-*
 start_writer
 play site.yml
 stop_writer "site.yml installs the current files"
-on "$(backup_host)" 'pg-ha-backup full'
 echo "= versions: $(on pg1 'dpkg-query -W patroni pgbackrest postgresql-17' | xargs)"

@@ -10,13 +10,13 @@ began=$SECONDS
 succeeded=0
 for attempt in $(seq 30); do
 	kind=diff
-	[ "$attempt" != 30 ] || kind=full
+	[ "$attempt" != 1 ] || kind=full
 	# The timer's command runs too, although it usually finds that no backup is due.
 	if says "took a $kind backup" on "$host" "pg-ha-backup due && pg-ha-backup $kind"; then succeeded=$((succeeded + 1)); fi
 done
 rate=$(superuser "$leader" "SELECT round((pg_current_wal_lsn() - '$from') / 1e6 / $((SECONDS - began)), 1)")
 superuser "$leader" "SELECT pg_terminate_backend(pid) FROM pg_stat_activity WHERE query LIKE 'DO %'"
-echo "= backups: $succeeded of 30 succeeded (29 differential, 1 full) at $rate MB/s of WAL"
+echo "= backups: $succeeded of 30 succeeded (1 full, 29 differential) at $rate MB/s of WAL"
 stop_writer "during the backups"
 [ "$succeeded" = 30 ]
 within 300 on "$leader" 'pg-ha-restore flush'

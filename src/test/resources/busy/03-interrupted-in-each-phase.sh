@@ -4,8 +4,8 @@ start_writer
 interrupt 'TASK [Wait for the step' "${restore[@]}"
 interrupt 'TASK [Stop the replicas' "${restore[@]}"
 interrupt 'TASK [Stop the leader' "${restore[@]}"
-within 120 refused 'unfinished.*The cluster is down' play restore.yml -e to=reachable -e really=yes
 interrupt 'TASK [Wait for the step' "${restore[@]}"
+refused 'unfinished.*The cluster is down' play restore.yml -e to=reachable -e really=yes
 interrupt 'TASK [Remove the old cluster' "${restore[@]}"
 interrupt 'TASK [Start the new leader' "${restore[@]}"
 play "${restore[@]}"

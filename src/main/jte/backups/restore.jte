@@ -84,7 +84,8 @@
   vars:
     worker: "{{ groups.postgresql[0] }}"
     kind: cluster
-    failed_job: "{{ job is defined and job.rc != 0 }}"
+    # Status 75 means that the step is still running. The tasks that wait for it inherit their block's condition.
+    failed_job: "{{ job is defined and job.rc not in [0, 75] }}"
   tasks:
     - name: Record the restore on every host
       ansible.builtin.command:

@@ -21,15 +21,17 @@
 		<!-- Tests run for only a few minutes, so JIT optimisation costs more than it saves. -->
 		<argLine>-XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=160m -XX:+UseSerialGC -XX:MetaspaceSize=256m</argLine>
 		<axe.version>4.11.3</axe.version>
+		<!-- Checkstyle 13 needs Java 21. -->
+		<checkstyle.version>12.3.1</checkstyle.version>
 		<commonmark.version>0.33.0</commonmark.version>
 		<commons-compress.version>1.28.0</commons-compress.version>
 		<bucket4j.version>8.21.0</bucket4j.version>
-		<error-prone.version>2.45.0</error-prone.version>
+		<error-prone.version>2.54.0</error-prone.version>
 		<htmx.version>2.0.10</htmx.version>
 		<java-diff-utils.version>4.18</java-diff-utils.version>
 		<jte.version>3.2.5</jte.version>
 		<modulith.version>2.1.1</modulith.version>
-		<nullaway.version>0.12.15</nullaway.version>
+		<nullaway.version>0.14.4</nullaway.version>
 		<pico.version>2.1.1</pico.version>
 		<playwright.version>1.64.0</playwright.version>
 		<spring-javaformat.version>0.0.48</spring-javaformat.version>
@@ -230,6 +232,30 @@
 				</includes>
 			</resource>
 		</resources>
+		<pluginManagement>
+			<plugins>
+				<!-- .ci/lint runs this plugin on the files that aren't exempt. -->
+				<plugin>
+					<groupId>org.apache.maven.plugins</groupId>
+					<artifactId>maven-checkstyle-plugin</artifactId>
+					<version>3.6.0</version>
+					<configuration>
+						<configLocation>.ci/checkstyle.xml</configLocation>
+						<includeTestSourceDirectory>true</includeTestSourceDirectory>
+						<includeResources>false</includeResources>
+						<includeTestResources>false</includeTestResources>
+						<consoleOutput>true</consoleOutput>
+					</configuration>
+					<dependencies>
+						<dependency>
+							<groupId>com.puppycrawl.tools</groupId>
+							<artifactId>checkstyle</artifactId>
+							<version>${checkstyle.version}</version>
+						</dependency>
+					</dependencies>
+				</plugin>
+			</plugins>
+		</pluginManagement>
 		<plugins>
 			<plugin>
 				<groupId>io.spring.javaformat</groupId>

@@ -2,6 +2,7 @@
 
 import contextlib
 import io
+import sys
 import tempfile
 import unittest
 from pathlib import Path
@@ -9,6 +10,10 @@ from typing import Any
 from unittest import mock
 
 from pg_ha import config
+
+# Only the hosts have these libraries. Tests import this module before the programs that use them.
+for library in ("yaml", "psycopg2", "psycopg2.extensions"):
+    sys.modules.setdefault(library, mock.MagicMock())
 
 
 class HostTest(unittest.TestCase):

@@ -25,6 +25,7 @@ die() {
 
 usage="usage: sh prepare.sh [--from OLD_DIR | --rotate [NAME...]${cluster.tls() ? " | --ca DIR | --csr | --renew | --new-ca | --use-ca | --drop-ca" : ""}]"
 old=
+back=
 @if(cluster.tls())
 yours=
 @endif
@@ -42,6 +43,7 @@ case $verb in
 	done
 	;;
 @endif
+--take-back) verb=--take; back=yes ;;
 --take${cluster.tls() ? " | --csr | --renew | --new-ca | --use-ca | --drop-ca" : ""}) [ $# -eq 1 ] || die "$usage" ;;
 *) die "$usage" ;;
 esac
@@ -134,8 +136,13 @@ elif [ "$verb" = --take ]; then
 	{ cat secrets/former 2>/dev/null || :; sha256sum hosts/*/etc/patroni_env.conf | cut -d' ' -f1; } | sort -u >secrets/former.new
 	mv secrets/former.new secrets/former
 	for name in ${cluster.secretNames()}; do
+		# To cancel, rotate.yml applies the old passwords as if they were new.
+		if [ -n "$back" ]; then
+			rm -f "secrets/$name.next"
+			[ ! -e "secrets/$name.old" ] || cp "secrets/$name.old" "secrets/$name.next"
+		fi
 		[ -e "secrets/$name.next" ] || continue
-		cp "secrets/$name" "secrets/$name.old"
+		[ -e "secrets/$name.old" ] || cp "secrets/$name" "secrets/$name.old"
 		mv "secrets/$name.next" "secrets/$name"
 		echo "changed secrets/$name"
 	done

@@ -25,3 +25,20 @@ intact() {
 	for host in pg1 pg2 pg3; do [ "$(superuser $host "$rows")" = "$(cat ~/rows)" ]; done
 	echo "= $1: all members run $(running) and have $(cut -d'|' -f1 ~/rows) rows with the original checksum"
 }
+
+# interrupt TASK ARGUMENT...: runs a playbook and presses Ctrl-C a second after that task has started.
+interrupt() {
+	# Without job control, background commands would ignore SIGINT.
+	set -m
+	ansible-playbook "${@:2}" >~/interrupted.log 2>&1 </dev/null &
+	local playbook=$!
+	set +m
+	until grep -qF "TASK [$1" ~/interrupted.log; do
+		kill -0 $playbook || { cat ~/interrupted.log >&2; return 1; }
+		sleep 0.2
+	done
+	sleep 1
+	kill -INT -- -$playbook
+	not wait $playbook
+	cat ~/interrupted.log >>~/played.log
+}

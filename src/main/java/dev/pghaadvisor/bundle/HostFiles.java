@@ -53,6 +53,11 @@ public record HostFiles(HostView view, List<Component> components, List<String> 
 		return Templates.snippets(List.of(service.component()), snippet, Map.of("host", this));
 	}
 
+	/** Returns the source of a Python program that a script runs from standard input. */
+	public String inlineProgram(String name) {
+		return Programs.standalone(name).strip();
+	}
+
 	public String name() {
 		return this.view.name();
 	}

@@ -35,7 +35,12 @@ final class Programs {
 	}
 
 	static String source(String module) {
-		return SOURCES.computeIfAbsent(module, Programs::read);
+		return standalone("pg_ha/" + module);
+	}
+
+	/** Returns a program that runs without the package, by its name. */
+	static String standalone(String name) {
+		return SOURCES.computeIfAbsent(name, Programs::read);
 	}
 
 	/** Returns a module and all modules that it imports, directly or indirectly. */
@@ -57,7 +62,7 @@ final class Programs {
 	}
 
 	private static String read(String module) {
-		try (InputStream stream = Programs.class.getResourceAsStream("/programs/pg_ha/" + module + ".py")) {
+		try (InputStream stream = Programs.class.getResourceAsStream("/programs/" + module + ".py")) {
 			if (stream == null) {
 				throw new IllegalArgumentException("There is no host program named " + module);
 			}

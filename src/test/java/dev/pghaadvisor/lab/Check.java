@@ -133,7 +133,7 @@ enum Check {
 			""", "NoSuchSetting=1\n"),
 
 	/** Compiles the script and prints its help. */
-	PYTHON("hosts/.*/sbin/pg-ha-(cluster|roles|backup|restore|upgrade)", """
+	PYTHON("hosts/.*/sbin/pg-ha-(cluster|logins|extensions|roles|backup|restore|upgrade)", """
 			python3 -W error -c 'import ast, pathlib, sys; ast.parse(pathlib.Path(sys.argv[1]).read_text())' "$1"
 			python3 "$1" 2>&1 | grep -q "$(basename "$1") [a-z]"
 			""", "def broken(:\n"),
@@ -146,7 +146,7 @@ enum Check {
 					""",
 			"def broken(:\n"),
 
-	SHELL(".*/(install|preflight)\\.sh|prepare\\.sh|hosts/.*/(sbin|keepalived|patroni)/(?!pg-ha-(?:cluster|roles|backup|restore|upgrade))[^.]*(\\.sh)?",
+	SHELL(".*/(install|preflight)\\.sh|prepare\\.sh|hosts/.*/(sbin|keepalived|patroni)/(?!pg-ha-(?:cluster|logins|extensions|roles|backup|restore|upgrade))[^.]*(\\.sh)?",
 			"""
 					dash -n "$1"
 					busybox sh -n "$1"

@@ -41,7 +41,13 @@ class UpgradeIT {
 		 * Upgrades from PostgreSQL 17 on Debian 13 to 18 on Debian 14, rolls back, and
 		 * upgrades again.
 		 */
-		MAJOR
+		MAJOR,
+
+		/**
+		 * Updates an extension whose package only contains the latest library, and breaks
+		 * what verify.yml must notice.
+		 */
+		EXTENSIONS
 
 	}
 
@@ -56,6 +62,9 @@ class UpgradeIT {
 			run(upgrade, Map.of("platform", "debian-12", "read-scaling", "now", "hosts", "three"), "15",
 					"bookworm-security", List.of("postgresql-15", "libpq5", "haproxy", "pgbouncer"));
 		}
+		else if (upgrade == Upgrade.EXTENSIONS) {
+			run(upgrade, Map.of(), "17", "trixie", List.of());
+		}
 		else {
 			run(upgrade, Map.of("platform", "debian-14", "packages", "mirror", "postgresql", "17"), "18", "trixie",
 					List.of("postgresql-17"));
@@ -67,7 +76,8 @@ class UpgradeIT {
 		Map<String, String> answers = new HashMap<>(Persona.WIKI.answers());
 		answers.putAll(changes);
 		ClusterPlan plan = Persona.WIKI.plan(changes, Map.of());
-		Path extra = Image.server(plan.shape().platform().distribution().standard()).extra(suite, packages);
+		byte[] extra = packages.isEmpty() ? new byte[0] : Files
+			.readAllBytes(Image.server(plan.shape().platform().distribution().standard()).extra(suite, packages));
 		try (Servers servers = Servers.boot(plan)) {
 			Deployment deployment = new Deployment(servers, Download.of(this.application, answers),
 					new Stopwatch(upgrade.id()));
@@ -75,13 +85,13 @@ class UpgradeIT {
 			answers.put("postgresql", target);
 			servers.give("new.zip", Download.of(this.application, answers).zip());
 			servers.as("unzip -q new.zip -d new").run().orThrow();
-			servers.give("extra.tar", Files.readAllBytes(extra));
+			servers.give("extra.tar", extra);
 			servers.give("writer.py", Deployment.resource("/lab/writer.py"));
 			servers.give("upgrades.sh", Deployment.resource("/lab/upgrades.sh"));
 			ScriptedDrill.give(servers, Path.of("src/test/resources/upgrades", upgrade.id() + ".sh"));
 			System.out.println("Follow ~/played.log here: " + String.join(" ", servers.person()));
 			ScriptedDrill.record(Path.of("docs/upgrades.json"), plan.shape().id(), upgrade.id(),
-					servers.as(Servers.ANSIBLE + " bash drill.sh").within(3600).run());
+					servers.as(Servers.ANSIBLE + " bash drill.sh").within(7200).run());
 		}
 	}
 

@@ -8,6 +8,7 @@ import dev.pghaadvisor.plan.shape.ClientAccess;
 import dev.pghaadvisor.plan.shape.Platform;
 import dev.pghaadvisor.plan.shape.Shape;
 import dev.pghaadvisor.questionnaire.InputError;
+import dev.pghaadvisor.questionnaire.Shown;
 
 /**
  * Validates the add-on fields against the rest of the inventory.
@@ -32,10 +33,31 @@ record AddOnChecks(Shape shape, Inventory inventory, List<InputError> errors) {
 		if (this.shape.addOns().backedUp() && this.inventory.cluster().value().equals("global")) {
 			refuse(InventoryFields.CLUSTER, "pgBackRest reserves the name global", "another name");
 		}
+		this.inventory.find(InventoryFields.PRELOAD_LIBRARIES)
+			.ifPresent((libraries) -> libraries.forEach(this::checkLibrary));
 		if (this.shape.addOns().pooled()) {
 			rejectConsoleUrl(InventoryFields.DATABASE, List.of(this.inventory.database().value()));
 			this.inventory.databaseRoles()
 				.forEach((role) -> rejectConsoleUrl(InventoryFields.DATABASE_ROLES, role.databases()));
+		}
+	}
+
+	private void checkLibrary(Library library) {
+		Platform platform = this.shape.platform();
+		String name = Shown.of(library.name());
+		if (!library.isKnown()) {
+			refuse(InventoryFields.PRELOAD_LIBRARIES, "No package is known for the library " + name,
+					library.suggestion(platform.postgresql())
+						.orElse("the library with its package, as library=package"));
+		}
+		else if (library.isForOtherThan(platform.postgresql())) {
+			refuse(InventoryFields.PRELOAD_LIBRARIES, "The package for " + name + " is for another PostgreSQL version",
+					library.forMajor(platform.postgresql()));
+		}
+		else if (library.isApacheTimescale() && platform.equals(Platform.DEBIAN_12)) {
+			refuse(InventoryFields.PRELOAD_LIBRARIES,
+					"Debian 12 has no TimescaleDB package, so choose PGDG packages or another source",
+					"timescaledb=timescaledb-2-postgresql-" + platform.postgresql());
 		}
 	}
 

@@ -47,6 +47,13 @@
             policy_rc_d: 101
             lock_timeout: 600
             update_cache: true
+          register: added
+          ignore_errors: true
+
+        - name: Stop if a package is missing
+          ansible.builtin.fail:
+            msg: "The packages for PostgreSQL ${version} can't be installed: {{ added.msg }}. {{ untouched }}"
+          when: added is failed
 
         # pg_upgrade --check doesn't restore the schema, so schema errors would otherwise only appear during the outage.
         - name: Check the disk space, the databases${cluster.addOns().backedUp() ? ", the schema and the backups" : " and the schema"}

@@ -1,5 +1,7 @@
 profile: safety
 offline: true
+kinds:
+  - playbook: "**/tasks/cancel.yml"
 skip_list:
   # The playbooks use Ansible's default strategy, for which run_once is reliable.
   - run-once

@@ -20,19 +20,19 @@
 		<advisor.build.directory>${project.basedir}/target</advisor.build.directory>
 		<!-- Tests run for only a few minutes, so JIT optimisation costs more than it saves. -->
 		<argLine>-XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=160m -XX:+UseSerialGC -XX:MetaspaceSize=256m</argLine>
-		<advisor.tests.excluded>exhaustive</advisor.tests.excluded>
+		<advisor.tests.excluded>lab | exhaustive</advisor.tests.excluded>
 		<axe.version>4.11.3</axe.version>
 		<!-- Checkstyle 13 needs Java 21. -->
 		<checkstyle.version>12.3.1</checkstyle.version>
 		<commonmark.version>0.33.0</commonmark.version>
 		<commons-compress.version>1.28.0</commons-compress.version>
 		<bucket4j.version>8.21.0</bucket4j.version>
-		<error-prone.version>2.45.0</error-prone.version>
+		<error-prone.version>2.54.0</error-prone.version>
 		<htmx.version>2.0.10</htmx.version>
 		<java-diff-utils.version>4.18</java-diff-utils.version>
 		<jte.version>3.2.5</jte.version>
 		<modulith.version>2.1.1</modulith.version>
-		<nullaway.version>0.12.15</nullaway.version>
+		<nullaway.version>0.14.4</nullaway.version>
 		<pico.version>2.1.1</pico.version>
 		<playwright.version>1.64.0</playwright.version>
 		<spring-javaformat.version>0.0.48</spring-javaformat.version>
@@ -336,7 +336,7 @@
 					</execution>
 				</executions>
 				<configuration>
-					<excludedGroups>lab</excludedGroups>
+					<excludedGroups>${advisor.tests.excluded}</excludedGroups>
 					<forkCount>2</forkCount>
 					<environmentVariables>
 						<PLAYWRIGHT_SKIP_BROWSER_DOWNLOAD>1</PLAYWRIGHT_SKIP_BROWSER_DOWNLOAD>
@@ -372,7 +372,7 @@
 			<!-- Adds the slow sweeps, which are marked with @Exhaustive. -->
 			<id>exhaustive</id>
 			<properties>
-				<advisor.tests.excluded/>
+				<advisor.tests.excluded>lab</advisor.tests.excluded>
 			</properties>
 		</profile>
 		<profile>

@@ -19,6 +19,6 @@ settings:
 rules:
   - id: extensions-are-preloaded
     when: { extensions: [preloaded] }
-    then: { set: { preload: "on" }, warn: { message: "Every database host needs the same version of each extension.", change: "List the libraries in the hosts form. Upgrade the packages on every host before you run ALTER EXTENSION UPDATE. Citus needs its own Patroni setup, which these files don't cover.", harm: note } }
+    then: { set: { preload: "on" }, warn: { message: "Every database host needs the same version of each extension.", change: "List the libraries in the hosts form. Update extensions only with update.yml -e extensions=yes. Citus needs its own Patroni setup, which these files don't cover.", harm: note } }
     because: Replicas load the same libraries as the leader, so Patroni keeps the library list in etcd. Changing the list triggers a rolling restart.
     sources: [postgresql-preload, patroni-dynamic]

@@ -3,3 +3,7 @@
 @if(host.packages().contains("pgbackrest"))
 @template.bundle.foreign(program = "pgBackRest", files = "/etc/pgbackrest.conf /etc/pgbackrest/pgbackrest.conf")
 @endif
+@if(host.postgresql())
+[ ! -e /var/lib/pg-ha/pending/restore ] ||
+	complain "the restore to $(cat /var/lib/pg-ha/pending/restore) is unfinished: run the same restore.yml command again, or run cancel-restore.yml"
+@endif

@@ -21,27 +21,35 @@ This playbook restores a temporary copy on a replica's host, reports the duratio
 
 ### Recover a dropped table
 
-Restore a copy from just before the mistake. Enter the time with a time zone and no spaces, as `date -Iseconds` prints it:
+Name the table and a time just before the mistake. Enter the time with a time zone and no spaces, as `date -Iseconds` prints it:
+
+    ansible-playbook recover.yml -e table=orders -e to=2030-01-31T14:05:00Z
+
+The playbook restores a temporary copy on the leader's host and loads the table in one transaction. The table gets its rows, partitions, indexes and sequences back, with the owner and exactly the privileges that it had. The cluster keeps running, and an existing table is never overwritten. The leader needs disk space for the copy and has extra load meanwhile.
+
+For another schema or database, use `-e table=sales.orders -e database=shop`. If you don't know the time, look for the first `does not exist` error about the table in `journalctl -u patroni` on the leader. The playbook doesn't restore views or other tables' foreign keys removed by `DROP ... CASCADE`. A TimescaleDB hypertable comes back as a hypertable, but without its policies.
+
+To read earlier rows of a table that still exists, keep a rehearsal's copy running:
 
     ansible-playbook rehearse.yml -e to=2030-01-31T14:05:00Z -e keep=yes
 
-If you don't know the time, look for the first `does not exist` error in `journalctl -u patroni` on the leader. If the table isn't listed, try an earlier time. Then copy the table into the cluster, as root on the host shown in the playbook's output:
-
-    su - postgres -c "umask 077; pg_dump -p 5499 ${cluster.platform().postgresql() >= 16 ? "--table-and-children" : "-t"} TABLE -f table.sql ${cluster.database()}" && PGPASSWORD=$(cat /etc/patroni/application_password) psql -1 -v ON_ERROR_STOP=1 -f ~postgres/table.sql "host=${String.join(",", cluster.plan().unpooled().hosts().stream().map(Object::toString).toList())} port=${cluster.plan().unpooled().port()} dbname=${cluster.database()} user=${cluster.applicationUser()} target_session_attrs=read-write"
-
-${cluster.platform().postgresql() >= 16 ? "" : "For a partitioned table, add `-t` for each partition. "}For another database, use its name, its owner and the owner's password. When you have checked the table, run `pg-ha-restore discard` and delete `~postgres/table.sql`. All other tables keep their current data. These steps don't restore views or foreign keys removed by `DROP ... CASCADE`.
+On the host shown in the output, connect with `su - postgres -c "psql -p 5499 ${cluster.database()}"`. When you have finished, run `pg-ha-restore discard` there.
 
 ### Restore the whole cluster
 
     ansible-playbook restore.yml -e to=2030-01-31T14:05:00Z -e really=yes
 
-**This restore undoes all later changes in every database.** Use `to=latest` for the latest state in the repository. The playbook stops the cluster, restores the leader, rebuilds the replicas and takes a new backup. Applications can connect as soon as the leader is back, so stop them if you want to check the data first. If you chose the wrong time, rerun the playbook with an earlier or later one.
+**This restore undoes all later changes in every database.** Use `to=latest` for the latest state in the repository. Without `really=yes`, the playbook only checks the request and shows what it would do.
+
+The first database host recovers a copy while the cluster keeps serving. The cluster then stops briefly, and that host becomes the leader with the restored data. With `to=latest`, the cluster also stays down while the WAL is replayed. Finally, the playbook rebuilds the replicas and takes a new backup. In strict synchronous mode, commits wait until the first replica is rebuilt.
+
+Applications can connect as soon as the leader is back, so stop them if you want to check the data first. If you chose the wrong time, rerun the playbook with an earlier or later one. Restoring to the same time twice needs `-e again=yes`. After Ctrl-C or a lost connection, [the same command continues, and `cancel-restore.yml` cancels](TROUBLESHOOTING.md#a-restore-was-interrupted).
 
 Each host keeps its previous data in `/var/lib/postgresql/${cluster.platform().postgresql()}/before-restore-*`. Every restore adds another folder, so delete those you no longer need. `restore.yml` needs all database hosts, so [replace failed hosts](#replace-a-failed-host) first. The playbooks don't support tablespaces.
 
 **If all database hosts are destroyed,** stop the applications, or they will write to an empty database. Give the new hosts the same names and addresses.${cluster.etcdOnDatabaseHosts() && !cluster.plan().shape().footprint().hasWitness() ? "" : " Clear etcd as in [Start over](#start-over)."} Run `site.yml` from this folder. The playbook creates an empty cluster and stops when it finds the existing backups. Then run `restore.yml` with `to=latest`. You lose up to ${Restore.ARCHIVE_TIMEOUT} s of writes, or more if archiving was behind.
 
-The table estimates the time until the leader accepts writes, assuming that the data doesn't compress. Replaying up to a day of WAL takes extra time. `rehearse.yml` measures the actual duration.
+The table estimates the time to fetch the backup, assuming that the data doesn't compress. Replaying up to a day of WAL takes extra time. `rehearse.yml` measures the actual duration.
 
 | database | ${restore.link()} Mbit/s (yours) | ${restore.link() * 10} Mbit/s |
 |---|---|---|

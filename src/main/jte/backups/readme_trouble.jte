@@ -10,10 +10,29 @@ Writes and failovers continue. Up to ${Backups.queue(cluster.plan())} MB of WAL 
 
 The WAL was dropped, or a leader failed before archiving it. You can't restore to a point between the gap and the next backup. Once the repository is available, that backup starts within 15 minutes. The alert lasts a day, or until you run `pg-ha-backup acknowledge` on the affected hosts.
 
+### A restore was interrupted
+
+Run the same command again. `restore.yml`, `rehearse.yml` and `recover.yml` continue where they stopped, and `restore.yml` keeps all commits made on the restored data. The long steps keep running on the host, where `pg-ha-restore progress` shows their state. To cancel instead, run:
+
+    ansible-playbook cancel-restore.yml
+
+If the restore had stopped the cluster, this playbook starts the old leader with its previous data, then the replicas. Cancelling also ends maintenance mode in that case. You can't cancel once the restored leader has been started. `site.yml` refuses to run until you finish or cancel the restore.
+
+If a database host has failed for good, or the old leader doesn't come back, add `--limit '!HOST'` to cancel without that host. If that host was the leader, its last commits might be lost. Keep the host switched off, and [replace it](OPERATIONS.md#replace-a-failed-host).
+
 ### The repository is full
 
 Add space to the repository, or shorten the retention period in the advisor. To keep only the newest full backup, run this on ${where}: `su - postgres -c "pgbackrest --stanza=${cluster.name()} --repo1-retention-full-type=count --repo1-retention-full=1 expire"`. Even this command needs some free space.
 
+@if(cluster.addOns().backupHost())
+### The pgBackRest versions differ
+
+The backup host only accepts database hosts with exactly its own pgBackRest version. A new host gets the newest version, so `site.yml` compares the versions before it starts any service. To install the newest version everywhere, run these commands, then `site.yml`. PostgreSQL keeps running.
+
+    ansible pgbackrest:postgresql -m ansible.builtin.apt -a 'name=pgbackrest state=latest only_upgrade=true update_cache=true'
+    ansible pgbackrest:postgresql -m ansible.builtin.command -a 'systemctl try-restart pgbackrest.service'
+
+@endif
 ### Backups of an earlier cluster are in the repository
 
 An earlier cluster's backups are never overwritten. To start without them, move `archive/${cluster.name()}` and `backup/${cluster.name()}` out of `${cluster.addOns().s3() ? "pgbackrest/` in the bucket" : "/var/lib/pgbackrest` on " + where}, and run `site.yml`.

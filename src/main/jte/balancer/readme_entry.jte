@@ -66,3 +66,8 @@ A target is healthy whenever its HAProxy is running. HAProxy itself finds the le
 - Closing sessions: use `on-marked-down shutdown-sessions` in HAProxy or `service-down-action reset` in F5 BIG-IP.
 @endif
 - ${balancer == Balancer.AWS ? "AWS recommends that targets don't use the load balancer themselves. With client IP preservation, a connection routed back to its source host hangs." : "The targets must not use the load balancer themselves. A connection might be routed back to its source host and hang."}
+@if(balancer == Balancer.OTHER)
+
+
+@template.balancer.hetzner(cluster = cluster)
+@endif

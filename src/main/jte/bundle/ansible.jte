@@ -1,3 +1,4 @@
+@param dev.pghaadvisor.bundle.Cluster cluster
 # ansible-playbook reads this file when you run it from this folder.
 [defaults]
 inventory = inventory.yml
@@ -7,6 +8,12 @@ internal_poll_interval = 0.02
 interpreter_python = auto_silent
 retry_files_enabled = false
 
+@if(!cluster.platform().distribution().sudo().isEmpty())
+[sudo_become_plugin]
+# Some Ansible versions don't recognise the password prompt of sudo-rs (ansible/ansible#85837).
+executable = ${cluster.platform().distribution().sudo()}
+
+@endif
 [ssh_connection]
 pipelining = true
 # Connections stay open for a minute, and a host can fail during that time. After about 9 s without a response,

@@ -127,6 +127,9 @@
             PGPORT: "{{ topology.endpoints.write.port }}"
             PGDATABASE: ${cluster.database()}
             PGUSER: ${cluster.applicationUser()}
+            @if(!cluster.addOns().pooled())
+            PGOPTIONS: -c statement_timeout=3000
+            @endif
             @if(cluster.tls())
             PGSSLMODE: verify-full
             PGSSLROOTCERT: ${TlsFiles.AUTHORITY}

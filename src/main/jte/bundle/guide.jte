@@ -58,7 +58,7 @@ ${lines}
 
     ansible-playbook verify.yml
 
-Every host must show `unreachable=0` and `failed=0`. The playbook checks that one member is the leader and the others are streaming. The checks also cover etcd, the services, the firewall${cluster.tls() ? ", certificates" : ""} and the application endpoint. The playbook writes one row to a temporary table, as an application would, and changes nothing else.
+Every host must show `unreachable=0` and `failed=0`. The playbook checks that one member is the leader and the others are streaming. The checks also cover etcd, the services, the firewall${cluster.tls() ? ", certificates" : ""} and the application endpoint. Every member queries every database, looks for the libraries of its extensions, and tries the logins that it needs after a failover. The playbook writes one row to a temporary table, as an application would, and changes nothing else.
 @if(cluster.plan().balancer() != null)
 
 
@@ -140,4 +140,7 @@ ${cluster.captured("poweroff")}
 This output is also from a cluster with synchronous replication. Instead of the last guarantee, your output shows how much data a failover can lose.
 
 @endif
-You can also run `writer.py` yourself while you test something else. Use a machine in an application subnet, with `python3-psycopg2` installed. See the script's header for usage.
+You can also run `writer.py` yourself while you test something else. Use a machine in an application subnet, with `python3-psycopg2` installed:
+
+    export PGHOST=${cluster.entryPoint().address()} PGPORT=${String.valueOf(cluster.writePort())} PGDATABASE=${cluster.database()} PGUSER=${cluster.applicationUser()}${cluster.plan().balancer() != null ? " PGTARGETSESSIONATTRS=read-write" : ""}
+    PGPASSWORD=$(cat secrets/application) python3 writer.py 300

@@ -26,6 +26,7 @@ ${lines}
 - **Playbooks** install minor updates and new major versions of PostgreSQL. See [UPGRADE.md](UPGRADE.md).
 - **Manual package upgrades.** Upgrade the replicas first, one at a time. Then switch over and upgrade the old leader. Unattended upgrades skip these packages (`/etc/apt/apt.conf.d/60pg-ha`).
   - PostgreSQL: `apt-get update && apt-get install --only-upgrade postgresql-${cluster.platform().postgresql()}`, then `hactl restart ${cluster.name()} HOST`. Until that restart, the server keeps running the old version. `hactl version ${cluster.name()}` shows each member's version.
+  - Extensions: use [`update.yml`](UPGRADE.md#extensions). `apt-get upgrade` can remove a library that your databases still use.
   - Patroni: upgrading the package restarts both Patroni and PostgreSQL.
   - etcd: upgrade one member at a time.
 ${cluster.plan().haproxy() == null ? (cluster.keepalived() ? "  - Keepalived: only on a host without the VIP.\n" : "") : cluster.keepalived() ? "  - HAProxy and Keepalived: only on a host without the VIP.\n" : "  - HAProxy: one host at a time.\n"}- **System upgrades.** Library upgrades require service restarts, and kernel upgrades require a reboot. Unattended upgrades run on every host within the same hour. Restart or reboot one host at a time, and switch over before you restart the leader. `needrestart` doesn't preselect the cluster's services (`/etc/needrestart/conf.d/60-pg-ha.conf`). `unattended-upgrades` only reboots if `Unattended-Upgrade::Automatic-Reboot` is on, so leave that setting off.
@@ -70,13 +71,13 @@ ${lines}
 ${cluster.captured("rotate")}
 `prepare.sh --rotate` creates new passwords as `secrets/NAME.next` but doesn't apply them yet. To replace only some passwords, add their names: `${cluster.secretNames()}`. `rotate.yml` then applies the passwords to the running cluster while applications keep writing. PostgreSQL keeps running, and sessions stay open@if(!cluster.direct()). There is one exception. While Patroni restarts on the leader, HAProxy might mark the leader down for up to 6 s and close its sessions, as in a switchover@endif.
 
-If `rotate.yml` stops early, run it again to resume. Until then, `site.yml` refuses to run. The last lines of the output list any members that were down. Run `rotate.yml` again when those members are back. Afterwards, only this folder has the current passwords. Delete older copies, and use this folder for `--from`.
+If `rotate.yml` stops early, run it again to resume, or return to the old passwords with `ansible-playbook rotate.yml -e cancel=yes`. Until then, `site.yml` refuses to run. The last lines of the output list any members that were down. Run `rotate.yml` again when those members are back. Afterwards, only this folder has the current passwords. Delete older copies, and use this folder for `--from`.
 
 **Applications:** PostgreSQL stores one password per role. When the password changes, existing sessions stay open. New connections with the old password fail with `password authentication failed` until the application has the new one from `secrets/application`. There are two ways to avoid these errors:
 
 - Give applications `secrets/application.next` before you run `rotate.yml`. Have them try the other password if one is rejected. Remove the old password afterwards.
 - Alternatively, move the applications one by one to a second role with the same privileges. This approach wasn't tested in the lab.
-  1. In every `hosts/*/etc/patroni/config.yml`, duplicate each `pg_hba` line for `${cluster.applicationUser()}` and change the copy's role to `second`. Then run `site.yml`.
+  1. In every `hosts/*/etc/patroni/config.yml`, duplicate each `pg_hba` line for `${cluster.applicationUser()}` and change the copy's role to `second`.${cluster.addOns().pooled() ? " Do the same in every `hosts/*/etc/pgbouncer/pg_hba.conf`." : ""} Then run `site.yml`.
   2. On the leader, open `su postgres -c "psql ${cluster.database()}"` and run `CREATE ROLE second LOGIN IN ROLE "${cluster.applicationUser()}"; ALTER ROLE second SET role = "${cluster.applicationUser()}";`, then `\password second`.
   3. Once no application uses the old password, change it by running `sh prepare.sh --rotate application` and `rotate.yml`.
 

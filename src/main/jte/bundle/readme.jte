@@ -27,10 +27,14 @@
 @endif
 ## Install
 
-@for(var warning : Packages.warnings(cluster.platform()))**${warning.message()}** @endforYou need ${cluster.platform().title()} on every host, and `openssl` and `ansible-core` ${cluster.platform().oldestAnsible(cluster.tls())} or later on your machine. Check the [requirements](INSTALL.md#before-you-start) first, because you can't change the locale later.${cluster.addOns().s3() ? " The requirements also explain where to save the bucket's access key." : ""}
+@for(var warning : Packages.warnings(cluster.platform()))**${warning.message()}** @endforYou need ${cluster.platform().title()} on every host, and `openssl` and `ansible-core` ${cluster.platform().oldestAnsible(cluster.tls())} or later on your machine. Check the [requirements](INSTALL.md#before-you-start) first, because you can't change the locale later.
 
 Run the commands from this folder. The playbooks log in over SSH, so add `-u root`, or `-u USER -b -K` for sudo. All times are estimates.
 
+@if(cluster.addOns().s3())
+**First save the bucket's access key.** Run `mkdir secrets`, then save the key's ID as `secrets/s3-key` and its secret as `secrets/s3-secret`.
+
+@endif
 Create the passwords${cluster.tls() ? " and certificates" : ""} in `secrets/` (a few seconds). Keep this folder private.
 
     sh prepare.sh

@@ -5,6 +5,9 @@
 Unattended-Upgrade::Package-Blacklist {
 	"^patroni$";
 	"^postgresql-${host.platform().postgresql()}$";
+	// An extension's update can remove the library that the databases use.
+	"^postgresql-[0-9]+-";
+	"^timescaledb-";
 	"^etcd-server$";
 	"^haproxy$";
 	"^keepalived$";

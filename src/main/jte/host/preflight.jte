@@ -28,15 +28,7 @@ packages() {
 		$1 == "Installed:" { there = $2 }
 		$1 == "Candidate:" { print name, (there == "(none)" || purpose == "update") ? $2 : there }'
 }
-# Waits up to two minutes for the apt lock, because new cloud servers run apt automatically.
-update() {
-	for _ in $(seq 24); do
-		said=$(LC_ALL=C apt-get -qq update 2>&1) && return
-		echo "$said" | grep -q "Could not get lock" || return 1
-		sleep 5
-	done
-	return 1
-}
+@template.packages.update()
 @if(Packages.addsRepository(host.view()))
 @template.packages.functions(host = host.view())
 # Test the PGDG repository with a copy of apt's sources, so that the host stays unchanged.
@@ -52,6 +44,10 @@ if ! has_pgdg; then
 		complain "apt can't read apt.postgresql.org: check ca-certificates and your proxy, or see 'Package sources' in UPGRADE.md"
 	fi
 fi
+@endif
+@if(host.view().platform().pgdg())
+# The checks below download packages, and archives drop the versions in old lists. Those checks report a failure.
+[ -d "$claim" ] || update || true
 @endif
 found=$(packages)
 # apt might not have read its package lists yet.

@@ -202,6 +202,8 @@
       loop_control:
         label: "{{ item.path }}"
 
+@template.host.new_member()
+
 - name: Apply kernel settings and firewall rules, one host at a time
   hosts: all
   any_errors_fatal: true

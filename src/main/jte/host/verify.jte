@@ -26,7 +26,7 @@
     - name: All changes are applied
       ansible.builtin.assert:
         that: pending.rc == 0 and pending.stdout == ""
-        fail_msg: "Some changes have not been applied yet. Run site.yml. {{ pending.stdout_lines | join(', ') }}{{ pending.stderr }}"
+        fail_msg: "Some changes have not been applied yet. Run the interrupted playbook again, or site.yml. {{ pending.stdout_lines | join(', ') }}{{ pending.stderr }}"
         quiet: true
 
     - name: List the firewall rules

@@ -1,4 +1,5 @@
 @import dev.pghaadvisor.bundle.Cluster
+@import dev.pghaadvisor.component.addon.Reporting
 @import dev.pghaadvisor.plan.shape.Role
 @param Cluster cluster
 !{var ours = "cluster=\"" + cluster.name() + "\"";}
@@ -33,6 +34,14 @@ groups:
         annotations:
           summary: "The VIP is on {{ $value }} hosts. See journalctl -u keepalived."
       @endif
+      @if(!cluster.direct())
+      - alert: NoWriteServer
+        expr: haproxy_backend_active_servers{${ours}, proxy=~"postgresql_(write|pooled)"} == 0
+        for: 1m
+        labels: {severity: critical}
+        annotations:
+          summary: "HAProxy on {{ $labels.host }} has no healthy server for {{ $labels.proxy }}. See journalctl -u haproxy."
+      @endif
       - alert: TargetDown
         expr: up{${ours}} == 0 or pg_up{${ours}} == 0
         for: 1m
@@ -57,14 +66,25 @@ groups:
         for: 1m
         labels: {severity: critical}
         annotations:
+          @if(!cluster.plan().synchronous().strict())
           summary: "New commits exist only on {{ $labels.host }}, and no replica can take over."
+          @elseif(cluster.plan().shape().hasReportingReplica())
+          summary: "No replica can take over from {{ $labels.host }}. Commits are waiting, unless the reporting replica confirms them."
+          @else
+          summary: "Commits on {{ $labels.host }} are waiting for a synchronous standby. Start a replica."
+          @endif
       @endif
       - alert: ReplicaLags
+        @if(cluster.plan().shape().hasReportingReplica())
+        # The reporting replica lags on purpose.
+        expr: pg_ha_replay_lag_bytes{${ours}, member!="${Reporting.host(cluster.plan()).name().value()}"} > 64 * 2^20
+        @else
         expr: pg_ha_replay_lag_bytes{${ours}} > 64 * 2^20
+        @endif
         for: 5m
         labels: {severity: warning}
         annotations:
-          summary: "A replica is {{ $value | humanize1024 }}B behind {{ $labels.host }}. Run hactl list."
+          summary: "{{ $labels.member }} is {{ $value | humanize1024 }}B behind {{ $labels.host }}. Run hactl list."
       - alert: FailoverPaused
         expr: max by (cluster) (patroni_is_paused{${ours}}) == 1
         for: 30m

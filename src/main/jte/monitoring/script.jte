@@ -1,6 +1,7 @@
 @import dev.pghaadvisor.bundle.HostView
 @import dev.pghaadvisor.bundle.TlsFiles
 @import dev.pghaadvisor.component.addon.Backups
+@import dev.pghaadvisor.component.addon.Reporting
 @import dev.pghaadvisor.plan.shape.Role
 @param HostView host
 #!/bin/sh
@@ -42,8 +43,11 @@ SELECT pg_is_in_recovery() AS replica \gset
 \if :replica \q \endif
 SELECT 'pg_ha_streaming_replicas', count(*) FROM pg_stat_replication
 WHERE state = 'streaming' AND application_name = ANY (string_to_array('${host.names(Role.POSTGRESQL)}', ' '));
-SELECT 'pg_ha_synchronous_standbys', count(*) FROM pg_stat_replication WHERE sync_state IN ('sync', 'quorum');
-SELECT 'pg_ha_replay_lag_bytes', coalesce(max(pg_current_wal_lsn() - replay_lsn), 0) FROM pg_stat_replication;
+-- In strict mode, any replica can confirm commits. Only count those that can take over.
+SELECT 'pg_ha_synchronous_standbys', count(*) FROM pg_stat_replication
+WHERE sync_state IN ('sync', 'quorum') AND application_name = ANY (string_to_array('${Reporting.candidates(host)}', ' '));
+SELECT format('pg_ha_replay_lag_bytes{member="%s"}', application_name), coalesce(max(pg_current_wal_lsn() - replay_lsn), 0) FROM pg_stat_replication
+WHERE application_name = ANY (string_to_array('${host.names(Role.POSTGRESQL)}', ' ')) GROUP BY application_name;
 SELECT 'pg_ha_archive_delay_seconds', coalesce(extract(epoch FROM now() - min(modification)), 0) FROM pg_ls_archive_statusdir()
 WHERE name LIKE '%.ready';
 SQL

@@ -5,9 +5,10 @@
 set -eu
 
 @template.packages.functions(host = host)
+@template.packages.update()
 
 if ! has_pgdg; then
-	apt-get -qq update
+	update || { echo "$said" >&2; exit 1; }
 	add_pgdg /etc/apt || { echo "apt can't download the key for PGDG: check the host's apt sources" >&2; exit 1; }
 	echo "added the PGDG repository"
 fi

@@ -191,8 +191,8 @@ watchdog:
 
 tags:
   @if(Reporting.isOn(host))
-  # The reporting replica lags on purpose. This replica only serves reporting queries and never becomes the leader or
-  # a synchronous standby.
+  # The reporting replica lags on purpose. This replica only serves reporting queries and never becomes the leader.
+  # Patroni doesn't choose it as a synchronous standby, but in strict mode it confirms commits if no other replica can.
   @endif
   nofailover: ${Reporting.isOn(host)}
   noloadbalance: ${Reporting.isOn(host)}

@@ -19,6 +19,10 @@ To avoid data loss, first try to recover the old leader. ${cluster.plan().synchr
 - If the replica's data is damaged, or the leader no longer has the required WAL, run `hactl reinit ${cluster.name()} HOST`. **This command deletes the replica's data first, so make sure that the leader is healthy.**
 - If the replica's slot was lost, run `SELECT pg_drop_replication_slot('HOST')` on the leader before you rebuild the replica. In the slot name, use `_` for any character that isn't a letter or digit.
 
+### A former leader logs `password authentication failed`
+
+A role that the members use is missing, or its password differs from the files. Run `pg-ha-logins repair` on the leader. To test these logins before a failover, run `verify.yml`.
+
 ### Building a new replica takes a long time
 
 Copying ${copying.rebuild().gigabytes()} GB takes ${copying.rebuild().time()} at ${copying.rebuild().speed()} (`max-rate` in `config.yml`). This estimate assumes that only one replica is being cloned and that the disks keep up. `hactl list` shows `creating replica` during the copy. `site.yml` waits for the copy, but clients can already connect. If the leader writes more than ${copying.maxWalRate()} of WAL on average, it invalidates the replication slot, which makes the copy unusable. In that case, @if(!copying.rebuild().isAtMaxRate())raise `max-rate`, @endif${""}use a larger WAL disk and raise `max_slot_wal_keep_size`, or copy when the write load is lower.

@@ -29,6 +29,8 @@
     - name: Show the differences
       ansible.builtin.debug:
         msg: "{{ settings.stdout_lines }}"
+      # --check skips the next task, so count the change here.
+      changed_when: ansible_check_mode
       when: settings.stdout != ""
 
     - name: Write the settings to etcd

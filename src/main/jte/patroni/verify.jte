@@ -35,6 +35,19 @@
         fail_msg: "{{ healthy.stderr }}"
         quiet: true
 
+    # Patroni only uses some of these logins after a failover.
+    - name: Log in to the other members
+      ansible.builtin.command: /usr/local/sbin/pg-ha-logins check
+      register: member_logins
+      changed_when: false
+      failed_when: false
+
+    - name: Every login that a failover needs works
+      ansible.builtin.assert:
+        that: member_logins.rc == 0
+        fail_msg: "{{ member_logins.stderr_lines | default([member_logins.msg | default('')]) | join(' ') }}"
+        quiet: true
+
     - name: Compare the settings in etcd with the files
       ansible.builtin.command: /usr/local/sbin/pg-ha-cluster differences
       register: differences

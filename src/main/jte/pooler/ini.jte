@@ -17,7 +17,7 @@
 @for(String database : pools.databases())
 ${database} = host=/var/run/postgresql port=${Ports.POSTGRESQL}${pools.askedByDrivers() ? "" : " connect_query='SELECT pg_terminate_backend(pg_backend_pid()) WHERE pg_is_in_recovery()'"}
 @endfor
-@if(host.platform().recentPgBouncer())
+@if(host.platform().recentPgBouncer() && !pools.databases().contains("postgres"))
 ; This entry is only used for auth_query. pg_hba.conf blocks client access to this database.
 postgres = host=/var/run/postgresql port=${Ports.POSTGRESQL} pool_mode=transaction
 @endif

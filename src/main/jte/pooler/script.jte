@@ -10,7 +10,8 @@
 # Manages PgBouncer on this host. Run as root:
 #   pg-ha-pooler console [OPTION...]    opens the admin console with psql, for example with -c 'SHOW POOLS'
 #   pg-ha-pooler answers ADDRESS        succeeds if the PgBouncer at that address responds
-#   pg-ha-pooler setup                  on the leader: creates the role and the function for auth_query
+#   pg-ha-pooler setup                  on the leader: creates or repairs the role and the function for auth_query
+#   pg-ha-pooler check                  succeeds if PgBouncer's role can run auth_query on this host
 #   pg-ha-pooler watch                  runs as pg-ha-pooler.service
 set -eu
 export PATH=/usr/local/sbin:/usr/sbin:/usr/bin
@@ -35,11 +36,22 @@ SELECT pg_is_in_recovery() OR NOT EXISTS (SELECT FROM pg_database WHERE datname 
 \if :skip \q \endif
 \connect :"database"
 SET search_path = pg_catalog;
-SELECT to_regnamespace('pooler_auth') IS NOT NULL AS done \gset
+-- Restoring a dump can change the owner or the privileges.
+SELECT EXISTS (
+  SELECT FROM pg_proc JOIN pg_namespace n ON n.oid = pronamespace, pg_roles r
+  WHERE nspname = 'pooler_auth' AND proname = 'verifier' AND proowner = 'postgres'::regrole AND nspowner = proowner
+  AND rolname = '${Pooler.AUTH_USER}' AND rolcanlogin AND has_database_privilege(r.oid, current_database(), 'CONNECT')
+  AND has_schema_privilege(r.oid, n.oid, 'USAGE') AND has_function_privilege(r.oid, pg_proc.oid, 'EXECUTE')
+  AND NOT has_function_privilege('public', pg_proc.oid, 'EXECUTE')
+) AS done \gset
 \if :done \q \endif
 BEGIN;
 SELECT 'CREATE ROLE "${Pooler.AUTH_USER}" LOGIN' WHERE to_regrole('"${Pooler.AUTH_USER}"') IS NULL \gexec
-CREATE SCHEMA pooler_auth;
+ALTER ROLE "${Pooler.AUTH_USER}" LOGIN;
+SET LOCAL client_min_messages = warning;
+CREATE SCHEMA IF NOT EXISTS pooler_auth;
+ALTER SCHEMA pooler_auth OWNER TO postgres;
+DROP FUNCTION IF EXISTS pooler_auth.verifier(text);
 CREATE FUNCTION pooler_auth.verifier(text) RETURNS TABLE (rolname name, rolpassword text)
 LANGUAGE sql SECURITY DEFINER SET search_path = pg_catalog, pg_temp AS $$
   SELECT rolname, rolpassword FROM pg_authid
@@ -52,6 +64,12 @@ GRANT EXECUTE ON FUNCTION pooler_auth.verifier TO "${Pooler.AUTH_USER}";
 COMMIT;
 \echo created pooler_auth.verifier in :database
 SQL
+	done
+}
+
+check() {
+	for database; do
+		sql -Atq -U ${Pooler.AUTH_USER} -d "$database" -c "SELECT count(*) FROM pooler_auth.verifier('')" >/dev/null
 	done
 }
 
@@ -122,6 +140,7 @@ case @raw${1:-}@endraw in
 console) shift && sql -p ${Ports.PGBOUNCER} -U pgbouncer -d pgbouncer "$@" ;;
 answers) answers "$2" ;;
 setup) setup ${String.join(" ", pools.authDatabases())} ;;
+check) check ${String.join(" ", pools.authDatabases())} ;;
 watch) watch ;;
-*) sed -n '2,6s/^# //p' /usr/local/sbin/pg-ha-pooler >&2 && exit 2 ;;
+*) sed -n '2,7s/^# //p' /usr/local/sbin/pg-ha-pooler >&2 && exit 2 ;;
 esac

@@ -2,5 +2,5 @@
 @import dev.pghaadvisor.bundle.Cluster
 @import dev.pghaadvisor.plan.network.Ports
 @param Cluster cluster
-**For long-running reports,** connect to ${cluster.direct() ? "`" + Reporting.host(cluster.plan()).address() + "`, port " + Ports.POSTGRESQL : "HAProxy's port " + Ports.HAPROXY_REPORTS}, without `target_session_attrs`. Reports run on ${Reporting.host(cluster.plan()).name().value()}, which never becomes the leader. That replica pauses replay for up to ${Reporting.LONGEST} hours, so expect lag.
+**For long-running reports,** connect to ${cluster.direct() ? "`" + Reporting.host(cluster.plan()).address() + "`, port " + Ports.POSTGRESQL : "HAProxy's port " + Ports.HAPROXY_REPORTS}, without `target_session_attrs`. Reports run on ${Reporting.host(cluster.plan()).name().value()}, which never becomes the leader. That replica pauses replay for up to ${Reporting.LONGEST} hours, so expect lag. After a switchover, it only follows the new leader once the running reports end.${cluster.plan().synchronous().strict() ? " If every other replica is down, this replica confirms the commits. They then exist on two hosts, but no member can take over." : ""}
 

@@ -1,21 +1,33 @@
+@import dev.pghaadvisor.bundle.Cluster
+@param Cluster cluster
 @param String purpose
 - name: Check that these files belong to the cluster
   hosts: all
   any_errors_fatal: true
   gather_facts: false
   tasks:
+@template.upgrades.serving(cluster = cluster)
+
     - name: The run includes every host
-      ansible.builtin.assert:
-        that: ansible_play_hosts | length == groups.all | length and not ansible_check_mode
-        fail_msg: Run this playbook without --limit or --check.
-        quiet: true
+      ansible.builtin.fail:
+        msg: "Run this playbook without --limit or --check. {{ untouched }}"
+      when: ansible_play_hosts | length != groups.all | length or ansible_check_mode
+      run_once: true
+
+    - name: The options are yes or no
+      ansible.builtin.fail:
+        msg: "Enter {{ item }}=yes or {{ item }}=no. {{ untouched }}"
+      loop: ${purpose.equals("update") ? "[cancel, extensions]" : "[cancel, really, try_schema]"}
+      when: lookup('ansible.builtin.vars', item, default='no') | string | lower not in ['yes', 'no', 'true', 'false', 'on', 'off', '1', '0']
       run_once: true
 
     @if(purpose.equals("update"))
     - name: Update the package lists
       ansible.builtin.apt:
         update_cache: true
+        lock_timeout: 600
       changed_when: false
+      when: not cancel | default(false) | bool
 
     @endif
     - name: Run the preflight check
@@ -25,4 +37,21 @@
       vars:
         passwords: "{{ root_of_files }}/etc/patroni_env.conf"
         sum: "{{ (lookup('ansible.builtin.file', passwords, rstrip=false) | hash('sha256')) if passwords is file else '-' }}"
+      register: fits
       changed_when: false
+      failed_when: false
+
+    - name: Stop if the preflight check failed
+      ansible.builtin.fail:
+        msg: "{{ (fits.stdout_lines + fits.stderr_lines) | reject('search', 'onnection to .* closed|: note: ') | join(' ') | trim }}. {{ untouched }}"
+      when: fits.rc != 0
+
+    - name: Look for the commands that this playbook needs
+      ansible.builtin.stat:
+        path: /usr/local/sbin/pg-ha-extensions
+      register: commands
+
+    - name: Stop if the host has older files
+      ansible.builtin.fail:
+        msg: "First regenerate the files for the running version and install them with site.yml. See UPGRADE.md. {{ untouched }}"
+      when: "'postgresql' in here.roles and not commands.stat.exists"

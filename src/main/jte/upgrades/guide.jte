@@ -9,10 +9,13 @@ These files are for PostgreSQL ${version} on ${cluster.platform().title()}.
 | task | playbook | outage |
 |---|---|---|
 | [Minor versions and security updates](#minor-updates) | `update.yml` | one switchover |
+| [Extensions](#extensions) | `update.yml -e extensions=yes` | one switchover |
 | [A new major version](#major-upgrades) | `upgrade.yml` | while the leader copies its data |
 | [Undo a major upgrade](#roll-back) | `rollback.yml` | one cluster restart |
 
 The playbooks don't upgrade the operating system. For a new OS release, build a second cluster and move the data.
+
+Each playbook runs its checks first and says what it will do. After Ctrl-C or a lost connection, the same command resumes and keeps all commits made in the meantime. To cancel instead, run the playbook with `-e cancel=yes`.
 
 ## Minor updates
 
@@ -20,9 +23,29 @@ Unattended upgrades skip the cluster's main packages. Read the release notes, th
 
     ansible-playbook update.yml
 
-The playbook updates one host at a time and continues only while the cluster is healthy. The leader is updated last, after a switchover that closes its sessions. The playbook rejects versions that these files don't support. If the playbook is interrupted, run it again.
+The playbook updates one host at a time and continues only while the cluster is healthy. The leader is updated last, after a switchover that closes its sessions. The playbook rejects versions that these files don't support. After each database host, it queries every database there.
+
+After an interruption, `ansible-playbook update.yml -e cancel=yes` finishes the current host and skips the others. Packages aren't downgraded.
 
 Without Ansible, follow [the manual steps](OPERATIONS.md#upgrades).
+
+## Extensions
+
+`update.yml` and unattended upgrades skip extension packages. **Don't update them with apt yourself.** A TimescaleDB update removes the library that your databases use, and rows inserted afterwards can disappear from queries. Read the extension's release notes, then run:
+
+    ansible-playbook update.yml -e extensions=yes
+
+The playbook keeps the old libraries, updates one host at a time, and then runs `ALTER EXTENSION ... UPDATE` in every database. TimescaleDB then ends sessions that loaded the old version. The old libraries stay in `/usr/lib/postgresql/${version}/lib`, because a restored backup can need them.
+
+`site.yml` gives a replacement host the other members' extension packages. If apt no longer has that version, the host gets the latest one and a copy of the old libraries. `install.sh` doesn't do this.
+
+| `verify.yml` reports | what to do |
+|---|---|
+| different versions | Run the command above. |
+| a missing package | Install it on that host. |
+| a missing library | Stop your applications. Copy the file from another member, or run the command above. Then check each hypertable with `SELECT count(*) FROM ONLY name`. Rows found there were inserted without the extension, so insert them again. |
+
+If you restore a backup onto new hosts, run `verify.yml` before your applications connect. The hosts might have newer packages than the backup.
 
 ## Major upgrades
 
@@ -31,7 +54,7 @@ Without Ansible, follow [the manual steps](OPERATIONS.md#upgrades).
 **The cluster can't fail over until the first replica is rebuilt.** In strict synchronous mode, commits wait until then. In other modes, if you can't risk losing new commits, keep your applications stopped until the playbook finishes.
 
 1. Test your applications with the new version, and take a backup.
-2. Make sure that the hosts [use PGDG](#package-sources) and that your current folder contains `rollback.yml`. If that playbook is missing, regenerate the files for the running version and run `site.yml`. Keep that folder.
+2. Make sure that the hosts [use PGDG](#package-sources) and that your current folder contains `tasks/cancel.yml`. If that file is missing, regenerate the files for the running version and run `site.yml`. Keep that folder.
 3. Open `answers.yaml` in the advisor, change only the PostgreSQL version, and unpack the new bundle into a new folder.
 4. In the new folder, install the packages and check the databases. The cluster keeps running, and the playbook stops with "The checks passed".
 
@@ -59,8 +82,8 @@ The upgrade and the rollback each end with a full backup. `restore.yml` can't go
 | The new version rejects the schema | Fix the reported object. If an extension fails only because its settings are missing from the test cluster, add `-e try_schema=no`. |
 | `unrecognized parameter "pg_attver"` | The target's minor release is too old. For example, 18.6 can't read a schema from 17.12, which came out later. Install the latest minor release. |
 | `pg_upgrade` fails | The playbook restarts the old version with all its data. Fix the reported problem and try again. |
-| The playbook is interrupted | Run it again, or roll back. |
-| The rerun reports missing members | Only the replicas were stopped. Run `site.yml` in the old folder, and start again. |
+| The playbook is interrupted | Run the same command again. |
+| You want to stop the upgrade | Press Ctrl-C and run `ansible-playbook upgrade.yml -e cancel=yes`. This restarts the old version with all its data. Once the hosts point at the new version, the playbook tells you to [roll back](#roll-back) instead. |
 
 ## Roll back
 
@@ -70,7 +93,11 @@ Run this in the folder for the **old** version:
 
     ansible-playbook rollback.yml -e really=yes
 
-All hosts must be reachable. Each database host keeps the newer data in `/var/lib/postgresql/NEW_VERSION/rolled-back-*` until you delete it. If the playbook is interrupted, run it again. If you rerun the playbook and it finds nothing to roll back, finish with `site.yml`.
+All hosts must be reachable. Each database host keeps the newer data in `/var/lib/postgresql/NEW_VERSION/rolled-back-*` until you delete it.
+
+If the playbook is interrupted, run it again. Until the hosts point at the old version, `ansible-playbook rollback.yml -e cancel=yes` restarts the newer version with all its data.
+
+The cluster keeps its current passwords. If you changed them since the upgrade, unpack the old bundle again and run `sh prepare.sh --from NEW_DIR` there first.
 
 ## Package sources
 

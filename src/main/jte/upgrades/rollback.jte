@@ -4,60 +4,76 @@
 # Returns an upgraded cluster to PostgreSQL ${version}, with the data as it was at the time of the upgrade. Read
 # UPGRADE.md first.
 #   ansible-playbook rollback.yml -e really=yes
+#   ansible-playbook rollback.yml -e cancel=yes    restarts the newer version after an interruption
 # Changes made since the upgrade are undone, but each host keeps the newer data in a separate folder. If the playbook
-# is interrupted, run it again.
-@template.upgrades.fits(purpose = "upgrade")
+# is interrupted, the same command resumes it.
+@template.upgrades.fits(cluster = cluster, purpose = "upgrade")
 
-- name: Stop the newer version
+- name: Check whether the upgrade can be undone
   hosts: postgresql
   any_errors_fatal: true
   gather_facts: false
   tasks:
-    - name: Look for the data from before the upgrade
-      ansible.builtin.command: /usr/local/sbin/pg-ha-upgrade previous ${version}
-      register: previous
-      changed_when: false
+    - name: Skip these steps when cancelling
+      ansible.builtin.meta: end_play
+      when: cancel | default(false) | bool
 
-    - name: Read the upgrade records
-      ansible.builtin.set_fact:
-        records: "{{ groups.postgresql | map('extract', hostvars, ['previous', 'stdout']) | select | map('from_json') | list }}"
-
-    # The replicas stopped first, so they might be missing the last commits.
-    - name: The former leader must still have its pre-upgrade data
-      ansible.builtin.assert:
-        that: records | length > 0 and hostvars[records[0].leader].previous.stdout != ""
-        fail_msg: There is no upgrade from PostgreSQL ${version} to roll back, or the former leader's old data is gone. See UPGRADE.md.
-        quiet: true
-      run_once: true
+@template.upgrades.plan(playbook = "rollback", target = String.valueOf(version))
 
     - name: Require confirmation
-      ansible.builtin.assert:
-        that: really | default(false) | bool
-        fail_msg: "All changes since the upgrade at {{ records[0].at }} would be undone. To continue, add -e really=yes."
-        quiet: true
+      ansible.builtin.fail:
+        msg: "{{ plan.message }} To continue, add -e really=yes. {{ untouched }}"
+      when: not really | default(false) | bool
       run_once: true
 
-    - name: Remember the former leader
+    - name: Say what happens next
+      ansible.builtin.debug:
+        msg: "{{ plan.message }}"
+      run_once: true
+
+    - name: Remember the former and the current leader
       ansible.builtin.set_fact:
-        upgrade_leader: "{{ records[0].leader }}"
+        upgrade_leader: "{{ plan.leader }}"
+        last_leader: "{{ groups.postgresql | map('extract', hostvars, ['state', 'stdout']) | map('from_json') | selectattr('leads') | map(attribute='name') | first | default('') }}"
 
     - name: Make sure that PostgreSQL ${version} is installed
       ansible.builtin.apt:
         name: postgresql-${version}
         install_recommends: false
         policy_rc_d: 101
+        lock_timeout: 600
 
-    - name: Stop every member and set its newer data aside
+- name: Stop the newer version
+  hosts: postgresql
+  any_errors_fatal: true
+  gather_facts: false
+  tasks:
+    - &only_while_stopped
+      name: Skip these steps when cancelling or finishing
+      ansible.builtin.meta: end_play
+      when: cancel | default(false) | bool or plan.step == "finish"
+
+    - name: Record the rollback
+      ansible.builtin.command:
+        argv: [/usr/local/sbin/pg-ha-upgrade, retreat, "${version}", "{{ last_leader }}"]
+
+    # Stop the replicas first, so that the leader still has every commit if you cancel.
+    - name: Stop the replicas
+      ansible.builtin.command: /usr/local/sbin/pg-ha-upgrade halt
+      when: inventory_hostname != last_leader
+      register: halted
+      failed_when: false
+
+    - name: Stop if a replica is still running
+      ansible.builtin.fail:
+        msg: "{{ halted.stderr }} The leader wasn't stopped, but other members were. Run the playbook again, or add -e cancel=yes."
+      when: halted.rc | default(0) != 0
+
+    - name: Stop the leader and set the newer data aside
       ansible.builtin.command: /usr/local/sbin/pg-ha-upgrade revert ${version}
+      async: 1000000
+      poll: 1
 
 @template.upgrades.start(cluster = cluster)
 
-    - name: Wait until the replicas are streaming
-      ansible.builtin.command: /usr/local/sbin/pg-ha-cluster settled 300
-      async: 1000000
-      poll: 2
-      run_once: true
-      changed_when: false
-
-- name: Apply the remaining files${cluster.addOns().backedUp() ? " and take a full backup" : ""}
-  ansible.builtin.import_playbook: site.yml
+@template.upgrades.finish(cluster = cluster, playbook = "rollback")

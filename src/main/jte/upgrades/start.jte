@@ -1,24 +1,19 @@
 @import dev.pghaadvisor.bundle.Cluster
 @param Cluster cluster
 !{var version = cluster.platform().postgresql();}
-@if(cluster.addOns().backupHost())
-- name: Point the backup host at PostgreSQL ${version}
-  hosts: pgbackrest
-  any_errors_fatal: true
-  gather_facts: false
-  tasks:
-    - name: Change the data directory
-      ansible.builtin.replace:
-        path: /etc/pgbackrest/pgbackrest.conf
-        regexp: /var/lib/postgresql/[0-9]+/patroni
-        replace: ${cluster.dataDir()}
-
-@endif
-- name: Start PostgreSQL ${version}
+- name: Start the leader with PostgreSQL ${version}
   hosts: postgresql
   any_errors_fatal: true
   gather_facts: false
   tasks:
+    - *only_while_stopped
+    @if(cluster.addOns().backupHost())
+
+
+@template.upgrades.repoint(version = String.valueOf(version))
+    @endif
+
+
     - name: Point the files at this version
       ansible.builtin.command: /usr/local/sbin/pg-ha-upgrade switch ${version}
 
@@ -47,6 +42,14 @@
           retries: 300
           delay: 1
           changed_when: false
+
+        # Data from before a password change still has the old passwords.
+        - name: Apply the current passwords
+          ansible.builtin.command: /usr/local/sbin/pg-ha-logins repair
+          register: repaired
+          until: repaired.rc == 0
+          retries: 30
+          delay: 1
         @if(cluster.addOns().backedUp())
 
 
@@ -58,8 +61,8 @@
           @endif
           register: stanza
           until: stanza.rc == 0
-          retries: 12
-          delay: 5
+          retries: 60
+          delay: 2
         @endif
 
 
@@ -68,8 +71,19 @@
         that: upgrade_leader in ansible_play_hosts
         quiet: true
 
-    - name: Mark the version change as complete
-      ansible.builtin.command: /usr/local/sbin/pg-ha-upgrade end
+- name: Start the replicas
+  hosts: postgresql
+  any_errors_fatal: true
+  gather_facts: false
+  tasks:
+    - &unless_cancelled
+      name: Skip these steps when cancelling
+      ansible.builtin.meta: end_play
+      when: cancel | default(false) | bool
 
-    - name: Start the replicas
+    # From here on, a rerun stops nothing.
+    - name: Record that the cluster is up
+      ansible.builtin.command: /usr/local/sbin/pg-ha-upgrade unblock
+
+    - name: Start Patroni
       ansible.builtin.command: systemctl enable --now patroni.service

@@ -4,28 +4,37 @@
 # Upgrades a cluster from an older major version to PostgreSQL ${version}. Read UPGRADE.md first.
 #   ansible-playbook upgrade.yml                  installs the packages and checks the databases, without an outage
 #   ansible-playbook upgrade.yml -e really=yes    upgrades the cluster, which is down while the leader copies its data
-# The old data stays on every host for rollback.yml. If the playbook is interrupted, run it again.
-@template.upgrades.fits(purpose = "upgrade")
+#   ansible-playbook upgrade.yml -e cancel=yes    restarts the old version after an interruption
+# The old data stays on every host for rollback.yml. If the playbook is interrupted, the same command resumes it.
+@template.upgrades.fits(cluster = cluster, purpose = "upgrade")
 
 - name: Check whether the databases can be upgraded
   hosts: postgresql
   any_errors_fatal: true
   gather_facts: false
   tasks:
-    - name: Look for an interrupted upgrade
-      ansible.builtin.shell: |
-        [ -x /usr/local/sbin/pg-ha-upgrade ] || { echo "First regenerate and install the files for the running version. See UPGRADE.md." >&2; exit 1; }
-        /usr/local/sbin/pg-ha-upgrade pending ${version}
-      register: interrupted
-      changed_when: false
+    - name: Skip these steps when cancelling
+      ansible.builtin.meta: end_play
+      when: cancel | default(false) | bool
 
-    - name: Reuse the leader from the interrupted upgrade
-      ansible.builtin.set_fact:
-        earlier_leader: "{{ groups.postgresql | map('extract', hostvars, ['interrupted', 'stdout']) | select | list }}"
+@template.upgrades.plan(playbook = "upgrade", target = String.valueOf(version))
 
     - name: Prepare a new upgrade
-      when: earlier_leader | length == 0
+      when: plan.step == "begin"
       block:
+        - name: Check cluster health and find the leader
+          ansible.builtin.command: /usr/local/sbin/pg-ha-cluster leader
+          register: found
+          run_once: true
+          changed_when: false
+          failed_when: false
+
+        - name: Stop unless the cluster is healthy
+          ansible.builtin.fail:
+            msg: "The cluster isn't healthy: {{ found.stderr }}. {{ untouched }}"
+          when: found.rc != 0
+          run_once: true
+
         - name: List the packages for the server and its extensions
           ansible.builtin.command: /usr/local/sbin/pg-ha-upgrade packages ${version}
           register: needed
@@ -33,100 +42,125 @@
 
         - name: Install the new packages alongside the old ones
           ansible.builtin.apt:
-            name: "{{ needed.stdout_lines | union(here.packages | select('match', 'postgresql-')) }}"
+            name: "{{ needed.stdout_lines | union(here.packages | select('search', 'postgresql-')) }}"
             install_recommends: false
             policy_rc_d: 101
             lock_timeout: 600
             update_cache: true
+          register: added
+          ignore_errors: true
 
-        - name: Check cluster health and find the leader
-          ansible.builtin.command: /usr/local/sbin/pg-ha-cluster leader
-          register: found
-          run_once: true
+        - name: Stop if a package is missing
+          ansible.builtin.fail:
+            msg: "The packages for PostgreSQL ${version} can't be installed: {{ added.msg }}. {{ untouched }}"
+          when: added is failed
+
+        # pg_upgrade --check doesn't restore the schema, so schema errors would otherwise only appear during the outage.
+        - name: Check the disk space, the databases${cluster.addOns().backedUp() ? ", the schema and the backups" : " and the schema"}
+          ansible.builtin.shell: |
+            set -e
+            /usr/local/sbin/pg-ha-upgrade check ${version}
+            {% if inventory_hostname == found.stdout and try_schema | default(true) | bool %}
+            /usr/local/sbin/pg-ha-upgrade rehearse ${version}
+            {% endif %}
+            @if(cluster.addOns().backedUp())
+            {% if inventory_hostname == found.stdout %}
+            /usr/local/sbin/pg-ha-backup status
+            {% endif %}
+            @endif
+          async: 1000000
+          poll: 2
+          register: checked
           changed_when: false
+          failed_when: false
 
-        - name: Check the disk space and the databases
-          ansible.builtin.command: /usr/local/sbin/pg-ha-upgrade check ${version}
-          changed_when: false
-
-        # pg_upgrade --check doesn't restore the schema, so schema errors would otherwise only
-        # appear during the outage.
-        - name: Test the schema with the new version
-          ansible.builtin.command: /usr/local/sbin/pg-ha-upgrade rehearse ${version}
-          when: inventory_hostname == found.stdout and try_schema | default(true) | bool
-          changed_when: false
-        @if(cluster.addOns().backedUp())
-
-
-        - name: Check the backups
-          ansible.builtin.command: /usr/local/sbin/pg-ha-backup status
-          run_once: true
-          changed_when: false
-        @endif
-
+        - name: Stop if a check failed
+          ansible.builtin.fail:
+            msg: "{{ checked.stderr | default(checked.msg) }} {{ untouched }}"
+          when: checked.rc | default(1) != 0
 
     - name: Require confirmation
-      ansible.builtin.assert:
-        that: really | default(false) | bool
-        fail_msg: The checks passed. Applications can't connect during the upgrade. To start the upgrade, add -e really=yes.
-        quiet: true
+      ansible.builtin.fail:
+        msg: "The checks passed. {{ plan.message }} To continue, add -e really=yes. {{ untouched }}"
+      when: not really | default(false) | bool
+      run_once: true
+
+    - name: Say what happens next
+      ansible.builtin.debug:
+        msg: "{{ plan.message }}"
       run_once: true
 
     - name: Remember the leader
       ansible.builtin.set_fact:
-        upgrade_leader: "{{ earlier_leader[0] if earlier_leader else found.stdout }}"
+        upgrade_leader: "{{ plan.leader or found.stdout }}"
 
 - name: Upgrade the leader's data
   hosts: postgresql
   any_errors_fatal: true
   gather_facts: false
   tasks:
-    # Stop the replicas first, so that none of them takes over.
-    - name: Stop the replicas
-      ansible.builtin.command: systemctl disable --now patroni.service
-      when: inventory_hostname != upgrade_leader
-
-    - name: Check that the leader hasn't changed
-      ansible.builtin.command: ${cluster.view().curlToPatroni()} -fsS -m 10 ${cluster.urls().patroni("{{ hostvars[upgrade_leader].here.address }}")}/primary
-      when: earlier_leader | length == 0
-      run_once: true
-      register: unchanged
-      changed_when: false
-      ignore_errors: true
+    - &only_while_stopped
+      name: Skip these steps when cancelling or finishing
+      ansible.builtin.meta: end_play
+      when: cancel | default(false) | bool or plan.step == "finish"
 
     - name: Record the upgrade
       ansible.builtin.command: /usr/local/sbin/pg-ha-upgrade begin ${version} {{ upgrade_leader }}
-      when: unchanged is not failed
 
-    - name: Stop the leader and run pg_upgrade
-      ansible.builtin.command: /usr/local/sbin/pg-ha-upgrade convert ${version}
-      when: unchanged is not failed and inventory_hostname == upgrade_leader
-      async: 1000000
-      poll: 1
-      register: converted
-      ignore_errors: true
+    # Stop the replicas first, so that none of them takes over.
+    - name: Stop the replicas
+      ansible.builtin.command: /usr/local/sbin/pg-ha-upgrade halt
+      when: inventory_hostname != upgrade_leader
+      register: halted
+      failed_when: false
 
-    - name: Return to the old version if the upgrade failed
-      when: unchanged is failed or hostvars[upgrade_leader].converted is failed
+    - name: Note which replicas didn't stop
+      ansible.builtin.set_fact:
+        problems: "{{ groups.postgresql | map('extract', hostvars, 'halted') | selectattr('rc', 'defined') | selectattr('rc') | map(attribute='stderr') | list }}"
+
+    - name: Convert the data
+      when: inventory_hostname == upgrade_leader and problems | length == 0
       block:
-        # Start the leader before the replicas, because only the leader has the last commits.
-        - name: Start the old leader
-          ansible.builtin.shell: >-
-            [ ! -e ${cluster.dataDir()} ] && /usr/local/sbin/pg-ha-upgrade end && systemctl enable --now patroni.service &&
-            ${cluster.view().curlToPatroni()} -fsS -m 3 ${cluster.urls().patroni("{{ here.address }}")}/primary
-          when: converted is failed
-          register: back
-          until: back.rc == 0
-          retries: 150
-          delay: 2
+        - name: Stop the leader and run pg_upgrade
+          ansible.builtin.command: /usr/local/sbin/pg-ha-upgrade convert ${version}
+          async: 1000000
+          poll: 0
+          register: conversion
 
-        - name: Start the other members
-          ansible.builtin.shell: /usr/local/sbin/pg-ha-upgrade end && systemctl enable --now patroni.service
+        - name: Follow the progress of pg_upgrade
+          ansible.builtin.include_tasks: tasks/progress.yml
 
-        - name: Report the failure
-          ansible.builtin.fail:
-            msg: "Nothing was upgraded, and the old version is running again. {{ hostvars[upgrade_leader].converted.stderr | default('The leader changed.') }}"
-          run_once: true
+        - name: Read the result of pg_upgrade
+          ansible.builtin.async_status:
+            jid: "{{ conversion.ansible_job_id }}"
+          register: converted
+          until: converted.finished | default(true) | bool
+          retries: 1000000
+          delay: 1
+          failed_when: false
+
+        - name: Note why pg_upgrade failed
+          ansible.builtin.set_fact:
+            problems: ["{{ converted.stderr | default(converted.msg | default('')) }}"]
+          when: converted.rc | default(1) != 0
+
+- name: Return to the old version if the upgrade failed
+  hosts: postgresql
+  any_errors_fatal: true
+  gather_facts: false
+  tasks:
+    - *only_while_stopped
+
+    - name: Skip these steps after a successful conversion
+      ansible.builtin.meta: end_play
+      when: hostvars[upgrade_leader].problems | length == 0
+
+@template.upgrades.undo(cluster = cluster, playbook = "upgrade")
+
+    - name: Report the failure
+      ansible.builtin.fail:
+        msg: "Nothing was upgraded, and the old version is running again. {{ hostvars[upgrade_leader].problems | join(' ') }}"
+      run_once: true
 
 @template.upgrades.start(cluster = cluster)
 
@@ -137,12 +171,4 @@
       async: 1000000
       poll: 2
 
-    - name: Wait until the replicas are streaming
-      ansible.builtin.command: /usr/local/sbin/pg-ha-cluster settled 300
-      async: 1000000
-      poll: 2
-      run_once: true
-      changed_when: false
-
-- name: Apply the remaining files${cluster.addOns().backedUp() ? " and take a full backup" : ""}
-  ansible.builtin.import_playbook: site.yml
+@template.upgrades.finish(cluster = cluster, playbook = "upgrade")

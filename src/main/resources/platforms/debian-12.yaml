@@ -8,3 +8,5 @@ packages: { patroni: 3.0.2, etcd-server: 3.4, haproxy: 2.6, keepalived: 2.2, pgb
 # uses v2 here, because a running cluster can't change its API.
 etcd-api: v2
 ansible: { oldest: 2.14, supported: 2.14, tested: 2.14 }
+# prometheus-postgres-exporter 0.11
+old-checkpoint-collector: bgwriter

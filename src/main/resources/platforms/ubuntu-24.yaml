@@ -6,5 +6,7 @@ postgresql: 16
 packages: { etcd-server: 3.4, haproxy: 2.8, keepalived: 2.2.8 }
 etcd-api: v3
 ansible: { oldest: 2.16, supported: 2.16, tested: 2.19 }
+# prometheus-postgres-exporter 0.15
+old-checkpoint-collector: stat_bgwriter
 notes:
   - etcd and python3-etcd are in the `universe` component. Enable that component with `add-apt-repository universe`.

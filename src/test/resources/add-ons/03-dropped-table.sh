@@ -2,11 +2,9 @@ sql 'DROP TABLE IF EXISTS orders; CREATE TABLE orders AS SELECT generate_series(
 before=$(now)
 sql 'DROP TABLE orders'
 start_writer
-play rehearse.yml -e to="$before" -e keep=yes | tee ~/rehearsed
+play rehearse.yml -e to="$before" | tee ~/rehearsed
 grep -F 'app.public.orders: 5000 rows' ~/rehearsed
-host=$(sed -n 's/.*The copy runs on \([a-z0-9]*\).*/\1/p' ~/rehearsed)
-on "$host" "$(grep 'pg_dump -p 5499' OPERATIONS.md | sed s/TABLE/orders/)"
-on "$host" 'pg-ha-restore discard'
+play recover.yml -e table=orders -e to="$before"
 says '^5000$' sql 'SELECT count(*) FROM orders'
-stop_writer "table copied back as the README says"
+stop_writer "table recovered with recover.yml"
 echo "= rehearsal: $(grep -o 'Restored in [0-9]* s' ~/rehearsed)"

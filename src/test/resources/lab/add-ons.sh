@@ -55,7 +55,7 @@ refused() { says "$1" not "${@:2}"; }
 
 start_writer() {
 	rm -f ~/writer.started ~/writer.stop
-	python3 ~/writer.py 900 >~/written 2>/dev/null &
+	python3 ~/writer.py 3600 >~/written 2>/dev/null &
 	writer=$!
 	trap 'touch ~/writer.stop' EXIT
 	within 60 test -e ~/writer.started

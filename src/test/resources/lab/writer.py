@@ -10,7 +10,8 @@ import time
 
 import psycopg2
 
-OPTIONS = "connect_timeout=2 tcp_user_timeout=3000"
+# Without keepalives, a client would wait forever for the reply of a host that has lost the virtual IP.
+OPTIONS = "connect_timeout=2 tcp_user_timeout=3000 keepalives_idle=2 keepalives_interval=1"
 PAUSE = 0.05
 
 

@@ -1,4 +1,3 @@
-. ~/upgrades.sh
 add_source
 old play site.yml
 fill
@@ -34,24 +33,61 @@ healthy
 stop_writer "pg_upgrade fails"
 on "$leader" "mv $restore.real $restore"
 
-# Interrupt the playbook while the cluster is down. No applications are writing, so the rollback must not lose
-# any data.
-written=$(sql 'SELECT count(*) FROM written')
-setsid ansible-playbook upgrade.yml -e really=yes >>~/played.log 2>&1 &
-within 300 on "$leader" '! systemctl is-active patroni'
-kill -- -$!
+start_writer
+interrupt 'Wait for the copy' upgrade.yml -e really=yes
 refused 'was interrupted' old play site.yml
+says 'upgrade is cancelled' play upgrade.yml -e cancel=yes
+stop_writer "upgrade.yml cancelled during pg_upgrade"
+says '^17[.][0-9]+$' running
+
+start_writer
+for task in 'Stop the replicas' 'Wait for the copy' 'Wait until the leader accepts writes' 'Collect statistics'; do
+	interrupt "$task" upgrade.yml -e really=yes
+done
+# The rerun must not mistake the new leader for a replica.
+on pg1 "hactl switchover main --leader $(leader) --candidate $(candidate) --force"
+healthy
+stop_writer "upgrade.yml interrupted four times"
+start_writer
+interrupt 'Check whether the host meets the requirements' upgrade.yml -e really=yes
 play upgrade.yml -e really=yes
+stop_writer "upgrade.yml finished after the cluster had reopened"
 says '^18[.][0-9]+$' running
 intact "after an interrupted and resumed upgrade"
+settings_kept
+refused 'already runs PostgreSQL 18.*the cluster is up' play upgrade.yml -e really=yes
+
+# A cancelled password change returns to the old passwords.
+sh prepare.sh --rotate
+interrupt 'Restart Patroni unless' rotate.yml
+says 'uses the old passwords' play rotate.yml -e cancel=yes
+sql 'SELECT 1'
+
+# The old data still has the passwords from before this change.
+sh prepare.sh --rotate
+play rotate.yml
+PGPASSWORD=$(cat secrets/application)
+mv ~/main-* ~/first
+unzip -q ~/bundle.zip -d ~
+old sh prepare.sh --from "$PWD"
 
 refused 'this host runs PostgreSQL 18' old play site.yml
 refused 'would be undone' old play rollback.yml
+start_writer
+old interrupt 'Stop the leader and set the newer data aside' rollback.yml -e really=yes
+says 'rollback is cancelled' old play rollback.yml -e cancel=yes
+stop_writer "rollback.yml cancelled"
+says '^18[.][0-9]+$' running
+
+old interrupt 'Register this version in the backup repository' rollback.yml -e really=yes
+start_writer
+old interrupt 'Wait until the replicas are streaming' rollback.yml -e really=yes
 old play rollback.yml -e really=yes
+stop_writer "rollback.yml interrupted twice"
 says '^17[.][0-9]+$' running
 intact "after rollback.yml"
-[ "$(sql 'SELECT count(*) FROM written')" = "$written" ]
 settings_kept
+old play verify.yml
 old play rehearse.yml
 
 start_writer
@@ -62,8 +98,3 @@ intact "after upgrade.yml"
 settings_kept
 play rehearse.yml
 play verify.yml
-
-start_writer
-on pg1 "hactl switchover main --leader $(leader) --candidate $(candidate) --force"
-healthy
-stop_writer "switchover after the upgrade"

@@ -1,4 +1,3 @@
-. ~/upgrades.sh
 sh prepare.sh --from ~/main-*
 play site.yml
 fill

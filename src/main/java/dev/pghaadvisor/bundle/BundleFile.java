@@ -12,7 +12,7 @@ import java.util.regex.Pattern;
  */
 public record BundleFile(String path, int mode, byte[] bytes) {
 
-	private static final Pattern PATH = Pattern.compile("[A-Za-z0-9][A-Za-z0-9._-]*+(/[A-Za-z0-9][A-Za-z0-9._-]*+)*+");
+	private static final Pattern PATH = Pattern.compile("[A-Za-z0-9][A-Za-z0-9._-]*+(/[A-Za-z0-9_][A-Za-z0-9._-]*+)*+");
 
 	static final int PLAIN = 0644;
 

@@ -46,7 +46,7 @@ public final class Bundles {
 				.forEach((path, template) -> files.add(BundleFile.plain(path,
 						Templates.render(component.id() + "/" + template, Map.of("cluster", cluster)))));
 		}
-		files.add(runnable(cluster, "writer.py", "writer"));
+		files.add(BundleFile.runnable("writer.py", Programs.standalone("writer")));
 		files.add(page(cluster, "README.md", "readme"));
 		files.add(page(cluster, "INSTALL.md", "guide"));
 		files.add(page(cluster, "OPERATIONS.md", "operations"));

@@ -53,6 +53,11 @@ public record HostFiles(HostView view, List<Component> components, List<String> 
 		return Templates.snippets(List.of(service.component()), snippet, Map.of("host", this));
 	}
 
+	/** Returns the source of a Python program that a script runs from standard input. */
+	public String inlineProgram(String name) {
+		return Programs.standalone(name).strip();
+	}
+
 	public String name() {
 		return this.view.name();
 	}
@@ -136,6 +141,10 @@ public record HostFiles(HostView view, List<Component> components, List<String> 
 
 		private final List<Service> services = new ArrayList<>();
 
+		private final Set<String> modules = new LinkedHashSet<>();
+
+		private final List<String> sections = new ArrayList<>();
+
 		private String component = "";
 
 		private Builder(HostView view) {
@@ -148,10 +157,27 @@ public record HostFiles(HostView view, List<Component> components, List<String> 
 		}
 
 		private HostFiles build(List<Component> components) {
+			addPrograms();
 			// Packages read some files during installation.
 			this.files.sort(Comparator.comparing((file) -> !file.early()));
 			return new HostFiles(this.view, components, List.copyOf(this.packages), List.copyOf(this.users),
 					this.folders, this.files, this.services);
+		}
+
+		/** Puts the programs first, so that no launcher is installed before its code. */
+		private void addPrograms() {
+			if (this.modules.isEmpty()) {
+				return;
+			}
+			List<PlacedFile> others = List.copyOf(this.files);
+			this.files.clear();
+			packages("python3").folder(Programs.LIBRARY).folder(Programs.PACKAGE);
+			this.sections.add(0, Templates.render("bundle/settings", this.view, Map.of()));
+			shipped(Programs.SETTINGS, "0644",
+					this.sections.stream().map(String::strip).collect(Collectors.joining("\n\n", "", "\n")));
+			this.modules
+				.forEach((name) -> shipped(Programs.PACKAGE + "/" + name + ".py", "0644", Programs.source(name)));
+			this.files.addAll(others);
 		}
 
 		public Builder packages(String... names) {
@@ -225,6 +251,21 @@ public record HostFiles(HostView view, List<Component> components, List<String> 
 		/** Adds an executable file without a shell syntax check. */
 		public Builder script(String path, String template) {
 			return shipped(path, "0755", render(template, Map.of()));
+		}
+
+		/**
+		 * Adds a command that calls {@code main} in a module of the Python package, along
+		 * with the modules that it imports.
+		 */
+		public Builder program(String path, String module) {
+			this.modules.addAll(Programs.neededBy(module));
+			return shipped(path, "0755", Templates.render("bundle/launcher", Map.of("module", module)));
+		}
+
+		/** Adds a TOML table to the settings file that the host's programs read. */
+		public Builder programSettings(String template) {
+			this.sections.add(render(template, Map.of()));
+			return this;
 		}
 
 		/** Adds a file that prepare.sh generates. */

@@ -252,6 +252,16 @@ public final class HostView {
 		return Quoting.yaml(text);
 	}
 
+	/** A TOML basic string, which has the same escapes as a double-quoted YAML scalar. */
+	public String toml(String text) {
+		return Quoting.yaml(text);
+	}
+
+	/** A TOML array of strings. */
+	public String toml(List<String> texts) {
+		return texts.stream().map(this::toml).collect(Collectors.joining(", ", "[", "]"));
+	}
+
 	public String decimal(double number) {
 		return BigDecimal.valueOf(number).stripTrailingZeros().toPlainString();
 	}

@@ -43,7 +43,8 @@ final class Access implements Component {
 		if (host.is(Role.POSTGRESQL) && !roles.none()) {
 			files.file("/etc/pg-ha/roles.yml", "roles", Map.of("roles", roles))
 				.secret("/etc/pg-ha/role_passwords", "root", "root", "0600")
-				.script("/usr/local/sbin/pg-ha-roles", "script");
+				.program("/usr/local/sbin/pg-ha-roles", "roles")
+				.programSettings("settings");
 		}
 	}
 

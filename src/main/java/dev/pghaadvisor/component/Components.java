@@ -7,6 +7,7 @@ import dev.pghaadvisor.bundle.Bundle;
 import dev.pghaadvisor.bundle.BundleFile;
 import dev.pghaadvisor.bundle.Bundles;
 import dev.pghaadvisor.bundle.Component;
+import dev.pghaadvisor.component.addon.BackupVersions;
 import dev.pghaadvisor.component.addon.Backups;
 import dev.pghaadvisor.component.addon.Extensions;
 import dev.pghaadvisor.component.addon.Monitoring;
@@ -26,8 +27,8 @@ public final class Components {
 	/** Ordered from client to database. */
 	private static final List<Component> ALL = List.of(new BaseSystem(), new Tls(), new LoadBalancer(), new Haproxy(),
 			new Access(), new Patroni(), new Etcd(), new EtcdYield(), new Keepalived(), new Logs(), new Sandbox(),
-			new PatroniWatchdog(), new Pooler(), new Monitoring(), new Backups(), new Reporting(), new Extensions(),
-			new Packages(), new Upgrades());
+			new PatroniWatchdog(), new Pooler(), new Monitoring(), new Backups(), new BackupVersions(), new Reporting(),
+			new Extensions(), new Packages(), new Upgrades());
 
 	private Components() {
 	}

@@ -43,7 +43,8 @@ public record DatabaseRoles(Inventory inventory) {
 
 	/** Returns a short description of a role's privileges. */
 	public String rights(DatabaseRole role) {
-		return role.grants().stream().map(DatabaseRoles::inWords).collect(Collectors.joining(", "));
+		return role.grants().stream().map(DatabaseRoles::inWords).collect(Collectors.joining(", "))
+				+ (role.maintenance() ? ", connects to `postgres`" : "");
 	}
 
 	/** Subnets that a role connects from. */

@@ -30,14 +30,15 @@ public final class Upgrades implements Component {
 	@Override
 	public void install(HostView host, HostFiles.Builder files) {
 		if (host.postgresql()) {
-			files.script("/usr/local/sbin/pg-ha-upgrade", "script");
+			files.program("/usr/local/sbin/pg-ha-upgrade", "upgrade")
+				.program("/usr/local/sbin/pg-ha-extensions", "extensions");
 		}
 	}
 
 	@Override
 	public Map<String, String> adminFiles() {
 		return Map.of("update.yml", "update", "upgrade.yml", "upgrade", "rollback.yml", "rollback", "UPGRADE.md",
-				"guide");
+				"guide", "tasks/cancel.yml", "cancel", "tasks/progress.yml", "progress");
 	}
 
 }

@@ -3,18 +3,52 @@ package dev.pghaadvisor.report;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
 import java.util.Properties;
 
-/** The advisor's version, as set by the build. */
+import org.springframework.core.io.Resource;
+import org.springframework.core.io.support.PathMatchingResourcePatternResolver;
+import org.springframework.util.DigestUtils;
+
+/**
+ * The advisor's version: the build's version and a fingerprint of everything that shapes
+ * a report or a bundle. Rules have their own version.
+ */
 final class GeneratorVersion {
 
-	private static final String CURRENT = read();
+	/** The templates for generated files are compiled to classes. */
+	private static final List<String> CONTENT = List.of("dev/pghaadvisor/**/*.class", "programs/**/*.py",
+			"platforms/*.yaml", "captured/*.yaml", "advisor-evidence/*.json", "templates/**/*.html");
+
+	private static final String CURRENT = read() + "-" + fingerprint(GeneratorVersion.class.getClassLoader());
 
 	private GeneratorVersion() {
 	}
 
 	static String current() {
 		return CURRENT;
+	}
+
+	static String fingerprint(ClassLoader loader) {
+		PathMatchingResourcePatternResolver resolver = new PathMatchingResourcePatternResolver(loader);
+		List<String> digests = new ArrayList<>();
+		try {
+			for (String pattern : CONTENT) {
+				for (Resource file : resolver.getResources("classpath*:" + pattern)) {
+					digests.add(DigestUtils.md5DigestAsHex(file.getContentAsByteArray()));
+				}
+			}
+		}
+		catch (IOException ex) {
+			throw new UncheckedIOException("The advisor's own files cannot be read", ex);
+		}
+		// The order of the files depends on the file system.
+		Collections.sort(digests);
+		return DigestUtils.md5DigestAsHex(String.join("", digests).getBytes(StandardCharsets.US_ASCII))
+			.substring(0, 10);
 	}
 
 	private static String read() {

@@ -20,8 +20,8 @@ final class Steps {
 		}
 
 		return List.of(
-				"Set up the machines listed above on separate hardware, and synchronise their clocks. "
-						+ hardware(plan),
+				"Set up the machines listed above on separate hardware, and synchronise their clocks. " + hardware(plan)
+						+ " Allow twice the data's size on disk, because restores and major upgrades work on a copy.",
 				(plan.inventory().isExample()
 						? "Enter the names and addresses of these machines, and download the files. " : "")
 						+ "Unpack the files on a machine with SSH access to the hosts, and run sh prepare.sh. "

@@ -5,6 +5,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.stream.Stream;
 
+import dev.pghaadvisor.lab.Exhaustive;
 import dev.pghaadvisor.rules.RuleBook;
 import dev.pghaadvisor.rules.RuleFileException;
 import org.junit.jupiter.api.Test;
@@ -31,6 +32,7 @@ class RehearsalTests {
 	 * The defaults trigger none of these problems, and presets trigger only the first.
 	 */
 	@ParameterizedTest
+	@Exhaustive
 	@CsvSource(delimiter = '|',
 			textBlock = """
 					timers.yaml   | retry-timeout: "5" } }           | retry-timeout: "10" } }                     | the preset shop | timers-within-ttl: loop_wait 5 + 2 * retry_timeout 10 = 25 > ttl 20

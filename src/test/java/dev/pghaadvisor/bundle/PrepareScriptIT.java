@@ -190,4 +190,20 @@ class PrepareScriptIT {
 		assertThat(content(bundle)).isEqualTo(taken);
 	}
 
+	@Test
+	void aCancelledPasswordChangeReturnsToTheOldPasswords() throws Exception {
+		Path bundle = unpack(this.folder, "one", Design.SIMPLE);
+		assertThat(run(bundle, "prepare.sh")).isZero();
+		Map<String, String> old = content(bundle);
+		assertThat(run(bundle, "prepare.sh", "--rotate")).isZero();
+		assertThat(run(bundle, "prepare.sh", "--take")).isZero();
+		String abandoned = content(bundle).get("hosts/pg1/etc/patroni_env.conf");
+		for (int attempt = 0; attempt < 2; attempt++) {
+			assertThat(run(bundle, "prepare.sh", "--take-back")).isZero();
+			assertThat(content(bundle)).containsAllEntriesOf(old).containsKey("secrets/application.old");
+		}
+		assertThat(content(bundle).get("secrets/former"))
+			.contains(Sha256.hex(abandoned.getBytes(StandardCharsets.UTF_8)));
+	}
+
 }

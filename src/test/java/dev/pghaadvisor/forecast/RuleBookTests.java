@@ -9,6 +9,7 @@ import java.util.Optional;
 import java.util.Set;
 
 import dev.pghaadvisor.component.Components;
+import dev.pghaadvisor.lab.Exhaustive;
 import dev.pghaadvisor.plan.ClusterPlan;
 import dev.pghaadvisor.plan.inventory.Inventory;
 import dev.pghaadvisor.plan.shape.Shape;
@@ -64,6 +65,7 @@ class RuleBookTests {
 	 * three non-default answers covers their interactions.
 	 */
 	@Test
+	@Exhaustive
 	void everyUnblockedAnswerTripleMeetsItsRtoOrWarns() {
 		List<Question> questions = BOOK.questionnaire()
 			.questions()

@@ -77,7 +77,7 @@ class AddOnsIT {
 	}
 
 	private Output run(String name) throws IOException {
-		ScriptedDrill.give(this.servers, SCRIPTS.resolve(name + ".sh"));
+		ScriptedDrill.give(this.servers, Files.readString(SCRIPTS.resolve(name + ".sh")));
 		this.servers.as(": >request").run().orThrow();
 		Command script = this.servers.as(Servers.ANSIBLE + " DIRECT=" + this.plan.unpooled().port() + " bash drill.sh")
 			.within(1500);

@@ -92,7 +92,14 @@ enum Check {
 
 	ALERTS("alerts\\.yml", "promtool check rules \"$1\"", "      - {alert: Broken, expr: 'sum('}\n"),
 
-	PYTHON_MODULE("hosts/.*/lib/pg-ha/.*\\.py", "python3 -B -W error \"$1\"", "def broken(:\n"),
+	/** Imports the module, which fails if the host lacks a module that it needs. */
+	PYTHON_MODULE("hosts/.*/lib/pg-ha/.*\\.py", """
+			cd "${1%/lib/pg-ha/*}/lib/pg-ha"
+			python3 -B -W error -c "import $(echo "${1#*/lib/pg-ha/}" | sed 's/[.]py$//; s,/,.,')"
+			""", "def broken(:\n"),
+
+	TOML("hosts/.*\\.toml", "python3 -c 'import sys, tomllib; tomllib.load(open(sys.argv[1], \"rb\"))' \"$1\"",
+			"[unclosed\n"),
 
 	NFTABLES("hosts/.*\\.nft", "nft -c -f \"$1\"", "table inet broken { chain }\n"),
 
@@ -126,7 +133,7 @@ enum Check {
 			""", "NoSuchSetting=1\n"),
 
 	/** Compiles the script and prints its help. */
-	PYTHON("hosts/.*/sbin/pg-ha-(cluster|roles|backup|restore|upgrade)", """
+	PYTHON("hosts/.*/sbin/pg-ha-(cluster|logins|extensions|roles|backup|restore|upgrade)", """
 			python3 -W error -c 'import ast, pathlib, sys; ast.parse(pathlib.Path(sys.argv[1]).read_text())' "$1"
 			python3 "$1" 2>&1 | grep -q "$(basename "$1") [a-z]"
 			""", "def broken(:\n"),
@@ -139,7 +146,7 @@ enum Check {
 					""",
 			"def broken(:\n"),
 
-	SHELL(".*/(install|preflight)\\.sh|prepare\\.sh|hosts/.*/(sbin|keepalived|patroni)/(?!pg-ha-(?:cluster|roles|backup|restore|upgrade))[^.]*(\\.sh)?",
+	SHELL(".*/(install|preflight)\\.sh|prepare\\.sh|hosts/.*/(sbin|keepalived|patroni)/(?!pg-ha-(?:cluster|logins|extensions|roles|backup|restore|upgrade))[^.]*(\\.sh)?",
 			"""
 					dash -n "$1"
 					busybox sh -n "$1"
@@ -175,11 +182,13 @@ enum Check {
 			[ "$value" = false ] || { echo "create_main_cluster is '$value'"; exit 1; }
 			""", "create_main_cluster = true\n"),
 
-	PLAYBOOK("(site|verify|drill|renew|rotate|restore|rehearse|update|upgrade|rollback)\\.yml", """
-			cd "$(dirname "$1")"
-			complaints=$(ansible-playbook --syntax-check "$1" 2>&1 >/dev/null) || { echo "$complaints"; exit 1; }
-			[ -z "$complaints" ] || { echo "$complaints"; exit 1; }
-			""", "- hosts: all\n  tasks:\n    - no_such_module:\n"),
+	PLAYBOOK("(site|verify|drill|renew|rotate|restore|cancel-restore|recover|rehearse|update|upgrade|rollback)\\.yml",
+			"""
+					cd "$(dirname "$1")"
+					complaints=$(ansible-playbook --syntax-check "$1" 2>&1 >/dev/null) || { echo "$complaints"; exit 1; }
+					[ -z "$complaints" ] || { echo "$complaints"; exit 1; }
+					""",
+			"- hosts: all\n  tasks:\n    - no_such_module:\n"),
 
 	INVENTORY("inventory\\.yml", """
 			cd "$(dirname "$1")"
@@ -196,7 +205,7 @@ enum Check {
 					""",
 			"[unclosed\n"),
 
-	DATA("(topology|dashboard)\\.json|answers\\.yaml|hosts/.*/pg-ha/roles\\.yml",
+	DATA("(topology|dashboard)\\.json|answers\\.yaml|tasks/.*\\.yml|hosts/.*/pg-ha/roles\\.yml",
 			"python3 -c 'import sys, yaml; yaml.safe_load(open(sys.argv[1]))' \"$1\"", "}}\n"),
 
 	CHECKSUMS("SHA256SUMS", "cd \"$(dirname \"$1\")\" && sha256sum --strict --quiet -c \"$1\"",

@@ -9,8 +9,8 @@ import java.lang.annotation.Target;
 import org.junit.jupiter.api.Tag;
 
 /**
- * Marks a slow sweep over many inputs. These tests run with {@code -Pexhaustive}, as in
- * CI.
+ * Marks a slow sweep over many inputs or many concurrent requests. These tests run with
+ * {@code -Pexhaustive}, as in CI.
  */
 @Documented
 @Retention(RetentionPolicy.RUNTIME)

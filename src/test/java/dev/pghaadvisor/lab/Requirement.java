@@ -1,6 +1,7 @@
 package dev.pghaadvisor.lab;
 
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 
@@ -14,8 +15,11 @@ import org.jspecify.annotations.Nullable;
  */
 public enum Requirement {
 
-	/** A real browser for testing web pages. */
-	CHROMIUM(false, new Tool("chromium", "chromium")),
+	/**
+	 * A real browser for testing web pages. The headless shell opens pages much faster
+	 * than the full browser.
+	 */
+	CHROMIUM(false, new Tool("chromium-headless-shell", "chromium-headless-shell")),
 
 	/** Tools to unpack a bundle and prepare it as a user would. */
 	SHELL(false, new Tool("openssl", "openssl"), new Tool("shellcheck", "shellcheck"), new Tool("unzip", "unzip")),
@@ -37,6 +41,9 @@ public enum Requirement {
 			new Tool("ip", "iproute2"), new Tool("nft", "nftables"), new Tool("nsenter", "util-linux"),
 			new Tool("openssl", "openssl"), new Tool("unzip", "unzip"), new Tool("apt-ftparchive", "apt-utils"),
 			new Tool("mkfs.ext4", "e2fsprogs")),
+
+	/** The interpreter for the host programs' unit tests. */
+	PYTHON(false, new Tool("python3", "python3")),
 
 	/** Git, which might be missing when you build from a source download. */
 	GIT(false, new Tool("git", "git")),
@@ -74,7 +81,13 @@ public enum Requirement {
 	/** Unpacks the packages for all tools, for tests that don't need root. */
 	synchronized UnpackedPackages unpacked() {
 		if (this.unpacked == null) {
-			this.unpacked = UnpackedPackages.of(this.tools.stream().map(Tool::debianPackage).toList());
+			List<String> packages = new ArrayList<>(this.tools.stream().map(Tool::debianPackage).toList());
+			if (this == CHROMIUM) {
+				// Chromium reads its data from its own folder, so an installed copy
+				// doesn't help.
+				packages.addAll(List.of("--reinstall", "chromium-common"));
+			}
+			this.unpacked = UnpackedPackages.of(packages);
 		}
 		return this.unpacked;
 	}

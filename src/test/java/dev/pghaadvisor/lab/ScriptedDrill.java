@@ -6,7 +6,14 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.LocalDate;
 import java.time.ZoneOffset;
+import java.util.zip.CRC32;
+import java.util.HexFormat;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.regex.Pattern;
 
+import dev.pghaadvisor.component.Components;
+import dev.pghaadvisor.plan.ClusterPlan;
 import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.ObjectNode;
 
@@ -16,14 +23,36 @@ final class ScriptedDrill {
 	/** Prefix of the output lines to record. */
 	private static final String FIGURE = "= ";
 
+	/** The figure that holds a drill's checksum. */
+	static final String CHECKSUM = "checksum";
+
 	private ScriptedDrill() {
 	}
 
+	/**
+	 * Covers a drill's script and the bundle's files that it tests, so that its record
+	 * can be marked as stale.
+	 */
+	static String checksum(String script, ClusterPlan plan, Pattern tested) {
+		CRC32 sum = new CRC32();
+		sum.update(script.getBytes(StandardCharsets.UTF_8));
+		new TreeMap<>(Components.bundle(plan, Map.of()).files()).forEach((path, file) -> {
+			if (tested.matcher(path).matches()) {
+				sum.update(file.bytes());
+			}
+		});
+		return HexFormat.of().toHexDigits((int) sum.getValue());
+	}
+
+	/** Saves a script that records its checksum first. */
+	static void give(Servers servers, String script, String checksum) throws IOException {
+		give(servers, "echo '" + FIGURE + CHECKSUM + ": " + checksum + "'\n" + script);
+	}
+
 	/** Saves the script as {@code drill.sh}, with the shared functions prepended. */
-	static void give(Servers servers, Path script) throws IOException {
-		servers.give("drill.sh",
-				(Files.readString(Path.of("src/test/resources/lab/add-ons.sh")) + Files.readString(script))
-					.getBytes(StandardCharsets.UTF_8));
+	static void give(Servers servers, String script) throws IOException {
+		servers.give("drill.sh", (Files.readString(Path.of("src/test/resources/lab/add-ons.sh")) + script)
+			.getBytes(StandardCharsets.UTF_8));
 	}
 
 	/** Overwrites a drill's recorded result, even if the drill failed. */

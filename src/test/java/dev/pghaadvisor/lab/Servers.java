@@ -25,6 +25,8 @@ final class Servers implements AutoCloseable {
 	/** A setting that halves Ansible's CPU time. */
 	static final String ANSIBLE = "ANSIBLE_CALLBACKS_ENABLED=compiled_modules";
 
+	private static final int USUAL_DISK_GB = 4;
+
 	private final Enclosure enclosure = Enclosure.open();
 
 	private final Map<String, Machine> machines = new LinkedHashMap<>();
@@ -32,6 +34,8 @@ final class Servers implements AutoCloseable {
 	private final Map<String, Path> disks = new LinkedHashMap<>();
 
 	private final Platform platform;
+
+	private final int diskGb;
 
 	private final Network network;
 
@@ -43,7 +47,8 @@ final class Servers implements AutoCloseable {
 
 	private final Thread hook = new Thread(this::forget, "servers-forget");
 
-	private Servers(Platform platform, Map<String, String> addresses, String networkInterface) {
+	private Servers(Platform platform, Map<String, String> addresses, String networkInterface, int diskGb) {
+		this.diskGb = diskGb;
 		Runtime.getRuntime().addShutdownHook(this.hook);
 		this.platform = platform;
 		this.network = Network.bridged(this.enclosure, networkInterface);
@@ -75,12 +80,12 @@ final class Servers implements AutoCloseable {
 				""", root.toString(), this.key, PERSON, name);
 		this.disks.put(name, root);
 		this.enclosure.script("""
-				truncate -s 4G "$1/../database"
+				truncate -s "$2G" "$1/../database"
 				mkfs.ext4 -q -E root_owner=0:0 "$1/../database"
 				mkdir -p "$1/var/lib/postgresql"
 				mount -o loop "$1/../database" "$1/var/lib/postgresql"
 				rmdir "$1/var/lib/postgresql/lost+found"
-				""", root.toString());
+				""", root.toString(), String.valueOf(this.diskGb));
 		this.machines.put(name, Machine.boot(this.enclosure, name, root));
 	}
 
@@ -156,15 +161,24 @@ final class Servers implements AutoCloseable {
 
 	/** Boots the servers listed in a plan. */
 	static Servers boot(ClusterPlan plan) {
+		return boot(plan, USUAL_DISK_GB);
+	}
+
+	/** Boots the servers with database disks of the given size. */
+	static Servers boot(ClusterPlan plan, int diskGb) {
 		Map<String, String> addresses = new LinkedHashMap<>();
 		plan.allHosts().forEach((host) -> addresses.put(host.name().toString(), host.address().toString()));
 		return boot(plan.shape().platform().distribution().standard(), addresses,
-				plan.inventory().networkInterface().toString());
+				plan.inventory().networkInterface().toString(), diskGb);
 	}
 
 	/** Boots a server for each name and address, then waits until SSH is available. */
 	static Servers boot(Platform platform, Map<String, String> addresses, String networkInterface) {
-		Servers servers = new Servers(platform, addresses, networkInterface);
+		return boot(platform, addresses, networkInterface, USUAL_DISK_GB);
+	}
+
+	private static Servers boot(Platform platform, Map<String, String> addresses, String networkInterface, int diskGb) {
+		Servers servers = new Servers(platform, addresses, networkInterface, diskGb);
 		try {
 			servers.waitForSsh(addresses);
 			return servers;

@@ -2,9 +2,7 @@ package dev.pghaadvisor.lab;
 
 import java.io.IOException;
 import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.HashMap;
-import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 
@@ -26,62 +24,37 @@ import org.springframework.test.web.servlet.assertj.MockMvcTester;
 @OnRequest("lab.upgrades")
 class UpgradeIT {
 
+	/** Leaves room for both versions' data, the WAL and a restored copy. */
+	private static final int DISK_GB = 16;
+
 	@Autowired
 	private MockMvcTester application;
 
-	enum Upgrade implements Named {
-
-		/**
-		 * Upgrades from the version in Debian 12's main archive to the one in its
-		 * security archive.
-		 */
-		MINOR,
-
-		/**
-		 * Upgrades from PostgreSQL 17 on Debian 13 to 18 on Debian 14, rolls back, and
-		 * upgrades again.
-		 */
-		MAJOR
-
-	}
-
-	static Stream<Upgrade> upgrade() {
-		return EvidenceIT.words("lab.upgrades").stream().map((name) -> Named.of(Upgrade.class, name));
+	static Stream<UpgradeDrill> upgrade() {
+		return EvidenceIT.words("lab.upgrades").stream().map((name) -> Named.of(UpgradeDrill.class, name));
 	}
 
 	@ParameterizedTest
 	@MethodSource
-	void upgrade(Upgrade upgrade) throws IOException {
-		if (upgrade == Upgrade.MINOR) {
-			run(upgrade, Map.of("platform", "debian-12", "read-scaling", "now", "hosts", "three"), "15",
-					"bookworm-security", List.of("postgresql-15", "libpq5", "haproxy", "pgbouncer"));
-		}
-		else {
-			run(upgrade, Map.of("platform", "debian-14", "packages", "mirror", "postgresql", "17"), "18", "trixie",
-					List.of("postgresql-17"));
-		}
-	}
-
-	private void run(Upgrade upgrade, Map<String, String> changes, String target, String suite, List<String> packages)
-			throws IOException {
+	void upgrade(UpgradeDrill upgrade) throws IOException {
 		Map<String, String> answers = new HashMap<>(Persona.WIKI.answers());
-		answers.putAll(changes);
-		ClusterPlan plan = Persona.WIKI.plan(changes, Map.of());
-		Path extra = Image.server(plan.shape().platform().distribution().standard()).extra(suite, packages);
-		try (Servers servers = Servers.boot(plan)) {
+		answers.putAll(upgrade.changes);
+		ClusterPlan plan = upgrade.plan();
+		byte[] extra = upgrade.packages.isEmpty() ? new byte[0] : Files.readAllBytes(
+				Image.server(plan.shape().platform().distribution().standard()).extra(upgrade.suite, upgrade.packages));
+		try (Servers servers = Servers.boot(plan, DISK_GB)) {
 			Deployment deployment = new Deployment(servers, Download.of(this.application, answers),
 					new Stopwatch(upgrade.id()));
 			deployment.unpackAndPrepare();
-			answers.put("postgresql", target);
+			answers.put("postgresql", upgrade.target);
 			servers.give("new.zip", Download.of(this.application, answers).zip());
 			servers.as("unzip -q new.zip -d new").run().orThrow();
-			servers.give("extra.tar", Files.readAllBytes(extra));
+			servers.give("extra.tar", extra);
 			servers.give("writer.py", Deployment.resource("/lab/writer.py"));
-			servers.give("upgrades.sh", Deployment.resource("/lab/upgrades.sh"));
-			ScriptedDrill.give(servers, Path.of("src/test/resources/upgrades", upgrade.id() + ".sh"));
+			ScriptedDrill.give(servers, upgrade.script(), upgrade.checksum());
 			System.out.println("Follow ~/played.log here: " + String.join(" ", servers.person()));
-			ScriptedDrill.record(Path.of("docs/upgrades.json"), plan.shape().id(), upgrade.id(),
-					servers.as(Servers.ANSIBLE + " bash drill.sh").within(3600).run());
+			ScriptedDrill.record(UpgradeDrill.RECORD, plan.shape().id(), upgrade.id(),
+					servers.as(Servers.ANSIBLE + " bash drill.sh").within(7200).run());
 		}
 	}
 

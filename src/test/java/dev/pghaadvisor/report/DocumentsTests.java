@@ -35,7 +35,8 @@ class DocumentsTests {
 		});
 		// Any rule edit changes the version. The text below changes only if the edited
 		// rule fires here.
-		String text = text(this.documents.markdown(view)).replace(view.rulesVersion(), "RULES");
+		String text = text(this.documents.markdown(view)).replace(view.rulesVersion(), "RULES")
+			.replaceFirst("(generator [0-9.]+)\\S*-\\p{XDigit}+", "$1");
 		Path golden = GOLDENS.resolve(name + ".md");
 		if (System.getProperty("goldens", "").equals("update")) {
 			Files.createDirectories(GOLDENS);

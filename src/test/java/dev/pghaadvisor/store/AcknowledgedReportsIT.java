@@ -25,6 +25,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 import dev.pghaadvisor.AdvisorApplication;
+import dev.pghaadvisor.lab.Exhaustive;
 import dev.pghaadvisor.lab.Heavy;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -37,6 +38,7 @@ import static org.assertj.core.api.Assertions.assertThat;
  * block other clients.
  */
 @Heavy
+@Exhaustive
 class AcknowledgedReportsIT {
 
 	private static final int REPORTS = 50;

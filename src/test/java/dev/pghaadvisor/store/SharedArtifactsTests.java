@@ -11,6 +11,7 @@ import java.util.concurrent.Future;
 import dev.pghaadvisor.AdvisorApplication;
 import dev.pghaadvisor.advice.Recommendation;
 import dev.pghaadvisor.advice.Recommendations;
+import dev.pghaadvisor.lab.Exhaustive;
 import org.junit.jupiter.api.Test;
 
 import org.springframework.beans.factory.annotation.Autowired;
@@ -33,6 +34,7 @@ class SharedArtifactsTests {
 	private Artifacts artifacts;
 
 	@Test
+	@Exhaustive
 	void storingAndDeletingTheSameDesignConcurrentlyLosesNothing() throws InterruptedException, ExecutionException {
 		Recommendation recommendation = Recommendations.ADVISOR.consult(Recommendations.MONITORING, Map.of());
 		ExecutorService people = Executors.newFixedThreadPool(PEOPLE);

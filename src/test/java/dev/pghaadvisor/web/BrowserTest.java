@@ -77,7 +77,7 @@ public abstract class BrowserTest {
 		BROWSER.set(PLAYWRIGHT.get()
 			.chromium()
 			.launch(new BrowserType.LaunchOptions()
-				.setExecutablePath(Requirement.CHROMIUM.program("/usr/lib/chromium/chromium"))
+				.setExecutablePath(Requirement.CHROMIUM.program("/usr/lib/chromium/chromium-headless-shell"))
 				.setEnv(environment)
 				.setArgs(List.of("--no-sandbox", "--disable-background-networking", "--disable-component-update",
 						"--disable-sync"))));

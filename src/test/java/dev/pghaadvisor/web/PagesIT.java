@@ -16,6 +16,7 @@ import com.microsoft.playwright.options.ColorScheme;
 import com.microsoft.playwright.options.FilePayload;
 import com.microsoft.playwright.options.Media;
 import com.microsoft.playwright.options.ReducedMotion;
+import dev.pghaadvisor.lab.Exhaustive;
 import org.junit.jupiter.api.Test;
 
 import org.springframework.context.annotation.Import;
@@ -94,16 +95,28 @@ class PagesIT extends BrowserTest {
 		return pages;
 	}
 
+	@Test
+	void theShortestPathHasNoAccessibilityViolationsInEitherThemeAndFitsAPhone() {
+		Map<String, Consumer<Page>> pages = pages();
+		pages.keySet().retainAll(List.of("landing", "questions-changed", "advice-simple"));
+		check(pages);
+	}
+
+	@Test
+	@Exhaustive
+	void hasNoAccessibilityViolationsInEitherThemeAndFitsAPhone() {
+		check(pages());
+	}
+
 	/**
 	 * Opens each page once, then checks it in light mode, in dark mode and on a phone.
 	 */
-	@Test
-	void hasNoAccessibilityViolationsInEitherThemeAndFitsAPhone() {
+	private void check(Map<String, Consumer<Page>> pages) {
 		Page page = open(still(desktop()));
 		Map<String, Object> problems = new LinkedHashMap<>();
 		Set<Object> sizes = new HashSet<>();
 		Set<Object> typefaces = new HashSet<>();
-		pages().forEach((name, go) -> {
+		pages.forEach((name, go) -> {
 			show(page, ColorScheme.LIGHT, DESKTOP, 800);
 			go.accept(page);
 			picture(page, name);
@@ -119,7 +132,7 @@ class PagesIT extends BrowserTest {
 			note(problems, name + " under a finger", violations(axe(page).withRules(List.of("target-size"))));
 		});
 		assertThat(problems).isEmpty();
-		assertThat(sizes).hasSize(5);
+		assertThat(sizes).hasSizeBetween(2, 5);
 		assertThat(typefaces).as("one typeface for text and diagrams, one for code").hasSize(2);
 	}
 

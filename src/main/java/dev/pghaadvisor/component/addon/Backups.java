@@ -59,13 +59,12 @@ public final class Backups implements Component {
 		if (!host.postgresql() && !host.is(Role.PGBACKREST)) {
 			return;
 		}
-		files.packages("pgbackrest", "python3")
+		files.packages("pgbackrest")
 			.user("postgres")
 			.folder(STATE, "postgres", "postgres", "0755")
 			.folder("/etc/pgbackrest/conf.d")
-			.folder("/usr/local/lib/pg-ha")
-			.file("/usr/local/lib/pg-ha/repository.py", "repository")
-			.script("/usr/local/sbin/pg-ha-backup", "backup")
+			.programSettings("settings")
+			.program("/usr/local/sbin/pg-ha-backup", "backup")
 			.secret("/etc/pgbackrest/conf.d/secrets.conf", "root", "postgres", "0640")
 			.file("/etc/pgbackrest/pgbackrest.conf", "conf");
 		if (host.addOns().backupHost()) {
@@ -83,7 +82,7 @@ public final class Backups implements Component {
 				.dropIn("pgbackrest", "no_server");
 		}
 		if (host.postgresql()) {
-			files.shellScript(WAL, "wal").script("/usr/local/sbin/pg-ha-restore", "restore_script");
+			files.shellScript(WAL, "wal").program("/usr/local/sbin/pg-ha-restore", "restore");
 		}
 		if (takesBackups(host)) {
 			files.timer("pg-ha-backup", "due_timer", "due_service");
@@ -114,7 +113,8 @@ public final class Backups implements Component {
 
 	@Override
 	public Map<String, String> adminFiles() {
-		return Map.of("restore.yml", "restore", "rehearse.yml", "rehearse");
+		return Map.of("restore.yml", "restore", "rehearse.yml", "rehearse", "recover.yml", "recover",
+				"cancel-restore.yml", "cancel", "tasks/follow.yml", "follow", "tasks/undo-restore.yml", "undo");
 	}
 
 	@Override

@@ -33,6 +33,14 @@ public final class Extensions implements Component {
 		return plan.advice().settings().value(PostgresSettings.PRELOAD) ? names(plan.inventory()) : List.of();
 	}
 
+	/** Returns whether the hosts get TimescaleDB without its licensed features. */
+	public static boolean hasApacheTimescale(ClusterPlan plan) {
+		return !names(plan).isEmpty() && plan.inventory()
+			.get(InventoryFields.PRELOAD_LIBRARIES)
+			.stream()
+			.anyMatch(Library::isApacheTimescale);
+	}
+
 	private static List<String> names(Inventory inventory) {
 		return inventory.get(InventoryFields.PRELOAD_LIBRARIES).stream().map(Library::name).distinct().toList();
 	}
@@ -85,6 +93,13 @@ public final class Extensions implements Component {
 
 	@Override
 	public List<Finding> concerns(ClusterPlan plan) {
+		if (hasApacheTimescale(plan)) {
+			return List.of(new Finding("timescaledb-is-the-apache-edition", new Effect.Warn(
+					"This TimescaleDB package has no compression, retention policies or continuous aggregates.",
+					"To use them, add the vendor's apt repository to the database hosts. Then enter the library as timescaledb=timescaledb-2-postgresql-%d."
+						.formatted(plan.shape().platform().postgresql())),
+					Map.of(), "Debian and PGDG only package TimescaleDB's Apache edition.", List.of()));
+		}
 		return (isIn(plan.shape(), plan.advice().settings()) && names(plan).isEmpty() && !plan.inventory().isExample())
 				? List.of(new Finding("no-library-is-listed",
 						new Effect.Warn("You haven't listed any libraries to preload.",

@@ -16,7 +16,8 @@ public record Panel(String title, String unit, String query) {
 
 	private static final List<Panel> ALWAYS = List.of(new Panel("Leader", "bool_yes_no", "pg_ha_writable{$ours}"),
 			new Panel("Streaming replicas", "none", "pg_ha_streaming_replicas{$ours}"),
-			new Panel("Replica lag", "bytes", "pg_ha_replay_lag_bytes{$ours}"),
+			new Panel("Replica lag", "bytes",
+					"max by (host) (label_replace(pg_ha_replay_lag_bytes{$ours}, 'host', '$1', 'member', '(.+)'))"),
 			new Panel("Commits", "ops", "sum by (host) (rate(pg_stat_database_xact_commit{$ours}[2m]))"),
 			new Panel("Connections used", "percentunit", "pg_ha_connections_ratio{$ours}"),
 			new Panel("Longest transaction", "s", "max by (host) (pg_stat_activity_max_tx_duration{$ours})"),

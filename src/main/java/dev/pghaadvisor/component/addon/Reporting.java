@@ -3,6 +3,7 @@ package dev.pghaadvisor.component.addon;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.stream.Collectors;
 
 import dev.pghaadvisor.bundle.Component;
 import dev.pghaadvisor.bundle.HostView;
@@ -37,6 +38,16 @@ public final class Reporting implements Component {
 
 	public static boolean isOn(HostView host) {
 		return host.plan().shape().hasReportingReplica() && host(host.plan()).name().value().equals(host.name());
+	}
+
+	/** Names of the members that can become the leader, separated by spaces. */
+	public static String candidates(HostView host) {
+		ClusterPlan plan = host.plan();
+		return plan.with(Role.POSTGRESQL)
+			.stream()
+			.filter((member) -> !plan.shape().hasReportingReplica() || !member.equals(host(plan)))
+			.map((member) -> member.name().value())
+			.collect(Collectors.joining(" "));
 	}
 
 	@Override

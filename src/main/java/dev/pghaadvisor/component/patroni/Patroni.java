@@ -67,7 +67,9 @@ public final class Patroni implements Component {
 						Map.of("dynamic", new DynamicSettings(host), "rebuild", Rebuild.of(host.plan())))
 				.checkedBy(CHECK)
 				.thenReload("patroni.service")
-				.script("/usr/local/sbin/pg-ha-cluster", "cluster")
+				.program("/usr/local/sbin/pg-ha-cluster", "cluster")
+				.program("/usr/local/sbin/pg-ha-logins", "logins")
+				.programSettings("settings")
 				.shellScript("/usr/local/sbin/hactl", "hactl")
 				.dropIn("patroni", "unit")
 				.bootstrapService("patroni.service");

@@ -5,8 +5,10 @@ import java.util.List;
 import java.util.Objects;
 
 import dev.pghaadvisor.plan.shape.ClientAccess;
+import dev.pghaadvisor.plan.shape.Platform;
 import dev.pghaadvisor.plan.shape.Shape;
 import dev.pghaadvisor.questionnaire.InputError;
+import dev.pghaadvisor.questionnaire.Shown;
 
 /**
  * Validates the add-on fields against the rest of the inventory.
@@ -28,14 +30,36 @@ record AddOnChecks(Shape shape, Inventory inventory, List<InputError> errors) {
 					"the subnet of your Prometheus server, or change your answer on monitoring");
 		}
 		this.inventory.find(InventoryFields.S3_ENDPOINT).ifPresent(this::checkRegion);
+		this.inventory.find(InventoryFields.S3_BUCKET).ifPresent(this::checkBucket);
 		this.inventory.backupHost().ifPresent(this::checkSeparate);
 		if (this.shape.addOns().backedUp() && this.inventory.cluster().value().equals("global")) {
 			refuse(InventoryFields.CLUSTER, "pgBackRest reserves the name global", "another name");
 		}
+		this.inventory.find(InventoryFields.PRELOAD_LIBRARIES)
+			.ifPresent((libraries) -> libraries.forEach(this::checkLibrary));
 		if (this.shape.addOns().pooled()) {
 			rejectConsoleUrl(InventoryFields.DATABASE, List.of(this.inventory.database().value()));
 			this.inventory.databaseRoles()
 				.forEach((role) -> rejectConsoleUrl(InventoryFields.DATABASE_ROLES, role.databases()));
+		}
+	}
+
+	private void checkLibrary(Library library) {
+		Platform platform = this.shape.platform();
+		String name = Shown.of(library.name());
+		if (!library.isKnown()) {
+			refuse(InventoryFields.PRELOAD_LIBRARIES, "No package is known for the library " + name,
+					library.suggestion(platform.postgresql())
+						.orElse("the library with its package, as library=package"));
+		}
+		else if (library.isForOtherThan(platform.postgresql())) {
+			refuse(InventoryFields.PRELOAD_LIBRARIES, "The package for " + name + " is for another PostgreSQL version",
+					library.forMajor(platform.postgresql()));
+		}
+		else if (library.isApacheTimescale() && platform.equals(Platform.DEBIAN_12)) {
+			refuse(InventoryFields.PRELOAD_LIBRARIES,
+					"Debian 12 has no TimescaleDB package, so choose PGDG packages or another source",
+					"timescaledb=timescaledb-2-postgresql-" + platform.postgresql());
 		}
 	}
 
@@ -70,6 +94,19 @@ record AddOnChecks(Shape shape, Inventory inventory, List<InputError> errors) {
 		if (endpoint.host().endsWith(region + ".amazonaws.com")
 				&& !region.equals(this.inventory.get(InventoryFields.S3_REGION))) {
 			refuse(InventoryFields.S3_REGION, "The endpoint is in a different region", region.value());
+		}
+	}
+
+	private void checkBucket(S3.Bucket bucket) {
+		this.inventory.find(InventoryFields.S3_ENDPOINT)
+			.flatMap((endpoint) -> endpoint.without(bucket))
+			.ifPresent((endpoint) -> refuse(InventoryFields.S3_ENDPOINT, "The endpoint includes a bucket name",
+					endpoint.toString()));
+		// pgBackRest rejects dots before 2.58, even with path-style URLs. PGDG is newer.
+		Platform platform = this.shape.platform();
+		if (bucket.value().contains(".") && !platform.pgdg() && !platform.has("pgbackrest", "2.58")) {
+			refuse(InventoryFields.S3_BUCKET, "This platform's pgBackRest can't use a bucket name with dots",
+					"a bucket name without dots");
 		}
 	}
 

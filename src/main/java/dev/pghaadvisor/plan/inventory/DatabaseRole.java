@@ -16,13 +16,17 @@ import dev.pghaadvisor.questionnaire.Typed;
  *
  * @param name the role's login name
  * @param grants the databases that the role can connect to, without duplicates
+ * @param maintenance whether the role can also connect to the {@code postgres} database
  * @param networks the role's subnets, or empty to use the application subnets
  */
-public record DatabaseRole(SqlName name, List<Grant> grants, List<Cidr> networks) {
+public record DatabaseRole(SqlName name, List<Grant> grants, boolean maintenance, List<Cidr> networks) {
 
 	/** Describes the format that {@link #parse} reads. */
 	static final String VALID = "a role name, its databases (add =write or =owner for more than read access) "
 			+ "and optional subnets, such as analyst app billing=write 192.0.2.0/25";
+
+	/** Some applications connect to this database to list the other databases. */
+	private static final String MAINTENANCE = "postgres";
 
 	/** The word limit per line, which is far higher than any real role needs. */
 	private static final int MAX_WORDS = 32;
@@ -110,21 +114,26 @@ public record DatabaseRole(SqlName name, List<Grant> grants, List<Cidr> networks
 			if (word.contains("/") || Character.isDigit(word.charAt(0))) {
 				networks.add(Cidr.parseOrHost(word));
 			}
-			else {
+			else if (!word.equals(MAINTENANCE) || words.size() == 2) {
 				grants.add(Grant.parse(word));
 			}
 		}
-		return new DatabaseRole(name, grants, Cidr.widest(networks));
+		return new DatabaseRole(name, grants, words.contains(MAINTENANCE), Cidr.widest(networks));
 	}
 
 	/** Names of the databases that the role can connect to. */
 	public List<String> databases() {
-		return this.grants.stream().map((grant) -> grant.database().value()).toList();
+		return Stream.concat(this.grants.stream().map((grant) -> grant.database().value()), maintenanceDatabase())
+			.toList();
+	}
+
+	private Stream<String> maintenanceDatabase() {
+		return this.maintenance ? Stream.of(MAINTENANCE) : Stream.empty();
 	}
 
 	@Override
 	public String toString() {
-		return Stream.of(Stream.of(this.name), this.grants.stream(), this.networks.stream())
+		return Stream.of(Stream.of(this.name), this.grants.stream(), maintenanceDatabase(), this.networks.stream())
 			.flatMap((words) -> words)
 			.map(Object::toString)
 			.collect(Collectors.joining(" "));

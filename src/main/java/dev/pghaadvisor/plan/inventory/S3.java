@@ -1,8 +1,12 @@
 package dev.pghaadvisor.plan.inventory;
 
+import java.net.URL;
+import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 import dev.pghaadvisor.questionnaire.Shown;
 
@@ -13,7 +17,7 @@ public final class S3 {
 	}
 
 	/**
-	 * An HTTPS endpoint. HTTPS is the only protocol that pgBackRest uses for S3.
+	 * An HTTPS endpoint. The generated files always use TLS for S3.
 	 *
 	 * @param host a host name or IPv4 address
 	 * @param port the TCP port, from 1 to 65535
@@ -28,11 +32,25 @@ public final class S3 {
 
 		private static final Pattern URL = Pattern.compile("(?:https://)?([^:/]+)(?::([0-9]{1,5}))?/?");
 
-		private static final Pattern REGIONAL = Pattern
-			.compile("s3[.-](?:dualstack[.])?([a-z]{2}(?:-[a-z]{1,12}){1,2}-[0-9]{1,3})[.]");
+		/** Host names that contain a region: AWS's form, then other providers' forms. */
+		private static final List<Pattern> REGIONAL = Stream
+			.of("(?:.*[.])?s3(?:-fips)?[.-](?:dualstack[.])?([a-z]{2}(?:-[a-z]{1,12}){1,2}-[0-9]{1,3})[.].*",
+					"s3[.]([a-z][a-z0-9-]{1,30})[.](?:scw[.]cloud|(?:io[.]|perf[.])?cloud[.]ovh[.]net)",
+					"([a-z][a-z0-9-]{1,30})[.](?:your-objectstorage|linodeobjects|digitaloceanspaces)[.]com",
+					"sos-([a-z][a-z0-9-]{1,30})[.]exo[.]io")
+			.map(Pattern::compile)
+			.toList();
+
+		private static final Pattern BUCKET_AT_AWS = Pattern.compile("(?!.*vpce).+?[.](s3[.-].*amazonaws[.]com)");
+
+		private static final Pattern NUMERIC = Pattern.compile("[0-9.]+");
+
+		private static final Pattern IPV4 = Pattern
+			.compile("(?:(?:25[0-5]|(?:2[0-4]|1[0-9]|[1-9])?[0-9])(?:[.]|$)){4}");
 
 		public Endpoint {
-			if (!HOST.matcher(host).matches() || port < 1 || port > 0xFFFF) {
+			boolean impossible = NUMERIC.matcher(host).matches() && !IPV4.matcher(host).matches();
+			if (!HOST.matcher(host).matches() || impossible || port < 1 || port > 0xFFFF) {
 				throw new IllegalArgumentException(Shown.of(host + ":" + port) + " is not a valid S3 endpoint");
 			}
 		}
@@ -41,7 +59,8 @@ public final class S3 {
 			String lower = text.toLowerCase(Locale.ROOT);
 			Matcher url = URL.matcher(lower);
 			if (!url.matches()) {
-				throw new IllegalArgumentException(lower.startsWith("http://") ? "pgBackRest only supports HTTPS"
+				throw new IllegalArgumentException(lower.startsWith("http://")
+						? "The generated files need HTTPS, so turn on TLS on the storage first"
 						: Shown.of(text) + " is not a valid S3 endpoint");
 			}
 			return new Endpoint(url.group(1), (url.group(2) != null) ? Integer.parseInt(url.group(2)) : HTTPS);
@@ -52,8 +71,30 @@ public final class S3 {
 		 * Storage without regions usually accepts us-east-1.
 		 */
 		Region region() {
-			Matcher name = REGIONAL.matcher(this.host);
-			return new Region(name.lookingAt() ? name.group(1) : "us-east-1");
+			return new Region(REGIONAL.stream()
+				.map((form) -> form.matcher(this.host))
+				.filter(Matcher::matches)
+				.map((name) -> name.group(1))
+				.findFirst()
+				.orElse("us-east-1"));
+		}
+
+		/**
+		 * Returns the provider's endpoint if this is a bucket's own address. A private
+		 * server that is merely named like the bucket doesn't count.
+		 */
+		Optional<Endpoint> without(Bucket bucket) {
+			Matcher aws = BUCKET_AT_AWS.matcher(this.host);
+			if (aws.matches()) {
+				return Optional.of(new Endpoint(aws.group(1), this.port));
+			}
+			String prefix = bucket.value().toLowerCase(Locale.ROOT) + ".";
+			String rest = this.host.startsWith(prefix) ? this.host.substring(prefix.length()) : "";
+			boolean provider = rest
+				.matches("s3[.-].*[.].*|storage[.]googleapis[.]com|.*[.]r2[.]cloudflarestorage[.]com")
+					|| REGIONAL.stream().anyMatch((form) -> form.matcher(rest).matches());
+			return (provider && HOST.matcher(rest).matches()) ? Optional.of(new Endpoint(rest, this.port))
+					: Optional.empty();
 		}
 
 		@Override

@@ -30,11 +30,15 @@ import org.springframework.core.io.support.PathMatchingResourcePatternResolver;
  * used
  * @param etcdApi the etcd API that Patroni uses
  * @param ansible the ansible-core versions that work with the release's Python
+ * @param oldCheckpointCollector the PostgreSQL exporter's collector that can't read
+ * PostgreSQL 17's checkpoint statistics, if the release's exporter predates 0.17
+ * @param sudo the sudo program that Ansible must use, if it isn't the default one
  * @param notes hints for the bundle's instructions
  */
 public record Distribution(String name, String release, String suite,
 		@JsonSetter(nulls = Nulls.AS_EMPTY) Boolean testing, int postgresql, Map<String, String> packages,
-		Platform.EtcdApi etcdApi, Ansible ansible, @JsonSetter(nulls = Nulls.AS_EMPTY) List<String> notes) {
+		Platform.EtcdApi etcdApi, Ansible ansible, @JsonSetter(nulls = Nulls.AS_EMPTY) String oldCheckpointCollector,
+		@JsonSetter(nulls = Nulls.AS_EMPTY) String sudo, @JsonSetter(nulls = Nulls.AS_EMPTY) List<String> notes) {
 
 	/** All distributions, sorted by id. */
 	public static final List<Distribution> ALL = readAll();

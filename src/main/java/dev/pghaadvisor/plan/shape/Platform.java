@@ -203,6 +203,11 @@ public record Platform(Distribution distribution, int postgresql, Source source)
 		return has("pgbouncer", "1.21");
 	}
 
+	/** The PostgreSQL exporter's collector that fails on every scrape, or empty. */
+	public String brokenCollector() {
+		return (this.postgresql >= 17) ? this.distribution.oldCheckpointCollector() : "";
+	}
+
 	@Override
 	public String toString() {
 		return id();

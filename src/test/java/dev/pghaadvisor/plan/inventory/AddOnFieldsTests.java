@@ -34,7 +34,11 @@ class AddOnFieldsTests {
 			"WIKI, backupHostSshAddress, 192.0.2.12, must be outside the cluster",
 			"WIKI, backupHostAddress, 192.0.2.100, virtual IP", "WIKI, database, pgbouncer, reserves",
 			"WIKI, backupTime, 25:00, not a valid time",
-			"ARCHIVE, s3Endpoint, http://s3.example.net, only supports HTTPS",
+			"ARCHIVE, s3Endpoint, http://s3.example.net, turn on TLS on the storage",
+			"ARCHIVE, s3Endpoint, 10.9.0.300:9000, not a valid S3 endpoint",
+			"ARCHIVE, s3Endpoint, bkt.s3.eu-west-1.amazonaws.com, includes a bucket name",
+			"ARCHIVE, s3Endpoint, example-backups.fra1.digitaloceanspaces.com, includes a bucket name",
+			"ARCHIVE, s3Bucket, pg.backups, with dots",
 			"ARCHIVE, s3Endpoint, s3.example.net/bucket, not a valid S3 endpoint",
 			"ARCHIVE, s3Endpoint, s3.example.net:70000, not a valid S3 endpoint",
 			"ARCHIVE, s3Bucket, a/b, not a valid bucket", "ARCHIVE, s3Region, EU (Frankfurt), not a valid region",
@@ -65,6 +69,21 @@ class AddOnFieldsTests {
 		assertThat(errors(Persona.WIKI, real)).extracting(InputError::field)
 			.containsExactly("backupHostAddress", "monitoringCidrs");
 		assertThat(errors(Persona.ARCHIVE, real)).extracting(InputError::field).contains("s3Endpoint");
+	}
+
+	@ParameterizedTest
+	@CsvSource({ "s3.fr-par.scw.cloud, fr-par", "s3.gra.io.cloud.ovh.net, gra", "fsn1.your-objectstorage.com, fsn1",
+			"s3.us-west-004.backblazeb2.com, us-west-004", "example-backups.corp.test, us-east-1" })
+	void readsTheRegionFromOtherProvidersEndpoints(String endpoint, String region) {
+		assertThat(Persona.ARCHIVE.plan(Map.of("s3Endpoint", endpoint)).inventory().toMap()).containsEntry("s3Region",
+				region);
+	}
+
+	@Test
+	void aNewerPgBackRestAcceptsDotsInTheBucketName() {
+		assertThat(Persona.ARCHIVE.plan(Map.of("platform", "debian-14"), Map.of("s3Bucket", "pg.backups"))
+			.inventory()
+			.toMap()).containsEntry("s3Bucket", "pg.backups");
 	}
 
 	@Test

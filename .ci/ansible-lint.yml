@@ -1,0 +1,12 @@
+profile: safety
+offline: true
+kinds:
+  - playbook: "**/tasks/cancel.yml"
+skip_list:
+  # The playbooks use Ansible's default strategy, for which run_once is reliable.
+  - run-once
+  # The systemctl and curl commands are the same ones that the guides tell administrators to run.
+  - command-instead-of-module
+  # Generated lines contain addresses and paths of any length, and templates leave blank lines.
+  - yaml[line-length]
+  - yaml[empty-lines]

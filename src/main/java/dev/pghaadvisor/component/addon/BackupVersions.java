@@ -1,0 +1,29 @@
+package dev.pghaadvisor.component.addon;
+
+import dev.pghaadvisor.bundle.Component;
+import dev.pghaadvisor.plan.Phase;
+import dev.pghaadvisor.plan.shape.Shape;
+import dev.pghaadvisor.rules.Settings;
+
+/**
+ * Checks that the backup host and the database hosts run the same pgBackRest version.
+ * This is separate from {@link Backups} because it must run before Patroni starts.
+ */
+public final class BackupVersions implements Component {
+
+	@Override
+	public String id() {
+		return "backupversions";
+	}
+
+	@Override
+	public Phase phase() {
+		return Phase.KERNEL;
+	}
+
+	@Override
+	public boolean isIn(Shape shape, Settings settings) {
+		return shape.addOns().backupHost();
+	}
+
+}

@@ -1,0 +1,24 @@
+@import dev.pghaadvisor.bundle.HostView
+@import dev.pghaadvisor.bundle.TlsFiles
+@import dev.pghaadvisor.component.addon.Backups
+@import dev.pghaadvisor.plan.inventory.InventoryFields
+@import dev.pghaadvisor.plan.network.Ports
+@param HostView host
+[backups]
+state_dir = "${Backups.STATE}"
+wal_command = "${Backups.WAL}"
+# The daily backup starts at this local time.
+time = ${host.toml(host.text(InventoryFields.BACKUP_TIME))}
+s3 = ${host.addOns().s3()}
+@if(host.addOns().s3())
+endpoint = ${host.toml(host.text(InventoryFields.S3_ENDPOINT))}
+bucket = ${host.toml(host.text(InventoryFields.S3_BUCKET))}
+@else
+port = ${Ports.PGBACKREST}
+repository_dir = "/var/lib/pgbackrest"
+@endif
+@if(host.postgresql())
+# A restore asks this host's Patroni whether the cluster has a leader.
+patroni_url = ${host.toml(host.urls().patroni(host.address()))}
+patroni_ca = "${host.tls() ? TlsFiles.AUTHORITY : ""}"
+@endif

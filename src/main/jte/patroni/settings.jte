@@ -1,0 +1,21 @@
+@import dev.pghaadvisor.bundle.HostView
+@import dev.pghaadvisor.bundle.Member
+@import dev.pghaadvisor.bundle.TlsFiles
+@import dev.pghaadvisor.component.addon.Backups
+@import dev.pghaadvisor.component.addon.Reporting
+@import dev.pghaadvisor.plan.network.Ports
+@import dev.pghaadvisor.plan.shape.Role
+@param HostView host
+[patroni]
+port = ${Ports.PATRONI}
+members = ${host.toml(host.members(Role.POSTGRESQL).stream().map(Member::name).toList())}
+addresses = ${host.toml(host.members(Role.POSTGRESQL).stream().map(Member::address).toList())}
+reporting_replica = ${host.toml(host.plan().shape().hasReportingReplica() ? Reporting.host(host.plan()).name().value() : "")}
+# Patroni has only reported the state "streaming" since version 3.0.4.
+replicating_states = ["streaming"${host.platform().has("patroni", "3.0.4") ? "" : ", \"running\""}]
+# site.yml only replaces an archive_command that starts with this or /bin/true.
+wal_command = "${Backups.WAL}"
+@if(host.tls())
+authority = "${TlsFiles.AUTHORITY}"
+certificate = "${TlsFiles.HOST}"
+@endif

@@ -1,0 +1,25 @@
+@param String playbook
+@param String target
+    - name: Read this host's state
+      ansible.builtin.command: /usr/local/sbin/pg-ha-upgrade state
+      register: state
+      changed_when: false
+
+    - name: Decide on the next step
+      ansible.builtin.command:
+        cmd: /usr/local/sbin/pg-ha-upgrade plan ${playbook} ${target}
+        stdin: "{% for name in groups.postgresql %}{{ hostvars[name].state.stdout }}\n{% endfor %}# end"
+      register: decided
+      run_once: true
+      changed_when: false
+      failed_when: false
+
+    - name: Stop if there is nothing to do
+      ansible.builtin.fail:
+        msg: "{{ decided.stderr }} {{ untouched }}"
+      when: decided.rc != 0
+      run_once: true
+
+    - name: Remember the next step
+      ansible.builtin.set_fact:
+        plan: "{{ decided.stdout | from_json }}"

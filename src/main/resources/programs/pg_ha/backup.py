@@ -1,0 +1,162 @@
+"""Takes and checks backups of this cluster. Run as root.
+
+  pg-ha-backup status       shows what can be restored, and fails if backups are missing, old or incomplete
+  pg-ha-backup list         lists all backups
+  pg-ha-backup full         takes a full backup now. Run it on the backup host, or on the leader if there is none
+  pg-ha-backup diff         likewise, but only saves the changes since the last full backup
+  pg-ha-backup due          takes a backup if one is due or WAL is missing. Run by pg-ha-backup.timer
+  pg-ha-backup reach        succeeds if the repository can be read
+  pg-ha-backup own          fails if the repository belongs to another cluster
+  pg-ha-backup check        like status, but also fails for a day after WAL was lost. Run by pg-ha-backup-check.timer
+  pg-ha-backup acknowledge  clears that alert
+"""
+
+import datetime
+import fcntl
+import shutil
+import sys
+import time
+from collections.abc import Callable
+
+from pg_ha import config
+from pg_ha.repository import FOREIGN, Chain, Repository, pgbackrest, state
+from pg_ha.system import Failure, become_postgres, dispatch, leads, sql, utc, write
+
+DAY = 86400
+WAITING_WAL = (
+    "SELECT count(*) FROM pg_ls_archive_statusdir() "
+    "WHERE name LIKE '%.ready' AND modification < now() - interval '5 min'"
+)
+
+
+def on_database_host() -> bool:
+    return "postgresql" in config.section("host").texts("roles")
+
+
+def reach(chain: Chain) -> tuple[int, bool]:
+    """Returns the time up to which WAL is complete, and whether a gap follows."""
+    last, until, gap = chain.wal()
+    if gap:
+        # Files are sent in parallel, so a missing file might just be late.
+        time.sleep(10)
+        gap = chain.wal()[0] == last
+    if gap:
+        (state() / "gap").touch()
+    return until, gap
+
+
+def require_own(repository: Repository) -> None:
+    """Compares the system identifiers on the leader. The backup host has no database to ask."""
+    if not (repository.system and on_database_host() and leads()):
+        return
+    if sql("SELECT system_identifier FROM pg_control_system()") != repository.system:
+        raise Failure(FOREIGN)
+
+
+def status(repository: Repository) -> None:
+    require_own(repository)
+    chain = Chain(repository, repository.timeline())
+    until, gap = reach(chain)
+    taken = chain.backup["timestamp"]["stop"]
+    print(
+        f"You can restore to any point from {utc(repository.backups[0]['timestamp']['stop'])} "
+        f"up to the WAL uploaded at {utc(until)}. The last backup finished at {utc(taken)}."
+    )
+    if gap:
+        raise Failure(
+            "WAL is missing after that point. "
+            "Later changes can't be restored until the next backup, which starts within 15 minutes."
+        )
+    if time.time() - taken > 1.5 * DAY:
+        where = "leader" if config.section("backups").flag("s3") else "backup host"
+        raise Failure(f"The last backup is over 36 hours old. See journalctl -u pg-ha-backup on the {where}.")
+    if on_database_host():
+        if leads() and sql(WAITING_WAL) != "0":
+            raise Failure("WAL has been waiting to be archived for over 5 minutes. See journalctl -u patroni.")
+        return
+    disk = shutil.disk_usage(config.section("backups").path("repository_dir"))
+    if disk.free < disk.total / 20:
+        raise Failure("The repository has less than 5% free space. See 'The repository is full' in TROUBLESHOOTING.md.")
+
+
+def check() -> None:
+    # For monitoring, record whether the repository responds and when the last backup finished.
+    checked, gap = state() / "checked", state() / "gap"
+    try:
+        repository = Repository()
+    except Failure:
+        # Keep the last known time. Without it, the alert for an old backup couldn't fire during an outage.
+        known = checked.read_text().split()[1:2] if checked.exists() else []
+        write(checked, " ".join(["0", *known]) + "\n")
+        raise
+    write(checked, f"1 {max((backup['timestamp']['stop'] for backup in repository.backups), default=0)}\n")
+    status(repository)
+    if gap.exists() and time.time() - gap.stat().st_mtime < DAY:
+        raise Failure(
+            f"WAL was lost before {utc(gap.stat().st_mtime)}, so you can't restore to some points in time. "
+            "To clear this alert, run pg-ha-backup acknowledge."
+        )
+
+
+def due(repository: Repository, now: datetime.datetime) -> str | None:
+    """Returns the type of backup that is due, if any. A missed backup is taken at the next opportunity."""
+    daily = datetime.datetime.combine(now, datetime.time.fromisoformat(config.section("backups").text("time")))
+    daily -= datetime.timedelta(days=1 if daily > now else 0)
+    sunday = daily - datetime.timedelta(days=daily.isoweekday() % 7)
+    started = {backup["type"]: backup["timestamp"]["start"] for backup in repository.backups}
+    if started.get("full", 0) < sunday.timestamp():
+        return "full"
+    try:
+        chain = Chain(repository, repository.timeline())
+    except Failure:
+        return "full"
+    return "diff" if max(started.values()) < daily.timestamp() or reach(chain)[1] else None
+
+
+def back_up(kind: str) -> None:
+    if not on_database_host():
+        try:
+            pgbackrest("backup", f"--type={kind}", "--backup-standby", seconds=None)
+        except Failure as failure:
+            print(f"Reading from the leader, because the backup from a replica failed: {failure}", file=sys.stderr)
+        else:
+            return
+    pgbackrest("backup", f"--type={kind}", seconds=None)
+
+
+def take(kind: str | None) -> None:
+    if on_database_host() and not config.section("backups").flag("s3"):
+        raise Failure("Run this command on the backup host.")
+    if on_database_host() and not leads():
+        print("This host isn't the leader, so the backup is skipped.", file=sys.stderr)
+        return
+    with (state() / "running").open("w", encoding="utf-8") as lock:
+        fcntl.flock(lock, fcntl.LOCK_EX)
+        repository = Repository()
+        # stanza-create needs the archiver's lock, which a busy leader holds most of the time.
+        if not repository.system:
+            pgbackrest("stanza-create")
+        require_own(repository)
+        # The schedule is in the host's time zone.
+        kind = kind or due(repository, datetime.datetime.now())  # noqa: DTZ005
+        if kind:
+            back_up(kind)
+            print(f"took a {kind} backup")
+
+
+VERBS: dict[str, Callable[[], object]] = {
+    "status": lambda: status(Repository()),
+    "list": lambda: print(pgbackrest("info")),
+    "full": lambda: take("full"),
+    "diff": lambda: take("diff"),
+    "due": lambda: take(None),
+    # Listing the bucket is the only way to confirm that it exists.
+    "reach": lambda: (pgbackrest("repo-ls"), Repository()),
+    "own": lambda: require_own(Repository()),
+    "check": check,
+    "acknowledge": lambda: (state() / "gap").unlink(missing_ok=True),
+}
+
+
+def main(words: list[str]) -> None:
+    dispatch(__doc__, VERBS, words, become_postgres)

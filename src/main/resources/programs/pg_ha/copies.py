@@ -1,0 +1,267 @@
+"""Restores a backup into a folder beside the cluster's data, and runs a private PostgreSQL server on it."""
+
+import concurrent.futures
+import contextlib
+import dataclasses
+import datetime
+import json
+import os
+import re
+import shlex
+import shutil
+import time
+from pathlib import Path
+
+from pg_ha import config
+from pg_ha.jobs import report
+from pg_ha.repository import SEGMENT, Backup, Chain, Repository, pgbackrest, position, state
+from pg_ha.system import Failure, run, sql, utc, write
+
+# A file inside a copy that says how far the copy has come.
+NOTE = "pg-ha-copy.json"
+AUTO = "postgresql.auto.conf"
+# Roles and databases can have their own defaults, which must not stop these programs.
+SESSION = (
+    "-c default_transaction_read_only=off -c statement_timeout=0 -c idle_in_transaction_session_timeout=0 "
+    "-c client_encoding=UTF8 -c standard_conforming_strings=on -c role=none"
+)
+
+
+def data() -> Path:
+    return config.section("postgresql").path("data_dir")
+
+
+def program(name: str) -> Path:
+    return config.section("postgresql").path("bin_dir") / name
+
+
+def control(folder: Path, field: str) -> str:
+    """Returns a field of pg_controldata, or an empty string if the folder has no readable control file."""
+    try:
+        found = re.search(rf"(?m)^{field}: *(.*)", run(program("pg_controldata"), folder))
+    except Failure:
+        return ""
+    return found[1] if found else ""
+
+
+def size_of(folder: Path) -> int:
+    total = 0
+    for parent, _, names in os.walk(folder):
+        for name in names:
+            with contextlib.suppress(FileNotFoundError):
+                total += Path(parent, name).lstat().st_blocks * 512
+    return total
+
+
+def moment_of(text: str) -> float | None:
+    """Returns the time that a target names, or None for the end of the archive."""
+    if text in ("latest", "reachable"):
+        return None
+    try:
+        moment = datetime.datetime.fromisoformat(re.sub(" ?(UTC|GMT)$", "Z", text.strip().upper()))
+    except ValueError:
+        moment = None
+    if not moment or not moment.tzinfo:
+        raise Failure(
+            f"'{text}' is not a time with a zone. "
+            f"Enter a timestamp without spaces, such as {utc(time.time())} or 2030-01-31T15:05:00+01:00."
+        )
+    if moment.timestamp() > time.time():
+        raise Failure(f"{text} is in the future. The current time is {utc(time.time())}.")
+    return moment.timestamp()
+
+
+@dataclasses.dataclass(frozen=True)
+class Plan:
+    """The backup and WAL that lead to a target."""
+
+    chain: Chain
+    moment: float | None
+    last_wal: int
+    until: int
+
+    def __str__(self) -> str:
+        label, size = self.chain.backup["label"], self.chain.backup["info"]["size"] >> 20
+        end = utc(self.moment) if self.moment else f"the WAL uploaded at {utc(self.until)}"
+        return f"Backup {label} ({size} MB) and its WAL will restore the data up to {end}."
+
+
+def plan(text: str, *replaced: Path) -> Plan:
+    """Checks the target, the WAL and the disk space. The given folders count as free space."""
+    moment, repository = moment_of(text), Repository()
+    chain = Chain(repository, repository.timeline(moment), moment)
+    last, until, gap = chain.wal()
+    if gap and (not moment or moment > until + 1):
+        # Files are sent in parallel, so a missing file might just be late.
+        time.sleep(5)
+        again = chain.wal()
+        gap = again[2] and again[0] == last
+        last, until = again[:2]
+    if (moment > until + 1) if moment else (gap and text == "latest"):
+        raise Failure(
+            f"The archived WAL {'has a gap after' if gap else 'ends with'} the file uploaded at {utc(until)}. "
+            "Choose an earlier time, or use to=reachable to restore up to that point."
+        )
+    size = chain.backup["info"]["size"]
+    free = shutil.disk_usage(data().parent).free + sum(map(size_of, replaced))
+    if size * 1.2 > free:
+        raise Failure(
+            f"The backup needs {size >> 20} MB plus space for WAL, but {data().parent} has only {free >> 20} MB free. "
+            "Run pg-ha-restore discard, delete before-restore-* there if you no longer need it, or enlarge the disk."
+        )
+    return Plan(chain, moment, last, until)
+
+
+def unpack(backup: Backup, folder: Path, processes: int) -> None:
+    folder.mkdir(mode=0o700, exist_ok=True)
+    size = backup["info"]["size"] >> 20
+    report(f"Fetching backup {backup['label']}: 0 of {size} MB.")
+    with concurrent.futures.ThreadPoolExecutor(1) as pool:
+        restore = pool.submit(
+            pgbackrest,
+            "restore",
+            f"--set={backup['label']}",
+            f"--pg1-path={folder}",
+            "--target-timeline=current",
+            f"--process-max={processes}",
+            f"--spool-path={state()}/spool",
+            seconds=None,
+        )
+        while concurrent.futures.wait([restore], timeout=5).not_done:
+            report(f"Fetching backup {backup['label']}: {min(size, size_of(folder) >> 20)} of {size} MB.")
+        restore.result()
+    # pgBackRest's recovery settings would override ours and Patroni's.
+    auto = folder / AUTO
+    auto.write_bytes(auto.read_bytes().split(b"# Recovery settings generated by pgBackRest")[0])
+
+
+@dataclasses.dataclass(frozen=True)
+class Copy:
+    """A restored copy. Its server only accepts the user postgres, through a socket."""
+
+    name: str
+    port: int
+
+    @property
+    def folder(self) -> Path:
+        return data().with_name(self.name)
+
+    @property
+    def log(self) -> Path:
+        return state() / f"{self.name}.log"
+
+    def note(self) -> dict[str, str]:
+        path = self.folder / NOTE
+        return dict(json.loads(path.read_text())) if path.exists() else {}
+
+    def set_note(self, **note: str) -> None:
+        write(self.folder / NOTE, json.dumps(note))
+
+    def sql(self, statements: str, *options: str) -> str:
+        return sql(statements, "-p", str(self.port), *options)
+
+    def pg_ctl(self, *words: str | Path) -> str:
+        return run(program("pg_ctl"), "-D", self.folder, "-t", "86400", *words)
+
+    def runs(self) -> bool:
+        try:
+            return bool(self.pg_ctl("status"))
+        except Failure:
+            return False
+
+    def discard(self) -> None:
+        if self.runs():
+            self.pg_ctl("stop", "-m", "immediate")
+        if self.folder.exists():
+            # A partly deleted copy must not look usable.
+            (self.folder / NOTE).unlink(missing_ok=True)
+            shutil.rmtree(self.folder)
+
+    def fetch(self, backup: Backup, processes: int) -> None:
+        """Restores the backup's files, unless an earlier run left them here untouched."""
+        if self.note().get("fetched") != backup["label"]:
+            self.discard()
+            unpack(backup, self.folder, processes)
+            # Settings from ALTER SYSTEM could redirect the log, move the socket or change the recovery target.
+            (self.folder / AUTO).rename(self.folder / f"{AUTO}.kept")
+            self.set_note(fetched=backup["label"])
+
+    def start(self, settings: dict[str, object]) -> None:
+        hba = state() / "copy.hba"
+        write(hba, "local all postgres peer\n")
+        # With the cluster's settings, the copy would double the reserved memory and run subscriptions and
+        # scheduled jobs.
+        own: dict[str, object] = {
+            "config_file": "/dev/null",
+            "data_directory": self.folder,
+            "hba_file": hba,
+            "ident_file": "/dev/null",
+            "listen_addresses": "",
+            "port": self.port,
+            "shared_buffers": "256MB",
+            "huge_pages": "off",
+            "max_logical_replication_workers": 0,
+            "autovacuum": "off",
+            "wal_log_hints": "on",
+            "lc_messages": "C",
+            # Without hot standby, PostgreSQL accepts lower limits than the leader had.
+            "hot_standby": "off",
+            # Replay needs a slot for each prepared transaction.
+            "max_prepared_transactions": control(self.folder, "max_prepared_xacts setting"),
+        }
+        options = " ".join(f"-c {shlex.quote(f'{name}={value}')}" for name, value in (own | settings).items())
+        self.log.write_text("")
+        self.pg_ctl("start", "-l", self.log, "-o", options)
+
+    def recovered(self) -> bool:
+        """Asks the server whether recovery is over. Fails if the server has stopped."""
+        self.pg_ctl("status")
+        try:
+            # Connecting any earlier would fill the log with refusals.
+            ready = (self.folder / "postmaster.pid").read_text().split()[-1:] == ["ready"]
+        except FileNotFoundError:
+            return False
+        return ready and self.sql("SELECT pg_is_in_recovery()") == "f"
+
+    def log_tail(self) -> str:
+        with self.log.open("rb") as log:
+            log.seek(max(0, self.log.stat().st_size - 16384))
+            return log.read().decode(errors="replace")
+
+    def replay(self, chosen: Plan, settings: dict[str, object]) -> str:
+        """Replays WAL up to the target and leaves the server running. Returns the time of the last commit."""
+        chain = chosen.chain
+        recovery: dict[str, object] = {
+            "restore_command": f"{config.section('backups').text('wal_command')} need %f %p",
+            "recovery_target_action": "promote",
+            # A numeric timeline would require a history file.
+            "recovery_target_timeline": chain.timeline if len(chain.ends) > 1 else "current",
+        }
+        if chosen.moment:
+            recovery["recovery_target_time"] = datetime.datetime.fromtimestamp(chosen.moment, datetime.UTC)
+        first = position(chain.backup["lsn"]["start"]) // SEGMENT
+        self.set_note()
+        try:
+            self.start(recovery | settings)
+            shown = ""
+            while not self.recovered():
+                names = re.findall(r'restored log file "([0-9A-F]{24})"', self.log_tail())
+                done = int(names[-1][8:16] + names[-1][22:], 16) - first + 1 if names else 0
+                line = f"Replaying WAL: file {done} of at most {max(done, chosen.last_wal - first + 1)}."
+                if line != shown:
+                    report(line)
+                shown = line
+                time.sleep(0.25)
+        except Failure:
+            self.discard()
+            lines = self.log_tail().splitlines()[-12:]
+            raise Failure("\n".join([f"Recovery failed. From {self.log}:", *lines])) from None
+        last = re.findall("last completed transaction was at log time (.*)", self.log_tail())
+        return f"The last restored commit is from {last[-1]}." if last else ""
+
+
+REHEARSAL = Copy("copy", 5499)
+# The copy that will replace the cluster's data, and the folder that it moves to once it is complete.
+REPLACEMENT = Copy("recovering", 5498)
+COMPLETE = Copy("recovered", 5498)
+TABLES = Copy("recovering-table", 5497)

@@ -1,0 +1,210 @@
+"""Reads the backup repository."""
+
+import json
+import re
+import time
+from pathlib import Path
+from typing import Any
+
+from pg_ha import config
+from pg_ha.system import CommandFailure, Failure, run, utc
+
+# WAL segment size in bytes, as set by initdb.
+SEGMENT = 16 * 1024 * 1024
+# pgBackRest's exit status if another of its commands holds the lock.
+LOCKED = 50
+# The status in pgBackRest's info if the repository couldn't be read.
+UNREADABLE = 99
+
+FOREIGN = (
+    "The repository contains backups of another cluster with this name. To restore those backups, run restore.yml "
+    "with to=latest. To start without those backups, see 'Backups of an earlier cluster' in TROUBLESHOOTING.md."
+)
+
+# One entry of "backup" in the output of pgbackrest info.
+Backup = dict[str, Any]
+
+
+def state() -> Path:
+    """Returns the folder for the state files that the backup programs share."""
+    return config.section("backups").path("state_dir")
+
+
+def causes() -> dict[str, str]:
+    """Returns common causes, keyed by the error text from pgBackRest or the storage."""
+    backups = config.section("backups")
+    if backups.flag("s3"):
+        endpoint = backups.text("endpoint")
+        own = {
+            "InvalidAccessKeyId|SignatureDoesNotMatch|AccessDenied|403 .Forbidden": (
+                "The storage refuses the access key. Check secrets/s3-key, secrets/s3-secret and the key's "
+                "permissions, then run prepare.sh and site.yml."
+            ),
+            "NoSuchBucket": (
+                f"The bucket {backups.text('bucket')} doesn't exist. Create it, or correct its name in the advisor."
+            ),
+            "AuthorizationHeaderMalformed|PermanentRedirect": (
+                "The bucket is in another region. Correct the region and endpoint in the advisor."
+            ),
+            "unable to verify certificate": (
+                "The storage's certificate isn't trusted. Save its CA certificate as secrets/s3-ca.crt, "
+                "then run prepare.sh and site.yml."
+            ),
+            "wrong version number|packet length too long": (
+                f"{endpoint} answers without TLS, but these files need HTTPS. Turn on TLS on the storage, "
+                "or enter its HTTPS port in the advisor."
+            ),
+            "unable to connect to '(?!dbname)|unable to get address|timeout connecting|no answer within": (
+                f"{endpoint} can't be reached. Check the endpoint, DNS and your firewall."
+            ),
+        }
+    else:
+        own = {
+            "for greeting key 'version'": (
+                "The hosts run different pgBackRest versions. Install the same version on all of them, "
+                "as described in TROUBLESHOOTING.md."
+            ),
+            "(unable to connect|timeout connecting) to '[0-9]|no answer within": (
+                f"pgBackRest can't be reached on port {backups.number('port')}. "
+                "Check the backup host, pgbackrest.service and your firewall."
+            ),
+        }
+    return own | {
+        "No space left|QuotaExceeded|StorageFull": (
+            "The repository or a disk is full. Add space, or see 'The repository is full' in TROUBLESHOOTING.md. "
+            "Existing backups are intact."
+        ),
+        "do not match the database|do not match stanza": FOREIGN,
+        "CryptoError|FormatError": (
+            "The repository can't be decrypted. Use the secrets/backup-passphrase that the repository was created with."
+        ),
+    }
+
+
+def explained(said: str) -> str:
+    found = [cause for words, cause in causes().items() if re.search(words, said)]
+    return "\n".join([*found[:1], said.strip()[:2000]])
+
+
+def stanza() -> str:
+    return config.section("cluster").text("name")
+
+
+def pgbackrest(*words: str, seconds: float | None = 120) -> str:
+    """Runs pgBackRest. Retries for two minutes while another command, such as the WAL archiver, holds the lock."""
+    end = time.monotonic() + 120
+    while True:
+        try:
+            return run("pgbackrest", f"--stanza={stanza()}", *words, seconds=seconds)
+        except CommandFailure as failure:
+            if failure.status != LOCKED or time.monotonic() > end:
+                raise CommandFailure(explained(str(failure)), failure.status) from None
+        time.sleep(0.5)
+
+
+def position(lsn: str) -> int:
+    high, low = lsn.split("/")
+    return int(high, 16) << 32 | int(low, 16)
+
+
+def last_timeline(backup: Backup) -> int:
+    return int(backup["archive"]["stop"][:8], 16)
+
+
+class Repository:
+    """A snapshot of the available backups and archived WAL."""
+
+    def __init__(self) -> None:
+        # Parse leniently, because the error message contains random bytes if the passphrase is wrong.
+        (info,) = json.loads(pgbackrest("info", "--output=json"), strict=False)
+        # The command succeeds even if it couldn't read the repository.
+        if info["status"]["code"] == UNREADABLE:
+            raise Failure(explained(info["repo"][0]["status"]["message"]))
+        current = info["db"][-1] if info["db"] else {}
+        # Backups from before a major upgrade or its rollback have their own WAL archive. They can't restore the
+        # current data.
+        self.backups: list[Backup] = [each for each in info["backup"] if each["database"]["id"] == current["id"]]
+        # The system identifier of the cluster that owns the repository, or None before stanza-create.
+        self.system = str(current["system-id"]) if current else None
+        self.archive = f"archive/{stanza()}/{current['version']}-{current['id']}" if current else ""
+        self.entries = self.files("") if self.backups else {}
+
+    def files(self, folder: str) -> dict[str, dict[str, Any]]:
+        return dict(json.loads(pgbackrest("repo-ls", "--output=json", self.archive + folder)))
+
+    def history(self, timeline: int) -> list[tuple[int, int, str]]:
+        """Returns the parent, position and reason for each fork in the timeline history."""
+        if f"{timeline:08X}.history" not in self.entries:
+            return []
+        text = pgbackrest("repo-get", f"{self.archive}/{timeline:08X}.history")
+        return [(int(parent), position(lsn), why) for parent, lsn, why in re.findall(r"(?m)^(\d+)\t(\S+)\t(.*)", text)]
+
+    def timelines(self) -> list[int]:
+        # Check the WAL directories too, because pgBackRest might have dropped the history file.
+        return sorted({int(name[:8], 16) for name in self.entries if re.match("[0-9A-F]{8}", name)})
+
+    def timeline(self, moment: float | None = None) -> int:
+        """Returns the newest timeline, or the last one before a restore that rolled back past the given time."""
+        newest = 1
+        for timeline in self.timelines():
+            if moment and self.cuts_off(timeline, moment):
+                break
+            newest = timeline
+        return newest
+
+    def cuts_off(self, timeline: int, moment: float) -> bool:
+        """Returns whether a timeline began after the given time and might not cover it."""
+        # Use the timestamps recorded in the backups, because file timestamps change when the repository is copied.
+        if any(last_timeline(each) >= timeline and each["timestamp"]["stop"] < moment for each in self.backups):
+            return False
+        history = self.entries.get(f"{timeline:08X}.history")
+        if history:
+            return history["time"] > moment and self.history(timeline)[-1][2].startswith(("before", "after"))
+        first = min(name for name in self.entries if name.startswith(f"{timeline:08X}"))
+        times: list[int] = [entry["time"] for entry in self.files("/" + first).values() if "time" in entry]
+        return min(times, default=0) > moment
+
+
+class Chain:
+    """The newest backup that can be recovered to a given timeline, plus the subsequent WAL."""
+
+    def __init__(self, repository: Repository, timeline: int, moment: float | None = None) -> None:
+        self.repository, self.timeline = repository, timeline
+        # The position where each timeline ends.
+        self.ends = {parent: end for parent, end, _ in repository.history(timeline)} | {timeline: 1 << 64}
+        usable = [
+            backup
+            for backup in repository.backups
+            if position(backup["lsn"]["stop"]) <= self.ends.get(last_timeline(backup), 0)
+            and (not moment or backup["timestamp"]["stop"] < moment)
+        ]
+        if not usable and repository.backups and not moment:
+            raise Failure(
+                "No backup can be recovered to the newest timeline. "
+                "Until the next backup, you can only restore to an earlier time."
+            )
+        if not usable:
+            oldest = [f" The oldest backup is from {utc(each['timestamp']['stop'])}." for each in repository.backups]
+            which = " from before that time" if moment else ""
+            raise Failure(f"There is no backup{which} to restore." + "".join(oldest[:1]))
+        self.backup = usable[-1]
+
+    def wal(self) -> tuple[int, int, bool]:
+        """Returns the number and time of the last WAL file that recovery reaches, and whether a gap stops it there."""
+        first = position(self.backup["lsn"]["start"]) // SEGMENT
+        archived: dict[int, int] = {}
+        for folder in self.repository.entries:
+            if not re.fullmatch("[0-9A-F]{16}", folder):
+                continue
+            if int(folder[:8], 16) not in self.ends or int(folder[8:], 16) < first >> 8:
+                continue
+            for name, entry in self.repository.files("/" + folder).items():
+                if re.match("[0-9A-F]{24}-", name) and not name.endswith(".tmp"):
+                    number = int(name[8:16] + name[22:24], 16)
+                    # The WAL file that contains a timeline switch is read from the newer timeline.
+                    if number < self.ends[int(name[:8], 16)] // SEGMENT:
+                        archived[number] = entry["time"]
+        last = first - 1
+        while last + 1 in archived:
+            last += 1
+        return last, archived.get(last, 0), max(archived, default=0) > last

@@ -1,0 +1,59 @@
+"""A repository in memory that answers as pgBackRest's commands do."""
+
+import json
+import time
+from typing import Any
+
+from pg_ha import repository
+from pg_ha.system import CommandFailure
+from support import HostTest
+
+SYSTEM = "7590000000000000001"
+# 2025-06-01T00:00:00Z, a Sunday.
+SUNDAY = 1748736000
+
+
+class RepositoryTest(HostTest):
+    """Starts with one full backup and three WAL files, uploaded 100 s apart."""
+
+    def setUp(self) -> None:
+        super().setUp()
+        self.settings["backups"] = {
+            "state_dir": str(self.folder),
+            "s3": True,
+            "endpoint": "s3.example.org",
+            "bucket": "backups",
+            "time": "02:00",
+            "wal_command": "pg-ha-pgbackrest",
+        }
+        self.created = True
+        self.backups: list[dict[str, Any]] = [
+            {
+                "label": "20250601-000000F",
+                "type": "full",
+                "database": {"id": 1},
+                "archive": {"stop": "000000010000000000000002"},
+                "lsn": {"start": "0/2000028", "stop": "0/2000100"},
+                "timestamp": {"start": SUNDAY, "stop": SUNDAY + 10},
+                "info": {"size": 1 << 20},
+            }
+        ]
+        self.wal = {2: SUNDAY + 100, 3: SUNDAY + 200, 4: SUNDAY + 300}
+        self.commands: list[str] = []
+        self.failures: dict[str, list[CommandFailure]] = {}
+        self.replace(repository, "run", side_effect=self.answer)
+        self.replace(time, "sleep")
+
+    def answer(self, _program: str, _stanza: str, command: str, *words: str, **_options: object) -> str:
+        self.commands.append(command)
+        if self.failures.get(command):
+            raise self.failures[command].pop(0)
+        if command == "info":
+            clusters = [{"id": 1, "system-id": int(SYSTEM), "version": "17"}] if self.created else []
+            backups = self.backups if self.created else []
+            return json.dumps([{"status": {"code": 0 if self.created else 1}, "db": clusters, "backup": backups}])
+        if command == "repo-ls" and words[-1].endswith("17-1"):
+            return json.dumps({"0000000100000000": {"type": "path"}})
+        if command == "repo-ls":
+            return json.dumps({f"00000001{number:016X}-ab.zst": {"time": at} for number, at in self.wal.items()})
+        return ""

@@ -1,0 +1,104 @@
+"""Tests how pg-ha-cluster judges Patroni's answers."""
+
+import time
+from typing import Any
+
+from support import HostTest
+
+from pg_ha import cluster, patroni
+from pg_ha.system import Failure
+
+
+class ClusterTests(HostTest):
+    def setUp(self) -> None:
+        super().setUp()
+        self.settings["patroni"] = {
+            "members": ["pg1", "pg2", "pg3"],
+            "reporting_replica": "",
+            "replicating_states": ["streaming"],
+            "wal_command": "/usr/local/sbin/pg-ha-wal",
+        }
+        self.members: dict[str, dict[str, Any]] = {
+            name: {"name": name, "host": name, "role": role, "state": state, "timeline": 2, "lag": 0}
+            for name, role, state in (
+                ("pg1", "leader", "running"),
+                ("pg2", "sync_standby", "streaming"),
+                ("pg3", "replica", "streaming"),
+            )
+        }
+        self.shared: dict[str, Any] = {"synchronous_mode": True}
+        self.wal = {"received_location": 900, "replayed_location": 900}
+        self.replace(cluster, "ask", side_effect=self.answer)
+
+    def answer(self, path: str, host: str | None = None) -> dict[str, Any]:
+        if path == "/cluster":
+            return {"members": list(self.members.values())}
+        if path == "/config":
+            return self.shared
+        standbys = [{"application_name": name, "state": member["state"]} for name, member in self.members.items()]
+        return {"replication": standbys} if host == "pg1" else {"xlog": self.wal}
+
+    def test_the_synchronous_standby_takes_over_even_if_it_lags_more(self) -> None:
+        self.members["pg2"]["lag"] = 4096
+        self.assertEqual(cluster.candidate(), "pg2")
+
+    def test_no_member_takes_over_without_a_synchronous_standby(self) -> None:
+        self.members["pg2"]["role"] = "replica"
+        with self.assertRaisesRegex(Failure, "no synchronous standby"):
+            cluster.candidate()
+
+    def test_a_member_that_lags_too_much_does_not_take_over(self) -> None:
+        self.members["pg2"]["lag"] = cluster.MOST_LAG + 1
+        with self.assertRaisesRegex(Failure, "pg2 lags"):
+            cluster.candidate()
+
+    def test_a_missing_member_is_named(self) -> None:
+        del self.members["pg3"]
+        with self.assertRaisesRegex(Failure, "expected .*pg3"):
+            cluster.members()
+
+    def test_only_a_reporting_replica_with_wal_to_replay_can_stay_on_the_old_timeline(self) -> None:
+        self.members["pg3"].update(state="running", timeline=1, tags={"nofailover": True})
+        self.wal["replayed_location"] = 100
+        with self.assertRaisesRegex(Failure, "pg3 is not replicating"):
+            cluster.members()
+        self.settings["patroni"]["reporting_replica"] = "pg3"
+        self.assertEqual(cluster.candidate(), "pg2")
+        self.wal["replayed_location"] = 900
+        with self.assertRaisesRegex(Failure, "pg3 is not replicating"):
+            cluster.members()
+
+    def pass_through(self, *states: str) -> None:
+        left = list(states)
+        clock = self.replace(time, "monotonic", return_value=0)
+
+        def sleep(seconds: float) -> None:
+            clock.return_value += seconds
+            self.members["pg3"]["state"] = left.pop(0)
+
+        self.replace(time, "sleep", side_effect=sleep)
+        sleep(0)
+        cluster.settled("20")
+
+    def test_a_new_replica_has_unlimited_time_to_replay(self) -> None:
+        self.pass_through(*["creating replica"] * 100, *["starting"] * 1000, "streaming")
+
+    def test_any_other_start_has_a_time_limit(self) -> None:
+        with self.assertRaisesRegex(Failure, "its state is starting"):
+            self.pass_through(*["starting"] * 100, "streaming")
+
+    def compare(self, files: dict[str, object], etcd: dict[str, object]) -> str:
+        self.replace(patroni, "settings", return_value={"bootstrap": {"dcs": {"postgresql": {"parameters": files}}}})
+        self.shared = {"postgresql": {"parameters": etcd}}
+        cluster.differences()
+        return self.output.getvalue()
+
+    def test_a_lower_limit_restarts_the_leader_first(self) -> None:
+        self.assertIn("500 -> 100 (lower", self.compare({"max_connections": 100}, {"max_connections": "500"}))
+
+    def test_opposite_changes_are_refused(self) -> None:
+        with self.assertRaisesRegex(Failure, "opposite restart orders"):
+            self.compare({"max_connections": 1, "max_wal_senders": 9}, {"max_connections": 5, "max_wal_senders": 5})
+
+    def test_a_custom_archive_command_stays(self) -> None:
+        self.assertEqual(self.compare({"archive_command": "/bin/true"}, {"archive_command": "wal-g push %p"}), "")

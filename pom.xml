@@ -33,6 +33,7 @@
 		<jte.version>3.2.5</jte.version>
 		<modulith.version>2.1.1</modulith.version>
 		<nullaway.version>0.14.4</nullaway.version>
+		<picocli.version>4.7.7</picocli.version>
 		<pico.version>2.1.1</pico.version>
 		<playwright.version>1.64.0</playwright.version>
 		<spring-javaformat.version>0.0.48</spring-javaformat.version>
@@ -130,6 +131,11 @@
 			<groupId>org.commonmark</groupId>
 			<artifactId>commonmark-ext-heading-anchor</artifactId>
 			<version>${commonmark.version}</version>
+		</dependency>
+		<dependency>
+			<groupId>info.picocli</groupId>
+			<artifactId>picocli</artifactId>
+			<version>${picocli.version}</version>
 		</dependency>
 		<dependency>
 			<groupId>org.yaml</groupId>
@@ -338,6 +344,9 @@
 				<configuration>
 					<excludedGroups>${advisor.tests.excluded}</excludedGroups>
 					<forkCount>2</forkCount>
+					<systemPropertyVariables>
+						<advisor.jar>${project.build.directory}/${project.build.finalName}.jar</advisor.jar>
+					</systemPropertyVariables>
 					<environmentVariables>
 						<PLAYWRIGHT_SKIP_BROWSER_DOWNLOAD>1</PLAYWRIGHT_SKIP_BROWSER_DOWNLOAD>
 					</environmentVariables>

@@ -3,14 +3,10 @@ package dev.pghaadvisor;
 import java.nio.file.Path;
 
 import dev.pghaadvisor.advice.Advisor;
-import dev.pghaadvisor.advice.Rehearsal;
-import dev.pghaadvisor.advice.SupportedChoices;
 import dev.pghaadvisor.forecast.evidence.Measurements;
 import dev.pghaadvisor.report.ReportWriter;
-import dev.pghaadvisor.rules.RuleBook;
 import dev.pghaadvisor.rules.RuleFileException;
 import org.jspecify.annotations.Nullable;
-import org.thymeleaf.ITemplateEngine;
 
 import org.springframework.beans.factory.annotation.Value;
 import org.springframework.context.annotation.Bean;
@@ -28,22 +24,12 @@ class AdvisorConfiguration {
 	@Bean
 	Advisor advisor(@Value("${advisor.rules:#{null}}") @Nullable Path rules, Measurements measurements)
 			throws RuleFileException {
-		return new Advisor((rules != null) ? own(rules) : RuleBook.bundled(SupportedChoices.ALL), measurements);
-	}
-
-	/**
-	 * Loads custom rules and checks them against sample answers. The built-in rules are
-	 * checked by the test suite instead.
-	 */
-	private static RuleBook own(Path rules) throws RuleFileException {
-		RuleBook book = RuleBook.load(rules, SupportedChoices.ALL);
-		Rehearsal.of(book);
-		return book;
+		return Advisor.withRules(rules, measurements);
 	}
 
 	@Bean
-	ReportWriter reportWriter(Advisor advisor, ITemplateEngine pages) {
-		return new ReportWriter(advisor, pages);
+	ReportWriter reportWriter(Advisor advisor) {
+		return new ReportWriter(advisor);
 	}
 
 }

@@ -202,6 +202,49 @@
       loop_control:
         label: "{{ item.path }}"
 
+- name: Give new members the cluster's extensions
+  hosts: postgresql
+  any_errors_fatal: true
+  gather_facts: false
+  vars:
+    with_data: "{{ ansible_play_hosts | map('extract', hostvars) | selectattr('born.stat.exists') | map(attribute='inventory_hostname') | list }}"
+  tasks:
+    - name: Skip these steps unless a new member joins a running cluster
+      ansible.builtin.meta: end_play
+      when: ansible_check_mode or with_data | length in [0, ansible_play_hosts | length]
+
+    - name: Match a member that has data
+      when: not born.stat.exists
+      block:
+        - name: List that member's extension packages and libraries
+          ansible.builtin.command: /usr/local/sbin/pg-ha-extensions describe
+          delegate_to: "{{ with_data[0] }}"
+          register: described
+          changed_when: false
+
+        - name: Install the same packages
+          ansible.builtin.command:
+            cmd: /usr/local/sbin/pg-ha-extensions match
+            # The comment stops Ansible from converting the JSON text.
+            stdin: "{{ described.stdout }}\n# end"
+          register: lacking
+
+        # Package archives drop old versions, but the databases still need their libraries.
+        - name: Read the libraries that those packages lack
+          ansible.builtin.command:
+            argv: "{{ ['/usr/local/sbin/pg-ha-extensions', 'pack'] + lacking.stdout_lines }}"
+          delegate_to: "{{ with_data[0] }}"
+          register: packed
+          when: lacking.stdout != ""
+          changed_when: false
+
+        - name: Install those libraries
+          ansible.builtin.command:
+            cmd: /usr/local/sbin/pg-ha-extensions unpack
+            stdin: "{{ packed.stdout }}\n# end"
+          when: lacking.stdout != ""
+
+
 - name: Apply kernel settings and firewall rules, one host at a time
   hosts: all
   any_errors_fatal: true
@@ -474,6 +517,8 @@
     - name: Show the differences
       ansible.builtin.debug:
         msg: "{{ settings.stdout_lines }}"
+      # --check skips the next task, so count the change here.
+      changed_when: ansible_check_mode
       when: settings.stdout != ""
 
     - name: Write the settings to etcd

@@ -29,7 +29,7 @@
     - name: All changes are applied
       ansible.builtin.assert:
         that: pending.rc == 0 and pending.stdout == ""
-        fail_msg: "Some changes have not been applied yet. Run site.yml. {{ pending.stdout_lines | join(', ') }}{{ pending.stderr }}"
+        fail_msg: "Some changes have not been applied yet. Run the interrupted playbook again, or site.yml. {{ pending.stdout_lines | join(', ') }}{{ pending.stderr }}"
         quiet: true
 
     - name: List the firewall rules
@@ -134,6 +134,19 @@
         fail_msg: "{{ healthy.stderr }}"
         quiet: true
 
+    # Patroni only uses some of these logins after a failover.
+    - name: Log in to the other members
+      ansible.builtin.command: /usr/local/sbin/pg-ha-logins check
+      register: member_logins
+      changed_when: false
+      failed_when: false
+
+    - name: Every login that a failover needs works
+      ansible.builtin.assert:
+        that: member_logins.rc == 0
+        fail_msg: "{{ member_logins.stderr_lines | default([member_logins.msg | default('')]) | join(' ') }}"
+        quiet: true
+
     - name: Compare the settings in etcd with the files
       ansible.builtin.command: /usr/local/sbin/pg-ha-cluster differences
       register: differences
@@ -179,6 +192,35 @@
         quiet: true
       vars:
         leader: "{{ (cluster.json.members | selectattr('role', 'equalto', 'leader') | first).name }}"
+
+- name: Check the databases and their extensions
+  hosts: postgresql
+  gather_facts: false
+  tasks:
+    - name: Query every database
+      ansible.builtin.command: /usr/local/sbin/pg-ha-extensions check
+      register: queried
+      changed_when: false
+      failed_when: false
+
+    - name: This host has every library that the databases use
+      ansible.builtin.assert:
+        that: queried.rc == 0
+        fail_msg: "{{ queried.stderr_lines | default([queried.msg | default('')]) | join(' ') }}"
+        quiet: true
+
+    - name: List the extension packages
+      ansible.builtin.command: /usr/local/sbin/pg-ha-extensions packages
+      register: extension_packages
+      changed_when: false
+
+    - name: Every member has the same extension packages
+      ansible.builtin.assert:
+        that: elsewhere | length == 0
+        fail_msg: "Other members have {{ elsewhere | join(', ') }}, but this host doesn't. See 'Extensions' in UPGRADE.md."
+        quiet: true
+      vars:
+        elsewhere: "{{ ansible_play_hosts | map('extract', hostvars, ['extension_packages', 'stdout_lines']) | flatten | difference(extension_packages.stdout_lines) }}"
 
 - name: Compare the connection limits of HAProxy and PostgreSQL
   hosts: haproxy

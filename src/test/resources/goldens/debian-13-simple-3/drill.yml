@@ -108,6 +108,7 @@
             PGPORT: "{{ topology.endpoints.write.port }}"
             PGDATABASE: app
             PGUSER: app
+            PGOPTIONS: -c statement_timeout=3000
             PGSSLMODE: verify-full
             PGSSLROOTCERT: /etc/pg-ha/tls/ca.crt
           async: "{{ writes_for | int + 60 }}"

@@ -13,6 +13,8 @@
 # dash and busybox on Linux, not on macOS.
 set -eu
 umask 077
+# The public CAs play no part here. OpenSSL 3.0 would parse them at every call, which takes most of the time.
+export SSL_CERT_FILE=/dev/null
 
 die() {
 	echo "prepare.sh: $*" >&2
@@ -21,6 +23,7 @@ die() {
 
 usage="usage: sh prepare.sh [--from OLD_DIR | --rotate [NAME...] | --ca DIR | --csr | --renew | --new-ca | --use-ca | --drop-ca]"
 old=
+back=
 yours=
 verb=${1:-}
 case $verb in
@@ -34,6 +37,7 @@ case $verb in
 		[ -f "$yours/$file" ] || die "$2/$file is missing"
 	done
 	;;
+--take-back) verb=--take; back=yes ;;
 --take | --csr | --renew | --new-ca | --use-ca | --drop-ca) [ $# -eq 1 ] || die "$usage" ;;
 *) die "$usage" ;;
 esac
@@ -126,8 +130,13 @@ elif [ "$verb" = --take ]; then
 	{ cat secrets/former 2>/dev/null || :; sha256sum hosts/*/etc/patroni_env.conf | cut -d' ' -f1; } | sort -u >secrets/former.new
 	mv secrets/former.new secrets/former
 	for name in replication rewind restapi application; do
+		# To cancel, rotate.yml applies the old passwords as if they were new.
+		if [ -n "$back" ]; then
+			rm -f "secrets/$name.next"
+			[ ! -e "secrets/$name.old" ] || cp "secrets/$name.old" "secrets/$name.next"
+		fi
 		[ -e "secrets/$name.next" ] || continue
-		cp "secrets/$name" "secrets/$name.old"
+		[ -e "secrets/$name.old" ] || cp "secrets/$name" "secrets/$name.old"
 		mv "secrets/$name.next" "secrets/$name"
 		echo "changed secrets/$name"
 	done

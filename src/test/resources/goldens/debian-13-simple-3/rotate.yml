@@ -1,6 +1,7 @@
 # Changes the running cluster's passwords while applications keep writing.
 #   sh prepare.sh --rotate [NAME...]    creates new passwords next to the old ones, for any or all of: replication rewind restapi application
 #   ansible-playbook rotate.yml         applies the new passwords to the cluster
+#   ansible-playbook rotate.yml -e cancel=yes    returns to the old passwords if the change isn't complete
 # PostgreSQL stores one password per role. The old password works until the task "Change the passwords in PostgreSQL"
 # runs. Existing sessions stay open. Patroni reads its environment only at startup (see Patroni's config.py). This
 # playbook therefore kills Patroni on each replica in turn, then on the leader. PostgreSQL keeps running, and systemd
@@ -18,19 +19,53 @@
       register: present
       changed_when: false
       failed_when: false
+      check_mode: false
+
+    - name: Look for an interrupted restore or upgrade
+      ansible.builtin.command: find /var/lib/pg-ha/pending -name restore -o -name upgrade
+      register: unfinished
+      changed_when: false
+      failed_when: false
+      check_mode: false
 
 - name: Check whether the cluster is ready
   hosts: postgresql
   any_errors_fatal: true
   gather_facts: false
   tasks:
+    - name: Check whether this host is the leader
+      ansible.builtin.command: curl --noproxy '*' --cacert /etc/pg-ha/tls/ca.crt -fsS -m 5 https://{{ here.address }}:8008/primary
+      register: serving
+      when: "'postgresql' in here.roles"
+      changed_when: false
+      failed_when: false
+      check_mode: false
+
+    - name: Note whether the cluster is up
+      ansible.builtin.set_fact:
+        untouched: >-
+          This run hasn't stopped anything, and {{ 'the cluster is up' if
+          ansible_play_hosts | map('extract', hostvars, 'serving') | selectattr('rc', 'defined') | selectattr('rc', 'equalto', 0) | list
+          else 'the cluster is down' if groups.postgresql | difference(ansible_play_hosts) | length == 0
+          else 'none of the hosts in this run is the leader' }}.
+
+
+    - name: Stop if the options are wrong or another change is unfinished
+      ansible.builtin.fail:
+        msg: >-
+          {{ ('Finish or cancel the interrupted ' ~ unfinished.stdout_lines[0] | basename ~ ' first.') if unfinished.stdout else
+          'Run this playbook without --check.' if ansible_check_mode else 'Enter cancel=yes or cancel=no.' }} {{ untouched }}
+      when: >-
+        unfinished.stdout != "" or ansible_check_mode or
+        cancel | default('no') | string | lower not in ['yes', 'no', 'true', 'false', 'on', 'off', '1', '0']
+
     - name: Stop if a host has passwords from another folder
       ansible.builtin.assert:
         that: present.stdout.split() | first | default('none') in former.split() + [ours]
         fail_msg: >-
           {{ 'The passwords on this host are not from this folder. Use the folder from your last password change.' if
           present.rc == 0 else 'This host has no passwords yet. Exclude it with --limit and run site.yml afterwards.'
-          }}
+          }} {{ untouched }}
         quiet: true
       vars:
         record: "{{ inventory_dir }}/secrets/former"
@@ -46,7 +81,7 @@
     - name: Stop unless there is a leader and every running member can be reached
       ansible.builtin.assert:
         that: leaders | length == 1 and missed | length == 0
-        fail_msg: "{{ ('Ansible cannot reach ' ~ missed | join(', ') ~ ', but Patroni is running there.') if missed else 'There is no leader.' }} See hactl list."
+        fail_msg: "{{ ('Ansible cannot reach ' ~ missed | join(', ') ~ ', but Patroni is running there.') if missed else 'There is no leader.' }} See hactl list. {{ untouched }}"
         quiet: true
       vars:
         listed: "{{ members.stdout | from_json }}"
@@ -57,6 +92,17 @@
       ansible.builtin.set_fact:
         leader: "{{ (members.stdout | from_json | selectattr('Role', 'equalto', 'Leader') | first).Member }}"
 
+    - name: Say what happens next
+      ansible.builtin.debug:
+        msg: >-
+          The playbook {{ 'returns to the old' if cancel | default(false) | bool else 'applies the new' }} passwords
+          ({{ names | join(', ') or 'none' }}). It restarts Patroni on each member while PostgreSQL keeps running.
+      vars:
+        names: >-
+          {{ query('ansible.builtin.fileglob', inventory_dir ~ '/secrets/*.next', inventory_dir ~ '/secrets/*.old')
+          | map('basename') | map('splitext') | map('first') | unique | sort }}
+      run_once: true
+
 - name: Change the passwords
   hosts: postgresql
   any_errors_fatal: true
@@ -65,7 +111,7 @@
     # The old passwords are kept as secrets/NAME.old until the cluster uses the new ones.
     - name: Activate the new passwords in this folder
       ansible.builtin.command:
-        cmd: sh prepare.sh --take
+        cmd: sh prepare.sh {{ '--take-back' if cancel | default(false) | bool else '--take' }}
         chdir: "{{ inventory_dir }}"
       delegate_to: localhost
       become: false
@@ -210,7 +256,8 @@
     - name: Show what was changed
       ansible.builtin.debug:
         msg: >-
-          {{ ('Changed: ' ~ changing | join(', ') ~ '.') if changing else 'There were no new passwords. To create
+          {{ 'The cluster uses the old passwords.' if cancel | default(false) | bool else
+          ('Changed: ' ~ changing | join(', ') ~ '.') if changing else 'There were no new passwords. To create
           them, run sh prepare.sh --rotate.' }}{{ (' Unreachable: ' ~ away | join(', ') ~ '. Run rotate.yml again as
           soon as all hosts are back. Until then, writes stop if etcd fails.') if away else '' }}
       run_once: true

@@ -3,17 +3,17 @@
 
   writer.py [--password-file FILE] [--while FILE] SECONDS
 
-The script reads the connection settings from libpq's environment variables:
+The script reads the connection settings from libpq's environment variables. See INSTALL.md.
 
-  export PGHOST=192.0.2.100 PGPORT=5432 PGDATABASE=app PGUSER=app
-  PGPASSWORD=$(cat secrets/application) python3 writer.py 300
-
-Two writers insert about 20 rows per second each. One writer opens a new connection for every row. The other keeps its session and
-reconnects if the connection drops. To stop the writers, press Ctrl-C or remove the file given with --while. That file is created once both writers have
-inserted a row. The writers stop no later than 30 seconds before the SECONDS limit. The script then reads the rows back, drops its
-uniquely named table and prints the results as one JSON object. Requires psycopg2.
+Two writers insert about 20 rows per second each. One writer opens a new connection for every row. The other keeps its
+session and reconnects if the connection drops. To stop the writers, press Ctrl-C or remove the file given with
+--while. That file is created once both writers have inserted a row. The writers stop no later than 30 seconds before
+the SECONDS limit. The script then reads the rows back, drops its uniquely named table and prints the results as one
+JSON object. Requires psycopg2.
 """
+
 import argparse
+import contextlib
 import json
 import os
 import signal
@@ -21,12 +21,20 @@ import socket
 import sys
 import threading
 import time
+from collections.abc import Callable
+from typing import Any, TypeVar
 
 import psycopg2
+from psycopg2.extensions import connection as Connection
+from psycopg2.extensions import cursor as Cursor
 
-# Timeouts per attempt: for connecting to each host, for unacknowledged data, and for a statement on the server.
-LIMITS = ("application_name=pg-ha-drill connect_timeout=2 tcp_user_timeout=3000 "
-          "keepalives_idle=2 keepalives_interval=1 keepalives_count=2 options='-c statement_timeout=3000'")
+T = TypeVar("T")
+
+# Timeouts per attempt: for connecting to each host, and for unacknowledged data.
+LIMITS = (
+    "application_name=pg-ha-drill connect_timeout=2 tcp_user_timeout=3000 "
+    "keepalives_idle=2 keepalives_interval=1 keepalives_count=2"
+)
 # Seconds to wait for a response before closing the session, like an application's own timeout.
 PATIENCE = 5.0
 PAUSE = 0.05
@@ -36,36 +44,45 @@ READ_ONLY = "25006"
 # psycopg2 has no SQLSTATE for connection errors, so the script matches libpq's messages, which are always in
 # English here. With several hosts, libpq returns one message per host. The first match below wins, so a
 # reachable but read-only host takes priority.
-WITHOUT_SQLSTATE = {"session is read-only": "no leader", "is shutting down": "57P03", "is starting up": "57P03",
-                    "not yet accepting": "57P03", "Connection refused": "refused", "timeout expired": "timeout",
-                    "timed out": "timeout", "No route to host": "unreachable", "closed the connection": "closed"}
+WITHOUT_SQLSTATE = {
+    "session is read-only": "no leader",
+    "is shutting down": "57P03",
+    "is starting up": "57P03",
+    "not yet accepting": "57P03",
+    "Connection refused": "refused",
+    "timeout expired": "timeout",
+    "timed out": "timeout",
+    "No route to host": "unreachable",
+    "closed the connection": "closed",
+}
 
 
-def kind(error):
+def kind(error: psycopg2.Error) -> str:
     return error.pgcode or next((name for words, name in WITHOUT_SQLSTATE.items() if words in str(error)), "other")
 
 
 class Writer(threading.Thread):
-    def __init__(self, name, keeps_session, table):
+    def __init__(self, name: str, keeps_session: bool, table: str) -> None:
         super().__init__(name=name, daemon=True)
         self.keeps_session = keeps_session
         self.insert = f"INSERT INTO {table} VALUES (%s, %s)"
-        self.connection = None
-        self.began = None
+        self.connection: Connection | None = None
+        self.began: float | None = None
         # Stops one thread from closing a connection while another shuts down its socket. The file descriptor could
         # be reused in between.
         self.lock = threading.Lock()
         self.number = 0
-        self.acknowledged = set()
-        self.errors = {}
-        self.messages = {}
-        self.first = self.last = None
+        self.acknowledged: set[int] = set()
+        self.errors: dict[str, int] = {}
+        self.messages: dict[str, str] = {}
+        self.first: float | None = None
+        self.last: float | None = None
         self.gap = self.hang = 0.0
         self.writing = False
         self.may_end = threading.Event()
         self.must_end = threading.Event()
 
-    def run(self):
+    def run(self) -> None:
         while not (self.must_end.is_set() or (self.may_end.is_set() and self.writing)):
             self.number += 1
             self.began = time.monotonic()
@@ -81,7 +98,7 @@ class Writer(threading.Thread):
             time.sleep(PAUSE)
         self.disconnect()
 
-    def write(self):
+    def write(self) -> None:
         if self.connection is None:
             connection = psycopg2.connect(LIMITS)
             connection.autocommit = True
@@ -90,7 +107,7 @@ class Writer(threading.Thread):
         with self.connection.cursor() as cursor:
             cursor.execute(self.insert, (self.name, self.number))
 
-    def note_success(self):
+    def note_success(self) -> None:
         now = time.monotonic()
         self.gap = max(self.gap, now - (self.last or now))
         self.first = self.first or now
@@ -98,44 +115,48 @@ class Writer(threading.Thread):
         self.acknowledged.add(self.number)
         self.writing = True
 
-    def note_failure(self, error):
+    def note_failure(self, error: psycopg2.Error) -> None:
         code = kind(error)
         self.errors[code] = self.errors.get(code, 0) + 1
         self.messages.setdefault(code, str(error).strip().splitlines()[0] if str(error).strip() else "")
         self.writing = False
 
-    def disconnect(self):
+    def disconnect(self) -> None:
         with self.lock:
             if self.connection is not None:
                 self.connection.close()
                 self.connection = None
 
-    def cut_if_it_hangs(self):
+    def cut_if_it_hangs(self) -> None:
         with self.lock:
             began = self.began
             if self.connection is None or self.connection.closed or began is None:
                 return
             if time.monotonic() - began > PATIENCE:
-                try:
-                    with socket.socket(fileno=os.dup(self.connection.fileno())) as other:
-                        other.shutdown(socket.SHUT_RDWR)
-                except (OSError, psycopg2.Error):
-                    pass
+                with (
+                    contextlib.suppress(OSError, psycopg2.Error),
+                    socket.socket(fileno=os.dup(self.connection.fileno())) as other,
+                ):
+                    other.shutdown(socket.SHUT_RDWR)
 
-    def result(self, acknowledged, found):
+    def result(self, acknowledged: set[int], found: set[int] | None) -> dict[str, Any]:
         now = time.monotonic()
         began = self.began
         gap = self.gap if self.writing or self.last is None else max(self.gap, now - self.last)
         hang = self.hang if began is None else max(self.hang, now - began)
-        return {"acknowledged": len(acknowledged),
-                "lost": None if found is None else len(acknowledged - found),
-                "outageSeconds": round(gap, 2), "longestHangSeconds": round(hang, 2),
-                "readOnlyErrors": self.errors.get(READ_ONLY, 0),
-                "errors": {code: count for code, count in self.errors.items() if code != READ_ONLY},
-                "firstMessages": self.messages, "writing": self.writing}
+        return {
+            "acknowledged": len(acknowledged),
+            "lost": None if found is None else len(acknowledged - found),
+            "outageSeconds": round(gap, 2),
+            "longestHangSeconds": round(hang, 2),
+            "readOnlyErrors": self.errors.get(READ_ONLY, 0),
+            "errors": {code: count for code, count in self.errors.items() if code != READ_ONLY},
+            "firstMessages": self.messages,
+            "writing": self.writing,
+        }
 
 
-def patiently(work, until):
+def patiently(work: Callable[[Cursor], T], until: float) -> T:
     """Retries the operation until it succeeds or time runs out. On timeout, raises the last error."""
     while True:
         try:
@@ -151,18 +172,18 @@ def patiently(work, until):
             time.sleep(0.5)
 
 
-def read_back(table, writers, until):
-    def rows(cursor):
+def read_back(table: str, writers: list[Writer], until: float) -> dict[str, set[int]]:
+    def rows(cursor: Cursor) -> list[tuple[Any, ...]]:
         cursor.execute(f"SELECT writer, number FROM {table}")
         return cursor.fetchall()
 
-    found = {writer.name: set() for writer in writers}
+    found: dict[str, set[int]] = {writer.name: set() for writer in writers}
     for name, number in patiently(rows, until):
         found[name].add(number)
     return found
 
 
-def main():
+def main() -> None:
     arguments = argparse.ArgumentParser(usage=__doc__)
     arguments.add_argument("--password-file")
     arguments.add_argument("--while", dest="file")
@@ -182,9 +203,12 @@ def main():
 
     table = f"pg_ha_drill_{int(time.time() * 1000)}_{os.getpid()}"
     try:
-        patiently(lambda cursor: cursor.execute(
-            f"CREATE TABLE {table} (writer text, number bigint, PRIMARY KEY (writer, number))"),
-            time.monotonic() + 5)
+        patiently(
+            lambda cursor: cursor.execute(
+                f"CREATE TABLE {table} (writer text, number bigint, PRIMARY KEY (writer, number))"
+            ),
+            time.monotonic() + 5,
+        )
     except psycopg2.Error as error:
         sys.exit(f"nothing was tested, because the cluster is not accepting writes: {error}")
     writers = [Writer("connections", False, table), Writer("session", True, table)]
@@ -215,16 +239,28 @@ def main():
     # Take a copy, because a hung writer might still commit rows after the table has been read
     # back.
     acknowledged = {writer.name: set(writer.acknowledged) for writer in writers}
-    found, left = None, table
+    found = None
+    left: str | None = table
     try:
         found = read_back(table, writers, end - READING_BACK / 2)
         patiently(lambda cursor: cursor.execute(f"DROP TABLE {table}"), end - READING_BACK / 4)
         left = None
     except psycopg2.Error as error:
         print(f"cannot read back or clean up: {error}", file=sys.stderr)
-    results = {writer.name: writer.result(acknowledged[writer.name], found and found[writer.name]) for writer in writers}
-    print(json.dumps({"lost": None if found is None else sum(one["lost"] for one in results.values()),
-                      "tableLeft": left, "writers": results}), flush=True)
+    results = {
+        writer.name: writer.result(acknowledged[writer.name], found[writer.name] if found else None)
+        for writer in writers
+    }
+    print(
+        json.dumps(
+            {
+                "lost": None if found is None else sum(one["lost"] for one in results.values()),
+                "tableLeft": left,
+                "writers": results,
+            }
+        ),
+        flush=True,
+    )
     # Don't wait for a hung writer.
     os._exit(0 if found is not None else 1)
 

@@ -1,9 +1,9 @@
 package dev.pghaadvisor.advice;
 
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 
@@ -15,7 +15,6 @@ import dev.pghaadvisor.forecast.evidence.Evidence;
 import dev.pghaadvisor.forecast.evidence.Measurements;
 import dev.pghaadvisor.forecast.evidence.Timers;
 import dev.pghaadvisor.plan.ClusterPlan;
-import dev.pghaadvisor.plan.inventory.Built;
 import dev.pghaadvisor.plan.inventory.Inventory;
 import dev.pghaadvisor.plan.inventory.Probes;
 import dev.pghaadvisor.plan.settings.PatroniTimers;
@@ -25,7 +24,6 @@ import dev.pghaadvisor.plan.shape.ClientAccess;
 import dev.pghaadvisor.plan.shape.Footprint;
 import dev.pghaadvisor.plan.shape.Shape;
 import dev.pghaadvisor.questionnaire.Answers;
-import dev.pghaadvisor.questionnaire.Derive;
 import dev.pghaadvisor.questionnaire.Question;
 import dev.pghaadvisor.questionnaire.Questionnaire;
 import dev.pghaadvisor.rules.Advice;
@@ -33,6 +31,7 @@ import dev.pghaadvisor.rules.Counterfactual;
 import dev.pghaadvisor.rules.Design;
 import dev.pghaadvisor.rules.Finding;
 import dev.pghaadvisor.rules.RuleBook;
+import dev.pghaadvisor.rules.RuleFileException;
 import dev.pghaadvisor.rules.Settings;
 import org.jspecify.annotations.Nullable;
 
@@ -51,7 +50,22 @@ public final class Advisor {
 	 */
 	public Advisor(RuleBook ruleBook, Measurements measurements) {
 		this.ruleBook = ruleBook;
-		this.measurements = DatedMeasurements.of(measurements, ruleBook);
+		this.measurements = new DatedMeasurements(measurements, ruleBook);
+	}
+
+	/**
+	 * Creates an advisor with the rules in a folder, or with the built-in rules if the
+	 * folder is null. Custom rules are checked against sample answers. The built-in rules
+	 * are checked by the test suite instead.
+	 * @throws RuleFileException if the custom rules are invalid
+	 */
+	public static Advisor withRules(@Nullable Path folder, Measurements measurements) throws RuleFileException {
+		if (folder == null) {
+			return new Advisor(RuleBook.bundled(SupportedChoices.ALL), measurements);
+		}
+		RuleBook book = RuleBook.load(folder, SupportedChoices.ALL);
+		Rehearsal.of(book);
+		return new Advisor(book, measurements);
 	}
 
 	public Measurements measurements() {
@@ -104,40 +118,41 @@ public final class Advisor {
 	 * is invalid
 	 */
 	public Recommendation consult(Map<String, String> answers, Map<String, ?> inventory) {
-		Advice today = this.ruleBook.advise(Answers.of(questionnaire(), answers));
-		Optional<EarlierEntryPoint> kept = EarlierEntryPoint.of(today, inventory);
-		Sizing sizing = Sizing.of(this.ruleBook,
-				kept.map((entry) -> this.ruleBook.advise(today.answers().with(entry.answer()))).orElse(today),
-				inventory);
+		Sizing sizing = Sizing.of(this.ruleBook, Answers.of(questionnaire(), answers), inventory);
 		Advice advice = sizing.advice();
-		Design design = advice.design();
-		if (design == null) {
-			return new Recommendation(advice, this.ruleBook.counterfactuals(advice.answers()), null, List.of(),
-					List.of(), advice.warnings());
+		if (advice.design() == null) {
+			return new Recommendation(advice, counterfactuals(advice), null, List.of(), List.of(), advice.warnings());
 		}
-		// A running cluster keeps the hardware that its files were tuned for.
-		boolean suggest = today.answers().derive() != Derive.NONE && Built.read(inventory) == null;
-		ClusterPlan plan = Components.plan(advice, Inventory.parse(Shape.of(advice),
-				suggest ? Components.hardware(advice).into(sizing.inventory()) : sizing.inventory()));
-		List<DesignForecast> designForecasts = new ArrayList<>();
+		ClusterPlan plan = Components.plan(advice, Inventory.parse(Shape.of(advice), sizing.inventory()));
 		List<Forecast> forecasts = Forecasts.of(plan);
-		designForecasts.add(this.measurements.designForecast(plan.shape(), Timers.of(plan), plan.synchronous().strict(),
-				forecasts));
-		Design other = design.other();
-		Settings others = this.ruleBook.settings(advice.answers(), other);
-		if (others.value(Footprint.CHOICE).design() == other) {
-			designForecasts.add(otherDesign(other, others, plan.inventory().probes()));
-		}
+		Settings others = this.ruleBook.settings(advice.answers(), plan.shape().design().other());
+		return new Recommendation(advice, counterfactuals(advice), plan, designForecasts(plan, forecasts, others),
+				SizeOptions.of(advice, others, plan.inventory().probes()), warnings(sizing, plan, forecasts));
+	}
+
+	/** If the design is already fixed, different answers can't change it. */
+	private List<Counterfactual> counterfactuals(Advice advice) {
+		return advice.given().isPresent() ? List.of() : this.ruleBook.counterfactuals(advice.answers());
+	}
+
+	private static List<Finding> warnings(Sizing sizing, ClusterPlan plan, List<Forecast> forecasts) {
 		List<Finding> warnings = new ArrayList<>(sizing.notices());
-		kept.ifPresent((entry) -> warnings.add(entry.notice()));
-		warnings.addAll(advice.warnings());
+		warnings.addAll(plan.advice().warnings());
 		plan.parts().forEach((part) -> warnings.addAll(part.concerns(plan)));
 		warnings.addAll(Shortfalls.of(plan, forecasts));
-		// If the design is already fixed, different answers can't change it.
-		List<Counterfactual> changes = advice.given().isPresent() ? List.of()
-				: this.ruleBook.counterfactuals(advice.answers());
-		return new Recommendation(advice, changes, plan, designForecasts,
-				SizeOptions.of(advice, others, plan.inventory().probes()), warnings);
+		return warnings;
+	}
+
+	/**
+	 * Returns the plan's forecasts, followed by the other design's if the answers allow
+	 * that design.
+	 */
+	private List<DesignForecast> designForecasts(ClusterPlan plan, List<Forecast> forecasts, Settings others) {
+		DesignForecast own = this.measurements.designForecast(plan.shape(), Timers.of(plan),
+				plan.synchronous().strict(), forecasts);
+		Design other = plan.shape().design().other();
+		return (others.value(Footprint.CHOICE).design() != other) ? List.of(own)
+				: List.of(own, otherDesign(other, others, plan.inventory().probes()));
 	}
 
 	/** Forecasts outages for the design that is not recommended. */

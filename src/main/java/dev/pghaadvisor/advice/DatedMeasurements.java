@@ -1,10 +1,10 @@
 package dev.pghaadvisor.advice;
 
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.IdentityHashMap;
 import java.util.List;
-import java.util.Set;
+import java.util.Map;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
 import dev.pghaadvisor.component.Components;
@@ -21,18 +21,28 @@ import dev.pghaadvisor.questionnaire.InvalidAnswersException;
 import dev.pghaadvisor.rules.Advice;
 import dev.pghaadvisor.rules.RuleBook;
 
-/**
- * Lab measurements, with a record of which ones match the current generated files.
- *
- * @param measurements all recorded measurements
- * @param current the evidence that matches the current files
- */
-record DatedMeasurements(Measurements measurements, Set<Evidence> current) {
+import org.springframework.util.function.SingletonSupplier;
 
-	static DatedMeasurements of(Measurements measurements, RuleBook book) {
-		Set<Evidence> current = Collections.newSetFromMap(new IdentityHashMap<>());
-		measurements.files().values().stream().filter((evidence) -> isCurrent(evidence, book)).forEach(current::add);
-		return new DatedMeasurements(measurements, current);
+/** Lab measurements, and whether each one matches the current generated files. */
+final class DatedMeasurements {
+
+	private final Measurements measurements;
+
+	/**
+	 * Checking a recording generates its host files, so each is only checked once it is
+	 * shown.
+	 */
+	private final Map<Evidence, Supplier<Boolean>> current = new IdentityHashMap<>();
+
+	DatedMeasurements(Measurements measurements, RuleBook book) {
+		this.measurements = measurements;
+		measurements.files()
+			.values()
+			.forEach((evidence) -> this.current.put(evidence, SingletonSupplier.of(() -> isCurrent(evidence, book))));
+	}
+
+	Measurements measurements() {
+		return this.measurements;
 	}
 
 	/**
@@ -52,7 +62,7 @@ record DatedMeasurements(Measurements measurements, Set<Evidence> current) {
 	}
 
 	boolean withEarlierFiles(Evidence evidence) {
-		return !this.current.contains(evidence);
+		return !this.current.getOrDefault(evidence, () -> false).get();
 	}
 
 	/** Combines a design's forecasts with the measurements from an identical cluster. */

@@ -9,6 +9,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 
+import dev.pghaadvisor.component.Components;
 import dev.pghaadvisor.plan.inventory.Built;
 import dev.pghaadvisor.plan.network.HostName;
 import dev.pghaadvisor.plan.settings.Synchronous;
@@ -17,6 +18,8 @@ import dev.pghaadvisor.plan.shape.ClientAccess;
 import dev.pghaadvisor.plan.shape.Footprint;
 import dev.pghaadvisor.plan.shape.Role;
 import dev.pghaadvisor.plan.shape.Shape;
+import dev.pghaadvisor.questionnaire.Answers;
+import dev.pghaadvisor.questionnaire.Derive;
 import dev.pghaadvisor.questionnaire.Named;
 import dev.pghaadvisor.rules.Advice;
 import dev.pghaadvisor.rules.Design;
@@ -41,7 +44,21 @@ record Sizing(Advice advice, Map<String, ?> inventory, List<Finding> notices) {
 	/** Id of the notice about a running cluster. */
 	static final String RUNNING = "running-cluster-keeps-its-design";
 
-	static Sizing of(RuleBook book, Advice today, Map<String, ?> inventory) {
+	static Sizing of(RuleBook book, Answers answers, Map<String, ?> inventory) {
+		Advice today = book.advise(answers);
+		Optional<EarlierEntryPoint> kept = EarlierEntryPoint.of(today, inventory);
+		Sizing sized = sized(book, kept.map((entry) -> book.advise(answers.with(entry.answer()))).orElse(today),
+				inventory);
+		List<Finding> notices = new ArrayList<>(sized.notices);
+		kept.ifPresent((entry) -> notices.add(entry.notice()));
+		// A running cluster keeps the hardware that its files were tuned for.
+		boolean suggest = sized.advice.design() != null && answers.derive() != Derive.NONE
+				&& Built.read(inventory) == null;
+		return new Sizing(sized.advice,
+				suggest ? Components.hardware(sized.advice).into(sized.inventory) : sized.inventory, notices);
+	}
+
+	private static Sizing sized(RuleBook book, Advice today, Map<String, ?> inventory) {
 		Built built = Built.read(inventory);
 		if (built == null) {
 			built = byRoles(today, inventory).orElse(null);

@@ -31,6 +31,10 @@ public record BundleFile(String path, int mode, byte[] bytes) {
 		}
 	}
 
+	public boolean isRunnable() {
+		return this.mode == RUNNABLE;
+	}
+
 	/** The content read as UTF-8. */
 	public String text() {
 		return new String(this.bytes, StandardCharsets.UTF_8);

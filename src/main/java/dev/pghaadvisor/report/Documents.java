@@ -7,8 +7,9 @@ import java.nio.charset.StandardCharsets;
 import java.util.Locale;
 import java.util.Map;
 
-import org.thymeleaf.ITemplateEngine;
 import org.thymeleaf.context.Context;
+import org.thymeleaf.spring6.SpringTemplateEngine;
+import org.thymeleaf.templateresolver.ClassLoaderTemplateResolver;
 
 import org.springframework.core.io.ClassPathResource;
 
@@ -23,10 +24,19 @@ final class Documents {
 	 */
 	private final String css;
 
-	private final ITemplateEngine pages;
+	/**
+	 * The files are always in English and need no web application, so they have their own
+	 * engine.
+	 */
+	private final SpringTemplateEngine pages = new SpringTemplateEngine();
 
-	Documents(ITemplateEngine pages) {
-		this.pages = pages;
+	Documents() {
+		ClassLoaderTemplateResolver templates = new ClassLoaderTemplateResolver();
+		templates.setPrefix("templates/");
+		templates.setSuffix(".html");
+		templates.setCharacterEncoding(StandardCharsets.UTF_8.name());
+		this.pages.setTemplateResolver(templates);
+		this.pages.setEnableSpringELCompiler(true);
 		try (InputStream file = new ClassPathResource("static/css/report.css").getInputStream()) {
 			this.css = new String(file.readAllBytes(), StandardCharsets.UTF_8);
 		}

@@ -17,7 +17,7 @@ import org.springframework.util.DigestUtils;
  * The advisor's version: the build's version and a fingerprint of everything that shapes
  * a report or a bundle. Rules have their own version.
  */
-final class GeneratorVersion {
+public final class GeneratorVersion {
 
 	/** The templates for generated files are compiled to classes. */
 	private static final List<String> CONTENT = List.of("dev/pghaadvisor/**/*.class", "programs/**/*.py",
@@ -28,7 +28,7 @@ final class GeneratorVersion {
 	private GeneratorVersion() {
 	}
 
-	static String current() {
+	public static String current() {
 		return CURRENT;
 	}
 

@@ -16,7 +16,6 @@ import dev.pghaadvisor.report.change.Consequence;
 import dev.pghaadvisor.report.change.EarlierReport;
 import dev.pghaadvisor.report.change.Reevaluation;
 import org.jspecify.annotations.Nullable;
-import org.thymeleaf.ITemplateEngine;
 
 /** Turns recommendations into page content, documents and bundles. */
 public final class ReportWriter {
@@ -32,13 +31,9 @@ public final class ReportWriter {
 	 */
 	private final Semaphore turns = new Semaphore(Runtime.getRuntime().availableProcessors(), true);
 
-	/**
-	 * Creates a writer for an advisor.
-	 * @param pages the template engine that renders {@code templates/report}
-	 */
-	public ReportWriter(Advisor advisor, ITemplateEngine pages) {
+	public ReportWriter(Advisor advisor) {
 		this.advisor = advisor;
-		this.documents = new Documents(pages);
+		this.documents = new Documents();
 	}
 
 	/** Builds the report with the default assumptions. */
@@ -54,6 +49,11 @@ public final class ReportWriter {
 	/** Builds the report with a cover page. */
 	public ReportView view(Recommendation recommendation, CoverPage cover) {
 		return ReportViews.of(recommendation, null, cover);
+	}
+
+	/** Renders the verdict, the key results and the risks as plain text. */
+	public String text(Recommendation recommendation) {
+		return Markdown.render("terminal", view(recommendation));
 	}
 
 	/** Renders the report as one self-contained page. */

@@ -243,6 +243,11 @@ public final class YamlReader {
 		return entries.values().stream().flatMap((entry) -> Stream.ofNullable(bind(entry, type))).toList();
 	}
 
+	/** Returns a value's position as {@code FILE:LINE:COLUMN: }. */
+	public String place(JsonNode node) {
+		return this.places.getOrDefault(node, "");
+	}
+
 	/** Name of the file that contains a value. */
 	public String file(JsonNode node) {
 		return this.places.getOrDefault(node, "").replaceFirst(":.*", "");

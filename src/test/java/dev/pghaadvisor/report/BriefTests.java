@@ -11,7 +11,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 class BriefTests {
 
-	private static final ReportWriter WRITER = ReportWriters.of(Recommendations.ADVISOR);
+	private static final ReportWriter WRITER = new ReportWriter(Recommendations.ADVISOR);
 
 	@Test
 	void separatesProsFromCons() {

@@ -15,7 +15,7 @@ class ChangesTests {
 
 	private final Advisor advisor = new Advisor(RuleBook.bundled(), Measurements.bundled());
 
-	private final ReportWriter writer = ReportWriters.of(this.advisor);
+	private final ReportWriter writer = new ReportWriter(this.advisor);
 
 	@Test
 	void listsSmallSingleAnswerChangesFirst() {

@@ -10,7 +10,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 /** Tests for {@link DecisionRecord}. */
 class DecisionRecordTests {
 
-	private static final ReportWriter WRITER = ReportWriters.of(Recommendations.ADVISOR);
+	private static final ReportWriter WRITER = new ReportWriter(Recommendations.ADVISOR);
 
 	@Test
 	void recordsTheDecisionRejectedOptionsAndWhenToRevisit() {

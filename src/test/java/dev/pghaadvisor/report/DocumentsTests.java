@@ -21,9 +21,9 @@ class DocumentsTests {
 
 	private static final String HOSTILE = "<script>alert('x')</script> | `cut` [link](javascript:x) *";
 
-	private static final ReportWriter WRITER = ReportWriters.of(Recommendations.ADVISOR);
+	private static final ReportWriter WRITER = new ReportWriter(Recommendations.ADVISOR);
 
-	private final Documents documents = new Documents(ReportWriters.PAGES);
+	private final Documents documents = new Documents();
 
 	@ParameterizedTest
 	@ValueSource(strings = { "simple", "full", "blocked" })
@@ -64,7 +64,7 @@ class DocumentsTests {
 	@Test
 	void identicalInputProducesIdenticalBytes() {
 		assertThat(this.documents.html(WRITER.view(Recommendations.full())))
-			.isEqualTo(new Documents(ReportWriters.PAGES).html(WRITER.view(Recommendations.full())));
+			.isEqualTo(new Documents().html(WRITER.view(Recommendations.full())));
 	}
 
 	@Test

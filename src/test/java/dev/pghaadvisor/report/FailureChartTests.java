@@ -51,8 +51,7 @@ class FailureChartTests {
 
 	@Test
 	void labelsTheClientTimelineAsComputedWithoutARecording() {
-		List<FailureChart.Row> rows = ReportWriters.of(Recommendations.ADVISOR)
-			.view(Recommendations.full())
+		List<FailureChart.Row> rows = new ReportWriter(Recommendations.ADVISOR).view(Recommendations.full())
 			.failures()
 			.rows();
 		assertThat(rows).isNotEmpty().noneMatch(FailureChart.Row::lost).allSatisfy((row) -> {

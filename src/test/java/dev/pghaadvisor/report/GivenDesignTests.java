@@ -19,7 +19,7 @@ import static org.assertj.core.api.Assertions.assertThat;
  */
 class GivenDesignTests {
 
-	private static final ReportWriter WRITER = ReportWriters.of(Recommendations.ADVISOR);
+	private static final ReportWriter WRITER = new ReportWriter(Recommendations.ADVISOR);
 
 	private static final String KEPT = "The cluster was built this way, and the advisor doesn't change a running cluster's design.";
 

@@ -28,7 +28,7 @@ class HeadlineTests {
 
 	private static final Advisor ADVISOR = Recommendations.ADVISOR;
 
-	private static final ReportWriter WRITER = ReportWriters.of(ADVISOR);
+	private static final ReportWriter WRITER = new ReportWriter(ADVISOR);
 
 	private static final List<Recommendation> ALL = Stream
 		.concat(Pairwise.of(ADVISOR.questionnaire()).stream(),

@@ -17,7 +17,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 /** Tests for {@link KeyResults}, the summary on the first screen. */
 class KeyResultsTests {
 
-	private static final ReportWriter WRITER = ReportWriters.of(Recommendations.ADVISOR);
+	private static final ReportWriter WRITER = new ReportWriter(Recommendations.ADVISOR);
 
 	@Test
 	void missedTargetsComeFirst() {

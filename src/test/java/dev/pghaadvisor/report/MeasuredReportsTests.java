@@ -19,7 +19,7 @@ class MeasuredReportsTests {
 	void showsMeasurementsNextToForecasts() throws IOException {
 		Evidence evidence = Recommendations.evidence(Recommendations.RECORDED);
 		Advisor advisor = Recommendations.advisor(evidence);
-		ReportWriter writer = ReportWriters.of(advisor);
+		ReportWriter writer = new ReportWriter(advisor);
 		ReportView view = writer.view(advisor.consult(evidence.options(), Map.of()));
 		ReportView.Side simple = view.sides().get(0);
 		assertThat(simple.forecasts()).allSatisfy((outage) -> assertThat(outage.evidence())
@@ -34,7 +34,7 @@ class MeasuredReportsTests {
 
 	@Test
 	void omitsMeasurementsWithoutEvidence() {
-		ReportWriter writer = ReportWriters.of(Recommendations.ADVISOR);
+		ReportWriter writer = new ReportWriter(Recommendations.ADVISOR);
 		ReportView view = writer.view(Recommendations.simple());
 		assertThat(view.sides()).allSatisfy((side) -> assertThat(side.measured()).isEmpty());
 		assertThat(Markdown.render("report", view)).doesNotContain("Measured");

@@ -28,7 +28,7 @@ class ReevaluationTests {
 
 	private final Advisor advisor = Recommendations.ADVISOR;
 
-	private final ReportWriter writer = ReportWriters.of(this.advisor);
+	private final ReportWriter writer = new ReportWriter(this.advisor);
 
 	private final Recommendation recommendation = Recommendations.simple();
 

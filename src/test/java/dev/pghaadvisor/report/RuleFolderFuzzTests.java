@@ -163,7 +163,7 @@ class RuleFolderFuzzTests {
 	 */
 	private static void serve(RuleBook book, int step) {
 		Advisor advisor = new Advisor(book, Measurements.of(Map.of()));
-		ReportWriter writer = ReportWriters.of(advisor);
+		ReportWriter writer = new ReportWriter(advisor);
 		List<Map<String, String>> answers = new ArrayList<>(List.of(Map.of()));
 		answers.addAll(book.presets().stream().map(Preset::answers).toList());
 		for (Question question : book.questionnaire().questions()) {

@@ -13,9 +13,10 @@ import dev.pghaadvisor.questionnaire.Shown;
 /**
  * Validates the add-on fields against the rest of the inventory.
  *
+ * @param running whether the cluster might already run with this inventory
  * @param errors the errors found so far. Fields with an error aren't checked again
  */
-record AddOnChecks(Shape shape, Inventory inventory, List<InputError> errors) {
+record AddOnChecks(Shape shape, Inventory inventory, boolean running, List<InputError> errors) {
 
 	/** PgBouncer reserves this database name for its admin console. */
 	private static final String CONSOLE = "pgbouncer";
@@ -47,7 +48,9 @@ record AddOnChecks(Shape shape, Inventory inventory, List<InputError> errors) {
 	private void checkLibrary(Library library) {
 		Platform platform = this.shape.platform();
 		String name = Shown.of(library.name());
-		if (!library.isKnown()) {
+		// Earlier releases accepted any library, and left its installation to the user.
+boolean installed = this.running && library.suggestion(platform.postgresql()).isEmpty();
+if (!library.isKnown() && !installed) {
 			refuse(InventoryFields.PRELOAD_LIBRARIES, "No package is known for the library " + name,
 					library.suggestion(platform.postgresql())
 						.orElse("the library with its package, as library=package"));

@@ -36,12 +36,17 @@ public record Built(Footprint size, ClientAccess entry) {
 		return new Built(shape.footprint(), shape.entry());
 	}
 
-	/**
-	 * Reads the layout from an inventory. Returns null if the inventory has no layout.
+	/** Returns whether an inventory describes an existing cluster. */
+static boolean isIn(Map<String, ?> inventory) {
+return inventory.containsKey(SIZE);
+}
+
+/**
+ * Reads the layout from an inventory. Returns null if the inventory has no layout.
 	 * @throws InvalidInventoryException if there is no such size or entry point
 	 */
 	public static @Nullable Built read(Map<String, ?> inventory) {
-		if (!inventory.containsKey(SIZE)) {
+		if (!isIn(inventory)) {
 			return null;
 		}
 		List<InputError> errors = new ArrayList<>();

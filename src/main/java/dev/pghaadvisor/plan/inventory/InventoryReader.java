@@ -56,7 +56,7 @@ final class InventoryReader {
 		// Invalid fields have been reset to their example values, so these checks skip
 		// them.
 		new InventoryChecks(shape, reader.subnets, reader.errors.all()).check(inventory);
-		new AddOnChecks(shape, inventory, reader.errors.all()).check();
+		new AddOnChecks(shape, inventory, Built.isIn(json), reader.errors.all()).check();
 		if (!reader.errors.all().isEmpty()) {
 			throw new InvalidInventoryException(reader.errors.all());
 		}

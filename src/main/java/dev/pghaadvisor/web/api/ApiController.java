@@ -12,6 +12,8 @@ import dev.pghaadvisor.advice.Recommendation;
 import dev.pghaadvisor.bundle.Bundle;
 import dev.pghaadvisor.report.ReportView;
 import dev.pghaadvisor.report.ReportWriter;
+import dev.pghaadvisor.request.AdviceDocument;
+import dev.pghaadvisor.request.Advised;
 import dev.pghaadvisor.store.Created;
 import dev.pghaadvisor.store.Reports;
 import dev.pghaadvisor.store.StoredReport;
@@ -85,10 +87,9 @@ class ApiController {
 	}
 
 	@RequestShape.Taken
-	@PostMapping(path = "/advice", consumes = MediaType.APPLICATION_JSON_VALUE)
+	@PostMapping(path = "/advice", consumes = { MediaType.APPLICATION_JSON_VALUE, MediaType.APPLICATION_YAML_VALUE })
 	AdviceDocument advice(HttpServletRequest request) throws IOException {
-		Advised advised = advise(request);
-		return AdviceDocument.of(advised.recommendation(), advised.notices());
+		return AdviceDocument.of(advise(request));
 	}
 
 	@RequestShape.Taken
@@ -96,7 +97,8 @@ class ApiController {
 			headers = @Header(name = NOTICE, description = "The same notices as in the advice",
 					schema = @Schema(type = "string")),
 			content = @Content(mediaType = "application/zip", schema = @Schema(type = "string", format = "binary")))
-	@PostMapping(path = "/bundle.zip", consumes = MediaType.APPLICATION_JSON_VALUE)
+	@PostMapping(path = "/bundle.zip",
+			consumes = { MediaType.APPLICATION_JSON_VALUE, MediaType.APPLICATION_YAML_VALUE })
 	ResponseEntity<byte[]> bundle(HttpServletRequest request) throws IOException {
 		Advised advised = advise(request);
 		Recommendation recommendation = advised.recommendation();
@@ -114,7 +116,7 @@ class ApiController {
 
 	@RequestShape.Taken
 	@ApiResponse(responseCode = "201")
-	@PostMapping(path = "/reports", consumes = MediaType.APPLICATION_JSON_VALUE,
+	@PostMapping(path = "/reports", consumes = { MediaType.APPLICATION_JSON_VALUE, MediaType.APPLICATION_YAML_VALUE },
 			produces = MediaType.APPLICATION_JSON_VALUE)
 	ResponseEntity<CreatedDocument> create(HttpServletRequest request) throws IOException {
 		Advised advised = advise(request);

@@ -6,7 +6,7 @@ import dev.pghaadvisor.plan.inventory.InvalidInventoryException;
 import dev.pghaadvisor.questionnaire.InputError;
 import dev.pghaadvisor.questionnaire.InvalidAnswersException;
 import dev.pghaadvisor.store.StoreFullException;
-import dev.pghaadvisor.web.input.Printable;
+import dev.pghaadvisor.request.Printable;
 import dev.pghaadvisor.web.server.RequestId;
 import dev.pghaadvisor.web.server.StatusMessages;
 

@@ -8,9 +8,10 @@ import java.util.List;
 import java.util.Map;
 
 import dev.pghaadvisor.questionnaire.InputError;
-import dev.pghaadvisor.web.input.Printable;
+import dev.pghaadvisor.request.AnswersYaml;
+import dev.pghaadvisor.request.ClusterRequest;
+import dev.pghaadvisor.request.Printable;
 import jakarta.servlet.http.HttpServletRequest;
-import org.jspecify.annotations.Nullable;
 import tools.jackson.core.JacksonException;
 import tools.jackson.core.StreamReadConstraints;
 import tools.jackson.core.StreamReadFeature;
@@ -19,21 +20,12 @@ import tools.jackson.databind.DeserializationFeature;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
-/**
- * A request body with answers and an inventory, both of which are optional.
- *
- * @param answers the option for each question, as submitted
- * @param inventory the inventory as submitted, made up of maps, lists, strings and
- * numbers
- * @param rulesVersion the rules version from an answers.yaml, or null for other requests
- */
-record ApiRequest(Map<String, String> answers, Map<String, Object> inventory, @Nullable String rulesVersion) {
+import org.springframework.http.MediaType;
 
-	/**
-	 * Maximum body size, which is far larger than any valid request but still safe to
-	 * process.
-	 */
-	static final int MAX_BYTES = 64 * 1024;
+/** Reads a request body, which is JSON or an answers.yaml. */
+final class ApiRequest {
+
+	static final int MAX_BYTES = ClusterRequest.MAX_BYTES;
 
 	private static final int DEEPEST = 16;
 
@@ -57,24 +49,38 @@ record ApiRequest(Map<String, String> answers, Map<String, Object> inventory, @N
 		.enable(DeserializationFeature.FAIL_ON_TRAILING_TOKENS)
 		.build();
 
+	private ApiRequest() {
+	}
+
 	/**
 	 * Reads a request's body.
 	 * @throws BodyTooLargeException if the body is longer than {@link #MAX_BYTES}
-	 * @throws BadRequestException if the body is not JSON or doesn't match the documented
-	 * format
+	 * @throws BadRequestException if the body is malformed or doesn't match the
+	 * documented format
 	 * @throws IOException if the connection fails
 	 */
-	static ApiRequest read(HttpServletRequest request) throws IOException {
+	static ClusterRequest read(HttpServletRequest request) throws IOException {
 		try (InputStream body = request.getInputStream()) {
 			byte[] bytes = body.readNBytes(MAX_BYTES + 1);
 			if (bytes.length > MAX_BYTES) {
 				throw new BodyTooLargeException();
 			}
-			return parse(bytes);
+			return MediaType.APPLICATION_YAML.isCompatibleWith(MediaType.parseMediaType(request.getContentType()))
+					? yaml(bytes) : json(bytes);
 		}
 	}
 
-	static ApiRequest parse(byte[] bytes) {
+	private static ClusterRequest yaml(byte[] bytes) {
+		try {
+			return AnswersYaml.read(AnswersYaml.NAME, bytes).request();
+		}
+		catch (IllegalArgumentException ex) {
+			throw new BadRequestException("The body isn't a valid answers.yaml.",
+					List.of(new InputError("", String.valueOf(ex.getMessage()), FIELDS)));
+		}
+	}
+
+	private static ClusterRequest json(byte[] bytes) {
 		JsonNode root;
 		try {
 			root = JSON.readTree(bytes);
@@ -98,7 +104,7 @@ record ApiRequest(Map<String, String> answers, Map<String, Object> inventory, @N
 			throw new BadRequestException("The request doesn't match the documented format.",
 					errors.stream().limit(MAX_ERRORS).toList());
 		}
-		return new ApiRequest(answers, inventory, root.path(RULES_VERSION).stringValue(null));
+		return new ClusterRequest(answers, inventory, root.path(RULES_VERSION).stringValue(null));
 	}
 
 	private static Map<String, String> answers(JsonNode node, List<InputError> errors) {

@@ -50,8 +50,10 @@ record RequestShape(
 	@Target(ElementType.METHOD)
 	@Retention(RetentionPolicy.RUNTIME)
 	@Operation(requestBody = @RequestBody(required = true,
-			content = @Content(mediaType = "application/json", schema = @Schema(implementation = RequestShape.class),
-					examples = @ExampleObject("{\"answers\": " + EXAMPLE_ANSWERS + "}"))))
+			content = {
+					@Content(mediaType = "application/json", schema = @Schema(implementation = RequestShape.class),
+							examples = @ExampleObject("{\"answers\": " + EXAMPLE_ANSWERS + "}")),
+					@Content(mediaType = "application/yaml", schema = @Schema(implementation = RequestShape.class)) }))
 	@interface Taken {
 
 	}

@@ -14,6 +14,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 import dev.pghaadvisor.questionnaire.Typed;
+import dev.pghaadvisor.request.Printable;
 import dev.pghaadvisor.yaml.PlainText;
 import dev.pghaadvisor.yaml.YamlReader;
 import tools.jackson.databind.JsonNode;

@@ -6,6 +6,7 @@ import java.util.Map;
 
 import dev.pghaadvisor.questionnaire.InputError;
 import dev.pghaadvisor.report.CoverPage;
+import dev.pghaadvisor.request.Printable;
 
 import org.springframework.util.MultiValueMap;
 

@@ -11,6 +11,7 @@ import dev.pghaadvisor.plan.inventory.Built;
 import dev.pghaadvisor.plan.inventory.InventoryField;
 import dev.pghaadvisor.plan.inventory.InventoryFields;
 import dev.pghaadvisor.questionnaire.InputError;
+import dev.pghaadvisor.request.Printable;
 
 import org.springframework.util.MultiValueMap;
 import org.springframework.util.StringUtils;
@@ -117,7 +118,7 @@ public final class TypedInventory {
 	}
 
 	/** Joins a list's entries into a single form field value. */
-	public static String joined(String name, List<String> entries) {
+	private static String joined(String name, List<String> entries) {
 		boolean lines = InventoryFields.ofCluster()
 			.stream()
 			.anyMatch((field) -> field.isInLines() && field.id().equals(name));

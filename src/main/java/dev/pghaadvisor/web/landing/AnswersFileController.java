@@ -3,9 +3,9 @@ package dev.pghaadvisor.web.landing;
 import java.io.IOException;
 
 import dev.pghaadvisor.advice.Advisor;
-import dev.pghaadvisor.advice.EarlierAnswers;
+import dev.pghaadvisor.request.AnswersYaml;
+import dev.pghaadvisor.request.ClusterRequest;
 import dev.pghaadvisor.web.input.GivenAnswers;
-import dev.pghaadvisor.web.input.Printable;
 import dev.pghaadvisor.web.input.TypedInventory;
 import dev.pghaadvisor.web.wizard.AdvicePage;
 import jakarta.servlet.http.HttpServletResponse;
@@ -14,6 +14,7 @@ import org.springframework.http.HttpStatus;
 import org.springframework.http.MediaType;
 import org.springframework.stereotype.Controller;
 import org.springframework.ui.Model;
+import org.springframework.util.LinkedMultiValueMap;
 import org.springframework.util.MultiValueMap;
 import org.springframework.web.bind.annotation.PostMapping;
 import org.springframework.web.bind.annotation.RequestParam;
@@ -41,22 +42,22 @@ class AnswersFileController {
 	@PostMapping(path = "/advice", consumes = MediaType.MULTIPART_FORM_DATA_VALUE)
 	String load(@RequestParam("file") MultipartFile file, Model model, HttpServletResponse response)
 			throws IOException {
-		SavedAnswers saved;
+		ClusterRequest saved;
 		try {
-			saved = SavedAnswers.read(file.getBytes());
+			saved = AnswersYaml.read(AnswersYaml.NAME, file.getBytes()).request();
 		}
 		catch (IllegalArgumentException ex) {
 			response.setStatus(HttpStatus.BAD_REQUEST.value());
-			model.addAttribute("fileError", Printable.seen(String.valueOf(ex.getMessage())));
+			model.addAttribute("fileError", ex.getMessage());
 			return this.home.page(model);
 		}
-		EarlierAnswers earlier = EarlierAnswers.ofFile(this.advisor.ruleBook(), saved.answers().toSingleValueMap(),
-				TypedInventory.json(saved.typed()), saved.rulesVersion());
-		earlier.built().forEach(saved.typed()::add);
-		model.addAttribute("unasked", earlier.unasked());
+		ClusterRequest.Upgraded upgraded = saved.upgrade(this.advisor.ruleBook());
+		model.addAttribute("unasked", upgraded.unasked());
 		GivenAnswers given = GivenAnswers.of(this.advisor.questionnaire(),
-				MultiValueMap.fromSingleValue(earlier.answers()));
-		return this.page.show(given.with(TypedInventory.unknown(saved.typed())), saved.typed(), model);
+				MultiValueMap.fromSingleValue(upgraded.request().answers()));
+		MultiValueMap<String, String> typed = new LinkedMultiValueMap<>();
+		typed.setAll(TypedInventory.fields(upgraded.request().inventory()));
+		return this.page.show(given.with(TypedInventory.unknown(typed)), typed, model);
 	}
 
 }

@@ -11,7 +11,7 @@ import java.util.regex.Pattern;
 import dev.pghaadvisor.forecast.Assumptions;
 import dev.pghaadvisor.forecast.Event;
 import dev.pghaadvisor.plan.ClusterPlan;
-import dev.pghaadvisor.web.input.Printable;
+import dev.pghaadvisor.request.Printable;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.util.LinkedMultiValueMap;

@@ -23,7 +23,7 @@ import dev.pghaadvisor.questionnaire.Prompt;
 import dev.pghaadvisor.rules.Settings;
 import dev.pghaadvisor.web.input.GivenAnswers;
 import dev.pghaadvisor.web.input.PastedHosts;
-import dev.pghaadvisor.web.input.Printable;
+import dev.pghaadvisor.request.Printable;
 import dev.pghaadvisor.web.input.TypedInventory;
 import org.jspecify.annotations.Nullable;
 

@@ -2,7 +2,7 @@
  * Asks the questions and shows the recommendation, both in a live panel and on its own
  * page.
  */
-@ApplicationModule(allowedDependencies = { "questionnaire", "rules", "plan", "forecast", "advice", "report",
+@ApplicationModule(allowedDependencies = { "questionnaire", "rules", "plan", "request", "forecast", "advice", "report",
 		"web.input", "web.files" })
 @NullMarked
 package dev.pghaadvisor.web.wizard;

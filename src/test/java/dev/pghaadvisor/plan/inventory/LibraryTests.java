@@ -46,7 +46,14 @@ class LibraryTests {
 		assertThat(concerns).singleElement().asString().contains("Apache", "timescaledb-2-postgresql-17");
 	}
 
-	private static ClusterPlan plan(String platform, String libraries) {
+	@Test
+void aRunningClusterKeepsALibraryThatWasInstalledByHand() {
+Shape shape = plan("debian-13", "pg_cron").shape();
+assertThat(Inventory.parse(shape, Map.of("size", shape.footprint().id(), "preloadLibraries", "pg_hint_plan")).toMap()).containsEntry("preloadLibraries", List.of("pg_hint_plan"));
+assertThatExceptionOfType(InvalidInventoryException.class).isThrownBy(() -> Inventory.parse(shape, Map.of("size", shape.footprint().id(), "preloadLibraries", "pg-cron")));
+}
+
+private static ClusterPlan plan(String platform, String libraries) {
 		return Persona.LEDGER.plan(Map.of("platform", platform), Map.of("preloadLibraries", libraries));
 	}
 

@@ -100,6 +100,7 @@ update() {
 	done
 	return 1
 }
+
 found=$(packages)
 # apt might not have read its package lists yet.
 if [ "$(printf %s "$found" | grep -vc " (none)$")" -lt "$(echo "$versions" | wc -w)" ]; then

@@ -99,6 +99,7 @@ update() {
 	done
 	return 1
 }
+
 found=$(packages)
 # apt might not have read its package lists yet.
 if [ "$(printf %s "$found" | grep -vc " (none)$")" -lt "$(echo "$versions" | wc -w)" ]; then
@@ -135,34 +136,55 @@ case ", $addresses," in
 *", $ours,"*)
 	# Another machine might already be using the VIP. When you replace a failed host, it is normal for another cluster
 	# host to have the VIP. An ARP probe (RFC 5227) doesn't affect the machine that has the address.
-	holder=$([ "$known" = "$record" ] || python3 - eth0 192.0.2.100 192.0.2.32 <<-'PROBE'
-		import socket, struct, sys, time
+	holder=$([ "$known" = "$record" ] || python3 - eth0 192.0.2.100 192.0.2.32 <<'PROBE'
+"""Prints the MAC address of a foreign machine that has the VIP. Arguments: INTERFACE VIP [OTHER_HOST...]"""
 
-		interface, vip, *others = sys.argv[1:]
-		raw = socket.socket(socket.AF_PACKET, socket.SOCK_RAW, socket.htons(0x0806))
-		raw.bind((interface, 0x0806))
-		own = raw.getsockname()[4]
+import socket
+import struct
+import sys
+import time
 
-		def holder(address):
-		    wanted = socket.inet_aton(address)
-		    question = struct.pack("!6s6s5H6s4s6s4s", b"\xff" * 6, own, 0x0806, 1, 0x0800, 0x0604, 1, own, bytes(4), bytes(6), wanted)
-		    for _ in range(3):
-		        raw.send(question)
-		        end = time.monotonic() + 0.5
-		        while time.monotonic() < end:
-		            raw.settimeout(max(0.01, end - time.monotonic()))
-		            try:
-		                frame = raw.recv(64)
-		            except OSError:
-		                break
-		            if frame[20:22] == b"\0\2" and frame[28:32] == wanted:
-		                return frame[22:28]
-		    return None
+ARP = 0x0806
 
-		found = holder(vip)
-		if found and found not in [holder(other) for other in others]:
-		    print(":".join("%02x" % byte for byte in found))
-	PROBE
+
+def probe(own: bytes, wanted: bytes) -> bytes:
+    """Returns an ARP probe (RFC 5227). It has no sender address, so it changes no machine's ARP table."""
+    header = struct.pack("!6s6s5H", b"\xff" * 6, own, ARP, 1, 0x0800, 0x0604, 1)
+    return header + own + bytes(4) + bytes(6) + wanted
+
+
+def sender(frame: bytes, wanted: bytes) -> bytes | None:
+    """Returns the sender's MAC address if the frame is a reply for the wanted address."""
+    return frame[22:28] if frame[20:22] == b"\0\2" and frame[28:32] == wanted else None
+
+
+def holder(raw: socket.socket, address: str) -> bytes | None:
+    wanted = socket.inet_aton(address)
+    for _ in range(3):
+        raw.send(probe(raw.getsockname()[4], wanted))
+        end = time.monotonic() + 0.5
+        while time.monotonic() < end:
+            raw.settimeout(max(0.01, end - time.monotonic()))
+            try:
+                found = sender(raw.recv(64), wanted)
+            except OSError:
+                break
+            if found:
+                return found
+    return None
+
+
+def main(interface: str, vip: str, *others: str) -> None:
+    with socket.socket(socket.AF_PACKET, socket.SOCK_RAW, socket.htons(ARP)) as raw:
+        raw.bind((interface, ARP))
+        found = holder(raw, vip)
+        if found and found not in [holder(raw, other) for other in others]:
+            print(found.hex(":"))
+
+
+if __name__ == "__main__":
+    main(*sys.argv[1:])
+PROBE
 	)
 	[ -z "$holder" ] || complain "the VIP 192.0.2.100 is already used by the machine with the MAC address $holder: enter a free address and regenerate the files"
 	;;

@@ -57,7 +57,7 @@ place() {
 # Install the packages, but don't let them start or restart anything.
 place /etc/postgresql-common/createcluster.d/pg-ha.conf root root 644 '' ''
 missing=
-for package in curl iproute2 nftables openssl patroni postgresql-17 python3-etcd; do
+for package in curl iproute2 nftables openssl patroni postgresql-17 python3-etcd python3; do
 	[ "$(dpkg-query -W -f='${db:Status-Status}' "$package" 2>/dev/null)" = installed ] || missing="$missing $package"
 done
 policy=/usr/sbin/policy-rc.d
@@ -108,6 +108,19 @@ folder /etc/pg-ha/tls root root 755
 folder /etc/patroni root root 755
 folder /etc/systemd/system/patroni.service.d root root 755
 folder /etc/systemd/journald.conf.d root root 755
+folder /usr/local/lib/pg-ha root root 755
+folder /usr/local/lib/pg-ha/pg_ha root root 755
+place /etc/pg-ha/host.toml root root 644 '' ''
+place /usr/local/lib/pg-ha/pg_ha/__init__.py root root 644 '' ''
+place /usr/local/lib/pg-ha/pg_ha/cluster.py root root 644 '' ''
+place /usr/local/lib/pg-ha/pg_ha/config.py root root 644 '' ''
+place /usr/local/lib/pg-ha/pg_ha/system.py root root 644 '' ''
+place /usr/local/lib/pg-ha/pg_ha/patroni.py root root 644 '' ''
+place /usr/local/lib/pg-ha/pg_ha/logins.py root root 644 '' ''
+place /usr/local/lib/pg-ha/pg_ha/scram.py root root 644 '' ''
+place /usr/local/lib/pg-ha/pg_ha/upgrade.py root root 644 '' ''
+place /usr/local/lib/pg-ha/pg_ha/upgrade_plan.py root root 644 '' ''
+place /usr/local/lib/pg-ha/pg_ha/extensions.py root root 644 '' ''
 place /usr/local/sbin/pg-ha-serve root root 755 '/bin/sh -n' ''
 place /usr/local/sbin/pg-ha-guarded root root 755 '/bin/sh -n' ''
 place /etc/apt/apt.conf.d/60pg-ha root root 644 '' ''
@@ -130,10 +143,12 @@ place /etc/patroni/post_bootstrap.sh root root 755 '/bin/sh -n' ''
 place /usr/local/sbin/pg-ha-patroni-check root root 755 '/bin/sh -n' ''
 place /etc/patroni/config.yml root root 644 '/usr/local/sbin/pg-ha-patroni-check' 'reload:patroni.service'
 place /usr/local/sbin/pg-ha-cluster root root 755 '' ''
+place /usr/local/sbin/pg-ha-logins root root 755 '' ''
 place /usr/local/sbin/hactl root root 755 '/bin/sh -n' ''
 place /etc/systemd/system/patroni.service.d/pg-ha.conf root root 644 '' 'daemon-reload'
 place /etc/systemd/journald.conf.d/60-pg-ha.conf root root 644 '' 'restart:systemd-journald.service'
 place /usr/local/sbin/pg-ha-upgrade root root 755 '' ''
+place /usr/local/sbin/pg-ha-extensions root root 755 '' ''
 [ "$*" != files ] || exit 0
 
 # Don't start or reload anything with certificates that other hosts would reject.

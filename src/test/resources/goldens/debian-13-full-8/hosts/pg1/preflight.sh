@@ -59,6 +59,17 @@ shipped() {
 if [ ! -d "$claim" ]; then
 	for file in \
 		/etc/postgresql-common/createcluster.d/pg-ha.conf \
+		/etc/pg-ha/host.toml \
+		/usr/local/lib/pg-ha/pg_ha/__init__.py \
+		/usr/local/lib/pg-ha/pg_ha/cluster.py \
+		/usr/local/lib/pg-ha/pg_ha/config.py \
+		/usr/local/lib/pg-ha/pg_ha/system.py \
+		/usr/local/lib/pg-ha/pg_ha/patroni.py \
+		/usr/local/lib/pg-ha/pg_ha/logins.py \
+		/usr/local/lib/pg-ha/pg_ha/scram.py \
+		/usr/local/lib/pg-ha/pg_ha/upgrade.py \
+		/usr/local/lib/pg-ha/pg_ha/upgrade_plan.py \
+		/usr/local/lib/pg-ha/pg_ha/extensions.py \
 		/usr/local/sbin/pg-ha-serve \
 		/usr/local/sbin/pg-ha-guarded \
 		/etc/apt/apt.conf.d/60pg-ha \
@@ -81,10 +92,12 @@ if [ ! -d "$claim" ]; then
 		/usr/local/sbin/pg-ha-patroni-check \
 		/etc/patroni/config.yml \
 		/usr/local/sbin/pg-ha-cluster \
+		/usr/local/sbin/pg-ha-logins \
 		/usr/local/sbin/hactl \
 		/etc/systemd/system/patroni.service.d/pg-ha.conf \
 		/etc/systemd/journald.conf.d/60-pg-ha.conf \
 		/usr/local/sbin/pg-ha-upgrade \
+		/usr/local/sbin/pg-ha-extensions \
 		; do
 		[ ! -e "$file" ] || shipped "$file" || complain "$file belongs to another installation: move it elsewhere, or use another host"
 	done
@@ -118,6 +131,7 @@ update() {
 	done
 	return 1
 }
+
 found=$(packages)
 # apt might not have read its package lists yet.
 if [ "$(printf %s "$found" | grep -vc " (none)$")" -lt "$(echo "$versions" | wc -w)" ]; then

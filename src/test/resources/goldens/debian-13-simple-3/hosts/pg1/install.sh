@@ -57,7 +57,7 @@ place() {
 # Install the packages, but don't let them start or restart anything.
 place /etc/postgresql-common/createcluster.d/pg-ha.conf root root 644 '' ''
 missing=
-for package in curl iproute2 nftables openssl etcd-server etcd-client patroni postgresql-17 python3-etcd keepalived; do
+for package in curl iproute2 nftables openssl etcd-server etcd-client patroni postgresql-17 python3-etcd keepalived python3; do
 	[ "$(dpkg-query -W -f='${db:Status-Status}' "$package" 2>/dev/null)" = installed ] || missing="$missing $package"
 done
 policy=/usr/sbin/policy-rc.d
@@ -112,6 +112,19 @@ folder /etc/patroni root root 755
 folder /etc/systemd/system/patroni.service.d root root 755
 folder /etc/systemd/journald.conf.d root root 755
 folder /etc/systemd/system/keepalived.service.d root root 755
+folder /usr/local/lib/pg-ha root root 755
+folder /usr/local/lib/pg-ha/pg_ha root root 755
+place /etc/pg-ha/host.toml root root 644 '' ''
+place /usr/local/lib/pg-ha/pg_ha/__init__.py root root 644 '' ''
+place /usr/local/lib/pg-ha/pg_ha/cluster.py root root 644 '' ''
+place /usr/local/lib/pg-ha/pg_ha/config.py root root 644 '' ''
+place /usr/local/lib/pg-ha/pg_ha/system.py root root 644 '' ''
+place /usr/local/lib/pg-ha/pg_ha/patroni.py root root 644 '' ''
+place /usr/local/lib/pg-ha/pg_ha/logins.py root root 644 '' ''
+place /usr/local/lib/pg-ha/pg_ha/scram.py root root 644 '' ''
+place /usr/local/lib/pg-ha/pg_ha/upgrade.py root root 644 '' ''
+place /usr/local/lib/pg-ha/pg_ha/upgrade_plan.py root root 644 '' ''
+place /usr/local/lib/pg-ha/pg_ha/extensions.py root root 644 '' ''
 place /usr/local/sbin/pg-ha-serve root root 755 '/bin/sh -n' ''
 place /usr/local/sbin/pg-ha-guarded root root 755 '/bin/sh -n' ''
 place /etc/apt/apt.conf.d/60pg-ha root root 644 '' ''
@@ -137,6 +150,7 @@ place /etc/patroni/post_bootstrap.sh root root 755 '/bin/sh -n' ''
 place /usr/local/sbin/pg-ha-patroni-check root root 755 '/bin/sh -n' ''
 place /etc/patroni/config.yml root root 644 '/usr/local/sbin/pg-ha-patroni-check' 'reload:patroni.service'
 place /usr/local/sbin/pg-ha-cluster root root 755 '' ''
+place /usr/local/sbin/pg-ha-logins root root 755 '' ''
 place /usr/local/sbin/hactl root root 755 '/bin/sh -n' ''
 place /etc/systemd/system/patroni.service.d/pg-ha.conf root root 644 '' 'daemon-reload'
 place /usr/local/sbin/pg-ha-etcd-yield root root 755 '/bin/sh -n' ''
@@ -146,6 +160,7 @@ place /etc/systemd/journald.conf.d/60-pg-ha.conf root root 644 '' 'restart:syste
 place /etc/systemd/system/etcd.service.d/pg-ha-sandbox.conf root root 644 '' 'daemon-reload'
 place /etc/systemd/system/keepalived.service.d/pg-ha-sandbox.conf root root 644 '' 'daemon-reload'
 place /usr/local/sbin/pg-ha-upgrade root root 755 '' ''
+place /usr/local/sbin/pg-ha-extensions root root 755 '' ''
 place /etc/keepalived/check.sh root root 755 '/bin/sh -n' ''
 place /etc/keepalived/keepalived.conf root root 644 '/usr/sbin/keepalived -t -f' 'reload:keepalived.service'
 place /etc/systemd/system/keepalived.service.d/pg-ha.conf root root 644 '' 'daemon-reload'

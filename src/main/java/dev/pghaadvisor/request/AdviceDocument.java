@@ -1,4 +1,4 @@
-package dev.pghaadvisor.web.api;
+package dev.pghaadvisor.request;
 
 import java.util.List;
 import java.util.Map;
@@ -17,12 +17,13 @@ import dev.pghaadvisor.rules.RuleSource;
 import org.jspecify.annotations.Nullable;
 
 /** The recommendation as JSON. Blocked advice has no design and no inventory. */
-record AdviceDocument(@Nullable String design, @Nullable String footprint, @Nullable String entry, String rulesVersion,
-		List<FindingDocument> findings, List<CounterfactualDocument> counterfactuals, List<NoticeDocument> warnings,
-		List<NoticeDocument> blockers, List<ForecastDocument> forecast, List<SizeDocument> sizes, List<String> notices,
-		@Nullable Map<String, @Nullable Object> inventory) {
+public record AdviceDocument(@Nullable String design, @Nullable String footprint, @Nullable String entry,
+		String rulesVersion, List<FindingDocument> findings, List<CounterfactualDocument> counterfactuals,
+		List<NoticeDocument> warnings, List<NoticeDocument> blockers, List<ForecastDocument> forecast,
+		List<SizeDocument> sizes, List<String> notices, @Nullable Map<String, @Nullable Object> inventory) {
 
-	static AdviceDocument of(Recommendation recommendation, List<String> notices) {
+	public static AdviceDocument of(Advised advised) {
+		Recommendation recommendation = advised.recommendation();
 		Advice advice = recommendation.advice();
 		Design design = advice.design();
 		return new AdviceDocument(id(design), (design != null) ? advice.settings().value(Footprint.CHOICE).id() : null,
@@ -31,8 +32,8 @@ record AdviceDocument(@Nullable String design, @Nullable String footprint, @Null
 				recommendation.counterfactuals().stream().map(CounterfactualDocument::of).toList(),
 				recommendation.warnings().stream().map(NoticeDocument::of).toList(),
 				advice.blockers().stream().map(NoticeDocument::of).toList(),
-				recommendation.forecasts().stream().map(ForecastDocument::of).toList(), sizes(recommendation), notices,
-				(recommendation.plan() != null) ? recommendation.plan().inventoryMap() : null);
+				recommendation.forecasts().stream().map(ForecastDocument::of).toList(), sizes(recommendation),
+				advised.notices(), (recommendation.plan() != null) ? recommendation.plan().inventoryMap() : null);
 	}
 
 	private static List<SizeDocument> sizes(Recommendation recommendation) {
@@ -49,8 +50,8 @@ record AdviceDocument(@Nullable String design, @Nullable String footprint, @Null
 		return (design != null) ? design.id() : null;
 	}
 
-	record FindingDocument(String rule, String effect, String detail, Map<String, String> answers, String because,
-			List<RuleSource> sources) {
+	public record FindingDocument(String rule, String effect, String detail, Map<String, String> answers,
+			String because, List<RuleSource> sources) {
 
 		static FindingDocument of(Finding finding) {
 			return new FindingDocument(finding.rule(), finding.effect().word(), finding.effect().detail(),
@@ -59,7 +60,7 @@ record AdviceDocument(@Nullable String design, @Nullable String footprint, @Null
 
 	}
 
-	record NoticeDocument(String rule, String message, String change, String because, List<RuleSource> sources) {
+	public record NoticeDocument(String rule, String message, String change, String because, List<RuleSource> sources) {
 
 		static NoticeDocument of(Finding finding) {
 			return new NoticeDocument(finding.rule(), finding.message(), finding.change(), finding.because(),
@@ -68,7 +69,7 @@ record AdviceDocument(@Nullable String design, @Nullable String footprint, @Null
 
 	}
 
-	record CounterfactualDocument(Map<String, String> change, @Nullable String design) {
+	public record CounterfactualDocument(Map<String, String> change, @Nullable String design) {
 
 		static CounterfactualDocument of(Counterfactual counterfactual) {
 			return new CounterfactualDocument(counterfactual.change(), id(counterfactual.design()));
@@ -85,7 +86,7 @@ record AdviceDocument(@Nullable String design, @Nullable String footprint, @Null
 	 * @param minutesPerYear downtime with the default assumptions, including manual
 	 * repairs
 	 */
-	record SizeDocument(String footprint, String design, boolean recommended, int hosts, int services,
+	public record SizeDocument(String footprint, String design, boolean recommended, int hosts, int services,
 			double expectedSeconds, double worstSeconds, double lossSeconds, String availabilityPercent,
 			double minutesPerYear) {
 
@@ -104,7 +105,7 @@ record AdviceDocument(@Nullable String design, @Nullable String footprint, @Null
 
 	}
 
-	record ForecastDocument(String scenario, String design, double best, double expected, double worst,
+	public record ForecastDocument(String scenario, String design, double best, double expected, double worst,
 			boolean unbounded, String evidence) {
 
 		static ForecastDocument of(Forecast forecast) {

@@ -1,9 +1,7 @@
-package dev.pghaadvisor.web.api;
+package dev.pghaadvisor.request;
 
 import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 
 import dev.pghaadvisor.advice.Advisor;
 import dev.pghaadvisor.advice.EarlierAnswers;
@@ -16,16 +14,13 @@ import dev.pghaadvisor.plan.ClusterPlan;
  * @param recommendation the complete result
  * @param notices important defaults that were applied, one sentence each
  */
-record Advised(Recommendation recommendation, List<String> notices) {
+public record Advised(Recommendation recommendation, List<String> notices) {
 
-	static Advised of(Advisor advisor, ApiRequest request) {
-		EarlierAnswers answers = EarlierAnswers.ofFile(advisor.ruleBook(), request.answers(), request.inventory(),
-				request.rulesVersion());
-		Map<String, Object> inventory = new LinkedHashMap<>(request.inventory());
-		inventory.putAll(answers.built());
-		Recommendation recommendation = advisor.consult(answers.answers(), inventory);
+	public static Advised of(Advisor advisor, ClusterRequest request) {
+		ClusterRequest.Upgraded upgraded = request.upgrade(advisor.ruleBook());
+		Recommendation recommendation = advisor.consult(upgraded.request().answers(), upgraded.request().inventory());
 		List<String> notices = new ArrayList<>();
-		for (EarlierAnswers.Unasked unasked : answers.unasked()) {
+		for (EarlierAnswers.Unasked unasked : upgraded.unasked()) {
 			notices
 				.add("%s is %s, as in the release that wrote this answers.yaml. That release didn't ask this question."
 					.formatted(unasked.id(), unasked.option()));

@@ -1,4 +1,4 @@
-package dev.pghaadvisor.web.input;
+package dev.pghaadvisor.request;
 
 import java.util.regex.Pattern;
 

@@ -1,7 +1,9 @@
-package dev.pghaadvisor.web.landing;
+package dev.pghaadvisor.request;
 
 import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
+import java.util.List;
+import java.util.Map;
 import java.util.stream.Stream;
 
 import org.junit.jupiter.api.Test;
@@ -14,7 +16,7 @@ import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException
 import static org.junit.jupiter.params.provider.Arguments.argumentSet;
 
 /** Tests loading an answers.yaml that an editor, a shell or a user has modified. */
-class SavedAnswersTests {
+class AnswersYamlTests {
 
 	private static final String FILE = """
 			# For the B\u00fcro.
@@ -46,18 +48,18 @@ class SavedAnswersTests {
 	@ParameterizedTest
 	@MethodSource("variants")
 	void readsTheSameAnswersRegardlessOfHowTheFileWasSaved(byte[] file) {
-		SavedAnswers saved = SavedAnswers.read(file);
-		assertThat(saved.answers().toSingleValueMap()).containsEntry("criticality", "internal")
-			.containsEntry("rto", "30s");
-		assertThat(saved.typed().toSingleValueMap()).containsEntry("cluster", "shop")
+		ClusterRequest saved = AnswersYaml.read(AnswersYaml.NAME, file).request();
+		assertThat(saved.answers()).containsEntry("criticality", "internal").containsEntry("rto", "30s");
+		assertThat(saved.inventory()).containsEntry("cluster", "shop")
 			.containsEntry("databaseMemoryGb", "32")
-			.containsEntry("hosts[0].address", "10.8.0.11");
+			.containsEntry("hosts", List.of(Map.of("name", "db1", "address", "10.8.0.11")));
 	}
 
 	@Test
 	void reportsTabIndentation() {
 		assertThatIllegalArgumentException()
-			.isThrownBy(() -> SavedAnswers.read("answers:\n\trto: 30s\n".getBytes(StandardCharsets.UTF_8)))
+			.isThrownBy(
+					() -> AnswersYaml.read(AnswersYaml.NAME, "answers:\n\trto: 30s\n".getBytes(StandardCharsets.UTF_8)))
 			.withMessageStartingWith("answers.yaml:2:1: Tabs aren't allowed: indent with spaces");
 	}
 

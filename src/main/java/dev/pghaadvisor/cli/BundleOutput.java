@@ -1,0 +1,138 @@
+package dev.pghaadvisor.cli;
+
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.LinkOption;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.regex.Pattern;
+
+import dev.pghaadvisor.bundle.Bundle;
+import dev.pghaadvisor.bundle.BundleFile;
+import dev.pghaadvisor.bundle.Sha256;
+
+/**
+ * Writes a bundle to disk. In a folder, only files that still match the folder's
+ * {@code SHA256SUMS} are replaced or removed. That list is written last, so the same
+ * command finishes an interrupted run.
+ */
+final class BundleOutput {
+
+	private static final String SUMS = "SHA256SUMS";
+
+	/** Only accepts paths inside the folder and outside {@code secrets}. */
+	private static final Pattern SUM = Pattern
+		.compile("(?m)^([0-9a-f]{64}) {2}((?!secrets/)\\w[\\w.-]*+(?:/\\w[\\w.-]*+)*+)$");
+
+	private static final Pattern CLUSTER = Pattern.compile("\"cluster\" : \"([^\"]+)\"");
+
+	private final Bundle bundle;
+
+	private final Path folder;
+
+	/** The checksum of each file of the bundle that is in the folder now. */
+	private final Map<String, String> shipped = new HashMap<>();
+
+	private BundleOutput(Bundle bundle, Path folder) throws IOException {
+		this.bundle = bundle;
+		this.folder = folder;
+		SUM.matcher(text(SUMS)).results().forEach((line) -> this.shipped.put(line.group(2), line.group(1)));
+	}
+
+	static void write(Bundle bundle, Path target) throws IOException {
+		if (target.toString().toLowerCase(Locale.ROOT).endsWith(".zip") && !Files.isDirectory(target)) {
+			replace(target, bundle.zip(), false);
+			return;
+		}
+		Files.createDirectories(target);
+		BundleOutput output = new BundleOutput(bundle, target);
+		output.refuseAnotherCluster();
+		output.refuseEdits();
+		output.update();
+	}
+
+	private void refuseAnotherCluster() throws IOException {
+		String theirs = cluster(text("topology.json"));
+		String ours = cluster(this.bundle.file("topology.json").text());
+		if (!theirs.isEmpty() && !theirs.equals(ours) && Files.exists(this.folder.resolve("secrets"))) {
+			throw Refusal
+				.notWritten("%s has the secrets of the cluster %s, but these files are for %s. Choose another folder."
+					.formatted(this.folder, theirs, ours));
+		}
+	}
+
+	/**
+	 * Skipping the edited files instead would mix two bundles, which prepare.sh rejects.
+	 */
+	private void refuseEdits() throws IOException {
+		List<String> edited = new ArrayList<>();
+		for (BundleFile file : this.bundle.files().values()) {
+			boolean replaceable = file.path().equals(SUMS) ? !this.shipped.isEmpty() : isAsShipped(file.path());
+			if (Files.exists(this.folder.resolve(file.path()), LinkOption.NOFOLLOW_LINKS) && !replaceable
+					&& !isCurrent(file)) {
+				edited.add(this.folder.resolve(file.path()).toString());
+			}
+		}
+		if (!edited.isEmpty()) {
+			throw Refusal.notWritten("Nothing was written, because these files were edited or aren't from a bundle:\n  "
+					+ String.join("\n  ", edited) + "\nMove them elsewhere, or choose another folder. "
+					+ "Keep your own answers.yaml outside the output folder.");
+		}
+	}
+
+	private void update() throws IOException {
+		for (BundleFile file : this.bundle.files().values()) {
+			if (!file.path().equals(SUMS) && !isCurrent(file)) {
+				replace(this.folder.resolve(file.path()), file.bytes(), file.isRunnable());
+			}
+		}
+		for (String path : this.shipped.keySet()) {
+			if (!this.bundle.files().containsKey(path) && isAsShipped(path)) {
+				Files.delete(this.folder.resolve(path));
+			}
+		}
+		replace(this.folder.resolve(SUMS), this.bundle.file(SUMS).bytes(), false);
+	}
+
+	private boolean isCurrent(BundleFile file) throws IOException {
+		Path path = this.folder.resolve(file.path());
+		return Files.isRegularFile(path) && Arrays.equals(Files.readAllBytes(path), file.bytes());
+	}
+
+	private boolean isAsShipped(String name) throws IOException {
+		Path path = this.folder.resolve(name);
+		return Files.isRegularFile(path, LinkOption.NOFOLLOW_LINKS)
+				&& Sha256.hex(Files.readAllBytes(path)).equals(this.shipped.get(name));
+	}
+
+	private String text(String name) throws IOException {
+		Path path = this.folder.resolve(name);
+		return Files.isRegularFile(path) ? new String(Files.readAllBytes(path), StandardCharsets.UTF_8) : "";
+	}
+
+	private static String cluster(String topology) {
+		return CLUSTER.matcher(topology).results().map((found) -> found.group(1)).findFirst().orElse("");
+	}
+
+	/** A half-written file would look like an edit to the next run. */
+	private static void replace(Path path, byte[] bytes, boolean runnable) throws IOException {
+		Path partial = path.toAbsolutePath().resolveSibling("." + path.getFileName() + ".partial");
+		Files.createDirectories(partial.resolveSibling("."));
+		try {
+			Files.write(partial, bytes);
+			partial.toFile().setExecutable(runnable, false);
+			Files.move(partial, path, StandardCopyOption.ATOMIC_MOVE);
+		}
+		finally {
+			Files.deleteIfExists(partial);
+		}
+	}
+
+}

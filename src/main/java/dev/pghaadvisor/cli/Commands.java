@@ -1,0 +1,65 @@
+package dev.pghaadvisor.cli;
+
+import java.io.PrintWriter;
+import java.util.List;
+
+import picocli.CommandLine;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.ScopeType;
+
+import dev.pghaadvisor.report.GeneratorVersion;
+
+/** The command line. */
+@Command(name = "java -jar pg-ha-advisor.jar", mixinStandardHelpOptions = true, scope = ScopeType.INHERIT,
+		versionProvider = Commands.Version.class, subcommands = { AdviseCommand.class, BundleCommand.class },
+		description = { "Recommends a high-availability design for PostgreSQL, and generates its files.",
+				"Without a command, starts the web application. It takes options such as --server.port=9000." },
+		exitCodeListHeading = "%nExit codes:%n",
+		exitCodeList = { "0:Success", "1:The files weren't written", "2:The input or the command is invalid" })
+public final class Commands {
+
+	private static final List<String> OWN_OPTIONS = List.of("-h", "--help", "-V", "--version");
+
+	private Commands() {
+	}
+
+	/**
+	 * Returns whether the arguments are for a command. The web application only takes
+	 * options.
+	 */
+	public static boolean requested(String... args) {
+		return args.length > 0 && (!args[0].startsWith("-") || OWN_OPTIONS.contains(args[0]));
+	}
+
+	/** Runs a command and returns its exit code. */
+	public static int run(PrintWriter out, PrintWriter err, String... args) {
+		try {
+			return new CommandLine(new Commands()).setOut(out)
+				.setErr(err)
+				.setExpandAtFiles(false)
+				.setCaseInsensitiveEnumValuesAllowed(true)
+				.setExecutionExceptionHandler((ex, command, parsed) -> {
+					if (!(ex instanceof Refusal refusal)) {
+						throw ex;
+					}
+					err.println(refusal.getMessage());
+					return refusal.exitCode();
+				})
+				.execute(args);
+		}
+		finally {
+			out.flush();
+			err.flush();
+		}
+	}
+
+	static final class Version implements CommandLine.IVersionProvider {
+
+		@Override
+		public String[] getVersion() {
+			return new String[] { "PG HA Advisor " + GeneratorVersion.current() };
+		}
+
+	}
+
+}

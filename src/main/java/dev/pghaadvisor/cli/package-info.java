@@ -1,0 +1,9 @@
+/** The commands that work on an answers.yaml. They open no port and no store. */
+@ApplicationModule(
+		allowedDependencies = { "questionnaire", "rules", "plan", "forecast", "bundle", "advice", "request", "report" })
+@NullMarked
+package dev.pghaadvisor.cli;
+
+import org.jspecify.annotations.NullMarked;
+
+import org.springframework.modulith.ApplicationModule;

@@ -1,0 +1,116 @@
+package dev.pghaadvisor.request;
+
+import java.util.LinkedHashMap;
+import java.util.Map;
+
+import tools.jackson.databind.JsonNode;
+
+import dev.pghaadvisor.yaml.FileText;
+import dev.pghaadvisor.yaml.YamlReader;
+
+/** An answers.yaml that knows the position of each value. */
+public final class AnswersYaml {
+
+	/** The file's name in a bundle. */
+	public static final String NAME = "answers.yaml";
+
+	private final YamlReader yaml = new YamlReader();
+
+	private final Map<String, String> answers = new LinkedHashMap<>();
+
+	private final Map<String, Object> inventory = new LinkedHashMap<>();
+
+	private final JsonNode root;
+
+	private AnswersYaml(String name, byte[] bytes) {
+		this.root = this.yaml.read(name, FileText.of(bytes));
+	}
+
+	/**
+	 * Reads the file and checks its structure.
+	 * @throws IllegalArgumentException with the position of the first error
+	 */
+	public static AnswersYaml read(String name, byte[] bytes) {
+		AnswersYaml file = new AnswersYaml(name, bytes);
+		file.readParts();
+		if (!file.yaml.problems().isEmpty()) {
+			throw new IllegalArgumentException(Printable.seen(file.yaml.problems().get(0)));
+		}
+		return file;
+	}
+
+	public ClusterRequest request() {
+		return new ClusterRequest(this.answers, this.inventory,
+				this.root.path("rulesVersion").asStringOpt().orElse(null));
+	}
+
+	/**
+	 * Returns {@code FILE:LINE:COLUMN: } for a field such as
+	 * {@code inventory.hosts[1].address}. If the field is missing, returns the position
+	 * of the part that should contain it.
+	 */
+	public String place(String field) {
+		JsonNode node = this.root;
+		for (String step : field.split("[.\\[\\]]+")) {
+			JsonNode next = (node.isArray() && step.matches("[0-9]{1,4}")) ? node.path(Integer.parseInt(step))
+					: node.path(step);
+			if (next.isMissingNode()) {
+				break;
+			}
+			node = next;
+		}
+		return this.yaml.place(node);
+	}
+
+	private void readParts() {
+		Map<String, JsonNode> parts = fields(this.root);
+		parts.forEach((name, part) -> {
+			switch (name) {
+				case "answers" -> fields(part).forEach((id, option) -> this.answers.put(id, text(option)));
+				case "inventory" -> fields(part).forEach(this::readField);
+				case "rulesVersion" -> text(part);
+				default -> this.yaml.problem(part,
+						"Unknown key '" + Printable.of(name) + "': use answers, inventory and rulesVersion");
+			}
+		});
+		if (!parts.containsKey("answers")) {
+			this.yaml.problem(this.root, "'answers:' is missing");
+		}
+	}
+
+	private void readField(String name, JsonNode value) {
+		if (value.isArray()) {
+			this.inventory.put(name,
+					value.valueStream().<Object>map((item) -> name.equals("hosts") ? host(item) : text(item)).toList());
+		}
+		else if (!value.isNull()) {
+			this.inventory.put(name, text(value));
+		}
+	}
+
+	private Map<String, Object> host(JsonNode node) {
+		Map<String, Object> host = new LinkedHashMap<>();
+		// The API's responses list each host's roles.
+		fields(node).forEach((name, value) -> host.put(name, (name.equals("roles") && value.isArray())
+				? value.valueStream().map(this::text).toList() : text(value)));
+		return host;
+	}
+
+	/** A heading with nothing below it, such as "inventory:", counts as empty. */
+	private Map<String, JsonNode> fields(JsonNode node) {
+		if (!node.isObject() && !node.isNull()) {
+			this.yaml.problem(node, "Key-value pairs are required here");
+		}
+		Map<String, JsonNode> fields = new LinkedHashMap<>();
+		node.properties().forEach((field) -> fields.put(field.getKey(), field.getValue()));
+		return fields;
+	}
+
+	private String text(JsonNode node) {
+		if (node.isContainer()) {
+			this.yaml.problem(node, "A single value is required here");
+		}
+		return node.asString("");
+	}
+
+}

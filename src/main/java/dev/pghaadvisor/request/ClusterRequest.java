@@ -1,0 +1,55 @@
+package dev.pghaadvisor.request;
+
+import java.util.Collections;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+
+import org.jspecify.annotations.Nullable;
+
+import dev.pghaadvisor.advice.EarlierAnswers;
+import dev.pghaadvisor.rules.RuleBook;
+
+/**
+ * What a user asks for, before it is validated.
+ *
+ * @param answers the option for each question, as submitted
+ * @param inventory the inventory as submitted, made up of maps, lists, strings and
+ * numbers
+ * @param rulesVersion the rules version from a bundle's answers.yaml, or null for other
+ * requests
+ */
+public record ClusterRequest(Map<String, String> answers, Map<String, Object> inventory,
+		@Nullable String rulesVersion) {
+
+	/**
+	 * The largest request, which is far larger than any valid one but still safe to
+	 * process.
+	 */
+	public static final int MAX_BYTES = 64 * 1024;
+
+	public ClusterRequest {
+		answers = Collections.unmodifiableMap(new LinkedHashMap<>(answers));
+		inventory = Collections.unmodifiableMap(new LinkedHashMap<>(inventory));
+	}
+
+	/**
+	 * Adds what an earlier release's answers.yaml left out, so that its cluster stays the
+	 * same.
+	 */
+	public Upgraded upgrade(RuleBook book) {
+		EarlierAnswers earlier = EarlierAnswers.ofFile(book, this.answers, this.inventory, this.rulesVersion);
+		Map<String, Object> complete = new LinkedHashMap<>(this.inventory);
+		complete.putAll(earlier.built());
+		return new Upgraded(new ClusterRequest(earlier.answers(), complete, null), earlier.unasked());
+	}
+
+	/**
+	 * A request in today's format.
+	 *
+	 * @param unasked the answers that were added for newer questions
+	 */
+	public record Upgraded(ClusterRequest request, List<EarlierAnswers.Unasked> unasked) {
+	}
+
+}

@@ -1,0 +1,45 @@
+package dev.pghaadvisor.cli;
+
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import tools.jackson.databind.json.JsonMapper;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+/** Runs the packaged jar's commands in an empty folder. */
+class PackagedJarIT {
+
+	@TempDir
+	private Path folder;
+
+	@Test
+	void commandsPrintOnlyTheirResultAndCreateNoStore() throws Exception {
+		Files.copy(Path.of("src/test/resources/goldens/debian-13-simple-3/answers.yaml"),
+				this.folder.resolve("answers.yaml"));
+		assertThat(JsonMapper.shared()
+			.readTree(run("advise", "answers.yaml", "--format", "json"))
+			.path("design")
+			.asString()).isEqualTo("simple");
+		assertThat(run("bundle", "answers.yaml")).containsSubsequence("examples", "Wrote ").hasLineCount(2);
+		assertThat(this.folder.toFile().list()).containsExactlyInAnyOrder("answers.yaml", "main-simple.zip");
+	}
+
+	private String run(String... words) throws IOException, InterruptedException {
+		List<String> command = new ArrayList<>(
+				List.of(Path.of(System.getProperty("java.home"), "bin", "java").toString(), "-jar",
+						System.getProperty("advisor.jar")));
+		command.addAll(List.of(words));
+		Process process = new ProcessBuilder(command).directory(this.folder.toFile()).redirectErrorStream(true).start();
+		String said = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+		assertThat(process.waitFor()).as(said).isZero();
+		return said;
+	}
+
+}

@@ -1,0 +1,73 @@
+"""Reads Patroni's files on this host and calls the REST API of any member."""
+
+import base64
+import functools
+import json
+import ssl
+import urllib.error
+import urllib.request
+from pathlib import Path
+from typing import Any
+
+import yaml
+
+from pg_ha import config
+from pg_ha.system import Failure
+
+CONFIG = Path("/etc/patroni/config.yml")
+ENVIRONMENT = Path("/etc/patroni_env.conf")
+
+Json = dict[str, Any]
+
+
+class Rejected(Failure):
+    """Patroni answered with an error status."""
+
+    def __init__(self, message: str, status: int) -> None:
+        super().__init__(message)
+        self.status = status
+
+
+@functools.cache
+def settings() -> Json:
+    values: Json = yaml.safe_load(CONFIG.read_text(encoding="utf-8"))
+    return values
+
+
+@functools.cache
+def environment() -> dict[str, str]:
+    """Returns the variables that hold Patroni's passwords. Only root can read them."""
+    return dict(line.split("=", 1) for line in ENVIRONMENT.read_text(encoding="utf-8").splitlines() if "=" in line)
+
+
+@functools.cache
+def opener() -> urllib.request.OpenerDirector:
+    # Connect to cluster hosts directly, ignoring any proxy settings in the environment.
+    handlers: list[urllib.request.BaseHandler] = [urllib.request.ProxyHandler({})]
+    if config.section("cluster").flag("tls"):
+        # Patroni requires a client certificate for changes.
+        trust = ssl.create_default_context(cafile=config.section("patroni").text("authority"))
+        trust.load_cert_chain(config.section("patroni").text("certificate"))
+        handlers.append(urllib.request.HTTPSHandler(context=trust))
+    return urllib.request.build_opener(*handlers)
+
+
+def ask(path: str, patch: Json | None = None, host: str | None = None) -> Json:
+    """Sends a GET request, or an authenticated PATCH request. The default host is this one."""
+    address = f"{host or config.section('host').text('address')}:{config.section('patroni').number('port')}"
+    scheme = "https" if config.section("cluster").flag("tls") else "http"
+    request = urllib.request.Request(f"{scheme}://{address}{path}")
+    if patch is not None:
+        user = f"{environment()['PATRONI_RESTAPI_USERNAME']}:{environment()['PATRONI_RESTAPI_PASSWORD']}"
+        request.add_header("Authorization", "Basic " + base64.b64encode(user.encode()).decode())
+        request.add_header("Content-Type", "application/json")
+        request.data, request.method = json.dumps(patch).encode(), "PATCH"
+    try:
+        with opener().open(request, timeout=10) as answer:
+            found: Json = json.load(answer)
+            return found
+    except urllib.error.HTTPError as error:
+        error.close()
+        raise Rejected(f"Patroni at {address} returned {error.code} for {path}", error.code) from None
+    except OSError as error:
+        raise Failure(f"Patroni at {address} is not responding: {error}") from None

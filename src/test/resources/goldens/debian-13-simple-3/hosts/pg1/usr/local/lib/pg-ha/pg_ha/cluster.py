@@ -1,0 +1,234 @@
+"""Shows the state of the cluster and applies the shared settings from this host's config file. Run as root.
+
+pg-ha-cluster healthy      succeeds if there is one leader and all replicas are replicating, or prints the problem
+pg-ha-cluster settled N    waits up to N seconds for a healthy cluster, counted from the end of the last clone
+pg-ha-cluster leader       prints the leader
+pg-ha-cluster candidate    prints the best member for a switchover
+pg-ha-cluster differences  lists settings in etcd that differ from bootstrap.dcs in /etc/patroni/config.yml
+pg-ha-cluster apply        writes the file's settings to etcd and leaves all other settings unchanged
+pg-ha-cluster waits        prints "leader" or "replica" if PostgreSQL on this host needs a restart
+"""
+
+import time
+from collections.abc import Iterator, Sequence
+from pathlib import Path
+from typing import Any
+
+from pg_ha import config, patroni
+from pg_ha.patroni import Json, ask
+from pg_ha.system import Failure, dispatch
+
+# These settings can't be lower on a replica than on the leader.
+NOT_LESS_THAN_THE_LEADER = (
+    "max_connections",
+    "max_worker_processes",
+    "max_wal_senders",
+    "max_prepared_transactions",
+    "max_locks_per_transaction",
+)
+# This file is created before a setting is lowered and removed after the leader has restarted.
+LEADER_FIRST = Path("/var/lib/pg-ha/pending/leader-first")
+# Don't switch over to a member that lags by more than this many bytes. A planned switchover must not lose any data.
+MOST_LAG = 16 * 1024 * 1024
+
+# A setting's name, its value in etcd and its value in the file.
+Difference = tuple[str, Any, Any]
+
+
+def members() -> tuple[Json, list[Json]]:
+    """Returns the leader and the other members. Fails if the cluster isn't healthy."""
+    cluster = ask("/cluster")
+    if cluster.get("pause"):
+        raise Failure("the cluster is in maintenance mode: run hactl resume to turn it off")
+    found = {member["name"]: member for member in cluster["members"]}
+    expected = config.section("patroni").texts("members")
+    if set(found) != set(expected):
+        raise Failure(f"the members are {sorted(found)}, expected {sorted(expected)}")
+    leaders = [member for member in found.values() if member["role"] == "leader" and member["state"] == "running"]
+    if len(leaders) != 1:
+        raise Failure("the cluster has no leader")
+    leader = leaders[0]
+    others = [member for member in found.values() if member is not leader]
+    followers = [member for member in others if not busy_with_a_report(member)]
+    for member in followers:
+        must_follow(member, leader)
+    standbys = ask("/patroni", host=leader["host"]).get("replication", [])
+    streaming = {standby["application_name"] for standby in standbys if standby["state"] == "streaming"}
+    for member in followers:
+        if member["name"] not in streaming:
+            raise Failure(f"{member['name']} is not streaming from {leader['name']}")
+    return leader, others
+
+
+def busy_with_a_report(member: Json) -> bool:
+    """Returns whether this is the reporting replica and it has WAL left to replay.
+
+    While a query holds up replay, PostgreSQL doesn't connect to a new or restarted leader. A replica that can't
+    connect for any other reason soon has nothing left to replay.
+    """
+    if member["name"] != config.section("patroni").text("reporting_replica"):
+        return False
+    if member["state"] not in ("running", "in archive recovery"):
+        return False
+    wal = ask("/patroni", host=member["host"]).get("xlog", {})
+    return bool((wal.get("received_location") or 0) > (wal.get("replayed_location") or 0))
+
+
+def must_follow(member: Json, leader: Json) -> None:
+    if (
+        member["state"] in config.section("patroni").texts("replicating_states")
+        and member.get("timeline") == leader["timeline"]
+        and isinstance(member.get("lag"), int)
+    ):
+        return
+    hint = "To see why, run journalctl -u patroni there"
+    if member["state"] == "starting":
+        hint = (
+            "WAL replay can take a long time after cloning or a crash: see journalctl -u patroni there. "
+            "If there is no progress, pg_rewind was probably interrupted: "
+            f"run hactl reinit {config.section('cluster').text('name')} {member['name']}"
+        )
+    raise Failure(f"{member['name']} is not replicating from {leader['name']}: its state is {member['state']}. {hint}")
+
+
+def at_work(copied: set[str]) -> bool:
+    """Returns whether a member is being cloned or is replaying WAL afterwards. Records which members were cloned."""
+    try:
+        found = {member["name"]: member["state"] for member in ask("/cluster")["members"]}
+    except Failure:
+        return False
+    copied |= {name for name, state in found.items() if state == "creating replica"}
+    return any(found.get(name) in ("creating replica", "starting") for name in copied)
+
+
+def replayed_from_archive() -> set[int]:
+    """Returns the positions of members that are far behind and are replaying WAL from the archive."""
+    try:
+        found = [
+            ask("/patroni", host=member["host"]).get("xlog", {})
+            for member in ask("/cluster")["members"]
+            if isinstance(member.get("lag"), int) and member["lag"] > 2 * MOST_LAG
+        ]
+    except Failure:
+        return set()
+    # Until a member starts streaming, Patroni reports its replay position as the received position.
+    positions = [(wal.get("replayed_location") or 0, wal.get("received_location") or 0) for wal in found]
+    return {replayed for replayed, received in positions if replayed >= received}
+
+
+def settled(seconds: str) -> None:
+    if not seconds.isdecimal():
+        raise Failure(f"{seconds} is not a number of seconds")
+    end = time.monotonic() + int(seconds)
+    copied: set[str] = set()
+    seen: set[int] = set()
+    while True:
+        try:
+            members()
+            return
+        except Failure:
+            progress = replayed_from_archive() - seen
+            seen |= progress
+            if at_work(copied) or progress:
+                end = time.monotonic() + int(seconds)
+            elif time.monotonic() > end:
+                raise
+        time.sleep(2)
+
+
+def candidate() -> str:
+    leader, others = members()
+    others = [member for member in others if not member.get("tags", {}).get("nofailover")]
+    if not others:
+        raise Failure("every replica has the nofailover tag")
+    confirmed = [member for member in others if member["role"] == "sync_standby"]
+    if ask("/config").get("synchronous_mode") and not confirmed:
+        raise Failure(
+            f"there is no synchronous standby at the moment, so no member can take over from {leader['name']}"
+        )
+    best = min(confirmed or others, key=lambda member: (member["lag"], member["name"]))
+    if best["lag"] > MOST_LAG:
+        raise Failure(f"{best['name']} lags by {best['lag']} bytes: wait until it has caught up")
+    return str(best["name"])
+
+
+def compare(wanted: Json, present: Json, names: tuple[str, ...] = ()) -> Iterator[Difference]:
+    for key, value in wanted.items():
+        now = present.get(key)
+        if isinstance(value, dict):
+            yield from compare(value, now if isinstance(now, dict) else {}, (*names, key))
+        elif str(now) != str(value):
+            yield ".".join((*names, key)), now, value
+
+
+def lower_and_higher(found: list[Difference]) -> tuple[list[str], list[str]]:
+    """Returns which NOT_LESS_THAN_THE_LEADER settings are being lowered and which are being raised."""
+    bound = [
+        (name, int(value) - int(now))
+        for name, now, value in found
+        if name.split(".")[-1] in NOT_LESS_THAN_THE_LEADER and now is not None
+    ]
+    return [name for name, change in bound if change < 0], [name for name, change in bound if change > 0]
+
+
+def wanted_settings(present: Json) -> Json:
+    """Returns the file's settings. If the file doesn't archive WAL, custom archive settings in etcd are kept."""
+    wanted: Json = patroni.settings()["bootstrap"]["dcs"]
+    ours, theirs = wanted["postgresql"]["parameters"], present.get("postgresql", {}).get("parameters", {})
+    command = theirs.get("archive_command") or "/bin/true"
+    own_commands = ("/bin/true", config.section("patroni").text("wal_command"))
+    if ours.get("archive_command") == "/bin/true" and not command.startswith(own_commands):
+        del ours["archive_command"]
+        ours.pop("archive_mode", None)
+    elif theirs.get("archive_library"):
+        # PostgreSQL doesn't allow both archive_command and archive_library.
+        ours.pop("archive_command", None)
+    return wanted
+
+
+def differences() -> None:
+    present = ask("/config")
+    found = list(compare(wanted_settings(present), present))
+    lower, higher = lower_and_higher(found)
+    if lower and higher:
+        raise Failure(
+            f"lowering {', '.join(lower)} and raising {', '.join(higher)} require opposite restart orders. "
+            "Make only one of these changes in the files and run site.yml. "
+            "Then make the other change and run site.yml again"
+        )
+    for name, now, value in found:
+        print(f"{name}: {now} -> {value}" + (" (lower: the leader must restart first)" if name in lower else ""))
+
+
+def apply() -> None:
+    present = ask("/config")
+    wanted = wanted_settings(present)
+    found = list(compare(wanted, present))
+    if found:
+        if lower_and_higher(found)[0]:
+            LEADER_FIRST.touch()
+        ask("/config", wanted)
+        # Every member applies the settings in its next loop.
+        time.sleep(present.get("loop_wait", 10) + 2)
+
+
+def waits() -> None:
+    member = ask("/patroni")
+    if member.get("pending_restart"):
+        print("leader" if member["role"] in ("primary", "master") else "replica")
+
+
+def main(words: Sequence[str]) -> None:
+    dispatch(
+        __doc__,
+        {
+            "healthy": members,
+            "settled": settled,
+            "leader": lambda: print(members()[0]["name"]),
+            "candidate": lambda: print(candidate()),
+            "differences": differences,
+            "apply": apply,
+            "waits": waits,
+        },
+        words,
+    )

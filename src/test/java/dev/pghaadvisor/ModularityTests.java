@@ -3,9 +3,13 @@ package dev.pghaadvisor;
 import java.util.ArrayList;
 import java.util.List;
 
+import com.tngtech.archunit.core.importer.ClassFileImporter;
 import com.tngtech.archunit.core.importer.ImportOption;
+import com.tngtech.archunit.lang.syntax.ArchRuleDefinition;
 import dev.brokenfixture.BrokenFixture;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 import org.springframework.modulith.core.ApplicationModule;
 import org.springframework.modulith.core.ApplicationModules;
@@ -32,6 +36,19 @@ class ModularityTests {
 	@Test
 	void packagesUseOnlyDeclaredDependencies() {
 		MODULES.verify();
+	}
+
+	@ParameterizedTest
+	@ValueSource(strings = { "forecast", "report" })
+	void aPackageDoesNotDependOnItsSubpackages(String name) {
+		String base = "dev.pghaadvisor." + name;
+		ArchRuleDefinition.noClasses()
+			.that()
+			.resideInAPackage(base)
+			.should()
+			.dependOnClassesThat()
+			.resideInAnyPackage(base + ".evidence", base + ".change")
+			.check(new ClassFileImporter().withImportOption(new ImportOption.DoNotIncludeTests()).importPackages(base));
 	}
 
 	@Test

@@ -13,6 +13,7 @@ import dev.pghaadvisor.plan.shape.HostFailures;
 import dev.pghaadvisor.plan.shape.HostsAvailable;
 import dev.pghaadvisor.plan.shape.Placement;
 import dev.pghaadvisor.plan.shape.Platform;
+import dev.pghaadvisor.plan.shape.Role;
 import dev.pghaadvisor.plan.shape.Shape;
 import dev.pghaadvisor.questionnaire.Answers;
 import dev.pghaadvisor.rules.Advice;
@@ -68,17 +69,18 @@ final class SizeOptions {
 	 */
 	static boolean suits(Footprint footprint, Advice advice) {
 		boolean two = advice.answers().get(HostFailures.CHOICE) == HostFailures.TWO;
-		if ((two && !footprint.survivesTwo())
+		if ((two && !footprint.nodes().survivesTwo())
 				|| (advice.has(Effect.RequireFull.class) && footprint.design() == Design.SIMPLE)) {
 			return false;
 		}
 		if (hasWitnessSite(advice)) {
-			return footprint.hasWitness();
+			return footprint.nodes().hasWitness();
 		}
 		// Database hosts in different subnets can't share a virtual IP.
 		boolean routed = "routed".equals(advice.answers().options().get("network"))
 				&& advice.settings().value(ClientAccess.CHOICE) == ClientAccess.KEEPALIVED;
-		return (two || footprint.databases() <= 3) && !(routed && footprint.routers() == 0);
+		return (two || footprint.nodes().databases() <= 3)
+				&& !(routed && footprint.nodes().dedicated(Role.HAPROXY) == 0);
 	}
 
 	/** Returns whether the third site is a witness site that can't store data. */

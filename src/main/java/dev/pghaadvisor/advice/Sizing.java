@@ -133,7 +133,7 @@ record Sizing(Advice advice, Map<String, ?> inventory, List<Finding> notices) {
 		return new Sizing(advice, used,
 				List.of(notice("hosts-decide-the-size",
 						"You entered %d hosts, and the files are for the %s.".formatted(hosts.size(), words(size))
-								+ " PostgreSQL runs on " + names(hosts.subList(0, size.databases())) + "."
+								+ " PostgreSQL runs on " + names(hosts.subList(0, size.nodes().databases())) + "."
 								+ (unused.isEmpty() ? "" : " Not used: " + names(unused) + "."),
 						(size == advised) ? ""
 								: "Your answers call for the %s. Enter %d hosts to get that size."
@@ -149,7 +149,7 @@ record Sizing(Advice advice, Map<String, ?> inventory, List<Finding> notices) {
 	private static Optional<Footprint> fitting(Advice today, int hosts) {
 		return Arrays.stream(Footprint.values())
 			.filter((size) -> size.hosts() <= hosts && SizeOptions.suits(size, today))
-			.filter((size) -> size.databases() > 2 || SizeOptions.hasWitnessSite(today))
+			.filter((size) -> size.nodes().databases() > 2 || SizeOptions.hasWitnessSite(today))
 			.max(Comparator.comparing((Footprint size) -> size.hosts() == hosts)
 				.thenComparing((size) -> size.design() == today.design())
 				.thenComparing(Footprint::hosts));
@@ -160,11 +160,12 @@ record Sizing(Advice advice, Map<String, ?> inventory, List<Finding> notices) {
 		Map<String, String> settings = new HashMap<>();
 		settings.put(Footprint.CHOICE.id(), built.size().id());
 		settings.put(ClientAccess.CHOICE.id(), built.entry().id());
-		settings.put("database-hosts", String.valueOf(built.size().databases()));
-		if (built.size().databases() == 2 && "2".equals(today.settings().asMap().get(Synchronous.NODE_COUNT.id()))) {
+		settings.put("database-hosts", String.valueOf(built.size().nodes().databases()));
+		if (built.size().nodes().databases() == 2
+				&& "2".equals(today.settings().asMap().get(Synchronous.NODE_COUNT.id()))) {
 			settings.put(Synchronous.NODE_COUNT.id(), "1");
 		}
-		if (!built.size().survivesTwo()) {
+		if (!built.size().nodes().survivesTwo()) {
 			settings.put("database-host-losses", "1");
 		}
 		settings.put(Balancer.CHOICE.id(), built.entry().balanced()

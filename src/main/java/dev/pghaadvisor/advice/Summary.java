@@ -51,8 +51,7 @@ public record Summary(String title, int hosts, List<Group> groups, List<Program>
 		int hosts = plan.hosts().size();
 		return new Summary(
 				name(design) + ", "
-						+ (plan.shape().footprint().hasWitness() ? hosts - 1 + " hosts and a witness"
-								: hosts + " hosts")
+						+ (plan.shape().nodes().hasWitness() ? hosts - 1 + " hosts and a witness" : hosts + " hosts")
 						+ (plan.shape().addOns().backupHost() ? " + 1 for backups" : ""),
 				hosts, groups(plan), programs(plan), plan.shape().entry().title(),
 				outage(OutageBound.of(plan, recommendation.forecasts())));

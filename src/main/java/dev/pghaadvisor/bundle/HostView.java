@@ -184,7 +184,7 @@ public final class HostView {
 	 * database hosts.
 	 */
 	public String witness() {
-		return (this.plan.shape().footprint().databases() > 2) ? ""
+		return (this.plan.shape().nodes().databases() > 2) ? ""
 				: this.plan.with(Role.ETCD)
 					.stream()
 					.filter((member) -> !member.has(Role.POSTGRESQL))

@@ -135,7 +135,7 @@ final class Haproxy implements Component {
 		}
 		int oldest = plan.advice().settings().value(Reads.OLDEST);
 		String delay = plan.postgres().value("max_standby_streaming_delay");
-		return (Integer.parseInt(delay.substring(0, delay.length() - 1)) < oldest) ? ""
+		return (plan.postgres().seconds("max_standby_streaming_delay") < oldest) ? ""
 				: "max_standby_streaming_delay %s >= oldest read %d s".formatted(delay, oldest);
 	}
 

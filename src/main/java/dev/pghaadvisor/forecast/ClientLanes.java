@@ -6,7 +6,6 @@ import java.util.List;
 import java.util.Set;
 
 import dev.pghaadvisor.forecast.Lane.Stretch;
-import dev.pghaadvisor.forecast.evidence.Evidence;
 import dev.pghaadvisor.rules.Design;
 
 /**
@@ -84,10 +83,10 @@ final class ClientLanes {
 				unbounded ? FOR_GOOD - 1 : expected, fenced);
 		List<ExpectedLane> all = new ArrayList<>();
 		all.add(new ExpectedLane(ExpectedLane.SESSION, lanes.writer(lanes.open(), 0)));
-		all.add(new ExpectedLane(Evidence.Run.TRANSACTION, lanes.writer(lanes.fresh(), 0)));
-		all.add(new ExpectedLane(Evidence.Run.POOL, lanes.writer(lanes.fresh(), Forecasts.POOL_WAIT / 2)));
+		all.add(new ExpectedLane(Run.TRANSACTION, lanes.writer(lanes.fresh(), 0)));
+		all.add(new ExpectedLane(Run.POOL, lanes.writer(lanes.fresh(), Forecasts.POOL_WAIT / 2)));
 		if (lanes.full) {
-			all.add(new ExpectedLane(Evidence.Run.READER, lanes.reader()));
+			all.add(new ExpectedLane(Run.READER, lanes.reader()));
 		}
 		return List.copyOf(all);
 	}

@@ -102,7 +102,7 @@ public enum Event {
 	double perYear(Shape shape, FailureDomains domains) {
 		return switch (this) {
 			case TWO_HOSTS ->
-				(domains == FailureDomains.SHARED) ? 0.5 : shape.footprint().survivesTwo() ? 0.01 : this.perYear;
+				(domains == FailureDomains.SHARED) ? 0.5 : shape.nodes().survivesTwo() ? 0.01 : this.perYear;
 			case ENTRY_POINT ->
 				(shape.design() == Design.FULL || shape.entry() != ClientAccess.KEEPALIVED) ? 0.05 : this.perYear;
 			default -> this.perYear;

@@ -1,12 +1,9 @@
 package dev.pghaadvisor.forecast;
 
-import dev.pghaadvisor.forecast.evidence.Evidence;
-
 /**
  * The expected timeline for one kind of client, starting at the fault.
  *
- * @param client the lab's name for the client ({@link Evidence.Run#client()}), or
- * {@link #SESSION}
+ * @param client the lab's name for the client ({@link Run#client()}), or {@link #SESSION}
  * @param lane the timeline in the expected case
  */
 public record ExpectedLane(String client, Lane lane) {

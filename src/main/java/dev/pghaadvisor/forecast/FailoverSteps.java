@@ -82,9 +82,17 @@ record FailoverSteps(PatroniTimers patroni, KeepalivedTimers keepalived, @Nullab
 	 * @param asks seconds that the leader spends contacting its peers before it gives up
 	 */
 	Span keyExpiryAfterDemotion(double asks) {
-		double rest = this.patroni.ttl() - this.patroni.loopWait() - this.patroni.retryTimeout() - asks;
+		double rest = Math.max(0, leaseAfterDemotion(asks));
 		double worst = etcdLeaderMatters() ? rest + this.patroni.loopWait() + LEASE_EXTENSION : rest;
-		return new Span(rest - LEASE_CHECK, rest + LEASE_CHECK / 2, worst + LEASE_CHECK);
+		return new Span(Math.max(0, rest - LEASE_CHECK), rest + LEASE_CHECK / 2, worst + LEASE_CHECK);
+	}
+
+	/**
+	 * Seconds from an isolated leader's demotion until its key expires. Negative if the
+	 * key expires first.
+	 */
+	double leaseAfterDemotion(double asks) {
+		return this.patroni.ttl() - this.patroni.loopWait() - this.patroni.retryTimeout() - asks;
 	}
 
 	/**

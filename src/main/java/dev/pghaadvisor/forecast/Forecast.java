@@ -2,8 +2,6 @@ package dev.pghaadvisor.forecast;
 
 import java.util.List;
 
-import dev.pghaadvisor.forecast.evidence.Evidence;
-import dev.pghaadvisor.forecast.evidence.EvidenceTable;
 import dev.pghaadvisor.rules.Design;
 
 /**
@@ -20,13 +18,12 @@ import dev.pghaadvisor.rules.Design;
  * @param lanes the timeline for each kind of client in the expected case
  * @param how an explanation of the calculation
  * @param evidence a label that shows whether these settings were tested in the lab
- * @param recording name of the {@link EvidenceTable} with the measurements, or empty if
- * there are none
+ * @param recording name of the evidence table with the measurements, or empty if there
+ * are none
  * @param runs lab runs with exactly these settings, if any
  */
 public record Forecast(Scenario scenario, Design design, double best, double expected, double worst, boolean unbounded,
-		String clientSees, List<ExpectedLane> lanes, String how, String evidence, String recording,
-		List<Evidence.Run> runs) {
+		String clientSees, List<ExpectedLane> lanes, String how, String evidence, String recording, List<Run> runs) {
 
 	/** The label for a forecast that the lab has not measured. */
 	public static final String NOT_PROVEN = "not proven for these settings";
@@ -42,7 +39,7 @@ public record Forecast(Scenario scenario, Design design, double best, double exp
 		}
 	}
 
-	public Forecast withEvidence(String other, String recording, List<Evidence.Run> runs) {
+	public Forecast withEvidence(String other, String recording, List<Run> runs) {
 		return new Forecast(this.scenario, this.design, this.best, this.expected, this.worst, this.unbounded,
 				this.clientSees, this.lanes, this.how, other, recording, runs);
 	}

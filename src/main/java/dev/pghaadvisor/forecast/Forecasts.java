@@ -5,12 +5,9 @@ import java.util.List;
 
 import dev.pghaadvisor.plan.ClusterPlan;
 import dev.pghaadvisor.plan.inventory.Probes;
-import dev.pghaadvisor.plan.settings.HaproxyTimers;
-import dev.pghaadvisor.plan.settings.KeepalivedTimers;
 import dev.pghaadvisor.plan.settings.PatroniTimers;
 import dev.pghaadvisor.plan.settings.PostgresSettings;
 import dev.pghaadvisor.plan.settings.Synchronous;
-import dev.pghaadvisor.plan.shape.ClientAccess;
 import dev.pghaadvisor.plan.shape.Shape;
 import dev.pghaadvisor.rules.Design;
 import dev.pghaadvisor.rules.Settings;
@@ -48,21 +45,12 @@ public final class Forecasts {
 	 * {@link Scenario}.
 	 */
 	public static List<Forecast> of(ClusterPlan plan) {
-		return of(plan, plan.shape());
-	}
-
-	private static List<Forecast> of(ClusterPlan plan, Shape shape) {
-		return of(shape,
-				new Outages(
-						steps(shape, plan.inventory().probes(), plan.patroni(), plan.keepalived(), plan.haproxy(),
-								plan.advice().settings().value(PostgresSettings.REPLICATION_TIMEOUT)),
-						plan.synchronous(), true, shape));
+		return of(ClusterFacts.of(plan));
 	}
 
 	/** Forecasts for multi-host clients that bypass the external load balancer. */
 	public static List<Forecast> aroundBalancer(ClusterPlan plan) {
-		return plan.shape().entry().balanced() ? of(plan, new Shape(plan.shape().design(), plan.shape().footprint(),
-				ClientAccess.MULTI_HOST, plan.shape().platform(), plan.shape().placement())) : of(plan);
+		return of(ClusterFacts.of(plan).aroundBalancer());
 	}
 
 	/**
@@ -74,9 +62,7 @@ public final class Forecasts {
 	 */
 	public static List<Forecast> of(Shape shape, PatroniTimers patroni, Synchronous synchronous, int replicationTimeout,
 			@Nullable Probes probes) {
-		HaproxyTimers haproxy = (shape.design() == Design.FULL) ? HaproxyTimers.of(patroni) : null;
-		return of(shape, new Outages(steps(shape, probes, patroni, KeepalivedTimers.of(shape.design(), patroni),
-				haproxy, replicationTimeout), synchronous, true, shape));
+		return of(ClusterFacts.of(shape, patroni, synchronous, replicationTimeout, probes));
 	}
 
 	/** Returns forecasts for a cluster shape, using the timers chosen by the rules. */
@@ -96,13 +82,13 @@ public final class Forecasts {
 			.orElseThrow();
 	}
 
-	private static FailoverSteps steps(Shape shape, @Nullable Probes probes, PatroniTimers patroni,
-			KeepalivedTimers keepalived, @Nullable HaproxyTimers haproxy, int replicationTimeout) {
-		return new FailoverSteps(patroni, keepalived, haproxy, shape.entry(), (probes != null) ? probes : Probes.USUAL,
-				shape.etcdOnDatabaseHosts(), shape.platform(), shape.entryOnDatabaseHosts(), replicationTimeout);
-	}
-
-	private static List<Forecast> of(Shape shape, Outages outages) {
+	/**
+	 * Returns forecasts for all scenarios that apply to a cluster, in the order of
+	 * {@link Scenario}.
+	 */
+	public static List<Forecast> of(ClusterFacts facts) {
+		Shape shape = facts.shape();
+		Outages outages = facts.outages();
 		return Arrays.stream(Scenario.values())
 			.filter((scenario) -> scenario.concerns(shape))
 			.flatMap((scenario) -> outages.of(scenario)
@@ -118,7 +104,7 @@ public final class Forecasts {
 			case LEADER_POWEROFF, LEADER_NETSPLIT, LEADER_PEERCUT, LEADER_FREEZE, LEADER_VMPAUSE, FAILOVER_AGAIN,
 					DISK_FULL, REPLICA_POWEROFF, REPLICA_REBUILD ->
 				1;
-			case SITE_CUT -> outages.shape().footprint().perSite();
+			case SITE_CUT -> outages.shape().nodes().perSite();
 			case BOTH_LOST -> 2;
 			default -> 0;
 		};

@@ -6,7 +6,6 @@ import java.util.List;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
-import dev.pghaadvisor.forecast.evidence.Evidence;
 import dev.pghaadvisor.questionnaire.Named;
 
 /**
@@ -45,7 +44,7 @@ public record Lane(List<Stretch> stretches) {
 		stretches = List.copyOf(stretches);
 		double last = Double.NEGATIVE_INFINITY;
 		for (Stretch stretch : stretches) {
-			if (!(stretch.until() > last) || stretch.until() != Evidence.hundredths(stretch.until())) {
+			if (!(stretch.until() > last) || stretch.until() != Lane.hundredths(stretch.until())) {
 				throw new IllegalArgumentException(
 						"\"" + stretch + "\" must end after " + last + " and have at most two decimal places");
 			}
@@ -61,7 +60,7 @@ public record Lane(List<Stretch> stretches) {
 	public static Lane of(List<Stretch> stretches) {
 		List<Stretch> joined = new ArrayList<>();
 		for (Stretch stretch : stretches) {
-			Stretch rounded = new Stretch(stretch.state(), Evidence.hundredths(stretch.until()));
+			Stretch rounded = new Stretch(stretch.state(), Lane.hundredths(stretch.until()));
 			Stretch before = joined.isEmpty() ? null : joined.get(joined.size() - 1);
 			if (before != null && rounded.until() <= before.until()) {
 				continue;
@@ -88,6 +87,11 @@ public record Lane(List<Stretch> stretches) {
 			throw new IllegalArgumentException("\"" + text + "\" must be a state followed by its end time in seconds");
 		}
 		return new Stretch(Named.of(ClientState.class, words[0]), Double.parseDouble(words[1]));
+	}
+
+	/** Rounds a time to two decimal places, as recordings require. */
+	public static double hundredths(double seconds) {
+		return Math.rint(seconds * 100) / 100;
 	}
 
 	@Override

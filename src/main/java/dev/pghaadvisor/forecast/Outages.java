@@ -71,7 +71,7 @@ record Outages(FailoverSteps steps, Synchronous synchronous, boolean failsafe, S
 			case WITNESS_POWEROFF -> bounded(new Span(0, 0, 0.5),
 					"The database hosts still form an etcd quorum. If the witness was the etcd leader, the "
 							+ "remaining members elect a new one within 2 s. Patroni keeps retrying long enough to outlast "
-							+ "the election." + (this.shape.footprint().survivesTwo() ? ""
+							+ "the election." + (this.shape.nodes().survivesTwo() ? ""
 									: " Until the witness is back, the cluster can't tolerate another host failure."));
 			case SITE_CUT ->
 				hostFailed(" The other two sites have an etcd quorum and a copy of the data, so they take over. The "
@@ -129,6 +129,15 @@ record Outages(FailoverSteps steps, Synchronous synchronous, boolean failsafe, S
 		return this.steps.demotion(this.failsafe ? SILENT_PEERS : 0).expected();
 	}
 
+	/**
+	 * Seconds for which an isolated leader can still accept writes after its key has
+	 * expired.
+	 */
+	double overlap() {
+		return this.synchronous.on() ? 0
+				: Math.max(0, -this.steps.leaseAfterDemotion(this.failsafe ? SILENT_PEERS : 0));
+	}
+
 	private Outage peersLost() {
 		Span next = this.steps.raceWithTimeout().then(this.steps.arrivalAfterAbsence());
 		if (this.synchronous.on()) {
@@ -138,6 +147,11 @@ record Outages(FailoverSteps steps, Synchronous synchronous, boolean failsafe, S
 		PatroniTimers timers = this.steps.patroni();
 		double asks = this.failsafe ? SILENT_PEERS : 0;
 		Span expiry = this.steps.keyExpiryAfterDemotion(asks);
+		if (overlap() > 0) {
+			return bounded(expiry.then(next),
+					"The old leader can accept writes until %s s after its key has expired, and those writes are lost. %s"
+						.formatted(seconds(overlap()), entryPoint().arrivalWords(this.steps.arrivalAfterAbsence())));
+		}
 		String etcd = this.steps.etcdLeaderMatters()
 				? " (up to %s s if the etcd leader was on the same host)".formatted(seconds(expiry.worst())) : "";
 		return bounded(expiry.then(next),
@@ -145,8 +159,8 @@ record Outages(FailoverSteps steps, Synchronous synchronous, boolean failsafe, S
 						+ "key expires %s s later%s. This delay is ttl - loop_wait - retry_timeout = %d - %d - %d s%s. "
 						+ "The replicas give the old leader 2 s to respond. %s")
 					.formatted(seconds(this.steps.demotion(asks).best()), seconds(this.steps.demotion(asks).worst()),
-							seconds(timers.ttl() - timers.loopWait() - timers.retryTimeout() - asks), etcd,
-							timers.ttl(), timers.loopWait(), timers.retryTimeout(),
+							seconds(this.steps.leaseAfterDemotion(asks)), etcd, timers.ttl(), timers.loopWait(),
+							timers.retryTimeout(),
 							this.failsafe
 									? ", minus %s s spent contacting peers (failsafe_mode)".formatted(seconds(asks))
 									: "",
@@ -177,7 +191,7 @@ record Outages(FailoverSteps steps, Synchronous synchronous, boolean failsafe, S
 			return bounded(new Span(0, 0.1, 0.5),
 					"With failsafe_mode, the leader keeps running as long as it can reach every other Patroni member. If "
 							+ "a database host is also down, writes stop until etcd is back."
-							+ (!this.shape.footprint().survivesTwo()
+							+ (!this.shape.nodes().survivesTwo()
 									? " As a result, all writes stop if two etcd hosts fail." : ""));
 		}
 		Span back = this.steps.noticed().then(this.steps.arrival());
@@ -233,7 +247,7 @@ record Outages(FailoverSteps steps, Synchronous synchronous, boolean failsafe, S
 
 	private Outage twoHostsFailed() {
 		Span back = this.steps.startedTogether();
-		if (!this.shape.footprint().survivesTwo()) {
+		if (!this.shape.nodes().survivesTwo()) {
 			return new Outage(back, true,
 					("etcd loses quorum, so the cluster has no leader until one of the two failed hosts is back. "
 							+ "Writes resume %s to %s s later, assuming that hosts boot in 1–4 s.")

@@ -45,7 +45,7 @@ public enum Scenario implements Named {
 		return switch (this) {
 			case HAPROXY_KILL, LB_POWEROFF -> shape.design() == Design.FULL;
 			case KEEPALIVED_KILL -> shape.entry() == ClientAccess.KEEPALIVED;
-			case WITNESS_POWEROFF -> shape.footprint().hasWitness();
+			case WITNESS_POWEROFF -> shape.nodes().hasWitness();
 			case SITE_CUT -> shape.placement() == Placement.THREE_SITES;
 			case POSTGRES_CRASH, LEADER_POWEROFF, LEADER_NETSPLIT, LEADER_PEERCUT, LEADER_FREEZE, LEADER_VMPAUSE,
 					PATRONI_KILL, SWITCHOVER, REPLICA_POWEROFF, ETCD_MEMBER_KILL, ETCD_QUORUM_LOSS, DISK_FULL,

@@ -51,7 +51,8 @@ public final class Shortfalls {
 	 * @param forecasts the plan's forecasts
 	 */
 	public static List<Finding> of(ClusterPlan plan, List<Forecast> forecasts) {
-		return Stream.of(rto(plan, forecasts), rpo(plan), availability(plan, forecasts))
+		return Stream
+			.of(rto(plan, forecasts), rpo(plan), availability(plan, forecasts), lateDemotion(ClusterFacts.of(plan)))
 			.flatMap(Optional::stream)
 			.toList();
 	}
@@ -82,6 +83,20 @@ public final class Shortfalls {
 
 	private static boolean isDueToQueries(OutageBound bound, Rto rto) {
 		return bound.seconds() - bound.querySeconds() + SHORTEST_DELAY <= rto.seconds();
+	}
+
+	/**
+	 * Warns if two leaders can accept writes at once. Only custom rules can choose such
+	 * timers.
+	 */
+	static Optional<Finding> lateDemotion(ClusterFacts facts) {
+		return (facts.outages().overlap() == 0) ? Optional.empty() : Optional.of(new Finding(
+				"demotion-outlasts-the-lease",
+				new Effect.Warn("An isolated leader can still accept writes after another host has taken over.",
+						"Raise ttl, or lower loop_wait."),
+				Map.of(),
+				"The leader needs loop_wait, retry_timeout and 4 s for its peers to notice that it is isolated. That is longer than ttl.",
+				List.of(SOURCE)));
 	}
 
 	/** Names the cheapest way to meet the outage limit. */

@@ -253,7 +253,7 @@ public record ClusterPlan(Advice advice, Shape shape, Inventory inventory, List<
 	 * HAProxy's session limit per server: PostgreSQL's limit minus reserved sessions.
 	 */
 	public int sessionsPerServer() {
-		return Integer.parseInt(this.postgres.value("max_connections")) - Invariants.RESERVED_CONNECTIONS;
+		return this.postgres.number("max_connections") - Invariants.RESERVED_CONNECTIONS;
 	}
 
 	/** The inventory and the cluster's layout, as saved in answers.yaml. */

@@ -9,7 +9,7 @@ import java.util.stream.Collectors;
 import dev.pghaadvisor.forecast.ClientState;
 import dev.pghaadvisor.forecast.ExpectedLane;
 import dev.pghaadvisor.forecast.Lane;
-import dev.pghaadvisor.forecast.evidence.Evidence;
+import dev.pghaadvisor.forecast.Run;
 
 /** One client's timeline in the failure chart, starting at the fault. */
 public record ClientLane(String client, List<Stretch> stretches) {
@@ -29,7 +29,7 @@ public record ClientLane(String client, List<Stretch> stretches) {
 	/** Selects the median run for each kind of client. */
 	static List<ClientLane> recorded(List<Outage.Run> runs, int seconds) {
 		List<ClientLane> lanes = new ArrayList<>();
-		for (String client : List.of(Evidence.Run.TRANSACTION, Evidence.Run.POOL, Evidence.Run.READER)) {
+		for (String client : List.of(Run.TRANSACTION, Run.POOL, Run.READER)) {
 			List<Outage.Run> recorded = runs.stream()
 				.filter((run) -> run.client().equals(client) && !run.saw().isEmpty())
 				.sorted(Comparator.comparing(Outage.Run::seconds))
@@ -61,8 +61,8 @@ public record ClientLane(String client, List<Stretch> stretches) {
 
 	private static String title(String client) {
 		return switch (client) {
-			case Evidence.Run.TRANSACTION -> "New connections";
-			case Evidence.Run.POOL -> "A pool";
+			case Run.TRANSACTION -> "New connections";
+			case Run.POOL -> "A pool";
 			case ExpectedLane.SESSION -> "Open sessions";
 			default -> "Readers";
 		};

@@ -91,7 +91,7 @@ final class Contrasts {
 		Footprint size = shape.footprint();
 		return (shape.entryOnDatabaseHosts() ? "A failed database host can take the entry point with it."
 				: "A failed database host doesn't affect the entry point.")
-				+ (size.survivesTwo() ? " etcd survives two failed database hosts."
+				+ (size.nodes().survivesTwo() ? " etcd survives two failed database hosts."
 						: " Two failed hosts cost etcd its majority.");
 	}
 

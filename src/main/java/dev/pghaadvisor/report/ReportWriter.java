@@ -2,7 +2,6 @@ package dev.pghaadvisor.report;
 
 import java.util.LinkedHashMap;
 import java.util.Map;
-import java.util.Optional;
 import java.util.concurrent.Semaphore;
 
 import dev.pghaadvisor.advice.Advisor;
@@ -11,10 +10,6 @@ import dev.pghaadvisor.bundle.Bundle;
 import dev.pghaadvisor.component.Components;
 import dev.pghaadvisor.forecast.Assumptions;
 import dev.pghaadvisor.plan.ClusterPlan;
-import dev.pghaadvisor.report.change.Comparison;
-import dev.pghaadvisor.report.change.Consequence;
-import dev.pghaadvisor.report.change.EarlierReport;
-import dev.pghaadvisor.report.change.Reevaluation;
 import org.jspecify.annotations.Nullable;
 
 /** Turns recommendations into page content, documents and bundles. */
@@ -34,6 +29,10 @@ public final class ReportWriter {
 	public ReportWriter(Advisor advisor) {
 		this.advisor = advisor;
 		this.documents = new Documents();
+	}
+
+	public Advisor advisor() {
+		return this.advisor;
 	}
 
 	/** Builds the report with the default assumptions. */
@@ -93,17 +92,6 @@ public final class ReportWriter {
 		return pages;
 	}
 
-	/** Describes the effect of changed answers. Returns empty if no answer changed. */
-	public Optional<Consequence> consequence(Recommendation then, Recommendation now) {
-		return then.given().equals(now.given()) ? Optional.empty()
-				: Optional.of(Consequence.of(then, view(then), now, view(now)));
-	}
-
-	/** Compares the results of two sets of answers. */
-	public Comparison compare(Recommendation first, Recommendation second) {
-		return Comparison.of(first, ReportViews.of(first, null), second, ReportViews.of(second, null));
-	}
-
 	/**
 	 * Returns whether a report was generated with different rules or another version of
 	 * the advisor.
@@ -111,11 +99,6 @@ public final class ReportWriter {
 	public boolean isOutdated(String rulesVersion, String generatorVersion) {
 		return !rulesVersion.equals(this.advisor.ruleBook().version())
 				|| !generatorVersion.equals(GeneratorVersion.current());
-	}
-
-	/** Regenerates an earlier report with the current rules. */
-	public Reevaluation today(EarlierReport report) {
-		return Reevaluation.of(report, this.advisor, this);
 	}
 
 }

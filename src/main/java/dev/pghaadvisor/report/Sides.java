@@ -11,6 +11,7 @@ import dev.pghaadvisor.plan.settings.Synchronous;
 import dev.pghaadvisor.plan.shape.ClientAccess;
 import dev.pghaadvisor.plan.shape.Footprint;
 import dev.pghaadvisor.plan.shape.Placement;
+import dev.pghaadvisor.plan.shape.Role;
 import dev.pghaadvisor.plan.shape.Shape;
 import dev.pghaadvisor.rules.Design;
 
@@ -45,7 +46,7 @@ final class Sides {
 		ClientAccess entry = designForecast.shape().entry();
 		List<String> measured = designForecast.measured();
 		List<Outage> outages = designForecast.forecasts().stream().map(Sides::outage).toList();
-		String quorum = footprint.survivesTwo() ? "A database host failing while etcd has no majority"
+		String quorum = footprint.nodes().survivesTwo() ? "A database host failing while etcd has no majority"
 				: "Two hosts failing together, because etcd also loses its majority";
 		return switch (design) {
 			case SIMPLE ->
@@ -72,10 +73,11 @@ final class Sides {
 	private static List<String> parts(Footprint footprint, ClientAccess entry) {
 		boolean full = footprint.design() == Design.FULL;
 		List<String> parts = new ArrayList<>();
-		parts.add("PostgreSQL and Patroni on %d hosts".formatted(footprint.databases()));
-		parts.add(!footprint.etcdOnDatabaseHosts() ? "etcd on %d dedicated hosts".formatted(footprint.etcdHosts())
-				: footprint.hasWitness()
-						? "etcd on the same %d hosts and on a small witness".formatted(footprint.databases())
+		parts.add("PostgreSQL and Patroni on %d hosts".formatted(footprint.nodes().databases()));
+		parts.add(!footprint.nodes().etcdOnDatabaseHosts()
+				? "etcd on %d dedicated hosts".formatted(footprint.nodes().dedicated(Role.ETCD))
+				: footprint.nodes().hasWitness()
+						? "etcd on the same %d hosts and on a small witness".formatted(footprint.nodes().databases())
 						: "etcd on the same 3 hosts");
 		List<String> front = new ArrayList<>();
 		if (full) {
@@ -85,8 +87,9 @@ final class Sides {
 			front.add("Keepalived");
 		}
 		if (!front.isEmpty()) {
-			parts.add(String.join(" and ", front) + ((footprint.routers() > 0)
-					? " on %d dedicated hosts".formatted(footprint.routers()) : " on the database hosts"));
+			parts.add(String.join(" and ", front) + ((footprint.nodes().dedicated(Role.HAPROXY) > 0)
+					? " on %d dedicated hosts".formatted(footprint.nodes().dedicated(Role.HAPROXY))
+					: " on the database hosts"));
 		}
 		if (entry != ClientAccess.KEEPALIVED) {
 			parts.add(outside(entry));
@@ -117,21 +120,22 @@ final class Sides {
 	static List<String> survives(Shape shape, Synchronous synchronous) {
 		Footprint footprint = shape.footprint();
 		if (synchronous.strict() && shape.candidates() == 2) {
-			return List
-				.of(footprint.hasWitness() ? "The failure of the witness" : "The failure of the reporting replica");
+			return List.of(footprint.nodes().hasWitness() ? "The failure of the witness"
+					: "The failure of the reporting replica");
 		}
 		List<String> survives = new ArrayList<>(List.of("Any single host failure",
 				"The loss of etcd quorum while all database hosts are reachable (failsafe mode)"));
 		if (shape.placement() == Placement.THREE_SITES && !(synchronous.strict() && shape.hasReportingReplica())) {
 			survives.add("The failure of any one site, or of the connection to it");
 		}
-		if (footprint.databases() > 2) {
+		if (footprint.nodes().databases() > 2) {
 			survives.add("A database host failure, leaving two copies of the data");
 		}
-		if (footprint.routers() > 0) {
+		if (footprint.nodes().dedicated(Role.HAPROXY) > 0) {
 			survives.add("A database host failure, without moving the entry point");
 		}
-		if (footprint.survivesTwo() && shape.candidates() > 2 && (!synchronous.strict() || shape.candidates() > 3)) {
+		if (footprint.nodes().survivesTwo() && shape.candidates() > 2
+				&& (!synchronous.strict() || shape.candidates() > 3)) {
 			survives.add((!synchronous.on() || synchronous.nodeCount() == 2) ? "Any two database hosts failing together"
 					: "Two database hosts failing together, unless they are the leader and its synchronous standby");
 		}

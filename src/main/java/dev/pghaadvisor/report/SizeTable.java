@@ -45,8 +45,7 @@ final class SizeTable {
 					rebuild.isAtMaxRate() ? "the maximum rate for pg_basebackup"
 							: "half of the " + rebuild.network() + " between the hosts",
 					rebuild.isOfAtLeastThat() ? "Each additional TB adds the same amount of time. " : "",
-					(plan.shape().footprint().databases() == 2)
-							? "During the rebuild, there's only one copy of the data."
+					(plan.shape().nodes().databases() == 2) ? "During the rebuild, there's only one copy of the data."
 							: "During the rebuild, you have one fewer replica.");
 	}
 

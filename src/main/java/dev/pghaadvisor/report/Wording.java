@@ -23,7 +23,7 @@ final class Wording {
 			return "No design fits these answers";
 		}
 		int hosts = shape.footprint().hosts();
-		String machines = shape.footprint().hasWitness() ? (hosts - 1) + " hosts and a witness" : hosts + " hosts";
+		String machines = shape.nodes().hasWitness() ? (hosts - 1) + " hosts and a witness" : hosts + " hosts";
 		return "%s the %s design: %s".formatted(running ? "Keep" : "Build", shape.design().id(),
 				shape.addOns().backupHost() ? machines.replace(" and", ",") + " and a backup host" : machines);
 	}
@@ -49,12 +49,12 @@ final class Wording {
 
 	private static String simple(Shape shape) {
 		String programs = "PostgreSQL, Patroni" + ((shape.entry() == ClientAccess.KEEPALIVED) ? ", Keepalived" : "");
-		return shape.footprint().hasWitness()
-				? ((shape.footprint().databases() == 2)
+		return shape.nodes().hasWitness()
+				? ((shape.nodes().databases() == 2)
 						? "Two hosts run %s and etcd, and a small third host runs only etcd."
 						: "Four hosts run %s and etcd, and a small fifth host runs only etcd.")
 					.formatted(programs)
-				: shape.footprint().etcdOnDatabaseHosts() ? "Three hosts run " + programs + " and etcd."
+				: shape.nodes().etcdOnDatabaseHosts() ? "Three hosts run " + programs + " and etcd."
 						: "Three hosts run " + programs + ", and three small hosts run etcd.";
 	}
 

@@ -100,7 +100,7 @@ record EvidenceJudge(String name, Evidence evidence, Map<String, String> excused
 		else if (excusable.isEmpty()) {
 			complaints.add(key(drill) + " is excused, but everything held there");
 		}
-		List<Evidence.Run> runs = drill.runs().stream().filter((run) -> !known || run.broken().isEmpty()).toList();
+		List<Run> runs = drill.runs().stream().filter((run) -> !known || run.broken().isEmpty()).toList();
 		runs.forEach((run) -> promises(drill, run, plan, complaints));
 		told(drill, runs, plan, complaints);
 		losses(drill, runs, plan, complaints);
@@ -116,7 +116,7 @@ record EvidenceJudge(String name, Evidence evidence, Map<String, String> excused
 	private void forecast(Evidence.Drill drill, List<String> complaints) {
 		Evidence.Expected forecast = drill.forecast();
 		double least = forecast.best() - RESOLUTION;
-		for (Evidence.Run run : drill.runs().stream().filter(Evidence.Run::writes).toList()) {
+		for (Run run : drill.runs().stream().filter(Run::writes).toList()) {
 			double most = forecast.worst() + RESOLUTION + (run.forecast() ? 0 : Forecasts.POOL_BACK_OFF);
 			if (run.outageSeconds() < least || run.outageSeconds() > most) {
 				complaints.add(at(drill, run) + number("the outage of %.2f s is not within %.1f to %.1f s",
@@ -143,7 +143,7 @@ record EvidenceJudge(String name, Evidence evidence, Map<String, String> excused
 	}
 
 	/** Every error that applications can receive must be documented. */
-	private void told(Evidence.Drill drill, List<Evidence.Run> runs, ClusterPlan plan, List<String> complaints) {
+	private void told(Evidence.Drill drill, List<Run> runs, ClusterPlan plan, List<String> complaints) {
 		if (runs.stream().anyMatch((run) -> run.writes() && run.readOnlyErrors() > 0)
 				&& !today(drill, plan).clientSees().contains("25006")
 				&& Named.of(Scenario.class, drill.scenario()) != Scenario.SWITCHOVER) {
@@ -159,7 +159,7 @@ record EvidenceJudge(String name, Evidence evidence, Map<String, String> excused
 			.orElseThrow(() -> new IllegalStateException(key(drill) + " is not forecast for this design"));
 	}
 
-	private void promises(Evidence.Drill drill, Evidence.Run run, ClusterPlan plan, List<String> complaints) {
+	private void promises(Evidence.Drill drill, Run run, ClusterPlan plan, List<String> complaints) {
 		Scenario scenario = Named.of(Scenario.class, drill.scenario());
 		if (run.twoWritableLeadersSeconds() > 0
 				&& !(scenario == Scenario.LEADER_VMPAUSE && plan.shape().design() == Design.SIMPLE)) {
@@ -175,11 +175,10 @@ record EvidenceJudge(String name, Evidence evidence, Map<String, String> excused
 	}
 
 	/** Checks the lost writes in each run, summed over all clients. */
-	private void losses(Evidence.Drill drill, List<Evidence.Run> runs, ClusterPlan plan, List<String> complaints) {
+	private void losses(Evidence.Drill drill, List<Run> runs, ClusterPlan plan, List<String> complaints) {
 		double most = DataLoss.of(plan).seconds() * WRITES_PER_SECOND;
 		runs.stream()
-			.collect(Collectors.groupingBy(Evidence.Run::run, TreeMap::new,
-					Collectors.summingInt(Evidence.Run::lostWrites)))
+			.collect(Collectors.groupingBy(Run::run, TreeMap::new, Collectors.summingInt(Run::lostWrites)))
 			.forEach((run, lost) -> {
 				if (lost > most) {
 					complaints.add(key(drill) + ", run " + run + ": " + lost
@@ -188,7 +187,7 @@ record EvidenceJudge(String name, Evidence evidence, Map<String, String> excused
 			});
 	}
 
-	private String at(Evidence.Drill drill, Evidence.Run run) {
+	private String at(Evidence.Drill drill, Run run) {
 		return key(drill) + ", run " + run.run() + " of client " + run.client() + ": ";
 	}
 

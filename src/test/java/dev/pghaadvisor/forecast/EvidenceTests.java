@@ -91,8 +91,8 @@ class EvidenceTests {
 
 	@Test
 	void timesAreRoundedForTheFile() {
-		assertThat(Evidence.hundredths(20.83333)).isEqualTo(20.83);
-		assertThat(Evidence.hundredths(0.005)).isEqualTo(0.0);
+		assertThat(Lane.hundredths(20.83333)).isEqualTo(20.83);
+		assertThat(Lane.hundredths(0.005)).isEqualTo(0.0);
 	}
 
 	@Test
@@ -136,8 +136,8 @@ class EvidenceTests {
 		return Files.readString(FIXTURES.resolve(name));
 	}
 
-	private static Evidence.Run run(String client, int lost) {
-		return new Evidence.Run(1, client, 1, 2, 0, 0, 1, lost, 1, 0, 5, Map.of(), 0, List.of(), "");
+	private static Run run(String client, int lost) {
+		return new Run(1, client, 1, 2, 0, 0, 1, lost, 1, 0, 5, Map.of(), 0, List.of(), "");
 	}
 
 }

@@ -220,12 +220,12 @@ class MeasurementsTests {
 				run(2, "transaction", 22.4));
 	}
 
-	static Evidence.Drill drill(Scenario scenario, boolean unbounded, Evidence.Run... runs) {
+	static Evidence.Drill drill(Scenario scenario, boolean unbounded, Run... runs) {
 		return new Evidence.Drill(scenario.id(), new Evidence.Expected(1, 2, 3), unbounded, 0, List.of(runs));
 	}
 
-	static Evidence.Run run(int run, String client, double outage, String... broken) {
-		return new Evidence.Run(run, client, 1, outage, 0, 0, 1, 0, 1, 0, 5, Map.of(), 0, List.of(broken), "");
+	static Run run(int run, String client, double outage, String... broken) {
+		return new Run(run, client, 1, outage, 0, 0, 1, 0, 1, 0, 5, Map.of(), 0, List.of(broken), "");
 	}
 
 }

@@ -195,7 +195,7 @@ class RecordedEvidenceTests {
 		return with(evidence, Forecasts.MODEL, Timers.of(plan), drills);
 	}
 
-	private static List<Evidence.Run> expected(Evidence evidence, Forecast forecast) {
+	private static List<Run> expected(Evidence evidence, Forecast forecast) {
 		return evidence.drill(Scenario.SWITCHOVER)
 			.orElseThrow()
 			.drill()
@@ -211,14 +211,14 @@ class RecordedEvidenceTests {
 				model, evidence.bundleSha256(), timers, drills);
 	}
 
-	private static Evidence.Drill with(Evidence.Drill drill, UnaryOperator<Evidence.Run> change) {
+	private static Evidence.Drill with(Evidence.Drill drill, UnaryOperator<Run> change) {
 		return new Evidence.Drill(drill.scenario(), drill.forecast(), drill.unbounded(), 0,
 				drill.runs().stream().map(change).toList());
 	}
 
-	private static Evidence.Run run(Evidence.Run run, double outage, int readOnly, int lost, int holders,
-			double writable, List<String> broken) {
-		return new Evidence.Run(run.run(), run.client(), run.phaseSeconds(), Evidence.hundredths(outage), readOnly, 0,
+	private static Run run(Run run, double outage, int readOnly, int lost, int holders, double writable,
+			List<String> broken) {
+		return new Run(run.run(), run.client(), run.phaseSeconds(), Lane.hundredths(outage), readOnly, 0,
 				run.longestHangSeconds(), lost, holders, writable, run.rejoinedSeconds(), run.errors(),
 				run.stallSeconds(), broken, run.saw());
 	}

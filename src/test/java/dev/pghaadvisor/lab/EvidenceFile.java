@@ -16,6 +16,8 @@ import java.util.stream.Stream;
 
 import dev.pghaadvisor.forecast.Forecast;
 import dev.pghaadvisor.forecast.Forecasts;
+import dev.pghaadvisor.forecast.Lane;
+import dev.pghaadvisor.forecast.Run;
 import dev.pghaadvisor.forecast.evidence.Evidence;
 import dev.pghaadvisor.forecast.evidence.Timers;
 import dev.pghaadvisor.plan.ClusterPlan;
@@ -108,7 +110,7 @@ record EvidenceFile(Path file, ClusterPlan plan, Map<String, String> options, St
 	private static Evidence.Drill drill(Forecast forecast, int repeated, List<DrillRun> runs,
 			Evidence.@Nullable Drill before) {
 		int first = runs.get(0).number();
-		List<Evidence.Run> rows = new ArrayList<>();
+		List<Run> rows = new ArrayList<>();
 		int thrownAway = repeated;
 		if (before != null && first > 1) {
 			before.runs().stream().filter((run) -> run.run() < first).forEach(rows::add);
@@ -119,20 +121,20 @@ record EvidenceFile(Path file, ClusterPlan plan, Map<String, String> options, St
 				thrownAway, rows);
 	}
 
-	private static Stream<Evidence.Run> rows(Forecast forecast, DrillRun run) {
-		return Stream.of(Evidence.Run.POOL, Evidence.Run.TRANSACTION, Evidence.Run.READER)
+	private static Stream<Run> rows(Forecast forecast, DrillRun run) {
+		return Stream.of(Run.POOL, Run.TRANSACTION, Run.READER)
 			.filter(run.observation()::has)
 			.map((client) -> row(forecast, run, client));
 	}
 
-	private static Evidence.Run row(Forecast forecast, DrillRun run, String client) {
+	private static Run row(Forecast forecast, DrillRun run, String client) {
 		Observation seen = run.observation();
-		return new Evidence.Run(run.number(), client, Evidence.hundredths(run.phase()),
-				Evidence.hundredths(run.outage(client, forecast.unbounded())), seen.readOnlyErrors(client),
-				Evidence.hundredths(seen.readOnlySeconds(client)), Evidence.hundredths(seen.longestHang(client)),
-				seen.lost(client), seen.addressHolders(), Evidence.hundredths(seen.twoWritable()),
-				Evidence.hundredths(run.rejoined()), seen.errors(client), Evidence.hundredths(seen.stall()),
-				run.broken(), seen.lane(client).toString());
+		return new Run(run.number(), client, Lane.hundredths(run.phase()),
+				Lane.hundredths(run.outage(client, forecast.unbounded())), seen.readOnlyErrors(client),
+				Lane.hundredths(seen.readOnlySeconds(client)), Lane.hundredths(seen.longestHang(client)),
+				seen.lost(client), seen.addressHolders(), Lane.hundredths(seen.twoWritable()),
+				Lane.hundredths(run.rejoined()), seen.errors(client), Lane.hundredths(seen.stall()), run.broken(),
+				seen.lane(client).toString());
 	}
 
 }

@@ -11,6 +11,7 @@ import java.util.stream.Stream;
 
 import dev.pghaadvisor.bundle.Persona;
 import dev.pghaadvisor.forecast.Forecasts;
+import dev.pghaadvisor.forecast.Run;
 import dev.pghaadvisor.forecast.Scenario;
 import dev.pghaadvisor.forecast.evidence.Evidence;
 import dev.pghaadvisor.forecast.evidence.Measurements;
@@ -161,7 +162,7 @@ class RecordedClusterTests {
 		return files.stream()
 			.flatMap((evidence) -> evidence.drills().stream())
 			.filter((drill) -> drill.scenario().equals(drilled.name()))
-			.flatMap((drill) -> drill.runs().stream().map(Evidence.Run::run))
+			.flatMap((drill) -> drill.runs().stream().map(Run::run))
 			.distinct()
 			.count();
 	}

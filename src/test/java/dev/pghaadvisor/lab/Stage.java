@@ -82,7 +82,7 @@ final class Stage implements AutoCloseable {
 		cast.put(Target.WITNESS,
 				this.plan.hosts()
 					.stream()
-					.filter((host) -> this.plan.shape().footprint().hasWitness() && !host.has(Role.POSTGRESQL))
+					.filter((host) -> this.plan.shape().nodes().hasWitness() && !host.has(Role.POSTGRESQL))
 					.map((host) -> host.name().value())
 					.toList());
 		cast.put(Target.LEADER_SITE,

@@ -141,7 +141,7 @@ class ConsequenceTests {
 
 	@Test
 	void isEmptyIfNoAnswerChanged() {
-		assertThat(this.writer.consequence(Recommendations.full(), Recommendations.full())).isEmpty();
+		assertThat(Consequence.between(this.writer, Recommendations.full(), Recommendations.full())).isEmpty();
 	}
 
 	private Consequence consequence(Map<String, String> before, String question, String option) {
@@ -151,7 +151,8 @@ class ConsequenceTests {
 	}
 
 	private Consequence of(Map<String, String> before, Map<String, String> after) {
-		return this.writer.consequence(this.advisor.consult(before, Map.of()), this.advisor.consult(after, Map.of()))
+		return Consequence
+			.between(this.writer, this.advisor.consult(before, Map.of()), this.advisor.consult(after, Map.of()))
 			.orElseThrow();
 	}
 
@@ -181,7 +182,8 @@ class ConsequenceTests {
 	private Stream<String> settings(Map<String, String> before, String question, String option) {
 		Map<String, String> after = new HashMap<>(before);
 		after.put(question, option);
-		return this.writer.consequence(this.advisor.consult(before, Map.of()), this.advisor.consult(after, Map.of()))
+		return Consequence
+			.between(this.writer, this.advisor.consult(before, Map.of()), this.advisor.consult(after, Map.of()))
 			.stream()
 			.flatMap((one) -> SETTING.matcher(one.parts() + " " + String.join(" ", one.details())).results())
 			.map((match) -> match.group(1));

@@ -36,7 +36,7 @@ class ReevaluationTests {
 
 	@Test
 	void aCurrentReportHasNoDifferences() {
-		Reevaluation today = this.writer.today(earlier(Recommendations.MONITORING, null, this.files));
+		Reevaluation today = Reevaluation.of(this.writer, earlier(Recommendations.MONITORING, null, this.files));
 		assertThat(today.notes()).isEmpty();
 		assertThat(today.differences()).isEmpty();
 	}
@@ -49,7 +49,7 @@ class ReevaluationTests {
 			((ObjectNode) setting(view, "loop-wait")).put("name", "gone-since");
 			((ObjectNode) view.path("warnings").get(0)).put("rule", "old-risk").put("message", "A risk of old.");
 		});
-		Reevaluation today = this.writer.today(earlier(then, Recommendations.MONITORING, null, this.files));
+		Reevaluation today = Reevaluation.of(this.writer, earlier(then, Recommendations.MONITORING, null, this.files));
 		assertThat(today.differences())
 			.contains(new Difference("Recommendation", "The full design fits", "Build the simple design: 3 hosts"),
 					new Difference("Setting gone-since", "10", "-"), new Difference("Setting loop-wait", "-", "10"),
@@ -61,7 +61,7 @@ class ReevaluationTests {
 	@Test
 	void listsFilesThatWouldChange() {
 		SortedMap<String, byte[]> other = files(Recommendations.full());
-		Reevaluation today = this.writer.today(earlier(Recommendations.MONITORING, null, other));
+		Reevaluation today = Reevaluation.of(this.writer, earlier(Recommendations.MONITORING, null, other));
 		assertThat(today.differences())
 			.contains(new Difference("File hosts/lb1/etc/haproxy/haproxy.cfg", "present", "-"),
 					new Difference("File hosts/pg1/etc/patroni/config.yml", "present", "different content"),
@@ -71,8 +71,8 @@ class ReevaluationTests {
 
 	@Test
 	void listsObsoleteAnswersAndSkipsTheFileComparison() {
-		Reevaluation today = this.writer.today(earlier(Map.of("criticality", "internal", "failover-errors", "tolerated",
-				"colour", "blue", "workload", "gigantic"), null, this.files));
+		Reevaluation today = Reevaluation.of(this.writer, earlier(Map.of("criticality", "internal", "failover-errors",
+				"tolerated", "colour", "blue", "workload", "gigantic"), null, this.files));
 		assertThat(today.notes()).containsExactlyInAnyOrder("The question \"colour\" is no longer asked.",
 				"\"gigantic\" is no longer a valid answer to \"%s\". The default applies: %s."
 					.formatted(question("workload").text(), question("workload").option("medium").label()));
@@ -81,7 +81,7 @@ class ReevaluationTests {
 
 	@Test
 	void replacesAnIncompatibleInventoryWithExampleValues() {
-		Reevaluation today = this.writer.today(earlier(Recommendations.MONITORING,
+		Reevaluation today = Reevaluation.of(this.writer, earlier(Recommendations.MONITORING,
 				Map.of("hosts", List.of(Map.of("name", "pg1", "address", "192.0.2.11"))), this.files));
 		assertThat(today.notes())
 			.containsExactly("The names and addresses are no longer valid, so example values are used instead.");

@@ -9,6 +9,7 @@ import java.util.zip.GZIPInputStream;
 
 import dev.pghaadvisor.AdvisorApplication;
 import dev.pghaadvisor.report.ReportWriter;
+import dev.pghaadvisor.report.change.Reevaluation;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -57,7 +58,7 @@ class EarlierStoreTests {
 		assertThat(new String(this.reports.files(report).byPath().get("hosts/db1/etc/patroni/config.yml"),
 				StandardCharsets.UTF_8))
 			.contains("scope: \"tickets\"");
-		assertThat(this.writer.today(this.reports.earlier(report)).differences()).isNotEmpty();
+		assertThat(Reevaluation.of(this.writer, this.reports.earlier(report)).differences()).isNotEmpty();
 	}
 
 	@Test

@@ -33,7 +33,7 @@ public final class Reporting implements Component {
 
 	/** The reporting replica, which is the last database host. */
 	public static Host host(ClusterPlan plan) {
-		return plan.hosts().get(plan.shape().footprint().databases() - 1);
+		return plan.hosts().get(plan.shape().nodes().databases() - 1);
 	}
 
 	public static boolean isOn(HostView host) {

@@ -23,7 +23,7 @@ public record Copying(Rebuild rebuild, long kept, int peak) {
 	private static final double AVERAGE_OF_PEAK = 0.1;
 
 	public static Copying of(ClusterPlan plan) {
-		return new Copying(Rebuild.of(plan), PostgresInvariants.megabytes(plan, "max_slot_wal_keep_size"),
+		return new Copying(Rebuild.of(plan), plan.postgres().megabytes("max_slot_wal_keep_size"),
 				plan.advice().answers().get(WriteLoad.CHOICE).peak());
 	}
 

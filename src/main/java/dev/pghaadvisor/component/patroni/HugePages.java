@@ -48,15 +48,14 @@ public record HugePages(long count, long buffers) {
 		if (!plan.postgres().value("huge_pages").equals(WANTED)) {
 			return Optional.empty();
 		}
-		long buffers = PostgresInvariants.megabytes(plan, "shared_buffers");
+		long buffers = plan.postgres().megabytes("shared_buffers");
 		return Optional.of(new HugePages(ceilDiv(sharedMemory(plan), SIZE), ceilDiv(buffers, SIZE)));
 	}
 
 	/** MiB of shared memory that PostgreSQL needs to start. */
 	public static long sharedMemory(ClusterPlan plan) {
-		long buffers = PostgresInvariants.megabytes(plan, "shared_buffers");
-		long sessions = Long.parseLong(plan.postgres().value("max_connections"))
-				+ Long.parseLong(plan.postgres().value("max_worker_processes"));
+		long buffers = plan.postgres().megabytes("shared_buffers");
+		long sessions = plan.postgres().number("max_connections") + plan.postgres().number("max_worker_processes");
 		return buffers + ceilDiv(buffers, BUFFERS_PER_DESCRIPTORS) + ceilDiv(sessions, SESSIONS_PER_MEGABYTE) + BESIDE;
 	}
 

@@ -63,7 +63,7 @@ final class PostgresInvariants {
 	}
 
 	private static String pools(ClusterPlan plan) {
-		int most = number(plan, "max_connections");
+		int most = plan.postgres().number("max_connections");
 		int pool = plan.sessionsPerServer();
 		return (pool >= 15 && pool + SUPERUSERS <= most) ? ""
 				: "max_connections %d leaves %d sessions for applications".formatted(most, pool);
@@ -71,9 +71,9 @@ final class PostgresInvariants {
 
 	private static String walDisk(ClusterPlan plan) {
 		long disk = plan.inventory().walDiskGb() * 1024L;
-		long wal = megabytes(plan, "max_wal_size");
-		long slots = megabytes(plan, "max_slot_wal_keep_size");
-		long keep = megabytes(plan, "wal_keep_size");
+		long wal = plan.postgres().megabytes("max_wal_size");
+		long slots = plan.postgres().megabytes("max_slot_wal_keep_size");
+		long keep = plan.postgres().megabytes("wal_keep_size");
 		return (wal + Math.max(slots, keep) <= disk * 4 / 5) ? ""
 				: ("max_wal_size %d MB + the larger of max_slot_wal_keep_size %d MB and wal_keep_size %d MB > "
 						+ "80%% of %d MB")
@@ -82,9 +82,9 @@ final class PostgresInvariants {
 
 	private static String memory(ClusterPlan plan) {
 		long all = plan.inventory().databaseMemoryGb() * 1024L;
-		long buffers = megabytes(plan, "shared_buffers");
-		long maintenance = megabytes(plan, "maintenance_work_mem");
-		long vacuum = megabytes(plan, "autovacuum_work_mem");
+		long buffers = plan.postgres().megabytes("shared_buffers");
+		long maintenance = plan.postgres().megabytes("maintenance_work_mem");
+		long vacuum = plan.postgres().megabytes("autovacuum_work_mem");
 		return (buffers + maintenance + 5 * vacuum <= all / 2) ? ""
 				: "shared_buffers %d MB + maintenance_work_mem %d MB + 5 * autovacuum_work_mem %d MB > half of %d MB"
 					.formatted(buffers, maintenance, vacuum, all);
@@ -98,8 +98,8 @@ final class PostgresInvariants {
 
 	private static String senders(ClusterPlan plan) {
 		int needed = 2 * plan.with(Role.POSTGRESQL).size();
-		int senders = number(plan, "max_wal_senders");
-		int slots = number(plan, "max_replication_slots");
+		int senders = plan.postgres().number("max_wal_senders");
+		int slots = plan.postgres().number("max_replication_slots");
 		return (senders >= needed && slots >= needed) ? ""
 				: "max_wal_senders %d, max_replication_slots %d, needed %d".formatted(senders, slots, needed);
 	}
@@ -112,16 +112,6 @@ final class PostgresInvariants {
 		boolean everyOne = count == replicas && replicas > 1
 				&& plan.advice().answers().get(HostFailures.CHOICE) == HostFailures.ONE;
 		return (count <= replicas && !everyOne) ? "" : "%d of %d replicas are synchronous".formatted(count, replicas);
-	}
-
-	private static int number(ClusterPlan plan, String name) {
-		return Integer.parseInt(plan.postgres().value(name));
-	}
-
-	static long megabytes(ClusterPlan plan, String name) {
-		String value = plan.postgres().value(name);
-		long number = Long.parseLong(value.substring(0, value.length() - 2));
-		return value.endsWith("GB") ? number * 1024 : number;
 	}
 
 }

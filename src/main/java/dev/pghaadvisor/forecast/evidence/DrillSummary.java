@@ -8,6 +8,7 @@ import java.util.function.ToDoubleFunction;
 import java.util.stream.DoubleStream;
 import java.util.stream.Stream;
 
+import dev.pghaadvisor.forecast.Run;
 import dev.pghaadvisor.forecast.Scenario;
 import dev.pghaadvisor.questionnaire.Named;
 
@@ -50,12 +51,12 @@ public record DrillSummary(Evidence.Drill drill) {
 
 	/** The clients that took part in the drill. */
 	public List<String> clients() {
-		return this.drill.runs().stream().map(Evidence.Run::client).distinct().toList();
+		return this.drill.runs().stream().map(Run::client).distinct().toList();
 	}
 
 	/** One client's median outage and range, such as {@code 21.0 s (20.8–22.4)}. */
 	public String outage(String client) {
-		Predicate<Evidence.Run> its = (run) -> run.client().equals(client);
+		Predicate<Run> its = (run) -> run.client().equals(client);
 		double median = median(its);
 		String extremes = range(its);
 		return seconds(median) + " s" + (extremes.equals(seconds(median)) ? "" : " (" + extremes + ")");
@@ -66,49 +67,49 @@ public record DrillSummary(Evidence.Drill drill) {
 	 * on.
 	 */
 	public String outageRange() {
-		return range(Evidence.Run::forecast) + " s";
+		return range(Run::forecast) + " s";
 	}
 
 	/**
 	 * The median outage for the per-transaction client, which forecasts are based on.
 	 */
 	public double medianOutage() {
-		return median(Evidence.Run::forecast);
+		return median(Run::forecast);
 	}
 
 	/** The highest number of read-only errors in any run. */
 	public int readOnlyErrors() {
-		return (int) most(Evidence.Run::readOnlyErrors);
+		return (int) most(Run::readOnlyErrors);
 	}
 
 	/** Longest period of read-only errors in any run. */
 	public double readOnlySeconds() {
-		return most(Evidence.Run::readOnlySeconds);
+		return most(Run::readOnlySeconds);
 	}
 
 	/** Longest hang in any run. */
 	public double longestHangSeconds() {
-		return most(Evidence.Run::longestHangSeconds);
+		return most(Run::longestHangSeconds);
 	}
 
 	/** Total transactions lost across all runs. */
 	public int lostWrites() {
-		return this.drill.runs().stream().mapToInt(Evidence.Run::lostWrites).sum();
+		return this.drill.runs().stream().mapToInt(Run::lostWrites).sum();
 	}
 
 	/** The highest number of hosts that had the virtual IP simultaneously in any run. */
 	public int vipHoldersAtOnce() {
-		return (int) most(Evidence.Run::vipHoldersAtOnce);
+		return (int) most(Run::vipHoldersAtOnce);
 	}
 
 	/** Longest time with two writable leaders in any run. */
 	public double twoWritableLeadersSeconds() {
-		return most(Evidence.Run::twoWritableLeadersSeconds);
+		return most(Run::twoWritableLeadersSeconds);
 	}
 
 	/** Longest time until all members rejoined. */
 	public double rejoinedSeconds() {
-		return most(Evidence.Run::rejoinedSeconds);
+		return most(Run::rejoinedSeconds);
 	}
 
 	/** A summary such as {@code 20.8–22.4 s (with a pool 22.9–23.6 s) in 5 runs}. */
@@ -119,9 +120,8 @@ public record DrillSummary(Evidence.Drill drill) {
 
 	/** The pool's outage range, or empty if it is missing or equals the main range. */
 	private String pool() {
-		String range = range((run) -> run.client().equals(Evidence.Run.POOL)) + " s";
-		return (!clients().contains(Evidence.Run.POOL) || range.equals(outageRange())) ? ""
-				: " (with a pool " + range + ")";
+		String range = range((run) -> run.client().equals(Run.POOL)) + " s";
+		return (!clients().contains(Run.POOL) || range.equals(outageRange())) ? "" : " (with a pool " + range + ")";
 	}
 
 	/** Describes the failed runs. Returns an empty string if all checks passed. */
@@ -139,30 +139,30 @@ public record DrillSummary(Evidence.Drill drill) {
 		return String.format(Locale.ROOT, "%.1f", value);
 	}
 
-	private long numbers(Predicate<Evidence.Run> which) {
-		return this.drill.runs().stream().filter(which).mapToInt(Evidence.Run::run).distinct().count();
+	private long numbers(Predicate<Run> which) {
+		return this.drill.runs().stream().filter(which).mapToInt(Run::run).distinct().count();
 	}
 
-	private double most(ToDoubleFunction<Evidence.Run> value) {
+	private double most(ToDoubleFunction<Run> value) {
 		return this.drill.runs().stream().mapToDouble(value).max().orElse(0);
 	}
 
-	private String range(Predicate<Evidence.Run> which) {
+	private String range(Predicate<Run> which) {
 		String shortest = seconds(outages(which).min().orElse(0));
 		String longest = seconds(outages(which).max().orElse(0));
 		return shortest.equals(longest) ? shortest : shortest + "–" + longest;
 	}
 
-	private double median(Predicate<Evidence.Run> which) {
+	private double median(Predicate<Run> which) {
 		List<Double> sorted = new ArrayList<>();
 		outages(which).sorted().forEach(sorted::add);
 		int middle = sorted.size() / 2;
 		return (sorted.size() % 2 == 1) ? sorted.get(middle) : (sorted.get(middle - 1) + sorted.get(middle)) / 2;
 	}
 
-	private DoubleStream outages(Predicate<Evidence.Run> which) {
-		Stream<Evidence.Run> runs = this.drill.runs().stream();
-		return runs.filter(which).mapToDouble(Evidence.Run::outageSeconds);
+	private DoubleStream outages(Predicate<Run> which) {
+		Stream<Run> runs = this.drill.runs().stream();
+		return runs.filter(which).mapToDouble(Run::outageSeconds);
 	}
 
 }

@@ -49,8 +49,8 @@ record AddOnChecks(Shape shape, Inventory inventory, boolean running, List<Input
 		Platform platform = this.shape.platform();
 		String name = Shown.of(library.name());
 		// Earlier releases accepted any library, and left its installation to the user.
-boolean installed = this.running && library.suggestion(platform.postgresql()).isEmpty();
-if (!library.isKnown() && !installed) {
+		boolean installed = this.running && library.suggestion(platform.postgresql()).isEmpty();
+		if (!library.isKnown() && !installed) {
 			refuse(InventoryFields.PRELOAD_LIBRARIES, "No package is known for the library " + name,
 					library.suggestion(platform.postgresql())
 						.orElse("the library with its package, as library=package"));

@@ -37,12 +37,12 @@ public record Built(Footprint size, ClientAccess entry) {
 	}
 
 	/** Returns whether an inventory describes an existing cluster. */
-static boolean isIn(Map<String, ?> inventory) {
-return inventory.containsKey(SIZE);
-}
+	static boolean isIn(Map<String, ?> inventory) {
+		return inventory.containsKey(SIZE);
+	}
 
-/**
- * Reads the layout from an inventory. Returns null if the inventory has no layout.
+	/**
+	 * Reads the layout from an inventory. Returns null if the inventory has no layout.
 	 * @throws InvalidInventoryException if there is no such size or entry point
 	 */
 	public static @Nullable Built read(Map<String, ?> inventory) {

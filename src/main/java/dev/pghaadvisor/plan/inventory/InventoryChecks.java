@@ -130,7 +130,7 @@ final class InventoryChecks {
 	 */
 	private void checkSites(List<HostEntry> hosts, Role role, String what) {
 		Map<SiteName, List<String>> taken = new HashMap<>();
-		int most = this.shape.footprint().perSite();
+		int most = this.shape.nodes().perSite();
 		for (int index = 0; index < hosts.size(); index++) {
 			String field = "hosts[" + index + "].site";
 			SiteName site = hosts.get(index).site();

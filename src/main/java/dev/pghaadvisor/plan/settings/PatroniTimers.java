@@ -41,6 +41,18 @@ public record PatroniTimers(int ttl, int loopWait, int retryTimeout, int primary
 		return this.ttl - this.loopWait;
 	}
 
+	/**
+	 * Returns the timers that Patroni uses. Since 3.2, it raises values below its
+	 * minimums, then shortens the loop and the retries until both fit into the ttl
+	 * (Patroni, config.py, _validate_and_adjust_timeouts).
+	 */
+	public PatroniTimers corrected() {
+		int lease = Math.max(20, this.ttl);
+		int retry = Math.min(Math.max(3, this.retryTimeout), (lease - 1) / 2);
+		int loop = (retry < this.retryTimeout) ? 1 : Math.min(Math.max(1, this.loopWait), lease - 2 * retry);
+		return new PatroniTimers(lease, loop, retry, this.primaryStartTimeout);
+	}
+
 	/** The timers chosen by the rules. */
 	public static PatroniTimers of(Settings settings) {
 		return new PatroniTimers(settings.value(TTL), settings.value(LOOP_WAIT), settings.value(RETRY_TIMEOUT),

@@ -3,6 +3,7 @@ package dev.pghaadvisor.plan.settings;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 
 import dev.pghaadvisor.questionnaire.Choice;
@@ -22,6 +23,15 @@ public record PostgresSettings(List<Setting> settings) {
 	/** Specifies whether the inventory lists libraries to preload. */
 	public static final Choice.Ruled<Boolean> PRELOAD = new Choice.Ruled<>("preload",
 			Values.of(Map.of("on", true, "off", false)));
+
+	/**
+	 * The unit of a plain number, for each setting that is read as a size or a time
+	 * (pg_settings.unit).
+	 */
+	private static final Map<String, Unit> UNITS = Map.of("shared_buffers", Unit.PAGE, "maintenance_work_mem",
+			Unit.KILOBYTE, "autovacuum_work_mem", Unit.KILOBYTE, "work_mem", Unit.KILOBYTE, "max_wal_size",
+			Unit.MEGABYTE, "max_slot_wal_keep_size", Unit.MEGABYTE, "wal_keep_size", Unit.MEGABYTE,
+			"max_standby_streaming_delay", Unit.MILLISECOND);
 
 	/** Location of a setting. */
 	public enum Scope {
@@ -48,6 +58,22 @@ public record PostgresSettings(List<Setting> settings) {
 	 * @param scope where the setting is stored
 	 */
 	public record Setting(String name, String value, String because, Scope scope) {
+
+		/**
+		 * @throws IllegalArgumentException if the value has the wrong unit
+		 */
+		public Setting {
+			Unit unit = UNITS.get(name);
+			try {
+				if (unit != null) {
+					unit.read(value, unit);
+				}
+			}
+			catch (IllegalArgumentException ex) {
+				throw new IllegalArgumentException(name + ": " + ex.getMessage(), ex);
+			}
+		}
+
 	}
 
 	/**
@@ -61,6 +87,23 @@ public record PostgresSettings(List<Setting> settings) {
 				throw new IllegalArgumentException(setting.name() + " is set twice");
 			}
 		}
+	}
+
+	public int number(String name) {
+		return Integer.parseInt(value(name));
+	}
+
+	/** Returns a size in whole megabytes. */
+	public long megabytes(String name) {
+		return (long) in(Unit.MEGABYTE, name);
+	}
+
+	public double seconds(String name) {
+		return in(Unit.SECOND, name);
+	}
+
+	private double in(Unit unit, String name) {
+		return unit.read(value(name), Objects.requireNonNull(UNITS.get(name), name));
 	}
 
 	/** Returns the settings with the given scope, in order. */

@@ -39,7 +39,7 @@ public enum HostsAvailable implements Named {
 	public boolean allow(Footprint footprint) {
 		return footprint.hosts() <= this.most && switch (this) {
 			case TWO -> false;
-			case TWO_AND_WITNESS -> footprint.hasWitness();
+			case TWO_AND_WITNESS -> footprint.nodes().hasWitness();
 			case THREE, FIVE, EIGHT -> footprint != Footprint.FULL_2W;
 		};
 	}

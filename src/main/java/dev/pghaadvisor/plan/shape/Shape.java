@@ -1,8 +1,10 @@
 package dev.pghaadvisor.plan.shape;
 
 import java.util.ArrayList;
+import java.util.EnumMap;
 import java.util.EnumSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 
 import dev.pghaadvisor.plan.network.HostName;
@@ -86,27 +88,31 @@ public record Shape(Design design, Footprint footprint, ClientAccess entry, Plat
 	 * HAProxy hosts.
 	 */
 	public List<HostSlot> slots() {
+		Nodes nodes = nodes();
+		int perSite = nodes.perSite();
 		List<HostSlot> slots = new ArrayList<>();
-		for (int number = 1; number <= this.footprint.databases(); number++) {
-			slots.add(slot("pg" + number, 10 + number, (number - 1) / this.footprint.perSite() + 1, databaseRoles()));
-		}
-		if (this.footprint.hasWitness()) {
-			slots.add(slot("witness1", 21, 3, EnumSet.of(Role.ETCD)));
-		}
-		else {
-			for (int number = 1; number <= this.footprint.etcdHosts(); number++) {
-				slots.add(slot("etcd" + number, 20 + number, number, EnumSet.of(Role.ETCD)));
-			}
-		}
-		for (int number = 1; number <= this.footprint.routers(); number++) {
-			slots.add(slot("lb" + number, 30 + number, number, withEntry(EnumSet.of(Role.HAPROXY))));
+		Map<Role, Integer> counted = new EnumMap<>(Role.class);
+		for (Set<Role> roles : nodes.roles()) {
+			Role main = roles.contains(Role.POSTGRESQL) ? Role.POSTGRESQL
+					: roles.contains(Role.HAPROXY) ? Role.HAPROXY : Role.ETCD;
+			int number = counted.merge(main, 1, Integer::sum);
+			slots.add(switch (main) {
+				case POSTGRESQL -> slot("pg" + number, 10 + number, (number - 1) / perSite + 1, roles);
+				case HAPROXY -> slot("lb" + number, 30 + number, number, roles);
+				default -> nodes.hasWitness() ? slot("witness1", 21, 3, roles)
+						: slot("etcd" + number, 20 + number, number, roles);
+			});
 		}
 		return List.copyOf(slots);
 	}
 
+	public Nodes nodes() {
+		return this.footprint.nodes();
+	}
+
 	/** Returns whether etcd runs on the database hosts. */
 	public boolean etcdOnDatabaseHosts() {
-		return this.footprint.etcdOnDatabaseHosts();
+		return nodes().etcdOnDatabaseHosts();
 	}
 
 	/**
@@ -114,12 +120,12 @@ public record Shape(Design design, Footprint footprint, ClientAccess entry, Plat
 	 * database hosts, neither can be reserved for reports.
 	 */
 	public boolean hasReportingReplica() {
-		return this.addOns.reporting() && this.footprint.databases() > 2;
+		return this.addOns.reporting() && nodes().databases() > 2;
 	}
 
 	/** Number of hosts that can become the leader. */
 	public int candidates() {
-		return this.footprint.databases() - (hasReportingReplica() ? 1 : 0);
+		return nodes().databases() - (hasReportingReplica() ? 1 : 0);
 	}
 
 	/** Total number of services on all hosts. */
@@ -132,28 +138,17 @@ public record Shape(Design design, Footprint footprint, ClientAccess entry, Plat
 
 	/** Returns whether the entry point is on the database hosts. */
 	public boolean entryOnDatabaseHosts() {
-		return this.footprint.routers() == 0;
+		return nodes().dedicated(Role.HAPROXY) == 0;
 	}
 
-	private Set<Role> databaseRoles() {
-		Set<Role> roles = EnumSet.of(Role.POSTGRESQL);
-		if (this.addOns.pooled()) {
+	/** Adds the programs that accompany a host's roles. */
+	private Set<Role> completed(Set<Role> given) {
+		Set<Role> roles = EnumSet.copyOf(given);
+		if (this.addOns.pooled() && roles.contains(Role.POSTGRESQL)) {
 			roles.add(Role.PGBOUNCER);
 		}
-		if (this.footprint.etcdOnDatabaseHosts()) {
-			roles.add(Role.ETCD);
-		}
-		if (this.footprint.routers() > 0) {
-			return roles;
-		}
-		if (this.design == Design.FULL) {
-			roles.add(Role.HAPROXY);
-		}
-		return withEntry(roles);
-	}
-
-	private Set<Role> withEntry(Set<Role> roles) {
-		if (this.entry == ClientAccess.KEEPALIVED) {
+		if (this.entry == ClientAccess.KEEPALIVED
+				&& roles.contains((this.design == Design.FULL) ? Role.HAPROXY : Role.POSTGRESQL)) {
 			roles.add(Role.KEEPALIVED);
 		}
 		return roles;
@@ -161,7 +156,7 @@ public record Shape(Design design, Footprint footprint, ClientAccess entry, Plat
 
 	/** Creates an example host. */
 	private HostSlot slot(String name, int octet, int site, Set<Role> roles) {
-		return new HostSlot(new HostName(name), new Ipv4Address("192.0.2." + octet), roles,
+		return new HostSlot(new HostName(name), new Ipv4Address("192.0.2." + octet), completed(roles),
 				(this.placement == Placement.THREE_SITES) ? new SiteName("site" + site) : null);
 	}
 

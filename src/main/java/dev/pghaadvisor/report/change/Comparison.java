@@ -9,6 +9,7 @@ import dev.pghaadvisor.advice.Recommendation;
 import dev.pghaadvisor.report.Drawing;
 import dev.pghaadvisor.report.FailureChart;
 import dev.pghaadvisor.report.ReportView;
+import dev.pghaadvisor.report.ReportWriter;
 
 /**
  * Compares the results of two sets of answers.
@@ -27,7 +28,9 @@ public record Comparison(String first, String second, List<Difference> results, 
 
 	private static final int MAX_ANSWERS_IN_NAME = 2;
 
-	public static Comparison of(Recommendation first, ReportView one, Recommendation second, ReportView other) {
+	public static Comparison of(ReportWriter writer, Recommendation first, Recommendation second) {
+		ReportView one = writer.view(first);
+		ReportView other = writer.view(second);
 		return new Comparison(unlike(one, other), unlike(other, one), beside(results(one), results(other)),
 				Differences.between("", answers(one), answers(other)),
 				Differences.ofSettings(first, one, second, other), FileChange.between(first, second), sides(one, other),

@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.Collectors;
 
 import dev.pghaadvisor.advice.Recommendation;
@@ -14,6 +15,7 @@ import dev.pghaadvisor.questionnaire.AnswerSource;
 import dev.pghaadvisor.questionnaire.Answers;
 import dev.pghaadvisor.questionnaire.Prompt;
 import dev.pghaadvisor.report.ReportView;
+import dev.pghaadvisor.report.ReportWriter;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -41,7 +43,7 @@ public record Consequence(String asked, String effect, List<String> parts, List<
 	 * @param then the recommendation before the answers changed
 	 * @param now the recommendation after the answers changed
 	 */
-	public static Consequence of(Recommendation then, ReportView thenView, Recommendation now, ReportView nowView) {
+	private static Consequence of(Recommendation then, ReportView thenView, Recommendation now, ReportView nowView) {
 		List<String> parts = new ArrayList<>();
 		List<String> details = new ArrayList<>();
 		String effect = (now.plan() == null) ? blocked(thenView, nowView, details)
@@ -189,6 +191,12 @@ public record Consequence(String asked, String effect, List<String> parts, List<
 	private static String sentence(List<String> parts) {
 		String sentence = String.join(" ", parts);
 		return sentence.endsWith(".") ? sentence : sentence + ".";
+	}
+
+	/** Describes the effect of changed answers. Returns empty if no answer changed. */
+	public static Optional<Consequence> between(ReportWriter writer, Recommendation then, Recommendation now) {
+		return then.given().equals(now.given()) ? Optional.empty()
+				: Optional.of(of(then, writer.view(then), now, writer.view(now)));
 	}
 
 }

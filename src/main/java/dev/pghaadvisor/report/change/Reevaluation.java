@@ -34,7 +34,8 @@ public record Reevaluation(List<String> notes, List<Difference> differences) {
 		differences = List.copyOf(differences);
 	}
 
-	public static Reevaluation of(EarlierReport report, Advisor advisor, ReportWriter writer) {
+	public static Reevaluation of(ReportWriter writer, EarlierReport report) {
+		Advisor advisor = writer.advisor();
 		List<String> notes = new ArrayList<>();
 		Map<String, String> answers = understood(report.answers(), advisor.questionnaire(), notes);
 		Recommendation today = consult(report, answers, advisor, notes);

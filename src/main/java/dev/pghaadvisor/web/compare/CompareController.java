@@ -71,7 +71,7 @@ class CompareController {
 		Recommendation first = consult(given);
 		GivenAnswers others = (b != null) ? given(b) : beside(first);
 		Recommendation second = consult(others);
-		Comparison comparison = this.writer.compare(first, second);
+		Comparison comparison = Comparison.of(this.writer, first, second);
 		Side one = side(given, comparison.first());
 		Side other = side(others, comparison.second());
 		Map<String, String> choices = new LinkedHashMap<>();

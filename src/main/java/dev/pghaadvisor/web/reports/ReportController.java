@@ -14,6 +14,7 @@ import dev.pghaadvisor.questionnaire.Named;
 import dev.pghaadvisor.report.CoverPage;
 import dev.pghaadvisor.report.ReportView;
 import dev.pghaadvisor.report.ReportWriter;
+import dev.pghaadvisor.report.change.Reevaluation;
 import dev.pghaadvisor.store.Reports;
 import dev.pghaadvisor.store.StoredFiles;
 import dev.pghaadvisor.store.StoredReport;
@@ -82,7 +83,7 @@ class ReportController {
 		model.addAttribute("compareWith", compareWith);
 		model.addAttribute("compareLink", compareWith + "&b=");
 		model.addAttribute("today", this.writer.isOutdated(report.rulesVersion(), report.generatorVersion())
-				? this.writer.today(this.reports.earlier(report)) : null);
+				? Reevaluation.of(this.writer, this.reports.earlier(report)) : null);
 		return "report";
 	}
 

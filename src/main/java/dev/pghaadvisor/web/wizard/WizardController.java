@@ -13,6 +13,7 @@ import dev.pghaadvisor.questionnaire.Prompt;
 import dev.pghaadvisor.questionnaire.Questionnaire;
 import dev.pghaadvisor.questionnaire.Section;
 import dev.pghaadvisor.report.ReportWriter;
+import dev.pghaadvisor.report.change.Consequence;
 import dev.pghaadvisor.report.change.FileChange;
 import dev.pghaadvisor.web.input.GivenAnswers;
 import dev.pghaadvisor.web.input.TypedInventory;
@@ -125,7 +126,7 @@ class WizardController {
 	}
 
 	private void changed(GivenAnswers before, GivenAnswers given, Recommendation now, Model model) {
-		this.writer.consequence(consult(before), now).ifPresent((consequence) -> {
+		Consequence.between(this.writer, consult(before), now).ifPresent((consequence) -> {
 			model.addAttribute("consequence", consequence);
 			List<FileChange> files = consequence.files();
 			// Don't list every file as new if there were no files before.

@@ -170,7 +170,7 @@ class PostgresTuningTests {
 	}
 
 	private static void within(ClusterPlan plan, String name, long least, long most) {
-		assertThat(PostgresInvariants.megabytes(plan, name)).as(name).isBetween(least, most);
+		assertThat(plan.postgres().megabytes(name)).as(name).isBetween(least, most);
 	}
 
 	@Test

@@ -6,6 +6,7 @@ import java.util.Map;
 import dev.pghaadvisor.bundle.Persona;
 import dev.pghaadvisor.component.addon.Extensions;
 import dev.pghaadvisor.plan.ClusterPlan;
+import dev.pghaadvisor.plan.shape.Shape;
 import dev.pghaadvisor.rules.Finding;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -47,13 +48,15 @@ class LibraryTests {
 	}
 
 	@Test
-void aRunningClusterKeepsALibraryThatWasInstalledByHand() {
-Shape shape = plan("debian-13", "pg_cron").shape();
-assertThat(Inventory.parse(shape, Map.of("size", shape.footprint().id(), "preloadLibraries", "pg_hint_plan")).toMap()).containsEntry("preloadLibraries", List.of("pg_hint_plan"));
-assertThatExceptionOfType(InvalidInventoryException.class).isThrownBy(() -> Inventory.parse(shape, Map.of("size", shape.footprint().id(), "preloadLibraries", "pg-cron")));
-}
+	void aRunningClusterKeepsALibraryThatWasInstalledByHand() {
+		Shape shape = plan("debian-13", "pg_cron").shape();
+		assertThat(Inventory.parse(shape, Map.of("size", shape.footprint().id(), "preloadLibraries", "pg_hint_plan"))
+			.toMap()).containsEntry("preloadLibraries", List.of("pg_hint_plan"));
+		assertThatExceptionOfType(InvalidInventoryException.class).isThrownBy(
+				() -> Inventory.parse(shape, Map.of("size", shape.footprint().id(), "preloadLibraries", "pg-cron")));
+	}
 
-private static ClusterPlan plan(String platform, String libraries) {
+	private static ClusterPlan plan(String platform, String libraries) {
 		return Persona.LEDGER.plan(Map.of("platform", platform), Map.of("preloadLibraries", libraries));
 	}
 

@@ -1,0 +1,46 @@
+package dev.pghaadvisor.plan;
+
+import java.util.Arrays;
+import java.util.Set;
+
+import dev.pghaadvisor.plan.shape.Footprint;
+import dev.pghaadvisor.plan.shape.Nodes;
+import dev.pghaadvisor.plan.shape.Role;
+import org.junit.jupiter.api.Test;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
+
+/** Tests for {@link Nodes}. */
+class NodesTests {
+
+	@Test
+	void onlySeparateOrLargerEtcdClustersSurviveTwoDatabaseHosts() {
+		assertThat(Arrays.stream(Footprint.values()).filter((size) -> size.nodes().survivesTwo()))
+			.containsExactlyInAnyOrder(Footprint.SIMPLE_6, Footprint.SIMPLE_4W, Footprint.FULL_8, Footprint.FULL_4W);
+	}
+
+	@Test
+	void fiveDatabasesOnAnExistingEtcdNeedNoPreset() {
+		Nodes nodes = Nodes.of(5, Role.POSTGRESQL);
+		assertThat(nodes.etcdOnDatabaseHosts()).isFalse();
+		assertThat(nodes.survives(Set.of(0, 1, 2, 3))).isTrue();
+		assertThat(nodes.survives(Set.of(0, 1, 2, 3, 4))).isFalse();
+	}
+
+	@Test
+	void whatMattersIsWhichHostsVote() {
+		Nodes nodes = Nodes.of(3, Role.POSTGRESQL, Role.ETCD).plus(2, Role.POSTGRESQL);
+		assertThat(nodes.quorum()).isEqualTo(2);
+		assertThat(nodes.survives(Set.of(0, 3, 4))).isTrue();
+		assertThat(nodes.survives(Set.of(0, 1))).isFalse();
+		assertThat(nodes.survivesTwo()).isFalse();
+	}
+
+	@Test
+	void twoDatabasesNeverSurviveTwoFailures() {
+		assertThat(Nodes.of(2, Role.POSTGRESQL).plus(3, Role.ETCD).survivesTwo()).isFalse();
+		assertThatIllegalArgumentException().isThrownBy(() -> Nodes.of(3, Role.ETCD));
+	}
+
+}

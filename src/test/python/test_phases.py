@@ -41,6 +41,9 @@ class DecisionTests(unittest.TestCase):
             phase_of(members("done", "done"))
         self.assertEqual(phase_of(members("done"), again=True), "new")
 
+    def test_an_interrupted_second_restore_resumes_with_the_same_command(self) -> None:
+        self.assertEqual(phase_of(members("starting"), again=True), "starting")
+
     def test_the_latest_state_can_be_restored_again(self) -> None:
         self.assertEqual(phase_of(members("done", target="latest"), "latest"), "new")
         self.assertEqual(phase_of(members("starting", target="latest", age=2 * phases.DAY), "latest"), "new")
@@ -76,6 +79,12 @@ class DecisionTests(unittest.TestCase):
         self.assertIn("is cancelled", phases.check_cancel(members("swapping", "stopping")))
         with self.assertRaisesRegex(Failure, "too late"):
             phases.check_cancel(members("swapping", "starting"))
+
+    def test_the_way_back_keeps_the_commits_made_during_the_copy(self) -> None:
+        cluster = members("starting", "starting")
+        cluster[1]["record"]["stopped"] = 4102444801
+        with self.assertRaisesRegex(Failure, "restore to 2100-01-01T00:00:00Z"):
+            phases.check_cancel(cluster)
 
 
 class RecoveryTests(unittest.TestCase):

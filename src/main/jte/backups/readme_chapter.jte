@@ -21,13 +21,13 @@ This playbook restores a temporary copy on a replica's host, reports the duratio
 
 ### Recover a dropped table
 
-Name the table and a time just before the mistake. Enter the time with a time zone and no spaces, as `date -Iseconds` prints it:
+Name the table and a time just before the mistake. Enter the time with a time zone and no spaces, as `date -Iseconds` prints it. `Z` means UTC, so 14:05 in Berlin in winter is `14:05:00+01:00`.
 
     ansible-playbook recover.yml -e table=orders -e to=2030-01-31T14:05:00Z
 
 The playbook restores a temporary copy on the leader's host and loads the table in one transaction. The table gets its rows, partitions, indexes and sequences back, with the owner and exactly the privileges that it had. The cluster keeps running, and an existing table is never overwritten. The leader needs disk space for the copy and has extra load meanwhile.
 
-For another schema or database, use `-e table=sales.orders -e database=shop`. If you don't know the time, look for the first `does not exist` error about the table in `journalctl -u patroni` on the leader. The playbook doesn't restore views or other tables' foreign keys removed by `DROP ... CASCADE`. A TimescaleDB hypertable comes back as a hypertable, but without its policies.
+For another schema or database, use `-e table=sales.orders -e database=shop`. If you don't know the time, look for the first `does not exist` error about the table in `journalctl -u patroni` on the leader. The table was dropped before that error, so use the last time at which you know that it worked. The playbook doesn't restore views or other tables' foreign keys removed by `DROP ... CASCADE`. A TimescaleDB hypertable comes back as a hypertable, but without its policies.
 
 To read earlier rows of a table that still exists, keep a rehearsal's copy running:
 
@@ -37,17 +37,21 @@ On the host shown in the output, connect with `su - postgres -c "psql -p 5499 ${
 
 ### Restore the whole cluster
 
-    ansible-playbook restore.yml -e to=2030-01-31T14:05:00Z -e really=yes
+First check the request. The playbook changes nothing, and shows the target in UTC. Use your own offset, or `Z` for UTC:
 
-**This restore undoes all later changes in every database.** Use `to=latest` for the latest state in the repository. Without `really=yes`, the playbook only checks the request and shows what it would do.
+    ansible-playbook restore.yml -e to=2030-01-31T14:05:00+01:00
+
+Then restore:
+
+    ansible-playbook restore.yml -e to=2030-01-31T14:05:00+01:00 -e really=yes
+
+**This restore undoes all later changes in every database.** Use `to=latest` for the latest state in the repository.
 
 The first database host recovers a copy while the cluster keeps serving. The cluster then stops briefly, and that host becomes the leader with the restored data. With `to=latest`, the cluster also stays down while the WAL is replayed. Finally, the playbook rebuilds the replicas and takes a new backup. In strict synchronous mode, commits wait until the first replica is rebuilt.
 
 Applications can connect as soon as the leader is back, so stop them if you want to check the data first. If you chose the wrong time, rerun the playbook with an earlier or later one. Restoring to the same time twice needs `-e again=yes`. After Ctrl-C or a lost connection, [the same command continues, and `cancel-restore.yml` cancels](TROUBLESHOOTING.md#a-restore-was-interrupted).
 
 Each host keeps its previous data in `/var/lib/postgresql/${cluster.platform().postgresql()}/before-restore-*`. Every restore adds another folder, so delete those you no longer need. `restore.yml` needs all database hosts, so [replace failed hosts](#replace-a-failed-host) first. The playbooks don't support tablespaces.
-
-**If all database hosts are destroyed,** stop the applications, or they will write to an empty database. Give the new hosts the same names and addresses.${cluster.etcdOnDatabaseHosts() && !cluster.plan().shape().nodes().hasWitness() ? "" : " Clear etcd as in [Start over](#start-over)."} Run `site.yml` from this folder. The playbook creates an empty cluster and stops when it finds the existing backups. Then run `restore.yml` with `to=latest`, and `verify.yml` before you start the applications. It reports any extension whose library the new hosts lack. You lose up to ${Restore.ARCHIVE_TIMEOUT} s of writes, or more if archiving was behind.
 
 The table estimates the time to fetch the backup, assuming that the data doesn't compress. Replaying up to a day of WAL takes extra time. `rehearse.yml` measures the actual duration.
 
@@ -57,6 +61,16 @@ The table estimates the time to fetch the backup, assuming that the data doesn't
 | ${gigabytes} GB | ${new Restore(gigabytes, restore.link()).time()} | ${new Restore(gigabytes, restore.link() * 10).time()} |
 @endfor
 
+
+### If all database hosts are destroyed
+
+You lose up to ${Restore.ARCHIVE_TIMEOUT} s of writes, or more if archiving was behind.
+
+1. Stop the applications, or they will write to an empty database.
+2. Give the new hosts the same names and addresses. Run `ssh-keygen -R ADDRESS` for each, then log in once.${cluster.etcdOnDatabaseHosts() && !cluster.plan().shape().nodes().hasWitness() ? "" : " Clear etcd as in [Start over](#start-over)."}
+3. Run `ansible-playbook site.yml` from this folder. The playbook creates an empty cluster and stops when it finds the existing backups.
+4. Run `ansible-playbook restore.yml -e to=latest -e really=yes`.
+5. Run `ansible-playbook verify.yml` before you start the applications. If it reports a missing extension library, run `ansible-playbook update.yml -e extensions=yes`.
 
 ### Maintain the backups
 

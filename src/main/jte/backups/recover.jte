@@ -22,6 +22,8 @@
   tasks:
 @template.backups.survey(playbook = "recover.yml", everyHost = false)
 
+@template.backups.options(options = ", database: [db, dbname]")
+
     - name: Check the variables
       ansible.builtin.fail:
         msg: "Name the table and a time before it was dropped: -e table=orders -e to=2030-01-31T14:05:00Z. Nothing was changed. {{ cluster_is }}"

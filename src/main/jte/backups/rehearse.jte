@@ -17,6 +17,8 @@
   tasks:
 @template.backups.survey(playbook = "rehearse.yml", everyHost = false)
 
+@template.backups.options(options = ", to: [time, timestamp, target, at, until, date], keep: []")
+
     - name: Check the value of keep
       ansible.builtin.fail:
         msg: "Enter keep=yes or keep=no. Nothing was changed. {{ cluster_is }}"

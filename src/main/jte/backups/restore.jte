@@ -15,6 +15,8 @@
   tasks:
 @template.backups.survey(playbook = "restore.yml", everyHost = true)
 
+@template.backups.options(options = "")
+
     # A member that kept running would bring the old data back.
     - name: Check that all database hosts are included
       ansible.builtin.fail:

@@ -36,6 +36,8 @@
   tasks:
 @template.upgrades.serving(cluster = cluster)
 
+@template.bundle.misspelt(options = "", state = "{{ untouched }}")
+
     - name: Stop if the options are wrong or another change is unfinished
       ansible.builtin.fail:
         msg: >-

@@ -14,6 +14,8 @@
       when: ansible_play_hosts | length != groups.all | length or ansible_check_mode
       run_once: true
 
+@template.bundle.misspelt(options = "", state = "{{ untouched }}")
+
     - name: The options are yes or no
       ansible.builtin.fail:
         msg: "Enter {{ item }}=yes or {{ item }}=no. {{ untouched }}"

@@ -6,6 +6,9 @@ restore=(restore.yml -e to="$target" -e really=yes)
 refused 'Say what to restore.*The cluster is up' play restore.yml -e time="$target" -e really=yes
 refused 'not a time with a zone.*The cluster is up' play restore.yml -e to=yesterday -e really=yes
 
+refused 'no variable cancle.*The cluster is up' play "${restore[@]}" -e cancle=yes
+refused 'run ansible-playbook cancel-restore.yml' play "${restore[@]}" -e cancel=yes
+
 start_writer
 interrupt 'TASK [Wait for the step' "${restore[@]}"
 says '^2$' sql 'SELECT step FROM steps'

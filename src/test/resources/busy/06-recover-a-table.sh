@@ -27,7 +27,8 @@ says 'already recovered' play "${recover[@]}"
 stop_writer "recover.yml, interrupted once"
 [ "$(rights)" = "$before" ]
 says '^f\|t$' sql "SELECT has_sequence_privilege('everyone', '\"Pay\$HOME_id_seq\"', 'USAGE'), has_column_privilege('clerk', '\"Pay\$HOME\"', 'id', 'SELECT')"
-says '^5001$' sql 'INSERT INTO "Pay$HOME" (amount) VALUES (1) RETURNING id'
+# A sequence skips a few values after WAL replay.
+says '^t$' sql 'INSERT INTO "Pay$HOME" (amount) VALUES (1) RETURNING id > 5000'
 echo "= owner and privileges: unchanged"
 
 # A refused restore leaves a kept copy alone.

@@ -80,6 +80,8 @@ def stop(which: str) -> None:
     save(phase="stopping", led=led)
     if which == "replica" and led:
         return
+    if led and runs():
+        save(stopped=int(time.time()))
     # Disable Patroni, so that a reboot during the restore doesn't start it.
     if which == "replica" or led or runs():
         run("systemctl", "disable", "--no-reload", "--now", "patroni.service")

@@ -50,12 +50,11 @@ def phase_to_resume(record: Record, target: str, *, again: bool) -> str | None:
         return None
     if phase in REVERSIBLE:
         return phase
-    if again:
-        return None
+    # The interrupted command might itself include again=yes, so that option only applies to a finished restore.
     if phase == "starting":
         # site.yml can finish a restore too. A later restore to "latest" keeps every commit.
         return None if target == "latest" and time.time() - record["changed"] > DAY else phase
-    if moment_of(target):
+    if moment_of(target) and not again:
         raise Failure(
             f"The cluster was already restored to {record['target']}, at {utc(record['changed'])}. "
             "Another restore would undo all commits since then. If you want that, add -e again=yes."
@@ -83,7 +82,7 @@ def decide(members: list[Member], target: str, *, again: bool) -> dict[str, Any]
     if phase == "starting":
         says = (
             "The data is already restored, and all commits since then are kept. This run only starts the members, "
-            "runs site.yml and takes a backup. To restore once more instead, add -e again=yes."
+            "runs site.yml and takes a backup."
         )
     else:
         slow = "recovers a copy" if moment else "fetches the backup"
@@ -102,10 +101,13 @@ def check_cancel(members: list[Member]) -> str:
     """Returns what cancelling will do. Fails if the restored data might already have new commits."""
     record = newest(members)
     if record.get("phase") == "starting":
+        same = [member["record"] for member in members if member["record"].get("began") == record["began"]]
+        stopped = max(each.get("stopped", record["began"]) for each in same)
         raise Failure(
             "It's too late to cancel, because the restored data might already have new commits. "
             f"To finish, run restore.yml with -e to={record['target']} -e really=yes. "
-            "To go back, restore to a time just before the restore began: " + utc(record["began"]) + "."
+            f"To go back, restore to {utc(stopped - 1)}, just before the old leader stopped. "
+            "Any commits after that time are only in its before-restore-* folder."
         )
     if record.get("phase", "done") == "done":
         return "No restore.yml is unfinished. Any unfinished copy from rehearse.yml or recover.yml is deleted."

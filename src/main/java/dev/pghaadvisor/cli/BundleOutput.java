@@ -33,6 +33,8 @@ final class BundleOutput {
 
 	private static final Pattern CLUSTER = Pattern.compile("\"cluster\" : \"([^\"]+)\"");
 
+	private static final Pattern MAJOR = Pattern.compile("\"postgresql-([0-9]+)\"");
+
 	private final Bundle bundle;
 
 	private final Path folder;
@@ -58,13 +60,17 @@ final class BundleOutput {
 		output.update();
 	}
 
+	/**
+	 * The other cluster needs its own files, and a rollback needs those of the old
+	 * version.
+	 */
 	private void refuseAnotherCluster() throws IOException {
 		String theirs = cluster(text("topology.json"));
 		String ours = cluster(this.bundle.file("topology.json").text());
 		if (!theirs.isEmpty() && !theirs.equals(ours) && Files.exists(this.folder.resolve("secrets"))) {
-			throw Refusal
-				.notWritten("%s has the secrets of the cluster %s, but these files are for %s. Choose another folder."
-					.formatted(this.folder, theirs, ours));
+			throw Refusal.notWritten(
+					"%s has the secrets of the cluster %s, but these files are for %s. Choose another folder. For an upgrade, see UPGRADE.md."
+						.formatted(this.folder, theirs, ours));
 		}
 	}
 
@@ -82,7 +88,8 @@ final class BundleOutput {
 		}
 		if (!edited.isEmpty()) {
 			throw Refusal.notWritten("Nothing was written, because these files were edited or aren't from a bundle:\n  "
-					+ String.join("\n  ", edited) + "\nMove them elsewhere, or choose another folder. "
+					+ String.join("\n  ", edited)
+					+ "\nMove them elsewhere and run this command again. Then repeat your edits after prepare.sh. "
 					+ "Keep your own answers.yaml outside the output folder.");
 		}
 	}
@@ -118,7 +125,11 @@ final class BundleOutput {
 	}
 
 	private static String cluster(String topology) {
-		return CLUSTER.matcher(topology).results().map((found) -> found.group(1)).findFirst().orElse("");
+		return topology.isEmpty() ? "" : first(CLUSTER, topology) + " with PostgreSQL " + first(MAJOR, topology);
+	}
+
+	private static String first(Pattern pattern, String text) {
+		return pattern.matcher(text).results().map((found) -> found.group(1)).findFirst().orElse("");
 	}
 
 	/** A half-written file would look like an edit to the next run. */

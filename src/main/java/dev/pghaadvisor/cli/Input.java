@@ -76,7 +76,7 @@ final class Input {
 		return Refusal.badInput(errors.stream()
 			.map((error) -> answers.place(part + error.field()) + part + Printable.of(error.field()) + ": "
 					+ error.message()
-					+ (error.valid().isEmpty() ? "" : " (valid: " + String.join(", ", error.valid()) + ")"))
+					+ (error.valid().isEmpty() ? "" : ". Enter " + String.join(" or ", error.valid()) + "."))
 			.collect(Collectors.joining("\n")));
 	}
 

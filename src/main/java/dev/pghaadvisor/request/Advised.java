@@ -2,6 +2,9 @@ package dev.pghaadvisor.request;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
 
 import dev.pghaadvisor.advice.Advisor;
 import dev.pghaadvisor.advice.EarlierAnswers;
@@ -15,6 +18,10 @@ import dev.pghaadvisor.plan.ClusterPlan;
  * @param notices important defaults that were applied, one sentence each
  */
 public record Advised(Recommendation recommendation, List<String> notices) {
+
+	private static final List<Need> NEEDS = List.of(new Need("backupHostAddress", "backups", "host"),
+			new Need("s3Bucket", "backups", "s3"), new Need("monitoringCidrs", "monitoring", "prometheus"),
+			new Need("preloadLibraries", "extensions", "preloaded"));
 
 	public static Advised of(Advisor advisor, ClusterRequest request) {
 		ClusterRequest.Upgraded upgraded = request.upgrade(advisor.ruleBook());
@@ -30,7 +37,27 @@ public record Advised(Recommendation recommendation, List<String> notices) {
 			notices.add(
 					"All hosts and addresses are examples. Enter your own in the inventory before you install the files.");
 		}
+		if (plan != null) {
+			notices.addAll(ignored(request, plan));
+		}
 		return new Advised(recommendation, notices);
+	}
+
+	/**
+	 * Someone who enters a backup host but leaves out the answer would otherwise get no
+	 * backups without a word.
+	 */
+	private static List<String> ignored(ClusterRequest request, ClusterPlan plan) {
+		Map<String, String> options = plan.advice().answers().options();
+		return NEEDS.stream()
+			.filter((need) -> !Set.of("", "[]").contains(Objects.toString(request.inventory().get(need.field()), ""))
+					&& !need.option().equals(options.get(need.question())))
+			.map((need) -> "%s is ignored, unless you answer %s: %s.".formatted(need.field(), need.question(),
+					need.option()))
+			.toList();
+	}
+
+	private record Need(String field, String question, String option) {
 	}
 
 }

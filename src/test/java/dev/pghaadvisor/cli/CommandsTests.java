@@ -94,6 +94,13 @@ class CommandsTests {
 	}
 
 	@Test
+	void aFieldWithoutItsAnswerIsPointedOut() throws IOException {
+		Files.writeString(this.file, ANSWERS + "  backupHostAddress: 10.8.0.20\n");
+		assertThat(bundle()).isZero();
+		assertThat(this.err).contains("backupHostAddress is ignored, unless you answer backups: host.");
+	}
+
+	@Test
 	void blockedAnswersGetAdviceButNoFiles() throws IOException {
 		Files.writeString(this.file, "answers: {hosts: two}\ninventory:\n");
 		assertThat(run("advise", this.file)).isZero();
@@ -161,6 +168,10 @@ class CommandsTests {
 		Files.writeString(this.file, ANSWERS.replace("shop", "wiki"));
 		assertThat(bundle()).isOne();
 		assertThat(this.err).contains("secrets of the cluster shop");
+
+		Files.writeString(this.file, ANSWERS.replace("internal", "internal\n  packages: pgdg\n  postgresql: 18"));
+		assertThat(bundle()).isOne();
+		assertThat(this.err).containsSubsequence("PostgreSQL 17", "PostgreSQL 18");
 	}
 
 	@Test

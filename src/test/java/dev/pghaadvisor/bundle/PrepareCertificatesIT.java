@@ -7,6 +7,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 
+import dev.pghaadvisor.lab.Exhaustive;
 import dev.pghaadvisor.lab.Requirement;
 import dev.pghaadvisor.lab.Requires;
 import dev.pghaadvisor.rules.Design;
@@ -22,6 +23,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 /** Tests how {@code prepare.sh} manages CAs and host certificates. */
 @Requires(Requirement.SHELL)
+@Exhaustive
 class PrepareCertificatesIT {
 
 	@TempDir

@@ -9,7 +9,7 @@ import java.lang.annotation.Target;
 import org.junit.jupiter.api.Tag;
 
 /**
- * Marks a slow sweep over many inputs or many concurrent requests. These tests run with
+ * Marks a slow sweep over many inputs, requests or browser states. These tests run with
  * {@code -Pexhaustive}, as in CI.
  */
 @Documented

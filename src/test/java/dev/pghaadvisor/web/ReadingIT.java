@@ -26,6 +26,7 @@ import static dev.pghaadvisor.web.wizard.LiveWizard.changed;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /** Tests what a reader sees first, and how they get to the rest. */
+@Exhaustive
 class ReadingIT extends BrowserTest {
 
 	private static final Pattern WORD = Pattern.compile("\\S*[\\p{L}\\d]\\S*");
@@ -34,7 +35,6 @@ class ReadingIT extends BrowserTest {
 	private Advisor advisor;
 
 	@Test
-	@Exhaustive
 	void everyRecommendationHasAtMost350WordsAndOneButtonBeforeTheFirstClick() {
 		Page page = open(desktop());
 		Map<String, Long> words = new TreeMap<>();

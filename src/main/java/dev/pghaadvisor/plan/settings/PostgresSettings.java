@@ -30,8 +30,8 @@ public record PostgresSettings(List<Setting> settings) {
 	 */
 	private static final Map<String, Unit> UNITS = Map.of("shared_buffers", Unit.PAGE, "maintenance_work_mem",
 			Unit.KILOBYTE, "autovacuum_work_mem", Unit.KILOBYTE, "work_mem", Unit.KILOBYTE, "max_wal_size",
-			Unit.MEGABYTE, "max_slot_wal_keep_size", Unit.MEGABYTE, "wal_keep_size", Unit.MEGABYTE,
-			"max_standby_streaming_delay", Unit.MILLISECOND);
+			Unit.MEGABYTE, "max_slot_wal_keep_size", Unit.MEGABYTE, "wal_keep_size", Unit.MEGABYTE, "min_wal_size",
+			Unit.MEGABYTE, "effective_cache_size", Unit.PAGE, "max_standby_streaming_delay", Unit.MILLISECOND);
 
 	/** Location of a setting. */
 	public enum Scope {

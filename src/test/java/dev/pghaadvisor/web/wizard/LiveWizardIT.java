@@ -6,6 +6,7 @@ import java.util.regex.Pattern;
 
 import com.microsoft.playwright.Page;
 import com.microsoft.playwright.Route;
+import dev.pghaadvisor.lab.Exhaustive;
 import dev.pghaadvisor.lab.Requirement;
 import dev.pghaadvisor.lab.Requires;
 import dev.pghaadvisor.web.BrowserTest;
@@ -21,6 +22,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 /** Tests that the recommendation beside the questions updates as the answers change. */
 @Requires(Requirement.CHROMIUM)
+@Exhaustive
 class LiveWizardIT extends BrowserTest {
 
 	@Test

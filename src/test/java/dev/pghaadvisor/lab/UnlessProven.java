@@ -7,6 +7,7 @@ import java.lang.annotation.Retention;
 import java.lang.annotation.RetentionPolicy;
 import java.lang.annotation.Target;
 import java.util.Arrays;
+import java.util.List;
 
 import org.junit.jupiter.api.extension.ConditionEvaluationResult;
 import org.junit.jupiter.api.extension.ExecutionCondition;
@@ -14,8 +15,9 @@ import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.extension.ExtensionContext;
 
 /**
- * With {@code -Dlab.extent=due}, the annotated test runs only if a bundle has changed
- * since its recorded deployment. Without that option, the test always runs.
+ * With {@code -Dlab.extent=due}, the annotated test runs only if its bundle has changed
+ * since its recorded deployment. That is the full bundle for {@link FullDeploymentIT},
+ * and the simple one for other tests. Without that option, the test always runs.
  */
 @Documented
 @Inherited
@@ -27,12 +29,14 @@ import org.junit.jupiter.api.extension.ExtensionContext;
 	/** Compares the current bundles with the recorded deployments, once per test run. */
 	class Condition implements ExecutionCondition {
 
-		private static final boolean PROVEN = "due".equals(System.getProperty("lab.extent"))
-				&& Arrays.stream(DeployedBundle.values()).allMatch(DeployedBundle::isProven);
+		private static final List<DeployedBundle> PROVEN = "due".equals(System.getProperty("lab.extent"))
+				? Arrays.stream(DeployedBundle.values()).filter(DeployedBundle::isProven).toList() : List.of();
 
 		@Override
 		public ConditionEvaluationResult evaluateExecutionCondition(ExtensionContext context) {
-			return (PROVEN && context.getElement()
+			DeployedBundle bundle = context.getTestClass().filter(FullDeploymentIT.class::equals).isPresent()
+					? DeployedBundle.FULL : DeployedBundle.SIMPLE;
+			return (PROVEN.contains(bundle) && context.getElement()
 				.filter((element) -> element.isAnnotationPresent(UnlessProven.class))
 				.isPresent())
 						? ConditionEvaluationResult.disabled("passed with today's files, see " + DeployedBundle.RECORDS)

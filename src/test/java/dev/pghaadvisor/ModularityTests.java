@@ -23,7 +23,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 class ModularityTests {
 
 	/** Each package can use only the packages listed before it. */
-	private static final List<String> DIRECTION = List.of("yaml", "questionnaire", "rules", "plan", "forecast",
+	private static final List<String> DIRECTION = List.of("text", "yaml", "questionnaire", "rules", "plan", "forecast",
 			"bundle", "component", "advice", "request", "report", "cli", "store", "web", "web.server", "web.language",
 			"web.input", "web.files", "web.compare", "web.wizard", "web.landing", "web.catalogue", "web.reports",
 			"web.api");

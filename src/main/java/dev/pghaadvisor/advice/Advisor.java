@@ -8,16 +8,16 @@ import java.util.Set;
 import java.util.stream.Collectors;
 
 import dev.pghaadvisor.component.Components;
-import dev.pghaadvisor.forecast.Forecast;
+import dev.pghaadvisor.forecast.ClusterFacts;
 import dev.pghaadvisor.forecast.Forecasts;
 import dev.pghaadvisor.forecast.Shortfalls;
 import dev.pghaadvisor.forecast.evidence.Evidence;
 import dev.pghaadvisor.forecast.evidence.Measurements;
-import dev.pghaadvisor.forecast.evidence.Timers;
 import dev.pghaadvisor.plan.ClusterPlan;
 import dev.pghaadvisor.plan.inventory.Inventory;
 import dev.pghaadvisor.plan.inventory.Probes;
 import dev.pghaadvisor.plan.settings.PatroniTimers;
+import dev.pghaadvisor.plan.settings.PostgresSettings;
 import dev.pghaadvisor.plan.settings.Synchronous;
 import dev.pghaadvisor.plan.shape.Balancer;
 import dev.pghaadvisor.plan.shape.ClientAccess;
@@ -124,10 +124,9 @@ public final class Advisor {
 			return new Recommendation(advice, counterfactuals(advice), null, List.of(), List.of(), advice.warnings());
 		}
 		ClusterPlan plan = Components.plan(advice, Inventory.parse(Shape.of(advice), sizing.inventory()));
-		List<Forecast> forecasts = Forecasts.of(plan);
 		Settings others = this.ruleBook.settings(advice.answers(), plan.shape().design().other());
-		return new Recommendation(advice, counterfactuals(advice), plan, designForecasts(plan, forecasts, others),
-				SizeOptions.of(advice, others, plan.inventory().probes()), warnings(sizing, plan, forecasts));
+		return new Recommendation(advice, counterfactuals(advice), plan, designForecasts(plan, others),
+				SizeOptions.of(advice, others, plan.inventory().probes()), warnings(sizing, plan));
 	}
 
 	/** If the design is already fixed, different answers can't change it. */
@@ -135,11 +134,11 @@ public final class Advisor {
 		return advice.given().isPresent() ? List.of() : this.ruleBook.counterfactuals(advice.answers());
 	}
 
-	private static List<Finding> warnings(Sizing sizing, ClusterPlan plan, List<Forecast> forecasts) {
+	private static List<Finding> warnings(Sizing sizing, ClusterPlan plan) {
 		List<Finding> warnings = new ArrayList<>(sizing.notices());
 		warnings.addAll(plan.advice().warnings());
 		plan.parts().forEach((part) -> warnings.addAll(part.concerns(plan)));
-		warnings.addAll(Shortfalls.of(plan, forecasts));
+		warnings.addAll(Shortfalls.of(plan, Forecasts.of(plan)));
 		return warnings;
 	}
 
@@ -147,9 +146,8 @@ public final class Advisor {
 	 * Returns the plan's forecasts, followed by the other design's if the answers allow
 	 * that design.
 	 */
-	private List<DesignForecast> designForecasts(ClusterPlan plan, List<Forecast> forecasts, Settings others) {
-		DesignForecast own = this.measurements.designForecast(plan.shape(), Timers.of(plan),
-				plan.synchronous().strict(), forecasts);
+	private List<DesignForecast> designForecasts(ClusterPlan plan, Settings others) {
+		DesignForecast own = this.measurements.designForecast(ClusterFacts.of(plan), plan.balancer());
 		Design other = plan.shape().design().other();
 		return (others.value(Footprint.CHOICE).design() != other) ? List.of(own)
 				: List.of(own, otherDesign(other, others, plan.inventory().probes()));
@@ -158,11 +156,10 @@ public final class Advisor {
 	/** Forecasts outages for the design that is not recommended. */
 	private DesignForecast otherDesign(Design other, Settings settings, @Nullable Probes probes) {
 		Shape shape = Shape.of(other, settings);
-		PatroniTimers patroni = PatroniTimers.of(settings);
-		Synchronous synchronous = Synchronous.of(settings);
+
 		Balancer balancer = shape.entry().balanced() ? settings.value(Balancer.CHOICE).orElse(null) : null;
-		return this.measurements.designForecast(shape, Timers.of(patroni, synchronous, balancer, probes),
-				synchronous.strict(), Forecasts.of(shape, settings, probes));
+		return this.measurements.designForecast(ClusterFacts.of(shape, PatroniTimers.of(settings),
+				Synchronous.of(settings), settings.value(PostgresSettings.REPLICATION_TIMEOUT), probes), balancer);
 	}
 
 }

@@ -8,18 +8,22 @@ import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
 import dev.pghaadvisor.component.Components;
+import dev.pghaadvisor.forecast.ClusterFacts;
 import dev.pghaadvisor.forecast.Forecast;
+import dev.pghaadvisor.forecast.Forecasts;
 import dev.pghaadvisor.forecast.Scenario;
 import dev.pghaadvisor.forecast.evidence.DrillSummary;
 import dev.pghaadvisor.forecast.evidence.Evidence;
 import dev.pghaadvisor.forecast.evidence.Measurements;
 import dev.pghaadvisor.forecast.evidence.Timers;
 import dev.pghaadvisor.plan.inventory.Inventory;
+import dev.pghaadvisor.plan.shape.Balancer;
 import dev.pghaadvisor.plan.shape.Shape;
 import dev.pghaadvisor.questionnaire.Answers;
 import dev.pghaadvisor.questionnaire.InvalidAnswersException;
 import dev.pghaadvisor.rules.Advice;
 import dev.pghaadvisor.rules.RuleBook;
+import org.jspecify.annotations.Nullable;
 
 import org.springframework.util.function.SingletonSupplier;
 
@@ -66,11 +70,14 @@ final class DatedMeasurements {
 	}
 
 	/** Combines a design's forecasts with the measurements from an identical cluster. */
-	DesignForecast designForecast(Shape shape, Timers timers, boolean strict, List<Forecast> forecasts) {
-		if (strict) {
-			// Strict mode affects outage times, and none of the recordings used it.
+	DesignForecast designForecast(ClusterFacts facts, @Nullable Balancer balancer) {
+		Shape shape = facts.shape();
+		List<Forecast> forecasts = Forecasts.of(facts);
+		if (facts.synchronous().strict() || !facts.isAsGenerated()) {
+			// Both affect outage times, and no recording covers them.
 			return new DesignForecast(shape, forecasts, List.of());
 		}
+		Timers timers = Timers.of(facts.patroni(), facts.synchronous(), balancer, facts.probes());
 		Shape recorded = shape.withoutAddOns();
 		List<String> sentences = new ArrayList<>();
 		this.measurements.of(recorded, timers)

@@ -40,7 +40,7 @@ public record SizeOption(Shape shape, Synchronous synchronous, OutageBound outag
 	}
 
 	public int hosts() {
-		return this.shape.footprint().hosts();
+		return this.shape.nodes().hosts();
 	}
 
 	/** Total number of services on all hosts. */

@@ -39,7 +39,7 @@ final class SizeOptions {
 		List<SizeOption> sizeOptions = new ArrayList<>();
 		double least = Double.MAX_VALUE;
 		for (SizeOption sizeOption : allowed(advice, others, probes)) {
-			if (sizeOption.secondsPerYear() <= least || sizeOption.shape().footprint() == recommended) {
+			if (sizeOption.secondsPerYear() <= least || sizeOption.shape().nodes().equals(recommended.nodes())) {
 				sizeOptions.add(sizeOption);
 				least = Math.min(least, sizeOption.secondsPerYear());
 			}

@@ -9,6 +9,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 
+import dev.pghaadvisor.advice.earlier.EarlierInventory;
 import dev.pghaadvisor.component.Components;
 import dev.pghaadvisor.plan.inventory.Built;
 import dev.pghaadvisor.plan.network.HostName;
@@ -16,16 +17,14 @@ import dev.pghaadvisor.plan.settings.Synchronous;
 import dev.pghaadvisor.plan.shape.Balancer;
 import dev.pghaadvisor.plan.shape.ClientAccess;
 import dev.pghaadvisor.plan.shape.Footprint;
-import dev.pghaadvisor.plan.shape.Role;
-import dev.pghaadvisor.plan.shape.Shape;
 import dev.pghaadvisor.questionnaire.Answers;
 import dev.pghaadvisor.questionnaire.Derive;
 import dev.pghaadvisor.questionnaire.Named;
 import dev.pghaadvisor.rules.Advice;
-import dev.pghaadvisor.rules.Design;
 import dev.pghaadvisor.rules.Effect;
 import dev.pghaadvisor.rules.Finding;
 import dev.pghaadvisor.rules.RuleBook;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Adapts advice to existing hosts. A running cluster keeps its design, and the number of
@@ -45,12 +44,10 @@ record Sizing(Advice advice, Map<String, ?> inventory, List<Finding> notices) {
 	static final String RUNNING = "running-cluster-keeps-its-design";
 
 	static Sizing of(RuleBook book, Answers answers, Map<String, ?> inventory) {
-		Advice today = book.advise(answers);
-		Optional<EarlierEntryPoint> kept = EarlierEntryPoint.of(today, inventory);
-		Sizing sized = sized(book, kept.map((entry) -> book.advise(answers.with(entry.answer()))).orElse(today),
-				inventory);
+		EarlierInventory earlier = EarlierInventory.of(book, answers, inventory);
+		Sizing sized = sized(book, earlier.advice(), earlier.built(), inventory);
 		List<Finding> notices = new ArrayList<>(sized.notices);
-		kept.ifPresent((entry) -> notices.add(entry.notice()));
+		notices.addAll(earlier.notices());
 		// A running cluster keeps the hardware that its files were tuned for.
 		boolean suggest = sized.advice.design() != null && answers.derive() != Derive.NONE
 				&& Built.read(inventory) == null;
@@ -58,46 +55,13 @@ record Sizing(Advice advice, Map<String, ?> inventory, List<Finding> notices) {
 				suggest ? Components.hardware(sized.advice).into(sized.inventory) : sized.inventory, notices);
 	}
 
-	private static Sizing sized(RuleBook book, Advice today, Map<String, ?> inventory) {
-		Built built = Built.read(inventory);
-		if (built == null) {
-			built = byRoles(today, inventory).orElse(null);
-		}
+	private static Sizing sized(RuleBook book, Advice today, @Nullable Built built, Map<String, ?> inventory) {
 		if (built != null) {
 			return today(today).filter(built::equals).isPresent() ? new Sizing(today, inventory, List.of())
 					: running(book, today, built, inventory);
 		}
 		return (today.design() != null && inventory.get(HOSTS) instanceof List<?> hosts && hosts.size() >= FEWEST)
 				? counted(book, today, hosts, inventory) : new Sizing(today, inventory, List.of());
-	}
-
-	/**
-	 * Recognises the full design by its host roles, which API clients copy from an
-	 * earlier release's response.
-	 */
-	private static Optional<Built> byRoles(Advice today, Map<String, ?> inventory) {
-		if (today.design() != Design.SIMPLE || !(inventory.get(HOSTS) instanceof List<?> hosts)) {
-			return Optional.empty();
-		}
-
-		Shape advised = Shape.of(today);
-		return Arrays.stream(Footprint.values())
-			.filter((size) -> size.design() == Design.FULL)
-			.map((size) -> new Shape(Design.FULL, size, advised.entry(), advised.platform()))
-			.filter((shape) -> haveRoles(hosts, shape))
-			.map(Built::of)
-			.findFirst();
-	}
-
-	/** Returns whether the hosts list their roles and those roles match the shape. */
-	static boolean haveRoles(List<?> hosts, Shape shape) {
-		return hosts.stream()
-			.map((host) -> (host instanceof Map<?, ?> map) ? String.valueOf(map.get("roles")) : "")
-			.toList()
-			.equals(shape.slots()
-				.stream()
-				.map((slot) -> slot.roles().stream().sorted().map(Role::id).toList().toString())
-				.toList());
 	}
 
 	private static Optional<Built> today(Advice today) {

@@ -1,5 +1,6 @@
 /** Turns answers into a plan, forecasts and warnings. */
-@ApplicationModule(allowedDependencies = { "questionnaire", "rules", "plan", "forecast", "bundle", "component" })
+@ApplicationModule(type = ApplicationModule.Type.OPEN,
+		allowedDependencies = { "questionnaire", "rules", "plan", "forecast", "bundle", "component" })
 @NullMarked
 package dev.pghaadvisor.advice;
 

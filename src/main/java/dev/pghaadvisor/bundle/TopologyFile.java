@@ -38,7 +38,7 @@ final class TopologyFile {
 		map.put("schema", SCHEMA);
 		map.put("cluster", this.cluster.name());
 		map.put("design", this.cluster.plan().shape().design().id());
-		map.put("footprint", this.cluster.plan().shape().footprint().id());
+		map.put("footprint", this.cluster.plan().shape().size());
 		map.put("platform", this.cluster.plan().shape().platform().distribution().id());
 		map.put("entry", this.cluster.plan().shape().entry().id());
 		map.put("vip", this.cluster.keepalived()

@@ -9,6 +9,7 @@ import dev.pghaadvisor.plan.settings.KeepalivedTimers;
 import dev.pghaadvisor.plan.settings.PatroniTimers;
 import dev.pghaadvisor.plan.settings.PostgresSettings;
 import dev.pghaadvisor.plan.settings.Synchronous;
+import dev.pghaadvisor.plan.shape.AddOns;
 import dev.pghaadvisor.plan.shape.ClientAccess;
 import dev.pghaadvisor.plan.shape.Shape;
 import dev.pghaadvisor.rules.Design;
@@ -54,12 +55,20 @@ public record ClusterFacts(Shape shape, PatroniTimers patroni, Synchronous synch
 	}
 
 	/**
+	 * Returns whether failsafe mode and the proxies' timers are those of the generated
+	 * files. The lab has only recorded such clusters.
+	 */
+	public boolean isAsGenerated() {
+		return equals(of(this.shape, this.patroni, this.synchronous, this.replicationTimeout, this.probes));
+	}
+
+	/**
 	 * The same cluster, as seen by multi-host clients that bypass an external load
 	 * balancer.
 	 */
 	ClusterFacts aroundBalancer() {
-		Shape direct = new Shape(this.shape.design(), this.shape.footprint(), ClientAccess.MULTI_HOST,
-				this.shape.platform(), this.shape.placement());
+		Shape direct = new Shape(this.shape.nodes(), ClientAccess.MULTI_HOST, this.shape.platform(),
+				this.shape.placement(), AddOns.NONE);
 		return !this.shape.entry().balanced() ? this : new ClusterFacts(direct, this.patroni, this.synchronous,
 				this.failsafe, this.keepalived, this.haproxy, this.probes, this.replicationTimeout);
 	}

@@ -21,9 +21,11 @@ import dev.pghaadvisor.rules.Design;
  * @param recording name of the evidence table with the measurements, or empty if there
  * are none
  * @param runs lab runs with exactly these settings, if any
+ * @param earlierFiles whether those runs used an earlier version of the generated files
  */
 public record Forecast(Scenario scenario, Design design, double best, double expected, double worst, boolean unbounded,
-		String clientSees, List<ExpectedLane> lanes, String how, String evidence, String recording, List<Run> runs) {
+		String clientSees, List<ExpectedLane> lanes, String how, String evidence, String recording, List<Run> runs,
+		boolean earlierFiles) {
 
 	/** The label for a forecast that the lab has not measured. */
 	public static final String NOT_PROVEN = "not proven for these settings";
@@ -39,9 +41,9 @@ public record Forecast(Scenario scenario, Design design, double best, double exp
 		}
 	}
 
-	public Forecast withEvidence(String other, String recording, List<Run> runs) {
+	public Forecast withEvidence(String other, String recording, List<Run> runs, boolean earlierFiles) {
 		return new Forecast(this.scenario, this.design, this.best, this.expected, this.worst, this.unbounded,
-				this.clientSees, this.lanes, this.how, other, recording, runs);
+				this.clientSees, this.lanes, this.how, other, recording, runs, earlierFiles);
 	}
 
 }

@@ -129,7 +129,7 @@ public final class Forecasts {
 				outage.unbounded(),
 				ClientView.of(scenario, design, shape.entry(), shape.platform().etcdApi(), synchronous),
 				ClientLanes.of(scenario, design, synchronous, outage.unbounded(), span.expected(), outages.fenced()),
-				outage.how(), Forecast.NOT_PROVEN, "", List.of());
+				outage.how(), Forecast.NOT_PROVEN, "", List.of(), false);
 	}
 
 	private static double tenths(double seconds) {

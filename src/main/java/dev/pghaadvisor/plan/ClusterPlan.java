@@ -43,7 +43,7 @@ import org.jspecify.annotations.Nullable;
  * The constructor checks all {@linkplain Invariants invariants}.
  *
  * @param advice the result of evaluating the rules
- * @param shape the design, footprint, entry point and platform
+ * @param shape the nodes, entry point and platform
  * @param inventory the user's hosts and sizes
  * @param hosts the hosts, in inventory order
  * @param patroni Patroni's timers
@@ -97,10 +97,14 @@ public record ClusterPlan(Advice advice, Shape shape, Inventory inventory, List<
 	 * @throws BrokenInvariantException if rule files set conflicting values
 	 */
 	public static ClusterPlan of(Advice advice, Inventory inventory, List<Part> parts) {
-		Shape shape = Shape.of(advice);
+		return of(advice, Shape.of(advice), inventory, parts);
+	}
+
+	/** Plans a cluster of any shape, with the advice's settings. */
+	public static ClusterPlan of(Advice advice, Shape shape, Inventory inventory, List<Part> parts) {
 		if (inventory.hosts().size() != shape.slots().size()) {
 			throw new IllegalArgumentException("The inventory has " + inventory.hosts().size() + " hosts, but "
-					+ shape.footprint().id() + " needs " + shape.slots().size());
+					+ shape.size() + " needs " + shape.slots().size());
 		}
 		List<Host> hosts = new ArrayList<>();
 		Iterator<HostEntry> entries = inventory.hosts().iterator();
@@ -114,8 +118,11 @@ public record ClusterPlan(Advice advice, Shape shape, Inventory inventory, List<
 		return new ClusterPlan(advice, shape, inventory, hosts, patroni, KeepalivedTimers.of(shape.design(), patroni),
 				(shape.design() == Design.FULL) ? HaproxyTimers.of(patroni) : null, Synchronous.of(settings),
 				settings.value(MAXIMUM_LAG_ON_FAILOVER),
-				new PostgresSettings(
-						present.stream().flatMap((part) -> part.settings(advice, shape, inventory).stream()).toList()),
+				PostgresSettings.layered(present.stream()
+					.flatMap((part) -> part.settings(advice, shape, inventory)
+						.stream()
+						.map((setting) -> setting.from(part.layer())))
+					.toList()),
 				present.stream().flatMap((part) -> part.flows(shape).stream()).toList(), parts);
 	}
 

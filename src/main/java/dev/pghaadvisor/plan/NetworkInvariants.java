@@ -54,7 +54,7 @@ final class NetworkInvariants {
 			.map((entry) -> entry.name() + " " + entry.address())
 			.toList();
 		return (wanted.equals(planned) && entries.equals(named)) ? ""
-				: plan.hosts() + " do not match " + plan.shape().footprint().id();
+				: plan.hosts() + " do not match " + plan.shape().size();
 	}
 
 	private static String sitesApart(ClusterPlan plan) {

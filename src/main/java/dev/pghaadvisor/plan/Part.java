@@ -5,6 +5,7 @@ import java.util.Map;
 import java.util.Set;
 
 import dev.pghaadvisor.plan.inventory.Inventory;
+import dev.pghaadvisor.plan.settings.PostgresSettings;
 import dev.pghaadvisor.plan.settings.PostgresSettings.Setting;
 import dev.pghaadvisor.plan.shape.Role;
 import dev.pghaadvisor.plan.shape.Shape;
@@ -56,6 +57,11 @@ public interface Part {
 	/** PostgreSQL settings, in the order in which they are written. */
 	default List<Setting> settings(Advice advice, Shape shape, Inventory inventory) {
 		return List.of();
+	}
+
+	/** The layer of this part's PostgreSQL settings. */
+	default PostgresSettings.Layer layer() {
+		return PostgresSettings.Layer.COMPONENT;
 	}
 
 	/** Warnings that depend on the plan. */

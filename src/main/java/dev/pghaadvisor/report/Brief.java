@@ -15,6 +15,7 @@ import dev.pghaadvisor.report.ReportView.Notice;
 import dev.pghaadvisor.report.ReportView.Reason;
 import dev.pghaadvisor.report.ReportView.Tile;
 import dev.pghaadvisor.rules.Harm;
+import dev.pghaadvisor.text.Message;
 
 /** Selects the parts of a report that a reader needs in the first minute. */
 public record Brief(ReportView view) {
@@ -70,7 +71,7 @@ public record Brief(ReportView view) {
 		String design = this.view.design();
 		return this.view.reasons()
 			.stream()
-			.filter((reason) -> design == null || List.of(reason.effect().split(" ")).contains(design))
+			.filter((reason) -> design == null || reason.design().equals(design))
 			.toList();
 	}
 
@@ -124,16 +125,9 @@ public record Brief(ReportView view) {
 			.collect(Collectors.groupingBy(Machine::programs, LinkedHashMap::new, Collectors.counting()));
 	}
 
-	/**
-	 * Returns the size of a database host, which is stored in the report's steps. Older
-	 * reports don't include the size.
-	 */
-	public List<String> hardware() {
-		return this.view.steps()
-			.stream()
-			.flatMap(SENTENCES::splitAsStream)
-			.filter((sentence) -> sentence.contains(" GB "))
-			.toList();
+	/** The size of a database host. Older reports don't include it. */
+	public List<Message> hardware() {
+		return this.view.facts().hardware();
 	}
 
 	/** Explains the terms in the list of machines. */

@@ -13,7 +13,6 @@ import dev.pghaadvisor.plan.ClusterPlan;
 import dev.pghaadvisor.plan.Reads;
 import dev.pghaadvisor.plan.shape.Balancer;
 import dev.pghaadvisor.plan.shape.ClientAccess;
-import dev.pghaadvisor.plan.shape.Footprint;
 import dev.pghaadvisor.plan.shape.Shape;
 import dev.pghaadvisor.rules.Design;
 
@@ -88,15 +87,15 @@ final class Contrasts {
 	}
 
 	private static String isolation(Shape shape) {
-		Footprint size = shape.footprint();
+
 		return (shape.entryOnDatabaseHosts() ? "A failed database host can take the entry point with it."
 				: "A failed database host doesn't affect the entry point.")
-				+ (size.nodes().survivesTwo() ? " etcd survives two failed database hosts."
+				+ (shape.nodes().survivesTwo() ? " etcd survives two failed database hosts."
 						: " Two failed hosts cost etcd its majority.");
 	}
 
 	private static String hosts(Shape shape) {
-		return shape.footprint().hosts() + (shape.addOns().backupHost() ? " hosts + 1 for backups" : " hosts");
+		return shape.nodes().hosts() + (shape.addOns().backupHost() ? " hosts + 1 for backups" : " hosts");
 	}
 
 	private static String programs(Shape shape) {

@@ -38,7 +38,7 @@ public record DecisionRecord(ReportView view) {
 	private Stream<String> reasons(@Nullable String design) {
 		return this.view.reasons()
 			.stream()
-			.filter((reason) -> design != null && List.of(reason.effect().split(" ")).contains(design))
+			.filter((reason) -> reason.design().equals(design))
 			.map(ReportView.Reason::because);
 	}
 

@@ -7,6 +7,8 @@ import java.nio.charset.StandardCharsets;
 import java.util.Locale;
 import java.util.Map;
 
+import dev.pghaadvisor.text.Messages;
+import dev.pghaadvisor.text.TextConversion;
 import org.thymeleaf.context.Context;
 import org.thymeleaf.spring6.SpringTemplateEngine;
 import org.thymeleaf.templateresolver.ClassLoaderTemplateResolver;
@@ -36,6 +38,8 @@ final class Documents {
 		templates.setSuffix(".html");
 		templates.setCharacterEncoding(StandardCharsets.UTF_8.name());
 		this.pages.setTemplateResolver(templates);
+		this.pages.setTemplateEngineMessageSource(Messages.SOURCE);
+		new TextConversion((value, locale) -> value.toString()).addTo(this.pages);
 		this.pages.setEnableSpringELCompiler(true);
 		try (InputStream file = new ClassPathResource("static/css/report.css").getInputStream()) {
 			this.css = new String(file.readAllBytes(), StandardCharsets.UTF_8);

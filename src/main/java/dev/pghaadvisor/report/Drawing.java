@@ -3,8 +3,6 @@ package dev.pghaadvisor.report;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Predicate;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 import dev.pghaadvisor.plan.shape.Role;
@@ -21,9 +19,6 @@ import dev.pghaadvisor.report.ReportView.Machine;
  * @param votesLeft number of etcd members after the leader's host has failed
  */
 public record Drawing(String entry, List<Tier> tiers, List<Node> others, long votes, long votesLeft) {
-
-	/** Reports store the virtual IP only in their SVG. */
-	private static final Pattern VIP = Pattern.compile(">virtual (?:IP|address) ([\\d.]+)<");
 
 	/**
 	 * Hosts with the same role. Connections go to the first host, or to the second after
@@ -129,11 +124,11 @@ public record Drawing(String entry, List<Tier> tiers, List<Node> others, long vo
 			.map(ReportView.Chosen::value)
 			.findFirst()
 			.orElse("");
-		Matcher vip = VIP.matcher(view.topology());
+
 		return switch (entry) {
 			case "cloud-lb", "external-lb" -> "load balancer";
 			case "multi-host" -> "list of hosts";
-			default -> vip.find() ? "virtual IP " + vip.group(1) : "virtual IP";
+			default -> ("virtual IP " + view.facts().vip()).strip();
 		};
 	}
 

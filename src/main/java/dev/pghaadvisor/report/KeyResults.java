@@ -20,7 +20,6 @@ import dev.pghaadvisor.forecast.OutageBound;
 import dev.pghaadvisor.forecast.Shortfalls;
 import dev.pghaadvisor.forecast.evidence.DrillSummary;
 import dev.pghaadvisor.forecast.evidence.Evidence;
-import dev.pghaadvisor.forecast.evidence.Measurements;
 import dev.pghaadvisor.plan.ClusterPlan;
 import dev.pghaadvisor.plan.Restore;
 import dev.pghaadvisor.plan.shape.HostsAvailable;
@@ -84,16 +83,11 @@ final class KeyResults {
 		// The notice about the override is always the first warning.
 		String advised = recommendation.warnings().get(0).change();
 		return (isAdvised(advice) || advice.has(Effect.Block.class)) ? advised
-				: advised + " " + strongest(advice, ruled(advice)).map(Finding::because).orElse("");
+				: advised + " " + strongest(advice, advice.ruled()).map(Finding::because).orElse("");
 	}
 
 	private static boolean isAdvised(Advice advice) {
-		return !advice.has(Effect.Block.class) && advice.design() == ruled(advice);
-	}
-
-	private static Design ruled(Advice advice) {
-		return (advice.has(Effect.RequireFull.class) || (!advice.has(Effect.SimpleSuffices.class)
-				&& weight(advice, Design.FULL) > weight(advice, Design.SIMPLE))) ? Design.FULL : Design.SIMPLE;
+		return !advice.has(Effect.Block.class) && advice.design() == advice.ruled();
 	}
 
 	private static String strongest(Recommendation recommendation) {
@@ -105,7 +99,7 @@ final class KeyResults {
 	private static Optional<Finding> strongest(Advice advice, @Nullable Design design) {
 		return advice.findings()
 			.stream()
-			.filter((finding) -> favours(finding, design))
+			.filter((finding) -> finding.effect().side().filter((side) -> side == design).isPresent())
 			.max(Comparator.comparing(KeyResults::strength));
 	}
 
@@ -118,7 +112,7 @@ final class KeyResults {
 		ClusterPlan plan = Objects.requireNonNull(recommendation.plan());
 		SizeOption recommended = recommendation.sizeOptions()
 			.stream()
-			.filter((sizeOption) -> sizeOption.shape().footprint() == plan.shape().footprint())
+			.filter((sizeOption) -> sizeOption.shape().nodes().equals(plan.shape().nodes()))
 			.findFirst()
 			.orElseThrow();
 		double least = recommendation.sizeOptions()
@@ -138,12 +132,6 @@ final class KeyResults {
 		boolean hours = minutes >= HOURS_FROM;
 		return BigDecimal.valueOf(hours ? minutes / 60 : minutes).round(new MathContext(1)).toPlainString()
 				+ (hours ? " h" : " min");
-	}
-
-	private static boolean favours(Finding finding, @Nullable Design design) {
-		return (finding.effect() instanceof Effect.RequireFull) ? design == Design.FULL
-				: (finding.effect() instanceof Effect.SimpleSuffices) ? design == Design.SIMPLE
-						: finding.effect() instanceof Effect.Favour favour && favour.design() == design;
 	}
 
 	private static int strength(Finding finding) {
@@ -218,9 +206,8 @@ final class KeyResults {
 			return new ReportView.Tile(about, "until the host is back", limit + lost.how(), false);
 		}
 		String usually = "Usually %d s. Assumes that replicas keep up. ".formatted(bound.typical());
-		String measured = lost.runs().isEmpty() ? "Not measured with these settings." : "Measured%s: %s.".formatted(
-				lost.evidence().contains(Measurements.EARLIER_FILES) ? " with earlier files" : "",
-				new DrillSummary(
+		String measured = lost.runs().isEmpty() ? "Not measured with these settings."
+				: "Measured%s: %s.".formatted(lost.earlierFiles() ? " with earlier files" : "", new DrillSummary(
 						new Evidence.Drill(lost.scenario().id(), Evidence.Expected.of(lost), false, 0, lost.runs()))
 					.outageRange());
 		return new ReportView.Tile(about, "≤ %d s".formatted(bound.seconds()), limit + usually + measured,
@@ -285,7 +272,7 @@ final class KeyResults {
 						+ recommendation.designForecast(other)
 							.map(DesignForecast::shape)
 							.map((shape) -> " The %s design has %d hosts and %d services.".formatted(other.id(),
-									shape.footprint().hosts(), shape.services()))
+									shape.nodes().hosts(), shape.services()))
 							.orElse(""),
 				null);
 	}

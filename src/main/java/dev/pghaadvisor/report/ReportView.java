@@ -11,6 +11,7 @@ import dev.pghaadvisor.plan.inventory.Inventory;
 import dev.pghaadvisor.plan.shape.Role;
 import dev.pghaadvisor.rules.Harm;
 import dev.pghaadvisor.rules.RuleSource;
+import dev.pghaadvisor.text.Message;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -46,13 +47,14 @@ import org.jspecify.annotations.Nullable;
  * @param ports the connections that the firewall must allow
  * @param settings the chosen settings, each with its reason
  * @param availability the yearly downtime budget
- * @param steps the next steps for the user
+ * @param steps the next steps in English, which API clients read
  * @param missing the reason why no bundle is available, or empty if there is a bundle
  * @param topology the cluster diagram as SVG, or empty if the advice is blocked
  * @param rulesVersion hash of the rule files
  * @param generatorVersion the advisor's version
  * @param alternatives options to consider before building the cluster (since schema 7)
  * @param comparison both designs on the same rows (since schema 8)
+ * @param facts values that the pages need apart from their sentences (since schema 9)
  */
 public record ReportView(int schema, @Nullable String design, String headline, String summary, String why,
 		String margin, String advised, List<Tile> tiles, String cluster, CoverPage sheet, List<GivenAnswer> answers,
@@ -60,10 +62,10 @@ public record ReportView(int schema, @Nullable String design, String headline, S
 		List<Notice> blockers, List<Side> sides, List<Size> sizes, String rebuild, List<Machine> machines,
 		List<Port> ports, List<Chosen> settings, @Nullable Budget availability, List<String> steps,
 		List<String> missing, String topology, String rulesVersion, String generatorVersion, Alternatives alternatives,
-		List<Contrast> comparison) {
+		List<Contrast> comparison, Facts facts) {
 
 	/** The current schema version. */
-	static final int SCHEMA = 8;
+	static final int SCHEMA = 9;
 
 	/** The option for "I don't know". */
 	private static final String UNKNOWN = "unknown";
@@ -90,11 +92,16 @@ public record ReportView(int schema, @Nullable String design, String headline, S
 		missing = List.copyOf(missing);
 		alternatives = (alternatives != null) ? alternatives : Alternatives.NONE;
 		comparison = orEmpty(comparison);
+		facts = (facts != null) ? facts : EarlierReports.facts(headline, topology, steps, alternatives);
 	}
 
 	/** Returns an empty string for a field that is missing from older stored reports. */
 	static String orEmpty(@Nullable String text) {
 		return (text != null) ? text : "";
+	}
+
+	private static Message ofRule(String rule, String field, String english) {
+		return new Message("rule." + rule + "." + field, List.of(), english);
 	}
 
 	/** Formats answers as a query string. Ids need no escaping. */
@@ -160,6 +167,23 @@ public record ReportView(int schema, @Nullable String design, String headline, S
 	}
 
 	/**
+	 * Values that the pages need apart from their sentences.
+	 *
+	 * @param vip the virtual IP, or empty if there is none
+	 * @param hardware the size of a database host, if the report has one
+	 * @param steps the next steps
+	 * @param suggested whether the headline is the first of the alternatives
+	 */
+	public record Facts(String vip, List<Message> hardware, List<Message> steps, boolean suggested) {
+
+		public Facts {
+			hardware = List.copyOf(hardware);
+			steps = List.copyOf(steps);
+		}
+
+	}
+
+	/**
 	 * A key result. The {@code kept} field shows whether the target is met, and is null
 	 * if there is no target.
 	 */
@@ -184,8 +208,21 @@ public record ReportView(int schema, @Nullable String design, String headline, S
 
 	}
 
-	/** A rule that fired, with display text for the answers that triggered it. */
-	public record Reason(String rule, String effect, String because, List<String> answers, List<RuleSource> sources) {
+	/**
+	 * A rule that fired, with display text for the answers that triggered it.
+	 *
+	 * @param design the design that the rule argues for (since schema 9)
+	 */
+	public record Reason(String rule, String design, String effect, String because, List<String> answers,
+			List<RuleSource> sources) {
+
+		public Reason {
+			design = (design != null) ? design : EarlierReports.design(effect);
+		}
+
+		public Message reason() {
+			return ofRule(this.rule, "because", this.because);
+		}
 
 	}
 
@@ -231,6 +268,18 @@ public record ReportView(int schema, @Nullable String design, String headline, S
 		public Notice {
 			missed = (missed != null) ? missed : Boolean.FALSE;
 			harm = (harm != null) ? harm : (rule.equals("plain-text-as-asked") ? Harm.GRAVE : Harm.MODERATE).id();
+		}
+
+		public Message headline() {
+			return ofRule(this.rule, "message", this.message);
+		}
+
+		public Message reason() {
+			return ofRule(this.rule, "because", this.because);
+		}
+
+		public Message remedy() {
+			return ofRule(this.rule, "change", this.change);
 		}
 
 		boolean has(Harm level) {

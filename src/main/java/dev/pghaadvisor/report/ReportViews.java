@@ -15,6 +15,7 @@ import dev.pghaadvisor.forecast.Assumptions;
 import dev.pghaadvisor.forecast.Availability;
 import dev.pghaadvisor.plan.ClusterPlan;
 import dev.pghaadvisor.plan.Reads;
+import dev.pghaadvisor.plan.shape.ClientAccess;
 import dev.pghaadvisor.plan.shape.Role;
 import dev.pghaadvisor.questionnaire.Answer;
 import dev.pghaadvisor.questionnaire.Answers;
@@ -27,6 +28,7 @@ import dev.pghaadvisor.rules.Design;
 import dev.pghaadvisor.rules.Effect;
 import dev.pghaadvisor.rules.Finding;
 import dev.pghaadvisor.rules.NearMiss;
+import dev.pghaadvisor.text.Message;
 import org.jspecify.annotations.Nullable;
 
 /** Converts a recommendation into the text and numbers shown in a report. */
@@ -50,6 +52,7 @@ final class ReportViews {
 		Design design = advice.design();
 		Optional<Finding> instead = Alternatives.verdict(advice)
 			.filter((one) -> plan == null || plan.inventory().isExample());
+		ReportView.Facts facts = facts(plan, Steps.of(recommendation), instead.isPresent());
 		return new ReportView(ReportView.SCHEMA, (design != null) ? design.id() : null,
 				instead.map((one) -> one.message().replaceFirst("[.]$", ""))
 					.orElse(Wording.headline((plan != null) ? plan.shape() : null, recommendation.keepsRunning())),
@@ -65,9 +68,19 @@ final class ReportViews {
 				changes(recommendation.counterfactuals(), advice.answers()), warnings(recommendation),
 				advice.blockers().stream().map((blocker) -> notice(blocker, advice)).toList(), Sides.of(recommendation),
 				SizeTable.of(recommendation), SizeTable.rebuild(plan), machines(plan), ports(plan),
-				settings(plan, advice), budget(plan, assumptions), Steps.of(recommendation), recommendation.missing(),
+				settings(plan, advice), budget(plan, assumptions),
+				facts.steps().stream().map(Message::english).toList(), recommendation.missing(),
 				(plan != null) ? Topology.svg(plan) : "", advice.rulesVersion(), GeneratorVersion.current(),
-				Alternatives.of(recommendation), Contrasts.of(recommendation));
+				Alternatives.of(recommendation), Contrasts.of(recommendation), facts);
+	}
+
+	private static ReportView.Facts facts(@Nullable ClusterPlan plan, List<Message> steps, boolean suggested) {
+		if (plan == null) {
+			return new ReportView.Facts("", List.of(), steps, suggested);
+		}
+		boolean vip = plan.shape().entry() == ClientAccess.KEEPALIVED;
+		return new ReportView.Facts(vip ? plan.inventory().vip().address().value() : "", List.of(Steps.hardware(plan)),
+				steps, suggested);
 	}
 
 	private static ReportView.GivenAnswer answer(Answer answer) {
@@ -92,7 +105,7 @@ final class ReportViews {
 			.filter((finding) -> finding.effect().decides() && !(finding.effect() instanceof Effect.Block))
 			// Weights are irrelevant if no design works.
 			.filter((finding) -> !blocked || !(finding.effect() instanceof Effect.Favour))
-			.map((finding) -> new ReportView.Reason(finding.rule(),
+			.map((finding) -> new ReportView.Reason(finding.rule(), finding.effect().side().map(Design::id).orElse(""),
 					finding.effect().word() + " " + finding.effect().detail(), finding.because(),
 					said(finding.answers(), advice.answers()), finding.sources()))
 			.toList();
@@ -113,7 +126,12 @@ final class ReportViews {
 	}
 
 	private static ReportView.AlmostFired almost(NearMiss near, Questionnaire questionnaire) {
-		return new ReportView.AlmostFired(near.rule(), near.because(), words(near.missing(), questionnaire));
+		return new ReportView.AlmostFired(near.rule(), near.because(),
+				near.missing()
+					.entrySet()
+					.stream()
+					.map((one) -> Wording.answer(one.getKey(), one.getValue(), questionnaire))
+					.toList());
 	}
 
 	/**
@@ -268,8 +286,7 @@ final class ReportViews {
 	}
 
 	/**
-	 * Formats each question and answer. A rule can list several options, separated by
-	 * commas.
+	 * Formats each question and answer.
 	 */
 	private static List<String> words(Map<String, String> answers, Questionnaire questionnaire) {
 		return answers.entrySet()

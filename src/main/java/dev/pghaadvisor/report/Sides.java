@@ -10,6 +10,7 @@ import dev.pghaadvisor.plan.ClusterPlan;
 import dev.pghaadvisor.plan.settings.Synchronous;
 import dev.pghaadvisor.plan.shape.ClientAccess;
 import dev.pghaadvisor.plan.shape.Footprint;
+import dev.pghaadvisor.plan.shape.Nodes;
 import dev.pghaadvisor.plan.shape.Placement;
 import dev.pghaadvisor.plan.shape.Role;
 import dev.pghaadvisor.plan.shape.Shape;
@@ -42,23 +43,23 @@ final class Sides {
 	private static ReportView.Side side(DesignForecast designForecast, boolean recommended, ClusterPlan plan) {
 		Synchronous synchronous = plan.synchronous();
 		Design design = designForecast.shape().design();
-		Footprint footprint = designForecast.shape().footprint();
+		Nodes nodes = designForecast.shape().nodes();
 		ClientAccess entry = designForecast.shape().entry();
 		List<String> measured = designForecast.measured();
 		List<Outage> outages = designForecast.forecasts().stream().map(Sides::outage).toList();
-		String quorum = footprint.nodes().survivesTwo() ? "A database host failing while etcd has no majority"
+		String quorum = nodes.survivesTwo() ? "A database host failing while etcd has no majority"
 				: "Two hosts failing together, because etcd also loses its majority";
 		return switch (design) {
 			case SIMPLE ->
-				new ReportView.Side(design.id(), Wording.title(design, entry), recommended, footprint.hosts(),
-						parts(footprint, entry), Wording.entryPoint(design, entry),
+				new ReportView.Side(design.id(), Wording.title(design, entry), recommended, nodes.hosts(),
+						parts(nodes, entry), Wording.entryPoint(design, entry),
 						survives(designForecast.shape(), synchronous), List.of(quorum),
 						entry.balanced() ? List.of("Fewest machines and components", "No proxy to maintain")
 								: List.of("Fewest machines and components",
 										"PostgreSQL sees the clients' real addresses", "No extra hop to the database"),
 						outages, measured);
-			case FULL -> new ReportView.Side(design.id(), Wording.title(design, entry), recommended, footprint.hosts(),
-					parts(footprint, entry), Wording.entryPoint(design, entry),
+			case FULL -> new ReportView.Side(design.id(), Wording.title(design, entry), recommended, nodes.hosts(),
+					parts(nodes, entry), Wording.entryPoint(design, entry),
 					survives(designForecast.shape(), synchronous),
 					List.of("All HAProxy hosts failing: the data is safe, but applications can't connect", quorum),
 					List.of("Connections to a former leader are closed instead of lingering on a read-only server",
@@ -70,15 +71,13 @@ final class Sides {
 		};
 	}
 
-	private static List<String> parts(Footprint footprint, ClientAccess entry) {
-		boolean full = footprint.design() == Design.FULL;
+	private static List<String> parts(Nodes nodes, ClientAccess entry) {
+		boolean full = nodes.design() == Design.FULL;
 		List<String> parts = new ArrayList<>();
-		parts.add("PostgreSQL and Patroni on %d hosts".formatted(footprint.nodes().databases()));
-		parts.add(!footprint.nodes().etcdOnDatabaseHosts()
-				? "etcd on %d dedicated hosts".formatted(footprint.nodes().dedicated(Role.ETCD))
-				: footprint.nodes().hasWitness()
-						? "etcd on the same %d hosts and on a small witness".formatted(footprint.nodes().databases())
-						: "etcd on the same 3 hosts");
+		parts.add("PostgreSQL and Patroni on %d hosts".formatted(nodes.databases()));
+		parts.add(!nodes.etcdOnDatabaseHosts() ? "etcd on %d dedicated hosts".formatted(nodes.dedicated(Role.ETCD))
+				: nodes.hasWitness() ? "etcd on the same %d hosts and on a small witness".formatted(nodes.databases())
+						: "etcd on the same %d hosts".formatted(nodes.etcdMembers()));
 		List<String> front = new ArrayList<>();
 		if (full) {
 			front.add("HAProxy");
@@ -87,9 +86,8 @@ final class Sides {
 			front.add("Keepalived");
 		}
 		if (!front.isEmpty()) {
-			parts.add(String.join(" and ", front) + ((footprint.nodes().dedicated(Role.HAPROXY) > 0)
-					? " on %d dedicated hosts".formatted(footprint.nodes().dedicated(Role.HAPROXY))
-					: " on the database hosts"));
+			parts.add(String.join(" and ", front) + ((nodes.dedicated(Role.HAPROXY) > 0)
+					? " on %d dedicated hosts".formatted(nodes.dedicated(Role.HAPROXY)) : " on the database hosts"));
 		}
 		if (entry != ClientAccess.KEEPALIVED) {
 			parts.add(outside(entry));
@@ -118,24 +116,22 @@ final class Sides {
 	}
 
 	static List<String> survives(Shape shape, Synchronous synchronous) {
-		Footprint footprint = shape.footprint();
+		Nodes nodes = shape.nodes();
 		if (synchronous.strict() && shape.candidates() == 2) {
-			return List.of(footprint.nodes().hasWitness() ? "The failure of the witness"
-					: "The failure of the reporting replica");
+			return List.of(nodes.hasWitness() ? "The failure of the witness" : "The failure of the reporting replica");
 		}
 		List<String> survives = new ArrayList<>(List.of("Any single host failure",
 				"The loss of etcd quorum while all database hosts are reachable (failsafe mode)"));
 		if (shape.placement() == Placement.THREE_SITES && !(synchronous.strict() && shape.hasReportingReplica())) {
 			survives.add("The failure of any one site, or of the connection to it");
 		}
-		if (footprint.nodes().databases() > 2) {
+		if (nodes.databases() > 2) {
 			survives.add("A database host failure, leaving two copies of the data");
 		}
-		if (footprint.nodes().dedicated(Role.HAPROXY) > 0) {
+		if (nodes.dedicated(Role.HAPROXY) > 0) {
 			survives.add("A database host failure, without moving the entry point");
 		}
-		if (footprint.nodes().survivesTwo() && shape.candidates() > 2
-				&& (!synchronous.strict() || shape.candidates() > 3)) {
+		if (nodes.survivesTwo() && shape.candidates() > 2 && (!synchronous.strict() || shape.candidates() > 3)) {
 			survives.add((!synchronous.on() || synchronous.nodeCount() == 2) ? "Any two database hosts failing together"
 					: "Two database hosts failing together, unless they are the leader and its synchronous standby");
 		}

@@ -51,15 +51,15 @@ final class SizeTable {
 
 	/** The reason for choosing this size, or null if it isn't the chosen size. */
 	private static @Nullable String why(SizeOption sizeOption, @Nullable ClusterPlan plan) {
-		return (plan != null && sizeOption.shape().footprint() == plan.shape().footprint())
+		return (plan != null && sizeOption.shape().nodes().equals(plan.shape().nodes()))
 				? (plan.advice().given().isPresent() ? "Yours: " : "Recommended: ")
 						+ plan.advice().settings().reason(Footprint.CHOICE.id()).because()
 				: null;
 	}
 
 	private static ReportView.Size size(SizeOption sizeOption, @Nullable SizeOption before, @Nullable String why) {
-		return new ReportView.Size(Sides.size(sizeOption.shape().footprint()), why != null, sizeOption.hosts(),
-				sizeOption.services(), sizeOption.outage().words(),
+		return new ReportView.Size(Sides.size(sizeOption.shape().preset().orElseThrow()), why != null,
+				sizeOption.hosts(), sizeOption.services(), sizeOption.outage().words(),
 				sizeOption.loss().possible() ? "up to %d MB of WAL".formatted(sizeOption.loss().megabytes())
 						: sizeOption.synchronous().on() ? "nothing, while a standby confirms commits" : "nothing",
 				sizeOption.availability().percent() + "%", Sides.survives(sizeOption.shape(), sizeOption.synchronous()),

@@ -1,6 +1,6 @@
 package dev.pghaadvisor.report;
 
-import java.util.Arrays;
+import java.util.List;
 import java.util.stream.Collectors;
 
 import dev.pghaadvisor.plan.shape.ClientAccess;
@@ -22,7 +22,7 @@ final class Wording {
 		if (shape == null) {
 			return "No design fits these answers";
 		}
-		int hosts = shape.footprint().hosts();
+		int hosts = shape.nodes().hosts();
 		String machines = shape.nodes().hasWitness() ? (hosts - 1) + " hosts and a witness" : hosts + " hosts";
 		return "%s the %s design: %s".formatted(running ? "Keep" : "Build", shape.design().id(),
 				shape.addOns().backupHost() ? machines.replace(" and", ",") + " and a backup host" : machines);
@@ -87,21 +87,25 @@ final class Wording {
 		};
 	}
 
-	/** Formats a question with one or more of its options. */
-	static String answer(String questionId, String options, Questionnaire questionnaire) {
+	/** Formats a question with an option. */
+	static String answer(String questionId, String option, Questionnaire questionnaire) {
+		return answer(questionId, List.of(option), questionnaire);
+	}
+
+	static String answer(String questionId, List<String> options, Questionnaire questionnaire) {
 		return questionnaire.questions()
 			.stream()
 			.filter((question) -> question.id().equals(questionId))
 			.findFirst()
 			.map((question) -> question.text() + " " + labels(question, options))
-			.orElse(questionId + ": " + options);
+			.orElse(questionId + ": " + String.join(" or ", options));
 	}
 
-	private static String labels(Question question, String options) {
-		return Arrays.stream(options.split(",\\s*|\\s+or\\s+"))
+	private static String labels(Question question, List<String> options) {
+		return options.stream()
 			.map((id) -> question.options()
 				.stream()
-				.filter((option) -> option.id().equals(id.strip()))
+				.filter((option) -> option.id().equals(id))
 				.map(Option::label)
 				.findFirst()
 				.orElse(id))

@@ -1,6 +1,6 @@
 /** Renders a recommendation as text, diagrams and documents. */
 @ApplicationModule(type = ApplicationModule.Type.OPEN,
-		allowedDependencies = { "questionnaire", "rules", "plan", "forecast", "bundle", "component", "advice" })
+		allowedDependencies = { "text", "questionnaire", "rules", "plan", "forecast", "bundle", "component", "advice" })
 @NullMarked
 package dev.pghaadvisor.report;
 

@@ -38,12 +38,10 @@ public record AdviceDocument(@Nullable String design, @Nullable String footprint
 
 	private static List<SizeDocument> sizes(Recommendation recommendation) {
 		ClusterPlan plan = recommendation.plan();
-		return (plan == null) ? List.of()
-				: recommendation.sizeOptions()
-					.stream()
-					.map((sizeOption) -> SizeDocument.of(sizeOption,
-							sizeOption.shape().footprint() == plan.shape().footprint()))
-					.toList();
+		return (plan == null) ? List.of() : recommendation.sizeOptions()
+			.stream()
+			.map((sizeOption) -> SizeDocument.of(sizeOption, sizeOption.shape().nodes().equals(plan.shape().nodes())))
+			.toList();
 	}
 
 	private static @Nullable String id(@Nullable Design design) {
@@ -93,7 +91,7 @@ public record AdviceDocument(@Nullable String design, @Nullable String footprint
 		private static final double TENTHS = 10;
 
 		static SizeDocument of(SizeOption sizeOption, boolean recommended) {
-			return new SizeDocument(sizeOption.shape().footprint().id(), sizeOption.shape().design().id(), recommended,
+			return new SizeDocument(sizeOption.shape().size(), sizeOption.shape().design().id(), recommended,
 					sizeOption.hosts(), sizeOption.services(), sizeOption.lost().expected(), sizeOption.lost().worst(),
 					tenths(sizeOption.loss().seconds()), sizeOption.availability().percent(),
 					tenths(sizeOption.secondsPerYear() / 60));

@@ -7,7 +7,7 @@ import java.util.Map;
 
 import org.jspecify.annotations.Nullable;
 
-import dev.pghaadvisor.advice.EarlierAnswers;
+import dev.pghaadvisor.advice.earlier.EarlierAnswers;
 import dev.pghaadvisor.rules.RuleBook;
 
 /**

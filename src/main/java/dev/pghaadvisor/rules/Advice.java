@@ -39,4 +39,9 @@ public record Advice(Answers answers, @Nullable Design design, List<Finding> fin
 		return this.findings.stream().map(Finding::effect).anyMatch(type::isInstance);
 	}
 
+	/** The design that the rules call for, even if the user's cluster has another one. */
+	public Design ruled() {
+		return Judge.favoured(this.findings.stream().map(Finding::effect).toList());
+	}
+
 }

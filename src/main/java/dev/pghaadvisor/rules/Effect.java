@@ -1,6 +1,7 @@
 package dev.pghaadvisor.rules;
 
 import java.util.Map;
+import java.util.Optional;
 
 import com.fasterxml.jackson.annotation.JsonSetter;
 import com.fasterxml.jackson.annotation.Nulls;
@@ -36,6 +37,13 @@ public sealed interface Effect {
 	/** The answers that remove a warning, or empty if no answer does. */
 	default Map<String, String> fix() {
 		return Map.of();
+	}
+
+	/** The design that the effect argues for, if any. */
+	default Optional<Design> side() {
+		return (this instanceof Favour favour) ? Optional.of(favour.design())
+				: (this instanceof RequireFull) ? Optional.of(Design.FULL)
+						: Optional.of(Design.SIMPLE).filter((simple) -> this instanceof SimpleSuffices);
 	}
 
 	/** Returns whether the effect influences the choice of design. */

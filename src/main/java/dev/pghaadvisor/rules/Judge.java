@@ -31,21 +31,25 @@ final class Judge {
 	 * @param options the selected option for each question
 	 */
 	@Nullable Design design(Map<String, String> options) {
+		List<Effect> effects = new ArrayList<>();
+		for (Rule rule : this.rules) {
+			if (rule.holds(options)) {
+				effects.addAll(rule.effects());
+			}
+		}
+		return effects.stream().anyMatch(Effect.Block.class::isInstance) ? null : favoured(effects);
+	}
+
+	/** The design that some effects call for, regardless of blockers. */
+	static Design favoured(List<Effect> effects) {
 		boolean required = false;
 		boolean suffices = false;
 		int weight = 0;
-		for (Rule rule : this.rules) {
-			if (rule.holds(options)) {
-				for (Effect effect : rule.effects()) {
-					if (effect instanceof Effect.Block) {
-						return null;
-					}
-					required |= effect instanceof Effect.RequireFull;
-					suffices |= effect instanceof Effect.SimpleSuffices;
-					if (effect instanceof Effect.Favour favour) {
-						weight += (favour.design() == Design.FULL) ? favour.weight() : -favour.weight();
-					}
-				}
+		for (Effect effect : effects) {
+			required |= effect instanceof Effect.RequireFull;
+			suffices |= effect instanceof Effect.SimpleSuffices;
+			if (effect instanceof Effect.Favour favour) {
+				weight += (favour.design() == Design.FULL) ? favour.weight() : -favour.weight();
 			}
 		}
 		return (required || (!suffices && weight > 0)) ? Design.FULL : Design.SIMPLE;

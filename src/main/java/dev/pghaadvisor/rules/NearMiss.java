@@ -9,7 +9,7 @@ import dev.pghaadvisor.questionnaire.Answers;
 import dev.pghaadvisor.questionnaire.Question;
 
 /** A rule that almost fired. */
-public record NearMiss(String rule, Map<String, String> missing, String because) {
+public record NearMiss(String rule, Map<String, List<String>> missing, String because) {
 
 	/**
 	 * Returns a near miss if exactly one condition fails. For a requirement, the next
@@ -32,7 +32,7 @@ public record NearMiss(String rule, Map<String, String> missing, String because)
 		if ((demand || rule.when().size() == 1) && !(demand && oneStepAway(answers, id, options))) {
 			return Optional.empty();
 		}
-		return Optional.of(new NearMiss(rule.id(), Map.of(id, String.join(" or ", options)), rule.because()));
+		return Optional.of(new NearMiss(rule.id(), Map.of(id, List.copyOf(options)), rule.because()));
 	}
 
 	private static boolean oneStepAway(Answers answers, String id, Set<String> options) {

@@ -24,7 +24,7 @@ class DatedMeasurementsTests {
 		Evidence evidence = Recommendations.evidence(Recommendations.RECORDED);
 		Recommendation recommendation = recommendation(evidence);
 		DesignForecast simple = recommendation.designForecast(Design.SIMPLE).orElseThrow();
-		assertThat(simple.shape().footprint()).isEqualTo(Footprint.SIMPLE_3);
+		assertThat(simple.shape().preset().orElseThrow()).isEqualTo(Footprint.SIMPLE_3);
 		assertThat(simple.forecasts()).allSatisfy((forecast) -> assertThat(forecast.evidence()).startsWith(
 				evidence.drills().stream().anyMatch((drill) -> drill.scenario().equals(forecast.scenario().id()))
 						? "measured " : Forecast.NOT_PROVEN));

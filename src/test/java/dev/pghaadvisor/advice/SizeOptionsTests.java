@@ -29,7 +29,7 @@ class SizeOptionsTests {
 		recommendations().forEach((recommendation) -> {
 			List<SizeOption> sizeOptions = recommendation.sizeOptions();
 			assertThat(sizeOptions).as(recommendation.given().toString())
-				.extracting((sizeOption) -> sizeOption.shape().footprint())
+				.extracting((sizeOption) -> sizeOption.shape().preset().orElseThrow())
 				.contains(recommendation.advice().settings().value(Footprint.CHOICE));
 			for (int step = 1; step < sizeOptions.size(); step++) {
 				SizeOption sizeOption = sizeOptions.get(step);
@@ -57,7 +57,8 @@ class SizeOptionsTests {
 			.orElseThrow()
 			.worst();
 		assertThat(worst).isGreaterThan(90);
-		assertThat(slow.sizeOptions()).filteredOn((sizeOption) -> sizeOption.shape().footprint() == recommended(slow))
+		assertThat(slow.sizeOptions())
+			.filteredOn((sizeOption) -> sizeOption.shape().preset().orElseThrow() == recommended(slow))
 			.singleElement()
 			.satisfies((sizeOption) -> assertThat(sizeOption.lost().worst()).isEqualTo(worst));
 	}
@@ -67,7 +68,7 @@ class SizeOptionsTests {
 		recommendations().forEach((recommendation) -> {
 			List<SizeOption> sizeOptions = recommendation.sizeOptions();
 			for (int step = 1; step < sizeOptions.size(); step++) {
-				if (sizeOptions.get(step).shape().footprint() == recommended(recommendation)) {
+				if (sizeOptions.get(step).shape().preset().orElseThrow() == recommended(recommendation)) {
 					continue;
 				}
 				assertThat(sizeOptions.get(step).secondsPerYear())
@@ -89,14 +90,14 @@ class SizeOptionsTests {
 	}
 
 	private static Footprint recommended(Recommendation recommendation) {
-		return Objects.requireNonNull(recommendation.plan()).shape().footprint();
+		return Objects.requireNonNull(recommendation.plan()).shape().preset().orElseThrow();
 	}
 
 	private static List<String> sizes(Map<String, String> answers) {
 		return ADVISOR.consult(answers, Map.of())
 			.sizeOptions()
 			.stream()
-			.map((sizeOption) -> sizeOption.shape().footprint().id())
+			.map((sizeOption) -> sizeOption.shape().size())
 			.toList();
 	}
 

@@ -7,7 +7,6 @@ import java.util.Map;
 
 import dev.pghaadvisor.component.Components;
 import dev.pghaadvisor.forecast.evidence.Measurements;
-import dev.pghaadvisor.lab.Exhaustive;
 import dev.pghaadvisor.plan.ClusterPlan;
 import dev.pghaadvisor.plan.shape.ClientAccess;
 import dev.pghaadvisor.plan.shape.Footprint;
@@ -16,6 +15,7 @@ import dev.pghaadvisor.questionnaire.Question;
 import dev.pghaadvisor.rules.Design;
 import dev.pghaadvisor.rules.Finding;
 import dev.pghaadvisor.rules.RuleBook;
+import dev.pghaadvisor.support.Exhaustive;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -35,7 +35,7 @@ class SizingTests {
 			"9, simple-6, 3" })
 	void hostCountDeterminesTheSize(int hosts, String size, int unused) {
 		Recommendation recommendation = ADVISOR.consult(INTERNAL, Map.of("hosts", hosts(hosts)));
-		assertThat(plan(recommendation).shape().footprint().id()).isEqualTo(size);
+		assertThat(plan(recommendation).shape().size()).isEqualTo(size);
 		assertThat(plan(recommendation).hosts().get(0).name()).hasToString("db1");
 		assertThat(messages(recommendation).contains("Not used: ")).isEqualTo(unused > 0);
 		if (unused > 0) {
@@ -72,7 +72,8 @@ class SizingTests {
 		assertThat(later.warnings().get(0).message()).isEqualTo("The files keep the simple design on 3 hosts.");
 		assertThat(later.warnings().get(0).change())
 			.isEqualTo("For a new cluster, the current rules recommend the full design on 8 hosts.");
-		assertThat(plan(ADVISOR.consult(demanding, Map.of())).shape().footprint()).isEqualTo(Footprint.FULL_8);
+		assertThat(plan(ADVISOR.consult(demanding, Map.of())).shape().preset().orElseThrow())
+			.isEqualTo(Footprint.FULL_8);
 	}
 
 	@Test
@@ -95,7 +96,7 @@ class SizingTests {
 					if (!option.id().equals("kubernetes")) {
 						ClusterPlan plan = plan(ADVISOR.consult(Map.of(question.id(), option.id()),
 								Map.of("size", size.id(), "entry", entry.id())));
-						assertThat(plan.shape().footprint()).isEqualTo(size);
+						assertThat(plan.shape().preset().orElseThrow()).isEqualTo(size);
 						assertThat(plan.shape().entry()).isEqualTo(entry);
 					}
 				}

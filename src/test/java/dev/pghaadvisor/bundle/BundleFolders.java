@@ -13,9 +13,9 @@ import java.util.stream.Stream;
 
 import dev.pghaadvisor.component.Components;
 import dev.pghaadvisor.component.ExamplePlan;
-import dev.pghaadvisor.lab.Heavy;
-import dev.pghaadvisor.lab.Requirement;
 import dev.pghaadvisor.rules.Design;
+import dev.pghaadvisor.support.Heavy;
+import dev.pghaadvisor.support.Requirement;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

@@ -12,8 +12,8 @@ import java.util.stream.Collectors;
 
 import dev.pghaadvisor.component.Components;
 import dev.pghaadvisor.component.ExamplePlan;
-import dev.pghaadvisor.lab.Heavy;
 import dev.pghaadvisor.rules.Design;
+import dev.pghaadvisor.support.Heavy;
 import org.assertj.core.api.InstanceOfAssertFactories;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;

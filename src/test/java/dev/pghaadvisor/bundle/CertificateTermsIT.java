@@ -9,10 +9,10 @@ import java.util.concurrent.TimeUnit;
 
 import dev.pghaadvisor.component.Components;
 import dev.pghaadvisor.component.ExamplePlan;
-import dev.pghaadvisor.lab.Heavy;
-import dev.pghaadvisor.lab.Requirement;
-import dev.pghaadvisor.lab.Requires;
 import dev.pghaadvisor.rules.Design;
+import dev.pghaadvisor.support.Heavy;
+import dev.pghaadvisor.support.Requirement;
+import dev.pghaadvisor.support.Requires;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;

@@ -9,7 +9,6 @@ import java.util.Map;
 import java.util.Set;
 
 import dev.pghaadvisor.component.Components;
-import dev.pghaadvisor.lab.Exhaustive;
 import dev.pghaadvisor.plan.ClusterPlan;
 import dev.pghaadvisor.plan.inventory.Inventory;
 import dev.pghaadvisor.plan.shape.Footprint;
@@ -17,6 +16,7 @@ import dev.pghaadvisor.plan.shape.Shape;
 import dev.pghaadvisor.questionnaire.Answers;
 import dev.pghaadvisor.rules.Advice;
 import dev.pghaadvisor.rules.RuleBook;
+import dev.pghaadvisor.support.Exhaustive;
 import org.junit.jupiter.api.Test;
 import org.yaml.snakeyaml.LoaderOptions;
 import org.yaml.snakeyaml.Yaml;
@@ -63,7 +63,7 @@ class PairwiseTests {
 			}
 			Shape shape = Shape.of(advice);
 			ClusterPlan plan = Components.plan(advice, Inventory.example(shape));
-			footprints.add(shape.footprint());
+			footprints.add(shape.preset().orElseThrow());
 			Bundle bundle = Components.bundle(plan, Map.of());
 			assertThat(Components.bundle(plan, Map.of()).zip()).as(set.toString()).isEqualTo(bundle.zip());
 			bundle.files().forEach((path, file) -> assertThat(readable(path, file.text())).as(path + set).isTrue());

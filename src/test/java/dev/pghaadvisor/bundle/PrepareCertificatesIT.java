@@ -7,10 +7,10 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 
-import dev.pghaadvisor.lab.Exhaustive;
-import dev.pghaadvisor.lab.Requirement;
-import dev.pghaadvisor.lab.Requires;
 import dev.pghaadvisor.rules.Design;
+import dev.pghaadvisor.support.Exhaustive;
+import dev.pghaadvisor.support.Requirement;
+import dev.pghaadvisor.support.Requires;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 

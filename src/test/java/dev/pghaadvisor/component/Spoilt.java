@@ -90,8 +90,8 @@ public final class Spoilt {
 
 	/** Declares three sites, but puts every host in the first site. */
 	public Spoilt inOneOfThreeSites() {
-		this.shape = new Shape(this.shape.design(), this.shape.footprint(), this.shape.entry(), this.shape.platform(),
-				Placement.THREE_SITES);
+		this.shape = new Shape(this.shape.design(), this.shape.preset().orElseThrow(), this.shape.entry(),
+				this.shape.platform(), Placement.THREE_SITES);
 		Map<InventoryField<?>, Object> values = new HashMap<>(this.inventory.values());
 		values.put(InventoryFields.HOSTS, this.inventory.hosts()
 			.stream()

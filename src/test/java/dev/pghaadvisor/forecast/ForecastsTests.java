@@ -259,7 +259,7 @@ class ForecastsTests {
 	void rejectsOutOfOrderNumbers() {
 		assertThatIllegalArgumentException()
 			.isThrownBy(() -> new Forecast(Scenario.SWITCHOVER, Design.FULL, 2, 1, 3, false, "", List.of(), "", "", "",
-					List.of()))
+					List.of(), false))
 			.withMessageContaining("not in order");
 	}
 

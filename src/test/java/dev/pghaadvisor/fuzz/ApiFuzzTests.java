@@ -4,7 +4,7 @@ import java.util.Map;
 import java.util.random.RandomGenerator;
 import java.util.stream.StreamSupport;
 
-import dev.pghaadvisor.lab.Exhaustive;
+import dev.pghaadvisor.support.Exhaustive;
 import dev.pghaadvisor.web.PagesTest;
 import org.junit.jupiter.api.Test;
 import tools.jackson.core.json.JsonWriteFeature;

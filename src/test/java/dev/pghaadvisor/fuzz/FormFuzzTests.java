@@ -7,7 +7,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
-import dev.pghaadvisor.lab.Exhaustive;
+import dev.pghaadvisor.support.Exhaustive;
 import dev.pghaadvisor.web.PagesTest;
 import dev.pghaadvisor.web.input.TypedInventory;
 import org.junit.jupiter.api.Test;

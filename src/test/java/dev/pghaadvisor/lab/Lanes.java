@@ -5,11 +5,11 @@ package dev.pghaadvisor.lab;
  * threads take classes from opposite ends of one queue. The slowest classes therefore go
  * at the ends, and the fastest in the middle.
  */
-final class Lanes {
+public final class Lanes {
 
-	static final int LONGEST = 1;
+	public static final int LONGEST = 1;
 
-	static final int SECOND_LONGEST = Integer.MAX_VALUE;
+	public static final int SECOND_LONGEST = Integer.MAX_VALUE;
 
 	private Lanes() {
 	}

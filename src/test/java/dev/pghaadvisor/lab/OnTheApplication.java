@@ -16,6 +16,6 @@ import org.springframework.boot.webmvc.test.autoconfigure.AutoConfigureMockMvc;
 @Target(ElementType.TYPE)
 @SpringBootTest(properties = "spring.datasource.url=jdbc:h2:mem:lab;DB_CLOSE_DELAY=-1")
 @AutoConfigureMockMvc
-@interface OnTheApplication {
+public @interface OnTheApplication {
 
 }

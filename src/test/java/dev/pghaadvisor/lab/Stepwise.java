@@ -11,7 +11,7 @@ import org.junit.jupiter.api.extension.ExtensionContext.Store;
  * A JUnit extension for test methods that build on each other. After the first failure,
  * the remaining methods are skipped.
  */
-class Stepwise implements ExecutionCondition, AfterTestExecutionCallback {
+public class Stepwise implements ExecutionCondition, AfterTestExecutionCallback {
 
 	private static final String FAILED = "failed";
 

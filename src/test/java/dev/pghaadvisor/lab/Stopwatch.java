@@ -2,18 +2,20 @@ package dev.pghaadvisor.lab;
 
 import java.util.function.Supplier;
 
+import dev.pghaadvisor.support.Took;
+
 /** Reports how long each part of a long test took. */
-final class Stopwatch {
+public final class Stopwatch {
 
 	private final String test;
 
 	private final long began = System.nanoTime();
 
-	Stopwatch(String test) {
+	public Stopwatch(String test) {
 		this.test = test;
 	}
 
-	<T> T part(String name, Supplier<T> work) {
+	public <T> T part(String name, Supplier<T> work) {
 		long start = System.nanoTime();
 		try {
 			return work.get();
@@ -23,7 +25,7 @@ final class Stopwatch {
 		}
 	}
 
-	void total() {
+	public void total() {
 		note("everything", this.began);
 	}
 

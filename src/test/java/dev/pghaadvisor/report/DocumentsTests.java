@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Map;
 
 import dev.pghaadvisor.advice.Recommendations;
+import dev.pghaadvisor.text.Message;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -136,7 +137,8 @@ class DocumentsTests {
 				List.of(machine), view.ports(), view.settings(), view.availability(), List.of(HOSTILE),
 				List.of(HOSTILE), view.topology(), view.rulesVersion(), view.generatorVersion(),
 				new Alternatives(List.of(), List.of(new Alternatives.Setup(HOSTILE, 1, HOSTILE, HOSTILE))),
-				List.of(new ReportView.Contrast(HOSTILE, List.of(HOSTILE, HOSTILE))));
+				List.of(new ReportView.Contrast(HOSTILE, List.of(HOSTILE, HOSTILE))),
+				new ReportView.Facts(HOSTILE, List.of(Message.plain(HOSTILE)), List.of(Message.plain(HOSTILE)), false));
 	}
 
 	private static String text(byte[] bytes) {

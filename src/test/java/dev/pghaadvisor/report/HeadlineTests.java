@@ -12,13 +12,14 @@ import dev.pghaadvisor.advice.Recommendation;
 import dev.pghaadvisor.advice.Recommendations;
 import dev.pghaadvisor.bundle.Pairwise;
 import dev.pghaadvisor.forecast.Forecasts;
-import dev.pghaadvisor.lab.Exhaustive;
 import dev.pghaadvisor.plan.shape.HostsAvailable;
 import dev.pghaadvisor.questionnaire.Derive;
 import dev.pghaadvisor.questionnaire.Named;
 import dev.pghaadvisor.rules.Finding;
 import dev.pghaadvisor.rules.Harm;
 import dev.pghaadvisor.rules.Situation;
+import dev.pghaadvisor.support.Exhaustive;
+import dev.pghaadvisor.text.Message;
 import org.junit.jupiter.api.Test;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -111,9 +112,8 @@ class HeadlineTests {
 	void releasedHardwareIsNotCalledEnoughForALargeDatabase() {
 		Recommendation large = ADVISOR.consult(Map.of("workload", "large", "write-load", "heavy"), Map.of());
 		assertThat(large.plan().inventory().databaseMemoryGb()).isEqualTo(12);
-		assertThat(WRITER.view(large).brief().hardware()).containsExactly(
-				"The files are tuned for database hosts with 12 GB of RAM, 4 cores and 50 GB for WAL.",
-				"For your workload, we suggest 64 GB of RAM, 16 cores and 175 GB for WAL.");
+		assertThat(WRITER.view(large).brief().hardware()).map(Message::english)
+			.containsExactly("The files are tuned for database hosts with 12 GB of RAM, 4 cores and 50 GB for WAL. For your workload, we suggest 64 GB of RAM, 16 cores and 175 GB for WAL.");
 	}
 
 	@Test

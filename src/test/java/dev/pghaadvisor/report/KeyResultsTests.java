@@ -86,7 +86,9 @@ class KeyResultsTests {
 			.forEach((recommendation) -> {
 				SizeOption recommended = recommendation.sizeOptions()
 					.stream()
-					.filter((sizeOption) -> sizeOption.shape().footprint() == recommendation.plan().shape().footprint())
+					.filter((sizeOption) -> sizeOption.shape()
+						.preset()
+						.orElseThrow() == recommendation.plan().shape().preset().orElseThrow())
 					.findFirst()
 					.orElseThrow();
 				boolean contradicted = recommendation.sizeOptions()

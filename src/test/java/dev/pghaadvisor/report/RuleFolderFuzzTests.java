@@ -20,13 +20,13 @@ import dev.pghaadvisor.advice.Recommendation;
 import dev.pghaadvisor.advice.Rehearsal;
 import dev.pghaadvisor.advice.SupportedChoices;
 import dev.pghaadvisor.forecast.evidence.Measurements;
-import dev.pghaadvisor.lab.Exhaustive;
 import dev.pghaadvisor.questionnaire.Choice;
 import dev.pghaadvisor.questionnaire.Option;
 import dev.pghaadvisor.questionnaire.Question;
 import dev.pghaadvisor.rules.Preset;
 import dev.pghaadvisor.rules.RuleBook;
 import dev.pghaadvisor.rules.RuleFileException;
+import dev.pghaadvisor.support.Exhaustive;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 

@@ -8,8 +8,8 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.atomic.AtomicInteger;
 
-import dev.pghaadvisor.lab.Exhaustive;
 import dev.pghaadvisor.questionnaire.Question;
+import dev.pghaadvisor.support.Exhaustive;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;

@@ -25,8 +25,8 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 import dev.pghaadvisor.AdvisorApplication;
-import dev.pghaadvisor.lab.Exhaustive;
-import dev.pghaadvisor.lab.Heavy;
+import dev.pghaadvisor.support.Exhaustive;
+import dev.pghaadvisor.support.Heavy;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;

@@ -6,9 +6,9 @@ import java.lang.annotation.RetentionPolicy;
 import java.lang.annotation.Target;
 
 import dev.pghaadvisor.AdvisorApplication;
-import dev.pghaadvisor.lab.LocalPostgres;
-import dev.pghaadvisor.lab.Requirement;
-import dev.pghaadvisor.lab.Requires;
+import dev.pghaadvisor.support.LocalPostgres;
+import dev.pghaadvisor.support.Requirement;
+import dev.pghaadvisor.support.Requires;
 import org.junit.jupiter.api.parallel.ResourceLock;
 
 import org.springframework.boot.test.context.SpringBootTest;

@@ -5,9 +5,9 @@ import java.util.concurrent.CompletableFuture;
 
 import dev.pghaadvisor.AdvisorApplication;
 import dev.pghaadvisor.advice.Recommendations;
-import dev.pghaadvisor.lab.LocalPostgres;
-import dev.pghaadvisor.lab.Requirement;
-import dev.pghaadvisor.lab.Requires;
+import dev.pghaadvisor.support.LocalPostgres;
+import dev.pghaadvisor.support.Requirement;
+import dev.pghaadvisor.support.Requires;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 

@@ -1,6 +1,6 @@
 package dev.pghaadvisor.store;
 
-import dev.pghaadvisor.lab.Exhaustive;
+import dev.pghaadvisor.support.Exhaustive;
 
 /** Runs {@link SharedArtifactsTests} on PostgreSQL. */
 @OnPostgres

@@ -11,7 +11,7 @@ import java.util.concurrent.Future;
 import dev.pghaadvisor.AdvisorApplication;
 import dev.pghaadvisor.advice.Recommendation;
 import dev.pghaadvisor.advice.Recommendations;
-import dev.pghaadvisor.lab.Exhaustive;
+import dev.pghaadvisor.support.Exhaustive;
 import org.junit.jupiter.api.Test;
 
 import org.springframework.beans.factory.annotation.Autowired;

@@ -20,6 +20,7 @@ import dev.pghaadvisor.plan.Rebuild;
 import dev.pghaadvisor.plan.inventory.Inventory;
 import dev.pghaadvisor.plan.network.Ports;
 import dev.pghaadvisor.plan.settings.DatabaseSize;
+import dev.pghaadvisor.plan.settings.PostgresSettings;
 import dev.pghaadvisor.plan.settings.PostgresSettings.Setting;
 import dev.pghaadvisor.plan.shape.Role;
 import dev.pghaadvisor.plan.shape.Shape;
@@ -116,6 +117,11 @@ public final class Patroni implements Component {
 	@Override
 	public List<HbaRule> access(ClusterPlan plan) {
 		return PatroniAccess.of(plan);
+	}
+
+	@Override
+	public PostgresSettings.Layer layer() {
+		return PostgresSettings.Layer.TUNING;
 	}
 
 	@Override

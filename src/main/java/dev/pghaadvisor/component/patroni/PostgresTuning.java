@@ -9,7 +9,7 @@ import dev.pghaadvisor.plan.settings.DatabaseSize;
 import dev.pghaadvisor.plan.settings.PostgresSettings;
 import dev.pghaadvisor.plan.settings.PostgresSettings.Scope;
 import dev.pghaadvisor.plan.settings.PostgresSettings.Setting;
-import dev.pghaadvisor.plan.shape.AddOns;
+import dev.pghaadvisor.plan.shape.Nodes;
 import dev.pghaadvisor.plan.shape.Shape;
 import dev.pghaadvisor.questionnaire.Choice;
 import dev.pghaadvisor.questionnaire.Values;
@@ -65,8 +65,8 @@ final class PostgresTuning {
 	static List<Setting> of(Advice advice, Shape shape, Inventory inventory) {
 		PostgresTuning tuning = new PostgresTuning(advice, shape, inventory);
 		tuning.connections();
-		tuning.replication();
-		tuning.archiving(shape.addOns());
+		tuning.replication(shape.nodes());
+		tuning.archiving();
 		tuning.settings.addAll(Conflicts.settings(advice));
 		tuning.deadPeers();
 		tuning.operation();
@@ -91,13 +91,16 @@ final class PostgresTuning {
 				"The cluster doesn't need this feature. The value must be the same on every host.");
 	}
 
-	private void replication() {
+	private void replication(Nodes nodes) {
+		// PostgreSQL's default of 10 is enough for four database hosts.
+		String senders = String.valueOf(Math.max(10, 2 * nodes.databases() + 2));
 		dcs("wal_level", "replica", "This level is sufficient for streaming replication.");
 		dcs("wal_log_hints", "on",
 				"pg_rewind needs either this setting or data checksums. Both are enabled, so pg_rewind still "
 						+ "works if you turn one off.");
-		dcs("max_wal_senders", "10", "Allows two WAL senders per replica, plus spares for backups and a new replica.");
-		dcs("max_replication_slots", "10", "One slot per member, plus spares for backups and a new replica.");
+		dcs("max_wal_senders", senders,
+				"Allows two WAL senders per replica, plus spares for backups and a new replica.");
+		dcs("max_replication_slots", senders, "One slot per member, plus spares for backups and a new replica.");
 		dcs("wal_keep_size", megabytes(this.sizes.walKeep(this.slotsOutliveMembers)),
 				this.slotsOutliveMembers
 						? "A replica that lost its slot can still catch up if it is no more than this far behind."
@@ -126,13 +129,11 @@ final class PostgresTuning {
 		dcs("wal_receiver_timeout", silence.value() + "s", "Same as wal_sender_timeout.");
 	}
 
-	private void archiving(AddOns addOns) {
+	private void archiving() {
 		dcs("archive_mode", "on",
 				"Archiving is enabled from the start, because turning it on later requires a restart.");
-		if (!addOns.backedUp()) {
-			dcs("archive_command", "/bin/true",
-					"Discards WAL, because there is no backup repository. If you have set your own command, site.yml keeps it.");
-		}
+		dcs("archive_command", "/bin/true",
+				"Discards WAL, because there is no backup repository. If you have set your own command, site.yml keeps it.");
 	}
 
 	private void operation() {

@@ -88,7 +88,7 @@ public final class SizeConcerns {
 
 	/** Warns if there isn't enough memory for the requested number of connections. */
 	public static Optional<Finding> memory(ClusterPlan plan) {
-		Sizes sizes = Sizes.of(plan.advice(), plan.shape(), plan.inventory());
+		Sizes sizes = Sizes.of(plan);
 		if (plan.shape().addOns().pooled()) {
 			// Only the pools and a few direct clients open sessions.
 			Pools pools = new Pools(plan);

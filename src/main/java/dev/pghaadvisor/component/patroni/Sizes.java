@@ -1,7 +1,11 @@
 package dev.pghaadvisor.component.patroni;
 
+import java.util.List;
+
+import dev.pghaadvisor.plan.ClusterPlan;
 import dev.pghaadvisor.plan.inventory.Hardware;
 import dev.pghaadvisor.plan.inventory.Inventory;
+import dev.pghaadvisor.plan.settings.PostgresSettings;
 import dev.pghaadvisor.plan.settings.WriteLoad;
 import dev.pghaadvisor.plan.shape.Role;
 import dev.pghaadvisor.plan.shape.Shape;
@@ -21,8 +25,10 @@ import dev.pghaadvisor.rules.Advice;
  * @param walDisk space for WAL
  * @param wantedWal {@code max_wal_size} before the disk limit applies
  * @param memoryReason explanation of {@code memory}
+ * @param overrides the settings that replace the calculated sizes
  */
-record Sizes(long memory, int cores, int connections, Work work, long walDisk, long wantedWal, String memoryReason) {
+record Sizes(long memory, int cores, int connections, Work work, long walDisk, long wantedWal, String memoryReason,
+		PostgresSettings overrides) {
 
 	/** PostgreSQL limits its process count to an 18-bit number (MAX_BACKENDS). */
 	static final Choice.Ruled<Integer> MAX_CONNECTIONS = new Choice.Ruled<>("max-connections",
@@ -58,7 +64,20 @@ record Sizes(long memory, int cores, int connections, Work work, long walDisk, l
 				: "%d GB".formatted(all / 1024);
 		Work work = advice.answers().get(Work.CHOICE);
 		return new Sizes(all - kept, shared ? Math.max(1, cores - 1) : cores, advice.settings().value(MAX_CONNECTIONS),
-				work, host.walDiskGb() * 1024L, wantedWal(advice.answers().get(WriteLoad.CHOICE), work), reason);
+				work, host.walDiskGb() * 1024L, wantedWal(advice.answers().get(WriteLoad.CHOICE), work), reason,
+				new PostgresSettings(List.of()));
+	}
+
+	/** The sizes that a plan ends up with, after the user's own settings. */
+	static Sizes of(ClusterPlan plan) {
+		Sizes tuned = of(plan.advice(), plan.shape(), plan.inventory());
+		return new Sizes(tuned.memory, tuned.cores, plan.postgres().number("max_connections"), tuned.work,
+				tuned.walDisk, tuned.wantedWal, tuned.memoryReason, plan.postgres());
+	}
+
+	private long unlessOverridden(String name, long megabytes) {
+		return this.overrides.from(PostgresSettings.Layer.USER, name).isPresent() ? this.overrides.megabytes(name)
+				: megabytes;
 	}
 
 	/**
@@ -74,21 +93,24 @@ record Sizes(long memory, int cores, int connections, Work work, long walDisk, l
 	}
 
 	long sharedBuffers() {
-		return this.memory / 4;
+		return unlessOverridden("shared_buffers", this.memory / 4);
 	}
 
 	long maintenance() {
 		long share = this.memory / ((this.work == Work.ANALYTICS) ? 8 : 16);
-		return Math.max(MIN_WORK_MEM, Math.min(MAX_MAINTENANCE_WORK_MEM, share));
+		return unlessOverridden("maintenance_work_mem",
+				Math.max(MIN_WORK_MEM, Math.min(MAX_MAINTENANCE_WORK_MEM, share)));
 	}
 
 	/** Memory per autovacuum worker, in MiB. */
 	long vacuum() {
-		return Math.max(MIN_WORK_MEM, Math.min(MAX_MAINTENANCE_WORK_MEM, this.memory / 64));
+		return unlessOverridden("autovacuum_work_mem",
+				Math.max(MIN_WORK_MEM, Math.min(MAX_MAINTENANCE_WORK_MEM, this.memory / 64)));
 	}
 
 	long workMemory() {
-		return Math.max(MIN_WORK_MEM, (this.memory - besideWork()) / ((this.connections + workers()) * SORTS));
+		return unlessOverridden("work_mem",
+				Math.max(MIN_WORK_MEM, (this.memory - besideWork()) / ((this.connections + workers()) * SORTS)));
 	}
 
 	/** Memory for everything except sorts and hashes, in MiB. */
@@ -104,13 +126,13 @@ record Sizes(long memory, int cores, int connections, Work work, long walDisk, l
 	/** Returns a copy with the given amount of memory for PostgreSQL. */
 	Sizes with(long memory) {
 		return new Sizes(memory, this.cores, this.connections, this.work, this.walDisk, this.wantedWal,
-				this.memoryReason);
+				this.memoryReason, this.overrides);
 	}
 
 	/** Returns a copy with at most this many sessions. */
 	Sizes withSessions(int most) {
 		return new Sizes(this.memory, this.cores, Math.min(this.connections, most), this.work, this.walDisk,
-				this.wantedWal, this.memoryReason);
+				this.wantedWal, this.memoryReason, this.overrides);
 	}
 
 	/**

@@ -27,15 +27,14 @@ final class TimerInvariants {
 	private static String timersWithinTtl(ClusterPlan plan) {
 		PatroniTimers timers = plan.patroni();
 		int sum = timers.loopWait() + 2 * timers.retryTimeout();
-		return (sum <= timers.ttl()) ? "" : "loop_wait %d + 2 * retry_timeout %d = %d > ttl %d"
+		return timers.fitTheTtl() ? "" : "loop_wait %d + 2 * retry_timeout %d = %d > ttl %d"
 			.formatted(timers.loopWait(), timers.retryTimeout(), sum, timers.ttl());
 	}
 
 	private static String patroniMinimums(ClusterPlan plan) {
 		PatroniTimers timers = plan.patroni();
-		return (timers.ttl() >= 20 && timers.retryTimeout() >= 3 && timers.loopWait() >= 1) ? ""
-				: "ttl %d, retry_timeout %d, loop_wait %d".formatted(timers.ttl(), timers.retryTimeout(),
-						timers.loopWait());
+		return timers.reachTheMinimums() ? "" : "ttl %d, retry_timeout %d, loop_wait %d".formatted(timers.ttl(),
+				timers.retryTimeout(), timers.loopWait());
 	}
 
 	private static String restartInPlace(ClusterPlan plan) {

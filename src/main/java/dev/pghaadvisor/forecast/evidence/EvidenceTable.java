@@ -91,7 +91,7 @@ public record EvidenceTable(String name, String title, List<Fact> facts, List<Ro
 
 	/** A short title such as "simple-3 on Debian 13, three sites". */
 	static String title(Shape shape) {
-		return shape.footprint().id() + " on " + shape.platform().title()
+		return shape.size() + " on " + shape.platform().title()
 				+ ((shape.placement() == Placement.THREE_SITES) ? ", three sites" : "")
 				+ ((shape.entry() == ClientAccess.KEEPALIVED) ? ""
 						: ", entry point: " + shape.entry().title() + (shape.entry().balanced() ? ", simulated" : ""));

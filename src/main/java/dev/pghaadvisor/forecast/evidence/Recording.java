@@ -16,7 +16,7 @@ public record Recording(String file, Evidence evidence) {
 			String text = "%smeasured %s on %s, %s%s%s%s".formatted(simulated(), summary.words(),
 					this.evidence.shape().platform().title(), this.evidence.recorded(), this.evidence.transport(),
 					earlierFiles ? ", " + Measurements.EARLIER_FILES : "", summary.failureSummary());
-			return forecast.withEvidence(text, EvidenceTable.name(this.file), summary.drill().runs());
+			return forecast.withEvidence(text, EvidenceTable.name(this.file), summary.drill().runs(), earlierFiles);
 		});
 	}
 
@@ -27,7 +27,8 @@ public record Recording(String file, Evidence evidence) {
 	Optional<Forecast> nearest(Forecast forecast) {
 		String text = Forecast.NOT_PROVEN + "; nearest: " + this.evidence.timers().words() + ": " + simulated();
 		return this.evidence.drill(forecast.scenario())
-			.map((summary) -> forecast.withEvidence(text + summary.words(), EvidenceTable.name(this.file), List.of()));
+			.map((summary) -> forecast.withEvidence(text + summary.words(), EvidenceTable.name(this.file), List.of(),
+					false));
 	}
 
 	/**

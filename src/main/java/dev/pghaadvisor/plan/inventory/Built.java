@@ -33,7 +33,7 @@ public record Built(Footprint size, ClientAccess entry) {
 	public static final List<String> FIELDS = List.of("design", SIZE, ENTRY);
 
 	public static Built of(Shape shape) {
-		return new Built(shape.footprint(), shape.entry());
+		return new Built(shape.preset().orElseThrow(), shape.entry());
 	}
 
 	/** Returns whether an inventory describes an existing cluster. */

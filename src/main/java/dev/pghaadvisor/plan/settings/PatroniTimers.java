@@ -53,6 +53,16 @@ public record PatroniTimers(int ttl, int loopWait, int retryTimeout, int primary
 		return new PatroniTimers(lease, loop, retry, this.primaryStartTimeout);
 	}
 
+	/** Returns whether a loop and two retries end before the leader key expires. */
+	public boolean fitTheTtl() {
+		return this.loopWait + 2L * this.retryTimeout <= this.ttl;
+	}
+
+	/** Returns whether Patroni accepts each timer as it is. */
+	public boolean reachTheMinimums() {
+		return this.ttl >= 20 && this.retryTimeout >= 3 && this.loopWait >= 1;
+	}
+
 	/** The timers chosen by the rules. */
 	public static PatroniTimers of(Settings settings) {
 		return new PatroniTimers(settings.value(TTL), settings.value(LOOP_WAIT), settings.value(RETRY_TIMEOUT),

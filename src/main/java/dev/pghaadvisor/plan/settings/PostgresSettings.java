@@ -1,10 +1,14 @@
 package dev.pghaadvisor.plan.settings;
 
+import java.util.Comparator;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
+import java.util.function.BinaryOperator;
+import java.util.stream.Collectors;
 
 import dev.pghaadvisor.questionnaire.Choice;
 import dev.pghaadvisor.questionnaire.Values;
@@ -49,6 +53,20 @@ public record PostgresSettings(List<Setting> settings) {
 
 	}
 
+	/** The origin of a setting. A later layer overrides the earlier ones. */
+	public enum Layer {
+
+		/** Calculated from the answers and the hardware. */
+		TUNING,
+
+		/** Needed by a component, such as backups. */
+		COMPONENT,
+
+		/** Chosen by the user. */
+		USER
+
+	}
+
 	/**
 	 * A single PostgreSQL setting.
 	 *
@@ -56,8 +74,17 @@ public record PostgresSettings(List<Setting> settings) {
 	 * @param value the value in postgresql.conf syntax, without quotes
 	 * @param because the reason for this value
 	 * @param scope where the setting is stored
+	 * @param layer the value's origin
 	 */
-	public record Setting(String name, String value, String because, Scope scope) {
+	public record Setting(String name, String value, String because, Scope scope, Layer layer) {
+
+		public Setting(String name, String value, String because, Scope scope) {
+			this(name, value, because, scope, Layer.COMPONENT);
+		}
+
+		public Setting from(Layer origin) {
+			return new Setting(this.name, this.value, this.because, this.scope, origin);
+		}
 
 		/**
 		 * @throws IllegalArgumentException if the value has the wrong unit
@@ -87,6 +114,21 @@ public record PostgresSettings(List<Setting> settings) {
 				throw new IllegalArgumentException(setting.name() + " is set twice");
 			}
 		}
+	}
+
+	/**
+	 * Keeps each setting's value from the last layer that has one.
+	 * @throws IllegalArgumentException if that layer has the setting twice
+	 */
+	public static PostgresSettings layered(List<Setting> all) {
+		Map<String, Layer> last = all.stream()
+			.collect(Collectors.toMap(Setting::name, Setting::layer, BinaryOperator.maxBy(Comparator.naturalOrder())));
+		return new PostgresSettings(all.stream().filter((one) -> one.layer() == last.get(one.name())).toList());
+	}
+
+	/** Returns a setting, if it comes from the given layer. */
+	public Optional<Setting> from(Layer layer, String name) {
+		return this.settings.stream().filter((one) -> one.layer() == layer && one.name().equals(name)).findFirst();
 	}
 
 	public int number(String name) {

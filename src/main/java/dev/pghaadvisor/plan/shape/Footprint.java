@@ -5,7 +5,7 @@ import dev.pghaadvisor.questionnaire.Named;
 import dev.pghaadvisor.questionnaire.Values;
 import dev.pghaadvisor.rules.Design;
 
-/** The topologies that the rules choose from. */
+/** The presets that the rules choose from. */
 public enum Footprint implements Named {
 
 	/** Two database hosts that run everything, and a witness. */
@@ -48,7 +48,7 @@ public enum Footprint implements Named {
 	}
 
 	public Design design() {
-		return this.nodes.has(Role.HAPROXY) ? Design.FULL : Design.SIMPLE;
+		return this.nodes.design();
 	}
 
 	/** Total number of hosts. */

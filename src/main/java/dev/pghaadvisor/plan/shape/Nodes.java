@@ -7,6 +7,8 @@ import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.IntStream;
 
+import dev.pghaadvisor.rules.Design;
+
 /**
  * A cluster's topology: the roles of each host. Quorum and the failures that the cluster
  * survives follow from these roles.
@@ -37,6 +39,10 @@ public record Nodes(List<Set<Role>> roles) {
 
 	public static Nodes of(int hosts, Role... roles) {
 		return new Nodes(Collections.nCopies(hosts, Set.of(roles)));
+	}
+
+	public Design design() {
+		return has(Role.HAPROXY) ? Design.FULL : Design.SIMPLE;
 	}
 
 	public int hosts() {

@@ -1,10 +1,12 @@
 package dev.pghaadvisor.plan.shape;
 
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.EnumMap;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 
 import dev.pghaadvisor.plan.network.HostName;
@@ -17,20 +19,21 @@ import dev.pghaadvisor.rules.Settings;
 /**
  * Number of hosts and their roles, known before the user enters any host details.
  *
- * @param design simple or full
- * @param footprint the assignment of roles to hosts, which must match the design
+ * @param nodes the roles of each host
  * @param entry the entry point
  * @param platform the distribution
  * @param placement the location of the hosts
  * @param addOns pooler, backups and monitoring
  */
-public record Shape(Design design, Footprint footprint, ClientAccess entry, Platform platform, Placement placement,
-		AddOns addOns) {
+public record Shape(Nodes nodes, ClientAccess entry, Platform platform, Placement placement, AddOns addOns) {
 
 	/**
+	 * Creates the shape for a preset.
 	 * @throws IllegalArgumentException if the footprint belongs to the other design
 	 */
-	public Shape {
+	public Shape(Design design, Footprint footprint, ClientAccess entry, Platform platform, Placement placement,
+			AddOns addOns) {
+		this(footprint.nodes(), entry, platform, placement, addOns);
 		if (design != footprint.design()) {
 			throw new IllegalArgumentException(
 					"The footprint " + footprint.id() + " does not belong to the design " + design.id());
@@ -51,7 +54,7 @@ public record Shape(Design design, Footprint footprint, ClientAccess entry, Plat
 	 * Returns this shape without add-ons, for use as the lookup key for lab recordings.
 	 */
 	public Shape withoutAddOns() {
-		return new Shape(this.design, this.footprint, this.entry, this.platform, this.placement);
+		return new Shape(this.nodes, this.entry, this.platform, this.placement, AddOns.NONE);
 	}
 
 	/**
@@ -78,7 +81,7 @@ public record Shape(Design design, Footprint footprint, ClientAccess entry, Plat
 
 	/** Identifier of the shape, such as {@code debian-13-simple-3}. */
 	public String id() {
-		return this.platform.id() + "-" + this.footprint.id()
+		return this.platform.id() + "-" + size()
 				+ ((this.entry == ClientAccess.KEEPALIVED) ? "" : "-" + this.entry.id())
 				+ ((this.placement == Placement.TOGETHER) ? "" : "-" + this.placement.id()) + this.addOns.suffix();
 	}
@@ -88,7 +91,7 @@ public record Shape(Design design, Footprint footprint, ClientAccess entry, Plat
 	 * HAProxy hosts.
 	 */
 	public List<HostSlot> slots() {
-		Nodes nodes = nodes();
+		Nodes nodes = this.nodes;
 		int perSite = nodes.perSite();
 		List<HostSlot> slots = new ArrayList<>();
 		Map<Role, Integer> counted = new EnumMap<>(Role.class);
@@ -106,8 +109,21 @@ public record Shape(Design design, Footprint footprint, ClientAccess entry, Plat
 		return List.copyOf(slots);
 	}
 
-	public Nodes nodes() {
-		return this.footprint.nodes();
+	public Design design() {
+		return this.nodes.design();
+	}
+
+	/** The preset that has these nodes, if there is one. */
+	public Optional<Footprint> preset() {
+		return Arrays.stream(Footprint.values()).filter((preset) -> preset.nodes().equals(this.nodes)).findFirst();
+	}
+
+	/**
+	 * The preset's id, or else the numbers of hosts, such as {@code simple-5db-3etcd}.
+	 */
+	public String size() {
+		return preset().map(Footprint::id)
+			.orElseGet(() -> design().id() + "-" + this.nodes.databases() + "db-" + this.nodes.etcdMembers() + "etcd");
 	}
 
 	/** Returns whether etcd runs on the database hosts. */
@@ -148,7 +164,7 @@ public record Shape(Design design, Footprint footprint, ClientAccess entry, Plat
 			roles.add(Role.PGBOUNCER);
 		}
 		if (this.entry == ClientAccess.KEEPALIVED
-				&& roles.contains((this.design == Design.FULL) ? Role.HAPROXY : Role.POSTGRESQL)) {
+				&& roles.contains((design() == Design.FULL) ? Role.HAPROXY : Role.POSTGRESQL)) {
 			roles.add(Role.KEEPALIVED);
 		}
 		return roles;

@@ -88,7 +88,7 @@ class HomeController {
 		model.addAttribute("full", this.full);
 		model.addAttribute("platforms", this.platforms);
 		model.addAttribute("systems",
-				this.platforms.stream().map((proof) -> proof.title().replaceFirst(" \\d.*", "")).distinct().toList());
+				this.platforms.stream().map((proof) -> proof.platform().distribution().name()).distinct().toList());
 		return "home";
 	}
 

@@ -2,11 +2,16 @@ package dev.pghaadvisor.web.language;
 
 import java.util.Locale;
 
+import dev.pghaadvisor.advice.Advisor;
+import dev.pghaadvisor.text.Messages;
+import dev.pghaadvisor.text.TextConversion;
 import dev.pghaadvisor.web.server.WebProperties;
 import jakarta.servlet.http.HttpServletRequest;
 import jakarta.servlet.http.HttpServletResponse;
 import org.jspecify.annotations.Nullable;
+import org.thymeleaf.spring6.SpringTemplateEngine;
 
+import org.springframework.context.MessageSource;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.http.HttpHeaders;
@@ -28,15 +33,21 @@ class LanguageConfiguration implements WebMvcConfigurer {
 	}
 
 	@Bean
-	Phrasebooks phrasebooks() {
-		return Phrasebooks.shipped((language, sentence) -> {
+	MessageSource messageSource() {
+		return Messages.SOURCE;
+	}
+
+	@Bean
+	Translator translator(Advisor advisor) {
+		return new Translator(advisor.ruleBook(), (language, sentence) -> {
 		});
 	}
 
-	/** Spring Boot registers this dialect with the template engine. */
 	@Bean
-	TranslationDialect translations(Phrasebooks phrasebooks) {
-		return new TranslationDialect(phrasebooks);
+	TextConversion textConversion(Translator translator, SpringTemplateEngine engine) {
+		TextConversion conversion = new TextConversion(translator::render);
+		conversion.addTo(engine);
+		return conversion;
 	}
 
 	/** Uses the user's chosen language, falling back to the browser's language. */

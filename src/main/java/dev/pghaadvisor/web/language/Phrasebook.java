@@ -19,7 +19,8 @@ import tools.jackson.core.type.TypeReference;
 import tools.jackson.databind.json.JsonMapper;
 
 /**
- * Translates page text sentence by sentence. Unknown sentences, such as those in custom
+ * Translates text that has no key, sentence by sentence: that of stored reports, and of
+ * code that doesn't use {@link Message} yet. Unknown sentences, such as those in custom
  * rules, stay in English.
  */
 final class Phrasebook {
@@ -84,6 +85,16 @@ final class Phrasebook {
 		}
 		catch (IOException ex) {
 			throw new UncheckedIOException("Cannot read " + name, ex);
+		}
+	}
+
+	/** Adds a text and its sentences. Call this before the first translation. */
+	void learn(String english, String other) {
+		this.sentences.putIfAbsent(english, other);
+		String[] ours = SENTENCE_BOUNDARY.split(english);
+		String[] theirs = SENTENCE_BOUNDARY.split(other);
+		for (int place = 0; ours.length == theirs.length && place < ours.length; place++) {
+			this.sentences.putIfAbsent(ours[place], theirs[place]);
 		}
 	}
 

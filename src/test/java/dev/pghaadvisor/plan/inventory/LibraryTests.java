@@ -50,10 +50,10 @@ class LibraryTests {
 	@Test
 	void aRunningClusterKeepsALibraryThatWasInstalledByHand() {
 		Shape shape = plan("debian-13", "pg_cron").shape();
-		assertThat(Inventory.parse(shape, Map.of("size", shape.footprint().id(), "preloadLibraries", "pg_hint_plan"))
-			.toMap()).containsEntry("preloadLibraries", List.of("pg_hint_plan"));
-		assertThatExceptionOfType(InvalidInventoryException.class).isThrownBy(
-				() -> Inventory.parse(shape, Map.of("size", shape.footprint().id(), "preloadLibraries", "pg-cron")));
+		assertThat(Inventory.parse(shape, Map.of("size", shape.size(), "preloadLibraries", "pg_hint_plan")).toMap())
+			.containsEntry("preloadLibraries", List.of("pg_hint_plan"));
+		assertThatExceptionOfType(InvalidInventoryException.class)
+			.isThrownBy(() -> Inventory.parse(shape, Map.of("size", shape.size(), "preloadLibraries", "pg-cron")));
 	}
 
 	private static ClusterPlan plan(String platform, String libraries) {

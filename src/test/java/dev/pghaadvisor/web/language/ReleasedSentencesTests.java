@@ -6,6 +6,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 
+import dev.pghaadvisor.rules.RuleBook;
 import org.junit.jupiter.api.Test;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -20,7 +21,8 @@ class ReleasedSentencesTests {
 	@Test
 	void releasedRuleSentencesKeepTheirTranslations() throws IOException {
 		List<String> unknown = new ArrayList<>();
-		Phrasebook book = new Phrasebook(Phrasebook.read(Language.GERMAN), unknown::add);
+		Phrasebook book = new Translator(RuleBook.bundled(), (language, sentence) -> unknown.add(sentence))
+			.book(Language.GERMAN);
 		List<String> released = Files.readAllLines(RELEASED);
 		assertThat(released).hasSizeGreaterThan(400);
 		released.forEach(book::translate);

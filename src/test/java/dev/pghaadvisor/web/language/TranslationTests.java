@@ -12,8 +12,8 @@ import java.util.Set;
 import java.util.TreeSet;
 
 import dev.pghaadvisor.advice.Advisor;
-import dev.pghaadvisor.lab.Exhaustive;
 import dev.pghaadvisor.plan.inventory.InventoryFields;
+import dev.pghaadvisor.support.Exhaustive;
 import dev.pghaadvisor.web.Forms;
 import dev.pghaadvisor.web.PagesTest;
 import dev.pghaadvisor.web.input.GivenAnswers;
@@ -53,8 +53,9 @@ class TranslationTests {
 
 		@Bean
 		@Primary
-		Phrasebooks listening() {
-			return Phrasebooks.shipped((language, sentence) -> UNKNOWN.add(language.id() + ": " + sentence));
+		Translator listening(Advisor advisor) {
+			return new Translator(advisor.ruleBook(),
+					(language, sentence) -> UNKNOWN.add(language.id() + ": " + sentence));
 		}
 
 	}

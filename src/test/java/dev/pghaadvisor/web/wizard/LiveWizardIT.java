@@ -6,9 +6,9 @@ import java.util.regex.Pattern;
 
 import com.microsoft.playwright.Page;
 import com.microsoft.playwright.Route;
-import dev.pghaadvisor.lab.Exhaustive;
-import dev.pghaadvisor.lab.Requirement;
-import dev.pghaadvisor.lab.Requires;
+import dev.pghaadvisor.support.Exhaustive;
+import dev.pghaadvisor.support.Requirement;
+import dev.pghaadvisor.support.Requires;
 import dev.pghaadvisor.web.BrowserTest;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;

@@ -1,0 +1,58 @@
+package dev.pghaadvisor.text;
+
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/**
+ * A sentence that is rendered when it is shown. Its English is stored too, so that a
+ * report keeps its wording and outlives the key.
+ *
+ * @param key the key in {@link Messages}, or empty if only the English is known
+ * @param arguments strings, numbers and other messages
+ */
+public record Message(String key, List<Object> arguments, String english) {
+
+	public Message {
+		arguments = arguments.stream().map(Message::argument).toList();
+	}
+
+	/**
+	 * @throws org.springframework.context.NoSuchMessageException if the key doesn't exist
+	 */
+	public static Message of(String key, Object... arguments) {
+		Object[] english = Stream.of(arguments)
+			.map((one) -> (one instanceof Message part) ? part.english : one)
+			.toArray();
+		return new Message(key, List.of(arguments), Messages.SOURCE.getMessage(key, english, Locale.ENGLISH));
+	}
+
+	/** A sentence without a key, as older reports store it. */
+
+	public static Message plain(String english) {
+		return new Message("", List.of(), english);
+	}
+
+	/** JSON returns a nested message as a map. */
+	private static Object argument(Object given) {
+		return (given instanceof Map<?, ?> map && map.get("arguments") instanceof List<?> nested)
+				? new Message(String.valueOf(map.get("key")), List.copyOf(nested), String.valueOf(map.get("english")))
+				: given;
+	}
+
+	/** Renders the sentence, or returns empty if the key doesn't exist. */
+	public Optional<String> in(Locale locale) {
+		Object[] rendered = this.arguments.stream()
+			.map((one) -> (one instanceof Message part) ? part.in(locale).orElse(part.english) : one)
+			.toArray();
+		return Optional.ofNullable(Messages.SOURCE.getMessage(this.key, rendered, null, locale));
+	}
+
+	@Override
+	public String toString() {
+		return this.english;
+	}
+
+}

@@ -1,0 +1,69 @@
+package dev.pghaadvisor.web.language;
+
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.BiConsumer;
+import java.util.function.Supplier;
+
+import dev.pghaadvisor.rules.RuleBook;
+import dev.pghaadvisor.text.Message;
+
+import org.springframework.util.function.SingletonSupplier;
+
+/** Renders a value in the reader's language. Text without a translation stays English. */
+final class Translator {
+
+	/** Most sites never show a second language, so each is loaded on first use. */
+	private final Map<Language, Phrasebook> books = new ConcurrentHashMap<>();
+
+	private final RuleBook rules;
+
+	private final BiConsumer<Language, String> unknown;
+
+	private final Supplier<RuleBook> shipped = SingletonSupplier.of(RuleBook::bundled);
+
+	/**
+	 * @param rules the rules that the site runs
+	 * @param unknown receives each untranslated sentence with its language
+	 */
+	Translator(RuleBook rules, BiConsumer<Language, String> unknown) {
+		this.rules = rules;
+		this.unknown = unknown;
+	}
+
+	String render(Object value, Locale locale) {
+		Language language = Language.of(locale.getLanguage()).orElse(Language.ENGLISH);
+		if (language == Language.ENGLISH) {
+			return value.toString();
+		}
+		return Optional.of(value)
+			.flatMap((one) -> (one instanceof Message message && hasOurKey(message)) ? message.in(locale)
+					: Optional.empty())
+			.orElseGet(() -> book(language).translate(value.toString()));
+	}
+
+	/** A custom rule can have the id of a shipped rule, but say something else. */
+	private boolean hasOurKey(Message message) {
+		return !message.english().isEmpty()
+				&& (!message.key().startsWith("rule.") || this.rules.version().equals(this.shipped.get().version()));
+	}
+
+	Phrasebook book(Language language) {
+		return this.books.computeIfAbsent(language, this::read);
+	}
+
+	/** Rule sentences also appear inside other text, which the phrasebook takes apart. */
+	private Phrasebook read(Language language) {
+		Phrasebook book = new Phrasebook(Phrasebook.read(language),
+				(sentence) -> this.unknown.accept(language, sentence));
+		Locale locale = Locale.forLanguageTag(language.id());
+		RuleTexts.of(this.shipped.get())
+			.forEach((key, english) -> new Message(key, List.of(), english).in(locale)
+				.ifPresent((other) -> book.learn(english, other)));
+		return book;
+	}
+
+}

@@ -1,0 +1,121 @@
+package dev.pghaadvisor.component;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+
+import dev.pghaadvisor.bundle.BundleFile;
+import dev.pghaadvisor.component.patroni.SizeConcerns;
+import dev.pghaadvisor.forecast.Forecast;
+import dev.pghaadvisor.forecast.Forecasts;
+import dev.pghaadvisor.forecast.Scenario;
+import dev.pghaadvisor.plan.ClusterPlan;
+import dev.pghaadvisor.plan.Part;
+import dev.pghaadvisor.plan.Phase;
+import dev.pghaadvisor.plan.inventory.Inventory;
+import dev.pghaadvisor.plan.settings.PostgresSettings.Layer;
+import dev.pghaadvisor.plan.settings.PostgresSettings.Scope;
+import dev.pghaadvisor.plan.settings.PostgresSettings.Setting;
+import dev.pghaadvisor.plan.shape.AddOns;
+import dev.pghaadvisor.plan.shape.ClientAccess;
+import dev.pghaadvisor.plan.shape.Nodes;
+import dev.pghaadvisor.plan.shape.Placement;
+import dev.pghaadvisor.plan.shape.Platform;
+import dev.pghaadvisor.plan.shape.Role;
+import dev.pghaadvisor.plan.shape.Shape;
+import dev.pghaadvisor.questionnaire.Answers;
+import dev.pghaadvisor.rules.Advice;
+import dev.pghaadvisor.rules.RuleBook;
+import dev.pghaadvisor.rules.Settings;
+import org.junit.jupiter.api.Test;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+/** Tests plans that no preset describes, and settings that override the tuning. */
+class AnyTopologyTests {
+
+	private static final Advice ADVICE = RuleBook.bundled()
+		.advise(Answers.of(RuleBook.bundled().questionnaire(), Map.of()));
+
+	@Test
+	void fiveDatabasesWithAnExistingEtcdNeedNoPreset() {
+		ClusterPlan plan = plan(Nodes.of(5, Role.POSTGRESQL));
+		assertThat(plan.shape().preset()).isEmpty();
+		assertThat(plan.shape().size()).isEqualTo("simple-5db-0etcd");
+		assertThat(plan.upwards()).extracting(Part::id).contains("patroni").doesNotContain("etcd");
+		assertThat(plan.postgres().number("max_wal_senders")).isEqualTo(12);
+		assertThat(bothLost(plan).unbounded()).isFalse();
+	}
+
+	@Test
+	void theEtcdMembersDecideWhetherFiveDatabasesSurviveTwoFailures() {
+		assertThat(bothLost(plan(Nodes.of(3, Role.POSTGRESQL, Role.ETCD).plus(2, Role.POSTGRESQL))).unbounded())
+			.isTrue();
+		ClusterPlan five = plan(Nodes.of(5, Role.POSTGRESQL, Role.ETCD));
+		assertThat(bothLost(five).unbounded()).isFalse();
+		assertThat(Components.forHosts(five)).extracting(BundleFile::path)
+			.contains("hosts/pg5/etc/patroni/config.yml", "hosts/pg5/etc/default/etcd");
+	}
+
+	@Test
+	void limitsAndWarningsFollowTheUsersSettings() {
+		ClusterPlan tuned = with();
+		ClusterPlan own = with(new Setting("max_connections", "300", "Mine.", Scope.DCS),
+				new Setting("work_mem", "1048576kB", "Mine.", Scope.LOCAL));
+		assertThat(SizeConcerns.memory(tuned)).isEmpty();
+		assertThat(SizeConcerns.memory(own).orElseThrow().message()).startsWith("300 connections");
+		assertThat(own.sessionsPerServer()).isEqualTo(290);
+		assertThat(own.postgres().from(Layer.USER, "work_mem")).isPresent();
+		assertThat(own.postgres().from(Layer.TUNING, "shared_buffers")).isPresent();
+		assertThat(own.postgres().from(Layer.COMPONENT, "ssl")).isPresent();
+	}
+
+	private static Forecast bothLost(ClusterPlan plan) {
+		return Forecasts.of(plan)
+			.stream()
+			.filter((one) -> one.scenario() == Scenario.BOTH_LOST)
+			.findFirst()
+			.orElseThrow();
+	}
+
+	private static ClusterPlan plan(Nodes nodes) {
+		Shape shape = new Shape(nodes, ClientAccess.KEEPALIVED, Platform.DEBIAN_13, Placement.TOGETHER, AddOns.NONE);
+		return ClusterPlan.of(ADVICE, shape, Inventory.example(shape), Components.all());
+	}
+
+	private static ClusterPlan with(Setting... own) {
+		List<Part> parts = new ArrayList<>(Components.all());
+		parts.add(new Own(List.of(own)));
+		return ClusterPlan.of(ADVICE, Inventory.example(Shape.of(ADVICE)), parts);
+	}
+
+	private record Own(List<Setting> values) implements Part {
+
+		@Override
+		public String id() {
+			return "own";
+		}
+
+		@Override
+		public Phase phase() {
+			return Phase.STORE;
+		}
+
+		@Override
+		public boolean isIn(Shape shape, Settings settings) {
+			return true;
+		}
+
+		@Override
+		public Layer layer() {
+			return Layer.USER;
+		}
+
+		@Override
+		public List<Setting> settings(Advice advice, Shape shape, Inventory inventory) {
+			return this.values;
+		}
+
+	}
+
+}

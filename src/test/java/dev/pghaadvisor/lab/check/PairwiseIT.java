@@ -1,0 +1,240 @@
+package dev.pghaadvisor.lab.check;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.function.Supplier;
+
+import dev.pghaadvisor.bundle.Bundle;
+import dev.pghaadvisor.bundle.BundleFile;
+import dev.pghaadvisor.bundle.Pairwise;
+import dev.pghaadvisor.bundle.Persona;
+import dev.pghaadvisor.component.Components;
+import dev.pghaadvisor.lab.Lab;
+import dev.pghaadvisor.lab.machine.Enclosure;
+import dev.pghaadvisor.lab.machine.Image;
+import dev.pghaadvisor.lab.machine.Network;
+import dev.pghaadvisor.lab.machine.Root;
+import dev.pghaadvisor.plan.ClusterPlan;
+import dev.pghaadvisor.plan.inventory.Inventory;
+import dev.pghaadvisor.plan.shape.Platform;
+import dev.pghaadvisor.plan.shape.Shape;
+import dev.pghaadvisor.questionnaire.Answers;
+import dev.pghaadvisor.rules.Advice;
+import dev.pghaadvisor.rules.RuleBook;
+import dev.pghaadvisor.support.Output;
+import dev.pghaadvisor.support.Took;
+import dev.pghaadvisor.support.Work;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.yaml.snakeyaml.LoaderOptions;
+import org.yaml.snakeyaml.Yaml;
+import org.yaml.snakeyaml.constructor.SafeConstructor;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+/**
+ * Validates the generated files for every pair of answers and every persona, using the
+ * platform's own programs. Identical hosts and files are checked only once.
+ */
+@Lab
+class PairwiseIT {
+
+	/** One host of each kind, with its example address. */
+	private static final Map<String, String> HOSTS = Map.of("pg1", "192.0.2.11", "etcd1", "192.0.2.21", "lb1",
+			"192.0.2.31", "backup1", "192.0.2.41");
+
+	private static final String BUNDLE = "/root/bundle/";
+
+	/** Makes PostgreSQL parse the settings without starting a server. */
+	private static final String SETTINGS = "runuser -u postgres -- /usr/lib/postgresql/*/bin/postgres -D /srv "
+			+ "-c config_file=/srv/postgresql.conf -C min_wal_size";
+
+	private static final Map<Platform, Enclosure> ENCLOSURES = new LinkedHashMap<>();
+
+	private static final List<LoadedPatroni> PATRONIS = new ArrayList<>();
+
+	private final Map<String, Double> seconds = new TreeMap<>();
+
+	private final Set<Platform> broken = new HashSet<>();
+
+	private final Set<String> read = new HashSet<>();
+
+	private final Set<String> shapes = new TreeSet<>();
+
+	private final List<String> complaints = new ArrayList<>();
+
+	@BeforeAll
+	static void open() {
+		for (Platform platform : Image.platforms()) {
+			Enclosure enclosure = Enclosure.open();
+			ENCLOSURES.put(platform, enclosure);
+			Network.alone(enclosure, "person", "192.0.2.9/24", "eth0");
+			HOSTS.forEach((name, address) -> Network.alone(enclosure, name, address + "/24", "eth0"));
+		}
+	}
+
+	@AfterAll
+	static void close() {
+		PATRONIS.forEach(LoadedPatroni::close);
+		ENCLOSURES.values().forEach(Enclosure::close);
+	}
+
+	@Test
+	void filesAreValidForEveryPairOfAnswers() throws IOException {
+		RuleBook book = RuleBook.bundled();
+		Map<Platform, Map<String, Root>> roots = new LinkedHashMap<>();
+		ENCLOSURES.forEach((platform, enclosure) -> roots.put(platform, roots(platform, enclosure)));
+		List<Map<String, String>> sets = new ArrayList<>(Pairwise.of(book.questionnaire()));
+		Arrays.stream(Persona.values()).map(Persona::answers).forEach(sets::add);
+		// This entry point needs several answers, so pairs don't guarantee it.
+		sets.add(Map.of("load-balancer", "existing"));
+		for (int index = 0; index < sets.size(); index++) {
+			Map<String, String> answers = onAnImage(sets.get(index), index);
+			Advice advice = book.advise(Answers.of(book.questionnaire(), answers));
+			if (advice.design() != null) {
+				Shape shape = Shape.of(advice);
+				ClusterPlan plan = Components.plan(advice, Inventory.example(shape));
+				this.shapes.add(shape.id());
+				Map<String, Root> mine = roots.get(shape.platform());
+				assertThat(mine).isNotNull();
+				Work.HEAVY.during(() -> {
+					check(shape.platform(), Components.bundle(plan, Map.of()), mine, answers);
+					return mine;
+				});
+			}
+		}
+		this.seconds.forEach((what, seconds) -> Took.part("every pair of answers: " + what, seconds));
+		assertThat(this.complaints).isEmpty();
+		assertThat(this.shapes)
+			.containsAll(Arrays.stream(Persona.values())
+				.filter((persona) -> ENCLOSURES.containsKey(persona.plan().shape().platform()))
+				.map(Persona::shape)
+				.toList())
+			.anyMatch((shape) -> shape.contains("-external-lb"));
+		System.out.println("Pairwise: " + this.read.size() + " files read, of shapes " + this.shapes);
+	}
+
+	/**
+	 * Substitutes a platform that the lab supports, so that the other answer pairs are
+	 * still checked.
+	 */
+	private static Map<String, String> onAnImage(Map<String, String> answers, int index) {
+		List<String> images = Image.platforms().stream().map(Platform::id).toList();
+		Map<String, String> moved = new LinkedHashMap<>(answers);
+		moved.keySet().removeAll(List.of("postgresql", "packages"));
+		String platform = moved.getOrDefault("platform", Platform.DEBIAN_13.id());
+		if (!images.contains(platform) && Platform.CHOICE.values().read(platform).isPresent()) {
+			moved.put("platform", images.get(index % images.size()));
+		}
+		return moved;
+	}
+
+	private static Map<String, Root> roots(Platform platform, Enclosure enclosure) {
+		Image tools = Image.tools(platform);
+		Root database = enclosure.root("pg1", tools);
+		PATRONIS.add(LoadedPatroni.in(database));
+		Map<String, Root> roots = Map.of("person", enclosure.root("person", tools), "pg1", database, "etcd1",
+				enclosure.root("etcd1", tools), "lb1", enclosure.root("lb1", tools), "backup1",
+				enclosure.root("backup1", tools));
+		roots.values().forEach(SelfSigned::in);
+		return roots;
+	}
+
+	private void check(Platform platform, Bundle bundle, Map<String, Root> roots, Map<String, String> answers)
+			throws IOException {
+		Root person = roots.get("person");
+		assertThat(person).isNotNull();
+		person.script("rm -rf " + BUNDLE).run().orThrow();
+		for (BundleFile file : bundle.files().values()) {
+			write(person.file(BUNDLE + file.path()), file);
+			String[] parts = file.path().split("/", 3);
+			Root host = (parts.length == 3) ? roots.get(parts[1]) : null;
+			if (host != null) {
+				write(host.file("/" + parts[2]), file);
+			}
+		}
+		for (BundleFile file : bundle.files().values()) {
+			String[] parts = file.path().split("/", 3);
+			Root host = (parts.length == 3) ? roots.get(parts[1]) : person;
+			for (Check check : Check.values()) {
+				if (host != null && check.reads(file.path())
+						&& this.read.add(platform + " " + check + " " + file.path() + file.text())) {
+					String path = (parts.length == 3) ? "/" + parts[2] : BUNDLE + file.path();
+					note(timed(check.name(), () -> check.of(host, path)), check + " about " + file.path(), answers);
+				}
+			}
+			if (host != null && file.path().endsWith("/patroni/config.yml")
+					&& this.read.add(platform + " settings " + file.text())) {
+				Files.writeString(host.file("/srv/postgresql.conf"), settings(file.text()));
+				note(timed("SETTINGS", () -> host.script(SETTINGS).run()), "PostgreSQL about " + file.path(), answers);
+				if (this.broken.add(platform)) {
+					assertThat(noticed(host, file)).as("a broken file").isTrue();
+				}
+			}
+		}
+	}
+
+	/** Extracts the PostgreSQL settings from a Patroni config file. */
+	private static String settings(String patroni) {
+		Map<?, ?> config = new Yaml(new SafeConstructor(new LoaderOptions())).load(patroni);
+		Map<Object, Object> values = new LinkedHashMap<>();
+		values.putAll(map(map(map(map(config, "bootstrap"), "dcs"), "postgresql"), "parameters"));
+		values.putAll(map(map(config, "postgresql"), "parameters"));
+		StringBuilder settings = new StringBuilder();
+		values.forEach((name, value) -> settings.append(name)
+			.append(" = '")
+			.append(String.valueOf(value).replace("'", "''"))
+			.append("'\n"));
+		return settings.toString();
+	}
+
+	private static Map<?, ?> map(Map<?, ?> parent, String key) {
+		assertThat(parent.get(key)).as(key).isInstanceOf(Map.class);
+		return (Map<?, ?>) parent.get(key);
+	}
+
+	/**
+	 * Returns whether the preloaded Patroni rejects a broken file, as the real command
+	 * does.
+	 */
+	private static boolean noticed(Root host, BundleFile file) throws IOException {
+		Path path = host.file("/" + file.path().split("/", 3)[2]);
+		Files.writeString(path, file.text() + Check.PATRONI.breakage());
+		boolean failed = Check.PATRONI.of(host, "/" + file.path().split("/", 3)[2]).failed();
+		write(path, file);
+		return failed;
+	}
+
+	private Output timed(String what, Supplier<Output> work) {
+		long start = System.nanoTime();
+		Output output = work.get();
+		this.seconds.merge(what, (System.nanoTime() - start) / 1e9, Double::sum);
+		return output;
+	}
+
+	private void note(Output output, String what, Map<String, String> answers) {
+		if (output.failed()) {
+			this.complaints.add(what + " from " + answers + ": " + output.text());
+		}
+	}
+
+	private static void write(Path path, BundleFile file) throws IOException {
+		Files.createDirectories(path.getParent());
+		Files.write(path, file.bytes());
+		Files.setPosixFilePermissions(path,
+				PosixFilePermissions.fromString((file.mode() == 0755) ? "rwxr-xr-x" : "rw-r--r--"));
+	}
+
+}

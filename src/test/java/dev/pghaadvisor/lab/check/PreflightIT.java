@@ -1,0 +1,283 @@
+package dev.pghaadvisor.lab.check;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.util.Map;
+
+import dev.pghaadvisor.bundle.Persona;
+import dev.pghaadvisor.component.Components;
+import dev.pghaadvisor.lab.Lab;
+import dev.pghaadvisor.lab.deploy.UnlessProven;
+import dev.pghaadvisor.lab.machine.Enclosure;
+import dev.pghaadvisor.lab.machine.Image;
+import dev.pghaadvisor.lab.machine.Network;
+import dev.pghaadvisor.lab.machine.Root;
+import dev.pghaadvisor.plan.ClusterPlan;
+import dev.pghaadvisor.support.Output;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+/** Tests preflight.sh with the real programs in an isolated network. */
+@Lab
+@UnlessProven
+class PreflightIT {
+
+	/** A plan with hardware requirements that every test machine meets. */
+	private static final ClusterPlan PLAN = Persona.MONITORING
+		.plan(Map.of("databaseMemoryGb", 1, "databaseCores", 1, "walDiskGb", 1));
+
+	private static Enclosure enclosure;
+
+	private static Network network;
+
+	private static Root host;
+
+	@BeforeAll
+	static void plugIn() throws IOException {
+		enclosure = Enclosure.open();
+		network = Network.bridged(enclosure, "eth0");
+		PLAN.hosts().forEach((each) -> network.plug(each.name().value(), each.address() + "/24"));
+		host = enclosure.root("pg1", Image.tools(PLAN.shape().platform()));
+		place(PLAN);
+	}
+
+	@AfterEach
+	void forget() {
+		host.script("rm -rf /etc/pg-ha").run().orThrow();
+	}
+
+	@AfterAll
+	static void end() {
+		enclosure.close();
+	}
+
+	@Test
+	void claimsAHostThatPassesAllChecks() {
+		assertThat(preflight().orThrow()).isEqualTo("claimed\n");
+		assertThat(preflight().orThrow()).isEmpty();
+	}
+
+	@Test
+	void aDryRunDoesNotClaimTheHost() {
+		assertThat(host.script("sh /root/preflight.sh - look").within(60).run().orThrow()).isEmpty();
+		assertThat(host.file("/etc/pg-ha")).doesNotExist();
+	}
+
+	@Test
+	void aRunningClusterCannotChangeItsVip() {
+		preflight().orThrow();
+		host.script("""
+				sed -i 's/VIP [0-9.]*/VIP 192.0.2.99/' /etc/pg-ha/claim
+				printf '#!/bin/sh\necho active\n' >/usr/local/bin/systemctl; chmod 755 /usr/local/bin/systemctl
+				""").run().orThrow();
+		Output output = preflight();
+		assertThat(output.failed()).isTrue();
+		assertThat(output.text()).contains(
+				"pg1: this host runs cluster main, simple design, TLS, VIP 192.0.2.99/24 on eth0",
+				"but these files are for cluster main, simple design, TLS, VIP 192.0.2.100/24 on eth0");
+		host.script("rm /usr/local/bin/systemctl").run().orThrow();
+	}
+
+	/**
+	 * The first release claimed a host just by creating a directory, and it didn't
+	 * support TLS.
+	 */
+	@Test
+	void rejectsAddingTlsToARunningClusterFromTheFirstRelease() {
+		host.script("""
+				install -d /etc/pg-ha /etc/patroni /etc/keepalived
+				echo '  # Applications connect from this network.' >/etc/patroni/config.yml
+				printf '    virtual_router_id 100\n        192.0.2.100/24 dev eth0\n' >/etc/keepalived/keepalived.conf
+				printf '#!/bin/sh\necho active\n' >/usr/local/bin/systemctl; chmod 755 /usr/local/bin/systemctl
+				""").run().orThrow();
+		Output output = preflight();
+		assertThat(output.failed()).isTrue();
+		assertThat(output.text()).contains("pg1: TLS can't be enabled while the cluster is running");
+		assertThat(host.file("/etc/pg-ha/claim")).doesNotExist();
+		// All services are stopped during a maintenance window.
+		host.script("rm /usr/local/bin/systemctl").run().orThrow();
+		assertThat(preflight().orThrow()).isEmpty();
+		assertThat(host.script("cat /etc/pg-ha/claim").run().orThrow()).contains("simple design, TLS, VIP");
+		host.script("rm -r /etc/patroni/config.yml /etc/keepalived/keepalived.conf").run().orThrow();
+	}
+
+	/**
+	 * If an earlier attempt started no services, the values can still change and all
+	 * checks run again.
+	 */
+	@Test
+	void aVipThatChangedSinceAnEarlierAttemptIsProbed() {
+		preflight().orThrow();
+		host.script("sed -i 's/VIP [0-9.]*/VIP 192.0.2.99/' /etc/pg-ha/claim").run().orThrow();
+		network.plug("stranger", "192.0.2.100/24");
+		assertThat(preflight().text()).contains("192.0.2.100 is already used by the machine with the MAC address ");
+		network.unplug("stranger");
+		assertThat(preflight().orThrow()).isEmpty();
+		assertThat(host.script("cat /etc/pg-ha/claim").run().orThrow()).contains("VIP 192.0.2.100/24");
+	}
+
+	@Test
+	void rejectsAMismatchedPrefixLength() {
+		host.script("ip addr flush dev eth0; ip addr add 192.0.2.11/16 dev eth0").run().orThrow();
+		assertRefused("this host has 192.0.2.11/16 on eth0, not 192.0.2.11/24 on eth0");
+		host.script("ip addr flush dev eth0; ip addr add 192.0.2.11/24 dev eth0").run().orThrow();
+	}
+
+	/**
+	 * The other hosts allow only one address per peer, so they would reject this host.
+	 */
+	@Test
+	void aHostWithADifferentSourceAddressIsRejected() {
+		host.script("ip addr flush dev eth0; ip addr add 192.0.2.50/24 dev eth0; ip addr add 192.0.2.11/24 dev eth0")
+			.run()
+			.orThrow();
+		assertRefused("this host connects to the other hosts from 192.0.2.50, but they only accept 192.0.2.11");
+		host.script("ip addr flush dev eth0; ip addr add 192.0.2.11/24 dev eth0").run().orThrow();
+	}
+
+	@Test
+	void rejectsAnAddressOnTheWrongInterface() {
+		host.script("ip link set eth0 down; ip link set eth0 name eth7; ip link set eth7 up").run().orThrow();
+		assertRefused("this host has 192.0.2.11/24 on eth7, not 192.0.2.11/24 on eth0");
+		host.script("ip link set eth7 down; ip link set eth7 name eth0; ip link set eth0 up").run().orThrow();
+	}
+
+	@Test
+	void aVipUsedByAnotherMachineIsRejected() {
+		network.plug("stranger", "192.0.2.100/24");
+		assertRefused("192.0.2.100 is already used by the machine with the MAC address ");
+		network.unplug("stranger");
+	}
+
+	/** This host replaces a failed one while the others keep running. */
+	@Test
+	void aVipOnAnotherClusterHostIsAccepted() {
+		enclosure.script("ip -n pg2 addr add 192.0.2.100/24 dev eth0");
+		assertThat(preflight().orThrow()).isEqualTo("claimed\n");
+		enclosure.script("ip -n pg2 addr del 192.0.2.100/24 dev eth0");
+	}
+
+	/**
+	 * The earliest Patroni versions that keep the leader lock during an etcd election.
+	 */
+	@ParameterizedTest
+	@ValueSource(strings = { "4.0.9-1", "4.1.3-1.pgdg13+1", "4.1.10-1" })
+	void fixedVersionsOfPatroniAreAccepted(String version) {
+		host.script("cp /var/lib/dpkg/status /root/status; sed -i '/^Package: patroni$/,/^$/s/^Version: .*/Version: "
+				+ version + "/' /var/lib/dpkg/status")
+			.run()
+			.orThrow();
+		assertThat(preflight().orThrow()).isEqualTo("claimed\n");
+		host.script("mv /root/status /var/lib/dpkg/status").run().orThrow();
+	}
+
+	@Test
+	void untestedVersionsAreRejected() {
+		host.script("cp /var/lib/dpkg/status /root/status; "
+				+ "sed -i '/^Package: patroni$/,/^$/s/^Version: .*/Version: 4.1.2-1.pgdg13+1/' /var/lib/dpkg/status")
+			.run()
+			.orThrow();
+		assertRefused(
+				"patroni is version 4.1.2-1.pgdg13+1 here, but these files were tested with 4.0: use the package from Debian 13");
+		host.script("mv /root/status /var/lib/dpkg/status").run().orThrow();
+	}
+
+	/** Stubs sysctl so that the test machine's real setting isn't changed. */
+	@Test
+	void strictOvercommitIsRejectedOnNewHostsAndReportedOnRunningOnes() {
+		host.script("printf '#!/bin/sh\necho 2\n' >/usr/local/bin/sysctl; chmod 755 /usr/local/bin/sysctl")
+			.run()
+			.orThrow();
+		assertRefused("vm.overcommit_memory is 2 here");
+		host.script("mkdir /etc/pg-ha").run().orThrow();
+		assertThat(preflight().orThrow()).contains("pg1: note: vm.overcommit_memory is 2 here");
+		host.script("rm /usr/local/bin/sysctl").run().orThrow();
+	}
+
+	@Test
+	void aHostWithTooLittleMemoryForPostgresqlIsRejected() throws IOException {
+		place(Map.of("databaseMemoryGb", 4096, "databaseCores", 1, "walDiskGb", 1));
+		assertRefused(" MB to start. The settings assume 4096 GB: enter the size");
+		place(PLAN);
+	}
+
+	@Test
+	void anUndersizedHostIsClaimedWithAWarning() throws IOException {
+		place(Map.of("databaseMemoryGb", 1, "databaseCores", 512, "walDiskGb", 65536));
+		assertThat(preflight().orThrow().lines()).hasSize(3)
+			.anyMatch((line) -> line.startsWith("pg1: note: this host has ") && line.contains("assume 512: "))
+			.anyMatch((line) -> line.contains("assume 65536 GB for WAL alone: "))
+			.contains("claimed");
+		place(PLAN);
+	}
+
+	@Test
+	void waitsForAnotherAptProcess() {
+		host.script("""
+				cat >/usr/local/bin/apt-cache <<'END'
+				#!/bin/sh
+				[ ! -e /root/updated ] || exec /usr/bin/apt-cache "$@"
+				END
+				cat >/usr/local/bin/apt-get <<'END'
+				#!/bin/sh
+				[ ! -e /root/asked ] || exec touch /root/updated
+				touch /root/asked
+				echo "E: Could not get lock /var/lib/apt/lists/lock" >&2
+				exit 100
+				END
+				chmod 755 /usr/local/bin/apt-*
+				""").run().orThrow();
+		assertThat(preflight().orThrow()).isEqualTo("claimed\n");
+		host.script("rm /usr/local/bin/apt-* /root/asked /root/updated").run().orThrow();
+	}
+
+	@Test
+	void reportsAllProblemsTogetherAndChangesNothing() {
+		host.script("mkdir -p /var/lib/etcd/main/member /var/lib/postgresql/17/patroni; "
+				+ "touch /var/lib/postgresql/17/patroni/PG_VERSION; "
+				+ "python3 -m http.server 8008 >/dev/null 2>&1 & echo $! >/root/pid; "
+				+ "until ss -Hltn 'sport = :8008' | grep -q .; do sleep 0.1; done")
+			.within(30)
+			.run()
+			.orThrow();
+		String before = listing();
+		assertRefused("/var/lib/etcd/main contains data from an earlier cluster",
+				"/var/lib/postgresql/17/patroni contains data from an earlier cluster", "port 8008 is used by python3");
+		assertThat(listing()).isEqualTo(before);
+		host.script("kill $(cat /root/pid); rm -r /root/pid /var/lib/etcd/main /var/lib/postgresql/17/patroni")
+			.run()
+			.orThrow();
+	}
+
+	private static void assertRefused(String... complaints) {
+		Output output = preflight();
+		assertThat(output.failed()).as(output.text()).isTrue();
+		assertThat(output.text()).contains(complaints);
+		assertThat(output.text().lines()).hasSize(complaints.length).allMatch((line) -> line.startsWith("pg1: "));
+		assertThat(host.file("/etc/pg-ha")).doesNotExist();
+	}
+
+	private static void place(Map<String, ?> inventory) throws IOException {
+		place(Persona.MONITORING.plan(inventory));
+	}
+
+	private static void place(ClusterPlan plan) throws IOException {
+		Files.write(host.file("/root/preflight.sh"),
+				Components.bundle(plan, Map.of()).file("hosts/pg1/preflight.sh").bytes());
+	}
+
+	private static Output preflight() {
+		return host.script("sh /root/preflight.sh -").within(60).run();
+	}
+
+	private static String listing() {
+		return host.script("find /etc /var/lib /usr/local -xdev -printf '%p %m %u %s %T@\\n' | sort").run().orThrow();
+	}
+
+}

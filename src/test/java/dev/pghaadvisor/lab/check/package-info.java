@@ -1,0 +1,2 @@
+/** Checks generated files with the real programs, without a cluster. */
+package dev.pghaadvisor.lab.check;

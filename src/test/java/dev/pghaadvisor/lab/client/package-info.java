@@ -1,0 +1,2 @@
+/** Applications that use a cluster during a drill. */
+package dev.pghaadvisor.lab.client;

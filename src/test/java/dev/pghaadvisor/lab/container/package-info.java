@@ -1,0 +1,2 @@
+/** Builds and runs the container image. */
+package dev.pghaadvisor.lab.container;

@@ -1,0 +1,2 @@
+/** Installs bundles by following their README. */
+package dev.pghaadvisor.lab.deploy;

@@ -1,0 +1,2 @@
+/** Injects failures and observes the results. */
+package dev.pghaadvisor.lab.drill;

@@ -1,0 +1,2 @@
+/** Boots machines and connects them. */
+package dev.pghaadvisor.lab.machine;

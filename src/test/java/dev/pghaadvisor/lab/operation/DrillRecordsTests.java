@@ -1,0 +1,79 @@
+package dev.pghaadvisor.lab.operation;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Set;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+
+import org.junit.jupiter.api.Test;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+/**
+ * Compares the tables of the opt-in drills with their records and with the current files.
+ * {@code -Dgoldens=update} regenerates the tables, which marks outdated results as stale.
+ */
+class DrillRecordsTests {
+
+	private static final Set<String> NOT_FIGURES = Set.of("date", "passed", ScriptedDrill.CHECKSUM);
+
+	@Test
+	void thePageSaysWhichBusyDrillsAreStale() throws IOException {
+		JsonNode record = JsonMapper.shared().readTree(BusyDrills.RECORD).path(BusyDrills.plan().shape().id());
+		StringBuilder rows = new StringBuilder();
+		for (String name : BusyDrills.names()) {
+			rows.append(row(name, record.path(name), BusyDrills.checksum(BusyDrills.script(name))));
+		}
+		compare(Path.of("docs", "add-ons.md"), "busy drill", rows.toString());
+	}
+
+	@Test
+	void thePageSaysWhichUpgradeDrillsAreStale() throws IOException {
+		JsonNode record = JsonMapper.shared().readTree(UpgradeDrill.RECORD);
+		StringBuilder rows = new StringBuilder();
+		for (UpgradeDrill drill : UpgradeDrill.values()) {
+			rows.append(row(drill.id(), record.path(drill.plan().shape().id()).path(drill.id()), drill.checksum()));
+		}
+		compare(Path.of("docs", "lab.md"), "upgrade drill", rows.toString());
+	}
+
+	private static void compare(Path page, String title, String rows) throws IOException {
+		Pattern table = Pattern.compile("(?m)^\\| " + title + " .*\\n(\\|.*\\n)+");
+		String expected = table.matcher(Files.readString(page))
+			.replaceFirst(Matcher.quoteReplacement("| " + title + " | result | figures |\n|---|---|---|\n" + rows));
+		if (System.getProperty("goldens", "").equals("update")) {
+			Files.writeString(page, expected);
+		}
+		assertThat(Files.readString(page))
+			.as("Run the drills again, or mark their results as stale with -Dgoldens=update")
+			.containsPattern(table)
+			.isEqualTo(expected);
+	}
+
+	private static String row(String name, JsonNode drill, String checksum) {
+		return "| `%s` | %s | %s |\n".formatted(name, result(drill, checksum), figures(drill));
+	}
+
+	private static String result(JsonNode drill, String checksum) {
+		if (drill.isMissingNode()) {
+			return "not run";
+		}
+		boolean current = drill.path(ScriptedDrill.CHECKSUM).asString("").equals(checksum);
+		return (drill.path("passed").asBoolean() ? "passed" : "**failed**") + " on " + drill.path("date").asString()
+				+ (current ? "" : ", **stale:** the files have changed since");
+	}
+
+	private static String figures(JsonNode drill) {
+		return drill.properties()
+			.stream()
+			.filter((figure) -> !NOT_FIGURES.contains(figure.getKey()))
+			.map((figure) -> figure.getKey() + ": " + figure.getValue().asString())
+			.collect(Collectors.joining("<br>"));
+	}
+
+}

@@ -1,0 +1,2 @@
+/** Runs playbooks such as restores and upgrades on running clusters. */
+package dev.pghaadvisor.lab.operation;

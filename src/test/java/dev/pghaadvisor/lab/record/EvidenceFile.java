@@ -1,0 +1,143 @@
+package dev.pghaadvisor.lab.record;
+
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.time.LocalDate;
+import java.time.ZoneOffset;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+import dev.pghaadvisor.forecast.Forecast;
+import dev.pghaadvisor.forecast.Forecasts;
+import dev.pghaadvisor.forecast.Lane;
+import dev.pghaadvisor.forecast.Run;
+import dev.pghaadvisor.forecast.evidence.Evidence;
+import dev.pghaadvisor.forecast.evidence.Timers;
+import dev.pghaadvisor.lab.drill.Drill;
+import dev.pghaadvisor.lab.drill.DrillRun;
+import dev.pghaadvisor.lab.drill.Observation;
+import dev.pghaadvisor.plan.ClusterPlan;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Writes a recording to a file in {@code docs/evidence}.
+ *
+ * @param file the output file
+ * @param plan the deployed plan
+ * @param options the non-default answers
+ * @param altered a description of any manual changes to the files
+ * @param hostsSha256 the checksum of the files installed on the hosts
+ * @param versions the software versions
+ */
+record EvidenceFile(Path file, ClusterPlan plan, Map<String, String> options, String altered, String hostsSha256,
+		Map<String, String> versions) {
+
+	private static final int SHORT = 7;
+
+	/**
+	 * Switches to a separate file if the existing one has different checksums, formulas
+	 * or versions. A partial recording must not replace a complete one.
+	 */
+	EvidenceFile beside() {
+		if (before().filter((before) -> !isLike(before)).isEmpty()) {
+			return this;
+		}
+		String name = this.file.getFileName().toString().replaceFirst("[.]json$", "");
+		return new EvidenceFile(
+				this.file.resolveSibling(name + "-files-" + this.hostsSha256.substring(0, SHORT) + ".json"), this.plan,
+				this.options, this.altered, this.hostsSha256, this.versions);
+	}
+
+	/**
+	 * Writes what has been recorded so far. Keeps earlier drills of the same bundle, so
+	 * that you can re-record a single drill.
+	 */
+	void write(Recording recording) {
+		try {
+			Evidence evidence = evidence(recording);
+			Files.createDirectories(this.file.getParent());
+			Path draft = this.file.resolveSibling(this.file.getFileName() + ".draft");
+			Files.writeString(draft, evidence.toJson());
+			Files.move(draft, this.file, StandardCopyOption.ATOMIC_MOVE);
+		}
+		catch (IOException ex) {
+			throw new UncheckedIOException("Cannot write " + this.file, ex);
+		}
+	}
+
+	private Optional<Evidence> before() {
+		try {
+			return Files.exists(this.file)
+					? Optional.of(Evidence.read(this.file.getFileName().toString(), Files.readString(this.file)))
+					: Optional.empty();
+		}
+		catch (IOException ex) {
+			throw new UncheckedIOException("Cannot read " + this.file, ex);
+		}
+	}
+
+	private boolean isLike(Evidence before) {
+		return before.bundleSha256().equals(this.hostsSha256) && before.model().equals(Forecasts.MODEL)
+				&& before.versions().equals(this.versions);
+	}
+
+	private Evidence evidence(Recording recording) {
+		Map<String, Evidence.Drill> known = new LinkedHashMap<>();
+		before().filter(this::isLike)
+			.ifPresent((before) -> before.drills().forEach((drill) -> known.put(drill.scenario(), drill)));
+		List<Evidence.Drill> drills = new ArrayList<>();
+		for (Forecast forecast : Forecasts.of(this.plan)) {
+			List<DrillRun> runs = recording.runs().get(forecast.scenario().id());
+			Evidence.Drill before = known.get(forecast.scenario().id());
+			if (runs != null) {
+				drills.add(drill(forecast, recording.repeated(forecast.scenario()), runs, before));
+			}
+			else if (before != null) {
+				drills.add(before);
+			}
+		}
+		return new Evidence(this.plan.shape().platform().id(), this.plan.shape().design().id(),
+				this.plan.shape().size(), this.plan.shape().entry().id(), this.plan.shape().placement().id(),
+				this.options, this.altered, this.versions, LocalDate.now(ZoneOffset.UTC), Forecasts.MODEL,
+				this.hostsSha256, Timers.of(this.plan), drills);
+	}
+
+	/** Keeps the drill's earlier runs, so that you can resume recording later. */
+	private static Evidence.Drill drill(Forecast forecast, int repeated, List<DrillRun> runs,
+			Evidence.@Nullable Drill before) {
+		int first = runs.get(0).number();
+		List<Run> rows = new ArrayList<>();
+		int thrownAway = repeated;
+		if (before != null && first > 1) {
+			before.runs().stream().filter((run) -> run.run() < first).forEach(rows::add);
+			thrownAway += before.repeatedForStalls();
+		}
+		runs.stream().flatMap((run) -> rows(forecast, run)).forEach(rows::add);
+		return new Evidence.Drill(forecast.scenario().id(), Evidence.Expected.of(forecast), forecast.unbounded(),
+				thrownAway, rows);
+	}
+
+	private static Stream<Run> rows(Forecast forecast, DrillRun run) {
+		return Stream.of(Run.POOL, Run.TRANSACTION, Run.READER)
+			.filter(run.observation()::has)
+			.map((client) -> row(forecast, run, client));
+	}
+
+	private static Run row(Forecast forecast, DrillRun run, String client) {
+		Observation seen = run.observation();
+		return new Run(run.number(), client, Lane.hundredths(run.phase()),
+				Lane.hundredths(run.outage(client, forecast.unbounded())), seen.readOnlyErrors(client),
+				Lane.hundredths(seen.readOnlySeconds(client)), Lane.hundredths(seen.longestHang(client)),
+				seen.lost(client), seen.addressHolders(), Lane.hundredths(seen.twoWritable()),
+				Lane.hundredths(run.rejoined()), seen.errors(client), Lane.hundredths(seen.stall()), run.broken(),
+				seen.lane(client).toString());
+	}
+
+}

@@ -1,0 +1,81 @@
+package dev.pghaadvisor.lab.record;
+
+import java.nio.file.Path;
+import java.util.Arrays;
+import java.util.List;
+import java.util.stream.Stream;
+
+import dev.pghaadvisor.component.Components;
+import dev.pghaadvisor.forecast.Forecasts;
+import dev.pghaadvisor.lab.Lab;
+import dev.pghaadvisor.lab.OnTheApplication;
+import dev.pghaadvisor.lab.Stopwatch;
+import dev.pghaadvisor.lab.deploy.Deployment;
+import dev.pghaadvisor.lab.deploy.Download;
+import dev.pghaadvisor.lab.drill.Stage;
+import dev.pghaadvisor.lab.machine.Servers;
+import dev.pghaadvisor.support.OnRequest;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+
+import org.springframework.beans.factory.annotation.Autowired;
+import org.springframework.test.web.servlet.assertj.MockMvcTester;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+/**
+ * Records the evidence (see docs/lab.md). {@code -Dlab.record} selects the cluster, and
+ * {@code -Dlab.drills} selects the scenarios. {@code -Dlab.runs} limits the runs, and
+ * {@code -Dlab.first} sets the first run number.
+ */
+@Lab
+@OnTheApplication
+@OnRequest("lab.record")
+public class EvidenceIT {
+
+	public static final List<String> DRILLS = words("lab.drills");
+
+	private static final int MOST_RUNS = Integer.getInteger("lab.runs", Integer.MAX_VALUE);
+
+	private static final int FIRST_RUN = Integer.getInteger("lab.first", 1);
+
+	@Autowired
+	private MockMvcTester application;
+
+	static Stream<RecordedCluster> clusters() {
+		return words("lab.record").stream().map(RecordedCluster::of);
+	}
+
+	@ParameterizedTest
+	@MethodSource("clusters")
+	void recordsTheEvidence(RecordedCluster recorded) {
+		Download download = Download.of(this.application, recorded.options());
+		Stopwatch stopwatch = new Stopwatch(recorded.name());
+		try (Servers servers = stopwatch.part("booting", () -> Servers.boot(recorded.plan()))) {
+			Deployment deployment = new Deployment(servers, download, stopwatch);
+			deployment.unpackAndPrepare();
+			deployment.change(recorded.alteration());
+			deployment.install();
+			deployment.verify();
+			try (Stage stage = Stage.set(servers, recorded.plan(), deployment.applicationPassword())) {
+				EvidenceFile file = new EvidenceFile(Path.of("docs/evidence", recorded.name() + ".json"),
+						recorded.plan(), recorded.options(), recorded.altered(),
+						Components.hostsSha256(recorded.plan()), stage.cluster().versions());
+				EvidenceFile target = DRILLS.isEmpty() ? file : file.beside();
+				Recording recording = new Recording(stage);
+				recording.play(Recording.drills(Forecasts.of(recorded.plan()))
+					.stream()
+					.filter((drill) -> DRILLS.isEmpty() || DRILLS.contains(drill.name()))
+					.map((drill) -> drill.atMost(MOST_RUNS))
+					.toList(), FIRST_RUN, target::write);
+				assertThat(recording.runs()).isNotEmpty();
+			}
+		}
+		stopwatch.total();
+	}
+
+	public static List<String> words(String property) {
+		return Arrays.stream(System.getProperty(property, "").split(",")).filter((word) -> !word.isEmpty()).toList();
+	}
+
+}

@@ -1,0 +1,2 @@
+/** Takes the measurements that the product publishes. */
+package dev.pghaadvisor.lab.record;

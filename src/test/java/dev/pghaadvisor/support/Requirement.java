@@ -1,0 +1,109 @@
+package dev.pghaadvisor.support;
+
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Programs that a test needs in addition to a JVM. Annotate the test class with
+ * {@link Requires}. If a program is missing, its Debian package is unpacked (or
+ * installed, for lab tests). If the program can't be provided, the test is skipped with a
+ * reason.
+ */
+public enum Requirement {
+
+	/**
+	 * A real browser for testing web pages. The headless shell opens pages much faster
+	 * than the full browser.
+	 */
+	CHROMIUM(false, new Tool("chromium-headless-shell", "chromium-headless-shell")),
+
+	/** Tools to unpack a bundle and prepare it as a user would. */
+	SHELL(false, new Tool("openssl", "openssl"), new Tool("shellcheck", "shellcheck"), new Tool("unzip", "unzip")),
+
+	/**
+	 * The programs that read a bundle's files, as packaged for this machine's Debian
+	 * release.
+	 */
+	PROGRAMS(false, new Tool("postgres", "postgresql"), new Tool("patroni", "patroni"), new Tool("etcd", "etcd-server"),
+			new Tool("haproxy", "haproxy"), new Tool("ansible-playbook", "ansible-core"),
+			new Tool("openssl", "openssl"), new Tool("shellcheck", "shellcheck"), new Tool("busybox", "busybox"),
+			new Tool("dash", "dash")),
+
+	/**
+	 * Tools for Debian images, network namespaces and bootable machines. These tools
+	 * require root on Linux.
+	 */
+	LAB(true, new Tool("debootstrap", "debootstrap"), new Tool("systemd-nspawn", "systemd-container"),
+			new Tool("ip", "iproute2"), new Tool("nft", "nftables"), new Tool("nsenter", "util-linux"),
+			new Tool("openssl", "openssl"), new Tool("unzip", "unzip"), new Tool("apt-ftparchive", "apt-utils"),
+			new Tool("mkfs.ext4", "e2fsprogs")),
+
+	/** The interpreter for the host programs' unit tests. */
+	PYTHON(false, new Tool("python3", "python3")),
+
+	/** Git, which might be missing when you build from a source download. */
+	GIT(false, new Tool("git", "git")),
+
+	/** Tools to build an image and query its container, used with {@link #LAB}. */
+	CONTAINER(true, new Tool("buildah", "buildah"), new Tool("curl", "curl")),
+
+	/** Emulates a machine with its own kernel. */
+	QEMU(true, new Tool("qemu-system-x86_64", "qemu-system-x86"));
+
+	private final boolean root;
+
+	private final List<Tool> tools;
+
+	private @Nullable UnpackedPackages unpacked;
+
+	Requirement(boolean root, Tool... tools) {
+		this.root = root;
+		this.tools = List.of(tools);
+	}
+
+	/** Returns whether root is needed to run the test, not just to install its tools. */
+	boolean needsRoot() {
+		return this.root;
+	}
+
+	List<Tool> tools() {
+		return this.tools;
+	}
+
+	List<Tool> missing() {
+		return this.tools.stream().filter((tool) -> tool.installed().isEmpty()).toList();
+	}
+
+	/** Unpacks the packages for all tools, for tests that don't need root. */
+	public synchronized UnpackedPackages unpacked() {
+		if (this.unpacked == null) {
+			List<String> packages = new ArrayList<>(this.tools.stream().map(Tool::debianPackage).toList());
+			if (this == CHROMIUM) {
+				// Chromium reads its data from its own folder, so an installed copy
+				// doesn't help.
+				packages.addAll(List.of("--reinstall", "chromium-common"));
+			}
+			this.unpacked = UnpackedPackages.of(packages);
+		}
+		return this.unpacked;
+	}
+
+	/** Makes the tools available to a process. */
+	public void addTo(Map<String, String> environment) {
+		if (!missing().isEmpty()) {
+			unpacked().addTo(environment);
+		}
+	}
+
+	/**
+	 * Returns the path to this requirement's only tool, whether installed or unpacked.
+	 */
+	public Path program(String unpackedPath) {
+		return this.tools.get(0).installed().orElseGet(() -> unpacked().file(unpackedPath));
+	}
+
+}

@@ -1,0 +1,134 @@
+package dev.pghaadvisor.support;
+
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Queue;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.stream.Collectors;
+
+import org.junit.platform.engine.TestExecutionResult;
+import org.junit.platform.engine.support.descriptor.ClassSource;
+import org.junit.platform.launcher.TestExecutionListener;
+import org.junit.platform.launcher.TestIdentifier;
+import org.junit.platform.launcher.TestPlan;
+
+/**
+ * Prints which tests are skipped, and why. If {@code -Dadvisor.took} specifies a file,
+ * the run ends with a table of timings for test classes and lab steps. The table is also
+ * saved to that file.
+ */
+public final class Took implements TestExecutionListener {
+
+	private static final String FILE = System.getProperty("advisor.took", "");
+
+	private static final Queue<Row> PARTS = new ConcurrentLinkedQueue<>();
+
+	private final Queue<Row> classes = new ConcurrentLinkedQueue<>();
+
+	private final Queue<Row> leftOut = new ConcurrentLinkedQueue<>();
+
+	private final Map<String, Long> begun = new ConcurrentHashMap<>();
+
+	private final long began = System.nanoTime();
+
+	/**
+	 * A row in the table.
+	 *
+	 * @param kind {@code class}, {@code part}, {@code skipped} or {@code all}
+	 * @param seconds the duration, or zero for a skipped test
+	 * @param name the name of the class or part
+	 * @param why the reason the test was skipped
+	 */
+	private record Row(String kind, double seconds, String name, String why) {
+
+		String tabbed() {
+			return "%s\t%.1f\t%s\t%s\n".formatted(this.kind, this.seconds, this.name, this.why);
+		}
+
+		String aligned() {
+			String time = this.kind.equals("skipped") ? this.kind : String.format(Locale.ROOT, "%.1f s", this.seconds);
+			return "%10s  %s%s\n".formatted(time, this.name, this.why.isEmpty() ? "" : ": " + this.why);
+		}
+
+	}
+
+	/** Records the duration of part of a test. */
+	public static void part(String name, double seconds) {
+		PARTS.add(new Row("part", seconds, name, ""));
+	}
+
+	@Override
+	public void executionStarted(TestIdentifier test) {
+		this.begun.put(test.getUniqueId(), System.nanoTime());
+	}
+
+	@Override
+	public void executionFinished(TestIdentifier test, TestExecutionResult result) {
+		Long start = this.begun.remove(test.getUniqueId());
+		if (start != null && test.getSource().filter(ClassSource.class::isInstance).isPresent()) {
+			this.classes.add(new Row("class", since(start), name(test), ""));
+		}
+	}
+
+	@Override
+	public void executionSkipped(TestIdentifier test, String reason) {
+		Row row = new Row("skipped", 0, name(test), reason.replaceAll("\\s+", " "));
+		this.leftOut.add(row);
+		if (FILE.isEmpty()) {
+			System.out.print(row.aligned());
+		}
+	}
+
+	@Override
+	public void testPlanExecutionFinished(TestPlan plan) {
+		if (FILE.isEmpty()) {
+			return;
+		}
+		Row all = new Row("all", since(this.began), "everything", "");
+		StringBuilder tabbed = new StringBuilder("kind\tseconds\tname\twhy\n");
+		this.classes.forEach((row) -> tabbed.append(row.tabbed()));
+		PARTS.forEach((row) -> tabbed.append(row.tabbed()));
+		this.leftOut.forEach((row) -> tabbed.append(row.tabbed()));
+		tabbed.append(all.tabbed());
+		Path file = Path.of(FILE);
+		try {
+			Files.createDirectories(file.getParent());
+			Files.writeString(file, tabbed);
+		}
+		catch (IOException ex) {
+			throw new UncheckedIOException("Cannot write " + file, ex);
+		}
+		System.out.print(table(all));
+	}
+
+	/** Leaves out anything under 1 s, for readability. */
+	private String table(Row all) {
+		String classes = this.classes.stream()
+			.filter((row) -> row.seconds() >= 1)
+			.sorted((one, other) -> Double.compare(other.seconds(), one.seconds()))
+			.map(Row::aligned)
+			.collect(Collectors.joining());
+		String parts = PARTS.stream().map(Row::aligned).collect(Collectors.joining());
+		String leftOut = this.leftOut.stream().map(Row::aligned).collect(Collectors.joining());
+		return "\nWhat it took, in full in " + FILE + ":\n\n" + classes + (parts.isEmpty() ? "" : "\n" + parts)
+				+ (leftOut.isEmpty() ? "" : "\n" + leftOut) + "\n" + all.aligned() + "\n";
+	}
+
+	private static double since(long start) {
+		return (System.nanoTime() - start) / 1e9;
+	}
+
+	private static String name(TestIdentifier test) {
+		return test.getSource()
+			.filter(ClassSource.class::isInstance)
+			.map((source) -> ((ClassSource) source).getClassName().replace("dev.pghaadvisor.", ""))
+			.orElseGet(() -> test.getParentId().orElse("").replaceAll(".*\\.(\\w+)\\].*", "$1") + " "
+					+ test.getDisplayName());
+	}
+
+}

@@ -1,0 +1,2 @@
+/** Runs and fetches the programs that tests need. */
+package dev.pghaadvisor.support;

@@ -306,6 +306,18 @@
 							<packageName>dev.pghaadvisor.report.jte</packageName>
 						</configuration>
 					</execution>
+					<execution>
+						<id>review</id>
+						<phase>generate-sources</phase>
+						<goals>
+							<goal>generate</goal>
+						</goals>
+						<configuration>
+							<sourceDirectory>${project.basedir}/src/main/jte-review</sourceDirectory>
+							<targetDirectory>${project.build.directory}/generated-sources/jte-review</targetDirectory>
+							<packageName>dev.pghaadvisor.review.jte</packageName>
+						</configuration>
+					</execution>
 				</executions>
 			</plugin>
 			<plugin>

@@ -20,9 +20,11 @@ spring:
     open-in-view: false
   servlet:
     multipart:
-      # An answers.yaml with eight hosts is under 2 KB.
-      max-file-size: 64KB
-      max-request-size: 80KB
+      # A review takes 2 MB, and ReadableParameters limits all other forms. The files can contain passwords, so the
+      # threshold keeps them off the disk.
+      max-file-size: 2200KB
+      max-request-size: 2200KB
+      file-size-threshold: 2200KB
   mvc:
     # With /**, Spring would search the jar for every link on a page, trying to add a version to
     # the URL.
@@ -69,8 +71,9 @@ server:
       max: 1000
     # An absolute URL would be built from the Host header, which any client can set.
     use-relative-redirects: true
-    # A submitted form stays far below this limit, even with every field at its maximum length.
-    max-http-form-post-size: 64KB
+    # Sized for a review. ReadableParameters limits all other forms.
+    max-http-form-post-size: 2200KB
+    max-part-count: 100
     max-parameter-count: 300
 management:
   endpoints:

@@ -89,8 +89,12 @@ public record Drawing(String entry, List<Tier> tiers, List<Node> others, long vo
 	}
 
 	static Drawing of(ReportView view) {
-		List<Node> proxies = nodes(view, (host) -> host.has(Role.HAPROXY) && !host.has(Role.POSTGRESQL));
-		List<Node> databases = new ArrayList<>(nodes(view, (host) -> host.has(Role.POSTGRESQL)));
+		return of(view.machines(), entry(view));
+	}
+
+	public static Drawing of(List<Machine> machines, String entry) {
+		List<Node> proxies = nodes(machines, (host) -> host.has(Role.HAPROXY) && !host.has(Role.POSTGRESQL));
+		List<Node> databases = new ArrayList<>(nodes(machines, (host) -> host.has(Role.POSTGRESQL)));
 		List<Tier> tiers = new ArrayList<>();
 		if (!proxies.isEmpty()) {
 			tiers.add(new Tier(proxies, 50, false));
@@ -100,14 +104,14 @@ public record Drawing(String entry, List<Tier> tiers, List<Node> others, long vo
 			databases.set(1, new Node(databases.get(1).machine(), "Replica", "Leader", "successor"));
 			tiers.add(new Tier(databases, tiers.isEmpty() ? 50 : tiers.get(0).centre(0), true));
 		}
-		long votes = view.machines().stream().filter((host) -> host.has(Role.ETCD)).count();
-		return new Drawing(entry(view), tiers,
-				nodes(view, (host) -> !host.has(Role.HAPROXY) && !host.has(Role.POSTGRESQL)), votes,
+		long votes = machines.stream().filter((host) -> host.has(Role.ETCD)).count();
+		return new Drawing(entry, tiers,
+				nodes(machines, (host) -> !host.has(Role.HAPROXY) && !host.has(Role.POSTGRESQL)), votes,
 				votes - databases.stream().limit(1).filter(Node::votes).count());
 	}
 
-	private static List<Node> nodes(ReportView view, Predicate<Machine> wanted) {
-		return view.machines().stream().filter(wanted).map((host) -> new Node(host, job(host), "", "")).toList();
+	private static List<Node> nodes(List<Machine> machines, Predicate<Machine> wanted) {
+		return machines.stream().filter(wanted).map((host) -> new Node(host, job(host), "", "")).toList();
 	}
 
 	private static String job(Machine host) {

@@ -17,7 +17,7 @@ public final class Messages {
 
 	private static MessageSource source() {
 		ResourceBundleMessageSource source = new ResourceBundleMessageSource();
-		source.setBasenames("messages/pages", "messages/reports", "messages/rules");
+		source.setBasenames("messages/pages", "messages/reports", "messages/review", "messages/rules");
 		source.setDefaultEncoding(StandardCharsets.UTF_8.name());
 		source.setFallbackToSystemLocale(false);
 		return source;

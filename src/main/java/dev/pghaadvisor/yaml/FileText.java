@@ -39,7 +39,8 @@ public final class FileText {
 		return text.toString();
 	}
 
-	private static String decoded(byte[] bytes) {
+	/** Decodes UTF-8, UTF-16 or Windows-1252, and changes nothing else. */
+	public static String decoded(byte[] bytes) {
 		// YAML starts with an ASCII character, which has one zero byte in UTF-16.
 		if (bytes.length > 1 && (bytes[0] == 0) != (bytes[1] == 0)) {
 			return new String(bytes, (bytes[0] == 0) ? StandardCharsets.UTF_16BE : StandardCharsets.UTF_16LE);

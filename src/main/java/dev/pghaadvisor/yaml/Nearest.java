@@ -43,7 +43,7 @@ public final class Nearest {
 	}
 
 	/** Computes the Levenshtein distance, keeping only one row in memory. */
-	private static int distance(String typed, String name) {
+	public static int distance(String typed, String name) {
 		String text = typed.substring(0, Math.min(typed.length(), LONGEST));
 		int[] row = new int[name.length() + 1];
 		for (int column = 0; column < row.length; column++) {

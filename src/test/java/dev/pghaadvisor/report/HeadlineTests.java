@@ -113,7 +113,8 @@ class HeadlineTests {
 		Recommendation large = ADVISOR.consult(Map.of("workload", "large", "write-load", "heavy"), Map.of());
 		assertThat(large.plan().inventory().databaseMemoryGb()).isEqualTo(12);
 		assertThat(WRITER.view(large).brief().hardware()).map(Message::english)
-			.containsExactly("The files are tuned for database hosts with 12 GB of RAM, 4 cores and 50 GB for WAL. For your workload, we suggest 64 GB of RAM, 16 cores and 175 GB for WAL.");
+			.containsExactly(
+					"The files are tuned for database hosts with 12 GB of RAM, 4 cores and 50 GB for WAL. For your workload, we suggest 64 GB of RAM, 16 cores and 175 GB for WAL.");
 	}
 
 	@Test

@@ -64,4 +64,9 @@ public record PlatformProof(Platform platform, boolean proven, List<String> test
 		return this.proven ? "proven" : "not tried";
 	}
 
+	/** The distribution's name, such as "Debian". */
+	public String system() {
+		return this.platform.distribution().name();
+	}
+
 }

@@ -5,8 +5,9 @@ import java.util.List;
 import dev.pghaadvisor.plan.inventory.InvalidInventoryException;
 import dev.pghaadvisor.questionnaire.InputError;
 import dev.pghaadvisor.questionnaire.InvalidAnswersException;
-import dev.pghaadvisor.store.StoreFullException;
 import dev.pghaadvisor.request.Printable;
+import dev.pghaadvisor.review.paste.UnreadableInputException;
+import dev.pghaadvisor.store.StoreFullException;
 import dev.pghaadvisor.web.server.RequestId;
 import dev.pghaadvisor.web.server.StatusMessages;
 
@@ -23,7 +24,7 @@ import org.springframework.web.server.ResponseStatusException;
  * Builds RFC 9457 error responses that list a request's invalid fields and their valid
  * values.
  */
-@RestControllerAdvice(assignableTypes = ApiController.class)
+@RestControllerAdvice(assignableTypes = { ApiController.class, ReviewApiController.class })
 class ApiProblems {
 
 	@ExceptionHandler
@@ -52,6 +53,12 @@ class ApiProblems {
 	@ExceptionHandler
 	ResponseEntity<ProblemDetail> tooLarge(BodyTooLargeException ex) {
 		return problem(HttpStatus.CONTENT_TOO_LARGE, String.valueOf(ex.getMessage()), List.of());
+	}
+
+	@ExceptionHandler
+	ResponseEntity<ProblemDetail> unreadable(UnreadableInputException ex) {
+		return problem(ex.overLimit() ? HttpStatus.CONTENT_TOO_LARGE : HttpStatus.BAD_REQUEST,
+				String.valueOf(ex.getMessage()), List.of());
 	}
 
 	@ExceptionHandler

@@ -87,8 +87,7 @@ class HomeController {
 		model.addAttribute("example", this.example);
 		model.addAttribute("full", this.full);
 		model.addAttribute("platforms", this.platforms);
-		model.addAttribute("systems",
-				this.platforms.stream().map((proof) -> proof.platform().distribution().name()).distinct().toList());
+		model.addAttribute("systems", this.platforms.stream().map(PlatformProof::system).distinct().toList());
 		return "home";
 	}
 

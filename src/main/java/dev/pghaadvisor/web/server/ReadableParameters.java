@@ -5,6 +5,7 @@ import java.util.Collections;
 import java.util.Enumeration;
 import java.util.List;
 import java.util.Locale;
+import java.util.stream.Stream;
 
 import jakarta.servlet.FilterChain;
 import jakarta.servlet.ServletException;
@@ -15,6 +16,7 @@ import org.apache.tomcat.util.http.InvalidParameterException;
 
 import org.springframework.core.Ordered;
 import org.springframework.core.annotation.Order;
+import org.springframework.http.MediaType;
 import org.springframework.stereotype.Component;
 import org.springframework.web.filter.OncePerRequestFilter;
 
@@ -26,12 +28,17 @@ import org.springframework.web.filter.OncePerRequestFilter;
 @Order(Ordered.HIGHEST_PRECEDENCE + 3)
 class ReadableParameters extends OncePerRequestFilter {
 
+	private static final int LARGEST_FORM = 64 * 1024;
+
 	@Override
 	protected void doFilterInternal(HttpServletRequest request, HttpServletResponse response, FilterChain chain)
 			throws ServletException, IOException {
 		HttpServletRequest readable = new English(request);
 		try {
-			request.getParameterMap();
+			if (isTooLarge(request)) {
+				response.sendError(HttpServletResponse.SC_REQUEST_ENTITY_TOO_LARGE);
+				return;
+			}
 		}
 		catch (InvalidParameterException ex) {
 			response.sendError(ex.getErrorCode());
@@ -49,8 +56,27 @@ class ReadableParameters extends OncePerRequestFilter {
 	}
 
 	/**
+	 * The container's limits are sized for a review. Other forms stay far below 64 KB,
+	 * even with every field at its maximum length.
+	 */
+	private static boolean isTooLarge(HttpServletRequest request) throws IOException, ServletException {
+		long size = request.getParameterMap()
+			.entrySet()
+			.stream()
+			.mapToLong((field) -> Stream.of(field.getValue())
+				.mapToLong((value) -> field.getKey().length() + value.length())
+				.sum())
+			.sum();
+		if (String.valueOf(request.getContentType()).startsWith(MediaType.MULTIPART_FORM_DATA_VALUE)) {
+			size = Math.max(size,
+					request.getParts().stream().mapToLong(jakarta.servlet.http.Part::getSize).max().orElse(0));
+		}
+		return size > LARGEST_FORM && !request.getRequestURI().equals("/review");
+	}
+
+	/**
 	 * Ignores the requested locales, because Tomcat throws an exception if there are more
-	 * than ten. Pages are translated after rendering.
+	 * than ten. Pages read the header themselves.
 	 */
 	private static final class English extends HttpServletRequestWrapper {
 

@@ -149,8 +149,9 @@ class TranslationTests {
 
 	private List<String> pages() {
 		List<String> pages = new ArrayList<>(List.of("/", "/advisor", "/rules", "/evidence", "/api", "/deleted",
-				"/compare?b=read-scaling%3Dnow", "/advice/files/hosts/pg1/etc/patroni/config.yml?since=rto%3D30s",
-				"/advice?assume-crash=often", "/advice?assume-crash=5", "/advisor?workload=huge"));
+				"/review", "/review/example", "/review/checks/failsafe-off", "/compare?b=read-scaling%3Dnow",
+				"/advice/files/hosts/pg1/etc/patroni/config.yml?since=rto%3D30s", "/advice?assume-crash=often",
+				"/advice?assume-crash=5", "/advisor?workload=huge"));
 		this.advisor.questionnaire()
 			.sections()
 			.forEach((section) -> pages.add("/advisor?step=" + section.id() + "&storage=not-sure"));

@@ -1,0 +1,90 @@
+package dev.pghaadvisor.review;
+
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+
+import dev.pghaadvisor.forecast.Forecast;
+import dev.pghaadvisor.forecast.Scenario;
+import dev.pghaadvisor.review.check.ConfigCheck;
+import dev.pghaadvisor.review.check.Verdict;
+import dev.pghaadvisor.review.config.SetupReader;
+import dev.pghaadvisor.text.Message;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A review as JSON, for the API and the command line.
+ *
+ * @param design simple or full, or null if no file shows an entry point
+ * @param unknown the checks that can't tell
+ * @param forecast null if a setting that it needs is unknown
+ */
+public record ReviewDocument(@Nullable String design, List<ReviewFinding> findings, List<ReviewUnknown> unknown,
+		List<String> passed, @Nullable ReviewForecast forecast, List<SetupReader.Recognised> files, List<String> notes,
+		Map<String, String> answers) {
+
+	public static ReviewDocument of(Review review) {
+		return new ReviewDocument((review.design() != null) ? review.design().id() : null,
+				review.findings()
+					.stream()
+					.flatMap((one) -> one.places().stream().map((place) -> ReviewFinding.of(one.check(), place)))
+					.toList(),
+				review.unknown()
+					.values()
+					.stream()
+					.flatMap(List::stream)
+					.map((one) -> new ReviewUnknown(one.check().id(),
+							one.missing().stream().map((need) -> need.what().english()).toList()))
+					.toList(),
+				review.passed().stream().map((one) -> one.check().id()).toList(),
+				review.prediction()
+					.of(Scenario.LEADER_POWEROFF)
+					.map((lost) -> ReviewForecast.of(review, lost))
+					.orElse(null),
+				review.files(), review.notes().stream().map(Message::english).toList(), review.answers());
+	}
+
+	/** One place where a check fired. */
+	public record ReviewFinding(String check, String severity, String file, int line, String text, String title,
+			String consequence, String fix, String corrected, String apply, String source) {
+
+		static ReviewFinding of(ConfigCheck check, Verdict.Place place) {
+			return new ReviewFinding(check.id(), place.severity().id(), place.file(), place.line(), place.text(),
+					check.title().english(), check.consequence().english(), check.fix().english(), place.corrected(),
+					check.remedy().how().english(), check.source());
+		}
+
+	}
+
+	/** A check with the inputs that it lacks. */
+	public record ReviewUnknown(String check, List<String> missing) {
+	}
+
+	/**
+	 * The write outage if the leader's host fails, in seconds.
+	 *
+	 * @param unbounded whether someone has to repair the cluster first
+	 */
+	public record ReviewForecast(double best, double expected, double worst, boolean unbounded, boolean synchronous,
+			String outage, String dataLoss, List<ReviewBasis> basis) {
+
+		static ReviewForecast of(Review review, Forecast lost) {
+			return new ReviewForecast(lost.best(), lost.expected(), lost.worst(),
+					lost.unbounded() || review.isStranded(),
+					Objects.requireNonNull(review.prediction().facts()).synchronous().on(),
+					review.outlook().leaderFailure().english(), review.outlook().dataLoss().english(),
+					review.prediction()
+						.basis()
+						.stream()
+						.map((one) -> new ReviewBasis(one.name(), one.value(), one.origin().id(), one.file(),
+								one.line()))
+						.toList());
+		}
+
+	}
+
+	/** An input of the forecast, which is stated or defaulted. */
+	public record ReviewBasis(String name, String value, String origin, String file, int line) {
+	}
+
+}

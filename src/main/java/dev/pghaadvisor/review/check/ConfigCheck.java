@@ -1,0 +1,37 @@
+package dev.pghaadvisor.review.check;
+
+import java.util.function.BiConsumer;
+
+import dev.pghaadvisor.review.config.Setup;
+import dev.pghaadvisor.text.Message;
+
+/**
+ * One thing that can be wrong with a cluster. Its texts are in
+ * {@code messages/review.properties}, and its examples in {@code review/examples.yaml}.
+ *
+ * @param severity the usual severity, which a finding can raise or lower
+ * @param source the URL that documents the behaviour
+ */
+public record ConfigCheck(String id, Severity severity, Remedy remedy, String source, BiConsumer<Setup, Verdict> test) {
+
+	static final String PATRONI = "https://github.com/patroni/patroni/blob/de6b22c8/";
+
+	public Verdict run(Setup setup) {
+		Verdict verdict = new Verdict(this);
+		this.test.accept(setup, verdict);
+		return verdict;
+	}
+
+	public Message title() {
+		return Message.of("check." + this.id + ".title");
+	}
+
+	public Message consequence() {
+		return Message.of("check." + this.id + ".consequence");
+	}
+
+	public Message fix() {
+		return Message.of("check." + this.id + ".fix");
+	}
+
+}

@@ -1,0 +1,212 @@
+package dev.pghaadvisor.review.check;
+
+import java.util.HashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+import dev.pghaadvisor.review.config.Address;
+import dev.pghaadvisor.review.config.Entry;
+import dev.pghaadvisor.review.config.EtcdFile;
+import dev.pghaadvisor.review.config.PatroniFile;
+import dev.pghaadvisor.review.config.Setup;
+import dev.pghaadvisor.review.config.Versions;
+import dev.pghaadvisor.review.paste.Line;
+
+/** Checks etcd, and how Patroni connects to it. */
+final class EtcdChecks {
+
+	private static final String MANUAL = "https://etcd.io/docs/v3.6/";
+
+	static final List<ConfigCheck> ALL = List.of(
+			new ConfigCheck("etcd-too-few-members", Severity.OUTAGE, Remedy.ETCD, MANUAL + "faq/", EtcdChecks::members),
+			new ConfigCheck("etcd-force-new-cluster", Severity.OUTAGE, Remedy.ETCD, MANUAL + "op-guide/recovery/",
+					EtcdChecks::forced),
+			new ConfigCheck("etcd-api-mismatch", Severity.OUTAGE, Remedy.ETCD, MANUAL + "upgrades/upgrade_3_6/",
+					EtcdChecks::api),
+			new ConfigCheck("etcd-advertises-loopback", Severity.OUTAGE, Remedy.ETCD, MANUAL + "op-guide/clustering/",
+					EtcdChecks::advertised),
+			new ConfigCheck("etcd-single-endpoint", Severity.OUTAGE, Remedy.LOCAL,
+					ConfigCheck.PATRONI + "docs/yaml_configuration.rst", EtcdChecks::endpoints),
+			new ConfigCheck("etcd-no-compaction", Severity.OUTAGE, Remedy.ETCD, MANUAL + "op-guide/maintenance/",
+					EtcdChecks::compaction),
+			new ConfigCheck("etcd-unprotected", Severity.SECURITY, Remedy.ETCD, MANUAL + "op-guide/security/",
+					EtcdChecks::unprotected),
+			new ConfigCheck("etcd-bootstrap-inconsistent", Severity.HYGIENE, Remedy.ETCD,
+					MANUAL + "op-guide/clustering/", EtcdChecks::bootstrap));
+
+	private EtcdChecks() {
+	}
+
+	/** Returns whether Patroni is known to use another DCS. */
+	private static boolean isUnused(Setup setup) {
+		return setup.etcd().isEmpty() && setup.patroni()
+			.stream()
+			.anyMatch((file) -> Stream.of("consul", "zookeeper", "kubernetes", "raft", "exhibitor")
+				.anyMatch((dcs) -> file.at(dcs).isSet()));
+	}
+
+	private static List<EtcdFile> files(Setup setup, Verdict verdict) {
+		return isUnused(setup) ? List.of() : verdict.given(setup.etcd(), Need.ETCD);
+	}
+
+	private static List<PatroniFile> clients(Setup setup, Verdict verdict) {
+		return isUnused(setup) ? List.of()
+				: verdict.given(setup.patroni().stream().filter((file) -> file.etcd().isSet()).toList(), Need.PATRONI);
+	}
+
+	private static void members(Setup setup, Verdict verdict) {
+		int members = setup.etcdMembers();
+		if (!isUnused(setup) && verdict.given(members > 0, Need.ETCD)
+				&& (members < 3 || members == 4 || members == 6)) {
+			Line line = setup.etcdVoters().isEmpty()
+					? setup.etcd().get(0).at("initial-cluster").or(setup.etcd().get(0).settings()).line()
+					: setup.etcdVoters().get(0);
+			verdict.found((members < 3) ? Severity.OUTAGE : Severity.HYGIENE, line,
+					"etcdctl member add <name> --peer-urls=<URL of the new member>");
+		}
+	}
+
+	private static void forced(Setup setup, Verdict verdict) {
+		for (EtcdFile file : files(setup, verdict)) {
+			verdict.given(file.isWhole(), Need.ETCD);
+			if (file.at("force-new-cluster").isOn()) {
+				verdict.found(file.at("force-new-cluster").line(), write(file, "force-new-cluster", "false"));
+			}
+		}
+	}
+
+	private static String write(EtcdFile file, String flag, String value) {
+		if (file.yaml()) {
+			return flag + ": " + value;
+		}
+		boolean flags = file.settings()
+			.map()
+			.values()
+			.stream()
+			.limit(1)
+			.anyMatch((one) -> one.line().text().startsWith("--"));
+		return flags ? "--" + flag + "=" + value
+				: "ETCD_" + flag.toUpperCase(Locale.ROOT).replace('-', '_') + "=" + value;
+	}
+
+	private static void api(Setup setup, Verdict verdict) {
+		Versions versions = setup.versions();
+		for (PatroniFile client : clients(setup, verdict)) {
+			boolean v3 = client.at("etcd3").isSet();
+			String flag = v3 ? "enable-grpc-gateway" : "enable-v2";
+			Optional<EtcdFile> off = setup.etcd().stream().filter((file) -> file.at(flag).isOff()).findFirst();
+			// etcd 3.4 turned v2 off, and its YAML file has the gateway off too. 3.6
+			// removed v2.
+			boolean offByDefault = !versions.isBefore("etcd", 3, 4) && (!v3 || versions.isBefore("etcd", 3, 5));
+			if (off.isPresent()) {
+				verdict.found(off.get().at(flag).line(), write(off.get(), flag, "true"));
+			}
+			else if (!verdict.given(versions.knows("etcd"), Need.ETCD_VERSION)) {
+				return;
+			}
+			else if (!v3 && !versions.isBefore("etcd", 3, 6)) {
+				verdict.found(client.etcd().line().keyOnly(), "etcd3:");
+			}
+			else if (offByDefault) {
+				verdict.given(setup.etcd(), Need.ETCD)
+					.stream()
+					.filter((file) -> !file.at(flag).isOn() && (!v3 || file.yaml())
+							&& verdict.given(file.isWhole(), Need.ETCD))
+					.forEach((file) -> verdict.found(client.etcd().line().keyOnly(), write(file, flag, "true")));
+			}
+		}
+	}
+
+	private static void advertised(Setup setup, Verdict verdict) {
+		for (EtcdFile file : files(setup, verdict)) {
+			Entry urls = file.at("advertise-client-urls");
+			verdict.given(urls.isSet(), Need.ETCD);
+			if (urls.addresses().stream().anyMatch((url) -> url.isLoopback() || url.isWildcard())
+					&& clients(setup, verdict).stream()
+						.anyMatch((client) -> !client.usesEtcdProxy() && client.etcdEndpoints()
+							.addresses()
+							.stream()
+							.anyMatch((endpoint) -> !endpoint.isLoopback()))) {
+				verdict.found(urls.line(), write(file, "advertise-client-urls", "<this member's URL>"));
+			}
+		}
+	}
+
+	private static void endpoints(Setup setup, Verdict verdict) {
+		boolean tooFew = setup.etcdMembers() == 1 || setup.etcdMembers() == 2;
+		if (tooFew || setup.isDemo()) {
+			return;
+		}
+		for (PatroniFile client : clients(setup, verdict)) {
+			List<Address> endpoints = client.etcdEndpoints().addresses();
+			boolean whole = !client.fragment() || client.etcdEndpoints().list().isEmpty();
+			if (endpoints.size() == 1 && !client.usesEtcdProxy() && verdict.given(whole, Need.WHOLE_PATRONI)
+					&& verdict.given(endpoints.get(0).isIp() || endpoints.get(0).isLoopback(), Need.ADDRESSES)) {
+				verdict.found(client.etcdEndpoints().line(),
+						"hosts: <first member>:2379,<second member>:2379,<third member>:2379");
+			}
+		}
+	}
+
+	private static void compaction(Setup setup, Verdict verdict) {
+		if (clients(setup, verdict).stream().noneMatch((client) -> client.at("etcd3").isSet())) {
+			return;
+		}
+		for (EtcdFile file : files(setup, verdict)) {
+			Entry retention = file.at("auto-compaction-retention");
+			if (retention.isSet() ? retention.word().matches("0[hms]?") : verdict.given(file.isWhole(), Need.ETCD)) {
+				verdict.found(retention.or(file.settings()).line(), write(file, "auto-compaction-retention", "1h"));
+			}
+		}
+	}
+
+	private static void unprotected(Setup setup, Verdict verdict) {
+		boolean listens = setup.etcd()
+			.stream()
+			.flatMap((file) -> file.at("listen-client-urls").addresses().stream())
+			.anyMatch((url) -> !url.isLoopback());
+		boolean fromVariables = setup.variables()
+			.stream()
+			.anyMatch((name) -> name.matches("PATRONI_ETCD3?_(USERNAME|CERT)"));
+		for (PatroniFile client : clients(setup, verdict)) {
+			boolean logsIn = fromVariables || client.etcd().at("cert").isSet() || client.etcd().at("username").isSet()
+					|| client.etcdEndpoints().text().contains("@");
+			boolean remote = listens
+					|| client.etcdEndpoints().addresses().stream().anyMatch((endpoint) -> !endpoint.isLoopback());
+			if (!logsIn && !setup.isDemo() && verdict.given(remote || !setup.etcd().isEmpty(), Need.ETCD) && remote
+					&& verdict.given(client.isWhole(), Need.WHOLE_PATRONI)
+					&& verdict.given(!client.logins().isEmpty() || !setup.variables().isEmpty(), Need.ENVIRONMENT)) {
+				verdict.found(client.etcd().line().keyOnly(),
+						"# etcd:\nETCD_CLIENT_CERT_AUTH=true\n# Patroni:\n  protocol: https\n  cacert: <CA>\n  cert: <certificate>\n  key: <key>");
+			}
+		}
+	}
+
+	private static void bootstrap(Setup setup, Verdict verdict) {
+		Map<String, String> urls = new HashMap<>();
+		for (EtcdFile file : files(setup, verdict)) {
+			Entry cluster = file.at("initial-cluster");
+			String name = file.at("name").text();
+			String url = file.at("initial-advertise-peer-urls").text().split(",", 2)[0].strip();
+			if (!verdict.given(cluster.isSet(), Need.ETCD) || !verdict
+				.given(!Address.isPlaceholder(cluster.text() + " " + name + " " + url), Need.ADDRESSES)) {
+				continue;
+			}
+			String corrected = write(file, "initial-cluster", "<name>=<peer URL>,<name>=<peer URL>,<name>=<peer URL>");
+			boolean listed = name.isEmpty() || file.peers()
+				.stream()
+				.anyMatch((peer) -> url.isEmpty() ? peer.startsWith(name + "=")
+						: peer.equalsIgnoreCase(name + "=" + url));
+			if (!listed || !file.peers().stream().allMatch((peer) -> peer.matches("[^=\\s]+=\\w+://[^=\\s]+:\\d+"))) {
+				verdict.found(cluster.line(), corrected);
+			}
+			if (!name.isEmpty() && !url.isEmpty() && !urls.computeIfAbsent(name, (first) -> url).equals(url)) {
+				verdict.found(file.at("name").line(), write(file, "name", "<unique name>"));
+			}
+		}
+	}
+
+}

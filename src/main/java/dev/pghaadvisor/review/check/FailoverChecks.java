@@ -1,0 +1,184 @@
+package dev.pghaadvisor.review.check;
+
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Stream;
+
+import dev.pghaadvisor.plan.settings.PatroniTimers;
+import dev.pghaadvisor.review.config.Entry;
+import dev.pghaadvisor.review.config.MemberList;
+import dev.pghaadvisor.review.config.PatroniFile;
+import dev.pghaadvisor.review.config.Setup;
+import dev.pghaadvisor.review.config.Shared;
+import dev.pghaadvisor.review.paste.Line;
+
+/** Checks the settings that decide how a failover goes. */
+final class FailoverChecks {
+
+	static final List<ConfigCheck> ALL = List.of(
+			new ConfigCheck("sync-not-effective", Severity.DATA_LOSS, Remedy.SHARED,
+					ConfigCheck.PATRONI + "docs/replication_modes.rst", FailoverChecks::synchronous),
+			new ConfigCheck("etcd3-lock-bug", Severity.DATA_LOSS, Remedy.COMMAND,
+					"https://github.com/patroni/patroni/commit/1c7bf2f5", FailoverChecks::lockBug),
+			new ConfigCheck("watchdog-off", Severity.DATA_LOSS, Remedy.LOCAL, ConfigCheck.PATRONI + "docs/watchdog.rst",
+					FailoverChecks::watchdog),
+			new ConfigCheck("timers-unsafe", Severity.OUTAGE, Remedy.SHARED,
+					ConfigCheck.PATRONI + "docs/dynamic_configuration.rst", FailoverChecks::timers),
+			new ConfigCheck("failover-lag-extreme", Severity.OUTAGE, Remedy.SHARED,
+					ConfigCheck.PATRONI + "docs/replication_modes.rst", FailoverChecks::lag),
+			new ConfigCheck("sync-strict-no-spare", Severity.OUTAGE, Remedy.COMMAND,
+					ConfigCheck.PATRONI + "docs/replication_modes.rst", FailoverChecks::strict),
+			new ConfigCheck("failsafe-off", Severity.OUTAGE, Remedy.SHARED,
+					ConfigCheck.PATRONI + "docs/dcs_failsafe_mode.rst", FailoverChecks::failsafe),
+			new ConfigCheck("rewind-off", Severity.OUTAGE, Remedy.SHARED,
+					ConfigCheck.PATRONI + "patroni/postgresql/rewind.py", FailoverChecks::rewind),
+			new ConfigCheck("standby-slot-missing", Severity.OUTAGE, Remedy.SHARED,
+					ConfigCheck.PATRONI + "docs/standby_cluster.rst", FailoverChecks::standbySlot));
+
+	private FailoverChecks() {
+	}
+
+	private static void synchronous(Setup setup, Verdict verdict) {
+		Shared shared = setup.shared();
+		if (shared.isStandbyCluster() || !verdict.given(shared.knows("synchronous_mode"), Need.SHOW_CONFIG)) {
+			return;
+		}
+		for (PatroniFile file : setup.filesOrNone()) {
+			Entry commit = setup.postgresql(file, "parameters/synchronous_commit");
+			Entry names = setup.postgresql(file, "parameters/synchronous_standby_names");
+			if (!shared.isSynchronous() && (names.isSet() || shared.at("synchronous_mode_strict").isOn())) {
+				verdict.found((names.isSet() ? names : shared.at("synchronous_mode_strict")).line(),
+						"synchronous_mode: true");
+			}
+			if (shared.isSynchronous() && (commit.isOff() || commit.word().equals("local"))) {
+				verdict.found(commit.line(), Level.PARAMETERS.write("synchronous_commit: \"on\""));
+			}
+		}
+		setup.list()
+			.filter((list) -> shared.isSynchronous() && !list.fragment()
+					&& list.rows().stream().noneMatch(MemberList.Row::confirms))
+			.ifPresent((list) -> verdict.found(shared.at("synchronous_mode").line(), "tags:\n  nosync: false"));
+	}
+
+	private static void lockBug(Setup setup, Verdict verdict) {
+		for (PatroniFile file : verdict.given(setup.patroni(), Need.PATRONI)) {
+			if (file.at("etcd3").isSet() && verdict.given(setup.versions().knows("patroni"), Need.PATRONI_VERSION)
+					&& setup.versions().isBefore("patroni", 3, 0, 3)) {
+				verdict.found(file.at("etcd3").line().keyOnly(), "");
+			}
+		}
+	}
+
+	private static void watchdog(Setup setup, Verdict verdict) {
+		String corrected = "watchdog:\n  mode: required\n  device: /dev/watchdog\n  safety_margin: 5";
+		PatroniTimers timers = setup.timers();
+		for (PatroniFile file : verdict.given(setup.patroni(), Need.PATRONI)) {
+			Entry mode = file.at("watchdog/mode");
+			long margin = file.at("watchdog/safety_margin").number(5);
+			if (mode.isSet() && !Set.of("require", "required", "auto", "automatic").contains(mode.word())) {
+				verdict.found(mode.line(), corrected);
+			}
+			else if (setup.shared().knows("ttl") && setup.shared().knows("loop_wait")
+					&& ((margin == -1) ? timers.ttl() / 2 : timers.ttl() - margin) < timers.loopWait()) {
+				verdict.found(
+						file.at("watchdog/safety_margin").or(setup.shared().at("ttl")).or(setup.shared().root()).line(),
+						corrected);
+			}
+			else {
+				verdict.given(mode.word().startsWith("require"), Need.WATCHDOG);
+			}
+		}
+	}
+
+	private static void timers(Setup setup, Verdict verdict) {
+		Shared shared = setup.shared();
+		boolean known = verdict.given(Stream.of("ttl", "loop_wait", "retry_timeout").allMatch(shared::knows),
+				Need.SHOW_CONFIG);
+		if (!shared.timers().reachTheMinimums() || (known && !shared.timers().fitTheTtl())) {
+			verdict.found(setup.versions().isBefore("patroni", 3, 2) ? Severity.OUTAGE : Severity.HYGIENE,
+					shared.at("ttl").or(shared.at("retry_timeout")).or(shared.at("loop_wait")).line(),
+					"ttl: 20\nloop_wait: 5\nretry_timeout: 5");
+		}
+	}
+
+	private static void lag(Setup setup, Verdict verdict) {
+		Shared shared = setup.shared();
+		Line line = shared.at("maximum_lag_on_failover").line();
+		verdict.given(shared.knows("maximum_lag_on_failover"), Need.SHOW_CONFIG);
+		if (shared.maximumLag() == 0) {
+			verdict.found(line, "maximum_lag_on_failover: 1048576");
+		}
+		else if (shared.maximumLag() >= 1L << 30 && verdict.given(shared.knows("synchronous_mode"), Need.SHOW_CONFIG)
+				&& !shared.isSynchronous()) {
+			verdict.found(Severity.DATA_LOSS, line, "maximum_lag_on_failover: 1048576");
+		}
+	}
+
+	private static void strict(Setup setup, Verdict verdict) {
+		Shared shared = setup.shared();
+		if (verdict.given(shared.knows("synchronous_mode_strict"), Need.SHOW_CONFIG) && shared.isSynchronous()
+				&& shared.at("synchronous_mode_strict").isOn()
+				&& verdict.given(setup.list().filter((list) -> !list.fragment()).isPresent(), Need.LIST)
+				&& setup.list().orElseThrow().replicas().stream().filter((row) -> !row.noSync()).count() < 2) {
+			verdict.found(shared.at("synchronous_mode_strict").line(),
+					"patronictl edit-config -s synchronous_mode_strict=false");
+		}
+	}
+
+	private static void failsafe(Setup setup, Verdict verdict) {
+		Shared shared = setup.shared();
+		if (!setup.versions().isBefore("patroni", 3) && verdict.given(shared.knows("failsafe_mode"), Need.SHOW_CONFIG)
+				&& !shared.at("failsafe_mode").isOn()) {
+			verdict.found(shared.at("failsafe_mode").or(shared.root()).line(), "failsafe_mode: true");
+		}
+	}
+
+	private static void rewind(Setup setup, Verdict verdict) {
+		for (PatroniFile file : setup.filesOrNone()) {
+			Entry rewind = setup.postgresql(file, "use_pg_rewind");
+			Entry hints = setup.shared().at("postgresql/parameters/wal_log_hints");
+			if (setup.postgresql(file, "remove_data_directory_on_diverged_timelines").isOn()) {
+				continue;
+			}
+			if (rewind.isOn()) {
+				// Patroni 4 accepts wal_log_hints: off. PostgreSQL 18 has checksums by
+				// default.
+				Entry initdb = file.at("bootstrap/initdb");
+				if (hints.isOff() && !setup.versions().isBefore("patroni", 4)
+						&& setup.versions().isBefore("postgresql", 18)
+						&& verdict.given(initdb.isSet(), Need.WHOLE_PATRONI)
+						&& initdb.list().stream().noneMatch((option) -> option.text().equals("data-checksums"))) {
+					verdict.found(hints.line(), Level.PARAMETERS.write("wal_log_hints: \"on\""));
+				}
+			}
+			else if (verdict.given(setup.shared().knows("postgresql/use_pg_rewind"), Need.SHOW_CONFIG)
+					&& verdict.given(file.isWhole() || rewind.isOff(), Need.WHOLE_PATRONI)) {
+				verdict.found(rewind.or(setup.shared().at("postgresql")).or(setup.shared().root()).line(),
+						Level.POSTGRESQL.write("use_pg_rewind: true"));
+			}
+		}
+	}
+
+	private static void standbySlot(Setup setup, Verdict verdict) {
+		Shared shared = setup.shared();
+		verdict.given(shared.knows("standby_cluster"), Need.SHOW_CONFIG);
+		Stream<Entry> configured = setup.patroni()
+			.stream()
+			.filter((file) -> !file.fragment() && !(shared.live() && setup.ownFiles().contains(file)))
+			.map((file) -> file.at("bootstrap/dcs/standby_cluster"));
+		Stream.concat(Stream.of(shared.at("standby_cluster")).filter((live) -> shared.whole()), configured)
+			.filter((standby) -> standby.at("host").isSet())
+			.forEach((standby) -> {
+				Entry slot = standby.at("primary_slot_name");
+				String corrected = "standby_cluster:\n  primary_slot_name: standby_site\n# In the source cluster:\nslots:\n  standby_site:\n    type: physical";
+				if (!slot.isSet() && !standby.at("restore_command").isSet()) {
+					verdict.found(standby.line().keyOnly(), corrected);
+				}
+				else if (slot.isSet() && verdict.given(shared.whole() && !shared.isStandbyCluster(), Need.SHOW_CONFIG)
+						&& !shared.at("slots").map().containsKey(slot.text())) {
+					verdict.found(slot.line(), corrected);
+				}
+			});
+	}
+
+}

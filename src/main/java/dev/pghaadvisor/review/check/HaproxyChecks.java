@@ -1,0 +1,225 @@
+package dev.pghaadvisor.review.check;
+
+import java.util.HashSet;
+import java.util.List;
+import java.util.Locale;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+import dev.pghaadvisor.plan.settings.HaproxyTimers;
+import dev.pghaadvisor.review.config.Address;
+import dev.pghaadvisor.review.config.Directive;
+import dev.pghaadvisor.review.config.Entry;
+import dev.pghaadvisor.review.config.HaproxyFile;
+import dev.pghaadvisor.review.config.PatroniFile;
+import dev.pghaadvisor.review.config.Proxy;
+import dev.pghaadvisor.review.config.RestPath;
+import dev.pghaadvisor.review.config.Setup;
+
+/** Checks the proxies in front of PostgreSQL. */
+final class HaproxyChecks {
+
+	private static final String MANUAL = "https://docs.haproxy.org/3.0/configuration.html";
+
+	private static final String CHECK = "option httpchk OPTIONS /primary\nhttp-check expect status 200\ndefault-server check port 8008";
+
+	/** The timers of the generated files (see {@link HaproxyTimers#of}). */
+	private static final String FAST = "timeout check 3s\ndefault-server inter 1s fastinter 150ms downinter 1s fall 4 rise 1";
+
+	/** These two limits are our judgement. */
+	private static final int SLOWEST_CHANGE_MS = 5000;
+
+	private static final int SHORTEST_IDLE = 600;
+
+	static final List<ConfigCheck> ALL = List.of(
+			new ConfigCheck("haproxy-role-blind", Severity.OUTAGE, Remedy.HAPROXY,
+					ConfigCheck.PATRONI + "docs/rest_api.rst", HaproxyChecks::roleBlind),
+			new ConfigCheck("haproxy-check-cannot-pass", Severity.OUTAGE, Remedy.HAPROXY, MANUAL + "#5.2-check",
+					HaproxyChecks::cannotPass),
+			new ConfigCheck("haproxy-member-missing", Severity.OUTAGE, Remedy.HAPROXY,
+					ConfigCheck.PATRONI + "haproxy.cfg", HaproxyChecks::members),
+			new ConfigCheck("haproxy-idle-timeout-short", Severity.OUTAGE, Remedy.HAPROXY,
+					MANUAL + "#4.2-timeout%20tunnel", HaproxyChecks::idle),
+			new ConfigCheck("haproxy-stats-open", Severity.SECURITY, Remedy.HAPROXY, MANUAL + "#4.2-stats%20admin",
+					HaproxyChecks::statistics),
+			new ConfigCheck("haproxy-keeps-sessions", Severity.SLOW_FAILOVER, Remedy.HAPROXY,
+					MANUAL + "#5.2-on-marked-down", HaproxyChecks::sessions),
+			new ConfigCheck("haproxy-slow-checks", Severity.SLOW_FAILOVER, Remedy.HAPROXY, MANUAL + "#5.2-inter",
+					HaproxyChecks::slow));
+
+	private HaproxyChecks() {
+	}
+
+	private static List<Proxy> writes(Setup setup, Verdict verdict) {
+		return verdict.given(setup.writes(), Need.HAPROXY);
+	}
+
+	/** The write proxies of the files that have all their lines. */
+	private static List<Proxy> wholeWrites(Setup setup, Verdict verdict) {
+		return verdict.given(setup.haproxy()
+			.stream()
+			.filter((file) -> !file.fragment())
+			.flatMap((file) -> file.writes().stream())
+			.toList(), Need.HAPROXY);
+	}
+
+	private static void roleBlind(Setup setup, Verdict verdict) {
+		for (Proxy proxy : wholeWrites(setup, verdict)) {
+			boolean opaque = proxy.get("check").word(1).equals("external-check") || proxy.get("tcp-check").isPresent()
+					|| proxy.servers().stream().anyMatch((server) -> server.has("agent-check") || server.has("track"));
+			if (proxy.servers().size() > 1 && verdict.given(!opaque, Need.AGENT) && isRoleBlind(proxy)) {
+				verdict.found(proxy.request().or(proxy.header()).line(), CHECK);
+			}
+		}
+	}
+
+	private static boolean isRoleBlind(Proxy proxy) {
+		boolean readsBody = proxy.get("http-check expect").words().stream().anyMatch((word) -> word.endsWith("string"));
+		return !proxy.checksHttp() || proxy.servers().stream().noneMatch((server) -> server.has("check"))
+				|| (proxy.path() == RestPath.EVERY_MEMBER && !readsBody);
+	}
+
+	private static void cannotPass(Setup setup, Verdict verdict) {
+		List<Entry> apis = setup.patroni()
+			.stream()
+			.filter(PatroniFile::isWhole)
+			.map((file) -> file.at("restapi"))
+			.toList();
+		Set<String> ports = Stream
+			.concat(Stream.of("8008"), apis.stream().map((api) -> Address.of(api.at("listen").text()).port()))
+			.collect(Collectors.toSet());
+		boolean tls = apis.stream().allMatch((api) -> api.at("certfile").isSet());
+		boolean plain = apis.stream().noneMatch((api) -> api.at("certfile").isSet())
+				&& !setup.variables().contains("PATRONI_RESTAPI_CERTFILE");
+		boolean certificates = apis.stream().allMatch((api) -> api.at("verify_client").word().equals("required"));
+		List<Proxy> proxies = setup.haproxy()
+			.stream()
+			.filter((file) -> !file.fragment())
+			.flatMap((file) -> file.databases().stream())
+			.toList();
+		for (Proxy proxy : verdict.given(proxies, Need.HAPROXY)) {
+			RestPath path = proxy.path();
+			proxy.servers().stream().filter((server) -> proxy.checksHttp() && server.has("check")).forEach((server) -> {
+				String port = proxy.checkPort(server);
+				if (port.equals(server.address().port()) && server.hasDatabasePort() && !server.has("addr")) {
+					verdict.found(server.line(), CHECK);
+				}
+				else if (ports.contains(port) && path == RestPath.NOBODY) {
+					verdict.found(proxy.request().line(), CHECK);
+				}
+				else if (verdict.given(ports.contains(port) && !apis.isEmpty(), Need.WHOLE_PATRONI)) {
+					if (proxy.checksWithTls(server) ? plain : tls) {
+						verdict.found(server.line(),
+								tls ? "default-server check-ssl ca-file <CA>" : "default-server no-check-ssl");
+					}
+					else if (tls && certificates && !server.has("crt")) {
+						verdict.found(server.line(), "default-server check-ssl ca-file <CA> crt <client certificate>");
+					}
+				}
+			});
+		}
+	}
+
+	private static void members(Setup setup, Verdict verdict) {
+		List<Setup.Peer> members = verdict.given(setup.members(), Need.LIST);
+		for (Proxy proxy : wholeWrites(setup, verdict)) {
+			Set<String> known = new HashSet<>();
+			proxy.servers()
+				.forEach((server) -> known.addAll(List.of(server.name().toLowerCase(Locale.ROOT),
+						shortName(server.address()), server.address().host() + ":" + server.address().port())));
+			// Members on one machine differ only in their ports.
+			Predicate<Setup.Peer> listed = (member) -> known.contains(member.name())
+					|| known.contains(member.address().isLoopback()
+							? member.address().host() + ":" + member.address().port() : shortName(member.address()));
+			boolean addresses = proxy.servers().stream().allMatch((server) -> server.address().isIp());
+			// A single server can be a virtual IP, and other networks hide a match.
+			boolean comparable = members.stream().anyMatch(listed) && !proxy.get("server-template").isPresent();
+			for (Setup.Peer member : members) {
+				if (member.promotable() && !listed.test(member)
+						&& verdict.given(
+								comparable && member.address().isKnown()
+										&& (addresses == member.address().isIp()
+												|| members.stream().anyMatch((other) -> known.contains(other.name()))),
+								Need.ADDRESSES)) {
+					verdict.found(proxy.header().line(),
+							proxy.header()
+								.line()
+								.with("server %s %s:%s check port <its API port>".formatted(member.name(),
+										member.address().host(),
+										member.address().port().isEmpty() ? "5432" : member.address().port()))
+								.shown());
+				}
+			}
+		}
+	}
+
+	private static String shortName(Address address) {
+		return address.isIp() ? address.host() : address.host().split("[.]", 2)[0];
+	}
+
+	private static void idle(Setup setup, Verdict verdict) {
+		for (Proxy proxy : verdict.given(setup.haproxy()
+			.stream()
+			.filter((file) -> !file.fragment())
+			.flatMap((file) -> file.databases().stream())
+			.toList(), Need.HAPROXY)) {
+			Directive tunnel = proxy.get("timeout tunnel");
+			Stream<Directive> timeouts = tunnel.isPresent() ? Stream.of(tunnel)
+					: Stream.concat(proxy.frontends().stream().map((frontend) -> frontend.get("timeout client")),
+							Stream.of(proxy.get("timeout server")));
+			timeouts.filter((timeout) -> timeout.seconds(0) > 0 && timeout.seconds(0) < SHORTEST_IDLE)
+				.findFirst()
+				.ifPresent((timeout) -> verdict.found(timeout.line(), "timeout tunnel 24h"));
+		}
+	}
+
+	private static void statistics(Setup setup, Verdict verdict) {
+		for (HaproxyFile file : verdict.given(setup.haproxy(), Need.HAPROXY)) {
+			for (Proxy proxy : file.proxies()) {
+				Directive page = proxy.get("stats admin").or(proxy.get("stats enable")).or(proxy.get("stats uri"));
+				boolean guarded = Stream
+					.of("stats auth", "stats http-request", "http-request deny", "http-request auth",
+							"http-request reject", "tcp-request connection", "tcp-request content")
+					.anyMatch((rule) -> proxy.get(rule).isPresent());
+				if (page.isPresent() && !guarded && !proxy.get("mode").last().equals("tcp")
+						&& proxy.binds().stream().anyMatch((bind) -> !bind.isLoopback() && !bind.host().startsWith("/"))
+						&& verdict.given(!file.fragment(), Need.HAPROXY)) {
+					verdict.found(proxy.get("stats admin").isPresent() ? Severity.SECURITY : Severity.HYGIENE,
+							page.line(), "http-request deny unless { src 127.0.0.1 }");
+				}
+			}
+		}
+	}
+
+	private static void sessions(Setup setup, Verdict verdict) {
+		wholeWrites(setup, verdict).forEach((proxy) -> proxy.servers()
+			.stream()
+			.filter((server) -> !server.option("on-marked-down").last().equals("shutdown-sessions"))
+			.findFirst()
+			.ifPresent((server) -> verdict.found(server.line(), "default-server on-marked-down shutdown-sessions")));
+	}
+
+	private static void slow(Setup setup, Verdict verdict) {
+		Set<Proxy> whole = Set.copyOf(wholeWrites(setup, verdict));
+		for (Proxy proxy : writes(setup, verdict)) {
+			if (isRoleBlind(proxy) || proxy.path() == RestPath.NOBODY) {
+				continue;
+			}
+			proxy.servers()
+				.stream()
+				.filter((server) -> (whole.contains(proxy) || server.has("inter"))
+						&& !proxy.checkPort(server).equals(server.address().port()) && isSlow(server.timers(0)))
+				.findFirst()
+				.ifPresent((server) -> verdict
+					.found(server.has("inter") ? server.option("inter").line() : server.line(), FAST));
+		}
+	}
+
+	private static boolean isSlow(HaproxyTimers timers) {
+		return Math.max(timers.interMs() + (timers.fall() - 1) * timers.fastInterMs(),
+				timers.downInterMs() + (timers.rise() - 1) * timers.fastInterMs()) > SLOWEST_CHANGE_MS;
+	}
+
+}

@@ -1,0 +1,231 @@
+package dev.pghaadvisor.review.check;
+
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+import dev.pghaadvisor.review.config.Address;
+import dev.pghaadvisor.review.config.Block;
+import dev.pghaadvisor.review.config.CheckScript;
+import dev.pghaadvisor.review.config.Directive;
+import dev.pghaadvisor.review.config.Entry;
+import dev.pghaadvisor.review.config.Setup;
+import dev.pghaadvisor.review.config.VrrpInstance;
+
+/** Checks that the virtual IP goes where the service is. */
+final class KeepalivedChecks {
+
+	private static final String MANUAL = "https://www.keepalived.org/manpage.html";
+
+	private static final String CURL = "/usr/bin/curl -fsS -m 2.8 -o /dev/null http://<this member>:8008/primary";
+
+	private static final String LEADER_CHECK = "vrrp_script leader {\n    script \"" + CURL
+			+ "\"\n    interval 1\n    timeout 3\n    fall 2\n    init_fail\n}";
+
+	private static final int MOST_PEERS = 16;
+
+	static final List<ConfigCheck> ALL = List.of(
+			new ConfigCheck("vip-not-tied-to-leader", Severity.OUTAGE, Remedy.KEEPALIVED, MANUAL,
+					KeepalivedChecks::leader),
+			new ConfigCheck("vip-check-ineffective", Severity.OUTAGE, Remedy.KEEPALIVED, MANUAL,
+					KeepalivedChecks::ineffective),
+			new ConfigCheck("vip-weight-ineffective", Severity.OUTAGE, Remedy.KEEPALIVED, MANUAL,
+					KeepalivedChecks::weights),
+			new ConfigCheck("vip-unreachable", Severity.OUTAGE, Remedy.KEEPALIVED, MANUAL,
+					KeepalivedChecks::unreachable),
+			new ConfigCheck("vrrp-peers-differ", Severity.OUTAGE, Remedy.KEEPALIVED,
+					"https://www.rfc-editor.org/rfc/rfc3768#section-7.1", KeepalivedChecks::peers),
+			new ConfigCheck("vip-check-reads-json", Severity.HYGIENE, Remedy.KEEPALIVED,
+					ConfigCheck.PATRONI + "docs/rest_api.rst", KeepalivedChecks::json));
+
+	private KeepalivedChecks() {
+	}
+
+	private static void leader(Setup setup, Verdict verdict) {
+		verdict.given(setup.vrrp(), Need.KEEPALIVED);
+		for (VrrpInstance instance : setup.writeVips()) {
+			if (!setup.haproxy().isEmpty() || instance.tests(CheckScript.Tests.PROXY)) {
+				continue;
+			}
+			boolean asksLeader = instance.tests(CheckScript.Tests.LEADER)
+					|| instance.tests(CheckScript.Tests.ROLE_IN_JSON);
+			if (asksLeader && instance.isOnlyWeighted()) {
+				verdict.found(instance.tracked().get(0).weightLine(), LEADER_CHECK);
+			}
+			else if (!asksLeader && verdict.given(!instance.tests(CheckScript.Tests.UNKNOWN), Need.SCRIPT)
+					&& instance.tests(CheckScript.Tests.ANY_MEMBER)) {
+				verdict.found(instance.tracked().get(0).command().line(), LEADER_CHECK);
+			}
+		}
+	}
+
+	private static void ineffective(Setup setup, Verdict verdict) {
+		String tracking = "track_script {\n    <name of a vrrp_script>\n}";
+		for (VrrpInstance instance : verdict.given(setup.vrrp(), Need.KEEPALIVED)) {
+			if ((instance.tracked().isEmpty() || !instance.undefined().isEmpty()) && !instance.otherChecks()
+					&& verdict.given(!instance.fragment(), Need.KEEPALIVED)) {
+				verdict.found(instance.undefined().isEmpty() ? instance.block().directive().line()
+						: instance.undefined().get(0), tracking);
+			}
+			for (VrrpInstance.Tracked tracked : instance.tracked()) {
+				String command = String.join(" ", tracked.command().words());
+				// Since 2.0, Keepalived runs the command without a shell.
+				if (command.matches(".*([|>]|&&).*") && !command.matches(".*sh -\\w?c .*")
+						&& !setup.versions().isBefore("keepalived", 2)) {
+					verdict.found(tracked.command().line(), "script \"/etc/keepalived/check.sh\"");
+				}
+				else if (tracked.script().tests() == CheckScript.Tests.NOTHING) {
+					verdict.found(tracked.script().line(), "/usr/bin/curl -fsS -m 2.8 -o /dev/null <URL>");
+				}
+				verdict.given(tracked.script().tests() != CheckScript.Tests.UNKNOWN, Need.SCRIPT);
+			}
+		}
+	}
+
+	private static void weights(Setup setup, Verdict verdict) {
+		verdict.given(setup.vrrp(), Need.KEEPALIVED);
+		Map<String, List<VrrpInstance>> sharing = byVip(setup);
+		for (VrrpInstance instance : setup.writeVips()) {
+			if (!instance.isOnlyWeighted()) {
+				continue;
+			}
+			List<VrrpInstance> peers = peersOf(instance, sharing);
+			if (!instance.preempts() || (verdict.given(!peers.isEmpty(), Need.PEER_KEEPALIVED)
+					&& peers.stream().allMatch((peer) -> instance.priority(false) >= peer.priority(true)))) {
+				verdict.found(instance.tracked().get(0).weightLine(), "weight 0");
+			}
+		}
+	}
+
+	/** Keeps one instance for each file and VIP. */
+	private static Map<String, List<VrrpInstance>> byVip(Setup setup) {
+		Map<String, List<VrrpInstance>> sharing = new HashMap<>();
+		Set<String> seen = new HashSet<>();
+		setup.vrrp()
+			.forEach((instance) -> instance.vips()
+				.stream()
+				.filter((vip) -> seen.add(instance.file() + " " + vip))
+				.forEach((vip) -> sharing.computeIfAbsent(vip, (first) -> new ArrayList<>()).add(instance)));
+		return sharing;
+	}
+
+	private static List<VrrpInstance> peersOf(VrrpInstance instance, Map<String, List<VrrpInstance>> sharing) {
+		return instance.vips()
+			.stream()
+			.limit(1)
+			.flatMap((vip) -> sharing.getOrDefault(vip, List.of()).stream())
+			.filter((peer) -> peer.file() != instance.file())
+			.limit(MOST_PEERS)
+			.toList();
+	}
+
+	private static void unreachable(Setup setup, Verdict verdict) {
+		List<Address> proxy = setup.writes()
+			.stream()
+			.flatMap((backend) -> backend.frontends().stream())
+			.distinct()
+			.flatMap((frontend) -> frontend.binds().stream())
+			.toList();
+		Entry listen = setup.patroni()
+			.stream()
+			.map((file) -> file.at("postgresql/listen"))
+			.findFirst()
+			.orElse(Entry.ABSENT);
+		boolean direct = setup.haproxy().isEmpty() && setup.pgbouncer().isEmpty();
+		List<Address> service = direct ? listen.addresses() : proxy;
+		boolean specific = !service.isEmpty() && service.stream().allMatch(Address::isIp);
+		Set<String> bound = service.stream().map(Address::host).collect(Collectors.toSet());
+		boolean boundToVip = setup.vrrp()
+			.stream()
+			.flatMap((instance) -> instance.vips().stream())
+			.anyMatch(bound::contains);
+		for (VrrpInstance instance : verdict.given(setup.vrrp(), Need.KEEPALIVED)) {
+			Directive drops = instance.block()
+				.get("no_accept")
+				.or(instance.block().has("accept") ? Directive.ABSENT : instance.globals().strict());
+			if (drops.isPresent() && !instance.isOwner() && !drops.word(1).matches("off|false|no")) {
+				verdict.found(drops.line(), "# " + drops.word(0));
+			}
+			else if (specific && !boundToVip && !instance.vips().isEmpty()
+					&& instance.tests(direct ? CheckScript.Tests.LEADER : CheckScript.Tests.PROXY)) {
+				verdict.found(direct ? listen.line() : setup.writes().get(0).header().line(),
+						direct ? "listen: 0.0.0.0:5432" : "bind *:<port>");
+			}
+		}
+	}
+
+	private static void peers(Setup setup, Verdict verdict) {
+		Map<String, List<VrrpInstance>> sharing = byVip(setup);
+		for (VrrpInstance instance : verdict.given(setup.vrrp(), Need.KEEPALIVED)) {
+			for (VrrpInstance peer : verdict.given(peersOf(instance, sharing), Need.PEER_KEEPALIVED)) {
+				if (verdict.given(!instance.fragment() && !peer.fragment(), Need.KEEPALIVED)) {
+					compare(instance, peer, verdict);
+				}
+			}
+		}
+	}
+
+	private static void compare(VrrpInstance own, VrrpInstance peer, Verdict verdict) {
+		Block block = own.block();
+		Directive source = peer.block().get("unicast_src_ip");
+		List<String> unicast = block.items("unicast_peer");
+		if (!unicast.isEmpty() && Address.of(source.last()).isIp() && !unicast.contains(source.last())
+				&& unicast.stream().noneMatch(Address::isPlaceholder)) {
+			verdict.found(block.get("unicast_peer").line(), "unicast_peer {\n    " + source.last() + "\n    …\n}");
+		}
+		if (peer.file() > own.file()) {
+			return;
+		}
+		Directive id = peer.block().get("virtual_router_id");
+		if (id.number(-1) >= 0 && block.get("virtual_router_id").number(id.number(0)) != id.number(0)) {
+			verdict.found(block.get("virtual_router_id").line(), id.line().shown());
+		}
+		if (own.version() != peer.version()) {
+			verdict.found(block.get("version").or(own.globals().version()).or(block.directive()).line(),
+					"vrrp_version " + peer.version());
+		}
+		if (!own.vips().equals(peer.vips())) {
+			verdict.found(block.get("virtual_ipaddress").line(),
+					"virtual_ipaddress {\n    <the same addresses on every host>\n}");
+		}
+		if (own.version() == 2 && own.advertInterval() != peer.advertInterval()) {
+			verdict.found(block.get("advert_int").or(block.directive()).line(),
+					"advert_int " + Math.round(peer.advertInterval()));
+		}
+		Directive password = block.block("authentication").get("auth_pass");
+		String other = peer.block().block("authentication").get("auth_pass").word(1);
+		if (own.version() == 2
+				&& verdict.given(!(password.word(1) + " " + other).matches("(.* )?[<$*].*"), Need.PASSWORDS)
+				&& !start(password.word(1)).equals(start(other))) {
+			verdict.found(password.or(block.directive()).line(), "auth_pass <the same on every host>");
+		}
+	}
+
+	/** Keepalived uses only a password's first eight characters. */
+	private static String start(String password) {
+		return password.substring(0, Math.min(8, password.length()));
+	}
+
+	private static void json(Setup setup, Verdict verdict) {
+		List<CheckScript> scripts = Stream
+			.concat(setup.vrrp()
+				.stream()
+				.flatMap((instance) -> instance.tracked().stream())
+				.map(VrrpInstance.Tracked::script), setup.vrrp().isEmpty() ? setup.scripts().stream() : Stream.of())
+			.toList();
+		// Patroni 4 renamed the role from master to primary.
+		String absent = setup.versions().isBefore("patroni", 4) ? "primary" : "master";
+		for (CheckScript script : verdict.given(scripts, Need.SCRIPT)) {
+			verdict.given(script.tests() != CheckScript.Tests.UNKNOWN, Need.SCRIPT);
+			if (script.tests() == CheckScript.Tests.ROLE_IN_JSON) {
+				verdict.found(script.role().equals(absent) ? Severity.OUTAGE : Severity.HYGIENE, script.line(), CURL);
+			}
+		}
+	}
+
+}

@@ -1,0 +1,140 @@
+package dev.pghaadvisor.review.check;
+
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Stream;
+
+import dev.pghaadvisor.review.config.Address;
+import dev.pghaadvisor.review.config.Entry;
+import dev.pghaadvisor.review.config.PatroniFile;
+import dev.pghaadvisor.review.config.Setup;
+
+/** Checks the members' own Patroni files. */
+final class MemberChecks {
+
+	/** Passwords from Patroni's samples and from well-known guides, in lower case. */
+	private static final Set<String> SAMPLES = Set.of("zalando", "patroni", "rep-pass", "rewind_password", "admin",
+			"admin%", "postgres", "password", "secretpassword", "qaz123", "replpasswd", "replicate", "changeme");
+
+	static final List<ConfigCheck> ALL = List.of(
+			new ConfigCheck("member-name-duplicate", Severity.DATA_LOSS, Remedy.LOCAL,
+					ConfigCheck.PATRONI + "patroni/__main__.py", MemberChecks::duplicateNames),
+			new ConfigCheck("cluster-identity-differs", Severity.DATA_LOSS, Remedy.LOCAL,
+					ConfigCheck.PATRONI + "docs/yaml_configuration.rst", MemberChecks::identity),
+			new ConfigCheck("connect-address-unreachable", Severity.OUTAGE, Remedy.LOCAL,
+					ConfigCheck.PATRONI + "docs/yaml_configuration.rst", MemberChecks::connectAddress),
+			new ConfigCheck("restapi-unprotected", Severity.SECURITY, Remedy.LOCAL,
+					ConfigCheck.PATRONI + "docs/security.rst", MemberChecks::restApi),
+			new ConfigCheck("password-from-sample", Severity.SECURITY, Remedy.LOCAL,
+					ConfigCheck.PATRONI + "postgres0.yml", MemberChecks::samplePasswords));
+
+	private MemberChecks() {
+	}
+
+	private static void duplicateNames(Setup setup, Verdict verdict) {
+		Map<String, PatroniFile> seen = new HashMap<>();
+		verdict.given(setup.patroni().size() > 1, Need.ALL_PATRONI);
+		for (PatroniFile file : setup.patroni()) {
+			Entry name = file.at("name");
+			if (!name.isSet() || Address.isPlaceholder(name.text()) || !file.address().isKnown()) {
+				verdict.needs(Need.ADDRESSES);
+				continue;
+			}
+			PatroniFile other = seen.putIfAbsent(name.text(), file);
+			if (other != null && !other.address().equals(file.address())
+					&& (file.isStandbyCluster() != other.isStandbyCluster()
+							|| !differ(file.at("scope").text(), other.at("scope").text()))) {
+				verdict.found(name.line(), "name: <unique name>");
+			}
+		}
+	}
+
+	private static void identity(Setup setup, Verdict verdict) {
+		List<PatroniFile> files = setup.ownFiles();
+		if (!verdict.given(files.size() > 1, Need.ALL_PATRONI)) {
+			return;
+		}
+		PatroniFile first = files.get(0);
+		for (PatroniFile file : files) {
+			if (differ(first.at("scope").text(), file.at("scope").text())) {
+				verdict.found(file.at("scope").line(), first.at("scope").line().shown());
+			}
+			if (differ(namespace(first), namespace(file))) {
+				verdict.found(file.at("namespace").or(first.at("namespace")).line(),
+						"namespace: /" + namespace(first) + "/");
+			}
+			if (first.etcd().isSet() && file.etcd().isSet() && first.at("etcd3").isSet() != file.at("etcd3").isSet()) {
+				verdict.found(file.etcd().line().keyOnly(), first.at("etcd3").isSet() ? "etcd3:" : "etcd:");
+			}
+		}
+	}
+
+	private static String namespace(PatroniFile file) {
+		Entry namespace = file.at("namespace");
+		return namespace.isSet() ? namespace.text().replaceAll("^/|/$", "") : file.isWhole() ? "service" : "";
+	}
+
+	private static boolean differ(String one, String other) {
+		return !one.isEmpty() && !other.isEmpty() && !Address.isPlaceholder(one) && !Address.isPlaceholder(other)
+				&& !one.equals(other);
+	}
+
+	private static void connectAddress(Setup setup, Verdict verdict) {
+		if (setup.isDemo()) {
+			return;
+		}
+		for (PatroniFile file : verdict.given(setup.patroni(), Need.PATRONI)) {
+			Map.of("restapi", "8008", "postgresql", "5432")
+				.entrySet()
+				.stream()
+				.sorted(Map.Entry.comparingByKey())
+				.forEach((section) -> {
+					Entry advertised = file.at(section.getKey() + "/connect_address");
+					Address address = Address.of(advertised.text());
+					String corrected = "%s:\n  listen: 0.0.0.0:%2$s\n  connect_address: <this host's address>:%2$s"
+						.formatted(section.getKey(), section.getValue());
+					if (advertised.isSet() && (address.isLoopback() || address.isWildcard())) {
+						verdict.found(advertised.line(), corrected);
+					}
+					else if (file.listensOnLoopback(section.getKey())) {
+						verdict.found(file.at(section.getKey() + "/listen").line(), corrected);
+					}
+					else if (!advertised.isSet()
+							&& !Address.of(file.at(section.getKey() + "/listen").text()).isKnown()) {
+						verdict.needs(Need.ENVIRONMENT);
+					}
+				});
+		}
+	}
+
+	private static void restApi(Setup setup, Verdict verdict) {
+		for (PatroniFile file : verdict.given(setup.patroni(), Need.PATRONI)) {
+			Entry api = file.at("restapi");
+			boolean guarded = Stream.of("authentication", "auth", "allowlist").anyMatch((key) -> api.at(key).isSet())
+					|| api.at("allowlist_include_members").isOn()
+					|| Set.of("optional", "required").contains(api.at("verify_client").word())
+					|| setup.variables()
+						.stream()
+						.anyMatch((name) -> name.matches("PATRONI_RESTAPI_(USERNAME|ALLOWLIST.*|VERIFY_CLIENT)"));
+			if (!guarded && !file.listensOnLoopback("restapi") && verdict.given(file.isWhole(), Need.WHOLE_PATRONI)
+					&& verdict.given(!file.logins().isEmpty() || !setup.variables().isEmpty(), Need.ENVIRONMENT)) {
+				verdict.found(api.at("listen").or(api).line(),
+						"restapi:\n  authentication:\n    username: patroni\n    password: <new password>");
+			}
+		}
+	}
+
+	private static void samplePasswords(Setup setup, Verdict verdict) {
+		List<Entry> logins = setup.patroni().stream().flatMap((file) -> file.logins().stream()).toList();
+		for (Entry login : verdict.given(logins, Need.PASSWORDS)) {
+			Entry password = login.at("password");
+			if (verdict.given(!password.text().matches("[<$].*"), Need.PASSWORDS)
+					&& (SAMPLES.contains(password.word()) || password.text().equals(login.at("username").text()))) {
+				verdict.found(password.line().with("password: …"), "password: <new password>");
+			}
+		}
+	}
+
+}

@@ -1,0 +1,17 @@
+package dev.pghaadvisor.review.check;
+
+import dev.pghaadvisor.questionnaire.Named;
+import dev.pghaadvisor.text.Message;
+
+/** An input without which a check can't tell. */
+public enum Need implements Named {
+
+	PATRONI, WHOLE_PATRONI, ALL_PATRONI, SHOW_CONFIG, BOTH_CONFIGS, LIST, ETCD, HAPROXY, KEEPALIVED, PEER_KEEPALIVED,
+	SCRIPT, PGBOUNCER, PATRONI_VERSION, ETCD_VERSION, ENVIRONMENT, PASSWORDS, ADDRESSES, HBA, POSTGRESQL_CONF, WATCHDOG,
+	AGENT;
+
+	public Message what() {
+		return Message.of("need." + id());
+	}
+
+}

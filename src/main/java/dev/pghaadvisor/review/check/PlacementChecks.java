@@ -1,0 +1,193 @@
+package dev.pghaadvisor.review.check;
+
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+import dev.pghaadvisor.review.config.Entry;
+import dev.pghaadvisor.review.config.PatroniFile;
+import dev.pghaadvisor.review.config.Setup;
+import dev.pghaadvisor.review.config.Shared;
+import dev.pghaadvisor.review.paste.Line;
+import dev.pghaadvisor.review.paste.YamlKeys;
+
+/** Finds settings that Patroni doesn't read. */
+final class PlacementChecks {
+
+	private static final String PARAMETERS = "postgresql/parameters/";
+
+	/**
+	 * The defaults of the settings that only count in the DCS (config.py,
+	 * CMDLINE_OPTIONS).
+	 */
+	private static final Map<String, String> DEFAULTS = defaults();
+
+	private static final Map<String, String> SYNONYMS = Map.of("on", "1", "true", "1", "yes", "1", "off", "0", "false",
+			"0", "no", "0", "hot_standby", "replica");
+
+	static final List<ConfigCheck> ALL = List.of(
+			new ConfigCheck("yaml-invalid", Severity.OUTAGE, Remedy.IN_PLACE, ConfigCheck.PATRONI + "patroni/config.py",
+					PlacementChecks::invalid),
+			new ConfigCheck("setting-misplaced", Severity.HYGIENE, Remedy.IN_PLACE,
+					ConfigCheck.PATRONI + "docs/patroni_configuration.rst", PlacementChecks::misplaced),
+			new ConfigCheck("setting-ignored-locally", Severity.HYGIENE, Remedy.SHARED,
+					ConfigCheck.PATRONI + "docs/patroni_configuration.rst", PlacementChecks::ignoredLocally),
+			new ConfigCheck("bootstrap-differs-from-live", Severity.HYGIENE, Remedy.SHARED,
+					ConfigCheck.PATRONI + "docs/yaml_configuration.rst", PlacementChecks::differsFromLive));
+
+	private PlacementChecks() {
+	}
+
+	private static void invalid(Setup setup, Verdict verdict) {
+		setup.broken().forEach((line) -> verdict.found(line, "name: value"));
+		verdict.given(!setup.patroni().isEmpty() || setup.shared().live(), Need.PATRONI);
+		Stream.concat(Stream.of(setup.shared().root()), setup.patroni().stream().map(PatroniFile::root))
+			.map((root) -> root.at("postgresql/parameters"))
+			.filter((parameters) -> parameters.isSet() && parameters.map().isEmpty())
+			.forEach((parameters) -> verdict.found(parameters.line().keyOnly(), Level.PARAMETERS.write("name: value")));
+	}
+
+	private static void misplaced(Setup setup, Verdict verdict) {
+		verdict.given(!setup.patroni().isEmpty() || setup.shared().live(), Need.PATRONI);
+		if (setup.shared().live()) {
+			misplacedInShared(setup.shared().root(), verdict);
+		}
+		for (PatroniFile file : setup.patroni()) {
+			misplacedInShared(file.at("bootstrap/dcs"), verdict);
+			misplacedIn(file.root(), Level.TOP, verdict);
+			misplacedIn(file.at("bootstrap"), Level.BOOTSTRAP, verdict);
+			misplacedIn(file.at("tags"), Level.TAGS, verdict);
+			misplacedInPostgresql(file.root(), verdict);
+			// Shifted indentation can move the parameters into the login before them.
+			file.at("postgresql/authentication")
+				.map()
+				.values()
+				.stream()
+				.map((login) -> login.at("parameters"))
+				.filter(Entry::isPresent)
+				.forEach((entry) -> verdict.found(entry.line().keyOnly(), Level.POSTGRESQL.write("parameters:")));
+		}
+	}
+
+	private static void misplacedInShared(Entry root, Verdict verdict) {
+		misplacedIn(root, Level.SHARED, verdict);
+		misplacedInPostgresql(root, verdict);
+	}
+
+	private static void misplacedInPostgresql(Entry root, Verdict verdict) {
+		misplacedIn(root.at("postgresql"), Level.POSTGRESQL, verdict);
+		misplacedIn(root.at("postgresql/parameters"), Level.PARAMETERS, verdict);
+	}
+
+	private static void misplacedIn(Entry section, Level level, Verdict verdict) {
+		section.map().forEach((key, entry) -> {
+			Optional<Level> right = Level.of(key);
+			// Maps can be methods for creating a replica, and tags can be the user's own.
+			boolean own = right.filter((other) -> other != Level.PARAMETERS).isEmpty() && level != Level.TOP
+					&& level != Level.SHARED && !entry.map().isEmpty()
+					&& level.meant(key).filter("parameters"::equals).isEmpty();
+			boolean ignoredLocally = level == Level.TOP && right.equals(Optional.of(Level.SHARED));
+			if (level.reads(key) || own || ignoredLocally || (level == Level.TAGS && right.isPresent())
+					|| key.equals("name")) {
+				return;
+			}
+			Severity severity = (key.equals("synchronous_mode") && !entry.isOff()) ? Severity.DATA_LOSS
+					: Severity.HYGIENE;
+			right.ifPresentOrElse(
+					(other) -> verdict.found(severity, plain(entry), other.write(key + ": " + value(entry))),
+					() -> level.meant(key)
+						.ifPresent((meant) -> verdict.found(
+								meant.equals("synchronous_mode") ? Severity.DATA_LOSS : Severity.HYGIENE,
+								entry.line().keyOnly(), level.write(meant + ": …"))));
+		});
+	}
+
+	/** Only numbers, sizes and switches are repeated, because text could be a secret. */
+	private static String value(Entry entry) {
+		return (entry.isOn() || entry.isOff()
+				|| entry.text().matches("-?\\d{1,12}(\\.\\d{1,3})? ?[a-zA-Z]{0,3}|logical|replica|quorum"))
+						? entry.text() : "…";
+	}
+
+	private static Line plain(Entry entry) {
+		return value(entry).equals("…") ? entry.line().keyOnly() : entry.line();
+	}
+
+	private static void ignoredLocally(Setup setup, Verdict verdict) {
+		for (PatroniFile file : verdict.given(setup.patroni(), Need.PATRONI)) {
+			Stream
+				.concat(YamlKeys.SHARED.keys().stream(),
+						DEFAULTS.keySet().stream().filter((path) -> !path.endsWith("use_pg_rewind")))
+				.distinct()
+				.sorted()
+				.filter((path) -> file.at(path).isSet() && differs(path, file.at(path), setup.shared().at(path)))
+				.forEach((path) -> verdict.found(severity(path, file.at(path)), plain(file.at(path)),
+						command(path, file.at(path))));
+		}
+	}
+
+	private static void differsFromLive(Setup setup, Verdict verdict) {
+		Shared live = setup.shared();
+		List<Entry> files = setup.ownFiles()
+			.stream()
+			.map((file) -> file.at("bootstrap/dcs"))
+			.filter(Entry::isSet)
+			.toList();
+		if (!verdict.given(live.live() && !setup.patroni().isEmpty(), Need.BOTH_CONFIGS)) {
+			return;
+		}
+		for (Entry dcs : files) {
+			for (String prefix : List.of("", "postgresql/", PARAMETERS)) {
+				(prefix.isEmpty() ? dcs : dcs.at(prefix)).map().forEach((key, entry) -> {
+					String path = prefix + key;
+					boolean known = live.at(path).isSet() || (live.whole() && DEFAULTS.containsKey(path));
+					if (known && !entry.text().isEmpty() && key.matches("[a-z_.]{1,60}")
+							&& differs(path, entry, live.at(path))) {
+						verdict.found(severity(path, entry), plain(entry), command(path, entry));
+					}
+				});
+			}
+		}
+	}
+
+	private static Severity severity(String path, Entry wanted) {
+		return (path.equals("synchronous_mode") && !wanted.isOff()) ? Severity.DATA_LOSS : Severity.HYGIENE;
+	}
+
+	private static String command(String path, Entry entry) {
+		return "patronictl edit-config -s '" + path.replace('/', '.') + "=" + value(entry) + "'";
+	}
+
+	private static boolean differs(String path, Entry wanted, Entry shared) {
+		if (wanted.text().isEmpty()) {
+			return !shared.isSet();
+		}
+		String one = normal(wanted.word());
+		String other = normal(shared.isSet() ? shared.word() : DEFAULTS.getOrDefault(path, ""));
+		// 1GB and 1024MB are the same.
+		boolean otherUnit = one.matches("\\d+[a-z]*") && other.matches("\\d+[a-z]*")
+				&& !one.replaceAll("\\d", "").equals(other.replaceAll("\\d", ""));
+		return !one.equals(other) && !otherUnit;
+	}
+
+	private static String normal(String word) {
+		return SYNONYMS.getOrDefault(word, word);
+	}
+
+	private static Map<String, String> defaults() {
+		Map<String, String> all = new HashMap<>();
+		Stream.of("ttl=30 loop_wait=10 retry_timeout=10 maximum_lag_on_failover=1048576 primary_start_timeout=300",
+				"master_start_timeout=300 synchronous_mode=0 synchronous_mode_strict=0 synchronous_node_count=1 failsafe_mode=0",
+				"pause=0 check_timeline=0 postgresql/use_slots=1 postgresql/use_pg_rewind=0",
+				"/max_connections=100 /max_wal_senders=10 /max_replication_slots=10 /max_worker_processes=8",
+				"/max_locks_per_transaction=64 /max_prepared_transactions=0 /wal_keep_size=128mb /wal_keep_segments=8",
+				"/wal_level=replica /wal_log_hints=1 /hot_standby=1 /track_commit_timestamp=0")
+			.flatMap((line) -> Stream.of(line.split(" ")))
+			.map((pair) -> pair.replaceFirst("^/", PARAMETERS).split("="))
+			.forEach((pair) -> all.put(pair[0], pair[1]));
+		return all;
+	}
+
+}

@@ -1,0 +1,15 @@
+package dev.pghaadvisor.review.check;
+
+import dev.pghaadvisor.questionnaire.Named;
+import dev.pghaadvisor.text.Message;
+
+/** How a correction reaches a running cluster. */
+public enum Remedy implements Named {
+
+	SHARED, LOCAL, IN_PLACE, COMMAND, ETCD, HAPROXY, KEEPALIVED, PGBOUNCER;
+
+	public Message how() {
+		return Message.of("apply." + id());
+	}
+
+}

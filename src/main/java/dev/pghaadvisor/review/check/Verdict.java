@@ -1,0 +1,90 @@
+package dev.pghaadvisor.review.check;
+
+import java.util.Comparator;
+import java.util.EnumSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+
+import dev.pghaadvisor.review.paste.Line;
+
+/** The result of a check: found, passed, or can't tell without more input. */
+public final class Verdict {
+
+	private static final int MOST_PLACES = 20;
+
+	private final ConfigCheck check;
+
+	private final Map<String, Place> places = new LinkedHashMap<>();
+
+	private final Set<Need> needs = EnumSet.noneOf(Need.class);
+
+	/**
+	 * Where a check fired. It keeps nothing that might be a secret.
+	 *
+	 * @param text the line as it may be shown
+	 * @param corrected the lines to write instead, or the command to run
+	 */
+	public record Place(Severity severity, String file, int line, String text, String corrected) {
+	}
+
+	Verdict(ConfigCheck check) {
+		this.check = check;
+	}
+
+	void found(Line line, String corrected) {
+		found(this.check.severity(), line, corrected);
+	}
+
+	void found(Severity severity, Line line, String corrected) {
+		if (this.places.size() < MOST_PLACES) {
+			this.places.putIfAbsent(line.toString(),
+					new Place(severity, line.file(), line.number(), line.shown(), corrected));
+		}
+	}
+
+	void needs(Need need) {
+		this.needs.add(need);
+	}
+
+	/** Returns the condition, and notes the missing input if it doesn't hold. */
+	boolean given(boolean condition, Need need) {
+		if (!condition) {
+			needs(need);
+		}
+		return condition;
+	}
+
+	/** Returns the files, and notes the missing input if there are none. */
+	<T> List<T> given(List<T> files, Need need) {
+		given(!files.isEmpty(), need);
+		return files;
+	}
+
+	public ConfigCheck check() {
+		return this.check;
+	}
+
+	/** The worst place comes first. */
+	public List<Place> places() {
+		return this.places.values().stream().sorted(Comparator.comparing(Place::severity)).toList();
+	}
+
+	public Severity severity() {
+		return isFound() ? places().get(0).severity() : this.check.severity();
+	}
+
+	public List<Need> missing() {
+		return isFound() ? List.of() : List.copyOf(this.needs);
+	}
+
+	public boolean isFound() {
+		return !this.places.isEmpty();
+	}
+
+	public boolean isPassed() {
+		return this.places.isEmpty() && this.needs.isEmpty();
+	}
+
+}

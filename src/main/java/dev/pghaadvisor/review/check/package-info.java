@@ -1,0 +1,5 @@
+/** The checks, one class for each program. */
+@NullMarked
+package dev.pghaadvisor.review.check;
+
+import org.jspecify.annotations.NullMarked;

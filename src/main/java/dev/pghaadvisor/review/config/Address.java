@@ -1,0 +1,67 @@
+package dev.pghaadvisor.review.config;
+
+import java.util.List;
+import java.util.Locale;
+import java.util.Set;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+/** The host and port in an address or URL. Names are never resolved. */
+public record Address(String host, String port) {
+
+	private static final Pattern IPV4 = Pattern.compile("(\\d{1,3})[.](\\d{1,3})[.](\\d{1,3})[.](\\d{1,3})");
+
+	private static final Pattern PLACEHOLDER = Pattern
+		.compile("(?i)[<$%{]|[*].|.[*]|(?:^|[.-])x+(?:[.]|$)|[_-]ip\\d*$|^ip[_-]?\\d?$|^ip_|redacted|hidden");
+
+	public static Address of(String typed) {
+		String text = typed.strip();
+		text = text.substring(text.contains("://") ? text.indexOf("://") + 3 : 0);
+		text = text.substring(text.lastIndexOf('@') + 1);
+		text = (text.indexOf('/') > 0) ? text.substring(0, text.indexOf('/')) : text;
+		int colon = text.lastIndexOf(':');
+		boolean hasPort = colon >= 0 && (colon == text.indexOf(':') || text.contains("]:") || text.startsWith(":::"));
+		String host = (hasPort ? text.substring(0, colon) : text).replace("[", "").replace("]", "");
+		return new Address(host.toLowerCase(Locale.ROOT), hasPort ? text.substring(colon + 1) : "");
+	}
+
+	/** Reads a comma-separated list. */
+	public static List<Address> all(String typed) {
+		return Stream.of(typed.split(",")).filter((one) -> !one.isBlank()).map(Address::of).toList();
+	}
+
+	/** Two placeholders are neither equal nor different. */
+	public static boolean isPlaceholder(String text) {
+		return PLACEHOLDER.matcher(text).find();
+	}
+
+	public boolean isKnown() {
+		return !isWildcard() && !isPlaceholder(this.host);
+	}
+
+	public boolean isLoopback() {
+		return this.host.equals("localhost") || this.host.startsWith("127.") || this.host.equals("::1");
+	}
+
+	public boolean isWildcard() {
+		return Set.of("", "*", "0.0.0.0", "::").contains(this.host);
+	}
+
+	public boolean isIp() {
+		return IPV4.matcher(this.host).matches() && !isWildcard();
+	}
+
+	/** The IPv4 address as a number, or -1 for anything else. */
+	public long bits() {
+		Matcher octets = IPV4.matcher(this.host);
+		if (!octets.matches()) {
+			return -1;
+		}
+		return IntStream.rangeClosed(1, 4)
+			.mapToLong((octet) -> Long.parseLong(octets.group(octet)))
+			.reduce(0, (all, one) -> all * 256 + one);
+	}
+
+}

@@ -1,0 +1,85 @@
+package dev.pghaadvisor.review.config;
+
+import java.net.URL;
+import java.util.List;
+import java.util.Locale;
+import java.util.Objects;
+import java.util.Set;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+
+import dev.pghaadvisor.review.paste.Line;
+
+/**
+ * What a Keepalived check tests, judged by common patterns. It is never run.
+ *
+ * @param line the line that shows it
+ * @param role the role that the script looks for in Patroni's JSON, or empty
+ */
+public record CheckScript(Tests tests, Line line, String role) {
+
+	private static final Pattern URL = Pattern
+		.compile(":(?:\\d{2,5}|\\$\\{?\\w{1,40}\\}?)(/[\\w-]{0,40})?(?![\\w.:/-])");
+
+	private static final Pattern FAILS_ON_STATUS = Pattern.compile("\\s-[a-zA-Z]{0,9}f|--fail|\\bwget\\b");
+
+	private static final Pattern TESTS_RESULT = Pattern
+		.compile("\\b(?:grep|jq|awk|python3?|http_code|200)\\b|=~|\\[\\[? ");
+
+	private static final Pattern ROLE = Pattern.compile("\\b(master|primary)\\b(?<!/master)(?<!/primary)");
+
+	private static final Pattern STOPS = Pattern
+		.compile("stop keepalived|keepalived(?:[.]service)? stop|kill\\w{0,3} .{0,20}keepalived");
+
+	private static final Pattern PROXY = Pattern.compile("haproxy|pgbouncer|/alive\\b");
+
+	private static final Pattern PROCESS = Pattern.compile(
+			"\\bpg_isready\\b|\\b(?:pgrep|pidof|killall|is-active|status|ps)\\b.{0,60}\\b(?:postgres|postmaster|patroni)");
+
+	public enum Tests {
+
+		LEADER, REPLICA, ROLE_IN_JSON, ANY_MEMBER, PROXY, NOTHING, UNKNOWN
+
+	}
+
+	static CheckScript of(List<Line> code) {
+		String text = code.stream().map((line) -> line.text().split(" #", 2)[0]).collect(Collectors.joining("\n"));
+		Line request = code.stream()
+			.filter((line) -> line.text().matches(".*\\b(curl|wget)\\b.*"))
+			.findFirst()
+			.orElse(Line.NONE);
+		Line first = code.get(0);
+		if (STOPS.matcher(text).find() || text.contains("pg_is_in_recovery") || text.contains("patronictl")) {
+			return new CheckScript(Tests.UNKNOWN, first, "");
+		}
+		if (request == Line.NONE) {
+			return new CheckScript(PROXY.matcher(text).find() ? Tests.PROXY
+					: PROCESS.matcher(text).find() ? Tests.ANY_MEMBER : Tests.UNKNOWN, first, "");
+		}
+		boolean status = FAILS_ON_STATUS.matcher(request.text()).find() || text.contains("http_code")
+				|| text.contains("200");
+		Set<RestPath> paths = URL.matcher(text)
+			.results()
+			.map((url) -> RestPath.of("GET", Objects.toString(url.group(1), "")))
+			.collect(Collectors.toSet());
+		Matcher role = ROLE.matcher(text);
+		if (!(status && paths.equals(Set.of(RestPath.LEADER)) && !text.matches("(?s).*[.\"]role\\b.*"))
+				&& text.toLowerCase(Locale.ROOT).contains("role") && role.find()) {
+			boolean both = ROLE.matcher(text).results().map((one) -> one.group(1)).distinct().count() > 1;
+			return new CheckScript(Tests.ROLE_IN_JSON, request, both ? "" : role.group(1));
+		}
+		if (PROXY.matcher(text).find() || paths.isEmpty()) {
+			return new CheckScript(PROXY.matcher(text).find() ? Tests.PROXY : Tests.UNKNOWN, request, "");
+		}
+		if (!status) {
+			return new CheckScript(TESTS_RESULT.matcher(text).find() ? Tests.UNKNOWN : Tests.NOTHING, request, "");
+		}
+		Tests tests = paths.contains(RestPath.REPLICA) || text.contains("/read-only") ? Tests.REPLICA
+				: paths.contains(RestPath.LEADER) ? Tests.LEADER
+						: (paths.contains(RestPath.EVERY_MEMBER) && text.contains(":8008")) ? Tests.ANY_MEMBER
+								: Tests.UNKNOWN;
+		return new CheckScript(tests, request, "");
+	}
+
+}

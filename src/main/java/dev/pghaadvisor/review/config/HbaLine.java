@@ -1,0 +1,66 @@
+package dev.pghaadvisor.review.config;
+
+import java.util.List;
+import java.util.Optional;
+
+import dev.pghaadvisor.review.paste.Line;
+
+/**
+ * A rule in {@code pg_hba} for connections over the network.
+ *
+ * @param prefix the length of the address's prefix, or -1 for a name
+ */
+public record HbaLine(Line line, String type, List<String> databases, List<String> users, Address address, int prefix,
+		String method) {
+
+	/** The rules in effect for a member. A custom {@code hba_file} hides them. */
+	public static List<HbaLine> of(Setup setup, PatroniFile file) {
+		return source(setup, file).list().stream().flatMap((entry) -> parse(entry).stream()).toList();
+	}
+
+	public static Entry source(Setup setup, PatroniFile file) {
+		return setup.postgresql(file, "parameters/hba_file").isSet() ? Entry.ABSENT
+				: setup.postgresql(file, "pg_hba").or(file.at("bootstrap/pg_hba"));
+	}
+
+	private static Optional<HbaLine> parse(Entry entry) {
+		Directive rule = Directive.of(entry.line().with(entry.text()), "#");
+		if (!rule.word(0).startsWith("host") || rule.words().size() < 5) {
+			return Optional.empty();
+		}
+		String[] network = rule.word(3).split("/", 2);
+		long mask = Address.of(rule.word(4)).bits();
+		int prefix = (mask >= 0) ? Long.bitCount(mask) : rule.word(3).equals("all") ? 0
+				: (network.length == 2 && network[1].matches("\\d{1,3}")) ? Integer.parseInt(network[1]) : -1;
+		return Optional.of(new HbaLine(entry.line(), rule.word(0), List.of(rule.word(1).split(",")),
+				List.of(rule.word(2).split(",")), Address.of(network[0]), prefix, rule.word((mask >= 0) ? 5 : 4)));
+	}
+
+	public boolean isLoopback() {
+		return (this.address.isLoopback() && this.prefix != 0) || this.address.host().equals("samehost");
+	}
+
+	public boolean rejects() {
+		return this.method.equals("reject");
+	}
+
+	/** The database {@code all} doesn't include replication. */
+	public boolean isForReplication(String user) {
+		return this.databases.contains("replication")
+				&& (user.isEmpty() || Address.isPlaceholder(user) || this.users.stream()
+					.anyMatch((one) -> one.equals("all") || one.equals(user) || one.matches("[+@/<$].*")));
+	}
+
+	/** Returns whether the rule covers an IPv4 address, or empty if a name hides it. */
+	public Optional<Boolean> covers(Address member) {
+		if (this.address.host().contains(":") || (this.isLoopback() && !member.isLoopback())) {
+			return Optional.of(false);
+		}
+		if (this.prefix == 0) {
+			return Optional.of(true);
+		}
+		return (this.address.bits() < 0 || this.prefix < 0 || this.prefix > 32 || !member.isIp()) ? Optional.empty()
+				: Optional.of((this.address.bits() ^ member.bits()) >> (32 - this.prefix) == 0);
+	}
+
+}

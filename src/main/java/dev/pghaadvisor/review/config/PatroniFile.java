@@ -1,0 +1,63 @@
+package dev.pghaadvisor.review.config;
+
+import java.util.List;
+import java.util.stream.Stream;
+
+/** A member's own Patroni file. */
+public record PatroniFile(Entry root, boolean fragment) {
+
+	/** Returns whether an absent setting really is absent. */
+	public boolean isWhole() {
+		return !this.fragment && at("restapi").isSet() && at("postgresql").isSet();
+	}
+
+	public Entry at(String path) {
+		return this.root.at(path);
+	}
+
+	public Entry etcd() {
+		return at("etcd3").or(at("etcd"));
+	}
+
+	/** The setting that Patroni takes etcd's addresses from (dcs/etcd.py). */
+	public Entry etcdEndpoints() {
+		return etcd().at("proxy").or(etcd().at("url")).or(etcd().at("hosts")).or(etcd().at("host"));
+	}
+
+	public boolean usesEtcdProxy() {
+		return etcd().at("proxy").isSet() || etcd().at("use_proxies").isOn();
+	}
+
+	public Address address() {
+		return Address
+			.of(at("postgresql/connect_address").or(at("restapi/connect_address")).or(at("postgresql/listen")).text());
+	}
+
+	public boolean isStandbyCluster() {
+		return at("bootstrap/dcs/standby_cluster").isSet();
+	}
+
+	/** Returns whether {@code restapi} or {@code postgresql} only listens on loopback. */
+	public boolean listensOnLoopback(String section) {
+		List<Address> listen = at(section + "/listen").addresses();
+		return !listen.isEmpty() && listen.stream().allMatch(Address::isLoopback);
+	}
+
+	public boolean isPromotable() {
+		Entry tag = at("tags/nofailover");
+		// Patroni applies Python's bool(), so the quoted "false" is true (tags.py).
+		return !(tag.isOn() || (tag.quoted() && tag.isSet())) && at("tags/failover_priority").number(1) > 0;
+	}
+
+	/** The logins in the file, each with {@code username} and {@code password}. */
+	public List<Entry> logins() {
+		return Stream
+			.of(at("postgresql/authentication").map().values().stream(), at("bootstrap/users").map().values().stream(),
+					Stream.of(at("postgresql/superuser"), at("postgresql/replication"), at("restapi/authentication"),
+							etcd()))
+			.flatMap((logins) -> logins)
+			.filter((login) -> login.at("password").isSet())
+			.toList();
+	}
+
+}

@@ -1,0 +1,193 @@
+package dev.pghaadvisor.review.config;
+
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+import dev.pghaadvisor.plan.settings.HaproxyTimers;
+import dev.pghaadvisor.review.paste.Line;
+import org.jspecify.annotations.Nullable;
+
+/** A section of haproxy.cfg, with what it inherits from {@code defaults}. */
+public final class Proxy {
+
+	private static final Set<String> TWO_WORDS = Set.of("timeout", "stats", "option", "http-check", "http-request",
+			"tcp-request");
+
+	private static final Set<String> CHECK_TYPES = Set.of("httpchk", "tcp-check", "pgsql-check", "external-check");
+
+	private static final Set<String> VALUES = Set.of("port", "inter", "fastinter", "downinter", "fall", "rise",
+			"maxconn", "on-marked-down", "crt", "track", "addr");
+
+	private static final Set<String> FLAGS = Set.of("check", "check-ssl", "ssl", "backup", "agent-check", "disabled");
+
+	private static final Pattern DATABASE_PORT = Pattern.compile("\\d?[56]4[34]\\d");
+
+	private final Directive header;
+
+	private final @Nullable Proxy defaults;
+
+	private final Map<String, Directive> directives = new HashMap<>();
+
+	private final Map<String, Directive> serverDefaults;
+
+	private final List<Directive> binds = new ArrayList<>();
+
+	private final List<Server> servers = new ArrayList<>();
+
+	/** The sections that accept this one's clients. */
+	private final List<Proxy> frontends = new ArrayList<>();
+
+	/**
+	 * A server with its options after inheritance.
+	 *
+	 * @param options each option on the line that sets it
+	 */
+	public record Server(Line line, String name, Address address, Map<String, Directive> options) {
+
+		public Directive option(String keyword) {
+			return this.options.getOrDefault(keyword, Directive.ABSENT);
+		}
+
+		public boolean has(String keyword) {
+			return this.options.containsKey(keyword);
+		}
+
+		public boolean hasDatabasePort() {
+			return DATABASE_PORT.matcher(this.address.port()).matches();
+		}
+
+		public HaproxyTimers timers(double checkTimeout) {
+			double inter = option("inter").seconds(2);
+			return new HaproxyTimers(milliseconds(inter), milliseconds(option("fastinter").seconds(inter)),
+					milliseconds(option("downinter").seconds(inter)), count("fall", 3), count("rise", 2),
+					milliseconds((checkTimeout > 0) ? checkTimeout : inter));
+		}
+
+		private int count(String keyword, int usual) {
+			return (int) Math.max(1, Math.min(100, option(keyword).number(usual)));
+		}
+
+		private static int milliseconds(double seconds) {
+			return (int) Math.round(1000 * Math.min(3600, seconds));
+		}
+
+	}
+
+	Proxy(Directive header, @Nullable Proxy defaults) {
+		this.header = header;
+		this.defaults = defaults;
+		this.serverDefaults = new HashMap<>((defaults != null) ? defaults.serverDefaults : Map.of());
+		if (header.word(0).equals("listen")) {
+			this.frontends.add(this);
+		}
+	}
+
+	void add(Directive directive) {
+		String keyword = directive.word(0);
+		switch (keyword) {
+			case "bind" -> this.binds.add(directive);
+			case "default-server" -> readOptions(directive, 1, this.serverDefaults);
+			case "server" -> {
+				Map<String, Directive> options = new HashMap<>(this.serverDefaults);
+				readOptions(directive, 3, options);
+				this.servers
+					.add(new Server(directive.line(), directive.word(1), Address.of(directive.word(2)), options));
+			}
+			default -> {
+				// A later type of check replaces an earlier one.
+				boolean type = keyword.equals("option") && CHECK_TYPES.contains(directive.word(1));
+				this.directives.put(
+						type ? "check" : TWO_WORDS.contains(keyword) ? keyword + " " + directive.word(1) : keyword,
+						directive);
+			}
+		}
+	}
+
+	private static void readOptions(Directive directive, int from, Map<String, Directive> options) {
+		for (int place = from; place < directive.words().size(); place++) {
+			String word = directive.word(place);
+			if (VALUES.contains(word) || FLAGS.contains(word)) {
+				options.put(word, new Directive(directive.line(),
+						List.of(VALUES.contains(word) ? directive.word(place + 1) : word)));
+			}
+			else if (word.startsWith("no-")) {
+				options.remove(word.substring(3));
+			}
+		}
+	}
+
+	void acceptFrom(Proxy frontend) {
+		this.frontends.add(frontend);
+	}
+
+	/** Finds a directive such as "timeout client". "check" is the type of check. */
+	public Directive get(String keywords) {
+		Directive own = this.directives.getOrDefault(keywords, Directive.ABSENT);
+		return (this.defaults != null) ? own.or(this.defaults.directives.getOrDefault(keywords, Directive.ABSENT))
+				: own;
+	}
+
+	public boolean hasDefaults() {
+		return this.defaults != null;
+	}
+
+	public Directive header() {
+		return this.header;
+	}
+
+	public String name() {
+		return this.header.word(1);
+	}
+
+	public List<Address> binds() {
+		return Stream
+			.concat(this.binds.stream().map((bind) -> bind.word(1)),
+					Stream.of(this.header.word(2)).filter((old) -> old.contains(":")))
+			.flatMap((bind) -> Address.all(bind).stream())
+			.toList();
+	}
+
+	public List<Server> servers() {
+		return this.servers;
+	}
+
+	public List<Proxy> frontends() {
+		return this.frontends;
+	}
+
+	public boolean checksHttp() {
+		return get("check").word(1).equals("httpchk");
+	}
+
+	/** The directive that sets the check's path. */
+	public Directive request() {
+		return get("http-check send").words().contains("uri") ? get("http-check send") : get("check");
+	}
+
+	/** Who passes the HTTP check. HAProxy takes a single argument as the path. */
+	public RestPath path() {
+		Directive option = get("check");
+		Directive send = get("http-check send");
+		boolean both = option.words().size() > 3;
+		String method = send.after("meth").isEmpty() ? (both ? option.word(2) : "OPTIONS") : send.after("meth");
+		return RestPath.of(method, send.after("uri").isEmpty() ? option.word(both ? 3 : 2) : send.after("uri"));
+	}
+
+	public String checkPort(Server server) {
+		return Stream.of(get("http-check connect").after("port"), server.option("port").last(), server.address().port())
+			.filter((port) -> !port.isEmpty())
+			.findFirst()
+			.orElse("");
+	}
+
+	public boolean checksWithTls(Server server) {
+		return server.has("check-ssl") || get("http-check connect").words().contains("ssl")
+				|| (server.has("ssl") && !server.has("port"));
+	}
+
+}

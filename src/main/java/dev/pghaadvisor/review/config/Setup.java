@@ -1,0 +1,109 @@
+package dev.pghaadvisor.review.config;
+
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+import dev.pghaadvisor.plan.settings.PatroniTimers;
+import dev.pghaadvisor.review.paste.Line;
+
+/**
+ * Everything that the files say about a cluster.
+ *
+ * @param etcdVoters the voters in {@code etcdctl member list}
+ * @param variables the names of the {@code PATRONI_} variables
+ * @param broken the places where Patroni's YAML doesn't parse
+ */
+public record Setup(List<PatroniFile> patroni, Shared shared, Optional<MemberList> list, List<EtcdFile> etcd,
+		List<Line> etcdVoters, List<HaproxyFile> haproxy, List<VrrpInstance> vrrp, List<CheckScript> scripts,
+		List<PgBouncerFile> pgbouncer, Set<String> variables, List<Line> broken, Versions versions) {
+
+	/** More members than any cluster has. The limit keeps comparisons of pairs cheap. */
+	private static final int MOST_MEMBERS = 64;
+
+	/** A database host that a Patroni file or {@code patronictl list} names. */
+	public record Peer(String name, Address address, boolean promotable) {
+	}
+
+	public List<Peer> members() {
+		Stream<Peer> listed = this.list.stream()
+			.flatMap((table) -> table.rows().stream())
+			.map((row) -> new Peer(row.name(), row.address(), !row.barred()));
+		Stream<Peer> configured = ownFiles().stream()
+			.map((file) -> new Peer(file.at("name").word(), file.address(), file.isPromotable()));
+		Set<String> seen = new HashSet<>();
+		return Stream.concat(listed, configured)
+			.filter((peer) -> !peer.name().isEmpty() || peer.address().isKnown())
+			.filter((peer) -> seen.add(peer.name().isEmpty() ? peer.address().toString() : peer.name())
+					|| Address.isPlaceholder(peer.name()))
+			.limit(MOST_MEMBERS)
+			.toList();
+	}
+
+	/** The files of this cluster, without those of its standby cluster. */
+	public List<PatroniFile> ownFiles() {
+		List<PatroniFile> own = this.patroni.stream().filter((file) -> !file.isStandbyCluster()).toList();
+		return own.isEmpty() ? this.patroni : own;
+	}
+
+	/** Returns whether all members and their DCS run on one machine. */
+	public boolean isDemo() {
+		return !this.patroni.isEmpty()
+				&& this.patroni.stream()
+					.allMatch((file) -> file.listensOnLoopback("restapi") && file.listensOnLoopback("postgresql")
+							&& file.etcdEndpoints().addresses().stream().allMatch(Address::isLoopback))
+				&& members().stream().allMatch((member) -> member.address().isLoopback());
+	}
+
+	/** A setting under {@code postgresql}. The member's own file wins. */
+	public Entry postgresql(PatroniFile file, String path) {
+		return file.at("postgresql/" + path).or(this.shared.at("postgresql/" + path));
+	}
+
+	/** Each member's file, or an empty one if there are only shared settings. */
+	public List<PatroniFile> filesOrNone() {
+		return this.patroni.isEmpty() ? List.of(new PatroniFile(Entry.ABSENT, true)) : this.patroni;
+	}
+
+	/** The timers that Patroni uses. It corrects them since 3.2. */
+	public PatroniTimers timers() {
+		return this.versions.isBefore("patroni", 3, 2) ? this.shared.timers() : this.shared.timers().corrected();
+	}
+
+	/** The write proxies of all HAProxy files. */
+	public List<Proxy> writes() {
+		return this.haproxy.stream().flatMap((file) -> file.writes().stream()).toList();
+	}
+
+	/** The instances whose VIP isn't meant for reads. */
+	public List<VrrpInstance> writeVips() {
+		return this.vrrp.stream().filter((instance) -> !instance.tests(CheckScript.Tests.REPLICA)).toList();
+	}
+
+	/**
+	 * The number of etcd members, or 0 if only endpoints are known, which prove nothing.
+	 */
+	public int etcdMembers() {
+		if (!this.etcdVoters.isEmpty()) {
+			return this.etcdVoters.size();
+		}
+		if (this.etcd.stream()
+			.allMatch((file) -> file.peers().isEmpty()
+					&& (!file.isWhole() || file.at("discovery").isSet() || file.at("discovery-srv").isSet()))) {
+			return 0;
+		}
+		IntStream peers = this.etcd.stream()
+			.mapToInt((file) -> (int) file.peers().stream().map((peer) -> peer.split("=", 2)[0]).distinct().count());
+		IntStream endpoints = this.patroni.stream()
+			.mapToInt((file) -> (int) file.etcdEndpoints().addresses().stream().distinct().count());
+		long files = this.etcd.stream()
+			.map((file) -> file.at("name").text() + " " + file.at("initial-advertise-peer-urls").text())
+			.distinct()
+			.count();
+		return (int) Math.max(files, IntStream.concat(peers, endpoints).max().orElse(0));
+	}
+
+}

@@ -1,0 +1,49 @@
+package dev.pghaadvisor.review.paste;
+
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/**
+ * A line of input. Only {@link #shown} may reach the user, because the text can contain a
+ * password.
+ */
+public record Line(String file, int number, String text) {
+
+	public static final Line NONE = new Line("", 0, "");
+
+	private static final int LONGEST_SHOWN = 200;
+
+	/** Everything after one of these might be a secret. Comments often hold old ones. */
+	private static final Pattern SECRET = Pattern.compile(
+			"(?i)pass(?!word\\s*$)\\w{0,20}|pwd|secret|token|credential|\\bauth\\w{0,20}|key\\b|bearer|basic\\s|\\s-[a-z]{0,6}u\\s*(?=\\S)|--user"
+					+ "|\\bsend\\b.{0,200}\\bhdr\\b|HTTP/1[.][01](?=\\S)|(?<=://)(?=[^/\\s]{0,200}@)");
+
+	private static final Pattern COMMENT = Pattern.compile("(^|\\s)[#;!]");
+
+	/** The line without its comment and without anything that might be a secret. */
+	public String shown() {
+		String start = this.text.substring(0, Math.min(this.text.length(), 2 * LONGEST_SHOWN)).strip();
+		Matcher comment = COMMENT.matcher(start.replace("test ! ", "test _ "));
+		String code = comment.find() ? start.substring(0, comment.start()).strip() : start;
+		Matcher secret = SECRET.matcher(code);
+		int end = Math.min(LONGEST_SHOWN, secret.find() ? secret.end() : code.length());
+		return code.substring(0, end).stripTrailing() + ((end < code.length()) ? " …" : "");
+	}
+
+	/** The same place, showing only the given text. */
+	public Line with(String other) {
+		return new Line(this.file, this.number, other);
+	}
+
+	/** The same place, showing only a leading key. For lines that aren't understood. */
+	public Line keyOnly() {
+		Matcher key = Pattern.compile("\\s{0,80}([a-z_.]{1,40}) ?[:=]").matcher(this.text);
+		return with(key.lookingAt() ? key.group().strip() + " …" : "…");
+	}
+
+	@Override
+	public String toString() {
+		return this.file + ":" + this.number;
+	}
+
+}

@@ -1,0 +1,37 @@
+package dev.pghaadvisor.review.paste;
+
+import java.util.List;
+
+/**
+ * The lines of one config file, as found in an upload.
+ *
+ * @param hint the file's name, or the command or sentence before it
+ * @param fragment whether lines were left out, so that an absent setting proves nothing
+ */
+public record Passage(Kind kind, String hint, List<Line> lines, boolean fragment) {
+
+	public Passage {
+		lines = List.copyOf(lines);
+	}
+
+	public enum Kind {
+
+		YAML, HAPROXY, KEEPALIVED, PGBOUNCER, VARIABLES, UNIT, MEMBERS, ETCD_MEMBERS, SCRIPT, DIFF
+
+	}
+
+	public Line first() {
+		return this.lines.stream().filter((line) -> Markup.isCode(line.text())).findFirst().orElse(this.lines.get(0));
+	}
+
+	/** The lines that are neither blank nor comments. */
+	public List<Line> code() {
+		return this.lines.stream().filter((line) -> Markup.isCode(line.text())).toList();
+	}
+
+	@Override
+	public String toString() {
+		return this.kind + " at " + first();
+	}
+
+}

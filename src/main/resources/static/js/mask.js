@@ -1,0 +1,58 @@
+// Hides passwords before the files leave the browser. Line numbers stay the same.
+(() => {
+  const HIDDEN = '<hidden>';
+  const NAME = '[\\w.-]{0,40}(?:password|passwd|pass|pwd|secret|token)(?![\\w-])';
+  // Each pattern keeps its first group and hides the rest.
+  const SECRETS = [
+    [new RegExp(`([{,]\\s*["']?(?:${NAME}|auth)["']?\\s*:\\s*)(?:"(?:\\\\.|[^"\\\\])*"|'(?:''|[^'])*'|[^,}]+)`, 'gi'), `$1"${HIDDEN}"`],
+    [new RegExp(`^([\\s#;!>*-]{0,200}["']?(?:${NAME}|auth)["']?\\s*:[ \\t]*)\\S.*`, 'i'), `$1${HIDDEN}`],
+    [/^(\s{0,200}(?:export )?\w{0,80}(?:PASSWORD|SECRET|TOKEN|_KEY)\w{0,40}\s*=\s*)\S.*/, `$1${HIDDEN}`],
+    [new RegExp(`(\\b${NAME}\\s*=\\s*)(?:"[^"]*"|'[^']*'|[^\\s"']+)`, 'gi'), `$1${HIDDEN}`],
+    [/(\b(?:auth_pass|stats\s+auth|insecure-password|Authorization:?)\s+)[^}]+/i, `$1${HIDDEN} `],
+    [/^(\s*user\s+\S+\s+password\s+)\S+/, `$1${HIDDEN}`],
+    [/(:\/\/)[^\s/@]+@/g, `$1${HIDDEN}@`],
+    [/(\s(?:-u|--user)[ =]?)["']?[^\s:"']+:[^\s"']+/g, `$1${HIDDEN}`],
+  ];
+
+  function mask(text) {
+    let block = -1;
+    return text.split(/\r\n|\r|\n/).map((line) => {
+      const indentation = line.search(/\S/);
+      if (block >= 0 && (indentation > block || indentation < 0)) {
+        return '';
+      }
+      // A YAML value can continue on more deeply indented lines.
+      block = new RegExp(`^\\s*${NAME}\\s*:`, 'i').test(line) ? indentation : -1;
+      // Comments often hold old passwords. Those that mark a file or an omission stay.
+      const code = /^\s*[#;!]/.test(line) && /^#!\s?\/|\.\.\.|^\W*[\w./-]+\.\w+\W*$|^# ?(sudo )?(cat|patronictl|etcdctl) /.test(line)
+        ? line : line.replace(/^(?!\[?[\w.-]+@)(|.*?\s)[#;](?![^"]*"\s*$).*/, '$1');
+      return SECRETS.reduce((masked, [secret, kept]) => masked.replace(secret, kept), code);
+    }).join('\n');
+  }
+
+  async function decode(file) {
+    const bytes = new Uint8Array(await file.arrayBuffer());
+    const encoding = bytes[0] === 0xff ? 'utf-16le' : bytes[0] === 0xfe ? 'utf-16be' : 'utf-8';
+    return new TextDecoder(encoding).decode(bytes);
+  }
+
+  const form = document.getElementById('review');
+  document.getElementById('masked').hidden = false;
+  let masked = [];
+  form.addEventListener('submit', async (event) => {
+    event.preventDefault();
+    const chosen = [...form.elements.files.files];
+    const tooMuch = chosen.length > 64 || chosen.reduce((size, file) => size + file.size, form.elements.paste.value.length) > 2 * 1024 * 1024;
+    document.getElementById('too-much').hidden = !tooMuch;
+    if (!tooMuch) {
+      masked = await Promise.all(chosen.map(async (file) => new File([mask(await decode(file))], file.name)));
+      form.submit();
+    }
+  });
+  // The fields keep what was typed. Only the request changes.
+  form.addEventListener('formdata', ({ formData }) => {
+    formData.set('paste', mask(form.elements.paste.value));
+    formData.delete('files');
+    masked.forEach((file) => formData.append('files', file));
+  });
+})();

@@ -1,0 +1,57 @@
+package dev.pghaadvisor.web;
+
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+
+import com.microsoft.playwright.Page;
+import com.microsoft.playwright.options.FilePayload;
+import dev.pghaadvisor.review.Reviews;
+import org.junit.jupiter.api.Test;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+/** Reviews files in a browser, with and without JavaScript. */
+class ReviewIT extends BrowserTest {
+
+	private static final String SECRET = "Zq7wXk93";
+
+	private static final String PASTE = Reviews.example().replace("<hidden>", SECRET + " # was " + SECRET);
+
+	@Test
+	void secretsNeverLeaveTheBrowser() {
+		Page page = open(desktop());
+		page.navigate("/review");
+		page.locator("#paste").fill(PASTE);
+		String more = "[databases]\na = host=db password='%1$s x'\n[pgbouncer]\n; admin has %1$s\nlisten stats\n stats auth admin:%1$s\nvrrp_instance b {\nauth_pass %1$s\n}\n"
+				+ "scope: orders\nrestapi: {authentication: {username: a, password: %1$s}}\nctl:\n  password: |\n    %1$s\n  auth: a:%1$s\nPATRONI_SUPERUSER_PASSWORD=%1$s\n";
+		page.locator("#files")
+			.setInputFiles(
+					new FilePayload("more.txt", "text/plain", more.formatted(SECRET).getBytes(StandardCharsets.UTF_8)));
+		Object sent = page.evaluate("""
+				() => new Promise((done) => {
+				  const form = document.getElementById('review');
+				  form.submit = async () => done(await new Response(new FormData(form)).text());
+				  form.requestSubmit();
+				})""");
+		assertThat(sent).asString().contains("more.txt", "auth_pass <hidden>", "nopreempt").doesNotContain(SECRET);
+		page.evaluate("() => { delete document.getElementById('review').submit; }");
+		page.getByText("Review the files").click();
+		page.locator("#verdict").waitFor();
+		assertThat(page.locator("main").textContent()).contains("The virtual IP stays on a failed service",
+				"more.txt, line");
+	}
+
+	@Test
+	void worksWithoutJavaScriptAndDownloadsTheReview() throws IOException {
+		Page page = open(desktop().setJavaScriptEnabled(false));
+		page.navigate("/review");
+		page.locator("#paste").fill(PASTE + "# padding\n".repeat(10_000));
+		page.getByText("Review the files").click();
+		Path file = page.waitForDownload(() -> page.getByText("Download the review").click()).path();
+		assertThat(Files.readString(file)).startsWith("# The full design").contains("weight 2").doesNotContain(SECRET);
+		assertThat(page.content()).doesNotContain(SECRET);
+	}
+
+}

@@ -14,6 +14,11 @@ spring:
       # H2 shuts down when its disk fills up, but still reports its connections as valid. Only a query detects
       # the failure.
       connection-test-query: select 1
+  data:
+    jpa:
+      repositories:
+        # Hibernate starts on another core. An early request for a report waits for it.
+        bootstrap-mode: deferred
   jpa:
     hibernate:
       ddl-auto: validate

@@ -5,6 +5,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
 import dev.pghaadvisor.component.Components;
@@ -35,12 +36,16 @@ import dev.pghaadvisor.rules.RuleFileException;
 import dev.pghaadvisor.rules.Settings;
 import org.jspecify.annotations.Nullable;
 
+import org.springframework.util.function.SingletonSupplier;
+
 /** Evaluates answers, plans the cluster and forecasts its outages. */
 public final class Advisor {
 
 	private final RuleBook ruleBook;
 
 	private final DatedMeasurements measurements;
+
+	private final Supplier<Set<String>> deciding = SingletonSupplier.of(this::findDeciding);
 
 	/**
 	 * Creates an advisor with the given rules.
@@ -93,6 +98,10 @@ public final class Advisor {
 	 * entry point, or rules out both designs.
 	 */
 	public Set<String> deciding() {
+		return this.deciding.get();
+	}
+
+	private Set<String> findDeciding() {
 		List<Object> usual = shape(Map.of());
 		return questionnaire().questions()
 			.stream()

@@ -1,10 +1,10 @@
 package dev.pghaadvisor.advice;
 
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
 import dev.pghaadvisor.component.Components;
@@ -25,8 +25,6 @@ import dev.pghaadvisor.rules.Advice;
 import dev.pghaadvisor.rules.RuleBook;
 import org.jspecify.annotations.Nullable;
 
-import org.springframework.util.function.SingletonSupplier;
-
 /** Lab measurements, and whether each one matches the current generated files. */
 final class DatedMeasurements {
 
@@ -36,13 +34,13 @@ final class DatedMeasurements {
 	 * Checking a recording generates its host files, so each is only checked once it is
 	 * shown.
 	 */
-	private final Map<Evidence, Supplier<Boolean>> current = new IdentityHashMap<>();
+	private final Map<Evidence, Boolean> current = Collections.synchronizedMap(new IdentityHashMap<>());
+
+	private final RuleBook book;
 
 	DatedMeasurements(Measurements measurements, RuleBook book) {
 		this.measurements = measurements;
-		measurements.files()
-			.values()
-			.forEach((evidence) -> this.current.put(evidence, SingletonSupplier.of(() -> isCurrent(evidence, book))));
+		this.book = book;
 	}
 
 	Measurements measurements() {
@@ -66,7 +64,7 @@ final class DatedMeasurements {
 	}
 
 	boolean withEarlierFiles(Evidence evidence) {
-		return !this.current.getOrDefault(evidence, () -> false).get();
+		return !this.current.computeIfAbsent(evidence, (shown) -> isCurrent(shown, this.book));
 	}
 
 	/** Combines a design's forecasts with the measurements from an identical cluster. */

@@ -14,6 +14,7 @@ import dev.pghaadvisor.report.ReportWriter;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import tools.jackson.databind.json.JsonMapper;
 
 import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.boot.test.context.SpringBootTest;
@@ -62,7 +63,7 @@ class StoredSchemasTests {
 
 	/** A report keeps its text, even if fields were added later. */
 	@ParameterizedTest
-	@ValueSource(strings = { "3", "4", "5", "6", "7" })
+	@ValueSource(strings = { "3", "4", "5", "6", "7", "8" })
 	void laterSchemasAreReadAndShown(String schema) {
 		ReportView view = stored(schema).view();
 		assertThat(view.schema()).isEqualTo(Integer.parseInt(schema));
@@ -71,6 +72,14 @@ class StoredSchemasTests {
 				view.machines().get(0).name(), "<svg");
 		assertThat(view.brief().drawing().tiers()).isNotEmpty();
 		assertThat(view.tiles()).hasSize(schema.equals("3") ? 0 : 4);
+	}
+
+	@Test
+	void factsAreRecoveredFromTheSentencesOfSchemaEight() {
+		ReportView view = JsonMapper.shared().readValue(fixture("schema-8.json"), ReportView.class);
+		assertThat(view.facts().vip()).isEqualTo("192.0.2.100");
+		assertThat(view.brief().hardware()).singleElement().asString().contains("GB of RAM");
+		assertThat(view.brief().pros()).isNotEmpty().allMatch((reason) -> reason.design().equals(view.design()));
 	}
 
 	private StoredReport stored(String schema) {

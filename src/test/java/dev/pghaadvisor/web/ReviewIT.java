@@ -47,7 +47,7 @@ class ReviewIT extends BrowserTest {
 	void worksWithoutJavaScriptAndDownloadsTheReview() throws IOException {
 		Page page = open(desktop().setJavaScriptEnabled(false));
 		page.navigate("/review");
-		page.locator("#paste").fill(PASTE + "# padding\n".repeat(10_000));
+		page.locator("#paste").fill(PASTE + ("#" + "-".repeat(1000) + "\n").repeat(80));
 		page.getByText("Review the files").click();
 		Path file = page.waitForDownload(() -> page.getByText("Download the review").click()).path();
 		assertThat(Files.readString(file)).startsWith("# The full design").contains("weight 2").doesNotContain(SECRET);

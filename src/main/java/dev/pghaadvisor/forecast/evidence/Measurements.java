@@ -3,13 +3,13 @@ package dev.pghaadvisor.forecast.evidence;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
-import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 import dev.pghaadvisor.forecast.Forecast;
@@ -17,6 +17,7 @@ import dev.pghaadvisor.plan.shape.Shape;
 
 import org.springframework.core.io.Resource;
 import org.springframework.core.io.support.PathMatchingResourcePatternResolver;
+import org.springframework.util.function.SingletonSupplier;
 
 /** Everything that the lab has recorded. */
 public final class Measurements {
@@ -31,31 +32,38 @@ public final class Measurements {
 	 */
 	public static final String EARLIER_FILES = "with an earlier version of these files";
 
-	private final SortedMap<String, Evidence> files;
+	/**
+	 * A recommendation needs only the recordings of its own shapes, so each is read on
+	 * first use.
+	 */
+	private final SortedMap<String, Supplier<Evidence>> files;
 
-	private Measurements(Map<String, Evidence> files) {
-		this.files = Collections.unmodifiableSortedMap(new TreeMap<>(files));
+	private Measurements(SortedMap<String, Supplier<Evidence>> files) {
+		this.files = files;
 	}
 
-	/**
-	 * Reads the evidence files that ship with the advisor.
-	 * @throws IllegalStateException if a file is invalid
-	 */
+	/** Lists the evidence files that ship with the advisor. */
 	public static Measurements bundled() {
 		try {
-			Map<String, Evidence> files = new TreeMap<>();
+			SortedMap<String, Supplier<Evidence>> files = new TreeMap<>();
 			// Spring can list folders in nested jars.
 			for (Resource file : new PathMatchingResourcePatternResolver().getResources(BUNDLED)) {
 				String name = String.valueOf(file.getFilename());
-				files.put(name, Evidence.read(name, file.getContentAsString(StandardCharsets.UTF_8)));
+				files.put(name, SingletonSupplier.of(() -> read(name, file)));
 			}
-			return of(files);
+			return new Measurements(files);
 		}
 		catch (IOException ex) {
 			throw new UncheckedIOException("Cannot read " + BUNDLED, ex);
 		}
-		catch (IllegalArgumentException ex) {
-			throw new IllegalStateException(ex.getMessage(), ex);
+	}
+
+	private static Evidence read(String name, Resource file) {
+		try {
+			return named(name, Evidence.read(name, file.getContentAsString(StandardCharsets.UTF_8)));
+		}
+		catch (IOException ex) {
+			throw new UncheckedIOException("Cannot read " + name, ex);
 		}
 	}
 
@@ -65,19 +73,25 @@ public final class Measurements {
 	 * footprint
 	 */
 	public static Measurements of(Map<String, Evidence> files) {
-		files.forEach((name, evidence) -> {
-			String start = evidence.platform() + "-" + evidence.footprint();
-			if (!name.equals(start + ENDING) && !(name.startsWith(start + "-") && name.endsWith(ENDING))) {
-				throw new IllegalArgumentException(
-						name + ": the name must start with " + start + " and end with " + ENDING);
-			}
-		});
-		return new Measurements(files);
+		SortedMap<String, Supplier<Evidence>> given = new TreeMap<>();
+		files.forEach((name, evidence) -> given.put(name, SingletonSupplier.of(named(name, evidence))));
+		return new Measurements(given);
+	}
+
+	private static Evidence named(String name, Evidence evidence) {
+		String start = evidence.platform() + "-" + evidence.footprint();
+		if (!name.equals(start + ENDING) && !(name.startsWith(start + "-") && name.endsWith(ENDING))) {
+			throw new IllegalArgumentException(
+					name + ": the name must start with " + start + " and end with " + ENDING);
+		}
+		return evidence;
 	}
 
 	/** Evidence, sorted by file name. */
 	public SortedMap<String, Evidence> files() {
-		return this.files;
+		SortedMap<String, Evidence> all = new TreeMap<>();
+		this.files.forEach((name, evidence) -> all.put(name, evidence.get()));
+		return all;
 	}
 
 	/**
@@ -94,8 +108,9 @@ public final class Measurements {
 	private Stream<Recording> recordings(Shape shape) {
 		return this.files.entrySet()
 			.stream()
-			.filter((file) -> file.getValue().isAbout(shape))
-			.map((file) -> new Recording(file.getKey(), file.getValue()));
+			.filter((file) -> file.getKey().startsWith(shape.platform().id() + "-" + shape.size())
+					&& file.getValue().get().isAbout(shape))
+			.map((file) -> new Recording(file.getKey(), file.getValue().get()));
 	}
 
 	/**

@@ -107,17 +107,22 @@ final class KeepalivedChecks {
 		Map<String, List<VrrpInstance>> sharing = new HashMap<>();
 		Set<String> seen = new HashSet<>();
 		setup.vrrp()
-			.forEach((instance) -> instance.vips()
-				.stream()
-				.filter((vip) -> seen.add(instance.file() + " " + vip))
+			.forEach((instance) -> keys(instance).filter((vip) -> seen.add(instance.file() + " " + vip))
 				.forEach((vip) -> sharing.computeIfAbsent(vip, (first) -> new ArrayList<>()).add(instance)));
 		return sharing;
 	}
 
+	/**
+	 * If placeholders hide the VIP, the router id shows which instances belong together.
+	 */
+	private static Stream<String> keys(VrrpInstance instance) {
+		return instance.vips().isEmpty()
+				? Stream.of(instance.block().name() + " " + instance.block().get("virtual_router_id").last())
+				: instance.vips().stream();
+	}
+
 	private static List<VrrpInstance> peersOf(VrrpInstance instance, Map<String, List<VrrpInstance>> sharing) {
-		return instance.vips()
-			.stream()
-			.limit(1)
+		return keys(instance).limit(1)
 			.flatMap((vip) -> sharing.getOrDefault(vip, List.of()).stream())
 			.filter((peer) -> peer.file() != instance.file())
 			.limit(MOST_PEERS)

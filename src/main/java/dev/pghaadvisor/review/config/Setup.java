@@ -49,13 +49,20 @@ public record Setup(List<PatroniFile> patroni, Shared shared, Optional<MemberLis
 		return own.isEmpty() ? this.patroni : own;
 	}
 
-	/** Returns whether all members and their DCS run on one machine. */
+	/**
+	 * Returns whether all members and their DCS run on one machine, each with its own
+	 * port.
+	 */
 	public boolean isDemo() {
 		return !this.patroni.isEmpty()
 				&& this.patroni.stream()
 					.allMatch((file) -> file.listensOnLoopback("restapi") && file.listensOnLoopback("postgresql")
 							&& file.etcdEndpoints().addresses().stream().allMatch(Address::isLoopback))
-				&& members().stream().allMatch((member) -> member.address().isLoopback());
+				&& members().stream().allMatch((member) -> member.address().isLoopback())
+				&& this.patroni.stream()
+					.map((file) -> file.at("restapi/listen").text())
+					.distinct()
+					.count() == this.patroni.size();
 	}
 
 	/** A setting under {@code postgresql}. The member's own file wins. */

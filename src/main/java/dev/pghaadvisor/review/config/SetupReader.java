@@ -214,7 +214,7 @@ public final class SetupReader {
 	private String etcdMembers(Passage passage) {
 		this.voters = passage.code()
 			.stream()
-			.filter((line) -> line.text().contains("://") && line.text().matches("[| ]*[0-9a-f]{12,16}\\b.*")
+			.filter((line) -> line.text().contains("://") && line.text().matches("(member |[| ]*)[0-9a-f]{12,16}\\b.*")
 					&& !line.text().matches(".*[,|] *true[ |]*"))
 			.toList();
 		return "etcd-members";

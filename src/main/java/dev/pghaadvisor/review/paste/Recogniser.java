@@ -32,7 +32,8 @@ final class Recogniser {
 			Pattern.compile("\\s*(?:export )?(?:ETCD|PATRONI)_[A-Z0-9_]+\\s*="), Passage.Kind.UNIT,
 			Pattern.compile("\\[(?:Unit|Service)\\]|ExecStart=|(?:\\S*/)?etcd\\s+(?:--|\\\\)"), Passage.Kind.MEMBERS,
 			Pattern.compile("(?=[^\\t|]*[\\t|]).*\\bMember\\s*[|\\t].*\\bRole\\b"), Passage.Kind.ETCD_MEMBERS,
-			Pattern.compile("[| ]*[0-9a-f]{12,16}(?:, (?:un)?started|: name=|\\[unstarted|\\s+[|]\\s+(?:un)?started)"),
+			Pattern.compile(
+					"(?:member |[| ]*)[0-9a-f]{12,16}(?: is \\w+:|, (?:un)?started|: name=|\\[unstarted|\\s+[|]\\s+(?:un)?started)"),
 			Passage.Kind.SCRIPT, Pattern.compile("#! ?/"), Passage.Kind.DIFF, Pattern.compile("@@ -\\d")));
 
 	private final List<Passage> passages = new ArrayList<>();

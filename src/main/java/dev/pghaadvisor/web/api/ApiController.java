@@ -5,7 +5,6 @@ import java.net.URI;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 
 import dev.pghaadvisor.advice.Advisor;
 import dev.pghaadvisor.advice.Recommendation;
@@ -67,14 +66,12 @@ class ApiController {
 
 	private final WebProperties properties;
 
-	private final Set<String> deciding;
-
 	ApiController(Advisor advisor, ReportWriter writer, Reports reports, WebProperties properties) {
 		this.advisor = advisor;
 		this.writer = writer;
 		this.reports = reports;
 		this.properties = properties;
-		this.deciding = advisor.deciding();
+
 	}
 
 	/** Lets clients cache the questionnaire until the rules change. */
@@ -83,7 +80,7 @@ class ApiController {
 		return ResponseEntity.ok()
 			.eTag(this.advisor.ruleBook().version())
 			.cacheControl(CacheControl.noCache())
-			.body(QuestionnaireDocument.of(this.advisor.ruleBook(), this.deciding));
+			.body(QuestionnaireDocument.of(this.advisor.ruleBook(), this.advisor.deciding()));
 	}
 
 	@RequestShape.Taken

@@ -3,7 +3,6 @@ package dev.pghaadvisor.web.wizard;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.stream.Collectors;
 
 import dev.pghaadvisor.advice.Advisor;
@@ -47,13 +46,11 @@ class WizardController {
 
 	private final AdvicePage page;
 
-	private final Set<String> deciding;
-
 	WizardController(Advisor advisor, ReportWriter writer, AdvicePage page) {
 		this.advisor = advisor;
 		this.writer = writer;
 		this.page = page;
-		this.deciding = advisor.deciding();
+
 	}
 
 	@GetMapping("/advisor")
@@ -84,7 +81,7 @@ class WizardController {
 		AssumptionForm assumptions = soFar(given, query, model).assumptions();
 		model.addAttribute("sections", this.advisor.questionnaire().sections());
 		model.addAttribute("step", step);
-		model.addAttribute("deciding", this.deciding);
+		model.addAttribute("deciding", this.advisor.deciding());
 		model.addAttribute("topics", Topic.all(given));
 		model.addAttribute("views",
 				QuestionView.all(given).collect(Collectors.toMap((view) -> view.question().id(), (view) -> view)));

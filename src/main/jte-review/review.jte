@@ -7,7 +7,7 @@ ${review.tally().english()}
 @for(var note : review.notes())
 - ${text(note.english())}
 @endfor
-
+${"\n"}
 ## Forecast
 
 !{var ours = review.ours();}

@@ -5,7 +5,6 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.stream.Stream;
 
 import dev.pghaadvisor.forecast.ClusterFacts;
 import dev.pghaadvisor.forecast.Forecast;
@@ -105,10 +104,8 @@ public record Prediction(@Nullable ClusterFacts facts, long maximumLag, List<Bas
 	}
 
 	public Optional<Forecast> of(Scenario scenario) {
-		return Stream.ofNullable(this.facts)
-			.flatMap((known) -> Forecasts.of(known).stream())
-			.filter((one) -> one.scenario() == scenario)
-			.findFirst();
+		List<Forecast> all = (this.facts != null) ? Forecasts.of(this.facts) : List.of();
+		return all.stream().filter((one) -> one.scenario() == scenario).findFirst();
 	}
 
 }

@@ -23,6 +23,8 @@ class CheckExamplesTests {
 
 	private static final String VIP = "vrrp_instance v {\nvirtual_router_id 7\nvirtual_ipaddress {\n10.0.0.9\n}\ntrack_script {\ns\n}\n}\n";
 
+	private static final String SCRIPT = "vrrp_script s {\nscript /etc/check.sh\n}\n" + VIP + "#!/bin/sh\n";
+
 	static List<String> checks() {
 		return ConfigChecks.ALL.stream().map(ConfigCheck::id).toList();
 	}
@@ -54,6 +56,11 @@ class CheckExamplesTests {
 				Arguments.of("vrrp-peers-differ",
 						weighted.replace("id 7", "id 7\nauthentication {\nauth_pass 12345678a\n}")
 								+ weighted.replace("id 7", "id 7\nauthentication {\nauth_pass 12345678b\n}")),
+				Arguments.of("failsafe-off", "bootstrap:\n  dcs:\n    ttl: 30\n"),
+				Arguments.of("etcd-too-few-members",
+						"ETCD_INITIAL_CLUSTER=a=http://a:2380,b=http://b:2380\nETCD_INITIAL_CLUSTER_STATE=existing\n"),
+				Arguments.of("vip-check-ineffective",
+						SCRIPT + "if curl -fs localhost:8008/primary; then\nexit 0\nelse\nexit 1\nfi\n"),
 				Arguments.of("timers-unsafe", "ttl: 30\nloop_wait: 10\nretry_timeout: 10\n"),
 				Arguments.of("failsafe-off", "ttl: 30\n...\nloop_wait: 10\n"),
 				Arguments.of("setting-misplaced",
@@ -70,6 +77,26 @@ class CheckExamplesTests {
 	@MethodSource("harmless")
 	void raisesNoFalseAlarm(String id, String paste) {
 		assertThat(verdict(id, paste, Map.of()).places()).isEmpty();
+	}
+
+	static Stream<Arguments> subtle() {
+		return Stream.of(Arguments.of("vip-check-ineffective", SCRIPT + "curl -fs localhost:8008/primary\nexit 0\n"),
+				Arguments.of("vip-check-ineffective", SCRIPT + "curl -fs localhost:8008/primary || true\n"),
+				Arguments.of("vip-check-ineffective",
+						"restapi:\n  listen: 10.0.0.1:8008\n" + SCRIPT + "curl -fs localhost:8008/primary\n"),
+				Arguments.of("haproxy-role-blind",
+						"listen db\noption httpchk\n" + SERVERS + "server c 10.0.0.3:5432\n"),
+				Arguments.of("haproxy-check-cannot-pass",
+						"listen db\noption httpchk\nhttp-check expect string primary\n" + SERVERS),
+				Arguments.of("setting-misplaced",
+						"scope: a\npostgresql:\n  authentication:\n    superuser:\n      pasword: x\n"),
+				Arguments.of("sync-not-effective", "ttl: 30\nsynchronous_mode: quorum\n"));
+	}
+
+	@ParameterizedTest
+	@MethodSource("subtle")
+	void findsWhatOnlyLooksRight(String id, String paste) {
+		assertThat(verdict(id, paste, Map.of("patroni", "3.3.0")).places()).hasSize(1);
 	}
 
 	@Test

@@ -59,7 +59,7 @@ final class EtcdChecks {
 
 	private static void members(Setup setup, Verdict verdict) {
 		int members = setup.etcdMembers();
-		if (!isUnused(setup) && verdict.given(members > 0, Need.ETCD)
+		if (!isUnused(setup) && verdict.given(members > 0, setup.etcd().isEmpty() ? Need.ETCD : Need.ETCD_LIST)
 				&& (members < 3 || members == 4 || members == 6)) {
 			Line line = setup.etcdVoters().isEmpty()
 					? setup.etcd().get(0).at("initial-cluster").or(setup.etcd().get(0).settings()).line()
@@ -101,7 +101,14 @@ final class EtcdChecks {
 			// etcd 3.4 turned v2 off, and its YAML file has the gateway off too. 3.6
 			// removed v2.
 			boolean offByDefault = !versions.isBefore("etcd", 3, 4) && (!v3 || versions.isBefore("etcd", 3, 5));
-			if (off.isPresent()) {
+			Entry endpoints = client.etcdEndpoints();
+			boolean https = client.etcd().at("protocol").word().equals("https") || endpoints.text().contains("https:")
+					|| endpoints.list().stream().anyMatch((one) -> one.text().contains("https:"));
+			if (!https && client.isWhole() && setup.variables().isEmpty() && !client.usesEtcdProxy()
+					&& isOnlyTls(setup)) {
+				verdict.found(client.etcd().line().keyOnly(), "protocol: https\ncacert: <etcd's CA>");
+			}
+			else if (off.isPresent()) {
 				verdict.found(off.get().at(flag).line(), write(off.get(), flag, "true"));
 			}
 			else if (!verdict.given(versions.knows("etcd"), Need.ETCD_VERSION)) {
@@ -118,6 +125,13 @@ final class EtcdChecks {
 					.forEach((file) -> verdict.found(client.etcd().line().keyOnly(), write(file, flag, "true")));
 			}
 		}
+	}
+
+	private static boolean isOnlyTls(Setup setup) {
+		return !setup.etcd().isEmpty() && setup.etcd()
+			.stream()
+			.map((file) -> file.at("listen-client-urls").word())
+			.allMatch((urls) -> urls.contains("https:") && !urls.contains("http:"));
 	}
 
 	private static void advertised(Setup setup, Verdict verdict) {
@@ -168,19 +182,25 @@ final class EtcdChecks {
 			.stream()
 			.flatMap((file) -> file.at("listen-client-urls").addresses().stream())
 			.anyMatch((url) -> !url.isLoopback());
+		boolean required = isOnlyTls(setup) && setup.etcd()
+			.stream()
+			.allMatch((file) -> file.at("client-cert-auth")
+				.or(file.at("client-transport-security/client-cert-auth"))
+				.isOn());
 		boolean fromVariables = setup.variables()
 			.stream()
 			.anyMatch((name) -> name.matches("PATRONI_ETCD3?_(USERNAME|CERT)"));
 		for (PatroniFile client : clients(setup, verdict)) {
-			boolean logsIn = fromVariables || client.etcd().at("cert").isSet() || client.etcd().at("username").isSet()
-					|| client.etcdEndpoints().text().contains("@");
+			boolean logsIn = fromVariables || required || client.etcd().at("cert").isSet()
+					|| client.etcd().at("username").isSet() || client.etcdEndpoints().text().contains("@");
 			boolean remote = listens
 					|| client.etcdEndpoints().addresses().stream().anyMatch((endpoint) -> !endpoint.isLoopback());
 			if (!logsIn && !setup.isDemo() && verdict.given(remote || !setup.etcd().isEmpty(), Need.ETCD) && remote
 					&& verdict.given(client.isWhole(), Need.WHOLE_PATRONI)
 					&& verdict.given(!client.logins().isEmpty() || !setup.variables().isEmpty(), Need.ENVIRONMENT)) {
 				verdict.found(client.etcd().line().keyOnly(),
-						"# etcd:\nETCD_CLIENT_CERT_AUTH=true\n# Patroni:\n  protocol: https\n  cacert: <CA>\n  cert: <certificate>\n  key: <key>");
+						"# etcd, with https in its client URLs:\nETCD_CERT_FILE=<certificate>\nETCD_KEY_FILE=<key>\nETCD_TRUSTED_CA_FILE=<CA>\n"
+								+ "ETCD_CLIENT_CERT_AUTH=true\n# Patroni:\n  protocol: https\n  cacert: <CA>\n  cert: <certificate>\n  key: <key>");
 			}
 		}
 	}

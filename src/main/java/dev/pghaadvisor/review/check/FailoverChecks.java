@@ -43,6 +43,9 @@ final class FailoverChecks {
 		if (shared.isStandbyCluster() || !verdict.given(shared.knows("synchronous_mode"), Need.SHOW_CONFIG)) {
 			return;
 		}
+		if (shared.at("synchronous_mode").word().equals("quorum") && setup.versions().isBefore("patroni", 4)) {
+			verdict.found(shared.at("synchronous_mode").line(), "# quorum needs Patroni 4.\nsynchronous_mode: true");
+		}
 		for (PatroniFile file : setup.filesOrNone()) {
 			Entry commit = setup.postgresql(file, "parameters/synchronous_commit");
 			Entry names = setup.postgresql(file, "parameters/synchronous_standby_names");
@@ -57,7 +60,8 @@ final class FailoverChecks {
 		setup.list()
 			.filter((list) -> shared.isSynchronous() && !list.fragment()
 					&& list.rows().stream().noneMatch(MemberList.Row::confirms))
-			.ifPresent((list) -> verdict.found(shared.at("synchronous_mode").line(), "tags:\n  nosync: false"));
+			.ifPresent((list) -> verdict.found(shared.at("synchronous_mode").line(),
+					"# patronictl list shows no synchronous standby. Check each replica's state and nosync tag."));
 	}
 
 	private static void lockBug(Setup setup, Verdict verdict) {
@@ -97,8 +101,16 @@ final class FailoverChecks {
 		if (!shared.timers().reachTheMinimums() || (known && !shared.timers().fitTheTtl())) {
 			verdict.found(setup.versions().isBefore("patroni", 3, 2) ? Severity.OUTAGE : Severity.HYGIENE,
 					shared.at("ttl").or(shared.at("retry_timeout")).or(shared.at("loop_wait")).line(),
-					"ttl: 20\nloop_wait: 5\nretry_timeout: 5");
+					fitted(shared.timers()));
 		}
+	}
+
+	/** Lengthens the ttl, because long retries are usually meant for a slow network. */
+	private static String fitted(PatroniTimers timers) {
+		int loop = Math.max(1, timers.loopWait());
+		int retry = Math.max(3, timers.retryTimeout());
+		return "ttl: %d\nloop_wait: %d\nretry_timeout: %d"
+			.formatted(Math.max(Math.max(20, timers.ttl()), loop + 2 * retry), loop, retry);
 	}
 
 	private static void lag(Setup setup, Verdict verdict) {
@@ -127,6 +139,9 @@ final class FailoverChecks {
 
 	private static void failsafe(Setup setup, Verdict verdict) {
 		Shared shared = setup.shared();
+		if (setup.versions().isBefore("patroni", 3) && shared.at("failsafe_mode").isOn()) {
+			verdict.found(shared.at("failsafe_mode").line(), "# failsafe_mode needs Patroni 3.");
+		}
 		if (!setup.versions().isBefore("patroni", 3) && verdict.given(shared.knows("failsafe_mode"), Need.SHOW_CONFIG)
 				&& !shared.at("failsafe_mode").isOn()) {
 			verdict.found(shared.at("failsafe_mode").or(shared.root()).line(), "failsafe_mode: true");

@@ -52,8 +52,12 @@ final class HaproxyChecks {
 	private HaproxyChecks() {
 	}
 
+	private static Need need(Setup setup) {
+		return setup.haproxy().stream().allMatch(HaproxyFile::fragment) ? Need.HAPROXY : Need.WRITE_PROXY;
+	}
+
 	private static List<Proxy> writes(Setup setup, Verdict verdict) {
-		return verdict.given(setup.writes(), Need.HAPROXY);
+		return verdict.given(setup.writes(), need(setup));
 	}
 
 	/** The write proxies of the files that have all their lines. */
@@ -62,7 +66,7 @@ final class HaproxyChecks {
 			.stream()
 			.filter((file) -> !file.fragment())
 			.flatMap((file) -> file.writes().stream())
-			.toList(), Need.HAPROXY);
+			.toList(), need(setup));
 	}
 
 	private static void roleBlind(Setup setup, Verdict verdict) {
@@ -76,9 +80,10 @@ final class HaproxyChecks {
 	}
 
 	private static boolean isRoleBlind(Proxy proxy) {
-		boolean readsBody = proxy.get("http-check expect").words().stream().anyMatch((word) -> word.endsWith("string"));
-		return !proxy.checksHttp() || proxy.servers().stream().noneMatch((server) -> server.has("check"))
-				|| (proxy.path() == RestPath.EVERY_MEMBER && !readsBody);
+
+		return !proxy.checksHttp()
+				|| proxy.servers().stream().anyMatch((server) -> !server.has("check") && !server.has("disabled"))
+				|| (proxy.path() == RestPath.EVERY_MEMBER && !proxy.expectsBody());
 	}
 
 	private static void cannotPass(Setup setup, Verdict verdict) {
@@ -99,7 +104,7 @@ final class HaproxyChecks {
 			.filter((file) -> !file.fragment())
 			.flatMap((file) -> file.databases().stream())
 			.toList();
-		for (Proxy proxy : verdict.given(proxies, Need.HAPROXY)) {
+		for (Proxy proxy : verdict.given(proxies, need(setup))) {
 			RestPath path = proxy.path();
 			proxy.servers().stream().filter((server) -> proxy.checksHttp() && server.has("check")).forEach((server) -> {
 				String port = proxy.checkPort(server);
@@ -109,7 +114,8 @@ final class HaproxyChecks {
 				else if (ports.contains(port) && path == RestPath.NOBODY) {
 					verdict.found(proxy.request().line(), CHECK);
 				}
-				else if (verdict.given(ports.contains(port) && !apis.isEmpty(), Need.WHOLE_PATRONI)) {
+				else if (verdict.given(!apis.isEmpty(), Need.WHOLE_PATRONI)
+						&& verdict.given(ports.contains(port), Need.API_PORT)) {
 					if (proxy.checksWithTls(server) ? plain : tls) {
 						verdict.found(server.line(),
 								tls ? "default-server check-ssl ca-file <CA>" : "default-server no-check-ssl");
@@ -164,7 +170,7 @@ final class HaproxyChecks {
 			.stream()
 			.filter((file) -> !file.fragment())
 			.flatMap((file) -> file.databases().stream())
-			.toList(), Need.HAPROXY)) {
+			.toList(), need(setup))) {
 			Directive tunnel = proxy.get("timeout tunnel");
 			Stream<Directive> timeouts = tunnel.isPresent() ? Stream.of(tunnel)
 					: Stream.concat(proxy.frontends().stream().map((frontend) -> frontend.get("timeout client")),

@@ -57,7 +57,9 @@ final class KeepalivedChecks {
 			if (asksLeader && instance.isOnlyWeighted()) {
 				verdict.found(instance.tracked().get(0).weightLine(), LEADER_CHECK);
 			}
-			else if (!asksLeader && verdict.given(!instance.tests(CheckScript.Tests.UNKNOWN), Need.SCRIPT)
+			else if (!asksLeader
+					&& verdict.given(!instance.tracked().isEmpty() && !instance.tests(CheckScript.Tests.UNKNOWN)
+							&& !instance.tests(CheckScript.Tests.NOTHING), Need.SCRIPT)
 					&& instance.tests(CheckScript.Tests.ANY_MEMBER)) {
 				verdict.found(instance.tracked().get(0).command().line(), LEADER_CHECK);
 			}
@@ -65,6 +67,10 @@ final class KeepalivedChecks {
 	}
 
 	private static void ineffective(Setup setup, Verdict verdict) {
+		List<Address> apis = setup.patroni()
+			.stream()
+			.map((file) -> Address.of(file.at("restapi/listen").text()))
+			.toList();
 		String tracking = "track_script {\n    <name of a vrrp_script>\n}";
 		for (VrrpInstance instance : verdict.given(setup.vrrp(), Need.KEEPALIVED)) {
 			if ((instance.tracked().isEmpty() || !instance.undefined().isEmpty()) && !instance.otherChecks()
@@ -80,7 +86,14 @@ final class KeepalivedChecks {
 					verdict.found(tracked.command().line(), "script \"/etc/keepalived/check.sh\"");
 				}
 				else if (tracked.script().tests() == CheckScript.Tests.NOTHING) {
-					verdict.found(tracked.script().line(), "/usr/bin/curl -fsS -m 2.8 -o /dev/null <URL>");
+					verdict.found(tracked.script().line(),
+							(tracked.script().line() == tracked.command().line())
+									? "script \"/usr/bin/curl -fsS -m 2.8 -o /dev/null <the same URL>\""
+									: "exec /usr/bin/curl -fsS -m 2.8 -o /dev/null <the same URL>");
+				}
+				else if (!apis.isEmpty() && apis.stream()
+					.allMatch((api) -> api.isIp() && !api.isLoopback() && tracked.script().asksLoopback(api.port()))) {
+					verdict.found(tracked.script().line(), "# Patroni doesn't listen on loopback.\n" + CURL);
 				}
 				verdict.given(tracked.script().tests() != CheckScript.Tests.UNKNOWN, Need.SCRIPT);
 			}

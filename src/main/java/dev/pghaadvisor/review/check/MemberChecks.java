@@ -85,7 +85,14 @@ final class MemberChecks {
 		if (setup.isDemo()) {
 			return;
 		}
+		Map<Address, String> names = new HashMap<>();
 		for (PatroniFile file : verdict.given(setup.patroni(), Need.PATRONI)) {
+			Entry own = file.at("postgresql/connect_address");
+			String name = file.at("name").text();
+			if (Address.of(own.text()).isKnown()
+					&& differ(name, names.computeIfAbsent(Address.of(own.text()), (first) -> name))) {
+				verdict.found(own.line(), "connect_address: <this host's address>:5432");
+			}
 			Map.of("restapi", "8008", "postgresql", "5432")
 				.entrySet()
 				.stream()

@@ -1,6 +1,5 @@
 package dev.pghaadvisor.review.check;
 
-import java.util.Comparator;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
@@ -56,7 +55,7 @@ final class PgBouncerChecks {
 					return;
 				}
 				long named = hosts.stream().filter((address) -> members.contains(address.host())).count();
-				if (named > 0 && (hosts.size() > 1 || (!callbacks && verdict.given(elsewhere, Need.ADDRESSES)))) {
+				if (named > 0 && (hosts.size() > 1 || (!callbacks && verdict.given(elsewhere, Need.POOLER_HOST)))) {
 					verdict.found(host.line(), "<database> = host=<virtual IP or HAProxy> port=<its write port>");
 				}
 			});
@@ -81,8 +80,7 @@ final class PgBouncerChecks {
 							proxy.servers().stream().map((server) -> server.option("maxconn")))
 					.flatMap((limits) -> limits))
 				.filter((limit) -> limit.number(0) > 0 && limit.number(0) <= most / 2.0)
-				.min(Comparator.comparing((limit) -> limit.number(0)))
-				.ifPresent((limit) -> verdict.found(limit.line(), "maxconn " + (most - RESERVED)));
+				.forEach((limit) -> verdict.found(limit.line(), "maxconn " + (most - RESERVED)));
 		}
 		for (PgBouncerFile file : setup.pgbouncer()) {
 			if (verdict.given(file.isWhole(), Need.PGBOUNCER) && file.connections() > most - SUPERUSERS) {

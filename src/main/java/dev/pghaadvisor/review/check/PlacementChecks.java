@@ -12,6 +12,7 @@ import dev.pghaadvisor.review.config.Setup;
 import dev.pghaadvisor.review.config.Shared;
 import dev.pghaadvisor.review.paste.Line;
 import dev.pghaadvisor.review.paste.YamlKeys;
+import dev.pghaadvisor.yaml.Nearest;
 
 /** Finds settings that Patroni doesn't read. */
 final class PlacementChecks {
@@ -41,12 +42,13 @@ final class PlacementChecks {
 	}
 
 	private static void invalid(Setup setup, Verdict verdict) {
-		setup.broken().forEach((line) -> verdict.found(line, "name: value"));
+		setup.broken().forEach((line) -> verdict.found(line, "<setting>: <value>"));
 		verdict.given(!setup.patroni().isEmpty() || setup.shared().live(), Need.PATRONI);
 		Stream.concat(Stream.of(setup.shared().root()), setup.patroni().stream().map(PatroniFile::root))
 			.map((root) -> root.at("postgresql/parameters"))
 			.filter((parameters) -> parameters.isSet() && parameters.map().isEmpty())
-			.forEach((parameters) -> verdict.found(parameters.line().keyOnly(), Level.PARAMETERS.write("name: value")));
+			.forEach((parameters) -> verdict.found(parameters.line().keyOnly(),
+					Level.PARAMETERS.write("<setting>: <value>")));
 	}
 
 	private static void misplaced(Setup setup, Verdict verdict) {
@@ -60,6 +62,13 @@ final class PlacementChecks {
 			misplacedIn(file.at("bootstrap"), Level.BOOTSTRAP, verdict);
 			misplacedIn(file.at("tags"), Level.TAGS, verdict);
 			misplacedInPostgresql(file.root(), verdict);
+			file.at("postgresql/authentication")
+				.map()
+				.values()
+				.forEach((login) -> login.map()
+					.forEach((key, entry) -> Stream.of("username", "password")
+						.filter((meant) -> !meant.equals(key) && Nearest.distance(key, meant) <= 2)
+						.forEach((meant) -> verdict.found(entry.line().keyOnly(), meant + ": …"))));
 			// Shifted indentation can move the parameters into the login before them.
 			file.at("postgresql/authentication")
 				.map()

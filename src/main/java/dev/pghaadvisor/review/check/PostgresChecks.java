@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 import dev.pghaadvisor.review.config.Address;
@@ -29,13 +30,13 @@ final class PostgresChecks {
 	static final List<ConfigCheck> ALL = List.of(
 			new ConfigCheck("archive-unsafe", Severity.DATA_LOSS, Remedy.IN_PLACE, MANUAL + "continuous-archiving.html",
 					PostgresChecks::archive),
-			new ConfigCheck("hba-replication-missing", Severity.OUTAGE, Remedy.IN_PLACE,
+			new ConfigCheck("hba-replication-missing", Severity.OUTAGE, Remedy.ACCESS_RULES,
 					MANUAL + "auth-pg-hba-conf.html", PostgresChecks::replication),
 			new ConfigCheck("slot-wal-unlimited", Severity.OUTAGE, Remedy.SHARED,
 					MANUAL + "runtime-config-replication.html", PostgresChecks::slots),
-			new ConfigCheck("hba-trust-remote", Severity.SECURITY, Remedy.IN_PLACE, MANUAL + "auth-trust.html",
+			new ConfigCheck("hba-trust-remote", Severity.SECURITY, Remedy.ACCESS_RULES, MANUAL + "auth-trust.html",
 					PostgresChecks::trust),
-			new ConfigCheck("hba-open-to-all", Severity.SECURITY, Remedy.IN_PLACE, MANUAL + "auth-pg-hba-conf.html",
+			new ConfigCheck("hba-open-to-all", Severity.SECURITY, Remedy.ACCESS_RULES, MANUAL + "auth-pg-hba-conf.html",
 					PostgresChecks::open));
 
 	private PostgresChecks() {
@@ -82,19 +83,33 @@ final class PostgresChecks {
 				.stream()
 				.filter((rule) -> rule.isForReplication(user))
 				.toList();
+			// The file can have been edited since the bootstrap, and a streaming replica
+			// suggests that it was.
+			boolean outdated = source == file.at("bootstrap/pg_hba") && setup.list()
+				.stream()
+				.flatMap((list) -> list.rows().stream())
+				.anyMatch((row) -> row.state().equals("streaming"));
+			verdict.given(members.size() > 1 || rules.stream().anyMatch((rule) -> rule.prefix() < 32), Need.LIST);
 			for (Address member : members.isEmpty() ? List.of(Address.of("")) : members) {
 				Optional<HbaLine> first = rules.stream()
 					.filter((rule) -> rule.covers(member).orElse(true))
 					.filter((rule) -> !(rule.rejects() && rule.type().equals("hostnossl")))
 					.findFirst();
 				if (verdict.given(first.isEmpty() || first.get().covers(member).isPresent(), Need.ADDRESSES)
-						&& first.map(HbaLine::rejects).orElse(true) && verdict.given(whole, Need.HBA)) {
+						&& first.map(HbaLine::rejects).orElse(true) && verdict.given(whole && !outdated, Need.HBA)) {
 					verdict.found(first.map(HbaLine::line).orElse(source.line()),
-							Level.POSTGRESQL.write("pg_hba:\n  - host replication <user> "
-									+ (member.isIp() ? member.host() : "<each member>") + "/32 scram-sha-256"));
+							"# Add before the other rules:\n" + replicationRules(members));
 				}
 			}
 		}
+	}
+
+	private static String replicationRules(List<Address> members) {
+		List<String> addresses = (members.size() > 1 && members.stream().allMatch(Address::isIp))
+				? members.stream().map(Address::host).toList() : List.of("<each member>");
+		return addresses.stream()
+			.map((address) -> "- host replication <user> " + address + "/32 scram-sha-256")
+			.collect(Collectors.joining("\n"));
 	}
 
 	/** One file for each distinct list of rules. */

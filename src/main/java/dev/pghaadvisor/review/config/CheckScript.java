@@ -37,6 +37,14 @@ public record CheckScript(Tests tests, Line line, String role) {
 	private static final Pattern PROCESS = Pattern.compile(
 			"\\bpg_isready\\b|\\b(?:pgrep|pidof|killall|is-active|status|ps)\\b.{0,60}\\b(?:postgres|postmaster|patroni)");
 
+	private static final Pattern VARIABLE_PATH = Pattern.compile("\\$\\{?\\w{1,40}\\}?\"?/\"?[$a-z]|:\\d{2,5}/\"?\\$");
+
+	private static final Pattern IGNORES_RESULT = Pattern
+		.compile("(?:\\|\\| (?:true|:)|(?:^|[\\n;])\\s{0,40}(?:exit 0|fi))\\s{0,40}$");
+
+	private static final Pattern CAN_FAIL = Pattern
+		.compile("\\b(?:exit|return) \"?[1-9$]|set -[a-z]{0,5}e|\\bexec |\\bfalse\\b|\\|\\| exit");
+
 	public enum Tests {
 
 		LEADER, REPLICA, ROLE_IN_JSON, ANY_MEMBER, PROXY, NOTHING, UNKNOWN
@@ -72,6 +80,12 @@ public record CheckScript(Tests tests, Line line, String role) {
 		if (PROXY.matcher(text).find() || paths.isEmpty()) {
 			return new CheckScript(PROXY.matcher(text).find() ? Tests.PROXY : Tests.UNKNOWN, request, "");
 		}
+		if (VARIABLE_PATH.matcher(text).find() && !text.matches("(?s).*/(primary|leader|master)\\b.*")) {
+			return new CheckScript(Tests.UNKNOWN, request, "");
+		}
+		if (IGNORES_RESULT.matcher(text).find() && !CAN_FAIL.matcher(text).find()) {
+			return new CheckScript(Tests.NOTHING, request, "");
+		}
 		if (!status) {
 			return new CheckScript(TESTS_RESULT.matcher(text).find() ? Tests.UNKNOWN : Tests.NOTHING, request, "");
 		}
@@ -80,6 +94,11 @@ public record CheckScript(Tests tests, Line line, String role) {
 						: (paths.contains(RestPath.EVERY_MEMBER) && text.contains(":8008")) ? Tests.ANY_MEMBER
 								: Tests.UNKNOWN;
 		return new CheckScript(tests, request, "");
+	}
+
+	/** Returns whether the request goes to this port on the loopback address. */
+	public boolean asksLoopback(String port) {
+		return this.line.text().contains("localhost:" + port) || this.line.text().contains("127.0.0.1:" + port);
 	}
 
 }

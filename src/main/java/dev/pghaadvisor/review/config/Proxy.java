@@ -175,7 +175,14 @@ public final class Proxy {
 		Directive send = get("http-check send");
 		boolean both = option.words().size() > 3;
 		String method = send.after("meth").isEmpty() ? (both ? option.word(2) : "OPTIONS") : send.after("meth");
-		return RestPath.of(method, send.after("uri").isEmpty() ? option.word(both ? 3 : 2) : send.after("uri"));
+		// Patroni sends no body for OPTIONS or HEAD.
+		return (expectsBody() && !method.equals("GET")) ? RestPath.NOBODY
+				: RestPath.of(method, send.after("uri").isEmpty() ? option.word(both ? 3 : 2) : send.after("uri"));
+	}
+
+	public boolean expectsBody() {
+		Directive expect = get("http-check expect");
+		return expect.word(2).equals("string") || expect.word(2).equals("rstring");
 	}
 
 	public String checkPort(Server server) {

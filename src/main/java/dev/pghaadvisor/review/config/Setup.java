@@ -102,6 +102,12 @@ public record Setup(List<PatroniFile> patroni, Shared shared, Optional<MemberLis
 					&& (!file.isWhole() || file.at("discovery").isSet() || file.at("discovery-srv").isSet()))) {
 			return 0;
 		}
+		// A member that joined only lists the members of that time.
+		if (this.etcd.stream()
+			.allMatch((file) -> file.at("initial-cluster-state").word().equals("existing") && file.peers().size() < 3)
+				&& this.etcd.size() < 3) {
+			return 0;
+		}
 		IntStream peers = this.etcd.stream()
 			.mapToInt((file) -> (int) file.peers().stream().map((peer) -> peer.split("=", 2)[0]).distinct().count());
 		IntStream endpoints = this.patroni.stream()

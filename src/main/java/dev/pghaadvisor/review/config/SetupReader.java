@@ -36,7 +36,7 @@ public final class SetupReader {
 
 	private static final Pattern VARIABLE = Pattern.compile("\\bPATRONI_[A-Z0-9_]+");
 
-	private static final Pattern ASSIGNMENT = Pattern.compile("\\s+[a-z_.]{1,60} ?=.*");
+	private static final Pattern ASSIGNMENT = Pattern.compile("\\s+[a-z_.]{1,60}(?: ?=.*|:[^\\s/].*)");
 
 	private final List<Recognised> recognised = new ArrayList<>();
 
@@ -251,12 +251,12 @@ public final class SetupReader {
 			Passage config = this.keepalived.get(file);
 			vrrp.addAll(VrrpInstance.parse(config, file, (command) -> scriptFor(command, config)));
 		}
-		Shared shared = this.live.live() ? this.live
-				: this.patroni.stream()
-					.filter((file) -> file.at("bootstrap/dcs").isSet())
-					.min(Comparator.comparing(PatroniFile::isStandbyCluster).thenComparing(PatroniFile::fragment))
-					.map((file) -> new Shared(file.at("bootstrap/dcs"), false, !file.fragment()))
-					.orElse(Shared.UNKNOWN);
+		Shared shared = this.live.live() ? this.live : this.patroni.stream()
+			.filter((file) -> file.at("bootstrap/dcs").isSet())
+			.min(Comparator.comparing(PatroniFile::isStandbyCluster).thenComparing(PatroniFile::fragment))
+			.map((file) -> new Shared(file.at("bootstrap/dcs"), false,
+					!file.fragment() && (file.root().map().size() > 1 || file.at("bootstrap/dcs/postgresql").isSet())))
+			.orElse(Shared.UNKNOWN);
 		Versions versions = this.patroni.stream()
 			.flatMap((file) -> POSTGRESQL
 				.matcher(file.at("postgresql/bin_dir").text() + " " + file.at("postgresql/data_dir").text())

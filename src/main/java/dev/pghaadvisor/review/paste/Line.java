@@ -37,7 +37,7 @@ public record Line(String file, int number, String text) {
 
 	/** The same place, showing only a leading key. For lines that aren't understood. */
 	public Line keyOnly() {
-		Matcher key = Pattern.compile("\\s{0,80}([a-z_.]{1,40}) ?[:=]").matcher(this.text);
+		Matcher key = Pattern.compile("\\s{0,80}([a-z_.]{1,40}3?) ?[:=]").matcher(this.text);
 		return with(key.lookingAt() ? key.group().strip() + " …" : "…");
 	}
 

@@ -123,7 +123,7 @@ final class Phrasebook {
 		return String.join(" ", result);
 	}
 
-	private Optional<String> known(String text) {
+	Optional<String> known(String text) {
 		if (text.length() > LONGEST) {
 			return Optional.ofNullable(this.sentences.get(text)).or(() -> inParts(text));
 		}

@@ -39,16 +39,23 @@ final class Translator {
 		if (language == Language.ENGLISH) {
 			return value.toString();
 		}
-		return Optional.of(value)
-			.flatMap((one) -> (one instanceof Message message && hasOurKey(message)) ? message.in(locale)
-					: Optional.empty())
-			.orElseGet(() -> book(language).translate(value.toString()));
+		if (!(value instanceof Message message) || message.english().isEmpty()) {
+			return book(language).translate(value.toString());
+		}
+		return byKey(message, language, locale).orElseGet(() -> book(language).translate(message.english()));
 	}
 
-	/** A custom rule can have the id of a shipped rule, but say something else. */
-	private boolean hasOurKey(Message message) {
-		return !message.english().isEmpty()
-				&& (!message.key().startsWith("rule.") || this.rules.version().equals(this.shipped.get().version()));
+	/**
+	 * A rule can have said something else when a report was stored, so its exact wording
+	 * comes first. A custom rule can reuse a shipped id, so it only has its wording.
+	 */
+	private Optional<String> byKey(Message message, Language language, Locale locale) {
+		if (!message.key().startsWith("rule.")) {
+			return message.in(locale);
+		}
+		return book(language).known(message.english())
+			.or(() -> this.rules.version().equals(this.shipped.get().version()) ? message.in(locale)
+					: Optional.empty());
 	}
 
 	Phrasebook book(Language language) {

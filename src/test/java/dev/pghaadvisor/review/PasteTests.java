@@ -125,6 +125,15 @@ class PasteTests {
 	}
 
 	@Test
+	void followsAnchorsAndMergedMaps() {
+		assertThat(Reviews
+			.of("scope: a\nusual: &timers {ttl: 45}\nbootstrap:\n  dcs:\n    <<: *timers\n    loop_wait: 5\n")
+			.prediction()
+			.facts()
+			.patroni()).isEqualTo(new PatroniTimers(45, 5, 10, 300));
+	}
+
+	@Test
 	void refusesMoreThanItsLimits() {
 		Upload small = new Upload("a", "ttl: 30");
 		assertThat(Reviews.of(Collections.nCopies(64, small), Map.of()).files()).hasSize(64);

@@ -46,7 +46,7 @@ public record PatroniFile(Entry root, boolean fragment) {
 	public boolean isPromotable() {
 		Entry tag = at("tags/nofailover");
 		// Patroni applies Python's bool(), so the quoted "false" is true (tags.py).
-		return !(tag.isOn() || (tag.quoted() && tag.isSet())) && at("tags/failover_priority").number(1) > 0;
+		return tag.isSet() ? tag.isOff() && !tag.quoted() : at("tags/failover_priority").number(1) > 0;
 	}
 
 	/** The logins in the file, each with {@code username} and {@code password}. */

@@ -20,7 +20,6 @@ import dev.pghaadvisor.review.paste.UnreadableInputException;
 import dev.pghaadvisor.review.paste.Upload;
 import dev.pghaadvisor.review.paste.YamlKeys;
 import dev.pghaadvisor.text.Message;
-import org.yaml.snakeyaml.error.MarkedYAMLException;
 import org.yaml.snakeyaml.error.YAMLException;
 
 /** Sorts the passages of all uploads into a {@link Setup}. */
@@ -146,13 +145,13 @@ public final class SetupReader {
 					.anyMatch(Set.of("restapi:", "bootstrap:", "postgresql:")::contains)) {
 			return note("note.indentation", passage.first());
 		}
+		EntryReader reader = new EntryReader(passage);
 		Entry root;
 		try {
-			root = Entry.parse(passage);
+			root = reader.read();
 		}
 		catch (YAMLException ex) {
-			return invalid(passage, (ex instanceof MarkedYAMLException marked && marked.getProblemMark() != null)
-					? Entry.lineOf(marked.getProblemMark().getLine(), passage) : passage.first());
+			return invalid(passage, reader.lineOf(ex));
 		}
 		if (hasAny(root, YamlKeys.ETCD)) {
 			return added(this.etcd, new EtcdFile(root, passage.fragment(), true), "etcd");

@@ -1,6 +1,7 @@
 package dev.pghaadvisor.review.paste;
 
 import java.util.ArrayList;
+import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.regex.Pattern;
@@ -34,12 +35,16 @@ final class Markup {
 
 	static List<Line> lines(Upload upload) {
 		List<Line> lines = new ArrayList<>();
-		upload.text().lines().forEach((text) -> {
+		Iterator<String> texts = upload.text().lines().iterator();
+		for (int number = 1; texts.hasNext(); number++) {
+			String text = texts.next();
 			if (text.length() > LONGEST_LINE) {
-				throw UnreadableInputException.of("refusal.long-line", upload.name(), lines.size() + 1, LONGEST_LINE);
+				throw UnreadableInputException.of("refusal.long-line", upload.name(), number, LONGEST_LINE);
 			}
-			lines.add(new Line(upload.name(), lines.size() + 1, text.isEmpty() ? text : clean(text)));
-		});
+			if (!text.isBlank()) {
+				lines.add(new Line(upload.name(), number, clean(text)));
+			}
+		}
 		return lines;
 	}
 

@@ -90,7 +90,7 @@ final class Phrasebook {
 
 	/** Adds a text and its sentences. Call this before the first translation. */
 	void learn(String english, String other) {
-		this.sentences.putIfAbsent(english, other);
+		this.sentences.put(english, other);
 		String[] ours = SENTENCE_BOUNDARY.split(english);
 		String[] theirs = SENTENCE_BOUNDARY.split(other);
 		for (int place = 0; ours.length == theirs.length && place < ours.length; place++) {

@@ -25,7 +25,7 @@ import org.springframework.web.filter.OncePerRequestFilter;
  * body only, to keep names and addresses out of links.
  */
 @Component
-@Order(Ordered.HIGHEST_PRECEDENCE + 3)
+@Order(Ordered.HIGHEST_PRECEDENCE + 4)
 class ReadableParameters extends OncePerRequestFilter {
 
 	private static final int LARGEST_FORM = 64 * 1024;

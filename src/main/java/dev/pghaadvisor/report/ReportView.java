@@ -157,6 +157,13 @@ public record ReportView(int schema, @Nullable String design, String headline, S
 					.collect(Collectors.joining());
 	}
 
+	/**
+	 * Before schema 9, a rule's id didn't stand for the sentence that was stored with it.
+	 */
+	public Message said(Message sentence) {
+		return (this.schema < 9) ? Message.plain(sentence.english()) : sentence;
+	}
+
 	public Brief brief() {
 		return new Brief(this);
 	}

@@ -77,6 +77,7 @@ class StoredSchemasTests {
 	@Test
 	void factsAreRecoveredFromTheSentencesOfSchemaEight() {
 		ReportView view = JsonMapper.shared().readValue(fixture("schema-8.json"), ReportView.class);
+		assertThat(view.said(view.reasons().get(0).reason()).key()).isEmpty();
 		assertThat(view.facts().vip()).isEqualTo("192.0.2.100");
 		assertThat(view.brief().hardware()).singleElement().asString().contains("GB of RAM");
 		assertThat(view.brief().pros()).isNotEmpty().allMatch((reason) -> reason.design().equals(view.design()));

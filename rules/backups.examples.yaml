@@ -13,3 +13,6 @@
 - rule: own-backups-by-hand
   fires: { backups: own }
   does-not-fire: { backups: none }
+- rule: el-files-have-no-backups
+  fires: { platform: rhel-9, backups: host }
+  does-not-fire: { platform: debian-13, backups: host }

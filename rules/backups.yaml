@@ -44,3 +44,8 @@ rules:
     then: { warn: { message: "Your backups must follow the leader.", change: "Set up your backup tool on every database host, and test a restore after a switchover.", harm: serious } }
     because: Any database host can become the leader. A backup job or WAL archive on one host misses data after a failover.
     sources: [postgresql-backup]
+  - id: el-files-have-no-backups
+    when: { platform: [rhel-9, rhel-10], backups: [host, s3] }
+    then: { warn: { message: "The files for EL don't set up backups.", change: "Install pgBackRest yourself before you store real data.", harm: grave } }
+    because: The backup jobs and restore playbooks are only tested on Debian.
+    sources: [judgement]

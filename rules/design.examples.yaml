@@ -66,8 +66,11 @@
 - rule: own-balancer-needs-no-router
   fires: { network: same-l2, load-balancer: existing, drivers: single-host }
   does-not-fire: { network: same-l2, load-balancer: none, drivers: single-host }
+- rule: two-hosts-survive-one-failure
+  fires: { hosts: two, etcd: existing, host-failures: two }
+  does-not-fire: { hosts: two, etcd: existing, host-failures: one }
 - rule: two-hosts-need-your-etcd
-  fires: { hosts: two, etcd: existing }
+  fires: { hosts: two, etcd: existing, platform: debian-12 }
   does-not-fire: { hosts: two, etcd: none }
 - rule: two-distant-hosts-have-no-quorum
   fires: { hosts: two, sites: distant }

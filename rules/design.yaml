@@ -111,9 +111,14 @@
   because: etcd needs a majority, and its members must be close together. Over long distances, a slow link would cause needless failovers.
   sources: [etcd-faq, patroni-multi-dc]
 - id: two-hosts-need-your-etcd
-  when: { hosts: [two], etcd: [existing] }
-  then: { block: { message: "We don't generate files for an existing etcd cluster.", change: "Choose “Two plus witness” to get files that install etcd, or adapt the generated Patroni configuration." } }
-  because: The playbooks can't create certificates or manage members for an existing etcd cluster.
+  when: { hosts: [two], etcd: [existing], platform: [debian-12] }
+  then: { block: { message: "On Debian 12, Patroni can't safely use an existing etcd.", change: "Choose Debian 13, or “Two plus witness” to get files that install etcd." } }
+  because: Patroni 3.0.2 can lose commits with etcd's v3 API, and a current etcd has no other API.
+  sources: [etcd3-recording]
+- id: two-hosts-survive-one-failure
+  when: { host-failures: [two], hosts: [two], etcd: [existing] }
+  then: { block: { message: "Two database hosts can't survive the failure of both.", change: "Use more hosts, or accept that the cluster survives only one database host failure." } }
+  because: At least one database host must be left to take over.
   sources: [judgement]
 - id: two-failures-need-more-hosts
   when: { host-failures: [two], hosts: [two-and-witness, three] }

@@ -452,7 +452,7 @@
   title: Two servers and an existing etcd
   told: We have two database servers, and etcd runs on three other machines.
   answers: { etcd: existing, hosts: two }
-  expected: { blocked: two-hosts-need-your-etcd }
+  expected: { footprint: simple-2w, entry: keepalived }
   says: [two-servers-use-your-etcd]
   because: The existing etcd provides the quorum, so two Patroni members can fail over automatically.
 # --- special needs ---

@@ -213,17 +213,17 @@
 - id: planned-reads-have-no-way-yet
   when: { design: [simple], read-scaling: [planned], network: [same-l2, openstack, azure], load-balancer: [none, unknown], drivers: [single-host, unknown] }
   then: { warn: { message: "This design can't send reads to replicas.", change: "If you'll need read replicas later, either answer “Now” or plan to use drivers that accept a host list.", fix: { read-scaling: now } } }
-  because: The entry point always routes to the leader. You can add a proxy to a running cluster by hand, but the playbooks can't do that for you.
+  because: The entry point always routes to the leader. With a virtual IP, reshape.yml can add HAProxy later, which takes one switchover.
   sources: [libpq, judgement]
 - id: haproxy-can-wait-for-sla
   when: { design: [full], read-scaling: [none], availability: ["99.95"], criticality: [business, internal, lab], routing: [none, pooling], failover-errors: [retried, tolerated], network: [same-l2, openstack] }
-  then: { warn: { message: "You can also start simple and add HAProxy later.", change: "Copy haproxy.cfg from the full design to two new hosts that share a virtual IP. Allow those hosts on ports 5432 and 8008 and in pg_hba, then repoint the applications.", harm: note } }
-  because: Adding HAProxy doesn't interrupt PostgreSQL, because HAProxy only needs Patroni's health checks. The playbooks don't make this change, and we haven't tested it.
+  then: { warn: { message: "You can also start simple and add HAProxy later.", change: "When you need it, give two hosts the role haproxy and run reshape.yml.", harm: note } }
+  because: The move takes one switchover. The virtual IP stays, so connection strings keep working.
   sources: [article, patroni-rest-api]
 - id: haproxy-can-wait-for-reads
   when: { design: [full], read-scaling: [planned], criticality: [business, internal, lab], routing: [none, pooling], failover-errors: [retried, tolerated], network: [same-l2, openstack] }
-  then: { warn: { message: "You can also start simple and add HAProxy later.", change: "Copy haproxy.cfg from the full design to two new hosts that share a virtual IP. Allow those hosts on ports 5432 and 8008 and in pg_hba, then repoint the applications.", harm: note } }
-  because: Adding HAProxy doesn't interrupt PostgreSQL, because HAProxy only needs Patroni's health checks. The playbooks don't make this change, and we haven't tested it.
+  then: { warn: { message: "You can also start simple and add HAProxy later.", change: "When you need it, give two hosts the role haproxy and run reshape.yml.", harm: note } }
+  because: The move takes one switchover. The virtual IP stays, so connection strings keep working.
   sources: [article, patroni-rest-api]
 - id: reads-stop-with-the-only-replica
   when: { read-scaling: [planned, now], hosts: [two-and-witness], read-fallback: [nowhere] }
@@ -308,12 +308,12 @@
   sources: [postgresql-warm-standby]
 - id: two-servers-use-your-etcd
   when: { hosts: [two], etcd: [existing] }
-  then: { suggest: { message: "Run Patroni on both servers, with your existing etcd.", change: "Put your endpoints and certificates into the etcd3 section of Patroni's config.yml. Give this cluster its own scope, and an etcd user that is limited to that scope. Applications find the leader through a virtual IP, a load balancer or a host list. Never use a Kubernetes cluster's etcd." } }
+  then: { suggest: { message: "Run Patroni on both servers, with your existing etcd.", change: "Enter its endpoints with your hosts. Give this cluster its own name or namespace, and an etcd user that is limited to it. Never use a Kubernetes cluster's etcd." } }
   because: Your etcd provides the quorum, so two database hosts can fail over automatically. Your etcd must not share hardware with either database host.
   sources: [patroni-faq]
 - id: existing-etcd-by-hand
   when: { design: [simple, full], etcd: [existing], hosts: [three, two-and-witness, five, eight-or-more] }
-  then: { suggest: { message: "Not included: using your existing etcd. The bundle installs a separate etcd.", change: "To use your existing etcd, install manually and skip any hosts that only run etcd. Put your endpoints and certificates into the etcd3 section of Patroni's config.yml. Give this cluster its own scope, and an etcd user that is limited to that scope." } }
+  then: { suggest: { message: "The bundle installs a separate etcd, unless you name your existing one.", change: "Enter its endpoints with your hosts. Give this cluster its own name or namespace, and an etcd user that is limited to it." } }
   because: Several clusters can share one etcd, but none of them can fail over while etcd is down. Never use a Kubernetes cluster's etcd.
   sources: [patroni-faq, judgement]
 - id: distant-sites-get-a-standby-cluster

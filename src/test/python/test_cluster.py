@@ -38,6 +38,14 @@ class ClusterTests(HostTest):
         standbys = [{"application_name": name, "state": member["state"]} for name, member in self.members.items()]
         return {"replication": standbys} if host == "pg1" else {"xlog": self.wal}
 
+    def test_a_slot_that_left_the_file_is_removed_before_the_wal_level_is_lowered(self) -> None:
+        file = {"bootstrap": {"dcs": {"postgresql": {"parameters": {"wal_level": "replica"}}}}}
+        self.replace(patroni, "settings", return_value=file)
+        level = {"postgresql": {"parameters": {"wal_level": "logical"}}}
+        slots = {"ours": {"plugin": "pgoutput", "managed_by": "pg-ha"}, "theirs": {"type": "physical"}}
+        self.assertEqual(cluster.wanted_settings({**level, "slots": slots}), {**level, "slots": {"ours": None}})
+        self.assertEqual(cluster.wanted_settings(level), file["bootstrap"]["dcs"])
+
     def test_the_synchronous_standby_takes_over_even_if_it_lags_more(self) -> None:
         self.members["pg2"]["lag"] = 4096
         self.assertEqual(cluster.candidate(), "pg2")

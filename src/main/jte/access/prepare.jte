@@ -11,9 +11,11 @@ for role in ${roles.names()}; do
 	secret "roles/$role"
 done
 old=$from
+@if(cluster.platform().installed())
 for host in ${cluster.databaseNames()}; do
 	for role in ${roles.names()}; do
 		echo "$role $(cat "secrets/roles/$role")"
 	done | add "hosts/$host/etc/pg-ha/role_passwords"
 done
+@endif
 @endif

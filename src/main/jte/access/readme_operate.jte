@@ -16,7 +16,7 @@
 - **Change the password of an additional role:** `rm secrets/roles/NAME hosts/*/etc/pg-ha/role_passwords`, then `sh prepare.sh` and `ansible-playbook site.yml`. The old password works until then, and existing sessions stay connected.
 @endif
 @if(!cluster.addOns().backedUp())
-- **Your own backups.** Add lines for the backup host to `hosts/*/etc/pg-ha/firewall.nft` and under `pg_hba` in every `hosts/*/etc/patroni/config.yml`. Do this after running `prepare.sh`. Also replace `archive_command` in the same `config.yml`. If your tool uses a replication slot, add the slot under `slots` in `hactl edit-config`, or Patroni will drop it.
+- **Your own backups.** Add a line for the backup host to `pgHba`, and your `archive_command` to `postgresqlSettings`, as described in [Change settings](#change-settings). If your tool uses a replication slot, add the slot under `slots` in `hactl edit-config`, or Patroni will drop it.
 - **Restore the whole cluster from your own backup.** Practise this before you need it.
   1. Stop Patroni on every host, replicas first.
   2. Restore the backup on one host. Start PostgreSQL there by hand, wait until it has promoted itself, then stop it.

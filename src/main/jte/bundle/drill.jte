@@ -31,11 +31,13 @@
       ansible.builtin.command: /usr/local/sbin/pg-ha-cluster healthy
       changed_when: false
 
+    @if(!cluster.existingEtcd())
     - name: Stop unless every etcd member is healthy
       ansible.builtin.command: ${cluster.etcdctl()} --command-timeout=2s --endpoints=${cluster.urls().etcd(Urls.LOOPBACK)} endpoint health --cluster
       delegate_to: "{{ groups.etcd[0] }}"
       changed_when: false
 
+    @endif
     - name: Get the member list from Patroni
       ansible.builtin.uri:
         url: "${cluster.urls().patroni("{{ here.address }}")}/cluster"
@@ -201,7 +203,8 @@
 
         - name: Wait until every etcd member is healthy
           ansible.builtin.command: ${cluster.etcdctl()} --command-timeout=2s --endpoints=${cluster.urls().etcd(Urls.LOOPBACK)} endpoint health --cluster
-          delegate_to: "{{ (groups.etcd | difference([leader])) | first }}"
+          delegate_to: "{{ (groups.etcd | difference([leader])) | first | default(inventory_hostname) }}"
+          when: groups.etcd | length > 0
           register: quorum
           until: quorum.rc == 0
           retries: 20

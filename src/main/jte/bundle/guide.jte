@@ -48,7 +48,7 @@ The playbook rejects hosts that have files or databases from another installatio
 
 If a task fails, fix the problem shown in the last red line and run the playbook again. The playbook resumes where it stopped. On a fully installed cluster, rerunning doesn't change or restart anything.
 ${cluster.captured("site")}
-**Without Ansible:** copy `hosts/HOST/` to each host (`scp -r hosts/${cluster.firstDatabase()} root@${cluster.ssh().copyTo(cluster.hosts().get(0).name())}:`) and run `sh install.sh` there as root, in this order: ${cluster.installOrder()}. The script tells you if a host must wait for another. The cluster is complete once all hosts are installed, but its first leader might not be ${cluster.firstDatabase()}. Delete the copies afterwards, because they contain passwords.
+**Without Ansible:** copy `hosts/HOST/` to each host (`scp ${cluster.ssh().options(cluster.firstDatabase())}-r hosts/${cluster.firstDatabase()} ${cluster.ssh().user(cluster.firstDatabase()) == null ? "root@" : ""}${cluster.ssh().copyTo(cluster.firstDatabase())}:`) and run `sh install.sh` there as root, in this order: ${cluster.installOrder()}. The script tells you if a host must wait for another. The cluster is complete once all hosts are installed, but its first leader might not be ${cluster.firstDatabase()}. Delete the copies afterwards, because they contain passwords.
 
 @for(String lines : cluster.chapters(Snippet.README_ENTRY))
 ${lines}

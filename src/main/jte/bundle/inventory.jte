@@ -26,8 +26,20 @@ all:
     @for(HostFiles host : cluster.hosts())
     ${host.name()}:
       ansible_host: ${cluster.ssh().yaml(host.name())}
+      @if(cluster.ssh().port(host.name()) != null)
+      ansible_port: ${cluster.ssh().port(host.name())}
+      @endif
+      @if(cluster.ssh().user(host.name()) != null)
+      ansible_user: "${String.valueOf(cluster.ssh().user(host.name()))}"
+      ansible_become: ${!String.valueOf(cluster.ssh().user(host.name())).equals("root")}
+      @endif
     @endfor
   children:
+    # reshape.yml adds the hosts that leave the cluster.
+    former_hosts: {}
+    @if(cluster.existingEtcd())
+    etcd: {}
+    @endif
     @for(Role role : cluster.roles())
     ${role.id()}:
       hosts:

@@ -31,11 +31,7 @@ ${lines}
   - etcd: upgrade one member at a time.
 ${cluster.plan().haproxy() == null ? (cluster.keepalived() ? "  - Keepalived: only on a host without the VIP.\n" : "") : cluster.keepalived() ? "  - HAProxy and Keepalived: only on a host without the VIP.\n" : "  - HAProxy: one host at a time.\n"}- **System upgrades.** Library upgrades require service restarts, and kernel upgrades require a reboot. Unattended upgrades run on every host within the same hour. Restart or reboot one host at a time, and switch over before you restart the leader. `needrestart` doesn't preselect the cluster's services (`/etc/needrestart/conf.d/60-pg-ha.conf`). `unattended-upgrades` only reboots if `Unattended-Upgrade::Automatic-Reboot` is on, so leave that setting off.
 - **VM snapshots** pause the host. If the snapshot includes memory, the pause lasts several seconds. A pause longer than `ttl` causes a failover. A host restored from a snapshot has stale etcd and PostgreSQL data, so never start it alongside the other hosts. Replace that host as you would a failed host.
-- **A new operating system release** isn't covered by these files. Build a second cluster next to this one and move the data with a dump or logical replication. Logical replication needs the steps below, which weren't tested in the lab:
-  - Change `wal_level` from `replica` to `logical`, which requires a restart.
-  - Add your replication slot under `slots` in `hactl edit-config`, for example `slots: {move: {type: logical, database: ${cluster.database()}, plugin: pgoutput}}`. Patroni creates the slot and keeps it across failovers. Patroni drops any unlisted slot as soon as it becomes inactive.
-  - **Patroni restarts PostgreSQL on every replica for this slot** and turns on `hot_standby_feedback` there. A long query on a replica then delays vacuum on the leader.
-  - Create the subscription `WITH (create_slot = false, slot_name = move)`. The subscription creates additional slots while copying tables. During the copy, add `ignore_slots: [{type: logical, plugin: pgoutput}]`.
+- **A new operating system release** isn't covered by these files. Build a second cluster next to this one and move the data with a dump or logical replication. For logical replication, declare a slot as described in [Change settings](#change-settings).
 
 ## ${cluster.addOns().monitoring() ? "Host settings" : "Monitoring and host settings"}
 
@@ -62,7 +58,9 @@ ${lines}
 @for(String lines : cluster.chapters(Snippet.README_CHANGE))
 ${lines}
 @endfor
-- **A running cluster's names, addresses and design** can't be changed this way. Build a new cluster and move the data.
+- **The cluster's name and VIP** can't be changed. Build a new cluster and move the data.
+
+@template.bundle.reshaping(cluster = cluster)
 
 ## Change the passwords
 
@@ -80,6 +78,8 @@ If `rotate.yml` stops early, run it again to resume, or return to the old passwo
   1. In every `hosts/*/etc/patroni/config.yml`, duplicate each `pg_hba` line for `${cluster.applicationUser()}` and change the copy's role to `second`.${cluster.addOns().pooled() ? " Do the same in every `hosts/*/etc/pgbouncer/pg_hba.conf`." : ""} Then run `site.yml`.
   2. On the leader, open `su postgres -c "psql ${cluster.database()}"` and run `CREATE ROLE second LOGIN IN ROLE "${cluster.applicationUser()}"; ALTER ROLE second SET role = "${cluster.applicationUser()}";`, then `\password second`.
   3. Once no application uses the old password, change it by running `sh prepare.sh --rotate application` and `rotate.yml`.
+
+@template.bundle.replacing(cluster = cluster)
 
 @for(String lines : cluster.chapters(Snippet.README_REPLACE))
 ${lines}

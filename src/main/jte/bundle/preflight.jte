@@ -9,7 +9,7 @@
 #   sh preflight.sh SUM [look]    SUM is the SHA-256 of the new patroni_env.conf, or - if there is none. If you pass look, the host isn't
 #                                 claimed for this cluster
 set -eu
-# update.yml and upgrade.yml pass their own names, because they are about to change versions.
+# Playbooks pass their own names, because some are about to change versions or roles.
 purpose=@raw${3:-}@endraw
 
 complaints=0
@@ -81,7 +81,17 @@ ${lines}
 
 # The settings recorded at installation can't change while the cluster is running. Changes are still
 # allowed if an earlier attempt didn't start any services.
-if [ -n "$known" ] && [ "$known" != "$record" ] &&
+# reshape.yml can also move the VIP between hosts${host.view().plan().inventory().wasSimple() ? " and leave the simple design" : ""}.
+fixed=$known
+if [ "$purpose" = reshape ]; then
+	@if(host.view().plan().inventory().wasSimple())
+	fixed=$(echo "$known" | sed 's/, simple design/, full design/')
+	@endif
+	@raw
+	[ "${fixed%%, VIP*}" != "$record" ] && [ "$fixed" != "${record%%, VIP*}" ] || fixed=$record
+	@endraw
+fi
+if [ -n "$known" ] && [ "$fixed" != "$record" ] &&
 	systemctl is-active patroni etcd haproxy keepalived 2>/dev/null | grep -qx -e active -e activating; then
 	@if(host.view().tls())
 	if [ "$known" = "$(echo "$record" | sed 's/, TLS//')" ]; then

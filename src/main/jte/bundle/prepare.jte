@@ -4,7 +4,9 @@
 # Creates this cluster's passwords${cluster.tls() ? " and certificates" : ""} on your machine and copies them into each host's folder.
 #   sh prepare.sh                      create any missing secrets
 #   sh prepare.sh --from OLD_DIR       reuse the secrets from an older bundle of this cluster
+@if(cluster.platform().installed())
 #   sh prepare.sh --rotate [NAME...]   create replacements for all passwords, or only those named. Then run rotate.yml
+@endif
 @if(cluster.tls())
 #   sh prepare.sh --ca DIR             sign with your own CA. DIR/ca.key must have no passphrase. DIR/ca.crt must list the CA's
 #                                      certificate first, then its issuers, ending with the root
@@ -35,7 +37,7 @@ verb=@raw${1:-}@endraw
 case $verb in
 "") ;;
 --from) [ $# -eq 2 ] || die "$usage"; old=$(cd "$2" && pwd) || die "$2 is not a folder"; verb= ;;
---rotate) shift ;;
+--rotate) ${cluster.platform().installed() ? "shift" : "die \"--rotate needs rotate.yml, which these files don't have\""} ;;
 @if(cluster.tls())
 --ca)
 	[ $# -eq 2 ] || die "$usage"
@@ -65,13 +67,30 @@ if [ -n "$old" ]; then
 		[ ! -e "$old/secrets/$name.old" ] || die "the last password change is not complete: run ansible-playbook rotate.yml in $old first"
 		[ ! -e "$old/secrets/$name.next" ] || die "$old has new passwords that the cluster doesn't use yet. Run ansible-playbook rotate.yml there first, or remove secrets/*.next"
 	done
-	[ -z "$(find "$old/secrets" -name '*.key')" ] || die "$old is waiting for signed certificates: finish sh prepare.sh --csr there first"
+	[ -z "$(find "$old/secrets" -maxdepth 1 -name '*.key')" ] || die "$old is waiting for signed certificates: finish sh prepare.sh --csr there first"
+	[ "$old" != "$(pwd)" ] || die "--from needs the folder of the bundle that you installed, not this one"
+	edited=$(cd "$old" && LC_ALL=C sha256sum -c SHA256SUMS 2>/dev/null | sed -n '/^answers.yaml:/d; s/^\(.*\): FAILED$/  \1/p')
+	[ -z "$edited" ] || printf '%s\n' "prepare.sh: note: these files in $old were edited by hand:" "$edited" \
+		"This bundle doesn't have those edits. To keep settings and pg_hba lines, add them to answers.yaml as postgresqlSettings and pgHba, and generate the bundle again." >&2
+	@if(cluster.platform().installed())
+	# The playbooks compare this layout with the new one, and delete it once they have finished. If the old folder still
+	# has such a copy, it was never installed.
+	for installed in "$old/former" "$old"; do
+		if [ -e "$installed/topology.json" ] && [ -e "$installed/inventory.yml" ]; then
+			mkdir -p former
+			cp "$installed/inventory.yml" "$installed/topology.json" former/
+			break
+		fi
+	done
+	@if(!cluster.plan().inventory().wasSimple())
 	# This isn't an error, because the passwords can be reused for a replacement cluster.
 	design=$(sed -n 's/^  "design" : "\(.*\)",$/\1/p' "$old/topology.json" 2>/dev/null) || design=
 	case $design in
 	"" | ${cluster.plan().shape().design().id()}) ;;
-	*) echo "prepare.sh: note: $old uses the $design design, but this bundle uses the ${cluster.plan().shape().design().id()} design. A running cluster can't change its design: build a new cluster and move the data" >&2 ;;
+	*) echo "prepare.sh: note: $old uses the $design design, but this bundle uses the ${cluster.plan().shape().design().id()} design. This bundle can only build a new cluster: see 'Change the hosts' in OPERATIONS.md" >&2 ;;
 	esac
+	@endif
+	@endif
 fi
 
 mkdir -p secrets

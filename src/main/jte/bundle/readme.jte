@@ -25,14 +25,22 @@
 **Not enough memory for all connections.** ${memory.get().message()}
 
 @endif
+@if(cluster.plan().inventory().wasSimple())
+**This cluster started in the simple design.** To move it to the full one, run `reshape.yml` as described in [Change the hosts](OPERATIONS.md#change-the-hosts). Port ${Ports.POSTGRESQL}${cluster.addOns().pooled() ? " and port " + Ports.PGBOUNCER : ""} on the VIP will keep working.
+
+@endif
 ## Install
 
 @for(var warning : Packages.warnings(cluster.platform()))**${warning.message()}** @endforYou need ${cluster.platform().title()} on every host, and `openssl` and `ansible-core` ${cluster.platform().oldestAnsible(cluster.tls())} or later on your machine. Check the [requirements](INSTALL.md#before-you-start) first, because you can't change the locale later.
 
-Run the commands from this folder. The playbooks log in over SSH, so add `-u root`, or `-u USER -b -K` for sudo. All times are estimates.
+Run the commands from this folder. ${cluster.hosts().stream().allMatch((host) -> cluster.ssh().user(host.name()) != null) ? "The playbooks log in as the SSH users in `inventory.yml`. Add `-K` if sudo needs a password." : "The playbooks log in over SSH, so add `-u root`, or `-u USER -b -K` for sudo."} All times are estimates.
 
 @if(cluster.addOns().s3())
 **First save the bucket's access key.** Run `mkdir secrets`, then save the key's ID as `secrets/s3-key` and its secret as `secrets/s3-secret`.
+
+@endif
+@if(cluster.existingEtcd())
+@template.bundle.etcd_credentials(cluster = cluster)
 
 @endif
 Create the passwords${cluster.tls() ? " and certificates" : ""} in `secrets/` (a few seconds). Keep this folder private.
@@ -69,6 +77,6 @@ Test a failover before you go live (2–5 minutes). **This resets the leader's h
 
 - [Connect your applications](INSTALL.md#connect-your-applications): connection strings and timeouts${cluster.direct() ? "" : ", reads on port " + Ports.HAPROXY_READ}
 - [INSTALL.md](INSTALL.md): each step in detail, installing without Ansible
-- [OPERATIONS.md](OPERATIONS.md): ${cluster.addOns().backedUp() ? "restore a backup, " : ""}change settings, replace a failed host. [UPGRADE.md](UPGRADE.md): new versions
+- [OPERATIONS.md](OPERATIONS.md): ${cluster.addOns().backedUp() ? "restore a backup, " : ""}change settings, add or replace hosts. [UPGRADE.md](UPGRADE.md): new versions
 - [TROUBLESHOOTING.md](TROUBLESHOOTING.md): problems and known bugs, by symptom
 - `report.html` explains this design, and `answers.yaml` contains your answers.

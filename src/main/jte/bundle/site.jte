@@ -1,4 +1,3 @@
-@import dev.pghaadvisor.bundle.Snippet
 @param dev.pghaadvisor.bundle.Cluster cluster
 # Installs the cluster and starts its services in order. Running the playbook again doesn't change or restart
 # anything. Clients can connect while a new replica is still being cloned. The remaining steps wait for cloning
@@ -8,21 +7,4 @@
 # replicas. The leader is updated last, after a switchover. Nothing is stopped or restarted unless the cluster is
 # healthy.
 #   ansible-playbook --check --diff --tags files site.yml     shows which files would change, without changing them
-@for(String plays : cluster.each(Snippet.SITE))
-${plays}
-
-@endfor
-@for(String plays : cluster.each(Snippet.SITE_SETTLED))
-${plays}
-
-@endfor
-- name: Wait for the application endpoint
-  hosts: postgresql[0]
-  gather_facts: false
-  tasks:
-    - name: Connect to the endpoint
-      ansible.builtin.wait_for:
-        host: "{{ item }}"
-        port: "{{ topology.endpoints.write.port }}"
-        timeout: 60
-      loop: "{{ topology.endpoints.write.hosts | default([topology.endpoints.write.host]) }}"
+@template.bundle.imports(plays = cluster.plays().keySet())

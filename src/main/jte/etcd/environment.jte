@@ -23,7 +23,7 @@ ETCD_INITIAL_ADVERTISE_PEER_URLS=${host.urls().etcdPeer(host.address())}
 ETCD_INITIAL_CLUSTER=${members.initialCluster()}
 ETCD_INITIAL_CLUSTER_TOKEN=${host.cluster()}
 # etcd reads this setting only when the data directory is empty. On a replacement host,
-# /etc/default/etcd-join changes the value to "existing".
+# ${host.platform().installed() ? "/etc/default/etcd-join changes" : "change"} the value to "existing".
 ETCD_INITIAL_CLUSTER_STATE=new
 
 @if(host.addOns().monitoring())

@@ -31,8 +31,7 @@
         path: /var/lib/pg-ha/pending/restart:etcd.service
       register: pending
 
-    - &healthy
-      name: Continue only if the cluster is healthy
+    - name: Continue only if the cluster is healthy
       ansible.builtin.command: /usr/local/sbin/pg-ha-cluster healthy
       delegate_to: "{{ groups.postgresql[0] }}"
       register: healthy
@@ -69,7 +68,7 @@
         that: health.rc == 0
         fail_msg: >-
           etcd on {{ inventory_hostname }} is not healthy. To see why, run journalctl -u etcd there. If this host replaces a
-          failed one, first follow "Replace a failed host" in OPERATIONS.md.
+          failed one, run replace.yml as described in OPERATIONS.md.
         quiet: true
 
 - name: Wait for etcd

@@ -1,17 +1,20 @@
+@param dev.pghaadvisor.bundle.HostView host
 # Always restart this service, no matter how often it exits. Otherwise the cluster could silently
 # lose redundancy.
 [Unit]
 StartLimitIntervalSec=0
 # etcd binds to this host's address.
-Wants=network-online.target pg-ha-firewall.service
-After=network-online.target pg-ha-firewall.service
+Wants=network-online.target${host.platform().installed() ? " pg-ha-firewall.service" : ""}
+After=network-online.target${host.platform().installed() ? " pg-ha-firewall.service" : ""}
 
 [Service]
+@if(host.platform().installed())
 # Avoid Requires=, because restarting the host's nftables would then stop this service too.
 ExecStartPre=+/usr/local/sbin/pg-ha-guarded
 # Create this file when you replace a failed host (see OPERATIONS.md). etcd only uses the file when the data
 # directory is empty.
 EnvironmentFile=-/etc/default/etcd-join
+@endif
 # etcd doesn't report itself as ready until it has a quorum. Don't let systemd time out before then.
 TimeoutStartSec=infinity
 Restart=always

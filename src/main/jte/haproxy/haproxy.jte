@@ -21,7 +21,7 @@ global
     group haproxy
     # The sum of all listeners' limits, plus headroom for health checks and metrics.
     maxconn ${sessions.all()}
-    stats socket /run/haproxy/admin.sock mode 660 level admin
+    stats socket ${host.platform().paths().haproxySocket()} mode 660 level admin
     # After a reload, the old worker no longer runs health checks, so its sessions must eventually be closed.
     hard-stop-after 30m
 
@@ -86,6 +86,10 @@ frontend health
 
 listen postgresql_write
     bind *:${Ports.HAPROXY_WRITE}
+    @if(host.plan().inventory().wasSimple())
+    # Connection strings from the simple design keep working. "transparent" lets HAProxy bind before this host has the VIP.
+    bind ${host.vip()}:${Ports.POSTGRESQL} transparent
+    @endif
     # Allow twice as many connections as the leader accepts. Excess connections wait in the queue and are closed if
     # they time out.
     maxconn ${sessions.writing()}
@@ -101,6 +105,9 @@ listen postgresql_write
 @if(host.addOns().pooled())
 listen postgresql_pooled
     bind *:${Ports.HAPROXY_POOLED}
+    @if(host.plan().inventory().wasSimple())
+    bind ${host.vip()}:${Ports.PGBOUNCER} transparent
+    @endif
     # Allow as many connections as PgBouncer accepts.
     maxconn ${sessions.pooled()}
     # Route to PgBouncer on the leader, reusing the health checks above.

@@ -14,14 +14,14 @@ global_defs {
     # Version 3 supports advertisement intervals in hundredths of a second.
     vrrp_version 3
     enable_script_security
-    script_user nobody nogroup
+    script_user ${host.platform().paths().nobody()}
     # Repeat the ARP announcement for switches that missed the first one.
     vrrp_garp_master_refresh 10
 }
 
 @if(host.direct())
 vrrp_script leads {
-    script "/etc/keepalived/check.sh leads"
+    script "${host.platform().paths().keepalivedCheck()} leads"
     interval ${host.plan().keepalived().interval()}
     timeout ${host.plan().keepalived().timeout()}
     fall ${host.plan().keepalived().fall()}
@@ -33,7 +33,7 @@ vrrp_script leads {
 # If Patroni exits, systemd restarts it within a few seconds, long before the leader lock expires. The VIP
 # shouldn't move during such a restart.
 vrrp_script answers {
-    script "/etc/keepalived/check.sh answers"
+    script "${host.platform().paths().keepalivedCheck()} answers"
     interval ${host.plan().keepalived().interval()}
     timeout ${host.plan().keepalived().timeout()}
     fall ${host.plan().keepalived().patience()}
@@ -45,7 +45,7 @@ vrrp_script answers {
 # Release the VIP if PgBouncer stays down. Omit init_fail, so that adding PgBouncer to a running cluster doesn't drop
 # the VIP.
 vrrp_script pools {
-    script "/etc/keepalived/check.sh pools"
+    script "${host.platform().paths().keepalivedCheck()} pools"
     interval ${host.plan().keepalived().interval()}
     timeout ${host.plan().keepalived().timeout()}
     fall ${host.plan().keepalived().patience()}
@@ -54,7 +54,7 @@ vrrp_script pools {
 @endif
 @else
 vrrp_script alive {
-    script "/etc/keepalived/check.sh@if(host.entryOnDatabaseHosts()) alive@endif"
+    script "${host.platform().paths().keepalivedCheck()}@if(host.entryOnDatabaseHosts()) alive@endif"
     interval ${host.plan().keepalived().interval()}
     timeout ${host.plan().keepalived().timeout()}
     fall ${host.plan().keepalived().fall()}
@@ -65,7 +65,7 @@ vrrp_script alive {
 @if(host.entryOnDatabaseHosts())
 
 vrrp_script together {
-    script "/etc/keepalived/check.sh together"
+    script "${host.platform().paths().keepalivedCheck()} together"
     interval ${host.plan().keepalived().interval()}
     timeout 2
     # If Patroni exits, systemd restarts it within a few seconds.

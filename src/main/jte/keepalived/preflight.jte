@@ -8,7 +8,7 @@ case ", $addresses," in
 *", $ours,"*)
 	# Another machine might already be using the VIP. When you replace a failed host, it is normal for another cluster
 	# host to have the VIP. An ARP probe (RFC 5227) doesn't affect the machine that has the address.
-	holder=$([ "$known" = "$record" ] || python3 - ${host.view().networkInterface()} ${host.view().vip()} ${host.view().otherAddresses(Role.KEEPALIVED)} <<'PROBE'
+	holder=$([ "$known" = "$record" ] || [ "$purpose" = reshape ] || python3 - ${host.view().networkInterface()} ${host.view().vip()} ${host.view().otherAddresses(Role.KEEPALIVED)} <<'PROBE'
 ${host.inlineProgram("vip_holder")}
 PROBE
 	)

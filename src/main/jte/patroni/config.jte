@@ -17,7 +17,7 @@
 !{Watchdog watchdog = host.plan().watchdog();}
 # Patroni on ${host.name()}. The passwords are in /etc/patroni_env.conf, which prepare.sh creates.
 scope: ${host.yaml(host.cluster())}
-namespace: /service/
+namespace: ${host.etcd().namespace()}
 name: ${host.yaml(host.name())}
 
 restapi:
@@ -52,18 +52,21 @@ etcd:
 etcd3:
 @endif
   hosts:
-  @for(Member member : host.members(Role.ETCD))
-  - ${member.address()}:${Ports.ETCD_CLIENT}
+  @for(var endpoint : host.etcd().endpoints())
+  - ${endpoint.hostAndPort()}
   @endfor
-  @if(host.tls())
+  @if(host.etcd().tls())
   protocol: https
+  @endif
+  @if(host.etcd().existing())
+  # The login and certificates for this etcd come from /etc/patroni/etcd/environment, which prepare.sh creates.
+  @elseif(host.tls())
   cacert: ${TlsFiles.ETCD_CA}
   cert: ${TlsFiles.ETCD}
   @endif
 
 
-# Settings that all members share. Patroni stores these settings in etcd, and site.yml updates them from this
-# file.
+# Settings that all members share. Patroni stores these settings in etcd, and ${host.platform().installed() ? "site.yml updates them from this\n# file" : "only reads them here once. Change\n# them with patronictl edit-config"}.
 bootstrap:
   dcs:
     @for(Value value : dynamic.failover())
@@ -77,6 +80,14 @@ bootstrap:
     ${value.comment(4)}
     ${value.name()}: ${value.text()}
     @endfor
+    @if(!host.plan().inventory().logicalSlots().isEmpty())
+    # Patroni creates these slots on the leader and keeps a copy on each replica. Patroni ignores managed_by, which
+    # tells pg-ha-cluster to remove a slot that is no longer listed here.
+    slots:
+      @for(var slot : host.plan().inventory().logicalSlots())
+      ${host.yaml(slot.name())}: {type: logical, database: ${host.yaml(slot.database())}, plugin: ${slot.plugin()}, managed_by: pg-ha}
+      @endfor
+    @endif
     postgresql:
       # A former leader rejoins using pg_rewind instead of a full clone. pg_rewind needs the data checksums that are
       # enabled under initdb below.
@@ -105,7 +116,7 @@ postgresql:
   @endif
   connect_address: ${host.address()}:${Ports.POSTGRESQL}
   data_dir: ${host.postgresDataDir()}
-  bin_dir: /usr/lib/postgresql/${host.platform().postgresql()}/bin
+  bin_dir: ${host.platform().binDir()}
   # Start cloning a new replica immediately. Otherwise pg_basebackup waits for a spread checkpoint,
   # which takes minutes.
   basebackup:
@@ -118,7 +129,7 @@ postgresql:
   # applications.
   @endif
   - max-rate: ${rebuild.maxRate()}
-  pgpass: /var/lib/postgresql/.pgpass-patroni
+  pgpass: ${host.platform().paths().home()}/.pgpass-patroni
   # The superuser only connects through the socket, so it needs no password.
   use_unix_socket: true
   authentication:
@@ -152,8 +163,10 @@ postgresql:
     hot_standby_feedback: "off"
     @endif
     @for(Value value : host.localSettings())
+    @if(!Reporting.isOn(host) || !value.name().matches("max_standby_.*_delay|hot_standby_feedback"))
     ${value.comment(4)}
     ${value.name()}: ${value.yaml()}
+    @endif
     @endfor
   @if(host.addOns().backedUp())
   # Build replicas from the backup repository, which keeps load off the leader. If there is no usable backup, clone
@@ -175,6 +188,10 @@ postgresql:
   @for(HbaRule rule : host.hba())
   # ${rule.because()}
   - ${rule.line()}
+  @endfor
+  @for(String line : host.ownHba())
+  # You added this line.
+  - ${host.yaml(line)}
   @endfor
 
 

@@ -1,3 +1,4 @@
+@param dev.pghaadvisor.bundle.HostView host
 #!/bin/sh
 # Runs patronictl for this cluster with the Patroni REST API password. Run as root: hactl list
 set -eu
@@ -11,6 +12,10 @@ fi
 set -a
 # shellcheck source=/dev/null
 . /etc/patroni_env.conf
+@if(host.etcd().existing())
+# shellcheck source=/dev/null
+. /etc/patroni/etcd/environment
+@endif
 set +a
 cd /
 exec runuser -u postgres -- patronictl -c /etc/patroni/config.yml "$@"

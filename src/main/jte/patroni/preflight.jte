@@ -50,16 +50,25 @@ elif [ -e "$used/PG_VERSION" ] && [ -e /etc/patroni_env.conf ]; then
 		complain "this host's cluster uses different passwords. If this folder is from a new bundle, run sh prepare.sh --from OLD_DIR first. If you changed the passwords in this folder, run ansible-playbook rotate.yml again"
 fi
 
-# The cluster name, addresses and etcd endpoints can't change either, because members would keep the old values until
-# they restart.
+# The cluster's name and this host's address can't change either, because members would keep the old values until
+# they restart. Only reshape.yml can change etcd's members.
 if [ -e "$used/PG_VERSION" ] && [ -e /etc/patroni/config.yml ]; then
-	for line in 'scope: ${host.view().yaml(host.view().cluster())}' 'name: ${host.view().yaml(host.name())}' \
-		'connect_address: ${host.address()}:${Ports.PATRONI}'@for(Member member : host.view().members(Role.ETCD)) '- ${member.address()}:${Ports.ETCD_CLIENT}'@endfor; do
+	for line in 'scope: ${host.view().yaml(host.view().cluster())}' 'namespace: ${host.view().etcd().namespace()}' 'name: ${host.view().yaml(host.name())}' \
+		'connect_address: ${host.address()}:${Ports.PATRONI}'@if(!host.view().etcd().existing())@for(var endpoint : host.view().etcd().endpoints()) '- ${endpoint.hostAndPort()}'@endfor@endif; do
+		case $purpose$line in reshape-*) continue ;; esac
 		sed 's/^ *//' /etc/patroni/config.yml | grep -qxF -- "$line" ||
 			complain "this host belongs to another cluster (its config.yml has no '$line'): build a new cluster and move the data"
 	done
 fi
 
+@if(host.view().etcd().existing())
+# In another etcd, this member would find no leader and become a second one.
+if [ -e "$used/PG_VERSION" ] && [ -e /etc/patroni/config.yml ]; then
+	grep -qxF@for(var endpoint : host.view().etcd().endpoints()) -e '  - ${endpoint.hostAndPort()}'@endfor /etc/patroni/config.yml ||
+		complain "this host uses another etcd: keep at least one of the endpoints in its config.yml"
+fi
+
+@endif
 # With strict memory accounting, a new thread in Patroni's API can hang forever. All health checks then fail, but the
 # leader keeps its lock.
 # Patroni 4.0.8 and later start their threads early (patroni/patroni#3474). If the cluster is already running with

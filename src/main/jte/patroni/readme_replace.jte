@@ -5,14 +5,18 @@
 
     systemctl stop patroni && rm -r ${cluster.dataDir()}
 
+@if(cluster.existingEtcd())
+Wait ${cluster.plan().patroni().ttl()} s, then remove the cluster's keys from etcd with `hactl remove ${cluster.name()}`.
+@else
 Also remove the cluster's state from etcd. On each etcd host, as root:
 
     systemctl stop etcd && rm -r /var/lib/etcd/${cluster.name()}/member
+@endif
 
 Then run `ansible-playbook site.yml` on your machine.${cluster.addOns().backedUp() ? " The playbook detects the old cluster's backups, stops and explains how to continue." : ""}
 
 To use the hosts for something else, clean them up instead:
 
-1. Stop and disable whichever of these services are installed: `systemctl disable --now patroni etcd${cluster.keepalived() ? " keepalived" : ""}${cluster.direct() ? "" : " haproxy"} pg-ha-firewall pg-ha-etcd-yield.timer${cluster.tls() ? " pg-ha-certificates.timer" : ""}`, and any others that `topology.json` lists.
+1. Stop and disable whichever of these services are installed: `systemctl disable --now patroni${cluster.existingEtcd() ? "" : " etcd"}${cluster.keepalived() ? " keepalived" : ""}${cluster.direct() ? "" : " haproxy"} pg-ha-firewall pg-ha-etcd-yield.timer${cluster.tls() ? " pg-ha-certificates.timer" : ""}`, and any others that `topology.json` lists.
 2. Remove `/etc/pg-ha`, `/var/lib/pg-ha` and the files listed in `topology.json`.
 3. Run `systemctl unmask postgresql@.service` and `systemctl daemon-reload`.

@@ -1,6 +1,7 @@
 @import dev.pghaadvisor.plan.network.Urls
 @import dev.pghaadvisor.bundle.TlsFiles
 @param dev.pghaadvisor.bundle.Cluster cluster
+@if(!cluster.existingEtcd())
 - name: Check whether etcd still contains an earlier cluster
   hosts: etcd[0]
   any_errors_fatal: true
@@ -26,6 +27,7 @@
           If the data is gone for good, follow "Start over" in OPERATIONS.md.
         quiet: true
 
+@endif
 - name: Start Patroni on the first host
   hosts: postgresql[0]
   any_errors_fatal: true

@@ -82,7 +82,15 @@
         path: /var/lib/pg-ha/pending/reload:patroni.service
       register: pending
 
-    - *healthy
+    - name: Continue only if the cluster is healthy
+      ansible.builtin.command: /usr/local/sbin/pg-ha-cluster healthy
+      delegate_to: "{{ groups.postgresql[0] }}"
+      register: healthy
+      until: healthy.rc == 0
+      retries: 15
+      delay: 2
+      changed_when: false
+      when: pending.stat.exists
 
     - name: Reload Patroni
       ansible.builtin.command: /usr/local/sbin/pg-ha-serve patroni.service

@@ -1,15 +1,23 @@
+@param dev.pghaadvisor.bundle.HostView host
 [Unit]
 # Always restart Patroni, no matter how often it exits. Without Patroni, nothing fences the
 # database.
 StartLimitIntervalSec=0
 # Patroni binds to this host's address. Patroni doesn't wait for the local etcd, because it can use
 # the etcd members on other hosts.
-Wants=network-online.target pg-ha-firewall.service
-After=network-online.target pg-ha-firewall.service
+Wants=network-online.target${host.platform().installed() ? " pg-ha-firewall.service" : ""}
+After=network-online.target${host.platform().installed() ? " pg-ha-firewall.service" : ""}
 
 [Service]
+@if(host.platform().installed())
 # Avoid Requires=, because restarting the host's nftables would then stop this service too.
 ExecStartPre=+/usr/local/sbin/pg-ha-guarded
+@else
+EnvironmentFile=/etc/patroni_env.conf
+@endif
+@if(host.etcd().existing())
+EnvironmentFile=/etc/patroni/etcd/environment
+@endif
 Restart=always
 # Restart immediately. The health checks that route client connections fail if Patroni is down for more than
 # a second or two.

@@ -17,6 +17,12 @@ if [ -n "$complaints" ]; then
 	echo "$complaints" >&2
 	exit 1
 fi
+@if(!host.plan().inventory().ownSettings().isEmpty())
+# shellcheck disable=SC2016,SC1003,SC1112 # the values are text
+# Only PostgreSQL can check values such as a time zone. It reads no other setting and starts no server here.
+${host.platform().binDir()}/postgres -C port -D / --config-file=/dev/null@for(var own : host.plan().inventory().ownSettings()) \
+	-c ${host.shell(own.name() + "=" + own.value())}@endfor >/dev/null || exit 1
+@endif
 @for(String library : Extensions.names(host.plan()))
 if [ ! -f /usr/lib/postgresql/${host.platform().postgresql()}/lib/${library}.so ]; then
 	echo "PostgreSQL wouldn't start without ${library}.so: enter the library as ${library}=PACKAGE and regenerate the files" >&2

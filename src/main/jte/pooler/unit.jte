@@ -1,4 +1,4 @@
-@template.bundle.restart(wait = "100ms")
+@template.bundle.restart(guarded = true, wait = "100ms")
 # One file descriptor for each client and each server connection.
 LimitNOFILE=65536
 # During shutdown, PgBouncer waits for open transactions and doesn't accept new ones.

@@ -12,7 +12,7 @@
 # If certificates are signed externally, there is no ca.pem, and hosts trust requests/ca.crt.
 elsewhere=
 awaited=
-underway=$(find secrets -name '*.key')
+underway=$(find secrets -maxdepth 1 -name '*.key')
 if [ -n "$old" ] && [ -e "$old/requests/ca.crt" ] && [ ! -e requests ]; then
 	mkdir requests
 	cp "$old/requests/ca.crt" requests/ca.crt
@@ -261,7 +261,9 @@ trust() {
 }
 
 authority ca host.pem
+@if(!cluster.existingEtcd())
 authority etcd-ca etcd.pem
+@endif
 # Copy the root certificates first, so that an interruption can't leave a host with a certificate that other hosts
 # don't trust.
 @for(HostFiles host : cluster.hosts())

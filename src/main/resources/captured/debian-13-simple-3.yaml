@@ -131,9 +131,3 @@
   pg1                        : ok=17   changed=6    unreachable=0    failed=0    skipped=6    rescued=0    ignored=0
   pg2                        : ok=12   changed=5    unreachable=0    failed=0    skipped=7    rescued=0    ignored=0
   pg3                        : ok=13   changed=4    unreachable=0    failed=0    skipped=6    rescued=0    ignored=0
-"replace": |
-  [...]
-  PLAY RECAP *********************************************************************
-  pg1                        : ok=40   changed=0    unreachable=0    failed=0    skipped=32   rescued=0    ignored=0
-  pg2                        : ok=33   changed=0    unreachable=0    failed=0    skipped=25   rescued=0    ignored=0
-  pg3                        : ok=39   changed=14   unreachable=0    failed=0    skipped=19   rescued=0    ignored=0

@@ -30,7 +30,7 @@ backup_host() { if s3; then leader; else echo backup1; fi; }
 now() { sleep 2; date -Iseconds; sleep 2; }
 not() { ! "$@"; }
 
-# lab VERB HOST: see AddOnsIT.serve.
+# lab VERB HOST: see ScriptedDrill.run.
 lab() { echo "$*" >~/request; within 300 test ! -s ~/request; }
 
 # within SECONDS COMMAND...

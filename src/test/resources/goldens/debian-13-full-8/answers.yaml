@@ -50,20 +50,38 @@ inventory:
   hosts:
   - name: pg1
     address: 192.0.2.11
+    roles:
+    - postgresql
   - name: pg2
     address: 192.0.2.12
+    roles:
+    - postgresql
   - name: pg3
     address: 192.0.2.13
+    roles:
+    - postgresql
   - name: etcd1
     address: 192.0.2.21
+    roles:
+    - etcd
   - name: etcd2
     address: 192.0.2.22
+    roles:
+    - etcd
   - name: etcd3
     address: 192.0.2.23
+    roles:
+    - etcd
   - name: lb1
     address: 192.0.2.31
+    roles:
+    - haproxy
+    - keepalived
   - name: lb2
     address: 192.0.2.32
+    roles:
+    - haproxy
+    - keepalived
   databaseMemoryGb: 12
   databaseCores: 4
   walDiskGb: 50

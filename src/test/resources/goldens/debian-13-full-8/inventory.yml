@@ -37,6 +37,8 @@ all:
     lb2:
       ansible_host: 192.0.2.32
   children:
+    # reshape.yml adds the hosts that leave the cluster.
+    former_hosts: {}
     postgresql:
       hosts:
         pg1: {}

@@ -50,10 +50,22 @@ inventory:
   hosts:
   - name: pg1
     address: 192.0.2.11
+    roles:
+    - postgresql
+    - etcd
+    - keepalived
   - name: pg2
     address: 192.0.2.12
+    roles:
+    - postgresql
+    - etcd
+    - keepalived
   - name: pg3
     address: 192.0.2.13
+    roles:
+    - postgresql
+    - etcd
+    - keepalived
   databaseMemoryGb: 12
   databaseCores: 4
   walDiskGb: 50

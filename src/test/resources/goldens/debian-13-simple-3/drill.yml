@@ -174,7 +174,8 @@
 
         - name: Wait until every etcd member is healthy
           ansible.builtin.command: /usr/local/sbin/pg-ha-etcdctl --command-timeout=2s --endpoints=https://127.0.0.1:2379 endpoint health --cluster
-          delegate_to: "{{ (groups.etcd | difference([leader])) | first }}"
+          delegate_to: "{{ (groups.etcd | difference([leader])) | first | default(inventory_hostname) }}"
+          when: groups.etcd | length > 0
           register: quorum
           until: quorum.rc == 0
           retries: 20

@@ -27,6 +27,8 @@ all:
     pg3:
       ansible_host: 192.0.2.13
   children:
+    # reshape.yml adds the hosts that leave the cluster.
+    former_hosts: {}
     postgresql:
       hosts:
         pg1: {}

@@ -57,12 +57,25 @@ if [ -n "$old" ]; then
 		[ ! -e "$old/secrets/$name.old" ] || die "the last password change is not complete: run ansible-playbook rotate.yml in $old first"
 		[ ! -e "$old/secrets/$name.next" ] || die "$old has new passwords that the cluster doesn't use yet. Run ansible-playbook rotate.yml there first, or remove secrets/*.next"
 	done
-	[ -z "$(find "$old/secrets" -name '*.key')" ] || die "$old is waiting for signed certificates: finish sh prepare.sh --csr there first"
+	[ -z "$(find "$old/secrets" -maxdepth 1 -name '*.key')" ] || die "$old is waiting for signed certificates: finish sh prepare.sh --csr there first"
+	[ "$old" != "$(pwd)" ] || die "--from needs the folder of the bundle that you installed, not this one"
+	edited=$(cd "$old" && LC_ALL=C sha256sum -c SHA256SUMS 2>/dev/null | sed -n '/^answers.yaml:/d; s/^\(.*\): FAILED$/  \1/p')
+	[ -z "$edited" ] || printf '%s\n' "prepare.sh: note: these files in $old were edited by hand:" "$edited" \
+		"This bundle doesn't have those edits. To keep settings and pg_hba lines, add them to answers.yaml as postgresqlSettings and pgHba, and generate the bundle again." >&2
+	# The playbooks compare this layout with the new one, and delete it once they have finished. If the old folder still
+	# has such a copy, it was never installed.
+	for installed in "$old/former" "$old"; do
+		if [ -e "$installed/topology.json" ] && [ -e "$installed/inventory.yml" ]; then
+			mkdir -p former
+			cp "$installed/inventory.yml" "$installed/topology.json" former/
+			break
+		fi
+	done
 	# This isn't an error, because the passwords can be reused for a replacement cluster.
 	design=$(sed -n 's/^  "design" : "\(.*\)",$/\1/p' "$old/topology.json" 2>/dev/null) || design=
 	case $design in
 	"" | simple) ;;
-	*) echo "prepare.sh: note: $old uses the $design design, but this bundle uses the simple design. A running cluster can't change its design: build a new cluster and move the data" >&2 ;;
+	*) echo "prepare.sh: note: $old uses the $design design, but this bundle uses the simple design. This bundle can only build a new cluster: see 'Change the hosts' in OPERATIONS.md" >&2 ;;
 	esac
 fi
 
@@ -155,7 +168,7 @@ done
 # If certificates are signed externally, there is no ca.pem, and hosts trust requests/ca.crt.
 elsewhere=
 awaited=
-underway=$(find secrets -name '*.key')
+underway=$(find secrets -maxdepth 1 -name '*.key')
 if [ -n "$old" ] && [ -e "$old/requests/ca.crt" ] && [ ! -e requests ]; then
 	mkdir requests
 	cp "$old/requests/ca.crt" requests/ca.crt

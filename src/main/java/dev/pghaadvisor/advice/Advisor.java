@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Supplier;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 import dev.pghaadvisor.component.Components;
@@ -14,8 +15,11 @@ import dev.pghaadvisor.forecast.Forecasts;
 import dev.pghaadvisor.forecast.Shortfalls;
 import dev.pghaadvisor.forecast.evidence.Evidence;
 import dev.pghaadvisor.forecast.evidence.Measurements;
+import dev.pghaadvisor.plan.BrokenInvariantException;
 import dev.pghaadvisor.plan.ClusterPlan;
+import dev.pghaadvisor.plan.inventory.InvalidInventoryException;
 import dev.pghaadvisor.plan.inventory.Inventory;
+import dev.pghaadvisor.plan.inventory.InventoryFields;
 import dev.pghaadvisor.plan.inventory.Probes;
 import dev.pghaadvisor.plan.settings.PatroniTimers;
 import dev.pghaadvisor.plan.settings.PostgresSettings;
@@ -25,6 +29,7 @@ import dev.pghaadvisor.plan.shape.ClientAccess;
 import dev.pghaadvisor.plan.shape.Footprint;
 import dev.pghaadvisor.plan.shape.Shape;
 import dev.pghaadvisor.questionnaire.Answers;
+import dev.pghaadvisor.questionnaire.InputError;
 import dev.pghaadvisor.questionnaire.Question;
 import dev.pghaadvisor.questionnaire.Questionnaire;
 import dev.pghaadvisor.rules.Advice;
@@ -40,6 +45,9 @@ import org.springframework.util.function.SingletonSupplier;
 
 /** Evaluates answers, plans the cluster and forecasts its outages. */
 public final class Advisor {
+
+	/** Names of the installer's playbooks, guides and programs. */
+	private static final Pattern INSTALLER = Pattern.compile("[a-z][.]yml|[A-Z][.]md|pg-ha-");
 
 	private final RuleBook ruleBook;
 
@@ -132,10 +140,28 @@ public final class Advisor {
 		if (advice.design() == null) {
 			return new Recommendation(advice, counterfactuals(advice), null, List.of(), List.of(), advice.warnings());
 		}
-		ClusterPlan plan = Components.plan(advice, Inventory.parse(Shape.of(advice), sizing.inventory()));
+		ClusterPlan plan = plan(advice, sizing.shape(), Inventory.parse(sizing.shape(), sizing.inventory()));
 		Settings others = this.ruleBook.settings(advice.answers(), plan.shape().design().other());
 		return new Recommendation(advice, counterfactuals(advice), plan, designForecasts(plan, others),
-				SizeOptions.of(advice, others, plan.inventory().probes()), warnings(sizing, plan));
+				SizeOptions.of(advice, plan.shape(), others, plan.inventory().probes()), warnings(sizing, plan));
+	}
+
+	/** The tuning never breaks an invariant, but the user's own settings can. */
+	private static ClusterPlan plan(Advice advice, Shape shape, Inventory inventory) {
+		try {
+			return Components.plan(advice, shape, inventory);
+		}
+		catch (BrokenInvariantException ex) {
+			if (inventory.ownSettings().isEmpty()) {
+				throw ex;
+			}
+			throw new InvalidInventoryException(ex.broken()
+				.stream()
+				.map((broken) -> new InputError(InventoryFields.POSTGRESQL_SETTINGS.id(),
+						"These settings don't fit the cluster: " + broken.substring(broken.indexOf(": ") + 2),
+						List.of("other values, or the hosts' real sizes")))
+				.toList());
+		}
 	}
 
 	/** If the design is already fixed, different answers can't change it. */
@@ -143,9 +169,24 @@ public final class Advisor {
 		return advice.given().isPresent() ? List.of() : this.ruleBook.counterfactuals(advice.answers());
 	}
 
+	/**
+	 * Rules see neither the inventory, which can name an existing etcd, nor that a bundle
+	 * has only config files.
+	 */
+	private static boolean applies(Finding finding, Shape shape) {
+		if (shape.platform().installed() || finding.answers().containsKey("platform")) {
+			return !(shape.hasExistingEtcd() && finding.rule().equals("existing-etcd-by-hand"));
+		}
+		return !INSTALLER.matcher(finding.change() + " " + finding.because()).find() && finding.answers()
+			.entrySet()
+			.stream()
+			.noneMatch((answer) -> answer.getKey().matches("backups|pooler|monitoring")
+					&& !answer.getValue().matches("none|own"));
+	}
+
 	private static List<Finding> warnings(Sizing sizing, ClusterPlan plan) {
 		List<Finding> warnings = new ArrayList<>(sizing.notices());
-		warnings.addAll(plan.advice().warnings());
+		plan.advice().warnings().stream().filter((finding) -> applies(finding, plan.shape())).forEach(warnings::add);
 		plan.parts().forEach((part) -> warnings.addAll(part.concerns(plan)));
 		warnings.addAll(Shortfalls.of(plan, Forecasts.of(plan)));
 		return warnings;

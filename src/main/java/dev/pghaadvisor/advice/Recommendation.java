@@ -96,7 +96,7 @@ public record Recommendation(Advice advice, List<Counterfactual> counterfactuals
 		if (this.plan == null) {
 			return this;
 		}
-		ClusterPlan example = Components.plan(this.plan.advice(),
+		ClusterPlan example = Components.plan(this.plan.advice(), this.plan.shape(),
 				this.plan.inventory().withExampleAddresses(this.plan.shape()));
 		return new Recommendation(this.advice, this.counterfactuals, example, this.designForecasts, this.sizeOptions,
 				this.warnings);

@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Comparator;
 import java.util.List;
+import java.util.stream.Stream;
 
 import dev.pghaadvisor.plan.inventory.Probes;
 import dev.pghaadvisor.plan.shape.AddOns;
@@ -11,6 +12,7 @@ import dev.pghaadvisor.plan.shape.ClientAccess;
 import dev.pghaadvisor.plan.shape.Footprint;
 import dev.pghaadvisor.plan.shape.HostFailures;
 import dev.pghaadvisor.plan.shape.HostsAvailable;
+import dev.pghaadvisor.plan.shape.Nodes;
 import dev.pghaadvisor.plan.shape.Placement;
 import dev.pghaadvisor.plan.shape.Platform;
 import dev.pghaadvisor.plan.shape.Role;
@@ -34,12 +36,11 @@ final class SizeOptions {
 	 * @param others the settings for the other design
 	 * @param probes the load balancer's health check settings, or null for the defaults
 	 */
-	static List<SizeOption> of(Advice advice, Settings others, @Nullable Probes probes) {
-		Footprint recommended = advice.settings().value(Footprint.CHOICE);
+	static List<SizeOption> of(Advice advice, Shape chosen, Settings others, @Nullable Probes probes) {
 		List<SizeOption> sizeOptions = new ArrayList<>();
 		double least = Double.MAX_VALUE;
-		for (SizeOption sizeOption : allowed(advice, others, probes)) {
-			if (sizeOption.secondsPerYear() <= least || sizeOption.shape().nodes().equals(recommended.nodes())) {
+		for (SizeOption sizeOption : allowed(advice, chosen, others, probes)) {
+			if (sizeOption.secondsPerYear() <= least || sizeOption.shape().nodes().equals(chosen.nodes())) {
 				sizeOptions.add(sizeOption);
 				least = Math.min(least, sizeOption.secondsPerYear());
 			}
@@ -47,20 +48,17 @@ final class SizeOptions {
 		return List.copyOf(sizeOptions);
 	}
 
-	private static List<SizeOption> allowed(Advice advice, Settings others, @Nullable Probes probes) {
-		return Arrays.stream(Footprint.values())
-			.filter((footprint) -> isAllowed(footprint, advice))
-			.sorted(Comparator.comparing(Footprint::hosts).thenComparing(Footprint::design))
-			.map((footprint) -> sizeOption(footprint, advice.answers(),
-					(footprint.design() == advice.design()) ? advice.settings() : others, probes))
+	private static List<SizeOption> allowed(Advice advice, Shape chosen, Settings others, @Nullable Probes probes) {
+		Stream<Nodes> presets = Arrays.stream(Footprint.values())
+			.filter((footprint) -> footprint.nodes().equals(chosen.nodes())
+					|| advice.answers().get(HostsAvailable.CHOICE).allow(footprint) && suits(footprint, advice))
+			.map(Footprint::nodes);
+		return Stream.concat(presets, Stream.of(chosen.nodes()))
+			.distinct()
+			.sorted(Comparator.comparing(Nodes::hosts).thenComparing(Nodes::design))
+			.map((nodes) -> sizeOption(nodes, advice.answers(),
+					(nodes.design() == advice.design()) ? advice.settings() : others, probes))
 			.toList();
-	}
-
-	private static boolean isAllowed(Footprint footprint, Advice advice) {
-		if (footprint == advice.settings().value(Footprint.CHOICE)) {
-			return true;
-		}
-		return advice.answers().get(HostsAvailable.CHOICE).allow(footprint) && suits(footprint, advice);
 	}
 
 	/**
@@ -88,10 +86,9 @@ final class SizeOptions {
 		return "two-and-witness".equals(advice.answers().options().get("sites"));
 	}
 
-	private static SizeOption sizeOption(Footprint footprint, Answers answers, Settings settings,
-			@Nullable Probes probes) {
-		Shape shape = new Shape(footprint.design(), footprint, settings.value(ClientAccess.CHOICE),
-				Platform.of(settings), settings.value(Placement.CHOICE), AddOns.of(settings));
+	private static SizeOption sizeOption(Nodes nodes, Answers answers, Settings settings, @Nullable Probes probes) {
+		Shape shape = new Shape(nodes, settings.value(ClientAccess.CHOICE), Platform.of(settings),
+				settings.value(Placement.CHOICE), AddOns.of(settings));
 		return SizeOption.of(shape, answers, settings, probes);
 	}
 

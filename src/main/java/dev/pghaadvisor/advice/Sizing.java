@@ -8,51 +8,156 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 
 import dev.pghaadvisor.advice.earlier.EarlierInventory;
 import dev.pghaadvisor.component.Components;
 import dev.pghaadvisor.plan.inventory.Built;
+import dev.pghaadvisor.plan.inventory.InventoryFields;
+import dev.pghaadvisor.plan.inventory.StatedRoles;
 import dev.pghaadvisor.plan.network.HostName;
+import dev.pghaadvisor.plan.network.Ipv4Address;
 import dev.pghaadvisor.plan.settings.Synchronous;
 import dev.pghaadvisor.plan.shape.Balancer;
 import dev.pghaadvisor.plan.shape.ClientAccess;
 import dev.pghaadvisor.plan.shape.Footprint;
+import dev.pghaadvisor.plan.shape.HostFailures;
+import dev.pghaadvisor.plan.shape.HostsAvailable;
+import dev.pghaadvisor.plan.shape.Nodes;
+import dev.pghaadvisor.plan.shape.Shape;
 import dev.pghaadvisor.questionnaire.Answers;
 import dev.pghaadvisor.questionnaire.Derive;
 import dev.pghaadvisor.questionnaire.Named;
 import dev.pghaadvisor.rules.Advice;
+import dev.pghaadvisor.rules.Design;
 import dev.pghaadvisor.rules.Effect;
 import dev.pghaadvisor.rules.Finding;
 import dev.pghaadvisor.rules.RuleBook;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Adapts advice to existing hosts. A running cluster keeps its design, and the number of
- * hosts determines the size.
+ * Adapts advice to existing hosts. Stated roles decide the layout. Without them, a
+ * running cluster keeps its layout, and the number of hosts determines a new cluster's
+ * size.
  *
  * @param advice the adapted advice
+ * @param nodes the layout, or null if it is the advice's preset
  * @param inventory the inventory without unused hosts
  * @param notices differences from the current advice, with reasons
  */
-record Sizing(Advice advice, Map<String, ?> inventory, List<Finding> notices) {
+record Sizing(Advice advice, @Nullable Nodes nodes, Map<String, ?> inventory, List<Finding> notices) {
 
 	private static final String HOSTS = "hosts";
 
 	private static final int FEWEST = 3;
 
+	private static final String UNNAMED = "an unnamed host";
+
 	/** Id of the notice about a running cluster. */
 	static final String RUNNING = "running-cluster-keeps-its-design";
 
-	static Sizing of(RuleBook book, Answers answers, Map<String, ?> inventory) {
+	private Sizing(Advice advice, Map<String, ?> inventory, List<Finding> notices) {
+		this(advice, null, inventory, notices);
+	}
+
+	/** The shape to plan. The advice must have a design. */
+	Shape shape() {
+		return (this.nodes != null) ? Shape.of(this.advice).with(this.nodes) : Shape.of(this.advice);
+	}
+
+	static Sizing of(RuleBook book, Answers answers, Map<String, ?> given) {
+		StatedRoles stated = StatedRoles.of(given);
+		Map<String, ?> inventory = stated.inventory();
 		EarlierInventory earlier = EarlierInventory.of(book, answers, inventory);
-		Sizing sized = sized(book, earlier.advice(), earlier.built(), inventory);
+		Sizing sized = withRoles(book, earlier.advice(), earlier.built(), stated);
 		List<Finding> notices = new ArrayList<>(sized.notices);
 		notices.addAll(earlier.notices());
 		// A running cluster keeps the hardware that its files were tuned for.
 		boolean suggest = sized.advice.design() != null && answers.derive() != Derive.NONE
 				&& Built.read(inventory) == null;
-		return new Sizing(sized.advice,
+		return new Sizing(sized.advice, sized.nodes,
 				suggest ? Components.hardware(sized.advice).into(sized.inventory) : sized.inventory, notices);
+	}
+
+	private static Sizing withRoles(RuleBook book, Advice today, @Nullable Built built, StatedRoles stated) {
+		Sizing usual = sized(book, today, built, stated.inventory());
+		if (usual.advice.design() == null) {
+			return usual;
+		}
+		Shape shape = usual.shape();
+		boolean existingEtcd = stated.existingEtcd() || built == null && !stated.any() && stated.hosts().size() < FEWEST
+				&& today.answers().get(HostsAvailable.CHOICE) == HostsAvailable.TWO
+				&& "existing".equals(today.answers().options().get("etcd"));
+		Nodes nodes = OwnLayout.of(stated, shape.nodes(), built != null, existingEtcd).orElse(shape.nodes());
+		if (built != null) {
+			OwnLayout.checkChange(built, nodes, stated.inventory().get("design"));
+		}
+		if (nodes.equals(shape.nodes())) {
+			return usual;
+		}
+		String because = (existingEtcd && !stated.any()) ? "Your existing etcd provides the quorum."
+				: "You chose the hosts' roles.";
+		Map<String, Object> inventory = new HashMap<>(stated.inventory());
+		if (built != null && nodes.design() != shape.design()) {
+			inventory.put(InventoryFields.FORMER_DESIGN.id(), shape.design().id());
+		}
+		if (built != null && shape.hasReportingReplica()
+				&& Objects.toString(inventory.get("reportingHost"), "").isBlank()
+				&& nodes.databases() > shape.nodes().databases() && inventory.get(HOSTS) instanceof List<?> hosts
+				&& hosts.get(shape.nodes().databases() - 1) instanceof Map<?, ?> last
+				&& last.get("name") instanceof String name) {
+			// An earlier answers.yaml has no name for the reporting replica, which was
+			// its last database host.
+			inventory.put("reportingHost", name);
+		}
+		Advice advice = book.advise(today.answers(), nodes.design(), settings(today, new Built(nodes, shape.entry())),
+				because);
+		List<Finding> notices = new ArrayList<>();
+		String uses = "The files are for the " + words(nodes) + "."
+				+ ((inventory.get(HOSTS) instanceof List<?> hosts && hosts.size() == nodes.hosts())
+						? placed(nodes, hosts) : "");
+		if (built != null || !stated.hosts().isEmpty()) {
+			notices.add((built != null) ? notice("running-cluster-changes-shape", uses,
+					"Run reshape.yml instead of site.yml. It shows what will restart before it changes anything.",
+					"The roles differ from those that the cluster was built with.")
+					: notice("roles-decide-the-layout", uses,
+							today(today).filter((one) -> !one.nodes().equals(nodes) && !existingEtcd)
+								.map((one) -> "Your answers call for the " + words(one.nodes()) + ".")
+								.orElse(""),
+							because));
+		}
+		notices.addAll(shortfalls(today, nodes));
+		return new Sizing(advice, nodes, inventory, notices);
+	}
+
+	/** Warns about answers that the user's layout doesn't meet. */
+	private static List<Finding> shortfalls(Advice today, Nodes nodes) {
+		List<Finding> notices = new ArrayList<>();
+		if (today.has(Effect.RequireFull.class) && nodes.design() == Design.SIMPLE) {
+			notices.add(notice("roles-lack-haproxy", "Your answers need HAProxy, but no host runs it.",
+					"Give at least two hosts the role haproxy.", "You chose the hosts' roles."));
+		}
+		if (today.answers().get(HostFailures.CHOICE) == HostFailures.TWO && !nodes.survivesTwo()) {
+			notices.add(notice("roles-survive-one-failure", "These hosts don't survive two failures.",
+					"Use at least three database hosts, and five etcd members or dedicated etcd hosts.",
+					"You chose the hosts' roles."));
+		}
+		return notices;
+	}
+
+	private static String placed(Nodes nodes, List<?> hosts) {
+		if (names(hosts).contains(UNNAMED)) {
+			return "";
+		}
+		return Nodes.ASSIGNED.stream()
+			.filter(nodes::has)
+			.map((role) -> " %s runs on %s.".formatted(role.programs().get(0),
+					names(IntStream.range(0, hosts.size())
+						.filter((index) -> nodes.roles().get(index).contains(role))
+						.mapToObj(hosts::get)
+						.toList())))
+			.collect(Collectors.joining());
 	}
 
 	private static Sizing sized(RuleBook book, Advice today, @Nullable Built built, Map<String, ?> inventory) {
@@ -70,15 +175,15 @@ record Sizing(Advice advice, Map<String, ?> inventory, List<Finding> notices) {
 	}
 
 	private static Sizing running(RuleBook book, Advice today, Built built, Map<String, ?> inventory) {
-		String advised = today(today).map((one) -> "recommend the " + words(one.size()))
+		String advised = today(today).map((one) -> "recommend the " + words(one.nodes()))
 			.orElse("find no design for these answers");
 		return new Sizing(
-				book.advise(today.answers(), built.size().design(), settings(today, built),
+				book.advise(today.answers(), built.nodes().design(), settings(today, built),
 						"The cluster was built this way, and the advisor doesn't change a running cluster's design."),
-				inventory,
-				List.of(notice(RUNNING, "The files keep the " + words(built.size()) + ".",
+				built.nodes(), inventory,
+				List.of(notice(RUNNING, "The files keep the " + words(built.nodes()) + ".",
 						"For a new cluster, the current rules " + advised + ".",
-						"To change the design, build a new cluster and move the data.")));
+						"The layout only changes if you change the hosts' roles.")));
 	}
 
 	private static Sizing counted(RuleBook book, Advice today, List<?> hosts, Map<String, ?> inventory) {
@@ -94,16 +199,15 @@ record Sizing(Advice advice, Map<String, ?> inventory, List<Finding> notices) {
 				: book.advise(today.answers(), size.design(),
 						settings(today, new Built(size, today.settings().value(ClientAccess.CHOICE))),
 						"You entered " + hosts.size() + " hosts.");
-		return new Sizing(advice, used,
-				List.of(notice("hosts-decide-the-size",
-						"You entered %d hosts, and the files are for the %s.".formatted(hosts.size(), words(size))
-								+ " PostgreSQL runs on " + names(hosts.subList(0, size.nodes().databases())) + "."
-								+ (unused.isEmpty() ? "" : " Not used: " + names(unused) + "."),
-						(size == advised) ? ""
-								: "Your answers call for the %s. Enter %d hosts to get that size."
-									.formatted(words(advised), advised.hosts()),
-						"More database hosts wouldn't make a failover faster. Roles are assigned in list order, so "
-								+ "enter the database hosts first.")));
+		return new Sizing(advice, used, List.of(notice("hosts-decide-the-size",
+				"You entered %d hosts, and the files are for the %s.".formatted(hosts.size(), words(size.nodes()))
+						+ " PostgreSQL runs on " + names(hosts.subList(0, size.nodes().databases())) + "."
+						+ (unused.isEmpty() ? "" : " Not used: " + names(unused) + "."),
+				(size == advised) ? ""
+						: "Your answers call for the %s. Enter %d hosts to get that size."
+							.formatted(words(advised.nodes()), advised.hosts()),
+				"More database hosts wouldn't make a failover faster. Roles are assigned in list order, so "
+						+ "enter the database hosts first. To use every host, give each one its roles.")));
 	}
 
 	/**
@@ -122,14 +226,13 @@ record Sizing(Advice advice, Map<String, ?> inventory, List<Finding> notices) {
 	/** Returns all the settings for a given size and entry point. */
 	private static Map<String, String> settings(Advice today, Built built) {
 		Map<String, String> settings = new HashMap<>();
-		settings.put(Footprint.CHOICE.id(), built.size().id());
+		settings.put(Footprint.CHOICE.id(), built.nodes().nearest().id());
 		settings.put(ClientAccess.CHOICE.id(), built.entry().id());
-		settings.put("database-hosts", String.valueOf(built.size().nodes().databases()));
-		if (built.size().nodes().databases() == 2
-				&& "2".equals(today.settings().asMap().get(Synchronous.NODE_COUNT.id()))) {
+		settings.put("database-hosts", String.valueOf(built.nodes().databases()));
+		if (built.nodes().databases() == 2 && "2".equals(today.settings().asMap().get(Synchronous.NODE_COUNT.id()))) {
 			settings.put(Synchronous.NODE_COUNT.id(), "1");
 		}
-		if (!built.size().nodes().survivesTwo()) {
+		if (!built.nodes().survivesTwo()) {
 			settings.put("database-host-losses", "1");
 		}
 		settings.put(Balancer.CHOICE.id(), built.entry().balanced()
@@ -137,19 +240,21 @@ record Sizing(Advice advice, Map<String, ?> inventory, List<Finding> notices) {
 		return settings;
 	}
 
-	private static String words(Footprint size) {
+	private static String words(Nodes size) {
 		return size.design().id() + " design on " + size.hosts() + " hosts";
 	}
 
 	private static String names(List<?> hosts) {
 		List<String> names = new ArrayList<>();
 		for (Object host : hosts) {
-			Object name = (host instanceof Map<?, ?> map) ? map.get("name") : null;
+			Map<?, ?> map = (host instanceof Map<?, ?> given) ? given : Map.of();
+			Object name = map.get("name");
 			try {
 				names.add(HostName.parse(Objects.toString(name, "")).value());
 			}
 			catch (IllegalArgumentException ex) {
-				names.add("an unnamed host");
+				String address = Objects.toString(map.get("address"), "");
+				names.add(Ipv4Address.isOne(address) ? address : UNNAMED);
 			}
 		}
 		return String.join(", ", names);

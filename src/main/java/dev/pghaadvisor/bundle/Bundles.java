@@ -32,9 +32,25 @@ public final class Bundles {
 		Cluster cluster = Cluster.of(plan, components);
 		List<BundleFile> files = new ArrayList<>();
 		files.add(runnable(cluster, "prepare.sh", "prepare"));
+		files.add(BundleFile.plain("answers.yaml", AnswersFile.yaml(plan)));
+		documents.forEach((name, bytes) -> files.add(document(name, bytes)));
+		files.addAll(plan.shape().platform().installed() ? installer(cluster) : configOnly(cluster));
+		files.add(BundleFile.plain("SHA256SUMS", checksums(files)));
+		return new Bundle(cluster.name() + "-" + plan.shape().design().id(), files);
+	}
+
+	private static List<BundleFile> configOnly(Cluster cluster) {
+		List<BundleFile> files = new ArrayList<>(List.of(page(cluster, "README.md", "config_only")));
+		cluster.hosts().forEach((host) -> files.addAll(placed(host)));
+		return files;
+	}
+
+	private static List<BundleFile> installer(Cluster cluster) {
+		List<BundleFile> files = new ArrayList<>();
 		files.add(plain(cluster, "ansible.cfg", "ansible"));
 		files.add(plain(cluster, "inventory.yml", "inventory"));
 		files.add(plain(cluster, "site.yml", "site"));
+		cluster.plays().forEach((name, text) -> files.add(BundleFile.plain("plays/" + name + ".yml", text)));
 		files.add(plain(cluster, "verify.yml", "verify"));
 		files.add(plain(cluster, "drill.yml", "drill"));
 		if (cluster.tls()) {
@@ -46,17 +62,18 @@ public final class Bundles {
 				.forEach((path, template) -> files.add(BundleFile.plain(path,
 						Templates.render(component.id() + "/" + template, Map.of("cluster", cluster)))));
 		}
+		for (Component component : cluster.components()) {
+			component.adminPrograms()
+				.forEach((name) -> files.add(BundleFile.plain("plays/" + name + ".py", Programs.standalone(name))));
+		}
 		files.add(BundleFile.runnable("writer.py", Programs.standalone("writer")));
 		files.add(page(cluster, "README.md", "readme"));
 		files.add(page(cluster, "INSTALL.md", "guide"));
 		files.add(page(cluster, "OPERATIONS.md", "operations"));
 		files.add(page(cluster, "TROUBLESHOOTING.md", "trouble"));
 		files.add(BundleFile.plain("topology.json", new TopologyFile(cluster).json()));
-		files.add(BundleFile.plain("answers.yaml", AnswersFile.yaml(plan)));
-		documents.forEach((name, bytes) -> files.add(document(name, bytes)));
 		cluster.hosts().forEach((host) -> files.addAll(files(host)));
-		files.add(BundleFile.plain("SHA256SUMS", checksums(files)));
-		return new Bundle(cluster.name() + "-" + plan.shape().design().id(), files);
+		return files;
 	}
 
 	/**
@@ -87,6 +104,9 @@ public final class Bundles {
 	}
 
 	private static List<BundleFile> files(HostFiles host) {
+		if (!host.view().platform().installed()) {
+			return placed(host);
+		}
 		String folder = "hosts/" + host.name();
 		List<BundleFile> files = new ArrayList<>();
 		files

@@ -48,6 +48,21 @@ public record Cluster(ClusterPlan plan, List<Component> components, List<HostFil
 				Map.of("cluster", this));
 	}
 
+	/** The plays of site.yml by file name, in the order in which they run. */
+	public Map<String, String> plays() {
+		Map<String, String> plays = new LinkedHashMap<>();
+		plays.put("files", Templates.render("bundle/files", Map.of("cluster", this)));
+		for (Snippet snippet : List.of(Snippet.SITE, Snippet.SITE_SETTLED)) {
+			for (Component component : this.components) {
+				Templates.snippets(List.of(component.id()), snippet, Map.of("cluster", this))
+					.forEach((text) -> plays.put(((snippet == Snippet.SITE) ? "start-" : "apply-") + component.id(),
+							text + "\n"));
+			}
+		}
+		plays.put("endpoint", Templates.render("bundle/endpoint", Map.of()));
+		return plays;
+	}
+
 	/** Renders each component's README snippet, in order from client to database. */
 	public List<String> chapters(Snippet snippet) {
 		return Templates.snippets(this.plan.parts().stream().filter(this.components::contains).map(Part::id).toList(),
@@ -119,7 +134,11 @@ public record Cluster(ClusterPlan plan, List<Component> components, List<HostFil
 
 	/** The etcdctl command for the README, without a path. */
 	public String etcdctlByName() {
-		return etcdctl().substring(etcdctl().lastIndexOf('/') + 1);
+		return existingEtcd() ? "etcdctl" : etcdctl().substring(etcdctl().lastIndexOf('/') + 1);
+	}
+
+	public boolean existingEtcd() {
+		return this.plan.shape().hasExistingEtcd();
 	}
 
 	/** Returns whether etcd runs on the database hosts. */

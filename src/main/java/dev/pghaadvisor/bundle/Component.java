@@ -16,6 +16,13 @@ public interface Component extends Part {
 	default void install(HostView host, HostFiles.Builder files) {
 	}
 
+	/**
+	 * Adds the files that a host needs on a platform where the user installs the
+	 * programs.
+	 */
+	default void configure(HostView host, HostFiles.Builder files) {
+	}
+
 	/** Names of the component's passwords, which {@code prepare.sh} generates. */
 	default List<String> secrets() {
 		return List.of();
@@ -27,6 +34,11 @@ public interface Component extends Part {
 	 */
 	default Map<String, String> adminFiles() {
 		return Map.of();
+	}
+
+	/** Names of the Python programs that the component's playbooks run. */
+	default List<String> adminPrograms() {
+		return List.of();
 	}
 
 }

@@ -29,6 +29,7 @@ public final class Firewall {
 		return rules.stream()
 			.filter((rule) -> !rule.anywhere() && rule.protocol().equals("tcp"))
 			.map((rule) -> String.valueOf(rule.port()))
+			.distinct()
 			.collect(Collectors.joining(", "));
 	}
 

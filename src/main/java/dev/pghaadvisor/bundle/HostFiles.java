@@ -153,7 +153,12 @@ public record HostFiles(HostView view, List<Component> components, List<String> 
 
 		private void add(Component next) {
 			this.component = next.id();
-			next.install(this.view, this);
+			if (this.view.platform().installed()) {
+				next.install(this.view, this);
+			}
+			else {
+				next.configure(this.view, this);
+			}
 		}
 
 		private HostFiles build(List<Component> components) {
@@ -228,7 +233,8 @@ public record HostFiles(HostView view, List<Component> components, List<String> 
 
 		/** Adds a drop-in that restarts a service after a delay whenever it exits. */
 		public Builder restarting(String service, String wait) {
-			return dropInText(service, Templates.render("bundle/restart", Map.of("wait", wait)));
+			return dropInText(service, Templates.render("bundle/restart",
+					Map.of("wait", wait, "guarded", this.view.platform().installed())));
 		}
 
 		private Builder dropInText(String service, String text) {

@@ -9,6 +9,8 @@ import dev.pghaadvisor.plan.ClusterPlan;
 import dev.pghaadvisor.plan.HbaRule;
 import dev.pghaadvisor.plan.Host;
 import dev.pghaadvisor.plan.inventory.InventoryField;
+import dev.pghaadvisor.plan.inventory.InventoryFields;
+import dev.pghaadvisor.plan.inventory.OwnHbaLine;
 import dev.pghaadvisor.plan.network.SiteName;
 import dev.pghaadvisor.plan.network.Transport;
 import dev.pghaadvisor.plan.network.Urls;
@@ -180,16 +182,20 @@ public final class HostView {
 	}
 
 	/**
-	 * Returns the witness's address, or an empty string if there are more than two
-	 * database hosts.
+	 * How Patroni reaches etcd.
 	 */
-	public String witness() {
-		return (this.plan.shape().nodes().databases() > 2) ? ""
-				: this.plan.with(Role.ETCD)
-					.stream()
-					.filter((member) -> !member.has(Role.POSTGRESQL))
-					.map((member) -> member.address().value())
-					.collect(Collectors.joining());
+	public EtcdClient etcd() {
+		return new EtcdClient(this.plan);
+	}
+
+	/** The lines that the user added to pg_hba.conf. */
+	public List<String> ownHba() {
+		return this.plan.inventory().get(InventoryFields.PG_HBA).stream().map(OwnHbaLine::text).toList();
+	}
+
+	/** Quotes a word for the shell. */
+	public String shell(String text) {
+		return "'" + text.replace("'", "'\\''") + "'";
 	}
 
 	public String etcdDataDir() {
@@ -197,7 +203,7 @@ public final class HostView {
 	}
 
 	public String postgresDataDir() {
-		return "/var/lib/postgresql/" + platform().postgresql() + "/patroni";
+		return platform().paths().home() + "/" + platform().postgresql() + "/patroni";
 	}
 
 	public Platform platform() {

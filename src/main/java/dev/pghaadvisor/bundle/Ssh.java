@@ -1,7 +1,11 @@
 package dev.pghaadvisor.bundle;
 
 import dev.pghaadvisor.plan.ClusterPlan;
+import dev.pghaadvisor.plan.inventory.InventoryFields;
+import dev.pghaadvisor.plan.network.HostName;
 import dev.pghaadvisor.plan.network.SshAddress;
+import dev.pghaadvisor.plan.network.SshUser;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The hosts' SSH addresses, which can differ from their cluster addresses.
@@ -14,6 +18,21 @@ public record Ssh(ClusterPlan plan) {
 	public String to(String host) {
 		SshAddress own = this.plan.sshAddress(this.plan.host(host));
 		return (own != null) ? own.value() : this.plan.host(host).address().value();
+	}
+
+	/** Options for ssh and scp, each followed by a space. */
+	public String options(String host) {
+		Integer port = port(host);
+		SshUser user = user(host);
+		return ((port != null) ? "-o Port=" + port + " " : "") + ((user != null) ? "-o User=" + user + " " : "");
+	}
+
+	public @Nullable Integer port(String host) {
+		return this.plan.inventory().host(new HostName(host)).find(InventoryFields.HOST_SSH_PORT);
+	}
+
+	public @Nullable SshUser user(String host) {
+		return this.plan.inventory().host(new HostName(host)).find(InventoryFields.HOST_SSH_USER);
 	}
 
 	/** Address for scp, with brackets around an IPv6 address. */

@@ -10,6 +10,7 @@ import java.util.function.Predicate;
 
 import dev.pghaadvisor.plan.network.Endpoint;
 import dev.pghaadvisor.plan.network.Ipv4Address;
+import dev.pghaadvisor.rules.Design;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.SerializationFeature;
 import tools.jackson.databind.json.JsonMapper;
@@ -40,6 +41,12 @@ final class TopologyFile {
 		map.put("design", this.cluster.plan().shape().design().id());
 		map.put("footprint", this.cluster.plan().shape().size());
 		map.put("platform", this.cluster.plan().shape().platform().distribution().id());
+		if (this.cluster.plan().inventory().wasSimple()) {
+			map.put("former_design", Design.SIMPLE.id());
+		}
+		if (this.cluster.plan().shape().hasReportingReplica()) {
+			map.put("reporting_host", this.cluster.plan().reportingHost().name().value());
+		}
 		map.put("entry", this.cluster.plan().shape().entry().id());
 		map.put("vip", this.cluster.keepalived()
 				? ordered("address", this.cluster.vip(), "prefix", this.cluster.plan().inventory().vip().prefix())

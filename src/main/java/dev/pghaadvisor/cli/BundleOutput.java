@@ -57,6 +57,7 @@ final class BundleOutput {
 		BundleOutput output = new BundleOutput(bundle, target);
 		output.refuseAnotherCluster();
 		output.refuseEdits();
+		output.keepLayout();
 		output.update();
 	}
 
@@ -66,7 +67,8 @@ final class BundleOutput {
 	 */
 	private void refuseAnotherCluster() throws IOException {
 		String theirs = cluster(text("topology.json"));
-		String ours = cluster(this.bundle.file("topology.json").text());
+		String ours = this.bundle.files().containsKey("topology.json")
+				? cluster(this.bundle.file("topology.json").text()) : "another system";
 		if (!theirs.isEmpty() && !theirs.equals(ours) && Files.exists(this.folder.resolve("secrets"))) {
 			throw Refusal.notWritten(
 					"%s has the secrets of the cluster %s, but these files are for %s. Choose another folder. For an upgrade, see UPGRADE.md."
@@ -91,6 +93,19 @@ final class BundleOutput {
 					+ String.join("\n  ", edited)
 					+ "\nMove them elsewhere and run this command again. Then repeat your edits after prepare.sh. "
 					+ "Keep your own answers.yaml outside the output folder.");
+		}
+	}
+
+	/**
+	 * Does what {@code prepare.sh --from} would, so that the playbooks notice other hosts
+	 * or roles.
+	 */
+	private void keepLayout() throws IOException {
+		if (Files.exists(this.folder.resolve("secrets")) && !Files.exists(this.folder.resolve("former/topology.json"))
+				&& !text("topology.json").isEmpty()) {
+			for (String name : List.of("inventory.yml", "topology.json")) {
+				replace(this.folder.resolve("former/" + name), text(name).getBytes(StandardCharsets.UTF_8), false);
+			}
 		}
 	}
 

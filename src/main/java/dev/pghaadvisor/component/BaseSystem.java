@@ -35,6 +35,11 @@ final class BaseSystem implements Component {
 	}
 
 	@Override
+	public void configure(HostView host, HostFiles.Builder files) {
+		files.file("/etc/sysctl.d/60-pg-ha.conf", "sysctl");
+	}
+
+	@Override
 	public void install(HostView host, HostFiles.Builder files) {
 		files.packages("curl", "iproute2", "nftables")
 			.folder("/etc/sysctl.d")

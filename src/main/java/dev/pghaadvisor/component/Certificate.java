@@ -40,7 +40,7 @@ public record Certificate(String host, String file, String authority, List<Strin
 			names.addAll(entryNames(plan));
 			certificates.add(new Certificate(name, TlsFiles.HOST, TlsFiles.AUTHORITY, List.copyOf(names)));
 		}
-		if (host.has(Role.POSTGRESQL) || host.has(Role.ETCD)) {
+		if ((host.has(Role.POSTGRESQL) || host.has(Role.ETCD)) && !plan.shape().hasExistingEtcd()) {
 			certificates.add(new Certificate(name, TlsFiles.ETCD, TlsFiles.ETCD_CA, own(host)));
 		}
 		return certificates;

@@ -19,6 +19,7 @@ import dev.pghaadvisor.plan.ClusterPlan;
 import dev.pghaadvisor.plan.Part;
 import dev.pghaadvisor.plan.inventory.Hardware;
 import dev.pghaadvisor.plan.inventory.Inventory;
+import dev.pghaadvisor.plan.shape.Shape;
 import dev.pghaadvisor.rules.Advice;
 
 /** Lists all components, and builds plans and bundles from them. */
@@ -28,7 +29,8 @@ public final class Components {
 	private static final List<Component> ALL = List.of(new BaseSystem(), new Tls(), new LoadBalancer(), new Haproxy(),
 			new Access(), new Patroni(), new Etcd(), new EtcdYield(), new Keepalived(), new Logs(), new Sandbox(),
 			new PatroniWatchdog(), new Pooler(), new Monitoring(), new Backups(), new BackupVersions(), new Reporting(),
-			new Extensions(), new Packages(), new Upgrades());
+			new Extensions(), new LogicalSlots(), new OwnSettings(), new Packages(), new Upgrades(), new Reshape(),
+			new ExistingEtcd());
 
 	private Components() {
 	}
@@ -47,6 +49,11 @@ public final class Components {
 	 */
 	public static ClusterPlan plan(Advice advice, Inventory inventory) {
 		return ClusterPlan.of(advice, inventory, all());
+	}
+
+	/** Plans a cluster of any shape, with the advice's settings. */
+	public static ClusterPlan plan(Advice advice, Shape shape, Inventory inventory) {
+		return ClusterPlan.of(advice, shape, inventory, all());
 	}
 
 	/**

@@ -36,6 +36,17 @@ final class Etcd implements Component {
 	}
 
 	@Override
+	public void configure(HostView host, HostFiles.Builder files) {
+		if (host.is(Role.ETCD)) {
+			files.packages("etcd")
+				.folder(host.etcdDataDir(), "etcd", "etcd", "0700")
+				.file(host.platform().paths().etcd(), "environment", Map.of("members", new EtcdMembers(host)))
+				.dropIn("etcd", "unit")
+				.service("etcd.service");
+		}
+	}
+
+	@Override
 	public void install(HostView host, HostFiles.Builder files) {
 		if (host.is(Role.ETCD)) {
 			files.packages("etcd-server", "etcd-client")

@@ -44,6 +44,11 @@ final class Haproxy implements Component {
 	}
 
 	@Override
+	public void configure(HostView host, HostFiles.Builder files) {
+		install(host, files);
+	}
+
+	@Override
 	public void install(HostView host, HostFiles.Builder files) {
 		if (host.is(Role.HAPROXY)) {
 			Reads reads = Reads.of(host.plan());

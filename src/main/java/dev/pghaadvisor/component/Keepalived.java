@@ -44,13 +44,18 @@ final class Keepalived implements Component {
 	}
 
 	@Override
+	public void configure(HostView host, HostFiles.Builder files) {
+		install(host, files);
+	}
+
+	@Override
 	public void install(HostView host, HostFiles.Builder files) {
 		if (!host.is(Role.KEEPALIVED)) {
 			return;
 		}
-		files.packages("keepalived").shellScript("/etc/keepalived/check.sh", "check");
+		files.packages("keepalived").shellScript(host.platform().paths().keepalivedCheck(), "check");
 		String check = "/usr/sbin/keepalived -t -f";
-		if (!host.platform().keepalivedChecksScriptsOfOthers()) {
+		if (!host.platform().keepalivedChecksScriptsOfOthers() && host.platform().installed()) {
 			check = "/usr/local/sbin/pg-ha-keepalived-check";
 			files.shellScript(check, "validate");
 		}

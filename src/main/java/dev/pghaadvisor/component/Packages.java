@@ -67,6 +67,12 @@ public final class Packages implements Component {
 
 	/** Warnings about a platform, for the report and the bundle. */
 	public static List<Finding> warnings(Platform platform) {
+		if (!platform.installed()) {
+			return List.of(new Finding("config-files-only", new Effect.Warn("Config files only, not installed on EL.",
+					"Follow the README on test hosts first. Set up PgBouncer, backups, monitoring, updates and certificate renewal yourself."),
+					Map.of(), "The lab can't run EL's packages or its SELinux policy, so there is no installer.",
+					List.of()));
+		}
 		List<Finding> warnings = new ArrayList<>();
 		PlatformProof proof = PlatformProof.of(platform, RECORDED);
 		if (!proof.proven()) {

@@ -28,6 +28,11 @@ final class PatroniWatchdog implements Component {
 	}
 
 	@Override
+	public void configure(HostView host, HostFiles.Builder files) {
+		install(host, files);
+	}
+
+	@Override
 	public void install(HostView host, HostFiles.Builder files) {
 		if (host.is(Role.POSTGRESQL)) {
 			files.unit("/etc/systemd/system/patroni.service.d/pg-ha-watchdog.conf", "unit");

@@ -43,7 +43,7 @@ final class Tls implements Component {
 	}
 
 	@Override
-	public void install(HostView host, HostFiles.Builder files) {
+	public void configure(HostView host, HostFiles.Builder files) {
 		boolean etcd = host.is(Role.ETCD);
 		boolean database = host.is(Role.POSTGRESQL);
 		boolean haproxy = host.is(Role.HAPROXY);
@@ -57,12 +57,21 @@ final class Tls implements Component {
 		if (database) {
 			files.secret(TlsFiles.HOST, "root", "postgres", "0640").thenReload("patroni.service");
 		}
-		if (database || etcd) {
+		if ((database || etcd) && !host.etcd().existing()) {
 			files.secret(TlsFiles.ETCD_CA, "root", "root", "0644");
 			if (etcd) {
 				files.thenRestart("etcd.service");
 			}
-			files.secret(TlsFiles.ETCD, etcd ? "etcd" : "root", database ? "postgres" : "root", "0640")
+			files.secret(TlsFiles.ETCD, etcd ? "etcd" : "root", database ? "postgres" : "root", "0640");
+		}
+	}
+
+	@Override
+	public void install(HostView host, HostFiles.Builder files) {
+		configure(host, files);
+		boolean etcd = host.is(Role.ETCD);
+		if (host.postgresql() || etcd) {
+			files
 				.shellScript("/usr/local/sbin/pg-ha-certificates", "certificates",
 						Map.of("certificates", Certificate.of(host.plan(), host.host())))
 				.unit("/etc/systemd/system/pg-ha-certificates.service", "service")

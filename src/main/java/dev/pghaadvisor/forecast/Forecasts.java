@@ -8,6 +8,7 @@ import dev.pghaadvisor.plan.inventory.Probes;
 import dev.pghaadvisor.plan.settings.PatroniTimers;
 import dev.pghaadvisor.plan.settings.PostgresSettings;
 import dev.pghaadvisor.plan.settings.Synchronous;
+import dev.pghaadvisor.plan.shape.Role;
 import dev.pghaadvisor.plan.shape.Shape;
 import dev.pghaadvisor.rules.Design;
 import dev.pghaadvisor.rules.Settings;
@@ -104,7 +105,7 @@ public final class Forecasts {
 			case LEADER_POWEROFF, LEADER_NETSPLIT, LEADER_PEERCUT, LEADER_FREEZE, LEADER_VMPAUSE, FAILOVER_AGAIN,
 					DISK_FULL, REPLICA_POWEROFF, REPLICA_REBUILD ->
 				1;
-			case SITE_CUT -> outages.shape().nodes().perSite();
+			case SITE_CUT -> outages.shape().nodes().perSite(Role.POSTGRESQL);
 			case BOTH_LOST -> 2;
 			default -> 0;
 		};

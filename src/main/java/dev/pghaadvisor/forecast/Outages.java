@@ -247,6 +247,10 @@ record Outages(FailoverSteps steps, Synchronous synchronous, boolean failsafe, S
 
 	private Outage twoHostsFailed() {
 		Span back = this.steps.startedTogether();
+		if (this.shape.nodes().databases() == 2 && !this.shape.etcdOnDatabaseHosts()) {
+			return new Outage(back, true,
+					"No database host is left, so writes stop until one of the two failed hosts is back.");
+		}
 		if (!this.shape.nodes().survivesTwo()) {
 			return new Outage(back, true,
 					("etcd loses quorum, so the cluster has no leader until one of the two failed hosts is back. "

@@ -12,6 +12,8 @@ import java.util.Set;
 import dev.pghaadvisor.plan.inventory.Built;
 import dev.pghaadvisor.plan.inventory.HostEntry;
 import dev.pghaadvisor.plan.inventory.Inventory;
+import dev.pghaadvisor.plan.inventory.InventoryFields;
+import dev.pghaadvisor.plan.inventory.StatedRoles;
 import dev.pghaadvisor.plan.network.Endpoint;
 import dev.pghaadvisor.plan.network.InterfaceName;
 import dev.pghaadvisor.plan.network.Ports;
@@ -168,6 +170,16 @@ public record ClusterPlan(Advice advice, Shape shape, Inventory inventory, List<
 			.orElseThrow(() -> new IllegalArgumentException("No host " + Shown.of(name)));
 	}
 
+	/**
+	 * The reporting replica, which the shape must have. By default, it is the last
+	 * database host.
+	 */
+	public Host reportingHost() {
+		return this.inventory.find(InventoryFields.REPORTING_HOST)
+			.map((name) -> host(name.value()))
+			.orElseGet(() -> with(Role.POSTGRESQL).get(this.shape.nodes().databases() - 1));
+	}
+
 	/** The interface that carries the virtual IP on a host. */
 	public InterfaceName networkInterface(Host host) {
 		return Objects.requireNonNullElse(this.inventory.host(host.name()).networkInterface(),
@@ -199,6 +211,17 @@ public record ClusterPlan(Advice advice, Shape shape, Inventory inventory, List<
 	/** Endpoint for writes that bypass the pooler. */
 	public Endpoint unpooled() {
 		return endpoint((this.haproxy == null) ? Ports.POSTGRESQL : Ports.HAPROXY_WRITE);
+	}
+
+	/**
+	 * Maps HAProxy's ports to the ports that the VIP had for the same purpose in the
+	 * simple design.
+	 */
+	public Map<Integer, Integer> formerPorts() {
+		return !this.inventory.wasSimple() ? Map.of()
+				: this.shape.addOns().pooled()
+						? Map.of(Ports.HAPROXY_WRITE, Ports.POSTGRESQL, Ports.HAPROXY_POOLED, Ports.PGBOUNCER)
+						: Map.of(Ports.HAPROXY_WRITE, Ports.POSTGRESQL);
 	}
 
 	/** Endpoint for reads from replicas, or null in the simple design. */
@@ -267,6 +290,11 @@ public record ClusterPlan(Advice advice, Shape shape, Inventory inventory, List<
 	public Map<String, Object> record() {
 		Map<String, Object> map = new LinkedHashMap<>(Built.of(this.shape).toMap());
 		map.putAll(this.inventory.toMap());
+		map.put("hosts", hostMaps());
+		if (this.shape.hasReportingReplica()) {
+			// The name keeps the reports on this host when others are added.
+			map.put(InventoryFields.REPORTING_HOST.id(), reportingHost().name().value());
+		}
 		return map;
 	}
 
@@ -279,17 +307,21 @@ public record ClusterPlan(Advice advice, Shape shape, Inventory inventory, List<
 		if (this.shape.entry() != ClientAccess.KEEPALIVED) {
 			map.put("vip", null);
 		}
+		List<Map<String, Object>> entries = hostMaps();
+		entries.forEach((entry) -> entry.remove("interface", this.inventory.networkInterface().toString()));
+		map.put("hosts", entries);
+		return map;
+	}
+
+	private List<Map<String, Object>> hostMaps() {
 		List<Map<String, Object>> entries = new ArrayList<>();
 		for (HostEntry host : this.inventory.hosts()) {
 			Map<String, Object> entry = new LinkedHashMap<>(host.toMap());
-			if (this.inventory.networkInterface().equals(host.networkInterface())) {
-				entry.remove("interface");
-			}
-			entry.put("roles", this.hosts.get(entries.size()).roles().stream().map(Role::id).toList());
+			entry.put(StatedRoles.FIELD,
+					new ArrayList<>(this.hosts.get(entries.size()).roles().stream().map(Role::id).toList()));
 			entries.add(entry);
 		}
-		map.put("hosts", entries);
-		return map;
+		return entries;
 	}
 
 }

@@ -66,7 +66,7 @@ final class NetworkInvariants {
 			Map<String, Integer> counted = new HashMap<>();
 			plan.with(role).forEach((host) -> counted.merge(String.valueOf(plan.site(host)), 1, Integer::sum));
 			counted.forEach((site, count) -> {
-				if (count > plan.shape().nodes().perSite()) {
+				if (count > plan.shape().nodes().perSite(role)) {
 					wrong.add(count + " hosts with " + role.id() + " in " + site);
 				}
 			});

@@ -15,6 +15,7 @@ import dev.pghaadvisor.plan.shape.ClientAccess;
 import dev.pghaadvisor.plan.shape.Footprint;
 import dev.pghaadvisor.plan.shape.HostFailures;
 import dev.pghaadvisor.plan.shape.HostsAvailable;
+import dev.pghaadvisor.plan.shape.Nodes;
 import dev.pghaadvisor.plan.shape.Placement;
 import dev.pghaadvisor.plan.shape.Platform;
 import dev.pghaadvisor.plan.shape.Shape;
@@ -29,7 +30,7 @@ public final class PlanChoices {
 
 	/** Number of database hosts in {@link Shape#slots()}, for display only. */
 	public static final Choice.Ruled<Integer> DATABASE_HOSTS = new Choice.Ruled<>("database-hosts",
-			Values.numbers(2, 4));
+			Values.numbers(2, Nodes.MOST_DATABASES));
 
 	/**
 	 * The number of database host failures that the cluster tolerates, up to two. The

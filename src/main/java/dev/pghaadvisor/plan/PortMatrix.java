@@ -8,11 +8,14 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.stream.Stream;
 
 import dev.pghaadvisor.plan.Flow.Party;
 import dev.pghaadvisor.plan.inventory.InventoryFields;
 import dev.pghaadvisor.plan.network.Cidr;
 import dev.pghaadvisor.plan.network.Ipv4Address;
+import dev.pghaadvisor.plan.network.Ports;
+import dev.pghaadvisor.plan.shape.Role;
 
 /** Turns a plan's flows into firewall rules for one host. */
 final class PortMatrix {
@@ -29,6 +32,22 @@ final class PortMatrix {
 		}
 		List<InboundRule> rules = new ArrayList<>();
 		byPort.values().forEach((flows) -> resolve(plan, host, flows).ifPresent(rules::add));
+		for (InboundRule rule : List.copyOf(rules)) {
+			Integer former = plan.formerPorts().get(rule.port());
+			if (former != null) {
+				rules.add(new InboundRule("tcp", former, false, rule.sources(),
+						"HAProxy on the VIP, for connection strings from the simple design"));
+			}
+		}
+		List<Cidr> own = Cidr.widest(plan.inventory()
+			.get(InventoryFields.PG_HBA)
+			.stream()
+			.flatMap((line) -> Stream.ofNullable(line.from()))
+			.toList());
+		if (host.has(Role.POSTGRESQL) && !own.isEmpty()) {
+			rules.add(new InboundRule("tcp", Ports.POSTGRESQL, false, own.stream().map(Cidr::toString).toList(),
+					"clients from your own pg_hba lines"));
+		}
 		return List.copyOf(rules);
 	}
 

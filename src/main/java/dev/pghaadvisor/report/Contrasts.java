@@ -91,7 +91,7 @@ final class Contrasts {
 		return (shape.entryOnDatabaseHosts() ? "A failed database host can take the entry point with it."
 				: "A failed database host doesn't affect the entry point.")
 				+ (shape.nodes().survivesTwo() ? " etcd survives two failed database hosts."
-						: " Two failed hosts cost etcd its majority.");
+						: shape.hasExistingEtcd() ? "" : " Two failed hosts cost etcd its majority.");
 	}
 
 	private static String hosts(Shape shape) {

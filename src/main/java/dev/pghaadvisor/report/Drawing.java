@@ -65,7 +65,8 @@ public record Drawing(String entry, List<Tier> tiers, List<Node> others, long vo
 	/** Returns whether connections pass through HAProxy on the database hosts. */
 	public boolean proxyOnDatabases() {
 		return this.tiers.stream()
-			.anyMatch((tier) -> tier.databases() && tier.nodes().get(0).machine().has(Role.HAPROXY));
+			.anyMatch((tier) -> tier.databases()
+					&& tier.nodes().stream().anyMatch((node) -> node.machine().has(Role.HAPROXY)));
 	}
 
 	/**

@@ -122,7 +122,7 @@ final class KeyResults {
 			.min()
 			.orElseThrow();
 		long minutes = Math.round((recommended.secondsPerYear() - least) / 60);
-		return (minutes < 1) ? ""
+		return (minutes < 1 || plan.advice().given().isPresent()) ? ""
 				: " This outweighs the estimated %s of downtime per year that the full design would save.".formatted(
 						roughly(minutes)) + " That estimate assumes that its entry point needs fewer manual repairs.";
 	}

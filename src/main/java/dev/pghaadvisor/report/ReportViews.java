@@ -15,7 +15,9 @@ import dev.pghaadvisor.forecast.Assumptions;
 import dev.pghaadvisor.forecast.Availability;
 import dev.pghaadvisor.plan.ClusterPlan;
 import dev.pghaadvisor.plan.Reads;
+import dev.pghaadvisor.plan.shape.AddOns;
 import dev.pghaadvisor.plan.shape.ClientAccess;
+import dev.pghaadvisor.plan.shape.Footprint;
 import dev.pghaadvisor.plan.shape.Role;
 import dev.pghaadvisor.questionnaire.Answer;
 import dev.pghaadvisor.questionnaire.Answers;
@@ -256,13 +258,18 @@ final class ReportViews {
 			.flatMap((part) -> part.choices().stream())
 			.map((choice) -> choice.id())
 			.collect(Collectors.toSet());
+		if (!plan.shape().platform().installed()) {
+			idle.addAll(List.of(AddOns.POOLER.id(), AddOns.BACKUPS.id(), AddOns.MONITORING.id()));
+		}
 		// The lag limit also applies to a load balancer that routes reads.
 		if (plan.readRouting().throughBalancer()) {
 			idle.remove(Reads.OLDEST.id());
 		}
 		new TreeMap<>(advice.settings().asMap()).forEach((name, value) -> {
 			if (!written.contains(name.replace('-', '_')) && !idle.contains(name)) {
-				settings.add(new ReportView.Chosen(name, value, advice.settings().reason(name).because()));
+				settings
+					.add(new ReportView.Chosen(name, name.equals(Footprint.CHOICE.id()) ? plan.shape().size() : value,
+							advice.settings().reason(name).because()));
 			}
 		});
 		plan.postgres()

@@ -47,7 +47,8 @@ final class Sides {
 		ClientAccess entry = designForecast.shape().entry();
 		List<String> measured = designForecast.measured();
 		List<Outage> outages = designForecast.forecasts().stream().map(Sides::outage).toList();
-		String quorum = nodes.survivesTwo() ? "A database host failing while etcd has no majority"
+		String quorum = (nodes.survivesTwo() || !nodes.has(Role.ETCD))
+				? "A database host failing while etcd has no majority"
 				: "Two hosts failing together, because etcd also loses its majority";
 		return switch (design) {
 			case SIMPLE ->
@@ -75,9 +76,7 @@ final class Sides {
 		boolean full = nodes.design() == Design.FULL;
 		List<String> parts = new ArrayList<>();
 		parts.add("PostgreSQL and Patroni on %d hosts".formatted(nodes.databases()));
-		parts.add(!nodes.etcdOnDatabaseHosts() ? "etcd on %d dedicated hosts".formatted(nodes.dedicated(Role.ETCD))
-				: nodes.hasWitness() ? "etcd on the same %d hosts and on a small witness".formatted(nodes.databases())
-						: "etcd on the same %d hosts".formatted(nodes.etcdMembers()));
+		parts.add(etcd(nodes));
 		List<String> front = new ArrayList<>();
 		if (full) {
 			front.add("HAProxy");
@@ -87,12 +86,30 @@ final class Sides {
 		}
 		if (!front.isEmpty()) {
 			parts.add(String.join(" and ", front) + ((nodes.dedicated(Role.HAPROXY) > 0)
-					? " on %d dedicated hosts".formatted(nodes.dedicated(Role.HAPROXY)) : " on the database hosts"));
+					? " on %d dedicated hosts".formatted(nodes.dedicated(Role.HAPROXY))
+					: (full && nodes.roles()
+						.stream()
+						.anyMatch((host) -> host.contains(Role.POSTGRESQL) && !host.contains(Role.HAPROXY)))
+								? " on some of the database hosts" : " on the database hosts"));
 		}
 		if (entry != ClientAccess.KEEPALIVED) {
 			parts.add(outside(entry));
 		}
 		return parts;
+	}
+
+	static String etcd(Nodes nodes) {
+		int shared = nodes.etcdMembers() - nodes.dedicated(Role.ETCD);
+		if (shared == 0) {
+			return nodes.has(Role.ETCD) ? "etcd on %d dedicated hosts".formatted(nodes.dedicated(Role.ETCD))
+					: "Your existing etcd";
+		}
+		if (shared == nodes.databases() && nodes.dedicated(Role.ETCD) <= 1) {
+			return (nodes.hasWitness() ? "etcd on the same %d hosts and on a small witness"
+					: "etcd on the same %d hosts")
+				.formatted(shared);
+		}
+		return "etcd on %d hosts, including %d of the database hosts".formatted(nodes.etcdMembers(), shared);
 	}
 
 	/** Describes a footprint in a few words. */

@@ -58,7 +58,7 @@ final class SizeTable {
 	}
 
 	private static ReportView.Size size(SizeOption sizeOption, @Nullable SizeOption before, @Nullable String why) {
-		return new ReportView.Size(Sides.size(sizeOption.shape().preset().orElseThrow()), why != null,
+		return new ReportView.Size(sizeOption.shape().preset().map(Sides::size).orElse("Your layout"), why != null,
 				sizeOption.hosts(), sizeOption.services(), sizeOption.outage().words(),
 				sizeOption.loss().possible() ? "up to %d MB of WAL".formatted(sizeOption.loss().megabytes())
 						: sizeOption.synchronous().on() ? "nothing, while a standby confirms commits" : "nothing",

@@ -20,6 +20,10 @@ final class Steps {
 			return List.of(Message.of("step.change-answers"));
 		}
 
+		if (!plan.shape().platform().installed()) {
+			return List.of(Message.of("step.machines", hardware(plan)), Message.of("step.by-hand"),
+					Message.of("step.backups-by-hand"));
+		}
 		boolean own = "own".equals(plan.advice().answers().options().get("backups"));
 		String backups = plan.shape().addOns().backedUp() ? "step.rehearse" : own ? "step.own-backups" : "step.backups";
 		return List.of(Message.of("step.machines", hardware(plan)),

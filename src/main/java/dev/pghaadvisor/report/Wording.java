@@ -1,9 +1,11 @@
 package dev.pghaadvisor.report;
 
 import java.util.List;
+import java.util.Set;
 import java.util.stream.Collectors;
 
 import dev.pghaadvisor.plan.shape.ClientAccess;
+import dev.pghaadvisor.plan.shape.Role;
 import dev.pghaadvisor.plan.shape.Shape;
 import dev.pghaadvisor.questionnaire.Option;
 import dev.pghaadvisor.questionnaire.Question;
@@ -23,7 +25,8 @@ final class Wording {
 			return "No design fits these answers";
 		}
 		int hosts = shape.nodes().hosts();
-		String machines = shape.nodes().hasWitness() ? (hosts - 1) + " hosts and a witness" : hosts + " hosts";
+		String machines = (shape.nodes().hasWitness() && shape.nodes().roles().contains(Set.of(Role.ETCD)))
+				? (hosts - 1) + " hosts and a witness" : hosts + " hosts";
 		return "%s the %s design: %s".formatted(running ? "Keep" : "Build", shape.design().id(),
 				shape.addOns().backupHost() ? machines.replace(" and", ",") + " and a backup host" : machines);
 	}
@@ -49,6 +52,12 @@ final class Wording {
 
 	private static String simple(Shape shape) {
 		String programs = "PostgreSQL, Patroni" + ((shape.entry() == ClientAccess.KEEPALIVED) ? ", Keepalived" : "");
+		if (shape.preset().isEmpty()) {
+			return "%d hosts run %s.".formatted(shape.nodes().databases(),
+					programs.contains("Keepalived") ? "PostgreSQL, Patroni and Keepalived" : "PostgreSQL and Patroni")
+					+ (shape.hasExistingEtcd() ? " They use your existing etcd."
+							: " etcd has %d members.".formatted(shape.nodes().etcdMembers()));
+		}
 		return shape.nodes().hasWitness()
 				? ((shape.nodes().databases() == 2)
 						? "Two hosts run %s and etcd, and a small third host runs only etcd."

@@ -8,7 +8,6 @@ import dev.pghaadvisor.advice.SizeOption;
 import dev.pghaadvisor.forecast.Forecast;
 import dev.pghaadvisor.plan.ClusterPlan;
 import dev.pghaadvisor.plan.shape.ClientAccess;
-import dev.pghaadvisor.plan.shape.Footprint;
 import dev.pghaadvisor.rules.Advice;
 import dev.pghaadvisor.rules.Counterfactual;
 import dev.pghaadvisor.rules.Design;
@@ -26,7 +25,8 @@ public record AdviceDocument(@Nullable String design, @Nullable String footprint
 		Recommendation recommendation = advised.recommendation();
 		Advice advice = recommendation.advice();
 		Design design = advice.design();
-		return new AdviceDocument(id(design), (design != null) ? advice.settings().value(Footprint.CHOICE).id() : null,
+		return new AdviceDocument(id(design),
+				(recommendation.plan() != null) ? recommendation.plan().shape().size() : null,
 				(design != null) ? advice.settings().value(ClientAccess.CHOICE).id() : null, advice.rulesVersion(),
 				advice.findings().stream().map(FindingDocument::of).toList(),
 				recommendation.counterfactuals().stream().map(CounterfactualDocument::of).toList(),

@@ -7,9 +7,10 @@ import java.util.Objects;
 import java.util.Set;
 
 import dev.pghaadvisor.advice.Advisor;
-import dev.pghaadvisor.advice.earlier.EarlierAnswers;
 import dev.pghaadvisor.advice.Recommendation;
+import dev.pghaadvisor.advice.earlier.EarlierAnswers;
 import dev.pghaadvisor.plan.ClusterPlan;
+import dev.pghaadvisor.plan.inventory.StatedRoles;
 
 /**
  * The advice for a request.
@@ -37,7 +38,16 @@ public record Advised(Recommendation recommendation, List<String> notices) {
 			notices.add(
 					"All hosts and addresses are examples. Enter your own in the inventory before you install the files.");
 		}
+		if (plan != null && !plan.shape().addOns().backupHost()
+				&& request.inventory().get("hosts") instanceof List<?> hosts
+				&& StatedRoles.of(request.inventory()).hosts().size() < hosts.size()) {
+			notices.add("The host with the role pgbackrest is ignored, unless you answer backups: host.");
+		}
 		if (plan != null) {
+			recommendation.warnings()
+				.stream()
+				.filter((finding) -> finding.rule().matches("running-cluster-changes-shape|roles-.*|config-files-only"))
+				.forEach((finding) -> notices.add((finding.message() + " " + finding.change()).strip()));
 			notices.addAll(ignored(request, plan));
 		}
 		return new Advised(recommendation, notices);

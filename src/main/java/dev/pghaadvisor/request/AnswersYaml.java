@@ -3,10 +3,10 @@ package dev.pghaadvisor.request;
 import java.util.LinkedHashMap;
 import java.util.Map;
 
-import tools.jackson.databind.JsonNode;
-
+import dev.pghaadvisor.plan.inventory.InventoryFields;
 import dev.pghaadvisor.yaml.FileText;
 import dev.pghaadvisor.yaml.YamlReader;
+import tools.jackson.databind.JsonNode;
 
 /** An answers.yaml that knows the position of each value. */
 public final class AnswersYaml {
@@ -83,6 +83,11 @@ public final class AnswersYaml {
 			this.inventory.put(name,
 					value.valueStream().<Object>map((item) -> name.equals("hosts") ? host(item) : text(item)).toList());
 		}
+		else if (value.isObject() && name.equals(InventoryFields.POSTGRESQL_SETTINGS.id())) {
+			Map<String, String> settings = new LinkedHashMap<>();
+			fields(value).forEach((setting, text) -> settings.put(setting, text(text)));
+			this.inventory.put(name, settings);
+		}
 		else if (!value.isNull()) {
 			this.inventory.put(name, text(value));
 		}
@@ -90,7 +95,6 @@ public final class AnswersYaml {
 
 	private Map<String, Object> host(JsonNode node) {
 		Map<String, Object> host = new LinkedHashMap<>();
-		// The API's responses list each host's roles.
 		fields(node).forEach((name, value) -> host.put(name, (name.equals("roles") && value.isArray())
 				? value.valueStream().map(this::text).toList() : text(value)));
 		return host;

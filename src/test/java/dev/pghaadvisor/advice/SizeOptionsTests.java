@@ -8,7 +8,7 @@ import java.util.stream.Stream;
 import dev.pghaadvisor.bundle.Pairwise;
 import dev.pghaadvisor.forecast.Scenario;
 import dev.pghaadvisor.forecast.evidence.Measurements;
-import dev.pghaadvisor.plan.shape.Footprint;
+import dev.pghaadvisor.plan.shape.Nodes;
 import dev.pghaadvisor.rules.RuleBook;
 import org.junit.jupiter.api.Test;
 
@@ -29,8 +29,8 @@ class SizeOptionsTests {
 		recommendations().forEach((recommendation) -> {
 			List<SizeOption> sizeOptions = recommendation.sizeOptions();
 			assertThat(sizeOptions).as(recommendation.given().toString())
-				.extracting((sizeOption) -> sizeOption.shape().preset().orElseThrow())
-				.contains(recommendation.advice().settings().value(Footprint.CHOICE));
+				.extracting((sizeOption) -> sizeOption.shape().nodes())
+				.contains(recommended(recommendation));
 			for (int step = 1; step < sizeOptions.size(); step++) {
 				SizeOption sizeOption = sizeOptions.get(step);
 				SizeOption before = sizeOptions.get(step - 1);
@@ -57,8 +57,7 @@ class SizeOptionsTests {
 			.orElseThrow()
 			.worst();
 		assertThat(worst).isGreaterThan(90);
-		assertThat(slow.sizeOptions())
-			.filteredOn((sizeOption) -> sizeOption.shape().preset().orElseThrow() == recommended(slow))
+		assertThat(slow.sizeOptions()).filteredOn((sizeOption) -> sizeOption.shape().nodes().equals(recommended(slow)))
 			.singleElement()
 			.satisfies((sizeOption) -> assertThat(sizeOption.lost().worst()).isEqualTo(worst));
 	}
@@ -68,7 +67,7 @@ class SizeOptionsTests {
 		recommendations().forEach((recommendation) -> {
 			List<SizeOption> sizeOptions = recommendation.sizeOptions();
 			for (int step = 1; step < sizeOptions.size(); step++) {
-				if (sizeOptions.get(step).shape().preset().orElseThrow() == recommended(recommendation)) {
+				if (sizeOptions.get(step).shape().nodes().equals(recommended(recommendation))) {
 					continue;
 				}
 				assertThat(sizeOptions.get(step).secondsPerYear())
@@ -89,8 +88,8 @@ class SizeOptionsTests {
 		assertThat(sizes(Map.of("hosts", "two"))).isEmpty();
 	}
 
-	private static Footprint recommended(Recommendation recommendation) {
-		return Objects.requireNonNull(recommendation.plan()).shape().preset().orElseThrow();
+	private static Nodes recommended(Recommendation recommendation) {
+		return Objects.requireNonNull(recommendation.plan()).shape().nodes();
 	}
 
 	private static List<String> sizes(Map<String, String> answers) {

@@ -22,7 +22,10 @@ class PlaybooksTests {
 	@EnumSource
 	void noPlayUsesVariablesFromAFailedHost(Persona persona) {
 		Map<String, BundleFile> files = Components.bundle(persona.plan(), Map.of()).files();
-		List<String> playbooks = files.keySet().stream().filter((path) -> path.matches("[a-z]+\\.yml")).toList();
+		List<String> playbooks = files.keySet()
+			.stream()
+			.filter((path) -> path.matches("(plays/)?[a-z-]+\\.yml"))
+			.toList();
 		assertThat(playbooks).contains("site.yml", "verify.yml", "drill.yml");
 		assertThat(playbooks.stream()
 			.flatMap((path) -> Arrays.stream(files.get(path).text().split("(?m)^(?=- name: )")))

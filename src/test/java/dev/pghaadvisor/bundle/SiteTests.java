@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 
 import dev.pghaadvisor.component.Components;
 import dev.pghaadvisor.plan.ClusterPlan;
@@ -41,7 +42,7 @@ class SiteTests {
 	@ParameterizedTest
 	@EnumSource
 	void onlyANewClusterWaitsForReplicasBeforeAcceptingClients(Persona persona) {
-		String site = Components.bundle(persona.plan(), Map.of()).file("site.yml").text();
+		String site = site(persona);
 		int settled = site.indexOf("- name: Keep clients out of a new cluster until its replicas are streaming");
 		assertThat(settled).isPositive();
 		assertThat(site.substring(settled, site.indexOf("- name: ", site.indexOf("settled 300", settled)))).contains(
@@ -67,7 +68,7 @@ class SiteTests {
 	 */
 	@Test
 	void skipsEntryPointsThatAreAlreadyRunning() {
-		String site = Components.bundle(Persona.SHOP.plan(), Map.of()).file("site.yml").text();
+		String site = site(Persona.SHOP);
 		for (String service : List.of("haproxy", "keepalived")) {
 			String serve = "/usr/local/sbin/pg-ha-serve " + service + ".service\n      register: serve\n"
 					+ "      changed_when: serve.stdout != \"\"\n";
@@ -83,8 +84,18 @@ class SiteTests {
 	}
 
 	private static List<String> plays(Persona persona) {
-		String site = Components.bundle(persona.plan(), Map.of()).file("site.yml").text();
+		String site = site(persona);
 		return PLAY.matcher(site).results().map((MatchResult play) -> play.group(1)).toList();
+	}
+
+	/** The plays that site.yml imports, in order. */
+	static String site(Persona persona) {
+		Bundle bundle = Components.bundle(persona.plan(), Map.of());
+		return Pattern.compile("import_playbook: (.*)")
+			.matcher(bundle.file("site.yml").text())
+			.results()
+			.map((play) -> bundle.file(play.group(1)).text())
+			.collect(Collectors.joining());
 	}
 
 }

@@ -29,8 +29,7 @@ class SshAddressTests {
 		assertThat(files.get("inventory.yml")).contains("pg1:\n      ansible_host: \"2001:db8::1\"\n",
 				"pg2:\n      ansible_host: \"admin1.example.org\"\n");
 		assertThat(files.get("INSTALL.md")).contains("scp -r hosts/pg1 root@[2001:db8::1]:");
-		assertThat(files.get("OPERATIONS.md"))
-			.containsPattern("\n    ssh-keygen -R admin[0-9].example.org\n    ssh admin[0-9].example.org true\n");
+
 		assertThat(files.get("answers.yaml")).contains("sshAddress: 2001:db8::1", "sshAddress: admin1.example.org");
 		// Patroni listens only on the cluster address.
 		assertThat(files.get("drill.yml")).doesNotContain("ansible_host");

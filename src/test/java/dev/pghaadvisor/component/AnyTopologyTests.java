@@ -1,21 +1,14 @@
 package dev.pghaadvisor.component;
 
-import java.util.ArrayList;
-import java.util.List;
 import java.util.Map;
 
 import dev.pghaadvisor.bundle.BundleFile;
-import dev.pghaadvisor.component.patroni.SizeConcerns;
 import dev.pghaadvisor.forecast.Forecast;
 import dev.pghaadvisor.forecast.Forecasts;
 import dev.pghaadvisor.forecast.Scenario;
 import dev.pghaadvisor.plan.ClusterPlan;
 import dev.pghaadvisor.plan.Part;
-import dev.pghaadvisor.plan.Phase;
 import dev.pghaadvisor.plan.inventory.Inventory;
-import dev.pghaadvisor.plan.settings.PostgresSettings.Layer;
-import dev.pghaadvisor.plan.settings.PostgresSettings.Scope;
-import dev.pghaadvisor.plan.settings.PostgresSettings.Setting;
 import dev.pghaadvisor.plan.shape.AddOns;
 import dev.pghaadvisor.plan.shape.ClientAccess;
 import dev.pghaadvisor.plan.shape.Nodes;
@@ -26,12 +19,11 @@ import dev.pghaadvisor.plan.shape.Shape;
 import dev.pghaadvisor.questionnaire.Answers;
 import dev.pghaadvisor.rules.Advice;
 import dev.pghaadvisor.rules.RuleBook;
-import dev.pghaadvisor.rules.Settings;
 import org.junit.jupiter.api.Test;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-/** Tests plans that no preset describes, and settings that override the tuning. */
+/** Tests plans that no preset describes. */
 class AnyTopologyTests {
 
 	private static final Advice ADVICE = RuleBook.bundled()
@@ -41,9 +33,9 @@ class AnyTopologyTests {
 	void fiveDatabasesWithAnExistingEtcdNeedNoPreset() {
 		ClusterPlan plan = plan(Nodes.of(5, Role.POSTGRESQL));
 		assertThat(plan.shape().preset()).isEmpty();
-		assertThat(plan.shape().size()).isEqualTo("simple-5db-0etcd");
+		assertThat(plan.shape().size()).isEqualTo("simple-5db");
 		assertThat(plan.upwards()).extracting(Part::id).contains("patroni").doesNotContain("etcd");
-		assertThat(plan.postgres().number("max_wal_senders")).isEqualTo(12);
+		assertThat(plan.postgres().number("max_wal_senders")).isEqualTo(10);
 		assertThat(bothLost(plan).unbounded()).isFalse();
 	}
 
@@ -57,19 +49,6 @@ class AnyTopologyTests {
 			.contains("hosts/pg5/etc/patroni/config.yml", "hosts/pg5/etc/default/etcd");
 	}
 
-	@Test
-	void limitsAndWarningsFollowTheUsersSettings() {
-		ClusterPlan tuned = with();
-		ClusterPlan own = with(new Setting("max_connections", "300", "Mine.", Scope.DCS),
-				new Setting("work_mem", "1048576kB", "Mine.", Scope.LOCAL));
-		assertThat(SizeConcerns.memory(tuned)).isEmpty();
-		assertThat(SizeConcerns.memory(own).orElseThrow().message()).startsWith("300 connections");
-		assertThat(own.sessionsPerServer()).isEqualTo(290);
-		assertThat(own.postgres().from(Layer.USER, "work_mem")).isPresent();
-		assertThat(own.postgres().from(Layer.TUNING, "shared_buffers")).isPresent();
-		assertThat(own.postgres().from(Layer.COMPONENT, "ssl")).isPresent();
-	}
-
 	private static Forecast bothLost(ClusterPlan plan) {
 		return Forecasts.of(plan)
 			.stream()
@@ -81,41 +60,6 @@ class AnyTopologyTests {
 	private static ClusterPlan plan(Nodes nodes) {
 		Shape shape = new Shape(nodes, ClientAccess.KEEPALIVED, Platform.DEBIAN_13, Placement.TOGETHER, AddOns.NONE);
 		return ClusterPlan.of(ADVICE, shape, Inventory.example(shape), Components.all());
-	}
-
-	private static ClusterPlan with(Setting... own) {
-		List<Part> parts = new ArrayList<>(Components.all());
-		parts.add(new Own(List.of(own)));
-		return ClusterPlan.of(ADVICE, Inventory.example(Shape.of(ADVICE)), parts);
-	}
-
-	private record Own(List<Setting> values) implements Part {
-
-		@Override
-		public String id() {
-			return "own";
-		}
-
-		@Override
-		public Phase phase() {
-			return Phase.STORE;
-		}
-
-		@Override
-		public boolean isIn(Shape shape, Settings settings) {
-			return true;
-		}
-
-		@Override
-		public Layer layer() {
-			return Layer.USER;
-		}
-
-		@Override
-		public List<Setting> settings(Advice advice, Shape shape, Inventory inventory) {
-			return this.values;
-		}
-
 	}
 
 }

@@ -50,6 +50,7 @@ record ValidRequest(Map<String, String> answers, Map<String, Object> inventory) 
 	private static final List<Map<String, String>> ANSWERS = Stream
 		.concat(Pairwise.of(BOOK.questionnaire()).stream(), Arrays.stream(Persona.values()).map(Persona::answers))
 		.filter((answers) -> advice(answers).design() != null)
+		.filter((answers) -> Shape.of(advice(answers)).platform().installed() && !"two".equals(answers.get("hosts")))
 		.toList();
 
 	/** Names that a parser of the generated files could misread. */

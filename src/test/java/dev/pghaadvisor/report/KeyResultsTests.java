@@ -86,9 +86,7 @@ class KeyResultsTests {
 			.forEach((recommendation) -> {
 				SizeOption recommended = recommendation.sizeOptions()
 					.stream()
-					.filter((sizeOption) -> sizeOption.shape()
-						.preset()
-						.orElseThrow() == recommendation.plan().shape().preset().orElseThrow())
+					.filter((sizeOption) -> sizeOption.shape().nodes().equals(recommendation.plan().shape().nodes()))
 					.findFirst()
 					.orElseThrow();
 				boolean contradicted = recommendation.sizeOptions()

@@ -63,8 +63,8 @@ class ExamplesTests {
 			.filteredOn(
 					(rule) -> rule.effects().stream().anyMatch((effect) -> effect.detail().startsWith("Not included")))
 			.extracting(Rule::id)
-			.containsExactly("traffic-control-by-hand", "second-site-by-hand", "existing-etcd-by-hand",
-					"monitoring-by-hand", "reporting-replica-by-hand");
+			.containsExactly("traffic-control-by-hand", "second-site-by-hand", "monitoring-by-hand",
+					"reporting-replica-by-hand");
 	}
 
 	private static Set<String> fired(Map<String, String> answers) {

@@ -14,6 +14,7 @@ import java.util.stream.Stream;
 
 import com.microsoft.playwright.Download;
 import com.microsoft.playwright.Page;
+import com.microsoft.playwright.options.LoadState;
 import com.microsoft.playwright.Response;
 import com.microsoft.playwright.options.FilePayload;
 import dev.pghaadvisor.support.Heavy;
@@ -247,14 +248,27 @@ class WizardIT extends BrowserTest {
 		Page page = open(desktop());
 		page.navigate("/advisor");
 		page.locator("#hosts-three").check();
+		// The answer's own history entry must exist before the next one is added.
+		page.waitForURL("**hosts=three*");
 		page.getByText("All questions").click();
 		page.waitForURL("**step=all*");
 		assertThat(page.url()).contains("hosts=three");
-		page.goBack();
+		travel(page, "back");
 		assertThat(page.locator("#hosts-three").isChecked()).as("after using the browser's Back button").isTrue();
-		page.goForward();
+		travel(page, "forward");
 		page.getByText("Main questions").click();
 		assertThat(page.locator("#hosts-three").isChecked()).as("after going back within the page").isTrue();
+	}
+
+	/**
+	 * Goes back or forward and waits until the page has settled. Playwright's own methods
+	 * fail if the page reloads itself on arrival.
+	 */
+	private static void travel(Page page, String direction) {
+		boolean all = page.url().contains("step=all");
+		page.evaluate("direction => { setTimeout(() => history[direction]()); }", direction);
+		page.locator("h1", new Page.LocatorOptions().setHasText(all ? "Your situation" : "All questions")).waitFor();
+		page.waitForLoadState(LoadState.NETWORKIDLE);
 	}
 
 	private static void walk(Page page) {

@@ -31,9 +31,8 @@ public final class Reporting implements Component {
 	private static final RuleSource SOURCE = new RuleSource("postgresql-hot-standby",
 			"PostgreSQL: hot standby and query conflicts", "https://www.postgresql.org/docs/17/hot-standby.html");
 
-	/** The reporting replica, which is the last database host. */
 	public static Host host(ClusterPlan plan) {
-		return plan.hosts().get(plan.shape().nodes().databases() - 1);
+		return plan.reportingHost();
 	}
 
 	public static boolean isOn(HostView host) {
@@ -89,7 +88,10 @@ public final class Reporting implements Component {
 		}
 		boolean included = plan.shape().hasReportingReplica();
 		Effect warn = included
-				? new Effect.Suggest("The last database host serves reports and can't be promoted.",
+				? new Effect.Suggest(
+						host(plan).equals(plan.with(Role.POSTGRESQL).get(plan.shape().nodes().databases() - 1))
+								? "The last database host serves reports and can't be promoted."
+								: "One database host serves reports and can't be promoted.",
 						"The reporting replica's data can be hours old. Leave room on its disk for %d hours of WAL."
 							.formatted(LONGEST))
 				: new Effect.Suggest("Not included: a reporting replica.", "Add a third database host.");

@@ -51,6 +51,23 @@ public final class Patroni implements Component {
 	}
 
 	@Override
+	public void configure(HostView host, HostFiles.Builder files) {
+		if (host.postgresql()) {
+			files
+				.packages("postgresql%d-server".formatted(host.platform().postgresql()),
+						"postgresql%d-contrib".formatted(host.platform().postgresql()), "patroni", "patroni-etcd")
+				.file("/etc/sysctl.d/60-pg-ha-postgresql.conf", "sysctl")
+				.secret("/etc/patroni_env.conf", "root", "root", "0600")
+				.secret("/etc/patroni/application_password", "root", "postgres", "0640")
+				.shellScript("/etc/patroni/post_bootstrap.sh", "postbootstrap")
+				.file(host.platform().paths().patroni(), "config",
+						Map.of("dynamic", new DynamicSettings(host), "rebuild", Rebuild.of(host.plan())))
+				.dropIn("patroni", "unit")
+				.service("patroni.service");
+		}
+	}
+
+	@Override
 	public void install(HostView host, HostFiles.Builder files) {
 		if (host.is(Role.POSTGRESQL)) {
 			files.packages("patroni", "postgresql-" + host.platform().postgresql(), "python3-etcd")

@@ -1,10 +1,11 @@
 package dev.pghaadvisor.component.patroni;
 
 import java.util.List;
-import java.util.Set;
 
 import dev.pghaadvisor.plan.ClusterPlan;
 import dev.pghaadvisor.plan.Invariant;
+import dev.pghaadvisor.plan.inventory.OwnSetting;
+import dev.pghaadvisor.plan.settings.PostgresSettings;
 import dev.pghaadvisor.plan.settings.PostgresSettings.Scope;
 import dev.pghaadvisor.plan.settings.PostgresSettings.Setting;
 import dev.pghaadvisor.plan.shape.HostFailures;
@@ -15,15 +16,6 @@ final class PostgresInvariants {
 
 	/** PostgreSQL's default superuser_reserved_connections. */
 	private static final int SUPERUSERS = 3;
-
-	/** Settings that Patroni manages itself (docs/patroni_configuration.rst). */
-	private static final Set<String> PATRONIS = Set.of("listen_addresses", "port", "cluster_name", "hot_standby",
-			"primary_conninfo", "primary_slot_name", "synchronous_standby_names", "recovery_target_timeline");
-
-	/** Settings that Patroni ignores in a local file (docs/patroni_configuration.rst). */
-	private static final Set<String> ONLY_IN_DCS = Set.of("max_connections", "max_locks_per_transaction",
-			"max_worker_processes", "max_prepared_transactions", "wal_level", "track_commit_timestamp",
-			"max_wal_senders", "max_replication_slots", "wal_keep_size", "wal_log_hints");
 
 	static final List<Invariant> ALL = List.of(
 			new Invariant("nothing-that-patroni-sets-itself",
@@ -54,12 +46,17 @@ final class PostgresInvariants {
 
 	private static String managedByPatroni(ClusterPlan plan) {
 		return String.join(", ",
-				plan.postgres().settings().stream().map(Setting::name).filter(PATRONIS::contains).toList());
+				plan.postgres().settings().stream().map(Setting::name).filter(OwnSetting::isPatronis).toList());
 	}
 
 	private static String sharedSettings(ClusterPlan plan) {
 		return String.join(", ",
-				plan.postgres().in(Scope.LOCAL).stream().map(Setting::name).filter(ONLY_IN_DCS::contains).toList());
+				plan.postgres()
+					.in(Scope.LOCAL)
+					.stream()
+					.map(Setting::name)
+					.filter(PostgresSettings.ONLY_IN_DCS::contains)
+					.toList());
 	}
 
 	private static String pools(ClusterPlan plan) {
@@ -85,19 +82,29 @@ final class PostgresInvariants {
 		long buffers = plan.postgres().megabytes("shared_buffers");
 		long maintenance = plan.postgres().megabytes("maintenance_work_mem");
 		long vacuum = plan.postgres().megabytes("autovacuum_work_mem");
-		return (buffers + maintenance + 5 * vacuum <= all / 2) ? ""
-				: "shared_buffers %d MB + maintenance_work_mem %d MB + 5 * autovacuum_work_mem %d MB > half of %d MB"
-					.formatted(buffers, maintenance, vacuum, all);
+		return (buffers + maintenance + 5 * vacuum <= limit(plan, all)) ? ""
+				: "shared_buffers %d MB + maintenance_work_mem %d MB + 5 * autovacuum_work_mem %d MB > %s of %d MB"
+					.formatted(buffers, maintenance, vacuum, share(plan), all);
 	}
 
 	private static String hugePages(ClusterPlan plan) {
 		long all = plan.inventory().databaseMemoryGb() * 1024L;
 		long reserved = HugePages.of(plan).map(HugePages::megabytes).orElse(0L);
-		return (reserved <= all / 2) ? "" : "%d MB of huge pages > half of %d MB".formatted(reserved, all);
+		return (reserved <= limit(plan, all)) ? ""
+				: "%d MB of huge pages > %s of %d MB".formatted(reserved, share(plan), all);
+	}
+
+	/** Users who know their workload can give PostgreSQL more than the tuning does. */
+	private static long limit(ClusterPlan plan, long all) {
+		return plan.inventory().ownSettings().isEmpty() ? all / 2 : all * 4 / 5;
+	}
+
+	private static String share(ClusterPlan plan) {
+		return plan.inventory().ownSettings().isEmpty() ? "half" : "80%";
 	}
 
 	private static String senders(ClusterPlan plan) {
-		int needed = 2 * plan.with(Role.POSTGRESQL).size();
+		int needed = PostgresTuning.sendersNeeded(plan.shape().nodes(), plan.inventory());
 		int senders = plan.postgres().number("max_wal_senders");
 		int slots = plan.postgres().number("max_replication_slots");
 		return (senders >= needed && slots >= needed) ? ""

@@ -65,7 +65,7 @@ final class PostgresTuning {
 	static List<Setting> of(Advice advice, Shape shape, Inventory inventory) {
 		PostgresTuning tuning = new PostgresTuning(advice, shape, inventory);
 		tuning.connections();
-		tuning.replication(shape.nodes());
+		tuning.replication(sendersNeeded(shape.nodes(), inventory));
 		tuning.archiving();
 		tuning.settings.addAll(Conflicts.settings(advice));
 		tuning.deadPeers();
@@ -91,15 +91,23 @@ final class PostgresTuning {
 				"The cluster doesn't need this feature. The value must be the same on every host.");
 	}
 
-	private void replication(Nodes nodes) {
-		// PostgreSQL's default of 10 is enough for four database hosts.
-		String senders = String.valueOf(Math.max(10, 2 * nodes.databases() + 2));
+	/**
+	 * One sender for each replica and logical slot, and two each for a clone and a
+	 * backup.
+	 */
+	static int sendersNeeded(Nodes nodes, Inventory inventory) {
+		return nodes.databases() - 1 + inventory.logicalSlots().size() + 4;
+	}
+
+	private void replication(int needed) {
+		// A change restarts PostgreSQL, so there are only two values. The default of 10
+		// is enough for seven database hosts.
+		String senders = (needed <= 10) ? "10" : "40";
 		dcs("wal_level", "replica", "This level is sufficient for streaming replication.");
 		dcs("wal_log_hints", "on",
 				"pg_rewind needs either this setting or data checksums. Both are enabled, so pg_rewind still "
 						+ "works if you turn one off.");
-		dcs("max_wal_senders", senders,
-				"Allows two WAL senders per replica, plus spares for backups and a new replica.");
+		dcs("max_wal_senders", senders, "One WAL sender per replica, plus spares for backups and a new replica.");
 		dcs("max_replication_slots", senders, "One slot per member, plus spares for backups and a new replica.");
 		dcs("wal_keep_size", megabytes(this.sizes.walKeep(this.slotsOutliveMembers)),
 				this.slotsOutliveMembers
@@ -189,7 +197,8 @@ final class PostgresTuning {
 	private void wal() {
 		local("max_wal_size", megabytes(this.sizes.maxWal()),
 				"Sized for the write load, up to a quarter of the WAL disk space.");
-		local("min_wal_size", megabytes(this.sizes.maxWal() / 4), "A quarter of max_wal_size, kept for reuse.");
+		local("min_wal_size", megabytes(Math.max(32, this.sizes.maxWal() / 4)),
+				"A quarter of max_wal_size, kept for reuse.");
 		local("max_slot_wal_keep_size", megabytes(this.sizes.slotKeep()),
 				"Half of the WAL disk space. A replica that stays down loses its slot before retained WAL "
 						+ "fills the leader's disk. You then have to rebuild the replica.");

@@ -5,9 +5,9 @@ import java.util.List;
 import dev.pghaadvisor.plan.ClusterPlan;
 import dev.pghaadvisor.plan.inventory.Hardware;
 import dev.pghaadvisor.plan.inventory.Inventory;
+import dev.pghaadvisor.plan.inventory.OwnSetting;
 import dev.pghaadvisor.plan.settings.PostgresSettings;
 import dev.pghaadvisor.plan.settings.WriteLoad;
-import dev.pghaadvisor.plan.shape.Role;
 import dev.pghaadvisor.plan.shape.Shape;
 import dev.pghaadvisor.questionnaire.Choice;
 import dev.pghaadvisor.questionnaire.Values;
@@ -52,13 +52,14 @@ record Sizes(long memory, int cores, int connections, Work work, long walDisk, l
 	private static final int SORTS = 3;
 
 	static Sizes of(Advice advice, Shape shape, Inventory inventory) {
-		return of(advice, shape, Hardware.of(inventory));
+		return of(advice, shape, Hardware.of(inventory))
+			.after(new PostgresSettings(inventory.ownSettings().stream().map(OwnSetting::setting).toList()));
 	}
 
 	static Sizes of(Advice advice, Shape shape, Hardware host) {
 		long all = host.memoryGb() * 1024L;
 		int cores = host.cores();
-		boolean shared = shape.slots().get(0).roles().contains(Role.ETCD);
+		boolean shared = shape.etcdOnDatabaseHosts();
 		long kept = shared ? Math.min(1024, all / 4) : 0;
 		String reason = shared ? "%d GB minus %d MB for etcd".formatted(all / 1024, kept)
 				: "%d GB".formatted(all / 1024);
@@ -70,9 +71,14 @@ record Sizes(long memory, int cores, int connections, Work work, long walDisk, l
 
 	/** The sizes that a plan ends up with, after the user's own settings. */
 	static Sizes of(ClusterPlan plan) {
-		Sizes tuned = of(plan.advice(), plan.shape(), plan.inventory());
-		return new Sizes(tuned.memory, tuned.cores, plan.postgres().number("max_connections"), tuned.work,
-				tuned.walDisk, tuned.wantedWal, tuned.memoryReason, plan.postgres());
+		return of(plan.advice(), plan.shape(), Hardware.of(plan.inventory())).after(plan.postgres());
+	}
+
+	private Sizes after(PostgresSettings settings) {
+		int sessions = settings.from(PostgresSettings.Layer.USER, "max_connections").isPresent()
+				? settings.number("max_connections") : this.connections;
+		return new Sizes(this.memory, this.cores, sessions, this.work, this.walDisk, this.wantedWal, this.memoryReason,
+				settings);
 	}
 
 	private long unlessOverridden(String name, long megabytes) {
@@ -147,7 +153,7 @@ record Sizes(long memory, int cores, int connections, Work work, long walDisk, l
 	}
 
 	long maxWal() {
-		return Math.min(this.wantedWal, this.walDisk / 4);
+		return unlessOverridden("max_wal_size", Math.min(this.wantedWal, this.walDisk / 4));
 	}
 
 	long slotKeep() {

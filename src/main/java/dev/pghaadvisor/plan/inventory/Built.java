@@ -7,9 +7,11 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Function;
 
 import dev.pghaadvisor.plan.shape.ClientAccess;
 import dev.pghaadvisor.plan.shape.Footprint;
+import dev.pghaadvisor.plan.shape.Nodes;
 import dev.pghaadvisor.plan.shape.Shape;
 import dev.pghaadvisor.questionnaire.InputError;
 import dev.pghaadvisor.questionnaire.Named;
@@ -20,20 +22,24 @@ import org.jspecify.annotations.Nullable;
  * Layout of an existing cluster. The layout is saved in answers.yaml so that later rule
  * changes never redesign a running cluster.
  *
- * @param size the distribution of roles across hosts
+ * @param nodes the distribution of roles across hosts
  * @param entry the entry point for clients
  */
-public record Built(Footprint size, ClientAccess entry) {
+public record Built(Nodes nodes, ClientAccess entry) {
 
 	private static final String SIZE = "size";
 
 	private static final String ENTRY = "entry";
 
-	/** Inventory keys that store the layout. The design is written but never read. */
+	/** Inventory keys that store the layout. */
 	public static final List<String> FIELDS = List.of("design", SIZE, ENTRY);
 
+	public Built(Footprint size, ClientAccess entry) {
+		this(size.nodes(), entry);
+	}
+
 	public static Built of(Shape shape) {
-		return new Built(shape.preset().orElseThrow(), shape.entry());
+		return new Built(shape.nodes(), shape.entry());
 	}
 
 	/** Returns whether an inventory describes an existing cluster. */
@@ -50,19 +56,20 @@ public record Built(Footprint size, ClientAccess entry) {
 			return null;
 		}
 		List<InputError> errors = new ArrayList<>();
-		Optional<Footprint> size = read(Footprint.class, SIZE, inventory.get(SIZE), errors);
+		Optional<Nodes> size = read(Footprint.class, Nodes::parse, SIZE, inventory, errors);
 		Optional<ClientAccess> entry = inventory.containsKey(ENTRY)
-				? read(ClientAccess.class, ENTRY, inventory.get(ENTRY), errors) : Optional.of(ClientAccess.KEEPALIVED);
+				? read(ClientAccess.class, (id) -> Named.find(ClientAccess.class, id), ENTRY, inventory, errors)
+				: Optional.of(ClientAccess.KEEPALIVED);
 		if (size.isEmpty() || entry.isEmpty()) {
 			throw new InvalidInventoryException(errors);
 		}
 		return new Built(size.get(), entry.get());
 	}
 
-	private static <T extends Enum<T> & Named> Optional<T> read(Class<T> type, String field, @Nullable Object given,
-			List<InputError> errors) {
-		Optional<T> value = (given instanceof String text)
-				? Named.find(type, PlainText.of(text).toLowerCase(Locale.ROOT)) : Optional.empty();
+	private static <T> Optional<T> read(Class<? extends Named> type, Function<String, Optional<T>> parse, String field,
+			Map<String, ?> inventory, List<InputError> errors) {
+		Optional<T> value = (inventory.get(field) instanceof String text)
+				? parse.apply(PlainText.of(text).toLowerCase(Locale.ROOT)) : Optional.empty();
 		if (value.isEmpty()) {
 			errors.add(new InputError(field, "This " + field + " doesn't exist",
 					Arrays.stream(type.getEnumConstants()).map(Named::id).toList()));
@@ -73,10 +80,29 @@ public record Built(Footprint size, ClientAccess entry) {
 	/** Returns the layout in the format that {@link #read} expects. */
 	public Map<String, String> toMap() {
 		Map<String, String> map = new LinkedHashMap<>();
-		map.put("design", this.size.design().id());
-		map.put(SIZE, this.size.id());
+		map.put("design", this.nodes.design().id());
+		map.put(SIZE, this.nodes.id());
 		map.put(ENTRY, this.entry.id());
 		return map;
+	}
+
+	/**
+	 * Returns the inventory of a new cluster on the same hosts. Roles are kept if the
+	 * user chose them.
+	 */
+	public static Map<String, Object> forgotten(Map<String, Object> inventory) {
+		Map<String, Object> fresh = new LinkedHashMap<>(inventory);
+		fresh.keySet().removeAll(FIELDS);
+		if (Named.find(Footprint.class, String.valueOf(inventory.get(SIZE))).isPresent()
+				&& !inventory.containsKey(InventoryFields.FORMER_DESIGN.id())
+				&& inventory.get("hosts") instanceof List<?> hosts) {
+			fresh.put("hosts", hosts.stream().map((host) -> {
+				Map<Object, Object> copy = new LinkedHashMap<>((Map<?, ?>) host);
+				copy.remove(StatedRoles.FIELD);
+				return copy;
+			}).toList());
+		}
+		return fresh;
 	}
 
 }

@@ -63,6 +63,11 @@ record FieldType<T>(Map<String, Object> schema, Reader<T> reader, Function<T, Ob
 		return new FieldType<>(Map.of("type", "string"), reader, Object::toString, (value) -> true);
 	}
 
+	/** A list that the field reads line by line. */
+	static <T> FieldType<List<T>> lines() {
+		return dependent(STRINGS, (entries) -> entries.stream().map(Object::toString).toList());
+	}
+
 	/** A whole number from 1 to the maximum. */
 	static FieldType<Integer> number(Measure measure, int most) {
 		return new FieldType<>(Map.of("type", "integer", "format", "int32", "minimum", 1, "maximum", most),

@@ -2,19 +2,21 @@ package dev.pghaadvisor.plan.inventory;
 
 import java.util.HashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 
 import dev.pghaadvisor.plan.network.HostName;
 import dev.pghaadvisor.plan.network.InterfaceName;
 import dev.pghaadvisor.plan.network.Ipv4Address;
+import dev.pghaadvisor.plan.network.Ports;
 import dev.pghaadvisor.plan.network.SiteName;
 import dev.pghaadvisor.plan.network.SshAddress;
 import dev.pghaadvisor.plan.shape.HostSlot;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A host as the user entered it. The host's position in the list determines its roles.
+ * A host as the user entered it.
  *
  * @param values the values, keyed by {@linkplain InventoryFields#ofHost() field}
  */
@@ -73,6 +75,13 @@ public record HostEntry(Map<InventoryField<?>, Object> values) {
 	/** Converts the host to the API's JSON format. */
 	public Map<String, Object> toMap() {
 		return InventoryField.toMap(InventoryFields.ofHost(), this.values);
+	}
+
+	/** Where SSH connects to. Two hosts can share an address if their ports differ. */
+	String sshTarget() {
+		Integer port = find(InventoryFields.HOST_SSH_PORT);
+		return Objects.requireNonNullElse(sshAddress(), address()).toString().toLowerCase(Locale.ROOT) + " "
+				+ ((port != null) ? port : Ports.SSH);
 	}
 
 }

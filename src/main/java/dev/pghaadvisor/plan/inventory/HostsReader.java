@@ -1,23 +1,15 @@
 package dev.pghaadvisor.plan.inventory;
 
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 
 import dev.pghaadvisor.plan.shape.HostSlot;
-import dev.pghaadvisor.plan.shape.Role;
 import dev.pghaadvisor.questionnaire.InputError;
 import org.jspecify.annotations.Nullable;
 
-/** Reads the list of hosts. A host's position determines its roles. */
+/** Reads the hosts' names and addresses. {@link StatedRoles} reads their roles. */
 final class HostsReader {
-
-	/**
-	 * This key is accepted so that API clients can resubmit a response as a request. The
-	 * roles must match the plan.
-	 */
-	static final String ROLES = "roles";
 
 	static final FieldType<List<HostEntry>> TYPE = FieldType.dependent(
 			Map.of("type", "array", "items", Map.of("$ref", "#/components/schemas/Host")),
@@ -58,7 +50,8 @@ final class HostsReader {
 	private static String wrongNumber(InventoryReader reader, int given) {
 		String numbers = reader.shape().slots().size() + " hosts, not " + given;
 		if (reader.isBuilt()) {
-			return "The running cluster has " + numbers + ". For a new cluster, omit the design, size and entry fields";
+			return "The running cluster has " + numbers
+					+ ". To add or remove hosts, give every host its roles. For a new cluster, omit the design, size and entry fields";
 		}
 		return "Your answers require " + numbers
 				+ ((given < 3) ? ". A safe leader election needs at least three hosts" : "");
@@ -70,14 +63,7 @@ final class HostsReader {
 			reader.errors().add(field, "A host must be an object with a name and an address", "name, address");
 			return HostEntry.example(slot);
 		}
-		if (host.containsKey(ROLES)) {
-			List<String> roles = Arrays.stream(Role.values()).filter(slot.roles()::contains).map(Role::id).toList();
-			if (!roles.equals(host.get(ROLES))) {
-				reader.errors()
-					.add(field + "." + ROLES, "Roles are determined by the design and the order of the hosts",
-							roles.toString());
-			}
-		}
+
 		return reader.readHost(index, host, slot);
 	}
 

@@ -124,8 +124,7 @@ public record Inventory(Map<InventoryField<?>, Object> values) {
 	/** The backup host, which is not one of the cluster's {@link #hosts()}. */
 	public Optional<HostEntry> backupHost() {
 		Map<InventoryField<?>, Object> host = new HashMap<>();
-		Map.of(InventoryFields.BACKUP_HOST_NAME, InventoryFields.HOST_NAME, InventoryFields.BACKUP_HOST_ADDRESS,
-				InventoryFields.HOST_ADDRESS, InventoryFields.BACKUP_HOST_SSH, InventoryFields.HOST_SSH_ADDRESS)
+		InventoryFields.OF_BACKUP_HOST
 			.forEach((field, ofHost) -> find(field).ifPresent((value) -> host.put(ofHost, value)));
 		return host.isEmpty() ? Optional.empty() : Optional.of(new HostEntry(host));
 	}
@@ -171,6 +170,22 @@ public record Inventory(Map<InventoryField<?>, Object> values) {
 	/** The cluster's DNS names, which its certificates cover. */
 	public List<DomainName> names() {
 		return get(InventoryFields.NAMES);
+	}
+
+	/** The settings that the user chose. */
+	public List<OwnSetting> ownSettings() {
+		return get(InventoryFields.POSTGRESQL_SETTINGS);
+	}
+
+	public List<LogicalSlot> logicalSlots() {
+		return get(InventoryFields.LOGICAL_SLOTS);
+	}
+
+	/**
+	 * Returns whether the VIP still serves the ports that it had in the simple design.
+	 */
+	public boolean wasSimple() {
+		return find(InventoryFields.FORMER_DESIGN).isPresent();
 	}
 
 	/** Returns whether all hosts still have example addresses. */

@@ -5,18 +5,20 @@ import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.IntStream;
 
 import dev.pghaadvisor.plan.network.Cidr;
+import dev.pghaadvisor.plan.network.EtcdEndpoint;
+import dev.pghaadvisor.plan.network.HostName;
 import dev.pghaadvisor.plan.network.Ipv4Address;
 import dev.pghaadvisor.plan.network.SiteName;
 import dev.pghaadvisor.plan.network.SshAddress;
 import dev.pghaadvisor.plan.network.Vip;
 import dev.pghaadvisor.plan.shape.ClientAccess;
 import dev.pghaadvisor.plan.shape.Placement;
+import dev.pghaadvisor.plan.shape.Platform;
 import dev.pghaadvisor.plan.shape.Role;
 import dev.pghaadvisor.plan.shape.Shape;
 import dev.pghaadvisor.questionnaire.InputError;
@@ -46,6 +48,10 @@ final class InventoryChecks {
 
 		checkDuplicates(hosts);
 		checkSsh(hosts);
+		inventory.find(InventoryFields.REPORTING_HOST).ifPresent((name) -> checkReporting(name, hosts));
+		if (this.shape.hasExistingEtcd() && sound("etcdEndpoints")) {
+			checkEtcd(inventory);
+		}
 		if (this.shape.placement() == Placement.THREE_SITES) {
 			checkSites(hosts, Role.POSTGRESQL, "a copy of the data");
 			checkSites(hosts, Role.ETCD, "an etcd member");
@@ -53,6 +59,38 @@ final class InventoryChecks {
 
 		if (this.shape.entry() == ClientAccess.KEEPALIVED && sound("vip")) {
 			checkVip(vip, hosts);
+		}
+	}
+
+	/** The first database host creates the cluster, so it must be able to lead. */
+	private void checkReporting(HostName name, List<HostEntry> hosts) {
+		List<String> replicas = IntStream.range(0, hosts.size())
+			.filter((index) -> this.shape.nodes().roles().get(index).contains(Role.POSTGRESQL))
+			.skip(1)
+			.mapToObj((index) -> hosts.get(index).name().value())
+			.toList();
+		if (!replicas.contains(name.value())) {
+			error("reportingHost", name + " isn't a replica of this cluster", "one of " + String.join(", ", replicas));
+		}
+	}
+
+	private void checkEtcd(Inventory inventory) {
+		List<EtcdEndpoint> endpoints = inventory.get(InventoryFields.ETCD_ENDPOINTS);
+		if (this.shape.platform().etcdApi() == Platform.EtcdApi.V2) {
+			error("etcdEndpoints",
+					"This platform's Patroni can lose commits with etcd's v3 API, so it needs the bundle's own etcd",
+					"no endpoints, or choose a newer platform");
+		}
+		else if (!inventory.isExample() && endpoints.equals(EtcdEndpoint.EXAMPLES)) {
+			error("etcdEndpoints", "No host runs etcd",
+					"the role etcd for 3, 5 or 7 hosts, or the endpoints of an existing etcd");
+		}
+		else if (endpoints.stream()
+			.map(EtcdEndpoint::scheme)
+			.filter((scheme) -> !scheme.isEmpty())
+			.distinct()
+			.count() > 1) {
+			error("etcdEndpoints", "Patroni uses one protocol for all endpoints", "only http or only https endpoints");
 		}
 	}
 
@@ -109,14 +147,14 @@ final class InventoryChecks {
 		Map<String, String> reached = new HashMap<>();
 		for (int index = 0; index < hosts.size(); index++) {
 			if (hosts.get(index).sshAddress() == null && sound("hosts[" + index + "].sshAddress")) {
-				reached.put(hosts.get(index).address().value(), "hosts[" + index + "].address");
+				reached.put(hosts.get(index).sshTarget(), "hosts[" + index + "].address");
 			}
 		}
 		for (int index = 0; index < hosts.size(); index++) {
 			String field = "hosts[" + index + "].sshAddress";
 			SshAddress ssh = hosts.get(index).sshAddress();
 			if (ssh != null && sound(field)) {
-				String twin = reached.putIfAbsent(ssh.value().toLowerCase(Locale.ROOT), field);
+				String twin = reached.putIfAbsent(hosts.get(index).sshTarget(), field);
 				if (twin != null) {
 					error(field, ssh + " is already used in " + twin, "a unique address");
 				}
@@ -130,7 +168,7 @@ final class InventoryChecks {
 	 */
 	private void checkSites(List<HostEntry> hosts, Role role, String what) {
 		Map<SiteName, List<String>> taken = new HashMap<>();
-		int most = this.shape.nodes().perSite();
+		int most = this.shape.nodes().perSite(role);
 		for (int index = 0; index < hosts.size(); index++) {
 			String field = "hosts[" + index + "].site";
 			SiteName site = hosts.get(index).site();
@@ -141,7 +179,8 @@ final class InventoryChecks {
 					this.refused.add(field);
 					error(field, site + " already has " + what + " on " + there.get(most - 1),
 							(most == 1) ? "another site, so that each of the three sites has one"
-									: "another site, so that no site has more than two hosts");
+									: (most == 2) ? "another site, so that no site has more than two hosts"
+											: "another site, so that no site has more than %d hosts".formatted(most));
 				}
 			}
 		}

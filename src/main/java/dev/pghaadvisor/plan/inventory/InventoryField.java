@@ -26,7 +26,7 @@ public final class InventoryField<T> {
 	/** Sections of the form. MAIN and BACKUPS are always visible. */
 	public enum Group {
 
-		MAIN, CLUSTER, NETWORK, HOSTS, SIZES, BACKUPS
+		MAIN, CLUSTER, NETWORK, POSTGRESQL, HOSTS, SIZES, BACKUPS
 
 	}
 

@@ -4,6 +4,8 @@ import java.time.LocalTime;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.function.BiPredicate;
 import java.util.function.Function;
@@ -11,17 +13,22 @@ import java.util.function.Function;
 import dev.pghaadvisor.plan.inventory.InventoryField.Group;
 import dev.pghaadvisor.plan.network.Cidr;
 import dev.pghaadvisor.plan.network.DomainName;
+import dev.pghaadvisor.plan.network.EtcdEndpoint;
+import dev.pghaadvisor.plan.network.EtcdNamespace;
 import dev.pghaadvisor.plan.network.HostName;
 import dev.pghaadvisor.plan.network.InterfaceName;
 import dev.pghaadvisor.plan.network.Ipv4Address;
 import dev.pghaadvisor.plan.network.SiteName;
 import dev.pghaadvisor.plan.network.SshAddress;
+import dev.pghaadvisor.plan.network.SshUser;
 import dev.pghaadvisor.plan.network.Transport;
 import dev.pghaadvisor.plan.network.Vip;
 import dev.pghaadvisor.plan.settings.PostgresSettings;
 import dev.pghaadvisor.plan.shape.AddOns;
 import dev.pghaadvisor.plan.shape.Balancer;
+import dev.pghaadvisor.plan.shape.ClientAccess;
 import dev.pghaadvisor.plan.shape.Role;
+import dev.pghaadvisor.rules.Design;
 import dev.pghaadvisor.rules.Settings;
 import org.jspecify.annotations.Nullable;
 
@@ -47,6 +54,8 @@ public final class InventoryFields {
 		.contains(Role.KEEPALIVED);
 
 	private static final int MAX_CIDRS = 64;
+
+	private static final int MAX_PORT = 65_535;
 
 	/** The assumed bandwidth between the database hosts. */
 	public static final int USUAL_LINK_MBIT = 1000;
@@ -102,7 +111,8 @@ public final class InventoryFields {
 
 	public static final InventoryField<List<HostEntry>> HOSTS = computed("hosts", HostsReader.TYPE,
 			HostsReader::examples)
-		.described("List all hosts or omit this field. The number of hosts helps determine the cluster size.")
+		.described(
+				"List all hosts or omit this field. Without roles, the number of hosts helps determine the cluster size.")
 		.askedIf((settings, roles) -> false)
 		.readBy(HostsReader::read);
 
@@ -174,6 +184,76 @@ public final class InventoryFields {
 		.readBy(InventoryReader::readDistinct)
 		.harmless();
 
+	public static final InventoryField<List<OwnSetting>> POSTGRESQL_SETTINGS = ofCluster("postgresqlSettings",
+			OwnSettingsReader.TYPE, List.of())
+		.in(Group.POSTGRESQL, "Your own settings",
+				"One per line, as in postgresql.conf: work_mem = 32MB. They replace the calculated values.")
+		.described("PostgreSQL settings by name, which replace the calculated values", Map.of("work_mem", "32MB"))
+		.inLines()
+		.readBy(OwnSettingsReader::read);
+
+	public static final InventoryField<List<OwnHbaLine>> PG_HBA = ofCluster("pgHba", FieldType.<OwnHbaLine>lines(),
+			List.of())
+		.in(Group.POSTGRESQL, "More pg_hba.conf lines",
+				"They follow the generated lines, and the firewall opens port 5432 on the database hosts to their subnets.")
+		.described(
+				"Lines to append to pg_hba.conf. The firewall opens port 5432 on the database hosts to their subnets.",
+				List.of("hostssl app reporter 192.0.2.0/25 scram-sha-256"))
+		.inLines()
+		.readBy(OwnHbaLine::read);
+
+	public static final InventoryField<List<LogicalSlot>> LOGICAL_SLOTS = ofCluster("logicalSlots",
+			FieldType.<LogicalSlot>lines(), List.of())
+		.in(Group.POSTGRESQL, "Logical replication slots",
+				"One per line: name and database. These slots survive a failover.")
+		.described(
+				"Logical replication slots that survive a failover: name, database and optionally the plugin (pgoutput or test_decoding)",
+				List.of("debezium app"))
+		.inLines()
+		.readBy(LogicalSlot::read);
+
+	public static final InventoryField<HostName> REPORTING_HOST = computed("reportingHost",
+			FieldType.text(HostName::parse, HostName.VALID), (reader) -> null)
+		.in(Group.CLUSTER, "Reporting replica",
+				"The name of the host that serves reports (default: the last database host).")
+		.described("The database host that serves reports if you answered reporting=replica (default: the last one)",
+				"pg3")
+		.derived()
+		.onlyWith(AddOns::reporting)
+		.existsIf((reader) -> reader.shape().hasReportingReplica());
+
+	public static final InventoryField<List<EtcdEndpoint>> ETCD_ENDPOINTS = ofCluster("etcdEndpoints",
+			FieldType.list(EtcdEndpoint::parse, EtcdEndpoint.VALID, EtcdEndpoint.EXAMPLES.get(0), "The etcd endpoints",
+					"endpoints", 1, 7),
+			EtcdEndpoint.EXAMPLES)
+		.in(Group.NETWORK, "Existing etcd",
+				"Only to use an etcd that you already run: its client URLs, comma-separated. You give its credentials to prepare.sh.")
+		.described(
+				"The client URLs of an existing etcd, which replaces the bundle's own. Without a scheme, they use TLS if the cluster does.",
+				List.of("https://etcd1.example.org:2379"))
+		.derived()
+		.existsIf((reader) -> reader.shape().hasExistingEtcd())
+		.readBy(InventoryReader::readDistinct);
+
+	public static final InventoryField<EtcdNamespace> ETCD_NAMESPACE = ofCluster("etcdNamespace",
+			FieldType.text(EtcdNamespace::parse, EtcdNamespace.VALID), EtcdNamespace.USUAL)
+		.in(Group.NETWORK, "Namespace in that etcd", "The cluster's keys go below this path (default: /service/).")
+		.described("The key prefix in an existing etcd", "/service/")
+		.derived()
+		.existsIf((reader) -> reader.shape().hasExistingEtcd());
+
+	public static final InventoryField<String> FORMER_DESIGN = computed("formerDesign",
+			FieldType.text(InventoryFields::simple, "simple, or nothing"), (reader) -> null)
+		.in(Group.NETWORK, "Former design",
+				"Keeps the simple design's ports open on the VIP. Clear this field once no application uses them.")
+		.described(
+				"Set when a simple cluster becomes full. HAProxy then also serves the simple design's ports on the VIP.",
+				"simple")
+		.existsIf(
+				(reader) -> reader.shape().design() == Design.FULL && reader.shape().entry() == ClientAccess.KEEPALIVED)
+		.readBy((reader, field) -> Objects.toString(reader.given(field), "").isBlank() ? null : reader.read(field))
+		.harmless();
+
 	public static final InventoryField<List<Cidr>> MONITORING_CIDRS = ofCluster("monitoringCidrs",
 			cidrs("The monitoring subnets", 1), List.of(Cidr.parse("192.0.2.9/32")))
 		.in(Group.BACKUPS, "Monitoring subnets", "Comma-separated addresses or subnets of your Prometheus servers.")
@@ -192,6 +272,18 @@ public final class InventoryFields {
 	public static final InventoryField<SshAddress> BACKUP_HOST_SSH = computed("backupHostSshAddress",
 			FieldType.text(SshAddress::parse, SshAddress.VALID), (reader) -> null)
 		.in(Group.BACKUPS, "SSH address", "Only if SSH uses a different address.")
+		.derived()
+		.onlyWith(AddOns::backupHost);
+
+	public static final InventoryField<Integer> BACKUP_HOST_SSH_PORT = computed("backupHostSshPort",
+			FieldType.number(Measure.COUNT, MAX_PORT), (reader) -> null)
+		.in(Group.NETWORK, "Backup host's SSH port", "Only if it isn't 22.")
+		.derived()
+		.onlyWith(AddOns::backupHost);
+
+	public static final InventoryField<SshUser> BACKUP_HOST_SSH_USER = computed("backupHostSshUser",
+			FieldType.text(SshUser::new, SshUser.VALID), (reader) -> null)
+		.in(Group.NETWORK, "Backup host's SSH user", "Any user but root needs sudo.")
 		.derived()
 		.onlyWith(AddOns::backupHost);
 
@@ -244,6 +336,18 @@ public final class InventoryFields {
 		.described("Only needed if SSH and Ansible use a different address or name", "198.51.100.11")
 		.derived();
 
+	public static final InventoryField<Integer> HOST_SSH_PORT = ofHost("sshPort",
+			FieldType.number(Measure.COUNT, MAX_PORT))
+		.in(Group.HOSTS, "SSH port", "")
+		.described("Only needed if it isn't 22", 2222)
+		.derived();
+
+	public static final InventoryField<SshUser> HOST_SSH_USER = ofHost("sshUser",
+			FieldType.text(SshUser::new, SshUser.VALID))
+		.in(Group.HOSTS, "SSH user", "")
+		.described("The user that Ansible logs in as. Any user but root needs sudo.", "deploy")
+		.derived();
+
 	public static final InventoryField<InterfaceName> HOST_INTERFACE = ofHost("interface",
 			FieldType.text(InterfaceName::parse, InterfaceName.VALID))
 		.in(Group.HOSTS, "Interface", "Only if it differs from the other hosts.")
@@ -257,7 +361,19 @@ public final class InventoryFields {
 		.described("Only used for clusters that span three sites")
 		.existsIf((reader) -> reader.hasExample(InventoryFields.HOST_SITE));
 
+	/** The backup host's fields, and the same fields of a host in the list. */
+	public static final Map<InventoryField<?>, InventoryField<?>> OF_BACKUP_HOST = Map.of(BACKUP_HOST_NAME, HOST_NAME,
+			BACKUP_HOST_ADDRESS, HOST_ADDRESS, BACKUP_HOST_SSH, HOST_SSH_ADDRESS, BACKUP_HOST_SSH_PORT, HOST_SSH_PORT,
+			BACKUP_HOST_SSH_USER, HOST_SSH_USER);
+
 	private InventoryFields() {
+	}
+
+	private static String simple(String design) {
+		if (!design.equalsIgnoreCase(Design.SIMPLE.id())) {
+			throw new IllegalArgumentException("Only a simple cluster can change its design");
+		}
+		return Design.SIMPLE.id();
 	}
 
 	/** Cluster-wide fields, including the list of hosts. */

@@ -67,7 +67,7 @@ final class InventoryReader {
 	HostEntry readHost(int index, Map<?, ?> host, HostSlot slot) {
 		InventoryReader reader = new InventoryReader(this.shape, "hosts[" + index + "].", host,
 				HostEntry.example(slot).values(), this.errors, this.subnets);
-		reader.rejectUnknown(InventoryFields.ofHost(), List.of(HostsReader.ROLES));
+		reader.rejectUnknown(InventoryFields.ofHost(), List.of(StatedRoles.FIELD));
 		return new HostEntry(reader.readAll(InventoryFields.ofHost()));
 	}
 

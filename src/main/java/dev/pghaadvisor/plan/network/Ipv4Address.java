@@ -33,7 +33,7 @@ public record Ipv4Address(String value) implements Comparable<Ipv4Address> {
 		}
 	}
 
-	static boolean isOne(String text) {
+	public static boolean isOne(String text) {
 		return text.length() <= 15 && PATTERN.matcher(text).matches();
 	}
 

@@ -37,6 +37,11 @@ public record PostgresSettings(List<Setting> settings) {
 			Unit.MEGABYTE, "max_slot_wal_keep_size", Unit.MEGABYTE, "wal_keep_size", Unit.MEGABYTE, "min_wal_size",
 			Unit.MEGABYTE, "effective_cache_size", Unit.PAGE, "max_standby_streaming_delay", Unit.MILLISECOND);
 
+	/** Settings that Patroni ignores in a local file (docs/patroni_configuration.rst). */
+	public static final Set<String> ONLY_IN_DCS = Set.of("max_connections", "max_locks_per_transaction",
+			"max_worker_processes", "max_prepared_transactions", "wal_level", "track_commit_timestamp",
+			"max_wal_senders", "max_replication_slots", "wal_keep_size", "wal_log_hints");
+
 	/** Location of a setting. */
 	public enum Scope {
 

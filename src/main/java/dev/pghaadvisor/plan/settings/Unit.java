@@ -36,6 +36,26 @@ enum Unit {
 		this.size = size;
 	}
 
+	/** Finds a unit by its name in {@code pg_settings.unit}. */
+	static Unit of(String name) {
+		return name.equals("8kB") ? PAGE
+				: Arrays.stream(values()).filter((unit) -> unit.symbol.equals(name)).findFirst().orElseThrow();
+	}
+
+	/** The units that a value of this kind can name. */
+	List<String> symbols() {
+		return Arrays.stream(values())
+			.filter((unit) -> unit.time == this.time && unit != PAGE)
+			.map((unit) -> unit.symbol)
+			.toList();
+	}
+
+	/** Formats a number of this unit. */
+	String format(BigDecimal number) {
+		return (number.signum() <= 0) ? number.toPlainString() : (this == PAGE)
+				? number.multiply(BigDecimal.valueOf(8)).toPlainString() + "kB" : number.toPlainString() + this.symbol;
+	}
+
 	/**
 	 * Converts a value to this unit.
 	 * @param plain the setting's own unit, which applies to a number without a unit
@@ -48,8 +68,7 @@ enum Unit {
 		Unit unit = !parts.matches() ? null : parts.group(2).isEmpty() ? plain
 				: valid.stream().filter((one) -> one.symbol.equals(parts.group(2))).findFirst().orElse(null);
 		if (unit == null || unit.time != this.time) {
-			throw new IllegalArgumentException(value + " isn't a number with one of the units "
-					+ valid.stream().map((one) -> one.symbol).toList());
+			throw new IllegalArgumentException(value + " isn't a number with one of the units " + symbols());
 		}
 		return new BigDecimal(parts.group(1)).multiply(BigDecimal.valueOf(unit.size)).doubleValue() / this.size;
 	}

@@ -45,7 +45,14 @@ public record AddOns(Pooler pooler, Backups backups, boolean monitoring, boolean
 
 	}
 
+	/**
+	 * The pooler, backups and monitoring rely on programs that only the installer sets
+	 * up.
+	 */
 	public static AddOns of(Settings settings) {
+		if (!Platform.of(settings).installed()) {
+			return new AddOns(Pooler.NONE, Backups.NONE, false, settings.value(REPORTING));
+		}
 		return new AddOns(settings.value(POOLER), settings.value(BACKUPS), settings.value(MONITORING),
 				settings.value(REPORTING));
 	}

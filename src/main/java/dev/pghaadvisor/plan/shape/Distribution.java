@@ -25,6 +25,7 @@ import org.springframework.core.io.support.PathMatchingResourcePatternResolver;
  * @param suite the release's codename in package repositories
  * @param testing whether the release is still in development, so package versions can
  * change
+ * @param enterpriseLinux whether this is RHEL or one of its rebuilds
  * @param postgresql the PostgreSQL major version that the release ships
  * @param packages version prefixes by package. If Patroni is not listed, PGDG is always
  * used
@@ -36,7 +37,8 @@ import org.springframework.core.io.support.PathMatchingResourcePatternResolver;
  * @param notes hints for the bundle's instructions
  */
 public record Distribution(String name, String release, String suite,
-		@JsonSetter(nulls = Nulls.AS_EMPTY) Boolean testing, int postgresql, Map<String, String> packages,
+		@JsonSetter(nulls = Nulls.AS_EMPTY) Boolean testing,
+		@JsonSetter(nulls = Nulls.AS_EMPTY) Boolean enterpriseLinux, int postgresql, Map<String, String> packages,
 		Platform.EtcdApi etcdApi, Ansible ansible, @JsonSetter(nulls = Nulls.AS_EMPTY) String oldCheckpointCollector,
 		@JsonSetter(nulls = Nulls.AS_EMPTY) String sudo, @JsonSetter(nulls = Nulls.AS_EMPTY) List<String> notes) {
 

@@ -7,8 +7,8 @@ import dev.pghaadvisor.questionnaire.Values;
 /** Number of available hosts. A plan might not use every host. */
 public enum HostsAvailable implements Named {
 
-	/** Too few hosts for any design. */
-	TWO("two", 0),
+	/** Too few hosts, unless an existing etcd takes the place of the witness. */
+	TWO("two", 3),
 
 	/** Two database hosts and a small third host. */
 	TWO_AND_WITNESS("two-and-witness", 3),
@@ -38,8 +38,7 @@ public enum HostsAvailable implements Named {
 	 */
 	public boolean allow(Footprint footprint) {
 		return footprint.hosts() <= this.most && switch (this) {
-			case TWO -> false;
-			case TWO_AND_WITNESS -> footprint.nodes().hasWitness();
+			case TWO, TWO_AND_WITNESS -> footprint.nodes().hasWitness();
 			case THREE, FIVE, EIGHT -> footprint != Footprint.FULL_2W;
 		};
 	}

@@ -1,12 +1,20 @@
 package dev.pghaadvisor.plan.shape;
 
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.Collections;
+import java.util.Comparator;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
+import dev.pghaadvisor.questionnaire.InputError;
+import dev.pghaadvisor.questionnaire.Named;
 import dev.pghaadvisor.rules.Design;
 
 /**
@@ -18,7 +26,17 @@ import dev.pghaadvisor.rules.Design;
  */
 public record Nodes(List<Set<Role>> roles) {
 
+	/** The roles that users assign. The other programs follow from the design. */
+	public static final List<Role> ASSIGNED = List.of(Role.POSTGRESQL, Role.ETCD, Role.HAPROXY);
+
+	public static final int MOST_DATABASES = 16;
+
+	private static final int MOST_PROXIES = 8;
+
 	private static final int SITES = 3;
+
+	private static final Pattern GROUP = Pattern
+		.compile("([1-9][0-9]?)((?:db|etcd|haproxy)(?:_(?:etcd|haproxy)){0,2})");
 
 	public Nodes {
 		roles = roles.stream().map(Set::copyOf).toList();
@@ -39,6 +57,103 @@ public record Nodes(List<Set<Role>> roles) {
 
 	public static Nodes of(int hosts, Role... roles) {
 		return new Nodes(Collections.nCopies(hosts, Set.of(roles)));
+	}
+
+	/** Reads an {@link #id()}. Returns empty unless it describes a safe layout. */
+	public static Optional<Nodes> parse(String id) {
+		Optional<Nodes> preset = Named.find(Footprint.class, id).map(Footprint::nodes);
+		if (preset.isPresent() || id.length() > 400) {
+			return preset;
+		}
+		List<Set<Role>> hosts = new ArrayList<>();
+		for (String part : id.substring(id.indexOf('-') + 1).split("-")) {
+			Matcher group = GROUP.matcher(part);
+			if (!group.matches()) {
+				return Optional.empty();
+			}
+			hosts.addAll(Collections.nCopies(Integer.parseInt(group.group(1)),
+					ASSIGNED.stream()
+						.filter((role) -> group.group(2).contains(word(role)))
+						.collect(Collectors.toSet())));
+		}
+		return hosts.stream().anyMatch((host) -> host.contains(Role.POSTGRESQL))
+				? Optional.of(new Nodes(hosts)).filter((nodes) -> nodes.id().equals(id) && nodes.unsafe().isEmpty())
+				: Optional.empty();
+	}
+
+	/** The preset that has these nodes, if there is one. */
+	public Optional<Footprint> preset() {
+		return Arrays.stream(Footprint.values()).filter((preset) -> preset.nodes().equals(this)).findFirst();
+	}
+
+	/**
+	 * The preset of the same design that comes closest, which the rules' settings refer
+	 * to.
+	 */
+	public Footprint nearest() {
+		return preset().orElseGet(() -> Arrays.stream(Footprint.values())
+			.filter((preset) -> preset.design() == design())
+			.min(Comparator.comparing((Footprint preset) -> Math.abs(preset.nodes().databases() - databases()))
+				.thenComparing((preset) -> Math.abs(preset.hosts() - hosts())))
+			.orElseThrow());
+	}
+
+	/**
+	 * The preset's id, or else each run of hosts with the same roles, such as
+	 * {@code simple-3db_etcd-2db}.
+	 */
+	public String id() {
+		return preset().map(Footprint::id).orElseGet(() -> {
+			StringBuilder id = new StringBuilder(design().id());
+			for (int first = 0, next = 1; next <= hosts(); next++) {
+				if (next == hosts() || !this.roles.get(next).equals(this.roles.get(first))) {
+					id.append('-')
+						.append(next - first)
+						.append(ASSIGNED.stream()
+							.filter(this.roles.get(first)::contains)
+							.map(Nodes::word)
+							.collect(Collectors.joining("_")));
+					first = next;
+				}
+			}
+			return id.toString();
+		});
+	}
+
+	private static String word(Role role) {
+		return (role == Role.POSTGRESQL) ? "db" : role.id();
+	}
+
+	/** Explains why these roles can't make a safe cluster, and what to enter. */
+	public Optional<InputError> unsafe() {
+		int proxies = count((host) -> host.contains(Role.HAPROXY));
+		if (databases() < 2) {
+			return refusal("Only one host runs PostgreSQL, so no host could take over",
+					"the role postgresql for at least 2 hosts");
+		}
+		if (databases() > MOST_DATABASES) {
+			return refusal(databases() + " hosts run PostgreSQL",
+					"the role postgresql for at most " + MOST_DATABASES + " hosts");
+		}
+		if (!Set.of(0, 3, 5, 7).contains(etcdMembers())) {
+			return refusal((etcdMembers() < 3)
+					? "With fewer than three etcd members, one failed host stops every leader election"
+					: (etcdMembers() > 7) ? "More than seven etcd members only slow etcd down"
+							: "%d etcd members tolerate no more failures than %d, and can split into two equal halves"
+								.formatted(etcdMembers(), etcdMembers() - 1),
+					"the role etcd for 3, 5 or 7 hosts");
+		}
+		if (proxies == 1 || proxies > MOST_PROXIES && dedicated(Role.HAPROXY) > 0) {
+			return refusal((proxies == 1) ? "A single HAProxy host would take the cluster down with it"
+					: proxies + " hosts run HAProxy", "the role haproxy for 2 to " + MOST_PROXIES + " hosts");
+		}
+		return (dedicated(Role.HAPROXY) == 0 || dedicated(Role.HAPROXY) == proxies) ? Optional.empty()
+				: refusal("HAProxy needs different health checks on database hosts and on other hosts",
+						"the role haproxy only for database hosts, or only for other hosts");
+	}
+
+	private static Optional<InputError> refusal(String reason, String valid) {
+		return Optional.of(new InputError("hosts", reason, List.of(valid)));
 	}
 
 	public Design design() {
@@ -99,11 +214,36 @@ public record Nodes(List<Set<Role>> roles) {
 	}
 
 	/**
-	 * The most database hosts or etcd members in one site when they are spread evenly
-	 * over three sites.
+	 * The most hosts with a role that one of three sites can have. The other two sites
+	 * then keep at least half of them.
 	 */
-	public int perSite() {
-		return (Math.max(databases(), etcdMembers()) + SITES - 1) / SITES;
+	public int perSite(Role role) {
+		return count((host) -> host.contains(role)) / 2;
+	}
+
+	/**
+	 * Spreads the etcd members over three sites, then the other hosts. Returns each
+	 * host's site, from 1.
+	 */
+	List<Integer> sites() {
+		Integer[] sites = new Integer[hosts()];
+		for (Role role : List.of(Role.ETCD, Role.POSTGRESQL, Role.HAPROXY)) {
+			int[] taken = new int[SITES];
+			positions(role).filter((position) -> sites[position] != null)
+				.forEach((position) -> taken[sites[position] - 1]++);
+			positions(role).filter((position) -> sites[position] == null)
+				.boxed()
+				.sorted(Comparator.comparing((position) -> !this.roles.get(position).contains(Role.POSTGRESQL)))
+				.forEach((position) -> {
+					int site = IntStream.range(0, SITES)
+						.boxed()
+						.min(Comparator.comparing((one) -> taken[one]))
+						.orElseThrow();
+					taken[site]++;
+					sites[position] = site + 1;
+				});
+		}
+		return List.of(sites);
 	}
 
 	private long left(Set<Integer> failed, Role role) {

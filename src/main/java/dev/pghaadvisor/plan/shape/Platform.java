@@ -100,9 +100,25 @@ public record Platform(Distribution distribution, int postgresql, Source source)
 			.standard();
 	}
 
-	/** The standard platform of every distribution. */
+	/** The standard platform of every distribution that the bundle installs. */
 	public static List<Platform> values() {
-		return Distribution.ALL.stream().map(Distribution::standard).toList();
+		return Distribution.ALL.stream().map(Distribution::standard).filter(Platform::installed).toList();
+	}
+
+	/**
+	 * Returns whether the bundle installs the cluster. Otherwise it only has the config
+	 * files.
+	 */
+	public boolean installed() {
+		return !this.distribution.enterpriseLinux();
+	}
+
+	public SystemPaths paths() {
+		return installed() ? SystemPaths.DEBIAN : SystemPaths.ENTERPRISE_LINUX;
+	}
+
+	public String binDir() {
+		return paths().programs().formatted(this.postgresql);
 	}
 
 	/** An id such as {@code debian-13} or {@code debian-13-pgdg-18}. */

@@ -1,7 +1,6 @@
 package dev.pghaadvisor.plan.shape;
 
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.EnumMap;
 import java.util.EnumSet;
 import java.util.List;
@@ -87,23 +86,24 @@ public record Shape(Nodes nodes, ClientAccess entry, Platform platform, Placemen
 	}
 
 	/**
-	 * Returns the host slots, with database hosts first, followed by dedicated etcd and
-	 * HAProxy hosts.
+	 * Returns an example host for each node.
 	 */
 	public List<HostSlot> slots() {
 		Nodes nodes = this.nodes;
-		int perSite = nodes.perSite();
+		// Four database hosts and a witness pair up, because the witness's site stores no
+		// data.
+		List<Integer> sites = (preset().isPresent() && nodes.databases() == 4) ? List.of(1, 1, 2, 2, 3) : nodes.sites();
 		List<HostSlot> slots = new ArrayList<>();
 		Map<Role, Integer> counted = new EnumMap<>(Role.class);
 		for (Set<Role> roles : nodes.roles()) {
 			Role main = roles.contains(Role.POSTGRESQL) ? Role.POSTGRESQL
 					: roles.contains(Role.HAPROXY) ? Role.HAPROXY : Role.ETCD;
 			int number = counted.merge(main, 1, Integer::sum);
+			int site = sites.get(slots.size());
 			slots.add(switch (main) {
-				case POSTGRESQL -> slot("pg" + number, 10 + number, (number - 1) / perSite + 1, roles);
-				case HAPROXY -> slot("lb" + number, 30 + number, number, roles);
-				default -> nodes.hasWitness() ? slot("witness1", 21, 3, roles)
-						: slot("etcd" + number, 20 + number, number, roles);
+				case POSTGRESQL -> slot("pg" + number, ((number > 10) ? 100 : 10) + number, site, roles);
+				case HAPROXY -> slot("lb" + number, 30 + number, site, roles);
+				default -> slot((nodes.hasWitness() ? "witness" : "etcd") + number, 20 + number, site, roles);
 			});
 		}
 		return List.copyOf(slots);
@@ -115,15 +115,23 @@ public record Shape(Nodes nodes, ClientAccess entry, Platform platform, Placemen
 
 	/** The preset that has these nodes, if there is one. */
 	public Optional<Footprint> preset() {
-		return Arrays.stream(Footprint.values()).filter((preset) -> preset.nodes().equals(this.nodes)).findFirst();
+		return this.nodes.preset();
 	}
 
 	/**
-	 * The preset's id, or else the numbers of hosts, such as {@code simple-5db-3etcd}.
+	 * The layout's name in links and answers.yaml.
 	 */
 	public String size() {
-		return preset().map(Footprint::id)
-			.orElseGet(() -> design().id() + "-" + this.nodes.databases() + "db-" + this.nodes.etcdMembers() + "etcd");
+		return this.nodes.id();
+	}
+
+	public Shape with(Nodes others) {
+		return new Shape(others, this.entry, this.platform, this.placement, this.addOns);
+	}
+
+	/** Returns whether the cluster uses an etcd that the bundle doesn't install. */
+	public boolean hasExistingEtcd() {
+		return !this.nodes.has(Role.ETCD);
 	}
 
 	/** Returns whether etcd runs on the database hosts. */

@@ -2,7 +2,6 @@ package dev.pghaadvisor.report.change;
 
 import java.util.ArrayList;
 import java.util.Arrays;
-import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -81,8 +80,7 @@ public record Reevaluation(List<String> notes, List<Difference> differences) {
 
 	private static Recommendation consult(EarlierReport report, Map<String, String> answers, Advisor advisor,
 			List<String> notes) {
-		Map<String, Object> inventory = new HashMap<>(Objects.requireNonNullElse(report.inventory(), Map.of()));
-		inventory.keySet().removeAll(Built.FIELDS);
+		Map<String, Object> inventory = Built.forgotten(Objects.requireNonNullElse(report.inventory(), Map.of()));
 		try {
 			return advisor.consult(answers, inventory);
 		}

@@ -3,6 +3,7 @@ package dev.pghaadvisor.web.api;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
+import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -11,10 +12,12 @@ import java.util.Objects;
 import dev.pghaadvisor.plan.inventory.Inventory;
 import dev.pghaadvisor.plan.inventory.InventoryField;
 import dev.pghaadvisor.plan.inventory.InventoryFields;
+import dev.pghaadvisor.plan.inventory.StatedRoles;
 import dev.pghaadvisor.plan.shape.ClientAccess;
 import dev.pghaadvisor.plan.shape.Footprint;
 import dev.pghaadvisor.plan.shape.Placement;
 import dev.pghaadvisor.plan.shape.Platform;
+import dev.pghaadvisor.plan.shape.Role;
 import dev.pghaadvisor.plan.shape.Shape;
 import dev.pghaadvisor.rules.Design;
 import dev.pghaadvisor.web.server.WebProperties;
@@ -59,6 +62,12 @@ class ApiDescription {
 			Map<?, ?> host = (Map<?, ?>) ((List<?>) Objects.requireNonNull(example.remove("hosts"))).get(0);
 			describe(schemas.withObject("/Inventory/properties"), InventoryFields.ofCluster(), example);
 			describe(schemas.withObject("/Host/properties"), InventoryFields.ofHost(), host);
+			schemas.withObject("/Host/properties")
+				.putPOJO(StatedRoles.FIELD, Map.of("type", "array", "items",
+						Map.of("type", "string", "enum", Arrays.stream(Role.values()).map(Role::id).toList()),
+						"description",
+						"Chooses the layout: 2 to 16 hosts with postgresql, and 3, 5 or 7 with etcd. With haproxy on two or more, the design is full. keepalived and pgbouncer follow from the design.",
+						"example", List.of("postgresql", "etcd")));
 			this.description = all;
 		}
 		this.properties = properties;

@@ -5,13 +5,18 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 import dev.pghaadvisor.plan.inventory.Built;
 import dev.pghaadvisor.plan.inventory.InventoryField;
 import dev.pghaadvisor.plan.inventory.InventoryFields;
+import dev.pghaadvisor.plan.inventory.OwnSetting;
+import dev.pghaadvisor.plan.inventory.StatedRoles;
+import dev.pghaadvisor.plan.shape.Role;
 import dev.pghaadvisor.questionnaire.InputError;
 import dev.pghaadvisor.request.Printable;
+import dev.pghaadvisor.web.hosts.PastedHosts;
 
 import org.springframework.util.MultiValueMap;
 import org.springframework.util.StringUtils;
@@ -26,11 +31,12 @@ public final class TypedInventory {
 		.concat(ids(InventoryFields.ofCluster()).filter((id) -> !id.equals("hosts")), Built.FIELDS.stream())
 		.toList();
 
-	private static final List<String> HOST_FIELDS = ids(InventoryFields.ofHost()).toList();
+	private static final List<String> HOST_FIELDS = Stream
+		.concat(ids(InventoryFields.ofHost()), Stream.of(StatedRoles.FIELD))
+		.toList();
 
-	/** API responses also include each host's roles. */
 	private static final Pattern HOST_FIELD = Pattern
-		.compile("hosts\\[([0-9]{1,4})\\][.](" + String.join("|", HOST_FIELDS) + "|roles)");
+		.compile("hosts\\[([0-9]{1,4})\\][.](" + String.join("|", HOST_FIELDS) + ")");
 
 	private static final List<String> BESIDE_FIELDS = List.of(PastedHosts.FIELD, "madeFor", "madeBy", "purpose",
 			"addresses");
@@ -45,23 +51,12 @@ public final class TypedInventory {
 	/** Converts form fields to the API's format. */
 	public static Map<String, Object> json(MultiValueMap<String, String> typed) {
 		Map<String, Object> json = new LinkedHashMap<>();
-		List<Map<String, String>> hosts = new ArrayList<>();
+		List<Map<String, String>> hosts = rows(typed);
 		for (String name : FIELDS) {
 			String value = typed.getFirst(name);
 			if (value != null && !(value.isBlank() && name.equals(InventoryFields.VIP.id()))) {
 				json.put(name, value);
 			}
-		}
-		for (int index = 0; typed.containsKey("hosts[" + index + "].name")
-				|| typed.containsKey("hosts[" + index + "].address"); index++) {
-			Map<String, String> host = new LinkedHashMap<>();
-			for (String part : HOST_FIELDS) {
-				String value = typed.getFirst("hosts[" + index + "]." + part);
-				if (value != null) {
-					host.put(part, value);
-				}
-			}
-			hosts.add(host);
 		}
 		if (isPasted(typed)) {
 			json.put("hosts", pasted(String.valueOf(typed.getFirst(PastedHosts.FIELD)), hosts));
@@ -85,7 +80,11 @@ public final class TypedInventory {
 	 */
 	private static Object pasted(String text, List<Map<String, String>> fields) {
 		try {
-			List<Map<String, String>> hosts = PastedHosts.read(text);
+			List<Map<String, String>> hosts = PastedHosts.read(text)
+				.hosts()
+				.stream()
+				.<Map<String, String>>map((host) -> new LinkedHashMap<>(host.fields()))
+				.toList();
 			for (int index = 0; hosts.size() == fields.size() && index < hosts.size(); index++) {
 				fields.get(index).forEach(hosts.get(index)::putIfAbsent);
 			}
@@ -104,17 +103,34 @@ public final class TypedInventory {
 			if (value instanceof List<?> list && name.equals("hosts")) {
 				for (int index = 0; index < list.size(); index++) {
 					String prefix = "hosts[" + index + "].";
-					((Map<?, ?>) list.get(index)).forEach((part, text) -> fields.put(prefix + part, text.toString()));
+					((Map<?, ?>) list.get(index)).forEach((part, text) -> fields.put(prefix + part,
+							(text instanceof List<?> roles) ? assigned(roles) : text.toString()));
 				}
 			}
 			else if (value instanceof List<?> list) {
 				fields.put(name, joined(name, list.stream().map(Object::toString).toList()));
+			}
+			else if (value instanceof Map<?, ?> settings) {
+				fields.put(name,
+						joined(name,
+								settings.entrySet()
+									.stream()
+									.map((setting) -> OwnSetting.line(setting.getKey(), setting.getValue()))
+									.toList()));
 			}
 			else {
 				fields.put(name, value.toString());
 			}
 		});
 		return fields;
+	}
+
+	/** Leaves out the roles that follow from the design. */
+	private static String assigned(List<?> roles) {
+		return roles.stream()
+			.map(String::valueOf)
+			.filter((role) -> !role.equals(Role.KEEPALIVED.id()) && !role.equals(Role.PGBOUNCER.id()))
+			.collect(Collectors.joining(", "));
 	}
 
 	/** Joins a list's entries into a single form field value. */
@@ -150,6 +166,27 @@ public final class TypedInventory {
 	public static String inWords(String message) {
 		return HOST_FIELD.matcher(message)
 			.replaceAll((field) -> "host " + (Integer.parseInt(field.group(1)) + 1) + " (" + field.group(2) + ")");
+	}
+
+	/** The fields of each host. */
+	public static List<Map<String, String>> rows(MultiValueMap<String, String> typed) {
+		List<Map<String, String>> hosts = new ArrayList<>();
+		for (int index = 0; typed.containsKey("hosts[" + index + "].name")
+				|| typed.containsKey("hosts[" + index + "].address"); index++) {
+			Map<String, String> host = new LinkedHashMap<>();
+			for (String part : HOST_FIELDS) {
+				String value = typed.getFirst("hosts[" + index + "]." + part);
+				if (value != null) {
+					host.put(part, value);
+				}
+			}
+			hosts.add(host);
+		}
+		return hosts;
+	}
+
+	static boolean isHostField(String name) {
+		return HOST_FIELD.matcher(name).matches();
 	}
 
 }

@@ -9,7 +9,7 @@ import dev.pghaadvisor.advice.Advisor;
 import dev.pghaadvisor.advice.earlier.EarlierAnswers;
 import dev.pghaadvisor.plan.inventory.Built;
 import dev.pghaadvisor.plan.shape.ClientAccess;
-import dev.pghaadvisor.plan.shape.Footprint;
+import dev.pghaadvisor.plan.shape.Nodes;
 import dev.pghaadvisor.questionnaire.Named;
 import dev.pghaadvisor.report.CoverPage;
 import dev.pghaadvisor.report.ReportView;
@@ -158,7 +158,7 @@ class ReportController {
 	private static Built built(ReportView view) {
 		Map<String, String> settings = new HashMap<>();
 		view.settings().forEach((setting) -> settings.put(setting.name(), setting.value()));
-		return new Built(Named.of(Footprint.class, settings.getOrDefault("footprint", "")),
+		return new Built(Nodes.parse(settings.getOrDefault("footprint", "")).orElseThrow(),
 				Named.of(ClientAccess.class, settings.getOrDefault("entry", "")));
 	}
 

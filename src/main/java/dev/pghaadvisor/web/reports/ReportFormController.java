@@ -16,6 +16,7 @@ import dev.pghaadvisor.store.Deletion;
 import dev.pghaadvisor.store.Reports;
 import dev.pghaadvisor.store.StoreFullException;
 import dev.pghaadvisor.web.input.GivenAnswers;
+import dev.pghaadvisor.web.input.HostTable;
 import dev.pghaadvisor.web.input.TypedCoverPage;
 import dev.pghaadvisor.web.input.TypedInventory;
 import dev.pghaadvisor.web.server.StoreErrors;
@@ -73,13 +74,19 @@ class ReportFormController {
 	}
 
 	@PostMapping(path = "/reports", consumes = MediaType.APPLICATION_FORM_URLENCODED_VALUE)
-	String create(@RequestParam MultiValueMap<String, String> typed, Model model, HttpServletResponse response) {
-		GivenAnswers given = GivenAnswers.among(this.advisor.questionnaire(), typed);
+	String create(@RequestParam MultiValueMap<String, String> form, Model model, HttpServletResponse response) {
+		GivenAnswers given = GivenAnswers.among(this.advisor.questionnaire(), form);
+		HostTable table = this.page.table(given, form);
+		MultiValueMap<String, String> typed = table.fields();
 		if (!given.replaced().isEmpty()) {
 			// The rules changed after the page was shown. Don't store a report that
 			// differs from what the user saw.
 			response.setStatus(HttpStatus.BAD_REQUEST.value());
 			return notStored("changed", given, typed, model);
+		}
+		if (table.needsLook()) {
+			response.setStatus((table.questions().isEmpty() ? HttpStatus.OK : HttpStatus.BAD_REQUEST).value());
+			return this.page.show(given, table, model);
 		}
 		List<InputError> errors = new ArrayList<>(TypedCoverPage.errors(typed));
 		Recommendation recommendation;

@@ -1,10 +1,10 @@
 package dev.pghaadvisor.web.wizard;
 
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 
@@ -12,10 +12,14 @@ import dev.pghaadvisor.advice.Advisor;
 import dev.pghaadvisor.advice.Recommendation;
 import dev.pghaadvisor.plan.inventory.Built;
 import dev.pghaadvisor.plan.inventory.InvalidInventoryException;
+import dev.pghaadvisor.plan.inventory.InventoryFields;
+import dev.pghaadvisor.plan.inventory.StatedRoles;
+import dev.pghaadvisor.plan.network.EtcdEndpoint;
 import dev.pghaadvisor.questionnaire.InputError;
 import dev.pghaadvisor.report.ReportView;
 import dev.pghaadvisor.report.ReportWriter;
 import dev.pghaadvisor.web.input.GivenAnswers;
+import dev.pghaadvisor.web.input.HostTable;
 import dev.pghaadvisor.web.input.TypedCoverPage;
 import dev.pghaadvisor.web.input.TypedInventory;
 
@@ -23,6 +27,7 @@ import org.springframework.stereotype.Component;
 import org.springframework.ui.Model;
 import org.springframework.util.LinkedMultiValueMap;
 import org.springframework.util.MultiValueMap;
+import org.springframework.util.StringUtils;
 
 /** The page that shows a recommendation and asks for names and addresses. */
 @Component
@@ -42,31 +47,59 @@ public class AdvicePage {
 	 * @param typed the inventory fields and the user's availability assumptions
 	 */
 	public String show(GivenAnswers given, MultiValueMap<String, String> typed, Model model) {
+		return show(given, table(given, typed), model);
+	}
+
+	/** Reads the form's hosts. */
+	public HostTable table(GivenAnswers given, MultiValueMap<String, String> typed) {
+		return HostTable.of(typed, (hosts) -> {
+			Map<String, Object> inventory = new LinkedHashMap<>(given.built());
+			inventory.putAll(hosts);
+			return this.advisor.consult(given.onPage(), inventory).plan();
+		});
+	}
+
+	/** Shows the recommendation, with the hosts as they were understood. */
+	public String show(GivenAnswers given, HostTable table, Model model) {
+		MultiValueMap<String, String> typed = table.fields();
+		model.addAttribute("table", table);
 		List<InputError> errors = new ArrayList<>(TypedCoverPage.errors(typed));
+		errors.addAll(table.questions());
 		try {
 			return show(given, typed, errors, TypedInventory.json(typed), model);
 		}
 		catch (InvalidInventoryException ex) {
-			errors.addAll(ex.errors());
+			ex.errors()
+				.stream()
+				.filter((error) -> table.questions().stream().noneMatch((asked) -> asked.field().equals(error.field())))
+				.forEach(errors::add);
 			return showWithErrors(given, typed, errors, model);
 		}
 	}
 
 	/**
 	 * Shows each error beside its field. The recommendation replaces the user's hosts
-	 * with the same number of example hosts.
+	 * with example hosts that have the same roles.
 	 */
 	public String showWithErrors(GivenAnswers given, MultiValueMap<String, String> typed, List<InputError> errors,
 			Model model) {
 		Map<String, Object> inventory = new LinkedHashMap<>(TypedInventory.json(typed));
-		inventory.computeIfPresent("hosts",
-				(name, hosts) -> Collections.nCopies((hosts instanceof List<?> list) ? list.size() : 0, Map.of()));
-		inventory.keySet().removeIf((name) -> !name.equals("hosts") && !Built.FIELDS.contains(name));
+		inventory.computeIfPresent("hosts", (name, hosts) -> (hosts instanceof List<?> list) ? list.stream()
+			.map((host) -> Map.of(StatedRoles.FIELD, Objects.toString(((Map<?, ?>) host).get(StatedRoles.FIELD), "")))
+			.toList() : List.of());
+		inventory.keySet()
+			.removeIf((name) -> !name.equals("hosts") && !name.equals(InventoryFields.FORMER_DESIGN.id())
+					&& !Built.FIELDS.contains(name));
+		if (StringUtils.hasText(typed.getFirst(InventoryFields.ETCD_ENDPOINTS.id()))) {
+			inventory.put(InventoryFields.ETCD_ENDPOINTS.id(),
+					EtcdEndpoint.EXAMPLES.stream().map(Object::toString).toList());
+		}
 		try {
 			return show(given, typed, errors, inventory, model);
 		}
 		catch (InvalidInventoryException ex) {
-			return show(given, typed, errors, Map.of(), model);
+			return show(given, typed, errors,
+					new LinkedHashMap<>(GivenAnswers.among(this.advisor.questionnaire(), typed).built()), model);
 		}
 	}
 

@@ -17,17 +17,21 @@ import dev.pghaadvisor.plan.inventory.Built;
 import dev.pghaadvisor.plan.inventory.Inventory;
 import dev.pghaadvisor.plan.inventory.InventoryField;
 import dev.pghaadvisor.plan.inventory.InventoryFields;
+import dev.pghaadvisor.plan.inventory.StatedRoles;
+import dev.pghaadvisor.plan.shape.Nodes;
 import dev.pghaadvisor.plan.shape.Role;
 import dev.pghaadvisor.questionnaire.InputError;
 import dev.pghaadvisor.questionnaire.Prompt;
-import dev.pghaadvisor.rules.Settings;
-import dev.pghaadvisor.web.input.GivenAnswers;
-import dev.pghaadvisor.web.input.PastedHosts;
 import dev.pghaadvisor.request.Printable;
+import dev.pghaadvisor.rules.Settings;
+import dev.pghaadvisor.web.hosts.PastedHosts;
+import dev.pghaadvisor.web.input.GivenAnswers;
+import dev.pghaadvisor.web.input.HostTable;
 import dev.pghaadvisor.web.input.TypedInventory;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.util.MultiValueMap;
+import org.springframework.util.StringUtils;
 
 /**
  * The inventory form, which keeps the user's input and shows errors beside their fields.
@@ -40,9 +44,11 @@ import org.springframework.util.MultiValueMap;
  * @param general errors that aren't tied to a field
  * @param built the entry point and, for a running cluster, its size
  * @param unfolded whether the optional fields contain an error or the user's own hosts
+ * @param table whether the hosts have roles, and are shown outside the optional fields
  */
 record InventoryForm(Map<String, List<FormField>> groups, List<HostFields> hosts, @Nullable FormField pasted,
-		List<QuestionView> questions, List<String> general, Map<String, String> built, boolean unfolded) {
+		List<QuestionView> questions, List<String> general, Map<String, String> built, boolean unfolded,
+		boolean table) {
 
 	/** The cover page, which is not part of the inventory. */
 	private static final String REPORT = "REPORT";
@@ -55,7 +61,8 @@ record InventoryForm(Map<String, List<FormField>> groups, List<HostFields> hosts
 
 	private static final Pattern PASTED = Pattern.compile("hosts(?:\\[([0-9]{1,4})\\][.](?:name|address))?");
 
-	private static final Pattern LINE = Pattern.compile("databaseRoles\\[([0-9]{1,4})\\]");
+	private static final Pattern LINE = Pattern
+		.compile("(?:databaseRoles|postgresqlSettings|pgHba|logicalSlots)\\[([0-9]{1,5})\\]");
 
 	/**
 	 * Generic messages that the form omits, because the "Enter ..." hint already covers
@@ -81,7 +88,7 @@ record InventoryForm(Map<String, List<FormField>> groups, List<HostFields> hosts
 	 */
 	static InventoryForm of(@Nullable ClusterPlan plan, MultiValueMap<String, String> typed, List<InputError> errors) {
 		if (plan == null) {
-			return new InventoryForm(Map.of(), List.of(), null, List.of(), messages(errors, List.of()), Map.of(),
+			return new InventoryForm(Map.of(), List.of(), null, List.of(), messages(errors, List.of()), Map.of(), false,
 					false);
 		}
 		Reader reader = new Reader(plan, typed, errors);
@@ -89,19 +96,22 @@ record InventoryForm(Map<String, List<FormField>> groups, List<HostFields> hosts
 		Set<Role> roles = plan.hosts().stream().flatMap((host) -> host.roles().stream()).collect(Collectors.toSet());
 		Map<String, List<FormField>> groups = new LinkedHashMap<>();
 		reader.asked(InventoryFields.ofCluster(), plan.inventory().values(), roles)
-			.forEach((field) -> groups.computeIfAbsent(field.group().name(), (group) -> new ArrayList<>())
+			.forEach((field) -> groups.computeIfAbsent(group(field, plan).name(), (group) -> new ArrayList<>())
 				.add(reader.field("", field)));
 		groups.put(REPORT,
 				List.of(reader.field("madeFor", "For", "The person or group making the decision."),
 						reader.field("madeBy", "By", "The person proposing the design."),
 						reader.field("purpose", "Purpose", "The application or system that needs the cluster.")));
+		List<Map<String, String>> rows = TypedInventory.isPasted(typed) ? List.of() : TypedInventory.rows(typed);
+		boolean table = rows.stream().anyMatch((row) -> StringUtils.hasText(row.get(StatedRoles.FIELD)))
+				|| plan.advice().given().isPresent() && rows.size() == plan.hosts().size()
+						&& !plan.inventory().isExample();
 		List<HostFields> hosts = new ArrayList<>();
-		for (Host host : plan.hosts()) {
-			int index = hosts.size();
-			hosts.add(new HostFields("Host " + (index + 1) + ": " + runs(host),
-					reader.asked(InventoryFields.ofHost(), plan.inventory().hosts().get(index).values(), host.roles())
-						.map((field) -> reader.field("hosts[" + index + "].", field))
-						.toList()));
+		// The table's last row is empty, for one more host.
+		while (hosts.size() < (table ? rows.size() + 1 : plan.hosts().size())) {
+			hosts.add(reader.host(plan, hosts.size(), table,
+					!table || rows.size() == plan.hosts().size() && hosts.size() < rows.size(),
+					hosts.size() == rows.size()));
 		}
 		Map<String, String> built = new LinkedHashMap<>(typed.toSingleValueMap());
 		built.keySet().retainAll(Built.FIELDS);
@@ -110,14 +120,16 @@ record InventoryForm(Map<String, List<FormField>> groups, List<HostFields> hosts
 		// page.
 		boolean loaded = typed.containsKey("hosts[0].name") && !TypedInventory.isPasted(typed);
 		boolean wrong = Stream
-			.concat(Stream.of("CLUSTER", "NETWORK", "SIZES", REPORT)
+			.concat(Stream.of("CLUSTER", "NETWORK", "POSTGRESQL", "SIZES", REPORT)
 				.flatMap((group) -> groups.getOrDefault(group, List.of()).stream()),
 					hosts.stream().flatMap((host) -> host.fields().stream()))
 			.anyMatch((field) -> !field.error().isEmpty());
 		return new InventoryForm(groups, hosts, pasted, QuestionView
 			.all(new GivenAnswers(plan.advice().answers(), built, List.of(), true))
 			.filter((one) -> loaded || one.prompt().isAt(Prompt.Place.HOSTS) || ADD_ONS.contains(one.question().id()))
-			.toList(), messages(errors, reader.shown), built, wrong || loaded);
+			.toList(), messages(errors, reader.shown), built,
+				wrong || loaded && !(table && typed.containsKey(HostTable.CONFIRM) && !typed.containsKey("size")),
+				table);
 	}
 
 	/** The questions about add-ons, which are always visible. */
@@ -140,6 +152,13 @@ record InventoryForm(Map<String, List<FormField>> groups, List<HostFields> hosts
 		Stream<FormField> all = Stream.concat(fields().stream(),
 				this.hosts.stream().flatMap((host) -> host.fields().stream()));
 		return this.general.size() + (int) all.filter((field) -> !field.error().isEmpty()).count();
+	}
+
+	/** Users who have said that they run etcd don't have to look for its field. */
+	private static InventoryField.Group group(InventoryField<?> field, ClusterPlan plan) {
+		return (field == InventoryFields.ETCD_ENDPOINTS
+				&& "existing".equals(plan.advice().answers().options().get("etcd"))) ? InventoryField.Group.MAIN
+						: field.group();
 	}
 
 	private static String runs(Host host) {
@@ -214,6 +233,33 @@ record InventoryForm(Map<String, List<FormField>> groups, List<HostFields> hosts
 			return new FormField(PastedHosts.FIELD, PastedHosts.FIELD, "Names and addresses", example,
 					Printable.seen(Objects.requireNonNullElse(this.typed.getFirst(PastedHosts.FIELD), "")),
 					String.join("\n", sentences), true);
+		}
+
+		/**
+		 * A host's fields.
+		 * @param planned whether the plan has this host. Otherwise the row is new, or the
+		 * plan ignores invalid roles
+		 */
+		HostFields host(ClusterPlan plan, int index, boolean table, boolean planned, boolean last) {
+			String prefix = "hosts[" + index + "].";
+			int model = planned ? index : 0;
+			Set<Role> roles = (planned && !table) ? plan.hosts().get(index).roles()
+					: plan.with(Role.KEEPALIVED).isEmpty() ? Set.of() : Set.of(Role.KEEPALIVED);
+			List<FormField> fields = new ArrayList<>(
+					asked(InventoryFields.ofHost(), plan.inventory().hosts().get(model).values(), roles)
+						.map((field) -> planned ? field(prefix, field)
+								: field(prefix + field.id(), field.label(), field.hint(this.inventory, this.settings)))
+						.toList());
+			String assigned = (planned && table) ? plan.hosts()
+				.get(index)
+				.roles()
+				.stream()
+				.filter(Nodes.ASSIGNED::contains)
+				.map(Role::id)
+				.collect(Collectors.joining(", ")) : "";
+			fields.add(2, field(prefix + StatedRoles.FIELD, "Roles", "", assigned, false));
+			return new HostFields((table && last) ? "Another host"
+					: "Host " + (index + 1) + (table ? "" : ": " + runs(plan.hosts().get(index))), fields);
 		}
 
 		FormField field(String prefix, InventoryField<?> field) {

@@ -3,7 +3,7 @@
  * page.
  */
 @ApplicationModule(allowedDependencies = { "questionnaire", "rules", "plan", "request", "forecast", "advice", "report",
-		"web.input", "web.files" })
+		"web.hosts", "web.input", "web.files" })
 @NullMarked
 package dev.pghaadvisor.web.wizard;
 

@@ -37,7 +37,7 @@ enum Check {
 	/**
 	 * Starts one of the three etcd members. That member gets as far as requesting votes.
 	 */
-	ETCD("hosts/.*/etc/default/etcd", """
+	ETCD("hosts/.*/etc/(default/etcd|etcd/etcd\\.conf)", """
 			set -a
 			. "$1"
 			set +a
@@ -143,6 +143,9 @@ enum Check {
 			python3 "$1" 2>&1 | grep -q "$(basename "$1") [a-z]"
 			""", "def broken(:\n"),
 
+	/** Compiles the program and prints its usage. */
+	RESHAPE("plays/.*\\.py", "python3 -W error \"$1\" 2>&1 | grep -q \"^$(basename \"$1\") [A-Z]\"", "def broken(:\n"),
+
 	/** Compiles the script with warnings enabled and prints its usage. */
 	WRITER("writer\\.py",
 			"""
@@ -150,6 +153,15 @@ enum Check {
 					python3 "$1" 2>&1 | grep -q 'writer.py .* SECONDS'
 					""",
 			"def broken(:\n"),
+
+	/** Debian's Patroni reads EL's file once the paths exist. */
+	PATRONI_ON_EL("hosts/.*/patroni/patroni\\.yml",
+			"""
+					install -d -o postgres /var/lib/pgsql
+					for folder in /usr/lib/postgresql/*; do ln -sfn "$folder" "/usr/pgsql-${folder##*/}"; done
+					if runuser -u postgres -- patroni --validate-config --ignore-listen-port "$1" 2>&1 | grep -v 'is not reachable$'; then exit 1; fi
+					""",
+			"restapi:\n  listen: nowhere\n"),
 
 	SHELL(".*/(install|preflight)\\.sh|prepare\\.sh|hosts/.*/(sbin|keepalived|patroni)/(?!pg-ha-(?:cluster|logins|extensions|roles|backup|restore|upgrade))[^.]*(\\.sh)?",
 			"""
@@ -187,7 +199,8 @@ enum Check {
 			[ "$value" = false ] || { echo "create_main_cluster is '$value'"; exit 1; }
 			""", "create_main_cluster = true\n"),
 
-	PLAYBOOK("(site|verify|drill|renew|rotate|restore|cancel-restore|recover|rehearse|update|upgrade|rollback)\\.yml",
+	PLAYBOOK(
+			"(site|reshape|replace|verify|drill|renew|rotate|restore|cancel-restore|recover|rehearse|update|upgrade|rollback)\\.yml",
 			"""
 					cd "$(dirname "$1")"
 					complaints=$(ansible-playbook --syntax-check "$1" 2>&1 >/dev/null) || { echo "$complaints"; exit 1; }
@@ -210,7 +223,7 @@ enum Check {
 					""",
 			"[unclosed\n"),
 
-	DATA("(topology|dashboard)\\.json|answers\\.yaml|tasks/.*\\.yml|hosts/.*/pg-ha/roles\\.yml",
+	DATA("(topology|dashboard)\\.json|answers\\.yaml|(tasks|plays)/.*\\.yml|hosts/.*/pg-ha/roles\\.yml",
 			"python3 -c 'import sys, yaml; yaml.safe_load(open(sys.argv[1]))' \"$1\"", "}}\n"),
 
 	CHECKSUMS("SHA256SUMS", "cd \"$(dirname \"$1\")\" && sha256sum --strict --quiet -c \"$1\"",

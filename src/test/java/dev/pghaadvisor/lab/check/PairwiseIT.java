@@ -15,11 +15,13 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Supplier;
 
+import dev.pghaadvisor.advice.Advisor;
 import dev.pghaadvisor.bundle.Bundle;
 import dev.pghaadvisor.bundle.BundleFile;
 import dev.pghaadvisor.bundle.Pairwise;
 import dev.pghaadvisor.bundle.Persona;
 import dev.pghaadvisor.component.Components;
+import dev.pghaadvisor.forecast.evidence.Measurements;
 import dev.pghaadvisor.lab.Lab;
 import dev.pghaadvisor.lab.machine.Enclosure;
 import dev.pghaadvisor.lab.machine.Image;
@@ -115,6 +117,7 @@ class PairwiseIT {
 				});
 			}
 		}
+		checkOwnLayouts(roots);
 		this.seconds.forEach((what, seconds) -> Took.part("every pair of answers: " + what, seconds));
 		assertThat(this.complaints).isEmpty();
 		assertThat(this.shapes)
@@ -139,6 +142,37 @@ class PairwiseIT {
 			moved.put("platform", images.get(index % images.size()));
 		}
 		return moved;
+	}
+
+	/**
+	 * Checks the files that depend on the inventory, and EL's files with Debian's builds
+	 * of the programs.
+	 */
+	private void checkOwnLayouts(Map<Platform, Map<String, Root>> roots) throws IOException {
+		Map<String, Root> mine = roots.get(Platform.DEBIAN_13);
+		if (mine == null) {
+			return;
+		}
+		Advisor advisor = new Advisor(RuleBook.bundled(), Measurements.bundled());
+		Map<String, Object> own = Map.of("postgresqlSettings",
+				Map.of("work_mem", "32MB", "log_line_prefix", "%m '$HOME' `id` {{ x }}"), "pgHba",
+				List.of("hostssl all +staff 10.0.0.0/8 ldap ldapserver=ldap ldapprefix=\"uid=\""), "logicalSlots",
+				List.of("feed app"), "size", "full-2db_haproxy", "formerDesign", "simple", "etcdEndpoints",
+				"192.0.2.51");
+		check(Platform.DEBIAN_13,
+				Components.bundle(advisor.consult(Map.of("pooler", "transaction"), own).plan(), Map.of()), mine,
+				Map.of("inventory", "own"));
+		for (Root root : mine.values()) {
+			root.script("getent group nobody || groupadd nobody; mkdir -p /var/lib/haproxy").run().orThrow();
+		}
+		for (String platform : List.of("rhel-9", "rhel-10")) {
+			for (String size : List.of("simple-3", "full-8")) {
+				Map<String, String> answers = Map.of("platform", platform);
+				check(Platform.DEBIAN_13,
+						Components.bundle(advisor.consult(answers, Map.of("size", size)).plan(), Map.of()), mine,
+						answers);
+			}
+		}
 	}
 
 	private static Map<String, Root> roots(Platform platform, Enclosure enclosure) {

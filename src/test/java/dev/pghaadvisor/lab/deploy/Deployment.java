@@ -67,7 +67,7 @@ public final class Deployment {
 	}
 
 	public Recovery recovery() {
-		return new Recovery(this, this.servers, this.stopwatch, this.recorder);
+		return new Recovery(this, this.servers, this.stopwatch);
 	}
 
 	public void unpackAndPrepare() {

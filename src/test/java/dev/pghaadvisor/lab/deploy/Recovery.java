@@ -6,7 +6,6 @@ import dev.pghaadvisor.lab.Stopwatch;
 import dev.pghaadvisor.lab.machine.Servers;
 import dev.pghaadvisor.plan.ClusterPlan;
 import dev.pghaadvisor.plan.Host;
-import dev.pghaadvisor.plan.network.Transport;
 import dev.pghaadvisor.plan.shape.Role;
 import dev.pghaadvisor.support.Output;
 
@@ -19,13 +18,11 @@ public final class Recovery {
 
 	private final Stopwatch stopwatch;
 
-	private final Recorder recorder;
-
-	Recovery(Deployment deployment, Servers servers, Stopwatch stopwatch, Recorder recorder) {
+	Recovery(Deployment deployment, Servers servers, Stopwatch stopwatch) {
 		this.deployment = deployment;
 		this.servers = servers;
 		this.stopwatch = stopwatch;
-		this.recorder = recorder;
+
 	}
 
 	/** Destroys the last etcd member's host and replaces it as the README describes. */
@@ -34,29 +31,12 @@ public final class Recovery {
 		Host lost = members.get(members.size() - 1);
 		String name = lost.name().toString();
 		String address = lost.address().toString();
-		String other = members.get(0).address().toString();
+
 		this.stopwatch.part("losing " + name + " and replacing it", () -> {
 			this.servers.replace(name, address);
-			String id = this.servers.on(other, etcdctl(plan) + "member list | grep \", " + name + ",\" | cut -d, -f1")
-				.run()
-				.orThrow()
-				.strip();
-			this.servers.on(other, etcdctl(plan) + "member remove " + id).run().orThrow();
-			this.servers
-				.on(other, etcdctl(plan) + "member add " + name + " --peer-urls=" + plan.urls().etcdPeer(address))
-				.run()
-				.orThrow();
-			this.servers.on(address, "echo ETCD_INITIAL_CLUSTER_STATE=existing >/etc/default/etcd-join")
-				.run()
-				.orThrow();
-			this.recorder.keepFrom("PLAY RECAP", "replace",
-					this.deployment.playbook("site.yml", "site.yml with one fresh host"));
+			this.deployment.playbook("replace.yml -e host=" + name, "replace.yml");
 			return name;
 		});
-	}
-
-	private static String etcdctl(ClusterPlan plan) {
-		return (plan.transport() == Transport.TLS) ? "pg-ha-etcdctl " : "etcdctl ";
 	}
 
 	/**

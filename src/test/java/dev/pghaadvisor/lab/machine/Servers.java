@@ -4,9 +4,11 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 
 import dev.pghaadvisor.lab.deploy.Deployment;
 import dev.pghaadvisor.plan.ClusterPlan;
@@ -35,6 +37,8 @@ public final class Servers implements AutoCloseable {
 	private final Map<String, Machine> machines = new LinkedHashMap<>();
 
 	private final Map<String, Path> disks = new LinkedHashMap<>();
+
+	private final Set<String> off = new HashSet<>();
 
 	private final Platform platform;
 
@@ -94,12 +98,14 @@ public final class Servers implements AutoCloseable {
 
 	/** Cuts a server's power so that it can't close its connections. */
 	public void powerOff(String name) {
+		this.off.add(name);
 		this.network.unplug(name);
 		machine(name).powerOff();
 	}
 
 	/** Boots a server again from its existing disk. */
 	public void powerOn(String name, String address) {
+		this.off.remove(name);
 		machine(name).forget();
 		this.network.plug(name, address + "/24");
 		this.machines.put(name, Machine.boot(this.enclosure, name, disk(name)));
@@ -151,7 +157,9 @@ public final class Servers implements AutoCloseable {
 
 	/** Destroys a server and boots a fresh one with the same name and address. */
 	public void replace(String name, String address) {
-		this.network.unplug(name);
+		if (!this.off.remove(name)) {
+			this.network.unplug(name);
+		}
 		Machine lost = this.machines.remove(name);
 		if (lost == null) {
 			throw new IllegalArgumentException("No server " + name);
@@ -180,7 +188,7 @@ public final class Servers implements AutoCloseable {
 		return boot(platform, addresses, networkInterface, USUAL_DISK_GB);
 	}
 
-	private static Servers boot(Platform platform, Map<String, String> addresses, String networkInterface, int diskGb) {
+	public static Servers boot(Platform platform, Map<String, String> addresses, String networkInterface, int diskGb) {
 		Servers servers = new Servers(platform, addresses, networkInterface, diskGb);
 		try {
 			servers.waitForSsh(addresses);

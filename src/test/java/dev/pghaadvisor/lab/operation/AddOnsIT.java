@@ -1,13 +1,11 @@
 package dev.pghaadvisor.lab.operation;
 
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
 
 import dev.pghaadvisor.bundle.Persona;
@@ -16,7 +14,6 @@ import dev.pghaadvisor.lab.OnTheApplication;
 import dev.pghaadvisor.lab.Stopwatch;
 import dev.pghaadvisor.lab.deploy.Deployment;
 import dev.pghaadvisor.lab.deploy.Download;
-import dev.pghaadvisor.lab.drill.Stage;
 import dev.pghaadvisor.lab.machine.S3Server;
 import dev.pghaadvisor.lab.machine.Servers;
 import dev.pghaadvisor.lab.record.EvidenceIT;
@@ -90,32 +87,10 @@ class AddOnsIT {
 
 	private Output run(String name) throws IOException {
 		ScriptedDrill.give(this.servers, Files.readString(SCRIPTS.resolve(name + ".sh")));
-		this.servers.as(": >request").run().orThrow();
 		Command script = this.servers.as(Servers.ANSIBLE + " DIRECT=" + this.plan.unpooled().port() + " bash drill.sh")
 			.within(1500);
-		CompletableFuture<Output> running = CompletableFuture.supplyAsync(() -> this.stopwatch.part(name, script::run));
-		while (!running.isDone()) {
-			String request = new String(this.servers.take("request"), StandardCharsets.UTF_8).strip();
-			if (!request.isEmpty()) {
-				serve(request.split(" "));
-				this.servers.give("request", new byte[0]);
-			}
-			Stage.pause(0.2);
-		}
-		return running.join();
-	}
-
-	/** Performs the actions that a script can't run over SSH. */
-	private void serve(String... request) {
-		String host = request[1];
-		switch (request[0]) {
-			case "power-off" -> this.servers.powerOff(host);
-			case "power-on" -> this.servers.powerOn(host, this.plan.host(host).address().value());
-			case "replace" -> this.servers.replace(host, this.plan.host(host).address().value());
-			case "cut" -> this.servers.network().cut(host);
-			case "heal" -> this.servers.network().heal(host);
-			default -> throw new IllegalArgumentException("The lab can't " + request[0]);
-		}
+		return ScriptedDrill.run(this.servers, () -> this.stopwatch.part(name, script::run),
+				(host) -> this.plan.host(host).address().value());
 	}
 
 }

@@ -42,6 +42,19 @@ class DrillRecordsTests {
 		compare(Path.of("docs", "lab.md"), "upgrade drill", rows.toString());
 	}
 
+	@Test
+	void thePageSaysWhichReshapeDrillsAreStale() throws IOException {
+		JsonNode record = JsonMapper.shared().readTree(ReshapeDrills.RECORD);
+		StringBuilder rows = new StringBuilder();
+		for (ReshapeDrills drills : ReshapeDrills.values()) {
+			for (String name : drills.names()) {
+				rows.append(row(drills.id() + "/" + name, record.path(drills.id()).path(name),
+						ReshapeDrills.checksum(drills.script(name))));
+			}
+		}
+		compare(Path.of("docs", "layouts.md"), "reshape drill", rows.toString());
+	}
+
 	private static void compare(Path page, String title, String rows) throws IOException {
 		Pattern table = Pattern.compile("(?m)^\\| " + title + " .*\\n(\\|.*\\n)+");
 		String expected = table.matcher(Files.readString(page))

@@ -9,10 +9,14 @@ import java.time.ZoneOffset;
 import java.util.HexFormat;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
 import java.util.zip.CRC32;
 
 import dev.pghaadvisor.component.Components;
+import dev.pghaadvisor.lab.drill.Stage;
 import dev.pghaadvisor.lab.machine.Servers;
 import dev.pghaadvisor.plan.ClusterPlan;
 import dev.pghaadvisor.support.Output;
@@ -55,6 +59,32 @@ final class ScriptedDrill {
 	static void give(Servers servers, String script) throws IOException {
 		servers.give("drill.sh", (Files.readString(Path.of("src/test/resources/lab/add-ons.sh")) + script)
 			.getBytes(StandardCharsets.UTF_8));
+	}
+
+	/**
+	 * Runs a script, and meanwhile performs the actions that it can't run over SSH.
+	 * @param address finds a host's address by its name
+	 */
+	static Output run(Servers servers, Supplier<Output> script, UnaryOperator<String> address) {
+		servers.as(": >request").run().orThrow();
+		CompletableFuture<Output> running = CompletableFuture.supplyAsync(script);
+		while (!running.isDone()) {
+			String[] request = new String(servers.take("request"), StandardCharsets.UTF_8).strip().split(" ");
+			if (request.length > 1) {
+				String host = request[1];
+				switch (request[0]) {
+					case "power-off" -> servers.powerOff(host);
+					case "power-on" -> servers.powerOn(host, address.apply(host));
+					case "replace" -> servers.replace(host, address.apply(host));
+					case "cut" -> servers.network().cut(host);
+					case "heal" -> servers.network().heal(host);
+					default -> throw new IllegalArgumentException("The lab can't " + request[0]);
+				}
+				servers.give("request", new byte[0]);
+			}
+			Stage.pause(0.2);
+		}
+		return running.join();
 	}
 
 	/** Overwrites a drill's recorded result, even if the drill failed. */

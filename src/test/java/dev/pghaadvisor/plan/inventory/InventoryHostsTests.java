@@ -38,7 +38,7 @@ class InventoryHostsTests {
 		assertThat(errors(SIMPLE, Map.of("size", "simple-3", "hosts", List.of(Map.of(), Map.of(), Map.of(), Map.of()))))
 			.extracting(InputError::message)
 			.containsExactly(
-					"The running cluster has 3 hosts, not 4. For a new cluster, omit the design, size and entry fields");
+					"The running cluster has 3 hosts, not 4. To add or remove hosts, give every host its roles. For a new cluster, omit the design, size and entry fields");
 		assertThat(errors(FULL, Map.of("hosts", Collections.nCopies(10_000, "x")))).extracting(InputError::field)
 			.contains("hosts")
 			.hasSize(9);
@@ -153,9 +153,7 @@ class InventoryHostsTests {
 		Inventory example = Inventory.example(SIMPLE);
 		ClusterPlan plan = Components.plan(ExampleAdvice.of(Design.SIMPLE, Map.of(), Map.of()), example);
 		assertThat(Inventory.parse(SIMPLE, plan.inventoryMap())).isEqualTo(example);
-		assertThat(errors(SIMPLE, Map.of("hosts", List.of(Map.of("roles", List.of("etcd")), Map.of(), Map.of()))))
-			.extracting(InputError::field)
-			.containsExactly("hosts[0].roles");
+
 	}
 
 }

@@ -4,7 +4,7 @@
 #   sh preflight.sh SUM [look]    SUM is the SHA-256 of the new patroni_env.conf, or - if there is none. If you pass look, the host isn't
 #                                 claimed for this cluster
 set -eu
-# update.yml and upgrade.yml pass their own names, because they are about to change versions.
+# Playbooks pass their own names, because some are about to change versions or roles.
 purpose=${3:-}
 
 complaints=0
@@ -137,7 +137,12 @@ fi
 
 # The settings recorded at installation can't change while the cluster is running. Changes are still
 # allowed if an earlier attempt didn't start any services.
-if [ -n "$known" ] && [ "$known" != "$record" ] &&
+# reshape.yml can also move the VIP between hosts.
+fixed=$known
+if [ "$purpose" = reshape ]; then
+	[ "${fixed%%, VIP*}" != "$record" ] && [ "$fixed" != "${record%%, VIP*}" ] || fixed=$record
+fi
+if [ -n "$known" ] && [ "$fixed" != "$record" ] &&
 	systemctl is-active patroni etcd haproxy keepalived 2>/dev/null | grep -qx -e active -e activating; then
 	if [ "$known" = "$(echo "$record" | sed 's/, TLS//')" ]; then
 		complain "TLS can't be enabled while the cluster is running. Regenerate the files without encryption, or follow 'Add TLS to a running cluster' in OPERATIONS.md"

@@ -4,7 +4,7 @@
 #   sh preflight.sh SUM [look]    SUM is the SHA-256 of the new patroni_env.conf, or - if there is none. If you pass look, the host isn't
 #                                 claimed for this cluster
 set -eu
-# update.yml and upgrade.yml pass their own names, because they are about to change versions.
+# Playbooks pass their own names, because some are about to change versions or roles.
 purpose=${3:-}
 
 complaints=0
@@ -207,11 +207,12 @@ elif [ -e "$used/PG_VERSION" ] && [ -e /etc/patroni_env.conf ]; then
 		complain "this host's cluster uses different passwords. If this folder is from a new bundle, run sh prepare.sh --from OLD_DIR first. If you changed the passwords in this folder, run ansible-playbook rotate.yml again"
 fi
 
-# The cluster name, addresses and etcd endpoints can't change either, because members would keep the old values until
-# they restart.
+# The cluster's name and this host's address can't change either, because members would keep the old values until
+# they restart. Only reshape.yml can change etcd's members.
 if [ -e "$used/PG_VERSION" ] && [ -e /etc/patroni/config.yml ]; then
-	for line in 'scope: "main"' 'name: "pg1"' \
+	for line in 'scope: "main"' 'namespace: /service/' 'name: "pg1"' \
 		'connect_address: 192.0.2.11:8008' '- 192.0.2.21:2379' '- 192.0.2.22:2379' '- 192.0.2.23:2379'; do
+		case $purpose$line in reshape-*) continue ;; esac
 		sed 's/^ *//' /etc/patroni/config.yml | grep -qxF -- "$line" ||
 			complain "this host belongs to another cluster (its config.yml has no '$line'): build a new cluster and move the data"
 	done
@@ -246,7 +247,12 @@ fi
 
 # The settings recorded at installation can't change while the cluster is running. Changes are still
 # allowed if an earlier attempt didn't start any services.
-if [ -n "$known" ] && [ "$known" != "$record" ] &&
+# reshape.yml can also move the VIP between hosts.
+fixed=$known
+if [ "$purpose" = reshape ]; then
+	[ "${fixed%%, VIP*}" != "$record" ] && [ "$fixed" != "${record%%, VIP*}" ] || fixed=$record
+fi
+if [ -n "$known" ] && [ "$fixed" != "$record" ] &&
 	systemctl is-active patroni etcd haproxy keepalived 2>/dev/null | grep -qx -e active -e activating; then
 	if [ "$known" = "$(echo "$record" | sed 's/, TLS//')" ]; then
 		complain "TLS can't be enabled while the cluster is running. Regenerate the files without encryption, or follow 'Add TLS to a running cluster' in OPERATIONS.md"

@@ -92,7 +92,7 @@ bootstrap:
         # pg_rewind needs either this setting or data checksums. Both are enabled, so pg_rewind still works if you
         # turn one off.
         wal_log_hints: "on"
-        # Allows two WAL senders per replica, plus spares for backups and a new replica.
+        # One WAL sender per replica, plus spares for backups and a new replica.
         max_wal_senders: 10
         # One slot per member, plus spares for backups and a new replica.
         max_replication_slots: 10

@@ -11,4 +11,5 @@ leads) /usr/bin/curl --noproxy '*' -k -fsS -o /dev/null -m 2.8 https://192.0.2.1
     [ $? -ne 22 ] && /usr/sbin/ip -4 -o address show to 192.0.2.100 | /usr/bin/grep -q .
 } ;;
 answers) exec /usr/bin/curl --noproxy '*' -k -sS -o /dev/null -m 2.8 https://192.0.2.11:8008/primary ;;
+
 esac

@@ -5,10 +5,11 @@ pg-ha-cluster settled N    waits up to N seconds for a healthy cluster, counted 
 pg-ha-cluster leader       prints the leader
 pg-ha-cluster candidate    prints the best member for a switchover
 pg-ha-cluster differences  lists settings in etcd that differ from bootstrap.dcs in /etc/patroni/config.yml
-pg-ha-cluster apply        writes the file's settings to etcd and leaves all other settings unchanged
+pg-ha-cluster apply        writes the file's settings to etcd, removes slots that left the file, and keeps the rest
 pg-ha-cluster waits        prints "leader" or "replica" if PostgreSQL on this host needs a restart
 """
 
+import copy
 import time
 from collections.abc import Iterator, Sequence
 from pathlib import Path
@@ -173,7 +174,7 @@ def lower_and_higher(found: list[Difference]) -> tuple[list[str], list[str]]:
 
 def wanted_settings(present: Json) -> Json:
     """Returns the file's settings. If the file doesn't archive WAL, custom archive settings in etcd are kept."""
-    wanted: Json = patroni.settings()["bootstrap"]["dcs"]
+    wanted: Json = copy.deepcopy(patroni.settings()["bootstrap"]["dcs"])
     ours, theirs = wanted["postgresql"]["parameters"], present.get("postgresql", {}).get("parameters", {})
     command = theirs.get("archive_command") or "/bin/true"
     own_commands = ("/bin/true", config.section("patroni").text("wal_command"))
@@ -183,6 +184,14 @@ def wanted_settings(present: Json) -> Json:
     elif theirs.get("archive_library"):
         # PostgreSQL doesn't allow both archive_command and archive_library.
         ours.pop("archive_command", None)
+    slots = present.get("slots") or {}
+    for name, slot in slots.items():
+        # Patroni deletes a key whose new value is null.
+        if slot and slot.get("managed_by") == "pg-ha":
+            wanted.setdefault("slots", {}).setdefault(name, None)
+    # PostgreSQL doesn't start with a lower level while a logical slot exists.
+    if theirs.get("wal_level") == "logical" and any(slot and "plugin" in slot for slot in slots.values()):
+        ours["wal_level"] = "logical"
     return wanted
 
 

@@ -1,0 +1,108 @@
+package dev.pghaadvisor.advice;
+
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+
+import dev.pghaadvisor.plan.inventory.Built;
+import dev.pghaadvisor.plan.inventory.InvalidInventoryException;
+import dev.pghaadvisor.plan.inventory.StatedRoles;
+import dev.pghaadvisor.plan.shape.ClientAccess;
+import dev.pghaadvisor.plan.shape.Nodes;
+import dev.pghaadvisor.plan.shape.Role;
+import dev.pghaadvisor.questionnaire.InputError;
+import dev.pghaadvisor.rules.Design;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Works out a layout that the user's roles or an existing etcd ask for, and refuses one
+ * that is unsafe or out of a running cluster's reach.
+ */
+final class OwnLayout {
+
+	private OwnLayout() {
+	}
+
+	/**
+	 * Returns the layout, or empty if the hosts get their roles by position.
+	 * @param usual the layout that the running cluster has, or that these hosts would get
+	 * without roles
+	 * @throws InvalidInventoryException with the reason for a refusal
+	 */
+	static Optional<Nodes> of(StatedRoles stated, Nodes usual, boolean running, boolean existingEtcd) {
+		int hosts = stated.hosts().size();
+		// Without roles, an added host is only unambiguous if all others are alike.
+		boolean grown = running && hosts > usual.hosts() && Set.copyOf(usual.roles()).size() == 1;
+		if (!stated.any() && !grown && !(existingEtcd && usual.has(Role.ETCD))) {
+			return Optional.empty();
+		}
+		List<Set<Role>> positional = (existingEtcd && !running) ? withoutEtcd(usual, hosts) : usual.roles();
+		boolean byPosition = positional.size() == hosts || !stated.any();
+		List<Set<Role>> roles = new ArrayList<>((hosts == 0) ? positional : List.of());
+		for (Set<Role> host : stated.hosts()) {
+			roles.add(!host.isEmpty() ? host : (byPosition && roles.size() < positional.size())
+					? positional.get(roles.size()) : Set.of(Role.POSTGRESQL));
+		}
+		if (roles.stream().noneMatch((host) -> host.contains(Role.POSTGRESQL))) {
+			throw refusal("hosts", "No host runs PostgreSQL", "the role postgresql for at least 2 hosts");
+		}
+		Nodes nodes = new Nodes(roles);
+		if (existingEtcd && nodes.has(Role.ETCD)) {
+			throw refusal("etcdEndpoints",
+					running ? "A running cluster can't move to another etcd"
+							: "Some hosts have the role etcd, but you also named an existing etcd",
+					running ? "no endpoints" : "either the endpoints or the role");
+		}
+		if (!existingEtcd && !nodes.has(Role.ETCD) && usual.has(Role.ETCD)) {
+			throw refusal("hosts", "No host runs etcd",
+					"the role etcd for 3, 5 or 7 hosts, or the endpoints of an existing etcd");
+		}
+		nodes.unsafe().ifPresent((error) -> {
+			throw new InvalidInventoryException(List.of(error));
+		});
+		return Optional.of(nodes);
+	}
+
+	/**
+	 * If the hosts don't match the usual layout's other hosts, all of them run
+	 * PostgreSQL.
+	 */
+	private static List<Set<Role>> withoutEtcd(Nodes usual, int hosts) {
+		List<Set<Role>> others = usual.roles()
+			.stream()
+			.map((host) -> host.stream().filter((role) -> role != Role.ETCD).collect(Collectors.toSet()))
+			.filter((host) -> !host.isEmpty())
+			.toList();
+		return (hosts == 0 || hosts == others.size()) ? others : Collections.nCopies(hosts,
+				usual.has(Role.HAPROXY) ? Set.of(Role.POSTGRESQL, Role.HAPROXY) : Set.of(Role.POSTGRESQL));
+	}
+
+	/** Refuses a change that reshape.yml can't make. */
+	static void checkChange(Built built, Nodes wanted, @Nullable Object design) {
+		if (wanted.design() == Design.SIMPLE && built.nodes().design() == Design.SIMPLE && design instanceof String text
+				&& text.strip().equalsIgnoreCase(Design.FULL.id())) {
+			throw refusal("hosts", "The design is full, but no host runs HAProxy",
+					"the role haproxy for at least 2 hosts");
+		}
+		if (wanted.design() == Design.SIMPLE && built.nodes().design() == Design.FULL) {
+			throw refusal("hosts", "A running cluster can't go from the full design to the simple one",
+					"the role haproxy for at least 2 hosts");
+		}
+		if (wanted.design() != built.nodes().design() && built.entry() != ClientAccess.KEEPALIVED) {
+			throw refusal("hosts",
+					"Only a cluster with a virtual IP can change its design without new connection strings",
+					"the hosts without the role haproxy");
+		}
+		if (wanted.has(Role.ETCD) != built.nodes().has(Role.ETCD)) {
+			throw refusal("hosts", "A running cluster can't move to another etcd", "the roles that the hosts have");
+		}
+	}
+
+	private static InvalidInventoryException refusal(String field, String reason, String valid) {
+		return new InvalidInventoryException(List.of(new InputError(field, reason, List.of(valid))));
+	}
+
+}

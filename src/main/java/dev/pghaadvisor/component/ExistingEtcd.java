@@ -1,0 +1,72 @@
+package dev.pghaadvisor.component;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+
+import dev.pghaadvisor.bundle.Component;
+import dev.pghaadvisor.bundle.HostFiles;
+import dev.pghaadvisor.bundle.HostView;
+import dev.pghaadvisor.plan.ClusterPlan;
+import dev.pghaadvisor.plan.Phase;
+import dev.pghaadvisor.plan.inventory.InventoryFields;
+import dev.pghaadvisor.plan.shape.Shape;
+import dev.pghaadvisor.rules.Effect;
+import dev.pghaadvisor.rules.Finding;
+import dev.pghaadvisor.rules.Settings;
+
+/** The credentials and checks for an etcd that the bundle doesn't install. */
+final class ExistingEtcd implements Component {
+
+	@Override
+	public String id() {
+		return "existingetcd";
+	}
+
+	@Override
+	public Phase phase() {
+		return Phase.STORE;
+	}
+
+	@Override
+	public boolean isIn(Shape shape, Settings settings) {
+		return shape.hasExistingEtcd();
+	}
+
+	@Override
+	public void configure(HostView host, HostFiles.Builder files) {
+		install(host, files);
+	}
+
+	@Override
+	public void install(HostView host, HostFiles.Builder files) {
+		if (host.postgresql()) {
+			// The files always exist, because the advisor doesn't know which credentials
+			// that etcd needs.
+			files.folder("/etc/patroni/etcd")
+				.secret("/etc/patroni/etcd/environment", "root", "root", "0600")
+				.secret("/etc/patroni/etcd/ca.crt", "root", "root", "0644")
+				.secret("/etc/patroni/etcd/client.pem", "root", "postgres", "0640");
+		}
+	}
+
+	@Override
+	public List<Finding> concerns(ClusterPlan plan) {
+		if (!plan.shape().hasExistingEtcd()) {
+			return List.of();
+		}
+		List<Finding> findings = new ArrayList<>(List.of(new Finding("existing-etcd-is-yours", new Effect.Warn(
+				"Failovers depend on your etcd.",
+				"Run at least three members, turn on compaction, and let only Patroni write below the cluster's namespace."),
+				Map.of(),
+				"The forecasts assume that etcd keeps its quorum. Anyone who can write to these keys controls the cluster.",
+				List.of())));
+		if (plan.inventory().get(InventoryFields.ETCD_ENDPOINTS).size() == 1) {
+			findings.add(new Finding("existing-etcd-has-one-endpoint",
+					new Effect.Warn("Patroni knows only one etcd endpoint.", "List every member."), Map.of(),
+					"Patroni can't start while that endpoint is down.", List.of()));
+		}
+		return findings;
+	}
+
+}

@@ -1,0 +1,57 @@
+package dev.pghaadvisor.component;
+
+import java.util.List;
+import java.util.Map;
+
+import dev.pghaadvisor.bundle.Component;
+import dev.pghaadvisor.plan.ClusterPlan;
+import dev.pghaadvisor.plan.Phase;
+import dev.pghaadvisor.plan.inventory.Inventory;
+import dev.pghaadvisor.plan.settings.PostgresSettings;
+import dev.pghaadvisor.plan.shape.Shape;
+import dev.pghaadvisor.rules.Advice;
+import dev.pghaadvisor.rules.Effect;
+import dev.pghaadvisor.rules.Finding;
+import dev.pghaadvisor.rules.RuleSource;
+import dev.pghaadvisor.rules.Settings;
+
+/** Logical replication slots that Patroni keeps across failovers. */
+final class LogicalSlots implements Component {
+
+	private static final List<RuleSource> SOURCES = List
+		.of(new RuleSource("patroni-slots", "Patroni: permanent replication slots",
+				"https://patroni.readthedocs.io/en/latest/dynamic_configuration.html"));
+
+	@Override
+	public String id() {
+		return "slots";
+	}
+
+	@Override
+	public Phase phase() {
+		return Phase.OPTION;
+	}
+
+	@Override
+	public boolean isIn(Shape shape, Settings settings) {
+		return true;
+	}
+
+	@Override
+	public List<PostgresSettings.Setting> settings(Advice advice, Shape shape, Inventory inventory) {
+		return inventory.logicalSlots().isEmpty() ? List.of() : List.of(new PostgresSettings.Setting("wal_level",
+				"logical", "Logical replication slots need this level.", PostgresSettings.Scope.DCS));
+	}
+
+	@Override
+	public List<Finding> concerns(ClusterPlan plan) {
+		return plan.inventory().logicalSlots().isEmpty() ? List.of() : List.of(new Finding(
+				"logical-slots-repeat-changes",
+				new Effect.Warn("After a failover, a logical slot can send some changes twice.",
+						"Let consumers skip changes that they have seen. Keep them running, or their slots hold back WAL and vacuum."),
+				Map.of(),
+				"Patroni advances the replicas' copies of a slot once per loop, and turns on hot_standby_feedback there.",
+				SOURCES));
+	}
+
+}

@@ -1,0 +1,82 @@
+package dev.pghaadvisor.component;
+
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+
+import dev.pghaadvisor.bundle.Component;
+import dev.pghaadvisor.plan.ClusterPlan;
+import dev.pghaadvisor.plan.Invariant;
+import dev.pghaadvisor.plan.Phase;
+import dev.pghaadvisor.plan.inventory.Inventory;
+import dev.pghaadvisor.plan.inventory.OwnSetting;
+import dev.pghaadvisor.plan.settings.PostgresSettings;
+import dev.pghaadvisor.plan.shape.Shape;
+import dev.pghaadvisor.rules.Advice;
+import dev.pghaadvisor.rules.Effect;
+import dev.pghaadvisor.rules.Finding;
+import dev.pghaadvisor.rules.RuleSource;
+import dev.pghaadvisor.rules.Settings;
+
+/** The PostgreSQL settings that the user chose, which override all others. */
+final class OwnSettings implements Component {
+
+	private static final List<RuleSource> SOURCES = List.of(new RuleSource("postgresql-wal",
+			"PostgreSQL: write-ahead log settings", "https://www.postgresql.org/docs/17/runtime-config-wal.html"));
+
+	@Override
+	public String id() {
+		return "own";
+	}
+
+	@Override
+	public Phase phase() {
+		return Phase.OPTION;
+	}
+
+	@Override
+	public boolean isIn(Shape shape, Settings settings) {
+		return true;
+	}
+
+	@Override
+	public PostgresSettings.Layer layer() {
+		return PostgresSettings.Layer.USER;
+	}
+
+	@Override
+	public List<PostgresSettings.Setting> settings(Advice advice, Shape shape, Inventory inventory) {
+		return inventory.ownSettings().stream().map(OwnSetting::setting).toList();
+	}
+
+	@Override
+	public List<Finding> concerns(ClusterPlan plan) {
+		List<String> risky = risky(plan);
+		return risky.isEmpty() ? List.of() : List.of(new Finding("own-settings-risk-commits",
+				new Effect.Warn("With your value for %s, a failure can lose more than this report says."
+					.formatted(String.join(", ", risky)), "Remove that setting, unless you can recreate the data."),
+				Map.of(), "The forecasts assume that a commit is stored safely before PostgreSQL confirms it.",
+				SOURCES));
+	}
+
+	@Override
+	public List<Invariant> invariants() {
+		return List
+			.of(new Invariant("own-settings-keep-commits-safe",
+					"The report promises that a synchronous cluster loses no commit.",
+					(plan) -> (plan.synchronous().on() && !risky(plan).isEmpty()) ? "your value for "
+							+ String.join(", ", risky(plan)) + " can lose commits, but you asked for no data loss"
+							: ""));
+	}
+
+	private static List<String> risky(ClusterPlan plan) {
+		return plan.inventory()
+			.ownSettings()
+			.stream()
+			.filter((own) -> Set.of("fsync", "synchronous_commit").contains(own.name())
+					&& (own.value().equals("off") || own.value().equals("local") && plan.synchronous().on()))
+			.map(OwnSetting::name)
+			.toList();
+	}
+
+}

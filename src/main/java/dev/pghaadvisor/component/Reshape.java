@@ -1,0 +1,39 @@
+package dev.pghaadvisor.component;
+
+import java.util.List;
+import java.util.Map;
+
+import dev.pghaadvisor.bundle.Component;
+import dev.pghaadvisor.plan.Phase;
+import dev.pghaadvisor.plan.shape.Shape;
+import dev.pghaadvisor.rules.Settings;
+
+/** The playbooks that add, remove and replace the hosts of a running cluster. */
+final class Reshape implements Component {
+
+	@Override
+	public String id() {
+		return "reshape";
+	}
+
+	@Override
+	public Phase phase() {
+		return Phase.OPTION;
+	}
+
+	@Override
+	public boolean isIn(Shape shape, Settings settings) {
+		return true;
+	}
+
+	@Override
+	public Map<String, String> adminFiles() {
+		return Map.of("reshape.yml", "reshape", "replace.yml", "replace");
+	}
+
+	@Override
+	public List<String> adminPrograms() {
+		return List.of("reshape_plan", "reshape_host");
+	}
+
+}

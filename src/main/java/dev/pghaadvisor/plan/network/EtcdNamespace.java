@@ -1,0 +1,36 @@
+package dev.pghaadvisor.plan.network;
+
+import java.util.regex.Pattern;
+
+import dev.pghaadvisor.questionnaire.Shown;
+
+/**
+ * The key prefix below which Patroni keeps its clusters.
+ *
+ * @param value a path that starts and ends with a slash
+ */
+public record EtcdNamespace(String value) {
+
+	public static final String VALID = "a path such as /service/, using letters, digits, hyphens and underscores";
+
+	private static final Pattern PATH = Pattern.compile("/(?:[A-Za-z0-9_-][A-Za-z0-9_.-]{0,62}/){1,8}");
+
+	/** Patroni's default. */
+	public static final EtcdNamespace USUAL = new EtcdNamespace("/service/");
+
+	public EtcdNamespace {
+		if (!PATH.matcher(value).matches()) {
+			throw new IllegalArgumentException(Shown.of(value) + " is not a valid namespace");
+		}
+	}
+
+	public static EtcdNamespace parse(String text) {
+		return new EtcdNamespace(("/" + text + "/").replaceAll("/+", "/"));
+	}
+
+	@Override
+	public String toString() {
+		return this.value;
+	}
+
+}

@@ -1,0 +1,72 @@
+package dev.pghaadvisor.web.hosts;
+
+import java.text.Normalizer;
+import java.util.List;
+import java.util.Set;
+
+import dev.pghaadvisor.plan.shape.Role;
+
+/**
+ * The hosts in a pasted text.
+ *
+ * @param hosts the cluster's hosts, database hosts first
+ * @param skipped each line, host and variable that isn't used
+ * @param doubt why the hosts might not be one cluster, or empty
+ */
+public record PastedHosts(List<PastedHost> hosts, List<String> skipped, String doubt) {
+
+	/** The form field that contains the pasted text. */
+	public static final String FIELD = "hostList";
+
+	static final int MOST = 50;
+
+	private static final int LONGEST = 20_000;
+
+	/**
+	 * @throws IllegalArgumentException if the text is too long, contains no hosts or
+	 * contains too many hosts
+	 */
+	public static PastedHosts read(String text) {
+		if (text.length() > LONGEST) {
+			throw new IllegalArgumentException("The text is longer than " + LONGEST + " characters");
+		}
+		String plain = Normalizer.normalize(text, Normalizer.Form.NFKC)
+			.replaceAll("[\\ufeff\\u200b]|\\e\\[[0-9;]*m|(?m)^```.*", "")
+			.replaceAll("[\\u201c\\u201d\\u201e]", "\"")
+			.replaceAll("\\R", "\n");
+		List<String> lines = plain.lines().toList();
+		Listing listing = new Listing();
+		if (!TreeReader.read(plain, listing) && !LineReader.readSshConfig(lines, listing)
+				&& !TableReader.read(lines, listing)) {
+			LineReader.read(lines, listing);
+		}
+		PastedHosts pasted = new Selection(listing).hosts();
+		if (pasted.hosts.size() > MOST) {
+			throw new IllegalArgumentException("The text has more than " + MOST + " hosts");
+		}
+		if (pasted.hosts.stream()
+			.allMatch((host) -> host.question().isEmpty() && "".equals(host.fields().get("address")))
+				&& listing.hosts().stream().allMatch((host) -> host.groups().isEmpty())) {
+			throw new IllegalArgumentException("The text has no IPv4 addresses");
+		}
+		if (pasted.hosts.stream().allMatch((host) -> host.roles().contains(Role.PGBACKREST))) {
+			throw new IllegalArgumentException("All hosts in the text seem to belong to other systems");
+		}
+		return pasted;
+	}
+
+	/**
+	 * Returns whether the text is only a list of names and addresses, which needs no
+	 * confirmation.
+	 */
+	public boolean isPlain() {
+		return this.skipped.isEmpty() && !isAmbiguous() && this.hosts.stream()
+			.allMatch(
+					(host) -> host.roles().isEmpty() && Set.of("name", "address").containsAll(host.fields().keySet()));
+	}
+
+	public boolean isAmbiguous() {
+		return !this.doubt.isEmpty() || this.hosts.stream().anyMatch((host) -> !host.question().isEmpty());
+	}
+
+}

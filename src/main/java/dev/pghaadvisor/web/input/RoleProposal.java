@@ -1,0 +1,61 @@
+package dev.pghaadvisor.web.input;
+
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Stream;
+
+import dev.pghaadvisor.plan.shape.Role;
+import dev.pghaadvisor.plan.shape.Shape;
+import dev.pghaadvisor.rules.Design;
+import dev.pghaadvisor.web.hosts.PastedHost;
+
+/**
+ * Adds the roles that a paste doesn't mention. Stated roles are never changed.
+ *
+ * @param byPosition the roles that the same number of hosts would get without any stated
+ * role
+ * @param usual the recommended cluster
+ * @param running whether the cluster exists, so that nothing may be added
+ */
+record RoleProposal(List<Set<Role>> byPosition, Shape usual, boolean existingEtcd, boolean running) {
+
+	/** Returns each host's roles, and adds a note for each addition. */
+	List<Set<Role>> complete(List<PastedHost> hosts, List<String> notes) {
+		List<Set<Role>> roles = new ArrayList<>();
+		for (PastedHost host : hosts) {
+			roles.add(new HashSet<>(!host.roles().isEmpty() ? host.roles() : (roles.size() < this.byPosition.size())
+					? this.byPosition.get(roles.size()) : Set.of(Role.POSTGRESQL)));
+		}
+		if (hosts.stream().allMatch((host) -> host.roles().isEmpty())) {
+			notes.add("The text states no roles, so these are suggestions.");
+		}
+		if (this.running || !this.byPosition.isEmpty()) {
+			return roles;
+		}
+		long witnesses = hosts.stream().filter(PastedHost::witness).count();
+		if (!this.existingEtcd && count(roles, Role.ETCD) == witnesses && hosts.size() >= 3) {
+			int members = (hosts.size() >= 5 && (this.usual.nodes().etcdMembers() == 5
+					|| witnesses + count(roles, Role.POSTGRESQL) == 5 && witnesses > 0)) ? 5 : 3;
+			add(Role.ETCD,
+					roles.stream().filter((host) -> !host.contains(Role.ETCD)).limit(Math.max(0, members - witnesses)),
+					notes);
+		}
+		if (this.usual.design() == Design.FULL && count(roles, Role.HAPROXY) == 0) {
+			add(Role.HAPROXY, roles.stream().filter((host) -> host.contains(Role.POSTGRESQL)), notes);
+		}
+		return roles;
+	}
+
+	private static void add(Role role, Stream<Set<Role>> hosts, List<String> notes) {
+		hosts.toList().forEach((host) -> host.add(role));
+		notes.add("The cluster needs more hosts with %s than the text names, so that role was added."
+			.formatted(role.programs().get(0)));
+	}
+
+	private static long count(List<Set<Role>> roles, Role role) {
+		return roles.stream().filter((host) -> host.contains(role)).count();
+	}
+
+}

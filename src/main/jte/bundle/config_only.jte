@@ -1,0 +1,140 @@
+@import dev.pghaadvisor.bundle.HostFiles
+@import dev.pghaadvisor.plan.network.Ports
+@import dev.pghaadvisor.plan.shape.Role
+@param dev.pghaadvisor.bundle.Cluster cluster
+!{var platform = cluster.platform();}
+!{var release = platform.distribution().release();}
+!{var patronictl = "patronictl -c " + platform.paths().patroni();}
+# ${cluster.name()}: PostgreSQL ${platform.postgresql()} on RHEL, Rocky or AlmaLinux ${release}
+
+**Config files only, not installed on EL.** The files pass the validators of Debian's builds of these programs. Nobody has run the commands on this page against EL's packages or its SELinux policy, so try them on test hosts first. There are no backups, pooler or exporters. Some comments in the files mention playbooks, which only the bundles for Debian and Ubuntu have.
+
+| host | address | runs |
+|---|---|---|
+@for(HostFiles host : cluster.hosts())
+| ${host.name()} | ${host.address()} | ${String.join(", ", host.view().roles())}${host.view().inSite()} |
+@endfor
+
+
+## 1. Create the secrets
+
+@if(cluster.existingEtcd())
+@template.bundle.etcd_credentials(cluster = cluster)
+
+@endif
+On your machine, create the passwords${cluster.tls() ? " and certificates" : ""} in `secrets/`. Keep this folder private. Then copy each folder in `hosts/` to its host.
+
+    sh prepare.sh
+
+## 2. Add the repositories
+
+Run all remaining commands as root. Patroni needs packages from EPEL and CRB. On RHEL itself, enable them with `subscription-manager` and EPEL's release package instead of the first two lines.
+
+```sh
+dnf install -y epel-release dnf-plugins-core
+dnf config-manager --set-enabled crb
+dnf install -y https://download.postgresql.org/pub/repos/yum/reporpms/EL-${release}-$(uname -m)/pgdg-redhat-repo-latest.noarch.rpm
+dnf config-manager --set-enabled pgdg-rhel${release}-extras
+@if(release.equals("9"))
+dnf -qy module disable postgresql
+@endif
+```
+
+Use Patroni 4.1.3 or later. Earlier versions can mistake an etcd election for a lost leader lock.
+
+## 3. Set up each host
+
+Run a host's commands in its folder. They install the packages and files, set the SELinux labels and open the ports in firewalld.${cluster.direct() ? "" : " Without `haproxy_connect_any`, SELinux stops HAProxy from binding its ports and reaching PostgreSQL."}${cluster.keepalived() ? " Keepalived's check is below `/usr/libexec/keepalived`, where SELinux lets it use any port." : ""}
+
+@for(HostFiles host : cluster.hosts())
+### ${host.name()}
+
+```sh
+dnf install -y ${String.join(" ", host.packages())}
+@if(host.postgresql())
+systemctl mask postgresql-${platform.postgresql()}.service
+@endif
+@for(var folder : host.folders())
+install -d -o ${folder.owner()} -g ${folder.group()} -m ${folder.mode()} ${folder.path()}
+@endfor
+@for(var file : host.files())
+install -D -o ${file.owner()} -g ${file.group()} -m ${file.mode()} .${file.path()} ${file.path()}
+@endfor
+restorecon -Ri /etc /var/lib/pgsql /var/lib/etcd /usr/libexec/keepalived
+@if(host.view().is(Role.HAPROXY))
+setsebool -P haproxy_connect_any on
+@endif
+@for(var rule : cluster.plan().inbound(host.view().host()))
+@for(String source : rule.sources())
+firewall-cmd --permanent --add-rich-rule='rule family=ipv4 source address=${source} ${rule.protocol().equals("vrrp") ? "protocol value=vrrp" : "port port=" + rule.port() + " protocol=tcp"} accept'
+@endfor
+@endfor
+firewall-cmd --reload
+sysctl --system
+systemctl daemon-reload
+```
+
+@endfor
+## 4. Start the services
+
+@if(!cluster.existingEtcd())
+On ${String.join(", ", cluster.names(Role.ETCD))}:
+
+```sh
+systemctl enable --now --no-block etcd
+```
+
+@endif
+On ${cluster.firstDatabase()}, which creates the cluster. Once it is the leader, do the same on the other database hosts:
+
+```sh
+systemctl enable --now patroni
+```
+
+@if(!cluster.direct())
+On ${String.join(", ", cluster.names(Role.HAPROXY))}:
+
+```sh
+systemctl enable --now haproxy
+```
+
+@endif
+@if(cluster.keepalived())
+On ${String.join(", ", cluster.names(Role.KEEPALIVED))}:
+
+```sh
+systemctl enable --now keepalived
+```
+
+@elseif(cluster.plan().balancer() != null)
+Then point your load balancer at port ${cluster.writePort()}. It must check `${cluster.direct() ? "/primary` on port " + Ports.PATRONI : "/alive` on port " + Ports.HAPROXY_HEALTH}.
+
+@endif
+## 5. Check
+
+On a database host, list the members and test a switchover:
+
+    set -a; . /etc/patroni_env.conf${cluster.existingEtcd() ? "; . /etc/patroni/etcd/environment" : ""}; set +a
+    ${patronictl} list
+    ${patronictl} switchover
+
+Connect from an application server with `secrets/application`${cluster.tls() ? " and `secrets/ca.crt`" : ""}. On the leader, the query returns `f`.
+
+    PGPASSWORD=$(cat secrets/application) psql "host=${cluster.entryPoint().address()} port=${cluster.writePort()} dbname=${cluster.database()} user=${cluster.applicationUser()} connect_timeout=3 target_session_attrs=read-write${cluster.entryPoint().libpqTls()}" -c "SELECT pg_is_in_recovery()"
+
+If a service fails, look for SELinux denials with `ausearch -m avc -ts recent`.
+
+## What is left to you
+
+- Set up backups. Mistakes are replicated immediately.
+- Exclude these packages from `dnf-automatic`, and update one host at a time.
+@if(cluster.tls())
+- Watch the certificates' expiry: 10 years, or 13 months with your own CA. `sh prepare.sh --renew` creates new ones, which you then install.
+@endif
+- Power off the leader once before you go live.
+@if(!cluster.plan().inventory().databaseRoles().isEmpty())
+- Create your additional roles and their databases on the leader. Their `pg_hba` lines exist, and `secrets/roles/` has passwords for them.
+@endif
+@if(cluster.plan().postgres().settings().stream().anyMatch((setting) -> setting.name().equals("shared_preload_libraries")))
+- Install the packages for `${cluster.plan().postgres().value("shared_preload_libraries")}` before you start Patroni.
+@endif

@@ -1,0 +1,21 @@
+- name: Wait for the application endpoint
+  hosts: postgresql[0]
+  gather_facts: false
+  tasks:
+    - name: Connect to the endpoint
+      ansible.builtin.wait_for:
+        host: "{{ item }}"
+        port: "{{ topology.endpoints.write.port }}"
+        timeout: 60
+      loop: "{{ topology.endpoints.write.hosts | default([topology.endpoints.write.host]) }}"
+
+    # From now on, this folder describes the running cluster.
+    - name: Forget the layout of the folder that prepare.sh --from read
+      ansible.builtin.file:
+        path: "{{ inventory_dir }}/former"
+        state: absent
+      delegate_to: localhost
+      become: false
+      vars:
+        ansible_become: false
+      changed_when: false

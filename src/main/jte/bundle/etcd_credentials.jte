@@ -1,0 +1,2 @@
+@param dev.pghaadvisor.bundle.Cluster cluster
+**First save the credentials for your etcd.** Run `mkdir -p secrets/etcd`, then add the files that it needs: `username` and `password`, `ca.crt`, `client.crt` and `client.key`. Patroni needs to read and write all keys below `${cluster.view().etcd().namespace()}${cluster.name()}/`. With a password, the client certificate must have no common name, because etcd's HTTP gateway rejects it.

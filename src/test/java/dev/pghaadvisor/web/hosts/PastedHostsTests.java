@@ -1,0 +1,165 @@
+package dev.pghaadvisor.web.hosts;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Random;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+import dev.pghaadvisor.plan.shape.Role;
+import dev.pghaadvisor.request.Printable;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
+import static org.assertj.core.api.Assertions.catchThrowable;
+
+class PastedHostsTests {
+
+	@ParameterizedTest
+	@ValueSource(strings = { "a 10.0.0.1\nb 10.0.0.2\nc 10.0.0.3", "a 10.0.0.1, b 10.0.0.2, c 10.0.0.3",
+			"\ufeffOur machines\r\nName;IP\r\n\"a\";\"10.0.0.1\"\r\nb;10.0.0.2\r\n\r\nc;10.0.0.3\u00a0\r\n",
+			"127.0.0.1 localhost\n::1 localhost\n10.0.0.1\ta alias # first\n10.0.0.2 b\n10.0.0.3 c",
+			"| Host | Address |\n|---|---|\n| a | 10.0.0.1 |\n| b | 10.0.0.2 |\n| c | 10.0.0.3 |",
+			"[web]\nw ansible_host=10.0.0.8\n[db]\na ansible_host=198.51.100.1 private_ip=10.0.0.1\nb ip=10.0.0.2\nc ip=10.0.0.3",
+			"ID NAME STATUS IPV4 PRIVATE\n71 a running 198.51.100.1 10.0.0.1\n72 b running - 10.0.0.2\n73 c off - 10.0.0.3",
+			"1. a (10.0.0.1)\n- b: 10.0.0.2\nc=10.0.0.3",
+			"[lb]\nc ansible_host=10.0.0.3\n[etcd]\nb\n[postgres]\na ansible_user=x ansible_host=10.0.0.1\n[all]\nb ansible_host='10.0.0.2'\n[all:vars]\nvip=10.0.0.9",
+			"[master]\n10.0.0.1 hostname=a\n[replica]\n10.0.0.2 hostname=b\n10.0.0.3 hostname=c\n[etcd]\n10.0.0.[1:3]",
+			"---\nall:\n  hosts:\n    c: { ansible_host: 10.0.0.3 }\n    a: { ansible_host: 10.0.0.1 }\n  children:\n    etcd:\n      hosts:\n        c:\n    db:\n      hosts:\n        a:\n        b:\n          ansible_host: 10.0.0.2",
+			"+ Cluster: main (74) -+----+\n| Member | Host | Role | State | TL | Lag in MB |\n+--------+---+\n| a | 10.0.0.1:5432 | Leader | running | 2 | |\n| b | 10.0.0.2 | Sync Standby | streaming | 2 | 0 |\n| c | 10.0.0.3 | Replica | streaming | 2 | 0 |\n+---+",
+			"Node  OS version  Bought  IP address\na  24.04.1  11.03.2026  10.0.0.1\nb  24.04.1  11.03.2026  10.0.0.2\nc  12.5.0  11.03.2026  10.0.0.3",
+			"a 24.04.1 10.0.0.1\nb 11.03.2026 10.0.0.2\nc 10.0.0.3",
+			"Machines\tiLO\tIP\na\t10.1.0.1\t10.0.0.1\nb\t10.1.0.2\t10.0.0.2\nc\t\t10.0.0.3",
+			"ips = tomap({\n  \"a\" = \"10.0.0.1\"\n  \"b\" = \"10.0.0.2\"\n  \"c\" = \"10.0.0.3\"\n})",
+			"{\"ips\": {\"sensitive\": false, \"type\": [\"map\", \"string\"], \"value\": {\"a\": \"10.0.0.1\", \"b\": \"10.0.0.2\", \"c\": \"10.0.0.3\"}}}",
+			"[{\"Name\": \"a\", \"PrivateIpAddress\": \"10.0.0.1\", \"PublicIpAddress\": \"198.51.100.1\"}, {\"Name\": \"b\", \"PrivateIpAddress\": \"10.0.0.2\"}, {\"Name\": \"c\", \"PrivateIpAddress\": \"10.0.0.3\"}]",
+			"{\"_meta\": {\"hostvars\": {\"a\": {\"ansible_host\": \"10.0.0.1\"}, \"b\": {\"ansible_host\": \"10.0.0.2\"}, \"c\": {\"ansible_host\": \"10.0.0.3\"}}}, \"all\": {\"children\": [\"pg\"]}, \"pg\": {\"hosts\": [\"a\", \"b\", \"c\"]}}",
+			"- name: a\n  address: 10.0.0.1\n- name: b\n  address: 10.0.0.2\n- name: c\n  address: 10.0.0.3",
+			"pg:\n  vars: &usual\n    password: !vault abc\n  hosts:\n    a: {<<: *usual, ip: 10.0.0.1}\n    b: {ip: 10.0.0.2}\n    c: {ip: 10.0.0.3}",
+			"Host a\n  HostName 10.0.0.1\nHost b\n  HostName 10.0.0.2\n  IdentityFile x\nHost c\n  HostName 10.0.0.3",
+			"Outputs:\n\nnodes = {\n  \"a\" = {\n    \"private_ip\" = \"10.0.0.1\"\n    \"public_ip\" = \"198.51.100.1\"\n  }\n  b = { ip = \"10.0.0.2\" }\n  c = { ip = \"10.0.0.3\" }\n}",
+			"| ID | Name | Networks |\n| 5b1e2c3d-0a1b-4c2d-8e3f-0123456789ab | a | lan=198.51.100.1, 10.0.0.1 |\n| 2 | b | lan=10.0.0.2 |\n| 3 | c | lan=10.0.0.3 |",
+			"8e9e05c52164694d, started, a, https://10.0.0.1:2380, https://10.0.0.1:2379, false\nb http://10.0.0.2:2379\nc 10.0.0.3",
+			"please don't use 10.0.0.14\nGateway: 10.0.0.254\npg-vip 10.0.0.9\na 10.0.0.1\nb 10.0.0.2\nc 10.0.0.3\ngrafana 10.0.0.50",
+			"name=a ip=10.0.0.1\nname=b ip=10.0.0.2\nname=c ip=10.0.0.3", "a=10.0.0.1, b=10.0.0.2, c=10.0.0.3" })
+	void commonFormatsGiveTheSameHosts(String text) {
+		PastedHosts pasted = PastedHosts.read(text);
+
+		assertThat(pasted.hosts()).map((host) -> host.fields().get("name") + " " + host.fields().get("address"))
+			.containsExactly("a 10.0.0.1", "b 10.0.0.2", "c 10.0.0.3");
+		assertThat(pasted.isAmbiguous()).isFalse();
+	}
+
+	@ParameterizedTest
+	@CsvSource(delimiter = '>',
+			textBlock = """
+					[mariadb]~m1 ip=10.0.0.1~[psql]~s1 ip=10.0.0.2 > s1:postgresql
+					[kube_master]~k1 ip=10.0.0.1~[etcd]~k1~[timescale]~t1 ip=10.0.0.2 > t1:postgresql
+					[pg_lb]~l1 ip=10.0.0.1~[pg_nodes]~d1 ip=10.0.0.2~[pgbouncer]~l1 > d1:postgresql l1:haproxy
+					[patroni]~p1 ip=10.0.0.1~[etcd]~e1 ip=10.0.0.2~p1~[haproxy]~e1 > p1:postgresql+etcd e1:etcd+haproxy
+					name,ip,postgres,etcd~x,10.0.0.1,,x~y,10.0.0.2,yes, > y:postgresql x:etcd
+					[consul_instances]~10.0.0.1~[master]~10.0.0.1 hostname=x > x:postgresql
+					[db]~d1 ip=10.0.0.1~[witness]~w ip=10.0.0.2 > d1:postgresql w:etcd
+					Hostname,IP,Role~x,10.0.0.1,haproxy~y,10.0.0.2,"postgres, etcd" > y:postgresql+etcd x:haproxy
+					[pg:children]~eu~dcs~[eu]~x ip=10.0.0.1~[dcs]~y ip=10.0.0.2 > x:postgresql y:etcd
+					[db]~db01 ip=10.0.0.1~[etcd]~db[01:01]~[pgbackrest]~db01~b ip=10.0.0.2 > db01:postgresql+etcd b:pgbackrest
+					lb1 10.0.0.1~Witness 10.0.0.2~vm1 10.0.0.3 > vm1:postgresql Witness:etcd lb1:haproxy
+					Load balancers:~x 10.0.0.1~Database:~y 10.0.0.2 > y:postgresql x:haproxy
+					x 10.0.0.1 haproxy~y 10.0.0.2 postgres+etcd > y:postgresql+etcd x:haproxy
+					db_ips = [~"10.0.0.1",~"10.0.0.2",~]~lb_ips = ["10.0.0.3", "10.0.0.4", "10.0.0.5"] > 10.0.0.1:postgresql 10.0.0.2:postgresql 10.0.0.3:haproxy 10.0.0.4:haproxy 10.0.0.5:haproxy
+					""")
+	void followsTheStatedRoles(String text, String roles) {
+		assertThat(PastedHosts.read(text.replace('~', '\n')).hosts())
+			.map((host) -> host.title() + ":"
+					+ host.roles().stream().sorted().map(Role::id).collect(Collectors.joining("+")))
+			.containsExactly(roles.split(" "));
+	}
+
+	@ParameterizedTest
+	@CsvSource(delimiter = '>',
+			textBlock = """
+					db1 ansible_host=192.168.50.1 private_ip=10.9.0.1 > 192.168.50.1 > >
+					db1 ansible_host=192.168.50.1 bind_address=10.9.0.1 > 192.168.50.1 > >
+					[db]~db1 ansible_host=203.0.113.1 ip=10.9.0.1~[etcd]~db1 ansible_host=203.0.113.1 > 203.0.113.1 > >
+					10.9.0.1 ansible_host=203.0.113.1 hostname=db1 > 203.0.113.1 > >
+					db1 ansible_host=ssh1.example.net ip=10.9.0.1 ansible_port=2222 ansible_user=deploy > ssh1.example.net > 2222 > deploy
+					[db]~db1:2222 ansible_host=10.9.0.1~[all:vars]~ansible_user=deploy~ansible_port=22 > > 2222 > deploy
+					""")
+	void keepsSshDetailsApartFromTheClusterAddress(String text, String ssh, String port, String user) {
+		Map<String, String> host = PastedHosts.read(text.replace('~', '\n')).hosts().get(0).fields();
+
+		assertThat(Stream.of("name", "address", "sshAddress", "sshPort", "sshUser").map(host::get))
+			.containsExactly("db1", "10.9.0.1", ssh, port, user);
+	}
+
+	@Test
+	void asksInsteadOfGuessing() {
+		PastedHost host = PastedHosts.read("a 10.1.0.1 10.2.0.1").hosts().get(0);
+
+		assertThat(host.fields()).containsEntry("address", "");
+		assertThat(host.question()).contains("10.1.0.1, 10.2.0.1");
+		assertThat(PastedHosts.read("shop_db:\n  hosts:\n    10.0.0.1:\ncrm_db:\n  hosts:\n    10.0.1.1:").doubt())
+			.contains("10.0.0.1 and 10.0.1.1");
+		assertThat(PastedHosts.read("[pg_primary]\n10.0.0.1\n[pg_replicas]\n10.0.0.2").doubt()).isEmpty();
+	}
+
+	@ParameterizedTest
+	@ValueSource(strings = { "a 10.0.0.1 3", "name,ip,rack\na,10.0.0.1,7", "a 10.0.0.1\nb 10.0.0.2\napp1 10.0.0.3",
+			"name,ip,cluster\na,10.0.0.1,shop\nb,10.0.0.2,crm" })
+	void anythingBeyondNamesAndAddressesIsShownFirst(String text) {
+		assertThat(PastedHosts.read(text).isPlain()).isFalse();
+	}
+
+	@Test
+	void listsWhatItSkipsWithoutItsPasswords() {
+		assertThat(PastedHosts
+			.read("[web]\nweb[01:60]\n[db]\na ip=10.0.0.1 ansible_password=hunter2\n[all:vars]\nbecome_pass hunter2")
+			.skipped()).hasSize(62)
+			.anyMatch((line) -> line.startsWith("\"web07\" was skipped"))
+			.anyMatch((line) -> line.startsWith("Line 6"))
+			.anyMatch((line) -> line.endsWith("ansible_password"))
+			.noneMatch((line) -> line.contains("hunter2"));
+	}
+
+	@Test
+	void passesInvalidValuesOnToInventoryValidation() {
+		assertThat(PastedHosts.read("a 10.0.0.300\na 10.0.2\nc").hosts()).map((host) -> host.fields().get("address"))
+			.containsExactly("10.0.0.300", "10.0.2", "");
+	}
+
+	@Test
+	void errorsStateTheExceededLimit() {
+		assertThatIllegalArgumentException().isThrownBy(() -> PastedHosts.read("x".repeat(20_001)))
+			.withMessageContaining("20000 characters");
+		assertThatIllegalArgumentException().isThrownBy(() -> PastedHosts.read("[db]\ndb[1:999]-[1:999]"))
+			.withMessageContaining("50 hosts");
+	}
+
+	@Test
+	@Timeout(60)
+	void anyTextIsReadOrRefused() {
+		List<String> pieces = List.of("[db]", "[all:vars]", "[a:children]", "a", "10.0.0.1", "hosts:", "\n", "\n", " ",
+				" ", "=", ":", "\"", ",", "|", "{", "[", "]", "- ", "IP", "Name", "[1:3]", "ansible_host=", "\t",
+				"Host", "HostName", "*x", "&x ");
+		Random random = new Random(46);
+		List<String> texts = new ArrayList<>(
+				pieces.stream().map((piece) -> piece.repeat(19_000 / piece.length())).toList());
+		while (texts.size() < 3000) {
+			texts.add(random.ints(random.nextInt(30), 0, pieces.size())
+				.mapToObj(pieces::get)
+				.collect(Collectors.joining()));
+		}
+		for (String text : texts) {
+			assertThat(catchThrowable(() -> PastedHosts.read(text))).as(Printable.of(text))
+				.satisfiesAnyOf((thrown) -> assertThat(thrown).isNull(),
+						(thrown) -> assertThat(thrown).isExactlyInstanceOf(IllegalArgumentException.class));
+		}
+	}
+
+}

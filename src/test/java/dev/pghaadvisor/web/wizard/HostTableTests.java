@@ -1,0 +1,115 @@
+package dev.pghaadvisor.web.wizard;
+
+import java.io.IOException;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+import dev.pghaadvisor.web.Forms;
+import dev.pghaadvisor.web.PagesTest;
+import org.junit.jupiter.api.Test;
+
+import org.springframework.beans.factory.annotation.Autowired;
+import org.springframework.test.web.servlet.assertj.MockMvcTester;
+import org.springframework.test.web.servlet.assertj.MvcTestResult;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+/** Pasted hosts are shown as they were understood, before a report is created. */
+@PagesTest
+class HostTableTests {
+
+	private static final String INVENTORY = "[pg_lb]\nlb1 ansible_host=10.8.0.1\nlb2 ansible_host=10.8.0.2\n[pg_nodes]\ndb1 ansible_host=10.8.0.3\ndb2:2222 ansible_host=10.8.0.4\ndb3 ansible_host=10.8.0.5\n[web]\nwww ansible_host=10.8.0.6\n[all:vars]\nansible_user=deploy\nansible_password=hunter2";
+
+	@Autowired
+	private MockMvcTester mvc;
+
+	private MvcTestResult paste(String text, String... more) {
+		return Forms.create(this.mvc,
+				Stream
+					.concat(Stream.of("criticality", "internal", "addresses", "with", "vip", "10.8.0.100", "hostList",
+							text), Stream.of(more))
+					.toArray(String[]::new));
+	}
+
+	/** The values of the page's text fields. */
+	private static Map<String, String> fields(MvcTestResult page) throws IOException {
+		Map<String, String> fields = new LinkedHashMap<>();
+		Pattern.compile("<input type=\"text\"[^>]* name=\"(hosts[^\"]+|vip)\" value=\"([^\"]*)\"")
+			.matcher(page.getResponse().getContentAsString())
+			.results()
+			.forEach((field) -> fields.put(field.group(1), field.group(2)));
+		return fields;
+	}
+
+	private MvcTestResult submit(Map<String, String> fields) {
+		return paste("",
+				fields.entrySet()
+					.stream()
+					.flatMap((field) -> Stream.of(field.getKey(), field.getValue()))
+					.toArray(String[]::new));
+	}
+
+	private String file(MvcTestResult created, String path) throws IOException {
+		assertThat(created).hasStatus(303);
+		return this.mvc.get()
+			.uri(created.getResponse().getHeader("Location") + "/files/" + path)
+			.exchange()
+			.getResponse()
+			.getContentAsString();
+	}
+
+	@Test
+	void theTableShowsRolesAndSshDetailsAndCanBeEdited() throws IOException {
+		MvcTestResult page = paste(INVENTORY, "confirmHosts", "yes");
+		Map<String, String> fields = fields(page);
+
+		assertThat(page).hasStatusOk()
+			.bodyText()
+			.contains("id=\"host-table\"", "www&quot; was skipped", "more hosts with etcd")
+			.doesNotContain("hunter2");
+		assertThat(fields).containsEntry("hosts[1].roles", "postgresql, etcd")
+			.containsEntry("hosts[1].sshPort", "2222")
+			.containsEntry("hosts[3].roles", "haproxy")
+			.containsEntry("hosts[5].name", "");
+
+		fields.putAll(Map.of("hosts[3].name", "", "hosts[3].address", "", "hosts[5].name", "lb3", "hosts[5].address",
+				"10.8.0.9", "hosts[5].roles", "HAProxy"));
+		assertThat(file(submit(fields), "inventory.yml"))
+			.contains("ansible_port: 2222", "ansible_user: \"deploy\"", "ansible_become: true",
+					"haproxy:\n      hosts:\n        lb2: {}\n        lb3: {}")
+			.doesNotContain("lb1");
+	}
+
+	@Test
+	void aPlainListAndAProgramNeedNoSecondStep() throws IOException {
+		assertThat(paste("a 10.8.0.1\nb 10.8.0.2\nc 10.8.0.3", "confirmHosts", "yes")).hasStatus(303);
+		assertThat(file(paste(INVENTORY), "answers.yaml")).contains("size: full-5");
+	}
+
+	@Test
+	void aHostThatWouldBeLeftOverIsOfferedAsAReplica() throws IOException {
+		assertThat(fields(paste("a 10.8.0.1\nb 10.8.0.2\nc 10.8.0.3\nd 10.8.0.4", "confirmHosts", "yes")))
+			.containsEntry("hosts[3].roles", "postgresql");
+	}
+
+	@Test
+	void anAmbiguousAddressIsAskedFor() throws IOException {
+		MvcTestResult page = paste("a 10.8.0.1 10.9.0.1\nb 10.8.0.2\nc 10.8.0.3");
+
+		assertThat(page).hasStatus(400).bodyText().contains("several addresses: 10.8.0.1, 10.9.0.1");
+		assertThat(fields(page)).containsEntry("hosts[0].address", "").containsEntry("hosts[2].address", "10.8.0.3");
+	}
+
+	@Test
+	void aRefusedLayoutKeepsEveryRow() throws IOException {
+		Map<String, String> fields = fields(paste(INVENTORY, "confirmHosts", "yes"));
+		fields.put("hosts[4].roles", "etcd");
+		MvcTestResult page = submit(fields);
+
+		assertThat(page).hasStatus(400).bodyText().contains("two equal halves");
+		assertThat(fields(page)).isEqualTo(fields);
+	}
+
+}

@@ -11,7 +11,7 @@
 - **Settings changed with `hactl edit-config`** are kept unless the file also sets them. A setting in a host's `postgresql.parameters`, such as `work_mem`, wins over `edit-config`. `site.yml` also restarts any member that has a restart pending for one of these settings.
 - **Logical replication slots** survive a failover if you list them in `logicalSlots`, as in `debezium ${cluster.database()}`. Patroni drops any other slot as soon as it is inactive.
   - The first slot raises `wal_level`, which restarts PostgreSQL. Patroni restarts the replicas for each new slot, and turns on `hot_standby_feedback` there.
-  - A consumer's role needs `ALTER ROLE NAME REPLICATION`. After a failover, the consumer can receive some changes twice.
+  - Give each consumer its own role, and run `ALTER ROLE NAME REPLICATION`.${cluster.addOns().pooled() ? " PgBouncer refuses such a role, so it must use the direct port." : ""} After a failover, the consumer can receive some changes twice.
   - Create a subscription `WITH (create_slot = false, slot_name = NAME)`. While it copies tables, add `ignore_slots: [{type: logical, plugin: pgoutput}]` with `hactl edit-config`.
   - A new replica has no WAL from before its clone. Its copy of a slot only works once the consumer has got past that point.
   - Stop the consumer before you remove its slot. `wal_level` is lowered by the `site.yml` run after the one that removes the last slot.

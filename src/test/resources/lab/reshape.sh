@@ -24,7 +24,7 @@ start_load() {
 	while [ ! -e ~/writer.stop ]; do
 		local first=$((RANDOM * 16))
 		timeout 20 psql -XAtq -c "UPDATE bulk SET payload = payload || '' WHERE id BETWEEN $first AND $first + 500" || :
-		timeout 20 psql -XAtq -c "SELECT pg_replication_slot_advance('feed', pg_current_wal_lsn())" || :
+		timeout 20 psql -XAtq -c 'SELECT consume()' || :
 		sleep 1
 	done >/dev/null 2>&1 &
 }

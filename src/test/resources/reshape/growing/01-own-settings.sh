@@ -1,6 +1,6 @@
 PGPORT=5432 fill
 echo "= database: $(sql "SELECT pg_size_pretty(pg_database_size('app'))") of random bytes"
-superuser "$(leader)" 'ALTER ROLE app REPLICATION'
+superuser "$(leader)" "CREATE FUNCTION consume() RETURNS text SECURITY DEFINER RETURN pg_replication_slot_advance('feed', pg_current_wal_lsn())::text"
 echo '# by hand' >>hosts/pg2/etc/patroni/config.yml
 next own 2>~/said
 says 'hosts/pg2/etc/patroni/config.yml' cat ~/said

@@ -168,10 +168,14 @@ def candidate(plan: Json, found: list[Json]) -> str | None:
 
 def switch_over(plan: Json, host: str, to: str) -> None:
     leader = host if plan["roles"][host] else host.removeprefix("former-")
-    said = run("hactl", "switchover", plan["cluster"], "--leader", leader, "--candidate", to, "--force")
+    # Patroni doesn't retry this write to etcd, for example after its token for an etcd with logins has expired.
+    for _ in range(3):
+        said = run("hactl", "switchover", plan["cluster"], "--leader", leader, "--candidate", to, "--force")
+        if "failed to write failover key" not in said:
+            break
     # patronictl exits successfully even if Patroni rejects the switchover.
     if "Switchover failed" in said and leads():
-        raise Failure(said[said.index("Switchover failed") :].splitlines()[0])
+        raise Failure(said[said.index("Switchover failed") :].splitlines()[0] + ". Run reshape.yml again.")
     print(f"switched over to {to}")
 
 

@@ -60,11 +60,14 @@ class RoundTripFuzzTests {
 			assertThat(found).isEqualTo(reached);
 			file.get("all")
 				.get("children")
-				.forEach((group, members) -> assertThat(((Map<?, ?>) members.get("hosts")).keySet()).as(group)
-					.isEqualTo(addresses(plan.allHosts()
-						.stream()
-						.filter((host) -> host.roles().stream().anyMatch((role) -> role.id().equals(group)))
-						.toList()).keySet()));
+				.forEach((group,
+						members) -> assertThat(
+								((members.get("hosts") instanceof Map<?, ?> hosts) ? hosts : Map.of()).keySet())
+							.as(group)
+							.isEqualTo(addresses(plan.allHosts()
+								.stream()
+								.filter((host) -> host.roles().stream().anyMatch((role) -> role.id().equals(group)))
+								.toList()).keySet()));
 			bundle.files()
 				.keySet()
 				.stream()
@@ -118,9 +121,9 @@ class RoundTripFuzzTests {
 		eachHost(Role.HAPROXY, (host, plan, bundle) -> {
 			List<List<String>> lines = Words
 				.of(bundle.file("hosts/" + host.name() + "/etc/haproxy/haproxy.cfg").text());
-			assertThat(lines.subList(lines.indexOf(List.of("listen", "postgresql_write")),
-					lines.indexOf(List.of("listen", "postgresql_read"))))
-				.filteredOn((line) -> line.get(0).equals("server"))
+			assertThat(lines.stream()
+				.skip(lines.indexOf(List.of("listen", "postgresql_write")) + 1L)
+				.takeWhile((line) -> !line.get(0).equals("listen"))).filteredOn((line) -> line.get(0).equals("server"))
 				.map((line) -> line.subList(1, 3))
 				.isEqualTo(plan.with(Role.POSTGRESQL)
 					.stream()

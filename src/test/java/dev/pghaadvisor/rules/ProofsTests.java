@@ -87,7 +87,7 @@ class ProofsTests {
 	void detectsADeadRule() throws RuleFileException {
 		assertThat(broken("design.yaml", """
 				- id: dead-because-blocked
-				  when: { hosts: [two], criticality: [lab] }
+				  when: { hosts: [two], host-failures: [two], criticality: [lab] }
 				  then: { require: full }
 				  because: It can never matter.
 				  sources: [judgement]

@@ -2,6 +2,7 @@
 
 import json
 import unittest
+from unittest import mock
 
 import reshape_host
 from reshape_plan import Plan, Refusal
@@ -89,3 +90,17 @@ class PlanTests(unittest.TestCase):
         ]
         self.assertIsNone(reshape_host.candidate(result, found))
         self.assertEqual(reshape_host.candidate(result, found[:2]), "h3")
+
+    def test_a_promotion_leaves_nothing_to_restart(self):
+        config = {"postgresql": {"parameters": {}}}
+        text = json.dumps({**config, "bootstrap": {"dcs": config}})
+        with (
+            mock.patch.dict("sys.modules", yaml=mock.Mock(safe_load=json.loads)),
+            mock.patch.multiple(
+                reshape_host,
+                run=mock.Mock(return_value=text),
+                PATRONI=mock.Mock(read_text=mock.Mock(return_value=text)),
+                sql=mock.Mock(return_value="recovery_target_lsn|t\nshared_buffers|t\nport|f"),
+            ),
+        ):
+            self.assertEqual(reshape_host.restarts(text), ["shared_buffers"])

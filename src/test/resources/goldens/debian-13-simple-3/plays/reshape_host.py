@@ -126,7 +126,8 @@ def restarts(new_config: str) -> list[str]:
     if any(slot and "plugin" in slot for slot in (live.get("slots") or {}).values()):
         new["wal_level"] = old["wal_level"]
     rows = sql("SELECT name, pending_restart FROM pg_settings WHERE context = 'postmaster'").splitlines()
-    found = [row.split("|") for row in rows if not row.startswith("listen_addresses|")]
+    # A promotion removes the recovery settings from the file, which leaves them pending. Patroni ignores that too.
+    found = [row.split("|") for row in rows if not row.startswith(("listen_addresses|", "recovery_target"))]
     return [name for name, pending in found if pending == "t" or str(old.get(name)) != str(new.get(name))]
 
 

@@ -103,7 +103,9 @@ class BundleCheckIT {
 	}
 
 	private static void failsOnABrokenFile(Check check, UnpackedBundle bundle) {
-		String path = bundle.paths().stream().filter(check::reads).findFirst().orElseThrow();
+		// These bundles have no EL files. Debian's file has the same format.
+		Check reader = (check == Check.PATRONI_ON_EL) ? Check.PATRONI : check;
+		String path = bundle.paths().stream().filter(reader::reads).findFirst().orElseThrow();
 		Output output = bundle.broken(path, check.breakage(), check);
 		assertThat(output.exit()).describedAs("%s about a broken %s: %s", check, path, output.text()).isNotIn(0, 127);
 	}

@@ -4,6 +4,7 @@
 # apply. List a question after the one that it is derived from.
 - { question: criticality, place: first }
 - { question: workload, place: first }
+- { question: existing-data, label: Existing database }
 - { question: write-load, label: Write load }
 - { question: work, label: Queries }
 - { question: connections, label: Connections }

@@ -75,6 +75,9 @@ Test a failover before you go live (2–5 minutes). **This resets the leader's h
 
 ## Next
 
+@if(cluster.components().stream().anyMatch((component) -> component.id().equals("importing")))
+- [IMPORT.md](IMPORT.md): move your existing database in
+@endif
 - [Connect your applications](INSTALL.md#connect-your-applications): connection strings and timeouts${cluster.direct() ? "" : ", reads on port " + Ports.HAPROXY_READ}
 - [INSTALL.md](INSTALL.md): each step in detail, installing without Ansible
 - [OPERATIONS.md](OPERATIONS.md): ${cluster.addOns().backedUp() ? "restore a backup, " : ""}change settings, add or replace hosts. [UPGRADE.md](UPGRADE.md): new versions

@@ -3,6 +3,7 @@ package dev.pghaadvisor.component;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 
 import dev.pghaadvisor.bundle.Component;
 import dev.pghaadvisor.bundle.HostFiles;
@@ -12,6 +13,7 @@ import dev.pghaadvisor.plan.HbaRule;
 import dev.pghaadvisor.plan.Host;
 import dev.pghaadvisor.plan.Phase;
 import dev.pghaadvisor.plan.inventory.DatabaseRole;
+import dev.pghaadvisor.plan.inventory.ImportedRole;
 import dev.pghaadvisor.plan.network.Cidr;
 import dev.pghaadvisor.plan.shape.Role;
 import dev.pghaadvisor.plan.shape.Shape;
@@ -66,6 +68,14 @@ final class Access implements Component {
 							role.name() + " connects from this network."));
 				}
 			}
+		}
+		for (ImportedRole role : plan.inventory().importedRoles()) {
+			Stream<String> sources = (plan.haproxy() != null)
+					? plan.with(Role.HAPROXY).stream().map((host) -> host.address() + "/32")
+					: plan.subnets().application().stream().map(Cidr::toString);
+			sources.forEach((source) -> rules.add(new HbaRule("host", String.join(",", role.databases()),
+					role.name().value(), source, HbaRule.MD5_OR_SCRAM, role.name()
+							+ " was imported. This method uses SCRAM, unless the role still has an MD5 password.")));
 		}
 		return rules;
 	}

@@ -19,6 +19,12 @@ public record HbaRule(String type, String database, String user, String address,
 	/** Authentication method for all network connections. */
 	public static final String SCRAM = "scram-sha-256";
 
+	/**
+	 * Uses SCRAM whenever the stored password allows it. An imported role can still have
+	 * an MD5 password.
+	 */
+	public static final String MD5_OR_SCRAM = "md5";
+
 	/** Allows the application's role to connect to its database from a subnet. */
 	public static HbaRule application(Inventory inventory, String address, String because) {
 		return new HbaRule("host", inventory.database().value(), inventory.applicationUser().value(), address, SCRAM,

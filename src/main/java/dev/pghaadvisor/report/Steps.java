@@ -1,11 +1,14 @@
 package dev.pghaadvisor.report;
 
+import java.util.ArrayList;
 import java.util.List;
 
 import dev.pghaadvisor.advice.Recommendation;
 import dev.pghaadvisor.component.Components;
 import dev.pghaadvisor.plan.ClusterPlan;
+import dev.pghaadvisor.plan.Rebuild;
 import dev.pghaadvisor.plan.inventory.Hardware;
+import dev.pghaadvisor.plan.settings.ImportMethod;
 import dev.pghaadvisor.text.Message;
 
 /** Lists the steps to take after reading the report. */
@@ -26,10 +29,24 @@ final class Steps {
 		}
 		boolean own = "own".equals(plan.advice().answers().options().get("backups"));
 		String backups = plan.shape().addOns().backedUp() ? "step.rehearse" : own ? "step.own-backups" : "step.backups";
-		return List.of(Message.of("step.machines", hardware(plan)),
-				plan.inventory().isExample() ? Message.of("step.enter-hosts", Message.of("step.prepare"))
-						: Message.of("step.prepare"),
-				Message.of("step.install"), Message.of(backups), Message.of("step.drill"));
+		List<Message> steps = new ArrayList<>(List.of(
+				Message.of("step.machines", hardware(plan)), plan.inventory().isExample()
+						? Message.of("step.enter-hosts", Message.of("step.prepare")) : Message.of("step.prepare"),
+				Message.of("step.install")));
+		steps.addAll(migration(plan));
+		steps.addAll(List.of(Message.of(backups), Message.of("step.drill")));
+		return steps;
+	}
+
+	/** The method and its reason, the copy time, the write outage and the way back. */
+	private static List<Message> migration(ClusterPlan plan) {
+		ImportMethod method = plan.advice().settings().value(ImportMethod.CHOICE);
+		Rebuild copy = Rebuild.of(plan);
+		// A physical copy is made twice, first from the source and then by the replicas.
+		// Loading rows and their indexes is guessed to take twice as long as that.
+		long hours = Math.max(1, Math.round(copy.hours() * ((method == ImportMethod.PHYSICAL) ? 2 : 4)));
+		return (method == ImportMethod.NONE) ? List.of() : List
+			.of(Message.of("step.import-" + method.id(), copy.gigabytes(), hours), Message.of("step.cut-over"));
 	}
 
 	/**

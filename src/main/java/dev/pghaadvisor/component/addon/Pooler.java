@@ -96,8 +96,14 @@ public final class Pooler implements Component {
 		rules.add(new HbaRule("local", String.join(",", pools.authDatabases()), AUTH_USER, "", "peer map=pooler",
 				"PgBouncer looks up password verifiers."));
 		pools.roles()
-			.forEach((role, databases) -> rules.add(new HbaRule("local", String.join(",", databases), role, "",
-					HbaRule.SCRAM, "PgBouncer forwards logins for " + role + ".")));
+			.forEach((role,
+					databases) -> rules.add(new HbaRule("local", String.join(",", databases), role, "",
+							plan.inventory()
+								.importedRoles()
+								.stream()
+								.anyMatch((imported) -> imported.name().value().equals(role)) ? HbaRule.MD5_OR_SCRAM
+										: HbaRule.SCRAM,
+							"PgBouncer forwards logins for " + role + ".")));
 		return rules;
 	}
 

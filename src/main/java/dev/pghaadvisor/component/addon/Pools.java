@@ -44,6 +44,7 @@ public record Pools(ClusterPlan plan) {
 		Map<String, List<String>> roles = new LinkedHashMap<>();
 		roles.put(inventory.applicationUser().value(), List.of(inventory.database().value()));
 		inventory.databaseRoles().forEach((role) -> roles.put(role.name().value(), List.copyOf(role.databases())));
+		inventory.importedRoles().forEach((role) -> roles.put(role.name().value(), role.databases()));
 		return roles;
 	}
 

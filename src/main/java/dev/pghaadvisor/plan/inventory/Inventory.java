@@ -172,6 +172,10 @@ public record Inventory(Map<InventoryField<?>, Object> values) {
 		return get(InventoryFields.NAMES);
 	}
 
+	public List<ImportedRole> importedRoles() {
+		return get(InventoryFields.IMPORTED_ROLES);
+	}
+
 	/** The settings that the user chose. */
 	public List<OwnSetting> ownSettings() {
 		return get(InventoryFields.POSTGRESQL_SETTINGS);

@@ -23,6 +23,7 @@ import dev.pghaadvisor.plan.network.SshAddress;
 import dev.pghaadvisor.plan.network.SshUser;
 import dev.pghaadvisor.plan.network.Transport;
 import dev.pghaadvisor.plan.network.Vip;
+import dev.pghaadvisor.plan.settings.ImportMethod;
 import dev.pghaadvisor.plan.settings.PostgresSettings;
 import dev.pghaadvisor.plan.shape.AddOns;
 import dev.pghaadvisor.plan.shape.Balancer;
@@ -108,6 +109,17 @@ public final class InventoryFields {
 				+ " it.", List.of("billing billing=owner", "analyst app billing 192.0.2.0/25"))
 		.inLines()
 		.readBy(InventoryReader::readDatabaseRoles);
+
+	public static final InventoryField<List<ImportedRole>> IMPORTED_ROLES = ofCluster("importedRoles",
+			FieldType.<ImportedRole>lines(), List.of())
+		.in(Group.CLUSTER, "Imported roles",
+				"One role of your existing server per line, with its databases: shop shop. These roles keep their passwords.")
+		.described(
+				"Roles that import.yml brings along, each with its databases. They can connect from the application subnets, and keep their passwords.",
+				List.of("shop shop"))
+		.askedIf((settings, roles) -> settings.value(ImportMethod.CHOICE) != ImportMethod.NONE)
+		.inLines()
+		.readBy(ImportedRole::read);
 
 	public static final InventoryField<List<HostEntry>> HOSTS = computed("hosts", HostsReader.TYPE,
 			HostsReader::examples)

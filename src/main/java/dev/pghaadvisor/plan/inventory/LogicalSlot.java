@@ -35,6 +35,7 @@ public record LogicalSlot(String name, String database, String plugin) {
 	static List<LogicalSlot> read(InventoryReader reader, InventoryField<List<LogicalSlot>> field) {
 		Set<String> databases = new LinkedHashSet<>(List.of(reader.get(InventoryFields.DATABASE).value()));
 		reader.get(InventoryFields.DATABASE_ROLES).forEach((role) -> databases.addAll(role.databases()));
+		reader.get(InventoryFields.IMPORTED_ROLES).forEach((role) -> databases.addAll(role.databases()));
 		Set<String> taken = reader.get(InventoryFields.HOSTS)
 			.stream()
 			.map((host) -> host.name().slot())

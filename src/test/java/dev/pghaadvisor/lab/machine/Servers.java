@@ -69,9 +69,19 @@ public final class Servers implements AutoCloseable {
 	}
 
 	private void bootFresh(String name, String address) {
+		bootFresh(name, address, this.platform);
+	}
+
+	/** Adds a server that isn't part of the cluster. */
+	public void add(String name, String address, Platform system) {
+		bootFresh(name, address, system);
+		waitForSsh(Map.of(name, address));
+	}
+
+	private void bootFresh(String name, String address, Platform system) {
 		this.network.plug(name, address + "/24");
 		this.overlays++;
-		Path root = this.enclosure.overlay(name + "-" + this.overlays, Image.server(this.platform));
+		Path root = this.enclosure.overlay(name + "-" + this.overlays, Image.server(system));
 		this.enclosure.script("""
 				echo "$4" >"$1/etc/hostname"
 				chroot "$1" useradd -m -s /bin/bash "$3"

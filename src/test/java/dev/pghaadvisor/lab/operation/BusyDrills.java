@@ -7,7 +7,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.regex.Pattern;
-import java.util.stream.Stream;
 
 import dev.pghaadvisor.bundle.Persona;
 import dev.pghaadvisor.lab.machine.S3Server;
@@ -45,9 +44,7 @@ final class BusyDrills {
 	}
 
 	static List<String> names() throws IOException {
-		try (Stream<Path> scripts = Files.list(SCRIPTS)) {
-			return scripts.map((script) -> script.getFileName().toString().replace(".sh", "")).sorted().toList();
-		}
+		return ScriptedDrill.names(SCRIPTS);
 	}
 
 	/** Returns a drill's script with the functions that only these drills use. */

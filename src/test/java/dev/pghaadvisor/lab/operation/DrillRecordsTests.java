@@ -55,6 +55,16 @@ class DrillRecordsTests {
 		compare(Path.of("docs", "layouts.md"), "reshape drill", rows.toString());
 	}
 
+	@Test
+	void thePageSaysWhichImportDrillsAreStale() throws IOException {
+		JsonNode record = JsonMapper.shared().readTree(ImportDrills.RECORD).path(ImportDrills.plan().shape().id());
+		StringBuilder rows = new StringBuilder();
+		for (String name : ImportDrills.names()) {
+			rows.append(row(name, record.path(name), ImportDrills.checksum(ImportDrills.script(name))));
+		}
+		compare(Path.of("docs", "import.md"), "import drill", rows.toString());
+	}
+
 	private static void compare(Path page, String title, String rows) throws IOException {
 		Pattern table = Pattern.compile("(?m)^\\| " + title + " .*\\n(\\|.*\\n)+");
 		String expected = table.matcher(Files.readString(page))

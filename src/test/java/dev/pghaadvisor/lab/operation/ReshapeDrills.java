@@ -8,7 +8,6 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
-import java.util.stream.Stream;
 
 /** The clusters and scripts of {@link ReshapeIT}, and a checksum of what they test. */
 enum ReshapeDrills {
@@ -43,9 +42,7 @@ enum ReshapeDrills {
 	}
 
 	List<String> names() throws IOException {
-		try (Stream<Path> scripts = Files.list(SCRIPTS.resolve(id()))) {
-			return scripts.map((script) -> script.getFileName().toString().replace(".sh", "")).sorted().toList();
-		}
+		return ScriptedDrill.names(SCRIPTS.resolve(id()));
 	}
 
 	String script(String name) throws IOException {

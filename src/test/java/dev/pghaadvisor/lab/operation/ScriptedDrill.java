@@ -7,12 +7,14 @@ import java.nio.file.Path;
 import java.time.LocalDate;
 import java.time.ZoneOffset;
 import java.util.HexFormat;
+import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import java.util.zip.CRC32;
 
 import dev.pghaadvisor.component.Components;
@@ -48,6 +50,13 @@ final class ScriptedDrill {
 			}
 		});
 		return HexFormat.of().toHexDigits((int) sum.getValue());
+	}
+
+	/** The scripts in a folder, in the order in which they run. */
+	static List<String> names(Path folder) throws IOException {
+		try (Stream<Path> scripts = Files.list(folder)) {
+			return scripts.map((script) -> script.getFileName().toString().replace(".sh", "")).sorted().toList();
+		}
 	}
 
 	/** Saves a script that records its checksum first. */

@@ -1,0 +1,50 @@
+package dev.pghaadvisor.component;
+
+import java.util.List;
+import java.util.Map;
+
+import dev.pghaadvisor.bundle.Component;
+import dev.pghaadvisor.bundle.HostFiles;
+import dev.pghaadvisor.bundle.HostView;
+import dev.pghaadvisor.plan.Phase;
+import dev.pghaadvisor.plan.settings.ImportMethod;
+import dev.pghaadvisor.plan.shape.Shape;
+import dev.pghaadvisor.questionnaire.Choice;
+import dev.pghaadvisor.rules.Settings;
+
+/** The playbook that moves an existing server's databases into the cluster. */
+final class Importing implements Component {
+
+	@Override
+	public String id() {
+		return "importing";
+	}
+
+	@Override
+	public Phase phase() {
+		return Phase.OPTION;
+	}
+
+	@Override
+	public boolean isIn(Shape shape, Settings settings) {
+		return settings.value(ImportMethod.CHOICE) != ImportMethod.NONE && shape.platform().installed();
+	}
+
+	@Override
+	public List<Choice<?>> choices() {
+		return List.of(ImportMethod.CHOICE);
+	}
+
+	@Override
+	public void install(HostView host, HostFiles.Builder files) {
+		if (host.postgresql()) {
+			files.program("/usr/local/sbin/pg-ha-import", "importing").programSettings("settings");
+		}
+	}
+
+	@Override
+	public Map<String, String> adminFiles() {
+		return Map.of("import.yml", "playbook", "tasks/follow-import.yml", "follow", "IMPORT.md", "guide");
+	}
+
+}

@@ -1,0 +1,49 @@
+package dev.pghaadvisor.plan.inventory;
+
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+
+import dev.pghaadvisor.questionnaire.Shown;
+import dev.pghaadvisor.questionnaire.Typed;
+
+/**
+ * A role that an import brings along. The files let it connect, and leave its password
+ * and privileges alone.
+ */
+public record ImportedRole(SqlName name, List<String> databases) {
+
+	private static final String VALID = "a role and its databases, such as shop shop";
+
+	public ImportedRole {
+		if (databases.isEmpty()) {
+			throw new IllegalArgumentException(Shown.of(name.value()) + " has no database");
+		}
+		databases = List.copyOf(databases);
+	}
+
+	static List<ImportedRole> read(InventoryReader reader, InventoryField<List<ImportedRole>> field) {
+		Set<SqlName> taken = new HashSet<>(Set.of(reader.get(InventoryFields.APPLICATION_USER)));
+		reader.get(InventoryFields.DATABASE_ROLES).forEach((role) -> taken.add(role.name()));
+		return FieldLines.read(reader, field, 64, VALID, (line) -> {
+			List<String> words = Typed.list(line);
+			ImportedRole role = new ImportedRole(new SqlName(words.isEmpty() ? "" : words.get(0)),
+					words.stream()
+						.skip(1)
+						.map((word) -> word.equals("postgres") ? word : new SqlName(word).value())
+						.distinct()
+						.toList());
+			if (!taken.add(role.name)) {
+				throw new FieldLines.Refusal(Shown.of(role.name.value()) + " is already listed",
+						"each role once, and another name for the application user");
+			}
+			return role;
+		});
+	}
+
+	@Override
+	public String toString() {
+		return this.name + " " + String.join(" ", this.databases);
+	}
+
+}

@@ -1,0 +1,205 @@
+@param dev.pghaadvisor.bundle.Cluster cluster
+# Moves an existing server's databases into this cluster, in stages. See IMPORT.md.
+#   ansible-playbook import.yml                                    checks the source, and changes nothing
+#   ansible-playbook import.yml -e stage=copy                      copies while applications keep using the source
+#   ansible-playbook import.yml -e stage=status                    shows the progress and the lag
+#   ansible-playbook import.yml -e stage=cutover -e really=yes     stops writes on the source, and opens the cluster
+#   ansible-playbook import.yml -e stage=back -e really=yes        undoes the copy, or reopens the source
+# After an interruption, run the same command again. -e method=physical, logical or dump overrides the check's choice.
+- name: Import a server
+  hosts: postgresql
+  any_errors_fatal: true
+  gather_facts: false
+  vars:
+    wanted: "{{ stage | default('check') }}"
+    source_file: "{{ inventory_dir }}/secrets/source"
+  tasks:
+@template.bundle.misspelt(options = ", stage: [step, phase, action], method: [mode, type]", state = "Nothing was changed.")
+
+    - name: Check the arguments
+      ansible.builtin.fail:
+        msg: "{{ item.problem }} Nothing was changed."
+      loop:
+        - wrong: "{{ wanted not in ['check', 'copy', 'status', 'cutover', 'back'] or cancel is defined }}"
+          problem: The stages are check, copy, status, cutover and back.
+        - wrong: "{{ source_file is not file }}"
+          problem: "Save the source's login as secrets/source, for example: host=192.0.2.60 user=postgres password=SECRET."
+        - wrong: "{{ ansible_check_mode or ansible_play_hosts | length < groups.postgresql | length }}"
+          problem: This playbook doesn't support --check or --limit. Its first stage only reads.
+      loop_control:
+        label: "{{ item.problem }}"
+      when: item.wrong | bool
+      run_once: true
+
+    - name: Describe each host
+      ansible.builtin.command: /usr/local/sbin/pg-ha-import host
+      register: described
+      changed_when: false
+
+    - name: Find the host that runs the import, or else the leader
+      ansible.builtin.set_fact:
+        worker: "{{ (chosen | first | default({})).name | default('') }}"
+        phase: "{{ (chosen | first | default({})).import.phase | default('none') }}"
+        using: "{{ (chosen | first | default({})).import.method | default('') }}"
+        rounds: 0
+      vars:
+        all: "{{ groups.postgresql | map('extract', hostvars, ['described', 'stdout']) | map('from_json') | list }}"
+        over: "{{ ['done', 'reverted'] if wanted in ['check', 'copy'] else [] }}"
+        chosen: "{{ all | selectattr('import') | rejectattr('import.phase', 'in', over) | list + all | selectattr('role', 'equalto', 'leader') | list }}"
+
+    - name: Check that this stage is due
+      ansible.builtin.fail:
+        msg: "{{ item.problem }} Nothing was changed."
+      loop:
+        - wrong: "{{ worker == '' }}"
+          problem: The cluster has no leader.
+        - wrong: "{{ wanted in ['cutover', 'back'] and phase == 'none' }}"
+          problem: There is no import. Run stage=copy first.
+        - wrong: "{{ wanted == 'cutover' and phase in ['copying', 'reverted'] }}"
+          problem: The copy isn't complete. Run stage=copy first.
+        - wrong: "{{ wanted == 'copy' and phase in ['cutting-over', 'committed', 'open'] }}"
+          problem: The cutover has begun. Run stage=cutover again.
+        - wrong: "{{ wanted == 'copy' and phase in ['copying', 'following'] and method | default(using) != using }}"
+          problem: A {{ using }} copy has begun. To use another method, run stage=back first.
+        - wrong: "{{ wanted == 'cutover' and not confirmed | bool }}"
+          problem: This stops all writes on the source, and ends its sessions. To go ahead, add -e really=yes.
+        - wrong: "{{ wanted == 'back' and not confirmed | bool }}"
+          problem: >-
+            {{ 'This closes the imported databases and reopens the source, without the writes since the cutover.'
+            if phase in ['done', 'reverted'] else 'This deletes the copy. The source keeps every write.' }} To go ahead, add -e really=yes.
+      vars:
+        confirmed: "{{ really | default('') | string | lower in ['yes', 'true'] }}"
+      loop_control:
+        label: "{{ item.problem }}"
+      when: item.wrong | bool
+      run_once: true
+
+    - name: Give that host the source's login
+      ansible.builtin.copy:
+        src: "{{ source_file }}"
+        dest: /etc/pg-ha/source
+        mode: "0600"
+      diff: false
+      changed_when: false
+      when: inventory_hostname == worker
+
+    - name: Check the source
+      when: inventory_hostname == worker and wanted in ['check', 'copy'] and phase in ['none', 'done', 'reverted']
+      block:
+        - name: Compare the source with the cluster
+          ansible.builtin.command:
+            argv: [/usr/local/sbin/pg-ha-import, check, "{{ method | default('') }}"]
+            # The comment stops Ansible from converting the JSON text.
+            stdin: "{{ groups.postgresql | map('extract', hostvars, ['described', 'stdout']) | join('\n') }}\n# end"
+          register: checked
+          changed_when: false
+
+        - name: Show the findings
+          ansible.builtin.debug:
+            msg: "{{ (checked.stdout | from_json).lines }}"
+
+        - name: Stop unless the copy can start
+          ansible.builtin.fail:
+            msg: See the findings above. Nothing was changed.
+          when: not (checked.stdout | from_json).ready
+
+        - name: Record the import
+          ansible.builtin.command: /usr/local/sbin/pg-ha-import begin {{ (checked.stdout | from_json).method }}
+          changed_when: true
+          when: wanted == 'copy'
+
+    - name: Forget an earlier import
+      ansible.builtin.file:
+        path: /var/lib/pg-ha/import.json
+        state: absent
+      when: wanted == 'copy' and inventory_hostname != worker
+
+    - name: Read the import's record
+      ansible.builtin.command: /usr/local/sbin/pg-ha-import host
+      delegate_to: "{{ worker }}"
+      register: recorded
+      changed_when: false
+      run_once: true
+
+    - name: Keep the record
+      ansible.builtin.set_fact:
+        record: "{{ (recorded.stdout | from_json).import }}"
+        physical: "{{ (recorded.stdout | from_json).import.method | default('') == 'physical' }}"
+        standby: "{{ groups.postgresql | map('extract', hostvars, ['described', 'stdout']) | map('from_json') | selectattr('standby') | list | length > 0 }}"
+
+@template.importing.step(name = "Copy", verb = "copy", when = "wanted == 'copy'")
+
+    - name: Keep site.yml away from the standby cluster
+      ansible.builtin.command: /usr/local/sbin/pg-ha-import mark
+      changed_when: true
+      when: wanted == 'copy' and physical | bool
+
+@template.importing.restart(source = "{{ record.source | to_json }}", when = "wanted == 'copy' and physical | bool and record.phase == 'copying'")
+
+@template.importing.step(name = "Wait for the replicas", verb = "follows", when = "wanted == 'copy' and physical | bool")
+
+@template.importing.step(name = "Cut over", verb = "cut-over", when = "wanted == 'cutover'")
+
+@template.importing.restart(source = "none", when = "wanted == 'back' and standby | bool and record.phase in ['copying', 'following', 'cutting-over']")
+
+@template.importing.step(name = "Go back", verb = "back", when = "wanted == 'back'")
+
+    - name: Return to the bundle's configuration
+      ansible.builtin.command: /usr/local/sbin/pg-ha-import end
+      changed_when: true
+      when: wanted in ['cutover', 'back']
+    @if(cluster.addOns().backedUp())
+
+
+    # The cluster has another system identifier now. The leader keeps its WAL until the repository accepts it.
+    - name: Register the data in the backup repository
+      ansible.builtin.command: runuser -u postgres -- pgbackrest --stanza={{ topology.cluster }} stanza-upgrade
+      delegate_to: "{{ ${cluster.addOns().backupHost() ? "groups.pgbackrest[0]" : "worker"} }}"
+      register: stanza
+      until: stanza.rc == 0
+      retries: 60
+      delay: 2
+      changed_when: true
+      run_once: true
+      when: physical | bool and (wanted == 'cutover' or wanted == 'back' and standby | bool)
+    @endif
+
+
+    - name: Read the status
+      ansible.builtin.command: /usr/local/sbin/pg-ha-import status
+      register: status
+      changed_when: false
+      when: inventory_hostname == worker and (wanted in ['copy', 'status'] or wanted == 'check' and checked is skipped)
+
+    - name: Show the result
+      ansible.builtin.debug:
+        msg: "{{ status.stdout | default(result | default('The check changed nothing.')) }}"
+      when: inventory_hostname == worker
+
+    - name: Remove the source's login
+      ansible.builtin.file:
+        path: /etc/pg-ha/source
+        state: absent
+      changed_when: false
+      when: wanted in ['cutover', 'back'] or record.phase | default('done') in ['done', 'reverted']
+
+    - name: Wait until the cluster is healthy
+      ansible.builtin.command: /usr/local/sbin/pg-ha-cluster settled 300
+      async: 1000000
+      poll: 2
+      changed_when: false
+      when: inventory_hostname == worker and wanted in ['cutover', 'back']
+    @if(cluster.addOns().backedUp())
+
+
+    - name: Take a full backup
+      ansible.builtin.command: /usr/local/sbin/pg-ha-backup full
+      @if(cluster.addOns().backupHost())
+      delegate_to: "{{ groups.pgbackrest[0] }}"
+      run_once: true
+      @endif
+      async: 1000000
+      poll: 2
+      changed_when: true
+      when: wanted == 'cutover' or wanted == 'back' and standby | bool
+    @endif

@@ -1,0 +1,25 @@
+@param String name
+@param String verb
+@param String when
+    - name: ${name}
+      when: inventory_hostname == worker and ${when}
+      block:
+        - name: Start the step, which continues if you interrupt the playbook
+          ansible.builtin.command: /usr/local/sbin/pg-ha-import ${verb}
+          async: 10000000
+          poll: 0
+          register: job
+          changed_when: true
+
+        - name: Follow the step
+          ansible.builtin.include_tasks: tasks/follow-import.yml
+
+        - name: Stop if the step failed
+          ansible.builtin.fail:
+            msg: "{{ finished.stderr | default(finished.msg) }}"
+          when: finished.rc | default(1) != 0
+
+        - name: Keep the result
+          ansible.builtin.set_fact:
+            result: "{{ finished.stdout }}"
+            rounds: 0

@@ -1,0 +1,245 @@
+"""Decides from two surveys which methods can import a server without losing data, and what must change first."""
+
+import hashlib
+import re
+from collections.abc import Iterable, Iterator
+from dataclasses import dataclass
+
+from pg_ha import scram
+from pg_ha.cluster import NOT_LESS_THAN_THE_LEADER
+from pg_ha.servers import Row
+
+METHODS = ("physical", "logical", "dump")
+# Below this size, a dump takes less than a minute and needs no change on the source.
+SMALL = 200 * 1024 * 1024
+OLDEST = 11
+# Settings that change what applications see. The others depend on the hardware, or belong to Patroni.
+BEHAVIOUR = re.compile(
+    r"(?i)timezone|datestyle|intervalstyle|search_path|default_(?!transaction_read_only|tablespace).*|bytea_output"
+    r"|(statement|lock|transaction|idle_.*)_timeout|lc_(monetary|numeric|time)|work_mem|enable_.*|jit|xmloption"
+    r"|standard_conforming_strings|backslash_quote|array_nulls|extra_float_digits|temp_.*(buffers|limit)|.*[.].*"
+)
+OWN_ROLES = ("postgres", "replicator", "rewind_user", "prometheus", "pooler.auth")
+
+
+def listed(names: Iterable[str]) -> str:
+    found = list(names)
+    return ", ".join(found[:10]) + (f" and {len(found) - 10} more" if len(found) > 10 else "")
+
+
+def locale(name: str) -> str:
+    """glibc lists en_US.UTF-8 as en_US.utf8."""
+    return name.lower().replace("-", "")
+
+
+def yaml_text(entries: dict[str, str] | list[str]) -> str:
+    """Formats YAML with single quotes, which Ansible's output doesn't escape."""
+
+    def text(value: str) -> str:
+        return value if re.fullmatch(r"[\w./][\w./ -]*", value) else "'" + value.replace("'", "''") + "'"
+
+    if isinstance(entries, dict):
+        return "{" + ", ".join(f"{name}: {text(value)}" for name, value in entries.items()) + "}"
+    return "[" + ", ".join(map(text, entries)) + "]"
+
+
+def fits(role: Row, password: str) -> bool:
+    md5 = "md5" + hashlib.md5((password + role["rolname"]).encode(), usedforsecurity=False).hexdigest()
+    return role["rolpassword"] == md5 or scram.fits(password, role["rolpassword"])
+
+
+@dataclass
+class Check:
+    """Compares the source with the cluster.
+
+    hosts: each database host's address, locales, extensions, C library and free space
+    passwords: the passwords that the bundle's files give their roles
+    admitted: the roles that the files let in
+    """
+
+    source: Row
+    cluster: Row
+    hosts: list[Row]
+    passwords: dict[str, str]
+    admitted: list[str]
+
+    def databases(self) -> list[Row]:
+        """The database "postgres" exists on both sides, and is usually empty."""
+        return [one for one in self.source["databases"] if one["datname"] != "postgres" or one["tables"]]
+
+    def size(self) -> int:
+        return sum(database["bytes"] for database in self.databases())
+
+    def each(self, fact: str) -> list[str]:
+        return [f"{name} in {database['datname']}" for database in self.databases() for name in database[fact]]
+
+    def setting(self, name: str, side: Row | None = None) -> str:
+        return str((side or self.source)["settings"].get(name, {}).get("setting", ""))
+
+    def problems(self) -> Iterator[str]:
+        """Yields what stops every method."""
+        if self.source["version"] > self.cluster["version"]:
+            yield f"The source is newer than the cluster. Build the cluster with PostgreSQL {self.source['version']}."
+        if self.source["standby"]:
+            yield "The source is a standby. Put its primary into secrets/source."
+        if not self.databases():
+            yield "The source has no database to import."
+        if used := [database["datname"] for database in self.cluster["databases"] if database["tables"]]:
+            yield f"The cluster already has tables in {listed(used)}. An import needs an empty cluster."
+        locales = {database[key] for database in self.databases() for key in ("datcollate", "datctype")}
+        extensions = {name for database in self.source["databases"] for name in database["extensions"]}
+        for host in self.hosts:
+            for name in sorted(name for name in locales if locale(name) not in map(locale, host["locales"])):
+                yield f"{host['name']} lacks the locale {name}. Install locales-all there, then use hactl restart."
+            if missing := sorted(extensions - set(host["extensions"])):
+                yield f"{host['name']} lacks the extensions {listed(missing)}. Install their packages there."
+            if host["free"] < self.size() * 1.2:
+                yield f"{host['name']} has only {host['free'] >> 20} MB free for {self.size() >> 20} MB and the WAL."
+        yield from self.clashes()
+
+    def clashes(self) -> Iterator[str]:
+        """The playbooks set the passwords of the bundle's roles, so those must not be an application's own."""
+        roles = {role["rolname"]: role for role in self.source["roles"]}
+        for name, password in self.passwords.items():
+            if name in roles and name not in OWN_ROLES and not fits(roles[name], password):
+                yield (
+                    f"The role {name} has another password in secrets/ than on the source. In answers.yaml, give that "
+                    "role and its database new names, such as pgha, and list the source's role under importedRoles."
+                )
+
+    def against(self, method: str) -> list[str]:
+        """Returns why a method would lose data or can't work, whatever the settings are."""
+        reasons = list({"physical": self.against_physical, "logical": self.against_logical}.get(method, list)())
+        if method != "dump" and self.source["version"] < 13:
+            reasons.append("before PostgreSQL 13, an abandoned copy could fill the source's disk")
+        if method != "dump" and (unlogged := self.each("unlogged")):
+            reasons.append(f"unlogged tables would arrive empty ({listed(unlogged)}): empty them or SET LOGGED")
+        if method != "physical" and any(database["datname"] == "postgres" for database in self.databases()):
+            reasons.append('the database "postgres" has tables: move them to another database')
+        return reasons
+
+    def against_physical(self) -> Iterator[str]:
+        source, cluster = self.source, self.cluster
+        roles = {role["rolname"]: role for role in source["roles"]}
+        if source["version"] != cluster["version"]:
+            yield f"the major versions differ ({source['version']} and {cluster['version']})"
+        if not source["superuser"] or not roles.get("postgres", {}).get("rolsuper"):
+            yield "it needs a superuser's login, and a superuser named postgres"
+        elif "replicator" in roles and not fits(roles["replicator"], self.passwords["replicator"]):
+            yield "the source has its own role replicator, whose name the cluster needs"
+        if source["build"].split("-")[0] != cluster["build"].split("-")[0]:
+            yield "the processors differ"
+        if source["tablespaces"]:
+            yield f"the source has tablespaces ({listed(source['tablespaces'])})"
+        for provider in sorted({provider for database in source["databases"] for provider in database["sorted_by"]}):
+            theirs = source["libraries"].get(provider)
+            ours = {host["glibc"] for host in self.hosts} if provider == "c" else {cluster["libraries"].get("i")}
+            # With only C.UTF-8, the source doesn't know its library's version. The same build implies the same one.
+            if {theirs} != ours if theirs else source["build"] != cluster["build"]:
+                library = "glibc" if provider == "c" else "ICU"
+                yield f"{library} differs ({theirs or 'unknown'} on the source), which can corrupt text indexes"
+
+    def against_logical(self) -> Iterator[str]:
+        if keyless := self.each("without_key"):
+            yield f"some tables have no key ({listed(keyless)}): add a primary key, or set REPLICA IDENTITY FULL"
+        if names := [database["datname"] for database in self.databases() if database["large_objects"]]:
+            yield f"it doesn't carry the large objects in {listed(names)}"
+        if data := self.each("extension_data") + [name for name in self.each("extensions") if "timescaledb" in name]:
+            yield f"it doesn't carry the data of extensions ({listed(data)})"
+
+    def best(self) -> str | None:
+        order = ("physical", "dump", "logical") if self.size() < SMALL else METHODS
+        return next((method for method in order if not self.against(method)), None)
+
+    def on_the_source(self, method: str) -> Iterator[str]:
+        """Yields what the user must change on the source."""
+        if method == "dump":
+            return
+        if self.setting("max_slot_wal_keep_size") == "-1":
+            yield (
+                "ALTER SYSTEM SET max_slot_wal_keep_size = '10GB'; SELECT pg_reload_conf();"
+                " -- at most half of the free space, so that an abandoned copy can't fill the disk"
+            )
+        enough = ("logical",) if method == "logical" else ("replica", "logical")
+        if self.setting("wal_level") not in enough:
+            yield f"ALTER SYSTEM SET wal_level = {enough[0]}; -- then restart PostgreSQL"
+        # Each subscription copies two tables at a time.
+        needed = 3 * len(self.databases()) if method == "logical" else 3
+        for name in ("max_replication_slots", "max_wal_senders"):
+            if int(self.setting(name)) < needed:
+                yield f"ALTER SYSTEM SET {name} = {needed + 10}; -- then restart PostgreSQL"
+        if method == "physical" and not self.source["admits_replicas"]:
+            for host in self.hosts:
+                yield f"In pg_hba.conf, then reload: host replication replicator {host['address']}/32 scram-sha-256"
+
+    def needed_settings(self, method: str) -> dict[str, str]:
+        """Returns the settings without which the cluster can't follow the source."""
+        count = len(self.databases())
+        least = {
+            "physical": {name: int(self.setting(name)) for name in NOT_LESS_THAN_THE_LEADER},
+            "logical": {
+                "max_logical_replication_workers": count + 2,
+                "max_worker_processes": count + 5,
+                "max_replication_slots": count + 2,
+            },
+        }.get(method, {})
+        return {name: str(value) for name, value in least.items() if int(self.setting(name, self.cluster)) < value}
+
+    def lost_settings(self) -> dict[str, str]:
+        ours = self.cluster["settings"]
+        return {
+            name: row["value"]
+            for name, row in self.source["settings"].items()
+            if row["changed"] and BEHAVIOUR.fullmatch(name) and ours.get(name, {}).get("value") != row["value"]
+        }
+
+    def locked_out(self) -> list[str]:
+        """Returns a line for importedRoles for each login that the cluster's pg_hba.conf would reject."""
+        names = [database["datname"] for database in self.databases()]
+        return [
+            " ".join([role["rolname"], *usable])
+            for role in self.source["roles"]
+            if role["rolcanlogin"] and role["rolname"] not in (*OWN_ROLES, *self.admitted)
+            if (usable := [name for name in names if name in role["databases"]])
+        ]
+
+    def notes(self, method: str) -> Iterator[str]:
+        if not self.source["superuser"]:
+            yield "Only a superuser can read passwords. After the copy, set each role's password again on the leader."
+        if self.source["tablespaces"]:
+            yield "Tables in other tablespaces move to the default one."
+        if method == "physical" and self.setting("data_checksums") == "off":
+            yield "The source has no data checksums, so the cluster won't have any."
+        preloaded = [
+            {name.strip(' "') for name in self.setting("shared_preload_libraries", side).split(",")} - {""}
+            for side in (self.source, self.cluster)
+        ]
+        if libraries := sorted(preloaded[0] - preloaded[1]):
+            yield f"The source preloads {listed(libraries)}. Add those that you need to preloadLibraries."
+        yield "Applications can't log in as postgres, and PgBouncer accepts no superuser."
+
+    def report(self, wanted: str) -> Row:
+        """Returns the method, whether the copy can start, and the lines to show."""
+        method = wanted or self.best()
+        lines = [
+            f"The source runs PostgreSQL {self.source['version']}, with {self.size() >> 20} MB in "
+            + listed(f"{one['datname']} ({one['datcollate']}, {len(one['tables'])} tables)" for one in self.databases())
+            + ".",
+            *(f"Not {one}: {'; '.join(self.against(one))}." for one in METHODS if self.against(one)),
+        ]
+        problems = list(self.problems())
+        if method is None or self.against(method):
+            return {"method": "", "ready": False, "lines": [*lines, *problems, "No chosen method keeps all data."]}
+        changes, needed = list(self.on_the_source(method)), self.needed_settings(method)
+        lines += [f"Method: {method}.", *self.notes(method), *(f"Fix first: {problem}" for problem in problems)]
+        lines += [f"Change on the source: {change}" for change in changes]
+        for title, field, entries in (
+            ("Required in answers.yaml", "postgresqlSettings", needed),
+            ("To keep these settings, add to answers.yaml", "postgresqlSettings", self.lost_settings()),
+            ("To let these roles in, add to answers.yaml", "importedRoles", self.locked_out()),
+        ):
+            if entries:
+                lines.append(f"{title}: {field}: " + yaml_text(entries))
+        ready = not (problems or changes or needed)
+        lines.append("Ready to copy." if ready else "Not ready. Make these changes, then check again.")
+        return {"method": method, "ready": ready, "lines": lines}

@@ -1,0 +1,96 @@
+"""Reads what an import needs to know about a server. Changes nothing."""
+
+import psycopg2
+
+from pg_ha import patroni
+from pg_ha.servers import Row, Server
+
+# Databases of cloud providers, which their customers can't read.
+PROVIDERS = ["rdsadmin", "cloudsqladmin", "azure_maintenance", "azure_sys", "alloydbadmin", "_dodb", "_aiven"]
+# A database's own relations, without those of the system or of an extension.
+RELATIONS = """FROM pg_class c JOIN pg_namespace n ON n.oid = relnamespace
+    WHERE nspname !~ '^(pg_|information_schema$)' AND relpersistence <> 't' AND NOT EXISTS (
+        SELECT FROM pg_depend WHERE classid = 'pg_class'::regclass AND objid = c.oid AND deptype = 'e')"""
+QUALIFIED = "format('%I.%I', nspname, relname)"
+WITHOUT_KEY = """relreplident <> 'f' AND NOT EXISTS (SELECT FROM pg_index WHERE indrelid = c.oid
+    AND (indisprimary AND indimmediate AND relreplident = 'd' OR indisreplident AND relreplident = 'i'))"""
+# The libraries whose sort order is built into an index.
+SORTED_BY = """SELECT DISTINCT collprovider::text FROM pg_index, unnest(indcollation::oid[]) AS used
+    JOIN pg_collation ON pg_collation.oid = used WHERE collprovider IN ('c', 'i') AND collname NOT IN ('C', 'POSIX')"""
+LIBRARIES = """SELECT DISTINCT ON (collprovider) collprovider::text AS provider,
+    pg_collation_actual_version(oid) AS version FROM pg_collation
+    WHERE collname = 'und-x-icu' OR collprovider = 'c' AND collcollate !~ '^(C|POSIX)([.]|$)'"""
+
+
+def relations(server: Server, database: str, condition: str) -> list[str]:
+    return server.column(f"SELECT {QUALIFIED} {RELATIONS} AND {condition} ORDER BY 1", at=database)
+
+
+def tables(server: Server, database: str) -> list[str]:
+    return relations(server, database, "relkind = 'r'")
+
+
+def databases(server: Server) -> list[Row]:
+    """The rows are JSON, because the columns differ between versions."""
+    query = """SELECT to_jsonb(d) || jsonb_build_object('bytes', pg_database_size(oid)) FROM pg_database d
+        WHERE datallowconn AND NOT datistemplate AND datname <> ALL(%s) ORDER BY datname"""
+    return server.column(query, PROVIDERS)
+
+
+def with_rows(server: Server, database: str, parts: list[str]) -> list[str]:
+    """Each part is a table's name, and optionally a WHERE clause."""
+    return [part.split(" WHERE")[0] for part in parts if server.ask(f"SELECT 1 FROM {part} LIMIT 1", at=database)]
+
+
+def contents(server: Server, database: Row) -> Row:
+    name = database["datname"]
+    configured = """SELECT trim(format('%s %s', config::regclass, condition))
+        FROM pg_extension, unnest(extconfig, extcondition) AS part(config, condition)
+        WHERE (SELECT relkind FROM pg_class WHERE oid = config) = 'r'"""
+    providers = set(server.column(SORTED_BY, at=name))
+    own = database.get("datlocprovider", "c")
+    if own == "i" or own == "c" and database["datcollate"] not in ("C", "POSIX"):
+        providers.add(own)
+    return {
+        **database,
+        "tables": tables(server, name),
+        "without_key": relations(server, name, f"relkind = 'r' AND relpersistence = 'p' AND {WITHOUT_KEY}"),
+        "unlogged": with_rows(server, name, relations(server, name, "relkind = 'r' AND relpersistence = 'u'")),
+        "large_objects": server.value("SELECT count(*) FROM pg_largeobject_metadata", at=name),
+        "extensions": server.column("SELECT extname FROM pg_extension", at=name),
+        "extension_data": with_rows(server, name, server.column(configured, at=name)),
+        "sorted_by": sorted(providers),
+    }
+
+
+def admits_replicas(server: Server) -> bool:
+    """The role might not exist yet, so only a missing pg_hba.conf line counts as a refusal."""
+    password = patroni.environment()["PATRONI_REPLICATION_PASSWORD"]
+    try:
+        psycopg2.connect(server.dsn("postgres", user="replicator", password=password, replication="true")).close()
+    except psycopg2.Error as error:
+        return "pg_hba.conf" not in str(error).splitlines()[0]
+    return True
+
+
+def survey(server: Server) -> Row:
+    superuser = server.value("SELECT current_setting('is_superuser') = 'on'")
+    roles = f"""SELECT rolname, rolcanlogin, rolsuper, rolpassword,
+        ARRAY(SELECT datname::text FROM pg_database WHERE has_database_privilege(r.oid, oid, 'CONNECT')) AS databases
+        FROM {"pg_authid" if superuser else "pg_roles"} r WHERE rolname !~ '^pg_' ORDER BY 1"""
+    settings = """SELECT name, current_setting(name) AS value, setting,
+        source = 'configuration file' AND setting IS DISTINCT FROM boot_val AS changed FROM pg_settings"""
+    # The import's own sessions override some settings.
+    plain = Server(server.title, {**server.login, "options": ""})
+    return {
+        "superuser": superuser,
+        "version": int(server.value("SHOW server_version_num")) // 10000,
+        # The processor, the compiler and its distribution.
+        "build": server.value("SELECT version()").partition(" on ")[2],
+        "standby": server.value("SELECT pg_is_in_recovery()"),
+        "databases": [contents(server, database) for database in databases(server)],
+        "libraries": {row["provider"]: row["version"] for row in server.ask(LIBRARIES)},
+        "tablespaces": server.column("SELECT spcname FROM pg_tablespace WHERE spcname !~ '^(pg|rds)_'"),
+        "roles": server.ask(roles),
+        "settings": {row["name"]: row for row in plain.ask(settings)},
+    }

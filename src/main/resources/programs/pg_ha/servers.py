@@ -1,0 +1,168 @@
+"""Connects to the two sides of an import: the user's source server, and this host's member of the cluster."""
+
+import contextlib
+import os
+import pwd
+import subprocess
+import tempfile
+import time
+from collections.abc import Callable, Iterator
+from pathlib import Path
+from subprocess import PIPE
+from typing import Any
+
+import psycopg2
+from psycopg2.extensions import make_dsn, parse_dsn
+
+from pg_ha import config
+from pg_ha.system import Failure
+
+SOURCE = Path("/etc/pg-ha/source")
+NAME = "pg_ha_import"
+# The import writes to databases that it has made read-only, and some statements contain passwords.
+SESSION = "-c default_transaction_read_only=off -c statement_timeout=0 -c idle_in_transaction_session_timeout=0"
+QUIET = " -c log_statement=none -c log_min_duration_statement=-1 -c log_min_error_statement=panic"
+
+Row = dict[str, Any]
+
+
+def quoted(name: str) -> str:
+    return '"' + name.replace('"', '""') + '"'
+
+
+def until(what: str, seconds: float, done: Callable[[], object]) -> None:
+    end = time.monotonic() + seconds
+    while not done():
+        if time.monotonic() > end:
+            raise Failure(f"Waited {seconds:.0f} s for {what}.")
+        time.sleep(0.1)
+
+
+@contextlib.contextmanager
+def as_postgres() -> Iterator[None]:
+    """Peer authentication looks at the effective user."""
+    os.seteuid(pwd.getpwnam("postgres").pw_uid)
+    try:
+        yield
+    finally:
+        os.seteuid(0)
+
+
+class Server:
+    """Keeps one connection to each database, in autocommit mode."""
+
+    def __init__(self, title: str, login: dict[str, str]) -> None:
+        self.title = title
+        self.login = {"dbname": "postgres", "connect_timeout": "10", **login, "application_name": NAME}
+        self.connections: dict[str, Any] = {}
+
+    def dsn(self, database: str, **changes: str) -> str:
+        return str(make_dsn(**{**self.login, "dbname": database, **changes}))
+
+    def ask(self, statement: str, *values: object, at: str = "") -> list[Row]:
+        """Runs a statement in a database. Only a statement with values treats % as a placeholder."""
+        database = at or self.login["dbname"]
+        try:
+            if database not in self.connections or self.connections[database].closed:
+                with as_postgres():
+                    self.connections[database] = psycopg2.connect(self.dsn(database), client_encoding="UTF8")
+                self.connections[database].autocommit = True
+            with self.connections[database].cursor() as cursor:
+                cursor.execute(statement, values or None)
+                names = [column.name for column in cursor.description or ()]
+                return [dict(zip(names, row, strict=True)) for row in cursor] if names else []
+        except psycopg2.Error as error:
+            # Only the primary message, because the others can quote a statement with a password.
+            said = error.diag.message_primary or str(error)
+            raise Failure(f"{self.title}, database {database}: {' '.join(said.split())}") from None
+
+    def column(self, statement: str, *values: object, at: str = "") -> list[Any]:
+        return [next(iter(row.values())) for row in self.ask(statement, *values, at=at)]
+
+    def value(self, statement: str, *values: object, at: str = "") -> Any:
+        return next(iter(self.column(statement, *values, at=at)), None)
+
+    def leave(self, database: str) -> None:
+        if database in self.connections:
+            self.connections.pop(database).close()
+
+    def start(self, program: str, database: str, *options: str, **streams: Any) -> "subprocess.Popen[bytes]":
+        """Starts one of PostgreSQL's programs. The password is in its environment, not among its arguments."""
+        login = {name: value for name, value in self.login.items() if name != "password"}
+        user = pwd.getpwnam("postgres")
+        return subprocess.Popen(
+            [
+                config.section("postgresql").path("bin_dir") / program,
+                "--no-password",
+                f"--dbname={make_dsn(**{**login, 'dbname': database})}",
+                *options,
+            ],
+            env={"HOME": user.pw_dir, "LC_ALL": "C.UTF-8", "PGPASSWORD": self.login.get("password", "")},
+            user=user.pw_uid,
+            group=user.pw_gid,
+            cwd="/",
+            **streams,
+        )
+
+    def output(self, program: str, database: str, *options: str, text: bytes = b"") -> bytes:
+        process = self.start(program, database, *options, stdin=PIPE, stdout=PIPE, stderr=PIPE)
+        said, errors = process.communicate(text)
+        if process.returncode:
+            raise Failure(f"{program} on {self.title.lower()}: {errors.decode(errors='replace').strip()[-1000:]}")
+        return said
+
+    def load(self, source: "Server", database: str, *options: str) -> None:
+        """Creates a database from a dump of the source's database."""
+        with tempfile.TemporaryFile() as errors:
+            dump = source.start("pg_dump", database, "--create", *options, stdout=PIPE, stderr=errors)
+            words = ("-Xq", "-v", "ON_ERROR_STOP=1")
+            load = self.start("psql", "postgres", *words, stdin=dump.stdout, stdout=subprocess.DEVNULL, stderr=errors)
+            if dump.stdout:
+                dump.stdout.close()
+            if any([load.wait(), dump.wait()]):
+                errors.seek(0)
+                raise Failure(f"Copying {database} failed: {errors.read().decode(errors='replace').strip()[-1000:]}")
+
+    def close_to_writes(self, databases: list[str]) -> None:
+        """Makes databases read-only and ends their sessions. The limit also stops a client that asks for writes."""
+        superuser = self.value("SELECT current_setting('is_superuser') = 'on'")
+        for database in databases:
+            self.ask(f"ALTER DATABASE {quoted(database)} SET default_transaction_read_only = on")
+            # The limit would lock out any other administrator.
+            if superuser:
+                self.ask(f"ALTER DATABASE {quoted(database)} CONNECTION LIMIT 0")
+        others = """SELECT pg_terminate_backend(pid) FROM pg_stat_activity JOIN pg_roles ON pg_roles.oid = usesysid
+            WHERE datname = ANY(%s) AND application_name <> %s AND backend_type = 'client backend'
+            AND backend_start < %s AND (%s OR NOT rolsuper)"""
+        now = self.value("SELECT clock_timestamp() + interval '0.2 s'")
+        time.sleep(0.2)
+        until("the sessions to end", 30, lambda: not self.ask(others, databases, NAME, now, superuser))
+
+    def open_to_writes(self, limits: dict[str, int]) -> None:
+        """Gives the databases that exist the connection limits that they had before."""
+        for database in self.column("SELECT datname FROM pg_database WHERE datname = ANY(%s)", list(limits)):
+            self.ask(f"ALTER DATABASE {quoted(database)} RESET default_transaction_read_only")
+            self.ask(f"ALTER DATABASE {quoted(database)} CONNECTION LIMIT {int(limits[database])}")
+
+    def drop_slots(self) -> None:
+        ours = "FROM pg_replication_slots WHERE starts_with(slot_name, %s)"
+        self.ask(f"SELECT pg_terminate_backend(active_pid) {ours}", NAME)
+        until("the slots to become idle", 30, lambda: not self.ask(f"SELECT 1 {ours} AND active", NAME))
+        self.ask(f"SELECT pg_drop_replication_slot(slot_name) {ours}", NAME)
+
+
+def source() -> Server:
+    try:
+        login = parse_dsn(SOURCE.read_text(encoding="utf-8-sig").strip())
+    except psycopg2.Error:
+        # The parser's message would quote the password.
+        login = {}
+    if not login.get("host") or not login.get("user") or "," in login["host"]:
+        raise Failure("secrets/source must be one line such as: host=192.0.2.60 user=postgres password=SECRET")
+    return Server("The source", {**login, "options": SESSION})
+
+
+def cluster() -> Server:
+    port = str(config.section("postgresql").number("port"))
+    login = {"host": "/var/run/postgresql", "port": port, "user": "postgres", "options": SESSION + QUIET}
+    return Server("The cluster", login)

@@ -50,7 +50,8 @@ record RuleFiles(SortedMap<String, String> texts, List<String> optionFiles, Set<
 
 	/** Rule files for optional features, each with its questions, settings and rules. */
 	static final List<String> OF_OPTIONS = List.of("backups.yaml", "extensions.yaml", "import.yaml", "logs.yaml",
-			"monitoring.yaml", "pooler.yaml", "reporting.yaml", "tls.yaml", "versions.yaml", "watchdog.yaml");
+			"monitoring.yaml", "pooler.yaml", "reporting.yaml", "standby.yaml", "tls.yaml", "versions.yaml",
+			"watchdog.yaml");
 
 	private static final String BUNDLED = "/advisor-rules/";
 

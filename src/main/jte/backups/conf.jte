@@ -16,7 +16,7 @@ repo1-s3-bucket=${host.text(InventoryFields.S3_BUCKET)}
 repo1-s3-region=${host.text(InventoryFields.S3_REGION)}
 # With path-style URLs, buckets don't need their own DNS names or certificates.
 repo1-s3-uri-style=path
-repo1-path=/pgbackrest
+repo1-path=/pgbackrest${host.second() ? "-second" : ""}
 @else
 # The backup host and the database hosts accept only each other's certificates, so they need no SSH
 # keys.

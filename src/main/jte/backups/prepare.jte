@@ -4,7 +4,7 @@
 @param Cluster cluster
 # The old bundle might not include backups. The passphrase never changes, because the repository is encrypted with
 # it.
-for name in backup-passphrase ${cluster.addOns().s3() ? "s3-key s3-secret s3-ca.crt" : "backup-repository.pem backup-database.pem"}; do
+for name in backup-passphrase ${cluster.addOns().s3() ? "s3-key s3-secret s3-ca.crt" : cluster.ofSite("backup") + "-repository.pem " + cluster.ofSite("backup") + "-database.pem"}; do
 	[ -z "$old" ] || [ ! -e "$old/secrets/$name" ] || [ -e "secrets/$name" ] || cp "$old/secrets/$name" secrets/
 done
 from=$old
@@ -48,7 +48,7 @@ done
 # pgBackRest versions check only DNS names.
 backup_certificate() {
 	name=$1
-	file=secrets/backup-$1.pem
+	file=secrets/${cluster.ofSite("backup")}-$1.pem
 	shift
 	names=
 	for address; do
@@ -66,8 +66,8 @@ backup_certificate() {
 # backup_host HOST OWN TRUSTED
 backup_host() {
 	backup_secrets "$1"
-	cp "secrets/backup-$2.pem" "$folder/own.pem"
-	openssl x509 -in "secrets/backup-$3.pem" -out "$folder/trusted.crt"
+	cp "secrets/${cluster.ofSite("backup")}-$2.pem" "$folder/own.pem"
+	openssl x509 -in "secrets/${cluster.ofSite("backup")}-$3.pem" -out "$folder/trusted.crt"
 }
 
 backup_certificate repository ${cluster.view().text(InventoryFields.BACKUP_HOST_ADDRESS)}

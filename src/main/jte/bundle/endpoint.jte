@@ -1,13 +1,25 @@
+@param dev.pghaadvisor.bundle.Cluster cluster
 - name: Wait for the application endpoint
   hosts: postgresql[0]
   gather_facts: false
   tasks:
+    @if(cluster.paired())
+    - name: Read the site's role
+      ansible.builtin.command: /usr/local/sbin/pg-ha-site role
+      register: site_role
+      changed_when: false
+      check_mode: false
+
+    @endif
     - name: Connect to the endpoint
       ansible.builtin.wait_for:
         host: "{{ item }}"
         port: "{{ topology.endpoints.write.port }}"
         timeout: 60
       loop: "{{ topology.endpoints.write.hosts | default([topology.endpoints.write.host]) }}"
+      @if(cluster.paired())
+      when: site_role.stdout != "standby"
+      @endif
 
     # From now on, this folder describes the running cluster.
     - name: Forget the layout of the folder that prepare.sh --from read
@@ -19,3 +31,15 @@
       vars:
         ansible_become: false
       changed_when: false
+    @if(cluster.second())
+
+    - name: Allow the next step of a CA replacement
+      ansible.builtin.file:
+        path: "{{ inventory_dir }}/uninstalled"
+        state: absent
+      delegate_to: localhost
+      become: false
+      vars:
+        ansible_become: false
+      changed_when: false
+    @endif

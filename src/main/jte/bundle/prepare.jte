@@ -27,6 +27,11 @@ die() {
 	exit 1
 }
 
+@if(cluster.second())
+# Both sites share their secrets, so the first site's script runs this one.
+[ -n "@raw${PG_HA_FIRST_SITE:-}@endraw" ] || exec sh "$(dirname "$0")/../prepare.sh" "$@"
+
+@endif
 usage="usage: sh prepare.sh [--from OLD_DIR | --rotate [NAME...]${cluster.tls() ? " | --ca DIR | --csr | --renew | --new-ca | --use-ca | --drop-ca" : ""}]"
 old=
 back=
@@ -93,6 +98,10 @@ if [ -n "$old" ]; then
 	@endif
 fi
 
+@if(cluster.paired() && !cluster.second())
+@template.standby.before_prepare(cluster = cluster)
+
+@endif
 mkdir -p secrets
 chmod 700 secrets
 [ -z "$old" ] || [ ! -e "$old/secrets/former" ] || cp "$old/secrets/former" secrets/former
@@ -176,4 +185,9 @@ done
 @for(String lines : cluster.each(Snippet.PREPARE))
 ${lines}
 @endfor
+@if(cluster.paired() && !cluster.second())
+@template.standby.after_prepare(cluster = cluster)
+@endif
+@if(!cluster.second())
 echo "ready: the application's password is in secrets/application"
+@endif

@@ -1,4 +1,5 @@
 @param dev.pghaadvisor.bundle.Cluster cluster
+!{var folder = cluster.paired() ? "playbook_dir" : "inventory_dir";}
 # Changes the running cluster's passwords while applications keep writing.
 #   sh prepare.sh --rotate [NAME...]    creates new passwords next to the old ones, for any or all of: ${cluster.secretNames()}
 #   ansible-playbook rotate.yml         applies the new passwords to the cluster
@@ -56,7 +57,7 @@
           }} {{ untouched }}
         quiet: true
       vars:
-        record: "{{ inventory_dir }}/secrets/former"
+        record: "{{ ${folder} }}/secrets/former"
         former: "{{ lookup('ansible.builtin.file', record) if record is file else '' }}"
         ours: "{{ lookup('ansible.builtin.file', root_of_files ~ '/etc/patroni_env.conf', rstrip=false) | hash('sha256') }}"
 
@@ -73,12 +74,32 @@
         quiet: true
       vars:
         listed: "{{ members.stdout | from_json }}"
+        @if(cluster.paired())
+        leaders: &leaders >-
+          {{ ansible_play_hosts | map('extract', hostvars, ['members', 'stdout']) | map('from_json') | flatten
+          | selectattr('Role', 'equalto', 'Leader') | selectattr('State', 'equalto', 'running') | map(attribute='Member') | unique | list }}
+        @else
         leaders: "{{ listed | selectattr('Role', 'equalto', 'Leader') | selectattr('State', 'equalto', 'running') }}"
+        @endif
         missed: "{{ listed | selectattr('State', 'in', ['running', 'streaming']) | map(attribute='Member') | difference(ansible_play_hosts) }}"
 
+    @if(cluster.paired())
+    # The new passwords would replicate to a running standby, which then couldn't reconnect.
+    - name: Stop if a running member of the other site can't be reached
+      ansible.builtin.command: /usr/local/sbin/pg-ha-site reached {{ ansible_play_hosts | join(',') }}
+      changed_when: false
+
+    @endif
     - name: Record the leader
       ansible.builtin.set_fact:
+      @if(cluster.paired())
+        # The standby's members all count as replicas.
+        leader: "{{ leaders | first }}"
+      vars:
+        leaders: *leaders
+      @else
         leader: "{{ (members.stdout | from_json | selectattr('Role', 'equalto', 'Leader') | first).Member }}"
+      @endif
 
     - name: Say what happens next
       ansible.builtin.debug:
@@ -87,7 +108,7 @@
           ({{ names | join(', ') or 'none' }}). It restarts Patroni on each member while PostgreSQL keeps running.
       vars:
         names: >-
-          {{ query('ansible.builtin.fileglob', inventory_dir ~ '/secrets/*.next', inventory_dir ~ '/secrets/*.old')
+          {{ query('ansible.builtin.fileglob', ${folder} ~ '/secrets/*.next', ${folder} ~ '/secrets/*.old')
           | map('basename') | map('splitext') | map('first') | unique | sort }}
       run_once: true
 
@@ -100,7 +121,7 @@
     - name: Activate the new passwords in this folder
       ansible.builtin.command:
         cmd: sh prepare.sh {{ '--take-back' if cancel | default(false) | bool else '--take' }}
-        chdir: "{{ inventory_dir }}"
+        chdir: "{{ ${folder} }}"
       delegate_to: localhost
       become: false
       run_once: true
@@ -109,7 +130,7 @@
 
     - name: List the passwords to change
       ansible.builtin.set_fact:
-        changing: "{{ query('ansible.builtin.fileglob', inventory_dir ~ '/secrets/*.old') | map('basename') | map('splitext') | map('first') | sort }}"
+        changing: "{{ query('ansible.builtin.fileglob', ${folder} ~ '/secrets/*.old') | map('basename') | map('splitext') | map('first') | sort }}"
 
     # preflight.sh checks for this file, so that site.yml rejects a host with an unfinished password
     # change.
@@ -234,7 +255,7 @@
   tasks:
     - name: Delete the old passwords
       ansible.builtin.file:
-        path: "{{ inventory_dir }}/secrets/{{ item }}.old"
+        path: "{{ ${folder} }}/secrets/{{ item }}.old"
         state: absent
       loop: "{{ changing }}"
       delegate_to: localhost

@@ -12,6 +12,10 @@ ${plays}
   hosts: postgresql
   gather_facts: false
   tasks:
+    @if(cluster.paired())
+    @template.standby.skip()
+
+    @endif
     - name: Check whether this host is the leader
       ansible.builtin.uri:
         url: "${cluster.urls().patroni("{{ here.address }}")}/primary"

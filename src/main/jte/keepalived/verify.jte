@@ -1,7 +1,12 @@
+@param dev.pghaadvisor.bundle.Cluster cluster
 - name: Check the VIP
   hosts: keepalived
   gather_facts: false
   tasks:
+    @if(cluster.paired() && cluster.direct())
+    @template.standby.skip()
+
+    @endif
     - name: List addresses
       ansible.builtin.command: ip -4 -o addr show
       register: addresses

@@ -2,15 +2,16 @@
 @import dev.pghaadvisor.component.addon.Reporting
 @import dev.pghaadvisor.plan.shape.Role
 @param Cluster cluster
-!{var ours = "cluster=\"" + cluster.name() + "\"";}
+!{var ours = "cluster=\"" + cluster.ofSite(cluster.name()) + "\"";}
+!{var unlessStandby = cluster.paired() ? " unless on (cluster) pg_ha_other_site_writable{" + ours + "} == 1" : "";}
 # Alert rules for Prometheus. A "critical" alert means that applications or data are affected now. A "warning" means
 # that the next failure would affect them.
 groups:
-  - name: ${cluster.name()}
+  - name: ${cluster.ofSite(cluster.name())}
     interval: 15s
     rules:
       - alert: NoLeader
-        expr: count by (cluster) (up{${ours}}) unless on (cluster) (pg_ha_writable{${ours}} == 1 or (patroni_primary{${ours}} == 1 and patroni_postgres_running == 1))
+        expr: count by (cluster) (up{${ours}}) unless on (cluster) (pg_ha_writable{${ours}} == 1 or (patroni_primary{${ours}} == 1 and patroni_postgres_running == 1))${unlessStandby}
         for: 1m
         labels: {severity: critical}
         annotations:
@@ -28,7 +29,7 @@ groups:
           summary: "{{ $labels.host }} has become the leader. If that wasn't planned, see journalctl -u patroni."
       @if(cluster.keepalived())
       - alert: VipMisplaced
-        expr: sum by (cluster) (pg_ha_vip{${ours}}) != 1 and count by (cluster) (pg_ha_vip{${ours}}) == ${cluster.names(Role.KEEPALIVED).size()}
+        expr: sum by (cluster) (pg_ha_vip{${ours}}) != 1 and count by (cluster) (pg_ha_vip{${ours}}) == ${cluster.names(Role.KEEPALIVED).size()}${cluster.direct() ? unlessStandby : ""}
         for: 1m
         labels: {severity: critical}
         annotations:
@@ -36,11 +37,31 @@ groups:
       @endif
       @if(!cluster.direct())
       - alert: NoWriteServer
-        expr: haproxy_backend_active_servers{${ours}, proxy=~"postgresql_(write|pooled)"} == 0
+        expr: haproxy_backend_active_servers{${ours}, proxy=~"postgresql_(write|pooled)"} == 0${unlessStandby}
         for: 1m
         labels: {severity: critical}
         annotations:
           summary: "HAProxy on {{ $labels.host }} has no healthy server for {{ $labels.proxy }}. See journalctl -u haproxy."
+      @endif
+      @if(cluster.paired())
+      - alert: BothSitesAcceptWrites
+        expr: pg_ha_writable{${ours}} == 1 and on (cluster) pg_ha_other_site_writable{${ours}} == 1
+        for: 45s
+        labels: {severity: critical}
+        annotations:
+          summary: "Both sites accept writes. Keep applications away from the old one, and see STANDBY.md."
+      - alert: StandbyMissing
+        expr: pg_ha_other_site_lag_bytes{${ours}} > 64 * 2^20 or pg_ha_other_site_streaming{${ours}} == 0
+        for: 2m
+        labels: {severity: warning}
+        annotations:
+          summary: "The standby is behind {{ $labels.host }}, or isn't streaming from it. Run promote.yml without options."
+      - alert: StandbyUnhealthy
+        expr: max by (cluster) (pg_ha_other_site_writable{${ours}}) == 1 unless on (cluster) pg_ha_standby_healthy{${ours}} == 1
+        for: 2m
+        labels: {severity: warning}
+        annotations:
+          summary: "This site doesn't follow the other one, or a member doesn't. Run verify.yml for this site."
       @endif
       - alert: TargetDown
         expr: up{${ours}} == 0 or pg_up{${ours}} == 0
@@ -156,7 +177,7 @@ groups:
         annotations:
           summary: "{{ $labels.host }} can't read the backups. Run pg-ha-backup status there."
       - alert: BackupTooOld
-        expr: time() - max by (cluster) (pg_ha_backup_timestamp_seconds{${ours}}) > 36 * 3600
+        expr: time() - max by (cluster) (pg_ha_backup_timestamp_seconds{${ours}}) > 36 * 3600${unlessStandby}
         for: 10m
         labels: {severity: critical}
         annotations:

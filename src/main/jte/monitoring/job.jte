@@ -3,7 +3,7 @@
 @param String program
 @param java.util.List<dev.pghaadvisor.plan.Host> hosts
 @param int port
-  - job_name: ${cluster.name()}-${program}
+  - job_name: ${cluster.ofSite(cluster.name())}-${program}
     # The alerts assume this interval.
     scrape_interval: 15s
     @if(program.equals("patroni") && cluster.tls())
@@ -15,5 +15,5 @@
     static_configs:
       @for(var host : hosts)
       - targets: ["${host.address().value()}:${port}"]
-        labels: {cluster: "${cluster.name()}", host: "${host.name().value()}", program: ${program}}
+        labels: {cluster: "${cluster.ofSite(cluster.name())}", host: "${host.name().value()}", program: ${program}}
       @endfor

@@ -6,7 +6,7 @@
 # existing configuration.
 rule_files:
   # A copy of alerts.yml.
-  - /etc/prometheus/${cluster.name()}-alerts.yml
+  - /etc/prometheus/${cluster.ofSite(cluster.name())}-alerts.yml
 
 scrape_configs:
 @template.monitoring.job(cluster = cluster, program = "node", hosts = cluster.plan().allHosts(), port = Ports.NODE_EXPORTER)

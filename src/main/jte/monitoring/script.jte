@@ -52,6 +52,9 @@ SELECT 'pg_ha_archive_delay_seconds', coalesce(extract(epoch FROM now() - min(mo
 WHERE name LIKE '%.ready';
 SQL
 	@endif
+	@if(host.paired() && host.postgresql())
+	timeout 10 pg-ha-site metrics
+	@endif
 	@if(host.is(Role.PGBOUNCER))
 	timeout 5 pg-ha-pooler console --csv -c 'SHOW POOLS' | awk -F, '
 		NR == 1 { for (i = 1; i <= NF; i++) column[$i] = i }

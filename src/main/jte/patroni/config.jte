@@ -80,6 +80,16 @@ bootstrap:
     ${value.comment(4)}
     ${value.name()}: ${value.text()}
     @endfor
+    @if(host.second())
+    # This cluster starts as a copy of the first one. After that, promote.yml decides which of the two follows.
+    standby_cluster:
+      host: ${String.join(",", host.otherSite())}
+      port: ${Ports.POSTGRESQL}
+      primary_slot_name: ${dev.pghaadvisor.plan.OtherSite.SLOT}
+      # This site's own backups and their WAL don't cover the time when the other site leads.
+      create_replica_methods: [basebackup]
+      restore_command: /bin/false
+    @endif
     @if(!host.plan().inventory().logicalSlots().isEmpty())
     # Patroni creates these slots on the leader and keeps a copy on each replica. Patroni ignores managed_by, which
     # tells pg-ha-cluster to remove a slot that is no longer listed here.
@@ -153,6 +163,10 @@ postgresql:
   # this setting, Patroni rebuilds the member after any failed rewind, even one caused by stopping Patroni
   # (patroni, rewind.py, execute). Don't stop Patroni while its log shows "running pg_rewind".
   remove_data_directory_on_rewind_failure: true
+  @if(host.paired())
+  # Don't promote this member while the other site accepts writes.
+  pre_promote: /usr/local/sbin/pg-ha-may-promote
+  @endif
   parameters:
     unix_socket_directories: /var/run/postgresql
     @if(Reporting.isOn(host))

@@ -17,7 +17,7 @@
       register: cluster
       @if(cluster.plan().synchronous().on())
       # Patroni chooses the synchronous standby once per loop.
-      until: cluster.json.members | selectattr('role', 'equalto', 'sync_standby') | length == ${cluster.plan().synchronous().nodeCount()}
+      until: ${cluster.paired() ? "site_role.stdout == 'standby' or " : ""}cluster.json.members | selectattr('role', 'equalto', 'sync_standby') | length == ${cluster.plan().synchronous().nodeCount()}
       retries: ${cluster.plan().patroni().loopWait()}
       delay: 2
       failed_when: cluster.status != 200
@@ -77,7 +77,7 @@
     # member can take over.
     - name: Synchronous standbys confirm every write
       ansible.builtin.assert:
-        that: cluster.json.members | selectattr('role', 'equalto', 'sync_standby') | length == ${cluster.plan().synchronous().nodeCount()}
+        that: ${cluster.paired() ? "site_role.stdout == 'standby' or " : ""}cluster.json.members | selectattr('role', 'equalto', 'sync_standby') | length == ${cluster.plan().synchronous().nodeCount()}
         fail_msg: Too few synchronous standbys are confirming writes. See hactl list.
         quiet: true
     @endif
@@ -99,6 +99,10 @@
       when: pages.stdout_lines[0] | int - pages.stdout_lines[1] | int + pages.stdout_lines[2] | int < ${pages.get().buffers()}
     @endif
 
+    @if(cluster.paired())
+    @template.standby.skip()
+
+    @endif
     - name: Check whether this host is the leader
       ansible.builtin.uri:
         url: "${cluster.urls().patroni("{{ here.address }}")}/primary"

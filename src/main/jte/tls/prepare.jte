@@ -12,7 +12,7 @@
 # If certificates are signed externally, there is no ca.pem, and hosts trust requests/ca.crt.
 elsewhere=
 awaited=
-underway=$(find secrets -maxdepth 1 -name '*.key')
+underway=$(find secrets${cluster.second() ? "/" : ""} -maxdepth 1 -name '*.key')
 if [ -n "$old" ] && [ -e "$old/requests/ca.crt" ] && [ ! -e requests ]; then
 	mkdir requests
 	cp "$old/requests/ca.crt" requests/ca.crt
@@ -257,12 +257,18 @@ certificate() {
 # trust HOST PATH: copies the trusted roots into the host's folder.
 trust() {
 	mkdir -p "hosts/$1${TlsFiles.FOLDER}"
+	@if(cluster.second())
+	# Each site's etcd has its own CA.
+	roots=secrets/$(basename "$2" | sed 's/^etcd-ca/${cluster.ofSite("etcd-ca")}/')
+	[ ! -e "$roots" ] || cp "$roots" "hosts/$1$2"
+	@else
 	[ ! -e "secrets/@raw${2##*/}@endraw" ] || cp "secrets/@raw${2##*/}@endraw" "hosts/$1$2"
+	@endif
 }
 
 authority ca host.pem
 @if(!cluster.existingEtcd())
-authority etcd-ca etcd.pem
+authority ${cluster.ofSite("etcd-ca")} etcd.pem
 @endif
 # Copy the root certificates first, so that an interruption can't leave a host with a certificate that other hosts
 # don't trust.
@@ -274,7 +280,7 @@ trust ${host.name()} ${file.path()}
 @endfor
 @endfor
 @for(Certificate certificate : Certificate.of(cluster.plan()))
-certificate ${certificate.host()} ${certificate.file()} ${certificate.authority().equals(TlsFiles.AUTHORITY) ? "ca" : "etcd-ca"} ${certificate.subjects()}
+certificate ${certificate.host()} ${certificate.file()} ${certificate.authority().equals(TlsFiles.AUTHORITY) ? "ca" : cluster.ofSite("etcd-ca")} ${certificate.subjects()}
 @endfor
 if [ -n "$awaited" ]; then
 	[ -e requests/ca.crt ] || awaited="$awaited requests/ca.crt"

@@ -18,11 +18,12 @@ import sys
 import time
 from collections.abc import Callable
 
-from pg_ha import config
+from pg_ha import config, sites
 from pg_ha.repository import FOREIGN, Chain, Repository, pgbackrest, state
 from pg_ha.system import Failure, become_postgres, dispatch, leads, sql, utc, write
 
 DAY = 86400
+STANDBY = "This site is the standby. The leading site takes the backups."
 WAITING_WAL = (
     "SELECT count(*) FROM pg_ls_archive_statusdir() "
     "WHERE name LIKE '%.ready' AND modification < now() - interval '5 min'"
@@ -54,6 +55,9 @@ def require_own(repository: Repository) -> None:
 
 
 def status(repository: Repository) -> None:
+    if sites.is_standby():
+        print(STANDBY)
+        return
     require_own(repository)
     chain = Chain(repository, repository.timeline())
     until, gap = reach(chain)
@@ -127,6 +131,9 @@ def back_up(kind: str) -> None:
 def take(kind: str | None) -> None:
     if on_database_host() and not config.section("backups").flag("s3"):
         raise Failure("Run this command on the backup host.")
+    if sites.is_standby():
+        print(STANDBY, file=sys.stderr)
+        return
     if on_database_host() and not leads():
         print("This host isn't the leader, so the backup is skipped.", file=sys.stderr)
         return

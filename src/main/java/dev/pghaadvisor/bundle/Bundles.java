@@ -9,6 +9,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 import dev.pghaadvisor.plan.ClusterPlan;
+import dev.pghaadvisor.plan.OtherSite;
 import org.commonmark.ext.heading.anchor.IdGenerator;
 
 /** Generates the bundle for a plan. */
@@ -29,14 +30,22 @@ public final class Bundles {
 	 * is already in use
 	 */
 	public static Bundle of(ClusterPlan plan, List<Component> components, Map<String, byte[]> documents) {
+		List<BundleFile> more = new ArrayList<>(List.of(BundleFile.plain("answers.yaml", AnswersFile.yaml(plan))));
+		documents.forEach((name, bytes) -> more.add(document(name, bytes)));
+		OtherSite.of(plan)
+			.ifPresent((other) -> folder(Cluster.of(other.plan(), components), List.of()).forEach((file) -> more
+				.add(new BundleFile(OtherSite.FOLDER + "/" + file.path(), file.mode(), file.bytes()))));
 		Cluster cluster = Cluster.of(plan, components);
-		List<BundleFile> files = new ArrayList<>();
+		return new Bundle(cluster.name() + "-" + plan.shape().design().id(), folder(cluster, more));
+	}
+
+	private static List<BundleFile> folder(Cluster cluster, List<BundleFile> more) {
+		List<BundleFile> files = new ArrayList<>(more);
 		files.add(runnable(cluster, "prepare.sh", "prepare"));
-		files.add(BundleFile.plain("answers.yaml", AnswersFile.yaml(plan)));
-		documents.forEach((name, bytes) -> files.add(document(name, bytes)));
-		files.addAll(plan.shape().platform().installed() ? installer(cluster) : configOnly(cluster));
+		List<BundleFile> own = cluster.platform().installed() ? installer(cluster) : configOnly(cluster);
+		files.addAll(cluster.paired() ? PairedFiles.of(cluster, own) : own);
 		files.add(BundleFile.plain("SHA256SUMS", checksums(files)));
-		return new Bundle(cluster.name() + "-" + plan.shape().design().id(), files);
+		return files;
 	}
 
 	private static List<BundleFile> configOnly(Cluster cluster) {

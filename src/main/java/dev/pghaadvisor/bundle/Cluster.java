@@ -11,6 +11,7 @@ import dev.pghaadvisor.forecast.Forecast;
 import dev.pghaadvisor.forecast.Forecasts;
 import dev.pghaadvisor.forecast.Scenario;
 import dev.pghaadvisor.plan.ClusterPlan;
+import dev.pghaadvisor.plan.OtherSite;
 import dev.pghaadvisor.plan.Part;
 import dev.pghaadvisor.plan.network.Urls;
 import dev.pghaadvisor.plan.shape.AddOns;
@@ -59,7 +60,7 @@ public record Cluster(ClusterPlan plan, List<Component> components, List<HostFil
 							text + "\n"));
 			}
 		}
-		plays.put("endpoint", Templates.render("bundle/endpoint", Map.of()));
+		plays.put("endpoint", Templates.render("bundle/endpoint", Map.of("cluster", this)));
 		return plays;
 	}
 
@@ -76,6 +77,27 @@ public record Cluster(ClusterPlan plan, List<Component> components, List<HostFil
 
 	public String name() {
 		return view().cluster();
+	}
+
+	/**
+	 * Returns whether the bundle has a second cluster, in another site or on another
+	 * server.
+	 */
+	public boolean paired() {
+		return view().paired();
+	}
+
+	/** Returns whether these are the second cluster's files. */
+	public boolean second() {
+		return view().second();
+	}
+
+	/**
+	 * Tells the two clusters apart where they meet: in Prometheus and in the secrets
+	 * folder.
+	 */
+	public String ofSite(String name) {
+		return second() ? name + "-" + OtherSite.FOLDER : name;
 	}
 
 	public String database() {

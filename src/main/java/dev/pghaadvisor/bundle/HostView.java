@@ -8,6 +8,7 @@ import java.util.stream.Collectors;
 import dev.pghaadvisor.plan.ClusterPlan;
 import dev.pghaadvisor.plan.HbaRule;
 import dev.pghaadvisor.plan.Host;
+import dev.pghaadvisor.plan.OtherSite;
 import dev.pghaadvisor.plan.inventory.InventoryField;
 import dev.pghaadvisor.plan.inventory.InventoryFields;
 import dev.pghaadvisor.plan.inventory.OwnHbaLine;
@@ -115,6 +116,23 @@ public final class HostView {
 
 	public String vipWithPrefix() {
 		return vip() + "/" + vipPrefix();
+	}
+
+	/**
+	 * Returns whether the bundle has a second cluster, in another site or on another
+	 * server.
+	 */
+	public boolean paired() {
+		return OtherSite.of(this.plan).isPresent();
+	}
+
+	public boolean second() {
+		return this.plan.inventory().isSecondSite();
+	}
+
+	/** The addresses of the other cluster's database hosts. */
+	public List<String> otherSite() {
+		return OtherSite.of(this.plan).map(OtherSite::addresses).orElse(List.of());
 	}
 
 	public boolean postgresql() {

@@ -48,6 +48,9 @@ final class PortMatrix {
 			rules.add(new InboundRule("tcp", Ports.POSTGRESQL, false, own.stream().map(Cidr::toString).toList(),
 					"clients from your own pg_hba lines"));
 		}
+		if (host.has(Role.POSTGRESQL)) {
+			OtherSite.of(plan).ifPresent((other) -> rules.addAll(other.inbound()));
+		}
 		return List.copyOf(rules);
 	}
 

@@ -65,7 +65,11 @@ record FieldType<T>(Map<String, Object> schema, Reader<T> reader, Function<T, Ob
 
 	/** A list that the field reads line by line. */
 	static <T> FieldType<List<T>> lines() {
-		return dependent(STRINGS, (entries) -> entries.stream().map(Object::toString).toList());
+		return lines(Object::toString);
+	}
+
+	static <T> FieldType<List<T>> lines(Function<T, String> line) {
+		return dependent(STRINGS, (entries) -> entries.stream().map(line).toList());
 	}
 
 	/** A whole number from 1 to the maximum. */

@@ -192,6 +192,16 @@ public record Inventory(Map<InventoryField<?>, Object> values) {
 		return find(InventoryFields.FORMER_DESIGN).isPresent();
 	}
 
+	/** The inventory of the other site or server, or empty if its hosts are unknown. */
+	public Optional<Inventory> otherSite(Shape shape) {
+		return SecondSite.other(shape, this);
+	}
+
+	/** Returns whether this is the cluster that starts as the standby. */
+	public boolean isSecondSite() {
+		return SecondSite.isSecond(this);
+	}
+
 	/** Returns whether all hosts still have example addresses. */
 	public boolean isExample() {
 		return !HostEntry.anyReal(hosts());

@@ -29,6 +29,7 @@ import dev.pghaadvisor.plan.shape.AddOns;
 import dev.pghaadvisor.plan.shape.Balancer;
 import dev.pghaadvisor.plan.shape.ClientAccess;
 import dev.pghaadvisor.plan.shape.Role;
+import dev.pghaadvisor.plan.shape.Standby;
 import dev.pghaadvisor.rules.Design;
 import dev.pghaadvisor.rules.Settings;
 import org.jspecify.annotations.Nullable;
@@ -332,6 +333,27 @@ public final class InventoryFields {
 		.in(Group.BACKUPS, "Backup network", "In Mbit/s, used to estimate the restore time.")
 		.harmless()
 		.onlyWith(AddOns::backedUp);
+
+	public static final InventoryField<List<HostEntry>> STANDBY_HOSTS = ofCluster("standbyHosts",
+			FieldType.<HostEntry>lines(SecondSite::line), List.of())
+		.in(Group.MAIN, "Standby hosts",
+				"One per line, with its name and address: pg4 198.51.100.11. List as many hosts as above, in the same order, then the backup host if you have one.")
+		.described(
+				"The hosts of the second site or server, in the order of the first cluster's hosts, then its backup host. Each line has a name, an address and optionally sshAddress=, sshPort=, sshUser= and interface=.",
+				List.of("pg4 198.51.100.11", "pg5 198.51.100.12", "pg6 198.51.100.13"))
+		.askedIf((settings, roles) -> settings.value(Standby.CHOICE) != Standby.NONE)
+		.inLines()
+		.readBy(SecondSite::read);
+
+	public static final InventoryField<Vip> STANDBY_VIP = computed("standbyVip", FieldType.text(Vip::parse, Vip.VALID),
+			(reader) -> null)
+		.in(Group.MAIN, "Standby's virtual IP",
+				"An unused address in the standby hosts' subnet (the prefix defaults to /24).")
+		.described("The second site's virtual IP", "198.51.100.100/24")
+		.askedIf(KEEPALIVED.and((settings, roles) -> settings.value(Standby.CHOICE) != Standby.NONE))
+		.derived()
+		.existsIf((reader) -> reader.shape().entry() == ClientAccess.KEEPALIVED)
+		.readBy(InventoryReader::readStandbyVip);
 
 	public static final InventoryField<HostName> HOST_NAME = ofHost("name",
 			FieldType.name(HostName::parse, HostName.VALID, "-"))

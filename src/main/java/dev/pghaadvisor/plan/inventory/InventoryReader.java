@@ -12,6 +12,7 @@ import dev.pghaadvisor.plan.network.Vip;
 import dev.pghaadvisor.plan.shape.ClientAccess;
 import dev.pghaadvisor.plan.shape.HostSlot;
 import dev.pghaadvisor.plan.shape.Shape;
+import dev.pghaadvisor.questionnaire.InputError;
 import dev.pghaadvisor.yaml.PlainText;
 import org.jspecify.annotations.Nullable;
 
@@ -57,6 +58,9 @@ final class InventoryReader {
 		// them.
 		new InventoryChecks(shape, reader.subnets, reader.errors.all()).check(inventory);
 		new AddOnChecks(shape, inventory, Built.isIn(json), reader.errors.all()).check();
+		if (reader.errors.all().isEmpty()) {
+			SecondSite.check(shape, inventory, reader.subnets, reader.errors);
+		}
 		if (!reader.errors.all().isEmpty()) {
 			throw new InvalidInventoryException(reader.errors.all());
 		}
@@ -69,6 +73,20 @@ final class InventoryReader {
 				HostEntry.example(slot).values(), this.errors, this.subnets);
 		reader.rejectUnknown(InventoryFields.ofHost(), List.of(StatedRoles.FIELD));
 		return new HostEntry(reader.readAll(InventoryFields.ofHost()));
+	}
+
+	/**
+	 * Reads a host that is one line of a field.
+	 * @throws FieldLines.Refusal with the first error
+	 */
+	HostEntry readListedHost(Map<String, Object> host) {
+		InventoryReader reader = new InventoryReader(this.shape, "", host, Map.of(), new FieldErrors(), this.subnets);
+		HostEntry entry = new HostEntry(reader.readAll(InventoryFields.ofHost()));
+		if (!reader.errors.all().isEmpty()) {
+			InputError error = reader.errors.all().get(0);
+			throw new FieldLines.Refusal(error.message(), error.valid().get(0));
+		}
+		return entry;
 	}
 
 	private void rejectUnknown(List<InventoryField<?>> fields, List<String> others) {
@@ -160,6 +178,12 @@ final class InventoryReader {
 		return (vip != null) ? vip : InventoryFields.EXAMPLE_VIP;
 	}
 
+	@Nullable Vip readStandbyVip(InventoryField<Vip> field) {
+		get(InventoryFields.STANDBY_HOSTS);
+		return isGiven(field) ? this.errors.text(field.id(), given(field), this.subnets::vip, Vip.VALID, null, null)
+				: null;
+	}
+
 	/** The application subnets default to the hosts' subnets. */
 	@Nullable List<Cidr> readApplicationCidrs(InventoryField<List<Cidr>> field) {
 		List<Cidr> cidrs = read(field);
@@ -167,8 +191,10 @@ final class InventoryReader {
 		if (!HostEntry.anyReal(hosts) || !List.of(InventoryFields.EXAMPLE_NETWORK).equals(cidrs)) {
 			return cidrs;
 		}
-		return this.subnets.of(hosts.stream().map(HostEntry::address).toList(),
-				(this.shape.entry() == ClientAccess.KEEPALIVED) ? get(InventoryFields.VIP) : null);
+		return this.subnets
+			.of(Stream.concat(hosts.stream(), get(InventoryFields.STANDBY_HOSTS).stream().limit(hosts.size()))
+				.map(HostEntry::address)
+				.toList(), (this.shape.entry() == ClientAccess.KEEPALIVED) ? get(InventoryFields.VIP) : null);
 	}
 
 	List<DatabaseRole> readDatabaseRoles(InventoryField<List<DatabaseRole>> field) {

@@ -1,0 +1,93 @@
+package dev.pghaadvisor.component;
+
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+
+import dev.pghaadvisor.bundle.Component;
+import dev.pghaadvisor.bundle.HostFiles;
+import dev.pghaadvisor.bundle.HostView;
+import dev.pghaadvisor.plan.ClusterPlan;
+import dev.pghaadvisor.plan.HbaRule;
+import dev.pghaadvisor.plan.OtherSite;
+import dev.pghaadvisor.plan.Phase;
+import dev.pghaadvisor.plan.shape.Role;
+import dev.pghaadvisor.plan.shape.Shape;
+import dev.pghaadvisor.plan.shape.Standby;
+import dev.pghaadvisor.rules.Effect;
+import dev.pghaadvisor.rules.Finding;
+import dev.pghaadvisor.rules.RuleSource;
+import dev.pghaadvisor.rules.Settings;
+
+/** A second cluster that follows the first, and the program that swaps their roles. */
+final class StandbyCluster implements Component {
+
+	private static final List<RuleSource> SOURCES = List.of(new RuleSource("patroni-standby",
+			"Patroni: standby cluster", "https://patroni.readthedocs.io/en/latest/standby_cluster.html"));
+
+	@Override
+	public String id() {
+		return "standby";
+	}
+
+	/** A site without data is copied before its Patroni starts. */
+	@Override
+	public Phase phase() {
+		return Phase.STORE;
+	}
+
+	@Override
+	public boolean isIn(Shape shape, Settings settings) {
+		return settings.value(Standby.CHOICE) != Standby.NONE && OtherSite.isPossible(shape);
+	}
+
+	@Override
+	public void install(HostView host, HostFiles.Builder files) {
+		if (host.paired() && host.postgresql()) {
+			files.program("/usr/local/sbin/pg-ha-site", "promotion")
+				.shellScript("/usr/local/sbin/pg-ha-may-promote", "may_promote");
+		}
+		if (host.paired() && (host.postgresql() || host.is(Role.PGBACKREST))) {
+			files.programSettings("settings");
+		}
+	}
+
+	@Override
+	public List<HbaRule> access(ClusterPlan plan) {
+		return OtherSite.of(plan)
+			.stream()
+			.flatMap((other) -> other.databases().stream())
+			.flatMap((host) -> Stream.of(
+					new HbaRule("host", "replication", "replicator", host.address() + "/32", HbaRule.SCRAM,
+							host.name() + " replicates from this site whenever this site leads."),
+					new HbaRule("host", "postgres", "rewind_user", host.address() + "/32", HbaRule.SCRAM,
+							host.name() + " runs pg_rewind against this site after a takeover.")))
+			.toList();
+	}
+
+	@Override
+	public List<Finding> concerns(ClusterPlan plan) {
+		if (!OtherSite.isWanted(plan)) {
+			return List.of();
+		}
+		if (!OtherSite.isPossible(plan.shape())) {
+			return warning("standby-has-no-files", "The files don't include the standby.",
+					"Choose Debian or Ubuntu and the bundle's own etcd, or set up Patroni's standby_cluster yourself.",
+					"The standby needs its own etcd, and playbooks that can install it.");
+		}
+		if (OtherSite.of(plan).isEmpty()) {
+			return warning("standby-lacks-hosts", "The files don't include the standby yet.",
+					"Enter the standby hosts with your other hosts, or as standbyHosts in answers.yaml.",
+					"Both clusters need each other's addresses.");
+		}
+		return warning("losing-the-leading-site",
+				"If you lose the leading site or server, writes stop until you promote the standby, and the last commits can be lost.",
+				"Decide who runs promote.yml, and how applications reach the standby. Rehearse it as described in STANDBY.md.",
+				"The standby replicates asynchronously, so it lacks any commit that hasn't reached it yet. Losing the standby doesn't stop writes.");
+	}
+
+	private static List<Finding> warning(String id, String message, String change, String because) {
+		return List.of(new Finding(id, new Effect.Warn(message, change), Map.of(), because, SOURCES));
+	}
+
+}

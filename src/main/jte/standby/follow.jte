@@ -1,0 +1,2 @@
+@param dev.pghaadvisor.bundle.Cluster cluster
+@template.bundle.follow(program = "pg-ha-site", file = "follow-site-step.yml")

@@ -1,0 +1,78 @@
+@import dev.pghaadvisor.plan.OtherSite
+@import dev.pghaadvisor.plan.network.Ports
+@import dev.pghaadvisor.plan.shape.Role
+@import dev.pghaadvisor.bundle.EntryPoint
+@param dev.pghaadvisor.bundle.Cluster cluster
+!{var other = OtherSite.of(cluster.plan()).orElseThrow().plan();}
+# The standby of ${cluster.name()}
+
+There are two sites, each with its own cluster and etcd.${cluster.plan().hosts().size() == 1 ? " Here, each site is one server." : ""} One site leads, and the other is its standby. **The standby never takes over by itself,** because it can't tell a failed site from a broken link.
+
+| site | folder | database hosts | applications connect to |
+|---|---|---|---|
+| first | this one | ${String.join(", ", cluster.names(Role.POSTGRESQL))} | `${cluster.entryPoint().address()}` |
+| second | `second/` | ${String.join(", ", other.with(Role.POSTGRESQL).stream().map((host) -> host.name().value()).toList())} | `${new EntryPoint(other).address()}` |
+
+## Install the second site
+
+Install the first site, and finish any import. Between the two sites' database hosts, open ports ${Ports.POSTGRESQL} and ${Ports.PATRONI} in both directions. Then run these commands in this folder. They copy all data while applications keep writing.
+
+    (cd second && ansible-playbook site.yml && ansible-playbook verify.yml)
+    ansible-playbook promote.yml
+
+Without options, `promote.yml` only shows both sites and the standby's lag.
+
+## Connect applications
+
+Passwords${cluster.tls() ? " and `ca.crt`" : ""} are the same in both sites, and only the leading site accepts writes. Choose one of these:
+
+- **List both sites,** with `target_session_attrs=read-write connect_timeout=2` (pgjdbc: `targetServerType=primary`). Applications then follow a switch by themselves.${cluster.keepalived() && cluster.direct() ? " The standby's VIP is down, so each new connection waits for the timeout while the site that you list first is the standby." : ""}
+- **Use a DNS name,** and change it after each switch.${cluster.tls() ? " Add the name to `names` in `answers.yaml`, so that the certificates of both sites cover it." : ""}
+
+## Switch sites
+
+    ansible-playbook promote.yml -e to=second -e really=yes
+
+The leader shuts down cleanly, and the second site is promoted once it has replayed everything. No commit is lost. Connections drop, and writes stop for some seconds. The first site then becomes the standby. To switch back, use `to=first`.
+
+If the standby doesn't catch up within a minute, the old leader starts again. If a host fails during the switch, run the same command once it is back, or undo the switch with `-e cancel=yes -e really=yes`.
+
+## Take over from a lost site
+
+**First fence the lost site:** switch its hosts off, or cut them off from all applications. Otherwise, both sites could accept writes. The playbook refuses while it sees the other site accept writes, but it can't see through a broken link.
+
+    ansible-playbook promote.yml -e to=second -e fenced=yes -e really=yes
+
+Commits that hadn't reached the standby are missing afterwards, even with synchronous replication inside the lost site. Keep a copy of this folder, with `secrets/`, outside the first site.
+
+## Bring the lost site back
+
+Restore the link between the sites before you let applications reach the lost one. Members that start while they can reach the new leader stay read-only. Copy out any missing rows that you need, with `su postgres -c psql` on the old leader. Then run:
+
+    ansible-playbook promote.yml -e to=second -e rejoin=rewind -e really=yes
+
+- **`rejoin=rewind` discards the commits that only the lost site has,** and copies only what has changed.
+- **`rejoin=copy` copies everything,** and keeps the old data as `before-rejoin-*` beside the data folder until you delete it. Use it if the rewind fails, or if the standby fell further behind than `max_slot_wal_keep_size`.
+- **If the hosts are new,** run `site.yml` in that site's folder instead. It copies the leading site, which must be reachable. Otherwise, the first site would start as a new, empty cluster.
+
+Then [switch](#switch-sites) back whenever you like.
+
+## Operate both sites
+
+Run each playbook in the folder of the site that it should change, except for these:
+
+- **Passwords.** `prepare.sh` and `rotate.yml` in this folder cover both sites.
+@if(cluster.tls())
+- **Certificates.** Run `renew.yml` in this folder. After each run, run `site.yml` in `second/`.
+@endif
+- **Settings and hosts.** Both sites have the same settings and layout. Install a new bundle in both folders, the standby first. Only to lower a limit such as `max_connections`, start with the leading site.
+- **Extensions.** Install and update their packages on the standby first.
+@if(cluster.addOns().backedUp())
+- **Backups.** Each site has its own ${cluster.addOns().s3() ? "folder in the bucket, so keep the bucket outside both sites" : "backup host"}. Only the leading site takes backups, starting with a full one after each switch. To restore to an earlier time, use the site that led at that time. After `restore.yml`, use `rejoin=copy` for the standby.
+@endif
+@if(cluster.addOns().monitoring())
+- **Alerts.** Load `prometheus.yml` and `alerts.yml` from both folders. The second site's label is `cluster="${cluster.name()}-second"`.
+@endif
+- **A major upgrade** only covers the leading site. Afterwards, [start over](OPERATIONS.md#start-over) on the standby with the new files. This wasn't tested in the lab.
+
+Logical slots don't follow a switch. While the standby doesn't answer, a failover inside the leading site takes 1.5 s longer.

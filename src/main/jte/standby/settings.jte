@@ -1,0 +1,11 @@
+@import dev.pghaadvisor.plan.OtherSite
+@import dev.pghaadvisor.plan.shape.Role
+@import dev.pghaadvisor.plan.network.Ports
+@import dev.pghaadvisor.bundle.Member
+@param dev.pghaadvisor.bundle.HostView host
+[sites]
+name = "${host.second() ? "second" : "first"}"
+own = ${host.toml(host.members(Role.POSTGRESQL).stream().map(Member::address).toList())}
+other = ${host.toml(host.otherSite())}
+patroni_port = ${Ports.PATRONI}
+slot = "${OtherSite.SLOT}"

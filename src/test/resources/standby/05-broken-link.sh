@@ -1,0 +1,28 @@
+# A standby that stops replaying must not be promoted.
+start_writer
+superuser "$(leader second)" 'SELECT pg_wal_replay_pause()'
+refused 'old leader accepts writes again' promote -e to=second -e really=yes
+superuser "$(leader second)" 'SELECT pg_wal_replay_resume()'
+stop_writer "switch given up, because the standby doesn't replay"
+follows second
+
+# The first site keeps writing behind a broken link, so the sites diverge.
+old=$(leader first)
+wall() { on "$1" "nft 'add table inet wall; add chain inet wall input { type filter hook input priority -10; }; add rule inet wall input ip saddr 192.0.2.128/25 drop'"; }
+for host in $(hosts_of first postgresql); do wall "$host"; done
+sql 'CREATE TABLE only_here AS SELECT 1 AS one'
+refused 'first site still accepts writes' promote -e to=second -e fenced=yes -e really=yes
+for host in $(hosts_of first); do lab cut "$host"; done
+promote -e to=second -e fenced=yes -e really=yes
+leading second
+for host in $(hosts_of first); do lab heal "$host"; done
+for host in $(hosts_of first postgresql); do on "$host" 'nft delete table inet wall'; done
+if monitored; then fires StandbyMissing; fi
+interrupt 'MB copied' promote.yml -e to=second -e rejoin=copy -e really=yes
+promote -e to=second -e rejoin=copy -e really=yes
+follows first
+says PG_VERSION on "$old" 'ls /var/lib/postgresql/*/before-rejoin-*'
+says '^$' superuser "$old" "SELECT to_regclass('only_here')"
+switch_to first "failback after a broken link and a new copy"
+intact
+if monitored; then quiet NoLeader VipMisplaced BackupTooOld StandbyMissing StandbyUnhealthy BothSitesAcceptWrites; fi

@@ -37,6 +37,10 @@ all:
   children:
     # reshape.yml adds the hosts that leave the cluster.
     former_hosts: {}
+    @if(cluster.paired())
+    # promote.yml adds the hosts that it can reach.
+    answering: {}
+    @endif
     @if(cluster.existingEtcd())
     etcd: {}
     @endif

@@ -75,7 +75,7 @@
       vars:
         listed: "{{ members.stdout | from_json }}"
         @if(cluster.paired())
-        leaders: &leaders >-
+        leaders: >-
           {{ ansible_play_hosts | map('extract', hostvars, ['members', 'stdout']) | map('from_json') | flatten
           | selectattr('Role', 'equalto', 'Leader') | selectattr('State', 'equalto', 'running') | map(attribute='Member') | unique | list }}
         @else
@@ -92,14 +92,15 @@
     @endif
     - name: Record the leader
       ansible.builtin.set_fact:
-      @if(cluster.paired())
+        @if(cluster.paired())
         # The standby's members all count as replicas.
-        leader: "{{ leaders | first }}"
-      vars:
-        leaders: *leaders
-      @else
+        leader: >-
+          {{ (ansible_play_hosts | map('extract', hostvars, ['members', 'stdout']) | map('from_json') | flatten
+          | selectattr('Role', 'equalto', 'Leader') | first).Member }}
+        @else
         leader: "{{ (members.stdout | from_json | selectattr('Role', 'equalto', 'Leader') | first).Member }}"
-      @endif
+        @endif
+
 
     - name: Say what happens next
       ansible.builtin.debug:

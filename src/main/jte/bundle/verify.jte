@@ -13,8 +13,7 @@ ${plays}
   gather_facts: false
   tasks:
     @if(cluster.paired())
-    @template.standby.skip()
-
+    ${""}@template.standby.skip()
     @endif
     - name: Check whether this host is the leader
       ansible.builtin.uri:

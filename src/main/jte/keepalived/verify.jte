@@ -4,8 +4,7 @@
   gather_facts: false
   tasks:
     @if(cluster.paired() && cluster.direct())
-    @template.standby.skip()
-
+    ${""}@template.standby.skip()
     @endif
     - name: List addresses
       ansible.builtin.command: ip -4 -o addr show

@@ -100,8 +100,8 @@
     @endif
 
     @if(cluster.paired())
-    @template.standby.skip()
 
+    ${""}@template.standby.skip()
     @endif
     - name: Check whether this host is the leader
       ansible.builtin.uri:

@@ -32,7 +32,7 @@
     - name: Stop if none does
       ansible.builtin.fail:
         msg: No database host answers. Check SSH, and run site.yml on new hosts. Nothing was changed.
-      when: groups.answering is not defined
+      when: groups.answering | length == 0
 
 - name: Choose the leading site
   hosts: answering

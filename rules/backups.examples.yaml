@@ -16,3 +16,9 @@
 - rule: el-files-have-no-backups
   fires: { platform: rhel-9, backups: host }
   does-not-fire: { platform: debian-13, backups: host }
+- rule: one-member-without-backups
+  fires: { hosts: one }
+  does-not-fire: { hosts: one, backups: host }
+- rule: one-member-with-own-backups
+  fires: { hosts: one, backups: own }
+  does-not-fire: { backups: own }

@@ -35,12 +35,22 @@ rules:
     because: The backups are encrypted with a passphrase that only you have.
     sources: [pgbackrest]
   - id: backups-by-hand
-    when: { backups: [none] }
+    when: { failover: [automatic], backups: [none] }
     then: { warn: { message: "You have no backups, so one wrong statement can destroy your data.", change: "Choose a backup host or S3 storage, unless you have your own backups.", harm: grave, fix: { backups: host } } }
     because: An accidental DROP TABLE replicates within milliseconds. Only a backup can restore the table.
     sources: [postgresql-backup]
+  - id: one-member-without-backups
+    when: { failover: [manual], backups: [none] }
+    then: { warn: { message: "You have no backups, so one wrong statement can destroy your data.", change: "Choose a backup host or S3 storage, unless you have your own backups.", harm: grave, fix: { backups: host } } }
+    because: Only a backup can restore a dropped table. Without a standby, a failed disk also loses everything.
+    sources: [postgresql-backup]
+  - id: one-member-with-own-backups
+    when: { failover: [manual], backups: [own] }
+    then: { warn: { message: "These files don't set up your backups.", change: "Set up your backup tool on each server, and test a restore.", harm: serious } }
+    because: Only a backup can restore a dropped table. Without a standby, a failed disk also loses everything.
+    sources: [postgresql-backup]
   - id: own-backups-by-hand
-    when: { backups: [own] }
+    when: { failover: [automatic], backups: [own] }
     then: { warn: { message: "Your backups must follow the leader.", change: "Set up your backup tool on every database host, and test a restore after a switchover.", harm: serious } }
     because: Any database host can become the leader. A backup job or WAL archive on one host misses data after a failover.
     sources: [postgresql-backup]

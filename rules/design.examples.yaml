@@ -72,6 +72,9 @@
 - rule: two-hosts-need-your-etcd
   fires: { hosts: two, etcd: existing, platform: debian-12 }
   does-not-fire: { hosts: two, etcd: none }
-- rule: two-distant-hosts-have-no-quorum
-  fires: { hosts: two, sites: distant }
+- rule: one-host-has-no-failover
+  fires: { hosts: one }
   does-not-fire: { hosts: two }
+- rule: one-host-survives-no-failure
+  fires: { hosts: one, host-failures: two }
+  does-not-fire: { hosts: one }

@@ -1,5 +1,5 @@
-# These rules use the require, suffice, favour and block effects to choose the design. Weights are
-# estimates, and the user sees them.
+# These rules use the require, suffice, favour, failover and block effects to choose the design.
+# Weights are estimates, and the user sees them.
 # --- only the full design meets the requirement ---
 - id: reads-need-a-read-pool
   when: { read-scaling: [now], network: [same-l2, openstack], load-balancer: [none, unknown], drivers: [single-host, unknown] }
@@ -93,30 +93,30 @@
   then: { favour: { design: simple, weight: 2 } }
   because: No one maintains this cluster, so it should have as few components as possible.
   sources: [judgement]
-# --- no design works ---
+# --- too few hosts for automatic failover ---
+- id: one-host-has-no-failover
+  when: { hosts: [one] }
+  then: { failover: manual }
+  because: You have one server, so no other host can take over.
+  sources: [judgement]
 - id: two-hosts-have-no-quorum
-  when: { hosts: [two], etcd: [none], sites: [one, two, two-and-witness, three] }
-  then:
-    block:
-      message: A two-host cluster can't elect a new leader after one host fails.
-      change: Add a third host for automatic failover. A small host that only runs etcd is enough.
-  because: etcd needs a majority, so a two-member cluster needs both members. If either host fails, etcd loses quorum and Patroni can't elect a leader.
+  when: { hosts: [two], etcd: [none] }
+  then: { failover: manual }
+  because: Automatic failover needs a majority, and one of two servers isn't a majority. A person has to decide when the second server takes over.
   sources: [etcd-faq]
-- id: two-distant-hosts-have-no-quorum
-  when: { hosts: [two], etcd: [none], sites: [distant] }
-  then:
-    block:
-      message: A two-host cluster can't elect a new leader after one host fails.
-      change: Automatic failover needs three hosts in one region. Between regions, fail over by hand.
-  because: etcd needs a majority, and its members must be close together. Over long distances, a slow link would cause needless failovers.
-  sources: [etcd-faq, patroni-multi-dc]
+# --- no design works ---
+- id: one-host-survives-no-failure
+  when: { host-failures: [two], hosts: [one] }
+  then: { block: { message: "One server can't survive a host failure.", change: "Use five hosts to survive two failures, or drop that requirement." } }
+  because: At least one database host must be left to take over.
+  sources: [judgement]
 - id: two-hosts-need-your-etcd
   when: { hosts: [two], etcd: [existing], platform: [debian-12] }
   then: { block: { message: "On Debian 12, Patroni can't safely use an existing etcd.", change: "Choose Debian 13, or “Two plus witness” to get files that install etcd." } }
   because: Patroni 3.0.2 can lose commits with etcd's v3 API, and a current etcd has no other API.
   sources: [etcd3-recording]
 - id: two-hosts-survive-one-failure
-  when: { host-failures: [two], hosts: [two], etcd: [existing] }
+  when: { host-failures: [two], hosts: [two] }
   then: { block: { message: "Two database hosts can't survive the failure of both.", change: "Use more hosts, or accept that the cluster survives only one database host failure." } }
   because: At least one database host must be left to take over.
   sources: [judgement]

@@ -183,3 +183,12 @@
 - rule: short-outages-wait-for-no-query
   fires: { rto: 45s }
   does-not-fire: { rto: 60s }
+- rule: one-member-runs-everything
+  fires: { hosts: one }
+  does-not-fire: { hosts: two, etcd: existing }
+- rule: one-member-needs-no-entry-point
+  fires: { hosts: one }
+  does-not-fire: { hosts: two, etcd: existing }
+- rule: one-member-keeps-the-defaults
+  fires: { hosts: one }
+  does-not-fire: { hosts: two, etcd: existing }

@@ -28,8 +28,23 @@
   title: Only two servers
   told: We've bought two servers for the ticket system, and that's all we have.
   answers: { criticality: internal, workload: small, connections: under-100, failover-errors: tolerated, hosts: two }
-  expected: { blocked: two-hosts-have-no-quorum }
-  because: Two hosts can't elect a leader when one fails. The cluster needs a third machine, even a small one.
+  expected: { footprint: simple-1, entry: direct, standby: server }
+  says: [two-servers-promote-manually]
+  because: Two hosts can't elect a leader when one fails, so the second server is a standby that a person promotes.
+- id: one-server
+  title: One server for a wiki
+  told: Our wiki has one virtual machine. If it's down for a morning, people wait.
+  answers: { criticality: internal, workload: small, connections: under-100, availability: best-effort, rto: minutes, backups: host, hosts: one }
+  expected: { footprint: simple-1, entry: direct, standby: none }
+  says: [one-server-has-no-failover]
+  because: One server with tested backups is enough. The report must say that nothing fails over.
+- id: one-server-for-a-shop
+  title: A shop on one server
+  told: We can't lose a single order, but we only have one server.
+  answers: { criticality: revenue, rpo: zero, backups: s3, hosts: one }
+  expected: { footprint: simple-1, entry: direct, synchronous-mode: "off" }
+  says: [one-server-has-no-failover, rpo-not-met]
+  because: No second host can confirm a commit. The shop gets its files, and the report shows the missed target first.
 - id: two-servers-and-a-small-one
   title: Two servers and a small virtual machine
   told: We have two servers for the ticket system. We could run a small VM alongside our monitoring system.
@@ -380,7 +395,7 @@
   title: Two servers with manual failover
   told: We'll never get a third machine. Half an hour of downtime is fine.
   answers: { hosts: two, rto: minutes, team: dba-on-call }
-  expected: { blocked: two-hosts-have-no-quorum }
+  expected: { footprint: simple-1, entry: direct, standby: server }
   says: [two-servers-promote-manually]
   because: The usual solution is a streaming standby that you promote manually. Automatic failover could leave you with two primaries.
 # --- witness sites and distant sites ---

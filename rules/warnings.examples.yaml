@@ -213,3 +213,36 @@
 - rule: reads-stop-with-the-only-replica
   fires: { read-scaling: now, hosts: two-and-witness }
   does-not-fire: { read-scaling: now, hosts: two-and-witness, read-fallback: leader }
+- rule: two-hosts-stay-at-one-site
+  fires: { hosts: two, etcd: existing, sites: two }
+  does-not-fire: { hosts: two, sites: two }
+- rule: one-server-has-no-failover
+  fires: { hosts: one }
+  does-not-fire: { hosts: two }
+- rule: one-member-has-no-read-replica
+  fires: { hosts: two, read-scaling: now }
+  does-not-fire: { hosts: two, etcd: existing, read-scaling: now }
+- rule: one-member-has-no-reporting-replica
+  fires: { hosts: one, reporting: replica }
+  does-not-fire: { reporting: replica }
+- rule: one-member-has-no-proxy
+  fires: { hosts: one, routing: advanced }
+  does-not-fire: { routing: advanced }
+- rule: one-member-breaks-connections
+  fires: { hosts: one, failover-errors: not-tolerated }
+  does-not-fire: { hosts: one }
+- rule: one-member-needs-no-watchdog
+  fires: { hosts: one, watchdog: device }
+  does-not-fire: { watchdog: device }
+- rule: one-member-needs-people
+  fires: { hosts: two, team: none }
+  does-not-fire: { team: none }
+- rule: one-server-is-at-one-site
+  fires: { hosts: one, sites: two }
+  does-not-fire: { hosts: two, sites: two }
+- rule: one-server-keeps-its-own-etcd
+  fires: { hosts: one, etcd: existing }
+  does-not-fire: { hosts: two, etcd: existing }
+- rule: two-servers-may-share-hardware
+  fires: { hosts: two }
+  does-not-fire: { hosts: two, failure-domains: separate }

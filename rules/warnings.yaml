@@ -1,17 +1,17 @@
 # Warnings to read before building the cluster. An id that ends in -by-hand marks a step that the
 # bundle doesn't automate yet.
 - id: cloud-balancer-is-not-proven
-  when: { network: [aws, azure, gcp], drivers: [single-host, unknown] }
+  when: { failover: [automatic], network: [aws, azure, gcp], drivers: [single-host, unknown] }
   then: { warn: { message: "Not tested: the cloud load balancer.", change: "Enter the values from the bundle's INSTALL.md, and test a switchover and a host failure before going live.", harm: serious } }
   because: We didn't have a cloud environment to test in. The cluster itself has been tested. For the load balancer's health checks and session handling, we rely on the provider's documentation. The Evidence page shows results with a simulated AWS load balancer.
   sources: [aws-nlb, azure-probes, gcp-passthrough]
 - id: provider-balancer-is-not-proven
-  when: { network: [other-cloud], drivers: [single-host, unknown] }
+  when: { failover: [automatic], network: [other-cloud], drivers: [single-host, unknown] }
   then: { warn: { message: "Not tested: your provider's load balancer.", change: "At Hetzner, attach the load balancer to the private network, disable its public interface and use private IPs for the targets. If your provider has no HTTP health checks, list all hosts in your connection strings.", harm: serious } }
   because: At Hetzner and similar providers, you can only move an IP address through the provider's API. The provider's load balancer can query Patroni's health check endpoints instead, but we haven't been able to test that setup.
   sources: [hetzner-balancer]
 - id: balancer-is-not-proven
-  when: { network: [same-l2, routed, openstack], load-balancer: [existing], drivers: [single-host, unknown] }
+  when: { failover: [automatic], network: [same-l2, routed, openstack], load-balancer: [existing], drivers: [single-host, unknown] }
   then: { warn: { message: "Not tested: your own load balancer.", change: "Enter the values from the bundle's INSTALL.md, and test a switchover and a host failure before going live.", harm: serious } }
   because: Load balancers differ in their health checks and in how they treat open sessions. We haven't tested any external load balancers.
   sources: [patroni-rest-api, judgement]
@@ -26,12 +26,12 @@
   because: A shared IP address would tie the cluster to one subnet. libpq tries every address that a DNS name resolves to, but not every driver does.
   sources: [libpq]
 - id: routed-sites-share-no-address
-  when: { network: [routed], load-balancer: [none, unknown], drivers: [single-host, unknown], sites: [three, two-and-witness] }
+  when: { failover: [automatic], network: [routed], load-balancer: [none, unknown], drivers: [single-host, unknown], sites: [three, two-and-witness] }
   then: { suggest: { message: "Applications need the addresses of all HAProxy hosts.", change: "Point one DNS name at all the addresses. If a driver only tries one address, run HAProxy on that application's host. If all your drivers accept a host list, answer “Several hosts” and skip HAProxy." } }
   because: A shared IP address would tie the cluster to one subnet. libpq tries every address that a DNS name resolves to, but not every driver does.
   sources: [libpq]
 - id: commits-cross-sites
-  when: { sites: [two-and-witness, three], rpo: [zero] }
+  when: { failover: [automatic], sites: [two-and-witness, three], rpo: [zero] }
   then: { warn: { message: "Every commit waits for another site.", change: "Expect every write transaction to take one round trip longer. The round trip should be under 10 ms.", harm: note } }
   because: A standby at another site confirms each commit. As a result, you can lose a site without losing data.
   sources: [patroni-replication, patroni-multi-dc]
@@ -51,12 +51,12 @@
   because: A managed service sets up and maintains the cluster for you. In return, you pay a fee and give up some control.
   sources: [judgement]
 - id: other-cloud-has-to-allow-the-address
-  when: { network: [openstack], load-balancer: [none, unknown], drivers: [single-host, unknown] }
+  when: { failover: [automatic], network: [openstack], load-balancer: [none, unknown], drivers: [single-host, unknown] }
   then: { warn: { message: "Not tested: a virtual IP in this cloud. Your provider must allow the VIP on every host.", change: "On OpenStack, add the virtual IP to the allowed address pairs of each host's port. Elsewhere, ask whether a second address can move between hosts using ARP. If addresses only move through the provider's API, choose “Hetzner or similar”.", harm: serious } }
   because: Cloud networks drop packets for addresses that aren't assigned to a network port. The virtual IP would move but receive no traffic. We haven't been able to test this kind of cloud.
   sources: [openstack-address-pairs, keepalived]
 - id: one-replica-only
-  when: { hosts: [two-and-witness] }
+  when: { failover: [automatic], hosts: [two-and-witness] }
   then: { warn: { message: "You only have one replica, so losing a database host leaves one copy of the data.", change: "Replace a failed host immediately, or make the witness a third database host.", harm: serious, fix: { hosts: three } } }
   because: The witness only runs etcd and has no copy of the data. Until the failed host is back and fully in sync, another failure will cause an outage. If the last host's disk fails, the data is lost.
   sources: [etcd-faq, judgement]
@@ -71,7 +71,7 @@
   because: With fewer than eight hosts, etcd runs on the database hosts. If etcd has to wait behind heavy WAL writes, a healthy leader can lose its lock.
   sources: [etcd-hardware]
 - id: drivers-read-from-late-replicas
-  when: { design: [simple], read-scaling: [planned, now], drivers: [multi-host] }
+  when: { failover: [automatic], design: [simple], read-scaling: [planned, now], drivers: [multi-host] }
   then: { warn: { message: "Drivers don't check how far a replica lags behind.", change: "Send reads that need fresher data to the leader, or use a load balancer that excludes lagging replicas." } }
   because: A driver only checks whether a server is in recovery. To the driver, a replica that is minutes behind looks like any other.
   sources: [libpq]
@@ -81,22 +81,27 @@
   because: With etcd's v3 API, Patroni 3.0.2 lost committed transactions when a stale leader took back the lock, even in synchronous mode. With the v2 API, Patroni lost no transactions in the same tests. Moving to Debian 13 requires a new cluster anyway. PostgreSQL goes from version 15 to 17, and etcd's v3 API can't read v2 keys.
   sources: [etcd3-recording, drills, patroni-releases]
 - id: traffic-control-by-hand
-  when: { routing: [advanced] }
+  when: { failover: [automatic], routing: [advanced] }
   then: { warn: { message: "Not included: connection limits and other traffic control.", change: "Add limits per client address to haproxy.cfg and limits per role in PostgreSQL. The read port is already configured." } }
   because: HAProxy has one port for writes and one for reads. To split reads and writes within one connection, you need an SQL proxy.
   sources: [haproxy]
 - id: second-site-by-hand
-  when: { sites: [two] }
-  then: { warn: { message: "Not included: a standby cluster at the second site.", change: "Keep these hosts at one site, and set up a Patroni standby cluster at the other.", harm: serious } }
-  because: All hosts in this bundle must be at the same site. The second site needs a separate cluster that has its own etcd and replicates from the first site.
+  when: { sites: [two], hosts: [two-and-witness, three, five, eight-or-more] }
+  then: { warn: { message: "Each site needs a complete set of hosts.", change: "Keep this cluster's hosts at one site. The standby cluster at the other site needs as many hosts again.", harm: serious } }
+  because: The second site runs a separate cluster that has its own etcd and replicates from the first site.
   sources: [patroni-multi-dc]
+- id: two-hosts-stay-at-one-site
+  when: { sites: [two, distant], hosts: [two], etcd: [existing] }
+  then: { warn: { message: "Failover between your sites depends on where your etcd runs.", change: "Keep both hosts at one site. For one server at each site, answer “No” for the existing etcd, and promote the standby by hand.", harm: serious, fix: { etcd: none } } }
+  because: If the site with the etcd majority fails, the other site can't elect a leader.
+  sources: [patroni-multi-dc, etcd-faq]
 - id: hosts-spread-over-sites
-  when: { sites: [three] }
+  when: { failover: [automatic], sites: [three] }
   then: { warn: { message: "The sites must be less than 10 ms apart.", change: "Place the hosts as shown in the report's table. If the round trip takes longer, answer “Far apart” when asked about your sites.", harm: note } }
   because: You can lose any site as long as the remaining sites have an etcd majority and a copy of the data. The bundle can't check which site a host is in.
   sources: [patroni-multi-dc, etcd-faq]
 - id: zero-loss-ends-at-the-region
-  when: { sites: [distant], rpo: [zero] }
+  when: { failover: [automatic], sites: [distant], rpo: [zero] }
   then: { warn: { message: "If the whole region fails, you can lose the latest commits.", change: "To survive a site failure without data loss, use three sites that are less than 10 ms apart.", harm: serious } }
   because: A standby cluster replicates asynchronously. Waiting for the standby cluster would add a long round trip to every commit.
   sources: [patroni-multi-dc]
@@ -106,87 +111,87 @@
   because: The witness only runs etcd and has no copy of the data.
   sources: [etcd-faq]
 - id: witness-site-only-votes
-  when: { sites: [two-and-witness] }
+  when: { failover: [automatic], sites: [two-and-witness] }
   then: { warn: { message: "The witness needs its own link to each data centre.", change: "Place the hosts as shown in the report's table. Keep the round trip to the witness well below etcd's 100 ms heartbeat interval.", harm: note } }
   because: The witness breaks the tie when the data centres lose contact. If the witness is only reachable through one data centre, losing that site cuts off the witness too.
   sources: [patroni-multi-dc, etcd-faq]
 - id: two-sites-fail-over-by-decision
-  when: { sites: [two], rpo: [minutes, seconds] }
-  then: { suggest: { message: "Two sites can't fail over to each other automatically.", change: "Put an etcd witness at a third site, or run a standby cluster at the second site and promote it by hand." } }
+  when: { sites: [two], rpo: [minutes, seconds], hosts: [two-and-witness, three, five, eight-or-more] }
+  then: { suggest: { message: "Two sites can't fail over to each other automatically.", change: "The files include a standby cluster for the second site. Switch to it with promote.yml, as described in STANDBY.md. For automatic failover, put an etcd witness at a third site." } }
   because: One of the two sites has the etcd majority. If that site stops responding, the other site can't tell a site failure from a broken link.
   sources: [patroni-multi-dc, etcd-faq]
 - id: sites-share-their-layer-2
-  when: { sites: [two-and-witness, three], network: [same-l2], load-balancer: [none, unknown], drivers: [single-host, unknown] }
+  when: { failover: [automatic], sites: [two-and-witness, three], network: [same-l2], load-balancer: [none, unknown], drivers: [single-host, unknown] }
   then: { warn: { message: "All your sites depend on one layer 2 network.", change: "List all hosts in your connection strings, or use a load balancer that reaches each site independently.", harm: serious, fix: { drivers: multi-host } } }
   because: A virtual IP relies on ARP, which needs one network stretched across all sites. A loop or a split in that network affects every site at once.
   sources: [keepalived, judgement]
 - id: shared-hardware-is-one-failure
-  when: { failure-domains: [shared] }
+  when: { failover: [automatic], failure-domains: [shared] }
   then: { suggest: { message: "Your hosts share hardware, so they can fail together.", change: "Spread the hosts across hypervisors, racks and storage, and keep them apart with anti-affinity rules.", fix: { failure-domains: separate } } }
   because: Three virtual machines on one hypervisor are one failure domain. If that hypervisor fails, you lose the quorum and every copy of the data. Neither design survives such a failure.
   sources: [judgement]
 - id: unknown-hardware-may-be-shared
-  when: { failure-domains: [unknown] }
+  when: { failover: [automatic], failure-domains: [unknown] }
   then: { warn: { message: "Check that your hosts don't share hardware.", change: "Find out where your hosts run, and keep them apart with anti-affinity rules.", harm: serious, fix: { failure-domains: separate } } }
   because: Virtual machines get moved, and three of them can end up on one hypervisor without anyone noticing.
   sources: [judgement]
 - id: clients-have-to-retry
-  when: { failover-errors: [not-tolerated] }
+  when: { failover: [automatic], failover-errors: [not-tolerated] }
   then: { warn: { message: "No design prevents broken connections during a failover.", change: "Make your application reconnect and retry the transaction, and test that with a switchover." } }
   because: A session is a process on the leader, so no proxy can keep it alive when the leader fails.
   sources: [drills]
 - id: async-can-lose-commits
-  when: { rpo: [minutes, seconds] }
+  when: { failover: [automatic], rpo: [minutes, seconds] }
   then: { warn: { message: "You can lose committed transactions if the leader fails.", change: "If you can't accept this loss, answer “None” when asked how much data you can lose. Every commit then waits for a standby.", harm: serious, fix: { rpo: zero } } }
   because: Replication is asynchronous, so the latest writes might exist only on the failed leader. You can lose up to maximum_lag_on_failover plus the WAL written within one ttl. When the old leader comes back, Patroni rewinds it, which discards those writes. To save those writes, copy the old leader's data directory before Patroni starts.
   sources: [patroni-replication]
 - id: synchronous-commits-wait
-  when: { rpo: [zero], host-failures: [one] }
+  when: { failover: [automatic], rpo: [zero], host-failures: [one] }
   then: { warn: { message: "Every commit waits for a standby.", harm: note } }
   because: Each commit needs an extra round trip and a disk flush on the standby. If the standby fails, commits wait until PostgreSQL drops it (wal_sender_timeout). Patroni chooses another standby no later than one loop after the failed standby's key expires (ttl).
   sources: [patroni-replication]
 - id: without-a-standby-one-copy
-  when: { rpo: [zero], without-standby: [continue] }
+  when: { failover: [automatic], rpo: [zero], without-standby: [continue] }
   then: { warn: { message: "If no standby is available, writes continue with a single copy.", change: "Monitor whether there is a synchronous standby (verify.yml checks this). If you'd rather stop writes when no standby is available, answer “Stop writing”.", harm: serious, fix: { without-standby: stop } } }
   because: If the leader fails while it has no synchronous standby, no replica is promoted automatically. If the leader's disk is lost, so are the unreplicated writes. The same risk exists for a few seconds after each failover, until Patroni's next loop chooses a standby. A commit can also be missing on the standby if the client cancels the wait (query timeout, Ctrl-C). Setting synchronous_commit to off or local carries the same risk.
   sources: [patroni-replication]
 - id: strict-mode-needs-zero-loss
-  when: { rpo: [seconds, minutes], without-standby: [stop] }
+  when: { failover: [automatic], rpo: [seconds, minutes], without-standby: [stop] }
   then: { warn: { message: "Writes continue without a standby, because you accept some data loss.", change: "Answer “None” when asked how much data you can lose.", harm: serious, fix: { rpo: zero } } }
   because: Strict mode only works with synchronous replication.
   sources: [patroni-replication]
 - id: commits-wait-without-a-standby
-  when: { rpo: [zero], without-standby: [stop] }
+  when: { failover: [automatic], rpo: [zero], without-standby: [stop] }
   then: { warn: { message: "If no standby is available, every commit waits until one is back.", change: "To continue with a single copy, turn off synchronous_mode_strict with hactl edit-config.", fix: { without-standby: continue } } }
   because: Strict mode trades availability for durability. A commit can still be missing on the standby if the client cancels the wait or turns synchronous_commit off.
   sources: [patroni-replication]
 - id: two-synchronous-standbys-wait-for-the-slower
-  when: { rpo: [zero], host-failures: [two] }
+  when: { failover: [automatic], rpo: [zero], host-failures: [two] }
   then: { warn: { message: "Every commit waits for the slower of two standbys.", change: "If you only need to survive one database host failure at a time, one synchronous standby is enough.", harm: note } }
   because: Both standbys must confirm each commit, so the slower one determines the latency. If either standby fails, commits are briefly delayed. While only one standby is available, commits wait for just that standby.
   sources: [patroni-replication]
 - id: short-rto-on-slow-storage
-  when: { rto: [30s], storage: [hdd] }
+  when: { failover: [automatic], rto: [30s], storage: [hdd] }
   then: { warn: { message: "Hard disks are too slow to guarantee a 30 s failover.", change: "Use SSDs, or accept a 60 s failover.", fix: { rto: 60s } } }
   because: With short timers, slow flushes look like failures, so the ttl stays at 30 s.
   sources: [etcd-hardware, patroni-dynamic]
 - id: short-rto-on-busy-san
-  when: { rto: [30s], storage: [san], write-load: [heavy] }
+  when: { failover: [automatic], rto: [30s], storage: [san], write-load: [heavy] }
   then: { warn: { message: "A SAN with heavy writes can't guarantee a 30 s failover.", change: "Use local SSDs, or accept a 60 s failover.", fix: { rto: 60s } } }
   because: The ttl stays at 30 s. With a shorter ttl, a SAN stall of more than 5 s would trigger an unnecessary failover.
   sources: [patroni-dynamic, judgement]
 - id: short-rto-over-sites
-  when: { rto: [30s], sites: [two, two-and-witness, three] }
+  when: { failover: [automatic], rto: [30s], sites: [two, two-and-witness, three] }
   then: { warn: { message: "A cluster across several sites can't guarantee a 30 s failover.", change: "Keep the cluster at one site, or accept a 60 s failover.", fix: { rto: 60s } } }
   because: Connections between sites sometimes stall for more than 5 s, so the ttl stays at 30 s.
   sources: [patroni-multi-dc, judgement]
 - id: short-rto-in-clouds
-  when: { rto: [30s], network: [aws, azure, gcp, other-cloud, openstack] }
+  when: { failover: [automatic], rto: [30s], network: [aws, azure, gcp, other-cloud, openstack] }
   then: { warn: { message: "A cluster in the cloud can't guarantee a 30 s failover.", change: "Accept a 60 s failover.", fix: { rto: 60s } } }
   because: Live migration can pause a VM for several seconds, so the ttl stays at 30 s.
   sources: [judgement]
 - id: five-nines-are-not-one-cluster
-  when: { availability: ["99.999"] }
+  when: { failover: [automatic], availability: ["99.999"] }
   then: { suggest: { message: "One cluster in one region can't guarantee 99.999% uptime.", change: "Promise 99.99%, or design both the database and the application for multiple regions.", fix: { availability: "99.99" } } }
   because: Five minutes of downtime a year covers about ten failovers, with no time left for anything else. Fixing a single full disk takes more than five minutes.
   sources: [judgement]
@@ -211,7 +216,7 @@
   because: A failed database host takes an HAProxy instance and an etcd member with it.
   sources: [judgement]
 - id: planned-reads-have-no-way-yet
-  when: { design: [simple], read-scaling: [planned], network: [same-l2, openstack, azure], load-balancer: [none, unknown], drivers: [single-host, unknown] }
+  when: { failover: [automatic], design: [simple], read-scaling: [planned], network: [same-l2, openstack, azure], load-balancer: [none, unknown], drivers: [single-host, unknown] }
   then: { warn: { message: "This design can't send reads to replicas.", change: "If you'll need read replicas later, either answer “Now” or plan to use drivers that accept a host list.", fix: { read-scaling: now } } }
   because: The entry point always routes to the leader. With a virtual IP, reshape.yml can add HAProxy later, which takes one switchover.
   sources: [libpq, judgement]
@@ -231,22 +236,22 @@
   because: You only have one replica. After a failover, that replica is the leader.
   sources: [patroni-rest-api]
 - id: replica-reads-lag
-  when: { read-scaling: [planned, now] }
+  when: { failover: [automatic], read-scaling: [planned, now] }
   then: { warn: { message: "Reads from replicas can be out of date.", change: "If a query must see the latest writes, run it on the leader.", harm: note } }
   because: Replicas usually replay the leader's commits within milliseconds, but there's no guarantee.
   sources: [patroni-replication]
 - id: replica-reads-can-end
-  when: { read-scaling: [planned, now] }
+  when: { failover: [automatic], read-scaling: [planned, now] }
   then: { warn: { message: "A replica cancels queries that delay replay for too long.", change: "Make your application retry cancelled queries (SQLSTATE 40001). Choose a reporting replica for reports that take hours.", harm: note } }
   because: A replica must replay the leader's changes, so it waits no longer than max_standby_streaming_delay for conflicting queries. If you use health checks, a replica that lags too far behind receives no new sessions. Existing sessions keep reading stale data until they disconnect.
   sources: [postgresql-hot-standby, patroni-rest-api]
 - id: reports-need-older-reads
-  when: { work: [mixed, analytics], read-scaling: [planned, now], read-age: [seconds] }
+  when: { failover: [automatic], work: [mixed, analytics], read-scaling: [planned, now], read-age: [seconds] }
   then: { warn: { message: "Reports that run for minutes will be cancelled, because you want replicas to stay within seconds of the leader.", change: "Let replicas lag by minutes, or choose a reporting replica.", fix: { read-age: minutes } } }
   because: While a report runs, the leader's vacuum removes rows that the report still needs. The replica only waits for max_standby_streaming_delay, which is 5 s if replicas must stay within seconds of the leader.
   sources: [postgresql-hot-standby, postgresql-standby]
 - id: reports-need-longer-failovers
-  when: { work: [mixed, analytics], read-scaling: [planned, now], read-age: [minute], rto: [45s, 30s] }
+  when: { failover: [automatic], work: [mixed, analytics], read-scaling: [planned, now], read-age: [minute], rto: [45s, 30s] }
   then: { warn: { message: "Reports that run for minutes will be cancelled, because writes must resume quickly after a failover.", change: "Let replicas lag by minutes, allow 60 s for a failover, or choose a reporting replica.", fix: { read-age: minutes } } }
   because: While a report runs, the leader's vacuum removes rows that the report still needs. The replica only waits for max_standby_streaming_delay. That delay is set to 5 s so that there's little WAL to replay during a failover.
   sources: [postgresql-hot-standby, postgresql-standby]
@@ -256,22 +261,22 @@
   because: work_mem is sized so that all connections can sort at the same time. With hundreds of connections, each sort gets only a few MB, and larger sorts spill to disk.
   sources: [postgresql-memory]
 - id: queries-can-hold-up-a-failover
-  when: { read-scaling: [planned, now], read-age: [minutes, minute], rto: [minutes, 60s] }
+  when: { failover: [automatic], read-scaling: [planned, now], read-age: [minutes, minute], rto: [minutes, 60s] }
   then: { warn: { message: "A query on a replica can make a failover take longer.", change: "To cancel such queries after 5 s, answer “45 seconds” for the write outage or “Seconds” for the replica lag.", harm: note, fix: { read-age: seconds } } }
   because: Before a replica takes over, it replays the WAL it has received. Replay waits up to max_standby_streaming_delay for conflicting queries, and the outage bound includes that delay.
   sources: [postgresql-hot-standby, judgement]
 - id: feedback-lets-the-leader-grow
-  when: { read-scaling: [planned, now], read-age: [minutes] }
+  when: { failover: [automatic], read-scaling: [planned, now], read-age: [minutes] }
   then: { warn: { message: "Tables on the leader grow while long reports run on a replica.", change: "Monitor xmin in pg_replication_slots and dead rows in busy tables, or allow less replica lag.", fix: { read-age: minute } } }
   because: With hot_standby_feedback, vacuum on the leader keeps rows that the oldest query on a replica might still need. If a replica goes down, the leader keeps those rows until the replica's slot is dropped.
   sources: [postgresql-standby]
 - id: fallback-loads-the-leader
-  when: { read-scaling: [planned, now], read-fallback: [leader] }
+  when: { failover: [automatic], read-scaling: [planned, now], read-fallback: [leader] }
   then: { warn: { message: "If no replica is available, reads compete with writes on the leader.", change: "If the leader can't handle the combined load, let reads fail instead.", fix: { read-fallback: nowhere } } }
   because: Reads and writes share the leader's connections and CPUs. Sessions that moved to the leader stay there until they disconnect, even after a replica is back.
   sources: [haproxy, judgement]
 - id: paused-machine-can-hold-the-address
-  when: { design: [simple], rpo: [minutes, seconds] }
+  when: { failover: [automatic], design: [simple], rpo: [minutes, seconds] }
   then: { warn: { message: "A leader that was paused and resumed can briefly accept writes that will be lost.", change: "Answer “None” when asked how much data you can lose, or prevent your hypervisor from pausing machines.", fix: { rpo: zero } } }
   because: When the old leader resumes, it still has its open sessions. In a test without synchronous mode, the old leader accepted writes for 0.4 s, and those writes were lost.
   sources: [drills]
@@ -281,31 +286,81 @@
   because: Updates restart the cluster's services, and a restart on the leader breaks every session. The bundle therefore excludes these packages from unattended upgrades (apt.conf.d/60pg-ha).
   sources: [judgement]
 - id: nobody-on-duty
-  when: { team: [none] }
+  when: { failover: [automatic], team: [none] }
   then: { warn: { message: "No one is available to fix what the cluster can't repair itself.", change: "Put someone in charge of the cluster, and have them run failure drills (drill.yml).", harm: grave, fix: { team: generalist } } }
   because: A full disk, a failed replica or a lost quorum requires manual intervention. Automatic failover only buys you time to fix the problem.
   sources: [judgement]
 # --- suggestions to consider first, shown next to the verdict ---
 - id: one-server-may-do
-  when: { design: [simple], criticality: [internal, business], availability: [best-effort], team: [generalist, dba-on-call], rpo: [seconds, minutes], rto: [60s, minutes], read-scaling: [none], host-failures: [one], hosts: [three, two-and-witness, five, eight-or-more] }
-  then: { suggest: { message: "You might not need a cluster.", change: "One server with tested backups and automatic VM restarts is much easier to maintain. Add a streaming standby if a restore would take too long." } }
+  when: { failover: [automatic], design: [simple], criticality: [internal, business], availability: [best-effort], team: [generalist, dba-on-call], rpo: [seconds, minutes], rto: [60s, minutes], read-scaling: [none], host-failures: [one], hosts: [three, two-and-witness, five, eight-or-more] }
+  then: { suggest: { message: "You might not need a cluster.", change: "One server with tested backups and automatic VM restarts is much easier to maintain. Answer “One” for the number of hosts to get its files, or “Two” if a restore would take too long.", fix: { hosts: one } } }
   because: You have no availability target. Automatic failover saves minutes, but the extra services can cause outages too.
   sources: [postgresql-warm-standby, judgement]
 - id: one-server-may-do-without-staff
-  when: { design: [simple], criticality: [internal], availability: [best-effort, "99.9"], team: [none], rpo: [seconds, minutes], rto: [60s, minutes], read-scaling: [none], host-failures: [one], hosts: [three, two-and-witness, five, eight-or-more] }
-  then: { suggest: { message: "You might not need a cluster.", change: "One server with tested backups and automatic VM restarts is much easier to maintain. Add a streaming standby if a restore would take too long." } }
+  when: { failover: [automatic], design: [simple], criticality: [internal], availability: [best-effort, "99.9"], team: [none], rpo: [seconds, minutes], rto: [60s, minutes], read-scaling: [none], host-failures: [one], hosts: [three, two-and-witness, five, eight-or-more] }
+  then: { suggest: { message: "You might not need a cluster.", change: "One server with tested backups and automatic VM restarts is much easier to maintain. Answer “One” for the number of hosts to get its files, or “Two” if a restore would take too long.", fix: { hosts: one } } }
   because: An hour of downtime costs you little, and no one is available to maintain a cluster.
   sources: [postgresql-warm-standby, judgement]
 - id: two-servers-need-a-witness
-  when: { hosts: [two], etcd: [none], sites: [one, two, two-and-witness, three], criticality: [revenue, mission-critical], rto: [60s, 45s, 30s] }
-  then: { suggest: { message: "Add a small witness as the third host.", change: "Any small machine on separate hardware will do. Then choose “Two plus witness”. Until you have a witness, run a standby that you promote by hand." } }
+  when: { failover: [manual], hosts: [two], etcd: [none], sites: [one, two, two-and-witness, three], criticality: [revenue, mission-critical], rto: [60s, 45s, 30s] }
+  then: { suggest: { message: "Add a small witness as the third host.", change: "Any small machine on separate hardware will do. Then choose “Two plus witness”. Without a witness, someone has to run promote.yml after a failure.", fix: { hosts: two-and-witness } } }
   because: Downtime costs you money, and a manual failover would exceed your outage limit.
   sources: [etcd-faq, judgement]
 - id: two-servers-promote-manually
-  when: { hosts: [two], etcd: [none] }
-  then: { suggest: { message: "Run a primary and a standby, and fail over manually.", change: "Clone the standby with pg_basebackup -R -C -S standby. Set max_slot_wal_keep_size so that the standby's slot can't fill the disk. If the primary fails, switch it off, run SELECT pg_promote() on the standby, and repoint the applications. Rebuild the old primary before you start it again. For zero data loss, set synchronous_standby_names and accept that writes stop while the standby is down." } }
+  when: { failover: [manual], hosts: [two], etcd: [none] }
+  then: { suggest: { message: "If the first server fails, you promote the second by hand.", change: "Make sure that the first server is off, then run promote.yml as described in STANDBY.md. The latest commits can be lost. For automatic failover later, plan a cluster with three hosts and move the data in with import.yml." } }
   because: With only two servers, neither can tell a failed peer from a broken link, so a person has to decide when to fail over.
   sources: [postgresql-warm-standby]
+- id: one-server-has-no-failover
+  when: { failover: [manual], hosts: [one] }
+  then: { suggest: { message: "If the server fails, the database is down until you repair or restore it.", change: "Let your hypervisor restart the machine, and test a restore. For automatic failover later, plan a cluster with three hosts and move the data in with import.yml." } }
+  because: Patroni restarts PostgreSQL after a crash or a reboot, but it can't replace the server.
+  sources: [judgement]
+- id: one-member-has-no-read-replica
+  when: { failover: [manual], read-scaling: [planned, now] }
+  then: { suggest: { message: "These files send no reads to replicas.", change: "Use three hosts to spread reads over replicas.", fix: { hosts: three } } }
+  because: Applications connect to one server, which handles all reads and writes.
+  sources: [judgement]
+- id: one-member-has-no-reporting-replica
+  when: { failover: [manual], reporting: [replica] }
+  then: { warn: { message: "These files have no reporting replica.", change: "Use three hosts to give long reports their own replica.", fix: { hosts: three } } }
+  because: Applications connect to one server, which handles all reads and writes.
+  sources: [judgement]
+- id: one-member-has-no-proxy
+  when: { failover: [manual], routing: [advanced] }
+  then: { suggest: { message: "These files have no proxy for traffic control.", change: "Limit connections per role with ALTER ROLE, or use three hosts.", fix: { hosts: three } } }
+  because: A single proxy in front of a single server would be one more part that can fail.
+  sources: [judgement]
+- id: one-member-breaks-connections
+  when: { failover: [manual], failover-errors: [not-tolerated] }
+  then: { suggest: { message: "Every restart and every failure interrupts your applications.", change: "Use three hosts to shorten the interruptions, and make your application retry.", fix: { hosts: three } } }
+  because: No other host serves clients during an update or a repair.
+  sources: [judgement]
+- id: one-member-needs-no-watchdog
+  when: { failover: [manual], watchdog: [softdog, device] }
+  then: { warn: { message: "These files don't set up a watchdog.", harm: note } }
+  because: A watchdog stops a leader before another host takes over, and no host takes over automatically.
+  sources: [patroni-watchdog]
+- id: one-member-needs-people
+  when: { failover: [manual], team: [none] }
+  then: { warn: { message: "No one is available to bring the database back after a failure.", change: "Put someone in charge of the server, or use a managed service.", harm: grave, fix: { team: generalist } } }
+  because: A failed server or a full disk stops the database until someone acts.
+  sources: [judgement]
+- id: one-server-is-at-one-site
+  when: { failover: [manual], hosts: [one], sites: [two, two-and-witness, three, distant] }
+  then: { suggest: { message: "One server doesn't survive the loss of its site.", change: "Put a standby server at another site, or at least keep the backups there.", fix: { hosts: two } } }
+  because: You have several sites, but the database is at only one of them.
+  sources: [judgement]
+- id: one-server-keeps-its-own-etcd
+  when: { failover: [manual], hosts: [one], etcd: [existing] }
+  then: { warn: { message: "The server doesn't use your existing etcd.", change: "With a second server, your etcd would allow automatic failover.", harm: note, fix: { hosts: two } } }
+  because: With its own etcd, the server can start without any other host.
+  sources: [judgement]
+- id: two-servers-may-share-hardware
+  when: { failover: [manual], hosts: [two], failure-domains: [unknown, shared] }
+  then: { warn: { message: "Check that your hosts don't share hardware.", change: "Find out where your hosts run, and keep them apart with anti-affinity rules.", harm: serious, fix: { failure-domains: separate } } }
+  because: A standby on the same hypervisor or storage fails together with the first server.
+  sources: [judgement]
 - id: two-servers-use-your-etcd
   when: { hosts: [two], etcd: [existing] }
   then: { suggest: { message: "Run Patroni on both servers, with your existing etcd.", change: "Enter its endpoints with your hosts. Give this cluster its own name or namespace, and an etcd user that is limited to it. Never use a Kubernetes cluster's etcd." } }
@@ -317,8 +372,8 @@
   because: Several clusters can share one etcd, but none of them can fail over while etcd is down. Never use a Kubernetes cluster's etcd.
   sources: [patroni-faq, judgement]
 - id: distant-sites-get-a-standby-cluster
-  when: { design: [simple, full], sites: [distant] }
-  then: { suggest: { message: "Keep this cluster in one region, and run a standby cluster in another.", change: "The standby cluster has its own etcd and replicates asynchronously (Patroni's standby_cluster). Promote the standby cluster by hand once you know that the first region is down." } }
+  when: { design: [simple, full], sites: [distant], hosts: [two-and-witness, three, five, eight-or-more] }
+  then: { suggest: { message: "Keep this cluster in one region, and run a standby cluster in another.", change: "The files include the standby cluster, which has its own etcd and replicates asynchronously. Once you know that the first region is down, run promote.yml as described in STANDBY.md." } }
   because: Over long distances, every synchronous commit and etcd write waits for the round trip. A slow link would also cause needless failovers.
   sources: [patroni-multi-dc, etcd-faq]
 - id: routed-needs-two-more-hosts
@@ -342,17 +397,17 @@
   because: Writes can stop whenever the leader or its only standby is down.
   sources: [patroni-replication]
 - id: strict-sla-needs-people
-  when: { availability: ["99.99", "99.999", "99.95"], team: [none] }
+  when: { failover: [automatic], availability: ["99.99", "99.999", "99.95"], team: [none] }
   then: { suggest: { message: "No design can meet your availability target with no one on call.", change: "Put someone in charge of the cluster, or use a managed service.", fix: { team: dba-on-call } } }
   because: A full disk, a failed replica or a lost quorum requires manual intervention.
   sources: [judgement]
 - id: one-zone-is-one-failure
-  when: { network: [aws, azure, gcp], sites: [one] }
+  when: { failover: [automatic], network: [aws, azure, gcp], sites: [one] }
   then: { suggest: { message: "Put each database host in its own zone.", change: "Then answer “Three” for the number of sites.", fix: { sites: three } } }
   because: If all hosts are in one zone, a zone outage takes them all down.
   sources: [judgement]
 - id: important-clusters-need-people
-  when: { criticality: [business, revenue, mission-critical], team: [none], availability: ["99.9"], network: [same-l2, routed, other-cloud, openstack] }
+  when: { failover: [automatic], criticality: [business, revenue, mission-critical], team: [none], availability: ["99.9"], network: [same-l2, routed, other-cloud, openstack] }
   then: { suggest: { message: "No design can meet your availability target with no one on call.", change: "Put someone in charge of the cluster, or use a managed service.", fix: { team: dba-on-call } } }
   because: A full disk, a failed replica or a lost quorum requires manual intervention.
   sources: [judgement]

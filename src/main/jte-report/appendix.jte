@@ -87,7 +87,7 @@ ${text(side.whose())}
 | ${text(term.event())} | ${term.times()} | ${term.each()} | ${term.inYear()} | ${term.people() ? "people" : "the cluster"} |
 @endfor
 
-Yearly downtime allowed${year.allowedSeconds() > 0 ? " by " + year.target() + "%" : ""}: ${year.allowed()}. Failovers: ${year.machines()}. Manual repairs: ${year.people()}. ${text(year.verdict())} These are assumptions, not measurements. Site and network outages are excluded.
+Yearly downtime allowed${year.allowedSeconds() > 0 ? " by " + year.target() + "%" : ""}: ${year.allowed()}. ${view.single() ? "Restarts" : "Failovers"}: ${year.machines()}. Manual repairs: ${year.people()}. ${text(year.verdict(view.single()))} These are assumptions, not measurements. Site and network outages are excluded.
 @endif
 
 ### Answers

@@ -44,6 +44,7 @@ All names and addresses in this report are examples.
 @template.reasons(view = view)
 @template.steps(view = view)
 @else
+@if(!view.single())
 
 ## Why this design
 
@@ -51,6 +52,7 @@ All names and addresses in this report are examples.
 @for(var row : view.comparison())
 | ${text(row.about())} |@for(var cell : row.cells()) ${text(cell)} |@endfor${""}
 @endfor
+@endif
 @if(!brief.allRisks().isEmpty())
 
 ## Risks, worst first

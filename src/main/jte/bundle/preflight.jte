@@ -36,10 +36,12 @@ refuse_if_any
 addresses=$(ip -4 -o addr show | awk '$2 != "lo" { print $4 " on " $2 }' | paste -sd, - | sed 's/,/, /g')
 if ! ip -4 -o addr show | grep -qF ' ${host.address()}/'; then
 	complain "this host does not have the address ${host.address()}, only $addresses. Enter the correct address in the advisor and regenerate the files, or run this script on the right host"
+@if(!host.view().others(Role.POSTGRESQL).isEmpty())
 else
 	own=$(ip -4 route get ${host.view().others(Role.POSTGRESQL).get(0).address()} 2>/dev/null | sed -n 's/.* src \([^ ]*\).*/\1/p')
 	[ -z "$own" ] || [ "$own" = ${host.address()} ] ||
 		complain "this host connects to the other hosts from $own, but they only accept ${host.address()}. Make that address the first one on its interface"
+@endif
 fi
 
 # If /etc/pg-ha doesn't exist yet, any files at the cluster's paths belong to another installation.

@@ -199,7 +199,7 @@ public final class Advisor {
 	private List<DesignForecast> designForecasts(ClusterPlan plan, Settings others) {
 		DesignForecast own = this.measurements.designForecast(ClusterFacts.of(plan), plan.balancer());
 		Design other = plan.shape().design().other();
-		return (others.value(Footprint.CHOICE).design() != other) ? List.of(own)
+		return (plan.shape().single() || others.value(Footprint.CHOICE).design() != other) ? List.of(own)
 				: List.of(own, otherDesign(other, others, plan.inventory().probes()));
 	}
 

@@ -35,7 +35,7 @@ final class OwnLayout {
 	static Optional<Nodes> of(StatedRoles stated, Nodes usual, boolean running, boolean existingEtcd) {
 		int hosts = stated.hosts().size();
 		// Without roles, an added host is only unambiguous if all others are alike.
-		boolean grown = running && hosts > usual.hosts() && Set.copyOf(usual.roles()).size() == 1;
+		boolean grown = running && !usual.single() && hosts > usual.hosts() && Set.copyOf(usual.roles()).size() == 1;
 		if (!stated.any() && !grown && !(existingEtcd && usual.has(Role.ETCD))) {
 			return Optional.empty();
 		}
@@ -82,6 +82,11 @@ final class OwnLayout {
 
 	/** Refuses a change that reshape.yml can't make. */
 	static void checkChange(Built built, Nodes wanted, @Nullable Object design) {
+		if (wanted.single() != built.nodes().single()) {
+			throw refusal("hosts",
+					"reshape.yml can't turn one server into a cluster, or a cluster into one server. Plan a new cluster, and move the data with import.yml",
+					"the roles that the hosts have");
+		}
 		if (wanted.design() == Design.SIMPLE && built.nodes().design() == Design.SIMPLE && design instanceof String text
 				&& text.strip().equalsIgnoreCase(Design.FULL.id())) {
 			throw refusal("hosts", "The design is full, but no host runs HAProxy",

@@ -103,6 +103,9 @@ public final class Rehearsal {
 		}
 		ClusterPlan plan = Components.plan(advice, Inventory.example(Shape.of(advice)));
 		Shortfalls.of(plan, Forecasts.of(plan));
+		if (plan.shape().single()) {
+			return;
+		}
 		Design other = design.other();
 		Settings settings = this.book.settings(advice.answers(), other);
 		Forecasts.of(Shape.of(other, settings), settings, plan.inventory().probes());

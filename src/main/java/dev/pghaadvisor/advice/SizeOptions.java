@@ -51,7 +51,8 @@ final class SizeOptions {
 	private static List<SizeOption> allowed(Advice advice, Shape chosen, Settings others, @Nullable Probes probes) {
 		Stream<Nodes> presets = Arrays.stream(Footprint.values())
 			.filter((footprint) -> footprint.nodes().equals(chosen.nodes())
-					|| advice.answers().get(HostsAvailable.CHOICE).allow(footprint) && suits(footprint, advice))
+					|| !chosen.single() && !footprint.nodes().single()
+							&& advice.answers().get(HostsAvailable.CHOICE).allow(footprint) && suits(footprint, advice))
 			.map(Footprint::nodes);
 		return Stream.concat(presets, Stream.of(chosen.nodes()))
 			.distinct()

@@ -26,6 +26,7 @@ import dev.pghaadvisor.plan.shape.HostFailures;
 import dev.pghaadvisor.plan.shape.HostsAvailable;
 import dev.pghaadvisor.plan.shape.Nodes;
 import dev.pghaadvisor.plan.shape.Shape;
+import dev.pghaadvisor.plan.shape.Standby;
 import dev.pghaadvisor.questionnaire.Answers;
 import dev.pghaadvisor.questionnaire.Derive;
 import dev.pghaadvisor.questionnaire.Named;
@@ -34,6 +35,7 @@ import dev.pghaadvisor.rules.Design;
 import dev.pghaadvisor.rules.Effect;
 import dev.pghaadvisor.rules.Finding;
 import dev.pghaadvisor.rules.RuleBook;
+import dev.pghaadvisor.rules.Settings;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -111,8 +113,7 @@ record Sizing(Advice advice, @Nullable Nodes nodes, Map<String, ?> inventory, Li
 			// its last database host.
 			inventory.put("reportingHost", name);
 		}
-		Advice advice = book.advise(today.answers(), nodes.design(), settings(today, new Built(nodes, shape.entry())),
-				because);
+		Advice advice = advise(book, today, new Built(nodes, entry(book, today, nodes, shape.entry())), because);
 		List<Finding> notices = new ArrayList<>();
 		String uses = "The files are for the " + words(nodes) + "."
 				+ ((inventory.get(HOSTS) instanceof List<?> hosts && hosts.size() == nodes.hosts())
@@ -178,7 +179,7 @@ record Sizing(Advice advice, @Nullable Nodes nodes, Map<String, ?> inventory, Li
 		String advised = today(today).map((one) -> "recommend the " + words(one.nodes()))
 			.orElse("find no design for these answers");
 		return new Sizing(
-				book.advise(today.answers(), built.nodes().design(), settings(today, built),
+				advise(book, today, built,
 						"The cluster was built this way, and the advisor doesn't change a running cluster's design."),
 				built.nodes(), inventory,
 				List.of(notice(RUNNING, "The files keep the " + words(built.nodes()) + ".",
@@ -196,8 +197,8 @@ record Sizing(Advice advice, @Nullable Nodes nodes, Map<String, ?> inventory, Li
 		used.put(HOSTS, hosts.subList(0, size.hosts()));
 		List<?> unused = hosts.subList(size.hosts(), hosts.size());
 		Advice advice = (size == advised) ? today
-				: book.advise(today.answers(), size.design(),
-						settings(today, new Built(size, today.settings().value(ClientAccess.CHOICE))),
+				: advise(book, today,
+						new Built(size, entry(book, today, size.nodes(), today.settings().value(ClientAccess.CHOICE))),
 						"You entered " + hosts.size() + " hosts.");
 		return new Sizing(advice, used, List.of(notice("hosts-decide-the-size",
 				"You entered %d hosts, and the files are for the %s.".formatted(hosts.size(), words(size.nodes()))
@@ -216,24 +217,42 @@ record Sizing(Advice advice, @Nullable Nodes nodes, Map<String, ?> inventory, Li
 	 */
 	private static Optional<Footprint> fitting(Advice today, int hosts) {
 		return Arrays.stream(Footprint.values())
-			.filter((size) -> size.hosts() <= hosts && SizeOptions.suits(size, today))
+			.filter((size) -> !size.nodes().single() && size.hosts() <= hosts && SizeOptions.suits(size, today))
 			.filter((size) -> size.nodes().databases() > 2 || SizeOptions.hasWitnessSite(today))
 			.max(Comparator.comparing((Footprint size) -> size.hosts() == hosts)
 				.thenComparing((size) -> size.design() == today.design())
 				.thenComparing(Footprint::hosts));
 	}
 
+	private static Advice advise(RuleBook book, Advice today, Built built, String because) {
+		Nodes nodes = built.nodes();
+		return book.advise(today.answers(), nodes.design(), nodes.failover(), settings(book, today, built), because);
+	}
+
+	/** One server has no entry point that a cluster could keep, and needs none. */
+	private static ClientAccess entry(RuleBook book, Advice today, Nodes nodes, ClientAccess usual) {
+		if (nodes.single()) {
+			return ClientAccess.DIRECT;
+		}
+		return (usual != ClientAccess.DIRECT) ? usual
+				: book.settings(today.answers(), nodes.design()).value(ClientAccess.CHOICE);
+	}
+
 	/** Returns all the settings for a given size and entry point. */
-	private static Map<String, String> settings(Advice today, Built built) {
+	private static Map<String, String> settings(RuleBook book, Advice today, Built built) {
+		Settings ruled = book.settings(today.answers(), built.nodes().design());
 		Map<String, String> settings = new HashMap<>();
 		settings.put(Footprint.CHOICE.id(), built.nodes().nearest().id());
 		settings.put(ClientAccess.CHOICE.id(), built.entry().id());
 		settings.put("database-hosts", String.valueOf(built.nodes().databases()));
-		if (built.nodes().databases() == 2 && "2".equals(today.settings().asMap().get(Synchronous.NODE_COUNT.id()))) {
+		if (built.nodes().databases() == 2 && "2".equals(ruled.asMap().get(Synchronous.NODE_COUNT.id()))) {
 			settings.put(Synchronous.NODE_COUNT.id(), "1");
 		}
 		if (!built.nodes().survivesTwo()) {
-			settings.put("database-host-losses", "1");
+			settings.put("database-host-losses", built.nodes().single() ? "0" : "1");
+		}
+		if (!built.nodes().single() && ruled.value(Standby.CHOICE) == Standby.SERVER) {
+			settings.put(Standby.CHOICE.id(), Standby.NONE.id());
 		}
 		settings.put(Balancer.CHOICE.id(), built.entry().balanced()
 				? Named.find(Balancer.class, today.answers().option("network")).orElse(Balancer.OTHER).id() : "none");
@@ -241,7 +260,7 @@ record Sizing(Advice advice, @Nullable Nodes nodes, Map<String, ?> inventory, Li
 	}
 
 	private static String words(Nodes size) {
-		return size.design().id() + " design on " + size.hosts() + " hosts";
+		return size.single() ? "design for one server" : size.design().id() + " design on " + size.hosts() + " hosts";
 	}
 
 	private static String names(List<?> hosts) {

@@ -49,17 +49,23 @@ public record Summary(String title, int hosts, List<Group> groups, List<Program>
 			return new Summary("No design fits", 0, List.of(), List.of(), "", "");
 		}
 		int hosts = plan.hosts().size();
-		return new Summary(
-				name(design) + ", "
-						+ (plan.shape().nodes().hasWitness() ? hosts - 1 + " hosts and a witness" : hosts + " hosts")
-						+ (plan.shape().addOns().backupHost() ? " + 1 for backups" : ""),
-				hosts, groups(plan), programs(plan), plan.shape().entry().title(),
+		return new Summary(title(plan, design) + (plan.shape().addOns().backupHost() ? " + 1 for backups" : ""), hosts,
+				groups(plan), programs(plan), plan.shape().entry().title(),
 				outage(OutageBound.of(plan, recommendation.forecasts())));
 	}
 
 	/** Total number of program instances on all hosts. */
 	public int parts() {
 		return this.programs.stream().mapToInt(Program::count).sum();
+	}
+
+	private static String title(ClusterPlan plan, Design design) {
+		if (plan.shape().single()) {
+			return plan.hasStandbyServer() ? "Two servers" : "One server";
+		}
+		int hosts = plan.hosts().size();
+		return name(design) + ", "
+				+ (plan.shape().nodes().hasWitness() ? hosts - 1 + " hosts and a witness" : hosts + " hosts");
 	}
 
 	private static String name(Design design) {

@@ -102,6 +102,16 @@ public record Cluster(ClusterPlan plan, List<Component> components, List<HostFil
 		return view().postgresDataDir();
 	}
 
+	/** Returns whether the cluster has one member, so that nothing can fail over. */
+	public boolean single() {
+		return this.plan.shape().single();
+	}
+
+	/** Returns whether a second server follows this one. */
+	public boolean hasStandbyServer() {
+		return this.plan.hasStandbyServer();
+	}
+
 	public boolean keepalived() {
 		return this.plan.shape().entry() == ClientAccess.KEEPALIVED;
 	}

@@ -29,7 +29,7 @@ public record EntryPoint(ClusterPlan plan) {
 	/** The entry point's name, formatted as Markdown. */
 	public String title() {
 		return switch (this.plan.shape().entry()) {
-			case KEEPALIVED -> "`" + address() + "`";
+			case KEEPALIVED, DIRECT -> "`" + address() + "`";
 			case CLOUD_LB, EXTERNAL_LB -> "your load balancer";
 			case MULTI_HOST -> (direct() ? "the hosts themselves, `" : "the HAProxy hosts, `") + address() + "`";
 		};
@@ -39,6 +39,7 @@ public record EntryPoint(ClusterPlan plan) {
 	public String follows() {
 		return switch (this.plan.shape().entry()) {
 			case KEEPALIVED -> "The VIP follows the leader.";
+			case DIRECT -> "This is the server's own address.";
 			case CLOUD_LB, EXTERNAL_LB -> "The load balancer checks which host is the leader.";
 			case MULTI_HOST -> "Client drivers find the host that accepts writes.";
 		};

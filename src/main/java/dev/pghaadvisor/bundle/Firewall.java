@@ -1,7 +1,9 @@
 package dev.pghaadvisor.bundle;
 
 import java.util.List;
+import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 import dev.pghaadvisor.plan.InboundRule;
 
@@ -25,10 +27,12 @@ public final class Firewall {
 	}
 
 	/** The restricted TCP ports, formatted for an nftables set. */
-	static String guardedPorts(List<InboundRule> rules) {
-		return rules.stream()
-			.filter((rule) -> !rule.anywhere() && rule.protocol().equals("tcp"))
-			.map((rule) -> String.valueOf(rule.port()))
+	static String guardedPorts(List<InboundRule> rules, Set<Integer> local) {
+		return Stream
+			.concat(rules.stream()
+				.filter((rule) -> !rule.anywhere() && rule.protocol().equals("tcp"))
+				.map(InboundRule::port), local.stream())
+			.map(String::valueOf)
 			.distinct()
 			.collect(Collectors.joining(", "));
 	}

@@ -117,6 +117,11 @@ public final class HostView {
 		return vip() + "/" + vipPrefix();
 	}
 
+	/** Returns whether the cluster has one member, so that nothing can fail over. */
+	public boolean single() {
+		return this.plan.shape().single();
+	}
+
 	public boolean postgresql() {
 		return is(Role.POSTGRESQL);
 	}
@@ -126,7 +131,7 @@ public final class HostView {
 	 * host's own IP.
 	 */
 	public boolean everyAddress() {
-		return direct() && this.plan.shape().entry() != ClientAccess.MULTI_HOST;
+		return direct() && this.plan.shape().entry() != ClientAccess.MULTI_HOST && !single();
 	}
 
 	/**
@@ -242,7 +247,7 @@ public final class HostView {
 	}
 
 	public String guardedPorts() {
-		return Firewall.guardedPorts(this.plan.inbound(this.host));
+		return Firewall.guardedPorts(this.plan.inbound(this.host), this.plan.localPorts(this.host));
 	}
 
 	/**

@@ -80,8 +80,8 @@ final class Etcd implements Component {
 
 	private static String oddMembers(ClusterPlan plan) {
 		int members = plan.with(Role.ETCD).size();
-		return ((members >= 3 && members <= 7 && members % 2 == 1) || !plan.shape().nodes().has(Role.ETCD)) ? ""
-				: members + " etcd members";
+		return ((members >= 3 && members <= 7 && members % 2 == 1) || !plan.shape().nodes().has(Role.ETCD)
+				|| plan.shape().single()) ? "" : members + " etcd members";
 	}
 
 }

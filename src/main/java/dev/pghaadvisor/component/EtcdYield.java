@@ -34,7 +34,7 @@ final class EtcdYield implements Component {
 	 */
 	@Override
 	public boolean isIn(Shape shape, Settings settings) {
-		return shape.etcdOnDatabaseHosts() && shape.platform().etcdApi() == EtcdApi.V3;
+		return !shape.single() && shape.etcdOnDatabaseHosts() && shape.platform().etcdApi() == EtcdApi.V3;
 	}
 
 	@Override

@@ -4,6 +4,7 @@ import java.util.EnumMap;
 import java.util.Map;
 
 import dev.pghaadvisor.plan.ClusterPlan;
+import dev.pghaadvisor.plan.shape.HostsAvailable;
 import dev.pghaadvisor.plan.shape.Shape;
 import dev.pghaadvisor.questionnaire.Answers;
 import org.jspecify.annotations.Nullable;
@@ -53,16 +54,18 @@ public record Assumptions(Map<Event, Double> perYear, Map<Event, Double> minutes
 
 	/** Default assumptions for a shape without an inventory. */
 	static Assumptions usual(Shape shape, Answers answers) {
-		return usual(shape, answers.get(Team.CHOICE), answers.get(FailureDomains.CHOICE));
+		return usual(shape, answers.get(Team.CHOICE), answers.get(FailureDomains.CHOICE),
+				shape.single() && answers.get(HostsAvailable.CHOICE) == HostsAvailable.TWO);
 	}
 
-	static Assumptions usual(Shape shape, Team team, FailureDomains domains) {
+	static Assumptions usual(Shape shape, Team team, FailureDomains domains, boolean standbyServer) {
 		Map<Event, Double> perYear = new EnumMap<>(Event.class);
 		Map<Event, Double> minutes = new EnumMap<>(Event.class);
 		for (Event event : Event.values()) {
 			perYear.put(event, event.perYear(shape, domains));
 			if (event.people()) {
-				minutes.put(event, event.minutes() + team.wait(event));
+				minutes.put(event,
+						event.minutes(shape, standbyServer && domains != FailureDomains.SHARED) + team.wait(event));
 			}
 		}
 		return new Assumptions(perYear, minutes);

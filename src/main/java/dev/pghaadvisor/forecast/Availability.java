@@ -53,7 +53,7 @@ public record Availability(String target, double budgetSeconds, List<Term> terms
 
 	/** Availability of a plan with the user's assumptions. */
 	public static Availability of(ClusterPlan plan, Assumptions assumptions) {
-		return of(plan.advice().answers().get(Promise.CHOICE), Forecasts.of(plan), assumptions);
+		return of(plan.advice().answers().get(Promise.CHOICE), plan.shape(), Forecasts.of(plan), assumptions);
 	}
 
 	/**
@@ -61,7 +61,7 @@ public record Availability(String target, double budgetSeconds, List<Term> terms
 	 * can be compared.
 	 */
 	public static Availability of(Answers answers, Shape shape, List<Forecast> forecasts) {
-		return of(answers.get(Promise.CHOICE), forecasts, Assumptions.usual(shape, answers));
+		return of(answers.get(Promise.CHOICE), shape, forecasts, Assumptions.usual(shape, answers));
 	}
 
 	/**
@@ -70,22 +70,27 @@ public record Availability(String target, double budgetSeconds, List<Term> terms
 	 */
 	public static Optional<Availability> onSharedHardware(ClusterPlan plan) {
 		Answers answers = plan.advice().answers();
-		return (answers.get(FailureDomains.CHOICE) != FailureDomains.UNKNOWN) ? Optional.empty() : Optional
-			.of(of(plan, Assumptions.usual(plan.shape(), answers.get(Team.CHOICE), FailureDomains.SHARED)));
+		return (answers.get(FailureDomains.CHOICE) != FailureDomains.UNKNOWN) ? Optional.empty()
+				: Optional.of(of(plan, Assumptions.usual(plan.shape(), answers.get(Team.CHOICE), FailureDomains.SHARED,
+						plan.hasStandbyServer())));
 	}
 
-	static Availability of(Promise promise, List<Forecast> forecasts, Assumptions assumptions) {
+	static Availability of(Promise promise, Shape shape, List<Forecast> forecasts, Assumptions assumptions) {
 		return new Availability(promise.id(), promise.secondsOf(YEAR),
 				Arrays.stream(Event.values())
-					.map((event) -> new Term(event.title(), assumptions.perYear(event),
+					.filter((event) -> event.concerns(shape))
+					.map((event) -> new Term(event.title(shape), assumptions.perYear(event),
 							event.people() ? assumptions.minutes(event) * MINUTE
-									: seconds(event, forecasts, assumptions),
+									: seconds(event, shape, forecasts, assumptions),
 							event.people()))
 					.toList());
 	}
 
 	/** If writes wait for a failed host, the outage lasts until the host is repaired. */
-	private static double seconds(Event event, List<Forecast> forecasts, Assumptions assumptions) {
+	private static double seconds(Event event, Shape shape, List<Forecast> forecasts, Assumptions assumptions) {
+		if (shape.single() && event != Event.CRASH) {
+			return SingleServer.REBOOT_MINUTES * MINUTE;
+		}
 		Forecast forecast = forecasts.stream()
 			.filter((one) -> one.scenario() == event.scenario())
 			.findFirst()

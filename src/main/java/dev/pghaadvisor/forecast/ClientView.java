@@ -79,7 +79,7 @@ final class ClientView {
 				case CLOUD_LB, EXTERNAL_LB ->
 					"Sessions through that host hang until the load balancer closes them or the client times out."
 							+ " New connections time out until health checks detect the failure.";
-				case MULTI_HOST ->
+				case MULTI_HOST, DIRECT ->
 					"Sessions through that host hang until the client times out. New connections switch to "
 							+ "another host after their connect timeout.";
 			};
@@ -116,6 +116,7 @@ final class ClientView {
 	private static String hostFailed(ClientAccess entry) {
 		return switch (entry) {
 			case KEEPALIVED -> "New connections time out, because no host has the VIP.";
+			case DIRECT -> "New connections time out.";
 			case CLOUD_LB, EXTERNAL_LB ->
 				"New connections time out until the load balancer's health checks detect the failure. If no "
 						+ "host is healthy, some load balancers send traffic to any host, and writes fail with 25006 "

@@ -67,10 +67,13 @@ public record ClusterFacts(Shape shape, PatroniTimers patroni, Synchronous synch
 	 * balancer.
 	 */
 	ClusterFacts aroundBalancer() {
+		if (!this.shape.entry().balanced()) {
+			return this;
+		}
 		Shape direct = new Shape(this.shape.nodes(), ClientAccess.MULTI_HOST, this.shape.platform(),
 				this.shape.placement(), AddOns.NONE);
-		return !this.shape.entry().balanced() ? this : new ClusterFacts(direct, this.patroni, this.synchronous,
-				this.failsafe, this.keepalived, this.haproxy, this.probes, this.replicationTimeout);
+		return new ClusterFacts(direct, this.patroni, this.synchronous, this.failsafe, this.keepalived, this.haproxy,
+				this.probes, this.replicationTimeout);
 	}
 
 	Outages outages() {

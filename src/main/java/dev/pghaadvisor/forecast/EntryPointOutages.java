@@ -61,7 +61,7 @@ record EntryPointOutages(FailoverSteps steps, Synchronous synchronous) {
 					case KEEPALIVED -> "Keepalived moves the VIP within 3 s.";
 					case CLOUD_LB, EXTERNAL_LB ->
 						"the load balancer switches to another HAProxy host after " + probes() + ".";
-					case MULTI_HOST -> "drivers switch to another HAProxy host.";
+					case MULTI_HOST, DIRECT -> "drivers switch to another HAProxy host.";
 				});
 	}
 
@@ -108,7 +108,7 @@ record EntryPointOutages(FailoverSteps steps, Synchronous synchronous) {
 			case KEEPALIVED -> "after keepalived's next check and a VRRP wait of %s s"
 				.formatted(seconds(this.steps.masterDown().worst()));
 			case CLOUD_LB, EXTERNAL_LB -> "after " + probes();
-			case MULTI_HOST -> "once their drivers retry";
+			case MULTI_HOST, DIRECT -> "once their drivers retry";
 		};
 	}
 

@@ -69,13 +69,31 @@ public enum Event {
 		return this.id;
 	}
 
-	public String title() {
-		return this.title;
+	public String title(Shape shape) {
+		return !shape.single() ? this.title : switch (this) {
+			case LEADER_LOST -> "The server restarts unexpectedly";
+			case CRASH -> "PostgreSQL crashes";
+			case SWITCHOVER -> "A planned restart";
+			case TWO_HOSTS -> "The server fails and doesn't come back";
+			default -> this.title;
+		};
+	}
+
+	/** One server has no entry point besides its own address. */
+	public boolean concerns(Shape shape) {
+		return this != ENTRY_POINT || !shape.single();
 	}
 
 	/** The rationale for the default values. */
-	public String because() {
-		return this.because;
+	public String because(Shape shape) {
+		return !shape.single() ? this.because : switch (this) {
+			case LEADER_LOST -> "Estimate: the server restarts every six months, and is back after 5 minutes.";
+			case SWITCHOVER -> "Estimate: you reboot the server once a month for updates, which takes 5 minutes.";
+			case TWO_HOSTS ->
+				"Estimate: once every 5 years. A repair or restore takes 4 hours, and promoting a standby on separate hardware takes 15 minutes. "
+						+ WAIT;
+			default -> this.because;
+		};
 	}
 
 	/**
@@ -101,15 +119,21 @@ public enum Event {
 
 	double perYear(Shape shape, FailureDomains domains) {
 		return switch (this) {
-			case TWO_HOSTS ->
-				(domains == FailureDomains.SHARED) ? 0.5 : shape.nodes().survivesTwo() ? 0.01 : this.perYear;
+			case TWO_HOSTS -> shape.single() ? 0.2
+					: (domains == FailureDomains.SHARED) ? 0.5 : shape.nodes().survivesTwo() ? 0.01 : this.perYear;
 			case ENTRY_POINT ->
 				(shape.design() == Design.FULL || shape.entry() != ClientAccess.KEEPALIVED) ? 0.05 : this.perYear;
 			default -> this.perYear;
 		};
 	}
 
-	double minutes() {
+	/**
+	 * @param standby whether a standby server outlives the first server
+	 */
+	double minutes(Shape shape, boolean standby) {
+		if (this == TWO_HOSTS && shape.single()) {
+			return standby ? SingleServer.PROMOTION_MINUTES : SingleServer.REPAIR_MINUTES;
+		}
 		return this.minutes;
 	}
 

@@ -153,7 +153,7 @@ record FailoverSteps(PatroniTimers patroni, KeepalivedTimers keepalived, @Nullab
 		return switch (this.entry) {
 			case KEEPALIVED -> vipComesUp().then(masterDown());
 			case CLOUD_LB, EXTERNAL_LB -> probed();
-			case MULTI_HOST -> Span.NOTHING;
+			case MULTI_HOST, DIRECT -> Span.NOTHING;
 		};
 	}
 

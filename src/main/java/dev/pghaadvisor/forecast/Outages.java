@@ -39,6 +39,9 @@ record Outages(FailoverSteps steps, Synchronous synchronous, boolean failsafe, S
 	 * component.
 	 */
 	Optional<Outage> of(Scenario scenario) {
+		if (this.shape.single()) {
+			return Optional.of(new SingleServer(this.steps).outage(scenario));
+		}
 		return Optional.ofNullable(switch (scenario) {
 			case POSTGRES_CRASH -> crash();
 			case LEADER_POWEROFF -> hostFailed("");
@@ -134,7 +137,7 @@ record Outages(FailoverSteps steps, Synchronous synchronous, boolean failsafe, S
 	 * expired.
 	 */
 	double overlap() {
-		return this.synchronous.on() ? 0
+		return (this.synchronous.on() || this.shape.single()) ? 0
 				: Math.max(0, -this.steps.leaseAfterDemotion(this.failsafe ? SILENT_PEERS : 0));
 	}
 

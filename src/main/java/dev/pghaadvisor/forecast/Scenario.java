@@ -42,6 +42,9 @@ public enum Scenario implements Named {
 
 	/** Returns whether this scenario applies to the given shape. */
 	public boolean concerns(Shape shape) {
+		if (shape.single()) {
+			return SingleServer.SCENARIOS.contains(this);
+		}
 		return switch (this) {
 			case HAPROXY_KILL, LB_POWEROFF -> shape.design() == Design.FULL;
 			case KEEPALIVED_KILL -> shape.entry() == ClientAccess.KEEPALIVED;

@@ -63,6 +63,15 @@ public final class Shortfalls {
 	static Optional<Finding> rto(ClusterPlan plan, List<Forecast> forecasts) {
 		Rto rto = plan.advice().answers().get(Rto.CHOICE);
 		Forecast lost = Forecasts.leaderFailure(forecasts);
+		if (plan.shape().single()) {
+			return Optional.of(new Finding("rto-not-met",
+					new Effect.Miss(
+							"If the server fails, writes stop until someone acts. Your limit is %d s.".formatted(
+									rto.seconds()),
+							"Accept the longer outage, or add hosts for automatic failover.",
+							Map.of("hosts", "two-and-witness")),
+					Map.of(Rto.CHOICE.id(), rto.id()), lost.how(), List.of(SOURCE)));
+		}
 		if (lost.unbounded()) {
 			return Optional.of(new Finding("rto-not-met",
 					new Effect.Miss("Writes can stop whenever the leader or its only standby is down.",
@@ -125,7 +134,8 @@ public final class Shortfalls {
 				Map.of(Promise.CHOICE.id(), answers.get(Promise.CHOICE).id(), Team.CHOICE.id(),
 						answers.get(Team.CHOICE).id()),
 				String.format(Locale.ROOT,
-						"Failovers take %.0f min a year, and manual repairs take %.0f min. All of these numbers are "
+						(plan.shape().single() ? "Restarts" : "Failovers")
+								+ " take %.0f min a year, and manual repairs take %.0f min. All of these numbers are "
 								+ "based on assumptions. The assumptions are listed under “Yearly availability”.",
 						year.machineSeconds() / 60, year.peopleSeconds() / 60),
 				List.of(YEAR)));
@@ -155,13 +165,16 @@ public final class Shortfalls {
 	}
 
 	private static Availability year(ClusterPlan plan, List<Forecast> forecasts, Team team, FailureDomains domains) {
-		return Availability.of(plan.advice().answers().get(Promise.CHOICE), forecasts,
-				Assumptions.usual(plan.shape(), team, domains));
+		return Availability.of(plan.advice().answers().get(Promise.CHOICE), plan.shape(), forecasts,
+				Assumptions.usual(plan.shape(), team, domains, plan.hasStandbyServer()));
 	}
 
 	/** Warns if the data loss in a failover can exceed the {@code rpo}. */
 	static Optional<Finding> rpo(ClusterPlan plan) {
 		Rpo rpo = plan.advice().answers().get(Rpo.CHOICE);
+		if (plan.shape().single()) {
+			return rpoOfOneServer(plan, rpo);
+		}
 		DataLoss loss = DataLoss.of(plan);
 		if (loss.seconds() <= rpo.seconds()) {
 			return Optional.empty();
@@ -178,6 +191,27 @@ public final class Shortfalls {
 						+ " peak of %d MB/s. Under a lighter load, the same amount of WAL covers a longer period.")
 					.formatted(plan.maximumLagOnFailover() / 1024 / 1024, plan.patroni().ttl(),
 							plan.advice().answers().get(WriteLoad.CHOICE).peak()),
+				List.of(SOURCE)));
+	}
+
+	/** Only the WAL archive or a standby keeps the commits of a server that is lost. */
+	private static Optional<Finding> rpoOfOneServer(ClusterPlan plan, Rpo rpo) {
+		Effect miss;
+		if (rpo.seconds() == 0) {
+			miss = new Effect.Miss(
+					"If the server's disk is lost, so are the latest commits. You asked for zero data loss.",
+					"Accept losing seconds of data, or add hosts so that a standby confirms every commit.",
+					Map.of("hosts", "two-and-witness"));
+		}
+		else if (ServerLoss.of(plan) == ServerLoss.EVERYTHING) {
+			miss = new Effect.Miss("If the server's disk is lost, so is all your data.",
+					"Choose backups, or add a standby server.", Map.of("backups", "host"));
+		}
+		else {
+			return Optional.empty();
+		}
+		return Optional.of(new Finding("rpo-not-met", miss, Map.of(Rpo.CHOICE.id(), rpo.id()),
+				"Commits only wait for the server's own disk. A crash or a reboot loses none of them.",
 				List.of(SOURCE)));
 	}
 

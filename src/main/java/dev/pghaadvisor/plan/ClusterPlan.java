@@ -32,6 +32,7 @@ import dev.pghaadvisor.plan.shape.ClientAccess;
 import dev.pghaadvisor.plan.shape.HostSlot;
 import dev.pghaadvisor.plan.shape.Role;
 import dev.pghaadvisor.plan.shape.Shape;
+import dev.pghaadvisor.plan.shape.Standby;
 import dev.pghaadvisor.questionnaire.Choice;
 import dev.pghaadvisor.questionnaire.Shown;
 import dev.pghaadvisor.questionnaire.Values;
@@ -247,6 +248,13 @@ public record ClusterPlan(Advice advice, Shape shape, Inventory inventory, List<
 		return this.advice.settings().value(Watchdog.CHOICE);
 	}
 
+	/**
+	 * Returns whether this is the first of two servers, and a person promotes the second.
+	 */
+	public boolean hasStandbyServer() {
+		return this.advice.settings().value(Standby.CHOICE) == Standby.SERVER;
+	}
+
 	public ReadRouting readRouting() {
 		return new ReadRouting(this);
 	}
@@ -269,6 +277,18 @@ public record ClusterPlan(Advice advice, Shape shape, Inventory inventory, List<
 	 */
 	public List<InboundRule> inbound(Host host) {
 		return PortMatrix.inbound(this, host);
+	}
+
+	/** On one server, the connections between members never reach the firewall. */
+	public boolean isLocal(Flow flow) {
+		List<Host> from = allHosts().stream().filter(flow.from()::includes).toList();
+		return this.shape.single() && from.size() == 1
+				&& from.equals(allHosts().stream().filter(flow.to()::includes).toList());
+	}
+
+	/** The ports that the firewall closes to every other machine. */
+	public Set<Integer> localPorts(Host host) {
+		return PortMatrix.local(this, host);
 	}
 
 	/** The lines of {@code pg_hba.conf}, where the first match wins. */

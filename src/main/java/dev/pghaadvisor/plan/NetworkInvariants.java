@@ -111,6 +111,7 @@ final class NetworkInvariants {
 			for (Role role : host.roles()) {
 				Set<Integer> missing = new TreeSet<>(listening.getOrDefault(role, Set.of()));
 				missing.removeAll(open);
+				missing.removeAll(PortMatrix.local(plan, host));
 				if (!missing.isEmpty()) {
 					closed.add("port %s for %s is closed on %s".formatted(missing, role.id(), host.name()));
 				}

@@ -31,14 +31,14 @@ public final class PlanChoices {
 
 	/** Number of database hosts in {@link Shape#slots()}, for display only. */
 	public static final Choice.Ruled<Integer> DATABASE_HOSTS = new Choice.Ruled<>("database-hosts",
-			Values.numbers(2, Nodes.MOST_DATABASES));
+			Values.numbers(1, Nodes.MOST_DATABASES));
 
 	/**
 	 * The number of database host failures that the cluster tolerates, up to two. The
 	 * value is only used for display.
 	 */
 	public static final Choice.Ruled<Integer> DATABASE_HOST_LOSSES = new Choice.Ruled<>("database-host-losses",
-			Values.numbers(1, 2));
+			Values.numbers(0, 2));
 
 	/** All choices, with the questions first. */
 	public static final List<Choice<?>> ALL = List.of(WriteLoad.CHOICE, HostFailures.CHOICE, ReadScaling.CHOICE,

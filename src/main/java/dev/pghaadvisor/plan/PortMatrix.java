@@ -62,6 +62,19 @@ final class PortMatrix {
 		return open;
 	}
 
+	/**
+	 * The ports of one server that only its own programs use. They have no inbound rule,
+	 * but must still be closed to other machines.
+	 */
+	static Set<Integer> local(ClusterPlan plan, Host host) {
+		Set<Integer> local = new TreeSet<>();
+		if (plan.shape().single()) {
+			plan.flows().stream().filter((flow) -> flow.to().includes(host)).forEach((flow) -> local.add(flow.port()));
+			local.removeAll(open(plan, host));
+		}
+		return local;
+	}
+
 	/** Returns whether a party has members other than this host. */
 	private static boolean isUsed(ClusterPlan plan, Party party, Host host) {
 		return switch (party) {

@@ -3,6 +3,8 @@ package dev.pghaadvisor.report;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import java.util.function.Function;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
@@ -31,7 +33,14 @@ public record Alternatives(List<ReportView.Notice> notices, List<Setup> setups) 
 	/**
 	 * Matches the ids of the suggestions that are shown with a table of smaller setups.
 	 */
-	private static final Pattern SMALLER = Pattern.compile("(one-server|two-servers-promote)-.*");
+	private static final Pattern SMALLER = Pattern
+		.compile("(one-server-may-do|one-server-has-no-failover|two-servers-promote-).*");
+
+	/**
+	 * These say how to live without automatic failover and how to get it, so they come
+	 * first.
+	 */
+	private static final Set<String> MANUAL = Set.of("one-server-has-no-failover", "two-servers-promote-manually");
 
 	public Alternatives {
 		notices = List.copyOf(notices);
@@ -48,7 +57,10 @@ public record Alternatives(List<ReportView.Notice> notices, List<Setup> setups) 
 	static Alternatives of(Recommendation recommendation) {
 		Advice advice = recommendation.advice();
 		List<ReportView.Notice> notices = Stream
-			.concat(verdict(advice).stream(), suggestions(recommendation.warnings()))
+			.of(verdict(advice).stream(),
+					suggestions(recommendation.warnings()).filter((one) -> MANUAL.contains(one.rule())),
+					suggestions(recommendation.warnings()))
+			.flatMap(Function.identity())
 			.distinct()
 			.map((suggestion) -> ReportViews.notice(suggestion, advice))
 			.toList();
@@ -84,11 +96,12 @@ public record Alternatives(List<ReportView.Notice> notices, List<Setup> setups) 
 
 	private static List<Setup> setups(Recommendation recommendation) {
 		String latest = "the latest commits";
+		int services = new Shape(Design.SIMPLE, Footprint.SIMPLE_1, ClientAccess.DIRECT, Platform.DEBIAN_13).services();
 		List<Setup> setups = new ArrayList<>(
-				List.of(new Setup("One server", 1, "about 5 min, if the VM restarts", "since the last backup"),
-						new Setup("Manual standby", 2, "about 15 min, once someone responds", latest)));
+				List.of(new Setup("One server", services, "about 5 min, if the VM restarts", "since the last backup"),
+						new Setup("Manual standby", 2 * services, "about 15 min, once someone responds", latest)));
 		ClusterPlan plan = recommendation.plan();
-		if (plan != null) {
+		if (plan != null && !plan.shape().single()) {
 			setups.add(new Setup("This cluster", plan.shape().services(),
 					OutageBound.of(plan, recommendation.forecasts()).words(),
 					plan.synchronous().on() ? "none" : latest));

@@ -137,7 +137,7 @@ public record Brief(ReportView view) {
 
 	/** Explains the terms in a text, except programs that this cluster doesn't run. */
 	public List<Term> terms(String text) {
-		return Term.in(text, String.join(" ", machines().keySet()));
+		return Term.in(text, String.join(" ", machines().keySet()), this.view.single());
 	}
 
 	private boolean isTask(Notice notice) {
@@ -155,7 +155,8 @@ public record Brief(ReportView view) {
 			.limit(1)
 			.flatMap((side) -> side.forecasts().stream())
 			.filter((outage) -> outage.scenario().equals(Scenario.LEADER_POWEROFF.id()))
-			.map((outage) -> String.format(Locale.ROOT, "Writes fail or wait for about %.0f s. ", outage.expected())
+			.map((outage) -> (this.view.single() ? "No host takes over automatically. "
+					: String.format(Locale.ROOT, "Writes fail or wait for about %.0f s. ", outage.expected()))
 					+ outage.clientSees())
 			.findFirst()
 			.orElse("");

@@ -26,7 +26,7 @@ public record Budget(String target, double allowedSeconds, double machineSeconds
 	/**
 	 * Describes whether the estimate is within budget and what causes the most downtime.
 	 */
-	public String verdict() {
+	public String verdict(boolean single) {
 		double left = this.allowedSeconds - this.machineSeconds - this.peopleSeconds;
 		String all = "About " + this.percent + "%";
 		if (this.allowedSeconds == 0) {
@@ -36,8 +36,9 @@ public record Budget(String target, double allowedSeconds, double machineSeconds
 			return all + " on average, which meets the target with " + minutes(left) + " to spare." + outliers();
 		}
 		return all + ", which misses the target by " + minutes(-left) + ". "
-				+ ((this.peopleSeconds > this.machineSeconds) ? "Manual repairs take longer than failovers."
-						: "You need fewer or shorter failovers.");
+				+ (single ? "Automatic failover would shorten the longest outages."
+						: (this.peopleSeconds > this.machineSeconds) ? "Manual repairs take longer than failovers."
+								: "You need fewer or shorter failovers.");
 	}
 
 	/**

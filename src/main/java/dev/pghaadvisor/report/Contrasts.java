@@ -27,7 +27,7 @@ final class Contrasts {
 
 	static List<ReportView.Contrast> of(Recommendation recommendation) {
 		ClusterPlan plan = recommendation.plan();
-		if (plan == null) {
+		if (plan == null || plan.shape().single()) {
 			return List.of();
 		}
 		List<DesignForecast> designs = recommendation.designForecasts();
@@ -53,7 +53,7 @@ final class Contrasts {
 		return switch (shape.entry()) {
 			case KEEPALIVED -> "Keepalived both holds the address and finds the leader.";
 			case CLOUD_LB, EXTERNAL_LB -> "Your load balancer routes connections, and Patroni chooses the leader.";
-			case MULTI_HOST -> "Each application's driver finds the leader.";
+			case MULTI_HOST, DIRECT -> "Each application's driver finds the leader.";
 		};
 	}
 

@@ -100,6 +100,9 @@ public record Drawing(String entry, List<Tier> tiers, List<Node> others, long vo
 		if (!proxies.isEmpty()) {
 			tiers.add(new Tier(proxies, 50, false));
 		}
+		if (databases.size() == 1) {
+			tiers.add(new Tier(List.of(new Node(databases.get(0).machine(), "Server", "", "leader")), 50, false));
+		}
 		if (databases.size() > 1) {
 			databases.set(0, new Node(databases.get(0).machine(), "Leader", "Failed", "leader"));
 			databases.set(1, new Node(databases.get(1).machine(), "Replica", "Leader", "successor"));
@@ -132,6 +135,7 @@ public record Drawing(String entry, List<Tier> tiers, List<Node> others, long vo
 
 		return switch (entry) {
 			case "cloud-lb", "external-lb" -> "load balancer";
+			case "direct" -> "server address";
 			case "multi-host" -> "list of hosts";
 			default -> ("virtual IP " + view.facts().vip()).strip();
 		};

@@ -147,6 +147,9 @@ final class KeyResults {
 		if (design == null || advice.given().isPresent()) {
 			return "";
 		}
+		if (advice.has(Effect.ManualFailover.class)) {
+			return "The number of hosts determines the design.";
+		}
 		if (design == Design.FULL && advice.has(Effect.RequireFull.class)) {
 			return "A hard requirement determines the design.";
 		}
@@ -180,16 +183,25 @@ final class KeyResults {
 		}
 		Answers answers = plan.advice().answers();
 		List<ReportView.Tile> tiles = new ArrayList<>();
-		tiles.add(outage(OutageBound.of(plan, recommendation.forecasts()), answers));
-		tiles.add(loss(DataLoss.of(plan), answers));
+		boolean single = plan.shape().single();
+		if (single) {
+			tiles.add(new OneServer(plan).outage(limit(Shortfalls.allowedOutage(answers), answers, "rto")));
+			tiles.add(new OneServer(plan).loss(limit(Shortfalls.allowedLoss(answers), answers, "rpo"),
+					recommendation.warnings().stream().anyMatch((one) -> one.rule().equals("rpo-not-met"))));
+		}
+		else {
+			tiles.add(outage(OutageBound.of(plan, recommendation.forecasts()), answers));
+			tiles.add(loss(DataLoss.of(plan), answers));
+		}
 		Assumptions usual = Assumptions.usual(plan);
 		Assumptions counted = (assumptions != null) ? assumptions : usual;
 		tiles.add(year(Availability.of(plan, counted), plan,
 				counted.equals(usual) ? Availability.onSharedHardware(plan) : Optional.empty()));
 		if (plan.shape().addOns().backedUp()) {
-			tiles.addAll(disaster(Restore.of(plan)));
+			// For one server, the second tile already states the data loss.
+			tiles.addAll(disaster(Restore.of(plan)).subList((single && !plan.hasStandbyServer()) ? 1 : 0, 2));
 		}
-		tiles.add(work(recommendation, plan));
+		tiles.add(single ? new OneServer(plan).work() : work(recommendation, plan));
 		tiles.sort(Comparator.comparing((tile) -> !tile.missed()));
 		return tiles;
 	}
@@ -201,7 +213,7 @@ final class KeyResults {
 		Forecast lost = bound.lost();
 		int allowed = Shortfalls.allowedOutage(answers);
 		String about = "Write outage if the leader fails";
-		String limit = "Limit: %d s%s. ".formatted(allowed, unasked(answers, "rto"));
+		String limit = limit(allowed, answers, "rto");
 		if (lost.unbounded()) {
 			return new ReportView.Tile(about, "until the host is back", limit + lost.how(), false);
 		}
@@ -221,7 +233,7 @@ final class KeyResults {
 	private static ReportView.Tile loss(DataLoss loss, Answers answers) {
 		int allowed = Shortfalls.allowedLoss(answers);
 		String about = "Data loss if the leader fails";
-		String limit = "Limit: %d s%s. ".formatted(allowed, unasked(answers, "rpo"));
+		String limit = limit(allowed, answers, "rpo");
 		if (!loss.possible()) {
 			return new ReportView.Tile(about, "none", limit + "As long as a standby confirms commits.", true);
 		}
@@ -243,6 +255,10 @@ final class KeyResults {
 				(promised ? "Target: " + year.target() + "%" + unasked(answers, "availability") + "." + otherwise
 						: "No target.") + excluded,
 				promised ? year.fits() : null);
+	}
+
+	private static String limit(int seconds, Answers answers, String question) {
+		return "Limit: %d s%s. ".formatted(seconds, unasked(answers, question));
 	}
 
 	/** Marks limits that the user didn't set. */

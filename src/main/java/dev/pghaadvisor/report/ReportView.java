@@ -8,6 +8,7 @@ import java.util.stream.Stream;
 
 import dev.pghaadvisor.forecast.Forecasts;
 import dev.pghaadvisor.plan.inventory.Inventory;
+import dev.pghaadvisor.plan.shape.Footprint;
 import dev.pghaadvisor.plan.shape.Role;
 import dev.pghaadvisor.rules.Harm;
 import dev.pghaadvisor.rules.RuleSource;
@@ -166,6 +167,13 @@ public record ReportView(int schema, @Nullable String design, String headline, S
 
 	public Brief brief() {
 		return new Brief(this);
+	}
+
+	/** Returns whether the cluster has one member, so that nothing fails over. */
+	public boolean single() {
+		return this.settings.stream()
+			.anyMatch((setting) -> setting.name().equals(Footprint.CHOICE.id())
+					&& setting.value().equals(Footprint.SIMPLE_1.id()));
 	}
 
 	/** Returns a chart that compares both designs for every failure. */

@@ -36,6 +36,12 @@ import org.jspecify.annotations.Nullable;
 /** Converts a recommendation into the text and numbers shown in a report. */
 final class ReportViews {
 
+	/** Settings that have no effect on a cluster with one member. */
+	private static final List<String> ABOUT_REPLICAS = List.of("balancer", "placement", "ttl", "loop-wait",
+			"retry-timeout", "primary-start-timeout", "synchronous-mode", "synchronous-node-count",
+			"synchronous-strict", "maximum-lag-on-failover", "database-host-losses", "oldest-read", "reads-fall-back",
+			"reporting-replica", "watchdog");
+
 	private ReportViews() {
 	}
 
@@ -57,10 +63,8 @@ final class ReportViews {
 		ReportView.Facts facts = facts(plan, Steps.of(recommendation), instead.isPresent());
 		return new ReportView(ReportView.SCHEMA, (design != null) ? design.id() : null,
 				instead.map((one) -> one.message().replaceFirst("[.]$", ""))
-					.orElse(Wording.headline((plan != null) ? plan.shape() : null, recommendation.keepsRunning())),
-				instead.filter((one) -> plan == null)
-					.map(Finding::because)
-					.orElse(Wording.summary((plan != null) ? plan.shape() : null)),
+					.orElse(Wording.headline(plan, recommendation.keepsRunning())),
+				instead.filter((one) -> plan == null).map(Finding::because).orElse(Wording.summary(plan)),
 				instead.filter((one) -> plan != null).map(Finding::because).orElse(KeyResults.why(recommendation)),
 				KeyResults.margin(advice), KeyResults.advised(recommendation),
 				KeyResults.tiles(recommendation, assumptions), (plan != null) ? plan.inventory().cluster().value() : "",
@@ -234,6 +238,7 @@ final class ReportViews {
 		return (plan == null) ? List.of()
 				: plan.flows()
 					.stream()
+					.filter((flow) -> !plan.isLocal(flow))
 					.map((flow) -> new ReportView.Port(flow.from().title(), flow.to().title(),
 							(flow.port() == 0) ? "IP protocol 112 (VRRP)" : flow.port() + "/" + flow.protocol(),
 							flow.purpose()))
@@ -260,6 +265,9 @@ final class ReportViews {
 			.collect(Collectors.toSet());
 		if (!plan.shape().platform().installed()) {
 			idle.addAll(List.of(AddOns.POOLER.id(), AddOns.BACKUPS.id(), AddOns.MONITORING.id()));
+		}
+		if (plan.shape().single()) {
+			idle.addAll(ABOUT_REPLICAS);
 		}
 		// The lag limit also applies to a load balancer that routes reads.
 		if (plan.readRouting().throughBalancer()) {

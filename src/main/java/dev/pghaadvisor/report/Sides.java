@@ -41,6 +41,9 @@ final class Sides {
 	}
 
 	private static ReportView.Side side(DesignForecast designForecast, boolean recommended, ClusterPlan plan) {
+		if (plan.shape().single()) {
+			return new OneServer(plan).side(designForecast.forecasts().stream().map(Sides::outage).toList());
+		}
 		Synchronous synchronous = plan.synchronous();
 		Design design = designForecast.shape().design();
 		Nodes nodes = designForecast.shape().nodes();
@@ -115,6 +118,7 @@ final class Sides {
 	/** Describes a footprint in a few words. */
 	static String size(Footprint footprint) {
 		return switch (footprint) {
+			case SIMPLE_1 -> "One server";
 			case SIMPLE_2W -> "Simple, two hosts and a witness";
 			case SIMPLE_3 -> "Simple, three hosts";
 			case SIMPLE_6 -> "Simple, six hosts";

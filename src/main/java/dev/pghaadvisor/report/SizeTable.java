@@ -24,6 +24,10 @@ final class SizeTable {
 
 	static List<ReportView.Size> of(Recommendation recommendation) {
 		ClusterPlan plan = recommendation.plan();
+		if (plan != null && plan.shape().single()) {
+			// No other size fits these hosts.
+			return List.of();
+		}
 		List<ReportView.Size> sizes = new ArrayList<>();
 		SizeOption before = null;
 		for (SizeOption sizeOption : recommendation.sizeOptions()) {
@@ -35,7 +39,7 @@ final class SizeTable {
 
 	/** Estimates the rebuild time, which is the same for all sizes. */
 	static String rebuild(@Nullable ClusterPlan plan) {
-		if (plan == null) {
+		if (plan == null || plan.shape().single()) {
 			return "";
 		}
 		Rebuild rebuild = Rebuild.of(plan);

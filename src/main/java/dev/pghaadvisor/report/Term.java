@@ -2,6 +2,7 @@ package dev.pghaadvisor.report;
 
 import java.util.List;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /**
  * A technical term, explained in one sentence.
@@ -35,12 +36,24 @@ public record Term(Pattern words, boolean program, String meaning) {
 			of("SLA", false, "An SLA is the availability that you promise your users."), of("TLS|CA", false,
 					"TLS encrypts connections, using certificates signed by a certificate authority (CA)."));
 
+	/** The usual explanations of these terms describe replicas and votes. */
+	private static final List<Term> FOR_ONE_SERVER = Stream.concat(
+			Stream.of(of("Patroni", true, "Patroni starts PostgreSQL, and restarts it after a crash."),
+					of("etcd", true, "etcd stores Patroni's state and settings."),
+					of("failovers?", false, "In a failover, another host replaces the failed one."),
+					of("standby", false, "A standby is a copy that follows the first server."),
+					of("WAL", false, "WAL is PostgreSQL's log of changes.")),
+			ALL.stream().filter((term) -> !term.isIn("Patroni etcd failover standby WAL")))
+		.toList();
+
 	private static Term of(String words, boolean program, String meaning) {
 		return new Term(Pattern.compile("\\b(" + words + ")\\b", Pattern.CASE_INSENSITIVE), program, meaning);
 	}
 
-	static List<Term> in(String text, String programs) {
-		return ALL.stream().filter((term) -> term.isIn(text) && (!term.program() || term.isIn(programs))).toList();
+	static List<Term> in(String text, String programs, boolean single) {
+		return (single ? FOR_ONE_SERVER : ALL).stream()
+			.filter((term) -> term.isIn(text) && (!term.program() || term.isIn(programs)))
+			.toList();
 	}
 
 	private boolean isIn(String text) {

@@ -150,8 +150,9 @@ public record Topology(int width, int height, String text, List<Box> boxes, List
 	private static String text(ClusterPlan plan, String entry) {
 		return "Applications connect through " + ((plan.shape().entry() == ClientAccess.KEEPALIVED) ? "the " : "")
 				+ entry
-				+ (plan.with(Role.HAPROXY).isEmpty() ? " to the database host that holds the leader lock."
-						: " to an HAProxy host, and HAProxy forwards them to the leader.")
+				+ (plan.shape().single() ? "."
+						: plan.with(Role.HAPROXY).isEmpty() ? " to the database host that holds the leader lock."
+								: " to an HAProxy host, and HAProxy forwards them to the leader.")
 				+ " Hosts: "
 				+ plan.allHosts()
 					.stream()

@@ -4,6 +4,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
 
+import dev.pghaadvisor.plan.ClusterPlan;
 import dev.pghaadvisor.plan.shape.ClientAccess;
 import dev.pghaadvisor.plan.shape.Role;
 import dev.pghaadvisor.plan.shape.Shape;
@@ -20,9 +21,13 @@ final class Wording {
 	}
 
 	/** States the recommendation in a few words. */
-	static String headline(@Nullable Shape shape, boolean running) {
-		if (shape == null) {
+	static String headline(@Nullable ClusterPlan plan, boolean running) {
+		if (plan == null) {
 			return "No design fits these answers";
+		}
+		Shape shape = plan.shape();
+		if (shape.single()) {
+			return new OneServer(plan).headline(running);
 		}
 		int hosts = shape.nodes().hosts();
 		String machines = (shape.nodes().hasWitness() && shape.nodes().roles().contains(Set.of(Role.ETCD)))
@@ -31,7 +36,11 @@ final class Wording {
 				shape.addOns().backupHost() ? machines.replace(" and", ",") + " and a backup host" : machines);
 	}
 
-	static String summary(@Nullable Shape shape) {
+	static String summary(@Nullable ClusterPlan plan) {
+		if (plan != null && plan.shape().single()) {
+			return new OneServer(plan).summary();
+		}
+		Shape shape = (plan != null) ? plan.shape() : null;
 		return (shape == null)
 				? "Automatic failover can't be made safe with these answers. Below are the reasons and the smallest change that would help."
 				: switch (shape.design()) {
@@ -39,13 +48,14 @@ final class Wording {
 						case KEEPALIVED -> "A virtual IP follows the leader, and applications connect to it directly.";
 						case CLOUD_LB, EXTERNAL_LB ->
 							"A load balancer checks Patroni on each database host and routes connections to the leader.";
+						case DIRECT -> "Applications connect to the server's address.";
 						case MULTI_HOST ->
 							"Application drivers try each database host and connect to the one that accepts writes.";
 					};
 					case FULL -> "HAProxy finds the leader through Patroni's REST API. " + switch (shape.entry()) {
 						case KEEPALIVED -> "Keepalived keeps a virtual IP on a working HAProxy host.";
 						case CLOUD_LB, EXTERNAL_LB -> "A load balancer forwards connections to the HAProxy hosts.";
-						case MULTI_HOST -> "Your connection strings list every HAProxy host.";
+						case MULTI_HOST, DIRECT -> "Your connection strings list every HAProxy host.";
 					} + " Applications write to one port and read from replicas on another.";
 				};
 	}
@@ -80,6 +90,7 @@ final class Wording {
 					: "Full: HAProxy behind a virtual IP";
 			case CLOUD_LB, EXTERNAL_LB -> (design == Design.SIMPLE) ? "Simple: a load balancer routes to the leader"
 					: "Full: HAProxy behind a load balancer";
+			case DIRECT -> "One server, without automatic failover";
 			case MULTI_HOST -> (design == Design.SIMPLE) ? "Simple: the drivers find the leader"
 					: "Full: the drivers connect to HAProxy";
 		};
@@ -92,6 +103,7 @@ final class Wording {
 				(design == Design.SIMPLE) ? "A virtual IP on the leader. Without a leader, no host has the virtual IP."
 						: "A virtual IP on one of the HAProxy hosts.";
 			case CLOUD_LB, EXTERNAL_LB -> "The load balancer's address.";
+			case DIRECT -> "The server's address.";
 			case MULTI_HOST -> "A list of all " + ((design == Design.SIMPLE) ? "database hosts." : "HAProxy hosts.");
 		};
 	}

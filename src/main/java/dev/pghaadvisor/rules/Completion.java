@@ -189,10 +189,12 @@ final class Completion {
 	private boolean canFire(JsonNode when) {
 		return when.properties()
 			.stream()
-			.allMatch((condition) -> condition.getKey().equals("design") || condition.getValue()
-				.valueStream()
-				.allMatch((option) -> this.options.getOrDefault(condition.getKey(), Set.of())
-					.contains(option.asString(""))));
+			.allMatch((condition) -> condition.getKey().equals("design")
+					|| condition.getKey().equals(Failover.CONDITION) && !this.options.containsKey(Failover.CONDITION)
+					|| condition.getValue()
+						.valueStream()
+						.allMatch((option) -> this.options.getOrDefault(condition.getKey(), Set.of())
+							.contains(option.asString(""))));
 	}
 
 }

@@ -42,8 +42,8 @@ public sealed interface Effect {
 	/** The design that the effect argues for, if any. */
 	default Optional<Design> side() {
 		return (this instanceof Favour favour) ? Optional.of(favour.design())
-				: (this instanceof RequireFull) ? Optional.of(Design.FULL)
-						: Optional.of(Design.SIMPLE).filter((simple) -> this instanceof SimpleSuffices);
+				: (this instanceof RequireFull) ? Optional.of(Design.FULL) : Optional.of(Design.SIMPLE)
+					.filter((simple) -> this instanceof SimpleSuffices || this instanceof ManualFailover);
 	}
 
 	/** Returns whether the effect influences the choice of design. */
@@ -80,6 +80,24 @@ public sealed interface Effect {
 		@Override
 		public String detail() {
 			return Design.SIMPLE.id();
+		}
+
+	}
+
+	/**
+	 * No host can take over by itself. This selects the simple design, whatever else is
+	 * required.
+	 */
+	record ManualFailover() implements Effect {
+
+		@Override
+		public String word() {
+			return Failover.CONDITION;
+		}
+
+		@Override
+		public String detail() {
+			return Failover.MANUAL.id();
 		}
 
 	}

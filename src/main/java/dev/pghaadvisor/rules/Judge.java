@@ -31,13 +31,23 @@ final class Judge {
 	 * @param options the selected option for each question
 	 */
 	@Nullable Design design(Map<String, String> options) {
+		List<Effect> effects = effects(options);
+		return effects.stream().anyMatch(Effect.Block.class::isInstance) ? null : favoured(effects);
+	}
+
+	Failover failover(Map<String, String> options) {
+		return effects(options).stream().anyMatch(Effect.ManualFailover.class::isInstance) ? Failover.MANUAL
+				: Failover.AUTOMATIC;
+	}
+
+	private List<Effect> effects(Map<String, String> options) {
 		List<Effect> effects = new ArrayList<>();
 		for (Rule rule : this.rules) {
 			if (rule.holds(options)) {
 				effects.addAll(rule.effects());
 			}
 		}
-		return effects.stream().anyMatch(Effect.Block.class::isInstance) ? null : favoured(effects);
+		return effects;
 	}
 
 	/** The design that some effects call for, regardless of blockers. */
@@ -46,6 +56,9 @@ final class Judge {
 		boolean suffices = false;
 		int weight = 0;
 		for (Effect effect : effects) {
+			if (effect instanceof Effect.ManualFailover) {
+				return Design.SIMPLE;
+			}
 			required |= effect instanceof Effect.RequireFull;
 			suffices |= effect instanceof Effect.SimpleSuffices;
 			if (effect instanceof Effect.Favour favour) {

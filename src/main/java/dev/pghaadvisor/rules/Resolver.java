@@ -61,16 +61,22 @@ final class Resolver {
 				return false;
 			}
 		}
-		return one.design().isEmpty() || other.design().isEmpty()
-				|| one.design().stream().anyMatch(other.design()::contains);
+		return overlap(one.design(), other.design()) && overlap(one.failover(), other.failover());
+	}
+
+	/** An empty condition allows every value. */
+	private static <T> boolean overlap(Set<T> one, Set<T> other) {
+		return one.isEmpty() || other.isEmpty() || one.stream().anyMatch(other::contains);
 	}
 
 	/**
 	 * Resolves every setting for a design, and records which rule or default supplied the
 	 * value.
 	 */
-	Settings resolve(Answers answers, Design design) {
-		List<Rule> firing = this.rules.stream().filter((rule) -> rule.fires(answers.options(), design)).toList();
+	Settings resolve(Answers answers, Design design, Failover failover) {
+		List<Rule> firing = this.rules.stream()
+			.filter((rule) -> rule.fires(answers.options(), design, failover))
+			.toList();
 		Map<String, String> values = new HashMap<>();
 		Map<String, Finding> reasons = new HashMap<>();
 		for (Declaration declaration : this.declarations) {

@@ -21,12 +21,14 @@ import org.jspecify.annotations.Nullable;
  * fires
  * @param design the design that the rule applies to (simple or full). Empty if the rule
  * applies to both
+ * @param failover the kind of failover that the rule applies to. Empty if it applies to
+ * both
  * @param effects the rule's effects, in the order written
  * @param because the reason, in terms that a DBA can assess
  * @param sources one or more sources that support the rule
  */
-public record Rule(String id, String file, Map<String, Set<String>> when, Set<Design> design, List<Effect> effects,
-		String because, List<RuleSource> sources) {
+public record Rule(String id, String file, Map<String, Set<String>> when, Set<Design> design, Set<Failover> failover,
+		List<Effect> effects, String because, List<RuleSource> sources) {
 
 	public Rule {
 		Map<String, Set<String>> ordered = new LinkedHashMap<>();
@@ -34,6 +36,7 @@ public record Rule(String id, String file, Map<String, Set<String>> when, Set<De
 				Collections.unmodifiableSet(new LinkedHashSet<>(options))));
 		when = Collections.unmodifiableMap(ordered);
 		design = Collections.unmodifiableSet(new LinkedHashSet<>(design));
+		failover = Set.copyOf(failover);
 		effects = List.copyOf(new ArrayList<>(effects));
 		sources = List.copyOf(sources);
 		if (effects.isEmpty() || because.isBlank() || sources.isEmpty()) {
@@ -65,8 +68,9 @@ public record Rule(String id, String file, Map<String, Set<String>> when, Set<De
 	 * Returns whether the rule applies. A condition on the design fails if no design is
 	 * suitable.
 	 */
-	boolean fires(Map<String, String> options, @Nullable Design chosen) {
-		return (this.design.isEmpty() || (chosen != null && this.design.contains(chosen))) && holds(options);
+	boolean fires(Map<String, String> options, @Nullable Design chosen, Failover kind) {
+		return (this.design.isEmpty() || (chosen != null && this.design.contains(chosen)))
+				&& (this.failover.isEmpty() || this.failover.contains(kind)) && holds(options);
 	}
 
 	List<Finding> findings(Answers answers) {

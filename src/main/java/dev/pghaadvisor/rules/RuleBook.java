@@ -64,15 +64,16 @@ public record RuleBook(Questionnaire questionnaire, List<Rule> rules, List<Decla
 
 	/** Evaluates the answers. Blocked advice has no settings. */
 	public Advice advise(Answers answers) {
-		return advice(answers, new Judge(this.rules).design(answers.options()));
+		Judge judge = new Judge(this.rules);
+		return advice(answers, judge.design(answers.options()), judge.failover(answers.options()));
 	}
 
 	/**
 	 * Returns advice for a fixed design and settings. Blockers become warnings.
 	 * @param because reason for overriding the rules
 	 */
-	public Advice advise(Answers answers, Design design, Map<String, String> given, String because) {
-		Advice asIf = advice(answers, design);
+	public Advice advise(Answers answers, Design design, Failover failover, Map<String, String> given, String because) {
+		Advice asIf = advice(answers, design, failover);
 		Map<String, String> values = new HashMap<>(asIf.settings().asMap());
 		Map<String, Finding> reasons = new HashMap<>();
 		values.keySet().forEach((key) -> reasons.put(key, asIf.settings().reason(key)));
@@ -89,22 +90,30 @@ public record RuleBook(Questionnaire questionnaire, List<Rule> rules, List<Decla
 				new Settings(values, reasons), this.version);
 	}
 
-	/** The settings for a design, whether or not it is recommended. */
+	/**
+	 * The settings for a design with automatic failover, whether or not it is
+	 * recommended.
+	 */
 	public Settings settings(Answers answers, Design asIf) {
-		return resolver().resolve(answers, asIf);
+		return resolver().resolve(answers, asIf, Failover.AUTOMATIC);
 	}
 
-	private Advice advice(Answers answers, @Nullable Design design) {
+	private Advice advice(Answers answers, @Nullable Design design, Failover failover) {
 		List<Finding> findings = new ArrayList<>();
 		List<NearMiss> nearMisses = new ArrayList<>();
 		for (Rule rule : this.rules) {
-			if (rule.fires(answers.options(), design)) {
+			if (rule.fires(answers.options(), design, failover)) {
 				findings.addAll(rule.findings(answers));
 			}
-			else if (rule.decides() && !rule.does(Effect.SimpleSuffices.class)) {
+			else if (failover == Failover.AUTOMATIC && rule.decides() && !rule.does(Effect.SimpleSuffices.class)
+					&& !rule.does(Effect.ManualFailover.class)) {
 				NearMiss.of(rule, answers).ifPresent(nearMisses::add);
 			}
 		}
+		// One server has nothing to route, and a cluster that fails over isn't one
+		// server.
+		findings.removeIf((finding) -> finding.effect().side().isPresent()
+				&& (finding.effect() instanceof Effect.ManualFailover) != (failover == Failover.MANUAL));
 		if (findings.stream().anyMatch((finding) -> finding.effect() instanceof Effect.RequireFull)) {
 			// If HAProxy is required, ignore the rules that consider the simple design
 			// sufficient.
@@ -115,7 +124,8 @@ public record RuleBook(Questionnaire questionnaire, List<Rule> rules, List<Decla
 			findings.removeIf(
 					(finding) -> finding.effect() instanceof Effect.Favour favour && favour.design() == Design.FULL);
 		}
-		Settings settings = (design != null) ? resolver().resolve(answers, design) : new Settings(Map.of(), Map.of());
+		Settings settings = (design != null) ? resolver().resolve(answers, design, failover)
+				: new Settings(Map.of(), Map.of());
 		return new Advice(answers, design, List.copyOf(findings), List.copyOf(nearMisses), with("warn", findings),
 				with("block", findings), settings, this.version);
 	}

@@ -68,13 +68,16 @@ final class RuleReader {
 	}
 
 	/** The effects of a rule, by keyword. */
-	record Then(Optional<Design> require, Optional<Design> suffice, Optional<Effect.Favour> favour,
-			@JsonSetter(nulls = Nulls.AS_EMPTY) Map<String, String> set, Optional<WrittenWarning> warn,
-			Optional<Effect.Suggest> suggest, Optional<Effect.Block> block) {
+	record Then(Optional<Design> require, Optional<Design> suffice, Optional<Failover> failover,
+			Optional<Effect.Favour> favour, @JsonSetter(nulls = Nulls.AS_EMPTY) Map<String, String> set,
+			Optional<WrittenWarning> warn, Optional<Effect.Suggest> suggest, Optional<Effect.Block> block) {
 
 		Then {
 			if (require.filter(Design.SIMPLE::equals).isPresent() || suffice.filter(Design.FULL::equals).isPresent()) {
 				throw new IllegalArgumentException("Write 'require: full' or 'suffice: simple'");
+			}
+			if (failover.filter(Failover.AUTOMATIC::equals).isPresent()) {
+				throw new IllegalArgumentException("Write 'failover: manual'");
 			}
 		}
 
@@ -82,6 +85,7 @@ final class RuleReader {
 			List<Effect> effects = new ArrayList<>();
 			this.require.ifPresent((design) -> effects.add(new Effect.RequireFull()));
 			this.suffice.ifPresent((design) -> effects.add(new Effect.SimpleSuffices()));
+			this.failover.ifPresent((kind) -> effects.add(new Effect.ManualFailover()));
 			this.favour.ifPresent(effects::add);
 			this.set.forEach((setting, value) -> effects.add(new Effect.SetValue(setting, value)));
 			this.warn.map(WrittenWarning::effect).ifPresent(effects::add);
@@ -126,11 +130,17 @@ final class RuleReader {
 		}
 		Map<String, Set<String>> when = new LinkedHashMap<>();
 		Set<Design> designs = new LinkedHashSet<>();
+		Set<Failover> failover = new LinkedHashSet<>();
 		written.when().forEach((question, named) -> {
 			if (question.equals(DESIGN)) {
 				named.stream()
 					.filter((design) -> knows(entry, DESIGN, design, List.of("simple", "full")))
 					.forEach((design) -> designs.add(Named.of(Design.class, design)));
+			}
+			else if (question.equals(Failover.CONDITION) && !this.options.containsKey(question)) {
+				named.stream()
+					.filter((kind) -> knows(entry, Failover.CONDITION, kind, List.of("automatic", "manual")))
+					.forEach((kind) -> failover.add(Named.of(Failover.class, kind)));
 			}
 			else if (knows(entry, "question", question, this.options.keySet())) {
 				List<String> valid = this.options.getOrDefault(question, List.of());
@@ -144,6 +154,9 @@ final class RuleReader {
 		List<Effect> effects = written.then().effects();
 		if (!designs.isEmpty() && effects.stream().anyMatch(Effect::decides)) {
 			this.yaml.problem(entry, "A rule that decides the design cannot have a condition on the design");
+		}
+		if (!failover.isEmpty() && effects.stream().anyMatch(Effect::decides)) {
+			this.yaml.problem(entry, "A rule that decides the design cannot have a condition on the failover");
 		}
 		written.then().set().forEach((setting, value) -> {
 			Declaration declaration = this.declarations.get(setting);
@@ -161,8 +174,8 @@ final class RuleReader {
 			this.yaml.problem(entry, "This rule has no effect: add one under 'then'");
 		}
 		else if (!cited.isEmpty()) {
-			this.rules
-				.add(new Rule(written.id(), this.yaml.file(entry), when, designs, effects, written.because(), cited));
+			this.rules.add(new Rule(written.id(), this.yaml.file(entry), when, designs, failover, effects,
+					written.because(), cited));
 		}
 	}
 

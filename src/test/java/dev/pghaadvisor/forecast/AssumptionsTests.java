@@ -20,12 +20,12 @@ import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException
 class AssumptionsTests {
 
 	private static final Assumptions USUAL = Assumptions.usual(ForecastsTests.shape(Design.SIMPLE), Team.DBA_ON_CALL,
-			FailureDomains.UNKNOWN);
+			FailureDomains.UNKNOWN, false);
 
 	@ParameterizedTest
 	@EnumSource(Event.class)
 	void everyEventExplainsItsEstimate(Event event) {
-		assertThat(event.because()).startsWith("Estimate: ").endsWith(".");
+		assertThat(event.because(ForecastsTests.shape(Design.SIMPLE))).startsWith("Estimate: ").endsWith(".");
 		assertThat(event.id()).matches("[a-z-]+");
 		assertThat(USUAL.perYear(event)).isPositive();
 		assertThat(USUAL.minutes(event) > 0).isEqualTo(event.people());
@@ -79,7 +79,7 @@ class AssumptionsTests {
 
 	private static Assumptions of(Footprint footprint) {
 		return Assumptions.usual(new Shape(Design.FULL, footprint, ClientAccess.KEEPALIVED, Platform.DEBIAN_13),
-				Team.DBA_ON_CALL, FailureDomains.UNKNOWN);
+				Team.DBA_ON_CALL, FailureDomains.UNKNOWN, false);
 	}
 
 }

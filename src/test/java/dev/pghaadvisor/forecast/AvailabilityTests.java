@@ -84,9 +84,9 @@ class AvailabilityTests {
 
 	private static Availability of(String target, Design design) {
 		Shape shape = ForecastsTests.shape(design);
-		return Availability.of(Named.of(Promise.class, target),
+		return Availability.of(Named.of(Promise.class, target), shape,
 				Forecasts.of(shape, new PatroniTimers(20, 5, 5, 0), new Synchronous(true, 1), 10, null),
-				Assumptions.usual(shape, Team.DBA_ON_CALL, FailureDomains.UNKNOWN));
+				Assumptions.usual(shape, Team.DBA_ON_CALL, FailureDomains.UNKNOWN, false));
 	}
 
 }

@@ -37,7 +37,9 @@ class BandTests {
 		for (Footprint footprint : Footprint.values()) {
 			for (ClientAccess entry : ClientAccess.values()) {
 				for (Platform platform : Platform.values()) {
-					shapes.add(new Shape(footprint.design(), footprint, entry, platform));
+					if (footprint.nodes().single() == (entry == ClientAccess.DIRECT)) {
+						shapes.add(new Shape(footprint.design(), footprint, entry, platform));
+					}
 				}
 			}
 		}
@@ -75,7 +77,7 @@ class BandTests {
 
 	private static int apart(ClientAccess entry) {
 		return switch (entry) {
-			case KEEPALIVED -> 0;
+			case KEEPALIVED, DIRECT -> 0;
 			case CLOUD_LB, EXTERNAL_LB -> Probes.USUAL.intervalSeconds() * Probes.USUAL.threshold();
 			case MULTI_HOST -> FailoverSteps.CONNECT_TIMEOUT;
 		};

@@ -40,7 +40,7 @@ class HeadlineTests {
 	@Test
 	void theHeadlineCountsEveryMachine() {
 		planned().forEach((one) -> {
-			String headline = Wording.headline(one.plan().shape(), false);
+			String headline = Wording.headline(one.plan(), false);
 			long counted = number(headline, "(\\d+) hosts")
 					+ Stream.of("a witness", "a backup host").filter(headline::contains).count();
 			assertThat(WRITER.view(one).machines()).as(headline).hasSize((int) counted);

@@ -47,8 +47,8 @@ class KeyResultsTests {
 
 	@Test
 	void showsAverageDowntimeWithTheShareOfWorseYears() {
-		assertThat(view(Map.of()).availability().verdict()).contains("on average", "of 100 years, a single event");
-		assertThat(view(Map.of("team", "dba-on-call")).availability().verdict()).contains("on average")
+		assertThat(view(Map.of()).availability().verdict(false)).contains("on average", "of 100 years, a single event");
+		assertThat(view(Map.of("team", "dba-on-call")).availability().verdict(false)).contains("on average")
 			.doesNotContain("of 100 years");
 	}
 

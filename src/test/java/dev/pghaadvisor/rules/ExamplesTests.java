@@ -45,7 +45,7 @@ class ExamplesTests {
 				.filter((example) -> example.rule().equals(rule.id()) && example.file().equals(file))
 				.map(Example::hit)
 				.toList();
-			boolean always = rule.when().isEmpty() && rule.design().isEmpty();
+			boolean always = rule.when().isEmpty() && rule.design().isEmpty() && rule.failover().isEmpty();
 			assertThat(kinds).as(rule.id()).contains(true);
 			assertThat(kinds.contains(false)).as(rule.id()).isEqualTo(!always);
 		}
@@ -63,8 +63,7 @@ class ExamplesTests {
 			.filteredOn(
 					(rule) -> rule.effects().stream().anyMatch((effect) -> effect.detail().startsWith("Not included")))
 			.extracting(Rule::id)
-			.containsExactly("traffic-control-by-hand", "second-site-by-hand", "monitoring-by-hand",
-					"reporting-replica-by-hand");
+			.containsExactly("traffic-control-by-hand", "monitoring-by-hand", "reporting-replica-by-hand");
 	}
 
 	private static Set<String> fired(Map<String, String> answers) {

@@ -31,7 +31,8 @@ final class OutcomeTable {
 	 */
 	static final long MOST_COMBINATIONS = 5_000_000;
 
-	private record Row(int[] masks, boolean requires, boolean suffices, boolean blocks, int simple, int full) {
+	private record Row(int[] masks, boolean requires, boolean suffices, boolean manual, boolean blocks, int simple,
+			int full) {
 
 		/**
 		 * Returns the rule's effects and conditions, excluding the condition on the given
@@ -40,8 +41,8 @@ final class OutcomeTable {
 		String without(int question) {
 			int[] others = this.masks.clone();
 			others[question] = -1;
-			return Arrays.toString(others) + this.requires + this.suffices + this.blocks + this.simple + " "
-					+ this.full;
+			return Arrays.toString(others) + this.requires + this.suffices + this.manual + this.blocks + this.simple
+					+ " " + this.full;
 		}
 
 	}
@@ -135,6 +136,7 @@ final class OutcomeTable {
 		int full = 0;
 		boolean requires = false;
 		boolean suffices = false;
+		boolean manual = false;
 		boolean blocks = false;
 		for (Effect effect : rule.effects()) {
 			if (effect instanceof Effect.Favour favour) {
@@ -143,9 +145,10 @@ final class OutcomeTable {
 			}
 			requires |= effect instanceof Effect.RequireFull;
 			suffices |= effect instanceof Effect.SimpleSuffices;
+			manual |= effect instanceof Effect.ManualFailover;
 			blocks |= effect instanceof Effect.Block;
 		}
-		return new Row(masks, requires, suffices, blocks, simple, full);
+		return new Row(masks, requires, suffices, manual, blocks, simple, full);
 	}
 
 	private static int mask(Map<String, Set<String>> when, Question question) {
@@ -184,6 +187,7 @@ final class OutcomeTable {
 	private byte judge(int[] digits, int[][] bits) {
 		boolean required = false;
 		boolean suffices = false;
+		boolean manual = false;
 		int weight = 0;
 		for (Row row : this.rows) {
 			if (fires(row.masks(), digits, bits)) {
@@ -191,11 +195,12 @@ final class OutcomeTable {
 					return BLOCKED;
 				}
 				required |= row.requires();
+				manual |= row.manual();
 				suffices |= row.suffices();
 				weight += row.full() - row.simple();
 			}
 		}
-		return (required || (!suffices && weight > 0)) ? FULL : SIMPLE;
+		return (!manual && (required || (!suffices && weight > 0))) ? FULL : SIMPLE;
 	}
 
 	private static boolean fires(int[] masks, int[] digits, int[][] bits) {

@@ -93,6 +93,7 @@ final class Proofs {
 			this.combinations.digits(combination, digits);
 			boolean blocked = false;
 			boolean required = false;
+			boolean manual = false;
 			boolean suffices = false;
 			int simple = 0;
 			int full = 0;
@@ -101,6 +102,7 @@ final class Proofs {
 					for (Effect effect : rules.get(rule).effects()) {
 						blocked |= effect instanceof Effect.Block;
 						required |= effect instanceof Effect.RequireFull;
+						manual |= effect instanceof Effect.ManualFailover;
 						suffices |= effect instanceof Effect.SimpleSuffices;
 						if (effect instanceof Effect.Favour favour) {
 							simple += (favour.design() == Design.SIMPLE) ? favour.weight() : 0;
@@ -109,7 +111,8 @@ final class Proofs {
 					}
 				}
 			}
-			Design expected = blocked ? null : (required || (!suffices && full > simple)) ? Design.FULL : Design.SIMPLE;
+			Design expected = blocked ? null
+					: (!manual && (required || (!suffices && full > simple))) ? Design.FULL : Design.SIMPLE;
 			if (claimed.apply(this.combinations.options(combination)) != expected || design(combination) != expected) {
 				wrong.add(this.combinations.describe(combination) + " is not " + expected);
 			}

@@ -53,7 +53,10 @@ final class SettingsProof {
 			Resolver alone = new Resolver(List.of(declaration), resolver.setting(declaration.key()));
 			for (Map<String, String> combination : combinations) {
 				for (Design design : Design.values()) {
-					one(alone, declaration, Answers.of(this.book.questionnaire(), combination), design, seen, wrong);
+					for (Failover failover : Failover.values()) {
+						one(alone, declaration, Answers.of(this.book.questionnaire(), combination), design, failover,
+								seen, wrong);
+					}
 				}
 			}
 			declaration.values()
@@ -65,17 +68,17 @@ final class SettingsProof {
 	}
 
 	private static void one(Resolver resolver, Declaration declaration, Answers answers, Design design,
-			Set<String> seen, List<String> wrong) {
+			Failover failover, Set<String> seen, List<String> wrong) {
 		Set<String> values = new HashSet<>();
 		for (Rule rule : resolver.setting(declaration.key())) {
 			for (Effect effect : rule.effects()) {
 				if (effect instanceof Effect.SetValue set && set.setting().equals(declaration.key())
-						&& rule.fires(answers.options(), design)) {
+						&& rule.fires(answers.options(), design, failover)) {
 					values.add(set.value());
 				}
 			}
 		}
-		String value = resolver.resolve(answers, design).asMap().get(declaration.key());
+		String value = resolver.resolve(answers, design, failover).asMap().get(declaration.key());
 		seen.add(value);
 		if (declaration.lastWins()) {
 			values.removeIf((weaker) -> declaration.values().indexOf(weaker) < declaration.values().indexOf(value));

@@ -35,7 +35,7 @@ record EarlierEntryPoint(Map<String, String> answer, String message, String chan
 	 */
 	static Optional<EarlierEntryPoint> of(Advice today, Map<String, ?> inventory) {
 		Map<String, String> options = today.answers().options();
-		if (today.design() == null || !"unknown".equals(options.get("load-balancer"))
+		if (today.design() == null || Shape.of(today).single() || !"unknown".equals(options.get("load-balancer"))
 				|| "multi-host".equals(options.get("drivers"))) {
 			return Optional.empty();
 		}

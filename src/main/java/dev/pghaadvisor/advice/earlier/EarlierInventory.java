@@ -38,7 +38,8 @@ public record EarlierInventory(Advice advice, @Nullable Built built, List<Findin
 	 * earlier release's response.
 	 */
 	private static Optional<Built> byRoles(Advice today, Map<String, ?> inventory) {
-		if (today.design() != Design.SIMPLE || !(inventory.get("hosts") instanceof List<?> hosts)) {
+		if (today.design() != Design.SIMPLE || Shape.of(today).single()
+				|| !(inventory.get("hosts") instanceof List<?> hosts)) {
 			return Optional.empty();
 		}
 

@@ -98,6 +98,7 @@ public record EvidenceMatrix(List<String> shapes, List<String> unrecorded, List<
 			.sorted(Comparator.comparing((platform) -> !platform.equals(Platform.DEBIAN_13)))
 			.flatMap((platform) -> Arrays.stream(Placement.values())
 				.flatMap((placement) -> Arrays.stream(Footprint.values())
+					.filter((footprint) -> !footprint.nodes().single())
 					.filter((footprint) -> placement == Placement.TOGETHER || SPREAD.contains(footprint))
 					.map((footprint) -> new Shape(footprint.design(), footprint, ClientAccess.KEEPALIVED, platform,
 							placement))));

@@ -59,9 +59,13 @@ public record Built(Nodes nodes, ClientAccess entry) {
 		Optional<Nodes> size = read(Footprint.class, Nodes::parse, SIZE, inventory, errors);
 		Optional<ClientAccess> entry = inventory.containsKey(ENTRY)
 				? read(ClientAccess.class, (id) -> Named.find(ClientAccess.class, id), ENTRY, inventory, errors)
-				: Optional.of(ClientAccess.KEEPALIVED);
+				: Optional.of(size.filter(Nodes::single).isPresent() ? ClientAccess.DIRECT : ClientAccess.KEEPALIVED);
 		if (size.isEmpty() || entry.isEmpty()) {
 			throw new InvalidInventoryException(errors);
+		}
+		if (size.get().single() != (entry.get() == ClientAccess.DIRECT)) {
+			throw new InvalidInventoryException(List.of(new InputError(ENTRY, "This entry doesn't suit the size",
+					List.of("direct for simple-1, and another entry for every other size"))));
 		}
 		return new Built(size.get(), entry.get());
 	}

@@ -48,6 +48,10 @@ final class HostsReader {
 	}
 
 	private static String wrongNumber(InventoryReader reader, int given) {
+		if (reader.shape().single()) {
+			return "These files are for one database host, not " + given
+					+ ". For automatic failover, change your answer on the number of hosts";
+		}
 		String numbers = reader.shape().slots().size() + " hosts, not " + given;
 		if (reader.isBuilt()) {
 			return "The running cluster has " + numbers

@@ -8,7 +8,10 @@ import dev.pghaadvisor.questionnaire.Values;
 public enum ClientAccess implements Named {
 
 	KEEPALIVED("a virtual IP"), CLOUD_LB("the cloud's load balancer"), EXTERNAL_LB("a load balancer that you provide"),
-	MULTI_HOST("multi-host drivers");
+	MULTI_HOST("multi-host drivers"),
+
+	/** Only for one server. */
+	DIRECT("the server's address");
 
 	public static final Choice.Ruled<ClientAccess> CHOICE = new Choice.Ruled<>("entry", Values.of(ClientAccess.class));
 

@@ -8,6 +8,9 @@ import dev.pghaadvisor.rules.Design;
 /** The presets that the rules choose from. */
 public enum Footprint implements Named {
 
+	/** One server, which is a cluster with one member and can't fail over. */
+	SIMPLE_1(Nodes.of(1, Role.POSTGRESQL, Role.ETCD)),
+
 	/** Two database hosts that run everything, and a witness. */
 	SIMPLE_2W(Nodes.of(2, Role.POSTGRESQL, Role.ETCD).plus(1, Role.ETCD)),
 

@@ -7,7 +7,11 @@ import dev.pghaadvisor.questionnaire.Values;
 /** Number of available hosts. A plan might not use every host. */
 public enum HostsAvailable implements Named {
 
-	/** Too few hosts, unless an existing etcd takes the place of the witness. */
+	ONE("one", 1),
+
+	/**
+	 * A server and its standby, unless an existing etcd takes the place of the witness.
+	 */
 	TWO("two", 3),
 
 	/** Two database hosts and a small third host. */
@@ -38,6 +42,7 @@ public enum HostsAvailable implements Named {
 	 */
 	public boolean allow(Footprint footprint) {
 		return footprint.hosts() <= this.most && switch (this) {
+			case ONE -> true;
 			case TWO, TWO_AND_WITNESS -> footprint.nodes().hasWitness();
 			case THREE, FIVE, EIGHT -> footprint != Footprint.FULL_2W;
 		};

@@ -16,6 +16,7 @@ import java.util.stream.IntStream;
 import dev.pghaadvisor.questionnaire.InputError;
 import dev.pghaadvisor.questionnaire.Named;
 import dev.pghaadvisor.rules.Design;
+import dev.pghaadvisor.rules.Failover;
 
 /**
  * A cluster's topology: the roles of each host. Quorum and the failures that the cluster
@@ -92,7 +93,7 @@ public record Nodes(List<Set<Role>> roles) {
 	 */
 	public Footprint nearest() {
 		return preset().orElseGet(() -> Arrays.stream(Footprint.values())
-			.filter((preset) -> preset.design() == design())
+			.filter((preset) -> preset.design() == design() && preset.nodes().single() == single())
 			.min(Comparator.comparing((Footprint preset) -> Math.abs(preset.nodes().databases() - databases()))
 				.thenComparing((preset) -> Math.abs(preset.hosts() - hosts())))
 			.orElseThrow());
@@ -127,9 +128,12 @@ public record Nodes(List<Set<Role>> roles) {
 	/** Explains why these roles can't make a safe cluster, and what to enter. */
 	public Optional<InputError> unsafe() {
 		int proxies = count((host) -> host.contains(Role.HAPROXY));
+		if (equals(Footprint.SIMPLE_1.nodes())) {
+			return Optional.empty();
+		}
 		if (databases() < 2) {
 			return refusal("Only one host runs PostgreSQL, so no host could take over",
-					"the role postgresql for at least 2 hosts");
+					"the role postgresql for at least 2 hosts, or one host with the roles postgresql and etcd");
 		}
 		if (databases() > MOST_DATABASES) {
 			return refusal(databases() + " hosts run PostgreSQL",
@@ -158,6 +162,15 @@ public record Nodes(List<Set<Role>> roles) {
 
 	public Design design() {
 		return has(Role.HAPROXY) ? Design.FULL : Design.SIMPLE;
+	}
+
+	/** Returns whether one host runs PostgreSQL, so that nothing can fail over. */
+	public boolean single() {
+		return databases() == 1;
+	}
+
+	public Failover failover() {
+		return single() ? Failover.MANUAL : Failover.AUTOMATIC;
 	}
 
 	public int hosts() {

@@ -26,6 +26,12 @@ import dev.pghaadvisor.rules.Settings;
  */
 public record Shape(Nodes nodes, ClientAccess entry, Platform platform, Placement placement, AddOns addOns) {
 
+	public Shape {
+		if (nodes.single() != (entry == ClientAccess.DIRECT)) {
+			throw new IllegalArgumentException("The entry point " + entry.id() + " does not suit " + nodes.id());
+		}
+	}
+
 	/**
 	 * Creates the shape for a preset.
 	 * @throws IllegalArgumentException if the footprint belongs to the other design
@@ -81,7 +87,7 @@ public record Shape(Nodes nodes, ClientAccess entry, Platform platform, Placemen
 	/** Identifier of the shape, such as {@code debian-13-simple-3}. */
 	public String id() {
 		return this.platform.id() + "-" + size()
-				+ ((this.entry == ClientAccess.KEEPALIVED) ? "" : "-" + this.entry.id())
+				+ ((this.entry == ClientAccess.KEEPALIVED || single()) ? "" : "-" + this.entry.id())
 				+ ((this.placement == Placement.TOGETHER) ? "" : "-" + this.placement.id()) + this.addOns.suffix();
 	}
 
@@ -107,6 +113,11 @@ public record Shape(Nodes nodes, ClientAccess entry, Platform platform, Placemen
 			});
 		}
 		return List.copyOf(slots);
+	}
+
+	/** Returns whether this is one server, which can't fail over. */
+	public boolean single() {
+		return this.nodes.single();
 	}
 
 	public Design design() {

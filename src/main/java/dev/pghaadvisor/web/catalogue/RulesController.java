@@ -4,6 +4,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 import dev.pghaadvisor.advice.Advisor;
 import dev.pghaadvisor.advice.Recommendation;
@@ -11,6 +12,7 @@ import dev.pghaadvisor.advice.Summary;
 import dev.pghaadvisor.questionnaire.Question;
 import dev.pghaadvisor.questionnaire.Questionnaire;
 import dev.pghaadvisor.rules.Effect;
+import dev.pghaadvisor.rules.Failover;
 import dev.pghaadvisor.rules.Rule;
 import dev.pghaadvisor.rules.RuleBook;
 import dev.pghaadvisor.rules.RuleSource;
@@ -83,10 +85,16 @@ class RulesController {
 
 		static RuleLine of(Rule rule, Questionnaire questionnaire) {
 			return new RuleLine(rule.id(),
-					rule.when()
-						.entrySet()
-						.stream()
-						.map((entry) -> condition(entry.getKey(), List.copyOf(entry.getValue()), questionnaire))
+					Stream
+						.concat(rule.when()
+							.entrySet()
+							.stream()
+							.map((entry) -> condition(entry.getKey(), List.copyOf(entry.getValue()), questionnaire)),
+								rule.failover()
+									.stream()
+									.sorted()
+									.map((kind) -> (kind == Failover.MANUAL) ? "No automatic failover"
+											: "Automatic failover"))
 						.toList(),
 					rule.effects().stream().map(RuleLine::effect).toList(), rule.because(), rule.sources());
 		}

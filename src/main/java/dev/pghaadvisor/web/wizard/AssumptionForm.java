@@ -62,7 +62,9 @@ record AssumptionForm(List<Group> groups, Map<String, String> carried, @Nullable
 				fields.add(reader.field(PREFIX + event.id() + MINUTES, "Minutes each", usual.minutes(event),
 						Assumptions.MAX_MINUTES, (number) -> minutes.put(event, number)));
 			}
-			groups.add(new Group(event.title(), event.because(), fields));
+			if (event.concerns(plan.shape())) {
+				groups.add(new Group(event.title(plan.shape()), event.because(plan.shape()), fields));
+			}
 		}
 		return new AssumptionForm(groups, reader.carried, new Assumptions(perYear, minutes), reader.canonical);
 	}

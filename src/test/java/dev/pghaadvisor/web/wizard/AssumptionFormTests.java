@@ -80,7 +80,7 @@ class AssumptionFormTests {
 		assertThat(form.wrong()).singleElement().satisfies((field) -> {
 			assertThat(field.value()).isEqualTo(typed);
 			assertThat(field.error()).contains("Until then, 2 is used", "from 0 to 366", "such as 0.5");
-			assertThat(form.event(field)).isEqualTo(Event.CRASH.title());
+			assertThat(form.event(field)).isEqualTo(Event.CRASH.title(PLAN.shape()));
 		});
 		assertThat(form.assumptions().perYear(Event.CRASH)).isEqualTo(2);
 		assertThat(form.assumptions().perYear(Event.MISTAKE)).isEqualTo(3);

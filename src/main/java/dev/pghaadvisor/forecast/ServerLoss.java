@@ -1,0 +1,33 @@
+package dev.pghaadvisor.forecast;
+
+import dev.pghaadvisor.plan.ClusterPlan;
+
+/** The data that is lost with the disk of a server that has no replicas. */
+public enum ServerLoss {
+
+	/** A standby server follows asynchronously. */
+	LATEST_COMMITS,
+
+	/**
+	 * The bundle's backups include the WAL, except for the file that is being written.
+	 */
+	UNARCHIVED_WAL,
+
+	/** The user has backups that we know nothing about. */
+	SINCE_OWN_BACKUP,
+
+	EVERYTHING;
+
+	public static ServerLoss of(ClusterPlan plan) {
+		if (plan.hasStandbyServer()) {
+			return LATEST_COMMITS;
+		}
+		if (plan.shape().addOns().backedUp()) {
+			return UNARCHIVED_WAL;
+		}
+		// Config-only bundles leave the chosen backups to the user.
+		return "none".equals(plan.advice().answers().options().getOrDefault("backups", "none")) ? EVERYTHING
+				: SINCE_OWN_BACKUP;
+	}
+
+}

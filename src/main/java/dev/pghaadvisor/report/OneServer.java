@@ -1,0 +1,81 @@
+package dev.pghaadvisor.report;
+
+import java.util.List;
+
+import dev.pghaadvisor.forecast.ServerLoss;
+import dev.pghaadvisor.plan.ClusterPlan;
+import dev.pghaadvisor.plan.Restore;
+import dev.pghaadvisor.plan.shape.Shape;
+import dev.pghaadvisor.rules.Design;
+
+/**
+ * The report's text for a cluster with one member, with or without a standby server. It
+ * has no failover time and no replicas to describe.
+ */
+record OneServer(ClusterPlan plan) {
+
+	String headline(boolean running) {
+		return "%s %s%s: no automatic failover".formatted(running ? "Keep" : "Build",
+				standby() ? "two servers with manual promotion" : "one server",
+				this.plan.shape().addOns().backupHost() ? " and a backup host" : "");
+	}
+
+	String summary() {
+		return standby()
+				? "Each server runs PostgreSQL, Patroni and its own etcd. The second server follows the first until you promote it."
+				: "One server runs PostgreSQL, Patroni and etcd. Applications connect to the server's address.";
+	}
+
+	ReportView.Tile outage(String limit) {
+		return new ReportView.Tile("Write outage if the server fails",
+				standby() ? "until you promote" : "until it is back", limit + "No host takes over automatically.",
+				false);
+	}
+
+	ReportView.Tile loss(String limit, boolean missed) {
+		ServerLoss loss = ServerLoss.of(this.plan);
+		String why = switch (loss) {
+			case LATEST_COMMITS -> "Commits don't wait for the standby.";
+			case UNARCHIVED_WAL -> "More if archiving is behind.";
+			case SINCE_OWN_BACKUP -> "It depends on your own backups.";
+			case EVERYTHING -> "The server has the only copy.";
+		};
+		return new ReportView.Tile("Data loss if the disk is lost", words(loss), limit + why,
+				missed ? Boolean.FALSE : null);
+	}
+
+	static String words(ServerLoss loss) {
+		return switch (loss) {
+			case LATEST_COMMITS -> "the latest commits";
+			case UNARCHIVED_WAL -> "≈ " + Restore.ARCHIVE_TIMEOUT + " s";
+			case SINCE_OWN_BACKUP -> "since the last backup";
+			case EVERYTHING -> "everything";
+		};
+	}
+
+	ReportView.Tile work() {
+		Shape shape = this.plan.shape();
+		int services = shape.services() + (standby()
+				? shape.slots().get(0).roles().stream().mapToInt((role) -> role.programs().size()).sum() : 0);
+		return new ReportView.Tile("To operate",
+				(standby() ? "2 hosts" : "1 host") + (shape.addOns().backupHost() ? " + 1 for backups" : ""),
+				services + " services.", null);
+	}
+
+	ReportView.Side side(List<Outage> outages) {
+		return new ReportView.Side(Design.SIMPLE.id(), standby() ? "Two servers with manual promotion" : "One server",
+				true, standby() ? 2 : 1,
+				List.of(standby() ? "PostgreSQL, Patroni and etcd on each server"
+						: "PostgreSQL, Patroni and etcd on one server"),
+				standby() ? "The address of the server that accepts writes." : "The server's address.",
+				List.of("A PostgreSQL crash or a reboot, with a pause"),
+				List.of(standby() ? "The failure of the first server, until you promote the second"
+						: "The failure of the server or its disk"),
+				List.of("Fewest machines and components"), outages, List.of());
+	}
+
+	private boolean standby() {
+		return this.plan.hasStandbyServer();
+	}
+
+}

@@ -17,7 +17,7 @@ pgBackRest takes a backup every day at ${view.text(InventoryFields.BACKUP_TIME)}
 
     ansible-playbook rehearse.yml
 
-This playbook restores a temporary copy on a replica's host, reports the duration and each table's row count, then deletes the copy. The cluster keeps running. Rehearse a restore now, then every few months.
+This playbook restores a temporary copy ${cluster.single() ? "on the server, which needs disk space for it" : "on a replica's host"}, reports the duration and each table's row count, then deletes the copy. The cluster keeps running. Rehearse a restore now, then every few months.
 
 ### Recover a dropped table
 
@@ -47,11 +47,11 @@ Then restore:
 
 **This restore undoes all later changes in every database.** Use `to=latest` for the latest state in the repository.
 
-The first database host recovers a copy while the cluster keeps serving. The cluster then stops briefly, and that host becomes the leader with the restored data. With `to=latest`, the cluster also stays down while the WAL is replayed. Finally, the playbook rebuilds the replicas and takes a new backup. In strict synchronous mode, commits wait until the first replica is rebuilt.
+The first database host recovers a copy while the cluster keeps serving. The cluster then stops briefly, and that host becomes the leader with the restored data. With `to=latest`, the cluster also stays down while the WAL is replayed. Finally, the playbook ${cluster.single() ? "takes a new backup." : "rebuilds the replicas and takes a new backup. In strict synchronous mode, commits wait until the first replica is rebuilt."}
 
 Applications can connect as soon as the leader is back, so stop them if you want to check the data first. If you chose the wrong time, rerun the playbook with an earlier or later one. Restoring to the same time twice needs `-e again=yes`. After Ctrl-C or a lost connection, [the same command continues, and `cancel-restore.yml` cancels](TROUBLESHOOTING.md#a-restore-was-interrupted).
 
-Each host keeps its previous data in `/var/lib/postgresql/${cluster.platform().postgresql()}/before-restore-*`. Every restore adds another folder, so delete those you no longer need. `restore.yml` needs all database hosts, so [replace failed hosts](#replace-a-failed-host) first. The playbooks don't support tablespaces.
+Each host keeps its previous data in `/var/lib/postgresql/${cluster.platform().postgresql()}/before-restore-*`. Every restore adds another folder, so delete those you no longer need. ${cluster.single() ? "" : "`restore.yml` needs all database hosts, so [replace failed hosts](#replace-a-failed-host) first. "}The playbooks don't support tablespaces.
 
 The table estimates the time to fetch the backup, assuming that the data doesn't compress. Replaying up to a day of WAL takes extra time. `rehearse.yml` measures the actual duration.
 

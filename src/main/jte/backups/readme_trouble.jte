@@ -4,7 +4,7 @@
 !{var where = cluster.addOns().s3() ? "the leader" : cluster.view().names(Role.PGBACKREST);}
 ### The repository is down
 
-Writes and failovers continue. Up to ${Backups.queue(cluster.plan())} MB of WAL is queued on the leader. Beyond that limit, WAL is dropped to protect the disk. To run `site.yml` during the outage, add `--skip-tags repository${cluster.addOns().s3() ? "" : " --limit '!pgbackrest'"}`.
+${cluster.single() ? "Writes continue." : "Writes and failovers continue."} Up to ${Backups.queue(cluster.plan())} MB of WAL is queued on the leader. Beyond that limit, WAL is dropped to protect the disk. To run `site.yml` during the outage, add `--skip-tags repository${cluster.addOns().s3() ? "" : " --limit '!pgbackrest'"}`.
 
 ### WAL is missing from the backups
 
@@ -16,9 +16,9 @@ Run the same command again. `restore.yml`, `rehearse.yml` and `recover.yml` cont
 
     ansible-playbook cancel-restore.yml
 
-If the restore had stopped the cluster, this playbook starts the old leader with its previous data, then the replicas. Cancelling also ends maintenance mode in that case. You can't cancel once the restored leader has been started. `site.yml` refuses to run until you finish or cancel the restore.
+If the restore had stopped the cluster, this playbook starts the old leader with its previous data${cluster.single() ? "" : ", then the replicas"}. Cancelling also ends maintenance mode in that case. You can't cancel once the restored leader has been started. `site.yml` refuses to run until you finish or cancel the restore.
 
-If a database host has failed for good, or the old leader doesn't come back, add `--limit '!HOST'` to cancel without that host. If that host was the leader, its last commits might be lost. Keep the host switched off, and [replace it](OPERATIONS.md#replace-a-failed-host).
+${cluster.single() ? "If the server has failed for good, [replace it](OPERATIONS.md#replace-a-failed-host)." : "If a database host has failed for good, or the old leader doesn't come back, add `--limit '!HOST'` to cancel without that host. If that host was the leader, its last commits might be lost. Keep the host switched off, and [replace it](OPERATIONS.md#replace-a-failed-host)."}
 
 ### The repository is full
 

@@ -112,11 +112,13 @@ Then point your load balancer at port ${cluster.writePort()}. It must check `${c
 @endif
 ## 5. Check
 
-On a database host, list the members and test a switchover:
+On a database host, list the members${cluster.single() ? "" : " and test a switchover"}:
 
     set -a; . /etc/patroni_env.conf${cluster.existingEtcd() ? "; . /etc/patroni/etcd/environment" : ""}; set +a
     ${patronictl} list
+    @if(!cluster.single())
     ${patronictl} switchover
+    @endif
 
 Connect from an application server with `secrets/application`${cluster.tls() ? " and `secrets/ca.crt`" : ""}. On the leader, the query returns `f`.
 
@@ -126,12 +128,12 @@ If a service fails, look for SELinux denials with `ausearch -m avc -ts recent`.
 
 ## What is left to you
 
-- Set up backups. Mistakes are replicated immediately.
-- Exclude these packages from `dnf-automatic`, and update one host at a time.
+- Set up backups.${cluster.single() ? "" : " Mistakes are replicated immediately."}
+- Exclude these packages from `dnf-automatic`${cluster.single() ? "" : ", and update one host at a time"}.
 @if(cluster.tls())
 - Watch the certificates' expiry: 10 years, or 13 months with your own CA. `sh prepare.sh --renew` creates new ones, which you then install.
 @endif
-- Power off the leader once before you go live.
+- ${cluster.single() ? "**There is no automatic failover.** Power off the server once before you go live, and check that everything starts again." : "Power off the leader once before you go live."}
 @if(!cluster.plan().inventory().databaseRoles().isEmpty())
 - Create your additional roles and their databases on the leader. Their `pg_hba` lines exist, and `secrets/roles/` has passwords for them.
 @endif

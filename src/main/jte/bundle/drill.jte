@@ -4,7 +4,11 @@
 @import dev.pghaadvisor.forecast.Scenario
 @import dev.pghaadvisor.bundle.TlsFiles
 @param dev.pghaadvisor.bundle.Cluster cluster
-!{Forecast switchover = cluster.forecast(cluster.single() ? Scenario.POSTGRES_CRASH : Scenario.SWITCHOVER);}
+@if(cluster.single())
+@template.single.drill(cluster = cluster)
+@endif
+!{if (cluster.single()) return;}
+!{Forecast switchover = cluster.forecast(Scenario.SWITCHOVER);}
 !{Forecast poweroff = cluster.forecast(Scenario.LEADER_POWEROFF);}
 # Tests a failover while two writers insert rows, and compares the outage with the forecast.
 #   ansible-playbook drill.yml                                    a planned switchover: another member becomes the leader

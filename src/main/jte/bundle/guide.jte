@@ -44,11 +44,11 @@ ${cluster.captured("prepare")}
 
 At the end, every host must show `unreachable=0` and `failed=0`. Lines with `FAILED - RETRYING` are normal: the playbook is waiting for a service.
 
-The playbook rejects hosts that have files or databases from another installation. Packages are installed without starting their services, and each file is validated by the program that uses it. Services start in this order: etcd, Patroni on ${cluster.firstDatabase()}, Patroni on the other hosts@if(!cluster.direct()), HAProxy@endif@if(cluster.keepalived()), Keepalived@endif. Finally, the playbook waits until every replica is streaming.
+The playbook rejects hosts that have files or databases from another installation. Packages are installed without starting their services, and each file is validated by the program that uses it. Services start in this order: etcd, Patroni on ${cluster.firstDatabase()}${cluster.single() ? "" : ", Patroni on the other hosts"}@if(!cluster.direct()), HAProxy@endif@if(cluster.keepalived()), Keepalived@endif.${cluster.single() ? "" : " Finally, the playbook waits until every replica is streaming."}
 
 If a task fails, fix the problem shown in the last red line and run the playbook again. The playbook resumes where it stopped. On a fully installed cluster, rerunning doesn't change or restart anything.
 ${cluster.captured("site")}
-**Without Ansible:** copy `hosts/HOST/` to each host (`scp ${cluster.ssh().options(cluster.firstDatabase())}-r hosts/${cluster.firstDatabase()} ${cluster.ssh().user(cluster.firstDatabase()) == null ? "root@" : ""}${cluster.ssh().copyTo(cluster.firstDatabase())}:`) and run `sh install.sh` there as root, in this order: ${cluster.installOrder()}. The script tells you if a host must wait for another. The cluster is complete once all hosts are installed, but its first leader might not be ${cluster.firstDatabase()}. Delete the copies afterwards, because they contain passwords.
+**Without Ansible:** copy `hosts/HOST/` to each host (`scp ${cluster.ssh().options(cluster.firstDatabase())}-r hosts/${cluster.firstDatabase()} ${cluster.ssh().user(cluster.firstDatabase()) == null ? "root@" : ""}${cluster.ssh().copyTo(cluster.firstDatabase())}:`) and run `sh install.sh` there as root, in this order: ${cluster.installOrder()}. The script tells you if a host must wait for another. ${cluster.single() ? "Delete the copies" : "The cluster is complete once all hosts are installed, but its first leader might not be " + cluster.firstDatabase() + ". Delete the copies"} afterwards, because they contain passwords.
 
 @for(String lines : cluster.chapters(Snippet.README_ENTRY))
 ${lines}
@@ -58,7 +58,7 @@ ${lines}
 
     ansible-playbook verify.yml
 
-Every host must show `unreachable=0` and `failed=0`. The playbook checks that one member is the leader and the others are streaming. The checks also cover etcd, the services, the firewall${cluster.tls() ? ", certificates" : ""} and the application endpoint. Every member queries every database, looks for the libraries of its extensions, and tries the logins that it needs after a failover. The playbook writes one row to a temporary table, as an application would, and changes nothing else.
+Every host must show `unreachable=0` and `failed=0`. The playbook checks that ${cluster.single() ? "PostgreSQL runs as the leader" : "one member is the leader and the others are streaming"}. The checks also cover etcd, the services, the firewall${cluster.tls() ? ", certificates" : ""} and the application endpoint. ${cluster.single() ? "It also queries every database and looks for the libraries of its extensions." : "Every member queries every database, looks for the libraries of its extensions, and tries the logins that it needs after a failover."} The playbook writes one row to a temporary table, as an application would, and changes nothing else.
 @if(cluster.plan().balancer() != null)
 
 
@@ -87,7 +87,7 @@ Applications connect to ${cluster.entryPoint().title()}, database `${cluster.dat
 @endif
 
 
-Set timeouts in your applications. Otherwise a session can hang long after a failover. For libpq-based drivers:
+Set timeouts in your applications. Otherwise a session can hang ${cluster.single() ? "long after the server has failed" : "long after a failover"}. For libpq-based drivers:
 
     host=${cluster.entryPoint().address()} port=${cluster.writePort()} dbname=${cluster.database()} user=${cluster.applicationUser()} connect_timeout=3 keepalives_idle=10 keepalives_interval=5 keepalives_count=3 tcp_user_timeout=15000 target_session_attrs=read-write${cluster.entryPoint().libpqTls().replace("secrets/", "")}
 
@@ -112,6 +112,10 @@ To read from replicas, connect to the load balancer's read listener ${cluster.pl
 ${lines}
 
 @endfor
+@if(cluster.single())
+@template.single.testing(cluster = cluster)
+@endif
+!{if (cluster.single()) return;}
 ## ${cluster.step(4)}. Test a failover
 
 Start with a planned switchover, which makes another member the leader:

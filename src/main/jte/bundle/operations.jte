@@ -6,6 +6,10 @@
 
 `hactl` is `patronictl` for this cluster. Run it as root (`su -`, not `su`) on a database host. Patroni and PostgreSQL log to the journal: `journalctl -u patroni`.
 
+@if(cluster.single())
+The cluster has one member, ${cluster.firstDatabase()}, which Patroni calls the leader. Every restart interrupts your applications.
+
+@endif
 If something is broken, see [Troubleshooting](TROUBLESHOOTING.md).
 
 [contents]
@@ -24,13 +28,13 @@ ${lines}
 ## Upgrades
 
 - **Playbooks** install minor updates and new major versions of PostgreSQL. See [UPGRADE.md](UPGRADE.md).
-- **Manual package upgrades.** Upgrade the replicas first, one at a time. Then switch over and upgrade the old leader. Unattended upgrades skip these packages (`/etc/apt/apt.conf.d/60pg-ha`).
+- **Manual package upgrades.** ${cluster.single() ? "" : "Upgrade the replicas first, one at a time. Then switch over and upgrade the old leader. "}Unattended upgrades skip these packages (`/etc/apt/apt.conf.d/60pg-ha`).
   - PostgreSQL: `apt-get update && apt-get install --only-upgrade postgresql-${cluster.platform().postgresql()}`, then `hactl restart ${cluster.name()} HOST`. Until that restart, the server keeps running the old version. `hactl version ${cluster.name()}` shows each member's version.
   - Extensions: use [`update.yml`](UPGRADE.md#extensions). `apt-get upgrade` can remove a library that your databases still use.
   - Patroni: upgrading the package restarts both Patroni and PostgreSQL.
-  - etcd: upgrade one member at a time.
-${cluster.plan().haproxy() == null ? (cluster.keepalived() ? "  - Keepalived: only on a host without the VIP.\n" : "") : cluster.keepalived() ? "  - HAProxy and Keepalived: only on a host without the VIP.\n" : "  - HAProxy: one host at a time.\n"}- **System upgrades.** Library upgrades require service restarts, and kernel upgrades require a reboot. Unattended upgrades run on every host within the same hour. Restart or reboot one host at a time, and switch over before you restart the leader. `needrestart` doesn't preselect the cluster's services (`/etc/needrestart/conf.d/60-pg-ha.conf`). `unattended-upgrades` only reboots if `Unattended-Upgrade::Automatic-Reboot` is on, so leave that setting off.
-- **VM snapshots** pause the host. If the snapshot includes memory, the pause lasts several seconds. A pause longer than `ttl` causes a failover. A host restored from a snapshot has stale etcd and PostgreSQL data, so never start it alongside the other hosts. Replace that host as you would a failed host.
+  - etcd: ${cluster.single() ? "PostgreSQL keeps running while etcd restarts." : "upgrade one member at a time."}
+${cluster.plan().haproxy() == null ? (cluster.keepalived() ? "  - Keepalived: only on a host without the VIP.\n" : "") : cluster.keepalived() ? "  - HAProxy and Keepalived: only on a host without the VIP.\n" : "  - HAProxy: one host at a time.\n"}- **System upgrades.** Library upgrades require service restarts, and kernel upgrades require a reboot.${cluster.single() ? "" : " Unattended upgrades run on every host within the same hour. Restart or reboot one host at a time, and switch over before you restart the leader."} `needrestart` doesn't preselect the cluster's services (`/etc/needrestart/conf.d/60-pg-ha.conf`). `unattended-upgrades` only reboots if `Unattended-Upgrade::Automatic-Reboot` is on, so leave that setting off.
+- **VM snapshots** pause the host. If the snapshot includes memory, the pause lasts several seconds.${cluster.single() ? " A server restored from a snapshot has lost every later commit." : " A pause longer than `ttl` causes a failover. A host restored from a snapshot has stale etcd and PostgreSQL data, so never start it alongside the other hosts. Replace that host as you would a failed host."}
 - **A new operating system release** isn't covered by these files. Build a second cluster next to this one and move the data with a dump or logical replication. For logical replication, declare a slot as described in [Change settings](#change-settings).
 
 ## ${cluster.addOns().monitoring() ? "Host settings" : "Monitoring and host settings"}
@@ -44,7 +48,9 @@ ${cluster.plan().haproxy() == null ? "" : "  - HAProxy: `http://127.0.0.1:" + Po
   - `pg-ha-cluster healthy` or `${cluster.etcdctlByName()} endpoint health --cluster` fails.
 ${cluster.plan().synchronous().on() ? "  - No member is a `Sync Standby` in `hactl list`. Commits then don't wait for a standby, and no replica can take over.\n" : ""}  - A service isn't active, a unit has failed, or a disk is filling up.
   - A slot in `pg_replication_slots` has a `wal_status` of `unreserved` or `lost`.
+  @if(!cluster.single())
   - A replica's `replay_lag` in `pg_stat_replication` reaches several minutes.
+  @endif
   - `max(age(datfrozenxid))` in `pg_database` is above 500 million. Writes stop before the age reaches 2.1 billion, and a failover doesn't help.
   - Updates are pending for the packages in `/etc/apt/apt.conf.d/60pg-ha`.
 @endif
@@ -58,9 +64,13 @@ ${lines}
 @for(String lines : cluster.chapters(Snippet.README_CHANGE))
 ${lines}
 @endfor
-- **The cluster's name and VIP** can't be changed. Build a new cluster and move the data.
+- **${cluster.single() ? "The cluster's name and address" : "The cluster's name and VIP"}** can't be changed. Build a new cluster and move the data.
 
+@if(cluster.single())
+@template.single.growing(cluster = cluster)
+@else
 @template.bundle.reshaping(cluster = cluster)
+@endif
 
 ## Change the passwords
 
@@ -79,7 +89,11 @@ If `rotate.yml` stops early, run it again to resume, or return to the old passwo
   2. On the leader, open `su postgres -c "psql ${cluster.database()}"` and run `CREATE ROLE second LOGIN IN ROLE "${cluster.applicationUser()}"; ALTER ROLE second SET role = "${cluster.applicationUser()}";`, then `\password second`.
   3. Once no application uses the old password, change it by running `sh prepare.sh --rotate application` and `rotate.yml`.
 
+@if(cluster.single())
+@template.single.replacing(cluster = cluster)
+@else
 @template.bundle.replacing(cluster = cluster)
+@endif
 
 @for(String lines : cluster.chapters(Snippet.README_REPLACE))
 ${lines}

@@ -4,7 +4,7 @@
 @import dev.pghaadvisor.component.patroni.SizeConcerns
 @param dev.pghaadvisor.bundle.Cluster cluster
 !{var memory = SizeConcerns.memory(cluster.plan());}
-# ${cluster.name()}: PostgreSQL ${cluster.platform().postgresql()} with high availability
+# ${cluster.name()}: PostgreSQL ${cluster.platform().postgresql()} ${cluster.single() ? "on " + (cluster.hasStandbyServer() ? "two servers" : "one server") : "with high availability"}
 
 | host | address | runs |
 |---|---|---|
@@ -13,12 +13,16 @@
 @endfor
 
 
+@if(cluster.single())
+**There is no automatic failover.** If ${cluster.firstDatabase()} fails, the database is down until ${cluster.hasStandbyServer() ? "you promote the second server" : "you repair or restore it"}. You can [get automatic failover](OPERATIONS.md#get-automatic-failover) later.
+
+@endif
 @if(!cluster.tls())
 **Traffic between the hosts is not encrypted.** Keep it on a network you trust.
 
 @endif
 @if(!cluster.addOns().backedUp())
-**Backups aren't configured.** Mistakes are replicated immediately, so set up backups before you store real data.
+**Backups aren't configured.** ${cluster.single() ? "One mistake can destroy your data, so set" : "Mistakes are replicated immediately, so set"} up backups before you store real data.
 
 @endif
 @if(memory.isPresent())
@@ -65,6 +69,10 @@ Copy only `secrets/application`${cluster.tls() ? " and `secrets/ca.crt`" : ""} t
 
     PGPASSWORD=$(cat secrets/application) psql "host=${cluster.entryPoint().address()} port=${cluster.writePort()} dbname=${cluster.database()} user=${cluster.applicationUser()} connect_timeout=3 target_session_attrs=read-write${cluster.entryPoint().libpqTls()}" -c "SELECT pg_is_in_recovery()"
 
+@if(cluster.single())
+Before you go live, reboot the server and run `verify.yml` again.
+
+@else
 Test a switchover (1–2 minutes). Open connections drop once.
 
     ansible-playbook drill.yml
@@ -73,6 +81,7 @@ Test a failover before you go live (2–5 minutes). **This resets the leader's h
 
     ansible-playbook drill.yml -e drill=poweroff -e really=yes
 
+@endif
 ## Next
 
 @if(cluster.components().stream().anyMatch((component) -> component.id().equals("importing")))
@@ -80,6 +89,6 @@ Test a failover before you go live (2–5 minutes). **This resets the leader's h
 @endif
 - [Connect your applications](INSTALL.md#connect-your-applications): connection strings and timeouts${cluster.direct() ? "" : ", reads on port " + Ports.HAPROXY_READ}
 - [INSTALL.md](INSTALL.md): each step in detail, installing without Ansible
-- [OPERATIONS.md](OPERATIONS.md): ${cluster.addOns().backedUp() ? "restore a backup, " : ""}change settings, add or replace hosts. [UPGRADE.md](UPGRADE.md): new versions
+- [OPERATIONS.md](OPERATIONS.md): ${cluster.addOns().backedUp() ? "restore a backup, " : ""}change settings, ${cluster.single() ? "replace the server" : "add or replace hosts"}. [UPGRADE.md](UPGRADE.md): new versions
 - [TROUBLESHOOTING.md](TROUBLESHOOTING.md): problems and known bugs, by symptom
 - `report.html` explains this design, and `answers.yaml` contains your answers.

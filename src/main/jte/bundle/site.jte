@@ -3,8 +3,13 @@
 # anything. Clients can connect while a new replica is still being cloned. The remaining steps wait for cloning
 # to finish.
 #   ansible-playbook site.yml            as root, or: ansible-playbook -u USER -b -K site.yml
+@if(cluster.single())
+# A changed setting can restart PostgreSQL, which closes all sessions. Nothing is stopped or restarted unless the
+# cluster is healthy.
+@else
 # Changes are applied to a running cluster one host at a time: first etcd, then the shared settings, then the
 # replicas. The leader is updated last, after a switchover. Nothing is stopped or restarted unless the cluster is
 # healthy.
+@endif
 #   ansible-playbook --check --diff --tags files site.yml     shows which files would change, without changing them
 @template.bundle.imports(plays = cluster.plays().keySet())

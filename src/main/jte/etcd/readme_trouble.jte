@@ -1,5 +1,6 @@
 @import dev.pghaadvisor.plan.shape.Platform.EtcdApi
 @param dev.pghaadvisor.bundle.Cluster cluster
+!{if (cluster.single()) return;}
 !{var v2 = cluster.platform().etcdApi() == EtcdApi.V2;}
 ### Most etcd members are lost for good
 

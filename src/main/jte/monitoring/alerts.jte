@@ -54,12 +54,14 @@ groups:
         labels: {severity: warning}
         annotations:
           summary: "{{ $labels.host }} is reporting stale metrics. Check pg-ha-metrics.timer and the clock."
+      @if(!cluster.single())
       - alert: ReplicaMissing
         expr: pg_ha_streaming_replicas{${ours}} < ${cluster.names(Role.POSTGRESQL).size() - 1}
         for: 2m
         labels: {severity: warning}
         annotations:
           summary: "A replica isn't streaming from {{ $labels.host }}. Run pg-ha-cluster healthy."
+      @endif
       @if(cluster.plan().synchronous().on())
       - alert: NoSynchronousStandby
         expr: pg_ha_synchronous_standbys{${ours}} == 0
@@ -90,13 +92,13 @@ groups:
         for: 30m
         labels: {severity: warning}
         annotations:
-          summary: "Automatic failover is off. Run hactl resume when maintenance is finished."
+          summary: "${cluster.single() ? "Patroni won't restart PostgreSQL after a crash." : "Automatic failover is off."} Run hactl resume when maintenance is finished."
       - alert: EtcdWithoutLeader
         expr: etcd_server_has_leader{${ours}} == 0
         for: 1m
         labels: {severity: critical}
         annotations:
-          summary: "etcd on {{ $labels.host }} has no quorum. Start the other members, or Patroni can't fail over."
+          summary: "etcd on {{ $labels.host }} ${cluster.single() ? "isn't working. Without etcd, Patroni can't start PostgreSQL after a crash." : "has no quorum. Start the other members, or Patroni can't fail over."}"
       - alert: ConnectionsAlmostFull
         expr: pg_ha_connections_ratio{${ours}} > 0.8
         for: 5m

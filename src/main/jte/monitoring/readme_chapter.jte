@@ -10,4 +10,4 @@ The hosts expose metrics to `${Monitoring.subnets(cluster.plan())}` only. You ru
 3. Run `promtool check config /etc/prometheus/prometheus.yml`, then `systemctl reload prometheus`. Within a minute, the Targets page should show every target as up.
 4. In Grafana, import `dashboard.json`. The queries${cluster.direct() ? "" : ", except HAProxy's,"} were tested against Prometheus, but the dashboard wasn't opened in Grafana.
 
-To test that alerts reach you, run `drill.yml`: `LeaderChanged` fires within a minute. If you add monitoring to a running cluster without Ansible, run `pg-ha-metrics setup` on the leader.
+To test that alerts reach you, ${cluster.single() ? "run `systemctl stop prometheus-postgres-exporter` on the server. `TargetDown` fires within two minutes. Then start the exporter again." : "run `drill.yml`: `LeaderChanged` fires within a minute."} If you add monitoring to a running cluster without Ansible, run `pg-ha-metrics setup` on the leader.

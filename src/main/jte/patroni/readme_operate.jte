@@ -1,7 +1,11 @@
 @param dev.pghaadvisor.bundle.Cluster cluster
+@if(cluster.single())
+- **Restart PostgreSQL** with `hactl restart ${cluster.name()}`, or reboot the server. Both close every session. After a reboot, PostgreSQL starts by itself.
+@else
 - **Switch over** before you reboot, upgrade or shut down the leader's host: `next=$(pg-ha-cluster candidate) && hactl switchover ${cluster.name()} --leader "$(pg-ha-cluster leader)" --candidate "$next"`. The command prompts for a time (press Enter to switch now) and for confirmation (`y`).
   - If you stop the leader without a switchover, its shutdown checkpoint might take longer than the ttl of ${cluster.plan().patroni().ttl()} s. Another member then takes over ${cluster.plan().synchronous().on() ? "as if the host had failed" : "and any changes it hasn't received are lost"}.
   - Work on one host at a time. Before moving on, run `pg-ha-cluster healthy` on a database host@if(cluster.existingEtcd()). Continue only when it reports no problem.@else and `${cluster.etcdctlByName()} endpoint health --cluster` on an etcd host. Continue only when neither command reports a problem.@endif
   - If a switchover fails with `412` and `can not find sync_standby`, the previous switchover isn't complete. Wait until `pg-ha-cluster candidate` prints a name.
 - **Logical replication clients can delay a switchover.** PostgreSQL stops only after every logical subscriber and change data capture tool has confirmed all changes. Until then, no other member can take over. ${cluster.plan().synchronous().on() ? "Patroni waits " + cluster.plan().patroni().ttl() + " s, then kills PostgreSQL on the old leader (`primary_stop_timeout`). No committed transaction is lost." : "Stop any stalled clients before you switch over. If a switchover is already stuck, stopping those clients unblocks it."} To find stalled clients, run this twice on the leader and look for a growing `unconfirmed` value: `SELECT slot_name, active_pid, pg_size_pretty(pg_wal_lsn_diff(pg_current_wal_lsn(), confirmed_flush_lsn)) AS unconfirmed FROM pg_replication_slots WHERE slot_type = 'logical'`.
 - **Restart PostgreSQL** with `hactl restart ${cluster.name()} HOST`. On the leader, `systemctl restart patroni` stops PostgreSQL and drops every session.
+@endif

@@ -1,6 +1,7 @@
 @import dev.pghaadvisor.component.patroni.Copying
 @import dev.pghaadvisor.component.patroni.HugePages
 @param dev.pghaadvisor.bundle.Cluster cluster
+!{if (cluster.single()) return;}
 !{var copying = Copying.of(cluster.plan());}
 !{var pages = HugePages.of(cluster.plan());}
 ### There is no leader, but a replica is healthy

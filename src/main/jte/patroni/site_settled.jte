@@ -149,6 +149,23 @@
       register: waits
       changed_when: false
 
+    @if(cluster.single())
+    # No other member can take over, so the restart closes all sessions.
+    - name: Restart PostgreSQL
+      when: waits.stdout == "leader"
+      block:
+        - name: Restart the only member
+          ansible.builtin.command: /usr/local/sbin/hactl restart {{ topology.cluster }} {{ inventory_hostname }} --force
+          changed_when: true
+
+        - name: Wait until no restart is pending
+          ansible.builtin.shell: /usr/local/sbin/pg-ha-cluster healthy && /usr/local/sbin/pg-ha-cluster waits
+          register: restarted
+          until: restarted.rc == 0 and restarted.stdout == ""
+          retries: 150
+          delay: 2
+          changed_when: false
+    @else
     - name: Switch over and restart the old leader
       when: waits.stdout == "leader"
       block:
@@ -187,6 +204,8 @@
           poll: 2
           check_mode: false
           changed_when: false
+    @endif
+
 
 - name: Check that every member uses the new settings
   hosts: postgresql

@@ -21,7 +21,11 @@ PgBouncer runs on every database host, in ${cluster.addOns().pooler().id()} mode
 @endif
 - **`bouncer config error`:** PgBouncer can't look up passwords, for example after you restored a dump. Run `pg-ha-pooler setup` on the leader.
 - **`unsupported startup parameter`:** remove `options` or `currentSchema` from the connection string. Set the value for the role instead, with `ALTER ROLE ... SET`.
+@if(cluster.single())
+- **If PgBouncer crashes or freezes,** it is restarted, and its clients must reconnect.
+@else
 - **If PgBouncer crashes or freezes,** it is restarted, and its clients must reconnect. If PgBouncer stays down on the leader, ${cluster.direct() && cluster.keepalived() ? "that host releases the VIP and " : ""}`pg-ha-pooler.service` switches over. `systemctl stop pgbouncer` also triggers a switchover. If no replica can take over, ${cluster.direct() && cluster.keepalived() ? "both ports on the VIP are" : "the pooled port is"} down until PgBouncer is back.
+@endif
 @if(pools.askedByDrivers())
 - **Keep `target_session_attrs` or `targetServerType`** in your connection strings. These settings stop writers from connecting to a replica's read-only pooler.
 @endif

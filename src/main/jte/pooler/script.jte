@@ -79,6 +79,7 @@ restart() {
 	systemctl kill --signal=KILL pgbouncer.service || true
 }
 
+@if(!host.single())
 # Patroni doesn't know about the pooler, so it would keep a leader that applications can't reach.
 # switch_over NAME ADDRESS: fails if that member can't take over, or if the cluster is in maintenance mode.
 switch_over() {
@@ -89,6 +90,7 @@ switch_over() {
 	hactl switchover ${host.cluster()} --leader ${host.name()} --candidate "$1" --force
 }
 
+@endif
 @if(pools.askedByDrivers())
 # Keeps the port closed while PostgreSQL is down or stopping. Otherwise drivers would wait on PgBouncer instead of
 # trying the next host.

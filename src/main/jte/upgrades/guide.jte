@@ -8,8 +8,8 @@ These files are for PostgreSQL ${version} on ${cluster.platform().title()}.
 
 | task | playbook | outage |
 |---|---|---|
-| [Minor versions and security updates](#minor-updates) | `update.yml` | one switchover |
-| [Extensions](#extensions) | `update.yml -e extensions=yes` | one switchover |
+| [Minor versions and security updates](#minor-updates) | `update.yml` | ${cluster.single() ? "one restart" : "one switchover"} |
+| [Extensions](#extensions) | `update.yml -e extensions=yes` | ${cluster.single() ? "one restart" : "one switchover"} |
 | [A new major version](#major-upgrades) | `upgrade.yml` | while the leader copies its data |
 | [Undo a major upgrade](#roll-back) | `rollback.yml` | one cluster restart |
 
@@ -23,7 +23,7 @@ Unattended upgrades skip the cluster's main packages. Read the release notes, th
 
     ansible-playbook update.yml
 
-The playbook updates one host at a time and continues only while the cluster is healthy. The leader is updated last, after a switchover that closes its sessions. The playbook rejects versions that these files don't support. After each database host, it queries every database there.
+The playbook updates one host at a time and continues only while the cluster is healthy. ${cluster.single() ? "PostgreSQL restarts, which closes all sessions." : "The leader is updated last, after a switchover that closes its sessions."} The playbook rejects versions that these files don't support. After each database host, it queries every database there.
 
 After an interruption, `ansible-playbook update.yml -e cancel=yes` finishes the current host and skips the others. Packages aren't downgraded.
 
@@ -37,21 +37,21 @@ Without Ansible, follow [the manual steps](OPERATIONS.md#upgrades).
 
 The playbook keeps the old libraries, updates one host at a time, and then runs `ALTER EXTENSION ... UPDATE` in every database. TimescaleDB then ends sessions that loaded the old version. The old libraries stay in `/usr/lib/postgresql/${version}/lib`, because a restored backup can need them.
 
-`site.yml` gives a replacement host the other members' extension packages. If apt no longer has that version, the host gets the latest one and a copy of the old libraries. `install.sh` doesn't do this.
+${cluster.single() ? "On a replacement server, install the extensions' packages before you restore a backup." : "`site.yml` gives a replacement host the other members' extension packages. If apt no longer has that version, the host gets the latest one and a copy of the old libraries. `install.sh` doesn't do this."}
 
 | `verify.yml` reports | what to do |
 |---|---|
 | different versions | Run the command above. |
 | a missing package | Install it on that host. |
-| a missing library | Stop your applications. Copy the file from another member, or run the command above. Then check each hypertable with `SELECT count(*) FROM ONLY name`. Rows found there were inserted without the extension, so insert them again. |
+| a missing library | Stop your applications. ${cluster.single() ? "Run" : "Copy the file from another member, or run"} the command above. Then check each hypertable with `SELECT count(*) FROM ONLY name`. Rows found there were inserted without the extension, so insert them again. |
 
 If you restore a backup onto new hosts, run `verify.yml` before your applications connect. The hosts might have newer packages than the backup.
 
 ## Major upgrades
 
-`pg_upgrade` converts a copy of the leader's data, and the replicas are then cloned from the leader. Every database host needs free space for a second copy. Tablespaces and a separate WAL directory aren't supported.
+`pg_upgrade` converts a copy of the leader's data${cluster.single() ? "" : ", and the replicas are then cloned from the leader"}. Every database host needs free space for a second copy. Tablespaces and a separate WAL directory aren't supported.
 
-**The cluster can't fail over until the first replica is rebuilt.** In strict synchronous mode, commits wait until then. In other modes, if you can't risk losing new commits, keep your applications stopped until the playbook finishes.
+${cluster.single() ? "**The database is down while `pg_upgrade` copies the data.** A major upgrade wasn't tested on one server." : "**The cluster can't fail over until the first replica is rebuilt.** In strict synchronous mode, commits wait until then. In other modes, if you can't risk losing new commits, keep your applications stopped until the playbook finishes."}
 
 1. Test your applications with the new version, and take a backup.
 2. Make sure that the hosts [use PGDG](#package-sources) and that your current folder contains `tasks/cancel.yml`. If that file is missing, regenerate the files for the running version and run `site.yml`. Keep that folder.

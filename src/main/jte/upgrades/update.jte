@@ -3,7 +3,7 @@
 @import dev.pghaadvisor.bundle.Cluster
 @import dev.pghaadvisor.plan.shape.Role
 @param Cluster cluster
-# Updates packages on a running cluster, one host at a time. The leader is updated last, after a switchover. See
+# Updates packages on a running cluster, one host at a time. ${cluster.single() ? "PostgreSQL restarts, which closes all sessions." : "The leader is updated last, after a switchover."} See
 # UPGRADE.md.
 #   ansible-playbook update.yml                      updates everything except extensions
 #   ansible-playbook update.yml -e extensions=yes    also updates the extensions, in every database
@@ -102,7 +102,7 @@
       ansible.builtin.debug:
         msg: >-
           {{ ('The playbook updates ' ~ updates | join(', ') ~ '.') if updates else 'This host needs no update.' }}{{
-          ' Its sessions close during a switchover.' if inventory_hostname == first_leader.stdout and database | bool else '' }}{{
+          ' ${cluster.single() ? "PostgreSQL restarts, which closes all sessions." : "Its sessions close during a switchover."}' if inventory_hostname == first_leader.stdout and database | bool else '' }}{{
           (' To also update ' ~ newer_extensions | join(', ') ~ ', add -e extensions=yes.') if newer_extensions and not with_extensions | bool else '' }}
       vars: &affected
         database: >-
@@ -174,6 +174,7 @@
           delay: 2
           changed_when: false
 
+        @if(!cluster.single())
         - name: Move the leader to another host
           when: database | bool and leader.stdout == inventory_hostname
           block:
@@ -199,6 +200,7 @@
               delay: 2
               changed_when: false
 
+        @endif
         - name: Record the packages whose services need a restart
           ansible.builtin.copy:
             content: "{% for name in updates %}{{ name }}\n{% endfor %}"

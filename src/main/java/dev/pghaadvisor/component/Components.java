@@ -30,7 +30,7 @@ public final class Components {
 			new Access(), new Patroni(), new Etcd(), new EtcdYield(), new Keepalived(), new Logs(), new Sandbox(),
 			new PatroniWatchdog(), new Pooler(), new Monitoring(), new Backups(), new BackupVersions(), new Reporting(),
 			new Extensions(), new LogicalSlots(), new OwnSettings(), new Packages(), new Upgrades(), new Reshape(),
-			new Importing(), new ExistingEtcd());
+			new OneMember(), new Importing(), new ExistingEtcd());
 
 	private Components() {
 	}

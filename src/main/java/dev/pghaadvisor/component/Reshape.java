@@ -23,7 +23,7 @@ final class Reshape implements Component {
 
 	@Override
 	public boolean isIn(Shape shape, Settings settings) {
-		return true;
+		return !shape.single();
 	}
 
 	@Override

@@ -65,6 +65,18 @@ class DrillRecordsTests {
 		compare(Path.of("docs", "import.md"), "import drill", rows.toString());
 	}
 
+	@Test
+	void thePageSaysWhichOneServerDrillsAreStale() throws IOException {
+		JsonNode record = JsonMapper.shared()
+			.readTree(OneServerDrills.RECORD)
+			.path(OneServerDrills.plan().shape().id());
+		StringBuilder rows = new StringBuilder();
+		for (String name : OneServerDrills.names()) {
+			rows.append(row(name, record.path(name), OneServerDrills.checksum(OneServerDrills.script(name))));
+		}
+		compare(Path.of("docs", "layouts.md"), "one-server drill", rows.toString());
+	}
+
 	private static void compare(Path page, String title, String rows) throws IOException {
 		Pattern table = Pattern.compile("(?m)^\\| " + title + " .*\\n(\\|.*\\n)+");
 		String expected = table.matcher(Files.readString(page))

@@ -1,0 +1,36 @@
+package dev.pghaadvisor.component;
+
+import java.util.Map;
+
+import dev.pghaadvisor.bundle.Component;
+import dev.pghaadvisor.plan.Phase;
+import dev.pghaadvisor.plan.shape.Shape;
+import dev.pghaadvisor.rules.Settings;
+
+/**
+ * Stands in for the playbooks that need a second member, so that they say what to do
+ * instead.
+ */
+final class OneMember implements Component {
+
+	@Override
+	public String id() {
+		return "single";
+	}
+
+	@Override
+	public Phase phase() {
+		return Phase.OPTION;
+	}
+
+	@Override
+	public boolean isIn(Shape shape, Settings settings) {
+		return shape.single();
+	}
+
+	@Override
+	public Map<String, String> adminFiles() {
+		return Map.of("reshape.yml", "reshape", "replace.yml", "replace");
+	}
+
+}

@@ -4,6 +4,10 @@
 @import dev.pghaadvisor.forecast.Scenario
 @import dev.pghaadvisor.bundle.TlsFiles
 @param dev.pghaadvisor.bundle.Cluster cluster
+@if(cluster.single())
+@template.single.drill(cluster = cluster)
+@endif
+!{if (cluster.single()) return;}
 !{Forecast switchover = cluster.forecast(Scenario.SWITCHOVER);}
 !{Forecast poweroff = cluster.forecast(Scenario.LEADER_POWEROFF);}
 # Tests a failover while two writers insert rows, and compares the outage with the forecast.

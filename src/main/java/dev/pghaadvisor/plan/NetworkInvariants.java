@@ -148,6 +148,7 @@ final class NetworkInvariants {
 				reachable.addAll(PortMatrix.networks(plan, flow.from()));
 			}
 		}
+		OtherSite.of(plan).ifPresent((other) -> other.addresses().forEach((address) -> reachable.add(address + "/32")));
 		// The leader's own connections to the VIP use the VIP as their source. These
 		// connections go over loopback, so they need no firewall rule.
 		String vip = plan.inventory().vip().address() + "/32";

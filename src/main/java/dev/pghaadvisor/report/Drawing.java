@@ -17,8 +17,10 @@ import dev.pghaadvisor.report.ReportView.Machine;
  * @param others hosts that only run etcd or store backups
  * @param votes number of etcd members
  * @param votesLeft number of etcd members after the leader's host has failed
+ * @param standby the hosts of a second site or server
  */
-public record Drawing(String entry, List<Tier> tiers, List<Node> others, long votes, long votesLeft) {
+public record Drawing(String entry, List<Tier> tiers, List<Node> others, long votes, long votesLeft,
+		List<Node> standby) {
 
 	/**
 	 * Hosts with the same role. Connections go to the first host, or to the second after
@@ -80,6 +82,9 @@ public record Drawing(String entry, List<Tier> tiers, List<Node> others, long vo
 		if (!this.others.isEmpty()) {
 			lines.addAll(List.of("", boxes(this.others)));
 		}
+		if (!this.standby.isEmpty()) {
+			lines.addAll(List.of("", "Standby, promoted by hand:", boxes(this.standby)));
+		}
 		return lines;
 	}
 
@@ -93,7 +98,12 @@ public record Drawing(String entry, List<Tier> tiers, List<Node> others, long vo
 		return of(view.machines(), entry(view));
 	}
 
-	public static Drawing of(List<Machine> machines, String entry) {
+	public static Drawing of(List<Machine> all, String entry) {
+		List<Machine> machines = all.stream().filter((host) -> !host.isStandby()).toList();
+		List<Node> standby = nodes(all.stream()
+			.filter(Machine::isStandby)
+			.map((host) -> new Machine(host.name(), host.address(), host.roles(), ""))
+			.toList(), (host) -> true);
 		List<Node> proxies = nodes(machines, (host) -> host.has(Role.HAPROXY) && !host.has(Role.POSTGRESQL));
 		List<Node> databases = new ArrayList<>(nodes(machines, (host) -> host.has(Role.POSTGRESQL)));
 		List<Tier> tiers = new ArrayList<>();
@@ -111,7 +121,7 @@ public record Drawing(String entry, List<Tier> tiers, List<Node> others, long vo
 		long votes = machines.stream().filter((host) -> host.has(Role.ETCD)).count();
 		return new Drawing(entry, tiers,
 				nodes(machines, (host) -> !host.has(Role.HAPROXY) && !host.has(Role.POSTGRESQL)), votes,
-				votes - databases.stream().limit(1).filter(Node::votes).count());
+				votes - databases.stream().limit(1).filter(Node::votes).count(), standby);
 	}
 
 	private static List<Node> nodes(List<Machine> machines, Predicate<Machine> wanted) {

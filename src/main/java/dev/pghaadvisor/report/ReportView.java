@@ -358,9 +358,18 @@ public record ReportView(int schema, @Nullable String design, String headline, S
 	/** A host that the user must provide. */
 	public record Machine(String name, String address, List<String> roles, String site) {
 
+		/**
+		 * The site of a standby's hosts. A site that a user names can't contain a space.
+		 */
+		static final String STANDBY = "standby cluster";
+
 		/** Older reports and single-site clusters don't specify a site. */
 		public Machine {
 			site = orEmpty(site);
+		}
+
+		boolean isStandby() {
+			return this.site.equals(STANDBY);
 		}
 
 		boolean has(Role role) {

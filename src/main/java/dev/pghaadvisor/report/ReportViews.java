@@ -14,6 +14,9 @@ import dev.pghaadvisor.advice.Recommendation;
 import dev.pghaadvisor.forecast.Assumptions;
 import dev.pghaadvisor.forecast.Availability;
 import dev.pghaadvisor.plan.ClusterPlan;
+import dev.pghaadvisor.plan.Flow;
+import dev.pghaadvisor.plan.Host;
+import dev.pghaadvisor.plan.OtherSite;
 import dev.pghaadvisor.plan.Reads;
 import dev.pghaadvisor.plan.shape.AddOns;
 import dev.pghaadvisor.plan.shape.ClientAccess;
@@ -226,23 +229,38 @@ final class ReportViews {
 	}
 
 	private static List<ReportView.Machine> machines(@Nullable ClusterPlan plan) {
-		return (plan == null) ? List.of()
-				: plan.allHosts()
-					.stream()
-					.map((host) -> new ReportView.Machine(host.name().value(), host.address().value(),
-							host.roles().stream().map(Role::id).toList(), Objects.toString(plan.site(host), "")))
-					.toList();
+		if (plan == null) {
+			return List.of();
+		}
+		List<ReportView.Machine> machines = new ArrayList<>();
+		plan.allHosts().forEach((host) -> machines.add(machine(host, Objects.toString(plan.site(host), ""))));
+		OtherSite.of(plan)
+			.ifPresent((other) -> other.plan()
+				.allHosts()
+				.forEach((host) -> machines.add(machine(host, ReportView.Machine.STANDBY))));
+		return machines;
+	}
+
+	private static ReportView.Machine machine(Host host, String site) {
+		return new ReportView.Machine(host.name().value(), host.address().value(),
+				host.roles().stream().map(Role::id).toList(), site);
 	}
 
 	private static List<ReportView.Port> ports(@Nullable ClusterPlan plan) {
-		return (plan == null) ? List.of()
-				: plan.flows()
-					.stream()
-					.filter((flow) -> !plan.isLocal(flow))
-					.map((flow) -> new ReportView.Port(flow.from().title(), flow.to().title(),
-							(flow.port() == 0) ? "IP protocol 112 (VRRP)" : flow.port() + "/" + flow.protocol(),
-							flow.purpose()))
-					.toList();
+		if (plan == null) {
+			return List.of();
+		}
+		List<ReportView.Port> ports = new ArrayList<>();
+		plan.flows()
+			.forEach((flow) -> ports.add(new ReportView.Port(flow.from().title(), flow.to().title(),
+					(flow.port() == 0) ? "IP protocol 112 (VRRP)" : flow.port() + "/" + flow.protocol(),
+					flow.purpose())));
+		OtherSite.of(plan)
+			.ifPresent((other) -> other.inbound()
+				.forEach((rule) -> ports.add(new ReportView.Port(
+						rule.sources().equals(other.addresses()) ? "the other site's database hosts" : "backup host",
+						Flow.Party.POSTGRESQL.title(), rule.port() + "/" + rule.protocol(), rule.purpose()))));
+		return ports;
 	}
 
 	private static List<ReportView.Chosen> settings(@Nullable ClusterPlan plan, Advice advice) {

@@ -2,12 +2,14 @@ package dev.pghaadvisor.report;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 import dev.pghaadvisor.plan.ClusterPlan;
 import dev.pghaadvisor.plan.Host;
+import dev.pghaadvisor.plan.OtherSite;
 import dev.pghaadvisor.plan.network.SiteName;
 import dev.pghaadvisor.plan.shape.ClientAccess;
 import dev.pghaadvisor.plan.shape.Role;
@@ -80,6 +82,17 @@ public record Topology(int width, int height, String text, List<Box> boxes, List
 		y += BETWEEN + 36;
 		for (List<Host> row : rows(plan)) {
 			y = add(plan, row, y, boxes, arrows);
+		}
+		Optional<OtherSite> other = OtherSite.of(plan);
+		if (other.isPresent()) {
+			String names = other.get()
+				.databases()
+				.stream()
+				.map((host) -> host.name().value())
+				.collect(Collectors.joining(", "));
+			boxes.add(new Box(GAP, y + BETWEEN, width - 2 * GAP, HEAD_HEIGHT, true, List
+				.of(new Line("Standby, promoted by hand", 23, 15, true, false), new Line(names, 42, 13, false, true))));
+			y += BETWEEN + HEAD_HEIGHT;
 		}
 		return new Topology(width, y + GAP, text(plan, entry), boxes, arrows);
 	}

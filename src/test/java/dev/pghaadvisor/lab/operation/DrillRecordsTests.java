@@ -77,6 +77,19 @@ class DrillRecordsTests {
 		compare(Path.of("docs", "layouts.md"), "one-server drill", rows.toString());
 	}
 
+	@Test
+	void thePageSaysWhichStandbyDrillsAreStale() throws IOException {
+		JsonNode record = JsonMapper.shared().readTree(StandbyDrills.RECORD);
+		StringBuilder rows = new StringBuilder();
+		for (StandbyDrills drills : StandbyDrills.values()) {
+			for (String name : drills.names()) {
+				rows.append(row(drills.id() + "/" + name, record.path(drills.id()).path(name),
+						drills.checksum(StandbyDrills.script(name))));
+			}
+		}
+		compare(Path.of("docs", "standby.md"), "standby drill", rows.toString());
+	}
+
 	private static void compare(Path page, String title, String rows) throws IOException {
 		Pattern table = Pattern.compile("(?m)^\\| " + title + " .*\\n(\\|.*\\n)+");
 		String expected = table.matcher(Files.readString(page))

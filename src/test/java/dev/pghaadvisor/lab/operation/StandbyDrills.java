@@ -22,9 +22,9 @@ enum StandbyDrills {
 	SITES(Map.of("sites", "distant", "rpo", "zero", "backups", "host", "pooler", "transaction", "monitoring",
 			"prometheus"), "0[1-5].*"),
 
-	FULL(Map.of("sites", "two", "read-scaling", "now"), "0[124].*"),
+	FULL(Map.of("sites", "two", "rpo", "seconds", "read-scaling", "now"), "0[124].*"),
 
-	SERVERS(Map.of("hosts", "two"), "0[12456].*");
+	SERVERS(Map.of("hosts", "two", "rpo", "seconds", "rto", "minutes"), "0[12456].*");
 
 	static final Path RECORD = Path.of("docs/standby.json");
 

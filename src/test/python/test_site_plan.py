@@ -1,0 +1,70 @@
+"""Tests what promote.yml decides before it changes anything."""
+
+import unittest
+
+from pg_ha.site_plan import plan
+from pg_ha.system import Failure
+
+LEADS = {"leader": True, "writable": True, "lag": 0}
+FOLLOWS = {"leader": True, "standby": True}
+
+
+def decide(first=LEADS, second=FOLLOWS, **options):
+    """Each site has two hosts. A site that is None doesn't answer."""
+    surveys = []
+    for site, survey in (("a", first), ("b", second)):
+        if survey is not None:
+            shared = {key: survey[key] for key in ("standby", "switching", "paused") if key in survey}
+            surveys += [{"name": f"{site}1", **shared}, {"name": f"{site}2", **survey}]
+    request = {"to": "second", "fenced": "no", "rejoin": "", "cancel": "no", "really": "yes", "partial": False}
+    return plan({**request, **options, "hosts": ["a1", "a2", "b1", "b2"], "second": ["b1", "b2"], "surveys": surveys})
+
+
+class SitePlanTests(unittest.TestCase):
+    def test_without_options_nothing_runs(self):
+        result = decide(to="", really="no")
+        self.assertEqual((result.worker, result.stop, result.backup), ("", [], ""))
+        self.assertIn("0 bytes behind", result.lines[0])
+
+    def test_a_planned_switch_runs_on_the_old_leader(self):
+        result = decide()
+        self.assertEqual((result.step, result.worker, result.stop, result.backup), ("switch", "a2", [], "second"))
+
+    def test_an_interrupted_switch_resumes_or_cancels_on_the_same_host(self):
+        closed = {"paused": True, "switching": "a1"}
+        for second in (FOLLOWS, LEADS):
+            self.assertEqual(decide(closed, second).worker, "a1")
+        self.assertEqual(decide(closed, cancel="yes").step, "cancel")
+
+    def test_a_takeover_stops_what_is_left_of_the_other_site(self):
+        self.assertEqual(decide(None, fenced=True).worker, "b2")
+        self.assertEqual(decide({}, fenced="yes").stop, ["a1", "a2"])
+
+    def test_repeating_a_takeover_never_rewinds_the_site_that_came_back(self):
+        for first in (None, {}, {"paused": True, "switching": "a1"}):
+            result = decide(first, LEADS, fenced="yes")
+            self.assertEqual((result.worker, result.stop), ("", []))
+
+    def test_unsafe_changes_are_refused(self):
+        for reason, arguments in (
+            ("still accepts writes", {"fenced": "yes"}),
+            ("still accepts writes", {"first": None, "second": {**FOLLOWS, "other_writable": True}, "fenced": "yes"}),
+            ("add -e fenced=yes", {"first": None}),
+            ("caught up", {"first": {**LEADS, "lag": None}}),
+            ("caught up", {"first": {**LEADS, "lag": 10**9}}),
+            ("maintenance mode", {"second": {**FOLLOWS, "paused": True}}),
+            ("interrupted restore", {"first": {**LEADS, "busy": "restore"}}),
+            ("Both sites accept writes", {"second": LEADS}),
+            ("second site doesn't", {"rejoin": "copy"}),
+            ("Start a1, a2 first", {"first": None, "second": LEADS, "rejoin": "copy"}),
+            ("has no leader", {"second": None}),
+            ("to=first or", {"to": "secnod"}),
+            ("to=first or", {"to": ""}),
+            ("fenced=yes or", {"fenced": "ja"}),
+            ("rejoin=rewind or", {"rejoin": "yes"}),
+            ("no unfinished switch", {"cancel": "yes"}),
+            ("really=yes", {"really": "no"}),
+            ("--check", {"partial": "True"}),
+        ):
+            with self.subTest(reason), self.assertRaisesRegex(Failure, f"{reason}.*Nothing was changed"):
+                decide(**arguments)

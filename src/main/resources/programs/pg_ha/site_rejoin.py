@@ -60,8 +60,12 @@ def fetch(source: str) -> None:
 def make_consistent() -> None:
     """Patroni would take a fresh copy for a crashed leader, and write to it in single-user mode."""
     options = "-c listen_addresses= -c unix_socket_directories=. -c ssl=off -c restore_command= -c primary_conninfo="
-    log = str(partial() / "first-start.log")
-    as_postgres("pg_ctl", "start", "-D", str(partial()), "-l", log, "-t", "86400", "-o", options)
+    options += f" -c hba_file={partial()}/pg_hba.conf -c ident_file={partial()}/pg_ident.conf"
+    log = str(partial().with_suffix(".log"))
+    try:
+        as_postgres("pg_ctl", "start", "-D", str(partial()), "-l", log, "-t", "86400", "-o", options)
+    except Failure:
+        raise Failure(f"PostgreSQL can't start the copy. See {log}. The leading site isn't affected.") from None
     as_postgres("pg_ctl", "stop", "-D", str(partial()), "-m", "fast", "-t", "3600")
 
 

@@ -116,7 +116,7 @@
   because: The witness breaks the tie when the data centres lose contact. If the witness is only reachable through one data centre, losing that site cuts off the witness too.
   sources: [patroni-multi-dc, etcd-faq]
 - id: two-sites-fail-over-by-decision
-  when: { sites: [two], rpo: [minutes, seconds], hosts: [two-and-witness, three, five, eight-or-more] }
+  when: { design: [simple, full], sites: [two], rpo: [minutes, seconds], hosts: [two-and-witness, three, five, eight-or-more] }
   then: { suggest: { message: "Two sites can't fail over to each other automatically.", change: "The files include a standby cluster for the second site. Switch to it with promote.yml, as described in STANDBY.md. For automatic failover, put an etcd witness at a third site." } }
   because: One of the two sites has the etcd majority. If that site stops responding, the other site can't tell a site failure from a broken link.
   sources: [patroni-multi-dc, etcd-faq]
@@ -302,62 +302,62 @@
   because: An hour of downtime costs you little, and no one is available to maintain a cluster.
   sources: [postgresql-warm-standby, judgement]
 - id: two-servers-need-a-witness
-  when: { failover: [manual], hosts: [two], etcd: [none], sites: [one, two, two-and-witness, three], criticality: [revenue, mission-critical], rto: [60s, 45s, 30s] }
+  when: { design: [simple], failover: [manual], hosts: [two], etcd: [none], sites: [one, two, two-and-witness, three], criticality: [revenue, mission-critical], rto: [60s, 45s, 30s] }
   then: { suggest: { message: "Add a small witness as the third host.", change: "Any small machine on separate hardware will do. Then choose “Two plus witness”. Without a witness, someone has to run promote.yml after a failure.", fix: { hosts: two-and-witness } } }
   because: Downtime costs you money, and a manual failover would exceed your outage limit.
   sources: [etcd-faq, judgement]
 - id: two-servers-promote-manually
-  when: { failover: [manual], hosts: [two], etcd: [none] }
+  when: { design: [simple], failover: [manual], hosts: [two], etcd: [none] }
   then: { suggest: { message: "If the first server fails, you promote the second by hand.", change: "Make sure that the first server is off, then run promote.yml as described in STANDBY.md. The latest commits can be lost. For automatic failover later, plan a cluster with three hosts and move the data in with import.yml." } }
   because: With only two servers, neither can tell a failed peer from a broken link, so a person has to decide when to fail over.
   sources: [postgresql-warm-standby]
 - id: one-server-has-no-failover
-  when: { failover: [manual], hosts: [one] }
-  then: { suggest: { message: "If the server fails, the database is down until you repair or restore it.", change: "Let your hypervisor restart the machine, and test a restore. For automatic failover later, plan a cluster with three hosts and move the data in with import.yml." } }
+  when: { design: [simple], failover: [manual], hosts: [one] }
+  then: { suggest: { message: "If the server fails, the database is down until you repair or restore it.", change: "Let your hypervisor restart the machine, and test a restore. For automatic failover later, plan a cluster with three hosts and import the data." } }
   because: Patroni restarts PostgreSQL after a crash or a reboot, but it can't replace the server.
   sources: [judgement]
 - id: one-member-has-no-read-replica
-  when: { failover: [manual], read-scaling: [planned, now] }
+  when: { design: [simple], failover: [manual], read-scaling: [planned, now] }
   then: { suggest: { message: "These files send no reads to replicas.", change: "Use three hosts to spread reads over replicas.", fix: { hosts: three } } }
   because: Applications connect to one server, which handles all reads and writes.
   sources: [judgement]
 - id: one-member-has-no-reporting-replica
-  when: { failover: [manual], reporting: [replica] }
+  when: { design: [simple], failover: [manual], reporting: [replica] }
   then: { warn: { message: "These files have no reporting replica.", change: "Use three hosts to give long reports their own replica.", fix: { hosts: three } } }
   because: Applications connect to one server, which handles all reads and writes.
   sources: [judgement]
 - id: one-member-has-no-proxy
-  when: { failover: [manual], routing: [advanced] }
+  when: { design: [simple], failover: [manual], routing: [advanced] }
   then: { suggest: { message: "These files have no proxy for traffic control.", change: "Limit connections per role with ALTER ROLE, or use three hosts.", fix: { hosts: three } } }
   because: A single proxy in front of a single server would be one more part that can fail.
   sources: [judgement]
 - id: one-member-breaks-connections
-  when: { failover: [manual], failover-errors: [not-tolerated] }
+  when: { design: [simple], failover: [manual], failover-errors: [not-tolerated] }
   then: { suggest: { message: "Every restart and every failure interrupts your applications.", change: "Use three hosts to shorten the interruptions, and make your application retry.", fix: { hosts: three } } }
   because: No other host serves clients during an update or a repair.
   sources: [judgement]
 - id: one-member-needs-no-watchdog
-  when: { failover: [manual], watchdog: [softdog, device] }
+  when: { design: [simple], failover: [manual], watchdog: [softdog, device] }
   then: { warn: { message: "These files don't set up a watchdog.", harm: note } }
   because: A watchdog stops a leader before another host takes over, and no host takes over automatically.
   sources: [patroni-watchdog]
 - id: one-member-needs-people
-  when: { failover: [manual], team: [none] }
+  when: { design: [simple], failover: [manual], team: [none] }
   then: { warn: { message: "No one is available to bring the database back after a failure.", change: "Put someone in charge of the server, or use a managed service.", harm: grave, fix: { team: generalist } } }
   because: A failed server or a full disk stops the database until someone acts.
   sources: [judgement]
 - id: one-server-is-at-one-site
-  when: { failover: [manual], hosts: [one], sites: [two, two-and-witness, three, distant] }
+  when: { design: [simple], failover: [manual], hosts: [one], sites: [two, two-and-witness, three, distant] }
   then: { suggest: { message: "One server doesn't survive the loss of its site.", change: "Put a standby server at another site, or at least keep the backups there.", fix: { hosts: two } } }
   because: You have several sites, but the database is at only one of them.
   sources: [judgement]
 - id: one-server-keeps-its-own-etcd
-  when: { failover: [manual], hosts: [one], etcd: [existing] }
+  when: { design: [simple], failover: [manual], hosts: [one], etcd: [existing] }
   then: { warn: { message: "The server doesn't use your existing etcd.", change: "With a second server, your etcd would allow automatic failover.", harm: note, fix: { hosts: two } } }
   because: With its own etcd, the server can start without any other host.
   sources: [judgement]
 - id: two-servers-may-share-hardware
-  when: { failover: [manual], hosts: [two], failure-domains: [unknown, shared] }
+  when: { design: [simple], failover: [manual], hosts: [two], failure-domains: [unknown, shared] }
   then: { warn: { message: "Check that your hosts don't share hardware.", change: "Find out where your hosts run, and keep them apart with anti-affinity rules.", harm: serious, fix: { failure-domains: separate } } }
   because: A standby on the same hypervisor or storage fails together with the first server.
   sources: [judgement]

@@ -1,5 +1,9 @@
 @param dev.pghaadvisor.bundle.Cluster cluster
-## Get automatic failover
+## Change the hosts
+
+The server keeps its name and address. To move to another server, build a new one and import the data, as described below.
+
+### Get automatic failover
 
 Automatic failover needs three hosts, and `reshape.yml` can't add them to one server. Build a new cluster beside this server and move the data:
 

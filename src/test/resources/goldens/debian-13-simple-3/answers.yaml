@@ -6,6 +6,7 @@ answers:
   work: oltp
   connections: 100-500
   extensions: none
+  existing-data: none
   availability: '99.9'
   rto: 30s
   rpo: zero

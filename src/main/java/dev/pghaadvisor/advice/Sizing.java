@@ -205,8 +205,8 @@ record Sizing(Advice advice, @Nullable Nodes nodes, Map<String, ?> inventory, Li
 						+ " PostgreSQL runs on " + names(hosts.subList(0, size.nodes().databases())) + "."
 						+ (unused.isEmpty() ? "" : " Not used: " + names(unused) + "."),
 				(size == advised) ? ""
-						: "Your answers call for the %s. Enter %d hosts to get that size."
-							.formatted(words(advised.nodes()), advised.hosts()),
+						: "Your answers call for the %s. Enter %s to get that size.".formatted(words(advised.nodes()),
+								advised.nodes().single() ? "one host" : advised.hosts() + " hosts"),
 				"More database hosts wouldn't make a failover faster. Roles are assigned in list order, so "
 						+ "enter the database hosts first. To use every host, give each one its roles.")));
 	}

@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 import dev.pghaadvisor.forecast.OutageBound;
 import dev.pghaadvisor.plan.ClusterPlan;
@@ -48,10 +49,9 @@ public record Summary(String title, int hosts, List<Group> groups, List<Program>
 		if (plan == null || design == null) {
 			return new Summary("No design fits", 0, List.of(), List.of(), "", "");
 		}
-		int hosts = plan.hosts().size();
-		return new Summary(title(plan, design) + (plan.shape().addOns().backupHost() ? " + 1 for backups" : ""), hosts,
-				groups(plan), programs(plan), plan.shape().entry().title(),
-				outage(OutageBound.of(plan, recommendation.forecasts())));
+		return new Summary(title(plan, design) + (plan.shape().addOns().backupHost() ? " + 1 for backups" : ""),
+				plan.hosts().size() + (plan.hasStandbyServer() ? 1 : 0), groups(plan), programs(plan),
+				plan.shape().entry().title(), outage(OutageBound.of(plan, recommendation.forecasts())));
 	}
 
 	/** Total number of program instances on all hosts. */
@@ -75,9 +75,14 @@ public record Summary(String title, int hosts, List<Group> groups, List<Program>
 		};
 	}
 
+	/** A standby server runs the same programs as the first one. */
+	private static Stream<Host> machines(ClusterPlan plan) {
+		return Stream.concat(plan.allHosts().stream(),
+				plan.hasStandbyServer() ? plan.hosts().stream() : Stream.empty());
+	}
+
 	private static List<Group> groups(ClusterPlan plan) {
-		Map<Set<Role>, Long> counted = plan.allHosts()
-			.stream()
+		Map<Set<Role>, Long> counted = machines(plan)
 			.collect(Collectors.groupingBy(Host::roles, LinkedHashMap::new, Collectors.counting()));
 		return counted.entrySet()
 			.stream()
@@ -89,7 +94,7 @@ public record Summary(String title, int hosts, List<Group> groups, List<Program>
 	private static List<Program> programs(ClusterPlan plan) {
 		List<Program> programs = new ArrayList<>();
 		for (Role role : Role.values()) {
-			int count = plan.with(role).size();
+			int count = (int) machines(plan).filter((host) -> host.has(role)).count();
 			if (count > 0) {
 				role.programs().forEach((name) -> programs.add(new Program(name, count)));
 			}

@@ -68,8 +68,7 @@ public final class Shortfalls {
 					new Effect.Miss(
 							"If the server fails, writes stop until someone acts. Your limit is %d s.".formatted(
 									rto.seconds()),
-							"Accept the longer outage, or add hosts for automatic failover.",
-							Map.of("hosts", "two-and-witness")),
+							"Accept the longer outage, or add hosts for automatic failover."),
 					Map.of(Rto.CHOICE.id(), rto.id()), lost.how(), List.of(SOURCE)));
 		}
 		if (lost.unbounded()) {

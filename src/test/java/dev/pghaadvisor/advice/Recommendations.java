@@ -35,7 +35,7 @@ public final class Recommendations {
 	}
 
 	public static Recommendation blocked() {
-		return ADVISOR.consult(Map.of("hosts", "two"), Map.of());
+		return ADVISOR.consult(Map.of("hosts", "two", "host-failures", "two"), Map.of());
 	}
 
 	/** Loads made-up evidence. */

@@ -1,5 +1,6 @@
 package dev.pghaadvisor.advice;
 
+import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
@@ -23,7 +24,7 @@ class RunningShapesTests {
 	@CsvSource({ "same-l2, unknown, keepalived", "other-cloud, unknown, keepalived", "routed, single-host, external-lb",
 			"aws, unknown, cloud-lb", "routed, multi-host, multi-host" })
 	void everySizeIsKeptWithEveryEntryPoint(String network, String drivers, String entry) {
-		for (Footprint size : Footprint.values()) {
+		for (Footprint size : EnumSet.complementOf(EnumSet.of(Footprint.SIMPLE_1))) {
 			for (String sites : List.of("one", "three")) {
 				Recommendation kept = ADVISOR.consult(Map.of("network", network, "drivers", drivers, "sites", sites),
 						Map.of("size", size.id(), "entry", entry));

@@ -85,7 +85,7 @@ class SizeOptionsTests {
 		assertThat(sizes(Map.of("hosts", "two-and-witness"))).containsExactly("simple-2w", "full-2w");
 		assertThat(sizes(Map.of("routing", "advanced"))).containsExactly("full-3", "full-5", "full-8");
 		assertThat(sizes(Map.of("host-failures", "two"))).containsExactly("simple-4w", "full-4w", "simple-6", "full-8");
-		assertThat(sizes(Map.of("hosts", "two"))).isEmpty();
+		assertThat(sizes(Map.of("hosts", "two", "host-failures", "two"))).isEmpty();
 	}
 
 	private static Nodes recommended(Recommendation recommendation) {

@@ -89,6 +89,10 @@ public enum Persona {
 			Map.of("read-scaling", "now", "availability", "99.99", "pooler", "transaction", "backups", "host",
 					"monitoring", "prometheus")),
 
+	/** A club with one server, a pooler, a backup host and monitoring. */
+	CLUB("debian-13-simple-1-transaction-host-monitored",
+			Map.of("hosts", "one", "pooler", "transaction", "backups", "host", "monitoring", "prometheus")),
+
 	/** An archive on Debian 12 with session pooling, S3 backups and monitoring. */
 	ARCHIVE("debian-12-simple-3-multi-host-session-s3-monitored",
 			Map.of("criticality", "internal", "platform", "debian-12", "network", "routed", "drivers", "multi-host",

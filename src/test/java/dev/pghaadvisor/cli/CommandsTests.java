@@ -102,7 +102,7 @@ class CommandsTests {
 
 	@Test
 	void blockedAnswersGetAdviceButNoFiles() throws IOException {
-		Files.writeString(this.file, "answers: {hosts: two}\ninventory:\n");
+		Files.writeString(this.file, "answers: {hosts: two, host-failures: two}\ninventory:\n");
 		assertThat(run("advise", this.file)).isZero();
 		assertThat(this.out).contains("third host");
 		assertThat(bundle()).isOne();

@@ -70,7 +70,10 @@ class ClusterFactsTests {
 
 	private ClusterFacts facts() {
 		Footprint size = one(Footprint.values());
-		Shape shape = new Shape(size.design(), size, one(ClientAccess.values()),
+		Shape shape = new Shape(size.design(), size,
+				size.nodes().single() ? ClientAccess.DIRECT
+						: one(ClientAccess.KEEPALIVED, ClientAccess.CLOUD_LB, ClientAccess.EXTERNAL_LB,
+								ClientAccess.MULTI_HOST),
 				one(Platform.DEBIAN_12, Platform.DEBIAN_13), one(Placement.values()));
 		int standbys = this.random.nextInt(3);
 		return new ClusterFacts(shape, new PatroniTimers(seconds(), seconds(), seconds(), seconds() - 1),

@@ -31,7 +31,7 @@ final class HostsReader {
 			reader.errors().all().add(unreadable);
 			return List.of();
 		}
-		String valid = slots.size() + " hosts in the order "
+		String valid = reader.shape().single() ? "one host" : slots.size() + " hosts in the order "
 				+ String.join(", ", slots.stream().map((slot) -> slot.name().value()).toList());
 		if (!(reader.given(field) instanceof List<?> given)) {
 			reader.errors().add(field.id(), "The hosts must be a list", valid);
@@ -49,16 +49,17 @@ final class HostsReader {
 
 	private static String wrongNumber(InventoryReader reader, int given) {
 		if (reader.shape().single()) {
-			return "These files are for one database host, not " + given
-					+ ". For automatic failover, change your answer on the number of hosts";
+			return "Your answers allow one database host in this list, not " + given
+					+ ". A standby server has its own field";
 		}
 		String numbers = reader.shape().slots().size() + " hosts, not " + given;
 		if (reader.isBuilt()) {
 			return "The running cluster has " + numbers
 					+ ". To add or remove hosts, give every host its roles. For a new cluster, omit the design, size and entry fields";
 		}
-		return "Your answers require " + numbers
-				+ ((given < 3) ? ". A safe leader election needs at least three hosts" : "");
+		return "Your answers require " + numbers + ((given < 3)
+				? ". A safe leader election needs at least three hosts. For fewer, change your answer on the number of hosts"
+				: "");
 	}
 
 	private static HostEntry read(InventoryReader reader, int index, @Nullable Object given, HostSlot slot) {

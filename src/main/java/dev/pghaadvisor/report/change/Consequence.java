@@ -48,7 +48,7 @@ public record Consequence(String asked, String effect, List<String> parts, List<
 		List<String> details = new ArrayList<>();
 		String effect = (now.plan() == null) ? blocked(thenView, nowView, details)
 				: (then.plan() == null)
-						? "made the " + nowView.design() + " design possible, with " + now.summary().hosts() + " hosts."
+						? "made the " + nowView.design() + " design possible, with " + hosts(now.summary()) + "."
 						: planned(then, thenView, now, nowView, parts, details);
 		return new Consequence(asked(then.advice().answers(), now.advice().answers()), effect, parts, details,
 				FileChange.between(then, now));
@@ -103,7 +103,7 @@ public record Consequence(String asked, String effect, List<String> parts, List<
 
 	private static void shape(Summary then, Summary now, List<String> parts) {
 		if (now.hosts() != then.hosts()) {
-			parts.add(then.hosts() + " → " + now.hosts() + " hosts");
+			parts.add(then.hosts() + " → " + hosts(now));
 		}
 		Map<String, Integer> before = programs(then);
 		Map<String, Integer> after = programs(now);
@@ -130,6 +130,10 @@ public record Consequence(String asked, String effect, List<String> parts, List<
 		if (before != after) {
 			parts.add(after ? "etcd moves onto the database hosts" : "etcd moves to dedicated hosts");
 		}
+	}
+
+	private static String hosts(Summary summary) {
+		return summary.hosts() + ((summary.hosts() == 1) ? " host" : " hosts");
 	}
 
 	private static Map<String, Integer> programs(Summary summary) {

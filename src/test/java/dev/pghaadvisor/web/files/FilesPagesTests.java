@@ -100,12 +100,12 @@ class FilesPagesTests {
 
 	@Test
 	void blockedAdviceHasOnlyTheReport() {
-		assertThat(this.mvc.get().uri("/advice/raw/report.md?hosts=two")).hasStatusOk()
+		assertThat(this.mvc.get().uri("/advice/raw/report.md?host-failures=two&hosts=two")).hasStatusOk()
 			.bodyText()
 			.contains("Why there are no files");
-		assertThat(this.mvc.get().uri("/advice/files/README.md?hosts=two")).redirectedUrl()
-			.isEqualTo("/advice?hosts=two");
-		assertThat(this.mvc.get().uri("/advice/bundle.zip?hosts=two")).hasStatus(404);
+		assertThat(this.mvc.get().uri("/advice/files/README.md?host-failures=two&hosts=two")).redirectedUrl()
+			.isEqualTo("/advice?host-failures=two&hosts=two");
+		assertThat(this.mvc.get().uri("/advice/bundle.zip?host-failures=two&hosts=two")).hasStatus(404);
 	}
 
 	private Map<String, byte[]> unpacked() throws IOException {

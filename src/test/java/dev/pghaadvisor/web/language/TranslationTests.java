@@ -105,6 +105,8 @@ class TranslationTests {
 			.with(SecurityMockMvcRequestPostProcessors.csrf())
 			.header(HttpHeaders.ACCEPT_LANGUAGE, "de")).hasStatusOk();
 		given("size", "full-8");
+		given("size", "simple-1");
+		given("size", "simple-1", "hosts", "two", "backups", "own", "availability", "99.99");
 		given("size", "simple-3", "read-scaling", "now");
 		given("size", "simple-3", "hosts", "two");
 		for (int count = 4; count <= 8; count++) {

@@ -53,7 +53,7 @@ class RequestIdTests {
 
 	@Test
 	void aMissingBundleIsExplainedAndKeepsTheRequestId() throws IOException {
-		String problem = get("/advice/bundle.zip?hosts=two", "Accept: */*");
+		String problem = get("/advice/bundle.zip?host-failures=two&hosts=two", "Accept: */*");
 		assertThat(problem).startsWith("HTTP/1.1 404")
 			.contains("There are no files for these answers.", "two-host cluster", "\"requestId\":\"" + id(problem));
 	}

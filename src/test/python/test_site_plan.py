@@ -35,6 +35,7 @@ class SitePlanTests(unittest.TestCase):
         for second in (FOLLOWS, LEADS):
             self.assertEqual(decide(closed, second).worker, "a1")
         self.assertEqual(decide(closed, cancel="yes").step, "cancel")
+        self.assertEqual(decide(closed, None, cancel="yes", fenced="yes").step, "cancel-fenced")
 
     def test_a_takeover_stops_what_is_left_of_the_other_site(self):
         self.assertEqual(decide(None, fenced=True).worker, "b2")
@@ -57,6 +58,8 @@ class SitePlanTests(unittest.TestCase):
             ("Both sites accept writes", {"second": LEADS}),
             ("second site doesn't", {"rejoin": "copy"}),
             ("Start a1, a2 first", {"first": None, "second": LEADS, "rejoin": "copy"}),
+            ("doesn't follow yet", {"first": {"paused": True}, "second": LEADS, "to": "first"}),
+            ("promoted last", {"second": {"term": 3}, "to": "first", "rejoin": "rewind"}),
             ("has no leader", {"second": None}),
             ("to=first or", {"to": "secnod"}),
             ("to=first or", {"to": ""}),

@@ -8,6 +8,10 @@
 
 This guide explains each command in the [README](README.md).
 
+@if(cluster.paired())
+**This cluster has a counterpart in another site or on another server.** To connect applications to both, switch between them or recover from losing one, see [STANDBY.md](${cluster.second() ? "../" : ""}STANDBY.md).
+
+@endif
 [contents]
 
 ## Before you start

@@ -12,6 +12,10 @@ The cluster has one member, ${cluster.firstDatabase()}, which Patroni calls the 
 @endif
 If something is broken, see [Troubleshooting](TROUBLESHOOTING.md).
 
+@if(cluster.paired())
+**This cluster has a counterpart in another site or on another server.** To connect applications to both, switch between them or recover from losing one, see [STANDBY.md](${cluster.second() ? "../" : ""}STANDBY.md).
+
+@endif
 [contents]
 
 @for(String lines : cluster.chapters(Snippet.README_CHAPTER))

@@ -33,10 +33,7 @@
 **This cluster started in the simple design.** To move it to the full one, run `reshape.yml` as described in [Change the hosts](OPERATIONS.md#change-the-hosts). Port ${Ports.POSTGRESQL}${cluster.addOns().pooled() ? " and port " + Ports.PGBOUNCER : ""} on the VIP will keep working.
 
 @endif
-@if(cluster.second())
-**This is the second site.** Follow [STANDBY.md](../STANDBY.md) to install it. While it is the standby, it accepts no writes.
-
-@elseif(cluster.paired())
+@if(cluster.paired())
 **The standby's files are in `second/`.** Install this cluster first, then follow [STANDBY.md](STANDBY.md).
 
 @endif

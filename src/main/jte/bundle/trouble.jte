@@ -12,6 +12,10 @@ Start on a database host, as root (`su -`). These commands show any health probl
 
 Then find your symptom below, or [replace a failed host](OPERATIONS.md#replace-a-failed-host).${cluster.addOns().backedUp() ? " If you lost data, see [Backups](OPERATIONS.md#backups)." : ""}${cluster.tls() ? " For expired certificates, see [Maintenance](OPERATIONS.md#maintenance)." : ""}
 
+@if(cluster.paired())
+**This cluster has a counterpart in another site or on another server.** To connect applications to both, switch between them or recover from losing one, see [STANDBY.md](${cluster.second() ? "../" : ""}STANDBY.md).
+
+@endif
 [contents]
 
 ## ${cluster.single() ? "Common causes" : "Ten common causes"}

@@ -164,7 +164,7 @@ postgresql:
   # (patroni, rewind.py, execute). Don't stop Patroni while its log shows "running pg_rewind".
   remove_data_directory_on_rewind_failure: true
   @if(host.paired())
-  # Don't promote this member while the other site accepts writes.
+  # Don't promote this member after the other site has taken over.
   pre_promote: /usr/local/sbin/pg-ha-may-promote
   @endif
   parameters:

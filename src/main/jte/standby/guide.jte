@@ -35,7 +35,7 @@ Passwords${cluster.tls() ? " and `ca.crt`" : ""} are the same in both sites, and
 
 The leader shuts down cleanly, and the second site is promoted once it has replayed everything. No commit is lost. Connections drop, and writes stop for some seconds. The first site then becomes the standby. To switch back, use `to=first`.
 
-If the standby doesn't catch up within a minute, the old leader starts again. If a host fails during the switch, run the same command once it is back, or undo the switch with `-e cancel=yes -e really=yes`.
+If the standby doesn't catch up within a minute, the old leader starts again. If a host fails during the switch, run the same command once it is back, or undo the switch with `-e cancel=yes -e really=yes`. If the standby is lost during the switch, fence it and add `-e fenced=yes` to that.
 
 ## Take over from a lost site
 
@@ -47,7 +47,7 @@ Commits that hadn't reached the standby are missing afterwards, even with synchr
 
 ## Bring the lost site back
 
-Restore the link between the sites before you let applications reach the lost one. Members that start while they can reach the new leader stay read-only. Copy out any missing rows that you need, with `su postgres -c psql` on the old leader. Then run:
+Restore the link between the sites before you let applications reach the lost one. If the lost site can reach the other one when it starts, it stays read-only and turns on maintenance mode. Copy out any missing rows that you need, with `su postgres -c psql` on the old leader. Then run:
 
     ansible-playbook promote.yml -e to=second -e rejoin=rewind -e really=yes
 
@@ -55,7 +55,7 @@ Restore the link between the sites before you let applications reach the lost on
 - **`rejoin=copy` copies everything,** and keeps the old data as `before-rejoin-*` beside the data folder until you delete it. Use it if the rewind fails, or if the standby fell further behind than `max_slot_wal_keep_size`.
 - **If the hosts are new,** run `site.yml` in that site's folder instead. It copies the leading site, which must be reachable. Otherwise, the first site would start as a new, empty cluster.
 
-Then [switch](#switch-sites) back whenever you like.
+A standby that was lost returns in the same way, if it doesn't catch up by itself. Afterwards, you can [switch](#switch-sites) back whenever you like.
 
 ## Operate both sites
 

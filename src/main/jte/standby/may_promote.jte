@@ -1,14 +1,27 @@
 @param dev.pghaadvisor.bundle.HostView host
 #!/bin/sh
-# Fails while the other site accepts writes. Patroni runs this before it promotes this member, so a site that returns
-# after a takeover stays read-only. If the other site doesn't answer, a failover here waits 1.5 s and goes ahead.
-leader=$(
-	# shellcheck disable=SC2043 # The other site can be a single server.
-	for address in ${String.join(" ", host.otherSite())}; do
-		${host.curlToPatroni()} -fs -m 1.5 -o /dev/null "${host.urls().patroni("$address")}/primary" && echo "$address" &
-	done
+# Fails if the other site was promoted after this one. Patroni runs this before it promotes this member, so a site that
+# returns after a takeover stays read-only. If the other site doesn't answer, a failover here waits 1.5 s and goes ahead.
+settings() {
+	${host.curlToPatroni()} -fs -m 1.5 -w '\n' "${host.urls().patroni("$1")}/config"
+}
+# Each promotion of a site raises this number in its shared settings.
+term() {
+	sed -n 's/.*"pg_ha_term": \([0-9]*\).*/\1/p' | sort -n | tail -n 1
+}
+
+theirs=$({
+	@for(String address : host.otherSite())
+	settings ${address} | grep -v '"standby_cluster"' | term &
+	@endfor
 	wait
-)
-[ -n "$leader" ] || exit 0
-echo "The other site accepts writes on $leader, so this site stays read-only. See 'Bring the lost site back' in STANDBY.md." >&2
+} | sort -n | tail -n 1)
+[ -n "$theirs" ] || exit 0
+own=$(settings ${host.address()}) || exit 0
+own=$(echo "$own" | term)
+[ "$theirs" -gt "@raw${own:-0}@endraw" ] || exit 0
+
+echo "The other site has taken over, so this site stays read-only. See 'Bring the lost site back' in STANDBY.md." >&2
+# Maintenance mode keeps this site closed if the other one stops answering.
+timeout 10 patronictl -c /etc/patroni/config.yml edit-config --quiet --force --set pause=true
 exit 1

@@ -116,6 +116,11 @@
       poll: 2
       changed_when: false
       when: inventory_hostname in plan.settle
+
+    - name: Mark the copy as complete
+      ansible.builtin.command: /usr/local/sbin/pg-ha-site copied
+      changed_when: false
+      when: plan.step == 'copy' and inventory_hostname in plan.start
 @if(cluster.addOns().backedUp())
 
 - name: Back up the leading site

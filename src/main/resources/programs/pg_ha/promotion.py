@@ -36,7 +36,8 @@ def survey() -> None:
         writable=site_switch.writable(),
         standby=standby,
         paused=bool(settings.get("pause")),
-        switching=settings.get(site_switch.MARK) or "",
+        switching=settings.get(site_link.MARK) or "",
+        term=site_link.term(settings),
         lag=site_link.lag(),
         other_writable=standby and leader and site_link.other_accepts_writes(),
         busy=next((name for name in UNFINISHED if (PENDING / name).exists()), ""),
@@ -104,15 +105,17 @@ def alone(step: Callable[[], None]) -> Callable[[], None]:
 
 
 def main(words: Sequence[str]) -> None:
-    steps = {
+    steps: dict[str, Callable[[], None]] = {
         "switch": site_switch.switch,
         "cancel": site_switch.cancel,
+        "cancel-fenced": lambda: site_switch.cancel(fenced=True),
         "take-over": site_switch.take_over,
         "found": site_rejoin.found,
         "attach": site_rejoin.attach,
         "stop": site_rejoin.stop,
         "clear": site_rejoin.clear,
         "copy": site_rejoin.copy,
+        "copied": lambda: site_rejoin.NEW_COPY.unlink(missing_ok=True),
         "rewind": site_rejoin.rewind,
     }
     verbs: dict[str, Callable[..., object]] = {

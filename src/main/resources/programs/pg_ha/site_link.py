@@ -11,6 +11,11 @@ from pg_ha.system import Failure, run
 
 T = TypeVar("T")
 
+# Keys in the shared settings, which Patroni ignores. The first names the leader of an unfinished switch. The second
+# counts promotions, so that pg-ha-may-promote can tell which site was promoted last.
+MARK = "pg_ha_switch"
+TERM = "pg_ha_term"
+
 
 def attempt(action: Callable[[], T]) -> T | None:
     try:
@@ -82,13 +87,17 @@ def lag() -> int | None:
     return int(found) if found else None
 
 
-def leading() -> Json:
+def term(settings: Json) -> int:
+    return int(settings.get(TERM) or 0)
+
+
+def leading(new_term: int) -> Json:
     """Returns the change that makes a site lead. Patroni deletes a key whose new value is null."""
-    return {"standby_cluster": None, "slots": {slot(): {"type": "physical"}}}
+    return {"standby_cluster": None, "slots": {slot(): {"type": "physical"}}, TERM: new_term}
 
 
 def reserve_wal(leader: str) -> None:
     """Has the other site keep WAL for this one, up to max_slot_wal_keep_size."""
     if slot() not in (ask("/config", host=leader).get("slots") or {}):
-        ask("/config", {"slots": leading()["slots"]}, leader)
+        ask("/config", {"slots": leading(0)["slots"]}, leader)
     until("the slot on the other site", 120, lambda: "physical" in replicate(leader, f"READ_REPLICATION_SLOT {slot()}"))

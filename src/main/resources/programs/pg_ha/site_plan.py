@@ -24,6 +24,8 @@ class Survey:
     paused: bool = False
     # The old leader of its site's unfinished switch.
     switching: str = ""
+    # The site that was promoted last has the higher number.
+    term: int = 0
     # The bytes that the other site has yet to replay, if it streams from this host.
     lag: int | None = None
     other_writable: bool = False
@@ -52,6 +54,10 @@ class Site:
     @property
     def switching(self) -> str:
         return next((host.switching for host in self.seen if host.switching), "")
+
+    @property
+    def term(self) -> int:
+        return max((host.term for host in self.seen), default=0)
 
     @property
     def names(self) -> list[str]:
@@ -107,11 +113,12 @@ def worker(old: Site) -> str:
     return old.switching
 
 
-def cancel(sites: list[Site]) -> Plan:
+def cancel(sites: list[Site], *, fenced: bool) -> Plan:
     old = next((site for site in sites if site.switching), None)
     if not old:
         raise Failure("There is no unfinished switch.")
-    return Plan([f"The {old.name} site opens again, with every commit."], "cancel", worker(old), settle=complete(old))
+    line = f"The {old.name} site opens again, with every commit that it had."
+    return Plan([line], "cancel-fenced" if fenced else "cancel", worker(old), settle=complete(old))
 
 
 def switch(new: Site, old: Site) -> Plan:
@@ -151,6 +158,8 @@ def rejoin(new: Site, old: Site, method: str) -> Plan:
     if method == "copy":
         line = f"The {old.name} site stops, puts its data aside and copies the {new.name} site."
         return Plan([line], "copy", old.names[0], stop=old.names, start=old.names, settle=complete(old))
+    if old.term > new.term:
+        raise Failure(f"The {old.name} site was promoted last, so a rewind would discard its commits. Use rejoin=copy.")
     line = f"The {old.name} site discards every commit that the {new.name} site doesn't have, and follows it."
     return Plan([line], "rewind", old.names[0], start=old.names, settle=complete(old))
 
@@ -158,7 +167,7 @@ def rejoin(new: Site, old: Site, method: str) -> Plan:
 def change(request: dict[str, Any], sites: list[Site]) -> Plan:
     to, method, fenced = str(request["to"]).strip().lower(), request["rejoin"], flag(request, "fenced")
     if flag(request, "cancel"):
-        return cancel(sites)
+        return cancel(sites, fenced=fenced)
     if not (to or method or fenced or flag(request, "really")):
         return Plan([])
     if to not in SITES:
@@ -168,8 +177,13 @@ def change(request: dict[str, Any], sites: list[Site]) -> Plan:
     new, old = sites if to == SITES[0] else reversed(sites)
     if method:
         return rejoin(new, old, method)
+    if old.writer and new.seen and not (new.standby or new.writer):
+        raise Failure(f"The {to} site doesn't follow yet. Run -e to={old.name} -e rejoin=rewind first. See STANDBY.md.")
     if not new.leader:
-        raise Failure(f"The {to} site has no leader. Run hactl list there.")
+        raise Failure(
+            f"The {to} site has no leader. Run hactl list there. To undo a switch, use cancel=yes. If the site closed "
+            "itself after a takeover and the other site is lost for good, run hactl resume."
+        )
     if not new.standby:
         if old.switching and not fenced:
             return switch(new, old)

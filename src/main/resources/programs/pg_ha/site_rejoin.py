@@ -8,11 +8,24 @@ from pathlib import Path
 
 from pg_ha import config, patroni, sites
 from pg_ha.patroni import ask
-from pg_ha.site_link import as_postgres, attempt, each, other_leader, receives, replicate, reserve_wal, slot, until
-from pg_ha.site_switch import MARK, runs
+from pg_ha.site_link import (
+    MARK,
+    TERM,
+    as_postgres,
+    attempt,
+    each,
+    other_leader,
+    receives,
+    replicate,
+    reserve_wal,
+    slot,
+    term,
+    until,
+)
+from pg_ha.site_switch import runs
 from pg_ha.system import Failure, run, sync, write
 
-# Exists while this host's data is a copy that promote.yml hasn't finished with. A second run keeps that copy.
+# Exists from the time that the old data is put aside until promote.yml ends. A second run keeps the new data.
 NEW_COPY = Path("/var/lib/pg-ha/site-copied")
 # Patroni populates an empty etcd from this file.
 SHARED = "patroni.dynamic.json"
@@ -110,11 +123,11 @@ def clear() -> None:
         data().rename(aside)
         sync(data().parent)
         print(f"The previous data is in {aside}.")
+    NEW_COPY.touch()
 
 
 def copy() -> None:
     """Runs once all members have stopped and put their data aside."""
-    NEW_COPY.touch()
     if not (data() / "PG_VERSION").exists():
         fetch(leader())
     name = config.section("cluster").text("name")
@@ -122,8 +135,11 @@ def copy() -> None:
     forget = "/usr/local/sbin/hactl", "remove", name
     until("the leader lock to expire", PATIENCE, lambda: run(*forget, text=f"{name}\nYes I am aware\n") or "done", 2)
     run("systemctl", "enable", "--now", "patroni.service")
-    until("this host to follow the other site", 3600, lambda: receives() and sites.follows(ask("/config")), 1)
-    NEW_COPY.unlink()
+    try:
+        until("this host to follow the other site", 600, lambda: receives() and sites.follows(ask("/config")), 1)
+    except Failure as problem:
+        NEW_COPY.unlink(missing_ok=True)
+        raise Failure(f"{problem} See journalctl -u patroni. The same command now makes a new copy.") from None
     print("This site is a new copy, and follows the other one.")
 
 
@@ -132,7 +148,8 @@ def rewind() -> None:
     source = leader()
     until("Patroni and etcd in this site", PATIENCE, lambda: ask("/config"))
     reserve_wal(source)
-    ask("/config", {"standby_cluster": sites.standby_cluster(), "slots": {slot(): None}, "pause": None, MARK: None})
+    following = {"standby_cluster": sites.standby_cluster(), "slots": {slot(): None}, "pause": None, MARK: None}
+    ask("/config", following | {TERM: term(ask("/config", host=source))})
     end = time.monotonic() + PATIENCE
     while not attempt(lambda: streams(source)):
         if time.monotonic() > end:

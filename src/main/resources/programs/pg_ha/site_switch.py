@@ -9,11 +9,22 @@ import re
 from pg_ha import config, sites
 from pg_ha.patroni import ask
 from pg_ha.repository import position
-from pg_ha.site_link import as_postgres, attempt, each, leading, other_accepts_writes, other_leader, query, slot, until
+from pg_ha.site_link import (
+    MARK,
+    TERM,
+    as_postgres,
+    attempt,
+    each,
+    leading,
+    other_accepts_writes,
+    other_leader,
+    query,
+    slot,
+    term,
+    until,
+)
 from pg_ha.system import Failure, run
 
-# A key in the shared settings, which Patroni ignores. It names the leader of an unfinished switch.
-MARK = "pg_ha_switch"
 CATCH_UP_SECONDS = 60
 
 
@@ -59,6 +70,10 @@ def close() -> None:
         # The shutdown has less to write after a checkpoint.
         query("CHECKPOINT", None)
         as_postgres("pg_ctl", "stop", "-D", data(), "-m", "fast", "-t", "300")
+    caught_up(target)
+
+
+def caught_up(target: str) -> None:
     end = position(control("Latest checkpoint location"))
     until(
         "the standby to replay the last commit",
@@ -75,21 +90,27 @@ def paused() -> bool:
     )
 
 
-def reopen() -> None:
+def reopen(*, fenced: bool = False) -> None:
     if other_accepts_writes():
         raise Failure("The other site already accepts writes. Run promote.yml for that site to finish the switch.")
-    if sites.follows(ask("/config")):
-        # The other site might be in the middle of its promotion.
-        if not each(lambda address: sites.follows(ask("/config", host=address)) or None):
-            raise Failure("The other site might have been promoted. Run promote.yml for that site to finish.")
-        ask("/config", leading())
+    settings = ask("/config")
+    if sites.follows(settings):
+        if not fenced and not each(lambda address: sites.follows(ask("/config", host=address)) or None):
+            raise Failure(
+                "The other site might have been promoted. Run promote.yml for that site to finish the switch. "
+                "If that site is lost, fence it and cancel with -e fenced=yes."
+            )
+        # The other site might already have the next term.
+        ask("/config", leading(term(settings) + 2 if fenced else term(settings)))
     start()
     ask("/config", {"pause": None, MARK: None})
 
 
-def cancel() -> None:
+def cancel(*, fenced: bool = False) -> None:
     if ask("/config").get(MARK):
-        reopen()
+        reopen(fenced=fenced)
+    if not writable():
+        raise Failure("The switch has finished, so the other site leads. To return, switch back.")
     print("The switch was cancelled, and the old leader accepts writes.")
 
 
@@ -107,19 +128,26 @@ def switch() -> None:
         ask("/config", {"standby_cluster": sites.standby_cluster(), "slots": {slot(): None}})
     elif not settings.get(MARK):
         return
-    if target := standby_leader():
-        ask("/config", leading(), target)
-    until("the other site's promotion. No site accepts writes. Run the same command again", 300, other_leader)
-    ask("/config", {"pause": None, MARK: None})
+    try:
+        if target := standby_leader():
+            # The standby might have another leader by now.
+            caught_up(target)
+            ask("/config", leading(term(settings) + 1), target)
+        until("the other site's promotion", 300, other_leader)
+    except Failure as problem:
+        raise Failure(f"{problem} No site accepts writes. Run the same command again, or cancel=yes.") from None
+    ask("/config", {"pause": None, MARK: None, TERM: term(settings) + 1})
     print("The other site has every commit, and accepts writes.")
 
 
 def take_over() -> None:
     """Runs on the standby's leader. PostgreSQL replays all WAL that it has received before it is promoted."""
-    if sites.follows(ask("/config")):
+    settings = ask("/config")
+    if sites.follows(settings):
         if other_accepts_writes():
             raise Failure("The other site accepts writes again. This site is still the standby.")
-        ask("/config", leading())
+        # A cancelled switch can raise the other site's term by 2 without this site's knowledge.
+        ask("/config", leading(term(settings) + 3) | {MARK: None})
     until("the promotion. See journalctl -u patroni", 3600, lambda: ask("/primary"))
     last = query("SELECT pg_last_xact_replay_timestamp()")
     print("This site accepts writes." + (f" The last commit that it received is from {last}." if last else ""))

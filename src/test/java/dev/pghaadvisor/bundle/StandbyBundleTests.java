@@ -73,7 +73,7 @@ class StandbyBundleTests {
 	@Test
 	void linesAreReadAsPeopleTypeThemAndSavedClean() {
 		ClusterPlan plan = plan(
-				"\ufeff# far away\r\n10.2.0.11\tdb4\r\n\r\ndb5, 10.2.0.12 sshPort = 2222\r\ndb6 10.2.0.13/24 # rack 2\r\n",
+				"\ufeff# far away\r\n10.2.0.11\tdb4.example.org db4\r\n\r\ndb5, ansible_host=10.2.0.12 ansible_port = 2222\r\ndb6 10.2.0.13/24 # rack 2\r\n",
 				" 10.2.0.100 ");
 		assertThat(plan.record())
 			.containsEntry("standbyHosts", List.of("db4 10.2.0.11", "db5 10.2.0.12 sshPort=2222", "db6 10.2.0.13"))

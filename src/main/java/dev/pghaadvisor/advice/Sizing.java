@@ -260,7 +260,8 @@ record Sizing(Advice advice, @Nullable Nodes nodes, Map<String, ?> inventory, Li
 	}
 
 	private static String words(Nodes size) {
-		return size.single() ? "design for one server" : size.design().id() + " design on " + size.hosts() + " hosts";
+		return size.single() ? "design without automatic failover"
+				: size.design().id() + " design on " + size.hosts() + " hosts";
 	}
 
 	private static String names(List<?> hosts) {

@@ -65,10 +65,8 @@ public final class Shortfalls {
 		Forecast lost = Forecasts.leaderFailure(forecasts);
 		if (plan.shape().single()) {
 			return Optional.of(new Finding("rto-not-met",
-					new Effect.Miss(
-							"If the server fails, writes stop until someone acts. Your limit is %d s.".formatted(
-									rto.seconds()),
-							"Accept the longer outage, or add hosts for automatic failover."),
+					new Effect.Miss("If the server fails, writes stop until someone acts. Your limit is %d s."
+						.formatted(rto.seconds()), "Accept the longer outage, or add hosts for automatic failover."),
 					Map.of(Rto.CHOICE.id(), rto.id()), lost.how(), List.of(SOURCE)));
 		}
 		if (lost.unbounded()) {

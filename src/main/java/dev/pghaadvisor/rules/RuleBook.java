@@ -141,7 +141,13 @@ public record RuleBook(Questionnaire questionnaire, List<Rule> rules, List<Decla
 	 * list if changing two answers isn't enough to reach the other design.
 	 */
 	public List<Counterfactual> counterfactuals(Answers answers) {
-		return new Judge(this.rules).counterfactuals(answers);
+		Judge judge = new Judge(this.rules);
+		if (judge.design(answers.options()) != Design.FULL) {
+			return judge.counterfactuals(answers);
+		}
+		// Giving up automatic failover is not a way to get the simple design.
+		return new Judge(this.rules.stream().filter((rule) -> !rule.does(Effect.ManualFailover.class)).toList())
+			.counterfactuals(answers);
 	}
 
 	Resolver resolver() {

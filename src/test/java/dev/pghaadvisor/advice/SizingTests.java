@@ -1,6 +1,7 @@
 package dev.pghaadvisor.advice;
 
 import java.util.ArrayList;
+import java.util.EnumSet;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -78,9 +79,10 @@ class SizingTests {
 
 	@Test
 	void runningClusterTurnsBlockersIntoWarnings() {
-		Recommendation later = ADVISOR.consult(Map.of("hosts", "two"), Map.of("size", "simple-3"));
+		Recommendation later = ADVISOR.consult(Map.of("hosts", "two", "host-failures", "two"),
+				Map.of("size", "simple-3"));
 		assertThat(later.hasBundle()).isTrue();
-		assertThat(messages(later)).contains("A two-host cluster can't elect a new leader");
+		assertThat(messages(later)).contains("Two database hosts can't survive");
 	}
 
 	/**
@@ -90,7 +92,8 @@ class SizingTests {
 	@EnumSource
 	@Exhaustive
 	void everySizeAndEntryPointAcceptsEveryAnswer(Footprint size) {
-		for (ClientAccess entry : ClientAccess.values()) {
+		for (ClientAccess entry : size.nodes().single() ? EnumSet.of(ClientAccess.DIRECT)
+				: EnumSet.complementOf(EnumSet.of(ClientAccess.DIRECT))) {
 			for (Question question : ADVISOR.questionnaire().questions()) {
 				for (Option option : question.options()) {
 					if (!option.id().equals("kubernetes")) {

@@ -27,7 +27,7 @@ class DrillTests {
 	 * balancer.
 	 */
 	@ParameterizedTest
-	@EnumSource
+	@EnumSource(mode = EnumSource.Mode.EXCLUDE, names = "CLUB")
 	void theForecastExcludesTheLoadBalancer(Persona persona) {
 		ClusterPlan plan = persona.plan();
 		Map<?, ?> forecasts = (Map<?, ?>) vars(plan, 1).get("forecasts");

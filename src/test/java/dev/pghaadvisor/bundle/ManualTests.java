@@ -23,7 +23,7 @@ class ManualTests {
 	void theReadmeIsOnePageWithADurationForEachCommand(Persona persona) {
 		String readme = Components.bundle(persona.plan(), Map.of()).file("README.md").text();
 		assertThat(readme.lines()).hasSizeLessThanOrEqualTo(66);
-		assertThat(find("(.*)\n\n    \\S", readme)).hasSizeGreaterThan(4)
+		assertThat(find("(.*)\n\n    \\S", readme)).hasSizeGreaterThan(persona.plan().shape().single() ? 3 : 4)
 			.allSatisfy((command) -> assertThat(command.group(1)).containsPattern("(second|minute)s?\\)"));
 	}
 

@@ -104,9 +104,9 @@ class CommandsTests {
 	void blockedAnswersGetAdviceButNoFiles() throws IOException {
 		Files.writeString(this.file, "answers: {hosts: two, host-failures: two}\ninventory:\n");
 		assertThat(run("advise", this.file)).isZero();
-		assertThat(this.out).contains("third host");
+		assertThat(this.out).contains("Use more hosts");
 		assertThat(bundle()).isOne();
-		assertThat(this.err).contains("No design fits", "third host");
+		assertThat(this.err).contains("No design fits", "Use more hosts");
 		assertThat(this.output).doesNotExist();
 	}
 

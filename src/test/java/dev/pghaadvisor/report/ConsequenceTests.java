@@ -93,28 +93,28 @@ class ConsequenceTests {
 
 	@Test
 	void explainsWhyAnAnswerRulesOutEveryDesign() {
-		Consequence consequence = consequence(Map.of(), "hosts", "two");
+		Consequence consequence = consequence(Map.of("host-failures", "two"), "hosts", "two");
 		assertThat(consequence.asked()).isEqualTo("How many hosts can you use? “Two” instead of “As needed”");
 		assertThat(consequence.effect())
-			.isEqualTo("ruled out every design: A two-host cluster can't elect a new leader after one host fails.");
+			.isEqualTo("ruled out every design: Two database hosts can't survive the failure of both.");
 	}
 
 	@Test
 	void showsTheDesignThatAnAnswerUnblocks() {
-		assertThat(consequence(Map.of("hosts", "two"), "hosts", "three").effect())
+		assertThat(consequence(Map.of("platform", "kubernetes"), "platform", "debian-13").effect())
 			.isEqualTo("made the simple design possible, with 3 hosts.");
-		assertThat(of(Map.of("hosts", "two"), Map.of("availability", "99.99")).effect())
+		assertThat(of(Map.of("hosts", "two", "host-failures", "two"), Map.of("availability", "99.99")).effect())
 			.isEqualTo("made the full design possible, with 8 hosts.");
 	}
 
 	@Test
 	void reportsWhenAdviceStaysBlocked() {
-		assertThat(consequence(Map.of("hosts", "two"), "storage", "nvme").effect())
+		assertThat(consequence(Map.of("hosts", "two", "host-failures", "two"), "storage", "nvme").effect())
 			.isEqualTo("changed nothing: there is still no suitable design.");
 		Consequence other = consequence(Map.of("hosts", "two", "host-failures", "two"), "hosts", "three");
 		assertThat(other.effect()).isEqualTo("changed the blockers, but there is still no suitable design.");
 		assertThat(other.details()).anyMatch((line) -> line.startsWith("New blocker: "))
-			.anyMatch((line) -> line.startsWith("No longer a blocker: A two-host cluster can't elect"));
+			.anyMatch((line) -> line.startsWith("No longer a blocker: Two database hosts can't survive"));
 	}
 
 	@Test

@@ -36,7 +36,7 @@ class DecisionRecordTests {
 	void omitsDefaultAnswersAndHasNoRejectedSectionWhenBlocked() {
 		assertThat(record(WRITER.view(Recommendations.ADVISOR.consult(Map.of(), Map.of()))))
 			.contains("All answers are the defaults");
-		assertThat(record(WRITER.view(Recommendations.blocked()))).contains("fail over manually")
+		assertThat(record(WRITER.view(Recommendations.blocked()))).contains("Two database hosts")
 			.doesNotContain("## Rejected");
 	}
 

@@ -28,7 +28,7 @@ class GivenDesignTests {
 			read-scaling | now           | simple-3 | recommend the full design on
 			criticality  | revenue       | simple-3 | recommend the full design on
 			criticality  | internal      | full-8   | recommend the simple design on
-			hosts        | two           | simple-3 | find no design for these answers.
+			platform     | kubernetes    | simple-3 | find no design for these answers.
 			""")
 	void keepsARunningClustersDesignAndShowsTheCurrentAdvice(String question, String option, String size,
 			String advised) {

@@ -39,7 +39,7 @@ class HeadlineTests {
 
 	@Test
 	void theHeadlineCountsEveryMachine() {
-		planned().forEach((one) -> {
+		clusters().forEach((one) -> {
 			String headline = Wording.headline(one.plan(), false);
 			long counted = number(headline, "(\\d+) hosts")
 					+ Stream.of("a witness", "a backup host").filter(headline::contains).count();
@@ -80,7 +80,7 @@ class HeadlineTests {
 
 	@Test
 	void asynchronousLossIsStatedInBytesAndNeverShownAsMet() {
-		assertThat(planned().filter((one) -> !one.plan().synchronous().on()).toList()).isNotEmpty()
+		assertThat(clusters().filter((one) -> !one.plan().synchronous().on()).toList()).isNotEmpty()
 			.allSatisfy((one) -> {
 				ReportView.Tile tile = tile(WRITER.view(one), "Data loss if the leader");
 				assertThat(number(tile.value(), "≤ (\\d+) MB") * 1024 * 1024)
@@ -131,10 +131,21 @@ class HeadlineTests {
 			.allSatisfy((one) -> assertThat(WRITER.view(one).alternatives().notices())
 				.allSatisfy((notice) -> assertThat(notice.message() + notice.change())
 					.doesNotContainPattern("(?i)(generated|these) files|the bundle")));
+	}
+
+	@Test
+	void aReportWithoutFailoverSaysSoAndPromisesNoFailoverTime() {
+		assertThat(planned().filter((one) -> one.plan().shape().single()).toList()).isNotEmpty().allSatisfy((one) -> {
+			ReportView view = WRITER.view(one);
+			assertThat(view.headline()).endsWith(": no automatic failover");
+			assertThat(tile(view, "Write outage").value()).startsWith("until ");
+			assertThat(view.brief().whenTheLeaderDies()).doesNotContainPattern("\\d s");
+			assertThat(view.comparison()).isEmpty();
+		});
 		ReportView distant = WRITER
 			.view(ADVISOR.consult(Map.of("criticality", "revenue", "sites", "distant", "hosts", "two"), Map.of()));
-		assertThat(distant.headline()).startsWith("Run a primary and a standby");
-		assertThat(distant.alternatives().toString() + distant.blockers()).doesNotContain("witness.");
+		assertThat(distant.alternatives().notices()).extracting(ReportView.Notice::rule)
+			.containsExactly("two-servers-promote-manually");
 	}
 
 	@Test
@@ -206,6 +217,10 @@ class HeadlineTests {
 
 	private static Stream<Recommendation> planned() {
 		return ALL.stream().filter(Recommendation::hasBundle);
+	}
+
+	private static Stream<Recommendation> clusters() {
+		return planned().filter((one) -> !one.plan().shape().single());
 	}
 
 	private static List<String> rules(Recommendation recommendation) {

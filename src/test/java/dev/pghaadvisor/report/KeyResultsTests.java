@@ -109,7 +109,7 @@ class KeyResultsTests {
 		assertThat(view.why()).isEmpty();
 		assertThat(view.margin()).isEmpty();
 		assertThat(view.brief().whenTheLeaderDies()).isEmpty();
-		assertThat(view.preview()).isEqualTo("Run a primary and a standby, and fail over manually.");
+		assertThat(view.preview()).isEqualTo("No design fits these answers.");
 	}
 
 	private static ReportView view(Map<String, String> answers) {
@@ -138,9 +138,9 @@ class KeyResultsTests {
 	void smallerSetupsAreComparedWithTheCluster() {
 		assertThat(view(Map.of("criticality", "internal", "team", "none")).alternatives().setups())
 			.extracting(Alternatives.Setup::services)
-			.containsExactly(1, 2, 12);
+			.containsExactly(3, 6, 12);
 		assertThat(view(Map.of("hosts", "two", "network", "aws")).headline())
-			.isEqualTo("Run a primary and a standby, and fail over manually");
+			.isEqualTo("Build two servers with manual promotion: no automatic failover");
 		assertThat(view(Map.of("criticality", "revenue")).alternatives()).isEqualTo(Alternatives.NONE);
 	}
 

@@ -87,11 +87,11 @@ class ArticleCasesTests {
 	}
 
 	@Test
-	void twoHostsAreBlockedForLackOfQuorumAndHaveNoSettings() {
-		Advice advice = advise(Map.of("hosts", "two"));
-		assertThat(advice.design()).isNull();
-		assertThat(advice.settings().asMap()).isEmpty();
-		assertThat(advice.blockers()).extracting(Finding::rule).containsExactly("two-hosts-have-no-quorum");
+	void twoHostsHaveNoQuorumAndGetAStandbyServer() {
+		Advice advice = advise(Map.of("hosts", "two", "criticality", "revenue", "routing", "advanced"));
+		assertThat(advice.design()).isEqualTo(Design.SIMPLE);
+		assertThat(advice.settings().asMap()).containsEntry("footprint", "simple-1").containsEntry("standby", "server");
+		assertThat(advice.findings()).extracting(Finding::rule).contains("two-hosts-have-no-quorum");
 	}
 
 	@ParameterizedTest
@@ -117,7 +117,7 @@ class ArticleCasesTests {
 			.filter((one) -> one.rule().equals("two-sites-fail-over-by-decision"))
 			.findFirst()
 			.orElseThrow();
-		assertThat(warning.change()).contains("witness", "third site", "standby cluster", "by hand");
+		assertThat(warning.change()).contains("witness", "third site", "standby cluster", "promote.yml");
 	}
 
 	@Test

@@ -33,7 +33,7 @@ class InventoryHostsTests {
 	@Test
 	void reportsTheExpectedNumberOfHosts() {
 		assertThat(errors(SIMPLE, Map.of("hosts", List.of(Map.of())))).containsExactly(new InputError("hosts",
-				"Your answers require 3 hosts, not 1. A safe leader election needs at least three hosts",
+				"Your answers require 3 hosts, not 1. A safe leader election needs at least three hosts. For fewer, change your answer on the number of hosts",
 				List.of("3 hosts in the order pg1, pg2, pg3")));
 		assertThat(errors(SIMPLE, Map.of("size", "simple-3", "hosts", List.of(Map.of(), Map.of(), Map.of(), Map.of()))))
 			.extracting(InputError::message)

@@ -31,7 +31,7 @@ class ReportPagesTests {
 
 	@Test
 	void blockedAdviceHasNoOtherDesignToSwitchTo() {
-		assertThat(this.mvc.get().uri("/advice?criticality=revenue&hosts=two")).hasStatusOk()
+		assertThat(this.mvc.get().uri("/advice?criticality=revenue&host-failures=two&hosts=two")).hasStatusOk()
 			.bodyText()
 			.contains("What would change it")
 			.doesNotContain("design if</h3>");

@@ -55,7 +55,7 @@ class RequestIdTests {
 	void aMissingBundleIsExplainedAndKeepsTheRequestId() throws IOException {
 		String problem = get("/advice/bundle.zip?host-failures=two&hosts=two", "Accept: */*");
 		assertThat(problem).startsWith("HTTP/1.1 404")
-			.contains("There are no files for these answers.", "two-host cluster", "\"requestId\":\"" + id(problem));
+			.contains("There are no files for these answers.", "Two database hosts", "\"requestId\":\"" + id(problem));
 	}
 
 	@Test

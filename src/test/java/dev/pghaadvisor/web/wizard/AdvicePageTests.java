@@ -48,7 +48,7 @@ class AdvicePageTests {
 
 	@Test
 	void blockedAdviceShowsFixesFirstAndNoWeights() {
-		assertThat(this.mvc.get().uri("/advice?hosts=two")).bodyText()
+		assertThat(this.mvc.get().uri("/advice?host-failures=two&hosts=two")).bodyText()
 			.containsPattern("<p class=\"actions\">\\s*<a role=\"button\" href=\"/advisor[^\"]*\">Change the answers")
 			.doesNotContain("favour simple", "favour full");
 	}

@@ -249,11 +249,11 @@ class LiveWizardIT extends BrowserTest {
 	void blockedAdviceShowsWhatToChange() {
 		Page page = open(desktop());
 		page.navigate("/advisor?step=environment");
-		answer(page, "hosts-two");
+		answer(page, "platform-kubernetes");
 		assertThat(changed(page)).containsText("No design fits");
 		assertThat(changed(page)).containsText("ruled out every design");
-		assertThat(page.locator("#result")).containsText("Add a third host");
-		answer(page, "hosts-three");
+		assertThat(page.locator("#result")).containsText("Use CloudNativePG");
+		answer(page, "platform-debian-13");
 		assertThat(changed(page)).containsText("made the simple design possible, with 3 hosts.");
 	}
 

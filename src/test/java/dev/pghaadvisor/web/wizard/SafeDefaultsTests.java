@@ -95,6 +95,9 @@ class SafeDefaultsTests {
 			.forEach((prompt) -> this.advisor.questionnaire()
 				.question(prompt.question())
 				.options()
+				.stream()
+				// Without automatic failover, no outage limit can be met.
+				.filter((option) -> !(prompt.question().equals("hosts") && List.of("one", "two").contains(option.id())))
 				.forEach((option) -> assertThat(
 						this.advisor.consult(Map.of(prompt.question(), option.id(), "derive", "all"), Map.of())
 							.warnings())

@@ -34,14 +34,14 @@
 - id: one-server
   title: One server for a wiki
   told: Our wiki has one virtual machine. If it's down for a morning, people wait.
-  answers: { criticality: internal, workload: small, connections: under-100, availability: best-effort, rto: minutes, backups: host, hosts: one }
+  answers: { criticality: internal, workload: small, connections: under-100, availability: best-effort, rto: minutes, hosts: one }
   expected: { footprint: simple-1, entry: direct, standby: none }
   says: [one-server-has-no-failover]
   because: One server with tested backups is enough. The report must say that nothing fails over.
 - id: one-server-for-a-shop
   title: A shop on one server
   told: We can't lose a single order, but we only have one server.
-  answers: { criticality: revenue, rpo: zero, backups: s3, hosts: one }
+  answers: { criticality: revenue, rpo: zero, hosts: one }
   expected: { footprint: simple-1, entry: direct, synchronous-mode: "off" }
   says: [one-server-has-no-failover, rpo-not-met]
   because: No second host can confirm a commit. The shop gets its files, and the report shows the missed target first.

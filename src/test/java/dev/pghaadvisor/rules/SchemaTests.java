@@ -43,7 +43,7 @@ class SchemaTests {
 
 	@Test
 	void theSchemaListsExactlyTheSupportedEffects() {
-		assertThat(names(SCHEMA.get("effects"))).containsExactlyInAnyOrder("require", "suffice", "favour", "set",
+		assertThat(names(SCHEMA.get("effects"))).containsExactlyInAnyOrder("require", "suffice", "failover", "favour", "set",
 				"warn", "suggest", "block");
 	}
 

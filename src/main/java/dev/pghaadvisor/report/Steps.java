@@ -23,19 +23,26 @@ final class Steps {
 			return List.of(Message.of("step.change-answers"));
 		}
 
+		boolean single = plan.shape().single();
 		if (!plan.shape().platform().installed()) {
-			return List.of(Message.of("step.machines", hardware(plan)), Message.of("step.by-hand"),
-					Message.of("step.backups-by-hand"));
+			return List.of(machines(plan), Message.of("step.by-hand"),
+					Message.of(single ? "step.server-backups" : "step.backups-by-hand"));
 		}
 		boolean own = "own".equals(plan.advice().answers().options().get("backups"));
-		String backups = plan.shape().addOns().backedUp() ? "step.rehearse" : own ? "step.own-backups" : "step.backups";
+		String backups = plan.shape().addOns().backedUp() ? "step.rehearse"
+				: single ? "step.server-backups" : own ? "step.own-backups" : "step.backups";
 		List<Message> steps = new ArrayList<>(List.of(
-				Message.of("step.machines", hardware(plan)), plan.inventory().isExample()
+				machines(plan), plan.inventory().isExample()
 						? Message.of("step.enter-hosts", Message.of("step.prepare")) : Message.of("step.prepare"),
 				Message.of("step.install")));
 		steps.addAll(migration(plan));
-		steps.addAll(List.of(Message.of(backups), Message.of("step.drill")));
+		steps.addAll(List.of(Message.of(backups), Message.of(single ? "step.reboot" : "step.drill")));
 		return steps;
+	}
+
+	private static Message machines(ClusterPlan plan) {
+		return Message.of((plan.allHosts().size() > 1 || plan.hasStandbyServer()) ? "step.machines" : "step.server",
+				hardware(plan));
 	}
 
 	/** The method and its reason, the copy time, the write outage and the way back. */

@@ -118,7 +118,7 @@
 - id: two-sites-fail-over-by-decision
   when: { design: [simple, full], sites: [two], rpo: [minutes, seconds], hosts: [two-and-witness, three, five, eight-or-more] }
   then: { suggest: { message: "Two sites can't fail over to each other automatically.", change: "The files include a standby cluster for the second site. Switch to it with promote.yml, as described in STANDBY.md. For automatic failover, put an etcd witness at a third site." } }
-  because: One of the two sites has the etcd majority. If that site stops responding, the other site can't tell a site failure from a broken link.
+  because: With one etcd for both sites, one site would have the majority. If that site stops responding, the other site can't tell a site failure from a broken link.
   sources: [patroni-multi-dc, etcd-faq]
 - id: sites-share-their-layer-2
   when: { failover: [automatic], sites: [two-and-witness, three], network: [same-l2], load-balancer: [none, unknown], drivers: [single-host, unknown] }

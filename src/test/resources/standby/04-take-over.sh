@@ -14,6 +14,7 @@ for host in $(hosts_of first postgresql); do says '^t$' superuser "$host" 'SELEC
 for host in $(hosts_of second postgresql); do lab power-on "$host"; done
 leader second
 echo "= the lost site starts again: it stays read-only, also while the other site restarts"
+if monitored; then fires StandbyMissing; fi
 promote -e to=second -e rejoin=rewind -e really=yes
 follows first
 switch_to first "failback after a rewind"

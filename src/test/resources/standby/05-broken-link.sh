@@ -1,8 +1,10 @@
 # A standby that stops replaying must not be promoted.
 start_writer
-superuser "$(leader second)" 'SELECT pg_wal_replay_pause()'
+slow=$(leader second)
+replay=$(superuser "$slow" "SELECT pid FROM pg_stat_activity WHERE backend_type = 'startup'")
+on "$slow" "kill -STOP $replay"
 refused 'old leader accepts writes again' promote -e to=second -e really=yes
-superuser "$(leader second)" 'SELECT pg_wal_replay_resume()'
+on "$slow" "kill -CONT $replay"
 stop_writer "switch given up, because the standby doesn't replay"
 follows second
 
@@ -17,7 +19,6 @@ promote -e to=second -e fenced=yes -e really=yes
 leading second
 for host in $(hosts_of first); do lab heal "$host"; done
 for host in $(hosts_of first postgresql); do on "$host" 'nft delete table inet wall'; done
-if monitored; then fires StandbyMissing; fi
 interrupt 'MB copied' promote.yml -e to=second -e rejoin=copy -e really=yes
 promote -e to=second -e rejoin=copy -e really=yes
 follows first

@@ -9,7 +9,8 @@ import java.util.Set;
 final class PairedFiles {
 
 	/** Playbooks that only make sense on a cluster that accepts writes. */
-	private static final Set<String> LEADING = Set.of("drill.yml", "restore.yml", "upgrade.yml", "rollback.yml", "import.yml");
+	private static final Set<String> LEADING = Set.of("drill.yml", "restore.yml", "upgrade.yml", "rollback.yml",
+			"import.yml");
 
 	/** Playbooks that change what both clusters share. */
 	private static final Set<String> SHARED = Set.of("rotate.yml", "renew.yml", "import.yml");
@@ -24,9 +25,9 @@ final class PairedFiles {
 				files.add(render(cluster, file.path(), "elsewhere"));
 			}
 			else if (cluster.second() && file.path().equals("README.md")) {
-files.add(render(cluster, file.path(), "readme"));
-}
-else if (LEADING.contains(file.path())) {
+				files.add(render(cluster, file.path(), "readme"));
+			}
+			else if (LEADING.contains(file.path())) {
 				files.add(startingWith("leading-site", file));
 			}
 			else if (file.path().equals("verify.yml")) {
@@ -41,9 +42,9 @@ else if (LEADING.contains(file.path())) {
 		files.add(render(cluster, "tasks/site-step.yml", "step"));
 		files.add(render(cluster, "tasks/follow-site-step.yml", "follow"));
 		if (cluster.second()) {
-files.removeIf((file) -> file.path().equals("IMPORT.md"));
-}
-else {
+			files.removeIf((file) -> file.path().equals("IMPORT.md"));
+		}
+		else {
 			files.add(render(cluster, "plays/both-sites.yml", "both"));
 			files.add(render(cluster, "promote.yml", "promote"));
 			files.add(render(cluster, "STANDBY.md", "guide"));

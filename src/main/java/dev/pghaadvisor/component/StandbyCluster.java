@@ -16,6 +16,7 @@ import dev.pghaadvisor.plan.shape.Shape;
 import dev.pghaadvisor.plan.shape.Standby;
 import dev.pghaadvisor.rules.Effect;
 import dev.pghaadvisor.rules.Finding;
+import dev.pghaadvisor.rules.Harm;
 import dev.pghaadvisor.rules.RuleSource;
 import dev.pghaadvisor.rules.Settings;
 
@@ -87,7 +88,8 @@ final class StandbyCluster implements Component {
 	}
 
 	private static List<Finding> warning(String id, String message, String change, String because) {
-		return List.of(new Finding(id, new Effect.Warn(message, change), Map.of(), because, SOURCES));
+		return List
+			.of(new Finding(id, new Effect.Warn(message, change, Harm.SERIOUS, Map.of()), Map.of(), because, SOURCES));
 	}
 
 }

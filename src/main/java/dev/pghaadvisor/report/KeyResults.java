@@ -21,6 +21,7 @@ import dev.pghaadvisor.forecast.Shortfalls;
 import dev.pghaadvisor.forecast.evidence.DrillSummary;
 import dev.pghaadvisor.forecast.evidence.Evidence;
 import dev.pghaadvisor.plan.ClusterPlan;
+import dev.pghaadvisor.plan.OtherSite;
 import dev.pghaadvisor.plan.Restore;
 import dev.pghaadvisor.plan.shape.HostsAvailable;
 import dev.pghaadvisor.questionnaire.Answers;
@@ -201,6 +202,10 @@ final class KeyResults {
 			// For one server, the second tile already states the data loss.
 			tiles.addAll(disaster(Restore.of(plan)).subList((single && !plan.hasStandbyServer()) ? 1 : 0, 2));
 		}
+		if (!single && OtherSite.of(plan).isPresent()) {
+			tiles.add(new ReportView.Tile("Write outage if the leading site fails", "until you promote",
+					"Commits don't wait for the standby.", null));
+		}
 		tiles.add(single ? new OneServer(plan).work() : work(recommendation, plan));
 		tiles.sort(Comparator.comparing((tile) -> !tile.missed()));
 		return tiles;
@@ -281,6 +286,10 @@ final class KeyResults {
 	}
 
 	private static ReportView.Tile work(Recommendation recommendation, ClusterPlan plan) {
+		if (OtherSite.of(plan).isPresent()) {
+			return new ReportView.Tile("To operate", plan.allHosts().size() + " hosts in each of two sites",
+					2 * plan.shape().services() + " services.", null);
+		}
 		Design other = plan.shape().design().other();
 		return new ReportView.Tile("To operate",
 				plan.hosts().size() + (plan.shape().addOns().backupHost() ? " hosts + 1 for backups" : " hosts"),

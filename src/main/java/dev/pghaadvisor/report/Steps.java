@@ -4,8 +4,10 @@ import java.util.ArrayList;
 import java.util.List;
 
 import dev.pghaadvisor.advice.Recommendation;
+import dev.pghaadvisor.bundle.EntryPoint;
 import dev.pghaadvisor.component.Components;
 import dev.pghaadvisor.plan.ClusterPlan;
+import dev.pghaadvisor.plan.OtherSite;
 import dev.pghaadvisor.plan.Rebuild;
 import dev.pghaadvisor.plan.inventory.Hardware;
 import dev.pghaadvisor.plan.settings.ImportMethod;
@@ -36,6 +38,8 @@ final class Steps {
 						? Message.of("step.enter-hosts", Message.of("step.prepare")) : Message.of("step.prepare"),
 				Message.of("step.install")));
 		steps.addAll(migration(plan));
+		OtherSite.of(plan)
+			.ifPresent((other) -> steps.add(Message.of("step.standby", new EntryPoint(other.plan()).address())));
 		steps.addAll(List.of(Message.of(backups), Message.of(single ? "step.reboot" : "step.drill")));
 		return steps;
 	}

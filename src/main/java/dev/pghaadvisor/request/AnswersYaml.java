@@ -81,7 +81,11 @@ public final class AnswersYaml {
 	private void readField(String name, JsonNode value) {
 		if (value.isArray()) {
 			this.inventory.put(name,
-					value.valueStream().<Object>map((item) -> name.equals("hosts") ? host(item) : text(item)).toList());
+					value.valueStream()
+						.<Object>map((item) -> name.equals("hosts") ? host(item)
+								: (item.isObject() && name.equals(InventoryFields.STANDBY_HOSTS.id()))
+										? line(host(item)) : text(item))
+						.toList());
 		}
 		else if (value.isObject() && name.equals(InventoryFields.POSTGRESQL_SETTINGS.id())) {
 			Map<String, String> settings = new LinkedHashMap<>();
@@ -98,6 +102,13 @@ public final class AnswersYaml {
 		fields(node).forEach((name, value) -> host.put(name, (name.equals("roles") && value.isArray())
 				? value.valueStream().map(this::text).toList() : text(value)));
 		return host;
+	}
+
+	/** People write a standby host like their other hosts. */
+	private static String line(Map<String, Object> host) {
+		StringBuilder line = new StringBuilder(host.getOrDefault("name", "") + " " + host.getOrDefault("address", ""));
+		host.forEach((key, value) -> line.append(key.matches("name|address|roles") ? "" : " " + key + "=" + value));
+		return line.toString().isBlank() ? "?" : line.toString();
 	}
 
 	/** A heading with nothing below it, such as "inventory:", counts as empty. */

@@ -1,7 +1,6 @@
 package dev.pghaadvisor.plan.inventory;
 
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -62,13 +61,19 @@ final class SecondSite {
 	}
 
 	private static HostEntry host(InventoryReader reader, String line) {
-		List<String> words = new ArrayList<>(Typed.list(line.replaceFirst(" #.*", "").replaceAll(" *= *", "=")
-.replace("ansible_host=", "").replace("ansible_port=", "sshPort=").replace("ansible_user=", "sshUser=")));
+		List<String> words = new ArrayList<>(Typed.list(line.replaceFirst(" #.*", "")
+			.replaceAll(" *= *", "=")
+			.replace("ansible_host=", "")
+			.replace("ansible_port=", "sshPort=")
+			.replace("ansible_user=", "sshUser=")));
 		// /etc/hosts has the address first.
 		if (words.size() > 1 && Ipv4Address.isOne(words.get(0)) && !Ipv4Address.isOne(words.get(1))) {
 			// Its last word is the shortest name.
-words = new ArrayList<>(Stream.concat(Stream.of(words.stream().filter((word) -> !word.contains("=")).reduce((one, next) -> next).orElseThrow(), words.get(0)), words.stream().filter((word) -> word.contains("="))).toList());
-}
+			words = new ArrayList<>(Stream.concat(Stream.of(
+					words.stream().filter((word) -> !word.contains("=")).reduce((one, next) -> next).orElseThrow(),
+					words.get(0)), words.stream().filter((word) -> word.contains("=")))
+				.toList());
+		}
 		if (words.size() < 2) {
 			throw new IllegalArgumentException(Shown.of(line) + " isn't a name and an address");
 		}

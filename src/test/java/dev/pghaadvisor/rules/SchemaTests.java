@@ -43,8 +43,8 @@ class SchemaTests {
 
 	@Test
 	void theSchemaListsExactlyTheSupportedEffects() {
-		assertThat(names(SCHEMA.get("effects"))).containsExactlyInAnyOrder("require", "suffice", "failover", "favour", "set",
-				"warn", "suggest", "block");
+		assertThat(names(SCHEMA.get("effects"))).containsExactlyInAnyOrder("require", "suffice", "failover", "favour",
+				"set", "warn", "suggest", "block");
 	}
 
 	private static Set<String> names(JsonNode kind) {

@@ -55,9 +55,11 @@
           problem: The cluster has no leader.
         - wrong: "{{ wanted in ['cutover', 'back'] and phase == 'none' }}"
           problem: There is no import. Run stage=copy first.
+        - wrong: "{{ wanted in ['copy', 'cutover'] and phase == 'abandoned' }}"
+          problem: Going back isn't complete. Run stage=back again.
         - wrong: "{{ wanted == 'cutover' and phase in ['copying', 'reverted'] }}"
           problem: The copy isn't complete. Run stage=copy first.
-        - wrong: "{{ wanted == 'copy' and phase in ['cutting-over', 'committed', 'open'] }}"
+        - wrong: "{{ wanted == 'copy' and phase == 'cutting-over' or wanted in ['copy', 'back'] and phase in ['committed', 'open'] }}"
           problem: The cutover has begun. Run stage=cutover again.
         - wrong: "{{ wanted == 'copy' and phase in ['copying', 'following'] and method | default(using) != using }}"
           problem: A {{ using }} copy has begun. To use another method, run stage=back first.
@@ -100,13 +102,23 @@
 
         - name: Stop unless the copy can start
           ansible.builtin.fail:
-            msg: See the findings above. Nothing was changed.
+            msg: The copy can't start yet.
           when: not (checked.stdout | from_json).ready
 
         - name: Record the import
           ansible.builtin.command: /usr/local/sbin/pg-ha-import begin {{ (checked.stdout | from_json).method }}
           changed_when: true
           when: wanted == 'copy'
+      rescue:
+        - name: Remove the source's login after a refusal
+          ansible.builtin.file:
+            path: /etc/pg-ha/source
+            state: absent
+          changed_when: false
+
+        - name: Say why the check has stopped
+          ansible.builtin.fail:
+            msg: "{{ ansible_failed_result.stderr | default('See the findings above.') }} Nothing was changed."
 
     - name: Forget an earlier import
       ansible.builtin.file:
@@ -140,14 +152,22 @@
 
 @template.importing.step(name = "Cut over", verb = "cut-over", when = "wanted == 'cutover'")
 
-@template.importing.restart(source = "none", when = "wanted == 'back' and standby | bool and record.phase in ['copying', 'following', 'cutting-over']")
+@template.importing.step(name = "Reopen the source", verb = "revert", when = "wanted == 'back' and phase in ['done', 'reverted']")
 
-@template.importing.step(name = "Go back", verb = "back", when = "wanted == 'back'")
+@template.importing.step(name = "Undo the copy", verb = "abandon", when = "wanted == 'back' and phase not in ['done', 'reverted']")
+
+@template.importing.restart(source = "none", when = "wanted == 'back' and standby | bool and phase not in ['done', 'reverted']")
 
     - name: Return to the bundle's configuration
       ansible.builtin.command: /usr/local/sbin/pg-ha-import end
       changed_when: true
-      when: wanted in ['cutover', 'back']
+      when: wanted in ['cutover', 'back'] and inventory_hostname != worker
+
+    # This host is last, because it forgets an abandoned import.
+    - name: Return to it on the host that runs the import
+      ansible.builtin.command: /usr/local/sbin/pg-ha-import end
+      changed_when: true
+      when: wanted in ['cutover', 'back'] and inventory_hostname == worker
     @if(cluster.addOns().backedUp())
 
 
@@ -161,7 +181,7 @@
       delay: 2
       changed_when: true
       run_once: true
-      when: physical | bool and (wanted == 'cutover' or wanted == 'back' and standby | bool)
+      when: physical | bool and wanted == 'cutover'
     @endif
 
 
@@ -201,5 +221,5 @@
       async: 1000000
       poll: 2
       changed_when: true
-      when: wanted == 'cutover' or wanted == 'back' and standby | bool
+      when: wanted == 'cutover'
     @endif

@@ -3,19 +3,19 @@ set_up md5
 refused 'lacks the locale en_US.UTF-8' import
 refused 'Did you mean stage' import -e stag=copy
 for host in pg1 pg2 pg3; do on $host 'apt-get install -y --no-install-recommends locales && localedef -i en_US -f UTF-8 en_US.UTF-8' >/dev/null; done
-refused 'lacks the locale en_US.UTF-8' import
 on pg1 'hactl restart main --force'
 leader
 import -e stage=copy | tee ~/said
 for line in 'Method: dump' 'statement_timeout: 5min' 'importedRoles: .analyst shop'; do says "$line" cat ~/said; done
+echo "= source: PostgreSQL $(old_sql 'SHOW server_version'), $(old_sql "SELECT pg_size_pretty(pg_database_size('shop'))")"
 start_writer
-import -e stage=cutover -e really=yes
-stop_writer "dump and restore"
-arrived
+cut_over "cutover"
 before=$(old_sql 'SELECT count(*) FROM written')
 refused 'without the writes since the cutover' import -e stage=back
 import -e stage=back -e really=yes
-says "^$before\|15" sql "SELECT count(*), current_setting('server_version') FROM written"
-PGHOST=$vip PGPORT=6432 refused . sql 'INSERT INTO written VALUES (1)'
-echo "= way back: the source has its $before rows from before the cutover, and the cluster is closed"
+says "^$before$" at_source 'SELECT count(*) FROM written'
+at_source 'INSERT INTO written VALUES (1)'
+refused . sql 'INSERT INTO written VALUES (2)'
+echo "= way back: the source accepts writes again with its $before rows from before the cutover, and the cluster is closed"
+refused 'The cluster already has data in shop' import -e stage=copy
 empty_cluster

@@ -10,8 +10,7 @@ import -e stage=copy
 old_sql 'CREATE TABLE late (a int PRIMARY KEY)'
 refused 'schema of shop has changed' import -e stage=cutover -e really=yes
 old_sql 'DROP TABLE late'
-import -e stage=cutover -e really=yes
-stop_writer "logical replication, interrupted once"
-arrived
+interrupt 'Wait for the step' import.yml -e stage=cutover -e really=yes
+cut_over "copy and cutover, each interrupted once"
 power_loss
 empty_cluster

@@ -5,16 +5,16 @@ old 'echo "host replication replicator 192.0.2.0/24 scram-sha-256" >>$(echo /etc
 old_sql "ALTER SYSTEM SET max_slot_wal_keep_size = '2GB'; SELECT pg_reload_conf()"
 import -e stage=copy
 import -e stage=back -e really=yes
-says '^0$' old_sql 'SELECT count(*) FROM pg_replication_slots'
+says '^0$' slots
+says '^0$' superuser "$(leader)" "SELECT count(*) FROM pg_database WHERE datname = 'shop'"
 echo "= way back before the cutover: the cluster is empty again, and the source has no slot"
 fill_source
 start_writer
 interrupt 'Start that member first' import.yml -e stage=copy
 import -e stage=copy
 refused 'physical import is under way' play site.yml
-import -e stage=cutover -e really=yes
-stop_writer "physical copy, interrupted once"
-arrived
+interrupt 'Wait for the step' import.yml -e stage=cutover -e really=yes
+cut_over "copy and cutover, each interrupted once"
 play verify.yml
 power_loss
 says 'You can restore' on backup1 'pg-ha-backup status'

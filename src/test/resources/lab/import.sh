@@ -1,15 +1,17 @@
 # Shared functions for the scripts in import/. They follow those in add-ons.sh and busy.sh.
 
-vip=$PGHOST
 old() { ssh -n "$source" "cd /; $1"; }
 old_sql() { ssh "$source" "cd /; runuser -u postgres -- psql -XAtq -v ON_ERROR_STOP=1 -d ${2:-shop}" <<<"$1"; }
+# at_source SQL: as the application.
+at_source() { PGHOST=$source PGPORT=5432 sql "$1"; }
+slots() { old_sql 'SELECT count(*) FROM pg_replication_slots'; }
 import() { play import.yml "$@"; }
 leader() { within 240 on pg1 'pg-ha-cluster candidate'; on pg1 'pg-ha-cluster leader'; }
 
 # use ADDRESS: the application knows both addresses, with its own role and password.
 use() {
 	source=$1
-	export PGHOST=$source,$vip PGPORT=5432,6432 PGUSER=shop PGDATABASE=shop PGPASSWORD='old pa$$' PGSSLMODE=require PGSSLROOTCERT=/none
+	export SOURCE=$source PGUSER=shop PGDATABASE=shop PGPASSWORD='old pa$$' PGSSLMODE=require PGSSLROOTCERT=/none
 	echo "host=$source user=postgres password='it\\'s secret'" >secrets/source
 }
 
@@ -24,7 +26,7 @@ set_up() {
 		CREATE DATABASE shop OWNER shop TEMPLATE template0 LOCALE 'en_US.UTF-8' ENCODING 'UTF8'" postgres
 	old 'systemctl restart postgresql'
 	old_sql "CREATE EXTENSION pg_trgm; SET ROLE shop; CREATE TABLE written (number bigint PRIMARY KEY, serial serial UNIQUE);
-		CREATE TABLE \"Odd 100% name\" (word text PRIMARY KEY); INSERT INTO \"Odd 100% name\" VALUES ('a'), ('B');
+		CREATE TABLE \"Odd 100% name\" (word text PRIMARY KEY, other text COLLATE \"en_US.utf8\"); INSERT INTO \"Odd 100% name\" VALUES ('a'), ('B');
 		CREATE MATERIALIZED VIEW words AS SELECT count(*) FROM \"Odd 100% name\""
 }
 fill_source() {
@@ -37,7 +39,8 @@ fill_source() {
 arrived() {
 	says '^t$' sql "SELECT current_setting('cluster_name') = 'main'"
 	says '^aB\|2$' sql 'SELECT string_agg(word, $$$$ ORDER BY word), (TABLE words) FROM "Odd 100% name"'
-	says '^0$' old_sql 'SELECT count(*) FROM pg_replication_slots'
+	says '^0$' slots
+	PGTARGETSESSIONATTRS=any refused 'too many connections' at_source 'BEGIN READ WRITE; INSERT INTO written VALUES (1); COMMIT'
 }
 
 power_loss() {
@@ -50,5 +53,13 @@ power_loss() {
 	lab power-on "$dead"
 	within 240 on "$dead" 'pg-ha-cluster healthy'
 	intact
+}
+
+# cut_over NAME: also stops the writer.
+cut_over() {
+	import -e stage=cutover -e really=yes | tee ~/said
+	stop_writer "$1"
+	echo "= proof: $(sed -n 's/.*"msg": "\(.*\) Writes stopped.*/\1/p' ~/said)"
+	arrived
 }
 empty_cluster() { on "$(leader)" "runuser -u postgres -- psql -c 'DROP DATABASE shop WITH (FORCE)'"; }

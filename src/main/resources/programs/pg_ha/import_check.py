@@ -43,6 +43,15 @@ def yaml_text(entries: dict[str, str] | list[str]) -> str:
     return "[" + ", ".join(map(text, entries)) + "]"
 
 
+def has_rows(database: Row) -> bool:
+    return bool(database["tables"] or database["large_objects"])
+
+
+def holds_data(database: Row) -> bool:
+    """The database "postgres" exists on both sides, and is usually empty."""
+    return database["datname"] != "postgres" or has_rows(database) or bool(database["extension_data"])
+
+
 def fits(role: Row, password: str) -> bool:
     md5 = "md5" + hashlib.md5((password + role["rolname"]).encode(), usedforsecurity=False).hexdigest()
     return role["rolpassword"] == md5 or scram.fits(password, role["rolpassword"])
@@ -64,8 +73,7 @@ class Check:
     admitted: list[str]
 
     def databases(self) -> list[Row]:
-        """The database "postgres" exists on both sides, and is usually empty."""
-        return [one for one in self.source["databases"] if one["datname"] != "postgres" or one["tables"]]
+        return [database for database in self.source["databases"] if holds_data(database)]
 
     def size(self) -> int:
         return sum(database["bytes"] for database in self.databases())
@@ -82,11 +90,15 @@ class Check:
             yield f"The source is newer than the cluster. Build the cluster with PostgreSQL {self.source['version']}."
         if self.source["standby"]:
             yield "The source is a standby. Put its primary into secrets/source."
+        if rights := self.source["missing_rights"]:
+            yield f"The login in secrets/source can't close the source. Grant it the roles {listed(rights)}."
+        if names := self.source["subscriptions"]:
+            yield f"The subscriptions {listed(names)} would keep writing to the source. Disable them."
         if not self.databases():
             yield "The source has no database to import."
-        if used := [database["datname"] for database in self.cluster["databases"] if database["tables"]]:
-            yield f"The cluster already has tables in {listed(used)}. An import needs an empty cluster."
-        locales = {database[key] for database in self.databases() for key in ("datcollate", "datctype")}
+        if used := [database["datname"] for database in self.cluster["databases"] if has_rows(database)]:
+            yield f"The cluster already has data in {listed(used)}. An import needs an empty cluster."
+        locales = {name for database in self.source["databases"] for name in database["locales"]}
         extensions = {name for database in self.source["databases"] for name in database["extensions"]}
         for host in self.hosts:
             for name in sorted(name for name in locales if locale(name) not in map(locale, host["locales"])):
@@ -115,7 +127,9 @@ class Check:
         if method != "dump" and (unlogged := self.each("unlogged")):
             reasons.append(f"unlogged tables would arrive empty ({listed(unlogged)}): empty them or SET LOGGED")
         if method != "physical" and any(database["datname"] == "postgres" for database in self.databases()):
-            reasons.append('the database "postgres" has tables: move them to another database')
+            reasons.append('the database "postgres" has data: move it to another database')
+        if method != "physical" and (closed := self.source["closed"]):
+            reasons.append(f"it skips template and closed databases ({listed(closed)}): make them ordinary ones")
         return reasons
 
     def against_physical(self) -> Iterator[str]:
@@ -164,7 +178,7 @@ class Check:
         if self.setting("wal_level") not in enough:
             yield f"ALTER SYSTEM SET wal_level = {enough[0]}; -- then restart PostgreSQL"
         # Each subscription copies two tables at a time.
-        needed = 3 * len(self.databases()) if method == "logical" else 3
+        needed = len(self.source["slots"]) + (3 * len(self.databases()) if method == "logical" else 3)
         for name in ("max_replication_slots", "max_wal_senders"):
             if int(self.setting(name)) < needed:
                 yield f"ALTER SYSTEM SET {name} = {needed + 10}; -- then restart PostgreSQL"
@@ -204,10 +218,15 @@ class Check:
         ]
 
     def notes(self, method: str) -> Iterator[str]:
+        if method == "dump" and self.size() >= SMALL:
+            yield f"With a dump, writes stop until all {self.size() >> 20} MB have been copied and indexed."
         if not self.source["superuser"]:
             yield "Only a superuser can read passwords. After the copy, set each role's password again on the leader."
+            yield "Without a superuser, a client can override the cutover's read-only setting. Stop applications first."
+        if slots := self.source["slots"]:
+            yield f"Replication slots aren't copied ({listed(slots)}). Set their consumers up again after the cutover."
         if self.source["tablespaces"]:
-            yield "Tables in other tablespaces move to the default one."
+            yield f"Tables in the tablespaces {listed(self.source['tablespaces'])} move to the default one."
         if method == "physical" and self.setting("data_checksums") == "off":
             yield "The source has no data checksums, so the cluster won't have any."
         preloaded = [
@@ -216,22 +235,36 @@ class Check:
         ]
         if libraries := sorted(preloaded[0] - preloaded[1]):
             yield f"The source preloads {listed(libraries)}. Add those that you need to preloadLibraries."
-        yield "Applications can't log in as postgres, and PgBouncer accepts no superuser."
+        yield "Applications can't log in as postgres, and PgBouncer accepts no role with SUPERUSER or REPLICATION."
+
+    def facts(self) -> Iterator[str]:
+        source = self.source
+        names = listed(
+            f"{one['datname']} ({one['datcollate']}, {len(one['tables'])} tables)" for one in self.databases()
+        )
+        yield f"The source runs PostgreSQL {source['version']}, with {self.size() >> 20} MB: {names or 'nothing'}."
+        glibc, icu = (source["libraries"].get(provider) or "unknown" for provider in "ci")
+        yield f"Collation libraries: glibc {glibc} and ICU {icu}. The cluster has glibc {self.hosts[0]['glibc']}."
+        extensions = {name for database in source["databases"] for name in database["extensions"]} - {"plpgsql"}
+        yield f"Extensions: {listed(sorted(extensions)) or 'none'}."
+        yield f"Roles: {listed(role['rolname'] for role in source['roles'])}."
 
     def report(self, wanted: str) -> Row:
         """Returns the method, whether the copy can start, and the lines to show."""
-        method = wanted or self.best()
+        method = wanted or self.best() or ""
         lines = [
-            f"The source runs PostgreSQL {self.source['version']}, with {self.size() >> 20} MB in "
-            + listed(f"{one['datname']} ({one['datcollate']}, {len(one['tables'])} tables)" for one in self.databases())
-            + ".",
+            *self.facts(),
             *(f"Not {one}: {'; '.join(self.against(one))}." for one in METHODS if self.against(one)),
         ]
         problems = list(self.problems())
-        if method is None or self.against(method):
-            return {"method": "", "ready": False, "lines": [*lines, *problems, "No chosen method keeps all data."]}
-        changes, needed = list(self.on_the_source(method)), self.needed_settings(method)
-        lines += [f"Method: {method}.", *self.notes(method), *(f"Fix first: {problem}" for problem in problems)]
+        changes, needed = [], {}
+        if not method or self.against(method):
+            problems.append(f"The method {method} can't be used." if method else "No method would keep all data.")
+            method = ""
+        else:
+            changes, needed = list(self.on_the_source(method)), self.needed_settings(method)
+            lines += [f"Method: {method}.", *self.notes(method)]
+        lines += [f"Fix first: {problem}" for problem in problems]
         lines += [f"Change on the source: {change}" for change in changes]
         for title, field, entries in (
             ("Required in answers.yaml", "postgresqlSettings", needed),

@@ -1,7 +1,10 @@
 """Imports a server's files. The cluster follows the source as a Patroni standby cluster until it is promoted."""
 
+import contextlib
+import fcntl
 import shutil
 import time
+from collections.abc import Iterator
 from pathlib import Path
 
 import yaml
@@ -12,9 +15,18 @@ from pg_ha.system import Failure, run, sync, write
 
 # The bundle's own file, while config.yml describes the standby cluster.
 ORIGINAL = Path("/etc/pg-ha/config.yml.before-import")
+LOCK = Path("/run/pg-ha-import.lock")
 # The source's settings would override Patroni's. Patroni needs a postgresql.conf, which Debian keeps elsewhere.
 EMPTIED = ("postgresql.conf", "postgresql.auto.conf", "pg_hba.conf", "pg_ident.conf")
 REMOVED = ("postgresql.base.conf", "patroni.dynamic.json", "recovery.signal", "*.conf.backup", "backup_manifest")
+
+
+@contextlib.contextmanager
+def exclusive() -> Iterator[None]:
+    """An interrupted playbook's command might still be running on this host."""
+    with LOCK.open("w") as lock:
+        fcntl.flock(lock, fcntl.LOCK_EX)
+        yield
 
 
 def data() -> Path:
@@ -29,17 +41,30 @@ def complete() -> Path:
     return data().with_name("import-complete")
 
 
+def aside() -> Path:
+    """The empty cluster's own files, for the way back."""
+    return data().with_name("import-replaced")
+
+
+def fetched() -> bool:
+    """Patroni moves the complete copy into place. If that start fails, it renames the folder."""
+    return complete().exists() or ORIGINAL.exists() and data().joinpath("PG_VERSION").exists()
+
+
+def discard() -> None:
+    for folder in (partial(), complete()):
+        shutil.rmtree(folder, ignore_errors=True)
+
+
 def fetch(source: Server) -> None:
     """Copies the source's files to a folder beside the empty cluster, which keeps running."""
-    if complete().exists():
-        return
     password = patroni.environment()["PATRONI_REPLICATION_PASSWORD"]
     if not source.ask("SELECT 1 FROM pg_roles WHERE rolname = 'replicator'"):
         source.ask("CREATE ROLE replicator LOGIN REPLICATION PASSWORD %s", scram.verifier(password))
     source.drop_slots()
     source.ask("SELECT pg_create_physical_replication_slot(%s, true)", NAME)
     shutil.rmtree(partial(), ignore_errors=True)
-    rate = next(option["max-rate"] for option in patroni.settings()["postgresql"]["basebackup"] if "max-rate" in option)
+    rate = next(one["max-rate"] for one in patroni.settings()["postgresql"]["basebackup"] if "max-rate" in one)
     replica = Server("The source", {**source.login, "user": "replicator", "password": password, "options": ""})
     options = f"--pgdata={partial()}", f"--slot={NAME}", "--checkpoint=fast", f"--max-rate={rate}"
     replica.output("pg_basebackup", "postgres", *options)
@@ -47,6 +72,10 @@ def fetch(source: Server) -> None:
         (partial() / name).unlink(missing_ok=True)
         (partial() / name).touch(0o600)
         shutil.chown(partial() / name, "postgres", "postgres")
+    # Keep the defaults that initdb chose for this cluster, with which the check has compared the source.
+    for folder in (data(), aside()):
+        if (folder / "postgresql.base.conf").exists():
+            shutil.copyfile(folder / "postgresql.base.conf", partial() / "postgresql.conf")
     for path in (path for pattern in REMOVED for path in partial().glob(pattern)):
         path.unlink()
     partial().chmod(0o700)
@@ -73,21 +102,40 @@ def standby_config(settings: Row, source: Row) -> Row:
     return settings
 
 
-def stop(source: Row | None) -> None:
-    """Stops this member and puts its data aside. With a source, the member will start as part of a standby cluster."""
+@exclusive()
+def become_standby(source: Row) -> None:
+    """Stops this member and puts its data aside. It will start as part of a standby cluster."""
+    if "standby_cluster" in patroni.settings()["bootstrap"]["dcs"]:
+        return
     run("systemctl", "disable", "--now", "patroni.service")
-    if data().exists() and any(data().iterdir()):
-        if ORIGINAL.exists() and source is None:
-            # This is only a copy of the source, which never accepted a write.
-            shutil.rmtree(data())
-        elif not ORIGINAL.exists():
-            data().rename(data().with_name(time.strftime("before-import-%Y%m%d-%H%M%S")))
-    if source is None:
-        restore_config()
-    elif not ORIGINAL.exists():
-        shutil.copy2(patroni.CONFIG, ORIGINAL)
-    if source is not None:
-        write(patroni.CONFIG, yaml.safe_dump(standby_config(yaml.safe_load(ORIGINAL.read_text()), source)))
+    if data().exists():
+        keep(aside())
+        data().rename(aside())
+    shutil.copy2(patroni.CONFIG, ORIGINAL)
+    sync(ORIGINAL)
+    write(patroni.CONFIG, yaml.safe_dump(standby_config(yaml.safe_load(ORIGINAL.read_text()), source)))
+
+
+@exclusive()
+def become_empty() -> None:
+    """Stops this member, and gives it back the data and configuration that it had before the import."""
+    if not aside().exists() and not ORIGINAL.exists():
+        return
+    run("systemctl", "disable", "--now", "patroni.service")
+    if aside().exists():
+        # Only a standby is certain to have nothing that the source lacks.
+        if data().joinpath("standby.signal").exists():
+            data().rename(partial())
+        keep(data())
+        aside().rename(data())
+    discard()
+    restore_config()
+
+
+def keep(folder: Path) -> None:
+    """Frees a folder's name without deleting anything."""
+    if folder.exists():
+        folder.rename(folder.with_name(time.strftime("before-import-%Y%m%d-%H%M%S")))
 
 
 def restore_config() -> None:
@@ -107,9 +155,11 @@ def lead() -> None:
             return False
         return True
 
-    if not data().joinpath("PG_VERSION").exists():
-        until("the leader key to expire", 180, forgotten)
-    run("systemctl", "enable", "--now", "patroni.service")
+    with exclusive():
+        # The service is only disabled while all members are stopped.
+        if run("systemctl", "show", "--property=UnitFileState", "--value", "patroni.service") != "enabled":
+            until("the leader key to expire", 180, forgotten)
+        run("systemctl", "enable", "--now", "patroni.service")
     until("this host to lead. See journalctl -u patroni", 3600, lambda: role() in ("standby_leader", "leader"))
 
 
@@ -123,15 +173,16 @@ def role() -> str:
     return str(next((one["role"] for one in members if one["name"] == own and one["state"] in ready), ""))
 
 
-def streaming() -> int:
-    """Counts the members that follow the source, directly or through the standby leader."""
-    return sum(member["state"] in ("streaming", "running") for member in patroni.ask("/cluster")["members"])
+def all_follow(cluster: Server) -> bool:
+    """Returns whether this member streams from the source, and the others from this member."""
+    others = len(config.section("patroni").texts("members")) - 1
+    receives = cluster.ask("SELECT 1 FROM pg_stat_wal_receiver WHERE status = 'streaming'")
+    senders = cluster.ask("SELECT 1 FROM pg_stat_replication WHERE state = 'streaming' AND replay_lsn IS NOT NULL")
+    return bool(receives) and len(senders) >= others
 
 
 def catch_up(source: Server, cluster: Server, seconds: float) -> str:
-    # A commit flushes the WAL, including that of earlier asynchronous commits.
-    source.ask("BEGIN; SET LOCAL synchronous_commit = local; SELECT txid_current(); COMMIT")
-    position = source.value("SELECT pg_current_wal_flush_lsn()")
+    position = source.wal_end()
     until("the cluster to catch up", seconds, lambda: cluster.value("SELECT pg_last_wal_replay_lsn() >= %s", position))
     return f"The cluster has replayed the source's WAL to its end, at {position}."
 

@@ -17,6 +17,13 @@ WITHOUT_KEY = """relreplident <> 'f' AND NOT EXISTS (SELECT FROM pg_index WHERE 
 # The libraries whose sort order is built into an index.
 SORTED_BY = """SELECT DISTINCT collprovider::text FROM pg_index, unnest(indcollation::oid[]) AS used
     JOIN pg_collation ON pg_collation.oid = used WHERE collprovider IN ('c', 'i') AND collname NOT IN ('C', 'POSIX')"""
+# The collations that columns and indexes name, other than the database's own.
+COLLATIONS = """SELECT collname, collcollate FROM pg_collation WHERE collprovider = 'c'
+    AND collname NOT IN ('C', 'POSIX') AND oid IN (SELECT attcollation FROM pg_attribute)"""
+# Without these rights, the cutover couldn't see or end the applications' sessions, or close their databases.
+MISSING_RIGHTS = """SELECT name FROM (SELECT unnest(ARRAY['pg_read_all_stats', 'pg_signal_backend']) UNION
+    SELECT pg_get_userbyid(datdba) FROM pg_database WHERE datname = ANY(%s)) AS needed(name)
+    WHERE NOT pg_has_role(name, 'USAGE') ORDER BY 1"""
 LIBRARIES = """SELECT DISTINCT ON (collprovider) collprovider::text AS provider,
     pg_collation_actual_version(oid) AS version FROM pg_collation
     WHERE collname = 'und-x-icu' OR collprovider = 'c' AND collcollate !~ '^(C|POSIX)([.]|$)'"""
@@ -35,6 +42,17 @@ def databases(server: Server) -> list[Row]:
     query = """SELECT to_jsonb(d) || jsonb_build_object('bytes', pg_database_size(oid)) FROM pg_database d
         WHERE datallowconn AND NOT datistemplate AND datname <> ALL(%s) ORDER BY datname"""
     return server.column(query, PROVIDERS)
+
+
+def closed_databases(server: Server) -> list[str]:
+    """Only a physical copy carries these."""
+    query = "SELECT datname FROM pg_database WHERE (datistemplate OR NOT datallowconn) AND datname <> ALL(%s)"
+    return server.column(query, ["template0", "template1", *PROVIDERS])
+
+
+def read_only_databases(server: Server) -> list[str]:
+    return server.column("""SELECT datname FROM pg_db_role_setting JOIN pg_database d ON d.oid = setdatabase,
+        unnest(setconfig) AS setting WHERE setrole = 0 AND setting ~* '^default_transaction_read_only=(on|t|y|1)'""")
 
 
 def with_rows(server: Server, database: str, parts: list[str]) -> list[str]:
@@ -60,6 +78,8 @@ def contents(server: Server, database: Row) -> Row:
         "extensions": server.column("SELECT extname FROM pg_extension", at=name),
         "extension_data": with_rows(server, name, server.column(configured, at=name)),
         "sorted_by": sorted(providers),
+        "locales": [database["datcollate"], database["datctype"]]
+        + [row["collcollate"] for row in server.ask(COLLATIONS, at=name)],
     }
 
 
@@ -82,13 +102,18 @@ def survey(server: Server) -> Row:
         source = 'configuration file' AND setting IS DISTINCT FROM boot_val AS changed FROM pg_settings"""
     # The import's own sessions override some settings.
     plain = Server(server.title, {**server.login, "options": ""})
+    found = [contents(server, database) for database in databases(server)]
     return {
         "superuser": superuser,
         "version": int(server.value("SHOW server_version_num")) // 10000,
         # The processor, the compiler and its distribution.
         "build": server.value("SELECT version()").partition(" on ")[2],
         "standby": server.value("SELECT pg_is_in_recovery()"),
-        "databases": [contents(server, database) for database in databases(server)],
+        "databases": found,
+        "closed": closed_databases(server),
+        "missing_rights": server.column(MISSING_RIGHTS, [one["datname"] for one in found if one["tables"]]),
+        "subscriptions": server.column("SELECT subname FROM pg_subscription WHERE subenabled"),
+        "slots": server.column("SELECT slot_name FROM pg_replication_slots"),
         "libraries": {row["provider"]: row["version"] for row in server.ask(LIBRARIES)},
         "tablespaces": server.column("SELECT spcname FROM pg_tablespace WHERE spcname !~ '^(pg|rds)_'"),
         "roles": server.ask(roles),

@@ -6,7 +6,7 @@ import pwd
 import subprocess
 import tempfile
 import time
-from collections.abc import Callable, Iterator
+from collections.abc import Callable, Iterable, Iterator
 from pathlib import Path
 from subprocess import PIPE
 from typing import Any
@@ -20,8 +20,17 @@ from pg_ha.system import Failure
 SOURCE = Path("/etc/pg-ha/source")
 NAME = "pg_ha_import"
 # The import writes to databases that it has made read-only, and some statements contain passwords.
-SESSION = "-c default_transaction_read_only=off -c statement_timeout=0 -c idle_in_transaction_session_timeout=0"
+# With row_security off, a policy causes an error instead of hiding rows from the copy.
+SESSION = (
+    "-c default_transaction_read_only=off -c statement_timeout=0 -c idle_in_transaction_session_timeout=0"
+    " -c row_security=off"
+)
+SOCKET = "/var/run/postgresql"
 QUIET = " -c log_statement=none -c log_min_duration_statement=-1 -c log_min_error_statement=panic"
+# A lost server must end a step, which might be keeping the source closed.
+TIMEOUTS = {"connect_timeout": "10", "keepalives_idle": "30", "keepalives_interval": "5", "keepalives_count": "6"}
+SESSIONS = """FROM pg_stat_activity JOIN pg_roles ON pg_roles.oid = usesysid
+    WHERE datname = ANY(%s) AND application_name <> %s AND backend_type = 'client backend'"""
 
 Row = dict[str, Any]
 
@@ -53,7 +62,7 @@ class Server:
 
     def __init__(self, title: str, login: dict[str, str]) -> None:
         self.title = title
-        self.login = {"dbname": "postgres", "connect_timeout": "10", **login, "application_name": NAME}
+        self.login = {"dbname": "postgres", **TIMEOUTS, **login, "application_name": NAME}
         self.connections: dict[str, Any] = {}
 
     def dsn(self, database: str, **changes: str) -> str:
@@ -64,7 +73,7 @@ class Server:
         database = at or self.login["dbname"]
         try:
             if database not in self.connections or self.connections[database].closed:
-                with as_postgres():
+                with as_postgres() if self.login["host"] == SOCKET else contextlib.nullcontext():
                     self.connections[database] = psycopg2.connect(self.dsn(database), client_encoding="UTF8")
                 self.connections[database].autocommit = True
             with self.connections[database].cursor() as cursor:
@@ -123,32 +132,52 @@ class Server:
                 errors.seek(0)
                 raise Failure(f"Copying {database} failed: {errors.read().decode(errors='replace').strip()[-1000:]}")
 
+    def existing(self, databases: Iterable[str]) -> list[str]:
+        return self.column("SELECT datname FROM pg_database WHERE datname = ANY(%s)", list(databases))
+
     def close_to_writes(self, databases: list[str]) -> None:
         """Makes databases read-only and ends their sessions. The limit also stops a client that asks for writes."""
         superuser = self.value("SELECT current_setting('is_superuser') = 'on'")
-        for database in databases:
+        for database in self.existing(databases):
             self.ask(f"ALTER DATABASE {quoted(database)} SET default_transaction_read_only = on")
-            # The limit would lock out any other administrator.
+            # Without a superuser, the limit would lock out the import itself.
             if superuser:
                 self.ask(f"ALTER DATABASE {quoted(database)} CONNECTION LIMIT 0")
-        others = """SELECT pg_terminate_backend(pid) FROM pg_stat_activity JOIN pg_roles ON pg_roles.oid = usesysid
-            WHERE datname = ANY(%s) AND application_name <> %s AND backend_type = 'client backend'
-            AND backend_start < %s AND (%s OR NOT rolsuper)"""
-        now = self.value("SELECT clock_timestamp() + interval '0.2 s'")
-        time.sleep(0.2)
+        others = f"SELECT pg_terminate_backend(pid) {SESSIONS} AND backend_start < %s AND (%s OR NOT rolsuper)"
+        # A session that is still logging in has the old settings, but isn't listed yet.
+        now = self.value("SELECT clock_timestamp()")
+        time.sleep(0.5)
         until("the sessions to end", 30, lambda: not self.ask(others, databases, NAME, now, superuser))
 
-    def open_to_writes(self, limits: dict[str, int]) -> None:
-        """Gives the databases that exist the connection limits that they had before."""
-        for database in self.column("SELECT datname FROM pg_database WHERE datname = ANY(%s)", list(limits)):
-            self.ask(f"ALTER DATABASE {quoted(database)} RESET default_transaction_read_only")
+    def writers(self, databases: list[str]) -> list[str]:
+        """Returns the roles that are writing at this moment."""
+        return self.column(f"SELECT DISTINCT rolname {SESSIONS} AND backend_xid IS NOT NULL", databases, NAME)
+
+    def open_to_writes(self, limits: dict[str, int], read_only: list[str]) -> None:
+        """Gives the databases the connection limits that they had before. Some were read-only even then."""
+        for database in self.existing(limits):
+            if database not in read_only:
+                self.ask(f"ALTER DATABASE {quoted(database)} RESET default_transaction_read_only")
             self.ask(f"ALTER DATABASE {quoted(database)} CONNECTION LIMIT {int(limits[database])}")
+
+    def wal_end(self) -> str:
+        """Returns a position after every commit so far, including asynchronous commits that aren't flushed yet."""
+        position = self.value("SELECT pg_current_wal_insert_lsn()")
+        # Replicas only report the ends of records, so write one that ends after the position.
+        self.ask("SELECT txid_current()")
+        return str(position)
 
     def drop_slots(self) -> None:
         ours = "FROM pg_replication_slots WHERE starts_with(slot_name, %s)"
-        self.ask(f"SELECT pg_terminate_backend(active_pid) {ours}", NAME)
-        until("the slots to become idle", 30, lambda: not self.ask(f"SELECT 1 {ours} AND active", NAME))
-        self.ask(f"SELECT pg_drop_replication_slot(slot_name) {ours}", NAME)
+
+        def dropped() -> bool:
+            self.ask(f"SELECT pg_terminate_backend(active_pid) {ours}", NAME)
+            # A standby reconnects at once, and can take its slot again first.
+            with contextlib.suppress(Failure):
+                self.ask(f"SELECT pg_drop_replication_slot(slot_name) {ours} AND NOT active", NAME)
+            return not self.ask(f"SELECT 1 {ours}", NAME)
+
+        until("the import's slots to be dropped", 60, dropped)
 
 
 def source() -> Server:
@@ -164,5 +193,5 @@ def source() -> Server:
 
 def cluster() -> Server:
     port = str(config.section("postgresql").number("port"))
-    login = {"host": "/var/run/postgresql", "port": port, "user": "postgres", "options": SESSION + QUIET}
+    login = {"host": SOCKET, "port": port, "user": "postgres", "options": SESSION + QUIET}
     return Server("The cluster", login)

@@ -52,7 +52,8 @@ class ImportIT {
 		Deployment deployment = new Deployment(this.servers, download, this.stopwatch).with(download, "new");
 		deployment.unpackAndPrepare();
 		deployment.install();
-		this.servers.give("writer.py", Deployment.resource("/lab/writer.py"));
+		this.servers.give("counting.py", Deployment.resource("/lab/writer.py"));
+		this.servers.give("writer.py", Deployment.resource("/lab/either.py"));
 		return ImportDrills.names().stream().map((name) -> DynamicTest.dynamicTest(name, () -> {
 			String script = ImportDrills.script(name);
 			ScriptedDrill.give(this.servers, script, ImportDrills.checksum(script));

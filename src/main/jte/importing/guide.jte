@@ -7,11 +7,11 @@
 |---|---|---|
 | physical | the major version, the processor and the collation library match | seconds |
 | logical | the versions or libraries differ, and every table has a key | seconds |
-| dump | the databases are under 200 MB, or the other methods would lose data | the whole copy |
+| dump | the databases are under 200 MB and can't be copied physically, or the other methods would lose data | the whole copy |
 
 ## 1. Check
 
-Save a superuser's login for the source in this folder. The source must accept it from every database host, for all databases. On a managed service, use the administrator's login.
+Save a superuser's login for the source in this folder. The source must accept it from the cluster's leader, for all databases. On a managed service, use the administrator's login.
 
     echo 'host=192.0.2.60 user=postgres password=SECRET' >secrets/source
     ansible-playbook import.yml
@@ -27,17 +27,21 @@ The check only reads. It chooses the method and lists what to change on the sour
 
 Applications keep using the source. The cluster then follows it until you cut over, and `-e stage=status` shows the lag. The source keeps WAL for the copy, up to its `max_slot_wal_keep_size`. Beyond that, the copy fails instead of filling the disk.
 
-- **Physical:** the playbook adds the role `replicator` to the source, and replaces the empty cluster with a standby cluster. Until the cutover, replication connections don't verify certificates, and `site.yml` refuses to run.
-- **Logical:** don't change the source's schema, and don't switch the cluster over. The cutover would refuse, and you would have to copy again. Later changes to roles aren't copied.
-- **Dump:** this stage only copies the roles. The data moves during the cutover.
+- **Physical:** the playbook adds the role `replicator` to the source, and replaces the empty cluster with a standby cluster. Until the cutover, replication connections don't verify certificates, backups fail, and `site.yml` refuses to run.
+- **Logical:** don't change the source's schema, and don't switch the cluster over or restart its leader. The cutover would refuse, and you would have to copy again. The subscriptions store the source's login, so backups from this period contain it.
+- **Dump:** this stage only copies the roles and the schemas. The data moves during the cutover.
 
 ## 3. Cut over
 
     ansible-playbook import.yml -e stage=cutover -e really=yes
 
-The playbook makes the source's databases read-only and ends their sessions. It then proves that everything has arrived, opens the cluster${cluster.addOns().backedUp() ? " and takes a full backup" : ""}. If the proof fails, the source accepts writes again. After a logical copy, materialized views are refreshed once the cluster is open.
+First stop any job that connects as a superuser, because nothing keeps it from writing to the source. If `secrets/source` isn't a superuser's login, stop the applications too.
 
-Point your applications at the cluster. To avoid a restart, give them both addresses beforehand, with the source first and `target_session_attrs=read-write`. Stop any job that connects as a superuser, because it could override the read-only setting. Then run `ansible-playbook verify.yml`.
+The playbook makes the source's databases read-only, refuses new connections to them and ends their sessions. It then proves that everything has arrived, and opens the cluster.${cluster.addOns().backedUp() ? " It ends with a full backup." : " This bundle has no backups, so take one yourself."} If the proof fails, the source accepts writes again. After a logical copy, materialized views are refreshed once the cluster is open.
+
+Point your applications at the cluster as soon as the source answers `too many connections`. A list of hosts in libpq doesn't do that for you, because libpq gives up when a server refuses a login. Then run `ansible-playbook verify.yml`.
+
+After a physical copy, each host keeps the empty cluster's files in a `before-import-*` folder beside its data directory. You can delete those folders, and the role `replicator` on the source.
 
 ## Go back
 
@@ -45,3 +49,9 @@ Point your applications at the cluster. To avoid a restart, give them both addre
 
 - **Before the cutover,** this deletes the copy and removes the slots from the source. No write is lost.
 - **After the cutover,** this closes the imported databases and reopens the source. **The source has no writes from after the cutover.** They stay in the cluster, where you can read them as `postgres`. To import again, drop those databases first.
+
+Going back after the cutover needs the host that ran the import to be the leader. If the cluster is lost, make sure that it stays down. Then reopen each database on the source yourself:
+
+    SET default_transaction_read_only = off;
+    ALTER DATABASE shop RESET default_transaction_read_only;
+    ALTER DATABASE shop CONNECTION LIMIT -1;

@@ -90,7 +90,8 @@ def standby_config(settings: Row, source: Row) -> Row:
         "host": source["host"],
         "port": int(source["port"]),
         "primary_slot_name": NAME,
-        "create_replica_methods": ["imported"],
+        # Every member uses this list. Only the first one has the copy, and the others clone that member.
+        "create_replica_methods": ["imported", "basebackup"],
     }
     postgresql["imported"] = {"command": f"mv -T {complete()} {data()}", "no_params": True}
     # The backups and their WAL belong to the empty cluster.
@@ -179,6 +180,14 @@ def all_follow(cluster: Server) -> bool:
     receives = cluster.ask("SELECT 1 FROM pg_stat_wal_receiver WHERE status = 'streaming'")
     senders = cluster.ask("SELECT 1 FROM pg_stat_replication WHERE state = 'streaming' AND replay_lsn IS NOT NULL")
     return bool(receives) and len(senders) >= others
+
+
+def progress(cluster: Server) -> object:
+    """Returns a value that changes while a member is being cloned or is catching up."""
+    clones = cluster.column("SELECT backup_streamed FROM pg_stat_progress_basebackup")
+    states = [member["state"] for member in patroni.ask("/cluster")["members"]]
+    replayed = cluster.column("SELECT replay_lsn FROM pg_stat_replication WHERE state <> 'streaming'")
+    return time.monotonic() if "starting" in states else (clones, replayed)
 
 
 def catch_up(source: Server, cluster: Server, seconds: float) -> str:

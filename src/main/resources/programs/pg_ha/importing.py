@@ -136,7 +136,12 @@ def follows() -> None:
         return
     COPIER.write_text(str(os.getpid()))
     source, cluster = same_source(), servers.cluster()
+    seen, since = None, time.monotonic()
     while not import_physical.all_follow(cluster):
+        if (progress := import_physical.progress(cluster)) != seen:
+            seen, since = progress, time.monotonic()
+        elif time.monotonic() > since + 600:
+            raise Failure("A member isn't following. See hactl list and its journal, then run this stage again.")
         import_cutover.require_leader("standby_leader")
         if [slot["wal_status"] for slot in source.ask(SLOTS, NAME)] in ([], ["lost"]):
             raise Failure(LOST)

@@ -8,6 +8,12 @@ leader
 import -e stage=copy | tee ~/said
 for line in 'Method: dump' 'statement_timeout: 5min' 'importedRoles: .analyst shop'; do says "$line" cat ~/said; done
 echo "= source: PostgreSQL $(old_sql 'SHOW server_version'), $(old_sql "SELECT pg_size_pretty(pg_database_size('shop'))")"
+# PostgreSQL 17 lacks this extension, so the cutover fails after it has closed the source.
+old_sql 'CREATE EXTENSION adminpack'
+refused 'The source accepts writes again' import -e stage=cutover -e really=yes
+at_source 'INSERT INTO written VALUES (0)'
+old_sql 'DROP EXTENSION adminpack'
+echo "= failed cutover: the source accepts writes again"
 start_writer
 cut_over "cutover"
 before=$(old_sql 'SELECT count(*) FROM written')

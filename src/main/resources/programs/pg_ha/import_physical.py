@@ -15,6 +15,7 @@ from pg_ha.system import Failure, run, sync, write
 
 # The bundle's own file, while config.yml describes the standby cluster.
 ORIGINAL = Path("/etc/pg-ha/config.yml.before-import")
+CLONES = "SELECT backup_streamed FROM pg_stat_progress_basebackup"
 LOCK = Path("/run/pg-ha-import.lock")
 # The source's settings would override Patroni's. Patroni needs a postgresql.conf, which Debian keeps elsewhere.
 EMPTIED = ("postgresql.conf", "postgresql.auto.conf", "pg_hba.conf", "pg_ident.conf")
@@ -184,7 +185,7 @@ def all_follow(cluster: Server) -> bool:
 
 def progress(cluster: Server) -> object:
     """Returns a value that changes while a member is being cloned or is catching up."""
-    clones = cluster.column("SELECT backup_streamed FROM pg_stat_progress_basebackup")
+    clones = cluster.column(CLONES)
     states = [member["state"] for member in patroni.ask("/cluster")["members"]]
     replayed = cluster.column("SELECT replay_lsn FROM pg_stat_replication WHERE state <> 'streaming'")
     return time.monotonic() if "starting" in states else (clones, replayed)

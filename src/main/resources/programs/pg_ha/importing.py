@@ -157,6 +157,9 @@ def status() -> None:
     with contextlib.suppress(Failure, OSError):
         if import_physical.partial().exists():
             said.append(f"{run('du', '-sm', import_physical.partial()).split()[0]} MB copied.")
+        elif state["method"] == "physical":
+            clones = servers.cluster().column(import_physical.CLONES)
+            said += [f"A replica has cloned {done >> 20} MB." for done in clones]
         elif state["method"] == "logical":
             size = "SELECT sum(pg_database_size(oid)) FROM pg_database WHERE datname = ANY(%s)"
             said.append(f"{int(servers.cluster().value(size, list(state['limits'])) or 0) >> 20} MB copied.")

@@ -5,6 +5,8 @@ in maintenance mode. That mode is stored in etcd, so the site also stays closed 
 """
 
 import re
+import shutil
+from pathlib import Path
 
 from pg_ha import config, sites
 from pg_ha.patroni import ask
@@ -23,13 +25,17 @@ from pg_ha.site_link import (
     term,
     until,
 )
-from pg_ha.system import Failure, run
+from pg_ha.system import Failure, run, write
 
 CATCH_UP_SECONDS = 60
 
 
 def data() -> str:
     return config.section("postgresql").text("data_dir")
+
+
+def signal() -> Path:
+    return Path(data(), "standby.signal")
 
 
 def writable() -> bool:
@@ -47,6 +53,7 @@ def control(name: str) -> str:
 def start() -> None:
     """Starts the old leader in maintenance mode, so that no replica with fewer commits can be elected."""
     if not runs():
+        signal().unlink(missing_ok=True)
         run("/usr/local/sbin/hactl", "restart", config.section("cluster").text("name"), name(), "--force")
     until("PostgreSQL to start. See journalctl -u patroni", 3600, writable)
     until("the leader lock", 120, lambda: ask("/primary"))
@@ -125,6 +132,9 @@ def switch() -> None:
         except Failure as problem:
             reopen()
             raise Failure(f"{problem} The old leader accepts writes again, and has every commit.") from None
+        # If maintenance mode ends before Patroni has seen the shutdown, it would restart this server as a leader.
+        write(signal(), "")
+        shutil.chown(signal(), "postgres", "postgres")
         ask("/config", {"standby_cluster": sites.standby_cluster(), "slots": {slot(): None}})
     elif not settings.get(MARK):
         return

@@ -94,7 +94,10 @@ def leads() -> bool:
 def members() -> list[Json]:
     """Returns Patroni's members. Host is an address without the port."""
     found: list[Json] = json.loads(run("hactl", "list", "-f", "json", seconds=30) or "[]")
-    return [{**member, "Host": member["Host"].split(":")[0]} for member in found]
+    return [
+        {**member, "Host": member["Host"].split(":")[0], "Role": member["Role"].replace("Standby Leader", "Leader")}
+        for member in found
+    ]
 
 
 def etcdctl(*words: str, at: list[str] | None = None) -> str:

@@ -8,7 +8,6 @@
         port: "{{ topology.endpoints.write.port }}"
         timeout: 60
       loop: "{{ topology.endpoints.write.hosts | default([topology.endpoints.write.host]) }}"
-
     # From now on, this folder describes the running cluster.
     - name: Forget the layout of the folder that prepare.sh --from read
       ansible.builtin.file:

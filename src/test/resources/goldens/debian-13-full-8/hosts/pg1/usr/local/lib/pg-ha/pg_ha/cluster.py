@@ -15,7 +15,7 @@ from collections.abc import Iterator, Sequence
 from pathlib import Path
 from typing import Any
 
-from pg_ha import config, patroni
+from pg_ha import config, patroni, sites
 from pg_ha.patroni import Json, ask
 from pg_ha.system import Failure, dispatch
 
@@ -45,7 +45,7 @@ def members() -> tuple[Json, list[Json]]:
     expected = config.section("patroni").texts("members")
     if set(found) != set(expected):
         raise Failure(f"the members are {sorted(found)}, expected {sorted(expected)}")
-    leaders = [member for member in found.values() if member["role"] == "leader" and member["state"] == "running"]
+    leaders = [member for member in found.values() if leads(member)]
     if len(leaders) != 1:
         raise Failure("the cluster has no leader")
     leader = leaders[0]
@@ -59,6 +59,12 @@ def members() -> tuple[Json, list[Json]]:
         if member["name"] not in streaming:
             raise Failure(f"{member['name']} is not streaming from {leader['name']}")
     return leader, others
+
+
+def leads(member: Json) -> bool:
+    if member["role"] == "standby_leader":
+        return member["state"] in ("running", "streaming", "in archive recovery")
+    return bool(member["role"] == "leader" and member["state"] == "running")
 
 
 def busy_with_a_report(member: Json) -> bool:
@@ -143,7 +149,8 @@ def candidate() -> str:
     if not others:
         raise Failure("every replica has the nofailover tag")
     confirmed = [member for member in others if member["role"] == "sync_standby"]
-    if ask("/config").get("synchronous_mode") and not confirmed:
+    # A standby cluster ignores synchronous mode.
+    if leader["role"] == "leader" and ask("/config").get("synchronous_mode") and not confirmed:
         raise Failure(
             f"there is no synchronous standby at the moment, so no member can take over from {leader['name']}"
         )
@@ -175,6 +182,10 @@ def lower_and_higher(found: list[Difference]) -> tuple[list[str], list[str]]:
 def wanted_settings(present: Json) -> Json:
     """Returns the file's settings. If the file doesn't archive WAL, custom archive settings in etcd are kept."""
     wanted: Json = copy.deepcopy(patroni.settings()["bootstrap"]["dcs"])
+    # Only promote.yml decides which site follows. The files decide where the other site is.
+    wanted.pop("standby_cluster", None)
+    if sites.follows(present):
+        wanted["standby_cluster"] = sites.standby_cluster()
     ours, theirs = wanted["postgresql"]["parameters"], present.get("postgresql", {}).get("parameters", {})
     command = theirs.get("archive_command") or "/bin/true"
     own_commands = ("/bin/true", config.section("patroni").text("wal_command"))
@@ -224,7 +235,7 @@ def apply() -> None:
 def waits() -> None:
     member = ask("/patroni")
     if member.get("pending_restart"):
-        print("leader" if member["role"] in ("primary", "master") else "replica")
+        print("leader" if member["role"] in ("primary", "master", "standby_leader") else "replica")
 
 
 def main(words: Sequence[str]) -> None:

@@ -52,7 +52,7 @@ def opener() -> urllib.request.OpenerDirector:
     return urllib.request.build_opener(*handlers)
 
 
-def ask(path: str, patch: Json | None = None, host: str | None = None) -> Json:
+def ask(path: str, patch: Json | None = None, host: str | None = None, seconds: float = 10) -> Json:
     """Sends a GET request, or an authenticated PATCH request. The default host is this one."""
     address = f"{host or config.section('host').text('address')}:{config.section('patroni').number('port')}"
     scheme = "https" if config.section("cluster").flag("tls") else "http"
@@ -63,7 +63,7 @@ def ask(path: str, patch: Json | None = None, host: str | None = None) -> Json:
         request.add_header("Content-Type", "application/json")
         request.data, request.method = json.dumps(patch).encode(), "PATCH"
     try:
-        with opener().open(request, timeout=10) as answer:
+        with opener().open(request, timeout=seconds) as answer:
             found: Json = json.load(answer)
             return found
     except urllib.error.HTTPError as error:

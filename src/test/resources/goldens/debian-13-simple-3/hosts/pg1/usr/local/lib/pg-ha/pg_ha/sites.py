@@ -1,0 +1,44 @@
+"""What all programs know about a cluster that has a counterpart in another site."""
+
+import ssl
+import urllib.request
+from typing import Any
+
+from pg_ha import config
+
+
+def standby_cluster() -> dict[str, Any]:
+    """Returns the Patroni setting that makes this site follow the other."""
+    sites = config.section("sites")
+    return {
+        "host": ",".join(sites.texts("other")),
+        "port": config.section("postgresql").number("port"),
+        "primary_slot_name": sites.text("slot"),
+        # This site's own backups and their WAL don't cover the time when the other site leads.
+        "create_replica_methods": ["basebackup"],
+        "restore_command": "/bin/false",
+    }
+
+
+def follows(settings: dict[str, Any]) -> bool:
+    """Returns whether these shared settings follow the other site, rather than nothing or an imported server."""
+    slot = (settings.get("standby_cluster") or {}).get("primary_slot_name")
+    return config.has("sites") and slot == config.section("sites").text("slot")
+
+
+def is_standby() -> bool:
+    """Asks this site's members. A backup host lacks the cluster's CA, so the certificates aren't verified."""
+    if not config.has("sites"):
+        return False
+    trust = ssl.SSLContext(ssl.PROTOCOL_TLS_CLIENT)
+    trust.check_hostname, trust.verify_mode = False, ssl.CERT_NONE
+    opener = urllib.request.build_opener(urllib.request.ProxyHandler({}), urllib.request.HTTPSHandler(context=trust))
+    scheme = "https" if config.section("cluster").flag("tls") else "http"
+    sites = config.section("sites")
+    for address in sites.texts("own"):
+        try:
+            with opener.open(f"{scheme}://{address}:{sites.number('patroni_port')}/standby-leader", timeout=3):
+                return True
+        except OSError:
+            continue
+    return False

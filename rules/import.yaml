@@ -4,7 +4,7 @@ questions:
     id: existing-data
     kind: circumstance
     text: Do you already have a database to move?
-    why: The bundle can copy it while it is in use. The source's version and system decide how.
+    why: The bundle can copy it while it is in use, and its version and system decide how.
     options:
       - { id: none, label: "No", meaning: "The cluster starts empty." }
       - { id: same, label: Same system, meaning: "It runs the same PostgreSQL version and distribution release as the new hosts." }

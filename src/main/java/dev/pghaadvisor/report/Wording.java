@@ -5,6 +5,7 @@ import java.util.Set;
 import java.util.stream.Collectors;
 
 import dev.pghaadvisor.plan.ClusterPlan;
+import dev.pghaadvisor.plan.OtherSite;
 import dev.pghaadvisor.plan.shape.ClientAccess;
 import dev.pghaadvisor.plan.shape.Role;
 import dev.pghaadvisor.plan.shape.Shape;
@@ -33,7 +34,8 @@ final class Wording {
 		String machines = (shape.nodes().hasWitness() && shape.nodes().roles().contains(Set.of(Role.ETCD)))
 				? (hosts - 1) + " hosts and a witness" : hosts + " hosts";
 		return "%s the %s design: %s".formatted(running ? "Keep" : "Build", shape.design().id(),
-				shape.addOns().backupHost() ? machines.replace(" and", ",") + " and a backup host" : machines);
+				shape.addOns().backupHost() ? machines.replace(" and", ",") + " and a backup host" : machines)
+				+ (OtherSite.of(plan).isPresent() ? ", in each of two sites" : "");
 	}
 
 	static String summary(@Nullable ClusterPlan plan) {

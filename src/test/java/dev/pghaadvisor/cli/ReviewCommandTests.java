@@ -48,9 +48,17 @@ class ReviewCommandTests {
 		JsonNode review = JsonMapper.shared().readTree(this.out);
 		// Without backups, the generated files discard WAL, and the report warns of that.
 		boolean warned = plan.advice().warnings().stream().anyMatch((warning) -> warning.rule().contains("backups"));
-		assertThat(review.path("findings").valueStream().map((one) -> one.path("check").asString()))
+		// The report for one server says that nothing fails over.
+		assertThat(review.path("findings")
+			.valueStream()
+			.map((one) -> one.path("check").asString())
+			.filter((check) -> !(plan.shape().single() && check.equals("etcd-too-few-members"))))
 			.isSubsetOf((!plan.shape().addOns().backedUp() && warned) ? List.of("archive-unsafe") : List.of());
 		assertThat(review.path("notes").toString()).doesNotContain("line");
+		if (plan.shape().single()) {
+			// Its own forecast has no failover to compare.
+			return;
+		}
 		// An external load balancer isn't in the files.
 		Forecast own = Forecasts.leaderFailure(Forecasts.aroundBalancer(plan));
 		assertThat(Stream.of("best", "expected", "worst").map((name) -> review.path("forecast").path(name).asDouble()))

@@ -41,15 +41,19 @@ class ComponentsTests {
 	/** A template with a misspelt name would be silently skipped. */
 	@Test
 	void everyTemplateIsASnippetOrReferencedByItsComponent() throws IOException {
+		StringBuilder templates = new StringBuilder();
+		for (String folder : names(TEMPLATES)) {
+			for (String name : names(TEMPLATES.resolve(folder))) {
+				templates.append(Files.readString(TEMPLATES.resolve(folder).resolve(name + ".jte")));
+			}
+		}
+		String paired = Files.readString(JAVA.resolve("dev/pghaadvisor/bundle/PairedFiles.java"));
 		for (Part component : Components.all()) {
 			String source = Files.readString(JAVA.resolve(component.getClass().getName().replace('.', '/') + ".java"));
-			StringBuilder templates = new StringBuilder();
-			for (String name : names(TEMPLATES.resolve(component.id()))) {
-				templates.append(Files.readString(TEMPLATES.resolve(component.id()).resolve(name + ".jte")));
-			}
 			assertThat(names(TEMPLATES.resolve(component.id()))).as(component.id())
 				.allMatch((name) -> SNIPPETS.contains(name) || source.contains("\"" + name + "\"")
-						|| templates.indexOf("@template." + component.id() + "." + name + "(") >= 0);
+						|| templates.indexOf("@template." + component.id() + "." + name + "(") >= 0
+						|| component.id().equals("standby") && paired.contains("\"" + name + "\""));
 		}
 	}
 

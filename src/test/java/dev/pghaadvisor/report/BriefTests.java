@@ -51,9 +51,10 @@ class BriefTests {
 			Brief brief = brief(situation.answers());
 			Drawing drawing = brief.drawing();
 			assertThat(Stream.concat(drawing.tiers().stream().flatMap((tier) -> tier.nodes().stream()),
-					drawing.others().stream()))
-				.extracting(Drawing.Node::machine)
-				.containsExactlyInAnyOrderElementsOf(brief.view().machines());
+					Stream.concat(drawing.others().stream(), drawing.standby().stream())))
+				.extracting((node) -> node.machine().name())
+				.containsExactlyInAnyOrderElementsOf(
+						brief.view().machines().stream().map(ReportView.Machine::name).toList());
 		});
 	}
 

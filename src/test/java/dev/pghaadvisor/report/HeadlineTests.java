@@ -43,7 +43,8 @@ class HeadlineTests {
 			String headline = Wording.headline(one.plan(), false);
 			long counted = number(headline, "(\\d+) hosts")
 					+ Stream.of("a witness", "a backup host").filter(headline::contains).count();
-			assertThat(WRITER.view(one).machines()).as(headline).hasSize((int) counted);
+			assertThat(WRITER.view(one).machines()).as(headline)
+				.hasSize((int) counted * (headline.endsWith("each of two sites") ? 2 : 1));
 		});
 	}
 

@@ -43,11 +43,12 @@ class RecordedClusterTests {
 		assertThat(RecordedCluster.of(shape).plan().synchronous().on()).isFalse();
 		assertThat(RecordedCluster.of(shape).plan().patroni().ttl()).isEqualTo(30);
 		RecordedCluster strict = RecordedCluster.of(shape + "-rpo-zero-rto-30s");
-		assertThat(strict.plan().synchronous().on()).isTrue();
-		// Cross-site and cloud networks can stall, so no answer shortens the ttl.
-		assertThat(strict.plan().patroni().ttl())
-			.isEqualTo((strict.plan().shape().placement() == Placement.THREE_SITES || strict.plan().balancer() != null)
-					? 30 : 20);
+		// One server has no standby that could confirm a commit.
+		assertThat(strict.plan().synchronous().on()).isEqualTo(!strict.plan().shape().single());
+		// Cross-site and cloud networks can stall, so no answer shortens the ttl. One
+		// server gains nothing from a shorter one.
+		assertThat(strict.plan().patroni().ttl()).isEqualTo((strict.plan().shape().placement() == Placement.THREE_SITES
+				|| strict.plan().balancer() != null || strict.plan().shape().single()) ? 30 : 20);
 		assertThat(strict.plan().shape().id()).isEqualTo(shape);
 		assertThat(strict.altered()).isEmpty();
 	}

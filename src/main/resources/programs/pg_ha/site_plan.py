@@ -161,7 +161,8 @@ def rejoin(new: Site, old: Site, method: str) -> Plan:
     if old.term > new.term:
         raise Failure(f"The {old.name} site was promoted last, so a rewind would discard its commits. Use rejoin=copy.")
     line = f"The {old.name} site discards every commit that the {new.name} site doesn't have, and follows it."
-    return Plan([line], "rewind", old.names[0], start=old.names, settle=complete(old))
+    # Patroni remembers a refused promotion until it restarts, and would delay the next one by ttl.
+    return Plan([line], "rewind", old.names[0], stop=old.names, start=old.names, settle=complete(old))
 
 
 def change(request: dict[str, Any], sites: list[Site]) -> Plan:

@@ -82,7 +82,9 @@ class RuleBookTests {
 			int worst = OutageBound.of(plan.get(), Forecasts.of(plan.get())).seconds();
 			int allowed = plan.get().advice().answers().get(Rto.CHOICE).seconds();
 			Optional<Finding> shortfall = Shortfalls.rto(plan.get(), Forecasts.of(plan.get()));
-			assertThat(shortfall.isPresent()).as(answers.toString()).isEqualTo(worst > allowed);
+			// Nothing limits the outage of a failed single server.
+			boolean missed = worst > allowed || plan.get().shape().single();
+			assertThat(shortfall.isPresent()).as(answers.toString()).isEqualTo(missed);
 			shortfalls += shortfall.isPresent() ? 1 : 0;
 		}
 		assertThat(seen).hasSizeGreaterThan(100);

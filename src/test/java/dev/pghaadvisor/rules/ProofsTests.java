@@ -130,7 +130,7 @@ class ProofsTests {
 	void detectsAStricterRequirementThatReducesFaultTolerance() throws RuleFileException {
 		assertThat(broken("settings.yaml", """
 				- id: laxer-survives-more
-				  when: { availability: ["99.9"] }
+				  when: { failover: [automatic], availability: ["99.9"] }
 				  then: { set: { database-host-losses: "2" } }
 				  because: It is taken away by a stricter demand.
 				  sources: [judgement]

@@ -17,6 +17,9 @@
 @endif
 # This script never changes a file that came with the bundle. Requires sh, openssl and sha256sum. Tested with
 # dash and busybox on Linux, not on macOS.
+@if(cluster.plan().shape().single())
+# shellcheck disable=SC2043 # The loops over the database hosts run once.
+@endif
 set -eu
 umask 077
 # The public CAs play no part here. OpenSSL 3.0 would parse them at every call, which takes most of the time.

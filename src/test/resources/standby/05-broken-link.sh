@@ -10,7 +10,7 @@ follows second
 
 # The first site keeps writing behind a broken link, so the sites diverge.
 old=$(leader first)
-wall() { on "$1" "nft 'add table inet wall; add chain inet wall input { type filter hook input priority -10; }; add rule inet wall input ip saddr 192.0.2.128/25 drop'"; }
+wall() { on "$1" "nft 'add table inet wall; add chain inet wall output { type filter hook output priority -10; }; add rule inet wall output ip daddr 192.0.2.128/25 drop'"; }
 for host in $(hosts_of first postgresql); do wall "$host"; done
 sql 'CREATE TABLE only_here AS SELECT 1 AS one'
 refused 'first site still accepts writes' promote -e to=second -e fenced=yes -e really=yes

@@ -5,7 +5,6 @@ RUN apt-get update \
 WORKDIR /build
 COPY pom.xml ./
 COPY .mvn .mvn
-COPY docs/evidence docs/evidence
 COPY rules rules
 COPY src/main src/main
 # These goals replace the "package" phase, which would download 200 MB of browser drivers for tests that don't run here.

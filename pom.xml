@@ -244,13 +244,6 @@
 				<directory>rules</directory>
 				<targetPath>advisor-rules</targetPath>
 			</resource>
-			<resource>
-				<directory>docs/evidence</directory>
-				<targetPath>advisor-evidence</targetPath>
-				<includes>
-					<include>*.json</include>
-				</includes>
-			</resource>
 		</resources>
 		<pluginManagement>
 			<plugins>

@@ -21,7 +21,6 @@ import dev.pghaadvisor.plan.shape.Balancer;
 import dev.pghaadvisor.plan.shape.Shape;
 import dev.pghaadvisor.questionnaire.Answers;
 import dev.pghaadvisor.questionnaire.InvalidAnswersException;
-import dev.pghaadvisor.rules.Advice;
 import dev.pghaadvisor.rules.RuleBook;
 import org.jspecify.annotations.Nullable;
 
@@ -48,15 +47,16 @@ final class DatedMeasurements {
 	}
 
 	/**
-	 * Returns whether the recorded answers still generate the same host files. Returns
+	 * Returns whether the recorded answers still generate the same fingerprint. Returns
 	 * false if custom rules reject or block those answers.
 	 */
 	private static boolean isCurrent(Evidence evidence, RuleBook book) {
 		try {
-			Advice advice = book.advise(Answers.of(book.questionnaire(), evidence.options()));
-			return advice.design() != null
-					&& Components.hostsSha256(Components.plan(advice, Inventory.example(Shape.of(advice))))
-						.equals(evidence.bundleSha256());
+			Sizing sizing = Sizing.of(book, Answers.of(book.questionnaire(), evidence.options()), Map.of());
+			return sizing.advice().design() != null && Components
+				.fingerprint(Components.plan(sizing.advice(), sizing.shape(),
+						Inventory.parse(sizing.shape(), sizing.inventory())))
+				.equals(evidence.bundleSha256());
 		}
 		catch (InvalidAnswersException | IllegalArgumentException | IllegalStateException ex) {
 			return false;
@@ -71,8 +71,8 @@ final class DatedMeasurements {
 	DesignForecast designForecast(ClusterFacts facts, @Nullable Balancer balancer) {
 		Shape shape = facts.shape();
 		List<Forecast> forecasts = Forecasts.of(facts);
-		if (facts.synchronous().strict() || !facts.isAsGenerated()) {
-			// Both affect outage times, and no recording covers them.
+		if (!facts.isAsGenerated()) {
+			// Other timers affect outage times, and no recording covers them.
 			return new DesignForecast(shape, forecasts, List.of());
 		}
 		Timers timers = Timers.of(facts.patroni(), facts.synchronous(), balancer, facts.probes());

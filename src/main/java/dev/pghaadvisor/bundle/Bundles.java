@@ -92,19 +92,6 @@ public final class Bundles {
 		return Cluster.of(plan, components).hosts().stream().flatMap((host) -> files(host).stream()).toList();
 	}
 
-	/**
-	 * Returns the SHA-256 hash of the {@code SHA256SUMS} lines that cover host files.
-	 * Plans with equal checksums install the same files.
-	 */
-	public static String hostsSha256(ClusterPlan plan, List<Component> components) {
-		List<BundleFile> files = Cluster.of(plan, components)
-			.hosts()
-			.stream()
-			.flatMap((host) -> placed(host).stream())
-			.toList();
-		return Sha256.hex(checksums(files).getBytes(StandardCharsets.UTF_8));
-	}
-
 	private static BundleFile document(String name, byte[] bytes) {
 		if (name.contains("/")) {
 			throw new IllegalArgumentException("Invalid document name: " + name);

@@ -7,6 +7,7 @@ import dev.pghaadvisor.bundle.Bundle;
 import dev.pghaadvisor.bundle.BundleFile;
 import dev.pghaadvisor.bundle.Bundles;
 import dev.pghaadvisor.bundle.Component;
+import dev.pghaadvisor.bundle.Fingerprint;
 import dev.pghaadvisor.component.addon.BackupVersions;
 import dev.pghaadvisor.component.addon.Backups;
 import dev.pghaadvisor.component.addon.Extensions;
@@ -71,12 +72,9 @@ public final class Components {
 		return Bundles.forHosts(plan, ALL);
 	}
 
-	/**
-	 * Returns the SHA-256 checksum of a plan's host files. Plans with equal checksums
-	 * install the same files.
-	 */
-	public static String hostsSha256(ClusterPlan plan) {
-		return Bundles.hostsSha256(plan, ALL);
+	/** Returns the {@link Fingerprint} of a plan's files. */
+	public static String fingerprint(ClusterPlan plan) {
+		return Fingerprint.of(plan, ALL);
 	}
 
 	/** The host size that suits the answers. */

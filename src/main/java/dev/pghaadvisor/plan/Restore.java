@@ -19,7 +19,7 @@ public record Restore(int gigabytes, int link) {
 
 	/**
 	 * Seconds to stop and start the cluster, rounded up from the measurements in
-	 * docs/add-ons.json.
+	 * src/test/resources/records/add-ons.json.
 	 */
 	private static final int OVERHEAD = 60;
 

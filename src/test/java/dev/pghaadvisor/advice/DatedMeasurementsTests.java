@@ -52,7 +52,7 @@ class DatedMeasurementsTests {
 	void reportsChangedFilesWhenTheChecksumDiffers() throws IOException {
 		Evidence old = Recommendations.evidence(Recommendations.RECORDED);
 		ClusterPlan plan = Objects.requireNonNull(recommendation(old).plan());
-		Evidence current = like(old, old.options(), Components.hostsSha256(plan));
+		Evidence current = like(old, old.options(), Components.fingerprint(plan));
 		assertThat(said(old)).allMatch((words) -> words.contains("earlier version of these files"));
 		assertThat(said(current)).noneMatch((words) -> words.contains("earlier version"));
 	}
@@ -82,7 +82,8 @@ class DatedMeasurementsTests {
 
 	private static Evidence like(Evidence old, Map<String, String> options, String sha256) {
 		return new Evidence(old.platform(), old.design(), old.footprint(), old.entry(), old.placement(), options,
-				old.altered(), old.versions(), old.recorded(), old.model(), sha256, old.timers(), old.drills());
+				old.altered(), old.load(), old.versions(), old.recorded(), old.model(), sha256, old.timers(),
+				old.drills());
 	}
 
 }

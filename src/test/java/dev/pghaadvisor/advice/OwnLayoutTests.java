@@ -97,9 +97,9 @@ class OwnLayoutTests {
 					.read(AnswersYaml.NAME, writer.bundle(first).file("answers.yaml").bytes())
 					.request();
 				assertThat(first.plan().shape().nodes().roles()).isEqualTo(roles);
-				assertThat(Components.hostsSha256(ADVISOR.consult(saved.answers(), saved.inventory()).plan()))
+				assertThat(Components.fingerprint(ADVISOR.consult(saved.answers(), saved.inventory()).plan()))
 					.as(layout)
-					.isEqualTo(Components.hostsSha256(first.plan()));
+					.isEqualTo(Components.fingerprint(first.plan()));
 				assertThat(first.withExampleAddresses().plan().inventory().isExample()).isTrue();
 				made++;
 			}

@@ -8,7 +8,6 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.TimeUnit;
-import java.util.stream.Collectors;
 
 import dev.pghaadvisor.component.Components;
 import dev.pghaadvisor.component.ExamplePlan;
@@ -57,20 +56,6 @@ class BundlesTests {
 	@EnumSource
 	void aBundleIsNamedAfterItsClusterAndDesign(Design design) {
 		assertThat(bundle(design).name()).isEqualTo("main-" + design.id());
-	}
-
-	@ParameterizedTest
-	@EnumSource
-	void theHostsChecksumMatchesItsChecksumLines(Design design) {
-		String lines = bundle(design).file("SHA256SUMS")
-			.text()
-			.lines()
-			.filter((line) -> line.substring(66).matches("hosts/[^/]+/.+/.+"))
-			.map((line) -> line + "\n")
-			.collect(Collectors.joining());
-		assertThat(Components.hostsSha256(ExamplePlan.of(design))).isEqualTo(Sha256.hex(lines.getBytes()));
-		assertThat(Components.hostsSha256(ExamplePlan.of(design, Map.of("ttl", "40"), Map.of())))
-			.isNotEqualTo(Components.hostsSha256(ExamplePlan.of(design)));
 	}
 
 	@ParameterizedTest

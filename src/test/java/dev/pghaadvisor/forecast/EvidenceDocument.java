@@ -8,7 +8,7 @@ import dev.pghaadvisor.forecast.evidence.EvidenceMatrix;
 import dev.pghaadvisor.forecast.evidence.EvidenceTable;
 import dev.pghaadvisor.forecast.evidence.Measurements;
 
-/** Writes the evidence page as Markdown to {@code docs/evidence/README.md}. */
+/** Writes the evidence page as Markdown to {@code docs/evidence.md}. */
 final class EvidenceDocument {
 
 	private static final String INTRODUCTION = """

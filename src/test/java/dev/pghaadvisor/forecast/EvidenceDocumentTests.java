@@ -11,10 +11,10 @@ import org.junit.jupiter.api.Test;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-/** Checks {@code docs/evidence/README.md} against the files in its folder. */
+/** Checks {@code docs/evidence.md} against the files in its folder. */
 class EvidenceDocumentTests {
 
-	private static final Path README = Path.of("docs", "evidence", "README.md");
+	private static final Path README = Path.of("docs", "evidence.md");
 
 	@Test
 	void documentMatchesTheRecordings() throws IOException {
@@ -32,7 +32,7 @@ class EvidenceDocumentTests {
 		assertThat(new EvidenceDocument().text(measurements))
 			.contains("## simple-3 on Debian 13, ttl 30 s, asynchronous", "- Commits: don't wait for standbys",
 					"**3 runs, 1 failed**", "<br>**1 of 3 runs failed:** The address was on two hosts for 0.8 s. | ",
-					"| doesn't apply |", "docs/evidence/" + name)
+					"| doesn't apply |", "src/main/resources/evidence/" + name)
 			.doesNotContain("Nothing has been recorded yet");
 	}
 

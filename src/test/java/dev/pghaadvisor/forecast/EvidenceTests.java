@@ -98,12 +98,12 @@ class EvidenceTests {
 	@Test
 	void matchesOnlyIdenticalTimersAndMode() throws IOException {
 		Evidence evidence = Evidence.read(NAME, fixture(NAME));
-		Timers timers = new Timers(20, 5, 5, 0, true, 1, "");
+		Timers timers = new Timers(20, 5, 5, 0, true, 1, false, "");
 		assertThat(evidence.isOf(ForecastsTests.shape(Design.SIMPLE), timers)).isTrue();
 		assertThat(evidence.isOf(ForecastsTests.shape(Design.FULL), timers)).isFalse();
-		assertThat(evidence.isOf(evidence.shape(), new Timers(20, 5, 5, 30, true, 1, ""))).isFalse();
-		assertThat(evidence.isOf(evidence.shape(), new Timers(20, 5, 5, 0, true, 2, ""))).isFalse();
-		assertThat(evidence.isOf(evidence.shape(), new Timers(20, 5, 5, 0, false, 0, ""))).isFalse();
+		assertThat(evidence.isOf(evidence.shape(), new Timers(20, 5, 5, 30, true, 1, false, ""))).isFalse();
+		assertThat(evidence.isOf(evidence.shape(), new Timers(20, 5, 5, 0, true, 2, false, ""))).isFalse();
+		assertThat(evidence.isOf(evidence.shape(), new Timers(20, 5, 5, 0, false, 0, false, ""))).isFalse();
 	}
 
 	@Test
@@ -117,7 +117,7 @@ class EvidenceTests {
 
 	@Test
 	void shippedEvidenceMatchesTheFolder() throws IOException {
-		try (var folder = Files.list(Path.of("docs", "evidence"))) {
+		try (var folder = Files.list(Path.of("src/main/resources/evidence"))) {
 			assertThat(Measurements.bundled().files().keySet())
 				.containsExactlyInAnyOrderElementsOf(folder.map((file) -> file.getFileName().toString())
 					.filter((name) -> name.endsWith(".json"))
@@ -128,7 +128,8 @@ class EvidenceTests {
 	@Test
 	void shippedEvidenceIsInCanonicalForm() throws IOException {
 		for (Map.Entry<String, Evidence> file : Measurements.bundled().files().entrySet()) {
-			assertThat(file.getValue().toJson()).isEqualTo(Files.readString(Path.of("docs/evidence", file.getKey())));
+			assertThat(file.getValue().toJson())
+				.isEqualTo(Files.readString(Path.of("src/main/resources/evidence", file.getKey())));
 		}
 	}
 

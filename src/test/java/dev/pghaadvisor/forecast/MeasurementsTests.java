@@ -72,7 +72,7 @@ class MeasurementsTests {
 
 	@Test
 	void treatsDifferentTimersOnlyAsANearMatch() {
-		Timers others = new Timers(30, 10, 10, 60, true, 1, "");
+		Timers others = new Timers(30, 10, 10, 60, true, 1, false, "");
 		assertThat(said(Scenario.LEADER_POWEROFF, others, evidence(TIMERS, poweroff()), false)).isEqualTo(
 				"not proven for these settings; nearest: ttl 20 s, synchronous: 20.8–22.4 s (with a pool 21.5 s) "
 						+ "in 2 runs");
@@ -80,15 +80,15 @@ class MeasurementsTests {
 
 	@Test
 	void asynchronousAndSynchronousEvidenceAreKeptSeparate() {
-		Timers others = new Timers(20, 5, 5, 0, false, 0, "");
+		Timers others = new Timers(20, 5, 5, 0, false, 0, false, "");
 		assertThat(said(Scenario.LEADER_POWEROFF, others, evidence(TIMERS, poweroff()), false))
 			.isEqualTo("not proven for these settings");
 	}
 
 	@Test
 	void showsTheCloserOfTwoRecordings() {
-		Evidence near = evidence(new Timers(20, 5, 5, 0, true, 2, ""), poweroff());
-		Evidence far = evidence(new Timers(30, 10, 10, 60, false, 0, ""), poweroff());
+		Evidence near = evidence(new Timers(20, 5, 5, 0, true, 2, false, ""), poweroff());
+		Evidence far = evidence(new Timers(30, 10, 10, 60, false, 0, false, ""), poweroff());
 		Measurements both = Measurements
 			.of(Map.of("debian-13-simple-3.json", far, "debian-13-simple-3-two.json", near));
 		assertThat(said(Scenario.LEADER_POWEROFF, TIMERS, both, false)).contains("two synchronous standbys");
@@ -98,8 +98,9 @@ class MeasurementsTests {
 	void usesTheNewerOfTwoRecordings() {
 		Evidence old = evidence(TIMERS, drill(Scenario.LEADER_POWEROFF, false, run(1, "transaction", 9)));
 		Evidence older = new Evidence(old.platform(), old.design(), old.footprint(), old.entry(), old.placement(),
-				old.options(), old.altered(), old.versions(), LocalDate.of(2025, 1, 1), old.model(), old.bundleSha256(),
-				old.timers(), List.of(drill(Scenario.LEADER_POWEROFF, false, run(1, "transaction", 7)),
+				old.options(), old.altered(), old.load(), old.versions(), LocalDate.of(2025, 1, 1), old.model(),
+				old.bundleSha256(), old.timers(),
+				List.of(drill(Scenario.LEADER_POWEROFF, false, run(1, "transaction", 7)),
 						drill(Scenario.SWITCHOVER, false, run(1, "transaction", 3))));
 		Measurements both = Measurements.of(Map.of("debian-13-simple-3.json", older, "debian-13-simple-3-x.json", old));
 		assertThat(said(Scenario.LEADER_POWEROFF, TIMERS, both, false)).contains("measured 9.0 s");
@@ -110,7 +111,7 @@ class MeasurementsTests {
 	void ignoresRecordingsOfAlteredFiles() {
 		Evidence shipped = evidence(TIMERS, poweroff());
 		Evidence changed = new Evidence(shipped.platform(), shipped.design(), shipped.footprint(), shipped.entry(),
-				shipped.placement(), shipped.options(), "Something else.", shipped.versions(), shipped.recorded(),
+				shipped.placement(), shipped.options(), "Something else.", "", shipped.versions(), shipped.recorded(),
 				shipped.model(), shipped.bundleSha256(), shipped.timers(), shipped.drills());
 		assertThat(said(Scenario.LEADER_POWEROFF, TIMERS, changed, false)).isEqualTo(Forecast.NOT_PROVEN);
 		assertThat(EvidenceTable.of("debian-13-simple-3-changed.json", changed).title())
@@ -147,7 +148,7 @@ class MeasurementsTests {
 	private static Evidence behind(Timers timers) {
 		Evidence evidence = evidence(TIMERS, poweroff());
 		return new Evidence(evidence.platform(), evidence.design(), evidence.footprint(), "cloud-lb",
-				evidence.placement(), evidence.options(), "", evidence.versions(), evidence.recorded(),
+				evidence.placement(), evidence.options(), "", "", evidence.versions(), evidence.recorded(),
 				evidence.model(), evidence.bundleSha256(), timers, evidence.drills());
 	}
 
@@ -210,7 +211,7 @@ class MeasurementsTests {
 	}
 
 	static Evidence evidence(Timers timers, Evidence.Drill... drills) {
-		return new Evidence("debian-13", "simple", "simple-3", "keepalived", "together", Map.of(), "",
+		return new Evidence("debian-13", "simple", "simple-3", "keepalived", "together", Map.of(), "", "",
 				Map.of("postgresql", "17", "patroni", "4", "etcd", "3"), LocalDate.of(2026, 11, 25), Forecasts.MODEL,
 				"0".repeat(64), timers, List.of(drills));
 	}

@@ -131,7 +131,7 @@ class RecordedEvidenceTests {
 	@Test
 	void reportsTimersThatDifferFromThePlan() throws IOException {
 		Evidence fitting = fitting(UnaryOperator.identity());
-		Evidence other = with(fitting, fitting.model(), new Timers(25, 5, 5, 0, true, 1, ""), fitting.drills());
+		Evidence other = with(fitting, fitting.model(), new Timers(25, 5, 5, 0, true, 1, false, ""), fitting.drills());
 		assertThat(new EvidenceJudge(SIMPLE, other, Map.of()).complaints()).singleElement()
 			.asString()
 			.contains("its options lead to debian-13-simple-3 with Timers[ttl=20");
@@ -207,8 +207,8 @@ class RecordedEvidenceTests {
 
 	private static Evidence with(Evidence evidence, String model, Timers timers, List<Evidence.Drill> drills) {
 		return new Evidence(evidence.platform(), evidence.design(), evidence.footprint(), evidence.entry(),
-				evidence.placement(), evidence.options(), evidence.altered(), evidence.versions(), evidence.recorded(),
-				model, evidence.bundleSha256(), timers, drills);
+				evidence.placement(), evidence.options(), evidence.altered(), evidence.load(), evidence.versions(),
+				evidence.recorded(), model, evidence.bundleSha256(), timers, drills);
 	}
 
 	private static Evidence.Drill with(Evidence.Drill drill, UnaryOperator<Run> change) {

@@ -23,8 +23,9 @@ import dev.pghaadvisor.questionnaire.Named;
 import dev.pghaadvisor.rules.Design;
 
 /**
- * The measurements for one cluster, which the lab writes to {@code docs/evidence}. All
- * times are in seconds, with at most two decimal places.
+ * The measurements for one cluster, which the lab writes to
+ * {@code src/main/resources/evidence}. All times are in seconds, with at most two decimal
+ * places.
  *
  * @param platform the distribution
  * @param design simple or full
@@ -35,16 +36,18 @@ import dev.pghaadvisor.rules.Design;
  * inventory
  * @param altered a description of any manual file changes. Only tests with unchanged
  * files count as proof
+ * @param load what else the database was doing, or empty if only the measuring clients
+ * used it
  * @param versions the Debian package version of each program that ran
  * @param recorded the date of the recording
  * @param model the {@linkplain Forecasts#MODEL version of the formulas}
- * @param bundleSha256 checksum of the files installed on the hosts
+ * @param bundleSha256 fingerprint of the files that affect a failover
  * @param timers the cluster's timers
  * @param drills one drill per tested scenario
  */
 public record Evidence(String platform, String design, String footprint, String entry, String placement,
-		Map<String, String> options, String altered, Map<String, String> versions, LocalDate recorded, String model,
-		String bundleSha256, Timers timers, List<Drill> drills) {
+		Map<String, String> options, String altered, String load, Map<String, String> versions, LocalDate recorded,
+		String model, String bundleSha256, Timers timers, List<Drill> drills) {
 
 	/**
 	 * @throws IllegalArgumentException if values are invalid or contradict each other
@@ -126,6 +129,14 @@ public record Evidence(String platform, String design, String footprint, String 
 	 */
 	public boolean isOf(Shape shape, Timers timers) {
 		return isAbout(shape) && this.timers.equals(timers);
+	}
+
+	/**
+	 * Returns whether both recordings measured the same layout, timers and manual
+	 * changes.
+	 */
+	public boolean isOfTheSameClusterAs(Evidence other) {
+		return shape().equals(other.shape()) && this.timers.equals(other.timers) && this.altered.equals(other.altered);
 	}
 
 	/** Returns the drill for a scenario, if there is one. */

@@ -122,7 +122,7 @@ public record EvidenceTable(String name, String title, List<Fact> facts, List<Ro
 		facts.add(new Fact("Recorded",
 				evidence.recorded() + ", with version " + evidence.model() + " of the forecast formulas"
 						+ (evidence.model().equals(Forecasts.MODEL) ? "" : " (now version " + Forecasts.MODEL + ")")));
-		facts.add(new Fact("All runs", "docs/evidence/" + file));
+		facts.add(new Fact("All runs", "src/main/resources/evidence/" + file));
 		return facts;
 	}
 

@@ -22,7 +22,7 @@ import org.springframework.util.function.SingletonSupplier;
 /** Everything that the lab has recorded. */
 public final class Measurements {
 
-	private static final String BUNDLED = "classpath*:advisor-evidence/*.json";
+	private static final String BUNDLED = "classpath*:evidence/*.json";
 
 	private static final String ENDING = ".json";
 

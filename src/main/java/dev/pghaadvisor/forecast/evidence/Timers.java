@@ -17,11 +17,12 @@ import org.jspecify.annotations.Nullable;
  * @param synchronousMode whether commits waited for standbys
  * @param synchronousNodeCount the number of synchronous standbys, or 0 if synchronous
  * mode is off
+ * @param strict whether commits kept waiting when no standby was available
  * @param probes the load balancer and its probe settings, or empty if there is no load
  * balancer. The lab simulates cloud load balancers (see docs/lab.md)
  */
 public record Timers(int ttl, int loopWait, int retryTimeout, int primaryStartTimeout, boolean synchronousMode,
-		int synchronousNodeCount, String probes) {
+		int synchronousNodeCount, boolean strict, String probes) {
 
 	private static final int MODE_PENALTY = 30;
 
@@ -51,15 +52,17 @@ public record Timers(int ttl, int loopWait, int retryTimeout, int primaryStartTi
 			@Nullable Probes probes) {
 		Probes used = (probes != null) ? probes : Probes.USUAL;
 		return new Timers(patroni.ttl(), patroni.loopWait(), patroni.retryTimeout(), patroni.primaryStartTimeout(),
-				synchronous.on(), synchronous.nodeCount(),
+				synchronous.on(), synchronous.nodeCount(), synchronous.strict(),
 				(balancer == null) ? "" : "%s that probes every %d s, %d in a row".formatted(balancer.title(),
 						used.intervalSeconds(), used.threshold()));
 	}
 
 	/** Summarises the ttl and the replication mode. */
 	public String words() {
-		return "ttl " + this.ttl + " s, " + (!this.synchronousMode ? "asynchronous"
-				: (this.synchronousNodeCount == 1) ? "synchronous" : "two synchronous standbys");
+		return "ttl " + this.ttl + " s, "
+				+ (!this.synchronousMode ? "asynchronous"
+						: (this.synchronousNodeCount == 1) ? "synchronous" : "two synchronous standbys")
+				+ (this.strict ? ", strict" : "");
 	}
 
 	/** Returns whether the lab simulated an external load balancer. */
@@ -78,7 +81,7 @@ public record Timers(int ttl, int loopWait, int retryTimeout, int primaryStartTi
 				+ Math.min(MODE_PENALTY, Math.abs(this.primaryStartTimeout - other.primaryStartTimeout))
 				+ ((this.synchronousMode != other.synchronousMode) ? MODE_PENALTY
 						: Math.abs(this.synchronousNodeCount - other.synchronousNodeCount))
-				+ (this.probes.equals(other.probes) ? 0 : MODE_PENALTY);
+				+ ((this.strict == other.strict) ? 0 : 1) + (this.probes.equals(other.probes) ? 0 : MODE_PENALTY);
 	}
 
 }

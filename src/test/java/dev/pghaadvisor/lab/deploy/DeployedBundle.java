@@ -47,7 +47,7 @@ enum DeployedBundle {
 					List.of("Bill-Owner My-Billing=owner", "Reader-1 My-App")));
 
 	/** This file is committed to the repository and written only by {@link #record}. */
-	static final Path RECORDS = Path.of("docs", "deployments.json");
+	static final Path RECORDS = Path.of("src/test/resources/records/deployments.json");
 
 	private static final JsonMapper JSON = JsonMapper.builder().enable(SerializationFeature.INDENT_OUTPUT).build();
 

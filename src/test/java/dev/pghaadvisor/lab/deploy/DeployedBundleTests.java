@@ -21,8 +21,8 @@ import org.junit.jupiter.api.Test;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * Compares the lab page with {@code docs/deployments.json}. {@code -Dgoldens=update}
- * regenerates the table.
+ * Compares the lab page with {@code src/test/resources/records/deployments.json}.
+ * {@code -Dgoldens=update} regenerates the table.
  */
 class DeployedBundleTests {
 

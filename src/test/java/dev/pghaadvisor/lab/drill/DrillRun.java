@@ -32,11 +32,11 @@ public record DrillRun(int number, double phase, double rejoined, Observation ob
 	 */
 	public static DrillRun of(Stage stage, Drill drill, int number) {
 		List<String> broken = new ArrayList<>();
-		stage.cluster().mustBecome(stage.cluster()::healthy, 180, "the cluster is healthy before the drill");
+		stage.cluster().mustBecome(stage::ready, 180, "the cluster is healthy before the drill");
 		for (Step step : drill.prepare()) {
 			take(step, stage, stage.cast(), broken);
 		}
-		stage.cluster().mustBecome(stage.cluster()::healthy, 180, "the cluster is healthy before the drill");
+		stage.cluster().mustBecome(stage::ready, 180, "the cluster is healthy before the drill");
 		Stage.pause(4);
 		Map<Target, List<String>> cast = stage.cast();
 		double phase = phase(drill, number, stage.plan().patroni().loopWait());

@@ -5,13 +5,16 @@ import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.function.Supplier;
 
 import dev.pghaadvisor.lab.client.Applications;
+import dev.pghaadvisor.lab.client.BackgroundLoad;
 import dev.pghaadvisor.lab.client.ClientEndpoint;
 import dev.pghaadvisor.lab.machine.Servers;
 import dev.pghaadvisor.plan.ClusterPlan;
 import dev.pghaadvisor.plan.shape.ClientAccess;
 import dev.pghaadvisor.plan.shape.Role;
+import org.jspecify.annotations.Nullable;
 
 /** Sets up a deployed cluster for drills and resolves their target hosts. */
 public final class Stage implements AutoCloseable {
@@ -28,12 +31,17 @@ public final class Stage implements AutoCloseable {
 
 	private final FaultInjector faults;
 
+	private final Supplier<BackgroundLoad> loader;
+
+	private @Nullable BackgroundLoad load;
+
 	private Stage(Servers servers, ClusterPlan plan, ClientEndpoint endpoint, Applications applications,
 			String password) {
 		this.endpoint = endpoint;
 		this.plan = plan;
 		this.applications = applications;
 		this.cluster = new RunningCluster(servers, plan, applications);
+		this.loader = () -> BackgroundLoad.start(servers, plan, endpoint, password);
 		this.clients = new DrillClients(servers, plan, this.cluster, endpoint, password);
 		this.faults = new FaultInjector(servers, plan, this.cluster, this.clients);
 	}
@@ -45,6 +53,16 @@ public final class Stage implements AutoCloseable {
 				password);
 		stage.cluster.mustBecome(stage.applications::write, 120, "the applications write");
 		return stage;
+	}
+
+	/** Loads data and adds background traffic to all later drills. */
+	public void keepBusy() {
+		this.load = this.loader.get();
+	}
+
+	/** Returns whether the cluster is healthy and any background traffic is flowing. */
+	boolean ready() {
+		return this.cluster.healthy() && (this.load == null || this.load.commits());
 	}
 
 	public ClusterPlan plan() {
@@ -132,6 +150,9 @@ public final class Stage implements AutoCloseable {
 
 	@Override
 	public void close() {
+		if (this.load != null) {
+			this.load.close();
+		}
 		this.clients.dismiss();
 		this.applications.close();
 		this.endpoint.close();

@@ -30,7 +30,8 @@ import org.springframework.test.web.servlet.assertj.MockMvcTester;
 
 /**
  * Runs the scripts in {@code src/test/resources/add-ons} on a cluster with a pooler,
- * backups and monitoring. Records the results in {@code docs/add-ons.json}.
+ * backups and monitoring. Records the results in
+ * {@code src/test/resources/records/add-ons.json}.
  */
 @Lab
 @OnTheApplication
@@ -39,7 +40,7 @@ class AddOnsIT {
 
 	private static final Path SCRIPTS = Path.of("src/test/resources/add-ons");
 
-	private static final Path RECORD = Path.of("docs/add-ons.json");
+	private static final Path RECORD = Path.of("src/test/resources/records/add-ons.json");
 
 	private final Persona persona = Persona.of(System.getProperty("lab.add-ons"));
 

@@ -15,7 +15,7 @@ import dev.pghaadvisor.plan.ClusterPlan;
 /** The cluster and scripts of {@link BusyIT}, and a checksum of what they test. */
 final class BusyDrills {
 
-	static final Path RECORD = Path.of("docs/busy.json");
+	static final Path RECORD = Path.of("src/test/resources/records/busy.json");
 
 	static final Map<String, Object> INVENTORY = Map.of("walDiskGb", 8, "s3Endpoint", S3Server.ENDPOINT, "s3Bucket",
 			"backups");

@@ -25,7 +25,8 @@ import org.springframework.test.web.servlet.assertj.MockMvcTester;
 
 /**
  * Runs the scripts in {@code src/test/resources/busy} on a cluster with 1 GB of random
- * data and backups in S3. Records the results in {@code docs/busy.json}.
+ * data and backups in S3. Records the results in
+ * {@code src/test/resources/records/busy.json}.
  */
 @Lab
 @OnTheApplication

@@ -13,7 +13,7 @@ import dev.pghaadvisor.plan.ClusterPlan;
 /** The cluster and scripts of {@link ImportIT}, and a checksum of what they test. */
 final class ImportDrills {
 
-	static final Path RECORD = Path.of("docs/import.json");
+	static final Path RECORD = Path.of("src/test/resources/records/import.json");
 
 	static final Map<String, String> CHANGES = Map.of("existing-data", "other", "backups", "host", "pooler",
 			"transaction");

@@ -25,7 +25,7 @@ import org.springframework.test.web.servlet.assertj.MockMvcTester;
 
 /**
  * Imports standalone servers while a client writes to them. Records the results in
- * {@code docs/import.json}.
+ * {@code src/test/resources/records/import.json}.
  */
 @Lab
 @OnTheApplication

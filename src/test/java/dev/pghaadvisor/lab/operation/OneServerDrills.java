@@ -13,7 +13,7 @@ import dev.pghaadvisor.plan.ClusterPlan;
 /** The server and scripts of {@link OneServerIT}, and a checksum of what they test. */
 final class OneServerDrills {
 
-	static final Path RECORD = Path.of("docs/one-server.json");
+	static final Path RECORD = Path.of("src/test/resources/records/one-server.json");
 
 	static final Map<String, String> CHANGES = Map.of("hosts", "one", "backups", "host", "pooler", "transaction",
 			"monitoring", "prometheus");

@@ -24,7 +24,7 @@ import org.springframework.test.web.servlet.assertj.MockMvcTester;
 
 /**
  * Installs one server, then restarts, updates and restores it while a client writes.
- * Records the results in {@code docs/one-server.json}.
+ * Records the results in {@code src/test/resources/records/one-server.json}.
  */
 @Lab
 @OnTheApplication

@@ -21,7 +21,7 @@ enum ReshapeDrills {
 	/** Two database hosts use an etcd that needs a client certificate and a password. */
 	EXISTING_ETCD(Map.of("pg1", "11", "pg2", "12", "pg3", "13", "lb1", "31", "lb2", "32", "lb3", "33", "dcs", "51"));
 
-	static final Path RECORD = Path.of("docs/reshape.json");
+	static final Path RECORD = Path.of("src/test/resources/records/reshape.json");
 
 	private static final Path SCRIPTS = Path.of("src/test/resources/reshape");
 

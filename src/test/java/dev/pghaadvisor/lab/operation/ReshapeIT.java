@@ -33,7 +33,7 @@ import org.springframework.test.web.servlet.assertj.MockMvcTester;
 /**
  * Changes the settings, design and hosts of running clusters while a client writes. Each
  * bundle comes from the previous one's answers.yaml, as a user's would. Records the
- * results in {@code docs/reshape.json}.
+ * results in {@code src/test/resources/records/reshape.json}.
  */
 @Lab
 @OnTheApplication

@@ -26,7 +26,7 @@ enum StandbyDrills {
 
 	SERVERS(Map.of("hosts", "two", "rpo", "seconds", "rto", "minutes"), "0[12456].*");
 
-	static final Path RECORD = Path.of("docs/standby.json");
+	static final Path RECORD = Path.of("src/test/resources/records/standby.json");
 
 	static final Map<String, Object> INVENTORY = Map.of("walDiskGb", 6);
 

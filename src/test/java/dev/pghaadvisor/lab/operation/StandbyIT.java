@@ -25,7 +25,7 @@ import org.springframework.test.web.servlet.assertj.MockMvcTester;
 
 /**
  * Switches between two sites or servers while a client writes, and loses one of them.
- * Records the results in {@code docs/standby.json}.
+ * Records the results in {@code src/test/resources/records/standby.json}.
  */
 @Lab
 @OnTheApplication

@@ -36,14 +36,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 /**
  * Gives three clusters a setting that tutorials use, and checks that each fails as the
  * review predicts and does better with the review's corrected lines. Records the results
- * in {@code docs/review.json}.
+ * in {@code src/test/resources/records/review.json}.
  */
 @Lab
 @OnTheApplication
 @OnRequest("lab.review")
 class TutorialSettingsIT {
 
-	private static final Path RECORD = Path.of("docs/review.json");
+	private static final Path RECORD = Path.of("src/test/resources/records/review.json");
 
 	/**
 	 * The faults last 30 s or more. Only a cluster that waits for the repair is down for

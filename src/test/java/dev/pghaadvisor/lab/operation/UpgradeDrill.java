@@ -34,7 +34,7 @@ enum UpgradeDrill implements Named {
 	 */
 	EXTENSIONS(Map.of(), "17", "trixie", List.of());
 
-	static final Path RECORD = Path.of("docs/upgrades.json");
+	static final Path RECORD = Path.of("src/test/resources/records/upgrades.json");
 
 	private static final Pattern TESTED = Pattern
 		.compile("(update|upgrade|rollback|rotate|tasks/(cancel|progress))[.]yml"

@@ -26,7 +26,7 @@ import org.springframework.test.web.servlet.assertj.MockMvcTester;
 
 /**
  * Runs the scripts in {@code src/test/resources/upgrades} on clusters with add-ons, and
- * records the measurements in {@code docs/upgrades.json}.
+ * records the measurements in {@code src/test/resources/records/upgrades.json}.
  */
 @Lab
 @OnTheApplication

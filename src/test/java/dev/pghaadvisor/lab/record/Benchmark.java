@@ -20,8 +20,8 @@ record Benchmark(Map<String, Object> facts, List<Contender> contenders, List<Tur
 
 	private static final Path TEMPLATE = Path.of("src/test/resources/benchmark.md");
 
-	void write(Path folder) throws IOException {
-		Files.writeString(folder.resolve("benchmark.json"),
+	void write(Path records, Path folder) throws IOException {
+		Files.writeString(records.resolve("benchmark.json"),
 				JsonMapper.shared().writerWithDefaultPrettyPrinter().writeValueAsString(this) + "\n");
 		String page = Files.readString(TEMPLATE).replace("{rows}", rows());
 		for (Map.Entry<String, Object> fact : this.facts.entrySet()) {

@@ -28,8 +28,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 /**
  * Compares the generated PostgreSQL settings with the defaults and with pgtune's. {@code
- * -Dlab.benchmark=record} writes docs/benchmark.json and docs/benchmark.md. {@code smoke}
- * only tests the benchmark itself and writes both files to target.
+ * -Dlab.benchmark=record} writes src/test/resources/records/benchmark.json and
+ * docs/benchmark.md. {@code smoke} only tests the benchmark itself and writes both files
+ * to target.
  */
 @OnRequest("lab.benchmark")
 @Lab
@@ -77,7 +78,8 @@ class BenchmarkIT {
 					new Benchmark.Contender("generated", server.generatedSettings(), server.generatedHugePages()));
 			List<Benchmark.Turn> turns = rounds(server, contenders, deadline);
 			facts.put("rounds", turns.size() / contenders.size());
-			new Benchmark(facts, contenders, turns).write(Path.of(SMOKE ? "target" : "docs"));
+			new Benchmark(facts, contenders, turns).write(Path.of(SMOKE ? "target" : "src/test/resources/records"),
+					Path.of(SMOKE ? "target" : "docs"));
 			assertThat(facts.get("rounds")).as("rounds that fit into -Dlab.minutes").isEqualTo(ROUNDS);
 		}
 	}

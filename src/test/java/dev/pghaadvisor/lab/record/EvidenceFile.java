@@ -20,6 +20,7 @@ import dev.pghaadvisor.forecast.Lane;
 import dev.pghaadvisor.forecast.Run;
 import dev.pghaadvisor.forecast.evidence.Evidence;
 import dev.pghaadvisor.forecast.evidence.Timers;
+import dev.pghaadvisor.lab.client.BackgroundLoad;
 import dev.pghaadvisor.lab.drill.Drill;
 import dev.pghaadvisor.lab.drill.DrillRun;
 import dev.pghaadvisor.lab.drill.Observation;
@@ -27,16 +28,16 @@ import dev.pghaadvisor.plan.ClusterPlan;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Writes a recording to a file in {@code docs/evidence}.
+ * Writes a recording to a file in {@code src/main/resources/evidence}.
  *
  * @param file the output file
  * @param plan the deployed plan
  * @param options the non-default answers
  * @param altered a description of any manual changes to the files
- * @param hostsSha256 the checksum of the files installed on the hosts
+ * @param fingerprint the fingerprint of the installed files
  * @param versions the software versions
  */
-record EvidenceFile(Path file, ClusterPlan plan, Map<String, String> options, String altered, String hostsSha256,
+record EvidenceFile(Path file, ClusterPlan plan, Map<String, String> options, String altered, String fingerprint,
 		Map<String, String> versions) {
 
 	private static final int SHORT = 7;
@@ -51,8 +52,8 @@ record EvidenceFile(Path file, ClusterPlan plan, Map<String, String> options, St
 		}
 		String name = this.file.getFileName().toString().replaceFirst("[.]json$", "");
 		return new EvidenceFile(
-				this.file.resolveSibling(name + "-files-" + this.hostsSha256.substring(0, SHORT) + ".json"), this.plan,
-				this.options, this.altered, this.hostsSha256, this.versions);
+				this.file.resolveSibling(name + "-files-" + this.fingerprint.substring(0, SHORT) + ".json"), this.plan,
+				this.options, this.altered, this.fingerprint, this.versions);
 	}
 
 	/**
@@ -66,6 +67,7 @@ record EvidenceFile(Path file, ClusterPlan plan, Map<String, String> options, St
 			Path draft = this.file.resolveSibling(this.file.getFileName() + ".draft");
 			Files.writeString(draft, evidence.toJson());
 			Files.move(draft, this.file, StandardCopyOption.ATOMIC_MOVE);
+
 		}
 		catch (IOException ex) {
 			throw new UncheckedIOException("Cannot write " + this.file, ex);
@@ -84,7 +86,7 @@ record EvidenceFile(Path file, ClusterPlan plan, Map<String, String> options, St
 	}
 
 	private boolean isLike(Evidence before) {
-		return before.bundleSha256().equals(this.hostsSha256) && before.model().equals(Forecasts.MODEL)
+		return before.bundleSha256().equals(this.fingerprint) && before.model().equals(Forecasts.MODEL)
 				&& before.versions().equals(this.versions);
 	}
 
@@ -105,8 +107,8 @@ record EvidenceFile(Path file, ClusterPlan plan, Map<String, String> options, St
 		}
 		return new Evidence(this.plan.shape().platform().id(), this.plan.shape().design().id(),
 				this.plan.shape().size(), this.plan.shape().entry().id(), this.plan.shape().placement().id(),
-				this.options, this.altered, this.versions, LocalDate.now(ZoneOffset.UTC), Forecasts.MODEL,
-				this.hostsSha256, Timers.of(this.plan), drills);
+				this.options, this.altered, BackgroundLoad.WORDS, this.versions, LocalDate.now(ZoneOffset.UTC),
+				Forecasts.MODEL, this.fingerprint, Timers.of(this.plan), drills);
 	}
 
 	/** Keeps the drill's earlier runs, so that you can resume recording later. */

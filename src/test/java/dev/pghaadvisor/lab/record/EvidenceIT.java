@@ -1,5 +1,6 @@
 package dev.pghaadvisor.lab.record;
 
+import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.List;
@@ -48,7 +49,7 @@ public class EvidenceIT {
 
 	@ParameterizedTest
 	@MethodSource("clusters")
-	void recordsTheEvidence(RecordedCluster recorded) {
+	void recordsTheEvidence(RecordedCluster recorded) throws IOException {
 		Download download = Download.of(this.application, recorded.options());
 		Stopwatch stopwatch = new Stopwatch(recorded.name());
 		try (Servers servers = stopwatch.part("booting", () -> Servers.boot(recorded.plan()))) {
@@ -58,9 +59,10 @@ public class EvidenceIT {
 			deployment.install();
 			deployment.verify();
 			try (Stage stage = Stage.set(servers, recorded.plan(), deployment.applicationPassword())) {
-				EvidenceFile file = new EvidenceFile(Path.of("docs/evidence", recorded.name() + ".json"),
+				stage.keepBusy();
+				EvidenceFile file = new EvidenceFile(Path.of("src/main/resources/evidence", recorded.name() + ".json"),
 						recorded.plan(), recorded.options(), recorded.altered(),
-						Components.hostsSha256(recorded.plan()), stage.cluster().versions());
+						Components.fingerprint(recorded.plan()), stage.cluster().versions());
 				EvidenceFile target = DRILLS.isEmpty() ? file : file.beside();
 				Recording recording = new Recording(stage);
 				recording.play(Recording.drills(Forecasts.of(recorded.plan()))
@@ -69,6 +71,7 @@ public class EvidenceIT {
 					.map((drill) -> drill.atMost(MOST_RUNS))
 					.toList(), FIRST_RUN, target::write);
 				assertThat(recording.runs()).isNotEmpty();
+				ReplacedDrills.removeFrom(file.file().getParent());
 			}
 		}
 		stopwatch.total();

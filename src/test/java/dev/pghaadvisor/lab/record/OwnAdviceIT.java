@@ -45,14 +45,14 @@ import static org.assertj.core.api.Assertions.assertThat;
  * Runs two advisor instances behind HAProxy, configured as in docs/run.md. Both instances
  * store reports in a cluster deployed from a bundle. The test runs only if {@code
  * -Dlab.own-advice} specifies a {@link RecordedCluster}. The results are saved in
- * docs/own-advice.json.
+ * src/test/resources/records/own-advice.json.
  */
 @Lab
 @OnTheApplication
 @OnRequest("lab.own-advice")
 class OwnAdviceIT {
 
-	private static final Path RECORD = Path.of("docs/own-advice.json");
+	private static final Path RECORD = Path.of("src/test/resources/records/own-advice.json");
 
 	private static final String BALANCER = "192.0.2.50";
 

@@ -3,15 +3,14 @@ package dev.pghaadvisor.lab.record;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.stream.Collectors;
 
+import dev.pghaadvisor.advice.Advisor;
 import dev.pghaadvisor.bundle.Persona;
-import dev.pghaadvisor.component.Components;
+import dev.pghaadvisor.forecast.evidence.Measurements;
 import dev.pghaadvisor.plan.ClusterPlan;
-import dev.pghaadvisor.plan.inventory.Inventory;
-import dev.pghaadvisor.plan.shape.Shape;
-import dev.pghaadvisor.questionnaire.Answers;
-import dev.pghaadvisor.rules.Advice;
+import dev.pghaadvisor.rules.Preset;
 import dev.pghaadvisor.rules.RuleBook;
 
 /**
@@ -40,6 +39,14 @@ public record RecordedCluster(String name, Map<String, String> options, String a
 				echo 'ExecStartPost=-/usr/bin/systemd-run --unit=haproxy-reloads --on-calendar=*:*:0/10 \
 			--timer-property=AccuracySec=100ms /usr/bin/systemctl reload haproxy.service' >>"$unit"
 			done""";
+
+	/** The values of haproxy.cfg and postgres0.yml in Patroni 4.0.7. */
+	private static final String SAMPLES = """
+			sed -i -E 's/inter [0-9]+ms .* rise 1/inter 3s fall 3 rise 2/; s/timeout connect .*/timeout connect 4s/
+			s/timeout check .*/timeout check 5s/; /option redispatch/d' hosts/*/etc/haproxy/haproxy.cfg
+			sed -i -E 's/ ttl: .*/ ttl: 30/; s/ (loop_wait|retry_timeout): .*/ \\1: 10/
+			s/ primary_start_timeout: .*/ primary_start_timeout: 300/; s/ failsafe_mode: .*/ failsafe_mode: false/
+			s/ maximum_lag_on_failover: .*/ maximum_lag_on_failover: 1048576/' hosts/*/etc/patroni/config.yml""";
 
 	private static final List<Alteration> ALTERATIONS = List.of(new Alteration("etcd3",
 			"Patroni keeps its lock through etcd's v3 API, as most instructions have it: etcd3 instead of etcd in "
@@ -76,6 +83,10 @@ public record RecordedCluster(String name, Map<String, String> options, String a
 					"Keepalived announces once a second with the same priority everywhere, as its defaults have it.",
 					"sed -i -E 's/advert_int 0.3$/advert_int 1/; s/priority [0-9]+$/priority 100/' "
 							+ "hosts/*/etc/keepalived/keepalived.conf"),
+			new Alteration("patroni-samples",
+					"The timers and health checks are those of Patroni's sample files. In haproxy.cfg: inter 3s fall 3 rise 2, timeout connect 4s, timeout check 5s and no redispatch. "
+							+ "In Patroni: ttl 30, loop_wait 10, retry_timeout 10, primary_start_timeout 300, maximum_lag_on_failover 1 MB and no failsafe_mode.",
+					SAMPLES),
 			new Alteration("reloads", "HAProxy is reloaded every ten seconds.", RELOADS),
 			new Alteration("reloads-hard-stop",
 					"hard-stop-after is 2 s instead of 30 min and HAProxy is reloaded every ten seconds.",
@@ -91,6 +102,10 @@ public record RecordedCluster(String name, Map<String, String> options, String a
 	 * The name suffix for clusters that use the personas' strict RPO and RTO answers.
 	 */
 	private static final String STRICT = "-rpo-zero-rto-30s";
+
+	private static final String DEFAULTS = "-defaults";
+
+	private static final String PRESET = "-preset-";
 
 	public RecordedCluster {
 		options = Map.copyOf(options);
@@ -113,6 +128,17 @@ public record RecordedCluster(String name, Map<String, String> options, String a
 			options.put("encryption", "plain");
 			return new RecordedCluster(name, options, "", "true");
 		}
+		if (name.endsWith(DEFAULTS)) {
+			return new RecordedCluster(name, Map.of(), "", "true");
+		}
+		for (Preset preset : BOOK.presets()) {
+			if (name.endsWith(PRESET + preset.id())) {
+				Map<String, String> options = new HashMap<>(preset.answers());
+				// Containers can't load the softdog module.
+				options.replace("watchdog", "none");
+				return new RecordedCluster(name, options, "", "true");
+			}
+		}
 		for (Persona persona : SHAPES) {
 			if (name.equals(persona.shape() + STRICT)) {
 				return new RecordedCluster(name, persona.answers(), "", "true");
@@ -125,7 +151,7 @@ public record RecordedCluster(String name, Map<String, String> options, String a
 		}
 		throw new IllegalArgumentException("Nothing to record: " + name + ". Valid shapes: "
 				+ SHAPES.stream().map(Persona::shape).collect(Collectors.joining(", ")) + ". Optional suffix: " + STRICT
-				+ ". To alter the files, also append one of: -"
+				+ ", " + DEFAULTS + " or " + PRESET + "ID" + ". To alter the files, also append one of: -"
 				+ ALTERATIONS.stream().map(Alteration::name).collect(Collectors.joining(", -")));
 	}
 
@@ -137,9 +163,9 @@ public record RecordedCluster(String name, Map<String, String> options, String a
 
 	/** Returns the plan that the advisor generates for these answers. */
 	public ClusterPlan plan() {
-		Advice advice = BOOK.advise(Answers.of(BOOK.questionnaire(), this.options));
-		ClusterPlan plan = Components.plan(advice, Inventory.example(Shape.of(advice)));
-		if (!this.name.startsWith(plan.shape().id())) {
+		ClusterPlan plan = Objects
+			.requireNonNull(new Advisor(BOOK, Measurements.of(Map.of())).consult(this.options, Map.of()).plan());
+		if (!this.name.startsWith(plan.shape().withoutAddOns().id()) && !this.name.startsWith(plan.shape().id())) {
 			throw new IllegalStateException(this.options + " leads to " + plan.shape().id());
 		}
 		return plan;

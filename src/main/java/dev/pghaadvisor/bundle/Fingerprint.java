@@ -1,0 +1,51 @@
+package dev.pghaadvisor.bundle;
+
+import java.nio.charset.StandardCharsets;
+import java.util.Comparator;
+import java.util.List;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+import dev.pghaadvisor.plan.ClusterPlan;
+
+/**
+ * Identifies the parts of a plan's files that affect a failover. A lab recording stays
+ * current until one of them changes.
+ */
+public final class Fingerprint {
+
+	/**
+	 * The files of the programs that take part in a failover, their units and checks, and
+	 * the network settings.
+	 */
+	private static final Pattern DECIDING = Pattern.compile("/etc/patroni/config[.]yml|/etc/default/etcd"
+			+ "|/etc/(haproxy|keepalived)/.*|/etc/pgbouncer/pgbouncer[.]ini|/etc/pg-ha/firewall[.]nft"
+			+ "|/etc/sysctl[.]d/.*|/usr/local/sbin/pg-ha-(etcd-yield|guarded|pooler)"
+			+ "|/etc/systemd/system/(patroni|etcd|haproxy|keepalived|pgbouncer|pg-ha-(etcd-yield|pooler))[.].*");
+
+	/**
+	 * Comments, unit descriptions, and PostgreSQL's settings for logs and query plans.
+	 */
+	private static final Pattern WITHOUT_EFFECT = Pattern.compile("\\s*([#;].*|Description=.*"
+			+ "|(log_\\w+|\\w*work_mem|\\w+_cost|effective_cache_size|default_statistics_target|jit|max_parallel_\\w+):.*)?");
+
+	private Fingerprint() {
+	}
+
+	/** Returns a SHA-256 hash. */
+	public static String of(ClusterPlan plan, List<Component> components) {
+		return of(Bundles.forHosts(plan, components));
+	}
+
+	static String of(List<BundleFile> files) {
+		String deciding = files.stream()
+			.filter((file) -> DECIDING.matcher(file.path().replaceFirst("^hosts/[^/]+", "")).matches())
+			.sorted(Comparator.comparing(BundleFile::path))
+			.flatMap((file) -> Stream.concat(Stream.of(file.path()),
+					file.text().lines().filter((line) -> !WITHOUT_EFFECT.matcher(line).matches())))
+			.collect(Collectors.joining("\n"));
+		return Sha256.hex(deciding.getBytes(StandardCharsets.UTF_8));
+	}
+
+}

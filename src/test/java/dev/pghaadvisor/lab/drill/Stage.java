@@ -58,6 +58,12 @@ public final class Stage implements AutoCloseable {
 	/** Loads data and adds background traffic to all later drills. */
 	public void keepBusy() {
 		this.load = this.loader.get();
+		// Otherwise the first crash would replay the whole bulk load, which isn't the
+		// traffic under test.
+		this.cluster.mustBecome(this.cluster::healthy, 300, "the replicas follow after the bulk load");
+		for (String name : this.cluster.names(Role.POSTGRESQL)) {
+			this.cluster.in(name, "runuser -u postgres -- psql -XAtqc CHECKPOINT");
+		}
 	}
 
 	/** Returns whether the cluster is healthy and any background traffic is flowing. */

@@ -110,10 +110,32 @@ listen postgresql_pooled
     @endif
     # Allow as many connections as PgBouncer accepts.
     maxconn ${sessions.pooled()}
-    # Route to PgBouncer on the leader, reusing the health checks above.
+    !{boolean holds = host.plan().shape().holdsClients();}
+    @if(holds)
+    # While there is no leader, a new connection waits for up to 15 s. The backup server doesn't exist, so HAProxy
+    # chooses a server again after each "timeout connect".
+    timeout connect 200ms
+    retries 75
+    server no_leader abns@pg-ha-no-leader backup
+    @endif
+    # Route to PgBouncer on the leader, reusing the health checks ${holds ? "below" : "above"}.
     @for(Member member : host.members(Role.POSTGRESQL))
-    server ${member.name()} ${member.address()}:${Ports.PGBOUNCER} track postgresql_write/${member.name()} maxconn ${sessions.pooled()}
+    server ${member.name()} ${member.address()}:${Ports.PGBOUNCER} track ${holds ? "pooler_checks" : "postgresql_write"}/${member.name()} maxconn ${sessions.pooled()}
     @endfor
+    @if(holds)
+
+
+backend pooler_checks
+    # A member that answers but isn't the leader gets no new sessions and keeps its open ones (L7OKC sets it to NOLB).
+    # After a planned switchover, its PgBouncer relays them. In every other case, pg-ha-pooler.service closes them.
+    # The sessions of a member that doesn't answer are closed here.
+    option httpchk
+    http-check send meth OPTIONS uri /primary
+    http-check expect status 200 error-status L7OKC
+    @for(Member member : host.members(Role.POSTGRESQL))
+    server ${member.name()} ${member.address()}:${Ports.PGBOUNCER} check port ${Ports.PATRONI}${host.tls() ? " verifyhost " + member.name() : ""}
+    @endfor
+    @endif
 
 
 @endif

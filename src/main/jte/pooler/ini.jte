@@ -50,6 +50,11 @@ auth_dbname = postgres
 client_tls_sslmode = require
 client_tls_cert_file = ${TlsFiles.HOST}
 client_tls_key_file = ${TlsFiles.HOST}
+@if(host.plan().shape().holdsClients())
+; These apply to the connections in relay.ini. PgBouncer doesn't use TLS on a Unix socket.
+server_tls_sslmode = verify-full
+server_tls_ca_file = ${TlsFiles.AUTHORITY}
+@endif
 @endif
 ; pgjdbc sends this parameter, which PgBouncer would otherwise reject. Don't add "options", because a search_path set
 ; there would be silently dropped.

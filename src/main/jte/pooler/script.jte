@@ -6,6 +6,7 @@
 @import dev.pghaadvisor.plan.shape.Role
 @param HostView host
 @param Pools pools
+!{boolean holds = host.plan().shape().holdsClients();}
 #!/bin/sh
 # Manages PgBouncer on this host. Run as root:
 #   pg-ha-pooler console [OPTION...]    opens the admin console with psql, for example with -c 'SHOW POOLS'
@@ -16,6 +17,9 @@
 set -eu
 export PATH=/usr/local/sbin:/usr/sbin:/usr/bin
 cd /
+@if(holds)
+switchover=/run/pg-ha-switchover
+@endif
 
 sql() {
 	if [ "$(id -un)" = postgres ]; then psql -X "$@"; else setpriv --reuid=postgres --regid=postgres --init-groups --reset-env psql -X "$@"; fi
@@ -76,6 +80,9 @@ check() {
 # systemd restarts PgBouncer immediately.
 restart() {
 	echo "restarting PgBouncer: $1"
+	@if(holds)
+	rm -f $switchover/relay
+	@endif
 	systemctl kill --signal=KILL pgbouncer.service || true
 }
 
@@ -112,10 +119,48 @@ follow_postgresql() {
 }
 
 @endif
+@if(holds)
+# Succeeds while pg-ha-switchover is in control of PgBouncer. Cleans up if that command has died or hangs.
+switching() {
+	read -r pid deadline 2>/dev/null <$switchover/paused || return 1
+	[ -d "/proc/$pid" ] && [ "$(date +%s)" -le "$deadline" ] && return 0
+	rm $switchover/paused 2>/dev/null || return 1
+	nft delete table inet pg_ha_switchover 2>/dev/null || true
+	restart "a switchover didn't finish"
+	return 1
+}
+
+# Waits a second. A relay ends as soon as this host is being promoted, or it would send its clients in a circle.
+nap() {
+	[ -e $switchover/relay ] || { sleep 1 && return; }
+	for _ in 1 2 3 4 5; do
+		sleep 0.2
+		[ -e ${host.postgresDataDir()}/standby.signal ] || [ -e $switchover/paused ] || [ ! -e $switchover/relay ] ||
+			restart "this host is no longer a replica, so it can't relay"
+	done
+}
+
+# HAProxy leaves the pooled sessions of such a member open. This applies HAProxy's rule for the other ports.
+deposed() {
+	for _ in $(seq ${host.plan().haproxy().fall()}); do
+		[ "$(${host.curlToPatroni()} -s -m 1 -X OPTIONS -o /dev/null -w '%{http_code}' ${host.urls().patroni(host.address())}/primary)" = 503 ] || return 1
+		sleep ${host.decimal(host.plan().haproxy().fastInterMs() / 1000.0)}
+	done
+}
+
+@endif
 watch() {
 	role=
 	silent=0
-	while sleep 1; do
+	while ${holds ? "nap" : "sleep 1"}; do
+		@if(holds)
+		switching && continue
+		[ ! -e $switchover/relay ] || role=replica
+		if [ "$role" = leader ] && deposed && ! switching && [ ! -e $switchover/relay ]; then
+			restart "Patroni no longer reports this host as the leader, so its clients must reconnect"
+			role=replica
+		fi
+		@endif
 		@if(pools.askedByDrivers())
 		follow_postgresql || continue
 		@endif

@@ -50,7 +50,7 @@
 
     - name: Look for the commands that this playbook needs
       ansible.builtin.stat:
-        path: /usr/local/sbin/pg-ha-extensions
+        path: /usr/local/sbin/${purpose.equals("update") && !cluster.single() ? "pg-ha-switchover" : "pg-ha-extensions"}
       register: commands
 
     - name: Stop if the host has older files

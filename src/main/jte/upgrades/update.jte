@@ -102,7 +102,7 @@
       ansible.builtin.debug:
         msg: >-
           {{ ('The playbook updates ' ~ updates | join(', ') ~ '.') if updates else 'This host needs no update.' }}{{
-          ' ${cluster.single() ? "PostgreSQL restarts, which closes all sessions." : "Its sessions close during a switchover."}' if inventory_hostname == first_leader.stdout and database | bool else '' }}{{
+          ' ${cluster.single() ? "PostgreSQL restarts, which closes all sessions." : cluster.plan().shape().holdsClients() ? "Pooled clients wait during a switchover. They must only reconnect if Patroni or PgBouncer is updated." : "Its sessions close during a switchover."}' if inventory_hostname == first_leader.stdout and database | bool else '' }}{{
           (' To also update ' ~ newer_extensions | join(', ') ~ ', add -e extensions=yes.') if newer_extensions and not with_extensions | bool else '' }}
       vars: &affected
         database: >-
@@ -176,29 +176,8 @@
 
         @if(!cluster.single())
         - name: Move the leader to another host
+          ansible.builtin.include_tasks: tasks/switchover.yml
           when: database | bool and leader.stdout == inventory_hostname
-          block:
-            - name: Find a member that can take over
-              ansible.builtin.command: /usr/local/sbin/pg-ha-cluster candidate
-              register: candidate
-              until: candidate.rc == 0
-              retries: 30
-              delay: 2
-              changed_when: false
-
-            - name: Switch over
-              ansible.builtin.command: >-
-                /usr/local/sbin/hactl switchover {{ topology.cluster }} --leader {{ inventory_hostname }}
-                --candidate {{ candidate.stdout }} --force
-
-            # hactl exits successfully even if Patroni rejects the switchover.
-            - name: Wait until the candidate is the leader and the cluster is healthy
-              ansible.builtin.command: /usr/local/sbin/pg-ha-cluster leader
-              register: successor
-              until: successor.rc == 0 and successor.stdout == candidate.stdout
-              retries: 60
-              delay: 2
-              changed_when: false
 
         @endif
         - name: Record the packages whose services need a restart
@@ -235,9 +214,21 @@
 
         - *quorum
 
+        @if(cluster.plan().shape().holdsClients())
+        # HAProxy closes the sessions that this host relays as soon as Patroni stops answering.
+        - name: Restart PostgreSQL, and Patroni too unless that would close sessions needlessly
+          ansible.builtin.shell: |
+            if {{ (updates | select('match', 'patroni|python3-etcd') | list | length == 0) | lower }} && [ "$(/usr/local/sbin/pg-ha-switchover relayed)" -gt 0 ]; then
+              /usr/local/sbin/hactl restart {{ topology.cluster }} {{ inventory_hostname }} --role replica --force | grep '^Success' && exit
+            fi
+            systemctl restart patroni.service
+          when: database | bool
+        @else
         - name: Restart Patroni and PostgreSQL
           ansible.builtin.command: systemctl restart patroni.service
           when: database | bool
+        @endif
+
 
         - *healthy
 

@@ -107,6 +107,19 @@ public record EntryPoint(ClusterPlan plan) {
 		return lost ? "&prepareThreshold=0" : "";
 	}
 
+	/**
+	 * A new connection must outlast the pause of a planned switchover, if it can wait at
+	 * all.
+	 */
+	public int connectSeconds() {
+		return this.plan.shape().holdsClients() ? 15 : 3;
+	}
+
+	/** pgjdbc has a separate limit of 5 s for the server's first answer. */
+	public String jdbcWait() {
+		return (this.plan.shape().holdsClients() && tls()) ? "&sslResponseTimeout=" + connectSeconds() * 1000 : "";
+	}
+
 	private boolean direct() {
 		return this.plan.haproxy() == null;
 	}

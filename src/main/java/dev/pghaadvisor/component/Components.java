@@ -30,8 +30,8 @@ public final class Components {
 	private static final List<Component> ALL = List.of(new BaseSystem(), new Tls(), new LoadBalancer(), new Haproxy(),
 			new Access(), new Patroni(), new Etcd(), new EtcdYield(), new Keepalived(), new Logs(), new Sandbox(),
 			new PatroniWatchdog(), new Pooler(), new Monitoring(), new Backups(), new BackupVersions(), new Reporting(),
-			new Extensions(), new LogicalSlots(), new OwnSettings(), new Packages(), new Upgrades(), new Reshape(),
-			new OneMember(), new Importing(), new ExistingEtcd(), new StandbyCluster());
+			new Extensions(), new LogicalSlots(), new OwnSettings(), new Packages(), new Upgrades(), new Switchover(),
+			new Reshape(), new OneMember(), new Importing(), new ExistingEtcd(), new StandbyCluster());
 
 	private Components() {
 	}

@@ -195,4 +195,12 @@ public record Shape(Nodes nodes, ClientAccess entry, Platform platform, Placemen
 				(this.placement == Placement.THREE_SITES) ? new SiteName("site" + site) : null);
 	}
 
+	/**
+	 * Returns whether pooled clients only wait during a planned switchover. That needs a
+	 * pause between transactions, and HAProxy to hold new connections.
+	 */
+	public boolean holdsClients() {
+		return design() == Design.FULL && addOns().pooler() == AddOns.Pooler.TRANSACTION && !single();
+	}
+
 }

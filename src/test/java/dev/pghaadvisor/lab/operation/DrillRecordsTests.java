@@ -9,6 +9,8 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
@@ -55,26 +57,15 @@ class DrillRecordsTests {
 		compare(Path.of("docs", "layouts.md"), "reshape drill", rows.toString());
 	}
 
-	@Test
-	void thePageSaysWhichImportDrillsAreStale() throws IOException {
-		JsonNode record = JsonMapper.shared().readTree(ImportDrills.RECORD).path(ImportDrills.plan().shape().id());
+	@ParameterizedTest
+	@CsvSource({ "IMPORT, import.md", "ONE_SERVER, layouts.md", "SWITCHOVER, switchover.md" })
+	void thePageSaysWhichDrillsOfASeriesAreStale(DrillSeries series, String page) throws IOException {
+		JsonNode record = JsonMapper.shared().readTree(series.record()).path(series.plan().shape().id());
 		StringBuilder rows = new StringBuilder();
-		for (String name : ImportDrills.names()) {
-			rows.append(row(name, record.path(name), ImportDrills.checksum(ImportDrills.script(name))));
+		for (String name : series.names()) {
+			rows.append(row(name, record.path(name), series.checksum(name)));
 		}
-		compare(Path.of("docs", "import.md"), "import drill", rows.toString());
-	}
-
-	@Test
-	void thePageSaysWhichOneServerDrillsAreStale() throws IOException {
-		JsonNode record = JsonMapper.shared()
-			.readTree(OneServerDrills.RECORD)
-			.path(OneServerDrills.plan().shape().id());
-		StringBuilder rows = new StringBuilder();
-		for (String name : OneServerDrills.names()) {
-			rows.append(row(name, record.path(name), OneServerDrills.checksum(OneServerDrills.script(name))));
-		}
-		compare(Path.of("docs", "layouts.md"), "one-server drill", rows.toString());
+		compare(Path.of("docs", page), series.id() + " drill", rows.toString());
 	}
 
 	@Test

@@ -1,0 +1,51 @@
+package dev.pghaadvisor.component;
+
+import java.util.Map;
+
+import dev.pghaadvisor.bundle.Component;
+import dev.pghaadvisor.bundle.HostFiles;
+import dev.pghaadvisor.bundle.HostView;
+import dev.pghaadvisor.component.addon.Pools;
+import dev.pghaadvisor.plan.Phase;
+import dev.pghaadvisor.plan.shape.Shape;
+import dev.pghaadvisor.rules.Settings;
+
+/**
+ * Planned switchovers, for {@code switchover.yml} and for the playbooks that restart the
+ * leader. With HAProxy and the transaction pooler, clients only wait.
+ */
+public final class Switchover implements Component {
+
+	@Override
+	public String id() {
+		return "switchover";
+	}
+
+	@Override
+	public Phase phase() {
+		return Phase.OPTION;
+	}
+
+	@Override
+	public boolean isIn(Shape shape, Settings settings) {
+		return !shape.single();
+	}
+
+	@Override
+	public void install(HostView host, HostFiles.Builder files) {
+		if (!host.postgresql()) {
+			return;
+		}
+		files.program("/usr/local/sbin/pg-ha-switchover", "switchover");
+		if (host.plan().shape().holdsClients()) {
+			files.programSettings("settings")
+				.file("/etc/pgbouncer/relay.ini", "relay", Map.of("pools", new Pools(host.plan())));
+		}
+	}
+
+	@Override
+	public Map<String, String> adminFiles() {
+		return Map.of("switchover.yml", "playbook", "tasks/switchover.yml", "tasks");
+	}
+
+}

@@ -1,0 +1,31 @@
+first=$(leader)
+start_pgbench
+refused 'pg9 is not a database host. Enter one of: pg1, pg2, pg3' play switchover.yml -e to=pg9
+refused 'Did you mean to' play switchover.yml -e candidate=pg2
+refused 'Enter a number of seconds' play switchover.yml -e drain=5s
+refused 'without --limit' play switchover.yml --limit "$(spare)"
+refused 'only a synchronous standby can' play switchover.yml -e to="$(spare)"
+says 'is the leader already' play switchover.yml -e to="$first"
+
+sql 'SELECT pg_sleep(50)' &
+long=$!
+sleep 5
+refused 'clients would wait for the transactions of app' play switchover.yml
+wait $long
+
+# This transaction is too young for the check before the pause, and outlasts the limit.
+start_writers 6000
+sql 'SELECT pg_sleep(30)' &
+long=$!
+refused 'cancelled, because a transaction was still open after 12 s' play switchover.yml -e drain=12
+wait $long
+stop_writers
+echo "= a transaction outlasts drain=12: cancelled after a gap of $(gaps 6000 | cut -d' ' -f1) s, and the transaction committed"
+[ "$(leader)" = "$first" ]
+nothing_paused
+
+next=$(candidate)
+says "$next took over from $first" play switchover.yml -e to="$next"
+says 'is the leader already' play switchover.yml -e to="$next"
+stop_pgbench "pgbench during the refusals and one switchover"
+says 'All sessions on the old leader were closed' play switchover.yml -e drain=0

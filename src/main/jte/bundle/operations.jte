@@ -13,70 +13,95 @@ The cluster has one member, ${cluster.firstDatabase()}, which Patroni calls the 
 If something is broken, see [Troubleshooting](TROUBLESHOOTING.md).
 
 @if(cluster.paired())
-**This cluster has a counterpart in another site or on another server.** To connect applications to both, switch between them or recover from losing one, see [STANDBY.md](${cluster.second() ? "../" : ""}STANDBY.md).
+**This cluster has a counterpart in another site or on another server.** To connect applications to both, switch between them or recover from losing one, see [STANDBY.md](${cluster.second() ? "../" : ""}STANDBY.md). Passwords${cluster.tls() ? " and certificates" : ""} are [changed for both sites](${cluster.second() ? "../" : ""}STANDBY.md#operate-both-sites) from the first site's folder.
 
 @endif
 [contents]
 
-@for(String lines : cluster.chapters(Snippet.README_CHAPTER))
-${lines}
+## Common tasks
 
-@endfor
-## Maintenance
+### Check the cluster
 
-@for(String lines : cluster.chapters(Snippet.README_OPERATE))
-${lines}
-@endfor
+On your machine, check every host. Each must show `unreachable=0` and `failed=0`.
 
+    ansible-playbook verify.yml
 
-## Upgrades
+For a quick look, run these commands on a database host. They show any health problems and the ${cluster.single() ? "member's state" : "current leader"}.
 
-- **Playbooks** install minor updates and new major versions of PostgreSQL. See [UPGRADE.md](UPGRADE.md).
-- **Manual package upgrades.** ${cluster.single() ? "" : "Upgrade the replicas first, one at a time. Then switch over and upgrade the old leader. "}Unattended upgrades skip these packages (`/etc/apt/apt.conf.d/60pg-ha`).
-  - PostgreSQL: `apt-get update && apt-get install --only-upgrade postgresql-${cluster.platform().postgresql()}`, then `hactl restart ${cluster.name()} HOST`. Until that restart, the server keeps running the old version. `hactl version ${cluster.name()}` shows each member's version.
-  - Extensions: use [`update.yml`](UPGRADE.md#extensions). `apt-get upgrade` can remove a library that your databases still use.
-  - Patroni: upgrading the package restarts both Patroni and PostgreSQL.
-  - etcd: ${cluster.single() ? "PostgreSQL keeps running while etcd restarts." : "upgrade one member at a time."}
-${cluster.plan().haproxy() == null ? (cluster.keepalived() ? "  - Keepalived: only on a host without the VIP.\n" : "") : cluster.keepalived() ? "  - HAProxy and Keepalived: only on a host without the VIP.\n" : "  - HAProxy: one host at a time.\n"}- **System upgrades.** Library upgrades require service restarts, and kernel upgrades require a reboot.${cluster.single() ? "" : " Unattended upgrades run on every host within the same hour. Restart or reboot one host at a time, and switch over before you restart the leader."} `needrestart` doesn't preselect the cluster's services (`/etc/needrestart/conf.d/60-pg-ha.conf`). `unattended-upgrades` only reboots if `Unattended-Upgrade::Automatic-Reboot` is on, so leave that setting off.
-- **VM snapshots** pause the host. If the snapshot includes memory, the pause lasts several seconds.${cluster.single() ? " A server restored from a snapshot has lost every later commit." : " A pause longer than `ttl` causes a failover. A host restored from a snapshot has stale etcd and PostgreSQL data, so never start it alongside the other hosts. Replace that host as you would a failed host."}
-- **A new operating system release** isn't covered by these files. Build a second cluster next to this one and move the data with a dump or logical replication. For logical replication, declare a slot as described in [Change settings](#change-settings).
+    pg-ha-cluster healthy
+    hactl list
 
-## ${cluster.addOns().monitoring() ? "Host settings" : "Monitoring and host settings"}
+@if(!cluster.single())
+@template.patroni.readme_switchover(cluster = cluster)
 
-@if(!cluster.addOns().monitoring())
-- **Monitoring.** The advisor can add exporters and alerts for Prometheus. If you use another tool, run its agent on the hosts, because the firewall blocks ${cluster.plan().balancer() != null && cluster.direct() ? "outside access to etcd and opens Patroni only to the subnets that send load balancer probes" : "outside access to Patroni" + (cluster.plan().haproxy() == null ? " and etcd" : ", etcd and HAProxy's metrics")}.
-  - Patroni: `${cluster.tls() ? "https" : "http"}://ADDRESS:${Ports.PATRONI}/metrics`, with the host's own address.
-${cluster.plan().haproxy() == null ? "" : "  - HAProxy: `http://127.0.0.1:" + Ports.HAPROXY_HEALTH + "/metrics`.\n"}  - etcd: `${cluster.tls() ? "https" : "http"}://127.0.0.1:${Ports.ETCD_CLIENT}/metrics`${cluster.tls() ? ", with the client certificate `" + TlsFiles.ETCD + "`" : ""}.
-  - PostgreSQL: run `CREATE ROLE prometheus LOGIN IN ROLE pg_monitor` on the leader. `prometheus-postgres-exporter` then connects with `user=prometheus host=/run/postgresql dbname=postgres`.
-- **Alerts** worth having:
-  - `pg-ha-cluster healthy` or `${cluster.etcdctlByName()} endpoint health --cluster` fails.
-${cluster.plan().synchronous().on() ? "  - No member is a `Sync Standby` in `hactl list`. Commits then don't wait for a standby, and no replica can take over.\n" : ""}  - A service isn't active, a unit has failed, or a disk is filling up.
-  - A slot in `pg_replication_slots` has a `wal_status` of `unreserved` or `lost`.
-  @if(!cluster.single())
-  - A replica's `replay_lag` in `pg_stat_replication` reaches several minutes.
-  @endif
-  - `max(age(datfrozenxid))` in `pg_database` is above 500 million. Writes stop before the age reaches 2.1 billion, and a failover doesn't help.
-  - Updates are pending for the packages in `/etc/apt/apt.conf.d/60pg-ha`.
 @endif
-- **Firewall.** The rules only affect this cluster's ports@if(cluster.keepalived()) and, on Keepalived hosts, VRRP@endif. The rules are in a separate table, `inet pg_ha`, so your own rules stay unchanged.
-@for(String lines : cluster.chapters(Snippet.README_MORE))
-${lines}
+@template.patroni.readme_restart(cluster = cluster)
 
-@endfor
-## Change settings
+### Change settings
 
 @for(String lines : cluster.chapters(Snippet.README_CHANGE))
 ${lines}
 @endfor
 - **${cluster.single() ? "The cluster's name and address" : "The cluster's name and VIP"}** can't be changed. Build a new cluster and move the data.
 
+You can also [change settings without Ansible](#change-settings-without-ansible). Before you use logical replication, [add a slot](#add-a-logical-replication-slot).
+
+@for(String lines : cluster.chapters(Snippet.README_OPERATE))
+${lines}
+
+@endfor
+@if(cluster.addOns().backedUp())
+@template.backups.readme_backups(cluster = cluster)
+@else
+@template.bundle.own_backups(cluster = cluster)
+@endif
+
+## Upgrades
+
+### Update PostgreSQL
+
+Playbooks install [minor updates](UPGRADE.md#minor-updates) and [new major versions](UPGRADE.md#major-upgrades) of PostgreSQL. UPGRADE.md has the steps.
+
+### Upgrade packages by hand
+
+${cluster.single() ? "" : "Upgrade the replicas first, one at a time. Then switch over and upgrade the old leader. "}Unattended upgrades skip these packages (`/etc/apt/apt.conf.d/60pg-ha`).
+
+- PostgreSQL: `apt-get update && apt-get install --only-upgrade postgresql-${cluster.platform().postgresql()}`, then `hactl restart ${cluster.name()} HOST`. Until that restart, the server keeps running the old version. `hactl version ${cluster.name()}` shows each member's version.
+- Extensions: use [`update.yml`](UPGRADE.md#extensions). `apt-get upgrade` can remove a library that your databases still use.
+- Patroni: upgrading the package restarts both Patroni and PostgreSQL.
+- etcd: ${cluster.single() ? "PostgreSQL keeps running while etcd restarts." : "upgrade one member at a time."}
+${cluster.plan().haproxy() == null ? (cluster.keepalived() ? "- Keepalived: only on a host without the VIP.\n" : "") : cluster.keepalived() ? "- HAProxy and Keepalived: only on a host without the VIP.\n" : "- HAProxy: one host at a time.\n"}
+### Update the operating system
+
+Library upgrades require service restarts, and kernel upgrades require a reboot.${cluster.single() ? "" : " Unattended upgrades run on every host within the same hour. Restart or reboot one host at a time, and switch over before you restart the leader."} `needrestart` doesn't preselect the cluster's services (`/etc/needrestart/conf.d/60-pg-ha.conf`). `unattended-upgrades` only reboots if `Unattended-Upgrade::Automatic-Reboot` is on, so leave that setting off.
+
+### Move to a new operating system release
+
+A new release isn't covered by these files. Build a second cluster next to this one and move the data with a dump or logical replication. For logical replication, [add a slot](#add-a-logical-replication-slot).
+
+## Hosts
+
 @if(cluster.single())
+@template.single.replacing(cluster = cluster)
+
 @template.single.growing(cluster = cluster)
 @else
 @template.bundle.reshaping(cluster = cluster)
+
+@template.bundle.replacing(cluster = cluster)
 @endif
 
-## Change the passwords
+@for(String lines : cluster.chapters(Snippet.README_REPLACE))
+${lines}
+
+@endfor
+### Take a VM snapshot
+
+Snapshots pause the host. If the snapshot includes memory, the pause lasts several seconds.${cluster.single() ? " A server restored from a snapshot has lost every later commit." : " A pause longer than `ttl` causes a failover. A host restored from a snapshot has stale etcd and PostgreSQL data, so never start it alongside the other hosts. Replace that host as you would a failed host."}
+
+## Passwords
+
+### Change the passwords
 
     sh prepare.sh --rotate
     ansible-playbook rotate.yml
@@ -93,13 +118,54 @@ If `rotate.yml` stops early, run it again to resume, or return to the old passwo
   2. On the leader, open `su postgres -c "psql ${cluster.database()}"` and run `CREATE ROLE second LOGIN IN ROLE "${cluster.applicationUser()}"; ALTER ROLE second SET role = "${cluster.applicationUser()}";`, then `\password second`.
   3. Once no application uses the old password, change it by running `sh prepare.sh --rotate application` and `rotate.yml`.
 
-@if(cluster.single())
-@template.single.replacing(cluster = cluster)
-@else
-@template.bundle.replacing(cluster = cluster)
-@endif
+@for(String lines : cluster.chapters(Snippet.README_PASSWORDS))
+${lines}
 
-@for(String lines : cluster.chapters(Snippet.README_REPLACE))
+@endfor
+@for(String lines : cluster.chapters(Snippet.README_CHAPTER))
+${lines}
+
+@endfor
+@if(!cluster.addOns().monitoring())
+## Monitoring
+
+### Collect metrics
+
+The advisor can add exporters and alerts for Prometheus. If you use another tool, run its agent on the hosts, because the firewall blocks ${cluster.plan().balancer() != null && cluster.direct() ? "outside access to etcd and opens Patroni only to the subnets that send load balancer probes" : "outside access to Patroni" + (cluster.plan().haproxy() == null ? " and etcd" : ", etcd and HAProxy's metrics")}.
+
+- Patroni: `${cluster.tls() ? "https" : "http"}://ADDRESS:${Ports.PATRONI}/metrics`, with the host's own address.
+${cluster.plan().haproxy() == null ? "" : "- HAProxy: `http://127.0.0.1:" + Ports.HAPROXY_HEALTH + "/metrics`.\n"}- etcd: `${cluster.tls() ? "https" : "http"}://127.0.0.1:${Ports.ETCD_CLIENT}/metrics`${cluster.tls() ? ", with the client certificate `" + TlsFiles.ETCD + "`" : ""}.
+- PostgreSQL: run `CREATE ROLE prometheus LOGIN IN ROLE pg_monitor` on the leader. `prometheus-postgres-exporter` then connects with `user=prometheus host=/run/postgresql dbname=postgres`.
+
+### Set up alerts
+
+These conditions are worth an alert:
+
+- `pg-ha-cluster healthy` or `${cluster.etcdctlByName()} endpoint health --cluster` fails.
+${cluster.plan().synchronous().on() ? "- No member is a `Sync Standby` in `hactl list`. Commits then don't wait for a standby, and no replica can take over.\n" : ""}- A service isn't active, a unit has failed, or a disk is filling up.
+- A slot in `pg_replication_slots` has a `wal_status` of `unreserved` or `lost`.
+@if(!cluster.single())
+- A replica's `replay_lag` in `pg_stat_replication` reaches several minutes.
+@endif
+- `max(age(datfrozenxid))` in `pg_database` is above 500 million. Writes stop before the age reaches 2.1 billion, and a failover doesn't help.
+- Updates are pending for the packages in `/etc/apt/apt.conf.d/60pg-ha`.
+
+@endif
+## Rare tasks
+
+@for(String lines : cluster.chapters(Snippet.README_RARE))
+${lines}
+
+@endfor
+@template.patroni.readme_start_over(cluster = cluster)
+
+## Reference
+
+### The firewall
+
+The rules only affect this cluster's ports@if(cluster.keepalived()) and, on Keepalived hosts, VRRP@endif. The rules are in a separate table, `inet pg_ha`, so your own rules stay unchanged.
+
+@for(String lines : cluster.chapters(Snippet.README_MORE))
 ${lines}
 
 @endfor

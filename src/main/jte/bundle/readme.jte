@@ -86,13 +86,12 @@ Test a failover before you go live (2–5 minutes). **This resets the leader's h
     ansible-playbook drill.yml -e drill=poweroff -e really=yes
 
 @endif
+@template.bundle.playbooks(cluster = cluster)
+
 ## Next
 
-@if(cluster.components().stream().anyMatch((component) -> component.id().equals("importing")))
-- [IMPORT.md](IMPORT.md): move your existing database in
-@endif
 - [Connect your applications](INSTALL.md#connect-your-applications): connection strings and timeouts${cluster.direct() ? "" : ", reads on port " + Ports.HAPROXY_READ}
 - [INSTALL.md](INSTALL.md): each step in detail, installing without Ansible
-- [OPERATIONS.md](OPERATIONS.md): ${cluster.addOns().backedUp() ? "restore a backup, " : ""}change settings, ${cluster.single() ? "replace the server" : "add or replace hosts"}. [UPGRADE.md](UPGRADE.md): new versions
+- [OPERATIONS.md](OPERATIONS.md): every task, such as a reboot or a new role
 - [TROUBLESHOOTING.md](TROUBLESHOOTING.md): problems and known bugs, by symptom
 - `report.html` explains this design, and `answers.yaml` contains your answers.

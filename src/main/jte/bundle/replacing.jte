@@ -1,5 +1,5 @@
 @param dev.pghaadvisor.bundle.Cluster cluster
-## Replace a failed host
+### Replace a failed host
 
 The old machine must never start again. Install a new one with the same name and address that meets the requirements in [Before you start](INSTALL.md#before-you-start). Then run:
 

@@ -1,6 +1,6 @@
 @import dev.pghaadvisor.plan.network.Ports
 @param dev.pghaadvisor.bundle.Cluster cluster
-## Change the hosts
+### Change the hosts
 
 1. Load `answers.yaml` on the advisor's home page, or edit it. Add or remove hosts, or change their `roles`: `postgresql`, `etcd` and `haproxy`. Leave `design`, `size` and `entry` as they are.
 2. Unpack the new bundle into another folder, and run these commands there. The second one only shows what would stop, restart or switch over.

@@ -10,7 +10,7 @@ Start on a database host, as root (`su -`). These commands show any health probl
     hactl list
     journalctl -u patroni -n 50
 
-Then find your symptom below, or [replace a failed host](OPERATIONS.md#replace-a-failed-host).${cluster.addOns().backedUp() ? " If you lost data, see [Backups](OPERATIONS.md#backups)." : ""}${cluster.tls() ? " For expired certificates, see [Maintenance](OPERATIONS.md#maintenance)." : ""}
+Then find your symptom below, or [replace a failed host](OPERATIONS.md#replace-a-failed-host).${cluster.addOns().backedUp() ? " If you lost data, see [Backups](OPERATIONS.md#backups)." : ""}${cluster.tls() ? " You can also [recover from expired certificates](OPERATIONS.md#recover-from-expired-certificates)." : ""}
 
 @if(cluster.paired())
 **This cluster has a counterpart in another site or on another server.** To connect applications to both, switch between them or recover from losing one, see [STANDBY.md](${cluster.second() ? "../" : ""}STANDBY.md).
@@ -60,7 +60,7 @@ Together, your connection pools open more than ${cluster.plan().sessionsPerServe
 The new servers' subnet isn't allowed.
 
 - **Check:** compare the servers' addresses with `applicationCidrs` in `answers.yaml`.
-- **Fix:** add the subnet as described in [Add a role, database or subnet](OPERATIONS.md#maintenance).
+- **Fix:** add the subnet as described in [Add a role, database or subnet](OPERATIONS.md#add-a-role-database-or-subnet).
 
 ### ${5 - skipped}. An extension fails${cluster.single() ? " with `could not access file`" : " with `could not access file` after a switchover, or a replica no longer starts"}
 

@@ -1,6 +1,8 @@
 @param dev.pghaadvisor.bundle.Cluster cluster
 !{if (cluster.single()) return;}
-**Without Ansible,** replace the etcd member first. For example, to replace ${cluster.lastEtcd().name()}, run this as root on another etcd host:
+### Replace a failed host without Ansible
+
+Replace the etcd member first. For example, to replace ${cluster.lastEtcd().name()}, run this as root on another etcd host:
 
     ${cluster.etcdctlByName()} member list      # each line begins with the ID
     ${cluster.etcdctlByName()} member remove ID

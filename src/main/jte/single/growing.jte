@@ -1,5 +1,5 @@
 @param dev.pghaadvisor.bundle.Cluster cluster
-## Change the hosts
+### Change the hosts
 
 The server keeps its name and address. To move to another server, build a new one and import the data, as described below.
 
@@ -13,4 +13,4 @@ Automatic failover needs three hosts, and `reshape.yml` can't add them to one se
 4. Run `hactl edit-config` here, and add `ignore_slots: [{type: physical}, {type: logical}]`. Otherwise Patroni drops the import's slots.
 5. Follow the new bundle's `IMPORT.md`, then point your applications at the new cluster.
 
-An import from a server with these files wasn't tested. Once you no longer need the way back, you can [clean up](#start-over) this server and add it to the new cluster.
+An import from a server with these files wasn't tested. Once you no longer need the way back, you can [clean up](#clean-up-the-hosts) this server and add it to the new cluster.

@@ -1,5 +1,5 @@
 @param dev.pghaadvisor.bundle.Cluster cluster
-## Replace a failed host
+### Replace a failed host
 
 @if(cluster.hasStandbyServer())
 If the server that accepts writes has failed, promote the other one as described in `STANDBY.md`. The rest of this section applies if both servers are lost.

@@ -23,11 +23,11 @@ Unattended upgrades skip the cluster's main packages. Read the release notes, th
 
     ansible-playbook update.yml
 
-The playbook updates one host at a time and continues only while the cluster is healthy. ${cluster.single() ? "PostgreSQL restarts, which closes all sessions." : "The leader is updated last, after a switchover that closes its sessions."} The playbook rejects versions that these files don't support. After each database host, it queries every database there.
+The playbook updates one host at a time and continues only while the cluster is healthy. ${cluster.single() ? "PostgreSQL restarts, which closes all sessions." : "The leader is updated last, after a [switchover](OPERATIONS.md#switch-over)."} The playbook rejects versions that these files don't support. After each database host, it queries every database there.
 
 After an interruption, `ansible-playbook update.yml -e cancel=yes` finishes the current host and skips the others. Packages aren't downgraded.
 
-Without Ansible, follow [the manual steps](OPERATIONS.md#upgrades).
+Without Ansible, follow [the manual steps](OPERATIONS.md#upgrade-packages-by-hand).
 
 ## Extensions
 

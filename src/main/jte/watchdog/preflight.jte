@@ -17,7 +17,7 @@ fi
 # A running leader that reads this setting steps down immediately, and no other member can take over (patroni, ha.py,
 # enforce_primary_role).
 if systemctl is-active --quiet patroni && ! grep -qs 'mode: "required"' /etc/patroni/config.yml; then
-	complain "Patroni is already running without a watchdog and must be stopped before you add one: follow \"The watchdog\" in OPERATIONS.md"
+	complain "Patroni is already running without a watchdog and must be stopped before you add one: follow \"Add the watchdog to a running cluster\" in OPERATIONS.md"
 fi
 @endif
 held=$(systemctl show -p RuntimeWatchdogUSec --value 2>/dev/null || true)

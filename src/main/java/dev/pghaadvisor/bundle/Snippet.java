@@ -63,19 +63,25 @@ public enum Snippet {
 	/** OPERATIONS.md: how to change the configuration. */
 	README_CHANGE,
 
-	/** OPERATIONS.md: routine tasks. */
+	/** OPERATIONS.md: common tasks, with a heading for each. */
 	README_OPERATE,
+
+	/** OPERATIONS.md: tasks that change passwords, with a heading for each. */
+	README_PASSWORDS,
+
+	/** OPERATIONS.md: rare tasks, with a heading for each. */
+	README_RARE,
 
 	/** TROUBLESHOOTING.md: one heading for each symptom. */
 	README_TROUBLE,
 
-	/** OPERATIONS.md: additional information. */
+	/** OPERATIONS.md: reference sections at the end of the page. */
 	README_MORE,
 
 	/** OPERATIONS.md: a separate chapter for the component. */
 	README_CHAPTER,
 
-	/** OPERATIONS.md: how to replace a failed host. */
+	/** OPERATIONS.md: other ways to replace a host, with a heading for each. */
 	README_REPLACE;
 
 	/** Name of the template in a component's folder. */

@@ -1,57 +1,126 @@
 package dev.pghaadvisor.bundle;
 
+import java.net.URI;
+import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 import dev.pghaadvisor.component.Components;
 import org.commonmark.ext.heading.anchor.HeadingAnchorExtension;
 import org.commonmark.parser.Parser;
 import org.commonmark.renderer.html.HtmlRenderer;
+import org.junit.jupiter.api.Named;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.MethodSource;
+import org.yaml.snakeyaml.Yaml;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
 class ManualTests {
 
-	private static final List<String> PAGES = List.of("README.md", "INSTALL.md", "OPERATIONS.md", "TROUBLESHOOTING.md");
+	private static final String PLAYBOOK_ROW = "(?m)^\\| (`[^|]+[.]yml`) \\|.*\n";
 
 	@ParameterizedTest
 	@EnumSource
-	void theReadmeIsOnePageWithADurationForEachCommand(Persona persona) {
+	void theReadmeIsOnePagePlusThePlaybooksWithADurationForEachCommand(Persona persona) {
 		String readme = Components.bundle(persona.plan(), Map.of()).file("README.md").text();
-		assertThat(readme.lines()).hasSizeLessThanOrEqualTo(66);
+		assertThat(readme.replaceAll("(?s)## Playbooks.*(?=## Next)", "").lines()).hasSizeLessThanOrEqualTo(66);
 		assertThat(find("(.*)\n\n    \\S", readme)).hasSizeGreaterThan(persona.plan().shape().single() ? 3 : 4)
 			.allSatisfy((command) -> assertThat(command.group(1)).containsPattern("(second|minute)s?\\)"));
 	}
 
 	@ParameterizedTest
-	@EnumSource
-	void everyLinkPointsToAHeading(Persona persona) {
-		Bundle bundle = Components.bundle(persona.plan(), Map.of());
-		HtmlRenderer html = HtmlRenderer.builder().extensions(List.of(HeadingAnchorExtension.create())).build();
-		for (String page : PAGES) {
-			assertThat(find("]\\(([A-Z]+[.]md)?#([^)]+)\\)", bundle.file(page).text())).isNotEmpty()
-				.allSatisfy((link) -> {
-					String target = bundle.file((link.group(1) != null) ? link.group(1) : page).text();
-					assertThat(html.render(Parser.builder().build().parse(target)))
-						.contains("id=\"" + link.group(2) + "\"");
-				});
+	@MethodSource("bundles")
+	void theReadmeListsEveryPlaybookOnce(Bundle bundle) {
+		for (String folder : List.of("", "second/")) {
+			if (!bundle.files().containsKey(folder + "README.md")) {
+				continue;
+			}
+			List<String> listed = find(PLAYBOOK_ROW, bundle.file(folder + "README.md").text()).stream()
+				.flatMap((row) -> find("`(.+?)`", row.group(1)).stream())
+				.map((name) -> folder + name.group(1))
+				.collect(Collectors.toCollection(ArrayList::new));
+			if (!bundle.files().containsKey(folder + "switchover.yml")) {
+				listed.remove(folder + "switchover.yml");
+			}
+			assertThat(listed).containsExactlyInAnyOrderElementsOf(bundle.files()
+				.values()
+				.stream()
+				.filter((file) -> file.path().matches(folder + "[^/]+[.]yml"))
+				.filter((file) -> new Yaml().load(file.text()) instanceof List)
+				.map(BundleFile::path)
+				.toList());
 		}
 	}
 
 	@ParameterizedTest
-	@EnumSource
-	void scriptsReferToSectionsThatExist(Persona persona) {
-		Bundle bundle = Components.bundle(persona.plan(), Map.of());
+	@MethodSource("bundles")
+	void everyLinkPointsToAFileAndAHeading(Bundle bundle) {
+		Map<String, List<String>> anchors = new HashMap<>();
+		pages(bundle).forEach((page) -> anchors.put(page.path(), anchors(page)));
+		assertThat(pages(bundle)).isNotEmpty()
+			.allSatisfy((page) -> assertThat(find("]\\((?!https?:)([^)#]*)(?:#([^)]+))?\\)", page.text()))
+				.allSatisfy((link) -> {
+					String target = link.group(1).isEmpty() ? page.path()
+							: URI.create(page.path()).resolve(link.group(1)).toString();
+					assertThat(bundle.files().keySet()).as(page.path()).contains(target);
+					if (link.group(2) != null) {
+						assertThat(anchors.get(target)).as(page.path()).contains(link.group(2));
+					}
+				}));
+	}
+
+	@ParameterizedTest
+	@MethodSource("bundles")
+	void operationsStartWithTheCommonTasksAndRepeatNoHeading(Bundle bundle) {
+		assertThat(find("(?m)^##+ (.+)", bundle.file("OPERATIONS.md").text())).extracting((heading) -> heading.group(1))
+			.startsWith("Common tasks", "Check the cluster")
+			.doesNotHaveDuplicates();
+	}
+
+	@ParameterizedTest
+	@MethodSource("bundles")
+	void scriptsReferToSectionsThatExist(Bundle bundle) {
 		assertThat(bundle.files()
 			.values()
 			.stream()
+			// A standby site imports this module even if there are no backups.
+			.filter((file) -> !file.path().endsWith("/repository.py") || bundle.files().containsKey("restore.yml"))
 			.flatMap((file) -> find("['\"]([\\w ]+)\\\\?['\"] in ([A-Z]+[.]md)", file.text()).stream())).isNotEmpty()
 			.allSatisfy((section) -> assertThat(bundle.file(section.group(2)).text())
 				.containsAnyOf("# " + section.group(1), "**" + section.group(1)));
+	}
+
+	/** Every persona's bundle, and the variants that have other playbooks or sections. */
+	static Stream<Named<Bundle>> bundles() {
+		return Stream.concat(Stream.of(Persona.values()).map((persona) -> bundle(persona, Map.of())),
+				Stream.of(bundle(Persona.WIKI, Map.of("existing-data", "other")),
+						bundle(Persona.MONITORING, Map.of("sites", "two", "rpo", "seconds")),
+						bundle(Persona.WIKI, Map.of("sites", "distant", "existing-data", "other")),
+						bundle(Persona.MONITORING,
+								Map.of("encryption", "plain", "watchdog", "softdog", "etcd", "existing")),
+						bundle(Persona.CLUB, Map.of("sites", "distant", "hosts", "two"))));
+	}
+
+	private static Named<Bundle> bundle(Persona persona, Map<String, String> changes) {
+		return Named.of(persona + " " + changes, Components.bundle(persona.plan(changes, Map.of()), Map.of()));
+	}
+
+	private static List<BundleFile> pages(Bundle bundle) {
+		return bundle.files().values().stream().filter((file) -> file.path().endsWith(".md")).toList();
+	}
+
+	private static List<String> anchors(BundleFile page) {
+		HtmlRenderer html = HtmlRenderer.builder().extensions(List.of(HeadingAnchorExtension.create())).build();
+		return find("<h\\d id=\"([^\"]+)\"", html.render(Parser.builder().build().parse(page.text()))).stream()
+			.map((heading) -> heading.group(1))
+			.toList();
 	}
 
 	private static List<MatchResult> find(String pattern, String text) {

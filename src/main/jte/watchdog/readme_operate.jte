@@ -1,6 +1,0 @@
-@import dev.pghaadvisor.plan.settings.Watchdog
-@param dev.pghaadvisor.bundle.Cluster cluster
-!{var softdog = cluster.plan().watchdog() == Watchdog.SOFTDOG;}
-- **The watchdog** resets the leader's host if Patroni hasn't responded for ${cluster.plan().patroni().ttl() - Watchdog.MARGIN} s. Resets happen if Patroni hangs, gets no CPU time, or is killed and doesn't restart. Only the leader activates the watchdog. To check that the watchdog is active, run `journalctl -u patroni --grep "activated with"`. `systemctl stop patroni` disarms the watchdog.
-  - ${softdog ? "`softdog` is a timer in the kernel. If the kernel itself hangs, nothing resets the host. If the module can't be loaded, the host can still become the leader." : "A host can't become the leader if Patroni can't open its watchdog device."}
-${softdog ? "  - To add the watchdog to a running cluster, run `systemctl restart patroni` on the replicas, one at a time. Then switch over and do the same on the old leader." : "  - To add the watchdog to a running cluster, update one host at a time. Run `systemctl stop patroni`, then `sh install.sh` in a copy of the host's folder. Switch over before you update the leader, because a running leader steps down as soon as it reads this setting. `site.yml` refuses to run until all hosts are updated."}

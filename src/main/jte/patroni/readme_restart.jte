@@ -1,4 +1,3 @@
-@import dev.pghaadvisor.component.addon.Pools
 @param dev.pghaadvisor.bundle.Cluster cluster
 @if(cluster.single())
 ### Reboot the server
@@ -16,7 +15,7 @@ A restart closes every session.
 Work on one host at a time. The same steps apply when you upgrade or shut down a host.
 
 1. If the host is the leader, [switch over](#switch-over). If you stop the leader without a switchover, its shutdown checkpoint might take longer than the ttl of ${cluster.plan().patroni().ttl()} s. Another member then takes over ${cluster.plan().synchronous().on() ? "as if the host had failed" : "and any changes it hasn't received are lost"}.
-2. Reboot the host.${new Pools(cluster.plan()).holdClients() ? " Sessions that its PgBouncer still relays after a switchover drop once." : ""}
+2. Reboot the host.${cluster.plan().shape().holdsClients() ? " Sessions that its PgBouncer still relays after a switchover drop once." : ""}
 3. Before moving on, run `pg-ha-cluster healthy` on a database host@if(cluster.existingEtcd()). Continue only when it reports no problem.@else and `${cluster.etcdctlByName()} endpoint health --cluster` on an etcd host. Continue only when neither command reports a problem.@endif
 
 ### Restart PostgreSQL

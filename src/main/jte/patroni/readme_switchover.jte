@@ -1,4 +1,3 @@
-@import dev.pghaadvisor.component.addon.Pools
 @param dev.pghaadvisor.bundle.Cluster cluster
 ### Switch over
 
@@ -6,13 +5,15 @@ Make the best replica the leader, or choose the member with `-e to=HOST`:
 
     ansible-playbook switchover.yml
 
-The playbook refuses unless the cluster is healthy and that member has caught up. `site.yml` and `update.yml` switch over in the same way.
+The playbook refuses unless the cluster is healthy and that member has caught up.${cluster.plan().synchronous().on() ? " Only a synchronous standby can take over." : ""} `site.yml` and `update.yml` switch over in the same way.
 
-@if(new Pools(cluster.plan()).holdClients())
+@if(cluster.plan().shape().holdsClients())
 **Clients of the pooled port ${cluster.writePort()} only wait,** because PgBouncer holds them. Other connections drop once, and writes stop for a few seconds.
 
-- Open transactions get 5 s to finish (`-e drain=SECONDS`). If one takes longer, the switchover is cancelled and nothing changes.
-- Afterwards, the old leader's PgBouncer relays its open sessions to the new leader until they reconnect. If that PgBouncer restarts or its host reboots, those sessions drop once.
+- Your applications' timeouts must be longer than the pause. The [connection strings](INSTALL.md#connect-your-applications) allow 15 s for a new connection.
+- Open transactions get 5 s to finish, while new ones wait. If one takes longer, the switchover is cancelled and the leader stays. `-e drain=20` allows 20 s, and `-e drain=0` switches over at once and drops all connections. `site.yml` and `update.yml` take the same option.
+- After Ctrl-C, a switchover that has begun finishes by itself. If its process dies, `pg-ha-pooler.service` restarts PgBouncer, which ends the pause and drops its sessions.
+- Afterwards, the old leader's PgBouncer relays its open sessions to the new leader until they reconnect. `pg-ha-switchover relayed` on that host counts them. Those sessions drop once if you reboot the host or restart its PgBouncer or Patroni. They can also drop after a password change. To avoid that, wait until your connection pools have replaced them. HikariCP does so within 30 minutes.
 
 @else
 All connections drop once, and writes stop for a few seconds.

@@ -17,6 +17,7 @@ import dev.pghaadvisor.forecast.evidence.Evidence;
 import dev.pghaadvisor.forecast.evidence.Measurements;
 import dev.pghaadvisor.forecast.evidence.Timers;
 import dev.pghaadvisor.plan.inventory.Inventory;
+import dev.pghaadvisor.plan.shape.AddOns;
 import dev.pghaadvisor.plan.shape.Balancer;
 import dev.pghaadvisor.plan.shape.Shape;
 import dev.pghaadvisor.questionnaire.Answers;
@@ -79,15 +80,13 @@ final class DatedMeasurements {
 		Shape recorded = shape.withoutAddOns();
 		List<String> sentences = new ArrayList<>();
 		this.measurements.of(recorded, timers)
-			.forEach((one) -> sentences.addAll(sentences(one.evidence(), withEarlierFiles(one.evidence()))));
-		if (!sentences.isEmpty() && !recorded.equals(shape)) {
-			sentences.add("These runs had no pooler, backups or monitoring.");
-		}
+			.forEach((one) -> sentences.addAll(sentences(one.evidence(), shape.addOns())));
 		return new DesignForecast(shape, this.measurements.beside(forecasts, recorded, timers, this::withEarlierFiles),
 				sentences);
 	}
 
-	private static List<String> sentences(Evidence evidence, boolean earlierFiles) {
+	private List<String> sentences(Evidence evidence, AddOns addOns) {
+		boolean earlierFiles = withEarlierFiles(evidence);
 		List<String> sentences = new ArrayList<>();
 		List<DrillSummary> drills = evidence.drills().stream().map(DrillSummary::new).toList();
 		sentences.add("Recorded on %s on %s%s: %s.".formatted(evidence.recorded(), evidence.shape().platform().title(),
@@ -104,6 +103,12 @@ final class DatedMeasurements {
 			.map(DatedMeasurements::afterPause)
 			.filter((sentence) -> !sentence.isEmpty())
 			.forEach(sentences::add);
+		if (!evidence.options().containsKey("backups") && !addOns.equals(AddOns.NONE)) {
+			sentences.add("These runs had no pooler, backups or monitoring.");
+		}
+		else if (addOns.pooled()) {
+			sentences.add("These runs had no pooler.");
+		}
 		sentences.add("All runs are on the Evidence page.");
 		return List.copyOf(sentences);
 	}

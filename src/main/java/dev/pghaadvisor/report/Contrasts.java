@@ -36,6 +36,7 @@ final class Contrasts {
 		rows.put("Cleaner failover", (one) -> failover(one.shape()));
 		rows.put("Growth", (one) -> growth(one.shape(), plan));
 		rows.put("Fault isolation", (one) -> isolation(one.shape()));
+		rows.put("Planned switchover", (one) -> switchover(one.shape()));
 		rows.put("Hosts", (one) -> hosts(one.shape()));
 		rows.put("Parts to maintain",
 				(one) -> "%d services: %s".formatted(one.shape().services(), programs(one.shape())));
@@ -63,6 +64,15 @@ final class Contrasts {
 		}
 		return (shape.entry().balanced()) ? "Open sessions can hang, unless your load balancer closes them."
 				: "Open sessions can hang until the application times out.";
+	}
+
+	private static String switchover(Shape shape) {
+		if (shape.design() == Design.SIMPLE) {
+			return "All connections drop once.";
+		}
+		String reboot = " Rebooting the old leader later drops the sessions that were open before the switchover.";
+		return (shape.holdsClients() ? "Pooled clients only wait."
+				: "All connections drop once. With the transaction pooler, clients only wait.") + reboot;
 	}
 
 	private static String growth(Shape shape, ClusterPlan plan) {

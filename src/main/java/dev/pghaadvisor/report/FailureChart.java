@@ -50,7 +50,7 @@ public record FailureChart(int seconds, List<String> names, List<Row> rows) {
 					outage.runs().stream().mapToDouble(Outage.Run::seconds)))
 			.max()
 			.orElse(0);
-		int seconds = STEP * (int) Math.ceil(Math.max(1, longest) / STEP);
+		int seconds = axis(longest);
 		Map<String, String> titles = new LinkedHashMap<>();
 		sides.forEach((side) -> side.forecasts().forEach((one) -> titles.putIfAbsent(one.scenario(), one.title())));
 		List<Row> rows = titles.entrySet()
@@ -72,10 +72,20 @@ public record FailureChart(int seconds, List<String> names, List<Row> rows) {
 
 	/** The axis ticks. */
 	public List<Tick> ticks() {
-		int step = (this.seconds > 6 * STEP) ? 2 * STEP : STEP;
-		return IntStream.rangeClosed(0, this.seconds / step)
-			.mapToObj((number) -> new Tick(number * step, percent(number * step, this.seconds)))
+		return ticks(this.seconds);
+	}
+
+	/** The ticks of an axis with the given length. */
+	public static List<Tick> ticks(int seconds) {
+		int step = (seconds > 6 * STEP) ? 2 * STEP : STEP;
+		return IntStream.rangeClosed(0, seconds / step)
+			.mapToObj((number) -> new Tick(number * step, percent(number * step, seconds)))
 			.toList();
+	}
+
+	/** The length of an axis that ends after the given time. */
+	public static int axis(double longest) {
+		return STEP * (int) Math.ceil(Math.max(1, longest) / STEP);
 	}
 
 	/** Failures with a noticeable outage. */
@@ -93,7 +103,8 @@ public record FailureChart(int seconds, List<String> names, List<Row> rows) {
 		return this.rows.stream().filter((row) -> !row.inFirst()).toList();
 	}
 
-	static String percent(double value, double of) {
+	/** A position on an axis. */
+	public static String percent(double value, double of) {
 		return String.format(Locale.ROOT, "%.2f%%", 100 * Math.min(1, value / of));
 	}
 

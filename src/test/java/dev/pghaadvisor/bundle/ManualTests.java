@@ -46,9 +46,7 @@ class ManualTests {
 				.flatMap((row) -> find("`(.+?)`", row.group(1)).stream())
 				.map((name) -> folder + name.group(1))
 				.collect(Collectors.toCollection(ArrayList::new));
-			if (!bundle.files().containsKey(folder + "switchover.yml")) {
-				listed.remove(folder + "switchover.yml");
-			}
+
 			assertThat(listed).containsExactlyInAnyOrderElementsOf(bundle.files()
 				.values()
 				.stream()

@@ -1,89 +1,114 @@
 package dev.pghaadvisor.forecast;
 
-import java.util.ArrayList;
-import java.util.Collections;
 import java.util.List;
+import java.util.Locale;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
-import dev.pghaadvisor.forecast.evidence.EvidenceMatrix;
-import dev.pghaadvisor.forecast.evidence.EvidenceTable;
-import dev.pghaadvisor.forecast.evidence.Measurements;
+import dev.pghaadvisor.advice.Advisor;
+import dev.pghaadvisor.advice.CurrentFigures;
+import dev.pghaadvisor.forecast.evidence.DrillSummary;
+import dev.pghaadvisor.forecast.evidence.Evidence;
+import dev.pghaadvisor.rules.Preset;
 
-/** Writes the evidence page as Markdown to {@code docs/evidence.md}. */
+/**
+ * Writes the tables of {@code docs/evidence.md} and of the README from the recordings.
+ */
 final class EvidenceDocument {
 
-	private static final String INTRODUCTION = """
-			# What the lab measured
+	private final Advisor advisor;
 
-			The lab deploys a bundle to Debian containers (systemd-nspawn) and writes data continuously. The lab then injects a failure and measures write downtime and data loss. Only the lab writes the JSON files in this folder. [The lab](../lab.md) explains how to repeat the runs. `EvidenceDocumentTests` regenerates this page from those files when you run it with `-Dgoldens=update`.
+	private final CurrentFigures figures;
 
-			Each recording names the checksum of the files that it used. The advisor's Evidence page marks the recordings whose files have changed since. Failed runs are shown, too. A run was repeated only if the lab's physical host stalled. If a scenario is recorded again, the new runs replace all of its old ones.
+	EvidenceDocument(Advisor advisor) {
+		this.advisor = advisor;
+		this.figures = CurrentFigures.of(advisor);
+	}
 
-			""";
+	/** One row per preset cluster, with the range of each failure. */
+	String headline() {
+		List<Scenario> scenarios = this.figures.scenarios();
+		return table("| write outage | " + join(scenarios.stream().map(Scenario::title), " | ") + " |", this.figures
+			.clusters()
+			.stream()
+			.filter((one) -> one.defaults() || !one.presets().isEmpty())
+			.map((one) -> List.of(answers(one), join(scenarios.stream()
+				.map((scenario) -> one.evidence().drill(scenario).map(DrillSummary::outageRange).orElse("not run")),
+					" | "))));
+	}
 
-	private final StringBuilder text = new StringBuilder(INTRODUCTION);
+	String clusters() {
+		return table("| cluster | setup | recorded | versions |",
+				this.figures.clusters()
+					.stream()
+					.map((one) -> List.of(answers(one),
+							one.evidence().asShipped()
+									? one.table().title() + ", primary_start_timeout "
+											+ one.evidence().timers().primaryStartTimeout() + " s"
+									: one.evidence().shape().size() + ". " + one.evidence().altered(),
+							one.evidence().recorded().toString(), one.evidence().programs())));
+	}
 
-	String text(Measurements measurements) {
-		if (measurements.files().isEmpty()) {
-			line("Nothing has been recorded yet. Every forecast is computed, not proven.");
-			line("");
+	String outages() {
+		return table(
+				"| failure | cluster | forecast: best / expected / worst | new connections | connection pool | lost transactions | runs |",
+				this.figures.scenarios()
+					.stream()
+					.flatMap((scenario) -> this.figures.clusters()
+						.stream()
+						.flatMap((one) -> one.evidence()
+							.drill(scenario)
+							.map((drill) -> List.of(scenario.title(), answers(one),
+									one.evidence().asShipped() ? forecast(drill) : "–", drill.outage(Run.TRANSACTION),
+									drill.outage(Run.POOL), String.valueOf(drill.lostWrites()), runs(drill)))
+							.stream())));
+	}
+
+	/** The experiments with changed files that aren't among the current figures. */
+	String alternatives() {
+		return table("| change | cluster | failure | new connections | lost transactions | runs |",
+				this.advisor.measurements()
+					.files()
+					.values()
+					.stream()
+					.filter((evidence) -> !evidence.asShipped() && this.advisor.withEarlierFiles(evidence))
+					.flatMap((evidence) -> evidence.drills()
+						.stream()
+						.map(DrillSummary::new)
+						.map((drill) -> List.of(evidence.altered(), evidence.shape().id(), drill.scenario().title(),
+								drill.outage(Run.TRANSACTION), String.valueOf(drill.lostWrites()), runs(drill)))));
+	}
+
+	private static String answers(CurrentFigures.Cluster cluster) {
+		if (!cluster.evidence().asShipped()) {
+			return cluster.evidence().altered().split("[.] ", 2)[0];
 		}
-		EvidenceMatrix matrix = EvidenceMatrix.of(measurements);
-		line("## What is proven, and what is not");
-		line("");
-		line("Clients connect to a virtual IP unless the column shows another entry point. Unlisted entry "
-				+ "points aren't proven. HAProxy stood in for cloud load balancers.");
-		line("");
-		if (!matrix.unrecorded().isEmpty()) {
-			line("Nothing has been recorded for " + String.join("; ", matrix.unrecorded()) + ".");
-			line("");
-		}
-		table("If", matrix.shapes(), matrix.rows().stream().map(EvidenceDocument::cells).toList());
-		line("");
-		line("## Terms");
-		line("");
-		EvidenceTable.LEGEND.forEach((fact) -> line("- *" + fact.name() + "*: " + fact.value()));
-		measurements.files().forEach((name, evidence) -> recording(EvidenceTable.of(name, evidence)));
-		return this.text.toString();
+		String names = join(Stream.concat(Stream.of("Default answers").filter((any) -> cluster.defaults()),
+				cluster.presets().stream().map(Preset::title)), ", ");
+		String size = cluster.evidence().shape().size();
+		return names.isEmpty() ? size + ", " + cluster.evidence().timers().words() : names + " (" + size + ")";
 	}
 
-	private static List<String> cells(EvidenceMatrix.Row row) {
-		List<String> cells = new ArrayList<>(List.of(row.scenario()));
-		row.cells()
-			.forEach((cell) -> cells.add(cell.state().equals("broken") ? "**" + cell.words() + "**" : cell.words()));
-		return cells;
+	private static String forecast(DrillSummary drill) {
+		Evidence.Expected forecast = drill.drill().forecast();
+		return String.format(Locale.ROOT, "%.1f / %.1f / %.1f s", forecast.best(), forecast.expected(),
+				forecast.worst());
 	}
 
-	private void recording(EvidenceTable table) {
-		line("");
-		line("## " + table.title());
-		line("");
-		table.facts().forEach((fact) -> line("- " + fact.name() + ": " + fact.value()));
-		line("");
-		table("If", EvidenceTable.COLUMNS, table.rows().stream().map(EvidenceDocument::cells).toList());
+	private static String runs(DrillSummary drill) {
+		int repeated = drill.drill().repeatedForStalls();
+		return drill.runs() + ((repeated == 0) ? "" : ", and " + repeated + " repeated after a stall")
+				+ ((drill.failedRuns() == 0) ? ""
+						: ", **" + drill.failedRuns() + " failed:** " + String.join(" ", drill.broken()));
 	}
 
-	private static List<String> cells(EvidenceTable.Row row) {
-		List<String> cells = new ArrayList<>();
-		cells.add(row.scenario() + (row.broken().isEmpty() ? ""
-				: "<br>**" + row.failedRuns() + ":** " + String.join(" ", row.broken())));
-		row.cells().forEach((lines) -> cells.add(String.join("<br>", lines)));
-		return cells;
+	private static String table(String head, Stream<List<String>> rows) {
+		return head + "\n" + head.replaceAll("[^|]+", "---") + "\n"
+				+ join(rows.map((cells) -> "| " + String.join(" | ", cells) + " |\n"), "");
 	}
 
-	private void table(String first, List<String> columns, List<List<String>> rows) {
-		List<String> head = new ArrayList<>(List.of(first));
-		head.addAll(columns);
-		row(head);
-		line("|" + String.join("|", Collections.nCopies(head.size(), "---")) + "|");
-		rows.forEach(this::row);
-	}
-
-	private void row(List<String> cells) {
-		line("| " + String.join(" | ", cells.stream().map((cell) -> cell.replace("|", "\\|")).toList()) + " |");
-	}
-
-	private void line(String words) {
-		this.text.append(words).append('\n');
+	private static String join(Stream<String> parts, String between) {
+		return parts.collect(Collectors.joining(between));
 	}
 
 }

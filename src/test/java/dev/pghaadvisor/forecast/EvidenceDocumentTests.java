@@ -1,39 +1,54 @@
 package dev.pghaadvisor.forecast;
 
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
 
+import dev.pghaadvisor.advice.Advisor;
+import dev.pghaadvisor.component.Components;
 import dev.pghaadvisor.forecast.evidence.Evidence;
 import dev.pghaadvisor.forecast.evidence.Measurements;
+import dev.pghaadvisor.support.PublishedTable;
 import org.junit.jupiter.api.Test;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-/** Checks {@code docs/evidence.md} against the files in its folder. */
+/**
+ * Compares the published figures with the recordings. {@code -Dgoldens=update} rewrites
+ * them.
+ */
 class EvidenceDocumentTests {
 
-	private static final Path README = Path.of("docs", "evidence.md");
+	private static final EvidenceDocument DOCUMENT = new EvidenceDocument(
+			new Advisor(EvidenceJudge.BOOK, Measurements.bundled()));
 
 	@Test
 	void documentMatchesTheRecordings() throws IOException {
-		String text = new EvidenceDocument().text(Measurements.bundled());
-		if (System.getProperty("goldens", "").equals("update")) {
-			Files.writeString(README, text);
+		for (String table : List.of(DOCUMENT.clusters(), DOCUMENT.outages(), DOCUMENT.alternatives())) {
+			PublishedTable.compare(Path.of("docs", "evidence.md"), table);
 		}
-		assertThat(Files.readString(README)).isEqualTo(text);
 	}
 
 	@Test
-	void showsATablePerRecordingAndMarksFailedRuns() throws IOException {
+	void theReadmeHasTheCurrentFigures() throws IOException {
+		PublishedTable.compare(Path.of("README.md"), DOCUMENT.headline());
+	}
+
+	@Test
+	void showsFailedRunsOfCurrentRecordingsOnly() throws IOException {
 		String name = "debian-13-simple-3-rpo-seconds.json";
-		Measurements measurements = Measurements.of(Map.of(name, Evidence.read(name, EvidenceTests.fixture(name))));
-		assertThat(new EvidenceDocument().text(measurements))
-			.contains("## simple-3 on Debian 13, ttl 30 s, asynchronous", "- Commits: don't wait for standbys",
-					"**3 runs, 1 failed**", "<br>**1 of 3 runs failed:** The address was on two hosts for 0.8 s. | ",
-					"| doesn't apply |", "src/main/resources/evidence/" + name)
-			.doesNotContain("Nothing has been recorded yet");
+		String json = EvidenceTests.fixture(name);
+		Evidence old = Evidence.read(name, json);
+		String today = Components.fingerprint(
+				new Advisor(EvidenceJudge.BOOK, Measurements.of(Map.of())).consult(old.options(), Map.of()).plan());
+		assertThat(outages(name, Evidence.read(name, json.replace(old.bundleSha256(), today))))
+			.contains("3, **1 failed:** The address was on two hosts for 0.8 s. |");
+		assertThat(outages(name, old)).hasLineCount(2);
+	}
+
+	private static String outages(String name, Evidence evidence) {
+		return new EvidenceDocument(new Advisor(EvidenceJudge.BOOK, Measurements.of(Map.of(name, evidence)))).outages();
 	}
 
 }

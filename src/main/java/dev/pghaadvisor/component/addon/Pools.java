@@ -95,14 +95,6 @@ public record Pools(ClusterPlan plan) {
 	}
 
 	/**
-	 * Returns whether clients of the pooled port wait during a switchover, instead of
-	 * losing their connections.
-	 */
-	public boolean holdClients() {
-		return perTransaction() && this.plan.haproxy() != null;
-	}
-
-	/**
 	 * Returns whether drivers query each pooler to find the leader. A replica's pooler
 	 * must accept logins, because libpq doesn't try the next host after a failed login.
 	 */

@@ -110,6 +110,9 @@ public record EvidenceTable(String name, String title, List<Fact> facts, List<Ro
 		if (!evidence.asShipped()) {
 			facts.add(new Fact("Changed for this test", evidence.altered()));
 		}
+		if (!evidence.load().isEmpty()) {
+			facts.add(new Fact("Load", evidence.load()));
+		}
 		facts.add(new Fact("Timers", "ttl %d s, loop_wait %d s, retry_timeout %d s, primary_start_timeout %d s"
 			.formatted(timers.ttl(), timers.loopWait(), timers.retryTimeout(), timers.primaryStartTimeout())));
 		facts.add(new Fact("Commits", !timers.synchronousMode() ? "don't wait for standbys"

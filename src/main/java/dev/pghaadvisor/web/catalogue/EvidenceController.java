@@ -1,9 +1,11 @@
 package dev.pghaadvisor.web.catalogue;
 
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 
 import dev.pghaadvisor.advice.Advisor;
+import dev.pghaadvisor.advice.CurrentFigures;
 import dev.pghaadvisor.forecast.evidence.Evidence;
 import dev.pghaadvisor.forecast.evidence.EvidenceMatrix;
 import dev.pghaadvisor.forecast.evidence.EvidenceTable;
@@ -17,22 +19,27 @@ import org.springframework.web.bind.annotation.GetMapping;
 @Controller
 class EvidenceController {
 
+	private final EvidenceChart chart;
+
 	private final EvidenceMatrix matrix;
 
 	private final List<EvidenceSection> recordings;
 
 	EvidenceController(Advisor advisor) {
+		this.chart = EvidenceChart.of(CurrentFigures.of(advisor));
 		this.matrix = EvidenceMatrix.of(advisor.measurements());
 		this.recordings = advisor.measurements()
 			.files()
 			.entrySet()
 			.stream()
+			.sorted(Comparator.comparing((file) -> advisor.withEarlierFiles(file.getValue())))
 			.map((file) -> EvidenceSection.of(file, advisor))
 			.toList();
 	}
 
 	@GetMapping("/evidence")
 	String evidence(Model model) {
+		model.addAttribute("chart", this.chart);
 		model.addAttribute("matrix", this.matrix);
 		model.addAttribute("recordings", this.recordings);
 		model.addAttribute("columns", EvidenceTable.COLUMNS);

@@ -1,20 +1,16 @@
 package dev.pghaadvisor.lab.operation;
 
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Set;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
+import dev.pghaadvisor.support.PublishedTable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
-
-import static org.assertj.core.api.Assertions.assertThat;
 
 /**
  * Compares the tables of the opt-in drills with their records and with the current files.
@@ -82,16 +78,7 @@ class DrillRecordsTests {
 	}
 
 	private static void compare(Path page, String title, String rows) throws IOException {
-		Pattern table = Pattern.compile("(?m)^\\| " + title + " .*\\n(\\|.*\\n)+");
-		String expected = table.matcher(Files.readString(page))
-			.replaceFirst(Matcher.quoteReplacement("| " + title + " | result | figures |\n|---|---|---|\n" + rows));
-		if (System.getProperty("goldens", "").equals("update")) {
-			Files.writeString(page, expected);
-		}
-		assertThat(Files.readString(page))
-			.as("Run the drills again, or mark their results as stale with -Dgoldens=update")
-			.containsPattern(table)
-			.isEqualTo(expected);
+		PublishedTable.compare(page, "| " + title + " | result | figures |\n|---|---|---|\n" + rows);
 	}
 
 	private static String row(String name, JsonNode drill, String checksum) {

@@ -46,6 +46,13 @@ class ClusterTests(HostTest):
         self.assertEqual(cluster.wanted_settings({**level, "slots": slots}), {**level, "slots": {"ours": None}})
         self.assertEqual(cluster.wanted_settings(level), file["bootstrap"]["dcs"])
 
+    def test_a_chosen_member_must_be_able_to_take_over(self) -> None:
+        with self.assertRaisesRegex(Failure, "only a synchronous standby can. Choose pg2"):
+            cluster.candidate("pg3")
+        self.shared.clear()
+        self.members["pg2"]["role"] = "replica"
+        self.assertEqual(cluster.candidate("pg3"), "pg3")
+
     def test_the_synchronous_standby_takes_over_even_if_it_lags_more(self) -> None:
         self.members["pg2"]["lag"] = 4096
         self.assertEqual(cluster.candidate(), "pg2")

@@ -112,11 +112,11 @@ listen postgresql_pooled
     maxconn ${sessions.pooled()}
     !{boolean holds = host.plan().shape().holdsClients();}
     @if(holds)
-    # While there is no leader, a new connection waits for up to 15 s. The backup server doesn't exist, so HAProxy
+    # While there is no leader, a new connection waits for up to 15 s. Nothing listens on the backup server's port, so HAProxy
     # chooses a server again after each "timeout connect".
     timeout connect 200ms
     retries 75
-    server no_leader abns@pg-ha-no-leader backup
+    server no_leader 127.0.0.1:1 backup
     @endif
     # Route to PgBouncer on the leader, reusing the health checks ${holds ? "below" : "above"}.
     @for(Member member : host.members(Role.POSTGRESQL))

@@ -16,10 +16,12 @@ start_pgbench() {
 stop_pgbench() {
 	local failed=0
 	kill -ALRM $open $new || failed=1
+	# After an error, a client can hang for good.
+	within 30 not ps -p $open,$new || kill -KILL $open $new || true
 	wait $open || failed=1
 	wait $new || failed=1
 	count() { sed -n 's/^number of transactions actually processed: //p' ~/"$1".log; }
-	echo "= $1: $(cat ~/open.log ~/new.log | grep -ci error) errors in $(count open) transactions on open sessions and $(count new) on new connections"
+	echo "= $1: $(cat ~/open.log ~/new.log | awk '/error/ { n++ } END { print n + 0 }') errors in $(count open) transactions on open sessions and $(count new) on new connections"
 	[ $failed = 0 ] || { cat ~/open.log ~/new.log >&2; return 1; }
 }
 
@@ -67,6 +69,6 @@ plain() { on pg1 "hactl switchover main --leader $1 --candidate $2 --force"; }
 paused() { on "$1" 'for _ in $(seq 1200); do pg-ha-pooler console -Atc "SHOW STATE" | grep -q "^paused|yes" && exit; sleep 0.05; done; exit 1'; }
 nothing_paused() {
 	for host in pg1 pg2 pg3; do
-		on $host 'pg-ha-pooler console -Atc "SHOW STATE" | grep "^active|yes" && ! nft list table inet pg_ha_switchover' || return 1
+		on $host 'pg-ha-pooler console -Atc "SHOW STATE" | grep "^active|yes" && ! nft list tables | grep switchover' || return 1
 	done
 }

@@ -80,7 +80,7 @@
 
     - name: Look for the commands that this playbook needs
       ansible.builtin.stat:
-        path: /usr/local/sbin/pg-ha-extensions
+        path: /usr/local/sbin/pg-ha-switchover
       register: commands
 
     - name: Stop if the host has older files
@@ -219,29 +219,8 @@
           changed_when: false
 
         - name: Move the leader to another host
+          ansible.builtin.include_tasks: tasks/switchover.yml
           when: database | bool and leader.stdout == inventory_hostname
-          block:
-            - name: Find a member that can take over
-              ansible.builtin.command: /usr/local/sbin/pg-ha-cluster candidate
-              register: candidate
-              until: candidate.rc == 0
-              retries: 30
-              delay: 2
-              changed_when: false
-
-            - name: Switch over
-              ansible.builtin.command: >-
-                /usr/local/sbin/hactl switchover {{ topology.cluster }} --leader {{ inventory_hostname }}
-                --candidate {{ candidate.stdout }} --force
-
-            # hactl exits successfully even if Patroni rejects the switchover.
-            - name: Wait until the candidate is the leader and the cluster is healthy
-              ansible.builtin.command: /usr/local/sbin/pg-ha-cluster leader
-              register: successor
-              until: successor.rc == 0 and successor.stdout == candidate.stdout
-              retries: 60
-              delay: 2
-              changed_when: false
 
         - name: Record the packages whose services need a restart
           ansible.builtin.copy:

@@ -2,6 +2,7 @@ package dev.pghaadvisor.forecast;
 
 import dev.pghaadvisor.plan.shape.ClientAccess;
 import dev.pghaadvisor.plan.shape.Platform.EtcdApi;
+import dev.pghaadvisor.plan.shape.Shape;
 import dev.pghaadvisor.rules.Design;
 
 /**
@@ -18,8 +19,20 @@ final class ClientView {
 	private ClientView() {
 	}
 
-	static String of(Scenario scenario, Design design, ClientAccess entry, EtcdApi etcdApi, boolean synchronous) {
-		boolean full = design == Design.FULL;
+	static String of(Scenario scenario, Shape shape, boolean synchronous) {
+		String pooled = !shape.holdsClients() ? "" : switch (scenario) {
+			case SWITCHOVER -> " With switchover.yml, pooled clients only wait.";
+			case POSTGRES_CRASH, LEADER_POWEROFF, LEADER_NETSPLIT, SITE_CUT ->
+				" On the pooled port, new connections wait for up to 15 s instead.";
+			default -> "";
+		};
+		return unpooled(scenario, shape, synchronous) + pooled;
+	}
+
+	private static String unpooled(Scenario scenario, Shape shape, boolean synchronous) {
+		ClientAccess entry = shape.entry();
+		EtcdApi etcdApi = shape.platform().etcdApi();
+		boolean full = shape.design() == Design.FULL;
 		return switch (scenario) {
 			case POSTGRES_CRASH -> full
 					? "New connections hang for up to 2 s each and then close. Open sessions close immediately, "
@@ -47,15 +60,18 @@ final class ClientView {
 			case PATRONI_KILL -> full
 					? "Clients might be disconnected once. For a second or two, new connections are closed immediately."
 					: "Clients notice nothing if Patroni is back before health checks fail.";
-			case SWITCHOVER -> full
-					? "Sessions are terminated with error 57P01. New connections hang for up to 2 s each and then "
-							+ "succeed. " + NO_READ_ONLY
-					: "Sessions are terminated with error 57P01. New connections first fail with 57P03, are then "
-							+ "refused, and finally succeed. "
-							+ (entry.balanced()
-									? "If no host is healthy, some load balancers send traffic to any host. A few writes then fail "
-											+ "with 25006 (read-only)."
-									: NO_READ_ONLY);
+			case SWITCHOVER ->
+				full ? "Sessions are terminated with error 57P01. New connections hang for up to 2 s each and then "
+						+ "succeed."
+				// Patroni reports the new leader before its promotion has finished
+				// searching the WAL archive.
+						+ (shape.addOns().backedUp() ? FEW_READ_ONLY : " " + NO_READ_ONLY)
+						: "Sessions are terminated with error 57P01. New connections first fail with 57P03, are then "
+								+ "refused, and finally succeed. "
+								+ (entry.balanced()
+										? "If no host is healthy, some load balancers send traffic to any host. A few writes then fail "
+												+ "with 25006 (read-only)."
+										: NO_READ_ONLY);
 			case REPLICA_POWEROFF -> (synchronous
 					? "If the replica was the synchronous standby, commits hang until Patroni removes it from that "
 							+ "role. The commits then complete. "

@@ -127,8 +127,7 @@ public final class Forecasts {
 		Span span = outage.span();
 		boolean synchronous = outages.synchronous().on();
 		return new Forecast(scenario, design, tenths(span.best()), tenths(span.expected()), tenths(span.worst()),
-				outage.unbounded(),
-				ClientView.of(scenario, design, shape.entry(), shape.platform().etcdApi(), synchronous),
+				outage.unbounded(), ClientView.of(scenario, shape, synchronous),
 				ClientLanes.of(scenario, design, synchronous, outage.unbounded(), span.expected(), outages.fenced()),
 				outage.how(), Forecast.NOT_PROVEN, "", List.of(), false);
 	}

@@ -64,7 +64,7 @@ record EvidenceJudge(String name, Evidence evidence, Map<String, String> excused
 	List<String> complaints() {
 		List<String> complaints = new ArrayList<>();
 		ClusterPlan plan = plan();
-		if (!this.evidence.isOf(plan.shape(), Timers.of(plan)) && this.evidence.asShipped()) {
+		if (!this.evidence.isOf(plan.shape().withoutAddOns(), Timers.of(plan)) && this.evidence.asShipped()) {
 			complaints
 				.add(this.name + ": its options lead to " + plan.shape().id() + " with " + Timers.of(plan) + " today");
 		}
@@ -78,6 +78,9 @@ record EvidenceJudge(String name, Evidence evidence, Map<String, String> excused
 	private ClusterPlan plan() {
 		Map<String, String> answers = new HashMap<>(Persona.of(this.evidence.shape().id()).answers());
 		answers.keySet().removeAll(List.of("rto", "rpo"));
+		if (this.evidence.options().containsKey("derive")) {
+			answers.clear();
+		}
 		answers.putAll(this.evidence.options());
 		Advice advice = BOOK.advise(Answers.of(BOOK.questionnaire(), answers));
 		return Components.plan(advice, Inventory.example(Shape.of(advice)));

@@ -46,7 +46,7 @@ class EvidenceTests {
 			"debian-13",                  | "debian-99",                | debian-99
 			"design": "simple"            | "design": "full"            | does not belong to the design full
 			"entry": "keepalived"         | "entry": "pigeon"           | pigeon
-			"keepalived": "1:2.3.3-1"     | "pgbouncer": "1"            | pgbouncer
+			"keepalived": "1:2.3.3-1"     | "pgpool": "1"               | pgpool
 			"recorded": "2026-11-25"      | "recorded": "yesterday"     | yesterday
 			"bundleSha256": "0123         | "bundleSha256": "x123       | is not a SHA-256
 			"ttl": 20                     | "ttl": 20.5                 | ttl

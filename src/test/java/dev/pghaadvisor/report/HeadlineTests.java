@@ -177,8 +177,8 @@ class HeadlineTests {
 	void bothDesignsAreComparedOnTheSameRows() {
 		ReportView view = WRITER.view(ADVISOR.consult(Map.of("criticality", "revenue", "hosts", "three"), Map.of()));
 		assertThat(view.comparison()).extracting(ReportView.Contrast::about)
-			.containsExactly("Separate responsibilities", "Cleaner failover", "Growth", "Fault isolation", "Hosts",
-					"Parts to maintain", "Write outage if the leader fails");
+			.containsExactly("Separate responsibilities", "Cleaner failover", "Growth", "Fault isolation",
+					"Planned switchover", "Hosts", "Parts to maintain", "Write outage if the leader fails");
 		assertThat(view.comparison()).allSatisfy((row) -> assertThat(row.cells()).hasSize(2));
 		assertThat(view.sides()).allSatisfy((side) -> assertThat(side.doesNotSurvive())
 			.anyMatch((failure) -> failure.startsWith("Two hosts failing together")));

@@ -30,7 +30,7 @@
           RULES
           kill -USR2 "$(systemctl show -p MainPID --value haproxy.service)"
           while [ "$SECONDS" -lt 10 ]; do
-            if new=$(started) && [ "$new" != "$old" ] && checks=$(page ';csv') && ! grep -q '^postgresql_write,.*INI,' <<<"$checks"; then
+            if new=$(started) && [ "$new" != "$old" ] && checks=$(page ';csv') && ! grep -qE '^(postgresql_write|pooler_checks),.*INI,' <<<"$checks"; then
               rm /var/lib/pg-ha/pending/reload:haproxy.service
               echo "reloaded haproxy.service"
               break

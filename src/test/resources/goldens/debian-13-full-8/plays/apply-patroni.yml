@@ -147,28 +147,8 @@
     - name: Switch over and restart the old leader
       when: waits.stdout == "leader"
       block:
-        - name: Find a member that can take over
-          ansible.builtin.command: /usr/local/sbin/pg-ha-cluster candidate
-          register: candidate
-          until: candidate.rc == 0
-          retries: 15
-          delay: 2
-          changed_when: false
-
-        - name: Switch over
-          ansible.builtin.command: >-
-            /usr/local/sbin/hactl switchover {{ topology.cluster }} --leader {{ inventory_hostname }}
-            --candidate {{ candidate.stdout }} --force
-          changed_when: true
-
-        # hactl exits successfully even if Patroni rejects the switchover.
-        - name: Wait until the candidate is the leader and the cluster is healthy
-          ansible.builtin.command: /usr/local/sbin/pg-ha-cluster leader
-          register: leader
-          until: leader.rc == 0 and leader.stdout == candidate.stdout
-          retries: 60
-          delay: 2
-          changed_when: false
+        - name: Move the leader to another host
+          ansible.builtin.import_tasks: ../tasks/switchover.yml
 
         - name: Restart the old leader if a restart is still pending
           ansible.builtin.shell: >-

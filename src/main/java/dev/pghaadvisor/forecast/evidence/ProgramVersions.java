@@ -10,10 +10,12 @@ import java.util.stream.Collectors;
 final class ProgramVersions {
 
 	/** The programs whose versions are recorded, in display order. */
-	private static final List<String> PROGRAMS = List.of("postgresql", "patroni", "etcd", "haproxy", "keepalived");
+	private static final List<String> PROGRAMS = List.of("postgresql", "patroni", "etcd", "haproxy", "keepalived",
+			"pgbouncer", "pgbackrest");
 
 	private static final Map<String, String> TITLES = Map.of("postgresql", "PostgreSQL", "patroni", "Patroni", "etcd",
-			"etcd", "haproxy", "HAProxy", "keepalived", "Keepalived");
+			"etcd", "haproxy", "HAProxy", "keepalived", "Keepalived", "pgbouncer", "PgBouncer", "pgbackrest",
+			"pgBackRest");
 
 	private ProgramVersions() {
 	}

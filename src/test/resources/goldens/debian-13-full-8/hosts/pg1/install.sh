@@ -122,6 +122,9 @@ place /usr/local/lib/pg-ha/pg_ha/scram.py root root 644 '' ''
 place /usr/local/lib/pg-ha/pg_ha/upgrade.py root root 644 '' ''
 place /usr/local/lib/pg-ha/pg_ha/upgrade_plan.py root root 644 '' ''
 place /usr/local/lib/pg-ha/pg_ha/extensions.py root root 644 '' ''
+place /usr/local/lib/pg-ha/pg_ha/switchover.py root root 644 '' ''
+place /usr/local/lib/pg-ha/pg_ha/handover.py root root 644 '' ''
+place /usr/local/lib/pg-ha/pg_ha/pooler.py root root 644 '' ''
 place /usr/local/sbin/pg-ha-serve root root 755 '/bin/sh -n' ''
 place /usr/local/sbin/pg-ha-guarded root root 755 '/bin/sh -n' ''
 place /etc/apt/apt.conf.d/60pg-ha root root 644 '' ''
@@ -150,6 +153,7 @@ place /etc/systemd/system/patroni.service.d/pg-ha.conf root root 644 '' 'daemon-
 place /etc/systemd/journald.conf.d/60-pg-ha.conf root root 644 '' 'restart:systemd-journald.service'
 place /usr/local/sbin/pg-ha-upgrade root root 755 '' ''
 place /usr/local/sbin/pg-ha-extensions root root 755 '' ''
+place /usr/local/sbin/pg-ha-switchover root root 755 '' ''
 [ "$*" != files ] || exit 0
 
 # Don't start or reload anything with certificates that other hosts would reject.

@@ -71,6 +71,9 @@ if [ ! -d "$claim" ]; then
 		/usr/local/lib/pg-ha/pg_ha/upgrade.py \
 		/usr/local/lib/pg-ha/pg_ha/upgrade_plan.py \
 		/usr/local/lib/pg-ha/pg_ha/extensions.py \
+		/usr/local/lib/pg-ha/pg_ha/switchover.py \
+		/usr/local/lib/pg-ha/pg_ha/handover.py \
+		/usr/local/lib/pg-ha/pg_ha/pooler.py \
 		/usr/local/sbin/pg-ha-serve \
 		/usr/local/sbin/pg-ha-guarded \
 		/etc/apt/apt.conf.d/60pg-ha \
@@ -99,6 +102,7 @@ if [ ! -d "$claim" ]; then
 		/etc/systemd/journald.conf.d/60-pg-ha.conf \
 		/usr/local/sbin/pg-ha-upgrade \
 		/usr/local/sbin/pg-ha-extensions \
+		/usr/local/sbin/pg-ha-switchover \
 		; do
 		[ ! -e "$file" ] || shipped "$file" || complain "$file belongs to another installation: move it elsewhere, or use another host"
 	done

@@ -71,6 +71,9 @@ if [ ! -d "$claim" ]; then
 		/usr/local/lib/pg-ha/pg_ha/upgrade.py \
 		/usr/local/lib/pg-ha/pg_ha/upgrade_plan.py \
 		/usr/local/lib/pg-ha/pg_ha/extensions.py \
+		/usr/local/lib/pg-ha/pg_ha/switchover.py \
+		/usr/local/lib/pg-ha/pg_ha/handover.py \
+		/usr/local/lib/pg-ha/pg_ha/pooler.py \
 		/usr/local/sbin/pg-ha-serve \
 		/usr/local/sbin/pg-ha-guarded \
 		/etc/apt/apt.conf.d/60pg-ha \
@@ -107,6 +110,7 @@ if [ ! -d "$claim" ]; then
 		/etc/systemd/system/keepalived.service.d/pg-ha-sandbox.conf \
 		/usr/local/sbin/pg-ha-upgrade \
 		/usr/local/sbin/pg-ha-extensions \
+		/usr/local/sbin/pg-ha-switchover \
 		/etc/keepalived/check.sh \
 		/etc/keepalived/keepalived.conf \
 		/etc/systemd/system/keepalived.service.d/pg-ha.conf \

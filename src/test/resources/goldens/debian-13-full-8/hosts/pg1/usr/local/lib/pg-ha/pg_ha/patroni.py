@@ -52,22 +52,34 @@ def opener() -> urllib.request.OpenerDirector:
     return urllib.request.build_opener(*handlers)
 
 
-def ask(path: str, patch: Json | None = None, host: str | None = None, seconds: float = 10) -> Json:
-    """Sends a GET request, or an authenticated PATCH request. The default host is this one."""
-    address = f"{host or config.section('host').text('address')}:{config.section('patroni').number('port')}"
+def send(method: str, path: str, body: Json | None, host: str | None, seconds: float) -> tuple[int, str]:
+    """Returns the status and text of the answer. A request with a body is authenticated."""
     scheme = "https" if config.section("cluster").flag("tls") else "http"
-    request = urllib.request.Request(f"{scheme}://{address}{path}")
-    if patch is not None:
+    request = urllib.request.Request(f"{scheme}://{address(host)}{path}", method=method)
+    if body is not None:
         user = f"{environment()['PATRONI_RESTAPI_USERNAME']}:{environment()['PATRONI_RESTAPI_PASSWORD']}"
         request.add_header("Authorization", "Basic " + base64.b64encode(user.encode()).decode())
         request.add_header("Content-Type", "application/json")
-        request.data, request.method = json.dumps(patch).encode(), "PATCH"
+        request.data = json.dumps(body).encode()
     try:
-        with opener().open(request, timeout=seconds) as answer:
-            found: Json = json.load(answer)
-            return found
-    except urllib.error.HTTPError as error:
-        error.close()
-        raise Rejected(f"Patroni at {address} returned {error.code} for {path}", error.code) from None
+        try:
+            with opener().open(request, timeout=seconds) as answer:
+                return answer.status, answer.read().decode()
+        except urllib.error.HTTPError as error:
+            with error:
+                return error.code, error.read().decode(errors="replace")
     except OSError as error:
-        raise Failure(f"Patroni at {address} is not responding: {error}") from None
+        raise Failure(f"Patroni at {address(host)} is not responding: {error}") from None
+
+
+def address(host: str | None) -> str:
+    return f"{host or config.section('host').text('address')}:{config.section('patroni').number('port')}"
+
+
+def ask(path: str, patch: Json | None = None, host: str | None = None, seconds: float = 10) -> Json:
+    """Sends a GET request, or an authenticated PATCH request. The default host is this one."""
+    status, text = send("GET" if patch is None else "PATCH", path, patch, host, seconds)
+    if status >= 300:
+        raise Rejected(f"Patroni at {address(host)} returned {status} for {path}", status)
+    found: Json = json.loads(text)
+    return found

@@ -146,7 +146,8 @@ def settled(seconds: str) -> None:
         time.sleep(2)
 
 
-def candidate() -> str:
+def candidate(wanted: str = "") -> str:
+    """Returns the best member for a switchover, or the wanted one if it can take over."""
     leader, others = members()
     others = [member for member in others if not member.get("tags", {}).get("nofailover")]
     if not others:
@@ -157,7 +158,11 @@ def candidate() -> str:
         raise Failure(
             f"there is no synchronous standby at the moment, so no member can take over from {leader['name']}"
         )
-    best = min(confirmed or others, key=lambda member: (member["lag"], member["name"]))
+    able = confirmed or others
+    best = min(able, key=lambda member: (member["name"] != wanted, member["lag"], member["name"]))
+    if wanted not in ("", best["name"]):
+        reason = "only a synchronous standby can" if confirmed else "it has the nofailover tag"
+        raise Failure(f"{wanted} can't take over, because {reason}. Choose {' or '.join(one['name'] for one in able)}")
     if best["lag"] > MOST_LAG:
         raise Failure(f"{best['name']} lags by {best['lag']} bytes: wait until it has caught up")
     return str(best["name"])

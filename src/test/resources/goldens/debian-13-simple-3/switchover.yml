@@ -1,0 +1,54 @@
+# Makes another member the leader. All connections to the leader drop, and writes stop for a few seconds.
+#   ansible-playbook switchover.yml                the best replica takes over
+#   ansible-playbook switchover.yml -e to=HOST     that host takes over, unless it is the leader already
+- name: Switch over
+  hosts: postgresql
+  any_errors_fatal: true
+  gather_facts: false
+  tasks:
+    # Ansible ignores a misspelt variable, so the playbook would use its default. This task looks for names that people
+    # use instead, and for names with nearly the same letters.
+    - name: Check for misspelt variables
+      ansible.builtin.fail:
+        msg: "{{ unknown }}. Did you mean {{ item.key }}? Nothing was changed."
+      vars:
+        unknown: >-
+          There is no variable{% for name in hostvars[inventory_hostname] if name != item.key and (name | lower in item.value
+          or name | lower | list | symmetric_difference(item.key | list) | length <= item.key | length // 3) %} {{ name }}{% endfor %}
+      with_dict: {cancel: [abort, stop, undo], to: [candidate, host, target, leader], drain: [wait, timeout]}
+      loop_control:
+        label: "{{ item.key }}"
+      when: unknown != 'There is no variable'
+      run_once: true
+
+
+    - name: The run includes every database host
+      ansible.builtin.fail:
+        msg: Run this playbook without --limit or --check, and choose the next leader with -e to=HOST. Nothing was changed.
+      when: ansible_play_hosts | length != groups.postgresql | length or ansible_check_mode
+      run_once: true
+
+    - name: Check cluster health and find the leader
+      ansible.builtin.shell: /usr/local/sbin/pg-ha-cluster settled 30 && /usr/local/sbin/pg-ha-cluster leader
+      register: old_leader
+      run_once: true
+      changed_when: false
+      failed_when: false
+
+    - name: Stop unless the cluster is healthy
+      ansible.builtin.fail:
+        msg: "The cluster isn't healthy: {{ old_leader.stderr }}. Nothing was changed."
+      when: old_leader.rc != 0
+      run_once: true
+
+    - name: Say that there is nothing to do
+      ansible.builtin.debug:
+        msg: "{{ to }} is the leader already."
+      when: to | default('') | string == old_leader.stdout
+      run_once: true
+
+    - name: Move the leader to another host
+      ansible.builtin.include_tasks: tasks/switchover.yml
+      vars:
+        switch_to: "{{ to | default('') }}"
+      when: inventory_hostname == old_leader.stdout and switch_to | string != old_leader.stdout

@@ -112,10 +112,12 @@ listen postgresql_pooled
     maxconn ${sessions.pooled()}
     !{boolean holds = host.plan().shape().holdsClients();}
     @if(holds)
-    # While there is no leader, a new connection waits for up to 15 s. Nothing listens on the backup server's port, so HAProxy
-    # chooses a server again after each "timeout connect".
-    timeout connect 200ms
-    retries 75
+    # While there is no leader, a new connection waits for up to 15 s. Nothing listens on the backup server's port,
+    # so HAProxy retries after each "timeout connect". Only every second retry chooses a server again, because
+    # HAProxy doesn't wait before such a retry while the old and the new leader are both up.
+    timeout connect 150ms
+    retries 100
+    option redispatch 2
     server no_leader 127.0.0.1:1 backup
     @endif
     # Route to PgBouncer on the leader, reusing the health checks ${holds ? "below" : "above"}.

@@ -17,10 +17,10 @@ wait $long
 start_writers 6000
 sql 'SELECT pg_sleep(30)' &
 long=$!
-refused 'cancelled, because a transaction was still open after 12 s' play switchover.yml -e drain=12
+refused 'cancelled, because a transaction was still open after 10 s' play switchover.yml -e drain=10
 wait $long
 stop_writers
-echo "= a transaction outlasts drain=12: cancelled after a gap of $(gaps 6000 | cut -d' ' -f1) s, and the transaction committed"
+echo "= a transaction outlasts drain=10: cancelled after a gap of $(gaps 6000 | cut -d' ' -f1) s, and the transaction committed"
 [ "$(leader)" = "$first" ]
 nothing_paused
 

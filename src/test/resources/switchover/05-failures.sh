@@ -4,10 +4,19 @@ cut_power() {
 	sleep 5
 	within 120 env PGPORT=5000 psql -XAtqc 'SELECT 1'
 	compared "$1"
+	# SSH can wait for hours for a host that lost power.
+	[ -z "${playbook:-}" ] || kill -INT -- -"$playbook" 2>/dev/null || true
 	lab power-on "$2"
 	within 120 on "$2" true
 	healthy
 	within 30 nothing_paused
+}
+
+in_background() {
+	set -m
+	ansible-playbook switchover.yml "$@" >~/interrupted.log 2>&1 </dev/null &
+	playbook=$!
+	set +m
 }
 
 # start_paused: returns while the leader's pooler waits for a transaction.
@@ -15,8 +24,7 @@ start_paused() {
 	first=$(leader) next=$(candidate)
 	start_writers 6000 5000
 	sql 'SELECT pg_sleep(20)' >/dev/null 2>&1 &
-	play switchover.yml -e drain=30 >~/interrupted.log &
-	playbook=$!
+	in_background -e drain=30
 	paused "$first"
 }
 
@@ -36,15 +44,12 @@ cut_power "the leader loses power, and a relaying member takes over" "$first"
 
 start_paused
 cut_power "the leader loses power during the pause" "$first"
-not wait $playbook
 
 first=$(leader) next=$(candidate)
 start_writers 6000 5000
-play switchover.yml >~/interrupted.log &
-playbook=$!
+in_background
 on "$first" 'until grep -qs ^stopping /var/lib/postgresql/*/*/postmaster.pid; do sleep 0.01; done'
 cut_power "the next leader loses power while the old one shuts down" "$next"
-wait $playbook || true
 
 says 'Pooled clients were paused' play switchover.yml
 play verify.yml

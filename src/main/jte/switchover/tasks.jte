@@ -32,7 +32,8 @@
     - name: Take over the pooled clients on the next leader
       ansible.builtin.command: /usr/local/sbin/pg-ha-switchover take {{ inventory_hostname }} {{ drain | default(5) }}
       delegate_to: "{{ switch.to | default(inventory_hostname) }}"
-      async: 600
+      # If that host reboots meanwhile, Ansible waits until this limit.
+      async: "{{ 80 + 2 * drain | default(5) | int }}"
       poll: 2
       register: switch_taken
       changed_when: false
@@ -46,7 +47,7 @@
         jid: "{{ switch_job.ansible_job_id }}"
       register: switch_done
       until: switch_done is finished
-      retries: 300
+      retries: "{{ 65 + drain | default(5) | int }}"
       delay: 2
       changed_when: false
       failed_when: false

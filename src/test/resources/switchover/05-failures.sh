@@ -4,7 +4,7 @@ cut_power() {
 	sleep 5
 	within 120 env PGPORT=5000 psql -XAtqc 'SELECT 1'
 	compared "$1"
-	# SSH can wait for hours for a host that lost power.
+	# The playbook would wait until its time limit for the step on that host.
 	[ -z "${playbook:-}" ] || kill -INT -- -"$playbook" 2>/dev/null || true
 	lab power-on "$2"
 	within 120 on "$2" true

@@ -5,7 +5,9 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
 
+import dev.pghaadvisor.advice.Advisor;
 import dev.pghaadvisor.component.Components;
 import dev.pghaadvisor.forecast.evidence.DrillSummary;
 import dev.pghaadvisor.forecast.evidence.Evidence;
@@ -17,6 +19,7 @@ import dev.pghaadvisor.plan.shape.ClientAccess;
 import dev.pghaadvisor.plan.shape.Shape;
 import dev.pghaadvisor.questionnaire.Answers;
 import dev.pghaadvisor.rules.Advice;
+import dev.pghaadvisor.rules.Preset;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -52,6 +55,25 @@ class RecordedEvidenceTests {
 			.files()
 			.forEach((name, evidence) -> complaints.addAll(new EvidenceJudge(name, evidence, EXCUSED).complaints()));
 		assertThat(complaints).isEmpty();
+	}
+
+	@Test
+	void theDefaultsAndEveryPresetWereMeasuredOnABusyDatabase() {
+		Advisor advisor = new Advisor(EvidenceJudge.BOOK, Measurements.bundled());
+		Stream
+			.concat(Stream.of(Map.<String, String>of(), Map.of("derive", "all")),
+					EvidenceJudge.BOOK.presets().stream().map(Preset::answers))
+			.forEach((answers) -> {
+				ClusterPlan plan = advisor.consult(answers, Map.of()).plan();
+				assertThat(advisor.measurements().of(plan.shape().withoutAddOns(), Timers.of(plan)))
+					.as(answers.toString())
+					.anyMatch((one) -> !one.evidence().load().isEmpty()
+							&& Stream.of(Scenario.LEADER_POWEROFF, Scenario.POSTGRES_CRASH, Scenario.SWITCHOVER)
+								.allMatch((scenario) -> one.evidence()
+									.drill(scenario)
+									.filter((drill) -> drill.runs() >= 3)
+									.isPresent()));
+			});
 	}
 
 	@Test

@@ -30,7 +30,7 @@
         jid: "{{ switch_job.ansible_job_id }}"
       register: switch_done
       until: switch_done is finished
-      retries: 300
+      retries: "{{ 65 + drain | default(5) | int }}"
       delay: 2
       changed_when: false
       failed_when: false

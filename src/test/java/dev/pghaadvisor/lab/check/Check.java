@@ -63,7 +63,8 @@ enum Check {
 	PGBOUNCER("hosts/.*/etc/pgbouncer/.*", """
 			install -d -o postgres /run/postgresql
 			: >/run/pgbouncer.log
-			pgbouncer -u postgres /etc/pgbouncer/pgbouncer.ini >/run/pgbouncer.log 2>&1 &
+			case $1 in */relay.ini) ini=/etc/pgbouncer/relay.ini ;; *) ini=/etc/pgbouncer/pgbouncer.ini ;; esac
+			pgbouncer -u postgres "$ini" >/run/pgbouncer.log 2>&1 &
 			until grep -qE 'process up|FATAL' /run/pgbouncer.log; do sleep 0.05; done
 			kill -KILL $! || true
 			wait
@@ -138,7 +139,7 @@ enum Check {
 			""", "NoSuchSetting=1\n"),
 
 	/** Compiles the script and prints its help. */
-	PYTHON("hosts/.*/sbin/pg-ha-(site|import|cluster|logins|extensions|roles|backup|restore|upgrade)", """
+	PYTHON("hosts/.*/sbin/pg-ha-(site|switchover|import|cluster|logins|extensions|roles|backup|restore|upgrade)", """
 			python3 -W error -c 'import ast, pathlib, sys; ast.parse(pathlib.Path(sys.argv[1]).read_text())' "$1"
 			python3 "$1" 2>&1 | grep -q "$(basename "$1") [a-z]"
 			""", "def broken(:\n"),
@@ -200,7 +201,7 @@ enum Check {
 			""", "create_main_cluster = true\n"),
 
 	PLAYBOOK(
-			"(site|import|promote|reshape|replace|verify|drill|renew|rotate|restore|cancel-restore|recover|rehearse|update|upgrade|rollback)\\.yml",
+			"(site|switchover|import|promote|reshape|replace|verify|drill|renew|rotate|restore|cancel-restore|recover|rehearse|update|upgrade|rollback)\\.yml",
 			"""
 					cd "$(dirname "$1")"
 					complaints=$(ansible-playbook --syntax-check "$1" 2>&1 >/dev/null) || { echo "$complaints"; exit 1; }

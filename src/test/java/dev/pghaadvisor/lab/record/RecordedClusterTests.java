@@ -117,6 +117,7 @@ class RecordedClusterTests {
 				Recording.drills(Forecasts.of(recorded.plan()))
 					.stream()
 					.filter((drill) -> FIRST.stream().anyMatch((scenario) -> scenario.id().equals(drill.name())))
+					.filter((drill) -> !replaced(files.get(0), drill))
 					.forEach((drill) -> softly.assertThat(runs(files, drill))
 						.as("runs of " + drill.name() + " of " + name)
 						.isEqualTo(drill.runs()));
@@ -158,6 +159,16 @@ class RecordedClusterTests {
 				.computeIfAbsent(file.replaceFirst("(-files-[0-9a-f]+)?[.]json$", ""), (name) -> new ArrayList<>())
 				.add(evidence));
 		return clusters;
+	}
+
+	/** Returns whether the drill was recorded again on a busy database. */
+	private static boolean replaced(Evidence old, Drill drill) {
+		return Measurements.bundled()
+			.files()
+			.values()
+			.stream()
+			.anyMatch((other) -> !other.load().isEmpty() && other.isOfTheSameClusterAs(old)
+					&& runs(List.of(other), drill) >= 3);
 	}
 
 	private static long runs(List<Evidence> files, Drill drilled) {

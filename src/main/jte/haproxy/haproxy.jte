@@ -113,11 +113,13 @@ listen postgresql_pooled
     !{boolean holds = host.plan().shape().holdsClients();}
     @if(holds)
     # While there is no leader, a new connection waits for up to 15 s. Nothing listens on the backup server's port,
-    # so HAProxy retries after each "timeout connect". Only every second retry chooses a server again, because
-    # HAProxy doesn't wait before such a retry while the old and the new leader are both up.
+    # so HAProxy retries after each "timeout connect". While the old and the new leader are both up, HAProxy only
+    # waits before retrying the same server, and only a hashing algorithm does that (stream_choose_redispatch).
     timeout connect 150ms
     retries 100
     option redispatch 2
+    balance source
+    hash-type consistent
     server no_leader 127.0.0.1:1 backup
     @endif
     # Route to PgBouncer on the leader, reusing the health checks ${holds ? "below" : "above"}.

@@ -105,7 +105,7 @@ public record EvidenceTable(String name, String title, List<Fact> facts, List<Ro
 						: evidence.options()
 							.entrySet()
 							.stream()
-							.map((option) -> option.getKey() + " " + option.getValue())
+							.map((option) -> option.getKey() + "=" + option.getValue())
 							.collect(Collectors.joining(", "))));
 		if (!evidence.asShipped()) {
 			facts.add(new Fact("Changed for this test", evidence.altered()));

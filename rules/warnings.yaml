@@ -137,7 +137,7 @@
   sources: [judgement]
 - id: clients-have-to-retry
   when: { failover: [automatic], failover-errors: [not-tolerated] }
-  then: { warn: { message: "No design prevents broken connections during a failover.", change: "Make your application reconnect and retry the transaction, and test that with a switchover." } }
+  then: { warn: { message: "No design prevents broken connections during a failover.", change: "Make your application reconnect and retry the transaction, and test that with a failover." } }
   because: A session is a process on the leader, so no proxy can keep it alive when the leader fails.
   sources: [drills]
 - id: async-can-lose-commits

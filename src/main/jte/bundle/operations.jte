@@ -106,7 +106,7 @@ Snapshots pause the host. If the snapshot includes memory, the pause lasts sever
     sh prepare.sh --rotate
     ansible-playbook rotate.yml
 ${cluster.captured("rotate")}
-`prepare.sh --rotate` creates new passwords as `secrets/NAME.next` but doesn't apply them yet. To replace only some passwords, add their names: `${cluster.secretNames()}`. `rotate.yml` then applies the passwords to the running cluster while applications keep writing. PostgreSQL keeps running, and sessions stay open@if(!cluster.direct()). There is one exception. While Patroni restarts on the leader, HAProxy might mark the leader down for up to 6 s and close its sessions, as in a switchover@endif.
+`prepare.sh --rotate` creates new passwords as `secrets/NAME.next` but doesn't apply them yet. To replace only some passwords, add their names: `${cluster.secretNames()}`. `rotate.yml` then applies the passwords to the running cluster while applications keep writing. PostgreSQL keeps running, and sessions stay open@if(!cluster.direct()). However, while Patroni restarts on the leader, HAProxy might mark the leader down for up to 6 s and close its sessions${cluster.plan().shape().holdsClients() ? ". Sessions that a former leader still relays can close too" : ", as in a switchover"}@endif.
 
 If `rotate.yml` stops early, run it again to resume, or return to the old passwords with `ansible-playbook rotate.yml -e cancel=yes`. Until then, `site.yml` refuses to run. The last lines of the output list any members that were down. Run `rotate.yml` again when those members are back. Afterwards, only this folder has the current passwords. Delete older copies, and use this folder for `--from`.
 

@@ -19,7 +19,7 @@
 @if(cluster.paired() && !cluster.second())
 | `promote.yml` | [Switches sites](STANDBY.md#switch-sites), or [takes over from a lost site](STANDBY.md#take-over-from-a-lost-site) | Yes: connections drop, and clients must move to the other site |
 @endif
-| `update.yml` | [Installs minor and security updates](UPGRADE.md#minor-updates) | ${single ? "Yes: a restart closes all sessions" : held ? "Pooled clients only wait, unless Patroni or PgBouncer is updated. Other connections drop once" : "Yes: one switchover, and updated services restart" + (haproxy ? " or reload" : "")} |
+| `update.yml` | [Installs minor and security updates](UPGRADE.md#minor-updates) | ${single ? "Yes: a restart closes all sessions" : held ? "Pooled clients only wait for a PostgreSQL update. Other connections drop once, and so do all if Patroni, PgBouncer, HAProxy or Keepalived is updated" : "Yes: one switchover, and updated services restart" + (haproxy ? " or reload" : "")} |
 | `upgrade.yml` | [Upgrades to a new major version](UPGRADE.md#major-upgrades) | Yes: the database is down while its data is copied |
 | `rollback.yml` | [Undoes a major upgrade](UPGRADE.md#roll-back) | Yes: the cluster restarts, and **writes since the upgrade are undone** |
 @if(cluster.addOns().backedUp())

@@ -25,6 +25,10 @@ Unattended upgrades skip the cluster's main packages. Read the release notes, th
 
 The playbook updates one host at a time and continues only while the cluster is healthy. ${cluster.single() ? "PostgreSQL restarts, which closes all sessions." : "The leader is updated last, after a [switchover](OPERATIONS.md#switch-over)."} The playbook rejects versions that these files don't support. After each database host, it queries every database there.
 
+@if(cluster.plan().shape().holdsClients())
+While the old leader relays pooled sessions, the playbook restarts its PostgreSQL but not its Patroni, unless Patroni or `python3-etcd` was updated. That Patroni keeps its old `libpq`. Run `systemctl restart patroni` there once `pg-ha-switchover relayed` prints 0.
+
+@endif
 After an interruption, `ansible-playbook update.yml -e cancel=yes` finishes the current host and skips the others. Packages aren't downgraded.
 
 Without Ansible, follow [the manual steps](OPERATIONS.md#upgrade-packages-by-hand).

@@ -102,7 +102,7 @@
       ansible.builtin.debug:
         msg: >-
           {{ ('The playbook updates ' ~ updates | join(', ') ~ '.') if updates else 'This host needs no update.' }}{{
-          ' ${cluster.single() ? "PostgreSQL restarts, which closes all sessions." : cluster.plan().shape().holdsClients() ? "Pooled clients wait during a switchover. They must only reconnect if Patroni or PgBouncer is updated." : "Its sessions close during a switchover."}' if inventory_hostname == first_leader.stdout and database | bool else '' }}{{
+          ' ${cluster.single() ? "PostgreSQL restarts, which closes all sessions." : cluster.plan().shape().holdsClients() ? "Pooled clients wait during a switchover. Updates of Patroni, python3-etcd, PgBouncer, HAProxy or Keepalived still close their sessions." : "Its sessions close during a switchover."}' if inventory_hostname == first_leader.stdout and database | bool else '' }}{{
           (' To also update ' ~ newer_extensions | join(', ') ~ ', add -e extensions=yes.') if newer_extensions and not with_extensions | bool else '' }}
       vars: &affected
         database: >-

@@ -2,6 +2,7 @@ first=$(leader)
 start_pgbench
 refused 'pg9 is not a database host. Enter one of: pg1, pg2, pg3' play switchover.yml -e to=pg9
 refused 'Did you mean to' play switchover.yml -e candidate=pg2
+refused 'finishes by itself' play switchover.yml -e cancel=yes
 refused 'Enter a number of seconds' play switchover.yml -e drain=5s
 refused 'without --limit' play switchover.yml --limit "$(spare)"
 refused 'only a synchronous standby can' play switchover.yml -e to="$(spare)"

@@ -70,7 +70,8 @@ final class Contrasts {
 		if (shape.design() == Design.SIMPLE) {
 			return "All connections drop once.";
 		}
-		String reboot = " Rebooting the old leader later drops the sessions that were open before the switchover.";
+		String reboot = " Rebooting the old leader later drops the sessions that were open before the switchover."
+				+ (shape.entryOnDatabaseHosts() ? " If clients enter through that host, all their sessions drop." : "");
 		return (shape.holdsClients() ? "Pooled clients only wait."
 				: "All connections drop once. With the transaction pooler, clients only wait.") + reboot;
 	}

@@ -28,13 +28,17 @@ final class EvidenceDocument {
 	/** One row per preset cluster, with the range of each failure. */
 	String headline() {
 		List<Scenario> scenarios = this.figures.scenarios();
-		return table("| write outage | " + join(scenarios.stream().map(Scenario::title), " | ") + " |", this.figures
-			.clusters()
-			.stream()
-			.filter((one) -> one.defaults() || !one.presets().isEmpty())
-			.map((one) -> List.of(answers(one), join(scenarios.stream()
-				.map((scenario) -> one.evidence().drill(scenario).map(DrillSummary::outageRange).orElse("not run")),
-					" | "))));
+		return table("| write outage | " + join(scenarios.stream().map(Scenario::title), " | ") + " |",
+				this.figures.clusters()
+					.stream()
+					.filter((one) -> one.defaults() || !one.presets().isEmpty())
+					.map((one) -> List.of(answers(one),
+							join(scenarios.stream()
+								.map((scenario) -> one.evidence()
+									.drill(scenario)
+									.map((drill) -> drill.outageRange() + ((drill.failedRuns() == 0) ? ""
+											: ", [" + drill.failedRuns() + " failed](docs/evidence.md#outages)"))
+									.orElse("not run")), " | "))));
 	}
 
 	String clusters() {

@@ -22,6 +22,13 @@
       run_once: true
 
 
+    # Other playbooks have this option. Ignoring it would move the leader.
+    - name: There is nothing to cancel
+      ansible.builtin.fail:
+        msg: A switchover can't be cancelled. One that has begun finishes by itself, so check hactl list. Nothing was changed.
+      when: cancel is defined
+      run_once: true
+
     - name: The run includes every database host
       ansible.builtin.fail:
         msg: Run this playbook without --limit or --check, and choose the next leader with -e to=HOST. Nothing was changed.

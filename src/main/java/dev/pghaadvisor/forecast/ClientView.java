@@ -37,6 +37,7 @@ final class ClientView {
 			case POSTGRES_CRASH -> full
 					? "New connections hang for up to 2 s each and then close. Open sessions close immediately, "
 							+ "with error 57P02 or without an error code. All clients have to reconnect."
+							+ (shape.addOns().backedUp() ? FEW_READ_ONLY : "")
 					: "New connections are refused or fail with 57P03 (starting up). Open sessions close immediately.";
 			case LEADER_POWEROFF, LEADER_NETSPLIT, SITE_CUT -> full
 					? "Queries hang for about 3 s until HAProxy marks the leader down. Sessions are then closed, "

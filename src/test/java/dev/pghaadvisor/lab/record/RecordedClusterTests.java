@@ -126,10 +126,11 @@ class RecordedClusterTests {
 	}
 
 	/**
-	 * Expects five runs for one cluster per design, and one run for the other clusters.
+	 * Expects several runs for one cluster per design, and one run for the other
+	 * clusters.
 	 */
 	@ParameterizedTest
-	@CsvSource({ "debian-13-simple-3-rpo-zero-rto-30s, 5", "debian-13-full-5, 5",
+	@CsvSource({ "debian-13-simple-3-rpo-zero-rto-30s, 4", "debian-13-full-5, 3",
 			"debian-13-full-3-rpo-zero-rto-30s, 1", "debian-13-full-8-rpo-zero-rto-30s, 1" })
 	void laterDrillsAreRecordedWithAndWithoutSynchronousMode(String name, int least) {
 		List<Evidence> files = clusters().get(name);

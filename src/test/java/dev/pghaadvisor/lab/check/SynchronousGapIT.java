@@ -1,0 +1,40 @@
+package dev.pghaadvisor.lab.check;
+
+import java.io.IOException;
+import java.nio.file.Files;
+
+import dev.pghaadvisor.bundle.Persona;
+import dev.pghaadvisor.lab.Lab;
+import dev.pghaadvisor.lab.deploy.Deployment;
+import dev.pghaadvisor.lab.machine.Enclosure;
+import dev.pghaadvisor.lab.machine.Image;
+import dev.pghaadvisor.lab.machine.Network;
+import dev.pghaadvisor.lab.machine.Root;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+/**
+ * Shows the limit of synchronous replication that docs/forecast.md describes. If
+ * PostgreSQL stops behaving like this, remove that limit from the advice.
+ */
+@Lab
+class SynchronousGapIT {
+
+	@ParameterizedTest
+	@CsvSource({ "debian-13, '', returns", "debian-13, *, waits", "debian-12, '', returns" })
+	void commitsOnlyStartToWaitAfterAFastCheckpoint(String platform, String before, String during) throws IOException {
+		try (Enclosure enclosure = Enclosure.open()) {
+			Network.alone(enclosure, "pg1", "192.0.2.11/24", "eth0");
+			Root host = enclosure.root("pg1",
+					Image.tools(Persona.of(platform + "-simple-3").plan().shape().platform()));
+			Files.write(host.file("/root/gap.sh"), Deployment.resource("/lab/synchronous_gap.sh"));
+			assertThat(host.script("bash /root/gap.sh \"$1\"", before).within(240).run().orThrow()).isEqualTo("""
+					during the checkpoint: the commit %s
+					after the checkpoint: the commit waits
+					""".formatted(during));
+		}
+	}
+
+}

@@ -70,6 +70,17 @@
           a shutdown. Everything on that host stops immediately, and the host reboots. To continue, add -e really=yes.
         quiet: true
 
+    @if(cluster.plan().synchronous().on())
+    # After a recent change of leader, commits only start to wait for the standby once its checkpoint has finished.
+    - name: Write a checkpoint on the leader
+      ansible.builtin.command: runuser -u postgres -- psql -Xqc CHECKPOINT
+      args:
+        chdir: /
+      delegate_to: "{{ leader }}"
+      changed_when: false
+      when: drill == 'poweroff'
+
+    @endif
     @if(cluster.plan().with(Role.POSTGRESQL).size() > 2)
     # PostgreSQL should keep running on the writers' host, and the writes should reach the next leader over the
     # network.

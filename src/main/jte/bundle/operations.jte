@@ -103,6 +103,10 @@ Snapshots pause the host. If the snapshot includes memory, the pause lasts sever
 
 ### Change the passwords
 
+@if(cluster.second())
+Run these steps in the folder above. They cover both sites.
+
+@endif
     sh prepare.sh --rotate
     ansible-playbook rotate.yml
 ${cluster.captured("rotate")}

@@ -25,7 +25,7 @@ Unless stated otherwise, run the SQL on the leader. To open a session, run this 
 @if(!cluster.single())
 ### 1. After a switchover, writes fail with `cannot execute INSERT in a read-only transaction`
 
-The application connects to a fixed host instead of the current leader.${!cluster.direct() && cluster.addOns().backedUp() ? " If the errors stop after a few seconds, the new leader was still searching the WAL archive before its promotion. The same fix applies." : ""}
+The application connects to a fixed host instead of the current leader.
 
 - **Check, from the application:** `SELECT inet_server_addr(), pg_is_in_recovery()`. `t` means you're connected to a replica.
 - **Fix:** use the [connection string](INSTALL.md#connect-your-applications), with `target_session_attrs=read-write`.

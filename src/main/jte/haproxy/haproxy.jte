@@ -93,9 +93,11 @@ listen postgresql_write
     # Allow twice as many connections as the leader accepts. Excess connections wait in the queue and are closed if
     # they time out.
     maxconn ${sessions.writing()}
-    # Only the member that holds the leader lock returns 200.
+    # Only the member that holds the leader lock returns 200, but it does so before its promotion has finished.
+    # Until then, PostgreSQL is read-only and the response has the role "replica" (patroni/api.py).
     option httpchk
-    http-check send meth OPTIONS uri /primary
+    http-check send meth GET uri /primary
+    http-check expect ! string '"role": "replica"'
     http-check expect status 200
     @for(Member member : host.members(Role.POSTGRESQL))
     server ${member.name()} ${member.address()}:${Ports.POSTGRESQL} check port ${Ports.PATRONI}${host.tls() ? " verifyhost " + member.name() : ""}
@@ -134,7 +136,8 @@ backend pooler_checks
     # After a planned switchover, its PgBouncer relays them. In every other case, pg-ha-pooler.service closes them.
     # The sessions of a member that doesn't answer are closed here.
     option httpchk
-    http-check send meth OPTIONS uri /primary
+    http-check send meth GET uri /primary
+    http-check expect error-status L7OKC ! string '"role": "replica"'
     http-check expect status 200 error-status L7OKC
     @for(Member member : host.members(Role.POSTGRESQL))
     server ${member.name()} ${member.address()}:${Ports.PGBOUNCER} check port ${Ports.PATRONI}${host.tls() ? " verifyhost " + member.name() : ""}

@@ -19,6 +19,10 @@ The playbook refuses unless the cluster is healthy and that member has caught up
 All connections drop once, and writes stop for a few seconds.
 
 @endif
+@if(cluster.plan().synchronous().on() && !cluster.plan().synchronous().strict())
+**After any change of leader, commits only start to wait for the standby once the new leader has finished its first checkpoint,** even if `hactl list` already shows a `Sync Standby`. If the new leader fails before then, the latest commits can be lost. `CHECKPOINT` on the leader returns once that time is over.
+
+@endif
 **Without Ansible,** run this on a database host. It drops all connections.
 
     next=$(pg-ha-cluster candidate) && hactl switchover ${cluster.name()} --leader "$(pg-ha-cluster leader)" --candidate "$next"

@@ -1,6 +1,10 @@
 @param dev.pghaadvisor.bundle.Cluster cluster
 ## Certificates
 
+@if(cluster.second())
+Run `prepare.sh` and `renew.yml` in the folder above. After each step, also run `site.yml` in this folder.
+
+@endif
 ### Renew certificates
 
 Certificates are valid for as long as the CAs that sign them: ten years from the first `sh prepare.sh`. You don't need to renew them before then. Every host checks its certificates daily, and `pg-ha-certificates.service` starts failing 30 days before they expire. Have your monitoring report failed units. When this unit starts failing, [replace the CAs](#replace-the-cas).

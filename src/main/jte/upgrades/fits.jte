@@ -24,6 +24,13 @@
       run_once: true
 
     @if(purpose.equals("update"))
+    # Otherwise, the switchover would refuse it after the replicas have been updated.
+    - name: The time for open transactions is valid
+      ansible.builtin.fail:
+        msg: "drain is {{ drain }}. Enter a number of seconds from 0 to 60. {{ untouched }}"
+      when: drain is defined and (drain | string is not match('[0-9]+$') or drain | int > 60)
+      run_once: true
+
     - name: Update the package lists
       ansible.builtin.apt:
         update_cache: true

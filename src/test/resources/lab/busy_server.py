@@ -1,8 +1,9 @@
-"""Reports how HAProxy and the Keepalived check react when Patroni on the leader responds slowly, hangs or returns 503.
+"""Reports how HAProxy and the Keepalived check react when the leader is being promoted, is slow, hangs or returns 503.
 
   busy_server.py FILE CHECK CERTIFICATE ADDRESS     HAProxy's config file, Keepalived's script, and the leader's address
 """
 import http.server
+import json
 import ssl
 import subprocess
 import sys
@@ -12,7 +13,7 @@ import time
 import late_replica
 
 LATE = 2.5
-PATRONI = {"status": 200, "after": 0}
+PATRONI = {"status": 200, "after": 0, "role": "replica"}
 
 
 class Busy(http.server.BaseHTTPRequestHandler):
@@ -21,10 +22,13 @@ class Busy(http.server.BaseHTTPRequestHandler):
         began = time.monotonic()
         while time.monotonic() - began < PATRONI["after"]:
             time.sleep(0.02)
+        body = json.dumps({"role": PATRONI["role"]}).encode() if self.command == "GET" else b""
         self.send_response(PATRONI["status"])
-        self.send_header("Content-Length", "0")
+        self.send_header("Content-Length", str(len(body)))
         try:
             self.end_headers()
+            time.sleep(0.02)  # Patroni writes the headers and the body separately.
+            self.wfile.write(body)
         except OSError:
             pass  # The check has already timed out.
 
@@ -64,6 +68,9 @@ def main(file, script, certificate, address):
     threading.Thread(target=late_replica.listen, args=(address,), daemon=True).start()
     proxy = subprocess.Popen(["/usr/sbin/haproxy", "-db", "-f", file], stderr=subprocess.DEVNULL)
     try:
+        time.sleep(3)
+        print(f"locked but not promoted: connections are {'accepted' if writer() else 'refused'}", flush=True)
+        PATRONI["role"] = "primary"
         session = late_replica.wait(writer, "the leader accepts a connection")
         PATRONI["after"] = LATE
         say("answers come late", session, 12, script)

@@ -23,6 +23,10 @@ class Patroni(http.server.BaseHTTPRequestHandler):
         well = {"/primary": state == "leads", "/replica": state in ("fit", "late")}.get(self.path, state == "fit")
         self.send_response(200 if well else 503)
         self.end_headers()
+        if self.command == "GET":
+            self.wfile.write(b'{"role": "primary"}' if state == "leads" else b'{"role": "replica"}')
+
+    do_GET = do_OPTIONS
 
     def log_message(self, *words):
         pass

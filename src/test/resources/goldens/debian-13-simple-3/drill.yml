@@ -54,6 +54,15 @@
           a shutdown. Everything on that host stops immediately, and the host reboots. To continue, add -e really=yes.
         quiet: true
 
+    # After a recent change of leader, commits only start to wait for the standby once its checkpoint has finished.
+    - name: Write a checkpoint on the leader
+      ansible.builtin.command: runuser -u postgres -- psql -Xqc CHECKPOINT
+      args:
+        chdir: /
+      delegate_to: "{{ leader }}"
+      changed_when: false
+      when: drill == 'poweroff'
+
     # PostgreSQL should keep running on the writers' host, and the writes should reach the next leader over the
     # network.
     - name: Choose a writer host that is neither the leader nor its likely successor

@@ -55,6 +55,13 @@
       when: lookup('ansible.builtin.vars', item, default='no') | string | lower not in ['yes', 'no', 'true', 'false', 'on', 'off', '1', '0']
       run_once: true
 
+    # Otherwise, the switchover would refuse it after the replicas have been updated.
+    - name: The time for open transactions is valid
+      ansible.builtin.fail:
+        msg: "drain is {{ drain }}. Enter a number of seconds from 0 to 60. {{ untouched }}"
+      when: drain is defined and (drain | string is not match('[0-9]+$') or drain | int > 60)
+      run_once: true
+
     - name: Update the package lists
       ansible.builtin.apt:
         update_cache: true

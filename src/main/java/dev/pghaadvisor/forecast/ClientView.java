@@ -37,7 +37,6 @@ final class ClientView {
 			case POSTGRES_CRASH -> full
 					? "New connections hang for up to 2 s each and then close. Open sessions close immediately, "
 							+ "with error 57P02 or without an error code. All clients have to reconnect."
-							+ (shape.addOns().backedUp() ? FEW_READ_ONLY : "")
 					: "New connections are refused or fail with 57P03 (starting up). Open sessions close immediately.";
 			case LEADER_POWEROFF, LEADER_NETSPLIT, SITE_CUT -> full
 					? "Queries hang for about 3 s until HAProxy marks the leader down. Sessions are then closed, "
@@ -61,18 +60,15 @@ final class ClientView {
 			case PATRONI_KILL -> full
 					? "Clients might be disconnected once. For a second or two, new connections are closed immediately."
 					: "Clients notice nothing if Patroni is back before health checks fail.";
-			case SWITCHOVER ->
-				full ? "Sessions are terminated with error 57P01. New connections hang for up to 2 s each and then "
-						+ "succeed."
-				// Patroni reports the new leader before its promotion has finished
-				// searching the WAL archive.
-						+ (shape.addOns().backedUp() ? FEW_READ_ONLY : " " + NO_READ_ONLY)
-						: "Sessions are terminated with error 57P01. New connections first fail with 57P03, are then "
-								+ "refused, and finally succeed. "
-								+ (entry.balanced()
-										? "If no host is healthy, some load balancers send traffic to any host. A few writes then fail "
-												+ "with 25006 (read-only)."
-										: NO_READ_ONLY);
+			case SWITCHOVER -> full
+					? "Sessions are terminated with error 57P01. New connections hang for up to 2 s each and then "
+							+ "succeed. " + NO_READ_ONLY
+					: "Sessions are terminated with error 57P01. New connections first fail with 57P03, are then "
+							+ "refused, and finally succeed. "
+							+ (entry.balanced()
+									? "If no host is healthy, some load balancers send traffic to any host. A few writes then fail "
+											+ "with 25006 (read-only)."
+									: NO_READ_ONLY);
 			case REPLICA_POWEROFF -> (synchronous
 					? "If the replica was the synchronous standby, commits hang until Patroni removes it from that "
 							+ "role. The commits then complete. "

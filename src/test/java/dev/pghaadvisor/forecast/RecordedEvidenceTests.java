@@ -33,18 +33,10 @@ class RecordedEvidenceTests {
 			"debian-13-full-5", "debian-13-full-3", "debian-12-simple-3", "debian-12-full-8", "debian-14-simple-3",
 			"debian-14-full-3");
 
-	private static final String SLOW_PROMOTION = "With backups, a promotion first searches the WAL archive. Patroni reports the new leader before that, so HAProxy sends it writes that fail with 25006.";
-
 	/** Reasons for accepted failures, by file and scenario. */
 	private static final Map<String, String> EXCUSED = Map.of("debian-12-full-8-rpo-zero-rto-30s.json switchover",
 			"One write in one of five runs met a server that was no longer the leader.",
-			"debian-13-full-3-preset-business.json postgres_crash",
-			"The forecast excludes WAL replay, which takes a few seconds on this busy database.",
-			"debian-13-full-3-preset-business.json switchover", SLOW_PROMOTION,
-			"debian-13-full-8-preset-shop.json switchover", SLOW_PROMOTION,
-			"debian-13-full-8-preset-payments.json switchover", SLOW_PROMOTION,
-			"debian-13-full-8-preset-shop.json postgres_crash",
-			"Unexplained: two commits that were acknowledged as the postmaster was killed are missing. See docs/evidence.md.",
+
 			"debian-13-full-5-files-572c13c.json both_lost",
 			"All three runs are within the forecast, and sooner than half a loop_wait of 10 s makes it expect.",
 			"debian-13-full-5-files-572c13c.json all_dark",

@@ -53,6 +53,7 @@ class BusyServerIT {
 				.within(120)
 				.run();
 			assertThat(said.orThrow()).isEqualTo("""
+					locked but not promoted: connections are refused
 					the leader accepts a connection
 					answers come late: the session lives, leads passes, answers passes
 					no answer for 6 s: the session lives, leads passes, answers fails

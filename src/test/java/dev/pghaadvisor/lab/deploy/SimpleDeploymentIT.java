@@ -140,6 +140,22 @@ class SimpleDeploymentIT extends WholeDeploymentTest {
 		deployment().verify();
 	}
 
+	@Test
+	@Order(56)
+	@DisplayName("Switch over with `switchover.yml` while a client writes")
+	@UnlessProven
+	void thePlaybookMovesTheLeader() {
+		String leader = leader();
+		assertThat(deployment().tryPlaybook("update.yml -e drain=5s", "update.yml with a typo").text())
+			.contains("drain is 5s. Enter a number of seconds")
+			.doesNotContain("TASK [Update the package lists]");
+		report("switchover.yml",
+				deployment().client()
+					.underLoad(plan(), () -> assertThat(deployment().playbook("switchover.yml", "switchover.yml"))
+						.contains("took over from " + leader)));
+		assertThat(leader()).isNotEqualTo(leader);
+	}
+
 	/** The writer tries its role's new password when the old one is rejected. */
 	@Test
 	@Order(64)

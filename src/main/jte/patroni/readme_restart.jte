@@ -15,7 +15,7 @@ A restart closes every session.
 Work on one host at a time. The same steps apply when you upgrade or shut down a host.
 
 1. If the host is the leader, [switch over](#switch-over). If you stop the leader without a switchover, its shutdown checkpoint might take longer than the ttl of ${cluster.plan().patroni().ttl()} s. Another member then takes over ${cluster.plan().synchronous().on() ? "as if the host had failed" : "and any changes it hasn't received are lost"}.
-2. Reboot the host.${cluster.plan().shape().holdsClients() ? " Sessions that its PgBouncer still relays after a switchover drop once." : ""}@if(!cluster.direct()) So do all sessions that pass through this host's HAProxy, if it has one.@if(cluster.keepalived()) Only the host with the VIP has such sessions: check with `ip address show to ${cluster.plan().inventory().vip().address().toString()}`. A switchover doesn't move the VIP, and moving it always drops its sessions.@endif@endif
+2. Reboot the host.${cluster.plan().shape().holdsClients() ? " Sessions that its PgBouncer still relays after a switchover drop once." : ""}@if(!cluster.direct()) If the host runs HAProxy, all sessions that pass through it drop.@if(cluster.keepalived()) Only the host with the VIP has such sessions: check with `ip address show to ${cluster.plan().inventory().vip().address().toString()}`. A switchover doesn't move the VIP, and moving it always drops its sessions.@endif@endif
 3. Before moving on, run `pg-ha-cluster healthy` on a database host@if(cluster.existingEtcd()). Continue only when it reports no problem.@else and `${cluster.etcdctlByName()} endpoint health --cluster` on an etcd host. Continue only when neither command reports a problem.@endif
 
 ### Restart PostgreSQL

@@ -30,6 +30,9 @@
 - rule: synchronous-commits-wait
   fires: { rpo: zero, host-failures: one }
   does-not-fire: { rpo: zero, host-failures: two }
+- rule: new-leader-commits-alone
+  fires: { rpo: zero }
+  does-not-fire: { rpo: zero, without-standby: stop }
 - rule: without-a-standby-one-copy
   fires: { rpo: zero }
   does-not-fire: { rpo: minutes }

@@ -153,8 +153,13 @@
 - id: without-a-standby-one-copy
   when: { failover: [automatic], rpo: [zero], without-standby: [continue] }
   then: { warn: { message: "If no standby is available, writes continue with a single copy.", change: "Monitor whether there is a synchronous standby (verify.yml checks this). If you'd rather stop writes when no standby is available, answer “Stop writing”.", harm: serious, fix: { without-standby: stop } } }
-  because: If the leader fails while it has no synchronous standby, no replica is promoted automatically. If the leader's disk is lost, so are the unreplicated writes. The same risk exists for a few seconds after each failover, until Patroni's next loop chooses a standby. PostgreSQL then ignores that standby until a running fast checkpoint ends, so a second failover can lose commits. Strict mode avoids this. A commit can also be missing on the standby if the client cancels the wait (query timeout, Ctrl-C). Setting synchronous_commit to off or local carries the same risk.
-  sources: [patroni-replication, postgresql-checkpointer]
+  because: If the leader fails while it has no synchronous standby, no replica is promoted automatically. If the leader's disk is lost, so are the unreplicated writes. The same risk exists for a few seconds after each failover, until Patroni's next loop chooses a standby. A commit can also be missing on the standby if the client cancels the wait (query timeout, Ctrl-C). Setting synchronous_commit to off or local carries the same risk.
+  sources: [patroni-replication]
+- id: new-leader-commits-alone
+  when: { failover: [automatic], rpo: [zero], without-standby: [continue] }
+  then: { warn: { message: "A leader that fails just after taking over can lose commits.", change: "Answer “Stop writing” to avoid this. Otherwise, CHECKPOINT on a new leader returns once the risk is over.", harm: serious, fix: { without-standby: stop } } }
+  because: After a failover or switchover, commits only start to wait for the standby once the new leader's first checkpoint has finished. Patroni shows a synchronous standby before that, and would promote it. A lab run lost two commits this way.
+  sources: [postgresql-checkpointer]
 - id: strict-mode-needs-zero-loss
   when: { failover: [automatic], rpo: [seconds, minutes], without-standby: [stop] }
   then: { warn: { message: "Writes continue without a standby, because you accept some data loss.", change: "Answer “None” when asked how much data you can lose.", harm: serious, fix: { rpo: zero } } }

@@ -10,6 +10,7 @@ import dev.pghaadvisor.component.Components;
 import dev.pghaadvisor.forecast.Forecasts;
 import dev.pghaadvisor.forecast.Shortfalls;
 import dev.pghaadvisor.plan.ClusterPlan;
+import dev.pghaadvisor.plan.OtherSite;
 import dev.pghaadvisor.plan.inventory.Inventory;
 import dev.pghaadvisor.plan.shape.Shape;
 import dev.pghaadvisor.questionnaire.Answers;
@@ -93,8 +94,8 @@ public final class Rehearsal {
 	}
 
 	/**
-	 * Computes everything that depends on rules: the plan, its forecasts and the other
-	 * design.
+	 * Computes everything that depends on rules: the plan, its forecasts, a second site
+	 * and the other design.
 	 */
 	private void plan(Advice advice) {
 		Design design = advice.design();
@@ -103,6 +104,7 @@ public final class Rehearsal {
 		}
 		ClusterPlan plan = Components.plan(advice, Inventory.example(Shape.of(advice)));
 		Shortfalls.of(plan, Forecasts.of(plan));
+		OtherSite.of(plan).ifPresent(OtherSite::plan);
 		if (plan.shape().single()) {
 			return;
 		}

@@ -40,6 +40,7 @@ class RehearsalTests {
 					settings.yaml | network: [gcp], drivers: [single-host, unknown] } | network: [gcp], drivers: [unknown] } | network=gcp} | The entry point is cloud-lb, but the setting 'balancer' is none
 					settings.yaml | { design: [full], hosts: [three], | { design: [full], hosts: [three], storage: [hdd], | hosts=three} | The footprint simple-3 does not belong to the design full
 					settings.yaml | set: { max-connections: "1000" } | set: { max-connections: "20" }              | {connections=over-500} | pools-within-max-connections
+					standby.yaml  | sites: [two, distant], hosts:    | sites: [two, distant, three], hosts:        | sites=three  | no-site-holds-a-majority
 					""")
 	void problemsListTheAnswersThatCauseThem(String file, String text, String instead, String answers, String problem)
 			throws IOException {

@@ -13,7 +13,7 @@
 | `import.yml` | [Moves your existing database in](IMPORT.md) | Yes, at the cutover: writes stop, and clients must move to this cluster |
 @endif
 @if(!single)
-| `switchover.yml` | [Makes a replica the leader](OPERATIONS.md#switch-over) | ${held ? "Pooled clients only wait. Other connections drop once" : "Yes: connections drop once, and writes stop for a few seconds"} |
+| `switchover.yml` | [Makes a replica the leader](OPERATIONS.md#switch-over) | ${held ? "Pooled clients only wait. Other connections to the old and the new leader drop once" : "Yes: connections drop once, and writes stop for a few seconds"} |
 | `drill.yml` | [Tests a switchover or a failover](INSTALL.md#${cluster.step(4)}-test-a-failover), and measures the outage | Yes: connections drop once, and writes pause |
 @endif
 @if(cluster.paired() && !cluster.second())

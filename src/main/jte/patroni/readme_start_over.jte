@@ -20,6 +20,6 @@ Then run `ansible-playbook site.yml` on your machine.${cluster.addOns().backedUp
 
 To use the hosts for something else, delete the data as in [Start over](#start-over), but don't run `site.yml`. Then clean up each host:
 
-1. Stop and disable whichever of these services are installed: `systemctl disable --now patroni${cluster.existingEtcd() ? "" : " etcd"}${cluster.keepalived() ? " keepalived" : ""}${cluster.direct() ? "" : " haproxy"} pg-ha-firewall pg-ha-etcd-yield.timer${cluster.tls() ? " pg-ha-certificates.timer" : ""}`, and any others that `topology.json` lists.
+1. Stop and disable whichever of these services are installed: `systemctl disable --now patroni${cluster.existingEtcd() ? "" : " etcd"}${cluster.keepalived() ? " keepalived" : ""}${cluster.direct() ? "" : " haproxy"} pg-ha-firewall pg-ha-etcd-yield.timer${cluster.single() ? "" : " pg-ha-divergence.timer"}${cluster.tls() ? " pg-ha-certificates.timer" : ""}`, and any others that `topology.json` lists.
 2. Remove `/etc/pg-ha`, `/var/lib/pg-ha` and the files listed in `topology.json`.
 3. Run `systemctl unmask postgresql@.service` and `systemctl daemon-reload`.

@@ -17,6 +17,7 @@ To avoid data loss, first try to recover the old leader. ${cluster.plan().synchr
 `journalctl -u patroni` on that host shows the reason.
 
 - Fix any password, certificate, network or disk problem. Streaming resumes automatically or after `hactl restart ${cluster.name()} HOST`.
+- If the log says `forked off current database system timeline`, the replica has replayed WAL that the new leader never had. Within about a minute, `pg-ha-divergence.timer` restarts Patroni there, and Patroni rewinds the replica. The timer tries this once, and not in maintenance mode. To do it yourself, run `systemctl restart patroni`.
 - If the replica's data is damaged, or the leader no longer has the required WAL, run `hactl reinit ${cluster.name()} HOST`. **This command deletes the replica's data first, so make sure that the leader is healthy.**
 - If the replica's slot was lost, run `SELECT pg_drop_replication_slot('HOST')` on the leader before you rebuild the replica. In the slot name, use `_` for any character that isn't a letter or digit.
 
@@ -30,7 +31,7 @@ Copying ${copying.rebuild().gigabytes()} GB takes ${copying.rebuild().time()} at
 
 ### A former leader stays in `starting`
 
-If startup lasts longer than it should take to copy the WAL, `pg_rewind` was probably interrupted. Rewinds are interrupted when the new leader also fails. If a rewind from a healthy leader fails, Patroni deletes the former leader's data and rebuilds that member. Don't stop Patroni or reboot the host while the last lines of `journalctl -u patroni` show `running pg_rewind`. If the log shows no progress for several minutes and there is a new leader, rebuild the former leader with `hactl reinit ${cluster.name()} HOST`. `pg-ha-cluster healthy` gives the same advice.
+If the member started before it could be rewound, `pg-ha-divergence.timer` restarts Patroni within about a minute, and Patroni rewinds it. If startup still lasts longer than it should take to copy the WAL, `pg_rewind` was probably interrupted. Rewinds are interrupted when the new leader also fails. If a rewind from a healthy leader fails, Patroni deletes the former leader's data and rebuilds that member. Don't stop Patroni or reboot the host while the last lines of `journalctl -u patroni` show `running pg_rewind`. If the log shows no progress for several minutes and there is a new leader, rebuild the former leader with `hactl reinit ${cluster.name()} HOST`. `pg-ha-cluster healthy` gives the same advice.
 
 @if(pages.isPresent())
 ### Huge pages aren't used

@@ -24,6 +24,8 @@
   ansible.builtin.import_playbook: plays/start-keepalived.yml
 - name: Import apply-patroni
   ansible.builtin.import_playbook: plays/apply-patroni.yml
+- name: Import apply-divergence
+  ansible.builtin.import_playbook: plays/apply-divergence.yml
 - name: Import apply-haproxy
   ansible.builtin.import_playbook: plays/apply-haproxy.yml
 - name: Import apply-keepalived

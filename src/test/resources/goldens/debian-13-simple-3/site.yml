@@ -24,6 +24,8 @@
   ansible.builtin.import_playbook: plays/apply-patroni.yml
 - name: Import apply-etcdyield
   ansible.builtin.import_playbook: plays/apply-etcdyield.yml
+- name: Import apply-divergence
+  ansible.builtin.import_playbook: plays/apply-divergence.yml
 - name: Import apply-keepalived
   ansible.builtin.import_playbook: plays/apply-keepalived.yml
 - name: Import endpoint

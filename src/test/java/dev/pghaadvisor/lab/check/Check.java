@@ -139,10 +139,12 @@ enum Check {
 			""", "NoSuchSetting=1\n"),
 
 	/** Compiles the script and prints its help. */
-	PYTHON("hosts/.*/sbin/pg-ha-(site|switchover|import|cluster|logins|extensions|roles|backup|restore|upgrade)", """
-			python3 -W error -c 'import ast, pathlib, sys; ast.parse(pathlib.Path(sys.argv[1]).read_text())' "$1"
-			python3 "$1" 2>&1 | grep -q "$(basename "$1") [a-z]"
-			""", "def broken(:\n"),
+	PYTHON("hosts/.*/sbin/pg-ha-(site|switchover|divergence|import|cluster|logins|extensions|roles|backup|restore|upgrade)",
+			"""
+					python3 -W error -c 'import ast, pathlib, sys; ast.parse(pathlib.Path(sys.argv[1]).read_text())' "$1"
+					python3 "$1" 2>&1 | grep -q "$(basename "$1") [a-z]"
+					""",
+			"def broken(:\n"),
 
 	/** Compiles the program and prints its usage. */
 	RESHAPE("plays/.*\\.py", "python3 -W error \"$1\" 2>&1 | grep -q \"^$(basename \"$1\") [A-Z]\"", "def broken(:\n"),
@@ -164,7 +166,7 @@ enum Check {
 					""",
 			"restapi:\n  listen: nowhere\n"),
 
-	SHELL(".*/(install|preflight)\\.sh|prepare\\.sh|hosts/.*/(sbin|keepalived|patroni)/(?!pg-ha-(?:site|switchover|import|cluster|logins|extensions|roles|backup|restore|upgrade))[^.]*(\\.sh)?",
+	SHELL(".*/(install|preflight)\\.sh|prepare\\.sh|hosts/.*/(sbin|keepalived|patroni)/(?!pg-ha-(?:site|switchover|divergence|import|cluster|logins|extensions|roles|backup|restore|upgrade))[^.]*(\\.sh)?",
 			"""
 					dash -n "$1"
 					busybox sh -n "$1"

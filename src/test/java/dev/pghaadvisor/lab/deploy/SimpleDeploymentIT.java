@@ -2,6 +2,7 @@ package dev.pghaadvisor.lab.deploy;
 
 import java.util.HashMap;
 import java.util.Map;
+import java.util.stream.Stream;
 
 import dev.pghaadvisor.lab.Lanes;
 import dev.pghaadvisor.support.Output;
@@ -42,6 +43,20 @@ class SimpleDeploymentIT extends WholeDeploymentTest {
 			systemctl is-failed pg-ha-certificates.service &&
 			chmod o= /etc/pg-ha/tls/etcd.pem && pg-ha-serve pg-ha-certificates.timer &&
 			! systemctl is-failed pg-ha-certificates.service
+			""";
+
+	/** Crashes the leader after a commit that reached only the second of two members. */
+	private static final String CRASH_AHEAD_OF = """
+			sql 'CREATE TABLE on_both_timelines ()'
+			sender=$(sql "SELECT pid FROM pg_stat_replication WHERE application_name = '%s'")
+			postmaster=$(head -n 1 "$(sql 'SHOW data_directory')/postmaster.pid")
+			kill -STOP "$sender"
+			sql 'SET synchronous_commit = local; CREATE TABLE on_the_old_timeline ()'
+			end=$(sql 'SELECT pg_current_wal_flush_lsn()')
+			until [ "$(sql "SELECT flush_lsn >= '$end' FROM pg_stat_replication WHERE application_name = '%s'")" = t ]; do
+				sleep 0.1
+			done
+			kill -KILL "$postmaster" "$sender"
 			""";
 
 	private Deployment changed;
@@ -154,6 +169,44 @@ class SimpleDeploymentIT extends WholeDeploymentTest {
 					.underLoad(plan(), () -> assertThat(deployment().playbook("switchover.yml", "switchover.yml"))
 						.contains("took over from " + leader)));
 		assertThat(leader()).isNotEqualTo(leader);
+	}
+
+	/**
+	 * The replica receives WAL that the next leader doesn't, and only replays it after
+	 * Patroni has decided that it needs no rewind.
+	 */
+	@Test
+	@Order(57)
+	@DisplayName("Rewind a replica that diverges after a failover")
+	@UnlessProven
+	void aReplicaThatDivergesLateIsRewound() {
+		String leader = leader();
+		String successor = on(leader, "pg-ha-cluster settled 60 && pg-ha-cluster candidate").strip();
+		String replica = Stream.of("pg1", "pg2", "pg3")
+			.filter((name) -> !name.equals(leader) && !name.equals(successor))
+			.findFirst()
+			.orElseThrow();
+		on(replica, "sql 'SELECT pg_wal_replay_pause()'");
+		on(leader, CRASH_AHEAD_OF.formatted(successor, replica));
+		on(replica, """
+				since=$(date '+%%F %%T')
+				until journalctl -u patroni --since "$since" -o cat | grep -A 20 primary_timeline= |
+					grep -q 'following a leader (%s)'; do sleep 1; done
+				sql 'SELECT pg_wal_replay_resume()'
+				until pg-ha-cluster healthy 2>/dev/null; do sleep 1; done
+				""".formatted(successor));
+		assertThat(on(replica, "journalctl -u patroni -u pg-ha-divergence -o cat")).containsSubsequence(
+				"forked off current database system timeline", "Restarting Patroni, which rewinds it.",
+				"pg_rewind exit code=0");
+	}
+
+	private String on(String host, String script) {
+		return servers()
+			.on(plan().host(host).address().toString(),
+					"set -e; cd /; sql() { runuser -u postgres -- psql -XAtq -c \"$1\"; }\n" + script)
+			.within(300)
+			.run()
+			.orThrow();
 	}
 
 	/** The writer tries its role's new password when the old one is rejected. */

@@ -52,7 +52,7 @@ class WatchdogIT {
 	 * These services run TLS health checks every second, which would saturate the
 	 * emulated CPU.
 	 */
-	private static final String TOO_MUCH = "systemctl stop keepalived pg-ha-etcd-yield.timer";
+	private static final String TOO_MUCH = "systemctl stop keepalived pg-ha-etcd-yield.timer pg-ha-divergence.timer";
 
 	private static final String MAIN_PROCESS = "$(systemctl show -P MainPID patroni)";
 

@@ -119,6 +119,7 @@ place /usr/local/lib/pg-ha/pg_ha/patroni.py root root 644 '' ''
 place /usr/local/lib/pg-ha/pg_ha/sites.py root root 644 '' ''
 place /usr/local/lib/pg-ha/pg_ha/logins.py root root 644 '' ''
 place /usr/local/lib/pg-ha/pg_ha/scram.py root root 644 '' ''
+place /usr/local/lib/pg-ha/pg_ha/divergence.py root root 644 '' ''
 place /usr/local/lib/pg-ha/pg_ha/upgrade.py root root 644 '' ''
 place /usr/local/lib/pg-ha/pg_ha/upgrade_plan.py root root 644 '' ''
 place /usr/local/lib/pg-ha/pg_ha/extensions.py root root 644 '' ''
@@ -150,6 +151,9 @@ place /usr/local/sbin/pg-ha-cluster root root 755 '' ''
 place /usr/local/sbin/pg-ha-logins root root 755 '' ''
 place /usr/local/sbin/hactl root root 755 '/bin/sh -n' ''
 place /etc/systemd/system/patroni.service.d/pg-ha.conf root root 644 '' 'daemon-reload'
+place /usr/local/sbin/pg-ha-divergence root root 755 '' ''
+place /etc/systemd/system/pg-ha-divergence.service root root 644 '' 'daemon-reload'
+place /etc/systemd/system/pg-ha-divergence.timer root root 644 '' 'daemon-reload'
 place /etc/systemd/journald.conf.d/60-pg-ha.conf root root 644 '' 'restart:systemd-journald.service'
 place /usr/local/sbin/pg-ha-upgrade root root 755 '' ''
 place /usr/local/sbin/pg-ha-extensions root root 755 '' ''
@@ -196,6 +200,7 @@ case $said in
 	pg-ha-certificates shown >/dev/null 2>&1 || systemctl reload patroni
 	;;
 esac
+serve pg-ha-divergence.timer
 serve systemd-journald.service
 
 if [ -z "$changed" ]; then

@@ -68,6 +68,7 @@ if [ ! -d "$claim" ]; then
 		/usr/local/lib/pg-ha/pg_ha/sites.py \
 		/usr/local/lib/pg-ha/pg_ha/logins.py \
 		/usr/local/lib/pg-ha/pg_ha/scram.py \
+		/usr/local/lib/pg-ha/pg_ha/divergence.py \
 		/usr/local/lib/pg-ha/pg_ha/upgrade.py \
 		/usr/local/lib/pg-ha/pg_ha/upgrade_plan.py \
 		/usr/local/lib/pg-ha/pg_ha/extensions.py \
@@ -99,6 +100,9 @@ if [ ! -d "$claim" ]; then
 		/usr/local/sbin/pg-ha-logins \
 		/usr/local/sbin/hactl \
 		/etc/systemd/system/patroni.service.d/pg-ha.conf \
+		/usr/local/sbin/pg-ha-divergence \
+		/etc/systemd/system/pg-ha-divergence.service \
+		/etc/systemd/system/pg-ha-divergence.timer \
 		/etc/systemd/journald.conf.d/60-pg-ha.conf \
 		/usr/local/sbin/pg-ha-upgrade \
 		/usr/local/sbin/pg-ha-extensions \

@@ -123,6 +123,7 @@ place /usr/local/lib/pg-ha/pg_ha/patroni.py root root 644 '' ''
 place /usr/local/lib/pg-ha/pg_ha/sites.py root root 644 '' ''
 place /usr/local/lib/pg-ha/pg_ha/logins.py root root 644 '' ''
 place /usr/local/lib/pg-ha/pg_ha/scram.py root root 644 '' ''
+place /usr/local/lib/pg-ha/pg_ha/divergence.py root root 644 '' ''
 place /usr/local/lib/pg-ha/pg_ha/upgrade.py root root 644 '' ''
 place /usr/local/lib/pg-ha/pg_ha/upgrade_plan.py root root 644 '' ''
 place /usr/local/lib/pg-ha/pg_ha/extensions.py root root 644 '' ''
@@ -160,6 +161,9 @@ place /etc/systemd/system/patroni.service.d/pg-ha.conf root root 644 '' 'daemon-
 place /usr/local/sbin/pg-ha-etcd-yield root root 755 '/bin/sh -n' ''
 place /etc/systemd/system/pg-ha-etcd-yield.service root root 644 '' 'daemon-reload'
 place /etc/systemd/system/pg-ha-etcd-yield.timer root root 644 '' 'restart:pg-ha-etcd-yield.timer'
+place /usr/local/sbin/pg-ha-divergence root root 755 '' ''
+place /etc/systemd/system/pg-ha-divergence.service root root 644 '' 'daemon-reload'
+place /etc/systemd/system/pg-ha-divergence.timer root root 644 '' 'daemon-reload'
 place /etc/systemd/journald.conf.d/60-pg-ha.conf root root 644 '' 'restart:systemd-journald.service'
 place /etc/systemd/system/etcd.service.d/pg-ha-sandbox.conf root root 644 '' 'daemon-reload'
 place /etc/systemd/system/keepalived.service.d/pg-ha-sandbox.conf root root 644 '' 'daemon-reload'
@@ -220,6 +224,7 @@ case $said in
 	;;
 esac
 serve pg-ha-etcd-yield.timer
+serve pg-ha-divergence.timer
 serve systemd-journald.service
 serve keepalived.service
 

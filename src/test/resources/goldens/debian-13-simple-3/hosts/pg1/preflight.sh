@@ -68,6 +68,7 @@ if [ ! -d "$claim" ]; then
 		/usr/local/lib/pg-ha/pg_ha/sites.py \
 		/usr/local/lib/pg-ha/pg_ha/logins.py \
 		/usr/local/lib/pg-ha/pg_ha/scram.py \
+		/usr/local/lib/pg-ha/pg_ha/divergence.py \
 		/usr/local/lib/pg-ha/pg_ha/upgrade.py \
 		/usr/local/lib/pg-ha/pg_ha/upgrade_plan.py \
 		/usr/local/lib/pg-ha/pg_ha/extensions.py \
@@ -105,6 +106,9 @@ if [ ! -d "$claim" ]; then
 		/usr/local/sbin/pg-ha-etcd-yield \
 		/etc/systemd/system/pg-ha-etcd-yield.service \
 		/etc/systemd/system/pg-ha-etcd-yield.timer \
+		/usr/local/sbin/pg-ha-divergence \
+		/etc/systemd/system/pg-ha-divergence.service \
+		/etc/systemd/system/pg-ha-divergence.timer \
 		/etc/systemd/journald.conf.d/60-pg-ha.conf \
 		/etc/systemd/system/etcd.service.d/pg-ha-sandbox.conf \
 		/etc/systemd/system/keepalived.service.d/pg-ha-sandbox.conf \

@@ -45,21 +45,23 @@ bootstrap:
     # after 20 s, the shortest ttl it allows. At a single site with local storage, a stall rarely lasts as long as the
     # 5 s retry timeout.
     retry_timeout: 5
-    # From your answers: rpo = zero, rto = 30s. A synchronous standby has every committed transaction, so Patroni
+    # From your answers: rpo = zero, rto = 30s. A synchronous standby has every commit that it confirmed, so Patroni
     # fails over immediately instead of restarting a crashed leader in place.
     primary_start_timeout: 0
-    # From your answers: rpo = zero. In synchronous mode, Patroni only promotes a standby that has every committed
-    # transaction. Patroni still applies this lag limit, and the lag includes WAL from uncommitted work, such as a
-    # bulk load. A 1 GiB limit keeps that WAL from disqualifying the only failover candidate.
+    # From your answers: rpo = zero. In synchronous mode, Patroni only promotes a synchronous standby. Patroni still
+    # applies this lag limit, and the lag includes WAL from uncommitted work, such as a bulk load. A 1 GiB limit keeps
+    # that WAL from disqualifying the only failover candidate.
     maximum_lag_on_failover: 1073741824
     # If etcd is unreachable, the leader keeps its role as long as every other member acknowledges
     # it.
     failsafe_mode: true
     # From your answers: rpo = zero, host-failures = one. Each commit waits for one standby to confirm it, as long as
-    # a standby is connected. Patroni only promotes a standby that has every commit.
+    # a standby is connected. Patroni only promotes that standby. Without strict mode, a new leader's commits only
+    # wait after its first checkpoint.
     synchronous_mode: true
     # From your answers: rpo = zero, host-failures = one. Each commit waits for one standby to confirm it, as long as
-    # a standby is connected. Patroni only promotes a standby that has every commit.
+    # a standby is connected. Patroni only promotes that standby. Without strict mode, a new leader's commits only
+    # wait after its first checkpoint.
     synchronous_node_count: 1
     # PostgreSQL only stops after every logical replication client has confirmed all changes. After 20 s, Patroni
     # kills PostgreSQL so that a switchover can continue. The synchronous standby has every committed transaction.

@@ -1,0 +1,91 @@
+"""Tests when pg-ha-divergence restarts Patroni."""
+
+import json
+import time
+from typing import Any
+
+from support import HostTest
+
+from pg_ha import divergence, patroni
+from pg_ha.system import Failure
+
+
+class DivergenceTests(HostTest):
+    def setUp(self) -> None:
+        super().setUp()
+        self.member: dict[str, Any] = {
+            "role": "replica",
+            "state": "running",
+            "timeline": 2,
+            "xlog": {"replayed_location": 901},
+        }
+        self.leader: dict[str, Any] = {"role": "leader", "state": "running", "timeline": 3}
+        self.ask = self.replace(
+            divergence,
+            "ask",
+            side_effect=lambda path: self.member if path == "/patroni" else {"members": [self.leader]},
+        )
+        history = [[1, 500, "no recovery target specified"], [2, 900, "no recovery target specified"]]
+        self.replace(patroni, "send", return_value=(200, json.dumps(history)))
+        self.sleep = self.replace(time, "sleep")
+        self.command = self.replace(divergence, "run")
+        self.addCleanup(setattr, divergence, "TRIED", divergence.TRIED)
+        divergence.TRIED = self.folder / "tried"
+
+    def test_patroni_is_restarted_once_for_each_leader(self) -> None:
+        divergence.repair()
+        divergence.repair()
+        self.command.assert_called_once_with("systemctl", "try-restart", "patroni.service")
+        self.leader["timeline"] = 4
+        divergence.repair()
+        self.assertEqual(self.command.call_count, 2)
+
+    def test_other_members_are_left_alone(self) -> None:
+        diverged = self.member
+        for change in (
+            {"xlog": {"replayed_location": 900}},
+            {"xlog": {}},
+            {"timeline": 3},
+            {"timeline": None},
+            {"role": "primary"},
+            {"role": "standby_leader"},
+            {"state": "stopped"},
+            {"pause": True},
+        ):
+            with self.subTest(change):
+                self.member = {**diverged, **change}
+                divergence.repair()
+                self.command.assert_not_called()
+
+    def test_a_starting_member_is_judged_by_its_last_checkpoint(self) -> None:
+        self.member = {"role": "replica", "state": "starting"}
+        for location, expected in (("0/383", None), ("0/384", 3), ("1/0", 3)):
+            with self.subTest(location):
+                self.command.return_value = (
+                    f"Latest checkpoint location:           {location}\nLatest checkpoint's TimeLineID:       2"
+                )
+                self.assertEqual(divergence.diverged_from(), expected)
+
+    def test_the_attempt_waits_for_a_running_leader(self) -> None:
+        self.leader["state"] = "starting"
+        divergence.repair()
+        self.command.assert_not_called()
+        self.leader["state"] = "running"
+        divergence.repair()
+        self.command.assert_called_once()
+
+    def test_an_outdated_history_is_ignored(self) -> None:
+        self.leader["timeline"] = 2
+        divergence.repair()
+        self.command.assert_not_called()
+
+    def test_a_rewind_that_patroni_starts_by_itself_is_not_interrupted(self) -> None:
+        self.sleep.side_effect = lambda _: self.member.update(state="stopped")
+        divergence.repair()
+        self.sleep.assert_called_once()
+        self.command.assert_not_called()
+
+    def test_a_stopped_patroni_is_no_failure(self) -> None:
+        self.ask.side_effect = Failure("Patroni is not responding")
+        divergence.repair()
+        self.command.assert_not_called()

@@ -9,6 +9,7 @@ import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
 import dev.pghaadvisor.forecast.Scenario;
+import dev.pghaadvisor.forecast.evidence.DrillSummary;
 import dev.pghaadvisor.forecast.evidence.Evidence;
 import dev.pghaadvisor.forecast.evidence.EvidenceTable;
 import dev.pghaadvisor.forecast.evidence.Timers;
@@ -22,6 +23,9 @@ import dev.pghaadvisor.rules.Preset;
  * last
  */
 public record CurrentFigures(List<Cluster> clusters) {
+
+	private static final List<Scenario> HEADLINE = List.of(Scenario.LEADER_POWEROFF, Scenario.POSTGRES_CRASH,
+			Scenario.SWITCHOVER);
 
 	public CurrentFigures {
 		clusters = List.copyOf(clusters);
@@ -67,12 +71,34 @@ public record CurrentFigures(List<Cluster> clusters) {
 		return (evidence) -> plan != null && evidence.isOf(plan.shape().withoutAddOns(), Timers.of(plan));
 	}
 
-	/** The failures that at least one of the clusters went through. */
-	public List<Scenario> scenarios() {
-		return Arrays.stream(Scenario.values())
-			.filter((scenario) -> this.clusters.stream().anyMatch((one) -> one.evidence().drill(scenario).isPresent()))
-			.sorted(Comparator.comparing((scenario) -> scenario != Scenario.LEADER_POWEROFF))
+	/** Of the failures that every preset is recorded with, those that were run. */
+	public List<Scenario> headline() {
+		return HEADLINE.stream().filter(this::wasRun).toList();
+	}
+
+	/** The other failures that at least one of the clusters went through. */
+	public List<Scenario> others() {
+		return Arrays.stream(Scenario.values()).filter((one) -> !HEADLINE.contains(one) && wasRun(one)).toList();
+	}
+
+	/** A drill that lost commits or failed a check. */
+	public record Setback(EvidenceTable table, DrillSummary drill) {
+	}
+
+	/** The setbacks that the headline failures don't show. */
+	public List<Setback> otherSetbacks() {
+		return others().stream()
+			.flatMap((scenario) -> this.clusters.stream()
+				.flatMap((one) -> one.evidence()
+					.drill(scenario)
+					.map((drill) -> new Setback(one.table(), drill))
+					.stream()))
+			.filter((one) -> one.drill().lostWrites() > 0 || one.drill().failedRuns() > 0)
 			.toList();
+	}
+
+	private boolean wasRun(Scenario scenario) {
+		return this.clusters.stream().anyMatch((one) -> one.evidence().drill(scenario).isPresent());
 	}
 
 }

@@ -27,7 +27,7 @@ final class EvidenceDocument {
 
 	/** One row per preset cluster, with the range of each failure. */
 	String headline() {
-		List<Scenario> scenarios = this.figures.scenarios();
+		List<Scenario> scenarios = this.figures.headline();
 		return table("| write outage | " + join(scenarios.stream().map(Scenario::title), " | ") + " |",
 				this.figures.clusters()
 					.stream()
@@ -54,17 +54,26 @@ final class EvidenceDocument {
 	}
 
 	String outages() {
-		return table(
-				"| failure | cluster | forecast: best / expected / worst | new connections | connection pool | lost transactions | runs |",
-				this.figures.scenarios()
-					.stream()
+		return outages("failure", this.figures.headline());
+	}
+
+	String otherOutages() {
+		return outages("other failure", this.figures.others());
+	}
+
+	private String outages(String heading, List<Scenario> scenarios) {
+		return table("| " + heading
+				+ " | cluster | forecast: best / expected / worst | new connections | connection pool | lost transactions | runs |",
+				scenarios.stream()
 					.flatMap((scenario) -> this.figures.clusters()
 						.stream()
 						.flatMap((one) -> one.evidence()
 							.drill(scenario)
-							.map((drill) -> List.of(scenario.title(), answers(one),
-									one.evidence().asShipped() ? forecast(drill) : "–", drill.outage(Run.TRANSACTION),
-									drill.outage(Run.POOL), String.valueOf(drill.lostWrites()), runs(drill)))
+							.map((drill) -> List.of(
+									scenario.title() + (drill.drill().unbounded() ? " (time after the repair)" : ""),
+									answers(one), one.evidence().asShipped() ? forecast(drill) : "–",
+									drill.outage(Run.TRANSACTION), drill.outage(Run.POOL),
+									String.valueOf(drill.lostWrites()), runs(drill)))
 							.stream())));
 	}
 

@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Map;
 
 import dev.pghaadvisor.advice.Advisor;
+import dev.pghaadvisor.advice.CurrentFigures;
 import dev.pghaadvisor.component.Components;
 import dev.pghaadvisor.forecast.evidence.Evidence;
 import dev.pghaadvisor.forecast.evidence.Measurements;
@@ -25,7 +26,8 @@ class EvidenceDocumentTests {
 
 	@Test
 	void documentMatchesTheRecordings() throws IOException {
-		for (String table : List.of(DOCUMENT.clusters(), DOCUMENT.outages(), DOCUMENT.alternatives())) {
+		for (String table : List.of(DOCUMENT.clusters(), DOCUMENT.outages(), DOCUMENT.otherOutages(),
+				DOCUMENT.alternatives())) {
 			PublishedTable.compare(Path.of("docs", "evidence.md"), table);
 		}
 	}
@@ -42,13 +44,18 @@ class EvidenceDocumentTests {
 		Evidence old = Evidence.read(name, json);
 		String today = Components.fingerprint(
 				new Advisor(EvidenceJudge.BOOK, Measurements.of(Map.of())).consult(old.options(), Map.of()).plan());
-		assertThat(outages(name, Evidence.read(name, json.replace(old.bundleSha256(), today))))
+		Advisor current = advisor(name, Evidence.read(name, json.replace(old.bundleSha256(), today)));
+		assertThat(new EvidenceDocument(current).otherOutages())
 			.contains("3, **1 failed:** The address was on two hosts for 0.8 s. |");
-		assertThat(outages(name, old)).hasLineCount(2);
+		assertThat(CurrentFigures.of(current).otherSetbacks()).extracting((one) -> one.drill().scenario())
+			.contains(Scenario.LEADER_PEERCUT, Scenario.LEADER_VMPAUSE)
+			.doesNotContain(Scenario.ETCD_MEMBER_KILL);
+		assertThat(new EvidenceDocument(advisor(name, old)).otherOutages()).hasLineCount(2);
+		assertThat(CurrentFigures.of(advisor(name, old)).otherSetbacks()).isEmpty();
 	}
 
-	private static String outages(String name, Evidence evidence) {
-		return new EvidenceDocument(new Advisor(EvidenceJudge.BOOK, Measurements.of(Map.of(name, evidence)))).outages();
+	private static Advisor advisor(String name, Evidence evidence) {
+		return new Advisor(EvidenceJudge.BOOK, Measurements.of(Map.of(name, evidence)));
 	}
 
 }

@@ -34,7 +34,13 @@ class RecordedEvidenceTests {
 			"debian-14-full-3");
 
 	/** Reasons for accepted failures, by file and scenario. */
-	private static final Map<String, String> EXCUSED = Map.of("debian-12-full-8-rpo-zero-rto-30s.json switchover",
+	private static final Map<String, String> EXCUSED = Map.of("debian-13-full-8-preset-shop.json restart_all",
+			"In the first run, a replica replayed past the fork from the archive. That run had no pg-ha-divergence.timer yet.",
+			"debian-13-full-8-preset-shop.json failover_again",
+			"In the first run, a former leader started without its rewind. That run had no pg-ha-divergence.timer yet.",
+			"debian-13-simple-3-defaults.json leader_freeze",
+			"The first run was checked against 9 s, but Keepalived gives a silent Patroni up to 13 s.",
+			"debian-12-full-8-rpo-zero-rto-30s.json switchover",
 			"One write in one of five runs met a server that was no longer the leader.",
 
 			"debian-13-full-5-files-572c13c.json both_lost",

@@ -79,7 +79,11 @@ public record EvidenceTable(String name, String title, List<Fact> facts, List<Ro
 				title(evidence.shape()) + ", " + evidence.timers().words() + evidence.transport()
 						+ (evidence.asShipped() ? "" : ", with changed files: " + beginning(evidence.altered())),
 				facts(file, evidence),
-				evidence.drills().stream().map(DrillSummary::new).map(EvidenceTable::row).toList());
+				evidence.drills()
+					.stream()
+					.map(DrillSummary::new)
+					.map((drill) -> row(drill, evidence.asShipped()))
+					.toList());
 	}
 
 	/**
@@ -130,13 +134,20 @@ public record EvidenceTable(String name, String title, List<Fact> facts, List<Ro
 		return facts;
 	}
 
-	private static Row row(DrillSummary drill) {
+	/**
+	 * The stored forecast is that of the generated files, so it doesn't apply to changed
+	 * ones.
+	 */
+	private static Row row(DrillSummary drill, boolean asShipped) {
 		Evidence.Expected forecast = drill.drill().forecast();
 		String runs = String.valueOf(drill.runs());
 		int repeated = drill.drill().repeatedForStalls();
-		return new Row(drill.scenario().title(),
-				List.of(List.of(String.format(Locale.ROOT, "%.1f / %.1f / %.1f s", forecast.best(), forecast.expected(),
-						forecast.worst()) + (drill.drill().unbounded() ? " after the repair" : "")),
+		return new Row(
+				drill.scenario().title(), List.of(
+						List.of(!asShipped ? "–"
+								: String.format(Locale.ROOT, "%.1f / %.1f / %.1f s", forecast.best(),
+										forecast.expected(), forecast.worst())
+										+ (drill.drill().unbounded() ? " after the repair" : "")),
 						(repeated == 0) ? List.of(runs) : List.of(runs, repeated + " repeated"),
 						drill.clients().stream().map((client) -> client + " " + drill.outage(client)).toList(),
 						List.of((drill.readOnlyErrors() == 0) ? "0"

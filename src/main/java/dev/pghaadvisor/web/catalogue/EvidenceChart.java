@@ -70,13 +70,14 @@ record EvidenceChart(List<FailureChart.Tick> ticks, List<Group> groups) {
 	static EvidenceChart of(CurrentFigures figures) {
 		int seconds = FailureChart.axis(figures.clusters()
 			.stream()
-			.flatMap((cluster) -> cluster.evidence().drills().stream())
+			.flatMap((cluster) -> figures.headline().stream().flatMap((one) -> cluster.evidence().drill(one).stream()))
+			.map(DrillSummary::drill)
 			.flatMapToDouble((drill) -> DoubleStream.concat(DoubleStream.of(drill.forecast().worst()),
 					drill.runs().stream().filter(Run::writes).mapToDouble(Run::outageSeconds)))
 			.max()
 			.orElse(0));
 		return new EvidenceChart(FailureChart.ticks(seconds),
-				figures.scenarios()
+				figures.headline()
 					.stream()
 					.map((scenario) -> new Group(scenario.title(),
 							figures.clusters()

@@ -21,12 +21,16 @@ class EvidenceController {
 
 	private final EvidenceChart chart;
 
+	private final List<CurrentFigures.Setback> setbacks;
+
 	private final EvidenceMatrix matrix;
 
 	private final List<EvidenceSection> recordings;
 
 	EvidenceController(Advisor advisor) {
-		this.chart = EvidenceChart.of(CurrentFigures.of(advisor));
+		CurrentFigures figures = CurrentFigures.of(advisor);
+		this.chart = EvidenceChart.of(figures);
+		this.setbacks = figures.otherSetbacks();
 		this.matrix = EvidenceMatrix.of(advisor.measurements());
 		this.recordings = advisor.measurements()
 			.files()
@@ -40,6 +44,7 @@ class EvidenceController {
 	@GetMapping("/evidence")
 	String evidence(Model model) {
 		model.addAttribute("chart", this.chart);
+		model.addAttribute("setbacks", this.setbacks);
 		model.addAttribute("matrix", this.matrix);
 		model.addAttribute("recordings", this.recordings);
 		model.addAttribute("columns", EvidenceTable.COLUMNS);

@@ -11,7 +11,6 @@ import dev.pghaadvisor.forecast.DataLoss;
 import dev.pghaadvisor.lab.client.Applications;
 import dev.pghaadvisor.lab.client.Attempt;
 import dev.pghaadvisor.plan.ClusterPlan;
-import dev.pghaadvisor.plan.settings.KeepalivedTimers;
 import dev.pghaadvisor.rules.Design;
 
 /**
@@ -145,10 +144,8 @@ public record DrillRun(int number, double phase, double rejoined, Observation ob
 	}
 
 	private String address(ClusterPlan plan) {
-		KeepalivedTimers checks = plan.keepalived();
-		double patience = checks.fall() * (checks.interval() + checks.timeout()) + 1;
 		double off = this.observation.addressOffLeader();
-		return (plan.shape().design() == Design.SIMPLE && off > patience)
+		return (plan.shape().design() == Design.SIMPLE && off > plan.keepalived().slowestFall())
 				? "The virtual IP was on a host that wasn't the leader for %s s.".formatted(seconds(off)) : "";
 	}
 

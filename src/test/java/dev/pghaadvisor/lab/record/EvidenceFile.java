@@ -12,6 +12,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 import dev.pghaadvisor.forecast.Forecast;
@@ -56,13 +57,28 @@ record EvidenceFile(Path file, ClusterPlan plan, Map<String, String> options, St
 				this.options, this.altered, this.fingerprint, this.versions);
 	}
 
+	/** The drills that the file already has for the same bundle, by scenario. */
+	Map<String, Evidence.Drill> known() {
+		Map<String, Evidence.Drill> known = new LinkedHashMap<>();
+		before().filter(this::isLike)
+			.ifPresent((before) -> before.drills().forEach((drill) -> known.put(drill.scenario(), drill)));
+		return known;
+	}
+
+	static Map<String, Integer> runs(Map<String, Evidence.Drill> known) {
+		return known.values()
+			.stream()
+			.collect(Collectors.toMap(Evidence.Drill::scenario,
+					(drill) -> drill.runs().stream().mapToInt(Run::run).max().orElse(0)));
+	}
+
 	/**
-	 * Writes what has been recorded so far. Keeps earlier drills of the same bundle, so
-	 * that you can re-record a single drill.
+	 * Adds the runs so far to the known ones, so that recording again can't hide a failed
+	 * run.
 	 */
-	void write(Recording recording) {
+	void write(Map<String, Evidence.Drill> known, Recording recording) {
 		try {
-			Evidence evidence = evidence(recording);
+			Evidence evidence = evidence(known, recording);
 			Files.createDirectories(this.file.getParent());
 			Path draft = this.file.resolveSibling(this.file.getFileName() + ".draft");
 			Files.writeString(draft, evidence.toJson());
@@ -90,10 +106,7 @@ record EvidenceFile(Path file, ClusterPlan plan, Map<String, String> options, St
 				&& before.versions().equals(this.versions);
 	}
 
-	private Evidence evidence(Recording recording) {
-		Map<String, Evidence.Drill> known = new LinkedHashMap<>();
-		before().filter(this::isLike)
-			.ifPresent((before) -> before.drills().forEach((drill) -> known.put(drill.scenario(), drill)));
+	private Evidence evidence(Map<String, Evidence.Drill> known, Recording recording) {
 		List<Evidence.Drill> drills = new ArrayList<>();
 		for (Forecast forecast : Forecasts.of(this.plan)) {
 			List<DrillRun> runs = recording.runs().get(forecast.scenario().id());
@@ -111,14 +124,12 @@ record EvidenceFile(Path file, ClusterPlan plan, Map<String, String> options, St
 				Forecasts.MODEL, this.fingerprint, Timers.of(this.plan), drills);
 	}
 
-	/** Keeps the drill's earlier runs, so that you can resume recording later. */
 	private static Evidence.Drill drill(Forecast forecast, int repeated, List<DrillRun> runs,
 			Evidence.@Nullable Drill before) {
-		int first = runs.get(0).number();
 		List<Run> rows = new ArrayList<>();
 		int thrownAway = repeated;
-		if (before != null && first > 1) {
-			before.runs().stream().filter((run) -> run.run() < first).forEach(rows::add);
+		if (before != null) {
+			rows.addAll(before.runs());
 			thrownAway += before.repeatedForStalls();
 		}
 		runs.stream().flatMap((run) -> rows(forecast, run)).forEach(rows::add);

@@ -4,10 +4,12 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.Stream;
 
 import dev.pghaadvisor.component.Components;
 import dev.pghaadvisor.forecast.Forecasts;
+import dev.pghaadvisor.forecast.evidence.Evidence;
 import dev.pghaadvisor.lab.Lab;
 import dev.pghaadvisor.lab.OnTheApplication;
 import dev.pghaadvisor.lab.Stopwatch;
@@ -26,8 +28,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 /**
  * Records the evidence (see docs/lab.md). {@code -Dlab.record} selects the cluster, and
- * {@code -Dlab.drills} selects the scenarios. {@code -Dlab.runs} limits the runs, and
- * {@code -Dlab.first} sets the first run number.
+ * {@code -Dlab.drills} selects the scenarios. {@code -Dlab.runs} limits the new runs.
  */
 @Lab
 @OnTheApplication
@@ -37,8 +38,6 @@ public class EvidenceIT {
 	public static final List<String> DRILLS = words("lab.drills");
 
 	private static final int MOST_RUNS = Integer.getInteger("lab.runs", Integer.MAX_VALUE);
-
-	private static final int FIRST_RUN = Integer.getInteger("lab.first", 1);
 
 	@Autowired
 	private MockMvcTester application;
@@ -64,12 +63,13 @@ public class EvidenceIT {
 						recorded.plan(), recorded.options(), recorded.altered(),
 						Components.fingerprint(recorded.plan()), stage.cluster().versions());
 				EvidenceFile target = DRILLS.isEmpty() ? file : file.beside();
+				Map<String, Evidence.Drill> known = target.known();
 				Recording recording = new Recording(stage);
 				recording.play(Recording.drills(Forecasts.of(recorded.plan()))
 					.stream()
 					.filter((drill) -> DRILLS.isEmpty() || DRILLS.contains(drill.name()))
 					.map((drill) -> drill.atMost(MOST_RUNS))
-					.toList(), FIRST_RUN, target::write);
+					.toList(), EvidenceFile.runs(known), (played) -> target.write(known, played));
 				assertThat(recording.runs()).isNotEmpty();
 				ReplacedDrills.removeFrom(file.file().getParent());
 			}

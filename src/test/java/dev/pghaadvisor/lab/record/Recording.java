@@ -67,16 +67,16 @@ public final class Recording {
 	 * @param done called after every run
 	 */
 	public void play(List<Drill> drills, Consumer<Recording> done) {
-		play(drills, 1, done);
+		play(drills, Map.of(), done);
 	}
 
-	/** Runs the drills, starting at the given run number. */
-	void play(List<Drill> drills, int first, Consumer<Recording> done) {
+	/** Numbers each drill's runs after those that are already recorded. */
+	void play(List<Drill> drills, Map<String, Integer> recorded, Consumer<Recording> done) {
 		int rounds = drills.stream().mapToInt(Drill::runs).max().orElse(0);
-		for (int round = first; round <= rounds; round++) {
+		for (int round = 1; round <= rounds; round++) {
 			for (Drill drill : drills) {
 				if (round <= drill.runs()) {
-					play(drill, round);
+					play(drill, recorded.getOrDefault(drill.name(), 0) + round);
 					done.accept(this);
 				}
 			}

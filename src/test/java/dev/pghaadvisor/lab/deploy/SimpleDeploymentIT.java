@@ -186,15 +186,16 @@ class SimpleDeploymentIT extends WholeDeploymentTest {
 			.filter((name) -> !name.equals(leader) && !name.equals(successor))
 			.findFirst()
 			.orElseThrow();
-		on(replica, "sql 'SELECT pg_wal_replay_pause()'");
+		// Patroni would undo pg_wal_replay_pause() as soon as the leader is gone.
+		String replay = on(replica, "sql \"SELECT pid FROM pg_stat_activity WHERE backend_type = 'startup'\"").strip();
+		String since = on(replica, "kill -STOP " + replay + "; date +@%s").strip();
 		on(leader, CRASH_AHEAD_OF.formatted(successor, replica));
 		on(replica, """
-				since=$(date '+%%F %%T')
-				until journalctl -u patroni --since "$since" -o cat | grep -A 20 primary_timeline= |
-					grep -q 'following a leader (%s)'; do sleep 1; done
-				sql 'SELECT pg_wal_replay_resume()'
+				until journalctl -u patroni --since %s -o cat | sed -n '/Lock owner: %s/,$p' |
+					grep -q primary_timeline=; do sleep 1; done
+				kill -CONT %s
 				until pg-ha-cluster healthy 2>/dev/null; do sleep 1; done
-				""".formatted(successor));
+				""".formatted(since, successor, replay));
 		assertThat(on(replica, "journalctl -u patroni -u pg-ha-divergence -o cat")).containsSubsequence(
 				"forked off current database system timeline", "Restarting Patroni, which rewinds it.",
 				"pg_rewind exit code=0");

@@ -91,8 +91,8 @@
         - name: Compare the source with the cluster
           ansible.builtin.command:
             argv: [/usr/local/sbin/pg-ha-import, check, "{{ method | default('') }}"]
-            # The comment stops Ansible from converting the JSON text.
-            stdin: "{{ groups.postgresql | map('extract', hostvars, ['described', 'stdout']) | join('\n') }}\n# end"
+            # Before 2.19, Ansible converts JSON text unless the last filter is string or to_json (STRING_TYPE_FILTERS).
+            stdin: "{{ groups.postgresql | map('extract', hostvars, ['described', 'stdout']) | join('\n') | string }}"
           register: checked
           changed_when: false
 

@@ -44,8 +44,8 @@
     - name: Plan the change
       ansible.builtin.command:
         cmd: /usr/local/sbin/pg-ha-site plan
-        # The comment stops Ansible from converting the JSON text.
-        stdin: "{{ request | to_json }}\n# end"
+        # Before 2.19, Ansible converts JSON text unless the last filter is string or to_json (STRING_TYPE_FILTERS).
+        stdin: "{{ request | to_json }}"
       vars:
         request:
           to: "{{ to | default('') }}"

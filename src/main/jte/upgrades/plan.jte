@@ -8,7 +8,8 @@
     - name: Decide on the next step
       ansible.builtin.command:
         cmd: /usr/local/sbin/pg-ha-upgrade plan ${playbook} ${target}
-        stdin: "{% for name in groups.postgresql %}{{ hostvars[name].state.stdout }}\n{% endfor %}# end"
+        # Before 2.19, Ansible converts JSON text unless the last filter is string or to_json (STRING_TYPE_FILTERS).
+        stdin: "{{ groups.postgresql | map('extract', hostvars, ['state', 'stdout']) | join('\n') | string }}"
       register: decided
       run_once: true
       changed_when: false

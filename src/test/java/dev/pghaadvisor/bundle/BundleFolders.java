@@ -26,11 +26,12 @@ final class BundleFolders {
 	}
 
 	static Path unpack(Path folder, String name, Design design, String... roles) throws IOException {
-		Path bundle = folder.resolve(name);
-		for (BundleFile file : Components
-			.bundle(ExamplePlan.of(design, Map.of(), Map.of("databaseRoles", List.of(roles))), Map.of())
-			.files()
-			.values()) {
+		return unpack(folder.resolve(name),
+				Components.bundle(ExamplePlan.of(design, Map.of(), Map.of("databaseRoles", List.of(roles))), Map.of()));
+	}
+
+	static Path unpack(Path bundle, Bundle content) throws IOException {
+		for (BundleFile file : content.files().values()) {
 			Path path = bundle.resolve(file.path());
 			Files.createDirectories(path.getParent());
 			Files.write(path, file.bytes());

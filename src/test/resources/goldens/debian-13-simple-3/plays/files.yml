@@ -229,8 +229,8 @@
         - name: Install the same packages
           ansible.builtin.command:
             cmd: /usr/local/sbin/pg-ha-extensions match
-            # The comment stops Ansible from converting the JSON text.
-            stdin: "{{ described.stdout }}\n# end"
+            # Before 2.19, Ansible converts JSON text unless the last filter is string or to_json (STRING_TYPE_FILTERS).
+            stdin: "{{ described.stdout | string }}"
           register: lacking
 
         # Package archives drop old versions, but the databases still need their libraries.
@@ -245,6 +245,6 @@
         - name: Install those libraries
           ansible.builtin.command:
             cmd: /usr/local/sbin/pg-ha-extensions unpack
-            stdin: "{{ packed.stdout }}\n# end"
+            stdin: "{{ packed.stdout | string }}"
           when: lacking.stdout != ""
 

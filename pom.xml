@@ -405,9 +405,6 @@
 		<profile>
 			<!-- Boots machines and deploys bundles (see docs/lab.md). This profile runs only the tests marked with @Lab. -->
 			<id>lab</id>
-			<properties>
-				<lab.summary>${project.build.directory}/failsafe-reports/lab-${maven.build.timestamp}.xml</lab.summary>
-			</properties>
 			<build>
 				<plugins>
 					<plugin>
@@ -415,30 +412,20 @@
 						<artifactId>maven-enforcer-plugin</artifactId>
 						<executions>
 							<execution>
-								<id>a-test-ran</id>
-								<phase>post-integration-test</phase>
+								<id>started-by-the-runner</id>
 								<goals>
 									<goal>enforce</goal>
 								</goals>
 								<configuration>
 									<rules>
-										<requireFilesExist>
-											<message>This command selected no lab tests. To run tests without @Lab, use plain mvn verify.</message>
-											<files>
-												<file>${lab.summary}</file>
-											</files>
-										</requireFilesExist>
+										<requireProperty>
+											<property>lab.suite</property>
+											<message>Run the lab with .ci/lab (see docs/lab.md).</message>
+										</requireProperty>
 									</rules>
 								</configuration>
 							</execution>
 						</executions>
-					</plugin>
-					<plugin>
-						<groupId>org.apache.maven.plugins</groupId>
-						<artifactId>maven-surefire-plugin</artifactId>
-						<configuration>
-							<skipTests>true</skipTests>
-						</configuration>
 					</plugin>
 					<plugin>
 						<groupId>org.apache.maven.plugins</groupId>
@@ -447,12 +434,11 @@
 							<excludedGroups combine.self="override"/>
 							<groups>lab</groups>
 							<failIfNoTests>true</failIfNoTests>
-							<!-- This file is written only if a test was selected. -->
-							<summaryFile>${lab.summary}</summaryFile>
+							<summaryFile>${project.build.directory}/lab/${lab.suite}/summary.xml</summaryFile>
 							<forkCount>1</forkCount>
 							<systemPropertyVariables>
 								<advisor.tests.complete>true</advisor.tests.complete>
-								<advisor.took>${project.build.directory}/took/lab.tsv</advisor.took>
+								<advisor.took>${project.build.directory}/lab/${lab.suite}/took.tsv</advisor.took>
 							</systemPropertyVariables>
 							<properties>
 								<!-- Runs two classes at a time. Without the pool limit, a waiting thread would cause a third class to start. -->

@@ -1,4 +1,4 @@
-# Written by DeploymentIT with -Dlab.capture=update, never by hand.
+# Written by .ci/lab --capture, never by hand.
 "recorded": |-
   2026-12-25
 "versions": |

@@ -18,8 +18,8 @@ public record Restore(int gigabytes, int link) {
 	public static final int ARCHIVE_TIMEOUT = 60;
 
 	/**
-	 * Seconds to stop and start the cluster, rounded up from the measurements in
-	 * src/test/resources/records/add-ons.json.
+	 * Seconds to stop and start the cluster, rounded up from the measurements in the
+	 * add-ons suite (docs/results.md).
 	 */
 	private static final int OVERHEAD = 60;
 

@@ -12,8 +12,8 @@ import dev.pghaadvisor.support.Requires;
 import org.junit.jupiter.api.Tag;
 
 /**
- * Marks a lab test, which needs root and Linux namespaces. Lab tests run only with {@code
- * -Plab} (see docs/lab.md).
+ * Marks a lab test, which needs root and Linux namespaces. Lab tests run only with
+ * {@code .ci/lab} (see docs/lab.md).
  */
 @Documented
 @Inherited

@@ -17,7 +17,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * Tests the files for the pooler, backups and monitoring. The lab's AddOnsIT deploys
+ * Tests the files for the pooler, backups and monitoring. The lab's add-ons suite deploys
  * these files.
  */
 class AddOnTests {

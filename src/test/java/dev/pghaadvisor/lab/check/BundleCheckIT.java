@@ -13,7 +13,7 @@ import dev.pghaadvisor.bundle.Persona;
 import dev.pghaadvisor.bundle.TlsFiles;
 import dev.pghaadvisor.component.Components;
 import dev.pghaadvisor.lab.Lab;
-import dev.pghaadvisor.lab.deploy.UnlessProven;
+import dev.pghaadvisor.lab.Lanes;
 import dev.pghaadvisor.lab.machine.Image;
 import dev.pghaadvisor.lab.machine.Root;
 import dev.pghaadvisor.plan.ClusterPlan;
@@ -24,6 +24,7 @@ import dev.pghaadvisor.support.Output;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.DynamicTest;
+import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestFactory;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -39,7 +40,7 @@ import static org.assertj.core.api.InstanceOfAssertFactories.STRING;
  * file. {@link PairwiseIT} runs the acceptance check on many more bundles.
  */
 @Lab
-@UnlessProven
+@Order(Lanes.SECOND_LONGEST)
 @Heavy
 class BundleCheckIT {
 

@@ -9,7 +9,6 @@ import dev.pghaadvisor.bundle.Persona;
 import dev.pghaadvisor.component.Components;
 import dev.pghaadvisor.lab.Lab;
 import dev.pghaadvisor.support.Command;
-import dev.pghaadvisor.support.OnRequest;
 import dev.pghaadvisor.support.Output;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -18,7 +17,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 /** Type-checks the dashboard against Grafana's published TypeScript types. */
 @Lab
-@OnRequest("lab.dashboard")
 class DashboardIT {
 
 	@TempDir

@@ -6,7 +6,6 @@ import java.util.Map;
 import dev.pghaadvisor.bundle.Persona;
 import dev.pghaadvisor.component.Components;
 import dev.pghaadvisor.lab.Lab;
-import dev.pghaadvisor.lab.deploy.UnlessProven;
 import dev.pghaadvisor.plan.ClusterPlan;
 import dev.pghaadvisor.support.Heavy;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -16,7 +15,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 /** Tests the privileges of additional roles on each platform. */
 @Lab
-@UnlessProven
 @Heavy
 class DatabaseRolesIT {
 

@@ -10,7 +10,6 @@ import dev.pghaadvisor.bundle.TlsFiles;
 import dev.pghaadvisor.component.Components;
 import dev.pghaadvisor.lab.Lab;
 import dev.pghaadvisor.lab.deploy.Deployment;
-import dev.pghaadvisor.lab.deploy.UnlessProven;
 import dev.pghaadvisor.lab.machine.Enclosure;
 import dev.pghaadvisor.lab.machine.Image;
 import dev.pghaadvisor.lab.machine.Network;
@@ -26,7 +25,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 /** Tests how HAProxy treats readers on a lagging replica, on each platform. */
 @Lab
-@UnlessProven
 class LateReplicaIT {
 
 	@ParameterizedTest

@@ -23,6 +23,7 @@ import dev.pghaadvisor.bundle.Persona;
 import dev.pghaadvisor.component.Components;
 import dev.pghaadvisor.forecast.evidence.Measurements;
 import dev.pghaadvisor.lab.Lab;
+import dev.pghaadvisor.lab.Lanes;
 import dev.pghaadvisor.lab.machine.Enclosure;
 import dev.pghaadvisor.lab.machine.Image;
 import dev.pghaadvisor.lab.machine.Network;
@@ -39,6 +40,7 @@ import dev.pghaadvisor.support.Took;
 import dev.pghaadvisor.support.Work;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
 import org.yaml.snakeyaml.LoaderOptions;
 import org.yaml.snakeyaml.Yaml;
@@ -51,6 +53,7 @@ import static org.assertj.core.api.Assertions.assertThat;
  * platform's own programs. Identical hosts and files are checked only once.
  */
 @Lab
+@Order(Lanes.LONGEST)
 class PairwiseIT {
 
 	/** One host of each kind, with its example address. */

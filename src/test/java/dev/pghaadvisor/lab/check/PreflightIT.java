@@ -7,7 +7,6 @@ import java.util.Map;
 import dev.pghaadvisor.bundle.Persona;
 import dev.pghaadvisor.component.Components;
 import dev.pghaadvisor.lab.Lab;
-import dev.pghaadvisor.lab.deploy.UnlessProven;
 import dev.pghaadvisor.lab.machine.Enclosure;
 import dev.pghaadvisor.lab.machine.Image;
 import dev.pghaadvisor.lab.machine.Network;
@@ -25,7 +24,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 /** Tests preflight.sh with the real programs in an isolated network. */
 @Lab
-@UnlessProven
 class PreflightIT {
 
 	/** A plan with hardware requirements that every test machine meets. */

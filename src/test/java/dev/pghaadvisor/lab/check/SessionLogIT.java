@@ -9,7 +9,6 @@ import dev.pghaadvisor.bundle.TlsFiles;
 import dev.pghaadvisor.component.Components;
 import dev.pghaadvisor.lab.Lab;
 import dev.pghaadvisor.lab.deploy.Deployment;
-import dev.pghaadvisor.lab.deploy.UnlessProven;
 import dev.pghaadvisor.lab.machine.Enclosure;
 import dev.pghaadvisor.lab.machine.Image;
 import dev.pghaadvisor.lab.machine.Network;
@@ -25,7 +24,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 /** Tests HAProxy's session logging against a real PostgreSQL server on each platform. */
 @Lab
-@UnlessProven
 class SessionLogIT {
 
 	@ParameterizedTest

@@ -1,20 +1,18 @@
 package dev.pghaadvisor.lab.deploy;
 
-import java.util.Arrays;
 import java.util.stream.Stream;
 
 import dev.pghaadvisor.bundle.Persona;
-import dev.pghaadvisor.support.OnRequest;
+import dev.pghaadvisor.lab.LabOption;
 import org.junit.jupiter.params.AfterParameterizedClassInvocation;
 import org.junit.jupiter.params.BeforeParameterizedClassInvocation;
 import org.junit.jupiter.params.Parameter;
 import org.junit.jupiter.params.ParameterizedClass;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** Deploys the shapes in the comma-separated list {@code -Dlab.shapes}. */
+/** Deploys the shapes in the comma-separated list {@code --cluster}. */
 @ParameterizedClass
 @MethodSource("personas")
-@OnRequest("lab.shapes")
 class DeploymentIT extends WholeDeploymentTest {
 
 	@Parameter
@@ -31,7 +29,7 @@ class DeploymentIT extends WholeDeploymentTest {
 	}
 
 	static Stream<Persona> personas() {
-		return Arrays.stream(System.getProperty("lab.shapes", "").split(",")).map(Persona::of);
+		return LabOption.CLUSTER.words().stream().map(Persona::of);
 	}
 
 }

@@ -1,6 +1,5 @@
 package dev.pghaadvisor.lab.deploy;
 
-import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -20,12 +19,10 @@ import dev.pghaadvisor.plan.ClusterPlan;
 import dev.pghaadvisor.plan.Host;
 import dev.pghaadvisor.plan.shape.Role;
 import org.junit.jupiter.api.AfterAll;
-import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.MethodOrderer;
 import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.TestInfo;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.extension.ExtendWith;
@@ -90,10 +87,6 @@ abstract class DeploymentTest {
 
 	private Deployment deployment;
 
-	private Map<String, String> versions = Map.of();
-
-	private final List<String> done = new ArrayList<>();
-
 	@Autowired
 	private MockMvcTester application;
 
@@ -149,7 +142,6 @@ abstract class DeploymentTest {
 	@Test
 	@Order(20)
 	@DisplayName("Switch over with `drill.yml` while a client writes")
-	@UnlessProven
 	void theDrillSwitchesOverDuringWrites() {
 		PlaybookDrills.Drilled drilled = this.deployment.drills().switchOverUnderLoad(this.plan);
 		itWentAsPromised(drilled.table());
@@ -164,7 +156,6 @@ abstract class DeploymentTest {
 	@Test
 	@Order(25)
 	@DisplayName("Reject clients without a certificate or TLS")
-	@UnlessProven
 	void clientsWithoutACertificateAreRejected() {
 		List<Host> databases = this.plan.with(Role.POSTGRESQL);
 		assertThat(this.servers
@@ -189,14 +180,13 @@ abstract class DeploymentTest {
 	@Test
 	@Order(30)
 	@DisplayName("Run `site.yml` again and check that nothing changes")
-	@UnlessProven
 	void rerunningThePlaybookChangesNothing() {
 		assertThat(recap(this.deployment.playbook("site.yml", "second site.yml"))).hasSameSizeAs(this.plan.allHosts())
 			.allMatch((line) -> RECAP_WITHOUT_CHANGE.matcher(line).find());
 	}
 
 	/**
-	 * These drills are part of every test run, regardless of the entry point. Times are
+	 * These drills are part of every deployment, regardless of the entry point. Times are
 	 * printed but not checked, since this machine might be busy. All guarantees are
 	 * checked except the one about read-only errors. That guarantee depends on timing
 	 * too, because Patroni reports a leader before PostgreSQL is promoted.
@@ -206,7 +196,6 @@ abstract class DeploymentTest {
 	@DisplayName("Power off the leader, then switch over, with applications connected")
 	void applicationsSurviveAFailoverAndASwitchover() {
 		try (Stage stage = Stage.set(this.servers, this.plan, this.deployment.applicationPassword())) {
-			this.versions = stage.cluster().versions();
 			Recording recording = new Recording(stage);
 			List<Drill> drills = List.of(Drill.of(Scenario.LEADER_POWEROFF).atMost(1),
 					Drill.of(Scenario.SWITCHOVER).atMost(1));
@@ -225,20 +214,6 @@ abstract class DeploymentTest {
 					assertThat(run.observation().lost("pool")).isZero();
 				}));
 		}
-	}
-
-	@AfterEach
-	void note(TestInfo step) {
-		this.done.add(step.getDisplayName());
-	}
-
-	/**
-	 * Call this only from a step. Steps are skipped after a failure, so all earlier steps
-	 * must have passed.
-	 */
-	final void record(DeployedBundle bundle) {
-		bundle.record(this.versions, this.done);
-		assertThat(bundle.isProven()).isTrue();
 	}
 
 	static void itWentAsPromised(DrillTable table) {

@@ -1,5 +1,6 @@
 package dev.pghaadvisor.lab.deploy;
 
+import java.nio.charset.StandardCharsets;
 import java.util.Map;
 
 import tools.jackson.databind.json.JsonMapper;
@@ -34,7 +35,8 @@ public record Download(String folder, byte[] zip) {
 			.exchange();
 		String name = result.getResponse().getHeader("Content-Disposition");
 		if (result.getResponse().getStatus() != 200 || name == null) {
-			throw new IllegalStateException("No bundle: " + result.getResponse().getStatus());
+			throw new IllegalStateException(
+					"No bundle: " + new String(result.getResponse().getContentAsByteArray(), StandardCharsets.UTF_8));
 		}
 		return new Download(name.replaceFirst(".*filename=\"(.*)[.]zip\".*", "$1"),
 				result.getResponse().getContentAsByteArray());

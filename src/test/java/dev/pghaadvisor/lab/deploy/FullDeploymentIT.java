@@ -1,9 +1,9 @@
 package dev.pghaadvisor.lab.deploy;
 
+import java.util.List;
 import java.util.Map;
 
 import dev.pghaadvisor.bundle.Persona;
-import dev.pghaadvisor.lab.Lanes;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
@@ -15,15 +15,16 @@ import static org.assertj.core.api.Assertions.assertThat;
  * Deploys the full design on eight hosts, with externally signed certificates and names
  * that need quoting.
  */
-@Order(Lanes.SECOND_LONGEST)
-@UnlessProven
-@DisabledIfSystemProperty(named = "lab.shapes", matches = ".+", disabledReason = "other shapes are deployed")
 class FullDeploymentIT extends DeploymentTest {
+
+	/** Names with capitals or hyphens must be quoted in SQL. */
+	private static final Map<String, Object> NAMES = Map.of("cluster", "prod-eu-1", "database", "My-App",
+			"applicationUser", "App-Writer_1", "databaseRoles",
+			List.of("Bill-Owner My-Billing=owner", "Reader-1 My-App"));
 
 	FullDeploymentIT() {
 		// Sample output for READMEs is captured with the example names and no add-ons.
-		take(Recorder.UPDATES ? Persona.SHOP : DeployedBundle.FULL.persona(),
-				Recorder.UPDATES ? Map.of() : DeployedBundle.FULL.inventory());
+		take(Recorder.UPDATES ? Persona.SHOP : Persona.MARKETPLACE, Recorder.UPDATES ? Map.of() : NAMES);
 	}
 
 	/** Simulates a company that doesn't hand out its CA key. */
@@ -40,7 +41,7 @@ class FullDeploymentIT extends DeploymentTest {
 	@Test
 	@Order(15)
 	@DisplayName("Give another role read-only access")
-	@DisabledIfSystemProperty(named = "lab.capture", matches = "update", disabledReason = "examples have no such role")
+	@DisabledIfSystemProperty(named = "lab.capture", matches = ".+", disabledReason = "examples have no such role")
 	void anAdditionalRoleCanReadButNotWriteApplicationTables() {
 		assertThat(deployment().client().askAs("Reader-1", plan(), "SELECT count(*) FROM proof").orThrow())
 			.isEqualTo("0\n");
@@ -51,7 +52,7 @@ class FullDeploymentIT extends DeploymentTest {
 	@Test
 	@Order(60)
 	@DisplayName("Restore a dropped table with `restore.yml`")
-	@DisabledIfSystemProperty(named = "lab.capture", matches = "update", disabledReason = "examples have no backups")
+	@DisabledIfSystemProperty(named = "lab.capture", matches = ".+", disabledReason = "examples have no backups")
 	void restoresADroppedTable() {
 		deployment().client()
 			.psql(plan(), plan().write().port(), "CREATE TABLE orders AS SELECT generate_series(1, 4321)");
@@ -68,13 +69,6 @@ class FullDeploymentIT extends DeploymentTest {
 	@Order(55)
 	void theReadmeOutputIsCaptured() {
 		assertThat(deployment().record(plan())).content().contains("PLAY RECAP", "of which lost", "| Leader");
-	}
-
-	@Test
-	@Order(100)
-	@DisabledIfSystemProperty(named = "lab.capture", matches = "update", disabledReason = "other names are deployed")
-	void theDeploymentIsRecorded() {
-		record(DeployedBundle.FULL);
 	}
 
 }

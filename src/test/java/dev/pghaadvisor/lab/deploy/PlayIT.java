@@ -8,12 +8,12 @@ import java.time.Instant;
 import java.util.stream.Stream;
 
 import dev.pghaadvisor.lab.Lab;
+import dev.pghaadvisor.lab.LabOption;
 import dev.pghaadvisor.lab.OnTheApplication;
 import dev.pghaadvisor.lab.Stopwatch;
 import dev.pghaadvisor.lab.machine.Servers;
 import dev.pghaadvisor.lab.record.RecordedCluster;
 import dev.pghaadvisor.plan.ClusterPlan;
-import dev.pghaadvisor.support.OnRequest;
 import org.junit.jupiter.api.Test;
 
 import org.springframework.beans.factory.annotation.Autowired;
@@ -22,13 +22,12 @@ import org.springframework.test.web.servlet.assertj.MockMvcTester;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * Deploys a sandbox cluster from the zip, as a user would. Set {@code -Dlab.play} to a
+ * Deploys a sandbox cluster from the zip, as a user would. Set {@code --cluster} to a
  * {@link RecordedCluster} name, or to {@code stop} to stop the running cluster. The
  * cluster is always cleaned up on exit.
  */
 @Lab
 @OnTheApplication
-@OnRequest("lab.play")
 class PlayIT {
 
 	private static final Duration AT_MOST = Duration.ofHours(8);
@@ -39,7 +38,7 @@ class PlayIT {
 	 */
 	private static final Path MARKS = Path.of("/run/pg-ha-advisor/play");
 
-	private static final String WANTED = System.getProperty("lab.play", "");
+	private static final String WANTED = LabOption.CLUSTER.value();
 
 	@Autowired
 	private MockMvcTester application;
@@ -97,7 +96,7 @@ class PlayIT {
 				.append(host.roles().stream().map(Object::toString).toList())
 				.append('\n'));
 		return text + "\nApplications connect to " + plan.write().host() + ":" + plan.write().port()
-				+ ". It runs for 8 hours, or until the same command with -Dlab.play=stop, which ends every such cluster.\n";
+				+ ". It runs for 8 hours, or until .ci/lab play --cluster stop, which ends every such cluster.\n";
 	}
 
 }

@@ -9,17 +9,18 @@ import java.time.ZoneOffset;
 import java.util.LinkedHashMap;
 import java.util.Map;
 
+import dev.pghaadvisor.lab.LabOption;
 import org.yaml.snakeyaml.DumperOptions;
 import org.yaml.snakeyaml.Yaml;
 
 /**
  * Saves the output of the README's commands under {@code target}. With {@code
- * -Dlab.capture=update}, the recorder updates the README's sample output.
+ * --capture}, the recorder updates the README's sample output.
  */
 final class Recorder {
 
 	/** Whether the saved output replaces the README samples. */
-	static final boolean UPDATES = "update".equals(System.getProperty("lab.capture"));
+	static final boolean UPDATES = LabOption.CAPTURE.given();
 
 	private static final Path FOLDER = UPDATES ? Path.of("src/main/resources/captured") : Path.of("target/captured");
 
@@ -50,8 +51,7 @@ final class Recorder {
 		try {
 			Files.createDirectories(FOLDER);
 			return Files.writeString(FOLDER.resolve(shape + ".yaml"),
-					"# Written by DeploymentIT with -Dlab.capture=update, never by hand.\n"
-							+ new Yaml(options).dump(all));
+					"# Written by .ci/lab --capture, never by hand.\n" + new Yaml(options).dump(all));
 		}
 		catch (IOException ex) {
 			throw new UncheckedIOException("Cannot write the captured output", ex);

@@ -4,12 +4,11 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.stream.Stream;
 
-import dev.pghaadvisor.lab.Lanes;
+import dev.pghaadvisor.bundle.Persona;
 import dev.pghaadvisor.support.Output;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.DisabledIfSystemProperty;
 import tools.jackson.databind.JsonNode;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -19,8 +18,6 @@ import static org.assertj.core.api.Assertions.assertThat;
  * different timeouts, fewer connections and less memory, then reverts the changes. These
  * changes restart every member.
  */
-@Order(Lanes.LONGEST)
-@DisabledIfSystemProperty(named = "lab.shapes", matches = ".+", disabledReason = "other shapes are deployed")
 class SimpleDeploymentIT extends WholeDeploymentTest {
 
 	private static final String FIRST = "20 500/2816MB 500/2816MB 500/2816MB";
@@ -62,7 +59,7 @@ class SimpleDeploymentIT extends WholeDeploymentTest {
 	private Deployment changed;
 
 	SimpleDeploymentIT() {
-		take(DeployedBundle.SIMPLE.persona(), DeployedBundle.SIMPLE.inventory());
+		take(Persona.MONITORING);
 	}
 
 	/**
@@ -72,7 +69,6 @@ class SimpleDeploymentIT extends WholeDeploymentTest {
 	@Test
 	@Order(55)
 	@DisplayName("Renew all certificates while a client writes")
-	@UnlessProven
 	void everyCertificateIsRenewedDuringWrites() {
 		String leader = leader();
 		String certificate = "openssl x509 -noout -serial -in /etc/pg-ha/tls/host.pem";
@@ -88,7 +84,6 @@ class SimpleDeploymentIT extends WholeDeploymentTest {
 	@Test
 	@Order(60)
 	@DisplayName("Preview what changed answers would do")
-	@UnlessProven
 	void changedAnswersCanBePreviewed() {
 		assertThat(values()).isEqualTo(FIRST);
 		Map<String, String> answers = new HashMap<>(persona().answers());
@@ -106,7 +101,6 @@ class SimpleDeploymentIT extends WholeDeploymentTest {
 	@Test
 	@Order(61)
 	@DisplayName("Refuse changes while a replica is not streaming")
-	@UnlessProven
 	void changesAreRejectedWhileAReplicaIsNotStreaming() {
 		String replica = leader().equals("pg3") ? "pg2" : "pg3";
 		String address = plan().host(replica).address().toString();
@@ -131,7 +125,6 @@ class SimpleDeploymentIT extends WholeDeploymentTest {
 	@Test
 	@Order(62)
 	@DisplayName("Lower `max_connections` while a client writes")
-	@UnlessProven
 	void maxConnectionsIsLoweredDuringWrites() {
 		report("fewer connections", this.changed.client()
 			.underLoad(plan(), () -> assertThat(this.changed.playbook("site.yml", "site.yml with other answers"))
@@ -143,7 +136,6 @@ class SimpleDeploymentIT extends WholeDeploymentTest {
 	@Test
 	@Order(63)
 	@DisplayName("Raise `max_connections` while a client writes")
-	@UnlessProven
 	void maxConnectionsIsRaisedDuringWrites() {
 		String leader = leader();
 		report("more connections", deployment().client()
@@ -158,7 +150,6 @@ class SimpleDeploymentIT extends WholeDeploymentTest {
 	@Test
 	@Order(56)
 	@DisplayName("Switch over with `switchover.yml` while a client writes")
-	@UnlessProven
 	void thePlaybookMovesTheLeader() {
 		String leader = leader();
 		assertThat(deployment().tryPlaybook("update.yml -e drain=5s", "update.yml with a typo").text())
@@ -178,7 +169,6 @@ class SimpleDeploymentIT extends WholeDeploymentTest {
 	@Test
 	@Order(57)
 	@DisplayName("Rewind a replica that diverges after a failover")
-	@UnlessProven
 	void aReplicaThatDivergesLateIsRewound() {
 		String leader = leader();
 		String successor = on(leader, "pg-ha-cluster settled 60 && pg-ha-cluster candidate").strip();
@@ -214,7 +204,6 @@ class SimpleDeploymentIT extends WholeDeploymentTest {
 	@Test
 	@Order(64)
 	@DisplayName("Rotate all passwords while a client writes")
-	@UnlessProven
 	void changesAllPasswordsDuringWrites() {
 		deployment().change("sh prepare.sh --rotate");
 		report("new passwords",
@@ -228,7 +217,6 @@ class SimpleDeploymentIT extends WholeDeploymentTest {
 	@Test
 	@Order(70)
 	@DisplayName("Refuse to start services without the firewall rules")
-	@UnlessProven
 	void nothingStartsWithoutTheFirewallRules() {
 		String replica = leader().equals("pg3") ? "pg2" : "pg3";
 		String address = plan().host(replica).address().toString();
@@ -250,20 +238,6 @@ class SimpleDeploymentIT extends WholeDeploymentTest {
 			.within(60)
 			.run()
 			.orThrow()).isEqualTo("active\nundisturbed\n");
-	}
-
-	@Test
-	@Order(51)
-	@UnlessProven
-	void theFailoverIsRecorded() {
-		record(DeployedBundle.SIMPLE);
-	}
-
-	@Test
-	@Order(100)
-	@UnlessProven
-	void allRemainingStepsAreRecorded() {
-		record(DeployedBundle.SIMPLE);
 	}
 
 	private static void report(String what, JsonNode written) {

@@ -42,7 +42,6 @@ abstract class WholeDeploymentTest extends DeploymentTest {
 	 */
 	@Test
 	@Order(35)
-	@UnlessProven
 	void theServerSettingsAreSaved() {
 		this.prepared = deployment().prepared();
 		this.byPlaybook = settings(servers(), plan());
@@ -53,7 +52,6 @@ abstract class WholeDeploymentTest extends DeploymentTest {
 	@Test
 	@Order(40)
 	@DisplayName("Reset the leader's host with `drill.yml`")
-	@UnlessProven
 	void theDrillResetsTheLeadersHost() {
 		DrillTable lost = deployment().drills().losePower(plan());
 		itWentAsPromised(lost);
@@ -65,7 +63,6 @@ abstract class WholeDeploymentTest extends DeploymentTest {
 	@Test
 	@Order(80)
 	@DisplayName("Replace a failed host")
-	@UnlessProven
 	void aFailedHostIsReplaced() {
 		// Boot the servers for the last step now, so that the waiting times for both
 		// clusters overlap.
@@ -80,7 +77,6 @@ abstract class WholeDeploymentTest extends DeploymentTest {
 	@Test
 	@Order(85)
 	@DisplayName("Start over with empty databases")
-	@UnlessProven
 	void startingOverReportsLeftovers() {
 		assertThat(deployment().recovery().startOver(plan())).contains("etcd still contains the cluster", "Start over");
 		deployment().client().writeThrough(plan());
@@ -89,7 +85,6 @@ abstract class WholeDeploymentTest extends DeploymentTest {
 	@Test
 	@Order(90)
 	@DisplayName("Install manually with `install.sh` and compare the result")
-	@UnlessProven
 	void aManualInstallationProducesIdenticalServers() {
 		Deployment byHand = this.byHand.result();
 		byHand.verify();

@@ -6,15 +6,14 @@ import java.util.List;
 import java.util.stream.Stream;
 
 import dev.pghaadvisor.lab.Lab;
+import dev.pghaadvisor.lab.LabOption;
 import dev.pghaadvisor.lab.OnTheApplication;
 import dev.pghaadvisor.lab.Stopwatch;
 import dev.pghaadvisor.lab.deploy.Deployment;
 import dev.pghaadvisor.lab.deploy.Download;
 import dev.pghaadvisor.lab.machine.Servers;
-import dev.pghaadvisor.lab.record.EvidenceIT;
 import dev.pghaadvisor.lab.record.RecordedCluster;
 import dev.pghaadvisor.lab.record.Recording;
-import dev.pghaadvisor.support.OnRequest;
 import org.assertj.core.api.SoftAssertions;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -25,12 +24,11 @@ import org.springframework.test.web.servlet.assertj.MockMvcTester;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * Runs the regression drills (see docs/lab.md). {@code -Dlab.held} takes
- * {@link RecordedCluster} names, and {@code -Dlab.drills} selects drills.
+ * Runs the regression drills (see docs/lab.md). {@code --cluster} takes
+ * {@link RecordedCluster} names, and {@code --only} selects drills.
  */
 @Lab
 @OnTheApplication
-@OnRequest("lab.held")
 class HeldIT {
 
 	/** The names of all regression drills. */
@@ -46,7 +44,7 @@ class HeldIT {
 	private MockMvcTester application;
 
 	static Stream<RecordedCluster> clusters() {
-		return EvidenceIT.words("lab.held").stream().map(RecordedCluster::of);
+		return LabOption.CLUSTER.words().stream().map(RecordedCluster::of);
 	}
 
 	@ParameterizedTest
@@ -61,7 +59,7 @@ class HeldIT {
 			deployment.verify();
 			try (Stage stage = Stage.set(servers, cluster.plan(), deployment.applicationPassword())) {
 				Recording recording = new Recording(stage);
-				List<String> wanted = EvidenceIT.DRILLS.isEmpty() ? names() : EvidenceIT.DRILLS;
+				List<String> wanted = LabOption.ONLY.words().isEmpty() ? names() : LabOption.ONLY.words();
 				recording.play(wanted.stream().map(Drill::held).toList(), (each) -> {
 				});
 				assertThat(recording.runs()).hasSameSizeAs(wanted);

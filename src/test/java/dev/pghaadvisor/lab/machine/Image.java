@@ -12,7 +12,7 @@ import java.util.HexFormat;
 import java.util.List;
 import java.util.stream.Stream;
 
-import dev.pghaadvisor.lab.record.EvidenceIT;
+import dev.pghaadvisor.lab.LabOption;
 import dev.pghaadvisor.plan.shape.Platform;
 import dev.pghaadvisor.support.Cache;
 import dev.pghaadvisor.support.Command;
@@ -45,11 +45,11 @@ public record Image(Platform platform, String name, List<String> installed, List
 			"hibernate-resume", "integritysetup", "rc-local", "run", "ssh", "system-update", "tpm2", "veritysetup");
 
 	/**
-	 * Returns the platforms listed in {@code -Dlab.platforms}. Defaults to all released
+	 * Returns the platforms listed in {@code --platform}. Defaults to all released
 	 * platforms that need no other package archive.
 	 */
 	public static List<Platform> platforms() {
-		List<Platform> named = EvidenceIT.words("lab.platforms").stream().map(Platform::of).toList();
+		List<Platform> named = LabOption.PLATFORM.words().stream().map(Platform::of).toList();
 		return named.isEmpty() ? Platform.values()
 			.stream()
 			.filter((platform) -> !platform.pgdg() && !platform.distribution().testing())

@@ -4,7 +4,6 @@ import java.nio.file.Path;
 import java.util.List;
 
 import dev.pghaadvisor.lab.Lab;
-import dev.pghaadvisor.lab.deploy.UnlessProven;
 import dev.pghaadvisor.plan.shape.Platform;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -13,7 +12,6 @@ import org.junit.jupiter.params.provider.MethodSource;
 import static org.assertj.core.api.Assertions.assertThat;
 
 @Lab
-@UnlessProven
 class ImageIT {
 
 	@ParameterizedTest

@@ -2,9 +2,6 @@ package dev.pghaadvisor.lab.machine;
 
 import java.nio.file.Path;
 
-import dev.pghaadvisor.support.Cache;
-import dev.pghaadvisor.support.Command;
-
 /**
  * Runs SeaweedFS on the servers' network as their S3 storage. It stops when the servers
  * do. Unlike {@link S3Server}, it is fast enough for a busy database.
@@ -39,18 +36,11 @@ public final class SeaweedServer {
 	 * saves its certificate in the administrator's home directory.
 	 */
 	public static void start(Servers servers) {
-		Path installed = Cache.ofThisUser()
-			.folder(PACKAGE.replace('=', '-'),
-					(folder) -> Command
-						.of("micromamba", "create", "-q", "-y", "-p", folder.resolve("env").toString(), "-c",
-								"conda-forge", PACKAGE)
-						.within(900)
-						.run()
-						.orThrow());
+		Path installed = CondaForge.install(PACKAGE);
 		servers.network().plug("backup1", "192.0.2.41/24");
 		servers.enclosure()
 			.script(START, servers.enclosure().folder().resolve("storage").toString(), servers.place("s3-ca.crt"),
-					S3Server.ENDPOINT, installed.resolve("env/bin/weed").toString());
+					S3Server.ENDPOINT, installed.resolve("bin/weed").toString());
 	}
 
 }

@@ -4,13 +4,16 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
+import dev.pghaadvisor.lab.LabOption;
 import dev.pghaadvisor.lab.deploy.Deployment;
+import dev.pghaadvisor.lab.suite.RunRecorder;
 import dev.pghaadvisor.plan.ClusterPlan;
 import dev.pghaadvisor.plan.shape.Platform;
 import dev.pghaadvisor.support.Background;
@@ -62,7 +65,7 @@ public final class Servers implements AutoCloseable {
 		this.network.plug("client", CLIENT);
 		// Builds both images in parallel if neither exists.
 		Background.start(Image.server(platform)::root);
-		this.client = this.enclosure.root("client", Image.tools(platform));
+		this.client = Ansible.of(LabOption.ANSIBLE.value(), platform).machine(this.enclosure, "client", platform);
 		this.key = prepareClient();
 		give(".ansible/plugins/callback/compiled_modules.py", Deployment.resource("/lab/compiled_modules.py"));
 		addresses.forEach(this::bootFresh);
@@ -288,8 +291,32 @@ public final class Servers implements AutoCloseable {
 		return this.enclosure;
 	}
 
+	/** Asks the admin's machine and the servers' disks what is installed. */
+	private List<String> versions() {
+		List<String> versions = new ArrayList<>(List.of(this.platform.title()));
+		versions.addAll(as("ansible --version | sed -n 's/^ansible .core \\(.*\\)]/ansible-core \\1/p'").run()
+			.text()
+			.lines()
+			.toList());
+		this.disks.values()
+			.forEach((disk) -> versions.addAll(
+					this.enclosure
+						.command("sh", "-c",
+								"""
+										dpkg-query --admindir="$0/var/lib/dpkg" -W -f '${Package} ${source:Upstream-Version}\\n' 'postgresql-[0-9][0-9]' \\
+											patroni etcd-server haproxy keepalived pgbouncer pgbackrest 2>/dev/null | grep ' [0-9]'
+										""",
+								disk.toString())
+						.run()
+						.text()
+						.lines()
+						.toList()));
+		return versions;
+	}
+
 	@Override
 	public void close() {
+		RunRecorder.versions(versions());
 		this.enclosure.close();
 		Runtime.getRuntime().removeShutdownHook(this.hook);
 		forget();

@@ -9,7 +9,6 @@ import dev.pghaadvisor.lab.machine.Servers;
 import dev.pghaadvisor.lab.record.RecordedCluster;
 import dev.pghaadvisor.plan.ClusterPlan;
 import dev.pghaadvisor.plan.shape.Role;
-import dev.pghaadvisor.support.OnRequest;
 import org.junit.jupiter.api.Test;
 import tools.jackson.databind.JsonNode;
 
@@ -21,12 +20,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 /**
  * Changes a running cluster's CA as the README describes, while an application is
  * writing. The cluster moves to a company CA with a local key, then to an external
- * signer. This test runs only with {@code -Dlab.authorities}, because its seven playbooks
- * are slow.
+ * signer.
  */
 @Lab
 @OnTheApplication
-@OnRequest("lab.authorities")
 class AuthoritiesIT {
 
 	private static final String ISSUER = "openssl x509 -noout -issuer -in /etc/pg-ha/tls/host.pem";

@@ -13,7 +13,6 @@ import dev.pghaadvisor.lab.OnTheApplication;
 import dev.pghaadvisor.lab.Stopwatch;
 import dev.pghaadvisor.lab.deploy.Deployment;
 import dev.pghaadvisor.lab.deploy.Download;
-import dev.pghaadvisor.lab.deploy.UnlessProven;
 import dev.pghaadvisor.lab.machine.Servers;
 import dev.pghaadvisor.lab.record.RecordedCluster;
 import dev.pghaadvisor.plan.ClusterPlan;
@@ -36,7 +35,6 @@ import static org.assertj.core.api.Assertions.assertThat;
  */
 @Lab
 @OnTheApplication
-@UnlessProven
 class EarlierClusterIT {
 
 	private static final Path BUNDLE = Path.of("src/test/resources/stored/bundle-first-release.zip");

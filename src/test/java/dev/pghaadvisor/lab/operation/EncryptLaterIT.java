@@ -3,6 +3,7 @@ package dev.pghaadvisor.lab.operation;
 import java.util.List;
 
 import dev.pghaadvisor.lab.Lab;
+import dev.pghaadvisor.lab.LabOption;
 import dev.pghaadvisor.lab.OnTheApplication;
 import dev.pghaadvisor.lab.Stopwatch;
 import dev.pghaadvisor.lab.deploy.Deployment;
@@ -12,7 +13,6 @@ import dev.pghaadvisor.lab.record.RecordedCluster;
 import dev.pghaadvisor.plan.ClusterPlan;
 import dev.pghaadvisor.plan.Host;
 import dev.pghaadvisor.plan.shape.Role;
-import dev.pghaadvisor.support.OnRequest;
 import org.junit.jupiter.api.Test;
 
 import org.springframework.beans.factory.annotation.Autowired;
@@ -22,12 +22,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 /**
  * Adds TLS to a cluster that was built without it, following the new bundle's README.
- * Runs only if {@code -Dlab.encrypt} specifies a recordable cluster, because installing
- * twice is slow.
  */
 @Lab
 @OnTheApplication
-@OnRequest("lab.encrypt")
 class EncryptLaterIT {
 
 	private static final String PROOF = "SELECT count(*) FROM written_in_plain";
@@ -37,7 +34,7 @@ class EncryptLaterIT {
 
 	@Test
 	void addingTlsKeepsTheData() {
-		String name = System.getProperty("lab.encrypt");
+		String name = LabOption.CLUSTER.value();
 		RecordedCluster before = RecordedCluster.of(name + "-plain");
 		RecordedCluster after = RecordedCluster.of(name);
 		ClusterPlan plan = after.plan();

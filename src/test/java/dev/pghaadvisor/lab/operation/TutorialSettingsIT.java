@@ -20,7 +20,6 @@ import dev.pghaadvisor.review.Outlook;
 import dev.pghaadvisor.review.Review;
 import dev.pghaadvisor.review.Reviews;
 import dev.pghaadvisor.review.check.Verdict;
-import dev.pghaadvisor.support.OnRequest;
 import dev.pghaadvisor.support.Output;
 import dev.pghaadvisor.text.Message;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -40,7 +39,6 @@ import static org.assertj.core.api.Assertions.assertThat;
  */
 @Lab
 @OnTheApplication
-@OnRequest("lab.review")
 class TutorialSettingsIT {
 
 	private static final Path RECORD = Path.of("src/test/resources/records/review.json");
@@ -125,8 +123,10 @@ class TutorialSettingsIT {
 	}
 
 	private String run(String step) throws IOException {
-		ScriptedDrill.give(this.servers,
-				Files.readString(Path.of("src/test/resources/lab/tutorials.sh")) + step + "\n");
+		this.servers.give("drill.sh",
+				(Files.readString(Path.of("src/test/resources/suites/common.sh"))
+						+ Files.readString(Path.of("src/test/resources/lab/tutorials.sh")) + step + "\n")
+					.getBytes(StandardCharsets.UTF_8));
 		Output output = this.servers.as("bash drill.sh").within(600).run();
 		output.orThrow();
 		return output.text();

@@ -15,40 +15,35 @@ import java.util.TreeMap;
 import dev.pghaadvisor.bundle.Persona;
 import dev.pghaadvisor.component.Components;
 import dev.pghaadvisor.lab.Lab;
+import dev.pghaadvisor.lab.LabOption;
 import dev.pghaadvisor.lab.check.UnpackedBundle;
 import dev.pghaadvisor.lab.machine.ReservedHugePages;
 import dev.pghaadvisor.plan.ClusterPlan;
 import dev.pghaadvisor.plan.network.Ports;
 import dev.pghaadvisor.support.Command;
-import dev.pghaadvisor.support.OnRequest;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.parallel.Isolated;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * Compares the generated PostgreSQL settings with the defaults and with pgtune's. {@code
- * -Dlab.benchmark=record} writes src/test/resources/records/benchmark.json and
- * docs/benchmark.md. {@code smoke} only tests the benchmark itself and writes both files
- * to target.
+ * Compares the generated PostgreSQL settings with the defaults and with pgtune's. Writes
+ * src/test/resources/records/benchmark.json and docs/benchmark.md.
  */
-@OnRequest("lab.benchmark")
 @Lab
 @Isolated
 class BenchmarkIT {
 
-	private static final boolean SMOKE = "smoke".equals(System.getProperty("lab.benchmark"));
+	private static final int SCALE = 50;
 
-	private static final int SCALE = Integer.getInteger("lab.scale", SMOKE ? 1 : 50);
+	private static final int SECONDS = 5;
 
-	private static final int SECONDS = Integer.getInteger("lab.seconds", SMOKE ? 1 : 5);
-
-	private static final int ROUNDS = Integer.getInteger("lab.rounds", SMOKE ? 1 : 3);
+	private static final int ROUNDS = LabOption.RUNS.numberOr(3);
 
 	/** Another round starts only if it is expected to finish within this time. */
-	private static final Duration LIMIT = Duration.ofMinutes(Integer.getInteger("lab.minutes", 8));
+	private static final Duration LIMIT = Duration.ofMinutes(3L * ROUNDS);
 
-	private static final int WARM_UP_SECONDS = SMOKE ? 1 : 2;
+	private static final int WARM_UP_SECONDS = 2;
 
 	private static final int CORES = Runtime.getRuntime().availableProcessors();
 
@@ -62,8 +57,7 @@ class BenchmarkIT {
 
 	@Test
 	void comparesTheGeneratedSettingsWithTheDefaultsAndPgtune() throws IOException {
-		assertThat(System.getProperty("lab.benchmark")).as("-Dlab.benchmark").isIn("record", "smoke");
-		assertThat(ROUNDS).as("-Dlab.rounds").isPositive();
+		assertThat(ROUNDS).as("--runs").isPositive();
 		int memoryGb = Integer.parseInt(
 				Command.of("awk", "/^MemTotal/ { printf \"%.0f\", $2 / 1048576 }", "/proc/meminfo").run().orThrow());
 		ClusterPlan plan = Persona.WIKI.plan(Map.of("databaseMemoryGb", memoryGb, "databaseCores", CORES));
@@ -78,9 +72,8 @@ class BenchmarkIT {
 					new Benchmark.Contender("generated", server.generatedSettings(), server.generatedHugePages()));
 			List<Benchmark.Turn> turns = rounds(server, contenders, deadline);
 			facts.put("rounds", turns.size() / contenders.size());
-			new Benchmark(facts, contenders, turns).write(Path.of(SMOKE ? "target" : "src/test/resources/records"),
-					Path.of(SMOKE ? "target" : "docs"));
-			assertThat(facts.get("rounds")).as("rounds that fit into -Dlab.minutes").isEqualTo(ROUNDS);
+			new Benchmark(facts, contenders, turns).write(Path.of("src/test/resources/records"), Path.of("docs"));
+			assertThat(facts.get("rounds")).as("rounds that fit into the time limit").isEqualTo(ROUNDS);
 		}
 	}
 

@@ -2,7 +2,6 @@ package dev.pghaadvisor.lab.record;
 
 import java.io.IOException;
 import java.nio.file.Path;
-import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
@@ -11,13 +10,13 @@ import dev.pghaadvisor.component.Components;
 import dev.pghaadvisor.forecast.Forecasts;
 import dev.pghaadvisor.forecast.evidence.Evidence;
 import dev.pghaadvisor.lab.Lab;
+import dev.pghaadvisor.lab.LabOption;
 import dev.pghaadvisor.lab.OnTheApplication;
 import dev.pghaadvisor.lab.Stopwatch;
 import dev.pghaadvisor.lab.deploy.Deployment;
 import dev.pghaadvisor.lab.deploy.Download;
 import dev.pghaadvisor.lab.drill.Stage;
 import dev.pghaadvisor.lab.machine.Servers;
-import dev.pghaadvisor.support.OnRequest;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
@@ -27,23 +26,22 @@ import org.springframework.test.web.servlet.assertj.MockMvcTester;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * Records the evidence (see docs/lab.md). {@code -Dlab.record} selects the cluster, and
- * {@code -Dlab.drills} selects the scenarios. {@code -Dlab.runs} limits the new runs.
+ * Records the evidence (see docs/lab.md). {@code --cluster} selects the cluster, and
+ * {@code --only} selects the scenarios. {@code --runs} limits the new runs.
  */
 @Lab
 @OnTheApplication
-@OnRequest("lab.record")
-public class EvidenceIT {
+class EvidenceIT {
 
-	public static final List<String> DRILLS = words("lab.drills");
+	private static final List<String> DRILLS = LabOption.ONLY.words();
 
-	private static final int MOST_RUNS = Integer.getInteger("lab.runs", Integer.MAX_VALUE);
+	private static final int MOST_RUNS = LabOption.RUNS.numberOr(Integer.MAX_VALUE);
 
 	@Autowired
 	private MockMvcTester application;
 
 	static Stream<RecordedCluster> clusters() {
-		return words("lab.record").stream().map(RecordedCluster::of);
+		return LabOption.CLUSTER.words().stream().map(RecordedCluster::of);
 	}
 
 	@ParameterizedTest
@@ -75,10 +73,6 @@ public class EvidenceIT {
 			}
 		}
 		stopwatch.total();
-	}
-
-	public static List<String> words(String property) {
-		return Arrays.stream(System.getProperty(property, "").split(",")).filter((word) -> !word.isEmpty()).toList();
 	}
 
 }

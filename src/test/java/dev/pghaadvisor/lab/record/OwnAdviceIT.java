@@ -21,6 +21,7 @@ import dev.pghaadvisor.forecast.Forecast;
 import dev.pghaadvisor.forecast.Forecasts;
 import dev.pghaadvisor.forecast.Scenario;
 import dev.pghaadvisor.lab.Lab;
+import dev.pghaadvisor.lab.LabOption;
 import dev.pghaadvisor.lab.OnTheApplication;
 import dev.pghaadvisor.lab.Stopwatch;
 import dev.pghaadvisor.lab.deploy.Deployment;
@@ -31,7 +32,6 @@ import dev.pghaadvisor.lab.machine.Feed;
 import dev.pghaadvisor.lab.machine.Servers;
 import dev.pghaadvisor.plan.ClusterPlan;
 import dev.pghaadvisor.support.Command;
-import dev.pghaadvisor.support.OnRequest;
 import org.junit.jupiter.api.Test;
 import tools.jackson.databind.SerializationFeature;
 import tools.jackson.databind.json.JsonMapper;
@@ -43,13 +43,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 /**
  * Runs two advisor instances behind HAProxy, configured as in docs/run.md. Both instances
- * store reports in a cluster deployed from a bundle. The test runs only if {@code
- * -Dlab.own-advice} specifies a {@link RecordedCluster}. The results are saved in
+ * store reports in a cluster deployed from a bundle. The results are saved in
  * src/test/resources/records/own-advice.json.
  */
 @Lab
 @OnTheApplication
-@OnRequest("lab.own-advice")
 class OwnAdviceIT {
 
 	private static final Path RECORD = Path.of("src/test/resources/records/own-advice.json");
@@ -94,7 +92,7 @@ class OwnAdviceIT {
 
 	@Test
 	void storedReportsSurviveEveryFailure() throws IOException {
-		RecordedCluster cluster = RecordedCluster.of(System.getProperty("lab.own-advice"));
+		RecordedCluster cluster = RecordedCluster.of(LabOption.CLUSTER.value());
 		ClusterPlan plan = cluster.plan();
 		Stopwatch stopwatch = new Stopwatch("own advice");
 		try (Servers servers = Servers.boot(plan)) {

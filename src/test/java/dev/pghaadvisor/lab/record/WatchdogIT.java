@@ -20,7 +20,6 @@ import dev.pghaadvisor.lab.machine.VirtualMachine;
 import dev.pghaadvisor.plan.ClusterPlan;
 import dev.pghaadvisor.plan.Host;
 import dev.pghaadvisor.plan.settings.Watchdog;
-import dev.pghaadvisor.support.OnRequest;
 import dev.pghaadvisor.support.Output;
 import dev.pghaadvisor.support.Requirement;
 import dev.pghaadvisor.support.Requires;
@@ -35,12 +34,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 /**
  * Checks that when Patroni hangs on the leader, the watchdog resets the host before
- * another member takes over. Runs only with {@code -Dlab.watchdog}, because CPU emulation
- * is slow. The first database host is a virtual machine with a watchdog, set up as in the
- * README. The other hosts are containers without a watchdog.
+ * another member takes over. The first database host is a virtual machine with a
+ * watchdog, set up as in the README. The other hosts are containers without a watchdog.
  */
-// This condition must come first, or QEMU is installed even when the test is skipped.
-@OnRequest("lab.watchdog")
 @Lab
 @Requires({ Requirement.LAB, Requirement.QEMU })
 @OnTheApplication

@@ -1,0 +1,70 @@
+package dev.pghaadvisor.lab.suite;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** Fills the template of docs/results.md with the recorded runs. */
+record ResultsPage(List<Suite> suites, List<Run> runs, Map<String, Failure.Excuse> excuses) {
+
+	String markdown() throws IOException {
+		return Files.readString(Path.of("src/test/resources/results.md"))
+			.replace("{failures}", failures())
+			.replace("{suites}\n", this.suites.stream().map(this::section).collect(Collectors.joining("\n")));
+	}
+
+	private String failures() {
+		String open = Failure.in(this.runs)
+			.stream()
+			.filter((failure) -> !failure.isFixed(this.runs, this.excuses))
+			.map((failure) -> "- **%s** at %s: %s".formatted(failure.id(), failure.run().commit(),
+					this.excuses.containsKey(failure.id()) ? this.excuses.get(failure.id()).cause()
+							: "The cause isn't known yet."))
+			.collect(Collectors.joining("\n"));
+		return open.isEmpty() ? "None." : open;
+	}
+
+	private String section(Suite suite) {
+		List<Run> own = this.runs.stream().filter((run) -> run.suite().equals(suite.name())).toList();
+		String head = "## %s\n\n%s\n\n".formatted(suite.name(), suite.purpose());
+		if (own.isEmpty()) {
+			return head + "No run is recorded.\n";
+		}
+		List<String> steps = suite.scripts().isEmpty()
+				? own.stream().flatMap((run) -> run.steps().stream()).map(Run.Step::name).distinct().toList()
+				: suite.scripts();
+		StringBuilder table = new StringBuilder("| step | result | figures |\n|---|---|---|\n");
+		Set<String> setups = new LinkedHashSet<>();
+		for (String name : steps) {
+			Optional<Run> latest = own.stream()
+				.filter((run) -> run.step(name).isPresent())
+				.reduce((older, newer) -> newer);
+			table.append(latest.map((run) -> row(run, run.step(name).orElseThrow()))
+				.orElse("| " + name + " | not recorded | |\n"));
+			latest.ifPresent((run) -> setups.add(setup(run)));
+		}
+		return head + table + "\n" + String.join("", setups);
+	}
+
+	private static String row(Run run, Run.Step step) {
+		return "| %s | %s at %s | %s |\n".formatted(step.name(), step.passed() ? "passed" : "**failed**", commit(run),
+				String.join("<br>", step.figures()).replace("|", "\\|"));
+	}
+
+	private static String setup(Run run) {
+		return Stream.concat(Stream.of(run.started().split("T")[0]), run.versions().stream())
+			.collect(Collectors.joining(", ", "- " + commit(run) + ": ", "\n"));
+	}
+
+	private static String commit(Run run) {
+		return run.commit() + (run.started().contains("T") ? "" : "†");
+	}
+
+}

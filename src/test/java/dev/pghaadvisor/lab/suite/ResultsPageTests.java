@@ -1,0 +1,72 @@
+package dev.pghaadvisor.lab.suite;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+
+import org.junit.jupiter.api.Test;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+/** Tests for {@link ResultsPage}. {@code -Dgoldens=update} regenerates the page. */
+class ResultsPageTests {
+
+	private static final Run FAILED = run("aaaaaaaa", 1, false);
+
+	private static final String OPEN = "- **demo 2030-01-01T00:00:00Z 01-restore** at aaaaaaaa";
+
+	@Test
+	void thePageShowsTheRecords() throws IOException {
+		Path page = Path.of("docs/results.md");
+		String expected = new ResultsPage(Suite.all(), Run.recorded(), Failure.excuses()).markdown();
+		if (System.getProperty("goldens", "").equals("update")) {
+			Files.writeString(page, expected);
+		}
+		assertThat(Files.readString(page)).as("Regenerate the page with -Dgoldens=update").isEqualTo(expected);
+	}
+
+	@Test
+	void eachFailureHasItsOwnExcuse() throws IOException {
+		assertThat(Failure.excuses().keySet()).as("entries in " + Failure.EXCUSES)
+			.containsExactlyInAnyOrderElementsOf(Failure.in(Run.recorded()).stream().map(Failure::id).toList());
+	}
+
+	@Test
+	void aStepWithoutARunIsNotShownAsPassed() throws IOException {
+		assertThat(page(null, run("aaaaaaaa", 1, true))).contains("| 01-restore | passed at aaaaaaaa | gap: 1 s |",
+				"| 02-verify | not recorded |", "- aaaaaaaa: 2030-01-01, patroni 4");
+	}
+
+	@Test
+	void aLaterPassDoesNotHideAFailure() throws IOException {
+		assertThat(page(null, FAILED, run("bbbbbbbb", 2, true))).contains(OPEN, "passed at bbbbbbbb")
+			.doesNotContain("gap: 1 s");
+	}
+
+	@Test
+	void aFailureGoesOnceItsFixHasPassed() throws IOException {
+		assertThat(page("bbbbbbbb", run("cccccccc", 3, true), FAILED, run("aaaaaaaa", 2, true))).contains(OPEN);
+		assertThat(page("bbbbbbbb", FAILED, run("bbbbbbbb", 2, true))).doesNotContain(OPEN);
+	}
+
+	@Test
+	void anExcuseDoesNotCoverAnotherRun() throws IOException {
+		assertThat(page("bbbbbbbb", FAILED, run("bbbbbbbb", 2, false), run("cccccccc", 3, true)))
+			.contains("01-restore** at bbbbbbbb: The cause isn't known yet.");
+	}
+
+	private static String page(String fixed, Run... runs) throws IOException {
+		return new ResultsPage(List.of(new Suite("demo", "Restores.", List.of("01-restore", "02-verify"))),
+				List.of(runs),
+				Map.of(new Failure(FAILED, "01-restore").id(), new Failure.Excuse("A full disk.", fixed)))
+			.markdown();
+	}
+
+	private static Run run(String commit, int day, boolean passed) {
+		return new Run("demo", commit, "2030-01-0" + day + "T00:00:00Z", List.of("patroni 4"),
+				List.of(new Run.Step("01-restore", passed, List.of("gap: " + day + " s"))));
+	}
+
+}

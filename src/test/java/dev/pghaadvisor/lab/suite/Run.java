@@ -1,0 +1,44 @@
+package dev.pghaadvisor.lab.suite;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+
+import tools.jackson.databind.json.JsonMapper;
+
+/**
+ * One run of a suite, which is one line in {@code runs.jsonl}.
+ *
+ * @param commit the commit that was tested
+ * @param started the time in UTC, or only the date if the commit is the one that recorded
+ * the result
+ * @param steps the steps that ran
+ */
+record Run(String suite, String commit, String started, List<String> versions, List<Step> steps) {
+
+	static final Path RECORDS = Path.of("src/test/resources/records/runs.jsonl");
+
+	Run {
+		if (!commit.matches("[0-9a-f]{8,40}")) {
+			throw new IllegalArgumentException("A result must name its commit, not '" + commit + "'");
+		}
+	}
+
+	record Step(String name, boolean passed, List<String> figures) {
+	}
+
+	/** Returns the recorded runs, oldest first. */
+	static List<Run> recorded() throws IOException {
+		return Files.readAllLines(RECORDS)
+			.stream()
+			.map((line) -> JsonMapper.shared().readValue(line, Run.class))
+			.toList();
+	}
+
+	Optional<Step> step(String name) {
+		return this.steps.stream().filter((step) -> step.name().equals(name)).findFirst();
+	}
+
+}

@@ -1,0 +1,99 @@
+package dev.pghaadvisor.lab.suite;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+
+import dev.pghaadvisor.support.Command;
+import dev.pghaadvisor.support.Output;
+import dev.pghaadvisor.support.Requirement;
+import dev.pghaadvisor.support.Requires;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+/** Runs {@code .ci/lab} in a small repository, with a stand-in for Maven. */
+@Requires(Requirement.GIT)
+class RunnerTests {
+
+	private static final String MAVEN = """
+			#!/bin/sh
+			suite=$(echo "$*" | sed -n 's/.*-Dlab.suite=\\([^ ]*\\).*/\\1/p')
+			[ -n "$suite" ] || exit 0
+			echo "ran $suite"
+			[ "$suite" = "$SKIP" ] || echo "$*" >"target/lab/$suite/run.json"
+			[ "$suite" != "$STOP" ] || kill -TERM $PPID
+			[ "$suite" != "$FAIL" ]
+			""";
+
+	@TempDir
+	private Path folder;
+
+	@BeforeEach
+	void createRepository() throws IOException {
+		Files.writeString(this.folder.resolve("mvn"), MAVEN);
+		Files.copy(Path.of(".ci/lab"), Files.createDirectory(this.folder.resolve(".ci")).resolve("lab"));
+		shell("""
+				chmod +x mvn .ci/lab; echo target >.gitignore; git init -q
+				mkdir -p src/test/resources; cd src/test/resources; mkdir -p records suites/one suites/two
+				echo '# A suite.' | tee suites/one/answers.yaml >suites/two/answers.yaml
+				echo 'play tool PlayIT ? A tool.' >suites/java.txt; : >records/runs.jsonl
+				git add -A; git -c user.name=test -c user.email=test@example.org -c commit.gpgsign=false commit -qm start
+				""")
+			.orThrow();
+	}
+
+	@Test
+	void resumesAndRemembersAFailure() {
+		assertThat(shell("FAIL=one STOP=two .ci/lab").exit()).isEqualTo(130);
+		Output resumed = shell(".ci/lab");
+		assertThat(resumed.text()).contains("ran two", "one failed", "two passed")
+			.doesNotContain("ran one", "ran play");
+		assertThat(resumed.exit()).isOne();
+		assertThat(this.folder.resolve(Run.RECORDS)).content()
+			.hasLineCount(2)
+			.contains("-Dlab.commit=" + shell("git rev-parse --short=8 HEAD").orThrow().strip());
+		assertThat(shell(".ci/lab").orThrow()).contains("ran one", "ran two");
+	}
+
+	@ParameterizedTest
+	@ValueSource(strings = { ".ci/lab --restart", ".ci/lab --ansible=2.14", "echo >>mvn; .ci/lab" })
+	void anotherRunDoesNotInheritResults(String command) {
+		shell("STOP=two .ci/lab");
+		assertThat(shell(command).orThrow()).contains("ran one");
+	}
+
+	@ParameterizedTest
+	@ValueSource(strings = { "touch new; .ci/lab", ".ci/lab --no-record", ".ci/lab play --cluster any" })
+	void recordsOnlySuitesOfACommit(String command) {
+		shell(command).orThrow();
+		assertThat(this.folder.resolve(Run.RECORDS)).isEmptyFile();
+	}
+
+	@Test
+	void aSuiteThatRanNothingFails() {
+		assertThat(shell("SKIP=one .ci/lab one").exit()).isOne();
+	}
+
+	@ParameterizedTest
+	@ValueSource(strings = { "one tow", "--ansibel 2.14", "one --ansible", "--ansible one", "play", "--only 01" })
+	void refusesMistakesBeforeItBuilds(String arguments) {
+		Output refused = shell(".ci/lab " + arguments);
+		assertThat(refused.exit()).isEqualTo(2);
+		assertThat(refused.text()).hasLineCount(1);
+	}
+
+	private Output shell(String script) {
+		Map<String, String> environment = new HashMap<>(System.getenv());
+		Requirement.GIT.addTo(environment);
+		return new Command(List.of("sh", "-ec", "PATH=$PWD:$PATH\n" + script), environment, this.folder, 120).run();
+	}
+
+}

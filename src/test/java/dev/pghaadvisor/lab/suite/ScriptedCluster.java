@@ -1,0 +1,158 @@
+package dev.pghaadvisor.lab.suite;
+
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.BooleanSupplier;
+import java.util.stream.Stream;
+
+import dev.pghaadvisor.advice.Advisor;
+import dev.pghaadvisor.forecast.evidence.Measurements;
+import dev.pghaadvisor.lab.LabOption;
+import dev.pghaadvisor.lab.deploy.Download;
+import dev.pghaadvisor.lab.machine.Ansible;
+import dev.pghaadvisor.lab.machine.Image;
+import dev.pghaadvisor.lab.machine.S3Server;
+import dev.pghaadvisor.lab.machine.SeaweedServer;
+import dev.pghaadvisor.lab.machine.Servers;
+import dev.pghaadvisor.plan.ClusterPlan;
+import dev.pghaadvisor.plan.OtherSite;
+import dev.pghaadvisor.plan.shape.Platform;
+import dev.pghaadvisor.request.AnswersYaml;
+import dev.pghaadvisor.request.ClusterRequest;
+import dev.pghaadvisor.rules.RuleBook;
+import dev.pghaadvisor.support.Command;
+import dev.pghaadvisor.support.Output;
+import tools.jackson.databind.json.JsonMapper;
+
+import org.springframework.test.web.servlet.assertj.MockMvcTester;
+
+/**
+ * A suite's machines. Scripts run on the admin's machine, and ask this class for what SSH
+ * can't do.
+ */
+final class ScriptedCluster implements AutoCloseable {
+
+	private static final Duration LONGEST_SCRIPT = Duration.ofHours(2);
+
+	/** Leaves room for 1 GB of data, its WAL, a restored copy and the previous data. */
+	private static final int LARGEST_DISK_GB = 16;
+
+	private final Map<String, String> addresses = new LinkedHashMap<>();
+
+	private final Suite suite;
+
+	private final MockMvcTester application;
+
+	private final Platform platform;
+
+	private final Servers servers;
+
+	/** Boots the hosts of both sites, and unpacks the bundle in {@code ~/new}. */
+	ScriptedCluster(Suite suite, MockMvcTester application) throws IOException {
+		this.suite = suite;
+		this.application = application;
+		ClusterRequest request = suite.request();
+		Map<String, String> answers = new LinkedHashMap<>(request.answers());
+		Platform wanted = Platform.of(LabOption.PLATFORM.given() ? LabOption.PLATFORM.value()
+				: answers.getOrDefault("platform", Platform.DEBIAN_13.id()));
+		this.platform = Ansible.of(LabOption.ANSIBLE.value(), wanted).hostsFor(wanted);
+		answers.put("platform", this.platform.id());
+		ClusterPlan plan = new Advisor(RuleBook.bundled(), Measurements.of(Map.of()))
+			.consult(answers, request.inventory())
+			.plan();
+		Stream.concat(Stream.of(plan), OtherSite.of(plan).map(OtherSite::plan).stream())
+			.flatMap((site) -> site.allHosts().stream())
+			.forEach((host) -> this.addresses.put(host.name().value(), host.address().value()));
+		int walDiskGb = Integer.parseInt(request.inventory().getOrDefault("walDiskGb", LARGEST_DISK_GB).toString());
+		System.out.println("Booting " + this.addresses.keySet() + " with " + this.platform.title());
+		this.servers = Servers.boot(this.platform, this.addresses, plan.inventory().networkInterface().value(),
+				Math.min(LARGEST_DISK_GB, 4 * walDiskGb));
+		this.servers.enclosure()
+			.script("mkdir \"$2\"; cd \"$1\"; cp -r suites lab stored \"$2\"; chmod -R a+rX \"$2\"",
+					Suite.FOLDER.toAbsolutePath().getParent().toString(), this.servers.place("resources"));
+		this.servers.give(AnswersYaml.NAME,
+				JsonMapper.shared().writeValueAsBytes(Map.of("answers", answers, "inventory", request.inventory())));
+		generate("answers");
+		this.servers
+			.as("unzip -q answers.zip -d first && ln -s first new && cp resources/lab/writer.py . && : >request")
+			.run()
+			.orThrow();
+	}
+
+	Output run(String script, Path log) throws IOException, InterruptedException {
+		Command command = this.servers
+			.as(Servers.ANSIBLE + " bash resources/suites/run.sh " + this.suite.name() + " " + script);
+		Process process = command.start(ProcessBuilder.Redirect.to(log.toFile()));
+		try {
+			serve(LONGEST_SCRIPT, process::isAlive);
+		}
+		finally {
+			process.destroyForcibly();
+		}
+		return new Output(command, process.waitFor(), new String(Files.readAllBytes(log), StandardCharsets.UTF_8));
+	}
+
+	/** Answers the requests of the shell function {@code lab}. */
+	void serve(Duration limit, BooleanSupplier needed) throws IOException, InterruptedException {
+		Instant end = Instant.now().plus(limit);
+		while (needed.getAsBoolean() && Instant.now().isBefore(end)) {
+			String request = new String(this.servers.take("request"), StandardCharsets.UTF_8);
+			if (request.endsWith("\n")) {
+				perform(List.of(request.strip().split(" ")));
+				this.servers.give("request", new byte[0]);
+			}
+			Thread.sleep(200);
+		}
+	}
+
+	private void perform(List<String> words) throws IOException {
+		String name = (words.size() > 1) ? words.get(1) : "";
+		switch (words.get(0)) {
+			case "power-off" -> this.servers.powerOff(name);
+			case "power-on" -> this.servers.powerOn(name, this.addresses.get(name));
+			case "replace" -> this.servers.replace(name, this.addresses.get(name));
+			case "cut" -> this.servers.network().cut(name);
+			case "heal" -> this.servers.network().heal(name);
+			case "add" -> {
+				this.addresses.put(name, words.get(2));
+				this.servers.add(name, words.get(2), (words.size() > 3) ? Platform.of(words.get(3)) : this.platform);
+			}
+			case "bundle" -> generate(name);
+			case "packages" -> this.servers.give("extra.tar",
+					Files.readAllBytes(Image.server(this.platform).extra(name, words.subList(2, words.size()))));
+			case "s3proxy" -> S3Server.start(this.servers);
+			case "seaweedfs" -> SeaweedServer.start(this.servers);
+			default ->
+				throw new IllegalArgumentException("The lab can't " + words.get(0) + ". docs/lab.md lists its verbs.");
+		}
+	}
+
+	/** Turns the admin's NAME.yaml into NAME.zip. */
+	private void generate(String name) {
+		ClusterRequest request = AnswersYaml.read(name + ".yaml", this.servers.take(name + ".yaml")).request();
+		Map<String, Object> body = new HashMap<>(
+				Map.of("answers", request.answers(), "inventory", request.inventory()));
+		if (request.rulesVersion() != null) {
+			body.put("rulesVersion", request.rulesVersion());
+		}
+		this.servers.give(name + ".zip", Download.ofBody(this.application, body).zip());
+	}
+
+	String shell() {
+		return String.join(" ", this.servers.person());
+	}
+
+	@Override
+	public void close() {
+		this.servers.close();
+	}
+
+}

@@ -1,6 +1,0 @@
-next full
-start_writer
-play reshape.yml -e really=yes
-stop_load "simple to full, with HAProxy on new hosts"
-holds_vip lb1 || holds_vip lb2
-play verify.yml

@@ -1,0 +1,1 @@
+. "$suites/add-ons/00-set-up.sh"

@@ -1,0 +1,1 @@
+. "$suites/add-ons/01-add-to-a-running-cluster.sh"

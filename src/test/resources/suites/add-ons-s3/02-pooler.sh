@@ -1,0 +1,1 @@
+. "$suites/add-ons/02-pooler.sh"

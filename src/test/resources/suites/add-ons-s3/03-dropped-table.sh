@@ -1,0 +1,1 @@
+. "$suites/add-ons/03-dropped-table.sh"

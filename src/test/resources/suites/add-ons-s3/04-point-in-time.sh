@@ -1,0 +1,1 @@
+. "$suites/add-ons/04-point-in-time.sh"

@@ -1,0 +1,1 @@
+. "$suites/add-ons/05-replica-from-the-repository.sh"

@@ -1,0 +1,1 @@
+. "$suites/add-ons/06-repository-down.sh"

@@ -1,0 +1,1 @@
+. "$suites/add-ons/07-dropped-wal.sh"

@@ -1,0 +1,1 @@
+. "$suites/add-ons/08-bad-repository.sh"

@@ -1,0 +1,1 @@
+. "$suites/add-ons/09-alerts.sh"

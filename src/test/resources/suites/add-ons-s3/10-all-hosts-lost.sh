@@ -1,0 +1,1 @@
+. "$suites/add-ons/10-all-hosts-lost.sh"

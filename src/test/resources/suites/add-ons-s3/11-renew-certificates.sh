@@ -1,0 +1,1 @@
+. "$suites/add-ons/11-renew-certificates.sh"

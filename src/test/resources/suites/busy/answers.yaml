@@ -1,0 +1,13 @@
+# Takes backups of 1 GB under load, and interrupts restores.
+# Replication is asynchronous, so that electing the wrong member loses commits.
+answers:
+  criticality: internal
+  rto: 30s
+  rpo: seconds
+  pooler: transaction
+  backups: s3
+  monitoring: none
+inventory:
+  walDiskGb: 8
+  s3Endpoint: 192.0.2.41:9000
+  s3Bucket: backups

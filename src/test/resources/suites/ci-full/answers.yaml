@@ -1,0 +1,11 @@
+# Installs the full design with a pooler and backups, switches over, fails over and restores.
+answers:
+  criticality: internal
+  rto: 30s
+  rpo: zero
+  read-scaling: now
+  hosts: three
+  pooler: transaction
+  backups: host
+inventory:
+  walDiskGb: 4

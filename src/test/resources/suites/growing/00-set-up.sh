@@ -1,0 +1,8 @@
+lab seaweedfs
+# Commit c7441740 generated this bundle for the same answers.
+cd ~
+rm -r first
+unzip -q resources/stored/bundle-with-backups.zip -d first
+cd first/main-*
+s3_keys
+deploy

@@ -1,0 +1,12 @@
+# Changes the settings, design and hosts of an earlier release's cluster.
+answers:
+  criticality: internal
+  rto: 30s
+  rpo: seconds
+  pooler: transaction
+  backups: s3
+  monitoring: none
+inventory:
+  walDiskGb: 8
+  s3Endpoint: 192.0.2.41:9000
+  s3Bucket: backups

@@ -1,0 +1,12 @@
+# Imports standalone servers with each method while a client writes to them.
+answers:
+  criticality: internal
+  rto: 30s
+  rpo: zero
+  existing-data: other
+  backups: host
+  pooler: transaction
+inventory:
+  walDiskGb: 4
+  importedRoles: [shop shop]
+  postgresqlSettings: { timezone: Europe/Berlin }

@@ -1,0 +1,2 @@
+deploy
+play verify.yml

@@ -1,0 +1,11 @@
+# Tests strict synchronous mode, the reporting replica and preloaded libraries.
+answers:
+  criticality: revenue
+  rto: 30s
+  rpo: zero
+  hosts: three
+  without-standby: stop
+  reporting: replica
+  extensions: preloaded
+inventory:
+  preloadLibraries: [pg_stat_statements, auto_explain]

@@ -1,0 +1,7 @@
+# Replaces the leader's destroyed host, and adds another host.
+answers:
+  criticality: internal
+  rto: 30s
+  rpo: zero
+inventory:
+  walDiskGb: 4

@@ -1,0 +1,1 @@
+. "$suites/two-servers/02-switch.sh"

@@ -1,0 +1,1 @@
+. "$suites/two-servers/04-take-over.sh"

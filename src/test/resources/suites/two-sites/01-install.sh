@@ -1,0 +1,1 @@
+. "$suites/two-servers/01-install.sh"

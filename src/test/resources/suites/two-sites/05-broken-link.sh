@@ -1,0 +1,1 @@
+. "$suites/two-servers/05-broken-link.sh"

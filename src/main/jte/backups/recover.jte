@@ -22,7 +22,7 @@
   tasks:
 @template.backups.survey(playbook = "recover.yml", everyHost = false)
 
-@template.backups.options(options = ", database: [db, dbname]")
+@template.backups.options(options = ", database: [dbname]")
 
     - name: Check the variables
       ansible.builtin.fail:

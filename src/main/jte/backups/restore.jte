@@ -87,7 +87,7 @@
     worker: "{{ groups.postgresql[0] }}"
     kind: cluster
     # Status 75 means that the step is still running. The tasks that wait for it inherit their block's condition.
-    failed_job: "{{ job is defined and job.rc not in [0, 75] }}"
+    failed_job: "{{ job.rc is defined and job.rc not in [0, 75] }}"
   tasks:
     - name: Record the restore on every host
       ansible.builtin.command:

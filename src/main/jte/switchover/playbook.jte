@@ -12,7 +12,7 @@
   any_errors_fatal: true
   gather_facts: false
   tasks:
-@template.bundle.misspelt(options = ", to: [candidate, host, target, leader], drain: [wait, timeout]", state = "Nothing was changed.")
+@template.bundle.misspelt(options = ", to: [candidate, host, target, leader], drain: []", state = "Nothing was changed.")
 
     # Other playbooks have this option. Ignoring it would move the leader.
     - name: There is nothing to cancel

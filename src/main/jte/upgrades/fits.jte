@@ -14,7 +14,7 @@
       when: ansible_play_hosts | length != groups.all | length or ansible_check_mode
       run_once: true
 
-@template.bundle.misspelt(options = "", state = "{{ untouched }}")
+@template.bundle.misspelt(options = purpose.equals("update") ? ", extensions: [], drain: []" : "", state = "{{ untouched }}")
 
     - name: The options are yes or no
       ansible.builtin.fail:

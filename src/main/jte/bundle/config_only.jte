@@ -26,6 +26,8 @@ On your machine, create the passwords${cluster.tls() ? " and certificates" : ""}
 
     sh prepare.sh
 
+@template.bundle.git(cluster = cluster)
+
 ## 2. Add the repositories
 
 Run all remaining commands as root. Patroni needs packages from EPEL and CRB. On RHEL itself, enable them with `subscription-manager` and EPEL's release package instead of the first two lines.

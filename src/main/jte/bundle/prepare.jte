@@ -1,3 +1,4 @@
+@import dev.pghaadvisor.bundle.GitIgnore
 @import dev.pghaadvisor.bundle.Snippet
 @param dev.pghaadvisor.bundle.Cluster cluster
 #!/bin/sh
@@ -100,6 +101,19 @@ if [ -n "$old" ]; then
 	@endif
 	@endif
 fi
+
+# Your own .gitignore might have replaced the bundle's, and "cp *" leaves it behind.
+while read -r pattern; do
+	grep -qsxF "$pattern" .gitignore || printf '\n%s\n' "$pattern" >>.gitignore
+done <<'PATTERNS'
+${String.join("\n", GitIgnore.PATTERNS)}
+PATTERNS
+# These are only notes, because a repository can be encrypted, or older than its cluster.
+[ -z "$(git ls-files -ci --exclude-per-directory=.gitignore secrets hosts 2>/dev/null)" ] ||
+	printf '%s\n' "prepare.sh: note: git tracks passwords or keys. Replace them if others can read the history. To stop tracking them, run:" \
+		"  cd '$(pwd)' && git ls-files -ciz --exclude-per-directory=.gitignore secrets hosts | xargs -0 git rm -qf --cached" >&2
+[ -n "$old" ] || [ -e secrets/replication ] || [ -z "$(git ls-files prepare.sh 2>/dev/null)" ] ||
+	echo "prepare.sh: note: git doesn't keep secrets, so this run creates new ones. If the cluster already exists, make another clone and restore its secrets/ first" >&2
 
 @if(cluster.paired() && !cluster.second())
 @template.standby.before_prepare(cluster = cluster)

@@ -6,20 +6,56 @@
   any_errors_fatal: true
   gather_facts: false
   tasks:
-    # Ansible ignores a misspelt variable, so the playbook would use its default. This task looks for names that people
-    # use instead, and for names with nearly the same letters.
+    # Ansible ignores a misspelt variable, so the playbook would use its default. A variable is only refused if it comes
+    # from -e, its name resembles an option's, and its value suits that option.
     - name: Check for misspelt variables
-      ansible.builtin.fail:
-        msg: "{{ unknown }}. Did you mean {{ item.key }}? Nothing was changed."
       vars:
-        unknown: >-
-          There is no variable{% for name in hostvars[inventory_hostname] if name != item.key and (name | lower in item.value
-          or name | lower | list | symmetric_difference(item.key | list) | length <= item.key | length // 3) %} {{ name }}{% endfor %}
-      with_dict: {cancel: [abort, stop, undo], to: [candidate, host, target, leader], drain: [wait, timeout]}
-      loop_control:
-        label: "{{ item.key }}"
-      when: unknown != 'There is no variable'
-      run_once: true
+        # Each option, with the names that people use instead.
+        pg_ha_options: {cancel: [abort, stop, undo, cancelled, canceled, cansle], to: [candidate, host, target, leader], drain: []}
+        pg_ha_yes: y|yes|true|on|1
+        pg_ha_values:
+          to: "{{ groups.postgresql | map('regex_escape') | join('|') }}|first|second|latest|[0-9]{4}-[0-9-]{5}.+"
+          database: '[\w-]+'
+          drain: '[0-9]+'
+          method: physical|logical|dump
+          rejoin: rewind|copy
+          stage: check|copy|status|cutover|back
+        # Matches two words that differ by one added, missing or wrong letter.
+        pg_ha_one_slip: '(\w*)\w?(\w*) \1\w?\2$'
+        pg_ha_similar: >-
+          names{% for name in hostvars[inventory_hostname] if name is string and name is match('[A-Za-z_][A-Za-z0-9_]*$')
+          and name not in pg_ha_options %}{% for option in pg_ha_options
+          if (name | lower ~ ' ' ~ option) is match(pg_ha_one_slip) or name | lower | sort == option | sort
+          or name | lower in pg_ha_options[option] and option not in hostvars[inventory_hostname]
+          %} {{ name }}:{{ option }}{% endfor %}{% endfor %}
+        pg_ha_suspects: "{{ pg_ha_similar.split()[1:] | map('split', ':') | list }}"
+      block:
+        # Only -e outranks a fact ("Understanding variable precedence" in Ansible's manual). The cluster's hosts keep their values.
+        - name: Find out which similar names come from -e # noqa: var-naming[no-jinja]
+          ansible.builtin.set_fact:
+            "{{ item[0] }}": ""
+          loop: "{{ pg_ha_suspects }}"
+          delegate_to: localhost
+          delegate_facts: true
+          run_once: true
+
+        - name: Stop at a misspelt option
+          ansible.builtin.fail:
+            msg: "There is no variable {{ item[0] }}. Did you mean {{ item[1] }}? Nothing was changed."
+          loop: "{{ pg_ha_suspects }}"
+          when: hostvars.localhost[item[0]] | default('') | string is match('(?i)(' ~ pg_ha_values.get(item[1], pg_ha_yes) ~ ')$')
+          run_once: true
+
+        # For example, "stage: production" in group_vars. A value from -e still wins, and is checked later.
+        - name: Ignore your own variables that share an option's name # noqa: var-naming[no-jinja]
+          ansible.builtin.set_fact:
+            "{{ item.key }}": "{{ item.value }}"
+          loop: >-
+            {{ {'drain': 5, 'extensions': 'no', 'keep': 'no', 'method': '', 'stage': 'check'} | dict2items
+            | selectattr('key', 'in', pg_ha_options) | list }}
+          when:
+            - item.key in hostvars[inventory_hostname]
+            - hostvars[inventory_hostname][item.key] | default('') | string is not match('(?i)(' ~ pg_ha_values.get(item.key, pg_ha_yes) ~ ')$')
 
 
     # Other playbooks have this option. Ignoring it would move the leader.

@@ -41,6 +41,7 @@ public final class Bundles {
 
 	private static List<BundleFile> folder(Cluster cluster, List<BundleFile> more) {
 		List<BundleFile> files = new ArrayList<>(more);
+		files.add(GitIgnore.file());
 		files.add(runnable(cluster, "prepare.sh", "prepare"));
 		List<BundleFile> own = cluster.platform().installed() ? installer(cluster) : configOnly(cluster);
 		files.addAll(cluster.paired() ? PairedFiles.of(cluster, own) : own);
@@ -137,6 +138,7 @@ public final class Bundles {
 
 	private static String checksums(List<BundleFile> files) {
 		return files.stream()
+			.filter((file) -> !GitIgnore.isAt(file.path()))
 			.sorted(Comparator.comparing(BundleFile::path))
 			.map((file) -> Sha256.hex(file.bytes()) + "  " + file.path() + "\n")
 			.collect(Collectors.joining());

@@ -6,6 +6,7 @@ import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
+import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashMap;
@@ -16,6 +17,7 @@ import java.util.regex.Pattern;
 
 import dev.pghaadvisor.bundle.Bundle;
 import dev.pghaadvisor.bundle.BundleFile;
+import dev.pghaadvisor.bundle.GitIgnore;
 import dev.pghaadvisor.bundle.Sha256;
 
 /**
@@ -84,7 +86,7 @@ final class BundleOutput {
 		for (BundleFile file : this.bundle.files().values()) {
 			boolean replaceable = file.path().equals(SUMS) ? !this.shipped.isEmpty() : isAsShipped(file.path());
 			if (Files.exists(this.folder.resolve(file.path()), LinkOption.NOFOLLOW_LINKS) && !replaceable
-					&& !isCurrent(file)) {
+					&& !isCurrent(file) && !GitIgnore.isAt(file.path())) {
 				edited.add(this.folder.resolve(file.path()).toString());
 			}
 		}
@@ -111,7 +113,12 @@ final class BundleOutput {
 
 	private void update() throws IOException {
 		for (BundleFile file : this.bundle.files().values()) {
-			if (!file.path().equals(SUMS) && !isCurrent(file)) {
+			if (GitIgnore.isAt(file.path())
+					&& Files.isRegularFile(this.folder.resolve(file.path()), LinkOption.NOFOLLOW_LINKS)) {
+				Files.writeString(this.folder.resolve(file.path()), GitIgnore.missingFrom(text(file.path())),
+						StandardOpenOption.APPEND);
+			}
+			else if (!file.path().equals(SUMS) && !isCurrent(file)) {
 				replace(this.folder.resolve(file.path()), file.bytes(), file.isRunnable());
 			}
 		}

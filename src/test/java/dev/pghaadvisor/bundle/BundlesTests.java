@@ -69,7 +69,7 @@ class BundlesTests {
 			named.add(path);
 		});
 		Set<String> others = new TreeSet<>(bundle.files().keySet());
-		others.remove("SHA256SUMS");
+		others.removeAll(Set.of("SHA256SUMS", ".gitignore"));
 		assertThat(named).isEqualTo(others);
 	}
 

@@ -195,8 +195,16 @@ class CommandsTests {
 		assertThat(bundle()).isZero();
 		try (Stream<Path> files = Files.walk(this.output)) {
 			assertThat(files.filter(Files::isRegularFile))
-				.hasSize(Files.readAllLines(this.output.resolve("SHA256SUMS")).size() + 1);
+				.hasSize(Files.readAllLines(this.output.resolve("SHA256SUMS")).size() + 2);
 		}
+	}
+
+	@Test
+	void addsToTheUsersOwnIgnoreFileOnce() throws IOException {
+		Path ignored = Files.writeString(Files.createDirectories(this.output).resolve(".gitignore"), "notes");
+		assertThat(bundle()).isZero();
+		assertThat(bundle()).isZero();
+		assertThat(Files.readAllLines(ignored)).startsWith("notes", "/secrets").doesNotHaveDuplicates();
 	}
 
 	private int bundle() {

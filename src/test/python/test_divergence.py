@@ -40,6 +40,11 @@ class DivergenceTests(HostTest):
         divergence.repair()
         self.assertEqual(self.command.call_count, 2)
 
+    def test_a_standby_site_is_left_alone(self) -> None:
+        self.leader["role"] = "standby_leader"
+        divergence.repair()
+        self.command.assert_not_called()
+
     def test_other_members_are_left_alone(self) -> None:
         diverged = self.member
         for change in (

@@ -15,7 +15,8 @@ def decide(first=LEADS, second=FOLLOWS, **options):
     for site, survey in (("a", first), ("b", second)):
         if survey is not None:
             shared = {key: survey[key] for key in ("standby", "switching", "paused") if key in survey}
-            surveys += [{"name": f"{site}1", **shared}, {"name": f"{site}2", **survey}]
+            shared["system"] = survey.get("system", "71")
+            surveys += [{"name": f"{site}1", **shared}, {"name": f"{site}2", **shared, **survey}]
     request = {"to": "second", "fenced": "no", "rejoin": "", "cancel": "no", "really": "yes", "partial": False}
     return plan({**request, **options, "hosts": ["a1", "a2", "b1", "b2"], "second": ["b1", "b2"], "surveys": surveys})
 
@@ -46,6 +47,18 @@ class SitePlanTests(unittest.TestCase):
             result = decide(first, LEADS, fenced="yes")
             self.assertEqual((result.worker, result.stop), ("", []))
 
+    def test_a_site_with_other_data_is_not_called_the_standby(self):
+        empty = {**LEADS, "system": "72", "lag": None}
+        for survivor, both in (("second", (empty, FOLLOWS)), ("first", (FOLLOWS, empty))):
+            said = " ".join(decide(*both, to="", really="no").lines)
+            self.assertNotIn("is the standby", said)
+            self.assertRegex(said, f"stop patroni .*to={survivor} -e fenced=yes.*to={survivor} -e rejoin=copy")
+        self.assertIn("has no data", decide(second={**FOLLOWS, "system": ""}, to="", really="no").lines[1])
+
+    def test_the_surviving_copy_can_replace_an_empty_site(self):
+        self.assertEqual(decide({"system": "72"}, fenced="yes").step, "take-over")
+        self.assertEqual(decide({"system": "72"}, LEADS, rejoin="copy").step, "copy")
+
     def test_unsafe_changes_are_refused(self):
         for reason, arguments in (
             ("still accepts writes", {"fenced": "yes"}),
@@ -60,6 +73,8 @@ class SitePlanTests(unittest.TestCase):
             ("Start a1, a2 first", {"first": None, "second": LEADS, "rejoin": "copy"}),
             ("doesn't follow yet", {"first": {"paused": True}, "second": LEADS, "to": "first"}),
             ("promoted last", {"second": {"term": 3}, "to": "first", "rejoin": "rewind"}),
+            ("same cluster", {"first": {**LEADS, "system": "72"}}),
+            ("same cluster", {"first": {**LEADS, "system": "72"}, "to": "first", "rejoin": "rewind"}),
             ("has no leader", {"second": None}),
             ("to=first or", {"to": "secnod"}),
             ("to=first or", {"to": ""}),

@@ -64,6 +64,10 @@ The table estimates the time to fetch the backup, assuming that the data doesn't
 
 ### If all database hosts are destroyed
 
+@if(cluster.paired())
+**If the other site still has the data, take over there instead,** as described in STANDBY.md. It usually has later commits than the backups. Use these steps only if both sites are lost, and add `-e start_empty=yes` in step 3.
+
+@endif
 You lose up to ${Restore.ARCHIVE_TIMEOUT} s of writes, or more if archiving was behind.
 
 1. Stop the applications, or they will write to an empty database.

@@ -101,7 +101,15 @@ bootstrap:
     postgresql:
       # A former leader rejoins using pg_rewind instead of a full clone. pg_rewind needs the data checksums that are
       # enabled under initdb below.
+      @if(host.paired())
+      # If a rewind fails, Patroni deletes the member's data and clones the leader. A standby would do both to match
+      # the other site, even an empty one. So the playbooks turn both settings off in whichever site is the standby.
+      # Don't repeat them in the postgresql section below, which overrides etcd.
+      use_pg_rewind: ${!host.second()}
+      remove_data_directory_on_rewind_failure: ${!host.second()}
+      @else
       use_pg_rewind: true
+      @endif
       use_slots: true
       parameters:
         @for(Value value : host.sharedSettings())
@@ -158,12 +166,13 @@ postgresql:
       sslmode: verify-full
       sslrootcert: ${TlsFiles.AUTHORITY}
       @endif
+  @if(!host.paired())
   # If a second failover interrupts a rewind, PostgreSQL can't start from the partly rewound data. The WAL needed
   # for another rewind might also be gone. Without this setting, the member would be stuck in "starting". With
   # this setting, Patroni rebuilds the member after any failed rewind, even one caused by stopping Patroni
   # (patroni, rewind.py, execute). Don't stop Patroni while its log shows "running pg_rewind".
   remove_data_directory_on_rewind_failure: true
-  @if(host.paired())
+  @else
   # Don't promote this member after the other site has taken over.
   pre_promote: /usr/local/sbin/pg-ha-may-promote
   @endif

@@ -14,7 +14,7 @@ Also remove the cluster's state from etcd. On each etcd host, as root:
     systemctl stop etcd && rm -r /var/lib/etcd/${cluster.name()}/member
 
 @endif
-Then run `ansible-playbook site.yml` on your machine.${cluster.addOns().backedUp() ? " The playbook detects the old cluster's backups, stops and explains how to continue." : ""}
+Then run `ansible-playbook site.yml` on your machine.${cluster.addOns().backedUp() ? " The playbook detects the old cluster's backups, stops and explains how to continue." : ""}${cluster.paired() ? " If the other site leads, the playbook copies it. To start over in both sites, delete the data in both. Then begin with the first site, and add `-e start_empty=yes`." : ""}
 
 ### Clean up the hosts
 

@@ -1,4 +1,6 @@
 @param dev.pghaadvisor.bundle.Cluster cluster
+# With this file, site.yml doesn't create an empty first site unless you confirm it.
+[ -z "$old" ] || [ ! -e "$old/secrets/site-paired" ] || cp "$old/secrets/site-paired" secrets/
 set --
 [ -z "$verb" ] || set -- "$verb"
 [ -z "$old" ] || [ ! -d "$old/second/secrets" ] || set -- --from "$old/second"

@@ -78,6 +78,11 @@
         msg: "{{ plan.lines }}"
       run_once: true
 
+    - name: Allow this one rewind
+      ansible.builtin.command: /usr/local/sbin/pg-ha-site allow-rewind
+      changed_when: true
+      when: plan.step == 'rewind' and inventory_hostname == plan.worker
+
     - name: Stop the other site's members
       ansible.builtin.command: /usr/local/sbin/pg-ha-site stop
       changed_when: true

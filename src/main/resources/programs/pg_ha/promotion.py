@@ -41,6 +41,8 @@ def survey() -> None:
         lag=site_link.lag(),
         other_writable=standby and leader and site_link.other_accepts_writes(),
         busy=next((name for name in UNFINISHED if (PENDING / name).exists()), ""),
+        system=site_switch.system(),
+        unprotected=sites.unprotected(settings),
     )
     print(json.dumps(dataclasses.asdict(found)))
 
@@ -51,6 +53,10 @@ def plan() -> None:
 
 def check() -> None:
     settings = ask("/config")
+    if any(each(site_rejoin.is_foreign).values()):
+        raise Failure("The two sites hold different clusters. To see your choices, run promote.yml without options.")
+    if sites.unprotected(settings):
+        raise Failure("This standby would discard data to match the other site. Run site.yml to turn that off.")
     if not sites.follows(settings) and site_link.slot() not in (settings.get("slots") or {}):
         print("The other site hasn't been installed yet.")
         return
@@ -62,7 +68,7 @@ def check() -> None:
             raise Failure(f"This host can't log in to {address} in the other site: {problem}") from None
     if sites.follows(settings):
         if holds_the_lock() and not site_link.receives():
-            raise Failure("This site is the standby, but it doesn't stream. See journalctl -u patroni.")
+            raise Failure("This site is the standby, but it doesn't stream. See journalctl -u patroni and STANDBY.md.")
     elif site_link.other_leader():
         raise Failure("The other site leads, but this one isn't its standby. See STANDBY.md.")
     elif holds_the_lock() and site_link.lag() is None:
@@ -111,6 +117,10 @@ def main(words: Sequence[str]) -> None:
         "cancel-fenced": lambda: site_switch.cancel(fenced=True),
         "take-over": site_switch.take_over,
         "found": site_rejoin.found,
+        "found-again": lambda: site_rejoin.found(paired=True),
+        "found-empty": lambda: site_rejoin.found(confirmed=True),
+        "protect": site_rejoin.protect,
+        "allow-rewind": site_rejoin.allow_rewind,
         "attach": site_rejoin.attach,
         "stop": site_rejoin.stop,
         "clear": site_rejoin.clear,

@@ -5,7 +5,7 @@ from collections.abc import Callable
 from concurrent.futures import ThreadPoolExecutor
 from typing import TypeVar
 
-from pg_ha import config, logins
+from pg_ha import config, logins, sites
 from pg_ha.patroni import Json, ask
 from pg_ha.system import Failure, run
 
@@ -93,11 +93,27 @@ def term(settings: Json) -> int:
 
 def leading(new_term: int) -> Json:
     """Returns the change that makes a site lead. Patroni deletes a key whose new value is null."""
-    return {"standby_cluster": None, "slots": {slot(): {"type": "physical"}}, TERM: new_term}
+    return {
+        "standby_cluster": None,
+        "slots": {slot(): {"type": "physical"}},
+        "postgresql": sites.repairs(allowed=True),
+        TERM: new_term,
+    }
+
+
+def following() -> Json:
+    """Returns the change that makes this site the standby."""
+    return {
+        "standby_cluster": sites.standby_cluster(),
+        "slots": {slot(): None},
+        "postgresql": sites.repairs(allowed=False),
+    }
 
 
 def reserve_wal(leader: str) -> None:
     """Has the other site keep WAL for this one, up to max_slot_wal_keep_size."""
     if slot() not in (ask("/config", host=leader).get("slots") or {}):
         ask("/config", {"slots": leading(0)["slots"]}, leader)
+    # Patroni 3.0 caches the slots, and doesn't notice that a physical one was dropped (patroni, slots.py).
+    attempt(lambda: replicate(leader, f"CREATE_REPLICATION_SLOT {slot()} PHYSICAL RESERVE_WAL"))
     until("the slot on the other site", 120, lambda: "physical" in replicate(leader, f"READ_REPLICATION_SLOT {slot()}"))

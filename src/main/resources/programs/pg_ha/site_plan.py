@@ -31,6 +31,10 @@ class Survey:
     other_writable: bool = False
     # An unfinished playbook.
     busy: str = ""
+    # The system identifier of its data, if it has any.
+    system: str = ""
+    # Its site is a standby that would discard data to match the other site.
+    unprotected: bool = False
 
 
 @dataclass
@@ -67,7 +71,11 @@ class Site:
     def missing(self) -> list[str]:
         return [name for name in self.hosts if name not in self.names]
 
-    def state(self) -> str:
+    @property
+    def system(self) -> str:
+        return next((host.system for host in (self.writer, self.leader, *self.seen) if host and host.system), "")
+
+    def state(self, *, foreign: bool) -> str:
         if not self.seen:
             return f"The {self.name} site doesn't answer."
         missing = f" No answer from {', '.join(self.missing)}." if self.missing else ""
@@ -77,6 +85,10 @@ class Site:
             return f"The {self.name} site accepts writes on {self.writer.name}. {standby}{missing}"
         if self.switching:
             return f"The {self.name} site is closed for an unfinished switch.{missing}"
+        if foreign:
+            return f"The {self.name} site accepts no writes, and can't follow the other site.{missing}"
+        if not self.system:
+            return f"The {self.name} site has no data on {', '.join(self.names)}.{missing}"
         role = "is the standby" if self.standby else "accepts no writes, and isn't a standby"
         return f"The {self.name} site {role}.{missing}"
 
@@ -107,6 +119,39 @@ def complete(*sites: Site) -> list[str]:
     return [site.hosts[0] for site in sites if not site.missing]
 
 
+def differ(one: Site, other: Site) -> bool:
+    return bool(one.system and other.system and one.system != other.system)
+
+
+def how_to_keep(kept: Site, other: Site) -> str:
+    steps = [f"run promote.yml -e to={kept.name} -e rejoin=copy"]
+    if kept.standby:
+        steps[:0] = [
+            f"run systemctl stop patroni on {', '.join(other.hosts)}",
+            f"run promote.yml -e to={kept.name} -e fenced=yes",
+        ]
+    elif not kept.writer:
+        steps.insert(0, "start that site")
+    return f"To keep the {kept.name} site's data, {', then '.join(steps)}."
+
+
+def describe(first: Site, second: Site) -> list[str]:
+    foreign = differ(first, second)
+    lines = [site.state(foreign=foreign) for site in (first, second)]
+    if foreign:
+        lines += [
+            f"The sites hold different clusters, with the system identifiers {first.system} and {second.system}.",
+            "One site was created empty, imported or upgraded. Check which one has your data.",
+            how_to_keep(second, first),
+            how_to_keep(first, second),
+        ]
+    return lines + [
+        f"The {site.name} site would discard data to match the other site. Run site.yml there to turn that off."
+        for site in (first, second)
+        if any(host.unprotected for host in site.seen)
+    ]
+
+
 def worker(old: Site) -> str:
     if old.switching not in old.names:
         raise Failure(f"{old.switching} began a switch. Start that host, or fence its site and add -e fenced=yes.")
@@ -122,6 +167,8 @@ def cancel(sites: list[Site], *, fenced: bool) -> Plan:
 
 
 def switch(new: Site, old: Site) -> Plan:
+    if differ(new, old):
+        raise Failure("A planned switch needs the same cluster in both sites.")
     if old.switching:
         host = worker(old)
     elif not old.writer or not old.writer.leader:
@@ -158,6 +205,8 @@ def rejoin(new: Site, old: Site, method: str) -> Plan:
     if method == "copy":
         line = f"The {old.name} site stops, puts its data aside and copies the {new.name} site."
         return Plan([line], "copy", old.names[0], stop=old.names, start=old.names, settle=complete(old))
+    if differ(new, old):
+        raise Failure("A rewind needs the same cluster in both sites.")
     if old.term > new.term:
         raise Failure(f"The {old.name} site was promoted last, so a rewind would discard its commits. Use rejoin=copy.")
     line = f"The {old.name} site discards every commit that the {new.name} site doesn't have, and follows it."
@@ -208,7 +257,7 @@ def plan(request: dict[str, Any]) -> Plan:
     for name in SITES:
         hosts = [host for host in request["hosts"] if (host in request["second"]) == (name == "second")]
         sites.append(Site(name, hosts, [survey for survey in surveys if survey.name in hosts]))
-    states = [site.state() for site in sites]
+    states = describe(*sites)
     try:
         result = confirmed(request, change(request, sites))
     except Failure as refusal:

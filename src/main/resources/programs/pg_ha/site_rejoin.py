@@ -6,14 +6,17 @@ import shutil
 import time
 from pathlib import Path
 
-from pg_ha import config, patroni, sites
-from pg_ha.patroni import ask
+import yaml
+
+from pg_ha import config, logins, patroni, sites
+from pg_ha.patroni import Json, ask
 from pg_ha.site_link import (
     MARK,
     TERM,
     as_postgres,
     attempt,
     each,
+    following,
     other_leader,
     receives,
     replicate,
@@ -22,7 +25,7 @@ from pg_ha.site_link import (
     term,
     until,
 )
-from pg_ha.site_switch import runs
+from pg_ha.site_switch import runs, system
 from pg_ha.system import Failure, run, sync, write
 
 # Exists from the time that the old data is put aside until promote.yml ends. A second run keeps the new data.
@@ -30,6 +33,11 @@ NEW_COPY = Path("/var/lib/pg-ha/site-copied")
 # Patroni populates an empty etcd from this file.
 SHARED = "patroni.dynamic.json"
 PATIENCE = 180
+# Exists once this host knows that both sites have had data. site.yml keeps the same fact in secrets/.
+PAIRED = Path("/var/lib/pg-ha/site-paired")
+HACTL = "/usr/local/sbin/hactl"
+# Ends the permission to rewind if promote.yml is interrupted.
+EXPIRY = "pg-ha-site-protect"
 
 
 def data() -> Path:
@@ -47,7 +55,7 @@ def leader() -> str:
 def fetch(source: str) -> None:
     """Copies the other site's leader into this host's empty data folder."""
     settings = ask("/config", host=source)
-    # A slot that has lost its WAL can't be used again. Patroni creates a new one.
+    # A slot that has lost its WAL can't be used again.
     attempt(lambda: replicate(source, f"DROP_REPLICATION_SLOT {slot()}"))
     reserve_wal(source)
     shutil.rmtree(partial(), ignore_errors=True)
@@ -62,6 +70,7 @@ def fetch(source: str) -> None:
     settings.pop("pause", None)
     (settings.get("slots") or {}).pop(slot(), None)
     settings["standby_cluster"] = sites.standby_cluster()
+    settings["postgresql"] |= sites.repairs(allowed=False)
     for name, text in (("standby.signal", ""), (SHARED, json.dumps(settings))):
         write(partial() / name, text)
         shutil.chown(partial() / name, "postgres", "postgres")
@@ -82,12 +91,13 @@ def make_consistent() -> None:
     as_postgres("pg_ctl", "stop", "-D", str(partial()), "-m", "fast", "-t", "3600")
 
 
-def found() -> None:
+def found(*, paired: bool = False, confirmed: bool = False) -> None:
     """Runs before a site without data starts. Only the first site may create a new cluster."""
     if (data() / "PG_VERSION").exists():
         return
     if source := other_leader():
         fetch(source)
+        PAIRED.touch()
         print("Copied the other site. This site starts as its standby.")
     elif config.section("sites").text("name") == "second":
         raise Failure(
@@ -99,12 +109,49 @@ def found() -> None:
         raise Failure(
             "The second site runs, but this site has no data. Promote the second site with promote.yml first."
         )
+    elif (paired or PAIRED.exists()) and not confirmed:
+        raise Failure(
+            "This site has no data, and the second site doesn't answer. That site might have the only copy. "
+            "Take over there with promote.yml -e to=second -e fenced=yes, restore the link, and run site.yml again. "
+            "To create an empty cluster here instead, add -e start_empty=yes."
+        )
+
+
+def stored_settings() -> Json:
+    """Reads the shared settings from etcd, which also works while Patroni is stopped."""
+    return yaml.safe_load(run(HACTL, "show-config", seconds=60)) or {}
+
+
+def store(values: dict[str, bool]) -> None:
+    changes = [f"--set=postgresql.{name}={json.dumps(value)}" for name, value in values.items()]
+    run(HACTL, "edit-config", "--quiet", "--force", *changes, seconds=60)
+
+
+def protect() -> None:
+    if sites.unprotected(stored_settings()):
+        store(sites.repairs(allowed=False))
 
 
 def attach() -> None:
-    """Reserves WAL for a standby that was installed without Ansible."""
-    if sites.follows(attempt(lambda: ask("/config")) or {}) and (source := other_leader()):
+    """Protects whichever site is the standby, even an unhealthy one. Reserves WAL if this site is the standby."""
+    settings = attempt(stored_settings) or {}
+    others = each(lambda address: ask("/config", host=address, seconds=3))
+    if others or sites.follows(settings) or slot() in (settings.get("slots") or {}):
+        PAIRED.touch()
+    if sites.unprotected(settings):
+        store(sites.repairs(allowed=False))
+        print("This site is the standby, and no longer rewinds or deletes its data by itself.")
+    if exposed := [address for address, theirs in others.items() if sites.unprotected(theirs)]:
+        ask("/config", {"postgresql": sites.repairs(allowed=False)}, exposed[0])
+        print("The other site is the standby, and no longer rewinds or deletes its data by itself.")
+    if sites.follows(settings) and (source := other_leader()) and not is_foreign(source):
         reserve_wal(source)
+
+
+def is_foreign(address: str) -> bool:
+    """Returns whether that host is known to have another system identifier than this one."""
+    theirs, ours = ask("/patroni", host=address).get("database_system_identifier"), system()
+    return bool(theirs and ours and theirs != ours)
 
 
 def stop() -> None:
@@ -132,7 +179,7 @@ def copy() -> None:
         fetch(leader())
     name = config.section("cluster").text("name")
     # The old settings in etcd would make the copy a leader, and the system identifier can differ.
-    forget = "/usr/local/sbin/hactl", "remove", name
+    forget = HACTL, "remove", name
     until("the leader lock to expire", PATIENCE, lambda: run(*forget, text=f"{name}\nYes I am aware\n") or "done", 2)
     run("systemctl", "enable", "--now", "patroni.service")
     try:
@@ -143,23 +190,54 @@ def copy() -> None:
     print("This site is a new copy, and follows the other one.")
 
 
+def rewind_source() -> str:
+    source = leader()
+    if is_foreign(source):
+        raise Failure("The other site holds a different cluster. To see your choices, run promote.yml without options.")
+    return source
+
+
+def allow_rewind() -> None:
+    """Runs before the members restart, because Patroni only looks for a fork at its start if it can rewind."""
+    rewind_source()
+    attempt(lambda: run("systemctl", "stop", f"{EXPIRY}.timer"))
+    run("systemd-run", f"--unit={EXPIRY}", "--collect", "--on-active=10min", "/usr/local/sbin/pg-ha-site", "protect")
+    until("etcd in this site", PATIENCE, stored_settings)
+    store({"use_pg_rewind": True})
+
+
 def rewind() -> None:
     """Patroni demotes any leader here, and rewinds each member that has diverged."""
-    source = leader()
-    until("Patroni and etcd in this site", PATIENCE, lambda: ask("/config"))
-    reserve_wal(source)
-    following = {"standby_cluster": sites.standby_cluster(), "slots": {slot(): None}, "pause": None, MARK: None}
-    ask("/config", following | {TERM: term(ask("/config", host=source))})
+    try:
+        source = rewind_source()
+        until("Patroni and etcd in this site", PATIENCE, lambda: ask("/config"))
+        reserve_wal(source)
+        change = following() | {"pause": None, MARK: None, TERM: term(ask("/config", host=source))}
+        change["postgresql"]["use_pg_rewind"] = True
+        ask("/config", change)
+        wait_for_rewinds(source)
+    finally:
+        protect()
+    print("This site follows the other one again.")
+
+
+def wait_for_rewinds(source: str) -> None:
     end = time.monotonic() + PATIENCE
-    while not attempt(lambda: streams(source)):
+    while not attempt(lambda: streams(source) and on_timeline_of(source)):
         if time.monotonic() > end:
             raise Failure(
                 "This site doesn't stream yet. See journalctl -u patroni. If it is still rewinding or replaying WAL, "
-                "run the same command again. If the WAL that it needs is gone, use rejoin=copy. "
+                "run the same command again. If the rewind failed or its WAL is gone, use rejoin=copy. "
                 "The leading site isn't affected."
             )
         time.sleep(1)
-    print("This site follows the other one again.")
+
+
+def on_timeline_of(source: str) -> bool:
+    """Each member rewinds by itself, so the permission must last until the slowest one has finished."""
+    hosts = [source, *(member["host"] for member in ask("/cluster")["members"])]
+    answers = [logins.log_in("replication", host, "IDENTIFY_SYSTEM", "replication=true") for host in hosts]
+    return len({answer.split("|")[1] for answer in answers}) == 1
 
 
 def streams(source: str) -> bool:

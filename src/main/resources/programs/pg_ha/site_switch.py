@@ -4,6 +4,7 @@ Patroni before 4.1 demotes a cluster with an immediate shutdown, which can lose 
 in maintenance mode. That mode is stored in etcd, so the site also stays closed after a reboot.
 """
 
+import contextlib
 import re
 import shutil
 from pathlib import Path
@@ -17,11 +18,11 @@ from pg_ha.site_link import (
     as_postgres,
     attempt,
     each,
+    following,
     leading,
     other_accepts_writes,
     other_leader,
     query,
-    slot,
     term,
     until,
 )
@@ -48,6 +49,13 @@ def runs() -> bool:
 
 def control(name: str) -> str:
     return str(dict(re.findall(r"(?m)^([^:]+): +(.*)$", as_postgres("pg_controldata", data())))[name])
+
+
+def system() -> str:
+    """Returns the system identifier, which all copies of a cluster share. It is empty if this host has no data."""
+    with contextlib.suppress(Failure, KeyError):
+        return control("Database system identifier")
+    return ""
 
 
 def start() -> None:
@@ -135,7 +143,7 @@ def switch() -> None:
         # If maintenance mode ends before Patroni has seen the shutdown, it would restart this server as a leader.
         write(signal(), "")
         shutil.chown(signal(), "postgres", "postgres")
-        ask("/config", {"standby_cluster": sites.standby_cluster(), "slots": {slot(): None}})
+        ask("/config", following())
     elif not settings.get(MARK):
         return
     try:

@@ -194,6 +194,8 @@ def wanted_settings(present: Json) -> Json:
     wanted.pop("standby_cluster", None)
     if sites.follows(present):
         wanted["standby_cluster"] = sites.standby_cluster()
+    if config.has("sites"):
+        wanted["postgresql"] |= sites.repairs(allowed=not sites.follows(present))
     ours, theirs = wanted["postgresql"]["parameters"], present.get("postgresql", {}).get("parameters", {})
     command = theirs.get("archive_command") or "/bin/true"
     own_commands = ("/bin/true", config.section("patroni").text("wal_command"))

@@ -20,6 +20,20 @@ def standby_cluster() -> dict[str, Any]:
     }
 
 
+def repairs(*, allowed: bool) -> dict[str, bool]:
+    """Returns the shared settings that let Patroni rewind a member, and delete its data if the rewind fails.
+
+    Every member of a standby compares its timeline with the other site's, but not its system identifier
+    (patroni, ha.py, _handle_rewind_or_reinitialize). So only the leading site gets these repairs.
+    """
+    return {"use_pg_rewind": allowed, "remove_data_directory_on_rewind_failure": allowed}
+
+
+def unprotected(settings: dict[str, Any]) -> bool:
+    """Returns whether this is a standby that would discard data to match the other site."""
+    return follows(settings) and any(settings.get("postgresql", {}).get(name) for name in repairs(allowed=False))
+
+
 def follows(settings: dict[str, Any]) -> bool:
     """Returns whether these shared settings follow the other site, rather than nothing or an imported server."""
     slot = (settings.get("standby_cluster") or {}).get("primary_slot_name")

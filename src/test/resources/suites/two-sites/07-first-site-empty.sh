@@ -1,0 +1,1 @@
+. "$suites/two-servers/07-first-site-empty.sh"

@@ -4,7 +4,7 @@ from unittest import mock
 
 from support import HostTest
 
-from pg_ha import import_cutover, import_logical, import_physical, import_record, import_survey, servers
+from pg_ha import import_cutover, import_logical, import_physical, import_record, import_source, import_survey, servers
 from pg_ha.import_record import state
 from pg_ha.system import Failure
 
@@ -25,6 +25,8 @@ class ImportTest(HostTest):
 class CutoverTests(ImportTest):
     def setUp(self) -> None:
         super().setUp()
+        self.replace(import_source, "require_same_databases")
+        self.replace(import_source, "require_intact")
         self.prepare = self.replace(import_cutover, "prepare")
         self.drain = self.replace(import_cutover, "drain", return_value="Proven.")
         self.complete = self.replace(import_cutover, "complete_cluster")
@@ -33,7 +35,7 @@ class CutoverTests(ImportTest):
 
     def test_a_refusal_leaves_the_source_alone(self) -> None:
         self.prepare.side_effect = Failure("No.")
-        self.assertRaisesRegex(Failure, "still accepts writes", import_cutover.cut_over)
+        self.assertRaisesRegex(Failure, "hasn't closed the source", import_cutover.cut_over)
         self.drain.assert_not_called()
 
     def test_a_failed_proof_reopens_the_source(self) -> None:
@@ -124,6 +126,13 @@ class StandbyTests(HostTest):
         import_physical.become_empty()
         import_physical.become_empty()
         self.assertEqual(list(self.data.parent.glob("*/*")), [self.data / "empty"])
+
+    def test_without_the_source_the_copy_is_kept(self) -> None:
+        (self.data / "standby.signal").touch()
+        for _ in range(2):
+            import_physical.become_empty(keep_copy=True)
+        self.assertEqual(len(list(self.data.parent.glob("import-kept-*/copy"))), 1)
+        self.assertTrue((self.data / "empty").exists())
 
     def test_a_copy_that_was_promoted_by_hand_is_kept(self) -> None:
         import_physical.become_empty()

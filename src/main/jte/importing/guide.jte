@@ -47,7 +47,7 @@ After a physical copy, each host keeps the empty cluster's files in a `before-im
 
     ansible-playbook import.yml -e stage=back -e really=yes
 
-- **Before the cutover,** this deletes the copy and removes the slots from the source. No write is lost.
+- **Before the cutover,** this deletes the copy and removes the slots from the source. It first checks that the same server answers and still has its databases. Otherwise, it [keeps the copy](#if-the-source-is-lost).
 - **After the cutover,** this closes the imported databases and reopens the source. **The source has no writes from after the cutover.** They stay in the cluster, where you can read them as `postgres`. To import again, drop those databases first.
 
 Going back after the cutover needs the host that ran the import to be the leader. If the cluster is lost, make sure that it stays down. Then reopen each database on the source yourself:
@@ -55,3 +55,24 @@ Going back after the cutover needs the host that ran the import to be the leader
     SET default_transaction_read_only = off;
     ALTER DATABASE shop RESET default_transaction_read_only;
     ALTER DATABASE shop CONNECTION LIMIT -1;
+
+## If the source is lost
+
+The copy might now be the only one. Make sure that the source stays down, because the playbook can't tell a failed server from a broken link. Then open the copy:
+
+    ansible-playbook import.yml -e stage=cutover -e source_lost=yes -e really=yes
+
+- **The copy must be finished.** A dump has no rows until a cutover has loaded them.
+- **The source's last commits can be missing,** and sequences can repeat values that the source has handed out.
+- **After a logical copy, check the sequences before you start the applications.** They aren't replicated. If a numeric column owns a sequence or has it as its default, the sequence continues after that column's last value. Set all others with `setval`.
+
+To end the import without opening the copy, run this instead. It also works for an unfinished copy, or a source that you have restored:
+
+    ansible-playbook import.yml -e stage=back -e source_lost=yes -e really=yes
+
+The copy is kept as databases named `import_kept_*`, or as `import-kept-*` folders beside the data directory. Delete them once your data is safe. After either command, `site.yml` works again.
+
+Neither command changes the source. If you use it again after a cutover has closed it, [reopen its databases](#go-back). Also run this in each of them, or the source keeps WAL for the copy:
+
+    SELECT pg_drop_replication_slot(slot_name) FROM pg_replication_slots WHERE starts_with(slot_name, 'pg_ha_import');
+    DROP PUBLICATION IF EXISTS pg_ha_import;

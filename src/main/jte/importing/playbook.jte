@@ -5,6 +5,7 @@
 #   ansible-playbook import.yml -e stage=status                    shows the progress and the lag
 #   ansible-playbook import.yml -e stage=cutover -e really=yes     stops writes on the source, and opens the cluster
 #   ansible-playbook import.yml -e stage=back -e really=yes        undoes the copy, or reopens the source
+# If the source is lost, add -e source_lost=yes. Then stage=cutover opens a finished copy, and stage=back puts it aside.
 # After an interruption, run the same command again. -e method=physical, logical or dump overrides the check's choice.
 - name: Import a server
   hosts: postgresql
@@ -12,6 +13,7 @@
   gather_facts: false
   vars:
     wanted: "{{ stage | default('check') }}"
+    without_source: "{{ source_lost | default('no') | string | lower in ['yes', 'true'] }}"
     source_file: "{{ inventory_dir }}/secrets/source"
   tasks:
 @template.bundle.misspelt(options = ", stage: [step, phase, action], method: [mode, type]", state = "Nothing was changed.")
@@ -22,6 +24,8 @@
       loop:
         - wrong: "{{ wanted not in ['check', 'copy', 'status', 'cutover', 'back'] or cancel is defined }}"
           problem: The stages are check, copy, status, cutover and back.
+        - wrong: "{{ source_lost | default('no') | string | lower not in ['no', 'false'] + (['yes', 'true'] if wanted in ['cutover', 'back'] else []) }}"
+          problem: Enter source_lost=yes, and only with stage=cutover or stage=back.
         - wrong: "{{ source_file is not file }}"
           problem: "Save the source's login as secrets/source, for example: host=192.0.2.60 user=postgres password=SECRET."
         - wrong: "{{ ansible_check_mode or ansible_play_hosts | length < groups.postgresql | length }}"
@@ -57,18 +61,25 @@
           problem: There is no import. Run stage=copy first.
         - wrong: "{{ wanted in ['copy', 'cutover'] and phase == 'abandoned' }}"
           problem: Going back isn't complete. Run stage=back again.
-        - wrong: "{{ wanted == 'cutover' and phase in ['copying', 'reverted'] }}"
+        - wrong: "{{ wanted == 'cutover' and (phase == 'reverted' or phase == 'copying' and not without_source | bool) }}"
           problem: The copy isn't complete. Run stage=copy first.
         - wrong: "{{ wanted == 'copy' and phase == 'cutting-over' or wanted in ['copy', 'back'] and phase in ['committed', 'open'] }}"
           problem: The cutover has begun. Run stage=cutover again.
         - wrong: "{{ wanted == 'copy' and phase in ['copying', 'following'] and method | default(using) != using }}"
           problem: A {{ using }} copy has begun. To use another method, run stage=back first.
-        - wrong: "{{ wanted == 'cutover' and not confirmed | bool }}"
+        - wrong: "{{ wanted == 'back' and without_source | bool and phase in ['done', 'reverted'] }}"
+          problem: After the cutover, going back needs the source.
+        - wrong: "{{ wanted == 'cutover' and without_source | bool and not confirmed | bool }}"
+          problem: >-
+            This opens the copy without the source, so make sure that the source stays down. Its last commits can be missing,
+            and sequences can repeat values. To go ahead, add -e really=yes.
+        - wrong: "{{ wanted == 'cutover' and not without_source | bool and not confirmed | bool }}"
           problem: This stops all writes on the source, and ends its sessions. To go ahead, add -e really=yes.
         - wrong: "{{ wanted == 'back' and not confirmed | bool }}"
           problem: >-
             {{ 'This closes the imported databases and reopens the source, without the writes since the cutover.'
-            if phase in ['done', 'reverted'] else 'This deletes the copy. The source keeps every write.' }} To go ahead, add -e really=yes.
+            if phase in ['done', 'reverted'] else 'This ends the import, and keeps the copy under another name.'
+            if without_source | bool else 'This deletes the copy, if the source answers and still has its databases.' }} To go ahead, add -e really=yes.
       vars:
         confirmed: "{{ really | default('') | string | lower in ['yes', 'true'] }}"
       loop_control:
@@ -150,13 +161,13 @@
 
 @template.importing.step(name = "Wait for the replicas", verb = "follows", when = "wanted == 'copy' and physical | bool")
 
-@template.importing.step(name = "Cut over", verb = "cut-over", when = "wanted == 'cutover'")
+@template.importing.step(name = "Cut over", verb = "{{ 'open-copy' if without_source | bool else 'cut-over' }}", when = "wanted == 'cutover'")
 
 @template.importing.step(name = "Reopen the source", verb = "revert", when = "wanted == 'back' and phase in ['done', 'reverted']")
 
-@template.importing.step(name = "Undo the copy", verb = "abandon", when = "wanted == 'back' and phase not in ['done', 'reverted']")
+@template.importing.step(name = "Undo the copy", verb = "{{ 'put-aside' if without_source | bool else 'abandon' }}", when = "wanted == 'back' and phase not in ['done', 'reverted']")
 
-@template.importing.restart(source = "none", when = "wanted == 'back' and standby | bool and phase not in ['done', 'reverted']")
+@template.importing.restart(source = "{{ 'keep' if without_source | bool else 'none' }}", when = "wanted == 'back' and standby | bool and phase not in ['done', 'reverted']")
 
     - name: Return to the bundle's configuration
       ansible.builtin.command: /usr/local/sbin/pg-ha-import end

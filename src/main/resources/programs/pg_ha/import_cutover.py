@@ -1,9 +1,11 @@
 """Moves the writes from the source to the cluster, or back. Only one of them accepts writes at any time."""
 
+import contextlib
 import time
+from collections.abc import Iterator
 from pathlib import Path
 
-from pg_ha import config, import_logical, import_physical, import_survey, servers
+from pg_ha import config, import_logical, import_physical, import_source, import_survey, servers
 from pg_ha.import_check import holds_data, listed
 from pg_ha.import_record import START_OVER, same_source, save, state
 from pg_ha.servers import Server, quoted, until
@@ -17,6 +19,15 @@ def require_leader(*roles: str) -> None:
     if import_physical.role() not in roles:
         name = config.section("host").text("name")
         raise Failure(f"The import runs on {name}, which no longer leads. Switch over to it with hactl switchover.")
+
+
+@contextlib.contextmanager
+def keeping_the_copy() -> Iterator[None]:
+    """Adds the way out to a failed check of the source."""
+    try:
+        yield
+    except Failure as failure:
+        raise Failure(f"{failure} The copy wasn't changed. {import_source.IF_LOST}") from None
 
 
 def require_complete(source: Server, cluster: Server) -> None:
@@ -109,17 +120,28 @@ def release(source: Server) -> None:
 
 def cut_over() -> None:
     source, cluster = same_source(), servers.cluster()
+    if state["phase"] in ("following", "cutting-over"):
+        with keeping_the_copy():
+            # A physical copy follows a DROP DATABASE.
+            physical = state["method"] == "physical"
+            (import_source.require_same_server if physical else import_source.require_same_databases)(source)
     if state["phase"] == "following":
         try:
             prepare(source, cluster)
         except Failure as failure:
-            raise Failure(f"{failure} The source still accepts writes.") from None
+            raise Failure(f"{failure} The cutover hasn't closed the source.") from None
         save(phase="cutting-over", closed=time.time())
     if state["phase"] == "cutting-over":
         try:
             proof = drain(source, cluster)
         except (Failure, OSError) as failure:
-            source.open_to_writes(state["limits"], state["read_only"])
+            try:
+                source.open_to_writes(state["limits"], state["read_only"])
+            except Failure:
+                raise Failure(
+                    f"{failure} The source couldn't be reopened. Once it answers, run stage=cutover or stage=back. "
+                    + import_source.IF_LOST
+                ) from None
             save(phase="following")
             raise Failure(f"{failure} The source accepts writes again.") from None
         save(phase="committed", proof=proof)
@@ -134,20 +156,31 @@ def cut_over() -> None:
             release(source)
             import_logical.prepare_for_queries(source, cluster, again=True)
         except Failure as failure:
-            raise Failure(f"{failure} The cluster accepts writes. Run stage=cutover again to finish.") from None
+            raise Failure(
+                f"{failure} The cluster accepts writes. Run stage=cutover again to finish. "
+                "If the source is lost, add -e source_lost=yes."
+            ) from None
         save(phase="done")
     if state["phase"] != "done":
         raise Failure("There is no complete copy. Run stage=copy first.")
     print(f"{state['proof']} Writes stopped for {state['opened'] - state['closed']:.1f} s.")
 
 
-def abandon() -> None:
-    """Undoes a copy. The members of a standby cluster get their own data back afterwards."""
+def require_undecided() -> None:
     if state["phase"] not in ("copying", "following", "cutting-over", "abandoned"):
         raise Failure("The cutover went ahead in the meantime. Run stage=cutover to finish it.")
+
+
+def abandon() -> None:
+    """Undoes a copy. The members of a standby cluster get their own data back afterwards."""
+    require_undecided()
     source, cluster = same_source(), servers.cluster()
-    if state["phase"] == "cutting-over":
-        source.open_to_writes(state["limits"], state["read_only"])
+    with keeping_the_copy():
+        if state["phase"] == "cutting-over":
+            import_source.require_same_server(source)
+            source.open_to_writes(state["limits"], state["read_only"])
+            save(phase="following")
+        import_source.require_intact(source, cluster)
     save(phase="abandoned")
     if state["method"] == "physical":
         import_physical.discard()
@@ -160,7 +193,7 @@ def abandon() -> None:
         save(created=[])
         complete_cluster(cluster)
     release(source)
-    print("The copy is gone, and the source has kept every write.")
+    print("The source answers and has its databases. The copy is gone.")
 
 
 def revert() -> None:
@@ -169,11 +202,16 @@ def revert() -> None:
     require_leader("leader")
     source = same_source()
     # Don't close the cluster unless the source can take over.
-    source.ask("SELECT 1")
+    try:
+        import_source.require_same_databases(source)
+    except Failure as failure:
+        raise Failure(f"{failure} Nothing was changed.") from None
+    if state.get("unproven"):
+        release(source)
     servers.cluster().close_to_writes(list(state["limits"]))
     source.open_to_writes(state["limits"], state["read_only"])
     save(phase="reverted")
     print(
-        f"The source accepts writes again, with everything up to {utc(state['closed'])}. "
+        f"The source accepts writes again. The cutover was at {utc(state['closed'])}. "
         "Later writes exist only in the cluster, whose imported databases are now closed."
     )

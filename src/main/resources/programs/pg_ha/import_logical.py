@@ -6,6 +6,7 @@ import time
 
 from pg_ha.import_check import OWN_ROLES, has_rows, listed
 from pg_ha.import_record import START_OVER, save, state
+from pg_ha.import_source import TIMELINE, require_intact
 from pg_ha.import_survey import COLLATIONS, QUALIFIED, RELATIONS, WITHOUT_KEY, contents, databases, relations, tables
 from pg_ha.servers import NAME, Row, Server, quoted, until
 from pg_ha.system import Failure
@@ -14,7 +15,6 @@ OMITTED = ("--no-publications", "--no-subscriptions", "--no-tablespaces")
 # Counting every row stops writes for too long in larger databases.
 COUNTED_BYTES = 2 * 1024**3
 PERMANENT = "relkind = 'r' AND relpersistence = 'p'"
-TIMELINE = "SELECT substr(pg_walfile_name(pg_current_wal_lsn()), 1, 8)"
 WAITING = "SELECT count(*) FROM pg_subscription_rel WHERE srsubstate <> 'r'"
 
 
@@ -203,8 +203,13 @@ def compare(source: Server, cluster: Server) -> str:
 def finish(source: Server, cluster: Server) -> str:
     """Brings the rest over while the source accepts no writes."""
     if state["method"] == "dump":
+        if state.get("dumped"):
+            # The dump from a failed cutover is about to be replaced.
+            require_intact(source, cluster)
+        save(dumped=False)
         for database in state["limits"]:
             create(source, cluster, database)
+        save(dumped=True)
     else:
         catch_up(source, 60)
         for database in state["limits"]:

@@ -57,6 +57,12 @@ def discard() -> None:
         shutil.rmtree(folder, ignore_errors=True)
 
 
+def keep_copies(*more: Path) -> None:
+    for folder in (partial(), complete(), *more):
+        if folder.exists():
+            folder.rename(folder.with_name(time.strftime(f"import-kept-%Y%m%d-%H%M%S-{folder.name}")))
+
+
 def fetch(source: Server) -> None:
     """Copies the source's files to a folder beside the empty cluster, which keeps running."""
     password = patroni.environment()["PATRONI_REPLICATION_PASSWORD"]
@@ -98,6 +104,8 @@ def standby_config(settings: Row, source: Row) -> Row:
     # The backups and their WAL belong to the empty cluster.
     postgresql["create_replica_methods"] = ["basebackup"]
     postgresql.pop("recovery_conf", None)
+    # Never rewind or delete the copy to match a source that was restored or replaced.
+    postgresql |= {"use_pg_rewind": False, "remove_data_directory_on_rewind_failure": False}
     # Patroni has one setting for all replication, and the cluster's CA didn't sign the source's certificate.
     postgresql["authentication"]["replication"].pop("sslrootcert", None)
     postgresql["authentication"]["replication"]["sslmode"] = "require" if source["ssl"] and source["tls"] else "prefer"
@@ -119,13 +127,15 @@ def become_standby(source: Row) -> None:
 
 
 @exclusive()
-def become_empty() -> None:
+def become_empty(*, keep_copy: bool = False) -> None:
     """Stops this member, and gives it back the data and configuration that it had before the import."""
     if not aside().exists() and not ORIGINAL.exists():
         return
     run("systemctl", "disable", "--now", "patroni.service")
     if aside().exists():
-        # Only a standby is certain to have nothing that the source lacks.
+        if keep_copy:
+            keep_copies(data())
+        # A copy that was promoted can have rows that the source lacks.
         if data().joinpath("standby.signal").exists():
             data().rename(partial())
         keep(data())
@@ -171,7 +181,7 @@ def role() -> str:
     except Failure:
         return ""
     own = config.section("host").text("name")
-    ready = ("running", "streaming")
+    ready = ("running", "streaming", "in archive recovery")
     return str(next((one["role"] for one in members if one["name"] == own and one["state"] in ready), ""))
 
 

@@ -6,10 +6,13 @@ pg-ha-import check [METHOD]     compares the source with the hosts that standard
 pg-ha-import begin METHOD       records a new import
 pg-ha-import copy               copies the data, or only the files for a physical copy
 pg-ha-import stop SOURCE        stops this member, to follow the source. With "none", to become the empty cluster again
+                                With "keep", as with "none", but the copy's files are kept
 pg-ha-import lead               starts this member before the others
 pg-ha-import follows            waits until every member follows the source
 pg-ha-import cut-over           stops writes on the source, and opens the cluster
 pg-ha-import abandon            undoes a copy before the cutover
+pg-ha-import open-copy          opens a finished copy whose source is lost
+pg-ha-import put-aside          ends an import without the source, and keeps the copy under another name
 pg-ha-import revert             closes the cluster and reopens the source, after the cutover
 pg-ha-import mark | end         stops site.yml from running, or lets it run again
 """
@@ -27,6 +30,8 @@ from pathlib import Path
 from pg_ha import config, import_cutover, import_logical, import_physical, import_survey, patroni, servers
 from pg_ha.import_check import METHODS, OLDEST, Check, holds_data
 from pg_ha.import_record import FILE, START_OVER, load, locked, same_source, save, state
+from pg_ha.import_rescue import open_copy, put_aside
+from pg_ha.import_source import TIMELINE, identity, require_same_databases, require_same_server
 from pg_ha.logins import APPLICATION_PASSWORD
 from pg_ha.servers import NAME
 from pg_ha.system import Failure, dispatch, run
@@ -95,7 +100,8 @@ def begin(method: str) -> None:
         read_only=import_survey.read_only_databases(source),
         created=[],
         schemas={},
-        timeline=servers.cluster().value(import_logical.TIMELINE),
+        timeline=servers.cluster().value(TIMELINE),
+        identity=identity(source),
         source={
             "host": source.login["host"],
             "port": source.login.get("port", "5432"),
@@ -111,6 +117,10 @@ def copy() -> None:
         return
     COPIER.write_text(str(os.getpid()))
     source, cluster = same_source(), servers.cluster()
+    if state["method"] != "physical" or not import_physical.fetched():
+        # A repeated copy replaces what the last one left unfinished.
+        with import_cutover.keeping_the_copy():
+            require_same_databases(source)
     if state["method"] == "physical":
         if not import_physical.fetched():
             import_physical.fetch(source)
@@ -124,10 +134,16 @@ def copy() -> None:
 
 
 def stop(source: str) -> None:
-    if source == "none":
-        import_physical.become_empty()
+    if source in ("none", "keep"):
+        import_physical.become_empty(keep_copy=source == "keep")
     else:
         import_physical.become_standby(json.loads(source))
+
+
+def slots(source: servers.Server) -> list[servers.Row]:
+    with import_cutover.keeping_the_copy():
+        require_same_server(source)
+        return source.ask(SLOTS, NAME)
 
 
 @locked()
@@ -143,7 +159,7 @@ def follows() -> None:
         elif time.monotonic() > since + 600:
             raise Failure("A member isn't following. See hactl list and its journal, then run this stage again.")
         import_cutover.require_leader("standby_leader")
-        if [slot["wal_status"] for slot in source.ask(SLOTS, NAME)] in ([], ["lost"]):
+        if [slot["wal_status"] for slot in slots(source)] in ([], ["lost"]):
             raise Failure(LOST)
         time.sleep(2)
     save(phase="following")
@@ -164,7 +180,7 @@ def status() -> None:
             size = "SELECT sum(pg_database_size(oid)) FROM pg_database WHERE datname = ANY(%s)"
             said.append(f"{int(servers.cluster().value(size, list(state['limits'])) or 0) >> 20} MB copied.")
             said.append(f"{import_logical.waiting(servers.cluster())} tables to go.")
-    found = same_source().ask(SLOTS, NAME) if state["method"] != "dump" else []
+    found = slots(same_source()) if state["method"] != "dump" else []
     gone = not found and state["method"] != "dump" and state["phase"] == "following"
     if gone or any(slot["wal_status"] == "lost" for slot in found):
         said.append(LOST)
@@ -173,7 +189,13 @@ def status() -> None:
     print(" ".join(said))
 
 
-def abandon() -> None:
+@locked()
+def cut_over() -> None:
+    # A cutover that began without the source also ends without it.
+    (open_copy if state.get("unproven") else import_cutover.cut_over)()
+
+
+def go_back(step: Callable[[], None]) -> None:
     """Ends a copy that is still running. A cutover is waited for instead."""
     if state.get("phase") == "copying":
         with contextlib.suppress(OSError, ValueError):
@@ -181,7 +203,7 @@ def abandon() -> None:
             if b"pg-ha-import" in Path(f"/proc/{copier}/cmdline").read_bytes():
                 os.killpg(os.getpgid(copier), signal.SIGTERM)
     with locked():
-        import_cutover.abandon()
+        step()
 
 
 def end() -> None:
@@ -205,8 +227,10 @@ def main(words: Sequence[str]) -> None:
         "stop": stop,
         "lead": import_physical.lead,
         "follows": follows,
-        "cut-over": locked()(import_cutover.cut_over),
-        "abandon": abandon,
+        "cut-over": cut_over,
+        "open-copy": locked()(open_copy),
+        "abandon": lambda: go_back(import_cutover.abandon),
+        "put-aside": lambda: go_back(put_aside),
         "revert": locked()(import_cutover.revert),
         "mark": lambda: PENDING.touch(),
         "end": end,

@@ -476,7 +476,7 @@
   told: A commit must never exist on only one disk.
   answers: { criticality: revenue, rpo: zero, without-standby: stop, hosts: three }
   expected: { footprint: full-3, entry: keepalived, synchronous-strict: "on" }
-  says: [commits-wait-without-a-standby]
+  says: [commits-wait-without-a-standby, strict-mode-leaves-a-gap]
   because: Patroni's strict synchronous mode blocks commits when no standby is available. With two standbys, writes continue if one of them fails.
 - id: ledger-on-two
   title: The same ledger on two servers and a witness

@@ -30,6 +30,9 @@
 - rule: synchronous-commits-wait
   fires: { rpo: zero, host-failures: one }
   does-not-fire: { rpo: zero, host-failures: two }
+- rule: strict-mode-leaves-a-gap
+  fires: { rpo: zero, without-standby: stop }
+  does-not-fire: { rpo: zero }
 - rule: new-leader-commits-alone
   fires: { rpo: zero }
   does-not-fire: { rpo: zero, without-standby: stop }

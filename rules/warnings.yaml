@@ -157,8 +157,13 @@
   sources: [patroni-replication]
 - id: new-leader-commits-alone
   when: { failover: [automatic], rpo: [zero], without-standby: [continue] }
-  then: { warn: { message: "A leader that fails just after taking over can lose commits.", change: "Answer “Stop writing” to avoid this. Otherwise, CHECKPOINT on a new leader returns once the risk is over.", harm: serious, fix: { without-standby: stop } } }
+  then: { warn: { message: "A leader that fails just after taking over can lose commits.", change: "Answer “Stop writing” to make this rarer. CHECKPOINT on a new leader returns once the risk is over.", harm: serious, fix: { without-standby: stop } } }
   because: After a failover or switchover, commits only start to wait for the standby once the new leader's first checkpoint has finished. Patroni shows a synchronous standby before that, and would promote it. A lab run lost two commits this way.
+  sources: [postgresql-checkpointer]
+- id: strict-mode-leaves-a-gap
+  when: { failover: [automatic], rpo: [zero], without-standby: [stop] }
+  then: { warn: { message: "Even in strict mode, a leader that fails just after taking over can lose commits.", change: "CHECKPOINT on a new leader returns once the risk is over.", harm: serious } }
+  because: If a replica is promoted during a fast or overdue restartpoint, commits only wait for the standby once that work ends. Patroni shows a synchronous standby before that, and would promote it.
   sources: [postgresql-checkpointer]
 - id: strict-mode-needs-zero-loss
   when: { failover: [automatic], rpo: [seconds, minutes], without-standby: [stop] }

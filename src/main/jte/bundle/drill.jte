@@ -70,7 +70,7 @@
           a shutdown. Everything on that host stops immediately, and the host reboots. To continue, add -e really=yes.
         quiet: true
 
-    @if(cluster.plan().synchronous().on() && !cluster.plan().synchronous().strict())
+    @if(cluster.plan().synchronous().on())
     # After a recent change of leader, commits only start to wait for the standby once its checkpoint has finished.
     - name: Write a checkpoint on the leader
       ansible.builtin.command: runuser -u postgres -- psql -Xqc CHECKPOINT

@@ -19,8 +19,8 @@ The playbook refuses unless the cluster is healthy and that member has caught up
 All connections drop once, and writes stop for a few seconds.
 
 @endif
-@if(cluster.plan().synchronous().on() && !cluster.plan().synchronous().strict())
-**After any change of leader, commits only start to wait for the standby once the new leader has finished its first checkpoint,** even if `hactl list` already shows a `Sync Standby`. If the new leader fails before then, the latest commits can be lost. `CHECKPOINT` on the leader returns once that time is over.
+@if(cluster.plan().synchronous().on())
+**After any change of leader, commits ${cluster.plan().synchronous().strict() ? "might " : ""}only start to wait for the standby once the new leader has finished its first checkpoint,** even if `hactl list` already shows a `Sync Standby`. If the new leader fails before then, the latest commits can be lost. Strict mode only makes this rarer. `CHECKPOINT` on the leader returns once that time is over.
 
 @endif
 **Without Ansible,** run this on a database host. It drops all connections.

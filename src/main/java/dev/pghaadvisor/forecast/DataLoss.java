@@ -38,7 +38,7 @@ public record DataLoss(long bytes, double seconds, String how) {
 	private static DataLoss of(Answers answers, Synchronous synchronous, PatroniTimers patroni, long lag) {
 		if (synchronous.on()) {
 			return new DataLoss(0, 0,
-					"Every committed transaction is stored on a synchronous standby, and only a synchronous "
+					"Except just after a change of leader, every commit is stored on a synchronous standby. Only a synchronous "
 							+ "standby can be promoted. "
 							+ (synchronous.strict() ? "If no standby is left, commits wait."
 									: "If no standby is left, commits continue without one. In that state, no replica is promoted "

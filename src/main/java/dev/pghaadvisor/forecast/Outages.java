@@ -287,7 +287,7 @@ record Outages(FailoverSteps steps, Synchronous synchronous, boolean failsafe, S
 				+ (this.synchronous.on()
 						? "If the new leader fails before it has a synchronous standby, writes stop until its host is back. "
 						: "")
-				+ ((this.synchronous.on() && !this.synchronous.strict())
+				+ (this.synchronous.on()
 						? "If it fails before its first checkpoint has finished, the latest commits can be lost. " : "")
 				+ "If the first host is still down, the outage is the same as when both hosts fail together. If"
 				+ " the failure interrupts a member's pg_rewind, that member is rewound or re-cloned from the "

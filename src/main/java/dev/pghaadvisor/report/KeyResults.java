@@ -23,7 +23,6 @@ import dev.pghaadvisor.forecast.evidence.Evidence;
 import dev.pghaadvisor.plan.ClusterPlan;
 import dev.pghaadvisor.plan.OtherSite;
 import dev.pghaadvisor.plan.Restore;
-import dev.pghaadvisor.plan.settings.Synchronous;
 import dev.pghaadvisor.plan.shape.HostsAvailable;
 import dev.pghaadvisor.questionnaire.Answers;
 import dev.pghaadvisor.rules.Advice;
@@ -193,7 +192,7 @@ final class KeyResults {
 		}
 		else {
 			tiles.add(outage(OutageBound.of(plan, recommendation.forecasts()), answers));
-			tiles.add(loss(DataLoss.of(plan), plan.synchronous(), answers));
+			tiles.add(loss(DataLoss.of(plan), answers));
 		}
 		Assumptions usual = Assumptions.usual(plan);
 		Assumptions counted = (assumptions != null) ? assumptions : usual;
@@ -236,15 +235,13 @@ final class KeyResults {
 	 * Patroni limits lag in bytes, so a limit in seconds can be missed, but never
 	 * guaranteed.
 	 */
-	private static ReportView.Tile loss(DataLoss loss, Synchronous synchronous, Answers answers) {
+	private static ReportView.Tile loss(DataLoss loss, Answers answers) {
 		int allowed = Shortfalls.allowedLoss(answers);
 		String about = "Data loss if the leader fails";
 		String limit = limit(allowed, answers, "rpo");
 		if (!loss.possible()) {
 			return new ReportView.Tile(about, "none",
-					limit + (synchronous.strict() ? "As long as a standby confirms commits."
-							: "Except without a standby, or just after a change of leader."),
-					true);
+					limit + "Except without a standby, or just after a change of leader.", true);
 		}
 		return new ReportView.Tile(about, "≤ %d MB".formatted(loss.megabytes()),
 				limit + "Usually under 1 s. %d MB of WAL covers %d s at peak load, and longer at quiet times."

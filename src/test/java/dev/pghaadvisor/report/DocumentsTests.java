@@ -54,6 +54,16 @@ class DocumentsTests {
 		assertThat(text(this.documents.markdown(view))).doesNotContain("\n\n\n");
 	}
 
+	@ParameterizedTest
+	@ValueSource(strings = { "continue", "stop" })
+	void namesTheSynchronousGapWithAndWithoutStrictMode(String answer) {
+		ReportView view = WRITER
+			.view(Recommendations.ADVISOR.consult(Map.of("rpo", "zero", "without-standby", answer), Map.of()));
+		assertThat(text(this.documents.markdown(view)))
+			.contains("just after taking over can lose commits", "just after a change of leader")
+			.doesNotContain("to avoid this");
+	}
+
 	/** Browsers don't print backgrounds by default, and the legend depends on them. */
 	@Test
 	void theHtmlReportUsesTheSameChartStylesAsTheSite() {

@@ -31,9 +31,13 @@ These figures are calculated, not measured on your cluster.
 @endfor
 ${finding.check().consequence().english()} ${finding.check().fix().english()}
 
-@if(!finding.places().get(0).corrected().isEmpty())
-${finding.places().get(0).corrected().indent(4)}
+@for(var correction : finding.corrections().entrySet())
+@if(finding.corrections().size() > 1)
+For ${text(String.join(" and ", correction.getValue().stream().map((one) -> one.file() + ", line " + one.line()).toList()))}:
+${"\n"}
 @endif
+${correction.getKey().indent(4)}
+@endfor
 
 ${finding.check().remedy().how().english()}
 

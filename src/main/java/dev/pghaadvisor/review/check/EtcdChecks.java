@@ -65,7 +65,7 @@ final class EtcdChecks {
 					? setup.etcd().get(0).at("initial-cluster").or(setup.etcd().get(0).settings()).line()
 					: setup.etcdVoters().get(0);
 			verdict.found((members < 3) ? Severity.OUTAGE : Severity.HYGIENE, line,
-					"etcdctl member add <name> --peer-urls=<URL of the new member>");
+					"etcdctl member add <name> --learner --peer-urls=<URL of the new member>\n# Start the new member, then:\netcdctl member promote <its ID>");
 		}
 	}
 

@@ -23,7 +23,7 @@ final class HaproxyChecks {
 
 	private static final String MANUAL = "https://docs.haproxy.org/3.0/configuration.html";
 
-	private static final String CHECK = "option httpchk OPTIONS /primary\nhttp-check expect status 200\ndefault-server check port 8008";
+	private static final String CHECK = "option httpchk OPTIONS /primary\nhttp-check expect status 200\ndefault-server check port <API port, usually 8008>";
 
 	/** The timers of the generated files (see {@link HaproxyTimers#of}). */
 	private static final String FAST = "timeout check 3s\ndefault-server inter 1s fastinter 150ms downinter 1s fall 4 rise 1";

@@ -172,7 +172,7 @@ final class KeepalivedChecks {
 			else if (specific && !boundToVip && !instance.vips().isEmpty()
 					&& instance.tests(direct ? CheckScript.Tests.LEADER : CheckScript.Tests.PROXY)) {
 				verdict.found(direct ? listen.line() : setup.writes().get(0).header().line(),
-						direct ? "listen: 0.0.0.0:5432" : "bind *:<port>");
+						direct ? "listen: 0.0.0.0:<port>" : "bind *:<port>");
 			}
 		}
 	}

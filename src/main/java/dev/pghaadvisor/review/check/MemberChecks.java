@@ -91,7 +91,7 @@ final class MemberChecks {
 			String name = file.at("name").text();
 			if (Address.of(own.text()).isKnown()
 					&& differ(name, names.computeIfAbsent(Address.of(own.text()), (first) -> name))) {
-				verdict.found(own.line(), "connect_address: <this host's address>:5432");
+				verdict.found(own.line(), "connect_address: <this host's address>:<its port>");
 			}
 			Map.of("restapi", "8008", "postgresql", "5432")
 				.entrySet()

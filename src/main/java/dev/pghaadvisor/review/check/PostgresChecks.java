@@ -1,6 +1,7 @@
 package dev.pghaadvisor.review.check;
 
 import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -98,17 +99,20 @@ final class PostgresChecks {
 				if (verdict.given(first.isEmpty() || first.get().covers(member).isPresent(), Need.ADDRESSES)
 						&& first.map(HbaLine::rejects).orElse(true) && verdict.given(whole && !outdated, Need.HBA)) {
 					verdict.found(first.map(HbaLine::line).orElse(source.line()),
-							"# Add before the other rules:\n" + replicationRules(members));
+							"# Add after the replication rules that work, but before any reject rule:\n"
+									+ replicationRules(members, HbaLine.of(setup, file)));
 				}
 			}
 		}
 	}
 
-	private static String replicationRules(List<Address> members) {
+	private static String replicationRules(List<Address> members, List<HbaLine> rules) {
+		// The method md5 accepts both kinds of hash.
+		String method = rules.stream().anyMatch((rule) -> rule.method().equals("md5")) ? "md5" : "scram-sha-256";
 		List<String> addresses = (members.size() > 1 && members.stream().allMatch(Address::isIp))
 				? members.stream().map(Address::host).toList() : List.of("<each member>");
 		return addresses.stream()
-			.map((address) -> "- host replication <user> " + address + "/32 scram-sha-256")
+			.map((address) -> "- host replication <user> " + address + "/32 " + method)
 			.collect(Collectors.joining("\n"));
 	}
 
@@ -152,7 +156,8 @@ final class PostgresChecks {
 					.noneMatch((key) -> hidden.contains(family + key));
 				if (reachable && rule.method().equals("trust") && !rule.isLoopback()
 						&& !file.listensOnLoopback("postgresql")) {
-					verdict.found(rule.line(), rule.line().shown().replace("trust", "scram-sha-256"));
+					verdict.found(rule.line(),
+							rule.line().shown().replaceAll("(?<=\\s)trust(?=\\s*(?:$|[\"',\\]]))", "scram-sha-256"));
 				}
 				if (rule.prefix() == 0 && rule.type().equals("host")) {
 					hidden.add(family + databases + " " + users);
@@ -166,10 +171,10 @@ final class PostgresChecks {
 			.filter((file) -> !file.listensOnLoopback("postgresql"))
 			.flatMap((file) -> HbaLine.of(setup, file).stream())
 			.filter((rule) -> rule.prefix() == 0 && !rule.rejects())
-			.forEach((rule) -> verdict.found(rule.line(),
-					rule.databases().contains("replication")
-							? "- host replication <user> <each member>/32 scram-sha-256"
-							: "- host <database> <user> <application subnet> scram-sha-256"));
+			// A list in brackets has several rules on one line.
+			.collect(Collectors.groupingBy(HbaLine::line, LinkedHashMap::new,
+					Collectors.mapping((rule) -> NarrowRules.of(setup, rule), Collectors.joining("\n"))))
+			.forEach(verdict::found);
 	}
 
 }

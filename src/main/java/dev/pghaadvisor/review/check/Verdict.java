@@ -6,6 +6,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.stream.Collectors;
 
 import dev.pghaadvisor.review.paste.Line;
 
@@ -69,6 +70,13 @@ public final class Verdict {
 	/** The worst place comes first. */
 	public List<Place> places() {
 		return this.places.values().stream().sorted(Comparator.comparing(Place::severity)).toList();
+	}
+
+	/** Each distinct correction, with the places that it applies to. */
+	public Map<String, List<Place>> corrections() {
+		return places().stream()
+			.filter((place) -> !place.corrected().isEmpty())
+			.collect(Collectors.groupingBy(Place::corrected, LinkedHashMap::new, Collectors.toList()));
 	}
 
 	public Severity severity() {

@@ -11,7 +11,7 @@ import dev.pghaadvisor.review.paste.Line;
  * @param prefix the length of the address's prefix, or -1 for a name
  */
 public record HbaLine(Line line, String type, List<String> databases, List<String> users, Address address, int prefix,
-		String method) {
+		String method, boolean hasOptions) {
 
 	/** The rules in effect for a member. A custom {@code hba_file} hides them. */
 	public static List<HbaLine> of(Setup setup, PatroniFile file) {
@@ -33,7 +33,8 @@ public record HbaLine(Line line, String type, List<String> databases, List<Strin
 		int prefix = (mask >= 0) ? Long.bitCount(mask) : rule.word(3).equals("all") ? 0
 				: (network.length == 2 && network[1].matches("\\d{1,3}")) ? Integer.parseInt(network[1]) : -1;
 		return Optional.of(new HbaLine(entry.line(), rule.word(0), List.of(rule.word(1).split(",")),
-				List.of(rule.word(2).split(",")), Address.of(network[0]), prefix, rule.word((mask >= 0) ? 5 : 4)));
+				List.of(rule.word(2).split(",")), Address.of(network[0]), prefix, rule.word((mask >= 0) ? 5 : 4),
+				rule.words().size() > ((mask >= 0) ? 6 : 5)));
 	}
 
 	public boolean isLoopback() {

@@ -67,6 +67,13 @@ class ReviewPagesTests {
 	}
 
 	@Test
+	void showsTheCorrectionOfEachPlace() {
+		String paste = "ttl: 30\npostgresql:\n  pg_hba:\n  - host replication repl all md5\n  - host shop web all md5\n";
+		assertThat(this.mvc.post().uri("/review").multipart().param("paste", paste)).bodyText()
+			.contains("host replication repl &lt;each member", "host shop web &lt;each proxy host");
+	}
+
+	@Test
 	void theApiReturnsFindingsUnknownsAndAForecast() {
 		MvcTestResult result = api(JsonMapper.shared()
 			.writeValueAsString(Map.of("files", List.of(Map.of("name", "all.txt", "text", PASTE)), "versions",

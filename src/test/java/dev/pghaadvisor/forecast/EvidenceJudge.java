@@ -1,6 +1,7 @@
 package dev.pghaadvisor.forecast;
 
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
@@ -30,9 +31,8 @@ import dev.pghaadvisor.rules.RuleBook;
  *
  * @param name the file name
  * @param evidence the file's contents
- * @param excused the reason for each exemption, keyed by file and scenario, such as
- * {@code debian-13-simple-3.json leader_vmpause}. Exempt scenarios can have failed runs
- * and times outside the forecast.
+ * @param excused the reason for each exemption, keyed by the whole complaint without its
+ * client. A key therefore names one run and one broken promise.
  */
 record EvidenceJudge(String name, Evidence evidence, Map<String, String> excused) {
 
@@ -71,7 +71,20 @@ record EvidenceJudge(String name, Evidence evidence, Map<String, String> excused
 		if (this.evidence.asShipped()) {
 			this.evidence.drills().forEach((drill) -> judge(drill, plan, complaints));
 		}
-		return complaints;
+		Set<String> unused = new TreeSet<>(this.excused.keySet());
+		unused.removeIf((excuse) -> !excuse.startsWith(this.name + " "));
+		List<String> left = new ArrayList<>();
+		for (String complaint : complaints) {
+			String key = complaint.replaceFirst(" of client [^:]+", "");
+			if (this.excused.containsKey(key) && key.matches("\\S+ \\w+, run \\d+: .*")) {
+				unused.remove(key);
+			}
+			else {
+				left.add(complaint);
+			}
+		}
+		unused.forEach((excuse) -> left.add("No run needs this excuse: " + excuse));
+		return left;
 	}
 
 	/** The current rules might need more answers to produce the recorded shape. */
@@ -91,19 +104,12 @@ record EvidenceJudge(String name, Evidence evidence, Map<String, String> excused
 	}
 
 	private void judge(Evidence.Drill drill, ClusterPlan plan, List<String> complaints) {
-		boolean known = this.excused.containsKey(key(drill));
-		List<String> excusable = new ArrayList<>();
-		drill.runs().stream().filter((run) -> !run.broken().isEmpty()).forEach((run) -> {
-			excusable.add(at(drill, run) + "broke a promise that nobody excused: " + String.join(" ", run.broken()));
-		});
-		forecast(drill, excusable);
-		if (!known) {
-			complaints.addAll(excusable);
+		List<Run> runs = drill.runs();
+		if (runs.stream().map((run) -> at(drill, run)).distinct().count() < runs.size()) {
+			complaints.add(key(drill) + ": two runs share a number, so one excuse would cover both");
 		}
-		else if (excusable.isEmpty()) {
-			complaints.add(key(drill) + " is excused, but everything held there");
-		}
-		List<Run> runs = drill.runs().stream().filter((run) -> !known || run.broken().isEmpty()).toList();
+		runs.forEach((run) -> run.broken().forEach((promise) -> complaints.add(at(drill, run) + promise)));
+		forecast(drill, complaints);
 		runs.forEach((run) -> promises(drill, run, plan, complaints));
 		told(drill, runs, plan, complaints);
 		losses(drill, runs, plan, complaints);
@@ -130,8 +136,14 @@ record EvidenceJudge(String name, Evidence evidence, Map<String, String> excused
 		double band = Math.max(MEDIAN_SECONDS, MEDIAN_PART * forecast.expected());
 		if (summary.runs() >= ENOUGH_RUNS && summary.scenario() != Scenario.LEADER_LOSSY
 				&& Math.abs(summary.medianOutage() - forecast.expected()) > band) {
-			complaints.add(key(drill) + number(": the median of %.2f s is more than %.1f s from %.1f s expected",
-					summary.medianOutage(), band, forecast.expected()));
+			Run middle = drill.runs()
+				.stream()
+				.filter(Run::forecast)
+				.min(Comparator.comparingDouble((run) -> Math.abs(run.outageSeconds() - summary.medianOutage())))
+				.orElseThrow();
+			complaints.add(key(drill) + ", run " + middle.run()
+					+ number(": the median of %.2f s is more than %.1f s from %.1f s expected", summary.medianOutage(),
+							band, forecast.expected()));
 		}
 	}
 

@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
@@ -33,19 +34,21 @@ class RecordedEvidenceTests {
 			"debian-13-full-5", "debian-13-full-3", "debian-12-simple-3", "debian-12-full-8", "debian-14-simple-3",
 			"debian-14-full-3");
 
-	/** Reasons for accepted failures, by file and scenario. */
-	private static final Map<String, String> EXCUSED = Map.of("debian-13-full-8-preset-shop.json restart_all",
+	/** Reasons for accepted failures, each for one run and one broken promise. */
+	private static final Map<String, String> EXCUSED = Map.of(
+			"debian-13-full-8-preset-shop.json restart_all, run 1: The cluster was not healthy again within 240 s.",
 			"In the first run, a replica replayed past the fork from the archive. That run had no pg-ha-divergence.timer yet.",
-			"debian-13-full-8-preset-shop.json failover_again",
+			"debian-13-full-8-preset-shop.json failover_again, run 1: The cluster was not healthy again within 240 s.",
 			"In the first run, a former leader started without its rewind. That run had no pg-ha-divergence.timer yet.",
-			"debian-13-simple-3-defaults.json leader_freeze",
+			"debian-13-simple-3-defaults.json leader_freeze, run 1: The virtual IP was on a host that wasn't the leader for 10.9 s.",
 			"The first run was checked against 9 s, but Keepalived gives a silent Patroni up to 13 s.",
-			"debian-12-full-8-rpo-zero-rto-30s.json switchover",
+			"debian-12-full-8-rpo-zero-rto-30s.json switchover, run 5: 1 writes were told that the server only reads (25006).",
 			"One write in one of five runs met a server that was no longer the leader.",
-
-			"debian-13-full-5-files-572c13c.json both_lost",
+			"debian-12-full-8-rpo-zero-rto-30s.json switchover, run 5: 1 writes met a read-only server",
+			"The same write, in the client's own count.",
+			"debian-13-full-5-files-572c13c.json both_lost, run 3: the median of 7.67 s is more than 2.7 s from 10.7 s expected",
 			"All three runs are within the forecast, and sooner than half a loop_wait of 10 s makes it expect.",
-			"debian-13-full-5-files-572c13c.json all_dark",
+			"debian-13-full-5-files-572c13c.json all_dark, run 4: the median of 7.53 s is more than 2.7 s from 10.7 s expected",
 			"All three runs are within the forecast, and sooner than half a loop_wait of 10 s makes it expect.");
 
 	private static final String SIMPLE = "debian-13-simple-3.json";
@@ -118,7 +121,7 @@ class RecordedEvidenceTests {
 	void acceptedFailuresAreRecordedAndExplained() {
 		EXCUSED.forEach((key, reason) -> {
 			Evidence evidence = Measurements.bundled().files().get(key.split(" ")[0]);
-			assertThat(evidence.drills()).extracting(Evidence.Drill::scenario).contains(key.split(" ")[1]);
+			assertThat(evidence.drills()).extracting(Evidence.Drill::scenario).contains(key.split("[ ,]")[1]);
 			assertThat(reason).isNotBlank();
 		});
 	}
@@ -143,9 +146,9 @@ class RecordedEvidenceTests {
 			writable    | switchover, run 1 of client pool: two leaders took writes for 0.1 s
 			readonly    | switchover, run 1 of client pool: 4 writes met a read-only server
 			holders     | switchover, run 1 of client pool: 2 hosts had the address at once
-			broken      | switchover, run 1 of client pool: broke a promise that nobody excused: It was red.
+			broken      | switchover, run 1 of client pool: It was red.
 			forecast    | switchover: recorded with
-			median      | leader_poweroff: the median of
+			median      | leader_poweroff, run 1: the median of
 			untold      | patroni_kill: writes met a server that only reads, and nobody tells applications
 			""")
 	void reportsFailedChecks(String change, String complaint) throws IOException {
@@ -173,10 +176,43 @@ class RecordedEvidenceTests {
 	@Test
 	void exemptionsApplyOnlyToListedRunsThatStillFail() throws IOException {
 		Evidence broken = fitting((drill) -> changed(drill, "broken"));
-		Map<String, String> excused = Map.of(SIMPLE + " switchover", "Because.");
+		Map<String, String> excused = Map.of(SIMPLE + " switchover, run 1: It was red.", "Because.");
 		assertThat(new EvidenceJudge(SIMPLE, broken, excused).complaints()).isEmpty();
 		assertThat(new EvidenceJudge(SIMPLE, fitting(UnaryOperator.identity()), excused).complaints())
-			.containsExactly(SIMPLE + " switchover is excused, but everything held there");
+			.containsExactly("No run needs this excuse: " + SIMPLE + " switchover, run 1: It was red.");
+		assertThat(new EvidenceJudge(SIMPLE, broken, Map.of(SIMPLE + " switchover", "Because.")).complaints())
+			.hasSize(2);
+	}
+
+	@Test
+	void anExcuseDoesNotCoverALaterRun() {
+		assertThat(shopsRestart((drill) -> {
+			Run first = drill.runs().get(0);
+			Run later = new Run(99, first.client(), 0, first.outageSeconds(), 0, 0, 0, 7, 1, 0, first.rejoinedSeconds(),
+					first.errors(), first.stallSeconds(), first.broken(), first.saw());
+			return new Evidence.Drill(drill.scenario(), drill.forecast(), drill.unbounded(), 0,
+					Stream.concat(drill.runs().stream(), Stream.of(later)).toList());
+		})).contains("run 99: 7 acknowledged writes were lost", "run 99 of client pool: The cluster was not healthy");
+	}
+
+	@Test
+	void anExcusedRunGetsAllOtherChecks() {
+		assertThat(shopsRestart((drill) -> with(drill,
+				(run) -> run.broken().isEmpty() ? run
+						: run(run, 99, 0, run.writes() ? 1 : 0, 1, 2, List.of(run.broken().get(0), "It was red.")))))
+			.contains("writes were lost", "two leaders", "the outage of 99", "It was red.")
+			.doesNotContain("not healthy");
+	}
+
+	private static String shopsRestart(UnaryOperator<Evidence.Drill> change) {
+		String name = "debian-13-full-8-preset-shop.json";
+		Evidence shop = Objects.requireNonNull(Measurements.bundled().files().get(name));
+		List<Evidence.Drill> drills = shop.drills()
+			.stream()
+			.map((drill) -> drill.scenario().equals("restart_all") ? change.apply(drill) : drill)
+			.toList();
+		return String.join("\n",
+				new EvidenceJudge(name, with(shop, shop.model(), shop.timers(), drills), EXCUSED).complaints());
 	}
 
 	@Test

@@ -2,8 +2,8 @@ profile: safety
 offline: true
 kinds:
   - playbook: "**/tasks/cancel.yml"
-# These plays are older than the linter.
-exclude_paths: [plays/files.yml, plays/start-*.yml, plays/apply-*.yml, plays/endpoint.yml]
+  - tasks: "**/tasks/*.yml"
+  - playbook: "**/*.yml"
 skip_list:
   # The playbooks use Ansible's default strategy, for which run_once is reliable.
   - run-once

@@ -34,7 +34,7 @@ import com.github.difflib.patch.Chunk;
  */
 final class BundleDiff {
 
-	private static final Pattern FOLDER = Pattern.compile("[^/]+(/hosts/[^/]+)?");
+	private static final Pattern FOLDER = Pattern.compile("[^/]+(/second(?=/))?(/hosts/[^/]+)?");
 
 	private BundleDiff() {
 	}

@@ -7,26 +7,25 @@ import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.TreeMap;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 import com.github.difflib.DiffUtils;
 import com.github.difflib.UnifiedDiffUtils;
-import dev.pghaadvisor.component.Components;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.MethodSource;
+import tools.jackson.databind.json.JsonMapper;
 
 import org.springframework.util.FileSystemUtils;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * Compares every byte of the personas' bundles with {@code src/test/resources/goldens}.
- * One bundle per design is stored in full, but with only the first host of each kind.
+ * Compares each sample's {@link Snapshot} with {@code src/test/resources/goldens}. One
+ * bundle per design is stored in full, but with only the first host of each kind.
  * Everything else is stored as a diff (see {@link BundleDiff}). After an intended change,
  * {@code -Dgoldens=update} regenerates the golden files. Review the diff before you
  * commit it.
@@ -35,12 +34,9 @@ class GoldenTests {
 
 	private static final Path GOLDENS = Path.of("src", "test", "resources", "goldens");
 
-	private static final List<Persona> IN_FULL = List.of(Persona.MONITORING, Persona.SHOP);
+	private static final List<Sample> IN_FULL = List.of(Sample.of(Persona.MONITORING), Sample.of(Persona.SHOP));
 
 	private static final Pattern FURTHER_HOST = Pattern.compile("[^/]+/hosts/[a-z]+[2-9]/.*");
-
-	/** The version changes with every edit to the rules, even if no file is affected. */
-	private static final Pattern RULES_VERSION = Pattern.compile("(?m)^rulesVersion: .*$");
 
 	@BeforeAll
 	static void update() throws IOException {
@@ -50,8 +46,8 @@ class GoldenTests {
 		for (String old : names()) {
 			FileSystemUtils.deleteRecursively(GOLDENS.resolve(old));
 		}
-		for (Persona persona : IN_FULL) {
-			for (Map.Entry<String, String> file : files(persona).entrySet()) {
+		for (Sample sample : IN_FULL) {
+			for (Map.Entry<String, String> file : files(sample).entrySet()) {
 				if (!FURTHER_HOST.matcher(file.getKey()).matches()) {
 					Path path = GOLDENS.resolve(file.getKey());
 					Files.createDirectories(path.getParent());
@@ -59,41 +55,64 @@ class GoldenTests {
 				}
 			}
 		}
-		for (Persona persona : Persona.values()) {
-			Files.writeString(diff(persona), BundleDiff.write(files(persona), stored(persona)));
+		for (Sample sample : Sample.all()) {
+			Files.writeString(diff(sample), BundleDiff.write(files(sample), stored(sample)));
 		}
 	}
 
 	@ParameterizedTest
-	@EnumSource
-	void everyFileMatchesItsGoldenFile(Persona persona) throws IOException {
-		assertThat(changes(reviewed(persona), files(persona))).isEmpty();
+	@MethodSource("dev.pghaadvisor.bundle.Sample#all")
+	void everyFileMatchesItsGoldenFile(Sample sample) throws IOException {
+		assertThat(changes(reviewed(sample), files(sample))).isEmpty();
 	}
 
 	@Test
 	void reportsAChangedByteWithTheAffectedFiles() throws IOException {
-		Map<String, String> files = files(Persona.OFFICE);
+		Map<String, String> files = files(Sample.of(Persona.OFFICE));
 		files.replaceAll((path, text) -> path.endsWith("/etc/keepalived/keepalived.conf")
 				? text.replace("vrrp_instance", "vrrp_instancE") : text);
-		assertThat(changes(reviewed(Persona.OFFICE), files)).contains(
+		assertThat(changes(reviewed(Sample.of(Persona.OFFICE)), files)).contains(
 				"debian-13-simple-2w/hosts/pg1/etc/keepalived/keepalived.conf\n"
 						+ "debian-13-simple-2w/hosts/pg2/etc/keepalived/keepalived.conf\n",
 				"\n-vrrp_instance ", "\n+vrrp_instancE ");
 	}
 
 	@Test
-	void hasNoUnusedGoldenFiles() throws IOException {
-		assertThat(names()).containsExactlyInAnyOrderElementsOf(
-				Stream
-					.concat(IN_FULL.stream().map(Persona::shape),
-							Stream.of(Persona.values()).map((persona) -> persona.shape() + ".diff"))
-					.toList());
+	void everyProgramEqualsItsSource() throws IOException {
+		Map<String, String> sources = BundleFolders.content(Path.of("src", "main", "resources", "programs"));
+		assertThat(Sample.all()
+			.stream()
+			.flatMap((sample) -> sample.bundle().files().values().stream())
+			.filter(Snapshot::isProgram)).isNotEmpty()
+			.allSatisfy((file) -> assertThat(file.text()).as(file.path())
+				.isEqualTo(sources.get(file.path().replaceFirst("^.*?((pg_ha/)?[^/]+)$", "$1"))));
 	}
 
-	/** If two personas shared a file, the second would overwrite the first. */
 	@Test
-	void noTwoPersonasShareAFile() {
-		assertThat(Persona.values()).extracting(Persona::shape).doesNotHaveDuplicates();
+	void onlyListsTheFilesThatNeverVary() {
+		Map<String, String> files = files(Sample.STANDBY);
+		assertThat(files.get("standby/COPIED")).contains("writer.py", "tasks/progress.yml")
+			.doesNotContain("verify.yml");
+		assertThat(files.keySet()).noneMatch((path) -> path.matches(".*(\\.py|progress\\.yml|SHA256SUMS)"));
+	}
+
+	@Test
+	void theShortTopologyKeepsEveryValue() {
+		assertThat(JsonMapper.shared().readTree(files(Sample.IMPORT).get("import/topology.json")))
+			.isEqualTo(JsonMapper.shared().readTree(Sample.IMPORT.bundle().file("topology.json").text()));
+	}
+
+	@Test
+	void hasNoUnusedGoldenFiles() throws IOException {
+		assertThat(names()).containsExactlyInAnyOrderElementsOf(Stream
+			.concat(IN_FULL.stream().map(Sample::name), Sample.all().stream().map((sample) -> sample.name() + ".diff"))
+			.toList());
+	}
+
+	/** If two samples shared a file, the second would overwrite the first. */
+	@Test
+	void noTwoSamplesShareAFile() {
+		assertThat(Sample.all()).extracting(Sample::name).doesNotHaveDuplicates();
 	}
 
 	/** Lists all files except the reports, which have their own test. */
@@ -105,32 +124,23 @@ class GoldenTests {
 		}
 	}
 
-	private static Path diff(Persona persona) {
-		return GOLDENS.resolve(persona.shape() + ".diff");
+	private static Path diff(Sample sample) {
+		return GOLDENS.resolve(sample.name() + ".diff");
 	}
 
-	private static Map<String, String> files(Persona persona) {
-		Map<String, String> files = new TreeMap<>();
-		Components.bundle(persona.plan(), Map.of()).files().forEach((path, file) -> {
-			// The checksums are computed from the other files, and BundlesTests verifies
-			// the result.
-			if (!path.equals("SHA256SUMS")) {
-				files.put(persona.shape() + "/" + path,
-						RULES_VERSION.matcher(file.text()).replaceAll("rulesVersion: any"));
-			}
-		});
-		return files;
+	private static Map<String, String> files(Sample sample) {
+		return Snapshot.of(sample.name(), sample.bundle());
 	}
 
 	/**
-	 * Returns the bundles that are stored in full, starting with the persona's design.
+	 * Returns the bundles that are stored in full, starting with the sample's design.
 	 */
-	private static Map<String, String> stored(Persona persona) throws IOException {
+	private static Map<String, String> stored(Sample sample) throws IOException {
 		Map<String, String> stored = new LinkedHashMap<>();
-		for (Persona inFull : IN_FULL.stream()
-			.sorted(Comparator.comparing((other) -> !sameDesign(other, persona)))
+		for (Sample inFull : IN_FULL.stream()
+			.sorted(Comparator.comparing((other) -> !sameDesign(other, sample)))
 			.toList()) {
-			try (Stream<Path> paths = Files.walk(GOLDENS.resolve(inFull.shape()))) {
+			try (Stream<Path> paths = Files.walk(GOLDENS.resolve(inFull.name()))) {
 				for (Path path : paths.filter(Files::isRegularFile).sorted().toList()) {
 					stored.put(GOLDENS.relativize(path).toString(), Files.readString(path));
 				}
@@ -139,13 +149,13 @@ class GoldenTests {
 		return stored;
 	}
 
-	private static boolean sameDesign(Persona one, Persona other) {
-		return one.plan().shape().design() == other.plan().shape().design();
+	private static boolean sameDesign(Sample one, Sample other) {
+		return one.bundle().name().equals(other.bundle().name());
 	}
 
-	private static Map<String, String> reviewed(Persona persona) throws IOException {
-		Map<String, String> files = BundleDiff.read(Files.readString(diff(persona)), stored(persona));
-		files.keySet().removeIf((path) -> !path.startsWith(persona.shape() + "/"));
+	private static Map<String, String> reviewed(Sample sample) throws IOException {
+		Map<String, String> files = BundleDiff.read(Files.readString(diff(sample)), stored(sample));
+		files.keySet().removeIf((path) -> !path.startsWith(sample.name() + "/"));
 		return files;
 	}
 

@@ -39,9 +39,9 @@ class SecretsInGitIT {
 
 	@Test
 	void credentialsThatUsersSupply() throws IOException {
-		check(Components
-			.bundle(Persona.MONITORING.plan(Map.of("backups", "s3", "etcd", "existing", "existing-data", "other"),
-					Map.of("databaseRoles", List.of("billing app"))), Map.of()),
+		check(new Sample("supplied", Persona.BRANCH_OFFICE, Map.of("backups", "s3", "existing-data", "other"),
+				Sample.EXISTING_ETCD.inventory())
+			.bundle(),
 				OWN_CA + """
 						mkdir -p secrets/etcd
 						for name in s3-key s3-secret source etcd/username etcd/password; do openssl rand -hex 24 >secrets/$name; done
@@ -49,6 +49,7 @@ class SecretsInGitIT {
 						cp ca/ca.crt secrets/etcd/client.crt
 						git add .
 						sh prepare.sh --ca ca
+						grep -rqFf secrets/etcd/password hosts
 						""");
 	}
 

@@ -53,8 +53,9 @@ class OldAnsibleIT {
 	/** Two lines of JSON aren't valid Python, so only a single host shows the fault. */
 	@Test
 	void programsReceiveJsonFromASingleHost() throws IOException {
-		Map<String, Object> variables = new HashMap<>(Map.of("ansible_connection", "local",
-				"ansible_python_interpreter", "{{ ansible_playbook_python }}", "request", new Yaml().<Object>load(JSON)));
+		Map<String, Object> variables = new HashMap<>(
+				Map.of("ansible_connection", "local", "ansible_python_interpreter", "{{ ansible_playbook_python }}",
+						"request", new Yaml().<Object>load(JSON)));
 		List.of("described", "packed", "state").forEach((name) -> variables.put(name, Map.of("stdout", JSON)));
 		List<Object> tasks = new ArrayList<>();
 		inputs().filter((input) -> input.matches("(?s).*\\b(request|described|packed|state)\\b.*"))

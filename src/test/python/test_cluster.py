@@ -46,6 +46,16 @@ class ClusterTests(HostTest):
         self.assertEqual(cluster.wanted_settings({**level, "slots": slots}), {**level, "slots": {"ours": None}})
         self.assertEqual(cluster.wanted_settings(level), file["bootstrap"]["dcs"])
 
+    def test_a_cluster_is_unhealthy_until_its_settings_are_in_etcd(self) -> None:
+        def without_settings(path, host=None):
+            if path == "/config":
+                raise patroni.Rejected("returned 502", 502)
+            return self.answer(path, host)
+
+        self.replace(cluster, "ask", side_effect=without_settings)
+        with self.assertRaisesRegex(Failure, "502"):
+            cluster.members()
+
     def test_a_chosen_member_must_be_able_to_take_over(self) -> None:
         with self.assertRaisesRegex(Failure, "only a synchronous standby can. Choose pg2"):
             cluster.candidate("pg3")

@@ -49,9 +49,9 @@ def members() -> tuple[Json, list[Json]]:
     if len(leaders) != 1:
         raise Failure("the cluster has no leader")
     leader = leaders[0]
-    if leader["role"] == "standby_leader":
-        # A new copy only writes the shared settings to etcd one loop after it has taken the lock.
-        ask("/config")
+    # A member with data only fills an empty etcd one loop after it has taken the lock. Until then, Patroni 3.0 also
+    # calls a standby leader "leader" (patroni, utils.py, cluster_as_json).
+    ask("/config")
     others = [member for member in found.values() if member is not leader]
     followers = [member for member in others if not busy_with_a_report(member)]
     for member in followers:

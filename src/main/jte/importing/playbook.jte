@@ -65,7 +65,7 @@
           problem: The copy isn't complete. Run stage=copy first.
         - wrong: "{{ wanted == 'copy' and phase == 'cutting-over' or wanted in ['copy', 'back'] and phase in ['committed', 'open'] }}"
           problem: The cutover has begun. Run stage=cutover again.
-        - wrong: "{{ wanted == 'copy' and phase in ['copying', 'following'] and method | default(using) != using }}"
+        - wrong: "{{ wanted == 'copy' and phase in ['copying', 'following'] and method | default(using, true) != using }}"
           problem: A {{ using }} copy has begun. To use another method, run stage=back first.
         - wrong: "{{ wanted == 'back' and without_source | bool and phase in ['done', 'reverted'] }}"
           problem: After the cutover, going back needs the source.

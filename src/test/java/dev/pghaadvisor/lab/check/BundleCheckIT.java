@@ -46,7 +46,7 @@ class BundleCheckIT {
 
 	/** Path patterns for documentation files. */
 	private static final List<String> PROSE = List.of("(README|INSTALL|OPERATIONS|TROUBLESHOOTING|UPGRADE)[.]md",
-			"report[.]md", "report[.]html");
+			"report[.]md", "report[.]html", "[.]gitignore");
 
 	/** The full design on every platform. This design includes every component. */
 	private static final Set<Persona> FULL = Arrays.stream(Persona.values())

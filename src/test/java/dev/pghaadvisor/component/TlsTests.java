@@ -26,7 +26,9 @@ class TlsTests {
 		Bundle bundle = Components.bundle(plan, Map.of());
 		assertThat(bundle.files().keySet())
 			.noneMatch((path) -> path.contains("renew") || path.contains("certificates"));
+		// Every bundle has the same patterns for git.
 		assertThat(bundle.files().values()).extracting(BundleFile::text)
+			.map((text) -> text.replace("/hosts/*" + TlsFiles.FOLDER + "/\n", ""))
 			.noneMatch((text) -> text.contains(TlsFiles.FOLDER) || text.contains("verify-full"));
 		assertThat(plan.hba()).extracting(HbaRule::type).containsOnly("local", "host");
 	}

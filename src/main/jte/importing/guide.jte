@@ -70,7 +70,7 @@ To end the import without opening the copy, run this instead. It also works for 
 
     ansible-playbook import.yml -e stage=back -e source_lost=yes -e really=yes
 
-The copy is kept as databases named `import_kept_*`, or as `import-kept-*` folders beside the data directory. Delete them once your data is safe. After either command, `site.yml` works again.
+The copy is kept as databases named `import_kept_*`, or as `import-kept-*` folders beside the data directory. Delete them once your data is safe. After either command, `site.yml` works again. If you opened the copy, run `verify.yml`, and make sure that you have a backup of it.
 
 Neither command changes the source. If you use it again after a cutover has closed it, [reopen its databases](#go-back). Also run this in each of them, or the source keeps WAL for the copy:
 

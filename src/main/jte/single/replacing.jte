@@ -2,7 +2,7 @@
 ### Replace a failed host
 
 @if(cluster.hasStandbyServer())
-If the server that accepts writes has failed, promote the other one as described in `STANDBY.md`. The rest of this section applies if both servers are lost.
+If the server that accepts writes has failed, promote the other one as described in `STANDBY.md`. The rest of this section applies if both servers or a backup host are lost.
 
 @endif
 If the server's disk is intact, start the server again. PostgreSQL recovers by itself, with every committed transaction.

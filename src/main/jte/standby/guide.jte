@@ -53,13 +53,13 @@ Restore the link between the sites before you let applications reach the lost on
 
 - **`rejoin=rewind` discards the commits that only the lost site has,** and copies only what has changed.
 - **`rejoin=copy` copies everything,** and keeps the old data as `before-rejoin-*` beside the data folder until you delete it. Use it if the rewind fails, or if the standby fell further behind than `max_slot_wal_keep_size`.
-- **If the hosts are new,** run `site.yml` in that site's folder instead. It copies the leading site, which must be reachable. Otherwise, the playbook stops. To create an empty first site anyway, add `-e start_empty=yes`.
+- **If the hosts are new,** run `site.yml` in that site's folder instead. It copies the leading site, which must be reachable. Otherwise, the playbook stops, because the other site might have the only copy. Add `-e start_empty=yes` only if both sites have lost their data. If the first site is already running empty, [take over with the standby's data](#if-the-standby-stops-following).
 
 A standby that was lost returns in the same way, if it doesn't catch up by itself. Afterwards, you can [switch](#switch-sites) back whenever you like.
 
 ## If the standby stops following
 
-The standby never rewinds or deletes its data to match the other site. It keeps its data until you decide. Run `promote.yml` without options to see both sites. The commands below assume that the second site is the standby.
+The standby never rewinds or deletes its data to match the other site. It keeps its data until you decide. Run `promote.yml` without options to see both sites. The commands below assume that the second site is the standby. Without `-e really=yes`, they only show what they would do.
 
 | what happened in the leading site | what to do |
 |---|---|
@@ -72,6 +72,8 @@ Run `systemctl stop patroni` on each database host of the empty site. Then run:
 
     ansible-playbook promote.yml -e to=second -e fenced=yes -e really=yes
     ansible-playbook promote.yml -e to=second -e rejoin=copy -e really=yes
+
+Point the applications at the second site. Anything that they wrote to the empty site is only in its `before-rejoin-*` folder.
 
 **Earlier bundles lacked this protection.** Run `site.yml` from this bundle in both folders before you next use `promote.yml`. The protection needs no restart, and `verify.yml` checks it.
 

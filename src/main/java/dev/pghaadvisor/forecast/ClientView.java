@@ -142,9 +142,7 @@ final class ClientView {
 
 	private static String peercut(boolean synchronous) {
 		String fenced = " Then the old leader is read-only (25006) for up to 2 s, and sessions close.";
-		return synchronous
-				? "Commits hang on the old leader and are never acknowledged." + fenced
-						+ " No committed transaction is lost, unless a client cancelled while waiting for the standby."
+		return synchronous ? "Commits hang on the old leader and are never acknowledged." + fenced
 				: "Writes still succeed for a while, but they are lost afterwards." + fenced;
 	}
 

@@ -207,7 +207,8 @@ class ForecastsTests {
 	void withoutSynchronousModeAnIsolatedLeaderLosesWrites() {
 		assertThat(forecast(Design.SIMPLE, SLOW, OFF, Scenario.LEADER_PEERCUT).how()).contains("lost");
 		assertThat(forecast(Design.SIMPLE, SLOW, ON, Scenario.LEADER_PEERCUT).clientSees())
-			.contains("No committed transaction is lost");
+			.contains("are never acknowledged")
+			.doesNotContain("No committed transaction is lost");
 	}
 
 	@Test

@@ -35,7 +35,7 @@ record ResultsPage(List<Suite> suites, List<Run> runs, Map<String, Failure.Excus
 		List<Run> own = this.runs.stream().filter((run) -> run.suite().equals(suite.name())).toList();
 		String head = "## %s\n\n%s\n\n".formatted(suite.name(), suite.purpose());
 		if (own.isEmpty()) {
-			return head + "No run is recorded.\n";
+			return head + "No run with a commit is recorded.\n";
 		}
 		List<String> steps = suite.scripts().isEmpty()
 				? own.stream().flatMap((run) -> run.steps().stream()).map(Run.Step::name).distinct().toList()

@@ -1,0 +1,1 @@
+. "$suites/import/04-source-lost.sh"

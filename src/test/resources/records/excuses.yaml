@@ -2,3 +2,6 @@
 #   SUITE TIME STEP:
 #     cause: What went wrong.
 #     fixed: "COMMIT"    # once the cause is gone
+two-servers 2026-12-27T21:38:12Z 01-install:
+  cause: With Patroni 3.0, site.yml read the new standby's shared settings before they were in etcd.
+  fixed: "047997cd"

@@ -192,3 +192,18 @@
 - rule: one-member-keeps-the-defaults
   fires: { hosts: one }
   does-not-fire: { hosts: two, etcd: existing }
+- rule: quorum-commit-was-asked-for
+  fires: { replication: quorum }
+  does-not-fire: { replication: quorum, hosts: one }
+- rule: quorum-commit-waits-for-a-replica
+  fires: { replication: quorum }
+  does-not-fire: { replication: quorum, rpo: zero }
+- rule: quorum-commit-waits-for-two-replicas
+  fires: { replication: quorum, host-failures: two }
+  does-not-fire: { replication: quorum }
+- rule: quorum-commit-reaches-the-other-site
+  fires: { replication: quorum, sites: two-and-witness }
+  does-not-fire: { replication: quorum, sites: three }
+- rule: lag-keeps-no-quorum-standby-back
+  fires: { replication: quorum }
+  does-not-fire: { replication: quorum, rpo: zero }

@@ -15,6 +15,7 @@
   derive: { from: criticality, on-request: true, note: from what an outage costs, options: { lab: best-effort, internal: best-effort, revenue: "99.95", mission-critical: "99.95" } }
 - { question: rpo, place: first }
 - { question: without-standby, place: follow-up, when: { rpo: [zero] }, label: Without a standby }
+- { question: replication, label: Replication }
 - question: rto
   label: Outage limit
   derive: { from: criticality, note: from what an outage costs, options: { lab: minutes, internal: minutes } }

@@ -47,7 +47,7 @@ public final class PlanChoices {
 			PatroniTimers.LOOP_WAIT, PatroniTimers.RETRY_TIMEOUT, PatroniTimers.PRIMARY_START_TIMEOUT, Synchronous.MODE,
 			Synchronous.NODE_COUNT, ClusterPlan.MAXIMUM_LAG_ON_FAILOVER, PostgresSettings.REPLICATION_TIMEOUT,
 			DATABASE_HOSTS, DATABASE_HOST_LOSSES, Watchdog.CHOICE, AddOns.POOLER, AddOns.BACKUPS, AddOns.MONITORING,
-			Synchronous.STRICT, PostgresSettings.PRELOAD, Standby.CHOICE);
+			Synchronous.STRICT, Synchronous.QUORUM, PostgresSettings.PRELOAD, Standby.CHOICE);
 
 	/**
 	 * Settings that invariants check against each other: the timers, the entry point and

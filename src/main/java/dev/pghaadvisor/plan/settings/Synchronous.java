@@ -2,6 +2,7 @@ package dev.pghaadvisor.plan.settings;
 
 import java.util.Map;
 
+import dev.pghaadvisor.plan.shape.Platform;
 import dev.pghaadvisor.questionnaire.Choice;
 import dev.pghaadvisor.questionnaire.Values;
 import dev.pghaadvisor.rules.Settings;
@@ -12,8 +13,13 @@ import dev.pghaadvisor.rules.Settings;
  * @param on Patroni's {@code synchronous_mode}
  * @param nodeCount the number of standbys a commit waits for, or 0 if the mode is off
  * @param strict whether commits keep waiting when no standby is available
+ * @param quorum whether any of the replicas can confirm a commit, instead of those that
+ * Patroni picks
  */
-public record Synchronous(boolean on, int nodeCount, boolean strict) {
+public record Synchronous(boolean on, int nodeCount, boolean strict, boolean quorum) {
+
+	public static final Choice.Ruled<Boolean> QUORUM = new Choice.Ruled<>("synchronous-quorum",
+			Values.of(Map.of("on", true, "off", false)));
 
 	public static final Choice.Ruled<Boolean> STRICT = new Choice.Ruled<>("synchronous-strict",
 			Values.of(Map.of("on", true, "off", false)));
@@ -32,6 +38,13 @@ public record Synchronous(boolean on, int nodeCount, boolean strict) {
 			throw new IllegalArgumentException(
 					"synchronous mode " + (on ? "on" : "off") + " with " + nodeCount + " synchronous standbys");
 		}
+		if (quorum && !on) {
+			throw new IllegalArgumentException("Quorum commit needs synchronous mode");
+		}
+	}
+
+	public Synchronous(boolean on, int nodeCount, boolean strict) {
+		this(on, nodeCount, strict, false);
 	}
 
 	public Synchronous(boolean on, int nodeCount) {
@@ -43,7 +56,8 @@ public record Synchronous(boolean on, int nodeCount, boolean strict) {
 	 */
 	public static Synchronous of(Settings settings) {
 		boolean on = settings.value(MODE);
-		return new Synchronous(on, on ? settings.value(NODE_COUNT) : 0, on && settings.value(STRICT));
+		return new Synchronous(on, on ? settings.value(NODE_COUNT) : 0, on && settings.value(STRICT),
+				on && settings.value(QUORUM) && Platform.of(settings).hasQuorumCommit());
 	}
 
 }

@@ -183,6 +183,11 @@ public record Platform(Distribution distribution, int postgresql, Source source)
 		return Version.parse(testedVersions().getOrDefault(name, "0")).compareTo(Version.parse(version)) >= 0;
 	}
 
+	/** Patroni 4.0 added {@code synchronous_mode: quorum}. */
+	public boolean hasQuorumCommit() {
+		return has("patroni", "4.0");
+	}
+
 	public EtcdApi etcdApi() {
 		return this.distribution.etcdApi();
 	}

@@ -67,6 +67,29 @@ class ClusterTests(HostTest):
         self.members["pg2"]["lag"] = 4096
         self.assertEqual(cluster.candidate(), "pg2")
 
+    def test_any_quorum_standby_can_take_over(self) -> None:
+        self.shared["synchronous_mode"] = "quorum"
+        self.members["pg2"].update(role="quorum_standby", lag=4096)
+        self.assertEqual(cluster.candidate(), "pg2")
+        self.members["pg3"]["role"] = "quorum_standby"
+        self.assertEqual(cluster.candidate(), "pg3")
+        self.assertEqual(cluster.candidate("pg2"), "pg2")
+
+    def test_strict_mode_is_only_turned_off_if_earlier_files_turned_it_on(self) -> None:
+        file = {"synchronous_mode": "quorum", "postgresql": {"parameters": {}}}
+        self.replace(patroni, "settings", return_value={"bootstrap": {"dcs": file}})
+        self.shared["synchronous_mode_strict"] = True
+        installed = self.replace(cluster, "STRICT_MODE").exists
+        installed.return_value = False
+        self.assertEqual(cluster.wanted_settings(self.shared), file)
+        installed.return_value = True
+        cluster.differences()
+        self.assertEqual(
+            self.output.getvalue(), "synchronous_mode: True -> quorum\nsynchronous_mode_strict: True -> None\n"
+        )
+        file["synchronous_mode_strict"] = True
+        self.assertEqual(cluster.wanted_settings(self.shared), file)
+
     def test_no_member_takes_over_without_a_synchronous_standby(self) -> None:
         self.members["pg2"]["role"] = "replica"
         with self.assertRaisesRegex(Failure, "no synchronous standby"):

@@ -70,8 +70,8 @@
           a shutdown. Everything on that host stops immediately, and the host reboots. To continue, add -e really=yes.
         quiet: true
 
-    @if(cluster.plan().synchronous().on())
-    # After a recent change of leader, commits only start to wait for the standby once its checkpoint has finished.
+    @if(cluster.plan().synchronous().on() && !cluster.plan().synchronous().strict())
+    # After a recent change of leader, commits might only start to wait for the standby once its checkpoint has finished.
     - name: Write a checkpoint on the leader
       ansible.builtin.command: runuser -u postgres -- psql -Xqc CHECKPOINT
       args:
@@ -326,8 +326,12 @@
           - "{{ promise }}"
           - "{{ (leader ~ ' was back before its lock expired, so no other member took over. This was not a failover.') if quick | bool else '' }}"
           - "{{ ('The table ' ~ result.tableLeft ~ ' could not be dropped.') if result.tableLeft else '' }}"
-        @if(cluster.plan().synchronous().on())
+        @if(cluster.plan().synchronous().strict())
         promise: "Guarantee: no committed transaction is lost."
+        @elseif(cluster.plan().synchronous().on())
+        promise: >-
+          Guarantee: no committed transaction is lost.{{ '' if drill == 'switchover' else
+          ' That applies to this drill. Without strict mode, a failover can lose commits after another failure or a change of leader.' }}
         @else
         promise: >-
           {{ 'Guarantee: no committed transaction is lost.' if drill == 'switchover' else

@@ -58,6 +58,11 @@ fi
 for pair in $versions; do
 	package=@raw${pair%%=*}@endraw
 	version=$(echo "$found" | awk -v name="$package" '$1 == name { sub(/^[0-9]+:/, "", $2); print $2 }')
+	@if(host.view().plan().synchronous().quorum() && host.postgresql())
+	case $package=$version in
+	patroni=4.0.[0-5][!0-9]*) complain "patroni is version $version here, but switchovers with quorum commit need 4.0.6: update the package" ;;
+	esac
+	@endif
 	case $version in
 	"@raw${pair#*=}@endraw"[.~+-]*) ;;
 	"" | "(none)") complain "apt cannot find the package $package: add an apt source for ${host.view().platform().title()}${host.view().platform().pgdg() ? " or PGDG. See 'Package sources' in UPGRADE.md" : ""}" ;;

@@ -9,6 +9,7 @@
 @import dev.pghaadvisor.plan.Rebuild
 @import dev.pghaadvisor.plan.settings.Watchdog
 @import dev.pghaadvisor.component.patroni.DynamicSettings
+@import dev.pghaadvisor.component.patroni.StrictMode
 @import dev.pghaadvisor.plan.HbaRule
 @import dev.pghaadvisor.bundle.TlsFiles
 @param HostView host
@@ -175,6 +176,14 @@ postgresql:
   @else
   # Don't promote this member after the other site has taken over.
   pre_promote: /usr/local/sbin/pg-ha-may-promote
+  @endif
+  @if(host.plan().synchronous().strict())
+  # Keeps ${StrictMode.SETTING} in effect, so that a new leader's first commits wait for a standby too.
+  # Patroni would remove that setting from the parameters below. These callbacks replace any that are stored in etcd.
+  callbacks:
+    @for(String action : new String[] {"on_start", "on_restart", "on_reload", "on_role_change"})
+    ${action}: ${StrictMode.CALLBACK} ${host.postgresDataDir()}
+    @endfor
   @endif
   parameters:
     unix_socket_directories: /var/run/postgresql

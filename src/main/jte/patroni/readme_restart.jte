@@ -18,7 +18,10 @@ Work on one host at a time. The same steps apply when you upgrade or shut down a
 If the host runs HAProxy, all sessions that pass through it drop.@if(cluster.keepalived()) Only the host with the VIP has such sessions: check with `ip address show to ${cluster.plan().inventory().vip().address().toString()}`. A switchover doesn't move the VIP, and moving it always drops its sessions.@endif${cluster.plan().shape().holdsClients() ? " Sessions that a former leader still relays drop too. `pg-ha-switchover relayed` counts them." : ""}
 
 @endif
-@if(cluster.plan().synchronous().on())
+@if(cluster.plan().synchronous().quorum())
+Commits continue as long as ${cluster.plan().synchronous().nodeCount() == 1 ? "another member is" : "two other members are"} listed as `Quorum Standby`. Otherwise they wait until Patroni has removed the host from the quorum.${cluster.plan().synchronous().strict() ? " If no standby is left, they wait until the host is back." : ""}
+
+@elseif(cluster.plan().synchronous().on())
 If the host is a `Sync Standby`, commits wait until Patroni ${cluster.plan().synchronous().strict() ? "has replaced it. If no other standby is left, they wait until the host is back" : "has replaced or removed it"}.
 
 @endif

@@ -1,3 +1,4 @@
+@import dev.pghaadvisor.component.patroni.StrictMode
 @param dev.pghaadvisor.bundle.Cluster cluster
 ### Switch over
 
@@ -5,7 +6,7 @@ Make the best replica the leader, or choose the member with `-e to=HOST`:
 
     ansible-playbook switchover.yml
 
-The playbook refuses unless the cluster is healthy and that member has caught up.${cluster.plan().synchronous().on() ? " Only a synchronous standby can take over, and Patroni chooses those, so `to` must name a `Sync Standby` from `hactl list`." : ""} `site.yml` and `update.yml` switch over in the same way.
+The playbook refuses unless the cluster is healthy and that member has caught up.${cluster.plan().synchronous().quorum() ? " Any `Quorum Standby` in `hactl list` can take over." : cluster.plan().synchronous().on() ? " Only a synchronous standby can take over, and Patroni chooses those, so `to` must name a `Sync Standby` from `hactl list`." : ""} `site.yml` and `update.yml` switch over in the same way.
 
 @if(cluster.plan().shape().holdsClients())
 **Clients of the pooled port ${cluster.writePort()} only wait,** because PgBouncer holds them. Other connections to the leader drop once, as do read sessions on the replica that takes over. Writes stop for a few seconds.
@@ -19,8 +20,14 @@ The playbook refuses unless the cluster is healthy and that member has caught up
 All connections drop once, and writes stop for a few seconds.
 
 @endif
-@if(cluster.plan().synchronous().on())
-**After any change of leader, commits ${cluster.plan().synchronous().strict() ? "might " : ""}only start to wait for the standby once the new leader has finished its first checkpoint,** even if `hactl list` already shows a `Sync Standby`. If the new leader fails before then, the latest commits can be lost. Strict mode only makes this rarer. `CHECKPOINT` on the leader returns once that time is over.
+@if(cluster.plan().synchronous().strict())
+The new leader's commits wait for a standby from the start. `${StrictMode.SETTING}` ensures that, and `verify.yml` checks it.
+
+@elseif(cluster.plan().synchronous().quorum())
+**The new leader's commits usually wait for a standby from the start.** If that member was busy with a checkpoint when it was promoted, they only wait once the checkpoint has finished. If the new leader fails before then, the latest commits can be lost. Files with strict mode close this gap.
+
+@elseif(cluster.plan().synchronous().on())
+**After any change of leader, commits only start to wait for the standby once the new leader has finished its first checkpoint,** even if `hactl list` already shows a `Sync Standby`. If the new leader fails before then, the latest commits can be lost. `CHECKPOINT` on the leader returns once that time is over. Files with strict mode close this gap.
 
 @endif
 **Without Ansible,** run this on a database host. It drops all connections.
@@ -29,4 +36,4 @@ All connections drop once, and writes stop for a few seconds.
 
 The command prompts for a time (press Enter to switch now) and for confirmation (`y`). If it fails with `412` and `can not find sync_standby`, the previous switchover isn't complete. Wait until `pg-ha-cluster candidate` prints a name.
 
-**Logical replication clients can delay a switchover.** PostgreSQL stops only after every logical subscriber and change data capture tool has confirmed all changes. Until then, no other member can take over. ${cluster.plan().synchronous().on() ? "Patroni waits " + cluster.plan().patroni().ttl() + " s, then kills PostgreSQL on the old leader (`primary_stop_timeout`). No committed transaction is lost." : "Stop any stalled clients before you switch over. If a switchover is already stuck, stopping those clients unblocks it."} To find stalled clients, run this twice on the leader and look for a growing `unconfirmed` value: `SELECT slot_name, active_pid, pg_size_pretty(pg_wal_lsn_diff(pg_current_wal_lsn(), confirmed_flush_lsn)) AS unconfirmed FROM pg_replication_slots WHERE slot_type = 'logical'`.
+**Logical replication clients can delay a switchover.** PostgreSQL stops only after every logical subscriber and change data capture tool has confirmed all changes. Until then, no other member can take over. ${cluster.plan().synchronous().on() ? "Patroni waits " + cluster.plan().patroni().ttl() + " s, then kills PostgreSQL on the old leader (`primary_stop_timeout`). No committed transaction is lost" + (cluster.plan().synchronous().quorum() ? ", unless the chosen replica has stopped streaming too." : ".") : "Stop any stalled clients before you switch over. If a switchover is already stuck, stopping those clients unblocks it."} To find stalled clients, run this twice on the leader and look for a growing `unconfirmed` value: `SELECT slot_name, active_pid, pg_size_pretty(pg_wal_lsn_diff(pg_current_wal_lsn(), confirmed_flush_lsn)) AS unconfirmed FROM pg_replication_slots WHERE slot_type = 'logical'`.

@@ -6,8 +6,22 @@
 !{var pages = HugePages.of(cluster.plan());}
 ### There is no leader, but a replica is healthy
 
+@if(cluster.plan().synchronous().quorum())
+Patroni only promotes a replica after comparing it with enough others, because the latest commits might be on any `Quorum Standby`. To avoid data loss, first try to recover the old leader or a missing replica. If those hosts are gone for good, run `hactl failover ${cluster.name()} --candidate HOST`, where HOST is the member on which `SELECT greatest(pg_last_wal_receive_lsn(), pg_last_wal_replay_lsn())` is highest. Transactions that only reached the missing hosts are lost.
+@else
 To avoid data loss, first try to recover the old leader. ${cluster.plan().synchronous().on() ? "If that host is gone for good, run `hactl failover " + cluster.name() + " --candidate HOST`, where HOST is the `Sync Standby` in `hactl list`. Any other member might be missing committed transactions. If there is no `Sync Standby`, the old leader was running without one. The new leader would be missing everything committed during that time. In that case, try to recover the old leader's disk first." : "If that host is gone for good, run `hactl failover " + cluster.name() + " --candidate HOST`, where HOST is the member on which `SELECT greatest(pg_last_wal_receive_lsn(), pg_last_wal_replay_lsn())` is highest. Transactions that weren't replicated are lost."}
+@endif
 
+@if(cluster.plan().synchronous().strict())
+### Commits hang
+
+In strict mode, commits wait until a replica streams again, so start one. To continue with a single copy instead, run this command. A failover can then lose commits, until `site.yml` turns the mode on again.
+
+    hactl edit-config -s synchronous_mode=false
+
+While Patroni has no standby to name, any replication client can confirm commits. That includes `pg_receivewal`, a logical subscriber and a standby site. Writes then continue, but no replica can take over. `verify.yml` reports this${cluster.addOns().monitoring() ? ", and the alert `NoSynchronousStandby` fires" : ""}.
+
+@endif
 ### The leader is running, but no client can connect
 
 `curl` to Patroni's port hangs, but `hactl list` looks healthy. Check `sysctl vm.overcommit_memory`. The PostgreSQL manual recommends the value 2, which can hang the API in Patroni versions before 4.0.8. Set the value to 0 and run `systemctl restart patroni`. On the leader, switch over first.

@@ -1,3 +1,4 @@
+@import dev.pghaadvisor.component.patroni.StrictMode
 @param dev.pghaadvisor.bundle.Cluster cluster
 - name: Wait for the leader and its replicas
   hosts: postgresql[0]
@@ -192,6 +193,14 @@
   any_errors_fatal: true
   gather_facts: false
   tasks:
+    @if(!cluster.plan().synchronous().strict())
+    # This comes last, because the first file tells pg-ha-cluster that earlier files turned strict mode on.
+    - name: Remove the files of strict mode
+      ansible.builtin.command:
+        argv: [sh, -c, 'rm -f "$0" "$1" && systemctl reload patroni', ${StrictMode.SETTING}, ${StrictMode.CALLBACK}]
+        removes: ${StrictMode.SETTING}
+
+    @endif
     - name: No restart is pending
       ansible.builtin.command: /usr/local/sbin/pg-ha-cluster waits
       register: waits

@@ -17,7 +17,7 @@
       register: cluster
       @if(cluster.plan().synchronous().on())
       # Patroni chooses the synchronous standby once per loop.
-      until: ${cluster.paired() ? "site_role.stdout == 'standby' or " : ""}cluster.json.members | selectattr('role', 'equalto', 'sync_standby') | length == ${cluster.plan().synchronous().nodeCount()}
+      until: ${cluster.paired() ? "site_role.stdout == 'standby' or " : ""}cluster.json.members | selectattr('role', 'in', ['sync_standby', 'quorum_standby']) | length >= ${cluster.plan().synchronous().nodeCount()}
       retries: ${cluster.plan().patroni().loopWait()}
       delay: 2
       failed_when: cluster.status != 200
@@ -77,8 +77,23 @@
     # member can take over.
     - name: Synchronous standbys confirm every write
       ansible.builtin.assert:
-        that: ${cluster.paired() ? "site_role.stdout == 'standby' or " : ""}cluster.json.members | selectattr('role', 'equalto', 'sync_standby') | length == ${cluster.plan().synchronous().nodeCount()}
+        that: ${cluster.paired() ? "site_role.stdout == 'standby' or " : ""}cluster.json.members | selectattr('role', 'in', ['sync_standby', 'quorum_standby']) | length >= ${cluster.plan().synchronous().nodeCount()}
         fail_msg: Too few synchronous standbys are confirming writes. See hactl list.
+        quiet: true
+    @endif
+    @if(cluster.plan().synchronous().strict())
+
+    - name: Read which standbys a commit would wait for
+      ansible.builtin.command:
+        cmd: runuser -u postgres -- psql -XAtqc "SHOW synchronous_standby_names"
+        chdir: /
+      register: standby_names
+      changed_when: false
+
+    - name: Commits wait from the moment that this member is promoted
+      ansible.builtin.assert:
+        that: standby_names.stdout != ""
+        fail_msg: synchronous_standby_names is empty on this host. Run site.yml, then systemctl reload patroni here.
         quiet: true
     @endif
     @if(pages.isPresent())

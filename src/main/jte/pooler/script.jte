@@ -90,7 +90,7 @@ restart() {
 # Patroni doesn't know about the pooler, so it would keep a leader that applications can't reach.
 # switch_over NAME ADDRESS: fails if that member can't take over, or if the cluster is in maintenance mode.
 switch_over() {
-	state=$(${host.curlToPatroni()} -fs -m 2 "${host.urls().patroni("$2")}/${host.plan().synchronous().on() ? "sync" : "replica"}?lag=16MB") || return 1
+	state=$(${host.curlToPatroni()} -fs -m 2 "${host.urls().patroni("$2")}/${host.plan().synchronous().quorum() ? "quorum" : host.plan().synchronous().on() ? "sync" : "replica"}?lag=16MB") || return 1
 	case $state in *'"pause": true'*) return 1 ;; esac
 	answers "$2" || return 1
 	echo "PgBouncer is still down: switching over to $1"

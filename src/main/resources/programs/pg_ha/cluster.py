@@ -29,6 +29,8 @@ NOT_LESS_THAN_THE_LEADER = (
 )
 # This file is created before a setting is lowered and removed after the leader has restarted.
 LEADER_FIRST = Path("/var/lib/pg-ha/pending/leader-first")
+# Only files with strict mode install this. With other files, site.yml removes it after it has applied the settings.
+STRICT_MODE = Path("/etc/patroni/strict_mode.conf")
 # Don't switch over to a member that lags by more than this many bytes. A planned switchover must not lose any data.
 MOST_LAG = 16 * 1024 * 1024
 
@@ -152,7 +154,7 @@ def candidate(wanted: str = "") -> str:
     others = [member for member in others if not member.get("tags", {}).get("nofailover")]
     if not others:
         raise Failure("every replica has the nofailover tag")
-    confirmed = [member for member in others if member["role"] == "sync_standby"]
+    confirmed = [member for member in others if member["role"] in ("sync_standby", "quorum_standby")]
     # A standby cluster ignores synchronous mode.
     if leader["role"] == "leader" and ask("/config").get("synchronous_mode") and not confirmed:
         raise Failure(
@@ -190,6 +192,9 @@ def lower_and_higher(found: list[Difference]) -> tuple[list[str], list[str]]:
 def wanted_settings(present: Json) -> Json:
     """Returns the file's settings. If the file doesn't archive WAL, custom archive settings in etcd are kept."""
     wanted: Json = copy.deepcopy(patroni.settings()["bootstrap"]["dcs"])
+    # Turn strict mode off if earlier files turned it on, but keep a value that was set with edit-config.
+    if STRICT_MODE.exists():
+        wanted.setdefault("synchronous_mode_strict", None)
     # Only promote.yml decides which site follows. The files decide where the other site is.
     wanted.pop("standby_cluster", None)
     if sites.follows(present):

@@ -22,15 +22,20 @@ public record Outlook(Message leaderFailure, Message dataLoss, Message switchove
 	private static final Set<String> STRANDED = Set.of("cluster-paused", "no-failover-candidate", "haproxy-role-blind",
 			"haproxy-check-cannot-pass", "vip-not-tied-to-leader", "vip-unreachable");
 
-	static Outlook of(Prediction prediction, Set<String> found) {
+	/**
+	 * @param waitsAtOnce whether replicas are known to have synchronous_standby_names
+	 * before they are promoted
+	 */
+	static Outlook of(Prediction prediction, Set<String> found, boolean waitsAtOnce) {
 		ClusterFacts facts = prediction.facts();
 		Message unknown = Message.of("outlook.unknown");
 		Message stranded = found.stream().anyMatch(STRANDED::contains) ? Message.of("outlook.stranded") : null;
 		if (facts == null) {
 			return new Outlook(Objects.requireNonNullElse(stranded, unknown), unknown, unknown, unknown);
 		}
+		String strict = waitsAtOnce ? "outlook.none" : "outlook.strict-gap";
 		Message loss = (facts.synchronous().on() && !found.contains("sync-not-effective"))
-				? Message.of("outlook.no-loss") : Message.of("outlook.loss",
+				? Message.of(facts.synchronous().strict() ? strict : "outlook.no-loss") : Message.of("outlook.loss",
 						Math.max(0, prediction.maximumLag()) / (double) (1 << 20), facts.patroni().corrected().ttl());
 		Message switchover = (stranded != null && !found.contains("cluster-paused")) ? stranded
 				: outage(prediction, Scenario.SWITCHOVER);
@@ -43,7 +48,8 @@ public record Outlook(Message leaderFailure, Message dataLoss, Message switchove
 		if (forecast.unbounded()) {
 			return Message.of("outlook.until-repaired");
 		}
-		return (forecast.worst() < 1) ? Message.of("outlook.none")
+		String none = (scenario == Scenario.ETCD_QUORUM_LOSS) ? "outlook.failsafe" : "outlook.none";
+		return (forecast.worst() < 1) ? Message.of(none)
 				: Message.of("outlook.seconds", Math.round(forecast.expected()), (long) Math.ceil(forecast.worst()));
 	}
 

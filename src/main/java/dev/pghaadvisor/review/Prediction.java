@@ -45,8 +45,9 @@ public record Prediction(@Nullable ClusterFacts facts, long maximumLag, List<Bas
 		PatroniTimers timers = shared.timers();
 		List<Basis> basis = new ArrayList<>();
 		Map.of("ttl", timers.ttl(), "loop_wait", timers.loopWait(), "retry_timeout", timers.retryTimeout(),
-				"maximum_lag_on_failover", shared.maximumLag(), "synchronous_mode", shared.isSynchronous(),
-				"failsafe_mode", shared.at("failsafe_mode").isOn())
+				"maximum_lag_on_failover", shared.maximumLag(), "synchronous_mode",
+				shared.isQuorum() ? "quorum" : shared.isSynchronous(), "failsafe_mode",
+				shared.at("failsafe_mode").isOn())
 			.forEach((name, value) -> basis.add(Basis.of(name, value, shared.at(name).line(), shared.whole())));
 		basis.sort(Comparator.comparing(Basis::name));
 		Optional<Proxy.Server> server = layout.proxy().map((proxy) -> proxy.servers().get(0));
@@ -85,7 +86,7 @@ public record Prediction(@Nullable ClusterFacts facts, long maximumLag, List<Bas
 		boolean on = shared.isSynchronous();
 		Synchronous synchronous = new Synchronous(on,
 				on ? (shared.at("synchronous_node_count").number(1) > 1 ? 2 : 1) : 0,
-				on && shared.at("synchronous_mode_strict").isOn());
+				on && shared.at("synchronous_mode_strict").isOn(), shared.isQuorum());
 		return new Prediction(new ClusterFacts(shape, timers, synchronous, shared.at("failsafe_mode").isOn(),
 				keepalived, haproxy, Probes.USUAL, replicationTimeout(shared)), shared.maximumLag(), basis);
 	}

@@ -9,6 +9,7 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 
 import dev.pghaadvisor.advice.Advisor;
+import dev.pghaadvisor.component.patroni.StrictMode;
 import dev.pghaadvisor.forecast.ClusterFacts;
 import dev.pghaadvisor.plan.ClusterPlan;
 import dev.pghaadvisor.plan.shape.Footprint;
@@ -67,8 +68,17 @@ public record Review(@Nullable Design design, @Nullable Drawing drawing, List<Ve
 					.filter((one) -> !ignored.contains(one.check().id()))
 					.sorted(Comparator.comparing(Verdict::severity))
 					.toList(),
-				reader.recognised(), notes(reader, setup, layout), prediction, Outlook.of(prediction, found(all)),
-				ours(advisor, answers, layout), answers);
+				reader.recognised(), notes(reader, setup, layout), prediction,
+				Outlook.of(prediction, found(all), waitsAtOnce(setup)), ours(advisor, answers, layout), answers);
+	}
+
+	/**
+	 * The review doesn't read postgresql.base.conf, so it only recognises our callback.
+	 */
+	private static boolean waitsAtOnce(Setup setup) {
+		return !setup.patroni().isEmpty() && setup.patroni()
+			.stream()
+			.allMatch((file) -> setup.postgresql(file, "callbacks/on_start").word().startsWith(StrictMode.CALLBACK));
 	}
 
 	private static Set<String> found(List<Verdict> verdicts) {
@@ -97,6 +107,9 @@ public record Review(@Nullable Design design, @Nullable Drawing drawing, List<Ve
 		if (setup.shared().isSynchronous() && setup.shared().at("synchronous_mode_strict").isOn()) {
 			answers.put("without-standby", "stop");
 		}
+		if (setup.shared().isQuorum()) {
+			answers.put("replication", "quorum");
+		}
 		if (setup.shared().at("ttl").isSet() && setup.timers().ttl() <= 20) {
 			answers.put("rto", "45s");
 		}
@@ -121,9 +134,8 @@ public record Review(@Nullable Design design, @Nullable Drawing drawing, List<Ve
 	private static @Nullable Outlook ours(Advisor advisor, Map<String, String> answers, Layout layout) {
 		Map<String, String> built = Map.of("size", (layout.proxied() ? Footprint.FULL_3 : Footprint.SIMPLE_3).id());
 		ClusterPlan plan = advisor.consult(answers, built).plan();
-		return (plan != null)
-				? Outlook.of(new Prediction(ClusterFacts.of(plan), plan.maximumLagOnFailover(), List.of()), Set.of())
-				: null;
+		return (plan != null) ? Outlook
+			.of(new Prediction(ClusterFacts.of(plan), plan.maximumLagOnFailover(), List.of()), Set.of(), true) : null;
 	}
 
 	public Message headline() {

@@ -30,7 +30,7 @@ public record DynamicSettings(HostView view) {
 
 	/** Settings for replication. */
 	public List<Value> replication() {
-		List<Value> settings = new ArrayList<>(List.of(this.view.chosen("synchronous_mode", Synchronous.MODE)));
+		List<Value> settings = new ArrayList<>(List.of(mode()));
 		if (this.view.plan().synchronous().on()) {
 			settings.add(this.view.chosen("synchronous_node_count", Synchronous.NODE_COUNT));
 			// Patroni ignores this timeout without synchronous mode (ha.py,
@@ -55,6 +55,13 @@ public record DynamicSettings(HostView view) {
 							+ "default of half an hour, the disk space reserved for the slot would go unused."));
 		}
 		return settings;
+	}
+
+	private Value mode() {
+		String name = "synchronous_mode";
+		return this.view.plan().synchronous().quorum()
+				? new Value(name, "quorum", this.view.chosen(name, Synchronous.QUORUM).because())
+				: this.view.chosen(name, Synchronous.MODE);
 	}
 
 }

@@ -64,6 +64,7 @@ public final class Patroni implements Component {
 						Map.of("dynamic", new DynamicSettings(host), "rebuild", Rebuild.of(host.plan())))
 				.dropIn("patroni", "unit")
 				.service("patroni.service");
+			StrictMode.add(host, files);
 		}
 	}
 
@@ -91,6 +92,7 @@ public final class Patroni implements Component {
 				.shellScript("/usr/local/sbin/hactl", "hactl")
 				.dropIn("patroni", "unit")
 				.bootstrapService("patroni.service");
+			StrictMode.add(host, files);
 			// Starting with PostgreSQL 18, the JIT compiler is a separate package.
 			if (host.platform().postgresql() >= 18 && host.plan().postgres().value("jit").equals("on")) {
 				files.packages("postgresql-" + host.platform().postgresql() + "-jit");

@@ -52,6 +52,13 @@ public record Synchronous(boolean on, int nodeCount, boolean strict, boolean quo
 	}
 
 	/**
+	 * The role that {@code patronictl list} shows for a replica that confirms commits.
+	 */
+	public String standbyRole() {
+		return this.quorum ? "Quorum Standby" : "Sync Standby";
+	}
+
+	/**
 	 * Reads the mode from the settings. The standby count is ignored if the mode is off.
 	 */
 	public static Synchronous of(Settings settings) {

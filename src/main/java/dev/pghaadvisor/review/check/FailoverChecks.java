@@ -43,7 +43,7 @@ final class FailoverChecks {
 		if (shared.isStandbyCluster() || !verdict.given(shared.knows("synchronous_mode"), Need.SHOW_CONFIG)) {
 			return;
 		}
-		if (shared.at("synchronous_mode").word().equals("quorum") && setup.versions().isBefore("patroni", 4)) {
+		if (shared.isQuorum() && setup.versions().isBefore("patroni", 4)) {
 			verdict.found(shared.at("synchronous_mode").line(), "# quorum needs Patroni 4.\nsynchronous_mode: true");
 		}
 		for (PatroniFile file : setup.filesOrNone()) {

@@ -24,7 +24,11 @@ public record Shared(Entry root, boolean live, boolean whole) {
 	}
 
 	public boolean isSynchronous() {
-		return at("synchronous_mode").isOn() || at("synchronous_mode").word().equals("quorum");
+		return at("synchronous_mode").isOn() || isQuorum();
+	}
+
+	public boolean isQuorum() {
+		return at("synchronous_mode").word().equals("quorum");
 	}
 
 	public boolean isStandbyCluster() {

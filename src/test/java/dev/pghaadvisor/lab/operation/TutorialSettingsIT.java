@@ -115,7 +115,7 @@ class TutorialSettingsIT {
 		switch (predicted.key()) {
 			case "outlook.seconds" ->
 				assertThat(outage).isLessThanOrEqualTo(((Number) predicted.arguments().get(1)).doubleValue());
-			case "outlook.none" -> assertThat(outage).isLessThan(UNTIL_REPAIRED / 5);
+			case "outlook.none", "outlook.failsafe" -> assertThat(outage).isLessThan(UNTIL_REPAIRED / 5);
 			default -> assertThat(outage).isGreaterThan(UNTIL_REPAIRED);
 		}
 		assertThat(seen.path("lost").asInt()).isZero();

@@ -1,18 +1,16 @@
 #!/bin/bash
-# Names a synchronous standby during a fast checkpoint, as Patroni does after a promotion, and shows whether commits
-# wait. The standby doesn't exist, so a commit that returns is on this server only.
-#   synchronous_gap.sh BEFORE     synchronous_standby_names before the checkpoint: empty, or * as in strict mode
+# Names a synchronous standby and promotes a replica during a fast restartpoint, as Patroni does, and shows whether
+# commits wait. The standby doesn't exist, so a commit that returns is on this server only.
+#   synchronous_gap.sh [CALLBACK]     CALLBACK is Patroni's on_start
 set -eu
 bin=$(echo /usr/lib/postgresql/*/bin)
 data=$(runuser -u postgres -- mktemp -d)
+leader=$(runuser -u postgres -- mktemp -d)
 cd /
 as() { runuser -u postgres -- "$@"; }
 sql() { as "$bin/psql" -XAtq -h "$data" -v ON_ERROR_STOP=1 "$@"; }
 becomes() { until [ "$(sql -c "$1")" = "$2" ]; do sleep 0.1; done; }
-name() {
-	sql -c "ALTER SYSTEM SET synchronous_standby_names = '$1'" -c "SELECT pg_reload_conf()" >/dev/null
-	becomes "SHOW synchronous_standby_names" "$1"
-}
+start() { as "$bin/pg_ctl" -D "$1" -l "$1/log" -o "-k $1" -w start >/dev/null; }
 commit() {
 	sql -c "SET synchronous_commit = on" -c "INSERT INTO t VALUES (0)" 2>/dev/null &
 	local client=$!
@@ -27,12 +25,19 @@ commit() {
 	echo "$1: the commit returns"
 }
 
-as "$bin/initdb" -N -A trust --locale C.UTF-8 "$data" >/dev/null
-as "$bin/pg_ctl" -D "$data" -l "$data/log" -w start >/dev/null \
-	-o "-k $data -c listen_addresses= -c shared_buffers=512MB -c synchronous_commit=local -c max_wal_size=4GB"
-trap 'as "$bin/pg_ctl" -D "$data" -m immediate stop >/dev/null; rm -rf "$data"' EXIT
-name "$1"
-sql -c "CREATE TABLE t (i int) WITH (fillfactor = 10)" -c "INSERT INTO t SELECT generate_series(1, 1000000)"
+as "$bin/initdb" -N -A trust --locale C.UTF-8 "$leader" >/dev/null
+# Patroni's layout. Its postgresql.conf has no synchronous_standby_names on a replica, even in strict mode.
+as cp "$leader/postgresql.conf" "$leader/postgresql.base.conf"
+printf '%s\n' "include 'postgresql.base.conf'" "listen_addresses = ''" "shared_buffers = 512MB" "fsync = off" \
+	"synchronous_commit = local" "max_wal_size = 4GB" "wal_keep_size = 1GB" >"$leader/postgresql.conf"
+start "$leader"
+as "$bin/pg_basebackup" -h "$leader" -D "$data" -R -N -c fast
+start "$data"
+trap 'as "$bin/pg_ctl" -D "$data" -m immediate stop >/dev/null; rm -rf "$data" "$leader"' EXIT
+[ -z "${1:-}" ] || as sh "$1" "$data" on_start replica main
+sql -h "$leader" -c "CREATE TABLE t (i int) WITH (fillfactor = 10)" -c "INSERT INTO t SELECT generate_series(1, 1000000)"
+as "$bin/pg_ctl" -D "$leader" -w stop >/dev/null
+becomes "SELECT pg_last_wal_replay_lsn() = pg_last_wal_receive_lsn()" t
 checkpointer=$(sql -c "SELECT pid FROM pg_stat_activity WHERE backend_type = 'checkpointer'")
 
 # Simulates a slow disk. The checkpointer keeps running and receiving signals, but only in short bursts.
@@ -44,11 +49,14 @@ while [ -e "$data/slow" ] && kill -STOP "$checkpointer"; do
 done &
 sql -c CHECKPOINT &
 checkpoint=$!
-until grep -q "checkpoint starting" "$data/log"; do sleep 0.1; done
-name pg2
-sleep 2
+until grep -q "restartpoint starting" "$data/log"; do sleep 0.1; done
+echo "synchronous_standby_names = 'pg2'" >>"$data/postgresql.conf"
+sql -c "SELECT pg_reload_conf()" >/dev/null
+becomes "SHOW synchronous_standby_names" pg2
+sql -c "SELECT pg_promote()" >/dev/null
+sleep 1
 commit "during the checkpoint"
-if grep -q "checkpoint complete" "$data/log"; then echo "the checkpoint ended too early"; fi
+if grep -q "restartpoint complete" "$data/log"; then echo "the checkpoint ended too early"; fi
 rm "$data/slow"
 wait $checkpoint
 # The checkpointer reads its settings before it starts another checkpoint.

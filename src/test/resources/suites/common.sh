@@ -24,7 +24,7 @@ healthy() { within 240 on pg1 'pg-ha-cluster candidate'; within 60 sql 'SELECT 1
 leader() { healthy; on pg1 'pg-ha-cluster leader'; }
 leads() { [ "$(superuser "$1" 'SELECT pg_is_in_recovery()')" = f ]; }
 candidate() { on pg1 'pg-ha-cluster candidate'; }
-# Prints the name of the asynchronous replica.
+# Prints the replica that isn't the candidate.
 spare() { printf 'pg%s\n' 1 2 3 | grep -v -e "$(leader)" -e "$(candidate)"; }
 backup_host() { if s3; then leader; else echo backup1; fi; }
 now() { sleep 2; date -Iseconds; sleep 2; }
@@ -80,9 +80,10 @@ says() {
 }
 refused() { says "$1" not "${@:2}"; }
 
+# start_writer [PROGRAM]
 start_writer() {
 	rm -f ~/writer.started ~/writer.stop
-	python3 ~/writer.py 3600 >~/written 2>/dev/null &
+	python3 "${1:-$HOME/writer.py}" 3600 >~/written 2>/dev/null &
 	writer=$!
 	trap 'touch ~/writer.stop' EXIT
 	within 60 test -e ~/writer.started

@@ -1,8 +1,9 @@
-# Installs the full design with a pooler and backups, switches over, fails over and restores.
+# Installs the full design with quorum commit, a pooler and backups, switches over, fails over and restores.
 answers:
   criticality: internal
   rto: 30s
-  rpo: zero
+  rpo: seconds
+  replication: quorum
   read-scaling: now
   hosts: three
   pooler: transaction

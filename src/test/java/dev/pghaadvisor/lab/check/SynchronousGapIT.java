@@ -2,8 +2,13 @@ package dev.pghaadvisor.lab.check;
 
 import java.io.IOException;
 import java.nio.file.Files;
+import java.util.List;
+import java.util.Map;
 
+import dev.pghaadvisor.bundle.Bundle;
 import dev.pghaadvisor.bundle.Persona;
+import dev.pghaadvisor.component.Components;
+import dev.pghaadvisor.component.patroni.StrictMode;
 import dev.pghaadvisor.lab.Lab;
 import dev.pghaadvisor.lab.deploy.Deployment;
 import dev.pghaadvisor.lab.machine.Enclosure;
@@ -23,14 +28,20 @@ import static org.assertj.core.api.Assertions.assertThat;
 class SynchronousGapIT {
 
 	@ParameterizedTest
-	@CsvSource({ "debian-13, '', returns", "debian-13, *, waits", "debian-12, '', returns" })
-	void commitsOnlyStartToWaitAfterAFastCheckpoint(String platform, String before, String during) throws IOException {
+	@CsvSource({ "debian-13, false, returns", "debian-13, true, waits", "debian-12, false, returns" })
+	void aBusyNewLeaderOnlyWaitsWithTheFilesOfStrictMode(String platform, boolean strict, String during)
+			throws IOException {
 		try (Enclosure enclosure = Enclosure.open()) {
 			Network.alone(enclosure, "pg1", "192.0.2.11/24", "eth0");
 			Root host = enclosure.root("pg1",
 					Image.tools(Persona.of(platform + "-simple-3").plan().shape().platform()));
 			Files.write(host.file("/root/gap.sh"), Deployment.resource("/lab/synchronous_gap.sh"));
-			assertThat(host.script("bash /root/gap.sh \"$1\"", before).within(240).run().orThrow()).isEqualTo("""
+			Bundle bundle = Components.bundle(Persona.LEDGER.plan(), Map.of());
+			for (String path : List.of(StrictMode.SETTING, StrictMode.CALLBACK)) {
+				Files.writeString(host.file(path), bundle.file("hosts/pg1" + path).text());
+			}
+			String callback = strict ? StrictMode.CALLBACK : "";
+			assertThat(host.script("bash /root/gap.sh \"$1\"", callback).within(240).run().orThrow()).isEqualTo("""
 					during the checkpoint: the commit %s
 					after the checkpoint: the commit waits
 					""".formatted(during));

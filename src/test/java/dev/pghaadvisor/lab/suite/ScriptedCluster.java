@@ -116,7 +116,12 @@ final class ScriptedCluster implements AutoCloseable {
 	private void perform(List<String> words) throws IOException {
 		String name = (words.size() > 1) ? words.get(1) : "";
 		switch (words.get(0)) {
-			case "power-off" -> this.servers.powerOff(name);
+			case "power-off" -> {
+				List<String> hosts = words.subList(1, words.size());
+				// Killing a host takes a moment, in which the next one must not answer.
+				hosts.stream().skip(1).forEach(this.servers.network()::cut);
+				hosts.forEach(this.servers::powerOff);
+			}
 			case "power-on" -> this.servers.powerOn(name, this.addresses.get(name));
 			case "replace" -> this.servers.replace(name, this.addresses.get(name));
 			case "cut" -> this.servers.network().cut(name);

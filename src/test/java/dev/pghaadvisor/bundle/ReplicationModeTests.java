@@ -1,0 +1,64 @@
+package dev.pghaadvisor.bundle;
+
+import java.util.Map;
+
+import dev.pghaadvisor.component.Components;
+import dev.pghaadvisor.component.patroni.StrictMode;
+import dev.pghaadvisor.review.Review;
+import dev.pghaadvisor.review.Reviews;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+/**
+ * Checks the files for quorum commit and strict mode, and what the review says about
+ * them.
+ */
+class ReplicationModeTests {
+
+	private static final String HOST = "hosts/pg2";
+
+	private static final String CONFIG = HOST + "/etc/patroni/config.yml";
+
+	@ParameterizedTest
+	@CsvSource({ "debian-13, quorum, /quorum?", "debian-12, true, /sync?" })
+	void thePoolerLooksForTheStandbysOfPatronisMode(String platform, String mode, String path) {
+		Bundle bundle = bundle(platform, "continue");
+		assertThat(bundle.file(CONFIG).text()).contains("synchronous_mode: " + mode).doesNotContain("callbacks:");
+		assertThat(bundle.file(HOST + "/usr/local/sbin/pg-ha-pooler").text()).contains(path);
+		assertThat(bundle.files()).doesNotContainKey(HOST + StrictMode.SETTING);
+	}
+
+	@ParameterizedTest
+	@CsvSource({ "debian-13, config.yml", "debian-12, config.yml", "rhel-9, patroni.yml" })
+	void everyStrictClusterNamesStandbysBeforeAPromotion(String platform, String config) {
+		Bundle bundle = bundle(platform, "stop");
+		assertThat(bundle.file(HOST + "/etc/patroni/" + config).text()).contains("on_start: " + StrictMode.CALLBACK);
+		assertThat(bundle.file(HOST + StrictMode.CALLBACK).text()).contains(StrictMode.SETTING);
+		assertThat(bundle.file(HOST + StrictMode.SETTING).text()).contains("\nsynchronous_standby_names = '*'");
+	}
+
+	@Test
+	void theReviewOnlySaysNoneForStrictModeWithTheCallback() {
+		String config = bundle("debian-13", "stop").file(CONFIG).text();
+		Review review = Reviews.of(config);
+		assertThat(review.answers()).containsEntry("replication", "quorum");
+		assertThat(review.outlook().dataLoss().english()).isEqualTo("none");
+		assertThat(review.outlook().quorumLoss().english()).contains("every other member");
+		assertThat(loss(config.replace(StrictMode.CALLBACK, "/bin/true"))).startsWith("usually none");
+		assertThat(loss(config.replace("strict: true", "strict: false"))).startsWith("usually none");
+	}
+
+	private static String loss(String config) {
+		return Reviews.of(config).outlook().dataLoss().english();
+	}
+
+	private static Bundle bundle(String platform, String withoutStandby) {
+		Map<String, String> answers = Map.of("criticality", "internal", "rpo", "zero", "replication", "quorum",
+				"pooler", "transaction", "platform", platform, "without-standby", withoutStandby);
+		return Components.bundle(Reviews.ADVISOR.consult(answers, Map.of()).plan(), Map.of());
+	}
+
+}

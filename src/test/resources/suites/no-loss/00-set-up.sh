@@ -1,0 +1,4 @@
+deploy
+within 60 pgbench -iq
+within 60 whole
+play verify.yml

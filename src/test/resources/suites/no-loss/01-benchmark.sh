@@ -1,0 +1,2 @@
+says '^ANY 1 ' standby_names "$(leader)"
+python3 "$suites/no-loss/benchmark.py"

@@ -1,0 +1,2 @@
+fail_new_leader 'current files' '^[*]$'
+[ "$lost" = 0 ]

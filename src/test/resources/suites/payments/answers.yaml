@@ -1,0 +1,16 @@
+# Cuts the power of the leader and another database host at once, on the five hosts of the Payments preset.
+answers:
+  criticality: mission-critical
+  availability: "99.99"
+  rto: 45s
+  rpo: zero
+  without-standby: stop
+  replication: quorum
+  failover-errors: not-tolerated
+  host-failures: two
+  failure-domains: separate
+  storage: nvme
+  team: dba-on-call
+  hosts: five
+inventory:
+  walDiskGb: 4

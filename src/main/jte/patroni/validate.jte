@@ -13,6 +13,10 @@ complaints=$(/usr/bin/patroni --validate-config "$1" 2>&1 | grep -v \
 @else
 complaints=$(/usr/bin/patroni --validate-config --ignore-listen-port "$1" 2>&1 | grep -v "^${host.etcdV2() ? "etcd" : "etcd3"}[.]hosts[.].* is not reachable$")
 @endif
+@if(host.plan().synchronous().quorum())
+# Patroni accepts the value quorum, but the validator of 4.0.7 doesn't (patroni, validator.py, schema).
+complaints=$(echo "$complaints" | grep -vxF 'bootstrap.dcs.synchronous_mode quorum is not a boolean')
+@endif
 if [ -n "$complaints" ]; then
 	echo "$complaints" >&2
 	exit 1

@@ -10,7 +10,7 @@ cd /
 as() { runuser -u postgres -- "$@"; }
 sql() { as "$bin/psql" -XAtq -h "$data" -v ON_ERROR_STOP=1 "$@"; }
 becomes() { until [ "$(sql -c "$1")" = "$2" ]; do sleep 0.1; done; }
-start() { as "$bin/pg_ctl" -D "$1" -l "$1/log" -o "-k $1" -w start >/dev/null; }
+start() { as "$bin/pg_ctl" -D "$1" -l "$1/log" -o "-k $2" -w start >/dev/null; }
 commit() {
 	sql -c "SET synchronous_commit = on" -c "INSERT INTO t VALUES (0)" 2>/dev/null &
 	local client=$!
@@ -30,12 +30,12 @@ as "$bin/initdb" -N -A trust --locale C.UTF-8 "$leader" >/dev/null
 as cp "$leader/postgresql.conf" "$leader/postgresql.base.conf"
 printf '%s\n' "include 'postgresql.base.conf'" "listen_addresses = ''" "shared_buffers = 512MB" "fsync = off" \
 	"synchronous_commit = local" "max_wal_size = 4GB" "wal_keep_size = 1GB" >"$leader/postgresql.conf"
-start "$leader"
-as "$bin/pg_basebackup" -h "$leader" -D "$data" -R -N -c fast
-start "$data"
+start "$leader" /tmp
+as "$bin/pg_basebackup" -h /tmp -D "$data" -R -N -c fast
+start "$data" "$data"
 trap 'as "$bin/pg_ctl" -D "$data" -m immediate stop >/dev/null; rm -rf "$data" "$leader"' EXIT
 [ -z "${1:-}" ] || as sh "$1" "$data" on_start replica main
-sql -h "$leader" -c "CREATE TABLE t (i int) WITH (fillfactor = 10)" -c "INSERT INTO t SELECT generate_series(1, 1000000)"
+sql -h /tmp -c "CREATE TABLE t (i int) WITH (fillfactor = 10)" -c "INSERT INTO t SELECT generate_series(1, 1000000)"
 as "$bin/pg_ctl" -D "$leader" -w stop >/dev/null
 becomes "SELECT pg_last_wal_replay_lsn() = pg_last_wal_receive_lsn()" t
 checkpointer=$(sql -c "SELECT pid FROM pg_stat_activity WHERE backend_type = 'checkpointer'")

@@ -162,7 +162,7 @@ enum Check {
 			"""
 					install -d -o postgres /var/lib/pgsql
 					for folder in /usr/lib/postgresql/*; do ln -sfn "$folder" "/usr/pgsql-${folder##*/}"; done
-					if runuser -u postgres -- patroni --validate-config --ignore-listen-port "$1" 2>&1 | grep -v 'is not reachable$'; then exit 1; fi
+					if runuser -u postgres -- patroni --validate-config --ignore-listen-port "$1" 2>&1 | grep -v -e 'is not reachable$' -e 'mode quorum is not a boolean$'; then exit 1; fi
 					""",
 			"restapi:\n  listen: nowhere\n"),
 

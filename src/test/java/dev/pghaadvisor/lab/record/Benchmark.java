@@ -27,7 +27,10 @@ record Benchmark(Map<String, Object> facts, List<Contender> contenders, List<Tur
 		for (Map.Entry<String, Object> fact : this.facts.entrySet()) {
 			page = page.replace("{" + fact.getKey() + "}", fact.getValue().toString());
 		}
-		Files.writeString(folder.resolve("benchmark.md"), page);
+		// The last section comes from the suite no-loss.
+		String published = Files.readString(Path.of("docs/benchmark.md"));
+		Files.writeString(folder.resolve("benchmark.md"),
+				page + published.substring(published.indexOf("\n## Quorum commit")));
 	}
 
 	private String rows() {

@@ -6,6 +6,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 
+import dev.pghaadvisor.support.PublishedTable;
 import org.junit.jupiter.api.Test;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -16,6 +17,20 @@ class ResultsPageTests {
 	private static final Run FAILED = run("aaaaaaaa", 1, false);
 
 	private static final String OPEN = "- **demo 2030-01-01T00:00:00Z 01-restore** at aaaaaaaa";
+
+	@Test
+	void theBenchmarkPageShowsTheCostOfQuorumCommit() throws IOException {
+		StringBuilder table = new StringBuilder("| clients and mode | average latency | throughput |\n|---|--:|--:|\n");
+		Run.recorded()
+			.stream()
+			.filter((run) -> run.suite().equals("no-loss"))
+			.flatMap((run) -> run.step("01-benchmark").filter(Run.Step::passed).stream())
+			.reduce((earlier, later) -> later)
+			.map(Run.Step::figures)
+			.orElse(List.of())
+			.forEach((figure) -> table.append("| ").append(figure.replaceAll("[:;] ", " | ")).append(" |\n"));
+		PublishedTable.compare(Path.of("docs/benchmark.md"), table.toString());
+	}
 
 	@Test
 	void thePageShowsTheRecords() throws IOException {

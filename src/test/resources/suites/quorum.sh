@@ -5,11 +5,14 @@ standby_names() { superuser "$1" 'SHOW synchronous_standby_names'; }
 writes() { timeout 3 psql -XAtqc 'UPDATE pgbench_tellers SET tbalance = 0 WHERE tid = 1'; }
 start_load() { start_writer ~/resources/lab/busy_writer.py; }
 
+# rest HOST PATH: the firewall only lets members reach Patroni.
+rest() { on "$1" "curl --noproxy '*' --cacert /etc/pg-ha/tls/ca.crt -fs -m 2 https://$(address "$1"):8008/$2"; }
+
 # Succeeds if the cluster is healthy and every replica confirms commits.
 whole() {
 	local first replicas
-	first=$(on pg1 'pg-ha-cluster leader') && replicas=$(others "$first" | wc -l) &&
-		says "^$replicas\$" superuser "$first" "SELECT count(*) FROM pg_stat_replication WHERE sync_state = 'quorum'" &&
-		curl --noproxy '*' --cacert ~/ca.crt -fs "https://$(address "$first"):8008/cluster" |
-		grep -o quorum_standby | says "^$replicas\$" wc -l && writes
+	replicas=$(others pg1 | wc -l)
+	writes && [ "$(rest pg1 cluster | grep -o '"quorum_standby", "state": "streaming"' | wc -l)" = "$replicas" ] &&
+		first=$(on pg1 'pg-ha-cluster leader') &&
+		says "^$replicas\$" superuser "$first" "SELECT count(*) FROM pg_stat_replication WHERE sync_state = 'quorum'"
 }

@@ -18,7 +18,7 @@ public final class StrictMode {
 
 	static void add(HostView host, HostFiles.Builder files) {
 		if (host.plan().synchronous().strict()) {
-			files.file(SETTING, "strict_conf").thenReload("patroni.service").shellScript(CALLBACK, "strict_callback");
+			files.file(SETTING, "strict").thenReload("patroni.service").shellScript(CALLBACK, "callback");
 		}
 	}
 

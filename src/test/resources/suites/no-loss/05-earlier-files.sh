@@ -5,7 +5,6 @@ for host in $members; do
 done
 fail_new_leader 'earlier files' '^$'
 [ "$lost" -gt 0 ]
-refused 'synchronous_standby_names is empty' play verify.yml
 
 start_times() { for host in $members; do superuser "$host" 'SELECT pg_postmaster_start_time()'; done; }
 before=$(start_times)

@@ -64,7 +64,7 @@ public final class Patroni implements Component {
 						Map.of("dynamic", new DynamicSettings(host), "rebuild", Rebuild.of(host.plan())))
 				.dropIn("patroni", "unit")
 				.service("patroni.service");
-			StrictMode.add(host, files);
+			addStrictMode(host, files);
 		}
 	}
 
@@ -92,11 +92,19 @@ public final class Patroni implements Component {
 				.shellScript("/usr/local/sbin/hactl", "hactl")
 				.dropIn("patroni", "unit")
 				.bootstrapService("patroni.service");
-			StrictMode.add(host, files);
+			addStrictMode(host, files);
 			// Starting with PostgreSQL 18, the JIT compiler is a separate package.
 			if (host.platform().postgresql() >= 18 && host.plan().postgres().value("jit").equals("on")) {
 				files.packages("postgresql-" + host.platform().postgresql() + "-jit");
 			}
+		}
+	}
+
+	private static void addStrictMode(HostView host, HostFiles.Builder files) {
+		if (host.plan().synchronous().strict()) {
+			files.file(StrictMode.SETTING, "strict")
+				.thenReload("patroni.service")
+				.shellScript(StrictMode.CALLBACK, "callback");
 		}
 	}
 

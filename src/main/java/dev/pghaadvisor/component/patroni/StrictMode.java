@@ -1,8 +1,5 @@
 package dev.pghaadvisor.component.patroni;
 
-import dev.pghaadvisor.bundle.HostFiles;
-import dev.pghaadvisor.bundle.HostView;
-
 /**
  * The files that make a new leader's first commits wait in strict mode. Patroni's
  * {@code custom_conf} could include the setting too, but it discards what initdb chose.
@@ -14,12 +11,6 @@ public final class StrictMode {
 	public static final String CALLBACK = "/etc/patroni/strict_mode.sh";
 
 	private StrictMode() {
-	}
-
-	static void add(HostView host, HostFiles.Builder files) {
-		if (host.plan().synchronous().strict()) {
-			files.file(SETTING, "strict").thenReload("patroni.service").shellScript(CALLBACK, "callback");
-		}
 	}
 
 }

@@ -48,18 +48,12 @@
 - rule: a-balancer-needs-no-router
   fires: { network: aws, drivers: single-host }
   does-not-fire: { network: openstack, drivers: single-host }
-- rule: zero-loss-needs-a-third-site
-  fires: { rpo: zero, sites: two }
-  does-not-fire: { rpo: zero, sites: three }
 - rule: kubernetes-takes-an-operator
   fires: { platform: kubernetes }
   does-not-fire: { platform: debian-12 }
 - rule: azure-reads-need-a-read-pool
   fires: { read-scaling: now, network: azure }
   does-not-fire: { read-scaling: now, network: gcp }
-- rule: business-takes-what-it-asks-for
-  fires: { criticality: business }
-  does-not-fire: { criticality: revenue }
 - rule: routed-needs-haproxy
   fires: { network: routed, load-balancer: none, drivers: single-host }
   does-not-fire: { network: routed, load-balancer: existing, drivers: single-host }
@@ -78,3 +72,9 @@
 - rule: one-host-survives-no-failure
   fires: { hosts: one, host-failures: two }
   does-not-fire: { hosts: one }
+- rule: business-favours-full
+  fires: { criticality: business }
+  does-not-fire: { criticality: internal }
+- rule: large-workload-favours-full
+  fires: { workload: large }
+  does-not-fire: { workload: small }

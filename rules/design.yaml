@@ -52,12 +52,22 @@
   when: { availability: ["99.95", "99.99", "99.999"] }
   then: { favour: { design: full, weight: 9 } }
   because: Your SLA leaves little time for a failover that goes wrong. With HAProxy, the entry point stays in place when the leader changes.
-  sources: [article]
+  sources: [article, judgement]
 - id: revenue-favours-full
   when: { criticality: [revenue] }
   then: { favour: { design: full, weight: 6 } }
   because: When every minute of downtime costs money, a separate routing layer is worth running.
   sources: [article]
+- id: business-favours-full
+  when: { criticality: [business] }
+  then: { favour: { design: full, weight: 6 } }
+  because: Downtime affects your business, so a separate routing layer is worth running.
+  sources: [article]
+- id: large-workload-favours-full
+  when: { workload: [large] }
+  then: { favour: { design: full, weight: 4 } }
+  because: A direct connection to the leader suits small workloads, and yours is large.
+  sources: [article, judgement]
 - id: lab-favours-simple
   when: { criticality: [lab] }
   then: { favour: { design: simple, weight: 4 } }
@@ -67,17 +77,12 @@
   when: { criticality: [internal] }
   then: { favour: { design: simple, weight: 2 } }
   because: For an internal tool, easy maintenance matters more than a separate routing layer.
-  sources: [article]
-- id: business-takes-what-it-asks-for
-  when: { criticality: [business] }
-  then: { favour: { design: simple, weight: 1 } }
-  because: A direct connection to the leader is enough for a business application. A proxy would shorten a failover by about a second and give you more to maintain.
-  sources: [article, drills]
+  sources: [article, judgement]
 - id: best-effort-favours-simple
   when: { availability: [best-effort] }
   then: { favour: { design: simple, weight: 1 } }
   because: You have no availability target that would justify more components.
-  sources: [article]
+  sources: [article, judgement]
 - id: tolerant-clients-favour-simple
   when: { failover-errors: [tolerated] }
   then: { favour: { design: simple, weight: 2 } }
@@ -128,14 +133,6 @@
       change: Use five hosts, or accept that the cluster survives only one database host failure.
   because: etcd needs five members to keep its majority when two of them fail.
   sources: [etcd-faq, judgement]
-- id: zero-loss-needs-a-third-site
-  when: { rpo: [zero], sites: [two] }
-  then:
-    block:
-      message: With only two sites, you can't guarantee both zero data loss and continued writes.
-      change: Add a witness at a third site. A small cloud server is enough, and it stores none of your data. Otherwise, keep the cluster at one site, or accept some data loss if a site fails.
-  because: One of the two sites has the etcd majority and two of the three data copies. The synchronous standby might be at the same site as the leader. If that site fails, recent commits can be lost, and the other site can't elect a leader.
-  sources: [patroni-multi-dc, etcd-faq, patroni-replication]
 - id: kubernetes-takes-an-operator
   when: { platform: [kubernetes] }
   then:

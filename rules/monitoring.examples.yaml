@@ -4,3 +4,6 @@
 - rule: monitoring-by-hand
   fires: {}
   does-not-fire: { monitoring: prometheus }
+- rule: server-monitoring-by-hand
+  fires: { hosts: one }
+  does-not-fire: { hosts: three }

@@ -1,38 +1,38 @@
 # Each entry lists answers that trigger the rule and answers that don't. All other answers keep
 # their defaults.
 - rule: two-hosts-and-a-witness
-  fires: { hosts: two-and-witness }
+  fires: { criticality: internal, hosts: two-and-witness }
   does-not-fire: { hosts: three }
 - rule: full-on-two-hosts-and-a-witness
   fires: { routing: advanced, hosts: two-and-witness }
-  does-not-fire: { hosts: two-and-witness }
+  does-not-fire: { criticality: internal, hosts: two-and-witness }
 - rule: two-hosts-hold-the-data
   fires: { hosts: two-and-witness }
   does-not-fire: { hosts: three }
 - rule: full-on-three-hosts
   fires: { routing: advanced, hosts: five }
-  does-not-fire: { hosts: five }
+  does-not-fire: { criticality: internal, hosts: five }
 - rule: routers-of-a-revenue-get-hosts
   fires: { criticality: revenue, hosts: five }
   does-not-fire: { criticality: revenue, hosts: three }
 - rule: routers-of-many-connections-get-hosts
   fires: { routing: advanced, connections: over-500 }
-  does-not-fire: { routing: advanced, connections: 100-500 }
+  does-not-fire: { criticality: internal, routing: advanced, connections: 100-500 }
 - rule: a-strict-sla-gets-etcd-hosts
   fires: { availability: "99.99" }
-  does-not-fire: { availability: "99.99", hosts: five }
+  does-not-fire: { criticality: internal, availability: "99.99", hosts: five }
 - rule: a-strict-sla-on-five-hosts
   fires: { availability: "99.99", hosts: five }
-  does-not-fire: { availability: "99.99" }
+  does-not-fire: { criticality: internal, availability: "99.99" }
 - rule: heavy-writes-get-etcd-hosts
   fires: { write-load: heavy, read-scaling: now }
-  does-not-fire: { write-load: heavy, routing: advanced, hosts: five }
+  does-not-fire: { criticality: internal, write-load: heavy, routing: advanced, hosts: five }
 - rule: slow-storage-gets-etcd-hosts
   fires: { routing: advanced, storage: san }
-  does-not-fire: { routing: advanced, storage: ssd }
+  does-not-fire: { criticality: internal, routing: advanced, storage: ssd }
 - rule: two-losses-on-eight-hosts
   fires: { hosts: eight-or-more, host-failures: two, read-scaling: now }
-  does-not-fire: { host-failures: two, hosts: five }
+  does-not-fire: { criticality: internal, host-failures: two, hosts: five }
 - rule: clouds-have-a-balancer
   fires: { network: gcp }
   does-not-fire: { network: routed }
@@ -112,13 +112,13 @@
   fires: { availability: "99.99", drivers: multi-host }
   does-not-fire: { availability: "99.99", drivers: multi-host, hosts: five }
 - rule: heavy-writes-part-quorum-and-data
-  fires: { write-load: heavy }
+  fires: { criticality: internal, write-load: heavy }
   does-not-fire: { write-load: heavy, hosts: three }
 - rule: slow-storage-parts-quorum-and-data
-  fires: { storage: hdd }
+  fires: { criticality: internal, storage: hdd }
   does-not-fire: { storage: ssd }
 - rule: two-losses-part-quorum-and-data
-  fires: { host-failures: two }
+  fires: { criticality: internal, host-failures: two }
   does-not-fire: { host-failures: two, read-scaling: now }
 - rule: nvme-reads-ahead-more
   fires: { storage: nvme }
@@ -137,25 +137,25 @@
   does-not-fire: { criticality: revenue }
 - rule: full-with-five-etcd-members
   fires: { host-failures: two, hosts: five, routing: advanced }
-  does-not-fire: { host-failures: one, hosts: five, routing: advanced }
+  does-not-fire: { criticality: internal, host-failures: one, hosts: five, routing: advanced }
 - rule: full-on-two-sites-and-a-witness
   fires: { sites: two-and-witness, hosts: five, routing: advanced }
-  does-not-fire: { sites: three, hosts: five, routing: advanced }
+  does-not-fire: { criticality: internal, sites: three, hosts: five, routing: advanced }
 - rule: full-with-one-host-per-site
   fires: { sites: two-and-witness, hosts: three, routing: advanced }
-  does-not-fire: { sites: three, hosts: three, routing: advanced }
+  does-not-fire: { criticality: internal, sites: three, hosts: three, routing: advanced }
 - rule: simple-with-five-etcd-members
-  fires: { host-failures: two, hosts: five }
+  fires: { criticality: internal, host-failures: two, hosts: five }
   does-not-fire: { host-failures: one, hosts: five }
 - rule: simple-on-two-sites-and-a-witness
-  fires: { sites: two-and-witness, hosts: five }
+  fires: { criticality: internal, sites: two-and-witness, hosts: five }
   does-not-fire: { sites: three, hosts: five }
 - rule: simple-with-one-host-per-site
-  fires: { sites: two-and-witness, hosts: three }
+  fires: { criticality: internal, sites: two-and-witness, hosts: three }
   does-not-fire: { sites: three, hosts: three }
 - rule: routed-gets-two-haproxy-hosts
   fires: { network: routed, load-balancer: none, drivers: single-host, hosts: three, sites: one }
-  does-not-fire: { network: routed, load-balancer: existing, drivers: single-host, hosts: three, sites: one }
+  does-not-fire: { criticality: internal, network: routed, load-balancer: existing, drivers: single-host, hosts: three, sites: one }
 - rule: routed-sites-are-all-listed
   fires: { network: routed, load-balancer: none, drivers: single-host, sites: three }
   does-not-fire: { network: routed, load-balancer: none, drivers: single-host, sites: one }
@@ -175,11 +175,11 @@
   fires: { rpo: zero, sites: two-and-witness, hosts: five }
   does-not-fire: { rpo: zero, sites: two-and-witness, hosts: three }
 - rule: simple-with-a-host-for-reports
-  fires: { reporting: replica, rpo: zero, without-standby: stop, hosts: five, network: same-l2 }
+  fires: { criticality: internal, reporting: replica, rpo: zero, without-standby: stop, hosts: five, network: same-l2 }
   does-not-fire: { reporting: replica, rpo: zero, without-standby: stop, hosts: three, network: same-l2 }
 - rule: full-with-a-host-for-reports
   fires: { reporting: replica, rpo: zero, without-standby: stop, hosts: five, network: same-l2, routing: advanced }
-  does-not-fire: { reporting: replica, rpo: zero, without-standby: stop, hosts: three, network: same-l2, routing: advanced }
+  does-not-fire: { criticality: internal, reporting: replica, rpo: zero, without-standby: stop, hosts: three, network: same-l2, routing: advanced }
 - rule: short-outages-wait-for-no-query
   fires: { rto: 45s }
   does-not-fire: { rto: 60s }
@@ -204,6 +204,3 @@
 - rule: quorum-commit-reaches-the-other-site
   fires: { replication: quorum, sites: two-and-witness }
   does-not-fire: { replication: quorum, sites: three }
-- rule: lag-keeps-no-quorum-standby-back
-  fires: { replication: quorum }
-  does-not-fire: { replication: quorum, rpo: zero }

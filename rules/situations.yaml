@@ -56,7 +56,7 @@
   title: Production records on two servers
   told: We have one server in each of the plant's two server rooms, and a small box in the office. We can't lose any committed data.
   answers: { criticality: business, availability: "99.9", rpo: zero, hosts: two-and-witness, failure-domains: separate }
-  expected: { footprint: simple-2w, entry: keepalived }
+  expected: { footprint: full-2w, entry: keepalived }
   says: [one-replica-only, synchronous-commits-wait, without-a-standby-one-copy]
   because: One replica confirms each commit. While that replica is down, writes continue with a single copy, and the report must say so.
 - id: two-servers-for-two-losses
@@ -70,9 +70,9 @@
   title: No answers at all
   told: We run a departmental application, and no one has thought about the requirements yet.
   answers: {}
-  expected: { footprint: simple-3, entry: keepalived }
+  expected: { footprint: full-3, entry: keepalived }
   says: [backups-by-hand, unknown-hardware-may-be-shared]
-  because: Nothing here calls for HAProxy or more than three hosts. Five more machines would only save a second per failover.
+  because: Downtime affects a business application, and HAProxy fits on the same three hosts.
 - id: department-grows
   title: A departmental application that will read from replicas
   told: Our contract guarantees 99.95% uptime, and we plan to run reports on replicas next year.
@@ -113,9 +113,9 @@
   title: Many small services that share connections
   told: A hundred services each have their own pool, and together they open too many connections.
   answers: { routing: pooling, pooler: transaction, connections: over-500 }
-  expected: { footprint: simple-3, entry: keepalived }
+  expected: { footprint: full-5, entry: keepalived }
   says: [transactions-share-connections]
-  because: PgBouncer runs alongside PostgreSQL, so the virtual IP serves both.
+  because: PgBouncer runs alongside PostgreSQL. With this many connections, HAProxy gets its own hosts.
 - id: erp-on-a-san
   title: An ERP system with 800 connections on a SAN
   told: We have three hosts whose disks are on one storage array. Our revenue depends on the system, and we've promised 99.95% uptime.
@@ -142,11 +142,9 @@
   title: Telemetry with 20 MB of WAL per second
   told: Devices send data around the clock and resend anything that wasn't accepted. We can use as many hosts as it takes.
   answers: { criticality: business, workload: large, write-load: heavy, failover-errors: tolerated, rpo: minutes, storage: nvme }
-  expected: { footprint: simple-6, entry: keepalived }
+  expected: { footprint: full-8, entry: keepalived }
   says: [rebuild-takes-hours, async-can-lose-commits]
-  because: etcd's writes would queue behind all that WAL, so etcd needs dedicated hosts. Nothing calls for HAProxy.
-  # Judged: We changed the expected result. The result used to be eight hosts, because no cluster size
-  # offered dedicated etcd hosts without HAProxy. The six-host size (simple-6) now fills that gap.
+  because: etcd's writes would queue behind all that WAL, so etcd needs dedicated hosts.
 - id: telemetry-on-three
   title: Telemetry on three hosts
   told: Our devices send data around the clock, but the plant only has room for three hosts.
@@ -236,13 +234,13 @@
   title: Payments that survive two failed hosts
   told: We can't lose a single payment, even if two database hosts fail at once.
   answers: { criticality: mission-critical, availability: "99.99", rto: 30s, rpo: zero, failover-errors: not-tolerated, host-failures: two, failure-domains: separate, storage: nvme, team: dba-on-call }
-  expected: { footprint: full-8, entry: keepalived }
+  expected: { footprint: full-4w, entry: keepalived }
   says: [two-synchronous-standbys-wait-for-the-slower, clients-have-to-retry]
-  because: Both standbys confirm each commit, and etcd runs on other hosts.
+  because: After any two failures, a leader, a standby, HAProxy and an etcd majority are left.
 - id: two-losses-on-five
   title: Five hosts that must survive two failures
   told: We have five hosts and need to survive the failure of two database hosts.
-  answers: { host-failures: two, hosts: five }
+  answers: { criticality: internal, host-failures: two, hosts: five }
   expected: { footprint: simple-4w, entry: keepalived }
   because: A five-member etcd cluster keeps its quorum when two members fail.
 - id: five-nines
@@ -327,7 +325,7 @@
   title: A small cloud without a suitable load balancer
   told: We use OpenStack, with one address in the connection string.
   answers: { network: openstack, drivers: single-host }
-  expected: { footprint: simple-3, entry: keepalived }
+  expected: { footprint: full-3, entry: keepalived }
   says: [other-cloud-has-to-allow-the-address]
   because: On OpenStack, a virtual IP can move between hosts once the provider allows it on each network port. Otherwise, the connection string has to list every host.
 - id: small-cloud-multi-host
@@ -360,13 +358,14 @@
   title: Zero data loss across two data centres
   told: We have two data centres and can't afford to lose a transaction if either site fails.
   answers: { criticality: mission-critical, availability: "99.99", rpo: zero, sites: two, team: dba-on-call }
-  expected: { blocked: zero-loss-needs-a-third-site }
-  because: The standby that confirms a commit might be at the same site as the leader. Also, one of the two sites always has the etcd majority.
+  expected: { footprint: full-8, entry: keepalived, standby: site }
+  says: [zero-loss-ends-at-the-site, two-sites-need-a-witness]
+  because: The second site follows asynchronously. The report must say that only a witness at a third site prevents a loss.
 - id: two-sites-with-a-loss
   title: Two data centres where some data loss is acceptable
   told: The second site is for emergencies. Someone will decide when to fail over to that site.
   answers: { sites: two, rpo: minutes }
-  expected: { footprint: simple-3, entry: keepalived }
+  expected: { footprint: full-3, entry: keepalived }
   says: [two-sites-fail-over-by-decision]
   because: The cluster stays at one site. The second site needs a standby cluster and someone to decide when to promote it.
 - id: bank-over-three-sites
@@ -410,14 +409,14 @@
   title: The same sites with three hosts
   told: We have one server in each data centre, and a small machine in the office.
   answers: { sites: two-and-witness, hosts: three }
-  expected: { footprint: simple-2w, entry: keepalived, placement: three-sites }
+  expected: { footprint: full-2w, entry: keepalived, placement: three-sites }
   says: [witness-site-only-votes, one-replica-in-the-other-site]
   because: The third site only runs a witness, so there are two copies of the data.
 - id: three-continents
   title: Sites that are 140 ms apart
   told: We have data centres in Europe, America and Asia.
   answers: { sites: distant }
-  expected: { footprint: simple-3, entry: keepalived, placement: together }
+  expected: { footprint: full-3, entry: keepalived, placement: together }
   says: [distant-sites-get-a-standby-cluster]
   because: The cluster belongs in one region. A second region can run a standby cluster that you promote manually.
 - id: distant-without-loss
@@ -439,9 +438,8 @@
   title: Three subnets and no load balancer
   told: Each rack has its own subnet, and our application accepts only one address.
   answers: { network: routed, hosts: three, load-balancer: none, drivers: single-host }
-  expected: { footprint: full-5, entry: keepalived }
-  says: [routed-needs-two-more-hosts]
-  because: Two small HAProxy hosts in one subnet can share a virtual IP. The report must say that these are extra hosts.
+  expected: { footprint: full-3, entry: multi-host }
+  because: A virtual IP would need two more hosts in one subnet. The report must say that the three hosts share no address.
 - id: routed-sites-without-a-balancer
   title: Three routed sites and no load balancer
   told: Each site has its own subnet, and we must survive the loss of any site.
@@ -460,14 +458,14 @@
   title: An etcd cluster that other databases use
   told: We already run etcd for two other Patroni clusters.
   answers: { etcd: existing, hosts: three }
-  expected: { footprint: simple-3, entry: keepalived }
+  expected: { footprint: full-3, entry: keepalived }
   says: [existing-etcd-by-hand]
   because: The new cluster can share the existing etcd. The report must explain that setup and point out that the generated files install a separate etcd.
 - id: existing-etcd-and-two-servers
   title: Two servers and an existing etcd
   told: We have two database servers, and etcd runs on three other machines.
   answers: { etcd: existing, hosts: two }
-  expected: { footprint: simple-2w, entry: keepalived }
+  expected: { footprint: full-2w, entry: keepalived }
   says: [two-servers-use-your-etcd]
   because: The existing etcd provides the quorum, so two Patroni members can fail over automatically.
 # --- special needs ---
@@ -476,22 +474,22 @@
   told: A commit must never exist on only one disk.
   answers: { criticality: revenue, rpo: zero, without-standby: stop, hosts: three }
   expected: { footprint: full-3, entry: keepalived, synchronous-strict: "on" }
-  says: [commits-wait-without-a-standby, strict-mode-leaves-a-gap]
+  says: [commits-wait-without-a-standby]
   because: Patroni's strict synchronous mode blocks commits when no standby is available. With two standbys, writes continue if one of them fails.
 - id: ledger-on-two
   title: The same ledger on two servers and a witness
   told: We only have two servers for the data.
   answers: { rpo: zero, without-standby: stop, hosts: two-and-witness }
-  expected: { footprint: simple-2w, entry: keepalived, synchronous-strict: "on" }
+  expected: { footprint: full-2w, entry: keepalived, synchronous-strict: "on" }
   says: [rto-not-met]
   because: Writes stop whenever either server is down, and the report must start with that warning.
 - id: month-end-reports
   title: Reports that run for hours
   told: The accounting team's reports must run to completion without slowing down the application.
   answers: { work: mixed, reporting: replica, hosts: three }
-  expected: { footprint: simple-3, entry: keepalived, reporting-replica: "on" }
+  expected: { footprint: full-3, entry: keepalived, reporting-replica: "on" }
   says: [reports-get-a-replica]
-  because: One replica pauses replay for reports and is never promoted. That replica's address never changes, so reports don't need HAProxy.
+  because: One replica pauses replay for reports and is never promoted.
 - id: timescale
   title: Zabbix with TimescaleDB
   told: The TimescaleDB extension must be loaded when PostgreSQL starts.

@@ -30,9 +30,6 @@
 - rule: synchronous-commits-wait
   fires: { rpo: zero, host-failures: one }
   does-not-fire: { rpo: zero, host-failures: two }
-- rule: strict-mode-leaves-a-gap
-  fires: { rpo: zero, without-standby: stop }
-  does-not-fire: { rpo: zero }
 - rule: new-leader-commits-alone
   fires: { rpo: zero }
   does-not-fire: { rpo: zero, without-standby: stop }
@@ -58,7 +55,7 @@
   fires: { availability: "99.999" }
   does-not-fire: { availability: "99.99" }
 - rule: etcd-on-slow-disks
-  fires: { hosts: three, storage: san }
+  fires: { criticality: internal, hosts: three, storage: san }
   does-not-fire: { storage: san }
 - rule: sites-share-their-layer-2
   fires: { sites: three }
@@ -116,13 +113,13 @@
   does-not-fire: { hosts: three, criticality: internal }
 - rule: etcd-beside-heavy-writes-of-the-full-design
   fires: { write-load: heavy, hosts: five, read-scaling: now }
-  does-not-fire: { write-load: heavy }
+  does-not-fire: { criticality: internal, write-load: heavy }
 - rule: planned-reads-have-no-way-yet
   fires: { read-scaling: planned, criticality: internal, hosts: three }
   does-not-fire: { read-scaling: planned, criticality: internal, hosts: three, drivers: multi-host }
 - rule: full-2w-shares-its-fate
   fires: { hosts: two-and-witness, criticality: revenue }
-  does-not-fire: { hosts: two-and-witness }
+  does-not-fire: { criticality: internal, hosts: two-and-witness }
 - rule: reports-need-longer-failovers
   fires: { work: mixed, read-scaling: now, rto: 30s }
   does-not-fire: { work: mixed, read-scaling: now, rto: 60s }
@@ -192,9 +189,6 @@
 - rule: distant-sites-get-a-standby-cluster
   fires: { sites: distant }
   does-not-fire: { sites: three }
-- rule: routed-needs-two-more-hosts
-  fires: { network: routed, load-balancer: none, drivers: single-host, hosts: three, sites: one }
-  does-not-fire: { network: routed, load-balancer: none, drivers: single-host, hosts: five, sites: one }
 - rule: two-sites-need-a-witness
   fires: { sites: two, rpo: zero, hosts: three }
   does-not-fire: { sites: two, rpo: seconds, hosts: three }
@@ -252,3 +246,12 @@
 - rule: two-servers-may-share-hardware
   fires: { hosts: two }
   does-not-fire: { hosts: two, failure-domains: separate }
+- rule: quorum-commits-wait
+  fires: { replication: quorum }
+  does-not-fire: { rpo: zero }
+- rule: quorum-without-strict-mode
+  fires: { replication: quorum }
+  does-not-fire: { replication: quorum, without-standby: stop }
+- rule: zero-loss-ends-at-the-site
+  fires: { sites: two, rpo: zero }
+  does-not-fire: { sites: two }

@@ -116,7 +116,7 @@
   because: The witness breaks the tie when the data centres lose contact. If the witness is only reachable through one data centre, losing that site cuts off the witness too.
   sources: [patroni-multi-dc, etcd-faq]
 - id: two-sites-fail-over-by-decision
-  when: { design: [simple, full], sites: [two], rpo: [minutes, seconds], hosts: [two-and-witness, three, five, eight-or-more] }
+  when: { design: [simple, full], sites: [two], hosts: [two-and-witness, three, five, eight-or-more] }
   then: { suggest: { message: "Two sites can't fail over to each other automatically.", change: "The files include a standby cluster for the second site. Switch to it with promote.yml, as described in STANDBY.md. For automatic failover, put an etcd witness at a third site." } }
   because: With one etcd for both sites, one site would have the majority. If that site stops responding, the other site can't tell a site failure from a broken link.
   sources: [patroni-multi-dc, etcd-faq]
@@ -141,12 +141,12 @@
   because: A session is a process on the leader, so no proxy can keep it alive when the leader fails.
   sources: [drills]
 - id: async-can-lose-commits
-  when: { failover: [automatic], rpo: [minutes, seconds] }
+  when: { failover: [automatic], rpo: [minutes, seconds], replication: [by-need] }
   then: { warn: { message: "You can lose committed transactions if the leader fails.", change: "If you can't accept this loss, answer “None” when asked how much data you can lose. Every commit then waits for a standby.", harm: serious, fix: { rpo: zero } } }
   because: Replication is asynchronous, so the latest writes might exist only on the failed leader. You can lose up to maximum_lag_on_failover plus the WAL written within one ttl. When the old leader comes back, Patroni rewinds it, which discards those writes. To save those writes, copy the old leader's data directory before Patroni starts.
   sources: [patroni-replication]
 - id: synchronous-commits-wait
-  when: { failover: [automatic], rpo: [zero], host-failures: [one] }
+  when: { failover: [automatic], rpo: [zero], replication: [by-need], host-failures: [one] }
   then: { warn: { message: "Every commit waits for a standby.", harm: note } }
   because: Each commit needs an extra round trip and a disk flush on the standby. If the standby fails, commits wait until PostgreSQL drops it (wal_sender_timeout). Patroni chooses another standby no later than one loop after the failed standby's key expires (ttl).
   sources: [patroni-replication]
@@ -156,27 +156,37 @@
   because: If the leader fails while it has no synchronous standby, no replica is promoted automatically. If the leader's disk is lost, so are the unreplicated writes. The same risk exists for a few seconds after each failover, until Patroni's next loop chooses a standby. A commit can also be missing on the standby if the client cancels the wait (query timeout, Ctrl-C). Setting synchronous_commit to off or local carries the same risk.
   sources: [patroni-replication]
 - id: new-leader-commits-alone
-  when: { failover: [automatic], rpo: [zero], without-standby: [continue] }
-  then: { warn: { message: "A leader that fails just after taking over can lose commits.", change: "Answer “Stop writing” to make this rarer. CHECKPOINT on a new leader returns once the risk is over.", harm: serious, fix: { without-standby: stop } } }
+  when: { failover: [automatic], rpo: [zero], replication: [by-need], without-standby: [continue] }
+  then: { warn: { message: "A leader that fails just after taking over can lose commits.", change: "Answer “Stop writing” to close this gap. CHECKPOINT on a new leader returns once the risk is over.", harm: serious, fix: { without-standby: stop } } }
   because: After a failover or switchover, commits only start to wait for the standby once the new leader's first checkpoint has finished. Patroni shows a synchronous standby before that, and would promote it. A lab run lost two commits this way.
   sources: [postgresql-checkpointer]
-- id: strict-mode-leaves-a-gap
-  when: { failover: [automatic], rpo: [zero], without-standby: [stop] }
-  then: { warn: { message: "Even in strict mode, a leader that fails just after taking over can lose commits.", change: "CHECKPOINT on a new leader returns once the risk is over.", harm: serious } }
-  because: If a replica is promoted during a fast or overdue restartpoint, commits only wait for the standby once that work ends. Patroni shows a synchronous standby before that, and would promote it.
-  sources: [postgresql-checkpointer]
+- id: quorum-commits-wait
+  when: { failover: [automatic], replication: [quorum] }
+  then: { warn: { message: "Every commit waits for a replica.", harm: note } }
+  because: Each commit needs an extra round trip and a disk flush on a replica. After the leader fails, enough replicas must respond to show which of them has every commit.
+  sources: [patroni-replication]
+- id: quorum-without-strict-mode
+  when: { failover: [automatic], replication: [quorum], without-standby: [continue] }
+  then: { warn: { message: "Two failures in quick succession can lose the latest commits.", change: "To rule this out, allow no data loss and answer “Stop writing”.", fix: { rpo: zero, without-standby: stop } } }
+  because: Commits don't wait while no replica is connected. On a new leader, they might only wait once a running checkpoint has finished.
+  sources: [patroni-replication]
+- id: zero-loss-ends-at-the-site
+  when: { failover: [automatic], sites: [two], rpo: [zero], hosts: [two-and-witness, three, five, eight-or-more] }
+  then: { warn: { message: "If the leading site fails, you can lose the latest commits.", change: "Add a small witness at a third site.", harm: serious, fix: { sites: two-and-witness } } }
+  because: Commits wait for a replica in the same site, and the standby cluster follows asynchronously.
+  sources: [patroni-multi-dc]
 - id: strict-mode-needs-zero-loss
   when: { failover: [automatic], rpo: [seconds, minutes], without-standby: [stop] }
   then: { warn: { message: "Writes continue without a standby, because you accept some data loss.", change: "Answer “None” when asked how much data you can lose.", harm: serious, fix: { rpo: zero } } }
-  because: Strict mode only works with synchronous replication.
+  because: The files only use strict mode if you allow no data loss.
   sources: [patroni-replication]
 - id: commits-wait-without-a-standby
   when: { failover: [automatic], rpo: [zero], without-standby: [stop] }
-  then: { warn: { message: "If no standby is available, every commit waits until one is back.", change: "To continue with a single copy, turn off synchronous_mode_strict with hactl edit-config.", fix: { without-standby: continue } } }
+  then: { warn: { message: "If no standby is available, every commit waits until one is back.", change: "To continue with a single copy, turn off synchronous_mode with hactl edit-config.", fix: { without-standby: continue } } }
   because: Strict mode trades availability for durability. A commit can still be missing on the standby if the client cancels the wait or turns synchronous_commit off.
   sources: [patroni-replication]
 - id: two-synchronous-standbys-wait-for-the-slower
-  when: { failover: [automatic], rpo: [zero], host-failures: [two] }
+  when: { failover: [automatic], rpo: [zero], replication: [by-need], host-failures: [two] }
   then: { warn: { message: "Every commit waits for the slower of two standbys.", change: "If you only need to survive one database host failure at a time, one synchronous standby is enough.", harm: note } }
   because: Both standbys must confirm each commit, so the slower one determines the latency. If either standby fails, commits are briefly delayed. While only one standby is available, commits wait for just that standby.
   sources: [patroni-replication]
@@ -234,12 +244,12 @@
   when: { design: [full], read-scaling: [none], availability: ["99.95"], criticality: [business, internal, lab], routing: [none, pooling], failover-errors: [retried, tolerated], network: [same-l2, openstack] }
   then: { warn: { message: "You can also start simple and add HAProxy later.", change: "When you need it, give two hosts the role haproxy and run reshape.yml.", harm: note } }
   because: The move takes one switchover. The virtual IP stays, so connection strings keep working.
-  sources: [article, patroni-rest-api]
+  sources: [judgement]
 - id: haproxy-can-wait-for-reads
   when: { design: [full], read-scaling: [planned], criticality: [business, internal, lab], routing: [none, pooling], failover-errors: [retried, tolerated], network: [same-l2, openstack] }
   then: { warn: { message: "You can also start simple and add HAProxy later.", change: "When you need it, give two hosts the role haproxy and run reshape.yml.", harm: note } }
   because: The move takes one switchover. The virtual IP stays, so connection strings keep working.
-  sources: [article, patroni-rest-api]
+  sources: [judgement]
 - id: reads-stop-with-the-only-replica
   when: { read-scaling: [planned, now], hosts: [two-and-witness], read-fallback: [nowhere] }
   then: { warn: { message: "Reads from replicas stop while either database host is down.", change: "Let reads fall back to the leader.", fix: { read-fallback: leader } } }
@@ -271,7 +281,7 @@
   because: work_mem is sized so that all connections can sort at the same time. With hundreds of connections, each sort gets only a few MB, and larger sorts spill to disk.
   sources: [postgresql-memory]
 - id: queries-can-hold-up-a-failover
-  when: { failover: [automatic], read-scaling: [planned, now], read-age: [minutes, minute], rto: [minutes, 60s] }
+  when: { failover: [automatic], read-scaling: [planned, now], read-age: [minutes, minute], rto: [hour, minutes, 60s] }
   then: { warn: { message: "A query on a replica can make a failover take longer.", change: "To cancel such queries after 5 s, answer “45 seconds” for the write outage or “Seconds” for the replica lag.", harm: note, fix: { read-age: seconds } } }
   because: Before a replica takes over, it replays the WAL it has received. Replay waits up to max_standby_streaming_delay for conflicting queries, and the outage bound includes that delay.
   sources: [postgresql-hot-standby, judgement]
@@ -286,7 +296,7 @@
   because: Reads and writes share the leader's connections and CPUs. Sessions that moved to the leader stay there until they disconnect, even after a replica is back.
   sources: [haproxy, judgement]
 - id: paused-machine-can-hold-the-address
-  when: { failover: [automatic], design: [simple], rpo: [minutes, seconds] }
+  when: { failover: [automatic], design: [simple], rpo: [minutes, seconds], replication: [by-need] }
   then: { warn: { message: "A leader that was paused and resumed can briefly accept writes that will be lost.", change: "Answer “None” when asked how much data you can lose, or prevent your hypervisor from pausing machines.", fix: { rpo: zero } } }
   because: When the old leader resumes, it still has its open sessions. In a test without synchronous mode, the old leader accepted writes for 0.4 s, and those writes were lost.
   sources: [drills]
@@ -302,12 +312,12 @@
   sources: [judgement]
 # --- suggestions to consider first, shown next to the verdict ---
 - id: one-server-may-do
-  when: { failover: [automatic], design: [simple], criticality: [internal, business], availability: [best-effort], team: [generalist, dba-on-call], rpo: [seconds, minutes], rto: [60s, minutes], read-scaling: [none], host-failures: [one], hosts: [three, two-and-witness, five, eight-or-more] }
+  when: { failover: [automatic], design: [simple, full], criticality: [internal, business], availability: [best-effort], team: [generalist, dba-on-call], rpo: [seconds, minutes], rto: [hour, 60s, minutes], read-scaling: [none], host-failures: [one], hosts: [three, two-and-witness, five, eight-or-more] }
   then: { suggest: { message: "You might not need a cluster.", change: "One server with tested backups and automatic VM restarts is much easier to maintain. Answer “One” for the number of hosts to get its files, or “Two” if a restore would take too long.", fix: { hosts: one } } }
   because: You have no availability target. Automatic failover saves minutes, but the extra services can cause outages too.
   sources: [postgresql-warm-standby, judgement]
 - id: one-server-may-do-without-staff
-  when: { failover: [automatic], design: [simple], criticality: [internal], availability: [best-effort, "99.9"], team: [none], rpo: [seconds, minutes], rto: [60s, minutes], read-scaling: [none], host-failures: [one], hosts: [three, two-and-witness, five, eight-or-more] }
+  when: { failover: [automatic], design: [simple], criticality: [internal], availability: [best-effort, "99.9"], team: [none], rpo: [seconds, minutes], rto: [hour, 60s, minutes], read-scaling: [none], host-failures: [one], hosts: [three, two-and-witness, five, eight-or-more] }
   then: { suggest: { message: "You might not need a cluster.", change: "One server with tested backups and automatic VM restarts is much easier to maintain. Answer “One” for the number of hosts to get its files, or “Two” if a restore would take too long.", fix: { hosts: one } } }
   because: An hour of downtime costs you little, and no one is available to maintain a cluster.
   sources: [postgresql-warm-standby, judgement]
@@ -318,7 +328,7 @@
   sources: [etcd-faq, judgement]
 - id: two-servers-promote-manually
   when: { design: [simple], failover: [manual], hosts: [two], etcd: [none] }
-  then: { suggest: { message: "If the first server fails, you promote the second by hand.", change: "Make sure that the first server is off, then run promote.yml as described in STANDBY.md. The latest commits can be lost. For automatic failover later, plan a cluster with three hosts and move the data in with import.yml." } }
+  then: { suggest: { message: "If the first server fails, you promote the second by hand.", change: "Make sure that the first server is off, then run promote.yml as described in STANDBY.md. The latest commits can be lost. For automatic failover later, plan a cluster with three hosts and import the data." } }
   because: With only two servers, neither can tell a failed peer from a broken link, so a person has to decide when to fail over.
   sources: [postgresql-warm-standby]
 - id: one-server-has-no-failover
@@ -386,14 +396,9 @@
   then: { suggest: { message: "Keep this cluster in one region, and run a standby cluster in another.", change: "The files include the standby cluster, which has its own etcd and replicates asynchronously. Once you know that the first region is down, run promote.yml as described in STANDBY.md." } }
   because: Over long distances, every synchronous commit and etcd write waits for the round trip. A slow link would also cause needless failovers.
   sources: [patroni-multi-dc, etcd-faq]
-- id: routed-needs-two-more-hosts
-  when: { design: [full], network: [routed], load-balancer: [none, unknown], drivers: [single-host, unknown], hosts: [three], sites: [one, two, distant] }
-  then: { suggest: { message: "You need two small extra hosts in one subnet for HAProxy.", change: "Three hosts are enough if you already run a load balancer, or if your drivers can list several hosts." } }
-  because: Two small HAProxy hosts share a virtual IP in one subnet. The database hosts can be in any subnet.
-  sources: [keepalived]
 - id: two-sites-need-a-witness
-  when: { sites: [two], rpo: [zero], hosts: [three, two-and-witness, five, eight-or-more] }
-  then: { suggest: { message: "Add a small witness at a third site.", change: "Then choose “Two plus witness” for the sites. You won't lose a commit if either data centre fails." } }
+  when: { design: [simple, full], sites: [two], rpo: [zero], hosts: [three, two-and-witness, five, eight-or-more] }
+  then: { suggest: { message: "Add a small witness at a third site.", change: "Then choose “Two plus witness” for the sites. You won't lose a commit if either data centre fails.", fix: { sites: two-and-witness } } }
   because: The witness only runs etcd and has no copy of the data.
   sources: [patroni-multi-dc]
 - id: kubernetes-has-operators

@@ -13,3 +13,6 @@
 - rule: watchdog-is-not-proven
   fires: { watchdog: device }
   does-not-fire: { criticality: revenue }
+- rule: business-has-no-watchdog
+  fires: { criticality: business }
+  does-not-fire: { watchdog: softdog }

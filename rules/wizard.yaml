@@ -1,24 +1,59 @@
 # Where the wizard asks each question. A question appears under its section in questionnaire.yaml, in the order
 # of this list. A question that isn't listed is treated as a detail question.
 # Answers are derived in the wizard, and for requests with derive=all. Otherwise, the defaults in questionnaire.yaml
-# apply. List a question after the one that it is derived from.
+# apply. List a question after the one that it is derived from. The first of its "cases" that matches wins over its "options".
 - { question: criticality, place: first }
 - { question: workload, place: first }
 - { question: existing-data, label: Existing database }
 - { question: write-load, label: Write load }
 - { question: work, label: Queries }
-- { question: connections, label: Connections }
+- question: connections
+  label: Connections
+  derive:
+    from: workload
+    note: from the database's size
+    options: { small: under-100 }
+    cases: [{ when: { routing: [pooling] }, then: 100-500 }]
 - { question: extensions, label: Preloaded extensions }
 
 - question: availability
   place: first
   derive: { from: criticality, on-request: true, note: from what an outage costs, options: { lab: best-effort, internal: best-effort, revenue: "99.95", mission-critical: "99.95" } }
 - { question: rpo, place: first }
-- { question: without-standby, place: follow-up, when: { rpo: [zero] }, label: Without a standby }
-- { question: replication, label: Replication }
+- question: without-standby
+  place: follow-up
+  when: { rpo: [zero] }
+  label: Without a standby
+  derive:
+    from: rpo
+    note: from your limit for data loss and your hosts
+    options: { zero: stop }
+    # Strict mode needs three hosts that can lead, or a single failure stops writes.
+    cases:
+      - { when: { hosts: [one, two, two-and-witness] }, then: continue }
+      - { when: { hosts: [three], sites: [two-and-witness] }, then: continue }
+      - { when: { hosts: [three], reporting: [replica] }, then: continue }
+- question: replication
+  label: Replication
+  derive:
+    from: criticality
+    note: from what an outage costs and your hosts
+    options: { business: quorum, revenue: quorum, mission-critical: quorum }
+    # Quorum commit needs Patroni 4 and a spare replica. Between sites, only zero loss is worth the round trip.
+    cases:
+      - { when: { platform: [debian-12], postgresql: [distribution, "15"], packages: [distribution] }, then: by-need }
+      - { when: { hosts: [one, two, two-and-witness] }, then: by-need }
+      - { when: { rpo: [zero], without-standby: [stop] }, then: quorum }
+      - { when: { sites: [two-and-witness, three] }, then: by-need }
+      - { when: { reporting: [replica] }, then: by-need }
+      - { when: { rpo: [zero] }, then: quorum }
 - question: rto
   label: Outage limit
-  derive: { from: criticality, note: from what an outage costs, options: { lab: minutes, internal: minutes } }
+  derive:
+    from: criticality
+    note: from what an outage costs
+    options: { lab: minutes, internal: minutes }
+    cases: [{ when: { criticality: [lab, internal] }, then: hour }]
 
 - { question: read-scaling, place: first }
 - { question: routing, place: first }
@@ -43,7 +78,11 @@
 - question: backups
   place: first
   label: Backups
-  derive: { from: criticality, note: from what an outage costs, options: { internal: host, business: host, revenue: host, mission-critical: host } }
+  derive:
+    from: criticality
+    note: from what an outage costs
+    options: { internal: host, business: host, revenue: host, mission-critical: host }
+    cases: [{ when: { criticality: [internal, business, revenue, mission-critical], network: [aws] }, then: s3 }]
 - { question: sites, label: Sites }
 - { question: host-failures, label: Simultaneous failures, when: { hosts: [five, eight-or-more] } }
 - { question: failure-domains, label: Hardware }
@@ -58,7 +97,7 @@
 - { question: team, place: first }
 - question: monitoring
   label: Monitoring
-  derive: { from: criticality, note: from what an outage costs, options: { revenue: prometheus, mission-critical: prometheus } }
+  derive: { from: criticality, note: from what an outage costs, options: { business: prometheus, revenue: prometheus, mission-critical: prometheus } }
 - { question: etcd, label: Existing etcd }
 - { question: postgresql, label: PostgreSQL version }
 - { question: packages, label: Packages }

@@ -21,6 +21,7 @@
 @for(var reason : record.decision())
 - ${text(reason)}
 @endfor
+@template.decision(view = view)
 
 ## Consequences
 

@@ -15,6 +15,9 @@ ${text((view.why() + " " + view.advised()).strip())}
 
 **${text(notice.message())}**
 @endfor
+@template.decision(view = view)
+
+## The cluster
 ${"\n\n" + String.join("\n", brief.drawing().lines()).indent(4).replace("    \n", "\n")}
 @if(brief.examples())
 
@@ -31,7 +34,7 @@ All names and addresses in this report are examples.
 @endif
 @if(!view.alternatives().setups().isEmpty())
 
-| Setup | Services | Estimated outage | Data at risk |
+| Setup | Services | Outage if a host is lost for good | Data at risk |
 | --- | --- | --- | --- |
 @for(var setup : view.alternatives().setups())
 | ${text(setup.name())} | ${setup.services()} | ${text(setup.outage())} | ${text(setup.loss())} |

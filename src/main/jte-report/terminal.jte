@@ -9,6 +9,18 @@ ${view.summary()}
 ${(view.why() + " " + view.advised()).strip()}
 @endif
 @if(view.design() != null)
+
+${view.decision().score()}:
+
+@for(var verdict : view.decision().requirements())
+- ${verdict.line()}
+@endfor
+
+What to order:
+
+@for(var machines : view.decision().order())
+- ${machines.toString()}
+@endfor
 ${"\n" + String.join("\n", brief.drawing().lines()).indent(4).replace("    \n", "\n")}
 @for(var tile : view.tiles())
 - ${tile.about()}: ${tile.value()}${tile.missed() ? " (missed)" : ""}. ${tile.wish()}

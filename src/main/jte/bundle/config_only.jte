@@ -16,6 +16,7 @@
 @endfor
 
 
+@template.bundle.unmet(cluster = cluster)
 ## 1. Create the secrets
 
 @if(cluster.existingEtcd())

@@ -335,7 +335,7 @@
         @else
         promise: >-
           {{ 'Guarantee: no committed transaction is lost.' if drill == 'switchover' else
-          'Without synchronous replication, a failover can lose committed transactions. Maximum loss: ${cluster.dataLoss().how()}' }}
+          'Without synchronous replication, a failover can lose committed transactions. Maximum loss: ${cluster.dataLoss().megabytes()} MB of WAL, which is ${cluster.dataLoss().wholeSeconds()} s at peak load.' }}
         @endif
 
 

@@ -37,6 +37,7 @@
 **The standby's files are in `second/`.** Install this cluster first, then follow [STANDBY.md](STANDBY.md).
 
 @endif
+@template.bundle.unmet(cluster = cluster)
 ## Install
 
 @for(var warning : Packages.warnings(cluster.platform()))**${warning.message()}** @endforYou need ${cluster.platform().title()} on every host, and `openssl` and `ansible-core` ${cluster.platform().oldestAnsible(cluster.tls())} or later on your machine. Check the [requirements](INSTALL.md#before-you-start) first, because you can't change the locale later.

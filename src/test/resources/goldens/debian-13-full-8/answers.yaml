@@ -11,6 +11,7 @@ answers:
   rto: 30s
   rpo: zero
   without-standby: continue
+  replication: by-need
   read-scaling: now
   read-age: minute
   read-fallback: nowhere

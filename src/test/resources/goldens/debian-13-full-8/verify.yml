@@ -118,7 +118,7 @@
         return_content: true
       register: cluster
       # Patroni chooses the synchronous standby once per loop.
-      until: cluster.json.members | selectattr('role', 'equalto', 'sync_standby') | length == 1
+      until: cluster.json.members | selectattr('role', 'in', ['sync_standby', 'quorum_standby']) | length >= 1
       retries: 5
       delay: 2
       failed_when: cluster.status != 200
@@ -174,7 +174,7 @@
     # member can take over.
     - name: Synchronous standbys confirm every write
       ansible.builtin.assert:
-        that: cluster.json.members | selectattr('role', 'equalto', 'sync_standby') | length == 1
+        that: cluster.json.members | selectattr('role', 'in', ['sync_standby', 'quorum_standby']) | length >= 1
         fail_msg: Too few synchronous standbys are confirming writes. See hactl list.
         quiet: true
     - name: Check whether this host is the leader

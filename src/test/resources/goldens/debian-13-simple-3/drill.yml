@@ -54,7 +54,7 @@
           a shutdown. Everything on that host stops immediately, and the host reboots. To continue, add -e really=yes.
         quiet: true
 
-    # After a recent change of leader, commits only start to wait for the standby once its checkpoint has finished.
+    # After a recent change of leader, commits might only start to wait for the standby once its checkpoint has finished.
     - name: Write a checkpoint on the leader
       ansible.builtin.command: runuser -u postgres -- psql -Xqc CHECKPOINT
       args:
@@ -287,7 +287,9 @@
           - "{{ promise }}"
           - "{{ (leader ~ ' was back before its lock expired, so no other member took over. This was not a failover.') if quick | bool else '' }}"
           - "{{ ('The table ' ~ result.tableLeft ~ ' could not be dropped.') if result.tableLeft else '' }}"
-        promise: "Guarantee: no committed transaction is lost."
+        promise: >-
+          Guarantee: no committed transaction is lost.{{ '' if drill == 'switchover' else
+          ' That applies to this drill. Without strict mode, a failover can lose commits after another failure or a change of leader.' }}
 
     - name: Check that all guarantees were met
       ansible.builtin.assert:

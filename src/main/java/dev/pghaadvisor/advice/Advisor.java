@@ -4,22 +4,20 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Supplier;
-import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 import dev.pghaadvisor.component.Components;
 import dev.pghaadvisor.forecast.ClusterFacts;
 import dev.pghaadvisor.forecast.Forecasts;
-import dev.pghaadvisor.forecast.Shortfalls;
+import dev.pghaadvisor.forecast.Requirements;
 import dev.pghaadvisor.forecast.evidence.Evidence;
 import dev.pghaadvisor.forecast.evidence.Measurements;
-import dev.pghaadvisor.plan.BrokenInvariantException;
 import dev.pghaadvisor.plan.ClusterPlan;
 import dev.pghaadvisor.plan.inventory.InvalidInventoryException;
-import dev.pghaadvisor.plan.inventory.Inventory;
-import dev.pghaadvisor.plan.inventory.InventoryFields;
 import dev.pghaadvisor.plan.inventory.Probes;
 import dev.pghaadvisor.plan.settings.PatroniTimers;
 import dev.pghaadvisor.plan.settings.PostgresSettings;
@@ -29,12 +27,12 @@ import dev.pghaadvisor.plan.shape.ClientAccess;
 import dev.pghaadvisor.plan.shape.Footprint;
 import dev.pghaadvisor.plan.shape.Shape;
 import dev.pghaadvisor.questionnaire.Answers;
-import dev.pghaadvisor.questionnaire.InputError;
 import dev.pghaadvisor.questionnaire.Question;
 import dev.pghaadvisor.questionnaire.Questionnaire;
 import dev.pghaadvisor.rules.Advice;
 import dev.pghaadvisor.rules.Counterfactual;
 import dev.pghaadvisor.rules.Design;
+import dev.pghaadvisor.rules.Effect;
 import dev.pghaadvisor.rules.Finding;
 import dev.pghaadvisor.rules.RuleBook;
 import dev.pghaadvisor.rules.RuleFileException;
@@ -45,9 +43,6 @@ import org.springframework.util.function.SingletonSupplier;
 
 /** Evaluates answers, plans the cluster and forecasts its outages. */
 public final class Advisor {
-
-	/** Names of the installer's playbooks, guides and programs. */
-	private static final Pattern INSTALLER = Pattern.compile("[a-z][.]yml|[A-Z][.]md|pg-ha-");
 
 	private final RuleBook ruleBook;
 
@@ -138,58 +133,44 @@ public final class Advisor {
 		Sizing sizing = Sizing.of(this.ruleBook, Answers.of(questionnaire(), answers), inventory);
 		Advice advice = sizing.advice();
 		if (advice.design() == null) {
-			return new Recommendation(advice, counterfactuals(advice), null, List.of(), List.of(), advice.warnings());
+			return new Recommendation(advice, counterfactuals(advice), null, List.of(), List.of(), advice.warnings(),
+					List.of(), (requirement) -> Optional.empty());
 		}
-		ClusterPlan plan = plan(advice, sizing.shape(), Inventory.parse(sizing.shape(), sizing.inventory()));
-		Settings others = this.ruleBook.settings(advice.answers(), plan.shape().design().other());
-		return new Recommendation(advice, counterfactuals(advice), plan, designForecasts(plan, others),
-				SizeOptions.of(advice, plan.shape(), others, plan.inventory().probes()), warnings(sizing, plan));
+		return recommend(sizing.plan(), sizing.notices());
 	}
 
-	/** The tuning never breaks an invariant, but the user's own settings can. */
-	private static ClusterPlan plan(Advice advice, Shape shape, Inventory inventory) {
-		try {
-			return Components.plan(advice, shape, inventory);
+	/** Returns a copy with all names and addresses replaced by example values. */
+	public Recommendation withExampleAddresses(Recommendation recommendation) {
+		ClusterPlan plan = recommendation.plan();
+		if (plan == null) {
+			return recommendation;
 		}
-		catch (BrokenInvariantException ex) {
-			if (inventory.ownSettings().isEmpty()) {
-				throw ex;
-			}
-			throw new InvalidInventoryException(ex.broken()
-				.stream()
-				.map((broken) -> new InputError(InventoryFields.POSTGRESQL_SETTINGS.id(),
-						"These settings don't fit the cluster: " + broken.substring(broken.indexOf(": ") + 2),
-						List.of("other values, or the hosts' real sizes")))
-				.toList());
-		}
+		List<Finding> notices = new ArrayList<>(recommendation.warnings());
+		notices.removeAll(PlanWarnings.of(this.ruleBook, plan));
+		// After its first sentence, a notice about the layout lists the hosts.
+		notices
+			.replaceAll(
+					(one) -> new Finding(one.rule(),
+							new Effect.Warn(one.message().replaceFirst("(?<=[.]) .*", ""), one.change(),
+									one.effect().harm(), one.effect().fix()),
+							one.answers(), one.because(), one.sources()));
+		return recommend(
+				Components.plan(plan.advice(), plan.shape(), plan.inventory().withExampleAddresses(plan.shape())),
+				notices);
+	}
+
+	private Recommendation recommend(ClusterPlan plan, List<Finding> notices) {
+		Advice advice = plan.advice();
+		Settings others = this.ruleBook.settings(advice.answers(), plan.shape().design().other());
+		return new Recommendation(advice, counterfactuals(advice), plan, designForecasts(plan, others),
+				SizeOptions.of(plan, others),
+				Stream.concat(notices.stream(), PlanWarnings.of(this.ruleBook, plan).stream()).toList(),
+				Requirements.of(plan), new Remedies(this.ruleBook, plan)::of);
 	}
 
 	/** If the design is already fixed, different answers can't change it. */
 	private List<Counterfactual> counterfactuals(Advice advice) {
 		return advice.given().isPresent() ? List.of() : this.ruleBook.counterfactuals(advice.answers());
-	}
-
-	/**
-	 * Rules see neither the inventory, which can name an existing etcd, nor that a bundle
-	 * has only config files.
-	 */
-	private static boolean applies(Finding finding, Shape shape) {
-		if (shape.platform().installed() || finding.answers().containsKey("platform")) {
-			return !(shape.hasExistingEtcd() && finding.rule().equals("existing-etcd-by-hand"));
-		}
-		return !INSTALLER.matcher(finding.change() + " " + finding.because()).find() && finding.answers()
-			.entrySet()
-			.stream()
-			.noneMatch((answer) -> answer.getKey().matches("backups|pooler|monitoring")
-					&& !answer.getValue().matches("none|own"));
-	}
-
-	private static List<Finding> warnings(Sizing sizing, ClusterPlan plan) {
-		List<Finding> warnings = new ArrayList<>(sizing.notices());
-		plan.advice().warnings().stream().filter((finding) -> applies(finding, plan.shape())).forEach(warnings::add);
-		plan.parts().forEach((part) -> warnings.addAll(part.concerns(plan)));
-		warnings.addAll(Shortfalls.of(plan, Forecasts.of(plan)));
-		return warnings;
 	}
 
 	/**

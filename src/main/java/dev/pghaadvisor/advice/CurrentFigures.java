@@ -14,6 +14,7 @@ import dev.pghaadvisor.forecast.evidence.Evidence;
 import dev.pghaadvisor.forecast.evidence.EvidenceTable;
 import dev.pghaadvisor.forecast.evidence.Timers;
 import dev.pghaadvisor.plan.ClusterPlan;
+import dev.pghaadvisor.questionnaire.Derive;
 import dev.pghaadvisor.rules.Preset;
 
 /**
@@ -47,7 +48,8 @@ public record CurrentFigures(List<Cluster> clusters) {
 
 	public static CurrentFigures of(Advisor advisor) {
 		List<Preset> presets = advisor.ruleBook().presets();
-		Predicate<Evidence> usual = recordingOf(advisor, Map.of());
+		Predicate<Evidence> usual = recordingOf(advisor,
+				advisor.questionnaire().asks(Derive.KEY) ? Map.of() : Map.of(Derive.KEY, Derive.ALL.id()));
 		Map<Preset, Predicate<Evidence>> recorded = presets.stream()
 			.collect(Collectors.toMap(Function.identity(), (preset) -> recordingOf(advisor, preset.answers())));
 		return new CurrentFigures(advisor.measurements()

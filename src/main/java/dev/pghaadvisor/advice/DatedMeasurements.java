@@ -16,13 +16,14 @@ import dev.pghaadvisor.forecast.evidence.DrillSummary;
 import dev.pghaadvisor.forecast.evidence.Evidence;
 import dev.pghaadvisor.forecast.evidence.Measurements;
 import dev.pghaadvisor.forecast.evidence.Timers;
-import dev.pghaadvisor.plan.inventory.Inventory;
+import dev.pghaadvisor.plan.inventory.Built;
 import dev.pghaadvisor.plan.shape.AddOns;
 import dev.pghaadvisor.plan.shape.Balancer;
 import dev.pghaadvisor.plan.shape.Shape;
 import dev.pghaadvisor.questionnaire.Answers;
 import dev.pghaadvisor.questionnaire.InvalidAnswersException;
 import dev.pghaadvisor.rules.RuleBook;
+import dev.pghaadvisor.text.Messages;
 import org.jspecify.annotations.Nullable;
 
 /** Lab measurements, and whether each one matches the current generated files. */
@@ -53,11 +54,10 @@ final class DatedMeasurements {
 	 */
 	private static boolean isCurrent(Evidence evidence, RuleBook book) {
 		try {
-			Sizing sizing = Sizing.of(book, Answers.of(book.questionnaire(), evidence.options()), Map.of());
-			return sizing.advice().design() != null && Components
-				.fingerprint(Components.plan(sizing.advice(), sizing.shape(),
-						Inventory.parse(sizing.shape(), sizing.inventory())))
-				.equals(evidence.bundleSha256());
+			Sizing sizing = Sizing.of(book, Answers.of(book.questionnaire(), evidence.answers()),
+					Map.of(Built.DESIGN, evidence.shape().design().id()));
+			return sizing.advice().design() != null
+					&& Components.fingerprint(sizing.plan()).equals(evidence.bundleSha256());
 		}
 		catch (InvalidAnswersException | IllegalArgumentException | IllegalStateException ex) {
 			return false;
@@ -92,6 +92,9 @@ final class DatedMeasurements {
 		sentences.add("Recorded on %s on %s%s: %s.".formatted(evidence.recorded(), evidence.shape().platform().title(),
 				earlierFiles ? ", " + Measurements.EARLIER_FILES : "", evidence.programs()));
 		sentences.add(lost(drills));
+		if (evidence.timers().synchronousMode() && !evidence.timers().strict() && !evidence.timers().quorum()) {
+			sentences.set(1, sentences.get(1) + " " + Messages.text("measured.earlier-loss"));
+		}
 		drills.stream().filter((drill) -> drill.scenario() == Scenario.SWITCHOVER).forEach((drill) -> {
 			sentences.add((drill.readOnlyErrors() == 0)
 					? "During planned switchovers, no write reached a read-only server."

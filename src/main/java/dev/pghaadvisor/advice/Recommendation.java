@@ -3,14 +3,14 @@ package dev.pghaadvisor.advice;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Function;
 
-import dev.pghaadvisor.component.Components;
 import dev.pghaadvisor.forecast.Forecast;
+import dev.pghaadvisor.forecast.Requirement;
 import dev.pghaadvisor.plan.ClusterPlan;
 import dev.pghaadvisor.rules.Advice;
 import dev.pghaadvisor.rules.Counterfactual;
 import dev.pghaadvisor.rules.Design;
-import dev.pghaadvisor.rules.Effect;
 import dev.pghaadvisor.rules.Finding;
 import org.jspecify.annotations.Nullable;
 
@@ -25,15 +25,20 @@ import org.jspecify.annotations.Nullable;
  * @param sizeOptions every size that the answers allow (smallest first), or empty if the
  * advice is blocked
  * @param warnings warnings from the rules and the forecast
+ * @param requirements the verdict on each requirement, or empty if the advice is blocked
+ * @param remedies finds the smallest change that meets a requirement. It plans other
+ * clusters, so it runs on demand
  */
 public record Recommendation(Advice advice, List<Counterfactual> counterfactuals, @Nullable ClusterPlan plan,
-		List<DesignForecast> designForecasts, List<SizeOption> sizeOptions, List<Finding> warnings) {
+		List<DesignForecast> designForecasts, List<SizeOption> sizeOptions, List<Finding> warnings,
+		List<Requirement> requirements, Function<Requirement, Optional<Remedy>> remedies) {
 
 	public Recommendation {
 		counterfactuals = List.copyOf(counterfactuals);
 		designForecasts = List.copyOf(designForecasts);
 		sizeOptions = List.copyOf(sizeOptions);
 		warnings = List.copyOf(warnings);
+		requirements = List.copyOf(requirements);
 	}
 
 	public boolean hasBundle() {
@@ -54,9 +59,17 @@ public record Recommendation(Advice advice, List<Counterfactual> counterfactuals
 		return this.warnings.stream().anyMatch((finding) -> finding.rule().equals(Sizing.RUNNING));
 	}
 
+	/**
+	 * Returns whether the design is the one that an earlier release chose for this
+	 * request.
+	 */
+	public boolean keepsEarlierDesign() {
+		return this.warnings.stream().anyMatch((finding) -> finding.rule().equals(ChosenDesign.KEPT));
+	}
+
 	/** Counts the missed targets. */
 	public long missed() {
-		return this.warnings.stream().filter((finding) -> finding.effect() instanceof Effect.Miss).count();
+		return this.requirements.stream().filter(Requirement::missed).count();
 	}
 
 	/** The answers that differ from the defaults, including "not sure". */
@@ -89,17 +102,6 @@ public record Recommendation(Advice advice, List<Counterfactual> counterfactuals
 	/** A summary to show beside a question. */
 	public Summary summary() {
 		return Summary.of(this);
-	}
-
-	/** Returns a copy with all names and addresses replaced by example values. */
-	public Recommendation withExampleAddresses() {
-		if (this.plan == null) {
-			return this;
-		}
-		ClusterPlan example = Components.plan(this.plan.advice(), this.plan.shape(),
-				this.plan.inventory().withExampleAddresses(this.plan.shape()));
-		return new Recommendation(this.advice, this.counterfactuals, example, this.designForecasts, this.sizeOptions,
-				this.warnings);
 	}
 
 	/** Explains why no design fits and what to change. */

@@ -7,12 +7,10 @@ import dev.pghaadvisor.forecast.DataLoss;
 import dev.pghaadvisor.forecast.Forecast;
 import dev.pghaadvisor.forecast.Forecasts;
 import dev.pghaadvisor.forecast.OutageBound;
-import dev.pghaadvisor.plan.inventory.Probes;
+import dev.pghaadvisor.plan.ClusterPlan;
 import dev.pghaadvisor.plan.settings.Synchronous;
 import dev.pghaadvisor.plan.shape.Shape;
-import dev.pghaadvisor.questionnaire.Answers;
 import dev.pghaadvisor.rules.Settings;
-import org.jspecify.annotations.Nullable;
 
 /**
  * A cluster size that the answers allow.
@@ -26,12 +24,11 @@ import org.jspecify.annotations.Nullable;
 public record SizeOption(Shape shape, Synchronous synchronous, OutageBound outage, DataLoss loss,
 		Availability availability) {
 
-	static SizeOption of(Shape shape, Answers answers, Settings settings, @Nullable Probes probes) {
-		Synchronous synchronous = Synchronous.of(settings);
-		List<Forecast> forecasts = Forecasts.of(shape, settings, probes);
-
-		return new SizeOption(shape, synchronous, OutageBound.of(forecasts, answers, settings),
-				DataLoss.of(answers, settings), Availability.of(answers, shape, forecasts));
+	/** Describes the plan on other hosts. */
+	static SizeOption of(ClusterPlan plan, Shape shape, Settings settings) {
+		List<Forecast> forecasts = Forecasts.of(shape, settings, plan.inventory().probes());
+		return new SizeOption(shape, Synchronous.of(settings), OutageBound.of(plan, forecasts), DataLoss.of(plan),
+				Availability.of(plan, shape, forecasts));
 	}
 
 	/** The forecast for new connections after the leader's host fails. */

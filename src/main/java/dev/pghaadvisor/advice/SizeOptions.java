@@ -6,7 +6,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.stream.Stream;
 
-import dev.pghaadvisor.plan.inventory.Probes;
+import dev.pghaadvisor.plan.ClusterPlan;
 import dev.pghaadvisor.plan.shape.AddOns;
 import dev.pghaadvisor.plan.shape.ClientAccess;
 import dev.pghaadvisor.plan.shape.Footprint;
@@ -17,12 +17,10 @@ import dev.pghaadvisor.plan.shape.Placement;
 import dev.pghaadvisor.plan.shape.Platform;
 import dev.pghaadvisor.plan.shape.Role;
 import dev.pghaadvisor.plan.shape.Shape;
-import dev.pghaadvisor.questionnaire.Answers;
 import dev.pghaadvisor.rules.Advice;
 import dev.pghaadvisor.rules.Design;
 import dev.pghaadvisor.rules.Effect;
 import dev.pghaadvisor.rules.Settings;
-import org.jspecify.annotations.Nullable;
 
 /** All sizes that fit the answers, smallest first. */
 final class SizeOptions {
@@ -34,12 +32,12 @@ final class SizeOptions {
 	 * Lists the recommended size and its alternatives. Skips an alternative if a smaller
 	 * size has less downtime.
 	 * @param others the settings for the other design
-	 * @param probes the load balancer's health check settings, or null for the defaults
 	 */
-	static List<SizeOption> of(Advice advice, Shape chosen, Settings others, @Nullable Probes probes) {
+	static List<SizeOption> of(ClusterPlan plan, Settings others) {
+		Shape chosen = plan.shape();
 		List<SizeOption> sizeOptions = new ArrayList<>();
 		double least = Double.MAX_VALUE;
-		for (SizeOption sizeOption : allowed(advice, chosen, others, probes)) {
+		for (SizeOption sizeOption : allowed(plan, others)) {
 			if (sizeOption.secondsPerYear() <= least || sizeOption.shape().nodes().equals(chosen.nodes())) {
 				sizeOptions.add(sizeOption);
 				least = Math.min(least, sizeOption.secondsPerYear());
@@ -48,17 +46,18 @@ final class SizeOptions {
 		return List.copyOf(sizeOptions);
 	}
 
-	private static List<SizeOption> allowed(Advice advice, Shape chosen, Settings others, @Nullable Probes probes) {
+	private static List<SizeOption> allowed(ClusterPlan plan, Settings others) {
+		Advice advice = plan.advice();
+		Shape chosen = plan.shape();
 		Stream<Nodes> presets = Arrays.stream(Footprint.values())
-			.filter((footprint) -> footprint.nodes().equals(chosen.nodes())
-					|| !chosen.single() && !footprint.nodes().single()
-							&& advice.answers().get(HostsAvailable.CHOICE).allow(footprint) && suits(footprint, advice))
+			.filter((footprint) -> footprint.nodes().equals(chosen.nodes()) || !chosen.single()
+					&& !footprint.nodes().single() && advice.answers().get(HostsAvailable.CHOICE).allow(footprint)
+					&& suits(footprint, advice) && keepsWriting(footprint.nodes(), plan))
 			.map(Footprint::nodes);
 		return Stream.concat(presets, Stream.of(chosen.nodes()))
 			.distinct()
 			.sorted(Comparator.comparing(Nodes::hosts).thenComparing(Nodes::design))
-			.map((nodes) -> sizeOption(nodes, advice.answers(),
-					(nodes.design() == advice.design()) ? advice.settings() : others, probes))
+			.map((nodes) -> sizeOption(nodes, plan, (nodes.design() == advice.design()) ? advice.settings() : others))
 			.toList();
 	}
 
@@ -87,10 +86,20 @@ final class SizeOptions {
 		return "two-and-witness".equals(advice.answers().options().get("sites"));
 	}
 
-	private static SizeOption sizeOption(Nodes nodes, Answers answers, Settings settings, @Nullable Probes probes) {
+	private static SizeOption sizeOption(Nodes nodes, ClusterPlan plan, Settings settings) {
 		Shape shape = new Shape(nodes, settings.value(ClientAccess.CHOICE), Platform.of(settings),
 				settings.value(Placement.CHOICE), AddOns.of(settings));
-		return SizeOption.of(shape, answers, settings, probes);
+		return SizeOption.of(plan, shape, settings);
+	}
+
+	/**
+	 * After the failures that the user named, a proxy must be left, and in strict mode a
+	 * standby.
+	 */
+	private static boolean keepsWriting(Nodes nodes, ClusterPlan plan) {
+		int failed = (plan.advice().answers().get(HostFailures.CHOICE) == HostFailures.TWO) ? 2 : 1;
+		return nodes.dedicated(Role.HAPROXY) != failed
+				&& (!plan.synchronous().strict() || nodes.databases() - failed > 1);
 	}
 
 }

@@ -11,9 +11,13 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
+import dev.pghaadvisor.advice.earlier.EarlierAdvice;
 import dev.pghaadvisor.advice.earlier.EarlierInventory;
 import dev.pghaadvisor.component.Components;
+import dev.pghaadvisor.plan.BrokenInvariantException;
+import dev.pghaadvisor.plan.ClusterPlan;
 import dev.pghaadvisor.plan.inventory.Built;
+import dev.pghaadvisor.plan.inventory.Inventory;
 import dev.pghaadvisor.plan.inventory.InventoryFields;
 import dev.pghaadvisor.plan.inventory.StatedRoles;
 import dev.pghaadvisor.plan.network.HostName;
@@ -25,6 +29,7 @@ import dev.pghaadvisor.plan.shape.Footprint;
 import dev.pghaadvisor.plan.shape.HostFailures;
 import dev.pghaadvisor.plan.shape.HostsAvailable;
 import dev.pghaadvisor.plan.shape.Nodes;
+import dev.pghaadvisor.plan.shape.Platform;
 import dev.pghaadvisor.plan.shape.Shape;
 import dev.pghaadvisor.plan.shape.Standby;
 import dev.pghaadvisor.questionnaire.Answers;
@@ -36,6 +41,7 @@ import dev.pghaadvisor.rules.Effect;
 import dev.pghaadvisor.rules.Finding;
 import dev.pghaadvisor.rules.RuleBook;
 import dev.pghaadvisor.rules.Settings;
+import dev.pghaadvisor.text.Messages;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -71,15 +77,70 @@ record Sizing(Advice advice, @Nullable Nodes nodes, Map<String, ?> inventory, Li
 	static Sizing of(RuleBook book, Answers answers, Map<String, ?> given) {
 		StatedRoles stated = StatedRoles.of(given);
 		Map<String, ?> inventory = stated.inventory();
-		EarlierInventory earlier = EarlierInventory.of(book, answers, inventory);
-		Sizing sized = withRoles(book, earlier.advice(), earlier.built(), stated);
+		Answers asked = EarlierAdvice.withBackupHost(answers, inventory);
+		Sizing sized = laidOut(book, asked, stated);
+		if (sized.advice.design() == null) {
+			return sized;
+		}
+		// Suggestions such as strict mode depend on the hosts that the cluster really
+		// has.
+		Map<String, String> facts = Map.of(HOSTS, HostsAvailable.holding(sized.shape().nodes().databases()).id());
+		if (sized.advice.given().isPresent() && !asked.knowing(facts).options().equals(asked.options())) {
+			sized = laidOut(book, asked.knowing(facts), stated);
+		}
 		List<Finding> notices = new ArrayList<>(sized.notices);
-		notices.addAll(earlier.notices());
+		if (Built.isIn(inventory) || EarlierAdvice.appliesTo(asked, inventory)) {
+			EarlierAdvice.replication(asked, facts).ifPresent(notices::add);
+		}
 		// A running cluster keeps the hardware that its files were tuned for.
 		boolean suggest = sized.advice.design() != null && answers.derive() != Derive.NONE
 				&& Built.read(inventory) == null;
 		return new Sizing(sized.advice, sized.nodes,
 				suggest ? Components.hardware(sized.advice).into(sized.inventory) : sized.inventory, notices);
+	}
+
+	private static Sizing laidOut(RuleBook book, Answers answers, StatedRoles stated) {
+		Map<String, ?> inventory = stated.inventory();
+		ChosenDesign chosen = new ChosenDesign(book, inventory);
+		EarlierInventory earlier = EarlierInventory.of(chosen::advise, answers, inventory);
+		Advice ruled = earlier.advice();
+		boolean kept = EarlierAdvice.appliesTo(answers, inventory);
+		if (earlier.built() != null && ruled.given().isPresent()) {
+			// The hosts' roles already have today's design.
+			ruled = book.advise(ruled.answers());
+		}
+		Advice best = kept ? ruled : BestSize.of(book, ruled);
+		// Hosts that don't match the best size keep the entry point that the rules give
+		// them.
+		boolean fits = best == ruled || stated.hosts().isEmpty()
+				|| stated.hosts().size() == Shape.of(best).nodes().hosts()
+				|| Shape.of(best).entry() == Shape.of(ruled).entry();
+		Sizing sized = withRoles(book, fits ? best : ruled, earlier.built(), stated);
+		if (kept && ruled.given().isPresent() && sized.advice.design() != ruled.design()) {
+			// The hosts led to today's design anyway, so compare them with today's
+			// advice.
+			Sizing today = withRoles(book, book.advise(ruled.answers()), null, stated);
+			sized = today.shape().equals(sized.shape()) ? today : sized;
+		}
+		List<Finding> notices = new ArrayList<>(sized.notices);
+		if (sized.advice.design() == ruled.design()) {
+			chosen.notice(ruled)
+				.ifPresent((notice) -> notices.add(notice.change().isEmpty() ? notices.size() : 0, notice));
+		}
+		notices.addAll(earlier.notices());
+		return new Sizing(sized.advice, sized.nodes, sized.inventory, notices);
+	}
+
+	/** Plans the cluster. The advice must have a design. */
+	ClusterPlan plan() {
+		Inventory parsed = Inventory.parse(shape(), this.inventory);
+		try {
+			return Components.plan(this.advice, shape(), parsed);
+		}
+		catch (BrokenInvariantException ex) {
+			// The tuning never breaks an invariant, but the user's own settings can.
+			throw parsed.ownSettings().isEmpty() ? ex : UnfitSettings.refusal(ex, parsed);
+		}
 	}
 
 	private static Sizing withRoles(RuleBook book, Advice today, @Nullable Built built, StatedRoles stated) {
@@ -183,7 +244,11 @@ record Sizing(Advice advice, @Nullable Nodes nodes, Map<String, ?> inventory, Li
 						"The cluster was built this way, and the advisor doesn't change a running cluster's design."),
 				built.nodes(), inventory,
 				List.of(notice(RUNNING, "The files keep the " + words(built.nodes()) + ".",
-						"For a new cluster, the current rules " + advised + ".",
+						"For a new cluster, the current rules " + advised + "."
+								+ ((today.design() == Design.FULL && built.nodes().design() == Design.SIMPLE
+										&& built.entry() == ClientAccess.KEEPALIVED
+										&& Platform.of(today.settings()).installed())
+												? " " + Messages.text("kept.running.change") : ""),
 						"The layout only changes if you change the hosts' roles.")));
 	}
 
@@ -224,7 +289,7 @@ record Sizing(Advice advice, @Nullable Nodes nodes, Map<String, ?> inventory, Li
 				.thenComparing(Footprint::hosts));
 	}
 
-	private static Advice advise(RuleBook book, Advice today, Built built, String because) {
+	static Advice advise(RuleBook book, Advice today, Built built, String because) {
 		Nodes nodes = built.nodes();
 		return book.advise(today.answers(), nodes.design(), nodes.failover(), settings(book, today, built), because);
 	}
@@ -280,7 +345,7 @@ record Sizing(Advice advice, @Nullable Nodes nodes, Map<String, ?> inventory, Li
 		return String.join(", ", names);
 	}
 
-	private static Finding notice(String rule, String message, String change, String because) {
+	static Finding notice(String rule, String message, String change, String because) {
 		return new Finding(rule, new Effect.Warn(message, change), Map.of(), because, List.of());
 	}
 

@@ -1,6 +1,6 @@
 /** Turns answers into a plan, forecasts and warnings. */
 @ApplicationModule(type = ApplicationModule.Type.OPEN,
-		allowedDependencies = { "questionnaire", "rules", "plan", "forecast", "bundle", "component" })
+		allowedDependencies = { "text", "questionnaire", "rules", "plan", "forecast", "bundle", "component" })
 @NullMarked
 package dev.pghaadvisor.advice;
 

@@ -1,6 +1,6 @@
 /** Generates and packages the bundle files for a cluster plan. */
 @NullMarked
-@ApplicationModule(allowedDependencies = { "questionnaire", "rules", "plan", "forecast" })
+@ApplicationModule(allowedDependencies = { "text", "questionnaire", "rules", "plan", "forecast" })
 package dev.pghaadvisor.bundle;
 
 import org.jspecify.annotations.NullMarked;

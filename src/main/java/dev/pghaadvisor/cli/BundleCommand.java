@@ -4,6 +4,11 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Objects;
 
+import dev.pghaadvisor.advice.Advisor;
+import dev.pghaadvisor.advice.Recommendation;
+import dev.pghaadvisor.bundle.Bundle;
+import dev.pghaadvisor.report.ReportWriter;
+import dev.pghaadvisor.request.Advised;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
@@ -11,12 +16,6 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Spec;
-
-import dev.pghaadvisor.advice.Advisor;
-import dev.pghaadvisor.advice.Recommendation;
-import dev.pghaadvisor.bundle.Bundle;
-import dev.pghaadvisor.report.ReportWriter;
-import dev.pghaadvisor.request.Advised;
 
 /** Writes the bundle. */
 @Command(name = "bundle", description = "Writes the files for an answers.yaml, as a zip or into a folder.")
@@ -51,6 +50,11 @@ final class BundleCommand implements Runnable {
 			throw Refusal.notWritten("Can't write " + target + ": " + Refusal.cause(ex));
 		}
 		advised.notices().forEach(command.getErr()::println);
+		recommendation.requirements()
+			.stream()
+			.filter((one) -> !one.met())
+			.forEach((one) -> command.getErr()
+				.printf("%s is %s: %s%n", one.question(), one.missed() ? "missed" : "not covered", one.reason()));
 		command.getOut().printf("Wrote %d files to %s. Start with README.md.%n", bundle.files().size(), target);
 	}
 

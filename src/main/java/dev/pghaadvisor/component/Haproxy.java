@@ -135,7 +135,7 @@ final class Haproxy implements Component {
 
 	/** Checks that a query is cancelled before its replica exceeds the lag limit. */
 	private static String cutShort(ClusterPlan plan) {
-		if (plan.with(Role.HAPROXY).isEmpty()) {
+		if (plan.with(Role.HAPROXY).isEmpty() || Reads.ownDelay(plan).isPresent()) {
 			return "";
 		}
 		int oldest = plan.advice().settings().value(Reads.OLDEST);

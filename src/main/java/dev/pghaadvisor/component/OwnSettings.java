@@ -2,11 +2,9 @@ package dev.pghaadvisor.component;
 
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 
 import dev.pghaadvisor.bundle.Component;
 import dev.pghaadvisor.plan.ClusterPlan;
-import dev.pghaadvisor.plan.Invariant;
 import dev.pghaadvisor.plan.Phase;
 import dev.pghaadvisor.plan.inventory.Inventory;
 import dev.pghaadvisor.plan.inventory.OwnSetting;
@@ -51,32 +49,12 @@ final class OwnSettings implements Component {
 
 	@Override
 	public List<Finding> concerns(ClusterPlan plan) {
-		List<String> risky = risky(plan);
+		List<String> risky = plan.unsafeSettings();
 		return risky.isEmpty() ? List.of() : List.of(new Finding("own-settings-risk-commits",
 				new Effect.Warn("With your value for %s, a failure can lose more than this report says."
 					.formatted(String.join(", ", risky)), "Remove that setting, unless you can recreate the data."),
 				Map.of(), "The forecasts assume that a commit is stored safely before PostgreSQL confirms it.",
 				SOURCES));
-	}
-
-	@Override
-	public List<Invariant> invariants() {
-		return List
-			.of(new Invariant("own-settings-keep-commits-safe",
-					"The report promises that a synchronous cluster loses no commit.",
-					(plan) -> (plan.synchronous().on() && !risky(plan).isEmpty()) ? "your value for "
-							+ String.join(", ", risky(plan)) + " can lose commits, but you asked for no data loss"
-							: ""));
-	}
-
-	private static List<String> risky(ClusterPlan plan) {
-		return plan.inventory()
-			.ownSettings()
-			.stream()
-			.filter((own) -> Set.of("fsync", "synchronous_commit").contains(own.name())
-					&& (own.value().equals("off") || own.value().equals("local") && plan.synchronous().on()))
-			.map(OwnSetting::name)
-			.toList();
 	}
 
 }

@@ -72,24 +72,23 @@ final class StandbyCluster implements Component {
 			return List.of();
 		}
 		if (!OtherSite.isPossible(plan.shape())) {
-			return warning("standby-has-no-files", "The files don't include the standby.",
+			return warning("standby-has-no-files", Harm.GRAVE, "The files don't include the standby.",
 					"Choose Debian or Ubuntu and the bundle's own etcd, or set up Patroni's standby_cluster yourself.",
 					"The standby needs its own etcd, and playbooks that can install it.");
 		}
 		if (OtherSite.of(plan).isEmpty()) {
-			return warning("standby-lacks-hosts", "The files don't include the standby yet.",
+			return warning("standby-lacks-hosts", Harm.GRAVE, "The files don't include the standby yet.",
 					"Enter the standby hosts with your other hosts, or as standbyHosts in answers.yaml.",
 					"Both clusters need each other's addresses.");
 		}
-		return warning("losing-the-leading-site",
+		return warning("losing-the-leading-site", Harm.SERIOUS,
 				"If you lose the leading site or server, writes stop until you promote the standby, and the last commits can be lost.",
 				"Decide who runs promote.yml, and how applications reach the standby. Rehearse it as described in STANDBY.md.",
 				"The standby replicates asynchronously, so it lacks any commit that hasn't reached it yet. Losing the standby doesn't stop writes.");
 	}
 
-	private static List<Finding> warning(String id, String message, String change, String because) {
-		return List
-			.of(new Finding(id, new Effect.Warn(message, change, Harm.SERIOUS, Map.of()), Map.of(), because, SOURCES));
+	private static List<Finding> warning(String id, Harm harm, String message, String change, String because) {
+		return List.of(new Finding(id, new Effect.Warn(message, change, harm, Map.of()), Map.of(), because, SOURCES));
 	}
 
 }

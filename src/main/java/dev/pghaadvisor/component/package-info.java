@@ -1,5 +1,5 @@
 /** The programs and options that make up a cluster, with one class for each. */
-@ApplicationModule(allowedDependencies = { "questionnaire", "rules", "plan", "forecast", "bundle" })
+@ApplicationModule(allowedDependencies = { "text", "questionnaire", "rules", "plan", "forecast", "bundle" })
 @NullMarked
 package dev.pghaadvisor.component;
 

@@ -4,7 +4,6 @@ import java.util.EnumMap;
 import java.util.Map;
 
 import dev.pghaadvisor.plan.ClusterPlan;
-import dev.pghaadvisor.plan.shape.HostsAvailable;
 import dev.pghaadvisor.plan.shape.Shape;
 import dev.pghaadvisor.questionnaire.Answers;
 import org.jspecify.annotations.Nullable;
@@ -49,23 +48,22 @@ public record Assumptions(Map<Event, Double> perYear, Map<Event, Double> minutes
 
 	/** Default assumptions for a plan. */
 	public static Assumptions usual(ClusterPlan plan) {
-		return usual(plan.shape(), plan.advice().answers());
+		return usual(plan, plan.shape());
 	}
 
-	/** Default assumptions for a shape without an inventory. */
-	static Assumptions usual(Shape shape, Answers answers) {
-		return usual(shape, answers.get(Team.CHOICE), answers.get(FailureDomains.CHOICE),
-				shape.single() && answers.get(HostsAvailable.CHOICE) == HostsAvailable.TWO);
+	/** Default assumptions for a plan on other hosts. */
+	static Assumptions usual(ClusterPlan plan, Shape shape) {
+		Answers answers = plan.advice().answers();
+		return usual(shape, answers.get(Team.CHOICE), answers.get(FailureDomains.CHOICE), ServerLoss.of(plan));
 	}
 
-	static Assumptions usual(Shape shape, Team team, FailureDomains domains, boolean standbyServer) {
+	static Assumptions usual(Shape shape, Team team, FailureDomains domains, ServerLoss loss) {
 		Map<Event, Double> perYear = new EnumMap<>(Event.class);
 		Map<Event, Double> minutes = new EnumMap<>(Event.class);
 		for (Event event : Event.values()) {
 			perYear.put(event, event.perYear(shape, domains));
 			if (event.people()) {
-				minutes.put(event,
-						event.minutes(shape, standbyServer && domains != FailureDomains.SHARED) + team.wait(event));
+				minutes.put(event, Math.min(MAX_MINUTES, event.minutes(shape, domains, loss) + team.wait(event)));
 			}
 		}
 		return new Assumptions(perYear, minutes);

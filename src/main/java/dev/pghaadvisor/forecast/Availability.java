@@ -60,8 +60,8 @@ public record Availability(String target, double budgetSeconds, List<Term> terms
 	 * Estimates the availability of a cluster shape without an inventory, so that sizes
 	 * can be compared.
 	 */
-	public static Availability of(Answers answers, Shape shape, List<Forecast> forecasts) {
-		return of(answers.get(Promise.CHOICE), shape, forecasts, Assumptions.usual(shape, answers));
+	public static Availability of(ClusterPlan plan, Shape shape, List<Forecast> forecasts) {
+		return of(plan.advice().answers().get(Promise.CHOICE), shape, forecasts, Assumptions.usual(plan, shape));
 	}
 
 	/**
@@ -70,9 +70,8 @@ public record Availability(String target, double budgetSeconds, List<Term> terms
 	 */
 	public static Optional<Availability> onSharedHardware(ClusterPlan plan) {
 		Answers answers = plan.advice().answers();
-		return (answers.get(FailureDomains.CHOICE) != FailureDomains.UNKNOWN) ? Optional.empty()
-				: Optional.of(of(plan, Assumptions.usual(plan.shape(), answers.get(Team.CHOICE), FailureDomains.SHARED,
-						plan.hasStandbyServer())));
+		return (answers.get(FailureDomains.CHOICE) != FailureDomains.UNKNOWN) ? Optional.empty() : Optional.of(of(plan,
+				Assumptions.usual(plan.shape(), answers.get(Team.CHOICE), FailureDomains.SHARED, ServerLoss.of(plan))));
 	}
 
 	static Availability of(Promise promise, Shape shape, List<Forecast> forecasts, Assumptions assumptions) {

@@ -1,57 +1,34 @@
 package dev.pghaadvisor.forecast;
 
 import dev.pghaadvisor.plan.ClusterPlan;
-import dev.pghaadvisor.plan.settings.PatroniTimers;
 import dev.pghaadvisor.plan.settings.Synchronous;
 import dev.pghaadvisor.plan.settings.WriteLoad;
-import dev.pghaadvisor.questionnaire.Answers;
-import dev.pghaadvisor.rules.Settings;
+import dev.pghaadvisor.text.Messages;
 
 /**
  * Maximum loss of committed transactions in a failover.
  *
  * @param bytes lost WAL in bytes, or 0 if no committed transaction is lost
  * @param seconds time to write that much WAL at peak load
- * @param how an explanation of how the limit is calculated
+ * @param rare whether commits wait for a standby, so that a loss needs a second failure
  */
-public record DataLoss(long bytes, double seconds, String how) {
+public record DataLoss(long bytes, double seconds, boolean rare) {
 
 	private static final long MEGABYTE = 1024 * 1024;
 
 	/**
 	 * Calculates a plan's maximum data loss: the lag allowed for promotion, plus up to
-	 * one ttl of writes (Patroni, docs/replication_modes.rst).
+	 * one ttl of writes (Patroni, docs/replication_modes.rst). Only strict mode rules it
+	 * out.
 	 */
 	public static DataLoss of(ClusterPlan plan) {
-		return of(plan.advice().answers(), plan.synchronous(), plan.patroni(), plan.maximumLagOnFailover());
-	}
-
-	/**
-	 * Calculates the maximum data loss from the settings alone, so that sizes can be
-	 * compared without an inventory.
-	 */
-	public static DataLoss of(Answers answers, Settings settings) {
-		return of(answers, Synchronous.of(settings), PatroniTimers.of(settings),
-				settings.value(ClusterPlan.MAXIMUM_LAG_ON_FAILOVER));
-	}
-
-	private static DataLoss of(Answers answers, Synchronous synchronous, PatroniTimers patroni, long lag) {
-		if (synchronous.on()) {
-			return new DataLoss(0, 0,
-					"Except just after a change of leader, every commit is stored on a synchronous standby. Only a synchronous "
-							+ "standby can be promoted. "
-							+ (synchronous.strict() ? "If no standby is left, commits wait."
-									: "If no standby is left, commits continue without one. In that state, no replica is promoted "
-											+ "automatically."));
+		Synchronous mode = plan.unsafeSettings().isEmpty() ? plan.synchronous() : new Synchronous(false, 0);
+		if (mode.strict()) {
+			return new DataLoss(0, 0, false);
 		}
-		long rate = answers.get(WriteLoad.CHOICE).peak();
-		int ttl = patroni.ttl();
-		long bytes = lag + rate * MEGABYTE * ttl;
-		return new DataLoss(bytes, (double) bytes / (rate * MEGABYTE),
-				("maximum_lag_on_failover = %d MB plus the WAL written during ttl = %d s. This "
-						+ "limit assumes a peak of %d MB/s. Under a lighter load, the same amount of WAL covers a "
-						+ "longer period.")
-					.formatted(lag / MEGABYTE, ttl, rate));
+		long rate = plan.advice().answers().get(WriteLoad.CHOICE).peak() * MEGABYTE;
+		long bytes = plan.maximumLagOnFailover() + rate * plan.patroni().ttl();
+		return new DataLoss(bytes, (double) bytes / rate, mode.on());
 	}
 
 	/** Returns whether a failover can lose committed transactions. */
@@ -59,9 +36,19 @@ public record DataLoss(long bytes, double seconds, String how) {
 		return this.bytes > 0;
 	}
 
-	/** The bound in MB of WAL. A bound in seconds would only hold at peak load. */
+	/** The bound in MB of WAL. The bound in seconds only holds at peak load. */
 	public long megabytes() {
 		return (this.bytes + MEGABYTE - 1) / MEGABYTE;
+	}
+
+	public long wholeSeconds() {
+		return (long) Math.ceil(this.seconds);
+	}
+
+	/** The loss as every page states it. */
+	public String words() {
+		return !possible() ? "none"
+				: this.rare ? Messages.text("loss.usually-none") : "≤ %d s".formatted(wholeSeconds());
 	}
 
 }

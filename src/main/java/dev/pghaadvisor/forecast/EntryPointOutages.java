@@ -1,7 +1,6 @@
 package dev.pghaadvisor.forecast;
 
 import dev.pghaadvisor.plan.settings.HaproxyTimers;
-import dev.pghaadvisor.plan.settings.Synchronous;
 import dev.pghaadvisor.plan.shape.ClientAccess;
 import org.jspecify.annotations.Nullable;
 
@@ -9,7 +8,7 @@ import static dev.pghaadvisor.forecast.Outage.bounded;
 import static dev.pghaadvisor.forecast.Outage.seconds;
 
 /** Calculates outages in which the entry point fails but PostgreSQL keeps running. */
-record EntryPointOutages(FailoverSteps steps, Synchronous synchronous) {
+record EntryPointOutages(FailoverSteps steps, boolean stalls) {
 
 	/**
 	 * PostgreSQL keeps running, but failed health checks can make the entry point
@@ -81,7 +80,7 @@ record EntryPointOutages(FailoverSteps steps, Synchronous synchronous) {
 		String how = ("The other HAProxy host waits %s s for VRRP adverts and then takes over the VIP. A connection"
 				+ " attempt in progress retransmits its SYN after 1 s.")
 			.formatted(seconds(wait.worst()));
-		if (this.steps.entryBesideDatabase() && this.synchronous.on()) {
+		if (this.steps.entryBesideDatabase() && this.stalls) {
 			return bounded(moved.with(this.steps.standbyDropped()),
 					how + " The forecast assumes that a synchronous standby was on the same host. Commits then hang "
 							+ "until PostgreSQL and Patroni drop that standby.");

@@ -1,8 +1,7 @@
 package dev.pghaadvisor.forecast;
 
-import dev.pghaadvisor.plan.shape.ClientAccess;
 import dev.pghaadvisor.plan.shape.Shape;
-import dev.pghaadvisor.rules.Design;
+import dev.pghaadvisor.text.Messages;
 import org.jspecify.annotations.Nullable;
 
 /** A cause of downtime, with its default assumptions. */
@@ -16,13 +15,9 @@ public enum Event {
 			"Estimate: you restart the leader once a month for updates. PostgreSQL alone has a minor "
 					+ "release every quarter (see its roadmap)."),
 	TWO_HOSTS("two-hosts", "Two hosts fail or etcd loses quorum", 0.05, 60,
-			"Estimate: once every 20 years if etcd runs on the database hosts. In that layout, losing any"
-					+ " two hosts causes an outage. Expect such an outage once every 100 years if etcd has its own "
-					+ "hosts or five members. Expect an outage every other year if hosts share a hypervisor, a rack"
-					+ " or storage. It takes an hour to bring one host back. " + Event.WAIT),
-	ENTRY_POINT("way-in", "The entry point is down or misroutes traffic", 0.2, 15,
-			"Estimate: once every 5 years if the VIP moves with the leader, otherwise once every 20 "
-					+ "years. It takes 15 minutes to notice the problem and restart the right service. " + Event.WAIT),
+			Messages.text("event.two-hosts") + " " + Event.WAIT),
+	ENTRY_POINT("way-in", "The entry point is down or misroutes traffic", 0.02, 15,
+			Messages.text("event.entry-point") + " " + Event.WAIT),
 	DISK_FULL("disk-full", "A full disk", 0.1, 60,
 			"Estimate: once every 10 years if someone monitors free space. It takes an hour to free up space. "
 					+ Event.WAIT),
@@ -91,7 +86,7 @@ public enum Event {
 			case SWITCHOVER -> "Estimate: you reboot the server once a month for updates, which takes 5 minutes.";
 			case TWO_HOSTS ->
 				"Estimate: once every 5 years. A repair or restore takes 4 hours, and promoting a standby on separate hardware takes 15 minutes. "
-						+ WAIT;
+						+ Messages.text("event.no-backups") + " " + WAIT;
 			default -> this.because;
 		};
 	}
@@ -117,24 +112,27 @@ public enum Event {
 		return this == MISTAKE;
 	}
 
+	/** Hosts on shared hardware fail together as often as one server fails for good. */
 	double perYear(Shape shape, FailureDomains domains) {
-		return switch (this) {
-			case TWO_HOSTS -> shape.single() ? 0.2
-					: (domains == FailureDomains.SHARED) ? 0.5 : shape.nodes().survivesTwo() ? 0.01 : this.perYear;
-			case ENTRY_POINT ->
-				(shape.design() == Design.FULL || shape.entry() != ClientAccess.KEEPALIVED) ? 0.05 : this.perYear;
-			default -> this.perYear;
-		};
+		if (this != TWO_HOSTS) {
+			return this.perYear;
+		}
+		return (shape.single() || domains == FailureDomains.SHARED) ? 0.2
+				: shape.nodes().survivesTwo() ? 0.01 : this.perYear;
 	}
 
 	/**
-	 * @param standby whether a standby server outlives the first server
+	 * @param loss what a single server takes with it
 	 */
-	double minutes(Shape shape, boolean standby) {
-		if (this == TWO_HOSTS && shape.single()) {
-			return standby ? SingleServer.PROMOTION_MINUTES : SingleServer.REPAIR_MINUTES;
+	double minutes(Shape shape, FailureDomains domains, ServerLoss loss) {
+		if (this != TWO_HOSTS || !shape.single() && domains != FailureDomains.SHARED) {
+			return this.minutes;
 		}
-		return this.minutes;
+		if (shape.single() && loss == ServerLoss.EVERYTHING) {
+			return Assumptions.MAX_MINUTES;
+		}
+		return (loss == ServerLoss.LATEST_COMMITS && domains != FailureDomains.SHARED) ? SingleServer.PROMOTION_MINUTES
+				: SingleServer.REPAIR_MINUTES;
 	}
 
 }

@@ -12,6 +12,7 @@ import dev.pghaadvisor.plan.shape.Role;
 import dev.pghaadvisor.plan.shape.Shape;
 import dev.pghaadvisor.rules.Design;
 import dev.pghaadvisor.rules.Settings;
+import dev.pghaadvisor.text.Messages;
 import org.jspecify.annotations.Nullable;
 
 /** Forecasts the write outage for each scenario. */
@@ -32,6 +33,12 @@ public final class Forecasts {
 	 * includes one connect timeout, because the pool's next attempt can still time out.
 	 */
 	public static final double POOL_BACK_OFF = POOL_WAIT + FailoverSteps.CONNECT_TIMEOUT;
+
+	/**
+	 * Seconds between a replica's attempts to reach its leader
+	 * (wal_retrieve_retry_interval).
+	 */
+	static final int REPLICA_RETRY = 5;
 
 	/** A note that explains which kind of client the times apply to. */
 	public static final String WHOSE = "These times apply to an application that opens new connections. Replaying WAL takes extra "
@@ -93,14 +100,21 @@ public final class Forecasts {
 		return Arrays.stream(Scenario.values())
 			.filter((scenario) -> scenario.concerns(shape))
 			.flatMap((scenario) -> outages.of(scenario)
-				.map((outage) -> outages.synchronous().strict() ? strict(scenario, outages, outage) : outage)
+				.map((outage) -> untilConfirmed(scenario, outages, outage))
 				.map((outage) -> forecast(scenario, shape, outages, outage))
 				.stream())
 			.toList();
 	}
 
-	/** In strict mode, writes resume only when the leader has a standby again. */
-	private static Outage strict(Scenario scenario, Outages outages, Outage outage) {
+	/**
+	 * In strict mode and with quorum commit, writes resume only when the leader has a
+	 * standby again.
+	 */
+	private static Outage untilConfirmed(Scenario scenario, Outages outages, Outage outage) {
+		Synchronous mode = outages.synchronous();
+		if (!mode.strict() && !mode.quorum()) {
+			return outage;
+		}
 		int lost = switch (scenario) {
 			case LEADER_POWEROFF, LEADER_NETSPLIT, LEADER_PEERCUT, LEADER_FREEZE, LEADER_VMPAUSE, FAILOVER_AGAIN,
 					DISK_FULL, REPLICA_POWEROFF, REPLICA_REBUILD ->
@@ -115,17 +129,34 @@ public final class Forecasts {
 		}
 		// The reporting replica is not counted as a standby. Patroni 4.0.7 can use it as
 		// a synchronous standby, but doesn't guarantee this behaviour.
-		return (outages.shape().candidates() - lost < 2)
-				? new Outage(outage.span(), true,
-						"No standby is left, so strict mode stops writes until a host is back.")
-				: Outage.bounded(outage.span().then(new Span(0, 1, outages.steps().patroni().loopWait())), outage.how()
-						+ " In strict mode, commits also wait until a standby is replicating from the leader.");
+		int standbys = outages.shape().candidates() - lost - 1;
+		if (mode.strict() && standbys < 1) {
+			return new Outage(outage.span(), true,
+					"No standby is left, so strict mode stops writes until a host is back.");
+		}
+		Span loop = new Span(0, 1, outages.steps().patroni().loopWait());
+		if (!mode.quorum()) {
+			return Outage.bounded(outage.span().then(loop), outage.how()
+					+ " In strict mode, commits also wait until a standby is replicating from the leader.");
+		}
+		if (scenario == Scenario.REPLICA_POWEROFF || scenario == Scenario.REPLICA_REBUILD) {
+			return outage;
+		}
+		// With too few standbys, commits wait up to two loops for a lower quorum.
+		return Outage.bounded(
+				outage.span()
+					.then((standbys < mode.nodeCount()) ? new Span(0, 1.5 * loop.worst(), 2 * loop.worst())
+							: new Span(0, 1, REPLICA_RETRY)),
+				outage.how() + " " + Messages.text("outage.quorum-follows"));
 	}
 
 	private static Forecast forecast(Scenario scenario, Shape shape, Outages outages, Outage outage) {
 		Design design = shape.design();
 		Span span = outage.span();
-		boolean synchronous = outages.synchronous().on();
+		boolean synchronous = switch (scenario) {
+			case REPLICA_POWEROFF, REPLICA_REBUILD, ETCD_LEADER_PAUSE -> outages.synchronous().stalls(shape);
+			default -> outages.synchronous().on();
+		};
 		return new Forecast(scenario, design, tenths(span.best()), tenths(span.expected()), tenths(span.worst()),
 				outage.unbounded(), ClientView.of(scenario, shape, synchronous),
 				ClientLanes.of(scenario, design, synchronous, outage.unbounded(), span.expected(), outages.fenced()),

@@ -1,6 +1,7 @@
 package dev.pghaadvisor.forecast;
 
-import java.util.Locale;
+import java.math.BigDecimal;
+import java.math.RoundingMode;
 
 /**
  * A write outage with its explanation.
@@ -17,7 +18,8 @@ record Outage(Span span, boolean unbounded, String how) {
 
 	/** Formats seconds for {@link #how}. */
 	static String seconds(double value) {
-		return (value == Math.rint(value)) ? String.valueOf((long) value) : String.format(Locale.ROOT, "%.1f", value);
+		return (value == Math.rint(value)) ? String.valueOf((long) value)
+				: BigDecimal.valueOf(value).setScale(1, RoundingMode.HALF_UP).toPlainString();
 	}
 
 }

@@ -5,30 +5,32 @@ import java.util.List;
 import dev.pghaadvisor.plan.ClusterPlan;
 import dev.pghaadvisor.plan.Reads;
 import dev.pghaadvisor.plan.settings.ReadScaling;
-import dev.pghaadvisor.questionnaire.Answers;
-import dev.pghaadvisor.rules.Settings;
+import dev.pghaadvisor.text.Messages;
 
 /**
  * The longest write outage that any client sees after the leader's host fails. Pages and
  * limits all use this figure.
  *
  * @param lost the forecast for an application that opens new connections
- * @param querySeconds how long queries on a replica can delay its promotion
+ * @param querySeconds how long queries on a replica can delay its promotion, which is
+ * negative for no limit
+ * @param commitSeconds the end of the failover during which clients can connect while
+ * commits wait for a replica
  */
-public record OutageBound(Forecast lost, int querySeconds) {
-
-	public static OutageBound of(List<Forecast> forecasts, Answers answers, Settings settings) {
-		boolean reads = answers.get(ReadScaling.CHOICE) != ReadScaling.NONE;
-		return new OutageBound(Forecasts.leaderFailure(forecasts), reads ? settings.value(Reads.STANDBY_DELAY) : 0);
-	}
+public record OutageBound(Forecast lost, int querySeconds, int commitSeconds) {
 
 	public static OutageBound of(ClusterPlan plan, List<Forecast> forecasts) {
-		return of(forecasts, plan.advice().answers(), plan.advice().settings());
+		boolean reads = plan.advice().answers().get(ReadScaling.CHOICE) != ReadScaling.NONE;
+		int delay = Reads.ownDelay(plan).orElse(plan.advice().settings().value(Reads.STANDBY_DELAY));
+		return new OutageBound(Forecasts.leaderFailure(forecasts), reads ? delay : 0,
+				plan.synchronous().quorum() ? Forecasts.REPLICA_RETRY : 0);
 	}
 
-	/** Returns whether writes wait until the failed host is back. */
+	/**
+	 * Returns whether writes wait until the failed host is back, or until a query ends.
+	 */
 	public boolean unbounded() {
-		return this.lost.unbounded();
+		return this.lost.unbounded() || this.querySeconds < 0;
 	}
 
 	/** The usual outage in seconds. */
@@ -43,7 +45,7 @@ public record OutageBound(Forecast lost, int querySeconds) {
 
 	/** The longest time that a connection pool needs after the failover. */
 	public int poolSeconds() {
-		return (int) Math.ceil(Forecasts.POOL_BACK_OFF);
+		return (int) Math.ceil(Forecasts.POOL_BACK_OFF) - this.commitSeconds;
 	}
 
 	/** The bound in seconds. */
@@ -60,7 +62,9 @@ public record OutageBound(Forecast lost, int querySeconds) {
 
 	/** The typical outage and the bound, for tables. */
 	public String words() {
-		return unbounded() ? "until the host is back" : "usually %d s, at most %d s".formatted(typical(), seconds());
+		return this.lost.unbounded() ? "until the host is back"
+				: unbounded() ? Messages.text("outage.until-queries-end")
+						: "usually %d s, at most %d s".formatted(typical(), seconds());
 	}
 
 }

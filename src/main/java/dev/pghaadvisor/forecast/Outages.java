@@ -6,6 +6,7 @@ import dev.pghaadvisor.plan.settings.PatroniTimers;
 import dev.pghaadvisor.plan.settings.Synchronous;
 import dev.pghaadvisor.plan.shape.Platform.EtcdApi;
 import dev.pghaadvisor.plan.shape.Shape;
+import dev.pghaadvisor.text.Messages;
 
 import static dev.pghaadvisor.forecast.Outage.bounded;
 import static dev.pghaadvisor.forecast.Outage.seconds;
@@ -178,6 +179,9 @@ record Outages(FailoverSteps steps, Synchronous synchronous, boolean failsafe, S
 
 	private Outage replicaFailed() {
 		PatroniTimers timers = this.steps.patroni();
+		if (hasSpare()) {
+			return spareConfirms();
+		}
 		return this.synchronous.on() ? bounded(this.steps.standbyDropped(),
 				("If the replica was a synchronous standby, commits hang until Patroni drops it. Patroni "
 						+ "reacts within loop_wait = %2$d s after %1$s. Other replicas don't delay commits.")
@@ -187,6 +191,14 @@ record Outages(FailoverSteps steps, Synchronous synchronous, boolean failsafe, S
 							: "the standby's key in etcd expires, which takes up to %d s (ttl)".formatted(timers.ttl()),
 							timers.loopWait()))
 				: bounded(new Span(0, 0, 0.5), "Writes don't wait for replicas.");
+	}
+
+	private boolean hasSpare() {
+		return this.synchronous.on() && !this.synchronous.stalls(this.shape);
+	}
+
+	private static Outage spareConfirms() {
+		return bounded(new Span(0, 0, 0.5), Messages.text("outage.spare-confirms"));
 	}
 
 	private Outage quorumLost() {
@@ -221,7 +233,7 @@ record Outages(FailoverSteps steps, Synchronous synchronous, boolean failsafe, S
 
 	/** Commits wait only if the paused host is also a synchronous standby. */
 	private Outage etcdLeaderPaused() {
-		boolean confirms = this.steps.etcdBesideDatabase() && this.synchronous.on();
+		boolean confirms = this.steps.etcdBesideDatabase() && this.synchronous.stalls(this.shape);
 		Span pause = confirms ? new Span(0, PAUSE, PAUSE + 1.5) : new Span(0, 0, 0.5);
 		boolean mistaken = this.steps.platform().etcdApi() == EtcdApi.V3;
 		return bounded(mistaken ? pause.with(new Span(0, 0, this.steps
@@ -240,6 +252,9 @@ record Outages(FailoverSteps steps, Synchronous synchronous, boolean failsafe, S
 
 	/** The replica shuts down cleanly, so there is no timeout to wait for. */
 	private Outage replicaRebuilt() {
+		if (hasSpare()) {
+			return spareConfirms();
+		}
 		return this.synchronous.on() ? bounded(this.steps.noticed().then(new Span(0, 0.3, 1)),
 				"If the replica was a synchronous standby, commits wait up to loop_wait = %d s until Patroni picks another standby."
 					.formatted(this.steps.patroni().loopWait()))
@@ -287,7 +302,7 @@ record Outages(FailoverSteps steps, Synchronous synchronous, boolean failsafe, S
 				+ (this.synchronous.on()
 						? "If the new leader fails before it has a synchronous standby, writes stop until its host is back. "
 						: "")
-				+ (this.synchronous.on()
+				+ ((this.synchronous.on() && !this.synchronous.strict())
 						? "If it fails before its first checkpoint has finished, the latest commits can be lost. " : "")
 				+ "If the first host is still down, the outage is the same as when both hosts fail together. If"
 				+ " the failure interrupts a member's pg_rewind, that member is rewound or re-cloned from the "
@@ -314,7 +329,7 @@ record Outages(FailoverSteps steps, Synchronous synchronous, boolean failsafe, S
 	}
 
 	private EntryPointOutages entryPoint() {
-		return new EntryPointOutages(this.steps, this.synchronous);
+		return new EntryPointOutages(this.steps, this.synchronous.stalls(this.shape));
 	}
 
 }

@@ -7,7 +7,8 @@ import dev.pghaadvisor.questionnaire.Values;
 /** Acceptable write outage after a host fails. */
 enum Rto implements Named {
 
-	MINUTES("minutes", 300), A_MINUTE("60s", 60), THREE_QUARTERS("45s", 45), HALF_A_MINUTE("30s", 30);
+	HOUR("hour", 3600), MINUTES("minutes", 300), A_MINUTE("60s", 60), THREE_QUARTERS("45s", 45),
+	HALF_A_MINUTE("30s", 30);
 
 	static final Choice.Asked<Rto> CHOICE = new Choice.Asked<>("rto", Values.of(Rto.class));
 

@@ -19,9 +19,11 @@ public enum ServerLoss {
 	EVERYTHING;
 
 	public static ServerLoss of(ClusterPlan plan) {
-		if (plan.hasStandbyServer()) {
-			return LATEST_COMMITS;
-		}
+		return plan.hasStandbyServer() ? LATEST_COMMITS : alone(plan);
+	}
+
+	/** The loss of one server with the plan's backups. */
+	public static ServerLoss alone(ClusterPlan plan) {
 		if (plan.shape().addOns().backedUp()) {
 			return UNARCHIVED_WAL;
 		}

@@ -8,11 +8,13 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 import dev.pghaadvisor.plan.ClusterPlan;
+import dev.pghaadvisor.plan.Reads;
 import dev.pghaadvisor.plan.settings.WriteLoad;
 import dev.pghaadvisor.questionnaire.Answers;
 import dev.pghaadvisor.rules.Effect;
 import dev.pghaadvisor.rules.Finding;
 import dev.pghaadvisor.rules.RuleSource;
+import dev.pghaadvisor.text.Messages;
 
 /**
  * Finds the requirements that a plan does not meet, and reports the target and the
@@ -63,6 +65,11 @@ public final class Shortfalls {
 	static Optional<Finding> rto(ClusterPlan plan, List<Forecast> forecasts) {
 		Rto rto = plan.advice().answers().get(Rto.CHOICE);
 		Forecast lost = Forecasts.leaderFailure(forecasts);
+		if (lost.unbounded() && rto == Rto.HOUR
+				&& !(plan.shape().single() && ServerLoss.of(plan) == ServerLoss.EVERYTHING)) {
+			// A person can act within an hour.
+			return Optional.empty();
+		}
 		if (plan.shape().single()) {
 			return Optional.of(new Finding("rto-not-met",
 					new Effect.Miss("If the server fails, writes stop until someone acts. Your limit is %d s."
@@ -76,8 +83,14 @@ public final class Shortfalls {
 					Map.of(Rto.CHOICE.id(), rto.id()), lost.how(), List.of(SOURCE)));
 		}
 		OutageBound bound = OutageBound.of(plan, forecasts);
-		if (bound.seconds() <= rto.seconds()) {
+		if (!bound.unbounded() && bound.seconds() <= rto.seconds()) {
 			return Optional.empty();
+		}
+		if (Reads.ownDelay(plan).isPresent() && (bound.unbounded() || isDueToQueries(bound, rto))) {
+			return Optional.of(new Finding("rto-not-met",
+					new Effect.Miss(Messages.text("miss.own-delay", rto.seconds()),
+							Messages.text("miss.own-delay.change")),
+					Map.of(Rto.CHOICE.id(), rto.id()), Messages.text("miss.own-delay.because"), List.of(SOURCE)));
 		}
 		Effect miss = new Effect.Miss(
 				"If the leader's host fails, writes can stop for %d s. Your limit is %d s.".formatted(bound.seconds(),
@@ -120,7 +133,7 @@ public final class Shortfalls {
 	/** Warns if the estimated downtime exceeds the {@code availability} budget. */
 	static Optional<Finding> availability(ClusterPlan plan, List<Forecast> forecasts) {
 		Answers answers = plan.advice().answers();
-		Availability year = Availability.of(answers, plan.shape(), forecasts);
+		Availability year = Availability.of(plan, plan.shape(), forecasts);
 		if (year.fits()) {
 			return Optional.empty();
 		}
@@ -146,6 +159,9 @@ public final class Shortfalls {
 		Availability spread = year(plan, forecasts, team, FailureDomains.SEPARATE);
 		Availability watched = year(plan, forecasts, Team.DBA_ON_CALL, domains);
 		Availability both = year(plan, forecasts, Team.DBA_ON_CALL, FailureDomains.SEPARATE);
+		if (plan.shape().single() && ServerLoss.of(plan) == ServerLoss.EVERYTHING) {
+			return "Choose backups, or add a standby server.";
+		}
 		List<String> ways = new ArrayList<>();
 		if (spread.fits()) {
 			ways.add("Put the hosts on separate hardware to reach %s%%.".formatted(spread.percent()));
@@ -163,18 +179,34 @@ public final class Shortfalls {
 
 	private static Availability year(ClusterPlan plan, List<Forecast> forecasts, Team team, FailureDomains domains) {
 		return Availability.of(plan.advice().answers().get(Promise.CHOICE), plan.shape(), forecasts,
-				Assumptions.usual(plan.shape(), team, domains, plan.hasStandbyServer()));
+				Assumptions.usual(plan.shape(), team, domains, ServerLoss.of(plan)));
 	}
 
 	/** Warns if the data loss in a failover can exceed the {@code rpo}. */
 	static Optional<Finding> rpo(ClusterPlan plan) {
 		Rpo rpo = plan.advice().answers().get(Rpo.CHOICE);
+		if (rpo == Rpo.ZERO && !plan.unsafeSettings().isEmpty() && !plan.shape().single()) {
+			return Optional.of(new Finding("rpo-not-met",
+					new Effect.Miss(Messages.text("miss.own-commits", String.join(", ", plan.unsafeSettings())),
+							"Remove that setting, unless you can recreate the data."),
+					Map.of(Rpo.CHOICE.id(), rpo.id()),
+					"The forecasts assume that a commit is stored safely before PostgreSQL confirms it.",
+					List.of(SOURCE)));
+		}
 		if (plan.shape().single()) {
 			return rpoOfOneServer(plan, rpo);
 		}
 		DataLoss loss = DataLoss.of(plan);
 		if (loss.seconds() <= rpo.seconds()) {
 			return Optional.empty();
+		}
+		if (loss.rare() && rpo == Rpo.ZERO) {
+			boolean spare = plan.shape().candidates() > 2;
+			return Optional.of(new Finding("rpo-not-met",
+					new Effect.Miss(Messages.text("miss.not-strict"),
+							Messages.text(spare ? "miss.not-strict.change" : "miss.not-strict.add-host"),
+							spare ? Map.of("without-standby", "stop") : Map.of()),
+					Map.of(Rpo.CHOICE.id(), rpo.id()), Messages.text("miss.not-strict.because"), List.of(SOURCE)));
 		}
 		String number = String.format(Locale.ROOT, "%.0f s", loss.seconds());
 		Effect miss = new Effect.Miss(
@@ -198,7 +230,7 @@ public final class Shortfalls {
 			miss = new Effect.Miss(
 					"If the server's disk is lost, so are the latest commits. You asked for zero data loss.",
 					"Accept losing seconds of data, or add hosts so that a standby confirms every commit.",
-					Map.of("hosts", "two-and-witness"));
+					Map.of("hosts", "three", "without-standby", "stop"));
 		}
 		else if (ServerLoss.of(plan) == ServerLoss.EVERYTHING) {
 			miss = new Effect.Miss("If the server's disk is lost, so is all your data.",

@@ -1,6 +1,7 @@
 /** Forecasts what clients see in each failure, and for how long. */
 @NullMarked
-@ApplicationModule(type = ApplicationModule.Type.OPEN, allowedDependencies = { "questionnaire", "rules", "plan" })
+@ApplicationModule(type = ApplicationModule.Type.OPEN,
+		allowedDependencies = { "text", "questionnaire", "rules", "plan" })
 package dev.pghaadvisor.forecast;
 
 import org.jspecify.annotations.NullMarked;

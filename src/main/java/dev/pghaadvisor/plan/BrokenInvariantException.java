@@ -1,22 +1,32 @@
 package dev.pghaadvisor.plan;
 
 import java.util.List;
+import java.util.stream.Collectors;
 
 /** Thrown when parts of a plan contradict each other. */
 public final class BrokenInvariantException extends IllegalStateException {
 
 	private static final long serialVersionUID = 1L;
 
-	private final transient List<String> broken;
+	private final transient List<Violation> violations;
 
-	BrokenInvariantException(List<String> broken) {
-		super(String.join("; ", broken));
-		this.broken = List.copyOf(broken);
+	BrokenInvariantException(List<Violation> violations) {
+		super(violations.stream().map(Violation::toString).collect(Collectors.joining("; ")));
+		this.violations = List.copyOf(violations);
 	}
 
-	/** One line per violated invariant: its name, a colon and the offending values. */
-	public List<String> broken() {
-		return this.broken;
+	public List<Violation> violations() {
+		return this.violations;
+	}
+
+	/** An invariant with the values that break it. */
+	public record Violation(Invariant invariant, String values) {
+
+		@Override
+		public String toString() {
+			return this.invariant.name() + ": " + this.values;
+		}
+
 	}
 
 }

@@ -13,6 +13,7 @@ import dev.pghaadvisor.plan.inventory.Built;
 import dev.pghaadvisor.plan.inventory.HostEntry;
 import dev.pghaadvisor.plan.inventory.Inventory;
 import dev.pghaadvisor.plan.inventory.InventoryFields;
+import dev.pghaadvisor.plan.inventory.OwnSetting;
 import dev.pghaadvisor.plan.inventory.StatedRoles;
 import dev.pghaadvisor.plan.network.Endpoint;
 import dev.pghaadvisor.plan.network.InterfaceName;
@@ -252,7 +253,17 @@ public record ClusterPlan(Advice advice, Shape shape, Inventory inventory, List<
 	 * Returns whether this is the first of two servers, and a person promotes the second.
 	 */
 	public boolean hasStandbyServer() {
-		return this.advice.settings().value(Standby.CHOICE) == Standby.SERVER;
+		return this.advice.settings().value(Standby.CHOICE) == Standby.SERVER && OtherSite.of(this).isPresent();
+	}
+
+	/** The user's own settings that let PostgreSQL confirm a commit before it is safe. */
+	public List<String> unsafeSettings() {
+		return this.inventory.ownSettings()
+			.stream()
+			.filter((own) -> Set.of("fsync", "synchronous_commit").contains(own.name())
+					&& (own.value().equals("off") || own.value().equals("local") && this.synchronous.on()))
+			.map(OwnSetting::name)
+			.toList();
 	}
 
 	public ReadRouting readRouting() {

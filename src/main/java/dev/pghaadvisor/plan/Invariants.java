@@ -24,11 +24,11 @@ public final class Invariants {
 	}
 
 	static void check(ClusterPlan plan) {
-		List<String> broken = new ArrayList<>();
+		List<BrokenInvariantException.Violation> broken = new ArrayList<>();
 		for (Invariant invariant : with(plan.parts())) {
 			String numbers = invariant.check().apply(plan);
 			if (!numbers.isEmpty()) {
-				broken.add(invariant.name() + ": " + numbers);
+				broken.add(new BrokenInvariantException.Violation(invariant, numbers));
 			}
 		}
 		if (!broken.isEmpty()) {

@@ -2,7 +2,9 @@ package dev.pghaadvisor.plan;
 
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 
+import dev.pghaadvisor.plan.settings.PostgresSettings;
 import dev.pghaadvisor.plan.settings.WriteLoad;
 import dev.pghaadvisor.questionnaire.Choice;
 import dev.pghaadvisor.questionnaire.Values;
@@ -60,6 +62,16 @@ public record Reads(int oldest, int peak, String because, boolean fallBack) {
 	/** Explains how the lag limit was chosen. */
 	public String limitBecause() {
 		return "The limit equals %d s of WAL at %d MB/s. %s".formatted(this.oldest, this.peak, this.because);
+	}
+
+	/**
+	 * The user's own max_standby_streaming_delay in seconds, which is negative for no
+	 * limit.
+	 */
+	public static Optional<Integer> ownDelay(ClusterPlan plan) {
+		return plan.postgres()
+			.from(PostgresSettings.Layer.USER, "max_standby_streaming_delay")
+			.map((own) -> own.value().startsWith("-") ? -1 : (int) Math.ceil(plan.postgres().seconds(own.name())));
 	}
 
 }

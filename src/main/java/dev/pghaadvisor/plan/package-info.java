@@ -3,7 +3,8 @@
  * invariants.
  */
 @NullMarked
-@ApplicationModule(type = ApplicationModule.Type.OPEN, allowedDependencies = { "questionnaire", "rules", "yaml" })
+@ApplicationModule(type = ApplicationModule.Type.OPEN,
+		allowedDependencies = { "text", "questionnaire", "rules", "yaml" })
 package dev.pghaadvisor.plan;
 
 import org.jspecify.annotations.NullMarked;

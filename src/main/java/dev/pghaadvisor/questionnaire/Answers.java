@@ -29,7 +29,10 @@ public final class Answers {
 
 	private final Derive derive;
 
-	private Answers(Questionnaire questionnaire, List<Answer> all, Derive derive) {
+	private final Map<String, String> facts;
+
+	private Answers(Questionnaire questionnaire, List<Answer> all, Derive derive, Map<String, String> facts) {
+		this.facts = facts;
 		this.derive = derive;
 		this.questionnaire = questionnaire;
 		this.all = List.copyOf(all);
@@ -44,6 +47,10 @@ public final class Answers {
 	 * @throws InvalidAnswersException if a question or an option is unknown
 	 */
 	public static Answers of(Questionnaire questionnaire, Map<String, String> raw) {
+		return of(questionnaire, raw, Map.of());
+	}
+
+	private static Answers of(Questionnaire questionnaire, Map<String, String> raw, Map<String, String> facts) {
 		List<InputError> errors = new ArrayList<>();
 		raw.forEach((id, option) -> {
 			if (errors.size() < MAX_ERRORS && !questionnaire.asks(id) && !id.equals(Derive.KEY)) {
@@ -74,7 +81,7 @@ public final class Answers {
 		if (!errors.isEmpty()) {
 			throw new InvalidAnswersException(errors);
 		}
-		Answers answers = new Answers(questionnaire, all, derive);
+		Answers answers = new Answers(questionnaire, all, derive, facts);
 		if (derive == Derive.ALL) {
 			// In the wizard's order, because an answer can follow from a derived answer.
 			for (Prompt prompt : questionnaire.prompts()) {
@@ -105,7 +112,8 @@ public final class Answers {
 		}
 		Answer derived = new Answer(omitted.question(), omitted.question().option(option), AnswerSource.DERIVED);
 		return new Answers(this.questionnaire,
-				this.all.stream().map((answer) -> (answer == omitted) ? derived : answer).toList(), this.derive);
+				this.all.stream().map((answer) -> (answer == omitted) ? derived : answer).toList(), this.derive,
+				this.facts);
 	}
 
 	public Derive derive() {
@@ -183,7 +191,30 @@ public final class Answers {
 	public Answers with(Map<String, String> change) {
 		Map<String, String> raw = given();
 		raw.putAll(change);
-		return of(this.questionnaire, raw);
+		return of(this.questionnaire, raw, this.facts);
+	}
+
+	/**
+	 * Derives the omitted answers again, from facts that replace some of the given ones,
+	 * such as the real number of hosts.
+	 */
+	public Answers knowing(Map<String, String> facts) {
+		return (this.derive == Derive.ALL) ? of(this.questionnaire, given(), Map.copyOf(facts)) : this;
+	}
+
+	/** The options that suggestions follow. */
+	Map<String, String> known() {
+		Map<String, String> known = new HashMap<>(this.options);
+		known.putAll(this.facts);
+		return known;
+	}
+
+	/**
+	 * Returns whether the answer is one of these options. A custom questionnaire can lack
+	 * the question.
+	 */
+	public boolean is(String question, String... options) {
+		return List.of(options).contains(this.options.getOrDefault(question, ""));
 	}
 
 	private static String nearest(String typed, List<String> valid) {

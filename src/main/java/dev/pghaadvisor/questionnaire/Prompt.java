@@ -45,11 +45,24 @@ public record Prompt(String question, Optional<Place> place, @JsonSetter(nulls =
 	 * @param options maps each option of the source question to the derived option
 	 * @param onRequest whether the answer is only derived if the user selects the
 	 * suggestion
+	 * @param cases exceptions that depend on further answers
 	 */
-	public record Derivation(String from, String note, Map<String, String> options, Optional<Boolean> onRequest) {
+	public record Derivation(String from, String note, Map<String, String> options, Optional<Boolean> onRequest,
+			@JsonSetter(nulls = Nulls.AS_EMPTY) List<Case> cases) {
 
 		boolean isAutomatic() {
 			return !this.onRequest.orElse(false);
+		}
+
+	}
+
+	/** The option to suggest if every condition holds. */
+	public record Case(Map<String, List<String>> when, String then) {
+
+		boolean holds(Map<String, String> options) {
+			return this.when.entrySet()
+				.stream()
+				.allMatch((one) -> one.getValue().contains(options.getOrDefault(one.getKey(), "")));
 		}
 
 	}
@@ -76,8 +89,17 @@ public record Prompt(String question, Optional<Place> place, @JsonSetter(nulls =
 	 * Returns the option derived from the other answers, falling back to the default.
 	 */
 	public String derived(Answers answers) {
-		return this.derive.map((way) -> way.options().get(answers.option(way.from())))
-			.orElse(answers.answer(this.question).question().defaultOption());
+		Question asked = answers.answer(this.question).question();
+		Map<String, String> known = answers.known();
+		// A custom questionnaire can lack the option of a shipped case.
+		return this.derive
+			.flatMap((way) -> way.cases()
+				.stream()
+				.filter((one) -> one.holds(known) && asked.accepts(one.then()) && !one.then().equals(Question.NOT_SURE))
+				.map(Case::then)
+				.findFirst()
+				.or(() -> Optional.ofNullable(way.options().get(known.get(way.from())))))
+			.orElse(asked.defaultOption());
 	}
 
 	/** Returns whether the user left this answer to the advisor. */

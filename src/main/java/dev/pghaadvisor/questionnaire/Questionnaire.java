@@ -40,7 +40,12 @@ public record Questionnaire(List<Section> sections, List<Prompt> prompts) {
 
 	/** Returns whether a question with the given id exists. */
 	public boolean asks(String id) {
-		return questions().stream().anyMatch((question) -> question.id().equals(id));
+		return this.prompts.stream().anyMatch((prompt) -> prompt.question().equals(id));
+	}
+
+	/** Returns whether the question exists and has this option. */
+	public boolean offers(String id, String option) {
+		return asks(id) && question(id).accepts(option);
 	}
 
 	/**

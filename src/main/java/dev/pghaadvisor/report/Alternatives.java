@@ -9,7 +9,9 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 import dev.pghaadvisor.advice.Recommendation;
+import dev.pghaadvisor.forecast.DataLoss;
 import dev.pghaadvisor.forecast.OutageBound;
+import dev.pghaadvisor.forecast.ServerLoss;
 import dev.pghaadvisor.plan.ClusterPlan;
 import dev.pghaadvisor.plan.shape.ClientAccess;
 import dev.pghaadvisor.plan.shape.Footprint;
@@ -19,6 +21,7 @@ import dev.pghaadvisor.rules.Advice;
 import dev.pghaadvisor.rules.Design;
 import dev.pghaadvisor.rules.Effect;
 import dev.pghaadvisor.rules.Finding;
+import dev.pghaadvisor.text.Messages;
 
 /**
  * Options to consider before building the cluster.
@@ -65,8 +68,9 @@ public record Alternatives(List<ReportView.Notice> notices, List<Setup> setups) 
 			.map((suggestion) -> ReportViews.notice(suggestion, advice))
 			.toList();
 		return new Alternatives(notices,
-				suggestions(advice.warnings()).anyMatch((one) -> SMALLER.matcher(one.rule()).matches())
-						? setups(recommendation) : List.of());
+				(recommendation.plan() != null && suggestions(recommendation.warnings())
+					.anyMatch((one) -> SMALLER.matcher(one.rule()).matches()))
+							? setups(recommendation, recommendation.plan()) : List.of());
 	}
 
 	/**
@@ -94,23 +98,26 @@ public record Alternatives(List<ReportView.Notice> notices, List<Setup> setups) 
 		return warnings.stream().filter((finding) -> finding.effect() instanceof Effect.Suggest);
 	}
 
-	private static List<Setup> setups(Recommendation recommendation) {
+	/** Every row describes the same failure: a host is lost for good, with its disk. */
+	private static List<Setup> setups(Recommendation recommendation, ClusterPlan plan) {
 		String latest = "the latest commits";
 		int services = new Shape(Design.SIMPLE, Footprint.SIMPLE_1, ClientAccess.DIRECT, Platform.DEBIAN_13).services();
-		List<Setup> setups = new ArrayList<>(
-				List.of(new Setup("One server", services, "about 5 min, if the VM restarts", "since the last backup"),
-						new Setup("Manual standby", 2 * services, "about 15 min, once someone responds", latest)));
-		ClusterPlan plan = recommendation.plan();
-		if (plan != null && !plan.shape().single()) {
+		List<Setup> setups = new ArrayList<>(List.of(
+				new Setup("One server", services,
+						Messages.text((ServerLoss.alone(plan) == ServerLoss.EVERYTHING) ? "setup.no-restore"
+								: "setup.restore"),
+						OneServer.words(ServerLoss.alone(plan))),
+				new Setup("Manual standby", 2 * services, "about 15 min, once someone responds", latest)));
+		if (!plan.shape().single()) {
 			setups.add(new Setup("This cluster", plan.shape().services(),
-					OutageBound.of(plan, recommendation.forecasts()).words(),
-					plan.synchronous().on() ? "none" : latest));
+					OutageBound.of(plan, recommendation.forecasts()).words(), DataLoss.of(plan).words()));
 		}
 		else {
 			setups.add(new Setup("With a witness",
 					new Shape(Design.SIMPLE, Footprint.SIMPLE_2W, ClientAccess.KEEPALIVED, Platform.DEBIAN_13)
 						.services(),
-					"under a minute", latest));
+					"under a minute",
+					plan.advice().answers().is("rpo", "zero") ? Messages.text("loss.usually-none") : latest));
 		}
 		return setups;
 	}

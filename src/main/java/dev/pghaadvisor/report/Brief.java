@@ -59,11 +59,20 @@ public record Brief(ReportView view) {
 	 * if a headline figure already shows them.
 	 */
 	public List<Notice> urgent() {
-		boolean shown = numbers().stream().anyMatch(Tile::missed);
+		boolean shown = !this.view.decision().requirements().isEmpty() || numbers().stream().anyMatch(Tile::missed);
 		return this.view.warnings()
 			.stream()
 			.filter((notice) -> (notice.missed() && !shown) || notice.has(Harm.GRAVE))
 			.toList();
+	}
+
+	/**
+	 * The worst risk that neither a verdict nor an urgent warning shows. Reports before
+	 * schema 10 didn't name one.
+	 */
+	public List<Notice> mainRisk() {
+		return (this.view.decision().requirements().isEmpty() || !urgent().isEmpty()) ? List.of()
+				: risks().stream().filter((notice) -> !notice.missed()).limit(1).toList();
 	}
 
 	/** Reasons for the report's design, or all reasons if no design is suitable. */
@@ -109,12 +118,15 @@ public record Brief(ReportView view) {
 				&& this.view.machines().stream().allMatch((machine) -> machine.address().startsWith(EXAMPLE_NETWORK));
 	}
 
-	/** Answers that were "not sure", and targets that the user didn't set. */
+	/**
+	 * Answers that were "not sure", and in reports without verdicts the targets that the
+	 * user didn't set.
+	 */
 	public List<GivenAnswer> unconfirmed() {
 		return this.view.answers()
 			.stream()
-			.filter((answer) -> answer.source().equals("assumed")
-					|| (TARGETS.contains(answer.id()) && !answer.source().equals("given")))
+			.filter((answer) -> answer.source().equals("assumed") || (TARGETS.contains(answer.id())
+					&& !answer.source().equals("given") && this.view.decision().requirements().isEmpty()))
 			.toList();
 	}
 

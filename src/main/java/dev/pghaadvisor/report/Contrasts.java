@@ -15,6 +15,7 @@ import dev.pghaadvisor.plan.shape.Balancer;
 import dev.pghaadvisor.plan.shape.ClientAccess;
 import dev.pghaadvisor.plan.shape.Shape;
 import dev.pghaadvisor.rules.Design;
+import dev.pghaadvisor.text.Messages;
 
 /**
  * Compares both designs on the same rows, for one set of answers. The first four rows are
@@ -40,7 +41,7 @@ final class Contrasts {
 		rows.put("Hosts", (one) -> hosts(one.shape()));
 		rows.put("Parts to maintain",
 				(one) -> "%d services: %s".formatted(one.shape().services(), programs(one.shape())));
-		rows.put("Write outage if the leader fails", (one) -> OutageBound.of(plan, one.forecasts()).words());
+		rows.put(Messages.text("tile.outage"), (one) -> OutageBound.of(plan, one.forecasts()).words());
 		return rows.entrySet()
 			.stream()
 			.map((row) -> new ReportView.Contrast(row.getKey(), designs.stream().map(row.getValue()).toList()))

@@ -12,6 +12,8 @@ import org.jspecify.annotations.Nullable;
  */
 public record DecisionRecord(ReportView view) {
 
+	private static final int MOST_CHANGES = 8;
+
 	/** The user's own answers. */
 	public List<ReportView.GivenAnswer> answered() {
 		return this.view.answers()
@@ -58,7 +60,7 @@ public record DecisionRecord(ReportView view) {
 
 	/** Small changes to the answers that would change the decision. */
 	public List<ReportView.Change> reconsider() {
-		return this.view.changes().stream().filter(ReportView.Change::near).toList();
+		return this.view.changes().stream().filter(ReportView.Change::near).limit(MOST_CHANGES).toList();
 	}
 
 }

@@ -11,7 +11,6 @@ import java.util.Optional;
 
 import dev.pghaadvisor.advice.DesignForecast;
 import dev.pghaadvisor.advice.Recommendation;
-import dev.pghaadvisor.advice.SizeOption;
 import dev.pghaadvisor.forecast.Assumptions;
 import dev.pghaadvisor.forecast.Availability;
 import dev.pghaadvisor.forecast.DataLoss;
@@ -23,12 +22,12 @@ import dev.pghaadvisor.forecast.evidence.Evidence;
 import dev.pghaadvisor.plan.ClusterPlan;
 import dev.pghaadvisor.plan.OtherSite;
 import dev.pghaadvisor.plan.Restore;
-import dev.pghaadvisor.plan.shape.HostsAvailable;
 import dev.pghaadvisor.questionnaire.Answers;
 import dev.pghaadvisor.rules.Advice;
 import dev.pghaadvisor.rules.Design;
 import dev.pghaadvisor.rules.Effect;
 import dev.pghaadvisor.rules.Finding;
+import dev.pghaadvisor.text.Messages;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -57,19 +56,11 @@ final class KeyResults {
 		if (!given.isEmpty() && !isAdvised(advice)) {
 			return given;
 		}
-		return (given + " " + beyondHosts(recommendation) + strongest(recommendation)).strip();
-	}
-
-	/** Says first if the plan needs more hosts than the user has. */
-	private static String beyondHosts(Recommendation recommendation) {
 		ClusterPlan plan = recommendation.plan();
-		if (plan == null || plan.advice().given().isPresent()) {
-			return "";
+		if (plan != null && plan.shape().single() && OtherSite.isWanted(plan) && OtherSite.of(plan).isEmpty()) {
+			return "You have one server, so no other host can take over.";
 		}
-		int available = plan.advice().answers().get(HostsAvailable.CHOICE).most();
-		return (plan.hosts().size() <= available) ? ""
-				: "Your %d hosts aren't enough, because HAProxy needs hosts in one subnet to share a virtual IP. "
-					.formatted(available);
+		return (given + " " + strongest(advice, advice.design()).map(Finding::because).orElse("")).strip();
 	}
 
 	/**
@@ -91,41 +82,11 @@ final class KeyResults {
 		return !advice.has(Effect.Block.class) && advice.design() == advice.ruled();
 	}
 
-	private static String strongest(Recommendation recommendation) {
-		Advice advice = recommendation.advice();
-		return strongest(advice, advice.design()).map((finding) -> finding.because() + outweighed(recommendation))
-			.orElse("");
-	}
-
 	private static Optional<Finding> strongest(Advice advice, @Nullable Design design) {
 		return advice.findings()
 			.stream()
 			.filter((finding) -> finding.effect().side().filter((side) -> side == design).isPresent())
 			.max(Comparator.comparing(KeyResults::strength));
-	}
-
-	/**
-	 * Describes the downtime that HAProxy would save without extra hosts. This note keeps
-	 * the verdict consistent with the size table. Returns an empty string if HAProxy
-	 * saves no downtime.
-	 */
-	private static String outweighed(Recommendation recommendation) {
-		ClusterPlan plan = Objects.requireNonNull(recommendation.plan());
-		SizeOption recommended = recommendation.sizeOptions()
-			.stream()
-			.filter((sizeOption) -> sizeOption.shape().nodes().equals(plan.shape().nodes()))
-			.findFirst()
-			.orElseThrow();
-		double least = recommendation.sizeOptions()
-			.stream()
-			.filter((sizeOption) -> sizeOption.hosts() <= recommended.hosts())
-			.mapToDouble(SizeOption::secondsPerYear)
-			.min()
-			.orElseThrow();
-		long minutes = Math.round((recommended.secondsPerYear() - least) / 60);
-		return (minutes < 1 || plan.advice().given().isPresent()) ? ""
-				: " This outweighs the estimated %s of downtime per year that the full design would save.".formatted(
-						roughly(minutes)) + " That estimate assumes that its entry point needs fewer manual repairs.";
 	}
 
 	/** Rounds an estimate to one significant digit, because it is based on guesses. */
@@ -177,7 +138,8 @@ final class KeyResults {
 	}
 
 	/** Results with their targets, missed targets first. */
-	static List<ReportView.Tile> tiles(Recommendation recommendation, @Nullable Assumptions assumptions) {
+	static List<ReportView.Tile> tiles(Recommendation recommendation, @Nullable Assumptions assumptions,
+			Decision decision) {
 		ClusterPlan plan = recommendation.plan();
 		if (plan == null) {
 			return List.of();
@@ -186,18 +148,20 @@ final class KeyResults {
 		List<ReportView.Tile> tiles = new ArrayList<>();
 		boolean single = plan.shape().single();
 		if (single) {
-			tiles.add(new OneServer(plan).outage(limit(Shortfalls.allowedOutage(answers), answers, "rto")));
+			tiles.add(new OneServer(plan).outage(limit(Shortfalls.allowedOutage(answers), answers, "rto"),
+					decision.kept("rto")));
 			tiles.add(new OneServer(plan).loss(limit(Shortfalls.allowedLoss(answers), answers, "rpo"),
-					recommendation.warnings().stream().anyMatch((one) -> one.rule().equals("rpo-not-met"))));
+					decision.kept("rpo")));
 		}
 		else {
-			tiles.add(outage(OutageBound.of(plan, recommendation.forecasts()), answers));
-			tiles.add(loss(DataLoss.of(plan), answers));
+			tiles.add(outage(OutageBound.of(plan, recommendation.forecasts()), answers, decision.kept("rto")));
+			tiles.add(loss(DataLoss.of(plan), answers, decision.kept("rpo")));
 		}
 		Assumptions usual = Assumptions.usual(plan);
 		Assumptions counted = (assumptions != null) ? assumptions : usual;
 		tiles.add(year(Availability.of(plan, counted), plan,
-				counted.equals(usual) ? Availability.onSharedHardware(plan) : Optional.empty()));
+				counted.equals(usual) ? Availability.onSharedHardware(plan) : Optional.empty(),
+				decision.kept("availability")));
 		if (plan.shape().addOns().backedUp()) {
 			// For one server, the second tile already states the data loss.
 			tiles.addAll(disaster(Restore.of(plan)).subList((single && !plan.hasStandbyServer()) ? 1 : 0, 2));
@@ -214,42 +178,34 @@ final class KeyResults {
 	/**
 	 * Builds the outage tile. The limit is judged by the bound, not by the typical value.
 	 */
-	private static ReportView.Tile outage(OutageBound bound, Answers answers) {
+	private static ReportView.Tile outage(OutageBound bound, Answers answers, @Nullable Boolean kept) {
 		Forecast lost = bound.lost();
 		int allowed = Shortfalls.allowedOutage(answers);
-		String about = "Write outage if the leader fails";
+		String about = Messages.text("tile.outage");
 		String limit = limit(allowed, answers, "rto");
-		if (lost.unbounded()) {
-			return new ReportView.Tile(about, "until the host is back", limit + lost.how(), false);
+		if (bound.unbounded()) {
+			return new ReportView.Tile(about, bound.words(),
+					limit + (lost.unbounded() ? lost.how() : Messages.text("miss.own-delay.because")), kept);
 		}
 		String usually = "Usually %d s. Assumes that replicas keep up. ".formatted(bound.typical());
 		String measured = lost.runs().isEmpty() ? "Not measured with these settings."
 				: "Measured%s: %s.".formatted(lost.earlierFiles() ? " with earlier files" : "", new DrillSummary(
 						new Evidence.Drill(lost.scenario().id(), Evidence.Expected.of(lost), false, 0, lost.runs()))
 					.outageRange());
-		return new ReportView.Tile(about, "≤ %d s".formatted(bound.seconds()), limit + usually + measured,
-				bound.seconds() <= allowed);
+		return new ReportView.Tile(about, "≤ %d s".formatted(bound.seconds()), limit + usually + measured, kept);
 	}
 
-	/**
-	 * Patroni limits lag in bytes, so a limit in seconds can be missed, but never
-	 * guaranteed.
-	 */
-	private static ReportView.Tile loss(DataLoss loss, Answers answers) {
-		int allowed = Shortfalls.allowedLoss(answers);
-		String about = "Data loss if the leader fails";
-		String limit = limit(allowed, answers, "rpo");
-		if (!loss.possible()) {
-			return new ReportView.Tile(about, "none",
-					limit + "Except without a standby, or just after a change of leader.", true);
-		}
-		return new ReportView.Tile(about, "≤ %d MB".formatted(loss.megabytes()),
-				limit + "Usually under 1 s. %d MB of WAL covers %d s at peak load, and longer at quiet times."
-					.formatted(loss.megabytes(), Math.round(loss.seconds())),
-				(loss.seconds() > allowed) ? Boolean.FALSE : null);
+	private static ReportView.Tile loss(DataLoss loss, Answers answers, @Nullable Boolean kept) {
+		String how = !loss.possible() ? Messages.text("tile.no-loss")
+				: loss.rare() ? Messages.text("tile.rare-loss")
+						: "Usually under 1 s. %d MB of WAL covers %d s at peak load, and longer at quiet times."
+							.formatted(loss.megabytes(), loss.wholeSeconds());
+		return new ReportView.Tile("Data loss if the leader fails", loss.words(),
+				limit(Shortfalls.allowedLoss(answers), answers, "rpo") + how, kept);
 	}
 
-	private static ReportView.Tile year(Availability year, ClusterPlan plan, Optional<Availability> shared) {
+	private static ReportView.Tile year(Availability year, ClusterPlan plan, Optional<Availability> shared,
+			@Nullable Boolean kept) {
 		Answers answers = plan.advice().answers();
 		String excluded = " Excludes site and network outages."
 				+ (plan.shape().addOns().monitoring() ? "" : " Assumes your own monitoring.");
@@ -260,7 +216,7 @@ final class KeyResults {
 		return new ReportView.Tile("Estimated availability", year.percent() + "%",
 				(promised ? "Target: " + year.target() + "%" + unasked(answers, "availability") + "." + otherwise
 						: "No target.") + excluded,
-				promised ? year.fits() : null);
+				kept);
 	}
 
 	private static String limit(int seconds, Answers answers, String question) {

@@ -7,6 +7,7 @@ import dev.pghaadvisor.plan.ClusterPlan;
 import dev.pghaadvisor.plan.Restore;
 import dev.pghaadvisor.plan.shape.Shape;
 import dev.pghaadvisor.rules.Design;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The report's text for a cluster with one member, with or without a standby server. It
@@ -26,13 +27,13 @@ record OneServer(ClusterPlan plan) {
 				: "One server runs PostgreSQL, Patroni and etcd. Applications connect to the server's address.";
 	}
 
-	ReportView.Tile outage(String limit) {
+	ReportView.Tile outage(String limit, @Nullable Boolean kept) {
 		return new ReportView.Tile("Write outage if the server fails",
 				standby() ? "until you promote" : "until it is back", limit + "No host takes over automatically.",
-				false);
+				kept);
 	}
 
-	ReportView.Tile loss(String limit, boolean missed) {
+	ReportView.Tile loss(String limit, @Nullable Boolean kept) {
 		ServerLoss loss = ServerLoss.of(this.plan);
 		String why = switch (loss) {
 			case LATEST_COMMITS -> "Commits don't wait for the standby.";
@@ -40,8 +41,7 @@ record OneServer(ClusterPlan plan) {
 			case SINCE_OWN_BACKUP -> "It depends on your own backups.";
 			case EVERYTHING -> "The server has the only copy.";
 		};
-		return new ReportView.Tile("Data loss if the disk is lost", words(loss), limit + why,
-				missed ? Boolean.FALSE : null);
+		return new ReportView.Tile("Data loss if the disk is lost", words(loss), limit + why, kept);
 	}
 
 	static String words(ServerLoss loss) {

@@ -56,6 +56,7 @@ import org.jspecify.annotations.Nullable;
  * @param alternatives options to consider before building the cluster (since schema 7)
  * @param comparison both designs on the same rows (since schema 8)
  * @param facts values that the pages need apart from their sentences (since schema 9)
+ * @param decision the requirements' verdicts and what to order (since schema 10)
  */
 public record ReportView(int schema, @Nullable String design, String headline, String summary, String why,
 		String margin, String advised, List<Tile> tiles, String cluster, CoverPage sheet, List<GivenAnswer> answers,
@@ -63,10 +64,10 @@ public record ReportView(int schema, @Nullable String design, String headline, S
 		List<Notice> blockers, List<Side> sides, List<Size> sizes, String rebuild, List<Machine> machines,
 		List<Port> ports, List<Chosen> settings, @Nullable Budget availability, List<String> steps,
 		List<String> missing, String topology, String rulesVersion, String generatorVersion, Alternatives alternatives,
-		List<Contrast> comparison, Facts facts) {
+		List<Contrast> comparison, Facts facts, Decision decision) {
 
 	/** The current schema version. */
-	static final int SCHEMA = 9;
+	static final int SCHEMA = 10;
 
 	/** The option for "I don't know". */
 	private static final String UNKNOWN = "unknown";
@@ -93,6 +94,7 @@ public record ReportView(int schema, @Nullable String design, String headline, S
 		missing = List.copyOf(missing);
 		alternatives = (alternatives != null) ? alternatives : Alternatives.NONE;
 		comparison = orEmpty(comparison);
+		decision = (decision != null) ? decision : Decision.NONE;
 		facts = (facts != null) ? facts : EarlierReports.facts(headline, topology, steps, alternatives);
 	}
 
@@ -152,7 +154,7 @@ public record ReportView(int schema, @Nullable String design, String headline, S
 
 	/** Describes the report for a link preview, without names or addresses. */
 	public String preview() {
-		return this.headline + "."
+		return this.headline + "." + (this.decision.requirements().isEmpty() ? "" : " " + this.decision.score() + ".")
 				+ this.tiles.stream()
 					.map((tile) -> " " + tile.about() + ": " + tile.value() + ".")
 					.collect(Collectors.joining());

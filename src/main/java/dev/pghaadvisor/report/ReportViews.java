@@ -18,10 +18,12 @@ import dev.pghaadvisor.plan.Flow;
 import dev.pghaadvisor.plan.Host;
 import dev.pghaadvisor.plan.OtherSite;
 import dev.pghaadvisor.plan.Reads;
+import dev.pghaadvisor.plan.settings.Synchronous;
 import dev.pghaadvisor.plan.shape.AddOns;
 import dev.pghaadvisor.plan.shape.ClientAccess;
 import dev.pghaadvisor.plan.shape.Footprint;
 import dev.pghaadvisor.plan.shape.Role;
+import dev.pghaadvisor.plan.shape.Standby;
 import dev.pghaadvisor.questionnaire.Answer;
 import dev.pghaadvisor.questionnaire.Answers;
 import dev.pghaadvisor.questionnaire.Option;
@@ -34,6 +36,7 @@ import dev.pghaadvisor.rules.Effect;
 import dev.pghaadvisor.rules.Finding;
 import dev.pghaadvisor.rules.NearMiss;
 import dev.pghaadvisor.text.Message;
+import dev.pghaadvisor.text.Messages;
 import org.jspecify.annotations.Nullable;
 
 /** Converts a recommendation into the text and numbers shown in a report. */
@@ -42,8 +45,8 @@ final class ReportViews {
 	/** Settings that have no effect on a cluster with one member. */
 	private static final List<String> ABOUT_REPLICAS = List.of("balancer", "placement", "ttl", "loop-wait",
 			"retry-timeout", "primary-start-timeout", "synchronous-mode", "synchronous-node-count",
-			"synchronous-strict", "maximum-lag-on-failover", "database-host-losses", "oldest-read", "reads-fall-back",
-			"reporting-replica", "watchdog");
+			"synchronous-strict", "synchronous-quorum", "maximum-lag-on-failover", "database-host-losses",
+			"oldest-read", "reads-fall-back", "reporting-replica", "watchdog");
 
 	private ReportViews() {
 	}
@@ -64,15 +67,16 @@ final class ReportViews {
 		Optional<Finding> instead = Alternatives.verdict(advice)
 			.filter((one) -> plan == null || plan.inventory().isExample());
 		ReportView.Facts facts = facts(plan, Steps.of(recommendation), instead.isPresent());
+		Decision decision = Decision.of(recommendation, assumptions);
 		return new ReportView(ReportView.SCHEMA, (design != null) ? design.id() : null,
 				instead.map((one) -> one.message().replaceFirst("[.]$", ""))
 					.orElse(Wording.headline(plan, recommendation.keepsRunning())),
 				instead.filter((one) -> plan == null).map(Finding::because).orElse(Wording.summary(plan)),
 				instead.filter((one) -> plan != null).map(Finding::because).orElse(KeyResults.why(recommendation)),
 				KeyResults.margin(advice), KeyResults.advised(recommendation),
-				KeyResults.tiles(recommendation, assumptions), (plan != null) ? plan.inventory().cluster().value() : "",
-				cover, advice.answers().all().stream().map(ReportViews::answer).toList(),
-				reasons(advice, questionnaire),
+				KeyResults.tiles(recommendation, assumptions, decision),
+				(plan != null) ? plan.inventory().cluster().value() : "", cover,
+				advice.answers().all().stream().map(ReportViews::answer).toList(), reasons(advice, questionnaire),
 				advice.nearMisses().stream().map((near) -> almost(near, questionnaire)).toList(),
 				changes(recommendation.counterfactuals(), advice.answers()), warnings(recommendation),
 				advice.blockers().stream().map((blocker) -> notice(blocker, advice)).toList(), Sides.of(recommendation),
@@ -80,7 +84,7 @@ final class ReportViews {
 				settings(plan, advice), budget(plan, assumptions),
 				facts.steps().stream().map(Message::english).toList(), recommendation.missing(),
 				(plan != null) ? Topology.svg(plan) : "", advice.rulesVersion(), GeneratorVersion.current(),
-				Alternatives.of(recommendation), Contrasts.of(recommendation), facts);
+				Alternatives.of(recommendation), Contrasts.of(recommendation), facts, decision);
 	}
 
 	private static ReportView.Facts facts(@Nullable ClusterPlan plan, List<Message> steps, boolean suggested) {
@@ -215,16 +219,14 @@ final class ReportViews {
 				fix(finding.effect().fix(), advice));
 	}
 
-	private static ReportView.@Nullable Fix fix(Map<String, String> change, Advice advice) {
+	static ReportView.@Nullable Fix fix(Map<String, String> change, Advice advice) {
 		Questionnaire questionnaire = advice.answers().questionnaire();
 		// A custom rules folder can lack a question that a forecast names.
-		if (change.isEmpty() || !change.entrySet()
-			.stream()
-			.allMatch((one) -> questionnaire.asks(one.getKey())
-					&& questionnaire.question(one.getKey()).accepts(one.getValue()))) {
+		if (change.isEmpty()
+				|| !change.entrySet().stream().allMatch((one) -> questionnaire.offers(one.getKey(), one.getValue()))) {
 			return null;
 		}
-		return new ReportView.Fix(String.join(" and ", words(change, questionnaire)),
+		return new ReportView.Fix(String.join("; ", words(change, questionnaire)),
 				ReportView.query(advice.answers().with(change).given()));
 	}
 
@@ -254,7 +256,8 @@ final class ReportViews {
 		plan.flows()
 			.forEach((flow) -> ports.add(new ReportView.Port(flow.from().title(), flow.to().title(),
 					(flow.port() == 0) ? "IP protocol 112 (VRRP)" : flow.port() + "/" + flow.protocol(),
-					flow.purpose())));
+					(plan.shape().platform().installed() || !flow.purpose().contains(".yml")) ? flow.purpose()
+							: Messages.text("port.checks"))));
 		OtherSite.of(plan)
 			.ifPresent((other) -> other.inbound()
 				.forEach((rule) -> ports.add(new ReportView.Port(
@@ -283,6 +286,12 @@ final class ReportViews {
 			.collect(Collectors.toSet());
 		if (!plan.shape().platform().installed()) {
 			idle.addAll(List.of(AddOns.POOLER.id(), AddOns.BACKUPS.id(), AddOns.MONITORING.id()));
+		}
+		if (OtherSite.isWanted(plan) && OtherSite.of(plan).isEmpty()) {
+			idle.add(Standby.CHOICE.id());
+		}
+		if (!plan.shape().platform().hasQuorumCommit()) {
+			idle.add(Synchronous.QUORUM.id());
 		}
 		if (plan.shape().single()) {
 			idle.addAll(ABOUT_REPLICAS);

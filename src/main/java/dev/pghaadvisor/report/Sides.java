@@ -15,6 +15,7 @@ import dev.pghaadvisor.plan.shape.Placement;
 import dev.pghaadvisor.plan.shape.Role;
 import dev.pghaadvisor.plan.shape.Shape;
 import dev.pghaadvisor.rules.Design;
+import dev.pghaadvisor.text.Messages;
 
 /**
  * Compares the two designs side by side. Fault tolerance is calculated from the quorum
@@ -50,9 +51,10 @@ final class Sides {
 		ClientAccess entry = designForecast.shape().entry();
 		List<String> measured = designForecast.measured();
 		List<Outage> outages = designForecast.forecasts().stream().map(Sides::outage).toList();
-		String quorum = (nodes.survivesTwo() || !nodes.has(Role.ETCD))
-				? "A database host failing while etcd has no majority"
-				: "Two hosts failing together, because etcd also loses its majority";
+		String quorum = (synchronous.strict() && nodes.survivesTwo() && designForecast.shape().candidates() < 4)
+				? Messages.text("side.no-standby")
+				: (nodes.survivesTwo() || !nodes.has(Role.ETCD)) ? "A database host failing while etcd has no majority"
+						: "Two hosts failing together, because etcd also loses its majority";
 		return switch (design) {
 			case SIMPLE ->
 				new ReportView.Side(design.id(), Wording.title(design, entry), recommended, nodes.hosts(),
@@ -153,8 +155,10 @@ final class Sides {
 			survives.add("A database host failure, without moving the entry point");
 		}
 		if (nodes.survivesTwo() && shape.candidates() > 2 && (!synchronous.strict() || shape.candidates() > 3)) {
-			survives.add((!synchronous.on() || synchronous.nodeCount() == 2) ? "Any two database hosts failing together"
-					: "Two database hosts failing together, unless they are the leader and its synchronous standby");
+			survives.add((!synchronous.on() || synchronous
+				.nodeCount() == 2) ? "Any two database hosts failing together" : synchronous.quorum()
+						? Messages.text("side.two-replicas")
+						: "Two database hosts failing together, unless they are the leader and its synchronous standby");
 		}
 		return survives;
 	}

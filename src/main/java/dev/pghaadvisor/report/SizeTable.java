@@ -63,9 +63,7 @@ final class SizeTable {
 
 	private static ReportView.Size size(SizeOption sizeOption, @Nullable SizeOption before, @Nullable String why) {
 		return new ReportView.Size(sizeOption.shape().preset().map(Sides::size).orElse("Your layout"), why != null,
-				sizeOption.hosts(), sizeOption.services(), sizeOption.outage().words(),
-				sizeOption.loss().possible() ? "up to %d MB of WAL".formatted(sizeOption.loss().megabytes())
-						: sizeOption.synchronous().on() ? "nothing, while a standby confirms commits" : "nothing",
+				sizeOption.hosts(), sizeOption.services(), sizeOption.outage().words(), sizeOption.loss().words(),
 				sizeOption.availability().percent() + "%", Sides.survives(sizeOption.shape(), sizeOption.synchronous()),
 				Stream.of((before == null) ? "" : more(sizeOption, before), (why != null) ? why : "")
 					.filter((part) -> !part.isEmpty())

@@ -27,7 +27,8 @@ final class Steps {
 
 		boolean single = plan.shape().single();
 		if (!plan.shape().platform().installed()) {
-			return List.of(machines(plan), Message.of("step.by-hand"),
+			return List.of(machines(plan),
+					Message.of(plan.inventory().isExample() ? "step.by-hand" : "step.follow-readme"),
 					Message.of(single ? "step.server-backups" : "step.backups-by-hand"));
 		}
 		boolean own = "own".equals(plan.advice().answers().options().get("backups"));
@@ -37,6 +38,9 @@ final class Steps {
 				machines(plan), plan.inventory().isExample()
 						? Message.of("step.enter-hosts", Message.of("step.prepare")) : Message.of("step.prepare"),
 				Message.of("step.install")));
+		if (plan.shape().addOns().s3()) {
+			steps.add(1, Message.of("step.bucket"));
+		}
 		steps.addAll(migration(plan));
 		OtherSite.of(plan)
 			.ifPresent((other) -> steps.add(Message.of("step.standby", new EntryPoint(other.plan()).address())));

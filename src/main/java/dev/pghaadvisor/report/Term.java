@@ -30,7 +30,7 @@ public record Term(Pattern words, boolean program, String meaning) {
 					"With synchronous replication, each commit waits until a replica (the standby) confirms it."),
 			of("WAL", false, "WAL is PostgreSQL's log of changes, which replicas replay."),
 			of("ttl", false, "The ttl is how long the cluster waits for an unresponsive leader."),
-			of("quorum", false, "A quorum is more than half of the votes."),
+			of("quorum(?! commit)", false, "A quorum is more than half of the votes."),
 			of("witness", false, "A witness is a small host that votes but has no database."),
 			of("watchdog", false, "A watchdog resets a host that stops responding."),
 			of("SLA", false, "An SLA is the availability that you promise your users."), of("TLS|CA", false,
@@ -40,7 +40,7 @@ public record Term(Pattern words, boolean program, String meaning) {
 	private static final List<Term> FOR_ONE_SERVER = Stream.concat(
 			Stream.of(of("Patroni", true, "Patroni starts PostgreSQL, and restarts it after a crash."),
 					of("etcd", true, "etcd stores Patroni's state and settings."),
-					of("failovers?", false, "In a failover, another host replaces the failed one."),
+
 					of("standby", false, "A standby is a copy that follows the first server."),
 					of("WAL", false, "WAL is PostgreSQL's log of changes.")),
 			ALL.stream().filter((term) -> !term.isIn("Patroni etcd failover standby WAL")))

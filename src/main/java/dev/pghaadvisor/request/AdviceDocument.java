@@ -2,10 +2,13 @@ package dev.pghaadvisor.request;
 
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 
 import dev.pghaadvisor.advice.Recommendation;
+import dev.pghaadvisor.advice.Remedy;
 import dev.pghaadvisor.advice.SizeOption;
 import dev.pghaadvisor.forecast.Forecast;
+import dev.pghaadvisor.forecast.Requirement;
 import dev.pghaadvisor.plan.ClusterPlan;
 import dev.pghaadvisor.plan.shape.ClientAccess;
 import dev.pghaadvisor.rules.Advice;
@@ -17,9 +20,10 @@ import org.jspecify.annotations.Nullable;
 
 /** The recommendation as JSON. Blocked advice has no design and no inventory. */
 public record AdviceDocument(@Nullable String design, @Nullable String footprint, @Nullable String entry,
-		String rulesVersion, List<FindingDocument> findings, List<CounterfactualDocument> counterfactuals,
-		List<NoticeDocument> warnings, List<NoticeDocument> blockers, List<ForecastDocument> forecast,
-		List<SizeDocument> sizes, List<String> notices, @Nullable Map<String, @Nullable Object> inventory) {
+		String rulesVersion, List<RequirementDocument> requirements, List<FindingDocument> findings,
+		List<CounterfactualDocument> counterfactuals, List<NoticeDocument> warnings, List<NoticeDocument> blockers,
+		List<ForecastDocument> forecast, List<SizeDocument> sizes, List<String> notices,
+		@Nullable Map<String, @Nullable Object> inventory) {
 
 	public static AdviceDocument of(Advised advised) {
 		Recommendation recommendation = advised.recommendation();
@@ -28,6 +32,10 @@ public record AdviceDocument(@Nullable String design, @Nullable String footprint
 		return new AdviceDocument(id(design),
 				(recommendation.plan() != null) ? recommendation.plan().shape().size() : null,
 				(design != null) ? advice.settings().value(ClientAccess.CHOICE).id() : null, advice.rulesVersion(),
+				recommendation.requirements()
+					.stream()
+					.map((one) -> RequirementDocument.of(one, recommendation))
+					.toList(),
 				advice.findings().stream().map(FindingDocument::of).toList(),
 				recommendation.counterfactuals().stream().map(CounterfactualDocument::of).toList(),
 				recommendation.warnings().stream().map(NoticeDocument::of).toList(),
@@ -46,6 +54,25 @@ public record AdviceDocument(@Nullable String design, @Nullable String footprint
 
 	private static @Nullable String id(@Nullable Design design) {
 		return (design != null) ? design.id() : null;
+	}
+
+	/**
+	 * The verdict on one answer.
+	 *
+	 * @param status met, missed or not-covered
+	 * @param change the smallest change that meets it, or empty
+	 * @param fix the answers that this change needs
+	 */
+	public record RequirementDocument(String question, String status, String reason, String change,
+			Map<String, String> fix) {
+
+		static RequirementDocument of(Requirement requirement, Recommendation recommendation) {
+			Optional<Remedy> remedy = recommendation.remedies().apply(requirement);
+			return new RequirementDocument(requirement.question(), requirement.status().id(),
+					requirement.reason().english(), remedy.map(Remedy::inYaml).orElse(""),
+					remedy.map(Remedy::answers).orElse(Map.of()));
+		}
+
 	}
 
 	public record FindingDocument(String rule, String effect, String detail, Map<String, String> answers,

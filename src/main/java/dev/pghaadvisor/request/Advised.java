@@ -10,6 +10,7 @@ import dev.pghaadvisor.advice.Advisor;
 import dev.pghaadvisor.advice.Recommendation;
 import dev.pghaadvisor.advice.earlier.EarlierAnswers;
 import dev.pghaadvisor.plan.ClusterPlan;
+import dev.pghaadvisor.plan.inventory.Built;
 import dev.pghaadvisor.plan.inventory.StatedRoles;
 
 /**
@@ -46,9 +47,19 @@ public record Advised(Recommendation recommendation, List<String> notices) {
 		if (plan != null) {
 			recommendation.warnings()
 				.stream()
-				.filter((finding) -> finding.rule().matches("running-cluster-changes-shape|roles-.*|config-files-only"))
+				.filter((finding) -> finding.rule()
+					.matches(
+							"running-cluster-.*|design-is-.*|replication-is-kept|standby-(has|lacks)-.*|roles-.*|config-files-only"))
 				.forEach((finding) -> notices.add((finding.message() + " " + finding.change()).strip()));
 			notices.addAll(ignored(request, plan));
+			if (plan.shape().addOns().monitoring() && !plan.inventory().isExample()
+					&& !request.inventory().containsKey("monitoringCidrs")) {
+				notices.add("Metrics are open to the hosts' subnets. Set monitoringCidrs to your Prometheus servers.");
+			}
+			if (request.inventory().containsKey(Built.DESIGN) && !Built.isIn(request.inventory())
+					&& !Built.asksForDesign(request.inventory())) {
+				notices.add("design is ignored, unless it is simple, full or recommended.");
+			}
 		}
 		return new Advised(recommendation, notices);
 	}

@@ -2,7 +2,7 @@
  * Reads a request for a cluster, from an answers.yaml or from the API, and describes the
  * advice as JSON.
  */
-@ApplicationModule(allowedDependencies = { "yaml", "questionnaire", "rules", "plan", "forecast", "advice" })
+@ApplicationModule(allowedDependencies = { "text", "yaml", "questionnaire", "rules", "plan", "forecast", "advice" })
 @NullMarked
 package dev.pghaadvisor.request;
 

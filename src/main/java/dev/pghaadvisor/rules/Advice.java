@@ -1,6 +1,8 @@
 package dev.pghaadvisor.rules;
 
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 
@@ -42,6 +44,28 @@ public record Advice(Answers answers, @Nullable Design design, List<Finding> fin
 	/** The design that the rules call for, even if the user's cluster has another one. */
 	public Design ruled() {
 		return Judge.favoured(this.findings.stream().map(Finding::effect).toList());
+	}
+
+	/** Returns this advice with its overridden settings as the advisor's own choice. */
+	public Advice chosenBy(String rule) {
+		Map<String, Finding> reasons = new HashMap<>(this.settings.reasons());
+		reasons.replaceAll((key, reason) -> reason.rule().equals(GIVEN)
+				? new Finding(rule, reason.effect(), reason.answers(), reason.because(), reason.sources()) : reason);
+		List<Finding> valid = this.findings.stream()
+			.filter((one) -> !(one.effect() instanceof Effect.SetValue set
+					&& this.settings.reason(set.setting()).rule().equals(GIVEN)))
+			.toList();
+		return new Advice(this.answers, this.design, valid, this.nearMisses, this.warnings, this.blockers,
+				new Settings(this.settings.asMap(), reasons), this.rulesVersion);
+	}
+
+	/**
+	 * Returns whether the answers allow the design, even if the rules prefer the other
+	 * one.
+	 */
+	public boolean allows(Design wanted) {
+		return !has(Effect.Block.class)
+				&& !has((wanted == Design.FULL) ? Effect.ManualFailover.class : Effect.RequireFull.class);
 	}
 
 }

@@ -82,7 +82,8 @@ public class Reports {
 	}
 
 	private Created store(Recommendation recommendation, boolean withAddresses, CoverPage cover) {
-		Recommendation shared = withAddresses ? recommendation : recommendation.withExampleAddresses();
+		Recommendation shared = withAddresses ? recommendation
+				: this.writer.advisor().withExampleAddresses(recommendation);
 		ReportView view = this.writer.view(shared, cover);
 		Map<String, ?> inventory = shared.inventory();
 		byte[] zip = shared.hasBundle() ? this.writer.bundle(shared).zip() : null;

@@ -10,14 +10,25 @@ import org.springframework.context.support.ResourceBundleMessageSource;
  */
 public final class Messages {
 
+	/** The sentences that {@link #text} reads. */
+	public static final String SENTENCES = "messages/sentences";
+
 	public static final MessageSource SOURCE = source();
 
 	private Messages() {
 	}
 
+	/**
+	 * Returns an English sentence for a field that holds text instead of a
+	 * {@link Message}.
+	 */
+	public static String text(String key, Object... arguments) {
+		return Message.of(key, arguments).english();
+	}
+
 	private static MessageSource source() {
 		ResourceBundleMessageSource source = new ResourceBundleMessageSource();
-		source.setBasenames("messages/pages", "messages/reports", "messages/review", "messages/rules");
+		source.setBasenames("messages/pages", "messages/reports", "messages/review", "messages/rules", SENTENCES);
 		source.setDefaultEncoding(StandardCharsets.UTF_8.name());
 		source.setFallbackToSystemLocale(false);
 		return source;

@@ -100,7 +100,7 @@ class OwnLayoutTests {
 				assertThat(Components.fingerprint(ADVISOR.consult(saved.answers(), saved.inventory()).plan()))
 					.as(layout)
 					.isEqualTo(Components.fingerprint(first.plan()));
-				assertThat(first.withExampleAddresses().plan().inventory().isExample()).isTrue();
+				assertThat(Recommendations.ADVISOR.withExampleAddresses(first).plan().inventory().isExample()).isTrue();
 				made++;
 			}
 		}

@@ -60,13 +60,6 @@ class OwnSettingsTests {
 			.isGreaterThan(with("postgresqlSettings", "").plan().postgres().megabytes("work_mem"));
 	}
 
-	@Test
-	void aClusterWithoutDataLossRefusesSettingsThatLoseCommits() {
-		assertThatThrownBy(() -> ADVISOR.consult(Map.of("rpo", "zero"),
-				Map.of("postgresqlSettings", "synchronous_commit = local")))
-			.hasMessageContaining("can lose commits");
-	}
-
 	/** A key in etcd would outlive its line in the files. */
 	@Test
 	void onlySettingsThatEveryBundleHasGoToEtcd() {
@@ -127,8 +120,9 @@ class OwnSettingsTests {
 			postgresqlSettings | listen_addresses = '*' | Patroni manages
 			postgresqlSettings | archive_command = 'cp %p x' | depend on archive_command
 			postgresqlSettings | wal_level = minimal | too low
-			postgresqlSettings | shared_buffers = 1TB | don't fit the cluster
-			postgresqlSettings | max_connections = 5 | don't fit the cluster
+			postgresqlSettings | shared_buffers = 1TB | databaseMemoryGb
+			postgresqlSettings | max_connections = 5 | at least 25
+			postgresqlSettings | max_wal_size = 64GB | walDiskGb
 			postgresqlSettings | search_path = 'a | quotes
 			pgHba | host all all 0.0.0.0/0 scram-sha-256 | whole internet
 			pgHba | host all all 10.0.0.0/8 trust | without a password

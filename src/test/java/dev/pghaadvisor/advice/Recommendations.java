@@ -3,7 +3,11 @@ package dev.pghaadvisor.advice;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 
 import dev.pghaadvisor.forecast.evidence.Evidence;
 import dev.pghaadvisor.forecast.evidence.Measurements;
@@ -36,6 +40,30 @@ public final class Recommendations {
 
 	public static Recommendation blocked() {
 		return ADVISOR.consult(Map.of("hosts", "two", "host-failures", "two"), Map.of());
+	}
+
+	/** Reads answers in the form of a query string. */
+	public static Map<String, String> answers(String query) {
+		Map<String, String> answers = new HashMap<>();
+		Stream.of(query.split("&"))
+			.filter((pair) -> !pair.isEmpty())
+			.forEach((pair) -> answers.put(pair.split("=")[0], pair.split("=")[1]));
+		return answers;
+	}
+
+	/**
+	 * An inventory with real addresses, and one host for each list of roles. An empty
+	 * text states no role.
+	 */
+	public static Map<String, Object> hosts(String... roles) {
+		List<Map<String, String>> hosts = new ArrayList<>();
+		for (String own : roles) {
+			Map<String, String> host = new HashMap<>(Map.of("name", "db" + (hosts.size() + 1), "address",
+					"10.8.0." + (hosts.size() + 11), "roles", own));
+			host.remove("roles", "");
+			hosts.add(host);
+		}
+		return new HashMap<>(Map.of("hosts", hosts, "vip", "10.8.0.10", "backupHostAddress", "10.8.0.41"));
 	}
 
 	/** Loads made-up evidence. */

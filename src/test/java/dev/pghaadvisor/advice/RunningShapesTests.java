@@ -26,7 +26,8 @@ class RunningShapesTests {
 	void everySizeIsKeptWithEveryEntryPoint(String network, String drivers, String entry) {
 		for (Footprint size : EnumSet.complementOf(EnumSet.of(Footprint.SIMPLE_1))) {
 			for (String sites : List.of("one", "three")) {
-				Recommendation kept = ADVISOR.consult(Map.of("network", network, "drivers", drivers, "sites", sites),
+				Recommendation kept = ADVISOR.consult(
+						Map.of("criticality", "internal", "network", network, "drivers", drivers, "sites", sites),
 						Map.of("size", size.id(), "entry", entry));
 
 				assertThat(kept.inventory()).containsEntry("size", size.id()).containsEntry("entry", entry);

@@ -80,11 +80,11 @@ class SizeOptionsTests {
 
 	@Test
 	void omitsSizesThatAnswersRuleOut() {
-		assertThat(sizes(Map.of())).containsExactly("simple-2w", "simple-3", "full-3", "full-5", "full-8");
+		assertThat(sizes(Map.of())).containsExactly("simple-2w", "simple-3", "full-3", "full-5", "simple-6", "full-8");
 		assertThat(sizes(Map.of("hosts", "three"))).containsExactly("simple-2w", "simple-3", "full-3");
 		assertThat(sizes(Map.of("hosts", "two-and-witness"))).containsExactly("simple-2w", "full-2w");
 		assertThat(sizes(Map.of("routing", "advanced"))).containsExactly("full-3", "full-5", "full-8");
-		assertThat(sizes(Map.of("host-failures", "two"))).containsExactly("simple-4w", "full-4w", "simple-6", "full-8");
+		assertThat(sizes(Map.of("host-failures", "two"))).containsExactly("simple-4w", "full-4w");
 		assertThat(sizes(Map.of("hosts", "two", "host-failures", "two"))).isEmpty();
 	}
 

@@ -48,8 +48,8 @@ class SizingTests {
 	void hostsWithFullDesignRolesKeepTheFullDesign() {
 		Map<String, ?> host = Map.of("roles", List.of("postgresql", "etcd", "haproxy", "keepalived"));
 
-		Recommendation kept = new Advisor(RuleBook.bundled(), Measurements.bundled())
-			.consult(Map.of("routing", "pooling"), Map.of("hosts", List.of(host, host, host)));
+		Recommendation kept = new Advisor(RuleBook.bundled(), Measurements.bundled()).consult(
+				Map.of("criticality", "internal", "routing", "pooling"), Map.of("hosts", List.of(host, host, host)));
 
 		assertThat(kept.keepsRunning()).isTrue();
 		assertThat(kept.advice().design()).isEqualTo(Design.FULL);
@@ -72,7 +72,7 @@ class SizingTests {
 		assertThat(plan(later).shape()).isEqualTo(plan(built).shape());
 		assertThat(later.warnings().get(0).message()).isEqualTo("The files keep the simple design on 3 hosts.");
 		assertThat(later.warnings().get(0).change())
-			.isEqualTo("For a new cluster, the current rules recommend the full design on 8 hosts.");
+			.startsWith("For a new cluster, the current rules recommend the full design on 8 hosts.");
 		assertThat(plan(ADVISOR.consult(demanding, Map.of())).shape().preset().orElseThrow())
 			.isEqualTo(Footprint.FULL_8);
 	}

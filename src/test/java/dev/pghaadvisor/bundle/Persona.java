@@ -60,7 +60,7 @@ public enum Persona {
 	HOSPITAL("debian-13-full-4w-three-sites", Map.of("criticality", "mission-critical", "sites", "two-and-witness")),
 
 	/** An exchange that must survive the failure of any two of its five hosts. */
-	EXCHANGE("debian-13-simple-4w", Map.of("host-failures", "two", "hosts", "five")),
+	EXCHANGE("debian-13-simple-4w", Map.of("criticality", "internal", "host-failures", "two", "hosts", "five")),
 
 	/** A ledger with strict synchronous mode, a reporting replica and extensions. */
 	LEDGER("debian-13-full-3-reporting",

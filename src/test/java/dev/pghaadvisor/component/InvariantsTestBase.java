@@ -27,8 +27,9 @@ public abstract class InvariantsTestBase {
 			BrokenInvariantException ex = catchThrowableOfType(BrokenInvariantException.class,
 					() -> broken.change().apply(new Spoilt(broken.design())).plan());
 			assertThat(ex).isNotNull();
-			assertThat(ex.broken()).anySatisfy(
-					(line) -> assertThat(line).startsWith(broken.invariant() + ": ").contains(broken.message()));
+			assertThat(ex.violations()).map(Object::toString)
+				.anySatisfy(
+						(line) -> assertThat(line).startsWith(broken.invariant() + ": ").contains(broken.message()));
 		}));
 	}
 

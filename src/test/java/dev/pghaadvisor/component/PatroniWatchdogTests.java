@@ -12,7 +12,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /** Tests which hosts get a watchdog and how Patroni uses it. */
-class WatchdogTests {
+class PatroniWatchdogTests {
 
 	private static final String DROP_IN = "/etc/systemd/system/patroni.service.d/pg-ha-watchdog.conf";
 

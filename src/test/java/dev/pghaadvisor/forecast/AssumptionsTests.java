@@ -20,7 +20,7 @@ import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException
 class AssumptionsTests {
 
 	private static final Assumptions USUAL = Assumptions.usual(ForecastsTests.shape(Design.SIMPLE), Team.DBA_ON_CALL,
-			FailureDomains.UNKNOWN, false);
+			FailureDomains.UNKNOWN, ServerLoss.UNARCHIVED_WAL);
 
 	@ParameterizedTest
 	@EnumSource(Event.class)
@@ -79,7 +79,7 @@ class AssumptionsTests {
 
 	private static Assumptions of(Footprint footprint) {
 		return Assumptions.usual(new Shape(Design.FULL, footprint, ClientAccess.KEEPALIVED, Platform.DEBIAN_13),
-				Team.DBA_ON_CALL, FailureDomains.UNKNOWN, false);
+				Team.DBA_ON_CALL, FailureDomains.UNKNOWN, ServerLoss.UNARCHIVED_WAL);
 	}
 
 }

@@ -32,7 +32,7 @@ class AvailabilityTests {
 		Availability availability = of("99.99", Design.FULL);
 		double all = availability.terms().stream().mapToDouble((term) -> term.perYear() * term.seconds()).sum();
 		assertThat(availability.machineSeconds() + availability.peopleSeconds()).isCloseTo(all, within(0.001));
-		assertThat(availability.peopleSeconds()).isCloseTo(0.01 * 3600 + 0.05 * 900 + 0.1 * 3600 + 0.5 * 1800,
+		assertThat(availability.peopleSeconds()).isCloseTo(0.01 * 3600 + 0.02 * 900 + 0.1 * 3600 + 0.5 * 1800,
 				within(0.001));
 	}
 
@@ -86,7 +86,7 @@ class AvailabilityTests {
 		Shape shape = ForecastsTests.shape(design);
 		return Availability.of(Named.of(Promise.class, target), shape,
 				Forecasts.of(shape, new PatroniTimers(20, 5, 5, 0), new Synchronous(true, 1), 10, null),
-				Assumptions.usual(shape, Team.DBA_ON_CALL, FailureDomains.UNKNOWN, false));
+				Assumptions.usual(shape, Team.DBA_ON_CALL, FailureDomains.UNKNOWN, ServerLoss.UNARCHIVED_WAL));
 	}
 
 }

@@ -17,10 +17,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 class DataLossTests {
 
 	@Test
-	void synchronousModeLosesNoCommittedTransactions() {
-		DataLoss loss = DataLoss.of(ForecastsTests.plan(Design.SIMPLE, Map.of(), "60s"));
-		assertThat(loss.possible()).isFalse();
-		assertThat(loss.how()).contains("no replica is promoted automatically");
+	void onlyStrictModeRulesOutALoss() {
+		assertThat(DataLoss.of(ForecastsTests.plan(Design.SIMPLE, Map.of(), "60s")).words()).isEqualTo("usually none");
+		assertThat(
+				DataLoss.of(ForecastsTests.plan(Design.SIMPLE, Map.of("synchronous-strict", "on"), "60s")).possible())
+			.isFalse();
 	}
 
 	@ParameterizedTest
@@ -30,7 +31,7 @@ class DataLossTests {
 				Map.of("write-load", load));
 		DataLoss loss = DataLoss.of(Components.plan(advice, Inventory.example(Shape.of(advice))));
 		assertThat(loss.bytes()).isEqualTo(megabytes * 1024 * 1024);
-		assertThat(loss.how()).contains("maximum_lag_on_failover = 1 MB", "ttl = 20 s");
+		assertThat(loss.words()).isEqualTo("≤ 21 s");
 	}
 
 }

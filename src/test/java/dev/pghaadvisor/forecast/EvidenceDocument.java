@@ -31,7 +31,7 @@ final class EvidenceDocument {
 		return table("| write outage | " + join(scenarios.stream().map(Scenario::title), " | ") + " |",
 				this.figures.clusters()
 					.stream()
-					.filter((one) -> one.defaults() || !one.presets().isEmpty())
+					.filter((one) -> one.evidence().asShipped() && !one.evidence().load().isEmpty())
 					.map((one) -> List.of(answers(one),
 							join(scenarios.stream()
 								.map((scenario) -> one.evidence()

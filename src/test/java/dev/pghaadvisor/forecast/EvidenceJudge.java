@@ -94,7 +94,7 @@ record EvidenceJudge(String name, Evidence evidence, Map<String, String> excused
 		if (this.evidence.options().containsKey("derive")) {
 			answers.clear();
 		}
-		answers.putAll(this.evidence.options());
+		answers.putAll(this.evidence.answers());
 		Advice advice = BOOK.advise(Answers.of(BOOK.questionnaire(), answers));
 		return Components.plan(advice, Inventory.example(Shape.of(advice)));
 	}
@@ -191,7 +191,7 @@ record EvidenceJudge(String name, Evidence evidence, Map<String, String> excused
 
 	/** Checks the lost writes in each run, summed over all clients. */
 	private void losses(Evidence.Drill drill, List<Run> runs, ClusterPlan plan, List<String> complaints) {
-		double most = DataLoss.of(plan).seconds() * WRITES_PER_SECOND;
+		double most = plan.synchronous().on() ? 0 : DataLoss.of(plan).seconds() * WRITES_PER_SECOND;
 		runs.stream()
 			.collect(Collectors.groupingBy(Run::run, TreeMap::new, Collectors.summingInt(Run::lostWrites)))
 			.forEach((run, lost) -> {

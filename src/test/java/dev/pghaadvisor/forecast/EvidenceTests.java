@@ -98,12 +98,12 @@ class EvidenceTests {
 	@Test
 	void matchesOnlyIdenticalTimersAndMode() throws IOException {
 		Evidence evidence = Evidence.read(NAME, fixture(NAME));
-		Timers timers = new Timers(20, 5, 5, 0, true, 1, false, "");
+		Timers timers = new Timers(20, 5, 5, 0, true, 1, false, false, "");
 		assertThat(evidence.isOf(ForecastsTests.shape(Design.SIMPLE), timers)).isTrue();
 		assertThat(evidence.isOf(ForecastsTests.shape(Design.FULL), timers)).isFalse();
-		assertThat(evidence.isOf(evidence.shape(), new Timers(20, 5, 5, 30, true, 1, false, ""))).isFalse();
-		assertThat(evidence.isOf(evidence.shape(), new Timers(20, 5, 5, 0, true, 2, false, ""))).isFalse();
-		assertThat(evidence.isOf(evidence.shape(), new Timers(20, 5, 5, 0, false, 0, false, ""))).isFalse();
+		assertThat(evidence.isOf(evidence.shape(), new Timers(20, 5, 5, 30, true, 1, false, false, ""))).isFalse();
+		assertThat(evidence.isOf(evidence.shape(), new Timers(20, 5, 5, 0, true, 2, false, false, ""))).isFalse();
+		assertThat(evidence.isOf(evidence.shape(), new Timers(20, 5, 5, 0, false, 0, false, false, ""))).isFalse();
 	}
 
 	@Test

@@ -253,7 +253,8 @@ class ForecastsTests {
 	@Test
 	void rejectsUndeclaredAnswers() {
 		assertThatIllegalArgumentException().isThrownBy(() -> Rto.CHOICE.read("6Os"))
-			.withMessage("\"6Os\" is not a valid value for rto: did you mean '60s'? (valid: minutes, 60s, 45s, 30s)");
+			.withMessage(
+					"\"6Os\" is not a valid value for rto: did you mean '60s'? (valid: hour, minutes, 60s, 45s, 30s)");
 	}
 
 	@Test

@@ -72,7 +72,7 @@ class MeasurementsTests {
 
 	@Test
 	void treatsDifferentTimersOnlyAsANearMatch() {
-		Timers others = new Timers(30, 10, 10, 60, true, 1, false, "");
+		Timers others = new Timers(30, 10, 10, 60, true, 1, false, false, "");
 		assertThat(said(Scenario.LEADER_POWEROFF, others, evidence(TIMERS, poweroff()), false)).isEqualTo(
 				"not proven for these settings; nearest: ttl 20 s, synchronous: 20.8–22.4 s (with a pool 21.5 s) "
 						+ "in 2 runs");
@@ -80,15 +80,15 @@ class MeasurementsTests {
 
 	@Test
 	void asynchronousAndSynchronousEvidenceAreKeptSeparate() {
-		Timers others = new Timers(20, 5, 5, 0, false, 0, false, "");
+		Timers others = new Timers(20, 5, 5, 0, false, 0, false, false, "");
 		assertThat(said(Scenario.LEADER_POWEROFF, others, evidence(TIMERS, poweroff()), false))
 			.isEqualTo("not proven for these settings");
 	}
 
 	@Test
 	void showsTheCloserOfTwoRecordings() {
-		Evidence near = evidence(new Timers(20, 5, 5, 0, true, 2, false, ""), poweroff());
-		Evidence far = evidence(new Timers(30, 10, 10, 60, false, 0, false, ""), poweroff());
+		Evidence near = evidence(new Timers(20, 5, 5, 0, true, 2, false, false, ""), poweroff());
+		Evidence far = evidence(new Timers(30, 10, 10, 60, false, 0, false, false, ""), poweroff());
 		Measurements both = Measurements
 			.of(Map.of("debian-13-simple-3.json", far, "debian-13-simple-3-two.json", near));
 		assertThat(said(Scenario.LEADER_POWEROFF, TIMERS, both, false)).contains("two synchronous standbys");

@@ -54,7 +54,7 @@ class RpoTests {
 	@Test
 	void meetsAnRpoOfMinutesOrZero() {
 		assertThat(shortfall(Map.of("rpo", "minutes", "write-load", "heavy"))).isEmpty();
-		assertThat(shortfall(Map.of("rpo", "zero"))).isEmpty();
+		assertThat(shortfall(Map.of("rpo", "zero", "without-standby", "stop"))).isEmpty();
 	}
 
 	private static Optional<Finding> shortfall(Map<String, String> answers) {

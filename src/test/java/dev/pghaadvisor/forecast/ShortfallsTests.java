@@ -37,7 +37,7 @@ class ShortfallsTests {
 
 	@Test
 	void suggestsSpreadingHostsThatShareHardware() {
-		assertThat(missed(Map.of("failure-domains", "shared")).orElseThrow().change())
+		assertThat(missed(Map.of("failure-domains", "shared", "availability", "99.95")).orElseThrow().change())
 			.startsWith("Put the hosts on separate hardware to reach 99.9");
 		assertThat(missed(Map.of("failure-domains", "shared", "availability", "99.99")).orElseThrow().change())
 			.startsWith("Put the hosts on separate hardware and have a DBA on call to reach ");

@@ -28,10 +28,9 @@ class BriefTests {
 	}
 
 	@Test
-	void listsUnsetTargetsUnsureAnswersAndRemainingTasksAsOpenDecisions() {
+	void listsUnsureAnswersAndRemainingTasksAsOpenDecisions() {
 		Brief brief = brief(Map.of("rpo", "zero", "storage", "not-sure"));
-		assertThat(brief.unconfirmed()).extracting(ReportView.GivenAnswer::id)
-			.containsExactlyInAnyOrder("rto", "availability", "storage");
+		assertThat(brief.unconfirmed()).extracting(ReportView.GivenAnswer::id).containsExactlyInAnyOrder("storage");
 		assertThat(brief.tasks()).extracting(ReportView.Notice::rule).contains("monitoring-by-hand");
 		assertThat(brief.risks()).isNotEmpty().doesNotContainAnyElementsOf(brief.tasks());
 		assertThat(brief.hardware()).singleElement().asString().contains("RAM");
@@ -60,7 +59,7 @@ class BriefTests {
 
 	@Test
 	void drawsTheBackupHostAndTheEntryPoint() {
-		Brief brief = brief(Map.of("backups", "host"));
+		Brief brief = brief(Map.of("criticality", "internal", "backups", "host"));
 		assertThat(brief.drawing().others()).extracting(Drawing.Node::job).isEqualTo(List.of("Backups"));
 		assertThat(brief.view().topology()).contains(">backup1<", "<desc id=\"topology-text\">");
 		assertThat(brief.drawing().proxyOnDatabases()).isFalse();

@@ -25,7 +25,7 @@ class ChangesTests {
 		assertThat(changes.get(0).answers()).hasSize(1);
 		assertThat(changes).filteredOn((change) -> !Boolean.TRUE.equals(change.near()))
 			.extracting((change) -> change.answers().toString())
-			.contains("{criticality=mission-critical}");
+			.contains("{criticality=lab}");
 	}
 
 	@Test

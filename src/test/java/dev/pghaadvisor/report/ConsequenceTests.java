@@ -69,8 +69,8 @@ class ConsequenceTests {
 	void summarisesMoreThanTwoChangedSettingsAsACount() {
 		assertThat(consequence(Map.of(), "rto", "minutes").parts()).containsExactly("primary-start-timeout 60 → 300");
 		Consequence five = consequence(Map.of(), "rto", "30s");
-		assertThat(five.effect()).isEqualTo("kept the simple design.");
-		assertThat(five.parts()).startsWith("worst-case write outage 47 → 37\u00a0s")
+		assertThat(five.effect()).isEqualTo("kept the full design.");
+		assertThat(five.parts()).startsWith("worst-case write outage 45 → 35\u00a0s")
 			.endsWith("5 settings have different values");
 		assertThat(five.details()).contains("Settings: loop-wait 10 → 5, primary-start-timeout 60 → 30, "
 				+ "retry-timeout 10 → 5, ttl 30 → 20, max_standby_streaming_delay 30s → 5s.");
@@ -102,7 +102,7 @@ class ConsequenceTests {
 	@Test
 	void showsTheDesignThatAnAnswerUnblocks() {
 		assertThat(consequence(Map.of("platform", "kubernetes"), "platform", "debian-13").effect())
-			.isEqualTo("made the simple design possible, with 3 hosts.");
+			.isEqualTo("made the full design possible, with 3 hosts.");
 		assertThat(of(Map.of("hosts", "two", "host-failures", "two"), Map.of("availability", "99.99")).effect())
 			.isEqualTo("made the full design possible, with 8 hosts.");
 	}
@@ -119,9 +119,9 @@ class ConsequenceTests {
 
 	@Test
 	void reportsAChangedEntryPoint() {
-		assertThat(consequence(Map.of(), "network", "aws").parts()).containsExactly("no Keepalived",
-				"clients connect through the cloud's load balancer", "worst-case write outage 47 → 55\u00a0s",
-				"1 new reason", "3 new warnings");
+		assertThat(consequence(Map.of("criticality", "internal"), "network", "aws").parts()).containsExactly(
+				"no Keepalived", "clients connect through the cloud's load balancer",
+				"worst-case write outage 47 → 55\u00a0s", "1 new reason", "3 new warnings");
 	}
 
 	@Test

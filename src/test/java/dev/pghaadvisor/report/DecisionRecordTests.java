@@ -23,7 +23,7 @@ class DecisionRecordTests {
 
 	@Test
 	void statesTheTradeOffAndListsCounterargumentsSeparately() {
-		assertThat(record(WRITER.view(Recommendations.simple()))).contains("This outweighs the");
+		assertThat(record(WRITER.view(Recommendations.simple()))).contains("The simple design saves you 3 services");
 		String record = record(WRITER.view(Recommendations.ADVISOR.consult(
 				Map.of("criticality", "internal", "failover-errors", "tolerated", "read-scaling", "planned"),
 				Map.of())));

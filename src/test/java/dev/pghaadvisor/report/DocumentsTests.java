@@ -56,12 +56,11 @@ class DocumentsTests {
 
 	@ParameterizedTest
 	@ValueSource(strings = { "continue", "stop" })
-	void namesTheSynchronousGapWithAndWithoutStrictMode(String answer) {
+	void onlyStrictModePromisesNoLoss(String answer) {
 		ReportView view = WRITER
 			.view(Recommendations.ADVISOR.consult(Map.of("rpo", "zero", "without-standby", answer), Map.of()));
-		assertThat(text(this.documents.markdown(view)))
-			.contains("just after taking over can lose commits", "just after a change of leader")
-			.doesNotContain("to avoid this");
+		assertThat(text(this.documents.markdown(view))).contains(answer.equals("stop")
+				? List.of("**none**", "Data loss, met") : List.of("**usually none**", "Data loss, missed"));
 	}
 
 	/** Browsers don't print backgrounds by default, and the legend depends on them. */
@@ -148,7 +147,9 @@ class DocumentsTests {
 				List.of(HOSTILE), view.topology(), view.rulesVersion(), view.generatorVersion(),
 				new Alternatives(List.of(), List.of(new Alternatives.Setup(HOSTILE, 1, HOSTILE, HOSTILE))),
 				List.of(new ReportView.Contrast(HOSTILE, List.of(HOSTILE, HOSTILE))),
-				new ReportView.Facts(HOSTILE, List.of(Message.plain(HOSTILE)), List.of(Message.plain(HOSTILE)), false));
+				new ReportView.Facts(HOSTILE, List.of(Message.plain(HOSTILE)), List.of(Message.plain(HOSTILE)), false),
+				new Decision(List.of(new Decision.Verdict(HOSTILE, Message.plain(HOSTILE), "missed",
+						Message.plain(HOSTILE), null, notice.fix())), view.decision().order(), List.of(), null));
 	}
 
 	private static String text(byte[] bytes) {

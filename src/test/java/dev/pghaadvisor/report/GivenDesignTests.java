@@ -50,7 +50,8 @@ class GivenDesignTests {
 		List<Map<String, String>> hosts = IntStream.rangeClosed(1, 5)
 			.mapToObj((host) -> Map.of("name", "db" + host, "address", "192.0.2." + host))
 			.toList();
-		ReportView view = WRITER.view(Recommendations.ADVISOR.consult(Map.of(), Map.of("hosts", hosts)));
+		ReportView view = WRITER
+			.view(Recommendations.ADVISOR.consult(Map.of("criticality", "internal"), Map.of("hosts", hosts)));
 		assertThat(view.headline()).isEqualTo("Build the full design: 5 hosts");
 		assertThat(view.why()).isEqualTo("You entered 5 hosts.");
 		assertThat(view.margin()).isEmpty();
@@ -60,7 +61,8 @@ class GivenDesignTests {
 
 	@Test
 	void doesNotLabelARuleBasedDesignAsKept() {
-		ReportView view = WRITER.view(Recommendations.ADVISOR.consult(Map.of(), Map.of("size", "simple-3")));
+		ReportView view = WRITER
+			.view(Recommendations.ADVISOR.consult(Map.of("criticality", "internal"), Map.of("size", "simple-3")));
 		assertThat(view.headline()).isEqualTo("Build the simple design: 3 hosts");
 		assertThat(view.advised()).isEmpty();
 	}

@@ -12,6 +12,7 @@ import dev.pghaadvisor.advice.Recommendation;
 import dev.pghaadvisor.advice.Recommendations;
 import dev.pghaadvisor.bundle.Pairwise;
 import dev.pghaadvisor.forecast.Forecasts;
+import dev.pghaadvisor.forecast.OutageBound;
 import dev.pghaadvisor.plan.shape.HostsAvailable;
 import dev.pghaadvisor.questionnaire.Derive;
 import dev.pghaadvisor.questionnaire.Named;
@@ -53,8 +54,7 @@ class HeadlineTests {
 		assertThat(planned()
 			.filter((one) -> one.plan().hosts().size() > one.advice().answers().get(HostsAvailable.CHOICE).most())
 			.toList()).isNotEmpty()
-			.allSatisfy(
-					(one) -> assertThat(WRITER.view(one).brief().reason()).startsWith("Your 3 hosts aren't enough"));
+			.allSatisfy((one) -> assertThat(WRITER.view(one).decision().kept("hosts")).isFalse());
 	}
 
 	@Test
@@ -65,8 +65,8 @@ class HeadlineTests {
 			long bound = number(tile.value(), "≤ (\\d+) s");
 			long queries = one.advice().answers().option("read-scaling").equals("none") ? 0
 					: number(one.plan().postgres().value("max_standby_streaming_delay"), "(\\d+)");
-			assertThat((double) bound).isGreaterThanOrEqualTo(
-					Forecasts.leaderFailure(one.forecasts()).worst() + Forecasts.POOL_BACK_OFF + queries);
+			assertThat((double) bound).isGreaterThanOrEqualTo(Forecasts.leaderFailure(one.forecasts()).worst()
+					+ Forecasts.POOL_BACK_OFF + queries - OutageBound.of(one.plan(), one.forecasts()).commitSeconds());
 			boolean kept = bound <= number(tile.wish(), "Limit: (\\d+) s");
 			assertThat(tile.kept()).isEqualTo(kept);
 			assertThat(rules(one).contains("rto-not-met")).isEqualTo(!kept);
@@ -80,13 +80,14 @@ class HeadlineTests {
 	}
 
 	@Test
-	void asynchronousLossIsStatedInBytesAndNeverShownAsMet() {
+	void asynchronousLossIsStatedInSecondsWithItsBytes() {
 		assertThat(clusters().filter((one) -> !one.plan().synchronous().on()).toList()).isNotEmpty()
 			.allSatisfy((one) -> {
 				ReportView.Tile tile = tile(WRITER.view(one), "Data loss if the leader");
-				assertThat(number(tile.value(), "≤ (\\d+) MB") * 1024 * 1024)
+				assertThat(number(tile.wish(), "(\\d+) MB") * 1024 * 1024)
 					.isGreaterThanOrEqualTo(one.plan().maximumLagOnFailover());
-				assertThat(tile.kept()).isNotEqualTo(Boolean.TRUE);
+				assertThat(tile.kept())
+					.isEqualTo(number(tile.value(), "≤ (\\d+) s") <= number(tile.wish(), "Limit: (\\d+) s"));
 			});
 	}
 
@@ -178,7 +179,7 @@ class HeadlineTests {
 		ReportView view = WRITER.view(ADVISOR.consult(Map.of("criticality", "revenue", "hosts", "three"), Map.of()));
 		assertThat(view.comparison()).extracting(ReportView.Contrast::about)
 			.containsExactly("Separate responsibilities", "Cleaner failover", "Growth", "Fault isolation",
-					"Planned switchover", "Hosts", "Parts to maintain", "Write outage if the leader fails");
+					"Planned switchover", "Hosts", "Parts to maintain", "Write outage if the leader's host fails");
 		assertThat(view.comparison()).allSatisfy((row) -> assertThat(row.cells()).hasSize(2));
 		assertThat(view.sides()).allSatisfy((side) -> assertThat(side.doesNotSurvive())
 			.anyMatch((failure) -> failure.startsWith("Two hosts failing together")));

@@ -3,11 +3,7 @@ package dev.pghaadvisor.report;
 import java.util.List;
 import java.util.Map;
 
-import dev.pghaadvisor.advice.Recommendation;
 import dev.pghaadvisor.advice.Recommendations;
-import dev.pghaadvisor.advice.SizeOption;
-import dev.pghaadvisor.bundle.Pairwise;
-import dev.pghaadvisor.rules.Design;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -40,7 +36,8 @@ class KeyResultsTests {
 
 	@Test
 	void warnsAboutSharedHardwareIfFailureDomainsAreUnknown() {
-		assertThat(wishes(Map.of())).anyMatch((wish) -> wish.contains("% if hosts share hardware."));
+		assertThat(wishes(Map.of("availability", "99.95")))
+			.anyMatch((wish) -> wish.contains("% if hosts share hardware."));
 		assertThat(wishes(Map.of("failure-domains", "separate"))).noneMatch((wish) -> wish.contains("share"));
 		assertThat(wishes(Map.of("availability", "best-effort"))).noneMatch((wish) -> wish.contains("share"));
 	}
@@ -65,44 +62,6 @@ class KeyResultsTests {
 	}
 
 	@Test
-	void theVerdictStatesTheDowntimeTradeOff() {
-		assertThat(view(Map.of()).why())
-			.contains(" This outweighs the estimated 2 h of downtime per year that the full design would save.");
-		assertThat(view(Map.of("team", "dba-on-call")).why()).contains("outweighs the estimated 2 min of downtime");
-		assertThat(view(Map.of("team", "none")).why()).startsWith("No one maintains this cluster")
-			.contains("outweighs the estimated 10 h of downtime");
-	}
-
-	/**
-	 * A size option with the same number of hosts and less downtime would contradict the
-	 * verdict.
-	 */
-	@Test
-	void noVerdictContradictsItsTableOfSizes() {
-		Pairwise.of(Recommendations.ADVISOR.ruleBook().questionnaire())
-			.stream()
-			.map((answers) -> Recommendations.ADVISOR.consult(answers, Map.of()))
-			.filter(Recommendation::hasBundle)
-			.forEach((recommendation) -> {
-				SizeOption recommended = recommendation.sizeOptions()
-					.stream()
-					.filter((sizeOption) -> sizeOption.shape().nodes().equals(recommendation.plan().shape().nodes()))
-					.findFirst()
-					.orElseThrow();
-				boolean contradicted = recommendation.sizeOptions()
-					.stream()
-					.anyMatch((sizeOption) -> sizeOption.hosts() <= recommended.hosts()
-							&& sizeOption.secondsPerYear() < recommended.secondsPerYear() - 60);
-				assertThat(KeyResults.why(recommendation)).as(recommendation.given().toString())
-					.isNotEmpty()
-					.matches((why) -> !contradicted || why.contains("This outweighs"));
-				assertThat(contradicted && recommended.shape().design() == Design.FULL)
-					.as("%s: the sentence mentions HAProxy", recommendation.given())
-					.isFalse();
-			});
-	}
-
-	@Test
 	void blockedAdviceHasNoResults() {
 		ReportView view = WRITER.view(Recommendations.blocked());
 		assertThat(view.tiles()).isEmpty();
@@ -124,7 +83,7 @@ class KeyResultsTests {
 			.extracting(ReportView.Tile::value, ReportView.Tile::kept)
 			.containsExactly("≤ 75 s", false);
 		assertThat(view(Map.of()).tiles().get(0)).extracting(ReportView.Tile::value, ReportView.Tile::kept)
-			.containsExactly("≤ 47 s", true);
+			.containsExactly("≤ 45 s", true);
 	}
 
 	@Test

@@ -39,8 +39,9 @@ class ArticleCasesTests {
 
 	/** Three hosts are enough for the full design. */
 	@ParameterizedTest
-	@CsvSource({ "criticality, revenue", "criticality, mission-critical", "availability, 99.95", "availability, 99.99",
-			"availability, 99.999", "read-scaling, now", "routing, advanced" })
+	@CsvSource({ "criticality, business", "criticality, revenue", "criticality, mission-critical",
+			"availability, 99.95", "availability, 99.99", "availability, 99.999", "read-scaling, now",
+			"routing, advanced" })
 	void importantDatabasesGetHaproxyOnAnyNumberOfHosts(String question, String option) {
 		for (String hosts : List.of("two-and-witness", "three", "five", "eight-or-more")) {
 			for (String team : List.of("none", "generalist", "dba-on-call")) {
@@ -65,7 +66,8 @@ class ArticleCasesTests {
 
 	@Test
 	void toleratingTwoFailuresPutsEtcdOnDedicatedHostsInBothDesigns() {
-		assertThat(advise(Map.of("host-failures", "two")).settings().asMap()).containsEntry("footprint", "simple-6");
+		assertThat(advise(Map.of("criticality", "internal", "host-failures", "two")).settings().asMap())
+			.containsEntry("footprint", "simple-6");
 		assertThat(advise(Map.of("host-failures", "two", "read-scaling", "now")).settings().asMap())
 			.containsEntry("footprint", "full-8");
 	}

@@ -168,6 +168,12 @@
   any_errors_fatal: true
   gather_facts: false
   tasks:
+    # This comes last, because the first file tells pg-ha-cluster that earlier files turned strict mode on.
+    - name: Remove the files of strict mode
+      ansible.builtin.command:
+        argv: [sh, -c, 'rm -f "$0" "$1" && systemctl reload patroni', /etc/patroni/strict_mode.conf, /etc/patroni/strict_mode.sh]
+        removes: /etc/patroni/strict_mode.conf
+
     - name: No restart is pending
       ansible.builtin.command: /usr/local/sbin/pg-ha-cluster waits
       register: waits

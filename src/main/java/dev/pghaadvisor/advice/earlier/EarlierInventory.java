@@ -4,6 +4,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Function;
 
 import dev.pghaadvisor.plan.inventory.Built;
 import dev.pghaadvisor.plan.shape.Footprint;
@@ -13,7 +14,6 @@ import dev.pghaadvisor.questionnaire.Answers;
 import dev.pghaadvisor.rules.Advice;
 import dev.pghaadvisor.rules.Design;
 import dev.pghaadvisor.rules.Finding;
-import dev.pghaadvisor.rules.RuleBook;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -24,10 +24,10 @@ import org.jspecify.annotations.Nullable;
  */
 public record EarlierInventory(Advice advice, @Nullable Built built, List<Finding> notices) {
 
-	public static EarlierInventory of(RuleBook book, Answers answers, Map<String, ?> inventory) {
-		Advice today = book.advise(answers);
+	public static EarlierInventory of(Function<Answers, Advice> rules, Answers answers, Map<String, ?> inventory) {
+		Advice today = rules.apply(answers);
 		Optional<EarlierEntryPoint> kept = EarlierEntryPoint.of(today, inventory);
-		Advice advice = kept.map((entry) -> book.advise(answers.with(entry.answer()))).orElse(today);
+		Advice advice = kept.map((entry) -> rules.apply(answers.with(entry.answer()))).orElse(today);
 		Built stated = Built.read(inventory);
 		return new EarlierInventory(advice, (stated != null) ? stated : byRoles(advice, inventory).orElse(null),
 				kept.map(EarlierEntryPoint::notice).stream().toList());

@@ -52,11 +52,14 @@ final class PostgresTuning {
 
 	private final boolean slotsOutliveMembers;
 
+	private final boolean installed;
+
 	/** PostgreSQL's default. */
 	private final int maintenanceIoConcurrency;
 
 	private PostgresTuning(Advice advice, Shape shape, Inventory inventory) {
 		this.advice = advice;
+		this.installed = shape.platform().installed();
 		this.slotsOutliveMembers = shape.platform().slotsOutliveMembers();
 		this.maintenanceIoConcurrency = (shape.platform().postgresql() >= 18) ? 16 : 10;
 		this.sizes = Sizes.of(advice, shape, inventory);
@@ -140,8 +143,8 @@ final class PostgresTuning {
 	private void archiving() {
 		dcs("archive_mode", "on",
 				"Archiving is enabled from the start, because turning it on later requires a restart.");
-		dcs("archive_command", "/bin/true",
-				"Discards WAL, because there is no backup repository. If you have set your own command, site.yml keeps it.");
+		dcs("archive_command", "/bin/true", "Discards WAL, because there is no backup repository."
+				+ (this.installed ? " If you have set your own command, site.yml keeps it." : ""));
 	}
 
 	private void operation() {

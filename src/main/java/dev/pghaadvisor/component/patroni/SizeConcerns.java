@@ -4,14 +4,17 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 import dev.pghaadvisor.component.addon.Pools;
 import dev.pghaadvisor.plan.ClusterPlan;
 import dev.pghaadvisor.plan.Rebuild;
+import dev.pghaadvisor.plan.inventory.OwnSetting;
 import dev.pghaadvisor.rules.Effect;
 import dev.pghaadvisor.rules.Finding;
 import dev.pghaadvisor.rules.RuleSource;
+import dev.pghaadvisor.text.Messages;
 
 /** Warnings about hosts that are too small for the stated workload. */
 public final class SizeConcerns {
@@ -30,6 +33,9 @@ public final class SizeConcerns {
 	}
 
 	static List<Finding> of(ClusterPlan plan) {
+		if (plan.shape().single() && !plan.hasStandbyServer()) {
+			return memory(plan).stream().toList();
+		}
 		return Stream.of(memory(plan), copying(plan), rebuilding(plan)).flatMap(Optional::stream).toList();
 	}
 
@@ -103,15 +109,22 @@ public final class SizeConcerns {
 		while (sizes.with(enough * 1024 - kept).worst() > enough * 1024 - kept) {
 			enough++;
 		}
+		String own = plan.inventory()
+			.ownSettings()
+			.stream()
+			.map(OwnSetting::name)
+			.filter((name) -> name.matches(".*work_mem|shared_buffers|max_connections"))
+			.collect(Collectors.joining(", "));
 		Effect warn = new Effect.Suggest(
 				String.format(Locale.ROOT,
 						"%d connections can use %.1f GB of RAM, but PostgreSQL only has %.1f GB on each database host.",
-						sizes.connections(), needed / 1024.0, sizes.memory() / 1024.0),
+						sizes.connections(), needed / 1024.0, sizes.memory() / 1024.0)
+						+ (own.isEmpty() ? "" : " " + Messages.text("memory.own-cause", own)),
 				(plan.shape().addOns().pooled()
 						? "Give each database host %d GB of RAM, or allow fewer connections. Clients that connect "
 								+ "through the pooler don't count towards this limit."
 						: "Give each database host %d GB of RAM, or use a connection pooler to reduce connections.")
-					.formatted(enough));
+					.formatted(enough) + (own.isEmpty() ? "" : " " + Messages.text("memory.own-change", own)));
 		return Optional.of(new Finding("memory-for-connections", warn, Map.of(),
 				("Each connection is a process that uses about %d MB, in addition to shared buffers and sort "
 						+ "memory. If memory runs out, the kernel kills a process. PostgreSQL then closes every session"

@@ -5,8 +5,12 @@ import dev.pghaadvisor.plan.inventory.Hardware;
 import dev.pghaadvisor.plan.inventory.InventoryFields;
 import dev.pghaadvisor.plan.settings.DatabaseSize;
 import dev.pghaadvisor.plan.settings.WriteLoad;
+import dev.pghaadvisor.plan.shape.ClientAccess;
+import dev.pghaadvisor.plan.shape.Footprint;
+import dev.pghaadvisor.plan.shape.Platform;
 import dev.pghaadvisor.plan.shape.Shape;
 import dev.pghaadvisor.rules.Advice;
+import dev.pghaadvisor.rules.Design;
 
 /**
  * Suggests a host size for a workload. The starting points are estimates. RAM and WAL
@@ -29,11 +33,14 @@ public final class SuggestedHardware {
 			case LARGE -> new Hardware(64, 16, 4 * DISK_STEP);
 		};
 		int cores = Math.max(least.cores(), (load == WriteLoad.HEAVY) ? 8 : 1);
-		Shape shape = Shape.of(advice);
+		// Every layout gets room for etcd, so that a lighter workload never needs more
+		// RAM.
+		Shape shape = new Shape(Design.SIMPLE, Footprint.SIMPLE_3, ClientAccess.KEEPALIVED, Platform.DEBIAN_13);
 		int memory = least.memoryGb();
 		Sizes sizes = Sizes.of(advice, shape, least);
 		while (sizes.worst() > sizes.memory()) {
-			memory *= 2;
+			// The usual sizes: 4, 8, 12, 16, 24, 32, 48 and so on.
+			memory += Math.max(4, Integer.highestOneBit(memory) / 2);
 			sizes = Sizes.of(advice, shape, new Hardware(memory, cores, least.walDiskGb()));
 		}
 		// A slot can use half of the disk, and max_wal_size a quarter.

@@ -2,6 +2,7 @@ package dev.pghaadvisor.forecast.evidence;
 
 import java.time.LocalDate;
 import java.util.Collections;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -19,6 +20,7 @@ import dev.pghaadvisor.plan.shape.Footprint;
 import dev.pghaadvisor.plan.shape.Placement;
 import dev.pghaadvisor.plan.shape.Platform;
 import dev.pghaadvisor.plan.shape.Shape;
+import dev.pghaadvisor.questionnaire.Derive;
 import dev.pghaadvisor.questionnaire.Named;
 import dev.pghaadvisor.rules.Design;
 
@@ -201,6 +203,19 @@ public record Evidence(String platform, String design, String footprint, String 
 			return new Expected(forecast.best(), forecast.expected(), forecast.worst());
 		}
 
+	}
+
+	/**
+	 * The answers that give the recorded replication mode, whatever the wizard suggests
+	 * today.
+	 */
+	public Map<String, String> answers() {
+		Map<String, String> answers = new HashMap<>(this.options);
+		if (answers.containsKey(Derive.KEY)) {
+			answers.put("replication", this.timers.quorum() ? "quorum" : "by-need");
+			answers.put("without-standby", this.timers.strict() ? "stop" : "continue");
+		}
+		return answers;
 	}
 
 }

@@ -5,6 +5,7 @@ import dev.pghaadvisor.plan.inventory.Probes;
 import dev.pghaadvisor.plan.settings.PatroniTimers;
 import dev.pghaadvisor.plan.settings.Synchronous;
 import dev.pghaadvisor.plan.shape.Balancer;
+import dev.pghaadvisor.text.Messages;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -18,11 +19,12 @@ import org.jspecify.annotations.Nullable;
  * @param synchronousNodeCount the number of synchronous standbys, or 0 if synchronous
  * mode is off
  * @param strict whether commits kept waiting when no standby was available
+ * @param quorum whether any replica could confirm a commit
  * @param probes the load balancer and its probe settings, or empty if there is no load
  * balancer. The lab simulates cloud load balancers (see docs/lab.md)
  */
 public record Timers(int ttl, int loopWait, int retryTimeout, int primaryStartTimeout, boolean synchronousMode,
-		int synchronousNodeCount, boolean strict, String probes) {
+		int synchronousNodeCount, boolean strict, boolean quorum, String probes) {
 
 	private static final int MODE_PENALTY = 30;
 
@@ -52,7 +54,7 @@ public record Timers(int ttl, int loopWait, int retryTimeout, int primaryStartTi
 			@Nullable Probes probes) {
 		Probes used = (probes != null) ? probes : Probes.USUAL;
 		return new Timers(patroni.ttl(), patroni.loopWait(), patroni.retryTimeout(), patroni.primaryStartTimeout(),
-				synchronous.on(), synchronous.nodeCount(), synchronous.strict(),
+				synchronous.on(), synchronous.nodeCount(), synchronous.strict(), synchronous.quorum(),
 				(balancer == null) ? "" : "%s that probes every %d s, %d in a row".formatted(balancer.title(),
 						used.intervalSeconds(), used.threshold()));
 	}
@@ -62,7 +64,7 @@ public record Timers(int ttl, int loopWait, int retryTimeout, int primaryStartTi
 		return "ttl " + this.ttl + " s, "
 				+ (!this.synchronousMode ? "asynchronous"
 						: (this.synchronousNodeCount == 1) ? "synchronous" : "two synchronous standbys")
-				+ (this.strict ? ", strict" : "");
+				+ (this.quorum ? ", " + Messages.text("timers.quorum") : "") + (this.strict ? ", strict" : "");
 	}
 
 	/** Returns whether the lab simulated an external load balancer. */
@@ -81,7 +83,8 @@ public record Timers(int ttl, int loopWait, int retryTimeout, int primaryStartTi
 				+ Math.min(MODE_PENALTY, Math.abs(this.primaryStartTimeout - other.primaryStartTimeout))
 				+ ((this.synchronousMode != other.synchronousMode) ? MODE_PENALTY
 						: Math.abs(this.synchronousNodeCount - other.synchronousNodeCount))
-				+ ((this.strict == other.strict) ? 0 : 1) + (this.probes.equals(other.probes) ? 0 : MODE_PENALTY);
+				+ ((this.strict == other.strict) ? 0 : 1) + ((this.quorum == other.quorum) ? 0 : 1)
+				+ (this.probes.equals(other.probes) ? 0 : MODE_PENALTY);
 	}
 
 }

@@ -15,6 +15,7 @@ import dev.pghaadvisor.plan.shape.Nodes;
 import dev.pghaadvisor.plan.shape.Shape;
 import dev.pghaadvisor.questionnaire.InputError;
 import dev.pghaadvisor.questionnaire.Named;
+import dev.pghaadvisor.rules.Design;
 import dev.pghaadvisor.yaml.PlainText;
 import org.jspecify.annotations.Nullable;
 
@@ -31,8 +32,14 @@ public record Built(Nodes nodes, ClientAccess entry) {
 
 	private static final String ENTRY = "entry";
 
+	/** Without a size, this key chooses the design of a new cluster. */
+	public static final String DESIGN = "design";
+
+	/** The value of {@link #DESIGN} that asks for today's advice. */
+	public static final String RECOMMENDED = "recommended";
+
 	/** Inventory keys that store the layout. */
-	public static final List<String> FIELDS = List.of("design", SIZE, ENTRY);
+	public static final List<String> FIELDS = List.of(DESIGN, SIZE, ENTRY);
 
 	public Built(Footprint size, ClientAccess entry) {
 		this(size.nodes(), entry);
@@ -43,8 +50,22 @@ public record Built(Nodes nodes, ClientAccess entry) {
 	}
 
 	/** Returns whether an inventory describes an existing cluster. */
-	static boolean isIn(Map<String, ?> inventory) {
+	public static boolean isIn(Map<String, ?> inventory) {
 		return inventory.containsKey(SIZE);
+	}
+
+	/** The design that the user chose for a new cluster. */
+	public static Optional<Design> chosen(Map<String, ?> inventory) {
+		return isIn(inventory) ? Optional.empty() : Named.find(Design.class, design(inventory));
+	}
+
+	/** Returns whether the inventory asks for a design, or for today's advice. */
+	public static boolean asksForDesign(Map<String, ?> inventory) {
+		return chosen(inventory).isPresent() || design(inventory).equals(RECOMMENDED);
+	}
+
+	private static String design(Map<String, ?> inventory) {
+		return (inventory.get(DESIGN) instanceof String text) ? PlainText.of(text).toLowerCase(Locale.ROOT) : "";
 	}
 
 	/**
@@ -97,6 +118,7 @@ public record Built(Nodes nodes, ClientAccess entry) {
 	public static Map<String, Object> forgotten(Map<String, Object> inventory) {
 		Map<String, Object> fresh = new LinkedHashMap<>(inventory);
 		fresh.keySet().removeAll(FIELDS);
+		fresh.put(DESIGN, RECOMMENDED);
 		if (Named.find(Footprint.class, String.valueOf(inventory.get(SIZE))).isPresent()
 				&& !inventory.containsKey(InventoryFields.FORMER_DESIGN.id())
 				&& inventory.get("hosts") instanceof List<?> hosts) {

@@ -32,6 +32,7 @@ import dev.pghaadvisor.plan.shape.Role;
 import dev.pghaadvisor.plan.shape.Standby;
 import dev.pghaadvisor.rules.Design;
 import dev.pghaadvisor.rules.Settings;
+import dev.pghaadvisor.text.Messages;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -269,7 +270,9 @@ public final class InventoryFields {
 
 	public static final InventoryField<List<Cidr>> MONITORING_CIDRS = ofCluster("monitoringCidrs",
 			cidrs("The monitoring subnets", 1), List.of(Cidr.parse("192.0.2.9/32")))
-		.in(Group.BACKUPS, "Monitoring subnets", "Comma-separated addresses or subnets of your Prometheus servers.")
+		.in(Group.BACKUPS, "Monitoring subnets", Messages.text("field.monitoring-subnets"))
+		.derived()
+		.readBy(InventoryReader::readMonitoringCidrs)
 		.onlyWith(AddOns::monitoring);
 
 	public static final InventoryField<HostName> BACKUP_HOST_NAME = ofCluster("backupHostName",

@@ -188,9 +188,17 @@ final class InventoryReader {
 	@Nullable List<Cidr> readApplicationCidrs(InventoryField<List<Cidr>> field) {
 		List<Cidr> cidrs = read(field);
 		List<HostEntry> hosts = get(InventoryFields.HOSTS);
-		if (!HostEntry.anyReal(hosts) || !List.of(InventoryFields.EXAMPLE_NETWORK).equals(cidrs)) {
-			return cidrs;
-		}
+		return (HostEntry.anyReal(hosts) && List.of(InventoryFields.EXAMPLE_NETWORK).equals(cidrs)) ? subnetsOf(hosts)
+				: cidrs;
+	}
+
+	/** Monitoring is suggested, so it must work without another value. */
+	@Nullable List<Cidr> readMonitoringCidrs(InventoryField<List<Cidr>> field) {
+		List<HostEntry> hosts = get(InventoryFields.HOSTS);
+		return (HostEntry.anyReal(hosts) && !isGiven(field)) ? subnetsOf(hosts) : read(field);
+	}
+
+	private List<Cidr> subnetsOf(List<HostEntry> hosts) {
 		return this.subnets
 			.of(Stream.concat(hosts.stream(), get(InventoryFields.STANDBY_HOSTS).stream().limit(hosts.size()))
 				.map(HostEntry::address)

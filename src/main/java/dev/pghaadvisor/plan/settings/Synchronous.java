@@ -3,6 +3,7 @@ package dev.pghaadvisor.plan.settings;
 import java.util.Map;
 
 import dev.pghaadvisor.plan.shape.Platform;
+import dev.pghaadvisor.plan.shape.Shape;
 import dev.pghaadvisor.questionnaire.Choice;
 import dev.pghaadvisor.questionnaire.Values;
 import dev.pghaadvisor.rules.Settings;
@@ -65,6 +66,14 @@ public record Synchronous(boolean on, int nodeCount, boolean strict, boolean quo
 		boolean on = settings.value(MODE);
 		return new Synchronous(on, on ? settings.value(NODE_COUNT) : 0, on && settings.value(STRICT),
 				on && settings.value(QUORUM) && Platform.of(settings).hasQuorumCommit());
+	}
+
+	/**
+	 * Returns whether commits wait for a failed standby until Patroni drops it. Quorum
+	 * commit only waits if no replica is spare.
+	 */
+	public boolean stalls(Shape shape) {
+		return this.on && !(this.quorum && shape.candidates() - 1 > this.nodeCount);
 	}
 
 }

@@ -53,4 +53,14 @@ public enum HostsAvailable implements Named {
 		return this.most;
 	}
 
+	/** The smallest answer that allows this many database hosts in one cluster. */
+	public static HostsAvailable holding(int databases) {
+		return switch (databases) {
+			case 1 -> ONE;
+			case 2 -> TWO_AND_WITNESS;
+			case 3 -> THREE;
+			default -> FIVE;
+		};
+	}
+
 }

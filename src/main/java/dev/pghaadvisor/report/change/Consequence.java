@@ -90,6 +90,9 @@ public record Consequence(String asked, String effect, List<String> parts, List<
 			List<String> parts, List<String> details) {
 		shape(then.summary(), now.summary(), parts);
 		etcd(then.plan(), now.plan(), parts);
+		if (!thenView.decision().score().equals(nowView.decision().score())) {
+			parts.add(nowView.decision().score());
+		}
 		counted("reason", Differences.between("", Differences.reasons(thenView), Differences.reasons(nowView)), parts,
 				details);
 		counted("warning", Differences.between("", Differences.notices(thenView.warnings()),
@@ -97,7 +100,8 @@ public record Consequence(String asked, String effect, List<String> parts, List<
 		settings(Differences.ofSettings(then, thenView, now, nowView), parts, details);
 		String outcome = (then.advice().design() != now.advice().design())
 				? "led to the %s design instead of the %s one".formatted(nowView.design(), thenView.design())
-				: parts.isEmpty() ? "changed nothing" : "kept the " + nowView.design() + " design";
+				: (parts.isEmpty() && FileChange.between(then, now).isEmpty()) ? "changed nothing"
+						: "kept the " + nowView.design() + " design";
 		return outcome + ".";
 	}
 

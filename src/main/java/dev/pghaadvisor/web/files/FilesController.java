@@ -128,7 +128,7 @@ class FilesController {
 		Map<String, String> answers = new LinkedHashMap<>(query.toSingleValueMap());
 		answers.keySet().removeIf(FilesController::isBesideAnswers);
 		Map<String, String> built = new LinkedHashMap<>();
-		if (answers.containsKey("size")) {
+		if (Built.isIn(answers) || Built.asksForDesign(answers)) {
 			Built.FIELDS.stream()
 				.filter(answers::containsKey)
 				.forEach((field) -> built.put(field, answers.remove(field)));

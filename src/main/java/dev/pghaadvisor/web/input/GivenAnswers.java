@@ -30,8 +30,8 @@ import org.springframework.web.util.UriUtils;
  * back to its default and produces a notice.
  *
  * @param answers the valid answers, with defaults for the rest
- * @param built the layout of a running cluster (safe to include in links), or empty for a
- * new cluster
+ * @param built the layout of a running cluster (safe to include in links), or the design
+ * that the user chose for a new one
  * @param replaced one notice per invalid answer
  * @param canonical whether the query string is minimal
  */
@@ -88,7 +88,7 @@ public record GivenAnswers(Answers answers, Map<String, String> built, List<Stri
 		query.keySet()
 			.stream()
 			.filter((name) -> !name.equals(STEP) && !name.equals(Derive.KEY) && !questionnaire.asks(name))
-			.filter((name) -> !(query.containsKey("size") && Built.FIELDS.contains(name)))
+			.filter((name) -> !(query.containsKey("size") && Built.FIELDS.contains(name)) && !built.containsKey(name))
 			.limit(5)
 			.forEach((name) -> replaced
 				.add("The question \"" + Printable.of(name) + "\" doesn't exist and was ignored."));
@@ -100,11 +100,16 @@ public record GivenAnswers(Answers answers, Map<String, String> built, List<Stri
 		fields.keySet().retainAll(Built.FIELDS);
 		try {
 			Built built = Built.read(fields);
-			return (built != null) ? built.toMap() : Map.of();
+			return (built != null) ? built.toMap()
+					: Built.chosen(fields).map((design) -> Map.of(Built.DESIGN, design.id())).orElse(Map.of());
 		}
 		catch (InvalidInventoryException ex) {
 			return Map.of();
 		}
+	}
+
+	public boolean running() {
+		return Built.isIn(this.built);
 	}
 
 	/** Parameters for a link to another page. */
@@ -122,7 +127,7 @@ public record GivenAnswers(Answers answers, Map<String, String> built, List<Stri
 	/** The answers as pages use them: a new cluster's hardware follows the workload. */
 	public Map<String, String> onPage() {
 		Map<String, String> given = this.answers.given();
-		if (this.built.isEmpty() && !this.answers.questionnaire().asks(Derive.KEY)) {
+		if (!running() && !this.answers.questionnaire().asks(Derive.KEY)) {
 			given.putIfAbsent(Derive.KEY, Derive.HARDWARE.id());
 		}
 		return given;
@@ -152,10 +157,9 @@ public record GivenAnswers(Answers answers, Map<String, String> built, List<Stri
 	/** Reads the answers from a form and ignores its other fields. */
 	public static GivenAnswers among(Questionnaire questionnaire, MultiValueMap<String, String> typed) {
 		MultiValueMap<String, String> answers = new LinkedMultiValueMap<>(typed);
-		boolean built = !built(typed).isEmpty();
+		Map<String, String> built = built(typed);
 		answers.keySet()
-			.removeIf((name) -> !questionnaire.asks(name) && !name.equals(Derive.KEY)
-					&& !(built && Built.FIELDS.contains(name)));
+			.removeIf((name) -> !questionnaire.asks(name) && !name.equals(Derive.KEY) && !built.containsKey(name));
 		return of(questionnaire, answers);
 	}
 

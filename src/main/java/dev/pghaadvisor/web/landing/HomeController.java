@@ -8,6 +8,7 @@ import java.util.stream.IntStream;
 import dev.pghaadvisor.advice.Advisor;
 import dev.pghaadvisor.advice.Recommendation;
 import dev.pghaadvisor.forecast.evidence.PlatformProof;
+import dev.pghaadvisor.plan.inventory.Built;
 import dev.pghaadvisor.report.Drawing;
 import dev.pghaadvisor.report.ReportWriter;
 import dev.pghaadvisor.rules.Design;
@@ -56,7 +57,7 @@ class HomeController {
 		this.failures = advisor.measurements().failures();
 		this.earlierFiles = advisor.measurements().files().values().stream().anyMatch(advisor::withEarlierFiles);
 		this.platforms = PlatformProof.all(advisor.measurements());
-		Recommendation defaults = advisor.consult(Map.of(), Map.of());
+		Recommendation defaults = advisor.consult(Map.of(), Map.of(Built.DESIGN, Design.SIMPLE.id()));
 		this.example = (defaults.plan() != null) ? writer.view(defaults).brief().drawing() : null;
 		this.full = book.presets()
 			.stream()

@@ -98,6 +98,29 @@ final class Phrasebook {
 		}
 	}
 
+	/**
+	 * Adds a pattern of {@link java.text.MessageFormat}. One with arguments must be a
+	 * single sentence.
+	 */
+	void learnFormat(String english, String other) {
+		if (!english.contains("{")) {
+			learn(english, other);
+			return;
+		}
+		// An argument is translated if possible, and is otherwise a name.
+		for (String gap : List.of("{a$1}", "{A$1}")) {
+			this.phrases.add(new Phrase(phrase(english, gap), phrase(other, gap)));
+			if (!english.endsWith(".")) {
+				this.phrases.add(new Phrase(phrase(english, gap) + ".", phrase(other, gap) + "."));
+			}
+		}
+		this.phrases.sort(Comparator.comparing(Phrase::letters).reversed());
+	}
+
+	private static String phrase(String format, String gap) {
+		return format.replace("''", "'").replaceAll("[{]([0-9]),number,#}", "{n$1}").replaceAll("[{]([0-9])}", gap);
+	}
+
 	/** Translates the text, preserving leading and trailing whitespace. */
 	String translate(String text) {
 		String words = text.strip();

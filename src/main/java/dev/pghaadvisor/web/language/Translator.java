@@ -4,12 +4,14 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.ResourceBundle;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BiConsumer;
 import java.util.function.Supplier;
 
 import dev.pghaadvisor.rules.RuleBook;
 import dev.pghaadvisor.text.Message;
+import dev.pghaadvisor.text.Messages;
 
 import org.springframework.util.function.SingletonSupplier;
 
@@ -68,8 +70,11 @@ final class Translator {
 				(sentence) -> this.unknown.accept(language, sentence));
 		Locale locale = Locale.forLanguageTag(language.id());
 		RuleTexts.of(this.shipped.get())
-			.forEach((key, english) -> new Message(key, List.of(), english).in(locale)
-				.ifPresent((other) -> book.learn(english, other)));
+			.forEach((key, text) -> new Message(key, List.of(), text).in(locale)
+				.ifPresent((translated) -> book.learn(text, translated)));
+		ResourceBundle english = ResourceBundle.getBundle(Messages.SENTENCES, Locale.ROOT);
+		ResourceBundle other = ResourceBundle.getBundle(Messages.SENTENCES, locale);
+		english.keySet().forEach((key) -> book.learnFormat(english.getString(key), other.getString(key)));
 		return book;
 	}
 

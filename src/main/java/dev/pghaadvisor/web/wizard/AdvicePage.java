@@ -18,6 +18,7 @@ import dev.pghaadvisor.plan.network.EtcdEndpoint;
 import dev.pghaadvisor.questionnaire.InputError;
 import dev.pghaadvisor.report.ReportView;
 import dev.pghaadvisor.report.ReportWriter;
+import dev.pghaadvisor.rules.Design;
 import dev.pghaadvisor.web.input.GivenAnswers;
 import dev.pghaadvisor.web.input.HostTable;
 import dev.pghaadvisor.web.input.TypedCoverPage;
@@ -54,6 +55,7 @@ public class AdvicePage {
 	public HostTable table(GivenAnswers given, MultiValueMap<String, String> typed) {
 		return HostTable.of(typed, (hosts) -> {
 			Map<String, Object> inventory = new LinkedHashMap<>(given.built());
+			inventory.computeIfAbsent(Built.DESIGN, typed::getFirst);
 			inventory.putAll(hosts);
 			return this.advisor.consult(given.onPage(), inventory).plan();
 		});
@@ -109,6 +111,9 @@ public class AdvicePage {
 		fill(given, recommendation, typed, model);
 		MultiValueMap<String, String> fields = new LinkedMultiValueMap<>(typed);
 		fields.keySet().removeAll(given.built().keySet());
+		if (recommendation.keepsEarlierDesign()) {
+			fields.set(Built.DESIGN, Design.SIMPLE.id());
+		}
 		model.addAttribute("form", InventoryForm.of(recommendation.plan(), fields, errors));
 		model.addAttribute("posted", true);
 		model.addAttribute("addresses", typed.getFirst("addresses"));

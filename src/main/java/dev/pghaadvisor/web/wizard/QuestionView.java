@@ -58,7 +58,7 @@ record QuestionView(Prompt prompt, GivenAnswers given) {
 	public String origin() {
 		Answers answers = this.given.answers();
 		boolean offered = (answers.derive() == Derive.ALL) ? answers.derives(this.prompt.question())
-				: this.given.built().isEmpty();
+				: !this.given.running();
 		return offered ? this.prompt.derive().map(Prompt.Derivation::note).orElse("") : "";
 	}
 

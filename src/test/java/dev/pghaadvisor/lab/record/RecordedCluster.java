@@ -129,7 +129,7 @@ public record RecordedCluster(String name, Map<String, String> options, String a
 			return new RecordedCluster(name, options, "", "true");
 		}
 		if (name.endsWith(DEFAULTS)) {
-			return new RecordedCluster(name, Map.of(), "", "true");
+			return new RecordedCluster(name, Map.of("derive", "all"), "", "true");
 		}
 		for (Preset preset : BOOK.presets()) {
 			if (name.endsWith(PRESET + preset.id())) {
@@ -163,8 +163,9 @@ public record RecordedCluster(String name, Map<String, String> options, String a
 
 	/** Returns the plan that the advisor generates for these answers. */
 	public ClusterPlan plan() {
-		ClusterPlan plan = Objects
-			.requireNonNull(new Advisor(BOOK, Measurements.of(Map.of())).consult(this.options, Map.of()).plan());
+		ClusterPlan plan = Objects.requireNonNull(new Advisor(BOOK, Measurements.of(Map.of()))
+			.consult(this.options, Map.of("design", this.name.contains("-full-") ? "full" : "simple"))
+			.plan());
 		if (!this.name.startsWith(plan.shape().withoutAddOns().id()) && !this.name.startsWith(plan.shape().id())) {
 			throw new IllegalStateException(this.options + " leads to " + plan.shape().id());
 		}

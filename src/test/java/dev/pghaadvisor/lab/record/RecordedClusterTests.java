@@ -105,9 +105,9 @@ class RecordedClusterTests {
 					.stream()
 					.allMatch((option) -> option.equals(PLAIN) || recorded.options().entrySet().contains(option))
 						&& recorded.altered().equals(evidence.altered()));
-			boolean first = EARLY.contains(recorded.plan().shape().preset().orElseThrow())
-					&& recorded.plan().shape().placement() == Placement.TOGETHER
-					&& recorded.plan().shape().entry() == ClientAccess.KEEPALIVED
+			boolean first = EARLY.contains(files.get(0).shape().preset().orElseThrow())
+					&& files.get(0).shape().placement() == Placement.TOGETHER
+					&& files.get(0).shape().entry() == ClientAccess.KEEPALIVED
 					&& files.stream()
 						.flatMap((file) -> file.drills().stream())
 						.anyMatch((drill) -> FIRST.stream()

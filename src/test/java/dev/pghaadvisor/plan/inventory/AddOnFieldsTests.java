@@ -4,6 +4,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 
+import dev.pghaadvisor.advice.Recommendations;
 import dev.pghaadvisor.bundle.Persona;
 import dev.pghaadvisor.plan.ClusterPlan;
 import dev.pghaadvisor.questionnaire.InputError;
@@ -66,8 +67,9 @@ class AddOnFieldsTests {
 		Map<String, ?> real = Map.of("vip", "10.8.0.10/24", "hosts",
 				Stream.of(1, 2, 3).map((host) -> Map.of("address", "10.8.0." + host)).toList());
 
-		assertThat(errors(Persona.WIKI, real)).extracting(InputError::field)
-			.containsExactly("backupHostAddress", "monitoringCidrs");
+		assertThat(errors(Persona.WIKI, real)).extracting(InputError::field).containsExactly("backupHostAddress");
+		assertThat(Persona.WIKI.plan(Recommendations.hosts("", "", "")).inventory().toMap())
+			.containsEntry("monitoringCidrs", List.of("10.8.0.0/24"));
 		assertThat(errors(Persona.ARCHIVE, real)).extracting(InputError::field).contains("s3Endpoint");
 	}
 

@@ -127,7 +127,7 @@ class ApiTests {
 	@Test
 	void omitsTheNoticeForRealHosts() {
 		String body = """
-				{"inventory": {"vip": "10.8.0.10/24", "hosts": [{"address": "10.8.0.11"}, {"address": "10.8.0.12"},
+				{"inventory": {"design": "recommended", "vip": "10.8.0.10/24", "hosts": [{"address": "10.8.0.11"}, {"address": "10.8.0.12"},
 					{"address": "10.8.0.13"}]}}""";
 		assertThat(post("advice", body)).bodyJson().extractingPath("$.notices").asArray().isEmpty();
 		assertThat(post("reports", body)).bodyJson().extractingPath("$.notices").asArray().isEmpty();
@@ -238,6 +238,17 @@ class ApiTests {
 
 	private long reports() {
 		return this.database.sql("select count(*) from report").query(Long.class).single();
+	}
+
+	@Test
+	void givesAVerdictAndAChangeForEachRequirement() {
+		assertThat(post("advice", "{\"answers\": {\"rpo\": \"zero\"}}")).bodyJson()
+			.extractingPath("$.requirements[0]")
+			.asMap()
+			.containsEntry("question", "rpo")
+			.containsEntry("status", "missed")
+			.containsEntry("fix", Map.of("without-standby", "stop"))
+			.containsKey("reason");
 	}
 
 }

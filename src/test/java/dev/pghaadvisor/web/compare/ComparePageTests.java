@@ -19,9 +19,10 @@ class ComparePageTests {
 
 	@Test
 	void listsDifferencesInResultsAnswersSettingsAndFiles() {
-		assertThat(this.mvc.get().uri("/compare?a={a}&b={b}", "", "read-scaling=now&rto=30s")).hasStatusOk()
+		assertThat(this.mvc.get().uri("/compare?a={a}&b={b}", "design=simple", "read-scaling=now&rto=30s"))
+			.hasStatusOk()
 			.bodyText()
-			.contains("The defaults vs. RTO: 30 seconds, Read scaling: Now", "Build the simple design: 3 hosts",
+			.contains(" vs. RTO: 30 seconds, Read scaling: Now", "Build the simple design: 3 hosts",
 					"<mark>Build the full design: 3 hosts</mark>", "Will you read from replicas?", ">ttl<",
 					"/advice/files/hosts/pg1/etc/haproxy/haproxy.cfg?rto=30s&amp;read-scaling=now",
 					"only in the second")
@@ -54,7 +55,7 @@ class ComparePageTests {
 	void fillsInAMissingSide() {
 		assertThat(this.mvc.get().uri("/compare")).bodyText()
 			.containsPattern("<h1>The defaults vs. (?!The defaults)")
-			.contains("<mark>Build the full design");
+			.contains("<mark>Build the simple design");
 		assertThat(this.mvc.get().uri("/compare?a={a}", "rto=30s")).bodyText()
 			.contains("<h1>RTO: 30 seconds vs. The defaults</h1>");
 	}

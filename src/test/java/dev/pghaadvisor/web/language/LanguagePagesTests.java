@@ -31,11 +31,11 @@ class LanguagePagesTests {
 	@Test
 	void usesTheBrowserLanguageUntilTheUserChoosesAnother() {
 		assertThat(this.mvc.get().uri("/advice").header(HttpHeaders.ACCEPT_LANGUAGE, "de")).bodyText()
-			.contains("Bauen Sie das einfache Design: 3 Hosts", "lang=\"en\"", ">English</a>");
+			.contains("Bauen Sie das volle Design: 3 Hosts", "lang=\"en\"", ">English</a>");
 		assertThat(this.mvc.get()
 			.uri("/advice")
 			.header(HttpHeaders.ACCEPT_LANGUAGE, "de")
-			.cookie(new Cookie("language", "en"))).bodyText().contains("Build the simple design: 3 hosts");
+			.cookie(new Cookie("language", "en"))).bodyText().contains("Build the full design: 3 hosts");
 	}
 
 	@ParameterizedTest

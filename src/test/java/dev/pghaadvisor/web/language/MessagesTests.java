@@ -30,7 +30,7 @@ class MessagesTests {
 	private static final Pattern ARGUMENT = Pattern.compile("[{](\\d)");
 
 	@ParameterizedTest
-	@ValueSource(strings = { "pages", "reports", "review" })
+	@ValueSource(strings = { "pages", "reports", "review", "sentences" })
 	void everyMessageHasATranslationWithTheSameArguments(String name) throws IOException {
 		Properties english = read(name);
 		Properties german = read(name + "_de");

@@ -68,7 +68,7 @@ class AdvicePageTests {
 	@Test
 	void omitsDefaultAssumptionsFromTheUrl() {
 		assertThat(this.mvc.get()
-			.uri("/advice?criticality=lab&assume-crash=2&assume-mistake=&assume-disk-full=4.0&assume-way-in=0.2"))
+			.uri("/advice?criticality=lab&assume-crash=2&assume-mistake=&assume-disk-full=4.0&assume-way-in=0.02"))
 			.redirectedUrl()
 			.isEqualTo("/advice?criticality=lab&assume-disk-full=4");
 	}
@@ -86,8 +86,9 @@ class AdvicePageTests {
 
 	@Test
 	void sharedHardwareWarningStaysUntilAssumptionsChange() {
-		assertThat(this.mvc.get().uri("/advice")).bodyText().contains("% if hosts share hardware");
-		assertThat(this.mvc.get().uri("/advice?assume-crash=5")).bodyText().doesNotContain("% if hosts share hardware");
+		assertThat(this.mvc.get().uri("/advice?availability=99.95")).bodyText().contains("% if hosts share hardware");
+		assertThat(this.mvc.get().uri("/advice?availability=99.95&assume-crash=5")).bodyText()
+			.doesNotContain("% if hosts share hardware");
 	}
 
 	@Test

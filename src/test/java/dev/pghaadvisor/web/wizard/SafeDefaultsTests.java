@@ -76,8 +76,8 @@ class SafeDefaultsTests {
 	@Test
 	void aDerivedAnswerIsShownAsAssumedAndNeverDecidesTheDesign() {
 		assertThat(this.mvc.get().uri("/advice?criticality=internal&derive=all")).bodyText()
-			.contains("Limit: 300 s (assumed)")
-			.doesNotContain("RTO: Minutes");
+			.contains("Limit: 3600 s (assumed)")
+			.doesNotContain("RTO: An hour");
 		Answers wizard = Answers.of(this.advisor.questionnaire(), Map.of("derive", "all"));
 		assertThat(this.advisor.ruleBook()
 			.rules()

@@ -64,7 +64,7 @@ class ShortWizardTests {
 	@Test
 	void onlyLinksThatAskForItDeriveAnswers() {
 		assertThat(this.mvc.get().uri("/advisor?criticality=lab&rto=derived")).redirectedUrl()
-			.isEqualTo("/advisor?criticality=lab&rto=minutes");
+			.isEqualTo("/advisor?criticality=lab&rto=hour");
 		assertThat(this.mvc.get().uri("/advisor?criticality=revenue&availability=derived")).redirectedUrl()
 			.isEqualTo("/advisor?criticality=revenue&availability=99.95");
 		assertThat(this.mvc.get().uri("/advisor")).bodyText().doesNotContain("availability-derived");

@@ -104,7 +104,7 @@ class WizardPagesTests {
 			.bodyText()
 			.doesNotContain("HAProxy finds");
 		assertThat(this.mvc.get().uri("/advice?size=simple-4")).bodyText()
-			.contains("has an unknown size or entry point", "Build the simple design");
+			.contains("has an unknown size or entry point", "Build the full design");
 	}
 
 	@Test
@@ -183,8 +183,8 @@ class WizardPagesTests {
 	void ignoresAMalformedCurrentUrl(String shown) {
 		assertThat(live("/advisor?step=sla&rto=30s", shown)).hasStatusOk()
 			.bodyText()
-			.contains("Simple, 3 hosts")
-			.doesNotContain("script");
+			.contains("Full, 3 hosts")
+			.doesNotContain("script>", "script&gt;", "javascript");
 	}
 
 	@Test
@@ -214,6 +214,19 @@ class WizardPagesTests {
 
 	private MvcTestResult live(String address, String shown) {
 		return this.mvc.get().uri(address).header("HX-Request", "true").header("HX-Current-URL", shown).exchange();
+	}
+
+	@Test
+	void oneLinkTakesTheOtherDesignWhereItIsPossible() {
+		assertThat(this.mvc.get().uri("/advice?derive=all")).bodyText()
+			.contains("Meets 6 of 6 requirements", "href=\"/advice?derive=all&amp;design=simple\"",
+					"name=\"design\" value=\"recommended\"");
+		assertThat(this.mvc.get().uri("/advice?derive=all&design=simple")).bodyText()
+			.contains("Build the simple design", "name=\"design\" value=\"simple\"")
+			.doesNotContain("was ignored");
+		assertThat(this.mvc.get().uri("/advice/raw/answers.yaml?derive=all&design=simple")).bodyText()
+			.contains("size: simple-3");
+		assertThat(this.mvc.get().uri("/advice?routing=advanced")).bodyText().doesNotContain("design=simple");
 	}
 
 }

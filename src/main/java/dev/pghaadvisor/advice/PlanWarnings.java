@@ -1,0 +1,101 @@
+package dev.pghaadvisor.advice;
+
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+import dev.pghaadvisor.forecast.Forecasts;
+import dev.pghaadvisor.forecast.Shortfalls;
+import dev.pghaadvisor.plan.ClusterPlan;
+import dev.pghaadvisor.plan.OtherSite;
+import dev.pghaadvisor.plan.shape.Footprint;
+import dev.pghaadvisor.plan.shape.HostsAvailable;
+import dev.pghaadvisor.plan.shape.Nodes;
+import dev.pghaadvisor.plan.shape.Shape;
+import dev.pghaadvisor.questionnaire.Answers;
+import dev.pghaadvisor.rules.Advice;
+import dev.pghaadvisor.rules.Effect;
+import dev.pghaadvisor.rules.Finding;
+import dev.pghaadvisor.rules.RuleBook;
+
+/**
+ * The warnings about a plan. Rules only read answers, so they get the answers that
+ * describe this plan.
+ */
+final class PlanWarnings {
+
+	/** Names of the installer's playbooks, guides and programs. */
+	private static final Pattern INSTALLER = Pattern.compile("[a-z][.]yml|[A-Z][.]md|pg-ha-");
+
+	private PlanWarnings() {
+	}
+
+	static List<Finding> of(RuleBook book, ClusterPlan plan) {
+		List<Finding> warnings = new ArrayList<>();
+		ruled(book, plan).filter((finding) -> applies(finding, plan.shape())).forEach(warnings::add);
+		plan.parts().forEach((part) -> warnings.addAll(part.concerns(plan)));
+		warnings.addAll(Shortfalls.of(plan, Forecasts.of(plan)));
+		return warnings;
+	}
+
+	private static Stream<Finding> ruled(RuleBook book, ClusterPlan plan) {
+		Advice advice = plan.advice();
+		Map<String, String> facts = new HashMap<>();
+		if (plan.shape().single() || advice.given().isPresent()
+				|| advice.settings().reason(Footprint.CHOICE.id()).rule().equals(BestSize.RULE)) {
+			facts.put(HostsAvailable.CHOICE.id(), hosts(plan).id());
+		}
+		if (OtherSite.of(plan).isEmpty() && advice.answers().is("sites", "two", "distant")
+				&& hosts(plan).compareTo(HostsAvailable.TWO) > 0) {
+			facts.put("sites", "one");
+		}
+		facts.entrySet()
+			.removeIf((fact) -> advice.answers().is(fact.getKey(), fact.getValue())
+					|| !book.questionnaire().offers(fact.getKey(), fact.getValue()));
+		if (facts.isEmpty()) {
+			return advice.warnings().stream();
+		}
+		advice.answers().settled().forEach(facts::putIfAbsent);
+		Advice built = book.advise(Answers.of(book.questionnaire(), facts), plan.shape().design(),
+				plan.shape().nodes().failover(), Map.of(), "");
+		return Stream.concat(advice.warnings().stream().filter((one) -> one.effect() instanceof Effect.Block),
+				built.warnings().stream().filter((one) -> !(one.effect() instanceof Effect.Block)));
+	}
+
+	private static HostsAvailable hosts(ClusterPlan plan) {
+		Nodes nodes = plan.shape().nodes();
+		if (nodes.single()) {
+			return OtherSite.of(plan).isPresent() ? HostsAvailable.TWO : HostsAvailable.ONE;
+		}
+		if (nodes.databases() == 2) {
+			return plan.shape().hasExistingEtcd() ? HostsAvailable.TWO : HostsAvailable.TWO_AND_WITNESS;
+		}
+		return !nodes.etcdOnDatabaseHosts() ? HostsAvailable.EIGHT
+				: (nodes.hosts() < HostsAvailable.FIVE.most()) ? HostsAvailable.THREE : HostsAvailable.FIVE;
+	}
+
+	/**
+	 * No answer says that the inventory names an existing etcd, where HAProxy runs, or
+	 * that a bundle has only config files.
+	 */
+	private static boolean applies(Finding finding, Shape shape) {
+		boolean fits = switch (finding.rule()) {
+			case "existing-etcd-by-hand" -> !shape.hasExistingEtcd();
+
+			case "full-2w-shares-its-fate" -> shape.entryOnDatabaseHosts();
+			default -> true;
+		};
+		if (!fits || shape.platform().installed() || finding.answers().containsKey("platform")) {
+			return fits;
+		}
+		return !INSTALLER.matcher(finding.change() + " " + finding.because()).find() && finding.answers()
+			.entrySet()
+			.stream()
+			.noneMatch((answer) -> answer.getKey().matches("backups|pooler|monitoring|existing-data")
+					&& !answer.getValue().matches("none|own"));
+	}
+
+}

@@ -1,0 +1,84 @@
+package dev.pghaadvisor.advice.earlier;
+
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+import dev.pghaadvisor.plan.inventory.Built;
+import dev.pghaadvisor.plan.inventory.InventoryFields;
+import dev.pghaadvisor.questionnaire.AnswerSource;
+import dev.pghaadvisor.questionnaire.Answers;
+import dev.pghaadvisor.questionnaire.Derive;
+import dev.pghaadvisor.rules.Advice;
+import dev.pghaadvisor.rules.Design;
+import dev.pghaadvisor.rules.Effect;
+import dev.pghaadvisor.rules.Finding;
+import dev.pghaadvisor.rules.Harm;
+import dev.pghaadvisor.text.Messages;
+
+/**
+ * Keeps today's advice from changing a cluster that an earlier release's request might
+ * have built.
+ */
+public final class EarlierAdvice {
+
+	/** The id of the notice about a replication mode that we would no longer suggest. */
+	public static final String REPLICATION = "replication-is-kept";
+
+	/**
+	 * What these rules' answers counted for the full design in earlier releases. Running
+	 * clusters depend on the values.
+	 */
+	private static final Map<String, Integer> WEIGHTS = Map.of("business-favours-full", -1,
+			"large-workload-favours-full", 0);
+
+	private EarlierAdvice() {
+	}
+
+	/**
+	 * Returns whether a request names hosts, but neither records their layout nor asks
+	 * for today's advice.
+	 */
+	public static boolean appliesTo(Answers answers, Map<String, ?> inventory) {
+		return answers.derive() != Derive.ALL && !Built.isIn(inventory) && !Built.asksForDesign(inventory)
+				&& inventory.get("hosts") instanceof List<?> hosts && !hosts.isEmpty();
+	}
+
+	/** The design that earlier releases chose, or empty if it is today's. */
+	public static Optional<Design> design(Advice today) {
+		int weight = today.findings()
+			.stream()
+			.mapToInt((finding) -> (finding.effect() instanceof Effect.Favour favour) ? WEIGHTS.getOrDefault(
+					finding.rule(), (favour.design() == Design.FULL) ? favour.weight() : -favour.weight()) : 0)
+			.sum();
+		return (today.design() == Design.FULL && today.allows(Design.SIMPLE) && weight <= 0)
+				? Optional.of(Design.SIMPLE) : Optional.empty();
+	}
+
+	/** A request with a backup host keeps it where we now suggest a bucket. */
+	public static Answers withBackupHost(Answers answers, Map<String, ?> inventory) {
+		return (answers.is("backups", "s3") && answers.answer("backups").source() == AnswerSource.DERIVED
+				&& inventory.containsKey(InventoryFields.BACKUP_HOST_ADDRESS.id())
+				&& !inventory.containsKey(InventoryFields.S3_BUCKET.id())
+				&& answers.questionnaire().offers("backups", "host")) ? answers.with(Map.of("backups", "host"))
+						: answers;
+	}
+
+	/**
+	 * Offers quorum commit to a cluster whose request predates that question.
+	 * @param facts the answers that the real hosts imply
+	 */
+	public static Optional<Finding> replication(Answers answers, Map<String, String> facts) {
+		if (answers.derive() == Derive.ALL || answers.questionnaire().asks(Derive.KEY)
+				|| !answers.is("replication", "by-need")) {
+			return Optional.empty();
+		}
+		return answers.with(Map.of(Derive.KEY, Derive.ALL.id())).knowing(facts).is("replication", "quorum")
+				? Optional.of(new Finding(REPLICATION,
+						new Effect.Warn(Messages.text("kept.replication"), Messages.text("kept.replication.change"),
+								Harm.NOTE, Map.of()),
+						Map.of(), Messages.text("kept.replication.because"), List.of()))
+				: Optional.empty();
+	}
+
+}

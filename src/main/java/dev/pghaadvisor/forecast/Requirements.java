@@ -1,0 +1,232 @@
+package dev.pghaadvisor.forecast;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Collectors;
+
+import dev.pghaadvisor.forecast.Requirement.Status;
+import dev.pghaadvisor.plan.ClusterPlan;
+import dev.pghaadvisor.plan.Host;
+import dev.pghaadvisor.plan.OtherSite;
+import dev.pghaadvisor.plan.Reads;
+import dev.pghaadvisor.plan.Restore;
+import dev.pghaadvisor.plan.settings.ImportMethod;
+import dev.pghaadvisor.plan.settings.ReadScaling;
+import dev.pghaadvisor.plan.shape.ClientAccess;
+import dev.pghaadvisor.plan.shape.HostFailures;
+import dev.pghaadvisor.plan.shape.HostsAvailable;
+import dev.pghaadvisor.plan.shape.Placement;
+import dev.pghaadvisor.plan.shape.Shape;
+import dev.pghaadvisor.questionnaire.Answers;
+import dev.pghaadvisor.rules.Design;
+import dev.pghaadvisor.rules.Finding;
+import dev.pghaadvisor.text.Message;
+
+/**
+ * Checks the answers against the final plan. Pages, reports, guides and the API take
+ * their verdicts from here. An answer that asks for nothing gets no verdict.
+ */
+public final class Requirements {
+
+	private final ClusterPlan plan;
+
+	private final Answers answers;
+
+	private final Shape shape;
+
+	private final List<Forecast> forecasts;
+
+	private final List<Requirement> verdicts = new ArrayList<>();
+
+	private Requirements(ClusterPlan plan) {
+		this.plan = plan;
+		this.answers = plan.advice().answers();
+		this.shape = plan.shape();
+		this.forecasts = Forecasts.of(plan);
+	}
+
+	public static List<Requirement> of(ClusterPlan plan) {
+		return of(plan, Assumptions.usual(plan));
+	}
+
+	public static List<Requirement> of(ClusterPlan plan, Assumptions assumptions) {
+		Requirements all = new Requirements(plan);
+		all.dataLoss();
+		all.outage();
+		all.availability(assumptions);
+		all.hostFailures();
+		all.sites();
+		all.reads();
+		all.routing();
+		all.addOns();
+		all.hostLimit();
+		return List.copyOf(all.verdicts);
+	}
+
+	private void dataLoss() {
+		if (missed("rpo", Shortfalls.rpo(this.plan))) {
+			return;
+		}
+		if (this.shape.single()) {
+			switch (ServerLoss.of(this.plan)) {
+				case LATEST_COMMITS -> add("rpo", Status.MET, "standby");
+				case UNARCHIVED_WAL -> add("rpo", Status.MET, "archive", Restore.ARCHIVE_TIMEOUT);
+				default -> add("rpo", Status.NOT_COVERED, "own-backups");
+			}
+			return;
+		}
+		DataLoss loss = DataLoss.of(this.plan);
+		if (loss.possible()) {
+			add("rpo", Status.MET, loss.rare() ? "rare" : "bounded", loss.wholeSeconds());
+		}
+		else {
+			add("rpo", Status.MET, "none");
+		}
+	}
+
+	private void outage() {
+		if (missed("rto", Shortfalls.rto(this.plan, this.forecasts))) {
+			return;
+		}
+		OutageBound bound = OutageBound.of(this.plan, this.forecasts);
+		if (bound.unbounded()) {
+			add("rto", Status.NOT_COVERED, "manual");
+		}
+		else {
+			add("rto", Status.MET, "bounded", bound.seconds());
+		}
+	}
+
+	private void availability(Assumptions assumptions) {
+		Availability year = Availability.of(this.answers.get(Promise.CHOICE), this.shape, this.forecasts, assumptions);
+		if (year.budgetSeconds() > 0) {
+			add("availability", year.fits() ? Status.MET : Status.MISSED, "estimate", Double.valueOf(year.percent()),
+					Double.valueOf(year.target()));
+		}
+	}
+
+	private void hostFailures() {
+		String question = HostFailures.CHOICE.id();
+		Survival survival = new Survival(this.plan);
+		if (!survival.fatalHosts().isEmpty()) {
+			add(question, Status.MISSED, "fatal-hosts", names(survival.fatalHosts(), ", "));
+		}
+		else if (this.answers.get(HostFailures.CHOICE) == HostFailures.ONE) {
+			add(question, Status.MET, "any-one");
+		}
+		else if (survival.fatalPairs().isEmpty()) {
+			add(question, Status.MET, "any-two", names(this.plan.hosts(), ", "));
+		}
+		else {
+			add(question, Status.MISSED, "fatal-pairs",
+					survival.fatalPairs().stream().map((pair) -> names(pair, " + ")).collect(Collectors.joining(", ")));
+		}
+	}
+
+	private void sites() {
+		if (!this.answers.is("sites", "two", "distant", "two-and-witness", "three")) {
+			return;
+		}
+		if (this.shape.placement() == Placement.THREE_SITES && !this.shape.single()) {
+			List<String> fatal = new Survival(this.plan).fatalSites();
+			if (fatal.isEmpty()) {
+				add("sites", Status.MET, "any-one");
+			}
+			else {
+				add("sites", Status.MISSED, "fatal", String.join(", ", fatal));
+			}
+		}
+		else if (OtherSite.of(this.plan).isPresent()) {
+			add("sites", this.answers.is("sites", "two", "distant") ? Status.MET : Status.MISSED, "standby");
+		}
+		else {
+			add("sites", Status.MISSED, "one");
+		}
+	}
+
+	private void reads() {
+		if (this.answers.get(ReadScaling.CHOICE) != ReadScaling.NONE) {
+			String question = ReadScaling.CHOICE.id();
+			if (this.plan.read() != null || this.plan.readRouting().throughBalancer()
+					|| this.plan.readRouting().byDrivers()) {
+				add(question, Status.MET, (this.plan.read() != null) ? "haproxy"
+						: this.plan.readRouting().byDrivers() ? "drivers" : "balancer");
+			}
+			else {
+				add(question, this.answers.is(question, "planned") ? Status.NOT_COVERED : Status.MISSED, "leader-only");
+			}
+			int oldest = Reads.of(this.plan).oldest();
+			Reads.ownDelay(this.plan)
+				.filter((delay) -> delay < 0 || delay >= oldest)
+				.ifPresent((delay) -> add("read-age", Status.MISSED, "own-delay", oldest));
+		}
+		if (this.answers.is("reporting", "replica")) {
+			boolean has = this.shape.hasReportingReplica();
+			add("reporting", has ? Status.MET : Status.MISSED, has ? "included" : "lacking");
+		}
+	}
+
+	private void routing() {
+		if (this.answers.is("routing", "advanced")) {
+			boolean proxy = this.shape.design() == Design.FULL;
+			add("routing", proxy ? Status.MET : Status.MISSED, proxy ? "haproxy" : "no-proxy");
+		}
+		if (this.answers.is("routing", "pooling") || this.answers.is("pooler", "transaction", "session")) {
+			boolean pooled = this.shape.addOns().pooled();
+			this.verdicts.add(new Requirement(this.answers.is("routing", "pooling") ? "routing" : "pooler",
+					pooled ? Status.MET : Status.NOT_COVERED,
+					Message.of(pooled ? "verdict.pooler.included" : "verdict.pooler.lacking")));
+		}
+		if (this.shape.entry() == ClientAccess.MULTI_HOST && this.answers.is("drivers", "single-host", "unknown")) {
+			add("drivers", Status.NOT_COVERED, "no-address");
+		}
+	}
+
+	private void addOns() {
+		if (this.answers.is("backups", "own", "host", "s3")) {
+			included("backups", this.shape.addOns().backedUp());
+		}
+		if (this.answers.is("monitoring", "prometheus")) {
+			included("monitoring", this.shape.addOns().monitoring());
+		}
+		if (this.plan.advice().settings().value(ImportMethod.CHOICE) != ImportMethod.NONE) {
+			included("existing-data", this.shape.platform().installed());
+		}
+		if (this.answers.is("replication", "quorum") && !this.plan.synchronous().quorum()) {
+			add("replication", Status.NOT_COVERED, this.shape.single() ? "no-replica" : "old-patroni");
+		}
+	}
+
+	/** The question is about the cluster's hosts. A backup host has its own question. */
+	private void hostLimit() {
+		HostsAvailable limit = this.answers.get(HostsAvailable.CHOICE);
+		if (limit != HostsAvailable.EIGHT) {
+			int hosts = this.plan.hosts().size()
+					+ OtherSite.of(this.plan).map((other) -> other.inventory().hosts().size()).orElse(0);
+			int most = (limit == HostsAvailable.TWO) ? 2 : limit.most();
+			add(HostsAvailable.CHOICE.id(), (hosts <= most) ? Status.MET : Status.MISSED,
+					this.shape.addOns().backupHost() ? "beside-backups" : "count", hosts, most);
+		}
+	}
+
+	private void included(String question, boolean included) {
+		add(question, included ? Status.MET : Status.NOT_COVERED, included ? "included" : "lacking");
+	}
+
+	private boolean missed(String question, Optional<Finding> shortfall) {
+		shortfall.ifPresent(
+				(one) -> this.verdicts.add(new Requirement(question, Status.MISSED, Message.plain(one.message()))));
+		return shortfall.isPresent();
+	}
+
+	private void add(String question, Status status, String reason, Object... arguments) {
+		this.verdicts
+			.add(new Requirement(question, status, Message.of("verdict." + question + "." + reason, arguments)));
+	}
+
+	private static String names(List<Host> hosts, String between) {
+		return hosts.stream().map((host) -> host.name().value()).collect(Collectors.joining(between));
+	}
+
+}

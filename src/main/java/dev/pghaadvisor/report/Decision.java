@@ -1,0 +1,128 @@
+package dev.pghaadvisor.report;
+
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+import dev.pghaadvisor.advice.DesignForecast;
+import dev.pghaadvisor.advice.Recommendation;
+import dev.pghaadvisor.advice.Remedy;
+import dev.pghaadvisor.forecast.Assumptions;
+import dev.pghaadvisor.forecast.Requirement;
+import dev.pghaadvisor.forecast.Requirements;
+import dev.pghaadvisor.plan.ClusterPlan;
+import dev.pghaadvisor.plan.inventory.Built;
+import dev.pghaadvisor.plan.shape.Shape;
+import dev.pghaadvisor.rules.Design;
+import dev.pghaadvisor.text.Message;
+import dev.pghaadvisor.text.Messages;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * What a report opens with: whether the cluster meets each requirement, and what to
+ * order.
+ *
+ * @param gains what the simple design gains, or empty for any other cluster
+ * @param other the other design, or null if the answers or the hosts rule it out
+ */
+public record Decision(List<Verdict> requirements, List<Order> order, List<Message> gains,
+		@Nullable OtherDesign other) {
+
+	/** Blocked advice and reports before schema 10 have no verdicts. */
+	static final Decision NONE = new Decision(List.of(), List.of(), List.of(), null);
+
+	public Decision {
+		requirements = List.copyOf(requirements);
+		order = List.copyOf(order);
+		gains = List.copyOf(gains);
+	}
+
+	/**
+	 * A requirement's verdict.
+	 *
+	 * @param status met, missed or not-covered
+	 * @param fix the answers that the remedy leads up to
+	 */
+	public record Verdict(String question, Message title, String status, Message reason, @Nullable Remedy remedy,
+			ReportView.@Nullable Fix fix) {
+
+		public boolean met() {
+			return this.status.equals(Requirement.Status.MET.id());
+		}
+
+		public Message label() {
+			return Message.of("status." + this.status);
+		}
+
+		/** The verdict as one line of a file or a terminal. */
+		public String line() {
+			return "%s, %s: %s%s".formatted(this.title, this.status.replace('-', ' '), this.reason,
+					(this.remedy != null) ? " " + this.remedy.inYaml() : "");
+		}
+
+	}
+
+	/** A link to the same answers with the other design. */
+	public record OtherDesign(Message words, String query) {
+	}
+
+	static Decision of(Recommendation recommendation, @Nullable Assumptions assumptions) {
+		ClusterPlan plan = recommendation.plan();
+		if (plan == null) {
+			return NONE;
+		}
+		List<Requirement> requirements = (assumptions != null) ? Requirements.of(plan, assumptions)
+				: recommendation.requirements();
+		Shape shape = plan.shape();
+		Optional<DesignForecast> other = recommendation.designForecast(shape.design().other());
+		return new Decision(requirements.stream().map((one) -> verdict(one, recommendation)).toList(), Order.of(plan),
+				other.map((full) -> full.shape().services() - shape.services())
+					.filter((saved) -> shape.design() == Design.SIMPLE && saved > 1)
+					.map((saved) -> Message
+						.of(shape.entry().balanced() ? "decision.simplicity-balanced" : "decision.simplicity", saved))
+					.stream()
+					.toList(),
+				(other.isPresent() && plan.advice().given().isEmpty() && plan.advice().allows(shape.design().other()))
+						? other(recommendation, shape.design().other()) : null);
+	}
+
+	private static OtherDesign other(Recommendation recommendation, Design design) {
+		Map<String, String> query = new HashMap<>(recommendation.given());
+		query.put(Built.DESIGN, design.id());
+		return new OtherDesign(Message.of("decision.take-" + design.id()), ReportView.query(query));
+	}
+
+	private static Verdict verdict(Requirement requirement, Recommendation recommendation) {
+		// Remedies are found with the default assumptions.
+		Optional<Remedy> remedy = Optional.of(requirement)
+			.filter(recommendation.requirements()::contains)
+			.flatMap(recommendation.remedies());
+		return new Verdict(requirement.question(), Message.of("requirement." + requirement.question()),
+				requirement.status().id(), requirement.reason(), remedy.orElse(null),
+				ReportViews.fix(remedy.map(Remedy::answers).orElse(Map.of()), recommendation.advice()));
+	}
+
+	/** Such as "Meets 6 of 7 requirements". */
+	public String score() {
+		return Messages.text("decision.score", this.requirements.size() - unmet().size(), this.requirements.size());
+	}
+
+	public List<Verdict> unmet() {
+		return this.requirements.stream().filter((one) -> !one.met()).toList();
+	}
+
+	/**
+	 * Returns whether a requirement is met, or null if it wasn't asked for or isn't
+	 * covered.
+	 */
+	@Nullable Boolean kept(String question) {
+		return this.requirements.stream()
+			.filter((one) -> one.question().equals(question)
+					&& !one.status().equals(Requirement.Status.NOT_COVERED.id()))
+			.map(Verdict::met)
+			.findFirst()
+			.orElse(null);
+	}
+
+}

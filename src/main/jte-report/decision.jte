@@ -1,0 +1,25 @@
+@import dev.pghaadvisor.report.ReportView
+@import static dev.pghaadvisor.report.Markdown.*
+@param ReportView view
+@if(view.design() != null)
+@for(var gain : view.decision().gains())
+
+${text(gain.english())}
+@endfor
+
+## ${view.decision().score()}
+
+@for(var verdict : view.decision().requirements())
+- ${text(verdict.line())}
+@endfor
+@for(var risk : view.brief().mainRisk())
+
+**Main risk:** ${text(risk.message())}
+@endfor
+
+## What to order
+
+@for(var machines : view.decision().order())
+- ${text(machines.toString())}
+@endfor
+@endif

@@ -1,0 +1,11 @@
+@import dev.pghaadvisor.forecast.Requirements
+@param dev.pghaadvisor.bundle.Cluster cluster
+!{var unmet = Requirements.of(cluster.plan()).stream().filter((one) -> !one.met()).toList();}
+@if(!unmet.isEmpty())
+**These files don't meet all your requirements.** `report.html` says what to change.
+
+@for(var one : unmet)
+- `${one.question()}`: ${one.reason().english()}
+@endfor
+${"\n"}
+@endif

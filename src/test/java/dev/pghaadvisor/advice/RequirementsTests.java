@@ -1,0 +1,167 @@
+package dev.pghaadvisor.advice;
+
+import java.util.Map;
+import java.util.stream.Stream;
+
+import dev.pghaadvisor.forecast.Availability;
+import dev.pghaadvisor.forecast.Requirement;
+import dev.pghaadvisor.rules.Finding;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+import static dev.pghaadvisor.advice.Recommendations.ADVISOR;
+import static dev.pghaadvisor.advice.Recommendations.answers;
+import static dev.pghaadvisor.advice.Recommendations.hosts;
+import static org.assertj.core.api.Assertions.assertThat;
+
+/** Checks the verdicts, the changes that they offer, and the wizard's suggestions. */
+class RequirementsTests {
+
+	private static final String PAYMENTS = "criticality=mission-critical&rpo=zero&host-failures=two&team=dba-on-call";
+
+	@ParameterizedTest
+	@CsvSource(delimiter = '|', textBlock = """
+			rpo=zero | rpo | met | ''
+			rpo=zero&platform=debian-12 | rpo | met | ''
+			rpo=zero&sites=two | rpo | met | ''
+			rpo=zero&without-standby=continue | rpo | missed | without-standby=stop
+			rpo=zero&hosts=two-and-witness | rpo | missed | hosts=three
+			hosts=one&backups=none | availability | missed | backups=host
+			hosts=one | host-failures | missed | hosts=two-and-witness
+			hosts=one&criticality=internal | rto | not-covered | hosts=two-and-witness
+			availability=99.99 | availability | missed | team=dba-on-call
+			rto=30s | rto | missed | rto=45s
+			sites=two&hosts=three | hosts | missed | hosts=eight-or-more
+			network=routed&hosts=three | hosts | met | ''
+			network=routed&hosts=three | drivers | not-covered | hosts=five
+			platform=rhel-9&existing-data=same | existing-data | not-covered | platform=debian-13
+			platform=rhel-9&sites=two | sites | missed | platform=debian-13
+			routing=pooling&pooler=none | routing | not-covered | pooler=session
+			backups=own | backups | not-covered | ''
+			""")
+	void aVerdictComesWithTheSmallestChange(String query, String question, String status, String change) {
+		Recommendation advice = wizard(query, Map.of());
+		Requirement verdict = verdict(advice, question);
+		assertThat(verdict.status().id()).isEqualTo(status);
+		assertThat(advice.remedies().apply(verdict).map(Remedy::answers).orElse(Map.of())).isEqualTo(answers(change));
+	}
+
+	@ParameterizedTest
+	@CsvSource({ "'', replication=quorum&monitoring=prometheus&without-standby=continue",
+			"criticality=internal, replication=by-need&monitoring=none",
+			"criticality=internal&rpo=zero, replication=quorum&without-standby=stop",
+			"platform=debian-12&rpo=zero, replication=by-need&without-standby=stop", "sites=three, replication=by-need",
+			"workload=small, connections=under-100", "network=aws, backups=s3" })
+	void suggestionsFollowTheAnswers(String query, String suggested) {
+		assertThat(wizard(query, Map.of()).advice().answers().options()).containsAllEntriesOf(answers(suggested));
+	}
+
+	@Test
+	void theDefaultsAndPresetsMeetEveryRequirement() {
+		assertThat(wizard("", Map.of()).requirements()).hasSize(6).allMatch(Requirement::met);
+		ADVISOR.ruleBook()
+			.presets()
+			.forEach((preset) -> assertThat(ADVISOR.consult(preset.answers(), Map.of()).requirements()).as(preset.id())
+				.allMatch(Requirement::met));
+	}
+
+	@Test
+	void paymentsGetsTheSizeThatSurvivesEveryPair() {
+		Recommendation advice = wizard(PAYMENTS, Map.of());
+		assertThat(advice.plan().shape().size()).isEqualTo("full-4w");
+		assertThat(advice.advice().given()).isEmpty();
+		assertThat(verdict(advice, "host-failures").reason().english()).contains("any two",
+				"pg1, pg2, pg3, pg4, witness1");
+	}
+
+	@Test
+	void aRunningClusterIsToldWhichPairsStopIt() {
+		Recommendation advice = wizard(PAYMENTS, Map.of("size", "full-8"));
+		Requirement verdict = verdict(advice, "host-failures");
+		assertThat(verdict.reason().english()).endsWith("pairs: pg1 + pg2, pg1 + pg3, pg2 + pg3, lb1 + lb2.");
+		assertThat(advice.remedies().apply(verdict).orElseThrow().inYaml()).contains("5 hosts, with PostgreSQL on 4");
+	}
+
+	@Test
+	void suggestionsAndRisksFollowTheHostsThatWereEntered() {
+		Recommendation advice = wizard("rpo=zero", hosts("postgresql etcd", "postgresql etcd", "etcd"));
+		assertThat(advice.plan().synchronous().strict()).isFalse();
+		assertThat(verdict(advice, "rpo").missed()).isTrue();
+		assertThat(advice.warnings()).extracting(Finding::rule).contains("one-replica-only");
+		assertThat(ADVISOR.withExampleAddresses(advice).warnings().toString()).doesNotContain("db1");
+	}
+
+	@Test
+	void aStandbyWithoutHostsIsNotDescribed() {
+		assertThat(wizard("hosts=two", hosts("")).summary().title()).startsWith("One server");
+		Recommendation advice = wizard("sites=distant", hosts("", "", ""));
+		assertThat(advice.remedies().apply(verdict(advice, "sites")).orElseThrow().inYaml()).contains("standbyHosts");
+	}
+
+	@ParameterizedTest
+	@CsvSource({ "read-scaling=now, max_standby_streaming_delay, 15min, read-age",
+			"read-scaling=now, max_standby_streaming_delay, 15min, rto",
+			"read-scaling=now, max_standby_streaming_delay, -1, rto", "rpo=zero, synchronous_commit, local, rpo" })
+	void anOwnSettingThatMissesATargetIsAcceptedAndNamed(String query, String name, String value, String question) {
+		Recommendation advice = wizard(query, Map.of("postgresqlSettings", Map.of(name, value)));
+		Requirement verdict = verdict(advice, question);
+		assertThat(verdict.missed()).isTrue();
+		assertThat(advice.remedies().apply(verdict).orElseThrow().inYaml()).contains(name);
+	}
+
+	@ParameterizedTest
+	@ValueSource(strings = { "", "failure-domains=shared", "team=dba-on-call&failure-domains=shared", "team=none" })
+	void moreCopiesNeverRateWorse(String query) {
+		assertThat(Stream.of("hosts=three", "hosts=two", "hosts=one", "hosts=one&backups=none")
+			.map((layout) -> Availability.of(wizard(layout + "&" + query, Map.of()).plan()))
+			.map((year) -> year.machineSeconds() + year.peopleSeconds())).isSorted();
+	}
+
+	@ParameterizedTest
+	@CsvSource({ "'', simple-3", "derive=hardware, simple-3", "criticality=internal&workload=large, simple-3",
+			"read-scaling=planned, full-3", "derive=all, full-3" })
+	void hostsKeepTheDesignOfEarlierReleases(String query, String size) {
+		Recommendation advice = ADVISOR.consult(answers(query), hosts("", "", ""));
+		assertThat(advice.plan().shape().size()).isEqualTo(size);
+		assertThat(advice.keepsEarlierDesign()).isEqualTo(size.equals("simple-3"));
+		assertThat(advice.plan().synchronous().on()).isEqualTo(query.equals("derive=all"));
+	}
+
+	@Test
+	void aRunningClusterIsToldHowToOptIn() {
+		Recommendation advice = ADVISOR.consult(Map.of(), Map.of("size", "simple-3"));
+		assertThat(advice.plan().synchronous().on()).isFalse();
+		assertThat(advice.warnings().toString()).contains("replication: quorum", "the role haproxy");
+	}
+
+	@ParameterizedTest
+	@CsvSource({ "'', recommended, full-3", "derive=all, simple, simple-3", "criticality=lab, Full, full-3",
+			"routing=advanced, simple, full-3" })
+	void aNewClusterCanChooseItsDesignWhereTheAnswersAllowIt(String query, String design, String size) {
+		Map<String, Object> inventory = hosts("", "", "");
+		inventory.put("design", design);
+		assertThat(ADVISOR.consult(answers(query), inventory).plan().shape().size()).isEqualTo(size);
+	}
+
+	@Test
+	void aBackupHostWinsOverTheSuggestedBucket() {
+		assertThat(
+				wizard("network=aws", Map.of("backupHostAddress", "192.0.2.42")).plan().shape().addOns().backupHost())
+			.isTrue();
+	}
+
+	private static Recommendation wizard(String query, Map<String, ?> inventory) {
+		return ADVISOR.consult(answers(query + "&derive=all"), inventory);
+	}
+
+	private static Requirement verdict(Recommendation advice, String question) {
+		return advice.requirements()
+			.stream()
+			.filter((one) -> one.question().equals(question))
+			.findFirst()
+			.orElseThrow();
+	}
+
+}

@@ -5,3 +5,6 @@
 two-servers 2026-12-27T21:38:12Z 01-install:
   cause: With Patroni 3.0, site.yml read the new standby's shared settings before they were in etcd.
   fixed: "047997cd"
+no-loss 2026-12-28T02:14:13Z 00-set-up:
+  cause: The script ran pgbench without the password that the installation had just created.
+  fixed: "8e5ed53e"

@@ -2,6 +2,7 @@
 @import dev.pghaadvisor.plan.network.Ports
 @import dev.pghaadvisor.bundle.HostFiles
 @import dev.pghaadvisor.component.patroni.SizeConcerns
+@import dev.pghaadvisor.plan.settings.ImportMethod
 @param dev.pghaadvisor.bundle.Cluster cluster
 !{var memory = SizeConcerns.memory(cluster.plan());}
 # ${cluster.name()}: PostgreSQL ${cluster.platform().postgresql()} ${cluster.single() ? "on " + (cluster.hasStandbyServer() ? "two servers" : "one server") : "with high availability"}
@@ -35,6 +36,10 @@
 @endif
 @if(cluster.paired())
 **The standby's files are in `second/`.** Install this cluster first, then follow [STANDBY.md](STANDBY.md).
+
+@endif
+@if(cluster.plan().advice().settings().value(ImportMethod.CHOICE) != ImportMethod.NONE && !cluster.second())
+**To move your database in,** install this cluster on new hosts, leave it empty and follow [IMPORT.md](IMPORT.md).
 
 @endif
 @template.bundle.unmet(cluster = cluster)

@@ -16,6 +16,7 @@ import dev.pghaadvisor.plan.shape.Role;
 import dev.pghaadvisor.plan.shape.Shape;
 import dev.pghaadvisor.rules.Effect;
 import dev.pghaadvisor.rules.Finding;
+import dev.pghaadvisor.rules.Harm;
 import dev.pghaadvisor.rules.RuleSource;
 import dev.pghaadvisor.rules.Settings;
 
@@ -69,9 +70,9 @@ public final class Packages implements Component {
 	public static List<Finding> warnings(Platform platform) {
 		if (!platform.installed()) {
 			return List.of(new Finding("config-files-only", new Effect.Warn("Config files only, not installed on EL.",
-					"Follow the README on test hosts first. Set up PgBouncer, backups, monitoring, updates and certificate renewal yourself."),
-					Map.of(), "The lab can't run EL's packages or its SELinux policy, so there is no installer.",
-					List.of()));
+					"Follow the README on test hosts first. Set up PgBouncer, backups, monitoring, updates and certificate renewal yourself.",
+					Harm.GRAVE, Map.of()), Map.of(),
+					"The lab can't run EL's packages or its SELinux policy, so there is no installer.", List.of()));
 		}
 		List<Finding> warnings = new ArrayList<>();
 		PlatformProof proof = PlatformProof.of(platform, RECORDED);

@@ -4,7 +4,9 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
+import dev.pghaadvisor.plan.shape.AddOns;
 import dev.pghaadvisor.plan.shape.Role;
 import dev.pghaadvisor.report.ReportView.Machine;
 
@@ -95,7 +97,13 @@ public record Drawing(String entry, List<Tier> tiers, List<Node> others, long vo
 	}
 
 	static Drawing of(ReportView view) {
-		return of(view.machines(), entry(view));
+		boolean bucket = view.settings()
+			.stream()
+			.anyMatch((setting) -> setting.name().equals(AddOns.BACKUPS.id())
+					&& setting.value().equals(AddOns.Backups.S3.id()));
+		return of(Stream
+			.concat(view.machines().stream(), bucket ? Stream.of(new Machine("S3", "", List.of(), "")) : Stream.empty())
+			.toList(), entry(view));
 	}
 
 	public static Drawing of(List<Machine> all, String entry) {

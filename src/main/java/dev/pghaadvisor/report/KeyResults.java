@@ -196,12 +196,16 @@ final class KeyResults {
 	}
 
 	private static ReportView.Tile loss(DataLoss loss, Answers answers, @Nullable Boolean kept) {
+		int allowed = Shortfalls.allowedLoss(answers);
+		// A limit in seconds is answered in seconds.
+		boolean seconds = loss.possible() && allowed > 0;
 		String how = !loss.possible() ? Messages.text("tile.no-loss")
-				: loss.rare() ? Messages.text("tile.rare-loss")
+				: loss.rare() ? Messages.text(seconds ? "tile.rare-seconds" : "tile.rare-loss")
 						: "Usually under 1 s. %d MB of WAL covers %d s at peak load, and longer at quiet times."
 							.formatted(loss.megabytes(), loss.wholeSeconds());
-		return new ReportView.Tile("Data loss if the leader fails", loss.words(),
-				limit(Shortfalls.allowedLoss(answers), answers, "rpo") + how, kept);
+		return new ReportView.Tile("Data loss if the leader fails",
+				seconds ? "≤ %d s".formatted(loss.wholeSeconds()) : loss.words(), limit(allowed, answers, "rpo") + how,
+				kept);
 	}
 
 	private static ReportView.Tile year(Availability year, ClusterPlan plan, Optional<Availability> shared,

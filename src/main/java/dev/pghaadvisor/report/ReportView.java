@@ -142,10 +142,13 @@ public record ReportView(int schema, @Nullable String design, String headline, S
 		return this.changes.stream().filter((change) -> change.near() && !change.brief().isEmpty()).toList();
 	}
 
-	/** Questions answered "Unknown" whose real answer could change the design. */
+	/**
+	 * In reports without verdicts, the questions left at "Unknown" whose real answer
+	 * could change the design.
+	 */
 	public List<String> toFindOut() {
 		return this.answers.stream()
-			.filter((answer) -> answer.option().equals(UNKNOWN))
+			.filter((answer) -> answer.option().equals(UNKNOWN) && this.decision.requirements().isEmpty())
 			.filter((answer) -> flips().stream()
 				.anyMatch((change) -> !change.answers().getOrDefault(answer.id(), UNKNOWN).equals(UNKNOWN)))
 			.map(GivenAnswer::question)

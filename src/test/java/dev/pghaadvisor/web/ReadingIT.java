@@ -72,8 +72,9 @@ class ReadingIT extends BrowserTest {
 		Page reader = open(desktop());
 		reader.navigate(author.url());
 		assertThat(reader.innerText("main"))
-			.containsSubsequence("Proposed by: Platform team", "Created on", "Build the simple design", "Risks",
-					"Machines needed", "etcd records the current leader", "Open decisions", "Download the files")
+			.containsSubsequence("Proposed by: Platform team", "Created on", "Build the full design",
+					"Meets 4 of 4 requirements", "What to order", "Risks", "Machines needed",
+					"etcd records the current leader", "Open decisions", "Download the files")
 			.containsOnlyOnce("Download the files");
 	}
 
@@ -85,7 +86,8 @@ class ReadingIT extends BrowserTest {
 		assertThat(file.innerText()).contains("config.yml", "scope:");
 		page.locator("#rpo-zero").check();
 		file.locator("ins").first().waitFor();
-		assertThat(file.locator("ins").allInnerTexts()).anyMatch((line) -> line.contains("synchronous_mode: true"));
+		assertThat(file.locator("ins").allInnerTexts())
+			.anyMatch((line) -> line.contains("synchronous_mode_strict: true"));
 		assertThat(copy(file)).contains(file.locator("ins").allTextContents()).contains("# ");
 	}
 

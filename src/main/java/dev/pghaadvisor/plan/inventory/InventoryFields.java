@@ -28,6 +28,7 @@ import dev.pghaadvisor.plan.settings.PostgresSettings;
 import dev.pghaadvisor.plan.shape.AddOns;
 import dev.pghaadvisor.plan.shape.Balancer;
 import dev.pghaadvisor.plan.shape.ClientAccess;
+import dev.pghaadvisor.plan.shape.Platform;
 import dev.pghaadvisor.plan.shape.Role;
 import dev.pghaadvisor.plan.shape.Standby;
 import dev.pghaadvisor.rules.Design;
@@ -114,12 +115,13 @@ public final class InventoryFields {
 
 	public static final InventoryField<List<ImportedRole>> IMPORTED_ROLES = ofCluster("importedRoles",
 			FieldType.<ImportedRole>lines(), List.of())
-		.in(Group.CLUSTER, "Imported roles",
+		.in(Group.MAIN, "Imported roles",
 				"One role of your existing server per line, with its databases: shop shop. These roles keep their passwords.")
 		.described(
 				"Roles that import.yml brings along, each with its databases. They can connect from the application subnets, and keep their passwords.",
 				List.of("shop shop"))
-		.askedIf((settings, roles) -> settings.value(ImportMethod.CHOICE) != ImportMethod.NONE)
+		.askedIf((settings, roles) -> settings.value(ImportMethod.CHOICE) != ImportMethod.NONE
+				&& Platform.of(settings).installed())
 		.inLines()
 		.readBy(ImportedRole::read);
 
@@ -344,7 +346,8 @@ public final class InventoryFields {
 		.described(
 				"The hosts of the second site or server, in the order of the first cluster's hosts, then its backup host. Each line has a name, an address and optionally sshAddress=, sshPort=, sshUser= and interface=.",
 				List.of("pg4 198.51.100.11", "pg5 198.51.100.12", "pg6 198.51.100.13"))
-		.askedIf((settings, roles) -> settings.value(Standby.CHOICE) != Standby.NONE)
+		.askedIf((settings, roles) -> settings.value(Standby.CHOICE) != Standby.NONE
+				&& Platform.of(settings).installed())
 		.inLines()
 		.readBy(SecondSite::read);
 
@@ -353,7 +356,8 @@ public final class InventoryFields {
 		.in(Group.MAIN, "Standby's virtual IP",
 				"An unused address in the standby hosts' subnet (the prefix defaults to /24).")
 		.described("The second site's virtual IP", "198.51.100.100/24")
-		.askedIf(KEEPALIVED.and((settings, roles) -> settings.value(Standby.CHOICE) != Standby.NONE))
+		.askedIf(KEEPALIVED.and((settings, roles) -> settings.value(Standby.CHOICE) != Standby.NONE
+				&& Platform.of(settings).installed()))
 		.derived()
 		.existsIf((reader) -> reader.shape().entry() == ClientAccess.KEEPALIVED)
 		.readBy(InventoryReader::readStandbyVip);

@@ -124,10 +124,12 @@ record InventoryForm(Map<String, List<FormField>> groups, List<HostFields> hosts
 				.flatMap((group) -> groups.getOrDefault(group, List.of()).stream()),
 					hosts.stream().flatMap((host) -> host.fields().stream()))
 			.anyMatch((field) -> !field.error().isEmpty());
-		return new InventoryForm(groups, hosts, pasted, QuestionView
-			.all(new GivenAnswers(plan.advice().answers(), built, List.of(), true))
-			.filter((one) -> loaded || one.prompt().isAt(Prompt.Place.HOSTS) || ADD_ONS.contains(one.question().id()))
-			.toList(), messages(errors, reader.shown), built,
+		return new InventoryForm(groups, hosts, pasted,
+				QuestionView.all(new GivenAnswers(plan.advice().answers(), built, List.of(), true))
+					.filter((one) -> loaded || one.prompt().isAt(Prompt.Place.HOSTS)
+							|| ADD_ONS.contains(one.question().id()) && plan.shape().platform().installed())
+					.toList(),
+				messages(errors, reader.shown), built,
 				wrong || loaded && !(table && typed.containsKey(HostTable.CONFIRM) && !typed.containsKey("size")),
 				table);
 	}

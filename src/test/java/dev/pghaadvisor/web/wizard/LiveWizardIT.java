@@ -148,7 +148,7 @@ class LiveWizardIT extends BrowserTest {
 		answer(page, "criticality-lab");
 		assertThat(page.locator("#now-without-standby")).isVisible();
 		assertThat(page.locator("#suggested-backups")).hasText("Suggested: No backups");
-		assertThat(page.locator("#now-rto")).hasText("Minutes from what an outage costs");
+		assertThat(page.locator("#now-rto")).hasText("An hour from what an outage costs");
 		assertThat(changed(page)).containsText("What does an outage cost?");
 
 		page.locator("#now-rto").click();
@@ -254,7 +254,7 @@ class LiveWizardIT extends BrowserTest {
 		assertThat(changed(page)).containsText("ruled out every design");
 		assertThat(page.locator("#result")).containsText("Use CloudNativePG");
 		answer(page, "platform-debian-13");
-		assertThat(changed(page)).containsText("made the simple design possible, with 3 hosts.");
+		assertThat(changed(page)).containsText("made the full design possible, with 3 hosts.");
 	}
 
 	@Test

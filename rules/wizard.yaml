@@ -4,7 +4,7 @@
 # apply. List a question after the one that it is derived from. The first of its "cases" that matches wins over its "options".
 - { question: criticality, place: first }
 - { question: workload, place: first }
-- { question: existing-data, label: Existing database }
+- { question: existing-data, place: first, label: Existing database }
 - { question: write-load, label: Write load }
 - { question: work, label: Queries }
 - question: connections
@@ -56,7 +56,7 @@
     cases: [{ when: { criticality: [lab, internal] }, then: hour }]
 
 - { question: read-scaling, place: first }
-- { question: routing, place: first }
+- { question: routing, label: Pooling }
 - question: pooler
   label: PgBouncer
   when: { routing: [pooling, advanced] }
@@ -72,28 +72,27 @@
 - { question: drivers, label: Connection strings }
 - { question: reporting, label: Reporting replica, when: { hosts: [three, five, eight-or-more] } }
 
+- { question: sites, place: first, label: Sites }
 - question: failover-errors
   place: first
   derive: { from: criticality, on-request: true, note: from what an outage costs, options: { lab: tolerated, internal: tolerated } }
 - question: backups
-  place: first
   label: Backups
   derive:
     from: criticality
     note: from what an outage costs
     options: { internal: host, business: host, revenue: host, mission-critical: host }
     cases: [{ when: { criticality: [internal, business, revenue, mission-critical], network: [aws] }, then: s3 }]
-- { question: sites, label: Sites }
 - { question: host-failures, label: Simultaneous failures, when: { hosts: [five, eight-or-more] } }
 - { question: failure-domains, label: Hardware }
 - question: watchdog
   label: Watchdog
   derive: { from: criticality, note: from what an outage costs, options: { revenue: by-need, mission-critical: by-need } }
 
+- { question: hosts, place: first }
 - { question: network, place: first }
 - { question: load-balancer, place: follow-up, when: { network: [same-l2, routed, openstack], drivers: [single-host, unknown] }, label: Existing load balancer }
 - { question: platform, place: first }
-- { question: hosts, place: first }
 - { question: team, place: first }
 - question: monitoring
   label: Monitoring

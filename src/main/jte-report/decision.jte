@@ -22,4 +22,7 @@ ${text(gain.english())}
 @for(var machines : view.decision().order())
 - ${text(machines.toString())}
 @endfor
+@for(var condition : view.decision().migration())
+- ${text(condition.english())}
+@endfor
 @endif

@@ -21,6 +21,9 @@ What to order:
 @for(var machines : view.decision().order())
 - ${machines.toString()}
 @endfor
+@for(var condition : view.decision().migration())
+- ${condition.english()}
+@endfor
 ${"\n" + String.join("\n", brief.drawing().lines()).indent(4).replace("    \n", "\n")}
 @for(var tile : view.tiles())
 - ${tile.about()}: ${tile.value()}${tile.missed() ? " (missed)" : ""}. ${tile.wish()}

@@ -26,7 +26,7 @@
     for (const field of document.querySelectorAll('#questions :is([data-private], [name=_csrf])')) {
       answers.delete(field.name);
     }
-    for (const link of document.querySelectorAll('header nav a:not([hreflang]), footer a')) {
+    for (const link of document.querySelectorAll('header nav a:not([hreflang], [data-plain]), footer a')) {
       link.search = answers;
     }
   };

@@ -19,6 +19,7 @@ import dev.pghaadvisor.rules.Finding;
 import dev.pghaadvisor.rules.Harm;
 import dev.pghaadvisor.rules.RuleSource;
 import dev.pghaadvisor.rules.Settings;
+import dev.pghaadvisor.text.Messages;
 
 /**
  * Sets up the PGDG repository, and warns about platforms that haven't been tested in the
@@ -69,7 +70,7 @@ public final class Packages implements Component {
 	/** Warnings about a platform, for the report and the bundle. */
 	public static List<Finding> warnings(Platform platform) {
 		if (!platform.installed()) {
-			return List.of(new Finding("config-files-only", new Effect.Warn("Config files only, not installed on EL.",
+			return List.of(new Finding("config-files-only", new Effect.Warn(Messages.text("platform.config-only"),
 					"Follow the README on test hosts first. Set up PgBouncer, backups, monitoring, updates and certificate renewal yourself.",
 					Harm.GRAVE, Map.of()), Map.of(),
 					"The lab can't run EL's packages or its SELinux policy, so there is no installer.", List.of()));

@@ -23,18 +23,20 @@ import org.jspecify.annotations.Nullable;
  * What a report opens with: whether the cluster meets each requirement, and what to
  * order.
  *
+ * @param migration the conditions for moving an existing database in, if there is one
  * @param gains what the simple design gains, or empty for any other cluster
  * @param other the other design, or null if the answers or the hosts rule it out
  */
-public record Decision(List<Verdict> requirements, List<Order> order, List<Message> gains,
+public record Decision(List<Verdict> requirements, List<Order> order, List<Message> migration, List<Message> gains,
 		@Nullable OtherDesign other) {
 
 	/** Blocked advice and reports before schema 10 have no verdicts. */
-	static final Decision NONE = new Decision(List.of(), List.of(), List.of(), null);
+	static final Decision NONE = new Decision(List.of(), List.of(), List.of(), List.of(), null);
 
 	public Decision {
 		requirements = List.copyOf(requirements);
 		order = List.copyOf(order);
+		migration = List.copyOf(migration);
 		gains = List.copyOf(gains);
 	}
 
@@ -77,6 +79,7 @@ public record Decision(List<Verdict> requirements, List<Order> order, List<Messa
 		Shape shape = plan.shape();
 		Optional<DesignForecast> other = recommendation.designForecast(shape.design().other());
 		return new Decision(requirements.stream().map((one) -> verdict(one, recommendation)).toList(), Order.of(plan),
+				Steps.importConditions(plan),
 				other.map((full) -> full.shape().services() - shape.services())
 					.filter((saved) -> shape.design() == Design.SIMPLE && saved > 1)
 					.map((saved) -> Message

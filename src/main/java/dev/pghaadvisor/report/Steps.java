@@ -56,12 +56,27 @@ final class Steps {
 	/** The method and its reason, the copy time, the write outage and the way back. */
 	private static List<Message> migration(ClusterPlan plan) {
 		ImportMethod method = plan.advice().settings().value(ImportMethod.CHOICE);
-		Rebuild copy = Rebuild.of(plan);
-		// A physical copy is made twice, first from the source and then by the replicas.
-		// Loading rows and their indexes is guessed to take twice as long as that.
-		long hours = Math.max(1, Math.round(copy.hours() * ((method == ImportMethod.PHYSICAL) ? 2 : 4)));
-		return (method == ImportMethod.NONE) ? List.of() : List
-			.of(Message.of("step.import-" + method.id(), copy.gigabytes(), hours), Message.of("step.cut-over"));
+		return (method == ImportMethod.NONE) ? List.of()
+				: List.of(Message.of("step.import-" + method.id(), Rebuild.of(plan).gigabytes(), hours(plan, method)),
+						Message.of("step.cut-over"),
+						Message.of((plan.shape().single() || plan.advice().answers().is("existing-data", "managed"))
+								? "step.keep-old-server" : "step.reuse-old-server"));
+	}
+
+	/** What an import needs, which can change the budget or the downtime. */
+	static List<Message> importConditions(ClusterPlan plan) {
+		ImportMethod method = plan.advice().settings().value(ImportMethod.CHOICE);
+		return (method == ImportMethod.NONE || !plan.shape().platform().installed()) ? List.of()
+				: List.of(Message.of("import.new-hosts"), Message.of("import.conditions-" + method.id(),
+						Rebuild.of(plan).gigabytes(), hours(plan, ImportMethod.LOGICAL)));
+	}
+
+	/**
+	 * A physical copy is made twice, first from the source and then by the replicas.
+	 * Loading rows and their indexes is guessed to take twice as long as that.
+	 */
+	private static long hours(ClusterPlan plan, ImportMethod method) {
+		return Math.max(1, Math.round(Rebuild.of(plan).hours() * ((method == ImportMethod.PHYSICAL) ? 2 : 4)));
 	}
 
 	/**

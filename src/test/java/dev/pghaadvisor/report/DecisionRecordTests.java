@@ -44,4 +44,11 @@ class DecisionRecordTests {
 		return Markdown.render("adr", new DecisionRecord(view));
 	}
 
+	@Test
+	void statesTheConditionsOfAnImportBeforeTheConsequences() {
+		assertThat(record(WRITER.view(Recommendations.ADVISOR.consult(Map.of("existing-data", "other"), Map.of()))))
+			.containsSubsequence("What to order", "All hosts must be new", "A dump of 500 GB stops writes",
+					"## Consequences");
+	}
+
 }

@@ -148,8 +148,10 @@ class DocumentsTests {
 				new Alternatives(List.of(), List.of(new Alternatives.Setup(HOSTILE, 1, HOSTILE, HOSTILE))),
 				List.of(new ReportView.Contrast(HOSTILE, List.of(HOSTILE, HOSTILE))),
 				new ReportView.Facts(HOSTILE, List.of(Message.plain(HOSTILE)), List.of(Message.plain(HOSTILE)), false),
-				new Decision(List.of(new Decision.Verdict(HOSTILE, Message.plain(HOSTILE), "missed",
-						Message.plain(HOSTILE), null, notice.fix())), view.decision().order(), List.of(), null));
+				new Decision(
+						List.of(new Decision.Verdict(HOSTILE, Message.plain(HOSTILE), "missed", Message.plain(HOSTILE),
+								null, notice.fix())),
+						view.decision().order(), List.of(Message.plain(HOSTILE)), List.of(), null));
 	}
 
 	private static String text(byte[] bytes) {

@@ -14,9 +14,9 @@ import java.util.stream.Stream;
 
 import com.microsoft.playwright.Download;
 import com.microsoft.playwright.Page;
-import com.microsoft.playwright.options.LoadState;
 import com.microsoft.playwright.Response;
 import com.microsoft.playwright.options.FilePayload;
+import com.microsoft.playwright.options.LoadState;
 import dev.pghaadvisor.support.Heavy;
 import dev.pghaadvisor.support.Requirement;
 import dev.pghaadvisor.support.Requires;
@@ -69,11 +69,12 @@ class WizardIT extends BrowserTest {
 
 		page.getByText("Start with the questions").click();
 		LiveWizard.answer(page, "hosts-three");
-		LiveWizard.answer(page, "backups-none");
+
 		page.getByText("Show the recommendation").click();
 		page.getByText("Enter your hosts").click();
 		page.locator("#hostList").fill("vm1 10.8.0.11\nvm2 10.8.0.12\nvm3 10.8.0.13");
 		page.locator("#vip").fill("10.8.0.10");
+		page.locator("#backupHostAddress").fill("10.8.0.41");
 		page.getByText("Create the report and the files").click();
 		Download download = page.waitForDownload(() -> page.getByText("Download the files (zip").click());
 
@@ -321,6 +322,13 @@ class WizardIT extends BrowserTest {
 
 	private static String sha256(byte[] bytes) throws NoSuchAlgorithmException {
 		return HexFormat.of().formatHex(MessageDigest.getInstance("SHA-256").digest(bytes));
+	}
+
+	@Test
+	void theQuestionsFitOnTwoScreens() {
+		Page page = open(desktop().setViewportSize(1440, 1000));
+		page.navigate("/advisor");
+		assertThat((int) page.evaluate("() => document.documentElement.scrollHeight")).isLessThanOrEqualTo(2000);
 	}
 
 }

@@ -37,13 +37,13 @@ class ShortWizardTests {
 
 		assertThat(prompts).filteredOn((prompt) -> prompt.isAt(Prompt.Place.FIRST))
 			.extracting(Prompt::question)
-			.containsExactly("criticality", "workload", "availability", "rpo", "read-scaling", "routing",
-					"failover-errors", "backups", "network", "platform", "hosts", "team");
+			.containsExactly("criticality", "workload", "existing-data", "availability", "rpo", "read-scaling", "sites",
+					"failover-errors", "hosts", "network", "platform", "team");
 		assertThat(prompts).filteredOn((prompt) -> prompt.isAt(Prompt.Place.FOLLOW_UP))
 			.noneMatch((prompt) -> prompt.label().isEmpty());
 		assertThat(this.mvc.get().uri("/advisor")).bodyText()
 			.containsSubsequence("<h2>Workload", "Write load", "<h2>SLA", "Outage limit", "<h2>Read scaling",
-					"<h2>Failure tolerance", "Sites", "<h2>Your environment");
+					"<h2>Failure tolerance", "Backups", "<h2>Your environment");
 		assertThat(prompts).as("questions without a valid entry in wizard.yaml")
 			.noneMatch((prompt) -> prompt.place().isEmpty() && prompt.label().isEmpty());
 	}

@@ -89,10 +89,19 @@ class BundleCheckIT {
 	}
 
 	private static void passes(Check check, UnpackedBundle bundle) {
-		bundle.paths().stream().filter(check::reads).forEach((path) -> {
-			Output output = check.of(bundle.rootOf(path), bundle.pathOf(path));
-			assertThat(output.exit()).describedAs("%s says about %s:%n%s", check, path, output.text()).isZero();
-		});
+		// Hosts of one kind have the same Python files.
+		Stream<String> paths = bundle.paths()
+			.stream()
+			.filter(check::reads)
+			.filter((path) -> !(EnumSet.of(Check.PYTHON, Check.PYTHON_MODULE).contains(check)
+					&& path.matches("hosts/[a-z]+[2-9]/.*")));
+		paths.collect(Collectors.groupingBy((path) -> (check.takesSeveral() && !path.startsWith("hosts/")) ? "" : path))
+			.values()
+			.forEach((together) -> {
+				Output output = check.of(bundle.rootOf(together.get(0)),
+						together.stream().map(bundle::pathOf).toArray(String[]::new));
+				assertThat(output.exit()).describedAs("%s says about %s:%n%s", check, together, output.text()).isZero();
+			});
 	}
 
 	@TestFactory

@@ -206,7 +206,7 @@ enum Check {
 			"(site|switchover|import|promote|reshape|replace|verify|drill|renew|rotate|restore|cancel-restore|recover|rehearse|update|upgrade|rollback)\\.yml",
 			"""
 					cd "$(dirname "$1")"
-					complaints=$(ansible-playbook --syntax-check "$1" 2>&1 >/dev/null) || { echo "$complaints"; exit 1; }
+					complaints=$(ansible-playbook --syntax-check "$@" 2>&1 >/dev/null) || { echo "$complaints"; exit 1; }
 					[ -z "$complaints" ] || { echo "$complaints"; exit 1; }
 					""",
 			"- hosts: all\n  tasks:\n    - no_such_module:\n"),
@@ -227,7 +227,8 @@ enum Check {
 			"[unclosed\n"),
 
 	DATA("(topology|dashboard)\\.json|answers\\.yaml|(tasks|plays)/.*\\.yml|hosts/.*/pg-ha/roles\\.yml",
-			"python3 -c 'import sys, yaml; yaml.safe_load(open(sys.argv[1]))' \"$1\"", "}}\n"),
+			"python3 -c 'import sys, yaml; [yaml.load(open(name), yaml.CSafeLoader) for name in sys.argv[1:]]' \"$@\"",
+			"}}\n"),
 
 	CHECKSUMS("SHA256SUMS", "cd \"$(dirname \"$1\")\" && sha256sum --strict --quiet -c \"$1\"",
 			"0000000000000000000000000000000000000000000000000000000000000000  README.md\n");
@@ -249,9 +250,17 @@ enum Check {
 		return this.path.matcher(pathInBundle).matches();
 	}
 
-	/** Checks the file at the given path in the root file system. */
-	Output of(Root root, String path) {
-		return root.script(this.script, path).run();
+	/**
+	 * Returns whether one call checks several files, which saves starting the program for
+	 * each.
+	 */
+	boolean takesSeveral() {
+		return this.script.contains("\"$@\"");
+	}
+
+	/** Checks the files at the given paths in the root file system. */
+	Output of(Root root, String... paths) {
+		return root.script(this.script, paths).run();
 	}
 
 	/**

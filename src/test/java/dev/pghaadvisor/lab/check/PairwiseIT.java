@@ -6,6 +6,7 @@ import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.EnumMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -14,6 +15,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Supplier;
+import java.util.regex.Pattern;
 
 import dev.pghaadvisor.advice.Advisor;
 import dev.pghaadvisor.bundle.Bundle;
@@ -59,6 +61,9 @@ class PairwiseIT {
 	/** One host of each kind, with its example address. */
 	private static final Map<String, String> HOSTS = Map.of("pg1", "192.0.2.11", "etcd1", "192.0.2.21", "lb1",
 			"192.0.2.31", "backup1", "192.0.2.41");
+
+	/** Files that only differ in their comments are checked once. */
+	private static final Pattern COMMENT = Pattern.compile("(?m)^[ \\t]*# (?!shellcheck).*\\n");
 
 	private static final String BUNDLE = "/root/bundle/";
 
@@ -202,14 +207,20 @@ class PairwiseIT {
 				write(host.file("/" + parts[2]), file);
 			}
 		}
+		Map<Check, List<String>> together = new EnumMap<>(Check.class);
 		for (BundleFile file : bundle.files().values()) {
 			String[] parts = file.path().split("/", 3);
 			Root host = (parts.length == 3) ? roots.get(parts[1]) : person;
 			for (Check check : Check.values()) {
-				if (host != null && check.reads(file.path())
-						&& this.read.add(platform + " " + check + " " + file.path() + file.text())) {
+				if (host != null && check.reads(file.path()) && this.read
+					.add(platform + " " + check + " " + file.path() + COMMENT.matcher(file.text()).replaceAll(""))) {
 					String path = (parts.length == 3) ? "/" + parts[2] : BUNDLE + file.path();
-					note(timed(check.name(), () -> check.of(host, path)), check + " about " + file.path(), answers);
+					if (host == person && check.takesSeveral()) {
+						together.computeIfAbsent(check, (first) -> new ArrayList<>()).add(path);
+					}
+					else {
+						note(timed(check.name(), () -> check.of(host, path)), check + " about " + file.path(), answers);
+					}
 				}
 			}
 			if (host != null && file.path().endsWith("/patroni/config.yml")
@@ -221,6 +232,9 @@ class PairwiseIT {
 				}
 			}
 		}
+		together
+			.forEach((check, paths) -> note(timed(check.name(), () -> check.of(person, paths.toArray(String[]::new))),
+					check + " about " + paths, answers));
 	}
 
 	/** Extracts the PostgreSQL settings from a Patroni config file. */

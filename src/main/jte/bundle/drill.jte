@@ -103,7 +103,7 @@
     <<: *drill
     leader: "{{ hostvars[groups.postgresql[0]].leader }}"
     candidate: "{{ hostvars[groups.postgresql[0]].candidate }}"
-    synchronous: ${cluster.plan().synchronous().on()}
+    synchronous: ${cluster.plan().synchronous().on() && cluster.plan().unsafeSettings().isEmpty()}
     # Expected write outage, in seconds.
     forecasts:
       switchover: {best: ${switchover.best()}, expected: ${switchover.expected()}, worst: ${switchover.worst()}}
@@ -326,7 +326,9 @@
           - "{{ promise }}"
           - "{{ (leader ~ ' was back before its lock expired, so no other member took over. This was not a failover.') if quick | bool else '' }}"
           - "{{ ('The table ' ~ result.tableLeft ~ ' could not be dropped.') if result.tableLeft else '' }}"
-        @if(cluster.plan().synchronous().strict())
+        @if(!cluster.plan().unsafeSettings().isEmpty())
+        promise: "With your value for ${String.join(", ", cluster.plan().unsafeSettings())}, a failure can lose committed transactions."
+        @elseif(cluster.plan().synchronous().strict())
         promise: "Guarantee: no committed transaction is lost."
         @elseif(cluster.plan().synchronous().on())
         promise: >-

@@ -140,7 +140,7 @@ Then test a real failure, before anyone depends on the cluster:
 
     ansible-playbook drill.yml -e drill=poweroff -e really=yes
 
-This drill resets the leader's host without a shutdown, and the host reboots. Without `really=yes`, the drill only shows which host it would reset. @if(cluster.plan().synchronous().on())The drill fails if a committed transaction was lost.@else${"**Without synchronous replication, committed transactions can be lost.** The drill reports the loss but doesn't fail."}@endif
+This drill resets the leader's host without a shutdown, and the host reboots. Without `really=yes`, the drill only shows which host it would reset. @if(!cluster.plan().unsafeSettings().isEmpty())**Your own settings can lose committed transactions,** so the guarantee in the sample output doesn't apply.@elseif(cluster.plan().synchronous().on())The drill fails if a committed transaction was lost.@else${"**Without synchronous replication, committed transactions can be lost.** The drill reports the loss but doesn't fail."}@endif
 
 The drill waits until another member takes over. The drill then waits up to ten minutes (`-e back_within=SECONDS`) for the host to rejoin as a replica. Some hosts stay off until you switch them on. If the host returns within the ${cluster.plan().patroni().ttl()} s TTL, it might become the leader again before another member takes over. The drill reports whether that happened.
 

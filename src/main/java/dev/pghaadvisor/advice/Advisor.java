@@ -18,13 +18,13 @@ import dev.pghaadvisor.forecast.evidence.Evidence;
 import dev.pghaadvisor.forecast.evidence.Measurements;
 import dev.pghaadvisor.plan.ClusterPlan;
 import dev.pghaadvisor.plan.inventory.InvalidInventoryException;
-import dev.pghaadvisor.plan.inventory.Probes;
 import dev.pghaadvisor.plan.settings.PatroniTimers;
 import dev.pghaadvisor.plan.settings.PostgresSettings;
 import dev.pghaadvisor.plan.settings.Synchronous;
 import dev.pghaadvisor.plan.shape.Balancer;
 import dev.pghaadvisor.plan.shape.ClientAccess;
 import dev.pghaadvisor.plan.shape.Footprint;
+import dev.pghaadvisor.plan.shape.Nodes;
 import dev.pghaadvisor.plan.shape.Shape;
 import dev.pghaadvisor.questionnaire.Answers;
 import dev.pghaadvisor.questionnaire.Question;
@@ -181,16 +181,19 @@ public final class Advisor {
 		DesignForecast own = this.measurements.designForecast(ClusterFacts.of(plan), plan.balancer());
 		Design other = plan.shape().design().other();
 		return (plan.shape().single() || others.value(Footprint.CHOICE).design() != other) ? List.of(own)
-				: List.of(own, otherDesign(other, others, plan.inventory().probes()));
+				: List.of(own, otherDesign(other, others, plan));
 	}
 
 	/** Forecasts outages for the design that is not recommended. */
-	private DesignForecast otherDesign(Design other, Settings settings, @Nullable Probes probes) {
-		Shape shape = Shape.of(other, settings);
+	private DesignForecast otherDesign(Design other, Settings settings, ClusterPlan plan) {
+		Shape ruled = Shape.of(other, settings);
+		Shape shape = plan.shape().hasExistingEtcd() ? ruled.with(new Nodes(OwnLayout.withoutEtcd(ruled.nodes(), 0)))
+				: ruled;
 
 		Balancer balancer = shape.entry().balanced() ? settings.value(Balancer.CHOICE).orElse(null) : null;
-		return this.measurements.designForecast(ClusterFacts.of(shape, PatroniTimers.of(settings),
-				Synchronous.of(settings), settings.value(PostgresSettings.REPLICATION_TIMEOUT), probes), balancer);
+		return this.measurements
+			.designForecast(ClusterFacts.of(shape, PatroniTimers.of(settings), Synchronous.of(settings),
+					settings.value(PostgresSettings.REPLICATION_TIMEOUT), plan.inventory().probes()), balancer);
 	}
 
 }

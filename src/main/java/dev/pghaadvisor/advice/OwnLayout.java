@@ -70,7 +70,7 @@ final class OwnLayout {
 	 * If the hosts don't match the usual layout's other hosts, all of them run
 	 * PostgreSQL.
 	 */
-	private static List<Set<Role>> withoutEtcd(Nodes usual, int hosts) {
+	static List<Set<Role>> withoutEtcd(Nodes usual, int hosts) {
 		List<Set<Role>> others = usual.roles()
 			.stream()
 			.map((host) -> host.stream().filter((role) -> role != Role.ETCD).collect(Collectors.toSet()))

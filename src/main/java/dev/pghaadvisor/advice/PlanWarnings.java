@@ -35,7 +35,9 @@ final class PlanWarnings {
 
 	static List<Finding> of(RuleBook book, ClusterPlan plan) {
 		List<Finding> warnings = new ArrayList<>();
-		ruled(book, plan).filter((finding) -> applies(finding, plan.shape())).forEach(warnings::add);
+		ruled(book, plan).filter((finding) -> applies(finding, plan.shape()))
+			.filter((finding) -> plan.unsafeSettings().isEmpty() || !finding.rule().contains("commits-wait"))
+			.forEach(warnings::add);
 		plan.parts().forEach((part) -> warnings.addAll(part.concerns(plan)));
 		warnings.addAll(Shortfalls.of(plan, Forecasts.of(plan)));
 		return warnings;

@@ -67,6 +67,15 @@ public record Recommendation(Advice advice, List<Counterfactual> counterfactuals
 		return this.warnings.stream().anyMatch((finding) -> finding.rule().equals(ChosenDesign.KEPT));
 	}
 
+	/**
+	 * Returns whether the first warning says that the hosts or the user's choice overrode
+	 * the rules.
+	 */
+	public boolean hasLayoutNotice() {
+		return !this.warnings.isEmpty()
+				&& this.warnings.get(0).rule().matches("(running-cluster|roles-decide|hosts-decide|design)-.*");
+	}
+
 	/** Counts the missed targets. */
 	public long missed() {
 		return this.requirements.stream().filter(Requirement::missed).count();

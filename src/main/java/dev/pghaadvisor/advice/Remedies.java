@@ -2,6 +2,7 @@ package dev.pghaadvisor.advice;
 
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.EnumSet;
 import java.util.HashMap;
 import java.util.Iterator;
 import java.util.LinkedHashMap;
@@ -21,9 +22,12 @@ import dev.pghaadvisor.plan.OtherSite;
 import dev.pghaadvisor.plan.Reads;
 import dev.pghaadvisor.plan.inventory.Built;
 import dev.pghaadvisor.plan.inventory.InvalidInventoryException;
+import dev.pghaadvisor.plan.shape.HostsAvailable;
 import dev.pghaadvisor.plan.shape.Nodes;
+import dev.pghaadvisor.plan.shape.Role;
 import dev.pghaadvisor.questionnaire.Answers;
 import dev.pghaadvisor.questionnaire.Question;
+import dev.pghaadvisor.rules.Design;
 import dev.pghaadvisor.rules.RuleBook;
 import dev.pghaadvisor.text.Message;
 
@@ -89,10 +93,21 @@ final class Remedies {
 		boolean own = this.plan.advice().given().isPresent() || !this.plan.inventory().isExample();
 		Map<String, String> same = Built.of(this.plan.shape()).toMap();
 		Set<String> missed = new Trial(Map.of(), this.plan.shape().nodes(), Requirements.of(this.plan)).missed();
+		List<Map<String, String>> layouts = new ArrayList<>();
+		if (own) {
+			layouts.add(same);
+			oneRoleMore().keySet().forEach((nodes) -> layouts.add(new Built(nodes, this.plan.shape().entry()).toMap()));
+		}
+		layouts.add(Map.of());
 		Predicate<Trial> meets = (trial) -> trial.meets(question);
 		for (Predicate<Trial> good : List.of(meets.and((trial) -> missed.containsAll(trial.missed())), meets)) {
-			for (Map<String, String> layout : own ? List.of(same, Map.<String, String>of())
-					: List.of(Map.<String, String>of())) {
+			if (!own && trial(Map.of(), Map.of()).filter(good).isEmpty()
+					&& trial(Map.of(), Map.of(Built.DESIGN, Design.FULL.id())).filter(good)
+						.filter((trial) -> trial.nodes().hosts() <= this.plan.hosts().size())
+						.isPresent()) {
+				return Optional.of(new Remedy(Message.of("remedy.full-design"), Map.of()));
+			}
+			for (Map<String, String> layout : layouts) {
 				Optional<Trial> smallest = smallest(levers(question), layout, good);
 				if (smallest.isPresent()) {
 					return Optional.of(remedy(question, smallest.get(), own));
@@ -100,6 +115,26 @@ final class Remedies {
 			}
 		}
 		return requirement.missed() ? Optional.of(lowered(question, same)) : Optional.empty();
+	}
+
+	/**
+	 * The safe layouts in which one host has one more role, or that have one more host.
+	 */
+	private Map<Nodes, Message> oneRoleMore() {
+		Nodes nodes = this.plan.shape().nodes();
+		List<Role> roles = nodes.single() ? List.of() : List.of(Role.HAPROXY, Role.POSTGRESQL);
+		Map<Nodes, Message> layouts = new LinkedHashMap<>();
+		roles.forEach(
+				(role) -> nodes.roles().stream().distinct().filter((host) -> !host.contains(role)).forEach((host) -> {
+					int index = nodes.roles().indexOf(host);
+					List<Set<Role>> hosts = new ArrayList<>(nodes.roles());
+					hosts.set(index, EnumSet.of(role, host.toArray(Role[]::new)));
+					layouts.put(new Nodes(hosts),
+							Message.of("remedy.role", this.plan.hosts().get(index).name().value(), role.id()));
+				}));
+		roles.forEach((role) -> layouts.put(nodes.plus(1, role), Message.of("remedy.host", role.id())));
+		layouts.keySet().removeIf((layout) -> layout.unsafe().isPresent());
+		return layouts;
 	}
 
 	private Map<String, List<String>> levers(String question) {
@@ -154,11 +189,11 @@ final class Remedies {
 	private Remedy remedy(String question, Trial trial, boolean own) {
 		Nodes nodes = trial.nodes();
 		boolean answered = !trial.change().isEmpty();
-		if (own && !nodes.equals(this.plan.shape().nodes())) {
-			return new Remedy(
-					Message.of(answered ? "remedy.layout-and-answers" : "remedy.layout",
-							Message.of("remedy." + nodes.design().id(), nodes.hosts(), nodes.databases())),
-					trial.change());
+		if (!nodes.equals(this.plan.shape().nodes())
+				&& (own || !trial.change().containsKey(HostsAvailable.CHOICE.id()))) {
+			Message layout = Message.of("remedy." + nodes.design().id(), nodes.hosts(), nodes.databases());
+			return new Remedy(Message.of(answered ? "remedy.layout-and-answers" : "remedy.layout",
+					own ? oneRoleMore().getOrDefault(nodes, layout) : layout), trial.change());
 		}
 		return new Remedy(answered ? Message.of("remedy.answers") : inInventory(question), trial.change());
 	}
@@ -168,7 +203,7 @@ final class Remedies {
 	 * in the user's.
 	 */
 	private Message inInventory(String question) {
-		if (question.equals("rpo") && !this.plan.shape().single()) {
+		if (question.equals("rpo") && !this.plan.unsafeSettings().isEmpty()) {
 			return Message.of("remedy.own-settings", String.join(", ", this.plan.unsafeSettings()));
 		}
 		if (question.matches("rto|read-age") && Reads.ownDelay(this.plan).isPresent()) {

@@ -93,13 +93,13 @@ final class SizeOptions {
 	}
 
 	/**
-	 * After the failures that the user named, a proxy must be left, and in strict mode a
-	 * standby.
+	 * After the failures that the user named, a proxy must be left, and for strict mode
+	 * or quorum commit a standby.
 	 */
 	private static boolean keepsWriting(Nodes nodes, ClusterPlan plan) {
 		int failed = (plan.advice().answers().get(HostFailures.CHOICE) == HostFailures.TWO) ? 2 : 1;
 		return nodes.dedicated(Role.HAPROXY) != failed
-				&& (!plan.synchronous().strict() || nodes.databases() - failed > 1);
+				&& (!(plan.synchronous().strict() || plan.synchronous().quorum()) || nodes.databases() - failed > 1);
 	}
 
 }

@@ -89,7 +89,7 @@ record Sizing(Advice advice, @Nullable Nodes nodes, Map<String, ?> inventory, Li
 			sized = laidOut(book, asked.knowing(facts), stated);
 		}
 		List<Finding> notices = new ArrayList<>(sized.notices);
-		if (Built.isIn(inventory) || EarlierAdvice.appliesTo(asked, inventory)) {
+		if (Built.isIn(inventory) || !stated.hosts().isEmpty()) {
 			EarlierAdvice.replication(asked, facts).ifPresent(notices::add);
 		}
 		// A running cluster keeps the hardware that its files were tuned for.
@@ -184,7 +184,7 @@ record Sizing(Advice advice, @Nullable Nodes nodes, Map<String, ?> inventory, Li
 					"Run reshape.yml instead of site.yml. It shows what will restart before it changes anything.",
 					"The roles differ from those that the cluster was built with.")
 					: notice("roles-decide-the-layout", uses,
-							today(today).filter((one) -> !one.nodes().equals(nodes) && !existingEtcd)
+							today(today).filter((one) -> !words(one.nodes()).equals(words(nodes)) && !existingEtcd)
 								.map((one) -> "Your answers call for the " + words(one.nodes()) + ".")
 								.orElse(""),
 							because));

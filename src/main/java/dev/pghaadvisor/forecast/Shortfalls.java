@@ -185,7 +185,8 @@ public final class Shortfalls {
 	/** Warns if the data loss in a failover can exceed the {@code rpo}. */
 	static Optional<Finding> rpo(ClusterPlan plan) {
 		Rpo rpo = plan.advice().answers().get(Rpo.CHOICE);
-		if (rpo == Rpo.ZERO && !plan.unsafeSettings().isEmpty() && !plan.shape().single()) {
+		if (plan.unsafeSettings().contains("fsync")
+				|| rpo == Rpo.ZERO && !plan.unsafeSettings().isEmpty() && !plan.shape().single()) {
 			return Optional.of(new Finding("rpo-not-met",
 					new Effect.Miss(Messages.text("miss.own-commits", String.join(", ", plan.unsafeSettings())),
 							"Remove that setting, unless you can recreate the data."),

@@ -86,7 +86,7 @@ public record Decision(List<Verdict> requirements, List<Order> order, List<Messa
 						.of(shape.entry().balanced() ? "decision.simplicity-balanced" : "decision.simplicity", saved))
 					.stream()
 					.toList(),
-				(other.isPresent() && plan.advice().given().isEmpty() && plan.advice().allows(shape.design().other()))
+				(other.isPresent() && !recommendation.hasLayoutNotice() && plan.advice().allows(shape.design().other()))
 						? other(recommendation, shape.design().other()) : null);
 	}
 

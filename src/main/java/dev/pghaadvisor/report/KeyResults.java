@@ -69,7 +69,7 @@ final class KeyResults {
 	 */
 	static String advised(Recommendation recommendation) {
 		Advice advice = recommendation.advice();
-		if (advice.given().isEmpty()) {
+		if (advice.given().isEmpty() || !recommendation.hasLayoutNotice()) {
 			return "";
 		}
 		// The notice about the override is always the first warning.
@@ -156,6 +156,11 @@ final class KeyResults {
 		else {
 			tiles.add(outage(OutageBound.of(plan, recommendation.forecasts()), answers, decision.kept("rto")));
 			tiles.add(loss(DataLoss.of(plan), answers, decision.kept("rpo")));
+		}
+		if (plan.unsafeSettings().contains("fsync")) {
+			// Without fsync, a power loss can corrupt the database.
+			tiles.set(1, new ReportView.Tile(tiles.get(1).about(), Messages.text("loss.no-bound"),
+					Messages.text("miss.own-commits", "fsync"), decision.kept("rpo")));
 		}
 		Assumptions usual = Assumptions.usual(plan);
 		Assumptions counted = (assumptions != null) ? assumptions : usual;

@@ -5,10 +5,10 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
-import org.jspecify.annotations.Nullable;
-
 import dev.pghaadvisor.advice.earlier.EarlierAnswers;
+import dev.pghaadvisor.plan.inventory.Built;
 import dev.pghaadvisor.rules.RuleBook;
+import org.jspecify.annotations.Nullable;
 
 /**
  * What a user asks for, before it is validated.
@@ -41,6 +41,10 @@ public record ClusterRequest(Map<String, String> answers, Map<String, Object> in
 		EarlierAnswers earlier = EarlierAnswers.ofFile(book, this.answers, this.inventory, this.rulesVersion);
 		Map<String, Object> complete = new LinkedHashMap<>(this.inventory);
 		complete.putAll(earlier.built());
+		if (Built.isIn(complete) && Built.asksForDesign(complete)) {
+			// The user says that this bundle was never installed.
+			complete = Built.forgotten(complete);
+		}
 		return new Upgraded(new ClusterRequest(earlier.answers(), complete, null), earlier.unasked());
 	}
 

@@ -5,6 +5,10 @@ import java.util.stream.Stream;
 
 import dev.pghaadvisor.forecast.Availability;
 import dev.pghaadvisor.forecast.Requirement;
+import dev.pghaadvisor.report.ReportView;
+import dev.pghaadvisor.report.ReportWriter;
+import dev.pghaadvisor.request.Advised;
+import dev.pghaadvisor.request.ClusterRequest;
 import dev.pghaadvisor.rules.Finding;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -88,7 +92,8 @@ class RequirementsTests {
 	void suggestionsAndRisksFollowTheHostsThatWereEntered() {
 		Recommendation advice = wizard("rpo=zero", hosts("postgresql etcd", "postgresql etcd", "etcd"));
 		assertThat(advice.plan().synchronous().strict()).isFalse();
-		assertThat(verdict(advice, "rpo").missed()).isTrue();
+		assertThat(advice.remedies().apply(verdict(advice, "rpo")).orElseThrow().inYaml())
+			.isEqualTo("To meet it, give db3 the role postgresql.");
 		assertThat(advice.warnings()).extracting(Finding::rule).contains("one-replica-only");
 		assertThat(ADVISOR.withExampleAddresses(advice).warnings().toString()).doesNotContain("db1");
 	}
@@ -98,17 +103,20 @@ class RequirementsTests {
 		assertThat(wizard("hosts=two", hosts("")).summary().title()).startsWith("One server");
 		Recommendation advice = wizard("sites=distant", hosts("", "", ""));
 		assertThat(advice.remedies().apply(verdict(advice, "sites")).orElseThrow().inYaml()).contains("standbyHosts");
+		assertThat(verdict(ADVISOR.withExampleAddresses(advice), "sites").missed()).isTrue();
 	}
 
 	@ParameterizedTest
 	@CsvSource({ "read-scaling=now, max_standby_streaming_delay, 15min, read-age",
 			"read-scaling=now, max_standby_streaming_delay, 15min, rto",
-			"read-scaling=now, max_standby_streaming_delay, -1, rto", "rpo=zero, synchronous_commit, local, rpo" })
+			"read-scaling=now, max_standby_streaming_delay, -1, rto", "rpo=zero, synchronous_commit, local, rpo",
+			"rpo=minutes, fsync, off, rpo" })
 	void anOwnSettingThatMissesATargetIsAcceptedAndNamed(String query, String name, String value, String question) {
 		Recommendation advice = wizard(query, Map.of("postgresqlSettings", Map.of(name, value)));
 		Requirement verdict = verdict(advice, question);
 		assertThat(verdict.missed()).isTrue();
 		assertThat(advice.remedies().apply(verdict).orElseThrow().inYaml()).contains(name);
+		assertThat(verdict(ADVISOR.withExampleAddresses(advice), question)).isEqualTo(verdict);
 	}
 
 	@ParameterizedTest
@@ -162,6 +170,30 @@ class RequirementsTests {
 			.filter((one) -> one.question().equals(question))
 			.findFirst()
 			.orElseThrow();
+	}
+
+	@Test
+	void theFullDesignIsOfferedBeforeMoreHosts() {
+		Recommendation advice = wizard("network=aws&rto=45s", Map.of());
+		assertThat(advice.remedies().apply(verdict(advice, "rto")).orElseThrow().inYaml())
+			.contains("take the full design");
+	}
+
+	@Test
+	void anUnbuiltBundleCanTakeTodaysDesign() {
+		Map<String, Object> saved = ADVISOR.consult(Map.of(), hosts("", "", "")).inventory();
+		saved.put("design", "recommended");
+		assertThat(
+				Advised.of(ADVISOR, new ClusterRequest(Map.of(), saved, null)).recommendation().plan().shape().size())
+			.isEqualTo("full-3");
+	}
+
+	@Test
+	void anExistingEtcdServesBothDesigns() {
+		ReportView view = new ReportWriter(ADVISOR).view(wizard("hosts=two&etcd=existing", Map.of()));
+		assertThat(view.advised()).isEmpty();
+		assertThat(view.decision().other()).isNotNull();
+		assertThat(view.sides()).extracting(ReportView.Side::hosts).containsExactly(2, 2);
 	}
 
 }

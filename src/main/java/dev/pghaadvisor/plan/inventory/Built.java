@@ -122,8 +122,11 @@ public record Built(Nodes nodes, ClientAccess entry) {
 		if (Named.find(Footprint.class, String.valueOf(inventory.get(SIZE))).isPresent()
 				&& !inventory.containsKey(InventoryFields.FORMER_DESIGN.id())
 				&& inventory.get("hosts") instanceof List<?> hosts) {
-			fresh.put("hosts", hosts.stream().map((host) -> {
-				Map<Object, Object> copy = new LinkedHashMap<>((Map<?, ?>) host);
+			fresh.put("hosts", hosts.stream().<Object>map((host) -> {
+				if (!(host instanceof Map<?, ?> fields)) {
+					return host;
+				}
+				Map<Object, Object> copy = new LinkedHashMap<>(fields);
 				copy.remove(StatedRoles.FIELD);
 				return copy;
 			}).toList());

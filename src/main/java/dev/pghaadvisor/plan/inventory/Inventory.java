@@ -230,6 +230,15 @@ public record Inventory(Map<InventoryField<?>, Object> values) {
 				shared.put(field, value);
 			}
 		});
+		// The copy must get the same verdicts. These settings only take numbers and fixed
+		// words.
+		shared.put(InventoryFields.POSTGRESQL_SETTINGS,
+				ownSettings().stream()
+					.filter((own) -> own.name().matches("fsync|synchronous_commit|max_standby_streaming_delay"))
+					.toList());
+		if (otherSite(shape).isEmpty()) {
+			shared.put(SecondSite.UNKNOWN, Boolean.TRUE);
+		}
 		return new Inventory(shared);
 	}
 

@@ -38,6 +38,13 @@ final class SecondSite {
 	private static final InventoryField<Boolean> SECOND = new InventoryField<>("second",
 			FieldType.dependent(Map.of(), (value) -> value), (reader) -> null);
 
+	/**
+	 * Marks the anonymised copy of an inventory without standby hosts, which gets no
+	 * example ones either.
+	 */
+	static final InventoryField<Boolean> UNKNOWN = new InventoryField<>("standbyUnknown",
+			FieldType.dependent(Map.of(), (value) -> value), (reader) -> null);
+
 	private SecondSite() {
 	}
 
@@ -105,7 +112,7 @@ final class SecondSite {
 	/** Returns the other site's inventory, or empty if its hosts are unknown. */
 	static Optional<Inventory> other(Shape shape, Inventory inventory) {
 		List<HostEntry> given = inventory.get(InventoryFields.STANDBY_HOSTS);
-		if (given.isEmpty() && !inventory.isExample()) {
+		if (given.isEmpty() && (!inventory.isExample() || inventory.find(UNKNOWN).isPresent())) {
 			return Optional.empty();
 		}
 		List<HostEntry> hosts = given.isEmpty() ? examples(shape) : given;

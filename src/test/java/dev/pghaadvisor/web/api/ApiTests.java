@@ -127,7 +127,7 @@ class ApiTests {
 	@Test
 	void omitsTheNoticeForRealHosts() {
 		String body = """
-				{"inventory": {"design": "recommended", "vip": "10.8.0.10/24", "hosts": [{"address": "10.8.0.11"}, {"address": "10.8.0.12"},
+				{"answers": {"replication": "quorum"}, "inventory": {"design": "recommended", "vip": "10.8.0.10/24", "hosts": [{"address": "10.8.0.11"}, {"address": "10.8.0.12"},
 					{"address": "10.8.0.13"}]}}""";
 		assertThat(post("advice", body)).bodyJson().extractingPath("$.notices").asArray().isEmpty();
 		assertThat(post("reports", body)).bodyJson().extractingPath("$.notices").asArray().isEmpty();

@@ -7,4 +7,4 @@ two-servers 2026-12-27T21:38:12Z 01-install:
   fixed: "047997cd"
 no-loss 2026-12-28T02:14:13Z 00-set-up:
   cause: The script ran pgbench without the password that the installation had just created.
-  fixed: "8e5ed53e"
+  fixed: "1b6a69b5"

@@ -64,7 +64,18 @@ final class PlanWarnings {
 		Advice built = book.advise(Answers.of(book.questionnaire(), facts), plan.shape().design(),
 				plan.shape().nodes().failover(), Map.of(), "");
 		return Stream.concat(advice.warnings().stream().filter((one) -> one.effect() instanceof Effect.Block),
-				built.warnings().stream().filter((one) -> !(one.effect() instanceof Effect.Block)));
+				built.warnings()
+					.stream()
+					.filter((one) -> !(one.effect() instanceof Effect.Block))
+					.map(PlanWarnings::withoutHostLimit));
+	}
+
+	/** Another host limit wouldn't help, because the limit didn't decide this layout. */
+	private static Finding withoutHostLimit(Finding finding) {
+		return (finding.effect() instanceof Effect.Warn warn && warn.fix().containsKey(HostsAvailable.CHOICE.id()))
+				? new Finding(finding.rule(), new Effect.Warn(warn.message(), warn.change(), warn.harm(), Map.of()),
+						finding.answers(), finding.because(), finding.sources())
+				: finding;
 	}
 
 	private static HostsAvailable hosts(ClusterPlan plan) {

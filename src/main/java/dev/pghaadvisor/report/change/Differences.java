@@ -19,6 +19,7 @@ import dev.pghaadvisor.plan.shape.ClientAccess;
 import dev.pghaadvisor.plan.shape.Footprint;
 import dev.pghaadvisor.plan.shape.Platform;
 import dev.pghaadvisor.report.ReportView;
+import dev.pghaadvisor.text.Messages;
 
 /** Compares two reports, matching their entries by name. */
 final class Differences {
@@ -35,7 +36,8 @@ final class Differences {
 	/** Display labels for the internal settings that appear in comparisons. */
 	private static final Map<String, String> IN_WORDS = Map.of(Reads.OLDEST.id(), "maximum read lag in seconds",
 			Reads.FALL_BACK.id(), "reads from the leader", Synchronous.STRICT.id(), "synchronous_mode_strict",
-			Platform.VERSION.id(), "PostgreSQL version", Platform.SOURCE.id(), "package source");
+			Synchronous.QUORUM.id(), Messages.text("timers.quorum"), Platform.VERSION.id(), "PostgreSQL version",
+			Platform.SOURCE.id(), "package source");
 
 	private Differences() {
 	}

@@ -19,7 +19,16 @@ SETTINGS = {
 
 def database(name: str, **changes: object) -> Row:
     empty: Row = {key: [] for key in ("tables", "without_key", "unlogged", "extensions", "extension_data", "sorted_by")}
-    return {**empty, "datname": name, "datcollate": "C", "locales": ["C"], "large_objects": 0, "bytes": 0, **changes}
+    return {
+        **empty,
+        "views": [],
+        "datname": name,
+        "datcollate": "C",
+        "locales": ["C"],
+        "large_objects": 0,
+        "bytes": 0,
+        **changes,
+    }
 
 
 def role(name: str, password: str = "secret", **changes: object) -> Row:
@@ -29,6 +38,10 @@ def role(name: str, password: str = "secret", **changes: object) -> Row:
 def server(*databases: Row) -> Row:
     return {
         **{key: [] for key in ("tablespaces", "closed", "missing_rights", "subscriptions", "slots")},
+        **{key: [] for key in ("prepared", "powerless", "extension_updates", "old_writers")},
+        "first_role": "postgres",
+        "clients": 1,
+        "refuses_subscribers": "",
         "superuser": True,
         "version": 17,
         "build": "x86_64-pc-linux-gnu, compiled by gcc (Debian 14.2.0-19)",
@@ -93,6 +106,9 @@ class CheckTests(unittest.TestCase):
         for change in (
             {"tablespaces": ["fast"]},
             {"superuser": False},
+            {"first_role": "admin"},
+            {"databases": [self.shop]},
+            {"settings": self.source["settings"] | {"wal_segment_size": {"setting": "1048576", "changed": False}}},
             {"build": "aarch64-unknown-linux-gnu"},
             {"roles": [role("postgres", rolsuper=True), role("replicator")]},
         ):
@@ -150,6 +166,23 @@ class CheckTests(unittest.TestCase):
         for method in ("physical", "logical"):
             self.refuses("SET max_slot_wal_keep_size", method)
         self.assertTrue(self.report("dump")["ready"])
+
+    def test_a_managed_service_has_no_alter_system(self) -> None:
+        self.source["superuser"] = False
+        self.set("wal_level", "replica")
+        self.refuses("provider's settings, or as a superuser: wal_level = logical")
+
+    def test_the_copy_never_becomes_a_synchronous_standby_of_the_source(self) -> None:
+        self.set("synchronous_standby_names", "ANY 1 (*)")
+        self.chooses("dump", "could confirm the source's commits")
+
+    def test_another_import_keeps_its_slots(self) -> None:
+        self.source["slots"] = ["pg_ha_import_0"]
+        self.refuses("slots of another import")
+
+    def test_every_method_keeps_two_phase_commit(self) -> None:
+        self.set("max_prepared_transactions", "20")
+        self.refuses("postgresqlSettings: {max_prepared_transactions: 20}", "dump")
 
     def test_slots_in_use_are_not_free(self) -> None:
         self.source["slots"] = list("abcdefgh")

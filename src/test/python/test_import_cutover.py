@@ -17,6 +17,7 @@ class ImportTest(HostTest):
         import_record.save(phase="following", method="logical", limits={"shop": -1}, read_only=[], created=[], closed=0)
         self.sides = mock.MagicMock()
         self.source, self.cluster = self.sides.source, self.sides.cluster
+        self.source.session.return_value.__enter__.return_value = self.source
         self.replace(import_cutover, "same_source", return_value=self.source)
         self.replace(servers, "cluster", return_value=self.cluster)
         self.role = self.replace(import_physical, "role", return_value="leader")
@@ -30,7 +31,8 @@ class CutoverTests(ImportTest):
         self.prepare = self.replace(import_cutover, "prepare")
         self.drain = self.replace(import_cutover, "drain", return_value="Proven.")
         self.complete = self.replace(import_cutover, "complete_cluster")
-        self.replace(import_logical, "prepare_for_queries")
+        self.replace(import_cutover, "wait_for_replicas")
+        self.replace(import_source, "require_same_server")
         self.drop = self.replace(import_logical, "drop_database")
 
     def test_a_refusal_leaves_the_source_alone(self) -> None:
@@ -84,12 +86,6 @@ class ProofTests(ImportTest):
         state.update(timeline="00000001")
         self.cluster.value.side_effect = [False, "00000002"]
         self.assertRaisesRegex(Failure, "might lack rows", import_logical.require_same_timeline, self.cluster)
-
-    def test_different_row_counts_are_refused(self) -> None:
-        state.update(bytes=1)
-        self.replace(import_logical, "tables", return_value=["public.orders"])
-        self.source.value.return_value, self.cluster.value.return_value = 5, 4
-        self.assertRaisesRegex(Failure, "has 5 rows on the source", import_logical.compare, self.source, self.cluster)
 
     def test_data_that_appeared_after_the_check_is_refused(self) -> None:
         self.replace(import_logical, "require_same_timeline")

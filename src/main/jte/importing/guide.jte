@@ -19,17 +19,19 @@ Save a superuser's login for the source in this folder. The source must accept i
 The check only reads. It chooses the method and lists what to change on the source, on the hosts and in `answers.yaml`. After you change `answers.yaml`, [install the new bundle](OPERATIONS.md#change-settings) and check again in its folder.
 
 - **Applications keep their roles and passwords.** List each role with its databases under `importedRoles`, or `pg_hba.conf` rejects it. The playbooks never change these roles.
-- **The source's settings aren't copied.** The check lists those that applications would notice, such as the time zone.
+- **The check and the cutover refuse to lock users out.** They watch the source's sessions for 2 s, so they miss jobs that aren't running. They also refuse a superuser's session in the imported databases. To go ahead anyway, add `-e ignore_logins=yes`.
+- **The source's configuration files aren't copied.** The check lists the settings that applications would notice, such as the time zone. Settings of roles and databases are copied.
+- **Read the lines that start with `Not`.** Each gives a reason against one method. After a fix, you might get a method with a shorter outage.
 
 ## 2. Copy
 
     ansible-playbook import.yml -e stage=copy
 
-Applications keep using the source. The cluster then follows it until you cut over, and `-e stage=status` shows the lag. The source keeps WAL for the copy, up to its `max_slot_wal_keep_size`. Beyond that, the copy fails instead of filling the disk.
+Applications keep using the source. The cluster then follows it until you cut over, and `-e stage=status` shows the lag and any replication errors. The source keeps WAL for the copy, up to its `max_slot_wal_keep_size`. Beyond that, the copy fails instead of filling the disk.
 
 - **Physical:** the playbook adds the role `replicator` to the source, and replaces the empty cluster with a standby cluster. Until the cutover, replication connections don't verify certificates, backups fail, and `site.yml` refuses to run.
-- **Logical:** don't change the source's schema, and don't switch the cluster over or restart its leader. The cutover would refuse, and you would have to copy again. The subscriptions store the source's login, so backups from this period contain it.
-- **Dump:** this stage only copies the roles and the schemas. The data moves during the cutover.
+- **Logical:** don't add tables, and don't switch the cluster over or restart its leader. You would have to copy again. Make any other schema change on both sides. Don't drop a key, because updates of that table would fail on the source.
+- **Dump:** this stage rehearses the dump with all rows, and tells you how long that took. The cutover dumps them again.
 
 ## 3. Cut over
 
@@ -37,9 +39,13 @@ Applications keep using the source. The cluster then follows it until you cut ov
 
 First stop any job that connects as a superuser, because nothing keeps it from writing to the source. If `secrets/source` isn't a superuser's login, stop the applications too.
 
-The playbook makes the source's databases read-only, refuses new connections to them and ends their sessions. It then proves that everything has arrived, and opens the cluster.${cluster.addOns().backedUp() ? " It ends with a full backup." : " This bundle has no backups, so take one yourself."} If the proof fails, the source accepts writes again. After a logical copy, materialized views are refreshed once the cluster is open.
+After a logical copy, the playbook first compares every table while applications keep using the source. That reads all data on both sides, so allow time for it. Writes to a large or busy table pause briefly before it is read, for up to 5 s per attempt.
 
-Point your applications at the cluster as soon as the source answers `too many connections`. A list of hosts in libpq doesn't do that for you, because libpq gives up when a server refuses a login. Then run `ansible-playbook verify.yml`.
+The playbook makes the source's databases read-only, refuses new connections to them and ends their sessions. It then proves that everything has arrived, and opens the cluster.${cluster.addOns().backedUp() ? " It ends with a full backup." : " This bundle has no backups, so take one yourself."} The result says what wasn't compared. If the proof fails, the playbook reopens the source, or tells you that it couldn't.
+
+After a logical copy, materialized views are refreshed before the source closes. Those with a unique index are refreshed again once the cluster is open. The result lists the others.
+
+Point your applications at the cluster as soon as the source answers `too many connections`. A list of hosts in libpq doesn't do that for you, because libpq gives up when a server refuses a login. Then run `ansible-playbook verify.yml`. Once you no longer need the way back, delete `secrets/source` and change that login's password.
 
 After a physical copy, each host keeps the empty cluster's files in a `before-import-*` folder beside its data directory. You can delete those folders, and the role `replicator` on the source.
 
@@ -47,7 +53,7 @@ After a physical copy, each host keeps the empty cluster's files in a `before-im
 
     ansible-playbook import.yml -e stage=back -e really=yes
 
-- **Before the cutover,** this deletes the copy and removes the slots from the source. It first checks that the same server answers and still has its databases. Otherwise, it [keeps the copy](#if-the-source-is-lost).
+- **Before the cutover,** this deletes the copy with its roles, and removes the slots from the source. It first checks that the same server answers and still has its databases. Otherwise, it [keeps the copy](#if-the-source-is-lost).
 - **After the cutover,** this closes the imported databases and reopens the source. **The source has no writes from after the cutover.** They stay in the cluster, where you can read them as `postgres`. To import again, drop those databases first.
 
 Going back after the cutover needs the host that ran the import to be the leader. If the cluster is lost, make sure that it stays down. Then reopen each database on the source yourself:
@@ -62,7 +68,7 @@ The copy might now be the only one. Make sure that the source stays down, becaus
 
     ansible-playbook import.yml -e stage=cutover -e source_lost=yes -e really=yes
 
-- **The copy must be finished.** A dump has no rows until a cutover has loaded them.
+- **The copy must be finished.** A dump only counts once a cutover has loaded it. To keep the rehearsal's older rows, use the next command.
 - **The source's last commits can be missing,** and sequences can repeat values that the source has handed out.
 - **After a logical copy, check the sequences before you start the applications.** They aren't replicated. If a numeric column owns a sequence or has it as its default, the sequence continues after that column's last value. Set all others with `setval`.
 

@@ -6,6 +6,7 @@
 #   ansible-playbook import.yml -e stage=cutover -e really=yes     stops writes on the source, and opens the cluster
 #   ansible-playbook import.yml -e stage=back -e really=yes        undoes the copy, or reopens the source
 # If the source is lost, add -e source_lost=yes. Then stage=cutover opens a finished copy, and stage=back puts it aside.
+# The copy and the cutover refuse if the source's users couldn't log in afterwards. -e ignore_logins=yes overrides that.
 # After an interruption, run the same command again. -e method=physical, logical or dump overrides the check's choice.
 - name: Import a server
   hosts: postgresql
@@ -14,6 +15,7 @@
   vars:
     wanted: "{{ stage | default('check') }}"
     without_source: "{{ source_lost | default('no') | string | lower in ['yes', 'true'] }}"
+    login_option: "{{ 'ignore-logins' if ignore_logins | default('no') | string | lower in ['yes', 'true'] else '' }}"
     source_file: "{{ inventory_dir }}/secrets/source"
   tasks:
 @template.bundle.misspelt(options = ", stage: [step, phase, action], method: [mode, type]", state = "Nothing was changed.")
@@ -101,7 +103,7 @@
       block:
         - name: Compare the source with the cluster
           ansible.builtin.command:
-            argv: [/usr/local/sbin/pg-ha-import, check, "{{ method | default('') }}"]
+            argv: [/usr/local/sbin/pg-ha-import, check, "{{ method | default('') }}", "{{ login_option }}"]
             # Before 2.19, Ansible converts JSON text unless the last filter is string or to_json (STRING_TYPE_FILTERS).
             stdin: "{{ groups.postgresql | map('extract', hostvars, ['described', 'stdout']) | join('\n') | string }}"
           register: checked
@@ -161,7 +163,7 @@
 
 @template.importing.step(name = "Wait for the replicas", verb = "follows", when = "wanted == 'copy' and physical | bool")
 
-@template.importing.step(name = "Cut over", verb = "{{ 'open-copy' if without_source | bool else 'cut-over' }}", when = "wanted == 'cutover'")
+@template.importing.step(name = "Cut over", verb = "{{ 'open-copy' if without_source | bool else 'cut-over ' ~ login_option }}", when = "wanted == 'cutover'")
 
 @template.importing.step(name = "Reopen the source", verb = "revert", when = "wanted == 'back' and phase in ['done', 'reverted']")
 

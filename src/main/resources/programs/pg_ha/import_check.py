@@ -2,14 +2,16 @@
 
 import hashlib
 import re
-from collections.abc import Iterable, Iterator
+from collections.abc import Iterable, Iterator, Sequence
 from dataclasses import dataclass
+from typing import NamedTuple
 
 from pg_ha import scram
 from pg_ha.cluster import NOT_LESS_THAN_THE_LEADER
-from pg_ha.servers import Row
+from pg_ha.servers import NAME, Row
 
 METHODS = ("physical", "logical", "dump")
+THROUGH_SQL = ("logical", "dump")
 # Below this size, a dump takes less than a minute and needs no change on the source.
 SMALL = 200 * 1024 * 1024
 OLDEST = 11
@@ -18,13 +20,25 @@ BEHAVIOUR = re.compile(
     r"(?i)timezone|datestyle|intervalstyle|search_path|default_(?!transaction_read_only|tablespace).*|bytea_output"
     r"|(statement|lock|transaction|idle_.*)_timeout|lc_(monetary|numeric|time)|work_mem|enable_.*|jit|xmloption"
     r"|standard_conforming_strings|backslash_quote|array_nulls|extra_float_digits|temp_.*(buffers|limit)|.*[.].*"
+    r"|max_(pred_)?locks_per_transaction|max_stack_depth|transform_null_equals|lo_compat_privileges|xmlbinary"
 )
 OWN_ROLES = ("postgres", "replicator", "rewind_user", "prometheus", "pooler.auth")
+
+
+class Trap(NamedTuple):
+    """A reason against some methods, which names the objects and the fix."""
+
+    methods: tuple[str, ...]
+    reason: str
 
 
 def listed(names: Iterable[str]) -> str:
     found = list(names)
     return ", ".join(found[:10]) + (f" and {len(found) - 10} more" if len(found) > 10 else "")
+
+
+def still_prepared(names: list[str]) -> str:
+    return f"The source has prepared transactions ({listed(names)}). Use COMMIT PREPARED or ROLLBACK PREPARED."
 
 
 def locale(name: str) -> str:
@@ -64,6 +78,8 @@ class Check:
     hosts: each database host's address, locales, extensions, C library and free space
     passwords: the passwords that the bundle's files give their roles
     admitted: the roles that the files let in
+    blockers: other problems that stop every method
+    remarks: other notes for every method
     """
 
     source: Row
@@ -71,6 +87,9 @@ class Check:
     hosts: list[Row]
     passwords: dict[str, str]
     admitted: list[str]
+    traps: Sequence[Trap] = ()
+    blockers: Sequence[str] = ()
+    remarks: Sequence[str] = ()
 
     def databases(self) -> list[Row]:
         return [database for database in self.source["databases"] if holds_data(database)]
@@ -94,6 +113,10 @@ class Check:
             yield f"The login in secrets/source can't close the source. Grant it the roles {listed(rights)}."
         if names := self.source["subscriptions"]:
             yield f"The subscriptions {listed(names)} would keep writing to the source. Disable them."
+        if names := self.source["prepared"]:
+            yield still_prepared(names)
+        if names := [name for name in self.source["slots"] if name.startswith(NAME)]:
+            yield f"The source has slots of another import ({listed(names)}). End that import, or drop them."
         if not self.databases():
             yield "The source has no database to import."
         if used := [database["datname"] for database in self.cluster["databases"] if has_rows(database)]:
@@ -108,6 +131,7 @@ class Check:
             if host["free"] < self.size() * 1.2:
                 yield f"{host['name']} has only {host['free'] >> 20} MB free for {self.size() >> 20} MB and the WAL."
         yield from self.clashes()
+        yield from self.blockers
 
     def clashes(self) -> Iterator[str]:
         """The playbooks set the passwords of the bundle's roles, so those must not be an application's own."""
@@ -127,10 +151,15 @@ class Check:
         if method != "dump" and (unlogged := self.each("unlogged")):
             reasons.append(f"unlogged tables would arrive empty ({listed(unlogged)}): empty them or SET LOGGED")
         if method != "physical" and any(database["datname"] == "postgres" for database in self.databases()):
-            reasons.append('the database "postgres" has data: move it to another database')
+            reasons.append(
+                'the database "postgres" has data: stop its applications, connect to template1, and run '
+                "ALTER DATABASE postgres RENAME TO a new name, then CREATE DATABASE postgres"
+            )
         if method != "physical" and (closed := self.source["closed"]):
             reasons.append(f"it skips template and closed databases ({listed(closed)}): make them ordinary ones")
-        return reasons
+        if method != "dump" and "*" in self.setting("synchronous_standby_names"):
+            reasons.append("the copy could confirm the source's commits: replace * in its synchronous_standby_names")
+        return reasons + [trap.reason for trap in self.traps if method in trap.methods]
 
     def against_physical(self) -> Iterator[str]:
         source, cluster = self.source, self.cluster
@@ -141,6 +170,14 @@ class Check:
             yield "it needs a superuser's login, and a superuser named postgres"
         elif "replicator" in roles and not fits(roles["replicator"], self.passwords["replicator"]):
             yield "the source has its own role replicator, whose name the cluster needs"
+        if source["first_role"] != "postgres":
+            yield f"the source's first superuser is {source['first_role']}, but upgrade.yml needs it to be postgres"
+        if not any(database["datname"] == "postgres" for database in source["databases"]):
+            yield 'Patroni needs the database "postgres": create it'
+        # The first three are compiled in, and the programs for backups count WAL in the cluster's segments.
+        for name in ("block_size", "wal_block_size", "segment_size", "wal_segment_size"):
+            if self.setting(name) != self.setting(name, cluster):
+                yield f"{name} differs ({self.setting(name)} and {self.setting(name, cluster)})"
         if source["build"].split("-")[0] != cluster["build"].split("-")[0]:
             yield "the processors differ"
         if source["tablespaces"]:
@@ -158,36 +195,43 @@ class Check:
             yield f"some tables have no key ({listed(keyless)}): add a primary key, or set REPLICA IDENTITY FULL"
         if names := [database["datname"] for database in self.databases() if database["large_objects"]]:
             yield f"it doesn't carry the large objects in {listed(names)}"
-        if data := self.each("extension_data") + [name for name in self.each("extensions") if "timescaledb" in name]:
+        if data := self.each("extension_data"):
             yield f"it doesn't carry the data of extensions ({listed(data)})"
 
     def best(self) -> str | None:
         order = ("physical", "dump", "logical") if self.size() < SMALL else METHODS
         return next((method for method in order if not self.against(method)), None)
 
+    def change(self, name: str, value: str, then: str = "-- then restart PostgreSQL") -> str:
+        if self.source["superuser"]:
+            return f"ALTER SYSTEM SET {name} = {value}; {then}"
+        flags = " (rds.logical_replication on RDS, cloudsql.logical_decoding on Cloud SQL)"
+        return f"In the provider's settings, or as a superuser: {name} = {value}{flags if name == 'wal_level' else ''}"
+
     def on_the_source(self, method: str) -> Iterator[str]:
         """Yields what the user must change on the source."""
         if method == "dump":
             return
         if self.setting("max_slot_wal_keep_size") == "-1":
-            yield (
-                "ALTER SYSTEM SET max_slot_wal_keep_size = '10GB'; SELECT pg_reload_conf();"
+            yield self.change("max_slot_wal_keep_size", "'10GB'", "SELECT pg_reload_conf();") + (
                 " -- at most half of the free space, so that an abandoned copy can't fill the disk"
             )
         enough = ("logical",) if method == "logical" else ("replica", "logical")
         if self.setting("wal_level") not in enough:
-            yield f"ALTER SYSTEM SET wal_level = {enough[0]}; -- then restart PostgreSQL"
+            yield self.change("wal_level", enough[0])
         # Each subscription copies two tables at a time.
         needed = len(self.source["slots"]) + (3 * len(self.databases()) if method == "logical" else 3)
         for name in ("max_replication_slots", "max_wal_senders"):
             if int(self.setting(name)) < needed:
-                yield f"ALTER SYSTEM SET {name} = {needed + 10}; -- then restart PostgreSQL"
+                yield self.change(name, str(needed + 10))
+        if method == "logical" and (reason := self.source["refuses_subscribers"]):
+            yield f"Give the login REPLICATION, or rds_replication on RDS. The source refused to replicate: {reason}"
         if method == "physical" and not self.source["admits_replicas"]:
             for host in self.hosts:
                 yield f"In pg_hba.conf, then reload: host replication replicator {host['address']}/32 scram-sha-256"
 
     def needed_settings(self, method: str) -> dict[str, str]:
-        """Returns the settings without which the cluster can't follow the source."""
+        """Returns the settings without which the cluster can't follow the source, or take its place."""
         count = len(self.databases())
         least = {
             "physical": {name: int(self.setting(name)) for name in NOT_LESS_THAN_THE_LEADER},
@@ -197,6 +241,9 @@ class Check:
                 "max_replication_slots": count + 2,
             },
         }.get(method, {})
+        least["max_prepared_transactions"] = int(self.setting("max_prepared_transactions"))
+        if method == "logical" and self.cluster["version"] >= 18:
+            least["max_active_replication_origins"] = count + 2
         return {name: str(value) for name, value in least.items() if int(self.setting(name, self.cluster)) < value}
 
     def lost_settings(self) -> dict[str, str]:
@@ -213,7 +260,7 @@ class Check:
         return [
             " ".join([role["rolname"], *usable])
             for role in self.source["roles"]
-            if role["rolcanlogin"] and role["rolname"] not in (*OWN_ROLES, *self.admitted)
+            if role["rolcanlogin"] and role["rolname"] not in (*OWN_ROLES, *self.admitted, *self.source["powerless"])
             if (usable := [name for name in names if name in role["databases"]])
         ]
 
@@ -223,6 +270,16 @@ class Check:
         if not self.source["superuser"]:
             yield "Only a superuser can read passwords. After the copy, set each role's password again on the leader."
             yield "Without a superuser, a client can override the cutover's read-only setting. Stop applications first."
+        if method != "physical" and (names := self.source["powerless"]):
+            yield f"The provider's roles arrive without a login, attributes or memberships: {listed(names)}."
+        if method != "physical" and (names := self.source["extension_updates"]):
+            yield f"The copy updates these extensions: {listed(names)}."
+        if method != "physical" and (names := self.each("views")):
+            yield f"Materialized views are computed again ({listed(names)}). To keep old rows, copy them to a table."
+        if method == "logical" and (names := self.source["old_writers"]):
+            yield f"The copy will wait for the long transactions of these processes: {listed(names)}."
+        if self.source["clients"] > int(limit := self.setting("max_connections", self.cluster)):
+            yield f"The source has {self.source['clients']} sessions, but the cluster's max_connections is {limit}."
         if slots := self.source["slots"]:
             yield f"Replication slots aren't copied ({listed(slots)}). Set their consumers up again after the cutover."
         if self.source["tablespaces"]:
@@ -254,7 +311,8 @@ class Check:
         method = wanted or self.best() or ""
         lines = [
             *self.facts(),
-            *(f"Not {one}: {'; '.join(self.against(one))}." for one in METHODS if self.against(one)),
+            *(f"Not {one}: {reason}." for one in METHODS for reason in self.against(one)),
+            *self.remarks,
         ]
         problems = list(self.problems())
         changes, needed = [], {}

@@ -5,14 +5,34 @@ import time
 from collections.abc import Iterator
 from pathlib import Path
 
-from pg_ha import config, import_logical, import_physical, import_source, import_survey, servers
-from pg_ha.import_check import holds_data, listed
+from pg_ha import (
+    config,
+    import_extensions,
+    import_health,
+    import_logical,
+    import_logins,
+    import_physical,
+    import_proof,
+    import_roles,
+    import_schema,
+    import_source,
+    import_survey,
+    import_traps,
+    import_views,
+    servers,
+)
+from pg_ha.import_check import holds_data, listed, still_prepared
 from pg_ha.import_record import START_OVER, same_source, save, state
 from pg_ha.servers import Server, quoted, until
 from pg_ha.system import Failure, run, utc
 
 # The cutover only starts if the cluster can catch up within this many seconds.
 NEARLY = 20
+# Long enough for the source to restart.
+REOPEN_SECONDS = 60
+# A schema that takes longer to read isn't compared again while the source is closed.
+SCHEMA_SECONDS = 3
+CLOSED = "The source can still be closed to applications. Once it answers, run stage=cutover or stage=back."
 
 
 def require_leader(*roles: str) -> None:
@@ -51,37 +71,100 @@ def require_complete(source: Server, cluster: Server) -> None:
             import_logical.require_published(source, database)
 
 
-def prepare(source: Server, cluster: Server) -> None:
-    """Does the slow work while the source still accepts writes, and refuses a cutover that would fail or take long."""
-    if state["method"] == "logical":
-        import_logical.require_same_schema(source)
+def require_standby(cluster: Server) -> None:
+    streams = "SELECT 1 FROM pg_stat_replication WHERE usename = 'replicator' AND state = 'streaming'"
+    if cluster.value("SHOW synchronous_standby_names") and not cluster.ask(streams):
+        raise Failure("No replica is streaming, so the cluster's commits would hang. See hactl list.")
+
+
+def require_logins(source: Server, cluster: Server) -> None:
+    """Includes the users from the start of the copy, because applications are often stopped for the cutover."""
+    databases = list(state["limits"])
+    earlier = [import_logins.Session(*one) for one in state.get("sessions", [])]
+    seen = import_logins.sessions(source, databases)
+    seen += [one for one in earlier if one.role not in {now.role for now in seen}]
+    if found := list(import_logins.problems(source, cluster, databases, seen, copied=True)):
+        if state["method"] == "physical":
+            found.append("A changed answers.yaml can only be installed after the cutover, or after stage=back.")
+        raise Failure(" ".join([*found[-20:], import_logins.OVERRIDE]))
+
+
+def require_ready(source: Server, cluster: Server, *, ignore_logins: bool) -> None:
+    """Refuses a cutover that would fail, take long or lock applications out."""
+    method, databases = state["method"], source.existing(state["limits"])
     require_complete(source, cluster)
-    if state["method"] == "physical":
+    require_standby(cluster)
+    if names := import_survey.prepared(source):
+        raise Failure(still_prepared(names))
+    traps = [*import_traps.find(source, cluster, databases)]
+    traps += import_extensions.find(source, cluster, databases, [import_extensions.on_this_host()])
+    if reasons := [trap.reason for trap in traps if method in trap.methods]:
+        raise Failure(f"The source has changed since the check: {'; '.join(reasons)}.")
+    if method != "physical":
+        import_logical.require_replaceable(cluster, databases)
+        import_roles.copy(source, cluster)
+    if not ignore_logins:
+        require_logins(source, cluster)
+    if method == "physical":
         import_physical.catch_up(source, cluster, NEARLY)
-        return
-    import_logical.require_replaceable(cluster, list(state["limits"]))
-    import_logical.copy_roles(source, cluster)
+    elif method == "dump":
+        with keeping_the_copy():
+            import_source.require_intact(source, cluster)
+    else:
+        start = time.monotonic()
+        import_schema.require_same(source, cluster)
+        save(large_schema=time.monotonic() > start + SCHEMA_SECONDS)
+        import_roles.drop_stale(source, cluster)
+        import_logical.store_password(source)
+        try:
+            import_logical.catch_up(source, NEARLY)
+        except Failure as failure:
+            raise Failure(" ".join([str(failure), *import_health.replication(cluster)])) from None
+
+
+def prepare(source: Server, cluster: Server, *, ignore_logins: bool) -> None:
+    """Does the slow work while the source still accepts writes."""
+    require_ready(source, cluster, ignore_logins=ignore_logins)
     if state["method"] == "logical":
-        import_logical.catch_up(source, NEARLY)
+        import_proof.before_closing(source, cluster)
+        import_views.fill(source, cluster)
+        # That can take hours.
+        require_ready(source, cluster, ignore_logins=ignore_logins)
+    limits = source.value("SELECT jsonb_object_agg(datname, datconnlimit) FROM pg_database")
+    save(
+        limits={name: limits.get(name, limit) for name, limit in state["limits"].items()},
+        read_only=import_survey.read_only_databases(source),
+    )
+
+
+def wait_for_replicas(cluster: Server) -> None:
+    end = cluster.value(
+        "SELECT CASE WHEN pg_is_in_recovery() THEN pg_last_wal_replay_lsn() ELSE pg_current_wal_lsn() END"
+    )
+    behind = "SELECT 1 FROM pg_stat_replication WHERE usename = 'replicator' AND flush_lsn < %s"
+    until("the replicas to catch up", 300, lambda: not cluster.ask(behind, end))
 
 
 def drain(source: Server, cluster: Server) -> str:
     """Closes the source and brings the rest over. Returns the proof that everything has arrived."""
     databases = list(state["limits"])
     source.close_to_writes(databases)
-    if source.ask("SELECT 1 FROM pg_prepared_xacts"):
-        raise Failure("The source has prepared transactions. Commit them or roll them back.")
+    if names := source.column("SELECT quote_literal(gid) FROM pg_prepared_xacts"):
+        raise Failure(still_prepared(names))
     require_complete(source, cluster)
     if state["method"] == "physical":
         proof = import_physical.catch_up(source, cluster, 60)
     else:
-        proof = import_logical.finish(source, cluster)
+        import_logical.finish(source, cluster)
+        proof = import_proof.after_closing(source, cluster)
+        if state.get("large_schema"):
+            proof += " The schema was last compared just before the source closed."
+        else:
+            import_schema.require_same(source, cluster)
     # After this, a failover can't lose what the source won't send again.
-    end = cluster.value(
-        "SELECT CASE WHEN pg_is_in_recovery() THEN pg_last_wal_replay_lsn() ELSE pg_current_wal_lsn() END"
-    )
-    behind = "SELECT 1 FROM pg_stat_replication WHERE usename = 'replicator' AND flush_lsn < %s"
-    until("the replicas to catch up", 300, lambda: not cluster.ask(behind, end))
+    wait_for_replicas(cluster)
+    require_standby(cluster)
+    import_source.require_same_server(source)
     if writers := source.writers(databases):
         raise Failure(f"{listed(writers)} can still write to the source. Stop those sessions.")
     return proof
@@ -118,52 +201,83 @@ def release(source: Server) -> None:
         import_logical.unpublish(source)
 
 
-def cut_over() -> None:
+def reopen(source: Server) -> None:
+    """Uses new connections, because the old ones might be why the cutover failed."""
+    end = time.monotonic() + REOPEN_SECONDS
+    while True:
+        try:
+            with source.session("-c statement_timeout=10s") as fresh:
+                import_source.require_same_server(fresh)
+                fresh.open_to_writes(state["limits"], state["read_only"])
+            return
+        except Failure as failure:
+            if time.monotonic() > end:
+                raise Failure(f"Reopening the source failed. {sentence(failure)}") from None
+            time.sleep(1)
+
+
+def sentence(error: BaseException) -> str:
+    return (str(error) if isinstance(error, Failure | OSError) else repr(error)).rstrip(".") + "."
+
+
+@contextlib.contextmanager
+def leaving(situation: str) -> Iterator[None]:
+    """Whatever fails, the administrator must learn which side accepts writes."""
+    try:
+        yield
+    except (Exception, KeyboardInterrupt) as error:
+        raise Failure(f"{sentence(error)} {situation}") from None
+
+
+def drain_or_reopen(source: Server, cluster: Server) -> str:
+    try:
+        return drain(source, cluster)
+    except (Exception, KeyboardInterrupt) as error:
+        try:
+            reopen(source)
+        except (Failure, KeyboardInterrupt) as second:
+            raise Failure(f"{sentence(error)} {sentence(second)} {CLOSED} {import_source.IF_LOST}") from None
+        # If the disk is full, the next run closes the source again and continues.
+        with contextlib.suppress(OSError):
+            save(phase="following")
+        raise Failure(f"{sentence(error)} The source accepts writes again.") from None
+
+
+def cut_over(*, ignore_logins: bool = False) -> None:
     source, cluster = same_source(), servers.cluster()
+    untouched = "The cutover hasn't closed the source."
+    unfinished = "The source stays closed. Run stage=cutover again to open the cluster."
     if state["phase"] in ("following", "cutting-over"):
-        with keeping_the_copy():
+        with leaving(untouched if state["phase"] == "following" else CLOSED), keeping_the_copy():
             # A physical copy follows a DROP DATABASE.
             physical = state["method"] == "physical"
             (import_source.require_same_server if physical else import_source.require_same_databases)(source)
     if state["phase"] == "following":
-        try:
-            prepare(source, cluster)
-        except Failure as failure:
-            raise Failure(f"{failure} The cutover hasn't closed the source.") from None
-        save(phase="cutting-over", closed=time.time())
+        with leaving(untouched):
+            prepare(source, cluster, ignore_logins=ignore_logins)
+            save(phase="cutting-over", closed=time.time())
     if state["phase"] == "cutting-over":
-        try:
-            proof = drain(source, cluster)
-        except (Failure, OSError) as failure:
-            try:
-                source.open_to_writes(state["limits"], state["read_only"])
-            except Failure:
-                raise Failure(
-                    f"{failure} The source couldn't be reopened. Once it answers, run stage=cutover or stage=back. "
-                    + import_source.IF_LOST
-                ) from None
-            save(phase="following")
-            raise Failure(f"{failure} The source accepts writes again.") from None
-        save(phase="committed", proof=proof)
+        proof = drain_or_reopen(source, cluster)
+        with leaving(unfinished):
+            save(phase="committed", proof=proof)
     if state["phase"] == "committed":
-        try:
+        with leaving(unfinished):
             open_cluster(cluster)
-        except Failure as failure:
-            raise Failure(f"{failure} The source stays closed. Run stage=cutover again to open the cluster.") from None
-        save(phase="open", opened=time.time())
+            save(phase="open", opened=time.time())
     if state["phase"] == "open":
-        try:
+        with leaving(
+            "The cluster accepts writes. Run stage=cutover again to finish. "
+            "If the source is lost, add -e source_lost=yes."
+        ):
+            wait_for_replicas(cluster)
             release(source)
-            import_logical.prepare_for_queries(source, cluster, again=True)
-        except Failure as failure:
-            raise Failure(
-                f"{failure} The cluster accepts writes. Run stage=cutover again to finish. "
-                "If the source is lost, add -e source_lost=yes."
-            ) from None
-        save(phase="done")
+            if state["method"] == "dump":
+                import_logical.analyze(cluster)
+            notes = import_views.update(cluster) if state["method"] == "logical" else []
+            save(phase="done", notes=notes + import_roles.weak_commits(cluster))
     if state["phase"] != "done":
         raise Failure("There is no complete copy. Run stage=copy first.")
-    print(f"{state['proof']} Writes stopped for {state['opened'] - state['closed']:.1f} s.")
+    print(state["proof"], f"Writes stopped for {state['opened'] - state['closed']:.1f} s.", *state.get("notes", []))
 
 
 def require_undecided() -> None:
@@ -177,8 +291,9 @@ def abandon() -> None:
     source, cluster = same_source(), servers.cluster()
     with keeping_the_copy():
         if state["phase"] == "cutting-over":
-            import_source.require_same_server(source)
-            source.open_to_writes(state["limits"], state["read_only"])
+            with leaving(CLOSED):
+                import_source.require_same_server(source)
+                reopen(source)
             save(phase="following")
         import_source.require_intact(source, cluster)
     save(phase="abandoned")
@@ -191,6 +306,7 @@ def abandon() -> None:
             import_logical.drop_database(cluster, database)
         # What is created from here on isn't the import's to delete.
         save(created=[])
+        import_roles.remove(cluster)
         complete_cluster(cluster)
     release(source)
     print("The source answers and has its databases. The copy is gone.")
@@ -208,8 +324,9 @@ def revert() -> None:
         raise Failure(f"{failure} Nothing was changed.") from None
     if state.get("unproven"):
         release(source)
-    servers.cluster().close_to_writes(list(state["limits"]))
-    source.open_to_writes(state["limits"], state["read_only"])
+    with leaving("Both sides can be closed now. Run stage=back again."):
+        servers.cluster().close_to_writes(list(state["limits"]))
+        reopen(source)
     save(phase="reverted")
     print(
         f"The source accepts writes again. The cutover was at {utc(state['closed'])}. "

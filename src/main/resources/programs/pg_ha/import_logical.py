@@ -1,43 +1,41 @@
 """Imports databases through SQL: with logical replication, or with a dump."""
 
-import hashlib
+import os
+import pwd
 import re
 import time
+from pathlib import Path
 
-from pg_ha.import_check import OWN_ROLES, has_rows, listed
+from pg_ha import config, import_health, import_roles, import_schema, import_views
+from pg_ha.import_check import has_rows, listed
 from pg_ha.import_record import START_OVER, save, state
+from pg_ha.import_schema import OMITTED
 from pg_ha.import_source import TIMELINE, require_intact
-from pg_ha.import_survey import COLLATIONS, QUALIFIED, RELATIONS, WITHOUT_KEY, contents, databases, relations, tables
+from pg_ha.import_survey import COLLATIONS, PERMANENT, PUBLISHED, contents, databases, relations
+from pg_ha.import_traps import unpublishable
 from pg_ha.servers import NAME, Row, Server, quoted, until
-from pg_ha.system import Failure
+from pg_ha.system import Failure, sync
 
-OMITTED = ("--no-publications", "--no-subscriptions", "--no-tablespaces")
-# Counting every row stops writes for too long in larger databases.
-COUNTED_BYTES = 2 * 1024**3
-PERMANENT = "relkind = 'r' AND relpersistence = 'p'"
 WAITING = "SELECT count(*) FROM pg_subscription_rel WHERE srsubstate <> 'r'"
+SLOTS = "SELECT count(*) FROM pg_replication_slots WHERE slot_name = ANY(%s)"
+# Since PostgreSQL 16, rows are applied as the table's owner. See run_as_owner in "Logical Replication", "Security".
+OWNER_IS_LIMITED = """(relrowsecurity AND relforcerowsecurity OR NOT has_schema_privilege(relowner, n.oid, 'USAGE')
+    OR EXISTS (SELECT FROM unnest('{SELECT,INSERT,UPDATE,DELETE,TRUNCATE}'::text[]) AS needed
+        WHERE NOT has_table_privilege(relowner, c.oid, needed)))"""
 
 
-def copy_roles(source: Server, cluster: Server) -> None:
-    """Copies every role with its password, except those that the cluster itself needs."""
-    superuser = source.value("SELECT current_setting('is_superuser') = 'on'")
-    options = ["--roles-only", f"--database={source.login['dbname']}", *([] if superuser else ["--no-role-passwords"])]
-    text = source.output("pg_dumpall", source.login["dbname"], *options).decode()
-    existing = cluster.column("SELECT quote_ident(rolname) FROM pg_roles")
-    own = "|".join(re.escape(name if name.isidentifier() else quoted(name)) for name in OWN_ROLES)
-    kept = [
-        # Since PostgreSQL 16, a grantor needs the admin option, which an older server didn't record.
-        re.sub(r" GRANTED BY .*;$", ";", line)
-        for line in text.split("\n")
-        if not re.match(f"ALTER ROLE ({own}) ", line) and line.removeprefix("CREATE ROLE ")[:-1] not in existing
-    ]
-    cluster.output("psql", "postgres", "-Xq1", "-v", "ON_ERROR_STOP=1", "-f", "-", text="\n".join(kept).encode())
+def password_file() -> Path:
+    """Outside the data directory, so that no backup or replica gets the source's password."""
+    return config.section("postgresql").path("data_dir").with_name("import.pgpass")
 
 
-def schema(source: Server, database: str) -> str:
-    """Returns a checksum of the schema, without the comments and pg_dump's random key."""
-    text = source.output("pg_dump", database, "--schema-only", *OMITTED)
-    return hashlib.sha256(re.sub(rb"(?m)^(--|\\(un)?restrict ).*", b"", text)).hexdigest()
+def store_password(source: Server) -> None:
+    user = pwd.getpwnam("postgres")
+    password_file().unlink(missing_ok=True)
+    with open(os.open(password_file(), os.O_WRONLY | os.O_CREAT | os.O_EXCL, 0o600), "w", encoding="utf-8") as file:
+        os.fchown(file.fileno(), user.pw_uid, user.pw_gid)
+        file.write("*:*:*:*:" + re.sub(r"([:\\])", r"\\\1", source.login.get("password", "")) + "\n")
+    sync(password_file())
 
 
 def drop_database(cluster: Server, database: str) -> None:
@@ -76,34 +74,48 @@ def create(source: Server, cluster: Server, database: str, *options: str) -> Non
     save(created=sorted({*state["created"], database}))
     drop_database(cluster, database)
     add_collations(source, cluster, database)
-    cluster.load(source, database, *options, *OMITTED)
+    cluster.load(source, database, "--create", *options, *OMITTED)
     # An application that connected too early would write rows that the source doesn't have.
     cluster.ask(f"ALTER DATABASE {quoted(database)} CONNECTION LIMIT 0")
 
 
 def rehearse(source: Server, cluster: Server) -> None:
-    """Loads the schemas, so that a dump's likely errors appear while the source still accepts writes."""
-    copy_roles(source, cluster)
+    """Loads a dump, so that its errors and its duration are known while the source still accepts writes."""
+    require_intact(source, cluster)
+    import_roles.copy(source, cluster)
+    start = time.monotonic()
     for database in state["limits"]:
-        create(source, cluster, database, "--schema-only")
+        # In two parts, so that the database is closed while the rows arrive.
+        create(source, cluster, database, "--section=pre-data")
+        cluster.load(source, database, "--section=data", "--section=post-data", *OMITTED)
+    save(rehearsed=time.monotonic() - start)
 
 
 def subscribe(source: Server, cluster: Server) -> None:
-    copy_roles(source, cluster)
+    import_roles.copy(source, cluster)
+    store_password(source)
     for number, database in enumerate(state["limits"]):
         if database in subscribed(cluster):
             continue
-        save(schemas={**state["schemas"], database: schema(source, database)})
+        schema = import_schema.checksums(import_schema.objects(source, database))
+        save(schemas={**state["schemas"], database: schema})
         create(source, cluster, database, "--schema-only")
         published = relations(source, database, PERMANENT)
-        if keyless := relations(source, database, f"{PERMANENT} AND {WITHOUT_KEY}"):
+        if keyless := unpublishable(source, database):
             raise Failure(f"Publishing {listed(keyless)} would block updates on the source. Add a primary key.")
         members = f" FOR TABLE {', '.join(f'ONLY {table}' for table in published)}" if published else ""
         source.ask(f"DROP PUBLICATION IF EXISTS {NAME}; CREATE PUBLICATION {NAME}{members}", at=database)
         slot = f"{NAME}_{number}"
         source.ask("SELECT pg_drop_replication_slot(slot_name) FROM pg_replication_slots WHERE slot_name = %s", slot)
-        statement = f"CREATE SUBSCRIPTION {NAME} CONNECTION %s PUBLICATION {NAME} WITH (slot_name = {slot})"
-        cluster.ask(statement, source.dsn(database), at=database)
+        options = f"slot_name = {slot}"
+        if cluster.version() >= 16 and relations(cluster, database, f"{PERMANENT} AND {OWNER_IS_LIMITED}"):
+            options += ", run_as_owner = true"
+        # The workers must read money as the source's session prints it.
+        cluster.ask(f"ALTER ROLE postgres IN DATABASE {quoted(database)} SET lc_monetary = 'C'")
+        login = {"password": "", "passfile": str(password_file())} if source.login.get("password") else {}
+        statement = f"CREATE SUBSCRIPTION {NAME} CONNECTION %s PUBLICATION {NAME} WITH ({options})"
+        cluster.ask(statement, source.dsn(database, **login), at=database)
+    import_roles.copy_settings(source, cluster)
 
 
 def errors(cluster: Server) -> int:
@@ -111,7 +123,7 @@ def errors(cluster: Server) -> int:
 
 
 def waiting(cluster: Server) -> int:
-    return sum(cluster.value(WAITING, at=database) for database in state["limits"])
+    return sum(cluster.value(WAITING, at=database) for database in subscribed(cluster))
 
 
 def copy(source: Server, cluster: Server) -> None:
@@ -120,27 +132,19 @@ def copy(source: Server, cluster: Server) -> None:
     before = errors(cluster)
     while waiting(cluster):
         if errors(cluster) > before + 5:
-            raise Failure("The copy keeps failing. See journalctl -u patroni on this host, then run this stage again.")
-        time.sleep(2)
-    prepare_for_queries(source, cluster, again=False)
+            raise Failure(
+                f"The copy keeps failing. {import_health.last_error(cluster)} Run this stage again after a fix."
+            )
+        require_slots(source)
+        time.sleep(0.5)
+    analyze(cluster)
+    import_views.fill(source, cluster)
 
 
-def prepare_for_queries(source: Server, cluster: Server, *, again: bool) -> None:
-    """Neither statistics nor materialized views are replicated. A dump only lacks the statistics."""
+def analyze(cluster: Server) -> None:
+    """Statistics aren't copied. VACUUM sets the hint bits, which the first readers would otherwise write."""
     for database in state["limits"]:
-        if state["method"] == "logical":
-            refresh_views(source, cluster, database)
-        if state["method"] == ("dump" if again else "logical"):
-            # VACUUM also makes the cutover's row counts fast.
-            cluster.ask("VACUUM (ANALYZE)", at=database)
-
-
-def refresh_views(source: Server, cluster: Server, database: str) -> None:
-    """pg_dump creates a view after those that it reads, so the IDs give the order."""
-    filled = relations(source, database, "relkind = 'm' AND relispopulated")
-    for view in cluster.column(f"SELECT {QUALIFIED} {RELATIONS} AND relkind = 'm' ORDER BY c.oid", at=database):
-        if view in filled:
-            cluster.ask(f"REFRESH MATERIALIZED VIEW {view}", at=database)
+        cluster.ask("VACUUM (ANALYZE)", at=database)
 
 
 def require_same_timeline(cluster: Server) -> None:
@@ -148,30 +152,26 @@ def require_same_timeline(cluster: Server) -> None:
         raise Failure(f"The cluster's leader has changed since the copy began, so it might lack rows. {START_OVER}")
 
 
-def require_same_schema(source: Server) -> None:
-    if changed := [database for database, known in state["schemas"].items() if schema(source, database) != known]:
-        raise Failure(f"The schema of {listed(changed)} has changed on the source. Undo the change, or start over.")
-
-
 def require_published(source: Server, database: Row) -> None:
     """A table that was dropped and created again leaves the publication, although the schema looks the same."""
     name = database["datname"]
-    published = f"""c.oid IN (SELECT prrelid FROM pg_publication_rel
-        JOIN pg_publication p ON p.oid = prpubid WHERE pubname = '{NAME}')"""
-    if missing := relations(source, name, f"{PERMANENT} AND NOT {published}"):
+    if missing := relations(source, name, f"{PERMANENT} AND NOT {PUBLISHED}"):
         raise Failure(f"The copy of {name} lacks the new tables {listed(missing)}. {START_OVER}")
     if database["large_objects"] or database["extension_data"]:
         raise Failure(f"{name} now has large objects or extension data, which need a dump. {START_OVER}")
 
 
+def require_slots(source: Server) -> list[str]:
+    slots = [f"{NAME}_{number}" for number in range(len(state["limits"]))]
+    if source.value(f"{SLOTS} AND wal_status <> 'lost'", slots) != len(slots):
+        raise Failure(f"The source has dropped a slot or WAL that the copy needs. {START_OVER}")
+    return slots
+
+
 def catch_up(source: Server, seconds: float) -> None:
     """Waits until each database's slot has passed the source's current position."""
-    slots = [f"{NAME}_{number}" for number in range(len(state["limits"]))]
-    count = "SELECT count(*) FROM pg_replication_slots WHERE slot_name = ANY(%s) AND "
-    if source.value(count + "wal_status <> 'lost'", slots) != len(slots):
-        raise Failure(f"The source has dropped a slot or WAL that the copy needs. {START_OVER}")
-    position = source.wal_end()
-    passed = count + "confirmed_flush_lsn >= %s"
+    slots, position = require_slots(source), source.wal_end()
+    passed = f"{SLOTS} AND confirmed_flush_lsn >= %s"
     until("the cluster to catch up", seconds, lambda: source.value(passed, slots, position) == len(slots))
 
 
@@ -186,26 +186,12 @@ def copy_sequences(source: Server, cluster: Server, database: str) -> None:
         cluster.ask(query, some, *values, at=database)
 
 
-def compare(source: Server, cluster: Server) -> str:
-    """Compares the number of rows in every table, unless that would take too long. Returns what was proven."""
-    if state["bytes"] > COUNTED_BYTES and state["method"] == "logical":
-        return "The cluster has applied the source's WAL to its end. Rows weren't counted, because of the size."
-    total = 0
-    for database in state["limits"]:
-        for table in tables(source, database):
-            theirs, ours = (side.value(f"SELECT count(*) FROM ONLY {table}", at=database) for side in (source, cluster))
-            if theirs != ours:
-                raise Failure(f"{table} in {database} has {theirs} rows on the source, but {ours} in the cluster.")
-            total += ours
-    return f"Every table has the same number of rows on both sides, {total} in total."
-
-
-def finish(source: Server, cluster: Server) -> str:
+def finish(source: Server, cluster: Server) -> None:
     """Brings the rest over while the source accepts no writes."""
+    import_roles.copy(source, cluster)
     if state["method"] == "dump":
-        if state.get("dumped"):
-            # The dump from a failed cutover is about to be replaced.
-            require_intact(source, cluster)
+        # The rehearsal, or the dump from a failed cutover, is about to be replaced.
+        require_intact(source, cluster)
         save(dumped=False)
         for database in state["limits"]:
             create(source, cluster, database)
@@ -214,7 +200,8 @@ def finish(source: Server, cluster: Server) -> str:
         catch_up(source, 60)
         for database in state["limits"]:
             copy_sequences(source, cluster, database)
-    return compare(source, cluster)
+    import_roles.drop_stale(source, cluster)
+    import_roles.copy_settings(source, cluster)
 
 
 def unsubscribe(cluster: Server) -> None:
@@ -222,7 +209,9 @@ def unsubscribe(cluster: Server) -> None:
     for database in subscribed(cluster):
         cluster.ask(f"ALTER SUBSCRIPTION {NAME} DISABLE", at=database)
         cluster.ask(f"ALTER SUBSCRIPTION {NAME} SET (slot_name = NONE)", at=database)
+        cluster.ask(f"ALTER ROLE postgres IN DATABASE {quoted(database)} RESET lc_monetary")
         cluster.ask(f"DROP SUBSCRIPTION {NAME}", at=database)
+    password_file().unlink(missing_ok=True)
 
 
 def unpublish(source: Server) -> None:

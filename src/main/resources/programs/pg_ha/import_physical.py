@@ -204,7 +204,7 @@ def progress(cluster: Server) -> object:
 def catch_up(source: Server, cluster: Server, seconds: float) -> str:
     position = source.wal_end()
     until("the cluster to catch up", seconds, lambda: cluster.value("SELECT pg_last_wal_replay_lsn() >= %s", position))
-    return f"The cluster has replayed the source's WAL to its end, at {position}."
+    return f"The cluster has replayed the source's WAL to its end, at {position}. Rows weren't compared."
 
 
 def promote(cluster: Server) -> None:

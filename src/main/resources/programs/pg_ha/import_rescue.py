@@ -2,9 +2,8 @@
 
 import time
 
-from pg_ha import import_cutover, import_logical, import_physical, import_source, servers
+from pg_ha import import_cutover, import_logical, import_physical, import_source, import_views, servers
 from pg_ha.import_record import same_source, save, state
-from pg_ha.import_survey import QUALIFIED, RELATIONS
 from pg_ha.servers import NAME, Server, quoted, until
 from pg_ha.system import Failure
 
@@ -52,14 +51,6 @@ def advance_sequences(cluster: Server, database: str) -> None:
         )
 
 
-def fill_views(cluster: Server, database: str) -> None:
-    for view in cluster.column(f"SELECT {QUALIFIED} {RELATIONS} AND relkind = 'm' ORDER BY c.oid", at=database):
-        try:
-            cluster.ask(f"REFRESH MATERIALIZED VIEW {view}", at=database)
-        except Failure as failure:
-            print(f"Refresh {view} yourself. {failure}.")
-
-
 def open_copy() -> None:
     cluster = servers.cluster()
     if state["phase"] in ("copying", "following", "cutting-over"):
@@ -78,9 +69,9 @@ def open_copy() -> None:
         import_cutover.open_cluster(cluster)
         save(phase="open", opened=time.time())
     if state["phase"] == "open":
+        for line in import_views.update(cluster) if state["method"] == "logical" else ():
+            print(line)
         for database in cluster.existing(state["limits"]):
-            if state["method"] == "logical":
-                fill_views(cluster, database)
             if state["method"] != "physical":
                 cluster.ask("ANALYZE", at=database)
         save(phase="done")
@@ -90,7 +81,9 @@ def open_copy() -> None:
 
 
 def warning() -> str:
-    said = "Keep applications away from the source. Its last commits can be missing here. "
+    said = (
+        "Keep applications away from the source. Its last commits can be missing here, and the copy wasn't verified. "
+    )
     if state["method"] == "logical":
         said += "Sequences weren't copied. Those of numeric columns now continue after the last value in the table. "
         said += "Set all other sequences with setval. "

@@ -1,9 +1,11 @@
 """Reads what an import needs to know about a server. Changes nothing."""
 
+import time
+
 import psycopg2
 
 from pg_ha import patroni
-from pg_ha.servers import Row, Server
+from pg_ha.servers import NAME, Row, Server
 
 # Databases of cloud providers, which their customers can't read.
 PROVIDERS = ["rdsadmin", "cloudsqladmin", "azure_maintenance", "azure_sys", "alloydbadmin", "_dodb", "_aiven"]
@@ -12,7 +14,10 @@ RELATIONS = """FROM pg_class c JOIN pg_namespace n ON n.oid = relnamespace
     WHERE nspname !~ '^(pg_|information_schema$)' AND relpersistence <> 't' AND NOT EXISTS (
         SELECT FROM pg_depend WHERE classid = 'pg_class'::regclass AND objid = c.oid AND deptype = 'e')"""
 QUALIFIED = "format('%I.%I', nspname, relname)"
-WITHOUT_KEY = """relreplident <> 'f' AND NOT EXISTS (SELECT FROM pg_index WHERE indrelid = c.oid
+PERMANENT = "relkind = 'r' AND relpersistence = 'p'"
+PUBLISHED = f"""c.oid IN (SELECT prrelid FROM pg_publication_rel
+    JOIN pg_publication p ON p.oid = prpubid WHERE pubname = '{NAME}')"""
+WITHOUT_KEY = """relreplident <> 'f' AND NOT EXISTS (SELECT FROM pg_index WHERE indrelid = c.oid AND indisvalid
     AND (indisprimary AND indimmediate AND relreplident = 'd' OR indisreplident AND relreplident = 'i'))"""
 # The libraries whose sort order is built into an index.
 SORTED_BY = """SELECT DISTINCT collprovider::text FROM pg_index, unnest(indcollation::oid[]) AS used
@@ -72,7 +77,8 @@ def contents(server: Server, database: Row) -> Row:
     return {
         **database,
         "tables": tables(server, name),
-        "without_key": relations(server, name, f"relkind = 'r' AND relpersistence = 'p' AND {WITHOUT_KEY}"),
+        "without_key": relations(server, name, f"{PERMANENT} AND {WITHOUT_KEY}"),
+        "views": relations(server, name, "relkind = 'm' AND relispopulated"),
         "unlogged": with_rows(server, name, relations(server, name, "relkind = 'r' AND relpersistence = 'u'")),
         "large_objects": server.value("SELECT count(*) FROM pg_largeobject_metadata", at=name),
         "extensions": server.column("SELECT extname FROM pg_extension", at=name),
@@ -93,19 +99,42 @@ def admits_replicas(server: Server) -> bool:
     return True
 
 
+def refuses_subscribers(server: Server) -> str:
+    """Returns the server's reason. Managed services grant this right in their own ways, so only a login shows it."""
+    try:
+        psycopg2.connect(server.dsn(server.login["dbname"], replication="database")).close()
+    except psycopg2.Error as error:
+        return str(error).splitlines()[0].rpartition("FATAL:")[2].strip()
+    return ""
+
+
+def prepared(server: Server) -> list[str]:
+    """Returns the prepared transactions that don't end within a second."""
+    query = "SELECT format('%L in %s', gid, database) FROM pg_prepared_xacts"
+    if found := server.column(query):
+        time.sleep(1)
+    return sorted(set(found) & set(server.column(query)))
+
+
 def survey(server: Server) -> Row:
-    superuser = server.value("SELECT current_setting('is_superuser') = 'on'")
+    superuser = server.is_superuser()
     roles = f"""SELECT rolname, rolcanlogin, rolsuper, rolpassword,
         ARRAY(SELECT datname::text FROM pg_database WHERE has_database_privilege(r.oid, oid, 'CONNECT')) AS databases
         FROM {"pg_authid" if superuser else "pg_roles"} r WHERE rolname !~ '^pg_' ORDER BY 1"""
     settings = """SELECT name, current_setting(name) AS value, setting,
-        source = 'configuration file' AND setting IS DISTINCT FROM boot_val AS changed FROM pg_settings"""
+        source IN ('configuration file', 'command line') AND setting IS DISTINCT FROM boot_val AS changed
+        FROM pg_settings"""
     # The import's own sessions override some settings.
     plain = Server(server.title, {**server.login, "options": ""})
     found = [contents(server, database) for database in databases(server)]
     return {
         "superuser": superuser,
-        "version": int(server.value("SHOW server_version_num")) // 10000,
+        "version": server.version(),
+        "first_role": server.value("SELECT pg_get_userbyid(10)"),
+        "prepared": prepared(server),
+        "clients": server.value("SELECT count(*) FROM pg_stat_activity WHERE backend_type = 'client backend'"),
+        "old_writers": server.column("""SELECT pid::text FROM pg_stat_activity
+            WHERE backend_xid IS NOT NULL AND xact_start < now() - interval '1 min'"""),
         # The processor, the compiler and its distribution.
         "build": server.value("SELECT version()").partition(" on ")[2],
         "standby": server.value("SELECT pg_is_in_recovery()"),

@@ -10,6 +10,8 @@ pg-ha-import stop SOURCE        stops this member, to follow the source. With "n
 pg-ha-import lead               starts this member before the others
 pg-ha-import follows            waits until every member follows the source
 pg-ha-import cut-over           stops writes on the source, and opens the cluster
+                                Both check METHOD and cut-over take "ignore-logins", to lock some users out
+pg-ha-import weak-commits       lists the roles and databases whose commits don't wait for a replica
 pg-ha-import abandon            undoes a copy before the cutover
 pg-ha-import open-copy          opens a finished copy whose source is lost
 pg-ha-import put-aside          ends an import without the source, and keeps the copy under another name
@@ -27,8 +29,22 @@ import time
 from collections.abc import Callable, Sequence
 from pathlib import Path
 
-from pg_ha import config, import_cutover, import_logical, import_physical, import_survey, patroni, servers
-from pg_ha.import_check import METHODS, OLDEST, Check, holds_data
+from pg_ha import (
+    config,
+    import_cutover,
+    import_expressions,
+    import_extensions,
+    import_health,
+    import_logical,
+    import_logins,
+    import_physical,
+    import_roles,
+    import_survey,
+    import_traps,
+    patroni,
+    servers,
+)
+from pg_ha.import_check import METHODS, OLDEST, Check, holds_data, listed
 from pg_ha.import_record import FILE, START_OVER, load, locked, same_source, save, state
 from pg_ha.import_rescue import open_copy, put_aside
 from pg_ha.import_source import TIMELINE, identity, require_same_databases, require_same_server
@@ -40,8 +56,13 @@ from pg_ha.system import Failure, dispatch, run
 PENDING = Path("/var/lib/pg-ha/pending/import")
 COPIER = Path("/run/pg-ha-import.pid")
 ROLE_PASSWORDS = Path("/etc/pg-ha/role_passwords")
-SLOTS = """SELECT wal_status, pg_current_wal_lsn() - coalesce(confirmed_flush_lsn, restart_lsn) AS lag
+SLOTS = """SELECT wal_status, active, pg_current_wal_lsn() - coalesce(confirmed_flush_lsn, restart_lsn) AS lag
     FROM pg_replication_slots WHERE starts_with(slot_name, %s)"""
+IGNORE_LOGINS = "ignore-logins"
+UNFINISHED = {
+    "cutting-over": "The cutover closes the source. If it has stopped, run stage=cutover or stage=back.",
+    "committed": "The source is closed. If the cutover has stopped, run stage=cutover to open the cluster.",
+}
 LOST = f"The source has dropped a slot or WAL that the copy needs. {START_OVER}"
 
 
@@ -56,28 +77,33 @@ def usable_locales() -> list[str]:
 
 
 def host() -> None:
-    folder = Path("/usr/share/postgresql", config.section("postgresql").path("bin_dir").parent.name, "extension")
     facts = {
-        "name": config.section("host").text("name"),
+        **import_extensions.on_this_host(),
         "address": config.section("host").text("address"),
         "locales": usable_locales(),
-        "extensions": [path.stem for path in folder.glob("*.control")],
         "glibc": str(os.confstr("CS_GNU_LIBC_VERSION")).split()[-1],
         "free": shutil.disk_usage(import_physical.data().parent).free,
         "role": import_physical.role(),
         "standby": PENDING.exists(),
-        "import": state,
+        "import": {key: state[key] for key in ("phase", "method", "source") if key in state},
     }
     print(json.dumps(facts))
 
 
-def check(method: str = "") -> None:
+def check(method: str = "", option: str = "") -> None:
     if method not in ("", *METHODS):
         raise Failure(f"There is no method {method}. Use one of {', '.join(METHODS)}.")
-    source = servers.source()
-    if int(source.value("SHOW server_version_num")) < OLDEST * 10000:
+    source, cluster = servers.source(), servers.cluster()
+    if source.version() < OLDEST:
         raise Failure(f"The source is older than PostgreSQL {OLDEST}. Move it with pg_dump and psql instead.")
-    found = import_survey.survey(source) | {"admits_replicas": import_survey.admits_replicas(source)}
+    found = import_survey.survey(source)
+    names = [database["datname"] for database in found["databases"] if holds_data(database)]
+    found |= {
+        "admits_replicas": import_survey.admits_replicas(source),
+        "refuses_subscribers": import_survey.refuses_subscribers(source),
+        "powerless": import_roles.powerless(source),
+        "extension_updates": import_extensions.updates(source, cluster, names),
+    }
     passwords = (
         dict(line.split() for line in ROLE_PASSWORDS.read_text().splitlines()) if ROLE_PASSWORDS.exists() else {}
     )
@@ -85,12 +111,23 @@ def check(method: str = "") -> None:
     passwords["replicator"] = patroni.environment()["PATRONI_REPLICATION_PASSWORD"]
     hosts = [json.loads(line) for line in sys.stdin if line.startswith("{")]
     admitted = [*config.section("import").texts("roles"), *passwords]
-    print(json.dumps(Check(found, import_survey.survey(servers.cluster()), hosts, passwords, admitted).report(method)))
+    traps = [
+        *import_traps.find(source, cluster, names),
+        *import_expressions.find(source, names),
+        *import_extensions.find(source, cluster, names, hosts),
+    ]
+    logins = list(import_logins.problems(source, cluster, names, import_logins.sessions(source, names), copied=False))
+    blockers = [] if option == IGNORE_LOGINS else [f"{problem} {import_logins.OVERRIDE}" for problem in logins]
+    remarks = import_roles.weak_commits(source) + ([] if blockers else logins)
+    checked = Check(found, import_survey.survey(cluster), hosts, passwords, admitted, traps, blockers, remarks)
+    print(json.dumps(checked.report(method)))
 
 
 def begin(method: str) -> None:
     source = servers.source()
     found = [one for one in import_survey.databases(source) if holds_data(import_survey.contents(source, one))]
+    seen = import_logins.sessions(source, [database["datname"] for database in found])
+    administrators = source.column("SELECT rolname FROM pg_roles WHERE rolsuper OR rolname = 'postgres'")
     state.clear()
     save(
         phase="copying",
@@ -100,6 +137,7 @@ def begin(method: str) -> None:
         read_only=import_survey.read_only_databases(source),
         created=[],
         schemas={},
+        sessions=[one for one in seen if one.role not in administrators],
         timeline=servers.cluster().value(TIMELINE),
         identity=identity(source),
         source={
@@ -166,10 +204,15 @@ def follows() -> None:
 
 
 def status() -> None:
-    if state.get("phase") not in ("copying", "following"):
-        print(f"The import is {state['phase']}." if state else "This host has no import.")
+    if not state:
+        print("This host has no import.")
         return
-    said = [f"{state['method'].capitalize()} import of {state['bytes'] >> 20} MB: {state['phase']}."]
+    if state["phase"] not in ("copying", "following"):
+        print(f"The import is {state['phase']}. {UNFINISHED.get(state['phase'], '')}".strip())
+        return
+    said = []
+    if "rehearsed" in state:
+        said.append(f"The rehearsal took {state['rehearsed']:.0f} s. The cutover repeats it, and compares the rows.")
     with contextlib.suppress(Failure, OSError):
         if import_physical.partial().exists():
             said.append(f"{run('du', '-sm', import_physical.partial()).split()[0]} MB copied.")
@@ -179,20 +222,39 @@ def status() -> None:
         elif state["method"] == "logical":
             size = "SELECT sum(pg_database_size(oid)) FROM pg_database WHERE datname = ANY(%s)"
             said.append(f"{int(servers.cluster().value(size, list(state['limits'])) or 0) >> 20} MB copied.")
-            said.append(f"{import_logical.waiting(servers.cluster())} tables to go.")
+            if later := sorted(set(state["limits"]) - set(import_logical.subscribed(servers.cluster()))):
+                said.append(f"Not started yet: {listed(later)}.")
+            else:
+                said.append(f"{import_logical.waiting(servers.cluster())} tables to go.")
     found = slots(same_source()) if state["method"] != "dump" else []
     gone = not found and state["method"] != "dump" and state["phase"] == "following"
     if gone or any(slot["wal_status"] == "lost" for slot in found):
         said.append(LOST)
     elif found:
         said.append(f"Lag: {max(int(slot['lag'] or 0) for slot in found) >> 10} kB.")
-    print(" ".join(said))
+    if state["method"] == "logical":
+        said += [*import_health.replication(servers.cluster()), *import_health.on_the_source(same_source())]
+    stopped = gone or state["phase"] == "following" and not all(slot["active"] for slot in found)
+    if stopped and state["method"] == "physical":
+        said.append("See journalctl -u patroni on this host.")
+    phase = "stopped" if stopped else "rehearsed" if "rehearsed" in state else state["phase"]
+    print(f"{state['method'].capitalize()} import of {state['bytes'] >> 20} MB: {phase}.", *said)
+
+
+def weak_commits() -> None:
+    print("\n".join(import_roles.weak_commits(servers.cluster())))
 
 
 @locked()
-def cut_over() -> None:
+def cut_over(option: str = "") -> None:
+    # A shutdown of this host or a lost terminal must reopen the source too.
+    for number in (signal.SIGTERM, signal.SIGHUP):
+        signal.signal(number, signal.default_int_handler)
     # A cutover that began without the source also ends without it.
-    (open_copy if state.get("unproven") else import_cutover.cut_over)()
+    if state.get("unproven"):
+        open_copy()
+    else:
+        import_cutover.cut_over(ignore_logins=option == IGNORE_LOGINS)
 
 
 def go_back(step: Callable[[], None]) -> None:
@@ -228,6 +290,7 @@ def main(words: Sequence[str]) -> None:
         "lead": import_physical.lead,
         "follows": follows,
         "cut-over": cut_over,
+        "weak-commits": weak_commits,
         "open-copy": locked()(open_copy),
         "abandon": lambda: go_back(import_cutover.abandon),
         "put-aside": lambda: go_back(put_aside),

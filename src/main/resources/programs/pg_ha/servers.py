@@ -3,6 +3,8 @@
 import contextlib
 import os
 import pwd
+import re
+import select
 import subprocess
 import tempfile
 import time
@@ -21,18 +23,38 @@ SOURCE = Path("/etc/pg-ha/source")
 NAME = "pg_ha_import"
 # The import writes to databases that it has made read-only, and some statements contain passwords.
 # With row_security off, a policy causes an error instead of hiding rows from the copy.
+# The text of a money value depends on lc_monetary, so both sides use the same one.
 SESSION = (
     "-c default_transaction_read_only=off -c statement_timeout=0 -c idle_in_transaction_session_timeout=0"
-    " -c row_security=off"
+    " -c row_security=off -c lock_timeout=0 -c role=none -c lc_monetary=C"
 )
+# These settings only exist from the given version on.
+NEWER_LIMITS = {"idle_session_timeout": 14, "transaction_timeout": 17}
+# The import's statements must not fire the copy's event triggers. They must not wait for a synchronous standby
+# either, which might never come while the source is closed. The cutover waits for the replicas itself.
+LOADING = " -c session_replication_role=replica -c synchronous_commit=local"
 SOCKET = "/var/run/postgresql"
 QUIET = " -c log_statement=none -c log_min_duration_statement=-1 -c log_min_error_statement=panic"
 # A lost server must end a step, which might be keeping the source closed.
-TIMEOUTS = {"connect_timeout": "10", "keepalives_idle": "30", "keepalives_interval": "5", "keepalives_count": "6"}
+TIMEOUTS = {
+    "connect_timeout": "10",
+    "keepalives_idle": "30",
+    "keepalives_interval": "5",
+    "keepalives_count": "6",
+    "tcp_user_timeout": "60000",
+}
 SESSIONS = """FROM pg_stat_activity JOIN pg_roles ON pg_roles.oid = usesysid
     WHERE datname = ANY(%s) AND application_name <> %s AND backend_type = 'client backend'"""
 
 Row = dict[str, Any]
+
+
+class Refused(Failure):
+    """An error with an SQLSTATE, unlike a lost connection."""
+
+    def __init__(self, message: str, code: str) -> None:
+        super().__init__(message)
+        self.code = code
 
 
 def quoted(name: str) -> str:
@@ -64,32 +86,67 @@ class Server:
         self.title = title
         self.login = {"dbname": "postgres", **TIMEOUTS, **login, "application_name": NAME}
         self.connections: dict[str, Any] = {}
+        self.used: dict[str, float] = {}
 
     def dsn(self, database: str, **changes: str) -> str:
         return str(make_dsn(**{**self.login, "dbname": database, **changes}))
+
+    @contextlib.contextmanager
+    def session(self, options: str = "") -> Iterator["Server"]:
+        """Opens separate connections, with more settings."""
+        other = Server(self.title, {**self.login, "options": f"{self.login['options']} {options}"})
+        try:
+            yield other
+        finally:
+            for database in list(other.connections):
+                other.leave(database)
+
+    def connection(self, database: str) -> Any:
+        """Replaces a connection that a proxy or a restart might have ended, unless it is in a transaction."""
+        if (old := self.connections.get(database)) and not old.closed:
+            recent = time.monotonic() < self.used[database] + 5
+            if old.info.transaction_status or recent and not select.select([old], [], [], 0)[0]:
+                self.used[database] = time.monotonic()
+                return old
+        self.leave(database)
+        with as_postgres() if self.login["host"] == SOCKET else contextlib.nullcontext():
+            new = psycopg2.connect(self.dsn(database), client_encoding="UTF8")
+        new.autocommit = True
+        limits = "".join(f" -c {name}=0" for name, since in NEWER_LIMITS.items() if new.server_version >= since * 10000)
+        if self.login.get("options") and limits not in self.login["options"]:
+            self.login["options"] += limits
+            new.close()
+            return self.connection(database)
+        self.connections[database], self.used[database] = new, time.monotonic()
+        return new
 
     def ask(self, statement: str, *values: object, at: str = "") -> list[Row]:
         """Runs a statement in a database. Only a statement with values treats % as a placeholder."""
         database = at or self.login["dbname"]
         try:
-            if database not in self.connections or self.connections[database].closed:
-                with as_postgres() if self.login["host"] == SOCKET else contextlib.nullcontext():
-                    self.connections[database] = psycopg2.connect(self.dsn(database), client_encoding="UTF8")
-                self.connections[database].autocommit = True
-            with self.connections[database].cursor() as cursor:
+            with self.connection(database).cursor() as cursor:
                 cursor.execute(statement, values or None)
                 names = [column.name for column in cursor.description or ()]
                 return [dict(zip(names, row, strict=True)) for row in cursor] if names else []
         except psycopg2.Error as error:
             # Only the primary message, because the others can quote a statement with a password.
             said = error.diag.message_primary or str(error)
-            raise Failure(f"{self.title}, database {database}: {' '.join(said.split())}") from None
+            if function := re.search(r"(?m)^(?:PL/pgSQL|SQL) (function [^\s(]+)", error.diag.context or ""):
+                said += f", in the {function[1]}"
+            message = f"{self.title}, database {database}: {' '.join(said.split())}"
+            raise (Refused(message, error.pgcode) if error.pgcode else Failure(message)) from None
 
     def column(self, statement: str, *values: object, at: str = "") -> list[Any]:
         return [next(iter(row.values())) for row in self.ask(statement, *values, at=at)]
 
     def value(self, statement: str, *values: object, at: str = "") -> Any:
         return next(iter(self.column(statement, *values, at=at)), None)
+
+    def version(self) -> int:
+        return int(self.value("SHOW server_version_num")) // 10000
+
+    def is_superuser(self) -> bool:
+        return bool(self.value("SHOW is_superuser") == "on")
 
     def leave(self, database: str) -> None:
         if database in self.connections:
@@ -121,11 +178,12 @@ class Server:
         return said
 
     def load(self, source: "Server", database: str, *options: str) -> None:
-        """Creates a database from a dump of the source's database."""
+        """Loads a dump of the source's database."""
         with tempfile.TemporaryFile() as errors:
-            dump = source.start("pg_dump", database, "--create", *options, stdout=PIPE, stderr=errors)
+            dump = source.start("pg_dump", database, *options, stdout=PIPE, stderr=errors)
             words = ("-Xq", "-v", "ON_ERROR_STOP=1")
-            load = self.start("psql", "postgres", *words, stdin=dump.stdout, stdout=subprocess.DEVNULL, stderr=errors)
+            first = "postgres" if "--create" in options else database
+            load = self.start("psql", first, *words, stdin=dump.stdout, stdout=subprocess.DEVNULL, stderr=errors)
             if dump.stdout:
                 dump.stdout.close()
             if any([load.wait(), dump.wait()]):
@@ -137,7 +195,7 @@ class Server:
 
     def close_to_writes(self, databases: list[str]) -> None:
         """Makes databases read-only and ends their sessions. The limit also stops a client that asks for writes."""
-        superuser = self.value("SELECT current_setting('is_superuser') = 'on'")
+        superuser = self.is_superuser()
         for database in self.existing(databases):
             self.ask(f"ALTER DATABASE {quoted(database)} SET default_transaction_read_only = on")
             # Without a superuser, the limit would lock out the import itself.
@@ -193,5 +251,5 @@ def source() -> Server:
 
 def cluster() -> Server:
     port = str(config.section("postgresql").number("port"))
-    login = {"host": SOCKET, "port": port, "user": "postgres", "options": SESSION + QUIET}
+    login = {"host": SOCKET, "port": port, "user": "postgres", "options": SESSION + QUIET + LOADING}
     return Server("The cluster", login)

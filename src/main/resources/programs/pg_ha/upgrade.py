@@ -163,12 +163,21 @@ def remove_copy(version: str) -> None:
         shutil.rmtree(scratch)
 
 
+def inherited_options(version: str) -> list[str]:
+    """Imported data comes from another initdb. See check_control_data in pg_upgrade's controldata.c."""
+    control = dict(re.findall(r"(?m)^(.+?): +(.*)", postgres(current(), "pg_controldata", data(current()))))
+    options = [f"--wal-segsize={int(control['Bytes per WAL segment']) >> 20}"]
+    if control["Data page checksum version"] != "0":
+        return [*options, "--data-checksums"]
+    return [*options, "--no-data-checksums"] if int(version) >= 18 else options
+
+
 def scratch_cluster(version: str) -> Path:
     """Creates an empty cluster and returns its folder."""
     old, scratch = current(), remove_scratch(version)
-    # Use the same options as bootstrap.initdb in the Patroni configuration.
-    options = ("--encoding=UTF8", "--locale=C.UTF-8", "--data-checksums", "--auth-local=peer", "--auth-host=reject")
-    postgres(version, "initdb", *options, scratch)
+    # Use the same options as bootstrap.initdb in the Patroni configuration. pg_upgrade copies the old locale.
+    options = ("--encoding=UTF8", "--locale=C.UTF-8", "--auth-local=peer", "--auth-host=reject")
+    postgres(version, "initdb", *options, *inherited_options(version), scratch)
     # The new version must accept the ALTER SYSTEM settings, but they mustn't affect pg_upgrade.
     postgres(version, "postgres", "-D", scratch, "-C", "port", f"--config-file={data(old)}/postgresql.auto.conf")
     # Some extensions need their own settings, such as cron.database_name.

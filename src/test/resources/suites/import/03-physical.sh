@@ -9,12 +9,13 @@ says '^0$' slots
 says '^0$' superuser "$(leader)" "SELECT count(*) FROM pg_database WHERE datname = 'shop'"
 echo "= way back before the cutover: the cluster is empty again, and the source has no slot"
 fill_source
+old_sql 'ALTER ROLE analyst SET synchronous_commit = off'
 start_writer
 interrupt 'Start that member first' import.yml -e stage=copy
 import -e stage=copy
 refused 'physical import is under way' play site.yml
 interrupt 'Wait for the step' import.yml -e stage=cutover -e really=yes
 cut_over "copy and cutover, each interrupted once"
-play verify.yml
+says 'ALTER ROLE analyst RESET synchronous_commit' play verify.yml
 power_loss
 says 'You can restore' on backup1 'pg-ha-backup status'

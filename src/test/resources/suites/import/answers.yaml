@@ -3,6 +3,10 @@ answers:
   criticality: internal
   rto: 30s
   rpo: zero
+  without-standby: stop
+  replication: quorum
+  read-scaling: now
+  hosts: three
   existing-data: other
   backups: host
   pooler: transaction

@@ -116,7 +116,7 @@ public final class LocalPostgres implements AutoCloseable {
 	}
 
 	/** Debian keeps the server's programs in a folder for each version. */
-	static String programs() {
+	public static String programs() {
 		Path versions = Requirement.PROGRAMS.unpacked().file("/usr/lib/postgresql");
 		String[] names = versions.toFile().list();
 		if (names == null || names.length != 1) {

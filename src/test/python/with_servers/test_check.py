@@ -108,6 +108,7 @@ class CheckTests(ServersTest):
         self.source.sql("""ALTER DATABASE shop SET synchronous_commit = off;
             CREATE EXTENSION lo; UPDATE pg_extension SET extname = 'timescaledb' WHERE extname = 'lo';
             CREATE ROLE admin LOGIN PASSWORD 'secret' IN ROLE pg_read_all_stats;
+            ALTER ROLE web SET session_preload_libraries = auto_explain, unheard_of;
             ALTER TABLE orders ENABLE ROW LEVEL SECURITY""")
         self.source.sql("BEGIN; INSERT INTO orders VALUES (9); PREPARE TRANSACTION 'forgotten'")
         self.addCleanup(self.source.sql, "ROLLBACK PREPARED 'forgotten'")
@@ -116,6 +117,7 @@ class CheckTests(ServersTest):
         for pattern in (
             "Fix first: .*'forgotten' in shop",
             "ALTER DATABASE shop RESET synchronous_commit",
+            "Not dump: pg1 lacks the library unheard_of",
             "Not dump: shop uses TimescaleDB",
             "Not dump: the login can't read .*public.orders",
             "Not dump: row security .*public.orders",

@@ -31,7 +31,7 @@ CALLERS = f"""WITH RECURSIVE ours AS (SELECT c.oid {RELATIONS}), objects(class, 
         UNION ALL SELECT tableoid, oid, 'v.*', '(' || rtrim(pg_get_viewdef(oid), ';') || ') v'
         FROM pg_class WHERE relkind = 'm' AND relispopulated AND oid IN (TABLE ours)
     ), uses(class, id, next_class, next_id) AS (
-        SELECT classid, objid, refclassid, refobjid FROM pg_depend WHERE deptype = 'n'
+        SELECT classid, objid, refclassid, refobjid FROM pg_depend WHERE deptype IN ('n', 'a')
             AND (refclassid IN ('pg_proc'::regclass, 'pg_operator'::regclass)
                 OR refclassid = 'pg_class'::regclass AND refobjid IN (SELECT oid FROM pg_class WHERE relkind = 'v'))
             AND (classid, objid) NOT IN (SELECT tableoid, oid FROM pg_proc WHERE proconfig::text ~ 'search_path=')

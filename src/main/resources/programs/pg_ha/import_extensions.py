@@ -13,7 +13,9 @@ INSTALLED = "SELECT extname, extversion FROM pg_extension ORDER BY 1"
 DEFAULTS = "SELECT jsonb_object_agg(name, default_version) FROM pg_available_extensions"
 LIBRARIES = """SELECT DISTINCT probin, EXISTS (
         SELECT FROM pg_depend WHERE classid = p.tableoid AND objid = p.oid AND deptype = 'e') AS in_extension
-    FROM pg_proc p WHERE probin <> '' AND oid >= 16384 ORDER BY 1"""
+    FROM pg_proc p WHERE probin <> '' AND oid >= 16384
+    UNION SELECT found[1], false FROM pg_db_role_setting, unnest(setconfig) entry,
+        regexp_matches(substring(entry, '^session_preload_libraries=(.*)'), '[^", ]+', 'g') found ORDER BY 1"""
 # pg_dump leaves these to CREATE EXTENSION. See "Extension Configuration Tables" in PostgreSQL's manual.
 MEMBERS = f"""SELECT m.*, coalesce(m.oid = ANY(extconfig), false) AS dumped FROM (
         SELECT c.tableoid, c.oid, {QUALIFIED}, relname, relkind::text FROM pg_class c

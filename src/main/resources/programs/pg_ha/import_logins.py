@@ -119,8 +119,6 @@ def problems(
             yield f"{who} without TLS, which the cluster requires. Change the client's sslmode."
         elif problem := password_problem(method, passwords.get(one.role)):
             yield f"{who}, but couldn't log in to the cluster: {problem}. {set_one}"
-    if seen:
-        return
     # No session proves nothing, because the applications might be stopped.
     users = [role for name, role in roles.items() if role["databases"] and not role["rolsuper"] and name != "postgres"]
     admitted = [
@@ -130,8 +128,10 @@ def problems(
         for rule in rules_for(rules, role, database)
         if rule["auth_method"] != "reject"
     ]
-    if users and not admitted:
+    if users and not admitted and not seen:
         names = listed(role["rolname"] for role in users)
         yield f"None of the source's roles could log in to the cluster ({names}). List them under importedRoles."
-    elif admitted and all(password_problem(method, passwords.get(name)) for name, method in admitted):
-        yield f"No admitted role has a valid password ({listed(sorted(dict(admitted)))}). {set_one}"
+    expected = set(config.section("import").texts("roles")) - {one.role for one in seen}
+    working = {name for name, method in admitted if not password_problem(method, passwords.get(name))}
+    if without := sorted(expected & dict(admitted).keys() - working):
+        yield f"Some roles under importedRoles have no valid password ({listed(without)}). {set_one}"

@@ -35,6 +35,7 @@ listen_addresses = '127.0.0.1'
 fsync = off
 autovacuum = off
 jit = off
+password_encryption = md5
 shared_buffers = 16MB
 logging_collector = on
 wal_level = logical

@@ -26,12 +26,12 @@ class ImportProgramIT {
 		environment.put("PYTHONPATH", Path.of("src/main/resources/programs").toAbsolutePath() + ":" + TESTS);
 		environment.put("CLUSTER_BIN", LocalPostgres.programs());
 		Requirement.PROGRAMS.unpacked().addTo(environment);
-		List<String> words = List.of("sh", "-c", "python3 -B -m unittest");
+		List<String> words = List.of("sh", "-c", "ls test_*.py | xargs -P 4 -n 1 python3 -B -m unittest");
 
 		Output output = new Command(words, environment, TESTS.resolve("with_servers"), 600).run();
 
 		assertThat(output.failed()).as(output.text()).isFalse();
-		assertThat(output.text()).containsPattern("Ran [1-9]").doesNotContain("skipped");
+		assertThat(output.text()).containsPattern("Ran [1-9]").doesNotContain("skipped", "Ran 0");
 	}
 
 }

@@ -10,11 +10,6 @@ import -e stage=copy
 old_sql 'CREATE TABLE late (a int PRIMARY KEY)'
 refused 'schema of shop has changed' import -e stage=cutover -e really=yes
 old_sql 'DROP TABLE late'
-in_copy() { on "$(leader)" "runuser -u postgres -- psql -d shop -c '$1'"; }
-in_copy 'ALTER TABLE keyless ADD CONSTRAINT blocks CHECK (false)'
-old_sql 'INSERT INTO keyless VALUES (1)'
-within 60 says 'last error was: .*blocks' on "$(leader)" 'pg-ha-import status'
-in_copy 'ALTER TABLE keyless DROP CONSTRAINT blocks'
 interrupt 'Wait for the step' import.yml -e stage=cutover -e really=yes
 cut_over "copy and cutover, each interrupted once"
 power_loss

@@ -82,8 +82,9 @@ class RuleBookTests {
 			int worst = OutageBound.of(plan.get(), Forecasts.of(plan.get())).seconds();
 			int allowed = plan.get().advice().answers().get(Rto.CHOICE).seconds();
 			Optional<Finding> shortfall = Shortfalls.rto(plan.get(), Forecasts.of(plan.get()));
-			// Nothing limits the outage of a failed single server.
-			boolean missed = worst > allowed || plan.get().shape().single();
+			// A single server only gets by if a person has an hour to promote a standby.
+			boolean missed = worst > allowed
+					|| plan.get().shape().single() && !(allowed == Rto.HOUR.seconds() && plan.get().hasStandbyServer());
 			assertThat(shortfall.isPresent()).as(answers.toString()).isEqualTo(missed);
 			shortfalls += shortfall.isPresent() ? 1 : 0;
 		}

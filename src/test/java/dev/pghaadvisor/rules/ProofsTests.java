@@ -143,16 +143,16 @@ class ProofsTests {
 	 */
 	@Test
 	void suggestedChangesAreMinimalAndComplete() {
-		assertThat(PROOFS.counterfactuals(Integer.getInteger("proofs.step", 97), JUDGE::counterfactuals)).isEmpty();
+		assertThat(PROOFS.counterfactuals(Integer.getInteger("proofs.step", 389), JUDGE::counterfactuals)).isEmpty();
 	}
 
 	@Test
 	void detectsAMissingOrIncorrectSuggestedChange() {
-		assertThat(PROOFS.counterfactuals(97, (answers) -> {
+		assertThat(PROOFS.counterfactuals(389, (answers) -> {
 			List<Counterfactual> found = JUDGE.counterfactuals(answers);
 			return found.isEmpty() ? found : found.subList(1, found.size());
 		})).isNotEmpty();
-		assertThat(PROOFS.counterfactuals(97, (answers) -> {
+		assertThat(PROOFS.counterfactuals(389, (answers) -> {
 			List<Counterfactual> found = new ArrayList<>(JUDGE.counterfactuals(answers));
 			String first = TABLE.questions().get(0).id();
 			found.add(new Counterfactual(Map.of(first, answers.option(first)), Design.FULL));

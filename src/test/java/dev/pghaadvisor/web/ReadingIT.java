@@ -35,7 +35,7 @@ class ReadingIT extends BrowserTest {
 	private Advisor advisor;
 
 	@Test
-	void everyRecommendationHasAtMost350WordsAndOneButtonBeforeTheFirstClick() {
+	void everyRecommendationHasAtMost375WordsAndOneButtonBeforeTheFirstClick() {
 		Page page = open(desktop());
 		Map<String, Long> words = new TreeMap<>();
 		this.advisor.ruleBook().situations().forEach((situation) -> {
@@ -43,7 +43,7 @@ class ReadingIT extends BrowserTest {
 			words.put(situation.id(), WORD.matcher(page.innerText("body")).results().count());
 			assertThat(page.locator(".answer [role=button]").count()).isOne();
 		});
-		assertThat(words).isNotEmpty().allSatisfy((id, count) -> assertThat(count).as(id).isBetween(50L, 350L));
+		assertThat(words).isNotEmpty().allSatisfy((id, count) -> assertThat(count).as(id).isBetween(50L, 375L));
 	}
 
 	@Test

@@ -149,6 +149,11 @@ public final class TypedInventory {
 		kept.keySet()
 			.removeIf((name) -> Built.FIELDS.contains(name)
 					|| !(FIELDS.contains(name) || BESIDE_FIELDS.contains(name) || HOST_FIELD.matcher(name).matches()));
+		// The wizard shows today's advice, so the hosts must not bring back an earlier
+		// design.
+		if (Built.RECOMMENDED.equals(typed.getFirst(Built.DESIGN)) && !Built.isIn(typed)) {
+			kept.put(Built.DESIGN, Built.RECOMMENDED);
+		}
 		return kept;
 	}
 

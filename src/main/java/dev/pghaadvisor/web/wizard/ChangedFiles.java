@@ -23,7 +23,8 @@ record ChangedFiles(String title, List<Line> files, int more) {
 
 	private static final Comparator<Line> CONFIG_FIRST = Comparator.comparing((Line line) -> line.link().isEmpty())
 		.thenComparing((line) -> line.excerpt().onlyComments())
-		.thenComparing((line) -> !line.name().startsWith("/etc/"));
+		.thenComparing((line) -> !line.name().startsWith("/etc/"))
+		.thenComparing((line) -> line.name().endsWith(".sh"));
 
 	/**
 	 * An entry in the file list.

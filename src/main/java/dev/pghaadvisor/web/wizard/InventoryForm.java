@@ -104,8 +104,8 @@ record InventoryForm(Map<String, List<FormField>> groups, List<HostFields> hosts
 						reader.field("purpose", "Purpose", "The application or system that needs the cluster.")));
 		List<Map<String, String>> rows = TypedInventory.isPasted(typed) ? List.of() : TypedInventory.rows(typed);
 		boolean table = rows.stream().anyMatch((row) -> StringUtils.hasText(row.get(StatedRoles.FIELD)))
-				|| plan.advice().given().isPresent() && rows.size() == plan.hosts().size()
-						&& !plan.inventory().isExample();
+				|| plan.advice().given().isPresent() && Built.chosen(typed.toSingleValueMap()).isEmpty()
+						&& rows.size() == plan.hosts().size() && !plan.inventory().isExample();
 		List<HostFields> hosts = new ArrayList<>();
 		// The table's last row is empty, for one more host.
 		while (hosts.size() < (table ? rows.size() + 1 : plan.hosts().size())) {

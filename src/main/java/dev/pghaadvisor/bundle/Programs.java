@@ -25,7 +25,8 @@ final class Programs {
 	/** The only generated file that the programs read their settings from. */
 	static final String SETTINGS = "/etc/pg-ha/host.toml";
 
-	private static final Pattern IMPORT = Pattern.compile("(?m)^from pg_ha(?:[.](\\w+) import| import ([\\w, ]+|[(][\\w,\\s]+[)])$)");
+	private static final Pattern IMPORT = Pattern
+		.compile("(?m)^from pg_ha(?:[.](\\w+) import| import ([\\w, ]+|[(][\\w,\\s]+[)])$)");
 
 	private static final Map<String, String> SOURCES = new ConcurrentHashMap<>();
 
@@ -57,7 +58,7 @@ final class Programs {
 			IMPORT.matcher(source(module))
 				.results()
 				.flatMap((line) -> Stream.of(((line.group(1) != null) ? line.group(1) : line.group(2)).split("\\W+")))
-.filter((imported) -> !imported.isEmpty())
+				.filter((imported) -> !imported.isEmpty())
 				.forEach((imported) -> collect(imported, found));
 		}
 	}

@@ -145,7 +145,7 @@ public final class Forecasts {
 		// With too few standbys, commits wait up to two loops for a lower quorum.
 		return Outage.bounded(
 				outage.span()
-					.then((standbys < mode.nodeCount()) ? new Span(0, 1.5 * loop.worst(), 2 * loop.worst())
+					.then((standbys < mode.nodeCount()) ? new Span(0, 0.5 * loop.worst(), 2 * loop.worst())
 							: new Span(0, 1, REPLICA_RETRY)),
 				outage.how() + " " + Messages.text("outage.quorum-follows"));
 	}

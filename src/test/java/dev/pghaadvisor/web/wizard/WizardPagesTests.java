@@ -111,7 +111,7 @@ class WizardPagesTests {
 	void unknownAnswersAreReportedAndReplaced() {
 		assertThat(this.mvc.get().uri("/advisor?workload=huge&colour=blue")).hasStatusOk()
 			.bodyText()
-			.contains("huge", "colour", "Medium");
+			.contains("huge", "colour", "50–500 GB");
 		assertThat(this.mvc.get().uri("/advisor")).bodyText().doesNotContain("were replaced");
 	}
 

@@ -93,7 +93,7 @@ final class DatedMeasurements {
 				earlierFiles ? ", " + Measurements.EARLIER_FILES : "", evidence.programs()));
 		sentences.add(lost(drills));
 		if (evidence.timers().synchronousMode() && !evidence.timers().strict() && !evidence.timers().quorum()) {
-			sentences.set(1, sentences.get(1) + " " + Messages.text("measured.earlier-loss"));
+			sentences.add(Messages.text("measured.earlier-loss"));
 		}
 		drills.stream().filter((drill) -> drill.scenario() == Scenario.SWITCHOVER).forEach((drill) -> {
 			sentences.add((drill.readOnlyErrors() == 0)

@@ -89,7 +89,8 @@ record Sizing(Advice advice, @Nullable Nodes nodes, Map<String, ?> inventory, Li
 			sized = laidOut(book, asked.knowing(facts), stated);
 		}
 		List<Finding> notices = new ArrayList<>(sized.notices);
-		if (Built.isIn(inventory) || !stated.hosts().isEmpty()) {
+		if (Built.isIn(inventory)
+				|| !stated.hosts().isEmpty() && !Inventory.parse(sized.shape(), sized.inventory).isExample()) {
 			EarlierAdvice.replication(asked, facts).ifPresent(notices::add);
 		}
 		// A running cluster keeps the hardware that its files were tuned for.

@@ -70,7 +70,7 @@ class ComparePageTests {
 	@Test
 	void labelsEachSideWithTheAnswersThatDiffer() {
 		assertThat(this.mvc.get().uri("/compare?a={a}&b={b}", "rto=30s", "rpo=zero")).bodyText()
-			.contains("<h1>RTO: 30 seconds, RPO: Seconds vs. RTO: 60 seconds, RPO: None</h1>",
+			.contains("<h1>RTO: 30 seconds, RPO: 60 seconds vs. RTO: 60 seconds, RPO: None</h1>",
 					"<option value=\"rpo=zero\" selected=\"selected\">RTO: 60 seconds, RPO: None</option>");
 	}
 

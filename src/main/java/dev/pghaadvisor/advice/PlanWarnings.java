@@ -99,6 +99,8 @@ final class PlanWarnings {
 			case "existing-etcd-by-hand" -> !shape.hasExistingEtcd();
 
 			case "full-2w-shares-its-fate" -> shape.entryOnDatabaseHosts();
+			// Its advice is a standby. The verdict on sites covers platforms without one.
+			case "one-server-is-at-one-site" -> OtherSite.isPossible(shape);
 			default -> true;
 		};
 		if (!fits || shape.platform().installed() || finding.answers().containsKey("platform")) {

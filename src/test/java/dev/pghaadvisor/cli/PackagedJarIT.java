@@ -27,7 +27,9 @@ class PackagedJarIT {
 			.readTree(run("advise", "answers.yaml", "--format", "json"))
 			.path("design")
 			.asString()).isEqualTo("simple");
-		assertThat(run("bundle", "answers.yaml")).containsSubsequence("examples", "Wrote ").hasLineCount(2);
+		assertThat(run("bundle", "answers.yaml"))
+			.containsSubsequence("examples", "replication: quorum", "rpo is missed", "rto is missed", "Wrote ")
+			.hasLineCount(5);
 		assertThat(this.folder.toFile().list()).containsExactlyInAnyOrder("answers.yaml", "main-simple.zip");
 	}
 

@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.io.StringReader;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Properties;
@@ -87,6 +88,17 @@ class MessagesTests {
 		Properties properties = new Properties();
 		properties.load(new StringReader(Files.readString(RESOURCES.resolve("messages/" + name + ".properties"))));
 		return properties;
+	}
+
+	@Test
+	void aSentenceInsideALongerTextIsTranslatedByItsPattern() {
+		List<String> unknown = new ArrayList<>();
+		Translator translator = new Translator(RuleBook.bundled(), (language, sentence) -> unknown.add(sentence));
+		assertThat(translator.render(
+				"Settings: synchronous-mode off → on, synchronous-node-count 0 → 1, quorum commit off → on.",
+				Locale.GERMAN))
+			.contains("Quorum-Commit");
+		assertThat(unknown).isEmpty();
 	}
 
 }

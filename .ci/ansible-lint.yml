@@ -9,6 +9,5 @@ skip_list:
   - run-once
   # The systemctl and curl commands are the same ones that the guides tell administrators to run.
   - command-instead-of-module
-  # Generated lines contain addresses and paths of any length, and templates leave blank lines.
+  # Messages stay on one line, so that you can search for them.
   - yaml[line-length]
-  - yaml[empty-lines]

@@ -44,6 +44,9 @@ all:
     @if(cluster.existingEtcd())
     etcd: {}
     @endif
+    @if(cluster.names(Role.PGBACKREST).isEmpty())
+    pgbackrest: {}
+    @endif
     @for(Role role : cluster.roles())
     ${role.id()}:
       hosts:

@@ -12,4 +12,4 @@
 # healthy.
 @endif
 #   ansible-playbook --check --diff --tags files site.yml     shows which files would change, without changing them
-@template.bundle.imports(plays = cluster.plays().keySet())
+@template.bundle.imports(plays = cluster.plays().site())

@@ -1,10 +1,6 @@
 @param String reason
-- name: Explain why this playbook can't run
-  hosts: localhost
-  gather_facts: false
-  tasks:
-    - name: Stop, because the cluster has one member
-      ansible.builtin.fail:
-        msg: >-
-          ${reason}
-          Nothing was changed.
+- name: Refuse to run
+  ansible.builtin.import_playbook: plays/refuse.yml
+  vars:
+    pg_ha_refusal: >-
+      ${reason}

@@ -44,7 +44,7 @@ public final class Bundles {
 		files.add(GitIgnore.file());
 		files.add(runnable(cluster, "prepare.sh", "prepare"));
 		List<BundleFile> own = cluster.platform().installed() ? installer(cluster) : configOnly(cluster);
-		files.addAll(cluster.paired() ? PairedFiles.of(cluster, own) : own);
+		files.addAll(AnsibleFiles.withImports(cluster.paired() ? PairedFiles.of(cluster, own) : own));
 		files.add(BundleFile.plain("SHA256SUMS", checksums(files)));
 		return files;
 	}
@@ -60,14 +60,13 @@ public final class Bundles {
 		files.add(plain(cluster, "ansible.cfg", "ansible"));
 		files.add(plain(cluster, "inventory.yml", "inventory"));
 		files.add(plain(cluster, "site.yml", "site"));
-		cluster.plays().forEach((name, text) -> files.add(BundleFile.plain("plays/" + name + ".yml", text)));
 		files.add(plain(cluster, "verify.yml", "verify"));
-		files.add(plain(cluster, "drill.yml", "drill"));
 		if (cluster.tls()) {
-			files.add(plain(cluster, "renew.yml", "renew"));
+			files.add(AnsibleFiles.copy("renew.yml"));
 		}
-		files.add(plain(cluster, "rotate.yml", "rotate"));
+		files.add(AnsibleFiles.copy("rotate.yml"));
 		for (Component component : cluster.components()) {
+			component.playbooks().forEach((path) -> files.add(AnsibleFiles.copy(path)));
 			component.adminFiles()
 				.forEach((path, template) -> files.add(BundleFile.plain(path,
 						Templates.render(component.id() + "/" + template, Map.of("cluster", cluster)))));

@@ -49,19 +49,8 @@ public record Cluster(ClusterPlan plan, List<Component> components, List<HostFil
 				Map.of("cluster", this));
 	}
 
-	/** The plays of site.yml by file name, in the order in which they run. */
-	public Map<String, String> plays() {
-		Map<String, String> plays = new LinkedHashMap<>();
-		plays.put("files", Templates.render("bundle/files", Map.of("cluster", this)));
-		for (Snippet snippet : List.of(Snippet.SITE, Snippet.SITE_SETTLED)) {
-			for (Component component : this.components) {
-				Templates.snippets(List.of(component.id()), snippet, Map.of("cluster", this))
-					.forEach((text) -> plays.put(((snippet == Snippet.SITE) ? "start-" : "apply-") + component.id(),
-							text + "\n"));
-			}
-		}
-		plays.put("endpoint", Templates.render("bundle/endpoint", Map.of("cluster", this)));
-		return plays;
+	public Plays plays() {
+		return new Plays(this);
 	}
 
 	/** Renders each component's README snippet, in order from client to database. */

@@ -36,6 +36,24 @@ public interface Component extends Part {
 		return Map.of();
 	}
 
+	/**
+	 * Names of the component's playbooks, which are copied with the files that they
+	 * import.
+	 */
+	default List<String> playbooks() {
+		return List.of();
+	}
+
+	/** Returns whether the cluster needs the component's {@link Plays}. */
+	default boolean needsPlays(Cluster cluster) {
+		return true;
+	}
+
+	/** Returns the keys that the component adds to topology.json, in a stable order. */
+	default Map<String, Object> playValues(Cluster cluster) {
+		return Map.of();
+	}
+
 	/** Names of the Python programs that the component's playbooks run. */
 	default List<String> adminPrograms() {
 		return List.of();

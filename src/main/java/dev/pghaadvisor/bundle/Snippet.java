@@ -4,25 +4,9 @@ import java.util.Locale;
 
 /**
  * An extension point in one of the bundle's shared files. A component fills the extension
- * point with a template named after the constant, such as {@code etcd/site_settled.jte}.
+ * point with a template named after the constant, such as {@code etcd/preflight.jte}.
  */
 public enum Snippet {
-
-	/** Plays in {@code site.yml} that start services. */
-	SITE,
-
-	/**
-	 * Plays in {@code site.yml} that run once all replicas are streaming, such as
-	 * restarts after a config change. Cloning a large database takes hours, and clients
-	 * can connect during that time.
-	 */
-	SITE_SETTLED,
-
-	/** Plays in {@code verify.yml}. */
-	VERIFY,
-
-	/** Tasks in {@code verify.yml} that use the cluster as applications do. */
-	VERIFY_USE,
 
 	/** Commands in {@code prepare.sh} other than those that generate passwords. */
 	PREPARE,

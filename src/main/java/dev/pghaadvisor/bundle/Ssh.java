@@ -45,14 +45,4 @@ public record Ssh(ClusterPlan plan) {
 		return (this.plan.sshAddress(this.plan.host(host)) != null) ? Quoting.yaml(to(host)) : to(host);
 	}
 
-	/**
-	 * Ansible expression for a host's cluster address, given the variable that contains
-	 * the host name.
-	 */
-	public String clusterAddress(String variable) {
-		return this.plan.allHosts().stream().allMatch((host) -> this.plan.sshAddress(host) == null)
-				? "hostvars[" + variable + "].ansible_host"
-				: "(topology.hosts | selectattr('name', 'equalto', " + variable + ") | first).address";
-	}
-
 }

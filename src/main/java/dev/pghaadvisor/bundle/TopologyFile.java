@@ -55,6 +55,7 @@ final class TopologyFile {
 		endpoints.put("write", endpoint(this.cluster.plan().write()));
 		endpoints.put("read", endpoint(this.cluster.plan().read()));
 		map.put("endpoints", endpoints);
+		map.putAll(PlayValues.of(this.cluster));
 		map.put("hosts", this.cluster.hosts().stream().map(TopologyFile::host).toList());
 		map.put("start_order", startOrder());
 		return map;
@@ -74,6 +75,9 @@ final class TopologyFile {
 		map.put("name", host.name());
 		map.put("address", host.address());
 		map.put("roles", host.view().roles());
+		if (host.postgresql()) {
+			map.put("patroni_url", host.view().urls().patroni(host.address()));
+		}
 		map.put("packages", host.packages());
 		map.put("users", host.users());
 		map.put("dirs",
@@ -128,7 +132,7 @@ final class TopologyFile {
 			.toList();
 	}
 
-	private static Map<String, Object> ordered(Object... keysAndValues) {
+	static Map<String, Object> ordered(Object... keysAndValues) {
 		Map<String, Object> map = new LinkedHashMap<>();
 		for (int i = 0; i < keysAndValues.length; i += 2) {
 			map.put((String) keysAndValues[i], keysAndValues[i + 1]);

@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 
+import dev.pghaadvisor.bundle.Cluster;
 import dev.pghaadvisor.bundle.Component;
 import dev.pghaadvisor.bundle.HostFiles;
 import dev.pghaadvisor.bundle.HostView;
@@ -78,6 +79,11 @@ final class Access implements Component {
 							+ " was imported. This method uses SCRAM, unless the role still has an MD5 password.")));
 		}
 		return rules;
+	}
+
+	@Override
+	public boolean needsPlays(Cluster cluster) {
+		return !new DatabaseRoles(cluster.plan().inventory()).none();
 	}
 
 }

@@ -43,8 +43,13 @@ final class Importing implements Component {
 	}
 
 	@Override
+	public List<String> playbooks() {
+		return List.of("import.yml");
+	}
+
+	@Override
 	public Map<String, String> adminFiles() {
-		return Map.of("import.yml", "playbook", "tasks/follow-import.yml", "follow", "IMPORT.md", "guide");
+		return Map.of("IMPORT.md", "guide");
 	}
 
 }

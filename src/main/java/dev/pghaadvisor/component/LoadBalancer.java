@@ -1,7 +1,11 @@
 package dev.pghaadvisor.component;
 
+import java.util.Map;
+
+import dev.pghaadvisor.bundle.Cluster;
 import dev.pghaadvisor.bundle.Component;
 import dev.pghaadvisor.plan.Phase;
+import dev.pghaadvisor.plan.Reads;
 import dev.pghaadvisor.plan.shape.Shape;
 import dev.pghaadvisor.rules.Settings;
 
@@ -24,6 +28,16 @@ final class LoadBalancer implements Component {
 	@Override
 	public boolean isIn(Shape shape, Settings settings) {
 		return shape.entry().balanced();
+	}
+
+	@Override
+	public boolean needsPlays(Cluster cluster) {
+		return cluster.plan().readRouting().throughBalancer();
+	}
+
+	@Override
+	public Map<String, Object> playValues(Cluster cluster) {
+		return needsPlays(cluster) ? Map.of("read_lag_limit", Reads.of(cluster.plan()).limit()) : Map.of();
 	}
 
 }

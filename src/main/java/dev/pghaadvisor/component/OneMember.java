@@ -30,7 +30,7 @@ final class OneMember implements Component {
 
 	@Override
 	public Map<String, String> adminFiles() {
-		return Map.of("reshape.yml", "reshape", "replace.yml", "replace");
+		return Map.of("drill.yml", "drill", "reshape.yml", "reshape", "replace.yml", "replace");
 	}
 
 }

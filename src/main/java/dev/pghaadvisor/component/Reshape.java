@@ -27,8 +27,13 @@ final class Reshape implements Component {
 	}
 
 	@Override
+	public List<String> playbooks() {
+		return List.of("replace.yml");
+	}
+
+	@Override
 	public Map<String, String> adminFiles() {
-		return Map.of("reshape.yml", "reshape", "replace.yml", "replace");
+		return Map.of("reshape.yml", "reshape");
 	}
 
 	@Override

@@ -4,6 +4,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 
+import dev.pghaadvisor.bundle.Cluster;
 import dev.pghaadvisor.bundle.Component;
 import dev.pghaadvisor.bundle.HostFiles;
 import dev.pghaadvisor.bundle.HostView;
@@ -89,6 +90,11 @@ final class StandbyCluster implements Component {
 
 	private static List<Finding> warning(String id, Harm harm, String message, String change, String because) {
 		return List.of(new Finding(id, new Effect.Warn(message, change, harm, Map.of()), Map.of(), because, SOURCES));
+	}
+
+	@Override
+	public boolean needsPlays(Cluster cluster) {
+		return cluster.paired();
 	}
 
 }

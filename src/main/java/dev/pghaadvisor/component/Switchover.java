@@ -1,5 +1,6 @@
 package dev.pghaadvisor.component;
 
+import java.util.List;
 import java.util.Map;
 
 import dev.pghaadvisor.bundle.Component;
@@ -44,8 +45,8 @@ public final class Switchover implements Component {
 	}
 
 	@Override
-	public Map<String, String> adminFiles() {
-		return Map.of("switchover.yml", "playbook", "tasks/switchover.yml", "tasks");
+	public List<String> playbooks() {
+		return List.of("switchover.yml", "drill.yml");
 	}
 
 }

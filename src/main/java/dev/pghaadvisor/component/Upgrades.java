@@ -1,5 +1,6 @@
 package dev.pghaadvisor.component;
 
+import java.util.List;
 import java.util.Map;
 
 import dev.pghaadvisor.bundle.Component;
@@ -36,9 +37,13 @@ public final class Upgrades implements Component {
 	}
 
 	@Override
+	public List<String> playbooks() {
+		return List.of("update.yml", "upgrade.yml", "rollback.yml");
+	}
+
+	@Override
 	public Map<String, String> adminFiles() {
-		return Map.of("update.yml", "update", "upgrade.yml", "upgrade", "rollback.yml", "rollback", "UPGRADE.md",
-				"guide", "tasks/cancel.yml", "cancel", "tasks/progress.yml", "progress");
+		return Map.of("UPGRADE.md", "guide");
 	}
 
 }

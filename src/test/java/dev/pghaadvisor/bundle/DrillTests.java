@@ -20,8 +20,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 class DrillTests {
 
-	private static final String BOUND = "a failover can lose committed transactions";
-
 	/**
 	 * The drill's writers connect directly to the hosts, so they bypass the load
 	 * balancer.
@@ -30,7 +28,7 @@ class DrillTests {
 	@EnumSource(mode = EnumSource.Mode.EXCLUDE, names = "CLUB")
 	void theForecastExcludesTheLoadBalancer(Persona persona) {
 		ClusterPlan plan = persona.plan();
-		Map<?, ?> forecasts = (Map<?, ?>) vars(plan, 1).get("forecasts");
+		Map<?, ?> forecasts = (Map<?, ?>) values(plan).get("forecasts");
 		assertThat(forecasts).hasSize(2);
 		assertThat(forecasts.get("switchover")).isEqualTo(numbers(plan, Scenario.SWITCHOVER));
 		assertThat(forecasts.get("poweroff")).isEqualTo(numbers(plan, Scenario.LEADER_POWEROFF));
@@ -39,7 +37,7 @@ class DrillTests {
 	@ParameterizedTest
 	@EnumSource
 	void resettingAHostRequiresConfirmation(Design design) {
-		Map<?, ?> vars = vars(ExamplePlan.of(design), 0);
+		Map<?, ?> vars = vars(ExamplePlan.of(design));
 		assertThat(vars.get("drill")).isEqualTo("switchover");
 		assertThat(vars.get("really")).isEqualTo("no");
 	}
@@ -55,17 +53,19 @@ class DrillTests {
 	@EnumSource
 	void asynchronousModeShowsTheLossLimitAndSynchronousModeAllowsNoLoss(Design design) {
 		ClusterPlan synchronous = ExamplePlan.of(design);
-		assertThat(drill(synchronous)).contains("synchronous: true").doesNotContain(BOUND);
+		assertThat(values(synchronous).get("lossless")).isEqualTo(true);
 		ClusterPlan asynchronous = ExamplePlan.of(design,
 				Map.of("synchronous-mode", "off", "primary-start-timeout", "300"), Map.of());
-		assertThat(drill(asynchronous)).contains("synchronous: false", BOUND);
+		assertThat(values(asynchronous).get("lossless")).isEqualTo(false);
+		assertThat(((Number) values(asynchronous).get("loss_mb")).doubleValue()).isPositive();
 	}
 
 	@ParameterizedTest
 	@EnumSource
 	void writersBypassOnlyAnExternalLoadBalancer(Persona persona) {
 		ClusterPlan plan = persona.plan();
-		assertThat(drill(plan).contains("both exclude the load balancer")).isEqualTo(plan.balancer() != null);
+		assertThat(String.valueOf(values(plan)).contains("both exclude the load balancer"))
+			.isEqualTo(plan.balancer() != null);
 	}
 
 	private static Map<String, Double> numbers(ClusterPlan plan, Scenario scenario) {
@@ -77,13 +77,23 @@ class DrillTests {
 		return Map.of("best", forecast.best(), "expected", forecast.expected(), "worst", forecast.worst());
 	}
 
-	private static Map<?, ?> vars(ClusterPlan plan, int play) {
+	private static Map<?, ?> vars(ClusterPlan plan) {
 		List<?> plays = new Yaml(new SafeConstructor(new LoaderOptions())).load(drill(plan));
-		return (Map<?, ?>) ((Map<?, ?>) plays.get(play)).get("vars");
+		return (Map<?, ?>) plays.stream()
+			.map((play) -> (Map<?, ?>) play)
+			.filter((play) -> play.containsKey("tasks"))
+			.findFirst()
+			.orElseThrow()
+			.get("vars");
 	}
 
 	private static String drill(ClusterPlan plan) {
 		return Components.bundle(plan, Map.of()).file("drill.yml").text();
+	}
+
+	private static Map<?, ?> values(ClusterPlan plan) {
+		Map<?, ?> topology = new Yaml().load(Components.bundle(plan, Map.of()).file("topology.json").text());
+		return (Map<?, ?>) topology.get("drill");
 	}
 
 }

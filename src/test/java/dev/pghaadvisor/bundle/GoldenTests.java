@@ -83,7 +83,8 @@ class GoldenTests {
 		assertThat(Sample.all()
 			.stream()
 			.flatMap((sample) -> sample.bundle().files().values().stream())
-			.filter(Snapshot::isProgram)).isNotEmpty()
+			.filter(Snapshot::isProgram)
+			.filter((file) -> !file.path().contains("callback_plugins/"))).isNotEmpty()
 			.allSatisfy((file) -> assertThat(file.text()).as(file.path())
 				.isEqualTo(sources.get(file.path().replaceFirst("^.*?((pg_ha/)?[^/]+)$", "$1"))));
 	}

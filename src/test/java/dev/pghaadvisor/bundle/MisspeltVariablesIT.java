@@ -32,14 +32,16 @@ class MisspeltVariablesIT {
 			.map(Sample::bundle)
 			.flatMap(Playbooks::of)
 			.flatMap(Playbooks::mappings)
-			.filter((task) -> "Check for misspelt variables".equals(task.get("name")))
+			.filter((variables) -> variables.containsKey("pg_ha_own_options"))
 			.distinct()
+			.map((variables) -> Map.of("import_tasks", "misspelt.yml", "vars", variables))
 			.forEach(tasks::add);
 		assertThat(tasks).hasSizeGreaterThan(5);
 		tasks.add(Map.of("debug",
 				Map.of("msg", "Afterwards: {{ target }} {{ stage }} {{ drain }} {{ extensions | bool }}")));
 		write("play.yml", new Yaml().dump(List.of(Map.of("hosts", "all", "gather_facts", false, "ignore_errors", true,
-				"vars", Map.of("untouched", "", "cluster_is", ""), "tasks", tasks))));
+				"vars", Map.of("untouched", "", "pg_ha_state", "", "fits_purpose", "update"), "tasks", tasks))));
+		write("misspelt.yml", AnsibleFiles.copy("tasks/misspelt.yml").text());
 		write("hosts", "[postgresql]\npg1 ansible_connection=local target=pg1\n");
 		write("group_vars/all.yml", """
 				{locale: C, channel: stable, timeout: 30, type: logical, db: shop, stop: true, force: true, drain: 9,

@@ -27,6 +27,11 @@ final class Playbooks {
 				&& file.text().lines().anyMatch((line) -> line.startsWith("- "));
 	}
 
+	/** Generated playbooks only import other files. */
+	static boolean hasTasks(BundleFile file) {
+		return isOne(file) && file.text().replace("ansible.builtin.import_playbook", "").contains("ansible.builtin.");
+	}
+
 	/** Returns every mapping in a file: plays, tasks and their arguments. */
 	static Stream<Map<?, ?>> mappings(BundleFile file) {
 		return within(new Yaml().load(file.text()));

@@ -29,8 +29,9 @@ class PlaybooksTests {
 		assertThat(playbooks).contains("site.yml", "verify.yml", "drill.yml");
 		assertThat(playbooks.stream()
 			.flatMap((path) -> Arrays.stream(files.get(path).text().split("(?m)^(?=- name: )")))
-			.filter((play) -> !play.contains("  any_errors_fatal: true\n"))).noneMatch(
-					(play) -> play.replaceAll("ansible_play_hosts \\| map\\('extract'", "").contains("map('extract'"));
+			.filter((play) -> !play.contains("  any_errors_fatal: true\n")))
+			.noneMatch((play) -> play.replaceAll("ansible_play_hosts(_all)? \\| map\\('extract'", "")
+				.contains("map('extract'"));
 	}
 
 	/**

@@ -4,7 +4,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
-import dev.pghaadvisor.bundle.Cluster;
 import dev.pghaadvisor.bundle.Component;
 import dev.pghaadvisor.bundle.HostFiles;
 import dev.pghaadvisor.bundle.HostView;
@@ -99,11 +98,6 @@ public final class Backups implements Component {
 		return host.is(host.addOns().backupHost() ? Role.PGBACKREST : Role.POSTGRESQL);
 	}
 
-	/** The Ansible pattern for the hosts that have pgBackRest. */
-	public static String hosts(Cluster cluster) {
-		return cluster.addOns().backupHost() ? "pgbackrest:postgresql" : "postgresql";
-	}
-
 	/**
 	 * MiB of WAL that can queue up for archiving. Replication slots retain the same WAL
 	 * files, so reusing the slot limit requires no extra disk space.
@@ -113,9 +107,8 @@ public final class Backups implements Component {
 	}
 
 	@Override
-	public Map<String, String> adminFiles() {
-		return Map.of("restore.yml", "restore", "rehearse.yml", "rehearse", "recover.yml", "recover",
-				"cancel-restore.yml", "cancel", "tasks/follow.yml", "follow", "tasks/undo-restore.yml", "undo");
+	public List<String> playbooks() {
+		return List.of("restore.yml", "rehearse.yml", "recover.yml", "cancel-restore.yml");
 	}
 
 	@Override

@@ -4,8 +4,10 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.stream.Stream;
 
+import dev.pghaadvisor.bundle.Cluster;
 import dev.pghaadvisor.bundle.Component;
 import dev.pghaadvisor.bundle.HostFiles;
 import dev.pghaadvisor.bundle.HostView;
@@ -164,6 +166,14 @@ public final class Patroni implements Component {
 	@Override
 	public List<Invariant> invariants() {
 		return Stream.concat(TimerInvariants.ALL.stream(), PostgresInvariants.ALL.stream()).toList();
+	}
+
+	@Override
+	public Map<String, Object> playValues(Cluster cluster) {
+		Map<String, Object> pages = new TreeMap<>(Map.of("requested", 0, "buffers", 0));
+		HugePages.of(cluster.plan())
+			.ifPresent((huge) -> pages.putAll(Map.of("requested", huge.count(), "buffers", huge.buffers())));
+		return Map.of("huge_pages", pages);
 	}
 
 }

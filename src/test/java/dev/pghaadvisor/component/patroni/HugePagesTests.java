@@ -42,7 +42,7 @@ class HugePagesTests {
 		assertThat(bundle.file(FILE).text()).contains("\n-vm.nr_hugepages = 8438\n");
 		assertThat(bundle.file("hosts/pg1/etc/patroni/config.yml").text()).contains("\n    huge_pages: \"try\"\n");
 		assertThat(bundle.file("TROUBLESHOOTING.md").text()).contains("These files reserve 8438 huge pages of 2 MB");
-		assertThat(bundle.file("verify.yml").text()).contains("the 8438 requested pages", "| int < 8192\n");
+		assertThat(bundle.file("topology.json").text()).contains("\"requested\" : 8438", "\"buffers\" : 8192");
 		assertThat(bundle.files().keySet())
 			.noneMatch((path) -> path.startsWith("hosts/etcd") && path.contains("60-pg-ha-p"));
 	}
@@ -73,7 +73,8 @@ class HugePagesTests {
 
 	private static void assertNothing(Bundle bundle) {
 		assertThat(bundle.file(FILE).text()).contains("-vm.swappiness = 10");
-		for (String path : List.of(FILE, "verify.yml", "TROUBLESHOOTING.md")) {
+		assertThat(bundle.file("topology.json").text()).contains("\"requested\" : 0");
+		for (String path : List.of(FILE, "TROUBLESHOOTING.md")) {
 			assertThat(bundle.file(path).text()).as(path)
 				.doesNotContainIgnoringCase("nr_hugepages")
 				.doesNotContainIgnoringCase("huge pages");

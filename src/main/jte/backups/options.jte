@@ -1,8 +1,0 @@
-@param String options
-@template.bundle.misspelt(options = options, state = "Nothing was changed. {{ cluster_is }}")
-
-    - name: Stop if you meant to cancel
-      ansible.builtin.fail:
-        msg: "To cancel, run ansible-playbook cancel-restore.yml. Nothing was changed. {{ cluster_is }}"
-      when: cancel | default('no') | string | lower not in ['no', 'false', 'off', '0']
-      run_once: true

@@ -1,0 +1,34 @@
+- name: Check that the repository belongs to this cluster
+  hosts: postgresql
+  any_errors_fatal: true
+  gather_facts: false
+  tags: repository
+  tasks:
+    - name: Compare the system identifiers
+      ansible.builtin.command: /usr/local/sbin/pg-ha-backup own
+      changed_when: false
+
+- name: Make sure that there is a backup
+  hosts: "{{ 'pgbackrest' if groups.get('pgbackrest') else 'postgresql' }}"
+  any_errors_fatal: true
+  gather_facts: false
+  tags: repository
+  tasks:
+    - name: Take a backup if one is due
+      ansible.builtin.command: /usr/local/sbin/pg-ha-backup due
+      async: 1000000
+      poll: 2
+      check_mode: false
+      register: taken
+      changed_when: taken.stdout | default("") != ""
+      when: not ansible_check_mode
+
+- name: Schedule backups and backup checks
+  hosts: pgbackrest:postgresql
+  any_errors_fatal: true
+  gather_facts: false
+  tasks:
+    - name: Start the services
+      ansible.builtin.import_tasks: ../tasks/serve.yml
+      vars:
+        serve_units: pg-ha-backup

@@ -1,0 +1,205 @@
+- name: Wait for the leader and its replicas
+  hosts: postgresql[0]
+  any_errors_fatal: true
+  gather_facts: false
+  tasks:
+    # The wait is short if nothing was started. The timeout is extended while a new replica is being cloned.
+    - name: Wait until the cluster is healthy
+      ansible.builtin.command: "/usr/local/sbin/pg-ha-cluster settled {{ newly | ternary(300, 30) }}"
+      vars:
+        newly: "{{ groups.postgresql | map('extract', hostvars, ['started', 'changed']) | select | length > 0 }}"
+      async: 1000000
+      poll: 2
+      check_mode: false
+      changed_when: false
+
+- name: Apply the settings that all members share
+  hosts: postgresql[0]
+  any_errors_fatal: true
+  gather_facts: false
+  tasks:
+    # Settings that aren't in the files are left unchanged.
+    - name: Compare the settings in etcd with the files
+      ansible.builtin.command: /usr/local/sbin/pg-ha-cluster differences
+      register: settings
+      changed_when: false
+      check_mode: false
+
+    - name: Show the differences
+      ansible.builtin.debug:
+        msg: "{{ settings.stdout_lines }}"
+      # --check skips the next task, so count the change here.
+      changed_when: ansible_check_mode
+      when: settings.stdout != ""
+
+    - name: Write the settings to etcd
+      ansible.builtin.command: /usr/local/sbin/pg-ha-cluster apply
+      changed_when: true
+      when: settings.stdout != ""
+
+    - name: Check whether a setting was lowered, now or in an interrupted run
+      ansible.builtin.stat:
+        path: /var/lib/pg-ha/pending/leader-first
+      register: lower
+
+    # Settings such as max_connections can't be lower on a replica than on the leader, so the leader restarts
+    # first. The restart closes all sessions and takes a few seconds.
+    - name: Restart the leader without a switchover
+      when: lower.stat.exists
+      block:
+        - name: Find the leader
+          ansible.builtin.command: /usr/local/sbin/pg-ha-cluster leader
+          register: leader
+          changed_when: false
+
+        - name: Restart the leader
+          ansible.builtin.command: /usr/local/sbin/hactl restart {{ topology.cluster }} {{ leader.stdout }} --role leader --force
+          changed_when: true
+
+        - name: Wait until no restart is pending on the leader
+          ansible.builtin.command: /usr/local/sbin/pg-ha-cluster waits
+          delegate_to: "{{ leader.stdout | default(inventory_hostname, true) }}"
+          register: waits
+          until: waits.rc == 0 and waits.stdout == ""
+          retries: 30
+          delay: 2
+          changed_when: false
+
+        - name: Mark the leader restart as done
+          ansible.builtin.file:
+            path: /var/lib/pg-ha/pending/leader-first
+            state: absent
+
+- name: Apply changed files and settings, one member at a time
+  hosts: postgresql
+  any_errors_fatal: true
+  gather_facts: false
+  serial: 1
+  tasks:
+    - name: Check whether the Patroni files have changed
+      ansible.builtin.stat:
+        path: /var/lib/pg-ha/pending/reload:patroni.service
+      register: pending
+
+    - name: Continue only if the cluster is healthy
+      ansible.builtin.command: /usr/local/sbin/pg-ha-cluster healthy
+      delegate_to: "{{ groups.postgresql[0] }}"
+      register: healthy
+      until: healthy.rc == 0
+      retries: 15
+      delay: 2
+      changed_when: false
+      when: pending.stat.exists
+
+    - name: Reload Patroni
+      ansible.builtin.command: /usr/local/sbin/pg-ha-serve patroni.service
+      register: serve
+      changed_when: serve.stdout != ""
+
+    - name: Wait for Patroni's next loop
+      ansible.builtin.wait_for:
+        timeout: "{{ topology.patroni.loop_wait + 2 }}"
+      when: serve is changed
+
+    # Patroni doesn't load a new certificate if other settings changed as well (patroni, __main__.py, reload_config).
+    - name: Reload Patroni again if it still uses the old certificate
+      ansible.builtin.shell: /usr/local/sbin/pg-ha-certificates shown >/dev/null 2>&1 || systemctl reload patroni
+      changed_when: false
+      when:
+        - topology.tls
+        - serve is changed
+
+    - name: Check whether PostgreSQL needs a restart
+      ansible.builtin.command: /usr/local/sbin/pg-ha-cluster waits
+      register: waits
+      changed_when: false
+
+    - name: Restart the replica if needed
+      when: waits.stdout == "replica"
+      block:
+        - name: Continue only if the cluster is healthy
+          ansible.builtin.command: /usr/local/sbin/pg-ha-cluster healthy
+          register: healthy
+          until: healthy.rc == 0
+          retries: 15
+          delay: 2
+          changed_when: false
+
+        - name: Restart the replica
+          ansible.builtin.command: /usr/local/sbin/hactl restart {{ topology.cluster }} {{ inventory_hostname }} --role replica --force
+          changed_when: true
+
+        - name: Wait until the cluster is healthy again
+          ansible.builtin.command: /usr/local/sbin/pg-ha-cluster settled 300
+          async: 1000000
+          poll: 2
+          check_mode: false
+          changed_when: false
+
+- name: Restart the leader last, if needed
+  hosts: postgresql
+  any_errors_fatal: true
+  gather_facts: false
+  serial: 1
+  tasks:
+    - name: Check whether PostgreSQL needs a restart
+      ansible.builtin.command: /usr/local/sbin/pg-ha-cluster waits
+      register: waits
+      changed_when: false
+
+    # No other member can take over, so the restart closes all sessions.
+    - name: Restart PostgreSQL
+      when:
+        - topology.single
+        - waits.stdout == "leader"
+      block:
+        - name: Restart the only member
+          ansible.builtin.command: /usr/local/sbin/hactl restart {{ topology.cluster }} {{ inventory_hostname }} --force
+          changed_when: true
+
+        - name: Wait until no restart is pending
+          ansible.builtin.shell: /usr/local/sbin/pg-ha-cluster healthy && /usr/local/sbin/pg-ha-cluster waits
+          register: restarted
+          until: restarted.rc == 0 and restarted.stdout == ""
+          retries: 150
+          delay: 2
+          changed_when: false
+
+    - name: Switch over and restart the old leader
+      when:
+        - not topology.single
+        - waits.stdout == "leader"
+      block:
+        - name: Move the leader to another host
+          ansible.builtin.import_tasks: ../tasks/switchover.yml
+
+        - name: Restart the old leader if a restart is still pending
+          ansible.builtin.shell: >-
+            [ -z "$(/usr/local/sbin/pg-ha-cluster waits)" ] ||
+            /usr/local/sbin/hactl restart {{ topology.cluster }} {{ inventory_hostname }} --role replica --force
+          changed_when: true
+
+        - name: Wait until the cluster is healthy again
+          ansible.builtin.command: /usr/local/sbin/pg-ha-cluster settled 300
+          async: 1000000
+          poll: 2
+          check_mode: false
+          changed_when: false
+
+- name: Check that every member uses the new settings
+  hosts: postgresql
+  any_errors_fatal: true
+  gather_facts: false
+  tasks:
+    # This comes last, because the first file tells pg-ha-cluster that earlier files turned strict mode on.
+    - name: Remove the files of strict mode
+      ansible.builtin.command:
+        argv: [sh, -c, 'rm -f "$0" "$1" && systemctl reload patroni', /etc/patroni/strict_mode.conf, /etc/patroni/strict_mode.sh]
+        removes: /etc/patroni/strict_mode.conf
+      when: not topology.replication.strict
+
+    - name: No restart is pending
+      ansible.builtin.command: /usr/local/sbin/pg-ha-cluster waits
+      register: waits
+      changed_when: false
+      failed_when: waits.rc != 0 or waits.stdout != ""

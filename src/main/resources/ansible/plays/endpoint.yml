@@ -1,0 +1,40 @@
+- name: Wait for the application endpoint
+  hosts: postgresql[0]
+  gather_facts: false
+  tasks:
+    - name: Read the site's role
+      ansible.builtin.command: /usr/local/sbin/pg-ha-site role
+      register: site_role
+      changed_when: false
+      check_mode: false
+      when: topology.paired
+
+    - name: Connect to the endpoint
+      ansible.builtin.wait_for:
+        host: "{{ item }}"
+        port: "{{ topology.endpoints.write.port }}"
+        timeout: 60
+      loop: "{{ topology.endpoints.write.hosts | default([topology.endpoints.write.host]) }}"
+      when: not topology.paired or site_role.stdout != "standby"
+
+    # From now on, this folder describes the running cluster.
+    - name: Forget the layout of the folder that prepare.sh --from read
+      ansible.builtin.file:
+        path: "{{ inventory_dir }}/former"
+        state: absent
+      delegate_to: localhost
+      become: false
+      vars:
+        ansible_become: false
+      changed_when: false
+
+    - name: Allow the next step of a CA replacement
+      ansible.builtin.file:
+        path: "{{ inventory_dir }}/uninstalled"
+        state: absent
+      delegate_to: localhost
+      become: false
+      vars:
+        ansible_become: false
+      changed_when: false
+      when: topology.second

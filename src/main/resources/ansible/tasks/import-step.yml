@@ -1,0 +1,22 @@
+# Runs the step of pg-ha-import that import_verb names.
+- name: Start the step, which continues if you interrupt the playbook
+  ansible.builtin.command: /usr/local/sbin/pg-ha-import {{ import_verb }}
+  async: 10000000
+  poll: 0
+  register: job
+  changed_when: true
+
+- name: Follow the step
+  ansible.builtin.include_tasks: follow-job.yml
+  vars:
+    job_program: pg-ha-import
+
+- name: Stop if the step failed
+  ansible.builtin.fail:
+    msg: "{{ finished.stderr | default(finished.msg) }}"
+  when: finished.rc | default(1) != 0
+
+- name: Keep the result
+  ansible.builtin.set_fact:
+    result: "{{ finished.stdout }}"
+    rounds: 0

@@ -1,0 +1,35 @@
+# Sets members, silent, leaders and cluster_is for the playbooks that restore backups.
+- name: Read the state of each member
+  ansible.builtin.command: /usr/local/sbin/pg-ha-restore step status
+  register: surveyed
+  changed_when: false
+  failed_when: false
+  check_mode: false
+  ignore_unreachable: true
+
+- name: Collect the answers
+  ansible.builtin.set_fact:
+    members: "{{ answered }}"
+    silent: "{{ ansible_play_hosts | difference(answered | map(attribute='name')) }}"
+    leaders: "{{ answered | selectattr('leads') | map(attribute='name') | list }}"
+  vars:
+    answered: >-
+      {{ ansible_play_hosts | map('extract', hostvars, 'surveyed') | selectattr('rc', 'defined')
+      | selectattr('rc', 'eq', 0) | map(attribute='stdout') | map('from_json') | list }}
+  run_once: true
+
+- name: Describe the cluster
+  ansible.builtin.set_fact:
+    cluster_is: >-
+      {{ ('The cluster is up, and ' ~ leaders[0] ~ ' is the leader.') if leaders
+      else ('None of the other hosts is the leader.' if members else 'It is unknown whether the cluster is up.') if silent
+      else 'The cluster is down: it has no leader.' }}
+  run_once: true
+
+- name: Stop if too few hosts answered
+  ansible.builtin.fail:
+    msg: >-
+      {{ survey_playbook }} got no answer from {{ silent | join(', ') }}. Check that SSH works and that site.yml has installed
+      these files there. Nothing was changed. {{ cluster_is }}
+  when: silent | length > 0 if survey_needs_all else members | length == 0
+  run_once: true

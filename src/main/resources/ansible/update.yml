@@ -1,0 +1,305 @@
+# Updates packages on a running cluster, one host at a time. The leader is updated last, after a switchover.
+# A single server restarts instead, which closes all sessions. See UPGRADE.md.
+#   ansible-playbook update.yml                      updates everything except extensions
+#   ansible-playbook update.yml -e extensions=yes    also updates the extensions, in every database
+#   ansible-playbook update.yml -e cancel=yes        after an interruption: finishes the current host and skips the rest
+# The playbook only restarts services whose packages changed. If it is interrupted, the same command resumes it.
+- name: Check the options and the hosts
+  ansible.builtin.import_playbook: plays/upgrade-fits.yml
+  vars:
+    fits_purpose: update
+
+- name: Find available updates
+  hosts: all
+  any_errors_fatal: true
+  gather_facts: false
+  tasks:
+    - name: Use the PGDG repository
+      ansible.builtin.import_tasks: tasks/pgdg.yml
+      when: topology.adds_pgdg
+
+    # An interrupted run might still be installing packages.
+    - name: Wait for other package installations
+      ansible.builtin.command: apt-get -qq -o DPkg::Lock::Timeout=600 check
+      changed_when: false
+
+    - name: List the extension packages
+      ansible.builtin.command: /usr/local/sbin/pg-ha-extensions {{ item }}
+      loop: [packages, outdated]
+      when: "'postgresql' in here.roles"
+      register: listed
+      changed_when: false
+
+    - name: Remember the options
+      ansible.builtin.set_fact:
+        cancelling: "{{ cancel | default(false) | bool }}"
+        with_extensions: "{{ extensions | default(false) | bool and not cancel | default(false) | bool }}"
+        extension_packages: "{{ listed.results[0].stdout_lines | default([]) | map('regex_replace', '=.*', '') | list }}"
+        newer_extensions: "{{ listed.results[1].stdout_lines | default([]) }}"
+
+    # After an interrupted run, the pending file lists the packages whose services still need a restart. Extensions
+    # for other major versions stay as they are, because a rollback needs them.
+    - name: List packages with a newer version
+      ansible.builtin.shell: |
+        set -eo pipefail
+        export LC_ALL=C
+        plan=
+        {% if not cancelling | bool %}
+        {% if topology.adds_pgdg %}
+        apt-get -qq update >&2
+        {% endif %}
+        related=$(dpkg --get-selections | awk '$2 == "install" && /^(postgresql-|libpq5)/ && (!/^postgresql-[0-9]+-/ || /-jit/) { print $1 }')
+        plan=$(apt-get -s install --only-upgrade --no-install-recommends {{ wanted | join(' ') }} $related)
+        {% endif %}
+        { echo "$plan" | awk '$1 == "Inst" && $3 ~ /^[[]/ { print $2 } $1 == "Remv" { print $2 "-" }'; cat /var/lib/pg-ha/pending/update 2>/dev/null || true; } | sort -u
+      args:
+        executable: /bin/bash
+      vars:
+        wanted: "{{ here.packages | difference(extension_packages) + (extension_packages if with_extensions | bool else []) }}"
+      register: planned
+      changed_when: false
+
+    - name: Separate the updates from the removals
+      ansible.builtin.set_fact:
+        updates: "{{ planned.stdout_lines | reject('search', '-$') | list }}"
+        removals: "{{ planned.stdout_lines | select('search', '-$') | map('regex_replace', '-$', '') | intersect(extension_packages) }}"
+
+    - name: Stop if the update would remove an extension
+      ansible.builtin.fail:
+        msg: "apt would remove {{ removals | join(', ') }}. Wait for a version that works with the other updates. {{ untouched }}"
+      when: removals | length > 0
+
+    - name: Stop if the update would change an extension that you didn't ask for
+      ansible.builtin.fail:
+        msg: "This update includes {{ updates | intersect(extension_packages) | join(', ') }}. To continue, add -e extensions=yes. {{ untouched }}"
+      when: updates | intersect(extension_packages) | length > 0 and not with_extensions | bool and not cancelling | bool
+
+    # A member that an interrupted run restarted might still be starting.
+    - name: Check cluster health and find the leader
+      ansible.builtin.shell: /usr/local/sbin/pg-ha-cluster settled 30 && /usr/local/sbin/pg-ha-cluster leader
+      delegate_to: "{{ groups.postgresql[0] }}"
+      run_once: true
+      register: first_leader
+      changed_when: false
+      failed_when: false
+
+    - name: Stop unless the cluster is healthy
+      ansible.builtin.fail:
+        msg: "The cluster isn't healthy: {{ first_leader.stderr }}. {{ untouched }}"
+      when: first_leader.rc != 0
+      run_once: true
+
+    - name: Check whether every database works before the update
+      ansible.builtin.command: /usr/local/sbin/pg-ha-extensions check
+      when: "'postgresql' in here.roles"
+      register: before
+      changed_when: false
+      failed_when: false
+
+    - name: Say what happens next
+      ansible.builtin.debug:
+        msg: >-
+          {{ ('The playbook updates ' ~ updates | join(', ') ~ '.') if updates else 'This host needs no update.' }}{{
+          (' PostgreSQL restarts, which closes all sessions.' if topology.single else
+          ' Pooled clients wait during a switchover. Updates of Patroni, python3-etcd, PgBouncer, HAProxy or Keepalived still close their sessions.'
+          if topology.holds_clients else ' Its sessions close during a switchover.')
+          if inventory_hostname == first_leader.stdout and database | bool else '' }}{{
+          (' To also update ' ~ newer_extensions | join(', ') ~ ', add -e extensions=yes.') if newer_extensions and not with_extensions | bool else '' }}
+      vars: &affected
+        database: >-
+          {{ 'postgresql' in here.roles and
+          updates | select('match', 'postgresql-[0-9]|libpq|patroni|python3-etcd|pgbouncer') | list | length + updates | intersect(extension_packages) | length > 0 }}
+
+    - name: Download the packages before anything is restarted
+      ansible.builtin.command:
+        argv: "{{ ['apt-get', '-qqy', 'install', '--download-only', '--only-upgrade', '--no-install-recommends'] + updates }}"
+      when: updates | length > 0
+      async: 3600
+      poll: 2
+      changed_when: false
+
+    # pgBackRest requires the same version on every host.
+    - name: Update pgBackRest on all hosts at once
+      when:
+        - groups.pgbackrest | length > 0
+        - "'pgbackrest' in updates"
+      block:
+        - name: Record that pgBackRest needs a restart
+          ansible.builtin.lineinfile:
+            path: /var/lib/pg-ha/pending/update
+            line: pgbackrest
+            create: true
+            mode: "0644"
+
+        - name: Install the pgBackRest update
+          ansible.builtin.apt:
+            name: pgbackrest
+            state: latest
+            only_upgrade: true
+            install_recommends: false
+            policy_rc_d: 101
+            lock_timeout: 600
+
+        - name: Restart pgBackRest
+          ansible.builtin.command: systemctl restart pgbackrest.service
+
+- name: Update every host except the leader
+  hosts: all
+  any_errors_fatal: true
+  gather_facts: false
+  serial: 1
+  tasks:
+    - name: Update this host
+      when: updates | length > 0 and inventory_hostname != first_leader.stdout
+      vars: *affected
+      block: &update
+        - &healthy
+          name: Wait until the cluster is healthy
+          ansible.builtin.command: /usr/local/sbin/pg-ha-cluster leader
+          delegate_to: "{{ groups.postgresql[0] }}"
+          register: leader
+          until: leader.rc == 0
+          retries: 150
+          delay: 2
+          changed_when: false
+
+        - &quorum
+          name: Wait until every etcd member is healthy
+          ansible.builtin.command: "{{ topology.etcd.command }} --command-timeout=2s --endpoints={{ topology.etcd.url }} endpoint health --cluster"
+          when: "'etcd' in here.roles"
+          register: quorum
+          until: quorum.rc == 0
+          retries: 30
+          delay: 2
+          changed_when: false
+
+        - name: Move the leader to another host
+          ansible.builtin.include_tasks: tasks/switchover.yml
+          when:
+            - not topology.single
+            - database | bool and leader.stdout == inventory_hostname
+
+        - name: Record the packages whose services need a restart
+          ansible.builtin.copy:
+            content: "{% for name in updates %}{{ name }}\n{% endfor %}"
+            dest: /var/lib/pg-ha/pending/update
+            mode: "0644"
+
+        - name: Keep the libraries that the databases still use
+          ansible.builtin.command:
+            argv: "{{ ['/usr/local/sbin/pg-ha-extensions', 'protect'] + updates | intersect(extension_packages) }}"
+          when: updates | intersect(extension_packages) | length > 0
+
+        # An asynchronous task isn't stopped by Ctrl-C or a lost connection.
+        - name: Install the packages without restarting their services
+          ansible.builtin.apt:
+            name: "{{ updates }}"
+            state: latest
+            only_upgrade: true
+            install_recommends: false
+            policy_rc_d: 101
+            lock_timeout: 600
+          async: 3600
+          poll: 2
+
+        - name: End the protection of the old libraries
+          ansible.builtin.command: /usr/local/sbin/pg-ha-extensions release
+          when: updates | intersect(extension_packages) | length > 0
+
+        # A reload starts the new HAProxy version without closing existing sessions.
+        - name: Restart the updated services
+          ansible.builtin.command: systemctl {{ 'reload' if item == 'haproxy' else 'restart' }} {{ item }}.service
+          loop: "{{ updates | select('match', 'etcd-server|haproxy|keepalived|pgbouncer|prometheus-.*-exporter$') | map('replace', '-server', '') | list }}"
+
+        - *quorum
+
+        # HAProxy closes the sessions that this host relays as soon as Patroni stops answering.
+        - name: Restart PostgreSQL, and Patroni too unless that would close sessions needlessly
+          ansible.builtin.shell: |
+            if {{ (updates | select('match', 'patroni|python3-etcd') | list | length == 0) | lower }} && [ "$(/usr/local/sbin/pg-ha-switchover relayed)" -gt 0 ]; then
+              /usr/local/sbin/hactl restart {{ topology.cluster }} {{ inventory_hostname }} --role replica --force | grep '^Success' && exit
+            fi
+            systemctl restart patroni.service
+          when:
+            - topology.holds_clients
+            - database | bool
+
+        - name: Restart Patroni and PostgreSQL
+          ansible.builtin.command: systemctl restart patroni.service
+          when:
+            - not topology.holds_clients
+            - database | bool
+
+        - *healthy
+
+        - name: Query every database on this host
+          ansible.builtin.command: /usr/local/sbin/pg-ha-extensions check
+          when: before.rc | default(1) == 0
+          register: queried
+          changed_when: false
+          failed_when: false
+
+        - name: Stop if the update broke a database
+          ansible.builtin.fail:
+            msg: "{{ queried.stderr_lines | join(' ') }} The cluster is up, and the remaining hosts weren't updated."
+          when: queried.rc | default(0) != 0
+
+        - name: Wait until HAProxy responds
+          ansible.builtin.command: curl --noproxy '*' -fsS -m 2 --retry 15 --retry-delay 1 --retry-all-errors http://127.0.0.1:7000/alive
+          when: "'haproxy' in here.roles"
+          changed_when: false
+
+        - name: Mark this host as updated
+          ansible.builtin.file:
+            path: /var/lib/pg-ha/pending/update
+            state: absent
+
+- name: Update the leader
+  hosts: postgresql
+  any_errors_fatal: true
+  gather_facts: false
+  tasks:
+    - name: Update this host
+      when: updates | length > 0 and inventory_hostname == first_leader.stdout
+      vars: *affected
+      block: *update
+
+# Every host now has the new libraries, so the replicas can follow.
+- name: Update the extensions in the databases
+  hosts: postgresql
+  any_errors_fatal: true
+  gather_facts: false
+  tasks:
+    - name: Update the extensions
+      when: with_extensions | bool
+      block:
+        - name: List the extension packages
+          ansible.builtin.command: /usr/local/sbin/pg-ha-extensions packages
+          register: installed
+          changed_when: false
+
+        - name: Stop unless every member has the same versions
+          ansible.builtin.fail:
+            msg: "Other members have {{ elsewhere | join(', ') }}, but this host doesn't. Install the same packages here. The cluster is up."
+          vars:
+            elsewhere: "{{ groups.postgresql | map('extract', hostvars, ['installed', 'stdout_lines']) | flatten | difference(installed.stdout_lines) }}"
+          when: elsewhere | length > 0
+
+        # This task does nothing on replicas.
+        - name: Run ALTER EXTENSION UPDATE in every database
+          ansible.builtin.command: /usr/local/sbin/pg-ha-extensions update
+          async: 1000000
+          poll: 2
+          register: altered
+          changed_when: altered.stdout | default('') != ""
+          failed_when: false
+
+        - name: Show the updated extensions
+          ansible.builtin.debug:
+            msg: "{{ altered.stdout_lines }}"
+          when: altered.stdout != ""
+
+        - name: Stop if an extension wasn't updated
+          ansible.builtin.fail:
+            msg: "{{ altered.stderr }} The cluster is up, and that database still uses the old version. Run the same command again."
+          when: altered.rc != 0

@@ -1,0 +1,57 @@
+package dev.pghaadvisor.bundle;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.HashSet;
+import java.util.Map;
+import java.util.Set;
+import java.util.regex.Pattern;
+
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+/** Tests for {@link AnsibleFiles} and the values that they read. */
+class AnsibleFilesTests {
+
+	private static final Path SOURCES = Path.of("src", "main", "resources", "ansible");
+
+	/** A key without a fallback. An endpoint has either "host" or "hosts". */
+	private static final Pattern KEY = Pattern
+		.compile("\\btopology(?![.]json|[.]endpoints[.]\\w+[.]host)((?:[.]\\w+)++)(?! [|] default| is defined)");
+
+	@Test
+	void everyFileWithTasksEqualsItsSourceAndEverySourceIsUsed() throws IOException {
+		Map<String, String> sources = BundleFolders.content(SOURCES);
+		Set<String> used = new HashSet<>();
+		Sample.all().stream().map(Sample::bundle).flatMap(Playbooks::of).filter(Playbooks::hasTasks).forEach((file) -> {
+			String path = file.path().replaceFirst("^second/", "");
+			assertThat(file.text()).as(path).isEqualTo(sources.get(path));
+			used.add(path);
+		});
+		assertThat(sources.keySet()).filteredOn((path) -> path.endsWith(".yml")).hasSameElementsAs(used);
+	}
+
+	@ParameterizedTest
+	@MethodSource("dev.pghaadvisor.bundle.Sample#all")
+	void theTopologyHasEveryKeyThatAPlayReads(Sample sample) {
+		Playbooks.of(sample.bundle()).forEach((file) -> {
+			String folder = file.path().startsWith("second/") ? "second/" : "";
+			JsonNode topology = JsonMapper.shared().readTree(sample.bundle().file(folder + "topology.json").text());
+			assertThat(KEY.matcher(file.text()).results().map((key) -> key.group(1))).as(file.path())
+				.noneMatch((key) -> topology.at(key.replace('.', '/')).isMissingNode());
+		});
+	}
+
+	@Test
+	void everyLintExemptionNamesASource() throws IOException {
+		assertThat(Files.readAllLines(Path.of(".ci", "ansible-lint-exempt.txt")))
+			.allMatch((line) -> line.startsWith("#") || Files.exists(SOURCES.resolve(line)));
+	}
+
+}

@@ -129,7 +129,9 @@ interrupt() {
 		sleep 0.1
 	done
 	sleep 0.3
+	# Ansible can miss one Ctrl-C while it starts a worker, so press it again as a person would.
 	kill -INT -- -$playbook
+	while ! within 10 not kill -0 $playbook; do kill -INT -- -$playbook; done
 	not wait $playbook
 	echo "interrupted at: $1"
 }

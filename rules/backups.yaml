@@ -56,6 +56,6 @@ rules:
     sources: [postgresql-backup]
   - id: el-files-have-no-backups
     when: { platform: [rhel-9, rhel-10], backups: [host, s3] }
-    then: { warn: { message: "The files for EL don't set up backups.", change: "Install pgBackRest yourself before you store real data.", harm: grave } }
-    because: The backup jobs and restore playbooks are only tested on Debian.
+    then: { warn: { message: "These files don't set up backups yet.", change: "Enter your backup host or bucket with your hosts.", harm: grave } }
+    because: pgBackRest's files need the repository's address.
     sources: [judgement]

@@ -73,6 +73,7 @@
 - { question: reporting, label: Reporting replica, when: { hosts: [three, five, eight-or-more] } }
 
 - { question: sites, place: first, label: Sites }
+- { question: second-site, place: follow-up, when: { sites: [two, distant], hosts: [two-and-witness, three, five, eight-or-more] }, label: Second site }
 - question: failover-errors
   place: first
   derive: { from: criticality, on-request: true, note: from what an outage costs, options: { lab: tolerated, internal: tolerated } }

@@ -25,3 +25,8 @@ roles:
     ${host.yaml(grant.database().value())}: ${grant.right().id()}
     @endfor
   @endfor
+@if(!roles.creators().isEmpty())
+
+# These roles get CREATEDB. To take it away, remove the name and run ALTER ROLE ... NOCREATEDB.
+createdb: ${host.toml(roles.creators())}
+@endif

@@ -21,7 +21,7 @@ repo1-path=/pgbackrest${host.second() ? "-second" : ""}
 # The backup host and the database hosts accept only each other's certificates, so they need no SSH
 # keys.
 tls-server-address=${host.address()}
-tls-server-auth=${host.postgresql() ? "repository" : "database"}=${host.cluster()}
+tls-server-auth=${host.postgresql() ? "repository" : "database"}=${host.stanza()}${!host.postgresql() && host.sharedBackupHost() ? "," + host.stanza(true) : ""}
 @template.backups.tls(prefix = "tls-server")
 @if(host.postgresql())
 repo1-host=${host.text(InventoryFields.BACKUP_HOST_ADDRESS)}
@@ -71,16 +71,17 @@ archive-timeout=5
 @endif
 
 
-[${host.cluster()}]
+[${host.stanza()}]
 @if(host.postgresql())
 pg1-path=${host.postgresDataDir()}
 @else
 # pgBackRest finds the leader among these hosts.
-@for(Member member : host.members(Role.POSTGRESQL))
-!{var pg = "pg" + (host.members(Role.POSTGRESQL).indexOf(member) + 1);}
-${pg}-host=${member.address()}
-${pg}-host-type=tls
-@template.backups.tls(prefix = pg + "-host")
-${pg}-path=${host.postgresDataDir()}
-@endfor
+@template.backups.members(host = host, addresses = host.members(Role.POSTGRESQL).stream().map(Member::address).toList())
+@if(host.sharedBackupHost())
+
+
+# The second site has its own backups and WAL, because both sites can use one timeline number after a takeover.
+[${host.stanza(true)}]
+@template.backups.members(host = host, addresses = host.otherSite())
+@endif
 @endif

@@ -2,9 +2,11 @@
 @import dev.pghaadvisor.plan.inventory.InventoryFields
 @import dev.pghaadvisor.plan.shape.Role
 @param Cluster cluster
+!{boolean shared = cluster.view().sharedBackupHost();}
+!{var stem = shared ? "backup" : cluster.ofSite("backup");}
 # The old bundle might not include backups. The passphrase never changes, because the repository is encrypted with
 # it.
-for name in backup-passphrase ${cluster.addOns().s3() ? "s3-key s3-secret s3-ca.crt" : cluster.ofSite("backup") + "-repository.pem " + cluster.ofSite("backup") + "-database.pem"}; do
+for name in backup-passphrase ${cluster.addOns().s3() ? "s3-key s3-secret s3-ca.crt" : stem + "-repository.pem " + stem + "-database.pem"}; do
 	[ -z "$old" ] || [ ! -e "$old/secrets/$name" ] || [ -e "secrets/$name" ] || cp "$old/secrets/$name" secrets/
 done
 from=$old
@@ -48,7 +50,7 @@ done
 # pgBackRest versions check only DNS names.
 backup_certificate() {
 	name=$1
-	file=secrets/${cluster.ofSite("backup")}-$1.pem
+	file=secrets/${stem}-$1.pem
 	shift
 	names=
 	for address; do
@@ -66,14 +68,29 @@ backup_certificate() {
 # backup_host HOST OWN TRUSTED
 backup_host() {
 	backup_secrets "$1"
-	cp "secrets/${cluster.ofSite("backup")}-$2.pem" "$folder/own.pem"
-	openssl x509 -in "secrets/${cluster.ofSite("backup")}-$3.pem" -out "$folder/trusted.crt"
+	cp "secrets/${stem}-$2.pem" "$folder/own.pem"
+	openssl x509 -in "secrets/${stem}-$3.pem" -out "$folder/trusted.crt"
 }
 
 backup_certificate repository ${cluster.view().text(InventoryFields.BACKUP_HOST_ADDRESS)}
-backup_certificate database ${cluster.view().address()} ${cluster.view().otherAddresses(Role.POSTGRESQL)}
+backup_certificate database ${cluster.view().address()} ${cluster.view().otherAddresses(Role.POSTGRESQL)}${shared ? " " + String.join(" ", cluster.view().otherSite()) : ""}
 backup_host ${cluster.view().names(Role.PGBACKREST)} repository database
 for host in ${cluster.databaseNames()}; do
 	backup_host "$host" database repository
 done
+@if(cluster.second() && !shared)
+
+# other_repository PREFIX FOLDER...: lets a site's database hosts restore from the other site's backup host.
+other_repository() {
+	name=secrets/$1
+	shift
+	for folder; do
+		[ -d "$folder/etc/patroni" ] || continue
+		mkdir -p "$folder/etc/pgbackrest"
+		{ cat "$name-database.pem"; openssl x509 -in "$name-repository.pem"; } >"$folder/etc/pgbackrest/other.pem"
+	done
+}
+other_repository backup hosts/*
+other_repository ${stem} ../hosts/*
+@endif
 @endif

@@ -67,11 +67,7 @@ The table estimates the time to fetch the backup, assuming that the data doesn't
 @if(cluster.paired())
 **If the other site still has the data, take over there instead,** as described in STANDBY.md. It usually has later commits than the backups.
 
-@if(cluster.second())
-**These steps don't work in the second site,** because its `site.yml` needs a first site to copy. If both sites are lost and this one led last, its repository has the newest data. Keep that repository and `secrets/`, and restore it by hand with pgBackRest.
-@else
-Use these steps only if both sites are lost, and add `-e start_empty=yes` in step 3. Afterwards, run `site.yml` in `second/`. **Only the leading site takes backups.** If the second site led last, these steps restore older data than its repository has.
-@endif
+Use these steps only if both sites are lost, in the folder of the site that led last. The other site's backups are older. Add `-e start_empty=yes` in step 3. Once the other site has hosts again, run `site.yml` in its folder.
 
 @endif
 You lose up to ${Restore.ARCHIVE_TIMEOUT} s of writes, or more if archiving was behind.

@@ -22,3 +22,24 @@ repository_dir = "/var/lib/pgbackrest"
 patroni_url = ${host.toml(host.urls().patroni(host.address()))}
 patroni_ca = "${host.tls() ? TlsFiles.AUTHORITY : ""}"
 @endif
+@if(host.paired())
+
+
+[repositories]
+stanza = ${host.toml(host.stanza())}
+shared_host = ${host.sharedBackupHost()}
+version = "${host.platform().postgresql()}"
+
+# This environment points pgBackRest at the other site's backups.
+[other_repository]
+@if(host.sharedBackupHost())
+PG_HA_STANZA = ${host.toml(host.stanza(!host.second()))}
+@elseif(host.addOns().s3())
+PGBACKREST_REPO1_PATH = "/pgbackrest${host.second() ? "" : "-second"}"
+@elseif(host.postgresql())
+PGBACKREST_REPO1_HOST = "${dev.pghaadvisor.plan.OtherSite.of(host.plan()).orElseThrow().inventory().get(InventoryFields.BACKUP_HOST_ADDRESS).value()}"
+@for(String part : new String[] {"CA", "CERT", "KEY"})
+PGBACKREST_REPO1_HOST_${part}_FILE = "/etc/pgbackrest/other.pem"
+@endfor
+@endif
+@endif

@@ -26,7 +26,7 @@ push)
 	# out.
 	mode=--archive-async
 	[ "$(find "$(dirname "$2")/archive_status" -name '*.ready' | grep -cE '/[0-9A-F]{24}[.]ready')" -le ${Backups.queue(host.plan()) / 16} ] || mode=--no-archive-async
-	said=$(pgbackrest --stanza=${host.cluster()} $mode archive-push "$2" 2>&1)
+	said=$(pgbackrest --stanza=${host.stanza()} $mode archive-push "$2" 2>&1)
 	status=$?
 	# PostgreSQL treats a dropped file as archived. This message is the only sign that a file was
 	# dropped.
@@ -39,14 +39,14 @@ get)
 	# 30 s.
 	[ -z "$(find $state/down -newermt '30 seconds ago' 2>/dev/null)" ] || exit 1
 	if answers; then
-		timeout 10 pgbackrest --stanza=${host.cluster()} archive-get "$2" "$3"
+		timeout 10 pgbackrest --stanza=${host.stanza()} archive-get "$2" "$3"
 		case $? in 0) exit 0 ;; 1) exit 1 ;; esac
 	fi
 	touch $state/down
 	exit 1
 	;;
 need)
-	pgbackrest --stanza=${host.cluster()} --pg1-path="$(pwd -P)" archive-get "$2" "$3"
+	pgbackrest --stanza=@if(host.sharedBackupHost())"${"$"}{PG_HA_STANZA:-${host.stanza()}}"@else${host.stanza()}@endif --pg1-path="$(pwd -P)" archive-get "$2" "$3"
 	# PostgreSQL treats any error status up to 125 as the end of the archive and would promote without the
 	# remaining WAL.
 	case $? in 0) exit 0 ;; 1) exit 1 ;; *) exit 255 ;; esac

@@ -82,7 +82,7 @@ ${lines}
 @endfor
 Connect from a machine ${cluster.plan().balancer() != null && cluster.plan().balancer().between() ? "allowed to use the load balancer" : "in an application subnet (all others are refused)"}, with the password in `secrets/application`:
 
-    PGPASSWORD=$(cat secrets/application) psql "host=${cluster.entryPoint().address()} port=${cluster.writePort()} dbname=${cluster.database()} user=${cluster.applicationUser()} connect_timeout=${cluster.entryPoint().connectSeconds()} target_session_attrs=read-write${cluster.entryPoint().libpqTls()}" -c "SELECT pg_is_in_recovery()"
+    PGPASSWORD=$(cat secrets/application) psql "${cluster.entryPoint().libpqHosts()} dbname=${cluster.database()} user=${cluster.applicationUser()} connect_timeout=${cluster.entryPoint().connectSeconds()} target_session_attrs=read-write${cluster.entryPoint().libpqTls()}" -c "SELECT pg_is_in_recovery()"
 ${cluster.captured("psql")}
 ${cluster.plan().balancer() != null && cluster.entryPoint().unnamed() ? "Replace `BALANCER` with the load balancer's address, here and below." + (cluster.tls() ? " To use `sslmode=verify-full` as well, enter the load balancer's DNS name in the advisor (DNS names) and regenerate the files." : "") + "\n\n" : ""}### Connect your applications
 
@@ -95,13 +95,13 @@ Applications connect to ${cluster.entryPoint().title()}, database `${cluster.dat
 
 Set timeouts in your applications. Otherwise a session can hang ${cluster.single() ? "long after the server has failed" : "long after a failover"}. For libpq-based drivers:
 
-    host=${cluster.entryPoint().address()} port=${cluster.writePort()} dbname=${cluster.database()} user=${cluster.applicationUser()} connect_timeout=${cluster.entryPoint().connectSeconds()} keepalives_idle=10 keepalives_interval=5 keepalives_count=3 tcp_user_timeout=15000 target_session_attrs=read-write${cluster.entryPoint().libpqTls().replace("secrets/", "")}
+    ${cluster.entryPoint().libpqHosts()} dbname=${cluster.database()} user=${cluster.applicationUser()} connect_timeout=${cluster.entryPoint().connectSeconds()} keepalives_idle=10 keepalives_interval=5 keepalives_count=3 tcp_user_timeout=15000 target_session_attrs=read-write${cluster.entryPoint().libpqTls().replace("secrets/", "")}
 
 `tcp_user_timeout` closes a session that was waiting for a response when the leader's host failed. Without this setting, the session hangs until the client's kernel gives up, which takes up to 15 minutes. However, the timeout also closes a session if the server accepts no data for 15 s, for example while `COPY` waits for a lock. Omit the setting if that's the bigger risk.
 
 For pgjdbc, set `socketTimeout` to your maximum query duration in seconds:
 
-    jdbc:postgresql://${cluster.entryPoint().jdbcHosts()}/${cluster.database()}?user=${cluster.applicationUser()}&targetServerType=primary&connectTimeout=${cluster.entryPoint().connectSeconds()}&socketTimeout=60&tcpKeepAlive=true${cluster.entryPoint().jdbcWait()}${cluster.entryPoint().jdbcTls()}${cluster.entryPoint().jdbcPooler()}@if(cluster.entryPoint().multiHost())&hostRecheckSeconds=2@endif
+    jdbc:postgresql://${cluster.entryPoint().jdbcHosts()}/${cluster.database()}?user=${cluster.applicationUser()}&targetServerType=primary&connectTimeout=${cluster.entryPoint().connectSeconds()}&socketTimeout=60&tcpKeepAlive=true${cluster.entryPoint().jdbcWait()}${cluster.entryPoint().jdbcTls()}${cluster.entryPoint().jdbcPooler()}@if(cluster.entryPoint().multiHost() || cluster.paired())&hostRecheckSeconds=2@endif
 
 @if(cluster.entryPoint().multiHost() && cluster.direct())
 The driver tries the hosts in order and uses the one that accepts writes. If a host is down, every new connection might wait for its connect timeout first, so use a connection pool.

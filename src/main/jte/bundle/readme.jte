@@ -77,7 +77,7 @@ Check the cluster (about 1 minute). Every host must show `unreachable=0` and `fa
 
 Copy only `secrets/application`${cluster.tls() ? " and `secrets/ca.crt`" : ""} to an application server, then connect from there (1 second).${cluster.plan().balancer() != null && cluster.entryPoint().unnamed() ? " Replace `BALANCER` with the load balancer's address." : ""} On the leader, the query returns `f`.
 
-    PGPASSWORD=$(cat secrets/application) psql "host=${cluster.entryPoint().address()} port=${cluster.writePort()} dbname=${cluster.database()} user=${cluster.applicationUser()} connect_timeout=${cluster.entryPoint().connectSeconds()} target_session_attrs=read-write${cluster.entryPoint().libpqTls()}" -c "SELECT pg_is_in_recovery()"
+    PGPASSWORD=$(cat secrets/application) psql "${cluster.entryPoint().libpqHosts()} dbname=${cluster.database()} user=${cluster.applicationUser()} connect_timeout=${cluster.entryPoint().connectSeconds()} target_session_attrs=read-write${cluster.entryPoint().libpqTls()}" -c "SELECT pg_is_in_recovery()"
 
 @if(cluster.single())
 Before you go live, reboot the server and run `verify.yml` again.

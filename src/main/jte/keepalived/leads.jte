@@ -2,7 +2,11 @@
 @param HostView host
 @param String within
 leads) /usr/bin/curl --noproxy '*'${host.tls() ? " -k" : ""} -fsS -o /dev/null -m ${within} ${host.urls().patroni(host.address())}/primary || {
-    [ $? -ne 22 ] && /usr/sbin/ip -4 -o address show to ${host.vip()} | /usr/bin/grep -q .
+    @if(host.paired())
+    # A standby keeps its VIP, so that clients are refused at once instead of waiting for a timeout.
+    [ $? -ne 22 ] || exec /usr/bin/curl --noproxy '*'${host.tls() ? " -k" : ""} -fsS -o /dev/null -m ${within} ${host.urls().patroni(host.address())}/standby-leader
+    @endif
+    ${host.paired() ? "" : "[ $? -ne 22 ] && "}/usr/sbin/ip -4 -o address show to ${host.vip()} | /usr/bin/grep -q .
 } ;;
 answers) exec /usr/bin/curl --noproxy '*'${host.tls() ? " -k" : ""} -sS -o /dev/null -m ${within} ${host.urls().patroni(host.address())}/primary ;;
 @if(host.addOns().pooled())

@@ -119,7 +119,11 @@ bootstrap:
         @endfor
   initdb:
   - encoding: UTF8
-  - locale: C.UTF-8
+  - locale: ${host.plan().inventory().locale().name()}
+  @if(!host.plan().inventory().locale().builtIn())
+  # Keep the log in English, so that you can search for its messages.
+  - lc-messages: C.UTF-8
+  @endif
   - data-checksums
   # Runs once to create the application's role and database.
   post_bootstrap: /etc/patroni/post_bootstrap.sh

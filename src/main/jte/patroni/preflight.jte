@@ -69,6 +69,14 @@ if [ -e "$used/PG_VERSION" ] && [ -e /etc/patroni/config.yml ]; then
 fi
 
 @endif
+@if(assumed.find(dev.pghaadvisor.plan.inventory.InventoryFields.LOCALE).isPresent())
+# Only initdb reads the locale, so a changed one would have no effect.
+if [ -e "$used/PG_VERSION" ] && locales=$(cd / && runuser -u postgres -- psql -XAtwc 'SELECT DISTINCT datcollate FROM pg_database' 2>/dev/null); then
+	echo "$locales" | tr -d - | grep -qixF ${assumed.locale().name().replace("-", "")} ||
+		complain "no database here has the locale ${assumed.locale().name()}, and a running cluster can't change its locale: remove it from answers.yaml, or build a new cluster"
+fi
+
+@endif
 # With strict memory accounting, a new thread in Patroni's API can hang forever. All health checks then fail, but the
 # leader keeps its lock.
 # Patroni 4.0.8 and later start their threads early (patroni/patroni#3474). If the cluster is already running with

@@ -10,12 +10,16 @@ There are two sites, each with its own cluster and etcd.${cluster.plan().hosts()
 
 | site | folder | database hosts | applications connect to |
 |---|---|---|---|
-| first | this one | ${String.join(", ", cluster.names(Role.POSTGRESQL))} | `${cluster.entryPoint().address()}` |
-| second | `second/` | ${String.join(", ", other.with(Role.POSTGRESQL).stream().map((host) -> host.name().value()).toList())} | `${new EntryPoint(other).address()}` |
+| first | this one | ${String.join(", ", cluster.names(Role.POSTGRESQL))} | `${cluster.entryPoint().address()}`, port ${cluster.writePort()} |
+| second | `second/` | ${String.join(", ", other.with(Role.POSTGRESQL).stream().map((host) -> host.name().value()).toList())} | `${new EntryPoint(other).address()}`, port ${other.write().port()} |
+@if(other.shape().single() && !cluster.single())
+
+**While the second site leads, nothing fails over,** and commits don't wait for a replica.
+@endif
 
 ## Install the second site
 
-Install the first site, and finish any import. Between the two sites' database hosts, open ports ${Ports.POSTGRESQL} and ${Ports.PATRONI} in both directions. Then run these commands in this folder. They copy all data while applications keep writing.
+Install the first site, and finish any import. Between the two sites' database hosts, open ports ${Ports.POSTGRESQL} and ${Ports.PATRONI} in both directions.${cluster.addOns().backupHost() ? " Between them and each backup host, open ports " + Ports.PGBACKREST + " and " + Ports.PATRONI + "." : ""} Then run these commands in this folder. They copy all data while applications keep writing.
 
     (cd second && ansible-playbook site.yml && ansible-playbook verify.yml)
     ansible-playbook promote.yml
@@ -24,10 +28,29 @@ Without options, `promote.yml` only shows both sites and the standby's lag.
 
 ## Connect applications
 
-Passwords${cluster.tls() ? " and `ca.crt`" : ""} are the same in both sites, and only the leading site accepts writes. Choose one of these:
+Passwords${cluster.tls() ? " and `ca.crt`" : ""} are the same in both sites, and only the leading site accepts writes. These strings for libpq and pgjdbc list both sites, so applications follow a switchover and a site switch:
 
-- **List both sites,** with `target_session_attrs=read-write connect_timeout=2` (pgjdbc: `targetServerType=primary`). Applications then follow a switch by themselves.${cluster.keepalived() && cluster.direct() ? " The standby's VIP is down, so each new connection waits for the timeout while the site that you list first is the standby." : ""}
-- **Use a DNS name,** and change it after each switch.${cluster.tls() ? " Add the name to `names` in `answers.yaml`, so that the certificates of both sites cover it." : ""}
+@template.standby.strings(cluster = cluster, port = (site) -> site.write().port(), libpq = "read-write", jdbc = "primary")
+
+@if(cluster.addOns().pooled())
+Without the pooler:
+
+@template.standby.strings(cluster = cluster, port = (site) -> site.unpooled().port(), libpq = "read-write", jdbc = "primary")
+
+@endif
+@if(cluster.single() || !cluster.direct())
+For reads, which the standby also serves. Nothing limits its lag behind the leading site:
+
+@template.standby.strings(cluster = cluster, port = (site) -> java.util.Objects.requireNonNullElse(site.read(), site.unpooled()).port(), libpq = cluster.single() ? "prefer-standby" : "any", jdbc = cluster.single() ? "preferSecondary" : "any")
+
+@endif
+@if(cluster.plan().balancer() != null)
+Each site needs its own load balancer, so add the second one's address if it has one. This wasn't tested in the lab.
+
+@endif
+The standby refuses writers or answers as read-only, so they move on at once. While the first site in the list is down, each new connection waits for the timeout. After a takeover, put the leading site first.
+
+If a driver only accepts one host, use a DNS name${other.write().port() == cluster.writePort() ? "" : " with each site's own port"}, and change it after each switch.${cluster.tls() ? " Add the name to `names` in `answers.yaml`, so that the certificates of both sites cover it." : ""}
 
 ## Switch sites
 
@@ -43,16 +66,16 @@ If the standby doesn't catch up within a minute, the old leader starts again. If
 
     ansible-playbook promote.yml -e to=second -e fenced=yes -e really=yes
 
-Commits that hadn't reached the standby are missing afterwards, even with synchronous replication inside the lost site. Keep a copy of this folder, with `secrets/`, outside the first site.
+Without `really=yes`, the command shows how old the standby's data is. Commits that hadn't reached the standby are missing afterwards, even with synchronous replication inside the lost site. Keep a copy of this folder, with `secrets/`, outside the first site.
 
 ## Bring the lost site back
 
-Restore the link between the sites before you let applications reach the lost one. If the lost site can reach the other one when it starts, it stays read-only and turns on maintenance mode. Copy out any missing rows that you need, with `su postgres -c psql` on the old leader. Then run:
+Restore the link between the sites before you let applications reach the lost one. Within seconds of seeing the other site, the lost one becomes read-only and turns on maintenance mode. Until then, it accepts writes. Copy out any missing rows that you need, with `su postgres -c psql` on the old leader. Then run:
 
     ansible-playbook promote.yml -e to=second -e rejoin=rewind -e really=yes
 
 - **`rejoin=rewind` discards the commits that only the lost site has,** and copies only what has changed.
-- **`rejoin=copy` copies everything,** and keeps the old data as `before-rejoin-*` beside the data folder until you delete it. Use it if the rewind fails, or if the standby fell further behind than `max_slot_wal_keep_size`.
+- **`rejoin=copy` copies everything,** and keeps the old data as `before-rejoin-*` beside the data folder until you delete it. Use it if the rewind is refused or fails, or if the standby fell further behind than `max_slot_wal_keep_size`.
 - **If the hosts are new,** run `site.yml` in that site's folder instead. It copies the leading site, which must be reachable. Otherwise, the playbook stops, because the other site might have the only copy. Add `-e start_empty=yes` only if both sites have lost their data. If the first site is already running empty, [take over with the standby's data](#if-the-standby-stops-following).
 
 A standby that was lost returns in the same way, if it doesn't catch up by itself. Afterwards, you can [switch](#switch-sites) back whenever you like.
@@ -85,14 +108,14 @@ Run each playbook in the folder of the site that it should change, except for th
 @if(cluster.tls())
 - **Certificates.** Run `renew.yml` in this folder. After each run, run `site.yml` in `second/`.
 @endif
-- **Settings and hosts.** Both sites have the same settings and layout. Install a new bundle in both folders, the standby first. Only to lower a limit such as `max_connections`, start with the leading site.
+- **Settings and hosts.** Both sites have the same PostgreSQL settings, so their database hosts need the same size. Install a new bundle in both folders, the standby first. Only to lower a limit such as `max_connections`, start with the leading site.
 - **Extensions.** Install and update their packages on the standby first.
 @if(cluster.addOns().backedUp())
-- **Backups.** Each site has its own ${cluster.addOns().s3() ? "folder in the bucket, so keep the bucket outside both sites" : "backup host"}. Only the leading site takes backups, starting with a full one after each switch. To restore to an earlier time, use the site that led at that time. After `restore.yml`, use `rejoin=copy` for the standby.
+- **Backups.** Each site has its own ${cluster.addOns().s3() ? "folder in the bucket, so keep the bucket outside both sites" : cluster.view().sharedBackupHost() ? "stanza on the one backup host" : "backup host"}. Only the leading site takes backups, starting with a full one after each switch. Run `restore.yml` and `recover.yml` in the leading site's folder. For a time when the other site led, they use that site's backups. After `restore.yml`, use `rejoin=copy` for the standby.
 @endif
 @if(cluster.addOns().monitoring())
 - **Alerts.** Load `prometheus.yml` and `alerts.yml` from both folders. The second site's label is `cluster="${cluster.name()}-second"`.
 @endif
-- **A major upgrade** only covers the leading site. Afterwards, [start over](OPERATIONS.md#start-over) on the standby with the new files. This wasn't tested in the lab.
+- **A major upgrade** only covers the leading site, and the standby stops following. The same applies to a rollback. Afterwards, run `ansible-playbook site.yml -e rejoin=copy` in the standby's folder of the same bundle. That puts the old data aside and copies the leading site.${cluster.addOns().backedUp() ? " The standby's repository gets the new version at its next promotion." : ""}
 
 Logical slots don't follow a switch. While the standby doesn't answer, a failover inside the leading site takes 1.5 s longer.

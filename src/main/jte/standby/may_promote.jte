@@ -10,6 +10,10 @@ term() {
 	sed -n 's/.*"pg_ha_term": \([0-9]*\).*/\1/p' | sort -n | tail -n 1
 }
 
+# Patroni can begin a promotion just before promote.yml makes this site the standby.
+own=$(settings ${host.address()}) || own=$(cat ${host.postgresDataDir()}/patroni.dynamic.json)
+case $own in *'"primary_slot_name": "${dev.pghaadvisor.plan.OtherSite.SLOT}"'*) exit 1 ;; esac
+
 theirs=$({
 	@for(String address : host.otherSite())
 	settings ${address} | grep -v '"standby_cluster"' | term &
@@ -17,7 +21,6 @@ theirs=$({
 	wait
 } | sort -n | tail -n 1)
 [ -n "$theirs" ] || exit 0
-own=$(settings ${host.address()}) || exit 0
 own=$(echo "$own" | term)
 [ "$theirs" -gt "@raw${own:-0}@endraw" ] || exit 0
 

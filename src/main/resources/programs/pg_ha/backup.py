@@ -13,13 +13,14 @@
 
 import datetime
 import fcntl
+import itertools
 import shutil
 import sys
 import time
-from collections.abc import Callable
+from collections.abc import Callable, Iterator
 
 from pg_ha import config, sites
-from pg_ha.repository import FOREIGN, Chain, Repository, pgbackrest, state
+from pg_ha.repository import FOREIGN, SEGMENT, Chain, Repository, choose, last_timeline, pgbackrest, position, state
 from pg_ha.system import Failure, become_postgres, dispatch, leads, sql, utc, write
 
 DAY = 86400
@@ -32,6 +33,40 @@ WAITING_WAL = (
 
 def on_database_host() -> bool:
     return "postgresql" in config.section("host").texts("roles")
+
+
+def serves_both_sites() -> bool:
+    return config.has("repositories") and config.section("repositories").flag("shared_host") and not on_database_host()
+
+
+def idle() -> bool:
+    return not serves_both_sites() and sites.is_standby()
+
+
+def begin() -> None:
+    """A shared backup host works for the leading site. If no site leads, it shows the newest backups."""
+    become_postgres()
+    if serves_both_sites():
+        first, second = sites.leading_term("own"), sites.leading_term("other")
+        if first == second:
+            first = Repository().last_backup()
+            choose(other_site=True)
+            second = Repository().last_backup()
+        choose(other_site=second > first)
+
+
+def gaps(repository: Repository) -> Iterator[tuple[int, int]]:
+    """Yields the times without WAL between backups of different timelines, such as while the other site led."""
+    for earlier, later in itertools.pairwise(repository.backups):
+        if last_timeline(earlier) != last_timeline(later):
+            moment = earlier["timestamp"]["stop"] + 1
+            try:
+                last, until, _ = Chain(repository, last_timeline(later), moment).wal()
+            except Failure:
+                # A restore went back past that backup.
+                continue
+            if last < position(later["lsn"]["start"]) // SEGMENT:
+                yield max(until, moment), later["timestamp"]["stop"]
 
 
 def reach(chain: Chain) -> tuple[int, bool]:
@@ -55,7 +90,7 @@ def require_own(repository: Repository) -> None:
 
 
 def status(repository: Repository) -> None:
-    if sites.is_standby():
+    if idle():
         print(STANDBY)
         return
     require_own(repository)
@@ -66,6 +101,10 @@ def status(repository: Repository) -> None:
         f"You can restore to any point from {utc(repository.backups[0]['timestamp']['stop'])} "
         f"up to the WAL uploaded at {utc(until)}. The last backup finished at {utc(taken)}."
     )
+    if config.has("sites"):
+        for start, end in gaps(repository):
+            print(f"This site's backups have a gap from {utc(start)} to {utc(end)}.")
+        print("For a time when the other site led, the playbooks try that site's backups, which weren't checked here.")
     if gap:
         raise Failure(
             "WAL is missing after that point. "
@@ -93,7 +132,7 @@ def check() -> None:
         known = checked.read_text().split()[1:2] if checked.exists() else []
         write(checked, " ".join(["0", *known]) + "\n")
         raise
-    write(checked, f"1 {max((backup['timestamp']['stop'] for backup in repository.backups), default=0)}\n")
+    write(checked, f"1 {repository.last_backup()}\n")
     status(repository)
     if gap.exists() and time.time() - gap.stat().st_mtime < DAY:
         raise Failure(
@@ -128,10 +167,10 @@ def back_up(kind: str) -> None:
     pgbackrest("backup", f"--type={kind}", seconds=None)
 
 
-def take(kind: str | None) -> None:
+def take(kind: str | None, *, promoted: bool = False) -> None:
     if on_database_host() and not config.section("backups").flag("s3"):
         raise Failure("Run this command on the backup host.")
-    if sites.is_standby():
+    if idle():
         print(STANDBY, file=sys.stderr)
         return
     if on_database_host() and not leads():
@@ -143,6 +182,10 @@ def take(kind: str | None) -> None:
         # stanza-create needs the archiver's lock, which a busy leader holds most of the time.
         if not repository.system:
             pgbackrest("stanza-create")
+        elif promoted and repository.version != config.section("repositories").text("version"):
+            # The major version changed while the other site led. stanza-upgrade needs a writable leader.
+            pgbackrest("stanza-upgrade")
+            repository = Repository()
         require_own(repository)
         # The schedule is in the host's time zone.
         kind = kind or due(repository, datetime.datetime.now())  # noqa: DTZ005
@@ -155,6 +198,7 @@ VERBS: dict[str, Callable[[], object]] = {
     "status": lambda: status(Repository()),
     "list": lambda: print(pgbackrest("info")),
     "full": lambda: take("full"),
+    "promoted": lambda: take("full", promoted=True),
     "diff": lambda: take("diff"),
     "due": lambda: take(None),
     # Listing the bucket is the only way to confirm that it exists.
@@ -166,4 +210,4 @@ VERBS: dict[str, Callable[[], object]] = {
 
 
 def main(words: list[str]) -> None:
-    dispatch(__doc__, VERBS, words, become_postgres)
+    dispatch(__doc__, VERBS, words, begin)

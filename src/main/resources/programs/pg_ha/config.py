@@ -50,6 +50,11 @@ def load() -> dict[str, dict[str, object]]:
         raise Failure(f"{FILE} can't be read: {problem}. Run site.yml to install the file again.") from None
 
 
+def installed_at() -> float:
+    """Returns when the settings or the programs last changed. A service ends then, and systemd starts it again."""
+    return max(path.stat().st_mtime for path in (FILE, Path(__file__).parent))
+
+
 def has(name: str) -> bool:
     return name in load()
 

@@ -14,7 +14,7 @@ from pathlib import Path
 
 from pg_ha import config
 from pg_ha.jobs import report
-from pg_ha.repository import SEGMENT, Backup, Chain, Repository, pgbackrest, position, state
+from pg_ha.repository import SEGMENT, Backup, Chain, Repository, choose, pgbackrest, position, state
 from pg_ha.system import Failure, run, sql, utc, write
 
 # A file inside a copy that says how far the copy has come.
@@ -86,9 +86,8 @@ class Plan:
         return f"Backup {label} ({size} MB) and its WAL will restore the data up to {end}."
 
 
-def plan(text: str, *replaced: Path) -> Plan:
-    """Checks the target, the WAL and the disk space. The given folders count as free space."""
-    moment, repository = moment_of(text), Repository()
+def covering(text: str, repository: Repository) -> Plan:
+    moment = moment_of(text)
     chain = Chain(repository, repository.timeline(moment), moment)
     last, until, gap = chain.wal()
     if gap and (not moment or moment > until + 1):
@@ -98,18 +97,61 @@ def plan(text: str, *replaced: Path) -> Plan:
         gap = again[2] and again[0] == last
         last, until = again[:2]
     if (moment > until + 1) if moment else (gap and text == "latest"):
+        later = [each["timestamp"]["stop"] for each in repository.backups if each["timestamp"]["stop"] > (moment or 0)]
+        otherwise = "use to=reachable to restore up to that point"
+        if moment and later:
+            otherwise = f"one after {utc(later[0])}"
         raise Failure(
             f"The archived WAL {'has a gap after' if gap else 'ends with'} the file uploaded at {utc(until)}. "
-            "Choose an earlier time, or use to=reachable to restore up to that point."
+            f"Choose an earlier time, or {otherwise}."
         )
-    size = chain.backup["info"]["size"]
+    return Plan(chain, moment, last, until)
+
+
+def other_repository() -> Repository:
+    choose(other_site=True)
+    return Repository()
+
+
+def from_either_site(text: str) -> Plan:
+    """Each site's backups cover the times when it led. Leaves pgBackRest pointed at the chosen ones."""
+    choose(other_site=False)
+    system = control(data(), "Database system identifier")
+    if not moment_of(text):
+        own, newer = Repository(), False
+        # An empty cluster doesn't know which site led last. The other site's backups might be gone.
+        if text == "latest" and own.system != system:
+            with contextlib.suppress(Failure):
+                newer = other_repository().last_backup() > own.last_backup()
+            choose(other_site=False)
+        if newer:
+            raise Failure("The other site has newer backups. Restore there, or accept older data with to=reachable.")
+        return covering(text, own)
+    try:
+        return covering(text, Repository())
+    except Failure as problem:
+        try:
+            other = other_repository()
+            if other.system == system:
+                return covering(text, other)
+        except Failure as theirs:
+            raise Failure(f"{problem} In the other site's backups: {theirs}") from None
+        raise
+
+
+def plan(text: str, *replaced: Path) -> Plan:
+    """Checks the target, the WAL and the disk space. The given folders count as free space."""
+    # Report a mistyped time without waiting for the repository.
+    moment_of(text)
+    chosen = from_either_site(text) if config.has("repositories") else covering(text, Repository())
+    size = chosen.chain.backup["info"]["size"]
     free = shutil.disk_usage(data().parent).free + sum(map(size_of, replaced))
     if size * 1.2 > free:
         raise Failure(
             f"The backup needs {size >> 20} MB plus space for WAL, but {data().parent} has only {free >> 20} MB free. "
             "Run pg-ha-restore discard, delete before-restore-* there if you no longer need it, or enlarge the disk."
         )
-    return Plan(chain, moment, last, until)
+    return chosen
 
 
 def unpack(backup: Backup, folder: Path, processes: int) -> None:

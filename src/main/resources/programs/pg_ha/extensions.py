@@ -36,6 +36,10 @@ SELECT coalesce(jsonb_agg(found ORDER BY found.name), '[]') FROM (
   FROM pg_extension LEFT JOIN pg_available_extensions ON name = extname
 ) AS found
 """
+ADVICE = (
+    "To give every host a locale or a package, set locale or extensionPackages in answers.yaml. "
+    "If a library is missing, see 'Extensions' in UPGRADE.md."
+)
 DIVERTED = ".pg-ha-kept"
 
 
@@ -100,7 +104,7 @@ def check() -> None:
     become_postgres()
     found = [problem for database in databases() for problem in problems(database)]
     if found:
-        raise Failure("\n".join([*found, "If a library is missing, see 'Extensions' in UPGRADE.md."]))
+        raise Failure("\n".join([*found, ADVICE]))
 
 
 def installed() -> dict[str, str]:

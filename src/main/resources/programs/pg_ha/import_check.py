@@ -125,7 +125,7 @@ class Check:
         extensions = {name for database in self.source["databases"] for name in database["extensions"]}
         for host in self.hosts:
             for name in sorted(name for name in locales if locale(name) not in map(locale, host["locales"])):
-                yield f"{host['name']} lacks the locale {name}. Install locales-all there, then use hactl restart."
+                yield f"{host['name']} lacks the locale {name}. Run site.yml to add locales-all, then hactl restart."
             if missing := sorted(extensions - set(host["extensions"])):
                 yield f"{host['name']} lacks the extensions {listed(missing)}. Install their packages there."
             if host["free"] < self.size() * 1.2:

@@ -9,7 +9,7 @@ import urllib.request
 from pathlib import Path
 from typing import Any
 
-from pg_ha import config
+from pg_ha import config, sites
 from pg_ha.copies import COMPLETE, NOTE, REPLACEMENT, control, data, program
 from pg_ha.jobs import Job
 from pg_ha.phases import CANCELLING, REVERSIBLE, Member, Record
@@ -100,6 +100,10 @@ def keep_shared_settings() -> None:
     with contextlib.suppress(FileNotFoundError, ValueError):
         settings = json.loads((data() / SHARED).read_text())
         settings.pop("pause", None)
+        systems = {control(folder, "Database system identifier") for folder in (data(), COMPLETE.folder)}
+        if config.has("sites") and len(systems) > 1:
+            # This site was rebuilt empty and lost its term. It must outrank a lost site that returns.
+            settings[sites.TERM] = int(time.time())
         # Write as postgres, who owns the folder.
         run("runuser", "-u", "postgres", "--", "tee", COMPLETE.folder / SHARED, text=json.dumps(settings))
 

@@ -13,7 +13,7 @@ import sys
 from collections.abc import Callable, Sequence
 from pathlib import Path
 
-from pg_ha import cluster, config, logins, site_link, site_plan, site_rejoin, site_switch, sites
+from pg_ha import cluster, config, logins, site_guard, site_link, site_plan, site_rejoin, site_switch, sites
 from pg_ha.patroni import ask
 from pg_ha.site_link import attempt, each
 from pg_ha.system import Failure, dispatch, run
@@ -29,6 +29,7 @@ def holds_the_lock() -> bool:
 
 def survey() -> None:
     settings = attempt(lambda: ask("/config")) or {}
+    known = settings or site_rejoin.last_settings()
     standby, leader = sites.follows(settings), holds_the_lock()
     found = site_plan.Survey(
         name=site_switch.name(),
@@ -37,7 +38,9 @@ def survey() -> None:
         standby=standby,
         paused=bool(settings.get("pause")),
         switching=settings.get(site_link.MARK) or "",
-        term=site_link.term(settings),
+        term=site_link.term(known) if known else None,
+        receives=standby and site_link.receives(),
+        newest=site_link.newest_change() if standby and leader else 0,
         lag=site_link.lag(),
         other_writable=standby and leader and site_link.other_accepts_writes(),
         busy=next((name for name in UNFINISHED if (PENDING / name).exists()), ""),
@@ -121,6 +124,8 @@ def main(words: Sequence[str]) -> None:
         "found-empty": lambda: site_rejoin.found(confirmed=True),
         "protect": site_rejoin.protect,
         "allow-rewind": site_rejoin.allow_rewind,
+        "vacate": site_rejoin.vacate,
+        "forget": site_rejoin.forget,
         "attach": site_rejoin.attach,
         "stop": site_rejoin.stop,
         "clear": site_rejoin.clear,
@@ -134,6 +139,7 @@ def main(words: Sequence[str]) -> None:
         "status": status,
         "survey": survey,
         "plan": plan,
+        "watch": site_guard.watch,
         "reached": reached,
         "metrics": metrics,
     }

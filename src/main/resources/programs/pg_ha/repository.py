@@ -1,6 +1,7 @@
 """Reads the backup repository."""
 
 import json
+import os
 import re
 import time
 from pathlib import Path
@@ -87,7 +88,18 @@ def explained(said: str) -> str:
 
 
 def stanza() -> str:
+    if config.has("repositories"):
+        return os.environ.get("PG_HA_STANZA") or config.section("repositories").text("stanza")
     return config.section("cluster").text("name")
+
+
+def choose(*, other_site: bool) -> None:
+    """Points this program and its children at the backups of one of the two sites."""
+    for name, value in config.section("other_repository").values.items():
+        if other_site:
+            os.environ[name] = str(value)
+        else:
+            os.environ.pop(name, None)
 
 
 def pgbackrest(*words: str, seconds: float | None = 120) -> str:
@@ -126,8 +138,12 @@ class Repository:
         self.backups: list[Backup] = [each for each in info["backup"] if each["database"]["id"] == current["id"]]
         # The system identifier of the cluster that owns the repository, or None before stanza-create.
         self.system = str(current["system-id"]) if current else None
+        self.version = str(current.get("version", ""))
         self.archive = f"archive/{stanza()}/{current['version']}-{current['id']}" if current else ""
         self.entries = self.files("") if self.backups else {}
+
+    def last_backup(self) -> int:
+        return int(max((backup["timestamp"]["stop"] for backup in self.backups), default=0))
 
     def files(self, folder: str) -> dict[str, dict[str, Any]]:
         return dict(json.loads(pgbackrest("repo-ls", "--output=json", self.archive + folder)))

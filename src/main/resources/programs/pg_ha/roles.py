@@ -139,13 +139,16 @@ def keep_rights(server: Connection, name: str, rights: Rights) -> None:
         print(f"role {name}: removed from {group}")
 
 
-def keep(databases: dict[str, str], roles: dict[str, Rights], passwords: dict[str, str]) -> None:
+def keep(databases: dict[str, str], roles: dict[str, Rights], passwords: dict[str, str], creators: list[str]) -> None:
     server = connect("postgres")
     server.autocommit = True
     if ask(server, "SELECT pg_is_in_recovery()")[0][0]:
         return
     for name in roles:
         keep_role(server, name, passwords[name])
+    for (name,) in ask(server, "SELECT rolname FROM pg_roles WHERE rolname = ANY (%s) AND NOT rolcreatedb", creators):
+        do(server, "ALTER ROLE {} CREATEDB", name)
+        print(f"role {name}: can now create databases")
     for name, owner in databases.items():
         keep_database(server, name, owner)
         if any(rights.get(name, "owner") != "owner" for rights in roles.values()):
@@ -159,7 +162,10 @@ def keep(databases: dict[str, str], roles: dict[str, Rights], passwords: dict[st
     ):
         warn(f"role {name} exists in PostgreSQL but not in these files: it stays until you drop it")
     for (name,) in ask(
-        server, "SELECT datname FROM pg_database WHERE datname <> ALL (%s) ORDER BY 1", [*OWN_DATABASES, *databases]
+        server,
+        "SELECT datname FROM pg_database WHERE datname <> ALL (%s) AND pg_get_userbyid(datdba) <> ALL (%s) ORDER BY 1",
+        [*OWN_DATABASES, *databases],
+        creators,
     ):
         warn(f"database {name} exists in PostgreSQL but not in these files: it stays until you drop it")
 
@@ -185,13 +191,14 @@ def logins(roles: dict[str, Rights], passwords: dict[str, str]) -> None:
 
 def perform(verb: str) -> None:
     wanted = yaml.safe_load(ROLES.read_text(encoding="utf-8"))
-    passwords = dict(line.split() for line in PASSWORDS.read_text(encoding="utf-8").splitlines())
+    roles = {name: rights or {} for name, rights in (wanted["roles"] or {}).items()}
+    passwords = dict(line.split() for line in PASSWORDS.read_text(encoding="utf-8").splitlines()) if roles else {}
     # PostgreSQL's superuser can only connect through the socket, as the postgres system user.
     become_postgres()
     if verb == "keep":
-        keep(wanted["databases"], wanted["roles"], passwords)
+        keep(wanted["databases"], roles, passwords, wanted.get("createdb", []))
     else:
-        logins(wanted["roles"], passwords)
+        logins(roles, passwords)
 
 
 def main(words: Sequence[str]) -> None:

@@ -11,10 +11,9 @@ from pg_ha.system import Failure, run
 
 T = TypeVar("T")
 
-# Keys in the shared settings, which Patroni ignores. The first names the leader of an unfinished switch. The second
-# counts promotions, so that pg-ha-may-promote can tell which site was promoted last.
+# A key in the shared settings, which Patroni ignores. It names the leader of an unfinished switch.
 MARK = "pg_ha_switch"
-TERM = "pg_ha_term"
+TERM = sites.TERM
 
 
 def attempt(action: Callable[[], T]) -> T | None:
@@ -85,6 +84,12 @@ def lag() -> int | None:
         )
     )
     return int(found) if found else None
+
+
+def newest_change() -> int:
+    """Returns the time of the last commit or checkpoint that this standby has replayed, or 0 if that is unknown."""
+    newest = "greatest(pg_last_xact_replay_timestamp(), checkpoint_time)"
+    return int(attempt(lambda: query(f"SELECT extract(epoch FROM {newest})::bigint FROM pg_control_checkpoint()")) or 0)
 
 
 def term(settings: Json) -> int:

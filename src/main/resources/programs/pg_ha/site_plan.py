@@ -1,9 +1,10 @@
 """Decides what promote.yml does, from its options and a survey of both sites."""
 
+import time
 from dataclasses import dataclass, field
 from typing import Any
 
-from pg_ha.system import Failure
+from pg_ha.system import Failure, utc
 
 SITES = ("first", "second")
 YES, NO = ("yes", "true"), ("no", "false")
@@ -24,8 +25,12 @@ class Survey:
     paused: bool = False
     # The old leader of its site's unfinished switch.
     switching: str = ""
-    # The site that was promoted last has the higher number.
-    term: int = 0
+    # The site that was promoted last has the higher number. None means that it is unknown.
+    term: int | None = 0
+    # Streams from the other site. Earlier files don't report this.
+    receives: bool | None = None
+    # The time of the last change that a standby has replayed, if that is known.
+    newest: int = 0
     # The bytes that the other site has yet to replay, if it streams from this host.
     lag: int | None = None
     other_writable: bool = False
@@ -60,8 +65,8 @@ class Site:
         return next((host.switching for host in self.seen if host.switching), "")
 
     @property
-    def term(self) -> int:
-        return max((host.term for host in self.seen), default=0)
+    def term(self) -> int | None:
+        return max((host.term for host in self.seen if host.term is not None), default=None)
 
     @property
     def names(self) -> list[str]:
@@ -90,6 +95,8 @@ class Site:
         if not self.system:
             return f"The {self.name} site has no data on {', '.join(self.names)}.{missing}"
         role = "is the standby" if self.standby else "accepts no writes, and isn't a standby"
+        if self.standby and all(host.receives is False for host in self.seen):
+            role = "is set up as the standby, but doesn't stream"
         return f"The {self.name} site {role}.{missing}"
 
 
@@ -186,12 +193,23 @@ def switch(new: Site, old: Site) -> Plan:
     return Plan([line], "switch", host, settle=complete(new, old), backup=new.name)
 
 
+def age(standby: Survey) -> str:
+    if not standby.newest:
+        return "The age of its data is unknown."
+    seconds = max(0, int(time.time()) - standby.newest)
+    ago = f"{seconds} s" if seconds < 120 else f"{seconds // 60} min" if seconds < 7200 else f"{seconds // 3600} h"
+    said = f"Its newest change is from {utc(standby.newest)}, {ago} ago."
+    if seconds > 300:
+        said += " If the other site had later writes, repairing it or restoring its backups might lose less."
+    return said
+
+
 def take_over(new: Site, old: Site, leader: Survey) -> Plan:
     if old.writer or any(host.other_writable for host in new.seen):
         raise Failure(
             f"The {old.name} site still accepts writes. Fence it, or leave out fenced=yes for a planned switch."
         )
-    lines = [f"The {new.name} site takes over. Commits that it hasn't received are missing afterwards."]
+    lines = [f"The {new.name} site takes over. Commits that it hasn't received are missing afterwards.", age(leader)]
     if old.seen:
         lines.append(f"Patroni is stopped on {', '.join(old.names)}.")
     return Plan(lines, "take-over", leader.name, stop=old.names, settle=complete(new), backup=new.name)
@@ -207,6 +225,8 @@ def rejoin(new: Site, old: Site, method: str) -> Plan:
         return Plan([line], "copy", old.names[0], stop=old.names, start=old.names, settle=complete(old))
     if differ(new, old):
         raise Failure("A rewind needs the same cluster in both sites.")
+    if old.term is None or new.term is None:
+        raise Failure("It is unknown which site was promoted last. Use rejoin=copy, which keeps the old data.")
     if old.term > new.term:
         raise Failure(f"The {old.name} site was promoted last, so a rewind would discard its commits. Use rejoin=copy.")
     line = f"The {old.name} site discards every commit that the {new.name} site doesn't have, and follows it."

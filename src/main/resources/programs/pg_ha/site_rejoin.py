@@ -3,6 +3,7 @@
 import json
 import os
 import shutil
+import sys
 import time
 from pathlib import Path
 
@@ -38,6 +39,13 @@ PAIRED = Path("/var/lib/pg-ha/site-paired")
 HACTL = "/usr/local/sbin/hactl"
 # Ends the permission to rewind if promote.yml is interrupted.
 EXPIRY = "pg-ha-site-protect"
+# These depend on the number of members, so a site never takes them from the other one.
+OWN_SETTINGS = ("synchronous_mode", "synchronous_mode_strict", "synchronous_node_count")
+# patronictl can only change settings that exist.
+CREATE_SETTINGS = (
+    "import sys; from patroni.config import Config; from patroni.dcs import get_dcs; "
+    "sys.exit(not get_dcs(Config(sys.argv[1], validator=None)).set_config_value(sys.stdin.read()))"
+)
 
 
 def data() -> Path:
@@ -67,7 +75,9 @@ def fetch(source: str) -> None:
     os.environ["PGPASSWORD"] = patroni.environment()["PATRONI_REPLICATION_PASSWORD"]
     options = f"--pgdata={partial()}", f"--slot={slot()}", "--checkpoint=fast", f"--max-rate={rate}"
     as_postgres("pg_basebackup", "-w", "-d", " ".join(target), *options)
-    settings.pop("pause", None)
+    own = patroni.settings()["bootstrap"]["dcs"]
+    settings = {key: value for key, value in settings.items() if key not in ("pause", *OWN_SETTINGS)}
+    settings |= {key: own[key] for key in OWN_SETTINGS if key in own}
     (settings.get("slots") or {}).pop(slot(), None)
     settings["standby_cluster"] = sites.standby_cluster()
     settings["postgresql"] |= sites.repairs(allowed=False)
@@ -88,27 +98,39 @@ def make_consistent() -> None:
         as_postgres("pg_ctl", "start", "-D", str(partial()), "-l", log, "-t", "86400", "-o", options)
     except Failure:
         raise Failure(f"PostgreSQL can't start the copy. See {log}. The leading site isn't affected.") from None
-    as_postgres("pg_ctl", "stop", "-D", str(partial()), "-m", "fast", "-t", "3600")
+    try:
+        run("env", f"PGHOST={partial()}", "/usr/local/sbin/pg-ha-extensions", "check")
+    except Failure as problem:
+        raise Failure(f"This host can't use the copy, so it doesn't become the standby. {problem}") from None
+    finally:
+        as_postgres("pg_ctl", "stop", "-D", str(partial()), "-m", "fast", "-t", "3600")
 
 
 def found(*, paired: bool = False, confirmed: bool = False) -> None:
-    """Runs before a site without data starts. Only the first site may create a new cluster."""
+    """Runs before a site without data starts. The second site needs a confirmation to create a cluster."""
     if (data() / "PG_VERSION").exists():
         return
+    second = config.section("sites").text("name") == "second"
     if source := other_leader():
         fetch(source)
         PAIRED.touch()
         print("Copied the other site. This site starts as its standby.")
-    elif config.section("sites").text("name") == "second":
+    elif second and not confirmed:
         raise Failure(
             "This host can't reach a leader in the first site. Run site.yml in the folder above first, and open "
             f"ports {config.section('postgresql').number('port')} and "
-            f"{config.section('sites').number('patroni_port')} between the sites."
+            f"{config.section('sites').number('patroni_port')} between the sites. If the first site is gone for good, "
+            "add -e start_empty=yes, and then restore this site's backups."
         )
     elif each(lambda address: ask("/cluster", host=address, seconds=3)):
-        raise Failure(
-            "The second site runs, but this site has no data. Promote the second site with promote.yml first."
-        )
+        other = "first" if second else "second"
+        raise Failure(f"The {other} site runs, but this site has no data. Promote the {other} site with promote.yml.")
+    elif second:
+        # Settings in etcd override bootstrap.dcs, which would make this site a standby.
+        settings = dict(patroni.settings()["bootstrap"]["dcs"])
+        del settings["standby_cluster"]
+        settings["postgresql"] = settings["postgresql"] | sites.repairs(allowed=True)
+        run(sys.executable, "-c", CREATE_SETTINGS, patroni.CONFIG, text=json.dumps(settings), seconds=60)
     elif (paired or PAIRED.exists()) and not confirmed:
         raise Failure(
             "This site has no data, and the second site doesn't answer. That site might have the only copy. "
@@ -120,6 +142,14 @@ def found(*, paired: bool = False, confirmed: bool = False) -> None:
 def stored_settings() -> Json:
     """Reads the shared settings from etcd, which also works while Patroni is stopped."""
     return yaml.safe_load(run(HACTL, "show-config", seconds=60)) or {}
+
+
+def last_settings() -> Json:
+    """Returns the shared settings that this host's Patroni saw last."""
+    try:
+        return dict(json.loads((data() / SHARED).read_text()))
+    except (OSError, ValueError):
+        return {}
 
 
 def store(values: dict[str, bool]) -> None:
@@ -173,14 +203,29 @@ def clear() -> None:
     NEW_COPY.touch()
 
 
+def vacate() -> None:
+    """Lets site.yml build this standby again, such as with the files for a new major version."""
+    leader()
+    if (data() / "PG_VERSION").exists() and not sites.follows(last_settings()):
+        raise Failure("This site isn't the standby. Use promote.yml with rejoin=copy. Nothing was changed.")
+    stop()
+    NEW_COPY.unlink(missing_ok=True)
+    clear()
+    NEW_COPY.unlink()
+
+
+def forget() -> None:
+    name = config.section("cluster").text("name")
+    # The old settings in etcd would make the copy a leader, and the system identifier can differ.
+    remove = HACTL, "remove", name
+    until("the leader lock to expire", PATIENCE, lambda: run(*remove, text=f"{name}\nYes I am aware\n") or "done", 2)
+
+
 def copy() -> None:
     """Runs once all members have stopped and put their data aside."""
     if not (data() / "PG_VERSION").exists():
         fetch(leader())
-    name = config.section("cluster").text("name")
-    # The old settings in etcd would make the copy a leader, and the system identifier can differ.
-    forget = HACTL, "remove", name
-    until("the leader lock to expire", PATIENCE, lambda: run(*forget, text=f"{name}\nYes I am aware\n") or "done", 2)
+    forget()
     run("systemctl", "enable", "--now", "patroni.service")
     try:
         until("this host to follow the other site", 600, lambda: receives() and sites.follows(ask("/config")), 1)
@@ -197,9 +242,22 @@ def rewind_source() -> str:
     return source
 
 
+def reuses_a_timeline(source: str) -> bool:
+    """Patroni only compares timeline numbers, so it misses such a fork (rewind.py, _check_timeline_and_lsn)."""
+    newest = max(data().glob("pg_wal/????????.history"), default=None)
+    if not newest:
+        return False
+    number = int(newest.stem, 16)
+    if number == int(replicate(source, "IDENTIFY_SYSTEM").split("|")[1]) and not sites.follows(last_settings()):
+        return True
+    theirs = attempt(lambda: replicate(source, f"TIMELINE_HISTORY {number}"))
+    return bool(theirs and theirs.partition("|")[2].split() != newest.read_text().split())
+
+
 def allow_rewind() -> None:
     """Runs before the members restart, because Patroni only looks for a fork at its start if it can rewind."""
-    rewind_source()
+    if reuses_a_timeline(rewind_source()):
+        raise Failure("Both sites began a timeline with the same number, so a rewind can't work. Use rejoin=copy.")
     attempt(lambda: run("systemctl", "stop", f"{EXPIRY}.timer"))
     run("systemd-run", f"--unit={EXPIRY}", "--collect", "--on-active=10min", "/usr/local/sbin/pg-ha-site", "protect")
     until("etcd in this site", PATIENCE, stored_settings)

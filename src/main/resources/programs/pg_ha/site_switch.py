@@ -7,6 +7,7 @@ in maintenance mode. That mode is stored in etcd, so the site also stays closed 
 import contextlib
 import re
 import shutil
+import time
 from pathlib import Path
 
 from pg_ha import config, sites
@@ -164,8 +165,9 @@ def take_over() -> None:
     if sites.follows(settings):
         if other_accepts_writes():
             raise Failure("The other site accepts writes again. This site is still the standby.")
-        # A cancelled switch can raise the other site's term by 2 without this site's knowledge.
-        ask("/config", leading(term(settings) + 3) | {MARK: None})
+        # A cancelled switch can raise the other site's term by 2 without this site's knowledge, and a restore
+        # onto new hosts sets it to the time.
+        ask("/config", leading(max(term(settings) + 3, int(time.time()))) | {MARK: None})
     until("the promotion. See journalctl -u patroni", 3600, lambda: ask("/primary"))
     last = query("SELECT pg_last_xact_replay_timestamp()")
     print("This site accepts writes." + (f" The last commit that it received is from {last}." if last else ""))

@@ -1,10 +1,16 @@
 """What all programs know about a cluster that has a counterpart in another site."""
 
+import functools
+import http.client
+import json
 import ssl
 import urllib.request
 from typing import Any
 
 from pg_ha import config
+
+# A key in the shared settings, which Patroni ignores. The site that was promoted last has the higher number.
+TERM = "pg_ha_term"
 
 
 def standby_cluster() -> dict[str, Any]:
@@ -40,19 +46,32 @@ def follows(settings: dict[str, Any]) -> bool:
     return config.has("sites") and slot == config.section("sites").text("slot")
 
 
-def is_standby() -> bool:
-    """Asks this site's members. A backup host lacks the cluster's CA, so the certificates aren't verified."""
-    if not config.has("sites"):
-        return False
+@functools.cache
+def opener() -> urllib.request.OpenerDirector:
+    """A backup host lacks the cluster's CA, so the certificates aren't verified."""
     trust = ssl.SSLContext(ssl.PROTOCOL_TLS_CLIENT)
     trust.check_hostname, trust.verify_mode = False, ssl.CERT_NONE
-    opener = urllib.request.build_opener(urllib.request.ProxyHandler({}), urllib.request.HTTPSHandler(context=trust))
+    return urllib.request.build_opener(urllib.request.ProxyHandler({}), urllib.request.HTTPSHandler(context=trust))
+
+
+def get(address: str, path: str) -> dict[str, Any]:
+    """Returns Patroni's answer, or nothing if that is an error or doesn't come."""
     scheme = "https" if config.section("cluster").flag("tls") else "http"
-    sites = config.section("sites")
-    for address in sites.texts("own"):
-        try:
-            with opener.open(f"{scheme}://{address}:{sites.number('patroni_port')}/standby-leader", timeout=3):
-                return True
-        except OSError:
-            continue
-    return False
+    port = config.section("sites").number("patroni_port")
+    try:
+        with opener().open(f"{scheme}://{address}:{port}{path}", timeout=3) as answer:
+            return dict(json.load(answer))
+    except (OSError, ValueError, http.client.HTTPException):
+        return {}
+
+
+def is_standby() -> bool:
+    return config.has("sites") and any(get(host, "/standby-leader") for host in config.section("sites").texts("own"))
+
+
+def leading_term(site: str) -> int:
+    """Returns the term of the "own" or the "other" site, or -1 if no leader answers there."""
+    for address in config.section("sites").texts(site):
+        if get(address, "/primary"):
+            return int(get(address, "/config").get(TERM) or 0)
+    return -1

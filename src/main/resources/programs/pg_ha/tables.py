@@ -186,7 +186,10 @@ def copy_table(table: str, port: int, folder: Path) -> str:
     source = ("-p", str(port))
     name = find(table, *source)
     if not name:
-        raise Failure(f"The table {table} didn't exist at that time. Check its name, or try an earlier time.")
+        raise Failure(
+            f"The table {table} didn't exist at that time in the database {sql('SELECT current_database()', *source)}. "
+            "Check its name, choose another database with -e database=NAME, or try an earlier time."
+        )
     hyper = dimensions(name, *source)
     convert = as_hypertable(name, hyper) if hyper else ""
     relations = family(name, *source, children=not hyper)

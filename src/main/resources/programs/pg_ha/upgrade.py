@@ -175,7 +175,7 @@ def inherited_options(version: str) -> list[str]:
 def scratch_cluster(version: str) -> Path:
     """Creates an empty cluster and returns its folder."""
     old, scratch = current(), remove_scratch(version)
-    # Use the same options as bootstrap.initdb in the Patroni configuration. pg_upgrade copies the old locale.
+    # pg_upgrade replaces this encoding and locale with those of the old cluster.
     options = ("--encoding=UTF8", "--locale=C.UTF-8", "--auth-local=peer", "--auth-host=reject")
     postgres(version, "initdb", *options, *inherited_options(version), scratch)
     # The new version must accept the ALTER SYSTEM settings, but they mustn't affect pg_upgrade.

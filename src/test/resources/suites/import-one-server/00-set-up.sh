@@ -1,2 +1,2 @@
-lab add old13 192.0.2.63 debian-13
+lab add old13 198.51.100.63 debian-13
 deploy

@@ -1,10 +1,6 @@
-use 192.0.2.62
+use 198.51.100.62
 set_up md5
-refused 'lacks the locale en_US.UTF-8' import
 refused 'Did you mean stage' import -e stag=copy
-for host in pg1 pg2 pg3; do on $host 'apt-get install -y --no-install-recommends locales && localedef -i en_US -f UTF-8 en_US.UTF-8' >/dev/null; done
-on pg1 'hactl restart main --force'
-leader
 import -e stage=copy | tee ~/said
 for line in 'Method: dump' 'statement_timeout: 5min' 'importedRoles: .analyst shop'; do says "$line" cat ~/said; done
 echo "= source: PostgreSQL $(old_sql 'SHOW server_version'), $(old_sql "SELECT pg_size_pretty(pg_database_size('shop'))")"

@@ -1,4 +1,4 @@
-use 192.0.2.62
+use 198.51.100.62
 fill_source
 old_sql 'CREATE TABLE keyless (a int)'
 refused 'Not logical: some tables have no key .public.keyless' import -e method=logical

@@ -1,4 +1,4 @@
-use 192.0.2.63
+use 198.51.100.63
 set_up scram-sha-256
 refused 'host replication replicator 192.0.2.11/32' import
 old 'echo "host replication replicator 192.0.2.0/24 scram-sha-256" >>$(echo /etc/postgresql/*/main)/pg_hba.conf'

@@ -1,4 +1,4 @@
-use 192.0.2.63
+use 198.51.100.63
 at_leader() { on "$(on pg1 'pg-ha-cluster leader')" "runuser -u postgres -- psql -XAtq -d ${2:-postgres} -c \"$1\""; }
 forget() { at_leader "DROP DATABASE IF EXISTS $1 WITH (FORCE)"; }
 has_copy() { within 60 says '^1000$' at_leader 'SELECT count(*) FROM written' shop; }
@@ -12,10 +12,6 @@ new_source() {
 	old 'systemctl restart postgresql'
 }
 
-if ! on pg1 'locale -a | grep -q en_US'; then
-	for host in hosts/pg*; do on "${host#*/}" 'apt-get install -y --no-install-recommends locales && localedef -i en_US -f UTF-8 en_US.UTF-8' >/dev/null; done
-	on pg1 'hactl restart main --force && pg-ha-cluster settled 120'
-fi
 forget shop
 new_source
 for method in logical physical; do

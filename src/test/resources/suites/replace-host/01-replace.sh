@@ -1,4 +1,3 @@
-sql 'CREATE TABLE kept AS SELECT generate_series(1, 500000) AS id'
 healthy
 dead=$(leader)
 start_writer

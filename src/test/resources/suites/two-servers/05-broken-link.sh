@@ -10,15 +10,15 @@ follows second
 
 # The first site keeps writing behind a broken link, so the sites diverge.
 old=$(leader first)
-wall() { on "$1" "nft 'add table inet wall; add chain inet wall output { type filter hook output priority -10; }; add rule inet wall output ip daddr 192.0.2.128/25 drop'"; }
-for host in $(hosts_of first postgresql); do wall "$host"; done
+wall second
 sql 'CREATE TABLE only_here AS SELECT 1 AS one'
 refused 'first site still accepts writes' promote -e to=second -e fenced=yes -e really=yes
 for host in $(hosts_of first); do lab cut "$host"; done
 promote -e to=second -e fenced=yes -e really=yes
 leading second
 for host in $(hosts_of first); do lab heal "$host"; done
-for host in $(hosts_of first postgresql); do on "$host" 'nft delete table inet wall'; done
+unwall second
+within 120 not writable first
 interrupt 'MB copied' promote.yml -e to=second -e rejoin=copy -e really=yes
 promote -e to=second -e rejoin=copy -e really=yes
 follows first

@@ -51,7 +51,7 @@ final class Remedies {
 			"availability", List.of("backups=host", "failure-domains=separate", HOSTS, "team=generalist,dba-on-call"),
 			"routing", List.of("pooler=session", HOSTS, PLATFORM), "sites", List.of(HOSTS, PLATFORM, "etcd=none"),
 			"read-scaling", List.of(HOSTS, "drivers=multi-host"), "drivers", List.of(HOSTS, "load-balancer=existing"),
-			"replication", List.of(HOSTS, "packages=pgdg"));
+			"replication", List.of(HOSTS, "packages=pgdg"), "hosts", List.of("second-site=one", HOSTS));
 
 	private final RuleBook book;
 

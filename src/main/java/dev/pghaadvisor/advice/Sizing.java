@@ -77,7 +77,8 @@ record Sizing(Advice advice, @Nullable Nodes nodes, Map<String, ?> inventory, Li
 	static Sizing of(RuleBook book, Answers answers, Map<String, ?> given) {
 		StatedRoles stated = StatedRoles.of(given);
 		Map<String, ?> inventory = stated.inventory();
-		Answers asked = EarlierAdvice.withBackupHost(answers, inventory);
+		Optional<Answers> assumed = SiteSubnets.assumed(answers, inventory);
+		Answers asked = EarlierAdvice.withBackupHost(assumed.orElse(answers), inventory);
 		Sizing sized = laidOut(book, asked, stated);
 		if (sized.advice.design() == null) {
 			return sized;
@@ -89,6 +90,7 @@ record Sizing(Advice advice, @Nullable Nodes nodes, Map<String, ?> inventory, Li
 			sized = laidOut(book, asked.knowing(facts), stated);
 		}
 		List<Finding> notices = new ArrayList<>(sized.notices);
+		assumed.ifPresent((changed) -> notices.add(SiteSubnets.notice()));
 		if (Built.isIn(inventory)
 				|| !stated.hosts().isEmpty() && !Inventory.parse(sized.shape(), sized.inventory).isExample()) {
 			EarlierAdvice.replication(asked, facts).ifPresent(notices::add);
@@ -116,6 +118,11 @@ record Sizing(Advice advice, @Nullable Nodes nodes, Map<String, ?> inventory, Li
 		boolean fits = best == ruled || stated.hosts().isEmpty()
 				|| stated.hosts().size() == Shape.of(best).nodes().hosts()
 				|| Shape.of(best).entry() == Shape.of(ruled).entry();
+		// Hosts for the rules' size keep it, even if a smaller one would leave room for a
+		// standby.
+		fits &= best == ruled || !ruled.answers().is("sites", "two", "distant")
+				|| stated.hosts().size() != Shape.of(ruled).nodes().hosts()
+				|| stated.hosts().size() == Shape.of(best).nodes().hosts();
 		Sizing sized = withRoles(book, fits ? best : ruled, earlier.built(), stated);
 		if (kept && ruled.given().isPresent() && sized.advice.design() != ruled.design()) {
 			// The hosts led to today's design anyway, so compare them with today's

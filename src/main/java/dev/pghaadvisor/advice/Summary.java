@@ -11,8 +11,10 @@ import java.util.stream.Stream;
 import dev.pghaadvisor.forecast.OutageBound;
 import dev.pghaadvisor.plan.ClusterPlan;
 import dev.pghaadvisor.plan.Host;
+import dev.pghaadvisor.plan.OtherSite;
 import dev.pghaadvisor.plan.shape.Role;
 import dev.pghaadvisor.rules.Design;
+import dev.pghaadvisor.text.Messages;
 
 /**
  * A recommendation's key figures, shown next to the questions.
@@ -49,9 +51,12 @@ public record Summary(String title, int hosts, List<Group> groups, List<Program>
 		if (plan == null || design == null) {
 			return new Summary("No design fits", 0, List.of(), List.of(), "", "");
 		}
-		return new Summary(title(plan, design) + (plan.shape().addOns().backupHost() ? " + 1 for backups" : ""),
-				plan.hosts().size() + (plan.hasStandbyServer() ? 1 : 0), groups(plan), programs(plan),
-				plan.shape().entry().title(), outage(OutageBound.of(plan, recommendation.forecasts())));
+		int second = OtherSite.of(plan).map((other) -> other.shape().nodes().hosts()).orElse(0);
+		return new Summary(
+				(second > 0 && !plan.shape().single()) ? Messages.text("title." + design.id(), machines(plan).count())
+						: title(plan, design) + (plan.shape().addOns().backupHost() ? " + 1 for backups" : ""),
+				plan.hosts().size() + second, groups(plan), programs(plan), plan.shape().entry().title(),
+				outage(OutageBound.of(plan, recommendation.forecasts())));
 	}
 
 	/** Total number of program instances on all hosts. */
@@ -75,10 +80,9 @@ public record Summary(String title, int hosts, List<Group> groups, List<Program>
 		};
 	}
 
-	/** A standby server runs the same programs as the first one. */
 	private static Stream<Host> machines(ClusterPlan plan) {
 		return Stream.concat(plan.allHosts().stream(),
-				plan.hasStandbyServer() ? plan.hosts().stream() : Stream.empty());
+				OtherSite.of(plan).stream().flatMap((other) -> other.machines().stream()));
 	}
 
 	private static List<Group> groups(ClusterPlan plan) {

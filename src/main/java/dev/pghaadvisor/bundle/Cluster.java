@@ -38,9 +38,19 @@ public record Cluster(ClusterPlan plan, List<Component> components, List<HostFil
 	 * @param all all known components
 	 */
 	static Cluster of(ClusterPlan plan, List<Component> all) {
-		List<Component> components = plan.upwards().stream().map((part) -> all.get(all.indexOf(part))).toList();
-		return new Cluster(plan, components,
-				plan.allHosts().stream().map((host) -> HostFiles.of(new HostView(plan, host), components)).toList());
+		return new Cluster(plan, components(plan, all),
+				plan.allHosts().stream().map((host) -> files(new HostView(plan, host), all)).toList());
+	}
+
+	/** A shared backup host gets the same files from either site's folder. */
+	private static HostFiles files(HostView host, List<Component> all) {
+		ClusterPlan owner = (host.second() && host.is(Role.PGBACKREST) && host.sharedBackupHost())
+				? OtherSite.of(host.plan()).orElseThrow().plan() : host.plan();
+		return HostFiles.of(new HostView(owner, host.host()), components(owner, all));
+	}
+
+	private static List<Component> components(ClusterPlan plan, List<Component> all) {
+		return plan.upwards().stream().map((part) -> all.get(all.indexOf(part))).toList();
 	}
 
 	/** Renders each component's template for a snippet, in start order. */

@@ -1,9 +1,14 @@
 package dev.pghaadvisor.bundle;
 
+import java.util.List;
 import java.util.Objects;
+import java.util.Set;
+import java.util.function.ToIntFunction;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 import dev.pghaadvisor.plan.ClusterPlan;
+import dev.pghaadvisor.plan.OtherSite;
 import dev.pghaadvisor.plan.inventory.Probes;
 import dev.pghaadvisor.plan.network.DomainName;
 import dev.pghaadvisor.plan.network.Ipv4Address;
@@ -64,8 +69,7 @@ public record EntryPoint(ClusterPlan plan) {
 
 	/** Hosts and ports of a pgjdbc connection string. */
 	public String jdbcHosts() {
-		String port = ":" + this.plan.write().port();
-		return address().replace(",", port + ",") + port;
+		return jdbcHosts((site) -> site.write().port());
 	}
 
 	/** TLS options of a pgjdbc connection string. */
@@ -112,12 +116,17 @@ public record EntryPoint(ClusterPlan plan) {
 	 * all.
 	 */
 	public int connectSeconds() {
-		return this.plan.shape().holdsClients() ? 15 : 3;
+		return holdsClients() ? 15 : 3;
 	}
 
 	/** pgjdbc has a separate limit of 5 s for the server's first answer. */
 	public String jdbcWait() {
-		return (this.plan.shape().holdsClients() && tls()) ? "&sslResponseTimeout=" + connectSeconds() * 1000 : "";
+		return (holdsClients() && tls()) ? "&sslResponseTimeout=" + connectSeconds() * 1000 : "";
+	}
+
+	private boolean holdsClients() {
+		return this.plan.shape().holdsClients()
+				|| OtherSite.of(this.plan).filter((other) -> other.shape().holdsClients()).isPresent();
 	}
 
 	private boolean direct() {
@@ -126,6 +135,33 @@ public record EntryPoint(ClusterPlan plan) {
 
 	private boolean tls() {
 		return this.plan.transport() == Transport.TLS;
+	}
+
+	/** The entry points of both sites, starting with this one. */
+	private List<EntryPoint> sites() {
+		return Stream
+			.concat(Stream.of(this), OtherSite.of(this.plan).map((other) -> new EntryPoint(other.plan())).stream())
+			.toList();
+	}
+
+	/** The hosts and ports of a libpq connection string for writes. */
+	public String libpqHosts() {
+		return libpqHosts((site) -> site.write().port());
+	}
+
+	public String libpqHosts(ToIntFunction<ClusterPlan> port) {
+		List<String[]> targets = Stream.of(jdbcHosts(port).split(",")).map((target) -> target.split(":")).toList();
+		List<String> ports = targets.stream().map((target) -> target[1]).toList();
+		return "host=" + targets.stream().map((target) -> target[0]).collect(Collectors.joining(",")) + " port="
+				+ ((Set.copyOf(ports).size() == 1) ? ports.get(0) : String.join(",", ports));
+	}
+
+	public String jdbcHosts(ToIntFunction<ClusterPlan> port) {
+		return sites().stream()
+			.flatMap((site) -> Stream.of(site.address().split(","))
+				.map((host) -> host + ":" + port.applyAsInt(site.plan)))
+			.distinct()
+			.collect(Collectors.joining(","));
 	}
 
 }

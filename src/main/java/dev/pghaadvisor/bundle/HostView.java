@@ -130,6 +130,24 @@ public final class HostView {
 		return this.plan.inventory().isSecondSite();
 	}
 
+	/** Returns whether both clusters use one backup host. */
+	public boolean sharedBackupHost() {
+		return OtherSite.of(this.plan).filter(OtherSite::sharesBackupHost).isPresent();
+	}
+
+	/** pgBackRest's name for this cluster's backups. */
+	public String stanza() {
+		return stanza(second());
+	}
+
+	/**
+	 * After a takeover, both sites can use one timeline number, so they can't share a WAL
+	 * archive.
+	 */
+	public String stanza(boolean ofSecondSite) {
+		return (ofSecondSite && sharedBackupHost()) ? cluster() + "-" + OtherSite.FOLDER : cluster();
+	}
+
 	/** The addresses of the other cluster's database hosts. */
 	public List<String> otherSite() {
 		return OtherSite.of(this.plan).map(OtherSite::addresses).orElse(List.of());

@@ -43,11 +43,12 @@ final class Access implements Component {
 	public void install(HostView host, HostFiles.Builder files) {
 		DatabaseRoles roles = new DatabaseRoles(host.plan().inventory());
 		// Any database host can become the leader.
-		if (host.is(Role.POSTGRESQL) && !roles.none()) {
-			files.file("/etc/pg-ha/roles.yml", "roles", Map.of("roles", roles))
-				.secret("/etc/pg-ha/role_passwords", "root", "root", "0600")
-				.program("/usr/local/sbin/pg-ha-roles", "roles")
-				.programSettings("settings");
+		if (host.is(Role.POSTGRESQL) && roles.managed()) {
+			files.file("/etc/pg-ha/roles.yml", "roles", Map.of("roles", roles));
+			if (!roles.none()) {
+				files.secret("/etc/pg-ha/role_passwords", "root", "root", "0600");
+			}
+			files.program("/usr/local/sbin/pg-ha-roles", "roles").programSettings("settings");
 		}
 	}
 

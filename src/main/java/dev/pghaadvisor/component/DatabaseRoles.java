@@ -1,5 +1,6 @@
 package dev.pghaadvisor.component;
 
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -9,6 +10,7 @@ import dev.pghaadvisor.plan.inventory.DatabaseRole;
 import dev.pghaadvisor.plan.inventory.DatabaseRole.Grant;
 import dev.pghaadvisor.plan.inventory.DatabaseRole.Right;
 import dev.pghaadvisor.plan.inventory.Inventory;
+import dev.pghaadvisor.plan.inventory.InventoryFields;
 
 /**
  * The template view of the additional database roles.
@@ -43,8 +45,28 @@ public record DatabaseRoles(Inventory inventory) {
 
 	/** Returns a short description of a role's privileges. */
 	public String rights(DatabaseRole role) {
-		return role.grants().stream().map(DatabaseRoles::inWords).collect(Collectors.joining(", "))
-				+ (role.maintenance() ? ", connects to `postgres`" : "");
+		List<String> rights = new ArrayList<>(role.grants().stream().map(DatabaseRoles::inWords).toList());
+		if (role.maintenance()) {
+			rights.add("connects to `postgres`");
+		}
+		if (role.createdb()) {
+			rights.add("creates databases");
+		}
+		return String.join(", ", rights);
+	}
+
+	/** The roles that may create databases, including the application user. */
+	public List<String> creators() {
+		return this.inventory.get(InventoryFields.DATABASE_ROLES)
+			.stream()
+			.filter(DatabaseRole::createdb)
+			.map((role) -> role.name().value())
+			.toList();
+	}
+
+	/** Returns whether pg-ha-roles has anything to do. */
+	public boolean managed() {
+		return !none() || !creators().isEmpty();
 	}
 
 	/** Subnets that a role connects from. */

@@ -1,5 +1,6 @@
 package dev.pghaadvisor.component;
 
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
@@ -20,6 +21,7 @@ import dev.pghaadvisor.rules.Finding;
 import dev.pghaadvisor.rules.Harm;
 import dev.pghaadvisor.rules.RuleSource;
 import dev.pghaadvisor.rules.Settings;
+import dev.pghaadvisor.text.Messages;
 
 /** A second cluster that follows the first, and the program that swaps their roles. */
 final class StandbyCluster implements Component {
@@ -47,9 +49,18 @@ final class StandbyCluster implements Component {
 	public void install(HostView host, HostFiles.Builder files) {
 		if (host.paired() && host.postgresql()) {
 			files.program("/usr/local/sbin/pg-ha-site", "promotion")
-				.shellScript("/usr/local/sbin/pg-ha-may-promote", "may_promote");
+				.shellScript("/usr/local/sbin/pg-ha-may-promote", "may_promote")
+				.unit("/etc/systemd/system/pg-ha-site-guard.service", "guard_service")
+				.service("pg-ha-site-guard.service");
 		}
-		if (host.paired() && (host.postgresql() || host.is(Role.PGBACKREST))) {
+		boolean entry = host.is(Role.HAPROXY) || host.keepalived();
+		if (host.paired() && entry) {
+			files.program("/usr/local/sbin/pg-ha-gate", "site_gate")
+				.programSettings("gate")
+				.unit("/etc/systemd/system/pg-ha-site-gate.service", "gate_service")
+				.service("pg-ha-site-gate.service");
+		}
+		if (host.paired() && (entry || host.postgresql() || host.is(Role.PGBACKREST))) {
 			files.programSettings("settings");
 		}
 	}
@@ -82,10 +93,23 @@ final class StandbyCluster implements Component {
 					"Enter the standby hosts with your other hosts, or as standbyHosts in answers.yaml.",
 					"Both clusters need each other's addresses.");
 		}
-		return warning("losing-the-leading-site", Harm.SERIOUS,
+		List<Finding> risks = new ArrayList<>(warning("losing-the-leading-site", Harm.SERIOUS,
 				"If you lose the leading site or server, writes stop until you promote the standby, and the last commits can be lost.",
 				"Decide who runs promote.yml, and how applications reach the standby. Rehearse it as described in STANDBY.md.",
-				"The standby replicates asynchronously, so it lacks any commit that hasn't reached it yet. Losing the standby doesn't stop writes.");
+				"The standby replicates asynchronously, so it lacks any commit that hasn't reached it yet. Losing the standby doesn't stop writes."));
+		OtherSite other = OtherSite.of(plan).orElseThrow();
+		if (other.shape().single() && !plan.shape().single()) {
+			risks.addAll(warning("standby-is-one-server"));
+		}
+		if (other.sharesBackupHost() && !plan.advice().answers().is("sites", "one")) {
+			risks.addAll(warning("sites-share-a-backup-host"));
+		}
+		return risks;
+	}
+
+	private static List<Finding> warning(String id) {
+		return warning(id, Harm.SERIOUS, Messages.text(id), Messages.text(id + ".change"),
+				Messages.text(id + ".because"));
 	}
 
 	private static List<Finding> warning(String id, Harm harm, String message, String change, String because) {

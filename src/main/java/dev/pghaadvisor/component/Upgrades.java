@@ -32,7 +32,8 @@ public final class Upgrades implements Component {
 	public void install(HostView host, HostFiles.Builder files) {
 		if (host.postgresql()) {
 			files.program("/usr/local/sbin/pg-ha-upgrade", "upgrade")
-				.program("/usr/local/sbin/pg-ha-extensions", "extensions");
+				.program("/usr/local/sbin/pg-ha-extensions", "extensions")
+				.program("/usr/local/sbin/pg-ha-admission", "admission");
 		}
 	}
 

@@ -18,6 +18,7 @@ import dev.pghaadvisor.plan.shape.HostFailures;
 import dev.pghaadvisor.plan.shape.HostsAvailable;
 import dev.pghaadvisor.plan.shape.Placement;
 import dev.pghaadvisor.plan.shape.Shape;
+import dev.pghaadvisor.plan.shape.Standby;
 import dev.pghaadvisor.questionnaire.Answers;
 import dev.pghaadvisor.rules.Design;
 import dev.pghaadvisor.rules.Finding;
@@ -138,7 +139,8 @@ public final class Requirements {
 			}
 		}
 		else if (OtherSite.of(this.plan).isPresent()) {
-			add("sites", this.answers.is("sites", "two", "distant") ? Status.MET : Status.MISSED, "standby");
+			add("sites", this.answers.is("sites", "two", "distant") ? Status.MET : Status.MISSED,
+					OtherSite.of(this.plan).orElseThrow().shape().single() ? "standby-server" : "standby");
 		}
 		else {
 			add("sites", Status.MISSED, "one");
@@ -152,6 +154,9 @@ public final class Requirements {
 					|| this.plan.readRouting().byDrivers()) {
 				add(question, Status.MET, (this.plan.read() != null) ? "haproxy"
 						: this.plan.readRouting().byDrivers() ? "drivers" : "balancer");
+			}
+			else if (this.plan.hasStandbyServer()) {
+				add(question, Status.MET, "standby");
 			}
 			else {
 				add(question, this.answers.is(question, "planned") ? Status.NOT_COVERED : Status.MISSED, "leader-only");
@@ -205,6 +210,9 @@ public final class Requirements {
 			int hosts = this.plan.hosts().size()
 					+ OtherSite.of(this.plan).map((other) -> other.inventory().hosts().size()).orElse(0);
 			int most = (limit == HostsAvailable.TWO) ? 2 : limit.most();
+			if (this.plan.advice().settings().value(Standby.CHOICE) == Standby.SITE) {
+				most += this.answers.is("second-site", "one") ? 1 : this.answers.is("second-site", "three") ? 3 : 0;
+			}
 			add(HostsAvailable.CHOICE.id(), (hosts <= most) ? Status.MET : Status.MISSED,
 					this.shape.addOns().backupHost() ? "beside-backups" : "count", hosts, most);
 		}

@@ -14,6 +14,7 @@ import dev.pghaadvisor.plan.inventory.HostEntry;
 import dev.pghaadvisor.plan.inventory.Inventory;
 import dev.pghaadvisor.plan.inventory.InventoryFields;
 import dev.pghaadvisor.plan.inventory.OwnSetting;
+import dev.pghaadvisor.plan.inventory.StandbyHosts;
 import dev.pghaadvisor.plan.inventory.StatedRoles;
 import dev.pghaadvisor.plan.network.Endpoint;
 import dev.pghaadvisor.plan.network.InterfaceName;
@@ -322,6 +323,8 @@ public record ClusterPlan(Advice advice, Shape shape, Inventory inventory, List<
 		Map<String, Object> map = new LinkedHashMap<>(Built.of(this.shape).toMap());
 		map.putAll(this.inventory.toMap());
 		map.put("hosts", hostMaps());
+		map.computeIfPresent(InventoryFields.STANDBY_HOSTS.id(),
+				(field, lines) -> StandbyHosts.record(this.shape, this.inventory));
 		if (this.shape.hasReportingReplica()) {
 			// The name keeps the reports on this host when others are added.
 			map.put(InventoryFields.REPORTING_HOST.id(), reportingHost().name().value());

@@ -27,8 +27,7 @@ public record HbaRule(String type, String database, String user, String address,
 
 	/** Allows the application's role to connect to its database from a subnet. */
 	public static HbaRule application(Inventory inventory, String address, String because) {
-		return new HbaRule("host", inventory.database().value(), inventory.applicationUser().value(), address, SCRAM,
-				because);
+		return databaseRole(inventory.applicationRole(), address, because);
 	}
 
 	/** Turns a {@code host} line into {@code hostssl} if the cluster uses TLS. */
@@ -39,7 +38,10 @@ public record HbaRule(String type, String database, String user, String address,
 
 	/** Allows an additional role to connect to its databases. */
 	public static HbaRule databaseRole(DatabaseRole role, String address, String because) {
-		return new HbaRule("host", String.join(",", role.databases()), role.name().value(), address, SCRAM, because);
+		// The names of the databases that a role will create are unknown. CONNECT
+		// privileges still apply.
+		return new HbaRule("host", role.createdb() ? "all" : String.join(",", role.databases()), role.name().value(),
+				address, SCRAM, because);
 	}
 
 	/** The line itself, without the reason. */

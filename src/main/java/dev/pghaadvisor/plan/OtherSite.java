@@ -2,15 +2,18 @@ package dev.pghaadvisor.plan;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.stream.IntStream;
 
 import dev.pghaadvisor.plan.inventory.HostEntry;
 import dev.pghaadvisor.plan.inventory.Inventory;
 import dev.pghaadvisor.plan.network.Ports;
+import dev.pghaadvisor.plan.settings.Synchronous;
 import dev.pghaadvisor.plan.shape.Role;
 import dev.pghaadvisor.plan.shape.Shape;
 import dev.pghaadvisor.plan.shape.Standby;
+import dev.pghaadvisor.plan.shape.StandbySize;
 
 /**
  * The cluster in the other site, or on the other of two servers. Either cluster can lead,
@@ -19,7 +22,7 @@ import dev.pghaadvisor.plan.shape.Standby;
  * @param own the plan of this cluster
  * @param inventory the other cluster's hosts
  */
-public record OtherSite(ClusterPlan own, Inventory inventory) {
+public record OtherSite(ClusterPlan own, Shape shape, Inventory inventory) {
 
 	/** The slot on the leading cluster that keeps WAL for the other. */
 	public static final String SLOT = "other_site";
@@ -29,28 +32,66 @@ public record OtherSite(ClusterPlan own, Inventory inventory) {
 
 	/** Returns empty unless the bundle has the files of both clusters. */
 	public static Optional<OtherSite> of(ClusterPlan plan) {
-		return (isWanted(plan) && isPossible(plan.shape()))
-				? plan.inventory().otherSite(plan.shape()).map((inventory) -> new OtherSite(plan, inventory))
-				: Optional.empty();
+		return (isWanted(plan) && isPossible(plan.shape())) ? plan.inventory()
+			.otherSite(plan.shape(), plan.advice().settings().value(StandbySize.CHOICE))
+			.map((site) -> new OtherSite(plan, site.shape(), site.inventory())) : Optional.empty();
 	}
 
 	public static boolean isWanted(ClusterPlan plan) {
 		return plan.advice().settings().value(Standby.CHOICE) != Standby.NONE;
 	}
 
-	/** The second cluster has the first one's layout, and needs its own etcd. */
+	/** The second cluster needs its own etcd. */
 	public static boolean isPossible(Shape shape) {
 		return shape.platform().installed() && !shape.hasExistingEtcd();
 	}
 
 	public ClusterPlan plan() {
-		return ClusterPlan.of(this.own.advice(), this.own.shape(), this.inventory, this.own.parts());
+		Map<String, String> fewer = Map.of();
+		if (this.own.synchronous().nodeCount() >= this.shape.candidates() && !this.shape.equals(this.own.shape())) {
+			fewer = this.shape.single() ? Map.of(Synchronous.MODE.id(), "off")
+					: Map.of(Synchronous.NODE_COUNT.id(), "1");
+		}
+		return ClusterPlan.of(
+				this.own.advice().overriding(fewer, "Commits can only wait for the replicas that this site has."),
+				this.shape, this.inventory, this.own.parts());
+	}
+
+	/** Returns whether one backup host keeps the repositories of both clusters. */
+	public boolean sharesBackupHost() {
+		return this.inventory.backupHost().isPresent()
+				&& this.inventory.backupHost().equals(this.own.inventory().backupHost());
+	}
+
+	/** The machines that only the other cluster has. */
+	public List<Host> machines() {
+		return sharesBackupHost() ? plan().hosts() : plan().allHosts();
+	}
+
+	/** The number of backup hosts of both clusters. */
+	public int backupHosts() {
+		return this.inventory.backupHost().isEmpty() ? 0 : sharesBackupHost() ? 1 : 2;
+	}
+
+	/** The number of machines of both clusters. */
+	public int total() {
+		return this.own.hosts().size() + this.shape.nodes().hosts() + backupHosts();
+	}
+
+	/** The number of services of both clusters. */
+	public int services() {
+		return this.own.shape().services() + this.shape.services() - (sharesBackupHost() ? 1 : 0);
+	}
+
+	/** Lets the other cluster reach this one's backup host. */
+	public InboundRule toBackupHost() {
+		return new InboundRule("tcp", Ports.PGBACKREST, false, addresses(), "backups and archived WAL");
 	}
 
 	/** The other cluster's database hosts. */
 	public List<HostEntry> databases() {
-		return IntStream.range(0, this.own.hosts().size())
-			.filter((index) -> this.own.hosts().get(index).has(Role.POSTGRESQL))
+		return IntStream.range(0, this.shape.nodes().hosts())
+			.filter((index) -> this.shape.nodes().roles().get(index).contains(Role.POSTGRESQL))
 			.mapToObj(this.inventory.hosts()::get)
 			.toList();
 	}

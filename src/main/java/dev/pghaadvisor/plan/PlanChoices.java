@@ -20,6 +20,7 @@ import dev.pghaadvisor.plan.shape.Placement;
 import dev.pghaadvisor.plan.shape.Platform;
 import dev.pghaadvisor.plan.shape.Shape;
 import dev.pghaadvisor.plan.shape.Standby;
+import dev.pghaadvisor.plan.shape.StandbySize;
 import dev.pghaadvisor.questionnaire.Choice;
 import dev.pghaadvisor.questionnaire.Values;
 
@@ -47,7 +48,7 @@ public final class PlanChoices {
 			PatroniTimers.LOOP_WAIT, PatroniTimers.RETRY_TIMEOUT, PatroniTimers.PRIMARY_START_TIMEOUT, Synchronous.MODE,
 			Synchronous.NODE_COUNT, ClusterPlan.MAXIMUM_LAG_ON_FAILOVER, PostgresSettings.REPLICATION_TIMEOUT,
 			DATABASE_HOSTS, DATABASE_HOST_LOSSES, Watchdog.CHOICE, AddOns.POOLER, AddOns.BACKUPS, AddOns.MONITORING,
-			Synchronous.STRICT, Synchronous.QUORUM, PostgresSettings.PRELOAD, Standby.CHOICE);
+			Synchronous.STRICT, Synchronous.QUORUM, PostgresSettings.PRELOAD, Standby.CHOICE, StandbySize.CHOICE);
 
 	/**
 	 * Settings that invariants check against each other: the timers, the entry point and

@@ -51,6 +51,9 @@ final class PortMatrix {
 		if (host.has(Role.POSTGRESQL)) {
 			OtherSite.of(plan).ifPresent((other) -> rules.addAll(other.inbound()));
 		}
+		if (host.has(Role.PGBACKREST)) {
+			OtherSite.of(plan).ifPresent((other) -> rules.add(other.toBackupHost()));
+		}
 		return List.copyOf(rules);
 	}
 

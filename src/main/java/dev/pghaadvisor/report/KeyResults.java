@@ -172,10 +172,11 @@ final class KeyResults {
 			tiles.addAll(disaster(Restore.of(plan)).subList((single && !plan.hasStandbyServer()) ? 1 : 0, 2));
 		}
 		if (!single && OtherSite.of(plan).isPresent()) {
-			tiles.add(new ReportView.Tile("Write outage if the leading site fails", "until you promote",
-					"Commits don't wait for the standby.", null));
+			tiles.add(new ReportView.Tile("Write outage if the leading site fails", "until you promote", Messages
+				.text(OtherSite.of(plan).orElseThrow().shape().single() ? "tile.site.server" : "tile.site.cluster"),
+					null));
 		}
-		tiles.add(single ? new OneServer(plan).work() : work(recommendation, plan));
+		tiles.add((single && OtherSite.of(plan).isEmpty()) ? new OneServer(plan).work() : work(recommendation, plan));
 		tiles.sort(Comparator.comparing((tile) -> !tile.missed()));
 		return tiles;
 	}
@@ -252,9 +253,10 @@ final class KeyResults {
 	}
 
 	private static ReportView.Tile work(Recommendation recommendation, ClusterPlan plan) {
-		if (OtherSite.of(plan).isPresent()) {
-			return new ReportView.Tile("To operate", plan.allHosts().size() + " hosts in each of two sites",
-					2 * plan.shape().services() + " services.", null);
+		OtherSite standby = OtherSite.of(plan).orElse(null);
+		if (standby != null) {
+			return new ReportView.Tile("To operate", Messages.text("tile.machines", standby.total()),
+					standby.services() + " services.", null);
 		}
 		Design other = plan.shape().design().other();
 		return new ReportView.Tile("To operate",

@@ -4,9 +4,11 @@ import java.util.List;
 
 import dev.pghaadvisor.forecast.ServerLoss;
 import dev.pghaadvisor.plan.ClusterPlan;
+import dev.pghaadvisor.plan.OtherSite;
 import dev.pghaadvisor.plan.Restore;
 import dev.pghaadvisor.plan.shape.Shape;
 import dev.pghaadvisor.rules.Design;
+import dev.pghaadvisor.text.Messages;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -16,6 +18,9 @@ import org.jspecify.annotations.Nullable;
 record OneServer(ClusterPlan plan) {
 
 	String headline(boolean running) {
+		if (OtherSite.of(this.plan).filter((other) -> other.backupHosts() > 1).isPresent()) {
+			return Messages.text(running ? "headline.keep-four" : "headline.build-four");
+		}
 		return "%s %s%s: no automatic failover".formatted(running ? "Keep" : "Build",
 				standby() ? "two servers with manual promotion" : "one server",
 				this.plan.shape().addOns().backupHost() ? " and a backup host" : "");
@@ -55,11 +60,8 @@ record OneServer(ClusterPlan plan) {
 
 	ReportView.Tile work() {
 		Shape shape = this.plan.shape();
-		int services = shape.services() + (standby()
-				? shape.slots().get(0).roles().stream().mapToInt((role) -> role.programs().size()).sum() : 0);
-		return new ReportView.Tile("To operate",
-				(standby() ? "2 hosts" : "1 host") + (shape.addOns().backupHost() ? " + 1 for backups" : ""),
-				services + " services.", null);
+		return new ReportView.Tile("To operate", "1 host" + (shape.addOns().backupHost() ? " + 1 for backups" : ""),
+				shape.services() + " services.", null);
 	}
 
 	ReportView.Side side(List<Outage> outages) {
@@ -75,7 +77,7 @@ record OneServer(ClusterPlan plan) {
 	}
 
 	private boolean standby() {
-		return this.plan.hasStandbyServer();
+		return OtherSite.of(this.plan).isPresent();
 	}
 
 }

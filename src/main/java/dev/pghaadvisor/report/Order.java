@@ -3,6 +3,8 @@ package dev.pghaadvisor.report;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
 
 import dev.pghaadvisor.plan.ClusterPlan;
 import dev.pghaadvisor.plan.OtherSite;
@@ -32,23 +34,27 @@ public record Order(long count, Message kind, Message size) {
 	private static final int COMPRESSION = 3;
 
 	static List<Order> of(ClusterPlan plan) {
-		int sites = OtherSite.of(plan).isPresent() ? 2 : 1;
+		Optional<OtherSite> other = OtherSite.of(plan);
+		int sites = other.isPresent() ? 2 : 1;
+		int backupHosts = other.map(OtherSite::backupHosts).orElse(1);
 		int data = plan.advice().answers().get(DatabaseSize.CHOICE).gigabytes();
 		Hardware host = Hardware.of(plan.inventory());
-		Nodes nodes = plan.shape().nodes();
+		Nodes nodes = new Nodes(Stream.concat(Stream.of(plan.shape()), other.map(OtherSite::shape).stream())
+			.flatMap((shape) -> shape.nodes().roles().stream())
+			.toList());
 		AddOns addOns = plan.shape().addOns();
 		Message small = small(Message.of("order.ssd", SMALL_DISK_GB));
 		// A restore or a major upgrade keeps the old data beside the new.
 		List<Order> order = new ArrayList<>(List.of(
-				of(sites * nodes.databases(), "database",
+				of(nodes.databases(), "database",
 						Message.of("order.machine", host.cores(), host.memoryGb(),
 								Message.of("order.data-disks", 2 * data, host.walDiskGb()))),
-				of(sites * (nodes.hosts() - nodes.databases() - nodes.dedicated(Role.HAPROXY)), "etcd", small),
-				of(sites * nodes.dedicated(Role.HAPROXY), "proxy", small)));
+				of(nodes.hosts() - nodes.databases() - nodes.dedicated(Role.HAPROXY), "etcd", small),
+				of(nodes.dedicated(Role.HAPROXY), "proxy", small)));
 		if (addOns.backedUp()) {
 			int space = backupGb(plan, data);
 			order.add(addOns.s3() ? of(1, "bucket", Message.of("order.backup-disk", sites * space))
-					: of(sites, "backup", small(Message.of("order.backup-disk", space))));
+					: of(backupHosts, "backup", small(Message.of("order.backup-disk", sites * space / backupHosts))));
 		}
 		return order.stream().filter((one) -> one.count > 0).toList();
 	}

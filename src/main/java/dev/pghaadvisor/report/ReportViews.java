@@ -24,6 +24,7 @@ import dev.pghaadvisor.plan.shape.ClientAccess;
 import dev.pghaadvisor.plan.shape.Footprint;
 import dev.pghaadvisor.plan.shape.Role;
 import dev.pghaadvisor.plan.shape.Standby;
+import dev.pghaadvisor.plan.shape.StandbySize;
 import dev.pghaadvisor.questionnaire.Answer;
 import dev.pghaadvisor.questionnaire.Answers;
 import dev.pghaadvisor.questionnaire.Option;
@@ -237,8 +238,7 @@ final class ReportViews {
 		List<ReportView.Machine> machines = new ArrayList<>();
 		plan.allHosts().forEach((host) -> machines.add(machine(host, Objects.toString(plan.site(host), ""))));
 		OtherSite.of(plan)
-			.ifPresent((other) -> other.plan()
-				.allHosts()
+			.ifPresent((other) -> other.machines()
 				.forEach((host) -> machines.add(machine(host, ReportView.Machine.STANDBY))));
 		return machines;
 	}
@@ -263,6 +263,11 @@ final class ReportViews {
 				.forEach((rule) -> ports.add(new ReportView.Port(
 						rule.sources().equals(other.addresses()) ? "the other site's database hosts" : "backup host",
 						Flow.Party.POSTGRESQL.title(), rule.port() + "/" + rule.protocol(), rule.purpose()))));
+		OtherSite.of(plan)
+			.filter((other) -> other.backupHosts() > 0)
+			.map(OtherSite::toBackupHost)
+			.ifPresent((rule) -> ports.add(new ReportView.Port("the other site's database hosts", "backup host",
+					rule.port() + "/" + rule.protocol(), rule.purpose())));
 		return ports;
 	}
 
@@ -285,8 +290,13 @@ final class ReportViews {
 			.map((choice) -> choice.id())
 			.collect(Collectors.toSet());
 		if (!plan.shape().platform().installed()) {
-			idle.addAll(List.of(AddOns.POOLER.id(), AddOns.BACKUPS.id(), AddOns.MONITORING.id()));
+			idle.add(AddOns.MONITORING.id());
 		}
+		if (plan.shape().addOns().backups() != advice.settings().value(AddOns.BACKUPS)) {
+			idle.add(AddOns.BACKUPS.id());
+		}
+		// The list of machines shows the second site's real size.
+		idle.add(StandbySize.CHOICE.id());
 		if (OtherSite.isWanted(plan) && OtherSite.of(plan).isEmpty()) {
 			idle.add(Standby.CHOICE.id());
 		}

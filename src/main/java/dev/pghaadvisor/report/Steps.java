@@ -29,7 +29,8 @@ final class Steps {
 		if (!plan.shape().platform().installed()) {
 			return List.of(machines(plan),
 					Message.of(plan.inventory().isExample() ? "step.by-hand" : "step.follow-readme"),
-					Message.of(single ? "step.server-backups" : "step.backups-by-hand"));
+					Message.of(plan.shape().addOns().backedUp() ? "step.test-by-hand"
+							: single ? "step.server-backups" : "step.backups-by-hand"));
 		}
 		boolean own = "own".equals(plan.advice().answers().options().get("backups"));
 		String backups = plan.shape().addOns().backedUp() ? "step.rehearse"

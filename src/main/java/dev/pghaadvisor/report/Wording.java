@@ -13,6 +13,7 @@ import dev.pghaadvisor.questionnaire.Option;
 import dev.pghaadvisor.questionnaire.Question;
 import dev.pghaadvisor.questionnaire.Questionnaire;
 import dev.pghaadvisor.rules.Design;
+import dev.pghaadvisor.text.Messages;
 import org.jspecify.annotations.Nullable;
 
 /** Report text that does not come from the rule files. */
@@ -31,11 +32,17 @@ final class Wording {
 			return new OneServer(plan).headline(running);
 		}
 		int hosts = shape.nodes().hosts();
+		OtherSite other = OtherSite.of(plan).orElse(null);
+		if (other != null) {
+			return Messages.text(
+					"headline.%s-%s%s".formatted(running ? "keep" : "build", shape.design().id(),
+							shape.addOns().backupHost() ? ".backups" : ""),
+					other.total(), hosts, other.shape().nodes().hosts(), other.backupHosts());
+		}
 		String machines = (shape.nodes().hasWitness() && shape.nodes().roles().contains(Set.of(Role.ETCD)))
 				? (hosts - 1) + " hosts and a witness" : hosts + " hosts";
 		return "%s the %s design: %s".formatted(running ? "Keep" : "Build", shape.design().id(),
-				shape.addOns().backupHost() ? machines.replace(" and", ",") + " and a backup host" : machines)
-				+ (OtherSite.of(plan).isPresent() ? ", in each of two sites" : "");
+				shape.addOns().backupHost() ? machines.replace(" and", ",") + " and a backup host" : machines);
 	}
 
 	static String summary(@Nullable ClusterPlan plan) {

@@ -68,4 +68,15 @@ public record Advice(Answers answers, @Nullable Design design, List<Finding> fin
 				&& !has((wanted == Design.FULL) ? Effect.ManualFailover.class : Effect.RequireFull.class);
 	}
 
+	/** Returns this advice with other values for some settings. */
+	public Advice overriding(Map<String, String> values, String because) {
+		Map<String, String> all = new HashMap<>(this.settings.asMap());
+		all.putAll(values);
+		Map<String, Finding> reasons = new HashMap<>(this.settings.reasons());
+		values.forEach((key, value) -> reasons.put(key,
+				new Finding(GIVEN, new Effect.SetValue(key, value), Map.of(), because, List.of())));
+		return new Advice(this.answers, this.design, this.findings, this.nearMisses, this.warnings, this.blockers,
+				new Settings(all, reasons), this.rulesVersion);
+	}
+
 }

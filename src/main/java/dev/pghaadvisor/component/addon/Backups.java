@@ -84,6 +84,9 @@ public final class Backups implements Component {
 		if (host.postgresql()) {
 			files.shellScript(WAL, "wal").program("/usr/local/sbin/pg-ha-restore", "restore");
 		}
+		if (host.postgresql() && host.paired() && host.addOns().backupHost() && !host.sharedBackupHost()) {
+			files.secret("/etc/pgbackrest/other.pem", "root", "postgres", "0640");
+		}
 		if (takesBackups(host)) {
 			files.timer("pg-ha-backup", "due_timer", "due_service");
 		}

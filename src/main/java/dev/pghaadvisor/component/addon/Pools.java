@@ -42,7 +42,7 @@ public record Pools(ClusterPlan plan) {
 	public Map<String, List<String>> roles() {
 		Inventory inventory = this.plan.inventory();
 		Map<String, List<String>> roles = new LinkedHashMap<>();
-		roles.put(inventory.applicationUser().value(), List.of(inventory.database().value()));
+		roles.put(inventory.applicationUser().value(), inventory.applicationRole().databases());
 		inventory.databaseRoles().forEach((role) -> roles.put(role.name().value(), List.copyOf(role.databases())));
 		inventory.importedRoles().forEach((role) -> roles.put(role.name().value(), role.databases()));
 		return roles;

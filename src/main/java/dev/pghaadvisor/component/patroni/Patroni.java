@@ -20,8 +20,10 @@ import dev.pghaadvisor.plan.Phase;
 import dev.pghaadvisor.plan.Reads;
 import dev.pghaadvisor.plan.Rebuild;
 import dev.pghaadvisor.plan.inventory.Inventory;
+import dev.pghaadvisor.plan.inventory.InventoryFields;
 import dev.pghaadvisor.plan.network.Ports;
 import dev.pghaadvisor.plan.settings.DatabaseSize;
+import dev.pghaadvisor.plan.settings.ImportMethod;
 import dev.pghaadvisor.plan.settings.PostgresSettings;
 import dev.pghaadvisor.plan.settings.PostgresSettings.Setting;
 import dev.pghaadvisor.plan.shape.Role;
@@ -67,6 +69,7 @@ public final class Patroni implements Component {
 				.dropIn("patroni", "unit")
 				.service("patroni.service");
 			addStrictMode(host, files);
+			addApplicationPackages(host, files);
 		}
 	}
 
@@ -95,11 +98,25 @@ public final class Patroni implements Component {
 				.dropIn("patroni", "unit")
 				.bootstrapService("patroni.service");
 			addStrictMode(host, files);
+			addApplicationPackages(host, files);
 			// Starting with PostgreSQL 18, the JIT compiler is a separate package.
 			if (host.platform().postgresql() >= 18 && host.plan().postgres().value("jit").equals("on")) {
 				files.packages("postgresql-" + host.platform().postgresql() + "-jit");
 			}
 		}
+	}
+
+	private static void addApplicationPackages(HostView host, HostFiles.Builder files) {
+		Inventory inventory = host.plan().inventory();
+		boolean apt = host.platform().installed();
+		// Imported databases can have any locale, and PostgreSQL only sees those that
+		// existed when it started.
+		if (!inventory.locale().builtIn()
+				|| apt && host.plan().advice().settings().value(ImportMethod.CHOICE) != ImportMethod.NONE) {
+			files.packages(apt ? "locales-all" : "glibc-all-langpacks");
+		}
+		inventory.get(InventoryFields.EXTENSION_PACKAGES)
+			.forEach((wanted) -> wanted.packages(host.platform()).forEach(files::packages));
 	}
 
 	private static void addStrictMode(HostView host, HostFiles.Builder files) {

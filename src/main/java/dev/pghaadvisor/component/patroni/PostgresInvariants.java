@@ -104,7 +104,7 @@ final class PostgresInvariants {
 	}
 
 	private static String senders(ClusterPlan plan) {
-		int needed = PostgresTuning.sendersNeeded(plan.shape().nodes(), plan.inventory());
+		int needed = PostgresTuning.sendersNeeded(plan.shape(), plan.inventory());
 		int senders = plan.postgres().number("max_wal_senders");
 		int slots = plan.postgres().number("max_replication_slots");
 		return (senders >= needed && slots >= needed) ? ""

@@ -9,7 +9,6 @@ import dev.pghaadvisor.plan.settings.DatabaseSize;
 import dev.pghaadvisor.plan.settings.PostgresSettings;
 import dev.pghaadvisor.plan.settings.PostgresSettings.Scope;
 import dev.pghaadvisor.plan.settings.PostgresSettings.Setting;
-import dev.pghaadvisor.plan.shape.Nodes;
 import dev.pghaadvisor.plan.shape.Shape;
 import dev.pghaadvisor.questionnaire.Choice;
 import dev.pghaadvisor.questionnaire.Values;
@@ -68,7 +67,7 @@ final class PostgresTuning {
 	static List<Setting> of(Advice advice, Shape shape, Inventory inventory) {
 		PostgresTuning tuning = new PostgresTuning(advice, shape, inventory);
 		tuning.connections();
-		tuning.replication(sendersNeeded(shape.nodes(), inventory));
+		tuning.replication(sendersNeeded(shape, inventory));
 		tuning.archiving();
 		tuning.settings.addAll(Conflicts.settings(advice));
 		tuning.deadPeers();
@@ -96,10 +95,10 @@ final class PostgresTuning {
 
 	/**
 	 * One sender for each replica and logical slot, and two each for a clone and a
-	 * backup.
+	 * backup. A standby site can't have fewer than the leading one.
 	 */
-	static int sendersNeeded(Nodes nodes, Inventory inventory) {
-		return nodes.databases() - 1 + inventory.logicalSlots().size() + 4;
+	static int sendersNeeded(Shape shape, Inventory inventory) {
+		return inventory.mostDatabases(shape) - 1 + inventory.logicalSlots().size() + 4;
 	}
 
 	private void replication(int needed) {

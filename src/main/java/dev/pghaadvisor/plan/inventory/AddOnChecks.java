@@ -9,6 +9,7 @@ import dev.pghaadvisor.plan.shape.Platform;
 import dev.pghaadvisor.plan.shape.Shape;
 import dev.pghaadvisor.questionnaire.InputError;
 import dev.pghaadvisor.questionnaire.Shown;
+import dev.pghaadvisor.text.Messages;
 
 /**
  * Validates the add-on fields against the rest of the inventory.
@@ -38,10 +39,23 @@ record AddOnChecks(Shape shape, Inventory inventory, boolean running, List<Input
 		}
 		this.inventory.find(InventoryFields.PRELOAD_LIBRARIES)
 			.ifPresent((libraries) -> libraries.forEach(this::checkLibrary));
+		this.inventory.get(InventoryFields.EXTENSION_PACKAGES).forEach(this::checkPackage);
 		if (this.shape.addOns().pooled()) {
 			rejectConsoleUrl(InventoryFields.DATABASE, List.of(this.inventory.database().value()));
 			this.inventory.databaseRoles()
 				.forEach((role) -> rejectConsoleUrl(InventoryFields.DATABASE_ROLES, role.databases()));
+		}
+	}
+
+	private void checkPackage(ExtensionPackage wanted) {
+		String fitting = wanted.forMajor(this.shape.platform().postgresql());
+		if (!fitting.equals(wanted.name())) {
+			refuse(InventoryFields.EXTENSION_PACKAGES,
+					"The package for " + Shown.of(wanted.name()) + " is for another PostgreSQL version", fitting);
+		}
+		else if (wanted.name().equals("pgvector") && this.shape.platform().equals(Platform.DEBIAN_12)) {
+			refuse(InventoryFields.EXTENSION_PACKAGES, Messages.text("field.packages.debian-12"),
+					Messages.text("field.packages.debian-12.enter"));
 		}
 	}
 

@@ -17,9 +17,11 @@ import dev.pghaadvisor.questionnaire.Typed;
  * @param name the role's login name
  * @param grants the databases that the role can connect to, without duplicates
  * @param maintenance whether the role can also connect to the {@code postgres} database
+ * @param createdb whether the role can create databases, and connect to them
  * @param networks the role's subnets, or empty to use the application subnets
  */
-public record DatabaseRole(SqlName name, List<Grant> grants, boolean maintenance, List<Cidr> networks) {
+public record DatabaseRole(SqlName name, List<Grant> grants, boolean maintenance, boolean createdb,
+		List<Cidr> networks) {
 
 	/** Describes the format that {@link #parse} reads. */
 	static final String VALID = "a role name, its databases (add =write or =owner for more than read access) "
@@ -27,6 +29,8 @@ public record DatabaseRole(SqlName name, List<Grant> grants, boolean maintenance
 
 	/** Some applications connect to this database to list the other databases. */
 	private static final String MAINTENANCE = "postgres";
+
+	private static final String CREATEDB = "createdb=yes";
 
 	/** The word limit per line, which is far higher than any real role needs. */
 	private static final int MAX_WORDS = 32;
@@ -36,7 +40,7 @@ public record DatabaseRole(SqlName name, List<Grant> grants, boolean maintenance
 	 * database twice
 	 */
 	public DatabaseRole {
-		if (grants.isEmpty()) {
+		if (grants.isEmpty() && !maintenance) {
 			throw new IllegalArgumentException(Shown.of(name.value()) + " has no database");
 		}
 		List<SqlName> seen = new ArrayList<>();
@@ -108,17 +112,22 @@ public record DatabaseRole(SqlName name, List<Grant> grants, boolean maintenance
 		SqlName name = new SqlName(words.get(0));
 		List<Grant> grants = new ArrayList<>();
 		List<Cidr> networks = new ArrayList<>();
+		boolean createdb = false;
 		for (String word : words.subList(1, words.size())) {
 			// Subnets have a slash or start with a digit. Database names never contain a
 			// slash or start with a digit.
 			if (word.contains("/") || Character.isDigit(word.charAt(0))) {
 				networks.add(Cidr.parseOrHost(word));
 			}
-			else if (!word.equals(MAINTENANCE) || words.size() == 2) {
+			else if (word.matches("(?i)createdb=(yes|true|on|no|false|off)")) {
+				createdb = word.matches("(?i).*=(yes|true|on)");
+			}
+			else if (!word.equals(MAINTENANCE)) {
 				grants.add(Grant.parse(word));
 			}
 		}
-		return new DatabaseRole(name, grants, words.contains(MAINTENANCE), Cidr.widest(networks));
+		return new DatabaseRole(name, grants, words.contains(MAINTENANCE) || createdb && grants.isEmpty(), createdb,
+				Cidr.widest(networks));
 	}
 
 	/** Names of the databases that the role can connect to. */
@@ -133,7 +142,9 @@ public record DatabaseRole(SqlName name, List<Grant> grants, boolean maintenance
 
 	@Override
 	public String toString() {
-		return Stream.of(Stream.of(this.name), this.grants.stream(), maintenanceDatabase(), this.networks.stream())
+		return Stream
+			.of(Stream.of(this.name), this.grants.stream(), maintenanceDatabase(),
+					Stream.of(CREATEDB).filter((word) -> this.createdb), this.networks.stream())
 			.flatMap((words) -> words)
 			.map(Object::toString)
 			.collect(Collectors.joining(" "));

@@ -12,6 +12,7 @@ import dev.pghaadvisor.plan.inventory.DatabaseRole.Grant;
 import dev.pghaadvisor.plan.inventory.DatabaseRole.Right;
 import dev.pghaadvisor.questionnaire.InputError;
 import dev.pghaadvisor.questionnaire.Shown;
+import dev.pghaadvisor.text.Messages;
 import org.jspecify.annotations.Nullable;
 
 /** Reads additional roles, one per line, and checks them against each other. */
@@ -90,9 +91,13 @@ final class DatabaseRolesReader {
 	private void checkNames() {
 		Set<String> taken = new HashSet<>();
 		this.roles.forEach((index, role) -> {
-			if (this.knowsUser && role.name().value().equalsIgnoreCase(this.applicationUser.value())) {
-				refuse(index, Shown.of(role.name().value()) + " is the application user, which owns "
-						+ Shown.of(this.database.value()) + " and can't use other databases", "another name");
+			boolean addsRights = role.name().equals(this.applicationUser) && role.grants().isEmpty()
+					&& role.networks().isEmpty();
+			if (this.knowsUser && !addsRights && role.name().value().equalsIgnoreCase(this.applicationUser.value())) {
+				refuse(index,
+						Shown.of(role.name().value()) + " is the application user, which owns "
+								+ Shown.of(this.database.value()) + " and can't use other databases",
+						Messages.text("field.roles.application"));
 			}
 			else if (!taken.add(role.name().value().toLowerCase(Locale.ROOT))) {
 				refuse(index, Shown.of(role.name().value()) + " is already listed", "one line per role");
@@ -121,7 +126,8 @@ final class DatabaseRolesReader {
 				.map(Grant::database)
 				.filter((name) -> !owners.containsKey(name))
 				.forEach((name) -> refuse(index, "No role owns the database " + Shown.of(name.value()),
-						knownDatabases(owners) + ", or add " + name + "=owner to a role")));
+						name.value().equalsIgnoreCase("createdb") ? "createdb=yes"
+								: knownDatabases(owners) + ", or add " + name + "=owner to a role")));
 		}
 	}
 

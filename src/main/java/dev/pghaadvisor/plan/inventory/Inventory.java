@@ -13,6 +13,7 @@ import dev.pghaadvisor.plan.network.HostName;
 import dev.pghaadvisor.plan.network.InterfaceName;
 import dev.pghaadvisor.plan.network.Vip;
 import dev.pghaadvisor.plan.shape.Shape;
+import dev.pghaadvisor.plan.shape.StandbySize;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -113,7 +114,24 @@ public record Inventory(Map<InventoryField<?>, Object> values) {
 
 	/** Additional roles and their databases. */
 	public List<DatabaseRole> databaseRoles() {
-		return get(InventoryFields.DATABASE_ROLES);
+		return get(InventoryFields.DATABASE_ROLES).stream()
+			.filter((role) -> !role.name().equals(applicationUser()))
+			.toList();
+	}
+
+	/** The application user, with the rights that a line in the list of roles adds. */
+	public DatabaseRole applicationRole() {
+		Optional<DatabaseRole> line = get(InventoryFields.DATABASE_ROLES).stream()
+			.filter((role) -> role.name().equals(applicationUser()))
+			.findFirst();
+		return new DatabaseRole(applicationUser(),
+				List.of(new DatabaseRole.Grant(database(), DatabaseRole.Right.OWNER)),
+				line.filter(DatabaseRole::maintenance).isPresent(), line.filter(DatabaseRole::createdb).isPresent(),
+				List.of());
+	}
+
+	public DatabaseLocale locale() {
+		return find(InventoryFields.LOCALE).orElse(DatabaseLocale.USUAL);
 	}
 
 	/** The hosts in the order of {@link Shape#slots()}. */
@@ -192,9 +210,17 @@ public record Inventory(Map<InventoryField<?>, Object> values) {
 		return find(InventoryFields.FORMER_DESIGN).isPresent();
 	}
 
-	/** The inventory of the other site or server, or empty if its hosts are unknown. */
-	public Optional<Inventory> otherSite(Shape shape) {
-		return SecondSite.other(shape, this);
+	/**
+	 * The other site or server, or empty if its hosts are unknown.
+	 * @param size its layout if the hosts are examples
+	 */
+	public Optional<Site> otherSite(Shape shape, StandbySize size) {
+		return SecondSite.other(shape, this, size);
+	}
+
+	/** The number of database hosts in the larger site. */
+	public int mostDatabases(Shape shape) {
+		return Math.max(shape.nodes().databases(), SecondSite.databases(shape, this));
 	}
 
 	/** Returns whether this is the cluster that starts as the standby. */
@@ -236,9 +262,7 @@ public record Inventory(Map<InventoryField<?>, Object> values) {
 				ownSettings().stream()
 					.filter((own) -> own.name().matches("fsync|synchronous_commit|max_standby_streaming_delay"))
 					.toList());
-		if (otherSite(shape).isEmpty()) {
-			shared.put(SecondSite.UNKNOWN, Boolean.TRUE);
-		}
+		shared.putAll(SecondSite.anonymised(shape, this));
 		return new Inventory(shared);
 	}
 

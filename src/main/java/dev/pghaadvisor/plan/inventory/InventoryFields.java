@@ -103,13 +103,15 @@ public final class InventoryFields {
 
 	public static final InventoryField<List<DatabaseRole>> DATABASE_ROLES = ofCluster(DatabaseRolesReader.FIELD,
 			DatabaseRolesReader.TYPE, List.of())
-		.in(Group.CLUSTER, "More database roles", (inventory,
-				settings) -> "One role per line: name, databases, then optional subnets. Roles are read-only unless you "
+		.in(Group.CLUSTER, "More database roles",
+				(inventory, settings) -> Messages.text("field.roles.more")
+						+ " One role per line: name, databases, then optional subnets. Roles are read-only unless you "
 						+ "add =write. Add =owner to create the database. Examples: analyst " + inventory.database()
 						+ " 192.0.2.0/25 or billing billing=owner")
 		.described("Additional database roles, one per line: name, databases, then optional subnets. Add =write "
 				+ "or =owner to a database to grant more than read access. A database is created if a role owns"
-				+ " it.", List.of("billing billing=owner", "analyst app billing 192.0.2.0/25"))
+				+ " it. The word postgres lets a role connect to that database, and createdb=yes lets it create databases. The application user can have a line with these two words.",
+				List.of("billing billing=owner", "analyst app billing 192.0.2.0/25"))
 		.inLines()
 		.readBy(InventoryReader::readDatabaseRoles);
 
@@ -197,6 +199,22 @@ public final class InventoryFields {
 		.described("Libraries to preload if you answered extensions=preloaded, each written as library or "
 				+ "library=package", List.of("pg_cron"))
 		.askedIf((settings, roles) -> settings.value(PostgresSettings.PRELOAD))
+		.readBy(InventoryReader::readDistinct)
+		.harmless();
+
+	public static final InventoryField<DatabaseLocale> LOCALE = computed("locale",
+			FieldType.text(DatabaseLocale::new, Messages.text("field.locale.enter")), (reader) -> null)
+		.in(Group.POSTGRESQL, Messages.text("field.locale"), Messages.text("field.locale.hint"))
+		.described("The locale of new databases (default: C.UTF-8). A running cluster can't change it.", "en_US.UTF-8")
+		.derived()
+		.harmless();
+
+	public static final InventoryField<List<ExtensionPackage>> EXTENSION_PACKAGES = ofCluster("extensionPackages",
+			FieldType.list(ExtensionPackage::new, Messages.text("field.packages.enter"), ExtensionPackage.EXAMPLE,
+					"The libraries", "libraries", 0, 32),
+			List.of())
+		.in(Group.POSTGRESQL, Messages.text("field.packages"), Messages.text("field.packages.hint"))
+		.described("Packages for every database host: postgis, pgvector or a package's full name", List.of("postgis"))
 		.readBy(InventoryReader::readDistinct)
 		.harmless();
 
@@ -340,16 +358,15 @@ public final class InventoryFields {
 		.onlyWith(AddOns::backedUp);
 
 	public static final InventoryField<List<HostEntry>> STANDBY_HOSTS = ofCluster("standbyHosts",
-			FieldType.<HostEntry>lines(SecondSite::line), List.of())
-		.in(Group.MAIN, "Standby hosts",
-				"One per line, with its name and address: pg4 198.51.100.11. List as many hosts as above, in the same order, then the backup host if you have one.")
+			FieldType.<HostEntry>lines(StandbyHosts::line), List.of())
+		.in(Group.MAIN, "Standby hosts", Messages.text("field.standby-hosts"))
 		.described(
-				"The hosts of the second site or server, in the order of the first cluster's hosts, then its backup host. Each line has a name, an address and optionally sshAddress=, sshPort=, sshUser= and interface=.",
+				"The hosts of the second site or server. Each line has a name, an address and optionally roles=postgresql+etcd+haproxy, sshAddress=, sshPort=, sshUser= and interface=. Without roles, list one server, or the counterparts of the first site's hosts. The sites share the backup host, unless a line has roles=pgbackrest or follows those counterparts.",
 				List.of("pg4 198.51.100.11", "pg5 198.51.100.12", "pg6 198.51.100.13"))
 		.askedIf((settings, roles) -> settings.value(Standby.CHOICE) != Standby.NONE
 				&& Platform.of(settings).installed())
 		.inLines()
-		.readBy(SecondSite::read);
+		.readBy(StandbyHosts::read);
 
 	public static final InventoryField<Vip> STANDBY_VIP = computed("standbyVip", FieldType.text(Vip::parse, Vip.VALID),
 			(reader) -> null)

@@ -199,10 +199,13 @@ final class InventoryReader {
 	}
 
 	private List<Cidr> subnetsOf(List<HostEntry> hosts) {
-		return this.subnets
-			.of(Stream.concat(hosts.stream(), get(InventoryFields.STANDBY_HOSTS).stream().limit(hosts.size()))
-				.map(HostEntry::address)
-				.toList(), (this.shape.entry() == ClientAccess.KEEPALIVED) ? get(InventoryFields.VIP) : null);
+		return this.subnets.of(Stream
+			.concat(hosts.stream(),
+					StandbyHosts.withRoles(this.shape, get(InventoryFields.STANDBY_HOSTS))
+						.stream()
+						.filter((host) -> !SecondSite.isBackup(host)))
+			.map(HostEntry::address)
+			.toList(), (this.shape.entry() == ClientAccess.KEEPALIVED) ? get(InventoryFields.VIP) : null);
 	}
 
 	List<DatabaseRole> readDatabaseRoles(InventoryField<List<DatabaseRole>> field) {

@@ -7,35 +7,28 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 import dev.pghaadvisor.plan.network.HostName;
 import dev.pghaadvisor.plan.network.Ipv4Address;
 import dev.pghaadvisor.plan.network.Vip;
 import dev.pghaadvisor.plan.shape.ClientAccess;
+import dev.pghaadvisor.plan.shape.Nodes;
+import dev.pghaadvisor.plan.shape.Role;
 import dev.pghaadvisor.plan.shape.Shape;
+import dev.pghaadvisor.plan.shape.StandbySize;
 import dev.pghaadvisor.questionnaire.InputError;
-import dev.pghaadvisor.questionnaire.Shown;
-import dev.pghaadvisor.questionnaire.Typed;
 
 /**
- * Reads the hosts of a second site or server. They have the roles of the first site's
- * hosts, in the same order.
+ * Derives the inventory of a second site or server from the first one.
  */
 final class SecondSite {
-
-	/** The optional words of a line, such as {@code sshPort=2222}. */
-	private static final List<InventoryField<?>> OPTIONS = List.of(InventoryFields.HOST_SSH_ADDRESS,
-			InventoryFields.HOST_SSH_PORT, InventoryFields.HOST_SSH_USER, InventoryFields.HOST_INTERFACE);
-
-	private static final String VALID = "a name and an address, such as pg4 198.51.100.11";
 
 	/** Example hosts are this far from those of the first site. */
 	private static final int EXAMPLE_OFFSET = 128;
 
-	/** Marks the inventory of the second site. Users can't enter this field. */
-	private static final InventoryField<Boolean> SECOND = new InventoryField<>("second",
+	/** In the second site's inventory, the first site. Users can't enter this field. */
+	private static final InventoryField<Site> FIRST = new InventoryField<>("first",
 			FieldType.dependent(Map.of(), (value) -> value), (reader) -> null);
 
 	/**
@@ -48,104 +41,95 @@ final class SecondSite {
 	private SecondSite() {
 	}
 
-	static List<HostEntry> read(InventoryReader reader, InventoryField<List<HostEntry>> field) {
-		List<HostEntry> hosts = FieldLines.read(reader, field, 64, VALID, (line) -> host(reader, line));
-		List<String> first = new ArrayList<>(
-				reader.get(InventoryFields.HOSTS).stream().map((host) -> host.name().value()).toList());
-		if (reader.shape().addOns().backupHost()) {
-			first.add(reader.get(InventoryFields.BACKUP_HOST_NAME).value());
-		}
-		if (reader.errors().all().stream().anyMatch((error) -> error.field().startsWith(field.id()))) {
-			return List.of();
-		}
-		if (!hosts.isEmpty() && hosts.size() != first.size()) {
-			reader.errors()
-				.add(field.id(), "The standby needs as many hosts as the first cluster",
-						"one line each for the counterparts of " + String.join(", ", first));
-			return List.of();
-		}
-		return hosts;
-	}
-
-	private static HostEntry host(InventoryReader reader, String line) {
-		List<String> words = new ArrayList<>(Typed.list(line.replaceFirst(" #.*", "")
-			.replaceAll(" *= *", "=")
-			.replace("ansible_host=", "")
-			.replace("ansible_port=", "sshPort=")
-			.replace("ansible_user=", "sshUser=")));
-		// /etc/hosts has the address first.
-		if (words.size() > 1 && Ipv4Address.isOne(words.get(0)) && !Ipv4Address.isOne(words.get(1))) {
-			// Its last word is the shortest name.
-			words = new ArrayList<>(Stream.concat(Stream.of(
-					words.stream().filter((word) -> !word.contains("=")).reduce((one, next) -> next).orElseThrow(),
-					words.get(0)), words.stream().filter((word) -> word.contains("=")))
-				.toList());
-		}
-		if (words.size() < 2) {
-			throw new IllegalArgumentException(Shown.of(line) + " isn't a name and an address");
-		}
-		Map<String, Object> json = new HashMap<>(Map.of("name", words.get(0), "address", words.get(1)));
-		for (String word : words.subList(2, words.size())) {
-			String[] option = word.split("=", 2);
-			if (option.length < 2 || OPTIONS.stream().noneMatch((known) -> known.id().equals(option[0]))) {
-				throw new FieldLines.Refusal(Shown.of(word) + " isn't an option",
-						"sshAddress=, sshPort=, sshUser= or interface= with a value");
-			}
-			json.put(option[0], option[1]);
-		}
-		return reader.readListedHost(json);
-	}
-
-	/** Writes a host as the line that {@link #read} expects. */
-	static String line(HostEntry host) {
-		return host.name() + " " + host.address()
-				+ OPTIONS.stream()
-					.filter((option) -> host.find(option) != null)
-					.map((option) -> " " + option.id() + "=" + host.find(option))
-					.collect(Collectors.joining());
-	}
-
 	static boolean isSecond(Inventory inventory) {
-		return inventory.values().containsKey(SECOND);
+		return inventory.values().containsKey(FIRST);
 	}
 
-	/** Returns the other site's inventory, or empty if its hosts are unknown. */
-	static Optional<Inventory> other(Shape shape, Inventory inventory) {
+	/** Returns the other site, or empty if its hosts are unknown. */
+	static Optional<Site> other(Shape shape, Inventory inventory, StandbySize size) {
+		if (isSecond(inventory)) {
+			return inventory.find(FIRST);
+		}
 		List<HostEntry> given = inventory.get(InventoryFields.STANDBY_HOSTS);
 		if (given.isEmpty() && (!inventory.isExample() || inventory.find(UNKNOWN).isPresent())) {
 			return Optional.empty();
 		}
-		List<HostEntry> hosts = given.isEmpty() ? examples(shape) : given;
-		Vip vip = inventory.find(InventoryFields.STANDBY_VIP)
-			.orElseGet(() -> new Vip(example(InventoryFields.EXAMPLE_VIP.address()),
-					InventoryFields.EXAMPLE_VIP.prefix()));
+		Nodes usual = size.beside(shape.nodes());
+		List<HostEntry> all = given.isEmpty() ? examples(shape.forStandby(usual), !usual.single())
+				: StandbyHosts.withRoles(shape, given);
+		List<HostEntry> hosts = all.stream().filter((host) -> !isBackup(host)).toList();
+		Shape second = shape.forStandby(new Nodes(StandbyHosts.roles(shape, hosts)));
+		Vip vip = inventory.find(InventoryFields.STANDBY_VIP).orElseGet(SecondSite::exampleVip);
 		Map<InventoryField<?>, Object> values = new HashMap<>(inventory.values());
-		values.put(InventoryFields.HOSTS, hosts.subList(0, inventory.hosts().size()));
+		values.put(InventoryFields.HOSTS, hosts);
 		values.put(InventoryFields.STANDBY_HOSTS, all(inventory));
 		values.put(InventoryFields.VIP, vip);
 		values.put(InventoryFields.STANDBY_VIP, inventory.vip());
 		values.put(InventoryFields.VIRTUAL_ROUTER_ID, Inventory.routerIdFor(vip));
-		if (inventory.backupHost().isPresent()) {
-			InventoryFields.OF_BACKUP_HOST.forEach(
-					(field, ofHost) -> values.compute(field, (key, old) -> hosts.get(hosts.size() - 1).find(ofHost)));
+		// Without its own backup host, the second site keeps the first one's.
+		all.stream()
+			.filter(SecondSite::isBackup)
+			.forEach((backup) -> InventoryFields.OF_BACKUP_HOST
+				.forEach((field, ofHost) -> values.compute(field, (key, old) -> backup.find(ofHost))));
+		values.computeIfPresent(InventoryFields.REPORTING_HOST, (field, name) -> {
+			int index = inventory.hosts().stream().map(HostEntry::name).toList().indexOf(name);
+			return (second.hasReportingReplica() && index < hosts.size()
+					&& second.nodes().roles().get(index).contains(Role.POSTGRESQL)) ? hosts.get(index).name() : null;
+		});
+		if (second.single()) {
+			values.keySet()
+				.removeAll(Set.of(InventoryFields.FORMER_DESIGN, InventoryFields.PROBE_THRESHOLD,
+						InventoryFields.PROBE_INTERVAL_SECONDS, InventoryFields.BALANCER_CIDRS));
 		}
-		for (int index = 0; index < inventory.hosts().size(); index++) {
-			values.replace(InventoryFields.REPORTING_HOST, inventory.hosts().get(index).name(),
-					hosts.get(index).name());
+		values.put(FIRST, new Site(shape, inventory));
+		return Optional.of(new Site(second, new Inventory(values)));
+	}
+
+	/** The number of database hosts that the inventory lists for the other site. */
+	static int databases(Shape shape, Inventory inventory) {
+		return inventory.find(FIRST)
+			.map((first) -> first.shape().nodes().databases())
+			.orElseGet(() -> (int) StandbyHosts.roles(shape, inventory.get(InventoryFields.STANDBY_HOSTS))
+				.stream()
+				.filter((roles) -> roles.contains(Role.POSTGRESQL))
+				.count());
+	}
+
+	/** The values that give an anonymised inventory a second site of the same layout. */
+	static Map<InventoryField<?>, Object> anonymised(Shape shape, Inventory inventory) {
+		Optional<Site> second = other(shape, inventory, StandbySize.SAME);
+		if (second.isEmpty()) {
+			return Map.of(UNKNOWN, Boolean.TRUE);
 		}
-		values.compute(SECOND, (key, old) -> (old != null) ? null : Boolean.TRUE);
-		return Optional.of(new Inventory(values));
+		if (inventory.get(InventoryFields.STANDBY_HOSTS).isEmpty()) {
+			return Map.of();
+		}
+		List<HostEntry> hosts = examples(second.get().shape(),
+				!second.get().inventory().backupHost().equals(inventory.backupHost()));
+		return (second.get().shape().entry() == ClientAccess.KEEPALIVED)
+				? Map.of(InventoryFields.STANDBY_HOSTS, hosts, InventoryFields.STANDBY_VIP, exampleVip())
+				: Map.of(InventoryFields.STANDBY_HOSTS, hosts);
+	}
+
+	static boolean isBackup(HostEntry host) {
+		return StandbyHosts.BACKUP.equals(host.find(StandbyHosts.ROLES));
+	}
+
+	private static Vip exampleVip() {
+		return new Vip(example(InventoryFields.EXAMPLE_VIP.address()), InventoryFields.EXAMPLE_VIP.prefix());
 	}
 
 	private static List<HostEntry> all(Inventory inventory) {
 		return Stream.concat(inventory.hosts().stream(), inventory.backupHost().stream()).toList();
 	}
 
-	private static List<HostEntry> examples(Shape shape) {
-		return all(Inventory.example(shape)).stream()
+	private static List<HostEntry> examples(Shape shape, boolean ownBackups) {
+		List<HostEntry> hosts = all(Inventory.example(shape)).stream()
+			.limit(shape.nodes().hosts() + (ownBackups ? 1L : 0L))
 			.map((host) -> new HostEntry(Map.of(InventoryFields.HOST_NAME, new HostName(host.name() + "-b"),
 					InventoryFields.HOST_ADDRESS, example(host.address()))))
 			.toList();
+		return StandbyHosts.withRoles(shape, hosts);
 	}
 
 	private static Ipv4Address example(Ipv4Address first) {
@@ -162,9 +146,12 @@ final class SecondSite {
 		}
 		String vip = InventoryFields.STANDBY_VIP.id();
 		Set<String> taken = new HashSet<>();
+		Site site = other(shape, inventory, StandbySize.SAME).orElseThrow();
 		if (shape.entry() == ClientAccess.KEEPALIVED) {
-			Optional<Vip> second = inventory.find(InventoryFields.STANDBY_VIP);
 			taken.add(inventory.vip().address().value());
+		}
+		if (site.shape().entry() == ClientAccess.KEEPALIVED) {
+			Optional<Vip> second = inventory.find(InventoryFields.STANDBY_VIP);
 			if (second.isEmpty() || !taken.add(second.get().address().value())) {
 				errors.add(vip, "The standby needs its own virtual IP",
 						"an unused address in the standby hosts' subnet");
@@ -184,7 +171,7 @@ final class SecondSite {
 		}
 		if (errors.all().isEmpty()) {
 			List<InputError> found = new ArrayList<>();
-			new InventoryChecks(shape, subnets, found).check(other(shape, inventory).orElseThrow());
+			new InventoryChecks(site.shape(), subnets, found).check(site.inventory());
 			found.forEach((error) -> errors.all()
 				.add(new InputError(
 						error.field().equals("vip") ? vip

@@ -200,7 +200,19 @@ public record Shape(Nodes nodes, ClientAccess entry, Platform platform, Placemen
 	 * pause between transactions, and HAProxy to hold new connections.
 	 */
 	public boolean holdsClients() {
-		return design() == Design.FULL && addOns().pooler() == AddOns.Pooler.TRANSACTION && !single();
+		return design() == Design.FULL && addOns().pooler() == AddOns.Pooler.TRANSACTION && !single()
+				&& this.platform.installed();
+	}
+
+	/** The shape of a second site with these nodes. One server needs no entry point. */
+	public Shape forStandby(Nodes others) {
+		return new Shape(others, others.single() ? ClientAccess.DIRECT : this.entry, this.platform, this.placement,
+				this.addOns);
+	}
+
+	public Shape withoutBackups() {
+		return new Shape(this.nodes, this.entry, this.platform, this.placement, new AddOns(this.addOns.pooler(),
+				AddOns.Backups.NONE, this.addOns.monitoring(), this.addOns.reporting()));
 	}
 
 }

@@ -12,7 +12,7 @@ public enum Standby implements Named {
 	/** The second of two servers. Each is a cluster with one member. */
 	SERVER,
 
-	/** A cluster of the same layout in a second site, with its own etcd. */
+	/** A cluster or one server in a second site, with its own etcd. */
 	SITE;
 
 	public static final Choice.Ruled<Standby> CHOICE = new Choice.Ruled<>("standby", Values.of(Standby.class));

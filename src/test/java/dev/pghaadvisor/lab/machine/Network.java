@@ -1,7 +1,13 @@
 package dev.pghaadvisor.lab.machine;
 
+import java.nio.charset.StandardCharsets;
 import java.util.Collection;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.Set;
 import java.util.stream.Collectors;
+
+import dev.pghaadvisor.lab.deploy.Deployment;
 
 /**
  * The networks inside an enclosure: one bridge, plus one namespace and interface per
@@ -12,6 +18,11 @@ public final class Network {
 	private final Enclosure enclosure;
 
 	private final String networkInterface;
+
+	/** The first three octets of each host's address. */
+	private final Map<String, String> subnets = new LinkedHashMap<>();
+
+	private boolean routed;
 
 	private Network(Enclosure enclosure, String networkInterface) {
 		this.enclosure = enclosure;
@@ -24,7 +35,7 @@ public final class Network {
 	 */
 	public static Network bridged(Enclosure enclosure, String networkInterface) {
 		enclosure.script("""
-				ip link add br0 type bridge stp_state 0 forward_delay 0 mcast_snooping 0
+				ip link add br0 address 02:00:00:00:00:01 type bridge stp_state 0 forward_delay 0 mcast_snooping 0
 				ip link set br0 up
 				""");
 		return new Network(enclosure, networkInterface);
@@ -40,6 +51,31 @@ public final class Network {
 				ip -n "$1" addr add "$2" dev "$3"
 				ip -n "$1" link set "$3" up
 				""", host, addressAndPrefix, this.networkInterface);
+		this.subnets.put(host, addressAndPrefix.substring(0, addressAndPrefix.lastIndexOf('.')));
+		if (Set.copyOf(this.subnets.values()).size() > 1) {
+			route();
+		}
+	}
+
+	/** Connects the subnets through a router, with a round trip of 30 ms. */
+	private void route() {
+		if (!this.routed) {
+			this.enclosure.script(
+					"""
+							ip tuntap add dev distant mode tun
+							ip link set distant txqueuelen 10000 up
+							sysctl -qw net.ipv4.ip_forward=1 net.ipv4.conf.all.rp_filter=0 net.ipv4.conf.distant.rp_filter=0 net.ipv4.conf.br0.rp_filter=0
+							ip rule add iif br0 table 30
+							ip route add default dev distant table 30
+							setsid -f nice -n -10 python3 -c "$1" distant 15 </dev/null >/dev/null 2>&1
+							""",
+					new String(Deployment.resource("/lab/distant_link.py"), StandardCharsets.UTF_8));
+			this.routed = true;
+		}
+		this.subnets.forEach((host, subnet) -> this.enclosure.script("""
+				ip addr replace "$2.1/24" dev br0
+				ip -n "$1" route replace default via "$2.1"
+				""", host, subnet));
 	}
 
 	/** The link to a virtual machine's network card. */
@@ -58,6 +94,7 @@ public final class Network {
 
 	/** Unplugs the host, so that it can't even close its connections. */
 	public void unplug(String host) {
+		this.subnets.remove(host);
 		this.enclosure.script("""
 				ip link del "p-$1"
 				ip netns del "$1"

@@ -16,6 +16,7 @@ import java.util.stream.Stream;
 import dev.pghaadvisor.advice.Advisor;
 import dev.pghaadvisor.forecast.evidence.Measurements;
 import dev.pghaadvisor.lab.LabOption;
+import dev.pghaadvisor.lab.client.JdbcProbe;
 import dev.pghaadvisor.lab.deploy.Download;
 import dev.pghaadvisor.lab.machine.Ansible;
 import dev.pghaadvisor.lab.machine.Image;
@@ -33,6 +34,7 @@ import dev.pghaadvisor.support.Output;
 import tools.jackson.databind.json.JsonMapper;
 
 import org.springframework.test.web.servlet.assertj.MockMvcTester;
+import org.springframework.util.ClassUtils;
 
 /**
  * A suite's machines. Scripts run on the admin's machine, and ask this class for what SSH
@@ -130,6 +132,16 @@ final class ScriptedCluster implements AutoCloseable {
 				this.addresses.put(name, words.get(2));
 				this.servers.add(name, words.get(2), (words.size() > 3) ? Platform.of(words.get(3)) : this.platform);
 			}
+			case "jdbc" -> this.servers.give("connected",
+					this.servers.enclosure()
+						.command("sh", "-c", "cd \"$0\" && xargs -a urls ip netns exec client \"$@\" 2>&1",
+								this.servers.place(""), System.getProperty("java.home") + "/bin/java", "-cp",
+								origin(JdbcProbe.class) + ":"
+										+ origin(ClassUtils.resolveClassName("org.postgresql.Driver", null)),
+								JdbcProbe.class.getName())
+						.run()
+						.text()
+						.getBytes(StandardCharsets.UTF_8));
 			case "bundle" -> generate(name);
 			case "packages" -> this.servers.give("extra.tar",
 					Files.readAllBytes(Image.server(this.platform).extra(name, words.subList(2, words.size()))));
@@ -149,6 +161,10 @@ final class ScriptedCluster implements AutoCloseable {
 			body.put("rulesVersion", request.rulesVersion());
 		}
 		this.servers.give(name + ".zip", Download.ofBody(this.application, body).zip());
+	}
+
+	private static String origin(Class<?> type) {
+		return type.getProtectionDomain().getCodeSource().getLocation().getPath();
 	}
 
 	String shell() {

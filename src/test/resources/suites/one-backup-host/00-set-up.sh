@@ -1,0 +1,2 @@
+deploy
+at second play site.yml

@@ -7,7 +7,7 @@
 !{var patronictl = "patronictl -c " + platform.paths().patroni();}
 # ${cluster.name()}: PostgreSQL ${platform.postgresql()} on RHEL, Rocky or AlmaLinux ${release}
 
-**Config files only, not installed on EL.** The files pass the validators of Debian's builds of these programs. Nobody has run the commands on this page against EL's packages or its SELinux policy, so try them on test hosts first. There are no backups, pooler or exporters. Some comments in the files mention playbooks, which only the bundles for Debian and Ubuntu have.
+**Config files only, not installed on EL.** The files pass the validators of Debian's builds of these programs. Nobody has run the commands on this page against EL's packages or its SELinux policy, so try them on test hosts first. There are no exporters. Some comments in the files mention playbooks and programs, which only the bundles for Debian and Ubuntu have.
 
 | host | address | runs |
 |---|---|---|
@@ -21,6 +21,10 @@
 
 @if(cluster.existingEtcd())
 @template.bundle.etcd_credentials(cluster = cluster)
+
+@endif
+@if(cluster.addOns().s3())
+Save the bucket's access key ID as `secrets/s3-key`, and its secret key as `secrets/s3-secret`.
 
 @endif
 On your machine, create the passwords${cluster.tls() ? " and certificates" : ""} in `secrets/`. Keep this folder private. Then copy each folder in `hosts/` to its host.
@@ -94,6 +98,33 @@ On ${cluster.firstDatabase()}, which creates the cluster. Once it is the leader,
 systemctl enable --now patroni
 ```
 
+@if(cluster.addOns().pooled())
+Run the first command once on the leader, and the second on every database host:
+
+```sh
+su - postgres -c "psql -v ON_ERROR_STOP=1 -f /etc/patroni/pooler.sql"
+systemctl enable --now pgbouncer pg-ha-pooler.path
+```
+
+@endif
+@if(cluster.addOns().backupHost())
+On the database hosts and the backup host, which all need the same pgBackRest version:
+
+```sh
+systemctl enable --now pgbackrest
+```
+
+@endif
+@if(cluster.addOns().backedUp())
+${cluster.addOns().s3() ? "On the leader, take the first backup. Run the last command on every database host" : "On the backup host, take the first backup and schedule the others"}:
+
+```sh
+runuser -u postgres -- pgbackrest --stanza=${cluster.name()} stanza-create
+systemctl start pg-ha-backup.service
+systemctl enable --now pg-ha-backup.timer
+```
+
+@endif
 @if(!cluster.direct())
 On ${String.join(", ", cluster.names(Role.HAPROXY))}:
 
@@ -131,7 +162,18 @@ If a service fails, look for SELinux denials with `ausearch -m avc -ts recent`.
 
 ## What is left to you
 
+@if(cluster.addOns().backedUp())
+- Watch the backups with `pgbackrest info`, and practise a [restore](https://pgbackrest.org/user-guide-rhel.html#restore) on a spare host. Without `secrets/backup-passphrase`, nobody can restore them.
+- If `${dev.pghaadvisor.component.addon.Backups.STATE}/gap` appears, WAL was dropped to keep the disk from filling. Fix the repository, take a backup and delete that file.
+@else
 - Set up backups.${cluster.single() ? "" : " Mistakes are replicated immediately."}
+@endif
+@if(cluster.addOns().pooled())
+- Watch PgBouncer. systemd restarts it if it exits, but a hanging one causes no failover. Port ${cluster.plan().unpooled().port()} bypasses it.
+@endif
+@for(String role : new dev.pghaadvisor.component.DatabaseRoles(cluster.plan().inventory()).creators())
+- Run `ALTER ROLE "${role}" CREATEDB` on the leader.
+@endfor
 - Exclude these packages from `dnf-automatic`${cluster.single() ? "" : ", and update one host at a time"}.
 @if(cluster.tls())
 - Watch the certificates' expiry: 10 years, or 13 months with your own CA. `sh prepare.sh --renew` creates new ones, which you then install.

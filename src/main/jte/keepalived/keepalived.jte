@@ -40,7 +40,7 @@ vrrp_script answers {
     rise ${host.plan().keepalived().rise()}
     init_fail
 }
-@if(host.addOns().pooled())
+@if(host.addOns().pooled() && host.platform().installed())
 
 # Release the VIP if PgBouncer stays down. Omit init_fail, so that adding PgBouncer to a running cluster doesn't drop
 # the VIP.
@@ -104,7 +104,7 @@ vrrp_instance postgresql {
         @if(host.direct())
         leads
         answers
-        @if(host.addOns().pooled())
+        @if(host.addOns().pooled() && host.platform().installed())
         pools
         @endif
         @else

@@ -9,6 +9,6 @@ leads) /usr/bin/curl --noproxy '*'${host.tls() ? " -k" : ""} -fsS -o /dev/null -
     ${host.paired() ? "" : "[ $? -ne 22 ] && "}/usr/sbin/ip -4 -o address show to ${host.vip()} | /usr/bin/grep -q .
 } ;;
 answers) exec /usr/bin/curl --noproxy '*'${host.tls() ? " -k" : ""} -sS -o /dev/null -m ${within} ${host.urls().patroni(host.address())}/primary ;;
-@if(host.addOns().pooled())
+@if(host.addOns().pooled() && host.platform().installed())
 pools) exec /usr/local/sbin/pg-ha-pooler answers 127.0.0.1 ;;
 @endif

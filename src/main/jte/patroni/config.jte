@@ -205,11 +205,13 @@ postgresql:
     @endif
     @endfor
   @if(host.addOns().backedUp())
+  @if(host.platform().installed())
   # Build replicas from the backup repository, which keeps load off the leader. If there is no usable backup, clone
   # from the leader.
   create_replica_methods: [pgbackrest, basebackup]
   pgbackrest:
     command: /usr/local/sbin/pg-ha-restore replica
+  @endif
   # Fetch WAL that the leader no longer has.
   recovery_conf:
     restore_command: ${Backups.WAL} get %f %p

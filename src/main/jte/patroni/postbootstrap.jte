@@ -21,7 +21,7 @@ REVOKE ALL ON DATABASE "${host.database()}" FROM PUBLIC;
 ALTER ROLE postgres SET pg_stat_statements.track = 'none';
 @endif
 SQL
-@if(host.addOns().pooled())
+@if(host.addOns().pooled() && host.platform().installed())
 /usr/local/sbin/pg-ha-pooler setup
 @endif
 @if(host.addOns().monitoring())

@@ -5,7 +5,7 @@
 @import dev.pghaadvisor.plan.network.Ports
 @param HostView host
 @param Pools pools
-; PgBouncer on ${host.name()}. pg-ha-pooler watches it.
+; PgBouncer on ${host.name()}.${host.platform().installed() ? " pg-ha-pooler watches it." : ""}
 [databases]
 @if(pools.askedByDrivers())
 ; PgBouncer reports to drivers whether its server is the leader. pg-ha-pooler restarts PgBouncer when the server's

@@ -98,6 +98,7 @@ final class PlanWarnings {
 		boolean fits = switch (finding.rule()) {
 			case "existing-etcd-by-hand" -> !shape.hasExistingEtcd();
 
+			case "el-files-have-no-backups" -> !shape.addOns().backedUp();
 			case "full-2w-shares-its-fate" -> shape.entryOnDatabaseHosts();
 			// Its advice is a standby. The verdict on sites covers platforms without one.
 			case "one-server-is-at-one-site" -> OtherSite.isPossible(shape);
@@ -109,7 +110,8 @@ final class PlanWarnings {
 		return !INSTALLER.matcher(finding.change() + " " + finding.because()).find() && finding.answers()
 			.entrySet()
 			.stream()
-			.noneMatch((answer) -> answer.getKey().matches("backups|pooler|monitoring|existing-data")
+			.noneMatch((answer) -> answer.getKey()
+				.matches(shape.addOns().backedUp() ? "monitoring|existing-data" : "backups|monitoring|existing-data")
 					&& !answer.getValue().matches("none|own"));
 	}
 

@@ -212,6 +212,9 @@ final class Remedies {
 		if (question.matches("rto|availability") && this.plan.balancer() != null) {
 			return Message.of("remedy.probes");
 		}
+		if (question.equals("backups")) {
+			return Message.of("remedy.repository");
+		}
 		if (OtherSite.isWanted(this.plan) && OtherSite.of(this.plan).isEmpty()) {
 			return Message.of("remedy.standby-hosts");
 		}

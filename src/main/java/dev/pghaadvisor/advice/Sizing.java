@@ -71,7 +71,8 @@ record Sizing(Advice advice, @Nullable Nodes nodes, Map<String, ?> inventory, Li
 
 	/** The shape to plan. The advice must have a design. */
 	Shape shape() {
-		return (this.nodes != null) ? Shape.of(this.advice).with(this.nodes) : Shape.of(this.advice);
+		Shape shape = (this.nodes != null) ? Shape.of(this.advice).with(this.nodes) : Shape.of(this.advice);
+		return EarlierAdvice.lacksRepository(shape, this.inventory) ? shape.withoutBackups() : shape;
 	}
 
 	static Sizing of(RuleBook book, Answers answers, Map<String, ?> given) {

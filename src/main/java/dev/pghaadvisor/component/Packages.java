@@ -70,10 +70,11 @@ public final class Packages implements Component {
 	/** Warnings about a platform, for the report and the bundle. */
 	public static List<Finding> warnings(Platform platform) {
 		if (!platform.installed()) {
-			return List.of(new Finding("config-files-only", new Effect.Warn(Messages.text("platform.config-only"),
-					"Follow the README on test hosts first. Set up PgBouncer, backups, monitoring, updates and certificate renewal yourself.",
-					Harm.GRAVE, Map.of()), Map.of(),
-					"The lab can't run EL's packages or its SELinux policy, so there is no installer.", List.of()));
+			return List.of(new Finding("config-files-only",
+					new Effect.Warn(Messages.text("platform.config-only"), Messages.text("platform.config-only.change"),
+							Harm.GRAVE, Map.of()),
+					Map.of(), "The lab can't run EL's packages or its SELinux policy, so there is no installer.",
+					List.of()));
 		}
 		List<Finding> warnings = new ArrayList<>();
 		PlatformProof proof = PlatformProof.of(platform, RECORDED);

@@ -2,10 +2,13 @@ package dev.pghaadvisor.advice.earlier;
 
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 import dev.pghaadvisor.plan.inventory.Built;
 import dev.pghaadvisor.plan.inventory.InventoryFields;
+import dev.pghaadvisor.plan.shape.Shape;
 import dev.pghaadvisor.questionnaire.AnswerSource;
 import dev.pghaadvisor.questionnaire.Answers;
 import dev.pghaadvisor.questionnaire.Derive;
@@ -79,6 +82,17 @@ public final class EarlierAdvice {
 								Harm.NOTE, Map.of()),
 						Map.of(), Messages.text("kept.replication.because"), List.of()))
 				: Optional.empty();
+	}
+
+	/**
+	 * Earlier releases had no backups for EL, so they accepted its hosts without a
+	 * repository.
+	 */
+	public static boolean lacksRepository(Shape shape, Map<String, ?> inventory) {
+		return !shape.platform().installed() && inventory.get("hosts") instanceof List<?> hosts
+				&& hosts.stream().anyMatch((host) -> host instanceof Map<?, ?> fields && fields.containsKey("address"))
+				&& Stream.of(InventoryFields.BACKUP_HOST_ADDRESS, InventoryFields.S3_BUCKET)
+					.allMatch((field) -> Objects.toString(inventory.get(field.id()), "").isBlank());
 	}
 
 }

@@ -54,6 +54,30 @@ public final class Backups implements Component {
 	}
 
 	@Override
+	public void configure(HostView host, HostFiles.Builder files) {
+		if (!host.postgresql() && !host.is(Role.PGBACKREST)) {
+			return;
+		}
+		List.of(STATE, "/var/log/pgbackrest", host.postgresql() ? "/var/spool/pgbackrest" : "/var/lib/pgbackrest")
+			.forEach((folder) -> files.folder(folder, "postgres", "postgres", "0750"));
+		files.packages("pgbackrest")
+			.secret("/etc/pgbackrest/conf.d/secrets.conf", "root", "postgres", "0640")
+			.secret("/etc/pgbackrest/trusted.crt", "root", "root", "0644")
+			.file("/etc/pgbackrest/pgbackrest.conf", "conf");
+		if (host.addOns().backupHost()) {
+			files.secret("/etc/pgbackrest/own.pem", "root", "postgres", "0640")
+				.unit("/etc/systemd/system/" + SERVER, "el_server");
+		}
+		if (host.postgresql()) {
+			files.shellScript(WAL, "wal");
+		}
+		if (takesBackups(host)) {
+			files.shellScript("/usr/local/sbin/pg-ha-daily-backup", "el_daily")
+				.timer("pg-ha-backup", "el_timer", "el_service");
+		}
+	}
+
+	@Override
 	public void install(HostView host, HostFiles.Builder files) {
 		if (!host.postgresql() && !host.is(Role.PGBACKREST)) {
 			return;

@@ -50,6 +50,21 @@ public final class Pooler implements Component {
 	}
 
 	@Override
+	public void configure(HostView host, HostFiles.Builder files) {
+		if (host.is(Role.PGBOUNCER)) {
+			Map<String, Object> pools = Map.of("pools", new Pools(host.plan()));
+			files.packages("pgbouncer")
+				.folder("/etc/pgbouncer")
+				.file("/etc/pgbouncer/pgbouncer.ini", "ini", pools)
+				.file("/etc/pgbouncer/pg_hba.conf", "hba", pools)
+				.file("/etc/patroni/pooler.sql", "el_setup")
+				.unit("/etc/systemd/system/" + SERVICE, "el_service")
+				.unit("/etc/systemd/system/pg-ha-pooler.service", "el_restart")
+				.unit("/etc/systemd/system/pg-ha-pooler.path", "el_path");
+		}
+	}
+
+	@Override
 	public void install(HostView host, HostFiles.Builder files) {
 		if (!host.is(Role.PGBOUNCER)) {
 			return;

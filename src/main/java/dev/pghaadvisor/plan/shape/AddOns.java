@@ -46,15 +46,12 @@ public record AddOns(Pooler pooler, Backups backups, boolean monitoring, boolean
 	}
 
 	/**
-	 * The pooler, backups and monitoring rely on programs that only the installer sets
-	 * up.
+	 * Monitoring relies on programs that only the installer sets up.
 	 */
 	public static AddOns of(Settings settings) {
-		if (!Platform.of(settings).installed()) {
-			return new AddOns(Pooler.NONE, Backups.NONE, false, settings.value(REPORTING));
-		}
-		return new AddOns(settings.value(POOLER), settings.value(BACKUPS), settings.value(MONITORING),
-				settings.value(REPORTING));
+
+		return new AddOns(settings.value(POOLER), settings.value(BACKUPS),
+				settings.value(MONITORING) && Platform.of(settings).installed(), settings.value(REPORTING));
 	}
 
 	public boolean pooled() {

@@ -175,7 +175,9 @@ class PairwiseIT {
 		}
 		for (String platform : List.of("rhel-9", "rhel-10")) {
 			for (String size : List.of("simple-3", "full-8")) {
-				Map<String, String> answers = Map.of("platform", platform);
+				Map<String, String> answers = Map.of("platform", platform, "pooler",
+						size.equals("full-8") ? "transaction" : "session", "backups",
+						platform.equals("rhel-9") ? "host" : "s3");
 				check(Platform.DEBIAN_13,
 						Components.bundle(advisor.consult(answers, Map.of("size", size)).plan(), Map.of()), mine,
 						answers);

@@ -1,0 +1,9 @@
+[Unit]
+Description=Take the daily backup of the PostgreSQL cluster
+
+[Service]
+Type=oneshot
+User=postgres
+ExecStart=/usr/local/sbin/pg-ha-daily-backup
+# Run at a lower priority than queries.
+Nice=10

@@ -1,0 +1,11 @@
+@param dev.pghaadvisor.bundle.HostView host
+[Unit]
+Description=Take the daily backup of the PostgreSQL cluster
+
+[Timer]
+OnCalendar=${host.text(dev.pghaadvisor.plan.inventory.InventoryFields.BACKUP_TIME)}
+# Catch up after the host was down.
+Persistent=true
+
+[Install]
+WantedBy=timers.target

@@ -1,0 +1,20 @@
+# Replaces the RPM's unit. Its user pgbouncer could neither log in as a peer nor read the host's key.
+[Unit]
+Description=PgBouncer
+Wants=network-online.target
+After=network-online.target
+StartLimitIntervalSec=0
+
+[Service]
+User=postgres
+ExecStart=pgbouncer /etc/pgbouncer/pgbouncer.ini
+ExecReload=kill -HUP $MAINPID
+Restart=always
+RestartSec=1
+# One file descriptor for each client and each server connection.
+LimitNOFILE=65536
+# During shutdown, PgBouncer waits for open transactions and doesn't accept new ones.
+TimeoutStopSec=5
+
+[Install]
+WantedBy=multi-user.target

@@ -137,8 +137,10 @@
   tasks:
     # That site's repository lacks the WAL from the time when the other site led.
     - name: Take a full backup
-      ansible.builtin.command: /usr/local/sbin/pg-ha-backup full
+      ansible.builtin.command: /usr/local/sbin/pg-ha-backup promoted
       async: 1000000
       poll: 2
       changed_when: true
-      when: topology.backups and hostvars[groups.answering[0]].plan.backup == ('second' if 'second_site' in group_names else 'first')
+      when: topology.backups and hostvars[groups.answering[0]].plan.backup in served
+      vars:
+        served: "{{ ['first', 'second'] if topology.shared_backup_host else ['second' if 'second_site' in group_names else 'first'] }}"

@@ -4,6 +4,9 @@
 #   ansible-playbook recover.yml -e table=sales.orders -e database=shop -e to=2030-01-31T14:05:00Z
 # If the playbook is interrupted, the same command continues. To cancel instead, run
 # ansible-playbook cancel-restore.yml.
+- name: Check that this site leads
+  ansible.builtin.import_playbook: plays/leading-site.yml
+
 - name: Recover a table
   hosts: postgresql
   any_errors_fatal: true

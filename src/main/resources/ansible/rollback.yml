@@ -29,7 +29,7 @@
 
     - name: Require confirmation
       ansible.builtin.fail:
-        msg: "{{ plan.message }} To continue, add -e really=yes. {{ untouched }}"
+        msg: "{{ plan.message }}{{ ' The standby stops following until you run site.yml -e rejoin=copy in its folder.' if topology.paired else '' }} To continue, add -e really=yes. {{ untouched }}"
       when: not really | default(false) | bool
       run_once: true
 

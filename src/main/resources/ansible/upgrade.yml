@@ -86,7 +86,7 @@
 
     - name: Require confirmation
       ansible.builtin.fail:
-        msg: "The checks passed. {{ plan.message }} To continue, add -e really=yes. {{ untouched }}"
+        msg: "The checks passed. {{ plan.message }}{{ ' The standby stops following until you run site.yml -e rejoin=copy in its folder.' if topology.paired else '' }} To continue, add -e really=yes. {{ untouched }}"
       when: not really | default(false) | bool
       run_once: true
 

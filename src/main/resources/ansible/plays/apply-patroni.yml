@@ -13,6 +13,16 @@
       check_mode: false
       changed_when: false
 
+- name: Let new members serve reads and lead
+  hosts: postgresql
+  any_errors_fatal: true
+  gather_facts: false
+  tasks:
+    - name: Open every database on the new member
+      ansible.builtin.command: /usr/local/sbin/pg-ha-admission admit
+      changed_when: true
+      when: held.stdout | default('') == 'held'
+
 - name: Apply the settings that all members share
   hosts: postgresql[0]
   any_errors_fatal: true

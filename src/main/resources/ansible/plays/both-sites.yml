@@ -19,3 +19,5 @@
       loop_control:
         label: "{{ item.name }}"
       changed_when: false
+      # The sites can share their backup host.
+      when: item.name not in groups.all

@@ -1,10 +1,22 @@
-- name: Give new members the cluster's extensions
+- name: Give new members the cluster's locales and extensions
   hosts: postgresql
   any_errors_fatal: true
   gather_facts: false
   vars:
     with_data: "{{ ansible_play_hosts | map('extract', hostvars) | selectattr('born.stat.exists') | map(attribute='inventory_hostname') | list }}"
   tasks:
+    - name: Check that the chosen locale exists
+      ansible.builtin.command:
+        argv: "{{ ['/usr/local/sbin/pg-ha-admission', 'locales'] + topology.locales }}"
+      changed_when: false
+      when: topology.locales | length > 0 and not born.stat.exists
+
+    - name: Keep a new member from serving reads and leading
+      ansible.builtin.command: /usr/local/sbin/pg-ha-admission hold
+      register: held
+      changed_when: false
+      when: with_data | length > 0
+
     - name: Skip these steps unless a new member joins a running cluster
       ansible.builtin.meta: end_play
       when: ansible_check_mode or with_data | length in [0, ansible_play_hosts | length]
@@ -12,6 +24,18 @@
     - name: Match a member that has data
       when: not born.stat.exists
       block:
+        - name: List the locales that the databases use
+          ansible.builtin.command: /usr/local/sbin/pg-ha-admission locales
+          delegate_to: "{{ with_data[0] }}"
+          register: used_locales
+          changed_when: false
+
+        - name: Install those locales
+          ansible.builtin.command:
+            argv: "{{ ['/usr/local/sbin/pg-ha-admission', 'locales', 'C'] + used_locales.stdout_lines }}"
+          register: added_locales
+          changed_when: added_locales.stdout != ""
+
         - name: List that member's extension packages and libraries
           ansible.builtin.command: /usr/local/sbin/pg-ha-extensions describe
           delegate_to: "{{ with_data[0] }}"

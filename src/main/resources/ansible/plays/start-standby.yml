@@ -23,3 +23,13 @@
         fail_on_missing: false
       changed_when: false
       when: not ansible_check_mode and paired_file is not file
+
+- name: Watch which site leads
+  hosts: all:!former_hosts
+  any_errors_fatal: true
+  gather_facts: false
+  tasks:
+    - name: Start the guard and the gate
+      ansible.builtin.import_tasks: ../tasks/serve.yml
+      vars:
+        serve_units: pg-ha-site-

@@ -52,7 +52,7 @@
 
         # The leader keeps its WAL until the repository accepts it.
         - name: Register this version in the backup repository
-          ansible.builtin.command: runuser -u postgres -- pgbackrest --stanza={{ topology.cluster }} stanza-upgrade
+          ansible.builtin.command: runuser -u postgres -- pgbackrest --stanza={{ topology.backup_stanza }} stanza-upgrade
           delegate_to: "{{ groups.pgbackrest | first | default(inventory_hostname) }}"
           register: stanza
           until: stanza.rc == 0

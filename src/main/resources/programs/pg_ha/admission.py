@@ -54,6 +54,7 @@ def hold() -> None:
         HELD.touch()
         text = patroni.CONFIG.read_text(encoding="utf-8")
         write(patroni.CONFIG, re.sub(r"(?m)^(  (?:nofailover|noloadbalance|nosync): )false$", rf"\1{MARK}", text))
+        print("held")
 
 
 def admit() -> None:

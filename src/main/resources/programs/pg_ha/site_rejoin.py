@@ -40,7 +40,14 @@ HACTL = "/usr/local/sbin/hactl"
 # Ends the permission to rewind if promote.yml is interrupted.
 EXPIRY = "pg-ha-site-protect"
 # These depend on the number of members, so a site never takes them from the other one.
-OWN_SETTINGS = ("synchronous_mode", "synchronous_mode_strict", "synchronous_node_count")
+OWN_SETTINGS = (
+    "synchronous_mode",
+    "synchronous_mode_strict",
+    "synchronous_node_count",
+    "primary_start_timeout",
+    "primary_stop_timeout",
+    "maximum_lag_on_failover",
+)
 # patronictl can only change settings that exist.
 CREATE_SETTINGS = (
     "import sys; from patroni.config import Config; from patroni.dcs import get_dcs; "

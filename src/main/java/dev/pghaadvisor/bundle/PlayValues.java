@@ -1,6 +1,7 @@
 package dev.pghaadvisor.bundle;
 
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 
 import dev.pghaadvisor.forecast.Forecast;
@@ -33,6 +34,10 @@ final class PlayValues {
 		values.put("paired", cluster.paired());
 		values.put("second", cluster.second());
 		values.put("backups", cluster.addOns().backedUp());
+		values.put("backup_stanza", cluster.view().stanza());
+		values.put("shared_backup_host", cluster.view().sharedBackupHost());
+		values.put("locales",
+				plan.inventory().locale().builtIn() ? List.of() : List.of(plan.inventory().locale().name()));
 		values.put("holds_clients", plan.shape().holdsClients());
 		values.put("postgresql", ordered("version", platform.postgresql(), "data_dir", cluster.dataDir(),
 				"max_connections", Integer.parseInt(plan.postgres().value("max_connections"))));

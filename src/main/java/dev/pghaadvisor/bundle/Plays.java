@@ -17,6 +17,9 @@ public record Plays(Cluster cluster) {
 	 */
 	public List<String> site() {
 		List<String> plays = new ArrayList<>(List.of("files"));
+		if (this.cluster.paired()) {
+			plays.add(plays.indexOf("files"), "rebuild-standby");
+		}
 		plays.addAll(ofComponents("start"));
 		plays.addAll(ofComponents("apply"));
 		plays.add("endpoint");
@@ -34,6 +37,7 @@ public record Plays(Cluster cluster) {
 
 	public List<String> reshape() {
 		List<String> rest = site();
+		rest.remove("rebuild-standby");
 		List<String> plays = new ArrayList<>(List.of("reshape-plan"));
 		plays.addAll(take(rest, "files", "start-tls"));
 		plays.add("reshape-retire");

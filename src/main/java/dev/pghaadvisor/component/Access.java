@@ -84,7 +84,7 @@ final class Access implements Component {
 
 	@Override
 	public boolean needsPlays(Cluster cluster) {
-		return !new DatabaseRoles(cluster.plan().inventory()).none();
+		return new DatabaseRoles(cluster.plan().inventory()).managed();
 	}
 
 }

@@ -139,7 +139,7 @@ enum Check {
 			""", "NoSuchSetting=1\n"),
 
 	/** Compiles the script and prints its help. */
-	PYTHON("hosts/.*/sbin/pg-ha-(site|switchover|divergence|import|cluster|logins|extensions|roles|backup|restore|upgrade)",
+	PYTHON("hosts/.*/sbin/pg-ha-(gate|admission|site|switchover|divergence|import|cluster|logins|extensions|roles|backup|restore|upgrade)",
 			"""
 					python3 -W error -c 'import ast, pathlib, sys; ast.parse(pathlib.Path(sys.argv[1]).read_text())' "$1"
 					python3 "$1" 2>&1 | grep -q "$(basename "$1") [a-z]"
@@ -166,7 +166,7 @@ enum Check {
 					""",
 			"restapi:\n  listen: nowhere\n"),
 
-	SHELL(".*/(install|preflight)\\.sh|prepare\\.sh|hosts/.*/(sbin|keepalived|patroni)/(?!pg-ha-(?:site|switchover|divergence|import|cluster|logins|extensions|roles|backup|restore|upgrade))[^.]*(\\.sh)?",
+	SHELL(".*/(install|preflight)\\.sh|prepare\\.sh|hosts/.*/(sbin|keepalived|patroni)/(?!pg-ha-(?:gate|admission|site|switchover|divergence|import|cluster|logins|extensions|roles|backup|restore|upgrade))[^.]*(\\.sh)?",
 			"""
 					dash -n "$1"
 					busybox sh -n "$1"
@@ -203,7 +203,7 @@ enum Check {
 			""", "create_main_cluster = true\n"),
 
 	PLAYBOOK(
-			"(site|switchover|import|promote|reshape|replace|verify|drill|renew|rotate|restore|cancel-restore|recover|rehearse|update|upgrade|rollback)\\.yml",
+			"(gate|admission|site|switchover|import|promote|reshape|replace|verify|drill|renew|rotate|restore|cancel-restore|recover|rehearse|update|upgrade|rollback)\\.yml",
 			"""
 					cd "$(dirname "$1")"
 					complaints=$(ansible-playbook --syntax-check "$@" 2>&1 >/dev/null) || { echo "$complaints"; exit 1; }

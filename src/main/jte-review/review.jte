@@ -2,6 +2,15 @@
 @param dev.pghaadvisor.review.Review review
 # ${review.headline().english()}
 
+@for(var cluster : review.clusters())
+@if(review.clusters().size() > 1)
+Cluster ${text(cluster.name())}:
+${"\n"}
+@endif
+@for(var answer : cluster.answers())
+- **${answer.question().text().english()} ${answer.reply().text().english()}.** ${answer.reason().english()}@for(var condition : answer.conditions()) ${condition.english()}@endfor${"\n"}@endfor
+${"\n"}
+@endfor
 ${review.tally().english()}
 
 @for(var note : review.notes())
@@ -11,14 +20,14 @@ ${"\n"}
 ## Forecast
 
 !{var ours = review.ours();}
-| | Your files | Generated files |
-|---|---|---|
-| Write outage if the leader fails | ${review.outlook().leaderFailure().english()} | ${ours != null ? ours.leaderFailure().english() : ""} |
-| Data loss if the leader fails | ${review.outlook().dataLoss().english()} | ${ours != null ? ours.dataLoss().english() : ""} |
-| Write outage in a switchover | ${review.outlook().switchover().english()} | ${ours != null ? ours.switchover().english() : ""} |
-| Write outage if etcd loses its majority | ${review.outlook().quorumLoss().english()} | ${ours != null ? ours.quorumLoss().english() : ""} |
-
-These figures are calculated, not measured on your cluster.
+!{var fixed = review.patch().all();}
+| | Your files | With the fixes | Generated files |
+|---|---|---|---|
+@for(int row = 0; row < review.labels().size(); row++)
+| ${review.labels().get(row).english()} | ${review.outlook().figures().get(row).english()} | ${fixed != null ? fixed.outlook().figures().get(row).english() : ""} | ${ours != null ? ours.figures().get(row).english() : ""} |
+@endfor
+${"\n"}
+These figures are calculated, not measured on your cluster. The review doesn't replace each program's own validator.
 
 @for(var finding : review.findings())
 ## ${finding.check().title().english()} (${finding.severity().title().english()})
@@ -31,6 +40,23 @@ These figures are calculated, not measured on your cluster.
 @endfor
 ${finding.check().consequence().english()} ${finding.check().fix().english()}
 
+!{var fix = review.fix(finding);}
+@if(fix != null)
+This change removed the finding in a second review, and added no new one:
+
+${fix.diff().indent(4)}
+@for(var command : fix.commands())
+On a running cluster, run this once:
+
+${command.indent(4)}
+@endfor
+@for(var effect : review.effects(fix))
+- ${effect.english()}
+@endfor
+${"\n"}
+@elseif(!finding.corrections().isEmpty())
+This is an example to adapt, not a replacement for your lines:
+
 @for(var correction : finding.corrections().entrySet())
 @if(finding.corrections().size() > 1)
 For ${text(String.join(" and ", correction.getValue().stream().map((one) -> one.file() + ", line " + one.line()).toList()))}:
@@ -38,6 +64,7 @@ ${"\n"}
 @endif
 ${correction.getKey().indent(4)}
 @endfor
+@endif
 
 ${finding.check().remedy().how().english()}
 
@@ -49,5 +76,13 @@ Check `${finding.check().id()}`, source: <${finding.check().source()}>
 
 @for(var missing : review.unknown().entrySet())
 - ${missing.getKey().what().english()} (${String.join(", ", missing.getValue().stream().map((one) -> one.check().id()).toList())})
+@endfor
+@endif
+@if(!review.skipped().isEmpty())
+${"\n"}
+## Skipped
+
+@for(var note : review.skipped())
+- ${text(note.english())}
 @endfor
 @endif

@@ -1020,3 +1020,302 @@ pgbouncer-fixed-host:
     | Member | Host     | Role    | State     | TL | Lag in MB |
     | db1    | 10.0.0.1 | Leader  | running   |  4 |           |
     | db2    | 10.0.0.2 | Replica | streaming |  4 |         0 |
+haproxy-http-mode:
+  fires: |
+    listen writes
+        mode http
+        option httpchk GET /primary
+        server db1 10.0.0.1:5432 check port 8008
+        server db2 10.0.0.2:5432 check port 8008
+  passes: |
+    listen writes
+        mode tcp
+        option httpchk GET /primary
+        server db1 10.0.0.1:5432 check port 8008
+        server db2 10.0.0.2:5432 check port 8008
+haproxy-sync-path:
+  fires: |
+    ttl: 30
+    synchronous_mode: quorum
+    listen reads
+        option httpchk GET /sync
+        server db1 10.0.0.1:5432 check port 8008
+        server db2 10.0.0.2:5432 check port 8008
+  passes: |
+    ttl: 30
+    synchronous_mode: quorum
+    listen reads
+        option httpchk GET /quorum
+        server db1 10.0.0.1:5432 check port 8008
+        server db2 10.0.0.2:5432 check port 8008
+dcs-single-endpoint:
+  fires: |
+    scope: orders
+    consul:
+      host: 10.0.0.9:8500
+  passes: |
+    scope: orders
+    consul:
+      host: 127.0.0.1:8500
+data-not-persistent:
+  fires: |
+    services:
+      db1:
+        environment:
+          PATRONI_NAME: db1
+          PATRONI_POSTGRESQL_DATA_DIR: /data/orders
+        volumes:
+          - db1:/var/lib/postgresql
+  passes: |
+    services:
+      db1:
+        environment:
+          PATRONI_NAME: db1
+          PATRONI_POSTGRESQL_DATA_DIR: /data/orders
+        volumes:
+          - db1:/data
+archiver-failing:
+  fires: |
+    ttl: 30
+    postgresql:
+      parameters:
+        archive_mode: "on"
+        archive_command: pgbackrest --stanza=orders archive-push %p
+    [collected]
+    archiver = failing
+  passes: |
+    ttl: 30
+    postgresql:
+      parameters:
+        archive_mode: "on"
+        archive_command: pgbackrest --stanza=orders archive-push %p
+    [collected]
+    archiver = working
+backup-missing:
+  fires: |
+    ttl: 30
+    postgresql:
+      parameters:
+        archive_mode: "off"
+        archive_command: pgbackrest --stanza=orders archive-push %p
+    [collected]
+    backups = 3
+  passes: |
+    ttl: 30
+    postgresql:
+      parameters:
+        archive_mode: "on"
+        archive_command: pgbackrest --stanza=orders archive-push %p
+    [collected]
+    backups = 3
+backup-config-mismatch:
+  fires: |
+    scope: orders
+    name: db1
+    restapi:
+      listen: 10.0.0.1:8008
+    bootstrap:
+      dcs:
+        ttl: 30
+    postgresql:
+      listen: 10.0.0.1:5432
+      data_dir: /srv/orders
+    [orders]
+    pg1-path=/var/lib/postgresql/17/main
+  passes: |
+    scope: orders
+    name: db1
+    restapi:
+      listen: 10.0.0.1:8008
+    bootstrap:
+      dcs:
+        ttl: 30
+    postgresql:
+      listen: 10.0.0.1:5432
+      data_dir: /srv/orders
+    [orders]
+    pg1-path=/srv/orders
+backup-on-member:
+  fires: |
+    [global]
+    repo1-path=/var/lib/pgbackrest
+  passes: |
+    [global]
+    repo1-host=10.0.0.41
+    repo1-path=/var/lib/pgbackrest
+durability-off:
+  fires: |
+    scope: orders
+    name: db1
+    restapi:
+      listen: 10.0.0.1:8008
+    bootstrap:
+      dcs:
+        ttl: 30
+    postgresql:
+      listen: 10.0.0.1:5432
+      data_dir: /srv/orders
+      parameters:
+        fsync: "off"
+  passes: |
+    scope: orders
+    name: db1
+    restapi:
+      listen: 10.0.0.1:8008
+    bootstrap:
+      dcs:
+        ttl: 30
+    postgresql:
+      listen: 10.0.0.1:5432
+      data_dir: /srv/orders
+      parameters:
+        fsync: "on"
+replica-stops-replay:
+  fires: |
+    scope: orders
+    name: db1
+    restapi:
+      listen: 10.0.0.1:8008
+    bootstrap:
+      dcs:
+        ttl: 30
+    postgresql:
+      listen: 10.0.0.1:5432
+      data_dir: /srv/orders
+      recovery_conf:
+        recovery_target: immediate
+  passes: |
+    scope: orders
+    name: db1
+    restapi:
+      listen: 10.0.0.1:8008
+    bootstrap:
+      dcs:
+        ttl: 30
+    postgresql:
+      listen: 10.0.0.1:5432
+      data_dir: /srv/orders
+      recovery_conf:
+        recovery_target_timeline: latest
+slot-abandoned:
+  fires: |
+    [collected]
+    leader_slots = 1
+    slot.reports = inactive 5120 MB extended
+  passes: |
+    [collected]
+    leader_slots = 1
+    slot.reports = active 0 MB reserved
+hba-absent:
+  fires: |
+    scope: orders
+    name: db1
+    restapi:
+      listen: 10.0.0.1:8008
+    bootstrap:
+      dcs:
+        ttl: 30
+    postgresql:
+      listen: 10.0.0.1:5432
+      data_dir: /srv/orders
+  passes: |
+    scope: orders
+    name: db1
+    restapi:
+      listen: 10.0.0.1:8008
+    bootstrap:
+      dcs:
+        ttl: 30
+    postgresql:
+      listen: 10.0.0.1:5432
+      data_dir: /srv/orders
+      pg_hba:
+      - host replication replicator 10.0.0.0/24 scram-sha-256
+standby-source-unsafe:
+  fires: |
+    scope: orders
+    name: db1
+    restapi:
+      listen: 10.0.0.1:8008
+    bootstrap:
+      dcs:
+        ttl: 30
+    postgresql:
+      listen: 10.0.0.1:5432
+      data_dir: /srv/orders
+    ---
+    scope: dr
+    name: dr1
+    bootstrap:
+      dcs:
+        standby_cluster:
+          host: 10.0.0.1
+  passes: |
+    scope: orders
+    name: db1
+    restapi:
+      listen: 10.0.0.1:8008
+    bootstrap:
+      dcs:
+        ttl: 30
+    postgresql:
+      listen: 10.0.0.1:5432
+      data_dir: /srv/orders
+    ---
+    scope: dr
+    name: dr1
+    bootstrap:
+      dcs:
+        standby_cluster:
+          host: 10.0.0.1,10.0.0.2,10.0.0.3
+config-rejected:
+  fires: |
+    ttl: 30
+    postgresql:
+      parameters:
+        max_connections: 20
+  passes: |
+    ttl: 30
+    postgresql:
+      parameters:
+        max_connections: 100
+vip-manager-mismatch:
+  fires: |
+    scope: orders
+    name: db1
+    restapi:
+      listen: 10.0.0.1:8008
+    bootstrap:
+      dcs:
+        ttl: 30
+    postgresql:
+      listen: 10.0.0.1:5432
+      data_dir: /srv/orders
+    ---
+    ip: 10.0.0.100
+    trigger-key: /service/pgcluster/leader
+    trigger-value: db1
+  passes: |
+    scope: orders
+    name: db1
+    restapi:
+      listen: 10.0.0.1:8008
+    bootstrap:
+      dcs:
+        ttl: 30
+    postgresql:
+      listen: 10.0.0.1:5432
+      data_dir: /srv/orders
+    ---
+    ip: 10.0.0.100
+    trigger-key: /service/orders/leader
+    trigger-value: db1
+pgbouncer-no-password:
+  fires: |
+    [pgbouncer]
+    listen_addr = *
+    auth_type = trust
+  passes: |
+    [pgbouncer]
+    listen_addr = *
+    auth_type = scram-sha-256

@@ -19,11 +19,12 @@ import dev.pghaadvisor.review.check.ConfigCheck;
 import dev.pghaadvisor.review.check.ConfigChecks;
 import dev.pghaadvisor.review.check.Severity;
 import dev.pghaadvisor.review.config.Versions;
+import dev.pghaadvisor.review.paste.Collected;
 import dev.pghaadvisor.review.paste.UnreadableInputException;
-import dev.pghaadvisor.review.paste.Upload;
 import dev.pghaadvisor.rules.RuleFileException;
 import dev.pghaadvisor.yaml.Nearest;
 import org.jspecify.annotations.Nullable;
+import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
@@ -38,7 +39,7 @@ final class ReviewCommand implements Callable<Integer> {
 	@Spec
 	private @Nullable CommandSpec spec;
 
-	@Parameters(paramLabel = "FILE_OR_FOLDER", arity = "1..*",
+	@Parameters(paramLabel = "FILE_OR_FOLDER", arity = "0..*",
 			description = "Config files, folders with them, or - for standard input.")
 	private List<Path> paths = List.of();
 
@@ -57,29 +58,61 @@ final class ReviewCommand implements Callable<Integer> {
 			description = "Such as patroni=4.0.7,etcd=3.5.16.")
 	private Map<String, String> versions = new HashMap<>();
 
+	@Option(names = "--patch", description = "Prints the fixes as a diff instead of the review. No file is changed.")
+	private boolean patch;
+
+	@Option(names = "--host", paramLabel = "NAME", description = "Limits --patch to one of the collected hosts.")
+	private String host = "";
+
+	@Option(names = "--collector", description = "Prints the script that collects a host's files.")
+	private boolean collector;
+
 	@Override
 	public Integer call() throws RuleFileException {
+		CommandLine command = Objects.requireNonNull(this.spec).commandLine();
+		if (this.collector) {
+			command.getOut().append(Collected.script()).flush();
+			return 0;
+		}
+		if (this.paths.isEmpty()) {
+			throw new CommandLine.ParameterException(command, "Missing required parameter: 'FILE_OR_FOLDER'");
+		}
+		if (this.patch ? this.format == AdviseCommand.Format.JSON : !this.host.isEmpty()) {
+			throw Refusal
+				.badInput(this.patch ? "--patch: Leave out either this option or --format. The JSON includes the patch."
+						: "--host: Add --patch.");
+		}
 		int least = leastSeverity();
 		List<String> ids = ConfigChecks.ALL.stream().map(ConfigCheck::id).toList();
 		this.ignored.stream().filter((id) -> !ids.contains(id)).findFirst().ifPresent((id) -> {
 			throw Refusal.badInput("--ignore: There is no check " + id + ". Did you mean " + Nearest.of(id, ids) + "?");
 		});
 		Review review;
+		ReviewFiles files;
+		// patch refuses paths that leave its folder.
+		boolean fromRoot = this.patch
+				&& this.paths.stream().anyMatch((path) -> path.isAbsolute() || path.toString().contains(".."));
 		try {
 			Versions stated = new Versions(this.versions);
-			List<Upload> uploads = ReviewFiles.read(this.paths);
-			review = Review.of(Advisor.withRules(null, Measurements.of(Map.of())), uploads, stated,
+			files = ReviewFiles.read(this.paths.stream()
+				.map((path) -> (fromRoot && !path.toString().equals("-")) ? path.toAbsolutePath().normalize() : path)
+				.toList());
+			review = Review.of(Advisor.withRules(null, Measurements.of(Map.of())), files.uploads(), stated,
 					Set.copyOf(this.ignored));
 		}
 		catch (UnreadableInputException ex) {
 			throw Refusal.badInput(String.valueOf(ex.getMessage()));
 		}
-		Objects.requireNonNull(this.spec)
-			.commandLine()
-			.getOut()
-			.println((this.format == AdviseCommand.Format.JSON)
-					? JsonMapper.shared().writerWithDefaultPrettyPrinter().writeValueAsString(ReviewDocument.of(review))
-					: review.markdown().strip());
+		if (this.patch) {
+			new ReviewPatch(review, files, this.host).print(command, fromRoot);
+		}
+		else {
+			review = review.alsoSkipping(files.skipped());
+			command.getOut()
+				.println((this.format == AdviseCommand.Format.JSON) ? JsonMapper.shared()
+					.writerWithDefaultPrettyPrinter()
+					.writeValueAsString(ReviewDocument.of(review)) : review.markdown().strip());
+		}
 		return review.findings().stream().anyMatch((one) -> one.severity().ordinal() <= least) ? 1 : 0;
 	}
 

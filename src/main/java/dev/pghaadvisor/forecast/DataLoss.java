@@ -3,6 +3,7 @@ package dev.pghaadvisor.forecast;
 import dev.pghaadvisor.plan.ClusterPlan;
 import dev.pghaadvisor.plan.settings.Synchronous;
 import dev.pghaadvisor.plan.settings.WriteLoad;
+import dev.pghaadvisor.questionnaire.Answers;
 import dev.pghaadvisor.text.Messages;
 
 /**
@@ -23,11 +24,15 @@ public record DataLoss(long bytes, double seconds, boolean rare) {
 	 */
 	public static DataLoss of(ClusterPlan plan) {
 		Synchronous mode = plan.unsafeSettings().isEmpty() ? plan.synchronous() : new Synchronous(false, 0);
+		return of(mode, plan.maximumLagOnFailover(), plan.patroni().ttl(), plan.advice().answers());
+	}
+
+	static DataLoss of(Synchronous mode, long maximumLag, int ttl, Answers answers) {
 		if (mode.strict()) {
 			return new DataLoss(0, 0, false);
 		}
-		long rate = plan.advice().answers().get(WriteLoad.CHOICE).peak() * MEGABYTE;
-		long bytes = plan.maximumLagOnFailover() + rate * plan.patroni().ttl();
+		long rate = answers.get(WriteLoad.CHOICE).peak() * MEGABYTE;
+		long bytes = maximumLag + rate * ttl;
 		return new DataLoss(bytes, (double) bytes / rate, mode.on());
 	}
 

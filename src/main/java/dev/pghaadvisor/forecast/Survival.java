@@ -20,18 +20,26 @@ public record Survival(ClusterPlan plan) {
 	/** Returns whether writes resume while these hosts stay down. */
 	public boolean survives(Collection<Host> failed) {
 		Shape shape = this.plan.shape();
-		Synchronous mode = this.plan.synchronous();
+
 		long databases = count(failed, Role.POSTGRESQL);
 		long candidates = databases
 				- ((shape.hasReportingReplica() && failed.contains(this.plan.reportingHost())) ? 1 : 0);
+		boolean reachable = shape.design() == Design.SIMPLE || !failed.containsAll(this.plan.with(Role.HAPROXY));
+		return reachable && hasLeader(shape, this.plan.synchronous(), databases, candidates, count(failed, Role.ETCD));
+	}
+
+	/**
+	 * Takes the numbers of failed database hosts, failover candidates and etcd members.
+	 */
+	static boolean hasLeader(Shape shape, Synchronous mode, long databases, long candidates, long etcd) {
 		// Failsafe mode keeps the leader as long as it reaches every other member.
 		boolean elects = databases == 0 || shape.hasExistingEtcd()
-				|| shape.nodes().etcdMembers() - count(failed, Role.ETCD) >= shape.nodes().quorum();
+				|| shape.nodes().etcdMembers() - etcd >= shape.nodes().quorum();
 		// Patroni promotes no replica if all that could have confirmed a commit failed
 		// with the leader.
 		boolean confirmed = !mode.on() || candidates <= mode.nodeCount();
-		boolean reachable = shape.design() == Design.SIMPLE || !failed.containsAll(this.plan.with(Role.HAPROXY));
-		return elects && confirmed && reachable && shape.candidates() - candidates >= (mode.strict() ? 2 : 1);
+
+		return elects && confirmed && shape.candidates() - candidates >= (mode.strict() ? 2 : 1);
 	}
 
 	/** The hosts whose failure alone can stop writes. */

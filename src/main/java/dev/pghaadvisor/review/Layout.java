@@ -27,13 +27,15 @@ import dev.pghaadvisor.rules.Design;
  *
  * @param hosts each host's roles by its name or address, database hosts first
  * @param vip the instance of the virtual IP for writes, if there is one
+ * @param managed the virtual IP of vip-manager, if that is used
  */
-record Layout(Map<String, Set<Role>> hosts, Optional<Proxy> proxy, Optional<VrrpInstance> vip, boolean proxied) {
+record Layout(Map<String, Set<Role>> hosts, Optional<Proxy> proxy, Optional<VrrpInstance> vip, boolean proxied,
+		Optional<String> managed) {
 
 	private static final int MOST_HOSTS = 16;
 
 	static Layout of(Setup setup) {
-		Optional<Proxy> proxy = setup.writes().stream().findFirst();
+		Optional<Proxy> proxy = setup.writes().stream().findFirst().filter((one) -> !setup.isPoolerTier(one));
 		Optional<VrrpInstance> vip = setup.writeVips().stream().findFirst();
 		Hosts hosts = new Hosts();
 		setup.members().forEach((member) -> hosts.add(member.name(), member.address(), Role.POSTGRESQL));
@@ -74,19 +76,24 @@ record Layout(Map<String, Set<Role>> hosts, Optional<Proxy> proxy, Optional<Vrrp
 			.stream()
 			.filter((roles) -> roles.contains(proxied ? Role.HAPROXY : Role.POSTGRESQL))
 			.forEach((roles) -> roles.add(Role.KEEPALIVED)));
-		return new Layout(hosts.roles, proxy, vip, proxied);
+		return new Layout(hosts.roles, proxy, vip, proxied,
+				setup.companions().vipManagers().stream().map((manager) -> manager.ip().text()).findFirst());
 	}
 
 	/** The design, or empty if no file shows an entry point. */
 	Optional<Design> design() {
-		return this.proxied ? Optional.of(Design.FULL) : this.vip.map((one) -> Design.SIMPLE);
+		return this.proxied ? Optional.of(Design.FULL) : Optional.of(Design.SIMPLE).filter((simple) -> hasVip());
 	}
 
-	/** The nodes for a forecast, which assumes that the leader has a replica. */
-	Nodes nodes() {
+	boolean hasVip() {
+		return this.vip.isPresent() || this.managed.isPresent();
+	}
+
+	/** The nodes for a forecast, with at least this many database hosts. */
+	Nodes nodes(int least) {
 		long databases = this.hosts.values().stream().filter((roles) -> roles.contains(Role.POSTGRESQL)).count();
 		List<Set<Role>> all = new ArrayList<>(this.hosts.values());
-		all.addAll(Collections.nCopies((int) Math.max(0, 2 - databases), Set.of(Role.POSTGRESQL)));
+		all.addAll(Collections.nCopies((int) Math.max(0, least - databases), Set.of(Role.POSTGRESQL)));
 		return new Nodes(all);
 	}
 
@@ -97,12 +104,11 @@ record Layout(Map<String, Set<Role>> hosts, Optional<Proxy> proxy, Optional<Vrrp
 			.map((host) -> new ReportView.Machine(host.getKey(), "", host.getValue().stream().map(Role::id).toList(),
 					""))
 			.toList();
-		String address = this.vip.stream()
-			.flatMap((one) -> one.vips().stream())
+		String address = Stream.concat(this.vip.stream().flatMap((one) -> one.vips().stream()), this.managed.stream())
 			.filter((one) -> Address.of(one).isIp())
 			.findFirst()
 			.orElse("");
-		String entry = this.vip.isPresent() ? ("virtual IP " + address).strip() : this.proxied ? "list of hosts" : "?";
+		String entry = hasVip() ? ("virtual IP " + address).strip() : this.proxied ? "list of hosts" : "?";
 		return Optional.of(Drawing.of(machines, entry))
 			.filter((drawing) -> drawing.tiers().stream().anyMatch(Drawing.Tier::databases));
 	}

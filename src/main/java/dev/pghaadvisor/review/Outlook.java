@@ -1,7 +1,6 @@
 package dev.pghaadvisor.review;
 
-import java.util.Objects;
-import java.util.Set;
+import java.util.List;
 
 import dev.pghaadvisor.forecast.ClusterFacts;
 import dev.pghaadvisor.forecast.Forecast;
@@ -18,29 +17,39 @@ import dev.pghaadvisor.text.Message;
  */
 public record Outlook(Message leaderFailure, Message dataLoss, Message switchover, Message quorumLoss) {
 
-	/** With these findings, writes don't follow a new leader. */
-	private static final Set<String> STRANDED = Set.of("cluster-paused", "no-failover-candidate", "haproxy-role-blind",
-			"haproxy-check-cannot-pass", "vip-not-tied-to-leader", "vip-unreachable");
+	static Outlook of(Assessment cluster) {
+		Outlook calculated = of(cluster.prediction(), cluster.found("sync-not-effective").isEmpty(),
+				cluster.waitsAtOnce());
+		FailoverAnswer failover = new FailoverAnswer(cluster);
+		Message stranded = Message.of("outlook.stranded");
+		return new Outlook(failover.obstacle().isPresent() ? stranded : calculated.leaderFailure,
+				new SafetyAnswers(cluster).unboundedLoss().isPresent() ? Message.of("outlook.unbounded-loss")
+						: calculated.dataLoss,
+				failover.stranded().isPresent() ? stranded : calculated.switchover, calculated.quorumLoss);
+	}
 
 	/**
+	 * @param effective whether synchronous mode works, if it is on
 	 * @param waitsAtOnce whether replicas are known to have synchronous_standby_names
 	 * before they are promoted
 	 */
-	static Outlook of(Prediction prediction, Set<String> found, boolean waitsAtOnce) {
+	static Outlook of(Prediction prediction, boolean effective, boolean waitsAtOnce) {
 		ClusterFacts facts = prediction.facts();
-		Message unknown = Message.of("outlook.unknown");
-		Message stranded = found.stream().anyMatch(STRANDED::contains) ? Message.of("outlook.stranded") : null;
 		if (facts == null) {
-			return new Outlook(Objects.requireNonNullElse(stranded, unknown), unknown, unknown, unknown);
+			Message unknown = Message.of("outlook.unknown");
+			return new Outlook(unknown, unknown, unknown, unknown);
 		}
 		String strict = waitsAtOnce ? "outlook.none" : "outlook.strict-gap";
-		Message loss = (facts.synchronous().on() && !found.contains("sync-not-effective"))
+		Message loss = (facts.synchronous().on() && effective)
 				? Message.of(facts.synchronous().strict() ? strict : "outlook.no-loss") : Message.of("outlook.loss",
 						Math.max(0, prediction.maximumLag()) / (double) (1 << 20), facts.patroni().corrected().ttl());
-		Message switchover = (stranded != null && !found.contains("cluster-paused")) ? stranded
-				: outage(prediction, Scenario.SWITCHOVER);
-		return new Outlook(Objects.requireNonNullElse(stranded, outage(prediction, Scenario.LEADER_POWEROFF)), loss,
-				switchover, outage(prediction, Scenario.ETCD_QUORUM_LOSS));
+		return new Outlook(outage(prediction, Scenario.LEADER_POWEROFF), loss, outage(prediction, Scenario.SWITCHOVER),
+				outage(prediction, Scenario.ETCD_QUORUM_LOSS));
+	}
+
+	/** The figures, in the order of {@link Review#labels}. */
+	public List<Message> figures() {
+		return List.of(this.leaderFailure, this.dataLoss, this.switchover, this.quorumLoss);
 	}
 
 	private static Message outage(Prediction prediction, Scenario scenario) {

@@ -1,10 +1,12 @@
 package dev.pghaadvisor.review;
 
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 
 import dev.pghaadvisor.forecast.ClusterFacts;
 import dev.pghaadvisor.forecast.Forecast;
@@ -17,6 +19,7 @@ import dev.pghaadvisor.plan.settings.PatroniTimers;
 import dev.pghaadvisor.plan.settings.Synchronous;
 import dev.pghaadvisor.plan.shape.AddOns;
 import dev.pghaadvisor.plan.shape.ClientAccess;
+import dev.pghaadvisor.plan.shape.Nodes;
 import dev.pghaadvisor.plan.shape.Placement;
 import dev.pghaadvisor.plan.shape.Platform;
 import dev.pghaadvisor.plan.shape.Shape;
@@ -24,6 +27,7 @@ import dev.pghaadvisor.review.config.Directive;
 import dev.pghaadvisor.review.config.Proxy;
 import dev.pghaadvisor.review.config.Setup;
 import dev.pghaadvisor.review.config.Shared;
+import dev.pghaadvisor.review.config.Topic;
 import dev.pghaadvisor.review.config.VrrpInstance;
 import dev.pghaadvisor.review.paste.Line;
 import dev.pghaadvisor.rules.Design;
@@ -60,8 +64,13 @@ public record Prediction(@Nullable ClusterFacts facts, long maximumLag, List<Bas
 					"inter %dms fall %d rise %d".formatted(haproxy.interMs(), haproxy.fall(), haproxy.rise()), line,
 					true));
 		}
-		else if (layout.proxied()) {
+		else if (layout.proxied() || setup.companions().unread().contains(Topic.HAPROXY)
+				|| (!setup.haproxy().isEmpty() && !layout.hasVip())) {
 			basis.add(Basis.of("HAProxy", "", Line.NONE, false));
+		}
+		if (!layout.hasVip()
+				&& !Collections.disjoint(setup.companions().unread(), Set.of(Topic.KEEPALIVED, Topic.VIP_MANAGER))) {
+			basis.add(Basis.of("VIP", "", Line.NONE, false));
 		}
 		KeepalivedTimers keepalived = layout.vip()
 			.map(Prediction::timers)
@@ -76,19 +85,23 @@ public record Prediction(@Nullable ClusterFacts facts, long maximumLag, List<Bas
 		if (basis.stream().anyMatch((one) -> one.origin() == Basis.Origin.UNKNOWN)) {
 			return new Prediction(null, shared.maximumLag(), basis);
 		}
-		// The platform only stands for etcd's API, whose keys expire differently.
+
 		boolean v2 = setup.patroni().stream().anyMatch((file) -> file.at("etcd").isSet());
-		Shape shape = new Shape(layout.nodes(),
-				layout.vip().isPresent() ? ClientAccess.KEEPALIVED : ClientAccess.MULTI_HOST,
-				v2 ? Platform.DEBIAN_12 : Platform.DEBIAN_13, Placement.TOGETHER,
-				new AddOns(AddOns.Pooler.NONE, AddOns.Backups.NONE, false,
-						setup.members().stream().anyMatch((member) -> !member.promotable())));
+		Shape shape = shape(layout.nodes((setup.size() > 0) ? 2 : 3), layout.vip().isPresent(), v2,
+				setup.members().stream().anyMatch((member) -> !member.promotable()));
 		boolean on = shared.isSynchronous();
 		Synchronous synchronous = new Synchronous(on,
 				on ? (shared.at("synchronous_node_count").number(1) > 1 ? 2 : 1) : 0,
 				on && shared.at("synchronous_mode_strict").isOn(), shared.isQuorum());
 		return new Prediction(new ClusterFacts(shape, timers, synchronous, shared.at("failsafe_mode").isOn(),
 				keepalived, haproxy, Probes.USUAL, replicationTimeout(shared)), shared.maximumLag(), basis);
+	}
+
+	/** The platform only stands for etcd's API, whose keys expire differently. */
+	static Shape shape(Nodes nodes, boolean vip, boolean etcdV2, boolean reporting) {
+		return new Shape(nodes, vip ? ClientAccess.KEEPALIVED : ClientAccess.MULTI_HOST,
+				etcdV2 ? Platform.DEBIAN_12 : Platform.DEBIAN_13, Placement.TOGETHER,
+				new AddOns(AddOns.Pooler.NONE, AddOns.Backups.NONE, false, reporting));
 	}
 
 	private static KeepalivedTimers timers(VrrpInstance vip) {

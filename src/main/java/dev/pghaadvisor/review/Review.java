@@ -1,27 +1,28 @@
 package dev.pghaadvisor.review;
 
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 import dev.pghaadvisor.advice.Advisor;
-import dev.pghaadvisor.component.patroni.StrictMode;
 import dev.pghaadvisor.forecast.ClusterFacts;
+import dev.pghaadvisor.forecast.ExistingCluster;
 import dev.pghaadvisor.plan.ClusterPlan;
 import dev.pghaadvisor.plan.shape.Footprint;
 import dev.pghaadvisor.questionnaire.Questionnaire;
 import dev.pghaadvisor.report.Drawing;
-import dev.pghaadvisor.review.check.ConfigChecks;
 import dev.pghaadvisor.review.check.Need;
 import dev.pghaadvisor.review.check.Verdict;
-import dev.pghaadvisor.review.config.RestPath;
 import dev.pghaadvisor.review.config.Setup;
 import dev.pghaadvisor.review.config.SetupReader;
 import dev.pghaadvisor.review.config.Versions;
+import dev.pghaadvisor.review.paste.Collected;
+import dev.pghaadvisor.review.paste.Passage;
 import dev.pghaadvisor.review.paste.UnreadableInputException;
 import dev.pghaadvisor.review.paste.Upload;
 import dev.pghaadvisor.rules.Design;
@@ -37,15 +38,26 @@ import org.jspecify.annotations.Nullable;
  * @param design the design, or null if no file shows an entry point
  * @param verdicts every check that wasn't ignored, the worst findings first
  * @param files the files that were understood
- * @param notes what was skipped, and what the result assumes
+ * @param notes what the result assumes
+ * @param skipped the parts that weren't read
+ * @param clusters the four answers for each cluster. The forecast is for the first
+ * @param existing what the wizard needs to know about that cluster, or null without a
+ * forecast
  * @param ours the outlook with the generated files for the same answers
  * @param answers the wizard's answers that the files reveal
  */
 public record Review(@Nullable Design design, @Nullable Drawing drawing, List<Verdict> verdicts,
 		List<SetupReader.Recognised> files, List<Message> notes, Prediction prediction, Outlook outlook,
-		@Nullable Outlook ours, Map<String, String> answers) {
+		@Nullable Outlook ours, Map<String, String> answers, List<Message> skipped, List<Cluster> clusters, Patch patch,
+		@Nullable ExistingCluster existing) {
 
 	private static final int FIRST = 3;
+
+	/**
+	 * @param name the scope, or empty
+	 */
+	public record Cluster(String name, Message dcs, List<Answer> answers) {
+	}
 
 	/**
 	 * Reviews the uploads.
@@ -53,44 +65,55 @@ public record Review(@Nullable Design design, @Nullable Drawing drawing, List<Ve
 	 * @throws UnreadableInputException if no file can be reviewed, or a limit is exceeded
 	 */
 	public static Review of(Advisor advisor, List<Upload> uploads, Versions versions, Set<String> ignored) {
-		SetupReader reader = new SetupReader(uploads);
+		List<Upload> files = Collected.unpack(uploads);
+		Reading reading = Reading.of(files, versions, List.of());
+		SetupReader reader = reading.reader();
 		if (reader.recognised().isEmpty()) {
 			throw new UnreadableInputException(
 					reader.notes().isEmpty() ? List.of(Message.of("refusal.empty")) : reader.notes(), false);
 		}
-		Setup setup = reader.setup(versions);
-		List<Verdict> all = ConfigChecks.ALL.stream().map((check) -> check.run(setup)).toList();
-		Layout layout = Layout.of(setup);
-		Prediction prediction = Prediction.of(setup, layout);
-		Map<String, String> answers = answers(setup, layout, advisor.questionnaire());
-		return new Review(layout.design().orElse(null), layout.drawing().orElse(null),
-				all.stream()
-					.filter((one) -> !ignored.contains(one.check().id()))
-					.sorted(Comparator.comparing(Verdict::severity))
-					.toList(),
-				reader.recognised(), notes(reader, setup, layout), prediction,
-				Outlook.of(prediction, found(all), waitsAtOnce(setup)), ours(advisor, answers, layout), answers);
-	}
-
-	/**
-	 * The review doesn't read postgresql.base.conf, so it only recognises our callback.
-	 */
-	private static boolean waitsAtOnce(Setup setup) {
-		return !setup.patroni().isEmpty() && setup.patroni()
+		Assessment first = reading.first();
+		Layout layout = first.layout();
+		Map<String, String> answers = answers(first, advisor.questionnaire());
+		List<Verdict> verdicts = reading.verdicts()
 			.stream()
-			.allMatch((file) -> setup.postgresql(file, "callbacks/on_start").word().startsWith(StrictMode.CALLBACK));
+			.filter((one) -> !ignored.contains(one.check().id()))
+			.toList();
+		Patch patch = new Patcher(files, versions, reading).patch(verdicts.stream().filter(Verdict::isFound).toList());
+		return new Review(layout.design().orElse(null), layout.drawing().orElse(null), verdicts, reader.recognised(),
+				notes(first, patch), first.prediction(), Outlook.of(first), ours(advisor, answers, layout), answers,
+				reader.notes(),
+				reading.clusters()
+					.stream()
+					.map((one) -> new Cluster(one.setup().scope(), one.dcs(), one.answers()))
+					.toList(),
+				patch, Fit.facts(first));
 	}
 
-	private static Set<String> found(List<Verdict> verdicts) {
-		return verdicts.stream().filter(Verdict::isFound).map((one) -> one.check().id()).collect(Collectors.toSet());
-	}
-
-	private static List<Message> notes(SetupReader reader, Setup setup, Layout layout) {
-		List<Message> notes = new ArrayList<>(reader.notes());
+	private static List<Message> notes(Assessment cluster, Patch patch) {
+		Setup setup = cluster.setup();
+		boolean forecast = cluster.prediction().facts() != null;
+		List<Message> notes = new ArrayList<>();
+		if (!setup.neighbours().isEmpty()) {
+			notes.add(Message.of("note.clusters", setup.neighbours().size() + 1));
+		}
+		setup.otherDcs().ifPresent((dcs) -> notes.add(Message.of("note.other-dcs", dcs)));
+		if (forecast && setup.size() == 0 && setup.members().size() < 3) {
+			notes.add(Message.of("note.size"));
+		}
+		if (forecast && cluster.layout().managed().isPresent()) {
+			notes.add(Message.of("note.vip-manager"));
+		}
+		if (!setup.companions().of(Passage.Kind.STATE).isEmpty()) {
+			notes.add(Message.of("note.collected"));
+		}
+		if (!patch.complete()) {
+			notes.add(Message.of("note.no-patch"));
+		}
 		if (setup.shared().root().isSet() && !setup.shared().live()) {
 			notes.add(Message.of("note.as-installed"));
 		}
-		if (setup.shared().whole() && layout.design().isEmpty()) {
+		if (forecast && cluster.layout().design().isEmpty()) {
 			notes.add(Message.of("note.no-entry"));
 		}
 		if (setup.isDemo()) {
@@ -99,7 +122,8 @@ public record Review(@Nullable Design design, @Nullable Drawing drawing, List<Ve
 		return notes;
 	}
 
-	private static Map<String, String> answers(Setup setup, Layout layout, Questionnaire questionnaire) {
+	private static Map<String, String> answers(Assessment cluster, Questionnaire questionnaire) {
+		Setup setup = cluster.setup();
 		Map<String, String> answers = new TreeMap<>();
 		if (setup.shared().knows("synchronous_mode")) {
 			answers.put("rpo", setup.shared().isSynchronous() ? "zero" : "seconds");
@@ -113,16 +137,13 @@ public record Review(@Nullable Design design, @Nullable Drawing drawing, List<Ve
 		if (setup.shared().at("ttl").isSet() && setup.timers().ttl() <= 20) {
 			answers.put("rto", "45s");
 		}
-		if (setup.haproxy()
-			.stream()
-			.flatMap((file) -> file.databases().stream())
-			.anyMatch((proxy) -> proxy.checksHttp() && proxy.path() == RestPath.REPLICA)) {
+		if (cluster.servesReads()) {
 			answers.put("read-scaling", "now");
 		}
 		if (!setup.pgbouncer().isEmpty()) {
 			answers.put("routing", "pooling");
 		}
-		layout.vip().ifPresent((vip) -> answers.put("network", "same-l2"));
+		cluster.layout().vip().ifPresent((vip) -> answers.put("network", "same-l2"));
 		// A custom rules folder can lack a question or an option.
 		answers.entrySet()
 			.removeIf((one) -> !questionnaire.asks(one.getKey())
@@ -134,8 +155,18 @@ public record Review(@Nullable Design design, @Nullable Drawing drawing, List<Ve
 	private static @Nullable Outlook ours(Advisor advisor, Map<String, String> answers, Layout layout) {
 		Map<String, String> built = Map.of("size", (layout.proxied() ? Footprint.FULL_3 : Footprint.SIMPLE_3).id());
 		ClusterPlan plan = advisor.consult(answers, built).plan();
-		return (plan != null) ? Outlook
-			.of(new Prediction(ClusterFacts.of(plan), plan.maximumLagOnFailover(), List.of()), Set.of(), true) : null;
+		return (plan != null)
+				? Outlook.of(new Prediction(ClusterFacts.of(plan), plan.maximumLagOnFailover(), List.of()), true, true)
+				: null;
+	}
+
+	/** Also lists the files of a folder that weren't sent to the review. */
+	public Review alsoSkipping(List<String> names) {
+		return names.isEmpty() ? this : new Review(this.design, this.drawing, this.verdicts, this.files, this.notes,
+				this.prediction, this.outlook, this.ours, this.answers,
+				Stream.concat(this.skipped.stream(), Stream.of(Message.of("note.folder", String.join(", ", names))))
+					.toList(),
+				this.clusters, this.patch, this.existing);
 	}
 
 	public Message headline() {
@@ -145,7 +176,27 @@ public record Review(@Nullable Design design, @Nullable Drawing drawing, List<Ve
 	public Message tally() {
 		long passed = passed().size();
 		return Message.of("headline.tally", findings().size(), passed,
-				this.verdicts.size() - passed - findings().size());
+				this.verdicts.stream().filter((one) -> !one.missing().isEmpty()).count());
+	}
+
+	/** What each of an outlook's figures means. */
+	public List<Message> labels() {
+		return List.of(Message.of("outlook.of.leader"), Message.of("outlook.of.loss"),
+				Message.of("outlook.of.switchover"), Message.of("outlook.of.quorum", this.clusters.get(0).dcs()));
+	}
+
+	public Patch.@Nullable Fix fix(Verdict finding) {
+		return this.patch.fixes().get(finding.check().id());
+	}
+
+	/** The figures that a fix changes, before and after. */
+	public List<Message> effects(Patch.Fix fix) {
+		List<Message> before = this.outlook.figures();
+		List<Message> after = fix.outlook().figures();
+		return IntStream.range(0, before.size())
+			.filter((row) -> !before.get(row).equals(after.get(row)))
+			.mapToObj((row) -> Message.of("outlook.changes", labels().get(row), before.get(row), after.get(row)))
+			.toList();
 	}
 
 	public List<Verdict> findings() {

@@ -3,6 +3,7 @@ package dev.pghaadvisor.review;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.stream.Stream;
 
 import dev.pghaadvisor.forecast.Forecast;
 import dev.pghaadvisor.forecast.Scenario;
@@ -18,10 +19,14 @@ import org.jspecify.annotations.Nullable;
  * @param design simple or full, or null if no file shows an entry point
  * @param unknown the checks that can't tell
  * @param forecast null if a setting that it needs is unknown
+ * @param clusters the four answers for each cluster
+ * @param patch all fixes as one unified diff, or empty
+ * @param notApplicable the checks of things that the cluster lacks
  */
 public record ReviewDocument(@Nullable String design, List<ReviewFinding> findings, List<ReviewUnknown> unknown,
 		List<String> passed, @Nullable ReviewForecast forecast, List<SetupReader.Recognised> files, List<String> notes,
-		Map<String, String> answers) {
+		Map<String, String> answers, List<ReviewCluster> clusters, List<ReviewFix> fixes, String patch,
+		List<String> notApplicable) {
 
 	public static ReviewDocument of(Review review) {
 		return new ReviewDocument((review.design() != null) ? review.design().id() : null,
@@ -41,7 +46,47 @@ public record ReviewDocument(@Nullable String design, List<ReviewFinding> findin
 					.of(Scenario.LEADER_POWEROFF)
 					.map((lost) -> ReviewForecast.of(review, lost))
 					.orElse(null),
-				review.files(), review.notes().stream().map(Message::english).toList(), review.answers());
+				review.files(),
+				Stream.concat(review.skipped().stream(), review.notes().stream()).map(Message::english).toList(),
+				review.answers(),
+				review.clusters()
+					.stream()
+					.map((one) -> new ReviewCluster(one.name(), one.answers().stream().map(ReviewAnswer::of).toList()))
+					.toList(),
+				review.patch()
+					.fixes()
+					.entrySet()
+					.stream()
+					.map((one) -> new ReviewFix(one.getKey(), one.getValue().diff(), one.getValue().commands(),
+							review.effects(one.getValue()).stream().map(Message::english).toList()))
+					.toList(),
+				review.patch().text((file) -> true),
+				review.verdicts().stream().filter((one) -> !one.applies()).map((one) -> one.check().id()).toList());
+	}
+
+	/** A cluster by its scope, which is empty if no file states it. */
+	public record ReviewCluster(String name, List<ReviewAnswer> questions) {
+	}
+
+	/**
+	 * @param question failover, commit-loss, restore or stranger
+	 * @param answer yes, no or unknown
+	 */
+	public record ReviewAnswer(String question, String answer, String reason, List<String> conditions) {
+
+		static ReviewAnswer of(Answer answer) {
+			return new ReviewAnswer(answer.question().id(), answer.reply().id(), answer.reason().english(),
+					answer.conditions().stream().map(Message::english).toList());
+		}
+
+	}
+
+	/**
+	 * A fix that passed a second review.
+	 *
+	 * @param effects the figures of the forecast that change
+	 */
+	public record ReviewFix(String check, String diff, List<String> commands, List<String> effects) {
 	}
 
 	/** One place where a check fired. */

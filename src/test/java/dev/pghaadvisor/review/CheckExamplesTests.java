@@ -103,7 +103,7 @@ class CheckExamplesTests {
 	void aMissingFileIsNeverAPass() {
 		Review review = Reviews.of("[pgbouncer]\nserver_login_retry = 1\n[databases]\n");
 		assertThat(review.passed()).extracting((one) -> one.check().id())
-			.containsExactlyInAnyOrder("pgbouncer-login-retry", "pgbouncer-fixed-host");
+			.containsExactlyInAnyOrder("pgbouncer-login-retry", "pgbouncer-fixed-host", "pgbouncer-no-password");
 		assertThat(review.prediction().facts()).isNull();
 		assertThat(review.outlook().leaderFailure()).hasToString("can’t forecast");
 	}

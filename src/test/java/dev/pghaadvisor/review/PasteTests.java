@@ -89,6 +89,7 @@ class PasteTests {
 			"scope: a\netcd3:\n  url: http://root:%s@10.0.0.1:2379\n",
 			"ttl: 30\npostgresql:\n  pg_hba:\n  - host all all all ldap ldapbindpasswd=%s\n",
 			"ttl: 30\npostgresql:\n  parameters:\n    archive_mode: on\n    archive_command: PGPASSWORD=%s true && cp a b\n",
+			"archive_mode = on\narchive_command = 'cp a b && upload %s'\n",
 			"vrrp_script s {\nscript \"curl -s -u admin:%s http://a:8008/primary | grep 200\"\n}\nvrrp_instance v {\ntrack_script {\ns\n}\n}\n",
 			"listen db\noption httpchk GET /health HTTP/1.1\\r\\nAuthorization:\\ Basic\\ %s\nserver a a:5432 check port 8008\nserver b b:5432 check port 8008\n",
 			"scope: a\npostgresql:\n  connect_address: 10.0.0.1:5432\n[databases]\na = host=10.0.0.1,10.0.0.2 password=%s\n",
@@ -105,6 +106,9 @@ class PasteTests {
 		List<String> pastes = new ArrayList<>(
 				ConfigChecks.ALL.stream().map((check) -> CheckExample.of(check).fires()).toList());
 		pastes.add(PASTE);
+		pastes.addAll(Collections.nCopies(10, OtherFilesTests.COMPOSE));
+		pastes.addAll(Collections.nCopies(5,
+				"==> db1:/pg_hba.conf <==\n<3 lines hidden>\nhost all all ::/0 trust\n==> db1: pg_settings <==\nfsync = 'off' # a\nPATRONI_NAME=\"a\"\nVIP_TRIGGER_KEY=/a\n"));
 		List<String> noise = List.of("", " ", "\n", "\t", "{", "}", "\"", "'", ":", "#", "-1", "0",
 				"99999999999999999999", "&a ", "*a", "[", "=", "|", "...", ",", "/", "\u2028");
 		int reviewed = 0;
@@ -152,7 +156,9 @@ class PasteTests {
 			"ttl: 30\npostgresql:\n  pg_hba:\n|  - host replication u# 10.0.0.0/24 trust\n",
 			"scope: a\n|misspelt_key_#: 1\n",
 			"global_defs {\n}\n|vrrp_instance v# {\nvirtual_ipaddress {\n10.0.0.9\n}\n}\n",
-			"Member\tRole\tState\n|m#\tReplica\trunning\n", "[databases]\n|d# = host=10.0.0.1\n" })
+			"Member\tRole\tState\n|m#\tReplica\trunning\n", "local all all peer\n|host all u# 10.0.0.0/24 trust\n",
+			"[global]\n|pg1-path=/#\n[s#]\n", "fsync = off\n|a# = 1\n",
+			"services:\n  a:\n    environment:\n|      PATRONI_ETCD_A#: b\n", "[databases]\n|d# = host=10.0.0.1\n" })
 	void tenTimesTheInputCostsAboutTenTimesAsMuch(String pattern) {
 		assertThat(nanoseconds(pattern, 1_900_000)).isLessThan(30 * nanoseconds(pattern, 190_000));
 	}

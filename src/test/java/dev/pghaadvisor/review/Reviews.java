@@ -7,6 +7,8 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 
 import dev.pghaadvisor.advice.Advisor;
 import dev.pghaadvisor.forecast.evidence.Measurements;
@@ -19,6 +21,41 @@ import tools.jackson.databind.json.JsonMapper;
 public final class Reviews {
 
 	public static final Advisor ADVISOR = new Advisor(RuleBook.bundled(), Measurements.of(Map.of()));
+
+	/** A member's file that works, with weak defaults. */
+	static final String PATRONI = """
+			scope: orders
+			name: db1
+			restapi:
+			  listen: 0.0.0.0:8008
+			  connect_address: 10.4.0.1:8008
+			etcd3:
+			  hosts: 10.4.0.1:2379,10.4.0.2:2379,10.4.0.3:2379
+			bootstrap:
+			  dcs:
+			    ttl: 30
+			    postgresql:
+			      parameters:
+			        wal_level: replica
+			postgresql:
+			  listen: 0.0.0.0:5432
+			  connect_address: 10.4.0.1:5432
+			  data_dir: /srv/pg
+			  authentication:
+			    replication: {username: repl, password: Zq7wXk93}
+			  pg_hba:
+			  - host replication repl 10.4.0.0/24 scram-sha-256
+			""";
+
+	static final String HAPROXY = """
+			listen writes
+			  bind :5000
+			  option httpchk GET /primary
+			  default-server inter 1s fall 2 rise 1 on-marked-down shutdown-sessions
+			  server db1 10.4.0.1:5432 check port 8008
+			  server db2 10.4.0.2:5432 check port 8008
+			  server db3 10.4.0.3:5432 check port 8008
+			""";
 
 	private Reviews() {
 	}
@@ -47,6 +84,22 @@ public final class Reviews {
 	/** Everything that a review shows. */
 	public static String output(Review review) {
 		return JsonMapper.shared().writeValueAsString(ReviewDocument.of(review)) + review.markdown() + review.drawing();
+	}
+
+	/** The same file for three members. */
+	static String members(String file) {
+		return IntStream.rangeClosed(1, 3)
+			.mapToObj((member) -> file.replace("name: db1", "name: db" + member)
+				.replace("address: 10.4.0.1", "address: 10.4.0." + member))
+			.collect(Collectors.joining());
+	}
+
+	static String withShared(String... settings) {
+		return PATRONI.replace("ttl: 30", "ttl: 30\n    " + String.join("\n    ", settings));
+	}
+
+	static String withParameters(String... parameters) {
+		return PATRONI.replace("wal_level: replica", String.join("\n        ", parameters));
 	}
 
 }

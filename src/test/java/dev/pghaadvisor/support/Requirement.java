@@ -40,7 +40,7 @@ public enum Requirement {
 	LAB(true, new Tool("debootstrap", "debootstrap"), new Tool("systemd-nspawn", "systemd-container"),
 			new Tool("ip", "iproute2"), new Tool("nft", "nftables"), new Tool("nsenter", "util-linux"),
 			new Tool("openssl", "openssl"), new Tool("unzip", "unzip"), new Tool("apt-ftparchive", "apt-utils"),
-			new Tool("mkfs.ext4", "e2fsprogs")),
+			new Tool("mkfs.ext4", "e2fsprogs"), new Tool("patch", "patch")),
 
 	/** The interpreter for the host programs' unit tests. */
 	PYTHON(false, new Tool("python3", "python3")),

@@ -25,7 +25,8 @@ class ReviewIT extends BrowserTest {
 		page.navigate("/review");
 		page.locator("#paste").fill(PASTE);
 		String more = "[databases]\na = host=db password='%1$s x'\n[pgbouncer]\n; admin has %1$s\nlisten stats\n stats auth admin:%1$s\nvrrp_instance b {\nauth_pass %1$s\n}\n"
-				+ "scope: orders\nrestapi: {authentication: {username: a, password: %1$s}}\nctl:\n  password: |\n    %1$s\n  auth: a:%1$s\nPATRONI_SUPERUSER_PASSWORD=%1$s\n";
+				+ "scope: orders\nrestapi: {authentication: {username: a, password: %1$s}}\nctl:\n  password: |\n    %1$s\n  auth: a:%1$s\nPATRONI_SUPERUSER_PASSWORD=%1$s\n"
+				+ "PATRONI_REWIND_PASSWORD=postgres\n[global]\nrepo1-s3-key=%1$s\nservices:\n  a:\n    environment:\n    - AWS_SECRET_ACCESS_KEY=%1$s\n    - \"PGPASSWORD_ADMIN=%1$s\"\n";
 		page.locator("#files")
 			.setInputFiles(
 					new FilePayload("more.txt", "text/plain", more.formatted(SECRET).getBytes(StandardCharsets.UTF_8)));
@@ -40,7 +41,7 @@ class ReviewIT extends BrowserTest {
 		page.getByText("Review the files").click();
 		page.locator("#verdict").waitFor();
 		assertThat(page.locator("main").textContent()).contains("The virtual IP stays on a failed service",
-				"more.txt, line");
+				"more.txt, line", "A password is easy to guess");
 	}
 
 	@Test

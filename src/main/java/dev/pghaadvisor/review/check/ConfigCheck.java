@@ -18,7 +18,13 @@ public record ConfigCheck(String id, Severity severity, Remedy remedy, String so
 
 	public Verdict run(Setup setup) {
 		Verdict verdict = new Verdict(this);
-		this.test.accept(setup, verdict);
+		if (!Coverage.applies(this.id, setup)) {
+			verdict.skip();
+		}
+		else if (verdict.given(!Coverage.isOverridden(this.id, setup), Need.UNREAD)) {
+			this.test.accept(setup, verdict);
+			verdict.given(!setup.companions().unread().contains(Coverage.topic(this.id)), Need.UNREAD);
+		}
 		return verdict;
 	}
 

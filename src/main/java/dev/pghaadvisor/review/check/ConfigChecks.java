@@ -4,12 +4,13 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** All checks. Among findings of one severity, earlier checks are shown first. */
+/** All checks. {@link Ranking} orders their findings. */
 public final class ConfigChecks {
 
 	public static final List<ConfigCheck> ALL = Stream
 		.of(StateChecks.ALL, PlacementChecks.ALL, HaproxyChecks.ALL, KeepalivedChecks.ALL, MemberChecks.ALL,
-				EtcdChecks.ALL, FailoverChecks.ALL, PostgresChecks.ALL, PgBouncerChecks.ALL)
+				EtcdChecks.ALL, FailoverChecks.ALL, BackupChecks.ALL, PostgresChecks.ALL, AccessChecks.ALL,
+				StandbyChecks.ALL, ValueChecks.ALL, VipManagerChecks.ALL, PgBouncerChecks.ALL)
 		.flatMap(List::stream)
 		.toList();
 

@@ -5,7 +5,6 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
-import java.util.stream.Stream;
 
 import dev.pghaadvisor.review.config.Address;
 import dev.pghaadvisor.review.config.Entry;
@@ -13,6 +12,9 @@ import dev.pghaadvisor.review.config.EtcdFile;
 import dev.pghaadvisor.review.config.PatroniFile;
 import dev.pghaadvisor.review.config.Setup;
 import dev.pghaadvisor.review.config.Versions;
+import dev.pghaadvisor.review.edit.Change;
+import dev.pghaadvisor.review.edit.Edit;
+import dev.pghaadvisor.review.edit.EtcdEdits;
 import dev.pghaadvisor.review.paste.Line;
 
 /** Checks etcd, and how Patroni connects to it. */
@@ -40,26 +42,17 @@ final class EtcdChecks {
 	private EtcdChecks() {
 	}
 
-	/** Returns whether Patroni is known to use another DCS. */
-	private static boolean isUnused(Setup setup) {
-		return setup.etcd().isEmpty() && setup.patroni()
-			.stream()
-			.anyMatch((file) -> Stream.of("consul", "zookeeper", "kubernetes", "raft", "exhibitor")
-				.anyMatch((dcs) -> file.at(dcs).isSet()));
-	}
-
 	private static List<EtcdFile> files(Setup setup, Verdict verdict) {
-		return isUnused(setup) ? List.of() : verdict.given(setup.etcd(), Need.ETCD);
+		return verdict.given(setup.etcd(), Need.ETCD);
 	}
 
 	private static List<PatroniFile> clients(Setup setup, Verdict verdict) {
-		return isUnused(setup) ? List.of()
-				: verdict.given(setup.patroni().stream().filter((file) -> file.etcd().isSet()).toList(), Need.PATRONI);
+		return verdict.given(setup.patroni().stream().filter((file) -> file.etcd().isSet()).toList(), Need.PATRONI);
 	}
 
 	private static void members(Setup setup, Verdict verdict) {
 		int members = setup.etcdMembers();
-		if (!isUnused(setup) && verdict.given(members > 0, setup.etcd().isEmpty() ? Need.ETCD : Need.ETCD_LIST)
+		if (verdict.given(members > 0, setup.etcd().isEmpty() ? Need.ETCD : Need.ETCD_LIST)
 				&& (members < 3 || members == 4 || members == 6)) {
 			Line line = setup.etcdVoters().isEmpty()
 					? setup.etcd().get(0).at("initial-cluster").or(setup.etcd().get(0).settings()).line()
@@ -74,6 +67,7 @@ final class EtcdChecks {
 			verdict.given(file.isWhole(), Need.ETCD);
 			if (file.at("force-new-cluster").isOn()) {
 				verdict.found(file.at("force-new-cluster").line(), write(file, "force-new-cluster", "false"));
+				verdict.repair(() -> EtcdEdits.set(file, "force-new-cluster", "false"));
 			}
 		}
 	}
@@ -152,17 +146,40 @@ final class EtcdChecks {
 	private static void endpoints(Setup setup, Verdict verdict) {
 		boolean tooFew = setup.etcdMembers() == 1 || setup.etcdMembers() == 2;
 		if (tooFew || setup.isDemo()) {
+			verdict.skip();
 			return;
 		}
 		for (PatroniFile client : clients(setup, verdict)) {
 			List<Address> endpoints = client.etcdEndpoints().addresses();
 			boolean whole = !client.fragment() || client.etcdEndpoints().list().isEmpty();
 			if (endpoints.size() == 1 && !client.usesEtcdProxy() && verdict.given(whole, Need.WHOLE_PATRONI)
-					&& verdict.given(endpoints.get(0).isIp() || endpoints.get(0).isLoopback(), Need.ADDRESSES)) {
+					&& verdict.given(endpoints.get(0).isIp() || setup.etcd()
+						.stream()
+						.anyMatch((file) -> file.at("advertise-client-urls").addresses().contains(endpoints.get(0)))
+							|| endpoints.get(0).isLoopback(), Need.ADDRESSES)) {
 				verdict.found(client.etcdEndpoints().line(),
 						"hosts: <first member>:2379,<second member>:2379,<third member>:2379");
+				verdict.repair(() -> allEndpoints(setup, client));
 			}
 		}
+	}
+
+	/** Needs every member's file, because the client ports can differ. */
+	private static Change allEndpoints(Setup setup, PatroniFile client) {
+		List<String> all = setup.etcd()
+			.stream()
+			.flatMap((file) -> file.at("advertise-client-urls")
+				.addresses()
+				.stream()
+				.filter((url) -> url.isKnown() && !url.isLoopback())
+				.limit(1))
+			.map((url) -> url.host() + ":" + url.port())
+			.filter((url) -> url.matches("[\\w.-]+:\\d+"))
+			.distinct()
+			.toList();
+		return (all.size() < 3 || all.size() != setup.etcdMembers()) ? Change.NONE
+				: Change.of(Edit.replace(client.etcdEndpoints().line(), "\\bhosts?(:\\s++[\"']?)[\\w.-]++:\\d++",
+						"hosts$1" + String.join(",", all)));
 	}
 
 	private static void compaction(Setup setup, Verdict verdict) {
@@ -173,6 +190,9 @@ final class EtcdChecks {
 			Entry retention = file.at("auto-compaction-retention");
 			if (retention.isSet() ? retention.word().matches("0[hms]?") : verdict.given(file.isWhole(), Need.ETCD)) {
 				verdict.found(retention.or(file.settings()).line(), write(file, "auto-compaction-retention", "1h"));
+				// The YAML file has no default for the mode.
+				verdict.repair(() -> EtcdEdits.set(file, "auto-compaction-mode", "periodic")
+					.and(EtcdEdits.set(file, "auto-compaction-retention", "1h")));
 			}
 		}
 	}
@@ -197,7 +217,7 @@ final class EtcdChecks {
 					|| client.etcdEndpoints().addresses().stream().anyMatch((endpoint) -> !endpoint.isLoopback());
 			if (!logsIn && !setup.isDemo() && verdict.given(remote || !setup.etcd().isEmpty(), Need.ETCD) && remote
 					&& verdict.given(client.isWhole(), Need.WHOLE_PATRONI)
-					&& verdict.given(!client.logins().isEmpty() || !setup.variables().isEmpty(), Need.ENVIRONMENT)) {
+					&& verdict.given(MemberChecks.showsLogins(setup, client), Need.ENVIRONMENT)) {
 				verdict.found(client.etcd().line().keyOnly(),
 						"# etcd, with https in its client URLs:\nETCD_CERT_FILE=<certificate>\nETCD_KEY_FILE=<key>\nETCD_TRUSTED_CA_FILE=<CA>\n"
 								+ "ETCD_CLIENT_CERT_AUTH=true\n# Patroni:\n  protocol: https\n  cacert: <CA>\n  cert: <certificate>\n  key: <key>");
@@ -216,10 +236,12 @@ final class EtcdChecks {
 				continue;
 			}
 			String corrected = write(file, "initial-cluster", "<name>=<peer URL>,<name>=<peer URL>,<name>=<peer URL>");
-			boolean listed = name.isEmpty() || file.peers()
-				.stream()
-				.anyMatch((peer) -> url.isEmpty() ? peer.startsWith(name + "=")
-						: peer.equalsIgnoreCase(name + "=" + url));
+			boolean listed = name.isEmpty()
+					? url.isEmpty() || file.peers().stream().anyMatch((peer) -> peer.endsWith("=" + url))
+					: file.peers()
+						.stream()
+						.anyMatch((peer) -> url.isEmpty() ? peer.startsWith(name + "=")
+								: peer.equalsIgnoreCase(name + "=" + url));
 			if (!listed || !file.peers().stream().allMatch((peer) -> peer.matches("[^=\\s]+=\\w+://[^=\\s]+:\\d+"))) {
 				verdict.found(cluster.line(), corrected);
 			}

@@ -10,6 +10,8 @@ import dev.pghaadvisor.review.config.MemberList;
 import dev.pghaadvisor.review.config.PatroniFile;
 import dev.pghaadvisor.review.config.Setup;
 import dev.pghaadvisor.review.config.Shared;
+import dev.pghaadvisor.review.edit.Change;
+import dev.pghaadvisor.review.edit.PatroniEdits;
 import dev.pghaadvisor.review.paste.Line;
 
 /** Checks the settings that decide how a failover goes. */
@@ -31,9 +33,7 @@ final class FailoverChecks {
 			new ConfigCheck("failsafe-off", Severity.OUTAGE, Remedy.SHARED,
 					ConfigCheck.PATRONI + "docs/dcs_failsafe_mode.rst", FailoverChecks::failsafe),
 			new ConfigCheck("rewind-off", Severity.OUTAGE, Remedy.SHARED,
-					ConfigCheck.PATRONI + "patroni/postgresql/rewind.py", FailoverChecks::rewind),
-			new ConfigCheck("standby-slot-missing", Severity.OUTAGE, Remedy.SHARED,
-					ConfigCheck.PATRONI + "docs/standby_cluster.rst", FailoverChecks::standbySlot));
+					ConfigCheck.PATRONI + "patroni/postgresql/rewind.py", FailoverChecks::rewind));
 
 	private FailoverChecks() {
 	}
@@ -42,6 +42,9 @@ final class FailoverChecks {
 		Shared shared = setup.shared();
 		if (shared.isStandbyCluster() || !verdict.given(shared.knows("synchronous_mode"), Need.SHOW_CONFIG)) {
 			return;
+		}
+		if (!shared.isSynchronous()) {
+			verdict.skip();
 		}
 		if (shared.isQuorum() && setup.versions().isBefore("patroni", 4)) {
 			verdict.found(shared.at("synchronous_mode").line(), "# quorum needs Patroni 4.\nsynchronous_mode: true");
@@ -55,6 +58,7 @@ final class FailoverChecks {
 			}
 			if (shared.isSynchronous() && (commit.isOff() || commit.word().equals("local"))) {
 				verdict.found(commit.line(), Level.PARAMETERS.write("synchronous_commit: \"on\""));
+				verdict.repair(() -> PatroniEdits.postgresql(setup, file, "parameters/synchronous_commit", "on"));
 			}
 		}
 		setup.list()
@@ -89,7 +93,9 @@ final class FailoverChecks {
 						corrected);
 			}
 			else {
-				verdict.given(mode.word().startsWith("require"), Need.WATCHDOG);
+				List<Entry> devices = setup.companions().state("watchdog");
+				devices.stream().filter(Entry::isOff).forEach((device) -> verdict.found(device.line(), corrected));
+				verdict.given(mode.word().startsWith("require") || !devices.isEmpty(), Need.WATCHDOG);
 			}
 		}
 	}
@@ -99,18 +105,23 @@ final class FailoverChecks {
 		boolean known = verdict.given(Stream.of("ttl", "loop_wait", "retry_timeout").allMatch(shared::knows),
 				Need.SHOW_CONFIG);
 		if (!shared.timers().reachTheMinimums() || (known && !shared.timers().fitTheTtl())) {
+			PatroniTimers fitted = fitted(shared.timers());
 			verdict.found(setup.versions().isBefore("patroni", 3, 2) ? Severity.OUTAGE : Severity.HYGIENE,
 					shared.at("ttl").or(shared.at("retry_timeout")).or(shared.at("loop_wait")).line(),
-					fitted(shared.timers()));
+					"ttl: %d\nloop_wait: %d\nretry_timeout: %d".formatted(fitted.ttl(), fitted.loopWait(),
+							fitted.retryTimeout()));
+			verdict.repair(() -> known ? PatroniEdits.shared(setup, "ttl", fitted.ttl())
+				.and(PatroniEdits.shared(setup, "loop_wait", fitted.loopWait()))
+				.and(PatroniEdits.shared(setup, "retry_timeout", fitted.retryTimeout())) : Change.NONE);
 		}
 	}
 
 	/** Lengthens the ttl, because long retries are usually meant for a slow network. */
-	private static String fitted(PatroniTimers timers) {
+	private static PatroniTimers fitted(PatroniTimers timers) {
 		int loop = Math.max(1, timers.loopWait());
 		int retry = Math.max(3, timers.retryTimeout());
-		return "ttl: %d\nloop_wait: %d\nretry_timeout: %d"
-			.formatted(Math.max(Math.max(20, timers.ttl()), loop + 2 * retry), loop, retry);
+		return new PatroniTimers(Math.max(Math.max(20, timers.ttl()), loop + 2 * retry), loop, retry,
+				timers.primaryStartTimeout());
 	}
 
 	private static void lag(Setup setup, Verdict verdict) {
@@ -119,10 +130,12 @@ final class FailoverChecks {
 		verdict.given(shared.knows("maximum_lag_on_failover"), Need.SHOW_CONFIG);
 		if (shared.maximumLag() == 0) {
 			verdict.found(line, "maximum_lag_on_failover: 1048576");
+			verdict.repair(() -> PatroniEdits.shared(setup, "maximum_lag_on_failover", 1 << 20));
 		}
 		else if (shared.maximumLag() >= 1L << 30 && verdict.given(shared.knows("synchronous_mode"), Need.SHOW_CONFIG)
 				&& !shared.isSynchronous()) {
 			verdict.found(Severity.DATA_LOSS, line, "maximum_lag_on_failover: 1048576");
+			verdict.repair(() -> PatroniEdits.shared(setup, "maximum_lag_on_failover", 1 << 20));
 		}
 	}
 
@@ -130,21 +143,32 @@ final class FailoverChecks {
 		Shared shared = setup.shared();
 		if (verdict.given(shared.knows("synchronous_mode_strict"), Need.SHOW_CONFIG) && shared.isSynchronous()
 				&& shared.at("synchronous_mode_strict").isOn()
-				&& verdict.given(setup.list().filter((list) -> !list.fragment()).isPresent(), Need.LIST)
-				&& setup.list().orElseThrow().replicas().stream().filter((row) -> !row.noSync()).count() < 2) {
+				&& verdict.given(setup.size() > 0 || setup.members().size() > 2, Need.LIST) && standbys(setup) < 2) {
 			verdict.found(shared.at("synchronous_mode_strict").line(),
 					"patronictl edit-config -s synchronous_mode_strict=false");
 		}
 	}
 
+	private static long standbys(Setup setup) {
+		return setup.list()
+			.filter((list) -> !list.fragment())
+			.map((list) -> list.replicas().stream().filter((row) -> !row.noSync()).count())
+			.orElseGet(() -> Math.max(setup.size(), setup.members().size()) - 1
+					- setup.patroni().stream().filter((file) -> file.at("tags/nosync").isOn()).count());
+	}
+
 	private static void failsafe(Setup setup, Verdict verdict) {
 		Shared shared = setup.shared();
+		if (setup.versions().isBefore("patroni", 3)) {
+			verdict.skip();
+		}
 		if (setup.versions().isBefore("patroni", 3) && shared.at("failsafe_mode").isOn()) {
 			verdict.found(shared.at("failsafe_mode").line(), "# failsafe_mode needs Patroni 3.");
 		}
 		if (!setup.versions().isBefore("patroni", 3) && verdict.given(shared.knows("failsafe_mode"), Need.SHOW_CONFIG)
 				&& !shared.at("failsafe_mode").isOn()) {
 			verdict.found(shared.at("failsafe_mode").or(shared.root()).line(), "failsafe_mode: true");
+			verdict.repair(() -> PatroniEdits.shared(setup, "failsafe_mode", true));
 		}
 	}
 
@@ -170,30 +194,9 @@ final class FailoverChecks {
 					&& verdict.given(file.isWhole() || rewind.isOff(), Need.WHOLE_PATRONI)) {
 				verdict.found(rewind.or(setup.shared().at("postgresql")).or(setup.shared().root()).line(),
 						Level.POSTGRESQL.write("use_pg_rewind: true"));
+				verdict.repair(() -> PatroniEdits.postgresql(setup, file, "use_pg_rewind", "true"));
 			}
 		}
-	}
-
-	private static void standbySlot(Setup setup, Verdict verdict) {
-		Shared shared = setup.shared();
-		verdict.given(shared.knows("standby_cluster"), Need.SHOW_CONFIG);
-		Stream<Entry> configured = setup.patroni()
-			.stream()
-			.filter((file) -> !file.fragment() && !(shared.live() && setup.ownFiles().contains(file)))
-			.map((file) -> file.at("bootstrap/dcs/standby_cluster"));
-		Stream.concat(Stream.of(shared.at("standby_cluster")).filter((live) -> shared.whole()), configured)
-			.filter((standby) -> standby.at("host").isSet())
-			.forEach((standby) -> {
-				Entry slot = standby.at("primary_slot_name");
-				String corrected = "standby_cluster:\n  primary_slot_name: standby_site\n# In the source cluster:\nslots:\n  standby_site:\n    type: physical";
-				if (!slot.isSet() && !standby.at("restore_command").isSet()) {
-					verdict.found(standby.line().keyOnly(), corrected);
-				}
-				else if (slot.isSet() && verdict.given(shared.whole() && !shared.isStandbyCluster(), Need.SHOW_CONFIG)
-						&& !shared.at("slots").map().containsKey(slot.text())) {
-					verdict.found(slot.line(), corrected);
-				}
-			});
 	}
 
 }

@@ -5,6 +5,8 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Set;
 import java.util.function.Predicate;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -17,6 +19,11 @@ import dev.pghaadvisor.review.config.PatroniFile;
 import dev.pghaadvisor.review.config.Proxy;
 import dev.pghaadvisor.review.config.RestPath;
 import dev.pghaadvisor.review.config.Setup;
+import dev.pghaadvisor.review.config.Shared;
+import dev.pghaadvisor.review.edit.Change;
+import dev.pghaadvisor.review.edit.Edit;
+import dev.pghaadvisor.review.edit.HaproxyEdits;
+import dev.pghaadvisor.review.paste.Line;
 
 /** Checks the proxies in front of PostgreSQL. */
 final class HaproxyChecks {
@@ -28,6 +35,8 @@ final class HaproxyChecks {
 	/** The timers of the generated files (see {@link HaproxyTimers#of}). */
 	private static final String FAST = "timeout check 3s\ndefault-server inter 1s fastinter 150ms downinter 1s fall 4 rise 1";
 
+	private static final Pattern STANDBY_PATH = Pattern.compile("(?<=/|/read-only-)(?:sync(?:hronous)?|quorum)\\b");
+
 	/** These two limits are our judgement. */
 	private static final int SLOWEST_CHANGE_MS = 5000;
 
@@ -38,6 +47,10 @@ final class HaproxyChecks {
 					ConfigCheck.PATRONI + "docs/rest_api.rst", HaproxyChecks::roleBlind),
 			new ConfigCheck("haproxy-check-cannot-pass", Severity.OUTAGE, Remedy.HAPROXY, MANUAL + "#5.2-check",
 					HaproxyChecks::cannotPass),
+			new ConfigCheck("haproxy-http-mode", Severity.OUTAGE, Remedy.HAPROXY, MANUAL + "#4.2-mode",
+					HaproxyChecks::httpMode),
+			new ConfigCheck("haproxy-sync-path", Severity.OUTAGE, Remedy.HAPROXY,
+					ConfigCheck.PATRONI + "docs/rest_api.rst", HaproxyChecks::syncPath),
 			new ConfigCheck("haproxy-member-missing", Severity.OUTAGE, Remedy.HAPROXY,
 					ConfigCheck.PATRONI + "haproxy.cfg", HaproxyChecks::members),
 			new ConfigCheck("haproxy-idle-timeout-short", Severity.OUTAGE, Remedy.HAPROXY,
@@ -73,8 +86,86 @@ final class HaproxyChecks {
 		for (Proxy proxy : wholeWrites(setup, verdict)) {
 			boolean opaque = proxy.get("check").word(1).equals("external-check") || proxy.get("tcp-check").isPresent()
 					|| proxy.servers().stream().anyMatch((server) -> server.has("agent-check") || server.has("track"));
-			if (proxy.servers().size() > 1 && verdict.given(!opaque, Need.AGENT) && isRoleBlind(proxy)) {
+			if (proxy.servers().size() > 1 && verdict.given(!opaque, Need.AGENT) && isRoleBlind(proxy)
+					&& verdict.given(!setup.isPoolerTier(proxy), Need.POOLER_TIER)) {
 				verdict.found(proxy.request().or(proxy.header()).line(), CHECK);
+				verdict.repair(() -> askPatroni(setup, proxy, HaproxyEdits.leaderCheck(proxy)));
+			}
+		}
+	}
+
+	private static List<Proxy> wholeDatabases(Setup setup, Verdict verdict) {
+		return verdict.given(setup.haproxy()
+			.stream()
+			.filter((file) -> !file.fragment())
+			.flatMap((file) -> file.databases().stream())
+			.toList(), need(setup));
+	}
+
+	/**
+	 * A check that fails takes every server down, so the files must show where Patroni
+	 * answers.
+	 */
+	private static Change askPatroni(Setup setup, Proxy proxy, Change request) {
+		List<String> ports = setup.patroni()
+			.stream()
+			.map((file) -> Address.of(file.at("restapi/listen").text()).port())
+			.distinct()
+			.toList();
+		Set<String> members = setup.memberHosts();
+		boolean known = ports.size() == 1 && ports.get(0).matches("\\d{1,5}") && setup.companions().unread().isEmpty()
+				&& !proxy.expectsBody()
+				&& setup.patroni()
+					.stream()
+					.allMatch((file) -> file.isWhole() && !file.at("restapi/certfile").isSet()
+							&& !file.listensOnLoopback("restapi"))
+				&& proxy.servers().stream().allMatch((server) -> members.contains(server.address().host()));
+		return known ? request.and(HaproxyEdits.serverOptions(proxy, "port " + ports.get(0)))
+			.and(isSlow(proxy.servers().get(0).timers(0)) ? faster(proxy) : Change.NONE) : Change.NONE;
+	}
+
+	/** Without timeout check, the shorter interval would also be the time limit. */
+	private static Change faster(Proxy proxy) {
+		return (proxy.get("timeout check").isPresent() ? Change.NONE
+				: HaproxyEdits.directive(proxy, "timeout check", "3s"))
+			.and(HaproxyEdits.serverOptions(proxy, "inter 1s", "fastinter 150ms", "downinter 1s", "fall 4", "rise 1"));
+	}
+
+	private static void httpMode(Setup setup, Verdict verdict) {
+		for (Proxy proxy : wholeDatabases(setup, verdict)) {
+			Stream.concat(Stream.of(proxy), proxy.frontends().stream())
+				.map((section) -> section.get("mode"))
+				.filter((mode) -> mode.last().equals("http"))
+				.forEach((mode) -> verdict.found(mode.line(), "mode tcp"));
+			// HAProxy warns about HTTP options in TCP mode.
+			if (proxy.get("mode").last().equals("http") && Stream
+				.of("option httplog", "option forwardfor", "option http-server-close", "stats enable", "stats uri")
+				.noneMatch((option) -> proxy.get(option).isPresent())) {
+				verdict.repair(() -> HaproxyEdits.directive(proxy, "mode", "tcp"));
+			}
+		}
+	}
+
+	/**
+	 * A standby answers either /sync or /quorum, depending on the mode (api.py, do_GET).
+	 */
+	private static void syncPath(Setup setup, Verdict verdict) {
+		Shared shared = setup.shared();
+		String right = shared.isQuorum() ? "quorum" : "sync";
+		for (Proxy proxy : wholeDatabases(setup, verdict)) {
+			Line line = proxy.request().line();
+			Matcher path = STANDBY_PATH.matcher(String.join(" ", proxy.request().words()));
+			if (!proxy.checksHttp() || !path.find()
+					|| !verdict.given(shared.knows("synchronous_mode"), Need.SHOW_CONFIG)) {
+				continue;
+			}
+			if (!shared.isSynchronous()) {
+				// Such a port is often prepared for later.
+				verdict.found(Severity.HYGIENE, line, "option httpchk GET /replica");
+			}
+			else if (!path.group().startsWith(right)) {
+				verdict.found(line, "option httpchk GET /" + right);
+				verdict.repair(() -> Change.of(Edit.replace(line, STANDBY_PATH.pattern(), right)));
 			}
 		}
 	}
@@ -99,17 +190,13 @@ final class HaproxyChecks {
 		boolean plain = apis.stream().noneMatch((api) -> api.at("certfile").isSet())
 				&& !setup.variables().contains("PATRONI_RESTAPI_CERTFILE");
 		boolean certificates = apis.stream().allMatch((api) -> api.at("verify_client").word().equals("required"));
-		List<Proxy> proxies = setup.haproxy()
-			.stream()
-			.filter((file) -> !file.fragment())
-			.flatMap((file) -> file.databases().stream())
-			.toList();
-		for (Proxy proxy : verdict.given(proxies, need(setup))) {
+		for (Proxy proxy : wholeDatabases(setup, verdict)) {
 			RestPath path = proxy.path();
 			proxy.servers().stream().filter((server) -> proxy.checksHttp() && server.has("check")).forEach((server) -> {
 				String port = proxy.checkPort(server);
 				if (port.equals(server.address().port()) && server.hasDatabasePort() && !server.has("addr")) {
 					verdict.found(server.line(), CHECK);
+					verdict.repair(() -> askPatroni(setup, proxy, Change.NONE));
 				}
 				else if (ports.contains(port) && path == RestPath.NOBODY) {
 					verdict.found(proxy.request().line(), CHECK);
@@ -166,18 +253,17 @@ final class HaproxyChecks {
 	}
 
 	private static void idle(Setup setup, Verdict verdict) {
-		for (Proxy proxy : verdict.given(setup.haproxy()
-			.stream()
-			.filter((file) -> !file.fragment())
-			.flatMap((file) -> file.databases().stream())
-			.toList(), need(setup))) {
+		for (Proxy proxy : wholeDatabases(setup, verdict)) {
 			Directive tunnel = proxy.get("timeout tunnel");
 			Stream<Directive> timeouts = tunnel.isPresent() ? Stream.of(tunnel)
 					: Stream.concat(proxy.frontends().stream().map((frontend) -> frontend.get("timeout client")),
 							Stream.of(proxy.get("timeout server")));
 			timeouts.filter((timeout) -> timeout.seconds(0) > 0 && timeout.seconds(0) < SHORTEST_IDLE)
 				.findFirst()
-				.ifPresent((timeout) -> verdict.found(timeout.line(), "timeout tunnel 24h"));
+				.ifPresent((timeout) -> {
+					verdict.found(timeout.line(), "timeout tunnel 24h");
+					verdict.repair(() -> HaproxyEdits.directive(proxy, "timeout tunnel", "24h"));
+				});
 		}
 	}
 
@@ -204,13 +290,17 @@ final class HaproxyChecks {
 			.stream()
 			.filter((server) -> !server.option("on-marked-down").last().equals("shutdown-sessions"))
 			.findFirst()
-			.ifPresent((server) -> verdict.found(server.line(), "default-server on-marked-down shutdown-sessions")));
+			.ifPresent((server) -> {
+				verdict.found(server.line(), "default-server on-marked-down shutdown-sessions");
+				verdict.repair(() -> HaproxyEdits.serverOptions(proxy, "on-marked-down shutdown-sessions"));
+			}));
 	}
 
 	private static void slow(Setup setup, Verdict verdict) {
 		Set<Proxy> whole = Set.copyOf(wholeWrites(setup, verdict));
 		for (Proxy proxy : writes(setup, verdict)) {
 			if (isRoleBlind(proxy) || proxy.path() == RestPath.NOBODY) {
+				verdict.skip();
 				continue;
 			}
 			proxy.servers()
@@ -218,8 +308,10 @@ final class HaproxyChecks {
 				.filter((server) -> (whole.contains(proxy) || server.has("inter"))
 						&& !proxy.checkPort(server).equals(server.address().port()) && isSlow(server.timers(0)))
 				.findFirst()
-				.ifPresent((server) -> verdict
-					.found(server.has("inter") ? server.option("inter").line() : server.line(), FAST));
+				.ifPresent((server) -> {
+					verdict.found(server.has("inter") ? server.option("inter").line() : server.line(), FAST);
+					verdict.repair(() -> whole.contains(proxy) ? faster(proxy) : Change.NONE);
+				});
 		}
 	}
 

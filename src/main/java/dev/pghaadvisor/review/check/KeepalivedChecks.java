@@ -16,6 +16,8 @@ import dev.pghaadvisor.review.config.Directive;
 import dev.pghaadvisor.review.config.Entry;
 import dev.pghaadvisor.review.config.Setup;
 import dev.pghaadvisor.review.config.VrrpInstance;
+import dev.pghaadvisor.review.edit.Change;
+import dev.pghaadvisor.review.edit.Edit;
 
 /** Checks that the virtual IP goes where the service is. */
 final class KeepalivedChecks {
@@ -56,6 +58,7 @@ final class KeepalivedChecks {
 					|| instance.tests(CheckScript.Tests.ROLE_IN_JSON);
 			if (asksLeader && instance.isOnlyWeighted()) {
 				verdict.found(instance.tracked().get(0).weightLine(), LEADER_CHECK);
+				verdict.repair(() -> unweighted(setup, instance));
 			}
 			else if (!asksLeader
 					&& verdict.given(!instance.tracked().isEmpty() && !instance.tests(CheckScript.Tests.UNKNOWN)
@@ -111,8 +114,22 @@ final class KeepalivedChecks {
 			if (!instance.preempts() || (verdict.given(!peers.isEmpty(), Need.PEER_KEEPALIVED)
 					&& peers.stream().allMatch((peer) -> instance.priority(false) >= peer.priority(true)))) {
 				verdict.found(instance.tracked().get(0).weightLine(), "weight 0");
+				verdict.repair(() -> unweighted(setup, instance));
 			}
 		}
+	}
+
+	/** Without a weight, a check that always fails takes the VIP from every host. */
+	private static Change unweighted(Setup setup, VrrpInstance instance) {
+		boolean works = instance.tracked()
+			.stream()
+			.allMatch((one) -> Set.of(CheckScript.Tests.LEADER, CheckScript.Tests.PROXY).contains(one.script().tests())
+					&& !one.weightLine().text().contains("reverse"))
+				&& !ConfigChecks.find("vip-check-ineffective").orElseThrow().run(setup).isFound();
+		return works
+				? Change
+					.of(instance.tracked().stream().map((one) -> Edit.value(one.weightLine(), "weight", "0")).toList())
+				: Change.NONE;
 	}
 
 	/** Keeps one instance for each file and VIP. */
@@ -168,6 +185,7 @@ final class KeepalivedChecks {
 				.or(instance.block().has("accept") ? Directive.ABSENT : instance.globals().strict());
 			if (drops.isPresent() && !instance.isOwner() && !drops.word(1).matches("off|false|no")) {
 				verdict.found(drops.line(), "# " + drops.word(0));
+				verdict.repair(() -> Change.of(Edit.commentOut(drops.line())));
 			}
 			else if (specific && !boundToVip && !instance.vips().isEmpty()
 					&& instance.tests(direct ? CheckScript.Tests.LEADER : CheckScript.Tests.PROXY)) {

@@ -9,14 +9,11 @@ import java.util.stream.Stream;
 import dev.pghaadvisor.review.config.Address;
 import dev.pghaadvisor.review.config.Entry;
 import dev.pghaadvisor.review.config.PatroniFile;
+import dev.pghaadvisor.review.config.Service;
 import dev.pghaadvisor.review.config.Setup;
 
 /** Checks the members' own Patroni files. */
 final class MemberChecks {
-
-	/** Passwords from Patroni's samples and from well-known guides, in lower case. */
-	private static final Set<String> SAMPLES = Set.of("zalando", "patroni", "rep-pass", "rewind_password", "admin",
-			"admin%", "postgres", "password", "secretpassword", "qaz123", "replpasswd", "replicate", "changeme");
 
 	static final List<ConfigCheck> ALL = List.of(
 			new ConfigCheck("member-name-duplicate", Severity.DATA_LOSS, Remedy.LOCAL,
@@ -25,6 +22,10 @@ final class MemberChecks {
 					ConfigCheck.PATRONI + "docs/yaml_configuration.rst", MemberChecks::identity),
 			new ConfigCheck("connect-address-unreachable", Severity.OUTAGE, Remedy.LOCAL,
 					ConfigCheck.PATRONI + "docs/yaml_configuration.rst", MemberChecks::connectAddress),
+			new ConfigCheck("dcs-single-endpoint", Severity.OUTAGE, Remedy.LOCAL,
+					ConfigCheck.PATRONI + "docs/yaml_configuration.rst", MemberChecks::otherDcs),
+			new ConfigCheck("data-not-persistent", Severity.DATA_LOSS, Remedy.COMMAND,
+					"https://docs.docker.com/engine/storage/volumes/", MemberChecks::storage),
 			new ConfigCheck("restapi-unprotected", Severity.SECURITY, Remedy.LOCAL,
 					ConfigCheck.PATRONI + "docs/security.rst", MemberChecks::restApi),
 			new ConfigCheck("password-from-sample", Severity.SECURITY, Remedy.LOCAL,
@@ -44,15 +45,14 @@ final class MemberChecks {
 			}
 			PatroniFile other = seen.putIfAbsent(name.text(), file);
 			if (other != null && !other.address().equals(file.address())
-					&& (file.isStandbyCluster() != other.isStandbyCluster()
-							|| !differ(file.at("scope").text(), other.at("scope").text()))) {
+					&& !differ(file.at("scope").text(), other.at("scope").text())) {
 				verdict.found(name.line(), "name: <unique name>");
 			}
 		}
 	}
 
 	private static void identity(Setup setup, Verdict verdict) {
-		List<PatroniFile> files = setup.ownFiles();
+		List<PatroniFile> files = setup.patroni();
 		if (!verdict.given(files.size() > 1, Need.ALL_PATRONI)) {
 			return;
 		}
@@ -61,19 +61,14 @@ final class MemberChecks {
 			if (differ(first.at("scope").text(), file.at("scope").text())) {
 				verdict.found(file.at("scope").line(), first.at("scope").line().shown());
 			}
-			if (differ(namespace(first), namespace(file))) {
+			if (differ(first.namespace(), file.namespace())) {
 				verdict.found(file.at("namespace").or(first.at("namespace")).line(),
-						"namespace: /" + namespace(first) + "/");
+						"namespace: /" + first.namespace() + "/");
 			}
 			if (first.etcd().isSet() && file.etcd().isSet() && first.at("etcd3").isSet() != file.at("etcd3").isSet()) {
 				verdict.found(file.etcd().line().keyOnly(), first.at("etcd3").isSet() ? "etcd3:" : "etcd:");
 			}
 		}
-	}
-
-	private static String namespace(PatroniFile file) {
-		Entry namespace = file.at("namespace");
-		return namespace.isSet() ? namespace.text().replaceAll("^/|/$", "") : file.isWhole() ? "service" : "";
 	}
 
 	private static boolean differ(String one, String other) {
@@ -126,7 +121,7 @@ final class MemberChecks {
 						.stream()
 						.anyMatch((name) -> name.matches("PATRONI_RESTAPI_(USERNAME|ALLOWLIST.*|VERIFY_CLIENT)"));
 			if (!guarded && !file.listensOnLoopback("restapi") && verdict.given(file.isWhole(), Need.WHOLE_PATRONI)
-					&& verdict.given(!file.logins().isEmpty() || !setup.variables().isEmpty(), Need.ENVIRONMENT)) {
+					&& verdict.given(showsLogins(setup, file), Need.ENVIRONMENT)) {
 				verdict.found(api.at("listen").or(api).line(),
 						"restapi:\n  authentication:\n    username: patroni\n    password: <new password>");
 			}
@@ -137,9 +132,67 @@ final class MemberChecks {
 		List<Entry> logins = setup.patroni().stream().flatMap((file) -> file.logins().stream()).toList();
 		for (Entry login : verdict.given(logins, Need.PASSWORDS)) {
 			Entry password = login.at("password");
-			if (verdict.given(!password.text().matches("[<$].*"), Need.PASSWORDS)
-					&& (SAMPLES.contains(password.word()) || password.text().equals(login.at("username").text()))) {
+			if (password.text().equals(SamplePasswords.MARK)
+					|| (verdict.given(!password.text().matches("[<$].*"), Need.PASSWORDS)
+							&& (SamplePasswords.ALL.contains(password.word())
+									|| password.text().equals(login.at("username").text())))) {
 				verdict.found(password.line().with("password: …"), "password: <new password>");
+			}
+		}
+	}
+
+	/** A file without passwords gets its logins from variables. */
+	static boolean showsLogins(Setup setup, PatroniFile file) {
+		return !file.logins().isEmpty() || !setup.variables().isEmpty()
+				|| !setup.companions().state("patroni").isEmpty();
+	}
+
+	/** Consul expects an agent on each member's own host. */
+	private static void otherDcs(Setup setup, Verdict verdict) {
+		List<PatroniFile> files = setup.patroni()
+			.stream()
+			.filter((file) -> file.otherDcs().isPresent() && file.dcsEndpoints().isSet())
+			.toList();
+		if (files.isEmpty()) {
+			verdict.skip();
+		}
+		boolean ownAgents = files.stream().map((file) -> file.dcsEndpoints().text()).distinct().count() > 1;
+		for (PatroniFile file : files) {
+			List<Address> endpoints = file.dcsEndpoints().addresses();
+			boolean consul = file.at("consul").isSet();
+			if (endpoints.size() == 1 && verdict.given(endpoints.get(0).isKnown(), Need.ADDRESSES)
+					&& !endpoints.get(0).isLoopback()
+					&& !(consul && (ownAgents || endpoints.get(0).host().equals(file.address().host())))) {
+				verdict.found(file.dcsEndpoints().line(), consul ? "host: 127.0.0.1:8500"
+						: "hosts: [<first server>:2181, <second server>:2181, <third server>:2181]");
+			}
+		}
+	}
+
+	private static void storage(Setup setup, Verdict verdict) {
+		for (PatroniFile file : verdict.given(setup.patroni(), Need.PATRONI)) {
+			Entry data = file.at("postgresql/data_dir");
+			String path = data.text() + "/";
+			Service service = file.container().orElse(null);
+			if (service == null) {
+				if (verdict.given(data.isSet(), Need.WHOLE_PATRONI) && path.matches("/(tmp|run|dev/shm)/.*")) {
+					verdict.found(data.line(), "data_dir: <a folder on a lasting disk>");
+				}
+			}
+			else if (verdict.given(
+					!service.definition().at("extends").or(service.definition().at("volumes_from")).isSet(),
+					Need.UNREAD)) {
+				List<String> folders = service.mounts()
+					.keySet()
+					.stream()
+					.filter((target) -> !target.matches(".*[.](ya?ml|sh|conf|sql)"))
+					.toList();
+				if (folders.isEmpty() || (verdict
+					.given(data.text().startsWith("/") && !Address.isPlaceholder(path + folders), Need.WHOLE_PATRONI)
+						&& folders.stream()
+							.noneMatch((target) -> path.startsWith(target.endsWith("/") ? target : target + "/")))) {
+					verdict.found(service.line(), "volumes:\n  - <a named volume>:<the folder that holds data_dir>");
+				}
 			}
 		}
 	}

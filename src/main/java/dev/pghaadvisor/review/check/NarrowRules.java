@@ -19,8 +19,9 @@ final class NarrowRules {
 
 	static String of(Setup setup, HbaLine rule) {
 		boolean trusts = rule.method().equals("trust");
-		String start = "- %s %s %s ".formatted(plain(rule.type(), "type"),
-				plain(String.join(",", rule.databases()), "databases"), plain(String.join(",", rule.users()), "users"));
+		String start = (rule.line().text().strip().startsWith("host") ? "" : "- ") + "%s %s %s ".formatted(
+				plain(rule.type(), "type"), plain(String.join(",", rule.databases()), "databases"),
+				plain(String.join(",", rule.users()), "users"));
 		String end = " " + (trusts ? "scram-sha-256" : plain(rule.method(), "method"))
 				+ (rule.hasOptions() ? " <the same options>" : "");
 		return (trusts ? "# First give these roles and their clients a SCRAM password.\n" : "")

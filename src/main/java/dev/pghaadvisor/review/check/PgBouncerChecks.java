@@ -11,6 +11,9 @@ import dev.pghaadvisor.review.config.Entry;
 import dev.pghaadvisor.review.config.HaproxyFile;
 import dev.pghaadvisor.review.config.PgBouncerFile;
 import dev.pghaadvisor.review.config.Setup;
+import dev.pghaadvisor.review.edit.Change;
+import dev.pghaadvisor.review.edit.Edit;
+import dev.pghaadvisor.review.paste.Line;
 
 /** Checks the pooler, and the limits between clients and PostgreSQL. */
 final class PgBouncerChecks {
@@ -28,6 +31,8 @@ final class PgBouncerChecks {
 					PgBouncerChecks::fixedHost),
 			new ConfigCheck("connection-limits-mismatch", Severity.OUTAGE, Remedy.HAPROXY,
 					"https://www.postgresql.org/docs/17/runtime-config-connection.html", PgBouncerChecks::limits),
+			new ConfigCheck("pgbouncer-no-password", Severity.SECURITY, Remedy.PGBOUNCER, MANUAL + "#auth_type",
+					PgBouncerChecks::noPassword),
 			new ConfigCheck("pgbouncer-login-retry", Severity.SLOW_FAILOVER, Remedy.PGBOUNCER,
 					MANUAL + "#server_login_retry", PgBouncerChecks::loginRetry));
 
@@ -96,6 +101,21 @@ final class PgBouncerChecks {
 			if (retry.isSet() ? new Directive(retry.line(), List.of(retry.text())).number(0) > 3
 					: verdict.given(file.isWhole(), Need.PGBOUNCER)) {
 				verdict.found(retry.or(file.settings()).line(), "server_login_retry = 1");
+				Line header = file.settings().line();
+				verdict.repair(() -> Change.of(retry.isSet() ? Edit.value(retry.line(), "server_login_retry", "1")
+						: Edit.insert(Edit.Position.AFTER, header, header, "server_login_retry = 1")));
+			}
+		}
+	}
+
+	private static void noPassword(Setup setup, Verdict verdict) {
+		for (PgBouncerFile file : verdict.given(setup.pgbouncer(), Need.PGBOUNCER)) {
+			Entry type = file.settings().at("auth_type");
+			verdict.given(file.isWhole(), Need.PGBOUNCER);
+			verdict.given(!type.word().equals("hba"), Need.POOLER_RULES);
+			if (Set.of("trust", "any").contains(type.word())
+					&& !file.settings().at("listen_addr").addresses().stream().allMatch(Address::isLoopback)) {
+				verdict.found(type.line(), "auth_type = scram-sha-256");
 			}
 		}
 	}

@@ -139,7 +139,7 @@ final class PlacementChecks {
 
 	private static void differsFromLive(Setup setup, Verdict verdict) {
 		Shared live = setup.shared();
-		List<Entry> files = setup.ownFiles()
+		List<Entry> files = setup.patroni()
 			.stream()
 			.map((file) -> file.at("bootstrap/dcs"))
 			.filter(Entry::isSet)

@@ -1,16 +1,22 @@
 package dev.pghaadvisor.review.check;
 
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.EnumSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
+import dev.pghaadvisor.review.edit.Change;
 import dev.pghaadvisor.review.paste.Line;
+import dev.pghaadvisor.review.paste.Upload;
 
-/** The result of a check: found, passed, or can't tell without more input. */
+/**
+ * The result of a check: found, passed, not applicable, or can't tell without more input.
+ */
 public final class Verdict {
 
 	private static final int MOST_PLACES = 20;
@@ -20,6 +26,10 @@ public final class Verdict {
 	private final Map<String, Place> places = new LinkedHashMap<>();
 
 	private final Set<Need> needs = EnumSet.noneOf(Need.class);
+
+	private final List<Supplier<Change>> repairs = new ArrayList<>();
+
+	private boolean applies = true;
 
 	/**
 	 * Where a check fired. It keeps nothing that might be a secret.
@@ -43,6 +53,41 @@ public final class Verdict {
 			this.places.putIfAbsent(line.toString(),
 					new Place(severity, line.file(), line.number(), line.shown(), corrected));
 		}
+	}
+
+	/** Combines one check's verdicts on several clusters. */
+	public static Verdict merged(List<Verdict> verdicts) {
+		Verdict all = new Verdict(verdicts.get(0).check);
+		all.applies = verdicts.stream().anyMatch(Verdict::applies);
+		for (Verdict one : verdicts) {
+			one.places.forEach(all.places::putIfAbsent);
+			all.needs.addAll(one.needs);
+			all.repairs.addAll(one.repairs);
+		}
+		return all;
+	}
+
+	/**
+	 * Proposes a change for the last finding. It is only offered if a second review
+	 * accepts it.
+	 */
+	void repair(Supplier<Change> change) {
+		if (this.repairs.size() < Upload.MAX_FILES) {
+			this.repairs.add(change);
+		}
+	}
+
+	public Change change() {
+		return Change.all(this.repairs.stream().map(Supplier::get).toList());
+	}
+
+	/** The cluster lacks what the check is about, which is no pass. */
+	void skip() {
+		this.applies = false;
+	}
+
+	public boolean applies() {
+		return this.applies || isFound() || !this.needs.isEmpty();
 	}
 
 	void needs(Need need) {
@@ -92,7 +137,7 @@ public final class Verdict {
 	}
 
 	public boolean isPassed() {
-		return this.places.isEmpty() && this.needs.isEmpty();
+		return this.applies && this.places.isEmpty() && this.needs.isEmpty();
 	}
 
 }

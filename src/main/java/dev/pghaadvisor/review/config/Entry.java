@@ -1,5 +1,6 @@
 package dev.pghaadvisor.review.config;
 
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -35,6 +36,23 @@ public record Entry(Line line, String text, boolean quoted, Map<String, Entry> m
 			entry = entry.map.getOrDefault(key, ABSENT);
 		}
 		return entry;
+	}
+
+	static Entry of(Line line, Map<String, Entry> map) {
+		return new Entry(line, "", false, map, List.of());
+	}
+
+	/** A copy with another value at a path. */
+	Entry with(String path, Entry value) {
+		String[] keys = path.split("/", 2);
+		Map<String, Entry> copy = new LinkedHashMap<>(this.map);
+		copy.put(keys[0], (keys.length == 1) ? value : at(keys[0]).with(keys[1], value));
+		return of(or(value).line, copy);
+	}
+
+	/** A list's items, or else the scalar itself. */
+	List<Entry> items() {
+		return this.text.isEmpty() ? this.list : List.of(this);
 	}
 
 	public Entry or(Entry other) {

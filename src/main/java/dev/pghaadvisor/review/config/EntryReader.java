@@ -110,6 +110,7 @@ final class EntryReader {
 			}
 			else if (item.text().equals("<<") && this.merges++ < MOST_MERGES) {
 				value.map().forEach(map::putIfAbsent);
+				value.list().stream().limit(MOST_MERGES).forEach((merged) -> merged.map().forEach(map::putIfAbsent));
 			}
 			else {
 				map.put(item.text(), value);

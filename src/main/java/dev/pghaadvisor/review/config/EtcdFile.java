@@ -23,21 +23,37 @@ public record EtcdFile(Entry settings, boolean fragment, boolean yaml) {
 		.compile("\\bETCD_([A-Z0-9_]{1,60})\\s{0,9}=\\s{0,9}(?:\"([^\"]*)\"|'([^']*)'|([^\\s\"]*))");
 
 	private static final Pattern FLAG = Pattern
-		.compile("(?<!\\S)--([a-z0-9-]{1,60})(?:[= ] {0,9}(?:\"([^\"]*)\"|'([^']*)'|([^\\s\\\\-][^\\s\\\\]*)))?");
+		.compile("(?<!\\S)--?([a-z][a-z0-9-]{2,60})(?:[= ] {0,9}(?:\"([^\"]*)\"|'([^']*)'|([^\\s\\\\-][^\\s\\\\]*)))?");
+
+	/** Reads a container's variables and command line. */
+	static EtcdFile of(Service service) {
+		Map<String, Entry> settings = new LinkedHashMap<>();
+		service.variables().forEach((name, value) -> {
+			if (name.startsWith("ETCD_")) {
+				settings.put(flag(name.substring("ETCD_".length())), value);
+			}
+		});
+		service.command().forEach((line) -> read(line, settings));
+		return new EtcdFile(Entry.of(service.line(), settings), service.incomplete(), false);
+	}
+
+	private static String flag(String variable) {
+		return variable.toLowerCase(Locale.ROOT).replace('_', '-');
+	}
+
+	private static void read(Line line, Map<String, Entry> settings) {
+		Stream.concat(VARIABLE.matcher(line.text()).results(), FLAG.matcher(line.text()).results()).forEach((found) -> {
+			String value = Stream.of(found.group(2), found.group(3), found.group(4))
+				.filter(Objects::nonNull)
+				.findFirst()
+				.orElse("true");
+			settings.put(flag(found.group(1)), Entry.of(line.with(found.group()), value));
+		});
+	}
 
 	static EtcdFile parse(Passage passage) {
 		Map<String, Entry> settings = new LinkedHashMap<>();
-		for (Line line : passage.code()) {
-			Stream.concat(VARIABLE.matcher(line.text()).results(), FLAG.matcher(line.text()).results())
-				.forEach((found) -> {
-					String value = Stream.of(found.group(2), found.group(3), found.group(4))
-						.filter(Objects::nonNull)
-						.findFirst()
-						.orElse("true");
-					settings.put(found.group(1).toLowerCase(Locale.ROOT).replace('_', '-'),
-							Entry.of(line.with(found.group()), value));
-				});
-		}
+		passage.code().forEach((line) -> read(line, settings));
 		// A unit can keep further settings in another file.
 		boolean elsewhere = passage.code().stream().anyMatch((line) -> line.text().startsWith("EnvironmentFile="));
 		return new EtcdFile(new Entry(passage.first(), "", false, settings, List.of()), passage.fragment() || elsewhere,

@@ -2,6 +2,7 @@ package dev.pghaadvisor.review.config;
 
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -9,12 +10,17 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 import dev.pghaadvisor.review.paste.Line;
 import dev.pghaadvisor.review.paste.Passage;
 
-/** An haproxy.cfg. */
-public record HaproxyFile(Proxy global, List<Proxy> proxies, boolean fragment) {
+/**
+ * An haproxy.cfg.
+ *
+ * @param dangling the lines that name a section which the file lacks
+ */
+public record HaproxyFile(Proxy global, List<Proxy> proxies, List<Line> dangling, boolean fragment) {
 
 	private static final Set<String> PROXIES = Set.of("frontend", "backend", "listen");
 
@@ -35,6 +41,8 @@ public record HaproxyFile(Proxy global, List<Proxy> proxies, boolean fragment) {
 		Map<Proxy, Set<String>> routes = new LinkedHashMap<>();
 		List<Proxy> proxies = new ArrayList<>();
 		Proxy current = global;
+		Set<String> resolvers = new HashSet<>(Set.of("default"));
+		List<Directive> targets = new ArrayList<>();
 		for (Line line : passage.code()) {
 			Directive directive = Directive.of(line, "#");
 			String keyword = directive.word(0);
@@ -52,9 +60,13 @@ public record HaproxyFile(Proxy global, List<Proxy> proxies, boolean fragment) {
 				}
 			}
 			else if (keyword.equals("global") || OTHER_SECTIONS.contains(keyword)) {
+				if (keyword.equals("resolvers")) {
+					resolvers.add(directive.word(1));
+				}
 				current = keyword.equals("global") ? global : new Proxy(directive, null);
 			}
 			else if (keyword.equals("default_backend") || keyword.equals("use_backend")) {
+				targets.add(directive);
 				routes.computeIfAbsent(current, (first) -> new LinkedHashSet<>()).add(directive.word(1));
 			}
 			else {
@@ -65,7 +77,17 @@ public record HaproxyFile(Proxy global, List<Proxy> proxies, boolean fragment) {
 			.map(backends::get)
 			.filter(Objects::nonNull)
 			.forEach((backend) -> backend.acceptFrom(frontend)));
-		return new HaproxyFile(global, proxies, passage.fragment());
+		List<Line> dangling = Stream.concat(
+				targets.stream()
+					.filter((target) -> !backends.containsKey(target.word(1))
+							&& !Address.isPlaceholder(target.word(1))),
+				proxies.stream()
+					.flatMap((proxy) -> proxy.servers().stream())
+					.map((server) -> server.option("resolvers"))
+					.filter((named) -> named.isPresent() && !resolvers.contains(named.last())))
+			.map(Directive::line)
+			.toList();
+		return new HaproxyFile(global, proxies, dangling, passage.fragment());
 	}
 
 	/** The proxies whose servers are PostgreSQL or PgBouncer. */
@@ -76,7 +98,10 @@ public record HaproxyFile(Proxy global, List<Proxy> proxies, boolean fragment) {
 	private static boolean isDatabase(Proxy proxy) {
 		boolean named = DATABASE.matcher(proxy.name()).find()
 				&& !proxy.name().matches("(?i).*(etcd|api|rest|admin|exporter).*");
-		return !proxy.get("mode").last().equals("http") && proxy.servers()
+		if (proxy.get("mode").last().equals("http")) {
+			return proxy.servers().stream().anyMatch((server) -> server.address().port().matches("[56]43[2-9]"));
+		}
+		return proxy.servers()
 			.stream()
 			.anyMatch((server) -> !server.address().port().equals("8008")
 					&& (named || server.hasDatabasePort() || proxy.checkPort(server).equals("8008")));

@@ -13,14 +13,18 @@ import dev.pghaadvisor.review.paste.Line;
 public record HbaLine(Line line, String type, List<String> databases, List<String> users, Address address, int prefix,
 		String method, boolean hasOptions) {
 
-	/** The rules in effect for a member. A custom {@code hba_file} hides them. */
-	public static List<HbaLine> of(Setup setup, PatroniFile file) {
-		return source(setup, file).list().stream().flatMap((entry) -> parse(entry).stream()).toList();
+	public static List<HbaLine> of(Entry source) {
+		return source.list().stream().flatMap((entry) -> parse(entry).stream()).toList();
 	}
 
+	/**
+	 * The rules in effect for a member. Patroni overwrites pg_hba.conf with its own list,
+	 * unless {@code hba_file} is set.
+	 */
 	public static Entry source(Setup setup, PatroniFile file) {
-		return setup.postgresql(file, "parameters/hba_file").isSet() ? Entry.ABSENT
-				: setup.postgresql(file, "pg_hba").or(file.at("bootstrap/pg_hba"));
+		Entry sent = setup.companions().rules(file);
+		return setup.managed(file, "parameters/hba_file").isSet() ? sent
+				: setup.managed(file, "pg_hba").or(sent).or(file.at("bootstrap/pg_hba"));
 	}
 
 	private static Optional<HbaLine> parse(Entry entry) {

@@ -1,10 +1,38 @@
 package dev.pghaadvisor.review.config;
 
 import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
 import java.util.stream.Stream;
 
-/** A member's own Patroni file. */
-public record PatroniFile(Entry root, boolean fragment) {
+/**
+ * A member's own Patroni file, with its variables applied.
+ *
+ * @param container the Compose service that runs the member
+ */
+public record PatroniFile(Entry root, boolean fragment, Optional<Service> container) {
+
+	private static final List<String> OTHER_STORES = List.of("Consul", "ZooKeeper", "Exhibitor", "Kubernetes", "Raft");
+
+	PatroniFile(Entry root, boolean fragment) {
+		this(root, fragment, Optional.empty());
+	}
+
+	/** The name of the DCS, unless it is etcd or unknown. */
+	public Optional<String> otherDcs() {
+		return OTHER_STORES.stream()
+			.filter((name) -> !etcd().isSet() && at(name.toLowerCase(Locale.ROOT)).isSet())
+			.findFirst();
+	}
+
+	public Entry dcsEndpoints() {
+		return etcdEndpoints().or(at("consul/url")).or(at("consul/host")).or(at("zookeeper/hosts"));
+	}
+
+	/** The namespace without its slashes, or empty if it is unknown. */
+	public String namespace() {
+		return at("namespace").isSet() ? at("namespace").text().replaceAll("^/|/$", "") : isWhole() ? "service" : "";
+	}
 
 	/** Returns whether an absent setting really is absent. */
 	public boolean isWhole() {

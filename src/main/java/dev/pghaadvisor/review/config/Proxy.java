@@ -5,7 +5,9 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 import dev.pghaadvisor.plan.settings.HaproxyTimers;
@@ -21,11 +23,15 @@ public final class Proxy {
 	private static final Set<String> CHECK_TYPES = Set.of("httpchk", "tcp-check", "pgsql-check", "external-check");
 
 	private static final Set<String> VALUES = Set.of("port", "inter", "fastinter", "downinter", "fall", "rise",
-			"maxconn", "on-marked-down", "crt", "track", "addr");
+			"maxconn", "on-marked-down", "crt", "track", "addr", "resolvers");
 
 	private static final Set<String> FLAGS = Set.of("check", "check-ssl", "ssl", "backup", "agent-check", "disabled");
 
 	private static final Pattern DATABASE_PORT = Pattern.compile("\\d?[56]4[34]\\d");
+
+	private static final Pattern RANGE = Pattern.compile("(?:(\\d{1,4})-)?(\\d{1,4})");
+
+	private static final int MOST_FROM_TEMPLATE = 5;
 
 	private final Directive header;
 
@@ -91,12 +97,20 @@ public final class Proxy {
 		String keyword = directive.word(0);
 		switch (keyword) {
 			case "bind" -> this.binds.add(directive);
-			case "default-server" -> readOptions(directive, 1, this.serverDefaults);
-			case "server" -> {
-				Map<String, Directive> options = new HashMap<>(this.serverDefaults);
-				readOptions(directive, 3, options);
-				this.servers
-					.add(new Server(directive.line(), directive.word(1), Address.of(directive.word(2)), options));
+			case "default-server" -> {
+				readOptions(directive, 1, this.serverDefaults);
+				this.directives.putIfAbsent(keyword, directive);
+			}
+			case "server" -> addServer(directive, directive.word(1), 2);
+			case "server-template" -> {
+				this.directives.put(keyword, directive);
+				Matcher range = RANGE.matcher(directive.word(2));
+				boolean known = range.matches();
+				IntStream
+					.rangeClosed((known && range.group(1) != null) ? Integer.parseInt(range.group(1)) : 1,
+							known ? Integer.parseInt(range.group(2)) : 3)
+					.limit(MOST_FROM_TEMPLATE)
+					.forEach((number) -> addServer(directive, directive.word(1) + number, 3));
 			}
 			default -> {
 				// A later type of check replaces an earlier one.
@@ -106,6 +120,17 @@ public final class Proxy {
 						directive);
 			}
 		}
+	}
+
+	private void addServer(Directive directive, String name, int address) {
+		Map<String, Directive> options = new HashMap<>(this.serverDefaults);
+		readOptions(directive, address + 1, options);
+		this.servers.add(new Server(directive.line(), name, Address.of(directive.word(address)), options));
+	}
+
+	/** Returns whether a directive is in this section, instead of inherited or absent. */
+	public boolean owns(Directive directive) {
+		return directive.line().number() > this.header.line().number();
 	}
 
 	private static void readOptions(Directive directive, int from, Map<String, Directive> options) {

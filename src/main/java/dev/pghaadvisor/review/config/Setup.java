@@ -4,6 +4,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
@@ -16,10 +17,12 @@ import dev.pghaadvisor.review.paste.Line;
  * @param etcdVoters the voters in {@code etcdctl member list}
  * @param variables the names of the {@code PATRONI_} variables
  * @param broken the places where Patroni's YAML doesn't parse
+ * @param neighbours the other clusters in the same review
  */
 public record Setup(List<PatroniFile> patroni, Shared shared, Optional<MemberList> list, List<EtcdFile> etcd,
 		List<Line> etcdVoters, List<HaproxyFile> haproxy, List<VrrpInstance> vrrp, List<CheckScript> scripts,
-		List<PgBouncerFile> pgbouncer, Set<String> variables, List<Line> broken, Versions versions) {
+		List<PgBouncerFile> pgbouncer, Set<String> variables, List<Line> broken, Versions versions,
+		Companions companions, List<Setup> neighbours) {
 
 	/** More members than any cluster has. The limit keeps comparisons of pairs cheap. */
 	private static final int MOST_MEMBERS = 64;
@@ -32,7 +35,7 @@ public record Setup(List<PatroniFile> patroni, Shared shared, Optional<MemberLis
 		Stream<Peer> listed = this.list.stream()
 			.flatMap((table) -> table.rows().stream())
 			.map((row) -> new Peer(row.name(), row.address(), !row.barred()));
-		Stream<Peer> configured = ownFiles().stream()
+		Stream<Peer> configured = this.patroni.stream()
 			.map((file) -> new Peer(file.at("name").word(), file.address(), file.isPromotable()));
 		Set<String> seen = new HashSet<>();
 		return Stream.concat(listed, configured)
@@ -43,10 +46,91 @@ public record Setup(List<PatroniFile> patroni, Shared shared, Optional<MemberLis
 			.toList();
 	}
 
-	/** The files of this cluster, without those of its standby cluster. */
-	public List<PatroniFile> ownFiles() {
-		List<PatroniFile> own = this.patroni.stream().filter((file) -> !file.isStandbyCluster()).toList();
-		return own.isEmpty() ? this.patroni : own;
+	/** The cluster's name, or empty if it's unknown or unusual. */
+	public String scope() {
+		return this.patroni.stream()
+			.map((file) -> file.at("scope").text())
+			.filter((scope) -> scope.matches("\\w[\\w.-]{0,60}"))
+			.findFirst()
+			.orElse("");
+	}
+
+	/** The name of the DCS, unless it is etcd or unknown. */
+	public Optional<String> otherDcs() {
+		return this.patroni.stream().flatMap((file) -> file.otherDcs().stream()).findFirst();
+	}
+
+	/** The number of members, or 0 if no file lists them all. */
+	public int size() {
+		if (this.list.filter((table) -> !table.fragment() && !table.rows().isEmpty()).isPresent()) {
+			return this.list.orElseThrow().rows().size();
+		}
+		int listed = (int) Math.max(servers().size(),
+				this.patroni.stream().filter((file) -> file.container().isPresent()).count());
+		// One server can be a virtual IP, and each host can have its own Compose file.
+		return (listed > 1) ? Math.max(listed, members().size()) : 0;
+	}
+
+	/** The members that the first proxy for writes lists. */
+	public List<Proxy.Server> servers() {
+		return writes().stream()
+			.findFirst()
+			.filter((proxy) -> !isPoolerTier(proxy))
+			.map(Proxy::servers)
+			.orElse(List.of());
+	}
+
+	/** The names and addresses of all database hosts. */
+	public Set<String> databaseHosts() {
+		return Stream.concat(memberHosts().stream(), servers().stream().map((server) -> server.address().host()))
+			.collect(Collectors.toSet());
+	}
+
+	/** The names and addresses that the members themselves state. */
+	public Set<String> memberHosts() {
+		return members().stream()
+			.flatMap((member) -> Stream.of(member.name(), member.address().host()))
+			.filter((host) -> Address.of(host).isKnown())
+			.collect(Collectors.toSet());
+	}
+
+	/**
+	 * Returns whether a proxy's servers are poolers that might follow the leader
+	 * themselves.
+	 */
+	public boolean isPoolerTier(Proxy proxy) {
+		if (proxy.checksHttp() || !proxy.servers()
+			.stream()
+			.allMatch((server) -> server.address().port().equals("6432") || server.address().host().contains("bouncer")
+					|| this.pgbouncer.stream()
+						.anyMatch(
+								(file) -> file.settings().at("listen_port").text().equals(server.address().port())))) {
+			return false;
+		}
+		Set<String> members = memberHosts();
+		return this.pgbouncer.isEmpty()
+				? proxy.servers().stream().noneMatch((server) -> members.contains(server.address().host()))
+				: this.pgbouncer.stream()
+					.flatMap((file) -> file.databases().values().stream().limit(MOST_MEMBERS))
+					.map((database) -> Address.of(database.at("host").text()))
+					.noneMatch((target) -> target.isWildcard() || target.isLoopback() || target.host().startsWith("/")
+							|| members.contains(target.host()));
+	}
+
+	Setup among(List<Setup> others) {
+		return new Setup(this.patroni, this.shared, this.list, this.etcd, this.etcdVoters, this.haproxy, this.vrrp,
+				this.scripts, this.pgbouncer, this.variables, this.broken, this.versions, this.companions, others);
+	}
+
+	/**
+	 * A setting under {@code postgresql}. Parameters can also be in PostgreSQL's own
+	 * files.
+	 */
+	public Entry postgresql(PatroniFile file, String path) {
+		String name = path.substring(path.indexOf('/') + 1);
+		return path.startsWith("parameters/") ? this.companions.parameter(file, name, true)
+			.or(managed(file, path))
+			.or(this.companions.parameter(file, name, false)) : managed(file, path);
 	}
 
 	/**
@@ -54,7 +138,7 @@ public record Setup(List<PatroniFile> patroni, Shared shared, Optional<MemberLis
 	 * port.
 	 */
 	public boolean isDemo() {
-		return !this.patroni.isEmpty()
+		return !this.patroni.isEmpty() && this.patroni.stream().allMatch((file) -> file.container().isEmpty())
 				&& this.patroni.stream()
 					.allMatch((file) -> file.listensOnLoopback("restapi") && file.listensOnLoopback("postgresql")
 							&& file.etcdEndpoints().addresses().stream().allMatch(Address::isLoopback))
@@ -66,7 +150,7 @@ public record Setup(List<PatroniFile> patroni, Shared shared, Optional<MemberLis
 	}
 
 	/** A setting under {@code postgresql}. The member's own file wins. */
-	public Entry postgresql(PatroniFile file, String path) {
+	public Entry managed(PatroniFile file, String path) {
 		return file.at("postgresql/" + path).or(this.shared.at("postgresql/" + path));
 	}
 

@@ -1,17 +1,17 @@
 package dev.pghaadvisor.review.config;
 
 import java.util.ArrayList;
-import java.util.Comparator;
-import java.util.HashSet;
-import java.util.IdentityHashMap;
+import java.util.Collection;
+import java.util.EnumSet;
 import java.util.List;
-import java.util.Map;
+import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
-import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
+import dev.pghaadvisor.review.paste.Collected;
 import dev.pghaadvisor.review.paste.Line;
 import dev.pghaadvisor.review.paste.Passage;
 import dev.pghaadvisor.review.paste.Paste;
@@ -22,18 +22,14 @@ import dev.pghaadvisor.review.paste.YamlKeys;
 import dev.pghaadvisor.text.Message;
 import org.yaml.snakeyaml.error.YAMLException;
 
-/** Sorts the passages of all uploads into a {@link Setup}. */
+/** Reads the passages of all uploads, and notes what it skips. */
 public final class SetupReader {
 
-	private static final int MOST_PASSAGES = 4 * Upload.MAX_FILES;
+	private static final int MOST_NOTES = 200;
 
 	private static final Pattern LIVE = Pattern.compile("(?i)(show|edit)[-_ ]?config|dynamic|dcs|/config\\b(?![.])");
 
 	private static final Pattern LOCAL_NAME = Pattern.compile("(?i)(patroni|postgres|config)[\\w-]{0,20}[.]ya?ml");
-
-	private static final Pattern POSTGRESQL = Pattern.compile("(?i)(?:postgresql|pgsql)[/\\\\-](9|1\\d|2\\d)\\b");
-
-	private static final Pattern VARIABLE = Pattern.compile("\\bPATRONI_[A-Z0-9_]+");
 
 	private static final Pattern ASSIGNMENT = Pattern.compile("\\s+[a-z_.]{1,60}(?: ?=.*|:[^\\s/].*)");
 
@@ -41,29 +37,15 @@ public final class SetupReader {
 
 	private final List<Message> notes = new ArrayList<>();
 
-	private final List<PatroniFile> patroni = new ArrayList<>();
+	private final List<Part> parts = new ArrayList<>();
 
-	private final List<EtcdFile> etcd = new ArrayList<>();
+	private final Set<Topic> unread = EnumSet.noneOf(Topic.class);
 
-	private final List<HaproxyFile> haproxy = new ArrayList<>();
+	private final List<Line> oddSpaces = new ArrayList<>();
 
-	private final List<PgBouncerFile> pgbouncer = new ArrayList<>();
+	private final Clusters clusters;
 
-	private final List<Passage> keepalived = new ArrayList<>();
-
-	private final Map<Passage, CheckScript> scripts = new IdentityHashMap<>();
-
-	private final List<Passage> scriptOrder = new ArrayList<>();
-
-	private final Set<String> variables = new HashSet<>();
-
-	private final List<Line> broken = new ArrayList<>();
-
-	private List<Line> voters = List.of();
-
-	private Shared live = Shared.UNKNOWN;
-
-	private Optional<MemberList> list = Optional.empty();
+	private int passages;
 
 	/**
 	 * A file that was understood.
@@ -77,20 +59,70 @@ public final class SetupReader {
 	 * @throws UnreadableInputException if the uploads exceed a limit
 	 */
 	public SetupReader(List<Upload> uploads) {
-		Upload.checkLimits(uploads);
-		int passages = 0;
+		List<Passage> compose = new ArrayList<>();
 		for (Upload upload : uploads) {
-			int before = this.recognised.size() + this.notes.size();
 			List<Passage> all = Paste.split(upload);
-			passages += all.size();
-			if (passages > MOST_PASSAGES) {
-				throw UnreadableInputException.tooManyFiles();
+			if (upload.name().endsWith(".env")
+					&& all.stream().filter((one) -> one.kind() == Passage.Kind.VARIABLES).count() < 2 && !all.isEmpty()
+					&& all.stream()
+						.flatMap((one) -> one.code().stream())
+						.allMatch((line) -> line.text().contains("="))) {
+				// Compose can refer to any of its variables.
+				read(new Passage(Passage.Kind.VARIABLES, upload.name(),
+						all.stream().flatMap((one) -> one.lines().stream()).toList(),
+						all.stream().anyMatch(Passage::fragment)));
 			}
-			all.forEach(this::read);
-			if (before == this.recognised.size() + this.notes.size() && !upload.text().isBlank()) {
-				this.notes.add(Message.of("note.not-recognised", upload.name()));
+			else if (all.stream().allMatch((one) -> one.kind() == Passage.Kind.UNKNOWN) && all.size() < 2) {
+				notRecognised(upload, all);
+			}
+			else {
+				all.stream().filter((one) -> one.kind() == Passage.Kind.COMPOSE).forEach(compose::add);
+				Set<String> hints = all.stream()
+					.filter((one) -> one.kind() != Passage.Kind.UNKNOWN)
+					.map(Passage::hint)
+					.collect(Collectors.toSet());
+				for (Passage one : all) {
+					if (one.kind() == Passage.Kind.UNKNOWN && hints.contains(one.hint())) {
+						// The rest of that file is read.
+						note("note.skipped", one.first());
+					}
+					else if (one.kind() != Passage.Kind.COMPOSE) {
+						read(one);
+					}
+				}
+				findOddSpaces(upload, all);
 			}
 		}
+		// Services refer to the other files.
+		compose.forEach(this::read);
+		this.clusters = new Clusters(this.parts);
+		this.clusters.unassigned().forEach((part) -> note("note.unassigned", part.passage().first()));
+	}
+
+	private void notRecognised(Upload upload, List<Passage> all) {
+		// Hosts have files that hold only comments.
+		if (!all.isEmpty() || Collected.host(upload.name()).isEmpty()) {
+			this.notes.add(Message.of(upload.text().startsWith("<failed>") ? "note.failed" : "note.not-recognised",
+					upload.name()));
+			all.forEach((one) -> Topic.of(one).ifPresent(this.unread::add));
+		}
+	}
+
+	/** In a paste, such spaces can be from the way here, so only files count. */
+	private void findOddSpaces(Upload upload, List<Passage> all) {
+		if (upload.name().matches(".*[.](cfg|conf|ini|ya?ml)") && upload.text().contains("\u00a0")) {
+			List<String> typed = upload.text().lines().toList();
+			all.stream()
+				.flatMap((one) -> one.code().stream())
+				.filter((line) -> typed.get(line.number() - 1).split("[#;!\"']", 2)[0].contains("\u00a0"))
+				.findFirst()
+				.ifPresent((line) -> this.oddSpaces.add(line.keyOnly()));
+		}
+	}
+
+	/** Returns whether a skipped file seems to configure the cluster. */
+	public boolean hasUnread() {
+		return !this.unread.isEmpty();
 	}
 
 	public List<Recognised> recognised() {
@@ -99,27 +131,41 @@ public final class SetupReader {
 
 	/** What was skipped, and what to send instead. */
 	public List<Message> notes() {
-		return List.copyOf(this.notes);
+		return (this.notes.size() <= MOST_NOTES) ? List.copyOf(this.notes)
+				: Stream
+					.concat(this.notes.stream().limit(MOST_NOTES),
+							Stream.of(Message.of("note.more", this.notes.size() - MOST_NOTES)))
+					.toList();
 	}
 
 	private void read(Passage passage) {
+		if (passage.kind() != Passage.Kind.UNKNOWN && ++this.passages > Upload.MAX_PARTS) {
+			throw UnreadableInputException.tooManyFiles();
+		}
 		Optional<Line> template = passage.lines().stream().filter(Template::isIn).findFirst();
 		// Scripts and JSON have double braces of their own.
-		if (template.isPresent() && passage.kind() != Passage.Kind.SCRIPT
+		if (template.isPresent() && passage.kind() != Passage.Kind.UNKNOWN && passage.kind() != Passage.Kind.SCRIPT
 				&& !passage.first().text().matches("[{]($|[\"\\s].*)")) {
-			note("note.template", template.get());
+			skip("note.template", passage, template.get());
 			return;
 		}
 		String kind = switch (passage.kind()) {
 			case YAML -> yaml(passage);
-			case HAPROXY -> added(this.haproxy, HaproxyFile.parse(passage), "haproxy");
-			case KEEPALIVED -> added(this.keepalived, passage, "keepalived");
-			case PGBOUNCER -> added(this.pgbouncer, PgBouncerFile.parse(passage), "pgbouncer");
+			case COMPOSE -> compose(passage);
+			case HAPROXY -> added(passage, HaproxyFile.parse(passage), "haproxy");
+			case KEEPALIVED -> added(passage, passage, "keepalived");
+			case PGBOUNCER -> added(passage, PgBouncerFile.parse(passage), "pgbouncer");
 			case VARIABLES, UNIT -> environment(passage);
-			case MEMBERS -> members(passage);
-			case ETCD_MEMBERS -> etcdMembers(passage);
+			case MEMBERS -> added(passage, MemberList.parse(passage), "list");
+			case ETCD_MEMBERS -> added(passage, passage, "etcd-members");
+			case HBA -> passage.hint().matches(".*bouncer[/_-][^/]*") ? note("note.skipped", passage.first())
+					: added(passage, Companions.HbaFile.parse(passage), "hba");
+			case POSTGRESQL, PGBACKREST, STATE ->
+				added(passage, IniFile.parse(passage), passage.kind().name().toLowerCase(Locale.ROOT));
 			case SCRIPT -> script(passage);
 			case DIFF -> note("note.diff", passage.first());
+			case UNSUPPORTED -> skip("note.unsupported", passage, passage.first());
+			case UNKNOWN -> skip("note.skipped", passage, passage.first());
 		};
 		if (!kind.isEmpty()) {
 			this.recognised
@@ -127,9 +173,17 @@ public final class SetupReader {
 		}
 	}
 
-	private static <T> String added(List<T> files, T file, String kind) {
-		files.add(file);
+	private String added(Passage passage, Object value, String kind) {
+		this.parts.add(new Part(passage, value));
+		if (this.parts.size() > 2 * Upload.MAX_PARTS) {
+			throw UnreadableInputException.tooManyFiles();
+		}
 		return kind;
+	}
+
+	private String skip(String key, Passage passage, Line line) {
+		Topic.of(passage).ifPresent(this.unread::add);
+		return note(key, line);
 	}
 
 	private String note(String key, Line line) {
@@ -143,7 +197,7 @@ public final class SetupReader {
 				&& texts.stream()
 					.limit(texts.size() - 1)
 					.anyMatch(Set.of("restapi:", "bootstrap:", "postgresql:")::contains)) {
-			return note("note.indentation", passage.first());
+			return skip("note.indentation", passage, passage.first());
 		}
 		EntryReader reader = new EntryReader(passage);
 		Entry root;
@@ -154,7 +208,11 @@ public final class SetupReader {
 			return invalid(passage, reader.lineOf(ex));
 		}
 		if (hasAny(root, YamlKeys.ETCD)) {
-			return added(this.etcd, new EtcdFile(root, passage.fragment(), true), "etcd");
+			return added(passage, new EtcdFile(root, passage.fragment(), true), "etcd");
+		}
+		Optional<VipManager> manager = VipManager.of(root);
+		if (manager.isPresent()) {
+			return added(passage, manager.get(), "vip-manager");
 		}
 		boolean shown = LIVE.matcher(passage.hint()).find();
 		boolean local = Stream.of("listen", "data_dir", "authentication")
@@ -165,14 +223,15 @@ public final class SetupReader {
 		// nothing.
 		if ((hasAny(root, YamlKeys.LOCAL) && !(shown && hasAny(root, YamlKeys.SHARED)))
 				|| (local && !hasAny(root, YamlKeys.SHARED))) {
-			return added(this.patroni, new PatroniFile(root, passage.fragment()), "patroni");
+			return added(passage, new PatroniFile(root, passage.fragment()), "patroni");
 		}
 		if (hasAny(root, YamlKeys.SHARED) || !root.at("postgresql").map().isEmpty()
 				|| (shown && texts.equals(List.of("{}")))) {
-			this.live = new Shared(root, true, !passage.fragment() && (shown || hasAny(root, YamlKeys.SHARED)));
-			return "show-config";
+			return added(passage,
+					new Shared(root, true, !passage.fragment() && (shown || hasAny(root, YamlKeys.SHARED))),
+					"show-config");
 		}
-		return "";
+		return skip("note.skipped", passage, passage.first());
 	}
 
 	/** An omission can have removed the key that the next lines belong to. */
@@ -185,9 +244,10 @@ public final class SetupReader {
 			.stream()
 			.anyMatch((line) -> line.text().matches("(scope|restapi|bootstrap|postgresql|ttl|loop_wait|etcd3?):.*"));
 		if (!patronis || (passage.fragment() && assignment.isEmpty())) {
-			return note("note.invalid", problem);
+			return skip("note.invalid", passage, problem);
 		}
-		return added(this.broken, assignment.orElse(problem).keyOnly(), "patroni");
+		this.unread.add(Topic.PATRONI);
+		return added(passage, assignment.orElse(problem).keyOnly(), "patroni");
 	}
 
 	private static boolean hasAny(Entry root, YamlKeys kind) {
@@ -195,77 +255,94 @@ public final class SetupReader {
 	}
 
 	private String environment(Passage passage) {
-		List<String> names = passage.code()
-			.stream()
-			.flatMap((line) -> VARIABLE.matcher(line.text()).results())
-			.map(MatchResult::group)
-			.toList();
-		this.variables.addAll(names);
-		EtcdFile file = EtcdFile.parse(passage);
-		return file.isEtcd() ? added(this.etcd, file, "etcd") : names.isEmpty() ? "" : "variables";
+		Service service = Service.parse(passage);
+		added(passage, service, "");
+		String kind = program(passage, service, EtcdFile.parse(passage));
+		boolean useful = passage.hint().endsWith(".env")
+				|| service.variables().keySet().stream().anyMatch((name) -> name.startsWith("PATRONI_"));
+		return !kind.isEmpty() ? kind : useful ? "variables"
+				: note((passage.kind() == Passage.Kind.UNIT) ? "note.unit" : "note.skipped", passage.first());
 	}
 
-	private String members(Passage passage) {
-		this.list = Optional.of(MemberList.parse(passage));
-		return "list";
+	private String program(Passage passage, Service service, EtcdFile etcd) {
+		return etcd.isEtcd() ? added(passage, etcd, "etcd")
+				: VipManager.of(service).map((manager) -> added(passage, manager, "vip-manager")).orElse("");
 	}
 
-	private String etcdMembers(Passage passage) {
-		this.voters = passage.code()
-			.stream()
-			.filter((line) -> line.text().contains("://") && line.text().matches("(member |[| ]*)[0-9a-f]{12,16}\\b.*")
-					&& !line.text().matches(".*[,|] *true[ |]*"))
-			.toList();
-		return "etcd-members";
+	private String compose(Passage passage) {
+		EntryReader reader = new EntryReader(passage);
+		Entry root;
+		try {
+			root = reader.read();
+		}
+		catch (YAMLException ex) {
+			return skip("note.invalid", passage, reader.lineOf(ex));
+		}
+		ComposeFile file = new ComposeFile(passage, root,
+				Part.holding(this.parts, Service.class)
+					.stream()
+					.filter((part) -> part.passage().kind() == Passage.Kind.VARIABLES)
+					.toList());
+		List<Service> services = file.services();
+		this.parts.removeIf(file::includes);
+		Stream
+			.concat(services.stream().map(PatroniVariables::inline),
+					root.at("configs").map().values().stream().map((config) -> config.at("content")))
+			.filter(Entry::isSet)
+			.map(Entry::line)
+			.distinct()
+			.limit(Upload.MAX_FILES)
+			.forEach((key) -> {
+				List<Passage> nested = passage.nestedUnder(key)
+					.stream()
+					.filter((one) -> one.kind() != Passage.Kind.COMPOSE && one.kind() != Passage.Kind.UNKNOWN)
+					.toList();
+				nested.forEach(this::read);
+				if (nested.isEmpty()) {
+					note("note.skipped", key);
+				}
+			});
+		services.forEach((service) -> service(passage, service));
+		return "compose";
+	}
+
+	private void service(Passage passage, Service service) {
+		added(passage, service, "");
+		if (PatroniVariables.isMember(service, Part.holding(this.parts, PatroniFile.class))) {
+			if (service.incomplete()) {
+				this.unread.add(Topic.VARIABLES);
+				note("note.env-file", service.line());
+			}
+			return;
+		}
+		// Consul has a data-dir too, and other services can share etcd's variables.
+		EtcdFile etcd = EtcdFile.of(service);
+		boolean runsEtcd = service.runs("etcd") || etcd.at("initial-advertise-peer-urls").isSet();
+		if (program(passage, service, runsEtcd ? etcd : new EtcdFile(Entry.ABSENT, true, false)).isEmpty()) {
+			note("note.service", service.line());
+		}
 	}
 
 	private String script(Passage passage) {
-		if (passage.code().isEmpty()) {
-			return "";
+		// A container's entry point can override the file.
+		if (passage.code()
+			.stream()
+			.anyMatch((line) -> line.text().matches("\\s*+export PATRONI_\\w+(ADDRESS|LISTEN|USERNAME|HOSTS)=.*"))) {
+			return skip("note.skipped", passage, passage.first());
 		}
-		this.scripts.put(passage, CheckScript.of(passage.code()));
-		return added(this.scriptOrder, passage, "script");
+		return passage.code().isEmpty() ? "" : added(passage, CheckScript.of(passage.code()), "script");
 	}
 
-	/** Finds a script by its name. A single script without a name fits any command. */
-	private Optional<CheckScript> scriptFor(String command, Passage config) {
-		String name = command.replaceFirst("^\\S{0,20}sh ", "").split(" ", 2)[0];
-		String file = name.substring(name.lastIndexOf('/') + 1);
-		String folder = config.first().file().substring(0, config.first().file().lastIndexOf('/') + 1);
-		List<Passage> named = this.scriptOrder.stream()
-			.filter((script) -> !file.isEmpty() && script.hint().contains(file))
+	/**
+	 * One setup for each cluster. Standby clusters come last.
+	 * @param changed shared settings to assume
+	 */
+	public List<Setup> setups(Versions stated, Collection<DcsSetting> changed) {
+		List<Setup> all = this.clusters.all()
+			.stream()
+			.map((files) -> files.setup(stated, this.unread, this.oddSpaces, changed))
 			.toList();
-		return named.stream()
-			.filter((script) -> script.first().file().startsWith(folder))
-			.findFirst()
-			.or(() -> named.stream().findFirst())
-			.or(() -> (this.scriptOrder.size() == 1 && name.contains("/")) ? Optional.of(this.scriptOrder.get(0))
-					: Optional.empty())
-			.map(this.scripts::get);
-	}
-
-	public Setup setup(Versions stated) {
-		List<VrrpInstance> vrrp = new ArrayList<>();
-		for (int file = 0; file < this.keepalived.size(); file++) {
-			Passage config = this.keepalived.get(file);
-			vrrp.addAll(VrrpInstance.parse(config, file, (command) -> scriptFor(command, config)));
-		}
-		Shared shared = this.live.live() ? this.live : this.patroni.stream()
-			.filter((file) -> file.at("bootstrap/dcs").isSet())
-			.min(Comparator.comparing(PatroniFile::isStandbyCluster).thenComparing(PatroniFile::fragment))
-			.map((file) -> new Shared(file.at("bootstrap/dcs"), false,
-					!file.fragment() && (file.root().map().size() > 1 || file.at("bootstrap/dcs/postgresql").isSet())))
-			.orElse(Shared.UNKNOWN);
-		Versions versions = this.patroni.stream()
-			.flatMap((file) -> POSTGRESQL
-				.matcher(file.at("postgresql/bin_dir").text() + " " + file.at("postgresql/data_dir").text())
-				.results())
-			.findFirst()
-			.map((path) -> stated.orElse("postgresql", path.group(1)))
-			.orElse(stated);
-		return new Setup(this.patroni, shared, this.list, this.etcd, this.voters, this.haproxy, vrrp,
-				this.scriptOrder.stream().map(this.scripts::get).toList(), this.pgbouncer, this.variables, this.broken,
-				versions);
+		return all.stream().map((one) -> one.among(all.stream().filter((other) -> other != one).toList())).toList();
 	}
 
 }

@@ -87,7 +87,7 @@ final class Markup {
 					.toList();
 	}
 
-	private static int indentation(String text) {
+	static int indentation(String text) {
 		return text.length() - text.stripLeading().length();
 	}
 

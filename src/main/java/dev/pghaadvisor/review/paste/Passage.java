@@ -16,7 +16,8 @@ public record Passage(Kind kind, String hint, List<Line> lines, boolean fragment
 
 	public enum Kind {
 
-		YAML, HAPROXY, KEEPALIVED, PGBOUNCER, VARIABLES, UNIT, MEMBERS, ETCD_MEMBERS, SCRIPT, DIFF
+		YAML, HAPROXY, KEEPALIVED, PGBOUNCER, VARIABLES, UNIT, MEMBERS, ETCD_MEMBERS, SCRIPT, DIFF, COMPOSE, HBA,
+		POSTGRESQL, PGBACKREST, STATE, UNSUPPORTED, UNKNOWN
 
 	}
 
@@ -27,6 +28,15 @@ public record Passage(Kind kind, String hint, List<Line> lines, boolean fragment
 	/** The lines that are neither blank nor comments. */
 	public List<Line> code() {
 		return this.lines.stream().filter((line) -> Markup.isCode(line.text())).toList();
+	}
+
+	/** The files in the YAML block that starts after a line. */
+	public List<Passage> nestedUnder(Line key) {
+		int depth = Markup.indentation(key.text());
+		return Recogniser.passages(Markup.dedented(this.lines.stream()
+			.dropWhile((line) -> line.number() <= key.number())
+			.takeWhile((line) -> line.text().isEmpty() || Markup.indentation(line.text()) > depth)
+			.toList()), "patroni.yml");
 	}
 
 	@Override

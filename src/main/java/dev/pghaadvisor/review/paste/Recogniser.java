@@ -29,12 +29,30 @@ final class Recogniser {
 			Passage.Kind.KEEPALIVED,
 			Pattern.compile("\\s*(?:global_defs|vrrp_(?:script|instance|sync_group|track_process)\\s+\\S)"),
 			Passage.Kind.PGBOUNCER, Pattern.compile("\\s*\\[(?:databases|pgbouncer)\\]"), Passage.Kind.VARIABLES,
-			Pattern.compile("\\s*(?:export )?(?:ETCD|PATRONI)_[A-Z0-9_]+\\s*="), Passage.Kind.UNIT,
+			Pattern.compile("\\s*(?:export )?(?:ETCD|PATRONI|VIP)_[A-Z0-9_]+\\s*="), Passage.Kind.UNIT,
 			Pattern.compile("\\[(?:Unit|Service)\\]|ExecStart=|(?:\\S*/)?etcd\\s+(?:--|\\\\)"), Passage.Kind.MEMBERS,
 			Pattern.compile("(?=[^\\t|]*[\\t|]).*\\bMember\\s*[|\\t].*\\bRole\\b"), Passage.Kind.ETCD_MEMBERS,
 			Pattern.compile(
 					"(?:member |[| ]*)[0-9a-f]{12,16}(?: is \\w+:|, (?:un)?started|: name=|\\[unstarted|\\s+[|]\\s+(?:un)?started)"),
 			Passage.Kind.SCRIPT, Pattern.compile("#! ?/"), Passage.Kind.DIFF, Pattern.compile("@@ -\\d")));
+
+	/** Files whose lines also occur in shell scripts, and can repeat. */
+	private static final Map<Passage.Kind, Pattern> LINES = new EnumMap<>(Map.of(Passage.Kind.HBA, Pattern
+		.compile("\\s*+(?:local|host(?:no)?(?:ssl|gssenc)?)(?:\\s++\\S++){2,4}\\s++"
+				+ "(?:trust|reject|md5|password|scram-sha-256|gss|sspi|ident|peer|pam|ldap|radius|cert|oauth)(?:\\s*$|\\s+#|\\s+\\w+=)"),
+			Passage.Kind.POSTGRESQL,
+			Pattern.compile(
+					"\\s*+(?:listen_addresses|max_connections|shared_buffers|fsync|full_page_writes|hot_standby|cluster_name|"
+							+ "(?:wal|archive|synchronous|max_wal|max_slot|recovery_target)_\\w+)\\s*="),
+			Passage.Kind.STATE, Pattern.compile("\\[collected\\]"), Passage.Kind.UNSUPPORTED,
+			Pattern.compile("apiVersion:|(?:node_id|backend_hostname0)\\s*=")));
+
+	private static final Pattern BACKREST = Pattern.compile("\\s*+(?:repo|pg|db)\\d{0,3}-[a-z3-]+\\s*=");
+
+	private static final Pattern STANZA = Pattern.compile("\\s*+\\[(?!Install|users|peers)[\\w:.-]+\\]");
+
+	private static final Pattern COMPOSE_KEY = Pattern
+		.compile("services|version|networks|volumes|configs|secrets|x-.*");
 
 	private final List<Passage> passages = new ArrayList<>();
 
@@ -54,6 +72,10 @@ final class Recogniser {
 
 	private boolean flat;
 
+	private boolean hasServices;
+
+	private boolean hasRepository;
+
 	private Recogniser(String hint) {
 		this.hint = hint;
 	}
@@ -62,6 +84,13 @@ final class Recogniser {
 		Recogniser recogniser = new Recogniser(hint);
 		List<String> texts = block.stream().map(Line::text).toList();
 		recogniser.flat = texts.stream().noneMatch((text) -> text.startsWith(" ") && Markup.isCode(text));
+		recogniser.hasServices = texts.stream().anyMatch((text) -> text.startsWith("services:"));
+		recogniser.hasRepository = texts.stream().anyMatch((text) -> BACKREST.matcher(text).lookingAt());
+		if (!recogniser.hasServices && hint.contains("compose")
+				&& texts.stream().anyMatch((text) -> text.matches(" ++(image|build):.*"))) {
+			// The first format has its services at the top.
+			return List.of(new Passage(Passage.Kind.COMPOSE, hint, block, false));
+		}
 		block.forEach(recogniser::read);
 		if (recogniser.kind == null && recogniser.passages.isEmpty() && recogniser.isScript(texts)) {
 			recogniser.kind = Passage.Kind.SCRIPT;
@@ -89,17 +118,16 @@ final class Recogniser {
 		else if (text.startsWith("{") && (this.kind == null || this.kind == Passage.Kind.MEMBERS)) {
 			switchTo(Passage.Kind.YAML);
 		}
-		else if (this.kind == Passage.Kind.YAML && text.equals("---")) {
+		else if (isYaml() && text.equals("---")) {
 			cut(this.lines.size());
 			return;
 		}
-		else if (this.kind == Passage.Kind.YAML && !text.isEmpty() && text.length() < LONGEST_START
-				&& PROSE.matcher(text).matches()) {
+		else if (isYaml() && !text.isEmpty() && text.length() < LONGEST_START && PROSE.matcher(text).matches()) {
 			cut(this.lines.size());
 			this.hint = text;
 			return;
 		}
-		else if (this.kind == Passage.Kind.YAML && text.startsWith("+")) {
+		else if (isYaml() && text.startsWith("+")) {
 			// The top border of a table.
 			cut(this.lines.size());
 		}
@@ -108,14 +136,28 @@ final class Recogniser {
 
 	private Passage.@Nullable Kind starts(String text) {
 		String start = text.substring(0, Math.min(text.length(), LONGEST_START));
-		boolean nested = start.startsWith(" ") && (this.kind == Passage.Kind.YAML || this.kind == Passage.Kind.SCRIPT);
+		boolean nested = start.startsWith(" ") && (isYaml() || this.kind == Passage.Kind.SCRIPT);
 		for (Map.Entry<Passage.Kind, Pattern> one : STARTS.entrySet()) {
 			if (!nested && one.getValue().matcher(start).lookingAt()) {
 				boolean inScript = this.kind == Passage.Kind.SCRIPT && one.getKey() == Passage.Kind.VARIABLES;
 				return inScript ? null : one.getKey();
 			}
 		}
-		return null;
+		if (nested || this.kind == Passage.Kind.SCRIPT) {
+			return null;
+		}
+		for (Map.Entry<Passage.Kind, Pattern> one : LINES.entrySet()) {
+			if (one.getValue().matcher(start).lookingAt()) {
+				return (this.kind == Passage.Kind.UNSUPPORTED) ? this.kind : one.getKey();
+			}
+		}
+		return (this.hasRepository
+				&& (STANZA.matcher(start).lookingAt() || (this.kind == null && BACKREST.matcher(start).lookingAt())))
+						? Passage.Kind.PGBACKREST : null;
+	}
+
+	private boolean isYaml() {
+		return this.kind == Passage.Kind.YAML || this.kind == Passage.Kind.COMPOSE;
 	}
 
 	private void begin(Passage.Kind starts, String text) {
@@ -124,7 +166,7 @@ final class Recogniser {
 			case MEMBERS, SCRIPT -> "";
 			default -> text.replace("{", "").strip();
 		};
-		boolean repeatable = name.startsWith("defaults") || name.startsWith("ExecStart=");
+		boolean repeatable = LINES.containsKey(starts) || name.startsWith("defaults") || name.startsWith("ExecStart=");
 		if (starts != this.kind || (!repeatable && this.once.contains(name))) {
 			switchTo(starts);
 		}
@@ -132,6 +174,15 @@ final class Recogniser {
 	}
 
 	private void key(String name) {
+		if (this.hasServices && (COMPOSE_KEY.matcher(name).matches()
+				|| (name.equals("name") && this.kind == Passage.Kind.COMPOSE))) {
+			if (this.once.equals(Set.of("name"))) {
+				// That was the project's name.
+				this.kind = Passage.Kind.COMPOSE;
+			}
+			begin(Passage.Kind.COMPOSE, name);
+			return;
+		}
 		YamlKeys of = YamlKeys.of(name);
 		if (this.kind != Passage.Kind.YAML) {
 			if (of == null && !name.equals("name") && !name.equals("postgresql")) {
@@ -139,8 +190,9 @@ final class Recogniser {
 			}
 			switchTo(Passage.Kind.YAML);
 		}
-		boolean otherProgram = of != null && this.yaml != null && (of == YamlKeys.ETCD) != (this.yaml == YamlKeys.ETCD);
-		boolean lostIndentation = this.flat && this.yaml != YamlKeys.ETCD && of != YamlKeys.ETCD;
+		boolean otherProgram = of != null && this.yaml != null && !of.isSameProgram(this.yaml);
+		boolean lostIndentation = this.flat && (this.yaml == null || this.yaml.isPatroni())
+				&& (of == null || of.isPatroni());
 		if (otherProgram || (this.once.contains(name) && !lostIndentation)) {
 			splitYaml(name, otherProgram);
 		}
@@ -192,11 +244,22 @@ final class Recogniser {
 					done.stream().map((line) -> Markup.isOmission(line.text()) ? line.with("") : line).toList(),
 					fragment));
 		}
+		else if (done.stream().anyMatch(Recogniser::mightBeASetting)) {
+			this.passages.add(new Passage(Passage.Kind.UNKNOWN, this.hint, done, false));
+		}
 		done.clear();
 		this.once.clear();
 		this.keys.clear();
 		this.kind = null;
 		this.yaml = null;
+	}
+
+	/** Sentences, borders and omission marks aren't worth a note. */
+	private static boolean mightBeASetting(Line line) {
+		String text = line.text();
+		return Markup.isCode(text) && !Markup.isOmission(text) && !text.startsWith("+")
+				&& text.chars().anyMatch(Character::isLetter) && !(text.length() < LONGEST_START
+						&& Character.isUpperCase(text.charAt(0)) && PROSE.matcher(text).matches());
 	}
 
 	private record Key(String name, int place) {

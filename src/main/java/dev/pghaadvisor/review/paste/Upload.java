@@ -9,6 +9,9 @@ public record Upload(String name, String text) {
 
 	public static final int MAX_FILES = 64;
 
+	/** One paste can hold several files. */
+	public static final int MAX_PARTS = 4 * MAX_FILES;
+
 	public static final int MAX_BYTES = 2 * 1024 * 1024;
 
 	private static final int LONGEST_NAME = 200;

@@ -5,7 +5,7 @@ import java.util.stream.Stream;
 
 import org.jspecify.annotations.Nullable;
 
-/** The top-level keys that tell the three kinds of YAML apart. */
+/** The top-level keys that tell the kinds of YAML apart. */
 public enum YamlKeys {
 
 	/** A member's own file. */
@@ -21,7 +21,11 @@ public enum YamlKeys {
 	ETCD("data-dir wal-dir listen-peer-urls listen-client-urls advertise-client-urls initial-advertise-peer-urls "
 			+ "initial-cluster initial-cluster-token initial-cluster-state force-new-cluster enable-v2 "
 			+ "enable-grpc-gateway auto-compaction-retention auto-compaction-mode snapshot-count heartbeat-interval "
-			+ "election-timeout quota-backend-bytes");
+			+ "election-timeout quota-backend-bytes"),
+
+	VIP_MANAGER(
+			"ip netmask interface interval trigger-key trigger-value dcs-type dcs-endpoints hosting-type manager-type "
+					+ "key iface nodename endpoint_type");
 
 	private final Set<String> keys;
 
@@ -35,6 +39,14 @@ public enum YamlKeys {
 
 	static @Nullable YamlKeys of(String key) {
 		return Stream.of(values()).filter((kind) -> kind.keys.contains(key)).findFirst().orElse(null);
+	}
+
+	boolean isSameProgram(YamlKeys other) {
+		return this == other || (isPatroni() && other.isPatroni());
+	}
+
+	boolean isPatroni() {
+		return this == LOCAL || this == SHARED;
 	}
 
 }

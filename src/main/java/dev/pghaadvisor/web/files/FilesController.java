@@ -15,6 +15,7 @@ import dev.pghaadvisor.plan.inventory.Built;
 import dev.pghaadvisor.plan.inventory.InvalidInventoryException;
 import dev.pghaadvisor.questionnaire.InvalidAnswersException;
 import dev.pghaadvisor.report.ReportWriter;
+import dev.pghaadvisor.review.FactsCode;
 import dev.pghaadvisor.web.input.GivenAnswers;
 import dev.pghaadvisor.web.server.ErrorPages;
 import jakarta.servlet.http.HttpServletRequest;
@@ -153,7 +154,7 @@ class FilesController {
 	}
 
 	private static boolean isBesideAnswers(String name) {
-		return BESIDE_ANSWERS.contains(name) || name.startsWith("assume-");
+		return BESIDE_ANSWERS.contains(name) || name.startsWith("assume-") || name.equals(FactsCode.PARAMETER);
 	}
 
 	private GivenAnswers given(MultiValueMap<String, String> query) {

@@ -5,6 +5,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Base64;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -12,11 +13,15 @@ import java.util.Objects;
 import java.util.Set;
 
 import dev.pghaadvisor.advice.Advisor;
+import dev.pghaadvisor.questionnaire.Derive;
+import dev.pghaadvisor.review.FactsCode;
 import dev.pghaadvisor.review.Review;
 import dev.pghaadvisor.review.check.CheckExample;
 import dev.pghaadvisor.review.check.ConfigCheck;
 import dev.pghaadvisor.review.check.ConfigChecks;
+import dev.pghaadvisor.review.check.SamplePasswords;
 import dev.pghaadvisor.review.config.Versions;
+import dev.pghaadvisor.review.paste.Collected;
 import dev.pghaadvisor.review.paste.UnreadableInputException;
 import dev.pghaadvisor.review.paste.Upload;
 import dev.pghaadvisor.web.input.GivenAnswers;
@@ -26,6 +31,8 @@ import org.jspecify.annotations.Nullable;
 
 import org.springframework.core.io.ClassPathResource;
 import org.springframework.http.HttpStatus;
+import org.springframework.http.MediaType;
+import org.springframework.http.ResponseEntity;
 import org.springframework.stereotype.Controller;
 import org.springframework.ui.Model;
 import org.springframework.web.bind.annotation.GetMapping;
@@ -58,11 +65,19 @@ class ReviewController {
 		model.addAttribute("programs", PROGRAMS);
 		model.addAttribute("versions", Map.of());
 		model.addAttribute("checks", ConfigChecks.ALL);
+		model.addAttribute("samples", String.join(" ", SamplePasswords.ALL));
 	}
 
 	@GetMapping("/review")
 	String form() {
 		return "review/form";
+	}
+
+	@GetMapping("/review/collect.sh")
+	ResponseEntity<String> collector() {
+		return ResponseEntity.ok()
+			.contentType(new MediaType(MediaType.TEXT_PLAIN, StandardCharsets.UTF_8))
+			.body(Collected.script());
 	}
 
 	@GetMapping("/review/example")
@@ -109,7 +124,10 @@ class ReviewController {
 
 	private static String result(Review review, Model model) {
 		model.addAttribute("review", review);
-		model.addAttribute("wizardLink", GivenAnswers.link("/advisor", review.answers()));
+		Map<String, String> carried = new LinkedHashMap<>(review.answers());
+		carried.put(Derive.KEY, Derive.ALL.id());
+		carried.put(FactsCode.PARAMETER, FactsCode.write(review.existing()));
+		model.addAttribute("wizardLink", GivenAnswers.link("/advisor", carried));
 		// The download is part of the page, so that the server keeps nothing.
 		model.addAttribute("markdown", "data:text/markdown;charset=utf-8;base64,"
 				+ Base64.getEncoder().encodeToString(review.markdown().getBytes(StandardCharsets.UTF_8)));

@@ -1,5 +1,6 @@
 /** The pages of the config review. */
-@ApplicationModule(allowedDependencies = { "text", "yaml", "rules", "advice", "report", "review", "web.input" })
+@ApplicationModule(allowedDependencies = { "questionnaire", "forecast", "text", "yaml", "rules", "advice", "report",
+		"review", "web.input" })
 @NullMarked
 package dev.pghaadvisor.web.review;
 

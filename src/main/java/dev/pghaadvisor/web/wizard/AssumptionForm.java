@@ -12,6 +12,7 @@ import dev.pghaadvisor.forecast.Assumptions;
 import dev.pghaadvisor.forecast.Event;
 import dev.pghaadvisor.plan.ClusterPlan;
 import dev.pghaadvisor.request.Printable;
+import dev.pghaadvisor.review.FactsCode;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.util.LinkedMultiValueMap;
@@ -50,6 +51,7 @@ record AssumptionForm(List<Group> groups, Map<String, String> carried, @Nullable
 		if (plan == null) {
 			return new AssumptionForm(List.of(), reader.raw(), null, true);
 		}
+		reader.carried.computeIfAbsent(FactsCode.PARAMETER, reader.raw()::get);
 		Assumptions usual = Assumptions.usual(plan);
 		Map<Event, Double> perYear = new EnumMap<>(Event.class);
 		Map<Event, Double> minutes = new EnumMap<>(Event.class);
@@ -77,7 +79,8 @@ record AssumptionForm(List<Group> groups, Map<String, String> carried, @Nullable
 	}
 
 	private static List<String> names() {
-		List<String> names = new ArrayList<>();
+		// The facts of a reviewed cluster travel in links, as the assumptions do.
+		List<String> names = new ArrayList<>(List.of(FactsCode.PARAMETER));
 		for (Event event : Event.values()) {
 			names.add(PREFIX + event.id());
 			if (event.people()) {
@@ -102,7 +105,7 @@ record AssumptionForm(List<Group> groups, Map<String, String> carried, @Nullable
 
 	/** Returns whether the user changed any number. */
 	public boolean changed() {
-		return !this.carried.isEmpty();
+		return this.carried.keySet().stream().anyMatch((name) -> name.startsWith(PREFIX));
 	}
 
 	/** Receives a parsed number. */

@@ -14,6 +14,8 @@ import dev.pghaadvisor.questionnaire.Section;
 import dev.pghaadvisor.report.ReportWriter;
 import dev.pghaadvisor.report.change.Consequence;
 import dev.pghaadvisor.report.change.FileChange;
+import dev.pghaadvisor.review.FactsCode;
+import dev.pghaadvisor.review.Fit;
 import dev.pghaadvisor.web.input.GivenAnswers;
 import dev.pghaadvisor.web.input.TypedInventory;
 import jakarta.servlet.http.HttpServletResponse;
@@ -172,6 +174,7 @@ class WizardController {
 		Recommendation recommendation = consult(given);
 		AssumptionForm assumptions = this.page.fill(given, recommendation, query, model);
 		model.addAttribute("summary", recommendation.summary());
+		model.addAttribute("fit", Fit.of(query.getFirst(FactsCode.PARAMETER), recommendation));
 		return new SoFar(recommendation, assumptions);
 	}
 

@@ -145,6 +145,8 @@ final class ScriptedCluster implements AutoCloseable {
 			case "bundle" -> generate(name);
 			case "packages" -> this.servers.give("extra.tar",
 					Files.readAllBytes(Image.server(this.platform).extra(name, words.subList(2, words.size()))));
+			case "collector" -> ReviewStep.giveTools(this.servers);
+			case "review" -> ReviewStep.review(this.servers, words.subList(1, words.size()));
 			case "s3proxy" -> S3Server.start(this.servers);
 			case "seaweedfs" -> SeaweedServer.start(this.servers);
 			default ->

@@ -4,6 +4,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
 
+import dev.pghaadvisor.review.FactsCode;
 import dev.pghaadvisor.review.Reviews;
 import dev.pghaadvisor.review.check.ConfigChecks;
 import dev.pghaadvisor.web.PagesTest;
@@ -91,6 +92,20 @@ class ReviewPagesTests {
 			.bodyText()
 			.contains("2 MB");
 		assertThat(api("{\"file\": []}")).hasStatus(400);
+	}
+
+	@Test
+	void theWizardKeepsTheReviewedCluster() {
+		String reviewed = FactsCode.PARAMETER + "=" + FactsCode.write(Reviews.of(PASTE).existing());
+		assertThat(this.mvc.get().uri("/review/example")).bodyText().contains(reviewed);
+		for (String page : List.of("/advisor", "/advice")) {
+			assertThat(this.mvc.get().uri(page + "?derive=all&rpo=zero&" + reviewed)).hasStatusOk()
+				.bodyText()
+				.contains("Your cluster lacks", "Data loss: missed.", reviewed)
+				.doesNotContain("was ignored");
+		}
+		assertThat(this.mvc.get().uri("/advisor")).bodyText().doesNotContain("callout fit");
+		assertThat(this.mvc.get().uri("/review/collect.sh")).bodyText().startsWith("#!/bin/sh");
 	}
 
 	@Test

@@ -1,0 +1,87 @@
+package dev.pghaadvisor.review;
+
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+import dev.pghaadvisor.component.patroni.StrictMode;
+import dev.pghaadvisor.review.check.ConfigCheck;
+import dev.pghaadvisor.review.check.ConfigChecks;
+import dev.pghaadvisor.review.check.Need;
+import dev.pghaadvisor.review.check.Severity;
+import dev.pghaadvisor.review.check.Verdict;
+import dev.pghaadvisor.review.config.RestPath;
+import dev.pghaadvisor.review.config.Setup;
+import dev.pghaadvisor.review.paste.Passage;
+import dev.pghaadvisor.text.Message;
+
+/** One cluster with the verdict of every check. */
+record Assessment(Setup setup, Map<String, Verdict> verdicts, Layout layout, Prediction prediction) {
+
+	static Assessment of(Setup setup) {
+		Layout layout = Layout.of(setup);
+		return new Assessment(setup,
+				ConfigChecks.ALL.stream().collect(Collectors.toMap(ConfigCheck::id, (check) -> check.run(setup))),
+				layout, Prediction.of(setup, layout));
+	}
+
+	Verdict verdict(String id) {
+		return Objects.requireNonNull(this.verdicts.get(id), id);
+	}
+
+	/**
+	 * The title of the first of these checks that found more than a matter of hygiene.
+	 */
+	Optional<Message> found(String... ids) {
+		return Stream.of(ids)
+			.map(this::verdict)
+			.filter((one) -> one.isFound() && one.severity() != Severity.HYGIENE)
+			.map((one) -> one.check().title())
+			.findFirst();
+	}
+
+	/** The first input that one of these checks lacks. */
+	Optional<Message> missing(String... ids) {
+		return Stream.of(ids).flatMap((id) -> verdict(id).missing().stream()).map(Need::what).findFirst();
+	}
+
+	Message dcs() {
+		return this.setup.otherDcs()
+			.or(() -> Optional.of("etcd")
+				.filter((etcd) -> !this.setup.etcd().isEmpty()
+						|| this.setup.patroni().stream().anyMatch((file) -> file.etcd().isSet())))
+			.map((name) -> Message.of("dcs.named", name))
+			.orElse(Message.of("dcs.unknown"));
+	}
+
+	/**
+	 * Returns whether replicas have synchronous_standby_names before they are promoted.
+	 */
+	boolean waitsAtOnce() {
+		return (!this.setup.patroni().isEmpty() && this.setup.patroni()
+			.stream()
+			.allMatch(
+					(file) -> this.setup.postgresql(file, "callbacks/on_start").word().startsWith(StrictMode.CALLBACK)))
+				|| this.setup.companions()
+					.of(Passage.Kind.POSTGRESQL)
+					.stream()
+					.anyMatch((file) -> file.hint().contains(".base.conf")
+							&& file.root().at("synchronous_standby_names").isSet());
+	}
+
+	boolean servesReads() {
+		return this.setup.haproxy()
+			.stream()
+			.flatMap((file) -> file.databases().stream())
+			.anyMatch((proxy) -> proxy.checksHttp() && proxy.path() == RestPath.REPLICA);
+	}
+
+	List<Answer> answers() {
+		SafetyAnswers safety = new SafetyAnswers(this);
+		return List.of(new FailoverAnswer(this).answer(), safety.commitLoss(), safety.restore(), safety.stranger());
+	}
+
+}

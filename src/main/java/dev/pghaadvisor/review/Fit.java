@@ -1,0 +1,88 @@
+package dev.pghaadvisor.review;
+
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
+
+import dev.pghaadvisor.advice.Recommendation;
+import dev.pghaadvisor.forecast.ClusterFacts;
+import dev.pghaadvisor.forecast.ExistingCluster;
+import dev.pghaadvisor.forecast.ExistingCluster.Trait;
+import dev.pghaadvisor.forecast.Requirement;
+import dev.pghaadvisor.plan.ClusterPlan;
+import dev.pghaadvisor.plan.shape.Nodes;
+import dev.pghaadvisor.questionnaire.Named;
+import dev.pghaadvisor.rules.Design;
+import dev.pghaadvisor.text.Message;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Says whether a reviewed cluster meets the needs that the user gives in the wizard.
+ *
+ * @param requirements the missed ones first
+ * @param sizes the cluster's size, and the size that the answers need if that is smaller
+ */
+public record Fit(Outcome outcome, List<Requirement> requirements, List<Message> sizes) {
+
+	public enum Outcome implements Named {
+
+		FITS, MORE, LACKS, UNKNOWN
+
+	}
+
+	/**
+	 * @param code the reviewed facts from a link, see {@link FactsCode}
+	 * @return null if there was no review
+	 */
+	public static @Nullable Fit of(@Nullable String code, Recommendation recommendation) {
+		return (code == null || code.isBlank()) ? null
+				: FactsCode.read(code)
+					.map((cluster) -> of(cluster, recommendation))
+					.orElse(new Fit(Outcome.UNKNOWN, List.of(), List.of(Message.of("fit.no-facts"))));
+	}
+
+	private static Fit of(ExistingCluster cluster, Recommendation recommendation) {
+		List<Requirement> all = cluster.requirements(recommendation.advice().answers())
+			.stream()
+			.sorted(Comparator.comparing(Requirement::met).thenComparing((one) -> !one.missed()))
+			.toList();
+		Nodes own = cluster.facts().shape().nodes();
+		ClusterPlan plan = recommendation.plan();
+		// A smaller design only counts if it meets the requirements itself.
+		Nodes needed = (plan != null && recommendation.missed() == 0) ? plan.shape().nodes() : own;
+		boolean more = cluster.has(Trait.FAILS_OVER) && (needed.hosts() < own.hosts()
+				|| (needed.hosts() == own.hosts() && needed.design() == Design.SIMPLE && own.design() == Design.FULL));
+		Outcome outcome = all.stream().anyMatch(Requirement::missed) ? Outcome.LACKS
+				: !cluster.has(Trait.FAILS_OVER) ? Outcome.UNKNOWN : more ? Outcome.MORE : Outcome.FITS;
+		return new Fit(outcome, all, more ? List.of(size("fit.has", own), size("fit.needs", needed)) : List.of());
+	}
+
+	private static Message size(String key, Nodes nodes) {
+		return Message.of(key, nodes.hosts(), (nodes.design() == Design.FULL) ? 1 : 0);
+	}
+
+	static @Nullable ExistingCluster facts(Assessment cluster) {
+		ClusterFacts facts = cluster.prediction().facts();
+		Answer failover = new FailoverAnswer(cluster).answer();
+		SafetyAnswers safety = new SafetyAnswers(cluster);
+		Map<Trait, Boolean> traits = Map.of(Trait.FAILS_OVER, failover.isGood(), Trait.NO_FAILOVER, failover.isBad(),
+				Trait.KEEPS_COMMITS, safety.commitLoss().isGood(), Trait.UNBOUNDED_LOSS,
+				safety.unboundedLoss().isPresent(), Trait.RESTORES, safety.restore().isGood(), Trait.NO_RESTORE,
+				safety.restore().isBad(), Trait.READS, cluster.servesReads(), Trait.POOLER,
+				!cluster.setup().pgbouncer().isEmpty(), Trait.STANDBY_CLUSTER,
+				cluster.setup().neighbours().stream().anyMatch((other) -> other.shared().isStandbyCluster()));
+		return (facts != null) ? new ExistingCluster(facts, cluster.prediction().maximumLag(),
+				traits.keySet().stream().filter(traits::get).collect(Collectors.toSet())) : null;
+	}
+
+	public Message headline() {
+		return Message.of("fit." + this.outcome.id(), this.requirements.stream().filter(Requirement::missed).count());
+	}
+
+	public Message label(Requirement requirement) {
+		return Message.of("fit.status." + requirement.status().id(),
+				Message.of("requirement." + requirement.question()));
+	}
+
+}

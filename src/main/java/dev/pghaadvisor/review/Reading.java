@@ -1,0 +1,52 @@
+package dev.pghaadvisor.review;
+
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.stream.Collectors;
+
+import dev.pghaadvisor.review.check.ConfigChecks;
+import dev.pghaadvisor.review.check.Ranking;
+import dev.pghaadvisor.review.check.Verdict;
+import dev.pghaadvisor.review.config.DcsSetting;
+import dev.pghaadvisor.review.config.SetupReader;
+import dev.pghaadvisor.review.config.Versions;
+import dev.pghaadvisor.review.paste.Upload;
+
+/** One pass over the files. */
+record Reading(SetupReader reader, List<Assessment> clusters, List<Verdict> verdicts) {
+
+	static Reading of(List<Upload> files, Versions versions, List<DcsSetting> changed) {
+		SetupReader reader = new SetupReader(files);
+		List<Assessment> clusters = reader.setups(versions, changed).stream().map(Assessment::of).toList();
+		return new Reading(reader, clusters,
+				ConfigChecks.ALL.stream()
+					.map((check) -> Verdict.merged(clusters.stream().map((one) -> one.verdict(check.id())).toList()))
+					.sorted(Ranking.ORDER)
+					.toList());
+	}
+
+	/** The cluster that the forecast is for. */
+	Assessment first() {
+		return this.clusters.get(0);
+	}
+
+	/**
+	 * Returns whether these findings are gone, and nothing has become worse or
+	 * unreadable.
+	 */
+	boolean improves(Reading before, Set<String> fixed) {
+		Map<String, Verdict> earlier = before.verdicts.stream()
+			.collect(Collectors.toMap((one) -> one.check().id(), (one) -> one));
+		return this.reader.recognised().size() == before.reader.recognised().size()
+				&& this.reader.notes().size() == before.reader.notes().size()
+				&& this.verdicts.stream().allMatch((now) -> {
+					Verdict was = Objects.requireNonNull(earlier.get(now.check().id()));
+					return fixed.contains(now.check().id()) ? !now.isFound()
+							: now.places().size() <= was.places().size()
+									&& (now.missing().isEmpty() || !was.isPassed());
+				});
+	}
+
+}

@@ -1,0 +1,81 @@
+package dev.pghaadvisor.review;
+
+import java.util.Optional;
+
+import dev.pghaadvisor.review.Answer.Question;
+import dev.pghaadvisor.review.Answer.Reply;
+import dev.pghaadvisor.review.check.Need;
+import dev.pghaadvisor.review.config.Setup;
+import dev.pghaadvisor.review.config.Shared;
+import dev.pghaadvisor.text.Message;
+
+/**
+ * Answers the questions about commits, backups and access. A reassuring answer needs
+ * evidence.
+ */
+record SafetyAnswers(Assessment cluster) {
+
+	/** A finding with which the replication mode no longer bounds the loss. */
+	Optional<Message> unboundedLoss() {
+		return this.cluster.found("durability-off", "cluster-identity-differs", "member-name-duplicate",
+				"hba-replication-missing", "replica-stops-replay", "etcd3-lock-bug");
+	}
+
+	Answer commitLoss() {
+		Question question = Question.COMMIT_LOSS;
+		Shared shared = this.cluster.setup().shared();
+		Optional<Message> finding = unboundedLoss()
+			.or(() -> this.cluster.found("sync-not-effective", "data-not-persistent"));
+		if (finding.isPresent()) {
+			return question.answer(Reply.YES, "finding", finding.get());
+		}
+		if (!shared.knows("synchronous_mode") || (shared.isSynchronous() && !shared.knows("synchronous_mode_strict"))) {
+			return question.answer(Reply.UNKNOWN, "missing", Need.SHOW_CONFIG.what());
+		}
+		if (!shared.isSynchronous() || shared.isStandbyCluster()) {
+			return question.answer(Reply.YES, "asynchronous");
+		}
+		if (!shared.at("synchronous_mode_strict").isOn()) {
+			return question.answer(Reply.YES, "not-strict");
+		}
+		return !this.cluster.waitsAtOnce() ? question.answer(Reply.YES, "strict-gap").provided("no-base-conf")
+				: this.cluster.missing("durability-off")
+					.map((need) -> question.answer(Reply.UNKNOWN, "missing", need))
+					.orElse(question.answer(Reply.NO, "strict").provided("one-copy"));
+	}
+
+	Answer restore() {
+		Question question = Question.RESTORE;
+		if (this.cluster.setup().shared().isStandbyCluster()) {
+			return question.answer(Reply.UNKNOWN, "source-backups");
+		}
+		return this.cluster.found("backup-missing", "archiver-failing", "backup-config-mismatch", "archive-unsafe")
+			.map((title) -> question.answer(Reply.NO, "finding", title).provided("no-other-backups"))
+			.or(() -> this.cluster.found("backup-on-member")
+				.map((title) -> question.answer(Reply.UNKNOWN, "doubt", title)))
+			.or(() -> this.cluster.missing("backup-missing", "archive-unsafe", "archiver-failing", "backup-on-member")
+				.map((need) -> question.answer(Reply.UNKNOWN, "missing", need)))
+			.orElse(question.answer(Reply.YES, "backed-up").provided("tested"));
+	}
+
+	Answer stranger() {
+		Question question = Question.STRANGER;
+		Setup setup = this.cluster.setup();
+		boolean open = this.cluster.verdict("hba-open-to-all").isFound();
+		return this.cluster.found("hba-trust-remote", "pgbouncer-no-password")
+			.or(() -> this.cluster.found("password-from-sample").filter((title) -> open))
+			.map((title) -> question.answer(Reply.YES, "finding", title))
+			.or(() -> this.cluster.found("restapi-unprotected", "etcd-unprotected")
+				.map((title) -> question.answer(Reply.YES, "takes-over", title)))
+			.map((yes) -> yes.provided("reachable"))
+			.or(() -> this.cluster.found("password-from-sample")
+				.map((title) -> question.answer(Reply.UNKNOWN, "doubt", title)))
+			.or(() -> this.cluster.missing("hba-trust-remote", "restapi-unprotected", "etcd-unprotected")
+				.or(() -> this.cluster.missing("pgbouncer-no-password").filter((need) -> !setup.pgbouncer().isEmpty()))
+				.map((need) -> question.answer(Reply.UNKNOWN, "missing", need)))
+			.orElse(question.answer(Reply.NO, "guarded")
+				.provided(open ? "passwords-open" : "passwords")
+				.providedIf(setup.otherDcs().isPresent(), "guarded-dcs"));
+	}
+
+}

@@ -1,0 +1,212 @@
+package dev.pghaadvisor.review.check;
+
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+import dev.pghaadvisor.review.config.Address;
+import dev.pghaadvisor.review.config.Entry;
+import dev.pghaadvisor.review.config.HbaLine;
+import dev.pghaadvisor.review.config.PatroniFile;
+import dev.pghaadvisor.review.config.Setup;
+import dev.pghaadvisor.review.edit.Change;
+import dev.pghaadvisor.review.edit.Edit;
+import dev.pghaadvisor.review.paste.Line;
+
+/** Checks PostgreSQL's access rules. */
+final class AccessChecks {
+
+	private static final String MANUAL = PostgresChecks.MANUAL + "auth-pg-hba-conf.html";
+
+	static final List<ConfigCheck> ALL = List.of(
+			new ConfigCheck("hba-replication-missing", Severity.OUTAGE, Remedy.ACCESS_RULES, MANUAL,
+					AccessChecks::replication),
+			new ConfigCheck("hba-absent", Severity.OUTAGE, Remedy.ACCESS_RULES, MANUAL, AccessChecks::absent),
+			new ConfigCheck("hba-trust-remote", Severity.SECURITY, Remedy.ACCESS_RULES,
+					PostgresChecks.MANUAL + "auth-trust.html", AccessChecks::trust),
+			new ConfigCheck("hba-open-to-all", Severity.SECURITY, Remedy.ACCESS_RULES, MANUAL, AccessChecks::open));
+
+	/** A list of rules, and a member that uses it. */
+	private record Rules(PatroniFile file, Entry source, List<HbaLine> lines) {
+
+		Rules(PatroniFile file, Entry source) {
+			this(file, source, HbaLine.of(source));
+		}
+
+		List<String> meaning() {
+			return this.lines.stream()
+				.map((rule) -> List.of(rule.databases(), rule.users(), rule.address(), rule.prefix(), rule.method())
+					.toString())
+				.toList();
+		}
+
+		Entry login() {
+			return this.file.at("postgresql/authentication/replication").or(this.file.at("postgresql/replication"));
+		}
+
+		boolean isWhole(Setup setup) {
+			return setup.companions()
+				.hba()
+				.stream()
+				.filter((sent) -> sent.rules() == this.source)
+				.map((sent) -> !sent.fragment())
+				.findFirst()
+				.orElse((this.source == setup.shared().at("postgresql/pg_hba")) ? setup.shared().whole()
+						: !this.file.fragment());
+		}
+
+	}
+
+	private AccessChecks() {
+	}
+
+	/**
+	 * Each distinct list. A pg_hba.conf that was edited by hand counts until Patroni
+	 * overwrites it.
+	 */
+	private static List<Rules> lists(Setup setup, Verdict verdict) {
+		Set<Line> seen = new HashSet<>();
+		List<Rules> lists = new ArrayList<>();
+		for (PatroniFile file : setup.filesOrNone()) {
+			Entry source = HbaLine.source(setup, file);
+			if (verdict.given(source.isSet(), Need.HBA) && seen.add(source.line())) {
+				lists.add(new Rules(file, source));
+			}
+		}
+		Set<List<String>> known = lists.stream().map(Rules::meaning).collect(Collectors.toSet());
+		setup.companions()
+			.hba()
+			.stream()
+			.map((sent) -> new Rules(setup.filesOrNone().get(0), sent.rules()))
+			.filter((sent) -> !known.contains(sent.meaning()))
+			.forEach(lists::add);
+		return lists;
+	}
+
+	private static boolean streams(Setup setup) {
+		return setup.list()
+			.stream()
+			.flatMap((list) -> list.rows().stream())
+			.anyMatch((row) -> row.state().equals("streaming"));
+	}
+
+	private static void absent(Setup setup, Verdict verdict) {
+		// Replicas copy the rules of the member that ran the bootstrap.
+		if (setup.filesOrNone().stream().noneMatch((file) -> HbaLine.source(setup, file).isSet())) {
+			PatroniFile file = setup.filesOrNone().get(0);
+			if (verdict.given(file.isWhole() && setup.shared().whole() && !streams(setup) && !setup.isDemo()
+					&& !setup.shared().isStandbyCluster() && !setup.managed(file, "parameters/hba_file").isSet(),
+					Need.HBA)) {
+				verdict.found(file.at("postgresql").line().keyOnly(), "");
+			}
+		}
+	}
+
+	private static void replication(Setup setup, Verdict verdict) {
+		if (setup.isDemo()) {
+			return;
+		}
+		List<Address> members = setup.members()
+			.stream()
+			.map(Setup.Peer::address)
+			.filter((address) -> !address.isLoopback())
+			.toList();
+		for (Rules list : lists(setup, verdict)) {
+			String user = list.login().at("username").text();
+			List<HbaLine> rules = list.lines().stream().filter((rule) -> rule.isForReplication(user)).toList();
+			// The file can have been edited since the bootstrap, and a streaming replica
+			// suggests that it was.
+			boolean outdated = list.source() == list.file().at("bootstrap/pg_hba") && streams(setup);
+			verdict.given(members.size() > 1 || rules.stream().anyMatch((rule) -> rule.prefix() < 32), Need.LIST);
+			for (Address member : members.isEmpty() ? List.of(Address.of("")) : members) {
+				Optional<HbaLine> first = rules.stream()
+					.filter((rule) -> rule.covers(member).orElse(true))
+					.filter((rule) -> !(rule.rejects() && rule.type().equals("hostnossl")))
+					.findFirst();
+				if (verdict.given(first.isEmpty() || first.get().covers(member).isPresent(), Need.ADDRESSES)
+						&& first.map(HbaLine::rejects).orElse(true)
+						&& verdict.given(list.isWhole(setup) && !outdated, Need.HBA)) {
+					verdict.found(first.map(HbaLine::line).orElse(list.source().line()),
+							"# Add after the replication rules that work, but before any reject rule:\n"
+									+ replicationRules(members, list));
+					verdict.repair(() -> admit(setup, list, member));
+				}
+			}
+		}
+	}
+
+	/**
+	 * Needs every member's address. Editing a list under bootstrap or in show-config
+	 * would change nothing.
+	 */
+	private static Change admit(Setup setup, Rules list, Address member) {
+		String user = list.login().at("username").text();
+		boolean yaml = list.source() == list.file().at("postgresql/pg_hba");
+		boolean file = setup.companions().hba().stream().anyMatch((sent) -> sent.rules() == list.source())
+				&& !setup.managed(list.file(), "pg_hba").isSet();
+		if (!(yaml || file) || list.lines().isEmpty() || !member.isIp() || setup.members().size() != setup.size()
+				|| !user.matches("\\w{1,63}") || !list.login().at("password").isSet()) {
+			return Change.NONE;
+		}
+		Line last = list.lines().get(list.lines().size() - 1).line();
+		String type = list.lines().stream().anyMatch((rule) -> rule.type().equals("hostssl")) ? "hostssl" : "host";
+		return Change.of(Edit.insert(Edit.Position.AFTER, last, last,
+				"%s%s replication %s %s/32 %s".formatted(yaml ? "- " : "", type, user, member.host(), method(list))));
+	}
+
+	/** The method md5 accepts both kinds of hash. */
+	private static String method(Rules list) {
+		return list.lines().stream().anyMatch((rule) -> rule.method().equals("md5")) ? "md5" : "scram-sha-256";
+	}
+
+	private static String replicationRules(List<Address> members, Rules list) {
+		String method = method(list);
+		List<String> addresses = (members.size() > 1 && members.stream().allMatch(Address::isIp))
+				? members.stream().map(Address::host).toList() : List.of("<each member>");
+		return addresses.stream()
+			.map((address) -> "- host replication <user> " + address + "/32 " + method)
+			.collect(Collectors.joining("\n"));
+	}
+
+	private static void trust(Setup setup, Verdict verdict) {
+		for (Rules list : lists(setup, verdict)) {
+			verdict.given(list.isWhole(setup), Need.HBA);
+			// The first matching rule wins, so an earlier rule for every address hides
+			// later ones.
+			Set<String> hidden = new HashSet<>();
+			for (HbaLine rule : list.lines()) {
+				String family = rule.address().host().contains(":") ? "6" : "4";
+				String databases = String.join(",", rule.databases());
+				String users = String.join(",", rule.users());
+				boolean reachable = Stream
+					.of(databases + " " + users, databases + " all", databases.contains("replication") ? "" : "all all")
+					.noneMatch((key) -> hidden.contains(family + key));
+				if (reachable && rule.method().equals("trust") && !rule.isLoopback()
+						&& !list.file().listensOnLoopback("postgresql")) {
+					verdict.found(rule.line(),
+							rule.line().shown().replaceAll("(?<=\\s)trust(?=\\s*(?:$|[\"',\\]]))", "scram-sha-256"));
+				}
+				if (rule.prefix() == 0 && rule.type().equals("host")) {
+					hidden.add(family + databases + " " + users);
+				}
+			}
+		}
+	}
+
+	private static void open(Setup setup, Verdict verdict) {
+		lists(setup, verdict).stream()
+			.filter((list) -> !list.file().listensOnLoopback("postgresql"))
+			.flatMap((list) -> list.lines().stream())
+			.filter((rule) -> rule.prefix() == 0 && !rule.rejects())
+			// A list in brackets has several rules on one line.
+			.collect(Collectors.groupingBy(HbaLine::line, LinkedHashMap::new,
+					Collectors.mapping((rule) -> NarrowRules.of(setup, rule), Collectors.joining("\n"))))
+			.forEach(verdict::found);
+	}
+
+}

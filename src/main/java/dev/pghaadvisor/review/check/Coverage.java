@@ -1,0 +1,64 @@
+package dev.pghaadvisor.review.check;
+
+import java.util.Set;
+
+import dev.pghaadvisor.review.config.Companions;
+import dev.pghaadvisor.review.config.Setup;
+import dev.pghaadvisor.review.config.Topic;
+import dev.pghaadvisor.review.paste.Passage;
+
+/** Decides whether a check concerns a cluster, and which unread files leave it open. */
+final class Coverage {
+
+	/** Variables can replace the settings that these checks read. */
+	private static final Set<String> OVERRIDABLE = Set.of("connect-address-unreachable", "restapi-unprotected",
+			"etcd-unprotected", "etcd-single-endpoint", "dcs-single-endpoint", "member-name-duplicate",
+			"cluster-identity-differs");
+
+	private Coverage() {
+	}
+
+	static Topic topic(String id) {
+		return switch (id.substring(0, id.indexOf('-'))) {
+			case "haproxy" -> Topic.HAPROXY;
+			case "vip", "vrrp" -> id.startsWith("vip-manager") ? Topic.VIP_MANAGER : Topic.KEEPALIVED;
+			case "etcd", "etcd3" -> Topic.ETCD;
+			case "pgbouncer" -> Topic.PGBOUNCER;
+			case "backup" -> Topic.BACKUPS;
+			case "hba" -> Topic.HBA;
+			default -> Topic.PATRONI;
+		};
+	}
+
+	static boolean isOverridden(String id, Setup setup) {
+		Set<Topic> unread = setup.companions().unread();
+		return (OVERRIDABLE.contains(id) && unread.contains(Topic.VARIABLES))
+				|| (Set.of("hba-absent", "backup-missing").contains(id) && unread.contains(topic(id)))
+				|| (id.equals("vip-not-tied-to-leader") && unread.contains(Topic.HAPROXY));
+	}
+
+	/**
+	 * A program only counts as absent if the collected hosts show another entry point.
+	 */
+	static boolean applies(String id, Setup setup) {
+		Companions companions = setup.companions();
+		boolean managed = !companions.vipManagers().isEmpty();
+		boolean entry = managed || !setup.haproxy().isEmpty() || !setup.vrrp().isEmpty();
+		boolean complete = entry && !companions.of(Passage.Kind.STATE).isEmpty();
+		return companions.unread().contains(topic(id)) || switch (topic(id)) {
+			case ETCD -> setup.otherDcs().isEmpty();
+			case HAPROXY -> !setup.haproxy().isEmpty() || isPossible("haproxy", complete, companions);
+			case KEEPALIVED -> !setup.vrrp().isEmpty() || (!managed && isPossible("keepalived", complete, companions));
+			case PGBOUNCER -> !setup.pgbouncer().isEmpty() || isPossible("pgbouncer", complete, companions)
+					|| setup.writes().stream().anyMatch(setup::isPoolerTier);
+			case VIP_MANAGER -> managed || !entry;
+			default -> true;
+		};
+	}
+
+	private static boolean isPossible(String program, boolean complete, Companions companions) {
+		return !complete
+				|| companions.state("running").stream().anyMatch((running) -> running.text().contains(program));
+	}
+
+}

@@ -1,0 +1,65 @@
+package dev.pghaadvisor.review.config;
+
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Stream;
+
+import dev.pghaadvisor.review.paste.Line;
+import dev.pghaadvisor.review.paste.Passage;
+
+/**
+ * The files next to Patroni's.
+ *
+ * @param hba each pg_hba.conf
+ * @param unread the topics of the files that couldn't be read
+ * @param oddSpaces lines with no-break spaces, which the programs take for letters
+ */
+public record Companions(List<HbaFile> hba, List<IniFile> ini, List<VipManager> vipManagers, Set<Topic> unread,
+		List<Line> oddSpaces) {
+
+	/** A pg_hba.conf, in the form of Patroni's list. */
+	public record HbaFile(Entry rules, boolean fragment) {
+
+		static HbaFile parse(Passage passage) {
+			return new HbaFile(
+					new Entry(passage.first(), "", false, Map.of(),
+							passage.code().stream().map((line) -> Entry.of(line, line.text())).toList()),
+					passage.fragment()
+							|| passage.code().stream().anyMatch((line) -> line.text().startsWith("include")));
+		}
+
+	}
+
+	public List<IniFile> of(Passage.Kind kind) {
+		return this.ini.stream().filter((file) -> file.kind() == kind).toList();
+	}
+
+	/** What {@code collect.sh} found on all hosts under a name, which is a pattern. */
+	public List<Entry> state(String name) {
+		return of(Passage.Kind.STATE).stream().flatMap((file) -> file.all(name).stream()).filter(Entry::isSet).toList();
+	}
+
+	/**
+	 * A parameter in PostgreSQL's own files.
+	 * @param altered whether to look in postgresql.auto.conf, which overrides Patroni
+	 */
+	Entry parameter(PatroniFile member, String name, boolean altered) {
+		return nearest(member,
+				of(Passage.Kind.POSTGRESQL).stream()
+					.filter((file) -> file.hint().contains(".auto.conf") == altered)
+					.map((file) -> file.root().at(name)));
+	}
+
+	Entry rules(PatroniFile member) {
+		return nearest(member, this.hba.stream().map(HbaFile::rules));
+	}
+
+	private static Entry nearest(PatroniFile member, Stream<Entry> entries) {
+		return entries.filter(Entry::isPresent)
+			.max(Comparator.comparing((entry) -> entry.line().closeness(member.root().line())))
+			.orElse(Entry.ABSENT);
+	}
+
+}

@@ -1,0 +1,147 @@
+#!/bin/sh
+# Prints what PG HA Advisor's review needs from this host. Run it on each database, etcd and proxy host:
+#
+#     sudo sh collect.sh >"$(hostname).txt"
+#
+# It changes nothing and uploads nothing. It only queries your own Patroni, DCS, PostgreSQL and pgBackRest.
+# It hides comments and the usual forms of secrets. Read the output before you share it.
+# With file names as arguments, it prints only those files.
+set -u
+export LC_ALL=C PYTHONDONTWRITEBYTECODE=1 PATH="$PATH:/usr/sbin:/usr/local/bin"
+host=$(uname -n)
+samples='zalando patroni rep-pass rewind_password admin admin% postgres password secretpassword qaz123 replpasswd replicate changeme replicator secret 123456 12345678 postgres123 password123 admin123 postgres_password'
+
+# A line ends where a secret could start. Hidden lines are counted, so that a patch fits the real file.
+mask() {
+	awk -v samples=" $samples " -v q="'" '
+	function flush() { if (hidden) print "<" hidden " lines hidden>"; hidden = 0 }
+	function closers(text,  i, c, open) {
+		for (i = 1; i <= length(text); i++) {
+			c = substr(text, i, 1)
+			if (c == substr(open, 1, 1)) open = substr(open, 2)
+			else if (open !~ "^[\"" q "]") open = (c == "{" ? "}" : c == "[" ? "]" : c == "\"" || c == q ? c : "") open
+		}
+		return open
+	}
+	function limit(end) { if (!cut || end < cut) cut = end }
+	{ match($0, /^[ \t]*/); depth = RLENGTH; blank = $0 ~ /^[ \t\r]*$/ }
+	continued || (block && (depth >= block || blank)) { hidden++; continued = $0 ~ /\\\r?$/; next }
+	(/^[ \t]*[#;!]/ && !(NR == 1 && /^#!\//)) || (hidden && blank) { hidden++; next }
+	{
+		flush(); block = cut = 0; comment = ""; low = tolower($0); gsub(/(test|\[|if|expect) ! /, "&\001", low); gsub(/! \001/, "_ ", low)
+		if (match(low, /[ \t][#;!]/)) { $0 = substr($0, 1, RSTART - 1); low = substr(low, 1, RSTART - 1); comment = closers($0) " # <hidden>" }
+		gsub(/trigger.key|^key:|vip_key|pgpass:|password_encryption/, "&\001", low); gsub(/key\001/, "___", low); gsub(/.:\001/, "_:", low); gsub(/.\001/, "/", low)
+		if (match(low, "(pas+w|pass|pwd|secret|token|credential|key)[a-z0-9_-]*[\"" q "]?[ \t]*[:=][ \t]*")) limit(RSTART + RLENGTH)
+		if (match(low, "(auth(_data)?|conninfo|_configuration|pw)[\"" q "]?[ \t]*[:=][ \t]*")) limit(RSTART + RLENGTH)
+		if (match(low, /(auth_pass|stats[ \t]+auth|authorization:?\\?|bearer|-password|-token|-key|sshpass|setenv|-header|-send|send-binary|--user|--data|^[ \t]*(user[ \t]+[^ \t]+[ \t]+password|acl))[ \t=]+|[ \t]hdr[ \t(]|http\/1.[01]\\/)) limit(RSTART + RLENGTH)
+		if (match($0, /[ \t]-[a-zA-Z]*[uHd][ \t]+|[ \t]-u/) || match(low, /[a-z0-9\/][?][a-z_-]+=/)) limit(RSTART + RLENGTH)
+		if (match(low, /:\/\/[^ \t]*@/)) limit(RSTART + 3)
+		# Of a command, only paths and well-known words stay.
+		if (command = match(low, "(command|post_init|post_bootstrap|pre_promote|before_stop|[ \t]on_[a-z_]+)[\"" q "]?[ \t]*[:=][ \t\"" q "]*|^[ \t]*notify[a-z_]*[ \t\"]+")) {
+			end = RSTART + RLENGTH
+			while (match(substr(low, end) " ", "^\"?([.]*/[a-z0-9_./%-]*|%[pf]|--stanza[= ][a-z0-9_-]+|-[fenp]|[_:.]|&&|[|][|]|test|cp|cd|mkdir|true|exit 0|pgbackrest|wal-g|[a-z-]*(push|get))[ \t\r\"" q "]+")) end += RLENGTH
+			if (end <= length(low) || closers($0) != "") limit(end)
+		}
+		if ((cut || command) && low ~ /^[ \t-]*[^ \t]+:([ \t\r]|$)/) block = depth + 1
+		if (!cut) { print $0 comment; next }
+		value = tolower(substr($0, cut)); gsub("[\"" q " \t\r}]", "", value)
+		start = substr($0, 1, cut - 1); sub(/:$/, ": ", start); sub(/%[pf]$/, "& ", start)
+		print start (low ~ /password/ && value != "" && index(samples, " " value " ") ? "<hidden-sample>" : "<hidden>") closers(start)
+		continued = $0 ~ /\\\r?$/ && low !~ /cluster-token/
+	}
+	END { flush() }'
+}
+
+seen=
+show() {
+	for file; do
+		[ -f "$file" ] || continue
+		file=$(readlink -f "$file")
+		case $seen in *"<$file>"*) continue ;; esac
+		seen="$seen<$file>"
+		echo "==> $host:$file <=="
+		[ -r "$file" ] || { echo '<failed>'; continue; }
+		mask <"$file"
+		[ -z "$(tail -c 1 "$file")" ] || echo '<no final newline>'
+	done
+}
+
+if [ $# -gt 0 ]; then
+	for name; do [ -f "$name" ] || { echo "$name: No such file" >&2; exit 2; }; done
+	show "$@"
+	exit
+fi
+[ "$(id -u)" = 0 ] || { echo 'Run this script as root, so that it can read the files.' >&2; exit 2; }
+cd / || exit
+
+# run TITLE COMMAND...: error messages stay out of the output, because they can quote secrets.
+run() {
+	echo "==> $host: $1 <=="
+	shift
+	if output=$("$@" 2>/dev/null); then printf '%s\n' "$output" | mask; else echo '<failed>'; fi
+}
+# process NAME cmdline|environ
+process() { pid=$(pgrep -of "^([^ ]*python[^ ]* (-[a-zA-Z]+ )*)?([^ ]*/)?$1( |\$)") && tr '\0' '\n' <"/proc/$pid/$2"; }
+variable() { process "$1" environ | sed -n "s/^$2=//p"; }
+# configs NAME USUAL_FILE...: the files that the running program was given, or else the usual ones.
+configs() {
+	given=$(process "$1" cmdline | sed 's/^--[a-z-]*=//' | grep -E '^/.*\.(ya?ml|cfg|conf|ini)$')
+	shift
+	if [ "$given" ]; then echo "$given"; else ls -d "$@" 2>/dev/null; fi
+}
+each() { while read -r name; do show "$name"; done; }
+version() { "$@" 2>&1 | grep -oE '[0-9]+(\.[0-9]+)+' | head -n 1; }
+as_owner() { timeout 20 runuser -u "$(stat -c %U "$data")" -- "$@"; }
+# postmaster.pid has the port and the socket's folder.
+sql() { (cd "$data" && as_owner psql -XAtqw -d postgres -p "$(sed -n 4p postmaster.pid)" -h "$(readlink -f "$(sed -n 5p postmaster.pid)")" -c "$1"); }
+variables() { process patroni environ | grep '^PATRONI_' || :; }
+ctl() { variables | { while read -r one; do export "${one?}"; done; timeout 20 patronictl ${config:+-c "$config"} "$1"; }; }
+
+config=$(configs patroni /etc/patroni/config.yml /etc/patroni/patroni.y*ml /etc/patroni.y*ml | head -n 1)
+data=
+if [ "$config$(variables)" ]; then
+	show "$config"
+	run "Patroni's variables" variables
+	run 'patronictl show-config' ctl show-config
+	run 'patronictl list' ctl list
+	data=$(readlink "/proc/$(pgrep -of '^[^ ]*postgres .*--cluster_name=')/cwd")
+fi
+if [ "$data" ]; then
+	show "$(sql 'SHOW hba_file' 2>/dev/null || echo "$data/pg_hba.conf")" "$data/postgresql.base.conf" "$data/postgresql.auto.conf"
+	run pg_settings sql "SELECT name || ' = ' || quote_literal(current_setting(name)) FROM pg_settings
+		WHERE name ~ '^(archive_(mode|command|library)|fsync|full_page_writes|synchronous_commit|max_slot_wal_keep_size)$'"
+fi
+if process etcd cmdline >/dev/null; then
+	configs etcd /etc/default/etcd /etc/etcd/etcd.conf /etc/etcd/*.env /etc/systemd/system/etcd.service "$(variable etcd ETCD_CONFIG_FILE)" | each
+	urls=$(variable etcd ETCD_ADVERTISE_CLIENT_URLS)
+	run 'etcdctl member list' env ETCDCTL_API=3 ETCDCTL_CACERT="$(variable etcd ETCD_TRUSTED_CA_FILE)" ETCDCTL_CERT="$(variable etcd ETCD_CERT_FILE)" \
+		ETCDCTL_KEY="$(variable etcd ETCD_KEY_FILE)" timeout 20 etcdctl --endpoints="${urls:-127.0.0.1:2379}" member list
+fi
+{
+	configs haproxy /etc/haproxy/haproxy.cfg
+	configs keepalived /etc/keepalived/keepalived.conf
+	grep -sE '^\s*script\s' /etc/keepalived/keepalived.conf | grep -oE '/[A-Za-z0-9_./-]+' | xargs -r grep -sIlE '^#!.*sh\b'
+	configs pgbouncer /etc/pgbouncer/pgbouncer.ini
+	configs vip-manager /etc/default/vip-manager /etc/default/vip-manager.yml
+} | each
+show /etc/pgbackrest.conf /etc/pgbackrest/pgbackrest.conf
+
+printf '==> %s: state <==\n[collected]\n' "$host"
+echo "running = $(ps -eo comm= | grep -xE 'haproxy|keepalived|pgbouncer' | sort -u | xargs)"
+for program in patroni etcd keepalived pgbouncer; do echo "$program = $(version $program --version)"; done
+echo "haproxy = $(version haproxy -v)"
+[ "$data" ] || exit 0
+echo "postgresql = $(version sql 'SHOW server_version')"
+# Opening the device would start the watchdog.
+device=$(sed -n 's,^ *device: *.\?\(/dev/[a-z0-9]*\).*,\1,p' "${config:-/dev/null}")
+if as_owner test -w "${device:-/dev/watchdog}"; then echo 'watchdog = yes'; else echo 'watchdog = no'; fi
+[ "$(sql 'SELECT pg_is_in_recovery()' 2>/dev/null)" = f ] || exit 0
+sql "SELECT 'archiver = ' || CASE WHEN last_failed_time > coalesce(last_archived_time, '-infinity') THEN 'failing'
+		WHEN archived_count > 0 THEN 'working' ELSE 'idle' END FROM pg_stat_archiver
+	UNION ALL SELECT 'leader_slots = ' || count(*) FROM pg_replication_slots
+	UNION ALL SELECT format('slot.%s = %s %s MB %s', slot_name, CASE WHEN active THEN 'active' ELSE 'inactive' END,
+		coalesce(round((pg_current_wal_lsn() - restart_lsn) / 1048576), 0), to_json(s) ->> 'wal_status') FROM pg_replication_slots s"
+stanza=$(sql 'SHOW archive_command' | grep -oE -- '--stanza[= ][A-Za-z0-9_-]+' | tr ' ' =)
+if info=$(as_owner pgbackrest ${stanza:+"$stanza"} info 2>/dev/null) && echo "$info" | grep -qE 'status: (ok|error .no valid backups)'; then
+	echo "backups = $(echo "$info" | grep -c ' backup: ')"
+fi

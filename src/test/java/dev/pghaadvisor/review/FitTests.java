@@ -1,0 +1,58 @@
+package dev.pghaadvisor.review;
+
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Random;
+import java.util.Set;
+import java.util.stream.Stream;
+
+import dev.pghaadvisor.advice.Recommendation;
+import dev.pghaadvisor.forecast.ExistingCluster;
+import dev.pghaadvisor.forecast.Forecasts;
+import dev.pghaadvisor.review.paste.Upload;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+import static dev.pghaadvisor.review.Reviews.HAPROXY;
+import static dev.pghaadvisor.review.Reviews.PATRONI;
+import static org.assertj.core.api.Assertions.assertThat;
+
+/** Checks the wizard's answers against a reviewed cluster. */
+class FitTests {
+
+	@ParameterizedTest
+	@CsvSource({ "read-scaling, none, MORE,", "routing, advanced, FITS,", "rpo, zero, LACKS, rpo",
+			"rto, 30s, LACKS, rto", "host-failures, two, LACKS, host-failures",
+			"read-scaling, now, LACKS, read-scaling", "backups, host, LACKS, backups" })
+	void followsTheAnswers(String question, String answer, Fit.Outcome outcome, String missed) {
+		Map<String, String> answers = new HashMap<>(Map.of("backups", "none", "criticality", "internal"));
+		answers.put(question, answer);
+		Review review = Reviews.of(List.of(new Upload("db1/all", PATRONI + HAPROXY)), Map.of());
+		Fit fit = Fit.of(FactsCode.write(review.existing()), Reviews.ADVISOR.consult(answers, Map.of()));
+		assertThat(fit.outcome()).as(fit.toString()).isEqualTo(outcome);
+		assertThat(fit.requirements().stream().filter((one) -> one.missed()).map((one) -> one.question()))
+			.containsExactlyElementsOf(Stream.ofNullable(missed).toList());
+	}
+
+	@Test
+	void theLinkKeepsTheForecastAndSurvivesDamage() {
+		ExistingCluster cluster = Reviews.of(Reviews.example()).existing();
+		String code = FactsCode.write(cluster);
+		assertThat(Forecasts.of(FactsCode.read(code).orElseThrow().facts())).isEqualTo(Forecasts.of(cluster.facts()));
+		Recommendation advice = Reviews.ADVISOR.consult(Map.of(), Map.of());
+		Random random = new Random(64);
+		Set<Fit.Outcome> seen = new HashSet<>();
+		for (int round = 0; round < 300; round++) {
+			String[] numbers = code.split("-");
+			random.ints(2, 0, numbers.length)
+				.forEach((place) -> numbers[place] = List.of("0", "1", "2", "14", "77", "9999999", "x")
+					.get(random.nextInt(7)));
+			seen.add(Fit.of(String.join("-", numbers), advice).outcome());
+		}
+		assertThat(seen).contains(Fit.Outcome.UNKNOWN, Fit.Outcome.LACKS);
+	}
+
+}

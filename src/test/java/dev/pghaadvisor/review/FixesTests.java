@@ -1,0 +1,91 @@
+package dev.pghaadvisor.review;
+
+import java.util.stream.Stream;
+
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.Arguments;
+import org.junit.jupiter.params.provider.MethodSource;
+
+import static dev.pghaadvisor.review.Reviews.HAPROXY;
+import static dev.pghaadvisor.review.Reviews.PATRONI;
+import static org.assertj.core.api.Assertions.assertThat;
+
+/**
+ * A fix edits the user's own lines, and is only offered if a second review accepts it.
+ */
+class FixesTests {
+
+	private static final String SLOW = HAPROXY.replace("inter 1s fall 2", "inter 3s fall 3");
+
+	@Test
+	void keepsOtherOptionsAndCommentsAndEditsTheLineThatWins() {
+		Review review = Reviews.of(PATRONI
+				+ SLOW.replace("sessions", "sessions  # close them").replace("3:5432 check", "3:5432 check inter 9s"));
+		Patch.Fix fix = review.patch().fixes().get("haproxy-slow-checks");
+		assertThat(fix.diff()).contains(
+				"+  default-server inter 1s fall 4 rise 1 on-marked-down shutdown-sessions fastinter 150ms downinter 1s  # close them\n",
+				"+  server db3 10.4.0.3:5432 check inter 1s port 8008\n");
+		assertThat(review.effects(fix).toString()).contains("switchover: about");
+	}
+
+	@Test
+	void sharedSettingsGetACommand() {
+		assertThat(Reviews.of(PATRONI).patch().text((file) -> true)).contains(
+				"# patronictl edit-config -s failsafe_mode=true -s postgresql.use_pg_rewind=true\n",
+				"+    failsafe_mode: true\n", "+      use_pg_rewind: true\n");
+		Patch.Fix live = Reviews.of("{\"ttl\": 30}").patch().all();
+		assertThat(live.diffs()).isEmpty();
+		assertThat(live.outlook().quorumLoss().english()).startsWith("none");
+	}
+
+	static Stream<Arguments> offered() {
+		String compose = PATRONI + "services:\n  etcd:\n    ";
+		return Stream.of(
+				Arguments.of("+  option httpchk GET /primary",
+						Reviews.members(PATRONI) + HAPROXY.replace("httpchk GET /primary", "tcp-check")),
+				Arguments.of("+  option httpchk GET /quorum",
+						Reviews.withShared("synchronous_mode: quorum") + HAPROXY.replace("primary", "sync")),
+				Arguments.of("+  - host replication repl 10.4.0.3/32 scram",
+						Reviews.members(PATRONI.replace("0.0/24", "0.1/32")) + HAPROXY),
+				Arguments.of("+fsync = on\t# flush data", "fsync = off\t# flush data\n"),
+				Arguments.of("+trigger-key: \"/service/orders/leader\"",
+						PATRONI + "trigger-key: \"/service/a/leader\"\ntrigger-value: db1\n"),
+				Arguments.of("+    - ETCD_AUTO_COMPACTION_RETENTION=1h\n",
+						compose + "environment:\n    - ETCD_LISTEN_CLIENT_URLS=http://0.0.0.0:2379\n"),
+				Arguments.of("+      --auto-compaction-retention 1h\n",
+						compose + "command: >\n      etcd\n      --listen-client-urls http://0.0.0.0:2379\n"),
+				Arguments.of("+  --auto-compaction-retention=1h \\\n",
+						PATRONI + "ExecStart=etcd \\\n  --listen-client-urls=http://0.0.0.0:2379 \\\n  --name a\n"));
+	}
+
+	@ParameterizedTest(name = "{0}")
+	@MethodSource("offered")
+	void writesInTheStyleOfTheFile(String line, String paste) {
+		assertThat(Reviews.of(paste).patch().all().diff()).contains(line);
+	}
+
+	static Stream<Arguments> withheld() {
+		return Stream.of(
+				Arguments.of("hba-open-to-all", "the clients are unknown", PATRONI + "  - host all all all md5\n"),
+				Arguments.of("haproxy-role-blind", "the API is unknown",
+						HAPROXY.replace("httpchk GET /primary", "tcp-check")),
+				Arguments.of("haproxy-slow-checks", "the line has a secret",
+						SLOW.replace("sessions", "sessions # Zq7wXk93")),
+				Arguments.of("haproxy-role-blind", "the finding would stay",
+						Reviews.members(PATRONI) + HAPROXY.replace("3:5432 check", "3:5432")),
+				Arguments.of("timers-unsafe", "a new finding would appear",
+						PATRONI.replace("ttl: 30", "ttl: 30\n    loop_wait: 30\n    retry_timeout: 10")
+								+ "watchdog:\n  safety_margin: -1\n"));
+	}
+
+	@ParameterizedTest(name = "{1}")
+	@MethodSource("withheld")
+	void staysAdvice(String check, String because, String paste) {
+		Review review = Reviews.of(paste);
+		assertThat(Reviews.found(review)).contains(check);
+		assertThat(review.patch().fixes()).doesNotContainKey(check);
+		assertThat(Reviews.output(review)).doesNotContain("Zq7wXk93");
+	}
+
+}

@@ -1,0 +1,8 @@
+checksums() { for host in $hosts; do on $host 'find /etc /root -type f -exec cksum {} + | sort'; done; ctl show-config; }
+
+before=$(checksums)
+collect 'before the patch'
+[ "$(checksums)" = "$before" ]
+says '^yes yes no yes$' review "*[one['answer'] for one in r['clusters'][0]['questions']]"
+# Only the running cluster shows these.
+says True review "{'archiver-failing', 'watchdog-off'} <= found and 'slot-abandoned' in r['passed']"

@@ -1319,3 +1319,39 @@ pgbouncer-no-password:
     [pgbouncer]
     listen_addr = *
     auth_type = scram-sha-256
+patroni-not-started:
+  fires: |
+    services:
+      db1:
+        image: postgres:17
+        environment: {PATRONI_NAME: db1}
+  passes: |
+    services:
+      db1:
+        build: ./patroni
+        environment: {PATRONI_NAME: db1}
+members-share-host:
+  fires: |
+    services:
+      db1:
+        environment: {PATRONI_NAME: db1}
+        deploy:
+          placement:
+            constraints: [node.hostname == node2]
+      db2:
+        environment: {PATRONI_NAME: db2}
+        deploy:
+          placement:
+            constraints: [node.hostname == node2]
+  passes: |
+    services:
+      db1:
+        environment: {PATRONI_NAME: db1}
+        deploy:
+          placement:
+            constraints: [node.hostname == node1]
+      db2:
+        environment: {PATRONI_NAME: db2}
+        deploy:
+          placement:
+            constraints: [node.hostname == node2]

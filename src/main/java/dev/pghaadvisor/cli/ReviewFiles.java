@@ -30,7 +30,7 @@ final class ReviewFiles {
 
 	/** Manuals quote config files, and these folders hold no config. */
 	private static final Pattern SKIPPED = Pattern.compile(
-			"[.](?!env$).+|secrets|node_modules|topology[.]json|(?:[A-Z_]+|report|adr)[.](?:md|html)|.*[.](?:py|pem|crt|key|zip|gz|jar|log|bak|orig|dpkg-\\w+)|.*~");
+			"[.](?!env$).+|secrets|node_modules|topology[.]json|(?:[A-Z_]+|report|adr)[.](?:md|html)|.*[.](?:py|png|jpe?g|pem|crt|key|zip|gz|jar|log|bak|orig|dpkg-\\w+)|.*~");
 
 	private static final Pattern PLAYBOOK = Pattern.compile("(?m)^- (?:name|hosts|import_playbook):");
 
@@ -143,8 +143,8 @@ final class ReviewFiles {
 
 	/** A container's entry point can write Patroni's file or set its variables. */
 	private static boolean configuresPatroni(Upload script) {
-		return script.name().contains("entrypoint")
-				&& (script.text().contains("\nrestapi:") || script.text().contains("export PATRONI_"));
+		return script.text().contains("export PATRONI_RESTAPI_CONNECT_ADDRESS=")
+				|| (script.name().contains("entrypoint") && script.text().contains("\nrestapi:"));
 	}
 
 	private static Set<Passage.Kind> kinds(Upload upload) {

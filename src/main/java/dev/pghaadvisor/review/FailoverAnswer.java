@@ -29,9 +29,9 @@ record FailoverAnswer(Assessment cluster) {
 	/** A finding with which writes don't follow a new leader, even in a switchover. */
 	Optional<Message> stranded() {
 		return this.cluster
-			.found("no-failover-candidate", "haproxy-http-mode", "haproxy-role-blind", "haproxy-check-cannot-pass",
-					"vip-not-tied-to-leader", "vip-unreachable", "vip-manager-mismatch", "pgbouncer-fixed-host",
-					"cluster-identity-differs", "etcd-api-mismatch")
+			.found("patroni-not-started", "no-failover-candidate", "haproxy-http-mode", "haproxy-role-blind",
+					"haproxy-check-cannot-pass", "vip-not-tied-to-leader", "vip-unreachable", "vip-manager-mismatch",
+					"pgbouncer-fixed-host", "cluster-identity-differs", "etcd-api-mismatch")
 			.or(() -> this.cluster.found("hba-replication-missing").filter((title) -> admitsNoReplica()));
 	}
 
@@ -44,7 +44,7 @@ record FailoverAnswer(Assessment cluster) {
 
 	/** What prevents a failover, or might. */
 	Optional<Answer> obstacle() {
-		return stranded().or(() -> this.cluster.found("cluster-paused", "sync-strict-no-spare"))
+		return stranded().or(() -> this.cluster.found("cluster-paused", "members-share-host", "sync-strict-no-spare"))
 			.map((title) -> answer(Reply.NO, "finding", title))
 			.or(() -> Optional.of(answer(Reply.NO, "one-machine")).filter((no) -> this.cluster.setup().isDemo()))
 			.or(() -> Optional.of(answer(Reply.NO, "etcd-with-leader").provided("that-host-leads"))
@@ -125,13 +125,15 @@ record FailoverAnswer(Assessment cluster) {
 		if (lost.unbounded()) {
 			return answer(Reply.NO, "finding", this.cluster.verdict("sync-strict-no-spare").check().title());
 		}
-		return answer(Reply.YES, setup.shared().isStandbyCluster() ? "standby" : "resumes", Math.round(lost.expected()))
+		return answer(Reply.YES,
+				setup.shared().isStandbyCluster() ? "standby" : setup.inContainers() ? "container" : "resumes",
+				Math.round(lost.expected()))
 			.provided(this.cluster.found("etcd-too-few-members", "dcs-single-endpoint").isPresent() ? "fragile-dcs"
 					: "majority", this.cluster.dcs())
 			.providedIf(setup.list().isEmpty(), "replica")
 			.providedIf(layout.design().isEmpty(), "drivers")
 			.providedIf(layout.proxied() && layout.vip().isEmpty(), "proxy")
-			.providedIf(setup.patroni().stream().anyMatch((file) -> file.container().isPresent()), "containers");
+			.providedIf(setup.inContainers(), "containers");
 	}
 
 	private static Answer answer(Reply reply, String reason, Object... arguments) {

@@ -70,6 +70,8 @@ class OtherFilesTests {
 	void findsFaultsInsideComposeFiles() {
 		assertThat(Reviews.found(withFile(COMPOSE))).contains("etcd-too-few-members", "haproxy-role-blind")
 			.doesNotContain("data-not-persistent");
+		assertThat(Reviews.found(Reviews.of("services:\n  pgbouncer:\n    environment: [AUTH_TYPE=trust]\n")))
+			.containsExactly("pgbouncer-no-password");
 	}
 
 	@Test

@@ -179,7 +179,7 @@ final class BackupChecks {
 	private static void onMember(Setup setup, Verdict verdict) {
 		Set<String> members = setup.databaseHosts();
 		// Containers usually share the repository as a volume.
-		boolean containers = setup.patroni().stream().anyMatch((file) -> file.container().isPresent());
+		boolean containers = setup.inContainers();
 		for (IniFile file : repositories(setup, verdict)) {
 			List<Entry> hosts = file.all("repo\\d*-host");
 			Entry place = Stream.concat(hosts.stream(), file.all("repo\\d*-path").stream())

@@ -9,8 +9,8 @@ public final class ConfigChecks {
 
 	public static final List<ConfigCheck> ALL = Stream
 		.of(StateChecks.ALL, PlacementChecks.ALL, HaproxyChecks.ALL, KeepalivedChecks.ALL, MemberChecks.ALL,
-				EtcdChecks.ALL, FailoverChecks.ALL, BackupChecks.ALL, PostgresChecks.ALL, AccessChecks.ALL,
-				StandbyChecks.ALL, ValueChecks.ALL, VipManagerChecks.ALL, PgBouncerChecks.ALL)
+				HostingChecks.ALL, EtcdChecks.ALL, FailoverChecks.ALL, BackupChecks.ALL, PostgresChecks.ALL,
+				AccessChecks.ALL, StandbyChecks.ALL, ValueChecks.ALL, VipManagerChecks.ALL, PgBouncerChecks.ALL)
 		.flatMap(List::stream)
 		.toList();
 

@@ -9,7 +9,6 @@ import java.util.stream.Stream;
 import dev.pghaadvisor.review.config.Address;
 import dev.pghaadvisor.review.config.Entry;
 import dev.pghaadvisor.review.config.PatroniFile;
-import dev.pghaadvisor.review.config.Service;
 import dev.pghaadvisor.review.config.Setup;
 
 /** Checks the members' own Patroni files. */
@@ -24,8 +23,7 @@ final class MemberChecks {
 					ConfigCheck.PATRONI + "docs/yaml_configuration.rst", MemberChecks::connectAddress),
 			new ConfigCheck("dcs-single-endpoint", Severity.OUTAGE, Remedy.LOCAL,
 					ConfigCheck.PATRONI + "docs/yaml_configuration.rst", MemberChecks::otherDcs),
-			new ConfigCheck("data-not-persistent", Severity.DATA_LOSS, Remedy.COMMAND,
-					"https://docs.docker.com/engine/storage/volumes/", MemberChecks::storage),
+
 			new ConfigCheck("restapi-unprotected", Severity.SECURITY, Remedy.LOCAL,
 					ConfigCheck.PATRONI + "docs/security.rst", MemberChecks::restApi),
 			new ConfigCheck("password-from-sample", Severity.SECURITY, Remedy.LOCAL,
@@ -165,34 +163,6 @@ final class MemberChecks {
 					&& !(consul && (ownAgents || endpoints.get(0).host().equals(file.address().host())))) {
 				verdict.found(file.dcsEndpoints().line(), consul ? "host: 127.0.0.1:8500"
 						: "hosts: [<first server>:2181, <second server>:2181, <third server>:2181]");
-			}
-		}
-	}
-
-	private static void storage(Setup setup, Verdict verdict) {
-		for (PatroniFile file : verdict.given(setup.patroni(), Need.PATRONI)) {
-			Entry data = file.at("postgresql/data_dir");
-			String path = data.text() + "/";
-			Service service = file.container().orElse(null);
-			if (service == null) {
-				if (verdict.given(data.isSet(), Need.WHOLE_PATRONI) && path.matches("/(tmp|run|dev/shm)/.*")) {
-					verdict.found(data.line(), "data_dir: <a folder on a lasting disk>");
-				}
-			}
-			else if (verdict.given(
-					!service.definition().at("extends").or(service.definition().at("volumes_from")).isSet(),
-					Need.UNREAD)) {
-				List<String> folders = service.mounts()
-					.keySet()
-					.stream()
-					.filter((target) -> !target.matches(".*[.](ya?ml|sh|conf|sql)"))
-					.toList();
-				if (folders.isEmpty() || (verdict
-					.given(data.text().startsWith("/") && !Address.isPlaceholder(path + folders), Need.WHOLE_PATRONI)
-						&& folders.stream()
-							.noneMatch((target) -> path.startsWith(target.endsWith("/") ? target : target + "/")))) {
-					verdict.found(service.line(), "volumes:\n  - <a named volume>:<the folder that holds data_dir>");
-				}
 			}
 		}
 	}

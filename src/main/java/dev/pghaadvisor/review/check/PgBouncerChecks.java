@@ -48,6 +48,7 @@ final class PgBouncerChecks {
 			.collect(Collectors.toSet());
 		boolean callbacks = setup.patroni().stream().anyMatch((file) -> setup.postgresql(file, "callbacks").isSet());
 		for (PgBouncerFile file : verdict.given(setup.pgbouncer(), Need.PGBOUNCER)) {
+			verdict.given(!file.fragment(), Need.PGBOUNCER);
 			List<Address> listen = file.settings().at("listen_addr").addresses();
 			boolean elsewhere = listen.stream().anyMatch((address) -> address.isIp() && !address.isLoopback())
 					&& listen.stream().noneMatch((address) -> members.contains(address.host()));

@@ -36,7 +36,8 @@ final class PostgresChecks {
 	/** Returns whether a parameter that no file sets has its default. */
 	static boolean showsAll(Setup setup, PatroniFile file, Verdict verdict) {
 		return verdict.given(setup.shared().whole(), Need.SHOW_CONFIG)
-				&& verdict.given(file.isWhole(), Need.WHOLE_PATRONI)
+				&& verdict.given(file.isWhole() || (!file.fragment() && file.container().isPresent()),
+						Need.WHOLE_PATRONI)
 				&& verdict.given(!setup.postgresql(file, "custom_conf").isSet()
 						|| !setup.companions().of(Passage.Kind.POSTGRESQL).isEmpty(), Need.POSTGRESQL_CONF);
 	}

@@ -7,7 +7,7 @@ import java.util.List;
 public final class Ranking {
 
 	private static final String BROKEN_OR_OPEN_NOW = """
-			yaml-invalid cluster-identity-differs member-name-duplicate config-rejected etcd-api-mismatch
+			patroni-not-started yaml-invalid cluster-identity-differs member-name-duplicate config-rejected etcd-api-mismatch
 			cluster-paused no-failover-candidate haproxy-http-mode haproxy-check-cannot-pass haproxy-role-blind
 			hba-trust-remote pgbouncer-no-password connect-address-unreachable hba-replication-missing
 			vip-manager-mismatch vip-unreachable vip-not-tied-to-leader vrrp-peers-differ vip-check-reads-json
@@ -17,7 +17,7 @@ public final class Ranking {
 
 	private static final String ONE_STEP_AWAY = """
 			etcd3-lock-bug sync-not-effective setting-misplaced setting-ignored-locally bootstrap-differs-from-live
-			etcd-too-few-members dcs-single-endpoint data-not-persistent sync-strict-no-spare pgbouncer-fixed-host
+			members-share-host etcd-too-few-members dcs-single-endpoint data-not-persistent sync-strict-no-spare pgbouncer-fixed-host
 			haproxy-member-missing vip-check-ineffective vip-weight-ineffective standby-source-unsafe
 			password-from-sample etcd-bootstrap-inconsistent backup-config-mismatch archive-unsafe hba-absent
 			timers-unsafe failover-lag-extreme backup-missing backup-on-member restapi-unprotected etcd-unprotected

@@ -4,6 +4,7 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.regex.Pattern;
 
 import dev.pghaadvisor.review.paste.Line;
@@ -46,6 +47,14 @@ public record PgBouncerFile(Entry settings, Map<String, Entry> databases, boolea
 		}
 		return new PgBouncerFile(new Entry(header, "", false, settings, List.of()), databases,
 				passage.fragment() || includes);
+	}
+
+	/** The common images take auth_type from a variable, and listen on every address. */
+	static Optional<PgBouncerFile> of(Service service) {
+		Entry type = service.variable("PGBOUNCER_AUTH_TYPE").or(service.variable("AUTH_TYPE"));
+		return (service.runs("pgbouncer") && type.isSet()) ? Optional.of(new PgBouncerFile(
+				Entry.of(service.line(), Map.of("auth_type", type, "listen_addr", Entry.of(service.line(), "*"))),
+				Map.of(), true)) : Optional.empty();
 	}
 
 	public boolean isWhole() {

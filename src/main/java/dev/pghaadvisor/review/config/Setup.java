@@ -117,6 +117,10 @@ public record Setup(List<PatroniFile> patroni, Shared shared, Optional<MemberLis
 							|| members.contains(target.host()));
 	}
 
+	public boolean inContainers() {
+		return this.patroni.stream().anyMatch((file) -> file.container().isPresent());
+	}
+
 	Setup among(List<Setup> others) {
 		return new Setup(this.patroni, this.shared, this.list, this.etcd, this.etcdVoters, this.haproxy, this.vrrp,
 				this.scripts, this.pgbouncer, this.variables, this.broken, this.versions, this.companions, others);
@@ -138,7 +142,7 @@ public record Setup(List<PatroniFile> patroni, Shared shared, Optional<MemberLis
 	 * port.
 	 */
 	public boolean isDemo() {
-		return !this.patroni.isEmpty() && this.patroni.stream().allMatch((file) -> file.container().isEmpty())
+		return !this.patroni.isEmpty() && !inContainers()
 				&& this.patroni.stream()
 					.allMatch((file) -> file.listensOnLoopback("restapi") && file.listensOnLoopback("postgresql")
 							&& file.etcdEndpoints().addresses().stream().allMatch(Address::isLoopback))

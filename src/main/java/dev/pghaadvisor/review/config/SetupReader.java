@@ -315,6 +315,7 @@ public final class SetupReader {
 			}
 			return;
 		}
+		PgBouncerFile.of(service).ifPresent((file) -> added(passage, file, ""));
 		// Consul has a data-dir too, and other services can share etcd's variables.
 		EtcdFile etcd = EtcdFile.of(service);
 		boolean runsEtcd = service.runs("etcd") || etcd.at("initial-advertise-peer-urls").isSet();

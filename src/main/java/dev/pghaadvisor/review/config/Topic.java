@@ -26,7 +26,7 @@ public enum Topic {
 	static Optional<Topic> of(Passage passage) {
 		if (passage.code()
 			.stream()
-			.anyMatch((line) -> line.text().matches(".*PATRONI_(RESTAPI|POSTGRESQL|ETCD|NAME|SCOPE).*"))
+			.anyMatch((line) -> line.text().matches(".*(?<![${])PATRONI_(RESTAPI|POSTGRESQL|ETCD|NAME|SCOPE).*"))
 				&& passage.kind() != Passage.Kind.YAML) {
 			return Optional.of(VARIABLES);
 		}

@@ -1,0 +1,106 @@
+package dev.pghaadvisor.review.check;
+
+import java.util.List;
+
+import dev.pghaadvisor.review.config.Address;
+import dev.pghaadvisor.review.config.Entry;
+import dev.pghaadvisor.review.config.MemberList;
+import dev.pghaadvisor.review.config.PatroniFile;
+import dev.pghaadvisor.review.config.Service;
+import dev.pghaadvisor.review.config.Setup;
+
+/** Checks where the members run and keep their data. */
+final class HostingChecks {
+
+	private static final String COMPOSE = "https://docs.docker.com/reference/compose-file/";
+
+	static final List<ConfigCheck> ALL = List.of(
+			new ConfigCheck("patroni-not-started", Severity.OUTAGE, Remedy.COMMAND, COMPOSE + "services/#command",
+					HostingChecks::image),
+			new ConfigCheck("members-share-host", Severity.OUTAGE, Remedy.COMMAND, COMPOSE + "deploy/#placement",
+					HostingChecks::oneHost),
+			new ConfigCheck("data-not-persistent", Severity.DATA_LOSS, Remedy.COMMAND, COMPOSE + "services/#volumes",
+					HostingChecks::storage));
+
+	private HostingChecks() {
+	}
+
+	private static void image(Setup setup, Verdict verdict) {
+		List<Service> services = setup.patroni().stream().flatMap((file) -> file.container().stream()).toList();
+		if (services.isEmpty()) {
+			verdict.skip();
+		}
+		for (Service service : services) {
+			Entry image = service.definition().at("image");
+			if (image.word().matches("(docker.io/)?(library/)?postgres(:.*)?") && service.command().isEmpty()
+					&& !service.definition().at("build").isSet()) {
+				verdict.found(image.line(), "image: <an image that starts Patroni>");
+			}
+		}
+	}
+
+	/**
+	 * Different addresses don't prove different machines, so only placement constraints
+	 * can pass.
+	 */
+	private static void oneHost(Setup setup, Verdict verdict) {
+		List<Entry> pins = setup.patroni()
+			.stream()
+			.flatMap((file) -> file.container().stream())
+			.flatMap((service) -> service.definition()
+				.at("deploy/placement/constraints")
+				.list()
+				.stream()
+				.filter((rule) -> rule.text().matches("node[.](hostname|id) ?==.*"))
+				.limit(1))
+			.toList();
+		List<Address> addresses = setup.members().stream().map(Setup.Peer::address).distinct().toList();
+		int all = Math.max(2, Math.max(setup.size(), setup.members().size()));
+		if (pins.size() < all) {
+			verdict.skip();
+		}
+		else if (pins.stream().map((pin) -> pin.text().replace(" ", "")).distinct().count() == 1) {
+			pins.forEach((pin) -> verdict.found(pin.line(),
+					"constraints: [node.hostname == <another node for each member>]"));
+		}
+		if (addresses.size() == all && addresses.stream()
+			.allMatch((one) -> one.isIp() && !one.isLoopback() && one.host().equals(addresses.get(0).host()))) {
+			verdict.found(setup.list()
+				.map(MemberList::header)
+				.orElseGet(() -> setup.patroni()
+					.get(0)
+					.at("postgresql/connect_address")
+					.or(setup.patroni().get(0).root())
+					.line()), "");
+		}
+	}
+
+	private static void storage(Setup setup, Verdict verdict) {
+		for (PatroniFile file : verdict.given(setup.patroni(), Need.PATRONI)) {
+			Entry data = file.at("postgresql/data_dir");
+			String path = data.text() + "/";
+			Service service = file.container().orElse(null);
+			if (service == null) {
+				if (verdict.given(data.isSet(), Need.WHOLE_PATRONI) && path.matches("/(tmp|run|dev/shm)/.*")) {
+					verdict.found(data.line(), "data_dir: <a folder on a lasting disk>");
+				}
+			}
+			else if (verdict.given(
+					!service.definition().at("extends").or(service.definition().at("volumes_from")).isSet(),
+					Need.UNREAD)) {
+				List<String> folders = service.mounts()
+					.keySet()
+					.stream()
+					.filter((target) -> !target.matches(".*[.](ya?ml|sh|conf|sql)"))
+					.toList();
+				if (folders.isEmpty() || (verdict
+					.given(data.text().startsWith("/") && !Address.isPlaceholder(path + folders), Need.WHOLE_PATRONI)
+						&& folders.stream()
+							.noneMatch((target) -> path.startsWith(target.endsWith("/") ? target : target + "/")))) {
+					verdict.found(service.line(), "volumes:\n  - <a named volume>:<the folder that holds data_dir>");
+				}
+			}
+		}
+	}
+
+}

@@ -7,6 +7,10 @@ forks = 10
 internal_poll_interval = 0.02
 interpreter_python = auto_silent
 retry_files_enabled = false
+# Shows only changes, messages and the result. To see every task, add -v or set ANSIBLE_STDOUT_CALLBACK=default.
+stdout_callback = brief
+# This folder's plugin, followed by Ansible's default paths.
+callback_plugins = callback_plugins:~/.ansible/plugins/callback:/usr/share/ansible/plugins/callback
 
 @if(!cluster.platform().distribution().sudo().isEmpty())
 [sudo_become_plugin]

@@ -48,11 +48,11 @@ ${cluster.captured("prepare")}
 
     ansible-playbook site.yml
 
-At the end, every host must show `unreachable=0` and `failed=0`. Lines with `FAILED - RETRYING` are normal: the playbook is waiting for a service.
+At the end, every host must show `unreachable=0` and `failed=0`. Playbooks only show their plays, changes and slow tasks, and end with the result and the next command. To see every task, as in the lab's samples, set `ANSIBLE_STDOUT_CALLBACK=default` or add `-v`.
 
 The playbook rejects hosts that have files or databases from another installation. Packages are installed without starting their services, and each file is validated by the program that uses it. Services start in this order: etcd, Patroni on ${cluster.firstDatabase()}${cluster.single() ? "" : ", Patroni on the other hosts"}@if(!cluster.direct()), HAProxy@endif@if(cluster.keepalived()), Keepalived@endif.${cluster.single() ? "" : " Finally, the playbook waits until every replica is streaming."}
 
-If a task fails, fix the problem shown in the last red line and run the playbook again. The playbook resumes where it stopped. On a fully installed cluster, rerunning doesn't change or restart anything.
+If a task fails, fix the problem shown in the last lines and run the playbook again. The playbook resumes where it stopped. On a fully installed cluster, rerunning doesn't change or restart anything.
 ${cluster.captured("site")}
 **Without Ansible:** copy `hosts/HOST/` to each host (`scp ${cluster.ssh().options(cluster.firstDatabase())}-r hosts/${cluster.firstDatabase()} ${cluster.ssh().user(cluster.firstDatabase()) == null ? "root@" : ""}${cluster.ssh().copyTo(cluster.firstDatabase())}:`) and run `sh install.sh` there as root, in this order: ${cluster.installOrder()}. The script tells you if a host must wait for another. ${cluster.single() ? "Delete the copies" : "The cluster is complete once all hosts are installed, but its first leader might not be " + cluster.firstDatabase() + ". Delete the copies"} afterwards, because they contain passwords.
 

@@ -37,6 +37,9 @@ all:
   children:
     # reshape.yml adds the hosts that leave the cluster.
     former_hosts: {}
+    # site.yml adds the hosts that need no files or services, and the members that need no restart either.
+    pg_ha_unchanged: {}
+    pg_ha_settled: {}
     @if(cluster.paired())
     # promote.yml adds the hosts that it can reach.
     answering: {}

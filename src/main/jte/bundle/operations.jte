@@ -22,11 +22,15 @@ If something is broken, see [Troubleshooting](TROUBLESHOOTING.md).
 
 ### Check the cluster
 
-On your machine, check every host. Each must show `unreachable=0` and `failed=0`.
+On your machine, show the cluster on one screen. Problems are marked with `!`, and make the playbook fail. The last line says whether the cluster would survive losing its leader now. The playbook only reads, and works while hosts are down.
+
+    ansible-playbook status.yml
+
+After a change, also test the logins and the installed files on every host.
 
     ansible-playbook verify.yml
 
-For a quick look, run these commands on a database host. They show any health problems and the ${cluster.single() ? "member's state" : "current leader"}.
+Without Ansible, run these commands on a database host. They show any health problems and the ${cluster.single() ? "member's state" : "current leader"}.
 
     pg-ha-cluster healthy
     hactl list

@@ -8,7 +8,8 @@
 | playbook | what it does | do clients notice? |
 |---|---|---|
 | `site.yml` | Installs the cluster and [applies changed settings](OPERATIONS.md#change-settings) | Only if a change ${haproxy ? "reloads HAProxy or " : ""}needs a restart${single ? ", which closes all sessions" : ". A restart usually means one switchover"} |
-| `verify.yml` | [Checks the cluster](OPERATIONS.md#check-the-cluster) | No |
+| `status.yml` | [Shows the cluster on one screen](OPERATIONS.md#check-the-cluster) | No |
+| `verify.yml` | [Checks every host in depth](OPERATIONS.md#check-the-cluster) | No |
 @if(imports && !cluster.second())
 | `import.yml` | [Moves your existing database in](IMPORT.md) | Yes, at the cutover: writes stop, and clients must move to this cluster |
 @endif

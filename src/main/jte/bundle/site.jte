@@ -12,4 +12,15 @@
 # healthy.
 @endif
 #   ansible-playbook --check --diff --tags files site.yml     shows which files would change, without changing them
+- name: Look for unfinished operations
+  ansible.builtin.import_playbook: plays/guard.yml
+  vars:
+    pg_ha_playbook: site
+
 @template.bundle.imports(plays = cluster.plays().site())
+
+- name: Sum up
+  ansible.builtin.import_playbook: plays/summary.yml
+  vars:
+    pg_ha_summary: The cluster runs with the files in this folder.
+    pg_ha_next: verify.yml

@@ -4,7 +4,7 @@
 !{int skipped = cluster.single() ? 1 : 0;}
 # Troubleshoot ${cluster.name()}
 
-Start on a database host, as root (`su -`). These commands show any health problems, the current leader and the latest log lines:
+Start with `ansible-playbook status.yml` on your machine. Continue on a database host, as root (`su -`). These commands show any health problems, the current leader and the latest log lines:
 
     pg-ha-cluster healthy
     hactl list
@@ -112,3 +112,11 @@ A majority of etcd members are down.
 ${lines}
 
 @endfor
+
+### A playbook refuses to start
+
+The hosts record who began an operation, and which hosts and roles the cluster has. Ask that person first, because their playbook might still be running. Then finish or cancel the operation as the message says. If your folder doesn't match the cluster, use the folder that was installed last.
+
+The record can be wrong after you have started over, finished an operation by hand, or used a folder without `plays/guard.yml`. In that case, delete it. The next `site.yml` records the hosts again.
+
+    ansible all -m ansible.builtin.file -a 'path=/var/lib/pg-ha/operation.json state=absent'

@@ -10,5 +10,6 @@ leads) /usr/bin/curl --noproxy '*'${host.tls() ? " -k" : ""} -fsS -o /dev/null -
 } ;;
 answers) exec /usr/bin/curl --noproxy '*'${host.tls() ? " -k" : ""} -sS -o /dev/null -m ${within} ${host.urls().patroni(host.address())}/primary ;;
 @if(host.addOns().pooled() && host.platform().installed())
-pools) exec /usr/local/sbin/pg-ha-pooler answers 127.0.0.1 ;;
+# The same GSSENCRequest as in "pg-ha-pooler answers", without starting Python for every check.
+pools) exec /usr/bin/timeout 2 /bin/bash -c 'exec 3<>/dev/tcp/127.0.0.1/${dev.pghaadvisor.plan.network.Ports.PGBOUNCER} && printf "\0\0\0\10\4\322\26\60" >&3 && read -rn1 <&3' 2>/dev/null ;;
 @endif

@@ -1,6 +1,11 @@
 # Cancels an unfinished restore.yml, rehearse.yml or recover.yml, and deletes its copy. If restore.yml had already
 # stopped the cluster, the cluster starts again with its previous data. Interrupt the other playbook first.
 #   ansible-playbook cancel-restore.yml
+- name: Look for unfinished operations
+  ansible.builtin.import_playbook: plays/guard.yml
+  vars:
+    pg_ha_playbook: cancel-restore
+
 - name: Cancel the restore
   hosts: postgresql
   any_errors_fatal: true
@@ -40,3 +45,8 @@
     - name: Delete the copies of an unfinished rehearsal or table recovery
       ansible.builtin.command: /usr/local/sbin/pg-ha-restore step discard-unfinished
       changed_when: true
+
+- name: Sum up
+  ansible.builtin.import_playbook: plays/summary.yml
+  vars:
+    pg_ha_summary: No restore is unfinished any more.

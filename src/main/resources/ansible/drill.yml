@@ -3,6 +3,11 @@
 #   ansible-playbook drill.yml -e drill=poweroff -e really=yes    a failure: the leader's host is reset without a shutdown
 # In both cases, application connections drop once and writes pause. The table at the end shows how long the
 # pause lasted.
+- name: Look for unfinished operations
+  ansible.builtin.import_playbook: plays/guard.yml
+  vars:
+    pg_ha_playbook: drill
+
 - name: Refuse to run on a standby
   ansible.builtin.import_playbook: plays/leading-site.yml
 
@@ -144,9 +149,10 @@
           ansible.builtin.wait_for:
             timeout: 3
 
+        # The forecast is for clients that reconnect, so the drill doesn't hold pooled clients.
         - name: Switch over
-          ansible.builtin.command: >-
-            /usr/local/sbin/hactl switchover {{ topology.cluster }} --leader {{ leader }} --candidate {{ candidate }} --force
+          ansible.builtin.command: /usr/local/sbin/pg-ha-switchover plain {{ candidate }}
+          delegate_to: "{{ leader }}"
           changed_when: true
           when: drill == 'switchover'
 
@@ -338,3 +344,8 @@
           otherwise: "{{ result.lost }} committed transactions were lost."
       loop_control:
         label: "{{ item.promise if item.holds else item.otherwise }}"
+
+- name: Sum up
+  ansible.builtin.import_playbook: plays/summary.yml
+  vars:
+    pg_ha_summary: The drill met every guarantee. The table above shows the outage.

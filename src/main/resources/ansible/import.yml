@@ -7,6 +7,11 @@
 # If the source is lost, add -e source_lost=yes. Then stage=cutover opens a finished copy, and stage=back puts it aside.
 # The copy and the cutover refuse if the source's users couldn't log in afterwards. -e ignore_logins=yes overrides that.
 # After an interruption, run the same command again. -e method=physical, logical or dump overrides the check's choice.
+- name: Look for unfinished operations
+  ansible.builtin.import_playbook: plays/guard.yml
+  vars:
+    pg_ha_playbook: import
+
 - name: Refuse to run on a standby
   ansible.builtin.import_playbook: plays/leading-site.yml
 
@@ -58,6 +63,13 @@
         all: "{{ groups.postgresql | map('extract', hostvars, ['described', 'stdout']) | map('from_json') | list }}"
         over: "{{ ['done', 'reverted'] if wanted in ['check', 'copy'] else [] }}"
         chosen: "{{ all | selectattr('import') | rejectattr('import.phase', 'in', over) | list + all | selectattr('role', 'equalto', 'leader') | list }}"
+
+    # The host that ran the import might have been replaced.
+    - name: Let other playbooks run again
+      ansible.builtin.import_tasks: tasks/record.yml
+      vars:
+        pg_ha_operation: import
+      when: phase in ['none', 'done', 'reverted'] and worker != '' and 'import' in pg_ha_guard.unfinished
 
     - name: Check that this stage is due
       ansible.builtin.fail:
@@ -158,6 +170,13 @@
         physical: "{{ (recorded.stdout | from_json).import.method | default('') == 'physical' }}"
         standby: "{{ groups.postgresql | map('extract', hostvars, ['described', 'stdout']) | map('from_json') | selectattr('standby') | list | length > 0 }}"
 
+    - name: Tell other playbooks about this operation
+      ansible.builtin.import_tasks: tasks/record.yml
+      vars:
+        pg_ha_operation: import
+        pg_ha_command: import.yml -e stage=copy, then -e stage=cutover
+      when: wanted == 'copy'
+
     - name: Copy
       ansible.builtin.import_tasks: tasks/import-step.yml
       vars:
@@ -204,6 +223,12 @@
       vars:
         import_source: "{{ 'keep' if without_source | bool else 'none' }}"
       when: wanted == 'back' and standby | bool and phase not in ['done', 'reverted']
+
+    - name: Let other playbooks run again
+      ansible.builtin.import_tasks: tasks/record.yml
+      vars:
+        pg_ha_operation: import
+      when: wanted in ['cutover', 'back']
 
     - name: Return to the bundle's configuration
       ansible.builtin.command: /usr/local/sbin/pg-ha-import end
@@ -264,3 +289,14 @@
       when:
         - topology.backups
         - wanted == 'cutover' and (groups.pgbackrest | length == 0 or inventory_hostname == worker)
+
+- name: Sum up
+  ansible.builtin.import_playbook: plays/summary.yml
+  vars:
+    pg_ha_summary: >-
+      {{ hostvars[worker].status.stdout | default(hostvars[worker].result | default('The check changed nothing.')) }}
+    pg_ha_next: >-
+      {{ 'verify.yml' if stage | default('') in ['cutover', 'back'] or stage | default('') == 'status' and phase in ['done', 'reverted']
+      else 'import.yml -e stage=back' if phase == 'abandoned'
+      else 'import.yml -e stage=copy' if stage | default('') != 'copy' and phase in ['none', 'copying', 'done', 'reverted']
+      else 'import.yml -e stage=cutover' }}

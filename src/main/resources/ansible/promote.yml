@@ -8,6 +8,13 @@
 - name: Include the second site
   ansible.builtin.import_playbook: plays/both-sites.yml
 
+- name: Look for unfinished operations
+  ansible.builtin.import_playbook: plays/guard.yml
+  vars:
+    pg_ha_playbook: >-
+      {{ 'takeover' if fenced | default('no') | string | lower not in ['no', 'false', 'off', '0']
+      else 'look' if to is not defined else 'rejoin' if rejoin | default('') else 'promote' }}
+
 - name: Look at both sites
   hosts: postgresql
   gather_facts: false
@@ -82,6 +89,22 @@
         msg: "{{ plan.lines }}"
       run_once: true
 
+    - name: Tell other playbooks about this operation
+      ansible.builtin.import_tasks: tasks/record.yml
+      vars:
+        pg_ha_operation: promote
+        pg_ha_command: >-
+          promote.yml -e to={{ to }} -e really=yes
+      when: plan.step == 'switch'
+
+    - name: Tell other playbooks about this operation
+      ansible.builtin.import_tasks: tasks/record.yml
+      vars:
+        pg_ha_operation: rejoin
+        pg_ha_command: >-
+          promote.yml -e to={{ to }} -e rejoin={{ rejoin }} -e really=yes
+      when: plan.step in ['rewind', 'copy'] and inventory_hostname in plan.stop
+
     - name: Allow this one rewind
       ansible.builtin.command: /usr/local/sbin/pg-ha-site allow-rewind
       changed_when: true
@@ -131,6 +154,12 @@
       changed_when: false
       when: plan.step == 'copy' and inventory_hostname in plan.start
 
+    - name: Let other playbooks run again
+      ansible.builtin.import_tasks: tasks/record.yml
+      vars:
+        pg_ha_operation: rejoin
+      when: plan.step in ['rewind', 'copy', 'switch', 'take-over']
+
 - name: Back up the leading site
   hosts: "{{ 'pgbackrest' if groups.get('pgbackrest') else 'answering' }}"
   gather_facts: false
@@ -144,3 +173,12 @@
       when: topology.backups and hostvars[groups.answering[0]].plan.backup in served
       vars:
         served: "{{ ['first', 'second'] if topology.shared_backup_host else ['second' if 'second_site' in group_names else 'first'] }}"
+
+- name: Sum up
+  ansible.builtin.import_playbook: plays/summary.yml
+  vars:
+    pg_ha_summary: >-
+      {{ 'The switch is cancelled.' if cancel | default(false) | bool else ('The ' ~ to ~ ' site leads.') if to is defined
+      else 'The state of both sites is shown above.' }}
+    pg_ha_next: >-
+      status.yml{{ ', in the folder second/' if to | default('') == 'second' else '' }}

@@ -4,6 +4,11 @@
 #   ansible-playbook recover.yml -e table=sales.orders -e database=shop -e to=2030-01-31T14:05:00Z
 # If the playbook is interrupted, the same command continues. To cancel instead, run
 # ansible-playbook cancel-restore.yml.
+- name: Look for unfinished operations
+  ansible.builtin.import_playbook: plays/guard.yml
+  vars:
+    pg_ha_playbook: recover
+
 - name: Check that this site leads
   ansible.builtin.import_playbook: plays/leading-site.yml
 
@@ -91,3 +96,9 @@
           ansible.builtin.debug:
             msg: "{{ job.stdout }}"
           run_once: true
+
+- name: Sum up
+  ansible.builtin.import_playbook: plays/summary.yml
+  vars:
+    pg_ha_summary: >-
+      The table {{ table }} is recovered.

@@ -5,6 +5,11 @@
 # With -e keep=yes, the copy keeps running, so that you can extract data from it.
 # If the playbook is interrupted, the same command waits for the running rehearsal. To cancel instead, run
 # ansible-playbook cancel-restore.yml.
+- name: Look for unfinished operations
+  ansible.builtin.import_playbook: plays/guard.yml
+  vars:
+    pg_ha_playbook: rehearse
+
 - name: Rehearse a restore
   hosts: postgresql
   any_errors_fatal: true
@@ -88,3 +93,8 @@
           vars:
             kept: "The copy runs on {{ worker }} ({{ hostvars[worker].ansible_host }}), port 5499. To delete it, run pg-ha-restore discard there."
           run_once: true
+
+- name: Sum up
+  ansible.builtin.import_playbook: plays/summary.yml
+  vars:
+    pg_ha_summary: The backups can be restored. The cluster's data is unchanged.

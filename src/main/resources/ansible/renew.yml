@@ -4,6 +4,11 @@
 #   ansible-playbook renew.yml -e ca=new    hosts trust the old and new CAs. Now give every application the new secrets/ca.crt
 #   ansible-playbook renew.yml -e ca=use    the new CAs sign the certificates. Applications without the new ca.crt can no longer connect
 #   ansible-playbook renew.yml -e ca=drop   hosts no longer trust the old CAs
+- name: Look for unfinished operations
+  ansible.builtin.import_playbook: plays/guard.yml
+  vars:
+    pg_ha_playbook: renew
+
 - name: Check that every host has the files from this folder
   hosts: all
   any_errors_fatal: true
@@ -65,3 +70,13 @@
 
 - name: Install the certificates on the hosts
   ansible.builtin.import_playbook: site.yml
+
+- name: Sum up
+  ansible.builtin.import_playbook: plays/summary.yml
+  vars:
+    pg_ha_summary: >-
+      {{ 'The first site has' if topology.paired else 'All hosts have' }} new certificates.{{
+      ' Also run site.yml in second/.' if topology.paired else '' }}{{
+      ' Give every application the new secrets/ca.crt before you go on.' if ca | default('') == 'new' else '' }}
+    pg_ha_next: >-
+      {{ {'new': 'renew.yml -e ca=use', 'use': 'renew.yml -e ca=drop'}.get(ca | default(''), 'status.yml') }}

@@ -6,6 +6,11 @@
 # No data is deleted: each host keeps its previous data next to the restored data.
 # If the playbook is interrupted, the same command continues and keeps any commits made on the restored data.
 # To cancel instead, run ansible-playbook cancel-restore.yml.
+- name: Look for unfinished operations
+  ansible.builtin.import_playbook: plays/guard.yml
+  vars:
+    pg_ha_playbook: restore
+
 - name: Refuse to run on a standby
   ansible.builtin.import_playbook: plays/leading-site.yml
 
@@ -106,6 +111,13 @@
         argv: [/usr/local/sbin/pg-ha-restore, step, begin, "{{ to }}", "{{ restoring.began }}"]
       changed_when: true
       when: restoring.phase in ['new', 'copying']
+
+    - name: Tell other playbooks about this operation
+      ansible.builtin.import_tasks: tasks/record.yml
+      vars:
+        pg_ha_operation: restore
+        pg_ha_command: >-
+          restore.yml -e to={{ to | string | quote }} -e really=yes
 
     - name: Prepare a copy while the cluster keeps running
       ansible.builtin.include_tasks: tasks/follow.yml
@@ -214,6 +226,11 @@
   hosts: postgresql
   gather_facts: false
   tasks:
+    - name: Let other playbooks run again
+      ansible.builtin.import_tasks: tasks/record.yml
+      vars:
+        pg_ha_operation: restore
+
     - name: Record that the restore is complete
       ansible.builtin.command: /usr/local/sbin/pg-ha-restore step finish
       register: finished
@@ -222,3 +239,9 @@
     - name: Show the results
       ansible.builtin.debug:
         msg: "{{ (job.stdout_lines | default([]) + finished.stdout_lines) | select | list }}"
+
+- name: Sum up
+  ansible.builtin.import_playbook: plays/summary.yml
+  vars:
+    pg_ha_summary: >-
+      The cluster is restored to {{ to }}, and has a new full backup.

@@ -4,6 +4,11 @@
 #   ansible-playbook rollback.yml -e cancel=yes    restarts the newer version after an interruption
 # Changes made since the upgrade are undone, but each host keeps the newer data in a separate folder. If the playbook
 # is interrupted, the same command resumes it.
+- name: Look for unfinished operations
+  ansible.builtin.import_playbook: plays/guard.yml
+  vars:
+    pg_ha_playbook: rollback
+
 - name: Refuse to run on a standby
   ansible.builtin.import_playbook: plays/leading-site.yml
 
@@ -63,6 +68,12 @@
       ansible.builtin.command:
         argv: [/usr/local/sbin/pg-ha-upgrade, retreat, "{{ topology.postgresql.version }}", "{{ last_leader }}"]
 
+    - name: Tell other playbooks about this operation
+      ansible.builtin.import_tasks: tasks/record.yml
+      vars:
+        pg_ha_operation: upgrade
+        pg_ha_command: rollback.yml -e really=yes
+
     # Stop the replicas first, so that the leader still has every commit if you cancel.
     - name: Stop the replicas
       ansible.builtin.command: /usr/local/sbin/pg-ha-upgrade halt
@@ -100,5 +111,16 @@
       ansible.builtin.meta: end_play
       when: cancel | default(false) | bool
 
+    - name: Let other playbooks run again
+      ansible.builtin.import_tasks: tasks/record.yml
+      vars:
+        pg_ha_operation: upgrade
+
     - name: Mark the rollback as complete
       ansible.builtin.command: /usr/local/sbin/pg-ha-upgrade end
+
+- name: Sum up
+  ansible.builtin.import_playbook: plays/summary.yml
+  vars:
+    pg_ha_summary: >-
+      The cluster runs PostgreSQL {{ plan.version if cancel | default(false) | bool else topology.postgresql.version }}.

@@ -12,6 +12,11 @@
 - name: Include the second site
   ansible.builtin.import_playbook: plays/both-sites.yml
 
+- name: Look for unfinished operations
+  ansible.builtin.import_playbook: plays/guard.yml
+  vars:
+    pg_ha_playbook: rotate
+
 - name: Check which passwords the hosts have
   hosts: postgresql
   gather_facts: false
@@ -20,13 +25,6 @@
     - name: Read the checksum of the password file on each host
       ansible.builtin.command: sha256sum /etc/patroni_env.conf
       register: present
-      changed_when: false
-      failed_when: false
-      check_mode: false
-
-    - name: Look for an interrupted restore or upgrade
-      ansible.builtin.command: find /var/lib/pg-ha/pending -name restore -o -name upgrade
-      register: unfinished
       changed_when: false
       failed_when: false
       check_mode: false
@@ -45,13 +43,12 @@
         pg_ha_own_options: {}
         pg_ha_state: "{{ untouched }}"
 
-    - name: Stop if the options are wrong or another change is unfinished
+    - name: Stop if the options are wrong
       ansible.builtin.fail:
         msg: >-
-          {{ ('Finish or cancel the interrupted ' ~ unfinished.stdout_lines[0] | basename ~ ' first.') if unfinished.stdout else
-          'Run this playbook without --check.' if ansible_check_mode else 'Enter cancel=yes or cancel=no.' }} {{ untouched }}
+          {{ 'Run this playbook without --check.' if ansible_check_mode else 'Enter cancel=yes or cancel=no.' }} {{ untouched }}
       when: >-
-        unfinished.stdout != "" or ansible_check_mode or
+        ansible_check_mode or
         cancel | default('no') | string | lower not in ['yes', 'no', 'true', 'false', 'on', 'off', '1', '0']
 
     - name: Stop if a host has passwords from another folder
@@ -114,6 +111,13 @@
   any_errors_fatal: true
   gather_facts: false
   tasks:
+    - name: Tell other playbooks about this operation
+      ansible.builtin.import_tasks: tasks/record.yml
+      vars:
+        pg_ha_operation: rotate
+        pg_ha_command: >-
+          rotate.yml{{ ' -e cancel=yes' if cancel | default(false) | bool else '' }}
+
     # The old passwords are kept as secrets/NAME.old until the cluster uses the new ones.
     - name: Activate the new passwords in this folder
       ansible.builtin.command:
@@ -259,6 +263,11 @@
       become: false
       run_once: true
 
+    - name: Let other playbooks run again
+      ansible.builtin.import_tasks: tasks/record.yml
+      vars:
+        pg_ha_operation: rotate
+
     - name: Show what was changed
       ansible.builtin.debug:
         msg: >-
@@ -278,3 +287,9 @@
       changed_when: false
       when: away | length == 0
       vars: *away
+
+- name: Sum up
+  ansible.builtin.import_playbook: plays/summary.yml
+  vars:
+    pg_ha_summary: The cluster uses the passwords in this folder.
+    pg_ha_next: verify.yml

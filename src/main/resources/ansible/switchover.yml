@@ -3,6 +3,11 @@
 #   ansible-playbook switchover.yml                the best replica takes over
 #   ansible-playbook switchover.yml -e to=HOST     that host takes over, unless it is the leader already
 #   ansible-playbook switchover.yml -e drain=10    pooled transactions get 10 s instead of 5 s. 0 closes all sessions
+- name: Look for unfinished operations
+  ansible.builtin.import_playbook: plays/guard.yml
+  vars:
+    pg_ha_playbook: switchover
+
 - name: Switch over
   hosts: postgresql
   any_errors_fatal: true
@@ -51,3 +56,9 @@
       vars:
         switch_to: "{{ to | default('') }}"
       when: inventory_hostname == old_leader.stdout and switch_to | string != old_leader.stdout
+
+- name: Sum up
+  ansible.builtin.import_playbook: plays/summary.yml
+  vars:
+    pg_ha_summary: >-
+      {{ hostvars[old_leader.stdout].switch_leader.stdout | default(old_leader.stdout) }} is the leader.

@@ -4,6 +4,11 @@
 #   ansible-playbook update.yml -e extensions=yes    also updates the extensions, in every database
 #   ansible-playbook update.yml -e cancel=yes        after an interruption: finishes the current host and skips the rest
 # The playbook only restarts services whose packages changed. If it is interrupted, the same command resumes it.
+- name: Look for unfinished operations
+  ansible.builtin.import_playbook: plays/guard.yml
+  vars:
+    pg_ha_playbook: update
+
 - name: Check the options and the hosts
   ansible.builtin.import_playbook: plays/upgrade-fits.yml
   vars:
@@ -23,56 +28,32 @@
       ansible.builtin.command: apt-get -qq -o DPkg::Lock::Timeout=600 check
       changed_when: false
 
-    - name: List the extension packages
-      ansible.builtin.command: /usr/local/sbin/pg-ha-extensions {{ item }}
-      loop: [packages, outdated]
-      when: "'postgresql' in here.roles"
-      register: listed
-      changed_when: false
-
     - name: Remember the options
       ansible.builtin.set_fact:
         cancelling: "{{ cancel | default(false) | bool }}"
         with_extensions: "{{ extensions | default(false) | bool and not cancel | default(false) | bool }}"
-        extension_packages: "{{ listed.results[0].stdout_lines | default([]) | map('regex_replace', '=.*', '') | list }}"
-        newer_extensions: "{{ listed.results[1].stdout_lines | default([]) }}"
 
-    # After an interrupted run, the pending file lists the packages whose services still need a restart. Extensions
-    # for other major versions stay as they are, because a rollback needs them.
     - name: List packages with a newer version
-      ansible.builtin.shell: |
-        set -eo pipefail
-        export LC_ALL=C
-        plan=
-        {% if not cancelling | bool %}
-        {% if topology.adds_pgdg %}
-        apt-get -qq update >&2
-        {% endif %}
-        related=$(dpkg --get-selections | awk '$2 == "install" && /^(postgresql-|libpq5)/ && (!/^postgresql-[0-9]+-/ || /-jit/) { print $1 }')
-        plan=$(apt-get -s install --only-upgrade --no-install-recommends {{ wanted | join(' ') }} $related)
-        {% endif %}
-        { echo "$plan" | awk '$1 == "Inst" && $3 ~ /^[[]/ { print $2 } $1 == "Remv" { print $2 "-" }'; cat /var/lib/pg-ha/pending/update 2>/dev/null || true; } | sort -u
-      args:
-        executable: /bin/bash
-      vars:
-        wanted: "{{ here.packages | difference(extension_packages) + (extension_packages if with_extensions | bool else []) }}"
+      ansible.builtin.command:
+        argv:
+          - python3
+          - "-"
+          - >-
+            {{ {'packages': here.packages, 'roles': here.roles, 'refresh': topology.adds_pgdg,
+            'extensions': with_extensions | bool, 'cancel': cancelling | bool} | to_json | b64encode }}
+        stdin: "{{ lookup('ansible.builtin.file', playbook_dir ~ '/plays/update_host.py') }}"
       register: planned
       changed_when: false
 
-    - name: Separate the updates from the removals
+    - name: Keep the plan
       ansible.builtin.set_fact:
-        updates: "{{ planned.stdout_lines | reject('search', '-$') | list }}"
-        removals: "{{ planned.stdout_lines | select('search', '-$') | map('regex_replace', '-$', '') | intersect(extension_packages) }}"
+        updating: "{{ planned.stdout | from_json }}"
+        updates: "{{ (planned.stdout | from_json).packages }}"
 
-    - name: Stop if the update would remove an extension
+    - name: Stop if the update would remove an extension, or change one that you didn't ask for
       ansible.builtin.fail:
-        msg: "apt would remove {{ removals | join(', ') }}. Wait for a version that works with the other updates. {{ untouched }}"
-      when: removals | length > 0
-
-    - name: Stop if the update would change an extension that you didn't ask for
-      ansible.builtin.fail:
-        msg: "This update includes {{ updates | intersect(extension_packages) | join(', ') }}. To continue, add -e extensions=yes. {{ untouched }}"
-      when: updates | intersect(extension_packages) | length > 0 and not with_extensions | bool and not cancelling | bool
+        msg: "{{ updating.refusal }} {{ untouched }}"
+      when: updating.refusal != ""
 
     # A member that an interrupted run restarted might still be starting.
     - name: Check cluster health and find the leader
@@ -103,12 +84,8 @@
           (' PostgreSQL restarts, which closes all sessions.' if topology.single else
           ' Pooled clients wait during a switchover. Updates of Patroni, python3-etcd, PgBouncer, HAProxy or Keepalived still close their sessions.'
           if topology.holds_clients else ' Its sessions close during a switchover.')
-          if inventory_hostname == first_leader.stdout and database | bool else '' }}{{
-          (' To also update ' ~ newer_extensions | join(', ') ~ ', add -e extensions=yes.') if newer_extensions and not with_extensions | bool else '' }}
-      vars: &affected
-        database: >-
-          {{ 'postgresql' in here.roles and
-          updates | select('match', 'postgresql-[0-9]|libpq|patroni|python3-etcd|pgbouncer') | list | length + updates | intersect(extension_packages) | length > 0 }}
+          if inventory_hostname == first_leader.stdout and updating.database else '' }}{{
+          (' To also update ' ~ updating.left_out | join(', ') ~ ', add -e extensions=yes.') if updating.left_out else '' }}
 
     - name: Download the packages before anything is restarted
       ansible.builtin.command:
@@ -117,6 +94,14 @@
       async: 3600
       poll: 2
       changed_when: false
+
+    - name: Tell other playbooks about this operation
+      ansible.builtin.import_tasks: tasks/record.yml
+      vars:
+        pg_ha_operation: update
+        pg_ha_command: >-
+          update.yml{{ ' -e extensions=yes' if with_extensions | bool else '' }}
+      when: ansible_play_hosts | map('extract', hostvars, 'updates') | flatten | length > 0
 
     # pgBackRest requires the same version on every host.
     - name: Update pgBackRest on all hosts at once
@@ -151,7 +136,6 @@
   tasks:
     - name: Update this host
       when: updates | length > 0 and inventory_hostname != first_leader.stdout
-      vars: *affected
       block: &update
         - &healthy
           name: Wait until the cluster is healthy
@@ -177,7 +161,7 @@
           ansible.builtin.include_tasks: tasks/switchover.yml
           when:
             - not topology.single
-            - database | bool and leader.stdout == inventory_hostname
+            - updating.database and leader.stdout == inventory_hostname
 
         - name: Record the packages whose services need a restart
           ansible.builtin.copy:
@@ -187,8 +171,8 @@
 
         - name: Keep the libraries that the databases still use
           ansible.builtin.command:
-            argv: "{{ ['/usr/local/sbin/pg-ha-extensions', 'protect'] + updates | intersect(extension_packages) }}"
-          when: updates | intersect(extension_packages) | length > 0
+            argv: "{{ ['/usr/local/sbin/pg-ha-extensions', 'protect'] + updating.extensions }}"
+          when: updating.extensions | length > 0
 
         # An asynchronous task isn't stopped by Ctrl-C or a lost connection.
         - name: Install the packages without restarting their services
@@ -204,31 +188,31 @@
 
         - name: End the protection of the old libraries
           ansible.builtin.command: /usr/local/sbin/pg-ha-extensions release
-          when: updates | intersect(extension_packages) | length > 0
+          when: updating.extensions | length > 0
 
         # A reload starts the new HAProxy version without closing existing sessions.
         - name: Restart the updated services
           ansible.builtin.command: systemctl {{ 'reload' if item == 'haproxy' else 'restart' }} {{ item }}.service
-          loop: "{{ updates | select('match', 'etcd-server|haproxy|keepalived|pgbouncer|prometheus-.*-exporter$') | map('replace', '-server', '') | list }}"
+          loop: "{{ updating.services }}"
 
         - *quorum
 
         # HAProxy closes the sessions that this host relays as soon as Patroni stops answering.
         - name: Restart PostgreSQL, and Patroni too unless that would close sessions needlessly
           ansible.builtin.shell: |
-            if {{ (updates | select('match', 'patroni|python3-etcd') | list | length == 0) | lower }} && [ "$(/usr/local/sbin/pg-ha-switchover relayed)" -gt 0 ]; then
+            if {{ (not updating.patroni) | lower }} && [ "$(/usr/local/sbin/pg-ha-switchover relayed)" -gt 0 ]; then
               /usr/local/sbin/hactl restart {{ topology.cluster }} {{ inventory_hostname }} --role replica --force | grep '^Success' && exit
             fi
             systemctl restart patroni.service
           when:
             - topology.holds_clients
-            - database | bool
+            - updating.database
 
         - name: Restart Patroni and PostgreSQL
           ansible.builtin.command: systemctl restart patroni.service
           when:
             - not topology.holds_clients
-            - database | bool
+            - updating.database
 
         - *healthy
 
@@ -261,7 +245,6 @@
   tasks:
     - name: Update this host
       when: updates | length > 0 and inventory_hostname == first_leader.stdout
-      vars: *affected
       block: *update
 
 # Every host now has the new libraries, so the replicas can follow.
@@ -303,3 +286,20 @@
           ansible.builtin.fail:
             msg: "{{ altered.stderr }} The cluster is up, and that database still uses the old version. Run the same command again."
           when: altered.rc != 0
+
+- name: Finish the update
+  hosts: all
+  any_errors_fatal: true
+  gather_facts: false
+  tasks:
+    - name: Let other playbooks run again
+      ansible.builtin.import_tasks: tasks/record.yml
+      vars:
+        pg_ha_operation: update
+
+- name: Sum up
+  ansible.builtin.import_playbook: plays/summary.yml
+  vars:
+    pg_ha_summary: >-
+      {{ 'The update is cancelled.' if cancelling | bool else 'Updated packages: ' ~
+      (ansible_play_hosts | map('extract', hostvars, 'updates') | flatten | unique | sort | join(', ') or 'none') ~ '.' }}

@@ -3,6 +3,11 @@
 #   ansible-playbook upgrade.yml -e really=yes    upgrades the cluster, which is down while the leader copies its data
 #   ansible-playbook upgrade.yml -e cancel=yes    restarts the old version after an interruption
 # The old data stays on every host for rollback.yml. If the playbook is interrupted, the same command resumes it.
+- name: Look for unfinished operations
+  ansible.builtin.import_playbook: plays/guard.yml
+  vars:
+    pg_ha_playbook: upgrade
+
 - name: Refuse to run on a standby
   ansible.builtin.import_playbook: plays/leading-site.yml
 
@@ -112,6 +117,12 @@
     - name: Record the upgrade
       ansible.builtin.command: /usr/local/sbin/pg-ha-upgrade begin {{ topology.postgresql.version }} {{ upgrade_leader }}
 
+    - name: Tell other playbooks about this operation
+      ansible.builtin.import_tasks: tasks/record.yml
+      vars:
+        pg_ha_operation: upgrade
+        pg_ha_command: upgrade.yml -e really=yes
+
     # Stop the replicas first, so that none of them takes over.
     - name: Stop the replicas
       ansible.builtin.command: /usr/local/sbin/pg-ha-upgrade halt
@@ -206,5 +217,16 @@
       ansible.builtin.meta: end_play
       when: cancel | default(false) | bool
 
+    - name: Let other playbooks run again
+      ansible.builtin.import_tasks: tasks/record.yml
+      vars:
+        pg_ha_operation: upgrade
+
     - name: Mark the upgrade as complete
       ansible.builtin.command: /usr/local/sbin/pg-ha-upgrade end
+
+- name: Sum up
+  ansible.builtin.import_playbook: plays/summary.yml
+  vars:
+    pg_ha_summary: >-
+      The cluster runs PostgreSQL {{ plan.version if cancel | default(false) | bool else topology.postgresql.version }}.

@@ -171,6 +171,20 @@ def candidate(plan: Json, found: list[Json]) -> str | None:
 
 
 def switch_over(plan: Json, host: str, to: str) -> None:
+    """Pooled clients can't wait here, because this host leaves or restarts its PgBouncer."""
+    if shutil.which("pg-ha-switchover"):
+        try:
+            run("pg-ha-switchover", "plain", to)
+        except Failure as problem:
+            if leads():
+                raise Failure(f"{problem} Run reshape.yml again.") from None
+    else:
+        switch_over_with_older_files(plan, host, to)
+    print(f"switched over to {to}")
+
+
+def switch_over_with_older_files(plan: Json, host: str, to: str) -> None:
+    """A host that leaves doesn't get the new files."""
     leader = host if plan["roles"][host] else host.removeprefix("former-")
     # Patroni doesn't retry this write to etcd, for example after its token for an etcd with logins has expired.
     for _ in range(3):
@@ -180,7 +194,6 @@ def switch_over(plan: Json, host: str, to: str) -> None:
     # patronictl exits successfully even if Patroni rejects the switchover.
     if "Switchover failed" in said and leads():
         raise Failure(said[said.index("Switchover failed") :].splitlines()[0] + ". Run reshape.yml again.")
-    print(f"switched over to {to}")
 
 
 def retire(plan: Json, host: str) -> None:

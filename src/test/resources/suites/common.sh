@@ -118,11 +118,11 @@ fill() {
 intact() { says '^550000$' sql 'SELECT count(*) FROM bulk'; }
 tidy() { for host in pg1 pg2 pg3; do on $host 'rm -rf /var/lib/postgresql/*/{before,cancelled}-restore-*'; done; }
 
-# interrupt TEXT PLAYBOOK...: presses Ctrl-C as soon as the playbook prints TEXT.
+# interrupt TEXT PLAYBOOK...: presses Ctrl-C as soon as the playbook prints TEXT in Ansible's full output.
 interrupt() {
 	: >~/interrupted
 	# Background commands ignore SIGINT unless it is reset.
-	PYTHONUNBUFFERED=1 setsid env --default-signal=INT ansible-playbook "${@:2}" >~/interrupted 2>&1 &
+	ANSIBLE_STDOUT_CALLBACK=default PYTHONUNBUFFERED=1 setsid env --default-signal=INT ansible-playbook "${@:2}" >~/interrupted 2>&1 &
 	local playbook=$!
 	until grep -qF -- "$1" ~/interrupted; do
 		kill -0 $playbook 2>/dev/null || { cat ~/interrupted; echo "the playbook ended before: $1" >&2; return 1; }

@@ -31,7 +31,7 @@ intact() {
 interrupt() {
 	# Without job control, background commands would ignore SIGINT.
 	set -m
-	ansible-playbook "${@:2}" >~/interrupted.log 2>&1 </dev/null &
+	ANSIBLE_STDOUT_CALLBACK=default ansible-playbook "${@:2}" >~/interrupted.log 2>&1 </dev/null &
 	local playbook=$!
 	set +m
 	until grep -qF "TASK [$1" ~/interrupted.log; do

@@ -24,7 +24,7 @@
       when: not ansible_check_mode
 
 - name: Schedule backups and backup checks
-  hosts: pgbackrest:postgresql
+  hosts: pgbackrest:postgresql:!pg_ha_unchanged
   any_errors_fatal: true
   gather_facts: false
   tasks:

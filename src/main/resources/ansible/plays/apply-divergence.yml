@@ -1,5 +1,5 @@
 - name: Watch for replicas that have diverged from the leader
-  hosts: postgresql
+  hosts: postgresql:!pg_ha_unchanged
   any_errors_fatal: true
   gather_facts: false
   tasks:

@@ -1,5 +1,5 @@
 - name: Keep etcd's leader off the PostgreSQL leader's host
-  hosts: etcd:&postgresql
+  hosts: etcd:&postgresql:!pg_ha_unchanged
   any_errors_fatal: true
   gather_facts: false
   tasks:

@@ -1,5 +1,5 @@
 - name: Apply changed files to HAProxy, one host at a time
-  hosts: haproxy
+  hosts: haproxy:!pg_ha_unchanged
   any_errors_fatal: true
   gather_facts: false
   serial: 1

@@ -1,5 +1,5 @@
 - name: Apply changed files to Keepalived, one host at a time
-  hosts: keepalived
+  hosts: keepalived:!pg_ha_unchanged
   any_errors_fatal: true
   gather_facts: false
   serial: 1

@@ -9,7 +9,7 @@
       changed_when: created.stdout != ""
 
 - name: Start the exporters
-  hosts: all
+  hosts: all:!pg_ha_unchanged
   any_errors_fatal: true
   gather_facts: false
   tasks:

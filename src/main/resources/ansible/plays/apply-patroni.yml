@@ -3,15 +3,23 @@
   any_errors_fatal: true
   gather_facts: false
   tasks:
+    - name: Check whether the cluster is healthy already
+      ansible.builtin.command: /usr/local/sbin/pg-ha-cluster healthy
+      register: healthy
+      changed_when: false
+      failed_when: false
+      check_mode: false
+
     # The wait is short if nothing was started. The timeout is extended while a new replica is being cloned.
     - name: Wait until the cluster is healthy
       ansible.builtin.command: "/usr/local/sbin/pg-ha-cluster settled {{ newly | ternary(300, 30) }}"
       vars:
-        newly: "{{ groups.postgresql | map('extract', hostvars, ['started', 'changed']) | select | length > 0 }}"
+        newly: "{{ groups.postgresql | difference(groups.pg_ha_unchanged) | map('extract', hostvars, ['started', 'changed']) | select | length > 0 }}"
       async: 1000000
       poll: 2
       check_mode: false
       changed_when: false
+      when: healthy.rc != 0
 
 - name: Let new members serve reads and lead
   hosts: postgresql
@@ -80,8 +88,29 @@
             path: /var/lib/pg-ha/pending/leader-first
             state: absent
 
+- name: Look for pending restarts
+  hosts: postgresql:&pg_ha_unchanged
+  any_errors_fatal: true
+  gather_facts: false
+  tasks:
+    - name: Ask every member at once
+      ansible.builtin.command: /usr/local/sbin/pg-ha-cluster waits
+      register: waits
+      changed_when: false
+      check_mode: false
+
+    # One member's restart can make another's necessary, so either all members skip the next plays or none does.
+    - name: Note that no member needs a restart
+      ansible.builtin.group_by:
+        key: pg_ha_settled
+      changed_when: false
+      when:
+        - ansible_play_hosts | length == groups.postgresql | length
+        - hostvars[groups.postgresql[0]].settings.stdout == "" and not hostvars[groups.postgresql[0]].lower.stat.exists
+        - ansible_play_hosts | map('extract', hostvars, ['waits', 'stdout']) | select | list | length == 0
+
 - name: Apply changed files and settings, one member at a time
-  hosts: postgresql
+  hosts: postgresql:!pg_ha_settled
   any_errors_fatal: true
   gather_facts: false
   serial: 1
@@ -147,7 +176,7 @@
           changed_when: false
 
 - name: Restart the leader last, if needed
-  hosts: postgresql
+  hosts: postgresql:!pg_ha_settled
   any_errors_fatal: true
   gather_facts: false
   serial: 1
@@ -181,7 +210,7 @@
         - waits.stdout == "leader"
       block:
         - name: Move the leader to another host
-          ansible.builtin.import_tasks: ../tasks/switchover.yml
+          ansible.builtin.include_tasks: ../tasks/switchover.yml
 
         - name: Restart the old leader if a restart is still pending
           ansible.builtin.shell: >-
@@ -213,3 +242,4 @@
       register: waits
       changed_when: false
       failed_when: waits.rc != 0 or waits.stdout != ""
+      when: inventory_hostname not in groups.pg_ha_settled

@@ -1,3 +1,20 @@
+- name: Record the cluster's layout
+  hosts: all:!former_hosts:!pgbackrest
+  any_errors_fatal: true
+  gather_facts: false
+  tasks:
+    - name: Record the hosts and roles
+      ansible.builtin.import_tasks: ../tasks/record.yml
+      vars:
+        pg_ha_layout: true
+      when: pg_ha_guard.needs_layout and reshaping is not defined
+
+    - name: Let other playbooks run again
+      ansible.builtin.import_tasks: ../tasks/record.yml
+      vars:
+        pg_ha_operation: "{{ 'reshape' if reshaping is defined else 'rejoin' }}"
+      when: reshaping is defined or rejoin is defined
+
 - name: Wait for the application endpoint
   hosts: postgresql[0]
   gather_facts: false

@@ -13,12 +13,11 @@
 
     - name: Check that prepare.sh has run
       ansible.builtin.assert:
-        that: (root_of_files ~ item.path) is file
-        fail_msg: "hosts/{{ inventory_hostname }}{{ item.path }} is missing. Run sh prepare.sh first."
+        that: pg_ha_missing | length == 0
+        fail_msg: "hosts/{{ inventory_hostname }}{{ pg_ha_missing | first | default('') | replace(root_of_files, '') }} is missing. Run sh prepare.sh first."
         quiet: true
-      loop: "{{ here.files | selectattr('secret') }}"
-      loop_control:
-        label: "{{ item.path }}"
+      vars:
+        pg_ha_missing: "{{ [root_of_files] | product(here.files | selectattr('secret') | map(attribute='path')) | map('join') | reject('file') | list }}"
 
     - name: Check whether this host already has a database
       ansible.builtin.stat:
@@ -62,6 +61,9 @@
       vars:
         notes: "{{ (preflight.stderr_lines + preflight.stdout_lines) | select('search', ': note: ') }}"
       when: notes | length > 0
+
+    - name: Find the hosts that need no work
+      ansible.builtin.import_tasks: ../tasks/unchanged.yml
 
     # Avoid package_facts, because it needs python3-apt, which a minimal server doesn't have yet.
     - name: List installed packages
@@ -162,6 +164,10 @@
       failed_when: false
       check_mode: false
 
+    - name: Compare them with this folder
+      ansible.builtin.set_fact:
+        pg_ha_outdated: "{{ misplaced }}"
+
     - name: Create folders
       ansible.builtin.file:
         path: "{{ item.path }}"
@@ -169,7 +175,7 @@
         owner: "{{ item.owner }}"
         group: "{{ item.group }}"
         mode: "{{ item.mode }}"
-      loop: "{{ here.dirs | selectattr('path', 'in', misplaced) }}"
+      loop: "{{ here.dirs | selectattr('path', 'in', pg_ha_outdated) }}"
       loop_control:
         label: "{{ item.path }}"
 
@@ -180,7 +186,7 @@
         path: "/var/lib/pg-ha/pending/{{ item }}"
         state: touch
         mode: "0644"
-      loop: "{{ here.files | rejectattr('early') | selectattr('path', 'in', misplaced) | map(attribute='then') | select | unique }}"
+      loop: "{{ here.files | rejectattr('early') | selectattr('path', 'in', pg_ha_outdated) | map(attribute='then') | select | unique }}"
 
     # Install these files first, because some programs need the certificates to validate their
     # configuration.
@@ -191,7 +197,7 @@
         owner: "{{ item.owner }}"
         group: "{{ item.group }}"
         mode: "{{ item.mode }}"
-      loop: "{{ here.files | selectattr('secret') | selectattr('path', 'in', misplaced) }}"
+      loop: "{{ here.files | selectattr('secret') | selectattr('path', 'in', pg_ha_outdated) }}"
       loop_control:
         label: "{{ item.path }}"
       diff: false
@@ -206,7 +212,7 @@
         validate: "{{ (item.check ~ ' %s') if item.check else omit }}"
       # Show the differences, except on a new host.
       diff: "{{ preflight.stdout is not search('claimed') }}"
-      loop: "{{ here.files | rejectattr('early') | rejectattr('secret') | selectattr('path', 'in', misplaced) }}"
+      loop: "{{ here.files | rejectattr('early') | rejectattr('secret') | selectattr('path', 'in', pg_ha_outdated) }}"
       loop_control:
         label: "{{ item.path }}"
 

@@ -15,7 +15,7 @@
       ansible.builtin.command: /usr/local/sbin/pg-ha-admission hold
       register: held
       changed_when: false
-      when: with_data | length > 0
+      when: inventory_hostname not in groups.pg_ha_unchanged and with_data | length > 0
 
     - name: Skip these steps unless a new member joins a running cluster
       ansible.builtin.meta: end_play

@@ -77,6 +77,6 @@
 
     - name: Stop unless the plan is confirmed
       ansible.builtin.fail:
-        msg: Nothing was changed. To make these changes, run ansible-playbook reshape.yml -e really=yes.
+        msg: Nothing was changed. To continue, add -e really=yes.
       when: ansible_check_mode or not (reshaping.confirmed or really | default('') | string | lower in ['yes', 'true'])
       run_once: true

@@ -3,6 +3,16 @@
   any_errors_fatal: true
   gather_facts: false
   tasks:
+    - name: Tell other playbooks about this operation
+      ansible.builtin.import_tasks: ../tasks/record.yml
+      vars:
+        pg_ha_operation: reshape
+        pg_ha_command: >-
+          {{ ('replace.yml -e host=' ~ host) if host is defined
+          else 'reshape.yml -e really=yes' ~ ((' -e gone=' ~ gone) if gone is defined else '') }}
+        pg_ha_layout: true
+      when: survey.stdout | default('') != ''
+
     - name: Stop the services, except on the leader
       ansible.builtin.import_tasks: ../tasks/reshape-step.yml
       vars:

@@ -1,5 +1,5 @@
 - name: Start pgBackRest
-  hosts: pgbackrest:postgresql
+  hosts: pgbackrest:postgresql:!pg_ha_unchanged
   any_errors_fatal: true
   gather_facts: false
   tasks:

@@ -1,5 +1,5 @@
 - name: Start etcd on all etcd hosts
-  hosts: etcd
+  hosts: etcd:!pg_ha_unchanged
   any_errors_fatal: true
   gather_facts: false
   tasks:
@@ -17,7 +17,7 @@
       when: not member.stat.exists
 
 - name: Start or restart existing etcd members, one at a time
-  hosts: etcd
+  hosts: etcd:!pg_ha_unchanged
   any_errors_fatal: true
   gather_facts: false
   # If a member doesn't come back, the play stops before it touches the next one.
@@ -69,7 +69,7 @@
         quiet: true
 
 - name: Wait for etcd
-  hosts: etcd
+  hosts: etcd:!pg_ha_unchanged
   any_errors_fatal: true
   gather_facts: false
   tasks:

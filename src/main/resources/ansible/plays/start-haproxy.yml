@@ -1,5 +1,5 @@
 - name: Start HAProxy if it is not running
-  hosts: haproxy
+  hosts: haproxy:!pg_ha_unchanged
   any_errors_fatal: true
   gather_facts: false
   tasks:

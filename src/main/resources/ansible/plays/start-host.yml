@@ -1,5 +1,5 @@
 - name: Apply kernel settings and firewall rules, one host at a time
-  hosts: all:!former_hosts
+  hosts: all:!former_hosts:!pg_ha_unchanged
   any_errors_fatal: true
   gather_facts: false
   serial: 1

@@ -1,5 +1,5 @@
 - name: Start Keepalived if it is not running
-  hosts: keepalived
+  hosts: keepalived:!pg_ha_unchanged
   any_errors_fatal: true
   gather_facts: false
   tasks:

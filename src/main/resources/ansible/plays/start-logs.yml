@@ -1,5 +1,5 @@
 - name: Keep the journal on disk and limit its size
-  hosts: all:!former_hosts
+  hosts: all:!former_hosts:!pg_ha_unchanged
   any_errors_fatal: true
   gather_facts: false
   tasks:

@@ -22,7 +22,7 @@
         quiet: true
 
 - name: Start Patroni on the first host
-  hosts: postgresql[0]
+  hosts: postgresql[0],!pg_ha_unchanged
   any_errors_fatal: true
   gather_facts: false
   tasks: &patroni
@@ -52,7 +52,7 @@
       delay: 2
 
 - name: Start Patroni on the other hosts
-  hosts: postgresql[1:]
+  hosts: postgresql[1:],!pg_ha_unchanged
   any_errors_fatal: true
   gather_facts: false
   tasks: *patroni

@@ -1,5 +1,5 @@
 - name: Start PgBouncer
-  hosts: pgbouncer
+  hosts: pgbouncer:!pg_ha_unchanged
   any_errors_fatal: true
   gather_facts: false
   tasks:

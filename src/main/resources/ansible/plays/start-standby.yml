@@ -25,7 +25,7 @@
       when: not ansible_check_mode and paired_file is not file
 
 - name: Watch which site leads
-  hosts: all:!former_hosts
+  hosts: all:!former_hosts:!pg_ha_unchanged
   any_errors_fatal: true
   gather_facts: false
   tasks:

@@ -19,3 +19,4 @@
       ansible.builtin.command: /usr/local/sbin/pg-ha-serve pg-ha-certificates.timer
       register: serve
       changed_when: serve.stdout != ""
+      when: inventory_hostname not in groups.pg_ha_unchanged

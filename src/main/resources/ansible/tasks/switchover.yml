@@ -1,5 +1,11 @@
 # Moves the leader away from this host. switchover.yml, site.yml and update.yml all use these tasks.
 # The steps are asynchronous, so they finish even after Ctrl-C or a lost connection.
+# A logical copy doesn't survive a change of leader.
+- name: Stop during an import
+  ansible.builtin.fail:
+    msg: This change needs a switchover, but an import is unfinished. Finish or cancel it, then run this playbook again.
+  when: "'import' in pg_ha_guard.unfinished"
+
 - name: Find a member that can take over, and write a checkpoint
   ansible.builtin.command:
     argv: [/usr/local/sbin/pg-ha-switchover, prepare, "{{ drain | default(5) | string }}", "{{ switch_to | default('') | string }}"]

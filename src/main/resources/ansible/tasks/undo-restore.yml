@@ -27,3 +27,8 @@
 - name: Start the replicas and delete the copy
   ansible.builtin.command: /usr/local/sbin/pg-ha-restore step restart replica
   changed_when: true
+
+- name: Let other playbooks run again
+  ansible.builtin.import_tasks: record.yml
+  vars:
+    pg_ha_operation: restore

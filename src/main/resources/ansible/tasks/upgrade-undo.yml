@@ -35,6 +35,11 @@
   ansible.builtin.command: systemctl enable --now patroni.service
   changed_when: true
 
+- name: Let other playbooks run again
+  ansible.builtin.import_tasks: record.yml
+  vars:
+    pg_ha_operation: upgrade
+
 - name: Mark the change as cancelled
   ansible.builtin.command: /usr/local/sbin/pg-ha-upgrade end
   changed_when: true

@@ -42,6 +42,11 @@ def members() -> tuple[Json, list[Json]]:
     """Returns the leader and the other members. Fails if the cluster isn't healthy."""
     cluster = ask("/cluster")
     if cluster.get("pause"):
+        if config.has("sites"):
+            raise Failure(
+                "the cluster is in maintenance mode, which also keeps a site closed during a switch and after a "
+                "takeover. Only run hactl resume if promote.yml without options shows that this site leads"
+            )
         raise Failure("the cluster is in maintenance mode: run hactl resume to turn it off")
     found = {member["name"]: member for member in cluster["members"]}
     expected = config.section("patroni").texts("members")

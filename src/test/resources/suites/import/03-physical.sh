@@ -13,7 +13,7 @@ old_sql 'ALTER ROLE analyst SET synchronous_commit = off'
 start_writer
 interrupt 'Start that member first' import.yml -e stage=copy
 import -e stage=copy
-refused 'physical import is under way' play site.yml
+refused 'An import is unfinished' play site.yml
 interrupt 'Wait for the step' import.yml -e stage=cutover -e really=yes
 cut_over "copy and cutover, each interrupted once"
 says 'ALTER ROLE analyst RESET synchronous_commit' play verify.yml

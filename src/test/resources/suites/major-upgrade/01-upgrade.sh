@@ -33,7 +33,7 @@ on "$leader" "mv $restore.real $restore"
 
 start_writer
 interrupt 'Wait for the copy' upgrade.yml -e really=yes
-refused 'was interrupted' old play site.yml
+refused 'upgrade or rollback is unfinished' old play site.yml
 says 'upgrade is cancelled' play upgrade.yml -e cancel=yes
 stop_writer "upgrade.yml cancelled during pg_upgrade"
 says '^17[.][0-9]+$' running

@@ -65,6 +65,7 @@ public final class Bundles {
 			files.add(AnsibleFiles.copy("renew.yml"));
 		}
 		files.add(AnsibleFiles.copy("rotate.yml"));
+		files.add(AnsibleFiles.copy("callback_plugins/brief.py"));
 		for (Component component : cluster.components()) {
 			component.playbooks().forEach((path) -> files.add(AnsibleFiles.copy(path)));
 			component.adminFiles()

@@ -39,8 +39,8 @@ public final class GitIgnore {
 	}
 
 	static BundleFile file() {
-		return BundleFile.plain(NAME,
-				"# Passwords and keys. Back them up outside git. You can add your own lines.\n" + missingFrom(""));
+		return BundleFile.plain(NAME, "# Passwords and keys. Back them up outside git. You can add your own lines.\n"
+				+ missingFrom("") + "# Python compiles the output plugin.\n__pycache__/\n");
 	}
 
 }

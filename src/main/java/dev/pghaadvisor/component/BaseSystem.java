@@ -67,4 +67,14 @@ final class BaseSystem implements Component {
 				"SSH (limit it to your admin network if you have one)"));
 	}
 
+	@Override
+	public List<String> playbooks() {
+		return List.of("status.yml");
+	}
+
+	@Override
+	public List<String> adminPrograms() {
+		return List.of("operation_host", "operation_plan", "status_host", "status_report");
+	}
+
 }

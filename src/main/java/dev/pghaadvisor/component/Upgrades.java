@@ -47,4 +47,9 @@ public final class Upgrades implements Component {
 		return Map.of("UPGRADE.md", "guide");
 	}
 
+	@Override
+	public List<String> adminPrograms() {
+		return List.of("update_host");
+	}
+
 }

@@ -7,6 +7,7 @@ import java.util.HashSet;
 import java.util.Map;
 import java.util.Set;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -49,6 +50,14 @@ class AnsibleFilesTests {
 	}
 
 	@Test
+void everyPlaybookChecksTheRecordAndEndsWithASummary() {
+assertThat(Stream.of(Sample.IMPORT, Sample.STANDBY).map(Sample::bundle).flatMap(Playbooks::of))
+// replace.yml imports reshape.yml, and the status is its own summary.
+.filteredOn((file) -> !file.path().matches(".*/.*|replace.yml|status.yml")).hasSizeGreaterThan(15)
+.allSatisfy((file) -> assertThat(file.text()).as(file.path()).containsSubsequence("plays/guard.yml", "plays/summary.yml"));
+}
+
+@Test
 	void everyLintExemptionNamesASource() throws IOException {
 		assertThat(Files.readAllLines(Path.of(".ci", "ansible-lint-exempt.txt")))
 			.allMatch((line) -> line.startsWith("#") || Files.exists(SOURCES.resolve(line)));

@@ -24,7 +24,7 @@ class FingerprintTests {
 			keepalived.conf                | advert_int              | advert
 			keepalived/check.sh            | curl                    | wget
 			pgbouncer.ini                  | server_login_retry = 1  | server_login_retry = 15
-			sbin/pg-ha-pooler              | sleep 1                 | sleep 9
+			pg_ha/pooler_watch.py          | sleep(0.2)              | sleep(9)
 			patroni.service.d/pg-ha.conf   | Restart=                | Restarts=
 			firewall.nft                   | accept                  | drop
 			""")

@@ -27,7 +27,7 @@ class ReplicationModeTests {
 	void thePoolerLooksForTheStandbysOfPatronisMode(String platform, String mode, String path) {
 		Bundle bundle = bundle(platform, "continue");
 		assertThat(bundle.file(CONFIG).text()).contains("synchronous_mode: " + mode).doesNotContain("callbacks:");
-		assertThat(bundle.file(HOST + "/usr/local/sbin/pg-ha-pooler").text()).contains(path);
+		assertThat(bundle.file(HOST + "/etc/pg-ha/host.toml").text()).contains(path);
 		assertThat(bundle.files()).doesNotContainKey(HOST + StrictMode.SETTING);
 	}
 

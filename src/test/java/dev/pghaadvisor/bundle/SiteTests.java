@@ -60,7 +60,7 @@ class SiteTests {
 		assertThat(plays.subList(plays.indexOf(WAIT), plays.size()))
 			.contains("Apply changed files and settings, one member at a time")
 			.noneMatch((name) -> name.contains("if it is not running"))
-			.endsWith("Wait for the application endpoint");
+			.endsWith("Wait for the application endpoint", "Finish");
 	}
 
 	/**

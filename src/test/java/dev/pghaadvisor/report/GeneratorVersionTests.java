@@ -16,7 +16,7 @@ class GeneratorVersionTests {
 
 	@ParameterizedTest
 	@ValueSource(strings = { "dev/pghaadvisor/component/jte/Site.class", "programs/pg_ha/upgrade.py",
-			"platforms/debian-13.yaml" })
+			"ansible/plays/files.yml", "platforms/debian-13.yaml" })
 	void changesWithOneFile(String name, @TempDir Path folder) throws IOException {
 		Path file = folder.resolve(name);
 		Files.createDirectories(file.getParent());

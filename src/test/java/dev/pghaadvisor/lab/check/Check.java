@@ -139,7 +139,7 @@ enum Check {
 			""", "NoSuchSetting=1\n"),
 
 	/** Compiles the script and prints its help. */
-	PYTHON("hosts/.*/sbin/pg-ha-(gate|admission|site|switchover|divergence|import|cluster|logins|extensions|roles|backup|restore|upgrade)",
+	PYTHON("hosts/.*/sbin/pg-ha-(pooler|gate|admission|site|switchover|divergence|import|cluster|logins|extensions|roles|backup|restore|upgrade)",
 			"""
 					python3 -W error -c 'import ast, pathlib, sys; ast.parse(pathlib.Path(sys.argv[1]).read_text())' "$1"
 					python3 "$1" 2>&1 | grep -q "$(basename "$1") [a-z]"
@@ -148,6 +148,8 @@ enum Check {
 
 	/** Compiles the program and prints its usage. */
 	RESHAPE("plays/.*\\.py", "python3 -W error \"$1\" 2>&1 | grep -q \"^$(basename \"$1\") [A-Z]\"", "def broken(:\n"),
+
+	CALLBACK("callback_plugins/.*\\.py", "python3 \"$1\" </dev/null", "def broken(:\n"),
 
 	/** Compiles the script with warnings enabled and prints its usage. */
 	WRITER("writer\\.py",

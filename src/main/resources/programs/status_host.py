@@ -1,0 +1,129 @@
+"""Describes a host for status.yml, as root. Only reads. A fact is null if its source doesn't answer in time.
+
+status_host.py TOPOLOGY    TOPOLOGY is base64 of topology.json, with this host's entry as "here"
+"""
+
+import base64
+import json
+import os
+import shlex
+import shutil
+import ssl
+import subprocess
+import sys
+import time
+import tomllib
+from collections.abc import Callable
+from concurrent.futures import ThreadPoolExecutor
+from pathlib import Path
+from typing import Any
+
+Json = dict[str, Any]
+
+AS_POSTGRES = ("setpriv", "--reuid=postgres", "--regid=postgres", "--init-groups", "--reset-env")
+DISKS = ("/", "/var/lib/postgresql", "/var/lib/etcd", "/var/lib/pgbackrest")
+POSTGRESQL = """
+SELECT json_build_object(
+  'writable', NOT pg_is_in_recovery(),
+  'source', (SELECT sender_host FROM pg_stat_wal_receiver WHERE status = 'streaming'),
+  'followers', ARRAY(
+    SELECT json_build_object('name', application_name, 'address', host(client_addr),
+      'lag', greatest(0, own - replay_lsn), 'unsent', greatest(0, own - flush_lsn))
+    FROM pg_stat_replication,
+      (SELECT CASE WHEN pg_is_in_recovery() THEN pg_last_wal_replay_lsn() ELSE pg_current_wal_lsn() END) AS wal (own)
+    WHERE state = 'streaming'),
+  'archive_fails', coalesce(last_failed_time > coalesce(last_archived_time, '-infinity'), false),
+  'archived_ago', extract(epoch FROM now() - last_archived_time),
+  'waiting_for', (
+    SELECT extract(epoch FROM now() - min(modification)) FROM pg_ls_archive_statusdir() WHERE name LIKE '%.ready')
+) FROM pg_stat_archiver"""
+
+
+def run(*words: str, check: bool = True) -> str:
+    return subprocess.run(
+        words, stdin=subprocess.DEVNULL, capture_output=True, text=True, timeout=6, check=check, cwd="/"
+    ).stdout
+
+
+def attempt(probe: Callable[[], object]) -> object:
+    try:
+        return probe()
+    except (OSError, ValueError, LookupError, subprocess.SubprocessError):
+        return None
+
+
+def settings(table: str) -> Json:
+    return dict(tomllib.loads(Path("/etc/pg-ha/host.toml").read_text(encoding="utf-8"))[table])
+
+
+def stopped(units: list[str]) -> list[str]:
+    states = run("systemctl", "is-active", *units, check=False).split()
+    return [unit for unit, state in zip(units, states, strict=True) if state not in ("active", "reloading")]
+
+
+def disks(*more: str) -> dict[str, int]:
+    """Returns the used percentages. As in df, the blocks that only root can use don't count."""
+    found = {path: shutil.disk_usage(path) for path in (*DISKS, *more) if Path(path).exists()}
+    return {path: round(100 * disk.used / max(1, disk.used + disk.free)) for path, disk in found.items()}
+
+
+def certificates() -> float:
+    """Returns the seconds until the first certificate or CA expires."""
+    files = [path for path in Path("/etc/pg-ha/tls").iterdir() if path.suffix in (".pem", ".crt")]
+    ends = [run("openssl", "x509", "-noout", "-enddate", "-in", str(path)).strip().split("=")[1] for path in files]
+    return min(map(ssl.cert_time_to_seconds, ends)) - time.time()
+
+
+def backup(stanza: str) -> Json | None:
+    (info,) = json.loads(run(*AS_POSTGRES, "pgbackrest", f"--stanza={stanza}", "info", "--output=json"), strict=False)
+    # The command succeeds even if it couldn't read the repository.
+    if info["status"]["code"] == 99:
+        return None
+    # Backups from before a major upgrade can't restore the current data.
+    ends = [one["timestamp"]["stop"] for one in info["backup"] if one["database"]["id"] == info["db"][-1]["id"]]
+    return {"ago": time.time() - max(ends) if ends else None}
+
+
+def probes(topology: Json) -> dict[str, Callable[[], object]]:
+    here, etcd, data = topology["here"], topology["etcd"], topology["postgresql"]["data_dir"]
+
+    def patroni(path: str, address: str = here["address"]) -> object:
+        url = here["patroni_url"].replace(here["address"], address) + path
+        return json.loads(run(*shlex.split(topology["patroni"]["curl"]), "-fs", "-m", "4", url))
+
+    def other_site() -> Json:
+        addresses = settings("sites")["other"]
+        with ThreadPoolExecutor() as pool:
+            leads = any(pool.map(lambda address: attempt(lambda: patroni("/primary", address)), addresses))
+        return {"addresses": addresses, "leads": leads}
+
+    found: dict[str, Callable[[], object]] = {
+        "stopped": lambda: stopped(here["services"]),
+        "disks": lambda: disks(data, f"{data}/pg_wal"),
+        "certificates": certificates,
+        "pending": lambda: [name for name in os.listdir("/var/lib/pg-ha/pending") if ":" in name],
+        "wal_lost_ago": lambda: time.time() - Path(settings("backups")["state_dir"], "gap").stat().st_mtime,
+    }
+    if topology["vip"]:
+        found["vip"] = lambda: bool(run("ip", "-o", "address", "show", "to", topology["vip"]["address"]))
+    if "etcd" in here["roles"]:
+        health = (etcd["command"], "--command-timeout=3s", f"--endpoints={etcd['url']}", "endpoint", "health")
+        found["etcd"] = lambda: run(*health) is not None
+    if "postgresql" in here["roles"]:
+        found["cluster"] = lambda: patroni("/cluster")
+        found["config"] = lambda: patroni("/config")
+        found["postgresql"] = lambda: json.loads(run(*AS_POSTGRES, "psql", "-XAtqwc", POSTGRESQL))
+        if topology["backups"]:
+            found["backup"] = lambda: backup(topology["backup_stanza"])
+        if topology["paired"]:
+            found["other_site"] = other_site
+    return found
+
+
+if __name__ == "__main__":
+    if len(sys.argv) != 2:
+        sys.exit(__doc__)
+    os.environ.update(LC_ALL="C.UTF-8", LANGUAGE="", PATH=f"/usr/sbin:/sbin:{os.environ['PATH']}")
+    wanted = probes(json.loads(base64.b64decode(sys.argv[1])))
+    with ThreadPoolExecutor(len(wanted)) as threads:
+        print(json.dumps(dict(zip(wanted, threads.map(attempt, wanted.values()), strict=True))))

@@ -1,0 +1,245 @@
+"""Turns the output of status_host.py into the screen of status.yml. Runs on the administrator's machine.
+
+status_report.py BUNDLE_DIR    reads the hosts' answers and the unfinished work from standard input, as base64 of JSON
+"""
+
+from __future__ import annotations
+
+import base64
+import json
+import sys
+from collections.abc import Iterator
+from pathlib import Path
+from typing import Any, NamedTuple
+
+Json = dict[str, Any]
+
+HOUR, DAY, MB = 3600, 86400, 1024 * 1024
+# The same limits as in pg-ha-backup and pg-ha-certificates.
+OLDEST_BACKUP, LONGEST_WAIT, EXPIRES_SOON = 36 * HOUR, 300, 30 * DAY
+FULL_PERCENT = 90
+ROLES = {"sync_standby": ", synchronous", "quorum_standby": ", in the quorum"}
+ENTRY_SERVICES = {"haproxy.service", "keepalived.service"}
+
+
+class Row(NamedTuple):
+    label: str
+    text: str
+    problem: bool = False
+
+
+def span(seconds: float) -> str:
+    for size, unit in ((DAY, "days"), (HOUR, "hours"), (60, "min")):
+        if seconds >= 2 * size:
+            return f"{seconds // size:.0f} {unit}"
+    return f"{max(0, seconds):.0f} s"
+
+
+class Status:
+    def __init__(self, topology: Json, seen: dict[str, Json]) -> None:
+        self.topology, self.seen = topology, seen
+        self.writers = [name for name, server in self.facts("postgresql").items() if server["writable"]]
+        asked = [*self.writers, *seen]
+        self.cluster: Json = next(filter(None, map(self.facts("cluster").get, asked)), {})
+        self.config: Json = next(filter(None, map(self.facts("config").get, asked)), {})
+        self.members = {member["name"]: member for member in self.cluster.get("members", [])}
+        holders = [name for name, member in self.members.items() if member["role"] in ("leader", "standby_leader")]
+        self.leader: str = next(iter(holders + self.writers), "")
+        self.server: Json = self.facts("postgresql").get(self.leader, {})
+        self.standby = bool(self.config.get("standby_cluster"))
+        # A standby cluster ignores synchronous mode.
+        self.synchronous = self.config.get("synchronous_mode") not in (None, False, "off") and not self.standby
+        self.strict = self.synchronous and bool(self.config.get("synchronous_mode_strict"))
+        self.replicas = [name for name in self.named("postgresql") if name != self.leader]
+        # A stopped member stays in etcd until its key expires, so only the leader knows who streams.
+        self.lags = {one["name"]: one["lag"] for one in self.server.get("followers", [])}
+
+    def facts(self, key: str) -> Json:
+        return {name: host[key] for name, host in self.seen.items() if host.get(key) is not None}
+
+    def named(self, role: str) -> list[str]:
+        return [host["name"] for host in self.topology["hosts"] if role in host["roles"]]
+
+    def runs(self, name: str, services: set[str]) -> bool:
+        return name in self.facts("stopped") and not services.intersection(self.seen[name]["stopped"])
+
+    def hosts(self) -> Iterator[Row]:
+        for name in (host["name"] for host in self.topology["hosts"]):
+            if name not in self.facts("stopped"):
+                yield Row("Host", f"{name} doesn't answer. Check that it runs, and that SSH and sudo work.", True)
+            elif stopped := self.seen[name]["stopped"]:
+                yield Row("Host", f"{name} doesn't run {', '.join(stopped)}. See systemctl status there.", True)
+
+    def leadership(self) -> Iterator[Row]:
+        if len(self.writers) > 1:
+            yield Row("Leader", f"{' and '.join(self.writers)} accept writes. See hactl list at once.", True)
+        elif not self.server:
+            yield Row("Leader", f"{self.leader}, but its PostgreSQL doesn't answer" if self.leader else "none", True)
+        elif not (self.standby or self.server["writable"]):
+            yield Row("Leader", f"{self.leader}, but it is read-only. See journalctl -u patroni there.", True)
+        else:
+            yield Row("Leader", self.leader + (", read-only, because this is a standby" if self.standby else ""))
+        if self.cluster.get("pause"):
+            yield Row("Failover", "off, because the cluster is in maintenance mode", True)
+        if self.topology["vip"]:
+            holders = [name for name, holds in self.facts("vip").items() if holds]
+            # During a physical import, a cluster without a second site has no VIP.
+            wanted = [] if self.standby and not self.topology["paired"] else [self.leader]
+            wrong = len(holders) != 1 if self.named("haproxy") else holders != wanted
+            yield Row("VIP", f"{self.topology['vip']['address']} on {' and '.join(holders) or 'no host'}", wrong)
+
+    def replication(self) -> Iterator[Row]:
+        for name in self.replicas:
+            member = self.members.get(name, {})
+            if name in self.lags:
+                role = ROLES.get(member.get("role", ""), "")
+                yield Row("Replica", f"{name} streams, {self.lags[name] / MB:.1f} MB behind{role}")
+            elif name not in self.seen:
+                yield Row("Replica", f"{name} is unreachable", True)
+            elif not self.runs(name, {"patroni.service"}):
+                yield Row("Replica", f"{name} is stopped", True)
+            else:
+                state = member.get("state", "unknown")
+                yield Row("Replica", f"{name} isn't seen streaming ({state}). See journalctl -u patroni there.", True)
+        if self.replicas and self.config:
+            mode = "quorum commit" if self.config.get("synchronous_mode") == "quorum" else "synchronous"
+            mode = (mode if self.synchronous else "asynchronous") + (", strict" if self.strict else "")
+            none = not self.successors()
+            yield Row("Replication", mode + (", but no replica can take over" if none else ""), none)
+
+    def etcd(self) -> Iterator[Row]:
+        if voters := self.named("etcd"):
+            down = [name for name in voters if name not in self.facts("etcd")]
+            text = f"{len(voters) - len(down)} of {len(voters)} members healthy"
+            yield Row("etcd", text + (f". See journalctl -u etcd on {', '.join(down)}." if down else ""), bool(down))
+        elif self.cluster:
+            yield Row("etcd", "your own etcd answers Patroni. Its members aren't checked.")
+        if not self.cluster:
+            yield Row("Patroni", "no member can read the cluster's state from etcd", True)
+
+    def other_site(self) -> Iterator[Row]:
+        if not self.topology["paired"]:
+            return
+        other: Json = next(iter(self.facts("other_site").values()), {"addresses": [], "leads": False})
+        lags = [one["lag"] for one in self.server.get("followers", []) if one["address"] in other["addresses"]]
+        if self.standby and self.server.get("source") in other["addresses"]:
+            yield Row("Other site", "leads, and this site streams from it")
+        elif self.standby:
+            yield Row("Other site", "this standby is disconnected from it. See STANDBY.md.", True)
+        elif other["leads"]:
+            yield Row("Other site", "accepts writes, but this site doesn't follow it. See STANDBY.md.", True)
+        elif lags:
+            yield Row("Other site", f"the standby streams, {min(lags) / MB:.1f} MB behind")
+        else:
+            yield Row("Other site", "the standby is disconnected. Run status.yml in its folder.", True)
+
+    def backups(self) -> Iterator[Row]:
+        if self.standby or not self.topology["backups"]:
+            yield Row("Last backup", "a standby takes none" if self.standby else "these files take no backups")
+        elif not (found := next(iter(self.facts("backup").values()), None)):
+            yield Row("Last backup", "the repository can't be read. Run pg-ha-backup status on the leader.", True)
+        elif found["ago"] is None or found["ago"] > OLDEST_BACKUP:
+            age = "none" if found["ago"] is None else f"{span(found['ago'])} ago"
+            yield Row("Last backup", f"{age}. See journalctl -u pg-ha-backup.", True)
+        else:
+            yield Row("Last backup", f"{span(found['ago'])} ago")
+
+    def archiving(self) -> Iterator[Row]:
+        if not self.server.get("writable"):
+            return
+        waiting, last = self.server["waiting_for"], self.server["archived_ago"]
+        lost = [name for name, ago in self.facts("wal_lost_ago").items() if ago < DAY]
+        if waiting is not None and (self.server["archive_fails"] or waiting > LONGEST_WAIT):
+            text = f"broken: WAL has waited for {span(waiting)}. See journalctl -u patroni on {self.leader}."
+            yield Row("Archiving", text, True)
+        elif lost:
+            yield Row("Archiving", f"WAL was lost in the last day. Run pg-ha-backup check on {lost[0]}.", True)
+        elif self.topology["backups"]:
+            yield Row("Archiving", "no WAL file yet" if last is None else f"last WAL file {span(last)} ago")
+
+    def resources(self) -> Iterator[Row]:
+        fullest = {name: max(disks.items(), key=lambda disk: disk[1]) for name, disks in self.facts("disks").items()}
+        for rank, (name, (path, used)) in enumerate(sorted(fullest.items(), key=lambda host: -host[1][1])):
+            if used >= FULL_PERCENT:
+                yield Row("Disks", f"{path} on {name} is {used}% full", True)
+            elif rank == 0:
+                yield Row("Disks", f"at most {used}% full ({path} on {name})")
+        if ends := self.facts("certificates"):
+            left, name = min((left, name) for name, left in ends.items())
+            text = f"valid for {span(left)}" if left > 0 else "expired"
+            soon = left < EXPIRES_SOON
+            yield Row("Certificates", text + (f". Run pg-ha-certificates on {name}." if soon else ""), soon)
+
+    def successors(self) -> list[str]:
+        """Returns the replicas that Patroni would promote (patroni, ha.py, is_healthiest_node)."""
+        limit = self.config.get("maximum_lag_on_failover", MB)
+        return [
+            name
+            for name in self.replicas
+            if name in self.lags
+            and name in self.facts("cluster")
+            and (member := self.members.get(name))
+            and not member.get("tags", {}).get("nofailover")
+            and (member["role"] in ROLES if self.synchronous else self.lacks(name) <= limit)
+        ]
+
+    def lacks(self, name: str) -> int:
+        """Patroni counts the WAL that a replica has received, even if it isn't replayed yet."""
+        return int(next(one["unsent"] for one in self.server["followers"] if one["name"] == name))
+
+    def obstacle(self) -> str:
+        """Returns why clients couldn't work again after the loss of the leader's host."""
+        if self.cluster.get("pause") and self.topology["paired"]:
+            return "maintenance mode is on, maybe to keep this site closed. Run promote.yml without options to see."
+        if not self.server or len(self.writers) > 1:
+            return "it has no single working leader even now. Fix the marked lines, and see TROUBLESHOOTING.md."
+        if not self.replicas:
+            paired = self.topology["paired"]
+            return "one server has no automatic failover. See " + ("STANDBY.md." if paired else "OPERATIONS.md.")
+        if self.cluster.get("pause"):
+            return "maintenance mode is on. Run hactl resume on a database host."
+        voters = self.named("etcd")
+        if not self.cluster or (voters and len(self.facts("etcd").keys() - {self.leader}) <= len(voters) // 2):
+            return "etcd would have no majority. Bring its other members back."
+        if not self.config or not self.successors():
+            return "no replica can take over. Start the replicas, and let them catch up."
+        if self.strict and len(self.lags.keys() & self.replicas) < 2:
+            return "in strict mode, the next leader's commits would wait for a replica. Start or add another one."
+        proxies = self.named("haproxy")
+        if proxies and not any(self.runs(name, ENTRY_SERVICES) for name in proxies if name != self.leader):
+            return "clients would have no entry point. Start the stopped services on another HAProxy host."
+        needed = {"pgbouncer.service"} | (set() if proxies else ENTRY_SERVICES)
+        if closed := [name for name in self.successors() if not self.runs(name, needed)]:
+            return f"clients couldn't reach {closed[0]} as the leader. Start its stopped services."
+        return ""
+
+    def verdict(self) -> str:
+        if obstacle := self.obstacle():
+            return f"The cluster would NOT survive losing its leader now: {obstacle}"
+        names = " or ".join(self.successors())
+        loss = "" if self.synchronous or self.standby else " The last commits could be lost."
+        return f"The cluster would survive losing its leader now: {names} can take over.{loss}"
+
+
+def report(topology: Json, seen: dict[str, Json], unfinished: list[str]) -> Json:
+    status = Status(topology, seen)
+    rows = [*status.leadership(), *status.replication(), *status.hosts(), *status.etcd(), *status.other_site()]
+    rows += [*status.backups(), *status.archiving(), *status.resources()]
+    waiting = [name for name, pending in status.facts("pending").items() if pending]
+    waiting += [name for name, member in status.members.items() if member.get("pending_restart")]
+    if waiting and not unfinished:
+        unfinished = [f"Changes aren't applied on {', '.join(sorted(set(waiting)))}. Run site.yml."]
+    rows += [Row("Unfinished", text, True) for text in unfinished] or [Row("Unfinished", "nothing")]
+    healthy = not any(row.problem for row in rows)
+    title = f"{topology['cluster']} is " + ("healthy." if healthy else "NOT healthy. The problems are marked with !")
+    lines = [f"{'!' if row.problem else ' '} {row.label:<13}{row.text}" for row in rows]
+    return {"healthy": healthy, "lines": [title, *lines, status.verdict()]}
+
+
+if __name__ == "__main__":
+    if len(sys.argv) != 2:
+        sys.exit(__doc__)
+    given = json.loads(base64.b64decode(sys.stdin.read()))
+    answers = {name: json.loads(answer) for name, answer in given["hosts"].items() if answer}
+    layout = json.loads(Path(sys.argv[1], "topology.json").read_text(encoding="utf-8"))
+    print(json.dumps(report(layout, answers, given["unfinished"])))

@@ -1,0 +1,11 @@
+# Reads status.yml during faults, and runs playbooks beside unfinished ones and from an outdated folder.
+answers:
+  criticality: internal
+  rto: 30s
+  rpo: zero
+  read-scaling: now
+  hosts: three
+  pooler: transaction
+  backups: host
+inventory:
+  walDiskGb: 4

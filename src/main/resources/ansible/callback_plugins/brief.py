@@ -93,7 +93,8 @@ class Brief(CallbackBase):
             for item in values.get("results", [values]):
                 said = text(item["msg"]) if "msg" in item else self._dump_results(item)
                 if said and not item.get("skipped"):
-                    source = "" if task.run_once else f"{host}:" + ("\n" if "\n" in said else " ")
+                    named = task.run_once or said.startswith(f"{host}:")
+                    source = "" if named else f"{host}:" + ("\n" if "\n" in said else " ")
                     self._display.display("  " + (source + said).replace("\n", "\n  "), constants.COLOR_OK)
         elif values.get("changed"):
             self.changed.setdefault(result.task_name, []).append(host)

@@ -168,7 +168,7 @@ enum Check {
 					""",
 			"restapi:\n  listen: nowhere\n"),
 
-	SHELL(".*/(install|preflight)\\.sh|prepare\\.sh|hosts/.*/(sbin|keepalived|patroni)/(?!pg-ha-(?:gate|admission|site|switchover|divergence|import|cluster|logins|extensions|roles|backup|restore|upgrade))[^.]*(\\.sh)?",
+	SHELL(".*/(install|preflight)\\.sh|prepare\\.sh|hosts/.*/(sbin|keepalived|patroni)/(?!pg-ha-(?:pooler|gate|admission|site|switchover|divergence|import|cluster|logins|extensions|roles|backup|restore|upgrade))[^.]*(\\.sh)?",
 			"""
 					dash -n "$1"
 					busybox sh -n "$1"
@@ -205,7 +205,7 @@ enum Check {
 			""", "create_main_cluster = true\n"),
 
 	PLAYBOOK(
-			"(gate|admission|site|switchover|import|promote|reshape|replace|verify|drill|renew|rotate|restore|cancel-restore|recover|rehearse|update|upgrade|rollback)\\.yml",
+			"(site|status|switchover|import|promote|reshape|replace|verify|drill|renew|rotate|restore|cancel-restore|recover|rehearse|update|upgrade|rollback)\\.yml",
 			"""
 					cd "$(dirname "$1")"
 					complaints=$(ansible-playbook --syntax-check "$@" 2>&1 >/dev/null) || { echo "$complaints"; exit 1; }

@@ -79,8 +79,8 @@ server:
     # Sized for a review. ReadableParameters limits all other forms.
     max-http-form-post-size: 2200KB
     max-part-count: 100
-    # The host table has up to 50 rows of 8 fields.
-    max-parameter-count: 600
+    # The host table has up to 50 rows of 10 fields.
+    max-parameter-count: 700
 management:
   endpoints:
     web:

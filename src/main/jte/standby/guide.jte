@@ -12,12 +12,8 @@ There are two sites, each with its own cluster and etcd.${cluster.plan().hosts()
 |---|---|---|---|
 | first | this one | ${String.join(", ", cluster.names(Role.POSTGRESQL))} | `${cluster.entryPoint().address()}`, port ${cluster.writePort()} |
 | second | `second/` | ${String.join(", ", other.with(Role.POSTGRESQL).stream().map((host) -> host.name().value()).toList())} | `${new EntryPoint(other).address()}`, port ${other.write().port()} |
-@if(other.shape().single() && !cluster.single())
 
-**While the second site leads, nothing fails over,** and commits don't wait for a replica.
-@endif
-
-## Install the second site
+${other.shape().single() && !cluster.single() ? "**While the second site leads, nothing fails over,** and commits don't wait for a replica.\n\n" : ""}## Install the second site
 
 Install the first site, and finish any import. Between the two sites' database hosts, open ports ${Ports.POSTGRESQL} and ${Ports.PATRONI} in both directions.${cluster.addOns().backupHost() ? " Between them and each backup host, open ports " + Ports.PGBACKREST + " and " + Ports.PATRONI + "." : ""} Then run these commands in this folder. They copy all data while applications keep writing.
 

@@ -1,41 +1,113 @@
-// This optional script remembers the host details entered in this tab while the user
-// changes answers. The start page clears these details.
+// This optional script updates the rows and the drawing without a page load. It also
+// remembers the hosts in this tab while the user changes answers. The start page clears them.
 (() => {
   const KEY = 'hosts';
+  const ROW = /^(hosts|standby)(\[|Suggested|Later)/;
   const form = document.querySelector('form.inventory');
-  // The user entered these values, unless the page loaded with examples.
-  const examples = form.hasAttribute('data-examples');
-  const fields = [...form.querySelectorAll('input[type=text], textarea')];
-  // A host whose roles have changed is treated as a different host.
-  const key = (field) => `${field.closest('[data-host]')?.dataset.host ?? ''} ${field.name}`;
-
-  const read = () => {
-    try {
-      return JSON.parse(sessionStorage.getItem(KEY)) ?? {};
-    } catch {
-      return {};
+  if (!form.elements.hostRows) {
+    return;
+  }
+  const data = () => new URLSearchParams(new FormData(form));
+  const texts = () => [...form.querySelectorAll('input[type=text], textarea')];
+  const post = async (path, body) => {
+    const answer = await fetch(path, { method: 'POST', body, headers: { Accept: 'text/html' } });
+    if (!answer.ok) {
+      throw new Error(answer.statusText);
     }
+    return new DOMParser().parseFromString(await answer.text(), 'text/html');
   };
 
-  if (examples) {
-    const kept = read();
-    for (const field of fields) {
-      field.value = kept[key(field)] ?? field.value;
+  let pause;
+  let drawn = 0;
+  const draw = () => {
+    const turn = ++drawn;
+    clearTimeout(pause);
+    pause = setTimeout(() => post('/hosts/drawing', data()).then(
+      (page) => turn === drawn && form.querySelector('#sketch').replaceChildren(...page.body.children),
+      () => {}), 400);
+  };
+
+  // One update runs at a time, and keeps what the user types meanwhile.
+  let updates = Promise.resolve();
+  const update = (prepare) => {
+    updates = updates.catch(() => {}).then(async () => {
+      const state = (field) => (['checkbox', 'radio'].includes(field.type) ? 'checked' : 'value');
+      const sent = new Map([...form.querySelectorAll(':is(input, select, textarea)[id]')].map((field) => [field, field[state(field)]]));
+      const body = data();
+      prepare(body);
+      const page = await post('/advice', body);
+      const fresh = page.querySelector('form.inventory:has(#sketch)').childNodes;
+      const { id, selectionStart, selectionEnd } = document.activeElement;
+      const open = [...form.querySelectorAll('details[id][open]')];
+      form.replaceChildren(...fresh);
+      open.forEach((fold) => document.getElementById(fold.id)?.setAttribute('open', ''));
+      for (const [field, value] of sent) {
+        const twin = document.getElementById(field.id);
+        if (twin && field[state(field)] !== value) {
+          twin[state(field)] = field[state(field)];
+          draw();
+        }
+      }
+      const focused = document.getElementById(id);
+      focused?.focus({ preventScroll: true });
+      if (typeof selectionStart === 'number') {
+        focused?.setSelectionRange(selectionStart, selectionEnd);
+      }
+    });
+    return updates;
+  };
+  // If this fails, the button and the next submission still do the same work.
+  const refresh = () => update((body) => body.set('showHosts', 'yes')).catch(() => {});
+
+  form.addEventListener('input', ({ target, inputType }) => {
+    const pasted = inputType === 'insertFromPaste' && ['hostList', 'standbyHosts'].includes(target.id);
+    (pasted || target.id === 'about-second-site' ? refresh : draw)();
+  });
+  let offline = false;
+  form.addEventListener('submit', (event) => {
+    const button = event.submitter;
+    if (offline || !['showHosts', 'editHosts'].includes(button?.name)) {
+      return;
+    }
+    event.preventDefault();
+    // A second click on a button that the first one replaced must not remove another host.
+    update((body) => body.set(button.isConnected ? button.name : 'showHosts', button.value)).then(() => {
+      if (button.name === 'editHosts') {
+        const site = button.value.replace(/\[.*/, '');
+        const row = [...form.querySelectorAll(`.host:has(.roles) [id^=${site}-][id$=-name]`)].pop();
+        (site === button.value ? row : document.getElementById(`add-${site}`))?.focus();
+      }
+    }, () => {
+      offline = true;
+      form.requestSubmit(button);
+    });
+  });
+
+  // On a page with examples, only changed values are the user's own.
+  const examples = form.hasAttribute('data-examples');
+  const defaults = new Map(examples ? texts().map((field) => [field.name, field.defaultValue]) : []);
+  const layout = (entries) => [...entries].filter(([name]) => /roles$|Later$/.test(name)).join();
+  try {
+    const kept = new URLSearchParams((examples && sessionStorage.getItem(KEY)) || '');
+    for (const field of texts()) {
+      field.value = kept.get(field.name) ?? field.value;
       if (field.value !== field.defaultValue) {
-        field.closest('#optional')?.setAttribute('open', '');
+        field.closest('details:not(.make)')?.setAttribute('open', '');
+        draw();
       }
     }
+    if (kept.has('hostsSuggested') && layout(kept) !== layout(data())) {
+      update((body) => {
+        [...body.keys()].filter((name) => ROW.test(name)).forEach((name) => body.delete(name));
+        kept.forEach((value, name) => (ROW.test(name) ? body.append(name, value) : body.set(name, value)));
+      }).catch(() => {});
+    }
+    addEventListener('pagehide', () => {
+      const own = texts().filter((field) => field.value !== (defaults.get(field.name) ?? '')).map((field) => field.name);
+      const rows = own.some((name) => ROW.test(name));
+      sessionStorage.setItem(KEY, new URLSearchParams([...data()].filter(([name]) => own.includes(name) || (rows && ROW.test(name)))));
+    });
+  } catch {
+    // If storage is disabled, the page shows the examples again.
   }
-
-  addEventListener('pagehide', () => {
-    const kept = read();
-    for (const field of fields) {
-      kept[key(field)] = examples && field.value === field.defaultValue ? undefined : field.value;
-    }
-    try {
-      sessionStorage.setItem(KEY, JSON.stringify(kept));
-    } catch {
-      // If storage is disabled, the page shows the examples again.
-    }
-  });
 })();

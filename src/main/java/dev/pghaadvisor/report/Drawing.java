@@ -150,12 +150,16 @@ public record Drawing(String entry, List<Tier> tiers, List<Node> others, long vo
 			.map(ReportView.Chosen::value)
 			.findFirst()
 			.orElse("");
+		return entry(entry, view.facts().vip());
+	}
 
+	/** Names an entry point by its id. */
+	public static String entry(String entry, String vip) {
 		return switch (entry) {
 			case "cloud-lb", "external-lb" -> "load balancer";
 			case "direct" -> "server address";
 			case "multi-host" -> "list of hosts";
-			default -> ("virtual IP " + view.facts().vip()).strip();
+			default -> ("virtual IP " + vip).strip();
 		};
 	}
 

@@ -366,7 +366,7 @@ public record ReportView(int schema, @Nullable String design, String headline, S
 		/**
 		 * The site of a standby's hosts. A site that a user names can't contain a space.
 		 */
-		static final String STANDBY = "standby cluster";
+		public static final String STANDBY = "standby cluster";
 
 		/** Older reports and single-site clusters don't specify a site. */
 		public Machine {

@@ -21,7 +21,7 @@ public record PastedHost(Map<String, String> fields, Set<Role> roles, boolean wi
 		return Printable.of(this.fields.getOrDefault("name", this.fields.getOrDefault("address", "")));
 	}
 
-	PastedHost with(Set<Role> others) {
+	public PastedHost with(Set<Role> others) {
 		return new PastedHost(this.fields, others, this.witness, this.question);
 	}
 

@@ -12,8 +12,10 @@ import dev.pghaadvisor.plan.shape.Role;
  * @param hosts the cluster's hosts, database hosts first
  * @param skipped each line, host and variable that isn't used
  * @param doubt why the hosts might not be one cluster, or empty
+ * @param vip the address that the text calls the virtual IP, or empty
+ * @param stated whether the text gives a role to any host but a backup host
  */
-public record PastedHosts(List<PastedHost> hosts, List<String> skipped, String doubt) {
+public record PastedHosts(List<PastedHost> hosts, List<String> skipped, String doubt, String vip, boolean stated) {
 
 	/** The form field that contains the pasted text. */
 	public static final String FIELD = "hostList";

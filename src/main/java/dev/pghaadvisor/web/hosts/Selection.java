@@ -45,8 +45,15 @@ final class Selection {
 
 	private final List<String> skipped;
 
+	/** A group of one host names no cluster. */
+	private final Map<String, Long> groupSizes;
+
 	Selection(Listing listing) {
 		this.listing = listing;
+		this.groupSizes = listing.hosts()
+			.stream()
+			.flatMap((host) -> listing.ancestry(host).stream())
+			.collect(Collectors.groupingBy(Function.identity(), Collectors.counting()));
 		this.skipped = new ArrayList<>(listing.skipped());
 	}
 
@@ -93,7 +100,16 @@ final class Selection {
 			}
 		}
 		unusedVariables();
-		return new PastedHosts(withDatabases(hosts), this.skipped, doubt(clusters));
+		return new PastedHosts(withDatabases(hosts), this.skipped, doubt(clusters), vip(entries),
+				hosts.stream().anyMatch((host) -> !Set.of(Role.PGBACKREST).containsAll(host.roles())));
+	}
+
+	private static String vip(List<Listing.Entry> entries) {
+		return entries.stream()
+			.filter((entry) -> Listing.key(name(entry)).matches("(.*_)?vip"))
+			.flatMap((entry) -> Addresses.of(entry).candidates().stream())
+			.findFirst()
+			.orElse("");
 	}
 
 	/** Where some hosts have a role, the others run PostgreSQL. */
@@ -231,6 +247,7 @@ final class Selection {
 		String named = this.listing.variable(entry, CLUSTER);
 		List<String> groups = this.listing.ancestry(entry)
 			.stream()
+			.filter((group) -> this.groupSizes.getOrDefault(group, 0L) > 1)
 			.filter((group) -> Purpose.of(group)
 				.map((purpose) -> purpose.role().equals(Optional.of(Role.POSTGRESQL)))
 				.orElse(Listing.key(group)

@@ -64,7 +64,8 @@ final class TableReader {
 			Listing.Entry host = listing.row("");
 			boolean aligned = !separator.startsWith(" ") || cells.size() == header.size();
 			for (int column = 0; column < cells.size(); column++) {
-				host.put((aligned && column < header.size()) ? header.get(column) : "", cells.get(column));
+				host.put((aligned && column < header.size()) ? header.get(column) : "",
+						cells.get(column).replaceAll("[*]{2}|`", ""));
 			}
 		}
 	}

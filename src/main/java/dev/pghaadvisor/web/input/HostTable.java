@@ -31,10 +31,12 @@ import org.springframework.util.StringUtils;
  * @param fields all fields of the form
  * @param notes what was skipped or added, one sentence each
  * @param questions what the paste leaves open
- * @param converted whether the rows come from a paste
+ * @param converted whether the rows come from a paste, or got other roles than the page
+ * showed
+ * @param sheet the rows of the page's form, or null if the fields come from elsewhere
  */
 public record HostTable(MultiValueMap<String, String> fields, List<String> notes, List<InputError> questions,
-		boolean converted) {
+		boolean converted, @Nullable HostSheet sheet) {
 
 	/**
 	 * Sent by the page's form. A program that posts hosts is only stopped by a question.
@@ -53,7 +55,7 @@ public record HostTable(MultiValueMap<String, String> fields, List<String> notes
 		if (rows.stream().anyMatch((row) -> StringUtils.hasText(row.get(StatedRoles.FIELD)))) {
 			rows.removeIf((row) -> !StringUtils.hasText(row.get("name")) && !StringUtils.hasText(row.get("address")));
 		}
-		return new HostTable(withRows(typed, rows), List.of(), List.of(), false);
+		return new HostTable(withRows(typed, rows), List.of(), List.of(), false, null);
 	}
 
 	/**
@@ -63,6 +65,10 @@ public record HostTable(MultiValueMap<String, String> fields, List<String> notes
 	 */
 	public static HostTable of(MultiValueMap<String, String> typed,
 			Function<Map<String, Object>, @Nullable ClusterPlan> planner) {
+		ClusterPlan advised = typed.containsKey(HostSheet.ROWS) ? advised(typed, planner) : null;
+		if (advised != null) {
+			return ofRows(typed, advised, planner);
+		}
 		if (!TypedInventory.isPasted(typed)) {
 			return of(typed);
 		}
@@ -88,6 +94,56 @@ public record HostTable(MultiValueMap<String, String> fields, List<String> notes
 		return convert(typed, pasted, usual.shape(),
 				(unstated && !typed.containsKey(CONFIRM) && !typed.containsKey(SHOW)) ? null
 						: new RoleProposal(byPosition, usual.shape(), existingEtcd, typed.containsKey("size")));
+	}
+
+	private static @Nullable ClusterPlan advised(MultiValueMap<String, String> typed,
+			Function<Map<String, Object>, @Nullable ClusterPlan> planner) {
+		Map<String, Object> layout = new LinkedHashMap<>(typed.toSingleValueMap());
+		layout.keySet().retainAll(Set.of("entry", InventoryFields.ETCD_ENDPOINTS.id()));
+		try {
+			return planner.apply(layout);
+		}
+		catch (InvalidInventoryException ex) {
+			return planner.apply(Map.of());
+		}
+	}
+
+	private static HostTable ofRows(MultiValueMap<String, String> typed, ClusterPlan advised,
+			Function<Map<String, Object>, @Nullable ClusterPlan> planner) {
+		HostSheet shown = HostSheet.read(typed);
+		HostSheet sheet = new HostSheet(shown.typed(), shown.first().following(advised.shape().nodes().roles()),
+				shown.second())
+			.withStandbyOf(advised);
+		List<String> notes = new ArrayList<>();
+		List<InputError> questions = new ArrayList<>();
+		boolean unseen = StringUtils.hasText(typed.getFirst(InventoryFields.STANDBY_HOSTS.id()));
+		if (TypedInventory.isPasted(typed)) {
+			try {
+				PastedHosts pasted = PastedHosts.read(sheet.text(PastedHosts.FIELD));
+				PastedRows rows = new PastedRows(pasted, advised, sheet.typed());
+				sheet = rows.into(sheet.first(), sheet.second(), (hosts) -> byPosition(hosts, planner)).withSharedSsh();
+				sheet.typed().remove(PastedHosts.FIELD);
+				notes.addAll(rows.notes());
+				questions.addAll(rows.questions());
+				unseen |= !pasted.isPlain() || pasted.hosts().size() != shown.first().rows().size();
+			}
+			catch (IllegalArgumentException ex) {
+				questions.add(TypedInventory.unreadable(ex));
+			}
+		}
+		unseen |= !sheet.isEmpty() && !(sheet.first().layout().equals(shown.first().layout())
+				&& sheet.second().layout().equals(shown.second().layout()));
+		String button = typed.getFirst(HostSheet.EDIT);
+		sheet = new HostSheet(sheet.typed(), sheet.first().edited(button),
+				sheet.second()
+					.edited(button)
+					.withBackupRow(!sheet.second().rows().isEmpty() && advised.shape().addOns().backupHost()));
+		return new HostTable(new SheetFields(sheet).fields(), notes, questions, unseen, sheet);
+	}
+
+	/** The rows that must be completed before a report is created. */
+	public List<InputError> gaps() {
+		return (this.sheet != null) ? new SheetFields(this.sheet).gaps() : List.of();
 	}
 
 	private static List<Set<Role>> byPosition(int hosts, Function<Map<String, Object>, @Nullable ClusterPlan> planner) {
@@ -141,7 +197,7 @@ public record HostTable(MultiValueMap<String, String> fields, List<String> notes
 			}
 			wanted = false;
 		}
-		return new HostTable(fields, notes, questions, true);
+		return new HostTable(fields, notes, questions, true, null);
 	}
 
 	private static MultiValueMap<String, String> withRows(MultiValueMap<String, String> typed,
@@ -157,7 +213,7 @@ public record HostTable(MultiValueMap<String, String> fields, List<String> notes
 
 	/** Returns whether the user must see the table before a report is created. */
 	public boolean needsLook() {
-		return !this.questions.isEmpty() || this.fields.containsKey(SHOW)
+		return !this.questions.isEmpty() || this.fields.containsKey(SHOW) || this.fields.containsKey(HostSheet.EDIT)
 				|| this.converted && this.fields.containsKey(CONFIRM);
 	}
 

@@ -39,7 +39,7 @@ public final class TypedInventory {
 		.compile("hosts\\[([0-9]{1,4})\\][.](" + String.join("|", HOST_FIELDS) + ")");
 
 	private static final List<String> BESIDE_FIELDS = List.of(PastedHosts.FIELD, "madeFor", "madeBy", "purpose",
-			"addresses");
+			"addresses", HostSheet.ROWS, HostSheet.LATER, "hostsSuggested", "standbySuggested", "sshUser", "sshPort");
 
 	private TypedInventory() {
 	}
@@ -91,9 +91,13 @@ public final class TypedInventory {
 			return hosts;
 		}
 		catch (IllegalArgumentException ex) {
-			return new InputError("hosts", String.valueOf(ex.getMessage()),
-					List.of("one host per line, such as db1 10.0.0.11"));
+			return unreadable(ex);
 		}
+	}
+
+	static InputError unreadable(IllegalArgumentException ex) {
+		return new InputError("hosts", String.valueOf(ex.getMessage()),
+				List.of("one host per line, such as db1 10.0.0.11"));
 	}
 
 	/** Converts the API's format to form fields. */
@@ -147,8 +151,9 @@ public final class TypedInventory {
 	public static Map<String, String> kept(MultiValueMap<String, String> typed) {
 		Map<String, String> kept = new LinkedHashMap<>(typed.toSingleValueMap());
 		kept.keySet()
-			.removeIf((name) -> Built.FIELDS.contains(name)
-					|| !(FIELDS.contains(name) || BESIDE_FIELDS.contains(name) || HOST_FIELD.matcher(name).matches()));
+			.removeIf((name) -> Built.FIELDS.contains(name) || !(FIELDS.contains(name) || BESIDE_FIELDS.contains(name)
+					|| isHostField(name.replaceFirst("^" + SiteRows.SECOND, SiteRows.FIRST))));
+		kept.replaceAll((name, value) -> name.endsWith(StatedRoles.FIELD) ? ticked(name, typed) : value);
 		// The wizard shows today's advice, so the hosts must not bring back an earlier
 		// design.
 		if (Built.RECOMMENDED.equals(typed.getFirst(Built.DESIGN)) && !Built.isIn(typed)) {
@@ -175,14 +180,24 @@ public final class TypedInventory {
 
 	/** The fields of each host. */
 	public static List<Map<String, String>> rows(MultiValueMap<String, String> typed) {
+		return rows(SiteRows.FIRST, typed);
+	}
+
+	/** Each ticked box sends one value. */
+	private static String ticked(String name, MultiValueMap<String, String> typed) {
+		return String.join(", ", typed.getOrDefault(name, List.of()));
+	}
+
+	static List<Map<String, String>> rows(String site, MultiValueMap<String, String> typed) {
 		List<Map<String, String>> hosts = new ArrayList<>();
-		for (int index = 0; typed.containsKey("hosts[" + index + "].name")
-				|| typed.containsKey("hosts[" + index + "].address"); index++) {
+		for (int index = 0; typed.containsKey(site + "[" + index + "].name")
+				|| typed.containsKey(site + "[" + index + "].address"); index++) {
 			Map<String, String> host = new LinkedHashMap<>();
 			for (String part : HOST_FIELDS) {
-				String value = typed.getFirst("hosts[" + index + "]." + part);
+				String name = site + "[" + index + "]." + part;
+				String value = typed.getFirst(name);
 				if (value != null) {
-					host.put(part, value);
+					host.put(part, part.equals(StatedRoles.FIELD) ? ticked(name, typed) : value);
 				}
 			}
 			hosts.add(host);

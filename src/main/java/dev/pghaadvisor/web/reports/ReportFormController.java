@@ -75,6 +75,8 @@ class ReportFormController {
 
 	@PostMapping(path = "/reports", consumes = MediaType.APPLICATION_FORM_URLENCODED_VALUE)
 	String create(@RequestParam MultiValueMap<String, String> form, Model model, HttpServletResponse response) {
+		// Back can only show a submitted form again if the browser may keep it.
+		response.setHeader(HttpHeaders.CACHE_CONTROL, "no-cache, private");
 		GivenAnswers given = GivenAnswers.among(this.advisor.questionnaire(), form);
 		HostTable table = this.page.table(given, form);
 		MultiValueMap<String, String> typed = table.fields();
@@ -82,23 +84,24 @@ class ReportFormController {
 			// The rules changed after the page was shown. Don't store a report that
 			// differs from what the user saw.
 			response.setStatus(HttpStatus.BAD_REQUEST.value());
-			return notStored("changed", given, typed, model);
+			return notStored("changed", given, table, model);
 		}
 		if (table.needsLook()) {
 			response.setStatus((table.questions().isEmpty() ? HttpStatus.OK : HttpStatus.BAD_REQUEST).value());
 			return this.page.show(given, table, model);
 		}
 		List<InputError> errors = new ArrayList<>(TypedCoverPage.errors(typed));
+		errors.addAll(table.gaps());
 		Recommendation recommendation;
 		try {
 			recommendation = this.advisor.consult(given.asked(), TypedInventory.json(typed));
 		}
 		catch (InvalidInventoryException ex) {
 			errors.addAll(ex.errors());
-			return again(given, typed, errors, model, response);
+			return again(given, table, errors, model, response);
 		}
 		if (!errors.isEmpty()) {
-			return again(given, typed, errors, model, response);
+			return again(given, table, errors, model, response);
 		}
 		Created created;
 		try {
@@ -106,11 +109,11 @@ class ReportFormController {
 		}
 		catch (StoreFullException ex) {
 			response.setStatus(HttpStatus.INSUFFICIENT_STORAGE.value());
-			return notStored("full", given, typed, model);
+			return notStored("full", given, table, model);
 		}
 		catch (DataAccessException | TransactionException ex) {
 			StoreErrors.tell(ex, response);
-			return notStored("away", given, typed, model);
+			return notStored("away", given, table, model);
 		}
 		response.addHeader(HttpHeaders.SET_COOKIE,
 				ResponseCookie.from(DELETION_COOKIE, created.deletionToken())
@@ -165,15 +168,16 @@ class ReportFormController {
 	}
 
 	/** Shows the form again, with the reason why no report was created. */
-	private String notStored(String store, GivenAnswers given, MultiValueMap<String, String> typed, Model model) {
+	private String notStored(String store, GivenAnswers given, HostTable table, Model model) {
 		model.addAttribute("store", store);
-		return this.page.show(given, typed, model);
+		return this.page.show(given, table, model);
 	}
 
-	private String again(GivenAnswers given, MultiValueMap<String, String> typed, List<InputError> errors, Model model,
+	private String again(GivenAnswers given, HostTable table, List<InputError> errors, Model model,
 			HttpServletResponse response) {
 		response.setStatus(HttpStatus.BAD_REQUEST.value());
-		return this.page.showWithErrors(given, typed, errors, model);
+		model.addAttribute(AdvicePage.SUBMITTED, true);
+		return this.page.showWithErrors(given, table, errors, model);
 	}
 
 	/**

@@ -10,6 +10,7 @@ import java.util.function.Supplier;
 
 import dev.pghaadvisor.advice.Advisor;
 import dev.pghaadvisor.advice.Recommendation;
+import dev.pghaadvisor.plan.ClusterPlan;
 import dev.pghaadvisor.plan.inventory.Built;
 import dev.pghaadvisor.plan.inventory.InvalidInventoryException;
 import dev.pghaadvisor.plan.inventory.InventoryFields;
@@ -20,19 +21,25 @@ import dev.pghaadvisor.report.ReportView;
 import dev.pghaadvisor.report.ReportWriter;
 import dev.pghaadvisor.rules.Design;
 import dev.pghaadvisor.web.input.GivenAnswers;
+import dev.pghaadvisor.web.input.HostSheet;
 import dev.pghaadvisor.web.input.HostTable;
 import dev.pghaadvisor.web.input.TypedCoverPage;
 import dev.pghaadvisor.web.input.TypedInventory;
 
 import org.springframework.stereotype.Component;
 import org.springframework.ui.Model;
-import org.springframework.util.LinkedMultiValueMap;
 import org.springframework.util.MultiValueMap;
 import org.springframework.util.StringUtils;
 
 /** The page that shows a recommendation and asks for names and addresses. */
 @Component
 public class AdvicePage {
+
+	/**
+	 * Model attribute for a form that asked for its report, so that empty fields are
+	 * errors.
+	 */
+	public static final String SUBMITTED = "submitted";
 
 	private final Advisor advisor;
 
@@ -64,18 +71,18 @@ public class AdvicePage {
 	/** Shows the recommendation, with the hosts as they were understood. */
 	public String show(GivenAnswers given, HostTable table, Model model) {
 		MultiValueMap<String, String> typed = table.fields();
-		model.addAttribute("table", table);
+
 		List<InputError> errors = new ArrayList<>(TypedCoverPage.errors(typed));
 		errors.addAll(table.questions());
 		try {
-			return show(given, typed, errors, TypedInventory.json(typed), model);
+			return show(given, table, errors, TypedInventory.json(typed), model);
 		}
 		catch (InvalidInventoryException ex) {
 			ex.errors()
 				.stream()
 				.filter((error) -> table.questions().stream().noneMatch((asked) -> asked.field().equals(error.field())))
 				.forEach(errors::add);
-			return showWithErrors(given, typed, errors, model);
+			return showWithErrors(given, table, errors, model);
 		}
 	}
 
@@ -83,8 +90,8 @@ public class AdvicePage {
 	 * Shows each error beside its field. The recommendation replaces the user's hosts
 	 * with example hosts that have the same roles.
 	 */
-	public String showWithErrors(GivenAnswers given, MultiValueMap<String, String> typed, List<InputError> errors,
-			Model model) {
+	public String showWithErrors(GivenAnswers given, HostTable table, List<InputError> errors, Model model) {
+		MultiValueMap<String, String> typed = table.fields();
 		Map<String, Object> inventory = new LinkedHashMap<>(TypedInventory.json(typed));
 		inventory.computeIfPresent("hosts", (name, hosts) -> (hosts instanceof List<?> list) ? list.stream()
 			.map((host) -> Map.of(StatedRoles.FIELD, Objects.toString(((Map<?, ?>) host).get(StatedRoles.FIELD), "")))
@@ -96,25 +103,36 @@ public class AdvicePage {
 			inventory.put(InventoryFields.ETCD_ENDPOINTS.id(),
 					EtcdEndpoint.EXAMPLES.stream().map(Object::toString).toList());
 		}
+		if (table.sheet() != null) {
+			inventory.putAll(table.sheet().exampleStandby());
+		}
 		try {
-			return show(given, typed, errors, inventory, model);
+			return show(given, table, errors, inventory, model);
 		}
 		catch (InvalidInventoryException ex) {
-			return show(given, typed, errors,
+			return show(given, table, errors,
 					new LinkedHashMap<>(GivenAnswers.among(this.advisor.questionnaire(), typed).built()), model);
 		}
 	}
 
-	private String show(GivenAnswers given, MultiValueMap<String, String> typed, List<InputError> errors,
-			Map<String, Object> inventory, Model model) {
+	private String show(GivenAnswers given, HostTable table, List<InputError> errors, Map<String, Object> inventory,
+			Model model) {
+		MultiValueMap<String, String> typed = table.fields();
 		Recommendation recommendation = this.advisor.consult(given.onPage(), inventory);
 		fill(given, recommendation, typed, model);
-		MultiValueMap<String, String> fields = new LinkedMultiValueMap<>(typed);
-		fields.keySet().removeAll(given.built().keySet());
-		if (recommendation.keepsEarlierDesign()) {
-			fields.set(Built.DESIGN, Design.SIMPLE.id());
+		ClusterPlan plan = recommendation.plan();
+		InventoryForm form = InventoryForm.none(errors);
+		if (plan != null) {
+			HostSheet sheet = Objects.requireNonNullElseGet(table.sheet(), () -> HostSheet.of(typed, plan));
+			sheet.typed().keySet().removeAll(given.built().keySet());
+			if (recommendation.keepsEarlierDesign()) {
+				sheet.typed().set(Built.DESIGN, Design.SIMPLE.id());
+			}
+			form = InventoryForm.of(plan, sheet, errors, table.sheet() == null || model.containsAttribute(SUBMITTED));
 		}
-		model.addAttribute("form", InventoryForm.of(recommendation.plan(), fields, errors));
+		model.addAttribute("form", form);
+		model.addAttribute("table", table);
+		model.addAttribute("hostsStep", plan != null && (form.errors() > 0 || table.needsLook()));
 		model.addAttribute("posted", true);
 		model.addAttribute("addresses", typed.getFirst("addresses"));
 		return "advice";

@@ -5,10 +5,11 @@ package dev.pghaadvisor.web.wizard;
  *
  * @param lines whether the input has one entry per line
  */
-record FormField(String name, String id, String label, String hint, String value, String error, boolean lines) {
+record FormField(String name, String id, String label, String hint, String value, String error, boolean lines,
+		String placeholder, boolean required) {
 
 	FormField(String name, String id, String label, String hint, String value, String error) {
-		this(name, id, label, hint, value, error, false);
+		this(name, id, label, hint, value, error, false, "", false);
 	}
 
 }

@@ -4,294 +4,199 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Set;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 import dev.pghaadvisor.plan.ClusterPlan;
-import dev.pghaadvisor.plan.Host;
 import dev.pghaadvisor.plan.inventory.Built;
-import dev.pghaadvisor.plan.inventory.Inventory;
 import dev.pghaadvisor.plan.inventory.InventoryField;
 import dev.pghaadvisor.plan.inventory.InventoryFields;
 import dev.pghaadvisor.plan.inventory.StatedRoles;
-import dev.pghaadvisor.plan.shape.Nodes;
 import dev.pghaadvisor.plan.shape.Role;
+import dev.pghaadvisor.plan.shape.Shape;
 import dev.pghaadvisor.questionnaire.InputError;
 import dev.pghaadvisor.questionnaire.Prompt;
-import dev.pghaadvisor.request.Printable;
-import dev.pghaadvisor.rules.Settings;
-import dev.pghaadvisor.web.hosts.PastedHosts;
+import dev.pghaadvisor.report.Drawing;
 import dev.pghaadvisor.web.input.GivenAnswers;
-import dev.pghaadvisor.web.input.HostTable;
+import dev.pghaadvisor.web.input.HostSheet;
 import dev.pghaadvisor.web.input.TypedInventory;
 import org.jspecify.annotations.Nullable;
 
+import org.springframework.util.LinkedMultiValueMap;
 import org.springframework.util.MultiValueMap;
-import org.springframework.util.StringUtils;
 
 /**
  * The inventory form, which keeps the user's input and shows errors beside their fields.
  *
  * @param groups the cluster's fields by form section, or empty if there is nothing to
  * fill in
- * @param hosts the fields for each host
- * @param pasted the text box for pasting a host list
+ * @param hosts the rows of the first site
+ * @param standby the rows of the second site
  * @param questions the questions about the hosts
  * @param general errors that aren't tied to a field
  * @param built the entry point and, for a running cluster, its size
- * @param unfolded whether the optional fields contain an error or the user's own hosts
- * @param table whether the hosts have roles, and are shown outside the optional fields
  */
-record InventoryForm(Map<String, List<FormField>> groups, List<HostFields> hosts, @Nullable FormField pasted,
-		List<QuestionView> questions, List<String> general, Map<String, String> built, boolean unfolded,
-		boolean table) {
-
-	/** The cover page, which is not part of the inventory. */
-	private static final String REPORT = "REPORT";
+record InventoryForm(Map<String, List<FormField>> groups, List<HostFields> hosts, List<HostFields> standby,
+		List<QuestionView> questions, List<String> general, Map<String, String> built, @Nullable HostSheet sheet,
+		@Nullable Drawing drawing) {
 
 	/**
-	 * Questions whose answers need more addresses. Users who lack them can change the
-	 * answer in place.
+	 * Questions that decide which addresses the form needs, so users can change them in
+	 * place.
 	 */
-	private static final Set<String> ADD_ONS = Set.of("backups", "monitoring");
+	private static final Set<String> IN_PLACE = Set.of("backups", "monitoring", "second-site");
 
-	private static final Pattern PASTED = Pattern.compile("hosts(?:\\[([0-9]{1,4})\\][.](?:name|address))?");
+	private static final List<String> FOLDED = List.of("CLUSTER", "NETWORK", "POSTGRESQL", "SIZES", "SCHEDULE",
+			"REPORT");
 
-	private static final Pattern LINE = Pattern
-		.compile("(?:databaseRoles|postgresqlSettings|pgHba|logicalSlots)\\[([0-9]{1,5})\\]");
+	/** The sections that a field's name decides, instead of its group. */
+	private static final Map<String, String> SECTIONS = Map.of("vip|interface", "VIP", "standbyVip", "STANDBY_VIP",
+			"standbyHosts", "STANDBY_LINES", "backupHost(Name|Address)", "BACKUP_HOST", "backupHostSsh.*", "BACKUP_SSH",
+			"s3.*", "S3", "backup(Time|Retention|Link).*", "SCHEDULE");
 
-	/**
-	 * Generic messages that the form omits, because the "Enter ..." hint already covers
-	 * them. For a list, the form still shows the message, because it identifies the
-	 * invalid entry.
-	 */
-	private static final Pattern GENERIC_MESSAGE = Pattern
-		.compile("(?s)\".*\" is not an? .*|.* is out of range|This is too long");
-
-	/** A host's inputs. */
-	record HostFields(String legend, List<FormField> fields) {
-
-		HostFields {
-			fields = List.copyOf(fields);
-		}
-
+	/** The form for answers that no design fits. */
+	static InventoryForm none(List<InputError> errors) {
+		return new InventoryForm(Map.of(), List.of(), List.of(), List.of(), FormReader.sentences(errors), Map.of(),
+				null, null);
 	}
 
-	/**
-	 * Builds the form from the user's input, falling back to the inventory.
-	 * @param plan the plan, or null if no design can be recommended and there is nothing
-	 * to fill in
-	 */
-	static InventoryForm of(@Nullable ClusterPlan plan, MultiValueMap<String, String> typed, List<InputError> errors) {
-		if (plan == null) {
-			return new InventoryForm(Map.of(), List.of(), null, List.of(), messages(errors, List.of()), Map.of(), false,
-					false);
-		}
-		Reader reader = new Reader(plan, typed, errors);
-		FormField pasted = reader.pasted(plan);
-		Set<Role> roles = plan.hosts().stream().flatMap((host) -> host.roles().stream()).collect(Collectors.toSet());
-		Map<String, List<FormField>> groups = new LinkedHashMap<>();
-		reader.asked(InventoryFields.ofCluster(), plan.inventory().values(), roles)
-			.forEach((field) -> groups.computeIfAbsent(group(field, plan).name(), (group) -> new ArrayList<>())
-				.add(reader.field("", field)));
-		groups.put(REPORT,
+	/** The form before anything was typed. */
+	static InventoryForm empty(@Nullable ClusterPlan plan) {
+		return (plan != null) ? of(plan, HostSheet.of(new LinkedMultiValueMap<>(), plan), List.of(), false)
+				: none(List.of());
+	}
+
+	static InventoryForm of(ClusterPlan plan, HostSheet sheet, List<InputError> errors, boolean submitted) {
+		MultiValueMap<String, String> typed = sheet.typed();
+		FormReader reader = new FormReader(plan, typed, errors, submitted);
+		Map<String, List<FormField>> groups = new LinkedHashMap<>(Map.of("PASTED", List.of(reader.pasted())));
+		moveToRows(sheet, reader);
+		List<HostFields> hosts = HostFields.of(sheet.first(), plan, reader);
+		List<HostFields> standby = HostFields.of(sheet.second(), plan, reader);
+		InventoryFields.ofCluster()
+			.stream()
+			.filter((field) -> isAsked(field, plan, sheet))
+			.forEach((field) -> groups.computeIfAbsent(section(field, plan), (group) -> new ArrayList<>())
+				.add(reader.field(field)));
+		groups.put("SSH",
+				HostSheet.SHARED.stream()
+					.map((field) -> reader.field(field.id(), field, sheet.text(field.id()),
+							(field == InventoryFields.HOST_SSH_PORT) ? "22" : ""))
+					.toList());
+		groups.put("REPORT",
 				List.of(reader.field("madeFor", "For", "The person or group making the decision."),
 						reader.field("madeBy", "By", "The person proposing the design."),
 						reader.field("purpose", "Purpose", "The application or system that needs the cluster.")));
-		List<Map<String, String>> rows = TypedInventory.isPasted(typed) ? List.of() : TypedInventory.rows(typed);
-		boolean table = rows.stream().anyMatch((row) -> StringUtils.hasText(row.get(StatedRoles.FIELD)))
-				|| plan.advice().given().isPresent() && Built.chosen(typed.toSingleValueMap()).isEmpty()
-						&& rows.size() == plan.hosts().size() && !plan.inventory().isExample();
-		List<HostFields> hosts = new ArrayList<>();
-		// The table's last row is empty, for one more host.
-		while (hosts.size() < (table ? rows.size() + 1 : plan.hosts().size())) {
-			hosts.add(reader.host(plan, hosts.size(), table,
-					!table || rows.size() == plan.hosts().size() && hosts.size() < rows.size(),
-					hosts.size() == rows.size()));
-		}
 		Map<String, String> built = new LinkedHashMap<>(typed.toSingleValueMap());
 		built.keySet().retainAll(Built.FIELDS);
 		built.putIfAbsent("entry", plan.shape().entry().id());
 		// Show all questions once hosts are loaded, so that small changes need no other
 		// page.
 		boolean loaded = typed.containsKey("hosts[0].name") && !TypedInventory.isPasted(typed);
-		boolean wrong = Stream
-			.concat(Stream.of("CLUSTER", "NETWORK", "POSTGRESQL", "SIZES", REPORT)
-				.flatMap((group) -> groups.getOrDefault(group, List.of()).stream()),
-					hosts.stream().flatMap((host) -> host.fields().stream()))
-			.anyMatch((field) -> !field.error().isEmpty());
-		return new InventoryForm(groups, hosts, pasted,
-				QuestionView.all(new GivenAnswers(plan.advice().answers(), built, List.of(), true))
-					.filter((one) -> loaded || one.prompt().isAt(Prompt.Place.HOSTS)
-							|| ADD_ONS.contains(one.question().id()) && plan.shape().platform().installed())
-					.toList(),
-				messages(errors, reader.shown), built,
-				wrong || loaded && !(table && typed.containsKey(HostTable.CONFIRM) && !typed.containsKey("size")),
-				table);
+		List<QuestionView> questions = QuestionView
+			.all(new GivenAnswers(plan.advice().answers(), built, List.of(), true))
+			.filter((one) -> switch (one.question().id()) {
+				case "backups" -> true;
+				case "monitoring" -> plan.shape().platform().installed();
+				case "second-site" -> !standby.isEmpty() && one.matters();
+				default -> loaded || one.prompt().isAt(Prompt.Place.HOSTS);
+			})
+			.toList();
+		return new InventoryForm(groups, hosts, standby, questions, reader.rest(), built, sheet,
+				SheetDrawing.of(sheet, Shape.of(plan.advice())));
 	}
 
-	/** The questions about add-ons, which are always visible. */
-	public List<QuestionView> addOns() {
-		return this.questions.stream().filter((one) -> ADD_ONS.contains(one.question().id())).toList();
+	/**
+	 * The inventory knows the second site's rows as lines, and each host's SSH details as
+	 * its own.
+	 */
+	private static void moveToRows(HostSheet sheet, FormReader reader) {
+		HostSheet.SHARED.stream()
+			.filter((field) -> sheet.text(HostSheet.ofBackupHost(field)).isBlank())
+			.forEach((field) -> reader.move(HostSheet.ofBackupHost(field), (error) -> field.id()));
+		String lines = InventoryFields.STANDBY_HOSTS.id();
+		if (!sheet.text(lines).isBlank()) {
+			return;
+		}
+		reader.move(lines, (error) -> sheet.second().name(0) + "." + StatedRoles.FIELD);
+		for (int index = 0; index < sheet.second().rows().size(); index++) {
+			String prefix = sheet.second().name(index) + ".";
+			reader.move(lines + "[" + index + "]",
+					(error) -> prefix + (error.message().contains("host name") ? "name" : "address"));
+		}
+	}
+
+	private static boolean isAsked(InventoryField<?> field, ClusterPlan plan, HostSheet sheet) {
+		// The style sheet shows these as the selection changes, which needs no script.
+		if (field.id().matches("(backup|s3).*")
+				|| field == InventoryFields.MONITORING_CIDRS && plan.shape().platform().installed()) {
+			return true;
+		}
+		Set<Role> roles = plan.hosts().stream().flatMap((host) -> host.roles().stream()).collect(Collectors.toSet());
+		return (field.isDerived() || plan.inventory().values().containsKey(field))
+				&& field.isAsked(plan.advice().settings(), roles)
+				&& (field != InventoryFields.STANDBY_VIP || sheet.second().members().size() > 1);
+	}
+
+	private static String section(InventoryField<?> field, ClusterPlan plan) {
+		// Users who have said that they run etcd don't have to look for its field.
+		if (field == InventoryFields.ETCD_ENDPOINTS && plan.advice().answers().is("etcd", "existing")) {
+			return InventoryField.Group.MAIN.name();
+		}
+		return SECTIONS.entrySet()
+			.stream()
+			.filter((section) -> field.id().matches(section.getKey()))
+			.map(Map.Entry::getValue)
+			.findFirst()
+			.orElse(field.group().name());
+	}
+
+	public List<FormField> group(String name) {
+		return this.groups.getOrDefault(name, List.of());
+	}
+
+	/** Returns whether a section has a value or an error. */
+	public boolean uses(String name) {
+		return group(name).stream().anyMatch((field) -> !(field.value() + field.error()).isEmpty());
+	}
+
+	/**
+	 * The first cluster's rows by site. The only key is empty unless it spans three
+	 * sites.
+	 */
+	public Map<String, List<HostFields>> bySite() {
+		return this.hosts.stream()
+			.collect(Collectors.groupingBy(HostFields::site, LinkedHashMap::new, Collectors.toList()));
+	}
+
+	public List<HostFields> rows() {
+		return Stream.concat(this.hosts.stream(), this.standby.stream()).toList();
+	}
+
+	public List<QuestionView> question(String id) {
+		return this.questions.stream().filter((one) -> one.question().id().equals(id)).toList();
 	}
 
 	public List<QuestionView> otherQuestions() {
-		return this.questions.stream().filter((one) -> !ADD_ONS.contains(one.question().id())).toList();
+		return this.questions.stream().filter((one) -> !IN_PLACE.contains(one.question().id())).toList();
 	}
 
-	/** The cluster's fields in page order. */
+	/** The cluster's fields. */
 	public List<FormField> fields() {
-		return Stream.concat(Stream.ofNullable(this.pasted), this.groups.values().stream().flatMap(List::stream))
-			.toList();
+		return this.groups.values().stream().flatMap(List::stream).toList();
+	}
+
+	/** Returns whether the optional fields contain an error. */
+	public boolean unfolded() {
+		return FOLDED.stream().flatMap((name) -> group(name).stream()).anyMatch((field) -> !field.error().isEmpty());
 	}
 
 	/** Number of invalid entries. */
 	public int errors() {
 		Stream<FormField> all = Stream.concat(fields().stream(),
-				this.hosts.stream().flatMap((host) -> host.fields().stream()));
+				rows().stream().flatMap((host) -> host.fields().stream()));
 		return this.general.size() + (int) all.filter((field) -> !field.error().isEmpty()).count();
-	}
-
-	/** Users who have said that they run etcd don't have to look for its field. */
-	private static InventoryField.Group group(InventoryField<?> field, ClusterPlan plan) {
-		return (field == InventoryFields.ETCD_ENDPOINTS
-				&& "existing".equals(plan.advice().answers().options().get("etcd"))) ? InventoryField.Group.MAIN
-						: field.group();
-	}
-
-	private static String runs(Host host) {
-		return host.roles().stream().map(Role::id).collect(Collectors.joining(", "));
-	}
-
-	private static List<String> messages(List<InputError> errors, List<InputError> shown) {
-		return errors.stream()
-			.filter((error) -> !shown.contains(error))
-			.map((error) -> sentence(error, false))
-			.toList();
-	}
-
-	private static String sentence(InputError error, boolean empty) {
-		Matcher line = LINE.matcher(error.field());
-		String where = line.matches() ? "Line " + (Integer.parseInt(line.group(1)) + 1) + ": " : "";
-		String enter = String.join(", ", error.valid());
-		boolean saysAll = enter.contains(" ") && !error.field().endsWith("]")
-				&& GENERIC_MESSAGE.matcher(error.message()).matches();
-		return (where + ((saysAll || empty) ? "" : TypedInventory.inWords(error.message()) + ". ")
-				+ (enter.isEmpty() ? "" : "Enter " + enter + "."))
-			.strip();
-	}
-
-	/** Builds form fields and tracks which errors are shown beside a field. */
-	private static final class Reader {
-
-		private final Inventory inventory;
-
-		private final Settings settings;
-
-		private final Map<String, String> values;
-
-		private final MultiValueMap<String, String> typed;
-
-		private final List<InputError> errors;
-
-		private final List<InputError> shown = new ArrayList<>();
-
-		Reader(ClusterPlan plan, MultiValueMap<String, String> typed, List<InputError> errors) {
-			this.inventory = plan.inventory();
-			this.settings = plan.advice().settings();
-			this.values = TypedInventory.fields(plan.inventory().toMap());
-			this.typed = typed;
-			this.errors = errors;
-		}
-
-		/** The fields to ask for. Derived fields might not have a value yet. */
-		Stream<InventoryField<?>> asked(List<InventoryField<?>> fields, Map<InventoryField<?>, Object> values,
-				Set<Role> roles) {
-			return fields.stream()
-				.filter((field) -> field.isDerived() || values.containsKey(field))
-				.filter((field) -> field.isAsked(this.settings, roles));
-		}
-
-		/** The text box for pasted hosts, with any errors in those hosts. */
-		FormField pasted(ClusterPlan plan) {
-			List<String> sentences = new ArrayList<>();
-			for (InputError error : TypedInventory.isPasted(this.typed) ? this.errors : List.<InputError>of()) {
-				Matcher host = PASTED.matcher(error.field());
-				if (host.matches()) {
-					this.shown.add(error);
-					sentences
-						.add(((host.group(1) != null) ? "Host " + (Integer.parseInt(host.group(1)) + 1) + ": " : "")
-								+ sentence(error, false));
-				}
-			}
-			String example = plan.hosts()
-				.stream()
-				.map((host) -> host.name() + " " + host.address())
-				.collect(Collectors.joining("\n"));
-			return new FormField(PastedHosts.FIELD, PastedHosts.FIELD, "Names and addresses", example,
-					Printable.seen(Objects.requireNonNullElse(this.typed.getFirst(PastedHosts.FIELD), "")),
-					String.join("\n", sentences), true);
-		}
-
-		/**
-		 * A host's fields.
-		 * @param planned whether the plan has this host. Otherwise the row is new, or the
-		 * plan ignores invalid roles
-		 */
-		HostFields host(ClusterPlan plan, int index, boolean table, boolean planned, boolean last) {
-			String prefix = "hosts[" + index + "].";
-			int model = planned ? index : 0;
-			Set<Role> roles = (planned && !table) ? plan.hosts().get(index).roles()
-					: plan.with(Role.KEEPALIVED).isEmpty() ? Set.of() : Set.of(Role.KEEPALIVED);
-			List<FormField> fields = new ArrayList<>(
-					asked(InventoryFields.ofHost(), plan.inventory().hosts().get(model).values(), roles)
-						.map((field) -> planned ? field(prefix, field)
-								: field(prefix + field.id(), field.label(), field.hint(this.inventory, this.settings)))
-						.toList());
-			String assigned = (planned && table) ? plan.hosts()
-				.get(index)
-				.roles()
-				.stream()
-				.filter(Nodes.ASSIGNED::contains)
-				.map(Role::id)
-				.collect(Collectors.joining(", ")) : "";
-			fields.add(2, field(prefix + StatedRoles.FIELD, "Roles", "", assigned, false));
-			return new HostFields((table && last) ? "Another host"
-					: "Host " + (index + 1) + (table ? "" : ": " + runs(plan.hosts().get(index))), fields);
-		}
-
-		FormField field(String prefix, InventoryField<?> field) {
-			String name = prefix + field.id();
-			return field(name, field.label(), field.hint(this.inventory, this.settings),
-					(field.isDerived() || (field == InventoryFields.VIP && this.inventory.isExample())) ? ""
-							: this.values.getOrDefault(name, ""),
-					field.isInLines());
-		}
-
-		FormField field(String name, String label, String hint) {
-			return field(name, label, hint, "", false);
-		}
-
-		private FormField field(String name, String label, String hint, String fallback, boolean lines) {
-			List<InputError> mine = this.errors.stream()
-				.filter((error) -> !this.shown.contains(error))
-				.filter((error) -> error.field().equals(name) || error.field().startsWith(name + "["))
-				.toList();
-			this.shown.addAll(mine);
-			String value = this.typed.getFirst(name);
-			return new FormField(name, name.replaceAll("[\\[\\].]+", "-"), label, hint,
-					(value != null) ? Printable.seen(value) : fallback,
-					String.join("\n",
-							mine.stream()
-								.map((error) -> sentence(error, name.equals("vip") && "".equals(value)))
-								.toList()),
-					lines);
-		}
-
 	}
 
 }

@@ -7,6 +7,7 @@ import java.util.stream.Collectors;
 
 import dev.pghaadvisor.advice.Advisor;
 import dev.pghaadvisor.advice.Recommendation;
+import dev.pghaadvisor.plan.ClusterPlan;
 import dev.pghaadvisor.questionnaire.Derive;
 import dev.pghaadvisor.questionnaire.Prompt;
 import dev.pghaadvisor.questionnaire.Questionnaire;
@@ -17,6 +18,7 @@ import dev.pghaadvisor.report.change.FileChange;
 import dev.pghaadvisor.review.FactsCode;
 import dev.pghaadvisor.review.Fit;
 import dev.pghaadvisor.web.input.GivenAnswers;
+import dev.pghaadvisor.web.input.HostSheet;
 import dev.pghaadvisor.web.input.TypedInventory;
 import jakarta.servlet.http.HttpServletResponse;
 
@@ -25,12 +27,12 @@ import org.springframework.http.HttpStatus;
 import org.springframework.http.MediaType;
 import org.springframework.stereotype.Controller;
 import org.springframework.ui.Model;
-import org.springframework.util.LinkedMultiValueMap;
 import org.springframework.util.MultiValueMap;
 import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.PostMapping;
 import org.springframework.web.bind.annotation.RequestHeader;
 import org.springframework.web.bind.annotation.RequestParam;
+import org.springframework.web.server.ResponseStatusException;
 
 /**
  * Asks the questions and shows the recommendation. The query string contains the answers.
@@ -146,8 +148,7 @@ class WizardController {
 		else if (!(given.canonical() && assumptions.canonical()) && given.replaced().isEmpty()) {
 			return "redirect:" + GivenAnswers.link("/advice", all(given, assumptions));
 		}
-		model.addAttribute("form",
-				InventoryForm.of(soFar.recommendation().plan(), new LinkedMultiValueMap<>(), List.of()));
+		model.addAttribute("form", InventoryForm.empty(soFar.recommendation().plan()));
 		model.addAttribute("examples", true);
 		remember(response);
 		return "advice";
@@ -166,8 +167,20 @@ class WizardController {
 	 * are sent by POST to keep them out of links.
 	 */
 	@PostMapping(path = "/advice", consumes = MediaType.APPLICATION_FORM_URLENCODED_VALUE)
-	String adviceAgain(@RequestParam MultiValueMap<String, String> typed, Model model) {
+	String adviceAgain(@RequestParam MultiValueMap<String, String> typed, Model model, HttpServletResponse response) {
+		remember(response);
 		return this.page.show(GivenAnswers.among(this.advisor.questionnaire(), typed), typed, model);
+	}
+
+	/** Draws the hosts while the user types. */
+	@PostMapping(path = "/hosts/drawing", consumes = MediaType.APPLICATION_FORM_URLENCODED_VALUE)
+	String drawing(@RequestParam MultiValueMap<String, String> typed, Model model) {
+		ClusterPlan plan = consult(GivenAnswers.among(this.advisor.questionnaire(), typed)).plan();
+		if (plan == null) {
+			throw new ResponseStatusException(HttpStatus.BAD_REQUEST);
+		}
+		model.addAttribute("drawing", SheetDrawing.of(HostSheet.read(typed), plan.shape()));
+		return "hosts :: sketch";
 	}
 
 	private SoFar soFar(GivenAnswers given, MultiValueMap<String, String> query, Model model) {

@@ -1,0 +1,73 @@
+package dev.pghaadvisor.web.input;
+
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+
+import dev.pghaadvisor.plan.inventory.InvalidInventoryException;
+import dev.pghaadvisor.plan.inventory.StatedRoles;
+import dev.pghaadvisor.plan.shape.Role;
+import dev.pghaadvisor.yaml.PlainText;
+
+/**
+ * One machine in the form, as it was typed.
+ *
+ * @param values the text fields by their id
+ * @param roles the ticked roles
+ */
+public record HostRow(Map<String, String> values, Set<Role> roles) {
+
+	static final Set<Role> BACKUP = Set.of(Role.PGBACKREST);
+
+	static HostRow empty(Set<Role> roles) {
+		return new HostRow(Map.of(), roles);
+	}
+
+	/** Reads a host's fields. Unknown roles leave every box empty. */
+	static HostRow of(Map<String, String> fields) {
+		try {
+			List<Set<Role>> roles = StatedRoles.of(Map.of("hosts", List.of(fields))).hosts();
+			return new HostRow(fields, roles.isEmpty() ? BACKUP : roles.get(0));
+		}
+		catch (InvalidInventoryException ex) {
+			return new HostRow(fields, Set.of());
+		}
+	}
+
+	public String value(String id) {
+		return this.values.getOrDefault(id, "");
+	}
+
+	boolean has(String id) {
+		return !PlainText.of(value(id)).isEmpty();
+	}
+
+	boolean isBlank() {
+		return !has("name") && !has("address");
+	}
+
+	public boolean isBackup() {
+		return this.roles.equals(BACKUP);
+	}
+
+	HostRow with(Set<Role> others) {
+		return new HostRow(this.values, others);
+	}
+
+	HostRow with(String id, String value) {
+		Map<String, String> all = new HashMap<>(this.values);
+		all.put(id, value);
+		return new HostRow(all, this.roles);
+	}
+
+	/** Fills a field unless the user did. */
+	HostRow orElse(String id, String value) {
+		return has(id) ? this : with(id, value);
+	}
+
+	public List<String> roleIds() {
+		return this.roles.stream().sorted().map(Role::id).toList();
+	}
+
+}

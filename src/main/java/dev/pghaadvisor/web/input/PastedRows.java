@@ -1,0 +1,159 @@
+package dev.pghaadvisor.web.input;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import java.util.function.Function;
+import java.util.function.IntFunction;
+import java.util.regex.Pattern;
+
+import dev.pghaadvisor.plan.ClusterPlan;
+import dev.pghaadvisor.plan.inventory.Built;
+import dev.pghaadvisor.plan.inventory.InventoryFields;
+import dev.pghaadvisor.plan.inventory.StandbyHosts;
+import dev.pghaadvisor.plan.shape.ClientAccess;
+import dev.pghaadvisor.plan.shape.Footprint;
+import dev.pghaadvisor.plan.shape.Role;
+import dev.pghaadvisor.questionnaire.InputError;
+import dev.pghaadvisor.text.Messages;
+import dev.pghaadvisor.web.hosts.PastedHost;
+import dev.pghaadvisor.web.hosts.PastedHosts;
+
+import org.springframework.util.MultiValueMap;
+import org.springframework.util.StringUtils;
+
+/** Spreads pasted hosts over the rows of both sites and the backup host. */
+final class PastedRows {
+
+	private static final Pattern CLOUD_ZONE = Pattern.compile("[a-z]{2}-[a-z]+-[0-9][a-z]|[a-z]+-[a-z]+[0-9]-[a-f]");
+
+	private final PastedHosts pasted;
+
+	private final ClusterPlan usual;
+
+	private final MultiValueMap<String, String> typed;
+
+	private final List<String> notes;
+
+	private final List<InputError> questions = new ArrayList<>();
+
+	/** The typed fields also receive the backup host and the virtual IP. */
+	PastedRows(PastedHosts pasted, ClusterPlan usual, MultiValueMap<String, String> typed) {
+		this.pasted = pasted;
+		this.usual = usual;
+		this.typed = typed;
+		this.notes = new ArrayList<>(pasted.skipped());
+	}
+
+	List<String> notes() {
+		return this.notes.stream().distinct().toList();
+	}
+
+	List<InputError> questions() {
+		return this.questions;
+	}
+
+	/**
+	 * @param byPosition the roles that the advisor gives a number of hosts
+	 */
+	HostSheet into(SiteRows first, SiteRows second, IntFunction<List<Set<Role>>> byPosition) {
+		List<PastedHost> hosts = new ArrayList<>();
+		List<PastedHost> backups = new ArrayList<>();
+		this.pasted.hosts().forEach((host) -> (host.roles().contains(Role.PGBACKREST) ? backups : hosts).add(host));
+		if (backups.isEmpty() && !this.pasted.stated() && this.usual.shape().addOns().backupHost()
+				&& hosts.size() == first.members().size() + second.members().size() + 1
+				&& !StringUtils.hasText(this.typed.getFirst(InventoryFields.BACKUP_HOST_ADDRESS.id()))) {
+			backups.add(hosts.remove(hosts.size() - 1));
+		}
+		List<PastedHost> elsewhere = second.rows().isEmpty() ? List.of() : elsewhere(hosts, first.members().size());
+		hosts.removeIf((host) -> elsewhere.stream().anyMatch((other) -> other == host));
+		List<HostRow> standby = new ArrayList<>(
+				elsewhere.isEmpty() ? second.members() : rows(second, elsewhere, (count) -> (count == 1 || count == 3)
+						? StandbyHosts.byPosition(this.usual.shape(), count) : byPosition.apply(count)));
+		backups(backups, standby);
+		second.rows().stream().filter(HostRow::isBackup).forEach(standby::add);
+		if (!this.pasted.doubt().isEmpty() && elsewhere.isEmpty()) {
+			this.questions
+				.add(new InputError("hosts", this.pasted.doubt(), List.of(Messages.text("hosts.one-cluster"))));
+		}
+		if (this.usual.shape().entry() == ClientAccess.KEEPALIVED) {
+			virtualIp(hosts);
+		}
+		return new HostSheet(this.typed, first.with(rows(first, hosts, byPosition)), second.with(standby));
+	}
+
+	/**
+	 * The second site's hosts have another site name or subnet than the first host, or
+	 * else come last.
+	 */
+	private static List<PastedHost> elsewhere(List<PastedHost> hosts, int inFirst) {
+		List<Function<PastedHost, String>> places = List.of((host) -> host.fields().getOrDefault("site", ""),
+				(host) -> host.fields().getOrDefault("address", "").replaceFirst("[.][^.]*$", ""));
+		for (Function<PastedHost, String> place : places) {
+			if (hosts.stream().map(place).distinct().count() == 2) {
+				return hosts.stream().filter((host) -> !place.apply(host).equals(place.apply(hosts.get(0)))).toList();
+			}
+		}
+		return hosts.stream().skip(inFirst).toList();
+	}
+
+	private List<HostRow> rows(SiteRows site, List<PastedHost> hosts, IntFunction<List<Set<Role>>> byPosition) {
+		List<Set<Role>> roles = roles(site, hosts, byPosition);
+		List<HostRow> rows = new ArrayList<>();
+		for (PastedHost host : hosts) {
+			if (!host.question().isEmpty()) {
+				this.questions.add(new InputError(site.name(rows.size()) + ".address", host.question(),
+						List.of("the one that the hosts use to reach each other")));
+			}
+			rows.add(new HostRow(host.fields(), roles.get(rows.size())));
+		}
+		roles.stream().skip(hosts.size()).map(HostRow::empty).forEach(rows::add);
+		return rows;
+	}
+
+	private List<Set<Role>> roles(SiteRows site, List<PastedHost> hosts, IntFunction<List<Set<Role>>> byPosition) {
+		List<Set<Role>> shown = site.members().stream().map(HostRow::roles).toList();
+		boolean existingEtcd = this.usual.shape().hasExistingEtcd();
+		if (hosts.size() == 1 && (site.isSecond() || shown.size() == 1)) {
+			return Footprint.SIMPLE_1.nodes().roles();
+		}
+		// Too few hosts for a cluster leave the other rows empty.
+		if (!this.pasted.stated()
+				&& (hosts.size() == shown.size() || hosts.size() < Math.min(existingEtcd ? 2 : 3, shown.size()))) {
+			return shown;
+		}
+		return new RoleProposal((this.pasted.stated() || existingEtcd) ? List.of() : byPosition.apply(hosts.size()),
+				this.usual.shape(), existingEtcd, Built.isIn(this.typed))
+			.complete(this.pasted.stated() ? hosts : hosts.stream().map((host) -> host.with(Set.of())).toList(),
+					this.notes);
+	}
+
+	private void backups(List<PastedHost> backups, List<HostRow> standby) {
+		int wanted = !this.usual.shape().addOns().backupHost() ? 0 : standby.isEmpty() ? 1 : 2;
+		for (int index = 0; index < backups.size(); index++) {
+			PastedHost backup = backups.get(index);
+			this.notes.add(((index < wanted) ? "\"%s\" is the backup host."
+					: "\"%s\" is a backup host that these answers don't use.")
+				.formatted(backup.title()));
+			if (index == 0) {
+				InventoryFields.OF_BACKUP_HOST.forEach(
+						(field, ofHost) -> this.typed.set(field.id(), backup.fields().getOrDefault(ofHost.id(), "")));
+			}
+			else if (index < wanted) {
+				standby.add(new HostRow(backup.fields(), HostRow.BACKUP));
+			}
+		}
+	}
+
+	private void virtualIp(List<PastedHost> hosts) {
+		if (!this.pasted.vip().isEmpty() && !StringUtils.hasText(this.typed.getFirst(InventoryFields.VIP.id()))) {
+			this.typed.set(InventoryFields.VIP.id(), this.pasted.vip());
+			this.notes.removeIf((note) -> note.matches("(?i)\"[^\"]*vip\" was skipped.*"));
+			this.notes.add(Messages.text("hosts.pasted-vip"));
+		}
+		if (hosts.stream().anyMatch((host) -> CLOUD_ZONE.matcher(host.fields().getOrDefault("site", "")).matches())) {
+			this.notes.add(0, Messages.text("hosts.cloud-zones"));
+		}
+	}
+
+}

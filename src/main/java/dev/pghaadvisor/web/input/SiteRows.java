@@ -1,0 +1,130 @@
+package dev.pghaadvisor.web.input;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+import dev.pghaadvisor.plan.shape.Role;
+import org.jspecify.annotations.Nullable;
+
+import org.springframework.util.MultiValueMap;
+
+/**
+ * The rows of one site.
+ *
+ * @param prefix the start of their fields' names
+ * @param suggested the {@link #layout()} that the advisor proposed. Rows that still have
+ * it follow the answers
+ */
+public record SiteRows(String prefix, List<HostRow> rows, String suggested) {
+
+	static final String FIRST = "hosts";
+
+	static final String SECOND = "standby";
+
+	static final int MOST = 50;
+
+	static SiteRows read(String prefix, MultiValueMap<String, String> typed) {
+		return new SiteRows(prefix, TypedInventory.rows(prefix, typed).stream().limit(MOST).map(HostRow::of).toList(),
+				Objects.toString(typed.getFirst(prefix + "Suggested"), ""));
+	}
+
+	SiteRows with(List<HostRow> others) {
+		return new SiteRows(this.prefix, others, this.suggested);
+	}
+
+	/** The hosts without a second site's backup host. */
+	public List<HostRow> members() {
+		return this.rows.stream().filter((row) -> !row.isBackup()).toList();
+	}
+
+	String layout() {
+		return members().stream().map((row) -> String.join("+", row.roleIds())).collect(Collectors.joining(" "));
+	}
+
+	boolean isSuggested() {
+		return members().isEmpty() || layout().equals(this.suggested);
+	}
+
+	/**
+	 * Gives the rows these roles, unless the user chose others or filled in more rows.
+	 */
+	SiteRows following(List<Set<Role>> roles) {
+		List<HostRow> old = members();
+		List<HostRow> laid = IntStream.range(0, roles.size())
+			.mapToObj(
+					(index) -> ((index < old.size()) ? old.get(index) : HostRow.empty(Set.of())).with(roles.get(index)))
+			.toList();
+		boolean follows = isSuggested() && old.stream().skip(roles.size()).allMatch(HostRow::isBlank);
+		return new SiteRows(this.prefix, follows ? withMembers(laid).rows : this.rows, with(laid).layout());
+	}
+
+	private SiteRows withMembers(List<HostRow> members) {
+		return with(Stream.concat(members.stream(), this.rows.stream().filter(HostRow::isBackup)).toList());
+	}
+
+	/** Ends the list with one row for a backup host, or with none. */
+	SiteRows withBackupRow(boolean wanted) {
+		return with(
+				Stream
+					.concat(members().stream(),
+							Stream
+								.concat(this.rows.stream().filter(HostRow::isBackup),
+										Stream.of(HostRow.empty(HostRow.BACKUP)))
+								.limit(wanted ? 1 : 0))
+					.toList());
+	}
+
+	/**
+	 * Applies a button, whose value is this prefix to add a row, or a row's name to
+	 * remove it.
+	 */
+	SiteRows edited(@Nullable String button) {
+		List<HostRow> old = members();
+		List<HostRow> left = new ArrayList<>(IntStream.range(0, old.size())
+			.filter((index) -> !name(index).equals(button))
+			.mapToObj(old::get)
+			.toList());
+		if (this.prefix.equals(button) && left.size() < MOST) {
+			left.add(HostRow.empty((left.size() < 3) ? Set.of(Role.POSTGRESQL, Role.ETCD) : Set.of(Role.POSTGRESQL)));
+		}
+		if (left.size() == 1 && old.size() > 1) {
+			left.set(0, left.get(0).with(Set.of(Role.POSTGRESQL, Role.ETCD)));
+		}
+		return withMembers(left);
+	}
+
+	public String name(int index) {
+		return this.prefix + "[" + index + "]";
+	}
+
+	public boolean isSecond() {
+		return this.prefix.equals(SECOND);
+	}
+
+	/** The name that a row gets if its field stays empty. */
+	public String hostName(int index) {
+		String kind = kind(this.rows.get(index));
+		long number = this.rows.stream().limit(index + 1L).map(this::kind).filter(kind::equals).count();
+		return kind + number + (isSecond() ? "-b" : "");
+	}
+
+	/** What the host is for: pg, lb, witness, etcd or backup. */
+	public String kind(HostRow row) {
+		if (row.roles().equals(Set.of(Role.ETCD))) {
+			return (this.rows.stream().filter((other) -> other.roles().equals(row.roles())).count() == 1) ? "witness"
+					: "etcd";
+		}
+		return row.isBackup() ? "backup"
+				: (row.roles().contains(Role.HAPROXY) && !row.roles().contains(Role.POSTGRESQL)) ? "lb" : "pg";
+	}
+
+	public String exampleAddress(int index) {
+		return (isSecond() ? "198.51.100." : "192.0.2.") + (11 + index);
+	}
+
+}

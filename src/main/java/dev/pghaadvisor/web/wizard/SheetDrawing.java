@@ -1,0 +1,50 @@
+package dev.pghaadvisor.web.wizard;
+
+import java.util.ArrayList;
+import java.util.List;
+
+import dev.pghaadvisor.plan.network.Ipv4Address;
+import dev.pghaadvisor.plan.shape.Role;
+import dev.pghaadvisor.plan.shape.Shape;
+import dev.pghaadvisor.report.Drawing;
+import dev.pghaadvisor.report.ReportView;
+import dev.pghaadvisor.request.Printable;
+import dev.pghaadvisor.web.input.HostRow;
+import dev.pghaadvisor.web.input.HostSheet;
+import dev.pghaadvisor.web.input.SiteRows;
+
+/** Draws the hosts as they are typed, even before they make a valid cluster. */
+final class SheetDrawing {
+
+	private SheetDrawing() {
+	}
+
+	static Drawing of(HostSheet sheet, Shape shape) {
+		List<ReportView.Machine> machines = new ArrayList<>();
+		for (SiteRows site : sheet.sites()) {
+			for (int index = 0; index < site.rows().size(); index++) {
+				HostRow row = site.rows().get(index);
+				if (!row.roles().isEmpty() && !(row.isBackup() && row.value("address").isBlank())) {
+					machines.add(machine(row.value("name"), site.hostName(index), row.value("address"), row.roleIds(),
+							site.isSecond() ? ReportView.Machine.STANDBY : ""));
+				}
+			}
+		}
+		if (shape.addOns().backupHost()) {
+			machines.add(machine(sheet.text("backupHostName"), "backup1", sheet.text("backupHostAddress"),
+					List.of(Role.PGBACKREST.id()), ""));
+		}
+		if (shape.addOns().s3()) {
+			machines.add(machine("", "S3", sheet.text("s3Bucket"), List.of(), ""));
+		}
+		String vip = sheet.text("vip").strip().split("/", 2)[0];
+		return Drawing.of(machines, Drawing.entry(shape.entry().id(), Ipv4Address.isOne(vip) ? vip : ""));
+	}
+
+	private static ReportView.Machine machine(String name, String otherwise, String address, List<String> roles,
+			String site) {
+		return new ReportView.Machine(name.isBlank() ? otherwise : Printable.of(name), Printable.of(address), roles,
+				site);
+	}
+
+}

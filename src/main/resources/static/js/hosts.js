@@ -96,6 +96,15 @@
         draw();
       }
     }
+    // A selection is an answer, so it only returns on the page where it was made.
+    const selections = new URLSearchParams((examples && history.state?.selections) || '');
+    form.querySelectorAll('select').forEach((select) => { select.value = selections.get(select.name) ?? select.value; });
+    form.addEventListener('change', ({ target }) => {
+      if (target.matches('select')) {
+        selections.set(target.name, target.value);
+        history.replaceState({ selections: selections.toString() }, '');
+      }
+    });
     if (kept.has('hostsSuggested') && layout(kept) !== layout(data())) {
       update((body) => {
         [...body.keys()].filter((name) => ROW.test(name)).forEach((name) => body.delete(name));

@@ -43,7 +43,8 @@ public record Alternatives(List<ReportView.Notice> notices, List<Setup> setups) 
 	 * These say how to live without automatic failover and how to get it, so they come
 	 * first.
 	 */
-	private static final Set<String> MANUAL = Set.of("one-server-has-no-failover", "two-servers-promote-manually");
+	private static final Set<String> MANUAL = Set.of("third-machine-can-be-a-witness", "one-server-has-no-failover",
+			"two-servers-promote-manually");
 
 	public Alternatives {
 		notices = List.copyOf(notices);

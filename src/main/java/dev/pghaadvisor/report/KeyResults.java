@@ -60,7 +60,15 @@ final class KeyResults {
 		if (plan != null && plan.shape().single() && OtherSite.isWanted(plan) && OtherSite.of(plan).isEmpty()) {
 			return "You have one server, so no other host can take over.";
 		}
-		return (given + " " + strongest(advice, advice.design()).map(Finding::because).orElse("")).strip();
+		String witness = recommendation.warnings()
+			.stream()
+			.filter((one) -> one.rule().equals("third-machine-can-be-a-witness"))
+			.map(Finding::message)
+			.findFirst()
+			.orElse("");
+		return ((given.isEmpty() ? witness : given) + " "
+				+ strongest(advice, advice.design()).map(Finding::because).orElse(""))
+			.strip();
 	}
 
 	/**

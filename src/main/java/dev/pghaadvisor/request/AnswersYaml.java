@@ -1,7 +1,9 @@
 package dev.pghaadvisor.request;
 
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
+import java.util.stream.Collectors;
 
 import dev.pghaadvisor.plan.inventory.InventoryFields;
 import dev.pghaadvisor.yaml.FileText;
@@ -107,7 +109,9 @@ public final class AnswersYaml {
 	/** People write a standby host like their other hosts. */
 	private static String line(Map<String, Object> host) {
 		StringBuilder line = new StringBuilder(host.getOrDefault("name", "") + " " + host.getOrDefault("address", ""));
-		host.forEach((key, value) -> line.append(key.matches("name|address|roles") ? "" : " " + key + "=" + value));
+		host.forEach((key, value) -> line
+			.append(key.matches("name|address") ? "" : " " + key + "=" + ((value instanceof List<?> roles)
+					? roles.stream().map(String::valueOf).collect(Collectors.joining("+")) : value)));
 		return line.toString().isBlank() ? "?" : line.toString();
 	}
 

@@ -2,7 +2,7 @@
  * Asks the questions and shows the recommendation, both in a live panel and on its own
  * page.
  */
-@ApplicationModule(allowedDependencies = { "review", "questionnaire", "rules", "plan", "request", "forecast", "advice",
+@ApplicationModule(allowedDependencies = { "text", "review", "questionnaire", "rules", "plan", "request", "forecast", "advice",
 		"report", "web.hosts", "web.input", "web.files" })
 @NullMarked
 package dev.pghaadvisor.web.wizard;

@@ -1,5 +1,6 @@
-@import dev.pghaadvisor.report.ReportView
-@param ReportView view
+@import dev.pghaadvisor.report.InYaml
+@param InYaml yaml
+!{var view = yaml.view();}
 !{var brief = view.brief();}
 ${view.headline()}
 
@@ -30,13 +31,16 @@ ${"\n" + String.join("\n", brief.drawing().lines()).indent(4).replace("    \n", 
 @endfor
 @endif
 @for(var notice : view.blockers())
-- ${notice.message()} ${notice.change()}
+- ${yaml.advice(notice)}
 @endfor
+@if(view.design() == null && !view.changes().isEmpty())
+- The smallest change that gets a design: ${InYaml.pairs(yaml.differing(view.changes().get(0).answers()))}
+@endif
 @if(!brief.allRisks().isEmpty())
 
 Risks, worst first:
 
 @for(var notice : brief.allRisks())
-- ${notice.missed() ? "Missed: " : ""}${(notice.message() + " " + notice.change()).strip()}
+- ${notice.missed() ? "Missed: " : ""}${yaml.advice(notice)}
 @endfor
 @endif

@@ -45,6 +45,8 @@
 @template.bundle.unmet(cluster = cluster)
 ## Install
 
+If the cluster already runs, [change it](OPERATIONS.md#change-settings) instead.
+
 @for(var warning : Packages.warnings(cluster.platform()))**${warning.message()}** @endforYou need ${cluster.platform().title()} on every host, and `openssl` and `ansible-core` ${cluster.platform().oldestAnsible(cluster.tls())} or later on your machine. Check the [requirements](INSTALL.md#before-you-start) first, because you can't change the locale later.
 
 Run the commands from this folder. ${cluster.hosts().stream().allMatch((host) -> cluster.ssh().user(host.name()) != null) ? "The playbooks log in as the SSH users in `inventory.yml`. Add `-K` if sudo needs a password." : "The playbooks log in over SSH, so add `-u root`, or `-u USER -b -K` for sudo."} All times are estimates.

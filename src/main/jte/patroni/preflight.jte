@@ -76,7 +76,20 @@ if [ -e "$used/PG_VERSION" ] && locales=$(cd / && runuser -u postgres -- psql -X
 		complain "no database here has the locale ${assumed.locale().name()}, and a running cluster can't change its locale: remove it from answers.yaml, or build a new cluster"
 fi
 
+@elseif(host.view().plan().advice().settings().value(dev.pghaadvisor.plan.settings.ImportMethod.CHOICE) == dev.pghaadvisor.plan.settings.ImportMethod.NONE)
+# Only files with a chosen locale have this line. Without the field, later hosts could lack that locale.
+if [ -e "$used/PG_VERSION" ] && grep -qsx '  - lc-messages: C.UTF-8' /etc/patroni/config.yml; then
+	complain "a running cluster can't change its locale: put locale back into answers.yaml"
+fi
+
 @endif
+# Only the first start creates the application's database and user. Other names would lock the application out.
+if [ -e "$used/PG_VERSION" ] && grep -qs '^application_user = ' /etc/pg-ha/host.toml; then
+	for line in 'database = ${host.view().toml(host.view().database())}' 'application_user = ${host.view().toml(host.view().applicationUser())}'; do
+		grep -qxF "$line" /etc/pg-ha/host.toml || complain "a running cluster can't change to $line: keep the old name, and add others with databaseRoles"
+	done
+fi
+
 # With strict memory accounting, a new thread in Patroni's API can hang forever. All health checks then fail, but the
 # leader keeps its lock.
 # Patroni 4.0.8 and later start their threads early (patroni/patroni#3474). If the cluster is already running with

@@ -119,4 +119,15 @@ public record Recommendation(Advice advice, List<Counterfactual> counterfactuals
 				this.advice.blockers().stream().map((blocker) -> blocker.message() + " " + blocker.change()).toList());
 	}
 
+	/**
+	 * The smallest change of answers that a design fits, or empty if one already does.
+	 */
+	public Map<String, String> unblocking() {
+		return this.counterfactuals.stream()
+			.filter((one) -> this.plan == null && one.design() != null)
+			.map(Counterfactual::change)
+			.findFirst()
+			.orElse(Map.of());
+	}
+
 }

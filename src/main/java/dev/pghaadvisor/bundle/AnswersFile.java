@@ -8,12 +8,15 @@ import org.yaml.snakeyaml.DumperOptions;
 import org.yaml.snakeyaml.Yaml;
 
 /** Generates answers.yaml, which records the input so that the wizard can reload it. */
-final class AnswersFile {
+public final class AnswersFile {
+
+	/** The copy that stays as it is while people edit answers.yaml. */
+	public static final String PRISTINE = "generated-from.yaml";
 
 	private AnswersFile() {
 	}
 
-	static String yaml(ClusterPlan plan) {
+	public static String yaml(ClusterPlan plan) {
 		Map<String, Object> answers = new LinkedHashMap<>();
 		plan.advice().answers().all().forEach((answer) -> answers.put(answer.question().id(), answer.option().id()));
 		answers.putAll(plan.advice().answers().settled());

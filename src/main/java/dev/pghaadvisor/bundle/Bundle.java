@@ -26,7 +26,7 @@ public final class Bundle {
 
 	private final SortedMap<String, BundleFile> files;
 
-	Bundle(String name, Collection<BundleFile> files) {
+	public Bundle(String name, Collection<BundleFile> files) {
 		this.name = name;
 		TreeMap<String, BundleFile> sorted = new TreeMap<>();
 		for (BundleFile file : files) {

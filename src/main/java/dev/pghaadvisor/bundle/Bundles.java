@@ -31,6 +31,9 @@ public final class Bundles {
 	 */
 	public static Bundle of(ClusterPlan plan, List<Component> components, Map<String, byte[]> documents) {
 		List<BundleFile> more = new ArrayList<>(List.of(BundleFile.plain("answers.yaml", AnswersFile.yaml(plan))));
+		more.add(BundleFile.plain(AnswersFile.PRISTINE,
+				"# The advisor compares your edits of answers.yaml with this copy. Leave it as it is.\n"
+						+ AnswersFile.yaml(plan)));
 		documents.forEach((name, bytes) -> more.add(document(name, bytes)));
 		OtherSite.of(plan)
 			.ifPresent((other) -> folder(Cluster.of(other.plan(), components), List.of()).forEach((file) -> more

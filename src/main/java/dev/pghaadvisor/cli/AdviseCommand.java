@@ -1,20 +1,22 @@
 package dev.pghaadvisor.cli;
 
+import java.nio.file.Path;
 import java.util.Objects;
 
+import dev.pghaadvisor.advice.Advisor;
+import dev.pghaadvisor.report.ReportWriter;
+import dev.pghaadvisor.request.AdviceDocument;
+import dev.pghaadvisor.request.Advised;
+import dev.pghaadvisor.request.AnswersYaml;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 import tools.jackson.databind.json.JsonMapper;
-
-import dev.pghaadvisor.advice.Advisor;
-import dev.pghaadvisor.report.ReportWriter;
-import dev.pghaadvisor.request.AdviceDocument;
-import dev.pghaadvisor.request.Advised;
 
 /** Prints the recommendation. */
 @Command(name = "advise", description = "Prints the recommendation for an answers.yaml.")
@@ -23,8 +25,11 @@ final class AdviseCommand implements Runnable {
 	@Spec
 	private @Nullable CommandSpec spec;
 
+	@Parameters(paramLabel = "FILE", description = "An answers.yaml, as in every bundle, or - for standard input.")
+	private Path file = Path.of(AnswersYaml.NAME);
+
 	@Mixin
-	private Input input = new Input();
+	private RulesOption rules = new RulesOption();
 
 	@Option(names = "--format", paramLabel = "text|json",
 			description = "Text by default. JSON is the same as the API's.")
@@ -33,8 +38,8 @@ final class AdviseCommand implements Runnable {
 	@Override
 	public void run() {
 		CommandLine command = Objects.requireNonNull(this.spec).commandLine();
-		Advisor advisor = this.input.advisor();
-		Advised advised = this.input.advise(advisor);
+		Advisor advisor = this.rules.advisor();
+		Advised advised = new Input(this.file).advise(advisor);
 		if (this.format == Format.JSON) {
 			command.getOut()
 				.println(JsonMapper.shared()

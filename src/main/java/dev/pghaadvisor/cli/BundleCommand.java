@@ -1,20 +1,26 @@
 package dev.pghaadvisor.cli;
 
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Objects;
 
 import dev.pghaadvisor.advice.Advisor;
-import dev.pghaadvisor.advice.Recommendation;
 import dev.pghaadvisor.bundle.Bundle;
+import dev.pghaadvisor.plan.ClusterPlan;
+import dev.pghaadvisor.report.ClusterChange;
 import dev.pghaadvisor.report.ReportWriter;
+import dev.pghaadvisor.report.change.Changes;
 import dev.pghaadvisor.request.Advised;
+import dev.pghaadvisor.request.AnswersYaml;
+import dev.pghaadvisor.request.Printable;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 
 /** Writes the bundle. */
@@ -24,8 +30,19 @@ final class BundleCommand implements Runnable {
 	@Spec
 	private @Nullable CommandSpec spec;
 
+	@Parameters(paramLabel = "FILE", arity = "0..1", description = { "An answers.yaml, or - for standard input.",
+			"Without it, updates the current folder from its own answers.yaml." })
+	private @Nullable Path file;
+
 	@Mixin
-	private Input input = new Input();
+	private RulesOption rules = new RulesOption();
+
+	@Option(names = "--dry-run", description = "Prints what would change, and writes nothing.")
+	private boolean dryRun;
+
+	@Option(names = "--not-installed",
+			description = "The folder has secrets/, but its cluster was never installed, so anything can change.")
+	private boolean notInstalled;
 
 	@Option(names = { "-o", "--output" }, paramLabel = "ZIP|FOLDER",
 			description = { "A name that ends in .zip, or a folder. The default is CLUSTER-DESIGN.zip.",
@@ -34,28 +51,68 @@ final class BundleCommand implements Runnable {
 
 	@Override
 	public void run() {
-		CommandLine command = Objects.requireNonNull(this.spec).commandLine();
-		Advisor advisor = this.input.advisor();
-		Advised advised = this.input.advise(advisor);
-		Recommendation recommendation = advised.recommendation();
-		if (!recommendation.hasBundle()) {
-			throw Refusal.notWritten("No design fits these answers. " + recommendation.blockedBecause());
-		}
-		Bundle bundle = new ReportWriter(advisor).bundle(recommendation);
-		Path target = (this.output != null) ? this.output : Path.of(bundle.name() + ".zip");
+		Path place = (this.output == null && this.file == null) ? Path.of(".") : this.output;
 		try {
-			BundleOutput.write(bundle, target);
+			write(new Input((this.file != null) ? this.file : Objects.requireNonNull(place).resolve(AnswersYaml.NAME)),
+					place);
 		}
 		catch (IOException ex) {
-			throw Refusal.notWritten("Can't write " + target + ": " + Refusal.cause(ex));
+			throw Refusal.notWritten("Can't write " + Objects.toString(place, "the zip") + ": " + Refusal.cause(ex));
 		}
-		advised.notices().forEach(command.getErr()::println);
-		recommendation.requirements()
+	}
+
+	private void write(Input input, @Nullable Path place) throws IOException {
+		CommandLine command = Objects.requireNonNull(this.spec).commandLine();
+		Advisor advisor = this.rules.advisor();
+		RunningFolder folder = (place != null && !this.notInstalled) ? RunningFolder.read(place, advisor) : null;
+		Advised advised = input.advise(advisor, (folder != null) ? folder.installed().plan() : null);
+		ClusterPlan plan = Input.plan(advised);
+		ClusterChange change = (folder != null) ? Changes.between(folder.installed(), plan, true) : null;
+		if (change != null && !change.refusals().isEmpty()) {
+			throw Refusal.notWritten(change.text().strip()
+					+ "\n\nNothing was written, because %s has the secrets of the cluster %s. If that was never installed, add --not-installed."
+						.formatted(place, Objects.requireNonNull(folder).installed().plan().inventory().cluster()));
+		}
+		Bundle bundle = new ReportWriter(advisor).bundle(advised.recommendation());
+		Path target = (place != null) ? place : Path.of(bundle.name() + ".zip");
+		Path own = target.resolve(AnswersYaml.NAME);
+		boolean inPlace = Files.isRegularFile(own) && Files.exists(input.file()) && Files.isSameFile(own, input.file());
+		BundleOutput files = new BundleOutput(inPlace ? OwnAnswers.keptIn(bundle, own, plan, folder != null) : bundle,
+				target, inPlace);
+		files.check(!this.notInstalled);
+		if (!this.dryRun) {
+			if (folder != null) {
+				folder.remember();
+			}
+			else if (this.notInstalled) {
+				RunningFolder.forget(target);
+			}
+			files.write();
+		}
+		warn(advised, change != null, command);
+		if (change != null) {
+			command.getOut().println(Printable.seen(change.text().strip()) + "\n");
+		}
+		command.getOut()
+			.printf(this.dryRun ? "Would write %d files to %s. Nothing was written.%n"
+					: (change != null) ? "Wrote %d files to %s. The cluster hasn't changed yet.%n"
+							: "Wrote %d files to %s. Start with README.md.%n",
+					bundle.files().size(), target.toString().equals(".") ? "this folder" : target);
+	}
+
+	private static void warn(Advised advised, boolean previewed, CommandLine command) {
+		// The preview names the playbook.
+		advised.notices()
+			.stream()
+			.filter((notice) -> !(previewed && notice.contains("Run reshape.yml instead")))
+			.forEach(command.getErr()::println);
+		advised.recommendation()
+			.requirements()
 			.stream()
 			.filter((one) -> !one.met())
 			.forEach((one) -> command.getErr()
 				.printf("%s is %s: %s%n", one.question(), one.missed() ? "missed" : "not covered", one.reason()));
-		command.getOut().printf("Wrote %d files to %s. Start with README.md.%n", bundle.files().size(), target);
+
 	}
 
 }

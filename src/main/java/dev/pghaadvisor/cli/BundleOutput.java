@@ -19,6 +19,7 @@ import dev.pghaadvisor.bundle.Bundle;
 import dev.pghaadvisor.bundle.BundleFile;
 import dev.pghaadvisor.bundle.GitIgnore;
 import dev.pghaadvisor.bundle.Sha256;
+import dev.pghaadvisor.request.AnswersYaml;
 
 /**
  * Writes a bundle to disk. In a folder, only files that still match the folder's
@@ -44,23 +45,37 @@ final class BundleOutput {
 	/** The checksum of each file of the bundle that is in the folder now. */
 	private final Map<String, String> shipped = new HashMap<>();
 
-	private BundleOutput(Bundle bundle, Path folder) throws IOException {
+	/**
+	 * Whether the folder's own answers.yaml is the input, so that its edits are wanted.
+	 */
+	private final boolean inPlace;
+
+	BundleOutput(Bundle bundle, Path folder, boolean inPlace) throws IOException {
+		this.inPlace = inPlace;
 		this.bundle = bundle;
 		this.folder = folder;
 		SUM.matcher(text(SUMS)).results().forEach((line) -> this.shipped.put(line.group(2), line.group(1)));
 	}
 
-	static void write(Bundle bundle, Path target) throws IOException {
-		if (target.toString().toLowerCase(Locale.ROOT).endsWith(".zip") && !Files.isDirectory(target)) {
-			replace(target, bundle.zip(), false);
+	private boolean isZip() {
+		return this.folder.toString().toLowerCase(Locale.ROOT).endsWith(".zip") && !Files.isDirectory(this.folder);
+	}
+
+	/** Refuses to lose anything in the folder. */
+	void check(boolean installed) throws IOException {
+		if (installed) {
+			refuseAnotherCluster();
+		}
+		refuseEdits();
+	}
+
+	void write() throws IOException {
+		if (isZip()) {
+			replace(this.folder, this.bundle.zip(), false);
 			return;
 		}
-		Files.createDirectories(target);
-		BundleOutput output = new BundleOutput(bundle, target);
-		output.refuseAnotherCluster();
-		output.refuseEdits();
-		output.keepLayout();
-		output.update();
+		Files.createDirectories(this.folder);
+		update();
 	}
 
 	/**
@@ -84,7 +99,8 @@ final class BundleOutput {
 	private void refuseEdits() throws IOException {
 		List<String> edited = new ArrayList<>();
 		for (BundleFile file : this.bundle.files().values()) {
-			boolean replaceable = file.path().equals(SUMS) ? !this.shipped.isEmpty() : isAsShipped(file.path());
+			boolean replaceable = file.path().equals(SUMS) ? !this.shipped.isEmpty()
+					: isAsShipped(file.path()) || this.inPlace && file.path().equals(AnswersYaml.NAME);
 			if (Files.exists(this.folder.resolve(file.path()), LinkOption.NOFOLLOW_LINKS) && !replaceable
 					&& !isCurrent(file) && !GitIgnore.isAt(file.path())) {
 				edited.add(this.folder.resolve(file.path()).toString());
@@ -94,20 +110,7 @@ final class BundleOutput {
 			throw Refusal.notWritten("Nothing was written, because these files were edited or aren't from a bundle:\n  "
 					+ String.join("\n  ", edited)
 					+ "\nMove them elsewhere and run this command again. Then repeat your edits after prepare.sh. "
-					+ "Keep your own answers.yaml outside the output folder.");
-		}
-	}
-
-	/**
-	 * Does what {@code prepare.sh --from} would, so that the playbooks notice other hosts
-	 * or roles.
-	 */
-	private void keepLayout() throws IOException {
-		if (Files.exists(this.folder.resolve("secrets")) && !Files.exists(this.folder.resolve("former/topology.json"))
-				&& !text("topology.json").isEmpty()) {
-			for (String name : List.of("inventory.yml", "topology.json")) {
-				replace(this.folder.resolve("former/" + name), text(name).getBytes(StandardCharsets.UTF_8), false);
-			}
+					+ "To apply the folder's own answers.yaml, run bundle there without a file.");
 		}
 	}
 
@@ -155,7 +158,7 @@ final class BundleOutput {
 	}
 
 	/** A half-written file would look like an edit to the next run. */
-	private static void replace(Path path, byte[] bytes, boolean runnable) throws IOException {
+	static void replace(Path path, byte[] bytes, boolean runnable) throws IOException {
 		Path partial = path.toAbsolutePath().resolveSibling("." + path.getFileName() + ".partial");
 		Files.createDirectories(partial.resolveSibling("."));
 		try {

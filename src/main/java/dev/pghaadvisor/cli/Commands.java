@@ -3,20 +3,22 @@ package dev.pghaadvisor.cli;
 import java.io.PrintWriter;
 import java.util.List;
 
+import dev.pghaadvisor.report.GeneratorVersion;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.ScopeType;
 
-import dev.pghaadvisor.report.GeneratorVersion;
-
 /** The command line. */
 @Command(name = "java -jar pg-ha-advisor.jar", mixinStandardHelpOptions = true, scope = ScopeType.INHERIT,
 		versionProvider = Commands.Version.class,
-		subcommands = { AdviseCommand.class, BundleCommand.class, ReviewCommand.class },
+		subcommands = { InitCommand.class, AdviseCommand.class, BundleCommand.class, DiffCommand.class,
+				ReviewCommand.class },
 		description = { "Recommends a high-availability design for PostgreSQL, and generates its files.",
 				"Without a command, starts the web application. It takes options such as --server.port=9000." },
-		exitCodeListHeading = "%nExit codes:%n", exitCodeList = { "0:Success",
-				"1:The files weren't written, or the review has findings", "2:The input or the command is invalid" })
+		exitCodeListHeading = "%nExit codes:%n",
+		exitCodeList = { "0:Success",
+				"1:The files weren't written, the change is impossible, or the review has findings",
+				"2:The input or the command is invalid" })
 public final class Commands {
 
 	private static final List<String> OWN_OPTIONS = List.of("-h", "--help", "-V", "--version");

@@ -7,43 +7,42 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Collectors;
 
-import org.jspecify.annotations.Nullable;
-import picocli.CommandLine.Option;
-import picocli.CommandLine.Parameters;
-
 import dev.pghaadvisor.advice.Advisor;
-import dev.pghaadvisor.forecast.evidence.Measurements;
+import dev.pghaadvisor.advice.Recommendation;
+import dev.pghaadvisor.plan.ClusterPlan;
 import dev.pghaadvisor.plan.inventory.InvalidInventoryException;
 import dev.pghaadvisor.questionnaire.InputError;
 import dev.pghaadvisor.questionnaire.InvalidAnswersException;
+import dev.pghaadvisor.report.InYaml;
 import dev.pghaadvisor.request.Advised;
 import dev.pghaadvisor.request.AnswersYaml;
 import dev.pghaadvisor.request.ClusterRequest;
-import dev.pghaadvisor.request.Printable;
-import dev.pghaadvisor.rules.RuleFileException;
+import dev.pghaadvisor.request.Continuation;
+import org.jspecify.annotations.Nullable;
 
-/** The arguments that every command has: the answers, and the rules to apply. */
-final class Input {
-
-	@Parameters(paramLabel = "FILE", description = "An answers.yaml, as in every bundle, or - for standard input.")
-	private Path file = Path.of(AnswersYaml.NAME);
-
-	@Option(names = "--rules", paramLabel = "FOLDER", description = "Your own rules instead of the built-in ones.")
-	private @Nullable Path rules;
-
-	Advisor advisor() {
-		try {
-			return Advisor.withRules(this.rules, Measurements.bundled());
-		}
-		catch (RuleFileException ex) {
-			throw Refusal.badInput(String.join("\n", ex.problems()));
-		}
-	}
+/** An answers.yaml that a command reads. The name - stands for standard input. */
+record Input(Path file) {
 
 	Advised advise(Advisor advisor) {
+		return advise(advisor, null);
+	}
+
+	static ClusterPlan plan(Advised advised) {
+		Recommendation result = advised.recommendation();
+		if (result.plan() == null) {
+			throw Refusal
+				.notWritten("No design fits these answers. " + result.blockedBecause() + (result.unblocking().isEmpty()
+						? "" : "\nThe smallest change that gets a design: " + InYaml.pairs(result.unblocking())));
+		}
+		return result.plan();
+	}
+
+	/** Reads the file as a change if a cluster is running. */
+	Advised advise(Advisor advisor, @Nullable ClusterPlan running) {
 		AnswersYaml answers = read();
 		try {
-			return Advised.of(advisor, answers.request());
+			return Advised.of(advisor, (running != null)
+					? Continuation.of(answers.request(), advisor.ruleBook(), running) : answers.request());
 		}
 		catch (InvalidAnswersException ex) {
 			throw invalid(answers, "answers.", ex.errors());
@@ -73,11 +72,8 @@ final class Input {
 	}
 
 	private static Refusal invalid(AnswersYaml answers, String part, List<InputError> errors) {
-		return Refusal.badInput(errors.stream()
-			.map((error) -> answers.place(part + error.field()) + part + Printable.of(error.field()) + ": "
-					+ error.message()
-					+ (error.valid().isEmpty() ? "" : ". Enter " + String.join(" or ", error.valid()) + "."))
-			.collect(Collectors.joining("\n")));
+		return Refusal
+			.badInput(errors.stream().map((error) -> answers.describe(part, error)).collect(Collectors.joining("\n")));
 	}
 
 }

@@ -22,12 +22,15 @@ public final class Markdown {
 	private Markdown() {
 	}
 
-	static String render(String template, Object value) {
+	static String verbatim(String template, Object value) {
 		StringOutput output = new StringOutput();
 		ENGINE.render(template + ".jte", value, output);
+		return output.toString();
+	}
+
+	static String render(String template, Object value) {
 		// Templates drop or add blank lines around control structures.
-		return output.toString()
-			.replaceAll("(?m)^( {0,2}[-|].*)\\n(?=[^-| \\n])", "$1\n\n")
+		return verbatim(template, value).replaceAll("(?m)^( {0,2}[-|].*)\\n(?=[^-| \\n])", "$1\n\n")
 			.replaceAll("(?<!\\n)\\n(?=#)|\\n{3,}", "\n\n");
 	}
 

@@ -57,6 +57,8 @@ import org.jspecify.annotations.Nullable;
  * @param comparison both designs on the same rows (since schema 8)
  * @param facts values that the pages need apart from their sentences (since schema 9)
  * @param decision the requirements' verdicts and what to order (since schema 10)
+ * @param clusterChange what the files do to a running cluster, or null for a new one
+ * (since schema 11)
  */
 public record ReportView(int schema, @Nullable String design, String headline, String summary, String why,
 		String margin, String advised, List<Tile> tiles, String cluster, CoverPage sheet, List<GivenAnswer> answers,
@@ -64,10 +66,10 @@ public record ReportView(int schema, @Nullable String design, String headline, S
 		List<Notice> blockers, List<Side> sides, List<Size> sizes, String rebuild, List<Machine> machines,
 		List<Port> ports, List<Chosen> settings, @Nullable Budget availability, List<String> steps,
 		List<String> missing, String topology, String rulesVersion, String generatorVersion, Alternatives alternatives,
-		List<Contrast> comparison, Facts facts, Decision decision) {
+		List<Contrast> comparison, Facts facts, Decision decision, @Nullable ClusterChange clusterChange) {
 
 	/** The current schema version. */
-	static final int SCHEMA = 10;
+	static final int SCHEMA = 11;
 
 	/** The option for "I don't know". */
 	private static final String UNKNOWN = "unknown";
@@ -168,6 +170,11 @@ public record ReportView(int schema, @Nullable String design, String headline, S
 	 */
 	public Message said(Message sentence) {
 		return (this.schema < 9) ? Message.plain(sentence.english()) : sentence;
+	}
+
+	/** The headline, with its key if it has one. */
+	public Message title() {
+		return (this.clusterChange != null) ? this.clusterChange.headline() : Message.plain(this.headline);
 	}
 
 	public Brief brief() {

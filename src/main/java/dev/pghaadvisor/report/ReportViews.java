@@ -57,21 +57,24 @@ final class ReportViews {
 	 * user's.
 	 */
 	static ReportView of(Recommendation recommendation, @Nullable Assumptions assumptions) {
-		return of(recommendation, assumptions, CoverPage.EMPTY);
+		return of(recommendation, assumptions, CoverPage.EMPTY, null);
 	}
 
-	static ReportView of(Recommendation recommendation, @Nullable Assumptions assumptions, CoverPage cover) {
+	static ReportView of(Recommendation recommendation, @Nullable Assumptions assumptions, CoverPage cover,
+			@Nullable ClusterChange change) {
 		Advice advice = recommendation.advice();
 		Questionnaire questionnaire = advice.answers().questionnaire();
 		ClusterPlan plan = recommendation.plan();
 		Design design = advice.design();
 		Optional<Finding> instead = Alternatives.verdict(advice)
-			.filter((one) -> plan == null || plan.inventory().isExample());
-		ReportView.Facts facts = facts(plan, Steps.of(recommendation), instead.isPresent());
+			.filter((one) -> change == null && (plan == null || plan.inventory().isExample()));
+		ReportView.Facts facts = facts(plan, (change != null) ? change.steps() : Steps.of(recommendation),
+				instead.isPresent());
 		Decision decision = Decision.of(recommendation, assumptions);
 		return new ReportView(ReportView.SCHEMA, (design != null) ? design.id() : null,
 				instead.map((one) -> one.message().replaceFirst("[.]$", ""))
-					.orElse(Wording.headline(plan, recommendation.keepsRunning())),
+					.orElse((change != null) ? change.headline().english()
+							: Wording.headline(plan, recommendation.keepsRunning())),
 				instead.filter((one) -> plan == null).map(Finding::because).orElse(Wording.summary(plan)),
 				instead.filter((one) -> plan != null).map(Finding::because).orElse(KeyResults.why(recommendation)),
 				KeyResults.margin(advice), KeyResults.advised(recommendation),
@@ -85,7 +88,7 @@ final class ReportViews {
 				settings(plan, advice), budget(plan, assumptions),
 				facts.steps().stream().map(Message::english).toList(), recommendation.missing(),
 				(plan != null) ? Topology.svg(plan) : "", advice.rulesVersion(), GeneratorVersion.current(),
-				Alternatives.of(recommendation), Contrasts.of(recommendation), facts, decision);
+				Alternatives.of(recommendation), Contrasts.of(recommendation), facts, decision, change);
 	}
 
 	private static ReportView.Facts facts(@Nullable ClusterPlan plan, List<Message> steps, boolean suggested) {

@@ -1,5 +1,6 @@
 package dev.pghaadvisor.report;
 
+import java.nio.charset.StandardCharsets;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.concurrent.Semaphore;
@@ -47,12 +48,19 @@ public final class ReportWriter {
 
 	/** Builds the report with a cover page. */
 	public ReportView view(Recommendation recommendation, CoverPage cover) {
-		return ReportViews.of(recommendation, null, cover);
+		return view(recommendation, cover, null);
+	}
+
+	/**
+	 * Builds the report, which describes a change to a running cluster if there is one.
+	 */
+	public ReportView view(Recommendation recommendation, CoverPage cover, @Nullable ClusterChange change) {
+		return ReportViews.of(recommendation, null, cover, change);
 	}
 
 	/** Renders the verdict, the key results and the risks as plain text. */
 	public String text(Recommendation recommendation) {
-		return Markdown.render("terminal", view(recommendation));
+		return Markdown.render("terminal", new InYaml(view(recommendation), this.advisor.questionnaire()));
 	}
 
 	/** Renders the report as one self-contained page. */
@@ -66,13 +74,20 @@ public final class ReportWriter {
 	 * @throws IllegalStateException if {@link Recommendation#hasBundle()} is false
 	 */
 	public Bundle bundle(Recommendation recommendation) {
+		return bundle(recommendation, null);
+	}
+
+	/**
+	 * Generates the bundle, with a report and CHANGE.txt for the change if there is one.
+	 */
+	public Bundle bundle(Recommendation recommendation, @Nullable ClusterChange change) {
 		ClusterPlan plan = recommendation.plan();
 		if (plan == null) {
 			throw new IllegalStateException(String.join(" ", recommendation.missing()));
 		}
 		this.turns.acquireUninterruptibly();
 		try {
-			return Components.bundle(plan, documents(recommendation));
+			return Components.bundle(plan, documents(view(recommendation, CoverPage.EMPTY, change)));
 		}
 		finally {
 			this.turns.release();
@@ -84,11 +99,17 @@ public final class ReportWriter {
 	 * is no bundle.
 	 */
 	public Map<String, byte[]> documents(Recommendation recommendation) {
-		ReportView view = view(recommendation);
+		return documents(view(recommendation));
+	}
+
+	private Map<String, byte[]> documents(ReportView view) {
 		Map<String, byte[]> pages = new LinkedHashMap<>();
 		pages.put("report.html", this.documents.html(view));
 		pages.put("report.md", this.documents.markdown(view));
 		pages.put("adr.md", this.documents.decision(view));
+		if (view.clusterChange() != null) {
+			pages.put("CHANGE.txt", view.clusterChange().text().getBytes(StandardCharsets.UTF_8));
+		}
 		return pages;
 	}
 

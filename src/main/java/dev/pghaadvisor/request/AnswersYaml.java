@@ -6,6 +6,7 @@ import java.util.Map;
 import java.util.stream.Collectors;
 
 import dev.pghaadvisor.plan.inventory.InventoryFields;
+import dev.pghaadvisor.questionnaire.InputError;
 import dev.pghaadvisor.yaml.FileText;
 import dev.pghaadvisor.yaml.YamlReader;
 import tools.jackson.databind.JsonNode;
@@ -15,6 +16,8 @@ public final class AnswersYaml {
 
 	/** The file's name in a bundle. */
 	public static final String NAME = "answers.yaml";
+
+	private static final int MOST_OPTIONS = 12;
 
 	private final YamlReader yaml = new YamlReader();
 
@@ -130,6 +133,16 @@ public final class AnswersYaml {
 			this.yaml.problem(node, "A single value is required here");
 		}
 		return node.asString("");
+	}
+
+	/**
+	 * Describes an error with its position in this file. The part is "answers." or
+	 * "inventory.".
+	 */
+	public String describe(String part, InputError error) {
+		String valid = (error.valid().size() > MOST_OPTIONS) ? ". The command init prints all names and options."
+				: error.valid().isEmpty() ? "" : ". Enter " + String.join(" or ", error.valid()) + ".";
+		return place(part + error.field()) + part + Printable.of(error.field()) + ": " + error.message() + valid;
 	}
 
 }

@@ -7,6 +7,7 @@ import java.util.Map;
 import java.util.function.Supplier;
 
 import dev.pghaadvisor.advice.Recommendation;
+import dev.pghaadvisor.report.ClusterChange;
 import dev.pghaadvisor.report.CoverPage;
 import dev.pghaadvisor.report.ReportView;
 import dev.pghaadvisor.report.ReportWriter;
@@ -67,13 +68,23 @@ public class Reports {
 	 * @throws StoreFullException if the store is full
 	 */
 	public Created create(Recommendation recommendation, boolean withAddresses, CoverPage cover) {
+		return create(recommendation, withAddresses, cover, null);
+	}
+
+	/** Stores a change request with the new files. */
+	public Created create(Recommendation recommendation, ClusterChange change) {
+		return create(recommendation, true, CoverPage.EMPTY, change);
+	}
+
+	private Created create(Recommendation recommendation, boolean withAddresses, CoverPage cover,
+			@Nullable ClusterChange change) {
 		Capacity capacity = this.capacity;
 		if (capacity == null) {
-			return store(recommendation, withAddresses, cover);
+			return store(recommendation, withAddresses, cover, change);
 		}
 		capacity.take();
 		try {
-			return store(recommendation, withAddresses, cover);
+			return store(recommendation, withAddresses, cover, change);
 		}
 		catch (RuntimeException ex) {
 			capacity.release();
@@ -81,12 +92,13 @@ public class Reports {
 		}
 	}
 
-	private Created store(Recommendation recommendation, boolean withAddresses, CoverPage cover) {
+	private Created store(Recommendation recommendation, boolean withAddresses, CoverPage cover,
+			@Nullable ClusterChange change) {
 		Recommendation shared = withAddresses ? recommendation
 				: this.writer.advisor().withExampleAddresses(recommendation);
-		ReportView view = this.writer.view(shared, cover);
+		ReportView view = this.writer.view(shared, cover, change);
 		Map<String, ?> inventory = shared.inventory();
-		byte[] zip = shared.hasBundle() ? this.writer.bundle(shared).zip() : null;
+		byte[] zip = shared.hasBundle() ? this.writer.bundle(shared, change).zip() : null;
 		Artifact artifact = (zip != null) ? new Artifact(Token.sha256(zip), zip) : null;
 		Created created = new Created(Token.random(), Token.random());
 		ReportRow row = new ReportRow(created.token(), Token.sha256(created.deletionToken()), Instant.now(this.clock),

@@ -17,10 +17,11 @@ import org.springframework.core.io.ClassPathResource;
  * A setting's type and limits in a range of PostgreSQL versions, from
  * {@code postgresql-settings.tsv}.
  *
+ * @param restart whether a new value needs a restart
  * @param type the value of {@code pg_settings.vartype}
  * @param limits a number's unit, minimum and maximum, or an enum's values
  */
-public record KnownSetting(String name, int since, int until, String type, List<String> limits) {
+public record KnownSetting(String name, int since, int until, boolean restart, String type, List<String> limits) {
 
 	private static final List<KnownSetting> ALL = readAll();
 
@@ -37,7 +38,8 @@ public record KnownSetting(String name, int since, int until, String type, List<
 				.filter((line) -> !line.startsWith("#"))
 				.map((line) -> List.of(line.split("\t")))
 				.map((cells) -> new KnownSetting(cells.get(0), Integer.parseInt(cells.get(1)),
-						Integer.parseInt(cells.get(2)), cells.get(3), cells.subList(4, cells.size())))
+						Integer.parseInt(cells.get(2)), cells.get(3).equals("restart"), cells.get(4),
+						cells.subList(5, cells.size())))
 				.toList();
 		}
 		catch (IOException ex) {

@@ -16,8 +16,10 @@ import dev.pghaadvisor.plan.inventory.Built;
 import dev.pghaadvisor.plan.inventory.InvalidInventoryException;
 import dev.pghaadvisor.questionnaire.Question;
 import dev.pghaadvisor.questionnaire.Questionnaire;
+import dev.pghaadvisor.report.ClusterChange;
 import dev.pghaadvisor.report.ReportView;
 import dev.pghaadvisor.report.ReportWriter;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Compares an earlier report with the result of the current rules. The earlier report is
@@ -50,7 +52,7 @@ public record Reevaluation(List<String> notes, List<Difference> differences) {
 		differences.addAll(Differences.between("Risk: ", Differences.notices(then.warnings()),
 				Differences.notices(now.warnings())));
 		if (notes.isEmpty()) {
-			files(report.files(), today, writer, differences);
+			files(report.files(), today, writer, differences, then.clusterChange());
 		}
 		return new Reevaluation(notes, differences);
 	}
@@ -91,10 +93,10 @@ public record Reevaluation(List<String> notes, List<Difference> differences) {
 	}
 
 	private static void files(SortedMap<String, byte[]> then, Recommendation today, ReportWriter writer,
-			List<Difference> differences) {
+			List<Difference> differences, @Nullable ClusterChange change) {
 		Map<String, byte[]> now = new LinkedHashMap<>();
 		if (today.hasBundle()) {
-			writer.bundle(today).files().forEach((path, file) -> now.put(path, file.bytes()));
+			writer.bundle(today, change).files().forEach((path, file) -> now.put(path, file.bytes()));
 		}
 		Set<String> paths = new TreeSet<>(then.keySet());
 		paths.addAll(now.keySet());

@@ -5,19 +5,28 @@ import java.net.URI;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 
+import com.fasterxml.jackson.annotation.JsonProperty;
 import dev.pghaadvisor.advice.Advisor;
 import dev.pghaadvisor.advice.Recommendation;
 import dev.pghaadvisor.bundle.Bundle;
+import dev.pghaadvisor.plan.ClusterPlan;
+import dev.pghaadvisor.report.ClusterChange;
 import dev.pghaadvisor.report.ReportView;
 import dev.pghaadvisor.report.ReportWriter;
+import dev.pghaadvisor.report.change.Changes;
+import dev.pghaadvisor.report.change.Installed;
 import dev.pghaadvisor.request.AdviceDocument;
 import dev.pghaadvisor.request.Advised;
+import dev.pghaadvisor.request.ClusterRequest;
+import dev.pghaadvisor.request.Continuation;
 import dev.pghaadvisor.store.Created;
 import dev.pghaadvisor.store.Reports;
 import dev.pghaadvisor.store.StoredReport;
 import dev.pghaadvisor.web.reports.FoundReport;
 import dev.pghaadvisor.web.server.WebProperties;
+import io.swagger.v3.oas.annotations.Operation;
 import io.swagger.v3.oas.annotations.Parameter;
 import io.swagger.v3.oas.annotations.enums.SecuritySchemeType;
 import io.swagger.v3.oas.annotations.headers.Header;
@@ -100,7 +109,7 @@ class ApiController {
 		Advised advised = advise(request);
 		Recommendation recommendation = advised.recommendation();
 		if (!recommendation.hasBundle()) {
-			throw new NoBundleException(recommendation.missing());
+			throw new NoBundleException(recommendation);
 		}
 		Bundle bundle = this.writer.bundle(recommendation);
 		return ResponseEntity.ok()
@@ -122,6 +131,21 @@ class ApiController {
 		return ResponseEntity.created(location)
 			.body(new CreatedDocument(created.token(), this.properties.link("/r/" + created.token()),
 					created.deletionToken(), advised.notices()));
+	}
+
+	@Operation(requestBody = @io.swagger.v3.oas.annotations.parameters.RequestBody(required = true,
+			content = @Content(mediaType = "application/json", schema = @Schema(implementation = DiffRequest.class))))
+	@PostMapping(path = "/diff", consumes = MediaType.APPLICATION_JSON_VALUE)
+	ClusterChange diff(HttpServletRequest request) throws IOException {
+		List<ClusterRequest> sides = ApiRequest.readPair(request);
+		ClusterPlan running = plan(sides.get(0));
+		return Changes.between(Installed.of(running),
+				plan(Continuation.of(sides.get(1), this.advisor.ruleBook(), running)), false);
+	}
+
+	private ClusterPlan plan(ClusterRequest request) {
+		Recommendation recommendation = Advised.of(this.advisor, request).recommendation();
+		return Optional.ofNullable(recommendation.plan()).orElseThrow(() -> new NoBundleException(recommendation));
 	}
 
 	@GetMapping("/reports/{token}")
@@ -154,6 +178,9 @@ class ApiController {
 
 	private Advised advise(HttpServletRequest request) throws IOException {
 		return Advised.of(this.advisor, ApiRequest.read(request));
+	}
+
+	record DiffRequest(RequestShape old, @JsonProperty("new") RequestShape wanted) {
 	}
 
 	record CreatedDocument(String token, String url, String deletionToken, List<String> notices) {

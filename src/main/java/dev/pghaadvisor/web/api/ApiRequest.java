@@ -2,6 +2,7 @@ package dev.pghaadvisor.web.api;
 
 import java.io.IOException;
 import java.io.InputStream;
+import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -60,13 +61,35 @@ final class ApiRequest {
 	 * @throws IOException if the connection fails
 	 */
 	static ClusterRequest read(HttpServletRequest request) throws IOException {
+		byte[] bytes = body(request);
+		return MediaType.APPLICATION_YAML.isCompatibleWith(MediaType.parseMediaType(request.getContentType()))
+				? yaml(bytes) : json(tree(bytes));
+	}
+
+	/**
+	 * Reads the requests "old" and "new". Each is an object, or the text of an
+	 * answers.yaml.
+	 */
+	static List<ClusterRequest> readPair(HttpServletRequest request) throws IOException {
+		JsonNode root = tree(body(request));
+		List<String> sides = List.of("old", "new");
+		if (root.size() != sides.size() || !sides.stream().allMatch(root::has)) {
+			throw new BadRequestException("The request doesn't match the documented format.",
+					List.of(new InputError("", "Exactly these two fields are required", sides)));
+		}
+		return sides.stream()
+			.map(root::path)
+			.map((side) -> side.isString() ? yaml(side.asString().getBytes(StandardCharsets.UTF_8)) : json(side))
+			.toList();
+	}
+
+	private static byte[] body(HttpServletRequest request) throws IOException {
 		try (InputStream body = request.getInputStream()) {
 			byte[] bytes = body.readNBytes(MAX_BYTES + 1);
 			if (bytes.length > MAX_BYTES) {
 				throw new BodyTooLargeException();
 			}
-			return MediaType.APPLICATION_YAML.isCompatibleWith(MediaType.parseMediaType(request.getContentType()))
-					? yaml(bytes) : json(bytes);
+			return bytes;
 		}
 	}
 
@@ -80,15 +103,17 @@ final class ApiRequest {
 		}
 	}
 
-	private static ClusterRequest json(byte[] bytes) {
-		JsonNode root;
+	private static JsonNode tree(byte[] bytes) {
 		try {
-			root = JSON.readTree(bytes);
+			return JSON.readTree(bytes);
 		}
 		catch (JacksonException ex) {
 			throw new BadRequestException("The body isn't valid JSON: " + where(ex), List.of(new InputError("",
 					"The JSON is invalid, repeats a key, or is too long or too deeply nested", FIELDS)));
 		}
+	}
+
+	private static ClusterRequest json(JsonNode root) {
 		List<InputError> errors = new ArrayList<>();
 		if (!root.isObject()) {
 			errors.add(new InputError("", "A JSON object is required", FIELDS));

@@ -26,6 +26,7 @@ import dev.pghaadvisor.web.input.TypedInventory;
 import dev.pghaadvisor.web.server.WebProperties;
 import jakarta.servlet.http.HttpServletResponse;
 import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.json.JsonMapper;
 
 import org.springframework.http.ContentDisposition;
 import org.springframework.http.HttpHeaders;
@@ -78,6 +79,11 @@ class ReportController {
 		model.addAttribute("files", report.hasFiles());
 		model.addAttribute("mine", deletion != null);
 		model.addAttribute("again", again(report));
+		if (report.inventory() != null) {
+			model.addAttribute("running", JsonMapper.shared()
+				.writeValueAsString(
+						Map.of("answers", answers(report), "inventory", withLayout(report.inventory(), report))));
+		}
 		model.addAttribute(GivenAnswers.CURRENT, answers(report));
 		String compareWith = GivenAnswers.link("/compare", Map.of("a", GivenAnswers.query(report.answers())));
 		model.addAttribute("compareWith", compareWith);
@@ -140,14 +146,21 @@ class ReportController {
 		Map<String, String> fields = new LinkedHashMap<>(answers(report));
 		Map<String, Object> inventory = report.inventory();
 		if (inventory != null) {
-			fields.putAll(TypedInventory.fields(inventory));
-			fields.putAll(built(report.view()).toMap());
+			// Nothing says that this cluster was built, so other answers can give another
+			// design.
+			fields.putAll(TypedInventory.fields(Built.forgotten(withLayout(inventory, report))));
 		}
 		CoverPage cover = report.view().sheet();
 		if (cover != null) {
 			fields.putAll(TypedCoverPage.fields(cover));
 		}
 		return fields;
+	}
+
+	private static Map<String, Object> withLayout(Map<String, Object> inventory, StoredReport report) {
+		Map<String, Object> complete = new LinkedHashMap<>(inventory);
+		complete.putAll(built(report.view()).toMap());
+		return complete;
 	}
 
 	private Map<String, String> answers(StoredReport report) {

@@ -29,7 +29,6 @@ import org.springframework.dao.DataAccessException;
 import org.springframework.http.HttpHeaders;
 import org.springframework.http.HttpStatus;
 import org.springframework.http.MediaType;
-import org.springframework.http.ResponseCookie;
 import org.springframework.stereotype.Controller;
 import org.springframework.transaction.TransactionException;
 import org.springframework.ui.Model;
@@ -115,19 +114,7 @@ class ReportFormController {
 			StoreErrors.tell(ex, response);
 			return notStored("away", given, table, model);
 		}
-		response.addHeader(HttpHeaders.SET_COOKIE,
-				ResponseCookie.from(DELETION_COOKIE, created.deletionToken())
-					.path("/r/" + created.token())
-					.httpOnly(true)
-					// SameSite=Lax lets the owner delete the report after following the
-					// shared link. Forms on other sites still can't delete it.
-					.sameSite("Lax")
-					.secure(this.properties.secure())
-					.maxAge(Duration.ofDays(365))
-					.build()
-					.toString());
-		response.setStatus(HttpStatus.SEE_OTHER.value());
-		response.setHeader(HttpHeaders.LOCATION, "/r/" + created.token());
+		NewReport.redirect(created, this.properties, response);
 		return "created";
 	}
 

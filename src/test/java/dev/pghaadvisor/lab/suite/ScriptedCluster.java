@@ -13,6 +13,7 @@ import java.util.Map;
 import java.util.function.BooleanSupplier;
 import java.util.stream.Stream;
 
+import dev.pghaadvisor.AdvisorApplication;
 import dev.pghaadvisor.advice.Advisor;
 import dev.pghaadvisor.forecast.evidence.Measurements;
 import dev.pghaadvisor.lab.LabOption;
@@ -142,6 +143,7 @@ final class ScriptedCluster implements AutoCloseable {
 						.run()
 						.text()
 						.getBytes(StandardCharsets.UTF_8));
+			case "update" -> update();
 			case "bundle" -> generate(name);
 			case "packages" -> this.servers.give("extra.tar",
 					Files.readAllBytes(Image.server(this.platform).extra(name, words.subList(2, words.size()))));
@@ -163,6 +165,25 @@ final class ScriptedCluster implements AutoCloseable {
 			body.put("rulesVersion", request.rulesVersion());
 		}
 		this.servers.give(name + ".zip", Download.ofBody(this.application, body).zip());
+	}
+
+	/**
+	 * Runs the command line's bundle in the current folder, and leaves its output in
+	 * ~/preview.
+	 */
+	private void update() {
+		String said = this.servers.enclosure()
+			.command("sh", "-c", """
+					cd "$0"/main-* && "$@" bundle 2>&1
+					echo "exit $?"
+					chown -hR --reference=. .
+					""", this.servers.place("new"), System.getProperty("java.home") + "/bin/java",
+					"-XX:TieredStopAtLevel=1", "-cp", System.getProperty("java.class.path"),
+					AdvisorApplication.class.getName())
+			.within(300)
+			.run()
+			.text();
+		this.servers.give("preview", said.getBytes(StandardCharsets.UTF_8));
 	}
 
 	private static String origin(Class<?> type) {

@@ -1,0 +1,46 @@
+package dev.pghaadvisor.report;
+
+import java.util.List;
+import java.util.stream.Stream;
+
+import dev.pghaadvisor.text.Message;
+
+/**
+ * What new files will do to a running cluster.
+ *
+ * @param inputs the answers and inventory fields that differ
+ * @param settings the settings of Patroni and PostgreSQL that differ
+ * @param postgresql the most that a running member needs: none, reload or restart
+ * @param switchovers how often the leader moves, unless it is a host that leaves
+ * @param actions what happens on the hosts
+ * @param clients what applications notice
+ * @param verdicts the requirements that get another verdict
+ * @param refusals what the playbooks can't do. If there is any, there are no commands
+ * @param byHand what to do besides the commands
+ */
+public record ClusterChange(Message headline, List<ChangedValue> inputs, List<ChangedValue> settings, String postgresql,
+		int switchovers, List<Message> actions, List<Message> clients, List<Message> verdicts, List<Message> refusals,
+		List<Message> byHand, List<String> commands) {
+
+	public ClusterChange {
+		if (!refusals.isEmpty() && !commands.isEmpty()) {
+			throw new IllegalArgumentException("An impossible change has no commands");
+		}
+	}
+
+	/** A value that differs. A missing one is "-". */
+	public record ChangedValue(String name, String then, String now, Message effect) {
+	}
+
+	/** The change as plain text. */
+	public String text() {
+		return Markdown.render("change", this);
+	}
+
+	List<Message> steps() {
+		return Stream
+			.concat(this.byHand.stream(), this.commands.stream().map((command) -> Message.of("change.run", command)))
+			.toList();
+	}
+
+}

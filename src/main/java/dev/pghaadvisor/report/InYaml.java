@@ -1,0 +1,71 @@
+package dev.pghaadvisor.report;
+
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+import dev.pghaadvisor.questionnaire.Answers;
+import dev.pghaadvisor.questionnaire.Questionnaire;
+
+/** Gives advice in the words of answers.yaml, for readers without the wizard. */
+public record InYaml(ReportView view, Questionnaire questionnaire) {
+
+	private static final Pattern LABEL = Pattern.compile("“([^”]+)”");
+
+	public static String pairs(Map<String, String> answers) {
+		return new TreeMap<>(answers).entrySet()
+			.stream()
+			.map((one) -> one.getKey() + ": " + one.getValue())
+			.collect(Collectors.joining(", "));
+	}
+
+	public String advice(ReportView.Notice notice) {
+		Map<String, String> fix = (notice.fix() != null) ? differing(Stream.of(notice.fix().query().split("&"))
+			.map((pair) -> pair.split("="))
+			.filter((pair) -> pair.length == 2)
+			.collect(Collectors.toMap((pair) -> pair[0], (pair) -> pair[1]))) : Map.of();
+		String text = LABEL.matcher((notice.message() + " " + notice.change()).strip())
+			.replaceAll((label) -> Matcher.quoteReplacement(option(label.group(1), fix)));
+		return (fix.isEmpty() || text.contains(pairs(fix))) ? text : text + " In answers.yaml: " + pairs(fix);
+	}
+
+	/**
+	 * The answers of a request that differ from this report's, without those that are
+	 * derived from them.
+	 */
+	public Map<String, String> differing(Map<String, String> request) {
+		Map<String, String> changed = new HashMap<>();
+		Answers others = Answers.of(this.questionnaire, request);
+		this.view.answers()
+			.stream()
+			.filter((answer) -> !others.is(answer.id(), answer.option())
+					&& (request.containsKey(answer.id()) || !others.derives(answer.id())))
+			.forEach((answer) -> changed.put(answer.id(), others.option(answer.id())));
+		return changed;
+	}
+
+	/**
+	 * Several questions can share a label. The notice's own fix then says which one is
+	 * meant.
+	 */
+	private String option(String label, Map<String, String> fix) {
+		List<Map.Entry<String, String>> options = this.questionnaire.questions()
+			.stream()
+			.flatMap((question) -> question.options()
+				.stream()
+				.filter((option) -> option.label().equals(label))
+				.map((option) -> Map.entry(question.id(), option.id())))
+			.toList();
+		return "“" + options.stream()
+			.filter((one) -> options.size() == 1 || fix.entrySet().contains(one))
+			.map((one) -> one.getKey() + ": " + one.getValue())
+			.findFirst()
+			.orElse(label) + "”";
+	}
+
+}

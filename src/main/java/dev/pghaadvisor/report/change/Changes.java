@@ -1,0 +1,143 @@
+package dev.pghaadvisor.report.change;
+
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+import dev.pghaadvisor.bundle.Bundle;
+import dev.pghaadvisor.component.Components;
+import dev.pghaadvisor.forecast.Requirement;
+import dev.pghaadvisor.forecast.Requirements;
+import dev.pghaadvisor.plan.ClusterPlan;
+import dev.pghaadvisor.plan.Host;
+import dev.pghaadvisor.plan.inventory.InventoryFields;
+import dev.pghaadvisor.plan.shape.Nodes;
+import dev.pghaadvisor.plan.shape.Role;
+import dev.pghaadvisor.report.ClusterChange;
+import dev.pghaadvisor.text.Message;
+
+/**
+ * Compares a running cluster with a new plan. The pages, the API and the command line all
+ * use this.
+ */
+public final class Changes {
+
+	private Changes() {
+	}
+
+	/**
+	 * @param sameFolder whether the new files replace the old ones in their folder
+	 */
+	public static ClusterChange between(Installed running, ClusterPlan wanted, boolean sameFolder) {
+		Bundle bundle = Components.bundle(wanted, Map.of());
+		Installed files = Installed.of(wanted, bundle);
+		SiteChange change = new SiteChange(running.plan(), wanted);
+		SettingChanges settings = SettingChanges.between(running, files);
+		List<ClusterChange.ChangedValue> inputs = Stream
+			.concat(Differences.between("", answers(running.plan()), answers(wanted)).stream(),
+					Differences.between("", inventory(running.plan()), inventory(wanted)).stream())
+			.map((one) -> new ClusterChange.ChangedValue(one.what(), one.then(), one.now(), effect(one, change)))
+			.toList();
+		String name = running.plan().inventory().cluster().value();
+		List<Message> refusals = Refusals.of(change, settings);
+		Set<String> changed = files.changedSince(running);
+		if (!refusals.isEmpty()
+				|| changed.stream().noneMatch((path) -> path.matches("(second/)?(hosts/.*|topology.json)"))) {
+			return new ClusterChange(headline(refusals.isEmpty() ? "nothing" : "refused", name, ""), inputs, List.of(),
+					"none", 0, List.of(), List.of(), refusals.isEmpty() ? verdicts(change) : List.of(), refusals,
+					List.of(), List.of());
+		}
+		Procedure procedure = new Procedure(change, settings, sameFolder);
+		Impact impact = new Impact(procedure, bundle, changed);
+		return new ClusterChange(headline(procedure, inputs, name), inputs, settings.values(), impact.postgresql(),
+				impact.switchovers(), impact.actions(), impact.clients(), verdicts(change), List.of(),
+				procedure.byHand(), procedure.commands());
+	}
+
+	private static Message effect(Difference one, SiteChange change) {
+		String[] path = one.what().split(" ");
+		if (path[0].equals(InventoryFields.POSTGRESQL_SETTINGS.id())) {
+			return Message.of("effect.unknown");
+		}
+		// The question is only a limit, and a new site's VIP is no change of a VIP.
+		return FieldEffect.words(one.what().equals("hosts") ? "team"
+				: (path[0].startsWith("standby") && change.differs(Procedure.PAIRED::test)) ? "sites"
+						: (path[0].matches("backup.*|s3.*") && change.differs(Procedure.BACKED_UP::test)) ? "backups"
+								: path[(path.length > 2) ? 2 : 0]);
+	}
+
+	private static Map<String, String> answers(ClusterPlan plan) {
+		Map<String, String> answers = new LinkedHashMap<>();
+		plan.advice().answers().all().forEach((answer) -> answers.put(answer.question().id(), answer.option().id()));
+		return answers;
+	}
+
+	private static Map<String, String> inventory(ClusterPlan plan) {
+		Map<String, String> values = new LinkedHashMap<>();
+		plan.record().forEach((field, value) -> {
+			if (value instanceof Map<?, ?> own) {
+				own.forEach((setting, text) -> values.put(field + " " + setting, String.valueOf(text)));
+			}
+			else if (!field.matches("hosts|size")) {
+				values.put(field, (value instanceof List<?> list)
+						? list.stream().map(String::valueOf).collect(Collectors.joining(", ")) : value.toString());
+			}
+		});
+		for (Host host : plan.hosts()) {
+			values.put("hosts " + host.name(), host.address() + " "
+					+ Nodes.ASSIGNED.stream().filter(host::has).map(Role::id).collect(Collectors.joining("+")));
+			plan.inventory().host(host.name()).toMap().forEach((field, value) -> {
+				if (!field.matches("name|address")) {
+					values.put("hosts " + host.name() + " " + field, value.toString());
+				}
+			});
+		}
+		return values;
+	}
+
+	private static List<Message> verdicts(SiteChange change) {
+		Map<String, Requirement.Status> before = new HashMap<>();
+		Requirements.of(change.then()).forEach((one) -> before.put(one.question(), one.status()));
+		return Requirements.of(change.now())
+			.stream()
+			.filter((one) -> before.get(one.question()) != one.status())
+			.map((one) -> Message.of("change.now-" + one.status().id(), Message.of("requirement." + one.question()),
+					one.reason()))
+			.toList();
+	}
+
+	/** Names the largest part of the change. */
+	private static Message headline(Procedure procedure, List<ClusterChange.ChangedValue> inputs, String name) {
+		SiteChange change = procedure.change();
+		String added = SiteChange.names(change.sites().stream().flatMap((site) -> site.added().stream()).toList());
+		String removed = SiteChange.names(change.sites().stream().flatMap((site) -> site.removed().stream()).toList());
+		Map<String, Boolean> kinds = new LinkedHashMap<>();
+		kinds.put("upgrade", procedure.upgrades());
+		kinds.put("full", change.toFull());
+		kinds.put("add", !added.isEmpty() && removed.isEmpty());
+		kinds.put("remove", added.isEmpty() && !removed.isEmpty());
+		kinds.put("hosts", change.sites().stream().anyMatch(SiteChange::reshapes));
+		kinds.put("standby", change.gains(Procedure.PAIRED));
+		kinds.put("backups", change.gains(Procedure.BACKED_UP));
+		kinds.put("pooler", change.gains(Procedure.POOLED));
+		kinds.put("quorum", change.gains((plan) -> plan.synchronous().quorum()));
+		kinds.put("monitoring", change.gains(Procedure.MONITORED));
+		kinds.put("files", inputs.isEmpty());
+		return kinds.entrySet()
+			.stream()
+			.filter(Map.Entry::getValue)
+			.findFirst()
+			.map((kind) -> headline(kind.getKey(), name, added + removed))
+			.orElseGet(() -> headline((inputs.size() == 1) ? "value" : "settings", name,
+					inputs.get(0).name().replaceFirst(".* ", "")));
+	}
+
+	private static Message headline(String kind, String cluster, String what) {
+		return Message.of("change.headline." + kind, cluster, what);
+	}
+
+}

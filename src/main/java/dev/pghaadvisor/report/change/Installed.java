@@ -1,0 +1,68 @@
+package dev.pghaadvisor.report.change;
+
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Collectors;
+
+import dev.pghaadvisor.bundle.Bundle;
+import dev.pghaadvisor.component.Components;
+import dev.pghaadvisor.plan.ClusterPlan;
+import dev.pghaadvisor.plan.shape.Role;
+import org.jspecify.annotations.Nullable;
+import org.yaml.snakeyaml.LoaderOptions;
+import org.yaml.snakeyaml.Yaml;
+import org.yaml.snakeyaml.constructor.SafeConstructor;
+
+/**
+ * The files of one side of a change. A running cluster's files can come from an earlier
+ * advisor, so they can differ from what its plan gives today.
+ *
+ * @param checksums the bundle's SHA256SUMS
+ * @param patroni Patroni's configuration on the first database host
+ */
+public record Installed(ClusterPlan plan, String checksums, String patroni) {
+
+	public static Installed of(ClusterPlan plan) {
+		return of(plan, Components.bundle(plan, Map.of()));
+	}
+
+	static Installed of(ClusterPlan plan, Bundle bundle) {
+		return new Installed(plan, bundle.file("SHA256SUMS").text(), bundle.file(patroniPath(plan)).text());
+	}
+
+	public static String patroniPath(ClusterPlan plan) {
+		return "hosts/" + plan.with(Role.POSTGRESQL).get(0).name() + plan.shape().platform().paths().patroni();
+	}
+
+	/** The paths that the other side lacks, or has with other content. */
+	Set<String> changedSince(Installed other) {
+		Set<String> lines = this.checksums.lines().collect(Collectors.toCollection(HashSet::new));
+		other.checksums.lines().forEach(lines::remove);
+		return lines.stream().map((line) -> line.substring(line.indexOf(' ')).strip()).collect(Collectors.toSet());
+	}
+
+	Map<String, String> settings() {
+		Object config = new Yaml(new SafeConstructor(new LoaderOptions())).load(this.patroni);
+		Map<?, ?> shared = part(part(config, "bootstrap"), "dcs");
+		Map<String, String> settings = new LinkedHashMap<>();
+		for (Map<?, ?> values : List.of(shared, part(part(shared, "postgresql"), "parameters"),
+				part(part(config, "postgresql"), "parameters"))) {
+			values.forEach((name, value) -> {
+				if (!(value instanceof Map)) {
+					settings.put(name.toString(), String.valueOf(value));
+				}
+			});
+		}
+		settings.put("listen_addresses", String.valueOf(part(config, "postgresql").get("listen")).startsWith("0.0.0.0")
+				? "*" : "HOST,127.0.0.1");
+		return settings;
+	}
+
+	private static Map<?, ?> part(@Nullable Object parent, String key) {
+		return (parent instanceof Map<?, ?> map && map.get(key) instanceof Map<?, ?> part) ? part : Map.of();
+	}
+
+}

@@ -1,0 +1,111 @@
+package dev.pghaadvisor.report.change;
+
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+
+import dev.pghaadvisor.plan.ClusterPlan;
+import dev.pghaadvisor.plan.OtherSite;
+import dev.pghaadvisor.plan.inventory.InventoryFields;
+import dev.pghaadvisor.plan.network.Transport;
+import dev.pghaadvisor.plan.settings.Watchdog;
+import dev.pghaadvisor.plan.shape.Role;
+import dev.pghaadvisor.text.Message;
+
+/** The commands that apply a change, and what is left to do by hand. */
+record Procedure(SiteChange change, SettingChanges settings, boolean sameFolder) {
+
+	static final Predicate<ClusterPlan> PAIRED = (plan) -> OtherSite.of(plan).isPresent();
+
+	static final Predicate<ClusterPlan> POOLED = (plan) -> plan.shape().addOns().pooled();
+
+	static final Predicate<ClusterPlan> BACKED_UP = (plan) -> plan.shape().addOns().backedUp();
+
+	static final Predicate<ClusterPlan> MONITORED = (plan) -> plan.shape().addOns().monitoring();
+
+	boolean upgrades() {
+		return this.change.differs((plan) -> plan.shape().platform().postgresql());
+	}
+
+	boolean updates() {
+		return this.change.gains((plan) -> plan.shape().platform().pgdg());
+	}
+
+	boolean addsTls() {
+		return this.change.gains((plan) -> plan.transport() == Transport.TLS);
+	}
+
+	List<String> commands() {
+		List<String> commands = new ArrayList<>(
+				List.of((this.sameFolder && !upgrades()) ? "sh prepare.sh" : "sh prepare.sh --from OLD_DIR"));
+		if (!this.change.now().shape().platform().installed() || addsTls()) {
+			return commands;
+		}
+		List<String> first = upgrades() ? List.of(play("upgrade.yml -e really=yes")) : plays(this.change);
+		List<String> second = this.change.second()
+			.map((site) -> upgrades() ? List.of(play("site.yml -e rejoin=copy")) : plays(site))
+			.orElse(this.change.gains(PAIRED) ? List.of(play("site.yml")) : List.of())
+			.stream()
+			.map((command) -> "(cd " + OtherSite.FOLDER + " && " + command + ")")
+			.toList();
+		// A standby needs higher limits and new packages before its leader has them, but
+		// new hosts need its firewall rules.
+		boolean standbyFirst = this.change.second().filter((site) -> !site.moves(Role.POSTGRESQL)).isPresent()
+				&& !upgrades() && this.settings.lowered().isEmpty();
+		commands.addAll(standbyFirst ? second : first);
+		commands.addAll(standbyFirst ? first : second);
+		commands.add(play("verify.yml"));
+		return commands;
+	}
+
+	private List<String> plays(SiteChange site) {
+		String main = play(site.reshapes() ? "reshape.yml -e really=yes" : "site.yml");
+		return updates() ? List.of(play("update.yml"), main) : List.of(main);
+	}
+
+	private static String play(String words) {
+		return "ansible-playbook " + words;
+	}
+
+	List<Message> byHand() {
+		ClusterPlan now = this.change.now();
+		Map<String, Boolean> steps = new LinkedHashMap<>();
+		steps.put("old-dir", !this.sameFolder || upgrades());
+		steps.put("config-only", !now.shape().platform().installed());
+		steps.put("tls", addsTls());
+		steps.put("upgrade", upgrades());
+		steps.put("leading-site", this.change.second().isPresent());
+		steps.put("machines",
+				this.change.gains(PAIRED) || this.change.sites()
+					.stream()
+					.anyMatch((site) -> !site.added().isEmpty() || !site.starting(Role.PGBACKREST).isEmpty()));
+		steps.put("two-stay",
+				!this.change.stopping(Role.POSTGRESQL).isEmpty() && this.change.keeping(Role.POSTGRESQL).size() < 2);
+		steps.put("s3", this.change.gains((plan) -> plan.shape().addOns().s3()));
+		steps.put("repository", BACKED_UP.test(this.change.then()) && BACKED_UP.test(now)
+				&& this.change.sites().stream().anyMatch((site) -> site.differs(Procedure::repository)));
+		steps.put("watchdog", this.change.differs(ClusterPlan::watchdog) && now.watchdog() != Watchdog.NONE);
+		steps.put("prometheus", MONITORED.test(now) && (this.change.gains(MONITORED) || this.change.gains(PAIRED)
+				|| this.change.differs(ClusterPlan::allHosts)));
+		steps.put("no-pooler", this.change.loses(POOLED));
+		steps.put("no-backups", this.change.loses(BACKED_UP));
+		steps.put("no-monitoring", this.change.loses(MONITORED));
+		steps.put("no-standby", this.change.loses(PAIRED));
+		steps.put("stays-pgdg", this.change.loses((plan) -> plan.shape().platform().pgdg()));
+		return steps.entrySet()
+			.stream()
+			.filter(Map.Entry::getValue)
+			.map((step) -> Message.of("by-hand." + step.getKey()))
+			.toList();
+	}
+
+	private static List<?> repository(ClusterPlan plan) {
+		return Stream.of(InventoryFields.BACKUP_HOST_ADDRESS, InventoryFields.S3_ENDPOINT, InventoryFields.S3_BUCKET)
+			.map((field) -> plan.inventory().find(field))
+			.toList();
+	}
+
+}

@@ -1,0 +1,176 @@
+package dev.pghaadvisor.web.change;
+
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.function.UnaryOperator;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+import dev.pghaadvisor.plan.ClusterPlan;
+import dev.pghaadvisor.plan.Host;
+import dev.pghaadvisor.plan.OtherSite;
+import dev.pghaadvisor.plan.inventory.Built;
+import dev.pghaadvisor.plan.inventory.StandbyHosts;
+import dev.pghaadvisor.plan.inventory.StatedRoles;
+import dev.pghaadvisor.plan.shape.ClientAccess;
+import dev.pghaadvisor.plan.shape.HostsAvailable;
+import dev.pghaadvisor.plan.shape.Placement;
+import dev.pghaadvisor.plan.shape.Role;
+import dev.pghaadvisor.questionnaire.Answer;
+import dev.pghaadvisor.questionnaire.AnswerSource;
+import dev.pghaadvisor.questionnaire.Answers;
+import dev.pghaadvisor.questionnaire.Derive;
+import dev.pghaadvisor.questionnaire.Named;
+import dev.pghaadvisor.request.ClusterRequest;
+import dev.pghaadvisor.rules.Design;
+import dev.pghaadvisor.text.Messages;
+import dev.pghaadvisor.yaml.PlainText;
+
+import org.springframework.util.MultiValueMap;
+
+/**
+ * What the page offers to change. Each action edits the answers and the inventory, as a
+ * user would in answers.yaml.
+ */
+enum Action implements Named {
+
+	ADD_HOST((plan) -> !plan.shape().single()), REMOVE_HOST((plan) -> plan.hosts().size() > 2),
+	SETTINGS((plan) -> true),
+
+	BACKUPS((plan) -> !plan.shape().addOns().backedUp()), POOLER((plan) -> !plan.shape().addOns().pooled()),
+
+	MONITORING((plan) -> !plan.shape().addOns().monitoring() && plan.shape().platform().installed()),
+
+	STANDBY((plan) -> OtherSite.of(plan).isEmpty() && OtherSite.isPossible(plan.shape())
+			&& plan.shape().placement() == Placement.TOGETHER),
+
+	FULL((plan) -> plan.shape().design() == Design.SIMPLE && plan.shape().entry() == ClientAccess.KEEPALIVED
+			&& plan.shape().platform().installed()),
+
+	SUGGESTIONS((plan) -> !suggestions(plan).isEmpty()), EDIT((plan) -> true);
+
+	private final Predicate<ClusterPlan> offered;
+
+	Action(Predicate<ClusterPlan> offered) {
+		this.offered = offered;
+	}
+
+	static List<String> offered(ClusterPlan plan) {
+		return Stream.of(values()).filter((action) -> action.offered.test(plan)).map(Action::id).toList();
+	}
+
+	/**
+	 * The protection that the wizard would suggest today, where the cluster has the
+	 * default.
+	 */
+	static List<Answer> suggestions(ClusterPlan plan) {
+		Answers own = plan.advice().answers();
+		Map<String, String> open = own.settled();
+		open.put(Derive.KEY, Derive.ALL.id());
+		return Answers.of(own.questionnaire(), open)
+			.knowing(Map.of("hosts", HostsAvailable.holding(plan.shape().nodes().databases()).id()))
+			.all()
+			.stream()
+			.filter((answer) -> answer.source() == AnswerSource.DERIVED
+					&& answer.question().id().matches("replication|without-standby|monitoring|watchdog"))
+			.toList();
+	}
+
+	ClusterRequest applied(ClusterPlan plan, MultiValueMap<String, String> form) {
+		Map<String, String> answers = plan.advice().answers().settled();
+		Map<String, Object> inventory = plan.record();
+		UnaryOperator<String> typed = (name) -> Objects.toString(form.getFirst(name), "").strip();
+		Stream.of("backupHostName", "backupHostAddress", "s3Endpoint", "s3Bucket", "monitoringCidrs", "standbyVip")
+			.filter((field) -> !typed.apply(field).isEmpty())
+			.forEach((field) -> inventory.put(field, typed.apply(field)));
+		switch (this) {
+			case ADD_HOST -> inventory.put("hosts", withHost(plan, typed));
+			case REMOVE_HOST -> inventory.put("hosts", withoutHost(plan, typed.apply("host")));
+			case SETTINGS -> inventory.put("postgresqlSettings", typed.apply("postgresqlSettings"));
+			case BACKUPS -> answers.put("backups", typed.apply("backups"));
+			case POOLER -> answers.put("pooler", typed.apply("pooler"));
+			case MONITORING -> answers.put("monitoring", "prometheus");
+			case STANDBY -> addStandby(plan, typed.apply("standbyHosts"), answers, inventory);
+			case FULL -> inventory.put(Built.DESIGN, Design.FULL.id());
+			case SUGGESTIONS -> suggestions(plan).stream()
+				.filter((answer) -> form.getOrDefault("take", List.of()).contains(answer.question().id()))
+				.forEach((answer) -> answers.put(answer.question().id(), answer.option().id()));
+			default -> {
+				return Draft.request(typed.apply("edited"));
+			}
+		}
+		return new ClusterRequest(answers, inventory, null);
+	}
+
+	private static List<Map<String, Object>> hosts(ClusterPlan plan) {
+		List<Map<String, Object>> hosts = new ArrayList<>();
+		for (Host host : plan.hosts()) {
+			Map<String, Object> fields = plan.inventory().host(host.name()).toMap();
+			fields.put(StatedRoles.FIELD, host.roles().stream().map(Role::id).collect(Collectors.joining(" ")));
+			hosts.add(fields);
+		}
+		return hosts;
+	}
+
+	/** A new replica is reached over SSH like the first host. */
+	private static List<Map<String, Object>> withHost(ClusterPlan plan, UnaryOperator<String> typed) {
+		List<Map<String, Object>> hosts = hosts(plan);
+		Map<String, Object> host = new HashMap<>(hosts.get(0));
+		host.keySet().retainAll(Set.of("sshUser", "sshPort"));
+		Stream.of("name", "address", "site").forEach((field) -> host.put(field, typed.apply(field)));
+		host.put(StatedRoles.FIELD, Role.POSTGRESQL.id());
+		hosts.add(host);
+		return hosts;
+	}
+
+	/**
+	 * etcd needs an odd number of members, so another host takes that role if there is
+	 * one.
+	 */
+	private static List<Map<String, Object>> withoutHost(ClusterPlan plan, String name) {
+		List<Map<String, Object>> hosts = hosts(plan);
+		hosts.removeIf((host) -> name.equals(host.get("name")));
+		if (plan.host(name).has(Role.ETCD)) {
+			hosts.stream()
+				.filter((host) -> !String.valueOf(host.get(StatedRoles.FIELD)).contains(Role.ETCD.id()))
+				.findFirst()
+				.ifPresent((host) -> host.put(StatedRoles.FIELD, host.get(StatedRoles.FIELD) + " " + Role.ETCD.id()));
+		}
+		return hosts;
+	}
+
+	private static void addStandby(ClusterPlan plan, String text, Map<String, String> answers,
+			Map<String, Object> inventory) {
+		List<String> lines = text.lines()
+			.map((line) -> PlainText.of(line).replaceFirst("(^| )#.*", ""))
+			.filter((line) -> !line.isBlank())
+			.toList();
+		if (lines.isEmpty()) {
+			throw new IllegalArgumentException(Messages.text("change.no-standby"));
+		}
+		List<Set<Role>> roles = text.contains("roles") ? List.of()
+				: StandbyHosts.byPosition(plan.shape(), lines.size());
+		inventory.put("standbyHosts",
+				IntStream.range(0, lines.size())
+					.mapToObj((index) -> lines.get(index) + (roles.isEmpty() ? ""
+							: roles.get(index).stream().map(Role::id).collect(Collectors.joining("+", " roles=", ""))))
+					.toList());
+		if (plan.shape().single()) {
+			answers.put("hosts", "two");
+			answers.remove("etcd");
+		}
+		else {
+			// The answer "two" would also change timers, for a cluster that spans both
+			// sites.
+			answers.merge("sites", "distant", (old, far) -> old.equals("two") ? old : far);
+			answers.put("second-site", (lines.size() == 1) ? "one" : "three");
+		}
+	}
+
+}

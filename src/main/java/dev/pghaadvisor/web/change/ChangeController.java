@@ -1,0 +1,150 @@
+package dev.pghaadvisor.web.change;
+
+import java.io.IOException;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.function.Supplier;
+
+import dev.pghaadvisor.advice.Advisor;
+import dev.pghaadvisor.plan.inventory.InvalidInventoryException;
+import dev.pghaadvisor.questionnaire.InvalidAnswersException;
+import dev.pghaadvisor.questionnaire.Named;
+import dev.pghaadvisor.report.ClusterChange;
+import dev.pghaadvisor.report.ReportWriter;
+import dev.pghaadvisor.request.Printable;
+import dev.pghaadvisor.store.Reports;
+import dev.pghaadvisor.store.StoreFullException;
+import dev.pghaadvisor.text.Messages;
+import dev.pghaadvisor.web.reports.NewReport;
+import dev.pghaadvisor.web.server.StoreErrors;
+import dev.pghaadvisor.web.server.WebProperties;
+import jakarta.servlet.http.HttpServletResponse;
+
+import org.springframework.dao.DataAccessException;
+import org.springframework.http.HttpHeaders;
+import org.springframework.http.HttpStatus;
+import org.springframework.http.MediaType;
+import org.springframework.stereotype.Controller;
+import org.springframework.transaction.TransactionException;
+import org.springframework.ui.Model;
+import org.springframework.util.MultiValueMap;
+import org.springframework.web.bind.annotation.GetMapping;
+import org.springframework.web.bind.annotation.ModelAttribute;
+import org.springframework.web.bind.annotation.PostMapping;
+import org.springframework.web.bind.annotation.RequestParam;
+import org.springframework.web.multipart.MultipartFile;
+
+/** Previews changes to a running cluster, and stores one as a change request. */
+@Controller
+class ChangeController {
+
+	private static final String PAGE = "change";
+
+	private final Advisor advisor;
+
+	private final ReportWriter writer;
+
+	private final Reports reports;
+
+	private final WebProperties properties;
+
+	ChangeController(ReportWriter writer, Reports reports, WebProperties properties) {
+		this.advisor = writer.advisor();
+		this.writer = writer;
+		this.reports = reports;
+		this.properties = properties;
+	}
+
+	/** Back can only show a submitted form again if the browser may keep it. */
+	@ModelAttribute
+	void remember(HttpServletResponse response) {
+		response.setHeader(HttpHeaders.CACHE_CONTROL, "no-cache, private");
+	}
+
+	@GetMapping("/change")
+	String start() {
+		return PAGE;
+	}
+
+	@PostMapping(path = "/change", consumes = MediaType.MULTIPART_FORM_DATA_VALUE)
+	String load(@RequestParam("file") MultipartFile file, Model model, HttpServletResponse response)
+			throws IOException {
+		byte[] bytes = file.getBytes();
+		attempt(() -> Draft.of(this.advisor, Draft.request(bytes)), model, response)
+			.ifPresent((draft) -> show(draft, Map.of(), model));
+		return PAGE;
+	}
+
+	@PostMapping(path = "/change", consumes = MediaType.APPLICATION_FORM_URLENCODED_VALUE)
+	String change(@RequestParam MultiValueMap<String, String> form, Model model, HttpServletResponse response) {
+		Draft draft = attempt(() -> read(form), model, response).orElse(null);
+		if (draft == null) {
+			return PAGE;
+		}
+		Optional<Draft> changed = Named.find(Action.class, Objects.toString(form.getFirst("do"), ""))
+			.flatMap((action) -> attempt(() -> draft.with(this.advisor, action.applied(draft.plan(), form)), model,
+					response));
+		if (form.containsKey("create")) {
+			ClusterChange change = draft.change();
+			if (change.refusals().isEmpty() && stored(draft, change, model, response)) {
+				return "created";
+			}
+		}
+		Map<String, String> typed = new HashMap<>(changed.isPresent() ? Map.of() : form.toSingleValueMap());
+		typed.replaceAll((name, value) -> Printable.seen(value));
+		show(changed.orElse(draft), typed, model);
+		return PAGE;
+	}
+
+	private boolean stored(Draft draft, ClusterChange change, Model model, HttpServletResponse response) {
+		try {
+			NewReport.redirect(this.reports.create(draft.wanted(), change), this.properties, response);
+			return true;
+		}
+		catch (StoreFullException ex) {
+			response.setStatus(HttpStatus.INSUFFICIENT_STORAGE.value());
+		}
+		catch (DataAccessException | TransactionException ex) {
+			StoreErrors.tell(ex, response);
+		}
+		model.addAttribute("errors", List.of(Messages.text("change.not-stored")));
+		return false;
+	}
+
+	private Draft read(MultiValueMap<String, String> form) {
+		Draft draft = Draft.of(this.advisor, Draft.request(Objects.toString(form.getFirst("running"), "")));
+		String wanted = form.getFirst("wanted");
+		return (wanted == null || form.containsKey("undo")) ? draft : draft.with(this.advisor, Draft.request(wanted));
+	}
+
+	private static Optional<Draft> attempt(Supplier<Draft> work, Model model, HttpServletResponse response) {
+		try {
+			return Optional.of(work.get());
+		}
+		catch (InvalidAnswersException ex) {
+			model.addAttribute("fieldErrors", ex.errors());
+		}
+		catch (InvalidInventoryException ex) {
+			model.addAttribute("fieldErrors", ex.errors());
+		}
+		catch (IllegalArgumentException ex) {
+			model.addAttribute("errors", List.of(String.valueOf(ex.getMessage())));
+		}
+		response.setStatus(HttpStatus.BAD_REQUEST.value());
+		return Optional.empty();
+	}
+
+	private void show(Draft draft, Map<String, String> typed, Model model) {
+		model.addAttribute("draft", draft);
+		model.addAttribute("plan", draft.plan());
+		model.addAttribute("typed", typed);
+		model.addAttribute("change", draft.runningText().equals(draft.wantedText()) ? null : draft.change());
+		model.addAttribute("drawing", this.writer.view(draft.wanted()).brief().drawing());
+		model.addAttribute("actions", Action.offered(draft.plan()));
+		model.addAttribute("suggestions", Action.suggestions(draft.plan()));
+	}
+
+}

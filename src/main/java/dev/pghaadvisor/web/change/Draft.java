@@ -1,0 +1,92 @@
+package dev.pghaadvisor.web.change;
+
+import java.nio.charset.StandardCharsets;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.Objects;
+
+import dev.pghaadvisor.advice.Advisor;
+import dev.pghaadvisor.advice.Recommendation;
+import dev.pghaadvisor.bundle.AnswersFile;
+import dev.pghaadvisor.plan.ClusterPlan;
+import dev.pghaadvisor.plan.inventory.Built;
+import dev.pghaadvisor.report.ClusterChange;
+import dev.pghaadvisor.report.change.Changes;
+import dev.pghaadvisor.report.change.Installed;
+import dev.pghaadvisor.request.Advised;
+import dev.pghaadvisor.request.AnswersYaml;
+import dev.pghaadvisor.request.ClusterRequest;
+import dev.pghaadvisor.request.Continuation;
+import dev.pghaadvisor.web.input.TypedInventory;
+
+import org.springframework.http.HttpStatus;
+import org.springframework.web.server.ResponseStatusException;
+
+/**
+ * A change that the user is putting together. The form carries both sides as text, so the
+ * server keeps nothing.
+ */
+record Draft(ClusterPlan running, Recommendation wanted) {
+
+	static Draft of(Advisor advisor, ClusterRequest request) {
+		Recommendation recommendation = consult(advisor, request);
+		return new Draft(Objects.requireNonNull(recommendation.plan()), recommendation);
+	}
+
+	/**
+	 * @throws IllegalArgumentException if the text isn't an answers.yaml
+	 */
+	static ClusterRequest request(String text) {
+		return request(text.getBytes(StandardCharsets.UTF_8));
+	}
+
+	static ClusterRequest request(byte[] bytes) {
+		if (bytes.length > ClusterRequest.MAX_BYTES) {
+			throw new ResponseStatusException(HttpStatus.CONTENT_TOO_LARGE);
+		}
+		return AnswersYaml.read(AnswersYaml.NAME, bytes).request();
+	}
+
+	Draft with(Advisor advisor, ClusterRequest request) {
+		return new Draft(this.running, consult(advisor, Continuation.of(request, advisor.ruleBook(), this.running)));
+	}
+
+	private static Recommendation consult(Advisor advisor, ClusterRequest request) {
+		Recommendation recommendation = Advised.of(advisor, request).recommendation();
+		if (!recommendation.hasBundle()) {
+			throw new IllegalArgumentException(recommendation.blockedBecause());
+		}
+		return recommendation;
+	}
+
+	ClusterPlan plan() {
+		return Objects.requireNonNull(this.wanted.plan());
+	}
+
+	public String runningText() {
+		return AnswersFile.yaml(this.running);
+	}
+
+	public String wantedText() {
+		return AnswersFile.yaml(plan());
+	}
+
+	ClusterChange change() {
+		return Changes.between(Installed.of(this.running), plan(), false);
+	}
+
+	/**
+	 * The wizard's fields for the same answers and hosts, as a cluster that isn't built
+	 * yet.
+	 */
+	public Map<String, String> unbuilt() {
+		Map<String, String> fields = new LinkedHashMap<>(this.wanted.settled());
+		fields.putAll(TypedInventory.fields(Built.forgotten(plan().record())));
+		return fields;
+	}
+
+	public String ownSettings() {
+		return TypedInventory.fields(plan().record()).getOrDefault("postgresqlSettings", "");
+	}
+
+}

@@ -89,3 +89,9 @@ class OperationTests(HostTest):
         self.assertEqual(self.refusal("restore"), "")
         self.stranger.return_value = True
         self.assertIn("doesn't match", self.refusal("restore"))
+
+    def test_a_change_of_hosts_allows_repairs_once_the_leader_is_lost(self) -> None:
+        self.begin("reshape")
+        self.assertIn("A change of hosts is unfinished", self.refusal("site"))
+        (self.data / "postmaster.pid").unlink()
+        self.assertEqual(self.refusal("site"), "")

@@ -193,7 +193,7 @@
     mine: "{{ inventory_hostname != leader }}"
   tasks: &patroni
     # Kill only Patroni's own process. Stopping the service would stop PostgreSQL, too.
-    - name: Restart Patroni unless it already uses the new passwords
+    - name: Restart Patroni unless it already uses the new passwords # noqa: risky-shell-pipe
       ansible.builtin.shell: |
         passwords() { grep _PASSWORD= | sort; }
         pid=$(systemctl show -P MainPID patroni.service)

@@ -31,8 +31,8 @@
       ansible.builtin.command:
         argv: ["{{ ansible_playbook_python }}", "{{ playbook_dir }}/plays/status_report.py", "{{ playbook_dir }}"]
         stdin: >-
-          {{ {'unfinished': pg_ha_guard.notes, 'hosts': dict(ansible_play_hosts | zip(
-          ansible_play_hosts | map('extract', hostvars, 'pg_ha_seen') | map(attribute='stdout', default='')))} | to_json | b64encode }}
+          {{ {'unfinished': pg_ha_guard.notes, 'hosts': dict(ansible_play_hosts
+          | zip(ansible_play_hosts | map('extract', hostvars, 'pg_ha_seen') | map(attribute='stdout', default='')))} | to_json | b64encode }}
       vars:
         ansible_become: false
       delegate_to: localhost

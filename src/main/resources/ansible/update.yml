@@ -198,7 +198,7 @@
         - *quorum
 
         # HAProxy closes the sessions that this host relays as soon as Patroni stops answering.
-        - name: Restart PostgreSQL, and Patroni too unless that would close sessions needlessly
+        - name: Restart PostgreSQL, and Patroni too unless that would close sessions needlessly # noqa: risky-shell-pipe
           ansible.builtin.shell: |
             if {{ (not updating.patroni) | lower }} && [ "$(/usr/local/sbin/pg-ha-switchover relayed)" -gt 0 ]; then
               /usr/local/sbin/hactl restart {{ topology.cluster }} {{ inventory_hostname }} --role replica --force | grep '^Success' && exit

@@ -87,14 +87,15 @@ class Site:
     def blocks(self, name: str, playbook: str) -> bool:
         if any(playbook in OPERATIONS[other].playbooks for other in self.unfinished) or playbook == "cancel-restore":
             return False
+        # An import or a change of hosts can only end while the cluster works.
+        works = self.complete and (name in self.marked or any(survey["leads"] for survey in self.surveys))
         if playbook == "restore":
-            # An import can only end while the cluster works. phases.py refuses data that is half upgraded.
-            serves = name in self.marked or any(survey["leads"] for survey in self.surveys)
-            return name == "import" and self.complete and serves
+            # phases.py also refuses data that is half upgraded.
+            return name == "import" and works
         if playbook == "recover":
             return name in ("restore", "upgrade") and name in self.marked
         if playbook in REPAIRS:
-            return name in self.marked or name == "reshape"
+            return name in self.marked or (name == "reshape" and works)
         # A dead host must be able to leave, because an update needs every host.
         return not (playbook == "reshape" and name == "update")
 

@@ -137,7 +137,7 @@ class Status:
         if self.standby or not self.topology["backups"]:
             yield Row("Last backup", "a standby takes none" if self.standby else "these files take no backups")
         elif not (found := next(iter(self.facts("backup").values()), None)):
-            yield Row("Last backup", "the repository can't be read. Run pg-ha-backup status on the leader.", True)
+            yield Row("Last backup", "the repository is slow or unreadable. Run pg-ha-backup status.", True)
         elif found["ago"] is None or found["ago"] > OLDEST_BACKUP:
             age = "none" if found["ago"] is None else f"{span(found['ago'])} ago"
             yield Row("Last backup", f"{age}. See journalctl -u pg-ha-backup.", True)

@@ -33,7 +33,7 @@
       changed_when: false
       when: topology.etcd.v2
 
-    - name: The clocks are in sync
+    - name: The clocks are in sync # noqa: jinja[invalid]
       ansible.builtin.assert:
         that: (clocks | max) - (clocks | min) <= 5
         fail_msg: "The clocks on the etcd hosts differ by {{ (clocks | max) - (clocks | min) }} s. Synchronise the clocks."

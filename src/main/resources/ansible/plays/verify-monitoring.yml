@@ -2,7 +2,7 @@
   hosts: all
   gather_facts: false
   tasks:
-    - name: The exporters expose the metrics that the alerts need
+    - name: The exporters expose the metrics that the alerts need # noqa: risky-shell-pipe
       ansible.builtin.shell: curl --noproxy '*' -fsS -m 10 http://{{ here.address }}:{{ item.port }}/metrics | grep '^{{ item.metric }}'
       loop:
         - {port: 9100, metric: pg_ha_collected, group: all}

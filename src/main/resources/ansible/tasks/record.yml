@@ -11,7 +11,7 @@
       by: "{{ pg_ha_known.by }}"
       at: "{{ now(utc=true, fmt='%Y-%m-%d %H:%M UTC') }}"
     pg_ha_entries: >-
-      {{ ({pg_ha_operation: dict(pg_ha_origin, command=pg_ha_command) if pg_ha_command is defined else {} } if pg_ha_operation is defined else {})
+      {{ ({pg_ha_operation: dict(pg_ha_origin, command=pg_ha_command) if pg_ha_command is defined else {}} if pg_ha_operation is defined else {})
       | combine({'layout': dict(pg_ha_origin, hosts=pg_ha_known.layout)} if pg_ha_layout is defined else {}) }}
   changed_when: false
   when: "'pgbackrest' not in group_names"

@@ -1,7 +1,6 @@
 package dev.pghaadvisor.bundle;
 
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashSet;
 import java.util.Map;
@@ -50,17 +49,13 @@ class AnsibleFilesTests {
 	}
 
 	@Test
-void everyPlaybookChecksTheRecordAndEndsWithASummary() {
-assertThat(Stream.of(Sample.IMPORT, Sample.STANDBY).map(Sample::bundle).flatMap(Playbooks::of))
-// replace.yml imports reshape.yml, and the status is its own summary.
-.filteredOn((file) -> !file.path().matches(".*/.*|replace.yml|status.yml")).hasSizeGreaterThan(15)
-.allSatisfy((file) -> assertThat(file.text()).as(file.path()).containsSubsequence("plays/guard.yml", "plays/summary.yml"));
-}
-
-@Test
-	void everyLintExemptionNamesASource() throws IOException {
-		assertThat(Files.readAllLines(Path.of(".ci", "ansible-lint-exempt.txt")))
-			.allMatch((line) -> line.startsWith("#") || Files.exists(SOURCES.resolve(line)));
+	void everyPlaybookChecksTheRecordAndEndsWithASummary() {
+		assertThat(Stream.of(Sample.IMPORT, Sample.STANDBY).map(Sample::bundle).flatMap(Playbooks::of))
+			// replace.yml imports reshape.yml, and the status is its own summary.
+			.filteredOn((file) -> !file.path().matches(".*/.*|replace.yml|status.yml"))
+			.hasSizeGreaterThan(15)
+			.allSatisfy((file) -> assertThat(file.text()).as(file.path())
+				.containsSubsequence("plays/guard.yml", "plays/summary.yml"));
 	}
 
 }

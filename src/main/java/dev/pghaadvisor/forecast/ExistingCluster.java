@@ -55,7 +55,9 @@ public record ExistingCluster(ClusterFacts facts, long maximumLag, Set<Trait> tr
 		if (answers.is("routing", "advanced")) {
 			all.add(shown("routing", this.facts.shape().design() == Design.FULL, true));
 		}
-		if (answers.is("replication", "quorum")) {
+		// The wizard suggests quorum commit for new clusters, which doesn't make it a
+		// need.
+		if ("quorum".equals(answers.given().get("replication"))) {
 			all.add(shown("replication", this.facts.synchronous().quorum(), true));
 		}
 		if (answers.is("reporting", "replica")) {

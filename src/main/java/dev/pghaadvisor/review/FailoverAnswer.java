@@ -53,7 +53,7 @@ record FailoverAnswer(Assessment cluster) {
 				.found("yaml-invalid", "config-rejected", "member-name-duplicate", "connect-address-unreachable",
 						"hba-replication-missing", "replica-stops-replay", "haproxy-member-missing",
 						"etcd-force-new-cluster", "vip-check-reads-json")
-				.or(() -> this.cluster.found("vip-check-ineffective")
+				.or(() -> this.cluster.found("vip-check-ineffective", "vrrp-peers-differ")
 					.filter((title) -> !this.cluster.layout().proxied()))
 				.map((title) -> answer(Reply.UNKNOWN, "doubt", title)));
 	}
@@ -133,6 +133,10 @@ record FailoverAnswer(Assessment cluster) {
 			.providedIf(setup.list().isEmpty(), "replica")
 			.providedIf(layout.design().isEmpty(), "drivers")
 			.providedIf(layout.proxied() && layout.vip().isEmpty(), "proxy")
+			.providedIf(layout.proxied()
+					&& this.cluster.found("vip-check-ineffective", "vip-weight-ineffective", "vrrp-peers-differ")
+						.isPresent(),
+					"proxy-vip")
 			.providedIf(setup.inContainers(), "containers");
 	}
 

@@ -80,6 +80,11 @@ public record Fit(Outcome outcome, List<Requirement> requirements, List<Message>
 		return Message.of("fit." + this.outcome.id(), this.requirements.stream().filter(Requirement::missed).count());
 	}
 
+	/** The headline for the wizard's narrow bar. */
+	public Message title() {
+		return Message.of("fit.title." + this.outcome.id());
+	}
+
 	public Message label(Requirement requirement) {
 		return Message.of("fit.status." + requirement.status().id(),
 				Message.of("requirement." + requirement.question()));

@@ -35,7 +35,7 @@ public record Patch(Map<String, Fix> fixes, @Nullable Fix all, boolean complete)
 	 * ignores.
 	 */
 	public String text(Predicate<String> chosen) {
-		return (this.all == null) ? ""
+		return (this.all == null || this.all.diffs.isEmpty()) ? ""
 				: Stream
 					.concat(this.all.commands.stream().map((command) -> "# " + command + "\n"),
 							this.all.diffs.stream().filter((diff) -> chosen.test(diff.file())).map(FileDiff::text))

@@ -20,10 +20,16 @@ import dev.pghaadvisor.review.paste.Upload;
 /** Applies each proposed change to a copy of the files, and reviews that copy. */
 record Patcher(List<Upload> files, Versions versions, Reading before) {
 
+	/** The characters that all passes together can read, so that a review stays quick. */
+	private static final int BUDGET = Upload.MAX_BYTES / 4;
+
 	Patch patch(List<Verdict> findings) {
-		// All passes together read about as much as the largest review.
-		long passes = Upload.MAX_BYTES
-				/ Math.max(1, this.files.stream().mapToLong((file) -> file.text().length()).sum()) - 2;
+		// Comments cost little.
+		long size = this.files.stream()
+			.flatMap((file) -> file.text().lines())
+			.mapToLong((line) -> 1 + line.length() / (line.stripLeading().startsWith("#") ? 10 : 1))
+			.sum();
+		long passes = BUDGET / Math.max(1, size) - 1;
 		Map<String, Change> changes = new LinkedHashMap<>();
 		Map<String, Patch.Fix> fixes = new LinkedHashMap<>();
 		boolean complete = true;

@@ -3,6 +3,8 @@ package dev.pghaadvisor.review;
 import java.util.List;
 import java.util.Map;
 
+import dev.pghaadvisor.component.Components;
+import dev.pghaadvisor.plan.ClusterPlan;
 import dev.pghaadvisor.review.check.Need;
 import dev.pghaadvisor.review.paste.Upload;
 import org.junit.jupiter.api.Test;
@@ -89,6 +91,21 @@ class OtherFilesTests {
 		assertThat(Reviews
 			.of("ttl: 30\n$ cat repmgr.conf\nnode_id=1\n$ cat other.toml\nsize = 3\n$ cat patroni.service\n[Unit]\n")
 			.skipped()).extracting((note) -> note.arguments().get(1)).containsExactly(3, 5, 7);
+	}
+
+	@Test
+	void ourOwnTwoSitesHaveNoFindingTogether() {
+		ClusterPlan plan = Reviews.ADVISOR.consult(Map.of("sites", "two", "backups", "host"), Map.of()).plan();
+		Review review = Reviews.of(Components.bundle(plan, Map.of())
+			.files()
+			.values()
+			.stream()
+			.filter((file) -> file.path()
+				.matches(".*/etc/(patroni/config.yml|default/etcd|haproxy/.*|keepalived/.*|pgbackrest/.*conf)"))
+			.map((file) -> new Upload(file.path(), file.text()))
+			.toList(), Map.of());
+		assertThat(review.clusters()).hasSize(2);
+		assertThat(ReviewDocument.of(review).findings()).isEmpty();
 	}
 
 	@Test

@@ -25,7 +25,10 @@ final class ComposeFile {
 
 	private static final Pattern BEFORE_FLAG = Pattern.compile("\\s(?=--?[a-z])");
 
-	private static final int LONGEST_COMMAND = 20_000;
+	/** With aliases, a short file could otherwise repeat a long value many times. */
+	private static final int LONGEST_VALUE = 4000;
+
+	private static final int MOST_FLAGS = 60;
 
 	private final NavigableMap<Integer, Line> lines = new TreeMap<>();
 
@@ -48,7 +51,7 @@ final class ComposeFile {
 	}
 
 	List<Service> services() {
-		if (this.services.map().size() > Upload.MAX_PARTS) {
+		if (this.services.map().size() > Upload.MAX_FILES) {
 			throw UnreadableInputException.tooManyFiles();
 		}
 		return this.services.map().entrySet().stream().map((one) -> service(one.getKey(), one.getValue())).toList();
@@ -81,7 +84,7 @@ final class ComposeFile {
 				.limit(Service.MOST_SETTINGS)
 				.forEach((one) -> put(variables, one.getValue().line(), one.getKey(), one.getValue().text()));
 			environment.list().stream().limit(Service.MOST_SETTINGS).forEach((item) -> {
-				String[] pair = item.text().split("=", 2);
+				String[] pair = item.text().substring(0, Math.min(item.text().length(), LONGEST_VALUE)).split("=", 2);
 				put(variables, item.line(), pair[0], (pair.length == 2) ? pair[1] : "");
 			});
 		}
@@ -94,21 +97,22 @@ final class ComposeFile {
 	/** A variable without a value comes from the shell that runs Compose. */
 	private void put(Map<String, Entry> variables, Line line, String name, String value) {
 		// A line in brackets holds other variables too.
-		Line own = line.text().matches(".*[\\[{].*,.*") ? line.with(name + "=" + value) : line;
+		Line own = (value.length() < LONGEST_VALUE && (line.text().contains("[") || line.text().contains(" {")))
+				? line.with(name + "=" + value) : line;
 		variables.put(name, Entry.of(own, Service.expand(value.isEmpty() ? "${" + name + "}" : value, this.defaults)));
 	}
 
 	private Stream<Line> flags(Entry command) {
 		String text = command.items()
 			.stream()
-			.limit(Service.MOST_SETTINGS)
+			.limit(2 * MOST_FLAGS)
 			.map(Entry::text)
-			.filter((word) -> word.length() < LONGEST_COMMAND)
+			.filter((word) -> word.length() < LONGEST_VALUE)
 			.collect(Collectors.joining(" "));
-		List<Line> below = this.lines.tailMap(command.line().number()).values().stream().limit(60).toList();
+		List<Line> below = this.lines.tailMap(command.line().number()).values().stream().limit(MOST_FLAGS).toList();
 		return BEFORE_FLAG.splitAsStream(text.replace('\n', ' '))
 			.filter((flag) -> !flag.isBlank())
-			.limit(60)
+			.limit(MOST_FLAGS)
 			.map((flag) -> {
 				Pattern name = Pattern.compile(Pattern.quote(flag.split("[= ]", 2)[0]) + "(?![\\w-])");
 				return below.stream()

@@ -107,7 +107,8 @@ final class Recogniser {
 
 	private void read(Line line) {
 		String text = line.text();
-		Passage.Kind starts = (text.isEmpty() || this.kind == Passage.Kind.DIFF) ? null : starts(text);
+		Passage.Kind starts = (!(Markup.isCode(text) || text.startsWith("#!")) || this.kind == Passage.Kind.DIFF) ? null
+				: starts(text);
 		Matcher key = KEY.matcher(text);
 		if (starts != null) {
 			begin(starts, text);

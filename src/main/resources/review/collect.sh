@@ -127,7 +127,7 @@ fi
 show /etc/pgbackrest.conf /etc/pgbackrest/pgbackrest.conf
 
 printf '==> %s: state <==\n[collected]\n' "$host"
-echo "running = $(ps -eo comm= | grep -xE 'haproxy|keepalived|pgbouncer' | sort -u | xargs)"
+echo "running = $(ps -C haproxy,keepalived,pgbouncer -o comm= | sort -u | xargs)"
 for program in patroni etcd keepalived pgbouncer; do echo "$program = $(version $program --version)"; done
 echo "haproxy = $(version haproxy -v)"
 [ "$data" ] || exit 0

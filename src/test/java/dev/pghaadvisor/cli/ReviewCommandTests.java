@@ -55,11 +55,13 @@ class ReviewCommandTests {
 		JsonNode review = JsonMapper.shared().readTree(this.out);
 		// Without backups, the generated files discard WAL, and the report warns of that.
 		boolean warned = plan.advice().warnings().stream().anyMatch((warning) -> warning.rule().contains("backups"));
-		// The report for one server says that nothing fails over.
+		// The reports for one server, and for strict mode on two, say that writes stop.
+		boolean stops = Forecasts.leaderFailure(Forecasts.of(plan)).unbounded();
 		assertThat(review.path("findings")
 			.valueStream()
 			.map((one) -> one.path("check").asString())
-			.filter((check) -> !(plan.shape().single() && check.equals("etcd-too-few-members"))))
+			.filter((check) -> !(stops
+					&& check.equals(plan.shape().single() ? "etcd-too-few-members" : "sync-strict-no-spare"))))
 			.isSubsetOf((!plan.shape().addOns().backedUp() && warned) ? List.of("archive-unsafe") : List.of());
 		assertThat(review.path("notes").toString()).doesNotContain("template", "can’t be read");
 		assertThat(review.path("unknown").toString()).doesNotContain(Need.UNREAD.what().english());
@@ -68,7 +70,7 @@ class ReviewCommandTests {
 			return;
 		}
 		assertThat(review.at("/clusters/0/questions/0/answer").asString()).as(review.path("clusters").toString())
-			.isEqualTo("yes");
+			.isEqualTo(stops ? "no" : "yes");
 		// An external load balancer isn't in the files.
 		Forecast own = Forecasts.leaderFailure(Forecasts.aroundBalancer(plan));
 		assertThat(Stream.of("best", "expected", "worst").map((name) -> review.path("forecast").path(name).asDouble()))

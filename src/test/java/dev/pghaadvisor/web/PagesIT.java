@@ -83,6 +83,8 @@ class PagesIT extends BrowserTest {
 		pages.put("review", at("/review").andThen(PagesIT::openDetails));
 		pages.put("review-result", at("/review/example"));
 		pages.put("review-open", at("/review/example").andThen(PagesIT::openDetails));
+		pages.put("review-fit", at("/review/example")
+			.andThen((page) -> page.navigate(page.locator(".actions [role=button]").getAttribute("href"))));
 		pages.put("review-check", at("/review/checks/haproxy-member-missing"));
 		pages.put("compare", at("/compare?b=read-scaling%3Dnow%26rpo%3Dzero").andThen(PagesIT::openDetails));
 		pages.put("file", at("/advice/files/hosts/pg1/etc/patroni/config.yml?beside=pg2"));

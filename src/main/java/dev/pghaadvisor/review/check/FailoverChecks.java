@@ -179,7 +179,12 @@ final class FailoverChecks {
 			if (setup.postgresql(file, "remove_data_directory_on_diverged_timelines").isOn()) {
 				continue;
 			}
-			if (rewind.isOn()) {
+			if (rewind.isOff() && setup.shared().isStandbyCluster()) {
+				// That keeps a standby cluster from discarding its data to match a
+				// damaged source.
+				verdict.skip();
+			}
+			else if (rewind.isOn()) {
 				// Patroni 4 accepts wal_log_hints: off. PostgreSQL 18 has checksums by
 				// default.
 				Entry initdb = file.at("bootstrap/initdb");

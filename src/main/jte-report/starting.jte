@@ -1,29 +1,30 @@
 @import dev.pghaadvisor.plan.inventory.InventoryFields
 @import dev.pghaadvisor.report.change.FieldEffect
 @param dev.pghaadvisor.report.StartingFile file
+<%-- jte removes the indentation inside a loop, which YAML needs. --%>
 # Enter your answers and addresses, then run: java -jar pg-ha-advisor.jar bundle answers.yaml --output .
 # Every question also takes not-sure. "Later" says what a new value does to a running cluster.
 answers:
 @for(var answer : file.plan().advice().answers().all())
-  # ${answer.question().text()} Later: ${FieldEffect.words(answer.question().id()).english()}.
+${"  "}# ${answer.question().text()} Later: ${FieldEffect.words(answer.question().id()).english()}.
 @for(var option : answer.question().options())
-  #   ${option.id()}: ${option.label()}. ${option.meaning()}
+${"  "}#   ${option.id()}: ${option.label()}. ${option.meaning()}
 @endfor
-  ${answer.question().id()}: ${answer.option().id() + "\n"}
+${"  "}${answer.question().id()}: ${answer.option().id() + "\n"}
 @endfor
 inventory:
-  # recommended, simple or full
-  design: recommended
-  # Without roles, the hosts get those of the recommended design in this order. Each host can also have:
-  #   roles: a list of postgresql, etcd and haproxy
+${"  "}# recommended, simple or full
+${"  "}design: recommended
+${"  "}# Without roles, the hosts get those of the recommended design in this order. Each host can also have:
+${"  "}#   roles: a list of postgresql, etcd and haproxy
 @for(var field : InventoryFields.ofHost().subList(2, InventoryFields.ofHost().size()))
-  #   ${field.id()}: ${file.about(field)}
+${"  "}#   ${field.id()}: ${file.about(field)}
 @endfor
-  hosts:
+${"  "}hosts:
 @for(var host : file.plan().hosts())
-    - { name: ${host.name().value()}, address: ${host.address().value()} }
+${"    "}- { name: ${host.name().value()}, address: ${host.address().value()} }
 @endfor
 @for(var field : InventoryFields.ofCluster().stream().filter((one) -> one != InventoryFields.HOSTS).toList())
-  # ${file.about(field)} Later: ${FieldEffect.words(field.id()).english()}.
-  ${file.line(field)}
+${"  "}# ${file.about(field)} Later: ${FieldEffect.words(field.id()).english()}.
+${"  "}${file.line(field)}
 @endfor

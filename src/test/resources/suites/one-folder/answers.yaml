@@ -5,3 +5,6 @@ answers:
   rpo: seconds
 inventory:
   walDiskGb: 4
+  locale: en_US.UTF-8
+  extensionPackages: [postgis]
+  databaseRoles: [app postgres createdb=yes]

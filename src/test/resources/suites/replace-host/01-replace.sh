@@ -1,3 +1,4 @@
+sql 'CREATE TABLE kept AS SELECT generate_series(1, 500000) AS id'
 healthy
 dead=$(leader)
 start_writer

@@ -37,7 +37,7 @@ class RequirementsTests {
 			hosts=one&criticality=internal | rto | not-covered | hosts=two-and-witness
 			availability=99.99 | availability | missed | team=dba-on-call
 			rto=30s | rto | missed | rto=45s
-			sites=two&hosts=three | hosts | missed | hosts=eight-or-more
+			sites=two&hosts=three | hosts | missed | second-site=one
 			network=routed&hosts=three | hosts | met | ''
 			network=routed&hosts=three | drivers | not-covered | hosts=five
 			platform=rhel-9&existing-data=same | existing-data | not-covered | platform=debian-13

@@ -76,7 +76,9 @@ class StandbyBundleTests {
 				"\ufeff# far away\r\n10.2.0.11\tdb4.example.org db4\r\n\r\ndb5, ansible_host=10.2.0.12 ansible_port = 2222\r\ndb6 10.2.0.13/24 # rack 2\r\n",
 				" 10.2.0.100 ");
 		assertThat(plan.record())
-			.containsEntry("standbyHosts", List.of("db4 10.2.0.11", "db5 10.2.0.12 sshPort=2222", "db6 10.2.0.13"))
+			.containsEntry("standbyHosts",
+					List.of("db4 10.2.0.11 roles=postgresql+etcd", "db5 10.2.0.12 sshPort=2222 roles=postgresql+etcd",
+							"db6 10.2.0.13 roles=postgresql+etcd"))
 			.containsEntry("applicationCidrs", List.of("10.1.0.0/24", "10.2.0.0/24"));
 		assertThat(Inventory.parse(plan.shape(), plan.inventory().toMap())).isEqualTo(plan.inventory());
 	}
@@ -96,6 +98,27 @@ class StandbyBundleTests {
 		assertThatExceptionOfType(InvalidInventoryException.class)
 			.isThrownBy(() -> plan(LINES.replace(right, wrong), vip))
 			.satisfies((refusal) -> assertThat(refusal.errors()).extracting(InputError::field).containsExactly(field));
+	}
+
+	@Test
+	void oneServerCanStandByForThreeHostsWithoutAVip() {
+		Bundle bundle = Components.bundle(plan("dr1 10.2.0.11", ""), Map.of());
+		assertThat(bundle.file("second/hosts/dr1/etc/patroni/config.yml").text())
+			.contains("host: 10.1.0.11,10.1.0.12,10.1.0.13");
+		assertThat(bundle.files().keySet()).noneMatch((path) -> path.matches("second/.*(keepalived.conf|haproxy.cfg)"));
+		assertThat(bundle.file("STANDBY.md").text()).contains("host=10.1.0.100,10.2.0.11");
+	}
+
+	@Test
+	void twoServersShareABackupHostAndAnApplicationsNeeds() {
+		Bundle bundle = Components
+			.bundle(Persona.MONITORING.plan(Map.of("hosts", "two", "rpo", "seconds", "backups", "host"),
+					Map.of("locale", "en_US.UTF-8", "extensionPackages", List.of("postgis"))), Map.of());
+		for (String site : List.of("", "second/")) {
+			assertThat(bundle.file(site + "inventory.yml").text()).contains("backup1:").doesNotContain("backup1-b");
+			assertThat(bundle.file(site + "topology.json").text()).contains("postgresql-17-postgis-3", "locales");
+		}
+		assertThat(bundle.file("hosts/pg1/etc/patroni/config.yml").text()).contains("en_US.UTF-8");
 	}
 
 }

@@ -7,6 +7,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.stream.Stream;
 
+import dev.pghaadvisor.web.PagesTest;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -18,8 +19,6 @@ import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.http.MediaType;
 import org.springframework.test.web.servlet.assertj.MockMvcTester;
 import org.springframework.test.web.servlet.assertj.MvcTestResult;
-
-import dev.pghaadvisor.web.PagesTest;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -171,7 +170,7 @@ class CommandsTests {
 
 		Files.writeString(this.file, ANSWERS.replace("internal", "internal\n  packages: pgdg\n  postgresql: 18"));
 		assertThat(bundle()).isOne();
-		assertThat(this.err).containsSubsequence("PostgreSQL 17", "PostgreSQL 18");
+		assertThat(this.err).contains("pgdg", "Nothing was written");
 	}
 
 	@Test

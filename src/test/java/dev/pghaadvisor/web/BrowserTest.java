@@ -145,7 +145,7 @@ public abstract class BrowserTest {
 	/** Creates a report from the form's current values. */
 	protected static void create(Page page) {
 		enterHosts(page);
-		page.locator("form.inventory button[type=submit]").click();
+		page.locator("#create").click();
 	}
 
 	/** To save screenshots, use -Dadvisor.pictures=folder. */

@@ -93,9 +93,16 @@ class PagesIT extends BrowserTest {
 		pages.put("advice-failed-leader",
 				at("/advice?availability=99.99&backups=host").andThen((page) -> page.check(".drawing input")));
 		pages.put("advice-measured", at(MEASURED));
+		pages.put("change", at("/change").andThen((page) -> {
+			page.locator("#file").setInputFiles(new FilePayload("answers.yaml", "text/yaml", "answers: {}".getBytes()));
+			page.locator(".load button").first().click();
+			page.click("#do-pooler > summary");
+			page.click("#do-pooler button");
+			page.locator("#verdict").waitFor();
+		}).andThen(PagesIT::openDetails));
 		pages.put("file-error", at("/").andThen((page) -> {
 			page.locator("#file").setInputFiles(new FilePayload("answers.yaml", "text/yaml", "answers: [".getBytes()));
-			page.getByText("Load the file").click();
+			page.getByText("Open it in the wizard").click();
 			page.waitForLoadState();
 		}));
 		return pages;

@@ -57,7 +57,7 @@ class WizardIT extends BrowserTest {
 			.isEqualTo(sha256(Files.readAllBytes(zip)));
 		page.navigate("/");
 		page.locator("#file").setInputFiles(bundle.resolve("answers.yaml"));
-		page.getByText("Load the file").click();
+		page.getByText("Open it in the wizard").click();
 		assertThat(page.getByLabel("Cluster name").inputValue()).isEqualTo("orders");
 		assertThat(page.locator("form.inventory [name=criticality]").inputValue()).isEqualTo("lab");
 	}
@@ -161,13 +161,14 @@ class WizardIT extends BrowserTest {
 		page.locator("#optional > summary").click();
 		page.getByLabel("Cluster name").fill("orders");
 		page.locator("#hosts-0-address").fill("198.51.100.7");
+		page.locator(".step-head a").click();
 		page.getByText("Change the answers").click();
 		page.locator("#hosts-three").check();
 		page.getByText("Show the recommendation").click();
 		page.waitForURL("**/advice?**");
 		assertThat(page.locator("#cluster").inputValue()).isEqualTo("orders");
 		assertThat(page.locator("#hosts-0-address").inputValue()).isEqualTo("198.51.100.7");
-		assertThat(page.locator("#hosts-1-address").inputValue()).isEqualTo("192.0.2.12");
+		assertThat(page.locator("#hosts-1-address").inputValue()).isEmpty();
 		page.navigate("/");
 		page.navigate("/advice");
 		assertThat(page.locator("#cluster").inputValue()).as("begun anew").isEqualTo("main");
@@ -187,7 +188,7 @@ class WizardIT extends BrowserTest {
 								  hosts: [{name: vm1, address: 10.8.0.11}, {name: vm2, address: 10.8.0.12}, {name: vm3, address: 10.8.0.13}]
 								"""
 							.getBytes(StandardCharsets.UTF_8)));
-			page.getByText("Load the file").click();
+			page.getByText("Open it in the wizard").click();
 			page.getByText("Change the answers").click();
 			page.locator("#read-scaling-now").check();
 			if (script) {

@@ -17,7 +17,7 @@ public enum FieldEffect implements Named {
 	 * Only verdicts, warnings and comments change, because a running cluster keeps its
 	 * layout.
 	 */
-	ADVICE("criticality availability failover-errors failure-domains team routing drivers etcd backupLinkMbit probeIntervalSeconds probeThreshold site"),
+	ADVICE("criticality availability failover-errors failure-domains team drivers etcd backupLinkMbit probeIntervalSeconds probeThreshold site"),
 
 	SSH("sshAddress sshPort sshUser backupHostSshAddress backupHostSshPort backupHostSshUser"),
 
@@ -25,7 +25,7 @@ public enum FieldEffect implements Named {
 			+ "applicationCidrs databaseRoles importedRoles databaseLinkMbit balancerCidrs names pgHba reportingHost etcdEndpoints "
 			+ "formerDesign monitoringCidrs backupTime backupRetentionDays walDiskGb"),
 
-	RESTART("workload write-load work connections extensions databaseMemoryGb databaseCores preloadLibraries postgresqlSettings logicalSlots"),
+	RESTART("workload write-load work connections routing extensions databaseMemoryGb databaseCores preloadLibraries postgresqlSettings logicalSlots"),
 
 	INSTALL("pooler backups monitoring existing-data sites second-site extensionPackages"),
 

@@ -45,7 +45,7 @@ final class Selection {
 
 	private final List<String> skipped;
 
-	/** A group of one host names no cluster. */
+	/** Beside a larger group, a group of one host names no cluster. */
 	private final Map<String, Long> groupSizes;
 
 	Selection(Listing listing) {
@@ -247,7 +247,9 @@ final class Selection {
 		String named = this.listing.variable(entry, CLUSTER);
 		List<String> groups = this.listing.ancestry(entry)
 			.stream()
-			.filter((group) -> this.groupSizes.getOrDefault(group, 0L) > 1)
+			.filter((group) -> isShared(group) || this.listing.ancestry(entry)
+				.stream()
+				.noneMatch((other) -> isShared(other) && !other.equals("all")))
 			.filter((group) -> Purpose.of(group)
 				.map((purpose) -> purpose.role().equals(Optional.of(Role.POSTGRESQL)))
 				.orElse(Listing.key(group)
@@ -262,6 +264,10 @@ final class Selection {
 			.sorted()
 			.toList();
 		return !named.isEmpty() ? named : String.join("+", groups);
+	}
+
+	private boolean isShared(String group) {
+		return this.groupSizes.getOrDefault(group, 0L) > 1;
 	}
 
 	private static String doubt(Map<String, List<String>> clusters) {

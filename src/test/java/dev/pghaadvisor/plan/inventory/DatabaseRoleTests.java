@@ -64,7 +64,6 @@ class DatabaseRoleTests {
 			replicator app                > "replicator" is used by the cluster itself
 			rewind_user app               > "rewind_user" is used by the cluster itself
 			pg_monitor app                > "pg_monitor" starts with pg_
-			analyst postgres              > "postgres" is used by the cluster itself
 			analyst template1             > "template1" is used by the cluster itself
 			all app                       > "all" is a reserved word
 			analyst all                   > "all" is a reserved word

@@ -33,13 +33,18 @@ class HostTableTests {
 					.toArray(String[]::new));
 	}
 
-	/** The values of the page's text fields. */
+	/** The values of the page's text fields and checkboxes. */
 	private static Map<String, String> fields(MvcTestResult page) throws IOException {
 		Map<String, String> fields = new LinkedHashMap<>();
-		Pattern.compile("<input type=\"text\"[^>]* name=\"(hosts[^\"]+|vip)\" value=\"([^\"]*)\"")
+		Pattern.compile("<input type=\"text\"[^>]* name=\"(hosts[^\"]+|standby[^\"]+|vip|sshUser)\" value=\"([^\"]*)\"")
 			.matcher(page.getResponse().getContentAsString())
 			.results()
 			.forEach((field) -> fields.put(field.group(1), field.group(2)));
+		Pattern.compile("<input type=\"checkbox\"[^>]* name=\"([^\"]+)\" value=\"([^\"]*)\" checked")
+			.matcher(page.getResponse().getContentAsString())
+			.results()
+			.forEach((box) -> fields.merge(box.group(1), box.group(2), (one, two) -> one + ", " + two));
+		fields.put("hostRows", "yes");
 		return fields;
 	}
 
@@ -72,13 +77,11 @@ class HostTableTests {
 		assertThat(fields).containsEntry("hosts[1].roles", "postgresql, etcd")
 			.containsEntry("hosts[1].sshPort", "2222")
 			.containsEntry("hosts[3].roles", "haproxy")
-			.containsEntry("hosts[5].name", "");
-
-		fields.putAll(Map.of("hosts[3].name", "", "hosts[3].address", "", "hosts[5].name", "lb3", "hosts[5].address",
-				"10.8.0.9", "hosts[5].roles", "HAProxy"));
+			.containsEntry("sshUser", "deploy");
+		fields.putAll(Map.of("hosts[3].name", "lb3", "hosts[3].address", "10.8.0.9"));
 		assertThat(file(submit(fields), "inventory.yml"))
 			.contains("ansible_port: 2222", "ansible_user: \"deploy\"", "ansible_become: true",
-					"haproxy:\n      hosts:\n        lb2: {}\n        lb3: {}")
+					"haproxy:\n      hosts:\n        lb3: {}\n        lb2: {}")
 			.doesNotContain("lb1");
 	}
 
@@ -110,6 +113,23 @@ class HostTableTests {
 
 		assertThat(page).hasStatus(400).bodyText().contains("two equal halves");
 		assertThat(fields(page)).isEqualTo(fields);
+	}
+
+	@Test
+	void sixPastedHostsFillTheRowsOfTwoSites() throws IOException {
+		assertThat(fields(paste("a 10.8.0.1\nb 10.8.0.2\nc 10.8.0.3\nd 10.9.0.1\ne 10.9.0.2\nf 10.9.0.3", "sites",
+				"two", "hostRows", "yes", "confirmHosts", "yes", "showHosts", "yes")))
+			.containsEntry("hosts[2].roles", "postgresql, etcd")
+			.containsEntry("standby[0].address", "10.9.0.1")
+			.containsEntry("standby[2].roles", "postgresql, etcd")
+			.doesNotContainKey("hosts[3].name");
+	}
+
+	@Test
+	void anEmptyRowIsNeverFilledWithAnExample() throws IOException {
+		Map<String, String> fields = fields(paste(INVENTORY, "confirmHosts", "yes"));
+		fields.put("hosts[1].address", "");
+		assertThat(submit(fields)).hasStatus(400).bodyText().contains("hosts-1-address-error");
 	}
 
 }

@@ -1,0 +1,121 @@
+package dev.pghaadvisor.cli;
+
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.io.StringWriter;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.stream.Stream;
+
+import dev.pghaadvisor.bundle.Sha256;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+import tools.jackson.databind.json.JsonMapper;
+
+import org.springframework.util.FileSystemUtils;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+/** Changes a cluster by editing its folder's own answers.yaml. */
+class OneFolderTests {
+
+	@TempDir
+	private Path folder;
+
+	private String printed;
+
+	@Test
+	void aDryRunWritesNothingAndASecondRunForgetsNothing() throws IOException {
+		install();
+		String sums = Files.readString(this.folder.resolve("SHA256SUMS"));
+		edit("inventory:", "inventory:\n  # Ticket 7\n  postgresqlSettings: { shared_buffers: 1GB }");
+		assertThat(run("bundle", "-o", this.folder, "--dry-run")).isZero();
+		assertThat(this.printed).contains("Change shared_buffers in main", "Nothing was written");
+		assertThat(this.folder.resolve("SHA256SUMS")).hasContent(sums);
+		assertThat(this.folder.resolve("former")).doesNotExist();
+
+		assertThat(run("bundle", "-o", this.folder)).isZero();
+		edit("1GB }", "1GB, work_mem: 9MB }");
+		assertThat(run("bundle", "-o", this.folder)).isZero();
+		assertThat(this.printed).contains("1GB (restart)", "9MB (reload)", "with one switchover");
+		assertThat(answers()).content().contains("# Ticket 7");
+	}
+
+	@Test
+	void onlyTheDesignFieldChangesTheDesign() throws IOException {
+		install();
+		edit("read-scaling: none", "read-scaling: now");
+		assertThat(run("bundle", "-o", this.folder)).isZero();
+		assertThat(this.folder.resolve("hosts/pg1/etc/haproxy")).doesNotExist();
+		edit("design: simple", "design: full");
+		for (int time = 0; time < 2; time++) {
+			assertThat(run("bundle", "-o", this.folder)).isZero();
+			assertThat(this.printed).contains("Move main to the full design", "reshape.yml");
+		}
+		FileSystemUtils.deleteRecursively(this.folder.resolve("former"));
+		assertThat(run("bundle", "-o", this.folder)).isZero();
+		assertThat(this.printed).doesNotContain("ansible-playbook");
+	}
+
+	@Test
+	void anImpossibleChangeWritesNothingUnlessTheClusterWasNeverInstalled() throws IOException {
+		install();
+		edit("192.0.2.100", "192.0.2.99");
+		assertThat(run("diff", this.folder.resolve("generated-from.yaml"), answers(), "--format", "json")).isOne();
+		assertThat(JsonMapper.shared().readTree(this.printed).path("refusals")).hasSize(1);
+		assertThat(run("bundle", "-o", this.folder)).isOne();
+		assertThat(this.folder.resolve("topology.json")).content().doesNotContain("192.0.2.99");
+		assertThat(run("bundle", "-o", this.folder, "--not-installed")).isZero();
+		assertThat(this.folder.resolve("topology.json")).content().contains("192.0.2.99");
+	}
+
+	@Test
+	void theSameAnswersShowWhatANewerAdvisorChanges() throws IOException {
+		install();
+		Path config = this.folder.resolve("hosts/pg1/etc/patroni/config.yml");
+		Path sums = this.folder.resolve("SHA256SUMS");
+		String today = Sha256.hex(Files.readAllBytes(config));
+		Files.writeString(config, Files.readString(config).replaceFirst(" work_mem: .*", " work_mem: 3MB"));
+		Files.writeString(sums, Files.readString(sums).replace(today, Sha256.hex(Files.readAllBytes(config))));
+		assertThat(run("bundle", "-o", this.folder)).isZero();
+		assertThat(this.printed).contains("work_mem: 3MB ->", "site.yml").doesNotContain("Your input");
+	}
+
+	@ParameterizedTest
+	@ValueSource(strings = { "init", "init --preset payments" })
+	void theStartingFileGivesABundleAndKeepsItsComments(String command) throws IOException {
+		assertThat(run((Object[]) command.split(" "))).isZero();
+		Files.writeString(answers(), this.printed);
+		assertThat(run("bundle", "-o", this.folder)).as(this.printed).isZero();
+		assertThat(answers()).content().contains("replication: quorum", "#   lab: ");
+		Files.createDirectory(this.folder.resolve("secrets"));
+		assertThat(run("bundle", "-o", this.folder)).isZero();
+		assertThat(this.printed).doesNotContain("ansible-playbook");
+	}
+
+	private void install() throws IOException {
+		Path first = Files.writeString(this.folder.resolve("first.yaml"), "answers: {criticality: internal}");
+		assertThat(run("bundle", first, "-o", this.folder)).isZero();
+		Files.createDirectory(this.folder.resolve("secrets"));
+	}
+
+	private Path answers() {
+		return this.folder.resolve("answers.yaml");
+	}
+
+	private void edit(String old, String wanted) throws IOException {
+		Files.writeString(answers(), Files.readString(answers()).replace(old, wanted));
+	}
+
+	private int run(Object... words) {
+		StringWriter out = new StringWriter();
+		StringWriter errors = new StringWriter();
+		int status = Commands.run(new PrintWriter(out), new PrintWriter(errors),
+				Stream.of(words).map(Object::toString).toArray(String[]::new));
+		this.printed = (out.getBuffer().isEmpty() ? errors : out).toString();
+		return status;
+	}
+
+}

@@ -1,0 +1,112 @@
+package dev.pghaadvisor.report.change;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+
+import dev.pghaadvisor.advice.Advisor;
+import dev.pghaadvisor.advice.Recommendation;
+import dev.pghaadvisor.forecast.evidence.Measurements;
+import dev.pghaadvisor.plan.inventory.InventoryField;
+import dev.pghaadvisor.plan.inventory.InventoryFields;
+import dev.pghaadvisor.questionnaire.Answer;
+import dev.pghaadvisor.questionnaire.Question;
+import dev.pghaadvisor.report.ClusterChange;
+import dev.pghaadvisor.request.Advised;
+import dev.pghaadvisor.request.ClusterRequest;
+import dev.pghaadvisor.request.Continuation;
+import dev.pghaadvisor.rules.RuleBook;
+import dev.pghaadvisor.support.Exhaustive;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.yaml.snakeyaml.Yaml;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+/** What each answer and field does to a running cluster. */
+class ClusterChangeTests {
+
+	private static final Advisor ADVISOR = new Advisor(RuleBook.bundled(), Measurements.of(Map.of()));
+
+	private static final Installed RUNNING = Installed
+		.of(Advised.of(ADVISOR, new ClusterRequest(Map.of("criticality", "internal"), Map.of(), null))
+			.recommendation()
+			.plan());
+
+	@Test
+	void everyQuestionAndFieldHasAnEffect() {
+		assertThat(Stream.concat(questions().map(Question::id),
+				Stream.concat(InventoryFields.ofCluster().stream(), InventoryFields.ofHost().stream())
+					.map(InventoryField::id)))
+			.allMatch((id) -> FieldEffect.of(id).isPresent());
+	}
+
+	@Test
+	@Exhaustive
+	void noAnswerDoesMoreThanItsStatedEffect() {
+		List<String> wrong = new ArrayList<>();
+		questions().forEach((question) -> question.options().forEach((option) -> {
+			FieldEffect effect = FieldEffect.of(question.id()).orElseThrow();
+			if (effect.compareTo(FieldEffect.RESTART) <= 0) {
+				ClusterChange change = change(Map.of(question.id(), option.id()), Map.of());
+				if (change != null && (effect != FieldEffect.RESTART && change.postgresql().equals("restart")
+						|| effect == FieldEffect.ADVICE && !change.settings().isEmpty())) {
+					wrong.add(question.id() + ": " + option.id() + " " + change.settings());
+				}
+			}
+		}));
+		assertThat(wrong).isEmpty();
+	}
+
+	@ParameterizedTest
+	@CsvSource(delimiter = '|', textBlock = """
+			{} | {} | none | 0 | Nothing
+			{} | {postgresqlSettings: {work_mem: 9MB}} | reload | 0 | Change work_mem
+			{} | {postgresqlSettings: {max_connections: 900}} | restart | 1 | site.yml
+			{} | {postgresqlSettings: {max_connections: 90}} | restart | 0 | max_connections
+			{replication: quorum} | {} | reload | 0 | Turn on quorum commit
+			{} | {design: full} | restart | 1 | reshape.yml
+			""")
+	void aPreviewNamesRestartsAndSwitchovers(String answers, String inventory, String postgresql, int switchovers,
+			String words) {
+		ClusterChange change = change(new Yaml().load(answers), new Yaml().load(inventory));
+		assertThat(change.text()).contains(words);
+		assertThat(change).extracting(ClusterChange::postgresql, ClusterChange::switchovers)
+			.containsExactly(postgresql, switchovers);
+	}
+
+	@ParameterizedTest
+	@CsvSource(delimiter = '|', textBlock = """
+			{encryption: plain} | {}
+			{platform: debian-12} | {}
+			{} | {vip: 192.0.2.99/24}
+			{} | {locale: en_US.UTF-8}
+			{} | {database: shop}
+			{} | {interface: ens3}
+			""")
+	void whatThePlaybooksCantDoHasNoCommands(String answers, String inventory) {
+		ClusterChange change = change(new Yaml().load(answers), new Yaml().load(inventory));
+		assertThat(change.refusals()).isNotEmpty();
+		assertThat(change.commands()).isEmpty();
+	}
+
+	private static Stream<Question> questions() {
+		return RUNNING.plan().advice().answers().all().stream().map(Answer::question);
+	}
+
+	/** Returns null if the rules give no files for the new answers. */
+	private static ClusterChange change(Map<String, String> otherAnswers, Map<String, Object> otherFields) {
+		Map<String, String> answers = RUNNING.plan().advice().answers().settled();
+		answers.putAll(otherAnswers);
+		Map<String, Object> inventory = RUNNING.plan().record();
+		inventory.putAll(otherFields);
+		Recommendation wanted = Advised
+			.of(ADVISOR,
+					Continuation.of(new ClusterRequest(answers, inventory, null), ADVISOR.ruleBook(), RUNNING.plan()))
+			.recommendation();
+		return wanted.hasBundle() ? Changes.between(RUNNING, wanted.plan(), true) : null;
+	}
+
+}

@@ -1,0 +1,6 @@
+edit 's/replication: by-need/replication: quorum/'
+apply 'Turn on quorum commit in main'
+says '^ANY 1' superuser "$(leader)" 'SHOW synchronous_standby_names'
+edit 's/design: simple/design: full/'
+apply 'Move main to the full design'
+PGPORT=5001 PGTARGETSESSIONATTRS=any says '^t$' sql 'SELECT pg_is_in_recovery()'

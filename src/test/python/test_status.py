@@ -56,8 +56,10 @@ class StatusTests(unittest.TestCase):
         self.seen["pg2"]["stopped"] = ["keepalived.service"]
         self.expect("keepalived", "NOT.*reach pg2")
 
-    def test_no_host_answers(self) -> None:
+    def test_hardly_anything_answers(self) -> None:
         self.seen.clear()
+        self.assertFalse(report(self.topology, {}, [])["healthy"])
+        self.seen["pg3"] = {"stopped": []}
         self.expect("Leader +none", "NOT")
 
     def test_one_server_is_healthy_without_a_failover(self) -> None:

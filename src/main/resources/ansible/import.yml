@@ -261,11 +261,6 @@
       changed_when: false
       when: inventory_hostname == worker and (wanted in ['copy', 'status'] or wanted == 'check' and checked is skipped)
 
-    - name: Show the result
-      ansible.builtin.debug:
-        msg: "{{ status.stdout | default(result | default('The check changed nothing.')) }}"
-      when: inventory_hostname == worker
-
     - name: Remove the source's login
       ansible.builtin.file:
         path: /etc/pg-ha/source

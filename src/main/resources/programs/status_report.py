@@ -120,6 +120,9 @@ class Status:
     def other_site(self) -> Iterator[Row]:
         if not self.topology["paired"]:
             return
+        if not self.server:
+            yield Row("Other site", "unknown without a leader. To see both sites, run promote.yml without options.")
+            return
         other: Json = next(iter(self.facts("other_site").values()), {"addresses": [], "leads": False})
         lags = [one["lag"] for one in self.server.get("followers", []) if one["address"] in other["addresses"]]
         if self.standby and self.server.get("source") in other["addresses"]:
@@ -222,6 +225,8 @@ class Status:
 
 
 def report(topology: Json, seen: dict[str, Json], unfinished: list[str]) -> Json:
+    if not seen:
+        return {"healthy": False, "lines": ["No host answers, so the cluster's state is unknown. Check SSH and sudo."]}
     status = Status(topology, seen)
     rows = [*status.leadership(), *status.replication(), *status.hosts(), *status.etcd(), *status.other_site()]
     rows += [*status.backups(), *status.archiving(), *status.resources()]

@@ -49,7 +49,7 @@ power_loss() { lose_leader; intact; }
 cut_over() {
 	import -e stage=cutover -e really=yes | tee ~/said
 	stop_writer "$1"
-	echo "= proof: $(sed -n 's/.*"msg": "\(.*\) Writes stopped.*/\1/p' ~/said)"
+	echo "= proof: $(sed -n 's/\(.*\) Writes stopped.*/\1/p' ~/said)"
 	arrived
 }
 empty_cluster() { on "$(leader)" "runuser -u postgres -- psql -c 'DROP DATABASE shop WITH (FORCE)'"; }

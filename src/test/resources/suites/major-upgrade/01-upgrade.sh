@@ -16,7 +16,7 @@ sql 'CREATE TABLE written (number bigint PRIMARY KEY)'
 # PostgreSQL 17.12 was released after 18.6 and adds a column option that 18.6 doesn't support. The playbook
 # must detect the mismatch before it stops the cluster.
 if ! on "$leader" 'grep -q pg_attver /usr/lib/postgresql/18/bin/postgres'; then
-	refused 'rejected the schema.*pg_attver' play upgrade.yml -e really=yes
+	refused 'rejected the schema.*pg_attver' play -v upgrade.yml -e really=yes
 	superuser "$leader" "UPDATE pg_attribute SET attoptions = NULL WHERE attrelid IN ('stock'::regclass, 'written'::regclass)"
 	echo "= changed by hand: the playbook refused the column option pg_attver, which this PostgreSQL 18 lacks, so the drill removed it"
 fi

@@ -149,7 +149,7 @@ enum Check {
 	/** Compiles the program and prints its usage. */
 	RESHAPE("plays/.*\\.py", "python3 -W error \"$1\" 2>&1 | grep -q \"^$(basename \"$1\") [A-Z]\"", "def broken(:\n"),
 
-	CALLBACK("callback_plugins/.*\\.py", "python3 \"$1\" </dev/null", "def broken(:\n"),
+	CALLBACK("callback_plugins/.*\\.py", "python3 -W error -m ast \"$1\" >/dev/null", "def broken(:\n"),
 
 	/** Compiles the script with warnings enabled and prints its usage. */
 	WRITER("writer\\.py",

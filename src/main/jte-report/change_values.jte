@@ -4,6 +4,6 @@
 ${"\n" + title}:
 
 @for(var value : values)
-- ${value.name()}: ${value.then()} -> ${value.now()} (${value.effect().english()})
+- ${value.name()}: ${value.shown("->")} (${value.effect().english()})
 @endfor
 @endif

@@ -30,7 +30,12 @@ public record ClusterChange(Message headline, List<ChangedValue> inputs, List<Ch
 
 	/** A value that differs. A missing one is "-". */
 	public record ChangedValue(String name, String then, String now, Message effect) {
-	}
+
+public String shown(String arrow) {
+return this.then.equals("-") ? "+ " + this.now : this.now.equals("-") ? "- " + this.then : this.then + " " + arrow + " " + this.now;
+}
+
+}
 
 	/** The change as plain text. */
 	public String text() {

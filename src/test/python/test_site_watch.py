@@ -7,7 +7,7 @@ from pg_ha.system import Failure
 
 LEADER = {"state": "running", "role": "primary"}
 REPLICA = {"state": "running", "role": "replica"}
-STANDBY = {"standby_cluster": {"host": "192.0.2.139"}}
+STANDBY = {"standby_cluster": {"host": "192.0.2.139", "primary_slot_name": "other_site"}}
 
 
 class SiteWatchTests(HostTest):

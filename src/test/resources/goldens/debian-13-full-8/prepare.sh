@@ -45,7 +45,7 @@ cd "$(dirname "$0")"
 
 # Verify checksums only when creating secrets, so that edited files don't block a renewal.
 [ -n "$verb" ] || sha256sum -c SHA256SUMS >/dev/null 2>&1 ||
-	die "a shipped file was changed or is missing: run sha256sum -c SHA256SUMS to find it. Unpack the file again, and edit it only after running prepare.sh"
+	die "a shipped file was changed or is missing: run sha256sum -c SHA256SUMS to find it. If it is answers.yaml, run the advisor's bundle command in this folder. Otherwise unpack the file again, and edit it only after running prepare.sh"
 command -v openssl >/dev/null 2>&1 || die "openssl is not installed"
 [ -z "$(find . -prune -perm -0002)" ] ||
 	die "this folder is world-writable, so Ansible would ignore its ansible.cfg: move the folder to your home directory"
@@ -68,6 +68,7 @@ if [ -n "$old" ]; then
 		if [ -e "$installed/topology.json" ] && [ -e "$installed/inventory.yml" ]; then
 			mkdir -p former
 			cp "$installed/inventory.yml" "$installed/topology.json" former/
+			[ ! -e "$installed/generated-from.yaml" ] || cp "$installed/generated-from.yaml" "$installed/SHA256SUMS" former/
 			break
 		fi
 	done

@@ -24,6 +24,7 @@ answers:
   failure-domains: unknown
   watchdog: none
   sites: one
+  second-site: by-need
   backups: none
   network: same-l2
   load-balancer: unknown

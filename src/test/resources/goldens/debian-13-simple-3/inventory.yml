@@ -29,6 +29,10 @@ all:
   children:
     # reshape.yml adds the hosts that leave the cluster.
     former_hosts: {}
+    # site.yml adds the hosts that need no files or services, and the members that need no restart either.
+    pg_ha_unchanged: {}
+    pg_ha_settled: {}
+    pgbackrest: {}
     postgresql:
       hosts:
         pg1: {}

@@ -6,6 +6,11 @@
 # replicas. The leader is updated last, after a switchover. Nothing is stopped or restarted unless the cluster is
 # healthy.
 #   ansible-playbook --check --diff --tags files site.yml     shows which files would change, without changing them
+- name: Look for unfinished operations
+  ansible.builtin.import_playbook: plays/guard.yml
+  vars:
+    pg_ha_playbook: site
+
 - name: Import files
   ansible.builtin.import_playbook: plays/files.yml
 - name: Import start-host
@@ -31,3 +36,9 @@
 - name: Import endpoint
   ansible.builtin.import_playbook: plays/endpoint.yml
 
+
+- name: Sum up
+  ansible.builtin.import_playbook: plays/summary.yml
+  vars:
+    pg_ha_summary: The cluster runs with the files in this folder.
+    pg_ha_next: verify.yml

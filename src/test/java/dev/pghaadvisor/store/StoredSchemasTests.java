@@ -63,7 +63,7 @@ class StoredSchemasTests {
 
 	/** A report keeps its text, even if fields were added later. */
 	@ParameterizedTest
-	@ValueSource(strings = { "3", "4", "5", "6", "7", "8", "9" })
+	@ValueSource(strings = { "3", "4", "5", "6", "7", "8", "9", "10" })
 	void laterSchemasAreReadAndShown(String schema) {
 		ReportView view = stored(schema).view();
 		assertThat(view.schema()).isEqualTo(Integer.parseInt(schema));
@@ -84,7 +84,7 @@ class StoredSchemasTests {
 	}
 
 	private StoredReport stored(String schema) {
-		String token = schema.repeat(22);
+		String token = schema.repeat(22).substring(0, 22);
 		this.database
 			.sql("""
 					insert into report (token, deletion_sha256, created, deleted, rules_version, generator_version, answers,

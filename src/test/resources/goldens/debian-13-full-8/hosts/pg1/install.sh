@@ -123,6 +123,7 @@ place /usr/local/lib/pg-ha/pg_ha/divergence.py root root 644 '' ''
 place /usr/local/lib/pg-ha/pg_ha/upgrade.py root root 644 '' ''
 place /usr/local/lib/pg-ha/pg_ha/upgrade_plan.py root root 644 '' ''
 place /usr/local/lib/pg-ha/pg_ha/extensions.py root root 644 '' ''
+place /usr/local/lib/pg-ha/pg_ha/admission.py root root 644 '' ''
 place /usr/local/lib/pg-ha/pg_ha/switchover.py root root 644 '' ''
 place /usr/local/lib/pg-ha/pg_ha/handover.py root root 644 '' ''
 place /usr/local/lib/pg-ha/pg_ha/pooler.py root root 644 '' ''
@@ -157,6 +158,7 @@ place /etc/systemd/system/pg-ha-divergence.timer root root 644 '' 'daemon-reload
 place /etc/systemd/journald.conf.d/60-pg-ha.conf root root 644 '' 'restart:systemd-journald.service'
 place /usr/local/sbin/pg-ha-upgrade root root 755 '' ''
 place /usr/local/sbin/pg-ha-extensions root root 755 '' ''
+place /usr/local/sbin/pg-ha-admission root root 755 '' ''
 place /usr/local/sbin/pg-ha-switchover root root 755 '' ''
 [ "$*" != files ] || exit 0
 

@@ -72,6 +72,7 @@ if [ ! -d "$claim" ]; then
 		/usr/local/lib/pg-ha/pg_ha/upgrade.py \
 		/usr/local/lib/pg-ha/pg_ha/upgrade_plan.py \
 		/usr/local/lib/pg-ha/pg_ha/extensions.py \
+		/usr/local/lib/pg-ha/pg_ha/admission.py \
 		/usr/local/lib/pg-ha/pg_ha/switchover.py \
 		/usr/local/lib/pg-ha/pg_ha/handover.py \
 		/usr/local/lib/pg-ha/pg_ha/pooler.py \
@@ -106,6 +107,7 @@ if [ ! -d "$claim" ]; then
 		/etc/systemd/journald.conf.d/60-pg-ha.conf \
 		/usr/local/sbin/pg-ha-upgrade \
 		/usr/local/sbin/pg-ha-extensions \
+		/usr/local/sbin/pg-ha-admission \
 		/usr/local/sbin/pg-ha-switchover \
 		; do
 		[ ! -e "$file" ] || shipped "$file" || complain "$file belongs to another installation: move it elsewhere, or use another host"
@@ -224,6 +226,18 @@ if [ -e "$used/PG_VERSION" ] && [ -e /etc/patroni/config.yml ]; then
 		case $purpose$line in reshape-*) continue ;; esac
 		sed 's/^ *//' /etc/patroni/config.yml | grep -qxF -- "$line" ||
 			complain "this host belongs to another cluster (its config.yml has no '$line'): build a new cluster and move the data"
+	done
+fi
+
+# Only files with a chosen locale have this line. Without the field, later hosts could lack that locale.
+if [ -e "$used/PG_VERSION" ] && grep -qsx '  - lc-messages: C.UTF-8' /etc/patroni/config.yml; then
+	complain "a running cluster can't change its locale: put locale back into answers.yaml"
+fi
+
+# Only the first start creates the application's database and user. Other names would lock the application out.
+if [ -e "$used/PG_VERSION" ] && grep -qs '^application_user = ' /etc/pg-ha/host.toml; then
+	for line in 'database = "app"' 'application_user = "app"'; do
+		grep -qxF "$line" /etc/pg-ha/host.toml || complain "a running cluster can't change to $line: keep the old name, and add others with databaseRoles"
 	done
 fi
 

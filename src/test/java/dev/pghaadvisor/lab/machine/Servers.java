@@ -231,7 +231,7 @@ public final class Servers implements AutoCloseable {
 					+ address + " true")
 				.run()
 				.failed()) {
-				this.machines.values().forEach(Machine::mustRun);
+				addresses.keySet().stream().map(this.machines::get).forEach(Machine::mustRun);
 				if (System.nanoTime() > giveUp) {
 					throw new IllegalStateException(name + " does not answer:\n" + console(name));
 				}

@@ -8,3 +8,6 @@ two-servers 2026-12-27T21:38:12Z 01-install:
 no-loss 2026-12-28T02:14:13Z 00-set-up:
   cause: The script ran pgbench without the password that the installation had just created.
   fixed: "1b6a69b5"
+one-backup-host 2026-12-28T07:06:41Z 03-both-lost:
+  cause: The lab refused to boot a new host while another one was off. The restore itself didn't run.
+  fixed: "5fd222a0"

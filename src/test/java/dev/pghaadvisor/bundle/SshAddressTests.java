@@ -34,7 +34,9 @@ class SshAddressTests {
 		// Patroni listens only on the cluster address.
 		assertThat(files.get("drill.yml")).doesNotContain("ansible_host");
 		Components.bundle(persona.plan(), Map.of()).files().forEach((path, file) -> {
-			if (!List.of("inventory.yml", "INSTALL.md", "OPERATIONS.md", "answers.yaml", "SHA256SUMS").contains(path)) {
+			if (!List
+				.of("inventory.yml", "INSTALL.md", "OPERATIONS.md", "answers.yaml", "generated-from.yaml", "SHA256SUMS")
+				.contains(path)) {
 				assertThat(files.get(path)).as(path).isEqualTo(file.text());
 			}
 		});

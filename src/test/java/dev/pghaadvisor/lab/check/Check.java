@@ -228,7 +228,7 @@ enum Check {
 					""",
 			"[unclosed\n"),
 
-	DATA("(topology|dashboard)\\.json|answers\\.yaml|(tasks|plays)/.*\\.yml|hosts/.*/pg-ha/roles\\.yml",
+	DATA("(topology|dashboard)\\.json|(answers|generated-from)\\.yaml|(tasks|plays)/.*\\.yml|hosts/.*/pg-ha/roles\\.yml",
 			"python3 -c 'import sys, yaml; [yaml.load(open(name), yaml.CSafeLoader) for name in sys.argv[1:]]' \"$@\"",
 			"}}\n"),
 

@@ -41,9 +41,12 @@ import dev.pghaadvisor.support.Output;
 import dev.pghaadvisor.support.Took;
 import dev.pghaadvisor.support.Work;
 import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.MethodOrderer;
 import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestMethodOrder;
 import org.yaml.snakeyaml.LoaderOptions;
 import org.yaml.snakeyaml.Yaml;
 import org.yaml.snakeyaml.constructor.SafeConstructor;
@@ -56,6 +59,7 @@ import static org.assertj.core.api.Assertions.assertThat;
  */
 @Lab
 @Order(Lanes.LONGEST)
+@TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class PairwiseIT {
 
 	/** One host of each kind, with its example address. */
@@ -72,6 +76,8 @@ class PairwiseIT {
 			+ "-c config_file=/srv/postgresql.conf -C min_wal_size";
 
 	private static final Map<Platform, Enclosure> ENCLOSURES = new LinkedHashMap<>();
+
+	private static final Map<Platform, Map<String, Root>> ROOTS = new LinkedHashMap<>();
 
 	private static final List<LoadedPatroni> PATRONIS = new ArrayList<>();
 
@@ -92,6 +98,7 @@ class PairwiseIT {
 			ENCLOSURES.put(platform, enclosure);
 			Network.alone(enclosure, "person", "192.0.2.9/24", "eth0");
 			HOSTS.forEach((name, address) -> Network.alone(enclosure, name, address + "/24", "eth0"));
+			ROOTS.put(platform, roots(platform, enclosure));
 		}
 	}
 
@@ -102,10 +109,10 @@ class PairwiseIT {
 	}
 
 	@Test
+	@Order(1)
 	void filesAreValidForEveryPairOfAnswers() throws IOException {
 		RuleBook book = RuleBook.bundled();
-		Map<Platform, Map<String, Root>> roots = new LinkedHashMap<>();
-		ENCLOSURES.forEach((platform, enclosure) -> roots.put(platform, roots(platform, enclosure)));
+
 		List<Map<String, String>> sets = new ArrayList<>(Pairwise.of(book.questionnaire()));
 		Arrays.stream(Persona.values()).map(Persona::answers).forEach(sets::add);
 		// This entry point needs several answers, so pairs don't guarantee it.
@@ -117,7 +124,7 @@ class PairwiseIT {
 				Shape shape = Shape.of(advice);
 				ClusterPlan plan = Components.plan(advice, Inventory.example(shape));
 				this.shapes.add(shape.id());
-				Map<String, Root> mine = roots.get(shape.platform());
+				Map<String, Root> mine = ROOTS.get(shape.platform());
 				assertThat(mine).isNotNull();
 				Work.HEAVY.during(() -> {
 					check(shape.platform(), Components.bundle(plan, Map.of()), mine, answers);
@@ -125,7 +132,7 @@ class PairwiseIT {
 				});
 			}
 		}
-		checkOwnLayouts(roots);
+
 		this.seconds.forEach((what, seconds) -> Took.part("every pair of answers: " + what, seconds));
 		assertThat(this.complaints).isEmpty();
 		assertThat(this.shapes)
@@ -156,11 +163,11 @@ class PairwiseIT {
 	 * Checks the files that depend on the inventory, and EL's files with Debian's builds
 	 * of the programs.
 	 */
-	private void checkOwnLayouts(Map<Platform, Map<String, Root>> roots) throws IOException {
-		Map<String, Root> mine = roots.get(Platform.DEBIAN_13);
-		if (mine == null) {
-			return;
-		}
+	@Test
+	@Order(2)
+	void ownLayoutsAreValid() throws IOException {
+		Map<String, Root> mine = ROOTS.get(Platform.DEBIAN_13);
+		Assumptions.assumeTrue(mine != null);
 		Advisor advisor = new Advisor(RuleBook.bundled(), Measurements.bundled());
 		Map<String, Object> own = Map.of("postgresqlSettings",
 				Map.of("work_mem", "32MB", "log_line_prefix", "%m '$HOME' `id` {{ x }}"), "pgHba",
@@ -183,6 +190,7 @@ class PairwiseIT {
 						answers);
 			}
 		}
+		assertThat(this.complaints).isEmpty();
 	}
 
 	private static Map<String, Root> roots(Platform platform, Enclosure enclosure) {

@@ -7,6 +7,7 @@ ${change.headline().english()}
 @template.change_list(title = "On the hosts", sentences = change.actions())
 @template.change_list(title = "What clients notice", sentences = change.clients())
 @template.change_list(title = "Requirements", sentences = change.verdicts())
+@template.change_list(title = "New warnings", sentences = change.warnings())
 @template.change_list(title = "Before you start", sentences = change.byHand())
 @if(!change.commands().isEmpty())
 ${"\n\nRun these commands in the folder with the new files:\n\n" + String.join("\n", change.commands()).indent(4).stripTrailing()}

@@ -1,3 +1,6 @@
+@import java.util.List
+@import dev.pghaadvisor.plan.OtherSite
+@import dev.pghaadvisor.plan.inventory.InventoryFields
 @import dev.pghaadvisor.component.Packages
 @import dev.pghaadvisor.plan.network.Ports
 @import dev.pghaadvisor.bundle.HostFiles
@@ -11,6 +14,9 @@
 |---|---|---|
 @for(HostFiles host : cluster.hosts())
 | ${host.name()} | ${host.address()} | ${String.join(", ", host.view().roles())}${host.view().inSite()} |
+@endfor
+@for(var host : OtherSite.of(cluster.plan()).filter((other) -> !cluster.second()).map(OtherSite::machines).orElse(List.of()))
+| ${host.name().value()} | ${host.address().value()} | part of the standby |
 @endfor
 
 
@@ -81,6 +87,10 @@ Copy only `secrets/application`${cluster.tls() ? " and `secrets/ca.crt`" : ""} t
 
     PGPASSWORD=$(cat secrets/application) psql "${cluster.entryPoint().libpqHosts()} dbname=${cluster.database()} user=${cluster.applicationUser()} connect_timeout=${cluster.entryPoint().connectSeconds()} target_session_attrs=read-write${cluster.entryPoint().libpqTls()}" -c "SELECT pg_is_in_recovery()"
 
+@if(cluster.addOns().pooled() && cluster.plan().inventory().get(InventoryFields.DATABASE_ROLES).stream().anyMatch((role) -> role.createdb() || role.maintenance()))
+**Applications that create databases or connect to `postgres` must use port ${cluster.plan().unpooled().port()},** which bypasses the pooler.
+
+@endif
 @if(cluster.single())
 Before you go live, reboot the server and run `verify.yml` again.
 

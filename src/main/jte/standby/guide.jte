@@ -98,7 +98,7 @@ Point the applications at the second site. Anything that they wrote to the empty
 
 ## Operate both sites
 
-Run each playbook in the folder of the site that it should change, except for these:
+For the daily check, run `status.yml` in both folders, whichever site leads. Run each playbook in the folder of the site that it should change, except for these:
 
 - **Passwords.** `prepare.sh` and `rotate.yml` in this folder cover both sites.
 @if(cluster.tls())

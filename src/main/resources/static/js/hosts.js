@@ -63,6 +63,12 @@
     const pasted = inputType === 'insertFromPaste' && ['hostList', 'standbyHosts'].includes(target.id);
     (pasted || target.id === 'about-second-site' ? refresh : draw)();
   });
+  // Typed lines fill the rows before the user edits those, because they would replace the edits later.
+  form.addEventListener('focusin', ({ target, relatedTarget }) => {
+    if (relatedTarget && ROW.test(target.name ?? '') && form.elements.hostList.value !== form.elements.hostList.defaultValue) {
+      refresh();
+    }
+  });
   let offline = false;
   form.addEventListener('submit', (event) => {
     const button = event.submitter;

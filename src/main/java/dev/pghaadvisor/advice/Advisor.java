@@ -92,6 +92,10 @@ public final class Advisor {
 		return this.ruleBook.questionnaire();
 	}
 
+	public List<Finding> warnings(ClusterPlan plan) {
+		return PlanWarnings.of(this.ruleBook, plan);
+	}
+
 	public RuleBook ruleBook() {
 		return this.ruleBook;
 	}

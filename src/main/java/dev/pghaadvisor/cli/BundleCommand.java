@@ -67,7 +67,7 @@ final class BundleCommand implements Runnable {
 		RunningFolder folder = (place != null && !this.notInstalled) ? RunningFolder.read(place, advisor) : null;
 		Advised advised = input.advise(advisor, (folder != null) ? folder.installed().plan() : null);
 		ClusterPlan plan = Input.plan(advised);
-		ClusterChange change = (folder != null) ? Changes.between(folder.installed(), plan, true) : null;
+		ClusterChange change = (folder != null) ? Changes.between(advisor, folder.installed(), plan, true) : null;
 		if (change != null && !change.refusals().isEmpty()) {
 			throw Refusal.notWritten(change.text().strip()
 					+ "\n\nNothing was written, because %s has the secrets of the cluster %s. If that was never installed, add --not-installed."

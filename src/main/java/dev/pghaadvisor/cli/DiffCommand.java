@@ -45,7 +45,7 @@ final class DiffCommand implements Callable<Integer> {
 	public Integer call() {
 		Advisor advisor = this.rules.advisor();
 		ClusterPlan running = Input.plan(new Input(this.old).advise(advisor));
-		ClusterChange change = Changes.between(Installed.of(running),
+		ClusterChange change = Changes.between(advisor, Installed.of(running),
 				Input.plan(new Input(this.wanted).advise(advisor, running)), false);
 		Objects.requireNonNull(this.spec)
 			.commandLine()

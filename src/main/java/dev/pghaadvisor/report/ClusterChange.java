@@ -15,12 +15,13 @@ import dev.pghaadvisor.text.Message;
  * @param actions what happens on the hosts
  * @param clients what applications notice
  * @param verdicts the requirements that get another verdict
+ * @param warnings the warnings that only the new plan has
  * @param refusals what the playbooks can't do. If there is any, there are no commands
  * @param byHand what to do besides the commands
  */
 public record ClusterChange(Message headline, List<ChangedValue> inputs, List<ChangedValue> settings, String postgresql,
-		int switchovers, List<Message> actions, List<Message> clients, List<Message> verdicts, List<Message> refusals,
-		List<Message> byHand, List<String> commands) {
+		int switchovers, List<Message> actions, List<Message> clients, List<Message> verdicts, List<Message> warnings,
+		List<Message> refusals, List<Message> byHand, List<String> commands) {
 
 	public ClusterChange {
 		if (!refusals.isEmpty() && !commands.isEmpty()) {
@@ -31,11 +32,12 @@ public record ClusterChange(Message headline, List<ChangedValue> inputs, List<Ch
 	/** A value that differs. A missing one is "-". */
 	public record ChangedValue(String name, String then, String now, Message effect) {
 
-public String shown(String arrow) {
-return this.then.equals("-") ? "+ " + this.now : this.now.equals("-") ? "- " + this.then : this.then + " " + arrow + " " + this.now;
-}
+		public String shown(String arrow) {
+			return this.then.equals("-") ? "+ " + this.now
+					: this.now.equals("-") ? "- " + this.then : this.then + " " + arrow + " " + this.now;
+		}
 
-}
+	}
 
 	/** The change as plain text. */
 	public String text() {

@@ -14,11 +14,14 @@ import dev.pghaadvisor.plan.ClusterPlan;
 import dev.pghaadvisor.plan.OtherSite;
 import dev.pghaadvisor.plan.inventory.Built;
 import dev.pghaadvisor.plan.inventory.Hardware;
+import dev.pghaadvisor.plan.inventory.InvalidInventoryException;
 import dev.pghaadvisor.plan.inventory.StatedRoles;
 import dev.pghaadvisor.plan.shape.Role;
 import dev.pghaadvisor.questionnaire.Derive;
+import dev.pghaadvisor.questionnaire.InputError;
 import dev.pghaadvisor.rules.Design;
 import dev.pghaadvisor.rules.RuleBook;
+import dev.pghaadvisor.text.Messages;
 
 /**
  * Reads a request as a change to a running cluster, which keeps its layout unless the
@@ -46,6 +49,12 @@ public final class Continuation {
 		String design = Objects.toString(inventory.get(Built.DESIGN), "").strip().toLowerCase(Locale.ROOT);
 		if (design.equals(Built.RECOMMENDED) && Built.isIn(inventory)) {
 			return request;
+		}
+		// A file from before the move to the full design still has the old size.
+		if (design.equals(Design.SIMPLE.id()) && running.shape().design() == Design.FULL
+				&& Objects.equals(inventory.get("size"), recorded.get("size"))) {
+			throw new InvalidInventoryException(List
+				.of(new InputError(Built.DESIGN, Messages.text("change.stays-full"), List.of(Design.FULL.id()))));
 		}
 		inventory.putAll(Built.of(running.shape()).toMap());
 		if (design.equals(Design.FULL.id()) && running.shape().design() == Design.SIMPLE) {

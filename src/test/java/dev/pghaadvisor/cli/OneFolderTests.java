@@ -57,6 +57,9 @@ class OneFolderTests {
 		FileSystemUtils.deleteRecursively(this.folder.resolve("former"));
 		assertThat(run("bundle", "-o", this.folder)).isZero();
 		assertThat(this.printed).doesNotContain("ansible-playbook");
+		edit("design: full", "design: simple");
+		assertThat(run("bundle", "-o", this.folder)).isEqualTo(2);
+		assertThat(this.printed).contains("can't go back");
 	}
 
 	@Test

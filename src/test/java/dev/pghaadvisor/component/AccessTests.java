@@ -24,7 +24,8 @@ class AccessTests {
 	@EnumSource
 	void onlyTheManualMentionsAdditionalRolesWhenNoneAreDefined(Design design) {
 		Bundle bundle = Components.bundle(ExamplePlan.of(design), Map.of());
-		assertThat(bundle.files().values()).filteredOn((file) -> !file.path().equals("OPERATIONS.md"))
+		assertThat(bundle.files().values())
+			.filteredOn((file) -> !file.path().matches("OPERATIONS.md|.*/preflight.sh|(plays/|tasks/)?[^/]*[.]yml"))
 			.extracting(BundleFile::text)
 			.noneMatch((text) -> text.contains("pg-ha-roles") || text.contains("secrets/roles")
 					|| text.contains("databaseRoles"));

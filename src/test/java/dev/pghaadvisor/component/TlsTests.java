@@ -26,8 +26,10 @@ class TlsTests {
 		Bundle bundle = Components.bundle(plan, Map.of());
 		assertThat(bundle.files().keySet())
 			.noneMatch((path) -> path.contains("renew") || path.contains("certificates"));
-		// Every bundle has the same patterns for git.
-		assertThat(bundle.files().values()).extracting(BundleFile::text)
+		// Every bundle has the same plays, programs and patterns for git.
+		assertThat(bundle.files().values())
+			.filteredOn((file) -> !file.path().matches("(plays/|tasks/)?[^/]*[.]yml|.*[.]py"))
+			.extracting(BundleFile::text)
 			.map((text) -> text.replace("/hosts/*" + TlsFiles.FOLDER + "/\n", ""))
 			.noneMatch((text) -> text.contains(TlsFiles.FOLDER) || text.contains("verify-full"));
 		assertThat(plan.hba()).extracting(HbaRule::type).containsOnly("local", "host");

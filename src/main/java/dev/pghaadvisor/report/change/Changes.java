@@ -8,6 +8,7 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
+import dev.pghaadvisor.advice.Advisor;
 import dev.pghaadvisor.bundle.Bundle;
 import dev.pghaadvisor.component.Components;
 import dev.pghaadvisor.forecast.Requirement;
@@ -18,6 +19,7 @@ import dev.pghaadvisor.plan.inventory.InventoryFields;
 import dev.pghaadvisor.plan.shape.Nodes;
 import dev.pghaadvisor.plan.shape.Role;
 import dev.pghaadvisor.report.ClusterChange;
+import dev.pghaadvisor.rules.Finding;
 import dev.pghaadvisor.text.Message;
 
 /**
@@ -32,7 +34,7 @@ public final class Changes {
 	/**
 	 * @param sameFolder whether the new files replace the old ones in their folder
 	 */
-	public static ClusterChange between(Installed running, ClusterPlan wanted, boolean sameFolder) {
+	public static ClusterChange between(Advisor advisor, Installed running, ClusterPlan wanted, boolean sameFolder) {
 		Bundle bundle = Components.bundle(wanted, Map.of());
 		Installed files = Installed.of(wanted, bundle);
 		SiteChange change = new SiteChange(running.plan(), wanted);
@@ -40,6 +42,9 @@ public final class Changes {
 		List<ClusterChange.ChangedValue> inputs = Stream
 			.concat(Differences.between("", answers(running.plan()), answers(wanted)).stream(),
 					Differences.between("", inventory(running.plan()), inventory(wanted)).stream())
+			// The router ID follows the VIP, unless it is entered.
+			.filter((one) -> !(one.what().equals("virtualRouterId")
+					&& change.differs((plan) -> plan.inventory().find(InventoryFields.VIP))))
 			.map((one) -> new ClusterChange.ChangedValue(one.what(), one.then(), one.now(), effect(one, change)))
 			.toList();
 		String name = running.plan().inventory().cluster().value();
@@ -48,14 +53,14 @@ public final class Changes {
 		if (!refusals.isEmpty()
 				|| changed.stream().noneMatch((path) -> path.matches("(second/)?(hosts/.*|topology.json)"))) {
 			return new ClusterChange(headline(refusals.isEmpty() ? "nothing" : "refused", name, ""), inputs, List.of(),
-					"none", 0, List.of(), List.of(), refusals.isEmpty() ? verdicts(change) : List.of(), refusals,
-					List.of(), List.of());
+					"none", 0, List.of(), List.of(), refusals.isEmpty() ? verdicts(change) : List.of(), List.of(),
+					refusals, List.of(), List.of());
 		}
 		Procedure procedure = new Procedure(change, settings, sameFolder);
 		Impact impact = new Impact(procedure, bundle, changed);
 		return new ClusterChange(headline(procedure, inputs, name), inputs, settings.values(), impact.postgresql(),
-				impact.switchovers(), impact.actions(), impact.clients(), verdicts(change), List.of(),
-				procedure.byHand(), procedure.commands());
+				impact.switchovers(), impact.actions(), impact.clients(), verdicts(change), warnings(advisor, change),
+				List.of(), procedure.byHand(), procedure.commands());
 	}
 
 	private static Message effect(Difference one, SiteChange change) {
@@ -99,11 +104,23 @@ public final class Changes {
 		return values;
 	}
 
+	private static List<Message> warnings(Advisor advisor, SiteChange change) {
+		List<String> known = advisor.warnings(change.then()).stream().map(Finding::message).toList();
+		return advisor.warnings(change.now())
+			.stream()
+			.map(Finding::message)
+			.filter((text) -> !known.contains(text))
+			.map(Message::plain)
+			.toList();
+	}
+
 	private static List<Message> verdicts(SiteChange change) {
 		Map<String, Requirement.Status> before = new HashMap<>();
 		Requirements.of(change.then()).forEach((one) -> before.put(one.question(), one.status()));
 		return Requirements.of(change.now())
 			.stream()
+			// The host limit only guides the first recommendation.
+			.filter((one) -> !one.question().equals("hosts"))
 			.filter((one) -> before.get(one.question()) != one.status())
 			.map((one) -> Message.of("change.now-" + one.status().id(), Message.of("requirement." + one.question()),
 					one.reason()))

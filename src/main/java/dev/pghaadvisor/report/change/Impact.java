@@ -8,6 +8,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 import dev.pghaadvisor.bundle.Bundle;
@@ -59,20 +60,30 @@ final class Impact {
 		if (files > 0) {
 			action("files", files);
 		}
+		if (procedure.settings().lowered().contains("max_connections")) {
+			client("fewer");
+		}
 		connections();
 	}
 
 	private void hosts(SiteChange site) {
 		for (Role role : Role.values()) {
-			if (!site.starting(role).isEmpty()) {
-				action((role == Role.POSTGRESQL) ? "clone" : "start", SiteChange.names(site.starting(role)),
-						role.programs().get(0));
-			}
 			if (!site.stopping(role).isEmpty() && Nodes.ASSIGNED.contains(role)) {
-				action("stop", SiteChange.names(site.stopping(role)), role.programs().get(0));
+				action("stop",
+						site.stopping(role)
+							.stream()
+							.map((host) -> host.name() + " (" + host.address() + ")")
+							.collect(Collectors.joining(", ")),
+						role.programs().get(0));
 				if (role != Role.ETCD) {
 					client("without-" + role.id(), SiteChange.names(site.stopping(role)));
 				}
+			}
+		}
+		for (Role role : Role.values()) {
+			if (!site.starting(role).isEmpty()) {
+				action((role == Role.POSTGRESQL) ? "clone" : "start", SiteChange.names(site.starting(role)),
+						role.programs().get(0));
 			}
 		}
 	}

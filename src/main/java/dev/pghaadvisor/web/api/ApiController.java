@@ -139,7 +139,7 @@ class ApiController {
 	ClusterChange diff(HttpServletRequest request) throws IOException {
 		List<ClusterRequest> sides = ApiRequest.readPair(request);
 		ClusterPlan running = plan(sides.get(0));
-		return Changes.between(Installed.of(running),
+		return Changes.between(this.advisor, Installed.of(running),
 				plan(Continuation.of(sides.get(1), this.advisor.ruleBook(), running)), false);
 	}
 

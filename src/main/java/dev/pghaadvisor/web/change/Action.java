@@ -140,7 +140,8 @@ enum Action implements Named {
 			hosts.stream()
 				.filter((host) -> !String.valueOf(host.get(StatedRoles.FIELD)).contains(Role.ETCD.id()))
 				.findFirst()
-				.ifPresent((host) -> host.put(StatedRoles.FIELD, host.get(StatedRoles.FIELD) + " " + Role.ETCD.id()));
+				.orElseThrow(() -> new IllegalArgumentException(Messages.text("change.successor-first")))
+				.merge(StatedRoles.FIELD, Role.ETCD.id(), (roles, etcd) -> roles + " " + etcd);
 		}
 		return hosts;
 	}

@@ -88,7 +88,7 @@ class ChangeController {
 			.flatMap((action) -> attempt(() -> draft.with(this.advisor, action.applied(draft.plan(), form)), model,
 					response));
 		if (form.containsKey("create")) {
-			ClusterChange change = draft.change();
+			ClusterChange change = draft.change(this.advisor);
 			if (change.refusals().isEmpty() && stored(draft, change, model, response)) {
 				return "created";
 			}
@@ -141,7 +141,8 @@ class ChangeController {
 		model.addAttribute("draft", draft);
 		model.addAttribute("plan", draft.plan());
 		model.addAttribute("typed", typed);
-		model.addAttribute("change", draft.runningText().equals(draft.wantedText()) ? null : draft.change());
+		model.addAttribute("change",
+				draft.runningText().equals(draft.wantedText()) ? null : draft.change(this.advisor));
 		model.addAttribute("drawing", this.writer.view(draft.wanted()).brief().drawing());
 		model.addAttribute("actions", Action.offered(draft.plan()));
 		model.addAttribute("suggestions", Action.suggestions(draft.plan()));

@@ -71,8 +71,8 @@ record Draft(ClusterPlan running, Recommendation wanted) {
 		return AnswersFile.yaml(plan());
 	}
 
-	ClusterChange change() {
-		return Changes.between(Installed.of(this.running), plan(), false);
+	ClusterChange change(Advisor advisor) {
+		return Changes.between(advisor, Installed.of(this.running), plan(), false);
 	}
 
 	/**

@@ -66,6 +66,7 @@ class ClusterChangeTests {
 			{} | {postgresqlSettings: {work_mem: 9MB}} | reload | 0 | Change work_mem
 			{} | {postgresqlSettings: {max_connections: 900}} | restart | 1 | site.yml
 			{} | {postgresqlSettings: {max_connections: 90}} | restart | 0 | max_connections
+			{} | {postgresqlSettings: {work_mem: 900MB}} | reload | 0 | New warnings
 			{replication: quorum} | {} | reload | 0 | Turn on quorum commit
 			{} | {design: full} | restart | 1 | reshape.yml
 			""")
@@ -106,7 +107,7 @@ class ClusterChangeTests {
 			.of(ADVISOR,
 					Continuation.of(new ClusterRequest(answers, inventory, null), ADVISOR.ruleBook(), RUNNING.plan()))
 			.recommendation();
-		return wanted.hasBundle() ? Changes.between(RUNNING, wanted.plan(), true) : null;
+		return wanted.hasBundle() ? Changes.between(ADVISOR, RUNNING, wanted.plan(), true) : null;
 	}
 
 }

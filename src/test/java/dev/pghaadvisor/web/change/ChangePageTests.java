@@ -31,7 +31,7 @@ class ChangePageTests {
 	@CsvSource(delimiter = '|', textBlock = """
 			do=add-host&name=db4&address=192.0.2.14 | 200 | Add db4 to main
 			do=add-host&name=db4&address=192.0.2.314 | 400 | value="192.0.2.314"
-			do=remove-host&host=pg3 | 400 | etcd
+			do=remove-host&host=pg3 | 400 | no other host is free
 			do=settings&postgresqlSettings=work_mem = 9MB | 200 | Change work_mem in main
 			do=backups&backups=host&backupHostName=vault&backupHostAddress=192.0.2.41 | 200 | Add backups to main
 			do=pooler&pooler=session | 200 | Add PgBouncer to main

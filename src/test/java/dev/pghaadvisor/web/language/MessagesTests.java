@@ -56,6 +56,14 @@ class MessagesTests {
 					.matcher(Files.readString(file))
 					.results()
 					.forEach((key) -> used.add(key.group(1)));
+				// Some keys are a prefix and an id.
+				Set<String> keys = read("pages").stringPropertyNames();
+				Pattern.compile("#[{][$][{]'([\\w.-]+)'")
+					.matcher(Files.readString(file))
+					.results()
+					.forEach((prefix) -> keys.stream()
+						.filter((key) -> key.startsWith(prefix.group(1)))
+						.forEach(used::add));
 			}
 		}
 		assertThat(read("pages").stringPropertyNames()).containsExactlyInAnyOrderElementsOf(used);

@@ -33,7 +33,7 @@ not() { ! "$@"; }
 # lab VERB ARGUMENT...: asks the runner for what SSH can't do. docs/lab.md lists the verbs.
 lab() { echo "$*" >~/request; within 1200 test ! -s ~/request; }
 
-prepare() { sh prepare.sh; cp secrets/ca.crt ~/ca.crt; }
+prepare() { sh prepare.sh; PGPASSWORD=$(cat secrets/application); cp secrets/ca.crt ~/ca.crt; }
 deploy() { prepare; play site.yml; }
 s3_keys() { mkdir -p secrets; cp ~/s3-ca.crt secrets/; echo lab-key >secrets/s3-key; echo lab/secret+1 >secrets/s3-secret; }
 

@@ -42,10 +42,9 @@ class HeadlineTests {
 	void theHeadlineCountsEveryMachine() {
 		clusters().forEach((one) -> {
 			String headline = Wording.headline(one.plan(), false);
-			long counted = number(headline, "(\\d+) hosts")
+			long counted = number(headline, "(\\d+) (hosts|machines)")
 					+ Stream.of("a witness", "a backup host").filter(headline::contains).count();
-			assertThat(WRITER.view(one).machines()).as(headline)
-				.hasSize((int) counted * (headline.endsWith("each of two sites") ? 2 : 1));
+			assertThat(WRITER.view(one).machines()).as(headline).hasSize((int) counted);
 		});
 	}
 

@@ -8,7 +8,7 @@ says '^PREVIEW' cat ~/preview
 not grep FAILED ~/preview
 
 interrupt 'TASK [Wait for the step' "${restore[@]}" -e really=yes
-for playbook in site switchover update; do refused "A restore is unfinished .$USER@.*cancel-restore.yml" play $playbook.yml; done
+for playbook in site switchover update; do refused "A restore is unfinished .$(id -un)@.*cancel-restore.yml" play $playbook.yml; done
 play cancel-restore.yml
 well
 

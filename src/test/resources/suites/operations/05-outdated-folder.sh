@@ -1,7 +1,7 @@
 . "$suites/reshape.sh"
 before=$(pwd -P) leaving=$(leader)
 next fewer "inventory: {hosts: [$(for host in pg1 pg2 pg3; do
-	if [ $host = "$leaving" ]; then hosts etcd,haproxy $host; else hosts postgresql,etcd,haproxy $host; fi
+	if [ $host = "$leaving" ]; then hosts etcd $host; else hosts postgresql,etcd,haproxy $host; fi
 done)]}"
 refused 'Run reshape.yml instead' play site.yml
 refused '^PREVIEW' play reshape.yml

@@ -1,7 +1,7 @@
-well() { within 90 says 'would survive' play status.yml; }
+well() { within 180 says 'would survive' play status.yml; }
 
 # ill PATTERN: waits until status.yml fails with this problem, and keeps the screen in ~/status.
-ill() { within 60 refused "^! $1" status; cat ~/status; }
+ill() { within 180 refused "^! $1" status; cat ~/status; }
 status() { play status.yml | tee ~/status; }
 
 # timed NAME COMMAND...

@@ -22,3 +22,6 @@
 - rule: one-member-with-own-backups
   fires: { hosts: one, backups: own }
   does-not-fire: { backups: own }
+- rule: third-machine-can-be-a-witness
+  fires: { hosts: two, backups: host }
+  does-not-fire: { hosts: two, backups: s3 }

@@ -59,3 +59,8 @@ rules:
     then: { warn: { message: "These files don't set up backups yet.", change: "Enter your backup host or bucket with your hosts.", harm: grave } }
     because: pgBackRest's files need the repository's address.
     sources: [judgement]
+  - id: third-machine-can-be-a-witness
+    when: { design: [simple], failover: [manual], hosts: [two], etcd: [none], sites: [one, two-and-witness, three], backups: [host] }
+    then: { suggest: { message: "As a witness, your third machine would give you automatic failover.", change: "Choose “Two plus witness”. Keep the backups in S3, or run the witness in a small virtual machine beside the backup host.", fix: { hosts: two-and-witness } } }
+    because: The backups need a third machine anyway, and three machines can elect a leader.
+    sources: [etcd-faq, judgement]

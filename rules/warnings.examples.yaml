@@ -255,6 +255,3 @@
 - rule: zero-loss-ends-at-the-site
   fires: { sites: two, rpo: zero }
   does-not-fire: { sites: two }
-- rule: third-machine-can-be-a-witness
-  fires: { hosts: two, backups: host }
-  does-not-fire: { hosts: two, backups: s3 }

@@ -321,11 +321,6 @@
   then: { suggest: { message: "You might not need a cluster.", change: "One server with tested backups and automatic VM restarts is much easier to maintain. Answer “One” for the number of hosts to get its files, or “Two” if a restore would take too long.", fix: { hosts: one } } }
   because: An hour of downtime costs you little, and no one is available to maintain a cluster.
   sources: [postgresql-warm-standby, judgement]
-- id: third-machine-can-be-a-witness
-  when: { design: [simple], failover: [manual], hosts: [two], etcd: [none], sites: [one, two-and-witness, three], backups: [host] }
-  then: { suggest: { message: "As a witness, your third machine would give you automatic failover.", change: "Choose “Two plus witness”. Keep the backups in S3, or run the witness in a small virtual machine beside the backup host.", fix: { hosts: two-and-witness } } }
-  because: The backups need a third machine anyway, and three machines can elect a leader.
-  sources: [etcd-faq, judgement]
 - id: two-servers-need-a-witness
   when: { design: [simple], failover: [manual], hosts: [two], etcd: [none], sites: [one, two, two-and-witness, three], criticality: [revenue, mission-critical], rto: [60s, 45s, 30s] }
   then: { suggest: { message: "Add a small witness as the third host.", change: "Any small machine on separate hardware will do. Then choose “Two plus witness”. Without a witness, someone has to run promote.yml after a failure.", fix: { hosts: two-and-witness } } }

@@ -11,7 +11,7 @@ ${"\n"}
 - **${answer.question().text().english()} ${answer.reply().text().english()}.** ${answer.reason().english()}@for(var condition : answer.conditions()) ${condition.english()}@endfor${"\n"}@endfor
 ${"\n"}
 @endfor
-${review.tally().english()}
+${review.designTitle().english()}. ${review.tally().english()}
 
 @for(var note : review.notes())
 - ${text(note.english())}

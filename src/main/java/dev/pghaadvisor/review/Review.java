@@ -170,6 +170,10 @@ public record Review(@Nullable Design design, @Nullable Drawing drawing, List<Ve
 	}
 
 	public Message headline() {
+		return Headline.of(this.clusters);
+	}
+
+	public Message designTitle() {
 		return Message.of("headline.design-" + ((this.design != null) ? this.design.id() : "unknown"));
 	}
 
@@ -189,14 +193,17 @@ public record Review(@Nullable Design design, @Nullable Drawing drawing, List<Ve
 		return this.patch.fixes().get(finding.check().id());
 	}
 
-	/** The figures that a fix changes, before and after. */
+	/** The figures that a fix changes, before and after, and what else it costs. */
 	public List<Message> effects(Patch.Fix fix) {
 		List<Message> before = this.outlook.figures();
 		List<Message> after = fix.outlook().figures();
-		return IntStream.range(0, before.size())
+		Stream<Message> figures = IntStream.range(0, before.size())
 			.filter((row) -> !before.get(row).equals(after.get(row)))
-			.mapToObj((row) -> Message.of("outlook.changes", labels().get(row), before.get(row), after.get(row)))
-			.toList();
+			.mapToObj((row) -> Message.of("outlook.changes", labels().get(row), before.get(row), after.get(row)));
+		Stream<Message> costs = findings().stream()
+			.filter((one) -> fix.equals(fix(one)) || (fix(one) != null && fix.equals(this.patch.all())))
+			.flatMap((one) -> one.costs().stream());
+		return Stream.concat(figures, costs).toList();
 	}
 
 	public List<Verdict> findings() {

@@ -110,7 +110,7 @@ class ReviewCommandTests {
 			default -> text;
 		};
 		String etcd = "ETCD_FORCE_NEW_CLUSTER=%s\nETCD_ROOT_PASSWORD=Zq7wXk93\n";
-		String proxy = "listen db\n  option httpchk\n  stats auth a:Zq7wXk93\n%s  server a a:5432 check port 8008 inter 1s\n  timeout tunnel %s # für lange Berichte\n";
+		String proxy = "listen db\n  option httpchk\n  stats auth a:Zq7wXk93\n%s  server a a:5432 check port 8008 inter 1s\n  # für lange Berichte\n  timeout tunnel %s\n";
 		Path first = Files.writeString(this.folder.resolve("etcd.conf"), saved.apply(etcd.formatted("true")));
 		Path second = Files.writeString(this.folder.resolve("my proxy.cfg"), saved.apply(proxy.formatted("", "1m")));
 		assertThat(run(this.folder, "--patch")).isEqualTo(1);

@@ -6,6 +6,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 import static dev.pghaadvisor.review.Reviews.HAPROXY;
 import static dev.pghaadvisor.review.Reviews.PATRONI;
@@ -19,14 +20,30 @@ class FixesTests {
 	private static final String SLOW = HAPROXY.replace("inter 1s fall 2", "inter 3s fall 3");
 
 	@Test
-	void keepsOtherOptionsAndCommentsAndEditsTheLineThatWins() {
-		Review review = Reviews.of(PATRONI
-				+ SLOW.replace("sessions", "sessions  # close them").replace("3:5432 check", "3:5432 check inter 9s"));
+	void keepsOtherOptionsAndEditsTheLineThatWins() {
+		Review review = Reviews.of(PATRONI + SLOW.replace("3:5432 check", "3:5432 check inter 9s"));
 		Patch.Fix fix = review.patch().fixes().get("haproxy-slow-checks");
 		assertThat(fix.diff()).contains(
-				"+  default-server inter 1s fall 4 rise 1 on-marked-down shutdown-sessions fastinter 150ms downinter 1s  # close them\n",
+				"+  default-server inter 1s fall 4 rise 1 on-marked-down shutdown-sessions fastinter 150ms downinter 1s\n",
 				"+  server db3 10.4.0.3:5432 check inter 1s port 8008\n");
 		assertThat(review.effects(fix).toString()).contains("switchover: about");
+	}
+
+	@ParameterizedTest
+	@ValueSource(strings = { " # old password hunter two", " # hunter two", "#hunter2" })
+	void neverRepeatsAComment(String comment) {
+		Review review = Reviews
+			.of(SLOW.replace("sessions", "sessions" + comment) + "$ cat postgresql.conf\nfsync = off" + comment + "\n");
+		assertThat(Reviews.output(review)).doesNotContain("hunter");
+		assertThat(review.patch().fixes().get("haproxy-slow-checks").diff()).contains("+  default-server inter 1s");
+	}
+
+	@Test
+	void aLongerTtlStatesItsCostEvenIfNothingFailsOver() {
+		Review review = Reviews.of(Reviews.withShared("retry_timeout: 20").replace("10.4.0.0/24", "127.0.0.1/32"));
+		assertThat(review.markdown()).containsOnlyOnce("about 20 s longer");
+		assertThat(review.effects(review.patch().all()).toString()).contains("ttl=50",
+				"ttl=30, loop_wait=10 and retry_timeout=10");
 	}
 
 	@Test
@@ -48,7 +65,7 @@ class FixesTests {
 						Reviews.withShared("synchronous_mode: quorum") + HAPROXY.replace("primary", "sync")),
 				Arguments.of("+  - host replication repl 10.4.0.3/32 scram",
 						Reviews.members(PATRONI.replace("0.0/24", "0.1/32")) + HAPROXY),
-				Arguments.of("+fsync = on\t# flush data", "fsync = off\t# flush data\n"),
+				Arguments.of("+fsync = on", "fsync = off\n"),
 				Arguments.of("+trigger-key: \"/service/orders/leader\"",
 						PATRONI + "trigger-key: \"/service/a/leader\"\ntrigger-value: db1\n"),
 				Arguments.of("+    - ETCD_AUTO_COMPACTION_RETENTION=1h\n",
@@ -71,7 +88,7 @@ class FixesTests {
 				Arguments.of("haproxy-role-blind", "the API is unknown",
 						HAPROXY.replace("httpchk GET /primary", "tcp-check")),
 				Arguments.of("haproxy-slow-checks", "the line has a secret",
-						SLOW.replace("sessions", "sessions # Zq7wXk93")),
+						SLOW.replace("3:5432 check port 8008", "3:5432 check port 8008 inter 9s # Zq7wXk93")),
 				Arguments.of("haproxy-role-blind", "the finding would stay",
 						Reviews.members(PATRONI) + HAPROXY.replace("3:5432 check", "3:5432")),
 				Arguments.of("timers-unsafe", "a new finding would appear",

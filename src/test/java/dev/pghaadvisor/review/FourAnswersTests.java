@@ -84,6 +84,33 @@ class FourAnswersTests {
 		assertThat(Reviews.found(Reviews.of(open))).startsWith("hba-trust-remote").contains("watchdog-off");
 	}
 
+	@Test
+	void theFirstLineGivesTheWorstAnswers() {
+		assertThat(Reviews.of(PATRONI.replace("10.4.0.0/24", "127.0.0.1/32")).markdown())
+			.startsWith("# The cluster won’t fail over.")
+			.contains("A stranger can log in.");
+		assertThat(Reviews.of(PATRONI + HAPROXY).markdown()).startsWith("# A stranger can log in.");
+		assertThat(Reviews.of(HAPROXY).markdown()).startsWith("# The files don’t show whether");
+	}
+
+	@Test
+	void aCopiedAddressDoesNotHideAMissingServer() {
+		String members = Reviews.members(PATRONI).replace("10.4.0.3:5432", "10.4.0.2:5432");
+		assertThat(Reviews.found(Reviews.of(members + TWO))).startsWith("connect-address-unreachable",
+				"haproxy-member-missing");
+		assertThat(Reviews.found(Reviews.of(members + HAPROXY))).doesNotContain("haproxy-member-missing");
+	}
+
+	@Test
+	void aPublishedPortRanksAboveAMissingBackup() {
+		String paste = PATRONI
+				+ "services:\n  etcd:\n    command: etcd --listen-client-urls http://0.0.0.0:2379\n    ports: ['%s:2379']\n";
+		assertThat(Reviews.found(Reviews.of(paste.formatted("12379")))).containsSubsequence("etcd-unprotected",
+				"backup-missing");
+		assertThat(Reviews.found(Reviews.of(paste.formatted("127.0.0.1:2379")))).containsSubsequence("backup-missing",
+				"etcd-unprotected");
+	}
+
 	private static Stream<Reply> replies(int question, String... pastes) {
 		return Stream.of(pastes).map((paste) -> Reviews.of(paste).clusters().get(0).answers().get(question).reply());
 	}

@@ -51,7 +51,9 @@ class ReviewIT extends BrowserTest {
 		page.locator("#paste").fill(PASTE + ("#" + "-".repeat(1000) + "\n").repeat(80));
 		page.getByText("Review the files").click();
 		Path file = page.waitForDownload(() -> page.getByText("Download the review").click()).path();
-		assertThat(Files.readString(file)).startsWith("# The full design").contains("weight 2").doesNotContain(SECRET);
+		assertThat(Files.readString(file)).startsWith("# ")
+			.contains("The full design", "weight 2")
+			.doesNotContain(SECRET);
 		assertThat(page.content()).doesNotContain(SECRET);
 	}
 

@@ -207,6 +207,7 @@ final class EtcdChecks {
 			.allMatch((file) -> file.at("client-cert-auth")
 				.or(file.at("client-transport-security/client-cert-auth"))
 				.isOn());
+		boolean published = setup.etcd().stream().anyMatch(EtcdFile::isPublished);
 		boolean fromVariables = setup.variables()
 			.stream()
 			.anyMatch((name) -> name.matches("PATRONI_ETCD3?_(USERNAME|CERT)"));
@@ -221,6 +222,7 @@ final class EtcdChecks {
 				verdict.found(client.etcd().line().keyOnly(),
 						"# etcd, with https in its client URLs:\nETCD_CERT_FILE=<certificate>\nETCD_KEY_FILE=<key>\nETCD_TRUSTED_CA_FILE=<CA>\n"
 								+ "ETCD_CLIENT_CERT_AUTH=true\n# Patroni:\n  protocol: https\n  cacert: <CA>\n  cert: <certificate>\n  key: <key>");
+				verdict.published(published);
 			}
 		}
 	}

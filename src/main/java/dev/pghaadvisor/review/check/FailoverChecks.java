@@ -13,6 +13,7 @@ import dev.pghaadvisor.review.config.Shared;
 import dev.pghaadvisor.review.edit.Change;
 import dev.pghaadvisor.review.edit.PatroniEdits;
 import dev.pghaadvisor.review.paste.Line;
+import dev.pghaadvisor.text.Message;
 
 /** Checks the settings that decide how a failover goes. */
 final class FailoverChecks {
@@ -110,6 +111,12 @@ final class FailoverChecks {
 					shared.at("ttl").or(shared.at("retry_timeout")).or(shared.at("loop_wait")).line(),
 					"ttl: %d\nloop_wait: %d\nretry_timeout: %d".formatted(fitted.ttl(), fitted.loopWait(),
 							fitted.retryTimeout()));
+			int ttl = shared.timers().corrected().ttl();
+			if (fitted.ttl() > ttl) {
+				int loop = Math.min(fitted.loopWait(), ttl / 3);
+				verdict.cost(Message.of("cost.longer-ttl", fitted.ttl(), fitted.ttl() - setup.timers().ttl(), ttl, loop,
+						Math.min(fitted.retryTimeout(), (ttl - loop) / 2)));
+			}
 			verdict.repair(() -> known ? PatroniEdits.shared(setup, "ttl", fitted.ttl())
 				.and(PatroniEdits.shared(setup, "loop_wait", fitted.loopWait()))
 				.and(PatroniEdits.shared(setup, "retry_timeout", fitted.retryTimeout())) : Change.NONE);

@@ -230,7 +230,7 @@ final class HaproxyChecks {
 			// A single server can be a virtual IP, and other networks hide a match.
 			boolean comparable = members.stream().anyMatch(listed) && !proxy.get("server-template").isPresent();
 			for (Setup.Peer member : members) {
-				if (member.promotable() && !listed.test(member)
+				if (member.promotable() && (!listed.test(member) || hidesBehindAnother(member, members, proxy, known))
 						&& verdict.given(
 								comparable && member.address().isKnown()
 										&& (addresses == member.address().isIp()
@@ -240,12 +240,19 @@ final class HaproxyChecks {
 							proxy.header()
 								.line()
 								.with("server %s %s:%s check port <its API port>".formatted(member.name(),
-										member.address().host(),
+										listed.test(member) ? "<its address>" : member.address().host(),
 										member.address().port().isEmpty() ? "5432" : member.address().port()))
 								.shown());
 				}
 			}
 		}
+	}
+
+	/** A member with a copied address only seems to be listed. */
+	private static boolean hidesBehindAnother(Setup.Peer member, List<Setup.Peer> members, Proxy proxy,
+			Set<String> known) {
+		return proxy.servers().size() < members.size() && !known.contains(member.name()) && members.stream()
+			.anyMatch((other) -> known.contains(other.name()) && other.address().equals(member.address()));
 	}
 
 	private static String shortName(Address address) {

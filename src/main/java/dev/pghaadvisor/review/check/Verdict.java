@@ -13,6 +13,7 @@ import java.util.stream.Collectors;
 import dev.pghaadvisor.review.edit.Change;
 import dev.pghaadvisor.review.paste.Line;
 import dev.pghaadvisor.review.paste.Upload;
+import dev.pghaadvisor.text.Message;
 
 /**
  * The result of a check: found, passed, not applicable, or can't tell without more input.
@@ -28,6 +29,10 @@ public final class Verdict {
 	private final Set<Need> needs = EnumSet.noneOf(Need.class);
 
 	private final List<Supplier<Change>> repairs = new ArrayList<>();
+
+	private final List<Message> costs = new ArrayList<>();
+
+	private boolean published;
 
 	private boolean applies = true;
 
@@ -62,6 +67,8 @@ public final class Verdict {
 		for (Verdict one : verdicts) {
 			one.places.forEach(all.places::putIfAbsent);
 			all.needs.addAll(one.needs);
+			all.costs.addAll(one.costs);
+			all.published |= one.published;
 			all.repairs.addAll(one.repairs);
 		}
 		return all;
@@ -75,6 +82,24 @@ public final class Verdict {
 		if (this.repairs.size() < Upload.MAX_FILES) {
 			this.repairs.add(change);
 		}
+	}
+
+	/** States a drawback of the proposed change. */
+	void cost(Message cost) {
+		this.costs.add(cost);
+	}
+
+	public List<Message> costs() {
+		return this.costs.stream().distinct().toList();
+	}
+
+	/** Notes whether Compose opens the last finding's port to other hosts. */
+	void published(boolean open) {
+		this.published |= open;
+	}
+
+	boolean isPublished() {
+		return this.published;
 	}
 
 	public Change change() {

@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
@@ -17,13 +18,17 @@ import dev.pghaadvisor.review.paste.YamlKeys;
  *
  * @param settings the settings by the name of their flag
  */
-public record EtcdFile(Entry settings, boolean fragment, boolean yaml) {
+public record EtcdFile(Entry settings, boolean fragment, boolean yaml, Optional<Service> container) {
 
 	private static final Pattern VARIABLE = Pattern
 		.compile("\\bETCD_([A-Z0-9_]{1,60})\\s{0,9}=\\s{0,9}(?:\"([^\"]*)\"|'([^']*)'|([^\\s\"]*))");
 
 	private static final Pattern FLAG = Pattern
 		.compile("(?<!\\S)--?([a-z][a-z0-9-]{2,60})(?:[= ] {0,9}(?:\"([^\"]*)\"|'([^']*)'|([^\\s\\\\-][^\\s\\\\]*)))?");
+
+	EtcdFile(Entry settings, boolean fragment, boolean yaml) {
+		this(settings, fragment, yaml, Optional.empty());
+	}
 
 	/** Reads a container's variables and command line. */
 	static EtcdFile of(Service service) {
@@ -34,7 +39,7 @@ public record EtcdFile(Entry settings, boolean fragment, boolean yaml) {
 			}
 		});
 		service.command().forEach((line) -> read(line, settings));
-		return new EtcdFile(Entry.of(service.line(), settings), service.incomplete(), false);
+		return new EtcdFile(Entry.of(service.line(), settings), service.incomplete(), false, Optional.of(service));
 	}
 
 	private static String flag(String variable) {
@@ -67,6 +72,17 @@ public record EtcdFile(Entry settings, boolean fragment, boolean yaml) {
 	/** Returns whether an absent setting really is absent. */
 	public boolean isWhole() {
 		return !this.fragment && at("listen-client-urls").isSet();
+	}
+
+	/** Returns whether Compose opens the client port to other hosts. */
+	public boolean isPublished() {
+		return this.container
+			.filter((service) -> at("listen-client-urls").addresses()
+				.stream()
+				.findFirst()
+				.filter((url) -> service.publishes(url.port()))
+				.isPresent())
+			.isPresent();
 	}
 
 	/** The entries of {@code initial-cluster}, each as name=URL. */

@@ -81,6 +81,17 @@ public record Service(Line line, String name, Map<String, Entry> variables, List
 			.anyMatch(member::equals);
 	}
 
+	/** Returns whether other hosts can reach one of the container's ports. */
+	public boolean publishes(String port) {
+		return this.definition.at("network_mode").word().equals("host") || this.definition.at("ports")
+			.list()
+			.stream()
+			.limit(MOST_SETTINGS)
+			.map((one) -> one.at("target").isSet() ? one.at("host_ip").text() + ":" + one.at("target").text()
+					: one.text().replace("/tcp", ""))
+			.anyMatch((one) -> (":" + one).endsWith(":" + port) && !one.matches("(127[.]|\\[?::1\\]?:).*"));
+	}
+
 	/** The source of each volume, by its path in the container. */
 	public Map<String, String> mounts() {
 		Map<String, String> mounts = new LinkedHashMap<>();

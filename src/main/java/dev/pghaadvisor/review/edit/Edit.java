@@ -6,7 +6,7 @@ import dev.pghaadvisor.review.paste.Line;
 
 /**
  * Changes or adds one line. The pattern works on the line as it was saved, so its spacing
- * and its comment stay.
+ * stays.
  *
  * @param model the line that the pattern turns into the new text
  */
@@ -31,7 +31,7 @@ public record Edit(String file, int line, Position position, int model, String p
 				"$1" + Matcher.quoteReplacement(value));
 	}
 
-	/** Adds words before the line's comment. */
+	/** Adds words at the end of the line. */
 	static Edit append(Line line, String words) {
 		return replace(line, "^([^#]*[^#\\s])", "$1 " + Matcher.quoteReplacement(words));
 	}

@@ -35,7 +35,8 @@ public final class HaproxyEdits {
 			String[] pair = option.split(" ");
 			for (Proxy.Server server : proxy.servers()) {
 				Directive now = server.option(pair[0]);
-				if (proxy.owns(now)) {
+				// A later default-server overrides a line that a diff can't repeat.
+				if (proxy.owns(now) && (now.line().equals(server.line()) || SafeLines.asChanged(now.line().text()))) {
 					edits.add(Edit.value(now.line(), pair[0], pair[1]));
 				}
 				else if (!now.last().equals(pair[1])) {

@@ -34,6 +34,8 @@ public record Line(String file, int number, String text) {
 		int end = Math.min(LONGEST_SHOWN, secret.find() ? secret.end() : code.length());
 		Matcher command = COMMAND.matcher(code);
 		end = command.find() ? Math.min(end, command.end()) : end;
+		// PostgreSQL and HAProxy need no space before a comment.
+		end = code.contains("#") ? Math.min(end, code.indexOf('#')) : end;
 		return code.substring(0, end).stripTrailing() + ((end < code.length()) ? " …" : "");
 	}
 

@@ -34,6 +34,11 @@ class FourAnswersTests {
 				Arguments.of("patronictl list", Reply.UNKNOWN, STRICT),
 				Arguments.of("no spare standby", Reply.NO, STRICT + TWO),
 				Arguments.of("Writes resume", Reply.YES, STRICT + HAPROXY),
+				Arguments.of("writes to replicas", Reply.NO,
+						PATRONI + HAPROXY.replace("httpchk GET /primary", "tcp-check\n  tcp-check connect port 5432")),
+				Arguments.of("custom health check", Reply.UNKNOWN,
+						PATRONI + HAPROXY.replace("httpchk GET /primary",
+								"tcp-check\n  tcp-check expect string primary\n  tcp-check connect")),
 				Arguments.of("expects HTTP", Reply.NO, PATRONI + "defaults\n  mode http\n" + HAPROXY),
 				Arguments.of("Writes resume", Reply.YES,
 						PATRONI + HAPROXY.replaceAll("(?s) server db1.*",
@@ -109,6 +114,15 @@ class FourAnswersTests {
 				"backup-missing");
 		assertThat(Reviews.found(Reviews.of(paste.formatted("127.0.0.1:2379")))).containsSubsequence("backup-missing",
 				"etcd-unprotected");
+	}
+
+	@Test
+	void whatIsBrokenOrPublicComesFirst() {
+		assertThat(Reviews.found(Reviews.of(PATRONI.replace("10.4.", "11.4.")))).startsWith("restapi-unprotected",
+				"etcd-unprotected");
+		assertThat(Reviews.found(Reviews.of(PATRONI.replace("  pg_hba", "pg_hba")))).startsWith("setting-misplaced");
+		String compose = "services:\n  db1:\n    container_name: db 1\n    environment:\n      PATRONI_NAME: db1\n";
+		assertThat(Reviews.found(Reviews.of(PATRONI + compose))).startsWith("config-rejected");
 	}
 
 	private static Stream<Reply> replies(int question, String... pastes) {

@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 import dev.pghaadvisor.review.config.Address;
 import dev.pghaadvisor.review.config.Entry;
@@ -207,7 +208,6 @@ final class EtcdChecks {
 			.allMatch((file) -> file.at("client-cert-auth")
 				.or(file.at("client-transport-security/client-cert-auth"))
 				.isOn());
-		boolean published = setup.etcd().stream().anyMatch(EtcdFile::isPublished);
 		boolean fromVariables = setup.variables()
 			.stream()
 			.anyMatch((name) -> name.matches("PATRONI_ETCD3?_(USERNAME|CERT)"));
@@ -222,9 +222,20 @@ final class EtcdChecks {
 				verdict.found(client.etcd().line().keyOnly(),
 						"# etcd, with https in its client URLs:\nETCD_CERT_FILE=<certificate>\nETCD_KEY_FILE=<key>\nETCD_TRUSTED_CA_FILE=<CA>\n"
 								+ "ETCD_CLIENT_CERT_AUTH=true\n# Patroni:\n  protocol: https\n  cacert: <CA>\n  cert: <certificate>\n  key: <key>");
-				verdict.published(published);
+				verdict.exposed(isExposed(setup, client));
 			}
 		}
+	}
+
+	/** etcd can also run in a member's container. */
+	private static boolean isExposed(Setup setup, PatroniFile client) {
+		return client.etcdEndpoints()
+			.addresses()
+			.stream()
+			.limit(1)
+			.anyMatch((endpoint) -> endpoint.isPublic() || Stream
+				.concat(client.container().stream(), setup.etcd().stream().flatMap((file) -> file.container().stream()))
+				.anyMatch((service) -> service.publishes(endpoint.port())));
 	}
 
 	private static void bootstrap(Setup setup, Verdict verdict) {

@@ -84,12 +84,16 @@ final class HaproxyChecks {
 
 	private static void roleBlind(Setup setup, Verdict verdict) {
 		for (Proxy proxy : wholeWrites(setup, verdict)) {
-			boolean opaque = proxy.get("check").word(1).equals("external-check") || proxy.get("tcp-check").isPresent()
+			Directive step = proxy.get("tcp-check");
+			boolean opaque = proxy.get("check").word(1).equals("external-check")
+					|| (step.isPresent() && !step.word(1).equals("connect"))
 					|| proxy.servers().stream().anyMatch((server) -> server.has("agent-check") || server.has("track"));
 			if (proxy.servers().size() > 1 && verdict.given(!opaque, Need.AGENT) && isRoleBlind(proxy)
 					&& verdict.given(!setup.isPoolerTier(proxy), Need.POOLER_TIER)) {
 				verdict.found(proxy.request().or(proxy.header()).line(), CHECK);
-				verdict.repair(() -> askPatroni(setup, proxy, HaproxyEdits.leaderCheck(proxy)));
+				// The tcp-check lines would have to go too.
+				verdict.repair(() -> step.isPresent() ? Change.NONE
+						: askPatroni(setup, proxy, HaproxyEdits.leaderCheck(proxy)));
 			}
 		}
 	}

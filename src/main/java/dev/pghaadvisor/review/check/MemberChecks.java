@@ -122,7 +122,7 @@ final class MemberChecks {
 					&& verdict.given(showsLogins(setup, file), Need.ENVIRONMENT)) {
 				verdict.found(api.at("listen").or(api).line(),
 						"restapi:\n  authentication:\n    username: patroni\n    password: <new password>");
-				verdict.published(file.container()
+				verdict.exposed(Address.of(api.at("connect_address").text()).isPublic() || file.container()
 					.filter((service) -> service.publishes(Address.of(api.at("listen").text()).port()))
 					.isPresent());
 			}

@@ -7,6 +7,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 import dev.pghaadvisor.review.config.Entry;
+import dev.pghaadvisor.review.config.HbaLine;
 import dev.pghaadvisor.review.config.PatroniFile;
 import dev.pghaadvisor.review.config.Setup;
 import dev.pghaadvisor.review.config.Shared;
@@ -57,6 +58,10 @@ final class PlacementChecks {
 			misplacedInShared(setup.shared().root(), verdict);
 		}
 		for (PatroniFile file : setup.patroni()) {
+			Entry rules = file.at("pg_hba").or(file.at("bootstrap/dcs/pg_hba"));
+			if (rules.isSet() && file.isWhole() && !HbaLine.source(setup, file).isSet()) {
+				verdict.found(Severity.OUTAGE, rules.line().keyOnly(), Level.POSTGRESQL.write("pg_hba: …"));
+			}
 			misplacedInShared(file.at("bootstrap/dcs"), verdict);
 			misplacedIn(file.root(), Level.TOP, verdict);
 			misplacedIn(file.at("bootstrap"), Level.BOOTSTRAP, verdict);

@@ -19,7 +19,7 @@ public final class Ranking {
 			etcd3-lock-bug sync-not-effective setting-misplaced setting-ignored-locally bootstrap-differs-from-live
 			members-share-host etcd-too-few-members dcs-single-endpoint data-not-persistent sync-strict-no-spare pgbouncer-fixed-host
 			haproxy-member-missing vip-check-ineffective vip-weight-ineffective standby-source-unsafe
-			password-from-sample published-port etcd-bootstrap-inconsistent backup-config-mismatch archive-unsafe hba-absent
+			password-from-sample exposed-port etcd-bootstrap-inconsistent backup-config-mismatch archive-unsafe hba-absent
 			timers-unsafe failover-lag-extreme backup-missing backup-on-member restapi-unprotected etcd-unprotected
 			hba-open-to-all haproxy-stats-open
 			""";
@@ -34,8 +34,8 @@ public final class Ranking {
 	}
 
 	private static int place(Verdict verdict) {
-		// Without a published port, a private network might protect the service.
-		String id = verdict.isPublished() ? "published-port" : verdict.check().id();
+		// A private network might protect a port that isn't exposed.
+		String id = verdict.isExposed() ? "exposed-port" : verdict.check().id();
 		// Inconsistent names don't hurt a running etcd, but a new one doesn't start.
 		boolean mild = verdict.severity() == Severity.HYGIENE && !id.equals("etcd-bootstrap-inconsistent");
 		return (URGENT.contains(id) && !mild) ? URGENT.indexOf(id) : URGENT.size();

@@ -41,6 +41,12 @@ final class ValueChecks {
 			.forEach((line) -> verdict.found(line,
 					"# Add the section that this line names, then run:\nhaproxy -c -f <file>"));
 		setup.etcd().forEach((file) -> etcd(file, verdict));
+		setup.patroni()
+			.stream()
+			.flatMap((file) -> file.container().stream())
+			.map((service) -> service.definition().at("container_name"))
+			.filter((name) -> !Address.isPlaceholder(name.text()) && !name.text().matches("/?[\\w.-]*"))
+			.forEach((name) -> verdict.found(name.line().keyOnly(), "container_name: <only letters, digits and _.->"));
 		MINIMUMS.forEach((name, least) -> {
 			Entry value = setup.shared().at("postgresql/parameters/" + name);
 			if (value.number(least) < least) {

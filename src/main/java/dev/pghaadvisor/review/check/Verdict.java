@@ -32,7 +32,7 @@ public final class Verdict {
 
 	private final List<Message> costs = new ArrayList<>();
 
-	private boolean published;
+	private boolean exposed;
 
 	private boolean applies = true;
 
@@ -68,7 +68,7 @@ public final class Verdict {
 			one.places.forEach(all.places::putIfAbsent);
 			all.needs.addAll(one.needs);
 			all.costs.addAll(one.costs);
-			all.published |= one.published;
+			all.exposed |= one.exposed;
 			all.repairs.addAll(one.repairs);
 		}
 		return all;
@@ -93,13 +93,13 @@ public final class Verdict {
 		return this.costs.stream().distinct().toList();
 	}
 
-	/** Notes whether Compose opens the last finding's port to other hosts. */
-	void published(boolean open) {
-		this.published |= open;
+	/** Notes whether the last finding's port is published or on a public address. */
+	void exposed(boolean open) {
+		this.exposed |= open;
 	}
 
-	boolean isPublished() {
-		return this.published;
+	boolean isExposed() {
+		return this.exposed;
 	}
 
 	public Change change() {

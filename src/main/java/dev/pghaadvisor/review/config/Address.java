@@ -16,6 +16,11 @@ public record Address(String host, String port) {
 	private static final Pattern PLACEHOLDER = Pattern
 		.compile("(?i)[<$%{]|[*].|.[*]|(?:^|[.-])x+(?:[.]|$)|[_-]ip\\d*$|^ip[_-]?\\d?$|^ip_|redacted|hidden");
 
+	/** The private, shared, link-local, test and documentation ranges (RFC 6890). */
+	private static final Pattern RESERVED = Pattern
+		.compile("(?:0|10|127|169[.]254|172[.](?:1[6-9]|2\\d|3[01])|192[.](?:168|0[.][02])"
+				+ "|100[.](?:6[4-9]|[7-9]\\d|1[01]\\d|12[0-7])|198[.](?:1[89]|51[.]100)|203[.]0[.]113)[.]");
+
 	public static Address of(String typed) {
 		String text = typed.strip();
 		text = text.substring(text.contains("://") ? text.indexOf("://") + 3 : 0);
@@ -51,6 +56,10 @@ public record Address(String host, String port) {
 
 	public boolean isIp() {
 		return IPV4.matcher(this.host).matches() && !isWildcard();
+	}
+
+	public boolean isPublic() {
+		return isIp() && !RESERVED.matcher(this.host).lookingAt();
 	}
 
 	/** The IPv4 address as a number, or -1 for anything else. */

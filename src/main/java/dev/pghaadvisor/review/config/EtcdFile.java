@@ -74,17 +74,6 @@ public record EtcdFile(Entry settings, boolean fragment, boolean yaml, Optional<
 		return !this.fragment && at("listen-client-urls").isSet();
 	}
 
-	/** Returns whether Compose opens the client port to other hosts. */
-	public boolean isPublished() {
-		return this.container
-			.filter((service) -> at("listen-client-urls").addresses()
-				.stream()
-				.findFirst()
-				.filter((url) -> service.publishes(url.port()))
-				.isPresent())
-			.isPresent();
-	}
-
 	/** The entries of {@code initial-cluster}, each as name=URL. */
 	public List<String> peers() {
 		return Stream.of(at("initial-cluster").text().split(","))

@@ -101,6 +101,9 @@ public final class Proxy {
 				readOptions(directive, 1, this.serverDefaults);
 				this.directives.putIfAbsent(keyword, directive);
 			}
+			// Any step other than connect might test the role, so it stays.
+			case "tcp-check" -> this.directives.merge(keyword, directive,
+					(earlier, later) -> earlier.word(1).equals("connect") ? later : earlier);
 			case "server" -> addServer(directive, directive.word(1), 2);
 			case "server-template" -> {
 				this.directives.put(keyword, directive);

@@ -7,9 +7,7 @@
   changed_when: true
 
 - name: Follow the step
-  ansible.builtin.include_tasks: follow-job.yml
-  vars:
-    job_program: pg-ha-import
+  ansible.builtin.include_tasks: follow-import.yml
 
 - name: Stop if the step failed
   ansible.builtin.fail:

@@ -11,9 +11,7 @@
     rounds: 0
 
 - name: Follow the step
-  ansible.builtin.include_tasks: follow-job.yml
-  vars:
-    job_program: pg-ha-site
+  ansible.builtin.include_tasks: follow-site-step.yml
 
 - name: Stop if the step failed
   ansible.builtin.fail:

@@ -144,7 +144,9 @@ record Sizing(Advice advice, @Nullable Nodes nodes, Map<String, ?> inventory, Li
 	ClusterPlan plan() {
 		Inventory parsed = Inventory.parse(shape(), this.inventory);
 		try {
-			return Components.plan(this.advice, shape(), parsed);
+			ClusterPlan plan = Components.plan(this.advice, shape(), parsed);
+			return EarlierAdvice.hadMirroredStandby(plan, this.inventory)
+					? Components.plan(this.advice, shape(), parsed.withMirroredStandby(shape())) : plan;
 		}
 		catch (BrokenInvariantException ex) {
 			// The tuning never breaks an invariant, but the user's own settings can.

@@ -4,12 +4,15 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.IntStream;
 
+import dev.pghaadvisor.advice.Advisor;
 import dev.pghaadvisor.component.Components;
+import dev.pghaadvisor.forecast.evidence.Measurements;
 import dev.pghaadvisor.plan.ClusterPlan;
 import dev.pghaadvisor.plan.inventory.InvalidInventoryException;
 import dev.pghaadvisor.plan.inventory.Inventory;
 import dev.pghaadvisor.questionnaire.InputError;
 import dev.pghaadvisor.rules.Finding;
+import dev.pghaadvisor.rules.RuleBook;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -119,6 +122,19 @@ class StandbyBundleTests {
 			assertThat(bundle.file(site + "topology.json").text()).contains("postgresql-17-postgis-3", "locales");
 		}
 		assertThat(bundle.file("hosts/pg1/etc/patroni/config.yml").text()).contains("en_US.UTF-8");
+	}
+
+	@Test
+	void anEarlierRequestWithExampleHostsKeepsBothBackupHosts() {
+		ClusterPlan plan = new Advisor(RuleBook.bundled(), Measurements.of(Map.of()))
+			.consult(Map.of("sites", "distant", "hosts", "three", "backups", "host"),
+					Map.of("hosts",
+							IntStream.of(1, 2, 3)
+								.mapToObj((number) -> Map.of("name", "db" + number, "address", "192.0.2.1" + number))
+								.toList()))
+			.plan();
+		assertThat(Components.bundle(plan, Map.of()).files()).containsKeys("second/hosts/pg3-b/install.sh",
+				"second/hosts/backup1-b/install.sh", "second/tasks/follow-site-step.yml");
 	}
 
 }

@@ -6,6 +6,8 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Stream;
 
+import dev.pghaadvisor.plan.ClusterPlan;
+import dev.pghaadvisor.plan.OtherSite;
 import dev.pghaadvisor.plan.inventory.Built;
 import dev.pghaadvisor.plan.inventory.InventoryFields;
 import dev.pghaadvisor.plan.shape.Shape;
@@ -93,6 +95,18 @@ public final class EarlierAdvice {
 				&& hosts.stream().anyMatch((host) -> host instanceof Map<?, ?> fields && fields.containsKey("address"))
 				&& Stream.of(InventoryFields.BACKUP_HOST_ADDRESS, InventoryFields.S3_BUCKET)
 					.allMatch((field) -> Objects.toString(inventory.get(field.id()), "").isBlank());
+	}
+
+	/**
+	 * Hosts in the example subnet got an example standby of the same size, which a test
+	 * cluster might run.
+	 */
+	public static boolean hadMirroredStandby(ClusterPlan plan, Map<String, ?> inventory) {
+		Answers answers = plan.advice().answers();
+		return (appliesTo(answers, inventory) || Built.isIn(inventory) && inventory.containsKey("hosts"))
+				&& answers.is("second-site", "by-need") && answers.answer("second-site").source() != AnswerSource.GIVEN
+				&& plan.inventory().get(InventoryFields.STANDBY_HOSTS).isEmpty()
+				&& OtherSite.of(plan).filter((other) -> other.machines().size() != plan.allHosts().size()).isPresent();
 	}
 
 }

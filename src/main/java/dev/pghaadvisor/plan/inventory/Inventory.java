@@ -1,6 +1,7 @@
 package dev.pghaadvisor.plan.inventory;
 
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -128,6 +129,21 @@ public record Inventory(Map<InventoryField<?>, Object> values) {
 				List.of(new DatabaseRole.Grant(database(), DatabaseRole.Right.OWNER)),
 				line.filter(DatabaseRole::maintenance).isPresent(), line.filter(DatabaseRole::createdb).isPresent(),
 				List.of());
+	}
+
+	/**
+	 * Returns a copy with the example standby of earlier releases, unless one of its
+	 * addresses is taken.
+	 */
+	public Inventory withMirroredStandby(Shape shape) {
+		Map<String, Object> fields = new LinkedHashMap<>(toMap());
+		fields.putAll(SecondSite.mirrored(shape));
+		try {
+			return parse(shape, fields);
+		}
+		catch (InvalidInventoryException ex) {
+			return this;
+		}
 	}
 
 	public DatabaseLocale locale() {

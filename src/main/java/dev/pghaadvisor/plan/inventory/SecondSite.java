@@ -41,6 +41,19 @@ final class SecondSite {
 	private SecondSite() {
 	}
 
+	/**
+	 * The fields of an example site with a counterpart for every host, including the
+	 * backup host.
+	 */
+	static Map<String, Object> mirrored(Shape shape) {
+		List<String> lines = all(Inventory.example(shape)).stream()
+			.map((host) -> host.name() + "-b " + example(host.address()))
+			.toList();
+		return (shape.entry() == ClientAccess.KEEPALIVED) ? Map.of(InventoryFields.STANDBY_HOSTS.id(), lines,
+				InventoryFields.STANDBY_VIP.id(), exampleVip().toString())
+				: Map.of(InventoryFields.STANDBY_HOSTS.id(), lines);
+	}
+
 	static boolean isSecond(Inventory inventory) {
 		return inventory.values().containsKey(FIRST);
 	}

@@ -40,7 +40,6 @@ final class Documents {
 		this.pages.setTemplateResolver(templates);
 		this.pages.setTemplateEngineMessageSource(Messages.SOURCE);
 		new TextConversion((value, locale) -> value.toString()).addTo(this.pages);
-		this.pages.setEnableSpringELCompiler(true);
 		try (InputStream file = new ClassPathResource("static/css/report.css").getInputStream()) {
 			this.css = new String(file.readAllBytes(), StandardCharsets.UTF_8);
 		}

@@ -2,10 +2,12 @@ package dev.pghaadvisor.text;
 
 import java.util.Locale;
 import java.util.function.BiFunction;
+import java.util.stream.Collectors;
 
 import org.jspecify.annotations.Nullable;
 import org.thymeleaf.TemplateEngine;
 import org.thymeleaf.context.IExpressionContext;
+import org.thymeleaf.spring6.dialect.SpringStandardDialect;
 import org.thymeleaf.standard.StandardDialect;
 import org.thymeleaf.standard.expression.IStandardConversionService;
 
@@ -15,12 +17,18 @@ import org.thymeleaf.standard.expression.IStandardConversionService;
  */
 public record TextConversion(BiFunction<Object, Locale, String> render) implements IStandardConversionService {
 
+	/**
+	 * All engines share one default dialect, so each gets its own. Otherwise, the last
+	 * conversion would apply to all.
+	 */
 	public void addTo(TemplateEngine engine) {
-		engine.getDialects().forEach((dialect) -> {
-			if (dialect instanceof StandardDialect standard) {
-				standard.setConversionService(this);
-			}
-		});
+		SpringStandardDialect own = new SpringStandardDialect();
+		own.setEnableSpringELCompiler(true);
+		own.setConversionService(this);
+		engine.setDialects(engine.getDialects()
+			.stream()
+			.map((dialect) -> (dialect instanceof StandardDialect) ? own : dialect)
+			.collect(Collectors.toSet()));
 	}
 
 	@Override

@@ -31,5 +31,5 @@
     msg: >-
       {{ survey_playbook }} got no answer from {{ silent | join(', ') }}. Check that SSH works and that site.yml has installed
       these files there. Nothing was changed. {{ cluster_is }}
-  when: silent | length > 0 if survey_needs_all else members | length == 0
+  when: members | length == 0 or (survey_needs_all and silent | length > 0)
   run_once: true

@@ -7,6 +7,7 @@ from __future__ import annotations
 
 import os
 import re
+import sys
 import threading
 from typing import Any
 
@@ -68,6 +69,7 @@ class Brief(CallbackBase):
         for task, hosts in self.changed.items():
             self._display.display(f"  changed {', '.join(sorted(hosts))}: {task}", constants.COLOR_CHANGED)
         self.changed.clear()
+        sys.stdout.flush()
 
     def v2_playbook_on_play_start(self, play: Any) -> None:
         self.end_task()
@@ -89,6 +91,8 @@ class Brief(CallbackBase):
             return
         if heading := self.heading():
             self._display.display(heading.rstrip())
+            # Ansible doesn't flush a pipe, so the timer's line would overtake this one.
+            sys.stdout.flush()
         if task.action.endswith("debug"):
             for item in values.get("results", [values]):
                 said = text(item["msg"]) if "msg" in item else self._dump_results(item)

@@ -50,6 +50,19 @@ class OldAnsibleIT {
 			.allMatch((input) -> input.matches("(?s)\\{\\{((?!\\{\\{).)*\\| (to_json|string|b64encode) }}"));
 	}
 
+	/** Before 2.19, Ansible puts a condition into an if tag, which allows no bare if. */
+	@Test
+	void noConditionHasAnInlineIfOutsideParentheses() {
+		assertThat(BUNDLES.stream()
+			.flatMap(Playbooks::of)
+			.flatMap(Playbooks::mappings)
+			.flatMap((task) -> Stream.of("when", "that", "until", "failed_when", "changed_when")
+				.filter(task::containsKey)
+				.map((key) -> String.valueOf(task.get(key)))))
+			.isNotEmpty()
+			.noneMatch((condition) -> condition.replaceAll("\\(([^()]|\\([^()]*\\))*\\)", "").contains(" if "));
+	}
+
 	/** Two lines of JSON aren't valid Python, so only a single host shows the fault. */
 	@Test
 	void programsReceiveJsonFromASingleHost() throws IOException {

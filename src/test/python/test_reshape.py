@@ -70,6 +70,7 @@ class PlanTests(unittest.TestCase):
         for reason, arguments in {
             "two running etcd members": {"before": "de de de", "after": "de d d e e"},
             "two running database hosts": {"before": "de de e", "after": "de e e d"},
+            "h1 leads.*hactl switchover": {"before": "de de de", "after": "e de de"},
             "Change only the role haproxy": {"before": "de de de", "after": "deh deh de d"},
             "one running HAProxy must stay": {"before": "de de de h h", "after": "deh deh de"},
             "h2 can't be reached. Start it": {"before": "de de de", "after": "de de de d", "dead": ["h2"]},

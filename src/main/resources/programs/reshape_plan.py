@@ -148,6 +148,9 @@ class Plan:
         alive = [host for host in self.removed if self.runs(host)]
         if len(self.databases) < 2 and (alive or self.to_full):
             raise Refusal("At least two running database hosts must stay. Add or repair hosts before you go on.")
+        # The new files take etcd's certificate away from postgres, so this leader couldn't switch over afterwards.
+        if self.leader and self.leader.loses("postgresql") and self.leader.gets("etcd"):
+            raise Refusal(f"{self.leader.name} leads, but would become a witness. Run hactl switchover there first.")
         # Dropping a removed member's slot also drops the slot of any other absent member.
         staying = [host for host in self.hosts if host.had("postgresql") and host.gets("postgresql")]
         if (self.removed or self.to_full) and (down := [host for host in staying if not self.runs(host)]):

@@ -148,3 +148,13 @@ lose_leader() {
 	within 240 on "$dead" 'pg-ha-cluster healthy'
 	[ "$(leader)" != "$dead" ]
 }
+
+# offer HOST...: lets these hosts install what the last `lab packages` downloaded.
+offer() {
+	local host
+	for host; do
+		ssh "$(address "$host")" 'mkdir -p /srv/extra && tar -xC /srv/extra &&
+			echo "deb [trusted=yes] file:/srv/extra ./" >/etc/apt/sources.list.d/extra.list && apt-get -qq update' <~/extra.tar
+	done
+}
+release() { on pg1 'sed -n s/^VERSION_CODENAME=//p /etc/os-release'; }

@@ -1,4 +1,5 @@
 boot pg4
+offer pg4
 edit 's/^  databaseMemoryGb/  - { name: pg4, address: 192.0.2.14, roles: [postgresql] }\n&/'
 # No package has this extension, so the new host can't get it.
 by_hand() { on "$1" "cd /usr/share/postgresql/*/extension && echo \"default_version = '1'\" >own.control && touch own--1.sql"; }

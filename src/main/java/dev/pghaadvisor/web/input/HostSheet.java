@@ -131,6 +131,11 @@ public record HostSheet(MultiValueMap<String, String> typed, SiteRows first, Sit
 		return sheet;
 	}
 
+	/** Marks the plan's roles as the advisor's, so that they follow other answers. */
+	public HostSheet suggesting(ClusterPlan plan) {
+		return new HostSheet(this.typed, this.first.following(plan.shape().nodes().roles()), this.second);
+	}
+
 	public static String ofBackupHost(InventoryField<?> field) {
 		return "backupHost" + StringUtils.capitalize(field.id());
 	}

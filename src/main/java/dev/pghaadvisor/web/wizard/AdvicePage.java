@@ -127,6 +127,8 @@ public class AdvicePage {
 			sheet.typed().keySet().removeAll(given.built().keySet());
 			if (recommendation.keepsEarlierDesign()) {
 				sheet.typed().set(Built.DESIGN, Design.SIMPLE.id());
+				sheet = (table.sheet() == null && !typed.containsKey("hosts[0].roles")) ? sheet.suggesting(plan)
+						: sheet;
 			}
 			form = InventoryForm.of(plan, sheet, errors, table.sheet() == null || model.containsAttribute(SUBMITTED));
 		}

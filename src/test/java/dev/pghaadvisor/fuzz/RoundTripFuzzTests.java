@@ -40,7 +40,8 @@ class RoundTripFuzzTests {
 			Map<String, String> answers = new LinkedHashMap<>();
 			file.get("answers").forEach((question, option) -> answers.put(question, (String) option));
 			ClusterPlan again = new ValidRequest(answers, file.get("inventory")).plan();
-			assertThat(again.inventory()).isEqualTo(plan.inventory());
+			// The file also names the reporting host that the plan chose.
+			assertThat(again.record()).isEqualTo(plan.record());
 			assertThat(again.shape()).isEqualTo(plan.shape());
 			assertThat(again.postgres()).isEqualTo(plan.postgres());
 		});

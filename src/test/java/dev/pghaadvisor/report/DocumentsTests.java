@@ -151,7 +151,8 @@ class DocumentsTests {
 				new Decision(
 						List.of(new Decision.Verdict(HOSTILE, Message.plain(HOSTILE), "missed", Message.plain(HOSTILE),
 								null, notice.fix())),
-						view.decision().order(), List.of(Message.plain(HOSTILE)), List.of(), null), null);
+						view.decision().order(), List.of(Message.plain(HOSTILE)), List.of(), null),
+				null);
 	}
 
 	private static String text(byte[] bytes) {

@@ -185,7 +185,9 @@ public final class Deployment {
 	 */
 	Output tryPlaybook(String file, String part) {
 		return this.stopwatch.part(part,
-				inBundle(Servers.ANSIBLE + " ANSIBLE_NOCOLOR=1 ANSIBLE_STDOUT_CALLBACK=default ansible-playbook " + file).within(1200)::run);
+				inBundle(
+						Servers.ANSIBLE + " ANSIBLE_NOCOLOR=1 ANSIBLE_STDOUT_CALLBACK=default ansible-playbook " + file)
+					.within(1200)::run);
 	}
 
 	/** Renews all certificates. Arguments before the file name are options. */

@@ -3,7 +3,7 @@
 set -Eeuo pipefail
 trap 'echo "failed: $BASH_COMMAND" >&2' ERR
 suites=~/resources/suites
-cd ~/new/main-*
+cd ~/new/*/
 
 topology() { python3 -c "import json; t = json.load(open('topology.json')); w = t['endpoints']['write']; print($1)"; }
 PGHOST=$(topology "','.join(w.get('hosts') or [w['host']])")
@@ -56,7 +56,7 @@ next() {
 	bundle "$1" answers.yaml "$2"
 	unzip -q ~/"$1".zip -d ~/"$1"
 	ln -sfn "$1" ~/new
-	cd ~/"$1"/main-*
+	cd ~/"$1"/*/
 	sh prepare.sh --from "$old"
 }
 

@@ -83,3 +83,7 @@ wall() {
 }
 unwall() { for host in $(hosts_of "$1" postgresql); do on "$host" 'nft delete table inet wall'; done; }
 writable() { for host in $(hosts_of "$1" postgresql); do ! leads "$host" || return 0; done; return 1; }
+
+# lose_table NAME: creates and drops a table, and prints a time at which it existed.
+lose_table() { sql "CREATE TABLE $1 AS SELECT generate_series(1, 1000) AS id"; now; sql "DROP TABLE $1"; }
+has_table() { says '^1000$' sql "SELECT count(*) FROM $1"; }

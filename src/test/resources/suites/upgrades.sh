@@ -3,7 +3,7 @@
 old() { (cd ~/main-* && "$@"); }
 
 add_source() {
-	for host in $(ls hosts); do
+	for host in $(ls hosts) "$@"; do
 		ssh "$(address "$host")" 'mkdir /srv/extra && tar -xC /srv/extra' <~/extra.tar
 		on "$host" 'echo "deb [trusted=yes] file:/srv/extra ./" >/etc/apt/sources.list.d/extra.list'
 	done

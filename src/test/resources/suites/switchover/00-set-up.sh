@@ -1,1 +1,3 @@
 deploy
+pgbench -q -i -I dtGvp -s 20
+superuser "$(leader)" CHECKPOINT

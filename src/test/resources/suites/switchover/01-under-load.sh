@@ -1,6 +1,4 @@
 play verify.yml
-pgbench -q -i -I dtGvp -s 20
-superuser "$(leader)" CHECKPOINT
 
 # The same load runs during the plain switchovers, but it must be restarted after each of them.
 measure_plain() {

@@ -25,9 +25,6 @@ import dev.pghaadvisor.support.Command;
  */
 public final class Servers implements AutoCloseable {
 
-	/** The address of the admin's machine on the servers' network. */
-	private static final String CLIENT = "192.0.2.9/24";
-
 	private static final String PERSON = "ops";
 
 	/** A setting that halves Ansible's CPU time. */
@@ -62,7 +59,8 @@ public final class Servers implements AutoCloseable {
 		Runtime.getRuntime().addShutdownHook(this.hook);
 		this.platform = platform;
 		this.network = Network.bridged(this.enclosure, networkInterface);
-		this.network.plug("client", CLIENT);
+		// The admin's machine is in the first server's subnet.
+		this.network.plug("client", addresses.values().iterator().next().replaceFirst("[0-9]+$", "9/24"));
 		// Builds both images in parallel if neither exists.
 		Background.start(Image.server(platform)::root);
 		this.client = Ansible.of(LabOption.ANSIBLE.value(), platform).machine(this.enclosure, "client", platform);
@@ -219,7 +217,8 @@ public final class Servers implements AutoCloseable {
 				mkdir -p /run/lock
 				runuser -u "$1" -- mkdir -p "/home/$1/.ansible/plugins/callback"
 				runuser -u "$1" -- ssh-keygen -q -t ed25519 -N '' -f "/home/$1/.ssh/id_ed25519"
-				printf 'Host *\\n  User root\\n' >"/home/$1/.ssh/config"
+				# The default key exchange takes much more CPU time for each login.
+				printf 'Host *\\n  User root\\n  KexAlgorithms curve25519-sha256\\n' >"/home/$1/.ssh/config"
 				cat "/home/$1/.ssh/id_ed25519.pub"
 				""", PERSON).run().orThrow().strip();
 	}

@@ -1,0 +1,1 @@
+. "$suites/one-backup-host/03-both-lost.sh"

@@ -1,0 +1,12 @@
+# Upgrades two servers from PostgreSQL 17 to 18, rebuilds the standby, and then loses both.
+answers:
+  criticality: internal
+  rto: 30s
+  rpo: seconds
+  hosts: two
+  backups: host
+  platform: debian-14
+  packages: mirror
+  postgresql: "18"
+inventory:
+  walDiskGb: 4

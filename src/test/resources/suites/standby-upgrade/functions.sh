@@ -1,0 +1,2 @@
+. "$suites/upgrades.sh"
+. "$suites/standby.sh"

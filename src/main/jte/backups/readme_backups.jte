@@ -67,7 +67,7 @@ The table estimates the time to fetch the backup, assuming that the data doesn't
 @if(cluster.paired())
 **If the other site still has the data, take over there instead,** as described in STANDBY.md. It usually has later commits than the backups.
 
-Use these steps only if both sites are lost, in the folder of the site that led last. The other site's backups are older. Add `-e start_empty=yes` in step 3. Once the other site has hosts again, run `site.yml` in its folder.
+Use these steps only if both sites are lost, in the folder of the site that led last. The other site's backups are older. Add `-e start_empty=yes` in step 3. The other site's old hosts must never start with their data, because they could take the lead. Once that site has new hosts, run `site.yml` in its folder.
 
 @endif
 You lose up to ${Restore.ARCHIVE_TIMEOUT} s of writes, or more if archiving was behind.

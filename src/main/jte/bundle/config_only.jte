@@ -17,6 +17,8 @@
 
 
 @template.bundle.unmet(cluster = cluster)
+@template.bundle.design_files(cluster = cluster)
+
 ## 1. Create the secrets
 
 @if(cluster.existingEtcd())

@@ -49,6 +49,8 @@
 
 @endif
 @template.bundle.unmet(cluster = cluster)
+@template.bundle.design_files(cluster = cluster)
+
 ## Install
 
 If the cluster already runs, [change it](OPERATIONS.md#change-settings) instead.
@@ -105,6 +107,8 @@ Test a failover before you go live (2–5 minutes). **This resets the leader's h
 
 @endif
 @template.bundle.playbooks(cluster = cluster)
+
+@template.bundle.installed(cluster = cluster)
 
 ## Next
 

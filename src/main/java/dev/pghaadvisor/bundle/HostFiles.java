@@ -58,6 +58,11 @@ public record HostFiles(HostView view, List<Component> components, List<String> 
 		return Programs.standalone(name).strip();
 	}
 
+	/** Returns whether the path of one of this host's files contains that text. */
+	public boolean installs(String part) {
+		return this.files.stream().anyMatch((file) -> file.path().contains(part));
+	}
+
 	public String name() {
 		return this.view.name();
 	}

@@ -30,9 +30,24 @@ class ManualTests {
 	@EnumSource
 	void theReadmeIsOnePagePlusThePlaybooksWithADurationForEachCommand(Persona persona) {
 		String readme = Components.bundle(persona.plan(), Map.of()).file("README.md").text();
-		assertThat(readme.replaceAll("(?s)## Playbooks.*(?=## Next)", "").lines()).hasSizeLessThanOrEqualTo(66);
+		assertThat(readme.replaceAll("(?s)## Playbooks.*(?=## Next)", "").lines()).hasSizeLessThanOrEqualTo(76);
 		assertThat(find("(.*)\n\n    \\S", readme)).hasSizeGreaterThan(persona.plan().shape().single() ? 3 : 4)
 			.allSatisfy((command) -> assertThat(command.group(1)).containsPattern("(second|minute)s?\\)"));
+	}
+
+	@ParameterizedTest
+	@MethodSource("bundles")
+	void theReadmeExplainsEveryInstalledFile(Bundle bundle) {
+		String readme = bundle.file("README.md").text();
+		String table = readme.substring(readme.indexOf("## What else is installed"));
+		String[] explained = Stream
+			.concat(find("]\\(hosts/[^/]+(/.+?)\\)", readme).stream(),
+					find("`([^`\n]+)`(?=[^|\n]*\\| )", table).stream())
+			.map((name) -> name.group(1))
+			.toArray(String[]::new);
+		assertThat(bundle.files().keySet()).filteredOn((path) -> path.matches("hosts/[^/]+/.+/.+"))
+			.isNotEmpty()
+			.allSatisfy((path) -> assertThat(path).containsAnyOf(explained));
 	}
 
 	@ParameterizedTest

@@ -63,7 +63,7 @@ record ResultsPage(List<Suite> suites, List<Run> runs, Map<String, Failure.Excus
 			.collect(Collectors.joining(", ", "- " + commit(run) + ": ", "\n"));
 	}
 
-	private static String commit(Run run) {
+	static String commit(Run run) {
 		return run.commit() + (run.started().contains("T") ? "" : "†");
 	}
 

@@ -1,0 +1,61 @@
+package dev.pghaadvisor.lab.suite;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+
+import dev.pghaadvisor.support.PublishedTable;
+import org.junit.jupiter.api.Test;
+import org.yaml.snakeyaml.Yaml;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+/** {@code -Dgoldens=update} regenerates the table in docs/support.md. */
+class SupportPageTests {
+
+	private static final List<String> PLATFORMS = List.of("Debian 12", "Debian 13", "Debian 14", "Ubuntu");
+
+	/** These need no playbook, so config files are enough. */
+	private static final String WITHOUT_PLAYBOOKS = "Install .*|Fail over";
+
+	@Test
+	void theTableShowsTheRecords() throws IOException {
+		List<Run> runs = Run.recorded();
+		StringBuilder table = new StringBuilder("| operation | " + String.join(" | ", PLATFORMS) + " | RHEL |\n"
+				+ "|---".repeat(PLATFORMS.size() + 2) + "|\n");
+		operations().forEach((operation, steps) -> {
+			table.append("| ").append(operation);
+			PLATFORMS.forEach((platform) -> table.append(" | ").append(cell(runs, steps, platform)));
+			table.append(operation.matches(WITHOUT_PLAYBOOKS) ? " | generated |\n" : " | unavailable |\n");
+		});
+		PublishedTable.compare(Path.of("docs/support.md"), table.toString());
+	}
+
+	@Test
+	void everyNamedStepExists() throws IOException {
+		List<String> known = new ArrayList<>();
+		Suite.all().forEach((suite) -> suite.scripts().forEach((script) -> known.add(suite.name() + "/" + script)));
+		Run.recorded().forEach((run) -> run.steps().forEach((step) -> known.add(run.suite() + "/" + step.name())));
+		assertThat(operations().values().stream().flatMap(List::stream)).isSubsetOf(known);
+	}
+
+	private static Map<String, List<String>> operations() throws IOException {
+		return new Yaml().load(Files.readString(Path.of("src/test/resources/support.yaml")));
+	}
+
+	private static String cell(List<Run> runs, List<String> steps, String platform) {
+		return runs.stream()
+			.filter((run) -> run.versions().stream().anyMatch((version) -> version.startsWith(platform)))
+			.flatMap((run) -> run.steps()
+				.stream()
+				.filter((step) -> steps.contains(run.suite() + "/" + step.name()))
+				.map((step) -> "%s[%s](results.md#%s)".formatted(step.passed() ? "" : "**failed** at ",
+						ResultsPage.commit(run), run.suite())))
+			.reduce((older, newer) -> newer)
+			.orElse("generated");
+	}
+
+}

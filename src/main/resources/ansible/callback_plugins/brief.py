@@ -39,14 +39,11 @@ def text(message: object) -> str:
     return ("\n".join(map(str, message)) if isinstance(message, list) else str(message)).strip()
 
 
-def problems(result: dict[str, Any]) -> list[str]:
-    items = [item for item in result.get("results", []) if isinstance(item, dict)]
-    if failed := [item for item in items if item.get("failed") or item.get("unreachable")]:
-        return [problem for item in failed for problem in problems(item)]
+def reason(result: dict[str, Any]) -> str:
     keys = ("msg", "censored", "stdout", "stderr", "module_stdout", "module_stderr")
     said = [text(result[key]) for key in keys if result.get(key)]
     useful = [part for part in said if not part.rstrip(".").endswith("non-zero return code")]
-    return ["\n".join(useful or said) or "To see why, run the playbook again with -v."]
+    return "\n".join(useful or said) or "To see why, run the playbook again with -v."
 
 
 class Brief(CallbackBase):
@@ -57,6 +54,9 @@ class Brief(CallbackBase):
         self.changed: dict[str, list[str]] = {}
         self.failed: dict[tuple[str, str], list[str]] = {}
         self.endings: dict[str, str] = {}
+        # In newer versions of Ansible, a loop's result doesn't say which items failed or were skipped.
+        self.ok_items: dict[str, list[dict[str, Any]]] = {}
+        self.failed_items: dict[str, list[dict[str, Any]]] = {}
 
     def heading(self) -> str:
         """Returns the play's name the first time that the play does something."""
@@ -69,6 +69,8 @@ class Brief(CallbackBase):
         for task, hosts in self.changed.items():
             self._display.display(f"  changed {', '.join(sorted(hosts))}: {task}", constants.COLOR_CHANGED)
         self.changed.clear()
+        self.ok_items.clear()
+        self.failed_items.clear()
         sys.stdout.flush()
 
     def v2_playbook_on_play_start(self, play: Any) -> None:
@@ -83,6 +85,12 @@ class Brief(CallbackBase):
         self.timer.daemon = True
         self.timer.start()
 
+    def v2_runner_item_on_ok(self, result: Any) -> None:
+        self.ok_items.setdefault(result._host.get_name(), []).append(result._result)
+
+    def v2_runner_item_on_failed(self, result: Any) -> None:
+        self.failed_items.setdefault(result._host.get_name(), []).append(result._result)
+
     def v2_runner_on_ok(self, result: Any) -> None:
         task, values, host = result._task, result._result, result._host.get_name()
         self._handle_warnings(values)
@@ -94,9 +102,9 @@ class Brief(CallbackBase):
             # Ansible doesn't flush a pipe, so the timer's line would overtake this one.
             sys.stdout.flush()
         if task.action.endswith("debug"):
-            for item in values.get("results", [values]):
+            for item in self.ok_items.get(host, [values]):
                 said = text(item["msg"]) if "msg" in item else self._dump_results(item)
-                if said and not item.get("skipped"):
+                if said:
                     named = task.run_once or said.startswith(f"{host}:")
                     source = "" if named else f"{host}:" + ("\n" if "\n" in said else " ")
                     self._display.display("  " + (source + said).replace("\n", "\n  "), constants.COLOR_OK)
@@ -107,8 +115,9 @@ class Brief(CallbackBase):
         if result._task.name == STATUS:
             self.endings[STATUS] = text(result._result["msg"])
         elif not ignore_errors:
-            for problem in dict.fromkeys(problems(result._result)):
-                self.failed.setdefault((result.task_name, problem), []).append(result._host.get_name())
+            host = result._host.get_name()
+            for problem in dict.fromkeys(map(reason, self.failed_items.get(host, [result._result]))):
+                self.failed.setdefault((result.task_name, problem), []).append(host)
 
     def v2_runner_on_unreachable(self, result: Any) -> None:
         self.v2_runner_on_failed(result, result._task.ignore_unreachable)

@@ -50,9 +50,10 @@ class HeadlineTests {
 
 	@Test
 	void aPlanStaysWithinTheHostsOrSaysFirstWhyNot() {
-		assertThat(planned()
-			.filter((one) -> one.plan().hosts().size() > one.advice().answers().get(HostsAvailable.CHOICE).most())
-			.toList()).isNotEmpty()
+		Stream<Recommendation> tooLarge = planned()
+			.filter((one) -> one.plan().hosts().size() > one.advice().answers().get(HostsAvailable.CHOICE).most());
+		Recommendation threeAndOne = consult(Map.of("hosts", "three", "sites", "distant"), "hardware");
+		assertThat(Stream.concat(tooLarge, Stream.of(threeAndOne)))
 			.allSatisfy((one) -> assertThat(WRITER.view(one).decision().kept("hosts")).isFalse());
 	}
 

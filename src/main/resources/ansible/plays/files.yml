@@ -202,6 +202,24 @@
         label: "{{ item.path }}"
       diff: false
 
+    # Copied one by one, the modules would be a mix of two releases for minutes, while timers and services load them.
+    - name: Install a new release of the commands in one step
+      ansible.builtin.command:
+        argv: "{{ ['sh', '-ec', pg_ha_script, '/run/pg-ha-code'] + pg_ha_paths }}"
+        stdin: "{{ lookup('ansible.builtin.pipe', 'tar -C ' ~ (root_of_files | quote) ~ ' -cz etc/pg-ha/host.toml usr/local/lib/pg-ha | base64') }}"
+      vars:
+        pg_ha_paths: "{{ pg_ha_outdated | select('match', '/etc/pg-ha/host[.]toml$|/usr/local/lib/pg-ha/pg_ha/.+[.]py$') | list }}"
+        pg_ha_script: |
+          rm -rf "$0"
+          mkdir -m 700 "$0"
+          base64 -d | tar -xz --no-same-owner -C "$0"
+          for path; do install -m 644 -o root -g root "$0$path" "$path.new"; done
+          for path; do mv "$path.new" "$path"; echo "$path"; done
+          rm -r "$0"
+      register: pg_ha_code
+      changed_when: true
+      when: not ansible_check_mode and pg_ha_paths | length > 1
+
     - name: Validate and install the files
       ansible.builtin.copy:
         src: "{{ root_of_files }}{{ item.path }}"
@@ -212,7 +230,9 @@
         validate: "{{ (item.check ~ ' %s') if item.check else omit }}"
       # Show the differences, except on a new host.
       diff: "{{ preflight.stdout is not search('claimed') }}"
-      loop: "{{ here.files | rejectattr('early') | rejectattr('secret') | selectattr('path', 'in', pg_ha_outdated) }}"
+      loop: >-
+        {{ here.files | rejectattr('early') | rejectattr('secret') | selectattr('path', 'in', pg_ha_outdated)
+        | rejectattr('path', 'in', pg_ha_code.stdout_lines | default([])) }}
       loop_control:
         label: "{{ item.path }}"
 

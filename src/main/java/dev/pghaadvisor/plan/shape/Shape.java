@@ -206,8 +206,8 @@ public record Shape(Nodes nodes, ClientAccess entry, Platform platform, Placemen
 
 	/** The shape of a second site with these nodes. One server needs no entry point. */
 	public Shape forStandby(Nodes others) {
-		return new Shape(others, others.single() ? ClientAccess.DIRECT : this.entry, this.platform, this.placement,
-				this.addOns);
+		return new Shape(others, others.single() ? ClientAccess.DIRECT : this.entry, this.platform,
+				others.single() ? Placement.TOGETHER : this.placement, this.addOns);
 	}
 
 	public Shape withoutBackups() {

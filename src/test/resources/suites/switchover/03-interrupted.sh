@@ -1,12 +1,15 @@
 # slowly: starts a switchover in its own process group, and returns once a transaction keeps the leader paused.
 slowly() {
 	first=$(leader)
-	sql "SELECT pg_sleep($1)" &
-	long=$!
+	: >~/interrupted.log
 	set -m
-	ansible-playbook switchover.yml -e drain=30 >~/interrupted.log 2>&1 </dev/null &
+	ANSIBLE_STDOUT_CALLBACK=default PYTHONUNBUFFERED=1 ansible-playbook switchover.yml -e drain=30 >~/interrupted.log 2>&1 </dev/null &
 	playbook=$!
 	set +m
+	# The playbook's checks can take longer than the transaction.
+	within 120 grep -qF 'TASK [Stop unless the cluster is healthy' ~/interrupted.log
+	sql "SELECT pg_sleep($1)" &
+	long=$!
 	paused "$first"
 }
 

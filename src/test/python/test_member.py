@@ -1,6 +1,8 @@
 """Tests the steps that exchange a member's data, including interruptions between any two renames."""
 
 import contextlib
+import json
+import time
 from pathlib import Path
 from unittest import mock
 
@@ -44,6 +46,15 @@ class MemberTests(HostTest):
         member.swap()
         member.swap()
         self.assertEqual(self.contents(), {"before": "old", "patroni": "restored"})
+
+    def test_only_a_site_that_was_rebuilt_empty_outranks_earlier_promotions(self) -> None:
+        self.settings["sites"] = {}
+        (self.data / member.SHARED).write_text('{"pg_ha_term": 2}')
+        self.replace(time, "time", return_value=5000)
+        for systems, term in ((["1", "1"], 2), (["1", "9"], 5000)):
+            self.replace(member, "control", side_effect=systems)
+            member.keep_shared_settings()
+            self.assertEqual(json.loads(self.commands.call_args.kwargs["text"]), {"pg_ha_term": term})
 
     def test_half_a_swap_can_be_cancelled(self) -> None:
         self.swap_until_the_copy_moves()

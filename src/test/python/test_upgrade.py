@@ -1,6 +1,7 @@
 """Tests how an upgrade or a rollback resumes, and that it never uses outdated data."""
 
 import dataclasses
+import json
 import os
 from pathlib import Path
 
@@ -128,3 +129,16 @@ class StepTests(HostTest):
         upgrade.end()
         self.assertTrue(upgrade.data("18").exists())
         self.assertEqual(set(upgrade.record()), {"from", "to", "leader", "at"})
+
+    def test_a_rollback_keeps_the_number_of_the_sites_last_promotion(self) -> None:
+        upgrade.convert("18")
+        self.version.return_value = "18"
+        upgrade.end()
+        upgrade.data("17").mkdir()
+        for version, settings in (("17", {"ttl": 30, "pg_ha_term": 2}), ("18", {"ttl": 20, "pg_ha_term": 7})):
+            (upgrade.data(version) / "patroni.dynamic.json").write_text(json.dumps(settings))
+        commands = self.replace(upgrade, "run")
+        upgrade.retreat("17", "pg1")
+        upgrade.revert("17")
+        self.assertEqual(commands.call_args.args[-1], upgrade.data("17") / "patroni.dynamic.json")
+        self.assertEqual(json.loads(commands.call_args.kwargs["text"]), {"ttl": 30, "pg_ha_term": 7})

@@ -32,7 +32,7 @@ import time
 from collections.abc import Iterator, Sequence
 from pathlib import Path
 
-from pg_ha import config, upgrade_plan
+from pg_ha import config, sites, upgrade_plan
 from pg_ha.system import Failure, dispatch, run, write
 from pg_ha.upgrade_plan import Host, Record
 
@@ -354,6 +354,16 @@ def retreat(version: str, leader: str) -> None:
     write(PENDING, version)
 
 
+def keep_term(newer: str, older: str) -> None:
+    """Patroni fills etcd from the older data. With that term, a lost site that returns could close this one."""
+    source, target = (data(version) / "patroni.dynamic.json" for version in (newer, older))
+    with contextlib.suppress(FileNotFoundError, ValueError, KeyError):
+        term = json.loads(source.read_text())[sites.TERM]
+        settings = json.loads(target.read_text()) | {sites.TERM: term}
+        # Write as postgres, who owns the folder.
+        run("runuser", "-u", "postgres", "--", "tee", target, text=json.dumps(settings))
+
+
 def revert(version: str) -> None:
     with locked():
         write(PENDING, version)
@@ -362,6 +372,7 @@ def revert(version: str) -> None:
             stop()
         newer = record().get("to", current())
         if newer != version and data(newer).exists():
+            keep_term(newer, version)
             aside = HOME / newer / time.strftime("rolled-back-%Y%m%dT%H%M%SZ", time.gmtime())
             remember({"aside": str(aside)})
             data(newer).rename(aside)

@@ -95,7 +95,7 @@ Applications connect to ${cluster.entryPoint().title()}, database `${cluster.dat
 
 Set timeouts in your applications. Otherwise a session can hang ${cluster.single() ? "long after the server has failed" : "long after a failover"}. For libpq-based drivers:
 
-    ${cluster.entryPoint().libpqHosts()} dbname=${cluster.database()} user=${cluster.applicationUser()} connect_timeout=${cluster.entryPoint().connectSeconds()} keepalives_idle=10 keepalives_interval=5 keepalives_count=3 tcp_user_timeout=15000 target_session_attrs=read-write${cluster.entryPoint().libpqTls().replace("secrets/", "")}
+    ${cluster.entryPoint().libpqHosts()} dbname=${cluster.database()} user=${cluster.applicationUser()} ${cluster.entryPoint().libpqTimeouts()} target_session_attrs=read-write${cluster.entryPoint().libpqTls().replace("secrets/", "")}
 
 `tcp_user_timeout` closes a session that was waiting for a response when the leader's host failed. Without this setting, the session hangs until the client's kernel gives up, which takes up to 15 minutes. However, the timeout also closes a session if the server accepts no data for 15 s, for example while `COPY` waits for a lock. Omit the setting if that's the bigger risk.
 
@@ -118,6 +118,8 @@ To read from replicas, connect to the load balancer's read listener ${cluster.pl
 ${lines}
 
 @endfor
+@template.bundle.service_file(cluster = cluster)
+
 @if(cluster.single())
 @template.single.testing(cluster = cluster)
 @endif

@@ -119,6 +119,12 @@ public record EntryPoint(ClusterPlan plan) {
 		return holdsClients() ? 15 : 3;
 	}
 
+	/** The timeouts of a libpq connection string. */
+	public String libpqTimeouts() {
+		return "connect_timeout=" + connectSeconds()
+				+ " keepalives_idle=10 keepalives_interval=5 keepalives_count=3 tcp_user_timeout=15000";
+	}
+
 	/** pgjdbc has a separate limit of 5 s for the server's first answer. */
 	public String jdbcWait() {
 		return (holdsClients() && tls()) ? "&sslResponseTimeout=" + connectSeconds() * 1000 : "";

@@ -151,10 +151,11 @@ lose_leader() {
 
 # offer HOST...: lets these hosts install what the last `lab packages` downloaded.
 offer() {
-	local host
+	local host name
+	name=extra$(cksum <~/extra.tar | cut -d' ' -f1)
 	for host; do
-		ssh "$(address "$host")" 'mkdir -p /srv/extra && tar -xC /srv/extra &&
-			echo "deb [trusted=yes] file:/srv/extra ./" >/etc/apt/sources.list.d/extra.list && apt-get -qq update' <~/extra.tar
+		ssh "$(address "$host")" "mkdir -p /srv/$name && tar -xC /srv/$name &&
+			echo 'deb [trusted=yes] file:/srv/$name ./' >/etc/apt/sources.list.d/$name.list && apt-get -qq update" <~/extra.tar
 	done
 }
 release() { on pg1 'sed -n s/^VERSION_CODENAME=//p /etc/os-release'; }

@@ -1,0 +1,3 @@
+start_editor
+switch_over_thrice
+stop_editor

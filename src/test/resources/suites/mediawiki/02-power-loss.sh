@@ -1,0 +1,3 @@
+start_editor
+lose_power_thrice
+stop_editor

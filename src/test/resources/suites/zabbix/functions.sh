@@ -1,0 +1,2 @@
+. "$suites/applications.sh"
+application=Zabbix unit=zabbix-server table=history_uint

@@ -1,5 +1,4 @@
 first=$(leader)
-start_pgbench
 refused 'pg9 is not a database host. Enter one of: pg1, pg2, pg3' play switchover.yml -e to=pg9
 refused 'Did you mean to' play switchover.yml -e candidate=pg2
 refused 'finishes by itself' play switchover.yml -e cancel=yes
@@ -8,17 +7,19 @@ refused 'without --limit' play switchover.yml --limit "$(spare)"
 refused 'only a synchronous standby can' play switchover.yml -e to="$(spare)"
 says 'is the leader already' play switchover.yml -e to="$first"
 
-sql 'SELECT pg_sleep(50)' &
+start_pgbench
+sql 'SELECT pg_sleep(600)' &
 long=$!
 sleep 5
 refused 'clients would wait for the transactions of app' play switchover.yml
-wait $long
+says '^t$' superuser "$first" "SELECT pg_cancel_backend(pid) $sleeping"
+not wait $long
 
 # This transaction is too young for the check before the pause, and outlasts the limit.
 start_writers 6000
-sql 'SELECT pg_sleep(30)' &
-long=$!
-refused 'cancelled, because a transaction was still open after 10 s' play switchover.yml -e drain=10
+stall_switchover 25 -e drain=10
+not wait $playbook
+says 'cancelled, because a transaction was still open after 10 s' cat ~/interrupted.log
 wait $long
 stop_writers
 echo "= a transaction outlasts drain=10: cancelled after a gap of $(gaps 6000 | cut -d' ' -f1) s, and the transaction committed"

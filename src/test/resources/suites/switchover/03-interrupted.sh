@@ -1,21 +1,6 @@
-# slowly: starts a switchover in its own process group, and returns once a transaction keeps the leader paused.
-slowly() {
-	first=$(leader)
-	: >~/interrupted.log
-	set -m
-	ANSIBLE_STDOUT_CALLBACK=default PYTHONUNBUFFERED=1 ansible-playbook switchover.yml -e drain=30 >~/interrupted.log 2>&1 </dev/null &
-	playbook=$!
-	set +m
-	# The playbook's checks can take longer than the transaction.
-	within 120 grep -qF 'TASK [Stop unless the cluster is healthy' ~/interrupted.log
-	sql "SELECT pg_sleep($1)" &
-	long=$!
-	paused "$first"
-}
-
 healthy
 start_pgbench
-slowly 12
+stall_switchover 15 -e drain=30
 kill -INT -- -$playbook
 not wait $playbook
 wait $long
@@ -25,7 +10,7 @@ within 30 nothing_paused
 stop_pgbench "Ctrl-C during the pause, after which the switchover finishes"
 
 start_writers 6000
-slowly 25
+stall_switchover 25 -e drain=30
 on "$first" 'read -r pid _ </run/pg-ha-switchover/paused && kill -KILL "$pid"'
 began=$SECONDS
 within 10 nothing_paused

@@ -12,22 +12,6 @@ cut_power() {
 	within 30 nothing_paused
 }
 
-in_background() {
-	set -m
-	ansible-playbook switchover.yml "$@" >~/interrupted.log 2>&1 </dev/null &
-	playbook=$!
-	set +m
-}
-
-# start_paused: returns while the leader's pooler waits for a transaction.
-start_paused() {
-	first=$(leader) next=$(candidate)
-	start_writers 6000 5000
-	sql 'SELECT pg_sleep(20)' >/dev/null 2>&1 &
-	in_background -e drain=30
-	paused "$first"
-}
-
 first=$(leader)
 start_writers 6000 5000
 on "$first" 'kill -KILL $(head -n 1 /var/lib/postgresql/*/*/postmaster.pid)'
@@ -42,7 +26,8 @@ first=$(leader)
 start_writers 6000 5000
 cut_power "the leader loses power, and a relaying member takes over" "$first"
 
-start_paused
+start_writers 6000 5000
+stall_switchover 25 -e drain=30
 cut_power "the leader loses power during the pause" "$first"
 
 first=$(leader) next=$(candidate)

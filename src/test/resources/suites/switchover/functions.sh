@@ -72,3 +72,28 @@ nothing_paused() {
 		on $host 'pg-ha-pooler console -Atc "SHOW STATE" | grep "^active|yes" && ! nft list tables | grep switchover' || return 1
 	done
 }
+
+# in_background OPTION...: starts switchover.yml in its own process group.
+in_background() {
+	set -m
+	ansible-playbook switchover.yml "$@" >~/interrupted.log 2>&1 </dev/null &
+	playbook=$!
+	set +m
+}
+
+sleeping="FROM pg_stat_activity WHERE state = 'active' AND query LIKE 'SELECT pg_sleep%'"
+
+# stall_switchover SECONDS OPTION...: returns while the leader's pooler waits for a transaction of that length.
+# The next leader's lock holds the switchover after its checks, so that the machine's speed doesn't matter.
+stall_switchover() {
+	first=$(leader) next=$(candidate)
+	on "$next" 'mkdir -p /run/pg-ha-switchover && touch /run/hold &&
+		setsid -f flock /run/pg-ha-switchover/lock sh -c "while [ -e /run/hold ]; do sleep 0.1; done" >/dev/null 2>&1'
+	in_background -e to="$next" "${@:2}"
+	within 240 on "$first" 'pgrep -f "[p]g-ha-switchover give"'
+	sql "SELECT pg_sleep($1)" >/dev/null 2>&1 &
+	long=$!
+	within 20 says '^1$' superuser "$first" "SELECT count(*) $sleeping"
+	on "$next" 'rm /run/hold'
+	paused "$first"
+}

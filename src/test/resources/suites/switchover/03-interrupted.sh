@@ -1,6 +1,7 @@
 healthy
 start_pgbench
-stall_switchover 15 -e drain=30
+# New connections only wait for 15 s, which must also cover the switchover.
+stall_switchover 7 -e drain=30
 kill -INT -- -$playbook
 not wait $playbook
 wait $long

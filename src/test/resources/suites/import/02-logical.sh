@@ -8,7 +8,7 @@ start_writer
 interrupt 'MB copied' import.yml -e stage=copy
 import -e stage=copy
 old_sql 'CREATE TABLE late (a int PRIMARY KEY)'
-refused 'schema of shop has changed' import -e stage=cutover -e really=yes
+refused 'lacks the new tables public.late' import -e stage=cutover -e really=yes
 old_sql 'DROP TABLE late'
 interrupt 'Wait for the step' import.yml -e stage=cutover -e really=yes
 cut_over "copy and cutover, each interrupted once"

@@ -1,6 +1,8 @@
 . "$suites/applications.sh"
 application=MediaWiki unit=apache2 table=mediawiki.revision
 
+setting() { printed '\[main\]' | sed -n "s/^$1=//p"; }
+
 # start_editor: saves one edit after another, as a user who waits for each answer and then tries again.
 start_editor() {
 	for number in $(seq 10000); do

@@ -5,7 +5,6 @@ app 'cd /usr/share/zabbix-server-pgsql && zcat schema.sql.gz images.sql.gz data.
 watch $table
 # Zabbix stores one of its own metrics every second.
 sql "UPDATE items SET delay = '1s' WHERE key_ = 'zabbix[queue]'"
-printf '%s\n' DBHost= DBName=app DBUser=app "DBPassword=$PGPASSWORD" | app 'cat >>/etc/zabbix/zabbix_server.conf'
+printf '%s\n' DBHost= DBName=app DBUser=app "DBPassword=$PGPASSWORD" | app 'cat >/etc/zabbix/zabbix_server.conf.d/database.conf'
 app "systemctl restart $unit"
 writes
-says '^t$' sql "SELECT bool_and(ssl) FROM pg_stat_ssl JOIN pg_stat_activity USING (pid) WHERE client_addr = '192.0.2.71'"

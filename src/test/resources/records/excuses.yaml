@@ -11,3 +11,12 @@ no-loss 2026-12-28T02:14:13Z 00-set-up:
 one-backup-host 2026-12-28T07:06:41Z 03-both-lost:
   cause: The lab refused to boot a new host while another one was off. The restore itself didn't run.
   fixed: "5fd222a0"
+switchover 2026-12-28T23:22:40Z 02-mistakes:
+  cause: The script's transaction ended during the playbook's checks, so there was no reason to cancel.
+  fixed: "6c79b80c"
+switchover 2026-12-29T00:02:54Z 03-interrupted:
+  cause: The script's transaction held the pause for 15 s, which is the documented limit for new connections.
+  fixed: "991fe78c"
+import 2026-12-29T00:29:59Z 02-logical:
+  cause: The cutover refused a new table, as it should, but the script expected another message.
+  fixed: "953dabf3"

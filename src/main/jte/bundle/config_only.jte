@@ -162,6 +162,14 @@ Connect from an application server with `secrets/application`${cluster.tls() ? "
 
 If a service fails, look for SELinux denials with `ausearch -m avc -ts recent`.
 
+## 6. Connect your applications
+
+Add these timeouts to libpq's connection strings. Otherwise a session can hang long after a host has failed.
+
+    ${cluster.entryPoint().libpqTimeouts()}
+
+@template.bundle.service_file(cluster = cluster)
+
 ## What is left to you
 
 @if(cluster.addOns().backedUp())

@@ -93,7 +93,7 @@ Applications connect to ${cluster.entryPoint().title()}, database `${cluster.dat
 @endif
 
 
-Set timeouts in your applications. Otherwise a session can hang ${cluster.single() ? "long after the server has failed" : "long after a failover"}. For libpq-based drivers:
+Set timeouts in your applications. Otherwise a session can hang ${cluster.single() ? "long after the server has failed" : "long after a failover"}.${cluster.paired() ? " These strings also list the other site, which accepts the writes while it leads." : ""} For libpq-based drivers:
 
     ${cluster.entryPoint().libpqHosts()} dbname=${cluster.database()} user=${cluster.applicationUser()} ${cluster.entryPoint().libpqTimeouts()} target_session_attrs=read-write${cluster.entryPoint().libpqTls().replace("secrets/", "")}
 

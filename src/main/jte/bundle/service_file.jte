@@ -18,7 +18,9 @@ Run `systemctl edit zabbix-server`, or `systemctl edit apache2` for PHP in Apach
     [Service]
     Environment=PGSERVICEFILE=/etc/pg_service.conf PGSERVICE=${cluster.name()}
 
+Cron jobs and maintenance scripts need the same two variables. For PHP-FPM, set them with `env[NAME]` in the pool's file.
+
 Enter the database, user and password in the application. Its own host, port and TLS settings override the file.
 
 - **Zabbix server:** set `DBHost=` without a value, and leave out `DBPort` and `DBTLSConnect`. Zabbix keeps its values in memory during an outage, and tries to reconnect every 10 s.
-- **MediaWiki:** enter the file's host and port, and leave `$wgDBssl` off. Each request opens a new connection, so only requests during the outage fail.
+- **MediaWiki:** enter the file's `host` and `port`, and leave `$wgDBssl` off.${settings.contains(",") ? " A list of hosts wasn't tested with MediaWiki." : ""}

@@ -109,8 +109,9 @@ final class BundleOutput {
 		if (!edited.isEmpty()) {
 			throw Refusal.notWritten("Nothing was written, because these files were edited or aren't from a bundle:\n  "
 					+ String.join("\n  ", edited)
-					+ "\nMove them elsewhere and run this command again. Then repeat your edits after prepare.sh. "
-					+ "To apply the folder's own answers.yaml, run bundle there without a file.");
+					+ "\nMove them elsewhere and run this command again. Then repeat your edits after prepare.sh."
+					+ (edited.contains(this.folder.resolve(AnswersYaml.NAME).toString())
+							? " To apply the folder's own answers.yaml, run bundle there without a file." : ""));
 		}
 	}
 

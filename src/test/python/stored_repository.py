@@ -27,6 +27,7 @@ class RepositoryTest(HostTest):
             "wal_command": "pg-ha-pgbackrest",
         }
         self.created = True
+        self.version = "17"
         self.backups: list[dict[str, Any]] = [
             {
                 "label": "20250601-000000F",
@@ -48,11 +49,13 @@ class RepositoryTest(HostTest):
         self.commands.append(command)
         if self.failures.get(command):
             raise self.failures[command].pop(0)
+        if command == "stanza-upgrade":
+            self.version = str(self.settings["repositories"]["version"])
         if command == "info":
-            clusters = [{"id": 1, "system-id": int(SYSTEM), "version": "17"}] if self.created else []
+            clusters = [{"id": 1, "system-id": int(SYSTEM), "version": self.version}] if self.created else []
             backups = self.backups if self.created else []
             return json.dumps([{"status": {"code": 0 if self.created else 1}, "db": clusters, "backup": backups}])
-        if command == "repo-ls" and words[-1].endswith("17-1"):
+        if command == "repo-ls" and words[-1].endswith(f"{self.version}-1"):
             return json.dumps({"0000000100000000": {"type": "path"}})
         if command == "repo-ls":
             return json.dumps({f"00000001{number:016X}-ab.zst": {"time": at} for number, at in self.wal.items()})

@@ -37,6 +37,17 @@ class BackupTests(RepositoryTest):
             backup.take(None)
         self.assertNotIn("backup", self.commands)
 
+    def test_a_repository_from_before_an_upgrade_asks_for_the_promotion_to_finish(self) -> None:
+        self.settings["repositories"] = {"stanza": "main-second", "shared_host": False, "version": "18"}
+        for role in ("postgresql", "pgbackrest"):
+            self.settings["host"]["roles"] = [role]
+            for verb in ("check", "due"):
+                with self.subTest(role=role, verb=verb):
+                    self.assertRaisesRegex(Failure, "PostgreSQL 17.*promote.yml command again", backup.VERBS[verb])
+        self.assertNotIn("stanza-upgrade", self.commands)
+        backup.VERBS["promoted"]()
+        self.assertEqual((self.version, self.commands[-1]), ("18", "backup"))
+
     def test_the_last_backup_time_survives_an_outage(self) -> None:
         (self.folder / "checked").write_text("1 1234\n")
         for _ in range(2):

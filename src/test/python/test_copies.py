@@ -27,6 +27,15 @@ class PlanTests(RepositoryTest):
         for target in ("reachable", utc(SUNDAY + 250)):
             self.assertEqual(copies.plan(target).last_wal, 4)
 
+    def test_a_gap_before_a_later_backup_does_not_offer_the_end_of_the_archive(self) -> None:
+        self.backups.append(self.backups[0] | {"timestamp": {"start": SUNDAY + 590, "stop": SUNDAY + 600}})
+        with self.assertRaisesRegex(Failure, f"earlier time, or one after {utc(SUNDAY + 600)}.$"):
+            copies.plan(utc(SUNDAY + 400))
+
+    def test_backups_of_another_major_version_are_refused(self) -> None:
+        self.version = "16"
+        self.assertRaisesRegex(Failure, "from PostgreSQL 16, which version 17 can't open", copies.plan, "latest")
+
     def test_a_backup_must_fit_on_the_disk(self) -> None:
         self.backups[0]["info"]["size"] = 1 << 60
         with self.assertRaisesRegex(Failure, "MB free"):

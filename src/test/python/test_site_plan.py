@@ -1,5 +1,6 @@
 """Tests what promote.yml decides before it changes anything."""
 
+import time
 import unittest
 
 from pg_ha.site_plan import plan
@@ -14,7 +15,7 @@ def decide(first=LEADS, second=FOLLOWS, **options):
     surveys = []
     for site, survey in (("a", first), ("b", second)):
         if survey is not None:
-            shared = {key: survey[key] for key in ("standby", "switching", "paused") if key in survey}
+            shared = {key: survey[key] for key in ("standby", "switching", "paused", "term") if key in survey}
             shared["system"] = survey.get("system", "71")
             surveys += [{"name": f"{site}1", **shared}, {"name": f"{site}2", **shared, **survey}]
     request = {"to": "second", "fenced": "no", "rejoin": "", "cancel": "no", "really": "yes", "partial": False}
@@ -41,6 +42,19 @@ class SitePlanTests(unittest.TestCase):
     def test_a_takeover_stops_what_is_left_of_the_other_site(self):
         self.assertEqual(decide(None, fenced=True).worker, "b2")
         self.assertEqual(decide({}, fenced="yes").stop, ["a1", "a2"])
+
+    def test_the_preview_of_a_takeover_says_how_old_the_standby_is(self):
+        for newest, said in (
+            (0, "age of its data is unknown"),
+            (int(time.time()) - 180, "3 min ago. To go ahead"),
+            (int(time.time()) - 86400, "24 h ago.*restoring its backups might lose less"),
+        ):
+            with self.subTest(said), self.assertRaisesRegex(Failure, said):
+                decide(None, {**FOLLOWS, "newest": newest}, fenced="yes", really="no")
+
+    def test_a_site_without_a_known_promotion_is_not_rewound(self):
+        with self.assertRaisesRegex(Failure, "unknown which site was promoted last"):
+            decide(LEADS, {"term": None}, to="first", rejoin="rewind")
 
     def test_repeating_a_takeover_never_rewinds_the_site_that_came_back(self):
         for first in (None, {}, {"paused": True, "switching": "a1"}):

@@ -16,7 +16,7 @@ Run the same command again. `restore.yml`, `rehearse.yml` and `recover.yml` cont
 
     ansible-playbook cancel-restore.yml
 
-If the restore had stopped the cluster, this playbook starts the old leader with its previous data${cluster.single() ? "" : ", then the replicas"}. Cancelling also ends maintenance mode in that case. You can't cancel once the restored leader has been started. `site.yml` refuses to run until you finish or cancel the restore.
+If the restore had stopped the cluster, this playbook starts the old leader with its previous data${cluster.single() ? "" : ", then the replicas"}. Cancelling also ends maintenance mode in that case. You can't cancel once the restored leader has been started. Until then, `site.yml` refuses to run.
 
 ${cluster.single() ? "If the server has failed for good, [replace it](OPERATIONS.md#replace-a-failed-host)." : "If a database host has failed for good, or the old leader doesn't come back, add `--limit '!HOST'` to cancel without that host. If that host was the leader, its last commits might be lost. Keep the host switched off, and [replace it](OPERATIONS.md#replace-a-failed-host)."}
 

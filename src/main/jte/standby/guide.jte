@@ -112,6 +112,6 @@ For the daily check, run `status.yml` in both folders, whichever site leads. Run
 @if(cluster.addOns().monitoring())
 - **Alerts.** Load `prometheus.yml` and `alerts.yml` from both folders. The second site's label is `cluster="${cluster.name()}-second"`.
 @endif
-- **A major upgrade** only covers the leading site, and the standby stops following. The same applies to a rollback. Afterwards, run `ansible-playbook site.yml -e rejoin=copy` in the standby's folder of the same bundle. That puts the old data aside and copies the leading site.${cluster.addOns().backedUp() ? " The standby's repository gets the new version at its next promotion." : ""}
+- **A major upgrade** only covers the leading site, and the standby stops following. The same applies to a rollback. Afterwards, run `ansible-playbook site.yml -e rejoin=copy` in the standby's folder of the same bundle. That puts the old data aside and copies the leading site.${cluster.addOns().backedUp() ? " The standby's repository gets the new version at its next promotion. If the repository is down then, repeat `promote.yml` once it is back." : ""}
 
 Logical slots don't follow a switch. While the standby doesn't answer, a failover inside the leading site takes 1.5 s longer.

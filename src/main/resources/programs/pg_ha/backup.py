@@ -81,11 +81,24 @@ def reach(chain: Chain) -> tuple[int, bool]:
     return until, gap
 
 
+def require_upgraded(repository: Repository) -> None:
+    """promote.yml upgrades a former standby's stanza, unless it is interrupted or the repository is down."""
+    version = config.section("repositories").text("version")
+    if int(repository.version) < int(version):
+        raise Failure(
+            f"This site's repository is for PostgreSQL {repository.version}, so it takes no backups or WAL from "
+            f"version {version}. If this site was promoted after an upgrade, run that promote.yml command again. "
+            f"To restore the old backups instead, use the files for PostgreSQL {repository.version}."
+        )
+
+
 def require_own(repository: Repository) -> None:
     """Compares the system identifiers on the leader. The backup host has no database to ask."""
-    if not (repository.system and on_database_host() and leads()):
+    if not repository.system or (on_database_host() and not leads()):
         return
-    if sql("SELECT system_identifier FROM pg_control_system()") != repository.system:
+    if config.has("repositories"):
+        require_upgraded(repository)
+    if on_database_host() and sql("SELECT system_identifier FROM pg_control_system()") != repository.system:
         raise Failure(FOREIGN)
 
 

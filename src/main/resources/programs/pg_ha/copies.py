@@ -87,7 +87,12 @@ class Plan:
 
 
 def covering(text: str, repository: Repository) -> Plan:
-    moment = moment_of(text)
+    moment, version = moment_of(text), data().parent.name
+    if repository.backups and repository.version != version:
+        raise Failure(
+            f"The backups are from PostgreSQL {repository.version}, which version {version} can't open. "
+            f"Restore them on hosts with the files for PostgreSQL {repository.version}."
+        )
     chain = Chain(repository, repository.timeline(moment), moment)
     last, until, gap = chain.wal()
     if gap and (not moment or moment > until + 1):

@@ -15,9 +15,13 @@ import java.util.stream.Stream;
 record ResultsPage(List<Suite> suites, List<Run> runs, Map<String, Failure.Excuse> excuses) {
 
 	String markdown() throws IOException {
+		Map<String, String> methods = Methods.bySuite();
 		return Files.readString(Path.of("src/test/resources/results.md"))
 			.replace("{failures}", failures())
-			.replace("{suites}\n", this.suites.stream().map(this::section).collect(Collectors.joining("\n")));
+			.replace("{suites}\n",
+					this.suites.stream()
+						.map((suite) -> section(suite, methods.getOrDefault(suite.name(), "")))
+						.collect(Collectors.joining("\n")));
 	}
 
 	private String failures() {
@@ -31,9 +35,9 @@ record ResultsPage(List<Suite> suites, List<Run> runs, Map<String, Failure.Excus
 		return open.isEmpty() ? "None." : open;
 	}
 
-	private String section(Suite suite) {
+	private String section(Suite suite, String method) {
 		List<Run> own = this.runs.stream().filter((run) -> run.suite().equals(suite.name())).toList();
-		String head = "## %s\n\n%s\n\n".formatted(suite.name(), suite.purpose());
+		String head = "## %s\n\n%s\n\n%s".formatted(suite.name(), suite.purpose(), method);
 		if (own.isEmpty()) {
 			return head + "No run with a commit is recorded.\n";
 		}

@@ -43,6 +43,11 @@ class ResultsPageTests {
 	}
 
 	@Test
+	void eachMethodBelongsToASuite() throws IOException {
+		assertThat(Methods.bySuite().keySet()).isSubsetOf(Suite.all().stream().map(Suite::name).toList());
+	}
+
+	@Test
 	void eachFailureHasItsOwnExcuse() throws IOException {
 		assertThat(Failure.excuses().keySet()).as("entries in " + Failure.EXCUSES)
 			.containsExactlyInAnyOrderElementsOf(Failure.in(Run.recorded()).stream().map(Failure::id).toList());

@@ -1,25 +1,37 @@
-package dev.pghaadvisor.lab.operation;
+package dev.pghaadvisor.lab.suite;
 
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-import dev.pghaadvisor.support.PublishedTable;
-import org.junit.jupiter.api.Test;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
-/**
- * Compares the tables of single experiments with their records. {@code -Dgoldens=update}
- * regenerates the tables.
- */
-class DrillRecordsTests {
+/** What the results page says about a suite above its steps. */
+final class Methods {
 
-	@Test
-	void thePageShowsTheReviewsPredictionsBesideTheOutages() throws IOException {
+	private Methods() {
+	}
+
+	/**
+	 * Returns the sections of methods.md, with the tables from the suites' own records.
+	 */
+	static Map<String, String> bySuite() throws IOException {
+		String text = Files.readString(Path.of("src/test/resources/methods.md"))
+			.replace("{review}", review())
+			.replace("{own-advice}", ownAdvice())
+			.replace("{watchdog}", watchdog());
+		return Stream.of(text.split("(?m)^## "))
+			.skip(1)
+			.map((section) -> section.split("\n", 2))
+			.collect(Collectors.toMap((parts) -> parts[0], (parts) -> parts[1].strip() + "\n\n"));
+	}
+
+	private static String review() {
 		StringBuilder rows = new StringBuilder();
 		for (Map.Entry<String, JsonNode> check : record("review").properties()) {
 			JsonNode before = check.getValue().path("before");
@@ -29,12 +41,11 @@ class DrillRecordsTests {
 					String.valueOf(before.path("lost").asInt() + after.path("lost").asInt()),
 					text(check.getValue(), "date"))));
 		}
-		compare(Path.of("docs", "review.md"), "tested check", List.of("predicted outage", "measured",
-				"predicted after the fix", "measured after the fix", "commits lost", "date"), rows.toString());
+		return table("tested check", List.of("predicted outage", "measured", "predicted after the fix",
+				"measured after the fix", "commits lost", "date"), rows.toString());
 	}
 
-	@Test
-	void thePageShowsHowTwoInstancesSurviveFailures() throws IOException {
+	private static String ownAdvice() {
 		JsonNode record = record("own-advice");
 		StringBuilder rows = new StringBuilder();
 		for (Map.Entry<String, String> label : List.of(Map.entry("leader_poweroff", "The leader's host loses power"),
@@ -46,15 +57,13 @@ class DrillRecordsTests {
 			rows.append(line(Stream.of(label.getValue(), text(failure, "longestSecondsWithoutAReport") + " s",
 					(requests - stored) + " of " + requests, text(failure, "lost"), text(record, "recorded"))));
 		}
-		compare(Path.of("docs", "run.md"), "injected failure",
+		return table("injected failure",
 				List.of("longest gap between reports", "failed requests", "reports lost", "date"), rows.toString());
 	}
 
-	@Test
-	void thePageShowsWhenTheWatchdogResetsItsHost() throws IOException {
+	private static String watchdog() {
 		JsonNode record = record("watchdog");
-		compare(Path.of("docs", "lab.md"), "watchdog",
-				List.of("Patroni", "`ttl`", "host reset after", "new leader after", "date"),
+		return table("watchdog", List.of("Patroni", "`ttl`", "host reset after", "new leader after", "date"),
 				line(Stream.of(text(record, "machine"), text(record, "patroni"), text(record, "ttl") + " s",
 						text(record, "resetSecondsAfterPatroniHung") + " s",
 						text(record, "anotherLedSecondsAfterPatroniHung") + " s", text(record, "recorded"))));
@@ -72,9 +81,9 @@ class DrillRecordsTests {
 		return cells.collect(Collectors.joining(" | ", "| ", " |\n"));
 	}
 
-	private static void compare(Path page, String title, List<String> columns, String rows) throws IOException {
+	private static String table(String title, List<String> columns, String rows) {
 		String head = line(Stream.concat(Stream.of(title), columns.stream()));
-		PublishedTable.compare(page, head + "|---".repeat(columns.size() + 1) + "|\n" + rows);
+		return head + "|---".repeat(columns.size() + 1) + "|\n" + rows;
 	}
 
 }

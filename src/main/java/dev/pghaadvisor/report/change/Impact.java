@@ -206,7 +206,8 @@ final class Impact {
 	}
 
 	List<Message> actions() {
-		return this.actions;
+		// Both sites list a shared backup host.
+		return this.actions.stream().distinct().toList();
 	}
 
 	List<Message> clients() {

@@ -82,6 +82,7 @@ record Procedure(SiteChange change, SettingChanges settings, boolean sameFolder)
 				this.change.gains(PAIRED) || this.change.sites()
 					.stream()
 					.anyMatch((site) -> !site.added().isEmpty() || !site.starting(Role.PGBACKREST).isEmpty()));
+		steps.put("standby", this.change.gains(PAIRED));
 		steps.put("two-stay",
 				!this.change.stopping(Role.POSTGRESQL).isEmpty() && this.change.keeping(Role.POSTGRESQL).size() < 2);
 		steps.put("s3", this.change.gains((plan) -> plan.shape().addOns().s3()));

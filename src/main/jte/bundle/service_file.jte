@@ -23,4 +23,5 @@ Cron jobs and maintenance scripts need the same two variables. For PHP-FPM, set 
 Enter the database, user and password in the application. Its own host, port and TLS settings override the file.
 
 - **Zabbix server:** set `DBHost=` without a value, and leave out `DBPort` and `DBTLSConnect`. Zabbix keeps its values in memory during an outage, and tries to reconnect every 10 s.
+- **Zabbix frontend:** set `$DB['SERVER'] = ''` and `$DB['PORT'] = '0'` in `zabbix.conf.php`, and leave `$DB['ENCRYPTION']` off. This wasn't tested in the lab.
 - **MediaWiki:** enter the file's `host` and `port`, and leave `$wgDBssl` off.${settings.contains(",") ? " A list of hosts wasn't tested with MediaWiki." : ""}

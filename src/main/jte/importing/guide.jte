@@ -3,6 +3,8 @@
 
 `import.yml` moves all databases of one server into this cluster. Install the cluster first, and leave it empty. The playbook only connects to the source with SQL and replication connections, and never deletes its data. After an interruption, run the same command again.
 
+**Before you install,** check whether the source also has a role named `${cluster.applicationUser()}`. See [what to do then](#if-a-role-exists-on-both-sides).
+
 | method | used when | writes stop for |
 |---|---|---|
 | physical | the major version, the processor and the collation library match | seconds |
@@ -35,9 +37,9 @@ Applications keep using the source. The cluster then follows it until you cut ov
 
 ## 3. Cut over
 
-    ansible-playbook import.yml -e stage=cutover -e really=yes
-
 First stop any job that connects as a superuser, because nothing keeps it from writing to the source. If `secrets/source` isn't a superuser's login, stop the applications too.
+
+    ansible-playbook import.yml -e stage=cutover -e really=yes
 
 After a logical copy, the playbook first compares every table while applications keep using the source. That reads all data on both sides, so allow time for it. Writes to a large or busy table pause briefly before it is read, for up to 5 s per attempt.
 
@@ -45,9 +47,16 @@ The playbook makes the source's databases read-only, refuses new connections to 
 
 After a logical copy, materialized views are refreshed before the source closes. Those with a unique index are refreshed again once the cluster is open. The result lists the others.
 
-Point your applications at the cluster as soon as the source answers `too many connections`. A list of hosts in libpq doesn't do that for you, because libpq gives up when a server refuses a login. Then run `ansible-playbook verify.yml`. Once you no longer need the way back, delete `secrets/source` and change that login's password.
+[Point your applications at the cluster](INSTALL.md#connect-your-applications) as soon as the source refuses their logins or writes. They can write there once the proof has passed, which is before the playbook ends. If the proof fails, point them back. A list of hosts in libpq doesn't switch for you, because libpq gives up when a server refuses a login. Then run `ansible-playbook verify.yml`. Once you no longer need the way back, delete `secrets/source` and change that login's password.
 
 After a physical copy, each host keeps the empty cluster's files in a `before-import-*` folder beside its data directory. You can delete those folders, and the role `replicator` on the source.
+
+## If a role exists on both sides
+
+The playbooks set the passwords of `${cluster.applicationUser()}` and of the roles under `databaseRoles`. That would lock out an application whose role has the same name, so the check refuses. Choose one fix:
+
+- **Use the cluster's password.** Set it on the source with `\password NAME`, and in the application. It is in `secrets/application` or `secrets/roles/NAME`. The check can only confirm this with a superuser's login.
+- **Keep the application's password.** In `answers.yaml`, list its role under `importedRoles`, and remove it from `databaseRoles`. If it is the `applicationUser`, give that field and `database` a new name, such as `pgha`. Then run `java -jar pg-ha-advisor.jar bundle --not-installed` and `sh prepare.sh`. If the empty cluster is already installed, [start over](OPERATIONS.md#start-over).
 
 ## Go back
 

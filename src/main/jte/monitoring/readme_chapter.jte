@@ -9,7 +9,7 @@ The hosts expose metrics to `${Monitoring.subnets(cluster.plan())}` only. You ru
 
 On your Prometheus server:
 
-1. Copy `alerts.yml` to `/etc/prometheus/${cluster.name()}-alerts.yml`${cluster.tls() ? ", and `secrets/ca.crt` to `/etc/prometheus/" + cluster.name() + "-ca.crt`" : ""}. Give Prometheus read access.
+1. Copy `alerts.yml` to `/etc/prometheus/${cluster.ofSite(cluster.name())}-alerts.yml`${cluster.tls() ? ", and `secrets/ca.crt` to `/etc/prometheus/" + cluster.name() + "-ca.crt`" : ""}. Give Prometheus read access.
 2. Add the entries from `prometheus.yml` to `/etc/prometheus/prometheus.yml`.
 3. Run `promtool check config /etc/prometheus/prometheus.yml`, then `systemctl reload prometheus`. Within a minute, the Targets page should show every target as up.
 4. In Grafana, import `dashboard.json`. The queries${cluster.direct() ? "" : ", except HAProxy's,"} were tested against Prometheus, but the dashboard wasn't opened in Grafana.

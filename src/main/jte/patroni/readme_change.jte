@@ -1,8 +1,8 @@
 @param dev.pghaadvisor.bundle.Cluster cluster
 These steps also apply when you change an answer.
 
-1. Edit `answers.yaml` in this folder. Under `inventory`, PostgreSQL settings go into `postgresqlSettings` (`work_mem: 32MB`), and extra lines for `pg_hba.conf` into `pgHba`. If you remove an entry, the cluster returns to the generated value.
-2. Run `java -jar pg-ha-advisor.jar bundle` here. It updates the files, and prints what will reload or restart. With `--dry-run`, it only prints.
+1. Edit `answers.yaml` in ${cluster.second() ? "the folder above" : "this folder"}. Under `inventory`, PostgreSQL settings go into `postgresqlSettings` (`work_mem: 32MB`), and extra lines for `pg_hba.conf` into `pgHba`. If you remove an entry, the cluster returns to the generated value.
+2. Run `java -jar pg-ha-advisor.jar bundle` ${cluster.second() ? "there" : "here"}. It updates the files, and prints what will reload or restart. With `--dry-run`, it only prints.
 3. Run the commands that it prints, usually `sh prepare.sh` and `ansible-playbook site.yml`. The playbook writes the shared settings (`bootstrap.dcs`) to etcd${cluster.single() ? ", and reloads the services" : ", and updates one host at a time"}. To compare the files with the hosts first, run `ansible-playbook --check --diff --tags files site.yml`.
 
 Without the jar, load `answers.yaml` on the advisor's page "Change a cluster". Unpack the new bundle into another folder, and follow its `CHANGE.txt`. There, `sh prepare.sh --from OLD_DIR` keeps the passwords. It lists the files that you edited by hand in the old folder, because `site.yml` will undo those edits.

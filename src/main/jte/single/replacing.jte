@@ -1,8 +1,8 @@
 @param dev.pghaadvisor.bundle.Cluster cluster
 ### Replace a failed host
 
-@if(cluster.hasStandbyServer())
-If the server that accepts writes has failed, promote the other one as described in `STANDBY.md`. The rest of this section applies if both servers or a backup host are lost.
+@if(cluster.paired())
+If this server accepted writes when it failed, promote the other site as described in `STANDBY.md`. Once the other site leads, install a machine with the same name and address, and run `site.yml` here. It copies that site. The rest of this section applies if both sites are lost.
 
 @endif
 If the server's disk is intact, start the server again. PostgreSQL recovers by itself, with every committed transaction.
@@ -15,5 +15,5 @@ If the disk is lost, **these files have no copy of the data.** Install a new mac
 @if(cluster.addOns().backupHost())
 
 
-If the backup host is lost, install a new machine in the same way and run `site.yml`. The playbook takes a new backup.
+For a lost backup host, see [Maintain the backups](#maintain-the-backups).
 @endif

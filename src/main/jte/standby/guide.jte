@@ -15,7 +15,7 @@ There are two sites, each with its own cluster and etcd.${cluster.plan().hosts()
 
 ${other.shape().single() && !cluster.single() ? "**While the second site leads, nothing fails over,** and commits don't wait for a replica.\n\n" : ""}## Install the second site
 
-Install the first site, and finish any import. Between the two sites' database hosts, open ports ${Ports.POSTGRESQL} and ${Ports.PATRONI} in both directions.${cluster.addOns().backupHost() ? " Between them and each backup host, open ports " + Ports.PGBACKREST + " and " + Ports.PATRONI + "." : ""} Then run these commands in this folder. They copy all data while applications keep writing.
+Install the first site, and finish any import. If you added the second site later, run `sh prepare.sh` and `site.yml` here again, so that it admits the second site. Between the two sites' database hosts, open ports ${Ports.POSTGRESQL} and ${Ports.PATRONI} in both directions.${cluster.addOns().backupHost() ? " Between them and each backup host, open ports " + Ports.PGBACKREST + " and " + Ports.PATRONI + "." : ""} Then run these commands in this folder. They copy all data while applications keep writing.
 
     (cd second && ansible-playbook site.yml && ansible-playbook verify.yml)
     ansible-playbook promote.yml
@@ -46,6 +46,8 @@ Each site needs its own load balancer, so add the second one's address if it has
 @endif
 The standby refuses writers or answers as read-only, so they move on at once. While the first site in the list is down, each new connection waits for the timeout. After a takeover, put the leading site first.
 
+If applications have a service file from before the second site, [copy it again](INSTALL.md#connect-your-applications).
+
 If a driver only accepts one host, use a DNS name${other.write().port() == cluster.writePort() ? "" : " with each site's own port"}, and change it after each switch.${cluster.tls() ? " Add the name to `names` in `answers.yaml`, so that the certificates of both sites cover it." : ""}
 
 ## Switch sites
@@ -64,6 +66,20 @@ If the standby doesn't catch up within a minute, the old leader starts again. If
 
 Without `really=yes`, the command shows how old the standby's data is. Commits that hadn't reached the standby are missing afterwards, even with synchronous replication inside the lost site. Keep a copy of this folder, with `secrets/`, outside the first site.
 
+@if(cluster.addOns().backedUp())
+## If the first site is gone for good
+
+[Take over](#take-over-from-a-lost-site) first, because a standby can't restore. Then work in `second/`, and skip the first site's playbooks. If the second site loses its data too, [restore it onto new hosts](second/OPERATIONS.md#if-all-database-hosts-are-destroyed).
+
+@if(cluster.view().sharedBackupHost())
+**If the backup host is lost too, you have no backups.** `promote.yml` then fails at its last step, although the second site already accepts writes. Install a new machine, log in once, and enter its address as `backupHostAddress` in `answers.yaml`. These commands take a new backup:
+
+    java -jar pg-ha-advisor.jar bundle
+    sh prepare.sh
+    (cd second && ansible-playbook site.yml)
+
+@endif
+@endif
 ## Bring the lost site back
 
 Restore the link between the sites before you let applications reach the lost one. Within seconds of seeing the other site, the lost one becomes read-only and turns on maintenance mode. Until then, it accepts writes. Copy out any missing rows that you need, with `su postgres -c psql` on the old leader. Then run:

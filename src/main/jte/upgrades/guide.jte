@@ -2,6 +2,7 @@
 @import dev.pghaadvisor.bundle.Cluster
 @param Cluster cluster
 !{var version = cluster.platform().postgresql();}
+!{var copyStandby = "(cd " + (cluster.second() ? ".." : "second") + " && ansible-playbook site.yml -e rejoin=copy)";}
 # Upgrade ${cluster.name()}
 
 These files are for PostgreSQL ${version} on ${cluster.platform().title()}.
@@ -55,11 +56,15 @@ If you restore a backup onto new hosts, run `verify.yml` before your application
 
 `pg_upgrade` converts a copy of the leader's data${cluster.single() ? "" : ", and the replicas are then cloned from the leader"}. Every database host needs free space for a second copy. Tablespaces and a separate WAL directory aren't supported.
 
-${cluster.single() ? "**The database is down while `pg_upgrade` copies the data.** A major upgrade wasn't tested on one server." : "**The cluster can't fail over until the first replica is rebuilt.** In strict synchronous mode, commits wait until then. In other modes, if you can't risk losing new commits, keep your applications stopped until the playbook finishes."}
+${cluster.single() ? "**The database is down while `pg_upgrade` copies the data.**" : "**The cluster can't fail over until the first replica is rebuilt.** In strict synchronous mode, commits wait until then. In other modes, if you can't risk losing new commits, keep your applications stopped until the playbook finishes."}
 
+@if(cluster.paired())
+**The standby stops following until you copy it again.** Run the playbooks in the leading site's folder, which is this one in the steps below.${cluster.second() ? " `answers.yaml` and `prepare.sh` are those of the folder above." : ""}
+
+@endif
 1. Test your applications with the new version, and take a backup.
 2. Make sure that the hosts [use PGDG](#package-sources) and that your current folder contains `tasks/cancel.yml`. If that file is missing, regenerate the files for the running version and run `site.yml`. Keep that folder.
-3. Open `answers.yaml` in the advisor, change only the PostgreSQL version, and unpack the new bundle into a new folder.
+3. Open `answers.yaml` in the advisor, change only the PostgreSQL version, and unpack the new bundle into a new folder. With the jar, edit a copy of that file, and run `bundle COPY --output NEW_DIR`.
 4. In the new folder, install the packages and check the databases. The cluster keeps running, and the playbook stops with "The checks passed".
 
        sh prepare.sh --from OLD_DIR
@@ -67,7 +72,7 @@ ${cluster.single() ? "**The database is down while `pg_upgrade` copies the data.
 
 5. Upgrade the cluster:
 
-       ansible-playbook upgrade.yml -e really=yes
+       ansible-playbook upgrade.yml -e really=yes${cluster.paired() ? "\n       " + copyStandby : ""}
        ansible-playbook verify.yml
 
 6. If the leader has `/var/lib/postgresql/NEW_VERSION/update_extensions.sql`, run it with `psql` as `postgres`. Then run `vacuumdb --all --analyze-only`.
@@ -95,7 +100,7 @@ The upgrade and the rollback each end with a full backup. `restore.yml` can't go
 
 Run this in the folder for the **old** version:
 
-    ansible-playbook rollback.yml -e really=yes
+    ansible-playbook rollback.yml -e really=yes${cluster.paired() ? "\n    " + copyStandby : ""}
 
 All hosts must be reachable. Each database host keeps the newer data in `/var/lib/postgresql/NEW_VERSION/rolled-back-*` until you delete it.
 
@@ -112,7 +117,7 @@ PostgreSQL, Patroni, PgBouncer and pgBackRest come from the PostgreSQL project's
 @endif
 
 
-**To move a running cluster to PGDG,** first regenerate and install the files without changing your answers. Then regenerate the files with PGDG packages and the same PostgreSQL version. Run `sh prepare.sh --from OLD_DIR`, `update.yml` and `site.yml`. These steps also update Patroni. This procedure wasn't tested with PGDG's own packages.
+**To move a running cluster to PGDG,** first regenerate and install the files without changing your answers. Then [change the answer](OPERATIONS.md#change-settings) `packages` to `pgdg`, and keep the PostgreSQL version. The printed commands run `update.yml` and `site.yml`, and also update Patroni. This procedure wasn't tested with PGDG's own packages.
 
 **Hosts without internet access** need an apt proxy (`Acquire::https::Proxy`) or mirrors. The playbooks download only packages. For PGDG, mirror `https://apt.postgresql.org/pub/repos/apt` with a tool such as aptly, and choose "Your PGDG mirror" in the advisor. Copy the mirror's key to the hosts, and create `/etc/apt/sources.list.d/pgdg.sources`:
 

@@ -26,6 +26,18 @@ class DumpTests(CutoverTest):
             self.assertIn("Every table had the same checksum", self.step("cut-over"))
         self.assert_arrived()
 
+    def test_the_application_user_can_be_imported_once_it_has_the_clusters_password(self) -> None:
+        self.settings["cluster"].update(database="shop", application_user="web")
+        self.settings["import"]["roles"] = []
+        self.cluster.sql("CREATE ROLE web LOGIN PASSWORD 'ours'", "postgres")
+        self.cluster.sql("CREATE DATABASE shop OWNER web", "postgres")
+        self.assertRegex(self.check("dump"), "Fix first: The role web has another password")
+        self.source.sql("ALTER ROLE web PASSWORD 'ours'")
+        self.copy("dump")
+        self.step("cut-over")
+        self.assert_same("SELECT orders::text FROM orders")
+        self.assert_same("SELECT rolpassword FROM pg_authid WHERE rolname = 'web'")
+
     def test_a_failed_cutover_reopens_the_source_or_says_that_it_is_closed(self) -> None:
         self.copy("dump")
         with after(servers.Server, "close_to_writes", lambda: os.kill(os.getpid(), signal.SIGTERM)):

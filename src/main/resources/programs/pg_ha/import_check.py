@@ -138,10 +138,11 @@ class Check:
         roles = {role["rolname"]: role for role in self.source["roles"]}
         for name, password in self.passwords.items():
             if name in roles and name not in OWN_ROLES and not fits(roles[name], password):
-                yield (
-                    f"The role {name} has another password in secrets/ than on the source. In answers.yaml, give that "
-                    "role and its database new names, such as pgha, and list the source's role under importedRoles."
-                )
+                if self.source["superuser"]:
+                    problem = f"The role {name} has another password in secrets/ than on the source."
+                else:
+                    problem = f"The cluster has its own role {name}, and this login can't compare the passwords."
+                yield f"{problem} See 'If a role exists on both sides' in IMPORT.md."
 
     def against(self, method: str) -> list[str]:
         """Returns why a method would lose data or can't work, whatever the settings are."""

@@ -9,7 +9,7 @@ no-loss 2026-12-28T02:14:13Z 00-set-up:
   cause: The script ran pgbench without the password that the installation had just created.
   fixed: "1b6a69b5"
 one-backup-host 2026-12-28T07:06:41Z 03-both-lost:
-  cause: The lab refused to boot a new host while another one was off. The restore itself didn't run.
+  cause: The lab refused to boot a new host while another one was off. The restore itself didn't run. The same script passes as [standby-upgrade](#standby-upgrade)'s last step.
   fixed: "5fd222a0"
 switchover 2026-12-28T23:22:40Z 02-mistakes:
   cause: The script's transaction ended during the playbook's checks, so there was no reason to cancel.

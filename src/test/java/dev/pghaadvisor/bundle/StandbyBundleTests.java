@@ -59,6 +59,15 @@ class StandbyBundleTests {
 		});
 	}
 
+	@Test
+	void eachSitesGuideNamesTheAlertFileThatItsPrometheusLoads() {
+		Bundle bundle = Components.bundle(withAddOns(), Map.of());
+		Map.of("", "/main-alerts.yml", "second/", "/main-second-alerts.yml").forEach((folder, file) -> {
+			assertThat(bundle.file(folder + "prometheus.yml").text()).contains(file);
+			assertThat(bundle.file(folder + "OPERATIONS.md").text()).contains(file);
+		});
+	}
+
 	private static ClusterPlan withAddOns() {
 		return Persona.MONITORING
 			.plan(Map.of("sites", "distant", "rpo", "zero", "backups", "host", "monitoring", "prometheus"), Map.of());

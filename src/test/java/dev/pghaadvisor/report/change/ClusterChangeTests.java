@@ -93,21 +93,40 @@ class ClusterChangeTests {
 		assertThat(change.commands()).isEmpty();
 	}
 
+	@Test
+	void aSecondSiteNeedsOpenPorts() {
+		assertThat(change(Map.of("sites", "distant"), Map.of("standbyHosts", "dr1 198.51.100.11")).text())
+			.contains("Open the ports between the sites");
+	}
+
+	@Test
+	void aBackupHostOfBothSitesStartsOnce() {
+		Map<String, String> answers = Map.of("criticality", "internal", "hosts", "two", "backups", "host");
+		Installed pair = Installed.of(ADVISOR.consult(answers, Map.of("standbyHosts", "pg1-b 192.0.2.139")).plan());
+		assertThat(change(pair, Map.of(), Map.of("backupHostAddress", "192.0.2.42")).text())
+			.containsOnlyOnce("pgBackRest starts on backup1");
+	}
+
 	private static Stream<Question> questions() {
 		return RUNNING.plan().advice().answers().all().stream().map(Answer::question);
 	}
 
-	/** Returns null if the rules give no files for the new answers. */
 	private static ClusterChange change(Map<String, String> otherAnswers, Map<String, Object> otherFields) {
-		Map<String, String> answers = RUNNING.plan().advice().answers().settled();
+		return change(RUNNING, otherAnswers, otherFields);
+	}
+
+	/** Returns null if the rules give no files for the new answers. */
+	private static ClusterChange change(Installed running, Map<String, String> otherAnswers,
+			Map<String, Object> otherFields) {
+		Map<String, String> answers = running.plan().advice().answers().settled();
 		answers.putAll(otherAnswers);
-		Map<String, Object> inventory = RUNNING.plan().record();
+		Map<String, Object> inventory = running.plan().record();
 		inventory.putAll(otherFields);
 		Recommendation wanted = Advised
 			.of(ADVISOR,
-					Continuation.of(new ClusterRequest(answers, inventory, null), ADVISOR.ruleBook(), RUNNING.plan()))
+					Continuation.of(new ClusterRequest(answers, inventory, null), ADVISOR.ruleBook(), running.plan()))
 			.recommendation();
-		return wanted.hasBundle() ? Changes.between(ADVISOR, RUNNING, wanted.plan(), true) : null;
+		return wanted.hasBundle() ? Changes.between(ADVISOR, running, wanted.plan(), true) : null;
 	}
 
 }

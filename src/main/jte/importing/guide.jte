@@ -56,7 +56,7 @@ After a physical copy, each host keeps the empty cluster's files in a `before-im
 The playbooks set the passwords of `${cluster.applicationUser()}` and of the roles under `databaseRoles`. That would lock out an application whose role has the same name, so the check refuses. Choose one fix:
 
 - **Use the cluster's password.** Set it on the source with `\password NAME`, and in the application. It is in `secrets/application` or `secrets/roles/NAME`. The check can only confirm this with a superuser's login.
-- **Keep the application's password.** In `answers.yaml`, list its role under `importedRoles`, and remove it from `databaseRoles`. If it is the `applicationUser`, give that field and `database` a new name, such as `pgha`. Then run `java -jar pg-ha-advisor.jar bundle --not-installed` and `sh prepare.sh`. If the empty cluster is already installed, [start over](OPERATIONS.md#start-over).
+- **Keep the application's password.** In `answers.yaml`, list its role under `importedRoles`, and remove it from `databaseRoles`. If it is the `applicationUser`, give that field and `database` a new name, such as `pgha`. Then run `java -jar pg-ha-advisor.jar bundle --not-installed` and `sh prepare.sh`. If the empty cluster is already installed, [start over](OPERATIONS.md#start-over), which deletes all its data. That case wasn't tested in the lab.
 
 ## Go back
 

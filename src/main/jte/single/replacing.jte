@@ -2,7 +2,7 @@
 ### Replace a failed host
 
 @if(cluster.paired())
-If this server accepted writes when it failed, promote the other site as described in `STANDBY.md`. Once the other site leads, install a machine with the same name and address, and run `site.yml` here. It copies that site. The rest of this section applies if both sites are lost.
+If this server accepted writes when it failed, promote the other site as described in `STANDBY.md`. That guide also brings back a server whose disk is intact. Keep that disk, because it can have commits that the other site lacks. If the disk is lost, install a machine with the same name and address, and run `site.yml` here. It copies the leading site. The rest of this section applies if both sites are lost.
 
 @endif
 If the server's disk is intact, start the server again. PostgreSQL recovers by itself, with every committed transaction.

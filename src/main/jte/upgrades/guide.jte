@@ -72,7 +72,7 @@ ${cluster.single() ? "**The database is down while `pg_upgrade` copies the data.
 
 5. Upgrade the cluster:
 
-       ansible-playbook upgrade.yml -e really=yes${cluster.paired() ? "\n       " + copyStandby : ""}
+       ansible-playbook upgrade.yml -e really=yes${cluster.paired() ? " &&\n         " + copyStandby : ""}
        ansible-playbook verify.yml
 
 6. If the leader has `/var/lib/postgresql/NEW_VERSION/update_extensions.sql`, run it with `psql` as `postgres`. Then run `vacuumdb --all --analyze-only`.
@@ -100,7 +100,7 @@ The upgrade and the rollback each end with a full backup. `restore.yml` can't go
 
 Run this in the folder for the **old** version:
 
-    ansible-playbook rollback.yml -e really=yes${cluster.paired() ? "\n    " + copyStandby : ""}
+    ansible-playbook rollback.yml -e really=yes${cluster.paired() ? " &&\n      " + copyStandby : ""}
 
 All hosts must be reachable. Each database host keeps the newer data in `/var/lib/postgresql/NEW_VERSION/rolled-back-*` until you delete it.
 

@@ -44,21 +44,38 @@ record Procedure(SiteChange change, SettingChanges settings, boolean sameFolder)
 		if (!this.change.now().shape().platform().installed() || addsTls()) {
 			return commands;
 		}
-		List<String> first = upgrades() ? List.of(play("upgrade.yml -e really=yes")) : plays(this.change);
-		List<String> second = this.change.second()
-			.map((site) -> upgrades() ? List.of(play("site.yml -e rejoin=copy")) : plays(site))
+		commands.addAll(upgrades() ? upgrade() : bothSites());
+		commands.add(play("verify.yml"));
+		if (PAIRED.test(this.change.now())) {
+			commands.add(inSecond(play("verify.yml")));
+		}
+		return commands;
+	}
+
+	private List<String> upgrade() {
+		String upgrade = play("upgrade.yml -e really=yes");
+		// After a failed upgrade, the standby must keep its data.
+		return List.of(PAIRED.test(this.change.now())
+				? upgrade + " && " + inSecond(play(this.change.gains(PAIRED) ? "site.yml" : "site.yml -e rejoin=copy"))
+				: upgrade);
+	}
+
+	private List<String> bothSites() {
+		Stream<String> first = plays(this.change).stream();
+		Stream<String> second = this.change.second()
+			.map(this::plays)
 			.orElse(this.change.gains(PAIRED) ? List.of(play("site.yml")) : List.of())
 			.stream()
-			.map((command) -> "(cd " + OtherSite.FOLDER + " && " + command + ")")
-			.toList();
+			.map(Procedure::inSecond);
 		// A standby needs higher limits and new packages before its leader has them, but
 		// new hosts need its firewall rules.
 		boolean standbyFirst = this.change.second().filter((site) -> !site.moves(Role.POSTGRESQL)).isPresent()
-				&& !upgrades() && this.settings.lowered().isEmpty();
-		commands.addAll(standbyFirst ? second : first);
-		commands.addAll(standbyFirst ? first : second);
-		commands.add(play("verify.yml"));
-		return commands;
+				&& this.settings.lowered().isEmpty();
+		return (standbyFirst ? Stream.concat(second, first) : Stream.concat(first, second)).toList();
+	}
+
+	private static String inSecond(String command) {
+		return "(cd " + OtherSite.FOLDER + " && " + command + ")";
 	}
 
 	private List<String> plays(SiteChange site) {

@@ -107,6 +107,16 @@ class ClusterChangeTests {
 			.containsOnlyOnce("pgBackRest starts on backup1");
 	}
 
+	@Test
+	void aStandbyIsOnlyCopiedAfterASuccessfulUpgrade() {
+		Map<String, String> answers = Map.of("criticality", "internal", "hosts", "two", "packages", "pgdg",
+				"postgresql", "17");
+		Installed pair = Installed.of(ADVISOR.consult(answers, Map.of("standbyHosts", "pg1-b 192.0.2.139")).plan());
+		assertThat(change(pair, Map.of("postgresql", "18"), Map.of()).commands()).endsWith(
+				"ansible-playbook upgrade.yml -e really=yes && (cd second && ansible-playbook site.yml -e rejoin=copy)",
+				"ansible-playbook verify.yml", "(cd second && ansible-playbook verify.yml)");
+	}
+
 	private static Stream<Question> questions() {
 		return RUNNING.plan().advice().answers().all().stream().map(Answer::question);
 	}

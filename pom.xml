@@ -19,7 +19,7 @@
 		<!-- Lets you build with a second JDK without mixing class files. -->
 		<advisor.build.directory>${project.basedir}/target</advisor.build.directory>
 		<!-- Tests run for only a few minutes, so JIT optimisation costs more than it saves. -->
-		<argLine>-XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=160m -XX:+UseSerialGC -XX:MetaspaceSize=256m</argLine>
+		<argLine>-XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=160m -XX:+UseSerialGC -Xmn256m -XX:MetaspaceSize=256m</argLine>
 		<advisor.tests.excluded>lab | exhaustive</advisor.tests.excluded>
 		<axe.version>4.11.3</axe.version>
 		<!-- Checkstyle 13 needs Java 21. -->

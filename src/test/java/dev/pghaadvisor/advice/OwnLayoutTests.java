@@ -21,6 +21,7 @@ import dev.pghaadvisor.request.AnswersYaml;
 import dev.pghaadvisor.request.ClusterRequest;
 import dev.pghaadvisor.rules.Finding;
 import dev.pghaadvisor.rules.RuleBook;
+import dev.pghaadvisor.support.Exhaustive;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -79,6 +80,7 @@ class OwnLayoutTests {
 	}
 
 	@Test
+	@Exhaustive
 	void everySafeLayoutGetsFilesThatItsAnswersFileReproduces() {
 		Random random = new Random(46);
 		ReportWriter writer = new ReportWriter(ADVISOR);

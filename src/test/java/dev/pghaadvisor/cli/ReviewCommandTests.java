@@ -19,6 +19,7 @@ import dev.pghaadvisor.forecast.Forecasts;
 import dev.pghaadvisor.plan.ClusterPlan;
 import dev.pghaadvisor.review.check.Need;
 import dev.pghaadvisor.support.Command;
+import dev.pghaadvisor.support.Exhaustive;
 import dev.pghaadvisor.support.Requirement;
 import dev.pghaadvisor.support.Requires;
 import org.junit.jupiter.api.Test;
@@ -43,6 +44,7 @@ class ReviewCommandTests {
 
 	@ParameterizedTest
 	@EnumSource
+	@Exhaustive
 	void aGoldenBundleHasOnlyFindingsThatItsReportStatesAndGetsItsOwnForecast(Persona persona) throws IOException {
 		ClusterPlan plan = persona.plan();
 		for (BundleFile file : Components.bundle(plan, Map.of()).files().values()) {

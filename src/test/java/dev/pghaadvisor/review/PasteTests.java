@@ -101,6 +101,7 @@ class PasteTests {
 	}
 
 	@Test
+	@Exhaustive
 	void damagedPastesGiveAReviewOrARefusal() {
 		Random random = new Random(48);
 		List<String> pastes = new ArrayList<>(

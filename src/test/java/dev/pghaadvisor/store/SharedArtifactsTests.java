@@ -56,6 +56,7 @@ class SharedArtifactsTests {
 	}
 
 	@Test
+	@Exhaustive
 	void deletingTheLastReportsConcurrentlyRemovesTheZip() throws InterruptedException, ExecutionException {
 		ExecutorService people = Executors.newFixedThreadPool(2);
 		try {

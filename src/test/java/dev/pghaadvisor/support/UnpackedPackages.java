@@ -72,6 +72,9 @@ public final class UnpackedPackages {
 		prepend(environment, "PATH", List.of("usr/sbin", "usr/bin", "sbin", "bin"));
 		prepend(environment, "LD_LIBRARY_PATH", this.libraries);
 		prepend(environment, "PYTHONPATH", List.of("usr/lib/python3/dist-packages"));
+		// Only an installation compiles Debian's modules. Without Python's cache, each
+		// start of Ansible would compile them again.
+		environment.put("PYTHONDONTWRITEBYTECODE", "");
 	}
 
 	/** The path of a package's file, either unpacked or already installed. */

@@ -2,6 +2,7 @@ package dev.pghaadvisor.lab.check;
 
 import java.nio.file.Path;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.regex.Pattern;
 
@@ -268,8 +269,9 @@ enum Check {
 	/**
 	 * Runs the check on this host. Use this only for checks that need no other files.
 	 */
-	Output here(Path path) {
-		Command command = Command.of("sh", "-euc", this.script, "check", path.toString());
+	Output here(List<Path> paths) {
+		Command command = Command.of(paths.stream().map(Path::toString).toArray(String[]::new))
+			.after(List.of("sh", "-euc", this.script, "check"));
 		Map<String, String> environment = new HashMap<>(System.getenv());
 		Requirement.PROGRAMS.addTo(environment);
 		return new Command(command.words(), environment, command.folder(), command.seconds()).run();

@@ -96,13 +96,17 @@ class GeneratedFilesIT {
 		List<Path> paths = paths(check);
 		assertThat(paths).isNotEmpty();
 		Set<String> read = new HashSet<>();
+		Map<Path, List<Path>> calls = new HashMap<>();
 		for (Path path : paths) {
 			if (read.add(Files.readString(path))) {
-				Output output = check.here(path);
-				assertThat(output.failed()).as("%s about %s: %s", check, folder.relativize(path), output.text())
-					.isFalse();
+				calls.computeIfAbsent(check.takesSeveral() ? path.getParent() : path, (key) -> new ArrayList<>())
+					.add(path);
 			}
 		}
+		calls.forEach((place, files) -> {
+			Output output = check.here(files);
+			assertThat(output.failed()).as("%s about %s: %s", check, folder.relativize(place), output.text()).isFalse();
+		});
 	}
 
 	@ParameterizedTest
@@ -111,7 +115,7 @@ class GeneratedFilesIT {
 		Path path = paths(check).get(0);
 		String good = Files.readString(path);
 		Files.writeString(path, good + check.breakage());
-		assertThat(check.here(path).exit()).isNotIn(0, 127);
+		assertThat(check.here(List.of(path)).exit()).isNotIn(0, 127);
 		Files.writeString(path, good);
 	}
 

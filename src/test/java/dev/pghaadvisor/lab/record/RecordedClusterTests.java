@@ -33,6 +33,8 @@ import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException
 /** Tests for {@link RecordedCluster}. */
 class RecordedClusterTests {
 
+	private static final Map<String, Evidence> RECORDINGS = Measurements.bundled().files();
+
 	static Stream<String> shapes() {
 		return Arrays.stream(Persona.values()).map(Persona::shape);
 	}
@@ -154,19 +156,15 @@ class RecordedClusterTests {
 	/** Returns the recordings for all bundle versions, grouped by cluster name. */
 	private static Map<String, List<Evidence>> clusters() {
 		Map<String, List<Evidence>> clusters = new TreeMap<>();
-		Measurements.bundled()
-			.files()
-			.forEach((file, evidence) -> clusters
-				.computeIfAbsent(file.replaceFirst("(-files-[0-9a-f]+)?[.]json$", ""), (name) -> new ArrayList<>())
-				.add(evidence));
+		RECORDINGS.forEach((file, evidence) -> clusters
+			.computeIfAbsent(file.replaceFirst("(-files-[0-9a-f]+)?[.]json$", ""), (name) -> new ArrayList<>())
+			.add(evidence));
 		return clusters;
 	}
 
 	/** Returns whether the drill was recorded again on a busy database. */
 	private static boolean replaced(Evidence old, Drill drill) {
-		return Measurements.bundled()
-			.files()
-			.values()
+		return RECORDINGS.values()
 			.stream()
 			.anyMatch((other) -> !other.load().isEmpty() && other.isOfTheSameClusterAs(old)
 					&& runs(List.of(other), drill) >= 3);

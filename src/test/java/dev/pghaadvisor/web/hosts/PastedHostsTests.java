@@ -9,6 +9,7 @@ import java.util.stream.Stream;
 
 import dev.pghaadvisor.plan.shape.Role;
 import dev.pghaadvisor.request.Printable;
+import dev.pghaadvisor.support.Exhaustive;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -143,6 +144,7 @@ class PastedHostsTests {
 
 	@Test
 	@Timeout(60)
+	@Exhaustive
 	void anyTextIsReadOrRefused() {
 		List<String> pieces = List.of("[db]", "[all:vars]", "[a:children]", "a", "10.0.0.1", "hosts:", "\n", "\n", " ",
 				" ", "=", ":", "\"", ",", "|", "{", "[", "]", "- ", "IP", "Name", "[1:3]", "ansible_host=", "\t",

@@ -1,5 +1,6 @@
 package dev.pghaadvisor.forecast;
 
+import java.io.IOException;
 import java.util.List;
 import java.util.Locale;
 import java.util.stream.Collectors;
@@ -9,6 +10,7 @@ import dev.pghaadvisor.advice.Advisor;
 import dev.pghaadvisor.advice.CurrentFigures;
 import dev.pghaadvisor.forecast.evidence.DrillSummary;
 import dev.pghaadvisor.forecast.evidence.Evidence;
+import dev.pghaadvisor.lab.record.EvidenceFolders;
 import dev.pghaadvisor.rules.Preset;
 
 /**
@@ -16,12 +18,9 @@ import dev.pghaadvisor.rules.Preset;
  */
 final class EvidenceDocument {
 
-	private final Advisor advisor;
-
 	private final CurrentFigures figures;
 
 	EvidenceDocument(Advisor advisor) {
-		this.advisor = advisor;
 		this.figures = CurrentFigures.of(advisor);
 	}
 
@@ -31,7 +30,7 @@ final class EvidenceDocument {
 		return table("| write outage | " + join(scenarios.stream().map(Scenario::title), " | ") + " |",
 				this.figures.clusters()
 					.stream()
-					.filter((one) -> one.evidence().asShipped() && !one.evidence().load().isEmpty())
+					.filter((one) -> one.defaults() || !one.presets().isEmpty())
 					.map((one) -> List.of(answers(one),
 							join(scenarios.stream()
 								.map((scenario) -> one.evidence()
@@ -78,13 +77,11 @@ final class EvidenceDocument {
 	}
 
 	/** The experiments with changed files that aren't among the current figures. */
-	String alternatives() {
+	String alternatives() throws IOException {
 		return table("| change | cluster | failure | new connections | lost transactions | runs |",
-				this.advisor.measurements()
-					.files()
+				EvidenceFolders.read(EvidenceFolders.REJECTED)
 					.values()
 					.stream()
-					.filter((evidence) -> !evidence.asShipped() && this.advisor.withEarlierFiles(evidence))
 					.flatMap((evidence) -> evidence.drills()
 						.stream()
 						.map(DrillSummary::new)

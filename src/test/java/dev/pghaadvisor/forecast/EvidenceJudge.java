@@ -11,18 +11,14 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
 
+import dev.pghaadvisor.advice.Advisor;
 import dev.pghaadvisor.bundle.Persona;
-import dev.pghaadvisor.component.Components;
 import dev.pghaadvisor.forecast.evidence.DrillSummary;
 import dev.pghaadvisor.forecast.evidence.Evidence;
 import dev.pghaadvisor.forecast.evidence.Measurements;
 import dev.pghaadvisor.forecast.evidence.Timers;
 import dev.pghaadvisor.plan.ClusterPlan;
-import dev.pghaadvisor.plan.inventory.Inventory;
-import dev.pghaadvisor.plan.shape.Shape;
-import dev.pghaadvisor.questionnaire.Answers;
 import dev.pghaadvisor.questionnaire.Named;
-import dev.pghaadvisor.rules.Advice;
 import dev.pghaadvisor.rules.Design;
 import dev.pghaadvisor.rules.RuleBook;
 
@@ -89,14 +85,13 @@ record EvidenceJudge(String name, Evidence evidence, Map<String, String> excused
 
 	/** The current rules might need more answers to produce the recorded shape. */
 	private ClusterPlan plan() {
-		Map<String, String> answers = new HashMap<>(Persona.of(this.evidence.shape().id()).answers());
-		answers.keySet().removeAll(List.of("rto", "rpo"));
-		if (this.evidence.options().containsKey("derive")) {
-			answers.clear();
+		Map<String, String> answers = new HashMap<>();
+		if (!this.evidence.options().containsKey("derive")) {
+			answers.putAll(Persona.of(this.evidence.shape().id()).answers());
+			answers.keySet().removeAll(List.of("rto", "rpo"));
 		}
 		answers.putAll(this.evidence.answers());
-		Advice advice = BOOK.advise(Answers.of(BOOK.questionnaire(), answers));
-		return Components.plan(advice, Inventory.example(Shape.of(advice)));
+		return new Advisor(BOOK, Measurements.of(Map.of())).consult(answers, Map.of()).plan();
 	}
 
 	private String key(Evidence.Drill drill) {

@@ -36,6 +36,10 @@ class RecordedEvidenceTests {
 
 	/** Reasons for accepted failures, each for one run and one broken promise. */
 	private static final Map<String, String> EXCUSED = Map.of(
+			"debian-13-full-3-preset-business-files-655dec7.json postgres_crash, run 2: the median of 10.44 s is more than 2.0 s from 8.0 s expected",
+			"All three runs are within the forecast, which excludes WAL replay.",
+			"debian-13-full-4w-preset-payments.json switchover, run 1: the median of 7.54 s is more than 2.0 s from 4.1 s expected",
+			"All three runs are within the forecast. docs/evidence.md says that its expected value is low for quorum commit.",
 			"debian-13-full-8-preset-shop.json restart_all, run 1: The cluster was not healthy again within 240 s.",
 			"In the first run, a replica replayed past the fork from the archive. That run had no pg-ha-divergence.timer yet.",
 			"debian-13-full-8-preset-shop.json failover_again, run 1: The cluster was not healthy again within 240 s.",
@@ -51,29 +55,24 @@ class RecordedEvidenceTests {
 			"debian-13-full-5-files-572c13c.json all_dark, run 4: the median of 7.53 s is more than 2.7 s from 10.7 s expected",
 			"All three runs are within the forecast, and sooner than half a loop_wait of 10 s makes it expect.");
 
+	private static final Measurements RECORDINGS = Measurements.bundled();
+
 	private static final String SIMPLE = "debian-13-simple-3.json";
 
 	@Test
 	void everyRecordedRunMatchesForecastsAndGuarantees() {
 		List<String> complaints = new ArrayList<>();
-		Measurements.bundled()
-			.files()
+		RECORDINGS.files()
 			.forEach((name, evidence) -> complaints.addAll(new EvidenceJudge(name, evidence, EXCUSED).complaints()));
 		assertThat(complaints).isEmpty();
 	}
 
 	@Test
-	void theDefaultsAndPresetsWereMeasuredOnABusyDatabaseOrAreLabelled() {
-		Advisor advisor = new Advisor(EvidenceJudge.BOOK, Measurements.bundled());
+	void theDefaultsAndPresetsWereMeasuredOnABusyDatabase() {
+		Advisor advisor = new Advisor(EvidenceJudge.BOOK, RECORDINGS);
 		Stream.concat(Stream.of(Map.of("derive", "all")), EvidenceJudge.BOOK.presets().stream().map(Preset::answers))
 			.forEach((answers) -> {
 				ClusterPlan plan = advisor.consult(answers, Map.of()).plan();
-				if (plan.synchronous().quorum()
-						&& advisor.measurements().of(plan.shape().withoutAddOns(), Timers.of(plan)).isEmpty()) {
-					assertThat(Forecasts.leaderFailure(advisor.consult(answers, Map.of()).forecasts()).evidence())
-						.startsWith(Forecast.NOT_PROVEN);
-					return;
-				}
 				assertThat(advisor.measurements().of(plan.shape().withoutAddOns(), Timers.of(plan)))
 					.as(answers.toString())
 					.anyMatch((one) -> !one.evidence().load().isEmpty()
@@ -87,12 +86,13 @@ class RecordedEvidenceTests {
 
 	@Test
 	void everyProvenShapeHasARecording() {
-		assertThat(EvidenceJudge.shapes(Measurements.bundled())).containsAll(SHAPES_THAT_MUST_BE_RECORDED);
+		assertThat(EvidenceJudge.shapes(RECORDINGS)).containsAll(SHAPES_THAT_MUST_BE_RECORDED);
 	}
 
 	/**
 	 * Each row has the longest run from {@link LabTests}. A failure can occur at any
-	 * point in Patroni's loop, so rows with a single run add half of loop_wait.
+	 * point in Patroni's loop, so rows with a single run add half of loop_wait. Those
+	 * clusters had no quorum commit, which also waits for a replica to follow.
 	 */
 	@ParameterizedTest(name = "{0} {1}")
 	@CsvSource({ "debian-13-full, 20, LEADER_POWEROFF, 20.9", "debian-13-full, 20, LEADER_NETSPLIT, 20.9",
@@ -109,12 +109,12 @@ class RecordedEvidenceTests {
 			"debian-13-simple, 30, SWITCHOVER, 5.7" })
 	void medianExceedsTheSlowestHandBuiltRunByAtMostOneSecond(String design, int ttl, Scenario scenario,
 			double longest) {
-		List<Double> medians = Measurements.bundled()
-			.files()
+		List<Double> medians = RECORDINGS.files()
 			.values()
 			.stream()
 			.filter((evidence) -> evidence.asShipped() && evidence.shape().id().startsWith(design)
-					&& evidence.shape().entry() == ClientAccess.KEEPALIVED && evidence.timers().ttl() == ttl)
+					&& evidence.shape().entry() == ClientAccess.KEEPALIVED && evidence.timers().ttl() == ttl
+					&& !evidence.timers().quorum())
 			.flatMap((evidence) -> evidence.drill(scenario).stream())
 			.map(DrillSummary::medianOutage)
 			.toList();
@@ -124,7 +124,7 @@ class RecordedEvidenceTests {
 	@Test
 	void acceptedFailuresAreRecordedAndExplained() {
 		EXCUSED.forEach((key, reason) -> {
-			Evidence evidence = Measurements.bundled().files().get(key.split(" ")[0]);
+			Evidence evidence = RECORDINGS.files().get(key.split(" ")[0]);
 			assertThat(evidence.drills()).extracting(Evidence.Drill::scenario).contains(key.split("[ ,]")[1]);
 			assertThat(reason).isNotBlank();
 		});
@@ -211,7 +211,7 @@ class RecordedEvidenceTests {
 
 	private static String shopsRestart(UnaryOperator<Evidence.Drill> change) {
 		String name = "debian-13-full-8-preset-shop.json";
-		Evidence shop = Objects.requireNonNull(Measurements.bundled().files().get(name));
+		Evidence shop = Objects.requireNonNull(RECORDINGS.files().get(name));
 		List<Evidence.Drill> drills = shop.drills()
 			.stream()
 			.map((drill) -> drill.scenario().equals("restart_all") ? change.apply(drill) : drill)

@@ -1,7 +1,6 @@
 package dev.pghaadvisor.lab.record;
 
 import java.io.IOException;
-import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
@@ -57,9 +56,9 @@ class EvidenceIT {
 			deployment.verify();
 			try (Stage stage = Stage.set(servers, recorded.plan(), deployment.applicationPassword())) {
 				stage.keepBusy();
-				EvidenceFile file = new EvidenceFile(Path.of("src/main/resources/evidence", recorded.name() + ".json"),
-						recorded.plan(), recorded.options(), recorded.altered(),
-						Components.fingerprint(recorded.plan()), stage.cluster().versions());
+				EvidenceFile file = new EvidenceFile(EvidenceFolders.fileOf(recorded), recorded.plan(),
+						recorded.options(), recorded.altered(), Components.fingerprint(recorded.plan()),
+						stage.cluster().versions());
 				EvidenceFile target = DRILLS.isEmpty() ? file : file.beside();
 				Map<String, Evidence.Drill> known = target.known();
 				Recording recording = new Recording(stage);

@@ -1,7 +1,6 @@
 package dev.pghaadvisor.lab.record;
 
 import java.io.IOException;
-import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Collection;
@@ -9,7 +8,6 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.TreeMap;
 import java.util.stream.Collectors;
 
 import dev.pghaadvisor.forecast.evidence.Evidence;
@@ -30,7 +28,7 @@ final class ReplacedDrills {
 
 	/** Removes whole drills, never single runs. Deletes a file that has no drill left. */
 	static void removeFrom(Path folder) throws IOException {
-		Map<Path, Evidence> files = read(folder);
+		Map<Path, Evidence> files = EvidenceFolders.read(folder);
 		for (Map.Entry<Path, Evidence> file : files.entrySet()) {
 			Evidence old = file.getValue();
 			List<Evidence.Drill> kept = kept(old, files.values());
@@ -54,16 +52,6 @@ final class ReplacedDrills {
 			.map(Evidence.Drill::scenario)
 			.collect(Collectors.toSet());
 		return old.drills().stream().filter((drill) -> !replaced.contains(drill.scenario())).toList();
-	}
-
-	private static Map<Path, Evidence> read(Path folder) throws IOException {
-		Map<Path, Evidence> files = new TreeMap<>();
-		try (DirectoryStream<Path> paths = Files.newDirectoryStream(folder, "*.json")) {
-			for (Path path : paths) {
-				files.put(path, Evidence.read(path.toString(), Files.readString(path)));
-			}
-		}
-		return files;
 	}
 
 }

@@ -118,6 +118,12 @@ fill() {
 intact() { says '^550000$' sql 'SELECT count(*) FROM bulk'; }
 tidy() { for host in pg1 pg2 pg3; do on $host 'rm -rf /var/lib/postgresql/*/{before,cancelled}-restore-*'; done; }
 
+# ctrl_c PID: Ansible can miss one Ctrl-C while it starts a worker, so press it again as a person would.
+ctrl_c() {
+	kill -INT -- -"$1"
+	while ! within 10 not kill -0 "$1"; do kill -INT -- -"$1"; done
+}
+
 # interrupt TEXT PLAYBOOK...: presses Ctrl-C as soon as the playbook prints TEXT in Ansible's full output.
 interrupt() {
 	: >~/interrupted
@@ -129,9 +135,7 @@ interrupt() {
 		sleep 0.1
 	done
 	sleep 0.3
-	# Ansible can miss one Ctrl-C while it starts a worker, so press it again as a person would.
-	kill -INT -- -$playbook
-	while ! within 10 not kill -0 $playbook; do kill -INT -- -$playbook; done
+	ctrl_c $playbook
 	not wait $playbook
 	echo "interrupted at: $1"
 }

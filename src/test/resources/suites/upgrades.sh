@@ -39,7 +39,7 @@ interrupt() {
 		sleep 0.2
 	done
 	sleep 1
-	kill -INT -- -$playbook
+	ctrl_c $playbook
 	not wait $playbook
 	cat ~/interrupted.log
 }

@@ -1,3 +1,10 @@
+# The previous step leaves the second server leading, which would leave nothing to take over.
+if writable second; then
+	leading second
+	promote -e to=second -e rejoin=copy -e really=yes
+	follows first
+	switch_to first "switch back to the rebuilt first server"
+fi
 power off first
 lab power-off backup1
 refused 'backup1.*unreachable=1' promote -e to=second -e fenced=yes -e really=yes

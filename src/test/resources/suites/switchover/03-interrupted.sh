@@ -2,7 +2,7 @@ healthy
 start_pgbench
 # New connections only wait for 15 s, which must also cover the switchover.
 stall_switchover 7 -e drain=30
-kill -INT -- -$playbook
+ctrl_c $playbook
 not wait $playbook
 wait $long
 within 60 not leads "$first"

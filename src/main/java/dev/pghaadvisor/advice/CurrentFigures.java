@@ -48,8 +48,7 @@ public record CurrentFigures(List<Cluster> clusters) {
 
 	public static CurrentFigures of(Advisor advisor) {
 		List<Preset> presets = advisor.ruleBook().presets();
-		Predicate<Evidence> usual = recordingOf(advisor,
-				advisor.questionnaire().asks(Derive.KEY) ? Map.of() : Map.of(Derive.KEY, Derive.ALL.id()));
+		Predicate<Evidence> usual = recordingOf(advisor, Derive.wizardDefaults(advisor.questionnaire()));
 		Map<Preset, Predicate<Evidence>> recorded = presets.stream()
 			.collect(Collectors.toMap(Function.identity(), (preset) -> recordingOf(advisor, preset.answers())));
 		return new CurrentFigures(advisor.measurements()

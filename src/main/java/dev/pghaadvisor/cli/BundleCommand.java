@@ -71,7 +71,8 @@ final class BundleCommand implements Runnable {
 		if (change != null && !change.refusals().isEmpty()) {
 			throw Refusal.notWritten(change.text().strip()
 					+ "\n\nNothing was written, because %s has the secrets of the cluster %s. If that was never installed, add --not-installed."
-						.formatted(place, Objects.requireNonNull(folder).installed().plan().inventory().cluster()));
+						.formatted(Objects.requireNonNull(place).toAbsolutePath().normalize(),
+								Objects.requireNonNull(folder).installed().plan().inventory().cluster()));
 		}
 		Bundle bundle = new ReportWriter(advisor).bundle(advised.recommendation());
 		Path target = (place != null) ? place : Path.of(bundle.name() + ".zip");
@@ -79,6 +80,10 @@ final class BundleCommand implements Runnable {
 		boolean inPlace = Files.isRegularFile(own) && Files.exists(input.file()) && Files.isSameFile(own, input.file());
 		BundleOutput files = new BundleOutput(inPlace ? OwnAnswers.keptIn(bundle, own, plan, folder != null) : bundle,
 				target, inPlace);
+		if (this.dryRun) {
+			// An upgrade needs its preview, although the check refuses this folder.
+			preview(advised, change, command);
+		}
 		files.check(!this.notInstalled);
 		if (!this.dryRun) {
 			if (folder != null) {
@@ -88,16 +93,20 @@ final class BundleCommand implements Runnable {
 				RunningFolder.forget(target);
 			}
 			files.write();
-		}
-		warn(advised, change != null, command);
-		if (change != null) {
-			command.getOut().println(Printable.seen(change.text().strip()) + "\n");
+			preview(advised, change, command);
 		}
 		command.getOut()
 			.printf(this.dryRun ? "Would write %d files to %s. Nothing was written.%n"
 					: (change != null) ? "Wrote %d files to %s. The cluster hasn't changed yet.%n"
 							: "Wrote %d files to %s. Start with README.md.%n",
 					bundle.files().size(), target.toString().equals(".") ? "this folder" : target);
+	}
+
+	private static void preview(Advised advised, @Nullable ClusterChange change, CommandLine command) {
+		warn(advised, change != null, command);
+		if (change != null) {
+			command.getOut().println(Printable.seen(change.text().strip()) + "\n");
+		}
 	}
 
 	private static void warn(Advised advised, boolean previewed, CommandLine command) {

@@ -89,7 +89,7 @@ final class BundleOutput {
 		if (!theirs.isEmpty() && !theirs.equals(ours) && Files.exists(this.folder.resolve("secrets"))) {
 			throw Refusal.notWritten(
 					"%s has the secrets of the cluster %s, but these files are for %s. Choose another folder. For an upgrade, see UPGRADE.md."
-						.formatted(this.folder, theirs, ours));
+						.formatted(this.folder.toAbsolutePath().normalize(), theirs, ours));
 		}
 	}
 

@@ -1,5 +1,7 @@
 package dev.pghaadvisor.questionnaire;
 
+import java.util.Map;
+
 /**
  * How much a request leaves to the advisor. Without this parameter, omitted answers and
  * inventory fields keep the defaults that earlier releases used.
@@ -17,5 +19,13 @@ public enum Derive implements Named {
 
 	/** The name of this parameter among the answers. */
 	public static final String KEY = "derive";
+
+	/**
+	 * The request that the wizard starts with. Custom rules can use the key for a
+	 * question.
+	 */
+	public static Map<String, String> wizardDefaults(Questionnaire questionnaire) {
+		return questionnaire.asks(KEY) ? Map.of() : Map.of(KEY, ALL.id());
+	}
 
 }

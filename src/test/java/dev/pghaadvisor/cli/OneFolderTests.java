@@ -98,8 +98,20 @@ class OneFolderTests {
 		assertThat(this.printed).doesNotContain("ansible-playbook");
 	}
 
+	@Test
+	void aDryRunPreviewsAnUpgradeThatNeedsAnotherFolder() throws IOException {
+		install("criticality: internal, packages: pgdg");
+		edit("postgresql: distribution", "postgresql: '18'");
+		assertThat(run("bundle", "-o", this.folder, "--dry-run")).isOne();
+		assertThat(this.printed).contains("upgrade.yml -e really=yes", "Use a new folder", "take a backup first");
+	}
+
 	private void install() throws IOException {
-		Path first = Files.writeString(this.folder.resolve("first.yaml"), "answers: {criticality: internal}");
+		install("criticality: internal");
+	}
+
+	private void install(String answers) throws IOException {
+		Path first = Files.writeString(this.folder.resolve("first.yaml"), "answers: {" + answers + "}");
 		assertThat(run("bundle", first, "-o", this.folder)).isZero();
 		Files.createDirectory(this.folder.resolve("secrets"));
 	}

@@ -76,6 +76,8 @@ class MeasurementsTests {
 		assertThat(said(Scenario.LEADER_POWEROFF, others, evidence(TIMERS, poweroff()), false)).isEqualTo(
 				"not proven for these settings; nearest: ttl 20 s, synchronous: 20.8–22.4 s (with a pool 21.5 s) "
 						+ "in 2 runs");
+		assertThat(said(Scenario.LEADER_POWEROFF, others, evidence(TIMERS, poweroff()), true))
+			.endsWith("in 2 runs, with an earlier version of these files");
 	}
 
 	@Test

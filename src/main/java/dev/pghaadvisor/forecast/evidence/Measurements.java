@@ -130,7 +130,7 @@ public final class Measurements {
 			.map((forecast) -> same.stream()
 				.flatMap((one) -> one.measured(forecast, earlierFiles.test(one.evidence())).stream())
 				.findFirst()
-				.or(() -> near.stream().flatMap((one) -> one.nearest(forecast).stream()).findFirst())
+				.or(() -> near.stream().flatMap((one) -> one.nearest(forecast, earlierFiles).stream()).findFirst())
 				.orElse(forecast))
 			.toList();
 	}

@@ -2,6 +2,7 @@ package dev.pghaadvisor.forecast.evidence;
 
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Predicate;
 
 import dev.pghaadvisor.forecast.Forecast;
 
@@ -24,11 +25,13 @@ public record Recording(String file, Evidence evidence) {
 	 * Adds the scenario's measurements, if any, to a forecast that uses different
 	 * settings.
 	 */
-	Optional<Forecast> nearest(Forecast forecast) {
+	Optional<Forecast> nearest(Forecast forecast, Predicate<Evidence> earlierFiles) {
 		String text = Forecast.NOT_PROVEN + "; nearest: " + this.evidence.timers().words() + ": " + simulated();
 		return this.evidence.drill(forecast.scenario())
-			.map((summary) -> forecast.withEvidence(text + summary.words(), EvidenceTable.name(this.file), List.of(),
-					false));
+			.map((summary) -> forecast.withEvidence(
+					text + summary.words()
+							+ (earlierFiles.test(this.evidence) ? ", " + Measurements.EARLIER_FILES : ""),
+					EvidenceTable.name(this.file), List.of(), false));
 	}
 
 	/**

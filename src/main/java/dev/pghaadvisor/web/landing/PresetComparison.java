@@ -5,7 +5,7 @@ import java.util.List;
 
 import dev.pghaadvisor.questionnaire.Answer;
 import dev.pghaadvisor.questionnaire.Answers;
-import dev.pghaadvisor.questionnaire.Question;
+import dev.pghaadvisor.questionnaire.Derive;
 import dev.pghaadvisor.questionnaire.Questionnaire;
 import dev.pghaadvisor.rules.Preset;
 
@@ -45,25 +45,26 @@ record PresetComparison(List<String> titles, List<Row> rows) {
 
 	static PresetComparison of(Questionnaire questionnaire, List<Preset> presets) {
 		List<Answers> answers = presets.stream().map((preset) -> Answers.of(questionnaire, preset.answers())).toList();
-		List<Row> rows = questionnaire.questions()
+		List<Row> rows = Answers.of(questionnaire, Derive.wizardDefaults(questionnaire))
+			.all()
 			.stream()
-			.map((question) -> row(question, answers))
+			.map((usual) -> row(usual, answers))
 			.filter((row) -> row.cells().stream().anyMatch(Cell::differencesFromDefault))
 			.toList();
 		return new PresetComparison(presets.stream().map(Preset::title).toList(), rows);
 	}
 
-	private static Row row(Question question, List<Answers> presets) {
+	private static Row row(Answer usual, List<Answers> presets) {
 		List<Cell> cells = new ArrayList<>();
 		String before = null;
 		for (Answers preset : presets) {
-			Answer answer = preset.answer(question.id());
+			Answer answer = preset.answer(usual.question().id());
 			String option = answer.option().id();
-			cells.add(new Cell(answer.option().label(), !option.equals(question.defaultOption()),
+			cells.add(new Cell(answer.option().label(), !option.equals(usual.option().id()),
 					before != null && !option.equals(before)));
 			before = option;
 		}
-		return new Row(question.text(), question.option(question.defaultOption()).label(), cells);
+		return new Row(usual.question().text(), usual.option().label(), cells);
 	}
 
 	/** Counts a preset's non-default answers. */

@@ -1,6 +1,7 @@
 package dev.pghaadvisor.web.landing;
 
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
@@ -49,7 +50,11 @@ class PresetComparisonTests {
 
 	private PresetComparison compare(List<Map<String, String>> presets) {
 		List<Preset> all = new ArrayList<>();
-		presets.forEach((answers) -> all.add(new Preset("p" + all.size(), "preset " + all.size(), "", answers)));
+		for (Map<String, String> given : presets) {
+			Map<String, String> answers = new HashMap<>(given);
+			answers.put("derive", "all");
+			all.add(new Preset("p" + all.size(), "preset " + all.size(), "", answers));
+		}
 		return PresetComparison.of(this.questionnaire, all);
 	}
 

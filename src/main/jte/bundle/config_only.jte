@@ -168,6 +168,8 @@ Add these timeouts to libpq's connection strings. Otherwise a session can hang l
 
     ${cluster.entryPoint().libpqTimeouts()}
 
+@template.bundle.jdbc_url(cluster = cluster)
+
 @template.bundle.service_file(cluster = cluster)
 
 ## What is left to you

@@ -99,9 +99,7 @@ Set timeouts in your applications. Otherwise a session can hang ${cluster.single
 
 `tcp_user_timeout` closes a session that was waiting for a response when the leader's host failed. Without this setting, the session hangs until the client's kernel gives up, which takes up to 15 minutes. However, the timeout also closes a session if the server accepts no data for 15 s, for example while `COPY` waits for a lock. Omit the setting if that's the bigger risk.
 
-For pgjdbc, set `socketTimeout` to your maximum query duration in seconds:
-
-    jdbc:postgresql://${cluster.entryPoint().jdbcHosts()}/${cluster.database()}?user=${cluster.applicationUser()}&targetServerType=primary&connectTimeout=${cluster.entryPoint().connectSeconds()}&socketTimeout=60&tcpKeepAlive=true${cluster.entryPoint().jdbcWait()}${cluster.entryPoint().jdbcTls()}${cluster.entryPoint().jdbcPooler()}@if(cluster.entryPoint().multiHost() || cluster.paired())&hostRecheckSeconds=2@endif
+@template.bundle.jdbc_url(cluster = cluster)
 
 @if(cluster.entryPoint().multiHost() && cluster.direct())
 The driver tries the hosts in order and uses the one that accepts writes. If a host is down, every new connection might wait for its connect timeout first, so use a connection pool.

@@ -24,9 +24,9 @@ final class ReportTraffic {
 
 	/**
 	 * The rate is low because three replicating databases and both advisor instances
-	 * share two cores.
+	 * share two cores. Above about four a second, requests queue up without any fault.
 	 */
-	static final int EACH_SECOND = 5;
+	static final int EACH_SECOND = 2;
 
 	/** Printed when both instances have warmed up. */
 	static final String WARM = "warm -";

@@ -20,3 +20,6 @@ switchover 2026-12-29T00:02:54Z 03-interrupted:
 import 2026-12-29T00:29:59Z 02-logical:
   cause: The cutover refused a new table, as it should, but the script expected another message.
   fixed: "953dabf3"
+own-advice 2026-12-29T23:28:16Z OwnAdviceIT:
+  cause: The client requested 5 reports a second, and the machine generated about 4. The queue grew before the first fault, until requests timed out. No report was lost.
+  fixed: "bbc6a3a0"

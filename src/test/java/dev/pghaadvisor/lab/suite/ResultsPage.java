@@ -58,17 +58,13 @@ record ResultsPage(List<Suite> suites, List<Run> runs, Map<String, Failure.Excus
 	}
 
 	private static String row(Run run, Run.Step step) {
-		return "| %s | %s at %s | %s |\n".formatted(step.name(), step.passed() ? "passed" : "**failed**", commit(run),
+		return "| %s | %s at %s | %s |\n".formatted(step.name(), step.passed() ? "passed" : "**failed**", run.commit(),
 				String.join("<br>", step.figures()).replace("|", "\\|"));
 	}
 
 	private static String setup(Run run) {
 		return Stream.concat(Stream.of(run.started().split("T")[0]), run.versions().stream())
-			.collect(Collectors.joining(", ", "- " + commit(run) + ": ", "\n"));
-	}
-
-	static String commit(Run run) {
-		return run.commit() + (run.started().contains("T") ? "" : "†");
+			.collect(Collectors.joining(", ", "- " + run.commit() + ": ", "\n"));
 	}
 
 }

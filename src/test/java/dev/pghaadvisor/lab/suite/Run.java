@@ -12,8 +12,7 @@ import tools.jackson.databind.json.JsonMapper;
  * One run of a suite, which is one line in {@code runs.jsonl}.
  *
  * @param commit the commit that was tested
- * @param started the time in UTC, or only the date if the commit is the one that recorded
- * the result
+ * @param started the time in UTC
  * @param steps the steps that ran
  */
 record Run(String suite, String commit, String started, List<String> versions, List<Step> steps) {

@@ -52,8 +52,8 @@ class SupportPageTests {
 			.flatMap((run) -> run.steps()
 				.stream()
 				.filter((step) -> steps.contains(run.suite() + "/" + step.name()))
-				.map((step) -> "%s[%s](results.md#%s)".formatted(step.passed() ? "" : "**failed** at ",
-						ResultsPage.commit(run), run.suite())))
+				.map((step) -> "%s[%s](results.md#%s)".formatted(step.passed() ? "" : "**failed** at ", run.commit(),
+						run.suite())))
 			.reduce((older, newer) -> newer)
 			.orElse("generated");
 	}

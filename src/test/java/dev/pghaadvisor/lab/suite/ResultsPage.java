@@ -50,15 +50,25 @@ record ResultsPage(List<Suite> suites, List<Run> runs, Map<String, Failure.Excus
 			Optional<Run> latest = own.stream()
 				.filter((run) -> run.step(name).isPresent())
 				.reduce((older, newer) -> newer);
-			table.append(latest.map((run) -> row(run, run.step(name).orElseThrow()))
+			table.append(latest.map((run) -> row(label(name, steps), run, run.step(name).orElseThrow()))
 				.orElse("| " + name + " | not recorded | |\n"));
 			latest.ifPresent((run) -> setups.add(setup(run)));
 		}
 		return head + table + "\n" + String.join("", setups);
 	}
 
-	private static String row(Run run, Run.Step step) {
-		return "| %s | %s at %s | %s |\n".formatted(step.name(), step.passed() ? "passed" : "**failed**", run.commit(),
+	/** {@link RunRecorder} records tests without a display name under their class. */
+	private static String label(String step, List<String> steps) {
+		if (!step.endsWith("IT")) {
+			return step;
+		}
+		return (steps.stream().allMatch((each) -> each.endsWith("IT")) ? "The tests in `%s`"
+				: "The other tests in `%s`")
+			.formatted(step);
+	}
+
+	private static String row(String label, Run run, Run.Step step) {
+		return "| %s | %s at %s | %s |\n".formatted(label, step.passed() ? "passed" : "**failed**", run.commit(),
 				String.join("<br>", step.figures()).replace("|", "\\|"));
 	}
 

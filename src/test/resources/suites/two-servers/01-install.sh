@@ -8,7 +8,11 @@ follows second
 echo "= copied: $(superuser "$(one_of second)" "SELECT pg_size_pretty(pg_database_size('app'))")"
 at second play verify.yml
 says 'Its standby is [0-9]+ bytes behind' promote
-refused 'This site is the standby' at second play drill.yml
+if [ "$(hosts_of second postgresql)" = "$(one_of second)" ]; then
+	refused 'needs a replica that can take over' at second play drill.yml
+else
+	refused 'This site is the standby' at second play drill.yml
+fi
 not cmp -s "hosts/pg1/etc/pg-ha/tls/etcd-ca.crt" "second/hosts/pg1-b/etc/pg-ha/tls/etcd-ca.crt"
 if monitored; then
 	python3 - >~/prometheus.yml <<'END'

@@ -23,3 +23,6 @@ import 2026-12-29T00:29:59Z 02-logical:
 own-advice 2026-12-29T23:28:16Z OwnAdviceIT:
   cause: The client requested 5 reports a second, and the machine generated about 4. The queue grew before the first fault, until requests timed out. No report was lost.
   fixed: "bbc6a3a0"
+two-servers 2026-12-30T07:04:47Z 01-install:
+  cause: The script expected drill.yml to refuse because the site is a standby. On one server, it refuses earlier, because there is no replica.
+  fixed: "b7b1dc2f"

@@ -93,6 +93,26 @@
   const examples = form.hasAttribute('data-examples');
   const defaults = new Map(examples ? texts().map((field) => [field.name, field.defaultValue]) : []);
   const layout = (entries) => [...entries].filter(([name]) => /roles$|Later$/.test(name)).join();
+  const own = () => texts().filter((field) => field.value !== (defaults.get(field.name) ?? ''));
+
+  // The form is folded on a page with examples, so the page lists what it holds.
+  const entered = document.querySelector('#entered');
+  const list = () => {
+    if (entered) {
+      const values = own().map((field) => field.value.trim()).filter(Boolean);
+      entered.querySelector('b').textContent = [...new Set(values)].join(', ');
+      entered.hidden = values.length === 0;
+    }
+  };
+  addEventListener('hashchange', list);
+  addEventListener('pageshow', list);
+  let cleared = false;
+  entered?.querySelector('button').addEventListener('click', () => {
+    cleared = true;
+    form.reset();
+    location.replace(location.pathname + location.search);
+  });
+
   try {
     const kept = new URLSearchParams((examples && sessionStorage.getItem(KEY)) || '');
     for (const field of texts()) {
@@ -101,6 +121,11 @@
         field.closest('details:not(.make)')?.setAttribute('open', '');
         draw();
       }
+    }
+    // Remembered hosts stay as private as the user made them.
+    if (kept.get('addresses') === 'example') {
+      form.elements.addresses.value = 'example';
+      form.querySelector('#optional').open = true;
     }
     // A selection is an answer, so it only returns on the page where it was made.
     const selections = new URLSearchParams((examples && history.state?.selections) || '');
@@ -115,12 +140,12 @@
       update((body) => {
         [...body.keys()].filter((name) => ROW.test(name)).forEach((name) => body.delete(name));
         kept.forEach((value, name) => (ROW.test(name) ? body.append(name, value) : body.set(name, value)));
-      }).catch(() => {});
+      }).then(list, () => {});
     }
     addEventListener('pagehide', () => {
-      const own = texts().filter((field) => field.value !== (defaults.get(field.name) ?? '')).map((field) => field.name);
-      const rows = own.some((name) => ROW.test(name));
-      sessionStorage.setItem(KEY, new URLSearchParams([...data()].filter(([name]) => own.includes(name) || (rows && ROW.test(name)))));
+      const names = cleared ? [] : ['addresses', ...own().map((field) => field.name)];
+      const rows = names.some((name) => ROW.test(name));
+      sessionStorage.setItem(KEY, new URLSearchParams([...data()].filter(([name]) => names.includes(name) || (rows && ROW.test(name)))));
     });
   } catch {
     // If storage is disabled, the page shows the examples again.

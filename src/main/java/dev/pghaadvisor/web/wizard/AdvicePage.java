@@ -41,6 +41,12 @@ public class AdvicePage {
 	 */
 	public static final String SUBMITTED = "submitted";
 
+	/**
+	 * Model attribute for the input of the recommendation on the page. The Share button
+	 * sends it, because the form of hosts can hold other values.
+	 */
+	private static final String SHOWN = "shown";
+
 	private final Advisor advisor;
 
 	private final ReportWriter writer;
@@ -132,6 +138,9 @@ public class AdvicePage {
 			}
 			form = InventoryForm.of(plan, sheet, errors, table.sheet() == null || model.containsAttribute(SUBMITTED));
 		}
+		Map<String, String> shown = given.carried();
+		shown.putAll(TypedInventory.fields(inventory));
+		model.addAttribute(SHOWN, shown);
 		model.addAttribute("form", form);
 		model.addAttribute("table", table);
 		model.addAttribute("hostsStep", plan != null && (form.errors() > 0 || table.needsLook()));
@@ -170,6 +179,9 @@ public class AdvicePage {
 		model.addAttribute("editLink", GivenAnswers.wizardLink(carried));
 		model.addAttribute("replaced", given.replaced());
 		model.addAttribute(GivenAnswers.CURRENT, given.carried());
+		Map<String, String> shown = given.carried();
+		shown.putIfAbsent(Built.DESIGN, Built.RECOMMENDED);
+		model.addAttribute(SHOWN, shown);
 		return assumptions;
 	}
 

@@ -3,12 +3,13 @@
 import unittest
 from typing import Any
 
-from status_report import DAY, report
+from status_report import DAY, MB, report
 
 NAMES = ("pg1", "pg2", "pg3")
+LSN = 1000 * MB
 
 
-class StatusTests(unittest.TestCase):
+class StatusTest(unittest.TestCase):
     def setUp(self) -> None:
         self.topology: dict[str, Any] = {"cluster": "main", "vip": {"address": "v"}, "paired": False, "backups": True}
         self.topology["hosts"] = [{"name": name, "roles": ["postgresql", "etcd"]} for name in NAMES]
@@ -17,9 +18,12 @@ class StatusTests(unittest.TestCase):
         self.config: dict[str, Any] = {"synchronous_mode": True}
         self.followers = [{"name": name, "address": name, "lag": 0, "unsent": 0} for name in NAMES[1:]]
         self.server = {"writable": True, "followers": self.followers, "waiting_for": None, "archived_ago": 5}
-        self.backup = {"ago": 60}
+        self.backup = {"ago": 60, "system": "71"}
+        self.keys = {"system": "71", "last_lsn": LSN, "failsafe": [], "sync_leader": "pg1", "standbys": ["pg2"]}
         shared = {"cluster": self.cluster, "config": self.config, "backup": self.backup, "etcd": True, "stopped": []}
-        self.seen = {name: dict(shared) for name in NAMES}
+        shared |= {"keys": self.keys, "system": "71"}
+        self.members = {name: {"xlog": {"received_location": LSN}} for name in NAMES}
+        self.seen = {name: shared | {"member": self.members[name]} for name in NAMES}
         self.seen["pg1"] |= {"postgresql": self.server, "vip": True}
         self.unfinished: list[str] = []
 
@@ -29,11 +33,14 @@ class StatusTests(unittest.TestCase):
         self.assertEqual(found["healthy"], not problem)
         self.assertRegex(found["lines"][-1], verdict)
 
+
+class StatusTests(StatusTest):
     def test_only_the_synchronous_standby_can_take_over(self) -> None:
         self.expect("", "now: pg2 can take over.$")
         del self.followers[0]
         self.seen["pg2"]["stopped"] = ["patroni.service"]
-        self.expect("pg2 is stopped", "NOT.*no replica")
+        self.members["pg2"].clear()
+        self.expect("pg2 is stopped", "NOT.*no replica.*pg3 isn't a synchronous standby")
 
     def test_an_asynchronous_replica_must_be_close_enough(self) -> None:
         self.config["synchronous_mode"] = False
@@ -45,6 +52,8 @@ class StatusTests(unittest.TestCase):
         self.expect("pg3 isn't seen streaming")
         self.config["synchronous_mode_strict"] = True
         self.expect("pg3", "NOT.*strict")
+        self.followers.clear()
+        self.expect("Commits +wait until a replica", "NOT")
 
     def test_the_leaders_own_etcd_member_does_not_count(self) -> None:
         self.seen["pg1"]["etcd"] = None
@@ -74,9 +83,9 @@ class StatusTests(unittest.TestCase):
 
     def test_both_sites_name_a_disconnected_standby(self) -> None:
         self.topology |= {"paired": True, "vip": None}
-        self.seen["pg1"]["other_site"] = {"addresses": ["far"], "leads": False}
+        self.seen["pg1"]["other_site"] = {"addresses": ["far"], "leads": False, "system": None}
         self.expect("the standby is disconnected")
-        self.followers.append({"name": "pg1-b", "address": "far", "lag": 0})
+        self.followers.append({"name": "pg1-b", "address": "far", "lag": 0, "unsent": 0})
         self.expect("")
         self.config["standby_cluster"] = {"host": "far"}
         self.expect("this standby is disconnected")
@@ -89,3 +98,90 @@ class StatusTests(unittest.TestCase):
         self.seen["pg3"] |= {"disks": {"/": 95}, "certificates": 5 * DAY}
         self.unfinished.append("A restore")
         self.expect("(?s)3 days ago.*Archiving +broken.*pg3 is 95% full.*5 days.*A restore")
+
+    def test_every_copy_must_have_the_same_system_identifier(self) -> None:
+        self.backup["system"] = "72"
+        self.expect("different clusters: 71 in pg1, pg2, pg3, etcd. 72 in the backups.*TROUBLESHOOTING")
+        self.backup["system"], self.seen["pg3"]["system"] = "71", "72"
+        self.expect("72 in pg3")
+        self.seen["pg3"]["system"] = "71"
+        self.topology["paired"] = True
+        self.seen["pg1"]["other_site"] = {"addresses": ["far"], "leads": False, "system": "72"}
+        self.expect("72 in the other site.*promote.yml")
+
+
+class ElectionTests(StatusTest):
+    def setUp(self) -> None:
+        super().setUp()
+        self.config |= {"synchronous_mode": "quorum", "maximum_lag_on_failover": 10 * MB}
+        self.keys |= {"standbys": ["pg2", "pg3"], "quorum": 1}
+
+    def lose_leader(self, holds_lock=False):
+        del self.seen["pg1"]
+        if not holds_lock:
+            del self.cluster["members"][0]
+
+    def says(self, pattern):
+        self.assertRegex("\n".join(report(self.topology, self.seen, [])["lines"]), f"(?s){pattern}")
+
+    def test_the_lag_limit_applies_in_every_mode(self):
+        for follower in self.followers:
+            follower["unsent"] = 64 * MB
+        for mode in (False, True, "quorum"):
+            self.config["synchronous_mode"] = mode
+            self.expect("no replica", "NOT.*pg2 is 64 MB behind, and maximum_lag_on_failover is 10 MB")
+
+    def test_a_large_lag_is_marked_even_if_the_limit_allows_it(self):
+        self.config["maximum_lag_on_failover"] = 2**40
+        self.followers[0] |= {"lag": 340 * MB, "unsent": 340 * MB}
+        self.expect("pg2 streams, 340.0 MB behind", "now: pg2 or pg3 can")
+
+    def test_a_member_that_cannot_lead_cannot_vote_either(self):
+        for fault, words in (
+            ({"watchdog_failed": True}, "can't use its watchdog"),
+            ({"tags": {"nofailover": True}}, "has the nofailover tag"),
+            ({"tags": {"failover_priority": 0}}, "has the nofailover tag"),
+            ({"xlog": {}}, "doesn't run PostgreSQL"),
+        ):
+            self.seen["pg3"]["member"] = self.members["pg3"] | fault
+            self.expect("no replica", f"NOT.*pg2 lacks a vote, because pg3 {words}")
+
+    def test_a_replica_that_left_the_quorum_is_not_needed(self):
+        self.keys |= {"standbys": ["pg2"], "quorum": 0}
+        self.members["pg3"]["watchdog_failed"] = True
+        self.expect("pg3 can't use /dev/watchdog", "now: pg2 can take over")
+
+    def test_an_empty_quorum_elects_no_replica(self):
+        self.keys |= {"standbys": [], "quorum": 0}
+        self.expect("no replica", "NOT.*pg2 isn't in the quorum")
+        self.lose_leader()
+        self.says("Why +pg2 isn't in the quorum.*bring back pg1.*accept losing.*failover main --candidate pg2")
+
+    def test_a_member_must_be_in_the_failsafe_key(self):
+        self.config["failsafe_mode"], self.keys["failsafe"] = True, ["pg1", "pg3"]
+        self.expect("", "now: pg3 can take over")
+
+    def test_nothing_is_promised_without_the_keys(self):
+        for host in self.seen.values():
+            host["keys"] = None
+        self.expect("no replica", "NOT.*couldn't be read")
+
+    def test_the_limit_is_only_raised_if_commits_waited(self):
+        self.lose_leader()
+        self.keys["last_lsn"] += 80 * MB
+        self.members["pg3"]["xlog"]["replayed_location"] = LSN + MB
+        self.says(f"pg2 is 80 MB behind.*edit-config --force -s maximum_lag_on_failover={160 * MB}.*waits for a leader")
+        self.config["synchronous_mode"] = False
+        self.says("accept losing the commits that pg3 lacks.*hactl failover main --candidate pg3 --force")
+
+    def test_other_reasons_for_a_missing_leader(self):
+        self.lose_leader(holds_lock=True)
+        self.says("pg2 or pg3 takes over once the leader lock is free")
+        self.cluster["pause"] = True
+        self.says("Why +maintenance mode.*hactl resume")
+        self.seen["pg2"]["etcd"] = None
+        self.says("majority.*Bring back pg1 or pg2.*systemctl start etcd")
+
+    def test_a_leader_that_is_restarting_keeps_its_lock(self):
+        del self.seen["pg1"]["postgresql"]
+        self.says("gives pg1 300 s.*hactl failover main --candidate pg2")

@@ -85,7 +85,7 @@ A transaction has been open for a long time.
 
 ### ${8 - skipped}. The leader's disk is full
 
-PostgreSQL stops, and Patroni ${cluster.plan().patroni().primaryStartTimeout() == 0 ? "fails over after a failed start, as long as a replica has free space" : cluster.single() ? "keeps restarting it" : "keeps restarting it instead of failing over"}.
+PostgreSQL stops, and Patroni ${cluster.plan().patroni().primaryStartTimeout() == 0 ? "fails over after a failed start, as long as a replica has free space" : cluster.single() ? "keeps restarting it" : "tries to restart it, which can delay or prevent a failover"}.
 
 - **Check, even while PostgreSQL is down:** `du -xh --max-depth=2 ${cluster.dataDir()} | sort -h | tail`.
 - **Fix:** enlarge the disk or delete other files on it, but never delete anything in `pg_wal`. If `pg_wal` is the largest directory, check the replication slots once PostgreSQL is running again: `SELECT slot_name, active, wal_status, pg_size_pretty(pg_wal_lsn_diff(pg_current_wal_lsn(), restart_lsn)) AS keeps FROM pg_replication_slots`. Drop an unused slot with `SELECT pg_drop_replication_slot('NAME')`. If no slot is retaining much WAL, check `SELECT failed_count, last_failed_wal FROM pg_stat_archiver`. PostgreSQL keeps all WAL that it can't archive.
@@ -93,10 +93,10 @@ PostgreSQL stops, and Patroni ${cluster.plan().patroni().primaryStartTimeout() =
 @if(!cluster.single())
 ### 9. The leader has failed and no replica takes over
 
-Someone ran `hactl pause`, which turns off automatic failover.
+Often, someone ran `hactl pause`, which turns off automatic failover.
 
-- **Check:** `hactl list` shows `Maintenance mode: on`.
-- **Fix:** `hactl resume`.
+- **Check:** `ansible-playbook status.yml` names the cause.
+- **Fix:** run the command that it prints, such as `hactl resume`.
 
 ### 10. There is no leader after several hosts were rebooted or updated
 

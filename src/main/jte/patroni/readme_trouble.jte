@@ -6,6 +6,8 @@
 !{var pages = HugePages.of(cluster.plan());}
 ### There is no leader, but a replica is healthy
 
+Run `ansible-playbook status.yml`. It says why Patroni promotes no replica, and prints the command that helps. The usual causes are a lag above `maximum_lag_on_failover`, a missing replica and a missing watchdog. If you raise that limit, the next `site.yml` sets it back.
+
 @if(cluster.plan().synchronous().quorum())
 Patroni only promotes a replica after comparing it with enough others, because the latest commits might be on any `Quorum Standby`. To avoid data loss, first try to recover the old leader or a missing replica. If those hosts are gone for good, run `hactl failover ${cluster.name()} --candidate HOST`, where HOST is the member on which `SELECT greatest(pg_last_wal_receive_lsn(), pg_last_wal_replay_lsn())` is highest. Transactions that only reached the missing hosts are lost.
 @else
@@ -22,6 +24,10 @@ In strict mode, commits wait until a replica streams again, so start one. To con
 While Patroni has no standby to name, any replication client can confirm commits. That includes `pg_receivewal`, a logical subscriber and a standby site. Writes then continue, but no replica can take over. `verify.yml` reports this${cluster.addOns().monitoring() ? ", and the alert `NoSynchronousStandby` fires" : ""}.
 
 @endif
+### `status.yml` reports different clusters
+
+`initdb` gives each cluster its own system identifier, so one of the listed places belongs to another cluster. Check that every disk is mounted, and find out which cluster has your data before you delete anything. Patroni exits on a member whose identifier differs from etcd's. If that member is the stranger, move its data folder aside, and Patroni clones the leader.
+
 ### The leader is running, but no client can connect
 
 `curl` to Patroni's port hangs, but `hactl list` looks healthy. Check `sysctl vm.overcommit_memory`. The PostgreSQL manual recommends the value 2, which can hang the API in Patroni versions before 4.0.8. Set the value to 0 and run `systemctl restart patroni`. On the leader, switch over first.

@@ -37,11 +37,26 @@ SELECT json_build_object(
   'waiting_for', (
     SELECT extract(epoch FROM now() - min(modification)) FROM pg_ls_archive_statusdir() WHERE name LIKE '%.ready')
 ) FROM pg_stat_archiver"""
+# Patroni's API hides the quorum and the voters that are down. Its library reads them from any etcd.
+KEYS = """
+import json
+from patroni.config import Config
+from patroni.dcs import get_dcs
+cluster = get_dcs(Config("/etc/patroni/config.yml", validator=None)).get_cluster()
+print(json.dumps({
+    "system": cluster.initialize,
+    "last_lsn": getattr(cluster, "status", cluster).last_lsn or 0,
+    "failsafe": list(cluster.failsafe or ()),
+    "sync_leader": getattr(cluster.sync, "leader", None),
+    "standbys": [name.strip() for name in (getattr(cluster.sync, "sync_standby", "") or "").split(",") if name],
+    "quorum": getattr(cluster.sync, "quorum", 0),
+}))"""
+WITH_ETCD_LOGIN = 'set -a; [ ! -r /etc/patroni/etcd/environment ] || . /etc/patroni/etcd/environment; exec "$0" "$@"'
 
 
-def run(*words: str, check: bool = True) -> str:
+def run(*words: str, check: bool = True, seconds: int = 6) -> str:
     return subprocess.run(
-        words, stdin=subprocess.DEVNULL, capture_output=True, text=True, timeout=6, check=check, cwd="/"
+        words, stdin=subprocess.DEVNULL, capture_output=True, text=True, timeout=seconds, check=check, cwd="/"
     ).stdout
 
 
@@ -81,7 +96,13 @@ def backup(stanza: str) -> Json | None:
         return None
     # Backups from before a major upgrade can't restore the current data.
     ends = [one["timestamp"]["stop"] for one in info["backup"] if one["database"]["id"] == info["db"][-1]["id"]]
-    return {"ago": time.time() - max(ends) if ends else None}
+    system = str(info["db"][-1]["system-id"]) if info["db"] else None
+    return {"ago": time.time() - max(ends) if ends else None, "system": system}
+
+
+def system_identifier(data: str) -> str:
+    """It is the control file's first field (PostgreSQL, pg_control.h), so this works while Patroni is down."""
+    return str(int.from_bytes(Path(data, "global/pg_control").read_bytes()[:8], sys.byteorder))
 
 
 def probes(topology: Json) -> dict[str, Callable[[], object]]:
@@ -94,8 +115,10 @@ def probes(topology: Json) -> dict[str, Callable[[], object]]:
     def other_site() -> Json:
         addresses = settings("sites")["other"]
         with ThreadPoolExecutor() as pool:
-            leads = any(pool.map(lambda address: attempt(lambda: patroni("/primary", address)), addresses))
-        return {"addresses": addresses, "leads": leads}
+            leaders = pool.map(lambda address: attempt(lambda: patroni("/primary", address)), addresses)
+            members = pool.map(lambda address: attempt(lambda: patroni("/patroni", address)), addresses)
+            systems = [one.get("database_system_identifier") for one in members if isinstance(one, dict)]
+            return {"addresses": addresses, "leads": any(leaders), "system": next(filter(None, systems), None)}
 
     found: dict[str, Callable[[], object]] = {
         "stopped": lambda: stopped(here["services"]),
@@ -112,6 +135,9 @@ def probes(topology: Json) -> dict[str, Callable[[], object]]:
     if "postgresql" in here["roles"]:
         found["cluster"] = lambda: patroni("/cluster")
         found["config"] = lambda: patroni("/config")
+        found["member"] = lambda: patroni("/patroni")
+        found["keys"] = lambda: json.loads(run("sh", "-c", WITH_ETCD_LOGIN, "/usr/bin/python3", "-c", KEYS, seconds=15))
+        found["system"] = lambda: system_identifier(data)
         found["postgresql"] = lambda: json.loads(run(*AS_POSTGRES, "psql", "-XAtqwc", POSTGRESQL))
         if topology["backups"]:
             found["backup"] = lambda: backup(topology["backup_stanza"])

@@ -12,12 +12,16 @@ from collections.abc import Iterator
 from pathlib import Path
 from typing import Any, NamedTuple
 
+from status_election import MB, Election, Member
+
 Json = dict[str, Any]
 
-HOUR, DAY, MB = 3600, 86400, 1024 * 1024
+HOUR, DAY = 3600, 86400
 # The same limits as in pg-ha-backup and pg-ha-certificates.
 OLDEST_BACKUP, LONGEST_WAIT, EXPIRES_SOON = 36 * HOUR, 300, 30 * DAY
 FULL_PERCENT = 90
+# About a second of a gigabit link. Synchronous commits wait behind this WAL, and asynchronous ones are at risk.
+FAR_BEHIND = 100 * MB
 ROLES = {"sync_standby": ", synchronous", "quorum_standby": ", in the quorum"}
 ENTRY_SERVICES = {"haproxy.service", "keepalived.service"}
 
@@ -53,6 +57,13 @@ class Status:
         self.replicas = [name for name in self.named("postgresql") if name != self.leader]
         # A stopped member stays in etcd until its key expires, so only the leader knows who streams.
         self.lags = {one["name"]: one["lag"] for one in self.server.get("followers", [])}
+        self.unsent = {one["name"]: one["unsent"] for one in self.server.get("followers", [])}
+        self.candidates = {
+            name: Member(name, self.facts("member").get(name, {}), name in self.facts("cluster"), self.unsent.get(name))
+            for name in self.replicas
+        }
+        keys = next(filter(None, map(self.facts("keys").get, asked)), None)
+        self.election = Election(list(self.candidates.values()), keys, self.config) if keys and self.config else None
 
     def facts(self, key: str) -> Json:
         return {name: host[key] for name, host in self.seen.items() if host.get(key) is not None}
@@ -79,6 +90,7 @@ class Status:
             yield Row("Leader", f"{self.leader}, but it is read-only. See journalctl -u patroni there.", True)
         else:
             yield Row("Leader", self.leader + (", read-only, because this is a standby" if self.standby else ""))
+        yield from self.help()
         if self.cluster.get("pause"):
             yield Row("Failover", "off, because the cluster is in maintenance mode", True)
         if self.topology["vip"]:
@@ -93,19 +105,27 @@ class Status:
             member = self.members.get(name, {})
             if name in self.lags:
                 role = ROLES.get(member.get("role", ""), "")
-                yield Row("Replica", f"{name} streams, {self.lags[name] / MB:.1f} MB behind{role}")
+                text = f"{name} streams, {self.lags[name] / MB:.1f} MB behind{role}"
+                yield Row("Replica", text, self.unsent[name] > FAR_BEHIND)
             elif name not in self.seen:
                 yield Row("Replica", f"{name} is unreachable", True)
             elif not self.runs(name, {"patroni.service"}):
                 yield Row("Replica", f"{name} is stopped", True)
+            elif not self.server and self.candidates[name].position:
+                yield Row("Replica", f"{name} runs, and waits for a leader")
             else:
                 state = member.get("state", "unknown")
                 yield Row("Replica", f"{name} isn't seen streaming ({state}). See journalctl -u patroni there.", True)
+        for name, answer in self.facts("member").items():
+            if answer.get("watchdog_failed"):
+                yield Row("Watchdog", f"{name} can't use /dev/watchdog, so it can neither lead nor vote", True)
         if self.replicas and self.config:
             mode = "quorum commit" if self.config.get("synchronous_mode") == "quorum" else "synchronous"
             mode = (mode if self.synchronous else "asynchronous") + (", strict" if self.strict else "")
             none = not self.successors()
             yield Row("Replication", mode + (", but no replica can take over" if none else ""), none)
+            if self.strict and self.server and not self.lags:
+                yield Row("Commits", "wait until a replica streams. See TROUBLESHOOTING.md.", True)
 
     def etcd(self) -> Iterator[Row]:
         if voters := self.named("etcd"):
@@ -173,39 +193,83 @@ class Status:
             soon = left < EXPIRES_SOON
             yield Row("Certificates", text + (f". Run pg-ha-certificates on {name}." if soon else ""), soon)
 
-    def successors(self) -> list[str]:
-        """Returns the replicas that Patroni would promote (patroni, ha.py, is_healthiest_node)."""
-        limit = self.config.get("maximum_lag_on_failover", MB)
-        return [
-            name
-            for name in self.replicas
-            if name in self.lags
-            and name in self.facts("cluster")
-            and (member := self.members.get(name))
-            and not member.get("tags", {}).get("nofailover")
-            and (member["role"] in ROLES if self.synchronous else self.lacks(name) <= limit)
-        ]
+    def identity(self) -> Iterator[Row]:
+        """initdb gives each cluster its own system identifier, and all copies keep it."""
+        places = {"etcd": "keys", "the other site": "other_site"} | ({} if self.standby else {"the backups": "backup"})
+        systems = self.facts("system") | {
+            place: one["system"] for place, key in places.items() for one in self.facts(key).values() if one["system"]
+        }
+        holders = {system: [name for name in systems if systems[name] == system] for system in systems.values()}
+        text = ". ".join(f"{system} in {', '.join(names)}" for system, names in holders.items())
+        if len(holders) > 1:
+            sites = "the other site" in systems and not any(
+                "the other site" in names and set(names) & self.seen.keys() for names in holders.values()
+            )
+            advice = "Run promote.yml without options." if sites else "See TROUBLESHOOTING.md."
+            yield Row("System ID", f"these are different clusters: {text}. Delete no data. {advice}", True)
+        elif holders:
+            yield Row("System ID", text)
 
-    def lacks(self, name: str) -> int:
-        """Patroni counts the WAL that a replica has received, even if it isn't replayed yet."""
-        return int(next(one["unsent"] for one in self.server["followers"] if one["name"] == name))
+    def successors(self) -> list[str]:
+        return self.election.winners() if self.election else []
+
+    def lacks_majority(self, without: str = "") -> bool:
+        voters = self.named("etcd")
+        return not self.cluster or bool(voters and len(self.facts("etcd").keys() - {without}) <= len(voters) // 2)
+
+    def vacancy(self) -> tuple[list[str], list[str]]:
+        """Returns why no member takes over from a leader that doesn't work, and what helps."""
+        logs = "See journalctl -u patroni on each database host."
+        if not self.facts("member"):
+            return ["Patroni doesn't answer on any host"], [logs]
+        if self.lacks_majority():
+            down = " or ".join(name for name in self.named("etcd") if name not in self.facts("etcd"))
+            step = f"Bring back {down}, and run there: systemctl start etcd" if down else "Check the way to etcd."
+            return ["Patroni can't reach a majority of etcd's members"], [step]
+        if self.cluster.get("pause"):
+            paired = self.topology["paired"]
+            step = "Run promote.yml without options." if paired else "On a database host, run: hactl resume"
+            return ["maintenance mode is on"], [step]
+        if len(self.named("postgresql")) == 1:
+            return ["PostgreSQL doesn't run, and there is no other member"], [logs]
+        if not self.election:
+            return ["unknown, because Patroni's keys in etcd couldn't be read"], [logs]
+        if not (winners := " or ".join(self.successors())):
+            held = [f"Repair {self.leader}, which loses nothing. {logs}"] if self.leader else []
+            return self.election.refusals(), [*held, *self.election.remedies(self.topology["cluster"])] or [logs]
+        if self.leader in self.facts("member"):
+            seconds = self.config.get("primary_start_timeout", 300)
+            return [f"Patroni gives {self.leader} {seconds} s for each attempt to start PostgreSQL"], [
+                f"See journalctl -u patroni on {self.leader}. To fail over instead, run on a database host:",
+                f"hactl failover {self.topology['cluster']} --candidate {self.successors()[0]} --force",
+            ]
+        waits = f"{winners} takes over once the leader lock is free, within {self.config.get('ttl', 30)} s of a failure"
+        return [waits], [f"Run status.yml again. If that changes nothing, s{logs[1:]}"]
+
+    def help(self) -> Iterator[Row]:
+        if not self.server:
+            causes, steps = self.vacancy()
+            yield from (Row("Why", cause, True) for cause in causes)
+            yield from (Row("" if rank else "What helps", step) for rank, step in enumerate(steps))
 
     def obstacle(self) -> str:
         """Returns why clients couldn't work again after the loss of the leader's host."""
         if self.cluster.get("pause") and self.topology["paired"]:
             return "maintenance mode is on, maybe to keep this site closed. Run promote.yml without options to see."
         if not self.server or len(self.writers) > 1:
-            return "it has no single working leader even now. Fix the marked lines, and see TROUBLESHOOTING.md."
+            hint = "See TROUBLESHOOTING.md." if self.server else 'See "What helps" above.'
+            return f"it has no single working leader even now. {hint}"
         if not self.replicas:
             paired = self.topology["paired"]
             return "one server has no automatic failover. See " + ("STANDBY.md." if paired else "OPERATIONS.md.")
         if self.cluster.get("pause"):
             return "maintenance mode is on. Run hactl resume on a database host."
-        voters = self.named("etcd")
-        if not self.cluster or (voters and len(self.facts("etcd").keys() - {self.leader}) <= len(voters) // 2):
+        if self.lacks_majority(without=self.leader):
             return "etcd would have no majority. Bring its other members back."
-        if not self.config or not self.successors():
-            return "no replica can take over. Start the replicas, and let them catch up."
+        if not self.election:
+            return "Patroni's keys in etcd couldn't be read, so a failover isn't certain. Run status.yml again."
+        if not self.successors():
+            return f"no replica can take over. {'. '.join(self.election.refusals())}."
         if self.strict and len(self.lags.keys() & self.replicas) < 2:
             return "in strict mode, the next leader's commits would wait for a replica. Start or add another one."
         proxies = self.named("haproxy")
@@ -229,7 +293,7 @@ def report(topology: Json, seen: dict[str, Json], unfinished: list[str]) -> Json
         return {"healthy": False, "lines": ["No host answers, so the cluster's state is unknown. Check SSH and sudo."]}
     status = Status(topology, seen)
     rows = [*status.leadership(), *status.replication(), *status.hosts(), *status.etcd(), *status.other_site()]
-    rows += [*status.backups(), *status.archiving(), *status.resources()]
+    rows += [*status.backups(), *status.archiving(), *status.identity(), *status.resources()]
     waiting = [name for name, pending in status.facts("pending").items() if pending]
     waiting += [name for name, member in status.members.items() if member.get("pending_restart")]
     if waiting and not unfinished:

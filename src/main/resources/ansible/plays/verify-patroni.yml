@@ -28,6 +28,21 @@
         fail_msg: "{{ healthy.stderr }}"
         quiet: true
 
+    - name: Ask Patroni about its watchdog
+      ansible.builtin.uri:
+        url: "{{ here.patroni_url }}/patroni"
+        use_proxy: false
+        ca_path: "{{ topology.authority or omit }}"
+      register: member
+
+    - name: No member lacks a watchdog that it requires
+      ansible.builtin.assert:
+        that: not member.json.watchdog_failed | default(false)
+        fail_msg: >-
+          Patroni can't use /dev/watchdog on this host, so it can neither lead nor vote in a failover.
+          Fix the device, then run systemctl restart patroni here.
+        quiet: true
+
     # Patroni only uses some of these logins after a failover.
     - name: Log in to the other members
       ansible.builtin.command: /usr/local/sbin/pg-ha-logins check

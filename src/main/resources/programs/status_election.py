@@ -1,0 +1,125 @@
+"""Works out which members Patroni would promote, and why not the others (patroni, ha.py, is_healthiest_node)."""
+
+from __future__ import annotations
+
+from dataclasses import dataclass, replace
+from typing import Any
+
+Json = dict[str, Any]
+
+MB = 1024 * 1024
+
+
+@dataclass(frozen=True)
+class Member:
+    """A database host other than the leader."""
+
+    name: str
+    # Its answer to /patroni, which is empty if it gave none.
+    answer: Json
+    reads_etcd: bool
+    # The bytes that the leader has yet to send, or None if it doesn't stream from a working leader.
+    unsent: int | None
+
+    @property
+    def position(self) -> int:
+        """Patroni counts the WAL that a replica has received, even if it isn't replayed yet."""
+        wal = self.answer.get("xlog", {})
+        return int(max(wal.get("received_location") or 0, wal.get("replayed_location") or 0))
+
+    @property
+    def lacks_watchdog(self) -> bool:
+        return bool(self.answer.get("watchdog_failed"))
+
+    @property
+    def limitation(self) -> str:
+        """Such a member can neither lead nor vote (failover_limitation)."""
+        tags = self.answer.get("tags", {})
+        if not self.answer:
+            return "doesn't answer"
+        if not self.position:
+            return "doesn't run PostgreSQL"
+        if tags.get("nofailover", int(tags.get("failover_priority", 1)) <= 0):
+            return "has the nofailover tag"
+        return "can't use its watchdog" if self.lacks_watchdog else ""
+
+
+@dataclass(frozen=True)
+class Election:
+    members: list[Member]
+    # The keys in etcd, as status_host.py reads them.
+    keys: Json
+    config: Json
+
+    @property
+    def synchronous(self) -> bool:
+        """A standby cluster ignores the mode, and it only counts once the leader has written the sync key."""
+        wanted = self.config.get("synchronous_mode") not in (None, False, "off")
+        return wanted and not self.config.get("standby_cluster") and bool(self.keys["sync_leader"])
+
+    @property
+    def limit(self) -> int:
+        """Patroni applies this in every mode."""
+        return int(self.config.get("maximum_lag_on_failover", MB))
+
+    def lag(self, member: Member) -> int:
+        return max(0, int(self.keys["last_lsn"]) - member.position) if member.unsent is None else member.unsent
+
+    def is_listed(self, name: str) -> bool:
+        return name.lower() in (str(one).lower() for one in (self.keys["sync_leader"], *self.keys["standbys"]))
+
+    def refusal(self, member: Member) -> str:
+        """Returns why Patroni wouldn't promote this member, or nothing if it would."""
+        if member.limitation:
+            return member.limitation
+        if not member.reads_etcd:
+            return "can't reach etcd"
+        if self.config.get("failsafe_mode") and member.name not in (self.keys["failsafe"] or [member.name]):
+            return "isn't in the leader's list of members yet"
+        if self.lag(member) > self.limit:
+            return f"is {self.lag(member) / MB:.0f} MB behind, and maximum_lag_on_failover is {self.limit / MB:.0f} MB"
+        return self.missing_votes(member) if self.synchronous else ""
+
+    def missing_votes(self, member: Member) -> str:
+        listed = self.is_listed(member.name)
+        if self.config["synchronous_mode"] != "quorum":
+            return "" if listed else "isn't a synchronous standby"
+        voters = [other for other in self.members if other is not member and self.is_listed(other.name)]
+        # A member outside the quorum needs one more vote. The last leader needs none.
+        needed = self.keys["quorum"] + (not listed)
+        last = self.keys["sync_leader"]
+        if sum(not other.limitation for other in voters) >= needed or member.name == last:
+            return ""
+        silent = [f"{other.name} {other.limitation}" for other in voters if other.limitation and other.name != last]
+        return "lacks a vote, because " + " and ".join(silent) if silent else "isn't in the quorum"
+
+    def winners(self) -> list[str]:
+        """Of these members, the one with the most WAL takes over."""
+        return [member.name for member in self.members if not self.refusal(member)]
+
+    def refusals(self) -> list[str]:
+        return [f"{member.name} {refusal}" for member in self.members if (refusal := self.refusal(member))]
+
+    def remedies(self, cluster: str) -> list[str]:
+        """Returns what gets a leader when there is no winner, the safest first."""
+        able = [member for member in self.members if not member.limitation]
+        enough = 2 * max(map(self.lag, able), default=0)
+        if self.synchronous and replace(self, config=self.config | {"maximum_lag_on_failover": enough}).winners():
+            return [
+                "Commits waited for a replica, so let Patroni choose one despite the lag. On a database host, run:",
+                f"hactl edit-config --force -s maximum_lag_on_failover={enough}",
+            ]
+        steps = [
+            f"Fix /dev/watchdog on {member.name}, and run there: systemctl restart patroni"
+            for member in self.members
+            if member.lacks_watchdog
+        ]
+        if down := [member.name for member in self.members if not member.position]:
+            steps.append(f"First try to bring back {' or '.join(down)}. See journalctl -u patroni there.")
+        if able:
+            best = max(able, key=lambda member: member.position)
+            steps += [
+                f"Only if you accept losing the commits that {best.name} lacks, run on a database host:",
+                f"hactl failover {cluster} --candidate {best.name} --force",
+            ]
+        return steps

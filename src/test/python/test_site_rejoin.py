@@ -1,10 +1,11 @@
 """Tests that a standby only discards data when the administrator asks for it."""
 
+import os
 from unittest import mock
 
 from support import HostTest
 
-from pg_ha import cluster, patroni, site_link, site_rejoin
+from pg_ha import cluster, patroni, site_link, site_rejoin, site_start
 from pg_ha.system import Failure
 
 ON = {"use_pg_rewind": True, "remove_data_directory_on_rewind_failure": True}
@@ -18,6 +19,7 @@ class RejoinTests(HostTest):
         self.settings["sites"] = {"name": "first", "other": ["192.0.2.139"], "slot": "other_site"}
         self.settings["patroni"] = {"wal_command": "pg-ha-wal"}
         self.enterContext(mock.patch.object(site_rejoin, "PAIRED", self.folder / "paired"))
+        self.enterContext(mock.patch.object(site_start, "PERMIT", self.folder / "permit"))
         self.ask = self.replace(site_rejoin, "ask", side_effect=Failure("No answer."))
         self.leader = self.replace(site_rejoin, "other_leader", return_value=None)
         self.stored = self.replace(site_rejoin, "stored_settings", return_value=STANDBY)
@@ -61,6 +63,18 @@ class RejoinTests(HostTest):
         site_rejoin.attach()
         self.assertRaisesRegex(Failure, "start_empty=yes", site_rejoin.found)
         site_rejoin.found(confirmed=True)
+
+    def test_patroni_only_creates_a_cluster_just_after_site_yml_allowed_it(self) -> None:
+        self.replace(patroni, "settings", return_value={"bootstrap": {"dcs": {}}})
+        initialized = self.replace(site_start, "is_initialized", return_value=False)
+        self.assertRaises(Failure, site_rejoin.found, paired=True)
+        self.assertFalse(site_start.is_safe())
+        site_rejoin.found(confirmed=True)
+        self.assertTrue(site_start.is_safe())
+        os.utime(site_start.PERMIT, (0, 0))
+        self.assertFalse(site_start.is_safe())
+        initialized.return_value = True
+        self.assertTrue(site_start.is_safe())
 
     def test_no_rewind_is_allowed_from_another_cluster(self) -> None:
         self.other_site_leads("72")

@@ -1,4 +1,8 @@
 @param dev.pghaadvisor.bundle.HostFiles host
+@if(host.view().paired() && !host.view().second())
+# Without this file, the first site refuses to create a cluster.
+[ -e ${host.view().postgresDataDir()}/PG_VERSION ] || touch /run/pg-ha-may-create
+@endif
 @if(!host.first())
 # The first host creates the cluster, and this host is cloned from it.
 if etcd_agreed; then

@@ -12,6 +12,10 @@ After=network-online.target${host.platform().installed() ? " pg-ha-firewall.serv
 @if(host.platform().installed())
 # Avoid Requires=, because restarting the host's nftables would then stop this service too.
 ExecStartPre=+/usr/local/sbin/pg-ha-guarded
+@if(host.paired() && !host.second())
+# Without data here and a cluster in etcd, Patroni would create an empty one, although the other site has the data.
+ExecStartPre=+/bin/sh -c '[ -e ${host.postgresDataDir()}/PG_VERSION ] || exec /usr/local/sbin/pg-ha-site may-start'
+@endif
 @else
 EnvironmentFile=/etc/patroni_env.conf
 @endif

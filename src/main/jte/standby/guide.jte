@@ -88,7 +88,7 @@ Restore the link between the sites before you let applications reach the lost on
 
 - **`rejoin=rewind` discards the commits that only the lost site has,** and copies only what has changed.
 - **`rejoin=copy` copies everything,** and keeps the old data as `before-rejoin-*` beside the data folder until you delete it. Use it if the rewind is refused or fails, or if the standby fell further behind than `max_slot_wal_keep_size`.
-- **If the hosts are new,** run `site.yml` in that site's folder instead. It copies the leading site, which must be reachable. Otherwise, the playbook stops, because the other site might have the only copy. Add `-e start_empty=yes` only if both sites have lost their data. If the first site is already running empty, [take over with the standby's data](#if-the-standby-stops-following).
+- **If the hosts are new,** run `site.yml` in that site's folder instead. It copies the leading site, which must be reachable. Otherwise, the playbook stops, because the other site might have the only copy. Patroni doesn't start there after a reboot either. Add `-e start_empty=yes` only if both sites have lost their data. If the first site is already running empty, [take over with the standby's data](#if-the-standby-stops-following).
 
 A standby that was lost returns in the same way, if it doesn't catch up by itself. Afterwards, you can [switch](#switch-sites) back whenever you like.
 

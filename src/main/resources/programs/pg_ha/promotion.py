@@ -13,7 +13,7 @@ import sys
 from collections.abc import Callable, Sequence
 from pathlib import Path
 
-from pg_ha import cluster, config, logins, site_guard, site_link, site_plan, site_rejoin, site_switch, sites
+from pg_ha import cluster, config, logins, site_guard, site_link, site_plan, site_rejoin, site_start, site_switch, sites
 from pg_ha.patroni import ask
 from pg_ha.site_link import attempt, each
 from pg_ha.system import Failure, dispatch, run
@@ -140,6 +140,7 @@ def main(words: Sequence[str]) -> None:
         "survey": survey,
         "plan": plan,
         "watch": site_guard.watch,
+        "may-start": site_start.may_start,
         "reached": reached,
         "metrics": metrics,
     }

@@ -9,7 +9,7 @@ from pathlib import Path
 
 import yaml
 
-from pg_ha import config, logins, patroni, sites
+from pg_ha import config, logins, patroni, site_start, sites
 from pg_ha.patroni import Json, ask
 from pg_ha.site_link import (
     MARK,
@@ -144,6 +144,8 @@ def found(*, paired: bool = False, confirmed: bool = False) -> None:
             "Take over there with promote.yml -e to=second -e fenced=yes, restore the link, and run site.yml again. "
             "To create an empty cluster here instead, add -e start_empty=yes."
         )
+    else:
+        site_start.PERMIT.touch()
 
 
 def stored_settings() -> Json:

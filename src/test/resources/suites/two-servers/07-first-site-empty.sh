@@ -11,8 +11,17 @@ lost=$(for host in $(hosts_of first postgresql); do address "$host"; done | past
 on_all second postgresql "nft 'add table inet wall; add chain inet wall input { type filter hook input priority -10; }; add rule inet wall input ip saddr { $lost } drop'"
 on_all first postgresql 'systemctl stop patroni && rm -rf /var/lib/postgresql/*/{patroni,before-rejoin-*} /var/lib/pg-ha/site-paired'
 on_all first etcd 'systemctl stop etcd && rm -r /var/lib/etcd/main/member'
+refused 'add -e start_empty=yes' play site.yml
+
+power off first
+power on first
+for host in $(hosts_of first postgresql); do within 120 says 'would create an empty one' on "$host" 'journalctl -b -u patroni'; done
+sleep 30
+on_all first postgresql '! ls /var/lib/postgresql/*/patroni/PG_VERSION'
+echo "= the empty first site reboots: it creates no cluster"
+
 # With backups, site.yml creates the cluster and then stops at the repository.
-play site.yml >~/unconfirmed || play site.yml -e start_empty=yes || backed_up
+play site.yml -e start_empty=yes || backed_up
 says '^$' superuser "$(leader first)" "SELECT to_regclass('bulk')"
 on_all second postgresql 'nft delete table inet wall'
 
@@ -21,7 +30,7 @@ on_all second postgresql 'systemctl restart patroni'
 sleep 30
 for host in $(hosts_of second postgresql); do within 60 says '^550000$' superuser "$host" 'SELECT count(*) FROM bulk'; done
 echo "= the first site comes back empty: every member of the standby keeps its data"
-says 'add -e start_empty=yes' cat ~/unconfirmed
+refused 'these are different clusters.*promote.yml' play status.yml
 
 promote | tee ~/said
 not grep 'is the standby' ~/said

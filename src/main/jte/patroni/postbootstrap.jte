@@ -1,9 +1,12 @@
 @import dev.pghaadvisor.component.addon.Extensions
+@import dev.pghaadvisor.component.patroni.Patroni
 @import dev.pghaadvisor.bundle.HostView
 @param HostView host
 #!/bin/sh
 # Patroni runs this once as postgres, on the first leader. "$1" is the connection string.
 set -eu
+
+psql -X -q -v ON_ERROR_STOP=1 -d "$1" -f ${Patroni.SUPERUSER} -o /dev/null
 
 # psql reads the password itself, so that the password never appears in a command line or log.
 psql -X -q -v ON_ERROR_STOP=1 -d "$1" <<'SQL'

@@ -21,11 +21,19 @@
       changed_when: false
       when: healthy.rc != 0
 
-- name: Let new members serve reads and lead
+- name: Prepare the members
   hosts: postgresql
   any_errors_fatal: true
   gather_facts: false
   tasks:
+    # This comes before the new settings, and before any switchover.
+    - name: Exempt the superuser from the applications' timeouts
+      ansible.builtin.command:
+        cmd: runuser -u postgres -- psql -XAtqw -v ON_ERROR_STOP=1 -f /etc/patroni/superuser.sql
+        chdir: /
+      register: exempted
+      changed_when: exempted.stdout != ""
+
     - name: Open every database on the new member
       ansible.builtin.command: /usr/local/sbin/pg-ha-admission admit
       changed_when: true

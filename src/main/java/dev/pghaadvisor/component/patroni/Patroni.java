@@ -37,6 +37,9 @@ import dev.pghaadvisor.rules.Settings;
 /** Patroni and the PostgreSQL server that it manages. */
 public final class Patroni implements Component {
 
+	/** The SQL that exempts the superuser from the applications' timeouts. */
+	public static final String SUPERUSER = "/etc/patroni/superuser.sql";
+
 	private static final String CHECK = "/usr/local/sbin/pg-ha-patroni-check";
 
 	@Override
@@ -63,6 +66,7 @@ public final class Patroni implements Component {
 				.file("/etc/sysctl.d/60-pg-ha-postgresql.conf", "sysctl")
 				.secret("/etc/patroni_env.conf", "root", "root", "0600")
 				.secret("/etc/patroni/application_password", "root", "postgres", "0640")
+				.file(SUPERUSER, "superuser")
 				.shellScript("/etc/patroni/post_bootstrap.sh", "postbootstrap")
 				.file(host.platform().paths().patroni(), "config",
 						Map.of("dynamic", new DynamicSettings(host), "rebuild", Rebuild.of(host.plan())))
@@ -85,6 +89,7 @@ public final class Patroni implements Component {
 				.folder("/etc/patroni")
 				.secret("/etc/patroni_env.conf", "root", "root", "0600")
 				.secret("/etc/patroni/application_password", "root", "postgres", "0640")
+				.file(SUPERUSER, "superuser")
 				.shellScript("/etc/patroni/post_bootstrap.sh", "postbootstrap")
 				.shellScript(CHECK, "validate")
 				.file("/etc/patroni/config.yml", "config",

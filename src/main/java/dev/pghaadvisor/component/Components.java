@@ -8,6 +8,7 @@ import dev.pghaadvisor.bundle.BundleFile;
 import dev.pghaadvisor.bundle.Bundles;
 import dev.pghaadvisor.bundle.Component;
 import dev.pghaadvisor.bundle.Fingerprint;
+import dev.pghaadvisor.component.addon.BackupServer;
 import dev.pghaadvisor.component.addon.BackupVersions;
 import dev.pghaadvisor.component.addon.Backups;
 import dev.pghaadvisor.component.addon.Extensions;
@@ -30,9 +31,9 @@ public final class Components {
 	private static final List<Component> ALL = List.of(new BaseSystem(), new Tls(), new LoadBalancer(), new Haproxy(),
 			new Access(), new Patroni(), new Etcd(), new EtcdYield(), new Divergence(), new Keepalived(), new Logs(),
 			new Sandbox(), new PatroniWatchdog(), new Pooler(), new Monitoring(), new Backups(), new BackupVersions(),
-			new Reporting(), new Extensions(), new LogicalSlots(), new OwnSettings(), new Packages(), new Upgrades(),
-			new Switchover(), new Reshape(), new OneMember(), new Importing(), new ExistingEtcd(),
-			new StandbyCluster());
+			new BackupServer(), new Reporting(), new Extensions(), new LogicalSlots(), new OwnSettings(),
+			new Packages(), new Upgrades(), new Switchover(), new Reshape(), new OneMember(), new Importing(),
+			new ExistingEtcd(), new StandbyCluster());
 
 	private Components() {
 	}

@@ -1,0 +1,29 @@
+package dev.pghaadvisor.component.addon;
+
+import dev.pghaadvisor.bundle.Component;
+import dev.pghaadvisor.plan.Phase;
+import dev.pghaadvisor.plan.shape.Shape;
+import dev.pghaadvisor.rules.Settings;
+
+/**
+ * Starts pgBackRest's TLS servers. This is separate from {@link Backups} because it must
+ * run after the firewall and before Patroni.
+ */
+public final class BackupServer implements Component {
+
+	@Override
+	public String id() {
+		return "backupserver";
+	}
+
+	@Override
+	public Phase phase() {
+		return Phase.STORE;
+	}
+
+	@Override
+	public boolean isIn(Shape shape, Settings settings) {
+		return shape.addOns().backupHost();
+	}
+
+}

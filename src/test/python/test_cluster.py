@@ -35,7 +35,10 @@ class ClusterTests(HostTest):
             return {"members": list(self.members.values())}
         if path == "/config":
             return self.shared
-        standbys = [{"application_name": name, "state": member["state"]} for name, member in self.members.items()]
+        standbys = [
+            {"application_name": name, "state": member["state"], "sync_state": member["role"].split("_")[0]}
+            for name, member in self.members.items()
+        ]
         return {"replication": standbys} if host == "pg1" else {"xlog": self.wal}
 
     def test_a_slot_that_left_the_file_is_removed_before_the_wal_level_is_lowered(self) -> None:
@@ -56,6 +59,13 @@ class ClusterTests(HostTest):
         with self.assertRaisesRegex(Failure, "502"):
             cluster.members()
 
+    def test_a_switchover_waits_for_the_whole_quorum(self) -> None:
+        self.shared["synchronous_mode"], self.members["pg2"]["role"] = "quorum", "quorum_standby"
+        self.assertRaisesRegex(Failure, "pg3 isn't in the quorum", cluster.candidate)
+        self.assertRaisesRegex(Failure, "pg3 isn't in the quorum", cluster.settled, "0")
+        self.members["pg3"]["tags"] = {"nosync": True}
+        self.assertEqual(cluster.candidate(), "pg2")
+
     def test_a_chosen_member_must_be_able_to_take_over(self) -> None:
         with self.assertRaisesRegex(Failure, "only a synchronous standby can. Choose pg2"):
             cluster.candidate("pg3")
@@ -70,7 +80,6 @@ class ClusterTests(HostTest):
     def test_any_quorum_standby_can_take_over(self) -> None:
         self.shared["synchronous_mode"] = "quorum"
         self.members["pg2"].update(role="quorum_standby", lag=4096)
-        self.assertEqual(cluster.candidate(), "pg2")
         self.members["pg3"]["role"] = "quorum_standby"
         self.assertEqual(cluster.candidate(), "pg3")
         self.assertEqual(cluster.candidate("pg2"), "pg2")

@@ -6,7 +6,7 @@ from collections.abc import Callable
 
 from support import HostTest
 
-from pg_ha import cluster, handover, patroni, pooler, switchover
+from pg_ha import cluster, handover, patroni, pause, pooler, switchover
 from pg_ha.system import CommandFailure, Failure
 
 
@@ -25,6 +25,7 @@ class PoolerTest(HostTest):
         self.replace(pooler, "run", side_effect=self.firewall)
         self.psql = self.replace(pooler, "psql", return_value="")
         self.accepts = self.replace(pooler, "accepts", return_value=True)
+        self.commit = self.replace(pause, "commit")
 
     def command(self, *commands: str, seconds: float = 10) -> list[list[str]]:
         if commands == ("SHOW LISTS",):
@@ -126,3 +127,21 @@ class SwitchoverTests(PoolerTest):
         send.side_effect = [(412, "candidate name does not match with sync_standby")]
         with self.assertRaisesRegex(Failure, "does not match"):
             switchover.switch("pg2")
+
+    def test_the_pause_lasts_until_a_commit_succeeds(self):
+        self.commit.side_effect = [Failure("server closed the connection"), Failure("read-only"), None]
+        self.replace(time, "sleep")
+        self.replace(time, "monotonic", side_effect=lambda: 100 + self.commit.call_count)
+        self.assertEqual(pause.until_a_commit("Paused", 99), "Paused for 4.0 s, until the next commit.")
+
+    def test_a_changed_password_only_spoils_the_measurement(self):
+        self.commit.side_effect = Failure("password authentication failed")
+        self.assertIn("unknown", pause.until_a_commit("Paused", 0))
+        self.commit.assert_called_once()
+
+    def test_a_refused_switchover_measures_nothing(self):
+        (self.data / "postmaster.pid").write_text("7\nready   \n")
+        self.replace(handover, "is_primary", return_value=True)
+        self.replace(switchover, "switch", side_effect=Failure("no good candidates"))
+        self.assertRaisesRegex(Failure, "no good", switchover.plain, "pg2")
+        self.commit.assert_not_called()

@@ -6,12 +6,12 @@ Make the best replica the leader, or choose the member with `-e to=HOST`:
 
     ansible-playbook switchover.yml
 
-The playbook refuses unless the cluster is healthy and that member has caught up.${cluster.plan().synchronous().quorum() ? " Any `Quorum Standby` in `hactl list` can take over." : cluster.plan().synchronous().on() ? " Only a synchronous standby can take over, and Patroni chooses those, so `to` must name a `Sync Standby` from `hactl list`." : ""} `site.yml` and `update.yml` switch over in the same way.
+The playbook refuses unless the cluster is healthy and that member has caught up. Afterwards, it prints the time until the next commit.${cluster.plan().synchronous().quorum() ? " Any `Quorum Standby` in `hactl list` can take over." : cluster.plan().synchronous().on() ? " Only a synchronous standby can take over, and Patroni chooses those, so `to` must name a `Sync Standby` from `hactl list`." : ""} `site.yml` and `update.yml` switch over in the same way.
 
 @if(cluster.plan().shape().holdsClients())
 **Clients of the pooled port ${cluster.writePort()} only wait,** because PgBouncer holds them. Other connections to the leader drop once, as do read sessions on the replica that takes over. Writes stop for a few seconds.
 
-- The pause lasts until open transactions have finished, plus about 3 s. Your applications' timeouts must be longer. The [connection strings](INSTALL.md#connect-your-applications) allow 15 s for a new connection, which is also HAProxy's limit.
+- The pause lasts until open transactions have finished, plus a few seconds. Your applications' timeouts must be longer. The [connection strings](INSTALL.md#connect-your-applications) allow 15 s for a new connection, which is also HAProxy's limit.
 - Open transactions get 5 s to finish, while new ones wait. If one takes longer, the switchover is cancelled and the leader stays. `-e drain=10` allows 10 s. You can allow up to 60 s, but new connections then fail after 15 s. `-e drain=0` switches over at once and drops all connections. `site.yml` and `update.yml` take the same option.
 - After Ctrl-C, a switchover that has begun finishes by itself. If its process dies, `pg-ha-pooler.service` restarts PgBouncer, which ends the pause and drops its sessions.
 - Afterwards, the old leader's PgBouncer relays its open sessions to the new leader until they reconnect. `pg-ha-switchover relayed` on that host counts them. Those sessions drop once if you reboot the host or restart its PgBouncer or Patroni. They can also drop after a password change. To avoid that, wait until your connection pools have replaced them. HikariCP does so within 30 minutes. [Rebooting ${cluster.keepalived() ? "the host with the VIP" : "an HAProxy host"}](#reboot-a-host) drops sessions in any case.

@@ -22,6 +22,16 @@
   vars:
     switch: "{{ switch_ready.stdout | default('{}') | from_json }}"
   block:
+    # pg-ha-pgbackrest reads this file. Without it, the switchover only takes longer.
+    - name: Let the members follow the next leader without asking the backup repository
+      ansible.builtin.command: touch /var/lib/pg-ha/backup/switchover
+      delegate_to: "{{ item }}"
+      loop: "{{ groups.postgresql }}"
+      changed_when: false
+      failed_when: false
+      ignore_unreachable: true
+      when: topology.backups
+
     - name: Start the switchover
       ansible.builtin.command: >-
         /usr/local/sbin/pg-ha-switchover

@@ -108,6 +108,22 @@ def must_follow(member: Json, leader: Json) -> None:
     raise Failure(f"{member['name']} is not replicating from {leader['name']}: its state is {member['state']}. {hint}")
 
 
+def in_quorum() -> tuple[Json, list[Json]]:
+    """Like members, but with quorum commit it also fails until every replica confirms commits.
+
+    Patroni adds a replica up to two loops after it streams. If a member stopped before then, commits would wait.
+    """
+    leader, others = members()
+    if leader["role"] == "leader" and ask("/config").get("synchronous_mode") == "quorum":
+        standbys = ask("/patroni", host=leader["host"]).get("replication", [])
+        confirming = {standby["application_name"] for standby in standbys if standby["sync_state"] == "quorum"}
+        for member in others:
+            excused = any(member.get("tags", {}).get(tag) for tag in ("nosync", "nofailover"))
+            if not excused and (member["role"] != "quorum_standby" or member["name"] not in confirming):
+                raise Failure(f"{member['name']} isn't in the quorum yet")
+    return leader, others
+
+
 def at_work(copied: set[str]) -> bool:
     """Returns whether a member is being cloned or is replaying WAL afterwards. Records which members were cloned."""
     try:
@@ -141,7 +157,7 @@ def settled(seconds: str) -> None:
     seen: set[int] = set()
     while True:
         try:
-            members()
+            in_quorum()
             return
         except Failure:
             progress = replayed_from_archive() - seen
@@ -155,7 +171,7 @@ def settled(seconds: str) -> None:
 
 def candidate(wanted: str = "") -> str:
     """Returns the best member for a switchover, or the wanted one if it can take over."""
-    leader, others = members()
+    leader, others = in_quorum()
     others = [member for member in others if not member.get("tags", {}).get("nofailover")]
     if not others:
         raise Failure("every replica has the nofailover tag")

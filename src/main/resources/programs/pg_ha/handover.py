@@ -14,7 +14,7 @@ import contextlib
 import time
 from collections.abc import Callable
 
-from pg_ha import config, patroni, pooler
+from pg_ha import config, patroni, pause, pooler
 from pg_ha.system import Failure
 
 # Seconds that Ansible may need to start take after give.
@@ -58,8 +58,8 @@ def is_serving(address: str) -> bool:
     return False
 
 
-def give(successor: str, drain: int, switch: Callable[[], None]) -> float:
-    """Returns how long the sessions were paused. The successor is given by its address."""
+def give(successor: str, drain: int, switch: Callable[[], None]) -> str:
+    """Returns a sentence on how long the sessions were paused. The successor is given by its address."""
     if not becomes(lambda: not pooler.accepts(successor), START + drain):
         raise Failure("The switchover was cancelled, because the next leader didn't get ready. Nothing was paused.")
     with concurrent.futures.ThreadPoolExecutor() as background, pooler.supervised(drain + LONGEST + NOTICE):
@@ -72,11 +72,11 @@ def give(successor: str, drain: int, switch: Callable[[], None]) -> float:
         if not is_primary():
             pooler.start_relay()
         pooler.resume()
-        paused = time.monotonic() - began
+        paused = background.submit(pause.until_a_commit, "Pooled clients were paused", began)
         # Until then, HAProxy might still send new connections here, and pg-ha-pooler.service would end the relay.
         becomes(lambda: is_replica() or is_primary(), LONGEST / 2 - NOTICE, poll=0.2)
     request.result()
-    return paused
+    return paused.result()
 
 
 def take(leader: str, drain: int) -> None:

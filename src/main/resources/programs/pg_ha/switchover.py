@@ -9,6 +9,7 @@ pg-ha-switchover relayed                   prints how many sessions this host st
 DRAIN is the number of seconds that open transactions get to finish.
 """
 
+import concurrent.futures
 import contextlib
 import fcntl
 import json
@@ -17,7 +18,7 @@ import sys
 import time
 from collections.abc import Iterator, Sequence
 
-from pg_ha import cluster, config, handover, patroni, pooler
+from pg_ha import cluster, config, handover, patroni, pause, pooler
 from pg_ha.system import Failure, dispatch
 
 # Seconds to wait for a cluster that is settling, or for a long transaction to end.
@@ -106,15 +107,21 @@ def switch(member: str) -> None:
 
 
 def plain(member: str) -> None:
-    with alone():
-        switch(member)
-    print("All sessions on the old leader were closed.")
+    with alone(), concurrent.futures.ThreadPoolExecutor() as background:
+        writable = handover.is_primary()
+        request = background.submit(switch, member)
+        handover.becomes(lambda: request.done() or pause.has_begun(), LONGEST_DRAIN)
+        began = time.monotonic()
+        measured = writable and not request.done()
+        paused = pause.until_a_commit("Writes were paused", began) if measured else ""
+        request.result()
+    print(f"All sessions on the old leader were closed. {paused}".strip())
 
 
 def give(member: str, drain: str) -> None:
     with alone():
         paused = handover.give(address(member), seconds(drain), lambda: switch(member))
-    print(f"Pooled clients were paused for {paused:.1f} s.")
+    print(paused)
     if count := pooler.relayed():
         print(
             f"{config.section('host').text('name')} passes {count} open sessions on to the new leader until they "

@@ -37,10 +37,9 @@ public final class Switchover implements Component {
 		if (!host.postgresql()) {
 			return;
 		}
-		files.program("/usr/local/sbin/pg-ha-switchover", "switchover");
+		files.program("/usr/local/sbin/pg-ha-switchover", "switchover").programSettings("settings");
 		if (host.plan().shape().holdsClients()) {
-			files.programSettings("settings")
-				.file("/etc/pgbouncer/relay.ini", "relay", Map.of("pools", new Pools(host.plan())));
+			files.file("/etc/pgbouncer/relay.ini", "relay", Map.of("pools", new Pools(host.plan())));
 		}
 	}
 

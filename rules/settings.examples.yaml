@@ -63,6 +63,18 @@
 - rule: two-losses-need-two-synchronous-standbys
   fires: { rpo: zero, host-failures: two }
   does-not-fire: { rpo: zero, host-failures: one }
+- rule: strict-quorum-commit-was-asked-for
+  fires: { replication: strict }
+  does-not-fire: { replication: quorum }
+- rule: strict-mode-needs-no-lag-limit
+  fires: { rpo: zero, without-standby: stop }
+  does-not-fire: { rpo: zero, without-standby: continue }
+- rule: strict-quorum-commit-needs-no-lag-limit
+  fires: { replication: strict }
+  does-not-fire: { replication: quorum }
+- rule: lag-keeps-no-quorum-back
+  fires: { replication: quorum }
+  does-not-fire: { replication: strict }
 - rule: lag-keeps-no-confirmed-standby-back
   fires: { rpo: zero }
   does-not-fire: { rpo: seconds }

@@ -9,6 +9,9 @@
 - rule: fail-over-instead-of-restarting
   fires: { rpo: zero, rto: 30s }
   does-not-fire: { rpo: zero, rto: minutes }
+- rule: quorum-fails-over-instead-of-restarting
+  fires: { replication: quorum, rto: minutes }
+  does-not-fire: { replication: by-need, rto: minutes }
 - rule: restart-in-place-within-a-minute
   fires: { rpo: seconds, rto: 60s, workload: medium }
   does-not-fire: { rpo: seconds, rto: 60s, workload: large }

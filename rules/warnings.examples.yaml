@@ -162,6 +162,9 @@
 - rule: commits-wait-without-a-standby
   fires: { rpo: zero, without-standby: stop }
   does-not-fire: { rpo: seconds, without-standby: stop }
+- rule: commits-wait-without-a-replica
+  fires: { replication: strict }
+  does-not-fire: { replication: quorum }
 - rule: strict-mode-needs-zero-loss
   fires: { rpo: seconds, without-standby: stop }
   does-not-fire: { rpo: zero, without-standby: stop }

@@ -151,7 +151,7 @@
   because: Each commit needs an extra round trip and a disk flush on the standby. If the standby fails, commits wait until PostgreSQL drops it (wal_sender_timeout). Patroni chooses another standby no later than one loop after the failed standby's key expires (ttl).
   sources: [patroni-replication]
 - id: without-a-standby-one-copy
-  when: { failover: [automatic], rpo: [zero], without-standby: [continue] }
+  when: { failover: [automatic], rpo: [zero], replication: [by-need, quorum], without-standby: [continue] }
   then: { warn: { message: "If no standby is available, writes continue with a single copy.", change: "Monitor whether there is a synchronous standby (verify.yml checks this). If you'd rather stop writes when no standby is available, answer “Stop writing”.", harm: serious, fix: { without-standby: stop } } }
   because: If the leader fails while it has no synchronous standby, no replica is promoted automatically. If the leader's disk is lost, so are the unreplicated writes. The same risk exists for a few seconds after each failover, until Patroni's next loop chooses a standby. A commit can also be missing on the standby if the client cancels the wait (query timeout, Ctrl-C). Setting synchronous_commit to off or local carries the same risk.
   sources: [patroni-replication]
@@ -161,13 +161,13 @@
   because: After a failover or switchover, commits only start to wait for the standby once the new leader's first checkpoint has finished. Patroni shows a synchronous standby before that, and would promote it. A lab run lost two commits this way.
   sources: [postgresql-checkpointer]
 - id: quorum-commits-wait
-  when: { failover: [automatic], replication: [quorum] }
+  when: { failover: [automatic], replication: [quorum, strict] }
   then: { warn: { message: "Every commit waits for a replica.", harm: note } }
   because: Each commit needs an extra round trip and a disk flush on a replica. After the leader fails, enough replicas must respond to show which of them has every commit.
   sources: [patroni-replication]
 - id: quorum-without-strict-mode
   when: { failover: [automatic], replication: [quorum], without-standby: [continue] }
-  then: { warn: { message: "Two failures in quick succession can lose the latest commits.", change: "To rule this out, allow no data loss and answer “Stop writing”.", fix: { rpo: zero, without-standby: stop } } }
+  then: { warn: { message: "Two failures in quick succession can lose the latest commits.", change: "To rule this out, choose strict quorum commit.", fix: { replication: strict } } }
   because: Commits don't wait while no replica is connected. On a new leader, they might only wait once a running checkpoint has finished.
   sources: [patroni-replication]
 - id: zero-loss-ends-at-the-site
@@ -176,13 +176,18 @@
   because: Commits wait for a replica in the same site, and the standby cluster follows asynchronously.
   sources: [patroni-multi-dc]
 - id: strict-mode-needs-zero-loss
-  when: { failover: [automatic], rpo: [seconds, minutes], without-standby: [stop] }
+  when: { failover: [automatic], rpo: [seconds, minutes], replication: [by-need, quorum], without-standby: [stop] }
   then: { warn: { message: "Writes continue without a standby, because you accept some data loss.", change: "Answer “None” when asked how much data you can lose.", harm: serious, fix: { rpo: zero } } }
-  because: The files only use strict mode if you allow no data loss.
+  because: This answer only turns on strict mode if you allow no data loss.
   sources: [patroni-replication]
 - id: commits-wait-without-a-standby
-  when: { failover: [automatic], rpo: [zero], without-standby: [stop] }
+  when: { failover: [automatic], rpo: [zero], replication: [by-need, quorum], without-standby: [stop] }
   then: { warn: { message: "If no standby is available, every commit waits until one is back.", change: "To continue with a single copy, turn off synchronous_mode with hactl edit-config.", fix: { without-standby: continue } } }
+  because: Strict mode trades availability for durability. A commit can still be missing on the standby if the client cancels the wait or turns synchronous_commit off.
+  sources: [patroni-replication]
+- id: commits-wait-without-a-replica
+  when: { failover: [automatic], replication: [strict] }
+  then: { warn: { message: "If no standby is available, every commit waits until one is back.", change: "To continue with a single copy, turn off synchronous_mode with hactl edit-config." } }
   because: Strict mode trades availability for durability. A commit can still be missing on the standby if the client cancels the wait or turns synchronous_commit off.
   sources: [patroni-replication]
 - id: two-synchronous-standbys-wait-for-the-slower

@@ -38,8 +38,9 @@
   derive:
     from: criticality
     note: from what an outage costs and your hosts
-    options: { business: quorum, revenue: quorum, mission-critical: quorum }
+    options: { business: strict, revenue: strict, mission-critical: strict }
     # Quorum commit needs Patroni 4 and a spare replica. Between sites, only zero loss is worth the round trip.
+    # With zero loss, the question above decides on strict mode.
     cases:
       - { when: { platform: [debian-12], postgresql: [distribution, "15"], packages: [distribution] }, then: by-need }
       - { when: { hosts: [one, two, two-and-witness] }, then: by-need }

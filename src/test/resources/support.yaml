@@ -1,7 +1,7 @@
 # The rows of docs/support.md, with the steps that test each operation. A step is SUITE/SCRIPT.
 Install the simple design: [ci-simple/00-set-up, replace-host/00-set-up, simple-deployment/Install with Ansible and write through the entry point, zabbix/00-set-up]
 Install the full design: [ci-full/00-set-up, operations/00-set-up, switchover/00-set-up, life/00-set-up]
-Fail over: [ci-simple/01-power-loss, ci-full/03-power-loss, growing/04-fail-over, life/03-power-loss, zabbix/02-power-loss, mediawiki/02-power-loss]
+Fail over: [ci-simple/01-power-loss, default-cluster/01-bulk-write, ci-full/03-power-loss, growing/04-fail-over, life/03-power-loss, zabbix/02-power-loss, mediawiki/02-power-loss]
 Switch over: [ci-full/02-switch-over, switchover/02-mistakes, operations/03-switchovers, life/02-switch-over, zabbix/01-switch-over, mediawiki/01-switch-over]
 Change a setting: [switchover/04-restarts, growing/01-own-settings, one-folder/01-settings]
 Add a host: [growing/03-add-replica, replace-host/02-add, life/05-add-a-host]

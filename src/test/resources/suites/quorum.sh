@@ -1,5 +1,6 @@
 # Functions for the suites with quorum commit.
 members=$(topology "' '.join(h['name'] for h in t['hosts'] if 'postgresql' in h['roles'])")
+any=${members%% *}
 others() { tr ' ' '\n' <<<"$members" | grep -vx "$1"; }
 standby_names() { superuser "$1" 'SHOW synchronous_standby_names'; }
 writes() { timeout 3 psql -XAtqc 'UPDATE pgbench_tellers SET tbalance = 0 WHERE tid = 1'; }
@@ -11,8 +12,8 @@ rest() { on "$1" "curl --noproxy '*' --cacert /etc/pg-ha/tls/ca.crt -fs -m 2 htt
 # Succeeds if the cluster is healthy and every replica confirms commits.
 whole() {
 	local first replicas
-	replicas=$(others pg1 | wc -l)
-	writes && [ "$(rest pg1 cluster | grep -o '"quorum_standby", "state": "streaming"' | wc -l)" = "$replicas" ] &&
-		first=$(on pg1 'pg-ha-cluster leader') &&
+	replicas=$(others "$any" | wc -l)
+	writes && [ "$(rest "$any" cluster | grep -o '"quorum_standby", "state": "streaming"' | wc -l)" = "$replicas" ] &&
+		first=$(on "$any" 'pg-ha-cluster leader') &&
 		says "^$replicas\$" superuser "$first" "SELECT count(*) FROM pg_stat_replication WHERE sync_state = 'quorum'"
 }

@@ -1,5 +1,7 @@
 old=$(leader)
 start_writer
-says "took over from $old" play switchover.yml
+play switchover.yml | tee ~/said
+says "took over from $old" cat ~/said
+says 'paused for [0-9.]+ s, until the next commit' cat ~/said
 stop_writer switchover.yml
 [ "$(leader)" != "$old" ]

@@ -1,9 +1,9 @@
-# Installs the full design with quorum commit, a pooler and backups, switches over, fails over and restores.
+# Installs the full design with strict quorum commit, a pooler and backups, switches over, fails over and restores.
 answers:
   criticality: internal
   rto: 30s
   rpo: seconds
-  replication: quorum
+  replication: strict
   read-scaling: now
   hosts: three
   pooler: transaction

@@ -46,7 +46,7 @@ final class Remedies {
 	 * up a requirement.
 	 */
 	private static final Map<String, List<String>> LEVERS = Map.of("rpo",
-			List.of("without-standby=stop", "backups=host", HOSTS, PLATFORM), "rto",
+			List.of("without-standby=stop", "replication=strict", "backups=host", HOSTS, PLATFORM), "rto",
 			List.of("read-age=seconds", "replication=quorum", HOSTS, "storage=nvme", "drivers=multi-host", PLATFORM),
 			"availability", List.of("backups=host", "failure-domains=separate", HOSTS, "team=generalist,dba-on-call"),
 			"routing", List.of("pooler=session", HOSTS, PLATFORM), "sites", List.of(HOSTS, PLATFORM, "etcd=none"),
@@ -149,6 +149,10 @@ final class Remedies {
 			if (!better.isEmpty()) {
 				levers.put(id, better);
 			}
+		}
+		// Quorum commit only shortens the outages of the classic synchronous mode.
+		if (question.equals("rto") && (!this.plan.synchronous().on() || this.plan.synchronous().quorum())) {
+			levers.remove("replication");
 		}
 		return levers;
 	}

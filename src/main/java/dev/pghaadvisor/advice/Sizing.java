@@ -88,7 +88,12 @@ record Sizing(Advice advice, @Nullable Nodes nodes, Map<String, ?> inventory, Li
 		// has.
 		Map<String, String> facts = Map.of(HOSTS, HostsAvailable.holding(sized.shape().nodes().databases()).id());
 		if (sized.advice.given().isPresent() && !asked.knowing(facts).options().equals(asked.options())) {
-			sized = laidOut(book, asked.knowing(facts), stated);
+			asked = asked.knowing(facts);
+			sized = laidOut(book, asked, stated);
+		}
+		Answers kept = EarlierAdvice.withoutStrictMode(asked, inventory);
+		if (kept != asked) {
+			sized = laidOut(book, kept, stated);
 		}
 		List<Finding> notices = new ArrayList<>(sized.notices);
 		assumed.ifPresent((changed) -> notices.add(SiteSubnets.notice()));

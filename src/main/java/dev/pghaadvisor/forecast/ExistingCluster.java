@@ -57,8 +57,10 @@ public record ExistingCluster(ClusterFacts facts, long maximumLag, Set<Trait> tr
 		}
 		// The wizard suggests quorum commit for new clusters, which doesn't make it a
 		// need.
-		if ("quorum".equals(answers.given().get("replication"))) {
-			all.add(shown("replication", this.facts.synchronous().quorum(), true));
+		String replication = answers.given().get("replication");
+		if ("quorum".equals(replication) || "strict".equals(replication)) {
+			Synchronous mode = this.facts.synchronous();
+			all.add(shown("replication", mode.quorum() && (mode.strict() || "quorum".equals(replication)), true));
 		}
 		if (answers.is("reporting", "replica")) {
 			all.add(shown("reporting", this.facts.shape().hasReportingReplica(), true));

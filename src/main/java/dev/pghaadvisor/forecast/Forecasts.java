@@ -35,8 +35,8 @@ public final class Forecasts {
 	public static final double POOL_BACK_OFF = POOL_WAIT + FailoverSteps.CONNECT_TIMEOUT;
 
 	/**
-	 * Seconds between a replica's attempts to reach its leader
-	 * (wal_retrieve_retry_interval).
+	 * Seconds until a replica follows a new leader, at worst. Its Patroni can sleep for 2
+	 * s first, and PostgreSQL asks the archive before it streams.
 	 */
 	static final int REPLICA_RETRY = 5;
 

@@ -44,8 +44,8 @@ record Outages(FailoverSteps steps, Synchronous synchronous, boolean failsafe, S
 			return Optional.of(new SingleServer(this.steps).outage(scenario));
 		}
 		return Optional.ofNullable(switch (scenario) {
-			case POSTGRES_CRASH -> crash();
-			case LEADER_POWEROFF -> hostFailed("");
+			case POSTGRES_CRASH -> noting(crash(), this.synchronous.on(), "outage.standbys-unlisted");
+			case LEADER_POWEROFF -> noting(hostFailed(""), !this.synchronous.strict(), "outage.lag-limit");
 			case LEADER_NETSPLIT ->
 				hostFailed(" The isolated leader stops accepting writes before its key can expire.");
 			case LEADER_FREEZE -> hostFailed(" To the other hosts, hung processes look like a failed host.");
@@ -81,6 +81,12 @@ record Outages(FailoverSteps steps, Synchronous synchronous, boolean failsafe, S
 				hostFailed(" The other two sites have an etcd quorum and a copy of the data, so they take over. The "
 						+ "isolated site stops accepting writes before the leader key can expire.");
 		});
+	}
+
+	/** Adds a state in which the failover doesn't happen. */
+	private static Outage noting(Outage outage, boolean applies, String key) {
+		return applies ? new Outage(outage.span(), outage.unbounded(), outage.how() + " " + Messages.text(key))
+				: outage;
 	}
 
 	private Outage crash() {

@@ -198,7 +198,7 @@ public final class Requirements {
 		if (this.plan.advice().settings().value(ImportMethod.CHOICE) != ImportMethod.NONE) {
 			included("existing-data", this.shape.platform().installed());
 		}
-		if (this.answers.is("replication", "quorum") && !this.plan.synchronous().quorum()) {
+		if (this.answers.is("replication", "quorum", "strict") && !this.plan.synchronous().quorum()) {
 			add("replication", Status.NOT_COVERED, this.shape.single() ? "no-replica" : "old-patroni");
 		}
 	}

@@ -209,6 +209,17 @@ public final class Shortfalls {
 							spare ? Map.of("without-standby", "stop") : Map.of()),
 					Map.of(Rpo.CHOICE.id(), rpo.id()), Messages.text("miss.not-strict.because"), List.of(SOURCE)));
 		}
+		if (loss.rare()) {
+			boolean spare = plan.shape().candidates() > 2;
+			boolean offered = plan.advice().answers().questionnaire().offers("replication", "strict");
+			return Optional.of(new Finding("rpo-not-met",
+					new Effect.Miss(
+							Messages.text("miss.rare", String.valueOf(loss.wholeSeconds()),
+									String.valueOf(rpo.seconds())),
+							Messages.text(spare ? "miss.rare.change" : "miss.rare.add-host"),
+							(spare && offered) ? Map.of("replication", "strict") : Map.of()),
+					Map.of(Rpo.CHOICE.id(), rpo.id()), Messages.text("miss.not-strict.because"), List.of(SOURCE)));
+		}
 		String number = String.format(Locale.ROOT, "%.0f s", loss.seconds());
 		Effect miss = new Effect.Miss(
 				"A failover can lose up to %s of committed transactions. Your limit is %d s.".formatted(number,

@@ -32,6 +32,8 @@ class RequirementsTests {
 			rpo=zero&sites=two | rpo | met | ''
 			rpo=zero&without-standby=continue | rpo | missed | without-standby=stop
 			rpo=zero&hosts=two-and-witness | rpo | missed | hosts=three
+			replication=quorum | rpo | missed | replication=strict
+			replication=quorum&rpo=minutes | rpo | met | ''
 			hosts=one&backups=none | availability | missed | backups=host
 			hosts=one | host-failures | missed | hosts=two-and-witness
 			hosts=one&criticality=internal | rto | not-covered | hosts=two-and-witness
@@ -53,7 +55,7 @@ class RequirementsTests {
 	}
 
 	@ParameterizedTest
-	@CsvSource({ "'', replication=quorum&monitoring=prometheus&without-standby=continue",
+	@CsvSource({ "'', replication=strict&monitoring=prometheus&without-standby=continue",
 			"criticality=internal, replication=by-need&monitoring=none",
 			"criticality=internal&rpo=zero, replication=quorum&without-standby=stop",
 			"platform=debian-12&rpo=zero, replication=by-need&without-standby=stop", "sites=three, replication=by-need",
@@ -141,7 +143,7 @@ class RequirementsTests {
 	void aRunningClusterIsToldHowToOptIn() {
 		Recommendation advice = ADVISOR.consult(Map.of(), Map.of("size", "simple-3"));
 		assertThat(advice.plan().synchronous().on()).isFalse();
-		assertThat(advice.warnings().toString()).contains("replication: quorum", "the role haproxy");
+		assertThat(advice.warnings().toString()).contains("replication: strict", "the role haproxy");
 	}
 
 	@ParameterizedTest

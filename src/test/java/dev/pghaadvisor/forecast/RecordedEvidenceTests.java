@@ -55,6 +55,10 @@ class RecordedEvidenceTests {
 			"debian-13-full-5-files-572c13c.json all_dark, run 4: the median of 7.53 s is more than 2.7 s from 10.7 s expected",
 			"All three runs are within the forecast, and sooner than half a loop_wait of 10 s makes it expect.");
 
+	/** These ran with a primary_start_timeout that quorum commit no longer gets. */
+	private static final String OUTDATED = "debian-13-full-3-(defaults|preset-business-files-655dec7)[.]json"
+			+ "(: its options lead to| postgres_crash: recorded with) .*";
+
 	private static final Measurements RECORDINGS = Measurements.bundled();
 
 	private static final String SIMPLE = "debian-13-simple-3.json";
@@ -64,13 +68,19 @@ class RecordedEvidenceTests {
 		List<String> complaints = new ArrayList<>();
 		RECORDINGS.files()
 			.forEach((name, evidence) -> complaints.addAll(new EvidenceJudge(name, evidence, EXCUSED).complaints()));
-		assertThat(complaints).isEmpty();
+		assertThat(complaints).hasSize(4).allMatch((complaint) -> complaint.matches(OUTDATED));
 	}
 
+	/** Strict quorum commit with a ttl of 30 s has no recording, and reports say so. */
 	@Test
-	void theDefaultsAndPresetsWereMeasuredOnABusyDatabase() {
+	void theOtherPresetsWereMeasuredOnABusyDatabase() {
 		Advisor advisor = new Advisor(EvidenceJudge.BOOK, RECORDINGS);
-		Stream.concat(Stream.of(Map.of("derive", "all")), EvidenceJudge.BOOK.presets().stream().map(Preset::answers))
+		assertThat(Forecasts.leaderFailure(advisor.consult(Map.of("derive", "all"), Map.of()).forecasts()).runs())
+			.isEmpty();
+		EvidenceJudge.BOOK.presets()
+			.stream()
+			.filter((preset) -> !preset.id().equals("business"))
+			.map(Preset::answers)
 			.forEach((answers) -> {
 				ClusterPlan plan = advisor.consult(answers, Map.of()).plan();
 				assertThat(advisor.measurements().of(plan.shape().withoutAddOns(), Timers.of(plan)))

@@ -70,6 +70,17 @@ public final class EarlierAdvice {
 	}
 
 	/**
+	 * Keeps plain quorum commit where we now suggest strict mode, for a running cluster
+	 * and for a request that says to keep writing.
+	 */
+	public static Answers withoutStrictMode(Answers answers, Map<String, ?> inventory) {
+		boolean kept = Built.isIn(inventory) || "continue".equals(answers.given().get("without-standby"));
+		return (kept && answers.is("replication", "strict")
+				&& answers.answer("replication").source() == AnswerSource.DERIVED)
+						? answers.with(Map.of("replication", "quorum")) : answers;
+	}
+
+	/**
 	 * Offers quorum commit to a cluster whose request predates that question.
 	 * @param facts the answers that the real hosts imply
 	 */
@@ -78,7 +89,7 @@ public final class EarlierAdvice {
 				|| !answers.is("replication", "by-need")) {
 			return Optional.empty();
 		}
-		return answers.with(Map.of(Derive.KEY, Derive.ALL.id())).knowing(facts).is("replication", "quorum")
+		return answers.with(Map.of(Derive.KEY, Derive.ALL.id())).knowing(facts).is("replication", "quorum", "strict")
 				? Optional.of(new Finding(REPLICATION,
 						new Effect.Warn(Messages.text("kept.replication"), Messages.text("kept.replication.change"),
 								Harm.NOTE, Map.of()),

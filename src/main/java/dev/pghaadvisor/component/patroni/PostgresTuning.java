@@ -6,9 +6,11 @@ import java.util.List;
 
 import dev.pghaadvisor.plan.inventory.Inventory;
 import dev.pghaadvisor.plan.settings.DatabaseSize;
+import dev.pghaadvisor.plan.settings.PatroniTimers;
 import dev.pghaadvisor.plan.settings.PostgresSettings;
 import dev.pghaadvisor.plan.settings.PostgresSettings.Scope;
 import dev.pghaadvisor.plan.settings.PostgresSettings.Setting;
+import dev.pghaadvisor.plan.settings.Synchronous;
 import dev.pghaadvisor.plan.shape.Shape;
 import dev.pghaadvisor.questionnaire.Choice;
 import dev.pghaadvisor.questionnaire.Values;
@@ -137,6 +139,13 @@ final class PostgresTuning {
 		Chosen<Integer> silence = this.advice.settings().get(PostgresSettings.REPLICATION_TIMEOUT);
 		dcs("wal_sender_timeout", silence.value() + "s", silence.reason().explained());
 		dcs("wal_receiver_timeout", silence.value() + "s", "Same as wal_sender_timeout.");
+		// The classic mode only gains from this if a crashed leader restarts in place.
+		Synchronous mode = Synchronous.of(this.advice.settings());
+		if (mode.quorum() || mode.on() && PatroniTimers.of(this.advice.settings()).primaryStartTimeout() > 0) {
+			local("wal_retrieve_retry_interval", "500ms",
+					"Commits and failovers depend on the standbys, so they must reconnect at once. With the default "
+							+ "of 5 s, Patroni finds no standby after a restart of the leader.");
+		}
 	}
 
 	private void archiving() {

@@ -212,7 +212,7 @@ public record Evidence(String platform, String design, String footprint, String 
 	public Map<String, String> answers() {
 		Map<String, String> answers = new HashMap<>(this.options);
 		if (answers.containsKey(Derive.KEY)) {
-			answers.put("replication", this.timers.quorum() ? "quorum" : "by-need");
+			answers.put("replication", !this.timers.quorum() ? "by-need" : this.timers.strict() ? "strict" : "quorum");
 			answers.put("without-standby", this.timers.strict() ? "stop" : "continue");
 		}
 		return answers;

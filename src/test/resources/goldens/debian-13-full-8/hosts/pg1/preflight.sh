@@ -75,6 +75,7 @@ if [ ! -d "$claim" ]; then
 		/usr/local/lib/pg-ha/pg_ha/admission.py \
 		/usr/local/lib/pg-ha/pg_ha/switchover.py \
 		/usr/local/lib/pg-ha/pg_ha/handover.py \
+		/usr/local/lib/pg-ha/pg_ha/pause.py \
 		/usr/local/lib/pg-ha/pg_ha/pooler.py \
 		/usr/local/sbin/pg-ha-serve \
 		/usr/local/sbin/pg-ha-guarded \
@@ -94,6 +95,7 @@ if [ ! -d "$claim" ]; then
 		/etc/sysctl.d/60-pg-ha-postgresql.conf \
 		/etc/patroni_env.conf \
 		/etc/patroni/application_password \
+		/etc/patroni/superuser.sql \
 		/etc/patroni/post_bootstrap.sh \
 		/usr/local/sbin/pg-ha-patroni-check \
 		/etc/patroni/config.yml \

@@ -48,9 +48,10 @@ bootstrap:
     # From your answers: rpo = zero, rto = 30s. A synchronous standby has every commit that it confirmed, so Patroni
     # fails over immediately instead of restarting a crashed leader in place.
     primary_start_timeout: 0
-    # From your answers: rpo = zero. In synchronous mode, Patroni only promotes a synchronous standby. Patroni still
-    # applies this lag limit, and the lag includes WAL from uncommitted work, such as a bulk load. A 1 GiB limit keeps
-    # that WAL from disqualifying the only failover candidate.
+    # From your answers: rpo = zero, without-standby = continue, replication = by-need. In synchronous mode, Patroni
+    # only promotes a synchronous standby. Patroni still applies this lag limit, and the lag includes WAL from
+    # uncommitted work, such as a bulk load. A 1 GiB limit keeps that WAL from disqualifying the only failover
+    # candidate.
     maximum_lag_on_failover: 1073741824
     # If etcd is unreachable, the leader keeps its role as long as every other member acknowledges
     # it.

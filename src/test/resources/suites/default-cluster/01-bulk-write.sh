@@ -1,0 +1,1 @@
+lose_leader_during_a_bulk_write

@@ -1,0 +1,1 @@
+lose_leader_to_a_full_disk

@@ -1,0 +1,1 @@
+lose_leader_after_a_crash

@@ -1,0 +1,8 @@
+# Commit 37733820 generated this bundle for the same hosts.
+cd ~
+rm -r first
+unzip -q resources/stored/bundle-quorum-commit.zip -d first
+cd first/shop-full
+deploy
+within 60 pgbench -iq
+for _ in 1 2 3 4 5; do switch_over ~/earlier; done

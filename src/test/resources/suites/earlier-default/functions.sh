@@ -1,0 +1,2 @@
+. "$suites/failures.sh"
+leader() { within 240 whole; on "$any" 'pg-ha-cluster leader'; }

@@ -103,7 +103,7 @@
   tasks:
     - name: Skip the other hosts
       ansible.builtin.meta: end_host
-      when: inventory_hostname != hostvars[groups.postgresql[0]].writer
+      when: inventory_hostname != hostvars[groups.postgresql[0]].writer | default('')
 
     - name: Create a folder for the writers
       ansible.builtin.tempfile:

@@ -69,6 +69,9 @@ def survey(name: str, addresses: list[str]) -> Json:
 if __name__ == "__main__":
     if len(sys.argv) != 2:
         sys.exit(__doc__)
+    if os.geteuid() != 0:
+        # callback_plugins/brief.py shows this line if the playbook fails.
+        print(f"The user with ID {os.geteuid()} isn't root.", file=sys.stderr)
     request = json.loads(base64.b64decode(sys.argv[1]))
     if "write" in request:
         write(request["write"], int(request["now"]))

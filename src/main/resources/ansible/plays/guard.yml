@@ -19,6 +19,8 @@
       failed_when: false
       check_mode: false
       ignore_unreachable: true
+      # A refused sudo password would drop the host from all later plays, as if it were outside --limit.
+      ignore_errors: true
       # A lost site can only finish its own work after it has rejoined.
       when: pg_ha_playbook != 'rejoin' or topology.second == (to | default('') | lower == 'second')
 

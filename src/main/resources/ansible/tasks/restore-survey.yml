@@ -5,7 +5,8 @@
   changed_when: false
   failed_when: false
   check_mode: false
-  ignore_unreachable: true
+  # With any_errors_fatal, Ansible would end the playbook at an unreachable host, even if that is ignored.
+  when: pg_ha_record | default({}) is not unreachable and pg_ha_record | default({}) is not failed
 
 - name: Collect the answers
   ansible.builtin.set_fact:

@@ -51,6 +51,25 @@ class BriefOutputIT {
 		assertThat(run("-e", "{problems: [" + preview + ", Broken.]}")).endsWith("FAILED on pg1: Stop\nBroken.");
 	}
 
+	@Test
+	void aLoginWithoutRootIsOnlyMentionedAfterAFailure() throws IOException {
+		Files.writeString(this.bundle.resolve("own.yml"),
+				"""
+						- hosts: pg1
+						  gather_facts: false
+						  connection: local
+						  vars: {ansible_python_interpreter: "{{ ansible_playbook_python }}"}
+						  tasks:
+						    - command:
+						        argv: [python3, -c, "import os, runpy; os.geteuid = lambda: 1000; runpy.run_path('plays/operation_host.py', run_name='__main__')",
+						          "{{ {'name': 'pg1', 'addresses': []} | to_json | b64encode }}"]
+						    - {fail: {msg: Permission denied}, when: broken is defined}
+						- {import_playbook: plays/summary.yml, vars: {pg_ha_summary: Done.}}
+						""");
+		assertThat(run()).contains("Done.").doesNotContain("NO ACCESS");
+		assertThat(run("-e", "broken=yes")).containsSubsequence("Permission denied", "NO ACCESS to pg1", "Add -b -K");
+	}
+
 	private String run(String... options) {
 		return Playbooks.run(this.bundle, Stream.concat(Stream.of("own.yml"), Stream.of(options)).toList())
 			.text()

@@ -1,5 +1,4 @@
 @import dev.pghaadvisor.bundle.HostFiles
-@import dev.pghaadvisor.plan.network.Ports
 @import dev.pghaadvisor.plan.shape.Role
 @param dev.pghaadvisor.bundle.Cluster cluster
 !{var platform = cluster.platform();}
@@ -143,7 +142,11 @@ systemctl enable --now keepalived
 ```
 
 @elseif(cluster.plan().balancer() != null)
-Then point your load balancer at port ${cluster.writePort()}. It must check `${cluster.direct() ? "/primary` on port " + Ports.PATRONI : "/alive` on port " + Ports.HAPROXY_HEALTH}.
+Then configure your load balancer:
+
+@template.balancer.listeners(cluster = cluster)
+
+@template.balancer.ports(cluster = cluster)
 
 @endif
 ## 5. Check

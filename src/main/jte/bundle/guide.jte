@@ -21,7 +21,7 @@ This guide explains each command in the [README](README.md).
 @for(String lines : cluster.chapters(Snippet.README_NETWORK))
 ${lines}
 @endfor
-- **Your own firewall**, such as ufw, must let these hosts reach each other on the ports in `hosts/*/etc/pg-ha/firewall.nft`@if(cluster.keepalived()). Also allow protocol 112 (VRRP) between the Keepalived hosts@endif. Traffic that one nftables table accepts can still be rejected by another.
+- **Your own firewall**, such as ufw, must let these hosts reach each other on the ports in `hosts/*/etc/pg-ha/firewall.nft`@if(cluster.plan().balancer() != null). [Step 3](#3-configure-the-load-balancer) lists the ports for your cloud's rules@endif@if(cluster.keepalived()). Also allow protocol 112 (VRRP) between the Keepalived hosts@endif. Traffic that one nftables table accepts can still be rejected by another.
 @for(String lines : cluster.chapters(Snippet.README_DATA))
 ${lines}
 @endfor

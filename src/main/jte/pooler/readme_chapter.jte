@@ -5,7 +5,7 @@
 !{var pools = new Pools(cluster.plan());}
 ## Connection pooler
 
-PgBouncer runs on every database host, in ${cluster.addOns().pooler().id()} mode. Port ${cluster.writePort()} goes through PgBouncer, and port ${cluster.plan().unpooled().port()} goes directly to the leader${cluster.direct() && cluster.plan().balancer() != null ? " if you add a listener for it" : ""}. Both ports use the same roles, passwords and subnets.${cluster.direct() ? "" : " Reads on port " + Ports.HAPROXY_READ + " aren't pooled."}
+PgBouncer runs on every database host, in ${cluster.addOns().pooler().id()} mode. Port ${cluster.writePort()} goes through PgBouncer, and port ${cluster.plan().unpooled().port()} goes directly to the leader. Both ports use the same roles, passwords and subnets.${cluster.direct() ? "" : " Reads on port " + Ports.HAPROXY_READ + " aren't pooled."}
 
 ### Use the pooler
 

@@ -291,6 +291,11 @@ public record ClusterPlan(Advice advice, Shape shape, Inventory inventory, List<
 		return PortMatrix.inbound(this, host);
 	}
 
+	/** Returns the inbound rules of all hosts that don't follow from {@link #flows()}. */
+	public List<InboundRule> inboundBeyondFlows() {
+		return allHosts().stream().flatMap((host) -> PortMatrix.beyondFlows(this, host).stream()).distinct().toList();
+	}
+
 	/** On one server, the connections between members never reach the firewall. */
 	public boolean isLocal(Flow flow) {
 		List<Host> from = allHosts().stream().filter(flow.from()::includes).toList();

@@ -48,7 +48,7 @@ public record Flow(Party from, Party to, int port, String protocol, String purpo
 		}
 
 		/** Returns whether this party includes the host. */
-		boolean includes(Host host) {
+		public boolean includes(Host host) {
 			return this == EVERY_HOST || this.roles.stream().anyMatch(host::has);
 		}
 

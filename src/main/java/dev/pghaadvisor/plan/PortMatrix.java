@@ -39,6 +39,13 @@ final class PortMatrix {
 						"HAProxy on the VIP, for connection strings from the simple design"));
 			}
 		}
+		rules.addAll(beyondFlows(plan, host));
+		return List.copyOf(rules);
+	}
+
+	/** The rules for your own pg_hba lines and for the other site. */
+	static List<InboundRule> beyondFlows(ClusterPlan plan, Host host) {
+		List<InboundRule> rules = new ArrayList<>();
 		List<Cidr> own = Cidr.widest(plan.inventory()
 			.get(InventoryFields.PG_HBA)
 			.stream()

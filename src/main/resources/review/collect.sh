@@ -4,16 +4,22 @@
 #     sudo sh collect.sh >"$(hostname).txt"
 #
 # It changes nothing and uploads nothing. It only queries your own Patroni, DCS, PostgreSQL and pgBackRest.
-# It hides comments and the usual forms of secrets. Read the output before you share it.
+# It hides comments, the usual forms of secrets, and every word of a script that it doesn't know. Read the output before you share it.
 # With file names as arguments, it prints only those files.
 set -u
 export LC_ALL=C PYTHONDONTWRITEBYTECODE=1 PATH="$PATH:/usr/sbin:/usr/local/bin"
 host=$(uname -n)
 samples='zalando patroni rep-pass rewind_password admin admin% postgres password secretpassword qaz123 replpasswd replicate changeme replicator secret 123456 12345678 postgres123 password123 admin123 postgres_password'
+# The words of a Keepalived check that the review reads, and the shell's own.
+words='if then else elif fi case esac in for while do done function return exit exec set export local readonly test true false
+pipefail echo printf sleep timeout sudo sh bash env hostname curl wget grep egrep jq awk sed cut head tail tr wc python python3
+pg_isready psql select SELECT pg_is_in_recovery patronictl pgrep pidof pkill kill killall ps nc systemctl service is-active status stop
+haproxy pgbouncer keepalived patroni postgres postmaster localhost GET HEAD OPTIONS OK %{http_code} http_code role .role state .state
+running master primary leader replica standby_leader script misc_path t f alive answers leads pools together'
 
 # A line ends where a secret could start. Hidden lines are counted, so that a patch fits the real file.
 mask() {
-	awk -v samples=" $samples " -v q="'" '
+	awk -v samples=" $samples " -v words=" $(echo "$words" | tr '\n' ' ')" -v name="${1:-}" -v q="'" '
 	function flush() { if (hidden) print "<" hidden " lines hidden>"; hidden = 0 }
 	function closers(text,  i, c, open) {
 		for (i = 1; i <= length(text); i++) {
@@ -24,18 +30,72 @@ mask() {
 		return open
 	}
 	function limit(end) { if (!cut || end < cut) cut = end }
+	function variable(text) { return text ~ /^[$][{]?([A-Z_]+[0-9]?|[0-9?@])[}]?$/ || (gsub(/[${}]/, "", text) && (text in assigned)) }
+	function known(part,  scheme, path, n, address) {
+		if (part ~ /^\/(usr\/)?(local\/)?s?bin\/[a-z0-9_]+$/) sub(/.*\//, "", part)
+		sub(/[.]service$/, "", part)
+		if (index(words, " " part " ") || variable(part)) return 1
+		if (part ~ /^([][{}!:*~$.,\\]|\[\[|\]\]|[.][*]|[0-9]?[0-9]?[0-9]([.][0-9]|s|[kMG]B)?|https?:\/\/[$]?)?$/) return 1
+		if (part ~ /^(-[a-zA-Z0]|-[fsSLkqoIOwmeuEicrx]+|-(eq|ne|[gl][te])|--[a-z-]+|\/(dev|etc|run|var\/run)\/[a-z0-9_.\/-]+)$/) return 1
+		# Of a URL, only a host with a port and the paths of Patroni and HAProxy are known.
+		scheme = sub(/^https?:\/\//, "", part)
+		path = match(part, /\//) ? substr(part, RSTART) : ""
+		n = split(substr(part, 1, length(part) - length(path)), address, ":")
+		if (n != 2 && !(n == 1 && variable(address[1]))) return 0
+		if (n == 2 && !(address[2] ~ /^[0-9][0-9][0-9]?[0-9]?[0-9]?$/ || variable(address[2]))) return 0
+		if (!(variable(address[1]) || address[1] ~ (scheme ? "^[a-z0-9.-]*$" : "^(localhost|[0-9.]*)$"))) return 0
+		return path ~ /^(\/(primary|master|leader|standby[_-]leader|replica|read-(write|only)(-sync|-quorum)?|a?sync(hronous)?|quorum|health|liveness|readiness|patroni|cluster|alive)?([?]lag)?)?$/ ||
+			(path ~ /^\// && variable(substr(path, 2)))
+	}
+	# Any word of a shell command can be a secret, so only the known ones stay.
+	function commands(line,  out, all, n, i, word, start, parts, j, ok, previous, end) {
+		end = sub(/\r$/, "", line) ? "\r" : ""
+		match(line, /^[ \t]*/); out = substr(line, 1, RLENGTH); n = split(line, all, " ")
+		for (i = 1; i <= n && all[i] !~ /^#/; i++) {
+			word = all[i]; start = ""
+			if ((i == 1 || previous ~ /^(export|local|readonly)$/) && word ~ /^([A-Z_]+[0-9]?[A-Z_]*|[a-z_]+|Exec[A-Za-z]+)=[^=]/) {
+				start = substr(word, 1, index(word, "=")); word = substr(word, length(start) + 1); assigned[substr(start, 1, length(start) - 1)]
+			}
+			if (previous == "for") assigned[word]
+			ok = word !~ /^[^-"]*[a-z0-9]=[^=]/ || word ~ /[?]lag=/
+			for (j = split(word, parts, "[;|&()<>=`\"" q "]"); j > 0; j--) ok = ok && known(parts[j])
+			# The review finds a script by its path.
+			if (i == 2 && previous == "script" && word ~ "^[\"" q "]?/[A-Za-z0-9_./-]+[\"" q "]?$") ok = 1
+			out = out (i > 1 ? " " : "") start (ok ? word : "<hidden>" (word ~ /;$/ ? ";" : ""))
+			previous = all[i]
+		}
+		while (sub(/<hidden> <hidden>/, "<hidden>", out)) continue
+		return out (script ? "" : closers(out)) (i <= n ? " #" : "") end
+	}
+	NR == 1 { script = /^#!/ || name ~ /[.](ba)?sh$/ }
 	{ match($0, /^[ \t]*/); depth = RLENGTH; blank = $0 ~ /^[ \t\r]*$/ }
 	continued || (block && (depth >= block || blank)) { hidden++; continued = $0 ~ /\\\r?$/; next }
 	(/^[ \t]*[#;!]/ && !(NR == 1 && /^#!\//)) || (hidden && blank) { hidden++; next }
 	{
+		shell = (script && !(NR == 1 && /^#![\/a-z]+( [a-z-]+)?\r?$/)) || /(^|[{])[ \t]*(script|misc_path)[ \t]+[^{]|^Exec(Start(Pre|Post)|Stop|Reload|Condition)/
+		if (shell && !script && match($0, /[{][ \t]*script[ \t]/)) $0 = substr($0, 1, RSTART) commands(substr($0, RSTART + 1))
+		else if (shell) $0 = commands($0)
 		flush(); block = cut = 0; comment = ""; low = tolower($0); gsub(/(test|\[|if|expect) ! /, "&\001", low); gsub(/! \001/, "_ ", low)
 		if (match(low, /[ \t][#;!]/)) { $0 = substr($0, 1, RSTART - 1); low = substr(low, 1, RSTART - 1); comment = closers($0) " # <hidden>" }
 		gsub(/trigger.key|^key:|vip_key|pgpass:|password_encryption/, "&\001", low); gsub(/key\001/, "___", low); gsub(/.:\001/, "_:", low); gsub(/.\001/, "/", low)
-		if (match(low, "(pas+w|pass|pwd|secret|token|credential|key)[a-z0-9_-]*[\"" q "]?[ \t]*[:=][ \t]*")) limit(RSTART + RLENGTH)
+		if (match(low, "(pas+w|pass|pwd|secret|token|credential|key|salt)[a-z0-9_-]*[\"" q "]?[ \t]*[:=][ \t]*")) limit(RSTART + RLENGTH)
 		if (match(low, "(auth(_data)?|conninfo|_configuration|pw)[\"" q "]?[ \t]*[:=][ \t]*")) limit(RSTART + RLENGTH)
-		if (match(low, /(auth_pass|stats[ \t]+auth|authorization:?\\?|bearer|-password|-token|-key|sshpass|setenv|-header|-send|send-binary|--user|--data|^[ \t]*(user[ \t]+[^ \t]+[ \t]+password|acl))[ \t=]+|[ \t]hdr[ \t(]|http\/1.[01]\\/)) limit(RSTART + RLENGTH)
+		if (match(low, /(auth_pass|stats[ \t]+auth|authorization:?\\?|bearer|-password|-token|-key|-secret|sshpass|setenv|-header|-send|send-binary|send-lf|tcp-check[ \t]+send|[ \t]body(-lf)?|--user|--data|^[ \t]*(user[ \t].*[ \t]password|acl))[ \t=]+|[ \t]hdr[ \t(]|(hdr[a-z_]*|cook[a-z_]*|urlp|url_param|str|hmac|jwt_verify)[(]|http\/1.[01]\\/)) limit(RSTART + RLENGTH)
 		if (match($0, /[ \t]-[a-zA-Z]*[uHd][ \t]+|[ \t]-u/) || match(low, /[a-z0-9\/][?][a-z_-]+=/)) limit(RSTART + RLENGTH)
 		if (match(low, /:\/\/[^ \t]*@/)) limit(RSTART + 3)
+		if (!shell && match(low, /https?:\/\/[^ \t\/]+\/[a-z0-9]/)) limit(RSTART + RLENGTH - 1)
+		# Parameters with a dot belong to extensions and applications. Host names can have dots too.
+		if (!shell && low !~ /^[ \t]*((postgresql|bootstrap|restapi|etcd3?|watchdog|tags)[.]|[a-z0-9_.]+[ \t]*=[ \t]*(https?:|host=|port=|dbname=))/) {
+			dotted = "[a-z_][a-z0-9_]*[.][a-z0-9_.]+[\"" q "]?"
+			if (match(low, "(^|[ \t{,\"" q "])" dotted ":([ \t\r]+|$)|(^[ \t]*|-c[ \t]*)" dotted "[ \t]*=[ \t]*")) limit(RSTART + RLENGTH)
+			if (match(low, "^[ \t]*" dotted "[ \t]+" q)) limit(RSTART + RLENGTH - 1)
+		}
+		# An environment can hold anything, so only the variables that the review reads keep their values.
+		for (at = 1; !shell && match(substr($0, at), /[A-Z][A-Z0-9_][A-Za-z0-9_]*=/); at += step) {
+			step = RSTART + RLENGTH - 1
+			if (substr($0, at + RSTART - 1) !~ /^((ETCD|PATRONI|VIP)_|DAEMON_ARGS|[A-Z0-9_]+=(https?:\/\/[^ \/]+:[0-9]|"?[0-9]+[.][0-9.]+"?\r?$))/ &&
+				substr(" " $0, at + RSTART - 1, 1) !~ /[a-z]/) limit(at + step)
+		}
 		# Of a command, only paths and well-known words stay.
 		if (command = match(low, "(command|post_init|post_bootstrap|pre_promote|before_stop|[ \t]on_[a-z_]+)[\"" q "]?[ \t]*[:=][ \t\"" q "]*|^[ \t]*notify[a-z_]*[ \t\"]+")) {
 			end = RSTART + RLENGTH
@@ -61,7 +121,8 @@ show() {
 		seen="$seen<$file>"
 		echo "==> $host:$file <=="
 		[ -r "$file" ] || { echo '<failed>'; continue; }
-		mask <"$file"
+		# shellcheck disable=SC2094 # mask only looks at the name
+		mask "$file" <"$file"
 		[ -z "$(tail -c 1 "$file")" ] || echo '<no final newline>'
 	done
 }

@@ -4,10 +4,12 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import java.util.function.Function;
 
 import dev.pghaadvisor.review.check.SamplePasswords;
 import dev.pghaadvisor.review.paste.Collected;
+import dev.pghaadvisor.review.paste.Upload;
 import dev.pghaadvisor.support.Command;
 import dev.pghaadvisor.support.Output;
 import org.junit.jupiter.api.Test;
@@ -32,11 +34,67 @@ class CollectorTests {
 			"archive_command = 'azcopy https://a/?sig=@'", "primary_conninfo = 'password=@'", "repo1-s3-key=@",
 			"repo1-cipher-pass = @", "\tauth_pass @\r", "stats auth a:@", "user a password @", "curl -su a:@ b",
 			"curl -H 'X-Id: @' b", "export PGPASSWORD=@", "etcd-password: @", "host all all all radius radiussecrets=@",
-			"http-check send hdr X-Id @", "tool --password \\\n  @" })
+			"http-check send hdr X-Id @", "tool --password \\\n  @", "ETCDCTL_USER=root:@",
+			"Environment=\"ETCD_NAME=a\" \"HOOK=@\"", "ExecStartPost=/usr/bin/notify @",
+			"ETCD_DISCOVERY=https://discovery.example.org/@", "user ann groups ops password @", "cluster-secret @",
+			"tcp-check send AUTH\\ @", "http-request deny unless { req.hdr(x-id) -m str @ }", "    anon.salt: @",
+			"    'app.jwt': >\n      @", "parameters: {work_mem: 4MB, app.jwt: @}", "app.jwt = '@'", "app.jwt '@'",
+			"  script \"/etc/keepalived/check.sh @\"", "vrrp_script a { script \"/bin/check @\" }" })
 	void hidesSecretsOnTheHost(String text) throws IOException {
 		assertThat(collected(text.replace("@", "Zq7wXk93").replace("%40", "@") + "\nlast: line\n"))
 			.doesNotContain("Zq7wXk93")
 			.endsWith("last: line\n");
+	}
+
+	@ParameterizedTest
+	@ValueSource(strings = { "curl -fs https://chat.example.org/services/T1/B2/@", "curl https://@.example.org/",
+			"echo 'localhost:5432:*:postgres:@' >~/.pgpass", "cat <<END\n@==\nEND", "mysql -p@", "redis-cli -a @",
+			"X=@", "login '$@'", "notify /@", "curl http://localhost:8008/@", "true # @", "send \\\n  @\r",
+			"tool --id=@" })
+	void printsOnlyTheKnownWordsOfAScript(String text) throws IOException {
+		for (String secret : List.of("Zq7wXk93", "swordfish", "80417365")) {
+			assertThat(collected("#!/bin/sh\n" + text.replace("@", secret) + "\nexit 1\n")).doesNotContain(secret)
+				.endsWith("exit 1\n");
+		}
+	}
+
+	@ParameterizedTest
+	@ValueSource(strings = { "/usr/bin/curl -fsS -m 2.8 -o /dev/null http://127.0.0.1:8008/primary",
+			"curl -s http://localhost:8008/ | grep -q '\"role\": \"master\"'", "curl -s http://db1:8008/primary",
+			"code=$(curl -s -o /dev/null -w '%{http_code}' http://$(hostname -i):8008/leader)\n"
+					+ "if [ \"$code\" -ne 200 ]; then logger not the boss; exit 1; fi",
+			"PORT=8008\ncurl --fail --cacert /srv/ca.pem \"https://${HOST}:$PORT/replica\"",
+			"curl -f localhost:8008/primary || true", "systemctl is-active --quiet patroni.service",
+			"killall -0 haproxy", "pg_isready -h 10.0.0.1", "psql -c 'SELECT pg_is_in_recovery()' | grep f" })
+	void theReviewReadsTheSameCheckFromACollectedScript(String text) throws IOException {
+		String files = """
+				vrrp_script check {
+				    script "/etc/keepalived/check.sh"
+				}
+				vrrp_instance main {
+				    track_script {
+				        check
+				    }
+				}
+				""";
+		Function<String, Object> result = (script) -> Reviews
+			.of(List.of(new Upload("patroni.yml", PATRONI), new Upload("keepalived.conf", files),
+					new Upload("check.sh", script)), Map.of())
+			.verdicts()
+			.stream()
+			.map((one) -> one.check().id() + one.isFound() + one.missing())
+			.toList();
+		String script = "#!/bin/bash\n" + text + "\n";
+		assertThat(result.apply(collected(script).replaceFirst(".*\n", ""))).isEqualTo(result.apply(script));
+		assertThat(collected(files)).endsWith(files);
+	}
+
+	@ParameterizedTest
+	@ValueSource(strings = { "ETCD_INITIAL_CLUSTER=\"a.example.org=http://a.example.org:2380,B1X=http://b:2380\"",
+			"  - db1.example.org:2379", "app.ro = host=10.0.0.1", "postgresql.use_slots: true", "THIS_IP=10.0.0.1",
+			"PATRONI_ETCD3_URL=https://etcd:2379/" })
+	void keepsWhatTheReviewReads(String line) throws IOException {
+		assertThat(collected(line + "\n")).endsWith(line + "\n");
 	}
 
 	@ParameterizedTest

@@ -553,6 +553,35 @@ etcd-single-endpoint:
     postgresql:
       listen: 0.0.0.0:5432
       connect_address: 10.0.0.1:5432
+etcd-login-unsupported:
+  versions: { patroni: 4.1.0, etcd: 3.6.9 }
+  fires: |
+    scope: orders
+    name: db1
+    etcd3:
+      hosts: 10.0.0.1:2379,10.0.0.2:2379,10.0.0.3:2379
+      username: patroni
+      password: <hidden>
+    restapi:
+      listen: 0.0.0.0:8008
+      connect_address: 10.0.0.1:8008
+    postgresql:
+      listen: 0.0.0.0:5432
+      connect_address: 10.0.0.1:5432
+  passes: |
+    scope: orders
+    name: db1
+    etcd3:
+      hosts: 10.0.0.1:2379,10.0.0.2:2379,10.0.0.3:2379
+      protocol: https
+      cert: /etc/patroni/etcd.crt
+      key: /etc/patroni/etcd.key
+    restapi:
+      listen: 0.0.0.0:8008
+      connect_address: 10.0.0.1:8008
+    postgresql:
+      listen: 0.0.0.0:5432
+      connect_address: 10.0.0.1:5432
 etcd-api-mismatch:
   versions: { etcd: 3.6.0 }
   fires: |

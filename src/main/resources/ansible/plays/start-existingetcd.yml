@@ -15,7 +15,8 @@
         that: remembered.rc == 0
         fail_msg: >-
           Patroni can't read {{ topology.etcd.namespace }}{{ topology.cluster }}/ in etcd. Check the endpoints' protocol and the files in secrets/etcd/, then run
-          sh prepare.sh and this playbook again. {{ remembered.stderr_lines[-2:] | join(' ') }}
+          sh prepare.sh and this playbook again. With a password, a current etcd also needs Patroni 4.0.8, 4.1.1 or later.
+          {{ remembered.stderr_lines[-2:] | join(' ') }}
         quiet: true
 
     - name: No other cluster uses this name

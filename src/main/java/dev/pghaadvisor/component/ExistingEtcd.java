@@ -10,10 +10,13 @@ import dev.pghaadvisor.bundle.HostView;
 import dev.pghaadvisor.plan.ClusterPlan;
 import dev.pghaadvisor.plan.Phase;
 import dev.pghaadvisor.plan.inventory.InventoryFields;
+import dev.pghaadvisor.plan.shape.Platform;
 import dev.pghaadvisor.plan.shape.Shape;
 import dev.pghaadvisor.rules.Effect;
 import dev.pghaadvisor.rules.Finding;
+import dev.pghaadvisor.rules.RuleSource;
 import dev.pghaadvisor.rules.Settings;
+import dev.pghaadvisor.text.Messages;
 
 /** The credentials and checks for an etcd that the bundle doesn't install. */
 final class ExistingEtcd implements Component {
@@ -65,6 +68,13 @@ final class ExistingEtcd implements Component {
 			findings.add(new Finding("existing-etcd-has-one-endpoint",
 					new Effect.Warn("Patroni knows only one etcd endpoint.", "List every member."), Map.of(),
 					"Patroni can't start while that endpoint is down.", List.of()));
+		}
+		Platform platform = plan.shape().platform();
+		if (!platform.pgdg() && !platform.has("patroni", "4.1")) {
+			findings.add(new Finding("existing-etcd-password-needs-newer-patroni",
+					new Effect.Warn(Messages.text("etcd.password"), Messages.text("etcd.password.change")), Map.of(),
+					Messages.text("etcd.password.because"), List.of(new RuleSource("patroni-releases",
+							"Patroni: release notes", "https://patroni.readthedocs.io/en/latest/releases.html"))));
 		}
 		return findings;
 	}

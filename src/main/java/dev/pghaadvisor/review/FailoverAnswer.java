@@ -31,7 +31,7 @@ record FailoverAnswer(Assessment cluster) {
 		return this.cluster
 			.found("patroni-not-started", "no-failover-candidate", "haproxy-http-mode", "haproxy-role-blind",
 					"haproxy-check-cannot-pass", "vip-not-tied-to-leader", "vip-unreachable", "vip-manager-mismatch",
-					"pgbouncer-fixed-host", "cluster-identity-differs", "etcd-api-mismatch")
+					"pgbouncer-fixed-host", "cluster-identity-differs", "etcd-api-mismatch", "etcd-login-unsupported")
 			.or(() -> this.cluster.found("hba-replication-missing").filter((title) -> admitsNoReplica()));
 	}
 

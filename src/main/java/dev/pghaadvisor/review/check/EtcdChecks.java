@@ -29,6 +29,8 @@ final class EtcdChecks {
 					EtcdChecks::forced),
 			new ConfigCheck("etcd-api-mismatch", Severity.OUTAGE, Remedy.ETCD, MANUAL + "upgrades/upgrade_3_6/",
 					EtcdChecks::api),
+			new ConfigCheck("etcd-login-unsupported", Severity.OUTAGE, Remedy.COMMAND,
+					ConfigCheck.PATRONI + "docs/releases.rst", EtcdChecks::login),
 			new ConfigCheck("etcd-advertises-loopback", Severity.OUTAGE, Remedy.ETCD, MANUAL + "op-guide/clustering/",
 					EtcdChecks::advertised),
 			new ConfigCheck("etcd-single-endpoint", Severity.OUTAGE, Remedy.LOCAL,
@@ -120,6 +122,34 @@ final class EtcdChecks {
 					.forEach((file) -> verdict.found(client.etcd().line().keyOnly(), write(file, flag, "true")));
 			}
 		}
+	}
+
+	private static void login(Setup setup, Verdict verdict) {
+		Versions versions = setup.versions();
+		boolean sends = hasBackport(versions, "patroni", new int[][] { { 3, 3, 9 }, { 4, 0, 8 }, { 4, 1, 1 } });
+		boolean wants = hasBackport(versions, "etcd", new int[][] { { 3, 4, 42 }, { 3, 5, 28 }, { 3, 6, 9 } });
+		boolean exact = versions.stated().getOrDefault("etcd", "").matches("\\d+[.]\\d+[.]\\d+|3[.][7-9]");
+		for (PatroniFile client : clients(setup, verdict)) {
+			boolean logsIn = client.at("etcd3").isSet()
+					&& (client.etcd().at("username").isSet() || client.etcdEndpoints().text().contains("@")
+							|| setup.variables().contains("PATRONI_ETCD3_USERNAME"));
+			if (logsIn && wants && verdict.given(versions.knows("patroni"), Need.PATRONI_VERSION) && !sends
+					&& verdict.given(exact, Need.ETCD_VERSION)) {
+				verdict.found(client.etcd().line().keyOnly(), "");
+			}
+		}
+	}
+
+	/**
+	 * Returns whether a program has a change that came out in several branches.
+	 * @param firsts each branch's first version with the change, oldest first
+	 */
+	private static boolean hasBackport(Versions versions, String program, int[][] firsts) {
+		return Stream.of(firsts)
+			.filter((first) -> !versions.isBefore(program, first[0], first[1]))
+			.reduce((older, newer) -> newer)
+			.filter((first) -> !versions.isBefore(program, first))
+			.isPresent();
 	}
 
 	private static boolean isOnlyTls(Setup setup) {

@@ -8,7 +8,7 @@ public final class Ranking {
 
 	private static final String BROKEN_OR_OPEN_NOW = """
 			patroni-not-started yaml-invalid cluster-identity-differs member-name-duplicate config-rejected etcd-api-mismatch
-			cluster-paused no-failover-candidate haproxy-http-mode haproxy-check-cannot-pass haproxy-role-blind
+			etcd-login-unsupported cluster-paused no-failover-candidate haproxy-http-mode haproxy-check-cannot-pass haproxy-role-blind
 			hba-trust-remote pgbouncer-no-password connect-address-unreachable hba-replication-missing
 			vip-manager-mismatch vip-unreachable vip-not-tied-to-leader vrrp-peers-differ vip-check-reads-json
 			replica-stops-replay member-unhealthy archiver-failing slot-abandoned haproxy-sync-path

@@ -38,12 +38,10 @@ get)
 	# PostgreSQL runs this command about five times before promotion. After one failure, skip the repository for
 	# 30 s.
 	[ -z "$(find $state/down -newermt '30 seconds ago' 2>/dev/null)" ] || exit 1
-	@if(host.platform().installed() && !host.plan().shape().single())
-	# In a planned switchover, the next leader has all WAL, and each lookup would delay the first commit. The member
-	# with the leader lock still asks, because it must choose an unused timeline.
-	if [ -n "$(find $state/switchover -newermt '60 seconds ago' 2>/dev/null)" ]; then
-		[ "$(${host.curlToPatroni()} -s -m 1 -o /dev/null -w '%{http_code}' ${host.urls().patroni(host.address())}/leader)" != 503 ] || exit 1
-	fi
+	@if(Backups.skipsInSwitchovers(host))
+	# In a planned switchover, commits wait until a replica follows the next leader, and each lookup would delay that.
+	# Patroni removes this file before it promotes this member (pre_promote).
+	[ -z "$(find ${Backups.SWITCHOVER} -newermt '60 seconds ago' 2>/dev/null)" ] || exit 1
 	@endif
 	if answers; then
 		timeout 10 pgbackrest --stanza=${host.stanza()} archive-get "$2" "$3"

@@ -177,6 +177,10 @@ postgresql:
   # this setting, Patroni rebuilds the member after any failed rewind, even one caused by stopping Patroni
   # (patroni, rewind.py, execute). Don't stop Patroni while its log shows "running pg_rewind".
   remove_data_directory_on_rewind_failure: true
+  @if(Backups.skipsInSwitchovers(host))
+  # Members skip the backup repository during a switchover, but the next leader needs it to choose an unused timeline.
+  pre_promote: /bin/sh -c "rm -f ${Backups.SWITCHOVER} || true"
+  @endif
   @else
   # Don't promote this member after the other site has taken over.
   pre_promote: /usr/local/sbin/pg-ha-may-promote

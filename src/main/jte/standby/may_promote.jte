@@ -1,7 +1,14 @@
+@import dev.pghaadvisor.component.addon.Backups
 @param dev.pghaadvisor.bundle.HostView host
 #!/bin/sh
 # Fails if the other site was promoted after this one. Patroni runs this before it promotes this member, so a site that
 # returns after a takeover stays read-only. If the other site doesn't answer, a failover here waits 1.5 s and goes ahead.
+@if(Backups.skipsInSwitchovers(host))
+
+# Members skip the backup repository during a switchover, but the next leader needs it to choose an unused timeline.
+rm -f ${Backups.SWITCHOVER}
+
+@endif
 settings() {
 	${host.curlToPatroni()} -fs -m 1.5 -w '\n' "${host.urls().patroni("$1")}/config"
 }

@@ -30,7 +30,7 @@
       changed_when: false
       failed_when: false
       ignore_unreachable: true
-      when: topology.backups
+      when: topology.backups and topology.replication.synchronous
 
     - name: Start the switchover
       ansible.builtin.command: >-

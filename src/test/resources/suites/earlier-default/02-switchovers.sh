@@ -1,5 +1,5 @@
-for _ in 1 2 3 4 5; do switch_over ~/current; done
-python3 - ~/earlier ~/current <<'END'
+for _ in 1 2 3 4; do switch_over ~/current.gaps; done
+python3 - ~/earlier.gaps ~/current.gaps <<'END'
 import statistics, sys
 earlier, current = ([[float(word) for word in line.split()] for line in open(name)] for name in sys.argv[1:])
 medians = []

@@ -36,6 +36,9 @@ public final class Backups implements Component {
 	/** Folder for the state files that the backup scripts share. */
 	public static final String STATE = "/var/lib/pg-ha/backup";
 
+	/** Exists during a planned switchover. tasks/switchover.yml creates it. */
+	public static final String SWITCHOVER = STATE + "/switchover";
+
 	private static final String SERVER = "pgbackrest.service";
 
 	@Override
@@ -115,6 +118,11 @@ public final class Backups implements Component {
 			files.timer("pg-ha-backup", "due_timer", "due_service");
 		}
 		files.timer("pg-ha-backup-check", "check_timer", "check_service");
+	}
+
+	/** Only synchronous commits wait for the replicas' lookups in the repository. */
+	public static boolean skipsInSwitchovers(HostView host) {
+		return host.addOns().backedUp() && host.platform().installed() && host.plan().synchronous().on();
 	}
 
 	/**

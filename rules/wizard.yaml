@@ -26,10 +26,11 @@
   label: Without a standby
   derive:
     from: rpo
-    note: from your limit for data loss and your hosts
+    note: from your limit for data loss, your hosts and the replication mode
     options: { zero: stop }
     # Strict mode needs three hosts that can lead, or a single failure stops writes.
     cases:
+      - { when: { replication: [strict] }, then: stop }
       - { when: { hosts: [one, two, two-and-witness] }, then: continue }
       - { when: { hosts: [three], sites: [two-and-witness] }, then: continue }
       - { when: { hosts: [three], reporting: [replica] }, then: continue }
@@ -37,7 +38,7 @@
   label: Replication
   derive:
     from: criticality
-    note: from what an outage costs and your hosts
+    note: from what an outage costs, your hosts and your platform
     options: { business: strict, revenue: strict, mission-critical: strict }
     # Quorum commit needs Patroni 4 and a spare replica. Between sites, only zero loss is worth the round trip.
     # With zero loss, the question above decides on strict mode.

@@ -6,7 +6,7 @@
 !{var pages = HugePages.of(cluster.plan());}
 ### There is no leader, but a replica is healthy
 
-Run `ansible-playbook status.yml`. It says why Patroni promotes no replica, and prints the command that helps. The usual causes are a lag above `maximum_lag_on_failover`, a missing replica and a missing watchdog. If you raise that limit, the next `site.yml` sets it back.
+Run `ansible-playbook status.yml`. It says why Patroni promotes no replica, and prints the command that helps. The usual causes are a missing replica and a missing watchdog.${cluster.plan().synchronous().strict() ? "" : " Another is a lag above `maximum_lag_on_failover`. If you raise that limit, the next `site.yml` sets it back."}
 
 @if(cluster.plan().synchronous().quorum())
 Patroni only promotes a replica after comparing it with enough others, because the latest commits might be on any `Quorum Standby`. To avoid data loss, first try to recover the old leader or a missing replica. If those hosts are gone for good, run `hactl failover ${cluster.name()} --candidate HOST`, where HOST is the member on which `SELECT greatest(pg_last_wal_receive_lsn(), pg_last_wal_replay_lsn())` is highest. Transactions that only reached the missing hosts are lost.

@@ -24,7 +24,7 @@ Without options, `promote.yml` only shows both sites and the standby's lag.
 
 ## Connect applications
 
-Passwords${cluster.tls() ? " and `ca.crt`" : ""} are the same in both sites, and only the leading site accepts writes. These strings for libpq and pgjdbc list both sites, so applications follow a switchover and a site switch:
+Passwords${cluster.tls() ? " and `ca.crt`" : ""} are the same in both sites, and only the leading site accepts writes. ${cluster.plan().balancer() != null ? "These strings for libpq and pgjdbc only name the first site's load balancer" : "These strings for libpq and pgjdbc list both sites, so applications follow a switchover and a site switch"}:
 
 @template.standby.strings(cluster = cluster, port = (site) -> site.write().port(), libpq = "read-write", jdbc = "primary")
 
@@ -41,7 +41,7 @@ For reads, which the standby also serves. Nothing limits its lag behind the lead
 
 @endif
 @if(cluster.plan().balancer() != null)
-Each site needs its own load balancer, so add the second one's address if it has one. This wasn't tested in the lab.
+Each site needs its own load balancer, so add the second one's address and port to follow a site switch. This wasn't tested in the lab.
 
 @endif
 The standby refuses writers or answers as read-only, so they move on at once. While the first site in the list is down, each new connection waits for the timeout. After a takeover, put the leading site first.

@@ -84,8 +84,11 @@ public final class Answers {
 		Answers answers = new Answers(questionnaire, all, derive, facts);
 		if (derive == Derive.ALL) {
 			// In the wizard's order, because an answer can follow from a derived answer.
-			for (Prompt prompt : questionnaire.prompts()) {
-				answers = answers.derived(prompt);
+			// The second pass is for cases that name a later question.
+			for (int pass = 0; pass < 2; pass++) {
+				for (Prompt prompt : questionnaire.prompts()) {
+					answers = answers.derived(prompt);
+				}
 			}
 		}
 		return answers;

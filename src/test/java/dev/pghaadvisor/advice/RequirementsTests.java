@@ -55,7 +55,7 @@ class RequirementsTests {
 	}
 
 	@ParameterizedTest
-	@CsvSource({ "'', replication=strict&monitoring=prometheus&without-standby=continue",
+	@CsvSource({ "'', replication=strict&monitoring=prometheus&without-standby=stop",
 			"criticality=internal, replication=by-need&monitoring=none",
 			"criticality=internal&rpo=zero, replication=quorum&without-standby=stop",
 			"platform=debian-12&rpo=zero, replication=by-need&without-standby=stop", "sites=three, replication=by-need",

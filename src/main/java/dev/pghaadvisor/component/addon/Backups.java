@@ -8,14 +8,15 @@ import dev.pghaadvisor.bundle.Component;
 import dev.pghaadvisor.bundle.HostFiles;
 import dev.pghaadvisor.bundle.HostView;
 import dev.pghaadvisor.plan.ClusterPlan;
-import dev.pghaadvisor.plan.Flow;
 import dev.pghaadvisor.plan.Flow.Party;
+import dev.pghaadvisor.plan.Flow;
 import dev.pghaadvisor.plan.Phase;
 import dev.pghaadvisor.plan.Restore;
 import dev.pghaadvisor.plan.inventory.Inventory;
 import dev.pghaadvisor.plan.network.Ports;
 import dev.pghaadvisor.plan.settings.PostgresSettings.Scope;
 import dev.pghaadvisor.plan.settings.PostgresSettings.Setting;
+import dev.pghaadvisor.plan.settings.Synchronous;
 import dev.pghaadvisor.plan.shape.Role;
 import dev.pghaadvisor.plan.shape.Shape;
 import dev.pghaadvisor.rules.Advice;
@@ -120,9 +121,10 @@ public final class Backups implements Component {
 		files.timer("pg-ha-backup-check", "check_timer", "check_service");
 	}
 
-	/** Only synchronous commits wait for the replicas' lookups in the repository. */
+	/** In these modes, a new leader's commits wait for a replica's lookups. */
 	public static boolean skipsInSwitchovers(HostView host) {
-		return host.addOns().backedUp() && host.platform().installed() && host.plan().synchronous().on();
+		Synchronous mode = host.plan().synchronous();
+		return host.addOns().backedUp() && host.platform().installed() && (mode.quorum() || mode.strict());
 	}
 
 	/**

@@ -16,6 +16,7 @@ import dev.pghaadvisor.questionnaire.Choice;
 import dev.pghaadvisor.questionnaire.Values;
 import dev.pghaadvisor.rules.Advice;
 import dev.pghaadvisor.rules.Chosen;
+import dev.pghaadvisor.text.Messages;
 
 /**
  * Chooses PostgreSQL's settings. Settings that must be the same on all hosts are stored
@@ -142,9 +143,7 @@ final class PostgresTuning {
 		// The classic mode only gains from this if a crashed leader restarts in place.
 		Synchronous mode = Synchronous.of(this.advice.settings());
 		if (mode.quorum() || mode.on() && PatroniTimers.of(this.advice.settings()).primaryStartTimeout() > 0) {
-			local("wal_retrieve_retry_interval", "500ms",
-					"Commits and failovers depend on the standbys, so they must reconnect at once. With the default "
-							+ "of 5 s, Patroni finds no standby after a restart of the leader.");
+			local("wal_retrieve_retry_interval", "500ms", Messages.text("setting.wal-retry"));
 		}
 	}
 

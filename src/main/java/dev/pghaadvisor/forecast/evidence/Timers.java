@@ -83,7 +83,7 @@ public record Timers(int ttl, int loopWait, int retryTimeout, int primaryStartTi
 				+ Math.min(MODE_PENALTY, Math.abs(this.primaryStartTimeout - other.primaryStartTimeout))
 				+ ((this.synchronousMode != other.synchronousMode) ? MODE_PENALTY
 						: Math.abs(this.synchronousNodeCount - other.synchronousNodeCount))
-				+ ((this.strict == other.strict) ? 0 : 1) + ((this.quorum == other.quorum) ? 0 : 1)
+				+ ((this.strict == other.strict) ? 0 : 1) + ((this.quorum == other.quorum) ? 0 : MODE_PENALTY / 2)
 				+ (this.probes.equals(other.probes) ? 0 : MODE_PENALTY);
 	}
 

@@ -56,11 +56,11 @@ bootstrap:
     # If etcd is unreachable, the leader keeps its role as long as every other member acknowledges
     # it.
     failsafe_mode: true
-    # From your answers: rpo = zero, host-failures = one. Each commit waits for one standby to confirm it, as long as
-    # a standby is connected. Patroni only promotes a standby that has every committed transaction.
+    # From your answers: rpo = zero, host-failures = one. Each commit waits for one standby to confirm it. Patroni
+    # only promotes a standby that has every committed transaction.
     synchronous_mode: true
-    # From your answers: rpo = zero, host-failures = one. Each commit waits for one standby to confirm it, as long as
-    # a standby is connected. Patroni only promotes a standby that has every committed transaction.
+    # From your answers: rpo = zero, host-failures = one. Each commit waits for one standby to confirm it. Patroni
+    # only promotes a standby that has every committed transaction.
     synchronous_node_count: 1
     # PostgreSQL only stops after every logical replication client has confirmed all changes. After 20 s, Patroni
     # kills PostgreSQL so that a switchover can continue. The synchronous standby has every committed transaction.

@@ -105,6 +105,20 @@ enum Check {
 			python3 -B -W error -c "import $(echo "${1#*/lib/pg-ha/}" | sed 's/[.]py$//; s,/,.,')"
 			""", "def broken(:\n"),
 
+	/** Runs the file on a new server, whose superuser must then have no timeout. */
+	SQL("hosts/.*/patroni/superuser\\.sql", """
+			bin=$(ls -d /usr/lib/postgresql/*/bin | tail -n 1)
+			data=$(mktemp -d)
+			chown postgres "$data"
+			cd /
+			as() { setpriv --reuid=postgres --regid=postgres --clear-groups env LC_ALL=C "$@"; }
+			as "$bin/initdb" -N -A trust "$data" >/dev/null
+			as "$bin/pg_ctl" -s -D "$data" -l "$data/log" -o "-k $data -h '' -c statement_timeout=1h" start
+			trap 'as "$bin/pg_ctl" -s -D "$data" -m immediate stop; rm -r "$data"' EXIT
+			as "$bin/psql" -Xq -h "$data" -v ON_ERROR_STOP=1 <"$1" >/dev/null
+			[ "$(as "$bin/psql" -XAt -h "$data" -c 'SHOW statement_timeout')" = 0 ]
+			""", "SELCT 1;\n"),
+
 	TOML("hosts/.*\\.toml", "python3 -c 'import sys, tomllib; tomllib.load(open(sys.argv[1], \"rb\"))' \"$1\"",
 			"[unclosed\n"),
 
@@ -148,9 +162,10 @@ enum Check {
 			"def broken(:\n"),
 
 	/** Compiles the program and prints its usage. */
-	RESHAPE("plays/.*\\.py", "python3 -W error \"$1\" 2>&1 | grep -q \"^$(basename \"$1\") [A-Z]\"", "def broken(:\n"),
+	RESHAPE("plays/(?!status_election).*\\.py", "python3 -W error \"$1\" 2>&1 | grep -q \"^$(basename \"$1\") [A-Z]\"", "def broken(:\n"),
 
-	CALLBACK("callback_plugins/.*\\.py", "python3 -W error -m ast \"$1\" >/dev/null", "def broken(:\n"),
+	/** Python files that are only imported. */
+	CALLBACK("(callback_plugins/.*|plays/status_election)\\.py", "python3 -W error -m ast \"$1\" >/dev/null", "def broken(:\n"),
 
 	/** Compiles the script with warnings enabled and prints its usage. */
 	WRITER("writer\\.py",

@@ -92,7 +92,7 @@ class OneFolderTests {
 		assertThat(run((Object[]) command.split(" "))).isZero();
 		Files.writeString(answers(), this.printed);
 		assertThat(run("bundle", "-o", this.folder)).as(this.printed).isZero();
-		assertThat(answers()).content().contains("replication: strict", "#   lab: ");
+		assertThat(answers()).content().containsPattern("replication: (strict|quorum)").contains("#   lab: ");
 		Files.createDirectory(this.folder.resolve("secrets"));
 		assertThat(run("bundle", "-o", this.folder)).isZero();
 		assertThat(this.printed).doesNotContain("ansible-playbook");

@@ -1,0 +1,112 @@
+"""Measures the speed of jars, and prints a Markdown table. The jars take turns, so that a busy machine slows all."""
+
+import argparse
+import contextlib
+import random
+import resource
+import statistics
+import subprocess
+import tempfile
+import time
+from collections import defaultdict
+from collections.abc import Callable, Iterator, Mapping
+from pathlib import Path
+
+from server import Answers, Request, Server, serving
+
+ANSWERS_FILE = Path(__file__).parents[2] / "src/test/resources/goldens/debian-13-simple-3/answers.yaml"
+MEMORY = ["-XX:MaxRAM=512m"]
+UNMET = {"rto": "30s", "availability": "99.999", "rpo": "zero"}
+KINDS: Mapping[str, Callable[[Answers, Answers], Request]] = {
+    "wizard update": Request.update,
+    "advice page": lambda _, answers: Request.page("/advice", answers),
+    "advice API": lambda _, answers: Request.api("advice", answers),
+    "zip": lambda _, answers: Request.api("bundle.zip", answers),
+}
+# The samples of each row, for each jar.
+Samples = dict[str, dict[Path, list[float]]]
+
+
+def changes(server: Server, count: int) -> Iterator[tuple[Answers, Answers]]:
+    """Seeded answers, before and after the last click. A third has unmet requirements, and a quarter two sites."""
+    dice = random.Random(1)
+    questions = server.questions()
+    for number in range(count):
+        answers = {"derive": "all", **{one: dice.choice(questions[one]) for one in dice.sample(list(questions), 6)}}
+        answers |= UNMET if number % 3 == 0 else {}
+        answers |= {"sites": "two"} if number % 4 == 0 else {}
+        last = dice.choice([one for one in answers if one != "derive"])
+        yield {**answers, last: dice.choice([one for one in questions[last] if one != answers[last]])}, answers
+
+
+@contextlib.contextmanager
+def processor_time(samples: list[float]) -> Iterator[None]:
+    """Counts the processes that end inside the block. Other work on the machine affects this less than wall time."""
+    before = sum(resource.getrusage(resource.RUSAGE_CHILDREN)[:2])
+    yield
+    samples.append(sum(resource.getrusage(resource.RUSAGE_CHILDREN)[:2]) - before)
+
+
+def starts(jars: list[Path], rounds: int, port: int, samples: Samples) -> None:
+    for jar in jars * rounds:
+        began = time.perf_counter()
+        with processor_time(samples["start and stop, processor time (s)"][jar]), serving(jar, port, MEMORY):
+            samples["first page after `java -jar` (s)"][jar].append(time.perf_counter() - began)
+    for jar in jars * rounds:
+        with tempfile.TemporaryDirectory() as work, processor_time(samples["`bundle`, processor time (s)"][jar]):
+            began = time.perf_counter()
+            command = ["java", "-jar", str(jar), "bundle", str(ANSWERS_FILE), "--output", f"{work}/bundle.zip"]
+            subprocess.run(command, check=True, capture_output=True)
+            samples["`bundle` on the command line (s)"][jar].append(time.perf_counter() - began)
+
+
+def requests(jars: list[Path], count: int, warm_up: int, port: int, samples: Samples) -> None:
+    with contextlib.ExitStack() as stack:
+        servers = [(jar, stack.enter_context(serving(jar, port + at, MEMORY))) for at, jar in enumerate(jars)]
+        times: Samples = defaultdict(lambda: defaultdict(list))
+        for before, after in changes(servers[0][1], warm_up + count):
+            servers.reverse()
+            for kind, request in KINDS.items():
+                for jar, server in servers:
+                    began = time.perf_counter()
+                    status = server.send(request(before, after)).status
+                    times[kind][jar].append(1000 * (time.perf_counter() - began))
+                    # Answers that no design fits get no zip.
+                    if status not in (200, 422):
+                        raise SystemExit(f"{jar}: status {status} for {request(before, after)}")
+        for kind in KINDS:
+            for jar in jars:
+                percentiles = statistics.quantiles(times[kind][jar][warm_up:], n=100, method="inclusive")
+                samples[f"{kind}, median (ms)"][jar].append(percentiles[49])
+                samples[f"{kind}, p95 (ms)"][jar].append(percentiles[94])
+        for jar, server in servers:
+            samples["peak resident memory (MiB)"][jar].append(server.peak_memory())
+
+
+def table(jars: list[Path], samples: Samples) -> Iterator[str]:
+    columns = [jar.name for jar in jars] + (["ratio"] if len(jars) == 2 else [])
+    yield "| | " + " | ".join(columns) + " |"
+    yield "|---|" + "---:|" * len(columns)
+    for row, by_jar in samples.items():
+        values = [statistics.median(by_jar[jar]) for jar in jars]
+        cells = [f"{value:.1f}" if row.endswith("(s)") else f"{value:.0f}" for value in values]
+        yield f"| {row} | " + " | ".join(cells + ([f"{values[1] / values[0]:.2f}"] if len(jars) == 2 else [])) + " |"
+
+
+def main() -> None:
+    parser = argparse.ArgumentParser(description=__doc__)
+    parser.add_argument("jars", type=Path, nargs="+")
+    parser.add_argument("--starts", type=int, default=3, help="starts and commands for each jar")
+    parser.add_argument("--requests", type=int, default=200, help="measured requests of each kind")
+    parser.add_argument("--warm-up", type=int, default=100, help="requests of each kind before those")
+    parser.add_argument("--port", type=int, default=18098, help="the first of one port for each jar")
+    options = parser.parse_args()
+    samples: Samples = defaultdict(lambda: defaultdict(list))
+    starts(options.jars, options.starts, options.port, samples)
+    if options.requests:
+        requests(options.jars, options.requests, options.warm_up, options.port, samples)
+    print(*table(options.jars, samples), sep="\n")
+
+
+if __name__ == "__main__":
+    main()

@@ -1,0 +1,105 @@
+"""The requests that two jars must answer alike."""
+
+import html
+import itertools
+import json
+import random
+import re
+import urllib.parse
+from collections.abc import Iterator, Mapping
+from pathlib import Path
+
+from server import Answers, Request, Server
+
+SIZES = ["simple-1", "simple-2w", "simple-3", "simple-6", "full-2w", "full-3", "full-4w", "full-5", "full-8"]
+COUNTS = [0, 1, 2, 3, 3, 3, 4, 5, 6, 8, 9]
+ROLES = [
+    ["postgresql+etcd"] * 3 + ["postgresql"],
+    ["postgresql+etcd+haproxy"] * 3,
+    ["postgresql+etcd"] * 3 + ["haproxy"] * 2,
+    ["postgresql"] * 2 + ["etcd"] * 3,
+    ["postgresql+etcd"] * 2 + ["etcd", "pgbackrest"],
+    ["postgresql"] * 3 + ["etcd"] * 3 + ["haproxy"] * 2,
+]
+FIELDS: list[Mapping[str, object]] = [
+    {"design": "simple"},
+    {"design": "full"},
+    {"design": "recommended"},
+    {"entry": "external-lb"},
+    {"probeThreshold": 3},
+    {"etcdEndpoints": ["https://10.8.1.1:2379"]},
+    {"postgresqlSettings": {"synchronous_commit": "off", "max_standby_streaming_delay": "-1"}},
+    {"backupHostName": "backup", "backupHostAddress": "10.8.0.90"},
+]
+
+
+def situations(server: Server) -> list[Answers]:
+    """The rules page links to the advice for each situation."""
+    links = re.findall(r'href="/advice\?([^"]+)"', server.send(Request("/rules")).body.decode())
+    return [dict(urllib.parse.parse_qsl(html.unescape(query))) for query in links]
+
+
+def pairwise(questions: Mapping[str, list[str]]) -> Iterator[Answers]:
+    """Covers every pair of options at least once."""
+    options = [(question, option) for question, ids in questions.items() for option in ids]
+    missing = {frozenset(pair) for pair in itertools.combinations(options, 2) if pair[0][0] != pair[1][0]}
+    while missing:
+        chosen = dict(min(sorted(pair) for pair in missing))
+        for question, ids in questions.items():
+            if question not in chosen:
+                gains = [sum(frozenset([(question, one), other]) in missing for other in chosen.items()) for one in ids]
+                chosen[question] = ids[gains.index(max(gains))]
+        missing -= {frozenset(pair) for pair in itertools.combinations(chosen.items(), 2)}
+        yield chosen
+
+
+def inventory(dice: random.Random) -> dict[str, object]:
+    """Typed hosts, with or without roles, for a new or a running cluster. Some are invalid on purpose."""
+    size = dice.choice(SIZES) if dice.random() < 0.4 else ""
+    count = int(re.sub(r"\D", "", size)) + size.endswith("w") if size else dice.choice(COUNTS)
+    roles = dice.choice(ROLES) if dice.random() < 0.3 else [""] * (count + (dice.random() < 0.1))
+    hosts = [
+        {"name": f"db{number}", "address": f"10.8.0.{number + 10}", **({"roles": role} if role else {})}
+        for number, role in enumerate(roles, 1)
+    ]
+    fields: dict[str, object] = {"hosts": hosts, "vip": "10.8.0.100/24"} if hosts else {}
+    if size:
+        fields["size"] = size
+    for extra in dice.sample(FIELDS, dice.choice([0, 0, 1, 2])):
+        fields.update(extra)
+    return fields
+
+
+def generated(server: Server) -> Iterator[Request]:
+    dice = random.Random(1)
+    told = situations(server)
+    sets = told + list(pairwise(server.questions()))
+    yield from map(Request, ["/", "/rules", "/evidence", "/advisor", "/advice"])
+    for before, answers in zip(sets[-1:] + sets, sets, strict=False):
+        derived = {**answers, "derive": "all"}
+        language = {"Accept-Language": dice.choice(["en", "de"])}
+        yield Request.api("advice", answers)
+        yield Request.api("bundle.zip", derived)
+        yield Request.page("/advice", derived, language)
+        yield Request.update({**before, "derive": "all"}, derived)
+    for number in range(1500):
+        answers = {**dice.choice(told), "derive": dice.choice(["none", "none", "hardware", "all"])}
+        answers.update(dice.sample(sorted(dice.choice(sets).items()), 1))
+        yield Request.api("advice" if number % 25 else "bundle.zip", answers, inventory(dice))
+
+
+def recorded(file: Path) -> Iterator[Request]:
+    """Reads a JSON list of requests. Each has a `path`, and can have `headers` and `json`, `text`, `form` or `file`."""
+    for one in json.loads(file.read_text()):
+        body, kind = one.get("text"), None
+        if "json" in one:
+            body, kind = json.dumps(one["json"]), "application/json"
+        elif "form" in one:
+            body = urllib.parse.urlencode([tuple(pair) for pair in one["form"]])
+            kind = "application/x-www-form-urlencoded"
+        elif "file" in one:
+            part = 'Content-Disposition: form-data; name="file"; filename="answers.yaml"'
+            body, kind = f"--edge\r\n{part}\r\n\r\n{one['file']}\r\n--edge--\r\n", "multipart/form-data; boundary=edge"
+        elif body is None and one.get("method", "GET") != "GET":
+            continue
+        yield Request(one["path"], body, {**one.get("headers", {}), **({"Content-Type": kind} if kind else {})})

@@ -5,7 +5,7 @@
 	<parent>
 		<groupId>org.springframework.boot</groupId>
 		<artifactId>spring-boot-starter-parent</artifactId>
-		<version>4.1.3</version>
+		<version>4.2.1</version>
 		<relativePath/>
 	</parent>
 	<groupId>dev.pghaadvisor</groupId>
@@ -270,18 +270,11 @@
 			</plugins>
 		</pluginManagement>
 		<plugins>
+			<!-- .ci/lint checks the format. -->
 			<plugin>
 				<groupId>io.spring.javaformat</groupId>
 				<artifactId>spring-javaformat-maven-plugin</artifactId>
 				<version>${spring-javaformat.version}</version>
-				<executions>
-					<execution>
-						<phase>validate</phase>
-						<goals>
-							<goal>validate</goal>
-						</goals>
-					</execution>
-				</executions>
 			</plugin>
 			<plugin>
 				<groupId>gg.jte</groupId>
@@ -334,6 +327,8 @@
 					<failOnWarning>true</failOnWarning>
 					<compilerArgs>
 						<arg>-parameters</arg>
+						<!-- Otherwise, Java generates code for each concatenation when it first runs. -->
+						<arg>-XDstringConcat=inline</arg>
 						<arg>-Xlint:all,-processing,-serial,-classfile</arg>
 					</compilerArgs>
 				</configuration>
@@ -343,6 +338,8 @@
 				<artifactId>maven-surefire-plugin</artifactId>
 				<configuration>
 					<trimStackTrace>false</trimStackTrace>
+					<!-- The logs are in target/surefire-reports. -->
+					<redirectTestOutputToFile>true</redirectTestOutputToFile>
 					<!-- Uses two separate JVMs, because tests that start Spring share static state within a JVM. -->
 					<forkCount>2</forkCount>
 					<excludedGroups>${advisor.tests.excluded}</excludedGroups>
@@ -364,6 +361,8 @@
 					<forkCount>2</forkCount>
 					<systemPropertyVariables>
 						<advisor.jar>${project.build.directory}/${project.build.finalName}.jar</advisor.jar>
+						<logging.level.root>warn</logging.level.root>
+						<spring.main.banner-mode>off</spring.main.banner-mode>
 					</systemPropertyVariables>
 					<environmentVariables>
 						<PLAYWRIGHT_SKIP_BROWSER_DOWNLOAD>1</PLAYWRIGHT_SKIP_BROWSER_DOWNLOAD>

@@ -3,6 +3,8 @@ questions:
   - section: failure-tolerance
     id: backups
     kind: circumstance
+    later: install
+    helps: [{ with: [rpo, availability], options: [host], cost: 3 }]
     text: Where should backups go?
     why: A dropped table disappears from every replica immediately, so only a backup can restore it.
     options:

@@ -3,6 +3,7 @@ questions:
   - section: workload
     id: extensions
     kind: circumstance
+    later: restart
     text: Do you use extensions that must be preloaded?
     why: PostgreSQL won't start if a preloaded library is missing from the host.
     options:
@@ -18,6 +19,7 @@ settings:
     sources: [postgresql-preload]
 rules:
   - id: extensions-are-preloaded
+    only-with-playbooks: true
     when: { extensions: [preloaded] }
     then: { set: { preload: "on" }, warn: { message: "Every database host needs the same version of each extension.", change: "List the libraries in the hosts form. Update extensions only with update.yml -e extensions=yes. Citus needs its own Patroni setup, which these files don't cover.", harm: note } }
     because: Replicas load the same libraries as the leader, so Patroni keeps the library list in etcd. Changing the list triggers a rolling restart.

@@ -3,6 +3,7 @@ questions:
   - section: workload
     id: existing-data
     kind: circumstance
+    later: install
     text: Do you already have a database to move?
     why: The bundle can copy it while it is in use, and its version and system decide how.
     options:

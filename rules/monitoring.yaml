@@ -4,6 +4,7 @@ questions:
     after: team
     id: monitoring
     kind: circumstance
+    later: install
     text: Should the files include monitoring?
     why: Without alerts, a failure can go unnoticed until a second failure takes the cluster down.
     options:

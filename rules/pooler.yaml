@@ -4,6 +4,8 @@ questions:
     after: routing
     id: pooler
     kind: circumstance
+    later: install
+    helps: [{ with: [routing], options: [session], cost: 1 }]
     text: Should the files include PgBouncer?
     why: PgBouncer runs on the database hosts and lets thousands of clients share a few PostgreSQL connections.
     options:

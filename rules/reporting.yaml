@@ -4,6 +4,7 @@ questions:
     after: read-fallback
     id: reporting
     kind: circumstance
+    later: reload
     text: Do long reports need their own replica?
     why: A replica can pause replay for a report, but then it's too far behind to take over.
     options:

@@ -4,6 +4,7 @@ questions:
     after: platform
     id: postgresql
     kind: circumstance
+    later: upgrade
     text: Which PostgreSQL version do you want?
     why: Each distribution ships one version, and other versions come from the PostgreSQL project's repository (PGDG).
     options:
@@ -18,6 +19,8 @@ questions:
     after: postgresql
     id: packages
     kind: circumstance
+    later: upgrade
+    helps: [{ with: [replication], options: [pgdg], cost: 6 }]
     text: Where should the PostgreSQL packages come from?
     why: PGDG has every supported PostgreSQL version and the latest Patroni.
     options:

@@ -1,6 +1,7 @@
 # Warnings to read before building the cluster. An id that ends in -by-hand marks a step that the
 # bundle doesn't automate yet.
 - id: cloud-balancer-is-not-proven
+  only-with-playbooks: true
   when: { failover: [automatic], network: [aws, azure, gcp], drivers: [single-host, unknown] }
   then: { warn: { message: "Not tested: the cloud load balancer.", change: "Enter the values from the bundle's INSTALL.md, and test a switchover and a host failure before going live.", harm: serious } }
   because: We didn't have a cloud environment to test in. The cluster itself has been tested. For the load balancer's health checks and session handling, we rely on the provider's documentation. The Evidence page shows results with a simulated AWS load balancer.
@@ -11,6 +12,7 @@
   because: At Hetzner and similar providers, you can only move an IP address through the provider's API. The provider's load balancer can query Patroni's health check endpoints instead, but we haven't been able to test that setup.
   sources: [hetzner-balancer]
 - id: balancer-is-not-proven
+  only-with-playbooks: true
   when: { failover: [automatic], network: [same-l2, routed, openstack], load-balancer: [existing], drivers: [single-host, unknown] }
   then: { warn: { message: "Not tested: your own load balancer.", change: "Enter the values from the bundle's INSTALL.md, and test a switchover and a host failure before going live.", harm: serious } }
   because: Load balancers differ in their health checks and in how they treat open sessions. We haven't tested any external load balancers.
@@ -116,6 +118,7 @@
   because: The witness breaks the tie when the data centres lose contact. If the witness is only reachable through one data centre, losing that site cuts off the witness too.
   sources: [patroni-multi-dc, etcd-faq]
 - id: two-sites-fail-over-by-decision
+  only-with-playbooks: true
   when: { design: [simple, full], sites: [two], hosts: [two-and-witness, three, five, eight-or-more] }
   then: { suggest: { message: "Two sites can't fail over to each other automatically.", change: "The files include a standby cluster for the second site. Switch to it with promote.yml, as described in STANDBY.md. For automatic failover, put an etcd witness at a third site." } }
   because: With one etcd for both sites, one site would have the majority. If that site stops responding, the other site can't tell a site failure from a broken link.
@@ -151,6 +154,7 @@
   because: Each commit needs an extra round trip and a disk flush on the standby. If the standby fails, commits wait until PostgreSQL drops it (wal_sender_timeout). Patroni chooses another standby no later than one loop after the failed standby's key expires (ttl).
   sources: [patroni-replication]
 - id: without-a-standby-one-copy
+  only-with-playbooks: true
   when: { failover: [automatic], rpo: [zero], replication: [by-need, quorum], without-standby: [continue] }
   then: { warn: { message: "If no standby is available, writes continue with a single copy.", change: "Monitor whether there is a synchronous standby (verify.yml checks this). If you'd rather stop writes when no standby is available, answer “Stop writing”.", harm: serious, fix: { without-standby: stop } } }
   because: If the leader fails while it has no synchronous standby, no replica is promoted automatically. If the leader's disk is lost, so are the unreplicated writes. The same risk exists for a few seconds after each failover, until Patroni's next loop chooses a standby. A commit can also be missing on the standby if the client cancels the wait (query timeout, Ctrl-C). Setting synchronous_commit to off or local carries the same risk.
@@ -241,16 +245,19 @@
   because: A failed database host takes an HAProxy instance and an etcd member with it.
   sources: [judgement]
 - id: planned-reads-have-no-way-yet
+  only-with-playbooks: true
   when: { failover: [automatic], design: [simple], read-scaling: [planned], network: [same-l2, openstack, azure], load-balancer: [none, unknown], drivers: [single-host, unknown] }
   then: { warn: { message: "This design can't send reads to replicas.", change: "If you'll need read replicas later, either answer “Now” or plan to use drivers that accept a host list.", fix: { read-scaling: now } } }
   because: The entry point always routes to the leader. With a virtual IP, reshape.yml can add HAProxy later, which takes one switchover.
   sources: [libpq, judgement]
 - id: haproxy-can-wait-for-sla
+  only-with-playbooks: true
   when: { design: [full], read-scaling: [none], availability: ["99.95"], criticality: [business, internal, lab], routing: [none, pooling], failover-errors: [retried, tolerated], network: [same-l2, openstack] }
   then: { warn: { message: "You can also start simple and add HAProxy later.", change: "When you need it, give two hosts the role haproxy and run reshape.yml.", harm: note } }
   because: The move takes one switchover. The virtual IP stays, so connection strings keep working.
   sources: [judgement]
 - id: haproxy-can-wait-for-reads
+  only-with-playbooks: true
   when: { design: [full], read-scaling: [planned], criticality: [business, internal, lab], routing: [none, pooling], failover-errors: [retried, tolerated], network: [same-l2, openstack] }
   then: { warn: { message: "You can also start simple and add HAProxy later.", change: "When you need it, give two hosts the role haproxy and run reshape.yml.", harm: note } }
   because: The move takes one switchover. The virtual IP stays, so connection strings keep working.
@@ -306,11 +313,13 @@
   because: When the old leader resumes, it still has its open sessions. In a test without synchronous mode, the old leader accepted writes for 0.4 s, and those writes were lost.
   sources: [drills]
 - id: updates-wait-for-somebody
+  only-with-playbooks: true
   when: { team: [none, generalist] }
   then: { warn: { message: "Security updates for the cluster's packages aren't automatic. Someone has to install them.", change: "Make someone responsible for installing updates, one host at a time, as described in the bundle's UPGRADE.md." } }
   because: Updates restart the cluster's services, and a restart on the leader breaks every session. The bundle therefore excludes these packages from unattended upgrades (apt.conf.d/60pg-ha).
   sources: [judgement]
 - id: nobody-on-duty
+  only-with-playbooks: true
   when: { failover: [automatic], team: [none] }
   then: { warn: { message: "No one is available to fix what the cluster can't repair itself.", change: "Put someone in charge of the cluster, and have them run failure drills (drill.yml).", harm: grave, fix: { team: generalist } } }
   because: A full disk, a failed replica or a lost quorum requires manual intervention. Automatic failover only buys you time to fix the problem.
@@ -327,11 +336,13 @@
   because: An hour of downtime costs you little, and no one is available to maintain a cluster.
   sources: [postgresql-warm-standby, judgement]
 - id: two-servers-need-a-witness
+  only-with-playbooks: true
   when: { design: [simple], failover: [manual], hosts: [two], etcd: [none], sites: [one, two, two-and-witness, three], criticality: [revenue, mission-critical], rto: [60s, 45s, 30s] }
   then: { suggest: { message: "Add a small witness as the third host.", change: "Any small machine on separate hardware will do. Then choose “Two plus witness”. Without a witness, someone has to run promote.yml after a failure.", fix: { hosts: two-and-witness } } }
   because: Downtime costs you money, and a manual failover would exceed your outage limit.
   sources: [etcd-faq, judgement]
 - id: two-servers-promote-manually
+  only-with-playbooks: true
   when: { design: [simple], failover: [manual], hosts: [two], etcd: [none] }
   then: { suggest: { message: "If the first server fails, you promote the second by hand.", change: "Make sure that the first server is off, then run promote.yml as described in STANDBY.md. The latest commits can be lost. For automatic failover later, plan a cluster with three hosts and import the data." } }
   because: With only two servers, neither can tell a failed peer from a broken link, so a person has to decide when to fail over.
@@ -397,6 +408,7 @@
   because: Several clusters can share one etcd, but none of them can fail over while etcd is down. Never use a Kubernetes cluster's etcd.
   sources: [patroni-faq, judgement]
 - id: distant-sites-get-a-standby-cluster
+  only-with-playbooks: true
   when: { design: [simple, full], sites: [distant], hosts: [two-and-witness, three, five, eight-or-more] }
   then: { suggest: { message: "Keep this cluster in one region, and run a standby cluster in another.", change: "The files include the standby cluster, which has its own etcd and replicates asynchronously. Once you know that the first region is down, run promote.yml as described in STANDBY.md." } }
   because: Over long distances, every synchronous commit and etcd write waits for the round trip. A slow link would also cause needless failovers.

@@ -6,7 +6,7 @@
 # Every question also takes not-sure. "Later" says what a new value does to a running cluster.
 answers:
 @for(var answer : file.plan().advice().answers().all())
-${"  "}# ${answer.question().text()} Later: ${FieldEffect.words(answer.question().id()).english()}.
+${"  "}# ${answer.question().text()} Later: ${FieldEffect.words(file.plan().advice().answers().questionnaire(), answer.question().id()).english()}.
 @for(var option : answer.question().options())
 ${"  "}#   ${option.id()}: ${option.label()}. ${option.meaning()}
 @endfor
@@ -25,6 +25,6 @@ ${"  "}hosts:
 ${"    "}- { name: ${host.name().value()}, address: ${host.address().value()} }
 @endfor
 @for(var field : InventoryFields.ofCluster().stream().filter((one) -> one != InventoryFields.HOSTS).toList())
-${"  "}# ${file.about(field)} Later: ${FieldEffect.words(field.id()).english()}.
+${"  "}# ${file.about(field)} Later: ${FieldEffect.words(file.plan().advice().answers().questionnaire(), field.id()).english()}.
 ${"  "}${file.line(field)}
 @endfor

@@ -3,10 +3,15 @@ package dev.pghaadvisor;
 import java.util.ArrayList;
 import java.util.List;
 
+import com.tngtech.archunit.core.domain.JavaClass;
+import com.tngtech.archunit.core.domain.JavaClasses;
+import com.tngtech.archunit.core.domain.JavaType;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
 import com.tngtech.archunit.core.importer.ImportOption;
 import com.tngtech.archunit.lang.syntax.ArchRuleDefinition;
 import dev.brokenfixture.BrokenFixture;
+import dev.pghaadvisor.advice.intent.Intent;
+import dev.pghaadvisor.plan.inventory.StatedRoles;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -49,6 +54,22 @@ class ModularityTests {
 			.dependOnClassesThat()
 			.resideInAnyPackage(base + ".evidence", base + ".change")
 			.check(new ClassFileImporter().withImportOption(new ImportOption.DoNotIncludeTests()).importPackages(base));
+	}
+
+	@Test
+	void layoutsSeeNeitherARawRequestNorAnEarlierRelease() {
+		JavaClasses layouts = new ClassFileImporter().withImportOption(new ImportOption.DoNotIncludeTests())
+			.importPackages("dev.pghaadvisor.advice.layout");
+		ArchRuleDefinition.noClasses()
+			.should()
+			.dependOnClassesThat(JavaClass.Predicates.resideInAnyPackage("..advice.earlier..", "dev.pghaadvisor.advice")
+				.or(JavaClass.Predicates.belongToAnyOf(Intent.class, StatedRoles.class)))
+			.check(layouts);
+		assertThat(layouts.stream()
+			.flatMap((type) -> type.getCodeUnits().stream())
+			.flatMap((code) -> code.getParameterTypes().stream())
+			.map(JavaType::getName)).isNotEmpty()
+			.noneMatch((type) -> type.matches("java.util.Map<java.lang.String, (\\?|java.lang.Object)>"));
 	}
 
 	@Test

@@ -1,42 +1,30 @@
 package dev.pghaadvisor.advice;
 
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.atomic.LongAdder;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
+import dev.pghaadvisor.advice.intent.Intent;
+import dev.pghaadvisor.advice.layout.LayoutNotices;
 import dev.pghaadvisor.component.Components;
 import dev.pghaadvisor.forecast.ClusterFacts;
 import dev.pghaadvisor.forecast.Forecasts;
-import dev.pghaadvisor.forecast.Requirements;
 import dev.pghaadvisor.forecast.evidence.Evidence;
 import dev.pghaadvisor.forecast.evidence.Measurements;
 import dev.pghaadvisor.plan.ClusterPlan;
-import dev.pghaadvisor.plan.inventory.InvalidInventoryException;
-import dev.pghaadvisor.plan.settings.PatroniTimers;
-import dev.pghaadvisor.plan.settings.PostgresSettings;
-import dev.pghaadvisor.plan.settings.Synchronous;
-import dev.pghaadvisor.plan.shape.Balancer;
 import dev.pghaadvisor.plan.shape.ClientAccess;
 import dev.pghaadvisor.plan.shape.Footprint;
-import dev.pghaadvisor.plan.shape.Nodes;
-import dev.pghaadvisor.plan.shape.Shape;
 import dev.pghaadvisor.questionnaire.Answers;
 import dev.pghaadvisor.questionnaire.Question;
 import dev.pghaadvisor.questionnaire.Questionnaire;
 import dev.pghaadvisor.rules.Advice;
-import dev.pghaadvisor.rules.Counterfactual;
-import dev.pghaadvisor.rules.Design;
-import dev.pghaadvisor.rules.Effect;
 import dev.pghaadvisor.rules.Finding;
 import dev.pghaadvisor.rules.RuleBook;
 import dev.pghaadvisor.rules.RuleFileException;
-import dev.pghaadvisor.rules.Settings;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.util.function.SingletonSupplier;
@@ -47,6 +35,8 @@ public final class Advisor {
 	private final RuleBook ruleBook;
 
 	private final DatedMeasurements measurements;
+
+	private final Effort effort = new Effort(new LongAdder(), new LongAdder());
 
 	private final Supplier<Set<String>> deciding = SingletonSupplier.of(this::findDeciding);
 
@@ -93,7 +83,11 @@ public final class Advisor {
 	}
 
 	public List<Finding> warnings(ClusterPlan plan) {
-		return PlanWarnings.of(this.ruleBook, plan);
+		return PlanWarnings.of(this.ruleBook, plan, Forecasts.deciding(ClusterFacts.of(plan)));
+	}
+
+	public Effort effort() {
+		return this.effort;
 	}
 
 	public RuleBook ruleBook() {
@@ -133,14 +127,30 @@ public final class Advisor {
 	 * @throws dev.pghaadvisor.plan.inventory.InvalidInventoryException if the inventory
 	 * is invalid
 	 */
+	public Evaluation evaluate(Map<String, String> answers, Map<String, ?> inventory) {
+		this.effort.evaluations().increment();
+		Intent intent = Planner.read(this.ruleBook, Answers.of(questionnaire(), answers), inventory);
+		return Planner.of(this.ruleBook, intent).map((planner) -> {
+			ClusterPlan plan = planner.plan();
+			return Evaluation.of(this.ruleBook, plan, planner.notices(plan));
+		}).orElseGet(() -> Evaluation.blocked(this.ruleBook.advise(intent.answers())));
+	}
+
+	/** Counts the targets that a new cluster would miss, without planning it in full. */
+	public int missed(Map<String, String> answers) {
+		return Planner.of(this.ruleBook, Planner.read(this.ruleBook, Answers.of(questionnaire(), answers), Map.of()))
+			.map((planner) -> planner.trial().missed().size())
+			.orElse(0);
+	}
+
+	/** Like {@link #evaluate}, with an explanation that is calculated on demand. */
 	public Recommendation consult(Map<String, String> answers, Map<String, ?> inventory) {
-		Sizing sizing = Sizing.of(this.ruleBook, Answers.of(questionnaire(), answers), inventory);
-		Advice advice = sizing.advice();
-		if (advice.design() == null) {
-			return new Recommendation(advice, counterfactuals(advice), null, List.of(), List.of(), advice.warnings(),
-					List.of(), (requirement) -> Optional.empty());
-		}
-		return recommend(sizing.plan(), sizing.notices());
+		return explain(evaluate(answers, inventory));
+	}
+
+	private Recommendation explain(Evaluation evaluation) {
+		return new Recommendation(evaluation,
+				new Explanation(this.ruleBook, this.measurements, evaluation, this.effort));
 	}
 
 	/** Returns a copy with all names and addresses replaced by example values. */
@@ -149,55 +159,9 @@ public final class Advisor {
 		if (plan == null) {
 			return recommendation;
 		}
-		List<Finding> notices = new ArrayList<>(recommendation.warnings());
-		notices.removeAll(PlanWarnings.of(this.ruleBook, plan));
-		// After its first sentence, a notice about the layout lists the hosts.
-		notices
-			.replaceAll(
-					(one) -> new Finding(one.rule(),
-							new Effect.Warn(one.message().replaceFirst("(?<=[.]) .*", ""), one.change(),
-									one.effect().harm(), one.effect().fix()),
-							one.answers(), one.because(), one.sources()));
-		return recommend(
+		return explain(Evaluation.of(this.ruleBook,
 				Components.plan(plan.advice(), plan.shape(), plan.inventory().withExampleAddresses(plan.shape())),
-				notices);
-	}
-
-	private Recommendation recommend(ClusterPlan plan, List<Finding> notices) {
-		Advice advice = plan.advice();
-		Settings others = this.ruleBook.settings(advice.answers(), plan.shape().design().other());
-		return new Recommendation(advice, counterfactuals(advice), plan, designForecasts(plan, others),
-				SizeOptions.of(plan, others),
-				Stream.concat(notices.stream(), PlanWarnings.of(this.ruleBook, plan).stream()).toList(),
-				Requirements.of(plan), new Remedies(this.ruleBook, plan)::of);
-	}
-
-	/** If the design is already fixed, different answers can't change it. */
-	private List<Counterfactual> counterfactuals(Advice advice) {
-		return advice.given().isPresent() ? List.of() : this.ruleBook.counterfactuals(advice.answers());
-	}
-
-	/**
-	 * Returns the plan's forecasts, followed by the other design's if the answers allow
-	 * that design.
-	 */
-	private List<DesignForecast> designForecasts(ClusterPlan plan, Settings others) {
-		DesignForecast own = this.measurements.designForecast(ClusterFacts.of(plan), plan.balancer());
-		Design other = plan.shape().design().other();
-		return (plan.shape().single() || others.value(Footprint.CHOICE).design() != other) ? List.of(own)
-				: List.of(own, otherDesign(other, others, plan));
-	}
-
-	/** Forecasts outages for the design that is not recommended. */
-	private DesignForecast otherDesign(Design other, Settings settings, ClusterPlan plan) {
-		Shape ruled = Shape.of(other, settings);
-		Shape shape = plan.shape().hasExistingEtcd() ? ruled.with(new Nodes(OwnLayout.withoutEtcd(ruled.nodes(), 0)))
-				: ruled;
-
-		Balancer balancer = shape.entry().balanced() ? settings.value(Balancer.CHOICE).orElse(null) : null;
-		return this.measurements
-			.designForecast(ClusterFacts.of(shape, PatroniTimers.of(settings), Synchronous.of(settings),
-					settings.value(PostgresSettings.REPLICATION_TIMEOUT), plan.inventory().probes()), balancer);
+				recommendation.evaluation().notices().stream().map(LayoutNotices::anonymous).toList()));
 	}
 
 }

@@ -68,7 +68,7 @@ public record CurrentFigures(List<Cluster> clusters) {
 	}
 
 	private static Predicate<Evidence> recordingOf(Advisor advisor, Map<String, String> answers) {
-		ClusterPlan plan = advisor.consult(answers, Map.of()).plan();
+		ClusterPlan plan = advisor.evaluate(answers, Map.of()).plan();
 		return (evidence) -> plan != null && evidence.isOf(plan.shape().withoutAddOns(), Timers.of(plan));
 	}
 

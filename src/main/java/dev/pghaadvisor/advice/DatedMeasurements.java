@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
 
+import dev.pghaadvisor.advice.intent.Intent;
 import dev.pghaadvisor.component.Components;
 import dev.pghaadvisor.forecast.ClusterFacts;
 import dev.pghaadvisor.forecast.Forecast;
@@ -54,10 +55,11 @@ final class DatedMeasurements {
 	 */
 	private static boolean isCurrent(Evidence evidence, RuleBook book) {
 		try {
-			Sizing sizing = Sizing.of(book, Answers.of(book.questionnaire(), evidence.answers()),
+			Intent intent = Planner.read(book, Answers.of(book.questionnaire(), evidence.answers()),
 					Map.of(Built.DESIGN, evidence.shape().design().id()));
-			return sizing.advice().design() != null
-					&& Components.fingerprint(sizing.plan()).equals(evidence.bundleSha256());
+			return Planner.of(book, intent)
+				.filter((planner) -> Components.fingerprint(planner.plan()).equals(evidence.bundleSha256()))
+				.isPresent();
 		}
 		catch (InvalidAnswersException | IllegalArgumentException | IllegalStateException ex) {
 			return false;

@@ -4,10 +4,11 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.regex.Pattern;
+import java.util.Set;
 import java.util.stream.Stream;
 
-import dev.pghaadvisor.forecast.Forecasts;
+import dev.pghaadvisor.advice.layout.BestSize;
+import dev.pghaadvisor.forecast.Forecast;
 import dev.pghaadvisor.forecast.Shortfalls;
 import dev.pghaadvisor.plan.ClusterPlan;
 import dev.pghaadvisor.plan.OtherSite;
@@ -27,19 +28,19 @@ import dev.pghaadvisor.rules.RuleBook;
  */
 final class PlanWarnings {
 
-	/** Names of the installer's playbooks, guides and programs. */
-	private static final Pattern INSTALLER = Pattern.compile("[a-z][.]yml|[A-Z][.]md|pg-ha-");
+	/** Answers that only the playbooks act on. */
+	private static final Set<String> INSTALLED = Set.of("monitoring", "existing-data");
 
 	private PlanWarnings() {
 	}
 
-	static List<Finding> of(RuleBook book, ClusterPlan plan) {
+	static List<Finding> of(RuleBook book, ClusterPlan plan, List<Forecast> forecasts) {
 		List<Finding> warnings = new ArrayList<>();
-		ruled(book, plan).filter((finding) -> applies(finding, plan.shape()))
-			.filter((finding) -> plan.unsafeSettings().isEmpty() || !finding.rule().contains("commits-wait"))
+		ruled(book, plan).filter((finding) -> applies(finding, plan))
+			.filter((finding) -> plan.shape().platform().installed() || suitsConfigFiles(book, finding, plan.shape()))
 			.forEach(warnings::add);
 		plan.parts().forEach((part) -> warnings.addAll(part.concerns(plan)));
-		warnings.addAll(Shortfalls.of(plan, Forecasts.of(plan)));
+		warnings.addAll(Shortfalls.of(plan, forecasts));
 		return warnings;
 	}
 
@@ -92,27 +93,32 @@ final class PlanWarnings {
 
 	/**
 	 * No answer says that the inventory names an existing etcd, where HAProxy runs, or
-	 * that a bundle has only config files.
+	 * that the user's settings keep commits from waiting.
 	 */
-	private static boolean applies(Finding finding, Shape shape) {
-		boolean fits = switch (finding.rule()) {
+	private static boolean applies(Finding finding, ClusterPlan plan) {
+		Shape shape = plan.shape();
+		return switch (finding.rule()) {
 			case "existing-etcd-by-hand" -> !shape.hasExistingEtcd();
 
 			case "el-files-have-no-backups" -> !shape.addOns().backedUp();
 			case "full-2w-shares-its-fate" -> shape.entryOnDatabaseHosts();
 			// Its advice is a standby. The verdict on sites covers platforms without one.
 			case "one-server-is-at-one-site" -> OtherSite.isPossible(shape);
+			case "synchronous-commits-wait", "quorum-commits-wait", "commits-wait-without-a-standby",
+					"commits-wait-without-a-replica" ->
+				plan.unsafeSettings().isEmpty();
 			default -> true;
 		};
-		if (!fits || shape.platform().installed() || finding.answers().containsKey("platform")) {
-			return fits;
-		}
-		return !INSTALLER.matcher(finding.change() + " " + finding.because()).find() && finding.answers()
+	}
+
+	/** A rule with a condition on the platform already knows what its bundle has. */
+	private static boolean suitsConfigFiles(RuleBook book, Finding finding, Shape shape) {
+		return finding.answers().containsKey("platform") || !book.needsPlaybooks(finding.rule()) && finding.answers()
 			.entrySet()
 			.stream()
-			.noneMatch((answer) -> answer.getKey()
-				.matches(shape.addOns().backedUp() ? "monitoring|existing-data" : "backups|monitoring|existing-data")
-					&& !answer.getValue().matches("none|own"));
+			.filter((answer) -> INSTALLED.contains(answer.getKey())
+					|| answer.getKey().equals("backups") && !shape.addOns().backedUp())
+			.allMatch((answer) -> answer.getValue().equals("none") || answer.getValue().equals("own"));
 	}
 
 }

@@ -3,8 +3,8 @@ package dev.pghaadvisor.advice;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.function.Function;
 
+import dev.pghaadvisor.advice.layout.LayoutNotices;
 import dev.pghaadvisor.forecast.Forecast;
 import dev.pghaadvisor.forecast.Requirement;
 import dev.pghaadvisor.plan.ClusterPlan;
@@ -14,40 +14,33 @@ import dev.pghaadvisor.rules.Design;
 import dev.pghaadvisor.rules.Finding;
 import org.jspecify.annotations.Nullable;
 
-/**
- * The complete result for one set of answers and one inventory.
- *
- * @param advice the result of the rules
- * @param counterfactuals the smallest changes to the answers that would alter the advice
- * @param plan the cluster, or null if the advice is blocked
- * @param designForecasts the forecasts for each configured design (recommended design
- * first), or empty if the advice is blocked
- * @param sizeOptions every size that the answers allow (smallest first), or empty if the
- * advice is blocked
- * @param warnings warnings from the rules and the forecast
- * @param requirements the verdict on each requirement, or empty if the advice is blocked
- * @param remedies finds the smallest change that meets a requirement. It plans other
- * clusters, so it runs on demand
- */
-public record Recommendation(Advice advice, List<Counterfactual> counterfactuals, @Nullable ClusterPlan plan,
-		List<DesignForecast> designForecasts, List<SizeOption> sizeOptions, List<Finding> warnings,
-		List<Requirement> requirements, Function<Requirement, Optional<Remedy>> remedies) {
+/** The complete result for one set of answers and one inventory. */
+public record Recommendation(Evaluation evaluation, Explanation explanation) {
 
-	public Recommendation {
-		counterfactuals = List.copyOf(counterfactuals);
-		designForecasts = List.copyOf(designForecasts);
-		sizeOptions = List.copyOf(sizeOptions);
-		warnings = List.copyOf(warnings);
-		requirements = List.copyOf(requirements);
+	public Advice advice() {
+		return this.evaluation.advice();
+	}
+
+	/** The cluster, or null if the advice is blocked. */
+	public @Nullable ClusterPlan plan() {
+		return this.evaluation.plan();
+	}
+
+	public List<Finding> warnings() {
+		return this.evaluation.warnings();
+	}
+
+	public List<Requirement> requirements() {
+		return this.evaluation.requirements();
 	}
 
 	public boolean hasBundle() {
-		return this.plan != null;
+		return plan() != null;
 	}
 
 	/** Returns the reasons why no files can be generated, one sentence each. */
 	public List<String> missing() {
-		return (this.plan != null) ? List.of()
+		return (plan() != null) ? List.of()
 				: List.of("No design fits these answers. The report explains what to change.");
 	}
 
@@ -56,7 +49,7 @@ public record Recommendation(Advice advice, List<Counterfactual> counterfactuals
 	 * choose.
 	 */
 	public boolean keepsRunning() {
-		return this.warnings.stream().anyMatch((finding) -> finding.rule().equals(Sizing.RUNNING));
+		return warnings().stream().anyMatch((finding) -> finding.rule().equals(LayoutNotices.RUNNING));
 	}
 
 	/**
@@ -64,7 +57,7 @@ public record Recommendation(Advice advice, List<Counterfactual> counterfactuals
 	 * request.
 	 */
 	public boolean keepsEarlierDesign() {
-		return this.warnings.stream().anyMatch((finding) -> finding.rule().equals(ChosenDesign.KEPT));
+		return warnings().stream().anyMatch((finding) -> finding.rule().equals(LayoutNotices.DESIGN_KEPT));
 	}
 
 	/**
@@ -72,59 +65,65 @@ public record Recommendation(Advice advice, List<Counterfactual> counterfactuals
 	 * the rules.
 	 */
 	public boolean hasLayoutNotice() {
-		return !this.warnings.isEmpty()
-				&& this.warnings.get(0).rule().matches("(running-cluster|roles-decide|hosts-decide|design)-.*");
+		List<Finding> notices = this.evaluation.notices();
+		return !notices.isEmpty() && notices.get(0).kind() == Finding.Kind.LAYOUT;
 	}
 
 	/** Counts the missed targets. */
 	public long missed() {
-		return this.requirements.stream().filter(Requirement::missed).count();
+		return this.evaluation.missed();
 	}
 
 	/** The answers that differ from the defaults, including "not sure". */
 	public Map<String, String> given() {
-		return this.advice.answers().given();
+		return advice().answers().given();
 	}
 
 	/** The answers to store, with derived answers spelled out. */
 	public Map<String, String> settled() {
-		return this.advice.answers().settled();
+		return advice().answers().settled();
 	}
 
 	/** The inventory and layout in the API's format, or null if no design fits. */
 	public @Nullable Map<String, Object> inventory() {
-		return (this.plan != null) ? this.plan.record() : null;
+		ClusterPlan plan = plan();
+		return (plan != null) ? plan.record() : null;
 	}
 
 	/** Returns the forecast for a design, if available. */
 	public Optional<DesignForecast> designForecast(Design design) {
-		return this.designForecasts.stream()
+		return this.explanation.designForecasts()
+			.stream()
 			.filter((designForecast) -> designForecast.shape().design() == design)
 			.findFirst();
 	}
 
 	/** Returns the forecasts for both designs, starting with the recommended one. */
 	public List<Forecast> forecasts() {
-		return this.designForecasts.stream().flatMap((designForecast) -> designForecast.forecasts().stream()).toList();
+		return this.explanation.designForecasts()
+			.stream()
+			.flatMap((designForecast) -> designForecast.forecasts().stream())
+			.toList();
 	}
 
 	/** A summary to show beside a question. */
 	public Summary summary() {
-		return Summary.of(this);
+		return this.evaluation.summary();
 	}
 
 	/** Explains why no design fits and what to change. */
 	public String blockedBecause() {
 		return String.join(" ",
-				this.advice.blockers().stream().map((blocker) -> blocker.message() + " " + blocker.change()).toList());
+				advice().blockers().stream().map((blocker) -> blocker.message() + " " + blocker.change()).toList());
 	}
 
 	/**
 	 * The smallest change of answers that a design fits, or empty if one already does.
 	 */
 	public Map<String, String> unblocking() {
-		return this.counterfactuals.stream()
-			.filter((one) -> this.plan == null && one.design() != null)
+		return this.explanation.counterfactuals()
+			.stream()
+			.filter((one) -> plan() == null && one.design() != null)
 			.map(Counterfactual::change)
 			.findFirst()
 			.orElse(Map.of());

@@ -2,6 +2,7 @@ package dev.pghaadvisor.advice;
 
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.Comparator;
 import java.util.EnumSet;
 import java.util.HashMap;
 import java.util.Iterator;
@@ -12,11 +13,10 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Predicate;
-import java.util.stream.Collectors;
 
+import dev.pghaadvisor.advice.intent.Intent;
+import dev.pghaadvisor.advice.layout.Trial;
 import dev.pghaadvisor.forecast.Requirement;
-import dev.pghaadvisor.forecast.Requirements;
-import dev.pghaadvisor.plan.BrokenInvariantException;
 import dev.pghaadvisor.plan.ClusterPlan;
 import dev.pghaadvisor.plan.OtherSite;
 import dev.pghaadvisor.plan.Reads;
@@ -26,6 +26,7 @@ import dev.pghaadvisor.plan.shape.HostsAvailable;
 import dev.pghaadvisor.plan.shape.Nodes;
 import dev.pghaadvisor.plan.shape.Role;
 import dev.pghaadvisor.questionnaire.Answers;
+import dev.pghaadvisor.questionnaire.Option;
 import dev.pghaadvisor.questionnaire.Question;
 import dev.pghaadvisor.rules.Design;
 import dev.pghaadvisor.rules.RuleBook;
@@ -37,22 +38,6 @@ import dev.pghaadvisor.text.Message;
  */
 final class Remedies {
 
-	private static final String HOSTS = "hosts=two,two-and-witness,three,five,eight-or-more";
-
-	private static final String PLATFORM = "platform=debian-13";
-
-	/**
-	 * The answers that can help with each requirement, cheapest first. None of them gives
-	 * up a requirement.
-	 */
-	private static final Map<String, List<String>> LEVERS = Map.of("rpo",
-			List.of("without-standby=stop", "replication=strict", "backups=host", HOSTS, PLATFORM), "rto",
-			List.of("read-age=seconds", "replication=quorum", HOSTS, "storage=nvme", "drivers=multi-host", PLATFORM),
-			"availability", List.of("backups=host", "failure-domains=separate", HOSTS, "team=generalist,dba-on-call"),
-			"routing", List.of("pooler=session", HOSTS, PLATFORM), "sites", List.of(HOSTS, PLATFORM, "etcd=none"),
-			"read-scaling", List.of(HOSTS, "drivers=multi-host"), "drivers", List.of(HOSTS, "load-balancer=existing"),
-			"replication", List.of(HOSTS, "packages=pgdg"), "hosts", List.of("second-site=one", HOSTS));
-
 	private final RuleBook book;
 
 	private final ClusterPlan plan;
@@ -63,25 +48,16 @@ final class Remedies {
 
 	private final Map<List<Map<String, String>>, Optional<Trial>> tried = new ConcurrentHashMap<>();
 
-	Remedies(RuleBook book, ClusterPlan plan) {
+	private final List<String> missed;
+
+	private final Effort effort;
+
+	Remedies(RuleBook book, ClusterPlan plan, List<Requirement> requirements, Effort effort) {
 		this.book = book;
 		this.plan = plan;
 		this.answers = plan.advice().answers();
-	}
-
-	private record Trial(Map<String, String> change, Nodes nodes, List<Requirement> verdicts) {
-
-		boolean meets(String question) {
-			return this.verdicts.stream().allMatch((one) -> one.met() || !one.question().equals(question));
-		}
-
-		Set<String> missed() {
-			return this.verdicts.stream()
-				.filter(Requirement::missed)
-				.map(Requirement::question)
-				.collect(Collectors.toSet());
-		}
-
+		this.missed = requirements.stream().filter(Requirement::missed).map(Requirement::question).toList();
+		this.effort = effort;
 	}
 
 	Optional<Remedy> of(Requirement requirement) {
@@ -92,7 +68,7 @@ final class Remedies {
 		String question = requirement.question();
 		boolean own = this.plan.advice().given().isPresent() || !this.plan.inventory().isExample();
 		Map<String, String> same = Built.of(this.plan.shape()).toMap();
-		Set<String> missed = new Trial(Map.of(), this.plan.shape().nodes(), Requirements.of(this.plan)).missed();
+
 		List<Map<String, String>> layouts = new ArrayList<>();
 		if (own) {
 			layouts.add(same);
@@ -100,7 +76,9 @@ final class Remedies {
 		}
 		layouts.add(Map.of());
 		Predicate<Trial> meets = (trial) -> trial.meets(question);
-		for (Predicate<Trial> good : List.of(meets.and((trial) -> missed.containsAll(trial.missed())), meets)) {
+		for (Predicate<Trial> good : List.of(
+				meets.and((trial) -> this.missed.containsAll(trial.missed())).and(Trial::isSound),
+				meets.and(Trial::isSound))) {
 			if (!own && trial(Map.of(), Map.of()).filter(good).isEmpty()
 					&& trial(Map.of(), Map.of(Built.DESIGN, Design.FULL.id())).filter(good)
 						.filter((trial) -> trial.nodes().hosts() <= this.plan.hosts().size())
@@ -108,9 +86,10 @@ final class Remedies {
 				return Optional.of(new Remedy(Message.of("remedy.full-design"), Map.of()));
 			}
 			for (Map<String, String> layout : layouts) {
-				Optional<Trial> smallest = smallest(levers(question), layout, good);
-				if (smallest.isPresent()) {
-					return Optional.of(remedy(question, smallest.get(), own));
+				Optional<Map<String, String>> change = smallest(levers(question), layout, good);
+				if (change.isPresent()) {
+					return Optional
+						.of(remedy(question, change.get(), trial(change.get(), layout).orElseThrow().nodes(), own));
 				}
 			}
 		}
@@ -137,28 +116,31 @@ final class Remedies {
 		return layouts;
 	}
 
-	private Map<String, List<String>> levers(String question) {
+	/** The answers that can still help with a requirement, cheapest first. */
+	private Map<String, List<String>> levers(String requirement) {
 		Map<String, List<String>> levers = new LinkedHashMap<>();
-		for (String lever : LEVERS.getOrDefault(question, List.of(HOSTS, PLATFORM))) {
-			List<String> words = List.of(lever.split("[=,]"));
-			String id = words.get(0);
-			List<String> better = words.stream()
-				.skip(Math.max(0, words.indexOf(this.answers.options().getOrDefault(id, ""))) + 1L)
-				.filter((option) -> this.book.questionnaire().offers(id, option))
-				.toList();
-			if (!better.isEmpty()) {
-				levers.put(id, better);
-			}
-		}
+		this.book.questionnaire()
+			.questions()
+			.stream()
+			.filter((question) -> question.lever(requirement).isPresent())
+			.sorted(Comparator.comparing((question) -> question.lever(requirement).orElseThrow().cost()))
+			.forEach((question) -> levers.put(question.id(),
+					question.lever(requirement)
+						.orElseThrow()
+						.after(this.answers.option(question.id()))
+						.stream()
+						.filter(question::accepts)
+						.toList()));
+		levers.values().removeIf(List::isEmpty);
 		// Quorum commit only shortens the outages of the classic synchronous mode.
-		if (question.equals("rto") && (!this.plan.synchronous().on() || this.plan.synchronous().quorum())) {
+		if (requirement.equals("rto") && (!this.plan.synchronous().on() || this.plan.synchronous().quorum())) {
 			levers.remove("replication");
 		}
 		return levers;
 	}
 
 	/** Pulls every lever, then releases each as far as possible, the dearest first. */
-	private Optional<Trial> smallest(Map<String, List<String>> levers, Map<String, String> layout,
+	private Optional<Map<String, String>> smallest(Map<String, List<String>> levers, Map<String, String> layout,
 			Predicate<Trial> good) {
 		Map<String, String> change = new HashMap<>();
 		levers.forEach((id, options) -> change.put(id, options.get(options.size() - 1)));
@@ -174,32 +156,30 @@ final class Remedies {
 				change.put(lever.getKey(), options.next());
 			}
 		}
-		return trial(change, layout);
+		return Optional.of(change);
 	}
 
 	private Optional<Trial> trial(Map<String, String> change, Map<String, String> layout) {
 		return this.tried.computeIfAbsent(List.of(Map.copyOf(change), layout), (key) -> {
+			this.effort.remedyTrials().increment();
 			try {
-				Sizing sizing = Sizing.of(this.book, this.answers.knowing(Map.of()).with(change), layout);
-				return (sizing.advice().design() == null) ? Optional.empty()
-						: Optional.of(new Trial(key.get(0), sizing.shape().nodes(), Requirements.of(sizing.plan())));
+				Intent intent = Planner.read(this.book, this.answers.knowing(Map.of()).with(change), layout);
+				return Planner.of(this.book, intent).map(Planner::trial);
 			}
-			catch (BrokenInvariantException | InvalidInventoryException ex) {
+			catch (InvalidInventoryException ex) {
 				return Optional.empty();
 			}
 		});
 	}
 
-	private Remedy remedy(String question, Trial trial, boolean own) {
-		Nodes nodes = trial.nodes();
-		boolean answered = !trial.change().isEmpty();
-		if (!nodes.equals(this.plan.shape().nodes())
-				&& (own || !trial.change().containsKey(HostsAvailable.CHOICE.id()))) {
+	private Remedy remedy(String question, Map<String, String> change, Nodes nodes, boolean own) {
+		boolean answered = !change.isEmpty();
+		if (!nodes.equals(this.plan.shape().nodes()) && (own || !change.containsKey(HostsAvailable.CHOICE.id()))) {
 			Message layout = Message.of("remedy." + nodes.design().id(), nodes.hosts(), nodes.databases());
 			return new Remedy(Message.of(answered ? "remedy.layout-and-answers" : "remedy.layout",
-					own ? oneRoleMore().getOrDefault(nodes, layout) : layout), trial.change());
+					own ? oneRoleMore().getOrDefault(nodes, layout) : layout), change);
 		}
-		return new Remedy(answered ? Message.of("remedy.answers") : inInventory(question), trial.change());
+		return new Remedy(answered ? Message.of("remedy.answers") : inInventory(question), change);
 	}
 
 	/**
@@ -210,10 +190,10 @@ final class Remedies {
 		if (question.equals("rpo") && !this.plan.unsafeSettings().isEmpty()) {
 			return Message.of("remedy.own-settings", String.join(", ", this.plan.unsafeSettings()));
 		}
-		if (question.matches("rto|read-age") && Reads.ownDelay(this.plan).isPresent()) {
+		if (Set.of("rto", "read-age").contains(question) && Reads.ownDelay(this.plan).isPresent()) {
 			return Message.of("remedy.own-settings", "max_standby_streaming_delay");
 		}
-		if (question.matches("rto|availability") && this.plan.balancer() != null) {
+		if (Set.of("rto", "availability").contains(question) && this.plan.balancer() != null) {
 			return Message.of("remedy.probes");
 		}
 		if (question.equals("backups")) {
@@ -228,12 +208,16 @@ final class Remedies {
 	/** Names the strictest answer that this cluster meets. */
 	private Remedy lowered(String question, Map<String, String> layout) {
 		Question asked = this.book.questionnaire().question(question);
-		return asked.options()
+		List<Option> laxer = new ArrayList<>(asked.options()
 			.stream()
 			.takeWhile((option) -> asked.kind() == Question.Kind.DEMAND && !this.answers.is(question, option.id()))
+			.toList());
+		Collections.reverse(laxer);
+		return laxer.stream()
 			.map((option) -> Map.of(question, option.id()))
-			.filter((change) -> trial(change, layout).filter((trial) -> trial.meets(question)).isPresent())
-			.reduce((laxer, stricter) -> stricter)
+			.filter((change) -> trial(change, layout).filter((trial) -> trial.meets(question) && trial.isSound())
+				.isPresent())
+			.findFirst()
 			.map((change) -> new Remedy(Message.of("remedy.lower"), change))
 			.orElse(new Remedy(Message.of("remedy.none"), Map.of()));
 	}

@@ -2,18 +2,17 @@ package dev.pghaadvisor.advice;
 
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 
+import dev.pghaadvisor.advice.intent.Intent;
 import dev.pghaadvisor.plan.inventory.Built;
 import dev.pghaadvisor.plan.network.Cidr;
 import dev.pghaadvisor.plan.network.Ipv4Address;
 import dev.pghaadvisor.plan.network.Vip;
 import dev.pghaadvisor.plan.shape.ClientAccess;
 import dev.pghaadvisor.questionnaire.Answers;
-import dev.pghaadvisor.rules.Effect;
 import dev.pghaadvisor.rules.Finding;
 import dev.pghaadvisor.rules.Harm;
-import dev.pghaadvisor.text.Messages;
+import dev.pghaadvisor.rules.Words;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -28,22 +27,23 @@ final class SiteSubnets {
 	}
 
 	/**
-	 * Returns the answers with one subnet per site, unless the hosts might be set up for
-	 * a routed design.
+	 * Assumes one subnet per site, unless the hosts might be set up for a routed design.
 	 */
-	static Optional<Answers> assumed(Answers answers, Map<String, ?> inventory) {
+	static Intent assume(Intent intent) {
+		Answers answers = intent.answers();
+		Map<String, Object> inventory = intent.fields();
 		boolean open = answers.is("network", "routed") && answers.is("sites", "two", "distant")
 				&& !answers.is("hosts", "one", "two") && !answers.is("load-balancer", "existing")
 				&& !answers.is("drivers", "multi-host") && answers.questionnaire().offers("network", "same-l2");
 		boolean settled = Built.isIn(inventory)
 				|| inventory.keySet().stream().anyMatch((field) -> field.matches("probe.*|balancerCidrs"))
 				|| inventory.containsKey("entry") && !ClientAccess.KEEPALIVED.id().equals(inventory.get("entry"));
-		List<?> hosts = (inventory.get("hosts") instanceof List<?> list) ? list : List.of();
+		List<?> hosts = intent.listedHosts();
 		return (open && !settled
 				&& (hosts.isEmpty() || Built.asksForDesign(inventory)
 						|| hosts.size() == 3 && !answers.is("hosts", "two-and-witness")
-								&& share(hosts, inventory.get("vip")))) ? Optional.of(answers.with(ONE_EACH))
-										: Optional.empty();
+								&& share(hosts, inventory.get("vip")))) ? intent.answering(ONE_EACH).noting(notice())
+										: intent;
 	}
 
 	private static boolean share(List<?> hosts, @Nullable Object vip) {
@@ -59,11 +59,8 @@ final class SiteSubnets {
 		}
 	}
 
-	static Finding notice() {
-		return new Finding(
-				"each-site-has-one-subnet", new Effect.Warn(Messages.text("site-subnets"),
-						Messages.text("site-subnets.change"), Harm.NOTE, Map.of()),
-				Map.of(), Messages.text("site-subnets.because"), List.of());
+	private static Finding notice() {
+		return Finding.notice("each-site-has-one-subnet", Finding.Kind.RISK, Harm.NOTE, Words.of("site-subnets"));
 	}
 
 }

@@ -3,6 +3,7 @@ package dev.pghaadvisor.advice;
 import java.util.List;
 
 import dev.pghaadvisor.forecast.Availability;
+import dev.pghaadvisor.forecast.ClusterFacts;
 import dev.pghaadvisor.forecast.DataLoss;
 import dev.pghaadvisor.forecast.Forecast;
 import dev.pghaadvisor.forecast.Forecasts;
@@ -26,7 +27,7 @@ public record SizeOption(Shape shape, Synchronous synchronous, OutageBound outag
 
 	/** Describes the plan on other hosts. */
 	static SizeOption of(ClusterPlan plan, Shape shape, Settings settings) {
-		List<Forecast> forecasts = Forecasts.of(shape, settings, plan.inventory().probes());
+		List<Forecast> forecasts = Forecasts.deciding(ClusterFacts.of(shape, settings, plan.inventory().probes()));
 		return new SizeOption(shape, Synchronous.of(settings), OutageBound.of(plan, forecasts), DataLoss.of(plan),
 				Availability.of(plan, shape, forecasts));
 	}

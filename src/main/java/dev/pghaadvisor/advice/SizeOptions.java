@@ -6,6 +6,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.stream.Stream;
 
+import dev.pghaadvisor.advice.layout.Presets;
 import dev.pghaadvisor.plan.ClusterPlan;
 import dev.pghaadvisor.plan.shape.AddOns;
 import dev.pghaadvisor.plan.shape.ClientAccess;
@@ -18,8 +19,6 @@ import dev.pghaadvisor.plan.shape.Platform;
 import dev.pghaadvisor.plan.shape.Role;
 import dev.pghaadvisor.plan.shape.Shape;
 import dev.pghaadvisor.rules.Advice;
-import dev.pghaadvisor.rules.Design;
-import dev.pghaadvisor.rules.Effect;
 import dev.pghaadvisor.rules.Settings;
 
 /** All sizes that fit the answers, smallest first. */
@@ -52,38 +51,13 @@ final class SizeOptions {
 		Stream<Nodes> presets = Arrays.stream(Footprint.values())
 			.filter((footprint) -> footprint.nodes().equals(chosen.nodes()) || !chosen.single()
 					&& !footprint.nodes().single() && advice.answers().get(HostsAvailable.CHOICE).allow(footprint)
-					&& suits(footprint, advice) && keepsWriting(footprint.nodes(), plan))
+					&& Presets.suits(footprint, advice) && keepsWriting(footprint.nodes(), plan))
 			.map(Footprint::nodes);
 		return Stream.concat(presets, Stream.of(chosen.nodes()))
 			.distinct()
 			.sorted(Comparator.comparing(Nodes::hosts).thenComparing(Nodes::design))
 			.map((nodes) -> sizeOption(nodes, plan, (nodes.design() == advice.design()) ? advice.settings() : others))
 			.toList();
-	}
-
-	/**
-	 * Returns whether a size meets the requirements, regardless of how many hosts are
-	 * available.
-	 */
-	static boolean suits(Footprint footprint, Advice advice) {
-		boolean two = advice.answers().get(HostFailures.CHOICE) == HostFailures.TWO;
-		if ((two && !footprint.nodes().survivesTwo())
-				|| (advice.has(Effect.RequireFull.class) && footprint.design() == Design.SIMPLE)) {
-			return false;
-		}
-		if (hasWitnessSite(advice)) {
-			return footprint.nodes().hasWitness();
-		}
-		// Database hosts in different subnets can't share a virtual IP.
-		boolean routed = "routed".equals(advice.answers().options().get("network"))
-				&& advice.settings().value(ClientAccess.CHOICE) == ClientAccess.KEEPALIVED;
-		return (two || footprint.nodes().databases() <= 3)
-				&& !(routed && footprint.nodes().dedicated(Role.HAPROXY) == 0);
-	}
-
-	/** Returns whether the third site is a witness site that can't store data. */
-	static boolean hasWitnessSite(Advice advice) {
-		return "two-and-witness".equals(advice.answers().options().get("sites"));
 	}
 
 	private static SizeOption sizeOption(Nodes nodes, ClusterPlan plan, Settings settings) {

@@ -45,9 +45,9 @@ public record Summary(String title, int hosts, List<Group> groups, List<Program>
 
 	}
 
-	static Summary of(Recommendation recommendation) {
-		ClusterPlan plan = recommendation.plan();
-		Design design = recommendation.advice().design();
+	static Summary of(Evaluation evaluation) {
+		ClusterPlan plan = evaluation.plan();
+		Design design = evaluation.advice().design();
 		if (plan == null || design == null) {
 			return new Summary("No design fits", 0, List.of(), List.of(), "", "");
 		}
@@ -56,7 +56,7 @@ public record Summary(String title, int hosts, List<Group> groups, List<Program>
 				(second > 0 && !plan.shape().single()) ? Messages.text("title." + design.id(), machines(plan).count())
 						: title(plan, design) + (plan.shape().addOns().backupHost() ? " + 1 for backups" : ""),
 				plan.hosts().size() + second, groups(plan), programs(plan), plan.shape().entry().title(),
-				outage(OutageBound.of(plan, recommendation.forecasts())));
+				outage(OutageBound.of(plan, evaluation.forecasts())));
 	}
 
 	/** Total number of program instances on all hosts. */

@@ -22,6 +22,9 @@ public final class Bundle {
 
 	private static final int REGULAR_FILE = 0100000;
 
+	/** Enough bytes for the two headers of an entry. */
+	private static final int HEADERS = 512;
+
 	private final String name;
 
 	private final SortedMap<String, BundleFile> files;
@@ -61,7 +64,10 @@ public final class Bundle {
 
 	/** Builds the zip with sorted entries, a fixed timestamp and Unix file modes. */
 	public byte[] zip() {
-		SeekableInMemoryByteChannel bytes = new SeekableInMemoryByteChannel();
+		// The channel copies its whole content whenever it grows, and it grows in tiny
+		// steps.
+		SeekableInMemoryByteChannel bytes = new SeekableInMemoryByteChannel(
+				this.files.values().stream().mapToInt((file) -> file.bytes().length / 2 + HEADERS).sum());
 		try (ZipArchiveOutputStream zip = new ZipArchiveOutputStream(bytes)) {
 			zip.setLevel(Deflater.BEST_SPEED);
 			for (BundleFile file : this.files.values()) {
@@ -74,7 +80,7 @@ public final class Bundle {
 				zip.closeArchiveEntry();
 			}
 			zip.finish();
-			return Arrays.copyOf(bytes.array(), Math.toIntExact(bytes.size()));
+			return Arrays.copyOf(bytes.array(), Math.toIntExact(bytes.position()));
 		}
 		catch (IOException ex) {
 			throw new UncheckedIOException("Writing to memory failed", ex);

@@ -5,6 +5,8 @@ import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.Objects;
+import java.util.concurrent.ConcurrentHashMap;
 
 import org.yaml.snakeyaml.LoaderOptions;
 import org.yaml.snakeyaml.Yaml;
@@ -17,13 +19,24 @@ import org.yaml.snakeyaml.constructor.SafeConstructor;
  */
 final class Captured {
 
+	private static final Map<String, Captured> READ = new ConcurrentHashMap<>();
+
 	private final Map<String, String> outputs;
 
 	Captured(Map<String, String> outputs) {
 		this.outputs = Map.copyOf(outputs);
 	}
 
+	/** Users can name any number of shapes, so only those with a file are kept. */
 	static Captured of(String shape) {
+		Captured captured = Objects.requireNonNullElseGet(READ.get(shape), () -> read(shape));
+		if (!captured.outputs.isEmpty()) {
+			READ.put(shape, captured);
+		}
+		return captured;
+	}
+
+	private static Captured read(String shape) {
 		try (InputStream stream = Captured.class.getResourceAsStream("/captured/" + shape + ".yaml")) {
 			Map<String, String> outputs = new LinkedHashMap<>();
 			if (stream != null) {

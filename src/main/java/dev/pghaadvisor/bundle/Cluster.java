@@ -238,11 +238,7 @@ public record Cluster(ClusterPlan plan, List<Component> components, List<HostFil
 
 	/** The expected write outage for clients that bypass the load balancer. */
 	public Forecast forecast(Scenario scenario) {
-		return Forecasts.aroundBalancer(this.plan)
-			.stream()
-			.filter((forecast) -> forecast.scenario() == scenario)
-			.findFirst()
-			.orElseThrow();
+		return Forecasts.aroundBalancer(this.plan, scenario);
 	}
 
 	/** Maximum data loss in a failover. */

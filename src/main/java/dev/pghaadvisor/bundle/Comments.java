@@ -1,17 +1,9 @@
 package dev.pghaadvisor.bundle;
 
-import java.util.ArrayList;
-import java.util.List;
-import java.util.regex.MatchResult;
-import java.util.regex.Pattern;
-
 /** Formats prose as {@code #} comment lines. */
 final class Comments {
 
 	private static final int WIDTH = 118;
-
-	/** A run of characters without spaces or line separators. */
-	private static final Pattern WORD = Pattern.compile("[^\\x00-\\x20\\x7f\\x85\\u2028\\u2029]+");
 
 	private Comments() {
 	}
@@ -23,17 +15,28 @@ final class Comments {
 	 * @return the lines without a trailing line break
 	 */
 	static String lines(String text, int indent) {
-		List<String> lines = new ArrayList<>();
-		StringBuilder line = new StringBuilder("#");
-		for (String word : WORD.matcher(text).results().map(MatchResult::group).toList()) {
-			if (line.length() > 1 && indent + line.length() + 1 + word.length() > WIDTH) {
-				lines.add(line.toString());
-				line = new StringBuilder("#");
+		StringBuilder lines = new StringBuilder("#");
+		int line = 0;
+		for (int start = 0, end = 0; end <= text.length(); end++) {
+			if (end < text.length() && !separates(text.charAt(end))) {
+				continue;
 			}
-			line.append(' ').append(word);
+			int length = lines.length() - line;
+			if (end > start && length > 1 && indent + length + 1 + end - start > WIDTH) {
+				line = lines.append('\n').append(" ".repeat(indent)).length();
+				lines.append('#');
+			}
+			if (end > start) {
+				lines.append(' ').append(text, start, end);
+			}
+			start = end + 1;
 		}
-		lines.add(line.toString());
-		return String.join("\n" + " ".repeat(indent), lines);
+		return lines.toString();
+	}
+
+	/** Spaces, control characters and line separators end a word. */
+	private static boolean separates(char character) {
+		return character <= ' ' || character == 0x7f || character == 0x85 || character == 0x2028 || character == 0x2029;
 	}
 
 }

@@ -3,11 +3,13 @@ package dev.pghaadvisor.bundle;
 import java.math.BigDecimal;
 import java.util.Arrays;
 import java.util.List;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
 import dev.pghaadvisor.plan.ClusterPlan;
 import dev.pghaadvisor.plan.HbaRule;
 import dev.pghaadvisor.plan.Host;
+import dev.pghaadvisor.plan.InboundRule;
 import dev.pghaadvisor.plan.OtherSite;
 import dev.pghaadvisor.plan.inventory.InventoryField;
 import dev.pghaadvisor.plan.inventory.InventoryFields;
@@ -23,6 +25,8 @@ import dev.pghaadvisor.plan.shape.Role;
 import dev.pghaadvisor.questionnaire.Choice;
 import dev.pghaadvisor.rules.Chosen;
 
+import org.springframework.util.function.SingletonSupplier;
+
 /** A host as the templates see it. */
 public final class HostView {
 
@@ -30,9 +34,12 @@ public final class HostView {
 
 	private final Host host;
 
+	private final Supplier<List<InboundRule>> inbound;
+
 	HostView(ClusterPlan plan, Host host) {
 		this.plan = plan;
 		this.host = host;
+		this.inbound = SingletonSupplier.of(() -> plan.inbound(host));
 	}
 
 	public ClusterPlan plan() {
@@ -191,7 +198,7 @@ public final class HostView {
 
 	/** Returns whether clients reach PostgreSQL without HAProxy in between. */
 	public boolean direct() {
-		return this.plan.with(Role.HAPROXY).isEmpty();
+		return !this.plan.shape().nodes().has(Role.HAPROXY);
 	}
 
 	/** Returns whether the entry point runs on the database hosts. */
@@ -279,11 +286,11 @@ public final class HostView {
 	}
 
 	public List<Firewall.Rule> firewallRules() {
-		return Firewall.rules(this.plan.inbound(this.host));
+		return Firewall.rules(this.inbound.get());
 	}
 
 	public String guardedPorts() {
-		return Firewall.guardedPorts(this.plan.inbound(this.host), this.plan.localPorts(this.host));
+		return Firewall.guardedPorts(this.inbound.get(), this.plan.localPorts(this.host));
 	}
 
 	/**

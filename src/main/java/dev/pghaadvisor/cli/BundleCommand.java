@@ -110,11 +110,7 @@ final class BundleCommand implements Runnable {
 	}
 
 	private static void warn(Advised advised, boolean previewed, CommandLine command) {
-		// The preview names the playbook.
-		advised.notices()
-			.stream()
-			.filter((notice) -> !(previewed && notice.contains("Run reshape.yml instead")))
-			.forEach(command.getErr()::println);
+		(previewed ? advised.noticesBesidePreview() : advised.notices()).forEach(command.getErr()::println);
 		advised.recommendation()
 			.requirements()
 			.stream()

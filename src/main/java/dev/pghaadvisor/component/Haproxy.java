@@ -74,9 +74,8 @@ final class Haproxy implements Component {
 		List<Flow> flows = new ArrayList<>(List.of(
 				Flow.tcp(Party.APPLICATIONS, Party.HAPROXY, Ports.HAPROXY_WRITE, "writes"),
 				Flow.tcp(Party.APPLICATIONS, Party.HAPROXY, Ports.HAPROXY_READ, "reads"),
-				Flow.tcp(Party.POSTGRESQL, Party.HAPROXY, Ports.HAPROXY_WRITE,
-						"verify.yml and drill.yml on the database hosts"),
-				Flow.tcp(Party.POSTGRESQL, Party.HAPROXY, Ports.HAPROXY_READ, "verify.yml on the database hosts"),
+				Flow.ofPlaybooks(Ports.HAPROXY_WRITE, "verify.yml and drill.yml on the database hosts"),
+				Flow.ofPlaybooks(Ports.HAPROXY_READ, "verify.yml on the database hosts"),
 				Flow.tcp(Party.HAPROXY, Party.POSTGRESQL, Ports.POSTGRESQL, "applications"),
 				Flow.tcp(Party.HAPROXY, Party.POSTGRESQL, Ports.PATRONI, "health checks by HAProxy"),
 				Flow.tcp(Party.HAPROXY, Party.HAPROXY, Ports.HAPROXY_HEALTH, "health checks from the other HAProxy")));

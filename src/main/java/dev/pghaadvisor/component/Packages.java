@@ -77,8 +77,8 @@ public final class Packages implements Component {
 					List.of()));
 		}
 		List<Finding> warnings = new ArrayList<>();
-		PlatformProof proof = PlatformProof.of(platform, RECORDED);
-		if (!proof.proven()) {
+		if (!PlatformProof.isProven(platform, RECORDED)) {
+			PlatformProof proof = PlatformProof.of(platform, RECORDED);
 			Effect warn = new Effect.Suggest(
 					"Not tried on %s%s.".formatted(platform.title(), platform.pgdg() ? " with PGDG packages" : ""),
 					"Install the cluster on test hosts first, and run drill.yml there.");

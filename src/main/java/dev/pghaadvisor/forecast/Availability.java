@@ -53,7 +53,8 @@ public record Availability(String target, double budgetSeconds, List<Term> terms
 
 	/** Availability of a plan with the user's assumptions. */
 	public static Availability of(ClusterPlan plan, Assumptions assumptions) {
-		return of(plan.advice().answers().get(Promise.CHOICE), plan.shape(), Forecasts.of(plan), assumptions);
+		return of(plan.advice().answers().get(Promise.CHOICE), plan.shape(), Forecasts.deciding(ClusterFacts.of(plan)),
+				assumptions);
 	}
 
 	/**

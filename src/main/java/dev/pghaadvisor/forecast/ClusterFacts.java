@@ -13,6 +13,7 @@ import dev.pghaadvisor.plan.shape.AddOns;
 import dev.pghaadvisor.plan.shape.ClientAccess;
 import dev.pghaadvisor.plan.shape.Shape;
 import dev.pghaadvisor.rules.Design;
+import dev.pghaadvisor.rules.Settings;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -52,6 +53,12 @@ public record ClusterFacts(Shape shape, PatroniTimers patroni, Synchronous synch
 		return new ClusterFacts(shape, patroni, synchronous, true, KeepalivedTimers.of(shape.design(), patroni),
 				(shape.design() == Design.FULL) ? HaproxyTimers.of(patroni) : null,
 				Objects.requireNonNullElse(probes, Probes.USUAL), replicationTimeout);
+	}
+
+	/** Describes the files that a shape would get with the rules' timers. */
+	public static ClusterFacts of(Shape shape, Settings settings, @Nullable Probes probes) {
+		return of(shape, PatroniTimers.of(settings), Synchronous.of(settings),
+				settings.value(PostgresSettings.REPLICATION_TIMEOUT), probes);
 	}
 
 	/**

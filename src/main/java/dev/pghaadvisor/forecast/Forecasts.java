@@ -1,12 +1,11 @@
 package dev.pghaadvisor.forecast;
 
-import java.util.Arrays;
 import java.util.List;
+import java.util.stream.Stream;
 
 import dev.pghaadvisor.plan.ClusterPlan;
 import dev.pghaadvisor.plan.inventory.Probes;
 import dev.pghaadvisor.plan.settings.PatroniTimers;
-import dev.pghaadvisor.plan.settings.PostgresSettings;
 import dev.pghaadvisor.plan.settings.Synchronous;
 import dev.pghaadvisor.plan.shape.Role;
 import dev.pghaadvisor.plan.shape.Shape;
@@ -45,6 +44,10 @@ public final class Forecasts {
 			+ "time. A connection pool might need up to " + Math.round(POOL_BACK_OFF)
 			+ " s more (HikariCP backs off after errors).";
 
+	private static final List<Scenario> DECIDING = Stream.of(Event.values())
+		.flatMap((event) -> Stream.ofNullable(event.scenario()))
+		.toList();
+
 	private Forecasts() {
 	}
 
@@ -61,6 +64,10 @@ public final class Forecasts {
 		return of(ClusterFacts.of(plan).aroundBalancer());
 	}
 
+	public static Forecast aroundBalancer(ClusterPlan plan, Scenario scenario) {
+		return of(ClusterFacts.of(plan).aroundBalancer(), List.of(scenario)).get(0);
+	}
+
 	/**
 	 * Returns forecasts for a cluster shape, so that designs can be compared without an
 	 * inventory.
@@ -75,8 +82,7 @@ public final class Forecasts {
 
 	/** Returns forecasts for a cluster shape, using the timers chosen by the rules. */
 	public static List<Forecast> of(Shape shape, Settings settings, @Nullable Probes probes) {
-		return of(shape, PatroniTimers.of(settings), Synchronous.of(settings),
-				settings.value(PostgresSettings.REPLICATION_TIMEOUT), probes);
+		return of(ClusterFacts.of(shape, settings, probes));
 	}
 
 	/**
@@ -95,9 +101,18 @@ public final class Forecasts {
 	 * {@link Scenario}.
 	 */
 	public static List<Forecast> of(ClusterFacts facts) {
+		return of(facts, List.of(Scenario.values()));
+	}
+
+	/** Returns only the forecasts that verdicts and the yearly availability depend on. */
+	public static List<Forecast> deciding(ClusterFacts facts) {
+		return of(facts, DECIDING);
+	}
+
+	private static List<Forecast> of(ClusterFacts facts, List<Scenario> scenarios) {
 		Shape shape = facts.shape();
 		Outages outages = facts.outages();
-		return Arrays.stream(Scenario.values())
+		return scenarios.stream()
 			.filter((scenario) -> scenario.concerns(shape))
 			.flatMap((scenario) -> outages.of(scenario)
 				.map((outage) -> untilConfirmed(scenario, outages, outage))
@@ -131,8 +146,7 @@ public final class Forecasts {
 		// a synchronous standby, but doesn't guarantee this behaviour.
 		int standbys = outages.shape().candidates() - lost - 1;
 		if (mode.strict() && standbys < 1) {
-			return new Outage(outage.span(), true,
-					"No standby is left, so strict mode stops writes until a host is back.");
+			return new Outage(outage.span(), true, Messages.text("outage.no-standby"));
 		}
 		Span loop = new Span(0, 1, outages.steps().patroni().loopWait());
 		if (!mode.quorum()) {

@@ -53,13 +53,6 @@ public record OutageBound(Forecast lost, int querySeconds, int commitSeconds) {
 		return failover() + poolSeconds() + this.querySeconds;
 	}
 
-	/** Lists the parts that add up to the bound. */
-	public String parts() {
-		return "The bound is %d s for the failover and %d s for connection pools to reconnect.".formatted(failover(),
-				poolSeconds())
-				+ ((this.querySeconds > 0) ? " Queries on replicas add up to %d s.".formatted(this.querySeconds) : "");
-	}
-
 	/** The typical outage and the bound, for tables. */
 	public String words() {
 		return this.lost.unbounded() ? "until the host is back"

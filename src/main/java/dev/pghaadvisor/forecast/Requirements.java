@@ -2,8 +2,11 @@ package dev.pghaadvisor.forecast;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 import dev.pghaadvisor.forecast.Requirement.Status;
 import dev.pghaadvisor.plan.ClusterPlan;
@@ -38,13 +41,17 @@ public final class Requirements {
 
 	private final List<Forecast> forecasts;
 
-	private final List<Requirement> verdicts = new ArrayList<>();
+	private final List<Verdict> verdicts = new ArrayList<>();
 
 	private Requirements(ClusterPlan plan) {
 		this.plan = plan;
 		this.answers = plan.advice().answers();
 		this.shape = plan.shape();
-		this.forecasts = Forecasts.of(plan);
+		this.forecasts = Forecasts.deciding(ClusterFacts.of(plan));
+	}
+
+	/** A search reads many statuses and no reason. */
+	private record Verdict(String question, Status status, Supplier<Message> reason) {
 	}
 
 	public static List<Requirement> of(ClusterPlan plan) {
@@ -52,6 +59,16 @@ public final class Requirements {
 	}
 
 	public static List<Requirement> of(ClusterPlan plan, Assumptions assumptions) {
+		return judge(plan, assumptions).map((one) -> new Requirement(one.question(), one.status(), one.reason().get()))
+			.toList();
+	}
+
+	/** Each requirement's status by its question, without the reasons. */
+	public static Map<String, Status> statuses(ClusterPlan plan) {
+		return judge(plan, Assumptions.usual(plan)).collect(Collectors.toMap(Verdict::question, Verdict::status));
+	}
+
+	private static Stream<Verdict> judge(ClusterPlan plan, Assumptions assumptions) {
 		Requirements all = new Requirements(plan);
 		all.dataLoss();
 		all.outage();
@@ -62,11 +79,12 @@ public final class Requirements {
 		all.routing();
 		all.addOns();
 		all.hostLimit();
-		return List.copyOf(all.verdicts);
+		return all.verdicts.stream();
 	}
 
 	private void dataLoss() {
-		if (missed("rpo", Shortfalls.rpo(this.plan))) {
+		if (Shortfalls.missesRpo(this.plan)) {
+			missed("rpo", () -> Shortfalls.rpo(this.plan));
 			return;
 		}
 		if (this.shape.single()) {
@@ -87,7 +105,8 @@ public final class Requirements {
 	}
 
 	private void outage() {
-		if (missed("rto", Shortfalls.rto(this.plan, this.forecasts))) {
+		if (Shortfalls.missesRto(this.plan, this.forecasts)) {
+			missed("rto", () -> Shortfalls.rto(this.plan, this.forecasts));
 			return;
 		}
 		OutageBound bound = OutageBound.of(this.plan, this.forecasts);
@@ -179,9 +198,9 @@ public final class Requirements {
 		}
 		if (this.answers.is("routing", "pooling") || this.answers.is("pooler", "transaction", "session")) {
 			boolean pooled = this.shape.addOns().pooled();
-			this.verdicts.add(new Requirement(this.answers.is("routing", "pooling") ? "routing" : "pooler",
+			this.verdicts.add(new Verdict(this.answers.is("routing", "pooling") ? "routing" : "pooler",
 					pooled ? Status.MET : Status.NOT_COVERED,
-					Message.of(pooled ? "verdict.pooler.included" : "verdict.pooler.lacking")));
+					() -> Message.of(pooled ? "verdict.pooler.included" : "verdict.pooler.lacking")));
 		}
 		if (this.shape.entry() == ClientAccess.MULTI_HOST && this.answers.is("drivers", "single-host", "unknown")) {
 			add("drivers", Status.NOT_COVERED, "no-address");
@@ -222,15 +241,13 @@ public final class Requirements {
 		add(question, included ? Status.MET : Status.NOT_COVERED, included ? "included" : "lacking");
 	}
 
-	private boolean missed(String question, Optional<Finding> shortfall) {
-		shortfall.ifPresent(
-				(one) -> this.verdicts.add(new Requirement(question, Status.MISSED, Message.plain(one.message()))));
-		return shortfall.isPresent();
+	private void missed(String question, Supplier<Optional<Finding>> shortfall) {
+		this.verdicts.add(new Verdict(question, Status.MISSED, () -> shortfall.get().orElseThrow().headline()));
 	}
 
 	private void add(String question, Status status, String reason, Object... arguments) {
 		this.verdicts
-			.add(new Requirement(question, status, Message.of("verdict." + question + "." + reason, arguments)));
+			.add(new Verdict(question, status, () -> Message.of("verdict." + question + "." + reason, arguments)));
 	}
 
 	private static String names(List<Host> hosts, String between) {

@@ -2,6 +2,8 @@ package dev.pghaadvisor.forecast;
 
 import java.util.List;
 
+import dev.pghaadvisor.text.Messages;
+
 /**
  * The outages of a cluster with one member. Nothing fails over, so an outage lasts until
  * PostgreSQL or its host is back.
@@ -30,8 +32,7 @@ record SingleServer(FailoverSteps steps) {
 			case POSTGRES_CRASH -> Outage.bounded(this.steps.restart(),
 					"Patroni detects the crash within loop_wait = %d s and restarts PostgreSQL on the same host. The restart takes 2–3 s, plus WAL replay."
 						.formatted(this.steps.patroni().loopWait()));
-			case LEADER_POWEROFF -> new Outage(this.steps.startedTogether(), true,
-					"No host takes over automatically. PostgreSQL starts by itself once the server is back, and replays its WAL.");
+			case LEADER_POWEROFF -> new Outage(this.steps.startedTogether(), true, Messages.text("outage.server-down"));
 			case DISK_FULL -> new Outage(this.steps.restart(), true,
 					"Patroni keeps restarting PostgreSQL until someone frees space.");
 			default -> throw new IllegalArgumentException(scenario.id() + " needs a second host");

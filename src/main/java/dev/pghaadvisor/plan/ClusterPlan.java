@@ -2,7 +2,6 @@ package dev.pghaadvisor.plan;
 
 import java.util.ArrayList;
 import java.util.Comparator;
-import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -14,6 +13,7 @@ import dev.pghaadvisor.plan.inventory.HostEntry;
 import dev.pghaadvisor.plan.inventory.Inventory;
 import dev.pghaadvisor.plan.inventory.InventoryFields;
 import dev.pghaadvisor.plan.inventory.OwnSetting;
+import dev.pghaadvisor.plan.inventory.Site;
 import dev.pghaadvisor.plan.inventory.StandbyHosts;
 import dev.pghaadvisor.plan.inventory.StatedRoles;
 import dev.pghaadvisor.plan.network.Endpoint;
@@ -31,7 +31,6 @@ import dev.pghaadvisor.plan.settings.Synchronous;
 import dev.pghaadvisor.plan.settings.Watchdog;
 import dev.pghaadvisor.plan.shape.Balancer;
 import dev.pghaadvisor.plan.shape.ClientAccess;
-import dev.pghaadvisor.plan.shape.HostSlot;
 import dev.pghaadvisor.plan.shape.Role;
 import dev.pghaadvisor.plan.shape.Shape;
 import dev.pghaadvisor.plan.shape.Standby;
@@ -59,11 +58,14 @@ import org.jspecify.annotations.Nullable;
  * promoted
  * @param postgres PostgreSQL's settings
  * @param flows the port matrix
- * @param parts all known parts, ordered from client to database
+ * @param parts all known parts, ordered from client to database. A {@linkplain #sketch
+ * sketch} has none
+ * @param secondSite the other site or server, or null unless the bundle has its files
  */
 public record ClusterPlan(Advice advice, Shape shape, Inventory inventory, List<Host> hosts, PatroniTimers patroni,
 		KeepalivedTimers keepalived, @Nullable HaproxyTimers haproxy, Synchronous synchronous,
-		long maximumLagOnFailover, PostgresSettings postgres, List<Flow> flows, List<Part> parts) {
+		long maximumLagOnFailover, PostgresSettings postgres, List<Flow> flows, List<Part> parts,
+		@Nullable Site secondSite) {
 
 	/**
 	 * The lag limit in bytes. The maximum is the largest integer that JSON can represent
@@ -78,7 +80,8 @@ public record ClusterPlan(Advice advice, Shape shape, Inventory inventory, List<
 	 */
 	public ClusterPlan(Advice advice, Shape shape, Inventory inventory, List<Host> hosts, PatroniTimers patroni,
 			KeepalivedTimers keepalived, @Nullable HaproxyTimers haproxy, Synchronous synchronous,
-			long maximumLagOnFailover, PostgresSettings postgres, List<Flow> flows, List<Part> parts) {
+			long maximumLagOnFailover, PostgresSettings postgres, List<Flow> flows, List<Part> parts,
+			@Nullable Site secondSite) {
 		this.advice = advice;
 		this.shape = shape;
 		this.inventory = inventory;
@@ -91,7 +94,10 @@ public record ClusterPlan(Advice advice, Shape shape, Inventory inventory, List<
 		this.postgres = postgres;
 		this.flows = List.copyOf(flows);
 		this.parts = List.copyOf(parts);
-		Invariants.check(this);
+		this.secondSite = secondSite;
+		if (!parts.isEmpty()) {
+			Invariants.check(this);
+		}
 	}
 
 	/**
@@ -105,22 +111,25 @@ public record ClusterPlan(Advice advice, Shape shape, Inventory inventory, List<
 		return of(advice, Shape.of(advice), inventory, parts);
 	}
 
+	/**
+	 * A plan that can be forecast and judged, but has no tuning and no ports, and might
+	 * break an invariant.
+	 */
+	public static ClusterPlan sketch(Advice advice, Shape shape, Inventory inventory) {
+		return of(advice, shape, inventory, List.of());
+	}
+
 	/** Plans a cluster of any shape, with the advice's settings. */
 	public static ClusterPlan of(Advice advice, Shape shape, Inventory inventory, List<Part> parts) {
-		if (inventory.hosts().size() != shape.slots().size()) {
+		if (inventory.hosts().size() != shape.nodes().hosts()) {
 			throw new IllegalArgumentException("The inventory has " + inventory.hosts().size() + " hosts, but "
-					+ shape.size() + " needs " + shape.slots().size());
-		}
-		List<Host> hosts = new ArrayList<>();
-		Iterator<HostEntry> entries = inventory.hosts().iterator();
-		for (HostSlot slot : shape.slots()) {
-			HostEntry entry = entries.next();
-			hosts.add(new Host(entry.name(), entry.address(), slot.roles()));
+					+ shape.size() + " needs " + shape.nodes().hosts());
 		}
 		Settings settings = advice.settings();
 		List<Part> present = parts.stream().filter((part) -> part.isIn(shape, settings)).toList();
 		PatroniTimers patroni = PatroniTimers.of(settings);
-		return new ClusterPlan(advice, shape, inventory, hosts, patroni, KeepalivedTimers.of(shape.design(), patroni),
+		return new ClusterPlan(advice, shape, inventory, hosts(shape, inventory), patroni,
+				KeepalivedTimers.of(shape.design(), patroni),
 				(shape.design() == Design.FULL) ? HaproxyTimers.of(patroni) : null, Synchronous.of(settings),
 				settings.value(MAXIMUM_LAG_ON_FAILOVER),
 				PostgresSettings.layered(present.stream()
@@ -128,7 +137,16 @@ public record ClusterPlan(Advice advice, Shape shape, Inventory inventory, List<
 						.stream()
 						.map((setting) -> setting.from(part.layer())))
 					.toList()),
-				present.stream().flatMap((part) -> part.flows(shape).stream()).toList(), parts);
+				present.stream().flatMap((part) -> part.flows(shape).stream()).toList(), parts,
+				OtherSite.find(settings, shape, inventory));
+	}
+
+	static List<Host> hosts(Shape shape, Inventory inventory) {
+		List<Host> hosts = new ArrayList<>();
+		for (HostEntry entry : inventory.hosts()) {
+			hosts.add(new Host(entry.name(), entry.address(), shape.roles(hosts.size())));
+		}
+		return hosts;
 	}
 
 	/**
@@ -294,13 +312,6 @@ public record ClusterPlan(Advice advice, Shape shape, Inventory inventory, List<
 	/** Returns the inbound rules of all hosts that don't follow from {@link #flows()}. */
 	public List<InboundRule> inboundBeyondFlows() {
 		return allHosts().stream().flatMap((host) -> PortMatrix.beyondFlows(this, host).stream()).distinct().toList();
-	}
-
-	/** On one server, the connections between members never reach the firewall. */
-	public boolean isLocal(Flow flow) {
-		List<Host> from = allHosts().stream().filter(flow.from()::includes).toList();
-		return this.shape.single() && from.size() == 1
-				&& from.equals(allHosts().stream().filter(flow.to()::includes).toList());
 	}
 
 	/** The ports that the firewall closes to every other machine. */

@@ -1,5 +1,6 @@
 package dev.pghaadvisor.plan;
 
+import java.util.Collections;
 import java.util.Set;
 
 import dev.pghaadvisor.plan.shape.Role;
@@ -13,11 +14,21 @@ import dev.pghaadvisor.plan.shape.Role;
  * @param port the destination port, or 0 for a protocol without ports
  * @param protocol {@code tcp} or {@code vrrp} (IP protocol 112)
  * @param purpose a short description
+ * @param ofPlaybooks whether the purpose is the playbooks' checks
  */
-public record Flow(Party from, Party to, int port, String protocol, String purpose) {
+public record Flow(Party from, Party to, int port, String protocol, String purpose, boolean ofPlaybooks) {
+
+	public Flow(Party from, Party to, int port, String protocol, String purpose) {
+		this(from, to, port, protocol, purpose, false);
+	}
 
 	public static Flow tcp(Party from, Party to, int port, String purpose) {
 		return new Flow(from, to, port, "tcp", purpose);
+	}
+
+	/** The playbooks connect to HAProxy from the database hosts. */
+	public static Flow ofPlaybooks(int port, String purpose) {
+		return new Flow(Party.POSTGRESQL, Party.HAPROXY, port, "tcp", purpose, true);
 	}
 
 	/** A VRRP flow, which has no port. */
@@ -49,7 +60,7 @@ public record Flow(Party from, Party to, int port, String protocol, String purpo
 
 		/** Returns whether this party includes the host. */
 		public boolean includes(Host host) {
-			return this == EVERY_HOST || this.roles.stream().anyMatch(host::has);
+			return this == EVERY_HOST || !Collections.disjoint(this.roles, host.roles());
 		}
 
 		@Override

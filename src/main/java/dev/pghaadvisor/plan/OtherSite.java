@@ -4,10 +4,12 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.IntStream;
 
 import dev.pghaadvisor.plan.inventory.HostEntry;
 import dev.pghaadvisor.plan.inventory.Inventory;
+import dev.pghaadvisor.plan.inventory.Site;
 import dev.pghaadvisor.plan.network.Ports;
 import dev.pghaadvisor.plan.settings.PatroniTimers;
 import dev.pghaadvisor.plan.settings.Synchronous;
@@ -15,6 +17,8 @@ import dev.pghaadvisor.plan.shape.Role;
 import dev.pghaadvisor.plan.shape.Shape;
 import dev.pghaadvisor.plan.shape.Standby;
 import dev.pghaadvisor.plan.shape.StandbySize;
+import dev.pghaadvisor.rules.Settings;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The cluster in the other site, or on the other of two servers. Either cluster can lead,
@@ -37,9 +41,13 @@ public record OtherSite(ClusterPlan own, Shape shape, Inventory inventory) {
 
 	/** Returns empty unless the bundle has the files of both clusters. */
 	public static Optional<OtherSite> of(ClusterPlan plan) {
-		return (isWanted(plan) && isPossible(plan.shape())) ? plan.inventory()
-			.otherSite(plan.shape(), plan.advice().settings().value(StandbySize.CHOICE))
-			.map((site) -> new OtherSite(plan, site.shape(), site.inventory())) : Optional.empty();
+		return Optional.ofNullable(plan.secondSite())
+			.map((site) -> new OtherSite(plan, site.shape(), site.inventory()));
+	}
+
+	static @Nullable Site find(Settings settings, Shape shape, Inventory inventory) {
+		return (settings.value(Standby.CHOICE) != Standby.NONE && isPossible(shape))
+				? inventory.otherSite(shape, settings.value(StandbySize.CHOICE)).orElse(null) : null;
 	}
 
 	public static boolean isWanted(ClusterPlan plan) {
@@ -69,7 +77,11 @@ public record OtherSite(ClusterPlan own, Shape shape, Inventory inventory) {
 
 	/** The machines that only the other cluster has. */
 	public List<Host> machines() {
-		return sharesBackupHost() ? plan().hosts() : plan().allHosts();
+		List<Host> machines = ClusterPlan.hosts(this.shape, this.inventory);
+		this.inventory.backupHost()
+			.filter((host) -> !sharesBackupHost())
+			.ifPresent((host) -> machines.add(new Host(host.name(), host.address(), Set.of(Role.PGBACKREST))));
+		return machines;
 	}
 
 	/** The number of backup hosts of both clusters. */

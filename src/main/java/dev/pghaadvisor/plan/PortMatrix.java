@@ -31,7 +31,8 @@ final class PortMatrix {
 			}
 		}
 		List<InboundRule> rules = new ArrayList<>();
-		byPort.values().forEach((flows) -> resolve(plan, host, flows).ifPresent(rules::add));
+		List<Host> others = plan.allHosts().stream().filter((other) -> !other.equals(host)).toList();
+		byPort.values().forEach((flows) -> resolve(plan, others, flows).ifPresent(rules::add));
 		for (InboundRule rule : List.copyOf(rules)) {
 			Integer former = plan.formerPorts().get(rule.port());
 			if (former != null) {
@@ -100,17 +101,14 @@ final class PortMatrix {
 	}
 
 	/** Merges the sources of all flows that target the same port on a host. */
-	private static Optional<InboundRule> resolve(ClusterPlan plan, Host host, List<Flow> flows) {
+	private static Optional<InboundRule> resolve(ClusterPlan plan, List<Host> others, List<Flow> flows) {
 		boolean anywhere = false;
 		Set<Cidr> networks = new LinkedHashSet<>();
 		Set<Ipv4Address> addresses = new TreeSet<>();
 		for (Flow flow : flows) {
 			anywhere |= flow.from() == Party.ANYWHERE;
 			networks.addAll(elsewhere(plan, flow.from()));
-			plan.allHosts()
-				.stream()
-				.filter((other) -> flow.from().includes(other) && !other.equals(host))
-				.forEach((other) -> addresses.add(other.address()));
+			others.stream().filter(flow.from()::includes).forEach((other) -> addresses.add(other.address()));
 		}
 		List<String> sources = new ArrayList<>();
 		Cidr.widest(List.copyOf(networks)).forEach((network) -> sources.add(network.toString()));

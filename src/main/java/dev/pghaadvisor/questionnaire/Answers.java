@@ -108,9 +108,11 @@ public final class Answers {
 
 	private Answers derived(Prompt prompt) {
 		Answer omitted = answer(prompt.question());
+		if (omitted.source() != AnswerSource.DEFAULTED || !derives(prompt.question())) {
+			return this;
+		}
 		String option = prompt.derived(this);
-		if (!derives(prompt.question()) || omitted.source() != AnswerSource.DEFAULTED
-				|| option.equals(omitted.option().id())) {
+		if (option.equals(omitted.option().id())) {
 			return this;
 		}
 		Answer derived = new Answer(omitted.question(), omitted.question().option(option), AnswerSource.DERIVED);
@@ -207,6 +209,9 @@ public final class Answers {
 
 	/** The options that suggestions follow. */
 	Map<String, String> known() {
+		if (this.facts.isEmpty()) {
+			return options();
+		}
 		Map<String, String> known = new HashMap<>(this.options);
 		known.putAll(this.facts);
 		return known;

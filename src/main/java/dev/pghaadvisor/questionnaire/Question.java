@@ -3,21 +3,28 @@ package dev.pghaadvisor.questionnaire;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
 import com.fasterxml.jackson.annotation.JsonProperty;
+import com.fasterxml.jackson.annotation.JsonSetter;
+import com.fasterxml.jackson.annotation.Nulls;
 import dev.pghaadvisor.yaml.Nearest;
 import dev.pghaadvisor.yaml.PlainText;
 
 /**
  * A question in the questionnaire. The YAML keys "section" and "after" only position the
  * question on the page. The "key" property is left over from earlier releases.
+ *
+ * @param later what a new answer does to a running cluster, if that is known
+ * @param helps the answers that remedies can suggest
  */
 @JsonIgnoreProperties({ "section", "after", "key" })
 public record Question(String id, String text, String why, Kind kind, List<Option> options,
-		@JsonProperty("default") String defaultOption, NotSure notSure) {
+		@JsonProperty("default") String defaultOption, NotSure notSure, Optional<ChangeEffect> later,
+		@JsonSetter(nulls = Nulls.AS_EMPTY) List<Lever> helps) {
 
 	private static final Pattern NAME = Pattern.compile("(?!(not-sure|design)$)[a-z0-9][a-z0-9.-]{0,39}");
 
@@ -39,6 +46,7 @@ public record Question(String id, String text, String why, Kind kind, List<Optio
 
 	public Question {
 		options = List.copyOf(options);
+		helps = List.copyOf(helps);
 		List<String> ids = options.stream().map(Option::id).toList();
 		Stream.concat(Stream.of(id), ids.stream()).filter((name) -> !NAME.matcher(name).matches()).forEach((name) -> {
 			throw new IllegalArgumentException("'" + name
@@ -61,10 +69,17 @@ public record Question(String id, String text, String why, Kind kind, List<Optio
 	 * @throws IllegalArgumentException if no option has this id
 	 */
 	public Option option(String id) {
-		return this.options.stream()
-			.filter((option) -> option.id().equals(id))
-			.findFirst()
-			.orElseThrow(() -> new IllegalArgumentException("No option " + id + " in " + this.id));
+		for (Option option : this.options) {
+			if (option.id().equals(id)) {
+				return option;
+			}
+		}
+		throw new IllegalArgumentException("No option " + id + " in " + this.id);
+	}
+
+	/** The answers that can help with a requirement. */
+	public Optional<Lever> lever(String requirement) {
+		return this.helps.stream().filter((lever) -> lever.helps(requirement)).findFirst();
 	}
 
 	/** Returns whether the answer is an option id or {@value #NOT_SURE}. */
@@ -77,14 +92,16 @@ public record Question(String id, String text, String why, Kind kind, List<Optio
 	 * Returns the text unchanged if no option matches.
 	 */
 	public String meant(String typed) {
+		if (accepts(typed)) {
+			return typed;
+		}
 		String plain = letters(PlainText.of(typed));
 		String word = plain.matches("[0-8]") ? NUMBERS.get(Integer.parseInt(plain)) : plain;
-		return accepts(typed) ? typed
-				: Stream.concat(this.options.stream().map(Option::id), Stream.of(NOT_SURE))
-					.filter((id) -> letters(id).equals(word) || id.equals(plain + "s")
-							|| (!word.equals(plain) && id.startsWith(word + "-")))
-					.findFirst()
-					.orElse(typed);
+		return Stream.concat(this.options.stream().map(Option::id), Stream.of(NOT_SURE))
+			.filter((id) -> letters(id).equals(word) || id.equals(plain + "s")
+					|| (!word.equals(plain) && id.startsWith(word + "-")))
+			.findFirst()
+			.orElse(typed);
 	}
 
 	private static String letters(String text) {

@@ -1,46 +1,64 @@
 package dev.pghaadvisor.questionnaire;
 
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/**
- * Every question, in order.
- *
- * @param sections the questions by topic
- * @param prompts one prompt per question, in the wizard's order
- */
-public record Questionnaire(List<Section> sections, List<Prompt> prompts) {
+/** Every question, in order. */
+public final class Questionnaire {
 
-	public Questionnaire {
-		sections = List.copyOf(sections);
-		Set<String> listed = prompts.stream().map(Prompt::question).collect(Collectors.toSet());
-		prompts = Stream
-			.concat(prompts.stream(),
-					sections.stream()
-						.flatMap((section) -> section.questions().stream())
-						.filter((question) -> !listed.contains(question.id()))
-						.map(Prompt::detail))
+	private final List<Section> sections;
+
+	private final List<Question> questions;
+
+	private final List<Prompt> prompts;
+
+	private final Map<String, Question> questionsById = new HashMap<>();
+
+	private final Map<String, Prompt> promptsById = new HashMap<>();
+
+	public Questionnaire(List<Section> sections, List<Prompt> listed) {
+		this.sections = List.copyOf(sections);
+		this.questions = sections.stream().flatMap((section) -> section.questions().stream()).toList();
+		this.questions.forEach((question) -> this.questionsById.putIfAbsent(question.id(), question));
+		Set<String> placed = listed.stream().map(Prompt::question).collect(Collectors.toSet());
+		this.prompts = Stream
+			.concat(listed.stream(),
+					this.questions.stream().filter((question) -> !placed.contains(question.id())).map(Prompt::detail))
 			.toList();
+		this.prompts.forEach((prompt) -> this.promptsById.putIfAbsent(prompt.question(), prompt));
 	}
 
 	public Questionnaire(List<Section> sections) {
 		this(sections, List.of());
 	}
 
+	/** The questions by topic. */
+	public List<Section> sections() {
+		return this.sections;
+	}
+
+	/** One prompt per question, in the wizard's order. */
+	public List<Prompt> prompts() {
+		return this.prompts;
+	}
+
 	/** The prompt for a question. */
 	public Prompt prompt(String question) {
-		return this.prompts.stream().filter((prompt) -> prompt.question().equals(question)).findFirst().orElseThrow();
+		return Objects.requireNonNull(this.promptsById.get(question), question);
 	}
 
 	public List<Question> questions() {
-		return this.sections.stream().flatMap((section) -> section.questions().stream()).toList();
+		return this.questions;
 	}
 
 	/** Returns whether a question with the given id exists. */
 	public boolean asks(String id) {
-		return this.prompts.stream().anyMatch((prompt) -> prompt.question().equals(id));
+		return this.promptsById.containsKey(id);
 	}
 
 	/** Returns whether the question exists and has this option. */
@@ -53,10 +71,11 @@ public record Questionnaire(List<Section> sections, List<Prompt> prompts) {
 	 * @throws IllegalArgumentException if no question has this id
 	 */
 	public Question question(String id) {
-		return questions().stream()
-			.filter((question) -> question.id().equals(id))
-			.findFirst()
-			.orElseThrow(() -> new IllegalArgumentException("No question " + id));
+		Question question = this.questionsById.get(id);
+		if (question == null) {
+			throw new IllegalArgumentException("No question " + id);
+		}
+		return question;
 	}
 
 }

@@ -111,7 +111,7 @@ public record Alternatives(List<ReportView.Notice> notices, List<Setup> setups) 
 				new Setup("Manual standby", 2 * services, "about 15 min, once someone responds", latest)));
 		if (!plan.shape().single()) {
 			setups.add(new Setup("This cluster", plan.shape().services(),
-					OutageBound.of(plan, recommendation.forecasts()).words(), DataLoss.of(plan).words()));
+					OutageBound.of(plan, recommendation.evaluation().forecasts()).words(), DataLoss.of(plan).words()));
 		}
 		else {
 			setups.add(new Setup("With a witness",

@@ -14,6 +14,7 @@ import dev.pghaadvisor.report.ReportView.Machine;
 import dev.pghaadvisor.report.ReportView.Notice;
 import dev.pghaadvisor.report.ReportView.Reason;
 import dev.pghaadvisor.report.ReportView.Tile;
+import dev.pghaadvisor.rules.Finding;
 import dev.pghaadvisor.rules.Harm;
 import dev.pghaadvisor.text.Message;
 
@@ -153,7 +154,7 @@ public record Brief(ReportView view) {
 	}
 
 	private boolean isTask(Notice notice) {
-		return notice.rule().endsWith("-by-hand") && !notice.has(Harm.GRAVE) && !notice.has(Harm.NOTE)
+		return notice.kind().equals(Finding.Kind.TASK.id()) && !notice.has(Harm.GRAVE) && !notice.has(Harm.NOTE)
 				&& !this.view.alternatives().notices().contains(notice);
 	}
 

@@ -3,7 +3,6 @@ package dev.pghaadvisor.report;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
-import java.util.Locale;
 import java.util.stream.Collectors;
 
 import dev.pghaadvisor.forecast.ClientState;
@@ -72,7 +71,7 @@ public record ClientLane(String client, List<Stretch> stretches) {
 	public String text() {
 		return this.stretches.isEmpty() ? "nothing"
 				: this.stretches.stream()
-					.map((one) -> String.format(Locale.ROOT, "%s %.1f s", one.state().title(), one.seconds()))
+					.map((one) -> one.state().title() + " " + FailureChart.rounded(one.seconds(), 1) + " s")
 					.collect(Collectors.joining(", "));
 	}
 

@@ -31,7 +31,7 @@ final class Contrasts {
 		if (plan == null || plan.shape().single()) {
 			return List.of();
 		}
-		List<DesignForecast> designs = recommendation.designForecasts();
+		List<DesignForecast> designs = recommendation.explanation().designForecasts();
 		Map<String, Function<DesignForecast, String>> rows = new LinkedHashMap<>();
 		rows.put("Separate responsibilities", (one) -> responsibilities(one.shape()));
 		rows.put("Cleaner failover", (one) -> failover(one.shape()));

@@ -4,6 +4,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 import dev.pghaadvisor.advice.DesignForecast;
 import dev.pghaadvisor.advice.Recommendation;
@@ -74,12 +75,12 @@ public record Decision(List<Verdict> requirements, List<Order> order, List<Messa
 		if (plan == null) {
 			return NONE;
 		}
-		List<Requirement> requirements = (assumptions != null) ? Requirements.of(plan, assumptions)
-				: recommendation.requirements();
+
 		Shape shape = plan.shape();
 		Optional<DesignForecast> other = recommendation.designForecast(shape.design().other());
-		return new Decision(requirements.stream().map((one) -> verdict(one, recommendation)).toList(), Order.of(plan),
-				Steps.importConditions(plan),
+		return new Decision(
+				requirements(recommendation, assumptions).map((one) -> verdict(one, recommendation)).toList(),
+				Order.of(plan), Steps.importConditions(plan),
 				other.map((full) -> full.shape().services() - shape.services())
 					.filter((saved) -> shape.design() == Design.SIMPLE && saved > 1)
 					.map((saved) -> Message
@@ -88,6 +89,21 @@ public record Decision(List<Verdict> requirements, List<Order> order, List<Messa
 					.toList(),
 				(other.isPresent() && !recommendation.hasLayoutNotice() && plan.advice().allows(shape.design().other()))
 						? other(recommendation, shape.design().other()) : null);
+	}
+
+	/** The verdicts alone, without the search for their remedies. */
+	static Decision verdicts(Recommendation recommendation, @Nullable Assumptions assumptions) {
+		return new Decision(requirements(recommendation, assumptions)
+			.map((one) -> new Verdict(one.question(), Message.of("requirement." + one.question()), one.status().id(),
+					one.reason(), null, null))
+			.toList(), List.of(), List.of(), List.of(), null);
+	}
+
+	private static Stream<Requirement> requirements(Recommendation recommendation, @Nullable Assumptions assumptions) {
+		ClusterPlan plan = recommendation.plan();
+		return ((plan != null && assumptions != null && !assumptions.equals(Assumptions.usual(plan)))
+				? Requirements.of(plan, assumptions) : recommendation.requirements())
+			.stream();
 	}
 
 	private static OtherDesign other(Recommendation recommendation, Design design) {
@@ -100,7 +116,7 @@ public record Decision(List<Verdict> requirements, List<Order> order, List<Messa
 		// Remedies are found with the default assumptions.
 		Optional<Remedy> remedy = Optional.of(requirement)
 			.filter(recommendation.requirements()::contains)
-			.flatMap(recommendation.remedies());
+			.flatMap(recommendation.explanation()::remedy);
 		return new Verdict(requirement.question(), Message.of("requirement." + requirement.question()),
 				requirement.status().id(), requirement.reason(), remedy.orElse(null),
 				ReportViews.fix(remedy.map(Remedy::answers).orElse(Map.of()), recommendation.advice()));

@@ -6,6 +6,7 @@ import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
+import dev.pghaadvisor.plan.ClusterPlan;
 import dev.pghaadvisor.plan.shape.AddOns;
 import dev.pghaadvisor.plan.shape.Role;
 import dev.pghaadvisor.report.ReportView.Machine;
@@ -97,13 +98,20 @@ public record Drawing(String entry, List<Tier> tiers, List<Node> others, long vo
 	}
 
 	static Drawing of(ReportView view) {
-		boolean bucket = view.settings()
-			.stream()
-			.anyMatch((setting) -> setting.name().equals(AddOns.BACKUPS.id())
-					&& setting.value().equals(AddOns.Backups.S3.id()));
+		return of(view.machines(), view.settings(), view.facts().vip());
+	}
+
+	/** Draws a plan that has no report. */
+	public static Drawing of(ClusterPlan plan) {
+		return of(ReportViews.machines(plan), ReportViews.settings(plan, plan.advice()),
+				plan.inventory().vip().address().value());
+	}
+
+	private static Drawing of(List<Machine> machines, List<ReportView.Chosen> settings, String vip) {
+		boolean bucket = setting(settings, AddOns.BACKUPS.id()).equals(AddOns.Backups.S3.id());
 		return of(Stream
-			.concat(view.machines().stream(), bucket ? Stream.of(new Machine("S3", "", List.of(), "")) : Stream.empty())
-			.toList(), entry(view));
+			.concat(machines.stream(), bucket ? Stream.of(new Machine("S3", "", List.of(), "")) : Stream.empty())
+			.toList(), entry(setting(settings, "entry"), vip));
 	}
 
 	public static Drawing of(List<Machine> all, String entry) {
@@ -143,14 +151,12 @@ public record Drawing(String entry, List<Tier> tiers, List<Node> others, long vo
 		return host.has(Role.HAPROXY) ? "Proxy" : host.has(Role.ETCD) ? "Voter" : "Backups";
 	}
 
-	private static String entry(ReportView view) {
-		String entry = view.settings()
-			.stream()
-			.filter((setting) -> setting.name().equals("entry"))
+	private static String setting(List<ReportView.Chosen> settings, String name) {
+		return settings.stream()
+			.filter((setting) -> setting.name().equals(name))
 			.map(ReportView.Chosen::value)
 			.findFirst()
 			.orElse("");
-		return entry(entry, view.facts().vip());
 	}
 
 	/** Names an entry point by its id. */

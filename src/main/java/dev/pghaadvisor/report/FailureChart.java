@@ -1,5 +1,7 @@
 package dev.pghaadvisor.report;
 
+import java.math.BigDecimal;
+import java.math.RoundingMode;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -105,7 +107,12 @@ public record FailureChart(int seconds, List<String> names, List<Row> rows) {
 
 	/** A position on an axis. */
 	public static String percent(double value, double of) {
-		return String.format(Locale.ROOT, "%.2f%%", 100 * Math.min(1, value / of));
+		return rounded(100 * Math.min(1, value / of), 2) + "%";
+	}
+
+	/** A page has a thousand of these numbers, and String.format is much slower. */
+	static String rounded(double number, int decimals) {
+		return BigDecimal.valueOf(number).setScale(decimals, RoundingMode.HALF_UP).toPlainString();
 	}
 
 	/** An axis tick and its horizontal position. */
@@ -180,7 +187,7 @@ public record FailureChart(int seconds, List<String> names, List<Row> rows) {
 		}
 
 		private static String seconds(double seconds) {
-			return String.format(Locale.ROOT, "%.1f s", seconds);
+			return rounded(seconds, 1) + " s";
 		}
 
 		/** Left end of the bar. */

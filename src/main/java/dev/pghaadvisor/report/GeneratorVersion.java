@@ -3,15 +3,18 @@ package dev.pghaadvisor.report;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
+import java.net.JarURLConnection;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Properties;
+import java.util.zip.CRC32;
+
+import dev.pghaadvisor.bundle.Sha256;
 
 import org.springframework.core.io.Resource;
 import org.springframework.core.io.support.PathMatchingResourcePatternResolver;
-import org.springframework.util.DigestUtils;
 
 /**
  * The advisor's version: the build's version and a fingerprint of everything that shapes
@@ -39,7 +42,7 @@ public final class GeneratorVersion {
 		try {
 			for (String pattern : CONTENT) {
 				for (Resource file : resolver.getResources("classpath*:" + pattern)) {
-					digests.add(DigestUtils.md5DigestAsHex(file.getContentAsByteArray()));
+					digests.add(Long.toHexString(checksum(file)));
 				}
 			}
 		}
@@ -48,8 +51,17 @@ public final class GeneratorVersion {
 		}
 		// The order of the files depends on the file system.
 		Collections.sort(digests);
-		return DigestUtils.md5DigestAsHex(String.join("", digests).getBytes(StandardCharsets.US_ASCII))
-			.substring(0, 10);
+		return Sha256.hex(String.join(" ", digests).getBytes(StandardCharsets.US_ASCII)).substring(0, 10);
+	}
+
+	/** A jar lists the checksum of each file, which saves reading them all. */
+	private static long checksum(Resource file) throws IOException {
+		if (file.getURL().openConnection() instanceof JarURLConnection jar) {
+			return jar.getJarEntry().getCrc();
+		}
+		CRC32 checksum = new CRC32();
+		checksum.update(file.getContentAsByteArray());
+		return checksum.getValue();
 	}
 
 	private static String read() {

@@ -10,8 +10,10 @@ import dev.pghaadvisor.forecast.Forecasts;
 import dev.pghaadvisor.plan.inventory.Inventory;
 import dev.pghaadvisor.plan.shape.Footprint;
 import dev.pghaadvisor.plan.shape.Role;
+import dev.pghaadvisor.rules.Finding;
 import dev.pghaadvisor.rules.Harm;
 import dev.pghaadvisor.rules.RuleSource;
+import dev.pghaadvisor.rules.Words;
 import dev.pghaadvisor.text.Message;
 import org.jspecify.annotations.Nullable;
 
@@ -69,7 +71,7 @@ public record ReportView(int schema, @Nullable String design, String headline, S
 		List<Contrast> comparison, Facts facts, Decision decision, @Nullable ClusterChange clusterChange) {
 
 	/** The current schema version. */
-	static final int SCHEMA = 11;
+	static final int SCHEMA = 12;
 
 	/** The option for "I don't know". */
 	private static final String UNKNOWN = "unknown";
@@ -287,26 +289,30 @@ public record ReportView(int schema, @Nullable String design, String headline, S
 	 * @param harm the id of a {@link Harm} (since schema 8)
 	 * @param fix the changed answer that removes the warning, if there is one (since
 	 * schema 8)
+	 * @param kind the id of a {@link Finding.Kind} (since schema 12)
+	 * @param words the sentences with their keys, unless the rule's id gives the keys
+	 * (since schema 12)
 	 */
 	public record Notice(String rule, String message, String because, String change, List<RuleSource> sources,
-			Boolean missed, String harm, @Nullable Fix fix) {
+			Boolean missed, String harm, @Nullable Fix fix, String kind, @Nullable Words words) {
 
 		/** Fills in the fields that older stored reports lack. */
 		public Notice {
 			missed = (missed != null) ? missed : Boolean.FALSE;
 			harm = (harm != null) ? harm : (rule.equals("plain-text-as-asked") ? Harm.GRAVE : Harm.MODERATE).id();
+			kind = (kind != null) ? kind : Finding.Kind.ofRule(rule).id();
 		}
 
 		public Message headline() {
-			return ofRule(this.rule, "message", this.message);
+			return (this.words != null) ? this.words.message() : ofRule(this.rule, "message", this.message);
 		}
 
 		public Message reason() {
-			return ofRule(this.rule, "because", this.because);
+			return (this.words != null) ? this.words.because() : ofRule(this.rule, "because", this.because);
 		}
 
 		public Message remedy() {
-			return ofRule(this.rule, "change", this.change);
+			return (this.words != null) ? this.words.change() : ofRule(this.rule, "change", this.change);
 		}
 
 		boolean has(Harm level) {

@@ -9,6 +9,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 import dev.pghaadvisor.advice.Recommendation;
 import dev.pghaadvisor.forecast.Assumptions;
@@ -53,15 +54,11 @@ final class ReportViews {
 	}
 
 	/**
-	 * Builds the view with the given assumptions, which are either the defaults or the
-	 * user's.
+	 * Builds the view with the user's assumptions, or with the defaults if they are null.
 	 */
-	static ReportView of(Recommendation recommendation, @Nullable Assumptions assumptions) {
-		return of(recommendation, assumptions, CoverPage.EMPTY, null);
-	}
-
 	static ReportView of(Recommendation recommendation, @Nullable Assumptions assumptions, CoverPage cover,
-			@Nullable ClusterChange change) {
+			@Nullable ClusterChange change, Depth depth) {
+		boolean whole = depth == Depth.WHOLE;
 		Advice advice = recommendation.advice();
 		Questionnaire questionnaire = advice.answers().questionnaire();
 		ClusterPlan plan = recommendation.plan();
@@ -70,7 +67,8 @@ final class ReportViews {
 			.filter((one) -> change == null && (plan == null || plan.inventory().isExample()));
 		ReportView.Facts facts = facts(plan, (change != null) ? change.steps() : Steps.of(recommendation),
 				instead.isPresent());
-		Decision decision = Decision.of(recommendation, assumptions);
+		Decision decision = whole ? Decision.of(recommendation, assumptions)
+				: Decision.verdicts(recommendation, assumptions);
 		return new ReportView(ReportView.SCHEMA, (design != null) ? design.id() : null,
 				instead.map((one) -> one.message().replaceFirst("[.]$", ""))
 					.orElse((change != null) ? change.headline().english()
@@ -78,17 +76,18 @@ final class ReportViews {
 				instead.filter((one) -> plan == null).map(Finding::because).orElse(Wording.summary(plan)),
 				instead.filter((one) -> plan != null).map(Finding::because).orElse(KeyResults.why(recommendation)),
 				KeyResults.margin(advice), KeyResults.advised(recommendation),
-				KeyResults.tiles(recommendation, assumptions, decision),
+				(depth != Depth.PANEL) ? KeyResults.tiles(recommendation, assumptions, decision) : List.of(),
 				(plan != null) ? plan.inventory().cluster().value() : "", cover,
 				advice.answers().all().stream().map(ReportViews::answer).toList(), reasons(advice, questionnaire),
-				advice.nearMisses().stream().map((near) -> almost(near, questionnaire)).toList(),
-				changes(recommendation.counterfactuals(), advice.answers()), warnings(recommendation),
-				advice.blockers().stream().map((blocker) -> notice(blocker, advice)).toList(), Sides.of(recommendation),
-				SizeTable.of(recommendation), SizeTable.rebuild(plan), machines(plan), ports(plan),
-				settings(plan, advice), budget(plan, assumptions),
-				facts.steps().stream().map(Message::english).toList(), recommendation.missing(),
-				(plan != null) ? Topology.svg(plan) : "", advice.rulesVersion(), GeneratorVersion.current(),
-				Alternatives.of(recommendation), Contrasts.of(recommendation), facts, decision, change);
+				whole ? advice.nearMisses().stream().map((near) -> almost(near, questionnaire)).toList() : List.of(),
+				changes(recommendation.explanation().counterfactuals(), advice.answers()), warnings(recommendation),
+				advice.blockers().stream().map((blocker) -> notice(blocker, advice)).toList(),
+				whole ? Sides.of(recommendation) : List.of(), whole ? SizeTable.of(recommendation) : List.of(),
+				SizeTable.rebuild(plan), machines(plan), whole ? ports(plan) : List.of(), settings(plan, advice),
+				whole ? budget(plan, assumptions) : null, facts.steps().stream().map(Message::english).toList(),
+				recommendation.missing(), (whole && plan != null) ? Topology.svg(plan) : "", advice.rulesVersion(),
+				GeneratorVersion.current(), Alternatives.of(recommendation),
+				whole ? Contrasts.of(recommendation) : List.of(), facts, decision, change);
 	}
 
 	private static ReportView.Facts facts(@Nullable ClusterPlan plan, List<Message> steps, boolean suggested) {
@@ -116,16 +115,20 @@ final class ReportViews {
 	 * table.
 	 */
 	private static List<ReportView.Reason> reasons(Advice advice, Questionnaire questionnaire) {
-		boolean blocked = advice.findings().stream().anyMatch((finding) -> finding.effect() instanceof Effect.Block);
-		return advice.findings()
-			.stream()
-			.filter((finding) -> finding.effect().decides() && !(finding.effect() instanceof Effect.Block))
-			// Weights are irrelevant if no design works.
-			.filter((finding) -> !blocked || !(finding.effect() instanceof Effect.Favour))
+		return deciding(advice)
 			.map((finding) -> new ReportView.Reason(finding.rule(), finding.effect().side().map(Design::id).orElse(""),
 					finding.effect().word() + " " + finding.effect().detail(), finding.because(),
 					said(finding.answers(), advice.answers()), finding.sources()))
 			.toList();
+	}
+
+	static Stream<Finding> deciding(Advice advice) {
+		boolean blocked = advice.has(Effect.Block.class);
+		return advice.findings()
+			.stream()
+			.filter((finding) -> finding.effect().decides() && !(finding.effect() instanceof Effect.Block))
+			// Weights are irrelevant if no design works.
+			.filter((finding) -> !blocked || !(finding.effect() instanceof Effect.Favour));
 	}
 
 	/** Formats the answers and marks those that the user didn't give. */
@@ -205,11 +208,11 @@ final class ReportViews {
 	}
 
 	private static List<ReportView.Notice> warnings(Recommendation recommendation) {
-		return recommendation.warnings()
-			.stream()
-			.sorted(Comparator.comparing(ReportViews::rank))
-			.map((warning) -> notice(warning, recommendation.advice()))
-			.toList();
+		return ranked(recommendation.warnings()).map((warning) -> notice(warning, recommendation.advice())).toList();
+	}
+
+	static Stream<Finding> ranked(List<Finding> warnings) {
+		return warnings.stream().sorted(Comparator.comparing(ReportViews::rank));
 	}
 
 	/** Missed targets come first, then the other warnings by harm. */
@@ -220,7 +223,7 @@ final class ReportViews {
 	static ReportView.Notice notice(Finding finding, Advice advice) {
 		return new ReportView.Notice(finding.rule(), finding.message(), finding.because(), finding.change(),
 				finding.sources(), finding.effect() instanceof Effect.Miss, finding.effect().harm().id(),
-				fix(finding.effect().fix(), advice));
+				fix(finding.effect().fix(), advice), finding.kind().id(), finding.words());
 	}
 
 	static ReportView.@Nullable Fix fix(Map<String, String> change, Advice advice) {
@@ -234,7 +237,7 @@ final class ReportViews {
 				ReportView.query(advice.answers().with(change).given()));
 	}
 
-	private static List<ReportView.Machine> machines(@Nullable ClusterPlan plan) {
+	static List<ReportView.Machine> machines(@Nullable ClusterPlan plan) {
 		if (plan == null) {
 			return List.of();
 		}
@@ -259,7 +262,7 @@ final class ReportViews {
 		plan.flows()
 			.forEach((flow) -> ports.add(new ReportView.Port(flow.from().title(), flow.to().title(),
 					(flow.port() == 0) ? "IP protocol 112 (VRRP)" : flow.port() + "/" + flow.protocol(),
-					(plan.shape().platform().installed() || !flow.purpose().contains(".yml")) ? flow.purpose()
+					(plan.shape().platform().installed() || !flow.ofPlaybooks()) ? flow.purpose()
 							: Messages.text("port.checks"))));
 		OtherSite.of(plan)
 			.ifPresent((other) -> other.inbound()
@@ -274,7 +277,7 @@ final class ReportViews {
 		return ports;
 	}
 
-	private static List<ReportView.Chosen> settings(@Nullable ClusterPlan plan, Advice advice) {
+	static List<ReportView.Chosen> settings(@Nullable ClusterPlan plan, Advice advice) {
 		if (plan == null) {
 			return List.of();
 		}

@@ -43,7 +43,11 @@ public final class ReportWriter {
 
 	/** Builds the report with the user's yearly downtime assumptions. */
 	public ReportView view(Recommendation recommendation, @Nullable Assumptions assumptions) {
-		return ReportViews.of(recommendation, assumptions);
+		return view(recommendation, assumptions, Depth.WHOLE);
+	}
+
+	public ReportView view(Recommendation recommendation, @Nullable Assumptions assumptions, Depth depth) {
+		return ReportViews.of(recommendation, assumptions, CoverPage.EMPTY, null, depth);
 	}
 
 	/** Builds the report with a cover page. */
@@ -55,7 +59,7 @@ public final class ReportWriter {
 	 * Builds the report, which describes a change to a running cluster if there is one.
 	 */
 	public ReportView view(Recommendation recommendation, CoverPage cover, @Nullable ClusterChange change) {
-		return ReportViews.of(recommendation, null, cover, change);
+		return ReportViews.of(recommendation, null, cover, change, Depth.WHOLE);
 	}
 
 	/** Renders the verdict, the key results and the risks as plain text. */

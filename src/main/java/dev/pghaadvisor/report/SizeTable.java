@@ -30,7 +30,7 @@ final class SizeTable {
 		}
 		List<ReportView.Size> sizes = new ArrayList<>();
 		SizeOption before = null;
-		for (SizeOption sizeOption : recommendation.sizeOptions()) {
+		for (SizeOption sizeOption : recommendation.explanation().sizeOptions()) {
 			sizes.add(size(sizeOption, before, why(sizeOption, plan)));
 			before = sizeOption;
 		}

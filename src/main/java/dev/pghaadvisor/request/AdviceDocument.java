@@ -29,24 +29,25 @@ public record AdviceDocument(@Nullable String design, @Nullable String footprint
 		Recommendation recommendation = advised.recommendation();
 		Advice advice = recommendation.advice();
 		Design design = advice.design();
-		return new AdviceDocument(id(design),
-				(recommendation.plan() != null) ? recommendation.plan().shape().size() : null,
+		ClusterPlan plan = recommendation.plan();
+		return new AdviceDocument(id(design), (plan != null) ? plan.shape().size() : null,
 				(design != null) ? advice.settings().value(ClientAccess.CHOICE).id() : null, advice.rulesVersion(),
 				recommendation.requirements()
 					.stream()
 					.map((one) -> RequirementDocument.of(one, recommendation))
 					.toList(),
 				advice.findings().stream().map(FindingDocument::of).toList(),
-				recommendation.counterfactuals().stream().map(CounterfactualDocument::of).toList(),
+				recommendation.explanation().counterfactuals().stream().map(CounterfactualDocument::of).toList(),
 				recommendation.warnings().stream().map(NoticeDocument::of).toList(),
 				advice.blockers().stream().map(NoticeDocument::of).toList(),
 				recommendation.forecasts().stream().map(ForecastDocument::of).toList(), sizes(recommendation),
-				advised.notices(), (recommendation.plan() != null) ? recommendation.plan().inventoryMap() : null);
+				advised.notices(), (plan != null) ? plan.inventoryMap() : null);
 	}
 
 	private static List<SizeDocument> sizes(Recommendation recommendation) {
 		ClusterPlan plan = recommendation.plan();
-		return (plan == null) ? List.of() : recommendation.sizeOptions()
+		return (plan == null) ? List.of() : recommendation.explanation()
+			.sizeOptions()
 			.stream()
 			.map((sizeOption) -> SizeDocument.of(sizeOption, sizeOption.shape().nodes().equals(plan.shape().nodes())))
 			.toList();
@@ -67,7 +68,7 @@ public record AdviceDocument(@Nullable String design, @Nullable String footprint
 			Map<String, String> fix) {
 
 		static RequirementDocument of(Requirement requirement, Recommendation recommendation) {
-			Optional<Remedy> remedy = recommendation.remedies().apply(requirement);
+			Optional<Remedy> remedy = recommendation.explanation().remedy(requirement);
 			return new RequirementDocument(requirement.question(), requirement.status().id(),
 					requirement.reason().english(), remedy.map(Remedy::inYaml).orElse(""),
 					remedy.map(Remedy::answers).orElse(Map.of()));

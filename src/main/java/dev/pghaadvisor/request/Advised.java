@@ -9,9 +9,11 @@ import java.util.Set;
 import dev.pghaadvisor.advice.Advisor;
 import dev.pghaadvisor.advice.Recommendation;
 import dev.pghaadvisor.advice.earlier.EarlierAnswers;
+import dev.pghaadvisor.advice.layout.LayoutNotices;
 import dev.pghaadvisor.plan.ClusterPlan;
 import dev.pghaadvisor.plan.inventory.Built;
 import dev.pghaadvisor.plan.inventory.StatedRoles;
+import dev.pghaadvisor.rules.Finding;
 
 /**
  * The advice for a request.
@@ -24,6 +26,12 @@ public record Advised(Recommendation recommendation, List<String> notices) {
 	private static final List<Need> NEEDS = List.of(new Need("backupHostAddress", "backups", "host"),
 			new Need("s3Bucket", "backups", "s3"), new Need("monitoringCidrs", "monitoring", "prometheus"),
 			new Need("preloadLibraries", "extensions", "preloaded"));
+
+	/** The warnings that a client of the zip or the command line must not miss. */
+	private static final Set<String> ANNOUNCED = Set.of(LayoutNotices.RUNNING, LayoutNotices.RESHAPED,
+			LayoutNotices.DESIGN_KEPT, "design-is-impossible", "replication-is-kept", "standby-has-no-files",
+			"standby-lacks-hosts", "roles-decide-the-layout", "roles-lack-haproxy", "roles-survive-one-failure",
+			"config-files-only");
 
 	public static Advised of(Advisor advisor, ClusterRequest request) {
 		ClusterRequest.Upgraded upgraded = request.upgrade(advisor.ruleBook());
@@ -47,10 +55,8 @@ public record Advised(Recommendation recommendation, List<String> notices) {
 		if (plan != null) {
 			recommendation.warnings()
 				.stream()
-				.filter((finding) -> finding.rule()
-					.matches(
-							"running-cluster-.*|design-is-.*|replication-is-kept|standby-(has|lacks)-.*|roles-.*|config-files-only"))
-				.forEach((finding) -> notices.add((finding.message() + " " + finding.change()).strip()));
+				.filter((finding) -> ANNOUNCED.contains(finding.rule()))
+				.forEach((finding) -> notices.add(sentence(finding)));
 			notices.addAll(ignored(request, plan));
 			if (plan.shape().addOns().monitoring() && !plan.inventory().isExample()
 					&& !request.inventory().containsKey("monitoringCidrs")) {
@@ -62,6 +68,22 @@ public record Advised(Recommendation recommendation, List<String> notices) {
 			}
 		}
 		return new Advised(recommendation, notices);
+	}
+
+	/**
+	 * The notices without the one about a new layout, which a change's preview replaces.
+	 */
+	public List<String> noticesBesidePreview() {
+		List<String> others = new ArrayList<>(this.notices);
+		this.recommendation.warnings()
+			.stream()
+			.filter((finding) -> finding.rule().equals(LayoutNotices.RESHAPED))
+			.forEach((finding) -> others.remove(sentence(finding)));
+		return others;
+	}
+
+	private static String sentence(Finding finding) {
+		return (finding.message() + " " + finding.change()).strip();
 	}
 
 	/**

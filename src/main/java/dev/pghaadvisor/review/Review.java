@@ -154,7 +154,7 @@ public record Review(@Nullable Design design, @Nullable Drawing drawing, List<Ve
 	/** Compares with the same design, so that only the settings differ. */
 	private static @Nullable Outlook ours(Advisor advisor, Map<String, String> answers, Layout layout) {
 		Map<String, String> built = Map.of("size", (layout.proxied() ? Footprint.FULL_3 : Footprint.SIMPLE_3).id());
-		ClusterPlan plan = advisor.consult(answers, built).plan();
+		ClusterPlan plan = advisor.evaluate(answers, built).plan();
 		return (plan != null)
 				? Outlook.of(new Prediction(ClusterFacts.of(plan), plan.maximumLagOnFailover(), List.of()), true, true)
 				: null;

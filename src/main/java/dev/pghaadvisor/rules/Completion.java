@@ -66,6 +66,11 @@ final class Completion {
 	 * rules need.
 	 */
 	void complete(Set<String> read) {
+		this.own.forEach((name, file) -> {
+			if (!this.addedFiles.contains(name)) {
+				EarlierKeys.addTo(file, this.shipped.values());
+			}
+		});
 		dropTakenQuestions();
 		add(RuleFiles.SOURCES, "id", List.of(file(this.own, RuleFiles.SOURCES)));
 		add(RuleFiles.SETTINGS, "setting", this.own.values());

@@ -1,5 +1,6 @@
 package dev.pghaadvisor.rules;
 
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -17,12 +18,12 @@ public record NearMiss(String rule, Map<String, List<String>> missing, String be
 	 * at least one other condition.
 	 */
 	static Optional<NearMiss> of(Rule rule, Answers answers) {
-		List<Map.Entry<String, Set<String>>> missed = rule.when()
-			.entrySet()
-			.stream()
-			.filter((condition) -> !condition.getValue().contains(answers.option(condition.getKey())))
-			.limit(2)
-			.toList();
+		List<Map.Entry<String, Set<String>>> missed = new ArrayList<>();
+		for (Map.Entry<String, Set<String>> condition : rule.when().entrySet()) {
+			if (!condition.getValue().contains(answers.option(condition.getKey()))) {
+				missed.add(condition);
+			}
+		}
 		if (missed.size() != 1) {
 			return Optional.empty();
 		}

@@ -74,14 +74,21 @@ final class Resolver {
 	 * value.
 	 */
 	Settings resolve(Answers answers, Design design, Failover failover) {
-		List<Rule> firing = this.rules.stream()
-			.filter((rule) -> rule.fires(answers.options(), design, failover))
-			.toList();
+		Map<String, List<Rule>> firing = new HashMap<>();
+		for (Rule rule : this.rules) {
+			if (rule.fires(answers.options(), design, failover)) {
+				for (Effect effect : rule.effects()) {
+					if (effect instanceof Effect.SetValue set) {
+						firing.computeIfAbsent(set.setting(), (key) -> new ArrayList<>()).add(rule);
+					}
+				}
+			}
+		}
 		Map<String, String> values = new HashMap<>();
 		Map<String, Finding> reasons = new HashMap<>();
 		for (Declaration declaration : this.declarations) {
 			String key = declaration.key();
-			for (Rule rule : firing) {
+			for (Rule rule : firing.getOrDefault(key, List.of())) {
 				String value = value(rule, key);
 				if (value != null && isTaken(declaration, value, values.get(key))) {
 					values.put(key, value);

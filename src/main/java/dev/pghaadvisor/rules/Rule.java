@@ -26,9 +26,11 @@ import org.jspecify.annotations.Nullable;
  * @param effects the rule's effects, in the order written
  * @param because the reason, in terms that a DBA can assess
  * @param sources one or more sources that support the rule
+ * @param onlyWithPlaybooks whether a bundle with config files only leaves out the rule's
+ * warning
  */
 public record Rule(String id, String file, Map<String, Set<String>> when, Set<Design> design, Set<Failover> failover,
-		List<Effect> effects, String because, List<RuleSource> sources) {
+		List<Effect> effects, String because, List<RuleSource> sources, boolean onlyWithPlaybooks) {
 
 	public Rule {
 		Map<String, Set<String>> ordered = new LinkedHashMap<>();
@@ -51,7 +53,12 @@ public record Rule(String id, String file, Map<String, Set<String>> when, Set<De
 
 	/** Returns whether the rule has an effect of this type. */
 	boolean does(Class<? extends Effect> effect) {
-		return this.effects.stream().anyMatch(effect::isInstance);
+		for (Effect own : this.effects) {
+			if (effect.isInstance(own)) {
+				return true;
+			}
+		}
+		return false;
 	}
 
 	/** Returns whether the answers meet every condition. */

@@ -12,19 +12,69 @@ import dev.pghaadvisor.questionnaire.Choice;
 import dev.pghaadvisor.questionnaire.Questionnaire;
 import org.jspecify.annotations.Nullable;
 
-/**
- * The validated rules loaded from one folder.
- *
- * @param questionnaire the questions that the rules use
- * @param rules the rules, in file order
- * @param declarations every setting that rules can set
- * @param presets predefined sets of answers
- * @param situations test cases for the rules (can be empty)
- * @param sources the documents that rules cite
- * @param version a 16-digit hexadecimal hash that changes whenever a rule file changes
- */
-public record RuleBook(Questionnaire questionnaire, List<Rule> rules, List<Declaration> declarations,
-		List<Preset> presets, List<Situation> situations, List<RuleSource> sources, String version) {
+/** The validated rules loaded from one folder. */
+public final class RuleBook {
+
+	private final Questionnaire questionnaire;
+
+	private final List<Rule> rules;
+
+	private final List<Preset> presets;
+
+	private final List<Situation> situations;
+
+	private final List<RuleSource> sources;
+
+	private final String version;
+
+	private final Judge judge;
+
+	private final Resolver resolver;
+
+	RuleBook(Questionnaire questionnaire, List<Rule> rules, List<Declaration> declarations, List<Preset> presets,
+			List<Situation> situations, List<RuleSource> sources, String version) {
+		this.questionnaire = questionnaire;
+		this.rules = rules;
+		this.presets = presets;
+		this.situations = situations;
+		this.sources = sources;
+		this.version = version;
+		this.judge = new Judge(rules);
+		this.resolver = new Resolver(declarations, rules);
+	}
+
+	public Questionnaire questionnaire() {
+		return this.questionnaire;
+	}
+
+	/** The rules, in file order. */
+	public List<Rule> rules() {
+		return this.rules;
+	}
+
+	/** Every setting that rules can set. */
+	public List<Declaration> declarations() {
+		return this.resolver.declarations();
+	}
+
+	public List<Preset> presets() {
+		return this.presets;
+	}
+
+	/** Test cases for the rules (can be empty). */
+	public List<Situation> situations() {
+		return this.situations;
+	}
+
+	/** The documents that rules cite. */
+	public List<RuleSource> sources() {
+		return this.sources;
+	}
+
+	/** A 16-digit hexadecimal hash that changes whenever a rule file changes. */
+	public String version() {
+		return this.version;
+	}
 
 	/**
 	 * Returns the rules shipped with the advisor.
@@ -64,8 +114,8 @@ public record RuleBook(Questionnaire questionnaire, List<Rule> rules, List<Decla
 
 	/** Evaluates the answers. Blocked advice has no settings. */
 	public Advice advise(Answers answers) {
-		Judge judge = new Judge(this.rules);
-		return advice(answers, judge.design(answers.options()), judge.failover(answers.options()));
+
+		return advice(answers, this.judge.design(answers.options()), this.judge.failover(answers.options()));
 	}
 
 	/**
@@ -105,8 +155,9 @@ public record RuleBook(Questionnaire questionnaire, List<Rule> rules, List<Decla
 			if (rule.fires(answers.options(), design, failover)) {
 				findings.addAll(rule.findings(answers));
 			}
-			else if (failover == Failover.AUTOMATIC && rule.decides() && !rule.does(Effect.SimpleSuffices.class)
-					&& !rule.does(Effect.ManualFailover.class)) {
+		}
+		for (Rule rule : (failover == Failover.AUTOMATIC) ? this.judge.rules() : List.<Rule>of()) {
+			if (!rule.does(Effect.SimpleSuffices.class) && !rule.does(Effect.ManualFailover.class)) {
 				NearMiss.of(rule, answers).ifPresent(nearMisses::add);
 			}
 		}
@@ -141,17 +192,22 @@ public record RuleBook(Questionnaire questionnaire, List<Rule> rules, List<Decla
 	 * list if changing two answers isn't enough to reach the other design.
 	 */
 	public List<Counterfactual> counterfactuals(Answers answers) {
-		Judge judge = new Judge(this.rules);
-		if (judge.design(answers.options()) != Design.FULL) {
-			return judge.counterfactuals(answers);
+
+		if (this.judge.design(answers.options()) != Design.FULL) {
+			return this.judge.counterfactuals(answers);
 		}
 		// Giving up automatic failover is not a way to get the simple design.
 		return new Judge(this.rules.stream().filter((rule) -> !rule.does(Effect.ManualFailover.class)).toList())
 			.counterfactuals(answers);
 	}
 
+	/** Returns whether a bundle with config files only leaves out this rule's warning. */
+	public boolean needsPlaybooks(String rule) {
+		return this.rules.stream().anyMatch((one) -> one.onlyWithPlaybooks() && one.id().equals(rule));
+	}
+
 	Resolver resolver() {
-		return new Resolver(this.declarations, this.rules);
+		return this.resolver;
 	}
 
 }

@@ -53,7 +53,7 @@ final class RuleReader {
 
 	/** YAML binding of a rule. */
 	record WrittenRule(String id, @JsonSetter(nulls = Nulls.AS_EMPTY) Map<String, List<String>> when, Then then,
-			String because, List<String> sources) {
+			String because, List<String> sources, Optional<Boolean> onlyWithPlaybooks) {
 
 	}
 
@@ -175,7 +175,7 @@ final class RuleReader {
 		}
 		else if (!cited.isEmpty()) {
 			this.rules.add(new Rule(written.id(), this.yaml.file(entry), when, designs, failover, effects,
-					written.because(), cited));
+					written.because(), cited, written.onlyWithPlaybooks().orElse(false)));
 		}
 	}
 

@@ -1,6 +1,6 @@
 /** The rule book, which turns answers into advice with reasons. */
 @NullMarked
-@ApplicationModule(allowedDependencies = { "questionnaire", "yaml" })
+@ApplicationModule(allowedDependencies = { "text", "questionnaire", "yaml" })
 package dev.pghaadvisor.rules;
 
 import org.jspecify.annotations.NullMarked;

@@ -4,6 +4,7 @@ import java.util.List;
 
 import org.springframework.data.jpa.repository.JpaRepository;
 import org.springframework.data.jpa.repository.Modifying;
+import org.springframework.data.jpa.repository.NativeQuery;
 import org.springframework.data.jpa.repository.Query;
 
 /** Repository for the stored zip files. */
@@ -17,10 +18,13 @@ interface Artifacts extends JpaRepository<Artifact, String> {
 	@Query(value = "select sha256 from artifact where sha256 = :sha256 for update", nativeQuery = true)
 	List<String> lock(String sha256);
 
+	@NativeQuery("select count(*) > 0 from artifact where sha256 = :sha256")
+	boolean isStored(String sha256);
+
 	/** Deletes a zip that no report references any more. */
 	@Modifying
-	@Query("delete from Artifact a where a.sha256 = :sha256 "
-			+ "and not exists (select r.token from ReportRow r where r.artifactSha256 = :sha256)")
+	@NativeQuery("delete from artifact where sha256 = :sha256 "
+			+ "and not exists (select 1 from report where artifact_sha256 = :sha256)")
 	void deleteUnlessShared(String sha256);
 
 }

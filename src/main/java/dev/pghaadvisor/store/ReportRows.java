@@ -8,9 +8,12 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.data.domain.Limit;
 import org.springframework.data.jpa.repository.JpaRepository;
 import org.springframework.data.jpa.repository.Modifying;
-import org.springframework.data.jpa.repository.Query;
+import org.springframework.data.jpa.repository.NativeQuery;
 
-/** Repository for the stored reports. */
+/**
+ * Repository for the stored reports. The queries are SQL, because loading the JPQL
+ * parsers slows the start.
+ */
 interface ReportRows extends JpaRepository<ReportRow, String> {
 
 	/** Finds expired reports, loading only their keys. */
@@ -20,15 +23,15 @@ interface ReportRows extends JpaRepository<ReportRow, String> {
 	 * Replaces a report with a tombstone. Returns 0 if the report was already deleted.
 	 */
 	@Modifying
-	@Query("update ReportRow r set r.deleted = true, r.answers = null, r.inventory = null, r.snapshot = null, "
-			+ "r.artifactSha256 = null where r.token = :token and r.deleted = false")
+	@NativeQuery("update report set deleted = true, answers = null, inventory = null, snapshot = null, "
+			+ "artifact_sha256 = null where token = :token and deleted = false")
 	int erase(String token);
 
 	/**
 	 * Counts the reports that aren't deleted. Using count(*) avoids loading their
 	 * content.
 	 */
-	@Query("select count(*) from ReportRow row where row.deleted = false")
+	@NativeQuery("select count(*) from report where deleted = false")
 	long countKept();
 
 	/**

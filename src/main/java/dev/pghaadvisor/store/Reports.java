@@ -194,7 +194,7 @@ public class Reports {
 		withRetries(() -> {
 			row.markNew();
 			return this.transaction.execute((status) -> {
-				if (artifact != null && !this.artifacts.existsById(artifact.getId())) {
+				if (artifact != null && !this.artifacts.isStored(artifact.getId())) {
 					this.artifacts.save(new Artifact(artifact.getId(), artifact.bytes()));
 				}
 				return this.rows.save(row);

@@ -15,6 +15,9 @@ import java.util.stream.Stream;
  */
 public record Message(String key, List<Object> arguments, String english) {
 
+	/** No sentence. */
+	public static final Message NONE = plain("");
+
 	public Message {
 		arguments = arguments.stream().map(Message::argument).toList();
 	}
@@ -33,6 +36,11 @@ public record Message(String key, List<Object> arguments, String english) {
 
 	public static Message plain(String english) {
 		return new Message("", List.of(), english);
+	}
+
+	/** Appends another sentence. Either can be {@link #NONE}. */
+	public Message then(Message next) {
+		return this.english.isEmpty() ? next : next.english.isEmpty() ? this : of("sentences", this, next);
 	}
 
 	/** JSON returns a nested message as a map. */

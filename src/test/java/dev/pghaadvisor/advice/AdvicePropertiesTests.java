@@ -83,7 +83,7 @@ class AdvicePropertiesTests {
 			.limit(CASES / 2)
 			.map((answers) -> ADVISOR.consult(answers, Map.of()))
 			.forEach((advice) -> advice.requirements().stream().filter(Requirement::missed).forEach((missed) -> {
-				Remedy remedy = advice.remedies().apply(missed).orElseThrow();
+				Remedy remedy = advice.explanation().remedy(missed).orElseThrow();
 				if (!remedy.answers().isEmpty()) {
 					assertThat(ADVISOR.consult(advice.advice().answers().with(remedy.answers()).given(), Map.of())
 						.requirements()).as("%s for %s", remedy, advice.given())

@@ -82,14 +82,19 @@ class NoAnswerIsIgnoredTests {
 		Recommendation recommendation = advisor.consult(changed, Map.of());
 		return List.of(String.valueOf(recommendation.advice().design()),
 				recommendation.advice().findings().stream().map(Finding::rule).toList(),
-				recommendation.sizeOptions()
+				recommendation.explanation()
+					.sizeOptions()
 					.stream()
 					.map((sizeOption) -> sizeOption.availability().budgetSeconds())
 					.toList(),
 				recommendation.advice().settings().asMap(),
 				recommendation.warnings().stream().map(Finding::message).toList(),
 				recommendation.advice().blockers().stream().map(Finding::message).toList(),
-				recommendation.sizeOptions().stream().map((sizeOption) -> sizeOption.shape().id()).toList(),
+				recommendation.explanation()
+					.sizeOptions()
+					.stream()
+					.map((sizeOption) -> sizeOption.shape().id())
+					.toList(),
 				(recommendation.plan() != null) ? recommendation.plan().postgres().settings() : List.of());
 	}
 

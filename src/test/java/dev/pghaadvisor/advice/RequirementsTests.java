@@ -51,7 +51,8 @@ class RequirementsTests {
 		Recommendation advice = wizard(query, Map.of());
 		Requirement verdict = verdict(advice, question);
 		assertThat(verdict.status().id()).isEqualTo(status);
-		assertThat(advice.remedies().apply(verdict).map(Remedy::answers).orElse(Map.of())).isEqualTo(answers(change));
+		assertThat(advice.explanation().remedy(verdict).map(Remedy::answers).orElse(Map.of()))
+			.isEqualTo(answers(change));
 	}
 
 	@ParameterizedTest
@@ -87,14 +88,15 @@ class RequirementsTests {
 		Recommendation advice = wizard(PAYMENTS, Map.of("size", "full-8"));
 		Requirement verdict = verdict(advice, "host-failures");
 		assertThat(verdict.reason().english()).endsWith("pairs: pg1 + pg2, pg1 + pg3, pg2 + pg3, lb1 + lb2.");
-		assertThat(advice.remedies().apply(verdict).orElseThrow().inYaml()).contains("5 hosts, with PostgreSQL on 4");
+		assertThat(advice.explanation().remedy(verdict).orElseThrow().inYaml())
+			.contains("5 hosts, with PostgreSQL on 4");
 	}
 
 	@Test
 	void suggestionsAndRisksFollowTheHostsThatWereEntered() {
 		Recommendation advice = wizard("rpo=zero", hosts("postgresql etcd", "postgresql etcd", "etcd"));
 		assertThat(advice.plan().synchronous().strict()).isFalse();
-		assertThat(advice.remedies().apply(verdict(advice, "rpo")).orElseThrow().inYaml())
+		assertThat(advice.explanation().remedy(verdict(advice, "rpo")).orElseThrow().inYaml())
 			.isEqualTo("To meet it, give db3 the role postgresql.");
 		assertThat(advice.warnings()).extracting(Finding::rule).contains("one-replica-only");
 		assertThat(ADVISOR.withExampleAddresses(advice).warnings().toString()).doesNotContain("db1");
@@ -104,7 +106,8 @@ class RequirementsTests {
 	void aStandbyWithoutHostsIsNotDescribed() {
 		assertThat(wizard("hosts=two", hosts("")).summary().title()).startsWith("One server");
 		Recommendation advice = wizard("sites=distant", hosts("", "", ""));
-		assertThat(advice.remedies().apply(verdict(advice, "sites")).orElseThrow().inYaml()).contains("standbyHosts");
+		assertThat(advice.explanation().remedy(verdict(advice, "sites")).orElseThrow().inYaml())
+			.contains("standbyHosts");
 		assertThat(verdict(ADVISOR.withExampleAddresses(advice), "sites").missed()).isTrue();
 	}
 
@@ -117,7 +120,7 @@ class RequirementsTests {
 		Recommendation advice = wizard(query, Map.of("postgresqlSettings", Map.of(name, value)));
 		Requirement verdict = verdict(advice, question);
 		assertThat(verdict.missed()).isTrue();
-		assertThat(advice.remedies().apply(verdict).orElseThrow().inYaml()).contains(name);
+		assertThat(advice.explanation().remedy(verdict).orElseThrow().inYaml()).contains(name);
 		assertThat(verdict(ADVISOR.withExampleAddresses(advice), question)).isEqualTo(verdict);
 	}
 
@@ -177,7 +180,7 @@ class RequirementsTests {
 	@Test
 	void theFullDesignIsOfferedBeforeMoreHosts() {
 		Recommendation advice = wizard("network=aws&rto=45s", Map.of());
-		assertThat(advice.remedies().apply(verdict(advice, "rto")).orElseThrow().inYaml())
+		assertThat(advice.explanation().remedy(verdict(advice, "rto")).orElseThrow().inYaml())
 			.contains("take the full design");
 	}
 

@@ -27,7 +27,7 @@ class SizeOptionsTests {
 	@Test
 	void includesTheRecommendedSizeAndOrdersByHostsAndServices() {
 		recommendations().forEach((recommendation) -> {
-			List<SizeOption> sizeOptions = recommendation.sizeOptions();
+			List<SizeOption> sizeOptions = recommendation.explanation().sizeOptions();
 			assertThat(sizeOptions).as(recommendation.given().toString())
 				.extracting((sizeOption) -> sizeOption.shape().nodes())
 				.contains(recommended(recommendation));
@@ -57,7 +57,8 @@ class SizeOptionsTests {
 			.orElseThrow()
 			.worst();
 		assertThat(worst).isGreaterThan(90);
-		assertThat(slow.sizeOptions()).filteredOn((sizeOption) -> sizeOption.shape().nodes().equals(recommended(slow)))
+		assertThat(slow.explanation().sizeOptions())
+			.filteredOn((sizeOption) -> sizeOption.shape().nodes().equals(recommended(slow)))
 			.singleElement()
 			.satisfies((sizeOption) -> assertThat(sizeOption.lost().worst()).isEqualTo(worst));
 	}
@@ -65,7 +66,7 @@ class SizeOptionsTests {
 	@Test
 	void largerSizesNeverAddDowntimeUnlessRecommended() {
 		recommendations().forEach((recommendation) -> {
-			List<SizeOption> sizeOptions = recommendation.sizeOptions();
+			List<SizeOption> sizeOptions = recommendation.explanation().sizeOptions();
 			for (int step = 1; step < sizeOptions.size(); step++) {
 				if (sizeOptions.get(step).shape().nodes().equals(recommended(recommendation))) {
 					continue;
@@ -94,6 +95,7 @@ class SizeOptionsTests {
 
 	private static List<String> sizes(Map<String, String> answers) {
 		return ADVISOR.consult(answers, Map.of())
+			.explanation()
 			.sizeOptions()
 			.stream()
 			.map((sizeOption) -> sizeOption.shape().size())

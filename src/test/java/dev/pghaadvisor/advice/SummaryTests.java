@@ -12,13 +12,13 @@ class SummaryTests {
 
 	@Test
 	void countsHostsAndMovingParts() {
-		Summary full = Summary.of(Recommendations.full());
+		Summary full = Recommendations.full().summary();
 		assertThat(full.title()).isEqualTo("Full, 8 hosts");
 		assertThat(full.groups()).containsExactly(new Summary.Group(3, List.of("PostgreSQL", "Patroni")),
 				new Summary.Group(3, List.of("etcd")), new Summary.Group(2, List.of("HAProxy", "Keepalived")));
 		assertThat(full.programs()).contains(new Summary.Program("Patroni", 3), new Summary.Program("HAProxy", 2));
 		assertThat(full.parts()).isEqualTo(13);
-		Summary simple = Summary.of(Recommendations.simple());
+		Summary simple = Recommendations.simple().summary();
 		assertThat(simple.title()).isEqualTo("Simple, 3 hosts");
 		assertThat(simple.groups())
 			.containsExactly(new Summary.Group(3, List.of("PostgreSQL", "Patroni", "etcd", "Keepalived")));
@@ -27,14 +27,14 @@ class SummaryTests {
 
 	@Test
 	void showsTheEntryPoint() {
-		assertThat(Summary.of(Recommendations.full()).entry()).contains("virtual IP");
-		assertThat(Summary.of(Recommendations.ADVISOR.consult(Map.of("network", "gcp"), Map.of())).entry())
+		assertThat(Recommendations.full().summary().entry()).contains("virtual IP");
+		assertThat(Recommendations.ADVISOR.consult(Map.of("network", "gcp"), Map.of()).summary().entry())
 			.contains("load balancer");
 	}
 
 	@Test
 	void hasNoCountsWithoutADesign() {
-		assertThat(Summary.of(Recommendations.blocked()))
+		assertThat(Recommendations.blocked().summary())
 			.isEqualTo(new Summary("No design fits", 0, List.of(), List.of(), "", ""));
 	}
 

@@ -105,7 +105,7 @@ public final class Spoilt {
 	ClusterPlan plan() {
 		return new ClusterPlan(this.good.advice(), this.shape, this.inventory, this.hosts, this.patroni,
 				this.keepalived, this.haproxy, this.synchronous, this.good.maximumLagOnFailover(),
-				new PostgresSettings(this.settings), this.flows, Components.all());
+				new PostgresSettings(this.settings), this.flows, Components.all(), this.good.secondSite());
 	}
 
 }

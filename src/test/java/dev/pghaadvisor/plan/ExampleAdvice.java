@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 
 import dev.pghaadvisor.questionnaire.Answers;
 import dev.pghaadvisor.questionnaire.NotSure;
@@ -91,7 +92,7 @@ public final class ExampleAdvice {
 			all.add(new Option(option, option, "Meaning of " + option + "."));
 		}
 		return new Question(id, "Which " + id + "?", "To test.", Question.Kind.DEMAND, all, byDefault,
-				new NotSure(byDefault, "The default."));
+				new NotSure(byDefault, "The default."), Optional.empty(), List.of());
 	}
 
 }

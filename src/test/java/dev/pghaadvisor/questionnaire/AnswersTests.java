@@ -2,6 +2,7 @@ package dev.pghaadvisor.questionnaire;
 
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 
 import dev.pghaadvisor.rules.RuleBook;
 import org.junit.jupiter.api.Test;
@@ -84,7 +85,7 @@ class AnswersTests {
 		List<Option> options = List.of(new Option("a", "A", "1."), new Option("b", "B", "2."),
 				new Option("c", "C", "3."));
 		return new Question(id, "What?", "Because.", Question.Kind.DEMAND, options, standard,
-				new NotSure(notSure, "It is stricter."));
+				new NotSure(notSure, "It is stricter."), Optional.empty(), List.of());
 	}
 
 }

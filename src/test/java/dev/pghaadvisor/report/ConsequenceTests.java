@@ -141,7 +141,8 @@ class ConsequenceTests {
 
 	@Test
 	void isEmptyIfNoAnswerChanged() {
-		assertThat(Consequence.between(this.writer, Recommendations.full(), Recommendations.full())).isEmpty();
+		assertThat(Consequence.between(Recommendations.full().evaluation(), Recommendations.full().evaluation()))
+			.isEmpty();
 	}
 
 	private Consequence consequence(Map<String, String> before, String question, String option) {
@@ -151,8 +152,7 @@ class ConsequenceTests {
 	}
 
 	private Consequence of(Map<String, String> before, Map<String, String> after) {
-		return Consequence
-			.between(this.writer, this.advisor.consult(before, Map.of()), this.advisor.consult(after, Map.of()))
+		return Consequence.between(this.advisor.evaluate(before, Map.of()), this.advisor.evaluate(after, Map.of()))
 			.orElseThrow();
 	}
 
@@ -182,8 +182,7 @@ class ConsequenceTests {
 	private Stream<String> settings(Map<String, String> before, String question, String option) {
 		Map<String, String> after = new HashMap<>(before);
 		after.put(question, option);
-		return Consequence
-			.between(this.writer, this.advisor.consult(before, Map.of()), this.advisor.consult(after, Map.of()))
+		return Consequence.between(this.advisor.evaluate(before, Map.of()), this.advisor.evaluate(after, Map.of()))
 			.stream()
 			.flatMap((one) -> SETTING.matcher(one.parts() + " " + String.join(" ", one.details())).results())
 			.map((match) -> match.group(1));

@@ -137,7 +137,7 @@ class DocumentsTests {
 
 	private static ReportView hostile(ReportView view) {
 		ReportView.Notice notice = new ReportView.Notice("rule", HOSTILE, HOSTILE, HOSTILE, List.of(), true, "grave",
-				new ReportView.Fix(HOSTILE, HOSTILE));
+				new ReportView.Fix(HOSTILE, HOSTILE), "risk", null);
 		ReportView.Machine machine = new ReportView.Machine(HOSTILE, HOSTILE, List.of(HOSTILE), HOSTILE);
 		return new ReportView(view.schema(), view.design(), HOSTILE, HOSTILE, HOSTILE, HOSTILE, HOSTILE,
 				List.of(new ReportView.Tile(HOSTILE, HOSTILE, HOSTILE, false)), HOSTILE,

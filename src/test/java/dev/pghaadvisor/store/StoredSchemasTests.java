@@ -7,8 +7,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.Timestamp;
 import java.time.Instant;
+import java.util.Locale;
 
-import dev.pghaadvisor.AdvisorApplication;
 import dev.pghaadvisor.report.ReportView;
 import dev.pghaadvisor.report.ReportWriter;
 import org.junit.jupiter.api.Test;
@@ -18,6 +18,7 @@ import tools.jackson.databind.json.JsonMapper;
 
 import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.boot.test.context.SpringBootTest;
+import org.springframework.boot.test.context.SpringBootTest.WebEnvironment;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.web.util.HtmlUtils;
 
@@ -27,7 +28,8 @@ import static org.assertj.core.api.Assertions.assertThat;
  * Checks that reports stored by earlier versions can still be read. Never regenerate the
  * fixtures. A version that can't read the fixtures would lose users' reports.
  */
-@SpringBootTest(classes = AdvisorApplication.class, properties = "spring.datasource.url=jdbc:h2:mem:reports")
+@SpringBootTest(classes = StoreOnly.class, webEnvironment = WebEnvironment.NONE,
+		properties = "spring.datasource.url=jdbc:h2:mem:reports")
 class StoredSchemasTests {
 
 	@Autowired
@@ -63,7 +65,7 @@ class StoredSchemasTests {
 
 	/** A report keeps its text, even if fields were added later. */
 	@ParameterizedTest
-	@ValueSource(strings = { "3", "4", "5", "6", "7", "8", "9", "10" })
+	@ValueSource(strings = { "3", "4", "5", "6", "7", "8", "9", "10", "11", "12" })
 	void laterSchemasAreReadAndShown(String schema) {
 		ReportView view = stored(schema).view();
 		assertThat(view.schema()).isEqualTo(Integer.parseInt(schema));
@@ -71,7 +73,7 @@ class StoredSchemasTests {
 				view.headline(), view.warnings().get(0).message(), view.sizes().get(0).name(),
 				view.machines().get(0).name(), "<svg");
 		assertThat(view.brief().drawing().tiers()).isNotEmpty();
-		assertThat(view.tiles()).hasSize(schema.equals("3") ? 0 : 4);
+		assertThat(view.tiles()).hasSize(schema.equals("3") ? 0 : (view.schema() < 11) ? 4 : 6);
 	}
 
 	@Test
@@ -83,8 +85,19 @@ class StoredSchemasTests {
 		assertThat(view.brief().pros()).isNotEmpty().allMatch((reason) -> reason.design().equals(view.design()));
 	}
 
+	@Test
+	void aMissedRequirementHasItsKeySinceSchemaTwelve() {
+		assertThat(firstWarning("schema-11.json").headline().key()).isEqualTo("rule.rto-not-met.message");
+		assertThat(firstWarning("schema-12.json").headline().in(Locale.GERMAN).orElseThrow())
+			.contains("Ihre Grenze ist 30 s.");
+	}
+
+	private static ReportView.Notice firstWarning(String name) {
+		return JsonMapper.shared().readValue(fixture(name), ReportView.class).warnings().get(0);
+	}
+
 	private StoredReport stored(String schema) {
-		String token = schema.repeat(22).substring(0, 22);
+		String token = (schema + "x").repeat(22).substring(0, 22);
 		this.database
 			.sql("""
 					insert into report (token, deletion_sha256, created, deleted, rules_version, generator_version, answers,

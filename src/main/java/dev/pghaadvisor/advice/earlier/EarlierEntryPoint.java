@@ -4,43 +4,55 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
+import dev.pghaadvisor.advice.intent.Intent;
 import dev.pghaadvisor.plan.shape.ClientAccess;
 import dev.pghaadvisor.plan.shape.Shape;
+import dev.pghaadvisor.questionnaire.Answers;
 import dev.pghaadvisor.rules.Advice;
-import dev.pghaadvisor.rules.Effect;
 import dev.pghaadvisor.rules.Finding;
+import dev.pghaadvisor.rules.Harm;
+import dev.pghaadvisor.rules.RuleBook;
+import dev.pghaadvisor.rules.Words;
+import dev.pghaadvisor.text.Message;
 
 /**
  * Keeps the entry point of an inventory that was written for an earlier release. Earlier
  * releases assumed a load balancer in routed networks, and a virtual IP in small clouds.
  *
  * @param answer the answer that selects that entry point under the current rules
- * @param message a message explaining what was kept
- * @param change the advice for a new cluster
+ * @param key the key of the notice
  */
-record EarlierEntryPoint(Map<String, String> answer, String message, String change) {
+record EarlierEntryPoint(Map<String, String> answer, String key) {
 
 	private static final EarlierEntryPoint BALANCER = new EarlierEntryPoint(Map.of("load-balancer", "existing"),
-			"Your hosts are set up for your own load balancer, so the files still use it.",
-			"If a new cluster won't have a load balancer, answer “No” to the load balancer question.");
+			"kept.balancer");
 
 	private static final EarlierEntryPoint VIRTUAL_IP = new EarlierEntryPoint(Map.of("network", "openstack"),
-			"Your hosts are set up for a virtual IP, so the files still use it.",
-			"For a new cluster at Hetzner or a similar provider, leave out the virtual IP and use the "
-					+ "provider's load balancer.");
+			"kept.vip");
+
+	static Intent keep(RuleBook book, Intent intent) {
+		Answers answers = intent.answers();
+		if (!answers.is("network", "other-cloud", "routed") || !answers.is("load-balancer", "unknown")
+				|| answers.is("drivers", "multi-host")) {
+			return intent;
+		}
+		return of(EarlierAdvice.advice(book, intent), intent)
+			.map((kept) -> intent.answering(kept.answer()).noting(kept.notice()))
+			.orElse(intent);
+	}
 
 	/**
 	 * Finds the entry point to keep. Returns empty if the inventory matches the current
 	 * advice.
 	 */
-	static Optional<EarlierEntryPoint> of(Advice today, Map<String, ?> inventory) {
-		Map<String, String> options = today.answers().options();
-		if (today.design() == null || Shape.of(today).single() || !"unknown".equals(options.get("load-balancer"))
-				|| "multi-host".equals(options.get("drivers"))) {
+	private static Optional<EarlierEntryPoint> of(Advice today, Intent intent) {
+		if (today.design() == null || Shape.of(today).single()) {
 			return Optional.empty();
 		}
+		Map<String, String> options = today.answers().options();
+		Map<String, Object> inventory = intent.fields();
 		Object entry = inventory.get("entry");
-		List<?> hosts = (inventory.get("hosts") instanceof List<?> list) ? list : List.of();
+		List<?> hosts = intent.listedHosts();
 		boolean vip = inventory.get("vip") != null;
 		boolean probed = inventory.keySet()
 			.stream()
@@ -66,9 +78,9 @@ record EarlierEntryPoint(Map<String, String> answer, String message, String chan
 					.accepts(answer.getValue())));
 	}
 
-	Finding notice() {
-		return new Finding("entry-point-is-kept", new Effect.Warn(this.message, this.change), Map.of(),
-				"With a different entry point, every application would need a new connection string.", List.of());
+	private Finding notice() {
+		return Finding.notice("entry-point-is-kept", Finding.Kind.KEPT, Harm.MODERATE,
+				new Words(Message.of(this.key), Message.of(this.key + ".change"), Message.of("kept.entry.because")));
 	}
 
 }

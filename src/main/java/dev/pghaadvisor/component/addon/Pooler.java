@@ -92,8 +92,7 @@ public final class Pooler implements Component {
 		}
 		else {
 			flows.add(Flow.tcp(Party.APPLICATIONS, Party.HAPROXY, Ports.HAPROXY_POOLED, "pooled writes"));
-			flows.add(Flow.tcp(Party.POSTGRESQL, Party.HAPROXY, Ports.HAPROXY_POOLED,
-					"verify.yml and drill.yml on the database hosts"));
+			flows.add(Flow.ofPlaybooks(Ports.HAPROXY_POOLED, "verify.yml and drill.yml on the database hosts"));
 			flows.add(Flow.tcp(Party.HAPROXY, Party.POSTGRESQL, Ports.PGBOUNCER, "pooled writes"));
 		}
 		flows.add(Flow.tcp(Party.POSTGRESQL, Party.POSTGRESQL, Ports.PGBOUNCER, "checks of the other poolers"));

@@ -13,7 +13,9 @@ import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 import dev.pghaadvisor.forecast.Forecast;
+import dev.pghaadvisor.plan.shape.Platform;
 import dev.pghaadvisor.plan.shape.Shape;
+import dev.pghaadvisor.rules.Design;
 
 import org.springframework.core.io.Resource;
 import org.springframework.core.io.support.PathMatchingResourcePatternResolver;
@@ -38,12 +40,18 @@ public final class Measurements {
 	 */
 	private final SortedMap<String, Supplier<Evidence>> files;
 
+	private static final Supplier<Measurements> SHIPPED = SingletonSupplier.of(Measurements::list);
+
 	private Measurements(SortedMap<String, Supplier<Evidence>> files) {
 		this.files = files;
 	}
 
 	/** Lists the evidence files that ship with the advisor. */
 	public static Measurements bundled() {
+		return SHIPPED.get();
+	}
+
+	private static Measurements list() {
 		try {
 			SortedMap<String, Supplier<Evidence>> files = new TreeMap<>();
 			// Spring can list folders in nested jars.
@@ -103,6 +111,14 @@ public final class Measurements {
 			.sorted(Comparator.comparing((Recording one) -> one.evidence().recorded(), Comparator.reverseOrder())
 				.thenComparing((one) -> one.evidence().transport()))
 			.toList();
+	}
+
+	/** Reads the recordings of a design on a platform, one at a time. */
+	Stream<Evidence> of(Platform platform, Design design) {
+		return this.files.entrySet()
+			.stream()
+			.filter((file) -> file.getKey().startsWith(platform.id() + "-" + design.id()))
+			.map((file) -> file.getValue().get());
 	}
 
 	private Stream<Recording> recordings(Shape shape) {

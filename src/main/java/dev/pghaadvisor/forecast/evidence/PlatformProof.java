@@ -26,23 +26,29 @@ public record PlatformProof(Platform platform, boolean proven, List<String> test
 		return Platform.values().stream().map((platform) -> of(platform, measurements)).toList();
 	}
 
+	public static boolean isProven(Platform platform, Measurements measurements) {
+		return Stream.of(Design.values())
+			.allMatch((design) -> measurements.of(platform, design).anyMatch(PlatformProof::failedOver));
+	}
+
+	private static boolean failedOver(Evidence evidence) {
+		return evidence.asShipped()
+				&& evidence.drill(Scenario.LEADER_POWEROFF).filter((drill) -> drill.failedRuns() == 0).isPresent();
+	}
+
 	public static PlatformProof of(Platform platform, Measurements measurements) {
-		List<Evidence> failovers = measurements.files()
+		List<String> ran = measurements.files()
 			.values()
 			.stream()
-			.filter(Evidence::asShipped)
-			.filter((evidence) -> evidence.drill(Scenario.LEADER_POWEROFF)
-				.filter((drill) -> drill.failedRuns() == 0)
-				.isPresent())
+			.filter(PlatformProof::failedOver)
+			.map(Evidence::versions)
+			.distinct()
+			.flatMap(PlatformProof::programs)
 			.toList();
-		boolean proven = Stream.of(Design.values())
-			.allMatch((design) -> failovers.stream()
-				.map(Evidence::shape)
-				.anyMatch((shape) -> shape.design() == design && shape.platform().equals(platform)));
-		List<String> ran = failovers.stream().flatMap((evidence) -> programs(evidence.versions())).toList();
 		Map<String, String> versions = new TreeMap<>();
 		platform.testedVersions().forEach((name, version) -> versions.put(name.replaceFirst("-.*", ""), version));
-		return new PlatformProof(platform, proven, programs(versions).filter(ran::contains).toList(),
+		return new PlatformProof(platform, isProven(platform, measurements),
+				programs(versions).filter(ran::contains).toList(),
 				programs(versions).filter((program) -> !ran.contains(program)).toList());
 	}
 

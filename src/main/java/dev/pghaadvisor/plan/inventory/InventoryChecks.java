@@ -17,6 +17,7 @@ import dev.pghaadvisor.plan.network.SiteName;
 import dev.pghaadvisor.plan.network.SshAddress;
 import dev.pghaadvisor.plan.network.Vip;
 import dev.pghaadvisor.plan.shape.ClientAccess;
+import dev.pghaadvisor.plan.shape.HostSlot;
 import dev.pghaadvisor.plan.shape.Placement;
 import dev.pghaadvisor.plan.shape.Platform;
 import dev.pghaadvisor.plan.shape.Role;
@@ -99,9 +100,10 @@ final class InventoryChecks {
 		if (!HostEntry.anyReal(hosts)) {
 			return;
 		}
+		List<HostSlot> slots = this.shape.slots();
 		for (int index = 0; index < hosts.size(); index++) {
 			String field = "hosts[" + index + "].address";
-			if (sound(field) && hosts.get(index).address().equals(this.shape.slots().get(index).address())) {
+			if (sound(field) && hosts.get(index).address().equals(slots.get(index).address())) {
 				refuse(field, hosts.get(index).address() + " is an example address", "this host's own address");
 			}
 		}
@@ -172,7 +174,7 @@ final class InventoryChecks {
 		for (int index = 0; index < hosts.size(); index++) {
 			String field = "hosts[" + index + "].site";
 			SiteName site = hosts.get(index).site();
-			if (site != null && sound(field) && this.shape.slots().get(index).roles().contains(role)) {
+			if (site != null && sound(field) && this.shape.roles(index).contains(role)) {
 				List<String> there = taken.computeIfAbsent(site, (first) -> new ArrayList<>());
 				there.add("hosts[" + index + "].name");
 				if (there.size() > most) {
@@ -234,7 +236,7 @@ final class InventoryChecks {
 	}
 
 	private boolean canHoldVip(int index) {
-		return this.shape.slots().get(index).roles().contains(Role.KEEPALIVED);
+		return this.shape.roles(index).contains(Role.KEEPALIVED);
 	}
 
 	private void refuse(String field, String message, String valid) {
@@ -244,7 +246,7 @@ final class InventoryChecks {
 
 	/** Returns whether both the field and its host are valid. */
 	private boolean sound(String field) {
-		return !this.refused.contains(field) && !this.refused.contains(field.replaceFirst("[.].*", ""));
+		return !this.refused.contains(field) && !this.refused.contains(field.split("\\.", 2)[0]);
 	}
 
 	private void error(String field, String message, String valid) {

@@ -100,11 +100,6 @@ public record StatedRoles(List<Set<Role>> hosts, Map<String, Object> inventory) 
 		return roles;
 	}
 
-	/** Returns whether any host states a role. */
-	public boolean any() {
-		return this.hosts.stream().anyMatch((roles) -> !roles.isEmpty());
-	}
-
 	/** Returns whether the inventory names an etcd that the bundle doesn't install. */
 	public boolean existingEtcd() {
 		Object endpoints = this.inventory.get(InventoryFields.ETCD_ENDPOINTS.id());

@@ -82,6 +82,9 @@ public record Cidr(Ipv4Address network, int prefix) {
 	 * Removes every network that is contained in another network, preserving the order.
 	 */
 	public static List<Cidr> widest(List<Cidr> networks) {
+		if (networks.size() < 2) {
+			return List.copyOf(networks);
+		}
 		Set<Long> known = networks.stream()
 			.map((network) -> key(network.network.bits(), network.prefix))
 			.collect(Collectors.toSet());

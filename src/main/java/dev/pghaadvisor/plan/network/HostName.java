@@ -1,6 +1,7 @@
 package dev.pghaadvisor.plan.network;
 
 import java.util.Locale;
+import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
 
@@ -48,12 +49,22 @@ public record HostName(String value) {
 		return new HostName(PlainText.of(text).toLowerCase(Locale.ROOT));
 	}
 
+	/** Like {@link #parse}, but returns empty if the name is not {@link #VALID}. */
+	public static Optional<HostName> find(String text) {
+		try {
+			return Optional.of(parse(text));
+		}
+		catch (IllegalArgumentException ex) {
+			return Optional.empty();
+		}
+	}
+
 	/**
 	 * The name of the host's replication slot. Patroni replaces hyphens and dots with
 	 * underscores ({@code slot_name_from_member_name}). Two members can't share a slot.
 	 */
 	public String slot() {
-		return this.value.replaceAll("[.-]", "_");
+		return this.value.replace('.', '_').replace('-', '_');
 	}
 
 	@Override

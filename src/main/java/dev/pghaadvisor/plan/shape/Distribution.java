@@ -8,6 +8,8 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Function;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 import com.fasterxml.jackson.annotation.JsonSetter;
@@ -44,6 +46,9 @@ public record Distribution(String name, String release, String suite,
 
 	/** All distributions, sorted by id. */
 	public static final List<Distribution> ALL = readAll();
+
+	private static final Map<String, Distribution> BY_ID = ALL.stream()
+		.collect(Collectors.toMap(Distribution::id, Function.identity()));
 
 	/**
 	 * Versions of ansible-core.
@@ -88,12 +93,12 @@ public record Distribution(String name, String release, String suite,
 	}
 
 	static Optional<Distribution> find(String id) {
-		return ALL.stream().filter((distribution) -> distribution.id().equals(id)).findFirst();
+		return Optional.ofNullable(BY_ID.get(id));
 	}
 
 	/** The answer that selects this distribution, such as {@code ubuntu-24}. */
 	public String id() {
-		return system() + "-" + this.release.replaceFirst("\\..*", "");
+		return system() + "-" + this.release.split("\\.", 2)[0];
 	}
 
 	/** The distribution's {@code ID} in /etc/os-release. */

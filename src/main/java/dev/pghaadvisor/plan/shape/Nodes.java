@@ -178,7 +178,7 @@ public record Nodes(List<Set<Role>> roles) {
 	}
 
 	public boolean has(Role role) {
-		return positions(role).findAny().isPresent();
+		return count((host) -> host.contains(role)) > 0;
 	}
 
 	public int databases() {
@@ -268,7 +268,11 @@ public record Nodes(List<Set<Role>> roles) {
 	}
 
 	private int count(Predicate<Set<Role>> test) {
-		return (int) this.roles.stream().filter(test).count();
+		int count = 0;
+		for (Set<Role> host : this.roles) {
+			count += test.test(host) ? 1 : 0;
+		}
+		return count;
 	}
 
 }

@@ -1,6 +1,7 @@
 package dev.pghaadvisor.plan.shape;
 
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.EnumMap;
 import java.util.EnumSet;
 import java.util.List;
@@ -98,7 +99,8 @@ public record Shape(Nodes nodes, ClientAccess entry, Platform platform, Placemen
 		Nodes nodes = this.nodes;
 		// Four database hosts and a witness pair up, because the witness's site stores no
 		// data.
-		List<Integer> sites = (preset().isPresent() && nodes.databases() == 4) ? List.of(1, 1, 2, 2, 3) : nodes.sites();
+		List<Integer> sites = (this.placement != Placement.THREE_SITES) ? Collections.nCopies(nodes.hosts(), 1)
+				: (preset().isPresent() && nodes.databases() == 4) ? List.of(1, 1, 2, 2, 3) : nodes.sites();
 		List<HostSlot> slots = new ArrayList<>();
 		Map<Role, Integer> counted = new EnumMap<>(Role.class);
 		for (Set<Role> roles : nodes.roles()) {
@@ -165,8 +167,9 @@ public record Shape(Nodes nodes, ClientAccess entry, Platform platform, Placemen
 
 	/** Total number of services on all hosts. */
 	public int services() {
-		return slots().stream()
-			.flatMap((slot) -> slot.roles().stream())
+		return this.nodes.roles()
+			.stream()
+			.flatMap((roles) -> completed(roles).stream())
 			.mapToInt((role) -> role.programs().size())
 			.sum() + (this.addOns.backupHost() ? 1 : 0);
 	}
@@ -174,6 +177,11 @@ public record Shape(Nodes nodes, ClientAccess entry, Platform platform, Placemen
 	/** Returns whether the entry point is on the database hosts. */
 	public boolean entryOnDatabaseHosts() {
 		return nodes().dedicated(Role.HAPROXY) == 0;
+	}
+
+	/** A host's roles, including the programs that accompany them. */
+	public Set<Role> roles(int host) {
+		return completed(this.nodes.roles().get(host));
 	}
 
 	/** Adds the programs that accompany a host's roles. */

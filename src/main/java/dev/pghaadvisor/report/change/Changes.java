@@ -18,6 +18,7 @@ import dev.pghaadvisor.plan.Host;
 import dev.pghaadvisor.plan.inventory.InventoryFields;
 import dev.pghaadvisor.plan.shape.Nodes;
 import dev.pghaadvisor.plan.shape.Role;
+import dev.pghaadvisor.questionnaire.ChangeEffect;
 import dev.pghaadvisor.report.ClusterChange;
 import dev.pghaadvisor.rules.Finding;
 import dev.pghaadvisor.text.Message;
@@ -69,10 +70,14 @@ public final class Changes {
 			return Message.of("effect.unknown");
 		}
 		// The question is only a limit, and a new site's VIP is no change of a VIP.
-		return FieldEffect.words(one.what().equals("hosts") ? "team"
-				: (path[0].startsWith("standby") && change.differs(Procedure.PAIRED::test)) ? "sites"
-						: (path[0].matches("backup.*|s3.*") && change.differs(Procedure.BACKED_UP::test)) ? "backups"
-								: path[(path.length > 2) ? 2 : 0]);
+		if (one.what().equals("hosts")) {
+			return Message.of("effect." + ChangeEffect.ADVICE.id());
+		}
+		if (path[0].startsWith("standby") && change.differs(Procedure.PAIRED::test)
+				|| path[0].matches("backup.*|s3.*") && change.differs(Procedure.BACKED_UP::test)) {
+			return Message.of("effect." + ChangeEffect.INSTALL.id());
+		}
+		return FieldEffect.words(change.now().advice().answers().questionnaire(), path[(path.length > 2) ? 2 : 0]);
 	}
 
 	private static Map<String, String> answers(ClusterPlan plan) {

@@ -33,7 +33,9 @@ public record Comparison(String first, String second, List<Difference> results, 
 		ReportView other = writer.view(second);
 		return new Comparison(unlike(one, other), unlike(other, one), beside(results(one), results(other)),
 				Differences.between("", answers(one), answers(other)),
-				Differences.ofSettings(first, one, second, other), FileChange.between(first, second), sides(one, other),
+				Differences.ofSettings(first.advice(), Differences.settings(one), second.advice(),
+						Differences.settings(other)),
+				FileChange.between(first.plan(), second.plan()), sides(one, other),
 				List.of(one.brief().drawing(), other.brief().drawing()));
 	}
 

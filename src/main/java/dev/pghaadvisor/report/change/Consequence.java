@@ -4,18 +4,19 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Collectors;
 
-import dev.pghaadvisor.advice.Recommendation;
+import dev.pghaadvisor.advice.Evaluation;
 import dev.pghaadvisor.advice.Summary;
 import dev.pghaadvisor.plan.ClusterPlan;
 import dev.pghaadvisor.questionnaire.Answer;
 import dev.pghaadvisor.questionnaire.AnswerSource;
 import dev.pghaadvisor.questionnaire.Answers;
 import dev.pghaadvisor.questionnaire.Prompt;
-import dev.pghaadvisor.report.ReportView;
-import dev.pghaadvisor.report.ReportWriter;
+import dev.pghaadvisor.report.Outline;
+import dev.pghaadvisor.rules.Finding;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -43,15 +44,19 @@ public record Consequence(String asked, String effect, List<String> parts, List<
 	 * @param then the recommendation before the answers changed
 	 * @param now the recommendation after the answers changed
 	 */
-	private static Consequence of(Recommendation then, ReportView thenView, Recommendation now, ReportView nowView) {
+	private static Consequence of(Evaluation then, Evaluation now) {
 		List<String> parts = new ArrayList<>();
 		List<String> details = new ArrayList<>();
-		String effect = (now.plan() == null) ? blocked(thenView, nowView, details)
+		List<FileChange> files = FileChange.between(then.plan(), now.plan());
+		String effect = (now.plan() == null) ? blocked(then, now, details)
 				: (then.plan() == null)
-						? "made the " + nowView.design() + " design possible, with " + hosts(now.summary()) + "."
-						: planned(then, thenView, now, nowView, parts, details);
-		return new Consequence(asked(then.advice().answers(), now.advice().answers()), effect, parts, details,
-				FileChange.between(then, now));
+						? "made the " + design(now) + " design possible, with " + hosts(now.summary()) + "."
+						: planned(then, now, files, parts, details);
+		return new Consequence(asked(then.advice().answers(), now.advice().answers()), effect, parts, details, files);
+	}
+
+	private static String design(Evaluation evaluation) {
+		return Objects.requireNonNull(evaluation.advice().design()).id();
 	}
 
 	/** Lists up to two changed answers, or counts them if there are more. */
@@ -72,12 +77,11 @@ public record Consequence(String asked, String effect, List<String> parts, List<
 		return (answer.source() == AnswerSource.ASSUMED) ? "Not sure" : answer.option().label();
 	}
 
-	private static String blocked(ReportView then, ReportView now, List<String> details) {
-		List<Difference> blockers = Differences.between("", Differences.notices(then.blockers()),
-				Differences.notices(now.blockers()));
-		if (then.design() != null) {
+	private static String blocked(Evaluation then, Evaluation now, List<String> details) {
+		List<Difference> blockers = Differences.between("", Outline.of(then).blockers(), Outline.of(now).blockers());
+		if (then.plan() != null) {
 			return "ruled out every design: "
-					+ sentence(now.blockers().stream().map(ReportView.Notice::message).toList());
+					+ sentence(now.advice().blockers().stream().map(Finding::message).toList());
 		}
 		if (blockers.isEmpty()) {
 			return "changed nothing: there is still no suitable design.";
@@ -86,22 +90,22 @@ public record Consequence(String asked, String effect, List<String> parts, List<
 		return "changed the blockers, but there is still no suitable design.";
 	}
 
-	private static String planned(Recommendation then, ReportView thenView, Recommendation now, ReportView nowView,
-			List<String> parts, List<String> details) {
+	private static String planned(Evaluation then, Evaluation now, List<FileChange> files, List<String> parts,
+			List<String> details) {
+		Outline before = Outline.of(then);
+		Outline after = Outline.of(now);
 		shape(then.summary(), now.summary(), parts);
 		etcd(then.plan(), now.plan(), parts);
-		if (!thenView.decision().score().equals(nowView.decision().score())) {
-			parts.add(nowView.decision().score());
+		if (!before.score().equals(after.score())) {
+			parts.add(after.score());
 		}
-		counted("reason", Differences.between("", Differences.reasons(thenView), Differences.reasons(nowView)), parts,
+		counted("reason", Differences.between("", before.reasons(), after.reasons()), parts, details);
+		counted("warning", Differences.between("", before.warnings(), after.warnings()), parts, details);
+		settings(Differences.ofSettings(then.advice(), before.settings(), now.advice(), after.settings()), parts,
 				details);
-		counted("warning", Differences.between("", Differences.notices(thenView.warnings()),
-				Differences.notices(nowView.warnings())), parts, details);
-		settings(Differences.ofSettings(then, thenView, now, nowView), parts, details);
 		String outcome = (then.advice().design() != now.advice().design())
-				? "led to the %s design instead of the %s one".formatted(nowView.design(), thenView.design())
-				: (parts.isEmpty() && FileChange.between(then, now).isEmpty()) ? "changed nothing"
-						: "kept the " + nowView.design() + " design";
+				? "led to the %s design instead of the %s one".formatted(design(now), design(then))
+				: (parts.isEmpty() && files.isEmpty()) ? "changed nothing" : "kept the " + design(now) + " design";
 		return outcome + ".";
 	}
 
@@ -202,9 +206,9 @@ public record Consequence(String asked, String effect, List<String> parts, List<
 	}
 
 	/** Describes the effect of changed answers. Returns empty if no answer changed. */
-	public static Optional<Consequence> between(ReportWriter writer, Recommendation then, Recommendation now) {
-		return then.given().equals(now.given()) ? Optional.empty()
-				: Optional.of(of(then, writer.view(then), now, writer.view(now)));
+	public static Optional<Consequence> between(Evaluation then, Evaluation now) {
+		return then.advice().answers().given().equals(now.advice().answers().given()) ? Optional.empty()
+				: Optional.of(of(then, now));
 	}
 
 }

@@ -8,7 +8,6 @@ import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
 
-import dev.pghaadvisor.advice.Recommendation;
 import dev.pghaadvisor.plan.PlanChoices;
 import dev.pghaadvisor.plan.Reads;
 import dev.pghaadvisor.plan.settings.PostgresSettings;
@@ -19,6 +18,7 @@ import dev.pghaadvisor.plan.shape.ClientAccess;
 import dev.pghaadvisor.plan.shape.Footprint;
 import dev.pghaadvisor.plan.shape.Platform;
 import dev.pghaadvisor.report.ReportView;
+import dev.pghaadvisor.rules.Advice;
 import dev.pghaadvisor.text.Messages;
 
 /** Compares two reports, matching their entries by name. */
@@ -43,13 +43,12 @@ final class Differences {
 	}
 
 	/** Differences between the documented settings of two clusters. */
-	static List<Difference> ofSettings(Recommendation then, ReportView thenView, Recommendation now,
-			ReportView nowView) {
-		Set<String> ruled = new HashSet<>(then.advice().settings().asMap().keySet());
-		ruled.addAll(now.advice().settings().asMap().keySet());
+	static List<Difference> ofSettings(Advice then, Map<String, String> before, Advice now, Map<String, String> after) {
+		Set<String> ruled = new HashSet<>(then.settings().asMap().keySet());
+		ruled.addAll(now.settings().asMap().keySet());
 		// The rules define the same settings for every cluster. A setting appears or
 		// disappears only when the program that reads it is added or removed.
-		return between("", settings(thenView), settings(nowView)).stream()
+		return between("", before, after).stream()
 			.filter((one) -> !SHOWN_ELSEWHERE.contains(one.what()))
 			.filter((one) -> !(ruled.contains(one.what()) && (one.isAdded() || one.isGone())))
 			.map((one) -> new Difference(IN_WORDS.getOrDefault(one.what(), one.what()), one.then(), one.now()))
@@ -84,14 +83,6 @@ final class Differences {
 	static Map<String, String> notices(List<ReportView.Notice> notices) {
 		return notices.stream()
 			.collect(Collectors.toMap(ReportView.Notice::rule, ReportView.Notice::message, (one, other) -> one,
-					LinkedHashMap::new));
-	}
-
-	/** Maps each rule to its reason. */
-	static Map<String, String> reasons(ReportView view) {
-		return view.reasons()
-			.stream()
-			.collect(Collectors.toMap(ReportView.Reason::rule, ReportView.Reason::because, (one, other) -> one,
 					LinkedHashMap::new));
 	}
 

@@ -1,57 +1,52 @@
 package dev.pghaadvisor.report.change;
 
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.stream.Stream;
 
+import dev.pghaadvisor.questionnaire.ChangeEffect;
 import dev.pghaadvisor.questionnaire.Named;
+import dev.pghaadvisor.questionnaire.Questionnaire;
 import dev.pghaadvisor.text.Message;
 
 /**
  * The most that a new value of a question or an inventory field does to a running
  * cluster.
  */
-public enum FieldEffect implements Named {
+public final class FieldEffect {
 
-	/**
-	 * Only verdicts, warnings and comments change, because a running cluster keeps its
-	 * layout.
-	 */
-	ADVICE("criticality availability failover-errors failure-domains team drivers etcd backupLinkMbit probeIntervalSeconds probeThreshold site"),
+	/** Questions declare their effect in the rule files. */
+	private static final Map<ChangeEffect, Set<String>> FIELDS = Map.of(ChangeEffect.ADVICE,
+			Set.of("backupLinkMbit", "probeIntervalSeconds", "probeThreshold", "site"), ChangeEffect.SSH,
+			Set.of("sshAddress", "sshPort", "sshUser", "backupHostSshAddress", "backupHostSshPort",
+					"backupHostSshUser"),
+			ChangeEffect.RELOAD,
+			Set.of("applicationCidrs", "databaseRoles", "importedRoles", "databaseLinkMbit", "balancerCidrs", "names",
+					"pgHba", "reportingHost", "etcdEndpoints", "formerDesign", "monitoringCidrs", "backupTime",
+					"backupRetentionDays", "walDiskGb"),
+			ChangeEffect.RESTART,
+			Set.of("databaseMemoryGb", "databaseCores", "preloadLibraries", "postgresqlSettings", "logicalSlots"),
+			ChangeEffect.INSTALL, Set.of("extensionPackages"), ChangeEffect.REPOSITORY,
+			Set.of("backupHostName", "backupHostAddress", "s3Endpoint", "s3Bucket", "s3Region"), ChangeEffect.HOSTS,
+			Set.of("hosts", "standbyHosts", "address", "roles", "design", "size"), ChangeEffect.FIXED,
+			Set.of("cluster", "vip", "standbyVip", "interface", "virtualRouterId", "database", "applicationUser",
+					"locale", "etcdNamespace", "entry", "name"));
 
-	SSH("sshAddress sshPort sshUser backupHostSshAddress backupHostSshPort backupHostSshUser"),
-
-	RELOAD("rto rpo without-standby replication host-failures read-scaling read-age read-fallback reporting logging storage network load-balancer "
-			+ "applicationCidrs databaseRoles importedRoles databaseLinkMbit balancerCidrs names pgHba reportingHost etcdEndpoints "
-			+ "formerDesign monitoringCidrs backupTime backupRetentionDays walDiskGb"),
-
-	RESTART("workload write-load work connections routing extensions databaseMemoryGb databaseCores preloadLibraries postgresqlSettings logicalSlots"),
-
-	INSTALL("pooler backups monitoring existing-data sites second-site extensionPackages"),
-
-	REPOSITORY("backupHostName backupHostAddress s3Endpoint s3Bucket s3Region"),
-
-	HOSTS("hosts standbyHosts address roles design size"),
-
-	UPGRADE("postgresql packages"),
-
-	BY_HAND("encryption watchdog"),
-
-	FIXED("platform cluster vip standbyVip interface virtualRouterId database applicationUser locale etcdNamespace entry name");
-
-	private final Set<String> ids;
-
-	FieldEffect(String ids) {
-		this.ids = Set.of(ids.split(" "));
+	private FieldEffect() {
 	}
 
-	/** Returns empty for a question that only someone's own rules have. */
-	public static Optional<FieldEffect> of(String id) {
-		return Stream.of(values()).filter((effect) -> effect.ids.contains(id)).findFirst();
+	/** Returns empty for a question of someone's own rules that declares no effect. */
+	public static Optional<ChangeEffect> of(Questionnaire questionnaire, String id) {
+		return FIELDS.entrySet()
+			.stream()
+			.filter((fields) -> fields.getValue().contains(id))
+			.map(Map.Entry::getKey)
+			.findFirst()
+			.or(() -> questionnaire.asks(id) ? questionnaire.question(id).later() : Optional.empty());
 	}
 
-	public static Message words(String id) {
-		return Message.of("effect." + of(id).map(Named::id).orElse("unknown"));
+	public static Message words(Questionnaire questionnaire, String id) {
+		return Message.of("effect." + of(questionnaire, id).map(Named::id).orElse("unknown"));
 	}
 
 }

@@ -12,6 +12,7 @@ import com.github.difflib.DiffUtils;
 import dev.pghaadvisor.advice.Recommendation;
 import dev.pghaadvisor.component.Components;
 import dev.pghaadvisor.plan.ClusterPlan;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A host file that differs between two sets of answers. A file that exists on several
@@ -46,7 +47,7 @@ public record FileChange(String path, String name, Presence presence, int lines,
 	/**
 	 * Compares the host files. The rest of a bundle only repeats the answers and reasons.
 	 */
-	static List<FileChange> between(Recommendation first, Recommendation second) {
+	static List<FileChange> between(@Nullable ClusterPlan first, @Nullable ClusterPlan second) {
 		return between(onHosts(first), onHosts(second));
 	}
 
@@ -76,12 +77,12 @@ public record FileChange(String path, String name, Presence presence, int lines,
 
 	/** Lists every host file as new. */
 	public static List<FileChange> all(Recommendation recommendation) {
-		return between(Map.of(), onHosts(recommendation));
+		return between(Map.of(), onHosts(recommendation.plan()));
 	}
 
-	private static Map<String, byte[]> onHosts(Recommendation recommendation) {
+	private static Map<String, byte[]> onHosts(@Nullable ClusterPlan plan) {
 		Map<String, byte[]> files = new TreeMap<>();
-		ClusterPlan plan = recommendation.plan();
+
 		if (plan != null) {
 			Components.forHosts(plan).forEach((file) -> files.put(file.path(), file.bytes()));
 		}

@@ -1,5 +1,6 @@
 package dev.pghaadvisor.web.api;
 
+import java.net.URI;
 import java.util.List;
 
 import dev.pghaadvisor.plan.inventory.InvalidInventoryException;
@@ -18,6 +19,8 @@ import org.springframework.http.ProblemDetail;
 import org.springframework.http.ResponseEntity;
 import org.springframework.web.bind.annotation.ExceptionHandler;
 import org.springframework.web.bind.annotation.RestControllerAdvice;
+import org.springframework.web.context.request.RequestContextHolder;
+import org.springframework.web.context.request.ServletRequestAttributes;
 import org.springframework.web.server.ResponseStatusException;
 
 /**
@@ -87,6 +90,9 @@ class ApiProblems {
 
 	private static ResponseEntity<ProblemDetail> problem(HttpStatus status, String detail, List<InputError> errors) {
 		ProblemDetail problem = ProblemDetail.forStatusAndDetail(status, detail);
+		if (RequestContextHolder.currentRequestAttributes() instanceof ServletRequestAttributes current) {
+			problem.setInstance(URI.create(current.getRequest().getRequestURI()));
+		}
 		problem.setProperty("errors", errors);
 		problem.setProperty("requestId", RequestId.current());
 		return ResponseEntity.status(status).contentType(MediaType.APPLICATION_PROBLEM_JSON).body(problem);

@@ -3,6 +3,7 @@ package dev.pghaadvisor.web.catalogue;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Supplier;
 
 import dev.pghaadvisor.advice.Advisor;
 import dev.pghaadvisor.advice.CurrentFigures;
@@ -13,42 +14,36 @@ import dev.pghaadvisor.web.input.GivenAnswers;
 
 import org.springframework.stereotype.Controller;
 import org.springframework.ui.Model;
+import org.springframework.util.function.SingletonSupplier;
 import org.springframework.web.bind.annotation.GetMapping;
 
 /** Shows the measurements from every lab run, including failed runs. */
 @Controller
 class EvidenceController {
 
-	private final EvidenceChart chart;
-
-	private final List<CurrentFigures.Setback> setbacks;
-
-	private final EvidenceMatrix matrix;
-
-	private final List<EvidenceSection> recordings;
+	private final Supplier<Map<String, Object>> tables;
 
 	EvidenceController(Advisor advisor) {
+		this.tables = SingletonSupplier.of(() -> tables(advisor));
+	}
+
+	private static Map<String, Object> tables(Advisor advisor) {
 		CurrentFigures figures = CurrentFigures.of(advisor);
-		this.chart = EvidenceChart.of(figures);
-		this.setbacks = figures.otherSetbacks();
-		this.matrix = EvidenceMatrix.of(advisor.measurements());
-		this.recordings = advisor.measurements()
+		List<EvidenceSection> recordings = advisor.measurements()
 			.files()
 			.entrySet()
 			.stream()
 			.sorted(Comparator.comparing((file) -> advisor.withEarlierFiles(file.getValue())))
 			.map((file) -> EvidenceSection.of(file, advisor))
 			.toList();
+		return Map.of("chart", EvidenceChart.of(figures), "setbacks", figures.otherSetbacks(), "matrix",
+				EvidenceMatrix.of(advisor.measurements()), "recordings", recordings, "columns", EvidenceTable.COLUMNS,
+				"legend", EvidenceTable.LEGEND);
 	}
 
 	@GetMapping("/evidence")
 	String evidence(Model model) {
-		model.addAttribute("chart", this.chart);
-		model.addAttribute("setbacks", this.setbacks);
-		model.addAttribute("matrix", this.matrix);
-		model.addAttribute("recordings", this.recordings);
-		model.addAttribute("columns", EvidenceTable.COLUMNS);
-		model.addAttribute("legend", EvidenceTable.LEGEND);
+		model.addAllAttributes(this.tables.get());
 		return "evidence";
 	}
 

@@ -3,6 +3,7 @@ package dev.pghaadvisor.web.catalogue;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -21,6 +22,7 @@ import dev.pghaadvisor.web.input.GivenAnswers;
 
 import org.springframework.stereotype.Controller;
 import org.springframework.ui.Model;
+import org.springframework.util.function.SingletonSupplier;
 import org.springframework.web.bind.annotation.GetMapping;
 
 /** Lists every active rule as written in its file. */
@@ -29,14 +31,14 @@ class RulesController {
 
 	private final RuleBook book;
 
-	private final List<SituationLine> situations;
+	private final Supplier<List<SituationLine>> situations;
 
 	RulesController(Advisor advisor) {
 		this.book = advisor.ruleBook();
-		this.situations = this.book.situations()
+		this.situations = SingletonSupplier.of(() -> this.book.situations()
 			.stream()
 			.map((situation) -> SituationLine.of(situation, advisor))
-			.toList();
+			.toList());
 	}
 
 	@GetMapping("/rules")
@@ -46,7 +48,7 @@ class RulesController {
 			.collect(Collectors.groupingBy(Rule::file, TreeMap::new,
 					Collectors.mapping((rule) -> RuleLine.of(rule, this.book.questionnaire()), Collectors.toList())));
 		model.addAttribute("files", byFile);
-		model.addAttribute("situations", this.situations);
+		model.addAttribute("situations", this.situations.get());
 		model.addAttribute("count", this.book.rules().size());
 		model.addAttribute("version", this.book.version());
 		return "rules";

@@ -1,28 +1,30 @@
 package dev.pghaadvisor.web.landing;
 
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.function.Supplier;
 import java.util.stream.IntStream;
 
 import dev.pghaadvisor.advice.Advisor;
-import dev.pghaadvisor.advice.Recommendation;
+import dev.pghaadvisor.advice.Evaluation;
+import dev.pghaadvisor.forecast.evidence.Measurements;
 import dev.pghaadvisor.forecast.evidence.PlatformProof;
 import dev.pghaadvisor.plan.inventory.Built;
 import dev.pghaadvisor.report.Drawing;
-import dev.pghaadvisor.report.ReportWriter;
 import dev.pghaadvisor.rules.Design;
 import dev.pghaadvisor.rules.Preset;
-import dev.pghaadvisor.rules.RuleBook;
 import dev.pghaadvisor.web.input.GivenAnswers;
 import jakarta.servlet.http.HttpServletResponse;
-import org.jspecify.annotations.Nullable;
 
 import org.springframework.http.HttpHeaders;
 import org.springframework.http.MediaType;
 import org.springframework.http.ResponseEntity;
 import org.springframework.stereotype.Controller;
 import org.springframework.ui.Model;
+import org.springframework.util.function.SingletonSupplier;
 import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.RequestHeader;
 
@@ -34,38 +36,39 @@ class HomeController {
 
 	private final Help help;
 
-	private final PresetComparison comparison;
+	private final Supplier<Map<String, Object>> content = SingletonSupplier.of(this::content);
 
-	private final List<PresetLine> presets;
-
-	private final int failures;
-
-	private final boolean earlierFiles;
-
-	private final List<PlatformProof> platforms;
-
-	private final @Nullable Drawing example;
-
-	private final @Nullable Drawing full;
-
-	HomeController(Advisor advisor, ReportWriter writer, Help help) {
+	HomeController(Advisor advisor, Help help) {
 		this.advisor = advisor;
 		this.help = help;
-		RuleBook book = advisor.ruleBook();
-		this.comparison = PresetComparison.of(book.questionnaire(), book.presets());
-		this.presets = IntStream.range(0, book.presets().size()).mapToObj(this::preset).toList();
-		this.failures = advisor.measurements().failures();
-		this.earlierFiles = advisor.measurements().files().values().stream().anyMatch(advisor::withEarlierFiles);
-		this.platforms = PlatformProof.all(advisor.measurements());
-		Recommendation defaults = advisor.consult(Map.of(), Map.of(Built.DESIGN, Design.SIMPLE.id()));
-		this.example = (defaults.plan() != null) ? writer.view(defaults).brief().drawing() : null;
-		this.full = book.presets()
-			.stream()
-			.map((preset) -> advisor.consult(preset.answers(), Map.of()))
+	}
+
+	private Map<String, Object> content() {
+		List<Preset> presets = this.advisor.ruleBook().presets();
+		PresetComparison comparison = PresetComparison.of(this.advisor.questionnaire(), presets);
+		List<Evaluation> evaluations = presets.stream()
+			.map((preset) -> this.advisor.evaluate(preset.answers(), Map.of()))
+			.toList();
+		Measurements measurements = this.advisor.measurements();
+		List<PlatformProof> platforms = PlatformProof.all(measurements);
+		Map<String, Object> content = new HashMap<>();
+		content.put("presets",
+				IntStream.range(0, presets.size())
+					.mapToObj((index) -> preset(index, evaluations.get(index), comparison))
+					.toList());
+		content.put("comparison", comparison);
+		content.put("failures", measurements.failures());
+		content.put("earlierFiles", measurements.files().values().stream().anyMatch(this.advisor::withEarlierFiles));
+		content.put("platforms", platforms);
+		content.put("systems", platforms.stream().map(PlatformProof::system).distinct().toList());
+		Optional.ofNullable(this.advisor.evaluate(Map.of(), Map.of(Built.DESIGN, Design.SIMPLE.id())).plan())
+			.ifPresent((plan) -> content.put("example", Drawing.of(plan)));
+		evaluations.stream()
 			.filter((one) -> one.advice().design() == Design.FULL && one.summary().groups().size() > 1)
 			.min(Comparator.comparingInt((one) -> one.summary().hosts()))
-			.map((one) -> writer.view(one).brief().drawing())
-			.orElse(null);
+			.map(Evaluation::plan)
+			.ifPresent((plan) -> content.put("full", Drawing.of(plan)));
+		return content;
 	}
 
 	/** Returns plain text to command-line clients and HTML to browsers. */
@@ -81,14 +84,7 @@ class HomeController {
 
 	/** Populates the page model. Also used after an invalid upload. */
 	String page(Model model) {
-		model.addAttribute("presets", this.presets);
-		model.addAttribute("failures", this.failures);
-		model.addAttribute("earlierFiles", this.earlierFiles);
-		model.addAttribute("comparison", this.comparison);
-		model.addAttribute("example", this.example);
-		model.addAttribute("full", this.full);
-		model.addAttribute("platforms", this.platforms);
-		model.addAttribute("systems", this.platforms.stream().map(PlatformProof::system).distinct().toList());
+		model.addAllAttributes(this.content.get());
 		return "home";
 	}
 
@@ -98,16 +94,14 @@ class HomeController {
 		return "api";
 	}
 
-	private PresetLine preset(int index) {
+	private PresetLine preset(int index, Evaluation evaluation, PresetComparison comparison) {
 		List<Preset> all = this.advisor.ruleBook().presets();
 		Preset preset = all.get(index);
-		Recommendation recommendation = this.advisor.consult(preset.answers(), Map.of());
-		Map<String, String> given = recommendation.given();
+		Map<String, String> given = evaluation.advice().answers().given();
 		String neighbour = (index > 0) ? all.get(index - 1).title() : "";
-		return new PresetLine(preset.title(), preset.description(), recommendation.summary().title(),
-				this.comparison.differencesFromDefault(index), neighbour,
-				this.comparison.differencesFromPrevious(index), GivenAnswers.link("/advice", given),
-				GivenAnswers.link("/advisor", given),
+		return new PresetLine(preset.title(), preset.description(), evaluation.summary().title(),
+				comparison.differencesFromDefault(index), neighbour, comparison.differencesFromPrevious(index),
+				GivenAnswers.link("/advice", given), GivenAnswers.link("/advisor", given),
 				GivenAnswers.link("/compare", Map.of("b", GivenAnswers.query(given))));
 	}
 

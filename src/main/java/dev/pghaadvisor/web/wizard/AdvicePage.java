@@ -17,6 +17,7 @@ import dev.pghaadvisor.plan.inventory.InventoryFields;
 import dev.pghaadvisor.plan.inventory.StatedRoles;
 import dev.pghaadvisor.plan.network.EtcdEndpoint;
 import dev.pghaadvisor.questionnaire.InputError;
+import dev.pghaadvisor.report.Depth;
 import dev.pghaadvisor.report.ReportView;
 import dev.pghaadvisor.report.ReportWriter;
 import dev.pghaadvisor.rules.Design;
@@ -70,7 +71,7 @@ public class AdvicePage {
 			Map<String, Object> inventory = new LinkedHashMap<>(given.built());
 			inventory.computeIfAbsent(Built.DESIGN, typed::getFirst);
 			inventory.putAll(hosts);
-			return this.advisor.consult(given.onPage(), inventory).plan();
+			return this.advisor.evaluate(given.onPage(), inventory).plan();
 		});
 	}
 
@@ -125,7 +126,7 @@ public class AdvicePage {
 			Model model) {
 		MultiValueMap<String, String> typed = table.fields();
 		Recommendation recommendation = this.advisor.consult(given.onPage(), inventory);
-		fill(given, recommendation, typed, model);
+		fill(given, recommendation, typed, Depth.WHOLE, model);
 		ClusterPlan plan = recommendation.plan();
 		InventoryForm form = InventoryForm.none(errors);
 		if (plan != null) {
@@ -136,7 +137,9 @@ public class AdvicePage {
 				sheet = (table.sheet() == null && !typed.containsKey("hosts[0].roles")) ? sheet.suggesting(plan)
 						: sheet;
 			}
-			form = InventoryForm.of(plan, sheet, errors, table.sheet() == null || model.containsAttribute(SUBMITTED));
+			// Until the user asks for the report, an empty field is no error.
+			boolean submitted = table.sheet() == null || model.containsAttribute(SUBMITTED);
+			form = InventoryForm.of(plan, sheet, errors, (error) -> submitted || table.questions().contains(error));
 		}
 		Map<String, String> shown = given.carried();
 		shown.putAll(TypedInventory.fields(inventory));
@@ -154,11 +157,11 @@ public class AdvicePage {
 	 * @param query the query parameters, which can include the user's assumptions
 	 */
 	AssumptionForm fill(GivenAnswers given, Recommendation recommendation, MultiValueMap<String, String> query,
-			Model model) {
+			Depth depth, Model model) {
 		AssumptionForm assumptions = AssumptionForm.of(recommendation.plan(), query);
 		Map<String, String> carried = new LinkedHashMap<>(given.carried());
 		carried.putAll(assumptions.carried());
-		ReportView view = this.writer.view(recommendation, assumptions.assumptions());
+		ReportView view = this.writer.view(recommendation, assumptions.assumptions(), depth);
 		model.addAttribute("view", view);
 		// Evaluated on demand, because the wizard doesn't show the suggested changes.
 		Predicate<ReportView.Change> costly = (change) -> missesMoreTargets(change, recommendation);
@@ -186,7 +189,7 @@ public class AdvicePage {
 	}
 
 	private boolean missesMoreTargets(ReportView.Change change, Recommendation now) {
-		return this.advisor.consult(change.answers(), Map.of()).missed() > now.missed();
+		return this.advisor.missed(change.answers()) > now.missed();
 	}
 
 }

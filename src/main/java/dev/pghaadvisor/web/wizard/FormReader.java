@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -45,18 +46,18 @@ final class FormReader {
 
 	private final List<InputError> unplaced;
 
-	private final boolean submitted;
+	private final Predicate<InputError> urgent;
 
 	/**
-	 * @param submitted whether the user asked for the report. Until then, an empty field
-	 * is no error
+	 * @param urgent the errors to show even beside a field that is still empty
 	 */
-	FormReader(ClusterPlan plan, MultiValueMap<String, String> typed, List<InputError> errors, boolean submitted) {
+	FormReader(ClusterPlan plan, MultiValueMap<String, String> typed, List<InputError> errors,
+			Predicate<InputError> urgent) {
 		this.plan = plan;
 		this.values = TypedInventory.fields(plan.inventory().toMap());
 		this.typed = typed;
 		this.unplaced = new ArrayList<>(errors);
-		this.submitted = submitted;
+		this.urgent = urgent;
 	}
 
 	FormField field(InventoryField<?> field) {
@@ -70,7 +71,7 @@ final class FormReader {
 		boolean required = REQUIRED.containsKey(name) || field == InventoryFields.HOST_ADDRESS;
 		boolean missing = required && value.isBlank();
 		String error = take(name).stream()
-			.filter((one) -> this.submitted || !missing || one.message().startsWith("This host has several"))
+			.filter((one) -> !missing || this.urgent.test(one))
 			.map((one) -> sentence(one, missing && REQUIRED.containsKey(name)))
 			.distinct()
 			.limit(missing ? 1 : Long.MAX_VALUE)

@@ -5,6 +5,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -13,12 +14,14 @@ import dev.pghaadvisor.plan.inventory.Built;
 import dev.pghaadvisor.plan.inventory.InventoryField;
 import dev.pghaadvisor.plan.inventory.InventoryFields;
 import dev.pghaadvisor.plan.inventory.StatedRoles;
+import dev.pghaadvisor.plan.network.HostName;
 import dev.pghaadvisor.plan.shape.Role;
 import dev.pghaadvisor.plan.shape.Shape;
 import dev.pghaadvisor.questionnaire.InputError;
 import dev.pghaadvisor.questionnaire.Prompt;
 import dev.pghaadvisor.report.Drawing;
 import dev.pghaadvisor.web.input.GivenAnswers;
+import dev.pghaadvisor.web.input.HostRow;
 import dev.pghaadvisor.web.input.HostSheet;
 import dev.pghaadvisor.web.input.TypedInventory;
 import org.jspecify.annotations.Nullable;
@@ -63,13 +66,13 @@ record InventoryForm(Map<String, List<FormField>> groups, List<HostFields> hosts
 
 	/** The form before anything was typed. */
 	static InventoryForm empty(@Nullable ClusterPlan plan) {
-		return (plan != null) ? of(plan, HostSheet.of(new LinkedMultiValueMap<>(), plan), List.of(), false)
+		return (plan != null) ? of(plan, HostSheet.of(new LinkedMultiValueMap<>(), plan), List.of(), (error) -> false)
 				: none(List.of());
 	}
 
-	static InventoryForm of(ClusterPlan plan, HostSheet sheet, List<InputError> errors, boolean submitted) {
+	static InventoryForm of(ClusterPlan plan, HostSheet sheet, List<InputError> errors, Predicate<InputError> urgent) {
 		MultiValueMap<String, String> typed = sheet.typed();
-		FormReader reader = new FormReader(plan, typed, errors, submitted);
+		FormReader reader = new FormReader(plan, typed, errors, urgent);
 		Map<String, List<FormField>> groups = new LinkedHashMap<>(Map.of("PASTED", List.of(reader.pasted())));
 		moveToRows(sheet, reader);
 		List<HostFields> hosts = HostFields.of(sheet.first(), plan, reader);
@@ -122,8 +125,9 @@ record InventoryForm(Map<String, List<FormField>> groups, List<HostFields> hosts
 		reader.move(lines, (error) -> sheet.second().name(0) + "." + StatedRoles.FIELD);
 		for (int index = 0; index < sheet.second().rows().size(); index++) {
 			String prefix = sheet.second().name(index) + ".";
-			reader.move(lines + "[" + index + "]",
-					(error) -> prefix + (error.message().contains("host name") ? "name" : "address"));
+			HostRow row = sheet.second().rows().get(index);
+			boolean named = row.value("name").isBlank() || HostName.find(row.value("name")).isPresent();
+			reader.move(lines + "[" + index + "]", (error) -> prefix + (named ? "address" : "name"));
 		}
 	}
 

@@ -12,7 +12,7 @@ import dev.pghaadvisor.questionnaire.Derive;
 import dev.pghaadvisor.questionnaire.Prompt;
 import dev.pghaadvisor.questionnaire.Questionnaire;
 import dev.pghaadvisor.questionnaire.Section;
-import dev.pghaadvisor.report.ReportWriter;
+import dev.pghaadvisor.report.Depth;
 import dev.pghaadvisor.report.change.Consequence;
 import dev.pghaadvisor.report.change.FileChange;
 import dev.pghaadvisor.review.FactsCode;
@@ -46,13 +46,11 @@ class WizardController {
 
 	private final Advisor advisor;
 
-	private final ReportWriter writer;
-
 	private final AdvicePage page;
 
-	WizardController(Advisor advisor, ReportWriter writer, AdvicePage page) {
+	WizardController(Advisor advisor, AdvicePage page) {
 		this.advisor = advisor;
-		this.writer = writer;
+
 		this.page = page;
 
 	}
@@ -82,7 +80,7 @@ class WizardController {
 	}
 
 	private String questions(GivenAnswers given, String step, MultiValueMap<String, String> query, Model model) {
-		AssumptionForm assumptions = soFar(given, query, model).assumptions();
+		AssumptionForm assumptions = soFar(given, query, Depth.PREVIEW, model).assumptions();
 		model.addAttribute("sections", this.advisor.questionnaire().sections());
 		model.addAttribute("step", step);
 		model.addAttribute("deciding", this.advisor.deciding());
@@ -105,7 +103,7 @@ class WizardController {
 			HttpServletResponse response) {
 		Questionnaire questionnaire = this.advisor.questionnaire();
 		GivenAnswers given = GivenAnswers.of(questionnaire, AssumptionForm.without(query));
-		SoFar soFar = soFar(given, query, model);
+		SoFar soFar = soFar(given, query, Depth.PANEL, model);
 		Recommendation now = soFar.recommendation();
 		LiveRequest.before(questionnaire, shown)
 			.map((before) -> GivenAnswers.parameters(shown).filter(WizardController::isFresh).isPresent()
@@ -127,7 +125,7 @@ class WizardController {
 	}
 
 	private void changed(GivenAnswers before, GivenAnswers given, Recommendation now, Model model) {
-		Consequence.between(this.writer, consult(before), now).ifPresent((consequence) -> {
+		Consequence.between(consult(before).evaluation(), now.evaluation()).ifPresent((consequence) -> {
 			model.addAttribute("consequence", consequence);
 			List<FileChange> files = consequence.files();
 			// Don't list every file as new if there were no files before.
@@ -140,7 +138,7 @@ class WizardController {
 	@GetMapping("/advice")
 	String advice(@RequestParam MultiValueMap<String, String> query, Model model, HttpServletResponse response) {
 		GivenAnswers given = GivenAnswers.of(this.advisor.questionnaire(), AssumptionForm.without(query));
-		SoFar soFar = soFar(given, query, model);
+		SoFar soFar = soFar(given, query, Depth.WHOLE, model);
 		AssumptionForm assumptions = soFar.assumptions();
 		if (!assumptions.wrong().isEmpty()) {
 			response.setStatus(HttpStatus.BAD_REQUEST.value());
@@ -183,9 +181,9 @@ class WizardController {
 		return "hosts :: sketch";
 	}
 
-	private SoFar soFar(GivenAnswers given, MultiValueMap<String, String> query, Model model) {
+	private SoFar soFar(GivenAnswers given, MultiValueMap<String, String> query, Depth depth, Model model) {
 		Recommendation recommendation = consult(given);
-		AssumptionForm assumptions = this.page.fill(given, recommendation, query, model);
+		AssumptionForm assumptions = this.page.fill(given, recommendation, query, depth, model);
 		model.addAttribute("summary", recommendation.summary());
 		model.addAttribute("fit", Fit.of(query.getFirst(FactsCode.PARAMETER), recommendation));
 		return new SoFar(recommendation, assumptions);

@@ -11,6 +11,7 @@ import dev.pghaadvisor.forecast.evidence.Measurements;
 import dev.pghaadvisor.plan.inventory.InventoryField;
 import dev.pghaadvisor.plan.inventory.InventoryFields;
 import dev.pghaadvisor.questionnaire.Answer;
+import dev.pghaadvisor.questionnaire.ChangeEffect;
 import dev.pghaadvisor.questionnaire.Question;
 import dev.pghaadvisor.report.ClusterChange;
 import dev.pghaadvisor.request.Advised;
@@ -40,7 +41,7 @@ class ClusterChangeTests {
 		assertThat(Stream.concat(questions().map(Question::id),
 				Stream.concat(InventoryFields.ofCluster().stream(), InventoryFields.ofHost().stream())
 					.map(InventoryField::id)))
-			.allMatch((id) -> FieldEffect.of(id).isPresent());
+			.allMatch((id) -> FieldEffect.of(ADVISOR.questionnaire(), id).isPresent());
 	}
 
 	@Test
@@ -48,11 +49,11 @@ class ClusterChangeTests {
 	void noAnswerDoesMoreThanItsStatedEffect() {
 		List<String> wrong = new ArrayList<>();
 		questions().forEach((question) -> question.options().forEach((option) -> {
-			FieldEffect effect = FieldEffect.of(question.id()).orElseThrow();
-			if (effect.compareTo(FieldEffect.RESTART) <= 0) {
+			ChangeEffect effect = FieldEffect.of(ADVISOR.questionnaire(), question.id()).orElseThrow();
+			if (effect.compareTo(ChangeEffect.RESTART) <= 0) {
 				ClusterChange change = change(Map.of(question.id(), option.id()), Map.of());
-				if (change != null && (effect != FieldEffect.RESTART && change.postgresql().equals("restart")
-						|| effect == FieldEffect.ADVICE && !change.settings().isEmpty())) {
+				if (change != null && (effect != ChangeEffect.RESTART && change.postgresql().equals("restart")
+						|| effect == ChangeEffect.ADVICE && !change.settings().isEmpty())) {
 					wrong.add(question.id() + ": " + option.id() + " " + change.settings());
 				}
 			}

@@ -1,4 +1,4 @@
-package dev.pghaadvisor.advice;
+package dev.pghaadvisor.advice.layout;
 
 import java.util.ArrayList;
 import java.util.Collections;
@@ -7,21 +7,21 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 
+import dev.pghaadvisor.advice.intent.AskedLayout;
+import dev.pghaadvisor.advice.intent.TypedHost;
 import dev.pghaadvisor.plan.inventory.Built;
 import dev.pghaadvisor.plan.inventory.InvalidInventoryException;
-import dev.pghaadvisor.plan.inventory.StatedRoles;
 import dev.pghaadvisor.plan.shape.ClientAccess;
 import dev.pghaadvisor.plan.shape.Nodes;
 import dev.pghaadvisor.plan.shape.Role;
 import dev.pghaadvisor.questionnaire.InputError;
 import dev.pghaadvisor.rules.Design;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Works out a layout that the user's roles or an existing etcd ask for, and refuses one
  * that is unsafe or out of a running cluster's reach.
  */
-final class OwnLayout {
+public final class OwnLayout {
 
 	private OwnLayout() {
 	}
@@ -32,18 +32,19 @@ final class OwnLayout {
 	 * without roles
 	 * @throws InvalidInventoryException with the reason for a refusal
 	 */
-	static Optional<Nodes> of(StatedRoles stated, Nodes usual, boolean running, boolean existingEtcd) {
-		int hosts = stated.hosts().size();
+	static Optional<Nodes> of(AskedLayout asked, Nodes usual, boolean existingEtcd) {
+		boolean running = asked.running() != null;
+		int hosts = asked.hosts().size();
 		// Without roles, an added host is only unambiguous if all others are alike.
 		boolean grown = running && !usual.single() && hosts > usual.hosts() && Set.copyOf(usual.roles()).size() == 1;
-		if (!stated.any() && !grown && !(existingEtcd && usual.has(Role.ETCD))) {
+		if (!asked.statesRoles() && !grown && !(existingEtcd && usual.has(Role.ETCD))) {
 			return Optional.empty();
 		}
 		List<Set<Role>> positional = (existingEtcd && !running) ? withoutEtcd(usual, hosts) : usual.roles();
-		boolean byPosition = positional.size() == hosts || !stated.any();
+		boolean byPosition = positional.size() == hosts || !asked.statesRoles();
 		List<Set<Role>> roles = new ArrayList<>((hosts == 0) ? positional : List.of());
-		for (Set<Role> host : stated.hosts()) {
-			roles.add(!host.isEmpty() ? host : (byPosition && roles.size() < positional.size())
+		for (TypedHost host : asked.hosts()) {
+			roles.add(!host.roles().isEmpty() ? host.roles() : (byPosition && roles.size() < positional.size())
 					? positional.get(roles.size()) : Set.of(Role.POSTGRESQL));
 		}
 		if (roles.stream().noneMatch((host) -> host.contains(Role.POSTGRESQL))) {
@@ -70,7 +71,7 @@ final class OwnLayout {
 	 * If the hosts don't match the usual layout's other hosts, all of them run
 	 * PostgreSQL.
 	 */
-	static List<Set<Role>> withoutEtcd(Nodes usual, int hosts) {
+	public static List<Set<Role>> withoutEtcd(Nodes usual, int hosts) {
 		List<Set<Role>> others = usual.roles()
 			.stream()
 			.map((host) -> host.stream().filter((role) -> role != Role.ETCD).collect(Collectors.toSet()))
@@ -81,14 +82,13 @@ final class OwnLayout {
 	}
 
 	/** Refuses a change that reshape.yml can't make. */
-	static void checkChange(Built built, Nodes wanted, @Nullable Object design) {
+	static void checkChange(Built built, Nodes wanted, boolean saysFull) {
 		if (wanted.single() != built.nodes().single()) {
 			throw refusal("hosts",
 					"reshape.yml can't turn one server into a cluster, or a cluster into one server. Plan a new cluster, and move the data with import.yml",
 					"the roles that the hosts have");
 		}
-		if (wanted.design() == Design.SIMPLE && built.nodes().design() == Design.SIMPLE && design instanceof String text
-				&& text.strip().equalsIgnoreCase(Design.FULL.id())) {
+		if (wanted.design() == Design.SIMPLE && built.nodes().design() == Design.SIMPLE && saysFull) {
 			throw refusal("hosts", "The design is full, but no host runs HAProxy",
 					"the role haproxy for at least 2 hosts");
 		}

@@ -1,13 +1,9 @@
-package dev.pghaadvisor.advice;
+package dev.pghaadvisor.advice.layout;
 
 import java.util.Comparator;
-import java.util.List;
+import java.util.Optional;
 import java.util.stream.Stream;
 
-import dev.pghaadvisor.component.Components;
-import dev.pghaadvisor.forecast.Requirement;
-import dev.pghaadvisor.forecast.Requirements;
-import dev.pghaadvisor.plan.BrokenInvariantException;
 import dev.pghaadvisor.plan.inventory.Built;
 import dev.pghaadvisor.plan.inventory.InvalidInventoryException;
 import dev.pghaadvisor.plan.inventory.Inventory;
@@ -24,9 +20,9 @@ import dev.pghaadvisor.text.Messages;
  * Replaces the rules' size with the smallest one of the same design that misses fewer
  * requirements.
  */
-final class BestSize {
+public final class BestSize {
 
-	static final String RULE = "size-meets-more-requirements";
+	public static final String RULE = "size-meets-more-requirements";
 
 	private BestSize() {
 	}
@@ -36,24 +32,24 @@ final class BestSize {
 		if (ruled.design() == null || Shape.of(ruled).single() || limit.compareTo(HostsAvailable.THREE) < 0) {
 			return ruled;
 		}
-		List<Footprint> sizes = Stream.of(Footprint.values())
-			.filter((size) -> size.design() == ruled.design() && size.hosts() <= limit.most())
-			.filter((size) -> SizeOptions.hasWitnessSite(ruled) ? size.nodes().hasWitness()
-					: size.nodes().databases() > 2)
-			.sorted(Comparator.comparing(Footprint::hosts))
-			.toList();
-		Advice best = ruled;
-		long fewest = missed(ruled);
-		for (int index = 0; fewest > 0 && fewest < Long.MAX_VALUE && index < sizes.size(); index++) {
-			Advice other = Sizing.advise(book, ruled, built(sizes.get(index), ruled),
-					ruled.given().orElse(Messages.text("size.meets-more")));
-			long missed = missed(other);
-			if (missed < fewest) {
-				best = ruled.given().isPresent() ? other : other.chosenBy(RULE);
-				fewest = missed;
-			}
+		Optional<Trial> usual = trial(ruled).filter((trial) -> !trial.missed().isEmpty());
+		if (usual.isEmpty()) {
+			return ruled;
 		}
-		return best;
+		String because = ruled.given().orElse(Messages.text("size.meets-more"));
+		return Stream.of(Footprint.values())
+			.filter((size) -> size.design() == ruled.design() && size.hosts() <= limit.most())
+			.filter((size) -> Presets.hasWitnessSite(ruled) ? size.nodes().hasWitness() : size.nodes().databases() > 2)
+			.flatMap((size) -> trial(GivenAdvice.of(book, ruled.answers(), built(size, ruled), because)).stream())
+			.filter((trial) -> trial.missed().size() < usual.get().missed().size())
+			.sorted(Comparator.comparing((Trial trial) -> trial.missed().size())
+				.thenComparing((trial) -> trial.nodes().hosts()))
+			.filter(Trial::isSound)
+			.findFirst()
+			// Another size mustn't hide that the rules contradict each other.
+			.filter((best) -> usual.get().isSound())
+			.map((best) -> ruled.given().isPresent() ? best.advice() : best.advice().chosenBy(RULE))
+			.orElse(ruled);
 	}
 
 	/** Database hosts in different subnets can't share a virtual IP. */
@@ -64,16 +60,14 @@ final class BestSize {
 		return new Built(size, apart ? ClientAccess.MULTI_HOST : entry);
 	}
 
-	private static long missed(Advice advice) {
+	private static Optional<Trial> trial(Advice advice) {
+		Shape shape = Shape.of(advice);
 		try {
-			return Requirements.of(Components.plan(advice, Inventory.example(Shape.of(advice))))
-				.stream()
-				.filter(Requirement::missed)
-				.count();
+			return Optional.of(Trial.of(advice, shape, Inventory.example(shape)));
 		}
-		catch (BrokenInvariantException | InvalidInventoryException ex) {
+		catch (InvalidInventoryException ex) {
 			// The other settings rule this size out.
-			return Long.MAX_VALUE;
+			return Optional.empty();
 		}
 	}
 

@@ -1,0 +1,95 @@
+package dev.pghaadvisor.advice;
+
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Supplier;
+
+import dev.pghaadvisor.advice.layout.OwnLayout;
+import dev.pghaadvisor.forecast.ClusterFacts;
+import dev.pghaadvisor.forecast.Requirement;
+import dev.pghaadvisor.plan.ClusterPlan;
+import dev.pghaadvisor.plan.shape.Balancer;
+import dev.pghaadvisor.plan.shape.Footprint;
+import dev.pghaadvisor.plan.shape.Nodes;
+import dev.pghaadvisor.plan.shape.Shape;
+import dev.pghaadvisor.rules.Advice;
+import dev.pghaadvisor.rules.Counterfactual;
+import dev.pghaadvisor.rules.Design;
+import dev.pghaadvisor.rules.RuleBook;
+import dev.pghaadvisor.rules.Settings;
+import org.jspecify.annotations.Nullable;
+
+import org.springframework.util.function.SingletonSupplier;
+
+/**
+ * The alternatives to an {@link Evaluation}. Each part considers other clusters, so it is
+ * calculated when it is first read.
+ */
+public final class Explanation {
+
+	private final Supplier<List<Counterfactual>> counterfactuals;
+
+	private final Supplier<List<DesignForecast>> designForecasts;
+
+	private final Supplier<List<SizeOption>> sizeOptions;
+
+	private final @Nullable Remedies remedies;
+
+	Explanation(RuleBook book, DatedMeasurements measurements, Evaluation evaluation, Effort effort) {
+		Advice advice = evaluation.advice();
+		// If the design is already fixed, different answers can't change it.
+		this.counterfactuals = SingletonSupplier
+			.of(() -> advice.given().isPresent() ? List.of() : List.copyOf(book.counterfactuals(advice.answers())));
+		ClusterPlan plan = evaluation.plan();
+		if (plan == null) {
+			this.designForecasts = List::of;
+			this.sizeOptions = List::of;
+			this.remedies = null;
+			return;
+		}
+		Supplier<Settings> others = SingletonSupplier
+			.of(() -> book.settings(advice.answers(), plan.shape().design().other()));
+		this.designForecasts = SingletonSupplier.of(() -> designForecasts(measurements, plan, others.get()));
+		this.sizeOptions = SingletonSupplier.of(() -> SizeOptions.of(plan, others.get()));
+		this.remedies = new Remedies(book, plan, evaluation.requirements(), effort);
+	}
+
+	/** The smallest changes to the answers that would alter the advice. */
+	public List<Counterfactual> counterfactuals() {
+		return this.counterfactuals.get();
+	}
+
+	/**
+	 * The plan's forecasts, followed by the other design's if the answers allow that
+	 * design.
+	 */
+	public List<DesignForecast> designForecasts() {
+		return this.designForecasts.get();
+	}
+
+	/** Every size that the answers allow, smallest first. */
+	public List<SizeOption> sizeOptions() {
+		return this.sizeOptions.get();
+	}
+
+	/** The smallest change that meets a requirement. */
+	public Optional<Remedy> remedy(Requirement requirement) {
+		return (this.remedies != null) ? this.remedies.of(requirement) : Optional.empty();
+	}
+
+	private static List<DesignForecast> designForecasts(DatedMeasurements measurements, ClusterPlan plan,
+			Settings others) {
+		DesignForecast own = measurements.designForecast(ClusterFacts.of(plan), plan.balancer());
+		Design other = plan.shape().design().other();
+		if (plan.shape().single() || others.value(Footprint.CHOICE).design() != other) {
+			return List.of(own);
+		}
+		Shape ruled = Shape.of(other, others);
+		Shape shape = plan.shape().hasExistingEtcd() ? ruled.with(new Nodes(OwnLayout.withoutEtcd(ruled.nodes(), 0)))
+				: ruled;
+		Balancer balancer = shape.entry().balanced() ? others.value(Balancer.CHOICE).orElse(null) : null;
+		return List.of(own,
+				measurements.designForecast(ClusterFacts.of(shape, others, plan.inventory().probes()), balancer));
+	}
+
+}

@@ -1,0 +1,136 @@
+package dev.pghaadvisor.advice;
+
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+
+import dev.pghaadvisor.advice.earlier.Upgrades;
+import dev.pghaadvisor.advice.intent.Intent;
+import dev.pghaadvisor.advice.layout.Layout;
+import dev.pghaadvisor.advice.layout.Layouts;
+import dev.pghaadvisor.advice.layout.Trial;
+import dev.pghaadvisor.component.Components;
+import dev.pghaadvisor.plan.BrokenInvariantException;
+import dev.pghaadvisor.plan.ClusterPlan;
+import dev.pghaadvisor.plan.OtherSite;
+import dev.pghaadvisor.plan.inventory.Built;
+import dev.pghaadvisor.plan.inventory.Inventory;
+import dev.pghaadvisor.plan.inventory.InventoryFields;
+import dev.pghaadvisor.plan.shape.Shape;
+import dev.pghaadvisor.questionnaire.AnswerSource;
+import dev.pghaadvisor.questionnaire.Answers;
+import dev.pghaadvisor.questionnaire.Derive;
+import dev.pghaadvisor.rules.Finding;
+import dev.pghaadvisor.rules.Harm;
+import dev.pghaadvisor.rules.RuleBook;
+import dev.pghaadvisor.rules.Words;
+
+/** Puts a request's inventory on its layout. */
+record Planner(Intent intent, Layout layout) {
+
+	/** The only way from a raw request to an {@link Intent}. */
+	static Intent read(RuleBook book, Answers answers, Map<String, ?> inventory) {
+		return Upgrades.apply(book, SiteSubnets.assume(Intent.of(answers, inventory)));
+	}
+
+	/** Returns empty if the request has no layout. */
+	static Optional<Planner> of(RuleBook book, Intent intent) {
+		return Layouts.choose(book, intent.answers(), intent.layout()).flatMap((layout) -> {
+			// The suggestion depends on the layout's hosts, so it can't be replaced
+			// earlier.
+			Answers answers = layout.advice().answers();
+			return (intent.kept().contains(Intent.Kept.PLAIN_QUORUM) && answers.is("replication", "strict")
+					&& answers.answer("replication").source() == AnswerSource.DERIVED)
+							? Layouts.choose(book, answers.with(Map.of("replication", "quorum")), intent.layout())
+							: Optional.of(layout);
+		}).map((layout) -> new Planner(intent, layout));
+	}
+
+	Trial trial() {
+		return Trial.of(this.layout.advice(), shape(), inventory());
+	}
+
+	ClusterPlan plan() {
+		Inventory inventory = inventory();
+		try {
+			ClusterPlan plan = Components.plan(this.layout.advice(), shape(), inventory);
+			return mirrorsStandby(plan)
+					? Components.plan(this.layout.advice(), shape(), inventory.withMirroredStandby(shape())) : plan;
+		}
+		catch (BrokenInvariantException ex) {
+			// The tuning never breaks an invariant, but the user's own settings can.
+			throw inventory.ownSettings().isEmpty() ? ex : UnfitSettings.refusal(ex, inventory);
+		}
+	}
+
+	/** How the plan differs from the rules' advice for the answers as they were given. */
+	List<Finding> notices(ClusterPlan plan) {
+		List<Finding> notices = new ArrayList<>(this.layout.notices());
+		notices.addAll(this.intent.notices());
+		if (keeps(Intent.Kept.REPLICATION) && (isRecorded() || !plan.inventory().isExample())
+				&& this.intent.answers()
+					.with(Map.of(Derive.KEY, Derive.ALL.id()))
+					.knowing(this.layout.facts())
+					.is("replication", "quorum", "strict")) {
+			notices
+				.add(Finding.notice("replication-is-kept", Finding.Kind.KEPT, Harm.NOTE, Words.of("kept.replication")));
+		}
+		return notices;
+	}
+
+	private Shape shape() {
+		Shape shape = this.layout.shape();
+		return (keeps(Intent.Kept.NO_REPOSITORY) && !shape.platform().installed()) ? shape.withoutBackups() : shape;
+	}
+
+	private Inventory inventory() {
+		Map<String, Object> fields = new LinkedHashMap<>(this.intent.fields());
+		List<?> hosts = this.intent.listedHosts();
+		if (this.layout.unused() > 0) {
+			fields.put(InventoryFields.HOSTS.id(), hosts.subList(0, hosts.size() - this.layout.unused()));
+		}
+		Shape before = this.layout.before();
+		if (before != null) {
+			remember(before, fields);
+		}
+		return Inventory.parse(shape(),
+				this.intent.suggestsHardware() ? Components.hardware(this.layout.advice()).into(fields) : fields);
+	}
+
+	/**
+	 * Applications keep their ports and their reporting replica when the layout changes.
+	 */
+	private void remember(Shape before, Map<String, Object> fields) {
+		if (before.design() != shape().design()) {
+			fields.put(InventoryFields.FORMER_DESIGN.id(), before.design().id());
+		}
+		String reporting = InventoryFields.REPORTING_HOST.id();
+		int databases = before.nodes().databases();
+		if (before.hasReportingReplica() && Objects.toString(fields.get(reporting), "").isBlank()
+				&& shape().nodes().databases() > databases
+				&& this.intent.listedHosts().get(databases - 1) instanceof Map<?, ?> last
+				&& last.get("name") instanceof String name) {
+			fields.put(reporting, name);
+		}
+	}
+
+	private boolean mirrorsStandby(ClusterPlan plan) {
+		Answers answers = plan.advice().answers();
+		return keeps(Intent.Kept.MIRRORED_STANDBY) && answers.is("second-site", "by-need")
+				&& answers.answer("second-site").source() != AnswerSource.GIVEN
+				&& plan.inventory().get(InventoryFields.STANDBY_HOSTS).isEmpty()
+				&& OtherSite.of(plan).filter((other) -> other.machines().size() != plan.allHosts().size()).isPresent();
+	}
+
+	private boolean isRecorded() {
+		return Built.isIn(this.intent.fields());
+	}
+
+	private boolean keeps(Intent.Kept what) {
+		return this.intent.kept().contains(what);
+	}
+
+}

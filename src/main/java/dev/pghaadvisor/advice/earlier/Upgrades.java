@@ -1,0 +1,34 @@
+package dev.pghaadvisor.advice.earlier;
+
+import java.util.List;
+import java.util.function.BiFunction;
+
+import dev.pghaadvisor.advice.intent.Intent;
+import dev.pghaadvisor.rules.RuleBook;
+
+/**
+ * Keeps today's advice from changing a cluster that an earlier release's request might
+ * have built. Each upgrade returns the request unchanged unless it applies.
+ */
+public final class Upgrades {
+
+	/** An upgrade can ask the rules, and sees the changes of those before it. */
+	private static final List<BiFunction<RuleBook, Intent, Intent>> IN_ORDER = List.of(
+			(book, intent) -> EarlierAdvice.keepBackupHost(intent), EarlierEntryPoint::keep, EarlierAdvice::keepDesign,
+			EarlierInventory::keepFullDesign, (book, intent) -> EarlierAdvice.keepNoRepository(intent),
+			(book, intent) -> EarlierAdvice.keepMirroredStandby(intent),
+			(book, intent) -> EarlierAdvice.keepPlainQuorum(intent),
+			(book, intent) -> EarlierAdvice.keepReplication(intent));
+
+	private Upgrades() {
+	}
+
+	public static Intent apply(RuleBook book, Intent asked) {
+		Intent intent = asked;
+		for (BiFunction<RuleBook, Intent, Intent> upgrade : IN_ORDER) {
+			intent = upgrade.apply(book, intent);
+		}
+		return intent;
+	}
+
+}

@@ -1,0 +1,59 @@
+package dev.pghaadvisor.advice.layout;
+
+import java.util.HashMap;
+import java.util.Map;
+
+import dev.pghaadvisor.plan.inventory.Built;
+import dev.pghaadvisor.plan.settings.Synchronous;
+import dev.pghaadvisor.plan.shape.Balancer;
+import dev.pghaadvisor.plan.shape.ClientAccess;
+import dev.pghaadvisor.plan.shape.Footprint;
+import dev.pghaadvisor.plan.shape.Nodes;
+import dev.pghaadvisor.plan.shape.Standby;
+import dev.pghaadvisor.questionnaire.Answers;
+import dev.pghaadvisor.questionnaire.Named;
+import dev.pghaadvisor.rules.Advice;
+import dev.pghaadvisor.rules.RuleBook;
+import dev.pghaadvisor.rules.Settings;
+
+/** Asks the rules for the settings of a layout that they didn't choose. */
+final class GivenAdvice {
+
+	private GivenAdvice() {
+	}
+
+	static Advice of(RuleBook book, Answers answers, Built built, String because) {
+		Nodes nodes = built.nodes();
+		return book.advise(answers, nodes.design(), nodes.failover(), settings(book, answers, built), because);
+	}
+
+	/** One server has no entry point that a cluster could keep, and needs none. */
+	static ClientAccess entry(RuleBook book, Answers answers, Nodes nodes, ClientAccess usual) {
+		if (nodes.single()) {
+			return ClientAccess.DIRECT;
+		}
+		return (usual != ClientAccess.DIRECT) ? usual
+				: book.settings(answers, nodes.design()).value(ClientAccess.CHOICE);
+	}
+
+	private static Map<String, String> settings(RuleBook book, Answers answers, Built built) {
+		Settings ruled = book.settings(answers, built.nodes().design());
+		Map<String, String> settings = new HashMap<>();
+		settings.put(Footprint.CHOICE.id(), built.nodes().nearest().id());
+		settings.put(ClientAccess.CHOICE.id(), built.entry().id());
+		settings.put("database-hosts", String.valueOf(built.nodes().databases()));
+		if (built.nodes().databases() == 2 && "2".equals(ruled.asMap().get(Synchronous.NODE_COUNT.id()))) {
+			settings.put(Synchronous.NODE_COUNT.id(), "1");
+		}
+		if (!built.nodes().survivesTwo()) {
+			settings.put("database-host-losses", built.nodes().single() ? "0" : "1");
+		}
+		if (!built.nodes().single() && ruled.value(Standby.CHOICE) == Standby.SERVER) {
+			settings.put(Standby.CHOICE.id(), Standby.NONE.id());
+		}
+		settings.put(Balancer.CHOICE.id(), built.entry().balanced()
+				? Named.find(Balancer.class, answers.option("network")).orElse(Balancer.OTHER).id() : "none");
+		return settings;
+	}
+
+}

@@ -1,0 +1,60 @@
+package dev.pghaadvisor.advice.layout;
+
+import java.util.List;
+import java.util.stream.Collectors;
+
+import dev.pghaadvisor.advice.intent.TypedHost;
+import dev.pghaadvisor.plan.shape.Nodes;
+import dev.pghaadvisor.plan.shape.Role;
+import dev.pghaadvisor.rules.Finding;
+import dev.pghaadvisor.rules.Harm;
+import dev.pghaadvisor.rules.Words;
+import dev.pghaadvisor.text.Message;
+
+/** The ids and shared phrases of the notices about a layout. */
+public final class LayoutNotices {
+
+	public static final String RUNNING = "running-cluster-keeps-its-design";
+
+	public static final String RESHAPED = "running-cluster-changes-shape";
+
+	public static final String DESIGN_KEPT = "design-is-kept";
+
+	private static final String WITH_HOSTS = "layout.with-hosts";
+
+	private LayoutNotices() {
+	}
+
+	/** Returns the notice without its hosts' names and addresses. */
+	public static Finding anonymous(Finding notice) {
+		Words words = notice.words();
+		return (words != null && words.message().key().equals(WITH_HOSTS)
+				&& words.message().arguments().get(0) instanceof Message layout)
+						? of(notice.rule(), layout, words.change(), words.because()) : notice;
+	}
+
+	static Finding of(String id, Message message, Message change, Message because) {
+		return Finding.notice(id, Finding.Kind.LAYOUT, Harm.MODERATE, new Words(message, change, because));
+	}
+
+	/** Only the second sentence can name hosts. */
+	static Message withHosts(Message layout, Message hosts) {
+		return Message.of(WITH_HOSTS, layout, hosts);
+	}
+
+	static Message size(Nodes nodes) {
+		return nodes.single() ? Message.of("layout.size.single")
+				: Message.of("layout.size." + nodes.design().id(), nodes.hosts());
+	}
+
+	static Message runsOn(Role role, List<TypedHost> hosts) {
+		return Message.of("layout.runs-on", role.programs().get(0), names(hosts));
+	}
+
+	static String names(List<TypedHost> hosts) {
+		return hosts.stream()
+			.map((host) -> host.label().isEmpty() ? "an unnamed host" : host.label())
+			.collect(Collectors.joining(", "));
+	}
+
+}

@@ -1,0 +1,50 @@
+package dev.pghaadvisor.rules;
+
+import java.util.Collection;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ObjectNode;
+
+/**
+ * Gives the files of a custom folder the keys that earlier releases kept in their code,
+ * so that the folder gives the same advice as before.
+ */
+final class EarlierKeys {
+
+	private static final String ONLY_WITH_PLAYBOOKS = "only-with-playbooks";
+
+	/** Names of the playbooks, their guides and the hosts' programs. */
+	private static final Pattern PLAYBOOKS = Pattern.compile("[a-z][.]yml|[A-Z][.]md|pg-ha-");
+
+	private EarlierKeys() {
+	}
+
+	/** Changes the parsed file in place. A key that the file has stays as it is. */
+	static void addTo(JsonNode file, Collection<JsonNode> shipped) {
+		questions(file).forEach((own) -> shipped.stream()
+			.flatMap(EarlierKeys::questions)
+			.filter((question) -> question.path("id").equals(own.path("id")))
+			.forEach((question) -> Stream.of("later", "helps")
+				.filter(question::has)
+				.forEach((key) -> own.putIfAbsent(key, question.path(key)))));
+		objects(file.has("rules") ? file.path("rules") : file)
+			.filter((rule) -> !rule.has(ONLY_WITH_PLAYBOOKS) && rule.has("then") && namesPlaybooks(rule))
+			.forEach((rule) -> rule.put(ONLY_WITH_PLAYBOOKS, true));
+	}
+
+	private static boolean namesPlaybooks(JsonNode rule) {
+		return Stream.concat(rule.path("then").findValues("change").stream(), Stream.of(rule.path("because")))
+			.anyMatch((text) -> PLAYBOOKS.matcher(text.asString("")).find());
+	}
+
+	private static Stream<ObjectNode> questions(JsonNode file) {
+		return file.findValues("questions").stream().flatMap(EarlierKeys::objects);
+	}
+
+	private static Stream<ObjectNode> objects(JsonNode list) {
+		return list.valueStream().filter(ObjectNode.class::isInstance).map(ObjectNode.class::cast);
+	}
+
+}

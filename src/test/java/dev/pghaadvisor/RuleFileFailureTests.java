@@ -12,7 +12,8 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-import org.springframework.boot.SpringApplication;
+import org.springframework.boot.WebApplicationType;
+import org.springframework.boot.builder.SpringApplicationBuilder;
 import org.springframework.boot.test.system.CapturedOutput;
 import org.springframework.boot.test.system.OutputCaptureExtension;
 
@@ -54,8 +55,9 @@ class RuleFileFailureTests {
 	}
 
 	private static void start(Path rules) {
-		assertThatException().isThrownBy(() -> SpringApplication.run(AdvisorApplication.class,
-				"--advisor.rules=" + rules, "--server.port=0", "--spring.datasource.url=jdbc:h2:mem:broken-rules"));
+		assertThatException()
+			.isThrownBy(() -> new SpringApplicationBuilder(AdvisorConfiguration.class).web(WebApplicationType.NONE)
+				.run("--advisor.rules=" + rules));
 	}
 
 }

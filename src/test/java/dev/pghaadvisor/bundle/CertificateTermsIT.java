@@ -10,6 +10,7 @@ import java.util.concurrent.TimeUnit;
 import dev.pghaadvisor.component.Components;
 import dev.pghaadvisor.component.ExamplePlan;
 import dev.pghaadvisor.rules.Design;
+import dev.pghaadvisor.support.Exhaustive;
 import dev.pghaadvisor.support.Heavy;
 import dev.pghaadvisor.support.Requirement;
 import dev.pghaadvisor.support.Requires;
@@ -21,6 +22,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 /** Tests certificate lifetimes and the host scripts that use the certificates. */
 @Requires(Requirement.SHELL)
+@Exhaustive
 class CertificateTermsIT {
 
 	private static final String HOST = "hosts/pg1/etc/pg-ha/tls/host.pem";

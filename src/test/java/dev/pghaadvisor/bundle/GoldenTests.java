@@ -13,6 +13,7 @@ import java.util.stream.Stream;
 
 import com.github.difflib.DiffUtils;
 import com.github.difflib.UnifiedDiffUtils;
+import dev.pghaadvisor.plan.Part;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -24,7 +25,7 @@ import org.springframework.util.FileSystemUtils;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * Compares each sample's {@link Snapshot} with {@code src/test/resources/goldens}. One
+ * Compares some samples' {@link Snapshot}s with {@code src/test/resources/goldens}. One
  * bundle per design is stored in full, but with only the first host of each kind.
  * Everything else is stored as a diff (see {@link BundleDiff}). After an intended change,
  * {@code -Dgoldens=update} regenerates the golden files. Review the diff before you
@@ -37,6 +38,24 @@ class GoldenTests {
 	private static final List<Sample> IN_FULL = List.of(Sample.of(Persona.MONITORING), Sample.of(Persona.SHOP));
 
 	private static final Pattern FURTHER_HOST = Pattern.compile("[^/]+/hosts/[a-z]+[2-9]/.*");
+
+	/** The config validators check the other personas. */
+	static List<Sample> samples() {
+		return Stream
+			.concat(Stream
+				.of(Persona.MONITORING, Persona.SHOP, Persona.CLUB, Persona.ARCHIVE, Persona.LEDGER, Persona.STARTUP)
+				.map(Sample::of), Stream.of(Sample.IMPORT, Sample.STANDBY, Sample.EXISTING_ETCD, Sample.RHEL))
+			.toList();
+	}
+
+	@Test
+	void theGoldenFilesCoverTheComponentsOfEverySample() {
+		assertThat(components(samples())).containsAll(components(Sample.all()));
+	}
+
+	private static List<String> components(List<Sample> samples) {
+		return samples.stream().flatMap((sample) -> sample.plan().upwards().stream()).map(Part::id).distinct().toList();
+	}
 
 	@BeforeAll
 	static void update() throws IOException {
@@ -55,25 +74,26 @@ class GoldenTests {
 				}
 			}
 		}
-		for (Sample sample : Sample.all()) {
+		for (Sample sample : samples()) {
 			Files.writeString(diff(sample), BundleDiff.write(files(sample), stored(sample)));
 		}
 	}
 
 	@ParameterizedTest
-	@MethodSource("dev.pghaadvisor.bundle.Sample#all")
+	@MethodSource("samples")
 	void everyFileMatchesItsGoldenFile(Sample sample) throws IOException {
 		assertThat(changes(reviewed(sample), files(sample))).isEmpty();
 	}
 
 	@Test
 	void reportsAChangedByteWithTheAffectedFiles() throws IOException {
-		Map<String, String> files = files(Sample.of(Persona.OFFICE));
+		Map<String, String> files = files(Sample.of(Persona.MONITORING));
 		files.replaceAll((path, text) -> path.endsWith("/etc/keepalived/keepalived.conf")
 				? text.replace("vrrp_instance", "vrrp_instancE") : text);
-		assertThat(changes(reviewed(Sample.of(Persona.OFFICE)), files)).contains(
-				"debian-13-simple-2w/hosts/pg1/etc/keepalived/keepalived.conf\n"
-						+ "debian-13-simple-2w/hosts/pg2/etc/keepalived/keepalived.conf\n",
+		assertThat(changes(reviewed(Sample.of(Persona.MONITORING)), files)).contains(
+				"debian-13-simple-3/hosts/pg1/etc/keepalived/keepalived.conf\n"
+						+ "debian-13-simple-3/hosts/pg2/etc/keepalived/keepalived.conf\n"
+						+ "debian-13-simple-3/hosts/pg3/etc/keepalived/keepalived.conf\n",
 				"\n-vrrp_instance ", "\n+vrrp_instancE ");
 	}
 
@@ -106,7 +126,7 @@ class GoldenTests {
 	@Test
 	void hasNoUnusedGoldenFiles() throws IOException {
 		assertThat(names()).containsExactlyInAnyOrderElementsOf(Stream
-			.concat(IN_FULL.stream().map(Sample::name), Sample.all().stream().map((sample) -> sample.name() + ".diff"))
+			.concat(IN_FULL.stream().map(Sample::name), samples().stream().map((sample) -> sample.name() + ".diff"))
 			.toList());
 	}
 

@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 
+import dev.pghaadvisor.support.Exhaustive;
 import dev.pghaadvisor.support.Requirement;
 import dev.pghaadvisor.support.Requires;
 import org.junit.jupiter.api.Test;
@@ -22,6 +23,7 @@ import static org.assertj.core.api.Assertions.assertThat;
  * On Debian 12, these tests run with 2.14, the oldest version that a bundle accepts.
  */
 @Requires(Requirement.PROGRAMS)
+@Exhaustive
 class OldAnsibleIT {
 
 	private static final String JSON = "{\"leads\": true, \"name\": \"pg1\"}";

@@ -13,8 +13,8 @@ import dev.pghaadvisor.rules.RuleBook;
 
 /**
  * A sample user's answers and the resulting recommendation, based on the shipped rules
- * and example addresses. Each persona's bundle is stored as golden files, validated by
- * each component, and deployed.
+ * and example addresses. Each persona's bundle is validated by each component, and
+ * deployed.
  */
 public enum Persona {
 

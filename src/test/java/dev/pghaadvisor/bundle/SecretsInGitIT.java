@@ -9,6 +9,7 @@ import java.util.Map;
 
 import dev.pghaadvisor.component.Components;
 import dev.pghaadvisor.support.Command;
+import dev.pghaadvisor.support.Exhaustive;
 import dev.pghaadvisor.support.Requirement;
 import dev.pghaadvisor.support.Requires;
 import org.junit.jupiter.api.Test;
@@ -18,6 +19,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 /** Searches everything that git would add for passwords and keys. */
 @Requires({ Requirement.SHELL, Requirement.GIT })
+@Exhaustive
 class SecretsInGitIT {
 
 	private static final String OWN_CA = """

@@ -7,7 +7,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.zip.GZIPInputStream;
 
-import dev.pghaadvisor.AdvisorApplication;
 import dev.pghaadvisor.report.ReportWriter;
 import dev.pghaadvisor.report.change.Reevaluation;
 import org.junit.jupiter.api.Test;
@@ -15,6 +14,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.boot.test.context.SpringBootTest;
+import org.springframework.boot.test.context.SpringBootTest.WebEnvironment;
 import org.springframework.test.context.DynamicPropertyRegistry;
 import org.springframework.test.context.DynamicPropertySource;
 import org.springframework.web.util.HtmlUtils;
@@ -25,7 +25,7 @@ import static org.assertj.core.api.Assertions.assertThat;
  * Checks that a store from the first release opens intact. Never regenerate the fixture.
  * Existing stores reject any change to a released migration, even to a comment.
  */
-@SpringBootTest(classes = AdvisorApplication.class)
+@SpringBootTest(classes = StoreOnly.class, webEnvironment = WebEnvironment.NONE)
 class EarlierStoreTests {
 
 	private static final String WITH_FILES = "pOpW9zuJYCnciDWmslsh3Q";

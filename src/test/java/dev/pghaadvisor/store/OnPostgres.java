@@ -5,13 +5,13 @@ import java.lang.annotation.Retention;
 import java.lang.annotation.RetentionPolicy;
 import java.lang.annotation.Target;
 
-import dev.pghaadvisor.AdvisorApplication;
 import dev.pghaadvisor.support.LocalPostgres;
 import dev.pghaadvisor.support.Requirement;
 import dev.pghaadvisor.support.Requires;
 import org.junit.jupiter.api.parallel.ResourceLock;
 
 import org.springframework.boot.test.context.SpringBootTest;
+import org.springframework.boot.test.context.SpringBootTest.WebEnvironment;
 import org.springframework.boot.test.util.TestPropertyValues;
 import org.springframework.context.ApplicationContextInitializer;
 import org.springframework.context.ConfigurableApplicationContext;
@@ -23,7 +23,7 @@ import org.springframework.test.context.ContextConfiguration;
 @Target(ElementType.TYPE)
 @Requires(Requirement.PROGRAMS)
 @ResourceLock("postgres")
-@SpringBootTest(classes = AdvisorApplication.class)
+@SpringBootTest(classes = StoreOnly.class, webEnvironment = WebEnvironment.NONE)
 @ActiveProfiles("postgres")
 @ContextConfiguration(initializers = OnPostgres.Address.class)
 @interface OnPostgres {

@@ -5,6 +5,7 @@ import java.util.concurrent.CompletableFuture;
 
 import dev.pghaadvisor.AdvisorApplication;
 import dev.pghaadvisor.advice.Recommendations;
+import dev.pghaadvisor.support.Exhaustive;
 import dev.pghaadvisor.support.LocalPostgres;
 import dev.pghaadvisor.support.Requirement;
 import dev.pghaadvisor.support.Requires;
@@ -29,6 +30,7 @@ import static org.awaitility.Awaitility.await;
 /** Checks that the application survives a database outage, both at startup and later. */
 @Requires(Requirement.PROGRAMS)
 @ExtendWith(OutputCaptureExtension.class)
+@Exhaustive
 class PostgresOutageIT {
 
 	@Test

@@ -3,17 +3,17 @@ package dev.pghaadvisor.store;
 import java.time.Duration;
 import java.time.Instant;
 
-import dev.pghaadvisor.AdvisorApplication;
 import dev.pghaadvisor.advice.Recommendations;
 import org.junit.jupiter.api.Test;
 
 import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.boot.test.context.SpringBootTest;
+import org.springframework.boot.test.context.SpringBootTest.WebEnvironment;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
 /** Tests for {@link Retention}. */
-@SpringBootTest(classes = AdvisorApplication.class,
+@SpringBootTest(classes = StoreOnly.class, webEnvironment = WebEnvironment.NONE,
 		properties = { "spring.datasource.url=jdbc:h2:mem:retention", "advisor.reports.retention=90" })
 class RetentionTests {
 

@@ -8,7 +8,6 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 
-import dev.pghaadvisor.AdvisorApplication;
 import dev.pghaadvisor.advice.Recommendation;
 import dev.pghaadvisor.advice.Recommendations;
 import dev.pghaadvisor.support.Exhaustive;
@@ -16,11 +15,13 @@ import org.junit.jupiter.api.Test;
 
 import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.boot.test.context.SpringBootTest;
+import org.springframework.boot.test.context.SpringBootTest.WebEnvironment;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
 /** Tests storing and deleting the same zip concurrently. */
-@SpringBootTest(classes = AdvisorApplication.class, properties = "spring.datasource.url=jdbc:h2:mem:reports")
+@SpringBootTest(classes = StoreOnly.class, webEnvironment = WebEnvironment.NONE,
+		properties = "spring.datasource.url=jdbc:h2:mem:reports")
 class SharedArtifactsTests {
 
 	private static final int PEOPLE = 8;

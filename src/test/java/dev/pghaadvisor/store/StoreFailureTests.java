@@ -8,12 +8,10 @@ import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.sql.DriverManager;
 
-import dev.pghaadvisor.AdvisorApplication;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 
-import org.springframework.boot.SpringApplication;
 import org.springframework.boot.test.system.CapturedOutput;
 import org.springframework.boot.test.system.OutputCaptureExtension;
 
@@ -54,15 +52,13 @@ class StoreFailureTests {
 	@Test
 	void doesNotOpenAnUnwritableStore(@TempDir Path folder, CapturedOutput output) throws Exception {
 		String url = "jdbc:h2:file:" + folder.resolve("store");
-		SpringApplication.run(AdvisorApplication.class, "--spring.datasource.url=" + url, "--server.port=0").close();
-		assertThatException().isThrownBy(() -> SpringApplication.run(AdvisorApplication.class,
-				"--spring.datasource.url=" + url + ";ACCESS_MODE_DATA=r", "--server.port=0"));
+		StoreOnly.run("--spring.datasource.url=" + url).close();
+		assertThatException().isThrownBy(() -> StoreOnly.run("--spring.datasource.url=" + url + ";ACCESS_MODE_DATA=r"));
 		assertThat(output).contains("APPLICATION FAILED TO START", "The store's file or folder isn't writable");
 	}
 
 	private static void start(String data) {
-		assertThatException().isThrownBy(
-				() -> SpringApplication.run(AdvisorApplication.class, "--advisor.data=" + data, "--server.port=0"));
+		assertThatException().isThrownBy(() -> StoreOnly.run("--advisor.data=" + data));
 	}
 
 }

@@ -25,6 +25,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 /** Tests every page in both themes and on a phone. */
 @Import(InventedEvidence.class)
+@Exhaustive
 class PagesIT extends BrowserTest {
 
 	/** A URL whose answers match a made-up recording. */
@@ -116,7 +117,6 @@ class PagesIT extends BrowserTest {
 	}
 
 	@Test
-	@Exhaustive
 	void hasNoAccessibilityViolationsInEitherThemeAndFitsAPhone() {
 		check(pages());
 	}

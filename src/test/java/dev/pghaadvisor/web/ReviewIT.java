@@ -8,11 +8,13 @@ import java.nio.file.Path;
 import com.microsoft.playwright.Page;
 import com.microsoft.playwright.options.FilePayload;
 import dev.pghaadvisor.review.Reviews;
+import dev.pghaadvisor.support.Exhaustive;
 import org.junit.jupiter.api.Test;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
 /** Reviews files in a browser, with and without JavaScript. */
+@Exhaustive
 class ReviewIT extends BrowserTest {
 
 	private static final String SECRET = "Zq7wXk93";

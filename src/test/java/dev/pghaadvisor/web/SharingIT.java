@@ -4,6 +4,7 @@ import java.util.List;
 
 import com.microsoft.playwright.Page;
 import com.microsoft.playwright.assertions.PlaywrightAssertions;
+import dev.pghaadvisor.support.Exhaustive;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -11,6 +12,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /** A shared link contains what the page showed, whatever the hosts form holds. */
+@Exhaustive
 class SharingIT extends BrowserTest {
 
 	private static final String[] PRIVATE = { "10.8.0.", "vm1", "alice" };

@@ -17,6 +17,7 @@ import com.microsoft.playwright.Page;
 import com.microsoft.playwright.Response;
 import com.microsoft.playwright.options.FilePayload;
 import com.microsoft.playwright.options.LoadState;
+import dev.pghaadvisor.support.Exhaustive;
 import dev.pghaadvisor.support.Heavy;
 import dev.pghaadvisor.support.Requirement;
 import dev.pghaadvisor.support.Requires;
@@ -63,6 +64,7 @@ class WizardIT extends BrowserTest {
 	}
 
 	@Test
+	@Exhaustive
 	void createsABundleForThreeRealHostsWithNineInputs() {
 		Page page = open(desktop().setAcceptDownloads(true));
 		page.navigate("/");
@@ -85,6 +87,7 @@ class WizardIT extends BrowserTest {
 	}
 
 	@Test
+	@Exhaustive
 	void worksWithoutJavaScript() {
 		Page page = open(desktop().setJavaScriptEnabled(false));
 		walk(page);
@@ -113,6 +116,7 @@ class WizardIT extends BrowserTest {
 	}
 
 	@Test
+	@Exhaustive
 	void worksWithTheKeyboardAlone() {
 		Page page = open(desktop());
 		page.navigate("/advisor");
@@ -136,6 +140,7 @@ class WizardIT extends BrowserTest {
 	}
 
 	@Test
+	@Exhaustive
 	void keepsTheInputAndShowsTheErrors() {
 		Page page = open(desktop());
 		page.navigate("/advice");
@@ -154,6 +159,7 @@ class WizardIT extends BrowserTest {
 	}
 
 	@Test
+	@Exhaustive
 	void keepsNamesAndAddressesWhileAnswersAreChanged() {
 		Page page = open(desktop());
 		page.navigate("/advice");
@@ -175,6 +181,7 @@ class WizardIT extends BrowserTest {
 	}
 
 	@Test
+	@Exhaustive
 	void keepsLoadedHostsOnTheWayThroughTheWizard() {
 		for (boolean script : List.of(true, false)) {
 			Page page = open(desktop().setJavaScriptEnabled(script));
@@ -202,6 +209,7 @@ class WizardIT extends BrowserTest {
 	}
 
 	@Test
+	@Exhaustive
 	void linkedSectionStaysOpenAfterAReload() {
 		Page page = open(desktop());
 		page.navigate("/advice");
@@ -214,6 +222,7 @@ class WizardIT extends BrowserTest {
 	}
 
 	@Test
+	@Exhaustive
 	void aDoubleClickCreatesOnlyOneReport() {
 		Page page = open(desktop());
 		page.navigate("/advice");
@@ -236,6 +245,7 @@ class WizardIT extends BrowserTest {
 	}
 
 	@Test
+	@Exhaustive
 	void aButtonCopiesTheReportLink() {
 		Page page = open(desktop().setPermissions(List.of("clipboard-read", "clipboard-write")));
 		page.navigate("/advice");
@@ -246,6 +256,7 @@ class WizardIT extends BrowserTest {
 	}
 
 	@Test
+	@Exhaustive
 	void goingBackRestoresThePreviousAnswers() {
 		Page page = open(desktop());
 		page.navigate("/advisor");
@@ -326,6 +337,7 @@ class WizardIT extends BrowserTest {
 	}
 
 	@Test
+	@Exhaustive
 	void theQuestionsFitOnTwoScreens() {
 		Page page = open(desktop().setViewportSize(1440, 1000));
 		page.navigate("/advisor");

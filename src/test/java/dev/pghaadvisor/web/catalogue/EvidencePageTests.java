@@ -3,6 +3,7 @@ package dev.pghaadvisor.web.catalogue;
 import java.util.Map;
 
 import dev.pghaadvisor.forecast.evidence.Measurements;
+import dev.pghaadvisor.support.Exhaustive;
 import dev.pghaadvisor.web.InventedEvidence;
 import org.junit.jupiter.api.Nested;
 import org.junit.jupiter.api.Test;
@@ -20,6 +21,7 @@ import org.springframework.test.web.servlet.assertj.MockMvcTester;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /** Tests the measurements page and its API. */
+@Exhaustive
 class EvidencePageTests {
 
 	@Nested

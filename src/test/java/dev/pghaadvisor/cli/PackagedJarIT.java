@@ -28,7 +28,7 @@ class PackagedJarIT {
 			.path("design")
 			.asString()).isEqualTo("simple");
 		assertThat(run("bundle", "answers.yaml"))
-			.containsSubsequence("examples", "replication: quorum", "rpo is missed", "rto is missed", "Wrote ")
+			.containsSubsequence("examples", "replication: strict", "rpo is missed", "rto is missed", "Wrote ")
 			.hasLineCount(5);
 		assertThat(this.folder.toFile().list()).containsExactlyInAnyOrder("answers.yaml", "main-simple.zip");
 	}

@@ -48,6 +48,10 @@ class AdvicePropertiesTests {
 	void allowingMoreHostsNeverMissesMoreRequirements() {
 		List<String> wrong = new ArrayList<>();
 		Stream.generate(this::answers).limit(CASES).forEach((answers) -> {
+			// These answers select a mode that only starts to apply with more hosts, and
+			// that trades one requirement for another.
+			answers.remove("replication", "strict");
+			answers.remove("without-standby", "continue");
 			List<List<String>> missed = options(answers, "hosts")
 				.map((advice) -> advice.requirements()
 					.stream()

@@ -66,7 +66,7 @@ class EvidencePageTests {
 	@Nested
 	@SpringBootTest(properties = { "spring.datasource.url=jdbc:h2:mem:evidence-none", "advisor.limits.enabled=false" })
 	@AutoConfigureMockMvc
-	@Import(Nothing.class)
+	@Import(WithoutRecordings.Nothing.class)
 	class WithoutRecordings {
 
 		@Autowired
@@ -80,15 +80,16 @@ class EvidencePageTests {
 				.doesNotContain("class=\"measured\"", "class=\"recording\"");
 		}
 
-	}
+		/** Spring would also give a configuration in the outer class to the other tests. */
+		@TestConfiguration(proxyBeanMethods = false)
+		static class Nothing {
 
-	@TestConfiguration(proxyBeanMethods = false)
-	static class Nothing {
+			@Bean
+			@Primary
+			Measurements noMeasurements() {
+				return Measurements.of(Map.of());
+			}
 
-		@Bean
-		@Primary
-		Measurements noMeasurements() {
-			return Measurements.of(Map.of());
 		}
 
 	}

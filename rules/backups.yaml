@@ -33,7 +33,7 @@ rules:
     sources: [pgbackrest]
   - id: backups-need-their-passphrase
     when: { backups: [host, s3] }
-    then: { warn: { message: "You can't restore backups without the passphrase.", change: "Keep a copy of the bundle's secrets folder outside the cluster.", harm: serious } }
+    then: { warn: { message: "If you lose the passphrase, you can't restore any backup.", change: "Keep a copy of the bundle's secrets folder outside the cluster." } }
     because: The backups are encrypted with a passphrase that only you have.
     sources: [pgbackrest]
   - id: backups-by-hand
@@ -53,7 +53,7 @@ rules:
     sources: [postgresql-backup]
   - id: own-backups-by-hand
     when: { failover: [automatic], backups: [own] }
-    then: { warn: { message: "Your backups must follow the leader.", change: "Set up your backup tool on every database host, and test a restore after a switchover.", harm: serious } }
+    then: { warn: { message: "After a failover, your own backups can miss the new leader's data.", change: "Set up your backup tool on every database host, and test a restore after a switchover.", harm: serious } }
     because: Any database host can become the leader. A backup job or WAL archive on one host misses data after a failover.
     sources: [postgresql-backup]
   - id: el-files-have-no-backups

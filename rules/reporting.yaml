@@ -25,6 +25,7 @@ rules:
     because: Pausing replay for reports would delay a failover, so the reporting replica is never promoted. It only confirms commits in strict mode, when no other replica can.
     sources: [patroni-yaml, postgresql-hot-standby]
   - id: reporting-replica-by-hand
+    denies: reporting
     when: { failover: [automatic], reporting: [replica], host-failures: [two] }
     then: { warn: { message: "Not included: a reporting replica.", change: "Add another Patroni member with the tags nofailover, nosync and noloadbalance." } }
     because: For this cluster to survive two failures, every replica must be able to take over.

@@ -115,8 +115,8 @@
   fires: { write-load: heavy, hosts: five, read-scaling: now }
   does-not-fire: { criticality: internal, write-load: heavy }
 - rule: planned-reads-have-no-way-yet
-  fires: { read-scaling: planned, criticality: internal, hosts: three }
-  does-not-fire: { read-scaling: planned, criticality: internal, hosts: three, drivers: multi-host }
+  fires: { read-scaling: planned, criticality: internal, write-load: heavy }
+  does-not-fire: { read-scaling: planned, criticality: internal, write-load: heavy, drivers: multi-host }
 - rule: full-2w-shares-its-fate
   fires: { hosts: two-and-witness, criticality: revenue }
   does-not-fire: { criticality: internal, hosts: two-and-witness }
@@ -258,3 +258,12 @@
 - rule: zero-loss-ends-at-the-site
   fires: { sites: two, rpo: zero }
   does-not-fire: { sites: two }
+- rule: standby-site-can-lack-commits
+  fires: { sites: two }
+  does-not-fire: { sites: three }
+- rule: standby-server-can-lack-commits
+  fires: { hosts: two }
+  does-not-fire: { hosts: one }
+- rule: provider-has-no-balancer
+  fires: { network: other-cloud, load-balancer: none }
+  does-not-fire: { network: other-cloud, load-balancer: existing }

@@ -3,18 +3,23 @@
 - id: cloud-balancer-is-not-proven
   only-with-playbooks: true
   when: { failover: [automatic], network: [aws, azure, gcp], drivers: [single-host, unknown] }
-  then: { warn: { message: "Not tested: the cloud load balancer.", change: "Enter the values from the bundle's INSTALL.md, and test a switchover and a host failure before going live.", harm: serious } }
+  then: { warn: { message: "Not tested: the cloud load balancer. A wrong setting can keep applications from the new leader.", change: "Enter the values from the bundle's INSTALL.md, and test a switchover and a host failure before going live.", harm: serious } }
   because: We didn't have a cloud environment to test in. The cluster itself has been tested. For the load balancer's health checks and session handling, we rely on the provider's documentation. The Evidence page shows results with a simulated AWS load balancer.
   sources: [aws-nlb, azure-probes, gcp-passthrough]
 - id: provider-balancer-is-not-proven
   when: { failover: [automatic], network: [other-cloud], drivers: [single-host, unknown] }
-  then: { warn: { message: "Not tested: your provider's load balancer.", change: "At Hetzner, attach the load balancer to the private network, disable its public interface and use private IPs for the targets. If your provider has no HTTP health checks, list all hosts in your connection strings.", harm: serious } }
+  then: { warn: { message: "Not tested: your provider's load balancer. A wrong setting can keep applications from the new leader.", change: "At Hetzner, attach the load balancer to the private network, disable its public interface and use private IPs for the targets. If your provider has no HTTP health checks, list all hosts in your connection strings.", harm: serious } }
   because: At Hetzner and similar providers, you can only move an IP address through the provider's API. The provider's load balancer can query Patroni's health check endpoints instead, but we haven't been able to test that setup.
   sources: [hetzner-balancer]
+- id: provider-has-no-balancer
+  when: { failover: [automatic], network: [other-cloud], load-balancer: [none], drivers: [single-host, unknown] }
+  then: { suggest: { message: "These files need a load balancer from your provider.", change: "Order one, or list all hosts in your connection strings. If your servers share a private layer 2 network, answer “Own servers” to get a virtual IP.", fix: { drivers: multi-host } } }
+  because: In a provider's routed network, Keepalived can't move an address between hosts.
+  sources: [hetzner-balancer, keepalived]
 - id: balancer-is-not-proven
   only-with-playbooks: true
   when: { failover: [automatic], network: [same-l2, routed, openstack], load-balancer: [existing], drivers: [single-host, unknown] }
-  then: { warn: { message: "Not tested: your own load balancer.", change: "Enter the values from the bundle's INSTALL.md, and test a switchover and a host failure before going live.", harm: serious } }
+  then: { warn: { message: "Not tested: your own load balancer. A wrong setting can keep applications from the new leader.", change: "Enter the values from the bundle's INSTALL.md, and test a switchover and a host failure before going live.", harm: serious } }
   because: Load balancers differ in their health checks and in how they treat open sessions. We haven't tested any external load balancers.
   sources: [patroni-rest-api, judgement]
 - id: routed-five-hosts-share-no-address
@@ -103,6 +108,7 @@
   because: You can lose any site as long as the remaining sites have an etcd majority and a copy of the data. The bundle can't check which site a host is in.
   sources: [patroni-multi-dc, etcd-faq]
 - id: zero-loss-ends-at-the-region
+  loses-commits: true
   when: { failover: [automatic], sites: [distant], rpo: [zero] }
   then: { warn: { message: "If the whole region fails, you can lose the latest commits.", change: "To survive a site failure without data loss, use three sites that are less than 10 ms apart.", harm: serious } }
   because: A standby cluster replicates asynchronously. Waiting for the standby cluster would add a long round trip to every commit.
@@ -125,7 +131,7 @@
   sources: [patroni-multi-dc, etcd-faq]
 - id: sites-share-their-layer-2
   when: { failover: [automatic], sites: [two-and-witness, three], network: [same-l2], load-balancer: [none, unknown], drivers: [single-host, unknown] }
-  then: { warn: { message: "All your sites depend on one layer 2 network.", change: "List all hosts in your connection strings, or use a load balancer that reaches each site independently.", harm: serious, fix: { drivers: multi-host } } }
+  then: { warn: { message: "One fault in the layer 2 network can stop all your sites.", change: "List all hosts in your connection strings, or use a load balancer that reaches each site independently.", harm: serious, fix: { drivers: multi-host } } }
   because: A virtual IP relies on ARP, which needs one network stretched across all sites. A loop or a split in that network affects every site at once.
   sources: [keepalived, judgement]
 - id: shared-hardware-is-one-failure
@@ -135,7 +141,7 @@
   sources: [judgement]
 - id: unknown-hardware-may-be-shared
   when: { failover: [automatic], failure-domains: [unknown] }
-  then: { warn: { message: "Check that your hosts don't share hardware.", change: "Find out where your hosts run, and keep them apart with anti-affinity rules.", harm: serious, fix: { failure-domains: separate } } }
+  then: { warn: { message: "If your hosts share hardware, one failure can stop the whole cluster.", change: "Find out where your hosts run, and keep them apart with anti-affinity rules.", harm: serious, fix: { failure-domains: separate } } }
   because: Virtual machines get moved, and three of them can end up on one hypervisor without anyone noticing.
   sources: [judgement]
 - id: clients-have-to-retry
@@ -144,6 +150,7 @@
   because: A session is a process on the leader, so no proxy can keep it alive when the leader fails.
   sources: [drills]
 - id: async-can-lose-commits
+  loses-commits: true
   when: { failover: [automatic], rpo: [minutes, seconds], replication: [by-need] }
   then: { warn: { message: "You can lose committed transactions if the leader fails.", change: "If you can't accept this loss, answer “None” when asked how much data you can lose. Every commit then waits for a standby.", harm: serious, fix: { rpo: zero } } }
   because: Replication is asynchronous, so the latest writes might exist only on the failed leader. You can lose up to maximum_lag_on_failover plus the WAL written within one ttl. When the old leader comes back, Patroni rewinds it, which discards those writes. To save those writes, copy the old leader's data directory before Patroni starts.
@@ -154,12 +161,14 @@
   because: Each commit needs an extra round trip and a disk flush on the standby. If the standby fails, commits wait until PostgreSQL drops it (wal_sender_timeout). Patroni chooses another standby no later than one loop after the failed standby's key expires (ttl).
   sources: [patroni-replication]
 - id: without-a-standby-one-copy
+  loses-commits: true
   only-with-playbooks: true
   when: { failover: [automatic], rpo: [zero], replication: [by-need, quorum], without-standby: [continue] }
   then: { warn: { message: "If no standby is available, writes continue with a single copy.", change: "Monitor whether there is a synchronous standby (verify.yml checks this). If you'd rather stop writes when no standby is available, answer “Stop writing”.", harm: serious, fix: { without-standby: stop } } }
   because: If the leader fails while it has no synchronous standby, no replica is promoted automatically. If the leader's disk is lost, so are the unreplicated writes. The same risk exists for a few seconds after each failover, until Patroni's next loop chooses a standby. A commit can also be missing on the standby if the client cancels the wait (query timeout, Ctrl-C). Setting synchronous_commit to off or local carries the same risk.
   sources: [patroni-replication]
 - id: new-leader-commits-alone
+  loses-commits: true
   when: { failover: [automatic], rpo: [zero], replication: [by-need], without-standby: [continue] }
   then: { warn: { message: "A leader that fails just after taking over can lose commits.", change: "Answer “Stop writing” to close this gap. CHECKPOINT on a new leader returns once the risk is over.", harm: serious, fix: { without-standby: stop } } }
   because: After a failover or switchover, commits only start to wait for the standby once the new leader's first checkpoint has finished. Patroni shows a synchronous standby before that, and would promote it. A lab run lost two commits this way.
@@ -170,15 +179,29 @@
   because: Each commit needs an extra round trip and a disk flush on a replica. After the leader fails, enough replicas must respond to show which of them has every commit.
   sources: [patroni-replication]
 - id: quorum-without-strict-mode
+  loses-commits: true
   when: { failover: [automatic], replication: [quorum], without-standby: [continue] }
   then: { warn: { message: "Two failures in quick succession can lose the latest commits.", change: "To rule this out, choose strict quorum commit.", fix: { replication: strict } } }
   because: Commits don't wait while no replica is connected. On a new leader, they might only wait once a running checkpoint has finished.
   sources: [patroni-replication]
 - id: zero-loss-ends-at-the-site
+  loses-commits: true
   when: { failover: [automatic], sites: [two], rpo: [zero], hosts: [two-and-witness, three, five, eight-or-more] }
   then: { warn: { message: "If the leading site fails, you can lose the latest commits.", change: "Add a small witness at a third site.", harm: serious, fix: { sites: two-and-witness } } }
   because: Commits wait for a replica in the same site, and the standby cluster follows asynchronously.
   sources: [patroni-multi-dc]
+- id: standby-site-can-lack-commits
+  loses-commits: true
+  when: { failover: [automatic], sites: [two, distant], rpo: [minutes, seconds], hosts: [two-and-witness, three, five, eight-or-more] }
+  then: { warn: { message: "If the leading site fails, you can lose the latest commits.", change: "Watch the standby's lag. It grows while the link between the sites is down.", harm: serious } }
+  because: The standby follows asynchronously, whichever mode the leading site uses.
+  sources: [patroni-multi-dc]
+- id: standby-server-can-lack-commits
+  loses-commits: true
+  when: { design: [simple], failover: [manual], hosts: [two], etcd: [none] }
+  then: { warn: { message: "If the first server is lost, you can lose the latest commits.", change: "Watch the standby's lag. It grows while the standby is down or disconnected.", harm: serious } }
+  because: Commits don't wait for the standby.
+  sources: [postgresql-warm-standby]
 - id: strict-mode-needs-zero-loss
   when: { failover: [automatic], rpo: [seconds, minutes], replication: [by-need, quorum], without-standby: [stop] }
   then: { warn: { message: "Writes continue without a standby, because you accept some data loss.", change: "Answer “None” when asked how much data you can lose.", harm: serious, fix: { rpo: zero } } }
@@ -200,26 +223,31 @@
   because: Both standbys must confirm each commit, so the slower one determines the latency. If either standby fails, commits are briefly delayed. While only one standby is available, commits wait for just that standby.
   sources: [patroni-replication]
 - id: short-rto-on-slow-storage
+  denies: rto
   when: { failover: [automatic], rto: [30s], storage: [hdd] }
   then: { warn: { message: "Hard disks are too slow to guarantee a 30 s failover.", change: "Use SSDs, or accept a 60 s failover.", fix: { rto: 60s } } }
   because: With short timers, slow flushes look like failures, so the ttl stays at 30 s.
   sources: [etcd-hardware, patroni-dynamic]
 - id: short-rto-on-busy-san
+  denies: rto
   when: { failover: [automatic], rto: [30s], storage: [san], write-load: [heavy] }
   then: { warn: { message: "A SAN with heavy writes can't guarantee a 30 s failover.", change: "Use local SSDs, or accept a 60 s failover.", fix: { rto: 60s } } }
   because: The ttl stays at 30 s. With a shorter ttl, a SAN stall of more than 5 s would trigger an unnecessary failover.
   sources: [patroni-dynamic, judgement]
 - id: short-rto-over-sites
+  denies: rto
   when: { failover: [automatic], rto: [30s], sites: [two, two-and-witness, three] }
   then: { warn: { message: "A cluster across several sites can't guarantee a 30 s failover.", change: "Keep the cluster at one site, or accept a 60 s failover.", fix: { rto: 60s } } }
   because: Connections between sites sometimes stall for more than 5 s, so the ttl stays at 30 s.
   sources: [patroni-multi-dc, judgement]
 - id: short-rto-in-clouds
+  denies: rto
   when: { failover: [automatic], rto: [30s], network: [aws, azure, gcp, other-cloud, openstack] }
   then: { warn: { message: "A cluster in the cloud can't guarantee a 30 s failover.", change: "Accept a 60 s failover.", fix: { rto: 60s } } }
   because: Live migration can pause a VM for several seconds, so the ttl stays at 30 s.
   sources: [judgement]
 - id: five-nines-are-not-one-cluster
+  denies: availability
   when: { failover: [automatic], availability: ["99.999"] }
   then: { suggest: { message: "One cluster in one region can't guarantee 99.999% uptime.", change: "Promise 99.99%, or design both the database and the application for multiple regions.", fix: { availability: "99.99" } } }
   because: Five minutes of downtime a year covers about ten failovers, with no time left for anything else. Fixing a single full disk takes more than five minutes.
@@ -245,6 +273,7 @@
   because: A failed database host takes an HAProxy instance and an etcd member with it.
   sources: [judgement]
 - id: planned-reads-have-no-way-yet
+  denies: read-scaling
   only-with-playbooks: true
   when: { failover: [automatic], design: [simple], read-scaling: [planned], network: [same-l2, openstack, azure], load-balancer: [none, unknown], drivers: [single-host, unknown] }
   then: { warn: { message: "This design can't send reads to replicas.", change: "If you'll need read replicas later, either answer “Now” or plan to use drivers that accept a host list.", fix: { read-scaling: now } } }
@@ -308,6 +337,7 @@
   because: Reads and writes share the leader's connections and CPUs. Sessions that moved to the leader stay there until they disconnect, even after a replica is back.
   sources: [haproxy, judgement]
 - id: paused-machine-can-hold-the-address
+  loses-commits: true
   when: { failover: [automatic], design: [simple], rpo: [minutes, seconds], replication: [by-need] }
   then: { warn: { message: "A leader that was paused and resumed can briefly accept writes that will be lost.", change: "Answer “None” when asked how much data you can lose, or prevent your hypervisor from pausing machines.", fix: { rpo: zero } } }
   because: When the old leader resumes, it still has its open sessions. In a test without synchronous mode, the old leader accepted writes for 0.4 s, and those writes were lost.
@@ -353,6 +383,7 @@
   because: Patroni restarts PostgreSQL after a crash or a reboot, but it can't replace the server.
   sources: [judgement]
 - id: one-member-has-no-read-replica
+  denies: read-scaling
   when: { design: [simple], failover: [manual], read-scaling: [planned, now] }
   then: { suggest: { message: "These files send no reads to replicas.", change: "Use three hosts to spread reads over replicas.", fix: { hosts: three } } }
   because: Applications connect to one server, which handles all reads and writes.
@@ -394,7 +425,7 @@
   sources: [judgement]
 - id: two-servers-may-share-hardware
   when: { design: [simple], failover: [manual], hosts: [two], failure-domains: [unknown, shared] }
-  then: { warn: { message: "Check that your hosts don't share hardware.", change: "Find out where your hosts run, and keep them apart with anti-affinity rules.", harm: serious, fix: { failure-domains: separate } } }
+  then: { warn: { message: "If your servers share hardware, one failure can stop both.", change: "Find out where your hosts run, and keep them apart with anti-affinity rules.", harm: serious, fix: { failure-domains: separate } } }
   because: A standby on the same hypervisor or storage fails together with the first server.
   sources: [judgement]
 - id: two-servers-use-your-etcd
@@ -424,13 +455,15 @@
   because: CloudNativePG and Zalando's Postgres Operator are the usual choices.
   sources: [cloudnativepg, zalando-operator]
 - id: strict-mode-needs-three-copies
+  denies: host-failures
   when: { rpo: [zero], without-standby: [stop], hosts: [two-and-witness] }
   then: { suggest: { message: "In strict mode, the cluster needs a third database host to stay available.", change: "Add a database host, or allow writes without a standby.", fix: { without-standby: continue } } }
   because: Writes can stop whenever the leader or its only standby is down.
   sources: [patroni-replication]
 - id: strict-sla-needs-people
+  denies: availability
   when: { failover: [automatic], availability: ["99.99", "99.999", "99.95"], team: [none] }
-  then: { suggest: { message: "No design can meet your availability target with no one on call.", change: "Put someone in charge of the cluster, or use a managed service.", fix: { team: dba-on-call } } }
+  then: { suggest: { message: "No design can meet your availability target with no one on call.", change: "Put someone in charge of the cluster, or use a managed service.", fix: { team: generalist } } }
   because: A full disk, a failed replica or a lost quorum requires manual intervention.
   sources: [judgement]
 - id: one-zone-is-one-failure
@@ -439,7 +472,8 @@
   because: If all hosts are in one zone, a zone outage takes them all down.
   sources: [judgement]
 - id: important-clusters-need-people
+  denies: availability
   when: { failover: [automatic], criticality: [business, revenue, mission-critical], team: [none], availability: ["99.9"], network: [same-l2, routed, other-cloud, openstack] }
-  then: { suggest: { message: "No design can meet your availability target with no one on call.", change: "Put someone in charge of the cluster, or use a managed service.", fix: { team: dba-on-call } } }
+  then: { suggest: { message: "No design can meet your availability target with no one on call.", change: "Put someone in charge of the cluster, or use a managed service.", fix: { team: generalist } } }
   because: A full disk, a failed replica or a lost quorum requires manual intervention.
   sources: [judgement]

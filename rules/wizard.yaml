@@ -5,7 +5,9 @@
 - { question: criticality, place: first }
 - { question: workload, place: first }
 - { question: existing-data, place: first, label: Existing database }
-- { question: write-load, label: Write load }
+- question: write-load
+  label: Write load
+  derive: { from: workload, note: from the database's size, options: { small: low } }
 - { question: work, label: Queries }
 - question: connections
   label: Connections
@@ -40,13 +42,13 @@
     from: criticality
     note: from what an outage costs, your hosts and your platform
     options: { business: strict, revenue: strict, mission-critical: strict }
-    # Quorum commit needs Patroni 4 and a spare replica. Between sites, only zero loss is worth the round trip.
+    # Quorum commit needs Patroni 4 and a spare replica. Between two sites, only zero loss is worth the round trip.
     # With zero loss, the question above decides on strict mode.
     cases:
       - { when: { platform: [debian-12], postgresql: [distribution, "15"], packages: [distribution] }, then: by-need }
       - { when: { hosts: [one, two, two-and-witness] }, then: by-need }
       - { when: { rpo: [zero], without-standby: [stop] }, then: quorum }
-      - { when: { sites: [two-and-witness, three] }, then: by-need }
+      - { when: { sites: [two-and-witness] }, then: by-need }
       - { when: { reporting: [replica] }, then: by-need }
       - { when: { rpo: [zero] }, then: quorum }
 - question: rto
@@ -94,7 +96,7 @@
 
 - { question: hosts, place: first }
 - { question: network, place: first }
-- { question: load-balancer, place: follow-up, when: { network: [same-l2, routed, openstack], drivers: [single-host, unknown] }, label: Existing load balancer }
+- { question: load-balancer, place: follow-up, when: { network: [same-l2, routed, other-cloud, openstack], drivers: [single-host, unknown] }, label: Existing load balancer }
 - { question: platform, place: first }
 - { question: team, place: first }
 - question: monitoring

@@ -29,7 +29,7 @@
 - ${text(tile.about())}: ${text(tile.value())} (${text(tile.wish())})${tile.missed() ? " (missed)" : ""}
 @endfor
 @for(var notice : record.notices())
-- ${text((notice.message() + " " + notice.change()).strip())}
+- ${text((notice.message() + " " + notice.change()).strip() + notice.inReturn())}
 @endfor
 
 @if(!record.rejected().isEmpty())

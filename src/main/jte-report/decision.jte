@@ -2,6 +2,10 @@
 @import static dev.pghaadvisor.report.Markdown.*
 @param ReportView view
 @if(view.design() != null)
+@if(view.decision().fewerHosts() != null)
+
+${text(view.decision().fewerHosts().line())}
+@endif
 @for(var gain : view.decision().gains())
 
 ${text(gain.english())}
@@ -16,11 +20,18 @@ ${text(gain.english())}
 
 **Main risk:** ${text(risk.message())}
 @endfor
+@for(var answer : view.answered("changed"))
+
+**We changed your answer:** ${text(answer.question())} ${text(answer.answer())}
+@endfor
 
 ## What to order
 
 @for(var machines : view.decision().order())
 - ${text(machines.toString())}
+@endfor
+@for(var sentence : view.decision().sizing())
+- ${text(sentence.english())}
 @endfor
 @for(var condition : view.decision().migration())
 - ${text(condition.english())}

@@ -8,6 +8,6 @@
 ## ${title}
 
 @for(var notice : notices)
-- ${notice.missed() ? "Missed: " : ""}**${text(notice.message())}** ${text((notice.because() + " " + notice.change()).strip())}${sources(notice.sources())}
+- ${notice.missed() ? "Missed: " : ""}**${text(notice.message())}** ${text((notice.because() + " " + notice.change()).strip() + notice.inReturn())}${sources(notice.sources())}
 @endfor
 @endif

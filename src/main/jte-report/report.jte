@@ -74,6 +74,14 @@ All names and addresses in this report are examples.
 @endfor
 @template.steps(view = view)
 @template.notices(title = "Before you build", notices = brief.allRisks())
+@if(!view.decision().splitBrain().isEmpty())
+
+## Split brain
+
+@for(var sentence : view.decision().splitBrain())
+${text(sentence.english())}
+@endfor
+@endif
 @template.notices(title = "Notes", notices = brief.notes())
 @template.reasons(view = view)
 @template.changes(view = view)

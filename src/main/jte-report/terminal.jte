@@ -9,6 +9,14 @@ ${view.summary()}
 
 ${(view.why() + " " + view.advised()).strip()}
 @endif
+@if(view.decision().fewerHosts() != null)
+
+${view.decision().fewerHosts().line()}
+@endif
+@for(var answer : view.answered("changed"))
+
+We changed your answer to ${answer.id()}: ${answer.option()}
+@endfor
 @if(view.design() != null)
 
 ${view.decision().score()}:
@@ -21,6 +29,9 @@ What to order:
 
 @for(var machines : view.decision().order())
 - ${machines.toString()}
+@endfor
+@for(var sentence : view.decision().sizing())
+- ${sentence.english()}
 @endfor
 @for(var condition : view.decision().migration())
 - ${condition.english()}

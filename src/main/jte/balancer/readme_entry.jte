@@ -45,7 +45,7 @@ A target is healthy whenever its HAProxy is running. HAProxy itself finds the le
 - ${balancer == Balancer.AWS ? "AWS recommends that targets don't use the load balancer themselves. With client IP preservation, a connection routed back to its source host hangs." : "The targets must not use the load balancer themselves. A connection might be routed back to its source host and hang."}
 
 @template.balancer.ports(cluster = cluster)
-@if(balancer == Balancer.OTHER)
+@if(balancer == Balancer.OTHER && cluster.plan().advice().answers().is("network", "other-cloud"))
 
 
 @template.balancer.hetzner(cluster = cluster)

@@ -13,6 +13,7 @@ import dev.pghaadvisor.advice.layout.LayoutNotices;
 import dev.pghaadvisor.component.Components;
 import dev.pghaadvisor.forecast.ClusterFacts;
 import dev.pghaadvisor.forecast.Forecasts;
+import dev.pghaadvisor.forecast.Requirements;
 import dev.pghaadvisor.forecast.evidence.Evidence;
 import dev.pghaadvisor.forecast.evidence.Measurements;
 import dev.pghaadvisor.plan.ClusterPlan;
@@ -83,7 +84,8 @@ public final class Advisor {
 	}
 
 	public List<Finding> warnings(ClusterPlan plan) {
-		return PlanWarnings.of(this.ruleBook, plan, Forecasts.deciding(ClusterFacts.of(plan)));
+		return PlanWarnings.of(this.ruleBook, plan, Forecasts.deciding(ClusterFacts.of(plan)),
+				Requirements.statuses(plan));
 	}
 
 	public Effort effort() {

@@ -1,6 +1,8 @@
 package dev.pghaadvisor.advice;
 
 import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 import dev.pghaadvisor.forecast.ClusterFacts;
@@ -41,8 +43,13 @@ public record Evaluation(Advice advice, @Nullable ClusterPlan plan, List<Forecas
 
 	static Evaluation of(RuleBook book, ClusterPlan plan, List<Finding> notices) {
 		List<Forecast> forecasts = Forecasts.deciding(ClusterFacts.of(plan));
-		return new Evaluation(plan.advice(), plan, forecasts, notices, PlanWarnings.of(book, plan, forecasts),
-				Requirements.of(plan));
+		List<Requirement> requirements = Requirements.of(plan);
+		return new Evaluation(plan.advice(), plan, forecasts, notices,
+				PlanWarnings.of(book, plan, forecasts, statuses(requirements)), requirements);
+	}
+
+	static Map<String, Requirement.Status> statuses(List<Requirement> requirements) {
+		return requirements.stream().collect(Collectors.toMap(Requirement::question, Requirement::status));
 	}
 
 	/** The notices, followed by the risks. */

@@ -15,8 +15,10 @@ import dev.pghaadvisor.plan.shape.Shape;
 import dev.pghaadvisor.rules.Advice;
 import dev.pghaadvisor.rules.Counterfactual;
 import dev.pghaadvisor.rules.Design;
+import dev.pghaadvisor.rules.Finding;
 import dev.pghaadvisor.rules.RuleBook;
 import dev.pghaadvisor.rules.Settings;
+import dev.pghaadvisor.text.Message;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.util.function.SingletonSupplier;
@@ -35,6 +37,8 @@ public final class Explanation {
 
 	private final @Nullable Remedies remedies;
 
+	private final @Nullable TradeOffs tradeOffs;
+
 	Explanation(RuleBook book, DatedMeasurements measurements, Evaluation evaluation, Effort effort) {
 		Advice advice = evaluation.advice();
 		// If the design is already fixed, different answers can't change it.
@@ -45,13 +49,15 @@ public final class Explanation {
 			this.designForecasts = List::of;
 			this.sizeOptions = List::of;
 			this.remedies = null;
+			this.tradeOffs = null;
 			return;
 		}
 		Supplier<Settings> others = SingletonSupplier
 			.of(() -> book.settings(advice.answers(), plan.shape().design().other()));
 		this.designForecasts = SingletonSupplier.of(() -> designForecasts(measurements, plan, others.get()));
 		this.sizeOptions = SingletonSupplier.of(() -> SizeOptions.of(plan, others.get()));
-		this.remedies = new Remedies(book, plan, evaluation.requirements(), effort);
+		this.tradeOffs = new TradeOffs(book, evaluation, plan, new Trials(book, plan, effort));
+		this.remedies = new Remedies(this.tradeOffs);
 	}
 
 	/** The smallest changes to the answers that would alter the advice. */
@@ -75,6 +81,16 @@ public final class Explanation {
 	/** The smallest change that meets a requirement. */
 	public Optional<Remedy> remedy(Requirement requirement) {
 		return (this.remedies != null) ? this.remedies.of(requirement) : Optional.empty();
+	}
+
+	/** What a warning's fix gives up, or empty if the fix wouldn't remove the warning. */
+	public Optional<List<Message>> tradeOff(Finding warning) {
+		return (this.tradeOffs != null) ? this.tradeOffs.ofFix(warning) : Optional.of(List.of());
+	}
+
+	/** A smaller cluster with the same verdicts and the same estimate. */
+	public Optional<Remedy> fewerHosts() {
+		return Optional.ofNullable(this.tradeOffs).flatMap(FewerHosts::of);
 	}
 
 	private static List<DesignForecast> designForecasts(DatedMeasurements measurements, ClusterPlan plan,

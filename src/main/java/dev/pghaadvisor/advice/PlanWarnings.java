@@ -1,6 +1,7 @@
 package dev.pghaadvisor.advice;
 
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -9,6 +10,7 @@ import java.util.stream.Stream;
 
 import dev.pghaadvisor.advice.layout.BestSize;
 import dev.pghaadvisor.forecast.Forecast;
+import dev.pghaadvisor.forecast.Requirement.Status;
 import dev.pghaadvisor.forecast.Shortfalls;
 import dev.pghaadvisor.plan.ClusterPlan;
 import dev.pghaadvisor.plan.OtherSite;
@@ -34,14 +36,22 @@ final class PlanWarnings {
 	private PlanWarnings() {
 	}
 
-	static List<Finding> of(RuleBook book, ClusterPlan plan, List<Forecast> forecasts) {
+	static List<Finding> of(RuleBook book, ClusterPlan plan, List<Forecast> forecasts, Map<String, Status> verdicts) {
 		List<Finding> warnings = new ArrayList<>();
 		ruled(book, plan).filter((finding) -> applies(finding, plan))
+			.filter((finding) -> book.traits(finding.rule()).denies().map(verdicts::get).orElse(null) != Status.MET)
 			.filter((finding) -> plan.shape().platform().installed() || suitsConfigFiles(book, finding, plan.shape()))
+			.sorted(Comparator.comparing((finding) -> rank(book, finding)))
 			.forEach(warnings::add);
 		plan.parts().forEach((part) -> warnings.addAll(part.concerns(plan)));
 		warnings.addAll(Shortfalls.of(plan, forecasts));
 		return warnings;
+	}
+
+	/** Lost commits come first, and risks that only follow from an unknown come last. */
+	private static int rank(RuleBook book, Finding finding) {
+		return book.traits(finding.rule()).losesCommits() ? 0
+				: "unknown".equals(finding.answers().get("failure-domains")) ? 2 : 1;
 	}
 
 	private static Stream<Finding> ruled(RuleBook book, ClusterPlan plan) {
@@ -104,6 +114,7 @@ final class PlanWarnings {
 			case "full-2w-shares-its-fate" -> shape.entryOnDatabaseHosts();
 			// Its advice is a standby. The verdict on sites covers platforms without one.
 			case "one-server-is-at-one-site" -> OtherSite.isPossible(shape);
+			case "standby-server-can-lack-commits" -> plan.hasStandbyServer();
 			case "synchronous-commits-wait", "quorum-commits-wait", "commits-wait-without-a-standby",
 					"commits-wait-without-a-replica" ->
 				plan.unsafeSettings().isEmpty();
@@ -113,12 +124,13 @@ final class PlanWarnings {
 
 	/** A rule with a condition on the platform already knows what its bundle has. */
 	private static boolean suitsConfigFiles(RuleBook book, Finding finding, Shape shape) {
-		return finding.answers().containsKey("platform") || !book.needsPlaybooks(finding.rule()) && finding.answers()
-			.entrySet()
-			.stream()
-			.filter((answer) -> INSTALLED.contains(answer.getKey())
-					|| answer.getKey().equals("backups") && !shape.addOns().backedUp())
-			.allMatch((answer) -> answer.getValue().equals("none") || answer.getValue().equals("own"));
+		return finding.answers().containsKey("platform")
+				|| !book.traits(finding.rule()).onlyWithPlaybooks() && finding.answers()
+					.entrySet()
+					.stream()
+					.filter((answer) -> INSTALLED.contains(answer.getKey())
+							|| answer.getKey().equals("backups") && !shape.addOns().backedUp())
+					.allMatch((answer) -> answer.getValue().equals("none") || answer.getValue().equals("own"));
 	}
 
 }

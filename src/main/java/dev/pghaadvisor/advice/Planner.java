@@ -19,6 +19,7 @@ import dev.pghaadvisor.plan.OtherSite;
 import dev.pghaadvisor.plan.inventory.Built;
 import dev.pghaadvisor.plan.inventory.Inventory;
 import dev.pghaadvisor.plan.inventory.InventoryFields;
+import dev.pghaadvisor.plan.inventory.StatedSize;
 import dev.pghaadvisor.plan.shape.Shape;
 import dev.pghaadvisor.questionnaire.AnswerSource;
 import dev.pghaadvisor.questionnaire.Answers;
@@ -27,6 +28,7 @@ import dev.pghaadvisor.rules.Finding;
 import dev.pghaadvisor.rules.Harm;
 import dev.pghaadvisor.rules.RuleBook;
 import dev.pghaadvisor.rules.Words;
+import dev.pghaadvisor.text.Message;
 
 /** Puts a request's inventory on its layout. */
 record Planner(Intent intent, Layout layout) {
@@ -44,7 +46,7 @@ record Planner(Intent intent, Layout layout) {
 			Answers answers = layout.advice().answers();
 			return (intent.kept().contains(Intent.Kept.PLAIN_QUORUM) && answers.is("replication", "strict")
 					&& answers.answer("replication").source() == AnswerSource.DERIVED)
-							? Layouts.choose(book, answers.with(Map.of("replication", "quorum")), intent.layout())
+							? Layouts.choose(book, answers.adjusted(Map.of("replication", "quorum")), intent.layout())
 							: Optional.of(layout);
 		}).map((layout) -> new Planner(intent, layout));
 	}
@@ -78,6 +80,13 @@ record Planner(Intent intent, Layout layout) {
 			notices
 				.add(Finding.notice("replication-is-kept", Finding.Kind.KEPT, Harm.NOTE, Words.of("kept.replication")));
 		}
+		if (!plan.inventory().get(InventoryFields.STANDBY_HOSTS).isEmpty() && OtherSite.of(plan).isEmpty()) {
+			String cause = !plan.shape().platform().installed() ? "platform"
+					: plan.shape().hasExistingEtcd() ? "etcd" : "answers";
+			notices.add(Finding.notice("standby-hosts-are-unused", Finding.Kind.RISK, Harm.GRAVE,
+					new Words(Message.of("unused-standby"), Message.of("unused-standby." + cause + ".change"),
+							Message.of("unused-standby." + cause))));
+		}
 		return notices;
 	}
 
@@ -96,8 +105,8 @@ record Planner(Intent intent, Layout layout) {
 		if (before != null) {
 			remember(before, fields);
 		}
-		return Inventory.parse(shape(),
-				this.intent.suggestsHardware() ? Components.hardware(this.layout.advice()).into(fields) : fields);
+		return Inventory.parse(shape(), this.intent.suggestsHardware()
+				? Components.hardware(this.layout.advice(), StatedSize.in(fields)).into(fields) : fields);
 	}
 
 	/**

@@ -14,14 +14,12 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Predicate;
 
-import dev.pghaadvisor.advice.intent.Intent;
 import dev.pghaadvisor.advice.layout.Trial;
 import dev.pghaadvisor.forecast.Requirement;
 import dev.pghaadvisor.plan.ClusterPlan;
 import dev.pghaadvisor.plan.OtherSite;
 import dev.pghaadvisor.plan.Reads;
 import dev.pghaadvisor.plan.inventory.Built;
-import dev.pghaadvisor.plan.inventory.InvalidInventoryException;
 import dev.pghaadvisor.plan.shape.HostsAvailable;
 import dev.pghaadvisor.plan.shape.Nodes;
 import dev.pghaadvisor.plan.shape.Role;
@@ -46,18 +44,21 @@ final class Remedies {
 
 	private final Map<Requirement, Optional<Remedy>> found = new ConcurrentHashMap<>();
 
-	private final Map<List<Map<String, String>>, Optional<Trial>> tried = new ConcurrentHashMap<>();
-
 	private final List<String> missed;
 
-	private final Effort effort;
+	private final TradeOffs tradeOffs;
 
-	Remedies(RuleBook book, ClusterPlan plan, List<Requirement> requirements, Effort effort) {
-		this.book = book;
-		this.plan = plan;
-		this.answers = plan.advice().answers();
-		this.missed = requirements.stream().filter(Requirement::missed).map(Requirement::question).toList();
-		this.effort = effort;
+	Remedies(TradeOffs tradeOffs) {
+		this.book = tradeOffs.book();
+		this.plan = tradeOffs.plan();
+		this.answers = this.plan.advice().answers();
+		this.missed = tradeOffs.now()
+			.requirements()
+			.stream()
+			.filter(Requirement::missed)
+			.map(Requirement::question)
+			.toList();
+		this.tradeOffs = tradeOffs;
 	}
 
 	Optional<Remedy> of(Requirement requirement) {
@@ -83,13 +84,12 @@ final class Remedies {
 					&& trial(Map.of(), Map.of(Built.DESIGN, Design.FULL.id())).filter(good)
 						.filter((trial) -> trial.nodes().hosts() <= this.plan.hosts().size())
 						.isPresent()) {
-				return Optional.of(new Remedy(Message.of("remedy.full-design"), Map.of()));
+				return Optional.of(new Remedy(Message.of("remedy.full-design"), Map.of(), List.of()));
 			}
 			for (Map<String, String> layout : layouts) {
 				Optional<Map<String, String>> change = smallest(levers(question), layout, good);
 				if (change.isPresent()) {
-					return Optional
-						.of(remedy(question, change.get(), trial(change.get(), layout).orElseThrow().nodes(), own));
+					return Optional.of(remedy(question, change.get(), trial(change.get(), layout).orElseThrow(), own));
 				}
 			}
 		}
@@ -160,26 +160,21 @@ final class Remedies {
 	}
 
 	private Optional<Trial> trial(Map<String, String> change, Map<String, String> layout) {
-		return this.tried.computeIfAbsent(List.of(Map.copyOf(change), layout), (key) -> {
-			this.effort.remedyTrials().increment();
-			try {
-				Intent intent = Planner.read(this.book, this.answers.knowing(Map.of()).with(change), layout);
-				return Planner.of(this.book, intent).map(Planner::trial);
-			}
-			catch (InvalidInventoryException ex) {
-				return Optional.empty();
-			}
-		});
+		return this.tradeOffs.trials().of(change, layout);
 	}
 
-	private Remedy remedy(String question, Map<String, String> change, Nodes nodes, boolean own) {
+	private Remedy remedy(String question, Map<String, String> change, Trial trial, boolean own) {
+		Nodes nodes = trial.nodes();
 		boolean answered = !change.isEmpty();
 		if (!nodes.equals(this.plan.shape().nodes()) && (own || !change.containsKey(HostsAvailable.CHOICE.id()))) {
 			Message layout = Message.of("remedy." + nodes.design().id(), nodes.hosts(), nodes.databases());
-			return new Remedy(Message.of(answered ? "remedy.layout-and-answers" : "remedy.layout",
-					own ? oneRoleMore().getOrDefault(nodes, layout) : layout), change);
+			return new Remedy(
+					Message.of(answered ? "remedy.layout-and-answers" : "remedy.layout",
+							own ? oneRoleMore().getOrDefault(nodes, layout) : layout),
+					change, this.tradeOffs.of(trial));
 		}
-		return new Remedy(answered ? Message.of("remedy.answers") : inInventory(question), change);
+		return new Remedy(answered ? Message.of("remedy.answers") : inInventory(question), change,
+				answered ? this.tradeOffs.of(trial) : List.of());
 	}
 
 	/**
@@ -218,8 +213,9 @@ final class Remedies {
 			.filter((change) -> trial(change, layout).filter((trial) -> trial.meets(question) && trial.isSound())
 				.isPresent())
 			.findFirst()
-			.map((change) -> new Remedy(Message.of("remedy.lower"), change))
-			.orElse(new Remedy(Message.of("remedy.none"), Map.of()));
+			.map((change) -> new Remedy(Message.of("remedy.lower"), change,
+					this.tradeOffs.of(trial(change, layout).orElseThrow())))
+			.orElse(new Remedy(Message.of("remedy.none"), Map.of(), List.of()));
 	}
 
 }

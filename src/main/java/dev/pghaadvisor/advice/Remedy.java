@@ -1,6 +1,7 @@
 package dev.pghaadvisor.advice;
 
 import java.util.Collections;
+import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
@@ -12,11 +13,19 @@ import dev.pghaadvisor.text.Message;
  *
  * @param words what to do. If answers change, the sentence leads up to them
  * @param answers the answers to change, if any
+ * @param givesUp what gets worse with the change. Reports before schema 12 lack it
  */
-public record Remedy(Message words, Map<String, String> answers) {
+public record Remedy(Message words, Map<String, String> answers, List<Message> givesUp) {
 
 	public Remedy {
 		answers = Collections.unmodifiableMap(new TreeMap<>(answers));
+		givesUp = (givesUp != null) ? List.copyOf(givesUp) : List.of();
+	}
+
+	/** What the change gives up as a sentence to append, or an empty string. */
+	public static String inReturn(List<Message> givesUp) {
+		return givesUp.isEmpty() ? ""
+				: givesUp.stream().map(Message::english).collect(Collectors.joining(" ", " In return: ", ""));
 	}
 
 	/** The change as it is written in answers.yaml. */
@@ -26,7 +35,7 @@ public record Remedy(Message words, Map<String, String> answers) {
 					.stream()
 					.map((answer) -> answer.getKey() + ": " + answer.getValue())
 					.collect(Collectors.joining(", ")))
-			.strip();
+			.strip() + ((this.answers.isEmpty() || this.givesUp.isEmpty()) ? "" : ".") + inReturn(this.givesUp);
 	}
 
 }

@@ -40,7 +40,7 @@ final class SiteSubnets {
 				|| inventory.containsKey("entry") && !ClientAccess.KEEPALIVED.id().equals(inventory.get("entry"));
 		List<?> hosts = intent.listedHosts();
 		return (open && !settled
-				&& (hosts.isEmpty() || Built.asksForDesign(inventory)
+				&& (hosts.isEmpty() || intent.isNew()
 						|| hosts.size() == 3 && !answers.is("hosts", "two-and-witness")
 								&& share(hosts, inventory.get("vip")))) ? intent.answering(ONE_EACH).noting(notice())
 										: intent;

@@ -2,6 +2,7 @@ package dev.pghaadvisor.component;
 
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 
 import dev.pghaadvisor.bundle.Bundle;
 import dev.pghaadvisor.bundle.BundleFile;
@@ -80,8 +81,8 @@ public final class Components {
 	}
 
 	/** The host size that suits the answers. */
-	public static Hardware hardware(Advice advice) {
-		return SuggestedHardware.of(advice);
+	public static Hardware hardware(Advice advice, Optional<Integer> databaseGb) {
+		return SuggestedHardware.of(advice, databaseGb);
 	}
 
 }

@@ -77,6 +77,7 @@ public final class Requirements {
 		all.sites();
 		all.reads();
 		all.routing();
+		all.connections();
 		all.addOns();
 		all.hostLimit();
 		return all.verdicts.stream();
@@ -96,11 +97,14 @@ public final class Requirements {
 			return;
 		}
 		DataLoss loss = DataLoss.of(this.plan);
-		if (loss.possible()) {
-			add("rpo", Status.MET, loss.rare() ? "rare" : "bounded", loss.wholeSeconds());
+		if (OtherSite.of(this.plan).isPresent() && this.answers.get(Rpo.CHOICE) == Rpo.ZERO) {
+			add("rpo", Status.MISSED, "site");
+		}
+		else if (loss.possible()) {
+			metInSite("rpo", loss.rare() ? "rare" : "bounded", loss.wholeSeconds());
 		}
 		else {
-			add("rpo", Status.MET, "none");
+			metInSite("rpo", "none");
 		}
 	}
 
@@ -114,7 +118,7 @@ public final class Requirements {
 			add("rto", Status.NOT_COVERED, "manual");
 		}
 		else {
-			add("rto", Status.MET, "bounded", bound.seconds());
+			metInSite("rto", "bounded", bound.seconds());
 		}
 	}
 
@@ -202,8 +206,23 @@ public final class Requirements {
 					pooled ? Status.MET : Status.NOT_COVERED,
 					() -> Message.of(pooled ? "verdict.pooler.included" : "verdict.pooler.lacking")));
 		}
-		if (this.shape.entry() == ClientAccess.MULTI_HOST && this.answers.is("drivers", "single-host", "unknown")) {
-			add("drivers", Status.NOT_COVERED, "no-address");
+	}
+
+	private void connections() {
+		if (this.answers.is("drivers", "single-host", "unknown")) {
+			if (this.shape.entry() == ClientAccess.MULTI_HOST) {
+				add("drivers", Status.NOT_COVERED, "no-address");
+			}
+			else if (OtherSite.of(this.plan).isPresent()) {
+				add("drivers", Status.NOT_COVERED, "standby");
+			}
+			else if (this.shape.entry() == ClientAccess.CLOUD_LB && this.answers.is("network", "other-cloud")
+					&& this.answers.is("load-balancer", "none")) {
+				add("drivers", Status.NOT_COVERED, "no-balancer");
+			}
+		}
+		if (this.answers.is("failover-errors", "not-tolerated")) {
+			add("failover-errors", Status.NOT_COVERED, "retry");
 		}
 	}
 
@@ -239,6 +258,14 @@ public final class Requirements {
 
 	private void included(String question, boolean included) {
 		add(question, included ? Status.MET : Status.NOT_COVERED, included ? "included" : "lacking");
+	}
+
+	/** With a standby in another site, the verdict also covers the loss of a site. */
+	private void metInSite(String question, String reason, Object... arguments) {
+		this.verdicts.add(new Verdict(question, Status.MET,
+				() -> Message.of("verdict." + question + "." + reason, arguments)
+					.then(OtherSite.of(this.plan).isPresent() ? Message.of("verdict." + question + ".site-limit")
+							: Message.NONE)));
 	}
 
 	private void missed(String question, Supplier<Optional<Finding>> shortfall) {

@@ -168,7 +168,9 @@ public final class Shortfalls {
 		if (plan.shape().single() && ServerLoss.of(plan) == ServerLoss.EVERYTHING) {
 			return Message.of("miss.no-backups.change");
 		}
-		Message ways = way("miss.year.spread", spread).then(way("miss.year.watched", watched));
+		Message staffed = way("miss.year.staffed", year(plan, forecasts, Team.GENERALIST, domains));
+		Message ways = way("miss.year.spread", spread)
+			.then(staffed.equals(Message.NONE) ? way("miss.year.watched", watched) : staffed);
 		if (ways.equals(Message.NONE)) {
 			ways = way("miss.year.both", both);
 		}
@@ -228,7 +230,8 @@ public final class Shortfalls {
 		return miss("rpo-not-met", words, fix, Map.of(Rpo.CHOICE.id(), rpo.id()), SOURCE);
 	}
 
-	static boolean missesRpo(ClusterPlan plan) {
+	/** Judges the failure of one host, and not that of a site. */
+	public static boolean missesRpo(ClusterPlan plan) {
 		Rpo rpo = plan.advice().answers().get(Rpo.CHOICE);
 		if (risksCommits(plan, rpo)) {
 			return true;

@@ -23,6 +23,7 @@ import dev.pghaadvisor.plan.network.SiteName;
 import dev.pghaadvisor.plan.network.SshAddress;
 import dev.pghaadvisor.plan.network.Transport;
 import dev.pghaadvisor.plan.network.Urls;
+import dev.pghaadvisor.plan.settings.DatabaseSize;
 import dev.pghaadvisor.plan.settings.HaproxyTimers;
 import dev.pghaadvisor.plan.settings.KeepalivedTimers;
 import dev.pghaadvisor.plan.settings.PatroniTimers;
@@ -169,6 +170,12 @@ public record ClusterPlan(Advice advice, Shape shape, Inventory inventory, List<
 		this.inventory.backupHost()
 			.ifPresent((host) -> all.add(new Host(host.name(), host.address(), Set.of(Role.PGBACKREST))));
 		return all;
+	}
+
+	/** The database's stated size, or else the size that the answer stands for. */
+	public int databaseGb() {
+		return this.inventory.find(InventoryFields.DATABASE_SIZE_GB)
+			.orElseGet(() -> this.advice.answers().get(DatabaseSize.CHOICE).gigabytes());
 	}
 
 	/** Subnets that clients and health checks come from. */

@@ -13,6 +13,7 @@ import dev.pghaadvisor.plan.inventory.Site;
 import dev.pghaadvisor.plan.network.Ports;
 import dev.pghaadvisor.plan.settings.PatroniTimers;
 import dev.pghaadvisor.plan.settings.Synchronous;
+import dev.pghaadvisor.plan.shape.Nodes;
 import dev.pghaadvisor.plan.shape.Role;
 import dev.pghaadvisor.plan.shape.Shape;
 import dev.pghaadvisor.plan.shape.Standby;
@@ -82,6 +83,11 @@ public record OtherSite(ClusterPlan own, Shape shape, Inventory inventory) {
 			.filter((host) -> !sharesBackupHost())
 			.ifPresent((host) -> machines.add(new Host(host.name(), host.address(), Set.of(Role.PGBACKREST))));
 		return machines;
+	}
+
+	/** This site's nodes if the first site had other ones. A mirrored site follows it. */
+	public Nodes beside(Nodes first) {
+		return this.shape.nodes().equals(this.own.shape().nodes()) ? first : this.shape.nodes();
 	}
 
 	/** The number of backup hosts of both clusters. */

@@ -25,8 +25,7 @@ public record Rebuild(int gigabytes, int link) {
 	private static final int STEP = 100;
 
 	public static Rebuild of(ClusterPlan plan) {
-		return new Rebuild(plan.advice().answers().get(DatabaseSize.CHOICE).gigabytes(),
-				plan.inventory().databaseLinkMbit());
+		return new Rebuild(plan.databaseGb(), plan.inventory().databaseLinkMbit());
 	}
 
 	/** Half of the bandwidth, in KiB/s. */

@@ -3,7 +3,6 @@ package dev.pghaadvisor.plan;
 import java.util.Locale;
 
 import dev.pghaadvisor.plan.inventory.InventoryFields;
-import dev.pghaadvisor.plan.settings.DatabaseSize;
 
 /**
  * Estimates the time needed to restore a cluster from its backups. The estimate assumes
@@ -30,8 +29,7 @@ public record Restore(int gigabytes, int link) {
 	}
 
 	public static Restore of(ClusterPlan plan) {
-		return new Restore(plan.advice().answers().get(DatabaseSize.CHOICE).gigabytes(),
-				plan.inventory().get(InventoryFields.BACKUP_LINK_MBIT));
+		return new Restore(plan.databaseGb(), plan.inventory().get(InventoryFields.BACKUP_LINK_MBIT));
 	}
 
 	/** Time until the leader accepts writes, excluding WAL replay. */

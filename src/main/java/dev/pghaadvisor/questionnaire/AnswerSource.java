@@ -6,6 +6,9 @@ package dev.pghaadvisor.questionnaire;
  */
 public enum AnswerSource {
 
-	GIVEN, DEFAULTED, ASSUMED, DERIVED
+	GIVEN, DEFAULTED, ASSUMED, DERIVED,
+
+	/** The user gave another answer, which the rest of the request overrules. */
+	CHANGED
 
 }

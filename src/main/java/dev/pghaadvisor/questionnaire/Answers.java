@@ -9,6 +9,7 @@ import java.util.Map;
 import java.util.stream.Stream;
 
 import dev.pghaadvisor.yaml.Nearest;
+import org.jspecify.annotations.Nullable;
 
 /** A complete set of answers, one per question. */
 public final class Answers {
@@ -31,8 +32,15 @@ public final class Answers {
 
 	private final Map<String, String> facts;
 
-	private Answers(Questionnaire questionnaire, List<Answer> all, Derive derive, Map<String, String> facts) {
+	private final Map<String, String> raw;
+
+	private final Map<String, String> adjustments;
+
+	private Answers(Questionnaire questionnaire, List<Answer> all, Derive derive, Map<String, String> facts,
+			Map<String, String> raw, Map<String, String> adjustments) {
 		this.facts = facts;
+		this.raw = raw;
+		this.adjustments = adjustments;
 		this.derive = derive;
 		this.questionnaire = questionnaire;
 		this.all = List.copyOf(all);
@@ -47,10 +55,11 @@ public final class Answers {
 	 * @throws InvalidAnswersException if a question or an option is unknown
 	 */
 	public static Answers of(Questionnaire questionnaire, Map<String, String> raw) {
-		return of(questionnaire, raw, Map.of());
+		return of(questionnaire, raw, Map.of(), Map.of());
 	}
 
-	private static Answers of(Questionnaire questionnaire, Map<String, String> raw, Map<String, String> facts) {
+	private static Answers of(Questionnaire questionnaire, Map<String, String> raw, Map<String, String> facts,
+			Map<String, String> adjustments) {
 		List<InputError> errors = new ArrayList<>();
 		raw.forEach((id, option) -> {
 			if (errors.size() < MAX_ERRORS && !questionnaire.asks(id) && !id.equals(Derive.KEY)) {
@@ -81,7 +90,8 @@ public final class Answers {
 		if (!errors.isEmpty()) {
 			throw new InvalidAnswersException(errors);
 		}
-		Answers answers = new Answers(questionnaire, all, derive, facts);
+		all.replaceAll((answer) -> adjusted(answer, adjustments.get(answer.question().id())));
+		Answers answers = new Answers(questionnaire, all, derive, facts, new HashMap<>(raw), adjustments);
 		if (derive == Derive.ALL) {
 			// In the wizard's order, because an answer can follow from a derived answer.
 			// The second pass is for cases that name a later question.
@@ -92,6 +102,13 @@ public final class Answers {
 			}
 		}
 		return answers;
+	}
+
+	private static Answer adjusted(Answer answer, @Nullable String option) {
+		boolean omitted = answer.source() == AnswerSource.DEFAULTED;
+		return (option == null || !omitted && answer.option().id().equals(option)) ? answer
+				: new Answer(answer.question(), answer.question().option(option),
+						omitted ? AnswerSource.DERIVED : AnswerSource.CHANGED);
 	}
 
 	private static Derive derive(Questionnaire questionnaire, Map<String, String> raw, List<InputError> errors) {
@@ -118,7 +135,7 @@ public final class Answers {
 		Answer derived = new Answer(omitted.question(), omitted.question().option(option), AnswerSource.DERIVED);
 		return new Answers(this.questionnaire,
 				this.all.stream().map((answer) -> (answer == omitted) ? derived : answer).toList(), this.derive,
-				this.facts);
+				this.facts, this.raw, this.adjustments);
 	}
 
 	public Derive derive() {
@@ -163,7 +180,10 @@ public final class Answers {
 		Map<String, String> settled = settled();
 		for (Answer answer : this.all) {
 			String id = answer.question().id();
-			if (answer.source() == AnswerSource.GIVEN && derives(id)) {
+			if (answer.source() == AnswerSource.CHANGED) {
+				given.put(id, this.raw.getOrDefault(id, Question.NOT_SURE));
+			}
+			else if (answer.source() == AnswerSource.GIVEN && derives(id)) {
 				given.put(id, answer.option().id());
 			}
 			else if (answer.source() != AnswerSource.DERIVED && settled.containsKey(id)) {
@@ -194,9 +214,21 @@ public final class Answers {
 	}
 
 	public Answers with(Map<String, String> change) {
-		Map<String, String> raw = given();
-		raw.putAll(change);
-		return of(this.questionnaire, raw, this.facts);
+		Map<String, String> request = given();
+		request.putAll(change);
+		Map<String, String> kept = new HashMap<>(this.adjustments);
+		kept.keySet().removeAll(change.keySet());
+		return of(this.questionnaire, request, this.facts, kept);
+	}
+
+	/**
+	 * Replaces answers on the user's behalf. Unlike {@link #with}, they never count as
+	 * the user's own.
+	 */
+	public Answers adjusted(Map<String, String> change) {
+		Map<String, String> all = new HashMap<>(this.adjustments);
+		all.putAll(change);
+		return of(this.questionnaire, given(), this.facts, all);
 	}
 
 	/**
@@ -204,7 +236,8 @@ public final class Answers {
 	 * such as the real number of hosts.
 	 */
 	public Answers knowing(Map<String, String> facts) {
-		return (this.derive == Derive.ALL) ? of(this.questionnaire, given(), Map.copyOf(facts)) : this;
+		return (this.derive == Derive.ALL) ? of(this.questionnaire, given(), Map.copyOf(facts), this.adjustments)
+				: this;
 	}
 
 	/** The options that suggestions follow. */

@@ -10,13 +10,16 @@ import com.fasterxml.jackson.annotation.Nulls;
  * another requirement.
  *
  * @param with the requirements, by their questions' ids, or empty for all of them
+ * @param from the answers that it can replace, or empty for all of them
  * @param options the answers to try, cheapest first
  * @param cost a remedy prefers the questions with the lowest cost
  */
-public record Lever(@JsonSetter(nulls = Nulls.AS_EMPTY) List<String> with, List<String> options, int cost) {
+public record Lever(@JsonSetter(nulls = Nulls.AS_EMPTY) List<String> with,
+		@JsonSetter(nulls = Nulls.AS_EMPTY) List<String> from, List<String> options, int cost) {
 
 	public Lever {
 		with = List.copyOf(with);
+		from = List.copyOf(from);
 		options = List.copyOf(options);
 	}
 
@@ -26,7 +29,8 @@ public record Lever(@JsonSetter(nulls = Nulls.AS_EMPTY) List<String> with, List<
 
 	/** The options that go further than the given answer. */
 	public List<String> after(String option) {
-		return this.options.subList(this.options.indexOf(option) + 1, this.options.size());
+		return (!this.from.isEmpty() && !this.from.contains(option)) ? List.of()
+				: this.options.subList(this.options.indexOf(option) + 1, this.options.size());
 	}
 
 }

@@ -58,7 +58,8 @@ public record Alternatives(List<ReportView.Notice> notices, List<Setup> setups) 
 	public record Setup(String name, int services, String outage, String loss) {
 	}
 
-	static Alternatives of(Recommendation recommendation) {
+	/** Takes each suggestion from the report's warnings, which know their trade-offs. */
+	static Alternatives of(Recommendation recommendation, List<ReportView.Notice> warnings) {
 		Advice advice = recommendation.advice();
 		List<ReportView.Notice> notices = Stream
 			.of(verdict(advice).stream(),
@@ -66,7 +67,10 @@ public record Alternatives(List<ReportView.Notice> notices, List<Setup> setups) 
 					suggestions(recommendation.warnings()))
 			.flatMap(Function.identity())
 			.distinct()
-			.map((suggestion) -> ReportViews.notice(suggestion, advice))
+			.map((suggestion) -> warnings.stream()
+				.filter((warning) -> warning.rule().equals(suggestion.rule()))
+				.findFirst()
+				.orElseGet(() -> ReportViews.notice(suggestion, advice)))
 			.toList();
 		return new Alternatives(notices,
 				(recommendation.plan() != null && suggestions(recommendation.warnings())

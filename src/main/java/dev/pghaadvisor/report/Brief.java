@@ -23,8 +23,6 @@ public record Brief(ReportView view) {
 
 	private static final Pattern SENTENCES = Pattern.compile("(?<=[.?!]) ");
 
-	private static final int NUMBERS = 3;
-
 	/** The subnet reserved for documentation (RFC 5737). */
 	private static final String EXAMPLE_NETWORK = "192.0.2.";
 
@@ -48,11 +46,11 @@ public record Brief(ReportView view) {
 	}
 
 	public List<Tile> numbers() {
-		return this.view.tiles().stream().limit(NUMBERS).toList();
+		return this.view.tiles().stream().limit(this.view.facts().topTiles()).toList();
 	}
 
 	public List<Tile> otherNumbers() {
-		return this.view.tiles().stream().skip(NUMBERS).toList();
+		return this.view.tiles().stream().skip(this.view.facts().topTiles()).toList();
 	}
 
 	/**

@@ -27,18 +27,37 @@ import org.jspecify.annotations.Nullable;
  * @param migration the conditions for moving an existing database in, if there is one
  * @param gains what the simple design gains, or empty for any other cluster
  * @param other the other design, or null if the answers or the hosts rule it out
+ * @param sizing the order's total and the size that it is for (since schema 12)
+ * @param fewerHosts a smaller cluster with the same verdicts (since schema 12)
+ * @param splitBrain what keeps two hosts from accepting writes (since schema 12)
  */
 public record Decision(List<Verdict> requirements, List<Order> order, List<Message> migration, List<Message> gains,
-		@Nullable OtherDesign other) {
+		@Nullable OtherDesign other, List<Message> sizing, @Nullable FewerHosts fewerHosts, List<Message> splitBrain) {
 
 	/** Blocked advice and reports before schema 10 have no verdicts. */
-	static final Decision NONE = new Decision(List.of(), List.of(), List.of(), List.of(), null);
+	static final Decision NONE = ofVerdicts(List.of());
 
 	public Decision {
 		requirements = List.copyOf(requirements);
 		order = List.copyOf(order);
 		migration = List.copyOf(migration);
 		gains = List.copyOf(gains);
+		sizing = ReportView.orEmpty(sizing);
+		splitBrain = ReportView.orEmpty(splitBrain);
+	}
+
+	private static Decision ofVerdicts(List<Verdict> verdicts) {
+		return new Decision(verdicts, List.of(), List.of(), List.of(), null, List.of(), null, List.of());
+	}
+
+	/** A smaller size, and the answers that lead to it. */
+	public record FewerHosts(Remedy remedy, ReportView.@Nullable Fix fix) {
+
+		public String line() {
+			return this.remedy.words() + " For the smaller size, answer " + InYaml.pairs(this.remedy.answers()) + "."
+					+ Remedy.inReturn(this.remedy.givesUp());
+		}
+
 	}
 
 	/**
@@ -88,15 +107,21 @@ public record Decision(List<Verdict> requirements, List<Order> order, List<Messa
 					.stream()
 					.toList(),
 				(other.isPresent() && !recommendation.hasLayoutNotice() && plan.advice().allows(shape.design().other()))
-						? other(recommendation, shape.design().other()) : null);
+						? other(recommendation, shape.design().other()) : null,
+				Order.sizing(plan),
+				recommendation.explanation()
+					.fewerHosts()
+					.map((remedy) -> new FewerHosts(remedy, fix(remedy, recommendation)))
+					.orElse(null),
+				SplitBrain.of(plan));
 	}
 
 	/** The verdicts alone, without the search for their remedies. */
 	static Decision verdicts(Recommendation recommendation, @Nullable Assumptions assumptions) {
-		return new Decision(requirements(recommendation, assumptions)
+		return ofVerdicts(requirements(recommendation, assumptions)
 			.map((one) -> new Verdict(one.question(), Message.of("requirement." + one.question()), one.status().id(),
 					one.reason(), null, null))
-			.toList(), List.of(), List.of(), List.of(), null);
+			.toList());
 	}
 
 	private static Stream<Requirement> requirements(Recommendation recommendation, @Nullable Assumptions assumptions) {
@@ -119,7 +144,11 @@ public record Decision(List<Verdict> requirements, List<Order> order, List<Messa
 			.flatMap(recommendation.explanation()::remedy);
 		return new Verdict(requirement.question(), Message.of("requirement." + requirement.question()),
 				requirement.status().id(), requirement.reason(), remedy.orElse(null),
-				ReportViews.fix(remedy.map(Remedy::answers).orElse(Map.of()), recommendation.advice()));
+				remedy.map((one) -> fix(one, recommendation)).orElse(null));
+	}
+
+	private static ReportView.@Nullable Fix fix(Remedy remedy, Recommendation recommendation) {
+		return ReportViews.fix(remedy.answers(), recommendation.advice(), remedy.givesUp());
 	}
 
 	/** Such as "Meets 6 of 7 requirements". */

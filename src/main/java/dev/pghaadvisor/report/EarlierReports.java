@@ -1,6 +1,7 @@
 package dev.pghaadvisor.report;
 
 import java.util.List;
+import java.util.Map;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -30,7 +31,8 @@ final class EarlierReports {
 			.toList();
 		return new ReportView.Facts(vip.find() ? vip.group(1) : "", hardware,
 				steps.stream().map(Message::plain).toList(),
-				alternatives.notices().stream().anyMatch((notice) -> notice.message().startsWith(headline)));
+				alternatives.notices().stream().anyMatch((notice) -> notice.message().startsWith(headline)),
+				ReportView.Facts.USUAL_TILES, Map.of());
 	}
 
 	/** Reads the design from an effect such as "favour full +2". */

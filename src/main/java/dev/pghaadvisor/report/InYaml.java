@@ -31,7 +31,8 @@ public record InYaml(ReportView view, Questionnaire questionnaire) {
 			.collect(Collectors.toMap((pair) -> pair[0], (pair) -> pair[1]))) : Map.of();
 		String text = LABEL.matcher((notice.message() + " " + notice.change()).strip())
 			.replaceAll((label) -> Matcher.quoteReplacement(option(label.group(1), fix)));
-		return (fix.isEmpty() || text.contains(pairs(fix))) ? text : text + " In answers.yaml: " + pairs(fix);
+		return (fix.isEmpty() || text.contains(pairs(fix))) ? text + notice.inReturn()
+				: text + notice.inReturn() + " In answers.yaml: " + pairs(fix);
 	}
 
 	/**
@@ -43,8 +44,9 @@ public record InYaml(ReportView view, Questionnaire questionnaire) {
 		Answers others = Answers.of(this.questionnaire, request);
 		this.view.answers()
 			.stream()
-			.filter((answer) -> !others.is(answer.id(), answer.option())
-					&& (request.containsKey(answer.id()) || !others.derives(answer.id())))
+			.filter((answer) -> !others.is(answer.id(), answer.option()) && !answer.source().equals("changed")
+					&& (request.containsKey(answer.id())
+							|| !others.derives(answer.id()) && !answer.source().equals("derived")))
 			.forEach((answer) -> changed.put(answer.id(), others.option(answer.id())));
 		return changed;
 	}

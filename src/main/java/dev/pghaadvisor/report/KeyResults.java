@@ -16,6 +16,7 @@ import dev.pghaadvisor.forecast.Availability;
 import dev.pghaadvisor.forecast.DataLoss;
 import dev.pghaadvisor.forecast.Forecast;
 import dev.pghaadvisor.forecast.OutageBound;
+import dev.pghaadvisor.forecast.ServerLoss;
 import dev.pghaadvisor.forecast.Shortfalls;
 import dev.pghaadvisor.forecast.evidence.DrillSummary;
 import dev.pghaadvisor.forecast.evidence.Evidence;
@@ -58,7 +59,8 @@ final class KeyResults {
 		}
 		ClusterPlan plan = recommendation.plan();
 		if (plan != null && plan.shape().single() && OtherSite.isWanted(plan) && OtherSite.of(plan).isEmpty()) {
-			return "You have one server, so no other host can take over.";
+			return OtherSite.isPossible(plan.shape()) ? "You have one server, so no other host can take over."
+					: Messages.text("why.no-standby-files");
 		}
 		String witness = recommendation.warnings()
 			.stream()
@@ -163,13 +165,14 @@ final class KeyResults {
 		}
 		else {
 			tiles.add(outage(OutageBound.of(plan, recommendation.forecasts()), answers, decision.kept("rto")));
-			tiles.add(loss(DataLoss.of(plan), answers, decision.kept("rpo")));
+			tiles.add(loss(DataLoss.of(plan), answers, !Shortfalls.missesRpo(plan)));
 		}
 		if (plan.unsafeSettings().contains("fsync")) {
 			// Without fsync, a power loss can corrupt the database.
 			tiles.set(1, new ReportView.Tile(tiles.get(1).about(), Messages.text("loss.no-bound"),
 					Messages.text("miss.own-commits", "fsync"), decision.kept("rpo")));
 		}
+		tiles.addAll(siteTiles(plan));
 		Assumptions usual = Assumptions.usual(plan);
 		Assumptions counted = (assumptions != null) ? assumptions : usual;
 		tiles.add(year(Availability.of(plan, counted), plan,
@@ -179,14 +182,23 @@ final class KeyResults {
 			// For one server, the second tile already states the data loss.
 			tiles.addAll(disaster(Restore.of(plan)).subList((single && !plan.hasStandbyServer()) ? 1 : 0, 2));
 		}
-		if (!single && OtherSite.of(plan).isPresent()) {
-			tiles.add(new ReportView.Tile("Write outage if the leading site fails", "until you promote", Messages
-				.text(OtherSite.of(plan).orElseThrow().shape().single() ? "tile.site.server" : "tile.site.cluster"),
-					null));
-		}
 		tiles.add((single && OtherSite.of(plan).isEmpty()) ? new OneServer(plan).work() : work(recommendation, plan));
 		tiles.sort(Comparator.comparing((tile) -> !tile.missed()));
 		return tiles;
+	}
+
+	/**
+	 * The outage and the loss if a cluster's site fails and the other site takes over.
+	 */
+	static List<ReportView.Tile> siteTiles(ClusterPlan plan) {
+		boolean zero = Shortfalls.allowedLoss(plan.advice().answers()) == 0;
+		return OtherSite.of(plan)
+			.filter((other) -> !plan.shape().single())
+			.map((other) -> List.of(new ReportView.Tile("Write outage if the leading site fails", "until you promote",
+					Messages.text(other.shape().single() ? "tile.site.one-left" : "tile.site.cluster-left"), null),
+					new ReportView.Tile(Messages.text("tile.site.loss"), OneServer.words(ServerLoss.LATEST_COMMITS),
+							Messages.text("tile.site.lag"), zero ? Boolean.FALSE : null)))
+			.orElse(List.of());
 	}
 
 	/**

@@ -4,15 +4,14 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.ToIntFunction;
 import java.util.stream.Stream;
 
 import dev.pghaadvisor.plan.ClusterPlan;
 import dev.pghaadvisor.plan.OtherSite;
 import dev.pghaadvisor.plan.inventory.Hardware;
 import dev.pghaadvisor.plan.inventory.InventoryFields;
-import dev.pghaadvisor.plan.settings.DatabaseSize;
 import dev.pghaadvisor.plan.settings.WriteLoad;
-import dev.pghaadvisor.plan.shape.AddOns;
 import dev.pghaadvisor.plan.shape.Nodes;
 import dev.pghaadvisor.plan.shape.Role;
 import dev.pghaadvisor.text.Message;
@@ -34,53 +33,83 @@ public record Order(long count, Message kind, Message size) {
 	private static final int COMPRESSION = 3;
 
 	static List<Order> of(ClusterPlan plan) {
-		Optional<OtherSite> other = OtherSite.of(plan);
-		int sites = other.isPresent() ? 2 : 1;
-		int backupHosts = other.map(OtherSite::backupHosts).orElse(1);
-		int data = plan.advice().answers().get(DatabaseSize.CHOICE).gigabytes();
-		Hardware host = Hardware.of(plan.inventory());
-		Nodes nodes = new Nodes(Stream.concat(Stream.of(plan.shape()), other.map(OtherSite::shape).stream())
-			.flatMap((shape) -> shape.nodes().roles().stream())
-			.toList());
-		AddOns addOns = plan.shape().addOns();
-		Message small = small(Message.of("order.ssd", SMALL_DISK_GB));
-		// A restore or a major upgrade keeps the old data beside the new.
-		List<Order> order = new ArrayList<>(List.of(
-				of(nodes.databases(), "database",
-						Message.of("order.machine", host.cores(), host.memoryGb(),
-								Message.of("order.data-disks", 2 * data, host.walDiskGb()))),
-				of(nodes.hosts() - nodes.databases() - nodes.dedicated(Role.HAPROXY), "etcd", small),
-				of(nodes.dedicated(Role.HAPROXY), "proxy", small)));
-		if (addOns.backedUp()) {
-			int space = backupGb(plan, data);
-			order.add(addOns.s3() ? of(1, "bucket", Message.of("order.backup-disk", sites * space))
-					: of(backupHosts, "backup", small(Message.of("order.backup-disk", sites * space / backupHosts))));
+		List<Order> order = new ArrayList<>(
+				machines(plan, plan.shape().nodes()).stream().map(Machines::order).toList());
+		if (plan.shape().addOns().s3()) {
+			order.add(new Order(1, Message.of("order.bucket"), Message.of("order.backup-disk", backupGb(plan))));
 		}
-		return order.stream().filter((one) -> one.count > 0).toList();
+		return order;
 	}
 
-	private static Order of(int count, String kind, Message size) {
-		return new Order(count, Message.of("order." + kind), size);
+	/** The order's total, and what its sizes follow from. */
+	static List<Message> sizing(ClusterPlan plan) {
+		boolean stated = plan.inventory().find(InventoryFields.DATABASE_SIZE_GB).isPresent();
+		return List.of(Message.of("order.in-total", total(plan, plan.shape().nodes())),
+				Message.of(stated ? "order.stated-size" : "order.assumed-size", plan.databaseGb(),
+						plan.advice().answers().get(WriteLoad.CHOICE).peak()));
 	}
 
-	private static Message small(Message disk) {
-		return Message.of("order.machine", SMALL_CORES, SMALL_MEMORY_GB, disk);
+	/** Adds up all machines of both sites, if the first site had these nodes. */
+	static Message total(ClusterPlan plan, Nodes nodes) {
+		List<Machines> all = machines(plan, nodes);
+		return Message.of("order.total", sum(all, (one) -> 1), sum(all, Machines::cores), sum(all, Machines::memoryGb),
+				sum(all, Machines::diskGb));
+	}
+
+	private static int sum(List<Machines> all, ToIntFunction<Machines> each) {
+		return all.stream().mapToInt((one) -> one.count() * each.applyAsInt(one)).sum();
+	}
+
+	private static List<Machines> machines(ClusterPlan plan, Nodes first) {
+		Optional<OtherSite> other = OtherSite.of(plan);
+		Nodes nodes = new Nodes(Stream.concat(Stream.of(first), other.map((site) -> site.beside(first)).stream())
+			.flatMap((site) -> site.roles().stream())
+			.toList());
+		Hardware host = Hardware.of(plan.inventory());
+		// A restore or a major upgrade keeps the old data beside the new.
+		int data = Math.max(SMALL_DISK_GB, 2 * plan.databaseGb());
+		List<Machines> machines = new ArrayList<>(List.of(
+				new Machines(nodes.databases(), "database", host.cores(), host.memoryGb(), data + host.walDiskGb(),
+						Message.of("order.data-disks", data, host.walDiskGb())),
+				small(nodes.hosts() - nodes.databases() - nodes.dedicated(Role.HAPROXY), "etcd", "order.ssd",
+						SMALL_DISK_GB),
+				small(nodes.dedicated(Role.HAPROXY), "proxy", "order.ssd", SMALL_DISK_GB)));
+		if (plan.shape().addOns().backupHost()) {
+			int hosts = other.map(OtherSite::backupHosts).orElse(1);
+			machines.add(small(hosts, "backup", "order.backup-disk", backupGb(plan) / hosts));
+		}
+		return machines.stream().filter((one) -> one.count() > 0).toList();
+	}
+
+	private static Machines small(int count, String kind, String disk, int diskGb) {
+		return new Machines(count, kind, SMALL_CORES, SMALL_MEMORY_GB, diskGb, Message.of(disk, diskGb));
 	}
 
 	/**
 	 * Each week adds a full backup, half as much in daily ones, and WAL at a tenth of the
 	 * peak rate.
 	 */
-	private static int backupGb(ClusterPlan plan, int data) {
+	private static int backupGb(ClusterPlan plan) {
+		int sites = OtherSite.of(plan).isPresent() ? 2 : 1;
 		int weeks = plan.inventory().get(InventoryFields.BACKUP_RETENTION_DAYS) / 7 + 2;
 		double wal = plan.advice().answers().get(WriteLoad.CHOICE).peak() / 10.0 * Duration.ofDays(7).toSeconds()
 				/ 1024;
-		return DISK_STEP_GB * (int) Math.ceil(weeks * (1.5 * data + wal) / COMPRESSION / DISK_STEP_GB);
+		return sites * DISK_STEP_GB
+				* (int) Math.ceil(weeks * (1.5 * plan.databaseGb() + wal) / COMPRESSION / DISK_STEP_GB);
 	}
 
 	@Override
 	public String toString() {
 		return this.count + " × " + this.kind + ": " + this.size;
+	}
+
+	private record Machines(int count, String kind, int cores, int memoryGb, int diskGb, Message disks) {
+
+		Order order() {
+			return new Order(this.count, Message.of("order." + this.kind),
+					Message.of("order.machine", this.cores, this.memoryGb, this.disks));
+		}
+
 	}
 
 }

@@ -1,11 +1,13 @@
 package dev.pghaadvisor.report;
 
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
+import dev.pghaadvisor.advice.Remedy;
 import dev.pghaadvisor.forecast.Forecasts;
 import dev.pghaadvisor.plan.inventory.Inventory;
 import dev.pghaadvisor.plan.shape.Footprint;
@@ -136,9 +138,27 @@ public record ReportView(int schema, @Nullable String design, String headline, S
 		return this.advised.isEmpty() ? "Recommended" : "Yours";
 	}
 
-	/** Counts the answers from one source: given, default, derived or assumed. */
+	/**
+	 * Counts the answers from one source: given, default, derived, changed or assumed.
+	 */
 	public long answersFrom(String source) {
 		return this.answers.stream().filter((answer) -> answer.source().equals(source)).count();
+	}
+
+	public List<GivenAnswer> answered(String source) {
+		return this.answers.stream().filter((answer) -> answer.source().equals(source)).toList();
+	}
+
+	/** Adds the stated size of the database to a link's parameters. */
+	public Map<String, String> withSize(Map<String, String> parameters) {
+		Map<String, String> all = new LinkedHashMap<>(parameters);
+		all.putAll(this.facts.carried());
+		return all;
+	}
+
+	/** Adds the stated size of the database to a query string. */
+	public String link(String query) {
+		return this.facts.carried().isEmpty() ? query : query + "&" + query(this.facts.carried());
 	}
 
 	/** Returns the single-answer changes that would lead to the other design. */
@@ -202,12 +222,19 @@ public record ReportView(int schema, @Nullable String design, String headline, S
 	 * @param hardware the size of a database host, if the report has one
 	 * @param steps the next steps
 	 * @param suggested whether the headline is the first of the alternatives
+	 * @param topTiles how many tiles stand beside the verdict (since schema 12)
+	 * @param carried the inventory fields that links keep (since schema 12)
 	 */
-	public record Facts(String vip, List<Message> hardware, List<Message> steps, boolean suggested) {
+	public record Facts(String vip, List<Message> hardware, List<Message> steps, boolean suggested, Integer topTiles,
+			Map<String, String> carried) {
+
+		static final int USUAL_TILES = 3;
 
 		public Facts {
 			hardware = List.copyOf(hardware);
 			steps = List.copyOf(steps);
+			topTiles = (topTiles != null) ? topTiles : Integer.valueOf(USUAL_TILES);
+			carried = (carried != null) ? Map.copyOf(carried) : Map.of();
 		}
 
 	}
@@ -225,8 +252,8 @@ public record ReportView(int schema, @Nullable String design, String headline, S
 	}
 
 	/**
-	 * A question with its answer. The source is "given", "default", "derived" or
-	 * "assumed" (for "not sure").
+	 * A question with its answer. The source is "given", "default", "derived", "changed"
+	 * or "assumed" (for "not sure").
 	 */
 	public record GivenAnswer(String id, String question, String option, String answer, String meaning, String source) {
 
@@ -315,6 +342,11 @@ public record ReportView(int schema, @Nullable String design, String headline, S
 			return (this.words != null) ? this.words.change() : ofRule(this.rule, "change", this.change);
 		}
 
+		/** What the fix gives up, as a sentence to append. */
+		public String inReturn() {
+			return (this.fix != null) ? Remedy.inReturn(this.fix.givesUp()) : "";
+		}
+
 		boolean has(Harm level) {
 			return this.harm.equals(level.id());
 		}
@@ -326,8 +358,14 @@ public record ReportView(int schema, @Nullable String design, String headline, S
 	 *
 	 * @param words the question and its new answer
 	 * @param query all answers after the change, as a query string
+	 * @param givesUp what gets worse with it (since schema 12)
 	 */
-	public record Fix(String words, String query) {
+	public record Fix(String words, String query, List<Message> givesUp) {
+
+		public Fix {
+			givesUp = orEmpty(givesUp);
+		}
+
 	}
 
 	/** One aspect of both designs, with a cell for each of the report's sides. */
@@ -363,9 +401,10 @@ public record ReportView(int schema, @Nullable String design, String headline, S
 	 *
 	 * @param more benefits and costs compared with the previous row, or empty for the
 	 * first row
+	 * @param total the cores, RAM and disk of all machines (since schema 12)
 	 */
 	public record Size(String name, boolean recommended, int hosts, int services, String outage, String loss,
-			String availability, List<String> survives, String more) {
+			String availability, List<String> survives, String more, @Nullable Message total) {
 
 		public Size {
 			survives = List.copyOf(survives);

@@ -19,6 +19,8 @@ import dev.pghaadvisor.plan.Flow;
 import dev.pghaadvisor.plan.Host;
 import dev.pghaadvisor.plan.OtherSite;
 import dev.pghaadvisor.plan.Reads;
+import dev.pghaadvisor.plan.inventory.InventoryFields;
+import dev.pghaadvisor.plan.inventory.StatedSize;
 import dev.pghaadvisor.plan.settings.Synchronous;
 import dev.pghaadvisor.plan.shape.AddOns;
 import dev.pghaadvisor.plan.shape.ClientAccess;
@@ -69,6 +71,9 @@ final class ReportViews {
 				instead.isPresent());
 		Decision decision = whole ? Decision.of(recommendation, assumptions)
 				: Decision.verdicts(recommendation, assumptions);
+		List<ReportView.Notice> warnings = ranked(recommendation.warnings())
+			.map((warning) -> whole ? weighed(warning, recommendation) : notice(warning, advice))
+			.toList();
 		return new ReportView(ReportView.SCHEMA, (design != null) ? design.id() : null,
 				instead.map((one) -> one.message().replaceFirst("[.]$", ""))
 					.orElse((change != null) ? change.headline().english()
@@ -80,23 +85,27 @@ final class ReportViews {
 				(plan != null) ? plan.inventory().cluster().value() : "", cover,
 				advice.answers().all().stream().map(ReportViews::answer).toList(), reasons(advice, questionnaire),
 				whole ? advice.nearMisses().stream().map((near) -> almost(near, questionnaire)).toList() : List.of(),
-				changes(recommendation.explanation().counterfactuals(), advice.answers()), warnings(recommendation),
+				changes(recommendation.explanation().counterfactuals(), advice.answers()), warnings,
 				advice.blockers().stream().map((blocker) -> notice(blocker, advice)).toList(),
 				whole ? Sides.of(recommendation) : List.of(), whole ? SizeTable.of(recommendation) : List.of(),
 				SizeTable.rebuild(plan), machines(plan), whole ? ports(plan) : List.of(), settings(plan, advice),
 				whole ? budget(plan, assumptions) : null, facts.steps().stream().map(Message::english).toList(),
 				recommendation.missing(), (whole && plan != null) ? Topology.svg(plan) : "", advice.rulesVersion(),
-				GeneratorVersion.current(), Alternatives.of(recommendation),
+				GeneratorVersion.current(), Alternatives.of(recommendation, warnings),
 				whole ? Contrasts.of(recommendation) : List.of(), facts, decision, change);
 	}
 
 	private static ReportView.Facts facts(@Nullable ClusterPlan plan, List<Message> steps, boolean suggested) {
 		if (plan == null) {
-			return new ReportView.Facts("", List.of(), steps, suggested);
+			return new ReportView.Facts("", List.of(), steps, suggested, ReportView.Facts.USUAL_TILES, Map.of());
 		}
 		boolean vip = plan.shape().entry() == ClientAccess.KEEPALIVED;
 		return new ReportView.Facts(vip ? plan.inventory().vip().address().value() : "", List.of(Steps.hardware(plan)),
-				steps, suggested);
+				steps, suggested, ReportView.Facts.USUAL_TILES + KeyResults.siteTiles(plan).size(),
+				plan.inventory()
+					.find(InventoryFields.DATABASE_SIZE_GB)
+					.map((size) -> Map.of(StatedSize.FIELD, size.toString()))
+					.orElse(Map.of()));
 	}
 
 	private static ReportView.GivenAnswer answer(Answer answer) {
@@ -105,6 +114,7 @@ final class ReportViews {
 			case DEFAULTED -> "default";
 			case ASSUMED -> "assumed";
 			case DERIVED -> "derived";
+			case CHANGED -> "changed";
 		};
 		return new ReportView.GivenAnswer(answer.question().id(), answer.question().text(), answer.option().id(),
 				answer.option().label(), answer.option().meaning(), source);
@@ -140,7 +150,7 @@ final class ReportViews {
 						case GIVEN -> "";
 						case DEFAULTED -> " (default)";
 						case ASSUMED -> " (not sure)";
-						case DERIVED -> " (assumed)";
+						case DERIVED, CHANGED -> " (assumed)";
 					})
 			.toList();
 	}
@@ -207,8 +217,16 @@ final class ReportViews {
 				|| Math.abs(options.indexOf(change.getValue()) - options.indexOf(given.option().id())) == 1;
 	}
 
-	private static List<ReportView.Notice> warnings(Recommendation recommendation) {
-		return ranked(recommendation.warnings()).map((warning) -> notice(warning, recommendation.advice())).toList();
+	/** Only offers a fix that works, and says what it gives up. */
+	private static ReportView.Notice weighed(Finding warning, Recommendation recommendation) {
+		Map<String, String> change = warning.effect().fix();
+		Advice advice = recommendation.advice();
+		return notice(warning,
+				!isOffered(change, advice) ? null
+						: recommendation.explanation()
+							.tradeOff(warning)
+							.map((costs) -> fix(change, advice, costs))
+							.orElse(null));
 	}
 
 	static Stream<Finding> ranked(List<Finding> warnings) {
@@ -221,20 +239,26 @@ final class ReportViews {
 	}
 
 	static ReportView.Notice notice(Finding finding, Advice advice) {
-		return new ReportView.Notice(finding.rule(), finding.message(), finding.because(), finding.change(),
-				finding.sources(), finding.effect() instanceof Effect.Miss, finding.effect().harm().id(),
-				fix(finding.effect().fix(), advice), finding.kind().id(), finding.words());
+		return notice(finding, fix(finding.effect().fix(), advice, List.of()));
 	}
 
-	static ReportView.@Nullable Fix fix(Map<String, String> change, Advice advice) {
+	private static ReportView.Notice notice(Finding finding, ReportView.@Nullable Fix fix) {
+		return new ReportView.Notice(finding.rule(), finding.message(), finding.because(), finding.change(),
+				finding.sources(), finding.effect() instanceof Effect.Miss, finding.effect().harm().id(), fix,
+				finding.kind().id(), finding.words());
+	}
+
+	static ReportView.@Nullable Fix fix(Map<String, String> change, Advice advice, List<Message> givesUp) {
+		return !isOffered(change, advice) ? null
+				: new ReportView.Fix(String.join("; ", words(change, advice.answers().questionnaire())),
+						ReportView.query(advice.answers().with(change).given()), givesUp);
+	}
+
+	/** A custom rules folder can lack a question that a forecast names. */
+	private static boolean isOffered(Map<String, String> change, Advice advice) {
 		Questionnaire questionnaire = advice.answers().questionnaire();
-		// A custom rules folder can lack a question that a forecast names.
-		if (change.isEmpty()
-				|| !change.entrySet().stream().allMatch((one) -> questionnaire.offers(one.getKey(), one.getValue()))) {
-			return null;
-		}
-		return new ReportView.Fix(String.join("; ", words(change, questionnaire)),
-				ReportView.query(advice.answers().with(change).given()));
+		return !change.isEmpty()
+				&& change.entrySet().stream().allMatch((one) -> questionnaire.offers(one.getKey(), one.getValue()));
 	}
 
 	static List<ReportView.Machine> machines(@Nullable ClusterPlan plan) {

@@ -11,6 +11,7 @@ import dev.pghaadvisor.advice.SizeOption;
 import dev.pghaadvisor.plan.ClusterPlan;
 import dev.pghaadvisor.plan.Rebuild;
 import dev.pghaadvisor.plan.shape.Footprint;
+import dev.pghaadvisor.text.Message;
 import org.jspecify.annotations.Nullable;
 
 /** Compares the suitable sizes and shows what each larger size adds. */
@@ -24,14 +25,14 @@ final class SizeTable {
 
 	static List<ReportView.Size> of(Recommendation recommendation) {
 		ClusterPlan plan = recommendation.plan();
-		if (plan != null && plan.shape().single()) {
+		if (plan == null || plan.shape().single()) {
 			// No other size fits these hosts.
 			return List.of();
 		}
 		List<ReportView.Size> sizes = new ArrayList<>();
 		SizeOption before = null;
 		for (SizeOption sizeOption : recommendation.explanation().sizeOptions()) {
-			sizes.add(size(sizeOption, before, why(sizeOption, plan)));
+			sizes.add(size(sizeOption, before, why(sizeOption, plan), Order.total(plan, sizeOption.shape().nodes())));
 			before = sizeOption;
 		}
 		return sizes;
@@ -61,13 +62,15 @@ final class SizeTable {
 				: null;
 	}
 
-	private static ReportView.Size size(SizeOption sizeOption, @Nullable SizeOption before, @Nullable String why) {
+	private static ReportView.Size size(SizeOption sizeOption, @Nullable SizeOption before, @Nullable String why,
+			Message total) {
 		return new ReportView.Size(sizeOption.shape().preset().map(Sides::size).orElse("Your layout"), why != null,
 				sizeOption.hosts(), sizeOption.services(), sizeOption.outage().words(), sizeOption.loss().words(),
 				sizeOption.availability().percent() + "%", Sides.survives(sizeOption.shape(), sizeOption.synchronous()),
 				Stream.of((before == null) ? "" : more(sizeOption, before), (why != null) ? why : "")
 					.filter((part) -> !part.isEmpty())
-					.collect(Collectors.joining(" ")));
+					.collect(Collectors.joining(" ")),
+				total);
 	}
 
 	private static String more(SizeOption sizeOption, SizeOption before) {

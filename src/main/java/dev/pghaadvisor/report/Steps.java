@@ -2,6 +2,7 @@ package dev.pghaadvisor.report;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 
 import dev.pghaadvisor.advice.Recommendation;
 import dev.pghaadvisor.bundle.EntryPoint;
@@ -44,7 +45,9 @@ final class Steps {
 		}
 		steps.addAll(migration(plan));
 		OtherSite.of(plan)
-			.ifPresent((other) -> steps.add(Message.of("step.standby", new EntryPoint(other.plan()).address())));
+			.map((other) -> new EntryPoint(other.plan()))
+			.ifPresent((entry) -> steps.add(Message.of("step.standby",
+					entry.unnamed() ? Message.of("step.second-balancer") : entry.address())));
 		steps.addAll(List.of(Message.of(backups), Message.of(single ? "step.reboot" : "step.drill")));
 		return steps;
 	}
@@ -86,7 +89,7 @@ final class Steps {
 	 */
 	static Message hardware(ClusterPlan plan) {
 		Hardware tuned = Hardware.of(plan.inventory());
-		Hardware suggested = Components.hardware(plan.advice());
+		Hardware suggested = Components.hardware(plan.advice(), Optional.of(plan.databaseGb()));
 		return tuned.covers(suggested) ? Message.of("hardware.needed", size(tuned))
 				: Message.of("hardware.suggested", size(tuned), size(suggested));
 	}

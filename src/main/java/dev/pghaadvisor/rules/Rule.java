@@ -26,11 +26,10 @@ import org.jspecify.annotations.Nullable;
  * @param effects the rule's effects, in the order written
  * @param because the reason, in terms that a DBA can assess
  * @param sources one or more sources that support the rule
- * @param onlyWithPlaybooks whether a bundle with config files only leaves out the rule's
- * warning
+ * @param traits where and when the rule's warning appears
  */
 public record Rule(String id, String file, Map<String, Set<String>> when, Set<Design> design, Set<Failover> failover,
-		List<Effect> effects, String because, List<RuleSource> sources, boolean onlyWithPlaybooks) {
+		List<Effect> effects, String because, List<RuleSource> sources, WarningTraits traits) {
 
 	public Rule {
 		Map<String, Set<String>> ordered = new LinkedHashMap<>();

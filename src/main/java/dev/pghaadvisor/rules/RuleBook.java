@@ -201,9 +201,13 @@ public final class RuleBook {
 			.counterfactuals(answers);
 	}
 
-	/** Returns whether a bundle with config files only leaves out this rule's warning. */
-	public boolean needsPlaybooks(String rule) {
-		return this.rules.stream().anyMatch((one) -> one.onlyWithPlaybooks() && one.id().equals(rule));
+	/** A warning that no rule file has gets no traits. */
+	public WarningTraits traits(String rule) {
+		return this.rules.stream()
+			.filter((one) -> one.id().equals(rule))
+			.map(Rule::traits)
+			.findFirst()
+			.orElse(WarningTraits.NONE);
 	}
 
 	Resolver resolver() {

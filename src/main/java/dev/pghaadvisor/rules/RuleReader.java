@@ -53,7 +53,8 @@ final class RuleReader {
 
 	/** YAML binding of a rule. */
 	record WrittenRule(String id, @JsonSetter(nulls = Nulls.AS_EMPTY) Map<String, List<String>> when, Then then,
-			String because, List<String> sources, Optional<Boolean> onlyWithPlaybooks) {
+			String because, List<String> sources, Optional<Boolean> onlyWithPlaybooks, Optional<String> denies,
+			Optional<Boolean> losesCommits) {
 
 	}
 
@@ -169,13 +170,15 @@ final class RuleReader {
 				knows(entry, "option", option, this.options.getOrDefault(question, List.of()));
 			}
 		}));
+		written.denies().ifPresent((question) -> knows(entry, "question", question, this.options.keySet()));
 		List<RuleSource> cited = sources(entry, written.sources());
 		if (effects.isEmpty()) {
 			this.yaml.problem(entry, "This rule has no effect: add one under 'then'");
 		}
 		else if (!cited.isEmpty()) {
 			this.rules.add(new Rule(written.id(), this.yaml.file(entry), when, designs, failover, effects,
-					written.because(), cited, written.onlyWithPlaybooks().orElse(false)));
+					written.because(), cited, new WarningTraits(written.onlyWithPlaybooks().orElse(false),
+							written.denies(), written.losesCommits().orElse(false))));
 		}
 	}
 

@@ -5,6 +5,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Random;
 import java.util.Set;
 import java.util.TreeMap;
@@ -71,7 +72,8 @@ class AdvicePropertiesTests {
 	void aSmallerWorkloadNeverNeedsMoreHardware() {
 		Stream.generate(this::answers).limit(CASES / 2).forEach((answers) -> {
 			for (String question : List.of("workload", "write-load", "connections")) {
-				List<Hardware> sizes = options(answers, question).map((advice) -> Components.hardware(advice.advice()))
+				List<Hardware> sizes = options(answers, question)
+					.map((advice) -> Components.hardware(advice.advice(), Optional.empty()))
 					.toList();
 				IntStream.range(1, sizes.size())
 					.forEach((larger) -> assertThat(sizes.get(larger).covers(sizes.get(larger - 1)))
@@ -168,16 +170,8 @@ class AdvicePropertiesTests {
 		}
 	}
 
-	/** Leaves out most answers, as people do. */
 	private Map<String, String> answers() {
-		Map<String, String> answers = new TreeMap<>(Map.of("derive", (this.random.nextInt(4) > 0) ? "all" : "none"));
-		ADVISOR.questionnaire()
-			.questions()
-			.stream()
-			.filter((question) -> this.random.nextInt(5) < 2)
-			.forEach((question) -> answers.put(question.id(),
-					question.options().get(this.random.nextInt(question.options().size())).id()));
-		return answers;
+		return SeededAnswers.next(this.random);
 	}
 
 	private static Stream<Recommendation> options(Map<String, String> answers, String question) {

@@ -37,7 +37,9 @@ class OneServerTests {
 		assertThat(result.plan().synchronous().on()).isFalse();
 		assertThat(result.plan().hasStandbyServer()).isEqualTo(hosts.equals("two"));
 		assertThat(result.warnings()).extracting(Finding::rule)
-			.contains("rto-not-met", "rpo-not-met", "one-member-has-no-proxy", "one-member-has-no-read-replica");
+			.contains("rto-not-met", "rpo-not-met", "one-member-has-no-proxy");
+		assertThat(result.warnings().stream().anyMatch((one) -> one.rule().equals("one-member-has-no-read-replica")))
+			.isEqualTo(hosts.equals("one"));
 		assertThat(Forecasts.leaderFailure(result.forecasts()).unbounded()).isTrue();
 	}
 

@@ -29,7 +29,7 @@ class RequirementsTests {
 	@CsvSource(delimiter = '|', textBlock = """
 			rpo=zero | rpo | met | ''
 			rpo=zero&platform=debian-12 | rpo | met | ''
-			rpo=zero&sites=two | rpo | met | ''
+			rpo=zero&sites=two | rpo | missed | sites=two-and-witness
 			rpo=zero&without-standby=continue | rpo | missed | without-standby=stop
 			rpo=zero&hosts=two-and-witness | rpo | missed | hosts=three
 			replication=quorum | rpo | missed | replication=strict
@@ -59,8 +59,8 @@ class RequirementsTests {
 	@CsvSource({ "'', replication=strict&monitoring=prometheus&without-standby=stop",
 			"criticality=internal, replication=by-need&monitoring=none",
 			"criticality=internal&rpo=zero, replication=quorum&without-standby=stop",
-			"platform=debian-12&rpo=zero, replication=by-need&without-standby=stop", "sites=three, replication=by-need",
-			"workload=small, connections=under-100", "network=aws, backups=s3" })
+			"platform=debian-12&rpo=zero, replication=by-need&without-standby=stop", "sites=three, replication=strict",
+			"workload=small, connections=under-100&write-load=low", "network=aws, backups=s3" })
 	void suggestionsFollowTheAnswers(String query, String suggested) {
 		assertThat(wizard(query, Map.of()).advice().answers().options()).containsAllEntriesOf(answers(suggested));
 	}
@@ -71,7 +71,8 @@ class RequirementsTests {
 		ADVISOR.ruleBook()
 			.presets()
 			.forEach((preset) -> assertThat(ADVISOR.consult(preset.answers(), Map.of()).requirements()).as(preset.id())
-				.allMatch(Requirement::met));
+				// No design spares an application the retry.
+				.allMatch((one) -> one.met() || one.question().equals("failover-errors")));
 	}
 
 	@Test
@@ -97,7 +98,7 @@ class RequirementsTests {
 		Recommendation advice = wizard("rpo=zero", hosts("postgresql etcd", "postgresql etcd", "etcd"));
 		assertThat(advice.plan().synchronous().strict()).isFalse();
 		assertThat(advice.explanation().remedy(verdict(advice, "rpo")).orElseThrow().inYaml())
-			.isEqualTo("To meet it, give db3 the role postgresql.");
+			.startsWith("To meet it, give db3 the role postgresql. In return: If no standby is available");
 		assertThat(advice.warnings()).extracting(Finding::rule).contains("one-replica-only");
 		assertThat(ADVISOR.withExampleAddresses(advice).warnings().toString()).doesNotContain("db1");
 	}

@@ -31,7 +31,7 @@ class ShortfallsTests {
 	void showsBothNumbersAndAFixWhenTheTargetIsMissedWithNoOneOnCall() {
 		Effect.Miss miss = missed(Map.of("team", "none")).orElseThrow();
 		assertThat(miss.message()).matches("The estimated availability is 99[.]\\d+%[.] Your target is 99[.]9%[.]");
-		assertThat(miss.change()).startsWith("Put a DBA on call to reach 99.99")
+		assertThat(miss.change()).startsWith("Put your administrators in charge of the cluster to reach 99.95")
 			.endsWith(" Alternatively, lower the target.");
 	}
 

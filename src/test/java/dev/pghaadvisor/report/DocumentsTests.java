@@ -137,7 +137,7 @@ class DocumentsTests {
 
 	private static ReportView hostile(ReportView view) {
 		ReportView.Notice notice = new ReportView.Notice("rule", HOSTILE, HOSTILE, HOSTILE, List.of(), true, "grave",
-				new ReportView.Fix(HOSTILE, HOSTILE), "risk", null);
+				new ReportView.Fix(HOSTILE, HOSTILE, List.of(Message.plain(HOSTILE))), "risk", null);
 		ReportView.Machine machine = new ReportView.Machine(HOSTILE, HOSTILE, List.of(HOSTILE), HOSTILE);
 		return new ReportView(view.schema(), view.design(), HOSTILE, HOSTILE, HOSTILE, HOSTILE, HOSTILE,
 				List.of(new ReportView.Tile(HOSTILE, HOSTILE, HOSTILE, false)), HOSTILE,
@@ -147,11 +147,13 @@ class DocumentsTests {
 				List.of(HOSTILE), view.topology(), view.rulesVersion(), view.generatorVersion(),
 				new Alternatives(List.of(), List.of(new Alternatives.Setup(HOSTILE, 1, HOSTILE, HOSTILE))),
 				List.of(new ReportView.Contrast(HOSTILE, List.of(HOSTILE, HOSTILE))),
-				new ReportView.Facts(HOSTILE, List.of(Message.plain(HOSTILE)), List.of(Message.plain(HOSTILE)), false),
+				new ReportView.Facts(HOSTILE, List.of(Message.plain(HOSTILE)), List.of(Message.plain(HOSTILE)), false,
+						3, Map.of()),
 				new Decision(
 						List.of(new Decision.Verdict(HOSTILE, Message.plain(HOSTILE), "missed", Message.plain(HOSTILE),
 								null, notice.fix())),
-						view.decision().order(), List.of(Message.plain(HOSTILE)), List.of(), null),
+						view.decision().order(), List.of(Message.plain(HOSTILE)), List.of(), null,
+						List.of(Message.plain(HOSTILE)), null, List.of(Message.plain(HOSTILE))),
 				null);
 	}
 

@@ -159,11 +159,12 @@ class HeadlineTests {
 				.stream()
 				.filter((notice) -> !notice.missed())
 				.map((notice) -> Named.of(Harm.class, notice.harm()))).isSorted();
-			one.warnings()
+			WRITER.view(one)
+				.warnings()
 				.stream()
-				.filter((warning) -> !warning.effect().fix().isEmpty())
+				.filter((warning) -> warning.fix() != null)
 				.forEach((warning) -> assertThat(
-						rules(ADVISOR.consult(one.advice().answers().with(warning.effect().fix()).given(), Map.of())))
+						rules(ADVISOR.consult(Recommendations.answers(warning.fix().query()), Map.of())))
 					.as(one.given().toString())
 					.doesNotContain(warning.rule()));
 		});

@@ -3,6 +3,7 @@ package dev.pghaadvisor.advice.earlier;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 import dev.pghaadvisor.advice.intent.DesignWish;
@@ -10,9 +11,11 @@ import dev.pghaadvisor.advice.intent.Intent;
 import dev.pghaadvisor.advice.layout.ChosenDesign;
 import dev.pghaadvisor.plan.inventory.Built;
 import dev.pghaadvisor.plan.inventory.InventoryFields;
+import dev.pghaadvisor.questionnaire.Answer;
 import dev.pghaadvisor.questionnaire.AnswerSource;
 import dev.pghaadvisor.questionnaire.Answers;
 import dev.pghaadvisor.questionnaire.Derive;
+import dev.pghaadvisor.questionnaire.Question;
 import dev.pghaadvisor.rules.Advice;
 import dev.pghaadvisor.rules.Design;
 import dev.pghaadvisor.rules.Effect;
@@ -26,7 +29,8 @@ final class EarlierAdvice {
 	 * clusters depend on the values.
 	 */
 	private static final Map<String, Integer> WEIGHTS = Map.of("business-favours-full", -1,
-			"large-workload-favours-full", 0);
+			"large-workload-favours-full", 0, "planned-reads-fit-on-the-same-hosts", 0,
+			"planned-reads-fit-on-your-hosts", 0);
 
 	private EarlierAdvice() {
 	}
@@ -36,8 +40,7 @@ final class EarlierAdvice {
 	 * for today's advice.
 	 */
 	private static boolean mightRun(Intent intent) {
-		return intent.answers().derive() != Derive.ALL && !Built.isIn(intent.fields())
-				&& !Built.asksForDesign(intent.fields()) && !intent.layout().hosts().isEmpty();
+		return !intent.isNew() && !Built.isIn(intent.fields()) && !intent.layout().hosts().isEmpty();
 	}
 
 	static Intent keepDesign(RuleBook book, Intent intent) {
@@ -79,6 +82,23 @@ final class EarlierAdvice {
 	static Intent keepPlainQuorum(Intent intent) {
 		return (Built.isIn(intent.fields()) || "continue".equals(intent.answers().given().get("without-standby")))
 				? intent.keeping(Intent.Kept.PLAIN_QUORUM) : intent;
+	}
+
+	/**
+	 * Earlier releases suggested no write load, and across three sites quorum commit only
+	 * for zero loss.
+	 */
+	static Intent keepSuggestions(Intent intent) {
+		Answers answers = intent.answers();
+		boolean across = answers.is("sites", "three")
+				&& !(answers.is("rpo", "zero") && answers.is("without-standby", "stop"));
+		Map<String, String> defaults = answers.all()
+			.stream()
+			.filter((answer) -> answer.source() == AnswerSource.DERIVED)
+			.map(Answer::question)
+			.filter((question) -> question.id().equals("write-load") || across && question.id().equals("replication"))
+			.collect(Collectors.toMap(Question::id, Question::defaultOption));
+		return (Built.isIn(intent.fields()) && !defaults.isEmpty()) ? intent.answering(defaults) : intent;
 	}
 
 	/** A request without derived answers can predate the question about replication. */

@@ -17,6 +17,7 @@ public final class Upgrades {
 			(book, intent) -> EarlierAdvice.keepBackupHost(intent), EarlierEntryPoint::keep, EarlierAdvice::keepDesign,
 			EarlierInventory::keepFullDesign, (book, intent) -> EarlierAdvice.keepNoRepository(intent),
 			(book, intent) -> EarlierAdvice.keepMirroredStandby(intent),
+			(book, intent) -> EarlierAdvice.keepSuggestions(intent),
 			(book, intent) -> EarlierAdvice.keepPlainQuorum(intent),
 			(book, intent) -> EarlierAdvice.keepReplication(intent));
 

@@ -12,6 +12,7 @@ import java.util.stream.Stream;
 import dev.pghaadvisor.plan.inventory.Built;
 import dev.pghaadvisor.plan.inventory.InvalidInventoryException;
 import dev.pghaadvisor.plan.inventory.StatedRoles;
+import dev.pghaadvisor.plan.inventory.StatedSize;
 import dev.pghaadvisor.plan.network.HostName;
 import dev.pghaadvisor.plan.network.Ipv4Address;
 import dev.pghaadvisor.questionnaire.Answers;
@@ -66,8 +67,9 @@ public record Intent(Answers answers, AskedLayout layout, Map<String, Object> fi
 				&& text.strip().equalsIgnoreCase(Design.FULL.id());
 		// A running cluster keeps the hardware that its files were tuned for.
 		boolean suggests = answers.derive() != Derive.NONE && !Built.isIn(fields);
-		return new Intent(answers, new AskedLayout(hosts, stated.existingEtcd(), Built.read(fields),
-				new DesignWish(Built.chosen(fields), false), saysFull), fields, suggests, Set.of(), List.of());
+		return new Intent(StatedSize.answering(answers, fields), new AskedLayout(hosts, stated.existingEtcd(),
+				Built.read(fields), new DesignWish(Built.chosen(fields), false), saysFull), fields, suggests, Set.of(),
+				List.of());
 	}
 
 	private static String label(Object host) {
@@ -76,6 +78,11 @@ public record Intent(Answers answers, AskedLayout layout, Map<String, Object> fi
 		return HostName.find(Objects.toString(fields.get("name"), ""))
 			.map(HostName::value)
 			.orElse(Ipv4Address.isOne(address) ? address : "");
+	}
+
+	/** Returns whether the request asks for today's advice, as the pages do. */
+	public boolean isNew() {
+		return !Built.isIn(this.fields) && (this.answers.derive() == Derive.ALL || Built.asksForDesign(this.fields));
 	}
 
 	/** The hosts as they were sent. */
@@ -87,9 +94,9 @@ public record Intent(Answers answers, AskedLayout layout, Map<String, Object> fi
 		return (fields.get("hosts") instanceof List<?> list) ? list : List.of();
 	}
 
-	/** Returns a copy with some answers changed. */
+	/** Returns a copy with some answers replaced on the user's behalf. */
 	public Intent answering(Map<String, String> change) {
-		return new Intent(this.answers.with(change), this.layout, this.fields, this.suggestsHardware, this.kept,
+		return new Intent(this.answers.adjusted(change), this.layout, this.fields, this.suggestsHardware, this.kept,
 				this.notices);
 	}
 

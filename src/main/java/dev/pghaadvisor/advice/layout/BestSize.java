@@ -1,6 +1,7 @@
 package dev.pghaadvisor.advice.layout;
 
 import java.util.Comparator;
+import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 
@@ -12,17 +13,22 @@ import dev.pghaadvisor.plan.shape.Footprint;
 import dev.pghaadvisor.plan.shape.HostsAvailable;
 import dev.pghaadvisor.plan.shape.Role;
 import dev.pghaadvisor.plan.shape.Shape;
+import dev.pghaadvisor.questionnaire.Answers;
+import dev.pghaadvisor.questionnaire.Derive;
 import dev.pghaadvisor.rules.Advice;
 import dev.pghaadvisor.rules.RuleBook;
 import dev.pghaadvisor.text.Messages;
 
 /**
  * Replaces the rules' size with the smallest one of the same design that misses fewer
- * requirements.
+ * requirements, or drops hosts that an availability target added in vain.
  */
 public final class BestSize {
 
 	public static final String RULE = "size-meets-more-requirements";
+
+	/** The strictest availability target that adds no hosts. */
+	private static final String USUAL_TARGET = "99.95";
 
 	private BestSize() {
 	}
@@ -49,7 +55,26 @@ public final class BestSize {
 			// Another size mustn't hide that the rules contradict each other.
 			.filter((best) -> usual.get().isSound())
 			.map((best) -> ruled.given().isPresent() ? best.advice() : best.advice().chosenBy(RULE))
+			.or(() -> withoutIdleHosts(book, ruled, usual.get()))
 			.orElse(ruled);
+	}
+
+	/** Requests without derived answers keep the size that earlier releases gave them. */
+	private static Optional<Advice> withoutIdleHosts(RuleBook book, Advice ruled, Trial usual) {
+		Answers answers = ruled.answers();
+		if (answers.derive() != Derive.ALL || ruled.given().isPresent() || usual.meets("availability")
+				|| !answers.questionnaire().offers("availability", USUAL_TARGET)) {
+			return Optional.empty();
+		}
+		Footprint size = book.settings(answers.with(Map.of("availability", USUAL_TARGET)), usual.nodes().design())
+			.value(Footprint.CHOICE);
+		return Optional.of(size)
+			.filter((smaller) -> smaller.hosts() < usual.nodes().hosts())
+			.flatMap((smaller) -> trial(
+					GivenAdvice.of(book, answers, built(smaller, ruled), Messages.text("size.buys-nothing"))))
+			.filter((trial) -> trial.statuses().equals(usual.statuses()) && trial.percent().equals(usual.percent()))
+			.filter((trial) -> trial.isSound() && usual.isSound())
+			.map((trial) -> trial.advice().chosenBy(RULE));
 	}
 
 	/** Database hosts in different subnets can't share a virtual IP. */

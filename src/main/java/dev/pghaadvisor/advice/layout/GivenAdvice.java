@@ -8,6 +8,7 @@ import dev.pghaadvisor.plan.settings.Synchronous;
 import dev.pghaadvisor.plan.shape.Balancer;
 import dev.pghaadvisor.plan.shape.ClientAccess;
 import dev.pghaadvisor.plan.shape.Footprint;
+import dev.pghaadvisor.plan.shape.HostFailures;
 import dev.pghaadvisor.plan.shape.Nodes;
 import dev.pghaadvisor.plan.shape.Standby;
 import dev.pghaadvisor.questionnaire.Answers;
@@ -42,7 +43,10 @@ final class GivenAdvice {
 		settings.put(Footprint.CHOICE.id(), built.nodes().nearest().id());
 		settings.put(ClientAccess.CHOICE.id(), built.entry().id());
 		settings.put("database-hosts", String.valueOf(built.nodes().databases()));
-		if (built.nodes().databases() == 2 && "2".equals(ruled.asMap().get(Synchronous.NODE_COUNT.id()))) {
+		// With three database hosts in three sites, every replica is in another site.
+		int fewest = (answers.get(HostFailures.CHOICE) == HostFailures.TWO) ? 3 : 4;
+		if (!built.nodes().single() && built.nodes().databases() < fewest
+				&& "2".equals(ruled.asMap().get(Synchronous.NODE_COUNT.id()))) {
 			settings.put(Synchronous.NODE_COUNT.id(), "1");
 		}
 		if (!built.nodes().survivesTwo()) {

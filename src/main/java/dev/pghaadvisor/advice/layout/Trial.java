@@ -5,6 +5,7 @@ import java.util.Map;
 import java.util.function.Supplier;
 
 import dev.pghaadvisor.component.Components;
+import dev.pghaadvisor.forecast.Availability;
 import dev.pghaadvisor.forecast.Requirement;
 import dev.pghaadvisor.forecast.Requirements;
 import dev.pghaadvisor.plan.BrokenInvariantException;
@@ -35,6 +36,19 @@ public final class Trial {
 
 	public static Trial of(Advice advice, Shape shape, Inventory inventory) {
 		return new Trial(ClusterPlan.sketch(advice, shape, inventory));
+	}
+
+	public ClusterPlan sketch() {
+		return this.sketch;
+	}
+
+	public Map<String, Requirement.Status> statuses() {
+		return this.statuses;
+	}
+
+	/** The estimated availability in percent. */
+	public String percent() {
+		return Availability.of(this.sketch).percent();
 	}
 
 	public Advice advice() {

@@ -1,5 +1,7 @@
 package dev.pghaadvisor.component.patroni;
 
+import java.util.Optional;
+
 import dev.pghaadvisor.plan.Rebuild;
 import dev.pghaadvisor.plan.inventory.Hardware;
 import dev.pghaadvisor.plan.inventory.InventoryFields;
@@ -24,7 +26,7 @@ public final class SuggestedHardware {
 	private SuggestedHardware() {
 	}
 
-	public static Hardware of(Advice advice) {
+	public static Hardware of(Advice advice, Optional<Integer> databaseGb) {
 		DatabaseSize size = advice.answers().get(DatabaseSize.CHOICE);
 		WriteLoad load = advice.answers().get(WriteLoad.CHOICE);
 		Hardware least = switch (size) {
@@ -44,7 +46,7 @@ public final class SuggestedHardware {
 			sizes = Sizes.of(advice, shape, new Hardware(memory, cores, least.walDiskGb()));
 		}
 		// A slot can use half of the disk, and max_wal_size a quarter.
-		Rebuild rebuild = new Rebuild(size.gigabytes(), InventoryFields.USUAL_LINK_MBIT);
+		Rebuild rebuild = new Rebuild(databaseGb.orElse(size.gigabytes()), InventoryFields.USUAL_LINK_MBIT);
 		long wal = Math.max(2 * new Copying(rebuild, 0, load.peak()).needed(), 4 * sizes.wantedWal());
 		return new Hardware(memory, cores,
 				Math.max(least.walDiskGb(), DISK_STEP * (int) Math.ceil(wal / 1024.0 / DISK_STEP)));

@@ -214,6 +214,8 @@ public record Evidence(String platform, String design, String footprint, String 
 		if (answers.containsKey(Derive.KEY)) {
 			answers.put("replication", !this.timers.quorum() ? "by-need" : this.timers.strict() ? "strict" : "quorum");
 			answers.put("without-standby", this.timers.strict() ? "stop" : "continue");
+			// A recording states its write load unless that is the default.
+			answers.putIfAbsent("write-load", "moderate");
 		}
 		return answers;
 	}

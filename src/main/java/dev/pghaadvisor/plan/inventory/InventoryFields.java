@@ -134,6 +134,15 @@ public final class InventoryFields {
 		.askedIf((settings, roles) -> false)
 		.readBy(HostsReader::read);
 
+	/** The wizard asks for it, beside the question about the size. */
+	public static final InventoryField<Integer> DATABASE_SIZE_GB = computed(StatedSize.FIELD,
+			FieldType.number(Measure.GIB, StatedSize.MOST), (reader) -> null)
+		.described("The size that disks, backup space and the times to copy and restore are calculated for. "
+				+ "For a new cluster, it replaces the answer workload.", 200)
+		.askedIf((settings, roles) -> false)
+		.derived()
+		.harmless();
+
 	public static final InventoryField<Integer> DATABASE_MEMORY_GB = ofCluster("databaseMemoryGb",
 			FieldType.number(Measure.GIB, 4096), 12)
 		.in(Group.MAIN, "Database host RAM", "In GiB, for tuning PostgreSQL.")

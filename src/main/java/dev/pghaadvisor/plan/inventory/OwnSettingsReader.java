@@ -14,6 +14,7 @@ import java.util.regex.Pattern;
 
 import dev.pghaadvisor.plan.settings.KnownSetting;
 import dev.pghaadvisor.questionnaire.Shown;
+import dev.pghaadvisor.text.Messages;
 import dev.pghaadvisor.yaml.Nearest;
 import dev.pghaadvisor.yaml.PlainText;
 
@@ -148,7 +149,8 @@ final class OwnSettingsReader {
 
 	private void refuseOwned(String name) {
 		if (OwnSetting.isPatronis(name)) {
-			throw new FieldLines.Refusal("Patroni manages " + name, WITHOUT);
+			throw new FieldLines.Refusal("Patroni manages " + name,
+					name.equals("recovery_min_apply_delay") ? Messages.text("field.delay.enter") : WITHOUT);
 		}
 		if (name.equals("shared_preload_libraries")) {
 			throw new FieldLines.Refusal("Preloaded libraries also need their packages",

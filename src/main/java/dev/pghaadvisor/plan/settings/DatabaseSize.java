@@ -23,6 +23,11 @@ public enum DatabaseSize implements Named {
 		this.gigabytes = gigabytes;
 	}
 
+	/** The range that a real size falls into. */
+	public static DatabaseSize holding(int gigabytes) {
+		return (gigabytes < SMALL.gigabytes) ? SMALL : (gigabytes <= MEDIUM.gigabytes) ? MEDIUM : LARGE;
+	}
+
 	/** The total size of all tables and indexes, in GB. */
 	public int gigabytes() {
 		return this.gigabytes;

@@ -10,6 +10,7 @@ import java.util.Optional;
 
 import dev.pghaadvisor.plan.inventory.Built;
 import dev.pghaadvisor.plan.inventory.InvalidInventoryException;
+import dev.pghaadvisor.plan.inventory.StatedSize;
 import dev.pghaadvisor.questionnaire.Answers;
 import dev.pghaadvisor.questionnaire.Derive;
 import dev.pghaadvisor.questionnaire.Named;
@@ -17,6 +18,7 @@ import dev.pghaadvisor.questionnaire.Prompt;
 import dev.pghaadvisor.questionnaire.Question;
 import dev.pghaadvisor.questionnaire.Questionnaire;
 import dev.pghaadvisor.request.Printable;
+import dev.pghaadvisor.text.Messages;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.util.LinkedMultiValueMap;
@@ -31,7 +33,7 @@ import org.springframework.web.util.UriUtils;
  *
  * @param answers the valid answers, with defaults for the rest
  * @param built the layout of a running cluster (safe to include in links), or the design
- * that the user chose for a new one
+ * that the user chose for a new one, and the database's size
  * @param replaced one notice per invalid answer
  * @param canonical whether the query string is minimal
  */
@@ -81,18 +83,35 @@ public record GivenAnswers(Answers answers, Map<String, String> built, List<Stri
 		derived.stream()
 			.filter((prompt) -> !typed.derives(prompt.question()))
 			.forEach((prompt) -> raw.put(prompt.question(), prompt.derived(typed)));
-		Map<String, String> built = built(query);
+		Map<String, String> built = new LinkedHashMap<>(built(query));
 		if (built.isEmpty() && query.containsKey("size")) {
 			replaced.add("This link has an unknown size or entry point. The advice is for a new cluster.");
 		}
+		String size = query.getFirst(StatedSize.FIELD);
+		if (size != null) {
+			size(size, replaced).ifPresent((gigabytes) -> built.put(StatedSize.FIELD, gigabytes));
+			superfluous |= !size.equals(built.get(StatedSize.FIELD));
+		}
 		query.keySet()
 			.stream()
+			.filter((name) -> !name.equals(StatedSize.FIELD))
 			.filter((name) -> !name.equals(STEP) && !name.equals(Derive.KEY) && !questionnaire.asks(name))
 			.filter((name) -> !(query.containsKey("size") && Built.FIELDS.contains(name)) && !built.containsKey(name))
 			.limit(5)
 			.forEach((name) -> replaced
 				.add("The question \"" + Printable.of(name) + "\" doesn't exist and was ignored."));
-		return new GivenAnswers(Answers.of(questionnaire, raw), built, replaced, !superfluous);
+		return new GivenAnswers(StatedSize.answering(Answers.of(questionnaire, raw), built), built, replaced,
+				!superfluous);
+	}
+
+	private static Optional<String> size(String typed, List<String> replaced) {
+		try {
+			return typed.isBlank() ? Optional.empty() : Optional.of(String.valueOf(StatedSize.read(typed)));
+		}
+		catch (IllegalArgumentException ex) {
+			replaced.add(ex.getMessage() + ". " + Messages.text("size.ignored"));
+			return Optional.empty();
+		}
 	}
 
 	private static Map<String, String> built(MultiValueMap<String, String> query) {
@@ -159,7 +178,8 @@ public record GivenAnswers(Answers answers, Map<String, String> built, List<Stri
 		MultiValueMap<String, String> answers = new LinkedMultiValueMap<>(typed);
 		Map<String, String> built = built(typed);
 		answers.keySet()
-			.removeIf((name) -> !questionnaire.asks(name) && !name.equals(Derive.KEY) && !built.containsKey(name));
+			.removeIf((name) -> !questionnaire.asks(name) && !name.equals(Derive.KEY) && !name.equals(StatedSize.FIELD)
+					&& !built.containsKey(name));
 		return of(questionnaire, answers);
 	}
 

@@ -13,6 +13,7 @@ import dev.pghaadvisor.plan.inventory.InventoryField;
 import dev.pghaadvisor.plan.inventory.InventoryFields;
 import dev.pghaadvisor.plan.inventory.OwnSetting;
 import dev.pghaadvisor.plan.inventory.StatedRoles;
+import dev.pghaadvisor.plan.inventory.StatedSize;
 import dev.pghaadvisor.plan.shape.Role;
 import dev.pghaadvisor.questionnaire.InputError;
 import dev.pghaadvisor.request.Printable;
@@ -151,8 +152,9 @@ public final class TypedInventory {
 	public static Map<String, String> kept(MultiValueMap<String, String> typed) {
 		Map<String, String> kept = new LinkedHashMap<>(typed.toSingleValueMap());
 		kept.keySet()
-			.removeIf((name) -> Built.FIELDS.contains(name) || !(FIELDS.contains(name) || BESIDE_FIELDS.contains(name)
-					|| isHostField(name.replaceFirst("^" + SiteRows.SECOND, SiteRows.FIRST))));
+			.removeIf((name) -> Built.FIELDS.contains(name) || name.equals(StatedSize.FIELD)
+					|| !(FIELDS.contains(name) || BESIDE_FIELDS.contains(name)
+							|| isHostField(name.replaceFirst("^" + SiteRows.SECOND, SiteRows.FIRST))));
 		kept.replaceAll((name, value) -> name.endsWith(StatedRoles.FIELD) ? ticked(name, typed) : value);
 		// The wizard shows today's advice, so the hosts must not bring back an earlier
 		// design.

@@ -15,6 +15,7 @@ import dev.pghaadvisor.plan.inventory.Built;
 import dev.pghaadvisor.plan.inventory.InvalidInventoryException;
 import dev.pghaadvisor.plan.inventory.InventoryFields;
 import dev.pghaadvisor.plan.inventory.StatedRoles;
+import dev.pghaadvisor.plan.inventory.StatedSize;
 import dev.pghaadvisor.plan.network.EtcdEndpoint;
 import dev.pghaadvisor.questionnaire.InputError;
 import dev.pghaadvisor.report.Depth;
@@ -110,6 +111,7 @@ public class AdvicePage {
 			inventory.put(InventoryFields.ETCD_ENDPOINTS.id(),
 					EtcdEndpoint.EXAMPLES.stream().map(Object::toString).toList());
 		}
+		StatedSize.in(given.built()).ifPresent((size) -> inventory.put(StatedSize.FIELD, size));
 		if (table.sheet() != null) {
 			inventory.putAll(table.sheet().exampleStandby());
 		}
@@ -168,7 +170,7 @@ public class AdvicePage {
 		model.addAttribute("costly", costly);
 		model.addAttribute("assumptions", assumptions);
 		model.addAttribute("usualLink", GivenAnswers.link("/advice", given.carried()) + "#availability");
-		model.addAttribute("newClusterLink", GivenAnswers.link("/advice", recommendation.given()));
+		model.addAttribute("newClusterLink", GivenAnswers.link("/advice", view.withSize(recommendation.given())));
 		model.addAttribute("hasBundle", recommendation.hasBundle());
 		Map<String, String> forFiles = new LinkedHashMap<>(given.forFiles());
 		forFiles.putAll(assumptions.carried());

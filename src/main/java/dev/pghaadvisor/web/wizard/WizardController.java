@@ -8,6 +8,7 @@ import java.util.stream.Collectors;
 import dev.pghaadvisor.advice.Advisor;
 import dev.pghaadvisor.advice.Recommendation;
 import dev.pghaadvisor.plan.ClusterPlan;
+import dev.pghaadvisor.plan.inventory.StatedSize;
 import dev.pghaadvisor.questionnaire.Derive;
 import dev.pghaadvisor.questionnaire.Prompt;
 import dev.pghaadvisor.questionnaire.Questionnaire;
@@ -83,6 +84,7 @@ class WizardController {
 		AssumptionForm assumptions = soFar(given, query, Depth.PREVIEW, model).assumptions();
 		model.addAttribute("sections", this.advisor.questionnaire().sections());
 		model.addAttribute("step", step);
+		model.addAttribute("typedSize", query.getFirst(StatedSize.FIELD));
 		model.addAttribute("deciding", this.advisor.deciding());
 		model.addAttribute("topics", Topic.all(given));
 		model.addAttribute("views",
@@ -214,6 +216,7 @@ class WizardController {
 	private static Map<String, String> others(GivenAnswers given, String step, AssumptionForm assumptions) {
 		Map<String, String> others = all(given, assumptions);
 		others.putIfAbsent(Derive.KEY, Derive.NONE.id());
+		others.remove(StatedSize.FIELD);
 		given.answers()
 			.questionnaire()
 			.prompts()

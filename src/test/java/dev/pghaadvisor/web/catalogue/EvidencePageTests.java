@@ -80,7 +80,9 @@ class EvidencePageTests {
 				.doesNotContain("class=\"measured\"", "class=\"recording\"");
 		}
 
-		/** Spring would also give a configuration in the outer class to the other tests. */
+		/**
+		 * Spring would also give a configuration in the outer class to the other tests.
+		 */
 		@TestConfiguration(proxyBeanMethods = false)
 		static class Nothing {
 

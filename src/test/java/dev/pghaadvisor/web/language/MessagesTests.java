@@ -49,7 +49,8 @@ class MessagesTests {
 
 	@Test
 	void theTemplatesUseExactlyTheKeysOfThePages() throws IOException {
-		Set<String> used = new TreeSet<>(Set.of("source.given", "source.assumed", "source.derived", "source.default"));
+		Set<String> used = new TreeSet<>(
+				Set.of("source.given", "source.assumed", "source.derived", "source.changed", "source.default"));
 		try (Stream<Path> files = Files.walk(RESOURCES.resolve("templates"))) {
 			for (Path file : files.filter(Files::isRegularFile).toList()) {
 				Pattern.compile("#[{]([a-z][\\w.-]+)")

@@ -77,7 +77,8 @@ class SafeDefaultsTests {
 	void aDerivedAnswerIsShownAsAssumedAndNeverDecidesTheDesign() {
 		assertThat(this.mvc.get().uri("/advice?criticality=internal&derive=all")).bodyText()
 			.contains("Limit: 3600 s (assumed)")
-			.doesNotContain("RTO: An hour");
+			.containsSubsequence("You answered:", "We assumed:", "RTO: An hour")
+			.doesNotContainPattern("You answered:.*RTO: An hour");
 		Answers wizard = Answers.of(this.advisor.questionnaire(), Map.of("derive", "all"));
 		assertThat(this.advisor.ruleBook()
 			.rules()

@@ -1,0 +1,60 @@
+package dev.pghaadvisor.advice;
+
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+import dev.pghaadvisor.advice.layout.Trial;
+import dev.pghaadvisor.forecast.Availability;
+import dev.pghaadvisor.forecast.Requirement.Status;
+import dev.pghaadvisor.plan.ClusterPlan;
+import dev.pghaadvisor.plan.OtherSite;
+import dev.pghaadvisor.plan.shape.Footprint;
+import dev.pghaadvisor.plan.shape.HostsAvailable;
+import dev.pghaadvisor.questionnaire.Questionnaire;
+import dev.pghaadvisor.text.Message;
+
+/** Finds a smaller cluster that gets the same verdicts and the same estimate. */
+final class FewerHosts {
+
+	private FewerHosts() {
+	}
+
+	/** Returns empty for a layout that the rules didn't choose. */
+	static Optional<Remedy> of(TradeOffs tradeOffs) {
+		ClusterPlan plan = tradeOffs.plan();
+		Map<String, Status> verdicts = Evaluation.statuses(tradeOffs.now().requirements());
+		String percent = Availability.of(plan, plan.shape(), tradeOffs.now().forecasts()).percent();
+		return Stream.of(HostsAvailable.THREE, HostsAvailable.FIVE)
+			.filter((limit) -> limit.most() < plan.hosts().size() && plan.advice().given().isEmpty())
+			.flatMap((limit) -> answers(plan, limit).stream())
+			.flatMap((change) -> tradeOffs.trials()
+				.of(change, Map.of())
+				.filter((trial) -> trial.nodes().design() == plan.shape().design() && keeps(trial, verdicts)
+						&& trial.percent().equals(percent) && trial.isSound())
+				.map((trial) -> new Remedy(
+						Message.of("fewer-hosts", trial.nodes().hosts(), Double.valueOf(percent), plan.hosts().size())
+							.then(Message.plain(plan.advice().settings().reason(Footprint.CHOICE.id()).because())),
+						change, tradeOffs.of(trial)))
+				.stream())
+			.findFirst();
+	}
+
+	private static Optional<Map<String, String>> answers(ClusterPlan plan, HostsAvailable limit) {
+		Map<String, String> change = new HashMap<>(Map.of(HostsAvailable.CHOICE.id(), limit.id()));
+		// The limit would otherwise have to hold the second site too.
+		OtherSite.of(plan).ifPresent((other) -> change.put("second-site", other.shape().single() ? "one" : "three"));
+		Questionnaire questionnaire = plan.advice().answers().questionnaire();
+		return change.entrySet().stream().allMatch((one) -> questionnaire.offers(one.getKey(), one.getValue()))
+				? Optional.of(change) : Optional.empty();
+	}
+
+	private static boolean keeps(Trial trial, Map<String, Status> verdicts) {
+		return trial.statuses()
+			.entrySet()
+			.stream()
+			.allMatch((one) -> one.getValue() == verdicts.getOrDefault(one.getKey(), Status.MET));
+	}
+
+}

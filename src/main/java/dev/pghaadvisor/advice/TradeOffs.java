@@ -1,0 +1,109 @@
+package dev.pghaadvisor.advice;
+
+import java.math.BigDecimal;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
+
+import dev.pghaadvisor.advice.layout.Trial;
+import dev.pghaadvisor.forecast.Availability;
+import dev.pghaadvisor.forecast.ClusterFacts;
+import dev.pghaadvisor.forecast.Forecast;
+import dev.pghaadvisor.forecast.Forecasts;
+import dev.pghaadvisor.forecast.OutageBound;
+import dev.pghaadvisor.forecast.Requirement;
+import dev.pghaadvisor.plan.ClusterPlan;
+import dev.pghaadvisor.plan.OtherSite;
+import dev.pghaadvisor.plan.inventory.Built;
+import dev.pghaadvisor.rules.Design;
+import dev.pghaadvisor.rules.Effect;
+import dev.pghaadvisor.rules.Finding;
+import dev.pghaadvisor.rules.Harm;
+import dev.pghaadvisor.rules.RuleBook;
+import dev.pghaadvisor.text.Message;
+
+/** Says what a suggested change gives up, by comparing the clusters before and after. */
+record TradeOffs(RuleBook book, Evaluation now, ClusterPlan plan, Trials trials) {
+
+	/** The outage bound differs by this much between entry points alone. */
+	private static final int SAME_OUTAGE_SECONDS = 3;
+
+	/** Returns empty if the warning's fix leads to no cluster, or keeps the warning. */
+	Optional<List<Message>> ofFix(Finding warning) {
+		Map<String, String> layout = this.plan.advice().given().isPresent() ? Built.of(this.plan.shape()).toMap()
+				: Map.of();
+		return this.trials.of(warning.effect().fix(), layout)
+			.map(this::outcome)
+			.filter((then) -> then.warnings().stream().noneMatch((one) -> one.rule().equals(warning.rule())))
+			.map(this::givenUp);
+	}
+
+	List<Message> of(Trial trial) {
+		return givenUp(outcome(trial));
+	}
+
+	private Outcome outcome(Trial trial) {
+		List<Forecast> forecasts = Forecasts.deciding(ClusterFacts.of(trial.sketch()));
+		return new Outcome(trial, forecasts, PlanWarnings.of(this.book, trial.sketch(), forecasts, trial.statuses()));
+	}
+
+	private List<Message> givenUp(Outcome then) {
+		ClusterPlan after = then.trial().sketch();
+		List<Message> costs = new ArrayList<>();
+		Set<String> unmet = this.now.requirements()
+			.stream()
+			.filter((one) -> !one.met())
+			.map(Requirement::question)
+			.collect(Collectors.toSet());
+		new TreeSet<>(then.trial().statuses().keySet()).stream()
+			.filter((question) -> !then.trial().meets(question) && !unmet.contains(question))
+			.forEach((question) -> costs.add(Message.of("trade.requirement", Message.of("requirement." + question))));
+		if (after.shape().single() && !this.plan.shape().single()) {
+			costs.add(Message.of("trade.failover"));
+		}
+		else if (after.shape().design() == Design.SIMPLE && this.plan.shape().design() == Design.FULL) {
+			costs.add(Message.of("trade.haproxy"));
+		}
+		if (after.synchronous().on() && !this.plan.synchronous().on()) {
+			costs.add(Message.of("trade.commits-wait"));
+		}
+		costs.addAll(figures(after, then.forecasts()));
+		Set<String> known = this.now.warnings().stream().map(Finding::rule).collect(Collectors.toSet());
+		then.warnings()
+			.stream()
+			.filter((one) -> one.effect() instanceof Effect.Warn warn && warn.harm() != Harm.NOTE)
+			.filter((one) -> !known.contains(one.rule()))
+			.forEach((one) -> costs.add(one.headline()));
+		return costs.stream().distinct().toList();
+	}
+
+	private List<Message> figures(ClusterPlan after, List<Forecast> forecasts) {
+		List<Message> costs = new ArrayList<>();
+		OutageBound before = OutageBound.of(this.plan, this.now.forecasts());
+		OutageBound outage = OutageBound.of(after, forecasts);
+		if (!before.unbounded() && !outage.unbounded() && outage.seconds() > before.seconds() + SAME_OUTAGE_SECONDS) {
+			costs.add(Message.of("trade.outage", outage.seconds(), before.seconds()));
+		}
+		String year = Availability.of(after, after.shape(), forecasts).percent();
+		String yearBefore = Availability.of(this.plan, this.plan.shape(), this.now.forecasts()).percent();
+		if (new BigDecimal(year).compareTo(new BigDecimal(yearBefore)) < 0) {
+			costs.add(Message.of("trade.availability", Double.valueOf(year)));
+		}
+		if (machines(after) > machines(this.plan)) {
+			costs.add(Message.of("trade.machines", machines(after), machines(this.plan)));
+		}
+		return costs;
+	}
+
+	private static int machines(ClusterPlan plan) {
+		return OtherSite.of(plan).map(OtherSite::total).orElse(plan.allHosts().size());
+	}
+
+	private record Outcome(Trial trial, List<Forecast> forecasts, List<Finding> warnings) {
+	}
+
+}

@@ -1,0 +1,50 @@
+package dev.pghaadvisor.plan.inventory;
+
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+
+import dev.pghaadvisor.plan.settings.DatabaseSize;
+import dev.pghaadvisor.questionnaire.Answers;
+
+/**
+ * The database's size in GB. It is read before the rest of the inventory, because it also
+ * answers the question about the size.
+ */
+public final class StatedSize {
+
+	public static final String FIELD = "databaseSizeGb";
+
+	static final int MOST = 100_000;
+
+	private StatedSize() {
+	}
+
+	/**
+	 * @throws IllegalArgumentException with the reason, if the value is no size
+	 */
+	public static int read(Object given) {
+		return Measure.GIB.read(given, MOST);
+	}
+
+	/** Returns empty for an invalid size too, which the inventory refuses later. */
+	public static Optional<Integer> in(Map<String, ?> inventory) {
+		String field = Objects.toString(inventory.get(FIELD), "");
+		try {
+			return field.isBlank() ? Optional.empty() : Optional.ofNullable(inventory.get(FIELD)).map(StatedSize::read);
+		}
+		catch (IllegalArgumentException ex) {
+			return Optional.empty();
+		}
+	}
+
+	/** A running cluster keeps the answer that its files were tuned for. */
+	public static Answers answering(Answers answers, Map<String, ?> inventory) {
+		String question = DatabaseSize.CHOICE.id();
+		return in(inventory).map((gigabytes) -> DatabaseSize.holding(gigabytes).id())
+			.filter((option) -> !Built.isIn(inventory) && answers.questionnaire().offers(question, option))
+			.map((option) -> answers.adjusted(Map.of(question, option)))
+			.orElse(answers);
+	}
+
+}

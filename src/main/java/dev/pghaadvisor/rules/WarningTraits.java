@@ -1,0 +1,18 @@
+package dev.pghaadvisor.rules;
+
+import java.util.Optional;
+
+/**
+ * What a rule says about its warning, so that no code has to read the sentence.
+ *
+ * @param onlyWithPlaybooks whether a bundle with config files only leaves it out
+ * @param denies the requirement that it says isn't met. Rules only see answers, so the
+ * plan's verdict wins
+ * @param losesCommits whether it is about committed transactions, which ranks it first
+ * among warnings of the same harm
+ */
+public record WarningTraits(boolean onlyWithPlaybooks, Optional<String> denies, boolean losesCommits) {
+
+	static final WarningTraits NONE = new WarningTraits(false, Optional.empty(), false);
+
+}

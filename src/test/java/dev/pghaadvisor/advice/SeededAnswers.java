@@ -1,0 +1,25 @@
+package dev.pghaadvisor.advice;
+
+import java.util.Map;
+import java.util.Random;
+import java.util.TreeMap;
+
+/** Random answers for property tests. */
+public final class SeededAnswers {
+
+	private SeededAnswers() {
+	}
+
+	/** Leaves out most answers, as people do. */
+	public static Map<String, String> next(Random random) {
+		Map<String, String> answers = new TreeMap<>(Map.of("derive", (random.nextInt(4) > 0) ? "all" : "none"));
+		Recommendations.ADVISOR.questionnaire()
+			.questions()
+			.stream()
+			.filter((question) -> random.nextInt(5) < 2)
+			.forEach((question) -> answers.put(question.id(),
+					question.options().get(random.nextInt(question.options().size())).id()));
+		return answers;
+	}
+
+}

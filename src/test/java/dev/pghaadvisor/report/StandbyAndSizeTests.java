@@ -1,0 +1,174 @@
+package dev.pghaadvisor.report;
+
+import java.util.HashMap;
+import java.util.Map;
+
+import dev.pghaadvisor.advice.Recommendation;
+import dev.pghaadvisor.advice.Recommendations;
+import dev.pghaadvisor.plan.Rebuild;
+import dev.pghaadvisor.plan.Restore;
+import dev.pghaadvisor.plan.inventory.InvalidInventoryException;
+import dev.pghaadvisor.rules.Design;
+import dev.pghaadvisor.text.Message;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+import static dev.pghaadvisor.advice.Recommendations.ADVISOR;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
+
+/** What people with two servers, two sites or a known database size read first. */
+class StandbyAndSizeTests {
+
+	private static final ReportWriter WRITER = new ReportWriter(ADVISOR);
+
+	@ParameterizedTest
+	@CsvSource(delimiter = '|', textBlock = """
+			rpo=zero&sites=two                   | rpo             | missed      | a failed site can lose
+			sites=two                            | rpo             | met         | If the leading site fails
+			sites=distant                        | rto             | met         | until you promote
+			sites=two&drivers=single-host        | drivers         | not-covered | change a DNS name
+			hosts=two&drivers=single-host        | drivers         | not-covered | change a DNS name
+			network=other-cloud&load-balancer=none | drivers       | not-covered | you have none
+			failover-errors=not-tolerated        | failover-errors | not-covered | must reconnect
+			hosts=two&read-scaling=now           | read-scaling    | met         | at its own address
+			existing-data=same                   | existing-data   | met         | PostgreSQL 11 or later
+			""")
+	void aVerdictHoldsOrNamesItsLimit(String query, String question, String status, String reason) {
+		Decision.Verdict verdict = verdict(view(query), question);
+		assertThat(verdict.status()).isEqualTo(status);
+		assertThat(verdict.reason().english()).contains(reason);
+	}
+
+	@Test
+	void theLossOfASiteStandsAmongTheTopFigures() {
+		ReportView view = view("rpo=zero&sites=two");
+		assertThat(view.brief().numbers()).extracting(ReportView.Tile::about)
+			.contains("Write outage if the leading site fails", "Data loss if the leading site fails",
+					"Data loss if the leader fails", "Estimated availability");
+		assertThat(view.tiles()).filteredOn(ReportView.Tile::missed)
+			.extracting(ReportView.Tile::about)
+			.containsExactly("Data loss if the leading site fails");
+		assertThat(verdict(view, "rpo").remedy().answers()).containsEntry("sites", "two-and-witness");
+		assertThat(verdict(view("rpo=zero&sites=distant"), "rpo").remedy().answers()).doesNotContainKey("sites");
+	}
+
+	@Test
+	void anAnswerThatWeChangedIsNotTheUsers() {
+		Recommendation advice = consult("sites=two&network=routed", Map.of());
+		ReportView view = WRITER.view(advice);
+		assertThat(view.answered("changed")).extracting(ReportView.GivenAnswer::id).containsExactly("network");
+		assertThat(view.answered("given")).extracting(ReportView.GivenAnswer::id).containsExactly("sites");
+		assertThat(advice.given()).containsEntry("network", "routed");
+		assertThat(advice.settled()).doesNotContainKey("network");
+	}
+
+	@Test
+	void threeZonesKeepQuorumCommitButARunningClusterKeepsItsMode() {
+		assertThat(consult("network=aws&sites=three", Map.of()).plan().synchronous().quorum()).isTrue();
+		Recommendation running = consult("network=aws&sites=three&workload=small",
+				Map.of("size", "simple-3", "entry", "cloud-lb"));
+		assertThat(running.plan().synchronous().on()).isFalse();
+		assertThat(running.advice().answers().option("write-load")).isEqualTo("moderate");
+	}
+
+	@Test
+	void theOrderAndTheTimesFollowTheStatedSize() {
+		Recommendation advice = consult("workload=small", Map.of("databaseSizeGb", "5 TB"));
+		ReportView view = WRITER.view(advice);
+		assertThat(view.decision().order().get(0).toString()).contains("64 GB of RAM", "10240 GB for data");
+		assertThat(view.decision().sizing().get(1).english()).contains("your 5120 GB");
+		assertThat(Rebuild.of(advice.plan()).gigabytes()).isEqualTo(Restore.of(advice.plan()).gigabytes())
+			.isEqualTo(5120);
+		assertThat(advice.warnings()).noneMatch((warning) -> warning.rule().equals("copy-outruns-its-slot"));
+		assertThat(view.answered("changed")).extracting(ReportView.GivenAnswer::option).containsExactly("large");
+		assertThat(advice.inventory()).containsEntry("databaseSizeGb", 5120);
+		assertThat(view.link("rpo=zero")).isEqualTo("rpo=zero&databaseSizeGb=5120");
+		assertThatExceptionOfType(InvalidInventoryException.class)
+			.isThrownBy(() -> consult("", Map.of("databaseSizeGb", "huge")));
+	}
+
+	@Test
+	void theOrderSaysWhatItAssumedAndAddsUp() {
+		ReportView view = view("workload=small");
+		assertThat(view.decision().order()).map(Order::toString)
+			.containsExactly("3 × Database host: 2 cores, 4 GB of RAM, 100 GB for data, 25 GB for WAL",
+					"1 × Backup host: 2 cores, 4 GB of RAM, 200 GB for backups");
+		assertThat(view.decision().sizing()).map(Message::english)
+			.first()
+			.isEqualTo("In total: 4 machines, 8 cores, 16 GB of RAM and 575 GB of disk.");
+		assertThat(view.decision().sizing().get(1).english()).startsWith("We assumed 50 GB of data and 1 MB/s");
+		assertThat(view.sizes()).map(ReportView.Size::total).doesNotContainNull();
+	}
+
+	@ParameterizedTest
+	@CsvSource(delimiter = '|', textBlock = """
+			rpo=zero&sites=two     | zero-loss-ends-at-the-site
+			sites=distant          | standby-site-can-lack-commits
+			hosts=two              | standby-server-can-lack-commits
+			criticality=internal   | async-can-lose-commits
+			workload=large         | business-has-no-watchdog
+			criticality=revenue    | unknown-hardware-may-be-shared
+			""")
+	void aSkippedQuestionIsTheMainRiskOnlyIfNoCommitIsAtRisk(String query, String rule) {
+		assertThat(view(query).brief().mainRisk()).extracting(ReportView.Notice::rule).containsExactly(rule);
+	}
+
+	@Test
+	void splitBrainIsExplainedForThisCluster() {
+		assertThat(view("criticality=revenue").decision().splitBrain().toString()).contains("Split brain",
+				"the watchdog resets", "can't confirm commits");
+		assertThat(view("criticality=lab&sites=two").decision().splitBrain().toString()).contains("set up no watchdog",
+				"which are then lost", "Between the sites");
+		assertThat(view("hosts=one").decision().splitBrain()).isEmpty();
+	}
+
+	@Test
+	void hostsThatBuyNothingAreDroppedOrNamed() {
+		assertThat(consult("criticality=internal&workload=small&availability=99.99", Map.of()).plan().hosts())
+			.hasSize(3);
+		assertThat(view("criticality=revenue").decision().fewerHosts().remedy().answers())
+			.isEqualTo(Map.of("hosts", "three"));
+		assertThat(view("write-load=heavy").decision().fewerHosts().line()).contains("etcd shares its disks");
+		assertThat(view("").decision().fewerHosts()).isNull();
+		assertThat(view("network=routed").decision().fewerHosts()).isNull();
+	}
+
+	@Test
+	void plannedReadsGetHaproxyWhereItNeedsNoHost() {
+		String planned = "criticality=internal&workload=small&read-scaling=planned";
+		assertThat(consult(planned, Map.of()).plan().shape().size()).isEqualTo("full-3");
+		assertThat(consult(planned + "&write-load=heavy", Map.of()).advice().design()).isEqualTo(Design.SIMPLE);
+		assertThat(
+				ADVISOR.consult(Recommendations.answers(planned), Recommendations.hosts("", "", "")).advice().design())
+			.as("an earlier release's request")
+			.isEqualTo(Design.SIMPLE);
+	}
+
+	@Test
+	void threeDatabaseHostsInThreeSitesWaitForOneReplica() {
+		Map<String, Object> hosts = Recommendations.hosts("postgresql etcd", "postgresql etcd", "postgresql etcd");
+		assertThat(consult("sites=two-and-witness&rpo=zero", hosts).plan().synchronous().nodeCount()).isOne();
+	}
+
+	private static Decision.Verdict verdict(ReportView view, String question) {
+		return view.decision()
+			.requirements()
+			.stream()
+			.filter((one) -> one.question().equals(question))
+			.findFirst()
+			.orElseThrow();
+	}
+
+	private static ReportView view(String query) {
+		return WRITER.view(consult(query, Map.of()));
+	}
+
+	private static Recommendation consult(String query, Map<String, Object> inventory) {
+		Map<String, String> answers = new HashMap<>(Recommendations.answers(query));
+		answers.put("derive", "all");
+		return ADVISOR.consult(answers, inventory);
+	}
+
+}

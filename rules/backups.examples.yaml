@@ -22,6 +22,12 @@
 - rule: one-member-with-own-backups
   fires: { hosts: one, backups: own }
   does-not-fire: { backups: own }
+- rule: backups-go-to-the-witness
+  fires: { hosts: two-and-witness, backups: witness }
+  does-not-fire: { hosts: two-and-witness, backups: witness, sites: two }
+- rule: two-sites-need-a-backup-host
+  fires: { hosts: two-and-witness, backups: witness, sites: two }
+  does-not-fire: { hosts: two-and-witness, backups: witness }
 - rule: third-machine-can-be-a-witness
   fires: { hosts: two, backups: host }
   does-not-fire: { hosts: two, backups: s3 }

@@ -11,12 +11,13 @@ questions:
       - { id: none, label: No backups, meaning: "You can afford to lose the data, or you'll add backups later." }
       - { id: own, label: We already have backups, meaning: "You connect your own backup tool to the cluster." }
       - { id: host, label: Backup host, meaning: "An extra host stores encrypted backups, for 14 days by default." }
+      - { id: witness, label: On the witness, meaning: "If a host runs only etcd, it also stores the backups." }
       - { id: s3, label: S3 storage, meaning: "Backups go to AWS S3 or a compatible service." }
     default: none
     not-sure: { option: host, because: "Almost every database needs backups, and a backup host works everywhere." }
 settings:
   - setting: backup-repository
-    values: [none, host, s3]
+    values: [none, host, witness, s3]
     default: none
     because: You didn't ask for backups.
     sources: [postgresql-backup]
@@ -26,13 +27,23 @@ rules:
     then: { set: { backup-repository: host } }
     because: pgBackRest sends daily backups and all WAL to the backup host over TLS.
     sources: [pgbackrest]
+  - id: backups-go-to-the-witness
+    when: { backups: [witness], sites: [one, two-and-witness, three] }
+    then: { set: { backup-repository: witness }, warn: { message: "Backups can slow down etcd on the witness, or fill its disk.", change: "Mount a separate disk at /var/lib/pgbackrest on that host." } }
+    because: pgBackRest sends daily backups and all WAL to the witness over TLS. etcd can miss heartbeats while other programs write to its disk.
+    sources: [pgbackrest, etcd-tuning]
+  - id: two-sites-need-a-backup-host
+    when: { backups: [witness], sites: [two, distant] }
+    then: { set: { backup-repository: host } }
+    because: Both sites can use the backup host, so it can't be a member of one site's etcd.
+    sources: [judgement]
   - id: backups-go-to-a-bucket
     when: { backups: [s3] }
     then: { set: { backup-repository: s3 }, warn: { message: "An intruder on a database host can delete the backups.", change: "Turn on versioning for the bucket, and don't let the access key delete versions.", harm: serious } }
     because: The database hosts send daily backups and all WAL to the bucket over HTTPS. Every database host has the access key, and pgBackRest uses it to remove expired backups.
     sources: [pgbackrest]
   - id: backups-need-their-passphrase
-    when: { backups: [host, s3] }
+    when: { backups: [host, witness, s3] }
     then: { warn: { message: "You can't restore backups without the passphrase.", change: "Keep a copy of the bundle's secrets folder outside the cluster.", harm: serious } }
     because: The backups are encrypted with a passphrase that only you have.
     sources: [pgbackrest]
@@ -57,12 +68,12 @@ rules:
     because: Any database host can become the leader. A backup job or WAL archive on one host misses data after a failover.
     sources: [postgresql-backup]
   - id: el-files-have-no-backups
-    when: { platform: [rhel-9, rhel-10], backups: [host, s3] }
+    when: { platform: [rhel-9, rhel-10], backups: [host, witness, s3] }
     then: { warn: { message: "These files don't set up backups yet.", change: "Enter your backup host or bucket with your hosts.", harm: grave } }
     because: pgBackRest's files need the repository's address.
     sources: [judgement]
   - id: third-machine-can-be-a-witness
-    when: { design: [simple], failover: [manual], hosts: [two], etcd: [none], sites: [one, two-and-witness, three], backups: [host] }
-    then: { suggest: { message: "As a witness, your third machine would give you automatic failover.", change: "Choose “Two plus witness”. Keep the backups in S3, or run the witness in a small virtual machine beside the backup host.", fix: { hosts: two-and-witness } } }
-    because: The backups need a third machine anyway, and three machines can elect a leader.
+    when: { design: [simple], failover: [manual], hosts: [two], etcd: [none], sites: [one, two-and-witness, three], backups: [host, witness] }
+    then: { suggest: { message: "Use your third machine as a witness, and get automatic failover.", change: "Let that machine run etcd and keep the backups, so that three machines can elect a leader. Or keep these files, and promote by hand.", fix: { hosts: two-and-witness, backups: witness } } }
+    because: The backups need that machine anyway, and the results here show what you get if it isn't a witness.
     sources: [etcd-faq, judgement]

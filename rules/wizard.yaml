@@ -79,13 +79,6 @@
 - question: failover-errors
   place: first
   derive: { from: criticality, on-request: true, note: from what an outage costs, options: { lab: tolerated, internal: tolerated } }
-- question: backups
-  label: Backups
-  derive:
-    from: criticality
-    note: from what an outage costs
-    options: { internal: host, business: host, revenue: host, mission-critical: host }
-    cases: [{ when: { criticality: [internal, business, revenue, mission-critical], network: [aws] }, then: s3 }]
 - { question: host-failures, label: Simultaneous failures, when: { hosts: [five, eight-or-more] } }
 - { question: failure-domains, label: Hardware }
 - question: watchdog
@@ -93,6 +86,18 @@
   derive: { from: criticality, note: from what an outage costs, options: { revenue: by-need, mission-critical: by-need } }
 
 - { question: hosts, place: first }
+- question: backups
+  place: follow-up
+  label: Backups
+  # A backup host would be one more machine than the limit.
+  open: { hosts: [one, two, two-and-witness, three, five] }
+  derive:
+    from: criticality
+    note: from what an outage costs
+    options: { internal: host, business: host, revenue: host, mission-critical: host }
+    cases:
+      - { when: { criticality: [internal, business, revenue, mission-critical], network: [aws] }, then: s3 }
+      - { when: { criticality: [internal, business, revenue, mission-critical], hosts: [two-and-witness], sites: [one, three], etcd: [none] }, then: witness }
 - { question: network, place: first }
 - { question: load-balancer, place: follow-up, when: { network: [same-l2, routed, openstack], drivers: [single-host, unknown] }, label: Existing load balancer }
 - { question: platform, place: first }

@@ -7,8 +7,9 @@ from unittest import mock
 import reshape_host
 from reshape_plan import Plan, Refusal
 
-ROLES = {"d": "postgresql", "e": "etcd", "h": "haproxy"}
+ROLES = {"d": "postgresql", "e": "etcd", "h": "haproxy", "b": "pgbackrest"}
 SERVICES = {"d": ["patroni.service"], "e": ["etcd.service"], "h": ["haproxy.service", "keepalived.service"]}
+SERVICES["b"] = ["pgbackrest.service"]
 
 
 def topology(layout):
@@ -46,6 +47,12 @@ def plan(before, after, dead=(), fresh=(), gone="", replaced="", running=None):
 
 
 class PlanTests(unittest.TestCase):
+    def test_a_witness_with_backups_is_a_member(self):
+        self.assertEqual(plan("de de eb", "de de eb", fresh=["h3"], replaced="h3")["stop"], {})
+        moved = plan("de de eb", "de de - eb")
+        self.assertEqual(moved["stop"], {"former-h3": ["pgbackrest.service"]})
+        self.assertEqual(moved["stop_etcd"], ["former-h3"])
+
     def test_a_new_replica_stops_nothing(self):
         result = plan("de de de", "de de de d")
         self.assertEqual((result["stop"], result["confirmed"]), ({}, False))

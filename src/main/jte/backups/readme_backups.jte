@@ -83,7 +83,12 @@ You lose up to ${Restore.ARCHIVE_TIMEOUT} s of writes, or more if archiving was 
 `pg-ha-backup-check.service` runs every 5 minutes and fails if the backups have a problem.${cluster.addOns().monitoring() ? "" : " Have your monitoring report failed units."} `pg-ha-backup check` shows the reason, and [Troubleshooting](TROUBLESHOOTING.md#the-repository-is-down) has the fixes.
 
 @if(cluster.addOns().backupHost())
+@if(cluster.plan().shape().backupsOnWitness())
+If ${where} is lost, you have no backups, and etcd has one member fewer. [Replace the host](#replace-a-failed-host) at once. `replace.yml` also takes a new backup.
+@else
 If the backup host is lost, install a machine with the same name and address, run `ssh-keygen -R ADDRESS` and log in once. `site.yml` then takes a new backup.
+@endif
+
 
 Upgrade pgBackRest on all hosts together, because the versions must match. The pgBackRest certificates last ten years. To renew them, delete `secrets/backup-*.pem`, then run `prepare.sh` and `site.yml`.
 @else

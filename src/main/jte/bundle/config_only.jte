@@ -52,7 +52,7 @@ Use Patroni 4.1.3 or later. Earlier versions can mistake an etcd election for a 
 
 ## 3. Set up each host
 
-Run a host's commands in its folder. They install the packages and files, set the SELinux labels and open the ports in firewalld.${cluster.direct() ? "" : " Without `haproxy_connect_any`, SELinux stops HAProxy from binding its ports and reaching PostgreSQL."}${cluster.keepalived() ? " Keepalived's check is below `/usr/libexec/keepalived`, where SELinux lets it use any port." : ""}
+Run a host's commands in its folder. They install the packages and files, set the SELinux labels and open the ports in firewalld.${cluster.direct() ? "" : " Without `haproxy_connect_any`, SELinux stops HAProxy from binding its ports and reaching PostgreSQL."}${cluster.keepalived() ? " Keepalived's check is below `/usr/libexec/keepalived`, where SELinux lets it use any port." : ""}${cluster.plan().shape().backupsOnWitness() ? " The backup host also runs etcd, so first mount a separate disk there at `/var/lib/pgbackrest`." : ""}
 
 @for(HostFiles host : cluster.hosts())
 ### ${host.name()}

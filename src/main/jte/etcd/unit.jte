@@ -22,3 +22,9 @@ RestartSec=1
 # The kernel should kill etcd last when memory runs out, because without etcd the leader loses its
 # lock.
 OOMScoreAdjust=-900
+@if(host.is(dev.pghaadvisor.plan.shape.Role.PGBACKREST))
+# This host also keeps the backups. etcd's tuning guide recommends this disk priority beside other programs, because
+# a slow fsync can cost heartbeats. Not every I/O scheduler honours it, so give the backups their own disk too.
+IOSchedulingClass=best-effort
+IOSchedulingPriority=0
+@endif

@@ -57,7 +57,7 @@ def names(hosts: list[Host]) -> str:
 
 
 def read_hosts(former: Json, new: Json, surveys: dict[str, str]) -> list[Host]:
-    before = {host["address"]: host for host in former["hosts"] if "pgbackrest" not in host["roles"]}
+    before = {host["address"]: host for host in former["hosts"] if host["roles"] != ["pgbackrest"]}
     after = {host["address"]: host for host in new["hosts"]}
     hosts = []
     for address, described in {**before, **after}.items():

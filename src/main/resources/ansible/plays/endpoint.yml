@@ -1,5 +1,5 @@
 - name: Record the cluster's layout
-  hosts: all:!former_hosts:!pgbackrest
+  hosts: "all:!former_hosts{{ '' if groups.get('pgbackrest', []) | intersect(groups.get('etcd', [])) else ':!pgbackrest' }}"
   any_errors_fatal: true
   gather_facts: false
   tasks:

@@ -30,7 +30,7 @@
       vars:
         former: "{{ lookup('ansible.builtin.file', inventory_dir ~ '/former/topology.json') | from_json }}"
         layouts: >-
-          {% for one in [former, topology] %}{% for host in one.hosts | sort(attribute='name') if 'pgbackrest' not in host.roles
+          {% for one in [former, topology] %}{% for host in one.hosts | sort(attribute='name') if host.roles != ['pgbackrest']
           %}{{ host.name }},{{ host.address }},{{ host.roles | select('in', ['postgresql', 'etcd', 'haproxy']) | sort | join(',') }};{% endfor %} {% endfor %}
       when:
         - reshaping is not defined and born.stat.exists and (inventory_dir ~ '/former/topology.json') is file

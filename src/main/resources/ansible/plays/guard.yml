@@ -1,7 +1,8 @@
 # Every playbook starts with this play, and names itself in pg_ha_playbook. operation_plan.py has the rules.
 # With any_errors_fatal, Ansible would end the playbook at an unreachable host, even if that is ignored.
 - name: Look for unfinished operations
-  hosts: all:!pgbackrest
+  # A backup host has no record, unless it is also an etcd member.
+  hosts: "all{{ '' if groups.get('pgbackrest', []) | intersect(groups.get('etcd', [])) else ':!pgbackrest' }}"
   gather_facts: false
   tags: always
   tasks:

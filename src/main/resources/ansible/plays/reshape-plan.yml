@@ -19,7 +19,7 @@
       loop: "{{ (lookup('ansible.builtin.file', former ~ '/topology.json') | from_json).hosts if (former ~ '/topology.json') is file else [] }}"
       loop_control:
         label: "{{ item.name }}"
-      when: item.address not in new | map(attribute='address') and 'pgbackrest' not in item.roles
+      when: item.address not in new | map(attribute='address') and item.roles != ['pgbackrest']
       changed_when: false
 
 # With any_errors_fatal, Ansible would end the playbook at an unreachable host, even if that is ignored.

@@ -14,4 +14,4 @@
       {{ ({pg_ha_operation: dict(pg_ha_origin, command=pg_ha_command) if pg_ha_command is defined else {}} if pg_ha_operation is defined else {})
       | combine({'layout': dict(pg_ha_origin, hosts=pg_ha_known.layout)} if pg_ha_layout is defined else {}) }}
   changed_when: false
-  when: "'pgbackrest' not in group_names"
+  when: "'pgbackrest' not in group_names or 'etcd' in group_names"

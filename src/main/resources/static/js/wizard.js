@@ -15,6 +15,11 @@
   const on = (event, listener) => document.addEventListener('htmx:' + event, listener);
 
   on('afterRequest', (event) => event.detail.successful && say(null));
+  // An answer can unfold another question. After that, the user can fold it again.
+  const unfolded = () => [...document.querySelectorAll('.unfolded')].map((state) => state.closest('details'));
+  let seen = [];
+  on('beforeRequest', () => { seen = unfolded(); });
+  on('afterSettle', () => unfolded().filter((line) => !seen.includes(line)).forEach((line) => { line.open = true; }));
   on('responseError', (event) => say(event.detail.xhr.status === 429 ? 'limit' : 'server'));
   on('sendError', () => say('network'));
   on('timeout', () => say('network'));

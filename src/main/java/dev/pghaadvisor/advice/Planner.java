@@ -1,6 +1,7 @@
 package dev.pghaadvisor.advice;
 
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -39,13 +40,15 @@ record Planner(Intent intent, Layout layout) {
 	/** Returns empty if the request has no layout. */
 	static Optional<Planner> of(RuleBook book, Intent intent) {
 		return Layouts.choose(book, intent.answers(), intent.layout()).flatMap((layout) -> {
-			// The suggestion depends on the layout's hosts, so it can't be replaced
+			// These answers depend on the layout's hosts, so they can't be replaced
 			// earlier.
 			Answers answers = layout.advice().answers();
-			return (intent.kept().contains(Intent.Kept.PLAIN_QUORUM) && answers.is("replication", "strict")
-					&& answers.answer("replication").source() == AnswerSource.DERIVED)
-							? Layouts.choose(book, answers.with(Map.of("replication", "quorum")), intent.layout())
-							: Optional.of(layout);
+			Map<String, String> change = new HashMap<>(BackupPlace.change(intent, layout));
+			if (intent.kept().contains(Intent.Kept.PLAIN_QUORUM) && answers.is("replication", "strict")
+					&& answers.answer("replication").source() == AnswerSource.DERIVED) {
+				change.put("replication", "quorum");
+			}
+			return change.isEmpty() ? Optional.of(layout) : Layouts.choose(book, answers.with(change), intent.layout());
 		}).map((layout) -> new Planner(intent, layout));
 	}
 
@@ -70,6 +73,7 @@ record Planner(Intent intent, Layout layout) {
 	List<Finding> notices(ClusterPlan plan) {
 		List<Finding> notices = new ArrayList<>(this.layout.notices());
 		notices.addAll(this.intent.notices());
+		BackupPlace.notice(this.intent.answers(), plan.shape()).ifPresent(notices::add);
 		if (keeps(Intent.Kept.REPLICATION) && (isRecorded() || !plan.inventory().isExample())
 				&& this.intent.answers()
 					.with(Map.of(Derive.KEY, Derive.ALL.id()))
@@ -83,7 +87,8 @@ record Planner(Intent intent, Layout layout) {
 
 	private Shape shape() {
 		Shape shape = this.layout.shape();
-		return (keeps(Intent.Kept.NO_REPOSITORY) && !shape.platform().installed()) ? shape.withoutBackups() : shape;
+		return (keeps(Intent.Kept.NO_REPOSITORY) && !shape.platform().installed() && !shape.backupsOnWitness())
+				? shape.withoutBackups() : shape;
 	}
 
 	private Inventory inventory() {

@@ -54,7 +54,7 @@ public record Summary(String title, int hosts, List<Group> groups, List<Program>
 		int second = OtherSite.of(plan).map((other) -> other.shape().nodes().hosts()).orElse(0);
 		return new Summary(
 				(second > 0 && !plan.shape().single()) ? Messages.text("title." + design.id(), machines(plan).count())
-						: title(plan, design) + (plan.shape().addOns().backupHost() ? " + 1 for backups" : ""),
+						: title(plan, design) + (plan.shape().extraBackupHost() ? " + 1 for backups" : ""),
 				plan.hosts().size() + second, groups(plan), programs(plan), plan.shape().entry().title(),
 				outage(OutageBound.of(plan, evaluation.forecasts())));
 	}

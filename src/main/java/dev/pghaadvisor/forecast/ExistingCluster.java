@@ -43,7 +43,7 @@ public record ExistingCluster(ClusterFacts facts, long maximumLag, Set<Trait> tr
 			all.add(verdict("rto", missed ? Status.MISSED : Status.NOT_COVERED,
 					has(Trait.NO_FAILOVER) ? "no-failover" : "unknown"));
 		}
-		if (answers.is("backups", "own", "host", "s3")) {
+		if (answers.is("backups", "own", "host", "witness", "s3")) {
 			all.add(shown("backups", has(Trait.RESTORES), has(Trait.NO_RESTORE)));
 		}
 		if (answers.is("read-scaling", "now")) {

@@ -208,7 +208,7 @@ public final class Requirements {
 	}
 
 	private void addOns() {
-		if (this.answers.is("backups", "own", "host", "s3")) {
+		if (this.answers.is("backups", "own", "host", "witness", "s3")) {
 			included("backups", this.shape.addOns().backedUp());
 		}
 		if (this.answers.is("monitoring", "prometheus")) {
@@ -233,7 +233,7 @@ public final class Requirements {
 				most += this.answers.is("second-site", "one") ? 1 : this.answers.is("second-site", "three") ? 3 : 0;
 			}
 			add(HostsAvailable.CHOICE.id(), (hosts <= most) ? Status.MET : Status.MISSED,
-					this.shape.addOns().backupHost() ? "beside-backups" : "count", hosts, most);
+					this.shape.extraBackupHost() ? "beside-backups" : "count", hosts, most);
 		}
 	}
 

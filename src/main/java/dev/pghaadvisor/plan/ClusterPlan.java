@@ -2,6 +2,7 @@ package dev.pghaadvisor.plan;
 
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.EnumSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -144,7 +145,11 @@ public record ClusterPlan(Advice advice, Shape shape, Inventory inventory, List<
 	static List<Host> hosts(Shape shape, Inventory inventory) {
 		List<Host> hosts = new ArrayList<>();
 		for (HostEntry entry : inventory.hosts()) {
-			hosts.add(new Host(entry.name(), entry.address(), shape.roles(hosts.size())));
+			Set<Role> roles = EnumSet.copyOf(shape.roles(hosts.size()));
+			if (inventory.keepsBackups(entry)) {
+				roles.add(Role.PGBACKREST);
+			}
+			hosts.add(new Host(entry.name(), entry.address(), roles));
 		}
 		return hosts;
 	}
@@ -163,10 +168,11 @@ public record ClusterPlan(Advice advice, Shape shape, Inventory inventory, List<
 				: null;
 	}
 
-	/** The cluster's hosts, followed by the backup host if there is one. */
+	/** The cluster's hosts, followed by the backup host if it is another machine. */
 	public List<Host> allHosts() {
 		List<Host> all = new ArrayList<>(this.hosts);
 		this.inventory.backupHost()
+			.filter((host) -> this.shape.extraBackupHost())
 			.ifPresent((host) -> all.add(new Host(host.name(), host.address(), Set.of(Role.PGBACKREST))));
 		return all;
 	}

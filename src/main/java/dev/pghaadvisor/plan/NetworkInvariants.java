@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.stream.Collectors;
 
 import dev.pghaadvisor.plan.Flow.Party;
 import dev.pghaadvisor.plan.network.Cidr;
@@ -46,7 +47,10 @@ final class NetworkInvariants {
 
 	private static String hostsMatchShape(ClusterPlan plan) {
 		List<Set<Role>> wanted = plan.shape().slots().stream().map(HostSlot::roles).toList();
-		List<Set<Role>> planned = plan.hosts().stream().map(Host::roles).toList();
+		List<Set<Role>> planned = plan.hosts()
+			.stream()
+			.map((host) -> host.roles().stream().filter((role) -> role != Role.PGBACKREST).collect(Collectors.toSet()))
+			.toList();
 		List<String> entries = plan.hosts().stream().map((host) -> host.name() + " " + host.address()).toList();
 		List<String> named = plan.inventory()
 			.hosts()

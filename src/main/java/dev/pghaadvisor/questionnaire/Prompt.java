@@ -19,10 +19,12 @@ import com.fasterxml.jackson.annotation.Nulls;
  * details section
  * @param label a short name for the line that shows the answer (can be empty)
  * @param when the answers that make the question relevant
+ * @param open the answers that unfold the question, if it has a label
  * @param derive how the form fills in the answer from another answer
  */
 public record Prompt(String question, Optional<Place> place, @JsonSetter(nulls = Nulls.AS_EMPTY) String label,
-		@JsonSetter(nulls = Nulls.AS_EMPTY) Map<String, List<String>> when, Optional<Derivation> derive) {
+		@JsonSetter(nulls = Nulls.AS_EMPTY) Map<String, List<String>> when,
+		@JsonSetter(nulls = Nulls.AS_EMPTY) Map<String, List<String>> open, Optional<Derivation> derive) {
 
 	/** Form value that represents the derived option. */
 	public static final String DERIVED = "derived";
@@ -68,7 +70,7 @@ public record Prompt(String question, Optional<Place> place, @JsonSetter(nulls =
 	}
 
 	static Prompt detail(Question question) {
-		return new Prompt(question.id(), Optional.empty(), "", Map.of(), Optional.empty());
+		return new Prompt(question.id(), Optional.empty(), "", Map.of(), Map.of(), Optional.empty());
 	}
 
 	public boolean isAt(Place wanted) {
@@ -83,6 +85,11 @@ public record Prompt(String question, Optional<Place> place, @JsonSetter(nulls =
 		return answers.given().containsKey(this.question) || this.when.entrySet()
 			.stream()
 			.allMatch((condition) -> condition.getValue().contains(answers.option(condition.getKey())));
+	}
+
+	/** Returns whether these answers make the question too important to stay folded. */
+	public boolean isOpen(Answers answers) {
+		return !this.open.isEmpty() && new Case(this.open, "").holds(answers.options());
 	}
 
 	/**

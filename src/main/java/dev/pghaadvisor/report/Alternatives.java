@@ -46,6 +46,10 @@ public record Alternatives(List<ReportView.Notice> notices, List<Setup> setups) 
 	private static final Set<String> MANUAL = Set.of("third-machine-can-be-a-witness", "one-server-has-no-failover",
 			"two-servers-promote-manually");
 
+	/** These replace the headline until the user enters hosts. */
+	private static final Set<String> INSTEAD = Set.of("one-server-may-do-without-staff",
+			"third-machine-can-be-a-witness");
+
 	public Alternatives {
 		notices = List.copyOf(notices);
 		setups = List.copyOf(setups);
@@ -76,13 +80,12 @@ public record Alternatives(List<ReportView.Notice> notices, List<Setup> setups) 
 
 	/**
 	 * Finds the suggestion that depends on the same answers as every blocker. If there
-	 * are no blockers, finds the advice against building a cluster that no one would
-	 * maintain.
+	 * are no blockers, finds the advice to build something else.
 	 */
 	static Optional<Finding> verdict(Advice advice) {
-		return suggestions(advice.warnings()).filter((one) -> advice.blockers().isEmpty()
-				? advice.given().isEmpty() && one.rule().equals("one-server-may-do-without-staff")
-				: advice.blockers().stream().allMatch((blocker) -> isAbout(one, blocker)))
+		return suggestions(advice.warnings())
+			.filter((one) -> advice.blockers().isEmpty() ? advice.given().isEmpty() && INSTEAD.contains(one.rule())
+					: advice.blockers().stream().allMatch((blocker) -> isAbout(one, blocker)))
 			.findFirst();
 	}
 

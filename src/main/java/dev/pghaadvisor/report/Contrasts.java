@@ -107,7 +107,7 @@ final class Contrasts {
 	}
 
 	private static String hosts(Shape shape) {
-		return shape.nodes().hosts() + (shape.addOns().backupHost() ? " hosts + 1 for backups" : " hosts");
+		return shape.nodes().hosts() + (shape.extraBackupHost() ? " hosts + 1 for backups" : " hosts");
 	}
 
 	private static String programs(Shape shape) {

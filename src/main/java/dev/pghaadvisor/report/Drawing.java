@@ -148,7 +148,8 @@ public record Drawing(String entry, List<Tier> tiers, List<Node> others, long vo
 		if (host.has(Role.POSTGRESQL)) {
 			return "Replica";
 		}
-		return host.has(Role.HAPROXY) ? "Proxy" : host.has(Role.ETCD) ? "Voter" : "Backups";
+		return host.has(Role.HAPROXY) ? "Proxy"
+				: (host.has(Role.ETCD) && !host.has(Role.PGBACKREST)) ? "Voter" : "Backups";
 	}
 
 	private static String setting(List<ReportView.Chosen> settings, String name) {

@@ -60,15 +60,7 @@ final class KeyResults {
 		if (plan != null && plan.shape().single() && OtherSite.isWanted(plan) && OtherSite.of(plan).isEmpty()) {
 			return "You have one server, so no other host can take over.";
 		}
-		String witness = recommendation.warnings()
-			.stream()
-			.filter((one) -> one.rule().equals("third-machine-can-be-a-witness"))
-			.map(Finding::message)
-			.findFirst()
-			.orElse("");
-		return ((given.isEmpty() ? witness : given) + " "
-				+ strongest(advice, advice.design()).map(Finding::because).orElse(""))
-			.strip();
+		return (given + " " + strongest(advice, advice.design()).map(Finding::because).orElse("")).strip();
 	}
 
 	/**
@@ -268,7 +260,7 @@ final class KeyResults {
 		}
 		Design other = plan.shape().design().other();
 		return new ReportView.Tile("To operate",
-				plan.hosts().size() + (plan.shape().addOns().backupHost() ? " hosts + 1 for backups" : " hosts"),
+				plan.hosts().size() + (plan.shape().extraBackupHost() ? " hosts + 1 for backups" : " hosts"),
 				plan.shape().services() + " services."
 						+ recommendation.designForecast(other)
 							.map(DesignForecast::shape)

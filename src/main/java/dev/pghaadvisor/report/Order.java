@@ -43,15 +43,20 @@ public record Order(long count, Message kind, Message size) {
 			.flatMap((shape) -> shape.nodes().roles().stream())
 			.toList());
 		AddOns addOns = plan.shape().addOns();
+		boolean onWitness = plan.shape().backupsOnWitness();
 		Message small = small(Message.of("order.ssd", SMALL_DISK_GB));
 		// A restore or a major upgrade keeps the old data beside the new.
 		List<Order> order = new ArrayList<>(List.of(
 				of(nodes.databases(), "database",
 						Message.of("order.machine", host.cores(), host.memoryGb(),
 								Message.of("order.data-disks", 2 * data, host.walDiskGb()))),
-				of(nodes.hosts() - nodes.databases() - nodes.dedicated(Role.HAPROXY), "etcd", small),
+				of(nodes.hosts() - nodes.databases() - nodes.dedicated(Role.HAPROXY) - (onWitness ? 1 : 0), "etcd",
+						small),
 				of(nodes.dedicated(Role.HAPROXY), "proxy", small)));
-		if (addOns.backedUp()) {
+		if (onWitness) {
+			order.add(of(1, "witness", small(Message.of("order.witness-disks", SMALL_DISK_GB, backupGb(plan, data)))));
+		}
+		else if (addOns.backedUp()) {
 			int space = backupGb(plan, data);
 			order.add(addOns.s3() ? of(1, "bucket", Message.of("order.backup-disk", sites * space))
 					: of(backupHosts, "backup", small(Message.of("order.backup-disk", sites * space / backupHosts))));

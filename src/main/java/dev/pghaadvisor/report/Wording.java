@@ -39,10 +39,14 @@ final class Wording {
 							shape.addOns().backupHost() ? ".backups" : ""),
 					other.total(), hosts, other.shape().nodes().hosts(), other.backupHosts());
 		}
+		if (shape.backupsOnWitness() && shape.nodes().hasWitness()) {
+			return Messages.text("headline.%s-%s.witness".formatted(running ? "keep" : "build", shape.design().id()),
+					hosts - 1);
+		}
 		String machines = (shape.nodes().hasWitness() && shape.nodes().roles().contains(Set.of(Role.ETCD)))
 				? (hosts - 1) + " hosts and a witness" : hosts + " hosts";
 		return "%s the %s design: %s".formatted(running ? "Keep" : "Build", shape.design().id(),
-				shape.addOns().backupHost() ? machines.replace(" and", ",") + " and a backup host" : machines);
+				shape.extraBackupHost() ? machines.replace(" and", ",") + " and a backup host" : machines);
 	}
 
 	static String summary(@Nullable ClusterPlan plan) {
@@ -76,6 +80,9 @@ final class Wording {
 					programs.contains("Keepalived") ? "PostgreSQL, Patroni and Keepalived" : "PostgreSQL and Patroni")
 					+ (shape.hasExistingEtcd() ? " They use your existing etcd."
 							: " etcd has %d members.".formatted(shape.nodes().etcdMembers()));
+		}
+		if (shape.backupsOnWitness() && shape.nodes().hasWitness()) {
+			return Messages.text("summary.witness-backups", shape.nodes().databases());
 		}
 		return shape.nodes().hasWitness()
 				? ((shape.nodes().databases() == 2)

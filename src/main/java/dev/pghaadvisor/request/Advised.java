@@ -13,6 +13,7 @@ import dev.pghaadvisor.advice.layout.LayoutNotices;
 import dev.pghaadvisor.plan.ClusterPlan;
 import dev.pghaadvisor.plan.inventory.Built;
 import dev.pghaadvisor.plan.inventory.StatedRoles;
+import dev.pghaadvisor.plan.inventory.WitnessBackups;
 import dev.pghaadvisor.rules.Finding;
 
 /**
@@ -31,7 +32,7 @@ public record Advised(Recommendation recommendation, List<String> notices) {
 	private static final Set<String> ANNOUNCED = Set.of(LayoutNotices.RUNNING, LayoutNotices.RESHAPED,
 			LayoutNotices.DESIGN_KEPT, "design-is-impossible", "replication-is-kept", "standby-has-no-files",
 			"standby-lacks-hosts", "roles-decide-the-layout", "roles-lack-haproxy", "roles-survive-one-failure",
-			"config-files-only");
+			"config-files-only", "backups-need-a-host");
 
 	public static Advised of(Advisor advisor, ClusterRequest request) {
 		ClusterRequest.Upgraded upgraded = request.upgrade(advisor.ruleBook());
@@ -49,7 +50,8 @@ public record Advised(Recommendation recommendation, List<String> notices) {
 		}
 		if (plan != null && !plan.shape().addOns().backupHost()
 				&& request.inventory().get("hosts") instanceof List<?> hosts
-				&& StatedRoles.of(request.inventory()).hosts().size() < hosts.size()) {
+				&& (StatedRoles.of(request.inventory()).hosts().size() < hosts.size()
+						|| hosts.stream().anyMatch(StatedRoles::sharesBackups))) {
 			notices.add("The host with the role pgbackrest is ignored, unless you answer backups: host.");
 		}
 		if (plan != null) {
@@ -92,7 +94,9 @@ public record Advised(Recommendation recommendation, List<String> notices) {
 	 */
 	private static List<String> ignored(ClusterRequest request, ClusterPlan plan) {
 		Map<String, String> options = plan.advice().answers().options();
+		boolean witnessNamed = plan.shape().backupsOnWitness() && WitnessBackups.named(request.inventory()).isPresent();
 		return NEEDS.stream()
+			.filter((need) -> !(witnessNamed && need.option().equals("host")))
 			.filter((need) -> !Set.of("", "[]").contains(Objects.toString(request.inventory().get(need.field()), ""))
 					&& !need.option().equals(options.get(need.question())))
 			.map((need) -> "%s is ignored, unless you answer %s: %s.".formatted(need.field(), need.question(),

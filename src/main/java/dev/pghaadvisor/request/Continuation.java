@@ -84,7 +84,8 @@ public final class Continuation {
 					roles.stream()
 						.map(Role::id)
 						.collect(Collectors.joining("+"))
-						.replace("postgresql", "postgresql+haproxy"));
+						.replace("postgresql", "postgresql+haproxy")
+							+ (StatedRoles.sharesBackups(hosts.get(index)) ? "+pgbackrest" : ""));
 			return host;
 		}).toList());
 		if (OtherSite.of(running).filter((other) -> !other.shape().single()).isPresent()

@@ -40,7 +40,7 @@ class OwnLayoutTests {
 			"pgbackrest", 'k', "keepalived", 'x', "postgress");
 
 	/** Each word is a host, with one letter per role. A dash is a host without roles. */
-	private static Map<String, Object> inventory(String layout, String... fields) {
+	static Map<String, Object> inventory(String layout, String... fields) {
 		List<Map<String, Object>> hosts = new ArrayList<>();
 		for (String host : layout.split(" ")) {
 			hosts.add(Map.of("name", "h" + (hosts.size() + 1), "address", "10.0.0." + (hosts.size() + 1), "roles",

@@ -133,7 +133,8 @@ record ValidRequest(Map<String, String> answers, Map<String, Object> inventory) 
 				inventory.putAll(shape.addOns().s3()
 						? Map.of("s3Endpoint", "s3.example.net:" + (443 + number(65_000)), "s3Bucket", "null",
 								"s3Region", "no")
-						: Map.of("backupHostName", "vault", "backupHostAddress", "198.51.100." + number(254)));
+						: shape.backupsOnWitness() ? Map.of()
+								: Map.of("backupHostName", "vault", "backupHostAddress", "198.51.100." + number(254)));
 			}
 			inventory.put("names", names());
 			return inventory;

@@ -70,7 +70,9 @@ class WizardIT extends BrowserTest {
 		page.navigate("/");
 
 		page.getByText("Start with the questions").click();
+		assertThat(page.locator("#backups-s3").isVisible()).isFalse();
 		LiveWizard.answer(page, "hosts-three");
+		page.locator("#backups-s3").waitFor();
 
 		page.getByText("Show the recommendation").click();
 		page.getByText("Enter your hosts").click();

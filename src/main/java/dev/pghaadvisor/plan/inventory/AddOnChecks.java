@@ -24,8 +24,9 @@ record AddOnChecks(Shape shape, Inventory inventory, boolean running, List<Input
 
 	void check() {
 		if (!this.inventory.isExample()) {
-			rejectExample(InventoryFields.BACKUP_HOST_ADDRESS,
-					"this host's own address, or change your answer on backups");
+			if (this.shape.extraBackupHost()) {
+				rejectExample(InventoryFields.BACKUP_HOST_ADDRESS, Messages.text("backups.elsewhere"));
+			}
 			rejectExample(InventoryFields.S3_ENDPOINT, "your storage endpoint");
 			rejectExample(InventoryFields.S3_BUCKET, "your bucket name");
 			rejectExample(InventoryFields.MONITORING_CIDRS,
@@ -33,7 +34,7 @@ record AddOnChecks(Shape shape, Inventory inventory, boolean running, List<Input
 		}
 		this.inventory.find(InventoryFields.S3_ENDPOINT).ifPresent(this::checkRegion);
 		this.inventory.find(InventoryFields.S3_BUCKET).ifPresent(this::checkBucket);
-		this.inventory.backupHost().ifPresent(this::checkSeparate);
+		this.inventory.backupHost().filter((host) -> this.shape.extraBackupHost()).ifPresent(this::checkSeparate);
 		if (this.shape.addOns().backedUp() && this.inventory.cluster().value().equals("global")) {
 			refuse(InventoryFields.CLUSTER, "pgBackRest reserves the name global", "another name");
 		}

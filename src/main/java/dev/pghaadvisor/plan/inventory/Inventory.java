@@ -155,12 +155,19 @@ public record Inventory(Map<InventoryField<?>, Object> values) {
 		return get(InventoryFields.HOSTS);
 	}
 
-	/** The backup host, which is not one of the cluster's {@link #hosts()}. */
+	/**
+	 * The backup host. Unless it is the witness, it isn't one of the {@link #hosts()}.
+	 */
 	public Optional<HostEntry> backupHost() {
 		Map<InventoryField<?>, Object> host = new HashMap<>();
 		InventoryFields.OF_BACKUP_HOST
 			.forEach((field, ofHost) -> find(field).ifPresent((value) -> host.put(ofHost, value)));
 		return host.isEmpty() ? Optional.empty() : Optional.of(new HostEntry(host));
+	}
+
+	/** Returns whether one of the cluster's hosts is also the backup host. */
+	public boolean keepsBackups(HostEntry host) {
+		return host.address().equals(InventoryFields.BACKUP_HOST_ADDRESS.in(this.values));
 	}
 
 	/** Finds a cluster host or the backup host by name. */
@@ -257,6 +264,10 @@ public record Inventory(Map<InventoryField<?>, Object> values) {
 		Map<String, Object> map = InventoryField.toMap(InventoryFields.ofCluster(), this.values);
 		if (vip().equals(InventoryFields.EXAMPLE_VIP) && !isExample()) {
 			map.remove(InventoryFields.VIP.id());
+		}
+		// The witness's own entry has these values.
+		if (hosts().stream().anyMatch(this::keepsBackups)) {
+			InventoryFields.OF_BACKUP_HOST.keySet().forEach((field) -> map.remove(field.id()));
 		}
 		return map;
 	}

@@ -51,9 +51,12 @@ final class InventoryReader {
 	}
 
 	static Inventory read(Shape shape, Map<String, ?> json) {
-		InventoryReader reader = new InventoryReader(shape, "", json, Map.of(), new FieldErrors(), new HostSubnets());
+		InventoryReader reader = new InventoryReader(shape, "",
+				shape.backupsOnWitness() ? WitnessBackups.withoutBackupHost(json) : json, Map.of(), new FieldErrors(),
+				new HostSubnets());
 		reader.rejectUnknown(InventoryFields.ofCluster(), Built.FIELDS);
-		Inventory inventory = new Inventory(reader.readAll(InventoryFields.ofCluster()));
+		Inventory inventory = WitnessBackups.place(shape, json,
+				new Inventory(reader.readAll(InventoryFields.ofCluster())), reader.errors);
 		// Invalid fields have been reset to their example values, so these checks skip
 		// them.
 		new InventoryChecks(shape, reader.subnets, reader.errors.all()).check(inventory);

@@ -156,6 +156,9 @@ public final class StandbyHosts {
 			}
 			fields.put(option[0], option[1]);
 		}
+		if (StatedRoles.sharesBackups(fields)) {
+			throw new FieldLines.Refusal(Messages.text("backups.two-sites"), Messages.text("standby.roles.enter"));
+		}
 		return fields;
 	}
 

@@ -18,6 +18,7 @@ import dev.pghaadvisor.plan.shape.Role;
 import dev.pghaadvisor.questionnaire.InputError;
 import dev.pghaadvisor.questionnaire.Shown;
 import dev.pghaadvisor.questionnaire.Typed;
+import dev.pghaadvisor.text.Messages;
 import dev.pghaadvisor.yaml.Nearest;
 import dev.pghaadvisor.yaml.PlainText;
 import org.jspecify.annotations.Nullable;
@@ -27,12 +28,15 @@ import org.jspecify.annotations.Nullable;
  *
  * @param hosts each host's {@linkplain Nodes#ASSIGNED assigned} roles, which are empty if
  * the host states none
- * @param inventory the inventory, with a backup host moved from the list to its own
- * fields
+ * @param inventory the inventory, with a separate backup host moved from the list to its
+ * own fields
  */
 public record StatedRoles(List<Set<Role>> hosts, Map<String, Object> inventory) {
 
 	public static final String FIELD = "roles";
+
+	/** The only roles that a backup host can combine. */
+	public static final Set<Role> SHARED = Set.of(Role.ETCD, Role.PGBACKREST);
 
 	private static final List<String> VALID = Arrays.stream(Role.values()).map(Role::id).toList();
 
@@ -53,16 +57,19 @@ public record StatedRoles(List<Set<Role>> hosts, Map<String, Object> inventory) 
 		List<?> listed = (given.get("hosts") instanceof List<?> list) ? list : List.of();
 		List<InputError> errors = new ArrayList<>();
 		List<Set<Role>> hosts = new ArrayList<>();
+		boolean hasBackups = false;
 		for (int index = 0; index < listed.size() && errors.size() < MOST; index++) {
 			String field = "hosts[" + index + "]." + FIELD;
 			Map<?, ?> host = (listed.get(index) instanceof Map<?, ?> map) ? map : Map.of();
 			Set<Role> roles = read(field, host.get(FIELD), errors);
-			if (roles.contains(Role.PGBACKREST) && (roles.size() > 1 || index < listed.size() - 1)) {
-				errors.add(new InputError(field,
-						"The backup host must outlive the cluster's hosts, so it can't have another role",
-						List.of("pgbackrest as the only role of the last host")));
+			boolean backups = roles.contains(Role.PGBACKREST);
+			if (backups && (hasBackups || roles.equals(SHARED) && WitnessBackups.isElsewhere(given, host))) {
+				errors.add(refusal(field, "backups.twice"));
 			}
-			else if (roles.contains(Role.PGBACKREST)) {
+			else if (backups && !roles.equals(SHARED) && (roles.size() > 1 || index < listed.size() - 1)) {
+				errors.add(refusal(field, (roles.size() > 1) ? "backups.shared-host" : "backups.last"));
+			}
+			else if (roles.equals(Set.of(Role.PGBACKREST))) {
 				inventory.put("hosts", listed.subList(0, index));
 				InventoryFields.OF_BACKUP_HOST.forEach((ofCluster, ofHost) -> Optional.ofNullable(host.get(ofHost.id()))
 					.ifPresent((value) -> inventory.put(ofCluster.id(), value)));
@@ -75,11 +82,23 @@ public record StatedRoles(List<Set<Role>> hosts, Map<String, Object> inventory) 
 				roles.retainAll(Nodes.ASSIGNED);
 				hosts.add(roles);
 			}
+			hasBackups |= backups;
 		}
 		if (!errors.isEmpty()) {
 			throw new InvalidInventoryException(errors);
 		}
 		return new StatedRoles(hosts, inventory);
+	}
+
+	private static InputError refusal(String field, String key) {
+		return new InputError(field, Messages.text(key), List.of(Messages.text("backups.roles")));
+	}
+
+	/**
+	 * Returns whether a listed host has the roles of a witness that keeps the backups.
+	 */
+	public static boolean sharesBackups(@Nullable Object host) {
+		return host instanceof Map<?, ?> fields && read(FIELD, fields.get(FIELD), new ArrayList<>()).equals(SHARED);
 	}
 
 	private static Set<Role> read(String field, @Nullable Object given, List<InputError> errors) {

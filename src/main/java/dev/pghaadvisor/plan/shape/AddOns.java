@@ -41,7 +41,7 @@ public record AddOns(Pooler pooler, Backups backups, boolean monitoring, boolean
 	/** Location of pgBackRest's repository. */
 	public enum Backups implements Named {
 
-		NONE, HOST, S3
+		NONE, HOST, WITNESS, S3
 
 	}
 
@@ -62,8 +62,9 @@ public record AddOns(Pooler pooler, Backups backups, boolean monitoring, boolean
 		return this.backups != Backups.NONE;
 	}
 
+	/** Returns whether a host keeps the repository, with or without another role. */
 	public boolean backupHost() {
-		return this.backups == Backups.HOST;
+		return this.backups == Backups.HOST || this.backups == Backups.WITNESS;
 	}
 
 	public boolean s3() {

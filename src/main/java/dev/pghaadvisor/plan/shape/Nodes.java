@@ -211,6 +211,11 @@ public record Nodes(List<Set<Role>> roles) {
 		return etcdOnDatabaseHosts() && dedicated(Role.ETCD) == 1;
 	}
 
+	/** The positions of the hosts that run nothing but etcd. */
+	public List<Integer> onlyEtcd() {
+		return positions(Role.ETCD).filter((position) -> this.roles.get(position).size() == 1).boxed().toList();
+	}
+
 	/**
 	 * Returns whether a database host is left and etcd keeps its quorum.
 	 * @param failed the positions of the failed hosts

@@ -147,6 +147,16 @@ public record Shape(Nodes nodes, ClientAccess entry, Platform platform, Placemen
 		return !this.nodes.has(Role.ETCD);
 	}
 
+	/** Returns whether a host that runs only etcd also keeps the backups. */
+	public boolean backupsOnWitness() {
+		return this.addOns.backups() == AddOns.Backups.WITNESS && !this.nodes.onlyEtcd().isEmpty();
+	}
+
+	/** Returns whether the backups need a machine besides the cluster's hosts. */
+	public boolean extraBackupHost() {
+		return this.addOns.backupHost() && !backupsOnWitness();
+	}
+
 	/** Returns whether etcd runs on the database hosts. */
 	public boolean etcdOnDatabaseHosts() {
 		return nodes().etcdOnDatabaseHosts();

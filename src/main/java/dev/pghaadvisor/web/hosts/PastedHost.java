@@ -25,4 +25,9 @@ public record PastedHost(Map<String, String> fields, Set<Role> roles, boolean wi
 		return new PastedHost(this.fields, others, this.witness, this.question);
 	}
 
+	/** Returns whether the host only keeps backups. */
+	public boolean isBackupHost() {
+		return this.roles.equals(Set.of(Role.PGBACKREST));
+	}
+
 }

@@ -4,8 +4,6 @@ import java.text.Normalizer;
 import java.util.List;
 import java.util.Set;
 
-import dev.pghaadvisor.plan.shape.Role;
-
 /**
  * The hosts in a pasted text.
  *
@@ -51,7 +49,7 @@ public record PastedHosts(List<PastedHost> hosts, List<String> skipped, String d
 				&& listing.hosts().stream().allMatch((host) -> host.groups().isEmpty())) {
 			throw new IllegalArgumentException("The text has no IPv4 addresses");
 		}
-		if (pasted.hosts.stream().allMatch((host) -> host.roles().contains(Role.PGBACKREST))) {
+		if (pasted.hosts.stream().allMatch(PastedHost::isBackupHost)) {
 			throw new IllegalArgumentException("All hosts in the text seem to belong to other systems");
 		}
 		return pasted;

@@ -16,6 +16,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
+import dev.pghaadvisor.plan.inventory.StatedRoles;
 import dev.pghaadvisor.plan.shape.Role;
 import dev.pghaadvisor.request.Printable;
 
@@ -100,7 +101,7 @@ final class Selection {
 			}
 		}
 		unusedVariables();
-		return new PastedHosts(withDatabases(hosts), this.skipped, doubt(clusters), vip(entries),
+		return new PastedHosts(withDatabases(withoutClients(hosts)), this.skipped, doubt(clusters), vip(entries),
 				hosts.stream().anyMatch((host) -> !Set.of(Role.PGBACKREST).containsAll(host.roles())));
 	}
 
@@ -110,6 +111,14 @@ final class Selection {
 			.flatMap((entry) -> Addresses.of(entry).candidates().stream())
 			.findFirst()
 			.orElse("");
+	}
+
+	/** An etcd host only keeps the backups if no other host could be meant. */
+	private static List<PastedHost> withoutClients(List<PastedHost> hosts) {
+		boolean several = hosts.stream().filter((host) -> host.roles().contains(Role.PGBACKREST)).count() > 1;
+		return hosts.stream()
+			.map((host) -> (several && host.roles().equals(StatedRoles.SHARED)) ? host.with(Set.of(Role.ETCD)) : host)
+			.toList();
 	}
 
 	/** Where some hosts have a role, the others run PostgreSQL. */
@@ -144,10 +153,12 @@ final class Selection {
 			.stream()
 			.filter((value) -> entry.label().isEmpty() && value.getValue().stream().anyMatch(TICK.asMatchPredicate()))
 			.map(Map.Entry::getKey);
-		Set<Purpose> own = purposes(Stream.concat(entry.groups().stream(),
-				Stream.concat(Stream.concat(columns, ticked), loose)
-					.flatMap((value) -> Stream.of(value.replaceAll("(?i)\\b(no|not|without|ohne|kein) +\\w+", "")
-						.split("[,;+/&]| and | (?=(?i:etcd|haproxy|postgres|patroni))")))));
+		Set<Purpose> own = purposes(
+				Stream.concat(entry.groups().stream(),
+						Stream.concat(Stream.concat(columns, ticked), loose)
+							.flatMap((value) -> Stream.of(value
+								.replaceAll("(?i)\\b(no|not|without|ohne|kein) +\\w+", "")
+								.split("[,;+/&]| and | (?=(?i:etcd|haproxy|postgres|patroni|pgbackrest|backup))")))));
 		if (roles(own).isEmpty() && !own.contains(Purpose.OTHER_SYSTEM)) {
 			this.listing.ancestry(entry)
 				.stream()
@@ -187,7 +198,7 @@ final class Selection {
 			.map(Purpose::role)
 			.flatMap(Optional::stream)
 			.collect(Collectors.toCollection(() -> EnumSet.noneOf(Role.class)));
-		if (roles.size() > 1) {
+		if (roles.size() > 1 && !roles.equals(StatedRoles.SHARED)) {
 			roles.remove(Role.PGBACKREST);
 		}
 		return roles;

@@ -47,8 +47,30 @@ public record HostSheet(MultiValueMap<String, String> typed, SiteRows first, Sit
 			InventoryFields.HOST_SSH_PORT);
 
 	public static HostSheet read(MultiValueMap<String, String> typed) {
-		return new HostSheet(new LinkedMultiValueMap<>(typed), SiteRows.read(SiteRows.FIRST, typed),
+		HostSheet sheet = new HostSheet(new LinkedMultiValueMap<>(typed), SiteRows.read(SiteRows.FIRST, typed),
 				SiteRows.read(SiteRows.SECOND, typed));
+		IntStream.range(0, sheet.first.rows().size())
+			.filter((index) -> StatedRoles.sharesBackups(sheet.first.rows().get(index).values()))
+			.forEach(sheet::keepBackupsOn);
+		return sheet;
+	}
+
+	/** A row has no box for pgBackRest, so the backup host's name points to the row. */
+	void keepBackupsOn(int row) {
+		InventoryFields.OF_BACKUP_HOST.keySet().forEach((field) -> this.typed.remove(field.id()));
+		this.typed.set(InventoryFields.BACKUP_HOST_NAME.id(), name(row));
+	}
+
+	private String name(int row) {
+		return this.first.rows().get(row).orElse("name", this.first.hostName(row)).value("name");
+	}
+
+	/** The row that would keep the backups beside etcd, or -1 if none can. */
+	public int witness() {
+		return IntStream.range(0, this.first.rows().size())
+			.filter((row) -> this.first.rows().get(row).roles().equals(Set.of(Role.ETCD)))
+			.reduce((one, next) -> name(one).equals(text(InventoryFields.BACKUP_HOST_NAME.id())) ? one : next)
+			.orElse(-1);
 	}
 
 	/**

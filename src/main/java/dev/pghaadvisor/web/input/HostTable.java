@@ -159,10 +159,7 @@ public record HostTable(MultiValueMap<String, String> fields, List<String> notes
 	private static HostTable convert(MultiValueMap<String, String> typed, PastedHosts pasted, Shape usual,
 			@Nullable RoleProposal proposal) {
 		List<String> notes = new ArrayList<>(pasted.skipped());
-		List<PastedHost> hosts = pasted.hosts()
-			.stream()
-			.filter((host) -> !host.roles().contains(Role.PGBACKREST))
-			.toList();
+		List<PastedHost> hosts = pasted.hosts().stream().filter((host) -> !host.isBackupHost()).toList();
 		List<Set<Role>> roles = (proposal != null) ? proposal.complete(hosts, notes)
 				: Collections.nCopies(hosts.size(), Set.of());
 		List<Map<String, String>> rows = new ArrayList<>();
@@ -188,8 +185,7 @@ public record HostTable(MultiValueMap<String, String> fields, List<String> notes
 			.stream()
 			.filter((host) -> host.roles().contains(Role.PGBACKREST))
 			.toList()) {
-			notes.add((wanted ? "\"%s\" is the backup host." : "\"%s\" is a backup host that these answers don't use.")
-				.formatted(backup.title()));
+			notes.add(PastedRows.note(backup, wanted));
 			if (wanted) {
 				InventoryFields.OF_BACKUP_HOST
 					.forEach((field, ofHost) -> Optional.ofNullable(backup.fields().get(ofHost.id()))

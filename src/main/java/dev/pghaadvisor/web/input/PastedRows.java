@@ -6,6 +6,7 @@ import java.util.Set;
 import java.util.function.Function;
 import java.util.function.IntFunction;
 import java.util.regex.Pattern;
+import java.util.stream.IntStream;
 
 import dev.pghaadvisor.plan.ClusterPlan;
 import dev.pghaadvisor.plan.inventory.Built;
@@ -14,6 +15,7 @@ import dev.pghaadvisor.plan.inventory.StandbyHosts;
 import dev.pghaadvisor.plan.shape.ClientAccess;
 import dev.pghaadvisor.plan.shape.Footprint;
 import dev.pghaadvisor.plan.shape.Role;
+import dev.pghaadvisor.questionnaire.AnswerSource;
 import dev.pghaadvisor.questionnaire.InputError;
 import dev.pghaadvisor.text.Messages;
 import dev.pghaadvisor.web.hosts.PastedHost;
@@ -59,13 +61,20 @@ final class PastedRows {
 	HostSheet into(SiteRows first, SiteRows second, IntFunction<List<Set<Role>>> byPosition) {
 		List<PastedHost> hosts = new ArrayList<>();
 		List<PastedHost> backups = new ArrayList<>();
-		this.pasted.hosts().forEach((host) -> (host.roles().contains(Role.PGBACKREST) ? backups : hosts).add(host));
-		if (backups.isEmpty() && !this.pasted.stated() && this.usual.shape().addOns().backupHost()
+		this.pasted.hosts().forEach((host) -> (host.isBackupHost() ? backups : hosts).add(host));
+		if (backups.isEmpty() && !this.pasted.stated() && takesBackupHost()
 				&& hosts.size() == first.members().size() + second.members().size() + 1
 				&& !StringUtils.hasText(this.typed.getFirst(InventoryFields.BACKUP_HOST_ADDRESS.id()))) {
 			backups.add(hosts.remove(hosts.size() - 1));
 		}
-		List<PastedHost> elsewhere = second.rows().isEmpty() ? List.of() : elsewhere(hosts, first.members().size());
+		// With a witness, two servers are one cluster and need no standby.
+		boolean joined = this.usual.shape().single()
+				&& hosts.stream().anyMatch((host) -> host.roles().contains(Role.PGBACKREST));
+		if (joined) {
+			this.typed.set(HostSheet.LATER, "yes");
+		}
+		List<PastedHost> elsewhere = (joined || second.rows().isEmpty()) ? List.of()
+				: elsewhere(hosts, first.members().size());
 		hosts.removeIf((host) -> elsewhere.stream().anyMatch((other) -> other == host));
 		List<HostRow> standby = new ArrayList<>(
 				elsewhere.isEmpty() ? second.members() : rows(second, elsewhere, (count) -> (count == 1 || count == 3)
@@ -79,7 +88,25 @@ final class PastedRows {
 		if (this.usual.shape().entry() == ClientAccess.KEEPALIVED) {
 			virtualIp(hosts);
 		}
-		return new HostSheet(this.typed, first.with(rows(first, hosts, byPosition)), second.with(standby));
+		HostSheet sheet = new HostSheet(this.typed, first.with(rows(first, hosts, byPosition)), second.with(standby));
+		IntStream.range(0, hosts.size())
+			.filter((index) -> hosts.get(index).roles().contains(Role.PGBACKREST))
+			.forEach((index) -> {
+				sheet.keepBackupsOn(index);
+				this.notes.add(note(hosts.get(index), this.usual.shape().addOns().backupHost()));
+			});
+		return sheet;
+	}
+
+	/** A pasted backup host replaces the witness, unless the user chose the witness. */
+	private boolean takesBackupHost() {
+		return this.usual.shape().extraBackupHost() || this.usual.shape().backupsOnWitness()
+				&& this.usual.advice().answers().answer("backups").source() == AnswerSource.DERIVED;
+	}
+
+	static String note(PastedHost backup, boolean used) {
+		return (used ? "\"%s\" is the backup host." : "\"%s\" is a backup host that these answers don't use.")
+			.formatted(backup.title());
 	}
 
 	/**
@@ -129,12 +156,10 @@ final class PastedRows {
 	}
 
 	private void backups(List<PastedHost> backups, List<HostRow> standby) {
-		int wanted = !this.usual.shape().addOns().backupHost() ? 0 : standby.isEmpty() ? 1 : 2;
+		int wanted = !takesBackupHost() ? 0 : standby.isEmpty() ? 1 : 2;
 		for (int index = 0; index < backups.size(); index++) {
 			PastedHost backup = backups.get(index);
-			this.notes.add(((index < wanted) ? "\"%s\" is the backup host."
-					: "\"%s\" is a backup host that these answers don't use.")
-				.formatted(backup.title()));
+			this.notes.add(note(backup, index < wanted));
 			if (index == 0) {
 				InventoryFields.OF_BACKUP_HOST.forEach(
 						(field, ofHost) -> this.typed.set(field.id(), backup.fields().getOrDefault(ofHost.id(), "")));

@@ -28,6 +28,8 @@ record RoleProposal(List<Set<Role>> byPosition, Shape usual, boolean existingEtc
 			roles.add(new HashSet<>(!host.roles().isEmpty() ? host.roles() : (roles.size() < this.byPosition.size())
 					? this.byPosition.get(roles.size()) : Set.of(Role.POSTGRESQL)));
 		}
+		// The backup host has its own fields.
+		roles.forEach((host) -> host.remove(Role.PGBACKREST));
 		if (hosts.stream().allMatch((host) -> host.roles().isEmpty())) {
 			notes.add("The text states no roles, so these are suggestions.");
 		}

@@ -75,6 +75,10 @@ record QuestionView(Prompt prompt, GivenAnswers given) {
 		return this.prompt.matters(this.given.answers());
 	}
 
+	public boolean unfolded() {
+		return this.prompt.isOpen(this.given.answers());
+	}
+
 	public List<QuestionView> followUps() {
 		return all(this.given).dropWhile((view) -> !view.prompt.equals(this.prompt))
 			.skip(1)

@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 
 import dev.pghaadvisor.plan.network.Ipv4Address;
+import dev.pghaadvisor.plan.shape.AddOns;
 import dev.pghaadvisor.plan.shape.Role;
 import dev.pghaadvisor.plan.shape.Shape;
 import dev.pghaadvisor.report.Drawing;
@@ -21,16 +22,20 @@ final class SheetDrawing {
 
 	static Drawing of(HostSheet sheet, Shape shape) {
 		List<ReportView.Machine> machines = new ArrayList<>();
+		int witness = (shape.addOns().backups() == AddOns.Backups.WITNESS) ? sheet.witness() : -1;
 		for (SiteRows site : sheet.sites()) {
 			for (int index = 0; index < site.rows().size(); index++) {
 				HostRow row = site.rows().get(index);
 				if (!row.roles().isEmpty() && !(row.isBackup() && row.value("address").isBlank())) {
-					machines.add(machine(row.value("name"), site.hostName(index), row.value("address"), row.roleIds(),
-							site.isSecond() ? ReportView.Machine.STANDBY : ""));
+					machines.add(
+							machine(row.value("name"), site.hostName(index), row.value("address"),
+									(!site.isSecond() && index == witness)
+											? List.of(Role.ETCD.id(), Role.PGBACKREST.id()) : row.roleIds(),
+									site.isSecond() ? ReportView.Machine.STANDBY : ""));
 				}
 			}
 		}
-		if (shape.addOns().backupHost()) {
+		if (shape.addOns().backupHost() && witness < 0) {
 			machines.add(machine(sheet.text("backupHostName"), "backup1", sheet.text("backupHostAddress"),
 					List.of(Role.PGBACKREST.id()), ""));
 		}

@@ -2,6 +2,7 @@ package dev.pghaadvisor.web.wizard;
 
 import java.io.IOException;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -9,6 +10,8 @@ import java.util.stream.Stream;
 import dev.pghaadvisor.web.Forms;
 import dev.pghaadvisor.web.PagesTest;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.test.web.servlet.assertj.MockMvcTester;
@@ -36,7 +39,8 @@ class HostTableTests {
 	/** The values of the page's text fields and checkboxes. */
 	private static Map<String, String> fields(MvcTestResult page) throws IOException {
 		Map<String, String> fields = new LinkedHashMap<>();
-		Pattern.compile("<input type=\"text\"[^>]* name=\"(hosts[^\"]+|standby[^\"]+|vip|sshUser)\" value=\"([^\"]*)\"")
+		Pattern.compile(
+				"<input type=\"text\"[^>]* name=\"(hosts[^\"]+|standby[^\"]+|vip|sshUser|backupHostName)\" value=\"([^\"]*)\"")
 			.matcher(page.getResponse().getContentAsString())
 			.results()
 			.forEach((field) -> fields.put(field.group(1), field.group(2)));
@@ -83,6 +87,29 @@ class HostTableTests {
 			.contains("ansible_port: 2222", "ansible_user: \"deploy\"", "ansible_become: true",
 					"haproxy:\n      hosts:\n        lb3: {}\n        lb2: {}")
 			.doesNotContain("lb1");
+	}
+
+	@ParameterizedTest
+	@ValueSource(strings = { "w 10.8.0.3 etcd pgbackrest\na 10.8.0.1 postgresql etcd\nb 10.8.0.2 postgresql etcd",
+			"[postgres]\na ansible_host=10.8.0.1\nb ansible_host=10.8.0.2\n[etcd]\nw ansible_host=10.8.0.3\nx ansible_host=10.8.0.4\nz ansible_host=10.8.0.5\n[backup]\nw" })
+	void aPastedEtcdHostCanKeepTheBackups(String text) throws IOException {
+		Map<String, String> rows = fields(paste(text, "backups", "host", "hostRows", "yes", "confirmHosts", "yes"));
+		rows.put("backups", "host");
+
+		for (MvcTestResult created : List.of(submit(rows), paste(text, "backups", "host"))) {
+			assertThat(file(created, "inventory.yml")).contains("pgbackrest:\n      hosts:\n        w: {}\n")
+				.doesNotContain("backup1");
+		}
+	}
+
+	@Test
+	void twoServersPastedWithAWitnessBecomeOneCluster() throws IOException {
+		Map<String, String> rows = fields(
+				paste("a 10.8.0.1 postgresql etcd\nb 10.8.0.2 postgresql etcd\nw 10.8.0.3 etcd pgbackrest", "hosts",
+						"two", "backups", "host", "hostRows", "yes", "confirmHosts", "yes"));
+		rows.putAll(Map.of("hosts", "two", "backups", "host"));
+
+		assertThat(file(submit(rows), "answers.yaml")).contains("size: simple-2w", "backups: witness");
 	}
 
 	@Test

@@ -118,7 +118,7 @@ class SafeDefaultsTests {
 	void threeHostsWithoutABackupTargetGetFilesAndTheRiskBesideTheVerdict() {
 		assertThat(Forms.create(this.mvc, "derive", "all", "hostList", HOSTS, "vip", "10.8.0.10")).hasStatus(400)
 			.bodyText()
-			.contains("or change your answer on backups", "id=\"about-backups\"");
+			.contains("one more machine, or choose S3 storage or your existing backups", "id=\"about-backups\"");
 		String report = Forms
 			.create(this.mvc, "derive", "all", "backups", "none", "hostList", HOSTS, "vip", "10.8.0.10")
 			.getResponse()

@@ -43,9 +43,17 @@ class ShortWizardTests {
 			.noneMatch((prompt) -> prompt.label().isEmpty());
 		assertThat(this.mvc.get().uri("/advisor")).bodyText()
 			.containsSubsequence("<h2>Workload", "Write load", "<h2>SLA", "Outage limit", "<h2>Read scaling",
-					"<h2>Failure tolerance", "Backups", "<h2>Your environment");
+					"<h2>Failure tolerance", "<h2>Your environment", "Backups");
 		assertThat(prompts).as("questions without a valid entry in wizard.yaml")
 			.noneMatch((prompt) -> prompt.place().isEmpty() && prompt.label().isEmpty());
+	}
+
+	@Test
+	void aHostLimitUnfoldsTheQuestionOnBackups() {
+		String unfolded = "(?s)<details class=\"answer-line\" open=\"open\">\\s*<summary><span>Backups";
+
+		assertThat(this.mvc.get().uri("/advisor?hosts=three&derive=all")).bodyText().containsPattern(unfolded);
+		assertThat(this.mvc.get().uri("/advisor")).bodyText().doesNotContainPattern(unfolded);
 	}
 
 	@ParameterizedTest

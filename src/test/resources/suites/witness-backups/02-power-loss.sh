@@ -1,0 +1,2 @@
+lose_leader
+intact

@@ -68,13 +68,18 @@ public record Order(long count, Message kind, Message size) {
 		Hardware host = Hardware.of(plan.inventory());
 		// A restore or a major upgrade keeps the old data beside the new.
 		int data = Math.max(SMALL_DISK_GB, 2 * plan.databaseGb());
+		boolean onWitness = plan.shape().with(first).backupsOnWitness();
 		List<Machines> machines = new ArrayList<>(List.of(
 				new Machines(nodes.databases(), "database", host.cores(), host.memoryGb(), data + host.walDiskGb(),
 						Message.of("order.data-disks", data, host.walDiskGb())),
-				small(nodes.hosts() - nodes.databases() - nodes.dedicated(Role.HAPROXY), "etcd", "order.ssd",
-						SMALL_DISK_GB),
+				small(nodes.hosts() - nodes.databases() - nodes.dedicated(Role.HAPROXY) - (onWitness ? 1 : 0), "etcd",
+						"order.ssd", SMALL_DISK_GB),
 				small(nodes.dedicated(Role.HAPROXY), "proxy", "order.ssd", SMALL_DISK_GB)));
-		if (plan.shape().addOns().backupHost()) {
+		if (onWitness) {
+			machines.add(new Machines(1, "witness", SMALL_CORES, SMALL_MEMORY_GB, SMALL_DISK_GB + backupGb(plan),
+					Message.of("order.witness-disks", SMALL_DISK_GB, backupGb(plan))));
+		}
+		else if (plan.shape().addOns().backupHost()) {
 			int hosts = other.map(OtherSite::backupHosts).orElse(1);
 			machines.add(small(hosts, "backup", "order.backup-disk", backupGb(plan) / hosts));
 		}

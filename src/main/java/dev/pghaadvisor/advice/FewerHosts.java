@@ -34,7 +34,9 @@ final class FewerHosts {
 				.filter((trial) -> trial.nodes().design() == plan.shape().design() && keeps(trial, verdicts)
 						&& trial.percent().equals(percent) && trial.isSound())
 				.map((trial) -> new Remedy(
-						Message.of("fewer-hosts", trial.nodes().hosts(), Double.valueOf(percent), plan.hosts().size())
+						Message
+							.of(OtherSite.of(plan).isPresent() ? "fewer-hosts.site" : "fewer-hosts",
+									trial.nodes().hosts(), Double.valueOf(percent), plan.hosts().size())
 							.then(Message.plain(plan.advice().settings().reason(Footprint.CHOICE.id()).because())),
 						change, tradeOffs.of(trial)))
 				.stream())

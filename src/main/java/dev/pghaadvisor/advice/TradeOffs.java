@@ -72,6 +72,10 @@ record TradeOffs(RuleBook book, Evaluation now, ClusterPlan plan, Trials trials)
 			costs.add(Message.of("trade.commits-wait"));
 		}
 		costs.addAll(figures(after, then.forecasts()));
+		// One server has every risk of a cluster, only without these warnings.
+		if (this.plan.shape().single()) {
+			return costs;
+		}
 		Set<String> known = this.now.warnings().stream().map(Finding::rule).collect(Collectors.toSet());
 		then.warnings()
 			.stream()

@@ -31,3 +31,6 @@
 - rule: third-machine-can-be-a-witness
   fires: { hosts: two, backups: host }
   does-not-fire: { hosts: two, backups: s3 }
+- rule: three-machines-can-hold-everything
+  fires: { hosts: three, backups: host }
+  does-not-fire: { hosts: three, backups: s3 }

@@ -72,6 +72,11 @@ rules:
     then: { warn: { message: "These files don't set up backups yet.", change: "Enter your backup host or bucket with your hosts.", harm: grave } }
     because: pgBackRest's files need the repository's address.
     sources: [judgement]
+  - id: three-machines-can-hold-everything
+    when: { failover: [automatic], hosts: [three], etcd: [none], sites: [one], backups: [host] }
+    then: { suggest: { message: "The backups need a fourth machine.", change: "If you only have three, choose S3 storage or your own backups. Or run two database hosts, and let the witness keep the backups.", fix: { hosts: two-and-witness, backups: witness } } }
+    because: Backups on a database host would be lost together with its data.
+    sources: [judgement]
   - id: third-machine-can-be-a-witness
     when: { design: [simple], failover: [manual], hosts: [two], etcd: [none], sites: [one, two-and-witness, three], backups: [host, witness] }
     then: { suggest: { message: "Use your third machine as a witness, and get automatic failover.", change: "Let that machine run etcd and keep the backups, so that three machines can elect a leader. Or keep these files, and promote by hand.", fix: { hosts: two-and-witness, backups: witness } } }

@@ -78,9 +78,6 @@
 - rule: large-workload-favours-full
   fires: { workload: large }
   does-not-fire: { workload: small }
-- rule: planned-reads-fit-on-the-same-hosts
+- rule: planned-reads-need-a-read-port
   fires: { read-scaling: planned }
-  does-not-fire: { read-scaling: planned, write-load: heavy }
-- rule: planned-reads-fit-on-your-hosts
-  fires: { read-scaling: planned, hosts: three, write-load: heavy }
-  does-not-fire: { read-scaling: planned, hosts: three, drivers: multi-host }
+  does-not-fire: { read-scaling: planned, drivers: multi-host }

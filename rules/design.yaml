@@ -93,15 +93,10 @@
   then: { favour: { design: full, weight: 2 } }
   because: You plan to read from replicas. With HAProxy, you just add a port for reads.
   sources: [article]
-- id: planned-reads-fit-on-the-same-hosts
-  when: { read-scaling: [planned], network: [same-l2, openstack], load-balancer: [none, unknown], drivers: [single-host, unknown], hosts: [five, eight-or-more], write-load: [low, moderate], storage: [ssd, nvme], connections: [under-100, 100-500] }
+- id: planned-reads-need-a-read-port
+  when: { read-scaling: [planned], network: [same-l2, openstack], load-balancer: [none, unknown], drivers: [single-host, unknown] }
   then: { favour: { design: full, weight: 8 } }
-  because: You plan to read from replicas, and HAProxy's read port needs no extra host.
-  sources: [article, judgement]
-- id: planned-reads-fit-on-your-hosts
-  when: { read-scaling: [planned], network: [same-l2, openstack], load-balancer: [none, unknown], drivers: [single-host, unknown], hosts: [two-and-witness, three] }
-  then: { favour: { design: full, weight: 8 } }
-  because: You plan to read from replicas, and HAProxy's read port needs no extra host.
+  because: Your planned reads need HAProxy's read port, and HAProxy can run on the database hosts.
   sources: [article, judgement]
 - id: nobody-on-duty-favours-simple
   when: { team: [none] }

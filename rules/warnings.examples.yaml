@@ -113,10 +113,10 @@
   does-not-fire: { hosts: three, criticality: internal }
 - rule: etcd-beside-heavy-writes-of-the-full-design
   fires: { write-load: heavy, hosts: five, read-scaling: now }
-  does-not-fire: { criticality: internal, write-load: heavy }
+  does-not-fire: { criticality: internal, network: azure }
 - rule: planned-reads-have-no-way-yet
-  fires: { read-scaling: planned, criticality: internal, write-load: heavy }
-  does-not-fire: { read-scaling: planned, criticality: internal, write-load: heavy, drivers: multi-host }
+  fires: { read-scaling: planned, criticality: internal, network: azure }
+  does-not-fire: { read-scaling: planned, criticality: internal, network: azure, drivers: multi-host }
 - rule: full-2w-shares-its-fate
   fires: { hosts: two-and-witness, criticality: revenue }
   does-not-fire: { criticality: internal, hosts: two-and-witness }

@@ -446,7 +446,7 @@
   sources: [patroni-multi-dc, etcd-faq]
 - id: two-sites-need-a-witness
   when: { design: [simple, full], sites: [two], rpo: [zero], hosts: [three, two-and-witness, five, eight-or-more] }
-  then: { suggest: { message: "Add a small witness at a third site.", change: "Then choose “Two plus witness” for the sites. You won't lose a commit if either data centre fails.", fix: { sites: two-and-witness } } }
+  then: { suggest: { message: "Add a small witness at a third site.", change: "Then choose “Two plus witness” for the sites. You won't lose a commit if either data centre fails.", fix: { sites: two-and-witness, hosts: five } } }
   because: The witness only runs etcd and has no copy of the data.
   sources: [patroni-multi-dc]
 - id: kubernetes-has-operators

@@ -114,6 +114,8 @@ final class PlanWarnings {
 			case "full-2w-shares-its-fate" -> shape.entryOnDatabaseHosts();
 			// Its advice is a standby. The verdict on sites covers platforms without one.
 			case "one-server-is-at-one-site" -> OtherSite.isPossible(shape);
+			case "three-machines-can-hold-everything" ->
+				plan.inventory().isExample() && plan.advice().answers().is("hosts", "three");
 			case "standby-server-can-lack-commits" -> plan.hasStandbyServer();
 			case "synchronous-commits-wait", "quorum-commits-wait", "commits-wait-without-a-standby",
 					"commits-wait-without-a-replica" ->

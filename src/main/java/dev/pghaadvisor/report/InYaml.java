@@ -9,6 +9,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
+import dev.pghaadvisor.plan.settings.DatabaseSize;
 import dev.pghaadvisor.questionnaire.Answers;
 import dev.pghaadvisor.questionnaire.Questionnaire;
 
@@ -47,6 +48,8 @@ public record InYaml(ReportView view, Questionnaire questionnaire) {
 			.filter((answer) -> !others.is(answer.id(), answer.option()) && !answer.source().equals("changed")
 					&& (request.containsKey(answer.id())
 							|| !others.derives(answer.id()) && !answer.source().equals("derived")))
+			// A stated size answers this question, whatever the request says.
+			.filter((answer) -> !answer.id().equals(DatabaseSize.CHOICE.id()) || this.view.facts().carried().isEmpty())
 			.forEach((answer) -> changed.put(answer.id(), others.option(answer.id())));
 		return changed;
 	}

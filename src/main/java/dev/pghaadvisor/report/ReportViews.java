@@ -21,6 +21,7 @@ import dev.pghaadvisor.plan.OtherSite;
 import dev.pghaadvisor.plan.Reads;
 import dev.pghaadvisor.plan.inventory.InventoryFields;
 import dev.pghaadvisor.plan.inventory.StatedSize;
+import dev.pghaadvisor.plan.settings.DatabaseSize;
 import dev.pghaadvisor.plan.settings.Synchronous;
 import dev.pghaadvisor.plan.shape.AddOns;
 import dev.pghaadvisor.plan.shape.ClientAccess;
@@ -83,7 +84,8 @@ final class ReportViews {
 				KeyResults.margin(advice), KeyResults.advised(recommendation),
 				(depth != Depth.PANEL) ? KeyResults.tiles(recommendation, assumptions, decision) : List.of(),
 				(plan != null) ? plan.inventory().cluster().value() : "", cover,
-				advice.answers().all().stream().map(ReportViews::answer).toList(), reasons(advice, questionnaire),
+				advice.answers().all().stream().map((answer) -> answer(answer, facts)).toList(),
+				reasons(advice, questionnaire),
 				whole ? advice.nearMisses().stream().map((near) -> almost(near, questionnaire)).toList() : List.of(),
 				changes(recommendation.explanation().counterfactuals(), advice.answers()), warnings,
 				advice.blockers().stream().map((blocker) -> notice(blocker, advice)).toList(),
@@ -108,16 +110,19 @@ final class ReportViews {
 					.orElse(Map.of()));
 	}
 
-	private static ReportView.GivenAnswer answer(Answer answer) {
+	private static ReportView.GivenAnswer answer(Answer answer, ReportView.Facts facts) {
+		String size = answer.question().id().equals(DatabaseSize.CHOICE.id()) ? facts.carried().get(StatedSize.FIELD)
+				: null;
 		String source = switch (answer.source()) {
 			case GIVEN -> "given";
 			case DEFAULTED -> "default";
 			case ASSUMED -> "assumed";
-			case DERIVED -> "derived";
+			case DERIVED -> (size != null) ? "given" : "derived";
 			case CHANGED -> "changed";
 		};
 		return new ReportView.GivenAnswer(answer.question().id(), answer.question().text(), answer.option().id(),
-				answer.option().label(), answer.option().meaning(), source);
+				answer.option().label(),
+				(size != null) ? Messages.text("size.stated", size) : answer.option().meaning(), source);
 	}
 
 	/**

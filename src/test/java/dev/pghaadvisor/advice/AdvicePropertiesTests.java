@@ -52,6 +52,7 @@ class AdvicePropertiesTests {
 			// These answers select a mode that only starts to apply with more hosts, and
 			// that trades one requirement for another.
 			answers.remove("replication", "strict");
+			answers.remove("replication", "quorum");
 			answers.remove("without-standby", "continue");
 			List<List<String>> missed = options(answers, "hosts")
 				.map((advice) -> advice.requirements()

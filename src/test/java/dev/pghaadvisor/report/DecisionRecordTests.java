@@ -25,7 +25,7 @@ class DecisionRecordTests {
 	void statesTheTradeOffAndListsCounterargumentsSeparately() {
 		assertThat(record(WRITER.view(Recommendations.simple()))).contains("The simple design saves you 3 services");
 		String record = record(WRITER.view(Recommendations.ADVISOR.consult(Map.of("criticality", "internal",
-				"failover-errors", "tolerated", "read-scaling", "planned", "write-load", "heavy"), Map.of())));
+				"failover-errors", "tolerated", "read-scaling", "planned", "drivers", "multi-host"), Map.of())));
 		String against = "With HAProxy, you just add a port for reads.";
 		assertThat(record.substring(0, record.indexOf("## Consequences"))).doesNotContain(against);
 		assertThat(record.substring(record.indexOf("## Rejected"))).contains(against);

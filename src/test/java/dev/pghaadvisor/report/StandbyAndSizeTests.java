@@ -136,10 +136,10 @@ class StandbyAndSizeTests {
 	}
 
 	@Test
-	void plannedReadsGetHaproxyWhereItNeedsNoHost() {
+	void plannedReadsGetHaproxyOnTheSameHosts() {
 		String planned = "criticality=internal&workload=small&read-scaling=planned";
 		assertThat(consult(planned, Map.of()).plan().shape().size()).isEqualTo("full-3");
-		assertThat(consult(planned + "&write-load=heavy", Map.of()).advice().design()).isEqualTo(Design.SIMPLE);
+		assertThat(consult(planned + "&drivers=multi-host", Map.of()).advice().design()).isEqualTo(Design.SIMPLE);
 		assertThat(
 				ADVISOR.consult(Recommendations.answers(planned), Recommendations.hosts("", "", "")).advice().design())
 			.as("an earlier release's request")

@@ -35,15 +35,21 @@ class ReadingIT extends BrowserTest {
 	private Advisor advisor;
 
 	@Test
-	void everyRecommendationHasAtMost375WordsAndOneButtonBeforeTheFirstClick() {
+	void everyRecommendationIsShortAndHasOneButtonBeforeTheFirstClick() {
 		Page page = open(desktop());
 		Map<String, Long> words = new TreeMap<>();
+		Map<String, Long> limits = new TreeMap<>();
 		this.advisor.ruleBook().situations().forEach((situation) -> {
 			page.navigate(GivenAnswers.link("/advice", situation.answers()));
 			words.put(situation.id(), WORD.matcher(page.innerText("body")).results().count());
+			// Each of these offers another cluster, and says what that gives up.
+			boolean offers = page.locator("#requirements .missed, #fewer-hosts, #suggested, .answer .in-return")
+				.count() > 0;
+			limits.put(situation.id(), offers ? 550L : 375L);
 			assertThat(page.locator(".answer [role=button]").count()).isOne();
 		});
-		assertThat(words).isNotEmpty().allSatisfy((id, count) -> assertThat(count).as(id).isBetween(50L, 375L));
+		assertThat(words).isNotEmpty()
+			.allSatisfy((id, count) -> assertThat(count).as(id).isBetween(50L, limits.get(id)));
 	}
 
 	@Test
@@ -81,7 +87,7 @@ class ReadingIT extends BrowserTest {
 	@Test
 	void anAnswerShowsItsChangedLinesAndTheFileCanBeCopied() {
 		Page page = withClipboard();
-		page.navigate("/advisor");
+		page.navigate("/advisor?replication=quorum&derive=all");
 		Locator file = page.locator(".excerpt[open]");
 		assertThat(file.innerText()).contains("config.yml", "scope:");
 		page.locator("#rpo-zero").check();

@@ -29,8 +29,7 @@ final class EarlierAdvice {
 	 * clusters depend on the values.
 	 */
 	private static final Map<String, Integer> WEIGHTS = Map.of("business-favours-full", -1,
-			"large-workload-favours-full", 0, "planned-reads-fit-on-the-same-hosts", 0,
-			"planned-reads-fit-on-your-hosts", 0);
+			"large-workload-favours-full", 0, "planned-reads-need-a-read-port", 0);
 
 	private EarlierAdvice() {
 	}

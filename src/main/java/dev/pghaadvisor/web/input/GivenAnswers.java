@@ -166,6 +166,13 @@ public record GivenAnswers(Answers answers, Map<String, String> built, List<Stri
 		return link("/advisor", parameters.isEmpty() ? Map.of(Derive.KEY, Derive.NONE.id()) : parameters);
 	}
 
+	/** Adds the size that an inventory states, so that links and forms keep it. */
+	public GivenAnswers withSizeOf(Map<String, ?> inventory) {
+		Map<String, String> all = new LinkedHashMap<>(this.built);
+		StatedSize.in(inventory).ifPresent((gigabytes) -> all.put(StatedSize.FIELD, gigabytes.toString()));
+		return new GivenAnswers(this.answers, all, this.replaced, this.canonical);
+	}
+
 	/** Adds notices about invalid input. */
 	public GivenAnswers with(List<String> alsoReplaced) {
 		List<String> all = new ArrayList<>(this.replaced);

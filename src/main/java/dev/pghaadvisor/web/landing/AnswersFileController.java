@@ -53,8 +53,9 @@ class AnswersFileController {
 		}
 		ClusterRequest.Upgraded upgraded = saved.upgrade(this.advisor.ruleBook());
 		model.addAttribute("unasked", upgraded.unasked());
-		GivenAnswers given = GivenAnswers.of(this.advisor.questionnaire(),
-				MultiValueMap.fromSingleValue(upgraded.request().answers()));
+		GivenAnswers given = GivenAnswers
+			.of(this.advisor.questionnaire(), MultiValueMap.fromSingleValue(upgraded.request().answers()))
+			.withSizeOf(upgraded.request().inventory());
 		MultiValueMap<String, String> typed = new LinkedMultiValueMap<>();
 		typed.setAll(TypedInventory.fields(upgraded.request().inventory()));
 		return this.page.show(given.with(TypedInventory.unknown(typed)), typed, model);

@@ -84,8 +84,9 @@ class ReportController {
 				.writeValueAsString(
 						Map.of("answers", answers(report), "inventory", withLayout(report.inventory(), report))));
 		}
-		model.addAttribute(GivenAnswers.CURRENT, answers(report));
-		String compareWith = GivenAnswers.link("/compare", Map.of("a", GivenAnswers.query(report.answers())));
+		model.addAttribute(GivenAnswers.CURRENT, report.view().withSize(answers(report)));
+		String compareWith = GivenAnswers.link("/compare",
+				Map.of("a", GivenAnswers.query(report.view().withSize(report.answers()))));
 		model.addAttribute("compareWith", compareWith);
 		model.addAttribute("compareLink", compareWith + "&b=");
 		model.addAttribute("today", this.writer.isOutdated(report.rulesVersion(), report.generatorVersion())

@@ -1,10 +1,13 @@
 package dev.pghaadvisor.web.wizard;
 
+import java.nio.charset.StandardCharsets;
+
 import dev.pghaadvisor.web.Forms;
 import dev.pghaadvisor.web.PagesTest;
 import org.junit.jupiter.api.Test;
 
 import org.springframework.beans.factory.annotation.Autowired;
+import org.springframework.security.test.web.servlet.request.SecurityMockMvcRequestPostProcessors;
 import org.springframework.test.web.servlet.assertj.MockMvcTester;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -26,7 +29,21 @@ class DatabaseSizeTests {
 		String report = Forms.create(this.mvc, "derive", "all", "databaseSizeGb", "1536")
 			.getResponse()
 			.getHeader("Location");
-		assertThat(this.mvc.get().uri(report)).bodyText().contains("for your 1536 GB of data");
+		assertThat(this.mvc.get().uri(report)).bodyText()
+			.contains("for your 1536 GB of data", "You entered 1536 GB.")
+			.containsPattern("href=\"/advisor[?][^\"]*databaseSizeGb=1536");
+	}
+
+	@Test
+	void aLoadedFileKeepsItsSize() {
+		String file = "answers: {}\ninventory: { databaseSizeGb: 1433 }\n";
+		assertThat(this.mvc.post()
+			.uri("/advice")
+			.multipart()
+			.file("file", file.getBytes(StandardCharsets.UTF_8))
+			.with(SecurityMockMvcRequestPostProcessors.csrf())).bodyText()
+			.containsPattern("(?s)id=\"hosts\".*name=\"databaseSizeGb\" value=\"1433\"")
+			.containsPattern("bundle[.]zip[?][^\"]*databaseSizeGb=1433");
 	}
 
 	@Test

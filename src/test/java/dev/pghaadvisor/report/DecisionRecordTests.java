@@ -24,9 +24,10 @@ class DecisionRecordTests {
 	@Test
 	void statesTheTradeOffAndListsCounterargumentsSeparately() {
 		assertThat(record(WRITER.view(Recommendations.simple()))).contains("The simple design saves you 3 services");
-		String record = record(WRITER.view(Recommendations.ADVISOR.consult(Map.of("criticality", "internal",
-				"failover-errors", "tolerated", "read-scaling", "planned", "drivers", "multi-host"), Map.of())));
-		String against = "With HAProxy, you just add a port for reads.";
+		Map<String, String> large = Recommendations
+			.answers("criticality=internal&failover-errors=tolerated&workload=large");
+		String record = record(WRITER.view(Recommendations.ADVISOR.consult(large, Map.of())));
+		String against = "A direct connection to the leader suits small workloads";
 		assertThat(record.substring(0, record.indexOf("## Consequences"))).doesNotContain(against);
 		assertThat(record.substring(record.indexOf("## Rejected"))).contains(against);
 	}

@@ -87,7 +87,8 @@ final class Remedies {
 				return Optional.of(new Remedy(Message.of("remedy.full-design"), Map.of(), List.of()));
 			}
 			for (Map<String, String> layout : layouts) {
-				Optional<Map<String, String>> change = smallest(levers(question), layout, good);
+				Optional<Map<String, String>> change = smallest(levers(question), layout, good)
+					.or(() -> smallest(onSamePlatform(levers(question)), layout, good));
 				if (change.isPresent()) {
 					return Optional.of(remedy(question, change.get(), trial(change.get(), layout).orElseThrow(), own));
 				}
@@ -136,6 +137,12 @@ final class Remedies {
 		if (requirement.equals("rto") && (!this.plan.synchronous().on() || this.plan.synchronous().quorum())) {
 			levers.remove("replication");
 		}
+		return levers;
+	}
+
+	/** Another platform can add a standby site, which loses what a cluster keeps. */
+	private static Map<String, List<String>> onSamePlatform(Map<String, List<String>> levers) {
+		levers.remove("platform");
 		return levers;
 	}
 

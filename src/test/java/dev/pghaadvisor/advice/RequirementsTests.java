@@ -31,6 +31,7 @@ class RequirementsTests {
 			rpo=zero&platform=debian-12 | rpo | met | ''
 			rpo=zero&sites=two | rpo | missed | sites=two-and-witness
 			rpo=zero&without-standby=continue | rpo | missed | without-standby=stop
+			rpo=zero&without-standby=continue&sites=distant&platform=rhel-9 | rpo | missed | without-standby=stop
 			rpo=zero&hosts=two-and-witness | rpo | missed | hosts=three
 			replication=quorum | rpo | missed | replication=strict
 			replication=quorum&rpo=minutes | rpo | met | ''

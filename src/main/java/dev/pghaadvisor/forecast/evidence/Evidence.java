@@ -94,7 +94,7 @@ public record Evidence(String platform, String design, String footprint, String 
 	 * file name
 	 */
 	public static Evidence read(String name, String json) {
-		return EvidenceJson.read(name, json);
+		return EvidenceJson.read(name, json, Evidence.class);
 	}
 
 	/** Serialises the evidence as JSON. The output is deterministic. */

@@ -30,9 +30,9 @@ final class EvidenceJson {
 	private EvidenceJson() {
 	}
 
-	static Evidence read(String name, String json) {
+	static <T> T read(String name, String json, Class<T> type) {
 		try {
-			return JSON.readValue(json, Evidence.class);
+			return JSON.readValue(json, type);
 		}
 		catch (JacksonException ex) {
 			throw new IllegalArgumentException(name + ": " + field(ex) + ex.getOriginalMessage() + line(ex), ex);
@@ -53,7 +53,7 @@ final class EvidenceJson {
 		return (ex.getLocation() != null) ? " (line " + ex.getLocation().getLineNr() + ")" : "";
 	}
 
-	static String write(Evidence evidence) {
+	static String write(Object evidence) {
 		return JSON.writer().with(new Lines()).writeValueAsString(evidence) + "\n";
 	}
 

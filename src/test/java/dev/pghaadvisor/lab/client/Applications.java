@@ -38,10 +38,21 @@ public final class Applications implements AutoCloseable {
 
 	/** Starts the applications in the admin's network. */
 	public static Applications start(Servers servers, ClusterPlan plan, ClientEndpoint endpoint, String password) {
+		return start(Traffic.class, servers, plan, endpoint, password);
+	}
+
+	/** Starts only a {@link WaitingClient}. */
+	public static Applications startWaiting(Servers servers, ClusterPlan plan, ClientEndpoint endpoint,
+			String password) {
+		return start(WaitingClient.class, servers, plan, endpoint, password);
+	}
+
+	private static Applications start(Class<?> program, Servers servers, ClusterPlan plan, ClientEndpoint endpoint,
+			String password) {
 		List<String> words = new ArrayList<>(servers.enclosure().enter());
 		words.addAll(List.of("ip", "netns", "exec", "client",
 				Path.of(System.getProperty("java.home"), "bin", "java").toString(), "-Xmx128m", "-XX:+UseSerialGC",
-				"-cp", classPath(), Traffic.class.getName()));
+				"-cp", classPath(), program.getName()));
 		return new Applications(Command.of(words), plan.inventory().applicationUser() + "\n" + password + "\n"
 				+ endpoint.write() + "\n" + endpoint.read() + "\n");
 	}
@@ -82,6 +93,17 @@ public final class Applications implements AutoCloseable {
 			}
 			return List.copyOf(this.attempts.subList(from, this.attempts.size()));
 		}
+	}
+
+	/** The waiting client's attempts, and the one that has no end yet. */
+	public List<Attempt> withPending(double now) {
+		List<Attempt> all = new ArrayList<>(since(0));
+		Attempt last = all.get(all.size() - 1);
+		double due = last.ended() + (last.acknowledged() ? WaitingClient.QUERY_SECONDS : 0);
+		if (now - due > WaitingClient.QUERY_SECONDS) {
+			all.add(new Attempt(last.client(), 0, due, now, false, Attempt.PENDING));
+		}
+		return all;
 	}
 
 	/** Returns whether both writers succeeded in the last half second. */

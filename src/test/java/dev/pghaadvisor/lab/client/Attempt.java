@@ -17,6 +17,9 @@ public record Attempt(String client, long number, double began, double ended, bo
 	/** The client name that marks a lab stall. */
 	public static final String STALL = "stall";
 
+	/** The detail of an attempt that got neither a reply nor an error. */
+	public static final String PENDING = "pending";
+
 	public static Attempt parse(String line) {
 		String[] words = line.split(" ");
 		if (words.length != 6) {

@@ -81,6 +81,9 @@ public enum Action {
 	 */
 	VANISH,
 
+	/** The client keeps a query open, with a driver's default settings. */
+	WAIT_FOR_REPLIES,
+
 	/** Moves the VIP to this host if it runs HAProxy. */
 	TAKE_WAY_IN
 

@@ -56,6 +56,17 @@ public record Drill(String name, String what, int runs, List<Step> prepare, List
 		}
 	}
 
+	/**
+	 * Adds a client that waits for replies. If the database hosts run HAProxy, the VIP
+	 * starts on the leader or on a replica.
+	 */
+	public Drill withWaitingClient(boolean vipOnLeader) {
+		List<Step> before = new ArrayList<>(this.prepare);
+		before.add(new Step.Act(Action.TAKE_WAY_IN, vipOnLeader ? Target.LEADER : Target.REPLICA));
+		before.add(new Step.Act(Action.WAIT_FOR_REPLIES, Target.CLIENT));
+		return new Drill(this.name, this.what, this.runs, before, this.steps, this.promises);
+	}
+
 	/** Limits the number of runs. */
 	public Drill atMost(int runs) {
 		return new Drill(this.name, this.what, Math.min(this.runs, runs), this.prepare, this.steps, this.promises);

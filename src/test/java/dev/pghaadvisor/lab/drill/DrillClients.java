@@ -1,5 +1,9 @@
 package dev.pghaadvisor.lab.drill;
 
+import java.util.List;
+
+import dev.pghaadvisor.lab.client.Applications;
+import dev.pghaadvisor.lab.client.Attempt;
 import dev.pghaadvisor.lab.client.ClientEndpoint;
 import dev.pghaadvisor.lab.client.LostClient;
 import dev.pghaadvisor.lab.client.SlowReader;
@@ -25,6 +29,8 @@ final class DrillClients {
 
 	private @Nullable LostClient lost;
 
+	private @Nullable Applications waiting;
+
 	DrillClients(Servers servers, ClusterPlan plan, RunningCluster cluster, ClientEndpoint endpoint, String password) {
 		this.servers = servers;
 		this.plan = plan;
@@ -40,6 +46,19 @@ final class DrillClients {
 	void vanish() {
 		this.lost = LostClient.start(this.servers, this.plan, this.endpoint, this.password);
 		this.lost.vanish();
+	}
+
+	void waitForReplies() {
+		Applications client = Applications.startWaiting(this.servers, this.plan, this.endpoint, this.password);
+		this.waiting = client;
+		this.cluster.mustBecome(() -> client.since(0).stream().filter(Attempt::acknowledged).count() > 1, 60,
+				"the waiting client gets replies");
+	}
+
+	/** The waiting client's attempts that ended after a time, if a drill started it. */
+	List<Attempt> waited(double since, double now) {
+		return (this.waiting == null) ? List.of()
+				: this.waiting.withPending(now).stream().filter((attempt) -> attempt.ended() >= since).toList();
 	}
 
 	/** Returns whether the slow client received its full result. */
@@ -62,6 +81,10 @@ final class DrillClients {
 
 	/** Cleans up the client that a drill started. */
 	void dismiss() {
+		if (this.waiting != null) {
+			this.waiting.close();
+			this.waiting = null;
+		}
 		if (this.slow != null) {
 			this.slow.close();
 			this.slow = null;

@@ -6,6 +6,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Random;
 import java.util.Set;
+import java.util.stream.Stream;
 
 import dev.pghaadvisor.forecast.DataLoss;
 import dev.pghaadvisor.lab.client.Applications;
@@ -50,6 +51,7 @@ public record DrillRun(int number, double phase, double rejoined, Observation ob
 			take(step, stage, cast, broken);
 		}
 		double rejoined = now() - repaired;
+		List<Attempt> waited = stage.clients().waited(fault - 2, now());
 		stage.clients().dismiss();
 		Stage.pause(2);
 		List<Attempt> attempts = stage.applications().since(fault - 2);
@@ -59,7 +61,7 @@ public record DrillRun(int number, double phase, double rejoined, Observation ob
 			.min()
 			.orElseThrow();
 		double ended = attempts.get(attempts.size() - 1).ended();
-		Observation observation = new Observation(fault, repaired, ended, attempts, stage.cluster().seen(),
+		Observation observation = new Observation(fault, repaired, ended, Stream.concat(attempts.stream(), waited.stream()).toList(), stage.cluster().seen(),
 				stage.cluster().rows(from));
 		DrillRun run = new DrillRun(number, phase, rejoined, observation, broken);
 		broken.addAll(run.brokenPromises(drill.promises(), stage.plan()));

@@ -158,6 +158,7 @@ final class FaultInjector {
 			case COPY_ANEW ->
 				this.cluster.in(host, "hactl reinit " + this.plan.inventory().cluster() + " " + host + " --force");
 			case READ_SLOWLY -> this.clients.readSlowly();
+			case WAIT_FOR_REPLIES -> this.clients.waitForReplies();
 			case VANISH -> this.clients.vanish();
 		}
 	}

@@ -7,9 +7,11 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.Predicate;
 
 import dev.pghaadvisor.forecast.ClientState;
 import dev.pghaadvisor.forecast.Lane;
+import dev.pghaadvisor.forecast.evidence.DesignRecording;
 import dev.pghaadvisor.lab.client.Applications;
 import dev.pghaadvisor.lab.client.Attempt;
 
@@ -88,7 +90,7 @@ public record Observation(double fault, double repaired, double ended, List<Atte
 	}
 
 	private boolean isLost(Attempt attempt) {
-		return attempt.acknowledged() && !attempt.client().equals(Applications.READER)
+		return attempt.acknowledged() && Applications.WRITERS.contains(attempt.client())
 				&& !this.rows.contains(attempt.client() + " " + attempt.number());
 	}
 
@@ -216,6 +218,31 @@ public record Observation(double fault, double repaired, double ended, List<Atte
 			}
 		}
 		return longest;
+	}
+
+	/** Who led and who had the VIP, from two seconds before the fault. */
+	public List<DesignRecording.Moment> moments() {
+		Set<Double> times = new TreeSet<>(Set.of(this.fault - 2));
+		this.seen.values()
+			.stream()
+			.flatMap(List::stream)
+			.map(Watch.Seen::at)
+			.filter((time) -> time > this.fault - 2 && time <= this.ended)
+			.forEach(times::add);
+		List<DesignRecording.Moment> moments = new ArrayList<>();
+		for (double time : times) {
+			DesignRecording.Moment next = new DesignRecording.Moment(Lane.hundredths(time - this.fault),
+					hosts(time, Watch.Seen::leads), hosts(time, Watch.Seen::address));
+			DesignRecording.Moment last = moments.isEmpty() ? null : moments.get(moments.size() - 1);
+			if (last == null || !last.leaders().equals(next.leaders()) || !last.vip().equals(next.vip())) {
+				moments.add(next);
+			}
+		}
+		return moments;
+	}
+
+	private List<String> hosts(double time, Predicate<Watch.Seen> state) {
+		return this.seen.keySet().stream().filter((host) -> state.test(at(this.seen.get(host), time))).toList();
 	}
 
 	private static Watch.Seen at(List<Watch.Seen> changes, double time) {

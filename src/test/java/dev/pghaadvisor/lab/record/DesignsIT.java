@@ -1,0 +1,125 @@
+package dev.pghaadvisor.lab.record;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.LocalDate;
+import java.time.ZoneOffset;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+
+import dev.pghaadvisor.advice.Recommendations;
+import dev.pghaadvisor.component.Components;
+import dev.pghaadvisor.forecast.Lane;
+import dev.pghaadvisor.forecast.Run;
+import dev.pghaadvisor.forecast.Scenario;
+import dev.pghaadvisor.forecast.evidence.DesignRecording;
+import dev.pghaadvisor.forecast.evidence.Timers;
+import dev.pghaadvisor.lab.Lab;
+import dev.pghaadvisor.lab.LabOption;
+import dev.pghaadvisor.lab.OnTheApplication;
+import dev.pghaadvisor.lab.Stopwatch;
+import dev.pghaadvisor.lab.client.Attempt;
+import dev.pghaadvisor.lab.client.BackgroundLoad;
+import dev.pghaadvisor.lab.deploy.Deployment;
+import dev.pghaadvisor.lab.deploy.Download;
+import dev.pghaadvisor.lab.drill.Drill;
+import dev.pghaadvisor.lab.drill.DrillRun;
+import dev.pghaadvisor.lab.drill.Observation;
+import dev.pghaadvisor.lab.drill.Stage;
+import dev.pghaadvisor.lab.machine.Servers;
+import dev.pghaadvisor.plan.ClusterPlan;
+import dev.pghaadvisor.plan.shape.Role;
+import dev.pghaadvisor.rules.Design;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+
+import org.springframework.beans.factory.annotation.Autowired;
+import org.springframework.test.web.servlet.assertj.MockMvcTester;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+/**
+ * Records the same failures on both designs (see docs/lab.md). {@code --cluster} selects
+ * the sizes.
+ */
+@Lab
+@OnTheApplication
+class DesignsIT {
+
+	/** The wizard's default timers and replication, without its add-ons. */
+	private static final Map<String, String> ANSWERS = Map.of("replication", "strict");
+
+	private static final int RUNS = LabOption.RUNS.numberOr(3);
+
+	@Autowired
+	private MockMvcTester application;
+
+	static List<String> sizes() {
+		return LabOption.CLUSTER.words();
+	}
+
+	@ParameterizedTest
+	@MethodSource("sizes")
+	void recordsWhatClientsSee(String size) throws IOException {
+		Map<String, Object> layout = Map.of("size", size);
+		ClusterPlan plan = Recommendations.ADVISOR.evaluate(ANSWERS, layout).plan();
+		Download download = Download.of(this.application, ANSWERS, layout);
+		Stopwatch stopwatch = new Stopwatch(size);
+		try (Servers servers = stopwatch.part("booting", () -> Servers.boot(plan))) {
+			Deployment deployment = new Deployment(servers, download, stopwatch);
+			deployment.unpackAndPrepare();
+			deployment.install();
+			deployment.verify();
+			try (Stage stage = Stage.set(servers, plan, deployment.applicationPassword())) {
+				stage.keepBusy();
+				Recording recording = new Recording(stage);
+				recording.play(drills(plan), (played) -> {
+				});
+				List<DesignRecording.Take> takes = new ArrayList<>();
+				recording.runs().forEach((scenario, runs) -> runs.forEach((run) -> takes.add(take(scenario, run))));
+				Path file = Path.of("src/main/resources/designs", size + ".json");
+				Files.createDirectories(file.getParent());
+				Files.writeString(file,
+						new DesignRecording(size, ANSWERS, BackgroundLoad.WORDS, stage.cluster().versions(),
+								LocalDate.now(ZoneOffset.UTC), Components.fingerprint(plan), Timers.of(plan), hosts(plan), takes)
+							.toJson());
+				assertThat(takes).flatMap(DesignRecording.Take::broken).isEmpty();
+			}
+		}
+		stopwatch.total();
+	}
+
+	private static List<Drill> drills(ClusterPlan plan) {
+		List<Drill> drills = new ArrayList<>(
+				Stream.of(Scenario.LEADER_POWEROFF, Scenario.POSTGRES_CRASH, Scenario.SWITCHOVER)
+					.map((scenario) -> Drill.of(scenario).atMost(RUNS).withWaitingClient(false))
+					.toList());
+		if (plan.shape().design() == Design.FULL && plan.shape().entryOnDatabaseHosts()) {
+			drills.add(Drill.of(Scenario.LEADER_POWEROFF).atMost(RUNS).withWaitingClient(true));
+		}
+		return drills;
+	}
+
+	private static Map<String, List<String>> hosts(ClusterPlan plan) {
+		Map<String, List<String>> hosts = new LinkedHashMap<>();
+		plan.hosts().forEach((host) -> hosts.put(host.name().value(), host.roles().stream().map(Role::id).toList()));
+		return hosts;
+	}
+
+	private static DesignRecording.Take take(String scenario, DrillRun run) {
+		Observation seen = run.observation();
+		List<DesignRecording.Client> clients = Stream.of(Run.TRANSACTION, Run.POOL, DesignRecording.WAITING, Run.READER)
+			.filter(seen::has)
+			.map((client) -> new DesignRecording.Client(client, Lane.hundredths(run.outage(client, false)),
+					Lane.hundredths(seen.longestHang(client)), seen.readOnlyErrors(client), seen.lost(client),
+					seen.errors(client).containsKey(Attempt.PENDING), seen.lane(client).toString()))
+			.toList();
+		return new DesignRecording.Take(scenario, run.number(), Lane.hundredths(seen.repaired() - seen.fault()),
+				Lane.hundredths(seen.ended() - seen.fault()), seen.moments(), clients, run.broken());
+	}
+
+}

@@ -61,7 +61,8 @@ public record DrillRun(int number, double phase, double rejoined, Observation ob
 			.min()
 			.orElseThrow();
 		double ended = attempts.get(attempts.size() - 1).ended();
-		Observation observation = new Observation(fault, repaired, ended, Stream.concat(attempts.stream(), waited.stream()).toList(), stage.cluster().seen(),
+		Observation observation = new Observation(fault, repaired, ended,
+				Stream.concat(attempts.stream(), waited.stream()).toList(), stage.cluster().seen(),
 				stage.cluster().rows(from));
 		DrillRun run = new DrillRun(number, phase, rejoined, observation, broken);
 		broken.addAll(run.brokenPromises(drill.promises(), stage.plan()));

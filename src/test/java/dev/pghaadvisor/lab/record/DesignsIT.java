@@ -85,7 +85,8 @@ class DesignsIT {
 				Files.createDirectories(file.getParent());
 				Files.writeString(file,
 						new DesignRecording(size, ANSWERS, BackgroundLoad.WORDS, stage.cluster().versions(),
-								LocalDate.now(ZoneOffset.UTC), Components.fingerprint(plan), Timers.of(plan), hosts(plan), takes)
+								LocalDate.now(ZoneOffset.UTC), Components.fingerprint(plan), Timers.of(plan),
+								hosts(plan), takes)
 							.toJson());
 				assertThat(takes).flatMap(DesignRecording.Take::broken).isEmpty();
 			}

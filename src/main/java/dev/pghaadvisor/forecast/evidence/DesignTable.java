@@ -1,0 +1,82 @@
+package dev.pghaadvisor.forecast.evidence;
+
+import java.util.ArrayList;
+import java.util.DoubleSummaryStatistics;
+import java.util.List;
+import java.util.function.Function;
+import java.util.function.ToDoubleFunction;
+import java.util.function.ToIntFunction;
+import java.util.stream.Stream;
+
+import dev.pghaadvisor.forecast.Run;
+import dev.pghaadvisor.forecast.Scenario;
+import dev.pghaadvisor.forecast.evidence.DesignRecording.Client;
+import dev.pghaadvisor.text.Message;
+
+/** What each client saw during one failure, with a column for each recorded setup. */
+public record DesignTable(Scenario scenario, List<RecordedSetup> setups, List<Row> rows) {
+
+	public static final List<String> CLIENTS = List.of(Run.TRANSACTION, Run.POOL, DesignRecording.WAITING, Run.READER);
+
+	public record Row(Message title, List<Message> cells) {
+	}
+
+	public static List<DesignTable> of() {
+		return Stream.of(Scenario.LEADER_POWEROFF, Scenario.POSTGRES_CRASH, Scenario.SWITCHOVER)
+			.map(DesignTable::of)
+			.toList();
+	}
+
+	private static DesignTable of(Scenario scenario) {
+		List<RecordedSetup> setups = Stream.of(RecordedSetup.values())
+			.filter((setup) -> !setup.takes(scenario).isEmpty())
+			.toList();
+		List<List<Client>> columns = setups.stream()
+			.map((setup) -> setup.takes(scenario).stream().flatMap((take) -> take.clients().stream()).toList())
+			.toList();
+		List<Row> rows = new ArrayList<>();
+		CLIENTS.forEach((name) -> rows.add(row(name, columns,
+				(all) -> gap(all.stream().filter((client) -> client.client().equals(name)).toList()))));
+		rows.add(row("read-only", columns, (all) -> total(all, Client::readOnlyErrors)));
+		rows.add(row("lost", columns, (all) -> total(all, Client::lostWrites)));
+		return new DesignTable(scenario, setups, rows);
+	}
+
+	private static Row row(String id, List<List<Client>> columns, Function<List<Client>, Message> cell) {
+		return new Row(Message.of("designs.row." + id), columns.stream().map(cell).toList());
+	}
+
+	private static Message total(List<Client> runs, ToIntFunction<Client> count) {
+		return Message.of("designs.count", runs.stream().mapToInt(count).sum());
+	}
+
+	/**
+	 * How long a client went without a result, in whole seconds. The reader has no runs
+	 * without HAProxy.
+	 */
+	public static Message gap(List<Client> runs) {
+		if (runs.isEmpty()) {
+			return Message.of("designs.no-read-port");
+		}
+		long waiting = runs.stream().filter(Client::stillWaiting).count();
+		if (waiting > 0) {
+			return (waiting == runs.size()) ? Message.of("designs.hangs")
+					: Message.of("designs.hangs-sometimes", waiting, runs.size());
+		}
+		Message gap = range(runs, Client::outageSeconds);
+		// For this client, the question is how soon it learns of the failure.
+		return runs.get(0).client().equals(DesignRecording.WAITING)
+				? Message.of("designs.waits", gap, range(runs, Client::longestHangSeconds)) : gap;
+	}
+
+	private static Message range(List<Client> runs, ToDoubleFunction<Client> seconds) {
+		DoubleSummaryStatistics all = runs.stream().mapToDouble(seconds).summaryStatistics();
+		if (all.getMax() < 1) {
+			return Message.of("designs.under-a-second");
+		}
+		long least = Math.round(all.getMin());
+		long most = Math.round(all.getMax());
+		return (least == most) ? Message.of("designs.seconds", most) : Message.of("designs.range", least, most);
+	}
+
+}

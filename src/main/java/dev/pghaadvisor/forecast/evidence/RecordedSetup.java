@@ -1,0 +1,61 @@
+package dev.pghaadvisor.forecast.evidence;
+
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+import java.util.function.Supplier;
+
+import dev.pghaadvisor.forecast.Scenario;
+import dev.pghaadvisor.plan.shape.Footprint;
+import dev.pghaadvisor.questionnaire.Named;
+
+import org.springframework.core.io.ClassPathResource;
+import org.springframework.util.function.SingletonSupplier;
+
+/** The setups that the lab compares, with the same answers, load and timers. */
+public enum RecordedSetup implements Named {
+
+	/** The simple design, whose VIP is always on the leader. */
+	SIMPLE(Footprint.SIMPLE_3, true),
+
+	/** HAProxy on the database hosts, with the VIP on a replica. */
+	SHARED_HOSTS(Footprint.FULL_3, false),
+
+	/** The same cluster, with the VIP on the leader. */
+	VIP_ON_LEADER(Footprint.FULL_3, true),
+
+	/** HAProxy on two hosts of its own. */
+	OWN_HOSTS(Footprint.FULL_5, false);
+
+	private final Supplier<DesignRecording> recording;
+
+	private final boolean vipOnLeader;
+
+	RecordedSetup(Footprint size, boolean vipOnLeader) {
+		this.recording = SingletonSupplier.of(() -> read("designs/" + size.id() + ".json"));
+		this.vipOnLeader = vipOnLeader;
+	}
+
+	private static DesignRecording read(String name) {
+		try {
+			return DesignRecording.read(name, new ClassPathResource(name).getContentAsString(StandardCharsets.UTF_8));
+		}
+		catch (IOException ex) {
+			throw new UncheckedIOException("Cannot read " + name, ex);
+		}
+	}
+
+	public DesignRecording recording() {
+		return this.recording.get();
+	}
+
+	/** The runs of one failure, or none if the lab didn't try it on this setup. */
+	public List<DesignRecording.Take> takes(Scenario scenario) {
+		return recording().takes()
+			.stream()
+			.filter((take) -> take.scenario().equals(scenario.id()) && take.vipOnLeader() == this.vipOnLeader)
+			.toList();
+	}
+
+}

@@ -6,6 +6,7 @@ WORKDIR /build
 COPY pom.xml ./
 COPY .mvn .mvn
 COPY rules rules
+COPY docs docs
 COPY src/main src/main
 # These goals replace the "package" phase, which would download 200 MB of browser drivers for tests that don't run here.
 # Maven's downloads stay in the build cache, so they are fetched once and kept out of the image.

@@ -244,6 +244,10 @@
 				<directory>rules</directory>
 				<targetPath>advisor-rules</targetPath>
 			</resource>
+			<resource>
+				<directory>docs</directory>
+				<targetPath>manual</targetPath>
+			</resource>
 		</resources>
 		<pluginManagement>
 			<plugins>
@@ -402,7 +406,7 @@
 			</properties>
 		</profile>
 		<profile>
-			<!-- Boots machines and deploys bundles (see docs/lab.md). This profile runs only the tests marked with @Lab. -->
+			<!-- Boots machines and deploys bundles (see docs/contributing.md). This profile runs only the tests marked with @Lab. -->
 			<id>lab</id>
 			<build>
 				<plugins>
@@ -419,7 +423,7 @@
 									<rules>
 										<requireProperty>
 											<property>lab.suite</property>
-											<message>Run the lab with .ci/lab (see docs/lab.md).</message>
+											<message>Run the lab with .ci/lab (see docs/contributing.md).</message>
 										</requireProperty>
 									</rules>
 								</configuration>

@@ -48,11 +48,13 @@ rules:
     because: The backups are encrypted with a passphrase that only you have.
     sources: [pgbackrest]
   - id: backups-by-hand
+    normal-in-a-lab: true
     when: { failover: [automatic], backups: [none] }
     then: { warn: { message: "You have no backups, so one wrong statement can destroy your data.", change: "Choose a backup host or S3 storage, unless you have your own backups.", harm: grave, fix: { backups: host } } }
     because: An accidental DROP TABLE replicates within milliseconds. Only a backup can restore the table.
     sources: [postgresql-backup]
   - id: one-member-without-backups
+    normal-in-a-lab: true
     when: { failover: [manual], backups: [none] }
     then: { warn: { message: "You have no backups, so one wrong statement can destroy your data.", change: "Choose a backup host or S3 storage, unless you have your own backups.", harm: grave, fix: { backups: host } } }
     because: Only a backup can restore a dropped table. Without a standby, a failed disk also loses everything.

@@ -24,8 +24,8 @@
 - id: intolerant-clients-get-full
   when: { failover-errors: [not-tolerated] }
   then: { require: full }
-  because: HAProxy closes sessions to a failed leader, so your application doesn't hang. No design keeps connections alive during a failover, so your application must still retry.
-  sources: [article, drills]
+  because: HAProxy tells a waiting application within seconds that the leader has died, as long as HAProxy's own host survives. No design keeps connections alive during a failover, so your application must still retry.
+  sources: [article, designs]
 # --- the simple design is enough ---
 - id: drivers-need-no-router
   when: { drivers: [multi-host] }
@@ -46,27 +46,27 @@
 - id: mission-critical-favours-full
   when: { criticality: [mission-critical] }
   then: { favour: { design: full, weight: 9 } }
-  because: You can't work without this database, so a dedicated routing layer is worthwhile. HAProxy sends connections to the confirmed leader and closes sessions to a failed one.
-  sources: [article, drills]
+  because: You can't work without this database, and one application that hangs after a failover prolongs the outage.
+  sources: [article, designs]
 - id: strict-sla-favours-full
   when: { availability: ["99.95", "99.99", "99.999"] }
   then: { favour: { design: full, weight: 9 } }
-  because: Your SLA leaves little time for a failover that goes wrong. With HAProxy, the entry point stays in place when the leader changes.
+  because: Your SLA leaves no time to find and restart applications that hang after a failover.
   sources: [article, judgement]
 - id: revenue-favours-full
   when: { criticality: [revenue] }
   then: { favour: { design: full, weight: 6 } }
-  because: When every minute of downtime costs money, a separate routing layer is worth running.
-  sources: [article]
+  because: Every minute of downtime costs money, including the minutes until someone restarts a hanging application.
+  sources: [article, designs]
 - id: business-favours-full
   when: { criticality: [business] }
   then: { favour: { design: full, weight: 6 } }
-  because: Downtime affects your business, so a separate routing layer is worth running.
-  sources: [article]
+  because: Downtime affects your business, so don't rely on every application having the right timeouts.
+  sources: [article, designs]
 - id: large-workload-favours-full
   when: { workload: [large] }
   then: { favour: { design: full, weight: 4 } }
-  because: A direct connection to the leader suits small workloads, and yours is large.
+  because: A large database is likely to need its replicas for reads, which takes HAProxy's read port.
   sources: [article, judgement]
 - id: lab-favours-simple
   when: { criticality: [lab] }
@@ -76,7 +76,7 @@
 - id: internal-favours-simple
   when: { criticality: [internal] }
   then: { favour: { design: simple, weight: 2 } }
-  because: For an internal tool, easy maintenance matters more than a separate routing layer.
+  because: For an internal tool, easy maintenance matters more than an occasional application that needs a restart.
   sources: [article, judgement]
 - id: best-effort-favours-simple
   when: { availability: [best-effort] }

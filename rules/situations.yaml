@@ -101,7 +101,7 @@
   answers: { failover-errors: not-tolerated, rpo: zero }
   expected: { footprint: full-3, entry: keepalived }
   says: [clients-have-to-retry, synchronous-commits-wait]
-  because: HAProxy closes sessions to a failed leader immediately. But the report must first point out that no design preserves open transactions during a failover.
+  because: HAProxy closes sessions to a failed leader within seconds. But the report must first point out that no design preserves open transactions during a failover.
 - id: live-dashboards
   title: Dashboards with near-real-time data
   told: We have three hosts. Dashboards read from replicas and can't be more than a few seconds behind.

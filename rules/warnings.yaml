@@ -350,6 +350,7 @@
   sources: [judgement]
 - id: nobody-on-duty
   only-with-playbooks: true
+  normal-in-a-lab: true
   when: { failover: [automatic], team: [none] }
   then: { warn: { message: "No one is available to fix what the cluster can't repair itself.", change: "Put someone in charge of the cluster, and have them run failure drills (drill.yml).", harm: grave, fix: { team: generalist } } }
   because: A full disk, a failed replica or a lost quorum requires manual intervention. Automatic failover only buys you time to fix the problem.
@@ -409,6 +410,7 @@
   because: A watchdog stops a leader before another host takes over, and no host takes over automatically.
   sources: [patroni-watchdog]
 - id: one-member-needs-people
+  normal-in-a-lab: true
   when: { design: [simple], failover: [manual], team: [none] }
   then: { warn: { message: "No one is available to bring the database back after a failure.", change: "Put someone in charge of the server, or use a managed service.", harm: grave, fix: { team: generalist } } }
   because: A failed server or a full disk stops the database until someone acts.

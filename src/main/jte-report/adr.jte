@@ -21,12 +21,13 @@
 @for(var reason : record.decision())
 - ${text(reason)}
 @endfor
+@template.haproxy(view = view)
 @template.decision(view = view)
 
 ## Consequences
 
 @for(var tile : view.tiles())
-- ${text(tile.about())}: ${text(tile.value())} (${text(tile.wish())})${tile.missed() ? " (missed)" : ""}
+- ${text(tile.about())}: ${text(tile.value())} (${text(tile.note())})${tile.missed() ? " (missed)" : ""}
 @endfor
 @for(var notice : record.notices())
 - ${text((notice.message() + " " + notice.change()).strip() + notice.inReturn())}

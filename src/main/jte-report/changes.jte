@@ -8,9 +8,4 @@
 @for(var change : view.changes())
 - ${text(String.join(" and ", change.words()))} → ${text(change.outcome())}.
 @endfor
-@elseif(!view.margin().isEmpty())
-
-## What would change it
-
-Changing one or two answers doesn't lead to the other design.
 @endif

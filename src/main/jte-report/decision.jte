@@ -16,10 +16,6 @@ ${text(gain.english())}
 @for(var verdict : view.decision().requirements())
 - ${text(verdict.line())}
 @endfor
-@for(var risk : view.brief().mainRisk())
-
-**Main risk:** ${text(risk.message())}
-@endfor
 @for(var answer : view.answered("changed"))
 
 **We changed your answer:** ${text(answer.question())} ${text(answer.answer())}

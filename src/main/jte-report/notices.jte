@@ -3,11 +3,12 @@
 @import static dev.pghaadvisor.report.Markdown.*
 @param String title
 @param List<ReportView.Notice> notices
+@param boolean cited = false
 @if(!notices.isEmpty())
 
 ## ${title}
 
 @for(var notice : notices)
-- ${notice.missed() ? "Missed: " : ""}**${text(notice.message())}** ${text((notice.because() + " " + notice.change()).strip() + notice.inReturn())}${sources(notice.sources())}
+- ${notice.missed() ? "Missed: " : ""}**${text(notice.message())}** ${prose((notice.because() + " " + notice.change()).strip() + notice.inReturn())}${cited ? sources(notice.sources()) : ""}
 @endfor
 @endif

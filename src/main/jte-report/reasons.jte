@@ -6,7 +6,7 @@
 ## ${view.advised().isEmpty() ? "Arguments for this design" : "What the rules say"}
 
 @for(var reason : view.brief().pros())
-- ${text(reason.because())} (rule `${reason.rule()}`, ${reason.effect()})${sources(reason.sources())}${sublist(reason.answers())}
+- ${text(reason.because())} (rule `${reason.rule()}`)${sources(reason.sources())}${sublist(reason.answers())}
 @endfor
 @endif
 @if(!view.brief().cons().isEmpty())
@@ -14,6 +14,6 @@
 ## Arguments for the other design
 
 @for(var reason : view.brief().cons())
-- ${text(reason.because())} (rule `${reason.rule()}`, ${reason.effect()})${sources(reason.sources())}${sublist(reason.answers())}
+- ${text(reason.because())} (rule `${reason.rule()}`)${sources(reason.sources())}${sublist(reason.answers())}
 @endfor
 @endif

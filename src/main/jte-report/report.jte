@@ -4,33 +4,22 @@
 !{var brief = view.brief();}
 # ${text(view.headline())}
 
+@template.haproxy(view = view)
+
+@if(view.design() == null)
 ${text(view.summary())}
-
-@if(!(view.why() + view.advised()).isBlank())
-
-${text((view.why() + " " + view.advised()).strip())}
-@endif
-@if(view.design() != null)
-@for(var notice : brief.urgent())
-
-**${text(notice.message())}**
-@endfor
-@template.decision(view = view)
-
-## The cluster
+@else
+**Why:** ${text((String.join(" ", brief.why().stream().map(String::valueOf).toList()) + " " + view.advised()).strip())}
 ${"\n\n" + String.join("\n", brief.drawing().lines()).indent(4).replace("    \n", "\n")}
 @if(brief.examples())
 
-All names and addresses in this report are examples.
+All names and addresses in this report are examples.${"\n"}
 @endif
-@endif
-@if(!view.tiles().isEmpty())
 
-## In short
-
-@for(var tile : view.tiles())
-- ${text(tile.about())}: **${text(tile.value())}** (${text(tile.wish())})${tile.missed() ? " (missed)" : ""}
+@for(var tile : brief.numbers())
+- ${text(tile.about())}: **${text(tile.value())}** (${text(tile.note())})${tile.missed() ? " (missed)" : ""}
 @endfor
+@template.decision(view = view)
 @endif
 @if(!view.alternatives().setups().isEmpty())
 
@@ -41,39 +30,47 @@ All names and addresses in this report are examples.
 @endfor
 @endif
 @template.notices(title = "Why there are no files", notices = view.blockers())
-@if(view.design() == null)
 @template.notices(title = "What to do", notices = view.alternatives().notices())
+@if(view.design() == null)
 @template.changes(view = view)
-@template.reasons(view = view)
-@template.steps(view = view)
 @else
+@template.notices(title = "Main risks", notices = java.util.stream.Stream.concat(brief.urgent().stream(), brief.mainRisks().stream()).toList())
 @if(!view.single())
 
-## Why this design
+## With and without HAProxy
 
 | |@for(var side : view.sides()) ${text(side.title())}${side.recommended() ? chosen(view) : ""} |@endfor${"\n"}| --- |${" --- |".repeat(view.sides().size())}
 @for(var row : view.comparison())
 | ${text(row.about())} |@for(var cell : row.cells()) ${text(cell)} |@endfor${""}
 @endfor
 @endif
-@if(!brief.allRisks().isEmpty())
+!{var replay = brief.replay();}
+@if(replay != null)
 
-## Risks, worst first
+${"\n"}In a recorded power loss with our default timers, clients went this long without a result:
 
-@for(var notice : brief.allRisks())
-- ${notice.missed() ? "Missed: " : ""}${text(notice.message())}
+| | Keepalived alone | With HAProxy |
+| --- | --- | --- |
+@for(int client = 0; client < replay.sides().get(0).tracks().size(); client++)
+| ${replay.sides().get(0).tracks().get(client).client().english()} |@for(var side : replay.sides()) ${side.tracks().get(client).result().english()} |@endfor${""}
 @endfor
+@if(replay.sides().get(1).setup() == dev.pghaadvisor.forecast.evidence.RecordedSetup.SHARED_HOSTS)
+
+${dev.pghaadvisor.text.Messages.text("replay.vip-on-replica")}
+@endif
 @endif
 
-## Machines
+## When something fails
 
-| Host | ${brief.examples() ? "Example address" : "Address"} | Roles |
+| If | Writes usually stop for | New connections work within |
 | --- | --- | --- |
-@for(var machine : view.machines())
-| ${text(machine.name())} | ${text(machine.address())} | ${text(String.join(", ", machine.roles()))}${machine.site().isEmpty() ? "" : ", in " + text(machine.site())} |
+@for(var row : brief.commonFailures())
+!{var band = row.bands().get(0);}
+| ${text(row.title())} | ${band.outage().unbounded() ? band.most() : band.likely()} | ${band.most()} |
 @endfor
-@template.steps(view = view)
-@template.notices(title = "Before you build", notices = brief.allRisks())
+
+${text(view.sides().get(0).whose())}
+@template.notices(title = "Other risks", notices = brief.otherRisks())
 @if(!view.decision().splitBrain().isEmpty())
 
 ## Split brain
@@ -82,19 +79,8 @@ All names and addresses in this report are examples.
 ${text(sentence.english())}
 @endfor
 @endif
-@template.notices(title = "Notes", notices = brief.notes())
-@template.reasons(view = view)
-@template.changes(view = view)
-
-## When something fails
-
-| If | Writes usually stop for | New connections work again within |
-| --- | --- | --- |
-@for(var row : view.failures().noticed())
-!{var band = row.bands().get(0);}
-| ${text(row.title())} | ${band.outage().unbounded() ? "until fixed" : band.likely()} | ${band.most()} |
-@endfor
-
-${text(view.sides().get(0).whose())}
+@template.notices(title = "Open decisions", notices = brief.tasks())
 @endif
-@template.appendix(view = view)
+@template.steps(view = view)
+
+[report-details.md](report-details.md) has all failures, sizes, ports, settings and answers.

@@ -5,5 +5,5 @@
 ## Next steps
 
 @for(var step : view.steps())
-- ${text(step)}
+- ${prose(step)}
 @endfor

@@ -4,6 +4,10 @@
 !{var brief = view.brief();}
 ${view.headline()}
 
+@if(view.decision().haproxy() != null)
+${view.decision().haproxy().title().english()}. ${view.decision().haproxy().effect().english()}
+
+@endif
 ${view.summary()}
 @if(!(view.why() + view.advised()).isBlank())
 
@@ -38,7 +42,7 @@ What to order:
 @endfor
 ${"\n" + String.join("\n", brief.drawing().lines()).indent(4).replace("    \n", "\n")}
 @for(var tile : view.tiles())
-- ${tile.about()}: ${tile.value()}${tile.missed() ? " (missed)" : ""}. ${tile.wish()}
+- ${tile.about()}: ${tile.value()}${tile.missed() ? " (missed)" : ""}. ${tile.note()}
 @endfor
 @endif
 @for(var notice : view.blockers())

@@ -1,4 +1,4 @@
-# The rows of docs/support.md, with the steps that test each operation. A step is SUITE/SCRIPT.
+# The rows of docs/limits.md, with the steps that test each operation. A step is SUITE/SCRIPT.
 Install the simple design: [ci-simple/00-set-up, replace-host/00-set-up, simple-deployment/Install with Ansible and write through the entry point, zabbix/00-set-up]
 Install the full design: [ci-full/00-set-up, operations/00-set-up, switchover/00-set-up, life/00-set-up]
 Fail over: [ci-simple/01-power-loss, default-cluster/01-bulk-write, ci-full/03-power-loss, growing/04-fail-over, life/03-power-loss, zabbix/02-power-loss, mediawiki/02-power-loss, witness-backups/02-power-loss]

@@ -14,7 +14,7 @@ class RuleFileFailure extends AbstractFailureAnalyzer<RuleFileException> {
 	@Override
 	protected FailureAnalysis analyze(Throwable rootFailure, RuleFileException cause) {
 		return new FailureAnalysis("The rule files cannot be used:\n\n" + String.join("\n\n", cause.problems()),
-				"Correct the files in the folder specified by advisor.rules. See docs/change.md for the format.",
+				"Correct the files in the folder specified by advisor.rules. See docs/contributing.md for the format.",
 				cause);
 	}
 

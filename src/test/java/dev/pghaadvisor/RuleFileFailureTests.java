@@ -27,7 +27,7 @@ class RuleFileFailureTests {
 	@Test
 	void missingRulesFailStartupWithAMessageInsteadOfAStackTrace(@TempDir Path folder, CapturedOutput output) {
 		start(folder);
-		assertThat(output).contains("The rule files cannot be used:", "questionnaire.yaml", "docs/change.md")
+		assertThat(output).contains("The rule files cannot be used:", "questionnaire.yaml", "docs/contributing.md")
 			.doesNotContain("\tat dev.pghaadvisor");
 	}
 

@@ -12,6 +12,7 @@ import dev.pghaadvisor.plan.shape.Balancer;
 import dev.pghaadvisor.plan.shape.Footprint;
 import dev.pghaadvisor.plan.shape.Nodes;
 import dev.pghaadvisor.plan.shape.Shape;
+import dev.pghaadvisor.questionnaire.Answers;
 import dev.pghaadvisor.rules.Advice;
 import dev.pghaadvisor.rules.Counterfactual;
 import dev.pghaadvisor.rules.Design;
@@ -29,6 +30,8 @@ import org.springframework.util.function.SingletonSupplier;
  */
 public final class Explanation {
 
+	private final RuleBook book;
+
 	private final Supplier<List<Counterfactual>> counterfactuals;
 
 	private final Supplier<List<DesignForecast>> designForecasts;
@@ -40,6 +43,7 @@ public final class Explanation {
 	private final @Nullable TradeOffs tradeOffs;
 
 	Explanation(RuleBook book, DatedMeasurements measurements, Evaluation evaluation, Effort effort) {
+		this.book = book;
 		Advice advice = evaluation.advice();
 		// If the design is already fixed, different answers can't change it.
 		this.counterfactuals = SingletonSupplier
@@ -71,6 +75,11 @@ public final class Explanation {
 	 */
 	public List<DesignForecast> designForecasts() {
 		return this.designForecasts.get();
+	}
+
+	/** The design for other answers, or null if they rule out both. */
+	public @Nullable Design design(Answers others) {
+		return this.book.design(others);
 	}
 
 	/** Every size that the answers allow, smallest first. */

@@ -22,6 +22,7 @@ import dev.pghaadvisor.questionnaire.Answers;
 import dev.pghaadvisor.rules.Advice;
 import dev.pghaadvisor.rules.Effect;
 import dev.pghaadvisor.rules.Finding;
+import dev.pghaadvisor.rules.Harm;
 import dev.pghaadvisor.rules.RuleBook;
 
 /**
@@ -42,10 +43,20 @@ final class PlanWarnings {
 			.filter((finding) -> book.traits(finding.rule()).denies().map(verdicts::get).orElse(null) != Status.MET)
 			.filter((finding) -> plan.shape().platform().installed() || suitsConfigFiles(book, finding, plan.shape()))
 			.sorted(Comparator.comparing((finding) -> rank(book, finding)))
-			.forEach(warnings::add);
+			.forEach((finding) -> warnings.add(weighed(book, finding, plan.advice().answers())));
 		plan.parts().forEach((part) -> warnings.addAll(part.concerns(plan)));
 		warnings.addAll(Shortfalls.of(plan, forecasts));
 		return warnings;
+	}
+
+	private static Finding weighed(RuleBook book, Finding finding, Answers answers) {
+		if (book.traits(finding.rule()).normalInALab() && "lab".equals(answers.options().get("criticality"))
+				&& finding.effect() instanceof Effect.Warn warn) {
+			return new Finding(finding.rule(), finding.kind(),
+					new Effect.Warn(warn.message(), warn.change(), Harm.NOTE, warn.fix()), finding.answers(),
+					finding.because(), finding.sources(), finding.words());
+		}
+		return finding;
 	}
 
 	/** Lost commits come first, and risks that only follow from an unknown come last. */

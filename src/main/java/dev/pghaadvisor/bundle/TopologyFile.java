@@ -11,6 +11,7 @@ import java.util.function.Predicate;
 import dev.pghaadvisor.plan.network.Endpoint;
 import dev.pghaadvisor.plan.network.Ipv4Address;
 import dev.pghaadvisor.rules.Design;
+import dev.pghaadvisor.text.Release;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.SerializationFeature;
 import tools.jackson.databind.json.JsonMapper;
@@ -37,6 +38,7 @@ final class TopologyFile {
 	private Map<String, @Nullable Object> map() {
 		Map<String, @Nullable Object> map = new LinkedHashMap<>();
 		map.put("schema", SCHEMA);
+		map.put("release", Release.NAME);
 		map.put("cluster", this.cluster.name());
 		map.put("design", this.cluster.plan().shape().design().id());
 		map.put("footprint", this.cluster.plan().shape().size());

@@ -4,6 +4,7 @@ import java.io.PrintWriter;
 import java.util.List;
 
 import dev.pghaadvisor.report.GeneratorVersion;
+import dev.pghaadvisor.text.Release;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.ScopeType;
@@ -60,7 +61,7 @@ public final class Commands {
 
 		@Override
 		public String[] getVersion() {
-			return new String[] { "PG HA Advisor " + GeneratorVersion.current() };
+			return new String[] { "PG HA Advisor " + GeneratorVersion.current(), "Release " + Release.NAME };
 		}
 
 	}

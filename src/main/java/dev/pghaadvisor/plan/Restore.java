@@ -18,7 +18,7 @@ public record Restore(int gigabytes, int link) {
 
 	/**
 	 * Seconds to stop and start the cluster, rounded up from the measurements in the
-	 * add-ons suite (docs/results.md).
+	 * add-ons suite (src/test/resources/records/results.md).
 	 */
 	private static final int OVERHEAD = 60;
 

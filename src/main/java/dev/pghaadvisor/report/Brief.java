@@ -1,5 +1,6 @@
 package dev.pghaadvisor.report;
 
+import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
@@ -7,8 +8,11 @@ import java.util.Map;
 import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 import dev.pghaadvisor.forecast.Scenario;
+import dev.pghaadvisor.forecast.evidence.RecordedSetup;
+import dev.pghaadvisor.plan.shape.Role;
 import dev.pghaadvisor.report.ReportView.GivenAnswer;
 import dev.pghaadvisor.report.ReportView.Machine;
 import dev.pghaadvisor.report.ReportView.Notice;
@@ -17,6 +21,7 @@ import dev.pghaadvisor.report.ReportView.Tile;
 import dev.pghaadvisor.rules.Finding;
 import dev.pghaadvisor.rules.Harm;
 import dev.pghaadvisor.text.Message;
+import org.jspecify.annotations.Nullable;
 
 /** Selects the parts of a report that a reader needs in the first minute. */
 public record Brief(ReportView view) {
@@ -25,6 +30,11 @@ public record Brief(ReportView view) {
 
 	/** The subnet reserved for documentation (RFC 5737). */
 	private static final String EXAMPLE_NETWORK = "192.0.2.";
+
+	private static final int MAIN_RISKS = 3;
+
+	private static final List<Scenario> COMMON = List.of(Scenario.LEADER_POWEROFF, Scenario.POSTGRES_CRASH,
+			Scenario.SWITCHOVER, Scenario.REPLICA_POWEROFF, Scenario.LEADER_NETSPLIT);
 
 	/** The questions that set the targets for the three key numbers. */
 	private static final Set<String> TARGETS = Set.of("rto", "rpo", "availability");
@@ -39,6 +49,20 @@ public record Brief(ReportView view) {
 			return this.view.summary();
 		}
 		return this.view.advised().isEmpty() ? SENTENCES.split(why, 2)[0] : why;
+	}
+
+	/**
+	 * The strongest reason, and the next one if the rules chose the design and the page
+	 * has room.
+	 */
+	public List<Message> why() {
+		String strongest = this.view.why();
+		return Stream.concat(Stream.of(Message.plain(strongest)),
+				pros().stream()
+					.filter((reason) -> !this.view.margin().isEmpty() && !strongest.contains(reason.because()))
+					.map(Reason::reason)
+					.limit((this.view.facts().suggested() || !this.view.decision().unmet().isEmpty()) ? 0 : 1))
+			.toList();
 	}
 
 	public Drawing drawing() {
@@ -72,6 +96,52 @@ public record Brief(ReportView view) {
 	public List<Notice> mainRisk() {
 		return (this.view.decision().requirements().isEmpty() || !urgent().isEmpty()) ? List.of()
 				: risks().stream().filter((notice) -> !notice.missed()).limit(1).toList();
+	}
+
+	/** The risks for a report's first page, after the urgent ones. */
+	public List<Notice> mainRisks() {
+		return unshownRisks().stream().limit(Math.max(0, MAIN_RISKS - urgent().size())).toList();
+	}
+
+	public List<Notice> otherRisks() {
+		return unshownRisks().stream().skip(mainRisks().size()).toList();
+	}
+
+	/** A report with verdicts has already said what it misses. */
+	private List<Notice> unshownRisks() {
+		List<Notice> urgent = urgent();
+		return risks().stream()
+			.filter((notice) -> !urgent.contains(notice) && (!notice.missed() || this.view.inOnePiece()))
+			.toList();
+	}
+
+	/** The five most common failures of the report's own design. */
+	public List<FailureChart.Row> commonFailures() {
+		List<FailureChart.Row> rows = FailureChart.of(this.view.sides().stream().limit(1).toList()).rows();
+		return rows.stream().sorted(Comparator.comparing(Brief::rarity)).limit(COMMON.size()).toList();
+	}
+
+	private static int rarity(FailureChart.Row row) {
+		int place = COMMON.stream().map(Scenario::id).toList().indexOf(row.scenario());
+		return (place >= 0) ? place : COMMON.size();
+	}
+
+	/**
+	 * The recordings that are closest to the report's two designs, or null if it has no
+	 * failover.
+	 */
+	public @Nullable Replay replay() {
+		if (this.view.inOnePiece() || this.view.comparison().isEmpty()) {
+			return null;
+		}
+		return Replay
+			.of(this.view.machines().stream().anyMatch((host) -> host.has(Role.HAPROXY) && !host.has(Role.POSTGRESQL))
+					? RecordedSetup.OWN_HOSTS : RecordedSetup.SHARED_HOSTS);
+	}
+
+	/** Splits a translated sentence into words and commands. */
+	public List<Prose> prose(String sentence) {
+		return Prose.of(sentence);
 	}
 
 	/** Reasons for the report's design, or all reasons if no design is suitable. */

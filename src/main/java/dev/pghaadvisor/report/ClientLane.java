@@ -44,7 +44,7 @@ public record ClientLane(String client, List<Stretch> stretches) {
 		return lanes.stream().map((lane) -> of(lane.client(), lane.meets(), seconds)).toList();
 	}
 
-	private static ClientLane of(String client, String met, int seconds) {
+	static ClientLane of(String client, String met, int seconds) {
 		List<Stretch> stretches = new ArrayList<>();
 		double from = 0;
 		for (Lane.Stretch stretch : Lane.parse(met).stretches()) {

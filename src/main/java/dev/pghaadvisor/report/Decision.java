@@ -10,6 +10,7 @@ import dev.pghaadvisor.advice.DesignForecast;
 import dev.pghaadvisor.advice.Recommendation;
 import dev.pghaadvisor.advice.Remedy;
 import dev.pghaadvisor.forecast.Assumptions;
+import dev.pghaadvisor.forecast.OutageBound;
 import dev.pghaadvisor.forecast.Requirement;
 import dev.pghaadvisor.forecast.Requirements;
 import dev.pghaadvisor.plan.ClusterPlan;
@@ -25,17 +26,20 @@ import org.jspecify.annotations.Nullable;
  * order.
  *
  * @param migration the conditions for moving an existing database in, if there is one
- * @param gains what the simple design gains, or empty for any other cluster
+ * @param gains what the cluster buys over one server. Before schema 12, what the simple
+ * design saves
  * @param other the other design, or null if the answers or the hosts rule it out
  * @param sizing the order's total and the size that it is for (since schema 12)
  * @param fewerHosts a smaller cluster with the same verdicts (since schema 12)
  * @param splitBrain what keeps two hosts from accepting writes (since schema 12)
+ * @param haproxy whether the cluster needs HAProxy (since schema 12)
  */
 public record Decision(List<Verdict> requirements, List<Order> order, List<Message> migration, List<Message> gains,
-		@Nullable OtherDesign other, List<Message> sizing, @Nullable FewerHosts fewerHosts, List<Message> splitBrain) {
+		@Nullable OtherDesign other, List<Message> sizing, @Nullable FewerHosts fewerHosts, List<Message> splitBrain,
+		@Nullable HaproxyAnswer haproxy) {
 
 	/** Blocked advice and reports before schema 10 have no verdicts. */
-	static final Decision NONE = ofVerdicts(List.of());
+	static final Decision NONE = ofVerdicts(List.of(), null);
 
 	public Decision {
 		requirements = List.copyOf(requirements);
@@ -46,8 +50,8 @@ public record Decision(List<Verdict> requirements, List<Order> order, List<Messa
 		splitBrain = ReportView.orEmpty(splitBrain);
 	}
 
-	private static Decision ofVerdicts(List<Verdict> verdicts) {
-		return new Decision(verdicts, List.of(), List.of(), List.of(), null, List.of(), null, List.of());
+	private static Decision ofVerdicts(List<Verdict> verdicts, @Nullable HaproxyAnswer haproxy) {
+		return new Decision(verdicts, List.of(), List.of(), List.of(), null, List.of(), null, List.of(), haproxy);
 	}
 
 	/** A smaller size, and the answers that lead to it. */
@@ -99,13 +103,7 @@ public record Decision(List<Verdict> requirements, List<Order> order, List<Messa
 		Optional<DesignForecast> other = recommendation.designForecast(shape.design().other());
 		return new Decision(
 				requirements(recommendation, assumptions).map((one) -> verdict(one, recommendation)).toList(),
-				Order.of(plan), Steps.importConditions(plan),
-				other.map((full) -> full.shape().services() - shape.services())
-					.filter((saved) -> shape.design() == Design.SIMPLE && saved > 1)
-					.map((saved) -> Message
-						.of(shape.entry().balanced() ? "decision.simplicity-balanced" : "decision.simplicity", saved))
-					.stream()
-					.toList(),
+				Order.of(plan), Steps.importConditions(plan), overOneServer(recommendation, plan),
 				(other.isPresent() && !recommendation.hasLayoutNotice() && plan.advice().allows(shape.design().other()))
 						? other(recommendation, shape.design().other()) : null,
 				Order.sizing(plan),
@@ -113,15 +111,23 @@ public record Decision(List<Verdict> requirements, List<Order> order, List<Messa
 					.fewerHosts()
 					.map((remedy) -> new FewerHosts(remedy, fix(remedy, recommendation)))
 					.orElse(null),
-				SplitBrain.of(plan));
+				SplitBrain.of(plan), HaproxyAnswer.of(recommendation, plan));
+	}
+
+	/** One server is down for as long as the availability estimate assumes. */
+	private static List<Message> overOneServer(Recommendation recommendation, ClusterPlan plan) {
+		OutageBound outage = OutageBound.of(plan, recommendation.evaluation().forecasts());
+		return (plan.shape().single() || outage.unbounded()) ? List.of()
+				: List.of(Message.of("decision.over-one-server", outage.typical(), plan.shape().nodes().databases()));
 	}
 
 	/** The verdicts alone, without the search for their remedies. */
 	static Decision verdicts(Recommendation recommendation, @Nullable Assumptions assumptions) {
+		ClusterPlan plan = recommendation.plan();
 		return ofVerdicts(requirements(recommendation, assumptions)
 			.map((one) -> new Verdict(one.question(), Message.of("requirement." + one.question()), one.status().id(),
 					one.reason(), null, null))
-			.toList());
+			.toList(), (plan != null) ? HaproxyAnswer.of(recommendation, plan) : null);
 	}
 
 	private static Stream<Requirement> requirements(Recommendation recommendation, @Nullable Assumptions assumptions) {

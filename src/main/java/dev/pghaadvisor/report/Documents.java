@@ -59,6 +59,10 @@ final class Documents {
 		return Markdown.render("adr", new DecisionRecord(view)).getBytes(StandardCharsets.UTF_8);
 	}
 
+	byte[] details(ReportView view) {
+		return Markdown.render("details", view).getBytes(StandardCharsets.UTF_8);
+	}
+
 	byte[] markdown(ReportView view) {
 		return Markdown.render("report", view).getBytes(StandardCharsets.UTF_8);
 	}

@@ -24,8 +24,8 @@ public final class GeneratorVersion {
 
 	/** The templates for generated files are compiled to classes. */
 	private static final List<String> CONTENT = List.of("dev/pghaadvisor/**/*.class", "programs/**/*.py",
-			"ansible/**/*.*", "platforms/*.yaml", "captured/*.yaml", "evidence/*.json", "templates/**/*.html",
-			"messages/*.properties");
+			"ansible/**/*.*", "platforms/*.yaml", "captured/*.yaml", "evidence/*.json", "designs/*.json",
+			"templates/**/*.html", "messages/*.properties");
 
 	private static final String CURRENT = read() + "-" + fingerprint(GeneratorVersion.class.getClassLoader());
 

@@ -28,6 +28,7 @@ import dev.pghaadvisor.rules.Advice;
 import dev.pghaadvisor.rules.Design;
 import dev.pghaadvisor.rules.Effect;
 import dev.pghaadvisor.rules.Finding;
+import dev.pghaadvisor.text.Message;
 import dev.pghaadvisor.text.Messages;
 import org.jspecify.annotations.Nullable;
 
@@ -205,25 +206,23 @@ final class KeyResults {
 			return new ReportView.Tile(about, bound.words(),
 					limit + (lost.unbounded() ? lost.how() : Messages.text("miss.own-delay.because")), kept);
 		}
-		String usually = "Usually %d s. Assumes that replicas keep up. ".formatted(bound.typical());
 		String measured = lost.runs().isEmpty() ? "Not measured with these settings."
 				: "Measured%s: %s.".formatted(lost.earlierFiles() ? " with earlier files" : "", new DrillSummary(
 						new Evidence.Drill(lost.scenario().id(), Evidence.Expected.of(lost), false, 0, lost.runs()))
 					.outageRange());
-		return new ReportView.Tile(about, "≤ %d s".formatted(bound.seconds()), limit + usually + measured, kept);
+		return new ReportView.Tile(about, Messages.text("tile.about", bound.typical()), limit + measured, kept,
+				Message.of("tile.outage-bound", bound.seconds()));
 	}
 
 	private static ReportView.Tile loss(DataLoss loss, Answers answers, @Nullable Boolean kept) {
-		int allowed = Shortfalls.allowedLoss(answers);
-		// A limit in seconds is answered in seconds.
-		boolean seconds = loss.possible() && allowed > 0;
-		String how = !loss.possible() ? Messages.text("tile.no-loss")
-				: loss.rare() ? Messages.text(seconds ? "tile.rare-seconds" : "tile.rare-loss")
-						: "Usually under 1 s. %d MB of WAL covers %d s at peak load, and longer at quiet times."
-							.formatted(loss.megabytes(), loss.wholeSeconds());
-		return new ReportView.Tile("Data loss if the leader fails",
-				seconds ? "≤ %d s".formatted(loss.wholeSeconds()) : loss.words(), limit(allowed, answers, "rpo") + how,
-				kept);
+		String about = "Data loss if the leader fails";
+		String limit = limit(Shortfalls.allowedLoss(answers), answers, "rpo");
+		if (!loss.possible()) {
+			return new ReportView.Tile(about, loss.words(), limit + Messages.text("tile.no-loss"), kept);
+		}
+		return new ReportView.Tile(about, loss.rare() ? loss.words() : Messages.text("tile.under-a-second"),
+				limit.strip(), kept,
+				Message.of(loss.rare() ? "tile.rare-bound" : "tile.loss-bound", loss.wholeSeconds(), loss.megabytes()));
 	}
 
 	private static ReportView.Tile year(Availability year, ClusterPlan plan, Optional<Availability> shared,

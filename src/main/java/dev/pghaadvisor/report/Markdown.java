@@ -3,6 +3,7 @@ package dev.pghaadvisor.report;
 import java.util.List;
 import java.util.Locale;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 
 import dev.pghaadvisor.rules.RuleSource;
 import gg.jte.ContentType;
@@ -37,6 +38,14 @@ public final class Markdown {
 	/** Escapes text for one line of Markdown. */
 	public static String text(String words) {
 		return SPECIAL.matcher(words.replaceAll("\\s+", " ")).replaceAll("\\\\$0");
+	}
+
+	/** Escapes a sentence, and marks its commands and file names as code. */
+	public static String prose(String sentence) {
+		return Prose.of(sentence)
+			.stream()
+			.map((part) -> part.code() ? "`" + part.text() + "`" : text(part.text()))
+			.collect(Collectors.joining());
 	}
 
 	/** Joins phrases with semicolons and escapes them. */

@@ -181,7 +181,9 @@ public record ReportView(int schema, @Nullable String design, String headline, S
 
 	/** Describes the report for a link preview, without names or addresses. */
 	public String preview() {
-		return this.headline + "." + (this.decision.requirements().isEmpty() ? "" : " " + this.decision.score() + ".")
+		HaproxyAnswer haproxy = this.decision.haproxy();
+		return ((haproxy != null) ? haproxy.title() + ". " : "") + this.headline + "."
+				+ (this.decision.requirements().isEmpty() ? "" : " " + this.decision.score() + ".")
 				+ this.tiles.stream()
 					.map((tile) -> " " + tile.about() + ": " + tile.value() + ".")
 					.collect(Collectors.joining());
@@ -192,6 +194,13 @@ public record ReportView(int schema, @Nullable String design, String headline, S
 	 */
 	public Message said(Message sentence) {
 		return (this.schema < 9) ? Message.plain(sentence.english()) : sentence;
+	}
+
+	/**
+	 * Before schema 12, a report had no page of details, so its own page shows them.
+	 */
+	public boolean inOnePiece() {
+		return this.schema < 12;
 	}
 
 	/** The headline, with its key if it has one. */
@@ -242,8 +251,19 @@ public record ReportView(int schema, @Nullable String design, String headline, S
 	/**
 	 * A key result. The {@code kept} field shows whether the target is met, and is null
 	 * if there is no target.
+	 *
+	 * @param bound the worst case if the value is the usual one (since schema 12)
 	 */
-	public record Tile(String about, String value, String wish, @Nullable Boolean kept) {
+	public record Tile(String about, String value, String wish, @Nullable Boolean kept, @Nullable Message bound) {
+
+		public Tile(String about, String value, String wish, @Nullable Boolean kept) {
+			this(about, value, wish, kept, null);
+		}
+
+		/** The bound and the other small print. */
+		public String note() {
+			return (this.bound != null) ? this.bound + " " + this.wish : this.wish;
+		}
 
 		public boolean missed() {
 			return Boolean.FALSE.equals(this.kept);

@@ -87,8 +87,9 @@ final class ReportViews {
 				advice.answers().all().stream().map((answer) -> answer(answer, facts)).toList(),
 				reasons(advice, questionnaire),
 				whole ? advice.nearMisses().stream().map((near) -> almost(near, questionnaire)).toList() : List.of(),
-				changes(recommendation.explanation().counterfactuals(), advice.answers()), warnings,
-				advice.blockers().stream().map((blocker) -> notice(blocker, advice)).toList(),
+				(whole || plan == null) ? changes(recommendation.explanation().counterfactuals(), advice.answers())
+						: List.of(),
+				warnings, advice.blockers().stream().map((blocker) -> notice(blocker, advice)).toList(),
 				whole ? Sides.of(recommendation) : List.of(), whole ? SizeTable.of(recommendation) : List.of(),
 				SizeTable.rebuild(plan), machines(plan), whole ? ports(plan) : List.of(), settings(plan, advice),
 				whole ? budget(plan, assumptions) : null, facts.steps().stream().map(Message::english).toList(),

@@ -110,6 +110,7 @@ public final class ReportWriter {
 		Map<String, byte[]> pages = new LinkedHashMap<>();
 		pages.put("report.html", this.documents.html(view));
 		pages.put("report.md", this.documents.markdown(view));
+		pages.put("report-details.md", this.documents.details(view));
 		pages.put("adr.md", this.documents.decision(view));
 		if (view.clusterChange() != null) {
 			pages.put("CHANGE.txt", view.clusterChange().text().getBytes(StandardCharsets.UTF_8));

@@ -68,11 +68,10 @@ final class Sides {
 					parts(nodes, entry), Wording.entryPoint(design, entry),
 					survives(designForecast.shape(), synchronous),
 					List.of("All HAProxy hosts failing: the data is safe, but applications can't connect", quorum),
-					List.of("Connections to a former leader are closed instead of lingering on a read-only server",
+					List.of(Messages.text("side.closes"),
 							(designForecast.shape().candidates() > 2) ? "Reads from replicas continue during a failover"
 									: "A separate port for reads",
-							"Routing doesn't depend on the entry point",
-							"Failovers are slightly faster, but read-only errors can still occur"),
+							"Routing doesn't depend on the entry point"),
 					outages, measured);
 		};
 	}

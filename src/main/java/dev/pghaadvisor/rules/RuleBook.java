@@ -201,6 +201,11 @@ public final class RuleBook {
 			.counterfactuals(answers);
 	}
 
+	/** The design alone, or null if the answers rule out both. */
+	public @Nullable Design design(Answers answers) {
+		return this.judge.design(answers.options());
+	}
+
 	/** A warning that no rule file has gets no traits. */
 	public WarningTraits traits(String rule) {
 		return this.rules.stream()

@@ -10,9 +10,11 @@ import java.util.Optional;
  * plan's verdict wins
  * @param losesCommits whether it is about committed transactions, which ranks it first
  * among warnings of the same harm
+ * @param normalInALab whether it is only a note if no one depends on the database
  */
-public record WarningTraits(boolean onlyWithPlaybooks, Optional<String> denies, boolean losesCommits) {
+public record WarningTraits(boolean onlyWithPlaybooks, Optional<String> denies, boolean losesCommits,
+		boolean normalInALab) {
 
-	static final WarningTraits NONE = new WarningTraits(false, Optional.empty(), false);
+	static final WarningTraits NONE = new WarningTraits(false, Optional.empty(), false, false);
 
 }

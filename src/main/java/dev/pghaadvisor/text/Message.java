@@ -43,8 +43,11 @@ public record Message(String key, List<Object> arguments, String english) {
 		return this.english.isEmpty() ? next : next.english.isEmpty() ? this : of("sentences", this, next);
 	}
 
-	/** JSON returns a nested message as a map. */
+	/** JSON returns a nested message as a map, and a small number as an integer. */
 	private static Object argument(Object given) {
+		if (given instanceof Long number && number == number.intValue()) {
+			return number.intValue();
+		}
 		return (given instanceof Map<?, ?> map && map.get("arguments") instanceof List<?> nested)
 				? new Message(String.valueOf(map.get("key")), List.copyOf(nested), String.valueOf(map.get("english")))
 				: given;

@@ -2,12 +2,12 @@ package dev.pghaadvisor.forecast;
 
 import java.io.IOException;
 import java.nio.file.Path;
-import java.util.List;
 import java.util.Map;
 
 import dev.pghaadvisor.advice.Advisor;
 import dev.pghaadvisor.advice.CurrentFigures;
 import dev.pghaadvisor.component.Components;
+import dev.pghaadvisor.forecast.evidence.DesignTable;
 import dev.pghaadvisor.forecast.evidence.Evidence;
 import dev.pghaadvisor.forecast.evidence.Measurements;
 import dev.pghaadvisor.support.PublishedTable;
@@ -26,15 +26,10 @@ class EvidenceDocumentTests {
 
 	@Test
 	void documentMatchesTheRecordings() throws IOException {
-		for (String table : List.of(DOCUMENT.clusters(), DOCUMENT.outages(), DOCUMENT.otherOutages(),
-				DOCUMENT.alternatives())) {
-			PublishedTable.compare(Path.of("docs", "evidence.md"), table);
+		PublishedTable.compare(Path.of("docs/forecast.md"), DOCUMENT.headline());
+		for (DesignTable table : DesignTable.of()) {
+			PublishedTable.compare(Path.of("docs/simple-or-full.md"), EvidenceDocument.designs(table));
 		}
-	}
-
-	@Test
-	void theReadmeHasTheCurrentFigures() throws IOException {
-		PublishedTable.compare(Path.of("README.md"), DOCUMENT.headline());
 	}
 
 	@Test
@@ -45,12 +40,9 @@ class EvidenceDocumentTests {
 		String today = Components.fingerprint(
 				new Advisor(EvidenceJudge.BOOK, Measurements.of(Map.of())).consult(old.options(), Map.of()).plan());
 		Advisor current = advisor(name, Evidence.read(name, json.replace(old.bundleSha256(), today)));
-		assertThat(new EvidenceDocument(current).otherOutages())
-			.contains("3, **1 failed:** The address was on two hosts for 0.8 s. |");
 		assertThat(CurrentFigures.of(current).otherSetbacks()).extracting((one) -> one.drill().scenario())
 			.contains(Scenario.LEADER_PEERCUT, Scenario.LEADER_VMPAUSE)
 			.doesNotContain(Scenario.ETCD_MEMBER_KILL);
-		assertThat(new EvidenceDocument(advisor(name, old)).otherOutages()).hasLineCount(2);
 		assertThat(CurrentFigures.of(advisor(name, old)).otherSetbacks()).isEmpty();
 	}
 

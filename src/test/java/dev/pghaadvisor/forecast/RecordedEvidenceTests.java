@@ -39,7 +39,7 @@ class RecordedEvidenceTests {
 			"debian-13-full-3-preset-business-files-655dec7.json postgres_crash, run 2: the median of 10.44 s is more than 2.0 s from 8.0 s expected",
 			"All three runs are within the forecast, which excludes WAL replay.",
 			"debian-13-full-4w-preset-payments.json switchover, run 1: the median of 7.54 s is more than 2.0 s from 4.1 s expected",
-			"All three runs are within the forecast. docs/evidence.md says that its expected value is low for quorum commit.",
+			"All three runs are within the forecast. With quorum commit, commits also wait for a replica to follow the new leader.",
 			"debian-13-full-8-preset-shop.json restart_all, run 1: The cluster was not healthy again within 240 s.",
 			"In the first run, a replica replayed past the fork from the archive. That run had no pg-ha-divergence.timer yet.",
 			"debian-13-full-8-preset-shop.json failover_again, run 1: The cluster was not healthy again within 240 s.",

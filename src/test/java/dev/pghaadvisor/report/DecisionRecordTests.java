@@ -23,11 +23,11 @@ class DecisionRecordTests {
 
 	@Test
 	void statesTheTradeOffAndListsCounterargumentsSeparately() {
-		assertThat(record(WRITER.view(Recommendations.simple()))).contains("The simple design saves you 3 services");
+		assertThat(record(WRITER.view(Recommendations.simple()))).contains("**You don't need HAProxy.** Keepalived checks");
 		Map<String, String> large = Recommendations
 			.answers("criticality=internal&failover-errors=tolerated&workload=large");
 		String record = record(WRITER.view(Recommendations.ADVISOR.consult(large, Map.of())));
-		String against = "A direct connection to the leader suits small workloads";
+		String against = "A large database is likely to need its replicas";
 		assertThat(record.substring(0, record.indexOf("## Consequences"))).doesNotContain(against);
 		assertThat(record.substring(record.indexOf("## Rejected"))).contains(against);
 	}

@@ -67,7 +67,7 @@ class DocumentsTests {
 	@Test
 	void theHtmlReportUsesTheSameChartStylesAsTheSite() {
 		assertThat(text(this.documents.html(WRITER.view(Recommendations.simple()))))
-			.contains("print-color-adjust: exact", "fit-content(5.5rem)")
+			.contains("print-color-adjust: exact", "class=\"replay\"")
 			.contains("<h1>High availability for PostgreSQL</h1>");
 	}
 
@@ -122,7 +122,7 @@ class DocumentsTests {
 			.doesNotContain("## Before you build")
 			.containsOnlyOnce("## Why there are no files");
 		assertThat(text(this.documents.html(WRITER.view(Recommendations.full()))))
-			.containsSubsequence("id=\"warnings\"", "id=\"changes\"");
+			.containsSubsequence("class=\"flips\"", "id=\"warnings\"");
 	}
 
 	@Test
@@ -153,7 +153,9 @@ class DocumentsTests {
 						List.of(new Decision.Verdict(HOSTILE, Message.plain(HOSTILE), "missed", Message.plain(HOSTILE),
 								null, notice.fix())),
 						view.decision().order(), List.of(Message.plain(HOSTILE)), List.of(), null,
-						List.of(Message.plain(HOSTILE)), null, List.of(Message.plain(HOSTILE))),
+						List.of(Message.plain(HOSTILE)), null, List.of(Message.plain(HOSTILE)),
+						new HaproxyAnswer(true, Message.plain(HOSTILE), Message.plain(HOSTILE),
+								List.of(new HaproxyAnswer.Flip(Message.plain(HOSTILE), Map.of())))),
 				null);
 	}
 

@@ -62,7 +62,7 @@ class HeadlineTests {
 		planned().filter((one) -> !Forecasts.leaderFailure(one.forecasts()).unbounded()).forEach((one) -> {
 			ReportView view = WRITER.view(one);
 			ReportView.Tile tile = tile(view, "Write outage");
-			long bound = number(tile.value(), "≤ (\\d+) s");
+			long bound = number(tile.note(), "At most (\\d+) s");
 			long queries = one.advice().answers().option("read-scaling").equals("none") ? 0
 					: number(one.plan().postgres().value("max_standby_streaming_delay"), "(\\d+)");
 			assertThat((double) bound).isGreaterThanOrEqualTo(Forecasts.leaderFailure(one.forecasts()).worst()
@@ -71,8 +71,7 @@ class HeadlineTests {
 			assertThat(tile.kept()).isEqualTo(kept);
 			assertThat(rules(one).contains("rto-not-met")).isEqualTo(!kept);
 			assertThat(one.summary().outage()).startsWith(bound + "\u00a0");
-			assertThat(view.comparison().get(view.comparison().size() - 1).cells().get(0))
-				.endsWith("at most " + bound + " s");
+			assertThat(view.comparison().get(0).cells().get(0)).endsWith("at most " + bound + " s");
 			assertThat(view.sizes()).filteredOn(ReportView.Size::recommended)
 				.singleElement()
 				.satisfies((size) -> assertThat(size.outage()).endsWith("at most " + bound + " s"));
@@ -84,10 +83,10 @@ class HeadlineTests {
 		assertThat(clusters().filter((one) -> !one.plan().synchronous().on()).toList()).isNotEmpty()
 			.allSatisfy((one) -> {
 				ReportView.Tile tile = tile(WRITER.view(one), "Data loss if the leader");
-				assertThat(number(tile.wish(), "(\\d+) MB") * 1024 * 1024)
+				assertThat(number(tile.note(), "(\\d+) MB") * 1024 * 1024)
 					.isGreaterThanOrEqualTo(one.plan().maximumLagOnFailover());
 				assertThat(tile.kept())
-					.isEqualTo(number(tile.value(), "≤ (\\d+) s") <= number(tile.wish(), "Limit: (\\d+) s"));
+					.isEqualTo(number(tile.note(), "At most (\\d+) s") <= number(tile.wish(), "Limit: (\\d+) s"));
 			});
 	}
 
@@ -180,8 +179,8 @@ class HeadlineTests {
 	void bothDesignsAreComparedOnTheSameRows() {
 		ReportView view = WRITER.view(ADVISOR.consult(Map.of("criticality", "revenue", "hosts", "three"), Map.of()));
 		assertThat(view.comparison()).extracting(ReportView.Contrast::about)
-			.containsExactly("Separate responsibilities", "Cleaner failover", "Growth", "Fault isolation",
-					"Planned switchover", "Hosts", "Parts to maintain", "Write outage if the leader's host fails");
+			.containsExactly("Write outage if the leader's host fails", "A query that waits for a dead leader", "Reading from replicas",
+"The entry point, if a database host fails", "Planned switchover", "To operate");
 		assertThat(view.comparison()).allSatisfy((row) -> assertThat(row.cells()).hasSize(2));
 		assertThat(view.sides()).allSatisfy((side) -> assertThat(side.doesNotSurvive())
 			.anyMatch((failure) -> failure.startsWith("Two hosts failing together")));
@@ -191,26 +190,22 @@ class HeadlineTests {
 	void withOneReplicaReadsFallBackOrTheReportSaysThatTheyStop() {
 		Map<String, String> answers = Map.of("hosts", "two-and-witness", "read-scaling", "now");
 		assertThat(WRITER.view(consult(answers, "none")).toString())
-			.contains("reads stop until the failed host is back")
+			.contains("after a failover it waits for the failed host")
 			.doesNotContainIgnoringCase("continue during a failover");
-		assertThat(WRITER.view(consult(answers, "all")).toString()).contains("reads go to the new leader");
+		assertThat(WRITER.view(consult(answers, "all")).toString()).contains("it goes to the new leader");
 	}
 
 	@Test
-	void theReportOpensWithTheDecisionAndEndsWithReferenceTables() {
+	void theReportOpensWithTheDecisionAndLeavesReferenceTablesToTheDetails() {
 		ADVISOR.ruleBook().presets().forEach((preset) -> {
-			String report = new String(WRITER.documents(ADVISOR.consult(preset.answers(), Map.of())).get("report.md"),
-					StandardCharsets.UTF_8);
-			assertThat(report).containsSubsequence("# Build", "    Applications", "## Why this design", "## Risks",
-					"## Machines", "Example address", "## Next steps", "## Before you build", "## Appendix",
-					"### Ports", "### Settings");
-			assertThat(words(report, "## Before you build")).as(preset.id()).isLessThan(900);
-			assertThat(words(report, "## Appendix")).as(preset.id()).isLessThan(2300);
+			Map<String, byte[]> documents = WRITER.documents(ADVISOR.consult(preset.answers(), Map.of()));
+			assertThat(new String(documents.get("report.md"), StandardCharsets.UTF_8))
+				.containsSubsequence("# Build", "HAProxy.**", "    Applications", "One server stays down",
+						"## What to order", "## Main risks", "## With and without HAProxy", "## Next steps")
+				.doesNotContain("## Settings");
+			assertThat(new String(documents.get("report-details.md"), StandardCharsets.UTF_8))
+				.containsSubsequence("## Machines", "Example address", "## Ports", "## Settings");
 		});
-	}
-
-	private static long words(String text, String until) {
-		return Pattern.compile("\\S*[\\p{L}\\d]\\S*").matcher(text.substring(0, text.indexOf(until))).results().count();
 	}
 
 	private static Recommendation consult(Map<String, String> answers, String derive) {

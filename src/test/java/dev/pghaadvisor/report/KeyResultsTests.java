@@ -77,13 +77,13 @@ class KeyResultsTests {
 
 	@Test
 	void theOutageFigureIncludesPoolsAndQueriesOnReplicas() {
-		assertThat(view(Map.of("read-scaling", "now")).tiles().get(0).wish()).contains("Usually 28 s",
-				"Assumes that replicas keep up");
+		assertThat(view(Map.of("read-scaling", "now")).tiles().get(0).note())
+			.startsWith("At most 75 s, if the replicas keep up.");
 		assertThat(view(Map.of("read-scaling", "now")).tiles().get(0))
 			.extracting(ReportView.Tile::value, ReportView.Tile::kept)
-			.containsExactly("≤ 75 s", false);
+			.containsExactly("about 28 s", false);
 		assertThat(view(Map.of()).tiles().get(0)).extracting(ReportView.Tile::value, ReportView.Tile::kept)
-			.containsExactly("≤ 45 s", true);
+			.containsExactly("about 28 s", true);
 	}
 
 	@Test

@@ -28,8 +28,8 @@ class MeasuredReportsTests {
 		assertThat(simple.measured()).contains("No committed transaction was lost in 46 runs.");
 		assertThat(view.sides().get(1).measured()).isEmpty();
 		assertThat(view.sides().get(1).forecasts()).extracting(Outage::evidence).containsOnly(Forecast.NOT_PROVEN);
-		assertThat(text(writer.html(view))).contains("Measured, simple design");
-		assertThat(Markdown.render("report", view)).contains("### Measured\n\n- Recorded on 2026-11-25");
+		assertThat(text(writer.html(view))).contains("Measured");
+		assertThat(Markdown.render("details", view)).contains("### Measured\n\n- Recorded on 2026-11-25");
 	}
 
 	@Test
@@ -37,7 +37,7 @@ class MeasuredReportsTests {
 		ReportWriter writer = new ReportWriter(Recommendations.ADVISOR);
 		ReportView view = writer.view(Recommendations.simple());
 		assertThat(view.sides()).allSatisfy((side) -> assertThat(side.measured()).isEmpty());
-		assertThat(Markdown.render("report", view)).doesNotContain("Measured");
+		assertThat(Markdown.render("details", view)).doesNotContain("Measured");
 		assertThat(text(writer.html(view))).doesNotContain("Measured");
 	}
 

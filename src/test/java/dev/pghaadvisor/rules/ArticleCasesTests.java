@@ -14,7 +14,9 @@ import org.junit.jupiter.params.provider.CsvSource;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
 
-/** Checks the cases from Sandro Servino's article (see {@code docs/sources.md}). */
+/**
+ * Checks the cases from Sandro Servino's article (see {@code docs/simple-or-full.md}).
+ */
 class ArticleCasesTests {
 
 	private static final RuleBook BOOK = RuleBook.bundled();

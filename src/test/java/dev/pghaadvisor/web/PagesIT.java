@@ -71,6 +71,8 @@ class PagesIT extends BrowserTest {
 		}));
 		// Visiting the home page clears the input left by the previous case.
 		pages.put("report", at("/").andThen(at("/advice")).andThen(PagesIT::submit).andThen(PagesIT::openDetails));
+		pages.put("details", NOTHING.andThen((page) -> page.click("#details a")).andThen(PagesIT::openDetails));
+		pages.put("manual", at("/manual/simple-or-full.md"));
 		pages.put("not-found", at("/nowhere"));
 		pages.put("gone", at("/").andThen(at(SIMPLE)).andThen(PagesIT::submit).andThen((page) -> {
 			page.getByText("Delete this report").click();
@@ -101,7 +103,7 @@ class PagesIT extends BrowserTest {
 			page.click("#do-pooler button");
 			page.locator("#verdict").waitFor();
 		}).andThen(PagesIT::openDetails));
-		pages.put("file-error", at("/").andThen((page) -> {
+		pages.put("file-error", at("/change").andThen((page) -> {
 			page.locator("#file").setInputFiles(new FilePayload("answers.yaml", "text/yaml", "answers: [".getBytes()));
 			page.getByText("Open it in the wizard").click();
 			page.waitForLoadState();
@@ -180,13 +182,13 @@ class PagesIT extends BrowserTest {
 		Page page = open(desktop());
 		page.navigate("/advice");
 		submit(page);
-		assertThat(page.getByText("max_connections").first().isVisible()).isFalse();
+		assertThat(page.getByText("Met:").first().isVisible()).isFalse();
 		page.emulateMedia(new Page.EmulateMediaOptions().setMedia(Media.PRINT));
-		assertThat(page.getByText("max_connections").first().isVisible()).isTrue();
+		assertThat(page.getByText("Met:").first().isVisible()).isTrue();
 		for (String unprinted : List.of("header.site", ".again button", ".share", ".delete")) {
 			assertThat(page.locator(unprinted).first().isVisible()).as(unprinted).isFalse();
 		}
-		assertThat(page.locator(".report figure svg").isVisible()).isTrue();
+		assertThat(page.locator(".report .drawing svg").isVisible()).isTrue();
 	}
 
 	@Test

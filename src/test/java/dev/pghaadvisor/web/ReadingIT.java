@@ -41,7 +41,7 @@ class ReadingIT extends BrowserTest {
 		Map<String, Long> limits = new TreeMap<>();
 		this.advisor.ruleBook().situations().forEach((situation) -> {
 			page.navigate(GivenAnswers.link("/advice", situation.answers()));
-			words.put(situation.id(), WORD.matcher(page.innerText("body")).results().count());
+			words.put(situation.id(), WORD.matcher(page.innerText(".answer")).results().count());
 			// Each of these offers another cluster, and says what that gives up.
 			boolean offers = page.locator("#requirements .missed, #fewer-hosts, #suggested, .answer .in-return")
 				.count() > 0;
@@ -49,7 +49,7 @@ class ReadingIT extends BrowserTest {
 			assertThat(page.locator(".answer [role=button]").count()).isOne();
 		});
 		assertThat(words).isNotEmpty()
-			.allSatisfy((id, count) -> assertThat(count).as(id).isBetween(50L, limits.get(id)));
+			.allSatisfy((id, count) -> assertThat(count).as(id).isBetween(20L, limits.get(id)));
 	}
 
 	@Test
@@ -78,9 +78,9 @@ class ReadingIT extends BrowserTest {
 		Page reader = open(desktop());
 		reader.navigate(author.url());
 		assertThat(reader.innerText("main"))
-			.containsSubsequence("Proposed by: Platform team", "Created on", "Build the full design",
-					"Meets 4 of 4 requirements", "What to order", "Risks", "Machines needed",
-					"etcd records the current leader", "Open decisions", "Download the files")
+			.containsSubsequence("Proposed by: Platform team", "Created on", "Add HAProxy", "Build the full design",
+					"Meets 4 of 4 requirements", "What to order", "Main risks", "Open decisions",
+					"etcd records the current leader", "Download the files")
 			.containsOnlyOnce("Download the files");
 	}
 

@@ -97,7 +97,7 @@ class SharingIT extends BrowserTest {
 	}
 
 	private static List<String> cluster(Page page) {
-		return page.locator("#verdict, .answer > figure").allTextContents();
+		return page.locator("#verdict, .answer figure").allTextContents();
 	}
 
 	private static String answers(Page page) {

@@ -56,7 +56,7 @@ class WizardIT extends BrowserTest {
 		assertThat(shown).isEqualTo(Files.readString(bundle.resolve("prepare.sh")));
 		assertThat(sha256(page.request().get(page.url() + "/bundle.zip").body()))
 			.isEqualTo(sha256(Files.readAllBytes(zip)));
-		page.navigate("/");
+		page.navigate("/change");
 		page.locator("#file").setInputFiles(bundle.resolve("answers.yaml"));
 		page.getByText("Open it in the wizard").click();
 		assertThat(page.getByLabel("Cluster name").inputValue()).isEqualTo("orders");
@@ -187,7 +187,7 @@ class WizardIT extends BrowserTest {
 	void keepsLoadedHostsOnTheWayThroughTheWizard() {
 		for (boolean script : List.of(true, false)) {
 			Page page = open(desktop().setJavaScriptEnabled(script));
-			page.navigate("/");
+			page.navigate("/change");
 			page.locator("#file")
 				.setInputFiles(new FilePayload("answers.yaml", "text/yaml",
 						"""

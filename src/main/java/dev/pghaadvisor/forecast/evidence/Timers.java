@@ -21,7 +21,7 @@ import org.jspecify.annotations.Nullable;
  * @param strict whether commits kept waiting when no standby was available
  * @param quorum whether any replica could confirm a commit
  * @param probes the load balancer and its probe settings, or empty if there is no load
- * balancer. The lab simulates cloud load balancers (see docs/lab.md)
+ * balancer. The lab simulates cloud load balancers (see docs/limits.md)
  */
 public record Timers(int ttl, int loopWait, int retryTimeout, int primaryStartTimeout, boolean synchronousMode,
 		int synchronousNodeCount, boolean strict, boolean quorum, String probes) {

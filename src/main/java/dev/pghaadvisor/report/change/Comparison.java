@@ -59,7 +59,11 @@ public record Comparison(String first, String second, List<Difference> results, 
 			.stream()
 			.sorted((one, other) -> one.about().compareTo(other.about()))
 			.forEach((tile) -> results.put(tile.about(),
-					tile.value() + (tile.missed() ? ", missed: " + tile.wish() : "")));
+					tile.value() + (tile.missed() ? ", missed: " + tile.note() : "")));
+		view.tiles()
+			.stream()
+			.filter((tile) -> tile.bound() != null && !tile.missed())
+			.forEach((tile) -> results.put(tile.about(), tile.value() + "; " + tile.bound()));
 		return results;
 	}
 

@@ -7,9 +7,11 @@ import java.util.function.Supplier;
 
 import dev.pghaadvisor.advice.Advisor;
 import dev.pghaadvisor.advice.CurrentFigures;
+import dev.pghaadvisor.forecast.evidence.DesignTable;
 import dev.pghaadvisor.forecast.evidence.Evidence;
 import dev.pghaadvisor.forecast.evidence.EvidenceMatrix;
 import dev.pghaadvisor.forecast.evidence.EvidenceTable;
+import dev.pghaadvisor.forecast.evidence.PlatformProof;
 import dev.pghaadvisor.web.input.GivenAnswers;
 
 import org.springframework.stereotype.Controller;
@@ -38,7 +40,8 @@ class EvidenceController {
 			.toList();
 		return Map.of("chart", EvidenceChart.of(figures), "setbacks", figures.otherSetbacks(), "matrix",
 				EvidenceMatrix.of(advisor.measurements()), "recordings", recordings, "columns", EvidenceTable.COLUMNS,
-				"legend", EvidenceTable.LEGEND);
+				"legend", EvidenceTable.LEGEND, "designs", DesignTable.of(), "platforms",
+				PlatformProof.all(advisor.measurements()), "failures", advisor.measurements().failures());
 	}
 
 	@GetMapping("/evidence")

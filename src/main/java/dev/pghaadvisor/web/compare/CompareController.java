@@ -7,6 +7,7 @@ import java.util.stream.Stream;
 
 import dev.pghaadvisor.advice.Advisor;
 import dev.pghaadvisor.advice.Recommendation;
+import dev.pghaadvisor.questionnaire.Derive;
 import dev.pghaadvisor.report.ReportWriter;
 import dev.pghaadvisor.report.change.Comparison;
 import dev.pghaadvisor.rules.Preset;
@@ -65,9 +66,9 @@ class CompareController {
 	 * leads to the other design.
 	 */
 	@GetMapping("/compare")
-	String compare(@RequestParam(defaultValue = "") String a, @RequestParam(required = false) @Nullable String b,
-			Model model) {
-		GivenAnswers given = given(a);
+	String compare(@RequestParam(required = false) @Nullable String a,
+			@RequestParam(required = false) @Nullable String b, Model model) {
+		GivenAnswers given = (a != null) ? given(a) : defaults();
 		Recommendation first = consult(given);
 		GivenAnswers others = (b != null) ? given(b) : beside(first);
 		Recommendation second = consult(others);
@@ -75,7 +76,7 @@ class CompareController {
 		Side one = side(given, comparison.first());
 		Side other = side(others, comparison.second());
 		Map<String, String> choices = new LinkedHashMap<>();
-		choices.put(DEFAULTS, "");
+		choices.put(DEFAULTS, GivenAnswers.query(defaults().carried()));
 		this.advisor.ruleBook().presets().forEach((preset) -> {
 			choices.put(preset.title(), GivenAnswers.query(of(preset).carried()));
 		});
@@ -92,14 +93,19 @@ class CompareController {
 	}
 
 	private GivenAnswers beside(Recommendation first) {
-		return !first.given().isEmpty() ? given("")
+		return !first.given().equals(defaults().carried()) ? defaults()
 				: this.advisor.ruleBook()
 					.presets()
 					.stream()
 					.map(this::of)
 					.filter((one) -> consult(one).advice().design() != first.advice().design())
 					.findFirst()
-					.orElseGet(() -> given(""));
+					.orElseGet(this::defaults);
+	}
+
+	/** The answers that the wizard starts with. */
+	private GivenAnswers defaults() {
+		return given(GivenAnswers.query(Derive.wizardDefaults(this.advisor.questionnaire())));
 	}
 
 	/**
@@ -126,7 +132,7 @@ class CompareController {
 			.filter((preset) -> of(preset).carried().equals(carried))
 			.map(Preset::title)
 			.findFirst()
-			.orElse(carried.isEmpty() ? DEFAULTS : unlike.isEmpty() ? "Your answers" : unlike);
+			.orElse(carried.equals(defaults().carried()) ? DEFAULTS : unlike.isEmpty() ? "Your answers" : unlike);
 		return new Side(name, GivenAnswers.link("/advice", carried), GivenAnswers.query(carried));
 	}
 

@@ -20,8 +20,7 @@ public final class FilesPage {
 	/** The parameter that contains the answers to compare with, as a query string. */
 	public static final String SINCE = "since";
 
-	/** The file that users should read first. */
-	private static final String FIRST = "README.md";
+	private static final String README = "README.md";
 
 	/** Another host's copy of the file, and whether that copy is identical. */
 	record Elsewhere(String host, String path, boolean same) {
@@ -33,7 +32,8 @@ public final class FilesPage {
 
 	/**
 	 * Populates the page model.
-	 * @param path the file path, with an optional leading slash. Defaults to the README
+	 * @param path the file path, with an optional leading slash. Defaults to the first
+	 * config
 	 * @param beside the host whose copy of the file is used for comparison, if any
 	 * @param earlier the files to compare with, generated from different answers
 	 * (optional)
@@ -42,7 +42,8 @@ public final class FilesPage {
 	 */
 	public static String show(SortedMap<String, byte[]> files, @Nullable String path, @Nullable String beside,
 			@Nullable Map<String, byte[]> earlier, FileLinks links, Model model) {
-		String shown = (path == null || path.length() <= 1) ? FIRST : path.replaceFirst("^/", "");
+		String shown = (path != null && path.length() > 1) ? path.replaceFirst("^/", "")
+				: FileTree.configs(files, "").stream().map(FileTree.Config::path).findFirst().orElse(README);
 		byte[] bytes = files.get(shown);
 		if (bytes == null) {
 			throw new ResponseStatusException(HttpStatus.NOT_FOUND);
@@ -59,6 +60,7 @@ public final class FilesPage {
 					.map((one) -> text(files.getOrDefault(one.path(), bytes)))
 					.orElse(text);
 		model.addAttribute("tree", FileTree.of(files, shown));
+		model.addAttribute("configs", FileTree.configs(files, shown));
 		model.addAttribute("path", shown);
 		model.addAttribute("name", FileTree.name(shown));
 		model.addAttribute("host", FileTree.host(shown));

@@ -2,6 +2,7 @@ package dev.pghaadvisor.web.files;
 
 import java.util.List;
 import java.util.Set;
+import java.util.function.Consumer;
 
 import org.commonmark.Extension;
 import org.commonmark.ext.gfm.tables.TablesExtension;
@@ -36,6 +37,15 @@ final class MarkdownPage {
 	 * answers
 	 */
 	static String html(String markdown, Set<String> paths, FileLinks links) {
+		return html(markdown, (link) -> {
+			String path = link.getDestination().split("#", 2)[0];
+			if (paths.contains(path)) {
+				link.setDestination(links.unmarked(path) + link.getDestination().substring(path.length()));
+			}
+		});
+	}
+
+	static String html(String markdown, Consumer<Link> relink) {
 		Node document = PARSER.parse(markdown);
 		document.accept(new AbstractVisitor() {
 
@@ -47,10 +57,7 @@ final class MarkdownPage {
 
 			@Override
 			public void visit(Link link) {
-				String path = link.getDestination().split("#", 2)[0];
-				if (paths.contains(path)) {
-					link.setDestination(links.unmarked(path) + link.getDestination().substring(path.length()));
-				}
+				relink.accept(link);
 			}
 
 		});

@@ -29,13 +29,10 @@ class AnswersFileController {
 
 	private final Advisor advisor;
 
-	private final HomeController home;
-
 	private final AdvicePage page;
 
-	AnswersFileController(Advisor advisor, HomeController home, AdvicePage page) {
+	AnswersFileController(Advisor advisor, AdvicePage page) {
 		this.advisor = advisor;
-		this.home = home;
 		this.page = page;
 	}
 
@@ -49,7 +46,7 @@ class AnswersFileController {
 		catch (IllegalArgumentException ex) {
 			response.setStatus(HttpStatus.BAD_REQUEST.value());
 			model.addAttribute("fileError", ex.getMessage());
-			return this.home.page(model);
+			return "change";
 		}
 		ClusterRequest.Upgraded upgraded = saved.upgrade(this.advisor.ruleBook());
 		model.addAttribute("unasked", upgraded.unasked());

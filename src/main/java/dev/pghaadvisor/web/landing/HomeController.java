@@ -1,19 +1,15 @@
 package dev.pghaadvisor.web.landing;
 
-import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
 
 import dev.pghaadvisor.advice.Advisor;
 import dev.pghaadvisor.advice.Evaluation;
-import dev.pghaadvisor.forecast.evidence.Measurements;
-import dev.pghaadvisor.forecast.evidence.PlatformProof;
-import dev.pghaadvisor.plan.inventory.Built;
-import dev.pghaadvisor.report.Drawing;
+import dev.pghaadvisor.forecast.evidence.RecordedSetup;
+import dev.pghaadvisor.report.Replay;
 import dev.pghaadvisor.rules.Design;
 import dev.pghaadvisor.rules.Preset;
 import dev.pghaadvisor.web.input.GivenAnswers;
@@ -28,7 +24,7 @@ import org.springframework.util.function.SingletonSupplier;
 import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.RequestHeader;
 
-/** The home page: both designs, the presets, and where to start. */
+/** The home page: the question, the replay and the presets. */
 @Controller
 class HomeController {
 
@@ -49,25 +45,15 @@ class HomeController {
 		List<Evaluation> evaluations = presets.stream()
 			.map((preset) -> this.advisor.evaluate(preset.answers(), Map.of()))
 			.toList();
-		Measurements measurements = this.advisor.measurements();
-		List<PlatformProof> platforms = PlatformProof.all(measurements);
 		Map<String, Object> content = new HashMap<>();
 		content.put("presets",
 				IntStream.range(0, presets.size())
 					.mapToObj((index) -> preset(index, evaluations.get(index), comparison))
 					.toList());
 		content.put("comparison", comparison);
-		content.put("failures", measurements.failures());
-		content.put("earlierFiles", measurements.files().values().stream().anyMatch(this.advisor::withEarlierFiles));
-		content.put("platforms", platforms);
-		content.put("systems", platforms.stream().map(PlatformProof::system).distinct().toList());
-		Optional.ofNullable(this.advisor.evaluate(Map.of(), Map.of(Built.DESIGN, Design.SIMPLE.id())).plan())
-			.ifPresent((plan) -> content.put("example", Drawing.of(plan)));
-		evaluations.stream()
-			.filter((one) -> one.advice().design() == Design.FULL && one.summary().groups().size() > 1)
-			.min(Comparator.comparingInt((one) -> one.summary().hosts()))
-			.map(Evaluation::plan)
-			.ifPresent((plan) -> content.put("full", Drawing.of(plan)));
+		content.put("without", Claim.leadingTo(Design.SIMPLE, this.advisor.ruleBook()));
+		content.put("with", Claim.leadingTo(Design.FULL, this.advisor.ruleBook()));
+		content.put("replay", Replay.of(RecordedSetup.SHARED_HOSTS));
 		return content;
 	}
 
@@ -79,11 +65,6 @@ class HomeController {
 		if (Help.isFor(userAgent)) {
 			return ResponseEntity.ok().contentType(MediaType.TEXT_PLAIN).body(this.help.text());
 		}
-		return page(model);
-	}
-
-	/** Populates the page model. Also used after an invalid upload. */
-	String page(Model model) {
 		model.addAllAttributes(this.content.get());
 		return "home";
 	}

@@ -94,6 +94,16 @@ class ReportController {
 		return "report";
 	}
 
+	/** The other failures, the sizes and every setting's reason. */
+	@GetMapping("/r/{token}/details")
+	String details(@PathVariable String token, Model model) {
+		StoredReport report = FoundReport.of(this.reports.find(token));
+		model.addAttribute("view", report.view());
+		model.addAttribute("token", token);
+		model.addAttribute(GivenAnswers.CURRENT, report.view().withSize(answers(report)));
+		return "details";
+	}
+
 	@GetMapping("/r/{token}/bundle.zip")
 	ResponseEntity<byte[]> bundle(@PathVariable String token) {
 		StoredFiles files = files(token);

@@ -19,6 +19,7 @@ import dev.pghaadvisor.plan.inventory.StatedSize;
 import dev.pghaadvisor.plan.network.EtcdEndpoint;
 import dev.pghaadvisor.questionnaire.InputError;
 import dev.pghaadvisor.report.Depth;
+import dev.pghaadvisor.report.HaproxyAnswer;
 import dev.pghaadvisor.report.ReportView;
 import dev.pghaadvisor.report.ReportWriter;
 import dev.pghaadvisor.rules.Design;
@@ -166,7 +167,7 @@ public class AdvicePage {
 		ReportView view = this.writer.view(recommendation, assumptions.assumptions(), depth);
 		model.addAttribute("view", view);
 		// Evaluated on demand, because the wizard doesn't show the suggested changes.
-		Predicate<ReportView.Change> costly = (change) -> missesMoreTargets(change, recommendation);
+		Predicate<HaproxyAnswer.Flip> costly = (flip) -> this.advisor.missed(flip.answers()) > recommendation.missed();
 		model.addAttribute("costly", costly);
 		model.addAttribute("assumptions", assumptions);
 		model.addAttribute("usualLink", GivenAnswers.link("/advice", given.carried()) + "#availability");
@@ -174,7 +175,7 @@ public class AdvicePage {
 		model.addAttribute("hasBundle", recommendation.hasBundle());
 		Map<String, String> forFiles = new LinkedHashMap<>(given.forFiles());
 		forFiles.putAll(assumptions.carried());
-		model.addAttribute("filesLink", GivenAnswers.link("/advice/files/README.md", forFiles));
+		model.addAttribute("filesLink", GivenAnswers.link("/advice/files", forFiles));
 		model.addAttribute("zipLink", GivenAnswers.link("/advice/bundle.zip", given.forFiles()));
 		// Render the config on demand, because only the side panel shows it.
 		Supplier<List<ChangedFiles.Line>> config = () -> ChangedFiles.unchanged(recommendation, given.forFiles());
@@ -188,10 +189,6 @@ public class AdvicePage {
 		shown.putIfAbsent(Built.DESIGN, Built.RECOMMENDED);
 		model.addAttribute(SHOWN, shown);
 		return assumptions;
-	}
-
-	private boolean missesMoreTargets(ReportView.Change change, Recommendation now) {
-		return this.advisor.missed(change.answers()) > now.missed();
 	}
 
 }

@@ -24,7 +24,7 @@ import org.springframework.test.web.servlet.assertj.MockMvcTester;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * Runs the regression drills (see docs/lab.md). {@code --cluster} takes
+ * Runs the regression drills (see docs/contributing.md). {@code --cluster} takes
  * {@link RecordedCluster} names, and {@code --only} selects drills.
  */
 @Lab

@@ -20,7 +20,7 @@ record Benchmark(Map<String, Object> facts, List<Contender> contenders, List<Tur
 
 	private static final Path TEMPLATE = Path.of("src/test/resources/benchmark.md");
 
-	void write(Path records, Path folder) throws IOException {
+	void write(Path records) throws IOException {
 		Files.writeString(records.resolve("benchmark.json"),
 				JsonMapper.shared().writerWithDefaultPrettyPrinter().writeValueAsString(this) + "\n");
 		String page = Files.readString(TEMPLATE).replace("{rows}", rows());
@@ -28,8 +28,8 @@ record Benchmark(Map<String, Object> facts, List<Contender> contenders, List<Tur
 			page = page.replace("{" + fact.getKey() + "}", fact.getValue().toString());
 		}
 		// The last section comes from the suite no-loss.
-		String published = Files.readString(Path.of("docs/benchmark.md"));
-		Files.writeString(folder.resolve("benchmark.md"),
+		String published = Files.readString(records.resolve("benchmark.md"));
+		Files.writeString(records.resolve("benchmark.md"),
 				page + published.substring(published.indexOf("\n## Quorum commit")));
 	}
 

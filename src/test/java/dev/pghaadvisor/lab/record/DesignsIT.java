@@ -43,8 +43,8 @@ import org.springframework.test.web.servlet.assertj.MockMvcTester;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * Records the same failures on both designs (see docs/lab.md). {@code --cluster} selects
- * the sizes.
+ * Records the same failures on both designs (see docs/contributing.md). {@code --cluster}
+ * selects the sizes.
  */
 @Lab
 @OnTheApplication

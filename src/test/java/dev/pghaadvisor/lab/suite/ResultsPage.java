@@ -11,7 +11,7 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Fills the template of docs/results.md with the recorded runs. */
+/** Fills the template of src/test/resources/records/results.md with the recorded runs. */
 record ResultsPage(List<Suite> suites, List<Run> runs, Map<String, Failure.Excuse> excuses) {
 
 	String markdown() throws IOException {

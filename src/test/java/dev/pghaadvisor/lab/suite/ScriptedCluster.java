@@ -151,8 +151,8 @@ final class ScriptedCluster implements AutoCloseable {
 			case "review" -> ReviewStep.review(this.servers, words.subList(1, words.size()));
 			case "s3proxy" -> S3Server.start(this.servers);
 			case "seaweedfs" -> SeaweedServer.start(this.servers);
-			default ->
-				throw new IllegalArgumentException("The lab can't " + words.get(0) + ". docs/lab.md lists its verbs.");
+			default -> throw new IllegalArgumentException(
+					"The lab can't " + words.get(0) + ". docs/contributing.md lists its verbs.");
 		}
 	}
 

@@ -13,7 +13,7 @@ import org.yaml.snakeyaml.Yaml;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-/** {@code -Dgoldens=update} regenerates the table in docs/support.md. */
+/** {@code -Dgoldens=update} regenerates the table in docs/limits.md. */
 class SupportPageTests {
 
 	private static final List<String> PLATFORMS = List.of("Debian 12", "Debian 13", "Debian 14", "Ubuntu");
@@ -31,7 +31,7 @@ class SupportPageTests {
 			PLATFORMS.forEach((platform) -> table.append(" | ").append(cell(runs, steps, platform)));
 			table.append(operation.matches(WITHOUT_PLAYBOOKS) ? " | generated |\n" : " | unavailable |\n");
 		});
-		PublishedTable.compare(Path.of("docs/support.md"), table.toString());
+		PublishedTable.compare(Path.of("docs/limits.md"), table.toString());
 	}
 
 	@Test
@@ -52,8 +52,7 @@ class SupportPageTests {
 			.flatMap((run) -> run.steps()
 				.stream()
 				.filter((step) -> steps.contains(run.suite() + "/" + step.name()))
-				.map((step) -> "%s[%s](results.md#%s)".formatted(step.passed() ? "" : "**failed** at ", run.commit(),
-						run.suite())))
+				.map((step) -> step.passed() ? "tested" : "**failed**"))
 			.reduce((older, newer) -> newer)
 			.orElse("generated");
 	}

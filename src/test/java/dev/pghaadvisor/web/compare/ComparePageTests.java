@@ -31,15 +31,15 @@ class ComparePageTests {
 
 	@Test
 	void comparesFailureScenariosForAnyTwoPresets() {
-		assertThat(this.mvc.get().uri("/compare?b={b}", "read-scaling=now")).bodyText()
-			.contains("<option value=\"\" selected=\"selected\">The defaults</option>", ">Online shop</option>",
-					"<option value=\"read-scaling=now\" selected=\"selected\">Read scaling: Now</option>",
+		assertThat(this.mvc.get().uri("/compare?b={b}", "read-scaling=now&derive=all")).bodyText()
+			.contains("<option value=\"derive=all\" selected=\"selected\">The defaults</option>", ">Online shop</option>",
+					"selected=\"selected\">Read scaling: Now</option>",
 					"id=\"if-leader_poweroff\"");
 	}
 
 	@Test
 	void identicalAnswersShowNoDifferences() {
-		assertThat(this.mvc.get().uri("/compare?a=&b=")).hasStatusOk()
+		assertThat(this.mvc.get().uri("/compare?b={b}", "derive=all")).hasStatusOk()
 			.bodyText()
 			.contains("<h1>Compare: The defaults</h1>", "The answers are the same.")
 			.doesNotContain("<mark>", "Host file differences");
@@ -56,7 +56,7 @@ class ComparePageTests {
 		assertThat(this.mvc.get().uri("/compare")).bodyText()
 			.containsPattern("<h1>The defaults vs. (?!The defaults)")
 			.contains("<mark>Build the simple design");
-		assertThat(this.mvc.get().uri("/compare?a={a}", "rto=30s")).bodyText()
+		assertThat(this.mvc.get().uri("/compare?a={a}", "rto=30s&derive=all")).bodyText()
 			.contains("<h1>RTO: 30 seconds vs. The defaults</h1>");
 	}
 

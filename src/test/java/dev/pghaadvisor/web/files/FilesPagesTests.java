@@ -84,11 +84,12 @@ class FilesPagesTests {
 	}
 
 	@Test
-	void defaultsToTheReadme() {
+	void opensOnTheConfigsThatMakeTheDesign() {
 		assertThat(this.mvc.get().uri("/advice/files")).hasStatusOk()
 			.hasHeader("X-Robots-Tag", "noindex, nofollow")
 			.bodyText()
-			.contains(">README.md</h1>");
+			.containsSubsequence(">Patroni</a>", ">etcd</a>", ">HAProxy</a>", ">Keepalived</a>", ">check.sh</a>",
+				">/etc/patroni/config.yml</h1>", ">Download</a>");
 	}
 
 	@ParameterizedTest

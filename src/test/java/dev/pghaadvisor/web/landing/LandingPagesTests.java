@@ -5,10 +5,13 @@ import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
+import dev.pghaadvisor.rules.Design;
+import dev.pghaadvisor.rules.RuleBook;
 import dev.pghaadvisor.web.Forms;
 import dev.pghaadvisor.web.PagesTest;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 import org.springframework.beans.factory.annotation.Autowired;
@@ -28,11 +31,13 @@ class LandingPagesTests {
 	private MockMvcTester mvc;
 
 	@Test
-	void showsTheAudienceAndTheTestedPlatforms() {
+	void opensWithTheQuestionAndTheReplay() {
 		assertThat(this.mvc.get().uri("/")).bodyText()
-			.containsSubsequence("for admins who run PostgreSQL", "Debian", "class=\"drawing\"", "2 of 3 votes",
-					"Supported systems")
-			.contains("Debian 13</span> <b class=\"proven\">proven</b>")
+			.containsSubsequence("<h1>Does your Patroni cluster need HAProxy?", "Start with the questions",
+					"class=\"replay\"", "Keepalived alone", "still waiting", "HAProxy on the database hosts",
+					"schematic");
+		assertThat(this.mvc.get().uri("/evidence")).bodyText()
+			.contains("id=\"designs\"", "Debian 13</span> <b class=\"proven\">proven</b>")
 			.containsPattern("Ubuntu[^<]*</span> <b>not tried");
 	}
 
@@ -43,12 +48,14 @@ class LandingPagesTests {
 					", unlike Monitoring database", "data-label=\"Payments\"");
 	}
 
-	@Test
-	void explainsTheDifferenceBetweenKeepalivedAndHaproxy() {
-		assertThat(this.mvc.get().uri("/")).bodyText()
-			.containsSubsequence("If Keepalived already moves the IP, why HAProxy?",
-					"<strong>Keepalived</strong> moves a virtual IP", "<strong>HAProxy</strong> routes connections",
-					"Eight machines are too many");
+	@ParameterizedTest
+	@CsvSource({ "SIMPLE, internal drivers balancer, need HAProxy", "FULL, business reads subnets, Add HAProxy" })
+	void eachClaimLeadsToItsAnswer(Design design, String ids, String answer) {
+		List<Claim> claims = Claim.leadingTo(design, RuleBook.bundled());
+		assertThat(claims).extracting(Claim::id).containsExactly(ids.split(" "));
+		claims.forEach((claim) -> assertThat(this.mvc.get().uri(claim.link())).hasStatusOk()
+			.bodyText()
+			.containsPattern("id=\"verdict\"><span[^>]*>[^<]*" + answer + "<"));
 	}
 
 	@Test

@@ -44,7 +44,7 @@ class LanguagePagesTests {
 		assertThat(this.mvc.get().uri("/").header(HttpHeaders.ACCEPT_LANGUAGE, header)).hasStatusOk()
 			.hasHeader(HttpHeaders.CONTENT_LANGUAGE, "en")
 			.bodyText()
-			.contains("Supported systems");
+			.contains("Start with the questions");
 	}
 
 	@Test
@@ -71,10 +71,10 @@ class LanguagePagesTests {
 
 	@ParameterizedTest
 	@ValueSource(strings = { "en", "de" })
-	void homePageResponsesDifferOnlyInTheirToken(String language) throws Exception {
-		String first = firstPage("/", language);
-		String second = firstPage("/", language);
-		String usual = firstPage("/?from=elsewhere", language);
+	void pagesWithAFormDifferOnlyInTheirToken(String language) throws Exception {
+		String first = firstPage("/change", language);
+		String second = firstPage("/change", language);
+		String usual = firstPage("/change?from=elsewhere", language);
 		assertThat(token(first)).isNotEqualTo(token(second)).hasSameSizeAs(token(second));
 		assertThat(second.replace(token(second), "token")).isEqualTo(first.replace(token(first), "token"))
 			.isEqualTo(usual.replace(token(usual), "token").replace("%3Ffrom%3Delsewhere", ""))

@@ -41,7 +41,7 @@ class ReportPagesTests {
 	void aStoredReportHasTheDefaultAssumptionsAndNoForm() {
 		MvcTestResult created = Forms.create(this.mvc, "assume-crash", "300");
 		assertThat(created).hasStatus(303);
-		assertThat(this.mvc.get().uri(created.getResponse().getHeader("Location"))).hasStatusOk()
+		assertThat(this.mvc.get().uri(created.getResponse().getHeader("Location") + "/details")).hasStatusOk()
 			.bodyText()
 			.contains("These assumptions cover failure rates")
 			.doesNotContain("Change the assumptions", "assume-");

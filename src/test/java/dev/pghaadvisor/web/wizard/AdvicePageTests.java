@@ -29,14 +29,16 @@ class AdvicePageTests {
 	@Test
 	void eachSuggestedChangeLinksToItsAdviceAndEachReasonToItsRule() {
 		assertThat(this.mvc.get().uri("/advice?criticality=internal")).bodyText()
-			.containsPattern("href=\"/advice\\?[a-z=&;0-9.-]*criticality=internal[^\"]*\"[^>]*>View result</a>")
+			.containsPattern(
+					"href=\"/advice\\?[a-z=&;0-9.-]*criticality=internal[^\"]*\"[^>]*>you read from replicas</a>")
 			.contains("href=\"/rules?criticality=internal#internal-favours-simple\"");
 	}
 
 	@Test
 	void flagsASuggestedChangeThatMissesARequirement() {
 		assertThat(this.mvc.get().uri("/advice?availability=99.99&read-scaling=now&rpo=zero&rto=45s")).bodyText()
-			.contains(">Load balancer: Yes<small> <span>(misses a requirement)</span>", ">Drivers: Several hosts</a>");
+			.contains("run a load balancer</a><small> <span>(misses a requirement)</span>",
+					"can list several hosts</a></li>");
 	}
 
 	@Test

@@ -30,8 +30,9 @@ class DatabaseSizeTests {
 			.getResponse()
 			.getHeader("Location");
 		assertThat(this.mvc.get().uri(report)).bodyText()
-			.contains("for your 1536 GB of data", "You entered 1536 GB.")
+			.contains("for your 1536 GB of data")
 			.containsPattern("href=\"/advisor[?][^\"]*databaseSizeGb=1536");
+		assertThat(this.mvc.get().uri(report + "/details")).bodyText().contains("You entered 1536 GB.");
 	}
 
 	@Test

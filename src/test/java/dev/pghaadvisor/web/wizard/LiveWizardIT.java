@@ -149,7 +149,7 @@ class LiveWizardIT extends BrowserTest {
 		assertThat(page.locator("#now-without-standby")).isVisible();
 		assertThat(page.locator("#suggested-backups")).hasText("Suggested: No backups");
 		assertThat(page.locator("#now-rto")).hasText("An hour from what an outage costs");
-		assertThat(changed(page)).containsText("What does an outage cost?");
+		assertThat(changed(page)).containsText("How critical is the database?");
 
 		page.locator("#now-rto").click();
 		answer(page, "rto-30s");

@@ -125,7 +125,7 @@ class SafeDefaultsTests {
 			.getResponse()
 			.getHeader(HttpHeaders.LOCATION);
 		assertThat(this.mvc.get().uri(report)).bodyText()
-			.containsSubsequence("id=\"verdict\"", "class=\"urgent\"", "You have no backups", "class=\"drawing\"");
+			.containsSubsequence("id=\"verdict\"", "<details class=\"grave\">", "You have no backups", "class=\"drawing\"");
 		assertThat(this.mvc.get().uri(report + "/bundle.zip")).hasStatusOk();
 	}
 
@@ -153,15 +153,8 @@ class SafeDefaultsTests {
 	}
 
 	@Test
-	void theStartPageSaysWhichFilesWereMeasured() {
-		boolean earlier = this.advisor.measurements()
-			.files()
-			.values()
-			.stream()
-			.anyMatch(this.advisor::withEarlierFiles);
-		assertThat(this.mvc.get().uri("/")).bodyText()
-			.contains(earlier ? "with earlier versions of these files" : "with these files");
-		assertThat(this.mvc.get().uri("/evidence")).bodyText().doesNotContain("virtual machines");
+	void theEvidencePageSaysThatTheLabUsesContainers() {
+		assertThat(this.mvc.get().uri("/evidence")).bodyText().contains("in containers").doesNotContain("virtual machines");
 	}
 
 	private String answersFile(String query) {

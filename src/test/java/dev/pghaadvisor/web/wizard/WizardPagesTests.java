@@ -29,7 +29,7 @@ class WizardPagesTests {
 	@Test
 	void showsABadgeOnQuestionsThatChangeTheDesign() {
 		assertThat(badges("all"))
-			.contains("What does an outage cost?", "What is the peak write load?", "How many hosts can you use?")
+			.contains("How critical is the database?", "What is the peak write load?", "How many hosts can you use?")
 			.doesNotContain("How large is the database?");
 	}
 
@@ -164,7 +164,7 @@ class WizardPagesTests {
 		assertThat(result).hasStatusOk()
 			.doesNotContainHeader("HX-Push-Url")
 			.bodyText()
-			.contains("<html", "Full, 3 hosts", "What would change it")
+			.contains("<html", "Full, 3 hosts", "You could skip it if")
 			.doesNotContain("class=\"asked\"");
 	}
 

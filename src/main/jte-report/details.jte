@@ -1,19 +1,32 @@
 @import dev.pghaadvisor.report.ReportView
 @import static dev.pghaadvisor.report.Markdown.*
 @param ReportView view
+!{var brief = view.brief();}
+# Details: ${text(view.headline())}
 
-## Appendix
-@if(!view.nearMisses().isEmpty())
+[report.md](report.md) has the decision. ${text(view.summary())}
+@if(!brief.otherNumbers().isEmpty())
 
-### Near misses
+@for(var tile : brief.otherNumbers())
+- ${text(tile.about())}: **${text(tile.value())}** (${text(tile.note())})
+@endfor
+@endif
+@template.reasons(view = view)
+@if(view.design() != null)
+@template.notices(title = "Risks, worst first", notices = brief.allRisks(), cited = true)
+@template.notices(title = "Notes", notices = brief.notes(), cited = true)
 
-@for(var near : view.nearMisses())
-- ${text(near.missing())} → ${text(near.because())} (rule `${near.rule()}`)
+## Machines
+
+| Host | ${brief.examples() ? "Example address" : "Address"} | Roles |
+| --- | --- | --- |
+@for(var machine : view.machines())
+| ${text(machine.name())} | ${text(machine.address())} | ${text(String.join(", ", machine.roles()))}${machine.site().isEmpty() ? "" : ", in " + text(machine.site())} |
 @endfor
 @endif
 @if(!view.sizes().isEmpty())
 
-### Other sizes that fit
+## Other sizes that fit
 
 | Size | Hosts | Services | Outage if the leader fails | Data at risk | Availability | What it adds |
 | --- | --- | --- | --- | --- | --- | --- |
@@ -28,7 +41,7 @@ ${text(view.rebuild())}
 @endif
 @for(var side : view.sides())
 
-### ${text(side.title())}${side.recommended() ? chosen(view) : ""}
+## ${text(side.title())}${side.recommended() ? chosen(view) : ""}
 
 - Hosts: ${side.hosts()}
 - Components:${sublist(side.parts())}
@@ -49,7 +62,7 @@ ${text(side.whose())}
 @endif
 @if(!side.measured().isEmpty())
 
-#### Measured
+### Measured
 
 @for(var sentence : side.measured())
 - ${text(sentence)}
@@ -58,7 +71,7 @@ ${text(side.whose())}
 @endfor
 @if(!view.ports().isEmpty())
 
-### Ports
+## Ports
 
 | From | To | Port | For |
 | --- | --- | --- | --- |
@@ -68,7 +81,7 @@ ${text(side.whose())}
 @endif
 @if(!view.settings().isEmpty())
 
-### Settings
+## Settings
 
 | Setting | Value | Because |
 | --- | --- | --- |
@@ -79,7 +92,7 @@ ${text(side.whose())}
 @if(view.availability() != null)
 !{var year = view.availability();}
 
-### Yearly availability
+## Yearly availability
 
 | Assumed event | Times a year | Outage per event | Yearly downtime | Repaired by |
 | --- | --- | --- | --- | --- |
@@ -90,7 +103,7 @@ ${text(side.whose())}
 Yearly downtime allowed${year.allowedSeconds() > 0 ? " by " + year.target() + "%" : ""}: ${year.allowed()}. ${view.single() ? "Restarts" : "Failovers"}: ${year.machines()}. Manual repairs: ${year.people()}. ${text(year.verdict(view.single()))} These are assumptions, not measurements. Site and network outages are excluded.
 @endif
 
-### Answers
+## Answers
 
 | Question | Answer | From |
 | --- | --- | --- |

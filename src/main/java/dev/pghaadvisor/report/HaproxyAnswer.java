@@ -1,0 +1,103 @@
+package dev.pghaadvisor.report;
+
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+import dev.pghaadvisor.advice.Recommendation;
+import dev.pghaadvisor.plan.ClusterPlan;
+import dev.pghaadvisor.plan.shape.Shape;
+import dev.pghaadvisor.questionnaire.Answers;
+import dev.pghaadvisor.rules.Advice;
+import dev.pghaadvisor.rules.Design;
+import dev.pghaadvisor.text.Message;
+
+/**
+ * The answer to "Do I need HAProxy?" for one cluster. docs/simple-or-full.md has the
+ * measurements behind its sentences.
+ *
+ * @param needed whether the rules want HAProxy. The user's hosts or choice can differ
+ * @param effect what HAProxy does or would do for this cluster
+ * @param flips the most likely single answers that would reverse it
+ */
+public record HaproxyAnswer(boolean needed, Message title, Message effect, List<Flip> flips) {
+
+	private static final int MOST_FLIPS = 3;
+
+	/** The most common reasons come first. One question's options are alternatives. */
+	private static final List<String> TO_FULL = List.of("read-scaling now",
+			"criticality business revenue mission-critical", "routing advanced", "failover-errors not-tolerated",
+			"availability 99.95", "network routed same-l2", "drivers single-host", "load-balancer none",
+			"workload large", "hosts three");
+
+	private static final List<String> TO_SIMPLE = List.of("criticality internal lab", "drivers multi-host",
+			"load-balancer existing", "read-scaling none", "routing none", "failover-errors retried",
+			"availability 99.9", "network same-l2 aws");
+
+	public HaproxyAnswer {
+		flips = List.copyOf(flips);
+	}
+
+	/**
+	 * @param answers all answers after the change
+	 */
+	public record Flip(Message condition, Map<String, String> answers) {
+
+		public String query() {
+			return ReportView.query(this.answers);
+		}
+
+	}
+
+	static HaproxyAnswer of(Recommendation recommendation, ClusterPlan plan) {
+		Advice advice = plan.advice();
+		Shape shape = plan.shape();
+		boolean needed = !shape.single() && advice.ruled() == Design.FULL;
+		boolean included = shape.design() == Design.FULL;
+		String title = needed ? (included ? "add" : "add-elsewhere") : (included ? "optional" : "no");
+		return new HaproxyAnswer(needed,
+				Message.of("haproxy." + ((needed && included && recommendation.keepsRunning()) ? "keep" : title)),
+				Message.of("haproxy.effect." + effect(shape)),
+				advice.given().isPresent() ? List.of() : flips(recommendation, shape.design().other()));
+	}
+
+	private static String effect(Shape shape) {
+		if (shape.design() == Design.FULL) {
+			return shape.entryOnDatabaseHosts() ? "shared-hosts" : "own-hosts";
+		}
+		return switch (shape.entry()) {
+			case KEEPALIVED -> "keepalived";
+			case CLOUD_LB, EXTERNAL_LB -> "balancer";
+			case MULTI_HOST -> "drivers";
+			case DIRECT -> "one-server";
+		};
+	}
+
+	private static List<Flip> flips(Recommendation recommendation, Design other) {
+		return ((other == Design.FULL) ? TO_FULL : TO_SIMPLE).stream()
+			.map((line) -> flip(recommendation, line.split(" "), other))
+			.flatMap(Optional::stream)
+			.limit(MOST_FLIPS)
+			.toList();
+	}
+
+	private static Optional<Flip> flip(Recommendation recommendation, String[] words, Design other) {
+		Answers answers = recommendation.advice().answers();
+		String question = words[0];
+		return Stream.of(words)
+			.skip(1)
+			.filter((option) -> answers.questionnaire().offers(question, option) && !answers.is(question, option))
+			.map((option) -> answers.with(Map.of(question, option)))
+			.filter((changed) -> recommendation.explanation().design(changed) == other)
+			.findFirst()
+			.map((changed) -> new Flip(Message.of("haproxy.if." + question + "." + changed.option(question)),
+					changed.given()));
+	}
+
+	/** Introduces the flips. */
+	public Message unless() {
+		return Message.of(this.needed ? "haproxy.could-skip" : "haproxy.would-need");
+	}
+
+}

@@ -1,0 +1,56 @@
+package dev.pghaadvisor.web.files;
+
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+
+import org.commonmark.node.Link;
+
+import org.springframework.core.io.ClassPathResource;
+import org.springframework.core.io.Resource;
+import org.springframework.http.HttpStatus;
+import org.springframework.http.MediaType;
+import org.springframework.http.MediaTypeFactory;
+import org.springframework.http.ResponseEntity;
+import org.springframework.stereotype.Controller;
+import org.springframework.ui.Model;
+import org.springframework.web.bind.annotation.GetMapping;
+import org.springframework.web.bind.annotation.PathVariable;
+import org.springframework.web.server.ResponseStatusException;
+
+/** Serves the folder {@code docs} from the jar, for sites without internet access. */
+@Controller
+class ManualController {
+
+	@GetMapping("/manual/{name:[a-z-]+[.]md}")
+	String page(@PathVariable String name, Model model) throws IOException {
+		model.addAttribute("prose",
+				MarkdownPage.html(found(name).getContentAsString(StandardCharsets.UTF_8), ManualController::unlink));
+		return "manual";
+	}
+
+	@GetMapping("/manual/images/{name:[a-z-]+[.](?:png|svg)}")
+	ResponseEntity<Resource> image(@PathVariable String name) {
+		return ResponseEntity.ok()
+			.contentType(MediaTypeFactory.getMediaType(name).orElse(MediaType.APPLICATION_OCTET_STREAM))
+			.body(found("images/" + name));
+	}
+
+	private static Resource found(String name) {
+		Resource file = new ClassPathResource("manual/" + name);
+		if (!file.exists()) {
+			throw new ResponseStatusException(HttpStatus.NOT_FOUND);
+		}
+		return file;
+	}
+
+	/** The jar has no other files of the repository, so a link to one becomes text. */
+	private static void unlink(Link link) {
+		if (link.getDestination().startsWith("../")) {
+			while (link.getFirstChild() != null) {
+				link.insertBefore(link.getFirstChild());
+			}
+			link.unlink();
+		}
+	}
+
+}

@@ -1,0 +1,16 @@
+@import dev.pghaadvisor.report.ReportView
+@import static dev.pghaadvisor.report.Markdown.*
+@param ReportView view
+!{var haproxy = view.decision().haproxy();}
+@if(haproxy != null)
+
+**${text(haproxy.title().english())}.** ${text(haproxy.effect().english())}
+@if(!haproxy.flips().isEmpty())
+
+${"\n" + haproxy.unless().english()}:
+
+@for(var flip : haproxy.flips())
+- ${text(flip.condition().english())}
+@endfor
+@endif
+@endif

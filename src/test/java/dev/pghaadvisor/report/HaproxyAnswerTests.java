@@ -1,0 +1,100 @@
+package dev.pghaadvisor.report;
+
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+import java.util.Map;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+import dev.pghaadvisor.advice.Advisor;
+import dev.pghaadvisor.advice.Recommendation;
+import dev.pghaadvisor.advice.Recommendations;
+import dev.pghaadvisor.rules.Design;
+import dev.pghaadvisor.rules.Preset;
+import dev.pghaadvisor.rules.Situation;
+import org.junit.jupiter.api.Test;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+/** Tests what a report says about HAProxy, and that people can finish it. */
+class HaproxyAnswerTests {
+
+	private static final Advisor ADVISOR = Recommendations.ADVISOR;
+
+	private static final ReportWriter WRITER = new ReportWriter(ADVISOR);
+
+	private static final Pattern WORD = Pattern.compile("\\S*[\\p{L}\\d]\\S*");
+
+	private static final List<Recommendation> ALL = Stream
+		.concat(ADVISOR.ruleBook().presets().stream().map(Preset::answers),
+				ADVISOR.ruleBook().situations().stream().map(Situation::answers))
+		.map((answers) -> ADVISOR.consult(answers, Map.of()))
+		.filter(Recommendation::hasBundle)
+		.toList();
+
+	private static ReportView view(Map<String, String> answers, Map<String, ?> inventory) {
+		return WRITER.view(ADVISOR.consult(answers, inventory));
+	}
+
+	@Test
+	void theAnswerMatchesTheDesignAndEachFlipReversesIt() {
+		assertThat(ALL).isNotEmpty().allSatisfy((one) -> {
+			HaproxyAnswer answer = WRITER.view(one, null, Depth.PANEL).decision().haproxy();
+			Design design = one.plan().shape().design();
+			assertThat(answer.title()).hasToString((design == Design.FULL) ? "Add HAProxy" : "You don't need HAProxy");
+			assertThat(answer.flips()).hasSizeLessThanOrEqualTo(3)
+				.allSatisfy((flip) -> assertThat(ADVISOR.evaluate(flip.answers(), Map.of()).advice().design())
+					.isEqualTo(design.other()));
+		});
+	}
+
+	@Test
+	void aLabLearnsThatReadsWouldNeedHaproxyAndGetsNoRedWarning() {
+		ReportView lab = view(ADVISOR.ruleBook().presets().get(0).answers(), Map.of());
+		assertThat(lab.decision().haproxy().flips().get(0).condition()).hasToString("you read from replicas");
+		assertThat(lab.brief().urgent()).isEmpty();
+		assertThat(lab.brief().notes()).extracting(ReportView.Notice::rule)
+			.contains("backups-by-hand", "nobody-on-duty");
+		assertThat(view(Map.of("criticality", "internal"), Map.of()).brief().urgent()).isNotEmpty();
+	}
+
+	@Test
+	void aChosenDesignDoesNotChangeTheAnswer() {
+		assertThat(view(Map.of("criticality", "lab"), Map.of("design", "full")).decision().haproxy().title())
+			.hasToString("You don't need HAProxy, but this cluster has it");
+		assertThat(view(Map.of(), Map.of("design", "simple")).decision().haproxy().title())
+			.hasToString("We'd add HAProxy, but this cluster has none");
+	}
+
+	@Test
+	void theComparisonFollowsTheEntryPointAndCountsBothSites() {
+		assertThat(view(Map.of("network", "other-cloud"), Map.of()).comparison())
+			.flatExtracting(ReportView.Contrast::cells)
+			.contains("The load balancer stays, and skips that host.")
+			.noneMatch((cell) -> cell.contains("virtual IP"));
+		assertThat(ALL).filteredOn((one) -> !one.plan().shape().single()).allSatisfy((one) -> {
+			ReportView view = WRITER.view(one);
+			assertThat(view.comparison().get(view.comparison().size() - 1).cells().get(0)).as(one.given().toString())
+				.startsWith(view.machines().size() + " machines with ");
+		});
+	}
+
+	@Test
+	void everyReportHasAtMost2500WordsInHtmlAndMarkdown() {
+		assertThat(ALL).allSatisfy((one) -> {
+			Map<String, byte[]> documents = WRITER.documents(one);
+			for (String name : List.of("report.html", "report.md")) {
+				String text = new String(documents.get(name), StandardCharsets.UTF_8)
+					.replaceAll("(?s)<style.*?</style>|<[^>]*>", " ");
+				assertThat(WORD.matcher(text).results().count()).as(name + one.given()).isBetween(300L, 2500L);
+			}
+		});
+	}
+
+	@Test
+	void commandsAreCode() {
+		assertThat(Markdown.prose("Run ansible-playbook drill.yml -e really=yes. See STANDBY.md, not a_b."))
+			.isEqualTo("Run `ansible-playbook drill.yml -e really=yes`. See `STANDBY.md`, not a\\_b.");
+	}
+
+}

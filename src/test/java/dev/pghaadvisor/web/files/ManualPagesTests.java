@@ -1,0 +1,75 @@
+package dev.pghaadvisor.web.files;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Locale;
+import java.util.regex.MatchResult;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+import dev.pghaadvisor.web.PagesTest;
+import org.junit.jupiter.api.Test;
+
+import org.springframework.beans.factory.annotation.Autowired;
+import org.springframework.test.web.servlet.assertj.MockMvcTester;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+/** Tests the manual, in the repository and as the advisor serves it. */
+@PagesTest
+class ManualPagesTests {
+
+	private static final Pattern LINK = Pattern.compile("]\\((?!https?:)([^)#]*)#?([^)]*)\\)");
+
+	@Autowired
+	private MockMvcTester mvc;
+
+	private static List<Path> pages() throws IOException {
+		try (Stream<Path> files = Files.list(Path.of("docs"))) {
+			return Stream.concat(Stream.of(Path.of("README.md")), files.filter(Files::isRegularFile)).toList();
+		}
+	}
+
+	@Test
+	void theManualIsShort() throws IOException {
+		long words = 0;
+		for (Path page : pages()) {
+			words += Files.readString(page).split("\\s+").length;
+		}
+		assertThat(words).isBetween(1000L, 18_000L);
+	}
+
+	@Test
+	void everyLinkHasItsFileAndHeading() throws IOException {
+		for (Path page : pages()) {
+			for (MatchResult link : LINK.matcher(Files.readString(page)).results().toList()) {
+				Path target = link.group(1).isEmpty() ? page : page.resolveSibling(link.group(1));
+				assertThat(target).as(page + link.group()).exists();
+				if (!link.group(2).isEmpty()) {
+					assertThat(Files.readAllLines(target)
+						.stream()
+						.filter((line) -> line.startsWith("#"))
+						.map((line) -> line.replaceAll("^#+ |[^\\w -]", "").replace(' ', '-').toLowerCase(Locale.ROOT)))
+						.as(page + link.group())
+						.contains(link.group(2));
+				}
+			}
+		}
+	}
+
+	@Test
+	void thePagesLinkToTheGuideInTheJarAndNameTheRelease() {
+		assertThat(this.mvc.get().uri("/")).bodyText()
+			.contains("href=\"/manual/guide.md\"")
+			.containsPattern("Release 20\\d\\d");
+		assertThat(this.mvc.get().uri("/manual/guide.md")).hasStatusOk()
+			.bodyText()
+			.contains("Choose a design", "src=\"images/advice.png\"");
+		assertThat(this.mvc.get().uri("/manual/images/advice.png")).hasStatusOk().hasContentType("image/png");
+		assertThat(this.mvc.get().uri("/manual/limits.md")).bodyText().contains("The records").doesNotContain("../src");
+		assertThat(this.mvc.get().uri("/manual/missing.md")).hasStatus(404);
+	}
+
+}

@@ -35,12 +35,12 @@
 - id: a-balancer-needs-no-router
   when: { network: [aws, azure, gcp, other-cloud], drivers: [single-host, unknown] }
   then: { suffice: simple }
-  because: Your cloud's load balancer can query Patroni to find the leader. An extra proxy would only add a hop.
+  because: Your cloud's load balancer can query Patroni to find the leader, so you can do without another proxy.
   sources: [patroni-rest-api, judgement]
 - id: own-balancer-needs-no-router
   when: { network: [same-l2, routed, openstack], load-balancer: [existing], drivers: [single-host, unknown] }
   then: { suffice: simple }
-  because: Your load balancer can query Patroni to find the leader. An extra proxy would only add a hop.
+  because: Your load balancer can query Patroni to find the leader, so you can do without another proxy.
   sources: [patroni-rest-api, judgement]
 # --- reasons to favour one design ---
 - id: mission-critical-favours-full

@@ -4,7 +4,7 @@
 !{var haproxy = view.decision().haproxy();}
 @if(haproxy != null)
 
-**${text(haproxy.title().english())}.** ${text(haproxy.effect().english())}
+${view.facts().suggested() ? "For the setup shown here: " : ""}**${text(haproxy.title().english())}.** ${text(haproxy.effect().english())}
 @if(!haproxy.flips().isEmpty())
 
 ${"\n" + haproxy.unless().english()}:

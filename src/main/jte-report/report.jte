@@ -47,7 +47,7 @@ All names and addresses in this report are examples.${"\n"}
 !{var replay = brief.replay();}
 @if(replay != null)
 
-${"\n"}In a recorded power loss with our default timers, clients went this long without a result:
+${"\n"}In a recorded power loss with a virtual IP and our default timers, clients went this long without a result:
 
 | | Keepalived alone | With HAProxy |
 | --- | --- | --- |

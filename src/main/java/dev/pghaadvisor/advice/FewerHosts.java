@@ -1,10 +1,12 @@
 package dev.pghaadvisor.advice;
 
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 
+import dev.pghaadvisor.advice.layout.BestSize;
 import dev.pghaadvisor.advice.layout.Trial;
 import dev.pghaadvisor.forecast.Availability;
 import dev.pghaadvisor.forecast.Requirement.Status;
@@ -33,14 +35,18 @@ final class FewerHosts {
 				.of(change, Map.of())
 				.filter((trial) -> trial.nodes().design() == plan.shape().design() && keeps(trial, verdicts)
 						&& trial.percent().equals(percent) && trial.isSound())
-				.map((trial) -> new Remedy(
-						Message
-							.of(OtherSite.of(plan).isPresent() ? "fewer-hosts.site" : "fewer-hosts",
-									trial.nodes().hosts(), Double.valueOf(percent), plan.hosts().size())
-							.then(Message.plain(plan.advice().settings().reason(Footprint.CHOICE.id()).because())),
-						change, tradeOffs.of(trial)))
+				.map((trial) -> new Remedy(words(plan, trial.nodes().hosts(), percent), change, tradeOffs.of(trial)))
 				.stream())
 			.findFirst();
+	}
+
+	/** Only a rule has a reason for the larger size. A search has none. */
+	private static Message words(ClusterPlan plan, int hosts, String percent) {
+		var reason = plan.advice().settings().reason(Footprint.CHOICE.id());
+		Message same = Message.of(OtherSite.of(plan).isPresent() ? "fewer-hosts.site" : "fewer-hosts", hosts,
+				Double.valueOf(percent));
+		return reason.rule().equals(BestSize.RULE) ? same : same.then(Message.of("fewer-hosts.reason", plan.hosts().size()))
+			.then(new Message("rule." + reason.rule() + ".because", List.of(), reason.because()));
 	}
 
 	private static Optional<Map<String, String>> answers(ClusterPlan plan, HostsAvailable limit) {

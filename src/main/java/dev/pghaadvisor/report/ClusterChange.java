@@ -3,6 +3,8 @@ package dev.pghaadvisor.report;
 import java.util.List;
 import java.util.stream.Stream;
 
+import dev.pghaadvisor.plan.inventory.InventoryField;
+import dev.pghaadvisor.plan.inventory.InventoryFields;
 import dev.pghaadvisor.text.Message;
 
 /**
@@ -31,6 +33,21 @@ public record ClusterChange(Message headline, List<ChangedValue> inputs, List<Ch
 
 	/** A value that differs. A missing one is "-". */
 	public record ChangedValue(String name, String then, String now, Message effect) {
+
+		/** The form's label for an inventory field, or else an empty string. */
+		public String label() {
+			String[] path = this.name.split(" ");
+			return ((path.length == 3) ? InventoryFields.ofHost() : InventoryFields.ofCluster()).stream()
+				.filter((field) -> field.id().equals(path[path.length - 1]))
+				.map(InventoryField::label)
+				.findFirst()
+				.orElse("");
+		}
+
+		/** The host that the value belongs to, or else an empty string. */
+		public String host() {
+			return this.name.startsWith("hosts ") ? this.name.split(" ")[1] : "";
+		}
 
 		public String shown(String arrow) {
 			return this.then.equals("-") ? "+ " + this.now

@@ -111,7 +111,7 @@ public record Decision(List<Verdict> requirements, List<Order> order, List<Messa
 					.fewerHosts()
 					.map((remedy) -> new FewerHosts(remedy, fix(remedy, recommendation)))
 					.orElse(null),
-				SplitBrain.of(plan), HaproxyAnswer.of(recommendation, plan));
+				SplitBrain.of(plan), HaproxyAnswer.of(recommendation, plan, other));
 	}
 
 	/** One server is down for as long as the availability estimate assumes. */
@@ -127,7 +127,7 @@ public record Decision(List<Verdict> requirements, List<Order> order, List<Messa
 		return ofVerdicts(requirements(recommendation, assumptions)
 			.map((one) -> new Verdict(one.question(), Message.of("requirement." + one.question()), one.status().id(),
 					one.reason(), null, null))
-			.toList(), (plan != null) ? HaproxyAnswer.of(recommendation, plan) : null);
+			.toList(), (plan != null) ? HaproxyAnswer.of(recommendation, plan, Optional.empty()) : null);
 	}
 
 	private static Stream<Requirement> requirements(Recommendation recommendation, @Nullable Assumptions assumptions) {

@@ -5,7 +5,9 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 
+import dev.pghaadvisor.advice.DesignForecast;
 import dev.pghaadvisor.advice.Recommendation;
+import dev.pghaadvisor.forecast.OutageBound;
 import dev.pghaadvisor.plan.ClusterPlan;
 import dev.pghaadvisor.plan.shape.Shape;
 import dev.pghaadvisor.questionnaire.Answers;
@@ -25,10 +27,12 @@ public record HaproxyAnswer(boolean needed, Message title, Message effect, List<
 
 	private static final int MOST_FLIPS = 3;
 
+	private static final int NOTICEABLE_SECONDS = 3;
+
 	/** The most common reasons come first. One question's options are alternatives. */
 	private static final List<String> TO_FULL = List.of("read-scaling now",
 			"criticality business revenue mission-critical", "routing advanced", "failover-errors not-tolerated",
-			"availability 99.95", "network routed same-l2", "drivers single-host", "load-balancer none",
+			"availability 99.95", "network routed", "drivers single-host", "load-balancer none", "network same-l2",
 			"workload large", "hosts three");
 
 	private static final List<String> TO_SIMPLE = List.of("criticality internal lab", "drivers multi-host",
@@ -50,7 +54,11 @@ public record HaproxyAnswer(boolean needed, Message title, Message effect, List<
 
 	}
 
-	static HaproxyAnswer of(Recommendation recommendation, ClusterPlan plan) {
+	/**
+	 * @param other the other design's forecasts, if the answers allow it and the page
+	 * shows more than the title
+	 */
+	static HaproxyAnswer of(Recommendation recommendation, ClusterPlan plan, Optional<DesignForecast> other) {
 		Advice advice = plan.advice();
 		Shape shape = plan.shape();
 		boolean needed = !shape.single() && advice.ruled() == Design.FULL;
@@ -58,8 +66,9 @@ public record HaproxyAnswer(boolean needed, Message title, Message effect, List<
 		String title = needed ? (included ? "add" : "add-elsewhere") : (included ? "optional" : "no");
 		return new HaproxyAnswer(needed,
 				Message.of("haproxy." + ((needed && included && recommendation.keepsRunning()) ? "keep" : title)),
-				Message.of("haproxy.effect." + effect(shape)),
-				advice.given().isPresent() ? List.of() : flips(recommendation, shape.design().other()));
+				Message.of("haproxy.effect." + effect(shape))
+					.then(other.map((one) -> speed(recommendation, plan, one)).orElse(Message.NONE)),
+				advice.given().isPresent() ? List.of() : flips(recommendation, shape));
 	}
 
 	private static String effect(Shape shape) {
@@ -74,8 +83,22 @@ public record HaproxyAnswer(boolean needed, Message title, Message effect, List<
 		};
 	}
 
-	private static List<Flip> flips(Recommendation recommendation, Design other) {
+	/** HAProxy only gains time against the slow health checks of a load balancer. */
+	private static Message speed(Recommendation recommendation, ClusterPlan plan, DesignForecast other) {
+		long own = OutageBound.of(plan, recommendation.evaluation().forecasts()).typical();
+		long others = OutageBound.of(plan, other.forecasts()).typical();
+		if (plan.shape().design() == Design.FULL) {
+			return (others - own < NOTICEABLE_SECONDS) ? Message.of("haproxy.speed.same")
+					: Message.of("haproxy.speed.gains", others - own);
+		}
+		return (own - others < NOTICEABLE_SECONDS) ? Message.NONE : Message.of("haproxy.speed.would-gain", own - others);
+	}
+
+	private static List<Flip> flips(Recommendation recommendation, Shape shape) {
+		Design other = shape.design().other();
 		return ((other == Design.FULL) ? TO_FULL : TO_SIMPLE).stream()
+			// A load balancer reaches other subnets by itself.
+			.filter((line) -> !(shape.entry().balanced() && line.equals("network routed")))
 			.map((line) -> flip(recommendation, line.split(" "), other))
 			.flatMap(Optional::stream)
 			.limit(MOST_FLIPS)

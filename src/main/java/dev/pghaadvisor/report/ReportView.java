@@ -182,7 +182,7 @@ public record ReportView(int schema, @Nullable String design, String headline, S
 	/** Describes the report for a link preview, without names or addresses. */
 	public String preview() {
 		HaproxyAnswer haproxy = this.decision.haproxy();
-		return ((haproxy != null) ? haproxy.title() + ". " : "") + this.headline + "."
+		return ((haproxy != null && !this.facts.suggested()) ? haproxy.title() + ". " : "") + this.headline + "."
 				+ (this.decision.requirements().isEmpty() ? "" : " " + this.decision.score() + ".")
 				+ this.tiles.stream()
 					.map((tile) -> " " + tile.about() + ": " + tile.value() + ".")

@@ -67,6 +67,16 @@ class HaproxyAnswerTests {
 	}
 
 	@Test
+	void theAnswerOnlyClaimsASpeedThatTheForecastsShow() {
+		assertThat(view(Map.of(), Map.of()).decision().haproxy().effect().english())
+			.endsWith("It doesn't make the failover faster.");
+		assertThat(view(Map.of("network", "aws", "routing", "advanced"), Map.of()).decision().haproxy().effect().english())
+			.containsPattern("shortens a failover by \\d+ s");
+		assertThat(view(Map.of("network", "aws"), Map.of()).decision().haproxy().flips())
+			.noneMatch((flip) -> "routed".equals(flip.answers().get("network")));
+	}
+
+	@Test
 	void theComparisonFollowsTheEntryPointAndCountsBothSites() {
 		assertThat(view(Map.of("network", "other-cloud"), Map.of()).comparison())
 			.flatExtracting(ReportView.Contrast::cells)

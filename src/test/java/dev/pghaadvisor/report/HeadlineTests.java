@@ -200,7 +200,7 @@ class HeadlineTests {
 		ADVISOR.ruleBook().presets().forEach((preset) -> {
 			Map<String, byte[]> documents = WRITER.documents(ADVISOR.consult(preset.answers(), Map.of()));
 			assertThat(new String(documents.get("report.md"), StandardCharsets.UTF_8))
-				.containsSubsequence("# Build", "HAProxy.**", "    Applications", "One server stays down",
+				.containsSubsequence("# Build", "HAProxy.**", "    Applications", "A single server would stay down",
 						"## What to order", "## Main risks", "## With and without HAProxy", "## Next steps")
 				.doesNotContain("## Settings");
 			assertThat(new String(documents.get("report-details.md"), StandardCharsets.UTF_8))

@@ -1,5 +1,6 @@
 package dev.pghaadvisor.web.catalogue;
 
+import java.time.LocalDate;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -56,12 +57,12 @@ class EvidenceController {
 	 * @param earlierFiles whether the evidence was recorded with an earlier version of
 	 * the generated files
 	 */
-	record EvidenceSection(EvidenceTable table, boolean earlierFiles, String adviceLink) {
+	record EvidenceSection(EvidenceTable table, boolean earlierFiles, String adviceLink, LocalDate recorded) {
 
 		static EvidenceSection of(Map.Entry<String, Evidence> file, Advisor advisor) {
 			return new EvidenceSection(EvidenceTable.of(file.getKey(), file.getValue()),
 					file.getValue().asShipped() && advisor.withEarlierFiles(file.getValue()),
-					GivenAnswers.link("/advice", file.getValue().options()));
+					GivenAnswers.link("/advice", file.getValue().options()), file.getValue().recorded());
 		}
 
 	}

@@ -63,6 +63,9 @@
 - rule: two-hosts-survive-one-failure
   fires: { hosts: two, etcd: existing, host-failures: two }
   does-not-fire: { hosts: two, etcd: existing, host-failures: one }
+- rule: two-servers-need-playbooks
+  fires: { hosts: two, platform: rhel-9 }
+  does-not-fire: { hosts: two, etcd: existing, platform: rhel-9 }
 - rule: two-hosts-need-your-etcd
   fires: { hosts: two, etcd: existing, platform: debian-12 }
   does-not-fire: { hosts: two, etcd: none }

@@ -125,6 +125,11 @@
   then: { block: { message: "On Debian 12, Patroni can't safely use an existing etcd.", change: "Choose Debian 13, or “Two plus witness” to get files that install etcd." } }
   because: Patroni 3.0.2 can lose commits with etcd's v3 API, and a current etcd has no other API.
   sources: [etcd3-recording]
+- id: two-servers-need-playbooks
+  when: { hosts: [two], etcd: [none], platform: [rhel-9, rhel-10] }
+  then: { block: { message: "There are no files for two servers on RHEL, Rocky or AlmaLinux.", change: "Choose “Two plus witness”, Debian or Ubuntu. For the first server alone, choose one host." } }
+  because: The second server is a standby that you promote by hand. Only the playbooks keep the first server from accepting writes when it returns.
+  sources: [judgement]
 - id: two-hosts-survive-one-failure
   when: { host-failures: [two], hosts: [two] }
   then: { block: { message: "Two database hosts can't survive the failure of both.", change: "Use more hosts, or accept that the cluster survives only one database host failure." } }

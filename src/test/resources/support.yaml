@@ -1,6 +1,8 @@
 # The rows of docs/support.md, with the steps that test each operation. A step is SUITE/SCRIPT.
 Install the simple design: [ci-simple/00-set-up, replace-host/00-set-up, simple-deployment/Install with Ansible and write through the entry point, zabbix/00-set-up]
 Install the full design: [ci-full/00-set-up, operations/00-set-up, switchover/00-set-up, life/00-set-up]
+Install the simple design from the small zip: [configs-simple/00-set-up]
+Install the full design from the small zip: [configs-full/00-set-up]
 Fail over: [ci-simple/01-power-loss, default-cluster/01-bulk-write, ci-full/03-power-loss, growing/04-fail-over, life/03-power-loss, zabbix/02-power-loss, mediawiki/02-power-loss, witness-backups/02-power-loss]
 Switch over: [ci-full/02-switch-over, switchover/02-mistakes, operations/03-switchovers, life/02-switch-over, zabbix/01-switch-over, mediawiki/01-switch-over]
 Change a setting: [switchover/04-restarts, growing/01-own-settings, one-folder/01-settings]
@@ -19,6 +21,7 @@ Switch between sites: [two-servers/02-switch, two-sites-full/02-switch, earlier-
 Take over from a lost site: [two-servers/04-take-over, two-sites-full/04-take-over, standby-upgrade/02-both-lost, small-site/02-late-link, life/09-first-site-lost]
 Change passwords: [operations/04-rotate, simple-deployment/Rotate all passwords while a client writes, life/07-rotate]
 Renew certificates: [add-ons/11-renew-certificates, add-ons-s3/11-renew-certificates]
+Keep the VIP, sessions and backup in an automatic update: [automatic-updates/01-update-openssl]
 Minor update: [minor-update/01-update, extensions/01-update]
 Major upgrade: [major-upgrade/01-upgrade, standby-upgrade/01-upgrade, life/08-upgrade]
 Roll back an upgrade: [major-upgrade/01-upgrade]

@@ -64,7 +64,7 @@ archive-timeout=600
 # Send several WAL files over one connection.
 archive-async=y
 # Limit the queue to half of the WAL space. If more WAL is queued, pgBackRest drops it before the disk fills up,
-# and pg-ha-backup-check.service fails.
+# and ${host.platform().installed() ? "pg-ha-backup-check.service fails" : Backups.STATE + "/gap appears"}.
 archive-push-queue-max=${Backups.queue(host.plan())}MiB
 # During shutdown, the server tries the repository several times and waits this many seconds each time.
 archive-timeout=5

@@ -1,3 +1,4 @@
+@param dev.pghaadvisor.bundle.HostView host
 [Unit]
 Description=pgBackRest's TLS server
 Wants=network-online.target
@@ -6,7 +7,7 @@ StartLimitIntervalSec=0
 
 [Service]
 User=postgres
-ExecStart=pgbackrest server
+@template.host.load_firewall(host = host)ExecStart=pgbackrest server
 ExecReload=kill -HUP $MAINPID
 Restart=always
 RestartSec=1

@@ -2,11 +2,17 @@
 @import dev.pghaadvisor.plan.shape.Role
 @param dev.pghaadvisor.bundle.Cluster cluster
 !{var platform = cluster.platform();}
-!{var release = platform.distribution().release();}
+!{boolean el = platform.enterpriseLinux();}
+!{var databases = cluster.names(Role.POSTGRESQL);}
 !{var patronictl = "patronictl -c " + platform.paths().patroni();}
-# ${cluster.name()}: PostgreSQL ${platform.postgresql()} on RHEL, Rocky or AlmaLinux ${release}
+# ${cluster.name()}: PostgreSQL ${platform.postgresql()} on ${el ? "RHEL, Rocky or AlmaLinux " + platform.distribution().release() : platform.title()}
 
-**Config files only, not installed on EL.** The files pass the validators of Debian's builds of these programs. Nobody has run the commands on this page against EL's packages or its SELinux policy, so try them on test hosts first. There are no exporters. Some comments in the files mention playbooks and programs, which only the bundles for Debian and Ubuntu have.
+@if(el)
+**Config files only, not installed on EL.** The files pass the validators of Debian's builds of these programs. Nobody has run the commands on this page against EL's packages or its SELinux policy, so try them on test hosts first. There are no exporters.
+@else
+**Config files only.** Install them with the commands below, or with your own automation. `report.html` explains the design.${platform.pgdg() ? " These commands were only tested with Debian's own packages, so try them on test hosts first." : ""}
+@endif
+${""}
 
 | host | address | runs |
 |---|---|---|
@@ -28,62 +34,41 @@
 Save the bucket's access key ID as `secrets/s3-key`, and its secret key as `secrets/s3-secret`.
 
 @endif
-On your machine, create the passwords${cluster.tls() ? " and certificates" : ""} in `secrets/`. Keep this folder private. Then copy each folder in `hosts/` to its host.
+Create the passwords${cluster.tls() ? " and certificates" : ""} in `secrets/`, and keep that folder private. Then copy each host's folder to that host.
 
-    sh prepare.sh
+On your machine:
+
+```sh
+sh prepare.sh
+@for(HostFiles host : cluster.hosts())
+scp -rp hosts/${host.name()} ${host.address()}:
+@endfor
+```
 
 @template.bundle.git(cluster = cluster)
 
-## 2. Add the repositories
+## 2. Install the packages and files
 
-Run all remaining commands as root. Patroni needs packages from EPEL and CRB. On RHEL itself, enable them with `subscription-manager` and EPEL's release package instead of the first two lines.
+Run all commands on the hosts as root.${el ? "" : " The hosts must be new, with no PostgreSQL or etcd on them."}
+
+@template.bundle.config_repositories(cluster = cluster)
+
+@if(el)
+The commands below also set the SELinux labels, and open the ports in firewalld. Cloud images lack firewalld. Once it starts, it blocks other services except SSH.${cluster.direct() ? "" : " Without `haproxy_connect_any`, SELinux stops HAProxy from binding its ports and reaching PostgreSQL."}${cluster.keepalived() ? " Keepalived's check is below `/usr/libexec/keepalived`, where SELinux lets it use any port." : ""}
+@else
+The commands below also keep automatic updates from restarting the cluster${cluster.keepalived() ? ", and systemd-networkd from removing the VIP" : ""}. The firewall rules only filter the cluster's ports. If you use ufw or another firewall, allow the connections in `firewall.nft` there too.
+@endif
+${"\n"}Run them in the host's copy of its folder, and then delete that copy.${cluster.plan().shape().backupsOnWitness() ? " The backup host also runs etcd, so first mount a separate disk there at `/var/lib/pgbackrest`." : ""}
+
+@for(var step : cluster.hostsByCommands().entrySet())
+On ${step.getValue()}:
 
 ```sh
-dnf install -y epel-release dnf-plugins-core
-dnf config-manager --set-enabled crb
-dnf install -y https://download.postgresql.org/pub/repos/yum/reporpms/EL-${release}-$(uname -m)/pgdg-redhat-repo-latest.noarch.rpm
-dnf config-manager --set-enabled pgdg-rhel${release}-extras
-@if(release.equals("9"))
-dnf -qy module disable postgresql
-@endif
-```
-
-Use Patroni 4.1.3 or later. Earlier versions can mistake an etcd election for a lost leader lock.
-
-## 3. Set up each host
-
-Run a host's commands in its folder. They install the packages and files, set the SELinux labels and open the ports in firewalld.${cluster.direct() ? "" : " Without `haproxy_connect_any`, SELinux stops HAProxy from binding its ports and reaching PostgreSQL."}${cluster.keepalived() ? " Keepalived's check is below `/usr/libexec/keepalived`, where SELinux lets it use any port." : ""}${cluster.plan().shape().backupsOnWitness() ? " The backup host also runs etcd, so first mount a separate disk there at `/var/lib/pgbackrest`." : ""}
-
-@for(HostFiles host : cluster.hosts())
-### ${host.name()}
-
-```sh
-dnf install -y ${String.join(" ", host.packages())}
-@if(host.postgresql())
-systemctl mask postgresql-${platform.postgresql()}.service
-@endif
-@for(var folder : host.folders())
-install -d -o ${folder.owner()} -g ${folder.group()} -m ${folder.mode()} ${folder.path()}
-@endfor
-@for(var file : host.files())
-install -D -o ${file.owner()} -g ${file.group()} -m ${file.mode()} .${file.path()} ${file.path()}
-@endfor
-restorecon -Ri /etc /var/lib/pgsql /var/lib/etcd /usr/libexec/keepalived
-@if(host.view().is(Role.HAPROXY))
-setsebool -P haproxy_connect_any on
-@endif
-@for(var rule : cluster.plan().inbound(host.view().host()))
-@for(String source : rule.sources())
-firewall-cmd --permanent --add-rich-rule='rule family=ipv4 source address=${source} ${rule.protocol().equals("vrrp") ? "protocol value=vrrp" : "port port=" + rule.port() + " protocol=tcp"} accept'
-@endfor
-@endfor
-firewall-cmd --reload
-sysctl --system
-systemctl daemon-reload
+${step.getKey()}
 ```
 
 @endfor
-## 4. Start the services
+## 3. Start the services
 
 @if(!cluster.existingEtcd())
 On ${String.join(", ", cluster.names(Role.ETCD))}:
@@ -93,23 +78,41 @@ systemctl enable --now --no-block etcd
 ```
 
 @endif
-On ${cluster.firstDatabase()}, which creates the cluster. Once it is the leader, do the same on the other database hosts:
+The first database host creates the cluster. If it doesn't become the leader within a few minutes, read `journalctl -u patroni`.
+
+On ${cluster.firstDatabase()}:
+
+```sh
+systemctl enable --now patroni
+until ${cluster.view().curlToPatroni()} -fs -o /dev/null ${cluster.urls().patroni(cluster.view().members(Role.POSTGRESQL).get(0).address())}/primary; do sleep 2; done
+```
+
+@if(!cluster.single())
+On ${String.join(", ", databases.subList(1, databases.size()))}:
 
 ```sh
 systemctl enable --now patroni
 ```
 
+@endif
 @if(cluster.addOns().pooled())
-Run the first command once on the leader, and the second on every database host:
+On ${cluster.firstDatabase()}:
 
 ```sh
 su - postgres -c "psql -v ON_ERROR_STOP=1 -f /etc/patroni/pooler.sql"
+```
+
+On ${String.join(", ", databases)}:
+
+```sh
 systemctl enable --now pgbouncer pg-ha-pooler.path
 ```
 
 @endif
 @if(cluster.addOns().backupHost())
-On the database hosts and the backup host, which all need the same pgBackRest version:
+The database hosts and the backup host all need the same pgBackRest version.
+
+On ${String.join(", ", databases)}, ${cluster.names(Role.PGBACKREST).get(0)}:
 
 ```sh
 systemctl enable --now pgbackrest
@@ -117,11 +120,20 @@ systemctl enable --now pgbackrest
 
 @endif
 @if(cluster.addOns().backedUp())
-${cluster.addOns().s3() ? "On the leader, take the first backup. Run the last command on every database host" : "On the backup host, take the first backup and schedule the others"}:
+Take the first backup, and schedule the others.
+
+On ${cluster.addOns().s3() ? cluster.firstDatabase() : cluster.names(Role.PGBACKREST).get(0)}:
 
 ```sh
-runuser -u postgres -- pgbackrest --stanza=${cluster.name()} stanza-create
+su - postgres -c "pgbackrest --stanza=${cluster.name()} stanza-create"
 systemctl start pg-ha-backup.service
+@if(cluster.addOns().s3())
+```
+
+On ${String.join(", ", databases)}:
+
+```sh
+@endif
 systemctl enable --now pg-ha-backup.timer
 ```
 
@@ -149,23 +161,30 @@ Then configure your load balancer:
 @template.balancer.ports(cluster = cluster)
 
 @endif
-## 5. Check
+## 4. Check
 
-On a database host, list the members${cluster.single() ? "" : " and test a switchover"}:
+List the members.${cluster.single() ? "" : " To test a switchover, repeat the last command with `switchover` instead of `list`."}
 
-    set -a; . /etc/patroni_env.conf${cluster.existingEtcd() ? "; . /etc/patroni/etcd/environment" : ""}; set +a
-    ${patronictl} list
-    @if(!cluster.single())
-    ${patronictl} switchover
-    @endif
+On ${cluster.firstDatabase()}:
 
-Connect from an application server with `secrets/application`${cluster.tls() ? " and `secrets/ca.crt`" : ""}. On the leader, the query returns `f`.
+```sh
+set -a; . /etc/patroni_env.conf${cluster.existingEtcd() ? "; . /etc/patroni/etcd/environment" : ""}; set +a
+${patronictl} list
+```
 
-    PGPASSWORD=$(cat secrets/application) psql "host=${cluster.entryPoint().address()} port=${cluster.writePort()} dbname=${cluster.database()} user=${cluster.applicationUser()} connect_timeout=3 target_session_attrs=read-write${cluster.entryPoint().libpqTls()}" -c "SELECT pg_is_in_recovery()"
+Connect with `secrets/application`${cluster.tls() ? " and `secrets/ca.crt`" : ""}. The query returns `f` once the entry point has found the leader, which takes a few seconds.
 
+On an application server:
+
+```sh
+PGPASSWORD=$(cat secrets/application) psql "host=${cluster.entryPoint().address()} port=${cluster.writePort()} dbname=${cluster.database()} user=${cluster.applicationUser()} connect_timeout=3 target_session_attrs=read-write${cluster.entryPoint().libpqTls()}" -c "SELECT pg_is_in_recovery()"
+```
+
+@if(el)
 If a service fails, look for SELinux denials with `ausearch -m avc -ts recent`.
+@endif
 
-## 6. Connect your applications
+## 5. Connect your applications
 
 Add these timeouts to libpq's connection strings. Otherwise a session can hang long after a host has failed.
 
@@ -175,10 +194,14 @@ Add these timeouts to libpq's connection strings. Otherwise a session can hang l
 
 @template.bundle.service_file(cluster = cluster)
 
+@if(!el)
+@template.bundle.config_missing(cluster = cluster)
+@endif
+
 ## What is left to you
 
 @if(cluster.addOns().backedUp())
-- Watch the backups with `pgbackrest info`, and practise a [restore](https://pgbackrest.org/user-guide-rhel.html#restore) on a spare host. Without `secrets/backup-passphrase`, nobody can restore them.
+- Watch the backups with `pgbackrest info`, and practise a [restore](https://pgbackrest.org/user-guide${el ? "-rhel" : ""}.html#restore) on a spare host. Without `secrets/backup-passphrase`, nobody can restore them.
 - If `${dev.pghaadvisor.component.addon.Backups.STATE}/gap` appears, WAL was dropped to keep the disk from filling. Fix the repository, take a backup and delete that file.
 @else
 - Set up backups.${cluster.single() ? "" : " Mistakes are replicated immediately."}
@@ -189,7 +212,7 @@ Add these timeouts to libpq's connection strings. Otherwise a session can hang l
 @for(String role : new dev.pghaadvisor.component.DatabaseRoles(cluster.plan().inventory()).creators())
 - Run `ALTER ROLE "${role}" CREATEDB` on the leader.
 @endfor
-- Exclude these packages from `dnf-automatic`${cluster.single() ? "" : ", and update one host at a time"}.
+- ${el ? "Exclude these packages from `dnf-automatic`." : "Install the updates for the packages in `apt-mark showhold` yourself. Restart their services after an update of OpenSSL or another library."}${cluster.single() ? "" : " Update one host at a time."}
 @if(cluster.tls())
 - Watch the certificates' expiry: 10 years, or 13 months with your own CA. `sh prepare.sh --renew` creates new ones, which you then install.
 @endif
@@ -197,6 +220,6 @@ Add these timeouts to libpq's connection strings. Otherwise a session can hang l
 @if(!cluster.plan().inventory().databaseRoles().isEmpty())
 - Create your additional roles and their databases on the leader. Their `pg_hba` lines exist, and `secrets/roles/` has passwords for them.
 @endif
-@if(cluster.plan().postgres().settings().stream().anyMatch((setting) -> setting.name().equals("shared_preload_libraries")))
+@if(el && cluster.plan().postgres().settings().stream().anyMatch((setting) -> setting.name().equals("shared_preload_libraries")))
 - Install the packages for `${cluster.plan().postgres().value("shared_preload_libraries")}` before you start Patroni.
 @endif

@@ -1,11 +1,12 @@
 @import dev.pghaadvisor.bundle.GitIgnore
 @import dev.pghaadvisor.bundle.Snippet
 @param dev.pghaadvisor.bundle.Cluster cluster
+!{boolean playbooks = cluster.platform().installed();}
 #!/bin/sh
 # Creates this cluster's passwords${cluster.tls() ? " and certificates" : ""} on your machine and copies them into each host's folder.
 #   sh prepare.sh                      create any missing secrets
 #   sh prepare.sh --from OLD_DIR       reuse the secrets from an older bundle of this cluster
-@if(cluster.platform().installed())
+@if(playbooks)
 #   sh prepare.sh --rotate [NAME...]   create replacements for all passwords, or only those named. Then run rotate.yml
 @endif
 @if(cluster.tls())
@@ -13,8 +14,8 @@
 #                                      certificate first, then its issuers, ending with the root
 #   sh prepare.sh --csr                have the certificates signed elsewhere. Creates signing requests in requests/. Run again once you
 #                                      have saved the signed certificates there
-#   sh prepare.sh --renew              renew all certificates. renew.yml runs this and installs them on the hosts
-#   sh prepare.sh --new-ca             first of three steps to replace the CAs, followed by --use-ca and --drop-ca. renew.yml runs all three
+#   sh prepare.sh --renew              renew all certificates. ${playbooks ? "renew.yml runs this and installs them on the hosts" : "Then install them on the hosts"}
+#   sh prepare.sh --new-ca             first of three steps to replace the CAs, followed by --use-ca and --drop-ca. ${playbooks ? "renew.yml runs all three" : "Install the files after each"}
 @endif
 # This script never changes a file that came with the bundle. Requires sh, openssl and sha256sum. Tested with
 # dash and busybox on Linux, not on macOS.
@@ -36,9 +37,11 @@ die() {
 [ -n "@raw${PG_HA_FIRST_SITE:-}@endraw" ] || exec sh "$(dirname "$0")/../prepare.sh" "$@"
 
 @endif
-usage="usage: sh prepare.sh [--from OLD_DIR | --rotate [NAME...]${cluster.tls() ? " | --ca DIR | --csr | --renew | --new-ca | --use-ca | --drop-ca" : ""}]"
+usage="usage: sh prepare.sh [--from OLD_DIR${playbooks ? " | --rotate [NAME...]" : ""}${cluster.tls() ? " | --ca DIR | --csr | --renew | --new-ca | --use-ca | --drop-ca" : ""}]"
 old=
+@if(playbooks)
 back=
+@endif
 @if(cluster.tls())
 yours=
 @endif
@@ -46,7 +49,7 @@ verb=@raw${1:-}@endraw
 case $verb in
 "") ;;
 --from) [ $# -eq 2 ] || die "$usage"; old=$(cd "$2" && pwd) || die "$2 is not a folder"; verb= ;;
---rotate) ${cluster.platform().installed() ? "shift" : "die \"--rotate needs rotate.yml, which these files don't have\""} ;;
+--rotate) ${playbooks ? "shift" : "die \"--rotate only works in a bundle with playbooks\""} ;;
 @if(cluster.tls())
 --ca)
 	[ $# -eq 2 ] || die "$usage"
@@ -56,7 +59,9 @@ case $verb in
 	done
 	;;
 @endif
+@if(playbooks)
 --take-back) verb=--take; back=yes ;;
+@endif
 --take${cluster.tls() ? " | --csr | --renew | --new-ca | --use-ca | --drop-ca" : ""}) [ $# -eq 1 ] || die "$usage" ;;
 *) die "$usage" ;;
 esac
@@ -67,21 +72,21 @@ cd "$(dirname "$0")"
 	die "a shipped file was changed or is missing: run sha256sum -c SHA256SUMS to find it. If it is answers.yaml, run the advisor's bundle command in this folder. Otherwise unpack the file again, and edit it only after running prepare.sh"
 command -v openssl >/dev/null 2>&1 || die "openssl is not installed"
 [ -z "$(find . -prune -perm -0002)" ] ||
-	die "this folder is world-writable, so Ansible would ignore its ansible.cfg: move the folder to your home directory"
+	die "this folder is world-writable, so ${playbooks ? "Ansible would ignore its ansible.cfg" : "others could replace its secrets"}: move the folder to your home directory"
 
 if [ -n "$old" ]; then
 	[ -d "$old/secrets" ] || die "$old has no secrets folder: specify the folder of the bundle that you installed"
 	for name in ${cluster.secretNames()}; do
 		[ -f "$old/secrets/$name" ] || die "$old/secrets/$name is missing"
-		[ ! -e "$old/secrets/$name.old" ] || die "the last password change is not complete: run ansible-playbook rotate.yml in $old first"
-		[ ! -e "$old/secrets/$name.next" ] || die "$old has new passwords that the cluster doesn't use yet. Run ansible-playbook rotate.yml there first, or remove secrets/*.next"
+		[ ! -e "$old/secrets/$name.old" ] || die "the last password change is not complete: ${playbooks ? "run ansible-playbook rotate.yml" : "finish it"} in $old first"
+		[ ! -e "$old/secrets/$name.next" ] || die "$old has new passwords that the cluster doesn't use yet. ${playbooks ? "Run ansible-playbook rotate.yml" : "Apply them"} there first, or remove secrets/*.next"
 	done
 	[ -z "$(find "$old/secrets" -maxdepth 1 -name '*.key')" ] || die "$old is waiting for signed certificates: finish sh prepare.sh --csr there first"
 	[ "$old" != "$(pwd)" ] || die "--from needs the folder of the bundle that you installed, not this one"
 	edited=$(cd "$old" && LC_ALL=C sha256sum -c SHA256SUMS 2>/dev/null | sed -n '/^answers.yaml:/d; s/^\(.*\): FAILED$/  \1/p')
 	[ -z "$edited" ] || printf '%s\n' "prepare.sh: note: these files in $old were edited by hand:" "$edited" \
 		"This bundle doesn't have those edits. To keep settings and pg_hba lines, add them to answers.yaml as postgresqlSettings and pgHba, and generate the bundle again." >&2
-	@if(cluster.platform().installed())
+	@if(playbooks)
 	# The playbooks compare this layout with the new one, and delete it once they have finished. If the old folder still
 	# has such a copy, it was never installed.
 	for installed in "$old/former" "$old"; do
@@ -159,6 +164,7 @@ add() {
 	fi
 }
 
+@if(playbooks)
 # New passwords for a running cluster are first stored as NAME.next. When rotate.yml starts, it runs prepare.sh
 # --take, which renames these files to NAME. The old passwords are kept as NAME.old until the cluster uses the
 # new ones.
@@ -196,6 +202,7 @@ elif [ "$verb" = --take ]; then
 	done
 fi
 
+@endif
 for name in ${cluster.secretNames()}; do
 	secret "$name"
 done

@@ -1,5 +1,6 @@
 @param String wait
-@param boolean guarded
+@param dev.pghaadvisor.bundle.HostView host
+!{boolean guarded = host.platform().installed();}
 # Always restart this service, however often it exits. Otherwise the cluster could silently lose
 # redundancy.
 [Unit]
@@ -14,5 +15,5 @@ After=pg-ha-firewall.service
 # Don't use Requires=, because restarting the host's nftables would then stop this service too.
 ExecStartPre=+/usr/local/sbin/pg-ha-guarded
 @endif
-Restart=always
+@template.host.load_firewall(host = host)Restart=always
 RestartSec=${wait}

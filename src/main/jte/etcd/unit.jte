@@ -15,7 +15,7 @@ ExecStartPre=+/usr/local/sbin/pg-ha-guarded
 # directory is empty.
 EnvironmentFile=-/etc/default/etcd-join
 @endif
-# etcd doesn't report itself as ready until it has a quorum. Don't let systemd time out before then.
+@template.host.load_firewall(host = host)# etcd doesn't report itself as ready until it has a quorum. Don't let systemd time out before then.
 TimeoutStartSec=infinity
 Restart=always
 RestartSec=1

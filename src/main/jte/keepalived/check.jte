@@ -23,7 +23,7 @@ esac
 # must move.
 case $1 in
 @if(host.plan().inventory().wasSimple())
-# Keepalived runs the simple design's checks until reshape.yml restarts it.
+# Keepalived runs the simple design's checks until ${host.platform().installed() ? "reshape.yml restarts" : "you restart"} it.
 @template.keepalived.leads(host = host, within = within)
 @endif
 alive) exec /usr/bin/curl --noproxy '*' -fsS -o /dev/null -m ${within} ${host.urls().haproxy(Urls.LOOPBACK)}/alive ;;

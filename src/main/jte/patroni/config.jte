@@ -21,52 +21,6 @@ scope: ${host.yaml(host.cluster())}
 namespace: ${host.etcd().namespace()}
 name: ${host.yaml(host.name())}
 
-restapi:
-  # Requests that change the cluster need the password in
-  # /etc/patroni_env.conf${host.tls() ? " and a certificate from this CA" : ""}. Read-only requests need
-  # no credentials.
-  listen: ${host.probedEverywhere() ? "0.0.0.0" : host.address()}:${Ports.PATRONI}
-  connect_address: ${host.address()}:${Ports.PATRONI}
-  @if(host.tls())
-  certfile: ${TlsFiles.HOST}
-  cafile: ${TlsFiles.AUTHORITY}
-  verify_client: optional
-  @endif
-
-
-@if(host.tls())
-
-# This member and patronictl use this certificate and CA to connect to the other members' APIs.
-ctl:
-  cacert: ${TlsFiles.AUTHORITY}
-  certfile: ${TlsFiles.HOST}
-@endif
-
-
-@if(host.etcdV2())
-# Use the v2 API. With v3, this Patroni version writes the leader lock without first checking its current value. A
-# former leader could take the lock back, and the transactions committed in the meantime would be lost.
-etcd:
-@else
-# Patroni 4.0.7 can mistake an etcd election for a lost leader lock and restart PostgreSQL on a healthy leader. The
-# bug is fixed in 4.0.9 and 4.1.3 (see TROUBLESHOOTING.md).
-etcd3:
-@endif
-  hosts:
-  @for(var endpoint : host.etcd().endpoints())
-  - ${endpoint.hostAndPort()}
-  @endfor
-  @if(host.etcd().tls())
-  protocol: https
-  @endif
-  @if(host.etcd().existing())
-  # The login and certificates for this etcd come from /etc/patroni/etcd/environment, which prepare.sh creates.
-  @elseif(host.tls())
-  cacert: ${TlsFiles.ETCD_CA}
-  cert: ${TlsFiles.ETCD}
-  @endif
-
-
 # Settings that all members share. Patroni stores these settings in etcd, and ${host.platform().installed() ? "site.yml updates them from this\n# file" : "only reads them here once. Change\n# them with patronictl edit-config"}.
 bootstrap:
   dcs:
@@ -92,8 +46,7 @@ bootstrap:
       restore_command: /bin/false
     @endif
     @if(!host.plan().inventory().logicalSlots().isEmpty())
-    # Patroni creates these slots on the leader and keeps a copy on each replica. Patroni ignores managed_by, which
-    # tells pg-ha-cluster to remove a slot that is no longer listed here.
+    # Patroni creates these slots on the leader and keeps a copy on each replica. Patroni ignores managed_by${host.platform().installed() ? ", which\n    # tells pg-ha-cluster to remove a slot that is no longer listed here" : ""}.
     slots:
       @for(var slot : host.plan().inventory().logicalSlots())
       ${host.yaml(slot.name())}: {type: logical, database: ${host.yaml(slot.database())}, plugin: ${slot.plugin()}, managed_by: pg-ha}
@@ -127,6 +80,52 @@ bootstrap:
   - data-checksums
   # Runs once to create the application's role and database.
   post_bootstrap: /etc/patroni/post_bootstrap.sh
+
+restapi:
+  # Requests that change the cluster need the password in
+  # /etc/patroni_env.conf${host.tls() ? " and a certificate from this CA" : ""}. Read-only requests need
+  # no credentials.
+  listen: ${host.probedEverywhere() ? "0.0.0.0" : host.address()}:${Ports.PATRONI}
+  connect_address: ${host.address()}:${Ports.PATRONI}
+  @if(host.tls())
+  certfile: ${TlsFiles.HOST}
+  cafile: ${TlsFiles.AUTHORITY}
+  verify_client: optional
+  @endif
+
+
+@if(host.tls())
+
+# This member and patronictl use this certificate and CA to connect to the other members' APIs.
+ctl:
+  cacert: ${TlsFiles.AUTHORITY}
+  certfile: ${TlsFiles.HOST}
+@endif
+
+
+@if(host.etcdV2())
+# Use the v2 API. With v3, this Patroni version writes the leader lock without first checking its current value. A
+# former leader could take the lock back, and the transactions committed in the meantime would be lost.
+etcd:
+@else
+# Patroni 4.0.7 can mistake an etcd election for a lost leader lock and restart PostgreSQL on a healthy leader. The
+# bug is fixed in 4.0.9 and 4.1.3${host.platform().installed() ? " (see TROUBLESHOOTING.md)" : ""}.
+etcd3:
+@endif
+  hosts:
+  @for(var endpoint : host.etcd().endpoints())
+  - ${endpoint.hostAndPort()}
+  @endfor
+  @if(host.etcd().tls())
+  protocol: https
+  @endif
+  @if(host.etcd().existing())
+  # The login and certificates for this etcd come from /etc/patroni/etcd/environment, which prepare.sh creates.
+  @elseif(host.tls())
+  cacert: ${TlsFiles.ETCD_CA}
+  cert: ${TlsFiles.ETCD}
+  @endif
+
 
 postgresql:
   @if(host.everyAddress())

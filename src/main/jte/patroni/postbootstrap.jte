@@ -6,8 +6,13 @@
 # Patroni runs this once as postgres, on the first leader. "$1" is the connection string.
 set -eu
 
+@if(host.platform().installed())
 psql -X -q -v ON_ERROR_STOP=1 -d "$1" -f ${Patroni.SUPERUSER} -o /dev/null
-
+@else
+psql -X -q -v ON_ERROR_STOP=1 -d "$1" -o /dev/null <<'SQL'
+@template.patroni.superuser()SQL
+@endif
+${""}
 # psql reads the password itself, so that the password never appears in a command line or log.
 psql -X -q -v ON_ERROR_STOP=1 -d "$1" <<'SQL'
 \set password `cat /etc/patroni/application_password`

@@ -1,4 +1,5 @@
-# Replaces the RPM's unit. Its user pgbouncer could neither log in as a peer nor read the host's key.
+@param dev.pghaadvisor.bundle.HostView host
+# Replaces the package's unit. PgBouncer must run as postgres, to log in as a peer and to read the host's key.
 [Unit]
 Description=PgBouncer
 Wants=network-online.target
@@ -7,7 +8,7 @@ StartLimitIntervalSec=0
 
 [Service]
 User=postgres
-ExecStart=pgbouncer /etc/pgbouncer/pgbouncer.ini
+@template.host.load_firewall(host = host)ExecStart=pgbouncer /etc/pgbouncer/pgbouncer.ini
 ExecReload=kill -HUP $MAINPID
 Restart=always
 RestartSec=1

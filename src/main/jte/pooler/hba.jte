@@ -1,7 +1,8 @@
 @import dev.pghaadvisor.component.addon.Pools
 @import dev.pghaadvisor.plan.HbaRule
+@param dev.pghaadvisor.bundle.HostView host
 @param Pools pools
-# Client access rules for PgBouncer, matching pg_hba in /etc/patroni/config.yml. PostgreSQL doesn't see the addresses
+# Client access rules for PgBouncer, matching pg_hba in ${host.platform().paths().patroni()}. PostgreSQL doesn't see the addresses
 # of pooled clients.
 @for(HbaRule rule : pools.clients())
 # ${rule.because()}

@@ -8,7 +8,7 @@
 ; PgBouncer on ${host.name()}.${host.platform().installed() ? " pg-ha-pooler watches it." : ""}
 [databases]
 @if(pools.askedByDrivers())
-; PgBouncer reports to drivers whether its server is the leader. pg-ha-pooler restarts PgBouncer when the server's
+; PgBouncer reports to drivers whether its server is the leader. pg-ha-pooler${host.platform().installed() ? "" : ".path"} restarts PgBouncer when the server's
 ; role changes.
 @else
 ; On a replica, connect_query terminates its own session, so clients never get a read-only connection. Raising an

@@ -1,4 +1,5 @@
-@template.bundle.restart(guarded = true, wait = "100ms")
+@param dev.pghaadvisor.bundle.HostView host
+@template.bundle.restart(host = host, wait = "100ms")
 # One file descriptor for each client and each server connection.
 LimitNOFILE=65536
 # During shutdown, PgBouncer waits for open transactions and doesn't accept new ones.

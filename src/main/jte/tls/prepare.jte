@@ -3,6 +3,8 @@
 @import dev.pghaadvisor.bundle.PlacedFile
 @import dev.pghaadvisor.bundle.TlsFiles
 @param dev.pghaadvisor.bundle.Cluster cluster
+!{var newCa = cluster.platform().installed() ? "renew.yml -e ca=new" : "sh prepare.sh --new-ca";}
+!{var useCa = cluster.platform().installed() ? "renew.yml -e ca=use" : "sh prepare.sh --use-ca";}
 # There are two CAs. The first, "ca", signs the PostgreSQL and Patroni certificates. The second, "etcd-ca", signs only
 # etcd's member certificates and Patroni's etcd client certificates. The CAs are separate because any client that can
 # write to etcd controls the cluster. The active CA's key and certificate are in secrets/NAME.pem. The next CA is in
@@ -30,9 +32,9 @@ exists() {
 	return 1
 }
 if [ "$verb" = --use-ca ] && ! exists secrets/*ca.next.pem secrets/*ca.old.pem; then
-	die "there are no new CAs yet: run renew.yml -e ca=new first"
+	die "there are no new CAs yet: run ${newCa} first"
 elif [ "$verb" = --drop-ca ] && ! exists secrets/*ca.old.pem && exists secrets/*ca.next.pem; then
-	die "the new CAs are not in use yet: run renew.yml -e ca=use first"
+	die "the new CAs are not in use yet: run ${useCa} first"
 fi
 
 # root_of FILE: prints the last certificate in a chain. issuers_of FILE: prints the intermediate certificates. A CA
@@ -97,12 +99,12 @@ authority() {
 	elif [ "$verb" = --new-ca ] ||
 		{ [ "$verb" = --ca ] && [ "$1" = ca ] && ! cat "$yours/ca.key" "$yours/ca.crt" | cmp -s - secrets/ca.pem; }; then
 		[ -e "secrets/$1.next.pem" ] || new_authority "secrets/$1.next.pem" "${cluster.name()} $1"
-		echo "secrets/$1.next.pem is now trusted but not yet used for signing: next, run renew.yml -e ca=use"
+		echo "secrets/$1.next.pem is now trusted but not yet used for signing: next, run ${useCa}"
 	elif [ "$verb" = --use-ca ] && [ -e "secrets/$1.next.pem" ]; then
 		cp "secrets/$1.pem" "secrets/$1.old.pem"
 		mv "secrets/$1.next.pem" "secrets/$1.pem"
 	elif [ "$verb" = --drop-ca ] && [ -e "secrets/$1.old.pem" ]; then
-		signed_all "$1" "$2" || die "some hosts still have certificates from the old CA: run renew.yml -e ca=use first"
+		signed_all "$1" "$2" || die "some hosts still have certificates from the old CA: run ${useCa} first"
 		rm "secrets/$1.old.pem"
 	fi
 	for file in "secrets/$1.pem" "secrets/$1.next.pem" "secrets/$1.old.pem"; do

@@ -2,6 +2,10 @@
   hosts: keepalived
   gather_facts: false
   tasks:
+    - name: A restart of systemd-networkd keeps the VIP
+      ansible.builtin.command: /usr/local/sbin/pg-ha-keep-vip check
+      changed_when: false
+
     - name: Skip the standby
       ansible.builtin.import_tasks: ../tasks/skip-standby.yml
       when: topology.paired and topology.design == 'simple'

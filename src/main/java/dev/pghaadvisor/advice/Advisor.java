@@ -17,6 +17,7 @@ import dev.pghaadvisor.forecast.Requirements;
 import dev.pghaadvisor.forecast.evidence.Evidence;
 import dev.pghaadvisor.forecast.evidence.Measurements;
 import dev.pghaadvisor.plan.ClusterPlan;
+import dev.pghaadvisor.plan.shape.BundleKind;
 import dev.pghaadvisor.plan.shape.ClientAccess;
 import dev.pghaadvisor.plan.shape.Footprint;
 import dev.pghaadvisor.questionnaire.Answers;
@@ -152,7 +153,25 @@ public final class Advisor {
 
 	private Recommendation explain(Evaluation evaluation) {
 		return new Recommendation(evaluation,
-				new Explanation(this.ruleBook, this.measurements, evaluation, this.effort));
+				new Explanation(this.ruleBook, this.measurements, evaluation, evaluation, this.effort));
+	}
+
+	/**
+	 * Returns the same cluster for a kind of download, with the verdicts and forecasts
+	 * that hold for its files.
+	 * @throws SmallZip.RefusedException if config files alone can't build the cluster
+	 */
+	public Recommendation withFiles(Recommendation recommendation, BundleKind files) {
+		ClusterPlan plan = recommendation.plan();
+		if (files == BundleKind.FULL || plan == null || !plan.shape().platform().installed()) {
+			return recommendation;
+		}
+		SmallZip.refusal(plan).ifPresent((reason) -> {
+			throw new SmallZip.RefusedException(reason);
+		});
+		Evaluation small = Evaluation.of(this.ruleBook, SmallZip.plan(plan), recommendation.evaluation().notices());
+		return new Recommendation(small,
+				new Explanation(this.ruleBook, this.measurements, small, recommendation.evaluation(), this.effort));
 	}
 
 	/** Returns a copy with all names and addresses replaced by example values. */

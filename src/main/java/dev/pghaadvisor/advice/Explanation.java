@@ -1,6 +1,8 @@
 package dev.pghaadvisor.advice;
 
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Supplier;
 
@@ -39,12 +41,21 @@ public final class Explanation {
 
 	private final @Nullable TradeOffs tradeOffs;
 
-	Explanation(RuleBook book, DatedMeasurements measurements, Evaluation evaluation, Effort effort) {
+	private final List<Requirement> ofFullBundle;
+
+	private final boolean smallZip;
+
+	/**
+	 * @param full the evaluation of the full bundle, which the searches compare with
+	 */
+	Explanation(RuleBook book, DatedMeasurements measurements, Evaluation evaluation, Evaluation full, Effort effort) {
+		this.ofFullBundle = full.requirements();
 		Advice advice = evaluation.advice();
 		// If the design is already fixed, different answers can't change it.
 		this.counterfactuals = SingletonSupplier
 			.of(() -> advice.given().isPresent() ? List.of() : List.copyOf(book.counterfactuals(advice.answers())));
 		ClusterPlan plan = evaluation.plan();
+		this.smallZip = plan != null && plan.shape().platform().smallZip();
 		if (plan == null) {
 			this.designForecasts = List::of;
 			this.sizeOptions = List::of;
@@ -56,7 +67,8 @@ public final class Explanation {
 			.of(() -> book.settings(advice.answers(), plan.shape().design().other()));
 		this.designForecasts = SingletonSupplier.of(() -> designForecasts(measurements, plan, others.get()));
 		this.sizeOptions = SingletonSupplier.of(() -> SizeOptions.of(plan, others.get()));
-		this.tradeOffs = new TradeOffs(book, evaluation, plan, new Trials(book, plan, effort));
+		ClusterPlan whole = Objects.requireNonNull(full.plan());
+		this.tradeOffs = new TradeOffs(book, full, whole, new Trials(book, whole, effort));
 		this.remedies = new Remedies(this.tradeOffs);
 	}
 
@@ -80,6 +92,9 @@ public final class Explanation {
 
 	/** The smallest change that meets a requirement. */
 	public Optional<Remedy> remedy(Requirement requirement) {
+		if (this.smallZip && SmallZip.isGap(requirement, this.ofFullBundle)) {
+			return Optional.of(new Remedy(Message.of("remedy.full-bundle"), Map.of(), List.of()));
+		}
 		return (this.remedies != null) ? this.remedies.of(requirement) : Optional.empty();
 	}
 
@@ -100,7 +115,7 @@ public final class Explanation {
 		if (plan.shape().single() || others.value(Footprint.CHOICE).design() != other) {
 			return List.of(own);
 		}
-		Shape ruled = Shape.of(other, others);
+		Shape ruled = Shape.of(other, others).with(plan.shape().platform().kind());
 		Shape shape = plan.shape().hasExistingEtcd() ? ruled.with(new Nodes(OwnLayout.withoutEtcd(ruled.nodes(), 0)))
 				: ruled;
 		Balancer balancer = shape.entry().balanced() ? others.value(Balancer.CHOICE).orElse(null) : null;

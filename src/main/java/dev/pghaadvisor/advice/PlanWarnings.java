@@ -5,6 +5,7 @@ import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 
@@ -22,7 +23,9 @@ import dev.pghaadvisor.questionnaire.Answers;
 import dev.pghaadvisor.rules.Advice;
 import dev.pghaadvisor.rules.Effect;
 import dev.pghaadvisor.rules.Finding;
+import dev.pghaadvisor.rules.Harm;
 import dev.pghaadvisor.rules.RuleBook;
+import dev.pghaadvisor.text.Messages;
 
 /**
  * The warnings about a plan. Rules only read answers, so they get the answers that
@@ -40,7 +43,7 @@ final class PlanWarnings {
 		List<Finding> warnings = new ArrayList<>();
 		ruled(book, plan).filter((finding) -> applies(finding, plan))
 			.filter((finding) -> book.traits(finding.rule()).denies().map(verdicts::get).orElse(null) != Status.MET)
-			.filter((finding) -> plan.shape().platform().installed() || suitsConfigFiles(book, finding, plan.shape()))
+			.flatMap((finding) -> forFiles(book, finding, plan.shape()).stream())
 			.sorted(Comparator.comparing((finding) -> rank(book, finding)))
 			.forEach(warnings::add);
 		plan.parts().forEach((part) -> warnings.addAll(part.concerns(plan)));
@@ -122,6 +125,24 @@ final class PlanWarnings {
 				plan.unsafeSettings().isEmpty();
 			default -> true;
 		};
+	}
+
+	/**
+	 * A serious risk stays in the small zip's report, even if only the full bundle has
+	 * the way to deal with it.
+	 */
+	private static Optional<Finding> forFiles(RuleBook book, Finding finding, Shape shape) {
+		if (shape.platform().installed() || suitsConfigFiles(book, finding, shape)) {
+			return Optional.of(finding);
+		}
+		if (shape.platform().smallZip() && book.traits(finding.rule()).onlyWithPlaybooks()
+				&& finding.effect() instanceof Effect.Warn warn
+				&& Set.of(Harm.GRAVE, Harm.SERIOUS).contains(warn.harm())) {
+			return Optional.of(new Finding(finding.rule(),
+					new Effect.Warn(warn.message(), Messages.text("small-zip.risk.change"), warn.harm(), warn.fix()),
+					finding.answers(), finding.because(), finding.sources()));
+		}
+		return Optional.empty();
 	}
 
 	/** A rule with a condition on the platform already knows what its bundle has. */

@@ -63,7 +63,7 @@ final class SizeOptions {
 	private static SizeOption sizeOption(Nodes nodes, ClusterPlan plan, Settings settings) {
 		Shape shape = new Shape(nodes, settings.value(ClientAccess.CHOICE), Platform.of(settings),
 				settings.value(Placement.CHOICE), AddOns.of(settings));
-		return SizeOption.of(plan, shape, settings);
+		return SizeOption.of(plan, shape.with(plan.shape().platform().kind()), settings);
 	}
 
 	/**

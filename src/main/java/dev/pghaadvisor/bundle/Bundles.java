@@ -39,7 +39,9 @@ public final class Bundles {
 			.ifPresent((other) -> folder(Cluster.of(other.plan(), components), List.of()).forEach((file) -> more
 				.add(new BundleFile(OtherSite.FOLDER + "/" + file.path(), file.mode(), file.bytes()))));
 		Cluster cluster = Cluster.of(plan, components);
-		return new Bundle(cluster.name() + "-" + plan.shape().design().id(), folder(cluster, more));
+		return new Bundle(
+				cluster.name() + "-" + plan.shape().design().id() + (cluster.platform().smallZip() ? "-configs" : ""),
+				folder(cluster, more));
 	}
 
 	private static List<BundleFile> folder(Cluster cluster, List<BundleFile> more) {

@@ -59,6 +59,13 @@ public record Cluster(ClusterPlan plan, List<Component> components, List<HostFil
 				Map.of("cluster", this));
 	}
 
+	/** The commands that install config files, each with the hosts that need them. */
+	public Map<String, String> hostsByCommands() {
+		return this.hosts.stream()
+			.collect(Collectors.groupingBy(HostFiles::commands, LinkedHashMap::new,
+					Collectors.mapping(HostFiles::name, Collectors.joining(", "))));
+	}
+
 	public Plays plays() {
 		return new Plays(this);
 	}

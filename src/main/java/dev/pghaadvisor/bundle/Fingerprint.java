@@ -30,6 +30,16 @@ public final class Fingerprint {
 	private static final Pattern WITHOUT_EFFECT = Pattern.compile("\\s*([#;].*|Description=.*"
 			+ "|(log_\\w+|\\w*work_mem|\\w+_cost|effective_cache_size|default_statistics_target|jit|max_parallel_\\w+):.*)?");
 
+	/** A top-level key in Patroni's file. */
+	private static final Pattern SECTION = Pattern.compile("\n(?=\\w+:)");
+
+	/**
+	 * The order of these sections has no effect on Patroni, so the hash always uses this
+	 * one.
+	 */
+	private static final List<String> SECTIONS = List.of("scope", "namespace", "name", "restapi", "ctl", "etcd",
+			"etcd3", "bootstrap", "postgresql", "watchdog", "tags");
+
 	private Fingerprint() {
 	}
 
@@ -42,10 +52,16 @@ public final class Fingerprint {
 		String deciding = files.stream()
 			.filter((file) -> DECIDING.matcher(file.path().replaceFirst("^hosts/[^/]+", "")).matches())
 			.sorted(Comparator.comparing(BundleFile::path))
-			.flatMap((file) -> Stream.concat(Stream.of(file.path()),
-					file.text().lines().filter((line) -> !WITHOUT_EFFECT.matcher(line).matches())))
+			.flatMap((file) -> Stream.concat(Stream.of(file.path()), settings(file)))
 			.collect(Collectors.joining("\n"));
 		return Sha256.hex(deciding.getBytes(StandardCharsets.UTF_8));
+	}
+
+	private static Stream<String> settings(BundleFile file) {
+		Stream<String> lines = file.text().lines().filter((line) -> !WITHOUT_EFFECT.matcher(line).matches());
+		return !file.path().endsWith("/patroni/config.yml") ? lines
+				: SECTION.splitAsStream(lines.collect(Collectors.joining("\n")))
+					.sorted(Comparator.comparing((section) -> SECTIONS.indexOf(section.split(":", 2)[0])));
 	}
 
 }

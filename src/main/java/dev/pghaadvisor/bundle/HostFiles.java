@@ -63,6 +63,11 @@ public record HostFiles(HostView view, List<Component> components, List<String> 
 		return this.files.stream().anyMatch((file) -> file.path().contains(part));
 	}
 
+	/** The commands that install this host's config files, where no script does. */
+	String commands() {
+		return Templates.render("bundle/config_host", Map.of("host", this)).strip();
+	}
+
 	public String name() {
 		return this.view.name();
 	}
@@ -238,8 +243,7 @@ public record HostFiles(HostView view, List<Component> components, List<String> 
 
 		/** Adds a drop-in that restarts a service after a delay whenever it exits. */
 		public Builder restarting(String service, String wait) {
-			return dropInText(service, Templates.render("bundle/restart",
-					Map.of("wait", wait, "guarded", this.view.platform().installed())));
+			return dropInText(service, Templates.render("bundle/restart", Map.of("wait", wait, "host", this.view)));
 		}
 
 		private Builder dropInText(String service, String text) {

@@ -6,8 +6,10 @@ import java.nio.file.Path;
 import java.util.Objects;
 
 import dev.pghaadvisor.advice.Advisor;
+import dev.pghaadvisor.advice.SmallZip;
 import dev.pghaadvisor.bundle.Bundle;
 import dev.pghaadvisor.plan.ClusterPlan;
+import dev.pghaadvisor.plan.shape.BundleKind;
 import dev.pghaadvisor.report.ClusterChange;
 import dev.pghaadvisor.report.ReportWriter;
 import dev.pghaadvisor.report.change.Changes;
@@ -49,12 +51,19 @@ final class BundleCommand implements Runnable {
 					"In a folder, secrets/ and files that you edited are never overwritten." })
 	private @Nullable Path output;
 
+	@Option(names = "--files", paramLabel = "full|configs", description = {
+			"configs leaves out the playbooks and programs.", "The default is full, or what the output folder has." })
+	private @Nullable BundleKind files;
+
 	@Override
 	public void run() {
 		Path place = (this.output == null && this.file == null) ? Path.of(".") : this.output;
 		try {
 			write(new Input((this.file != null) ? this.file : Objects.requireNonNull(place).resolve(AnswersYaml.NAME)),
 					place);
+		}
+		catch (SmallZip.RefusedException ex) {
+			throw Refusal.notWritten(String.valueOf(ex.getMessage()));
 		}
 		catch (IOException ex) {
 			throw Refusal.notWritten("Can't write " + Objects.toString(place, "the zip") + ": " + Refusal.cause(ex));
@@ -65,7 +74,8 @@ final class BundleCommand implements Runnable {
 		CommandLine command = Objects.requireNonNull(this.spec).commandLine();
 		Advisor advisor = this.rules.advisor();
 		RunningFolder folder = (place != null && !this.notInstalled) ? RunningFolder.read(place, advisor) : null;
-		Advised advised = input.advise(advisor, (folder != null) ? folder.installed().plan() : null);
+		Advised advised = input.advise(advisor, (folder != null) ? folder.installed().plan() : null)
+			.withFiles(advisor, kind(place, folder));
 		ClusterPlan plan = Input.plan(advised);
 		ClusterChange change = (folder != null) ? Changes.between(advisor, folder.installed(), plan, true) : null;
 		if (change != null && !change.refusals().isEmpty()) {
@@ -78,13 +88,13 @@ final class BundleCommand implements Runnable {
 		Path target = (place != null) ? place : Path.of(bundle.name() + ".zip");
 		Path own = target.resolve(AnswersYaml.NAME);
 		boolean inPlace = Files.isRegularFile(own) && Files.exists(input.file()) && Files.isSameFile(own, input.file());
-		BundleOutput files = new BundleOutput(inPlace ? OwnAnswers.keptIn(bundle, own, plan, folder != null) : bundle,
+		BundleOutput written = new BundleOutput(inPlace ? OwnAnswers.keptIn(bundle, own, plan, folder != null) : bundle,
 				target, inPlace);
 		if (this.dryRun) {
 			// An upgrade needs its preview, although the check refuses this folder.
 			preview(advised, change, command);
 		}
-		files.check(!this.notInstalled);
+		written.check(!this.notInstalled);
 		if (!this.dryRun) {
 			if (folder != null) {
 				folder.remember();
@@ -92,7 +102,7 @@ final class BundleCommand implements Runnable {
 			else if (this.notInstalled) {
 				RunningFolder.forget(target);
 			}
-			files.write();
+			written.write();
 			preview(advised, change, command);
 		}
 		command.getOut()
@@ -100,6 +110,20 @@ final class BundleCommand implements Runnable {
 					: (change != null) ? "Wrote %d files to %s. The cluster hasn't changed yet.%n"
 							: "Wrote %d files to %s. Start with README.md.%n",
 					bundle.files().size(), target.toString().equals(".") ? "this folder" : target);
+	}
+
+	/**
+	 * A folder keeps its kind. Neither kind can take over the other's running cluster.
+	 */
+	private BundleKind kind(@Nullable Path place, @Nullable RunningFolder folder) throws IOException {
+		BundleKind there = (place != null) ? BundleOutput.kindIn(place) : BundleKind.FULL;
+		if (this.files != null && this.files != there && folder != null
+				&& !folder.installed().plan().shape().platform().enterpriseLinux()) {
+			throw Refusal.notWritten(
+					"Nothing was written, because %s has the secrets of a cluster with --files %s. Choose another folder. If that cluster was never installed, add --not-installed."
+						.formatted(folder.folder().toAbsolutePath().normalize(), there.id()));
+		}
+		return Objects.requireNonNullElse(this.files, there);
 	}
 
 	private static void preview(Advised advised, @Nullable ClusterChange change, CommandLine command) {

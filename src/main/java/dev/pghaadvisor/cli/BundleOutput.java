@@ -19,6 +19,7 @@ import dev.pghaadvisor.bundle.Bundle;
 import dev.pghaadvisor.bundle.BundleFile;
 import dev.pghaadvisor.bundle.GitIgnore;
 import dev.pghaadvisor.bundle.Sha256;
+import dev.pghaadvisor.plan.shape.BundleKind;
 import dev.pghaadvisor.request.AnswersYaml;
 
 /**
@@ -55,6 +56,17 @@ final class BundleOutput {
 		this.bundle = bundle;
 		this.folder = folder;
 		SUM.matcher(text(SUMS)).results().forEach((line) -> this.shipped.put(line.group(2), line.group(1)));
+	}
+
+	/**
+	 * Only the small zip has the cluster's firewall rules, but no script that installs
+	 * them.
+	 */
+	static BundleKind kindIn(Path folder) throws IOException {
+		Path list = folder.resolve(SUMS);
+		String sums = Files.isRegularFile(list) ? new String(Files.readAllBytes(list), StandardCharsets.UTF_8) : "";
+		return (sums.contains("/firewall.nft\n") && !sums.contains("/install.sh\n")) ? BundleKind.CONFIGS
+				: BundleKind.FULL;
 	}
 
 	private boolean isZip() {

@@ -47,7 +47,8 @@ record RunningFolder(Path folder, Path answers, Installed installed) {
 						+ folder);
 			}
 		}
-		ClusterPlan plan = Input.plan(new Input(answers).advise(advisor));
+		ClusterPlan plan = Input
+			.plan(new Input(answers).advise(advisor).withFiles(advisor, BundleOutput.kindIn(folder)));
 		Path patroni = source.resolve(pending ? PATRONI : Installed.patroniPath(plan));
 		return new RunningFolder(folder, answers, new Installed(plan, sums,
 				isShipped(patroni, sums) ? Files.readString(patroni) : Installed.of(plan).patroni()));

@@ -57,7 +57,8 @@ final class Access implements Component {
 		List<HbaRule> rules = new ArrayList<>();
 		for (DatabaseRole role : plan.inventory().databaseRoles()) {
 			rules.add(HbaRule.databaseRole(role, "127.0.0.1/32",
-					"verify.yml uses this rule to check that " + role.name() + " can connect."));
+					(plan.shape().platform().installed() ? "verify.yml uses this rule" : "Use this rule")
+							+ " to check that " + role.name() + " can connect."));
 			if (plan.haproxy() != null) {
 				for (Host host : plan.with(Role.HAPROXY)) {
 					rules.add(HbaRule.databaseRole(role, host.address() + "/32",

@@ -37,6 +37,12 @@ final class BaseSystem implements Component {
 	@Override
 	public void configure(HostView host, HostFiles.Builder files) {
 		files.file("/etc/sysctl.d/60-pg-ha.conf", "sysctl");
+		if (host.platform().enterpriseLinux()) {
+			files.packages("firewalld");
+		}
+		else {
+			files.packages("curl", "iproute2", "nftables").file("/etc/pg-ha/firewall.nft", "firewall");
+		}
 	}
 
 	@Override

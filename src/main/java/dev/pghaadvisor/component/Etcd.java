@@ -38,7 +38,9 @@ final class Etcd implements Component {
 	@Override
 	public void configure(HostView host, HostFiles.Builder files) {
 		if (host.is(Role.ETCD)) {
-			files.packages("etcd")
+			files
+				.packages(host.platform().enterpriseLinux() ? new String[] { "etcd" }
+						: new String[] { "etcd-server", "etcd-client" })
 				.folder(host.etcdDataDir(), "etcd", "etcd", "0700")
 				.file(host.platform().paths().etcd(), "environment", Map.of("members", new EtcdMembers(host)))
 				.dropIn("etcd", "unit")

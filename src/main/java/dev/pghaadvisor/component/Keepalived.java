@@ -54,6 +54,9 @@ final class Keepalived implements Component {
 			return;
 		}
 		files.packages("keepalived").shellScript(host.platform().paths().keepalivedCheck(), "check");
+		if (host.platform().installed()) {
+			files.shellScript("/usr/local/sbin/pg-ha-keep-vip", "keep_vip");
+		}
 		String check = "/usr/sbin/keepalived -t -f";
 		if (!host.platform().keepalivedChecksScriptsOfOthers() && host.platform().installed()) {
 			check = "/usr/local/sbin/pg-ha-keepalived-check";

@@ -69,7 +69,7 @@ public final class Packages implements Component {
 
 	/** Warnings about a platform, for the report and the bundle. */
 	public static List<Finding> warnings(Platform platform) {
-		if (!platform.installed()) {
+		if (platform.enterpriseLinux()) {
 			return List.of(new Finding("config-files-only",
 					new Effect.Warn(Messages.text("platform.config-only"), Messages.text("platform.config-only.change"),
 							Harm.GRAVE, Map.of()),
@@ -77,14 +77,22 @@ public final class Packages implements Component {
 					List.of()));
 		}
 		List<Finding> warnings = new ArrayList<>();
+		if (platform.smallZip()) {
+			warnings.add(new Finding("small-zip",
+					new Effect.Warn(Messages.text("small-zip.warning"), Messages.text("small-zip.warning.change")),
+					Map.of(), Messages.text("small-zip.warning.because"), List.of()));
+		}
 		if (!PlatformProof.isProven(platform, RECORDED)) {
 			PlatformProof proof = PlatformProof.of(platform, RECORDED);
 			Effect warn = new Effect.Suggest(
 					"Not tried on %s%s.".formatted(platform.title(), platform.pgdg() ? " with PGDG packages" : ""),
-					"Install the cluster on test hosts first, and run drill.yml there.");
+					platform.installed() ? "Install the cluster on test hosts first, and run drill.yml there."
+							: Messages.text("small-zip.not-tried.change"));
 			String because = listed("The same versions were tested with Debian's packages", proof.tested())
 					+ listed("These versions weren't tested", proof.untested())
-					+ "The preflight check verifies the packages on each host before anything is installed.";
+					+ (platform.installed()
+							? "The preflight check verifies the packages on each host before anything is installed."
+							: Messages.text("small-zip.not-tried.because"));
 			warnings.add(new Finding("platform-not-tried", warn, Map.of(), because, SOURCES));
 		}
 		if (platform.distribution().testing()) {

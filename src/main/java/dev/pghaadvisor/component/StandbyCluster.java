@@ -84,8 +84,10 @@ final class StandbyCluster implements Component {
 			return List.of();
 		}
 		if (!OtherSite.isPossible(plan.shape())) {
-			return warning("standby-has-no-files", Harm.GRAVE, "The files don't include the standby.",
-					"Choose Debian or Ubuntu and the bundle's own etcd, or set up Patroni's standby_cluster yourself.",
+			return warning("standby-has-no-files", Harm.GRAVE, "The files don't include the standby.", (plan.shape()
+				.platform()
+				.smallZip() && !plan.shape().hasExistingEtcd()) ? Messages.text("small-zip.standby.change")
+						: "Choose Debian or Ubuntu and the bundle's own etcd, or set up Patroni's standby_cluster yourself.",
 					"The standby needs its own etcd, and playbooks that can install it.");
 		}
 		if (OtherSite.of(plan).isEmpty()) {

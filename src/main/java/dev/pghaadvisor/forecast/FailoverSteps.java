@@ -49,12 +49,16 @@ record FailoverSteps(PatroniTimers patroni, KeepalivedTimers keepalived, @Nullab
 	/**
 	 * Time until the key expires, given that the failed host might also have been the
 	 * etcd leader. A systemd timer keeps the etcd and PostgreSQL leaders on different
-	 * hosts, so they fail together only in the worst case.
+	 * hosts, so they fail together only in the worst case. Config files lack that timer,
+	 * so the leaders share a host in about one of three failures.
 	 */
 	Span keyExpiryWithHost() {
 		Span expiry = keyExpiry();
-		return etcdLeaderMatters() ? new Span(expiry.best(), expiry.expected(), expiry.worst() + LEASE_EXTENSION)
-				: expiry;
+		if (!etcdLeaderMatters()) {
+			return expiry;
+		}
+		double later = this.platform.installed() ? 0 : (keyExpiryWithEtcdLeader().expected() - expiry.expected()) / 3;
+		return new Span(expiry.best(), expiry.expected() + later, expiry.worst() + LEASE_EXTENSION);
 	}
 
 	/**

@@ -3,7 +3,9 @@ package dev.pghaadvisor.plan;
 import java.util.Collections;
 import java.util.Set;
 
+import dev.pghaadvisor.plan.shape.Platform;
 import dev.pghaadvisor.plan.shape.Role;
+import dev.pghaadvisor.text.Messages;
 
 /**
  * One row of the port matrix. {@link ClusterPlan#inbound(Host)} resolves the row to
@@ -34,6 +36,11 @@ public record Flow(Party from, Party to, int port, String protocol, String purpo
 	/** A VRRP flow, which has no port. */
 	public static Flow vrrp(Party from, Party to, String purpose) {
 		return new Flow(from, to, 0, "vrrp", purpose);
+	}
+
+	/** The purpose, which only names playbooks if the bundle has them. */
+	public String purposeOn(Platform platform) {
+		return (this.ofPlaybooks && !platform.installed()) ? Messages.text("port.checks") : this.purpose;
 	}
 
 	/** Source or destination of a flow. */

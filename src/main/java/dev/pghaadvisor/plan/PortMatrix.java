@@ -120,7 +120,8 @@ final class PortMatrix {
 		if (!anywhere && sources.isEmpty()) {
 			return Optional.empty();
 		}
-		String purpose = String.join("; ", flows.stream().map(Flow::purpose).toList());
+		String purpose = String.join("; ",
+				flows.stream().map((flow) -> flow.purposeOn(plan.shape().platform())).toList());
 		return Optional.of(new InboundRule(flows.get(0).protocol(), flows.get(0).port(), anywhere,
 				anywhere ? List.of() : sources, purpose));
 	}

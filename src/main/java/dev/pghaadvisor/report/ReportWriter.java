@@ -91,7 +91,9 @@ public final class ReportWriter {
 		}
 		this.turns.acquireUninterruptibly();
 		try {
-			return Components.bundle(plan, documents(view(recommendation, CoverPage.EMPTY, change)));
+			ReportView view = view(recommendation, CoverPage.EMPTY, change);
+			return Components.bundle(plan,
+					plan.shape().platform().smallZip() ? Map.of("report.html", html(view)) : documents(view));
 		}
 		finally {
 			this.turns.release();

@@ -8,12 +8,14 @@ import java.util.Set;
 
 import dev.pghaadvisor.advice.Advisor;
 import dev.pghaadvisor.advice.Recommendation;
+import dev.pghaadvisor.advice.SmallZip;
 import dev.pghaadvisor.advice.earlier.EarlierAnswers;
 import dev.pghaadvisor.advice.layout.LayoutNotices;
 import dev.pghaadvisor.plan.ClusterPlan;
 import dev.pghaadvisor.plan.inventory.Built;
 import dev.pghaadvisor.plan.inventory.StatedRoles;
 import dev.pghaadvisor.plan.inventory.WitnessBackups;
+import dev.pghaadvisor.plan.shape.BundleKind;
 import dev.pghaadvisor.rules.Finding;
 
 /**
@@ -70,6 +72,20 @@ public record Advised(Recommendation recommendation, List<String> notices) {
 			}
 		}
 		return new Advised(recommendation, notices);
+	}
+
+	/**
+	 * The advice for a kind of download, with a notice for each requirement that only the
+	 * full bundle meets.
+	 * @throws SmallZip.RefusedException if config files alone can't build the cluster
+	 */
+	public Advised withFiles(Advisor advisor, BundleKind files) {
+		if (files == BundleKind.FULL) {
+			return this;
+		}
+		List<String> all = new ArrayList<>(this.notices);
+		SmallZip.of(this.recommendation).gaps().forEach((gap) -> all.add(gap.english()));
+		return new Advised(advisor.withFiles(this.recommendation, files), all);
 	}
 
 	/**

@@ -24,7 +24,8 @@ interface Artifacts extends JpaRepository<Artifact, String> {
 	/** Deletes a zip that no report references any more. */
 	@Modifying
 	@NativeQuery("delete from artifact where sha256 = :sha256 "
-			+ "and not exists (select 1 from report where artifact_sha256 = :sha256)")
+			+ "and not exists (select 1 from report where artifact_sha256 = :sha256) "
+			+ "and not exists (select 1 from report where configs_sha256 = :sha256)")
 	void deleteUnlessShared(String sha256);
 
 }

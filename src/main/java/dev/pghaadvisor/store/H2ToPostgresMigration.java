@@ -27,17 +27,19 @@ final class H2ToPostgresMigration {
 	private static final int AT_ONCE = 100;
 
 	private static final String COLUMNS = "token, deletion_sha256, created, deleted, rules_version, generator_version, "
-			+ "answers, inventory, snapshot, artifact_sha256";
+			+ "answers, inventory, snapshot, artifact_sha256, configs_sha256, small_zip";
 
-	private static final String READ = "select " + COLUMNS + ", bytes from report left join artifact "
-			+ "on artifact.sha256 = report.artifact_sha256";
+	private static final String READ = "select " + COLUMNS
+			+ ", whole.bytes as artifact_bytes, small.bytes as configs_bytes from report "
+			+ "left join artifact whole on whole.sha256 = report.artifact_sha256 "
+			+ "left join artifact small on small.sha256 = report.configs_sha256";
 
 	/** Copies a zip only if a report needs it. */
 	private static final String INSERT_ZIP = "insert into artifact (sha256, bytes) select ?, ? "
 			+ "where not exists (select 1 from report where token = ?) on conflict do nothing";
 
 	private static final String INSERT_REPORT = "insert into report (" + COLUMNS
-			+ ") values (?, ?, ?, ?, ?, ?, ?, ?, ?, ?) on conflict do nothing";
+			+ ") values (?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?) on conflict do nothing";
 
 	private final DataSource goal;
 
@@ -95,14 +97,16 @@ final class H2ToPostgresMigration {
 	}
 
 	private static int take(ResultSet row, PreparedStatement zip, PreparedStatement report) throws SQLException {
-		byte[] bytes = row.getBytes("bytes");
-		if (bytes != null) {
-			zip.setString(1, row.getString("artifact_sha256"));
-			zip.setBytes(2, bytes);
-			zip.setString(3, row.getString("token"));
-			zip.executeUpdate();
+		for (String kind : List.of("artifact", "configs")) {
+			byte[] bytes = row.getBytes(kind + "_bytes");
+			if (bytes != null) {
+				zip.setString(1, row.getString(kind + "_sha256"));
+				zip.setBytes(2, bytes);
+				zip.setString(3, row.getString("token"));
+				zip.executeUpdate();
+			}
 		}
-		for (int column = 1; column <= 10; column++) {
+		for (int column = 1; column <= 12; column++) {
 			report.setObject(column, row.getObject(column));
 		}
 		return report.executeUpdate();

@@ -45,6 +45,11 @@ class ReportRow implements Persistable<String> {
 
 	private @Nullable String artifactSha256;
 
+	private @Nullable String configsSha256;
+
+	@Column(length = MAX_CHARACTERS)
+	private @Nullable String smallZip;
+
 	@Transient
 	private boolean stored;
 
@@ -109,6 +114,23 @@ class ReportRow implements Persistable<String> {
 
 	@Nullable String artifactSha256() {
 		return this.artifactSha256;
+	}
+
+	@Nullable String configsSha256() {
+		return this.configsSha256;
+	}
+
+	@Nullable String smallZip() {
+		return this.smallZip;
+	}
+
+	void addSmallZip(String json, @Nullable String sha256) {
+		this.smallZip = json;
+		this.configsSha256 = sha256;
+	}
+
+	ReportRows.Key key() {
+		return new ReportRows.Key(this.token, this.artifactSha256, this.configsSha256);
 	}
 
 	/** Makes Spring Data insert the row again when a rolled-back save is retried. */

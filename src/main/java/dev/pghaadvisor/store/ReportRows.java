@@ -2,6 +2,7 @@ package dev.pghaadvisor.store;
 
 import java.time.Instant;
 import java.util.List;
+import java.util.stream.Stream;
 
 import org.jspecify.annotations.Nullable;
 
@@ -24,7 +25,7 @@ interface ReportRows extends JpaRepository<ReportRow, String> {
 	 */
 	@Modifying
 	@NativeQuery("update report set deleted = true, answers = null, inventory = null, snapshot = null, "
-			+ "artifact_sha256 = null where token = :token and deleted = false")
+			+ "artifact_sha256 = null, configs_sha256 = null, small_zip = null where token = :token and deleted = false")
 	int erase(String token);
 
 	/**
@@ -39,8 +40,16 @@ interface ReportRows extends JpaRepository<ReportRow, String> {
 	 *
 	 * @param token the secret in the report's link
 	 * @param artifactSha256 the hash of the report's zip file, or null if there is no zip
+	 * @param configsSha256 the same for the zip with config files only
 	 */
-	record Key(String token, @Nullable String artifactSha256) {
+	record Key(String token, @Nullable String artifactSha256, @Nullable String configsSha256) {
+
+		/** Every transaction locks them in this order. */
+		List<String> zips() {
+			return Stream.concat(Stream.ofNullable(this.artifactSha256), Stream.ofNullable(this.configsSha256))
+				.distinct()
+				.toList();
+		}
 
 	}
 

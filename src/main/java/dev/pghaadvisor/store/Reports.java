@@ -5,8 +5,12 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 import dev.pghaadvisor.advice.Recommendation;
+import dev.pghaadvisor.advice.SmallZip;
+import dev.pghaadvisor.plan.ClusterPlan;
+import dev.pghaadvisor.plan.shape.BundleKind;
 import dev.pghaadvisor.report.ClusterChange;
 import dev.pghaadvisor.report.CoverPage;
 import dev.pghaadvisor.report.ReportView;
@@ -98,15 +102,25 @@ public class Reports {
 				: this.writer.advisor().withExampleAddresses(recommendation);
 		ReportView view = this.writer.view(shared, cover, change);
 		Map<String, ?> inventory = shared.inventory();
-		byte[] zip = shared.hasBundle() ? this.writer.bundle(shared, change).zip() : null;
-		Artifact artifact = (zip != null) ? new Artifact(Token.sha256(zip), zip) : null;
+		Artifact artifact = shared.hasBundle() ? artifact(shared, change) : null;
+		// A change is applied with the playbooks of the running cluster.
+		SmallZip smallZip = (change != null) ? SmallZip.NONE : SmallZip.of(shared);
+		ClusterPlan plan = shared.plan();
+		Artifact configs = (plan != null && !plan.shape().platform().installed()) ? artifact : smallZip.offered()
+				? artifact(this.writer.advisor().withFiles(shared, BundleKind.CONFIGS), null) : null;
 		Created created = new Created(Token.random(), Token.random());
 		ReportRow row = new ReportRow(created.token(), Token.sha256(created.deletionToken()), Instant.now(this.clock),
 				view, JSON.writeValueAsString(shared.settled()),
 				(inventory != null) ? JSON.writeValueAsString(inventory) : null, JSON.writeValueAsString(view),
 				(artifact != null) ? artifact.getId() : null);
-		store(row, artifact);
+		row.addSmallZip(JSON.writeValueAsString(smallZip), (configs != null) ? configs.getId() : null);
+		store(row, Stream.concat(Stream.ofNullable(artifact), Stream.ofNullable(configs)).distinct().toList());
 		return created;
+	}
+
+	private Artifact artifact(Recommendation recommendation, @Nullable ClusterChange change) {
+		byte[] zip = this.writer.bundle(recommendation, change).zip();
+		return new Artifact(Token.sha256(zip), zip);
 	}
 
 	/** Finds the report for a token. */
@@ -123,7 +137,12 @@ public class Reports {
 	 * @throws IllegalStateException if the bytes differ from those originally stored
 	 */
 	public StoredFiles files(StoredReport report) {
-		String sha256 = report.artifact();
+		return files(report, BundleKind.FULL);
+	}
+
+	/** Like {@link #files(StoredReport)}. Older reports only have the full bundle. */
+	public StoredFiles files(StoredReport report, BundleKind kind) {
+		String sha256 = (kind == BundleKind.FULL) ? report.artifact() : report.configs();
 		byte[] zip = (sha256 != null) ? this.artifacts.findById(sha256).map(Artifact::bytes).orElse(null) : null;
 		if (zip == null) {
 			return StoredFiles.NONE;
@@ -154,16 +173,14 @@ public class Reports {
 		if (!Token.matches(deletionToken, row.deletionSha256())) {
 			return Deletion.REFUSED;
 		}
-		return remove(new ReportRows.Key(token, row.artifactSha256())) ? Deletion.DONE : Deletion.GONE;
+		return remove(row.key()) ? Deletion.DONE : Deletion.GONE;
 	}
 
 	/**
 	 * Deletes a report without its deletion token, to replay a deletion during migration.
 	 */
 	void forget(String token) {
-		this.rows.findById(token)
-			.filter((row) -> !row.deleted())
-			.ifPresent((row) -> remove(new ReportRows.Key(token, row.artifactSha256())));
+		this.rows.findById(token).filter((row) -> !row.deleted()).ifPresent((row) -> remove(row.key()));
 	}
 
 	/**
@@ -190,12 +207,14 @@ public class Reports {
 	 * Retries on a constraint violation. A concurrent request might store the same zip,
 	 * or delete the last report that uses it.
 	 */
-	private void store(ReportRow row, @Nullable Artifact artifact) {
+	private void store(ReportRow row, List<Artifact> zips) {
 		withRetries(() -> {
 			row.markNew();
 			return this.transaction.execute((status) -> {
-				if (artifact != null && !this.artifacts.isStored(artifact.getId())) {
-					this.artifacts.save(new Artifact(artifact.getId(), artifact.bytes()));
+				for (Artifact artifact : zips) {
+					if (!this.artifacts.isStored(artifact.getId())) {
+						this.artifacts.save(new Artifact(artifact.getId(), artifact.bytes()));
+					}
 				}
 				return this.rows.save(row);
 			});
@@ -220,15 +239,10 @@ public class Reports {
 	 * already deleted.
 	 */
 	private boolean remove(ReportRows.Key key) {
-		String artifact = key.artifactSha256();
 		return withRetries(() -> this.transaction.execute((status) -> {
-			if (artifact != null) {
-				this.artifacts.lock(artifact);
-			}
+			key.zips().forEach(this.artifacts::lock);
 			boolean erased = this.rows.erase(key.token()) > 0;
-			if (artifact != null) {
-				this.artifacts.deleteUnlessShared(artifact);
-			}
+			key.zips().forEach(this.artifacts::deleteUnlessShared);
 			return erased;
 		}));
 	}
@@ -242,7 +256,8 @@ public class Reports {
 		return new Lookup.Found(new StoredReport(row.getId(), row.created(), row.rulesVersion(), row.generatorVersion(),
 				JSON.readValue(snapshot, ReportView.class),
 				JSON.readValue(answers, new TypeReference<Map<String, String>>() {
-				}), inventory(row.inventory()), row.artifactSha256()));
+				}), inventory(row.inventory()), row.artifactSha256(), row.configsSha256(),
+				(row.smallZip() != null) ? JSON.readValue(row.smallZip(), SmallZip.class) : SmallZip.NONE));
 	}
 
 	private static @Nullable Map<String, Object> inventory(@Nullable String json) {

@@ -3,6 +3,7 @@ package dev.pghaadvisor.store;
 import java.time.Instant;
 import java.util.Map;
 
+import dev.pghaadvisor.advice.SmallZip;
 import dev.pghaadvisor.report.ReportView;
 import org.jspecify.annotations.Nullable;
 
@@ -18,9 +19,12 @@ import org.jspecify.annotations.Nullable;
  * @param inventory the inventory in the API's format, or null if the advice was blocked
  * @param artifact the zip with the report's files (see {@link Reports#files}), or null if
  * there is none
+ * @param configs the same for the zip with config files only
+ * @param smallZip what to say about that zip before its download
  */
 public record StoredReport(String token, Instant created, String rulesVersion, String generatorVersion, ReportView view,
-		Map<String, String> answers, @Nullable Map<String, Object> inventory, @Nullable String artifact) {
+		Map<String, String> answers, @Nullable Map<String, Object> inventory, @Nullable String artifact,
+		@Nullable String configs, SmallZip smallZip) {
 
 	public boolean hasFiles() {
 		return this.artifact != null;

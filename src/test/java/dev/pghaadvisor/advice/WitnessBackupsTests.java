@@ -104,8 +104,8 @@ class WitnessBackupsTests {
 	}
 
 	@ParameterizedTest
-	@CsvSource({ "platform=debian-13", "platform=rhel-9", "criticality=revenue read-scaling=now",
-			"sites=two-and-witness", "network=routed" })
+	@CsvSource({ "platform=debian-13", "criticality=revenue read-scaling=now", "sites=two-and-witness",
+			"network=routed" })
 	void twoServersAndABackupHostAreToldToUseAWitnessFirst(String more) {
 		Map<String, String> answers = answers("hosts=two " + more);
 		Recommendation two = ADVISOR.consult(answers, Map.of());

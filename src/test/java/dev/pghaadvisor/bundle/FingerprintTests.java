@@ -4,6 +4,7 @@ import java.util.List;
 import java.util.Map;
 
 import dev.pghaadvisor.component.Components;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -45,6 +46,13 @@ class FingerprintTests {
 			""")
 	void ignoresCommentsAndUnrelatedFiles(String file, String from, String to) {
 		assertThat(Fingerprint.of(edited(file, from, to))).isEqualTo(Fingerprint.of(FILES));
+	}
+
+	@Test
+	void ignoresTheOrderOfPatronisSections() {
+		assertThat(Fingerprint.of(edited("patroni/config.yml", "namespace: /service/\nname: \"pg1\"",
+				"name: \"pg1\"\nnamespace: /service/")))
+			.isEqualTo(Fingerprint.of(FILES));
 	}
 
 	private static List<BundleFile> edited(String name, String from, String to) {

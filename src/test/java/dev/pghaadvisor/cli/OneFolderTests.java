@@ -44,6 +44,23 @@ class OneFolderTests {
 	}
 
 	@Test
+	void aFolderKeepsItsKindOfFiles() throws IOException {
+		install();
+		assertThat(run("bundle", "-o", this.folder, "--files", "configs")).isOne();
+		assertThat(this.printed).contains("--files full");
+		assertThat(run("bundle", "-o", this.folder, "--files", "configs", "--not-installed")).isZero();
+		assertThat(this.folder.resolve("site.yml")).doesNotExist();
+
+		edit("inventory:", "inventory:\n  postgresqlSettings: { work_mem: 9MB }");
+		assertThat(run("bundle", "-o", this.folder)).isZero();
+		assertThat(this.printed).contains("Change work_mem", "patronictl edit-config")
+			.doesNotContain("ansible-playbook");
+		assertThat(this.folder.resolve("site.yml")).doesNotExist();
+		assertThat(run("bundle", "-o", this.folder, "--files", "full")).isOne();
+		assertThat(run("bundle", "-o", this.folder, "--files", "some")).isEqualTo(2);
+	}
+
+	@Test
 	void onlyTheDesignFieldChangesTheDesign() throws IOException {
 		install();
 		edit("read-scaling: none", "read-scaling: now");

@@ -72,6 +72,9 @@ public final class Backups implements Component {
 			files.secret("/etc/pgbackrest/own.pem", "root", "postgres", "0640")
 				.unit("/etc/systemd/system/" + SERVER, "el_server");
 		}
+		else if (!host.platform().enterpriseLinux()) {
+			files.packages("ca-certificates");
+		}
 		if (host.postgresql()) {
 			files.shellScript(WAL, "wal");
 		}

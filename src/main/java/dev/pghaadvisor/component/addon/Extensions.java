@@ -61,6 +61,13 @@ public final class Extensions implements Component {
 	}
 
 	@Override
+	public void configure(HostView host, HostFiles.Builder files) {
+		if (!host.platform().enterpriseLinux()) {
+			install(host, files);
+		}
+	}
+
+	@Override
 	public void install(HostView host, HostFiles.Builder files) {
 		if (host.is(Role.POSTGRESQL)) {
 			host.plan()

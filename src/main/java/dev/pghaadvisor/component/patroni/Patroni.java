@@ -60,13 +60,10 @@ public final class Patroni implements Component {
 	@Override
 	public void configure(HostView host, HostFiles.Builder files) {
 		if (host.postgresql()) {
-			files
-				.packages("postgresql%d-server".formatted(host.platform().postgresql()),
-						"postgresql%d-contrib".formatted(host.platform().postgresql()), "patroni", "patroni-etcd")
-				.file("/etc/sysctl.d/60-pg-ha-postgresql.conf", "sysctl")
+			addServerPackages(host, files);
+			files.file("/etc/sysctl.d/60-pg-ha-postgresql.conf", "sysctl")
 				.secret("/etc/patroni_env.conf", "root", "root", "0600")
 				.secret("/etc/patroni/application_password", "root", "postgres", "0640")
-				.file(SUPERUSER, "superuser")
 				.shellScript("/etc/patroni/post_bootstrap.sh", "postbootstrap")
 				.file(host.platform().paths().patroni(), "config",
 						Map.of("dynamic", new DynamicSettings(host), "rebuild", Rebuild.of(host.plan())))
@@ -80,8 +77,8 @@ public final class Patroni implements Component {
 	@Override
 	public void install(HostView host, HostFiles.Builder files) {
 		if (host.is(Role.POSTGRESQL)) {
-			files.packages("patroni", "postgresql-" + host.platform().postgresql(), "python3-etcd")
-				.user("postgres")
+			addServerPackages(host, files);
+			files.user("postgres")
 				.file("/etc/postgresql-common/createcluster.d/pg-ha.conf", "createcluster")
 				.beforePackages()
 				.file("/etc/sysctl.d/60-pg-ha-postgresql.conf", "sysctl")
@@ -104,16 +101,23 @@ public final class Patroni implements Component {
 				.bootstrapService("patroni.service");
 			addStrictMode(host, files);
 			addApplicationPackages(host, files);
-			// Starting with PostgreSQL 18, the JIT compiler is a separate package.
-			if (host.platform().postgresql() >= 18 && host.plan().postgres().value("jit").equals("on")) {
-				files.packages("postgresql-" + host.platform().postgresql() + "-jit");
-			}
+		}
+	}
+
+	private static void addServerPackages(HostView host, HostFiles.Builder files) {
+		int major = host.platform().postgresql();
+		if (host.platform().enterpriseLinux()) {
+			files.packages("postgresql" + major + "-server", "postgresql" + major + "-contrib", "patroni",
+					"patroni-etcd");
+		}
+		else {
+			files.packages("patroni", "postgresql-" + major, "python3-etcd");
 		}
 	}
 
 	private static void addApplicationPackages(HostView host, HostFiles.Builder files) {
 		Inventory inventory = host.plan().inventory();
-		boolean apt = host.platform().installed();
+		boolean apt = !host.platform().enterpriseLinux();
 		// Imported databases can have any locale, and PostgreSQL only sees those that
 		// existed when it started.
 		if (!inventory.locale().builtIn()
@@ -122,6 +126,10 @@ public final class Patroni implements Component {
 		}
 		inventory.get(InventoryFields.EXTENSION_PACKAGES)
 			.forEach((wanted) -> wanted.packages(host.platform()).forEach(files::packages));
+		// Starting with PostgreSQL 18, the JIT compiler is a separate package.
+		if (apt && host.platform().postgresql() >= 18 && host.plan().postgres().value("jit").equals("on")) {
+			files.packages("postgresql-" + host.platform().postgresql() + "-jit");
+		}
 	}
 
 	private static void addStrictMode(HostView host, HostFiles.Builder files) {

@@ -45,8 +45,11 @@ final class PatroniAccess {
 	/** Rules for applications that connect to PostgreSQL directly. */
 	private static void applications(ClusterPlan plan, List<HbaRule> rules) {
 		for (Host host : plan.with(Role.POSTGRESQL)) {
-			rules.add(HbaRule.application(plan.inventory(), host.address() + "/32",
-					"verify.yml and drill.yml connect as the application user from " + host.name() + "."));
+			rules.add(
+					HbaRule.application(plan.inventory(), host.address() + "/32",
+							(plan.shape().platform().installed() ? "verify.yml and drill.yml connect"
+									: "Your checks can connect") + " as the application user from " + host.name()
+									+ "."));
 		}
 		if (plan.shape().entry() == ClientAccess.KEEPALIVED) {
 			rules.add(HbaRule.application(plan.inventory(), plan.inventory().vip().address() + "/32",

@@ -44,7 +44,7 @@ public record ExtensionPackage(String name) {
 	public List<String> packages(Platform platform) {
 		List<String> known = KNOWN.get(this.name.replaceFirst("^postgresql-[0-9]+-postgis-3$", "postgis"));
 		return (known != null)
-				? List.of(known.get(platform.installed() ? 0 : 1).formatted(platform.postgresql()).split(" "))
+				? List.of(known.get(platform.enterpriseLinux() ? 1 : 0).formatted(platform.postgresql()).split(" "))
 				: List.of(this.name);
 	}
 

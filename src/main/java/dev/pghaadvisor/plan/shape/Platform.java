@@ -21,8 +21,9 @@ import dev.pghaadvisor.rules.Settings;
  * @param postgresql the major version of PostgreSQL
  * @param source the package source for PostgreSQL, Patroni, PgBouncer and pgBackRest.
  * PGDG is used if the distribution lacks these packages
+ * @param kind the files that the user asked for
  */
-public record Platform(Distribution distribution, int postgresql, Source source) {
+public record Platform(Distribution distribution, int postgresql, Source source, BundleKind kind) {
 
 	public static final Choice.Ruled<Distribution> CHOICE = new Choice.Ruled<>("platform",
 			Values.of(Distribution.ALL.stream().collect(Collectors.toMap(Distribution::id, Function.identity()))));
@@ -51,6 +52,10 @@ public record Platform(Distribution distribution, int postgresql, Source source)
 				&& (postgresql != distribution.postgresql() || !distribution.packages().containsKey("patroni"))) {
 			source = Source.PGDG;
 		}
+	}
+
+	public Platform(Distribution distribution, int postgresql, Source source) {
+		this(distribution, postgresql, source, BundleKind.FULL);
 	}
 
 	/** The etcd API that Patroni uses. */
@@ -110,11 +115,28 @@ public record Platform(Distribution distribution, int postgresql, Source source)
 	 * files.
 	 */
 	public boolean installed() {
-		return !this.distribution.enterpriseLinux();
+		return this.kind == BundleKind.FULL && !enterpriseLinux();
+	}
+
+	public boolean enterpriseLinux() {
+		return this.distribution.enterpriseLinux();
+	}
+
+	/**
+	 * Returns whether there are playbooks for this system, but the user chose not to get
+	 * them.
+	 */
+	public boolean smallZip() {
+		return this.kind == BundleKind.CONFIGS;
+	}
+
+	/** The same software with other files. Enterprise Linux has only one kind. */
+	public Platform with(BundleKind files) {
+		return enterpriseLinux() ? this : new Platform(this.distribution, this.postgresql, this.source, files);
 	}
 
 	public SystemPaths paths() {
-		return installed() ? SystemPaths.DEBIAN : SystemPaths.ENTERPRISE_LINUX;
+		return enterpriseLinux() ? SystemPaths.ENTERPRISE_LINUX : SystemPaths.DEBIAN;
 	}
 
 	public String binDir() {
@@ -123,8 +145,8 @@ public record Platform(Distribution distribution, int postgresql, Source source)
 
 	/** An id such as {@code debian-13} or {@code debian-13-pgdg-18}. */
 	public String id() {
-		return this.distribution.id()
-				+ (equals(this.distribution.standard()) ? "" : "-" + this.source.id() + "-" + this.postgresql);
+		return this.distribution.id() + (with(BundleKind.FULL).equals(this.distribution.standard()) ? ""
+				: "-" + this.source.id() + "-" + this.postgresql);
 	}
 
 	public String title() {

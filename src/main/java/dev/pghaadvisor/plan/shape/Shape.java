@@ -142,6 +142,13 @@ public record Shape(Nodes nodes, ClientAccess entry, Platform platform, Placemen
 		return new Shape(others, this.entry, this.platform, this.placement, this.addOns);
 	}
 
+	/** The same cluster with other files. Only the playbooks set up monitoring. */
+	public Shape with(BundleKind files) {
+		Platform other = this.platform.with(files);
+		return new Shape(this.nodes, this.entry, other, this.placement, new AddOns(this.addOns.pooler(),
+				this.addOns.backups(), this.addOns.monitoring() && other.installed(), this.addOns.reporting()));
+	}
+
 	/** Returns whether the cluster uses an etcd that the bundle doesn't install. */
 	public boolean hasExistingEtcd() {
 		return !this.nodes.has(Role.ETCD);

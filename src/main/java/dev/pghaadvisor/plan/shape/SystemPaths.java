@@ -16,10 +16,12 @@ public record SystemPaths(String home, String programs, String patroni, String e
 
 	/**
 	 * PGDG's RPMs. SELinux only lets Keepalived's scripts use any port if they are below
-	 * /usr/libexec/keepalived.
+	 * /usr/libexec/keepalived. It also labels /run/haproxy.sock, and doesn't let root
+	 * create a socket in the /var/lib/haproxy of PGDG's HAProxy (selinux-policy,
+	 * rhcs.fc).
 	 */
 	public static final SystemPaths ENTERPRISE_LINUX = new SystemPaths("/var/lib/pgsql", "/usr/pgsql-%d/bin",
-			"/etc/patroni/patroni.yml", "/etc/etcd/etcd.conf", "/var/lib/haproxy/stats",
+			"/etc/patroni/patroni.yml", "/etc/etcd/etcd.conf", "/run/haproxy.sock",
 			"/usr/libexec/keepalived/pg-ha-check.sh", "nobody nobody");
 
 }

@@ -12,6 +12,7 @@ import dev.pghaadvisor.advice.Advisor;
 import dev.pghaadvisor.advice.Recommendation;
 import dev.pghaadvisor.bundle.Bundle;
 import dev.pghaadvisor.plan.ClusterPlan;
+import dev.pghaadvisor.plan.shape.BundleKind;
 import dev.pghaadvisor.report.ClusterChange;
 import dev.pghaadvisor.report.ReportView;
 import dev.pghaadvisor.report.ReportWriter;
@@ -25,9 +26,11 @@ import dev.pghaadvisor.store.Created;
 import dev.pghaadvisor.store.Reports;
 import dev.pghaadvisor.store.StoredReport;
 import dev.pghaadvisor.web.reports.FoundReport;
+import dev.pghaadvisor.web.server.FilesParameter;
 import dev.pghaadvisor.web.server.WebProperties;
 import io.swagger.v3.oas.annotations.Operation;
 import io.swagger.v3.oas.annotations.Parameter;
+import io.swagger.v3.oas.annotations.enums.ParameterIn;
 import io.swagger.v3.oas.annotations.enums.SecuritySchemeType;
 import io.swagger.v3.oas.annotations.headers.Header;
 import io.swagger.v3.oas.annotations.media.Content;
@@ -103,10 +106,16 @@ class ApiController {
 			headers = @Header(name = NOTICE, description = "The same notices as in the advice",
 					schema = @Schema(type = "string")),
 			content = @Content(mediaType = "application/zip", schema = @Schema(type = "string", format = "binary")))
+	@Parameter(name = FilesParameter.NAME, in = ParameterIn.QUERY,
+			description = "configs leaves out the playbooks and programs. Its notices name the requirements that only the full bundle meets.",
+			schema = @Schema(type = "string", allowableValues = { "full", "configs" }, defaultValue = "full"))
 	@PostMapping(path = "/bundle.zip",
 			consumes = { MediaType.APPLICATION_JSON_VALUE, MediaType.APPLICATION_YAML_VALUE })
 	ResponseEntity<byte[]> bundle(HttpServletRequest request) throws IOException {
-		Advised advised = advise(request);
+		BundleKind files = FilesParameter.find(request)
+			.orElseThrow(
+					() -> new BadRequestException(FilesParameter.INVALID.message(), List.of(FilesParameter.INVALID)));
+		Advised advised = advise(request).withFiles(this.advisor, files);
 		Recommendation recommendation = advised.recommendation();
 		if (!recommendation.hasBundle()) {
 			throw new NoBundleException(recommendation);

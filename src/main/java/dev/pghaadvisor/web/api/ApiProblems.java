@@ -3,6 +3,7 @@ package dev.pghaadvisor.web.api;
 import java.net.URI;
 import java.util.List;
 
+import dev.pghaadvisor.advice.SmallZip;
 import dev.pghaadvisor.plan.inventory.InvalidInventoryException;
 import dev.pghaadvisor.questionnaire.InputError;
 import dev.pghaadvisor.questionnaire.InvalidAnswersException;
@@ -67,6 +68,11 @@ class ApiProblems {
 	@ExceptionHandler
 	ResponseEntity<ProblemDetail> noBundle(NoBundleException ex) {
 		return problem(HttpStatus.UNPROCESSABLE_CONTENT, String.valueOf(ex.getMessage()), ex.errors());
+	}
+
+	@ExceptionHandler
+	ResponseEntity<ProblemDetail> noSmallZip(SmallZip.RefusedException ex) {
+		return problem(HttpStatus.UNPROCESSABLE_CONTENT, String.valueOf(ex.getMessage()), List.of());
 	}
 
 	@ExceptionHandler

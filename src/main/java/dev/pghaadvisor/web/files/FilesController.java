@@ -10,14 +10,17 @@ import java.util.TreeMap;
 
 import dev.pghaadvisor.advice.Advisor;
 import dev.pghaadvisor.advice.Recommendation;
+import dev.pghaadvisor.advice.SmallZip;
 import dev.pghaadvisor.bundle.Bundle;
 import dev.pghaadvisor.plan.inventory.Built;
 import dev.pghaadvisor.plan.inventory.InvalidInventoryException;
+import dev.pghaadvisor.plan.shape.BundleKind;
 import dev.pghaadvisor.questionnaire.InvalidAnswersException;
 import dev.pghaadvisor.report.ReportWriter;
 import dev.pghaadvisor.review.FactsCode;
 import dev.pghaadvisor.web.input.GivenAnswers;
 import dev.pghaadvisor.web.server.ErrorPages;
+import dev.pghaadvisor.web.server.FilesParameter;
 import jakarta.servlet.http.HttpServletRequest;
 import jakarta.servlet.http.HttpServletResponse;
 import org.jspecify.annotations.Nullable;
@@ -111,7 +114,10 @@ class FilesController {
 
 	@GetMapping("/advice/bundle.zip")
 	ResponseEntity<byte[]> zip(@RequestParam MultiValueMap<String, String> query, HttpServletRequest request) {
-		Recommendation recommendation = recommendation(query);
+		BundleKind files = FilesParameter.of(request);
+		MultiValueMap<String, String> answers = new LinkedMultiValueMap<>(query);
+		answers.remove(FilesParameter.NAME);
+		Recommendation recommendation = this.advisor.withFiles(recommendation(answers), files);
 		if (!recommendation.hasBundle()) {
 			ErrorPages.explain("There are no files for these answers. " + recommendation.blockedBecause(), request);
 			throw new ResponseStatusException(HttpStatus.NOT_FOUND);
@@ -151,6 +157,13 @@ class FilesController {
 	void unknown(InvalidInventoryException ex, HttpServletRequest request, HttpServletResponse response)
 			throws IOException {
 		ErrorPages.send(ex.errors(), request, response);
+	}
+
+	@ExceptionHandler
+	void refused(SmallZip.RefusedException ex, HttpServletRequest request, HttpServletResponse response)
+			throws IOException {
+		ErrorPages.explain(String.valueOf(ex.getMessage()), request);
+		response.sendError(HttpStatus.NOT_FOUND.value());
 	}
 
 	private static boolean isBesideAnswers(String name) {

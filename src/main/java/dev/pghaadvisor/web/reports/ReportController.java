@@ -23,7 +23,9 @@ import dev.pghaadvisor.web.files.FilesPage;
 import dev.pghaadvisor.web.input.GivenAnswers;
 import dev.pghaadvisor.web.input.TypedCoverPage;
 import dev.pghaadvisor.web.input.TypedInventory;
+import dev.pghaadvisor.web.server.FilesParameter;
 import dev.pghaadvisor.web.server.WebProperties;
+import jakarta.servlet.http.HttpServletRequest;
 import jakarta.servlet.http.HttpServletResponse;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.json.JsonMapper;
@@ -77,6 +79,7 @@ class ReportController {
 		model.addAttribute("local", this.properties.local());
 		model.addAttribute("created", report.created());
 		model.addAttribute("files", report.hasFiles());
+		model.addAttribute("smallZip", report.smallZip());
 		model.addAttribute("mine", deletion != null);
 		model.addAttribute("again", again(report));
 		if (report.inventory() != null) {
@@ -95,8 +98,8 @@ class ReportController {
 	}
 
 	@GetMapping("/r/{token}/bundle.zip")
-	ResponseEntity<byte[]> bundle(@PathVariable String token) {
-		StoredFiles files = files(token);
+	ResponseEntity<byte[]> bundle(@PathVariable String token, HttpServletRequest request) {
+		StoredFiles files = this.reports.files(FoundReport.of(this.reports.find(token)), FilesParameter.of(request));
 		if (files.isEmpty()) {
 			throw new ResponseStatusException(HttpStatus.NOT_FOUND);
 		}

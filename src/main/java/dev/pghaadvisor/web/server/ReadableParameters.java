@@ -48,11 +48,17 @@ class ReadableParameters extends OncePerRequestFilter {
 			response.sendError(HttpServletResponse.SC_BAD_REQUEST);
 			return;
 		}
-		if (request.getMethod().equals("POST") && request.getQueryString() != null) {
+		if (request.getMethod().equals("POST") && request.getQueryString() != null && !choosesFiles(request)) {
 			response.sendError(HttpServletResponse.SC_BAD_REQUEST);
 			return;
 		}
 		chain.doFilter(readable, response);
+	}
+
+	/** The API's body is an answers.yaml, which doesn't say which zip to send. */
+	private static boolean choosesFiles(HttpServletRequest request) {
+		return request.getRequestURI().equals("/api/v1/bundle.zip")
+				&& request.getQueryString().matches(FilesParameter.NAME + "=\\w*");
 	}
 
 	/**

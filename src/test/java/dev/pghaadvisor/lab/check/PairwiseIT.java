@@ -32,6 +32,7 @@ import dev.pghaadvisor.lab.machine.Network;
 import dev.pghaadvisor.lab.machine.Root;
 import dev.pghaadvisor.plan.ClusterPlan;
 import dev.pghaadvisor.plan.inventory.Inventory;
+import dev.pghaadvisor.plan.shape.BundleKind;
 import dev.pghaadvisor.plan.shape.Platform;
 import dev.pghaadvisor.plan.shape.Shape;
 import dev.pghaadvisor.questionnaire.Answers;
@@ -128,6 +129,9 @@ class PairwiseIT {
 				assertThat(mine).isNotNull();
 				Work.HEAVY.during(() -> {
 					check(shape.platform(), Components.bundle(plan, Map.of()), mine, answers);
+					check(shape.platform(), Components
+						.bundle(Components.plan(advice, shape.with(BundleKind.CONFIGS), plan.inventory()), Map.of()),
+							mine, answers);
 					return mine;
 				});
 			}

@@ -28,8 +28,13 @@ public record Download(String folder, byte[] zip) {
 
 	/** Sends the given request body, such as the content of an answers.yaml. */
 	public static Download ofBody(MockMvcTester application, Map<String, ?> body) {
+		return ofBody(application, body, "full");
+	}
+
+	/** Requests the full bundle, or the config files only. */
+	public static Download ofBody(MockMvcTester application, Map<String, ?> body, String files) {
 		MvcTestResult result = application.post()
-			.uri("/api/v1/bundle.zip")
+			.uri("/api/v1/bundle.zip?files=" + files)
 			.contentType(MediaType.APPLICATION_JSON)
 			.content(JsonMapper.shared().writeValueAsString(body))
 			.exchange();

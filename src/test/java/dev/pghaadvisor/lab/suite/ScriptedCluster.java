@@ -83,7 +83,7 @@ final class ScriptedCluster implements AutoCloseable {
 					Suite.FOLDER.toAbsolutePath().getParent().toString(), this.servers.place("resources"));
 		this.servers.give(AnswersYaml.NAME,
 				JsonMapper.shared().writeValueAsBytes(Map.of("answers", answers, "inventory", request.inventory())));
-		generate("answers");
+		generate("answers", "full");
 		this.servers
 			.as("unzip -q answers.zip -d first && ln -s first new && cp resources/lab/writer.py . && : >request")
 			.run()
@@ -144,7 +144,7 @@ final class ScriptedCluster implements AutoCloseable {
 						.text()
 						.getBytes(StandardCharsets.UTF_8));
 			case "update" -> update();
-			case "bundle" -> generate(name);
+			case "bundle" -> generate(name, (words.size() > 2) ? words.get(2) : "full");
 			case "packages" -> this.servers.give("extra.tar",
 					Files.readAllBytes(Image.server(this.platform).extra(name, words.subList(2, words.size()))));
 			case "collector" -> ReviewStep.giveTools(this.servers);
@@ -157,14 +157,14 @@ final class ScriptedCluster implements AutoCloseable {
 	}
 
 	/** Turns the admin's NAME.yaml into NAME.zip. */
-	private void generate(String name) {
+	private void generate(String name, String files) {
 		ClusterRequest request = AnswersYaml.read(name + ".yaml", this.servers.take(name + ".yaml")).request();
 		Map<String, Object> body = new HashMap<>(
 				Map.of("answers", request.answers(), "inventory", request.inventory()));
 		if (request.rulesVersion() != null) {
 			body.put("rulesVersion", request.rulesVersion());
 		}
-		this.servers.give(name + ".zip", Download.ofBody(this.application, body).zip());
+		this.servers.give(name + ".zip", Download.ofBody(this.application, body, files).zip());
 	}
 
 	/**

@@ -107,6 +107,7 @@ place /etc/systemd/system/keepalived.service.d/pg-ha-sandbox.conf root root 644 
 place /etc/haproxy/haproxy.cfg root root 644 '/usr/sbin/haproxy -c -f' 'reload:haproxy.service'
 place /etc/systemd/system/haproxy.service.d/pg-ha.conf root root 644 '' 'daemon-reload'
 place /etc/keepalived/check.sh root root 755 '/bin/sh -n' ''
+place /usr/local/sbin/pg-ha-keep-vip root root 755 '/bin/sh -n' ''
 place /etc/keepalived/keepalived.conf root root 644 '/usr/sbin/keepalived -t -f' 'reload:keepalived.service'
 place /etc/systemd/system/keepalived.service.d/pg-ha.conf root root 644 '' 'daemon-reload'
 [ "$*" != files ] || exit 0
@@ -122,6 +123,7 @@ serve systemd-sysctl.service
 serve pg-ha-firewall.service
 serve systemd-journald.service
 serve haproxy.service
+pg-ha-keep-vip
 serve keepalived.service
 
 if [ -z "$changed" ]; then

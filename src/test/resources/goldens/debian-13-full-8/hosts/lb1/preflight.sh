@@ -73,6 +73,7 @@ if [ ! -d "$claim" ]; then
 		/etc/haproxy/haproxy.cfg \
 		/etc/systemd/system/haproxy.service.d/pg-ha.conf \
 		/etc/keepalived/check.sh \
+		/usr/local/sbin/pg-ha-keep-vip \
 		/etc/keepalived/keepalived.conf \
 		/etc/systemd/system/keepalived.service.d/pg-ha.conf \
 		; do

@@ -175,6 +175,7 @@ place /usr/local/sbin/pg-ha-extensions root root 755 '' ''
 place /usr/local/sbin/pg-ha-admission root root 755 '' ''
 place /usr/local/sbin/pg-ha-switchover root root 755 '' ''
 place /etc/keepalived/check.sh root root 755 '/bin/sh -n' ''
+place /usr/local/sbin/pg-ha-keep-vip root root 755 '/bin/sh -n' ''
 place /etc/keepalived/keepalived.conf root root 644 '/usr/sbin/keepalived -t -f' 'reload:keepalived.service'
 place /etc/systemd/system/keepalived.service.d/pg-ha.conf root root 644 '' 'daemon-reload'
 [ "$*" != files ] || exit 0
@@ -230,6 +231,7 @@ esac
 serve pg-ha-etcd-yield.timer
 serve pg-ha-divergence.timer
 serve systemd-journald.service
+pg-ha-keep-vip
 serve keepalived.service
 
 if [ -z "$changed" ]; then

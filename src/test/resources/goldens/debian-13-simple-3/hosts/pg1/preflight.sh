@@ -120,6 +120,7 @@ if [ ! -d "$claim" ]; then
 		/usr/local/sbin/pg-ha-admission \
 		/usr/local/sbin/pg-ha-switchover \
 		/etc/keepalived/check.sh \
+		/usr/local/sbin/pg-ha-keep-vip \
 		/etc/keepalived/keepalived.conf \
 		/etc/systemd/system/keepalived.service.d/pg-ha.conf \
 		; do

@@ -3,32 +3,6 @@ scope: "main"
 namespace: /service/
 name: "pg1"
 
-restapi:
-  # Requests that change the cluster need the password in
-  # /etc/patroni_env.conf and a certificate from this CA. Read-only requests need
-  # no credentials.
-  listen: 192.0.2.11:8008
-  connect_address: 192.0.2.11:8008
-  certfile: /etc/pg-ha/tls/host.pem
-  cafile: /etc/pg-ha/tls/ca.crt
-  verify_client: optional
-
-# This member and patronictl use this certificate and CA to connect to the other members' APIs.
-ctl:
-  cacert: /etc/pg-ha/tls/ca.crt
-  certfile: /etc/pg-ha/tls/host.pem
-
-# Patroni 4.0.7 can mistake an etcd election for a lost leader lock and restart PostgreSQL on a healthy leader. The
-# bug is fixed in 4.0.9 and 4.1.3 (see TROUBLESHOOTING.md).
-etcd3:
-  hosts:
-  - 192.0.2.11:2379
-  - 192.0.2.12:2379
-  - 192.0.2.13:2379
-  protocol: https
-  cacert: /etc/pg-ha/tls/etcd-ca.crt
-  cert: /etc/pg-ha/tls/etcd.pem
-
 # Settings that all members share. Patroni stores these settings in etcd, and site.yml updates them from this
 # file.
 bootstrap:
@@ -160,6 +134,32 @@ bootstrap:
   - data-checksums
   # Runs once to create the application's role and database.
   post_bootstrap: /etc/patroni/post_bootstrap.sh
+
+restapi:
+  # Requests that change the cluster need the password in
+  # /etc/patroni_env.conf and a certificate from this CA. Read-only requests need
+  # no credentials.
+  listen: 192.0.2.11:8008
+  connect_address: 192.0.2.11:8008
+  certfile: /etc/pg-ha/tls/host.pem
+  cafile: /etc/pg-ha/tls/ca.crt
+  verify_client: optional
+
+# This member and patronictl use this certificate and CA to connect to the other members' APIs.
+ctl:
+  cacert: /etc/pg-ha/tls/ca.crt
+  certfile: /etc/pg-ha/tls/host.pem
+
+# Patroni 4.0.7 can mistake an etcd election for a lost leader lock and restart PostgreSQL on a healthy leader. The
+# bug is fixed in 4.0.9 and 4.1.3 (see TROUBLESHOOTING.md).
+etcd3:
+  hosts:
+  - 192.0.2.11:2379
+  - 192.0.2.12:2379
+  - 192.0.2.13:2379
+  protocol: https
+  cacert: /etc/pg-ha/tls/etcd-ca.crt
+  cert: /etc/pg-ha/tls/etcd.pem
 
 postgresql:
   # Listen on all addresses, because

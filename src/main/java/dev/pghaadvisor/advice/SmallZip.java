@@ -1,0 +1,79 @@
+package dev.pghaadvisor.advice;
+
+import java.util.List;
+import java.util.Optional;
+
+import dev.pghaadvisor.component.Components;
+import dev.pghaadvisor.forecast.Requirement;
+import dev.pghaadvisor.forecast.Requirements;
+import dev.pghaadvisor.plan.ClusterPlan;
+import dev.pghaadvisor.plan.OtherSite;
+import dev.pghaadvisor.plan.shape.BundleKind;
+import dev.pghaadvisor.plan.shape.Standby;
+import dev.pghaadvisor.text.Message;
+
+/**
+ * What to say about the download with config files only, before someone chooses it.
+ *
+ * @param offered whether there is such a download besides the full bundle. There is none
+ * without a design, after a refusal, or where the bundle only has config files anyway
+ * @param gaps the requirements that only the full bundle meets, one sentence each
+ * @param refusal why the config files can't build this cluster, or {@link Message#NONE}
+ */
+public record SmallZip(boolean offered, List<Message> gaps, Message refusal) {
+
+	public static final SmallZip NONE = new SmallZip(false, List.of(), Message.NONE);
+
+	public SmallZip {
+		gaps = List.copyOf(gaps);
+		if (offered ? !refusal.equals(Message.NONE) : !gaps.isEmpty()) {
+			throw new IllegalArgumentException("Only an offered zip has gaps, and it has no refusal");
+		}
+	}
+
+	public static SmallZip of(Recommendation recommendation) {
+		ClusterPlan full = recommendation.plan();
+		if (full == null || !full.shape().platform().installed()) {
+			return NONE;
+		}
+		return refusal(full).map((reason) -> new SmallZip(false, List.of(), reason))
+			.orElseGet(() -> new SmallZip(true, gaps(recommendation, full), Message.NONE));
+	}
+
+	/** Half of a pair would leave the second server without files. */
+	static Optional<Message> refusal(ClusterPlan full) {
+		return (full.shape().platform().installed() && full.advice().settings().value(Standby.CHOICE) == Standby.SERVER)
+				? Optional.of(Message.of("small-zip.two-servers")) : Optional.empty();
+	}
+
+	/** The same hosts and settings, without what only the playbooks provide. */
+	static ClusterPlan plan(ClusterPlan full) {
+		return Components.plan(full.advice(), full.shape().with(BundleKind.CONFIGS), full.inventory());
+	}
+
+	private static List<Message> gaps(Recommendation recommendation, ClusterPlan full) {
+		return Requirements.of(plan(full))
+			.stream()
+			.filter((one) -> isGap(one, recommendation.requirements())
+					|| one.question().equals("sites") && OtherSite.of(full).isPresent())
+			.map(Requirement::reason)
+			.toList();
+	}
+
+	static boolean isGap(Requirement verdict, List<Requirement> ofFullBundle) {
+		return !verdict.met()
+				&& ofFullBundle.stream().noneMatch((one) -> one.question().equals(verdict.question()) && !one.met());
+	}
+
+	/** Thrown when the config files are requested despite a refusal. */
+	public static final class RefusedException extends RuntimeException {
+
+		private static final long serialVersionUID = 1L;
+
+		RefusedException(Message reason) {
+			super(reason.english());
+		}
+
+	}
+
+}

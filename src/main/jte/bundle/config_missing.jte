@@ -1,0 +1,24 @@
+@import dev.pghaadvisor.plan.shape.Platform
+@param dev.pghaadvisor.bundle.Cluster cluster
+## What the full bundle adds
+
+The timers, health checks, TLS and replication are the same${cluster.addOns().pooled() ? ", except for the pooler's checks" : ""}. The report's verdicts and forecasts are for these files alone.
+
+| the full bundle adds | without it |
+|---|---|
+| playbooks that check, change, update${cluster.addOns().backedUp() ? ", restore" : ""} and upgrade the cluster | You do that by hand, and nothing checks the hosts before you install. |
+@if(!cluster.single() && cluster.etcdOnDatabaseHosts() && cluster.platform().etcdApi() == Platform.EtcdApi.V3)
+| a timer that keeps etcd's leader off PostgreSQL's leader | A failover takes several seconds longer if both leaders fail together. |
+@endif
+@if(!cluster.single())
+| a timer that repairs a diverged replica | If a replica doesn't stream after a failover, restart Patroni there. |
+@endif
+@if(cluster.addOns().pooled())
+| a watcher for PgBouncer, and ${cluster.direct() ? "a check of it for the VIP" : "switchovers that only pause pooled clients"} | A hanging PgBouncer causes no failover, and a switchover closes pooled sessions. |
+@endif
+@if(cluster.addOns().backedUp())
+| checks of the backups, and replicas that are built from them | Nothing reports a missing backup, and a new replica is cloned from the leader. |
+@endif
+| monitoring, ${cluster.tls() ? "a check of the certificates' expiry, " : ""}log limits and systemd sandboxes | You set these up yourself. |
+| a unit that restores the firewall rules | A restart of `nftables.service` removes them, until you run `nft -f /etc/pg-ha/firewall.nft`. |
+| a standby site, additional roles and an import, if you ask for them | You set these up yourself. |

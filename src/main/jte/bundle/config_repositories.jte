@@ -1,0 +1,42 @@
+@import dev.pghaadvisor.plan.shape.Platform
+@param dev.pghaadvisor.bundle.Cluster cluster
+!{var platform = cluster.platform();}
+!{var release = platform.distribution().release();}
+!{boolean mirror = platform.source() == Platform.Source.MIRROR;}
+@if(platform.enterpriseLinux())
+HAProxy and Keepalived must come from AppStream. PGDG's extras have newer versions, which these files weren't written for, so only take etcd from there.
+
+@if(mirror)
+Your mirror must provide EPEL, CRB, and PGDG's `pgdg-common`, `pgdg${platform.postgresql()}` and `pgdg-rhel${release}-extras`. Add `includepkgs=etcd` to the last one's section in your `.repo` file.${release.equals("9") ? " Run `dnf -qy module disable postgresql` on every host." : ""}
+@else
+Patroni needs packages from EPEL and CRB. On RHEL itself, enable them with `subscription-manager` and EPEL's release package instead of the first two lines.
+
+On every host:
+
+```sh
+dnf install -y epel-release dnf-plugins-core
+dnf config-manager --set-enabled crb
+dnf install -y https://download.postgresql.org/pub/repos/yum/reporpms/EL-${release}-$(uname -m)/pgdg-redhat-repo-latest.noarch.rpm
+dnf config-manager --save --setopt=pgdg-rhel${release}-extras.includepkgs=etcd
+dnf config-manager --set-enabled pgdg-rhel${release}-extras
+@if(release.equals("9"))
+dnf -qy module disable postgresql
+@endif
+```
+@endif
+@elseif(mirror)
+PostgreSQL and Patroni come from your mirror of PGDG, which must be among the hosts' apt sources.
+@elseif(platform.pgdg())
+PostgreSQL and Patroni come from PGDG.
+
+On every host with PostgreSQL or pgBackRest:
+
+```sh
+apt-get update
+apt-get install -y ca-certificates postgresql-common
+/usr/share/postgresql-common/pgdg/apt.postgresql.org.sh -y
+```
+@endif
+@if(platform.pgdg())
+${"\n"}Use Patroni 4.1.3 or later. Earlier versions can mistake an etcd election for a lost leader lock.${platform.distribution().system().equals("ubuntu") ? " etcd and python3-etcd are in Ubuntu's `universe` component." : ""}
+@endif

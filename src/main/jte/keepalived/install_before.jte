@@ -1,0 +1,1 @@
+pg-ha-keep-vip

@@ -1,0 +1,201 @@
+package dev.pghaadvisor.bundle;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.regex.MatchResult;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+import dev.pghaadvisor.advice.Advisor;
+import dev.pghaadvisor.advice.Recommendation;
+import dev.pghaadvisor.advice.SmallZip;
+import dev.pghaadvisor.component.Components;
+import dev.pghaadvisor.forecast.Forecast;
+import dev.pghaadvisor.forecast.Forecasts;
+import dev.pghaadvisor.forecast.Requirement;
+import dev.pghaadvisor.plan.OtherSite;
+import dev.pghaadvisor.plan.shape.BundleKind;
+import dev.pghaadvisor.report.ReportWriter;
+import dev.pghaadvisor.review.Reviews;
+import dev.pghaadvisor.review.paste.Upload;
+import dev.pghaadvisor.rules.Finding;
+import dev.pghaadvisor.support.Exhaustive;
+import dev.pghaadvisor.text.Message;
+import org.junit.jupiter.api.Test;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
+
+/** The download with config files only. */
+class SmallZipTests {
+
+	private static final Advisor ADVISOR = Reviews.ADVISOR;
+
+	private static final ReportWriter WRITER = new ReportWriter(ADVISOR);
+
+	private static final Pattern FILE = Pattern
+		.compile("[\\w.-]*\\w[.](yml|md|py|sh|sql|json|toml|nft|ini|cfg)\\b|\\bpg-ha-[a-z-]+[a-z]|\\bhactl\\b");
+
+	/**
+	 * Patroni's sources, a name in the user's own dnf setup, and a script of
+	 * postgresql-common.
+	 */
+	private static final Pattern ELSEWHERE = Pattern.compile("(ha|api|config|rewind)[.]py|apt[.]postgresql[.]org[.]sh");
+
+	/**
+	 * The lines that only the full bundle's programs need, and the playbooks' way to the
+	 * firewall.
+	 */
+	private static final Pattern OF_PROGRAMS = Pattern.compile(".*(pg-ha-(guarded|firewall|restore)|firewall[.]nft|"
+			+ "network-online|EnvironmentFile|pre_promote|create_replica_methods|pgbackrest:|monitoring|METRICS_URLS|"
+			+ "http-request deny).*");
+
+	@Test
+	void theSimpleDesignHasFortyFiles() {
+		Bundle bundle = WRITER.bundle(small(consult("criticality", "lab")));
+		assertThat(bundle.name()).isEqualTo("main-simple-configs");
+		assertThat(bundle.files().keySet()).hasSizeLessThanOrEqualTo(40)
+			.contains("README.md", "prepare.sh", "report.html", "hosts/pg3/etc/patroni/config.yml");
+		assertThat(bundle.file("hosts/pg1/etc/patroni/config.yml")
+			.text()
+			.lines()
+			.filter((line) -> line.matches(" *\\w+:.*"))
+			.map((line) -> line.strip().split(":")[0]))
+			.startsWith("scope", "namespace", "name", "bootstrap", "dcs", "ttl");
+	}
+
+	@Test
+	void itIsTheSameDesignAndStandsAlone() {
+		Stream.of(Persona.values()).map(Persona::answers).forEach(SmallZipTests::compare);
+	}
+
+	@Test
+	@Exhaustive
+	void thatHoldsForEveryPairOfAnswers() {
+		Pairwise.of(ADVISOR.questionnaire()).forEach(SmallZipTests::compare);
+	}
+
+	@Test
+	void namesWhatOnlyTheFullBundleMeets() {
+		Recommendation full = ADVISOR.consult(
+				Map.of("sites", "two", "monitoring", "prometheus", "existing-data", "other", "team", "none"), Map.of());
+		assertThat(SmallZip.of(full).gaps()).extracting(Message::key)
+			.containsExactly("verdict.sites.one", "verdict.monitoring.lacking", "verdict.existing-data.lacking");
+		Recommendation small = small(full);
+		Requirement sites = small.requirements()
+			.stream()
+			.filter((one) -> one.question().equals("sites"))
+			.findFirst()
+			.orElseThrow();
+		assertThat(sites.missed()).isTrue();
+		assertThat(small.explanation().remedy(sites).orElseThrow().words().key()).isEqualTo("remedy.full-bundle");
+		assertThat(small.warnings()).extracting(Finding::rule).contains("standby-has-no-files", "nobody-on-duty");
+		assertThat(WRITER.bundle(small).file("README.md").text()).contains("no standby for another site");
+		assertThat(SmallZip.of(consult("criticality", "lab"))).isEqualTo(new SmallZip(true, List.of(), Message.NONE));
+	}
+
+	@Test
+	void theForecastDoesNotCountOnTheTimerThatMovesEtcdsLeader() {
+		Recommendation full = consult("criticality", "lab");
+		Forecast with = Forecasts.leaderFailure(full.forecasts());
+		Forecast without = Forecasts.leaderFailure(small(full).forecasts());
+		assertThat(without.expected()).isGreaterThan(with.expected() + 1);
+		assertThat(without.worst()).isEqualTo(with.worst());
+	}
+
+	@Test
+	void twoServersAreRefusedWithTheReason() {
+		Recommendation pair = consult("hosts", "two");
+		assertThat(SmallZip.of(pair).offered()).isFalse();
+		assertThatExceptionOfType(SmallZip.RefusedException.class).isThrownBy(() -> small(pair))
+			.withMessage(SmallZip.of(pair).refusal().english());
+		assertThat(ADVISOR.consult(Map.of("hosts", "two", "platform", "rhel-9"), Map.of()).blockedBecause())
+			.contains("no files for two servers");
+	}
+
+	@Test
+	void enterpriseLinuxOnlyTakesEtcdFromTheExtras() {
+		Map<String, String> answers = Map.of("platform", "rhel-10", "read-scaling", "now", "hosts", "three");
+		Recommendation rhel = ADVISOR.consult(answers, Map.of());
+		assertThat(SmallZip.of(rhel)).isEqualTo(SmallZip.NONE);
+		Bundle bundle = WRITER.bundle(small(rhel));
+		assertThat(bundle.zip()).isEqualTo(WRITER.bundle(rhel).zip());
+		assertThat(bundle.file("README.md").text()).containsSubsequence("extras.includepkgs=etcd",
+				"--set-enabled pgdg-rhel10-extras", "dnf install -y firewalld", "enable --now firewalld",
+				"firewall-cmd");
+		assertThat(bundle.file("hosts/pg1/etc/haproxy/haproxy.cfg").text()).contains("stats socket /run/haproxy.sock ");
+		assertThat(WRITER.bundle(ADVISOR.consult(Map.of("platform", "rhel-9", "packages", "mirror"), Map.of()))
+			.file("README.md")
+			.text()).contains("Your mirror").doesNotContain("download.postgresql.org");
+	}
+
+	private static void compare(Map<String, String> answers) {
+		Recommendation full = ADVISOR.consult(answers, Map.of());
+		if (!full.hasBundle() || !SmallZip.of(full).refusal().equals(Message.NONE)) {
+			return;
+		}
+		Bundle small = WRITER.bundle(small(full));
+		Bundle whole = Components.bundle(full.plan(), Map.of());
+		assertThat(small.files().keySet())
+			.noneMatch((path) -> path.matches(".*[.]py|[^/]*[.]yml|(plays|tasks|second)/.*"));
+		assertThat(lacking(small)).as("%s", answers).isEmpty();
+		assertThat(small.file("answers.yaml").text()).isEqualTo(whole.file("answers.yaml").text());
+		assertThat(findings(small)).as("%s", answers).isSubsetOf(findings(whole));
+		// The README names the pooler's differences, and a standby changes the first
+		// site's files.
+		boolean comparable = OtherSite.of(full.plan()).isEmpty();
+		String deciding = ".*/(config[.]yml|default/etcd|strict_mode.*|sysctl[.]d/.*|(etcd|patroni)[.]service[.]d/.*|pgbackrest[.]conf"
+				+ (full.plan().shape().addOns().pooled() ? ")" : "|haproxy[.]cfg|keepalived/.*)");
+		small.files()
+			.keySet()
+			.stream()
+			.filter((path) -> comparable && path.matches(deciding))
+			.forEach((path) -> assertThat(settings(small.file(path))).as("%s for %s", path, answers)
+				.isEqualTo(settings(whole.file(path))));
+	}
+
+	/** Finds the names of files and programs that the bundle doesn't have. */
+	private static Set<String> lacking(Bundle bundle) {
+		String paths = String.join("\n", bundle.files().keySet());
+		Set<String> lacking = new TreeSet<>();
+		bundle.files()
+			.forEach((path, file) -> FILE.matcher(file.text().replaceAll("(?s)<style.*</style>|https://[^\\s\"]+", ""))
+				.results()
+				.map(MatchResult::group)
+				.filter((name) -> !paths.contains(name) && !ELSEWHERE.matcher(name).matches())
+				// needrestart's list is the same everywhere.
+				.filter((name) -> !(path.equals("README.md") && name.equals("pg-ha-backup")))
+				.forEach((name) -> lacking.add(name + " in " + path.replaceFirst("hosts/[^/]+", ""))));
+		return lacking;
+	}
+
+	private static List<String> settings(BundleFile file) {
+		return file.text()
+			.lines()
+			.filter((line) -> !line.matches("\\s*(#.*)?") && !OF_PROGRAMS.matcher(line).matches())
+			.toList();
+	}
+
+	private static List<String> findings(Bundle bundle) {
+		List<Upload> uploads = new ArrayList<>();
+		bundle.files().forEach((path, file) -> {
+			if (path.matches(
+					"hosts/[^/]+/etc/(patroni/[^/]*yml|default/etcd|etcd/.*|(haproxy|keepalived|pgbouncer|pgbackrest|systemd/system/(patroni|etcd|haproxy|keepalived)[^/]*)/.*)")) {
+				uploads.add(new Upload(path, file.text()));
+			}
+		});
+		return Reviews.found(Reviews.of(uploads, Map.of()));
+	}
+
+	private static Recommendation consult(String question, String option) {
+		return ADVISOR.consult(Map.of(question, option), Map.of());
+	}
+
+	private static Recommendation small(Recommendation full) {
+		return ADVISOR.withFiles(full, BundleKind.CONFIGS);
+	}
+
+}

@@ -1,0 +1,12 @@
+# Installs the full design with a pooler and backups from the small zip with its README's commands, and fails over.
+answers:
+  criticality: internal
+  rto: 30s
+  rpo: seconds
+  replication: strict
+  read-scaling: now
+  hosts: three
+  pooler: transaction
+  backups: host
+inventory:
+  walDiskGb: 4

@@ -120,12 +120,12 @@ systemctl enable --now pgbackrest
 
 @endif
 @if(cluster.addOns().backedUp())
-Take the first backup, and schedule the others.
+Take the first backup, and schedule the others. The first command can need several tries, because the leader's attempts to archive WAL hold the same lock.
 
 On ${cluster.addOns().s3() ? cluster.firstDatabase() : cluster.names(Role.PGBACKREST).get(0)}:
 
 ```sh
-su - postgres -c "pgbackrest --stanza=${cluster.name()} stanza-create"
+for try in $(seq 12); do su - postgres -c "pgbackrest --stanza=${cluster.name()} stanza-create" && break; sleep 5; done
 systemctl start pg-ha-backup.service
 @if(cluster.addOns().s3())
 ```

@@ -1,4 +1,5 @@
 # The update is the installed library with a higher version number.
+rm -f ~/extra.tar
 on pg1 'sh -ec '"'"'
 	name=$(dpkg -S "/usr/lib/*/libssl.so.*" | sed -n "1s/:.*//p")
 	mkdir -p /tmp/update/root/DEBIAN
@@ -15,15 +16,18 @@ offer "${hosts[@]}"
 sql 'CREATE TABLE bulk (payload bytea)'
 superuser "$(leader)" "INSERT INTO bulk SELECT pg_read_binary_file('/dev/urandom', 0, 1980) FROM generate_series(1, 40000)"
 on backup1 "while [ \$(systemctl is-active pg-ha-backup) = activating ]; do sleep 1; done
-	nft 'table inet slow { chain input { type filter hook input priority -1; tcp sport 8432 limit rate over 200 kbytes/second drop; }; }'
+	nft 'table inet slow { chain input { type filter hook input priority -1; tcp sport 8432 meta length > 1000 limit rate over 200 kbytes/second drop; }; }'
 	mkdir -p /run/systemd/system/pg-ha-backup.service.d
 	printf '[Service]\nExecStart=\nExecStart=/usr/local/sbin/pg-ha-backup full\n' >/run/systemd/system/pg-ha-backup.service.d/full.conf
 	systemctl daemon-reload
 	systemctl start --no-block pg-ha-backup"
 within 60 says 'backup/expire running' on backup1 'runuser -u postgres -- pgbackrest info'
 
-cluster() { for host in "${hosts[@]}"; do started "$host" etcd patroni haproxy keepalived pgbackrest systemd-networkd; done; }
-services=$(cluster) backup=$(started backup1 pg-ha-backup) vip=$(holder)
+services() {
+	for host in pg1 pg2 pg3; do started $host etcd patroni haproxy keepalived pgbackrest systemd-networkd; done
+	started backup1 pgbackrest pg-ha-backup
+}
+before=$(services) vip=$(holder)
 open_session
 start_writer
 for host in "${hosts[@]}"; do
@@ -33,15 +37,11 @@ for host in "${hosts[@]}"; do
 	# needrestart did its work.
 	[ "$(started "$host" ssh)" != "$ssh" ]
 	echo "= left running on $host: $(on "$host" 'needrestart -b -r l' | sed -n 's/^NEEDRESTART-SVC: \(.*\)[.]service/\1/p' | paste -sd' ')"
-	# The backup host has no VIP, so its networkd can restart.
-	[ "$host" != pg3 ] || [ "$(cluster)" = "$services" ]
-	[ "$host" != pg3 ] || server=$(started backup1 pgbackrest)
 done
 stop_writer "OpenSSL update"
 close_session
 [ "$(holder)" = "$vip" ]
-[ "$(started backup1 pgbackrest)" = "$server" ]
-[ "$(started backup1 pg-ha-backup)" = "$backup" ]
+[ "$(services)" = "$before" ]
 says activating not on backup1 'systemctl is-active pg-ha-backup'
 
 on backup1 'nft delete table inet slow'

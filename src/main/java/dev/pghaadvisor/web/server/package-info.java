@@ -1,5 +1,5 @@
 /** Handles headers, rate limits, logging and errors for all requests. */
-@ApplicationModule(allowedDependencies = "questionnaire")
+@ApplicationModule(allowedDependencies = { "questionnaire", "plan" })
 @NullMarked
 package dev.pghaadvisor.web.server;
 

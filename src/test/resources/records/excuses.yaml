@@ -26,3 +26,9 @@ own-advice 2026-12-29T23:28:16Z OwnAdviceIT:
 two-servers 2026-12-30T07:04:47Z 01-install:
   cause: The script expected drill.yml to refuse because the site is a standby. On one server, it refuses earlier, because there is no replica.
   fixed: "b7b1dc2f"
+configs-full 2026-12-30T23:43:34Z 00-set-up:
+  cause: The README ran stanza-create only once, while the leader's archiver held the lock.
+  fixed: "8f75ea73"
+automatic-updates 2026-12-30T23:47:20Z 01-update-openssl:
+  cause: The script couldn't overwrite a file that the runner had written. The update didn't start.
+  fixed: "8f75ea73"

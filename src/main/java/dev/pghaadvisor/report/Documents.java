@@ -50,8 +50,15 @@ final class Documents {
 
 	/** Renders a self-contained page without external scripts, styles or images. */
 	byte[] html(ReportView view) {
+		return html(view, true);
+	}
+
+	/**
+	 * @param details whether the zip has report-details.md to link to
+	 */
+	byte[] html(ReportView view, boolean details) {
 		return this.pages
-			.process("report/standalone", new Context(Locale.ENGLISH, Map.of("view", view, "css", this.css)))
+			.process("report/standalone", new Context(Locale.ENGLISH, Map.of("view", view, "css", this.css, "withoutDetails", !details)))
 			.getBytes(StandardCharsets.UTF_8);
 	}
 

@@ -10,6 +10,7 @@ import java.util.function.Supplier;
 
 import dev.pghaadvisor.advice.Advisor;
 import dev.pghaadvisor.advice.Recommendation;
+import dev.pghaadvisor.advice.SmallZip;
 import dev.pghaadvisor.plan.ClusterPlan;
 import dev.pghaadvisor.plan.inventory.Built;
 import dev.pghaadvisor.plan.inventory.InvalidInventoryException;
@@ -177,6 +178,7 @@ public class AdvicePage {
 		forFiles.putAll(assumptions.carried());
 		model.addAttribute("filesLink", GivenAnswers.link("/advice/files", forFiles));
 		model.addAttribute("zipLink", GivenAnswers.link("/advice/bundle.zip", given.forFiles()));
+		model.addAttribute("smallZip", (depth == Depth.WHOLE) ? SmallZip.of(recommendation) : SmallZip.NONE);
 		// Render the config on demand, because only the side panel shows it.
 		Supplier<List<ChangedFiles.Line>> config = () -> ChangedFiles.unchanged(recommendation, given.forFiles());
 		model.addAttribute("config", config);

@@ -42,6 +42,15 @@ class AdvicePageTests {
 	}
 
 	@Test
+	void offersTheSmallZipAndSaysWhatItLacks() {
+		assertThat(this.mvc.get().uri("/advice?sites=two&derive=all")).bodyText()
+			.containsSubsequence("files=configs\"", "id=\"small-zip\"", "The files have no standby for another site.");
+		assertThat(this.mvc.get().uri("/advice?hosts=two")).bodyText()
+			.contains("Two servers need the full bundle.")
+			.doesNotContain("files=configs");
+	}
+
+	@Test
 	void missingAnswersAreMarkedAsAssumed() {
 		assertThat(this.mvc.get().uri("/advice")).bodyText().contains("(default)");
 		assertThat(this.mvc.get().uri("/advice?criticality=revenue")).bodyText()
